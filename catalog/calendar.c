@@ -7,8 +7,6 @@
 
 #include <unicode/ucal.h>
 
-#define THAI_YEARS 543 /* ahead of the Gregorian ones */
-
 /* Years in which catalogues are published today, in each calendar. */
 #define THAI_FIRST    2500
 #define THAI_LAST     2699
@@ -45,7 +43,7 @@ int catalog_calendar_to_gregorian(enum catalog_calendar calendar, int *year, int
 	if (calendar == CATALOG_CALENDAR_GREGORIAN)
 		return 0;
 	if (calendar == CATALOG_CALENDAR_THAI) {
-		*year -= THAI_YEARS;
+		*year -= CATALOG_CALENDAR_THAI_YEARS;
 		return 0;
 	}
 	if (*year < 1 || *year > 9999 || *month < 1 || *month > 12 || *day < 0 || *day > 31)

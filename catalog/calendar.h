@@ -5,6 +5,8 @@
 
 #include "catalog/date.h"
 
+#define CATALOG_CALENDAR_THAI_YEARS 543 /* ahead of the Gregorian ones */
+
 enum catalog_calendar {
 	CATALOG_CALENDAR_GREGORIAN,
 	CATALOG_CALENDAR_HIJRI,   /* Umm al-Qura, that of Saudi Arabia */

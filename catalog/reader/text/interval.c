@@ -11,7 +11,9 @@
 #include "catalog/reader/text/duration.h"
 #include "catalog/reader/text/quarter.h"
 
-#define END_BYTES 60 /* of an end, with its NUL */
+#define END_BYTES       60 /* of an end, with its NUL */
+#define YEAR_MAX        9999
+#define THAI_START_YEAR 2300 /* no period begins that late in Gregorian years */
 
 /* Copy an end without the spaces around it.  Returns false if it is too long. */
 static bool copy_end(const char *text, size_t len, char ret_end[END_BYTES])
@@ -130,7 +132,7 @@ static bool read_years(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1],
 		last = year;
 		at += digits;
 	}
-	if (first == last)
+	if (first == last || last > YEAR_MAX)
 		return false;
 	snprintf(start, CATALOG_DATE_BYTES_MAX + 1, "%04ld", first);
 	snprintf(end, CATALOG_DATE_BYTES_MAX + 1, "%04ld", last);
@@ -152,16 +154,56 @@ static bool read_side(const char *text, bool is_last, char ret_date[CATALOG_DATE
 	return true;
 }
 
+/* Write a date of Thailand as the Gregorian one.  Returns false if there is no such day: its leap
+ * years are not those that the number suggests. */
+static bool from_thai(char date[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	char digits[24];
+
+	snprintf(digits, sizeof digits, "%04ld",
+		 strtol(date, NULL, 10) - CATALOG_CALENDAR_THAI_YEARS);
+	memcpy(date, digits, 4);
+	*ret_changed = true;
+	return catalog_date_check(date) == 0;
+}
+
+/* Write the ends of a period in Gregorian years where they are in those of Thailand: "2480-2560",
+ * "2015-2566".  A projection, "1850-2500", stays.  Returns false if there is no such day. */
+static bool read_thai(char start[CATALOG_DATE_BYTES_MAX + 1], char end[CATALOG_DATE_BYTES_MAX + 1],
+		      bool *ret_changed)
+{
+	int first = (int)strtol(start, NULL, 10), last = (int)strtol(end, NULL, 10);
+	bool is_first_thai = catalog_calendar_of_year(first) == CATALOG_CALENDAR_THAI;
+	bool is_last_thai = catalog_calendar_of_year(last) == CATALOG_CALENDAR_THAI;
+
+	if (is_last_thai && first >= THAI_START_YEAR)
+		is_first_thai = true;
+	else if (is_last_thai && start[0] != '\0')
+		is_last_thai = last % 100 != 0 && last - CATALOG_CALENDAR_THAI_YEARS >= first;
+	return (!is_first_thai || from_thai(start, ret_changed)) &&
+	       (!is_last_thai || from_thai(end, ret_changed));
+}
+
+/* Read the end that a duration is counted from.  Months have their Gregorian lengths. */
+static bool read_anchor(const char *text, char ret_date[CATALOG_DATE_BYTES_MAX + 1],
+			bool *ret_changed)
+{
+	char none[CATALOG_DATE_BYTES_MAX + 1] = "";
+
+	return read_end(text, ret_date, ret_changed) && ret_date[0] != '\0' &&
+	       read_thai(ret_date, none, ret_changed);
+}
+
 /* Read both ends, of which one may be a duration. */
 static bool read_ends(const char *from, const char *to, char start[CATALOG_DATE_BYTES_MAX + 1],
 		      char end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
 {
 	if (*to == 'P')
-		return read_end(from, start, ret_changed) && start[0] != '\0' &&
+		return read_anchor(from, start, ret_changed) &&
 		       catalog_reader_duration_add(start, to, CATALOG_READER_DURATION_FROM_START,
 						   end) == 0;
 	if (*from == 'P')
-		return read_end(to, end, ret_changed) && end[0] != '\0' &&
+		return read_anchor(to, end, ret_changed) &&
 		       catalog_reader_duration_add(end, from, CATALOG_READER_DURATION_FROM_END,
 						   start) == 0;
 	return read_side(from, false, start, ret_changed) &&
@@ -270,20 +312,6 @@ static bool read_phrase(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1]
 	return true;
 }
 
-/* Years of Thailand as the Gregorian ones: nothing covers the 26th century. */
-static void read_thai(char date[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
-{
-	int year = (int)strtol(date, NULL, 10), month = 0, day = 0;
-	char digits[12];
-
-	if (catalog_calendar_of_year(year) != CATALOG_CALENDAR_THAI ||
-	    catalog_calendar_to_gregorian(CATALOG_CALENDAR_THAI, &year, &month, &day) != 0)
-		return;
-	snprintf(digits, sizeof digits, "%04d", year);
-	memcpy(date, digits, 4);
-	*ret_changed = true;
-}
-
 int catalog_reader_interval_read(const char *text, char ret_start[CATALOG_DATE_BYTES_MAX + 1],
 				 char ret_end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
 {
@@ -320,10 +348,8 @@ int catalog_reader_interval_read(const char *text, char ret_start[CATALOG_DATE_B
 		changed = true;
 		is_read = read_phrase(text, start, end);
 	}
-	if (!is_read)
+	if (!is_read || !read_thai(start, end, &changed))
 		return -EBADMSG;
-	read_thai(start, &changed);
-	read_thai(end, &changed);
 	memcpy(ret_start, start, sizeof start);
 	memcpy(ret_end, end, sizeof end);
 	*ret_changed = changed;

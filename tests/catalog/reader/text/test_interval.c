@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/reader/text/duration.h"
@@ -56,6 +57,18 @@ static void test_intervals_have_two_ends(void **state)
 		 "2019-12-31T23:59:59", true},
 		{"2010-01-01+01:00/2010-06-30+02:00", "2010-01-01", "2010-06-30", true},
 		{"R/2010-01-01/P1M", "2010-01-01", "", true},
+		{"2560-2566", "2017", "2023", true},
+		{"2480-2560", "1937", "2017", true},
+		{"2015-2566", "2015", "2023", true},
+		{"1850-2500", "1850", "2500", true},
+		{"2010/P500Y", "2010", "2509", false},
+		{"29/02/2563", "2020-02-29", "2020-02-29", true},
+		{"2563-02-01/P1M", "2020-02-01", "2020-02-29", true},
+		{"2564-02-01/P1M", "2021-02-01", "2021-02-28", true},
+		{"P2D/2563-03-01", "2020-02-29", "2020-03-01", true},
+		{"2564-02-29", "", "", false}, /* 2021 had no such day */
+		{"2564-02-01/2564-02-29", "", "", false},
+		{"9999/00", "", "", false},
 		{"the dry season", "", "", false},
 		{"R/P1Y", "", "", false},
 		{"R/now/P1Y", "", "", false},
@@ -106,11 +119,44 @@ static void test_durations_lead_back(void **state)
 	}
 }
 
+/* Each day of forty years, alone and with a duration, is the same in the years of Thailand. */
+static void test_thai_years_give_the_same_days(void **state)
+{
+	static const struct {
+		const char *before, *after;
+	} forms[] = {{"", ""}, {"", "/P1M"}, {"P40D/", ""}, {"", "/.."}};
+
+	(void)state;
+	for (int32_t day = catalog_date_days(1990, 1, 1); day < catalog_date_days(2030, 1, 1);
+	     day++)
+		for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+			char ends[2][2][CATALOG_DATE_BYTES_MAX + 1],
+				date[CATALOG_DATE_BYTES_MAX + 1];
+
+			catalog_date_from_seconds((int64_t)day * 86400, date);
+			for (int is_thai = 0; is_thai <= 1; is_thai++) {
+				char text[80];
+				bool changed;
+
+				snprintf(text, sizeof text, "%s%ld%.6s%s", forms[i].before,
+					 strtol(date, NULL, 10) + 543L * is_thai, date + 4,
+					 forms[i].after);
+				assert_int_equal(
+					catalog_reader_interval_read(text, ends[is_thai][0],
+								     ends[is_thai][1], &changed),
+					0);
+			}
+			assert_string_equal(ends[0][0], ends[1][0]);
+			assert_string_equal(ends[0][1], ends[1][1]);
+		}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_intervals_have_two_ends),
 		cmocka_unit_test(test_durations_lead_back),
+		cmocka_unit_test(test_thai_years_give_the_same_days),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
