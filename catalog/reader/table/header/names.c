@@ -4,6 +4,7 @@
  */
 #include "catalog/reader/table/header/names.h"
 
+#include <pthread.h>
 #include <stdint.h>
 #include <string.h>
 
@@ -14,6 +15,7 @@
 #include <unicode/utf8.h>
 
 #include "catalog/among.h"
+#include "catalog/hash.h"
 
 static const struct {
 	const char *name;
@@ -4280,12 +4282,39 @@ static const struct {
 	{"filesizebytes", "distribution.byteSize"},
 };
 
+#define NAMES  (sizeof names / sizeof *names)
+#define PLACES 16384u
+
+_Static_assert(NAMES <= PLACES / 2, "a search ends soon, at a free place");
+
+/* 1 + the row of each name, by its hash; 0: free.  To find the header, the separator and the
+ * encoding of a file, each cell of its first rows is looked up many times. */
+static uint16_t places[PLACES];
+
+/* The place of a name, or the free one where it would be. */
+static size_t place_of(const char *normal)
+{
+	size_t at = catalog_hash_quick(normal, strlen(normal)) % PLACES;
+
+	while (places[at] != 0 && strcmp(names[places[at] - 1].name, normal) != 0)
+		at = (at + 1) % PLACES;
+	return at;
+}
+
+static void make_places(void)
+{
+	for (size_t i = NAMES; i > 0; i--)
+		places[place_of(names[i - 1].name)] = (uint16_t)i;
+}
+
 static const char *look_up(const char *normal)
 {
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (strcmp(names[i].name, normal) == 0)
-			return names[i].property;
-	return NULL;
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	size_t row;
+
+	(void)pthread_once(&once, make_places); /* 0 with what is right */
+	row = places[place_of(normal)];
+	return row == 0 ? NULL : names[row - 1].property;
 }
 
 /* "datasetissued", "信息资源名称": without the word for the dataset in front or behind. */
@@ -4371,7 +4400,7 @@ const char *catalog_reader_names_find(const char *normal)
 
 bool catalog_reader_names_at(size_t i, const char **ret_name, const char **ret_property)
 {
-	if (i >= sizeof names / sizeof *names)
+	if (i >= NAMES)
 		return false;
 	*ret_name = names[i].name;
 	*ret_property = names[i].property;
