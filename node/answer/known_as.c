@@ -37,6 +37,18 @@ static bool has_same_iri(const struct catalog_value *listed, const struct catalo
 	return are_same(iri_of(listed), iri_of(listing));
 }
 
+/* Whether both say the same of what tells datasets of one title apart. */
+static bool are_alike(const struct catalog_value *listed, const struct catalog_value *listing)
+{
+	static const char *const keys[] = {"title", "description", "spatial", "temporal"};
+
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (!catalog_value_equal(catalog_value_get(listed, keys[i]),
+					 catalog_value_get(listing, keys[i])))
+			return false;
+	return true;
+}
+
 /* Whether a dataset that was listed without identifier is this one. */
 static bool says_same(const struct catalog_value *listed, const struct catalog_value *listing)
 {
@@ -54,8 +66,7 @@ static bool says_same(const struct catalog_value *listed, const struct catalog_v
 					      NULL)));
 }
 
-/* Whether a dataset without identifier, which the address of one of its files named, is this one.
- */
+/* Whether a dataset without identifier, which the same link named, is this one. */
 static bool has_same_title(const struct catalog_value *listed, const struct catalog_value *listing)
 {
 	const char *names[CATALOG_READER_NAMING_MAX];
@@ -96,7 +107,7 @@ static bool has_both_names(const struct catalog_value *listed, const struct cata
 
 	catalog_reader_naming_list(listed, names);
 	catalog_reader_naming_list(listing, others);
-	return are_same(title_of(listed), title_of(listing)) && has_beside(listed, others[0]) &&
+	return are_alike(listed, listing) && has_beside(listed, others[0]) &&
 	       has_beside(listing, names[0]);
 }
 
@@ -116,6 +127,15 @@ static size_t list_files(const struct catalog_value *listing, const char *names[
 			count += names[count] != NULL;
 		}
 	return count;
+}
+
+/* Whether a dataset without identifier, which the address of one of its files named, is this one.
+ * Two datasets may share a file, such as a codebook. */
+static bool has_same_files(const struct catalog_value *listed, const struct catalog_value *listing)
+{
+	return has_same_title(listed, listing) && are_alike(listed, listing) &&
+	       catalog_value_count(catalog_value_get(listed, "distribution")) ==
+		       catalog_value_count(catalog_value_get(listing, "distribution"));
 }
 
 /* What other columns say that may be an identifier: one word.  Returns how many. */
@@ -207,12 +227,11 @@ static bool is_made(const char *prefix, const char *const *names, const char *id
 	return false;
 }
 
-/* Whether another item of the request took an id that it is known as. */
-static bool is_taken(const struct catalog_value *known_as, const char *id)
+/* Whether any map of a list has id under key. */
+static bool has_id(const struct catalog_value *list, const char *key, const char *id)
 {
-	for (size_t i = 0; i < catalog_value_count(known_as); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(known_as, i, NULL), "as"), id) ==
-		    0)
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), key), id) == 0)
 			return true;
 	return false;
 }
@@ -239,7 +258,8 @@ static const char *link_of(const char *const *names)
 
 int node_known_as_find(struct catalog_store *store, uint32_t log, const char *prefix,
 		       const char *id, const struct catalog_value *listing,
-		       struct catalog_value **known_as, char ret_id[CATALOG_ID_BYTES_MAX + 1])
+		       const struct catalog_value *items, struct catalog_value **known_as,
+		       char ret_id[CATALOG_ID_BYTES_MAX + 1])
 {
 	const struct catalog_value *identifiers = catalog_value_get(listing, "identifier");
 	size_t count = catalog_value_count(identifiers);
@@ -267,8 +287,8 @@ int node_known_as_find(struct catalog_store *store, uint32_t log, const char *pr
 					 : list_files(listing, names);
 		if (count > 0)
 			r = find(store, log, prefix, id, listing, names, count,
-				 has_identifier ? has_both_names : has_same_title, ret_id);
-		if (r == 0 && is_taken(*known_as, ret_id))
+				 has_identifier ? has_both_names : has_same_files, ret_id);
+		if (r == 0 && (has_id(*known_as, "as", ret_id) || has_id(items, "id", ret_id)))
 			r = -ENOENT;
 	}
 	return r != 0 ? r : note(known_as, id, ret_id);

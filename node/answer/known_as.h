@@ -18,11 +18,13 @@
  *     description or link;
  *   - its link, which began with "http" and not "https", if the title is the same;
  *   - the address of another of its files, or what another column holds, if somebody has moved the
- *     columns of the table, and the title is the same.
- * {id, as} is added to *known_as, a list that is made if it is NULL: what one item of a request has
- * so no other takes for its title.  Returns 0, -ENOENT if there is none, -EIO, -ENOMEM. */
+ *     columns of the table, and title, description, place and period are the same.
+ * {id, as} is added to *known_as, a list that is made if it is NULL.  An id that one of the items
+ * of the request has, as its own or in that list, is given to no other for its title.  Returns 0,
+ * -ENOENT if there is none, -EIO, -ENOMEM. */
 int node_known_as_find(struct catalog_store *store, uint32_t log, const char *prefix,
 		       const char *id, const struct catalog_value *listing,
-		       struct catalog_value **known_as, char ret_id[CATALOG_ID_BYTES_MAX + 1]);
+		       const struct catalog_value *items, struct catalog_value **known_as,
+		       char ret_id[CATALOG_ID_BYTES_MAX + 1]);
 
 #endif

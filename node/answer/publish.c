@@ -259,9 +259,10 @@ static int check_profile(struct node_publish *run, const char *id,
 	return -EPROTO;
 }
 
-/* Put one item of a request.  What is wrong with it alone is told in rejected. */
-static int put_item(struct node_publish *run, const struct catalog_value *item,
-		    struct counts *counts, struct catalog_value *rejected)
+/* Put one of the items of a request.  What is wrong with it alone is told in rejected. */
+static int put_item(struct node_publish *run, const struct catalog_value *items,
+		    const struct catalog_value *item, struct counts *counts,
+		    struct catalog_value *rejected)
 {
 	const struct catalog_value *listing = catalog_value_get(item, "listing");
 	const char *id = catalog_value_text(catalog_value_get(item, "id"));
@@ -278,7 +279,7 @@ static int put_item(struct node_publish *run, const struct catalog_value *item,
 		    ? -ENOENT
 		    : node_known_as_find(run->options->store, run->options->member->index,
 					 node_withdrawing_prefix(run->withdrawing), id, listing,
-					 &run->known_as, known_as);
+					 items, &run->known_as, known_as);
 	if (r != 0 && r != -ENOENT)
 		return r;
 	if (r == 0)
@@ -356,7 +357,7 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 					      "and \"listing\"",
 					      i);
 		}
-		r = put_item(run, item, &counts, rejected);
+		r = put_item(run, items, item, &counts, rejected);
 	}
 	run->counts.created += counts.created;
 	run->counts.changed += counts.changed;

@@ -214,6 +214,24 @@ static void test_a_dataset_whose_columns_were_moved_keeps_its_id(void **state)
 			 5);
 }
 
+#define CENSUS(part, first, second)                                                                \
+	"{'id':'" first "','listing':{'title':{'en':'Census'},'description':{'en':'" part          \
+	"'}," FILES(first, second) "}}"
+#define TWIN(id, other)                                                                            \
+	"{'id':'" id "','listing':{'identifier':['" id "'],'title':{'en':'Survey'},"               \
+	"'extra':{'Twin':'" other "'}}}"
+
+static void test_a_dataset_of_the_same_title_replaces_no_other(void **state)
+{
+	(void)state;
+	/* They share a codebook. */
+	assert_int_equal(list_after(CENSUS("North", "http://a.x/book", "http://a.x/n"),
+				    CENSUS("South", "http://a.x/s", "http://a.x/book")),
+			 2);
+	/* Each names the other, and both are in the source. */
+	assert_int_equal(list_after(TWIN("12", "13"), TWIN("13", "12") "," TWIN("12", "13")), 4);
+}
+
 static void test_a_listing_that_is_not_valid_is_told_and_the_run_goes_on(void **state)
 {
 	struct catalog_value *answer;
@@ -435,6 +453,7 @@ TEST_MAIN("node/publish", TEST(test_nothing_is_signed_before_others_were_asked),
 	  TEST(test_a_changed_listing_is_one_put),
 	  TEST(test_a_dataset_that_gets_an_identifier_keeps_its_id),
 	  TEST(test_a_dataset_whose_columns_were_moved_keeps_its_id),
+	  TEST(test_a_dataset_of_the_same_title_replaces_no_other),
 	  TEST(test_a_listing_that_is_not_valid_is_told_and_the_run_goes_on),
 	  TEST(test_what_the_source_no_longer_lists_is_withdrawn),
 	  TEST(test_more_than_a_fifth_missing_is_refused_unless_yes),
