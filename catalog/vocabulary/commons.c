@@ -26,6 +26,7 @@ enum part {
 	OWN = 32,   /* that it is Creative Commons' */
 	WORLD = 64, /* "International", which only theirs say after a version */
 	REST = 128, /* nothing by itself, but it may stand there */
+	NOT = 256,  /* likewise, before "commercial" or "derivatives" */
 };
 
 /* Words in small letters, with a space before and after each. */
@@ -54,6 +55,8 @@ static const struct {
 	{REST, " v ver version licenses legalcode deed org html json txt spdx "
 	       "publications europa eu resource authority opendefinition okd dcat ap "
 	       "de def "},
+	{NOT, " no non nicht keine pas sin não nao sem niet geen ikke icke ingen inga ei bez brez "
+	      "без fără μη όχι غير không "},
 	/* English */
 	{OWN, " commons "},
 	{BY, " attribution "},
@@ -61,19 +64,19 @@ static const struct {
 	{ND, " noderivs noderivatives derivatives derivs "},
 	{SA, " alike sharealike "},
 	{WORLD, " international unported generic "},
-	{REST, " creative non no new share universal public domain publicdomain dedication "
+	{REST, " creative new share universal public domain publicdomain dedication "
 	       "license licence united open access "},
 	/* German */
 	{BY, " namensnennung "},
 	{NC, " kommerziell nichtkommerziell "},
 	{ND, " bearbeitung bearbeitungen keinebearbeitung keinebearbeitungen "},
 	{SA, " weitergabe weitergabeuntergleichenbedingungen "},
-	{REST, " nicht keine unter gleichen bedingungen lizenz "},
+	{REST, " unter gleichen bedingungen lizenz "},
 	/* French */
 	{BY, " paternité "},
 	{ND, " modification "},
 	{SA, " partage "},
-	{REST, " pas d utilisation dans les mêmes conditions "},
+	{REST, " d utilisation dans les mêmes conditions "},
 	/* Spanish, Catalan, Galician, Basque */
 	{BY, " reconocimiento atribución reconeixement recoñecemento aitortu "},
 	{NC, " comercial nocomercial noncomercial ezkomertziala "},
@@ -81,13 +84,13 @@ static const struct {
 	     "senobraderivada laneratorririkgabe "},
 	{SA, " compartirigual partekatuberdin "},
 	{WORLD, " internacional "},
-	{REST, " sin obra obras licencia compartir igual "},
+	{REST, " obra obras licencia compartir igual "},
 	/* Portuguese */
 	{BY, " atribuição "},
 	{NC, " nãocomercial "},
 	{ND, " semderivações derivações "},
 	{SA, " compartilhaigual "},
-	{REST, " não nao sem uso a compartilha licença "},
+	{REST, " uso a compartilha licença "},
 	/* Italian */
 	{BY, " attribuzione "},
 	{NC, " commerciale "},
@@ -101,7 +104,7 @@ static const struct {
 	{ND, " geenafgeleidewerken geenafleidings afgeleide "},
 	{SA, " gelijkdelen "},
 	{WORLD, " internationaal "},
-	{REST, " niet geen werken gelijk delen licentie "},
+	{REST, " werken gelijk delen licentie "},
 	/* Danish, Norwegian, Swedish */
 	{BY, " navngivelse erkännande "},
 	{NC, " kommerciel ikkekommerciel kommersiell ikkekommersiell ickekommersiell "},
@@ -110,21 +113,21 @@ static const struct {
 	     "bearbetningar ingabearbetningar "},
 	{SA, " delpåsammevilkår vilkår delalika lika "},
 	{WORLD, " internasjonal internationell "},
-	{REST, " ikke icke ingen inga del på samme dela licens lisens "},
+	{REST, " del på samme dela licens lisens "},
 	/* Finnish, Estonian, Hungarian */
 	{BY, " nimeä viitamine meg "},
 	{NC, " kaupallinen eikaupallinen epäkaupallinen mitteäriline el "},
 	{ND, " muutoksia eimuutoksia változtasd "},
 	{SA, " jaasamoin samoin tovább "},
 	{WORLD, " kansainvälinen rahvusvaheline nemzetközi "},
-	{REST, " ei jaa autorile nevezd ne add így "},
+	{REST, " jaa autorile nevezd ne add így "},
 	/* Polish, Czech, Slovak */
 	{BY, " autorstwa původ autora "},
 	{NC, " niekomercyjne komerčně komerčne "},
 	{ND, " zależnych nezpracovávejte díla "},
 	{SA, " warunkach zachovejte zachovajte "},
 	{WORLD, " międzynarodowe mezinárodní medzinárodná "},
-	{REST, " uznanie użycie bez utworów na tych samych licencja uveďte uvedenie "
+	{REST, " uznanie użycie utworów na tych samych licencja uveďte uvedenie "
 	       "neužívejte dílo nezasahujte do licenci licenciu obecná "},
 	/* Slovene, Croatian, Macedonian, Bulgarian */
 	{BY, " avtorstva imenovanje наведиизвор признание "},
@@ -132,14 +135,14 @@ static const struct {
 	{ND, " predelav prerada безадаптиранидела производни "},
 	{SA, " pogoji uvjetima споделяне "},
 	{WORLD, " mednarodna međunarodna "},
-	{REST, " priznanje brez deljenje pod enakimi dijeli istim без споделеното на "},
+	{REST, " priznanje deljenje pod enakimi dijeli istim споделеното на "},
 	/* Romanian, Lithuanian, Greek, Turkish */
 	{BY, " atribuire priskyrimas δημιουργού atıf "},
 	{NC, " necomercial nekomercinis εμπορική gayriticari "},
 	{ND, " jokiųišvestinių παράγωγα türetilemez "},
 	{SA, " identice analogiškasplatinimas διανομή aynılisanslapaylaş "},
 	{WORLD, " internațional internaţional tarptautinė διεθνές uluslararası "},
-	{REST, " fără partajare distribuire în condiții condiţii αναφορά μη χρήση όχι "
+	{REST, " partajare distribuire în condiții condiţii αναφορά χρήση "
 	       "έργα έργο παρόμοια "},
 	/* Russian, Ukrainian */
 	{BY, " авторства атрибуция "},
@@ -156,14 +159,14 @@ static const struct {
 	{ND, " الاشتقاق "},
 	{SA, " بالمثل "},
 	{WORLD, " دولي "},
-	{REST, " المشاع نسب نَسب غير منع الترخيص رخصة "},
+	{REST, " المشاع نسب نَسب منع الترخيص رخصة "},
 	/* Indonesian, Malay, Vietnamese */
 	{BY, " atribusi pengiktirafan công "},
 	{NC, " nonkomersial bukankomersial mại "},
 	{ND, " tanpaturunan tiadaterbitan sinh "},
 	{SA, " berbagiserupa perkongsianserupa "},
 	{WORLD, " internasional antarabangsa quốc "},
-	{REST, " ghi phi thương không phái tế lisensi giấy phép "},
+	{REST, " ghi phi thương phái tế lisensi giấy phép "},
 	/* Swahili */
 	{BY, " utambuzi "},
 	{REST, " leseni ya "},
@@ -273,7 +276,8 @@ static bool take(struct commons *commons, const char *word)
 	if (isdigit((unsigned char)word[0]))
 		return take_digits(commons, word);
 	parts = parts_of(word);
-	if (parts != 0 && !(len == 2 && parts == REST && commons->version[0] != '\0')) {
+	if (parts != 0 &&
+	    !(len == 2 && (parts == REST || parts == NOT) && commons->version[0] != '\0')) {
 		commons->parts |= parts;
 		commons->after_deed = commons->after_deed || strcmp(word, "deed") == 0;
 		return true;
@@ -350,6 +354,8 @@ int catalog_commons_read(const char *text, size_t len, struct catalog_commons *r
 		return -ENOENT;
 	parts = commons.parts & (BY | NC | ND | SA);
 	*ret_commons = (struct catalog_commons){.terms = 0};
+	if ((commons.parts & NOT) != 0 && (parts & (NC | ND)) == 0)
+		return -ENOENT; /* "Nicht unter CC BY 4.0" */
 	if ((commons.parts & ZERO) != 0)
 		return parts == 0 ? 0 : -ENOENT;
 	if ((parts & BY) == 0 || (parts & (ND | SA)) == (ND | SA))

@@ -69,7 +69,8 @@ static const char plain[] =
 static const char limits[] =
 	" "
 	"some most many part parts not never may must other nur ohne nicht kein keine "
-	"hors sauf solo sólo só niet alleen ";
+	"hors sauf pas solo sólo só não niet alleen "
+	"nie tylko není nejsou pouze jen iba len ";
 static const char *const limiting[] = {
 	"only",      "except",       "exclu",     "unless",       "however",     "varies",
 	"vary",      "depend",       "agree",     "terms",        "condition",   "prohib",
@@ -84,7 +85,9 @@ static const char *const limiting[] = {
 	"unlike",    "instead",      "neither",   "few",          "partly",      "partial",
 	"mostly",    "mainly",       "usually",   "generally",    "normally",    "typically",
 	"früher",    "bisher",       "teilweise", "ancien",       "antes",       "anterior",
-	"parcial"};
+	"parcial",   "partiel",      "parzial",   "niedost",      "nieudost",    "częś",
+	"wyłączn",   "niektór",      "dawniej",   "nedost",       "nezveř",      "nezver",
+	"někter",    "niektor"};
 
 static bool is_letter(unsigned char c)
 {
