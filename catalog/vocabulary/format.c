@@ -37,14 +37,16 @@ static bool is_none(struct catalog_span text)
 }
 
 /* Whether a text is a piece of an address, of a portal that took the end of a link for a format:
- * "fr/", "fr/cs/satellite?c=carto".  A media type has one slash, within it. */
+ * "fr/", "fr/cs/satellite?c=carto".  A media type has one slash, within it; "SHP/DBF/PRJ" is a
+ * list. */
 static bool is_path(struct catalog_span text)
 {
 	const uint8_t *slash = memchr(text.bytes, '/', text.len);
 	const uint8_t *last = memrchr(text.bytes, '/', text.len);
+	bool is_list = slash != NULL && isupper(text.bytes[0]);
 
 	return slash != NULL && memchr(text.bytes, ' ', text.len) == NULL &&
-	       (slash != last || last == text.bytes + text.len - 1 ||
+	       ((slash != last && !is_list) || last == text.bytes + text.len - 1 ||
 		memchr(text.bytes, '?', text.len) != NULL);
 }
 

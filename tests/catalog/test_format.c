@@ -36,6 +36,7 @@ static void test_one_format_has_one_name(void **state)
 		{"42", ""},
 		{"fr/", ""}, /* ends of links */
 		{"fr/cs/satellite?c=carto&cid=1278", ""},
+		{"CSV/XLSX/Foo", "CSV/XLSX/Foo"},
 		{"application/vnd.unheard", "application/vnd.unheard"},
 		{"", ""},
 		{".", ""},
