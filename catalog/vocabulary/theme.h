@@ -18,6 +18,7 @@
 #define CATALOG_THEME_KNOWN_MAX  4   /* of them that are remembered */
 #define CATALOG_THEME_TEXT_MAX   200 /* bytes; a longer one is nobody's label */
 
+/* A theme that portals give to nearly anything has neither. */
 struct catalog_theme {
 	const char *code;     /* of the EU's vocabulary, in small letters: "heal"; NULL: none */
 	const char *industry; /* "health"; NULL: none */

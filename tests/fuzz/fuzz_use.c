@@ -42,7 +42,10 @@ static void name_themes(const char *text, size_t len)
 
 	require(count <= CATALOG_THEME_PARTS_MAX);
 	for (size_t i = 0; i < count; i++) {
-		require(themes[i].code != NULL || themes[i].industry != NULL);
+		const char *industry = themes[i].industry, *name;
+
+		require(industry == NULL || catalog_theme_ask(industry, strlen(industry), &name) !=
+						    CATALOG_THEME_ITSELF);
 		require(themes[i].code == NULL || catalog_theme_label(themes[i].code) != NULL);
 	}
 }
