@@ -191,6 +191,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer(text, 400 if "<error" in text else 200, "text/xml")
         if portal == "verse" and rest == "api/search" and query.get("fq") == "isHarvested:false":
             return self.answer(dataverse(query))
+        if portal == "no-surveys" and rest == "index.php/api/catalog/search":
+            return self.answer('{"result": {"found": 0, "total": 0, "limit": 15, "offset": 0, "rows": []}}')
         if portal.endswith("surveys") and rest == "index.php/api/catalog/search":
             return self.answer(nada(query))
         if portal == "surveys" and rest.startswith("index.php/api/catalog/KEN_"):

@@ -85,7 +85,11 @@ jq -e '.new == 3 and ([.notes[] | select(.kind == "source")][0].name == "CSW")' 
 publish 0 verse/ --prefix verse- --withdraw-missing
 jq -e '.new == 3 and ([.notes[] | select(.kind == "source")][0].name == "Dataverse")' out >/dev/null
 
-# A survey archive: its search lists the studies, and each tells more, but for one that is not shown, and one
+# A survey archive that has no study yet.
+publish 0 no-surveys/index.php/api/catalog/search --prefix none-
+jq -e '.new == 0' out >/dev/null
+
+# Of another the search lists the studies, and each tells more, but for one that is not shown, and one
 # of which the server says nothing today.
 publish 0 surveys/ --prefix survey- --withdraw-missing
 jq -e '.new == 5 and ([.notes[] | select(.kind == "source")][0].name == "NADA")' out >/dev/null

@@ -106,6 +106,8 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 	sources->harvests[sources->harvest_count++] = harvest;
 	if (add_harvest(sources, harvest, url) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	if (tools_harvest_count(harvest) == 0)
+		return 0;
 	return tools_publish_own_refuse(call, tools_harvest_page_at(harvest, 0).url,
 					tools_harvest_page_at(harvest, 0).path);
 }
