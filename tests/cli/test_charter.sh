@@ -46,6 +46,7 @@ fedcat charter sign council.txt --dir "$(dir two)" >/dev/null || fail "two canno
 fedcat charter submit council.txt --dir "$(dir two)" >/dev/null || fail "submit"
 within 60 is_at 2 one
 fedcat charter propose --dir "$(dir one)" --suspend two --output suspend.txt >/dev/null || fail "propose to suspend"
+head -c 99999 suspend.txt | fedcat charter show /dev/stdin --dir "$(dir one)" >/dev/null || fail "show what a pipe holds"
 fedcat charter show suspend.txt --dir "$(dir one)" >out
 grep -q "suspend two: nothing after entry" out || fail "not shown: $(cat out)"
 grep -q "Signed by 1 of the 2" out || fail "not counted: $(cat out)"
@@ -59,7 +60,7 @@ fedcat publish more.jsonl --dir "$(dir two)" >/dev/null || fail "publish more"
 within 60 are_equal 50 one two
 { echo "> Dear council,"; sed 's/^/> /' suspend.txt; echo "> Yours"; } >mail.txt # it survives a mail
 fedcat charter sign mail.txt --dir "$(dir two)" >/dev/null || fail "two signs its own suspension"
-fedcat charter submit mail.txt --dir "$(dir one)" >/dev/null || fail "submit the suspension"
+head -c 99999 mail.txt | fedcat charter submit /dev/stdin --dir "$(dir one)" >/dev/null || fail "submit the suspension"
 within 60 is_at 3 two
 within 60 are_equal 40 one two
 fedcat charter show --dir "$(dir two)" | grep -q "two (Institute two), UG, .*, suspended" || fail "not shown as suspended"

@@ -29,6 +29,7 @@
 /* An amendment under way, and the charter that it is to follow. */
 struct draft {
 	struct catalog_charter *charter;
+	struct catalog_buffer text; /* of the file, once it is read */
 	struct catalog_buffer bytes;
 	struct catalog_amendment *amendment; /* borrows from bytes */
 	struct catalog_charter_tally tally;
@@ -37,6 +38,7 @@ struct draft {
 static void close_draft(struct draft *draft)
 {
 	catalog_charter_free(draft->charter);
+	catalog_buffer_close(&draft->text);
 	catalog_buffer_close(&draft->bytes);
 	free(draft->amendment);
 }
@@ -55,18 +57,16 @@ static int judge(const struct tools_call *call, struct draft *draft)
 
 static int read_draft(const struct tools_call *call, const char *path, struct draft *draft)
 {
-	struct catalog_buffer text = {0};
 	struct node_error error;
 	int r, status = tools_call_charter(call, &draft->charter);
 
 	if (status != 0)
 		return status;
-	r = node_datadir_read(path, FILE_BYTES_MAX, &text, &error);
+	r = draft->text.len > 0 ? 0 : node_datadir_read(path, FILE_BYTES_MAX, &draft->text, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	draft->amendment = calloc(1, sizeof *draft->amendment);
-	r = catalog_armour_read(ARMOUR, catalog_buffer_span(&text), &draft->bytes);
-	catalog_buffer_close(&text);
+	r = catalog_armour_read(ARMOUR, catalog_buffer_span(&draft->text), &draft->bytes);
 	if (draft->amendment == NULL)
 		r = -ENOMEM;
 	if (r == 0)
@@ -402,12 +402,13 @@ int tools_command_charter_submit(const struct tools_call *call)
 	struct node_client *client = NULL;
 	struct draft draft = {0};
 	struct catalog_charter *whole;
-	int status = tools_charter_whole_read(call, call->words[0], &whole);
+	int status = tools_charter_whole_read(call, call->words[0], &draft.text, &whole);
 
 	if (status == 0 && whole != NULL)
 		status = tools_charter_whole_submit(call, call->words[0], whole);
 	if (status != 0 || whole != NULL) {
 		catalog_charter_free(whole);
+		close_draft(&draft);
 		return status;
 	}
 	status = read_draft(call, call->words[0], &draft);
@@ -547,7 +548,7 @@ int tools_command_charter_show(const struct tools_call *call)
 	struct draft draft = {0};
 	int status = call->word_count == 0 ? tools_call_charter(call, &draft.charter)
 					   : tools_charter_whole_read(call, call->words[0],
-								      &draft.charter);
+								      &draft.text, &draft.charter);
 
 	if (status == 0 && draft.charter == NULL) {
 		status = read_draft(call, call->words[0], &draft);

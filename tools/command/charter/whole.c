@@ -81,17 +81,15 @@ out:
 }
 
 int tools_charter_whole_read(const struct tools_call *call, const char *path,
-			     struct catalog_charter **ret_charter)
+			     struct catalog_buffer *ret_bytes, struct catalog_charter **ret_charter)
 {
-	struct catalog_buffer bytes = {0};
 	struct node_error error;
-	int r = node_datadir_read(path, CATALOG_CHARTER_BYTES_MAX, &bytes, &error);
+	int r = node_datadir_read(path, CATALOG_CHARTER_BYTES_MAX, ret_bytes, &error);
 
 	*ret_charter = NULL;
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	r = catalog_charter_new(catalog_buffer_span(&bytes), ret_charter);
-	catalog_buffer_close(&bytes);
+	r = catalog_charter_new(catalog_buffer_span(ret_bytes), ret_charter);
 	if (r == -ENOMEM)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (r != 0)

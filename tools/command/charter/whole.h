@@ -6,8 +6,10 @@
 #include "tools/command/call.h"
 
 /* Read and verify the charter in the file at path, which the caller owns; NULL if the file holds
- * something else.  Returns 0 or an exit status. */
+ * something else.  ret_bytes, which is empty, gets what it holds: a pipe can be read only once.
+ * Returns 0 or an exit status. */
 int tools_charter_whole_read(const struct tools_call *call, const char *path,
+			     struct catalog_buffer *ret_bytes,
 			     struct catalog_charter **ret_charter);
 
 /* Hand the node what the charter decides that it does not know, and print what came of it: for one
