@@ -125,7 +125,7 @@ static const struct node_http_route *find_route(const char *path, size_t len,
 {
 	const struct node_http_route *route = first_that_fits(path, len, ret_names);
 
-	if (route != NULL || len < 2 || path[len - 1] != '/')
+	if (route != NULL || len < 2 || path[len - 1] != '/' || path[len - 2] == '/')
 		return route;
 	/* People type the address of a page with a slash at the end. */
 	route = first_that_fits(path, len - 1, ret_names);

@@ -145,6 +145,8 @@ static void test_who_mistypes_a_page_gets_a_page(void **state)
 	(void)state;
 	get("/listing/nbs");
 	expect(404, "Content-Type: text/html");
+	get("//");
+	expect(404, "Content-Type: ");
 	get("/members/");
 	expect(200, "Content-Type: text/html");
 	get("/members/nbs/");
