@@ -196,32 +196,31 @@ static const char *url_of(struct catalog_reader_build *build, const struct catal
 {
 	/* {"@type": "Document", "title": ..., "accessURL": ...} */
 	const char *text = catalog_value_text(catalog_value_get(value, "accessURL"));
+	struct catalog_buffer target = {0};
 	char number[32];
 	int r;
 
 	if (text == NULL)
 		text = catalog_reader_build_iri(value, number);
 	room->len = 0;
-	if (text != NULL && catalog_reader_relative_is_local(text)) {
+	if (text == NULL || catalog_reader_relative_is_local(text)) {
 		*ret_changed = true;
 		return NULL;
 	}
-	r = text == NULL ? -ENOENT : catalog_reader_redirect_find(text, room);
-	if (r != -ENOENT) {
-		check(build, r);
+	r = catalog_reader_redirect_find(text, &target);
+	if (r == 0) {
+		text = (const char *)target.bytes;
 		*ret_changed = true;
-		return build->error < 0 ? NULL : (const char *)room->bytes;
 	}
-	if (text != NULL && catalog_url_check(text) == 0) {
-		check(build, catalog_buffer_append(room, text, strlen(text) + 1));
-		return build->error < 0 ? NULL : (const char *)room->bytes;
+	if (r != -ENOMEM && catalog_url_check(text) == 0) {
+		r = catalog_buffer_append(room, text, strlen(text) + 1);
+	} else if (r != -ENOMEM) {
+		r = catalog_url_repair(text, room);
+		*ret_changed = true;
 	}
-	*ret_changed = true;
-	if (text == NULL)
-		return NULL;
-	r = catalog_url_repair(text, room);
+	catalog_buffer_close(&target);
 	check(build, r);
-	return r == 0 ? (const char *)room->bytes : NULL;
+	return r == 0 && build->error == 0 ? (const char *)room->bytes : NULL;
 }
 
 CATALOG_READER_FIELD(url)

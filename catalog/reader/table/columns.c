@@ -26,6 +26,7 @@
 
 #define SPACE       " \t\r\n"
 #define COUNTED_MIN 3  /* rows that show that a column counts them */
+#define FALLS_SHARE 4  /* one of so many rows may have been moved */
 #define GAP_MAX     10 /* how far the last number of a short table may be from the rows' */
 
 /* --- the header ------------------------------------------------------------------------ */
@@ -530,6 +531,8 @@ static void look_at_count(struct catalog_reader_column *column, const char *text
 	if (end == text || strcmp(end + (*end == '.'), "") != 0)
 		column->has_other_than_integers = true;
 	column->integers++;
+	column->falls += number <= column->last && number > 1; /* each section may begin with 1 */
+	column->last = number;
 	column->largest = number > column->largest ? number : column->largest;
 	/* From 0, as pandas does. */
 	if (strcmp(text, "0") == 0 && column->counted == 0 && !column->is_from_zero) {
@@ -596,7 +599,9 @@ static bool counts_rows(const struct catalog_reader_column *column)
 	bool is_named = catalog_reader_guess_counts(column);
 
 	return (!column->is_other_than_count && column->counted >= (is_named ? 1 : COUNTED_MIN)) ||
-	       (is_named && column->has_name && !column->has_other_than_integers &&
+	       (is_named && column->has_name && catalog_date_check(column->name) != 0 &&
+		!column->has_other_than_integers &&
+		column->falls <= column->integers / FALLS_SHARE &&
 		column->largest <= 2 * column->integers + GAP_MAX);
 }
 

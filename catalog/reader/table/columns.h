@@ -53,6 +53,8 @@ struct catalog_reader_column {
 	bool is_other_than_count, is_from_zero;
 	size_t integers; /* how many cells are one, and the largest of them */
 	unsigned long largest;
+	unsigned long last; /* the one before, and how many were no larger than theirs */
+	size_t falls;
 	bool has_other_than_integers;
 	size_t dates[CATALOG_DATE_ORDER_NONE]; /* how many speak for each order */
 	char unclear_date[24];                 /* one of them, unclear if any is */

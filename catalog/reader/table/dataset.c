@@ -29,8 +29,10 @@ struct catalog_reader_dataset {
 	struct catalog_value *record;
 	struct catalog_value *parts[CATALOG_READER_PROPERTY_PARTS]; /* maps, made when needed */
 	struct catalog_value *files[CATALOG_LISTING_DISTRIBUTIONS_MAX];
-	size_t file_count, row_files;  /* in all; before the row that is being added */
-	size_t first_files;            /* of the first row, once there is another */
+	size_t file_count, row_files; /* in all; before the row that is being added */
+	size_t first_files;           /* of the first row, once there is another */
+	/* Of the row: how many links beyond the first "Link 1", "Link 2", ... have. */
+	uint16_t more_links[CATALOG_LISTING_DISTRIBUTIONS_MAX];
 	struct catalog_value *unknown; /* what no property is named for */
 	const char *access;            /* "Open data: yes"; NULL: not told */
 	int error;
@@ -61,6 +63,23 @@ static void add(struct catalog_reader_dataset *dataset, struct catalog_value *ma
 
 /* --- cells ------------------------------------------------------------------------------- */
 
+/* The place among the files of value i of a cell: behind all links of columns with lower numbers.
+ */
+static size_t place_file(struct catalog_reader_dataset *dataset,
+			 const struct catalog_reader_header *header, size_t i)
+{
+	size_t nth = header->number > 0 ? header->number - 1 : 0,
+	       place = dataset->row_files + nth + i;
+
+	if (place >= CATALOG_LISTING_DISTRIBUTIONS_MAX)
+		return place;
+	if (header->property->kind == CATALOG_READER_PROPERTY_LINK && i > dataset->more_links[nth])
+		dataset->more_links[nth] = (uint16_t)i;
+	for (size_t k = 0; k < nth; k++)
+		place += dataset->more_links[k];
+	return place;
+}
+
 /* The map that value i of a cell goes to. */
 static struct catalog_value *map_for(struct catalog_reader_dataset *dataset,
 				     const struct catalog_reader_header *header, size_t i)
@@ -71,7 +90,7 @@ static struct catalog_value *map_for(struct catalog_reader_dataset *dataset,
 	if (part == CATALOG_READER_PROPERTY_DATASET)
 		return dataset->record;
 	if (part == CATALOG_READER_PROPERTY_DISTRIBUTION) {
-		i += dataset->row_files + (header->number > 0 ? header->number - 1 : 0);
+		i = place_file(dataset, header, i);
 		if (i >= CATALOG_LISTING_DISTRIBUTIONS_MAX)
 			return NULL;
 		map = &dataset->files[i];
@@ -313,7 +332,7 @@ static void put_text(struct catalog_reader_dataset *dataset,
 	struct catalog_buffer room = {0};
 
 	if (property->kind != CATALOG_READER_PROPERTY_LINK &&
-	    catalog_reader_values_are_looked_up(text)) {
+	    catalog_reader_values_are_looked_up(property, text)) {
 		check(dataset, catalog_reader_values_looked_up(text, &room));
 		text = dataset->error == 0 ? (const char *)room.bytes : "";
 	}
@@ -333,11 +352,15 @@ static void name_file(struct catalog_reader_dataset *dataset,
 {
 	struct catalog_span format = catalog_format_find(column->name, strlen(column->name));
 	bool is_format = format.len > 0 && format.bytes != (const uint8_t *)column->name;
-	struct catalog_value *file = map_for(dataset, &column->header, 0);
 	const char *key = is_format ? "format" : "title";
+	struct catalog_value *file;
 
-	if (file != NULL && catalog_value_get(file, key) == NULL)
-		add(dataset, file, key, catalog_value_new_string(column->name));
+	for (size_t i = 0; (file = map_for(dataset, &column->header, i)) != NULL; i++) {
+		if (catalog_value_get(file, key) == NULL)
+			add(dataset, file, key, catalog_value_new_string(column->name));
+		if (i == dataset->more_links[column->header.number - 1])
+			break;
+	}
 }
 
 /* Whether a cell cannot be what its column holds: a file of which nobody says where it lies, "12
@@ -381,6 +404,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 	const struct catalog_reader_columns *columns = dataset->columns;
 
 	dataset->row_files = dataset->file_count;
+	memset(dataset->more_links, 0, sizeof dataset->more_links);
 	for (size_t i = 0; i < columns->count && dataset->error == 0; i++) {
 		const struct catalog_reader_column *column = &columns->columns[i];
 		char room[32];

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/among.h"
 #include "catalog/iri.h"
 #include "catalog/reader/table/box.h"
 #include "catalog/reader/table/links.h"
@@ -83,12 +84,16 @@ size_t catalog_reader_values_len(const struct catalog_reader_column *column, con
 	return len;
 }
 
-bool catalog_reader_values_are_looked_up(const char *text)
+bool catalog_reader_values_are_looked_up(const struct catalog_reader_property *property,
+					 const char *text)
 {
+	/* Elsewhere, as in a description or a licence, a link is what somebody wants to say. */
+	static const char names[] = "keyword theme type language frequency spatial creator contact "
+				    "contact.name publisher.name distribution.format";
 	size_t digits = strspn(text, DIGITS);
 	const char *last = strrchr(text, '#');
 
-	return strstr(text, NOTION) != NULL ||
+	return (strstr(text, NOTION) != NULL && catalog_among_words(property->name, names)) ||
 	       (digits > 0 && strncmp(text + digits, ";#", 2) == 0) ||
 	       (last != NULL && last - text > 1 && last[-1] == ';' && last[1] != '\0' &&
 		last[1 + strspn(last + 1, DIGITS)] == '\0');
@@ -128,6 +133,8 @@ bool catalog_reader_values_are_close(const char *text)
 {
 	const char *comma = strchr(text, ',');
 
+	if (strchr(text, '(') != NULL || strstr(text, "://") != NULL)
+		return false; /* "Population (age,sex)" */
 	while (comma != NULL && comma[1] != '\0' && strchr(SPACE DIGITS, comma[1]) == NULL) {
 		comma = strchr(comma + 1, ',');
 		if (comma == NULL)

@@ -21,8 +21,10 @@ size_t catalog_reader_values_len(const struct catalog_reader_column *column, con
 				 size_t len);
 
 /* Whether text holds the numbers by which SharePoint refers to other lists, "3;#Water;#5;#Health",
- * or the links by which Notion does: "Water (https://www.notion.so/Water-0a1b)". */
-bool catalog_reader_values_are_looked_up(const char *text);
+ * or, where names are wanted, the links by which Notion does: "Water
+ * (https://www.notion.so/Water-0a1b)". */
+bool catalog_reader_values_are_looked_up(const struct catalog_reader_property *property,
+					 const char *text);
 
 /* Append such a text without them, "Water;#Health", and a NUL.  Returns 0, -ENOMEM. */
 int catalog_reader_values_looked_up(const char *text, struct catalog_buffer *buffer);

@@ -14,7 +14,8 @@
 
 #define SIGNS " \t\r\n_./:;,'\"()[]{}*-&|"
 
-#define TEXT_BYTES (2 * CATALOG_READER_NAMES_BYTES_MAX)
+#define TEXT_BYTES       (2 * CATALOG_READER_NAMES_BYTES_MAX)
+#define CODE_LETTERS_MAX 2 /* of a script without spaces */
 
 /* When something was, is, or is said to be. */
 #define DATE                                                                                       \
@@ -327,10 +328,16 @@ bool catalog_reader_words_is_date(const char *text)
 	       catalog_date_repair_ordered(text, CATALOG_DATE_ORDER_MONTH, date) == 0;
 }
 
-/* "WQ-12", "2021", "12.5": one word with a digit. */
+/* "WQ-12", "2021", "第3号": one word with a digit.  Chinese, Japanese and Thai, whose letters take
+ * three bytes, have no spaces to tell words by: "2020年人口普查" is several. */
 static bool is_code(const char *text)
 {
-	return strpbrk(text, "0123456789") != NULL && strpbrk(text, " _") == NULL;
+	size_t letters = 0;
+
+	for (const char *at = text; *at != '\0'; at++)
+		letters += (unsigned char)*at >= 0xe0;
+	return letters <= CODE_LETTERS_MAX && strpbrk(text, "0123456789") != NULL &&
+	       strpbrk(text, " _") == NULL;
 }
 
 /* Whether a cell may be of a property: of those that a date or an address is asked of, the others

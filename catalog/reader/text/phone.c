@@ -19,11 +19,16 @@
 static size_t announced_by(const char *text, size_t end)
 {
 	static const char *const words[] = {
-		"telephone", "téléphone", "telefono",   "teléfono", "telefone", "telefon", "phone",
-		"mobile",    "simu",      "telepon",    "телефон",  "هاتف",     "电话",    "電話",
-		"mob",       "cell",      "fon",        "tél",      "tel",      "тел",     "ph",
-		"Тел",       "Телефон",   "τηλ",        "Τηλ",      "טל",       "טל'",     "تلفن",
-		"전화",      "โทร",       "điện thoại", "ĐT",       "puh",      "tlf"};
+		"telephone",    "téléphone", "telefono",     "teléfono",
+		"telefone",     "telefon",   "phone",        "mobile",
+		"simu",         "telepon",   "телефон",      "هاتف",
+		"电话",         "電話",      "mob",          "cell",
+		"fon",          "tél",       "tel",          "тел",
+		"ph",           "Тел",       "Телефон",      "τηλ",
+		"Τηλ",          "טל",        "טל'",          "تلفن",
+		"전화",         "โทร",       "điện thoại",   "ĐT",
+		"puh",          "tlf",       "phone number", "telephone number",
+		"telefonnummer"};
 	size_t word_end = end;
 
 	while (word_end > 0 && strchr(" .:", text[word_end - 1]) != NULL)
@@ -52,6 +57,24 @@ static size_t measure(const char *text, size_t begin, size_t *ret_digits)
 	return last;
 }
 
+/* "01.02.2020" begins as a number does. */
+static bool is_day(const char *text, size_t len)
+{
+	return len == strlen("01.02.2020") && strchr("./-", text[2]) != NULL &&
+	       text[5] == text[2] &&
+	       (strncmp(text + 6, "19", 2) == 0 || strncmp(text + 6, "20", 2) == 0);
+}
+
+/* Whether text[at] is within a link: "https://example.org/contact/0231987654". */
+static bool is_in_link(const char *text, size_t at)
+{
+	size_t begin = at;
+
+	while (begin > 0 && strchr(" \t\r\n,;|", text[begin - 1]) == NULL)
+		begin--;
+	return memmem(text + begin, at - begin, "://", 3) != NULL;
+}
+
 int catalog_reader_phone_find(const char *text, size_t *ret_begin, size_t *ret_len,
 			      char ret_phone[CATALOG_READER_PHONE_BYTES])
 {
@@ -71,6 +94,8 @@ int catalog_reader_phone_find(const char *text, size_t *ret_begin, size_t *ret_l
 		if (digits < (word > 0 ? ANNOUNCED_MIN : DIGITS_MIN) || digits > DIGITS_MAX ||
 		    (!is_dialled && word == 0) || len >= CATALOG_READER_PHONE_BYTES ||
 		    (text[i + len] != '\0' && strchr(" \t\r\n,;)/|>", text[i + len]) == NULL))
+			continue;
+		if (word == 0 && (is_day(text + i, len) || is_in_link(text, i)))
 			continue;
 		memcpy(ret_phone, text + i, len);
 		ret_phone[len] = '\0';

@@ -63,15 +63,18 @@ static int append_resolved(const char *name, struct catalog_buffer *target)
 }
 
 /* Append where a hyperlink of Access leads, "Wells#https://example.org/a#" or "#https://...#": no
- * address has two such signs. */
+ * address has two such signs.  Behind the second stands the fragment. */
 static int append_of_access(const char *text, struct catalog_buffer *target)
 {
 	const char *begin = strcasestr(text, "#http");
-	size_t len = begin == NULL ? 0 : strcspn(begin + 1, "#");
+	size_t len = begin == NULL ? 0 : strcspn(begin + 1, "#"), fragment;
 
-	return len == 0 || begin[1 + len] == '\0' || strpbrk(begin, " \t\r\n") != NULL
-		       ? -ENOENT
-		       : catalog_buffer_print(target, "%.*s%c", (int)len, begin + 1, '\0');
+	if (len == 0 || begin[1 + len] == '\0' || memmem(begin, len, "://", 3) == NULL ||
+	    strpbrk(begin, " \t\r\n") != NULL)
+		return -ENOENT;
+	fragment = strcspn(begin + 2 + len, "#");
+	len += fragment > 0 ? 1 + fragment : 0;
+	return catalog_buffer_print(target, "%.*s%c", (int)len, begin + 1, '\0');
 }
 
 int catalog_reader_redirect_find(const char *url, struct catalog_buffer *ret_target)

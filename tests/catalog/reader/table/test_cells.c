@@ -311,6 +311,93 @@ static void test_hyperlinks_of_access_are_links(void **state)
 	reading_close(&reading);
 }
 
+static void test_a_link_within_another_is_checked_like_any(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	reading_of("id,title,link\n1,Wells,Map#https://a.example/app#/page/4#\n2,Lakes,a#http#\n"
+		   "3,Ponds,x#http://a.example/<b>#\n"
+		   "4,Bogs,https://www.google.com/url?q=https://a.example/a%20b&sa=D\n",
+		   &reading);
+	assert_string_equal(reading.ids, "1 2 3 4 ");
+	reading_has(&reading, 0, "landingPage", "\"https://a.example/app#/page/4\"");
+	reading_has(&reading, 1, "landingPage", NULL);
+	reading_has(&reading, 2, "landingPage", "\"http://a.example/%3Cb%3E\"");
+	reading_has(&reading, 3, "landingPage", "\"https://a.example/a%20b\"");
+	reading_close(&reading);
+}
+
+static void test_links_and_brackets_stay_whole(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	reading_of("title;theme;description\n"
+		   "Wells;Population (age,sex);Method (https://www.notion.so/a/M-1) and results.\n"
+		   "Lakes;https://a.example/themes/a,b;All\n",
+		   &reading);
+	reading_has(&reading, 0, "theme", "[\"Population (age,sex)\"]");
+	reading_has(&reading, 0, "description",
+		    "{\"und\":\"Method (https://www.notion.so/a/M-1) and results.\"}");
+	reading_has(&reading, 1, "theme", "[\"https://a.example/themes/a,b\"]");
+	reading_close(&reading);
+}
+
+static void test_links_and_days_are_no_telephone_numbers(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	reading_of("title;contact\nWells;https://a.example/contact/0231987654\n"
+		   "Lakes;Data team, since 01.02.2020\nPonds;Phone number: 0231 9876543\n",
+		   &reading);
+	reading_has(&reading, 0, "contact", "[{\"url\":\"https://a.example/contact/0231987654\"}]");
+	reading_has(&reading, 1, "contact", "[{\"name\":\"Data team, since 01.02.2020\"}]");
+	reading_has(&reading, 2, "contact", "[{\"phone\":\"0231 9876543\"}]");
+	reading_close(&reading);
+}
+
+static void test_each_link_of_each_column_is_a_file(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	reading_of("title,url,CSV,XLSX\n"
+		   "Wells,https://a.example/,https://a.example/1 | "
+		   "https://a.example/2,https://a.example/3\n",
+		   &reading);
+	reading_has(&reading, 0, "distribution",
+		    "[{\"accessURL\":\"https://a.example/1\",\"format\":\"CSV\"},"
+		    "{\"accessURL\":\"https://a.example/2\",\"format\":\"CSV\"},"
+		    "{\"accessURL\":\"https://a.example/3\",\"format\":\"XLSX\"}]");
+	reading_close(&reading);
+}
+
+static void test_small_numbers_need_not_count_the_rows(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	reading_of("title,description,N,2021\nWells,All,12,3\nLakes,All,8,5\nPonds,All,5,1\n",
+		   &reading);
+	reading_has(&reading, 0, "extra", "{\"2021\":\"3\",\"N\":\"12\"}");
+	reading_close(&reading);
+}
+
+static void test_a_chinese_title_may_have_digits(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	reading_of("成果名称,说明,更新频率,格式,下载地址\n"
+		   "2020年人口普查,全市人口,每年,CSV,https://a.example/a.csv\n"
+		   "PM2.5监测数据,空气质量,每天,CSV,https://a.example/b.csv\n",
+		   &reading);
+	reading_has(&reading, 0, "title", "{\"und\":\"2020年人口普查\"}");
+	reading_close(&reading);
+}
+
 static void test_rows_of_totals_are_none_in_any_language(void **state)
 {
 	static const char *const words[] = {"TOPLAM", "Razem",  "Összesen",
@@ -344,4 +431,10 @@ TEST_MAIN("catalog/reader_cells", cmocka_unit_test(test_lists_have_the_separator
 	  cmocka_unit_test(test_numbers_that_were_cut_name_nothing),
 	  cmocka_unit_test(test_lists_have_the_signs_of_their_programs),
 	  cmocka_unit_test(test_hyperlinks_of_access_are_links),
+	  cmocka_unit_test(test_a_link_within_another_is_checked_like_any),
+	  cmocka_unit_test(test_links_and_brackets_stay_whole),
+	  cmocka_unit_test(test_links_and_days_are_no_telephone_numbers),
+	  cmocka_unit_test(test_each_link_of_each_column_is_a_file),
+	  cmocka_unit_test(test_small_numbers_need_not_count_the_rows),
+	  cmocka_unit_test(test_a_chinese_title_may_have_digits),
 	  cmocka_unit_test(test_rows_of_totals_are_none_in_any_language))
