@@ -17,22 +17,30 @@ struct catalog_plain {
 	uint8_t stops[CATALOG_PLAIN_STOPS], below;
 };
 
-/* The first of sixteen bytes that ends it; 16 if none does. */
-static inline size_t catalog_plain_end(const uint8_t *bytes, const struct catalog_plain *plain)
+typedef uint8_t catalog_plain_sixteen __attribute__((vector_size(CATALOG_PLAIN_BYTES)));
+
+/* The first of sixteen bytes that is not 0; 16 if all are. */
+static inline size_t catalog_plain_first(catalog_plain_sixteen marks)
 {
-	typedef uint8_t sixteen __attribute__((vector_size(CATALOG_PLAIN_BYTES)));
-	sixteen held, ends;
 	uint64_t halves[2];
 
-	memcpy(&held, bytes, sizeof held);
-	ends = (sixteen)(held < plain->below);
-	for (size_t i = 0; i < CATALOG_PLAIN_STOPS; i++)
-		ends |= (sixteen)(held == plain->stops[i]);
-	memcpy(halves, &ends, sizeof halves);
+	memcpy(halves, &marks, sizeof halves);
 	if (halves[0] != 0)
 		return (size_t)__builtin_ctzll(le64toh(halves[0])) / 8;
 	return halves[1] != 0 ? 8 + (size_t)__builtin_ctzll(le64toh(halves[1])) / 8
 			      : CATALOG_PLAIN_BYTES;
+}
+
+/* The first of sixteen bytes that ends it; 16 if none does. */
+static inline size_t catalog_plain_end(const uint8_t *bytes, const struct catalog_plain *plain)
+{
+	catalog_plain_sixteen held, ends;
+
+	memcpy(&held, bytes, sizeof held);
+	ends = (catalog_plain_sixteen)(held < plain->below);
+	for (size_t i = 0; i < CATALOG_PLAIN_STOPS; i++)
+		ends |= (catalog_plain_sixteen)(held == plain->stops[i]);
+	return catalog_plain_first(ends);
 }
 
 /* How many of bytes[0..len) come before the first that ends it; len if none does. */

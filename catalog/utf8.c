@@ -70,12 +70,35 @@ bool catalog_utf8_is_space(uint32_t character)
 	       character == 0x3000;
 }
 
+/* Its last bytes are looked at together, some of them again: most texts are short. */
+static bool is_ascii(const char *text, size_t len)
+{
+	uint64_t all = 0, eight;
+	uint32_t four[2];
+
+	if (len < sizeof *four)
+		return len == 0 || ((text[0] | text[len / 2] | text[len - 1]) & 0x80) == 0;
+	if (len < sizeof eight) {
+		memcpy(&four[0], text, sizeof *four);
+		memcpy(&four[1], text + len - sizeof *four, sizeof *four);
+		return ((four[0] | four[1]) & UINT32_C(0x80808080)) == 0;
+	}
+	for (size_t i = 0; i < len - sizeof eight; i += sizeof eight) {
+		memcpy(&eight, text + i, sizeof eight);
+		all |= eight;
+	}
+	memcpy(&eight, text + len - sizeof eight, sizeof eight);
+	return ((all | eight) & UINT64_C(0x8080808080808080)) == 0;
+}
+
 int catalog_utf8_check(const char *text, size_t len)
 {
 	static const uint64_t highs = UINT64_C(0x8080808080808080);
 	uint32_t character;
 	size_t i = 0;
 
+	if (is_ascii(text, len))
+		return 0;
 	while (i < len) {
 		uint64_t eight;
 		int count;

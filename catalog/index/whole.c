@@ -1,6 +1,5 @@
 #include "catalog/index/whole.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdbool.h>
 #include <string.h>
@@ -190,7 +189,7 @@ struct name {
 static void take_letter(struct name *name, uint8_t letter)
 {
 	name->hash = (name->hash ^ letter) * FNV_PRIME;
-	name->digit = name->digit || isdigit(letter);
+	name->digit |= (uint8_t)(letter - '0') < 10;
 	if (name->len < sizeof name->bytes)
 		name->bytes[name->len] = letter;
 	name->len++;
@@ -217,10 +216,10 @@ static bool take_ascii(struct catalog_span name, struct name *made)
 	for (size_t i = 0, own = 0; all < 0x80 && i < name.len; i++) {
 		uint8_t c = name.bytes[i];
 
-		if (!isalnum(c))
+		if ((uint8_t)((c | 0x20) - 'a') >= 26 && (uint8_t)(c - '0') >= 10)
 			own = 0;
 		else if (own++ < CATALOG_INDEX_TEXT_WORD_BYTES_MAX) /* the rest of a word is cut */
-			take_letter(made, (uint8_t)tolower(c));
+			take_letter(made, c | 0x20);                /* which digits have set, too */
 	}
 	return all < 0x80;
 }

@@ -126,6 +126,9 @@ EXTRA_DIST += %D%/index/asking.h
 UNIT_TESTS += %D%/index/test_detect
 %C%_index_test_detect_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/index/test_text
+%C%_index_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/index/test_words
 %C%_index_test_words_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/index/test_index_query

@@ -4,6 +4,7 @@
 #include "catalog/index/text/detect.h"
 
 #include <endian.h>
+#include <pthread.h>
 #include <string.h>
 
 #include <unicode/utf8.h>
@@ -143,14 +144,60 @@ static const struct small *find_small(const char *bytes, size_t len)
 	return low < SMALLS ? &smalls[low] : NULL;
 }
 
+/* A word as one number, letter by letter. */
+static uint64_t add_letter(uint64_t word, char letter)
+{
+	return word << 8 | (uint8_t)letter;
+}
+
+static uint64_t letters_of(const char *bytes, size_t len)
+{
+	uint64_t word = 0;
+
+	for (size_t i = 0; i < len; i++)
+		word = add_letter(word, bytes[i]);
+	return word;
+}
+
+/* The small words again, by their hash: each word of a text is looked for.  0 is none. */
+#define PLACE_BITS 11
+_Static_assert(SMALLS <= (1u << PLACE_BITS) / 4, "most places are free");
+static struct place {
+	uint64_t word;
+	uint32_t languages;
+} places[1u << PLACE_BITS];
+
+/* The place of a word, or the free one where it would be. */
+static struct place *place_of(uint64_t word)
+{
+	size_t at = word * UINT64_C(0x9e3779b97f4a7c15) >> (64 - PLACE_BITS);
+
+	while (places[at].word != word && places[at].word != 0)
+		at = (at + 1) % (1u << PLACE_BITS);
+	return &places[at];
+}
+
+static void make_places(void)
+{
+	for (size_t i = 0; i < SMALLS; i++) {
+		uint64_t word = letters_of(smalls[i].word, strlen(smalls[i].word));
+
+		*place_of(word) = (struct place){word, smalls[i].languages};
+	}
+}
+
+static void need_places(void)
+{
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+
+	(void)pthread_once(&once, make_places); /* 0 with what is right */
+}
+
 /* The languages in which a word is small. */
 static uint32_t languages_of(const char *bytes, size_t len)
 {
-	const struct small *small = find_small(bytes, len);
-
-	return small != NULL && small->word[len] == '\0' && memcmp(small->word, bytes, len) == 0
-		       ? small->languages
-		       : 0;
+	need_places();
+	return len < WORD_BYTES ? place_of(letters_of(bytes, len))->languages : 0;
 }
 
 /* Whether any language of a set of those here is in a set of catalog/index/text/text, or a tag's.
@@ -322,9 +369,10 @@ static const char *by_script(const unsigned counts[SCRIPTS], unsigned latin)
 
 /* --- a text ------------------------------------------------------------------------------- */
 
-static void count_word(const char *word, size_t len, unsigned counts[COUNT])
+static void count_word(uint64_t word, size_t len, unsigned counts[COUNT])
 {
-	for (uint32_t left = languages_of(word, len); left != 0; left &= left - 1)
+	for (uint32_t left = len < WORD_BYTES ? place_of(word)->languages : 0; left != 0;
+	     left &= left - 1)
 		counts[__builtin_ctz(left)]++;
 }
 
@@ -349,9 +397,10 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 {
 	size_t len = bytes.len < DETECT_BYTES ? bytes.len : DETECT_BYTES, own = 0;
 	unsigned words[COUNT] = {0}, counts[SCRIPTS] = {0}, latin = 0;
-	char word[WORD_BYTES];
+	uint64_t word = 0;
 	const char *tag;
 
+	need_places();
 	for (size_t i = 0; i < len;) {
 		UChar32 c = bytes.bytes[i];
 		char letter = '\0';
@@ -366,13 +415,13 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 		}
 		if (letter != '\0') {
 			latin++;
-			if (own < sizeof word)
-				word[own++] = letter;
+			word = add_letter(word, letter);
+			own++;
 			continue;
 		}
 		if (own > 0)
 			count_word(word, own, words);
-		own = 0;
+		word = own = 0;
 		if (c >= scripts[0].first) {
 			size_t script = script_of(c);
 

@@ -4,8 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PLACES 16384u
-#define WAYS   2 /* places that a word may be at, the newest first */
+#define PLACES     16384u
+#define WAYS       2  /* places that a word may be at, the newest first */
+#define LINE_BYTES 64 /* that a processor fetches at once */
 
 struct catalog_index_known {
 	struct catalog_index_known_word words[PLACES];
@@ -51,6 +52,15 @@ static bool is_of(const struct catalog_index_known_word *word, uint8_t language,
 	for (size_t i = 0; i < sizeof key->written / sizeof *key->written; i++)
 		other |= word->key.written[i] ^ key->written[i];
 	return other == 0;
+}
+
+void catalog_index_known_expect(struct catalog_index_known *known, uint8_t language,
+				const struct catalog_index_known_key *key)
+{
+	const char *places = (const char *)places_of(known, language, key);
+
+	for (size_t at = 0; at < WAYS * sizeof *known->words; at += LINE_BYTES)
+		__builtin_prefetch(places + at);
 }
 
 struct catalog_index_known_word *catalog_index_known_find(struct catalog_index_known *known,

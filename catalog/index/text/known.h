@@ -35,6 +35,10 @@ void catalog_index_known_free(struct catalog_index_known *known); /* NULL is all
 /* Write a word as a key; false if it is too long to be kept. */
 bool catalog_index_known_write(struct catalog_span bytes, struct catalog_index_known_key *ret_key);
 
+/* Say that a word will soon be looked for: the processor fetches its places meanwhile. */
+void catalog_index_known_expect(struct catalog_index_known *known, uint8_t language,
+				const struct catalog_index_known_key *key);
+
 /* What is kept of a word, until another is; NULL if nothing is. */
 struct catalog_index_known_word *
 catalog_index_known_find(struct catalog_index_known *known, uint8_t language,

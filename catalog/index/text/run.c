@@ -1,7 +1,11 @@
 #include "catalog/index/text/run.h"
 
+#include <string.h>
+
 #include <unicode/uchar.h>
 #include <unicode/utf8.h>
+
+#include "catalog/plain.h"
 
 #define RUN_BYTES_MAX CATALOG_INDEX_RUN_BYTES_MAX
 
@@ -46,13 +50,23 @@ bool catalog_index_run_is_hyphen(struct catalog_span text, size_t i)
 {
 	UChar32 c, next;
 
-	if (i >= text.len)
+	if (i >= text.len || (text.bytes[i] != '-' && text.bytes[i] < 0x80))
 		return false;
 	U8_NEXT(text.bytes, i, text.len, c);
 	if ((c != '-' && c != 0x2010 && c != 0x2011) || i >= text.len)
 		return false;
 	U8_NEXT(text.bytes, i, text.len, next);
 	return next >= 0 && is_of_word(next) && !is_dense(next);
+}
+
+/* How many of sixteen bytes are letters and digits of ASCII, from the first on. */
+static size_t count_plain(const uint8_t *bytes)
+{
+	catalog_plain_sixteen held;
+
+	memcpy(&held, bytes, sizeof held);
+	return catalog_plain_first(
+		(catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
 }
 
 /* Where the run that begins at start ends; *ret_next is where to go on. */
@@ -63,7 +77,9 @@ static size_t find_end(struct catalog_span text, size_t start, struct catalog_in
 	size_t stop = text.len - start < most ? text.len : start + most;
 
 	*run = (struct catalog_index_run){.ascii = true};
-	while (end < stop && plain[text.bytes[end]]) /* most are no more than that */
+	if (stop - start >= CATALOG_PLAIN_BYTES) /* most are no more than that */
+		end += count_plain(text.bytes + start);
+	while (end < stop && plain[text.bytes[end]])
 		end++;
 	next = end;
 	while (next < stop) {
@@ -91,8 +107,13 @@ static size_t find_end(struct catalog_span text, size_t start, struct catalog_in
 bool catalog_index_run_next(struct catalog_span text, size_t *at, struct catalog_index_run *ret_run)
 {
 	while (*at < text.len) {
-		size_t start = *at, end = find_end(text, start, ret_run, at);
+		size_t start = *at, end;
 
+		if (text.bytes[start] == ' ') {
+			++*at;
+			continue;
+		}
+		end = find_end(text, start, ret_run, at);
 		if (end > start) {
 			ret_run->bytes = (struct catalog_span){text.bytes + start, end - start};
 			*at = end;

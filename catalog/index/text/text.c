@@ -26,6 +26,7 @@
 /* UTF-16 units of the folded form of a run: NFKC makes at most 18 of one, and NFD 4 of one. */
 #define UNITS_MAX (CATALOG_INDEX_RUN_BYTES_MAX * 18)
 
+#define AHEAD      16 /* runs that are found before the first of them is given */
 #define LANGUAGES  CATALOG_INDEX_STEM_LANGUAGES
 #define WORD_BYTES CATALOG_INDEX_TEXT_WORD_BYTES_MAX
 _Static_assert(LANGUAGES < 32, "a set of languages is 32 bits, not all of them set");
@@ -344,6 +345,12 @@ static int make_forms(struct catalog_index_text *text, struct catalog_span bytes
 	return 0;
 }
 
+/* The number under which words of the first language of the set are known. */
+static uint8_t known_language(const struct catalog_index_text *text)
+{
+	return (uint8_t)(1 + (text->set == 0 ? LANGUAGES : __builtin_ctz(text->set)));
+}
+
 /* Give a word that is known, with its stem, and the marks that go with them. */
 static int give_known(struct catalog_index_text *text, struct catalog_index_known_word *known)
 {
@@ -369,7 +376,7 @@ static int give_word(struct catalog_index_text *text, struct catalog_span bytes,
 		     const struct catalog_index_known_key *key)
 {
 	bool several = (text->set & (text->set - 1)) != 0;
-	uint8_t language = (uint8_t)(1 + (text->set == 0 ? LANGUAGES : __builtin_ctz(text->set)));
+	uint8_t language = known_language(text);
 	struct catalog_index_known_word *known =
 		several || key == NULL ? NULL
 				       : catalog_index_known_find(text->known, language, key);
@@ -395,24 +402,42 @@ static int give_other(struct catalog_index_text *text, struct catalog_span bytes
 	return give_word(text, bytes, false, catalog_index_known_write(bytes, &key) ? &key : NULL);
 }
 
-/* Its letters are made small eight at a time: of those the bit 0x40 tells letters from digits, and
- * 0x20 is set in small ones. */
-static int give_ascii(struct catalog_index_text *text, const uint8_t *bytes, size_t len)
+/* Make eight letters and digits of ASCII small: the bit 0x40 tells letters from digits, and 0x20 is
+ * set in small ones. */
+static uint64_t lower_eight(uint64_t eight)
 {
-	union {
-		uint64_t eight[WORD_BYTES / 8];
-		uint8_t bytes[WORD_BYTES];
-		struct catalog_index_known_key key;
-	} lower;
+	return eight | (eight & UINT64_C(0x4040404040404040)) >> 1;
+}
 
-	if (len > sizeof lower.bytes)
-		len = sizeof lower.bytes;
-	memset(&lower.key, 0, sizeof lower.key);
-	memcpy(lower.bytes, bytes, len);
-	for (size_t i = 0; i < (len + 7) / 8; i++)
-		lower.eight[i] |= (lower.eight[i] & UINT64_C(0x4040404040404040)) >> 1;
-	return give_word(text, (struct catalog_span){lower.bytes, len}, true,
-			 len <= sizeof lower.key ? &lower.key : NULL);
+/* Write a short word of ASCII, in small letters, as a key.  So many bytes may be read from its
+ * start on; where they are enough, its length decides nothing but masks. */
+static void write_key(struct catalog_span word, size_t readable,
+		      struct catalog_index_known_key *ret_key)
+{
+	static const uint8_t masks[2 * CATALOG_INDEX_KNOWN_BYTES] = {
+		[0 ... CATALOG_INDEX_KNOWN_BYTES - 1] = 0xff};
+	struct catalog_index_known_key mask, key = {{0}};
+
+	assert(word.len <= sizeof key);
+	memcpy(&mask, masks + sizeof mask - word.len, sizeof mask);
+	if (readable >= sizeof key)
+		memcpy(&key, word.bytes, sizeof key);
+	else
+		memcpy(&key, word.bytes, word.len);
+	for (size_t i = 0; i < sizeof key / 8; i++)
+		ret_key->written[i] = lower_eight(key.written[i] & mask.written[i]);
+}
+
+/* A word of ASCII that is too long for a key. */
+static int give_long(struct catalog_index_text *text, struct catalog_span word)
+{
+	uint64_t lower[WORD_BYTES / 8] = {0};
+	size_t len = word.len < sizeof lower ? word.len : sizeof lower;
+
+	memcpy(lower, word.bytes, len);
+	for (size_t i = 0; i < WORD_BYTES / 8; i++)
+		lower[i] = lower_eight(lower[i]);
+	return give_word(text, span_of((const char *)lower, len), true, NULL);
 }
 
 /* --- words of other scripts --------------------------------------------------------------- */
@@ -502,13 +527,51 @@ static int divide(struct catalog_index_text *text, struct catalog_span bytes)
 
 /* --- texts -------------------------------------------------------------------------------- */
 
-static int give_run(struct catalog_index_text *text, const struct catalog_index_run *run)
-{
-	int r = run->ascii    ? give_ascii(text, run->bytes.bytes, run->bytes.len)
-		: run->dense  ? divide(text, run->bytes)
-		: run->hangul ? give_hangul(text, run->bytes)
-			      : give_other(text, run->bytes);
+/* A run whose words are given soon. */
+struct coming {
+	struct catalog_index_run run;
+	bool joins, has_key;
+	struct catalog_index_known_key key;
+};
 
+/* Find the next runs, from *at on, and have what is known of them fetched: to wait for each in turn
+ * took longer than anything else.  Returns how many there are. */
+static size_t look_ahead(struct catalog_index_text *text, struct catalog_span bytes, size_t *at,
+			 uint32_t letters, struct coming ret_comings[AHEAD])
+{
+	struct coming *next = ret_comings;
+	uint8_t language = known_language(text);
+
+	while (next < ret_comings + AHEAD && catalog_index_run_next(bytes, at, &next->run)) {
+		struct catalog_span word = next->run.bytes;
+
+		if (next->run.ascii && word.bytes[0] > '9' &&
+		    (letters >> ((word.bytes[0] | 0x20) - 'a') & 1) == 0)
+			continue;
+		next->joins = !next->run.dense && catalog_index_run_is_hyphen(bytes, *at);
+		next->has_key = next->run.ascii && word.len <= sizeof next->key;
+		if (next->has_key) {
+			write_key(word, bytes.len - *at + word.len, &next->key);
+			catalog_index_known_expect(text->known, language, &next->key);
+		}
+		next++;
+	}
+	return (size_t)(next - ret_comings);
+}
+
+static int give_run(struct catalog_index_text *text, const struct coming *coming)
+{
+	const struct catalog_index_run *run = &coming->run;
+	struct catalog_span lower = span_of((const char *)coming->key.written, run->bytes.len);
+	int r;
+
+	text->run_of = run->bytes;
+	text->joins = coming->joins;
+	r = coming->has_key ? give_word(text, lower, true, &coming->key)
+	    : run->ascii    ? give_long(text, run->bytes)
+	    : run->dense    ? divide(text, run->bytes)
+	    : run->hangul   ? give_hangul(text, run->bytes)
+			    : give_other(text, run->bytes);
 	if (run->dense)
 		text->joined_len = text->joined_count = 0;
 	else if (r == 0 && !text->joins && text->joined_count > 0)
@@ -526,7 +589,7 @@ int catalog_index_text_some_words(struct catalog_index_text *text, struct catalo
 				  uint32_t languages, uint32_t letters,
 				  catalog_index_text_each each, void *arg)
 {
-	struct catalog_index_run run;
+	struct coming comings[AHEAD];
 	size_t at = 0;
 	int r = 0;
 
@@ -534,14 +597,11 @@ int catalog_index_text_some_words(struct catalog_index_text *text, struct catalo
 	text->each = each;
 	text->arg = arg;
 	text->joined_len = text->joined_count = 0;
-	while (r == 0 && catalog_index_run_next(bytes, &at, &run)) {
-		uint8_t first = run.bytes.bytes[0];
+	while (r == 0 && at < bytes.len) {
+		size_t count = look_ahead(text, bytes, &at, letters, comings);
 
-		if (run.ascii && first > '9' && (letters >> ((first | 0x20) - 'a') & 1) == 0)
-			continue;
-		text->run_of = run.bytes;
-		text->joins = !run.dense && catalog_index_run_is_hyphen(bytes, at);
-		r = give_run(text, &run);
+		for (size_t i = 0; r == 0 && i < count; i++)
+			r = give_run(text, &comings[i]);
 	}
 	return r;
 }
