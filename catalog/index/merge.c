@@ -231,16 +231,33 @@ static struct part *smallest(struct merge *merge)
 	return best;
 }
 
-static int take_plain(struct merge *merge, struct part *part)
+static int take_slot(struct merge *merge, const struct part *part, uint32_t slot)
+{
+	struct catalog_index_posting posting = {0};
+
+	if (slot >= part->segment->slots)
+		return -EIO;
+	posting.slot = slot_of(part, slot);
+	return posting.slot == GONE ? 0 : catalog_index_writer_post(&merge->writer, &posting);
+}
+
+static int take_few(struct merge *merge, const struct part *part,
+		    const struct catalog_index_plain *plain)
+{
+	uint32_t slots[CATALOG_INDEX_LIST_FEW_MAX];
+	int r = catalog_index_list_plain_few(plain, slots) ? 0 : -EIO;
+
+	for (uint32_t i = 0; r == 0 && i < plain->count; i++)
+		r = take_slot(merge, part, slots[i]);
+	return r;
+}
+
+static int take_windows(struct merge *merge, const struct part *part,
+			struct catalog_index_plain plain)
 {
 	uint32_t windows = (part->segment->slots + WINDOW - 1) / WINDOW;
-	struct catalog_index_posting posting = {0};
-	struct catalog_index_plain plain;
-	int r = catalog_index_walk_plain(merge->cursor, part->segment->id, &part->reader.list,
-					 &plain);
+	int r;
 
-	if (r != 0)
-		return r;
 	merge->copy.len = 0;
 	r = catalog_buffer_append(&merge->copy, plain.bytes.bytes, plain.bytes.len);
 	plain.bytes = catalog_buffer_span(&merge->copy);
@@ -251,19 +268,25 @@ static int take_plain(struct merge *merge, struct part *part)
 		if (!catalog_index_list_plain_bits(&plain, w, bits))
 			return -EIO;
 		for (uint32_t i = 0; i < WINDOW_WORDS && r == 0; i++)
-			for (uint64_t left = bits[i]; left != 0 && r == 0; left &= left - 1) {
-				uint32_t slot =
-					w * WINDOW + i * 64 + (uint32_t)__builtin_ctzll(left);
-
-				if (slot >= part->segment->slots)
-					return -EIO;
-				posting.slot = slot_of(part, slot);
-				if (posting.slot != GONE)
-					r = catalog_index_writer_post(&merge->writer, &posting);
-			}
+			for (uint64_t left = bits[i]; left != 0 && r == 0; left &= left - 1)
+				r = take_slot(merge, part,
+					      w * WINDOW + i * 64 +
+						      (uint32_t)__builtin_ctzll(left));
 	}
-	merge->spent += part->reader.list.count / SET_SHARE;
 	return r;
+}
+
+static int take_plain(struct merge *merge, struct part *part)
+{
+	struct catalog_index_plain plain;
+	int r = catalog_index_walk_plain(merge->cursor, part->segment->id, &part->reader.list,
+					 &plain);
+
+	if (r != 0)
+		return r;
+	merge->spent += part->reader.list.count / SET_SHARE;
+	return plain.count <= CATALOG_INDEX_LIST_FEW_MAX ? take_few(merge, part, &plain)
+							 : take_windows(merge, part, plain);
 }
 
 /* Of the documents of a part that have a word, how many live. */

@@ -20,6 +20,8 @@
 #define POSITIONS_MAX 1000 /* of one word in one listing */
 #define PLACE_MAX     (1u << 24)
 #define COUNTED       UINT32_MAX
+/* They are read in order, and lie in another: what is read so much later is fetched meanwhile. */
+#define AHEAD ((size_t)8)
 
 struct term {
 	uint32_t at;   /* of its bytes in the arena */
@@ -339,20 +341,29 @@ int catalog_index_postings_weigh(struct catalog_index_postings *postings,
 				 const uint16_t counts[CATALOG_INDEX_FIELD_COUNT])
 {
 	uint32_t positions[POSITIONS_MAX];
+	uint8_t once[CATALOG_INDEX_FIELD_COUNT] = {
+		0}; /* impact of a word that is there only once */
 
 	for (size_t i = postings->start; i < postings->noted_count; i++) {
 		const struct catalog_index_occurrence *occurrence =
 			&postings->occurrences[i - postings->start];
 		struct posting *posting = &postings->noted[i];
 		size_t count = 0;
+		unsigned times = 0, fields = 0;
+		uint8_t none = 0, *impact;
 		int r;
 
-		for (unsigned f = 0; f < CATALOG_INDEX_FIELD_COUNT; f++)
-			if (occurrence->counts[f] > 0)
-				posting->fields |= (uint8_t)(1u << f);
+		for (unsigned f = 0; f < CATALOG_INDEX_FIELD_COUNT; f++) {
+			fields |= (unsigned)(occurrence->counts[f] > 0) << f;
+			times += occurrence->counts[f];
+		}
+		posting->fields = (uint8_t)fields;
 		if (posting->fields == 0)
 			continue; /* of a facet */
-		posting->impact = catalog_index_impact_of(occurrence->counts, counts);
+		impact = times == 1 ? &once[__builtin_ctz(fields)] : &none;
+		if (*impact == 0)
+			*impact = catalog_index_impact_of(occurrence->counts, counts);
+		posting->impact = *impact;
 		for (uint32_t t = occurrence->first; t != 0; t = postings->tokens[t - 1].next)
 			positions[count++] = postings->tokens[t - 1].position;
 		if (postings->positions.len > UINT32_MAX)
@@ -480,6 +491,11 @@ bool catalog_index_postings_term(const struct catalog_index_postings *postings, 
 	assert(postings->places != NULL);
 	if (i >= postings->term_count)
 		return false;
+	if (i + 2 * AHEAD < postings->term_count) {
+		__builtin_prefetch(&postings->terms[postings->places[i + 2 * AHEAD].term]);
+		__builtin_prefetch(postings->arena.bytes +
+				   postings->terms[postings->places[i + AHEAD].term].at);
+	}
 	term = &postings->terms[postings->places[i].term];
 	*ret_term = (struct catalog_span){postings->arena.bytes + term->at, term->len};
 	*ret_first =
@@ -495,6 +511,12 @@ catalog_index_postings_get(const struct catalog_index_postings *postings, size_t
 	const struct posting *noted;
 
 	assert(at < postings->noted_count);
+	if (at + 2 * AHEAD < postings->noted_count) {
+		__builtin_prefetch(&postings->noted[postings->order[at + 2 * AHEAD]]);
+		noted = &postings->noted[postings->order[at + AHEAD]];
+		if (noted->len > 0)
+			__builtin_prefetch(postings->positions.bytes + noted->at);
+	}
 	noted = &postings->noted[postings->order[at]];
 	posting = (struct catalog_index_posting){.slot = noted->slot,
 						 .impact = noted->impact,

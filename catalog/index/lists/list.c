@@ -18,7 +18,7 @@
 
 #define FIELDS_BYTES(count) (1 + ((count) + 7) / 8 + ((count)*MASK_BITS + 7) / 8)
 
-#define FEW_MAX 32
+#define FEW_MAX CATALOG_INDEX_LIST_FEW_MAX
 
 enum container { ARRAY, RUNS, BITMAP };
 
@@ -447,6 +447,18 @@ static bool container_bits(struct catalog_span container, uint64_t *bits)
 		return true;
 	default: return false;
 	}
+}
+
+bool catalog_index_list_plain_few(const struct catalog_index_plain *list,
+				  uint32_t ret_slots[FEW_MAX])
+{
+	struct catalog_span plain = list->bytes;
+	uint32_t base = 0, count = 0;
+
+	assert(list->count <= FEW_MAX);
+	while (count < list->count && next_of_few(&plain, &base, &ret_slots[count]))
+		count++;
+	return count == list->count && plain.len == 0;
 }
 
 bool catalog_index_list_plain_bits(const struct catalog_index_plain *list, uint32_t window,

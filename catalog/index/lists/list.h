@@ -57,6 +57,8 @@ bool catalog_index_list_pass_fields(struct catalog_span *bytes, uint32_t count);
 
 /* --- plain lists ----------------------------------------------------------------------- */
 
+#define CATALOG_INDEX_LIST_FEW_MAX 32 /* slots that are written without containers */
+
 /* Append the container of slots[0..count), ascending, all of them in one window: an array, runs or
  * a bitmap, whichever is shortest.  Returns 0, -ENOMEM. */
 int catalog_index_list_put_container(struct catalog_buffer *buffer, const uint16_t *slots,
@@ -70,6 +72,11 @@ struct catalog_index_plain {
 	struct catalog_span bytes;
 	uint32_t count; /* slots, which tells how they are written */
 };
+
+/* The slots of a list that has at most CATALOG_INDEX_LIST_FEW_MAX, as most have; false if the bytes
+ * are no such list. */
+bool catalog_index_list_plain_few(const struct catalog_index_plain *plain,
+				  uint32_t ret_slots[CATALOG_INDEX_LIST_FEW_MAX]);
 
 /* Set the bits of a window's slots in bits; false if the bytes are no plain list. */
 bool catalog_index_list_plain_bits(const struct catalog_index_plain *plain, uint32_t window,
