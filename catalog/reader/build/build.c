@@ -124,7 +124,7 @@ void catalog_reader_build_object(struct catalog_reader_build *build,
 				 struct catalog_value *source, struct catalog_value *into,
 				 const char *path)
 {
-	for (size_t i = 0; i < count && build->error == 0; i++) {
+	for (size_t i = 0; i < count && catalog_value_count(source) > 0 && build->error == 0; i++) {
 		struct catalog_reader_build_target target = {into, path, rows[i].to, rows[i].from};
 		struct catalog_value *value = catalog_value_take(source, rows[i].from);
 

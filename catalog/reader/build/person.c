@@ -31,16 +31,18 @@ int catalog_reader_person_join(struct catalog_value *node)
 	const struct catalog_value *name = catalog_value_get(node, "name");
 	const struct catalog_value *parts =
 		catalog_value_type(name) == CATALOG_VALUE_MAP ? name : node;
-	const char *family = find_key(parts, family_names, COUNT(family_names));
-	const char *given = find_key(parts, given_names, COUNT(given_names));
+	const char *family, *given;
 	struct catalog_buffer text = {0};
 	int r;
 
-	if (family == NULL || (parts == node && catalog_value_text(name) != NULL) ||
-	    (parts == node && (catalog_value_get(node, "foaf:name") != NULL ||
-			       catalog_value_get(node, "vcard:fn") != NULL ||
-			       catalog_value_get(node, "schema:name") != NULL)))
+	if (parts == node && catalog_value_text(name) != NULL)
 		return 0;
+	family = find_key(parts, family_names, COUNT(family_names));
+	if (family == NULL || (parts == node && (catalog_value_get(node, "foaf:name") != NULL ||
+						 catalog_value_get(node, "vcard:fn") != NULL ||
+						 catalog_value_get(node, "schema:name") != NULL)))
+		return 0;
+	given = find_key(parts, given_names, COUNT(given_names));
 	r = catalog_buffer_print(
 		&text, "%s%s%s", catalog_value_text(catalog_value_get(parts, family)),
 		given == NULL ? "" : ", ",
