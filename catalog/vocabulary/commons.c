@@ -27,6 +27,7 @@ enum part {
 	WORLD = 64, /* "International", which only theirs say after a version */
 	REST = 128, /* nothing by itself, but it may stand there */
 	NOT = 256,  /* likewise, before "commercial" or "derivatives" */
+	BARE = 512, /* it says the opposite without such a word */
 };
 
 /* Words in small letters, with a space before and after each. */
@@ -57,10 +58,11 @@ static const struct {
 	       "de def "},
 	{NOT, " no non nicht keine pas sin não nao sem niet geen ikke icke ingen inga ei bez brez "
 	      "без fără μη όχι غير không "},
+	{NC | BARE, " commercial kommerziell comercial commerciale commercieel "},
 	/* English */
 	{OWN, " commons "},
 	{BY, " attribution "},
-	{NC, " commercial noncommercial "},
+	{NC, " noncommercial "},
 	{ND, " noderivs noderivatives derivatives derivs "},
 	{SA, " alike sharealike "},
 	{WORLD, " international unported generic "},
@@ -68,7 +70,7 @@ static const struct {
 	       "license licence united open access "},
 	/* German */
 	{BY, " namensnennung "},
-	{NC, " kommerziell nichtkommerziell "},
+	{NC, " nichtkommerziell "},
 	{ND, " bearbeitung bearbeitungen keinebearbeitung keinebearbeitungen "},
 	{SA, " weitergabe weitergabeuntergleichenbedingungen "},
 	{REST, " unter gleichen bedingungen lizenz "},
@@ -79,7 +81,7 @@ static const struct {
 	{REST, " d utilisation dans les mêmes conditions "},
 	/* Spanish, Catalan, Galician, Basque */
 	{BY, " reconocimiento atribución reconeixement recoñecemento aitortu "},
-	{NC, " comercial nocomercial noncomercial ezkomertziala "},
+	{NC, " nocomercial noncomercial ezkomertziala "},
 	{ND, " derivadas sinderivadas sinobraderivada senseobraderivada "
 	     "senobraderivada laneratorririkgabe "},
 	{SA, " compartirigual partekatuberdin "},
@@ -93,14 +95,13 @@ static const struct {
 	{REST, " uso a compartilha licença "},
 	/* Italian */
 	{BY, " attribuzione "},
-	{NC, " commerciale "},
 	{ND, " opere derivate "},
 	{SA, " condividi "},
 	{WORLD, " internazionale "},
 	{REST, " allo stesso modo licenza "},
 	/* Dutch, Afrikaans */
 	{BY, " naamsvermelding erkenning "},
-	{NC, " commercieel nietcommercieel niekommersieel "},
+	{NC, " nietcommercieel niekommersieel "},
 	{ND, " geenafgeleidewerken geenafleidings afgeleide "},
 	{SA, " gelijkdelen "},
 	{WORLD, " internationaal "},
@@ -356,6 +357,8 @@ int catalog_commons_read(const char *text, size_t len, struct catalog_commons *r
 	*ret_commons = (struct catalog_commons){.terms = 0};
 	if ((commons.parts & NOT) != 0 && (parts & (NC | ND)) == 0)
 		return -ENOENT; /* "Nicht unter CC BY 4.0" */
+	if ((commons.parts & (BARE | NOT)) == BARE)
+		return -ENOENT; /* "CC BY 4.0, uso comercial" */
 	if ((commons.parts & ZERO) != 0)
 		return parts == 0 ? 0 : -ENOENT;
 	if ((parts & BY) == 0 || (parts & (ND | SA)) == (ND | SA))

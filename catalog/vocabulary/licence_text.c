@@ -68,7 +68,9 @@ static const char plain[] =
 /* Words that limit a use, also where they are written like names; and beginnings of such. */
 static const char limits[] =
 	" "
-	"some most many part parts not never may must other nur ohne nicht kein keine "
+	"some most many part parts not never none nothing may must will shall would was were other "
+	"code software nur ohne nicht kein keine wird aucun aucune jamais sans nunca ninguno sin "
+	"sem senza "
 	"hors sauf pas solo sólo só não niet alleen "
 	"nie tylko není nejsou pouze jen iba len ";
 static const char *const limiting[] = {
@@ -87,7 +89,8 @@ static const char *const limiting[] = {
 	"früher",    "bisher",       "teilweise", "ancien",       "antes",       "anterior",
 	"parcial",   "partiel",      "parzial",   "niedost",      "nieudost",    "częś",
 	"wyłączn",   "niektór",      "dawniej",   "nedost",       "nezveř",      "nezver",
-	"někter",    "niektor"};
+	"někter",    "niektor",      "nonprofit", "internal",     "confiden",    "vertraul",
+	"embargo",   "metada",       "métadonn"};
 
 static bool is_letter(unsigned char c)
 {
@@ -103,7 +106,7 @@ static bool is_name(const char *word)
 	       (c[0] == 0xc3 && c[1] >= 0x80 && c[1] <= 0x9e);
 }
 
-static bool is_limit(const char *lower)
+bool catalog_licence_text_is_limit(const char *lower)
 {
 	for (size_t i = 0; i < COUNT(limiting); i++)
 		if (strncmp(limiting[i], lower, strlen(limiting[i])) == 0)
@@ -122,7 +125,8 @@ static bool is_plain(const char *word, unsigned terms)
 	for (size_t i = 0; i < COUNT(named); i++)
 		if (strcmp(named[i].word, lower) == 0)
 			return (terms & named[i].term) != 0;
-	return is_name(word) ? !is_limit(lower) : catalog_among_words(lower, plain);
+	return is_name(word) ? !catalog_licence_text_is_limit(lower)
+			     : catalog_among_words(lower, plain);
 }
 
 /* The length of a sign beyond ASCII that is no letter: dashes, quotes, (c), TM. */
@@ -222,7 +226,9 @@ static int read_under(const char *text, size_t len, struct catalog_licence *ret_
 		name += skip_articles(text + name, len - name);
 		(void)snprintf(front, sizeof front, "%.*s", (int)before, text);
 		if (read_named(text + name, len - name, &licence) != 0 ||
-		    !is_plain_sentence(front, licence.terms))
+		    strcasestr(front, "to be ") != NULL || /* not yet */
+		    !is_plain_sentence(front,
+				       licence.terms & ~(unsigned)CATALOG_LICENCES_NO_CHANGES))
 			return -ENOENT;
 		*ret_licence = licence;
 		return 0;

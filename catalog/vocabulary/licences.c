@@ -396,6 +396,8 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "공개 데이터|بيانات مفتوحة|البيانات المفتوحة|Data terbuka|Data huria|Dữ liệu mở"},
 	{NULL, "Other (attribution)", NULL, "other-at", NULL, SOURCE,
 	 "other-at|Other (Attribution)|Otra (Atribución)|Autre (Attribution)"},
+	{NULL, "Creative Commons non-commercial", NULL, "cc-nc", NULL, SOURCE | NO_COMMERCE,
+	 "cc-nc|Creative Commons Non-Commercial (Any)"},
 	{NULL, "Other (non-commercial)", NULL, "other-nc", NULL, SOURCE | NO_COMMERCE,
 	 "other-nc|Other (Non-Commercial)|Non-commercial use only|Otra (No comercial)"},
 	{NULL, "Other (not open)", NULL, "other-closed", NULL, ASK,

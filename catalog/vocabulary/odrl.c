@@ -237,6 +237,16 @@ static bool is_everybody(const struct catalog_value *assignee)
 	       ends_with(name_of(assignee), "odrl:All");
 }
 
+/* Whether a rule is for somebody or for a part of the data alone, or the whole policy has a
+ * constraint. */
+static bool is_narrowed(const struct policy *policy, const struct catalog_value *rule)
+{
+	return !is_everybody(get(rule, "assignee")) || !is_everybody(shared(policy, "assignee")) ||
+	       get(get(rule, "target"), "refinement") != NULL ||
+	       get(shared(policy, "target"), "refinement") != NULL ||
+	       shared(policy, "constraint") != NULL;
+}
+
 static void put_rule(struct line *line, const struct policy *policy,
 		     const struct catalog_value *rule, const struct catalog_value *action,
 		     bool permits)
@@ -245,12 +255,13 @@ static void put_rule(struct line *line, const struct policy *policy,
 
 	put(line, permits ? "+" : "-", 1);
 	put_action(line, name_of(action));
-	if (!put_constraints(line, rule, action) || !is_everybody(get(rule, "assignee")) ||
-	    !is_everybody(shared(policy, "assignee")))
+	if (!put_constraints(line, rule, action) || is_narrowed(policy, rule) ||
+	    (permits && name_of(action) == NULL)) /* nobody can tell what it permits */
 		put(line, "!", 1);
 	if (!permits)
 		return;
 	put_duties(line, get(rule, "duty"), &first);
+	put_duties(line, shared(policy, "duty"), &first);
 	put_duties(line, get(policy->own, "obligation"), &first);
 	for (size_t i = 0; i < policy->parent_count; i++)
 		put_duties(line, get(policy->parents[i], "obligation"), &first);

@@ -9,6 +9,8 @@
 #include "catalog/vocabulary/odrl.h"
 #include "catalog/vocabulary/region.h"
 
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
 struct rule {
 	struct catalog_span text; /* all of it */
 	bool permits, other;
@@ -71,16 +73,40 @@ static bool has(struct catalog_span name, const char *part)
 	return name.len > 0 && memmem(name.bytes, name.len, part, strlen(part)) != NULL;
 }
 
-/* Whether purposes are commerce, as vocabularies write it: "commercial_use", "commercialpurpose";
- * and whether they are all but that: "noncommercial", "not_for_commerce". */
+static bool has_any(struct catalog_span name, const char *const *parts, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (has(name, parts[i]))
+			return true;
+	return false;
+}
+
+/* Whether a purpose speaks of commerce, for it or against, in the languages of the pages. */
+static bool is_of_commerce(struct catalog_span purpose)
+{
+	static const char *const stems[] = {"commerc",    "business", "profit",    "kommerz",
+					    "gewerblich", "comerci",  "lucr",      "biashara",
+					    "оммерч",     "تجار",     "व्यावसायिक", "商业",
+					    "商業",       "商用",     "營利",      "营利"};
+
+	return has_any(purpose, stems, COUNT(stems));
+}
+
+/* Whether a purpose is all but commerce: "noncommercial", "not_for_commerce", "uso no comercial".
+ */
 static bool is_not_commercial(struct catalog_span purpose)
 {
-	return has(purpose, "commerc") && memcmp(purpose.bytes, "no", 2) == 0;
+	static const char *const denials[] = {" no ", " non",  " not ", "nicht", "não",
+					      "sin ", "sans ", "sem ",  "неком", "غير",
+					      "गैर",   "非",    "isiyo", "yasiyo"};
+
+	return is_of_commerce(purpose) &&
+	       (memcmp(purpose.bytes, "no", 2) == 0 || has_any(purpose, denials, COUNT(denials)));
 }
 
 static bool is_commercial(struct catalog_span purpose)
 {
-	return (has(purpose, "commerc") && !is_not_commercial(purpose)) || has(purpose, "business");
+	return is_of_commerce(purpose) && !is_not_commercial(purpose);
 }
 
 /* Whether every name of a list is such. */
@@ -95,7 +121,6 @@ static bool are_all(struct catalog_span list, bool (*is_such)(struct catalog_spa
 	return list.len > 0;
 }
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define LIMITS                                                                                     \
 	(CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES | CATALOG_LICENCES_NO_SHARING)
 
@@ -103,10 +128,8 @@ static bool are_all(struct catalog_span list, bool (*is_such)(struct catalog_spa
 
 const char *catalog_odrl_answer_action(const char *purpose)
 {
-	static const char *const actions[][2] = {{"business", "commercialize"},
-						 {"for profit", "commercialize"},
-						 {"profit", "commercialize"},
-						 {"sale", "commercialize"},
+	static const char *const actions[][2] = {{"sale", "commercialize"},
+						 {"sell", "commercialize"},
 						 {"selling", "commercialize"},
 						 {"resale", "commercialize"},
 						 {"marketing", "commercialize"},
@@ -116,6 +139,8 @@ const char *catalog_odrl_answer_action(const char *purpose)
 						 {"redistribution", "distribute"},
 						 {"redistribute", "distribute"},
 						 {"distribution", "distribute"},
+						 {"distribute", "distribute"},
+						 {"republish", "distribute"},
 						 {"adaptation", "derive"},
 						 {"adapt", "derive"},
 						 {"change", "derive"},
@@ -123,6 +148,10 @@ const char *catalog_odrl_answer_action(const char *purpose)
 						 {"modification", "derive"},
 						 {"modify", "derive"},
 						 {"derivatives", "derive"},
+						 {"derivative works", "derive"},
+						 {"derive", "derive"},
+						 {"remix", "derive"},
+						 {"translate", "derive"},
 						 {"translation", "derive"}};
 
 	if (purpose == NULL)
@@ -198,7 +227,7 @@ static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 		if (is(name, asked) || (is_commerce && is_commercial(name)))
 			return FITS;
 		(void)snprintf(part, sizeof part, "%.*s", (int)name.len, (const char *)name.bytes);
-		if (!has(name, "commerc") && part[0] != '\0' &&
+		if (!is_of_commerce(name) && part[0] != '\0' &&
 		    (has(name, asked) || has(whole, part)))
 			best = FITS_PERHAPS;
 	}
@@ -314,6 +343,18 @@ struct judged {
 	bool conflict, doubt;
 };
 
+/* Whether a prohibition of another action may well be one of what is asked for: of selling, where
+ * one asks for commerce; of reading, whatever one asks for. */
+static bool may_prohibit(const struct rule *rule, const struct catalog_odrl_question *question)
+{
+	static const char *const needed[] = {"read", "reproduce"};
+	const char *action = catalog_odrl_answer_action(question->purpose);
+	unsigned limit = limit_of((struct catalog_span){(const uint8_t *)action, strlen(action)});
+
+	return is_among(rule->action, needed, COUNT(needed)) ||
+	       (limit != 0 && limit == limit_of(rule->action));
+}
+
 /* A prohibition of less than what is asked for: of print, where one asks for use. */
 static void judge_narrower(struct judged *judged, const struct rule *rule, enum fit fit)
 {
@@ -355,6 +396,10 @@ static void judge(struct catalog_span rules, const struct catalog_odrl_question 
 				}
 			} else if (rule.permits) {
 				judged->less = rule;
+			} else if (fit != FITS_NOT && *so_far == FITS_NOT &&
+				   may_prohibit(&rule, question)) {
+				*so_far = FITS_PERHAPS;
+				*best = rule;
 			} else {
 				judge_narrower(judged, &rule, fit);
 			}

@@ -12,6 +12,7 @@
 #include "catalog/among.h"
 #include "catalog/lower.h"
 #include "catalog/utf8.h"
+#include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/licences.h"
 
 #define TEXT_MAX     240 /* bytes; a longer text has more to say */
@@ -304,12 +305,20 @@ static size_t find(const struct words *words, size_t at, unsigned *ret_roles)
 	return longest;
 }
 
+/* Whether a word with a capital letter may be a name, and no limit: "(Academic Only)", "CC BY-SA".
+ */
+static bool may_be_name(const struct word *word)
+{
+	return word->is_name && !word->after_sign && !catalog_licence_text_is_limit(word->text) &&
+	       !catalog_among_words(word->text, "no non noncommercial cc nc nd");
+}
+
 /* Past the names of whose source it is.  Where a word that asks for it is in capitals too, as in a
  * title or in German, names cannot be told. */
 static size_t skip_names(const struct words *words, size_t at)
 {
 	if (!words->each[at - 1].is_name)
-		while (at < words->count && words->each[at].is_name && !words->each[at].after_sign)
+		while (at < words->count && may_be_name(&words->each[at]))
 			at++;
 	return at;
 }

@@ -150,7 +150,22 @@ static void add_stated(struct licences *all, struct catalog_licence_memory *memo
 		add_licence(all, &parts[i]);
 }
 
-/* A file has its own licence, else that of the dataset. */
+/* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only". */
+static void add_limits(struct licences *all, struct catalog_licence_memory *memory,
+		       const struct catalog_value *map)
+{
+	const unsigned limits = CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |
+				CATALOG_LICENCES_NO_SHARING;
+	const struct catalog_value *rights = catalog_value_get(map, "rights");
+	struct stated stated;
+
+	for (size_t i = 0; i < catalog_value_count(rights) && text_of(map, "license") != NULL; i++)
+		if (state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)), &stated) &&
+		    (stated.licence.terms & limits & ~all->terms) != 0)
+			add_licence(all, &stated);
+}
+
+/* A file has its own licence, else that of the dataset, which its rights do not lift. */
 static void read_licences(const struct catalog_value *listing,
 			  struct catalog_licence_memory *memory, struct licences *ret_all)
 {
@@ -159,36 +174,57 @@ static void read_licences(const struct catalog_value *listing,
 
 	*ret_all = (struct licences){.count = 0};
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
-		struct stated own = licence_of(memory, catalog_value_at(files, i, NULL));
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		struct stated own = licence_of(memory, file);
 
-		add_stated(ret_all, memory, own.text != NULL ? &own : &general);
+		if (own.text != NULL)
+			add_stated(ret_all, memory, &own);
+		if (own.text == NULL ||
+		    (general.text != NULL && own.text != text_of(file, "license")))
+			add_stated(ret_all, memory, &general);
+		add_limits(ret_all, memory, file);
 	}
 	if (catalog_value_count(files) == 0)
 		add_stated(ret_all, memory, &general);
+	add_limits(ret_all, memory, listing);
 }
 
 /* --- policies ----------------------------------------------------------------------------- */
 
-/* The policies of a dataset; else those of its files, if all have the same. */
-static void write_policies(const struct catalog_value *listing, char line[CATALOG_ODRL_LINE_BYTES])
+/* The policies of a dataset's files, if all have the same. */
+static void write_file_policies(const struct catalog_value *files,
+				char line[CATALOG_ODRL_LINE_BYTES])
 {
-	const struct catalog_value *own = catalog_value_get(listing, "policy");
-	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	char other[CATALOG_ODRL_LINE_BYTES];
 
-	catalog_odrl_write(own, line);
-	if (own != NULL)
-		return;
+	line[0] = '\0';
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
 		catalog_odrl_write(catalog_value_get(catalog_value_at(files, i, NULL), "policy"),
 				   other);
 		if (i == 0)
-			memcpy(line, other, sizeof other);
+			memcpy(line, other, strlen(other) + 1);
 		else if (strcmp(line, other) != 0) {
 			memcpy(line, ":x", 3);
 			return;
 		}
 	}
+}
+
+/* The policies of a dataset, then those of its files. */
+static void write_policies(const struct catalog_value *listing, char line[CATALOG_ODRL_LINE_BYTES])
+{
+	char files[CATALOG_ODRL_LINE_BYTES];
+	size_t len;
+
+	catalog_odrl_write(catalog_value_get(listing, "policy"), line);
+	write_file_policies(catalog_value_get(listing, "distribution"), files);
+	if (strcmp(line, files) == 0)
+		return;
+	len = strlen(line);
+	if (len + strlen(files) < CATALOG_ODRL_LINE_BYTES)
+		memcpy(line + len, files, strlen(files) + 1);
+	else
+		memcpy(line, ":x", 3);
 }
 
 static void write_line(const struct catalog_value *listing, const struct licences *all,

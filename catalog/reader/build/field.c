@@ -20,6 +20,8 @@
 #include "catalog/reader/text/size.h"
 #include "catalog/reader/text/text.h"
 #include "catalog/url.h"
+#include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/licences.h"
 
 /* The limits of catalog/listing.c. */
 #define LIST_COUNT_MAX 5000
@@ -182,6 +184,39 @@ static const char *phrase_of(struct catalog_reader_build *build, const struct ca
 CATALOG_READER_FIELD(phrase)
 {
 	set_first(build, target, value, phrase_of);
+}
+
+/* How much the licence that a value names asks and forbids; 0 if it names none. */
+static int strictness_of(const struct catalog_value *value)
+{
+	const unsigned limits = CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |
+				CATALOG_LICENCES_NO_SHARING | CATALOG_LICENCES_ALIKE;
+	struct catalog_licence licence;
+	char number[32];
+	const char *text = catalog_reader_build_iri(value, number);
+
+	if (text == NULL || catalog_licence_read(text, strlen(text), &licence) != 0)
+		return 0;
+	return __builtin_popcount(licence.terms & limits);
+}
+
+CATALOG_READER_FIELD(licence)
+{
+	size_t count = catalog_reader_build_count(value), best = 0;
+	int most = 0;
+
+	for (size_t i = 0; count > 1 && i < count; i++) {
+		int strictness = strictness_of(catalog_reader_build_at(value, i));
+
+		best = strictness > most ? i : best;
+		most = strictness > most ? strictness : most;
+	}
+	if (best == 0) {
+		set_first(build, target, value, phrase_of);
+		return;
+	}
+	catalog_reader_build_repaired(build, target, value);
+	set_first(build, target, catalog_reader_build_at(value, best), phrase_of);
 }
 
 CATALOG_READER_FIELD(phrases)

@@ -18,7 +18,8 @@
 
 CATALOG_READER_FIELD(line);      /* text of one line that names something: id, format, ... */
 CATALOG_READER_FIELD(lines);     /* list of them: identifier, source, ...; of a node its "@id" */
-CATALOG_READER_FIELD(phrase);    /* a URL or words of one line: license, version, ... */
+CATALOG_READER_FIELD(phrase);    /* a URL or words of one line: rights, version, ... */
+CATALOG_READER_FIELD(licence);   /* the same; of several the one that forbids most */
 CATALOG_READER_FIELD(phrases);   /* list of them: theme */
 CATALOG_READER_FIELD(title);     /* LANG of one line: title, an agent's name */
 CATALOG_READER_FIELD(text);      /* LANG: description, rights, provenance */
