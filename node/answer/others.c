@@ -26,8 +26,7 @@ static int read_request(const struct catalog_value *request, struct node_others 
 		return node_error_set(error, -EINVAL,
 				      "translate: \"%.40s\" is none of yes, no, only", translate);
 	*ret_only = translate != NULL && strcmp(translate, "only") == 0;
-	others->is_wanted =
-		others->query.limit > 0 && (translate == NULL || strcmp(translate, "no") != 0);
+	others->is_wanted = translate == NULL || strcmp(translate, "no") != 0;
 	return 0;
 }
 
@@ -64,6 +63,8 @@ int node_others_new(const struct node_control_options *options, const struct cat
 		return r;
 	}
 	*ret_others = others;
+	if (others->query.limit == 0 && language == NULL && !only)
+		others->is_wanted = false; /* translations would go into the second list alone */
 	if (!others->is_wanted || options->lender == NULL || query->text[0] == '\0') {
 		others->is_wanted = false;
 		return 0;

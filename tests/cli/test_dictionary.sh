@@ -93,6 +93,8 @@ says out "Krankenhaus"
 # One language alone: its translations are the answer.
 expect 0 fedcat search hospital --language de --lang en --json
 [ "$(jq -r '.hits[].id' out)" = de-beds ] || fail "hospital in German: $(cat out)"
+expect 0 fedcat search hospital --language de --lang en --others 0 --json
+[ "$(jq -r '.hits[].id' out)" = de-beds ] || fail "--others 0 changes the first list: $(cat out)"
 
 # Names and pairs: what is added again is replaced, what is removed is gone.
 rows=$(fedcat dictionary --json | jq '[.dictionaries[] | select(.name == "our-fra-eng")][0].rows')
