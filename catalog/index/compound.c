@@ -484,6 +484,8 @@ int catalog_index_compound_add(struct catalog_txn *txn, struct catalog_index_tex
 		if (leaf->kind != CATALOG_INDEX_LEAF_WORD || !leaf->scored || leaf->quoted ||
 		    leaf->small || leaf->count == 0 || plan->terms[leaf->first].bytes[0] <= '9')
 			continue;
+		if (leaf->found > 0 && plan->asked != 0 && (plan->asked & languages) == 0)
+			continue;
 		r = find_compounds(&search, node->leaf, ret_changed);
 		if (r == 0)
 			r = divide(&search, n, ret_changed);

@@ -184,7 +184,10 @@ static int leaf(struct parser *parser, const char *name, size_t name_len, const 
 		len = (size_t)(end - doi);
 	} else if (name_len > 0 && is_range_name(name, name_len, &range) &&
 		   read_range(text, len, &from, &to)) {
-		kind = range;
+		/* Whole years are those of the facet. */
+		kind = facet == CATALOG_INDEX_FACET_YEAR && memchr(text, '-', len) == NULL
+			       ? CATALOG_QUERY_VALUE
+			       : range;
 	} else if (name_len > 0 && field == CATALOG_INDEX_FIELD_COUNT) {
 		if (facet != CATALOG_INDEX_FACET_COUNT && facet != CATALOG_INDEX_FACET_YEAR &&
 		    facet != CATALOG_INDEX_FACET_POLICY) {

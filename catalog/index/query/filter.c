@@ -7,6 +7,7 @@
 
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/frequency.h"
 #include "catalog/index/lists/terms.h"
 #include "catalog/index/value.h"
 #include "catalog/vocabulary/licence.h"
@@ -18,6 +19,7 @@
 
 #define NAME_BYTES    64    /* of a country or language, with the NUL; a longer one is nobody's */
 #define LICENCE_BYTES 128   /* likewise, or of a URL that has a name */
+#define YEAR_BYTES    4
 #define KNOWN_MAX     10000 /* languages, or licences, that are looked at */
 #define KINDS_MAX     256   /* of one of them that are asked for: anybody can publish more */
 
@@ -153,6 +155,27 @@ static int add_namesakes(struct catalog_txn *txn, struct catalog_span text,
 	return r;
 }
 
+/* Append the years of the index that lie in "2019..2021", of which either end may be left out. */
+static int add_years(struct catalog_txn *txn, const char *text, size_t len, const char *dots,
+		     struct catalog_buffer *values)
+{
+	struct catalog_index_value_group group = {0};
+	size_t first = (size_t)(dots - text), last = len - first - 2;
+	struct catalog_span known;
+	int r = 0;
+
+	if ((first != 0 && first != YEAR_BYTES) || (last != 0 && last != YEAR_BYTES))
+		return 0;
+	for (uint32_t id = 0;
+	     r == 0 && id < KNOWN_MAX &&
+	     catalog_index_value_get(txn, CATALOG_INDEX_FACET_YEAR, id, &group, &known) == 0;
+	     id++)
+		if (known.len == YEAR_BYTES && memcmp(known.bytes, text, first) >= 0 &&
+		    memcmp(known.bytes, dots + 2, last) <= 0)
+			r = catalog_index_filter_add(values, CATALOG_INDEX_FACET_YEAR, id);
+	return r;
+}
+
 /* Append the kinds of a yes to "May I use it?". */
 static int add_yes(struct catalog_txn *txn, const struct catalog_index_state *state,
 		   struct catalog_buffer *values)
@@ -172,6 +195,14 @@ static struct catalog_span ask_format(struct catalog_span text)
 	struct catalog_span name = catalog_format_find((const char *)text.bytes, text.len);
 
 	return name.len > 0 ? name : text;
+}
+
+/* Likewise of a frequency. */
+static struct catalog_span ask_frequency(struct catalog_span text)
+{
+	const char *word = catalog_frequency_find((const char *)text.bytes, text.len);
+
+	return word != NULL ? (struct catalog_span){(const uint8_t *)word, strlen(word)} : text;
 }
 
 /* The code of a country that comes by its name. */
@@ -214,8 +245,12 @@ int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_inde
 	struct catalog_buffer folded = {0};
 	bool language = facet == CATALOG_INDEX_FACET_LANGUAGE;
 	bool licence = facet == CATALOG_INDEX_FACET_LICENCE;
+	const char *dots = facet == CATALOG_INDEX_FACET_YEAR ? memmem(text, len, "..", 2) : NULL;
+	bool by_name = licence;
 	int r;
 
+	if (dots != NULL)
+		return add_years(txn, text, len, dots, values);
 	if (facet == CATALOG_INDEX_FACET_THEME)
 		facet = ask_theme(&value, industry);
 	else if (facet == CATALOG_INDEX_FACET_ACCESS)
@@ -224,9 +259,13 @@ int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_inde
 		value = ask_country(value, code);
 	else if (facet == CATALOG_INDEX_FACET_FORMAT)
 		value = ask_format(value);
-	else if (licence && catalog_licence_find(text, len, address) == 0)
+	else if (facet == CATALOG_INDEX_FACET_FREQUENCY)
+		value = ask_frequency(value);
+	else if (licence && catalog_licence_find(text, len, address) == 0) {
 		value = (struct catalog_span){(const uint8_t *)address, strlen(address)};
-	else if (licence)
+		by_name =
+			memchr(text, '/', len) == NULL; /* an address finds what its facet counts */
+	} else if (licence)
 		value = bare_licence(value);
 	else if (language)
 		value = ask_language(value, tag);
@@ -237,7 +276,10 @@ int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_inde
 		r = add_value(txn, state, values, facet, catalog_buffer_span(&folded));
 	if (r == 0 && language)
 		r = add_kinds(txn, catalog_buffer_span(&folded), values);
-	if (r == 0 && licence)
+	if (r == 0 && facet == CATALOG_INDEX_FACET_THEME_URL) /* as it is counted, too */
+		r = add_value(txn, state, values, CATALOG_INDEX_FACET_THEME,
+			      catalog_buffer_span(&folded));
+	if (r == 0 && by_name)
 		r = add_namesakes(txn, value, values);
 	catalog_buffer_close(&folded);
 	return r == -EBADMSG ? 0 : r;

@@ -196,6 +196,7 @@ static int help(struct catalog_index_question *question)
 	uint32_t compounding =
 		catalog_index_compound_languages() &
 		(question->plan.asked != 0 ? question->plan.asked : question->state->languages);
+	uint32_t others = catalog_index_compound_languages() & question->state->languages;
 	bool changed = false;
 	int r = catalog_index_joined_add(question, &changed);
 
@@ -213,6 +214,13 @@ static int help(struct catalog_index_question *question)
 	if (r == 0)
 		r = catalog_index_typo_correct(question->txn, question->state, &question->plan,
 					       question->query->text, &changed, &question->meant);
+	if (r == 0 && changed)
+		r = look_again(question);
+	/* What is still nowhere may be a compound of another language than the asker's. */
+	if (r != 0 || compounding != 0 || others == 0)
+		return r;
+	r = catalog_index_compound_add(question->txn, question->text, question->state,
+				       &question->plan, others, &changed);
 	return r == 0 && changed ? look_again(question) : r;
 }
 

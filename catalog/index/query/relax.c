@@ -79,7 +79,8 @@ bool catalog_index_relax_words(struct catalog_index_plan *plan)
 		struct catalog_index_node *node = &plan->nodes[at];
 		bool word = node->is_word ||
 			    (node->kind == CATALOG_INDEX_NODE_LEAF && !node->optional &&
-			     plan->leaves[node->leaf].kind == CATALOG_INDEX_LEAF_WORD);
+			     plan->leaves[node->leaf].kind == CATALOG_INDEX_LEAF_WORD &&
+			     plan->leaves[node->leaf].scored); /* a title as a filter is not */
 
 		next = node->next;
 		node->next = NONE;

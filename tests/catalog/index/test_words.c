@@ -461,6 +461,64 @@ static void test_what_has_a_part_follows_where_nobody_has_the_compound(void **st
 	}
 }
 
+static void test_a_compound_is_found_by_whoever_types_it(void **state)
+{
+	struct fixture *fixture = *state;
+	struct catalog_found found;
+
+	add(fixture, 0, titled("de", "Belastung durch Feinstaub"));
+	add(fixture, 1, titled("en", "Dust in the air"));
+	found = ask(fixture, (struct catalog_query){.text = "Feinstaubbelastung",
+						    .languages = catalog_index_text_language("en"),
+						    .lenient = true});
+	assert_int_equal(found.total, 1);
+	assert_int_equal(found.hits[0].index, 0);
+	catalog_index_found_close(&found);
+}
+
+static void test_a_title_as_a_filter_is_never_left_out(void **state)
+{
+	struct fixture *fixture = *state;
+	struct catalog_found first, found;
+
+	add(fixture, 0, titled("en", "Wells"));
+	add(fixture, 1, titled("en", "Wells and pumps of the north"));
+	first = ask(fixture, (struct catalog_query){.text = "wells", .gather = true});
+	assert_int_equal(first.count, 2);
+	found = ask(fixture, (struct catalog_query){.text = "wells",
+						    .title = first.hits[0].title,
+						    .lenient = true});
+	assert_int_equal(found.count, 1);
+	assert_int_equal(found.more, 0);
+	catalog_index_found_close(&found);
+	catalog_index_found_close(&first);
+}
+
+static void test_a_filter_finds_what_its_facet_counts(void **state)
+{
+	struct catalog_value *issued = titled("en", "Wells"), *modified = titled("en", "Lakes");
+	struct fixture *fixture = *state;
+
+	put(issued, "issued", catalog_value_new_string("2019-03-01"));
+	put(issued, "frequency", catalog_value_new_string("yearly"));
+	put(issued, "theme", list_of(catalog_value_new_string("休閒旅遊 (72)")));
+	put(issued, "license",
+	    catalog_value_new_string("https://creativecommons.org/licenses/by/3.0/"));
+	put(modified, "modified", catalog_value_new_string("2020-05-01"));
+	put(modified, "license",
+	    catalog_value_new_string("https://creativecommons.org/licenses/by/3.0/us/"));
+	add(fixture, 0, issued);
+	add(fixture, 1, modified);
+	assert_int_equal(total_of(fixture, "year:2020"), 1);
+	assert_int_equal(total_of(fixture, "year:2019..2020"), 2);
+	assert_int_equal(total_of(fixture, "year:..2019"), 1);
+	assert_int_equal(total_of(fixture, "year:2021.."), 0);
+	assert_int_equal(total_of(fixture, "year:2019-03"), 1);
+	assert_int_equal(total_of(fixture, "frequency:annual"), 1);
+	assert_int_equal(total_of(fixture, "theme:休閒旅遊"), 1);
+	assert_int_equal(total_of(fixture, "licence:creativecommons.org/licenses/by/3.0/us"), 1);
+}
+
 static void test_the_last_part_of_a_compound_is_found_in_others(void **state)
 {
 	static const char *const titles[] = {"Baumstandorte", "Baum", "Wege", "Standorte"};
@@ -564,6 +622,9 @@ TEST_MAIN("catalog/index/words", A_TEST(test_words_are_found_as_people_of_each_l
 	  A_TEST(test_what_has_some_words_follows_where_few_have_all),
 	  A_TEST(test_words_by_the_way_in_another_language_come_last),
 	  A_TEST(test_what_has_a_part_follows_where_nobody_has_the_compound),
+	  A_TEST(test_a_compound_is_found_by_whoever_types_it),
+	  A_TEST(test_a_title_as_a_filter_is_never_left_out),
+	  A_TEST(test_a_filter_finds_what_its_facet_counts),
 	  A_TEST(test_the_last_part_of_a_compound_is_found_in_others),
 	  A_TEST(test_a_compound_may_begin_with_a_form_of_the_word),
 	  A_TEST(test_a_language_has_one_name_for_its_filter_and_stems),
