@@ -541,8 +541,9 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 {
 	struct coming *next = ret_comings;
 	uint8_t language = known_language(text);
+	size_t most = letters == UINT32_MAX ? AHEAD : 1; /* who wants some stops at the first */
 
-	while (next < ret_comings + AHEAD && catalog_index_run_next(bytes, at, &next->run)) {
+	while (next < ret_comings + most && catalog_index_run_next(bytes, at, &next->run)) {
 		struct catalog_span word = next->run.bytes;
 
 		if (next->run.ascii && word.bytes[0] > '9' &&
