@@ -23,7 +23,8 @@ catalog_index_compound_ending(struct catalog_span stem,
 			      uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]);
 
 /* Let each word of a question also be met by compounds that have it, and a compound by both its
- * parts, in listings of these languages.  *ret_changed: the plan has terms that it had not.
+ * parts, in listings of these languages.  If the question is asked in none of them, only words that
+ * no listing has.  *ret_changed: the plan has terms that it had not.
  * Returns 0, -ENOMEM, -EIO. */
 int catalog_index_compound_add(struct catalog_txn *txn, struct catalog_index_text *text,
 			       const struct catalog_index_state *state,

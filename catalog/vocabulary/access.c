@@ -3,24 +3,47 @@
 #include <ctype.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/among.h"
+#include "catalog/lower.h"
+
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-/* Whether what stands before a word of a text denies it: "no confidential data" restricts nothing.
- */
-static bool is_denied(const char *text, const char *word)
+#define DENIAL_WORDS 3 /* how far before a word its denial may stand */
+
+/* Whether a word begins at a place: "unrestricted" has no "restricted", "accessRestricted" has. */
+static bool begins_word(const char *text, const char *at)
 {
-	static const char *const denials[] = {"un",    "no ",  "not ",  "non ", "non-", "nicht ",
-					      "kein ", "pas ", "sans ", "sin ", "não ", "sem "};
+	return at == text || isalpha((unsigned char)at[-1]) == 0 ||
+	       (islower((unsigned char)at[-1]) != 0 && isupper((unsigned char)*at) != 0);
+}
 
-	for (size_t i = 0; i < COUNT(denials); i++) {
-		size_t len = strlen(denials[i]), before = (size_t)(word - text);
+/* Whether the words before a place deny what is there: "no personal or confidential data" restricts
+ * nothing, "no access unless registered" does. */
+static bool is_denied(const char *text, const char *at)
+{
+	static const char denials[] =
+		"no not non nicht kein keine pas sans aucun aucune sin não sem";
+	static const char ends[] =
+		"access available unless without except accès acceso acesso zugang";
 
-		if (before >= len && strncasecmp(word - len, denials[i], len) == 0 &&
-		    (before == len || isalpha((unsigned char)text[before - len - 1]) == 0))
-			return true;
+	for (int count = 0; count < DENIAL_WORDS && at > text && strchr(" -", at[-1]) != NULL;
+	     count++) {
+		const char *end = --at;
+		char word[32], lower[sizeof word];
+
+		while (at > text && strchr(" -.,;:()", at[-1]) == NULL)
+			at--;
+		/* One that is cut is none of those. */
+		(void)snprintf(word, sizeof word, "%.*s", (int)(end - at), at);
+		if (catalog_lower_write(word, lower, sizeof lower) == 0 ||
+		    catalog_among_words(lower, ends))
+			return false;
+		if (catalog_among_words(lower, denials))
+			return count == 0 || *end == ' '; /* "non-public internal" */
 	}
 	return false;
 }
@@ -36,10 +59,13 @@ char catalog_access_read(const char *text)
 		{"c_16ec", 'r'},           {"on request", 'r'},
 		{"registered", 'r'},       {"controlled", 'r'},
 		{"auf Anfrage", 'r'},      {"sur demande", 'r'},
-		{"members only", 'r'},     {"not open", 'r'},
-		{"eingeschränkt", 'r'},    {"restreint", 'r'},
-		{"restringid", 'r'},       {"restrito", 'r'},
-		{"riservat", 'r'},         {"INSPIRE_Directive_Article13", 'r'},
+		{"unregistered", 'r'},     {"not registered", 'r'},
+		{"non-registered", 'r'},   {"members only", 'r'},
+		{"not open", 'r'},         {"eingeschränkt", 'r'},
+		{"restreint", 'r'},        {"restringid", 'r'},
+		{"restrito", 'r'},         {"accesso riservato", 'r'},
+		{"vertraulichkeit", 'r'},  {"confidentialité", 'r'},
+		{"confidencialidad", 'r'}, {"INSPIRE_Directive_Article13", 'r'},
 		{"non-public", 'c'},       {"NON_PUBLIC", 'c'},
 		{"not public", 'c'},       {"non public", 'c'},
 		{"nonpublic", 'c'},        {"no public access", 'c'},
@@ -55,11 +81,11 @@ char catalog_access_read(const char *text)
 	static const char *const whole[] = {"closed", "private", "secret",
 					    "intern", "privé",   "privado"};
 
-	if (text == NULL)
+	if (text == NULL || strncasecmp(text, "unrestricted", strlen("unrestricted")) == 0)
 		return '\0';
 	for (size_t i = 0; i < COUNT(known); i++)
 		for (const char *at = text; (at = strcasestr(at, known[i].part)) != NULL; at++)
-			if (!is_denied(text, at))
+			if (begins_word(text, at) && !is_denied(text, at))
 				return known[i].access;
 	for (size_t i = 0; i < COUNT(whole); i++)
 		if (strcasecmp(text, whole[i]) == 0)

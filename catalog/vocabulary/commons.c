@@ -232,6 +232,7 @@ struct commons {
 	unsigned parts;
 	char version[4]; /* "4.0", or "" */
 	char port[4];    /* of a country: "at" */
+	bool has_not;    /* also "no" after the version, which may be Norway */
 	bool after_deed; /* a language may follow, which says nothing of the licence */
 };
 
@@ -277,6 +278,7 @@ static bool take(struct commons *commons, const char *word)
 	if (isdigit((unsigned char)word[0]))
 		return take_digits(commons, word);
 	parts = parts_of(word);
+	commons->has_not = commons->has_not || parts == NOT;
 	if (parts != 0 &&
 	    !(len == 2 && (parts == REST || parts == NOT) && commons->version[0] != '\0')) {
 		commons->parts |= parts;
@@ -357,7 +359,7 @@ int catalog_commons_read(const char *text, size_t len, struct catalog_commons *r
 	*ret_commons = (struct catalog_commons){.terms = 0};
 	if ((commons.parts & NOT) != 0 && (parts & (NC | ND)) == 0)
 		return -ENOENT; /* "Nicht unter CC BY 4.0" */
-	if ((commons.parts & (BARE | NOT)) == BARE)
+	if ((commons.parts & BARE) != 0 && !commons.has_not)
 		return -ENOENT; /* "CC BY 4.0, uso comercial" */
 	if ((commons.parts & ZERO) != 0)
 		return parts == 0 ? 0 : -ENOENT;

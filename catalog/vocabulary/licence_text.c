@@ -69,8 +69,7 @@ static const char plain[] =
 static const char limits[] =
 	" "
 	"some most many part parts not never none nothing may must will shall would was were other "
-	"code software nur ohne nicht kein keine wird aucun aucune jamais sans nunca ninguno sin "
-	"sem senza "
+	"nur ohne nicht kein keine wird aucun aucune jamais sans nunca ninguno sin sem senza "
 	"hors sauf pas solo sólo só não niet alleen "
 	"nie tylko není nejsou pouze jen iba len ";
 static const char *const limiting[] = {
@@ -89,8 +88,8 @@ static const char *const limiting[] = {
 	"früher",    "bisher",       "teilweise", "ancien",       "antes",       "anterior",
 	"parcial",   "partiel",      "parzial",   "niedost",      "nieudost",    "częś",
 	"wyłączn",   "niektór",      "dawniej",   "nedost",       "nezveř",      "nezver",
-	"někter",    "niektor",      "nonprofit", "internal",     "confiden",    "vertraul",
-	"embargo",   "metada",       "métadonn"};
+	"někter",    "niektor",      "nonprofit", "confiden",     "vertraul",    "embargo",
+};
 
 static bool is_letter(unsigned char c)
 {
@@ -106,7 +105,7 @@ static bool is_name(const char *word)
 	       (c[0] == 0xc3 && c[1] >= 0x80 && c[1] <= 0x9e);
 }
 
-bool catalog_licence_text_is_limit(const char *lower)
+static bool is_limit(const char *lower)
 {
 	for (size_t i = 0; i < COUNT(limiting); i++)
 		if (strncmp(limiting[i], lower, strlen(limiting[i])) == 0)
@@ -125,8 +124,7 @@ static bool is_plain(const char *word, unsigned terms)
 	for (size_t i = 0; i < COUNT(named); i++)
 		if (strcmp(named[i].word, lower) == 0)
 			return (terms & named[i].term) != 0;
-	return is_name(word) ? !catalog_licence_text_is_limit(lower)
-			     : catalog_among_words(lower, plain);
+	return is_name(word) ? !is_limit(lower) : catalog_among_words(lower, plain);
 }
 
 /* The length of a sign beyond ASCII that is no letter: dashes, quotes, (c), TM. */
@@ -226,7 +224,6 @@ static int read_under(const char *text, size_t len, struct catalog_licence *ret_
 		name += skip_articles(text + name, len - name);
 		(void)snprintf(front, sizeof front, "%.*s", (int)before, text);
 		if (read_named(text + name, len - name, &licence) != 0 ||
-		    strcasestr(front, "to be ") != NULL || /* not yet */
 		    !is_plain_sentence(front,
 				       licence.terms & ~(unsigned)CATALOG_LICENCES_NO_CHANGES))
 			return -ENOENT;
@@ -270,6 +267,19 @@ static size_t label_len(const char *text, size_t len)
 	return 0;
 }
 
+/* Whether a sentence is, from its first word on, about something else than the data as they are
+ * today. */
+static bool is_of_other(const char *text, size_t len)
+{
+	static const char *const others[] = {"metada",       "métadonn",  "code is ",
+					     "software is ", "internal ", "to be "};
+
+	for (size_t i = 0; i < COUNT(others); i++)
+		if (starts(text, len, others[i]))
+			return true;
+	return false;
+}
+
 int catalog_licence_text_read(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
 	struct catalog_licence licence = {.terms = 0}, other;
@@ -284,6 +294,8 @@ int catalog_licence_text_read(const char *text, size_t len, struct catalog_licen
 	len = (size_t)(end - text);
 	if (read_answer(text, len, ret_licence) == 0)
 		return 0;
+	if (is_of_other(text, len))
+		return -ENOENT;
 	if (memmem(text, len, "://", 3) == NULL)
 		return read_under(text, len, ret_licence);
 	for (size_t i = 0; i < len;) {

@@ -2,17 +2,11 @@
 #ifndef CATALOG_VOCABULARY_LICENCE_TEXT_H
 #define CATALOG_VOCABULARY_LICENCE_TEXT_H
 
-#include <stdbool.h>
-
 #include "catalog/vocabulary/licence.h"
 
 /* As catalog_licence_read(), and also of a sentence around a licence's name or URL ("Available
  * under [CC BY 4.0](https://...)"), if none of its words could limit it. */
 int catalog_licence_text_read(const char *text, size_t len, struct catalog_licence *ret_licence);
-
-/* Whether a word in small letters may limit a use or deny it: "only", "academic", "not".  Such a
- * word is no name, however it is written. */
-bool catalog_licence_text_is_limit(const char *lower);
 
 /* As catalog_licence_read(), and also of a text that is a link of Markdown's and nothing else:
  * "[CC BY 4.0](https://...)". */

@@ -73,40 +73,60 @@ static bool has(struct catalog_span name, const char *part)
 	return name.len > 0 && memmem(name.bytes, name.len, part, strlen(part)) != NULL;
 }
 
-static bool has_any(struct catalog_span name, const char *const *parts, size_t count)
+/* Whether the first *len bytes of a text end with a word; if so *len becomes where it begins. */
+static bool take_last(const uint8_t *text, size_t *len, const char *word)
 {
-	for (size_t i = 0; i < count; i++)
-		if (has(name, parts[i]))
+	size_t own = strlen(word), end = *len;
+
+	while (end > 0 && strchr(" _-", text[end - 1]) != NULL)
+		end--;
+	if (end < own || memcmp(text + end - own, word, own) != 0 ||
+	    (end < *len && end > own && isalpha(text[end - own - 1]) != 0))
+		return false; /* "casino business" */
+	*len = end - own;
+	return true;
+}
+
+/* Whether a text denies the word that follows it: "research, not for ". */
+static bool ends_in_denial(const uint8_t *text, size_t len)
+{
+	static const char *const between[] = {"for",   "de",  "di", "fines", "fins",
+					      "scopo", "but", "ال", "用于",  "用於"};
+	static const char *const denials[] = {"non",  "no",      "not",      "nicht",    "keine",
+					      "não",  "sin",     "sans",     "sem",      "senza",
+					      "ohne", "without", "не",       "غير",      "गैर",
+					      "非",   "不",      "isiyo ya", "yasiyo ya"};
+
+	for (size_t i = 0; i < COUNT(between); i++)
+		(void)take_last(text, &len, between[i]); /* most are not there */
+	for (size_t i = 0; i < COUNT(denials); i++)
+		if (take_last(text, &len, denials[i]))
 			return true;
 	return false;
 }
 
-/* Whether a purpose speaks of commerce, for it or against, in the languages of the pages. */
-static bool is_of_commerce(struct catalog_span purpose)
-{
-	static const char *const stems[] = {"commerc",    "business", "profit",    "kommerz",
-					    "gewerblich", "comerci",  "lucr",      "biashara",
-					    "оммерч",     "تجار",     "व्यावसायिक", "商业",
-					    "商業",       "商用",     "營利",      "营利"};
-
-	return has_any(purpose, stems, COUNT(stems));
-}
-
-/* Whether a purpose is all but commerce: "noncommercial", "not_for_commerce", "uso no comercial".
- */
+/* Whether a purpose is all but commerce, as vocabularies write it: "noncommercial",
+ * "not_for_commerce". */
 static bool is_not_commercial(struct catalog_span purpose)
 {
-	static const char *const denials[] = {" no ", " non",  " not ", "nicht", "não",
-					      "sin ", "sans ", "sem ",  "неком", "غير",
-					      "गैर",   "非",    "isiyo", "yasiyo"};
-
-	return is_of_commerce(purpose) &&
-	       (memcmp(purpose.bytes, "no", 2) == 0 || has_any(purpose, denials, COUNT(denials)));
+	return has(purpose, "commerc") && memcmp(purpose.bytes, "no", 2) == 0;
 }
 
+/* Whether a purpose is commerce, in a language of the pages: "commercial_use", "kommerziell". */
 static bool is_commercial(struct catalog_span purpose)
 {
-	return is_of_commerce(purpose) && !is_not_commercial(purpose);
+	static const char *const stems[] = {
+		"commerc", "business", "profit",   "kommerz", "gewerblich", "comerci",
+		"lucro",   "lucrat",   "biashara", "коммерч", "تجار",       "व्यावसायिक",
+		"商业",    "商業",     "商用",     "營利",    "营利"};
+
+	for (size_t i = 0; i < COUNT(stems) && purpose.len > 0; i++) {
+		const uint8_t *at = memmem(purpose.bytes, purpose.len, stems[i], strlen(stems[i]));
+
+		if (at != NULL && !ends_in_denial(purpose.bytes, (size_t)(at - purpose.bytes)))
+			return !is_not_commercial(purpose);
+	}
+	return false;
 }
 
 /* Whether every name of a list is such. */
@@ -227,7 +247,7 @@ static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 		if (is(name, asked) || (is_commerce && is_commercial(name)))
 			return FITS;
 		(void)snprintf(part, sizeof part, "%.*s", (int)name.len, (const char *)name.bytes);
-		if (!is_of_commerce(name) && part[0] != '\0' &&
+		if (!has(name, "commerc") && part[0] != '\0' &&
 		    (has(name, asked) || has(whole, part)))
 			best = FITS_PERHAPS;
 	}
@@ -338,6 +358,7 @@ static void say_rule(struct said *said, const char *why, const struct rule *rule
 /* The rules of a policy that tell. */
 struct judged {
 	struct rule permission, prohibition, limit, less; /* less: than what is asked for */
+	struct rule near; /* a prohibition that may be of what is asked for */
 	enum fit permitted, prohibited;
 	unsigned terms; /* that prohibitions of narrower actions leave */
 	bool conflict, doubt;
@@ -396,11 +417,9 @@ static void judge(struct catalog_span rules, const struct catalog_odrl_question 
 				}
 			} else if (rule.permits) {
 				judged->less = rule;
-			} else if (fit != FITS_NOT && *so_far == FITS_NOT &&
-				   may_prohibit(&rule, question)) {
-				*so_far = FITS_PERHAPS;
-				*best = rule;
 			} else {
+				if (fit != FITS_NOT && may_prohibit(&rule, question))
+					judged->near = rule;
 				judge_narrower(judged, &rule, fit);
 			}
 		}
@@ -495,6 +514,10 @@ static void answer_policy(struct catalog_span rules, char strategy,
 			return;
 		}
 		told->terms |= CATALOG_LICENCES_NO_COMMERCE;
+	}
+	if (judged.near.text.len > 0 && (strategy != 'p' || judged.permitted == FITS_NOT)) {
+		tell(told, CATALOG_ODRL_DOUBTFUL, "policy-prohibits-if", &judged.near);
+		return;
 	}
 	if (judged.permitted == FITS_NOT) {
 		if (judged.less.text.len > 0)

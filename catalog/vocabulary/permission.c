@@ -12,7 +12,6 @@
 #include "catalog/among.h"
 #include "catalog/lower.h"
 #include "catalog/utf8.h"
-#include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/licences.h"
 
 #define TEXT_MAX     240 /* bytes; a longer text has more to say */
@@ -309,8 +308,10 @@ static size_t find(const struct words *words, size_t at, unsigned *ret_roles)
  */
 static bool may_be_name(const struct word *word)
 {
-	return word->is_name && !word->after_sign && !catalog_licence_text_is_limit(word->text) &&
-	       !catalog_among_words(word->text, "no non noncommercial cc nc nd");
+	static const char limits[] = "no non not noncommercial only except unless cc nc nd "
+				     "não nicht pas nur solo sólo apenas seulement uniquement";
+
+	return word->is_name && !word->after_sign && !catalog_among_words(word->text, limits);
 }
 
 /* Past the names of whose source it is.  Where a word that asks for it is in capitals too, as in a

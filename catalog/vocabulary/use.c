@@ -52,12 +52,13 @@ struct stated {
 	struct catalog_licence licence; /* name "" if it is none that is known */
 };
 
-/* What the licences of a dataset's files say together. */
+/* What the licences of a dataset and its files, and rights that limit them, say together. */
 struct licences {
 	size_t count; /* different ones */
 	struct stated each[NAMES_MAX];
 	bool untold, yes, no, ask;
 	unsigned terms;
+	const char *limit; /* the rights that limit them; NULL: none */
 };
 
 /* Take a text as what tells the licence.  Returns whether it says anything. */
@@ -159,10 +160,14 @@ static void add_limits(struct licences *all, struct catalog_licence_memory *memo
 	const struct catalog_value *rights = catalog_value_get(map, "rights");
 	struct stated stated;
 
-	for (size_t i = 0; i < catalog_value_count(rights) && text_of(map, "license") != NULL; i++)
+	if (!all->yes || text_of(map, "license") == NULL)
+		return;
+	for (size_t i = 0; i < catalog_value_count(rights); i++)
 		if (state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)), &stated) &&
-		    (stated.licence.terms & limits & ~all->terms) != 0)
-			add_licence(all, &stated);
+		    (stated.licence.terms & limits & ~all->terms) != 0) {
+			all->terms |= stated.licence.terms & limits;
+			all->limit = stated.text;
+		}
 }
 
 /* A file has its own licence, else that of the dataset, which its rights do not lift. */
@@ -171,6 +176,7 @@ static void read_licences(const struct catalog_value *listing,
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct stated general = licence_of(memory, listing);
+	bool has_licence = general.text != NULL && general.text == text_of(listing, "license");
 
 	*ret_all = (struct licences){.count = 0};
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
@@ -179,8 +185,7 @@ static void read_licences(const struct catalog_value *listing,
 
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);
-		if (own.text == NULL ||
-		    (general.text != NULL && own.text != text_of(file, "license")))
+		if (own.text == NULL || (has_licence && own.text != text_of(file, "license")))
 			add_stated(ret_all, memory, &general);
 		add_limits(ret_all, memory, file);
 	}
@@ -191,40 +196,28 @@ static void read_licences(const struct catalog_value *listing,
 
 /* --- policies ----------------------------------------------------------------------------- */
 
-/* The policies of a dataset's files, if all have the same. */
-static void write_file_policies(const struct catalog_value *files,
-				char line[CATALOG_ODRL_LINE_BYTES])
+/* The policies of a dataset; else those of its files, if all have the same.  A file that prohibits
+ * something besides makes the dataset's unclear. */
+static void write_policies(const struct catalog_value *listing, char line[CATALOG_ODRL_LINE_BYTES])
 {
+	const struct catalog_value *own = catalog_value_get(listing, "policy");
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	char other[CATALOG_ODRL_LINE_BYTES];
 
-	line[0] = '\0';
+	catalog_odrl_write(own, line);
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
 		catalog_odrl_write(catalog_value_get(catalog_value_at(files, i, NULL), "policy"),
 				   other);
-		if (i == 0)
-			memcpy(line, other, strlen(other) + 1);
-		else if (strcmp(line, other) != 0) {
-			memcpy(line, ":x", 3);
+		if (i == 0 && own == NULL)
+			memcpy(line, other, sizeof other);
+		else if (strcmp(line, other) != 0 && (own == NULL || strchr(other, '-') != NULL)) {
+			size_t len =
+				own != NULL && strlen(line) + 3 <= sizeof other ? strlen(line) : 0;
+
+			memcpy(line + len, ":x", 3);
 			return;
 		}
 	}
-}
-
-/* The policies of a dataset, then those of its files. */
-static void write_policies(const struct catalog_value *listing, char line[CATALOG_ODRL_LINE_BYTES])
-{
-	char files[CATALOG_ODRL_LINE_BYTES];
-	size_t len;
-
-	catalog_odrl_write(catalog_value_get(listing, "policy"), line);
-	write_file_policies(catalog_value_get(listing, "distribution"), files);
-	if (strcmp(line, files) == 0)
-		return;
-	len = strlen(line);
-	if (len + strlen(files) < CATALOG_ODRL_LINE_BYTES)
-		memcpy(line + len, files, strlen(files) + 1);
-	else
-		memcpy(line, ":x", 3);
 }
 
 static void write_line(const struct catalog_value *listing, const struct licences *all,
@@ -555,15 +548,29 @@ static void say_named(const struct catalog_licence *licence, const struct catalo
 		       licence->name);
 }
 
+/* Terms in the publisher's own words, or their address. */
+static void say_own(const char *text, struct catalog_use_told *told)
+{
+	char quoted[QUOTED_MAX + 4];
+
+	quote(text, QUOTED_MAX, quoted);
+	say_why(told, "own-terms", quoted);
+	put(told->reason, sizeof told->reason, "It has terms of its own: ");
+	add(told->reason, sizeof told->reason, quoted);
+	if (catalog_url_check(text) == 0)
+		put(told->url, sizeof told->url, text);
+}
+
 static void say_licence(const struct licences *all, const struct catalog_use *use,
 			struct catalog_use_told *told)
 {
 	const struct stated *first = &all->each[0];
-	char quoted[QUOTED_MAX + 4];
 
 	assert(first->text != NULL); /* a licence decided, so there is one */
 	put(told->url, sizeof told->url, first->licence.url);
-	if (all->count > 1 || (all->count == 1 && all->untold)) {
+	if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
+		say_own(all->limit, told);
+	} else if (all->count > 1 || (all->count == 1 && all->untold)) {
 		say_why(told, all->untold ? "licences-missing" : "licences-differ", told->licence);
 		(void)snprintf(told->reason, sizeof told->reason,
 			       all->untold ? "Some of its files name no licence, others have %s."
@@ -571,12 +578,7 @@ static void say_licence(const struct licences *all, const struct catalog_use *us
 			       told->licence);
 		told->url[0] = '\0';
 	} else if (first->licence.name[0] == '\0') {
-		quote(first->text, QUOTED_MAX, quoted);
-		say_why(told, "own-terms", quoted);
-		put(told->reason, sizeof told->reason, "It has terms of its own: ");
-		add(told->reason, sizeof told->reason, quoted);
-		if (catalog_url_check(first->text) == 0)
-			put(told->url, sizeof told->url, first->text);
+		say_own(first->text, told);
 	} else
 		say_named(&first->licence, use, told);
 }

@@ -5,6 +5,7 @@
 #include "catalog/reader/build/field.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -186,7 +187,8 @@ CATALOG_READER_FIELD(phrase)
 	set_first(build, target, value, phrase_of);
 }
 
-/* How much the licence that a value names asks and forbids; 0 if it names none. */
+/* How much the licence that a value names forbids; -1 if it names none that is known, so that it
+ * may forbid anything. */
 static int strictness_of(const struct catalog_value *value)
 {
 	const unsigned limits = CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |
@@ -196,8 +198,10 @@ static int strictness_of(const struct catalog_value *value)
 	const char *text = catalog_reader_build_iri(value, number);
 
 	if (text == NULL || catalog_licence_read(text, strlen(text), &licence) != 0)
-		return 0;
-	return __builtin_popcount(licence.terms & limits);
+		return -1;
+	return (licence.terms & (CATALOG_LICENCES_NOTHING | CATALOG_LICENCES_ASK)) != 0
+		       ? INT_MAX
+		       : __builtin_popcount(licence.terms & limits);
 }
 
 CATALOG_READER_FIELD(licence)
@@ -208,6 +212,8 @@ CATALOG_READER_FIELD(licence)
 	for (size_t i = 0; count > 1 && i < count; i++) {
 		int strictness = strictness_of(catalog_reader_build_at(value, i));
 
+		if (i == 0 && strictness < 0)
+			break;
 		best = strictness > most ? i : best;
 		most = strictness > most ? strictness : most;
 	}

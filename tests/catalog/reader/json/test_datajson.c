@@ -140,6 +140,9 @@ static void test_text_is_repaired(void **state)
 	reading_makes("\"license\": [\"a\", \"b\"]", "license", "\"a\"", 1);
 	reading_makes("\"license\": [\"CC BY 4.0\", \"CC BY-NC 4.0\"]", "license",
 		      "\"CC BY-NC 4.0\"", 1);
+	reading_makes("\"license\": [\"All rights reserved\", \"ODbL\"]", "license",
+		      "\"All rights reserved\"", 1);
+	reading_makes("\"license\": [\"Our terms\", \"ODbL\"]", "license", "\"Our terms\"", 1);
 	reading_makes("\"license\": \"<div><p>Open: <a href='https://l.example/?a=1&amp;b=2'>text"
 		      "</a></p></div>\"",
 		      "license", "\"Open: text (https://l.example/?a=1&b=2)\"", 1);
