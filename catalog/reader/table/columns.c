@@ -531,7 +531,8 @@ static void look_at_count(struct catalog_reader_column *column, const char *text
 	if (end == text || strcmp(end + (*end == '.'), "") != 0)
 		column->has_other_than_integers = true;
 	column->integers++;
-	column->falls += number <= column->last && number > 1; /* each section may begin with 1 */
+	/* Each section may begin with 1, and the newest row may stand first. */
+	column->falls += number <= column->last && number > 1 && number + 1 != column->last;
 	column->last = number;
 	column->largest = number > column->largest ? number : column->largest;
 	/* From 0, as pandas does. */

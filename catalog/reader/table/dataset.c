@@ -73,7 +73,8 @@ static size_t place_file(struct catalog_reader_dataset *dataset,
 
 	if (place >= CATALOG_LISTING_DISTRIBUTIONS_MAX)
 		return place;
-	if (header->property->kind == CATALOG_READER_PROPERTY_LINK && i > dataset->more_links[nth])
+	if (header->number > 0 && header->property->kind == CATALOG_READER_PROPERTY_LINK &&
+	    i > dataset->more_links[nth])
 		dataset->more_links[nth] = (uint16_t)i;
 	for (size_t k = 0; k < nth; k++)
 		place += dataset->more_links[k];

@@ -13,6 +13,7 @@
 #include "catalog/reader/text/phone.h"
 #include "catalog/reader/text/relative.h"
 #include "catalog/reader/text/separator.h"
+#include "catalog/vocabulary/licence.h"
 
 #define SPACE  " \t\r\n"
 #define DIGITS "0123456789"
@@ -84,16 +85,28 @@ size_t catalog_reader_values_len(const struct catalog_reader_column *column, con
 	return len;
 }
 
+/* Whether a text has a link by which Notion refers to a row.  In prose, and behind terms that only
+ * the link tells, it is what somebody wants to say. */
+static bool is_of_notion(const struct catalog_reader_property *property, const char *text)
+{
+	static const char prose[] =
+		"description distribution.description provenance versionNotes rights";
+	const char *link = strstr(text, NOTION);
+	struct catalog_licence licence;
+
+	if (link == NULL || catalog_among_words(property->name, prose))
+		return false;
+	return strcmp(property->name, "license") != 0 ||
+	       catalog_licence_read(text, (size_t)(link - text), &licence) == 0;
+}
+
 bool catalog_reader_values_are_looked_up(const struct catalog_reader_property *property,
 					 const char *text)
 {
-	/* Elsewhere, as in a description or a licence, a link is what somebody wants to say. */
-	static const char names[] = "keyword theme type language frequency spatial creator contact "
-				    "contact.name publisher.name distribution.format";
 	size_t digits = strspn(text, DIGITS);
 	const char *last = strrchr(text, '#');
 
-	return (strstr(text, NOTION) != NULL && catalog_among_words(property->name, names)) ||
+	return is_of_notion(property, text) ||
 	       (digits > 0 && strncmp(text + digits, ";#", 2) == 0) ||
 	       (last != NULL && last - text > 1 && last[-1] == ';' && last[1] != '\0' &&
 		last[1 + strspn(last + 1, DIGITS)] == '\0');
@@ -133,9 +146,11 @@ bool catalog_reader_values_are_close(const char *text)
 {
 	const char *comma = strchr(text, ',');
 
-	if (strchr(text, '(') != NULL || strstr(text, "://") != NULL)
-		return false; /* "Population (age,sex)" */
 	while (comma != NULL && comma[1] != '\0' && strchr(SPACE DIGITS, comma[1]) == NULL) {
+		/* "Population (age,sex)", "https://example.org/a,b" */
+		if (comma[strcspn(comma, "()")] == ')' ||
+		    (catalog_reader_links_is(text) && !catalog_reader_links_is(comma + 1)))
+			return false;
 		comma = strchr(comma + 1, ',');
 		if (comma == NULL)
 			return true;

@@ -21,7 +21,7 @@ size_t catalog_reader_values_len(const struct catalog_reader_column *column, con
 				 size_t len);
 
 /* Whether text holds the numbers by which SharePoint refers to other lists, "3;#Water;#5;#Health",
- * or, where names are wanted, the links by which Notion does: "Water
+ * or, but in prose, the links by which Notion does: "Water
  * (https://www.notion.so/Water-0a1b)". */
 bool catalog_reader_values_are_looked_up(const struct catalog_reader_property *property,
 					 const char *text);

@@ -335,12 +335,13 @@ static void test_links_and_brackets_stay_whole(void **state)
 	(void)state;
 	reading_of("title;theme;description\n"
 		   "Wells;Population (age,sex);Method (https://www.notion.so/a/M-1) and results.\n"
-		   "Lakes;https://a.example/themes/a,b;All\n",
+		   "Lakes;https://a.example/themes/a,b;All\nPonds;Health (public),Education;All\n",
 		   &reading);
 	reading_has(&reading, 0, "theme", "[\"Population (age,sex)\"]");
 	reading_has(&reading, 0, "description",
 		    "{\"und\":\"Method (https://www.notion.so/a/M-1) and results.\"}");
 	reading_has(&reading, 1, "theme", "[\"https://a.example/themes/a,b\"]");
+	reading_has(&reading, 2, "theme", "[\"Health (public)\",\"Education\"]");
 	reading_close(&reading);
 }
 
