@@ -6,7 +6,7 @@ fedcatd_LDADD = $(NODE)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
-EXTRA_DIST += %D%/bench_asking %D%/bench_feed %D%/bench_languages %D%/bench/inventory.py %D%/check %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
+EXTRA_DIST += %D%/bench_asking %D%/bench_feed %D%/bench_languages %D%/bench_publish %D%/bench/inventory.py %D%/check %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/lint %D%/packages
 
 # What fedcat is made of, but its main(), so that tests can link it.
