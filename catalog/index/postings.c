@@ -20,7 +20,7 @@
 #define POSITIONS_MAX 1000 /* of one word in one listing */
 #define PLACE_MAX     (1u << 24)
 #define COUNTED       UINT32_MAX
-/* They are read in order, and lie in another: what is read so much later is fetched meanwhile. */
+/* Terms and postings are read in another order than they lie in: so many are fetched ahead. */
 #define AHEAD ((size_t)8)
 
 struct term {
@@ -341,8 +341,7 @@ int catalog_index_postings_weigh(struct catalog_index_postings *postings,
 				 const uint16_t counts[CATALOG_INDEX_FIELD_COUNT])
 {
 	uint32_t positions[POSITIONS_MAX];
-	uint8_t once[CATALOG_INDEX_FIELD_COUNT] = {
-		0}; /* impact of a word that is there only once */
+	uint8_t once[CATALOG_INDEX_FIELD_COUNT] = {0}; /* impact of a single occurrence */
 
 	for (size_t i = postings->start; i < postings->noted_count; i++) {
 		const struct catalog_index_occurrence *occurrence =

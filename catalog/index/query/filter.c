@@ -263,8 +263,8 @@ int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_inde
 		value = ask_frequency(value);
 	else if (licence && catalog_licence_find(text, len, address) == 0) {
 		value = (struct catalog_span){(const uint8_t *)address, strlen(address)};
-		by_name =
-			memchr(text, '/', len) == NULL; /* an address finds what its facet counts */
+		/* An address finds what the facet counts under it, and no more. */
+		by_name = memchr(text, '/', len) == NULL;
 	} else if (licence)
 		value = bare_licence(value);
 	else if (language)

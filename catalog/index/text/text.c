@@ -410,7 +410,7 @@ static uint64_t lower_eight(uint64_t eight)
 }
 
 /* Write a short word of ASCII, in small letters, as a key.  So many bytes may be read from its
- * start on; where they are enough, its length decides nothing but masks. */
+ * start on; where they are enough, all are copied and those behind the word are masked. */
 static void write_key(struct catalog_span word, size_t readable,
 		      struct catalog_index_known_key *ret_key)
 {
