@@ -104,7 +104,8 @@ static void put_name(struct line *line, const char *name)
 	for (size_t i = 0; i < tail.len; i++) {
 		char c = (char)tolower(tail.bytes[i]);
 
-		put(line, strchr(SEPARATORS, c) != NULL ? "_" : &c, 1);
+		put(line, strchr(SEPARATORS, c) != NULL || iscntrl(tail.bytes[i]) != 0 ? "_" : &c,
+		    1);
 	}
 }
 
