@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "catalog/listing.h"
+#include "catalog/utf8.h"
 
 #define LISTING_BYTES_MAX ((size_t)CATALOG_LISTING_BYTES_MAX)
 
@@ -95,5 +96,78 @@ int catalog_reader_fit_listing(struct catalog_value *listing,
 	free(parts.parts);
 	drop_empty(listing, "extra");
 	drop_empty(listing, "original");
+	return r;
+}
+
+/* --- characters -------------------------------------------------------------------------- */
+
+static bool is_whole(const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(value);
+	bool is = text == NULL || catalog_utf8_check(text, catalog_value_text_len(value)) == 0;
+
+	for (size_t i = 0; is && i < catalog_value_count(value); i++)
+		is = is_whole(catalog_value_at(value, i, NULL));
+	return is;
+}
+
+/* A copy of a text without what is no character; NULL if there is no memory. */
+static struct catalog_value *whole_text(const char *text, size_t len)
+{
+	struct catalog_buffer kept = {0};
+	struct catalog_value *copy;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < len;) {
+		uint32_t character;
+		int used = catalog_utf8_next(text + i, len - i, &character);
+
+		if (used > 0)
+			r = catalog_buffer_append(&kept, text + i, (size_t)used);
+		i += used > 0 ? (size_t)used : 1;
+	}
+	while (kept.len > 0 && kept.bytes[kept.len - 1] == ' ')
+		kept.len--;
+	copy = r == 0 ? catalog_value_new_string_n((const char *)kept.bytes, kept.len) : NULL;
+	catalog_buffer_close(&kept);
+	return copy;
+}
+
+/* The same of any value. */
+static struct catalog_value *whole_copy(const struct catalog_value *value)
+{
+	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
+	struct catalog_value *copy;
+	int r = 0;
+
+	if (is_whole(value))
+		return catalog_value_clone(value);
+	if (catalog_value_text(value) != NULL)
+		return whole_text(catalog_value_text(value), catalog_value_text_len(value));
+	copy = is_map ? catalog_value_new_map() : catalog_value_new_list();
+	for (size_t i = 0; copy != NULL && r == 0 && i < catalog_value_count(value); i++) {
+		const char *key;
+		struct catalog_value *child = whole_copy(catalog_value_at(value, i, &key));
+
+		r = is_map ? catalog_value_set(copy, key, child)
+			   : catalog_value_append(copy, child);
+	}
+	if (r == 0)
+		return copy;
+	catalog_value_free(copy);
+	return NULL;
+}
+
+int catalog_reader_fit_characters(struct catalog_value *listing)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(listing); i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(listing, i, &key);
+
+		if (!is_whole(value))
+			r = catalog_value_set(listing, key, whole_copy(value));
+	}
 	return r;
 }

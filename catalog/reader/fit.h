@@ -1,4 +1,5 @@
-/* catalog/reader/fit.h - listings that are over the limit for what the model does not know. */
+/* catalog/reader/fit.h - listings that are over the limit for what the model does not know, or of
+ * which a text was cut. */
 #ifndef CATALOG_READER_FIT_H
 #define CATALOG_READER_FIT_H
 
@@ -12,5 +13,10 @@
  * -ENOMEM. */
 int catalog_reader_fit_listing(struct catalog_value *listing,
 			       char ret_name[CATALOG_READER_FIT_NAME_BYTES]);
+
+/* Drop the bytes of a listing's texts that are no UTF-8.  Files are UTF-8 by the time that they are
+ * read, but a reader that cuts an overlong value, such as a coordinate, may cut a character.
+ * Returns 0, -ENOMEM. */
+int catalog_reader_fit_characters(struct catalog_value *listing);
 
 #endif

@@ -227,6 +227,17 @@ int catalog_reader_sink_next(struct catalog_reader_sink *sink)
 	return r;
 }
 
+/* Check a listing; one that we made is not rejected for a character that we cut. */
+static int check(const struct catalog_reader_build *build, struct catalog_problem *ret_problem)
+{
+	int r = catalog_listing_check(build->listing, ret_problem);
+
+	if (r == 0 || build->is_exact)
+		return r;
+	r = catalog_reader_fit_characters(build->listing);
+	return r != 0 ? r : catalog_listing_check(build->listing, ret_problem);
+}
+
 static int put(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
 	       const char *identifier, const struct catalog_reader_build *build)
 {
@@ -245,7 +256,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	}
 	r = catalog_reader_fit_listing(build->listing, left_out);
 	if (r == 0)
-		r = catalog_listing_check(build->listing, &problem);
+		r = check(build, &problem);
 	if (r == 0 && record.id == NULL) {
 		snprintf(problem.path, sizeof problem.path, "/identifier");
 		snprintf(problem.found, sizeof problem.found, "nothing");

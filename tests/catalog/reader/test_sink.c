@@ -82,6 +82,26 @@ static void test_a_rejected_record_takes_no_id(void **state)
 	catalog_reader_sink_close(&sink);
 }
 
+static int take_title(void *arg, const struct catalog_reader_record *record)
+{
+	assert_non_null(record->listing);
+	snprintf(arg, 20, "%s",
+		 catalog_listing_text(catalog_value_get(record->listing, "title"), NULL, NULL));
+	return 0;
+}
+
+static void test_half_a_character_rejects_no_record(void **state)
+{
+	struct catalog_reader_sink sink;
+	char title[20] = "";
+
+	(void)state;
+	catalog_reader_sink_init(&sink, take_title, title);
+	assert_int_equal(put(&sink, "a", "я\xd1, 4 \xe4\xb8"), 0);
+	assert_string_equal(title, "я, 4");
+	catalog_reader_sink_close(&sink);
+}
+
 static void test_more_records_than_the_limit_are_refused(void **state)
 {
 	const struct catalog_reader_place place = {.line = 1};
@@ -117,5 +137,6 @@ static void test_long_words_are_cut_at_a_character(void **state)
 
 TEST_MAIN("catalog/reader_sink", cmocka_unit_test(test_ids_are_remembered_while_the_table_grows),
 	  cmocka_unit_test(test_a_rejected_record_takes_no_id),
+	  cmocka_unit_test(test_half_a_character_rejects_no_record),
 	  cmocka_unit_test(test_more_records_than_the_limit_are_refused),
 	  cmocka_unit_test(test_long_words_are_cut_at_a_character))
