@@ -93,6 +93,8 @@ static int walk(const struct catalog_value *record, const char *front, int level
 	static const char *const own[] = {"_index", "_type", "_score", "_version", "__v"};
 	int r = 0;
 
+	if (catalog_value_type(record) != CATALOG_VALUE_MAP)
+		return 0; /* nothing in it has a name */
 	for (size_t i = 0; r == 0 && i < catalog_value_count(record); i++) {
 		char room[NAME_BYTES];
 		const char *name;

@@ -195,7 +195,9 @@ static int put_id(struct catalog_value *record)
 int catalog_reader_dataverse_ore_lift(struct catalog_value **record)
 {
 	const struct catalog_value *ore = catalog_reader_terms_get(*record, "ore:describes");
-	struct catalog_value *made = rename_all(ore, 4);
+	struct catalog_value *made = catalog_value_type(ore) == CATALOG_VALUE_MAP
+					     ? rename_all(ore, 4)
+					     : catalog_value_new_map();
 	int r = made == NULL ? -ENOMEM : lift_files(made);
 
 	if (r == 0)

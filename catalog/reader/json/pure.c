@@ -48,6 +48,8 @@ static struct catalog_value *make_word(struct catalog_reader_terms *terms,
 {
 	struct catalog_value *texts = make_text(terms, value), *word = NULL;
 
+	if (catalog_value_type(texts) != CATALOG_VALUE_MAP)
+		return texts;
 	for (size_t i = 0; i < catalog_value_count(texts); i++) {
 		const char *locale = "";
 		const struct catalog_value *one = catalog_value_at(texts, i, &locale);

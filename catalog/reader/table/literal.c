@@ -186,6 +186,7 @@ int catalog_reader_literal_take_file(const struct catalog_value *map, struct cat
 					      {"mediaType", "mediaType"},
 					      {"size", "byteSize"},
 					      {"byteSize", "byteSize"}};
+	size_t count = catalog_value_type(map) == CATALOG_VALUE_MAP ? catalog_value_count(map) : 0;
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < sizeof keys / sizeof *keys; i++) {
@@ -197,7 +198,7 @@ int catalog_reader_literal_take_file(const struct catalog_value *map, struct cat
 		r = catalog_value_set(file, keys[i][1], catalog_value_clone(value));
 	}
 	/* "titel", "lien" */
-	for (size_t i = 0; r == 0 && i < catalog_value_count(map); i++) {
+	for (size_t i = 0; r == 0 && i < count; i++) {
 		struct catalog_reader_header header;
 		const char *name;
 		const struct catalog_value *value = catalog_value_at(map, i, &name);
