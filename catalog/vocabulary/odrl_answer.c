@@ -318,6 +318,8 @@ static bool is_about(const struct rule *rule, const struct catalog_odrl_question
 
 /* --- telling ------------------------------------------------------------------------------ */
 
+#define CHARACTER_BYTES_MAX 4
+
 struct said {
 	char *bytes;
 	size_t room, len;
@@ -325,8 +327,14 @@ struct said {
 
 static void say(struct said *said, const char *bytes, size_t len)
 {
-	for (size_t i = 0; i < len && said->len + 1 < said->room; i++)
-		said->bytes[said->len++] = bytes[i];
+	for (size_t i = 0; i < len && said->len + 1 < said->room; i++) {
+		unsigned char byte = (unsigned char)bytes[i];
+
+		if (byte >= 0xc0 && said->len + CHARACTER_BYTES_MAX >= said->room)
+			said->room = said->len + 1; /* no half character, and nothing after it */
+		else
+			said->bytes[said->len++] = bytes[i];
+	}
 	said->bytes[said->len] = '\0';
 }
 

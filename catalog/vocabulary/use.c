@@ -423,6 +423,8 @@ static void add(char *to, size_t room, const char *text)
 	size_t len = strlen(to), own = strlen(text);
 
 	own = own < room - len ? own : room - len - 1;
+	while (own > 0 && ((unsigned char)text[own] & 0xc0) == 0x80)
+		own--; /* within a character */
 	memcpy(to + len, text, own);
 	to[len + own] = '\0';
 }
@@ -557,7 +559,7 @@ static void say_own(const char *text, struct catalog_use_told *told)
 	say_why(told, "own-terms", quoted);
 	put(told->reason, sizeof told->reason, "It has terms of its own: ");
 	add(told->reason, sizeof told->reason, quoted);
-	if (catalog_url_check(text) == 0)
+	if (catalog_url_check(text) == 0 && strlen(text) < sizeof told->url)
 		put(told->url, sizeof told->url, text);
 }
 
@@ -603,7 +605,7 @@ static void say_policy(const struct catalog_value *listing, const struct catalog
 	for (size_t i = 0; i < COUNT(ids); i++) {
 		const char *id = text_of(policy, ids[i]);
 
-		if (id != NULL && strncmp(id, "http", 4) == 0)
+		if (id != NULL && strncmp(id, "http", 4) == 0 && strlen(id) < sizeof told->url)
 			put(told->url, sizeof told->url, id);
 	}
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/json.h"
+#include "catalog/utf8.h"
 #include "catalog/vocabulary/use.h"
 
 /* Read a listing, in which ' stands for ". */
@@ -293,6 +294,36 @@ static void test_long_texts_are_cut_between_letters(void **state)
 	catalog_value_free(listing);
 }
 
+static void test_a_long_rule_is_cut_between_letters(void **state)
+{
+	struct catalog_odrl_question question = {NULL, NULL};
+	static struct catalog_licence_memory memory;
+
+	(void)state;
+	for (int front = 0; front < 4; front++) {
+		struct catalog_buffer text = {0};
+		struct catalog_value *listing;
+		struct catalog_use_told told;
+
+		assert_int_equal(
+			catalog_buffer_print(&text,
+					     "{'policy':{'permission':{'action':'use','constraint':"
+					     "{'leftOperand':'purpose','rightOperand':['a%.*s'",
+					     front, "bcd"),
+			0);
+		for (int i = 0; i < 110; i++)
+			assert_int_equal(catalog_buffer_print(&text, ",'я'"), 0);
+		assert_int_equal(catalog_buffer_print(&text, "]}}}}"), 0);
+		listing = read_listing((const char *)text.bytes);
+		catalog_use_read(listing, &memory, &question, &told);
+		assert_true(strlen(told.reason) > CATALOG_ODRL_REASON_BYTES - 4);
+		assert_int_equal(catalog_utf8_check(told.reason, strlen(told.reason)), 0);
+		catalog_value_free(listing);
+		catalog_buffer_close(&text);
+	}
+}
+
 TEST_MAIN("use", cmocka_unit_test(test_a_listing_says_whether_it_may_be_used),
 	  cmocka_unit_test(test_each_value_has_a_label),
+	  cmocka_unit_test(test_a_long_rule_is_cut_between_letters),
 	  cmocka_unit_test(test_long_texts_are_cut_between_letters))
