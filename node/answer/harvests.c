@@ -84,7 +84,7 @@ static int add_sources(struct catalog_value *list, const char *dir, const char *
 		    catalog_value_count(list) < NODE_HARVESTS_MAX)
 			r = add_source(list, dir, name, now_s);
 		line = strchr(line, '\n');
-		line += line != NULL;
+		line = line != NULL ? line + 1 : NULL;
 	}
 	return r;
 }

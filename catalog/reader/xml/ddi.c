@@ -478,7 +478,7 @@ static const char *text_at(const struct catalog_value *value, const char *path)
 		snprintf(key, sizeof key, "%.*s", (int)strcspn(path, "/"), path);
 		value = catalog_value_get(value, key);
 		path = strchr(path, '/');
-		path += path != NULL;
+		path = path != NULL ? path + 1 : NULL;
 	}
 	return catalog_value_text(value);
 }
