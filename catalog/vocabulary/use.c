@@ -420,9 +420,10 @@ const char *catalog_use_word(enum catalog_use_answer answer)
  * for which snprintf() takes ten times as long. */
 static void add(char *to, size_t room, const char *text)
 {
-	size_t len = strlen(to), own = strlen(text);
+	size_t len = strlen(to), own;
 
-	own = own < room - len ? own : room - len - 1;
+	assert(len < room);
+	own = strnlen(text, room - len - 1);
 	while (own > 0 && ((unsigned char)text[own] & 0xc0) == 0x80)
 		own--; /* within a character */
 	memcpy(to + len, text, own);
