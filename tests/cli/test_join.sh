@@ -20,7 +20,7 @@ within 60 are_equal 7 one two
 web=http://$(address http one)
 id=$(fedcat charter show --dir "$(dir one)" --json | jq -r .id)
 get one /charter | cmp - federation/charter || fail "the charter over HTTP is another"
-both_told() { [ "$(get one /api/v1/nodes | jq '[.nodes[] | select(.addresses | length == 1)] | length')" = 2 ]; }
+both_told() { [ "$(get one /api/v1/nodes | jq -r '.nodes[].addresses[]' | sort)" = "$(sort one.at two.at)" ]; }
 within 60 both_told
 
 # What is refused makes no directory.
