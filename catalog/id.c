@@ -21,12 +21,24 @@ static bool is_control(uint32_t c)
 	       (c >= 0x202a && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
 }
 
+/* Whether a text is an id as it stands, in ASCII, as most are. */
+static bool is_plain(const char *text, size_t len)
+{
+	size_t i = 0;
+
+	while (i < len && text[i] > ' ' && text[i] < 0x7f)
+		i++;
+	return i == len && len > 0 && len <= CATALOG_ID_BYTES_MAX;
+}
+
 int catalog_id_check(const char *id)
 {
 	size_t len = strnlen(id, CATALOG_ID_BYTES_MAX + 1);
 
 	if (len == 0 || len > CATALOG_ID_BYTES_MAX)
 		return -EBADMSG;
+	if (is_plain(id, len))
+		return 0;
 	for (size_t i = 0; i < len;) {
 		uint32_t c = 0;
 		int n = catalog_utf8_next(id + i, len - i, &c);
@@ -46,6 +58,10 @@ int catalog_id_make(const char *text, char ret_id[CATALOG_ID_BYTES_MAX + 1])
 	bool gap = false;
 	int r = 0;
 
+	if (is_plain(text, len)) {
+		memmove(ret_id, text, len + 1);
+		return 0;
+	}
 	for (size_t i = 0; i < len && r == 0;) {
 		uint32_t c = 0;
 		int n = catalog_utf8_next(text + i, len - i, &c);

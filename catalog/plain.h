@@ -7,6 +7,9 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <string.h>
+#ifdef __SSE2__
+#include <emmintrin.h>
+#endif
 
 #define CATALOG_PLAIN_STOPS 4
 #define CATALOG_PLAIN_BYTES 16
@@ -19,25 +22,44 @@ struct catalog_plain {
 
 typedef uint8_t catalog_plain_sixteen __attribute__((vector_size(CATALOG_PLAIN_BYTES)));
 
-/* The first of sixteen bytes that is not 0; 16 if all are. */
-static inline size_t catalog_plain_first(catalog_plain_sixteen marks)
+static inline catalog_plain_sixteen catalog_plain_load(const void *bytes)
 {
+	catalog_plain_sixteen held;
+
+	memcpy(&held, bytes, sizeof held);
+	return held;
+}
+
+/* A bit for each of sixteen bytes that a comparison has set, the lowest for the first. */
+static inline uint32_t catalog_plain_bits(catalog_plain_sixteen marks)
+{
+#ifdef __SSE2__
+	return (uint32_t)_mm_movemask_epi8((__m128i)marks);
+#else
 	uint64_t halves[2];
 
 	memcpy(halves, &marks, sizeof halves);
-	if (halves[0] != 0)
-		return (size_t)__builtin_ctzll(le64toh(halves[0])) / 8;
-	return halves[1] != 0 ? 8 + (size_t)__builtin_ctzll(le64toh(halves[1])) / 8
-			      : CATALOG_PLAIN_BYTES;
+	for (size_t i = 0; i < 2; i++) /* the product has the highest bit of each byte at its top */
+		halves[i] = (le64toh(halves[i]) & UINT64_C(0x8080808080808080)) *
+				    UINT64_C(0x0002040810204081) >>
+			    56;
+	return (uint32_t)(halves[0] | halves[1] << 8);
+#endif
+}
+
+/* The first of them; 16 if none is set. */
+static inline size_t catalog_plain_first(catalog_plain_sixteen marks)
+{
+	return (size_t)__builtin_ctz(catalog_plain_bits(marks) | 1u << CATALOG_PLAIN_BYTES);
 }
 
 /* The first of sixteen bytes that ends it; 16 if none does. */
 static inline size_t catalog_plain_end(const uint8_t *bytes, const struct catalog_plain *plain)
 {
-	catalog_plain_sixteen held, ends;
+	catalog_plain_sixteen held = catalog_plain_load(bytes);
+	catalog_plain_sixteen ends = (catalog_plain_sixteen)(held < plain->below);
 
-	memcpy(&held, bytes, sizeof held);
-	ends = (catalog_plain_sixteen)(held < plain->below);
+#pragma GCC unroll 4
 	for (size_t i = 0; i < CATALOG_PLAIN_STOPS; i++)
 		ends |= (catalog_plain_sixteen)(held == plain->stops[i]);
 	return catalog_plain_first(ends);
@@ -58,10 +80,44 @@ static inline size_t catalog_plain_len(const void *bytes, size_t len,
 	}
 	if (i == len)
 		return len;
+	if (i > 0) /* the last sixteen, of which the first are plain */
+		return len - CATALOG_PLAIN_BYTES +
+		       catalog_plain_end(at + len - CATALOG_PLAIN_BYTES, plain);
 	memset(rest, 'a', sizeof rest);
-	memcpy(rest, at + i, len - i);
+	memcpy(rest, at, len);
 	end = catalog_plain_end(rest, plain);
-	return end < len - i ? i + end : len;
+	return end < len ? end : len;
+}
+
+/* How many of bytes[0..len) are ASCII, from the first on. */
+static inline size_t catalog_plain_ascii(const void *bytes, size_t len)
+{
+	const uint8_t *at = bytes;
+	size_t i = 0;
+
+	for (; len - i >= CATALOG_PLAIN_BYTES; i += CATALOG_PLAIN_BYTES) {
+		size_t first = catalog_plain_first(
+			(catalog_plain_sixteen)(catalog_plain_load(at + i) >= 0x80));
+
+		if (first < CATALOG_PLAIN_BYTES)
+			return i + first;
+	}
+	while (i < len && at[i] < 0x80)
+		i++;
+	return i;
+}
+
+/* As memmem() for a few bytes in a short text, where that spends most of its time on a table. */
+static inline const char *catalog_plain_find(const char *text, size_t len, const char *sought)
+{
+	size_t own = strlen(sought);
+
+	for (const char *at = text; len - (size_t)(at - text) >= own; at++) {
+		at = memchr(at, sought[0], len - (size_t)(at - text) - own + 1);
+		if (at == NULL || memcmp(at, sought, own) == 0)
+			return at;
+	}
+	return NULL;
 }
 
 #endif

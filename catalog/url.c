@@ -5,6 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/plain.h"
+
 static bool is_alpha(char c)
 {
 	return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
@@ -61,6 +63,17 @@ static bool authority_is_good(const char *text)
 	return host_len > 0 && memchr(text, '[', len) == NULL && memchr(text, ']', len) == NULL;
 }
 
+/* How many of sixteen bytes may stand anywhere, from the first on: what most of a URL is made of.
+ */
+static size_t usual_len(const char *text)
+{
+	catalog_plain_sixteen held = catalog_plain_load(text);
+
+	return catalog_plain_first((catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) &
+							   (held - '&' > ';' - '&') &
+							   (held != '_') & (held != '=')));
+}
+
 int catalog_url_check(const char *text)
 {
 	size_t scheme = scheme_len(text), len = strlen(text), fragments = 0;
@@ -70,6 +83,8 @@ int catalog_url_check(const char *text)
 	if (scheme == 0 || len > CATALOG_URL_BYTES_MAX || *rest == '\0')
 		return -EBADMSG;
 	for (size_t i = 0; i < len; i++) {
+		while (len - i > CATALOG_PLAIN_BYTES && usual_len(text + i) == CATALOG_PLAIN_BYTES)
+			i += CATALOG_PLAIN_BYTES;
 		if (!is_url_character(text[i]))
 			return -EBADMSG;
 		if (text[i] == '%' && (!is_hex(text[i + 1]) || !is_hex(text[i + 2])))
@@ -185,7 +200,7 @@ struct catalog_span catalog_url_tail(const char *text, size_t len)
 {
 	const char *part, *end;
 
-	if (len < 4 || memmem(text, len, "://", 3) == NULL)
+	if (len < 4 || catalog_plain_find(text, len, "://") == NULL)
 		return (struct catalog_span){(const uint8_t *)text, len};
 	while (len > 0 && (text[len - 1] == '/' || text[len - 1] == '#'))
 		len--;

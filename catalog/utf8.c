@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/plain.h"
+
 int catalog_utf8_next(const char *text, size_t len, uint32_t *ret_character)
 {
 	static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
@@ -91,64 +93,74 @@ static bool is_ascii(const char *text, size_t len)
 	return ((all | eight) & UINT64_C(0x8080808080808080)) == 0;
 }
 
+/* The length of a character beyond ASCII, of those that most are: two or three bytes long, and of
+ * which any that begins so is one, and no control character.  0 of anything else. */
+static size_t usual_len(const uint8_t *bytes, size_t len)
+{
+	if (len < 3 || (bytes[1] & 0xc0) != 0x80)
+		return 0;
+	if (bytes[0] > 0xc2 && bytes[0] < 0xe0)
+		return 2;
+	return bytes[0] > 0xe0 && bytes[0] < 0xed && (bytes[2] & 0xc0) == 0x80 ? 3 : 0;
+}
+
 int catalog_utf8_check(const char *text, size_t len)
 {
-	static const uint64_t highs = UINT64_C(0x8080808080808080);
-	uint32_t character;
-	size_t i = 0;
+	const uint8_t *bytes = (const uint8_t *)text;
 
 	if (is_ascii(text, len))
 		return 0;
-	while (i < len) {
-		uint64_t eight;
+	for (size_t i = 0, step; i < len; i += step) {
+		uint32_t character;
 		int count;
 
-		if (len - i >= sizeof eight) { /* most are ASCII */
-			memcpy(&eight, text + i, sizeof eight);
-			if ((eight & highs) == 0) {
-				i += sizeof eight;
-				continue;
-			}
-		}
-		if ((uint8_t)text[i] < 0x80) {
-			i++;
+		step = bytes[i] < 0x80 ? catalog_plain_ascii(bytes + i, len - i)
+				       : usual_len(bytes + i, len - i);
+		if (step > 0)
 			continue;
-		}
 		count = catalog_utf8_next(text + i, len - i, &character);
 		if (count < 0)
 			return count;
-		i += (size_t)count;
+		step = (size_t)count;
 	}
 	return 0;
 }
 
+/* How many bytes are printable ASCII, from the first on. */
+static size_t printable_len(const uint8_t *bytes, size_t len)
+{
+	size_t i = 0;
+
+	for (; len - i >= CATALOG_PLAIN_BYTES; i += CATALOG_PLAIN_BYTES) {
+		size_t first = catalog_plain_first(
+			(catalog_plain_sixteen)(catalog_plain_load(bytes + i) - ' ' >= 0x7f - ' '));
+
+		if (first < CATALOG_PLAIN_BYTES)
+			return i + first;
+	}
+	while (i < len && bytes[i] >= ' ' && bytes[i] < 0x7f)
+		i++;
+	return i;
+}
+
 bool catalog_utf8_is_text(const char *text, size_t len, bool lines)
 {
-	static const uint64_t ones = UINT64_C(0x0101010101010101);
+	const uint8_t *bytes = (const uint8_t *)text;
 
-	for (size_t i = 0; i < len;) {
-		uint64_t eight;
+	for (size_t i = 0, step; i < len; i += step) {
 		uint32_t c = 0;
 		int n;
 
-		if (len - i >= sizeof eight) {
-			memcpy(&eight, text + i, sizeof eight);
-			/* Below 0x20 the first borrows, 0x7f carries into the second. */
-			if (((eight | (eight - 0x20 * ones) | (eight + ones)) & 0x80 * ones) == 0) {
-				i += sizeof eight;
-				continue;
-			}
-		}
-		if (text[i] >= 0x20 && text[i] < 0x7f) { /* most of most texts */
-			i++;
+		step = bytes[i] < 0x80 ? printable_len(bytes + i, len - i)
+				       : usual_len(bytes + i, len - i);
+		if (step > 0)
 			continue;
-		}
 		n = catalog_utf8_next(text + i, len - i, &c);
 		if (n < 0 || (c >= 0x7f && c <= 0x9f))
 			return false;
 		if (c < 0x20 && !(lines && (c == '\n' || c == '\t')))
 			return false;
-		i += (size_t)n;
+		step = (size_t)n;
 	}
 	return true;
 }

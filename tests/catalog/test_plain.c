@@ -32,4 +32,21 @@ static void test_it_ends_at_the_first_that_ends_it(void **state)
 	}
 }
 
-TEST_MAIN("plain", cmocka_unit_test(test_it_ends_at_the_first_that_ends_it))
+static void test_ascii_and_a_few_bytes_are_found_at_any_place(void **state)
+{
+	char text[BYTES];
+
+	(void)state;
+	for (size_t len = 0; len <= BYTES; len++)
+		for (size_t at = 0; at + 3 <= BYTES; at++) {
+			memset(text, '1', sizeof text);
+			memcpy(text + at, "1\xc3\xa9", 3);
+			assert_int_equal(catalog_plain_ascii(text, len),
+					 at + 1 < len ? at + 1 : len);
+			assert_ptr_equal(catalog_plain_find(text, len, "1\xc3\xa9"),
+					 at + 3 <= len ? text + at : NULL);
+		}
+}
+
+TEST_MAIN("plain", cmocka_unit_test(test_it_ends_at_the_first_that_ends_it),
+	  cmocka_unit_test(test_ascii_and_a_few_bytes_are_found_at_any_place))
