@@ -16,6 +16,8 @@
 #include "catalog/utf8.h"
 #include "catalog/value_parts.h"
 
+#define FEW_MEMBERS 32
+
 _Static_assert(offsetof(struct catalog_value, text) == sizeof(struct catalog_value),
 	       "a text stands right behind its value");
 
@@ -287,7 +289,7 @@ static int read_word(struct reading *reading, struct catalog_value **ret_value)
 static int push(struct reading *reading, char *name)
 {
 	if (reading->count == reading->room) {
-		size_t room = reading->room * 2 + 64;
+		size_t room = reading->room * 2 + FEW_MEMBERS;
 		struct open_member *open = reallocarray(reading->open, room, sizeof *open);
 
 		if (open == NULL) {
@@ -297,8 +299,9 @@ static int push(struct reading *reading, char *name)
 		reading->open = open;
 		reading->room = room;
 	}
-	reading->open[reading->count] =
-		(struct open_member){.own = {.key = name}, .place = reading->count};
+	reading->open[reading->count] = (struct open_member){
+		.own = {.key = name, .head = name != NULL ? catalog_value_parts_head(name) : 0},
+		.place = reading->count};
 	reading->count++;
 	return 0;
 }
@@ -314,10 +317,28 @@ static void drop(struct reading *reading, size_t first)
 	}
 }
 
+static int order_of(const struct open_member *a, const struct open_member *b)
+{
+	return catalog_value_parts_order(&a->own, b->own.head, b->own.key);
+}
+
+/* For the few that most objects have; equal ones keep their order. */
+static void sort_few(struct open_member *members, size_t count)
+{
+	for (size_t i = 1; i < count; i++) {
+		struct open_member member = members[i];
+		size_t at = i;
+
+		for (; at > 0 && order_of(&members[at - 1], &member) > 0; at--)
+			members[at] = members[at - 1];
+		members[at] = member;
+	}
+}
+
 static int compare_members(const void *a, const void *b)
 {
 	const struct open_member *of_a = a, *of_b = b;
-	int order = strcmp(of_a->own.key, of_b->own.key);
+	int order = order_of(of_a, of_b);
 
 	return order != 0 ? order : of_a->place < of_b->place ? -1 : 1;
 }
@@ -331,12 +352,15 @@ static void sort_members(struct reading *reading, size_t first)
 	bool is_sorted = true;
 
 	for (size_t i = 1; is_sorted && i < count; i++)
-		is_sorted = strcmp(members[i - 1].own.key, members[i].own.key) < 0;
+		is_sorted = order_of(&members[i - 1], &members[i]) < 0;
 	if (is_sorted)
 		return;
-	qsort(members, count, sizeof *members, compare_members);
+	if (count <= FEW_MEMBERS)
+		sort_few(members, count);
+	else
+		qsort(members, count, sizeof *members, compare_members);
 	for (size_t i = 0; i < count; i++) {
-		if (i + 1 < count && strcmp(members[i].own.key, members[i + 1].own.key) == 0) {
+		if (i + 1 < count && order_of(&members[i], &members[i + 1]) == 0) {
 			free(members[i].own.key);
 			catalog_value_free(members[i].own.child);
 		} else {

@@ -8,7 +8,7 @@
 #define HEAD_BYTES_MAX 9
 
 /* A head: the tag byte, and the width bytes of number after it, big-endian. */
-static int head(struct catalog_buffer *buffer, uint8_t tag, uint64_t number, unsigned width)
+static inline int head(struct catalog_buffer *buffer, uint8_t tag, uint64_t number, unsigned width)
 {
 	int r = buffer->room - buffer->len < HEAD_BYTES_MAX
 			? catalog_buffer_reserve(buffer, HEAD_BYTES_MAX)
@@ -18,7 +18,8 @@ static int head(struct catalog_buffer *buffer, uint8_t tag, uint64_t number, uns
 	if (r != 0)
 		return r;
 	buffer->bytes[buffer->len] = tag;
-	catalog_number_put(buffer->bytes + buffer->len + 1, number, width);
+	if (width > 0)
+		catalog_number_put(buffer->bytes + buffer->len + 1, number, width);
 	buffer->len += 1 + width;
 	return 0;
 }

@@ -21,6 +21,7 @@
 #include "catalog/wire.h"
 
 #define ROOM_MIN 4
+#define FEW_KEYS 24 /* that are quicker to go through than to halve */
 
 static bool has_children(const struct catalog_value *value)
 {
@@ -163,6 +164,7 @@ static struct catalog_value *clone_children(const struct catalog_value *value)
 
 		*to = (struct catalog_value_member){0};
 		copy->count++;
+		to->head = from->head;
 		to->is_lasting = from->is_lasting;
 		if (to->is_lasting)
 			to->key = from->key;
@@ -249,25 +251,22 @@ const struct catalog_value *catalog_value_first(const struct catalog_value *valu
 	return catalog_value_count(value) > 0 ? catalog_value_at(value, 0, NULL) : NULL;
 }
 
-/* As strcmp(), without a call for keys that begin otherwise. */
-static int compare_keys(const char *a, const char *b)
-{
-	int order = (unsigned char)a[0] - (unsigned char)b[0];
-
-	return order != 0 ? order : strcmp(a, b);
-}
-
 /* Where key is in map, or where it belongs. */
 static bool find(const struct catalog_value *map, const char *key, uint32_t *ret_i)
 {
-	uint32_t low = 0, high = map->count;
+	const struct catalog_value_member *members = map->c.members;
+	uint32_t head = catalog_value_parts_head(key), low = 0, high = map->count;
 
-	/* In order is the common case of building. */
-	if (high > 0 && compare_keys(map->c.members[high - 1].key, key) < 0)
-		low = high;
-	while (low < high) {
-		uint32_t mid = low + (high - low) / 2;
-		int c = compare_keys(map->c.members[mid].key, key);
+	if (high <= FEW_KEYS) {
+		while (low < high && members[low].head < head)
+			low++;
+		if (low == high || members[low].head != head)
+			high = low;
+	} else if (catalog_value_parts_order(&members[high - 1], head, key) < 0) {
+		low = high; /* in order is the common case of building */
+	}
+	for (uint32_t mid = low; low < high; mid = low + (high - low) / 2) {
+		int c = catalog_value_parts_order(&members[mid], head, key);
 
 		if (c == 0) {
 			*ret_i = mid;
@@ -316,6 +315,7 @@ static int set(struct catalog_value *map, const char *key, bool is_lasting,
 		map->c.members[i].child = child;
 		return 0;
 	}
+	member.head = catalog_value_parts_head(key);
 	member.key = is_lasting ? (char *)(uintptr_t)key : strdup(key);
 	if (member.key == NULL || grow(map) != 0) {
 		free_key(&member);
@@ -502,7 +502,9 @@ out:
 
 static int compare_members(const void *a, const void *b)
 {
-	return strcmp(((const struct catalog_value_member *)a)->key, ((const struct catalog_value_member *)b)->key);
+	const struct catalog_value_member *other = b;
+
+	return catalog_value_parts_order(a, other->head, other->key);
 }
 
 int catalog_value_sort(struct catalog_value *map)
@@ -560,6 +562,7 @@ static int map_from_object(const msgpack_object_map *object, int depth,
 			r = from_object(&object->ptr[i].val, depth, &member->child);
 		if (r != 0)
 			goto out;
+		member->head = catalog_value_parts_head(member->key);
 	}
 	r = catalog_value_sort(map);
 	if (r != 0)

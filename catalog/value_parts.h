@@ -7,14 +7,40 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 #include "catalog/value.h"
 
 struct catalog_value_member {
 	char *key; /* NULL in a list */
 	struct catalog_value *child;
+	uint32_t head;   /* the key's first four bytes, as a number in the order of keys */
 	bool is_lasting; /* the key, which is then not the map's to free */
 };
+
+/* The head of a key: most comparisons need no more of it. */
+static inline uint32_t catalog_value_parts_head(const char *key)
+{
+	const uint8_t *at = (const uint8_t *)key;
+	uint32_t head = 0;
+
+#pragma GCC unroll 4
+	for (size_t i = 0; i < sizeof head; i++) {
+		if (at[i] == '\0')
+			break;
+		head |= (uint32_t)at[i] << 8 * (sizeof head - 1 - i);
+	}
+	return head;
+}
+
+/* As strcmp() of a member's key and another. */
+static inline int catalog_value_parts_order(const struct catalog_value_member *member,
+					    uint32_t head, const char *key)
+{
+	if (member->head != head)
+		return member->head < head ? -1 : 1;
+	return (head & 0xff) == 0 ? 0 : strcmp(member->key + sizeof head, key + sizeof head);
+}
 
 struct catalog_value {
 	enum catalog_value_type type;

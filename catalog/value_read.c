@@ -78,7 +78,7 @@ static int take_double(struct reading *reading, uint8_t tag, double *ret_double)
 
 /* Read the type and, of what has one, the length that a value begins with; a scalar is whole then.
  */
-static int take_head(struct reading *reading, struct catalog_value *value)
+static inline int take_head(struct reading *reading, struct catalog_value *value)
 {
 	uint8_t tag = *reading->at++;
 
@@ -112,7 +112,7 @@ static int take_head(struct reading *reading, struct catalog_value *value)
 	return 0;
 }
 
-static int take_key(struct reading *reading, char **ret_key)
+static int take_key(struct reading *reading, struct catalog_value_member *member)
 {
 	struct catalog_value head;
 	int r = take_head(reading, &head);
@@ -120,8 +120,11 @@ static int take_key(struct reading *reading, char **ret_key)
 	if (r != 0 || head.type != CATALOG_VALUE_STRING ||
 	    memchr(reading->at, '\0', head.count) != NULL)
 		return -EBADMSG;
-	*ret_key = take_room(reading, (size_t)head.count + 1);
-	return take_text(reading, head.count, *ret_key);
+	member->key = take_room(reading, (size_t)head.count + 1);
+	r = take_text(reading, head.count, member->key);
+	if (r == 0)
+		member->head = catalog_value_parts_head(member->key);
+	return r;
 }
 
 /* Read a value; the depth is bounded by levels. */
@@ -148,10 +151,9 @@ static int take_value(struct reading *reading, unsigned levels, struct catalog_v
 	for (uint32_t i = 0; r == 0 && i < head.count; i++) {
 		struct catalog_value_member *member = &value->c.members[i];
 
-		member->key = NULL;
-		member->is_lasting = false;
+		*member = (struct catalog_value_member){0};
 		if (head.type == CATALOG_VALUE_MAP)
-			r = take_key(reading, &member->key);
+			r = take_key(reading, member);
 		if (r == 0)
 			r = take_value(reading, levels - 1, &member->child);
 	}
