@@ -92,7 +92,9 @@ libcatalog_a_SOURCES = \
 	%D%/index/compound.c %D%/index/compound.h \
 	%D%/index/query/like.c %D%/index/query/like.h \
 	%D%/index/query/question.c %D%/index/query/question.h \
+	%D%/index/text/context.h \
 	%D%/index/text/divide.c %D%/index/text/divide.h \
+	%D%/index/text/forms.c %D%/index/text/forms.h \
 	%D%/index/text/irregular.c %D%/index/text/irregular.h \
 	%D%/index/text/known.c %D%/index/text/known.h \
 	%D%/index/text/letter.c %D%/index/text/letter.h \

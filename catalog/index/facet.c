@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "catalog/date.h"
+#include "catalog/plain.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/index/text/detect.h"
@@ -240,10 +241,10 @@ static int give_licence(const struct values *values, const char *text)
 
 const char *catalog_index_facet_doi(const char *text, size_t len)
 {
-	const char *doi = memmem(text, len, "10.", 3), *end = text + len, *at;
+	const char *doi = catalog_plain_find(text, len, "10."), *end = text + len, *at;
 
-	if (doi == NULL || (doi != text && memmem(text, len, "doi", 3) == NULL &&
-			    memmem(text, len, "DOI", 3) == NULL))
+	if (doi == NULL || (doi != text && catalog_plain_find(text, len, "doi") == NULL &&
+			    catalog_plain_find(text, len, "DOI") == NULL))
 		return NULL;
 	for (at = doi + 3; at < end && ((*at >= '0' && *at <= '9') || *at == '.'); at++)
 		;

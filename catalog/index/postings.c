@@ -16,17 +16,20 @@
 /* As many as a full batch has: memory that is not written to costs nothing, and growing copies. */
 #define TERMS_START   32768u
 #define NOTED_START   65536u
+#define SLOT_START    1024u
+#define FEW_TIMES     8
 #define HASH_FACTOR   UINT64_C(0x9e3779b97f4a7c15)
 #define POSITIONS_MAX 1000 /* of one word in one listing */
 #define PLACE_MAX     (1u << 24)
 #define COUNTED       UINT32_MAX
+#define NO_SLOT       UINT16_MAX
 /* Terms and postings are read in another order than they lie in: so many are fetched ahead. */
 #define AHEAD ((size_t)8)
 
 struct term {
 	uint32_t at;   /* of its bytes in the arena */
 	uint16_t len;  /* at most CATALOG_INDEX_TERMS_BYTES_MAX */
-	uint16_t slot; /* of its last posting */
+	uint16_t slot; /* of its last posting; NO_SLOT at first */
 	uint32_t hash;
 	uint32_t count; /* of its postings */
 	uint32_t last;  /* of them, among all; COUNTED: it has none */
@@ -41,13 +44,16 @@ struct posting {
 };
 
 struct token {
-	uint32_t position, next;
+	uint32_t position;
+	uint32_t occurrence; /* its place among the slot's */
 };
 
 struct catalog_index_postings {
 	struct term *terms;
 	size_t term_count, term_room;
-	uint32_t *table; /* of 1 + place in terms, by hash; 0: free */
+	/* By the lower bits of a term's hash: its other bits, and in their place 1 + its place in
+	 * terms; 0: free. */
+	uint32_t *table;
 	size_t table_count;
 	struct catalog_index_place *places; /* of the terms in order, once they are sorted */
 	struct catalog_buffer arena, positions;
@@ -58,9 +64,10 @@ struct catalog_index_postings {
 	uint16_t slot;
 	size_t start;
 	struct catalog_index_occurrence *occurrences;
-	size_t occurrence_room;
 	struct token *tokens;
-	size_t token_count, token_room;
+	uint32_t *gathered; /* their positions, by occurrence */
+	size_t token_count;
+	size_t slot_count, slot_room; /* terms that were noted; room of these three arrays */
 };
 
 int catalog_index_postings_new(struct catalog_index_postings **ret_postings)
@@ -92,15 +99,17 @@ void catalog_index_postings_free(struct catalog_index_postings *postings)
 	catalog_buffer_close(&postings->positions);
 	free(postings->occurrences);
 	free(postings->tokens);
+	free(postings->gathered);
 	free(postings);
 }
 
 void catalog_index_postings_begin(struct catalog_index_postings *postings, uint16_t slot)
 {
 	assert(postings->places == NULL);
+	assert(slot != NO_SLOT);
 	postings->slot = slot;
 	postings->start = postings->noted_count;
-	postings->token_count = 0;
+	postings->token_count = postings->slot_count = 0;
 }
 
 /* --- terms ---------------------------------------------------------------------------- */
@@ -160,9 +169,10 @@ static size_t place_of(const struct catalog_index_postings *postings, uint32_t h
 	size_t mask = postings->table_count - 1, i = hash & mask;
 
 	for (; postings->table[i] != 0; i = (i + 1) & mask) {
-		const struct term *other = &postings->terms[postings->table[i] - 1];
+		uint32_t held = postings->table[i];
 
-		if (other->hash == hash && is_same(postings, other, word, form))
+		if ((held ^ hash) <= mask &&
+		    is_same(postings, &postings->terms[(held & mask) - 1], word, form))
 			break;
 	}
 	return i;
@@ -177,12 +187,16 @@ static int add_term(struct catalog_index_postings *postings, size_t place, uint3
 
 	if (at > UINT32_MAX - CATALOG_INDEX_TERMS_BYTES_MAX)
 		return -ENOSPC;
-	if ((r = catalog_buffer_append(&postings->arena, word.bytes, word.len)) != 0 ||
-	    (r = catalog_buffer_append(&postings->arena, &form, len - word.len)) != 0)
+	r = catalog_buffer_reserve(&postings->arena, word.len + 1);
+	if (r != 0)
 		return r;
-	postings->terms[postings->term_count++] =
-		(struct term){.at = (uint32_t)at, .len = (uint16_t)len, .hash = hash};
-	postings->table[place] = (uint32_t)postings->term_count;
+	memcpy(postings->arena.bytes + at, word.bytes, word.len);
+	postings->arena.bytes[at + word.len] = form;
+	postings->arena.len += len;
+	postings->terms[postings->term_count++] = (struct term){
+		.at = (uint32_t)at, .len = (uint16_t)len, .slot = NO_SLOT, .hash = hash};
+	postings->table[place] =
+		(uint32_t)((hash & ~(postings->table_count - 1)) | postings->term_count);
 	return 0;
 }
 
@@ -202,7 +216,7 @@ static int grow(struct catalog_index_postings *postings)
 	}
 	if (postings->term_count < count / 2)
 		return 0;
-	count *= 2;
+	count *= 4;
 	table = calloc(count, sizeof *table);
 	if (table == NULL)
 		return -ENOMEM;
@@ -211,43 +225,11 @@ static int grow(struct catalog_index_postings *postings)
 
 		while (table[i] != 0)
 			i = (i + 1) & (count - 1);
-		table[i] = (uint32_t)k + 1;
+		table[i] = (uint32_t)((postings->terms[k].hash & ~(count - 1)) | (k + 1));
 	}
 	free(postings->table);
 	postings->table = table;
 	postings->table_count = count;
-	return 0;
-}
-
-static int post(struct catalog_index_postings *postings, uint32_t term, uint16_t slot)
-{
-	size_t nth = postings->noted_count - postings->start;
-
-	if (postings->noted_count == postings->noted_room) {
-		size_t room = postings->noted_room * 2 + NOTED_START;
-		struct posting *noted = reallocarray(postings->noted, room, sizeof *noted);
-
-		if (noted == NULL)
-			return -ENOMEM;
-		postings->noted = noted;
-		postings->noted_room = room;
-	}
-	if (nth == postings->occurrence_room) {
-		size_t room = postings->occurrence_room * 2 + 256;
-		struct catalog_index_occurrence *occurrences =
-			reallocarray(postings->occurrences, room, sizeof *occurrences);
-
-		if (occurrences == NULL)
-			return -ENOMEM;
-		postings->occurrences = occurrences;
-		postings->occurrence_room = room;
-	}
-	assert(postings->noted_count < UINT32_MAX);
-	postings->occurrences[nth] = (struct catalog_index_occurrence){.first = 0};
-	postings->terms[term].last = (uint32_t)postings->noted_count;
-	postings->terms[term].slot = slot;
-	postings->terms[term].count++;
-	postings->noted[postings->noted_count++] = (struct posting){.term = term, .slot = slot};
 	return 0;
 }
 
@@ -266,8 +248,92 @@ static int number_term(struct catalog_index_postings *postings, struct catalog_s
 	if (postings->table[place] == 0)
 		r = add_term(postings, place, hash, word, form);
 	if (r == 0)
-		*ret_number = postings->table[place];
+		*ret_number = (uint32_t)(postings->table[place] & (postings->table_count - 1));
 	return r;
+}
+
+/* --- postings ------------------------------------------------------------------------- */
+
+/* Give an array another room; it stays as it is if that fails. */
+static bool resize(void *array, size_t room, size_t size)
+{
+	void *items;
+
+	memcpy(&items, array, sizeof items);
+	items = reallocarray(items, room, size);
+	if (items != NULL)
+		memcpy(array, &items, sizeof items);
+	return items != NULL;
+}
+
+static int enlarge(struct catalog_index_postings *postings, size_t count)
+{
+	size_t noted = postings->noted_room * 2 + NOTED_START + count;
+	size_t own = postings->slot_room * 2 + SLOT_START + count;
+
+	if (postings->noted_room - postings->noted_count < count) {
+		assert(noted < UINT32_MAX);
+		if (!resize(&postings->noted, noted, sizeof *postings->noted))
+			return -ENOMEM;
+		postings->noted_room = noted;
+	}
+	if (postings->slot_room - postings->slot_count < count) {
+		if (!resize(&postings->occurrences, own, sizeof *postings->occurrences) ||
+		    !resize(&postings->tokens, own, sizeof *postings->tokens) ||
+		    !resize(&postings->gathered, own, sizeof *postings->gathered))
+			return -ENOMEM;
+		postings->slot_room = own;
+	}
+	return 0;
+}
+
+/* Make room for so many more terms of the slot at hand, each with a posting and a position. */
+static inline int reserve(struct catalog_index_postings *postings, size_t count)
+{
+	int r = postings->noted_room - postings->noted_count >= count &&
+				postings->slot_room - postings->slot_count >= count
+			? 0
+			: enlarge(postings, count);
+
+	postings->slot_count += r == 0 ? count : 0;
+	return r;
+}
+
+/* The occurrence of a term in the slot at hand.  Whether it is the first is anybody's guess, so a
+ * posting is written either way, and counts only then. */
+static inline struct catalog_index_occurrence *post(struct catalog_index_postings *postings,
+						    uint32_t number)
+{
+	struct term *term = &postings->terms[number - 1];
+	size_t count = postings->noted_count;
+	uint32_t is_first = term->slot != postings->slot;
+
+	assert(number <= postings->term_count);
+	postings->noted[count] = (struct posting){.term = number - 1, .slot = postings->slot};
+	postings->occurrences[count - postings->start] = (struct catalog_index_occurrence){0};
+	term->last += ((uint32_t)count - term->last) & -is_first;
+	term->slot = postings->slot;
+	term->count += is_first;
+	postings->noted_count = count + is_first;
+	return &postings->occurrences[term->last - postings->start];
+}
+
+static inline void count_slot(struct term *term, uint16_t slot)
+{
+	term->count += term->slot != slot;
+	term->slot = slot;
+}
+
+inline void catalog_index_postings_place(struct catalog_index_postings *postings,
+					 struct catalog_index_occurrence *occurrence,
+					 uint32_t position)
+{
+	if (occurrence->places == POSITIONS_MAX || position >= PLACE_MAX)
+		return;
+	assert(postings->token_count < postings->slot_count);
+	postings->tokens[postings->token_count++] =
+		(struct token){position, (uint32_t)(occurrence - postings->occurrences)};
+	occurrence->places++;
 }
 
 int catalog_index_postings_note_again(struct catalog_index_postings *postings,
@@ -275,16 +341,11 @@ int catalog_index_postings_note_again(struct catalog_index_postings *postings,
 				      struct catalog_index_occurrence **ret_occurrence)
 {
 	int r = *number == 0 ? number_term(postings, word, form, number) : 0;
-	const struct term *term;
 
-	if (r != 0)
-		return r;
-	assert(*number <= postings->term_count);
-	term = &postings->terms[*number - 1];
-	if (term->count == 0 || term->slot != postings->slot)
-		r = post(postings, *number - 1, postings->slot);
 	if (r == 0)
-		*ret_occurrence = &postings->occurrences[term->last - postings->start];
+		r = reserve(postings, 1);
+	if (r == 0)
+		*ret_occurrence = post(postings, *number);
 	return r;
 }
 
@@ -307,70 +368,94 @@ int catalog_index_postings_count(struct catalog_index_postings *postings, struct
 	assert(*number <= postings->term_count);
 	own = &postings->terms[*number - 1];
 	assert(own->count == 0 || own->last == COUNTED);
-	own->count += own->count == 0 || own->slot != postings->slot;
-	own->slot = postings->slot;
+	count_slot(own, postings->slot);
 	own->last = COUNTED;
 	return 0;
 }
 
-int catalog_index_postings_place(struct catalog_index_postings *postings,
-				 struct catalog_index_occurrence *occurrence, uint32_t position)
+/* The term of a word's stem; else its own, for which counting the slot once more changes nothing.
+ */
+static struct term *stem_of(const struct catalog_index_postings *postings,
+			    struct catalog_index_text_marks marks)
 {
-	if (occurrence->places == POSITIONS_MAX || position >= PLACE_MAX)
-		return 0;
-	if (postings->token_count == postings->token_room) {
-		size_t room = postings->token_room * 2 + 1024;
-		struct token *tokens = reallocarray(postings->tokens, room, sizeof *tokens);
+	return &postings->terms[(marks.stem != 0 ? marks.stem : marks.word) - 1];
+}
 
-		if (tokens == NULL)
-			return -ENOMEM;
-		postings->tokens = tokens;
-		postings->token_room = room;
+int catalog_index_postings_note_words(struct catalog_index_postings *postings,
+				      const struct catalog_index_text_marks *marks, size_t count,
+				      enum catalog_index_field field, uint32_t position)
+{
+	int r = reserve(postings, count);
+
+	if (r != 0)
+		return r;
+	for (size_t i = 0; i < count; i++) {
+		__builtin_prefetch(stem_of(postings, marks[i]));
+		__builtin_prefetch(&postings->terms[marks[i].word - 1]);
 	}
-	postings->tokens[postings->token_count++] = (struct token){position, 0};
-	if (occurrence->first == 0)
-		occurrence->first = (uint32_t)postings->token_count;
-	else
-		postings->tokens[occurrence->last - 1].next = (uint32_t)postings->token_count;
-	occurrence->last = (uint32_t)postings->token_count;
-	occurrence->places++;
+	for (size_t i = 0; i < count; i++) {
+		struct catalog_index_occurrence *occurrence = post(postings, marks[i].word);
+
+		if (occurrence->counts[field] < UINT16_MAX)
+			occurrence->counts[field]++;
+		catalog_index_postings_place(postings, occurrence, ++position);
+		count_slot(stem_of(postings, marks[i]), postings->slot);
+	}
 	return 0;
+}
+
+/* Put the positions of the slot at hand in the order of their occurrences. */
+static void gather_positions(struct catalog_index_postings *postings)
+{
+	struct catalog_index_occurrence *occurrences = postings->occurrences;
+	uint32_t at = 0;
+
+	for (size_t i = 0; i < postings->noted_count - postings->start; i++) {
+		occurrences[i].end = at;
+		at += occurrences[i].places;
+	}
+	for (size_t i = 0; i < postings->token_count; i++)
+		postings->gathered[occurrences[postings->tokens[i].occurrence].end++] =
+			postings->tokens[i].position;
 }
 
 int catalog_index_postings_weigh(struct catalog_index_postings *postings,
 				 const uint16_t counts[CATALOG_INDEX_FIELD_COUNT])
 {
-	uint32_t positions[POSITIONS_MAX];
-	uint8_t once[CATALOG_INDEX_FIELD_COUNT] = {0}; /* impact of a single occurrence */
+	/* Of terms that are in one field alone, a few times: nearly all. */
+	uint8_t impacts[CATALOG_INDEX_FIELD_COUNT][FEW_TIMES] = {0};
 
+	gather_positions(postings);
 	for (size_t i = postings->start; i < postings->noted_count; i++) {
 		const struct catalog_index_occurrence *occurrence =
 			&postings->occurrences[i - postings->start];
 		struct posting *posting = &postings->noted[i];
-		size_t count = 0;
 		unsigned times = 0, fields = 0;
-		uint8_t none = 0, *impact;
+		uint8_t none = 0, *impact = &none;
 		int r;
 
+#pragma GCC unroll 8
 		for (unsigned f = 0; f < CATALOG_INDEX_FIELD_COUNT; f++) {
 			fields |= (unsigned)(occurrence->counts[f] > 0) << f;
 			times += occurrence->counts[f];
 		}
 		posting->fields = (uint8_t)fields;
-		if (posting->fields == 0)
+		if (fields == 0)
 			continue; /* of a facet */
-		impact = times == 1 ? &once[__builtin_ctz(fields)] : &none;
+		if ((fields & (fields - 1)) == 0 && times < FEW_TIMES)
+			impact = &impacts[__builtin_ctz(fields)][times];
 		if (*impact == 0)
 			*impact = catalog_index_impact_of(occurrence->counts, counts);
 		posting->impact = *impact;
-		for (uint32_t t = occurrence->first; t != 0; t = postings->tokens[t - 1].next)
-			positions[count++] = postings->tokens[t - 1].position;
 		if (postings->positions.len > UINT32_MAX)
 			return -ENOSPC;
 		posting->at = (uint32_t)postings->positions.len;
-		r = count == 0
+		r = occurrence->places == 0
 			    ? 0
-			    : catalog_index_positions_put(&postings->positions, positions, count);
+			    : catalog_index_positions_put(&postings->positions,
+							  postings->gathered + occurrence->end -
+								  occurrence->places,
+							  occurrence->places);
 		if (r != 0)
 			return r;
 		posting->len = (uint16_t)(postings->positions.len - posting->at);
@@ -469,6 +554,8 @@ int catalog_index_postings_sort(struct catalog_index_postings *postings)
 	postings->occurrences = NULL;
 	free(postings->tokens);
 	postings->tokens = NULL;
+	free(postings->gathered);
+	postings->gathered = NULL;
 	trim(postings);
 	return r;
 }

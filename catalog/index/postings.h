@@ -13,14 +13,15 @@
 #include "catalog/buffer.h"
 #include "catalog/index/impact.h"
 #include "catalog/index/lists/list.h"
+#include "catalog/index/text/text.h"
 
 struct catalog_index_postings;
 
 /* A term in the slot at hand, until all its words are there. */
 struct catalog_index_occurrence {
 	uint16_t counts[CATALOG_INDEX_FIELD_COUNT]; /* the caller's to raise; none: of a facet */
-	uint32_t first, last;                       /* places in tokens, plus one; 0: none */
-	uint32_t places;
+	uint16_t places;
+	uint32_t end; /* of its positions among the slot's, while those are put in order */
 };
 
 /* The caller owns *ret_postings.  Returns 0, -ENOMEM. */
@@ -48,9 +49,15 @@ int catalog_index_postings_note_again(struct catalog_index_postings *postings,
 int catalog_index_postings_count(struct catalog_index_postings *postings, struct catalog_span term,
 				 uint32_t *number);
 
-/* Note where the term stands among the slot's words.  Returns 0, -ENOMEM. */
-int catalog_index_postings_place(struct catalog_index_postings *postings,
-				 struct catalog_index_occurrence *occurrence, uint32_t position);
+/* Note where the term that was just noted stands among the slot's words. */
+void catalog_index_postings_place(struct catalog_index_postings *postings,
+				  struct catalog_index_occurrence *occurrence, uint32_t position);
+
+/* All three for words of a field, and their stems, of which the marks are such numbers: they stand
+ * one after the other, behind a position.  Returns 0, -ENOMEM. */
+int catalog_index_postings_note_words(struct catalog_index_postings *postings,
+				      const struct catalog_index_text_marks *marks, size_t count,
+				      enum catalog_index_field field, uint32_t position);
 
 /* All words of the slot are there, so many in each field: what each is worth in it, and where it
  * stands.  Terms of facets may follow.  Returns 0, -ENOSPC, -ENOMEM. */

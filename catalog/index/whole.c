@@ -7,6 +7,7 @@
 
 #include "catalog/index/facet.h"
 #include "catalog/index/text/letter.h"
+#include "catalog/plain.h"
 
 #define FNV_BASIS      CATALOG_INDEX_WHOLE_BEGIN
 #define FNV_PRIME      UINT64_C(1099511628211)
@@ -139,9 +140,11 @@ static int digit_of(char c)
 static size_t decode(struct catalog_span name, char to[NAME_BYTES_MAX])
 {
 	const char *from = (const char *)name.bytes;
-	size_t len = 0;
+	const char *percent = memchr(from, '%', name.len);
+	size_t len = percent != NULL ? (size_t)(percent - from) : name.len;
 
-	for (size_t i = 0; i < name.len; i++) {
+	memcpy(to, from, len);
+	for (size_t i = len; i < name.len; i++) {
 		int high = from[i] == '%' && i + 2 < name.len ? digit_of(from[i + 1]) : -1;
 		int low = high >= 0 ? digit_of(from[i + 2]) : -1;
 
@@ -163,7 +166,7 @@ static struct catalog_span without_kind(const char *name, size_t len)
 
 	if (doi != NULL)
 		return (struct catalog_span){(const uint8_t *)doi, (size_t)(name + len - doi)};
-	scheme = memmem(name, len, "://", 3);
+	scheme = catalog_plain_find(name, len, "://");
 	if (scheme != NULL && scheme - name <= 8) {
 		len -= (size_t)(scheme + 3 - name);
 		name = scheme + 3;
@@ -181,7 +184,7 @@ static struct catalog_span without_kind(const char *name, size_t len)
 
 struct name {
 	uint64_t hash;
-	uint8_t bytes[PLAIN_MAX];
+	uint8_t *bytes; /* the first PLAIN_MAX */
 	size_t len;
 	bool digit;
 };
@@ -190,7 +193,7 @@ static void take_letter(struct name *name, uint8_t letter)
 {
 	name->hash = (name->hash ^ letter) * FNV_PRIME;
 	name->digit |= (uint8_t)(letter - '0') < 10;
-	if (name->len < sizeof name->bytes)
+	if (name->len < PLAIN_MAX)
 		name->bytes[name->len] = letter;
 	name->len++;
 }
@@ -209,19 +212,20 @@ static int each_of_name(void *arg, enum catalog_index_text_form form, struct cat
 /* The same without the detour, for a name in ASCII, as nearly all are; false of any other. */
 static bool take_ascii(struct catalog_span name, struct name *made)
 {
-	uint8_t all = 0;
+	struct name own = *made; /* which then stays in registers */
 
-	for (size_t i = 0; i < name.len; i++)
-		all |= name.bytes[i];
-	for (size_t i = 0, own = 0; all < 0x80 && i < name.len; i++) {
+	if (catalog_plain_ascii(name.bytes, name.len) < name.len)
+		return false;
+	for (size_t i = 0, len = 0; i < name.len; i++) {
 		uint8_t c = name.bytes[i];
 
 		if ((uint8_t)((c | 0x20) - 'a') >= 26 && (uint8_t)(c - '0') >= 10)
-			own = 0;
-		else if (own++ < CATALOG_INDEX_TEXT_WORD_BYTES_MAX) /* the rest of a word is cut */
-			take_letter(made, c | 0x20);                /* which digits have set, too */
+			len = 0;
+		else if (len++ < CATALOG_INDEX_TEXT_WORD_BYTES_MAX) /* the rest of a word is cut */
+			take_letter(&own, c | 0x20);                /* which digits have set, too */
 	}
-	return all < 0x80;
+	*made = own;
+	return true;
 }
 
 int catalog_index_whole_name(struct catalog_index_text *text, struct catalog_span name,
@@ -229,12 +233,12 @@ int catalog_index_whole_name(struct catalog_index_text *text, struct catalog_spa
 {
 	char decoded[NAME_BYTES_MAX];
 	static const char opening[] = {'<', '(', '{', '[', '"', '\'', ' '};
-	struct name made = {.hash = FNV_BASIS};
+	struct name made = {.hash = FNV_BASIS, .bytes = ret_term};
 	struct catalog_span plain;
 	size_t start = 0, len;
 	int r = 0;
 
-	if (name.len > sizeof decoded)
+	if (name.len == 0 || name.len > sizeof decoded)
 		return -ENOENT;
 	len = decode(name, decoded);
 	while (start < len && memchr(opening, decoded[start], sizeof opening) != NULL)
@@ -244,8 +248,7 @@ int catalog_index_whole_name(struct catalog_index_text *text, struct catalog_spa
 		r = catalog_index_text_words(text, plain, 0, each_of_name, &made);
 	if (r != 0 || made.len == 0)
 		return r != 0 ? r : -ENOENT;
-	if (!made.digit && made.len <= sizeof made.bytes) {
-		memcpy(ret_term, made.bytes, made.len);
+	if (!made.digit && made.len <= PLAIN_MAX) {
 		*ret_len = made.len;
 		return 0;
 	}
@@ -293,7 +296,7 @@ int catalog_index_whole_names(struct catalog_index_text *text, const struct cata
 		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL)), *tail = id;
 
 		for (const char *at = id; at != NULL && *at != '\0'; at++)
-			if (strchr("/#:", *at) != NULL && at[1] != '\0')
+			if ((*at == '/' || *at == '#' || *at == ':') && at[1] != '\0')
 				tail = at + 1;
 		r = give(&giver, id);
 		if (r == 0 && tail != id)

@@ -170,9 +170,9 @@ static int add_word(struct catalog_index_words *words, enum catalog_index_text_f
 		if (words->counts[words->field] < UINT16_MAX)
 			words->counts[words->field]++;
 		words->position++;
-		r = catalog_index_postings_place(words->postings, occurrence, words->position);
+		catalog_index_postings_place(words->postings, occurrence, words->position);
 	}
-	return r;
+	return 0;
 }
 
 static int each_word(void *arg, enum catalog_index_text_form form, struct catalog_span word)
@@ -192,6 +192,19 @@ static int each_word(void *arg, enum catalog_index_text_form form, struct catalo
 			       catalog_index_text_languages(words->text) == words->language
 		       ? add_ending(words, word)
 		       : r;
+}
+
+/* Note words again of which there is no more to note than themselves and their stems. */
+static int again_words(void *arg, const struct catalog_index_text_marks *marks, size_t count)
+{
+	struct catalog_index_words *words = arg;
+	size_t all = words->counts[words->field] + count;
+	int r = catalog_index_postings_note_words(words->postings, marks, count, words->field,
+						  words->position);
+
+	words->counts[words->field] = (uint16_t)(all < UINT16_MAX ? all : UINT16_MAX);
+	words->position += (uint32_t)count;
+	return r;
 }
 
 static struct catalog_span span_of(const struct catalog_value *text)
@@ -231,6 +244,7 @@ static int add_text(struct catalog_index_words *words, const struct catalog_valu
 {
 	uint32_t language = catalog_index_text_language(tag);
 	struct catalog_span bytes;
+	bool is_plain;
 
 	words->title = CATALOG_INDEX_WHOLE_BEGIN;
 	if (catalog_value_type(text) != CATALOG_VALUE_STRING)
@@ -245,11 +259,13 @@ static int add_text(struct catalog_index_words *words, const struct catalog_valu
 	words->languages |= language;
 	words->numbers[words->count - 1].languages |= language;
 	words->position += GAP;
+	is_plain =
+		words->field != CATALOG_INDEX_FIELD_TITLE && (language & words->compounding) == 0;
 	/* Where nothing tells, English endings are as good a guess as there is. */
-	return catalog_index_text_words(words->text, bytes,
-					language == 0 && strcmp(tag, "und") == 0 ? words->english
-										 : language,
-					each_word, words);
+	return catalog_index_text_marked_words(
+		words->text, bytes,
+		language == 0 && strcmp(tag, "und") == 0 ? words->english : language, each_word,
+		is_plain ? again_words : NULL, words);
 }
 
 /* Note the title that was just added, as a whole. */

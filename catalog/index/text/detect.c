@@ -11,6 +11,7 @@
 
 #include "catalog/index/text/letter.h"
 #include "catalog/index/text/text.h"
+#include "catalog/plain.h"
 
 #define DETECT_BYTES 600
 #define WORDS_LEAST  2
@@ -393,6 +394,30 @@ static const char *by_words(const unsigned counts[COUNT])
 	return best >= WORDS_LEAST && best > second ? tags[winner] : NULL;
 }
 
+/* Count the words in ASCII from bytes[i] on, sixteen bytes at a time, and add their letters to
+ * *latin.  Returns where something else begins, which is not within a word. */
+static size_t count_plain(const uint8_t *bytes, size_t i, size_t len, unsigned counts[COUNT],
+			  unsigned *latin)
+{
+	while (len - i > CATALOG_PLAIN_BYTES) {
+		catalog_plain_sixteen held = catalog_plain_load(bytes + i);
+		uint64_t eight;
+		size_t own;
+
+		own = catalog_plain_first((catalog_plain_sixteen)((held | 0x20) - 'a' >= 26));
+		if (bytes[i + own] >= 0x80 || own == CATALOG_PLAIN_BYTES)
+			break;
+		memcpy(&eight, bytes + i, sizeof eight);
+		if (own > 0 && own < WORD_BYTES)
+			count_word((be64toh(eight) | UINT64_C(0x2020202020202020)) >>
+					   (64 - 8 * own),
+				   own, counts);
+		*latin += (unsigned)own;
+		i += own + 1;
+	}
+	return i;
+}
+
 const char *catalog_index_detect_tag(struct catalog_span bytes)
 {
 	size_t len = bytes.len < DETECT_BYTES ? bytes.len : DETECT_BYTES, own = 0;
@@ -401,7 +426,7 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 	const char *tag;
 
 	need_places();
-	for (size_t i = 0; i < len;) {
+	for (size_t i = count_plain(bytes.bytes, 0, len, words, &latin); i < len;) {
 		UChar32 c = bytes.bytes[i];
 		char letter = '\0';
 
@@ -427,6 +452,8 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 
 			if (script < SCRIPTS)
 				counts[script]++;
+		} else {
+			i = count_plain(bytes.bytes, i, len, words, &latin);
 		}
 	}
 	if (own > 0)

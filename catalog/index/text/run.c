@@ -1,11 +1,7 @@
 #include "catalog/index/text/run.h"
 
-#include <string.h>
-
 #include <unicode/uchar.h>
 #include <unicode/utf8.h>
-
-#include "catalog/plain.h"
 
 #define RUN_BYTES_MAX CATALOG_INDEX_RUN_BYTES_MAX
 
@@ -46,7 +42,8 @@ static bool is_of_word(UChar32 c)
 	return (U_GET_GC_MASK(c) & (U_GC_L_MASK | U_GC_N_MASK | U_GC_M_MASK)) != 0 || c == 0x200d;
 }
 
-bool catalog_index_run_is_hyphen(struct catalog_span text, size_t i)
+/* Whether one hyphen is all between two words: at text[i]. */
+static bool is_hyphen(struct catalog_span text, size_t i)
 {
 	UChar32 c, next;
 
@@ -59,16 +56,6 @@ bool catalog_index_run_is_hyphen(struct catalog_span text, size_t i)
 	return next >= 0 && is_of_word(next) && !is_dense(next);
 }
 
-/* How many of sixteen bytes are letters and digits of ASCII, from the first on. */
-static size_t count_plain(const uint8_t *bytes)
-{
-	catalog_plain_sixteen held;
-
-	memcpy(&held, bytes, sizeof held);
-	return catalog_plain_first(
-		(catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
-}
-
 /* Where the run that begins at start ends; *ret_next is where to go on. */
 static size_t find_end(struct catalog_span text, size_t start, struct catalog_index_run *run,
 		       size_t *ret_next)
@@ -78,7 +65,7 @@ static size_t find_end(struct catalog_span text, size_t start, struct catalog_in
 
 	*run = (struct catalog_index_run){.ascii = true};
 	if (stop - start >= CATALOG_PLAIN_BYTES) /* most are no more than that */
-		end += count_plain(text.bytes + start);
+		end += catalog_index_run_plain(text.bytes + start);
 	while (end < stop && plain[text.bytes[end]])
 		end++;
 	next = end;
@@ -104,7 +91,7 @@ static size_t find_end(struct catalog_span text, size_t start, struct catalog_in
 	return end;
 }
 
-bool catalog_index_run_next(struct catalog_span text, size_t *at, struct catalog_index_run *ret_run)
+bool catalog_index_run_find(struct catalog_span text, size_t *at, struct catalog_index_run *ret_run)
 {
 	while (*at < text.len) {
 		size_t start = *at, end;
@@ -116,6 +103,7 @@ bool catalog_index_run_next(struct catalog_span text, size_t *at, struct catalog
 		end = find_end(text, start, ret_run, at);
 		if (end > start) {
 			ret_run->bytes = (struct catalog_span){text.bytes + start, end - start};
+			ret_run->joins = !ret_run->dense && is_hyphen(text, end);
 			*at = end;
 			return true;
 		}

@@ -6,6 +6,7 @@
 #include <stddef.h>
 
 #include "catalog/buffer.h"
+#include "catalog/plain.h"
 
 #define CATALOG_INDEX_RUN_BYTES_MAX 4096 /* a longer run is divided here, whatever its words */
 
@@ -14,13 +15,39 @@ struct catalog_index_run {
 	bool ascii;  /* of letters and digits of ASCII alone */
 	bool dense;  /* some is of a script without spaces */
 	bool hangul; /* some is Korean */
+	bool joins;  /* one hyphen, of those that are typed, is all between it and the next word */
 };
 
+/* How many of sixteen bytes are letters and digits of ASCII, from the first on. */
+static inline size_t catalog_index_run_plain(const uint8_t *bytes)
+{
+	catalog_plain_sixteen held = catalog_plain_load(bytes);
+
+	return catalog_plain_first(
+		(catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
+}
+
 /* Find the run that begins at *at or follows, and go behind it; false if there is none. */
-bool catalog_index_run_next(struct catalog_span text, size_t *at,
+bool catalog_index_run_find(struct catalog_span text, size_t *at,
 			    struct catalog_index_run *ret_run);
 
-/* Whether one hyphen, of those that are typed, is all between two words: at text[i]. */
-bool catalog_index_run_is_hyphen(struct catalog_span text, size_t i);
+/* The same, without a call for short words in ASCII. */
+static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
+					  struct catalog_index_run *ret_run)
+{
+	while (text.len - *at > CATALOG_PLAIN_BYTES) {
+		const uint8_t *word = text.bytes + *at;
+		size_t len = catalog_index_run_plain(word);
+
+		if (len == CATALOG_PLAIN_BYTES || word[len] >= 0x80 || word[len] == '-')
+			break;
+		*at += len + 1;
+		if (len > 0) {
+			*ret_run = (struct catalog_index_run){.bytes = {word, len}, .ascii = true};
+			return true;
+		}
+	}
+	return catalog_index_run_find(text, at, ret_run);
+}
 
 #endif

@@ -96,6 +96,16 @@ static size_t characters_of(const char *bytes, size_t len)
 	return count;
 }
 
+/* Many of a catalogue's words are, and no language has endings for them. */
+static bool is_number(struct catalog_span word)
+{
+	size_t i = 0;
+
+	while (i < word.len && word.bytes[i] >= '0' && word.bytes[i] <= '9')
+		i++;
+	return i == word.len;
+}
+
 static int ask_snowball(struct catalog_index_stem *stem, size_t language,
 			struct catalog_span written, struct catalog_span typed, char *ret_stem,
 			size_t *ret_len)
@@ -137,7 +147,9 @@ int catalog_index_stem_find(struct catalog_index_stem *stem, size_t language,
 	int r = 0;
 
 	assert(language < CATALOG_INDEX_STEM_LANGUAGES);
-	if (language == ARABIC) {
+	if (is_number(written)) {
+		len = 0;
+	} else if (language == ARABIC) {
 		bool below = memmem(written.bytes, written.len, "\330\245", 2) != NULL;
 
 		len = cut(arabic, catalog_index_arabic_stem(typed, below, arabic));

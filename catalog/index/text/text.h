@@ -69,6 +69,17 @@ struct catalog_span catalog_index_text_run(const struct catalog_index_text *text
 uint32_t *catalog_index_text_mark(struct catalog_index_text *text);
 void catalog_index_text_begin(struct catalog_index_text *text);
 
+/* As catalog_index_text_words(); but words that have their marks may be given to again instead, in
+ * their place among the others.  It may be NULL. */
+struct catalog_index_text_marks {
+	uint32_t word, stem; /* stem: 0 if the word is its own */
+};
+typedef int (*catalog_index_text_again)(void *arg, const struct catalog_index_text_marks *marks,
+					size_t count);
+int catalog_index_text_marked_words(struct catalog_index_text *text, struct catalog_span bytes,
+				    uint32_t languages, catalog_index_text_each each,
+				    catalog_index_text_again again, void *arg);
+
 /* The licences that listings named whose words were made: for who reads more of them. */
 struct catalog_licence_memory *catalog_index_text_licences(struct catalog_index_text *text);
 /* Likewise the themes. */
