@@ -296,7 +296,7 @@ const char *catalog_frequency_find(const char *text, size_t len)
 	struct catalog_span tail = catalog_url_tail(text, len);
 	const char *at = (const char *)tail.bytes;
 
-	if (memmem(text, len, "R/P", 3) == text) /* not a URL, though it has a slash */
+	if (len >= 3 && memcmp(text, "R/P", 3) == 0) /* not a URL, though it has a slash */
 		return of_interval(text, len);
 	while (tail.len > 0 && (at[tail.len - 1] == ' ' || at[tail.len - 1] == '.'))
 		tail.len--;

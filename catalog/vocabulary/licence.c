@@ -3,8 +3,10 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
@@ -14,6 +16,7 @@
 #include "catalog/vocabulary/untold.h"
 
 #define TEXT_MAX    200 /* a longer text is more than a name */
+#define NAMES_MAX   2048
 #define ITALY       "w3id.org/italia/controlled-vocabulary/licences/"
 #define COMMONS_LEN (sizeof "creativecommons.org/" - 1)
 
@@ -92,42 +95,51 @@ static bool is_same(const char *a, size_t a_len, const char *b, size_t b_len)
 
 /* --- the table ---------------------------------------------------------------------------- */
 
-/* Whether a name can be the text, of which the first letter is given: most cannot, so they are not
- * read.  A "v" may be idle. */
-static bool may_be(const char *name, unsigned char first)
-{
-	unsigned char letter = (unsigned char)name[0];
+/* All names of all rows, in their order: ids, what people write, the address. */
+static struct name {
+	uint32_t hash;
+	uint16_t row, len;
+	const char *text;
+} names[NAMES_MAX];
+static size_t name_count;
 
-	return letter >= 0x80 || !isalnum(letter) || (letter | 0x20) == 'v' ||
-	       (unsigned char)tolower(letter) == first;
+/* The same for texts that are the same. */
+static uint32_t hash_of(const char *text, size_t len)
+{
+	uint32_t hash = 0;
+	unsigned char letter;
+
+	for (size_t at = 0; (letter = next_letter((const unsigned char *)text, len, &at)) != 0;)
+		hash = hash * 31 + letter;
+	return hash;
 }
 
-static bool is_named(const struct catalog_licences_row *row, const char *text, size_t len,
-		     unsigned char begins)
+static void add_name(size_t row, const char *text, size_t len)
 {
-	const char *ids[] = {row->name, row->spdx, row->eu};
-	struct catalog_span url;
-	char first = (char)tolower((unsigned char)text[0]);
+	assert(name_count < NAMES_MAX);
+	names[name_count++] = (struct name){hash_of(text, len), (uint16_t)row, (uint16_t)len, text};
+}
 
-	for (size_t i = 0; i < sizeof ids / sizeof *ids; i++)
-		if (ids[i] != NULL && may_be(ids[i], begins) &&
-		    is_same(ids[i], strlen(ids[i]), text, len))
-			return true;
-	for (const char *name = row->names, *end; *name != '\0'; name = end + (*end == '|')) {
-		char letter = (char)tolower((unsigned char)name[0]);
+static void list_names(void)
+{
+	for (size_t i = 0; i < catalog_licences_count; i++) {
+		const struct catalog_licences_row *row = &catalog_licences_table[i];
+		const char *ids[] = {row->name, row->spdx, row->eu};
 
-		end = strchrnul(name, '|');
-		if (letter != first && isalnum((unsigned char)first) &&
-		    isalnum((unsigned char)letter))
-			continue; /* most, so it is looked at first */
-		if (is_same(name, (size_t)(end - name), text, len))
-			return true;
+		for (size_t k = 0; k < sizeof ids / sizeof *ids; k++)
+			if (ids[k] != NULL)
+				add_name(i, ids[k], strlen(ids[k]));
+		for (const char *name = row->names, *end; *name != '\0';
+		     name = end + (*end == '|')) {
+			end = strchrnul(name, '|');
+			add_name(i, name, (size_t)(end - name));
+		}
+		if (row->url != NULL) {
+			struct catalog_span url = catalog_url_core(row->url);
+
+			add_name(i, (const char *)url.bytes, url.len);
+		}
 	}
-	if (row->url == NULL)
-		return false;
-	url = catalog_url_core(row->url);
-	return may_be((const char *)url.bytes, begins) &&
-	       is_same((const char *)url.bytes, url.len, text, len);
 }
 
 static void copy_id(char ret_id[CATALOG_LICENCE_ID_BYTES], const char *id)
@@ -295,17 +307,18 @@ static struct catalog_span strip(const char *text, size_t len)
 
 static const struct catalog_licences_row *find_row(const char *text, size_t len)
 {
-	unsigned char begins;
-	size_t at = 0;
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
+	uint32_t hash;
 
+	(void)pthread_once(&once, list_names); /* 0 with what is right */
 	if (len > 4 && strncasecmp(text, "the ", 4) == 0) {
 		text += 4;
 		len -= 4;
 	}
-	begins = next_letter((const unsigned char *)text, len, &at);
-	for (size_t i = 0; len > 0 && i < catalog_licences_count; i++)
-		if (is_named(&catalog_licences_table[i], text, len, begins))
-			return &catalog_licences_table[i];
+	hash = hash_of(text, len);
+	for (size_t i = 0; len > 0 && i < name_count; i++)
+		if (names[i].hash == hash && is_same(names[i].text, names[i].len, text, len))
+			return &catalog_licences_table[names[i].row];
 	return NULL;
 }
 

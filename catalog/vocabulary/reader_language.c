@@ -436,7 +436,7 @@ static int find_tag(const char *text, char ret_tag[CATALOG_READER_LANGUAGE_BYTES
 			tag[used++] = '-';
 		put_case(text, len, i, tag + used);
 		if (i == 0) {
-			snprintf(code, sizeof code, "%.*s", (int)len, tag);
+			memcpy(code, tag, len);
 			if (len == 3)
 				shorten(code);
 			memcpy(tag, code, strlen(code));
@@ -454,6 +454,12 @@ static int find_tag(const char *text, char ret_tag[CATALOG_READER_LANGUAGE_BYTES
 	return 0;
 }
 
+/* Whether text begins as "en" or "en-gb" does, which no name does. */
+static bool is_code(const char *text)
+{
+	return text[0] != '\0' && text[1] != '\0' && (text[2] == '\0' || text[2] == '-');
+}
+
 int catalog_reader_language_find(const char *text, char ret_tag[CATALOG_READER_LANGUAGE_BYTES])
 {
 	char trimmed[80], lower[80];
@@ -469,10 +475,10 @@ int catalog_reader_language_find(const char *text, char ret_tag[CATALOG_READER_L
 	memcpy(trimmed, text, len);
 	trimmed[len] = '\0';
 	for (size_t i = 0; i < sizeof authorities / sizeof *authorities; i++)
-		if (strncmp(trimmed, authorities[i], strlen(authorities[i])) == 0)
+		if (len > 3 && strncmp(trimmed, authorities[i], strlen(authorities[i])) == 0)
 			return find_tag(trimmed + strlen(authorities[i]), ret_tag);
 	(void)catalog_lower_write(trimmed, lower, sizeof lower); /* "" names nothing */
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+	for (size_t i = 0; !is_code(lower) && i < sizeof names / sizeof *names; i++)
 		if (lower[0] == names[i].name[0] && strcmp(lower, names[i].name) == 0) {
 			memcpy(ret_tag, names[i].tag, strlen(names[i].tag) + 1);
 			return 0;

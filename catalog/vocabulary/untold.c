@@ -1,6 +1,5 @@
 #include "catalog/vocabulary/untold.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #define WORD_MAX 40 /* letters of the longest, and more */
@@ -82,12 +81,13 @@ bool catalog_untold_is(const char *text, size_t len)
 
 	for (size_t i = 0; i < len; i++) {
 		unsigned char c = (unsigned char)text[i];
+		bool is_letter = (unsigned char)((c | 0x20) - 'a') < 26;
 
-		if (c < 0x80 && !isalnum(c))
+		if (c < 0x80 && !is_letter && (c < '0' || c > '9'))
 			continue;
 		if (count == WORD_MAX)
 			return false;
-		word[count++] = (char)tolower(c);
+		word[count++] = (char)(is_letter ? c | 0x20 : c);
 	}
 	word[count] = '\0';
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
