@@ -17,9 +17,9 @@ static bool is_digit(char c)
 static bool is_date(const char *text)
 {
 	for (int part = 0; part < 2; part++) {
-		size_t len = strspn(text, "0123456789");
+		size_t len = !is_digit(text[0]) ? 0 : is_digit(text[1]) ? 2 : 1;
 
-		if (len < 1 || len > 2 || (text[len] != '/' && text[len] != '-'))
+		if (len == 0 || (text[len] != '/' && text[len] != '-'))
 			return false;
 		text += len + 1;
 	}
@@ -54,12 +54,22 @@ static bool take(struct text *text, char byte)
 	return false;
 }
 
-/* How many bytes take() has nothing to do with. */
+/* How many bytes take() has nothing to do with, at least: no text that begins with a digit, or with
+ * an escape, opens in them. */
 static size_t idle_bytes(const struct text *text, const char *bytes, size_t len)
 {
-	static const struct catalog_plain plain = {.stops = {'"', '\'', '<', '>'}};
+	size_t i = 0, first = CATALOG_PLAIN_BYTES;
 
-	return text->is_open ? 0 : catalog_plain_len(bytes, len, &plain);
+	while (!text->is_open && first == CATALOG_PLAIN_BYTES && len - i > CATALOG_PLAIN_BYTES) {
+		catalog_plain_sixteen held = catalog_plain_load(bytes + i);
+		catalog_plain_sixteen next = catalog_plain_load(bytes + i + 1);
+
+		first = catalog_plain_first(
+			(catalog_plain_sixteen)(((held == '"') | (held == '\'') | (held == '>')) &
+						((next - '0' < 10) | (next == '\\'))));
+		i += first;
+	}
+	return i;
 }
 
 int catalog_reader_dates_look(struct catalog_reader_source *source,

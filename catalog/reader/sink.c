@@ -120,8 +120,10 @@ static void name_by_member(const struct catalog_reader_sink *sink,
 {
 	char name[OWNER_BYTES], owner[OWNER_BYTES];
 
+	if (build->member[0] == '\0')
+		return;
 	name_owner(build, id, owner);
-	if (build->member[0] == '\0' || !catalog_reader_files_has(sink->files, id) ||
+	if (!catalog_reader_files_has(sink->files, id) ||
 	    catalog_reader_files_has(sink->files, owner))
 		return;
 	(void)snprintf(name, sizeof name, "%s:%s", build->member, id); /* it fits */

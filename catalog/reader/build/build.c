@@ -27,14 +27,23 @@ void catalog_reader_build_init(struct catalog_reader_build *build, const char *l
 	build->original = catalog_value_new_map();
 	if (build->listing == NULL || build->original == NULL)
 		build->error = -ENOMEM;
-	snprintf(build->language, sizeof build->language, "%s", language);
+	memcpy(build->language, language, strnlen(language, sizeof build->language - 1));
 }
 
 void catalog_reader_build_close(struct catalog_reader_build *build)
 {
 	catalog_value_free(build->listing);
 	catalog_value_free(build->original);
+	catalog_buffer_close(&build->room);
+	catalog_buffer_close(&build->line);
 	*build = (struct catalog_reader_build){0};
+}
+
+static void set(struct catalog_reader_build *build, struct catalog_value *map, const char *key,
+		struct catalog_value *child)
+{
+	check(build, key == build->row_key ? catalog_value_set_lasting(map, key, child)
+					   : catalog_value_set(map, key, child));
 }
 
 void catalog_reader_build_set(struct catalog_reader_build *build,
@@ -45,7 +54,7 @@ void catalog_reader_build_set(struct catalog_reader_build *build,
 		catalog_value_free(child);
 		return;
 	}
-	check(build, catalog_value_set(target->into, target->key, child));
+	set(build, target->into, target->key, child);
 }
 
 /* The container under key of map, made if there is none.  The value is ours, so that taking away
@@ -53,17 +62,14 @@ void catalog_reader_build_set(struct catalog_reader_build *build,
 static struct catalog_value *container(struct catalog_reader_build *build,
 				       struct catalog_value *map, const char *key, bool is_map)
 {
-	struct catalog_value *made;
+	struct catalog_value *found =
+		(struct catalog_value *)(uintptr_t)catalog_value_get(map, key);
 
-	if (build->error < 0)
-		return NULL;
-	if (catalog_value_get(map, key) == NULL) {
-		made = is_map ? catalog_value_new_map() : catalog_value_new_list();
-		check(build, catalog_value_set(map, key, made));
-		if (build->error < 0)
-			return NULL;
+	if (build->error == 0 && found == NULL) {
+		found = is_map ? catalog_value_new_map() : catalog_value_new_list();
+		set(build, map, key, found);
 	}
-	return (struct catalog_value *)(uintptr_t)catalog_value_get(map, key);
+	return build->error < 0 ? NULL : found;
 }
 
 void catalog_reader_build_append(struct catalog_reader_build *build,
@@ -119,25 +125,44 @@ void catalog_reader_build_keep(struct catalog_reader_build *build,
 		check(build, catalog_value_set(extra, target->from, catalog_value_clone(value)));
 }
 
+static bool is_among(const struct catalog_value *value, const struct catalog_value *const *values,
+		     size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (values[i] == value)
+			return true;
+	return false;
+}
+
 void catalog_reader_build_object(struct catalog_reader_build *build,
 				 const struct catalog_reader_build_row *rows, size_t count,
-				 struct catalog_value *source, struct catalog_value *into,
+				 const struct catalog_value *source, struct catalog_value *into,
 				 const char *path)
 {
-	for (size_t i = 0; i < count && catalog_value_count(source) > 0 && build->error == 0; i++) {
-		struct catalog_reader_build_target target = {into, path, rows[i].to, rows[i].from};
-		struct catalog_value *value = catalog_value_take(source, rows[i].from);
+	const struct catalog_value *named[CATALOG_READER_BUILD_ROWS_MAX];
+	const char *outer_key = build->row_key;
+	size_t all = catalog_value_count(source), used = 0;
 
-		if (value != NULL && rows[i].field != NULL)
+	assert(count <= CATALOG_READER_BUILD_ROWS_MAX);
+	for (size_t i = 0; i < count && used < all && build->error == 0; i++) {
+		struct catalog_reader_build_target target = {into, path, rows[i].to, rows[i].from};
+		const struct catalog_value *value = catalog_value_get(source, rows[i].from);
+
+		if (value == NULL || is_among(value, named, used))
+			continue;
+		named[used++] = value;
+		build->row_key = rows[i].to;
+		if (rows[i].field != NULL)
 			rows[i].field(build, &target, value);
-		catalog_value_free(value);
 	}
-	for (size_t i = 0; i < catalog_value_count(source) && build->error == 0; i++) {
+	build->row_key = outer_key;
+	for (size_t i = 0; i < all && used < all && build->error == 0; i++) {
 		struct catalog_reader_build_target target = {.into = into, .path = path};
 		const struct catalog_value *value = catalog_value_at(source, i, &target.from);
 
 		/* Null says nothing, so nothing is lost with it. */
-		if (catalog_value_type(value) != CATALOG_VALUE_NULL)
+		if (catalog_value_type(value) != CATALOG_VALUE_NULL &&
+		    !is_among(value, named, used))
 			catalog_reader_build_keep(build, &target, value);
 	}
 }

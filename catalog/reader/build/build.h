@@ -17,6 +17,7 @@
 #include "catalog/value.h"
 
 #define CATALOG_READER_BUILD_PATH_BYTES 200
+#define CATALOG_READER_BUILD_ROWS_MAX   128
 
 struct catalog_reader_build {
 	struct catalog_value *listing;
@@ -32,6 +33,9 @@ struct catalog_reader_build {
 	/* Of a listing from a federation: whose it is there; "": nobody's.  The same id of another
 	 * member's names another listing. */
 	char member[CATALOG_ID_BYTES_MAX + 1];
+	const char *row_key; /* the property of the row at hand, which needs no copy */
+	/* Kept for their room, for whoever cleans a text and calls no other field meanwhile. */
+	struct catalog_buffer room, line;
 };
 
 /* Where a property goes. */
@@ -58,11 +62,11 @@ struct catalog_reader_build_row {
 void catalog_reader_build_init(struct catalog_reader_build *build, const char *language);
 void catalog_reader_build_close(struct catalog_reader_build *build);
 
-/* Fill target by rows, in their order; what no row names goes to target's "extra".  Source keys
- * are taken out of source. */
+/* Fill target by rows, in their order; what no row names goes to target's "extra".  The rows,
+ * at most CATALOG_READER_BUILD_ROWS_MAX, last as long as the program. */
 void catalog_reader_build_object(struct catalog_reader_build *build,
 				 const struct catalog_reader_build_row *rows, size_t count,
-				 struct catalog_value *source, struct catalog_value *into,
+				 const struct catalog_value *source, struct catalog_value *into,
 				 const char *path);
 
 /* Set target's property (takes child). */

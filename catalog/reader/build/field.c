@@ -99,30 +99,28 @@ static void set_first(struct catalog_reader_build *build,
 		      const struct catalog_value *value, text_of make)
 {
 	size_t count = catalog_reader_build_count(value);
-	struct catalog_buffer room = {0};
 	const char *text = NULL;
 	bool changed = false;
 
 	for (size_t i = 0; i < count && text == NULL; i++) {
-		text = make(build, catalog_reader_build_at(value, i), &room, &changed);
+		text = make(build, catalog_reader_build_at(value, i), &build->line, &changed);
 		changed = changed || (text != NULL && i + 1 < count);
 	}
 	if (text != NULL)
 		set_text(build, target, text, value);
 	if (changed)
 		catalog_reader_build_repaired(build, target, value);
-	catalog_buffer_close(&room);
 }
 
 static void append_all(struct catalog_reader_build *build,
 		       const struct catalog_reader_build_target *target,
 		       const struct catalog_value *value, text_of make)
 {
-	struct catalog_buffer room = {0};
 	bool changed = false;
 
 	for (size_t i = 0; i < catalog_reader_build_count(value); i++) {
-		const char *text = make(build, catalog_reader_build_at(value, i), &room, &changed);
+		const char *text =
+			make(build, catalog_reader_build_at(value, i), &build->line, &changed);
 
 		if (text == NULL)
 			continue;
@@ -134,7 +132,6 @@ static void append_all(struct catalog_reader_build *build,
 	}
 	if (changed)
 		catalog_reader_build_repaired(build, target, value);
-	catalog_buffer_close(&room);
 }
 
 CATALOG_READER_FIELD(line)

@@ -180,8 +180,9 @@ static const struct row *find_row(const char *key)
 		if (*key != '_' && *key != '-' && *key != ' ')
 			name[len++] = *key;
 	name[len] = '\0';
-	for (size_t i = 0; *key == '\0' && i < sizeof rows / sizeof *rows; i++)
-		if ((name[0] | 0x20) == rows[i].name[0] && strcasecmp(name, rows[i].name) == 0)
+	for (size_t i = 0; *key == '\0' && len > 1 && i < sizeof rows / sizeof *rows; i++)
+		if ((name[0] | 0x20) == rows[i].name[0] && (name[1] | 0x20) == rows[i].name[1] &&
+		    strcasecmp(name, rows[i].name) == 0)
 			return &rows[i];
 	return NULL;
 }

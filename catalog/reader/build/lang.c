@@ -27,7 +27,6 @@ struct lang {
 	const struct catalog_reader_build_target *target;
 	enum catalog_reader_lang_kind kind;
 	bool changed;
-	struct catalog_buffer room, line;
 };
 
 static void check(struct catalog_reader_build *build, int r)
@@ -94,10 +93,10 @@ static int make_plain(struct lang *lang, const char *text, size_t len, struct ca
 	return r;
 }
 
-/* Cut the text in lang->line to what the property holds. */
+/* Cut the text in the build's line to what the property holds. */
 static void cut(struct lang *lang)
 {
-	char *text = (char *)lang->line.bytes;
+	char *text = (char *)lang->build->line.bytes;
 	size_t len = strlen(text), kept = catalog_reader_text_cut(text, len, bytes_max[lang->kind]);
 
 	if (kept == len)
@@ -106,7 +105,7 @@ static void cut(struct lang *lang)
 	lang->changed = lang->build->was_cut = true;
 }
 
-/* The cleaned text in lang->line, NUL-terminated; false if nothing is left. */
+/* The cleaned text in the build's line, NUL-terminated; false if nothing is left. */
 static bool clean(struct lang *lang, const char *text, size_t len)
 {
 	bool is_line = lang->kind == CATALOG_READER_LANG_TITLE ||
@@ -114,7 +113,7 @@ static bool clean(struct lang *lang, const char *text, size_t len)
 	struct catalog_buffer mended = {0};
 	int r;
 
-	lang->room.len = lang->line.len = 0;
+	lang->build->room.len = lang->build->line.len = 0;
 	if (len > SOURCE_BYTES_MAX) {
 		len = catalog_reader_text_cut(text, len, SOURCE_BYTES_MAX);
 		lang->changed = lang->build->was_cut = true;
@@ -124,17 +123,17 @@ static bool clean(struct lang *lang, const char *text, size_t len)
 		len = mended.len;
 		lang->changed = true;
 	}
-	r = make_plain(lang, text, len, is_line ? &lang->room : &lang->line);
+	r = make_plain(lang, text, len, is_line ? &lang->build->room : &lang->build->line);
 	catalog_buffer_close(&mended);
 	if (r == 0 && is_line)
-		r = catalog_reader_text_line((const char *)lang->room.bytes, &lang->line,
-					     &lang->changed);
+		r = catalog_reader_text_line((const char *)lang->build->room.bytes,
+					     &lang->build->line, &lang->changed);
 	check(lang->build, r);
 	if (r != 0)
 		return false;
 	cut(lang);
-	lang->changed = lang->changed || lang->line.bytes[0] == '\0';
-	return lang->line.bytes[0] != '\0';
+	lang->changed = lang->changed || lang->build->line.bytes[0] == '\0';
+	return lang->build->line.bytes[0] != '\0';
 }
 
 /* --- where it goes ---------------------------------------------------------------------- */
@@ -145,8 +144,10 @@ static struct catalog_value *lang_map(struct lang *lang)
 	const struct catalog_value *map = catalog_value_get(lang->target->into, lang->target->key);
 
 	if (map == NULL) {
-		catalog_reader_build_set(lang->build, lang->target, catalog_value_new_map());
-		map = catalog_value_get(lang->target->into, lang->target->key);
+		struct catalog_value *made = catalog_value_new_map();
+
+		catalog_reader_build_set(lang->build, lang->target, made);
+		map = made;
 	}
 	/* It is ours. */
 	return lang->build->error < 0 ? NULL : (struct catalog_value *)(uintptr_t)map;
@@ -159,7 +160,7 @@ static void put_text(struct lang *lang, const char *tag, const char *text, size_
 
 	if (lang->build->error < 0 || !clean(lang, text, len))
 		return;
-	text = (const char *)lang->line.bytes;
+	text = (const char *)lang->build->line.bytes;
 	target.into = lang_map(lang);
 	if (target.into == NULL)
 		return;
@@ -246,8 +247,6 @@ static void put_lang(struct lang *lang, const struct catalog_value *value)
 	}
 	if (lang->changed)
 		catalog_reader_build_repaired(lang->build, lang->target, value);
-	catalog_buffer_close(&lang->room);
-	catalog_buffer_close(&lang->line);
 }
 
 void catalog_reader_lang_fill(struct catalog_reader_build *build,

@@ -38,7 +38,7 @@ static struct catalog_value *make_part(struct catalog_reader_build *build, const
 				       const struct catalog_value *value,
 				       const struct catalog_reader_part_kind *kind)
 {
-	struct catalog_value *part = catalog_value_new_map(), *source = NULL;
+	struct catalog_value *part = catalog_value_new_map(), *person = NULL;
 	unsigned repairs = build->repairs;
 
 	if (part == NULL)
@@ -46,13 +46,11 @@ static struct catalog_value *make_part(struct catalog_reader_build *build, const
 	/* {"@value": text} is a text of RDF, and no node. */
 	if (catalog_value_type(value) == CATALOG_VALUE_MAP &&
 	    (kind->of_text == NULL || catalog_value_get(value, "@value") == NULL)) {
-		source = catalog_value_clone(value);
-		if (source == NULL || catalog_reader_person_join(source) != 0) {
-			catalog_value_free(source);
+		if (catalog_reader_person_join(value, &person) == -ENOMEM)
 			goto no_memory;
-		}
-		catalog_reader_build_object(build, kind->rows, kind->count, source, part, path);
-		catalog_value_free(source);
+		catalog_reader_build_object(build, kind->rows, kind->count,
+					    person != NULL ? person : value, part, path);
+		catalog_value_free(person);
 	} else if (catalog_value_type(value) != CATALOG_VALUE_NULL && kind->of_text != NULL) {
 		kind->of_text(build, part, path, value);
 	}

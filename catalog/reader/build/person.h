@@ -4,8 +4,9 @@
 
 #include "catalog/value.h"
 
-/* Give the node of a person a "name", "Okoro, Ada", where it has the parts alone, in itself or in
- * its name; they go.  Returns 0, -ENOMEM. */
-int catalog_reader_person_join(struct catalog_value *node);
+/* Copy the node of a person with a "name", "Okoro, Ada", in place of the parts that it has alone,
+ * in itself or in its name.  The caller owns *ret_node.  Returns 0, -ENOENT if it is no such node,
+ * -ENOMEM. */
+int catalog_reader_person_join(const struct catalog_value *node, struct catalog_value **ret_node);
 
 #endif

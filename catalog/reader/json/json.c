@@ -508,6 +508,58 @@ static void pass_plain(struct scan *s, const uint8_t *end)
 		s->next += catalog_plain_len(s->next, (size_t)(end - s->next), &plain);
 }
 
+/* A bit for each of 64 bytes, the lowest for the first. */
+struct marks {
+	uint64_t quotes, escapes, brackets, lines;
+};
+
+static struct marks marks_of(const uint8_t *bytes)
+{
+	struct marks marks = {0};
+
+#pragma GCC unroll 4
+	for (unsigned i = 0; i < 64; i += CATALOG_PLAIN_BYTES) {
+		catalog_plain_sixteen held = catalog_plain_load(bytes + i), small = held | 0x20;
+
+		marks.quotes |= (uint64_t)catalog_plain_bits((catalog_plain_sixteen)(held == '"'))
+				<< i;
+		marks.escapes |= (uint64_t)catalog_plain_bits((catalog_plain_sixteen)(held == '\\'))
+				 << i;
+		marks.lines |= (uint64_t)catalog_plain_bits((catalog_plain_sixteen)(held == '\n'))
+			       << i;
+		marks.brackets |= (uint64_t)catalog_plain_bits(
+					  (catalog_plain_sixteen)((small == '{') | (small == '}')))
+				  << i;
+	}
+	return marks;
+}
+
+/* Within a record of an array only brackets matter.  Pass over what comes before the next, or
+ * before a backslash, 64 bytes at a time. */
+static void pass_record(struct scan *s, const uint8_t *end)
+{
+	uint64_t stops = 0;
+
+	s->is_named = false;
+	while (stops == 0 && end - s->next >= 64) {
+		struct marks marks = marks_of(s->next);
+		uint64_t within = marks.quotes, passed;
+		unsigned len;
+
+#pragma GCC unroll 6
+		for (unsigned i = 0; i < 6; i++) /* behind an odd number of quotes */
+			within ^= within << (1u << i);
+		within ^= s->is_in_string ? UINT64_MAX : 0;
+		stops = marks.escapes | (marks.brackets & ~within);
+		len = stops == 0 ? 64 : (unsigned)__builtin_ctzll(stops);
+		passed = (stops - 1) & ~stops;
+		for (uint64_t left = marks.lines & passed; left != 0; left &= left - 1)
+			s->line++;
+		s->is_in_string = (within >> (stops == 0 ? 63 : len) & 1) != 0;
+		s->next += len;
+	}
+}
+
 static int finish(struct scan *s)
 {
 	if (s->is_in_string)
@@ -538,7 +590,10 @@ int catalog_reader_json_scan(struct catalog_reader_source *source,
 			s.next += 3;
 		is_first = false;
 		while (s.next < block + len && r == 0) {
-			pass_plain(&s, block + len);
+			if (s.array_depth > 0 && s.depth > s.array_depth && !s.is_escaped)
+				pass_record(&s, block + len);
+			else
+				pass_plain(&s, block + len);
 			if (s.next < block + len)
 				r = step(&s);
 		}

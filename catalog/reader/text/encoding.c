@@ -14,6 +14,7 @@
 #include <unicode/ucnv.h>
 #include <unicode/ucsdet.h>
 
+#include "catalog/plain.h"
 #include "catalog/reader/text/letters.h"
 #include "catalog/utf8.h"
 
@@ -100,14 +101,13 @@ static void sample_byte(struct look *look, uint8_t byte)
  * word. Nothing is sampled of them. */
 static size_t skip_plain(const char *bytes, size_t len)
 {
-	const uint64_t ones = UINT64_C(0x0101010101010101);
-	size_t i = 0;
+	size_t i = 0, first = CATALOG_PLAIN_BYTES;
 
-	for (uint64_t eight; len - i >= sizeof eight; i += sizeof eight) {
-		memcpy(&eight, bytes + i, sizeof eight);
-		/* What is below a tab borrows. */
-		if (((eight | (eight - '\t' * ones)) & 0x80 * ones) != 0)
-			break;
+	while (first == CATALOG_PLAIN_BYTES && len - i >= CATALOG_PLAIN_BYTES) {
+		first = catalog_plain_first(
+			(catalog_plain_sixteen)(catalog_plain_load(bytes + i) - '\t' >=
+						0x80 - '\t'));
+		i += first;
 	}
 	while (i > 0 && bytes[i - 1] >= '0')
 		i--;

@@ -9,11 +9,9 @@ static const char space[] = " \t\r\n";
 
 bool catalog_reader_relative_is_local(const char *text)
 {
-	static const char letters[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
-
 	text += strspn(text, space);
 	return strncasecmp(text, "file:", 5) == 0 || strncmp(text, "\\\\", 2) == 0 ||
-	       (strspn(text, letters) == 1 && text[1] == ':' &&
+	       ((unsigned char)((text[0] | 0x20) - 'a') < 26 && text[1] == ':' &&
 		(text[2] == '\\' || text[2] == '/'));
 }
 

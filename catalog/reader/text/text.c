@@ -269,7 +269,8 @@ static int put_link(const char *tag, size_t len, struct link *link, struct catal
 
 static size_t trim(struct catalog_span *text)
 {
-	while (text->len > 0 && strchr(" \t\r\n", text->bytes[0]) != NULL && text->bytes[0] != 0) {
+	while (text->len > 0 && text->bytes[0] <= ' ' &&
+	       strchr(" \t\r\n", text->bytes[0]) != NULL && text->bytes[0] != 0) {
 		text->bytes++;
 		text->len--;
 	}
@@ -391,24 +392,26 @@ static int append_spaces(struct catalog_buffer *line, size_t count)
 	return 0;
 }
 
-/* Most of a line is neither white space nor a control character, nor may be the first byte of one.
- */
-static size_t solid_bytes(const char *text)
+/* Most of a line is no control character, nor may be the first byte of one, and has its spaces
+ * between words. */
+static size_t solid_bytes(const char *text, size_t len)
 {
-	size_t i = 0;
+	static const struct catalog_plain plain = {{0x7f, 0xc2, 0x7f, 0xc2}, .below = ' '};
+	size_t i = text[0] == ' ' ? 0 : catalog_plain_len(text, len, &plain);
 
-	while ((unsigned char)text[i] > ' ' && text[i] != 0x7f && (unsigned char)text[i] != 0xc2)
-		i++;
+	while (i > 0 && text[i - 1] == ' ')
+		i--;
 	return i;
 }
 
 int catalog_reader_text_line(const char *text, struct catalog_buffer *line, bool *ret_changed)
 {
+	const char *end = text + strlen(text);
 	int r = 0;
 
-	for (; *text != '\0' && r == 0; text++) {
+	for (; text < end && r == 0; text++) {
 		unsigned char byte = (unsigned char)*text;
-		size_t solid = solid_bytes(text);
+		size_t solid = solid_bytes(text, (size_t)(end - text));
 
 		if (solid > 0) {
 			r = catalog_buffer_append(line, text, solid);
@@ -481,6 +484,8 @@ static int byte_of(uint32_t character)
 
 	if (character < 0x100)
 		return (int)character;
+	if (character > 0x2122) /* "™" is the last */
+		return -1;
 	len = catalog_utf8_write(character, bytes);
 	for (uint32_t control = 0x80; control < 0xa0; control++) {
 		const char *text = catalog_reader_text_from_control(control);
@@ -564,11 +569,9 @@ static bool may_be_one(const char *text, size_t len)
 
 int catalog_reader_text_mend(const char *text, size_t len, struct catalog_buffer *buffer)
 {
-	size_t start = buffer->len, ascii = 0;
+	size_t start = buffer->len, ascii = catalog_plain_ascii(text, len);
 	int r;
 
-	while (ascii < len && (text[ascii] & 0x80) == 0)
-		ascii++;
 	r = ascii == len || !may_be_one(text + ascii, len - ascii) ? -ENOENT
 								   : mend_once(text, len, buffer);
 	for (int again = 0; r == 0 && again < 2; again++) {

@@ -130,8 +130,53 @@ static void test_what_a_member_is_called_is_json_too(void **state)
 	catalog_buffer_close(&json);
 }
 
+/* Append a record of texts in lists, full of what means something outside a text. */
+static void write_record(unsigned *seed, struct catalog_buffer *json)
+{
+	static const char *const pieces[] = {"a",    "long words", "]",   "}", "[{",
+					     "\\\"", "\\\\",       "\\n", ","};
+	static const char *const gaps[] = {"\", \"", "\",\n\"", "\", 12, [true, {}], \"",
+					   "\"], \"k\": [\""};
+	int r = catalog_buffer_print(json, "{\"k\": [\"");
+
+	for (int left = rand_r(seed) % 120; r == 0 && left > 0; left--)
+		r = catalog_buffer_print(json, "%s",
+					 rand_r(seed) % 6 == 0
+						 ? gaps[rand_r(seed) % 4]
+						 : pieces[rand_r(seed) % (left % 2 == 0 ? 9 : 2)]);
+	assert_int_equal(r, 0);
+	assert_int_equal(catalog_buffer_print(json, "\"]}"), 0);
+}
+
+static void test_a_record_ends_at_its_own_bracket_whatever_its_texts_hold(void **state)
+{
+	struct catalog_buffer json = {0}, right = {0};
+	unsigned seed = 19, line = 1;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	assert_int_equal(catalog_buffer_print(&json, "{\"dataset\": ["), 0);
+	while (json.len < (size_t)20 * CATALOG_READER_SOURCE_BLOCK_BYTES) {
+		size_t from = json.len;
+
+		write_record(&seed, &json);
+		assert_int_equal(catalog_buffer_print(&right, "%u %.*s\n", line,
+						      (int)(json.len - from), json.bytes + from),
+				 0);
+		while (from < json.len)
+			line += json.bytes[from++] == '\n';
+		assert_int_equal(catalog_buffer_print(&json, ","), 0);
+	}
+	assert_int_equal(catalog_buffer_print(&json, "{}]}%c", '\0'), 0);
+	assert_int_equal(catalog_buffer_print(&right, "%u {}\n%c", line, '\0'), 0);
+	finds((const char *)json.bytes, (const char *)right.bytes);
+	catalog_buffer_close(&json);
+	catalog_buffer_close(&right);
+}
+
 TEST_MAIN("catalog/reader_json",
 	  cmocka_unit_test(test_records_are_found_where_catalogues_keep_them),
+	  cmocka_unit_test(test_a_record_ends_at_its_own_bracket_whatever_its_texts_hold),
 	  cmocka_unit_test(test_a_file_cut_short_is_told),
 	  cmocka_unit_test(test_a_line_cut_short_does_not_swallow_the_next),
 	  cmocka_unit_test(test_what_a_member_is_called_is_json_too),
