@@ -24,6 +24,8 @@
 #include "node/answer/twice.h"
 #include "node/answer/withdrawing.h"
 
+#define SALTS 16 /* that are asked of the system at once */
+
 struct counts {
 	uint64_t created, changed, unchanged, rejected;
 };
@@ -38,6 +40,8 @@ struct node_publish {
 	struct counts counts;
 	struct catalog_value *known_as;    /* of the request under way; NULL: none */
 	struct catalog_buffer body, entry; /* kept for their room */
+	uint8_t salts[SALTS][CATALOG_ENTRY_SALT_BYTES];
+	size_t salts_left;
 };
 
 static void new_salt(uint8_t ret_salt[CATALOG_ENTRY_SALT_BYTES])
@@ -185,7 +189,6 @@ static int put_listing(struct node_publish *run, const char *id,
 		       const struct catalog_value *listing,
 		       enum catalog_publisher_outcome *ret_outcome)
 {
-	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
 	int r = 0;
 
 	run->body.len = 0;
@@ -196,9 +199,12 @@ static int put_listing(struct node_publish *run, const char *id,
 			    run->dry ? ret_outcome : NULL);
 	if (r != 0 || run->dry)
 		return r;
-	new_salt(salt);
-	return catalog_publisher_put(run->publisher, id, listing, (int64_t)time(NULL), salt,
-				     ret_outcome);
+	if (run->salts_left == 0) {
+		randombytes_buf(run->salts, sizeof run->salts);
+		run->salts_left = SALTS;
+	}
+	return catalog_publisher_put(run->publisher, id, listing, (int64_t)time(NULL),
+				     run->salts[--run->salts_left], ret_outcome);
 }
 
 static int add_rejected(struct catalog_value *rejected, const char *id,
