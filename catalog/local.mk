@@ -363,6 +363,7 @@ libcatalog_a_SOURCES = \
 	%D%/vocabulary/theme_labels.c %D%/vocabulary/theme_labels.h \
 	%D%/vocabulary/untold.c %D%/vocabulary/untold.h \
 	%D%/vocabulary/use.c %D%/vocabulary/use.h \
+	%D%/vocabulary/use_told.c %D%/vocabulary/use_told.h \
 	%D%/log/tile.c %D%/log/tile.h \
 	%D%/log/tree.c %D%/log/tree.h \
 	%D%/proof/trie.c %D%/proof/trie.h \

@@ -6,22 +6,16 @@
  */
 #include "catalog/vocabulary/use.h"
 
-#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
 #include <stdbool.h>
-#include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/vocabulary/licence.h"
-#include "catalog/url.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/permission.h"
 
-#define NAMES_MAX    3   /* licences that a sentence names */
-#define QUOTED_MAX   160 /* bytes of a licence's own words in a sentence */
-#define NAMED_MAX    76  /* likewise, beside others */
+#define NAMES_MAX    CATALOG_USE_NAMES_MAX
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* Terms: their letters in a line, and their words for programs. */
@@ -46,23 +40,9 @@ static const char *text_of(const struct catalog_value *map, const char *key)
 
 /* --- licences ----------------------------------------------------------------------------- */
 
-/* What a dataset or a file says of its licence. */
-struct stated {
-	const char *text;               /* NULL: nothing */
-	struct catalog_licence licence; /* name "" if it is none that is known */
-};
-
-/* What the licences of a dataset and its files, and rights that limit them, say together. */
-struct licences {
-	size_t count; /* different ones */
-	struct stated each[NAMES_MAX];
-	bool untold, yes, no, ask;
-	unsigned terms;
-	const char *limit; /* the rights that limit them; NULL: none */
-};
-
 /* Take a text as what tells the licence.  Returns whether it says anything. */
-static bool state(struct catalog_licence_memory *memory, const char *text, struct stated *stated)
+static bool state(struct catalog_licence_memory *memory, const char *text,
+		  struct catalog_use_stated *stated)
 {
 	int r = text == NULL ? -ENODATA
 			     : catalog_licence_recall(memory, text, strlen(text), &stated->licence);
@@ -77,11 +57,11 @@ static bool state(struct catalog_licence_memory *memory, const char *text, struc
 }
 
 /* The licence, else a text of the rights: one that names a licence before others. */
-static struct stated licence_of(struct catalog_licence_memory *memory,
-				const struct catalog_value *map)
+static struct catalog_use_stated licence_of(struct catalog_licence_memory *memory,
+					    const struct catalog_value *map)
 {
 	const struct catalog_value *rights = catalog_value_get(map, "rights");
-	struct stated stated;
+	struct catalog_use_stated stated;
 
 	if (state(memory, text_of(map, "license"), &stated))
 		return stated;
@@ -94,7 +74,7 @@ static struct stated licence_of(struct catalog_licence_memory *memory,
 	return stated;
 }
 
-static void add_licence(struct licences *all, const struct stated *stated)
+static void add_licence(struct catalog_use_licences *all, const struct catalog_use_stated *stated)
 {
 	unsigned terms = stated->licence.terms;
 
@@ -124,10 +104,10 @@ static void add_licence(struct licences *all, const struct stated *stated)
 
 /* Add what a text says; of several names, "MIT; CC BY 4.0", each, if all are known.  Nobody says
  * whether one may choose: all hold. */
-static void add_stated(struct licences *all, struct catalog_licence_memory *memory,
-		       const struct stated *stated)
+static void add_stated(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
+		       const struct catalog_use_stated *stated)
 {
-	struct stated parts[NAMES_MAX];
+	struct catalog_use_stated parts[NAMES_MAX];
 	size_t count = 0, len;
 
 	if (stated->text == NULL || stated->licence.name[0] != '\0' ||
@@ -152,13 +132,13 @@ static void add_stated(struct licences *all, struct catalog_licence_memory *memo
 }
 
 /* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only". */
-static void add_limits(struct licences *all, struct catalog_licence_memory *memory,
+static void add_limits(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
 		       const struct catalog_value *map)
 {
 	const unsigned limits = CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |
 				CATALOG_LICENCES_NO_SHARING;
 	const struct catalog_value *rights = catalog_value_get(map, "rights");
-	struct stated stated;
+	struct catalog_use_stated stated;
 
 	if (!all->yes || text_of(map, "license") == NULL)
 		return;
@@ -172,16 +152,17 @@ static void add_limits(struct licences *all, struct catalog_licence_memory *memo
 
 /* A file has its own licence, else that of the dataset, which its rights do not lift. */
 static void read_licences(const struct catalog_value *listing,
-			  struct catalog_licence_memory *memory, struct licences *ret_all)
+			  struct catalog_licence_memory *memory,
+			  struct catalog_use_licences *ret_all)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
-	struct stated general = licence_of(memory, listing);
+	struct catalog_use_stated general = licence_of(memory, listing);
 	bool has_licence = general.text != NULL && general.text == text_of(listing, "license");
 
-	*ret_all = (struct licences){.count = 0};
+	*ret_all = (struct catalog_use_licences){.count = 0};
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
-		struct stated own = licence_of(memory, file);
+		struct catalog_use_stated own = licence_of(memory, file);
 
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);
@@ -220,7 +201,7 @@ static void write_policies(const struct catalog_value *listing, char line[CATALO
 	}
 }
 
-static void write_line(const struct catalog_value *listing, const struct licences *all,
+static void write_line(const struct catalog_value *listing, const struct catalog_use_licences *all,
 		       char ret_line[CATALOG_USE_LINE_BYTES])
 {
 	char policies[CATALOG_ODRL_LINE_BYTES],
@@ -247,7 +228,7 @@ static void write_line(const struct catalog_value *listing, const struct licence
 void catalog_use_write(const struct catalog_value *listing, struct catalog_licence_memory *memory,
 		       char ret_line[CATALOG_USE_LINE_BYTES])
 {
-	struct licences all;
+	struct catalog_use_licences all;
 
 	read_licences(listing, memory, &all);
 	write_line(listing, &all, ret_line);
@@ -349,19 +330,19 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 	*ret_use = use;
 }
 
-/* --- words -------------------------------------------------------------------------------- */
+void catalog_use_judge(const struct catalog_value *listing, struct catalog_licence_memory *memory,
+		       const struct catalog_odrl_question *question, struct catalog_use *ret_use,
+		       struct catalog_use_licences *ret_licences)
+{
+	char line[CATALOG_USE_LINE_BYTES];
 
-static const char *const kinds[][2] = {
-	{"free", "Yes"},
-	{"source", "Yes, if you name the source"},
-	{"alike", "Yes, if you share alike"},
-	{"unchanged", "Yes, but only as it is"},
-	{"noncommercial", "Yes, but not commercially"},
-	{"no", "No"},
-	{"ask", "Ask the publisher"},
-	{"unsaid", "Not said"},
-};
-#define YES_COUNT 5
+	read_licences(listing, memory, ret_licences);
+	write_line(listing, ret_licences, line);
+	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, question,
+			ret_use);
+}
+
+/* --- words for programs ------------------------------------------------------------------- */
 
 const char *catalog_use_value(const struct catalog_use *use)
 {
@@ -385,15 +366,10 @@ const char *catalog_use_value(const struct catalog_use *use)
 
 const char *catalog_use_yes(size_t number)
 {
-	return number < YES_COUNT ? kinds[number][0] : NULL;
-}
+	static const char *const kinds[] = {"free", "source", "alike", "unchanged",
+					    "noncommercial"};
 
-const char *catalog_use_label(const char *value)
-{
-	for (size_t i = 0; i < COUNT(kinds); i++)
-		if (strcmp(kinds[i][0], value) == 0)
-			return kinds[i][1];
-	return NULL;
+	return number < COUNT(kinds) ? kinds[number] : NULL;
 }
 
 const char *catalog_use_term(unsigned terms, size_t number)
@@ -414,238 +390,6 @@ const char *catalog_use_word(enum catalog_use_answer answer)
 	case CATALOG_USE_ANSWERS: break;
 	}
 	return "unknown";
-}
-
-/* Append a text, cut where there is no more room.  Each hit of a search is told in a dozen of them,
- * for which snprintf() takes ten times as long. */
-static void add(char *to, size_t room, const char *text)
-{
-	size_t len = strlen(to), own;
-
-	assert(len < room);
-	own = strnlen(text, room - len - 1);
-	while (own > 0 && ((unsigned char)text[own] & 0xc0) == 0x80)
-		own--; /* within a character */
-	memcpy(to + len, text, own);
-	to[len + own] = '\0';
-}
-
-/* The same in place of what was there. */
-static void put(char *to, size_t room, const char *text)
-{
-	to[0] = '\0';
-	add(to, room, text);
-}
-
-/* Append words that are of a term, after a comma, "and" or whatever stands before the first. */
-static void say_terms(char *to, size_t room, unsigned terms, const char *first, const char *next,
-		      const char *const words[][2], size_t count)
-{
-	const char *before = first;
-
-	for (size_t i = 0; i < count; i++) {
-		for (size_t k = 0; k < COUNT(letters); k++)
-			if (letters[k].letter == words[i][0][0] && (terms & letters[k].term) != 0) {
-				add(to, room, before);
-				add(to, room, words[i][1]);
-				before = next;
-			}
-	}
-}
-
-/* "Yes, if you name the source and share alike, but not commercially". */
-static void say_answer(const struct catalog_use *use, char ret_answer[CATALOG_USE_ANSWER_BYTES])
-{
-	static const char *const asks[][2] = {{"s", "name the source"}, {"a", "share alike"}};
-	static const char *const limits[][2] = {{"n", "not commercially"},
-						{"p", "ask before commercial use"},
-						{"d", "only as it is"},
-						{"r", "without passing it on"}};
-	const char *plain = catalog_use_label(catalog_use_value(use));
-
-	if (use->answer != CATALOG_USE_YES) {
-		put(ret_answer, CATALOG_USE_ANSWER_BYTES, plain);
-		return;
-	}
-	put(ret_answer, CATALOG_USE_ANSWER_BYTES, "Yes");
-	say_terms(ret_answer, CATALOG_USE_ANSWER_BYTES, use->terms, ", if you ", " and ", asks,
-		  COUNT(asks));
-	say_terms(ret_answer, CATALOG_USE_ANSWER_BYTES, use->terms, ", but ", " and ", limits,
-		  COUNT(limits));
-}
-
-/* Copy a text in one line, cut between two characters. */
-static void quote(const char *text, size_t most, char ret_quoted[QUOTED_MAX + 4])
-{
-	size_t len = 0;
-
-	for (; *text != '\0' && len < most; text++) {
-		char c = *text;
-
-		if (strchr("\n\r\t", c) != NULL)
-			c = ' ';
-		if (c != ' ' || (len > 0 && ret_quoted[len - 1] != ' '))
-			ret_quoted[len++] = c;
-	}
-	while (*text != '\0' && len > 0 && ((unsigned char)ret_quoted[len - 1] & 0xc0) == 0x80)
-		len--;
-	if (*text != '\0' && len > 0 && (unsigned char)ret_quoted[len - 1] >= 0xc0)
-		len--;
-	put(ret_quoted + len, 4, *text != '\0' ? "..." : "");
-}
-
-static void name_licences(const struct licences *all, char *to, size_t room)
-{
-	size_t shown = all->count < NAMES_MAX ? all->count : NAMES_MAX;
-
-	to[0] = '\0';
-	for (size_t i = 0; i < shown; i++) {
-		char quoted[QUOTED_MAX + 4];
-		const char *name = all->each[i].licence.name;
-
-		if (name[0] == '\0') {
-			quote(all->each[i].text, NAMED_MAX, quoted);
-			name = quoted;
-		}
-		add(to, room, i > 0 ? ", " : "");
-		add(to, room, name);
-	}
-	if (all->count > shown)
-		add(to, room, ", ...");
-}
-
-/* Say why, in a word, and what decided. */
-static void say_why(struct catalog_use_told *told, const char *why, const char *by)
-{
-	told->why = why;
-	put(told->by, sizeof told->by, by); /* cut as the reason is */
-}
-
-/* What one licence with a name says. */
-static void say_named(const struct catalog_licence *licence, const struct catalog_use *use,
-		      struct catalog_use_told *told)
-{
-	static const char *const asks[][2] = {
-		{"s", "name the source"},
-		{"c", "say what you changed"},
-		{"a", "share what you make of it under the same licence"}};
-	static const char *const limits[][2] = {
-		{"n", "commercial use"}, {"d", "changes"}, {"r", "passing it on"}};
-
-	if (use->answer == CATALOG_USE_YES) {
-		say_why(told, "licence-permits", licence->name);
-		put(told->reason, sizeof told->reason, licence->name);
-		add(told->reason, sizeof told->reason, " permits it");
-		say_terms(told->reason, sizeof told->reason, use->terms, " if you ", " and ", asks,
-			  COUNT(asks));
-		say_terms(told->reason, sizeof told->reason, use->terms, ", but no ", " and no ",
-			  limits, COUNT(limits));
-		add(told->reason, sizeof told->reason, ".");
-		return;
-	}
-	say_why(told, use->answer == CATALOG_USE_NO ? "licence-prohibits" : "licence-unclear",
-		licence->name);
-	(void)snprintf(told->reason, sizeof told->reason,
-		       use->answer == CATALOG_USE_NO ? "%s does not permit it."
-						     : "%s does not say what is permitted.",
-		       licence->name);
-}
-
-/* Terms in the publisher's own words, or their address. */
-static void say_own(const char *text, struct catalog_use_told *told)
-{
-	char quoted[QUOTED_MAX + 4];
-
-	quote(text, QUOTED_MAX, quoted);
-	say_why(told, "own-terms", quoted);
-	put(told->reason, sizeof told->reason, "It has terms of its own: ");
-	add(told->reason, sizeof told->reason, quoted);
-	if (catalog_url_check(text) == 0 && strlen(text) < sizeof told->url)
-		put(told->url, sizeof told->url, text);
-}
-
-static void say_licence(const struct licences *all, const struct catalog_use *use,
-			struct catalog_use_told *told)
-{
-	const struct stated *first = &all->each[0];
-
-	assert(first->text != NULL); /* a licence decided, so there is one */
-	put(told->url, sizeof told->url, first->licence.url);
-	if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
-		say_own(all->limit, told);
-	} else if (all->count > 1 || (all->count == 1 && all->untold)) {
-		say_why(told, all->untold ? "licences-missing" : "licences-differ", told->licence);
-		(void)snprintf(told->reason, sizeof told->reason,
-			       all->untold ? "Some of its files name no licence, others have %s."
-					   : "Its files have different licences: %s.",
-			       told->licence);
-		told->url[0] = '\0';
-	} else if (first->licence.name[0] == '\0') {
-		say_own(first->text, told);
-	} else
-		say_named(&first->licence, use, told);
-}
-
-static void say_policy(const struct catalog_value *listing, const struct catalog_use *use,
-		       struct catalog_use_told *told)
-{
-	static const char *const ids[] = {"uid", "@id", "http://www.w3.org/ns/odrl/2/uid",
-					  "odrl:uid"};
-	const struct catalog_value *policy = catalog_value_get(listing, "policy");
-	const char *reason = use->policy.reason;
-
-	say_why(told, use->policy.why,
-		reason + use->policy.rule + strspn(reason + use->policy.rule, ": "));
-	if (reason[0] == 'p') /* permitted, prohibited */
-		(void)snprintf(told->reason, sizeof told->reason, "By its policy, %s.", reason);
-	else
-		(void)snprintf(told->reason, sizeof told->reason, "%c%s.",
-			       toupper((unsigned char)reason[0]), reason + 1);
-	if (catalog_value_type(policy) == CATALOG_VALUE_LIST)
-		policy = catalog_value_count(policy) == 1 ? catalog_value_first(policy) : NULL;
-	for (size_t i = 0; i < COUNT(ids); i++) {
-		const char *id = text_of(policy, ids[i]);
-
-		if (id != NULL && strncmp(id, "http", 4) == 0 && strlen(id) < sizeof told->url)
-			put(told->url, sizeof told->url, id);
-	}
-}
-
-static void say_access(const struct catalog_value *listing, struct catalog_use_told *told)
-{
-	char access = catalog_access_read(text_of(listing, "accessRights"));
-
-	say_why(told, access == 'c' ? "not-public" : access == 'e' ? "embargo" : "restricted", "");
-	put(told->reason, sizeof told->reason,
-	    access == 'c'   ? "It is not public."
-	    : access == 'e' ? "It is under an embargo."
-			    : "Access to it is restricted.");
-}
-
-void catalog_use_read(const struct catalog_value *listing, struct catalog_licence_memory *memory,
-		      const struct catalog_odrl_question *question,
-		      struct catalog_use_told *ret_told)
-{
-	char line[CATALOG_USE_LINE_BYTES];
-	struct licences all;
-
-	*ret_told = (struct catalog_use_told){.value = NULL};
-	read_licences(listing, memory, &all);
-	name_licences(&all, ret_told->licence, sizeof ret_told->licence);
-	write_line(listing, &all, line);
-	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, question,
-			&ret_told->use);
-	ret_told->value = catalog_use_value(&ret_told->use);
-	say_answer(&ret_told->use, ret_told->answer);
-	switch (ret_told->use.source) {
-	case CATALOG_USE_BY_LICENCE: say_licence(&all, &ret_told->use, ret_told); break;
-	case CATALOG_USE_BY_POLICY: say_policy(listing, &ret_told->use, ret_told); break;
-	case CATALOG_USE_BY_ACCESS: say_access(listing, ret_told); break;
-	case CATALOG_USE_BY_NOTHING:
-		say_why(ret_told, "unsaid", "");
-		put(ret_told->reason, sizeof ret_told->reason, "It names no licence and no terms.");
-		break;
-	}
 }
 
 int catalog_use_question(const char *text, struct catalog_use_text *ret_text,

@@ -3,11 +3,12 @@
  *
  * All that an answer depends on is in one short line, and many listings have the same: the search
  * index keeps lines and answers a question once for each.  What people are told, with its reason,
- * is read from the listing itself.  docs/search.md has the rules.  Pure functions.
+ * is worded in catalog/vocabulary/use_told.h.  docs/search.md has the rules.  Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_USE_H
 #define CATALOG_VOCABULARY_USE_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #include "catalog/vocabulary/licence.h"
@@ -15,11 +16,8 @@
 #include "catalog/vocabulary/odrl_answer.h"
 #include "catalog/value.h"
 
-#define CATALOG_USE_LINE_BYTES    (CATALOG_ODRL_LINE_BYTES + 16) /* with the NUL */
-#define CATALOG_USE_ANSWER_BYTES  120
-#define CATALOG_USE_REASON_BYTES  600
-#define CATALOG_USE_URL_BYTES     400
-#define CATALOG_USE_LICENCE_BYTES 300
+#define CATALOG_USE_LINE_BYTES (CATALOG_ODRL_LINE_BYTES + 16) /* with the NUL */
+#define CATALOG_USE_NAMES_MAX  3 /* licences of a listing that are kept by name */
 
 enum catalog_use_answer {
 	CATALOG_USE_UNSAID, /* nothing says it */
@@ -44,6 +42,21 @@ struct catalog_use {
 	struct catalog_odrl_told policy; /* what it says, if it decided */
 };
 
+/* What a dataset or a file says of its licence. */
+struct catalog_use_stated {
+	const char *text;               /* NULL: nothing */
+	struct catalog_licence licence; /* name "" if it is none that is known */
+};
+
+/* What the licences of a dataset and its files, and rights that limit them, say together. */
+struct catalog_use_licences {
+	size_t count; /* different ones */
+	struct catalog_use_stated each[CATALOG_USE_NAMES_MAX];
+	bool untold, yes, no, ask; /* whether any file names none; whether any licence says so */
+	unsigned terms;
+	const char *limit; /* the rights that limit them; NULL: none */
+};
+
 /* Write the line of a listing; "" if it says nothing of use.  The memory (here and below) goes from
  * one listing to the next. */
 void catalog_use_write(const struct catalog_value *listing, struct catalog_licence_memory *memory,
@@ -53,22 +66,11 @@ void catalog_use_write(const struct catalog_value *listing, struct catalog_licen
 void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_question *question,
 		     struct catalog_use *ret_use);
 
-/* What people are told of a listing. */
-struct catalog_use_told {
-	struct catalog_use use;
-	const char *value;                     /* as below */
-	char answer[CATALOG_USE_ANSWER_BYTES]; /* "Yes, if you name the source" */
-	char reason[CATALOG_USE_REASON_BYTES]; /* a sentence */
-	char url[CATALOG_USE_URL_BYTES]; /* of the licence or the policy that decided; "": none */
-	char licence[CATALOG_USE_LICENCE_BYTES]; /* names, with commas between; "": none is told */
-	/* The reason again, for who says it in another language or acts by it: a word (docs/http.md
-	 * lists them), and what decided: licences, terms of its own, a rule; "": nothing more. */
-	const char *why;
-	char by[CATALOG_USE_REASON_BYTES];
-};
-void catalog_use_read(const struct catalog_value *listing, struct catalog_licence_memory *memory,
-		      const struct catalog_odrl_question *question,
-		      struct catalog_use_told *ret_told);
+/* What a listing answers, as its line does, and the licences that it states.  Their texts are
+ * borrowed of the listing. */
+void catalog_use_judge(const struct catalog_value *listing, struct catalog_licence_memory *memory,
+		       const struct catalog_odrl_question *question, struct catalog_use *ret_use,
+		       struct catalog_use_licences *ret_licences);
 
 /* The terms of a yes by number, each in a word: "source", "no-commerce".  NULL after the last. */
 const char *catalog_use_term(unsigned terms, size_t number);
@@ -78,8 +80,6 @@ const char *catalog_use_term(unsigned terms, size_t number);
 const char *catalog_use_value(const struct catalog_use *use);
 /* The kinds that are a yes, by number; NULL after the last. */
 const char *catalog_use_yes(size_t number);
-/* How people say a kind: "Yes, if you name the source"; NULL if it is none. */
-const char *catalog_use_label(const char *value);
 
 /* "yes", "no" or "unknown", which is both of the others. */
 const char *catalog_use_word(enum catalog_use_answer answer);

@@ -5,7 +5,7 @@
 
 #include "catalog/vocabulary/format.h"
 #include "catalog/listing.h"
-#include "catalog/vocabulary/use.h"
+#include "catalog/vocabulary/use_told.h"
 #include "catalog/value_get.h"
 
 #define FORMATS_MAX   8
@@ -58,7 +58,7 @@ static void read_use(const struct catalog_value *listing, struct catalog_licence
 {
 	static const struct catalog_odrl_question any = {NULL, NULL};
 
-	catalog_use_read(listing, memory, &any, ret_told);
+	catalog_use_told_read(listing, memory, &any, ret_told);
 }
 
 struct catalog_value *node_brief_use(const struct catalog_value *listing)

@@ -3,7 +3,7 @@
 #ifndef NODE_ANSWER_BRIEF_H
 #define NODE_ANSWER_BRIEF_H
 
-#include "catalog/vocabulary/use.h"
+#include "catalog/vocabulary/use_told.h"
 #include "catalog/value.h"
 #include "catalog/vocabulary/licence.h"
 #include "node/fields.h"

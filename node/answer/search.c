@@ -45,7 +45,7 @@ static void add_usage(struct search *search, const struct catalog_value *listing
 	if (search->query->usage == NULL ||
 	    catalog_use_question(search->query->usage, &text, &question) != 0)
 		return;
-	catalog_use_read(listing, node_snippet_licences(search->snippet), &question, &told);
+	catalog_use_told_read(listing, node_snippet_licences(search->snippet), &question, &told);
 	node_fields_text(fields, "usage", catalog_use_word(told.use.answer));
 	node_fields_text(fields, "usage_reason", told.reason);
 	node_fields_value(fields, "usage_because", node_brief_because(&told));

@@ -5,7 +5,7 @@
 
 #include "catalog/json.h"
 #include "catalog/utf8.h"
-#include "catalog/vocabulary/use.h"
+#include "catalog/vocabulary/use_told.h"
 
 /* Read a listing, in which ' stands for ". */
 static struct catalog_value *read_listing(const char *text)
@@ -248,7 +248,7 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		static struct catalog_licence_memory memory;
 		struct catalog_use_told told;
 
-		catalog_use_read(listing, &memory, &question, &told);
+		catalog_use_told_read(listing, &memory, &question, &told);
 		if (strcmp(told.value, cases[i].value) != 0 ||
 		    (cases[i].answer != NULL && strcmp(told.answer, cases[i].answer) != 0) ||
 		    (cases[i].reason != NULL && strcmp(told.reason, cases[i].reason) != 0) ||
@@ -268,11 +268,11 @@ static void test_each_value_has_a_label(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
-		assert_non_null(catalog_use_label(values[i]));
+		assert_non_null(catalog_use_told_label(values[i]));
 	for (; catalog_use_yes(yes) != NULL; yes++)
 		assert_string_equal(catalog_use_yes(yes), values[yes]);
 	assert_int_equal(yes, 5);
-	assert_null(catalog_use_label("perhaps"));
+	assert_null(catalog_use_told_label("perhaps"));
 }
 
 static void test_long_texts_are_cut_between_letters(void **state)
@@ -288,7 +288,7 @@ static void test_long_texts_are_cut_between_letters(void **state)
 	for (size_t i = 1; i + 3 < sizeof text; i += 3)
 		memcpy(text + i, letter, sizeof letter);
 	assert_int_equal(catalog_value_set(listing, "license", catalog_value_new_string(text)), 0);
-	catalog_use_read(listing, &memory, &question, &told);
+	catalog_use_told_read(listing, &memory, &question, &told);
 	assert_string_equal(told.value, "ask");
 	assert_string_equal(told.reason + strlen(told.reason) - 6, "\xe6\xb3\xa2...");
 	catalog_value_free(listing);
@@ -315,7 +315,7 @@ static void test_a_long_rule_is_cut_between_letters(void **state)
 			assert_int_equal(catalog_buffer_print(&text, ",'я'"), 0);
 		assert_int_equal(catalog_buffer_print(&text, "]}}}}"), 0);
 		listing = read_listing((const char *)text.bytes);
-		catalog_use_read(listing, &memory, &question, &told);
+		catalog_use_told_read(listing, &memory, &question, &told);
 		assert_true(strlen(told.reason) > CATALOG_ODRL_REASON_BYTES - 4);
 		assert_int_equal(catalog_utf8_check(told.reason, strlen(told.reason)), 0);
 		catalog_value_free(listing);

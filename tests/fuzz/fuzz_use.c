@@ -8,7 +8,7 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/vocabulary/use.h"
+#include "catalog/vocabulary/use_told.h"
 #include "catalog/utf8.h"
 #include "tests/fuzz/target.h"
 
@@ -75,7 +75,7 @@ static void ask(const struct catalog_value *listing, const struct catalog_odrl_q
 	catalog_use_write(listing, &memory, line);
 	require(strlen(line) < sizeof line && strchr(line, '\n') == NULL);
 	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, question, &use);
-	catalog_use_read(listing, &memory, question, &told);
+	catalog_use_told_read(listing, &memory, question, &told);
 	require(told.use.answer == use.answer && told.use.terms == use.terms);
 	require(strcmp(told.value, catalog_use_value(&use)) == 0);
 	require(told.answer[0] != '\0' && told.reason[0] != '\0');

@@ -9,7 +9,7 @@
 #include "catalog/index/index.h"
 #include "catalog/index/query.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/vocabulary/use.h"
+#include "catalog/vocabulary/use_told.h"
 #include "catalog/value_get.h"
 #include "tools/command/output.h"
 
@@ -213,7 +213,7 @@ static void show_value(const struct tools_terminal *t, const char *facet, const 
 		       const char *count)
 {
 	const char *label = strcmp(facet, "theme") == 0 ? catalog_theme_label(value)
-			    : strcmp(facet, "use") == 0 ? catalog_use_label(value)
+			    : strcmp(facet, "use") == 0 ? catalog_use_told_label(value)
 							: NULL;
 
 	tools_terminal_print(t, "%12s  ", count);

@@ -1,0 +1,281 @@
+#include "catalog/vocabulary/use_told.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/url.h"
+#include "catalog/vocabulary/access.h"
+
+#define QUOTED_MAX   160 /* bytes of a licence's own words in a sentence */
+#define NAMED_MAX    76  /* likewise, beside others */
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* How a sentence says a term. */
+struct wording {
+	unsigned term;
+	const char *text;
+};
+
+static const char *const kinds[][2] = {
+	{"free", "Yes"},
+	{"source", "Yes, if you name the source"},
+	{"alike", "Yes, if you share alike"},
+	{"unchanged", "Yes, but only as it is"},
+	{"noncommercial", "Yes, but not commercially"},
+	{"no", "No"},
+	{"ask", "Ask the publisher"},
+	{"unsaid", "Not said"},
+};
+
+const char *catalog_use_told_label(const char *value)
+{
+	for (size_t i = 0; i < COUNT(kinds); i++)
+		if (strcmp(kinds[i][0], value) == 0)
+			return kinds[i][1];
+	return NULL;
+}
+
+static const char *text_of(const struct catalog_value *map, const char *key)
+{
+	return catalog_value_text(catalog_value_get(map, key));
+}
+
+/* Append a text, cut where there is no more room.  Each hit of a search is told in a dozen of them,
+ * for which snprintf() takes ten times as long. */
+static void add(char *to, size_t room, const char *text)
+{
+	size_t len = strlen(to), own;
+
+	assert(len < room);
+	own = strnlen(text, room - len - 1);
+	while (own > 0 && ((unsigned char)text[own] & 0xc0) == 0x80)
+		own--; /* within a character */
+	memcpy(to + len, text, own);
+	to[len + own] = '\0';
+}
+
+/* The same in place of what was there. */
+static void put(char *to, size_t room, const char *text)
+{
+	to[0] = '\0';
+	add(to, room, text);
+}
+
+/* Append words that are of a term, after a comma, "and" or whatever stands before the first. */
+static void say_terms(char *to, size_t room, unsigned terms, const char *first, const char *next,
+		      const struct wording *words, size_t count)
+{
+	const char *before = first;
+
+	for (size_t i = 0; i < count; i++) {
+		if ((terms & words[i].term) == 0)
+			continue;
+		add(to, room, before);
+		add(to, room, words[i].text);
+		before = next;
+	}
+}
+
+/* "Yes, if you name the source and share alike, but not commercially". */
+static void say_answer(const struct catalog_use *use,
+		       char ret_answer[CATALOG_USE_TOLD_ANSWER_BYTES])
+{
+	static const struct wording asks[] = {
+		{CATALOG_LICENCES_SOURCE, "name the source"},
+		{CATALOG_LICENCES_ALIKE, "share alike"},
+	};
+	static const struct wording limits[] = {
+		{CATALOG_LICENCES_NO_COMMERCE, "not commercially"},
+		{CATALOG_LICENCES_ASK_COMMERCE, "ask before commercial use"},
+		{CATALOG_LICENCES_NO_CHANGES, "only as it is"},
+		{CATALOG_LICENCES_NO_SHARING, "without passing it on"},
+	};
+	const char *plain = catalog_use_told_label(catalog_use_value(use));
+
+	if (use->answer != CATALOG_USE_YES) {
+		put(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, plain);
+		return;
+	}
+	put(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, "Yes");
+	say_terms(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, use->terms, ", if you ", " and ", asks,
+		  COUNT(asks));
+	say_terms(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, use->terms, ", but ", " and ", limits,
+		  COUNT(limits));
+}
+
+/* Copy a text in one line, cut between two characters. */
+static void quote(const char *text, size_t most, char ret_quoted[QUOTED_MAX + 4])
+{
+	size_t len = 0;
+
+	for (; *text != '\0' && len < most; text++) {
+		char c = *text;
+
+		if (strchr("\n\r\t", c) != NULL)
+			c = ' ';
+		if (c != ' ' || (len > 0 && ret_quoted[len - 1] != ' '))
+			ret_quoted[len++] = c;
+	}
+	while (*text != '\0' && len > 0 && ((unsigned char)ret_quoted[len - 1] & 0xc0) == 0x80)
+		len--;
+	if (*text != '\0' && len > 0 && (unsigned char)ret_quoted[len - 1] >= 0xc0)
+		len--;
+	put(ret_quoted + len, 4, *text != '\0' ? "..." : "");
+}
+
+static void name_licences(const struct catalog_use_licences *all, char *to, size_t room)
+{
+	size_t shown = all->count < CATALOG_USE_NAMES_MAX ? all->count : CATALOG_USE_NAMES_MAX;
+
+	to[0] = '\0';
+	for (size_t i = 0; i < shown; i++) {
+		char quoted[QUOTED_MAX + 4];
+		const char *name = all->each[i].licence.name;
+
+		if (name[0] == '\0') {
+			quote(all->each[i].text, NAMED_MAX, quoted);
+			name = quoted;
+		}
+		add(to, room, i > 0 ? ", " : "");
+		add(to, room, name);
+	}
+	if (all->count > shown)
+		add(to, room, ", ...");
+}
+
+/* Say why, in a word, and what decided. */
+static void say_why(struct catalog_use_told *told, const char *why, const char *by)
+{
+	told->why = why;
+	put(told->by, sizeof told->by, by); /* cut as the reason is */
+}
+
+/* What one licence with a name says. */
+static void say_named(const struct catalog_licence *licence, const struct catalog_use *use,
+		      struct catalog_use_told *told)
+{
+	static const struct wording asks[] = {
+		{CATALOG_LICENCES_SOURCE, "name the source"},
+		{CATALOG_LICENCES_CHANGES, "say what you changed"},
+		{CATALOG_LICENCES_ALIKE, "share what you make of it under the same licence"},
+	};
+	static const struct wording limits[] = {
+		{CATALOG_LICENCES_NO_COMMERCE, "commercial use"},
+		{CATALOG_LICENCES_NO_CHANGES, "changes"},
+		{CATALOG_LICENCES_NO_SHARING, "passing it on"},
+	};
+
+	if (use->answer == CATALOG_USE_YES) {
+		say_why(told, "licence-permits", licence->name);
+		put(told->reason, sizeof told->reason, licence->name);
+		add(told->reason, sizeof told->reason, " permits it");
+		say_terms(told->reason, sizeof told->reason, use->terms, " if you ", " and ", asks,
+			  COUNT(asks));
+		say_terms(told->reason, sizeof told->reason, use->terms, ", but no ", " and no ",
+			  limits, COUNT(limits));
+		add(told->reason, sizeof told->reason, ".");
+		return;
+	}
+	say_why(told, use->answer == CATALOG_USE_NO ? "licence-prohibits" : "licence-unclear",
+		licence->name);
+	(void)snprintf(told->reason, sizeof told->reason,
+		       use->answer == CATALOG_USE_NO ? "%s does not permit it."
+						     : "%s does not say what is permitted.",
+		       licence->name);
+}
+
+/* Terms in the publisher's own words, or their address. */
+static void say_own(const char *text, struct catalog_use_told *told)
+{
+	char quoted[QUOTED_MAX + 4];
+
+	quote(text, QUOTED_MAX, quoted);
+	say_why(told, "own-terms", quoted);
+	put(told->reason, sizeof told->reason, "It has terms of its own: ");
+	add(told->reason, sizeof told->reason, quoted);
+	if (catalog_url_check(text) == 0 && strlen(text) < sizeof told->url)
+		put(told->url, sizeof told->url, text);
+}
+
+static void say_licence(const struct catalog_use_licences *all, const struct catalog_use *use,
+			struct catalog_use_told *told)
+{
+	const struct catalog_use_stated *first = &all->each[0];
+
+	assert(first->text != NULL); /* a licence decided, so there is one */
+	put(told->url, sizeof told->url, first->licence.url);
+	if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
+		say_own(all->limit, told);
+	} else if (all->count > 1 || (all->count == 1 && all->untold)) {
+		say_why(told, all->untold ? "licences-missing" : "licences-differ", told->licence);
+		(void)snprintf(told->reason, sizeof told->reason,
+			       all->untold ? "Some of its files name no licence, others have %s."
+					   : "Its files have different licences: %s.",
+			       told->licence);
+		told->url[0] = '\0';
+	} else if (first->licence.name[0] == '\0') {
+		say_own(first->text, told);
+	} else
+		say_named(&first->licence, use, told);
+}
+
+static void say_policy(const struct catalog_value *listing, const struct catalog_use *use,
+		       struct catalog_use_told *told)
+{
+	static const char *const ids[] = {"uid", "@id", "http://www.w3.org/ns/odrl/2/uid",
+					  "odrl:uid"};
+	const struct catalog_value *policy = catalog_value_get(listing, "policy");
+	const char *reason = use->policy.reason;
+
+	say_why(told, use->policy.why,
+		reason + use->policy.rule + strspn(reason + use->policy.rule, ": "));
+	if (reason[0] == 'p') /* permitted, prohibited */
+		(void)snprintf(told->reason, sizeof told->reason, "By its policy, %s.", reason);
+	else
+		(void)snprintf(told->reason, sizeof told->reason, "%c%s.",
+			       toupper((unsigned char)reason[0]), reason + 1);
+	if (catalog_value_type(policy) == CATALOG_VALUE_LIST)
+		policy = catalog_value_count(policy) == 1 ? catalog_value_first(policy) : NULL;
+	for (size_t i = 0; i < COUNT(ids); i++) {
+		const char *id = text_of(policy, ids[i]);
+
+		if (id != NULL && strncmp(id, "http", 4) == 0 && strlen(id) < sizeof told->url)
+			put(told->url, sizeof told->url, id);
+	}
+}
+
+static void say_access(const struct catalog_value *listing, struct catalog_use_told *told)
+{
+	char access = catalog_access_read(text_of(listing, "accessRights"));
+
+	say_why(told, access == 'c' ? "not-public" : access == 'e' ? "embargo" : "restricted", "");
+	put(told->reason, sizeof told->reason,
+	    access == 'c'   ? "It is not public."
+	    : access == 'e' ? "It is under an embargo."
+			    : "Access to it is restricted.");
+}
+
+void catalog_use_told_read(const struct catalog_value *listing,
+			   struct catalog_licence_memory *memory,
+			   const struct catalog_odrl_question *question,
+			   struct catalog_use_told *ret_told)
+{
+	struct catalog_use_licences all;
+
+	*ret_told = (struct catalog_use_told){.value = NULL};
+	catalog_use_judge(listing, memory, question, &ret_told->use, &all);
+	name_licences(&all, ret_told->licence, sizeof ret_told->licence);
+	ret_told->value = catalog_use_value(&ret_told->use);
+	say_answer(&ret_told->use, ret_told->answer);
+	switch (ret_told->use.source) {
+	case CATALOG_USE_BY_LICENCE: say_licence(&all, &ret_told->use, ret_told); break;
+	case CATALOG_USE_BY_POLICY: say_policy(listing, &ret_told->use, ret_told); break;
+	case CATALOG_USE_BY_ACCESS: say_access(listing, ret_told); break;
+	case CATALOG_USE_BY_NOTHING:
+		say_why(ret_told, "unsaid", "");
+		put(ret_told->reason, sizeof ret_told->reason, "It names no licence and no terms.");
+		break;
+	}
+}
