@@ -29,7 +29,7 @@ struct packed {
 	unsigned place;
 	char language[CATALOG_WORDS_TABLE_TAG_BYTES];
 	uint8_t term_count, rarest;
-	bool is_word, is_phrase;
+	bool is_word, begins, is_phrase;
 };
 
 int catalog_words_recall_new(struct catalog_words_recall **ret_recall)
@@ -78,6 +78,7 @@ static int pack(struct catalog_buffer *to, const struct catalog_words_meant *mea
 				.term_count = (uint8_t)meant->term_count,
 				.rarest = (uint8_t)meant->rarest,
 				.is_word = meant->is_word,
+				.begins = meant->begins,
 				.is_phrase = meant->is_phrase};
 	int r;
 
@@ -120,6 +121,7 @@ static void unpack(const uint8_t **at, struct catalog_words_meant *ret_meant)
 	ret_meant->term_count = packed.term_count;
 	ret_meant->rarest = packed.rarest;
 	ret_meant->is_word = packed.is_word;
+	ret_meant->begins = packed.begins;
 	ret_meant->is_phrase = packed.is_phrase;
 	memcpy(ret_meant->language, packed.language, sizeof packed.language);
 	take_text(at, ret_meant->text);

@@ -381,5 +381,8 @@ UNIT_TESTS += %D%/reader/text/test_text
 UNIT_TESTS += %D%/words/test_found
 %C%_words_test_found_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/words/test_recall
+%C%_words_test_recall_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/words/test_table
 %C%_words_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)
