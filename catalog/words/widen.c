@@ -7,6 +7,7 @@
 
 #include "catalog/index/compound.h"
 #include "catalog/index/query/filter.h"
+#include "catalog/index/query/relax.h"
 #include "catalog/index/text/detect.h"
 #include "catalog/words/language.h"
 #include "catalog/words/rarity.h"
@@ -506,6 +507,9 @@ int catalog_words_widen_plan(void *arg, struct catalog_index_question *question)
 	widen->is_damaged = r == -EBADMSG;
 	if (r == -ENOENT || r == -E2BIG || r == -EBADMSG || (r == 0 && widen->count == 0))
 		return others ? -ENODATA : 0;
+	/* Listings in other languages lack the question's small words, however strict it is. */
+	if (r == 0 && !question->query->lenient)
+		catalog_index_relax_small(plan, plan->root);
 	if (r == 0 && others && !leave_out_whole(plan, &words))
 		return -ENODATA;
 	if (r == 0 && others && !has_own(widen))

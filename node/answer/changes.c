@@ -16,6 +16,7 @@
 #include "node/answer/answer.h"
 #include "node/evidence.h"
 #include "node/fields.h"
+#include "node/answer/others.h"
 #include "node/answer/search.h"
 #include "node/answer/search_query.h"
 #include "node/snippet.h"
@@ -38,6 +39,7 @@ struct changes {
 	const struct node_control_options *options;
 	struct catalog_txn *txn;
 	struct node_search_query asked;
+	struct node_others *translating; /* of the question, where languages are filtered by */
 	struct node_snippet *snippet;
 	const char *lang;
 	bool has_since;
@@ -121,6 +123,22 @@ static int read_cursor(struct changes *changes, const struct catalog_value *requ
 	place->search = text + n;
 	place->search_done = strcmp(place->search, "-") == 0;
 	return 0;
+}
+
+/* A filter by language has the question translated, as in a search.  There is no second list: what
+ * is in it depends on scores, and a feed has none. */
+static int read_translate(struct changes *changes, const struct catalog_value *request,
+			  struct node_error *error)
+{
+	const char *text = catalog_value_text(catalog_value_get(request, "translate"));
+
+	if (text != NULL && strcmp(text, "yes") != 0 && strcmp(text, "no") != 0)
+		return node_error_set(error, -EINVAL,
+				      "translate: \"%.40s\" is neither yes nor no; a feed has no "
+				      "second list",
+				      text);
+	return node_others_new(changes->options, request, &changes->asked.query,
+			       &changes->translating, error);
 }
 
 /* --- times in logs ------------------------------------------------------------------------ */
@@ -560,6 +578,8 @@ int node_changes_answer(const struct node_control_options *options,
 	if (r == 0)
 		r = read_cursor(changes, request, ret_error);
 	if (r == 0)
+		r = read_translate(changes, request, ret_error);
+	if (r == 0)
 		r = node_answer_begin(options, &changes->txn, "changes", ret_error);
 	if (r != 0)
 		goto out;
@@ -571,6 +591,7 @@ out:
 	catalog_value_free(changes->items);
 	catalog_value_free(changes->withdrawn);
 	catalog_value_free(changes->others);
+	node_others_free(changes->translating);
 	node_snippet_free(changes->snippet);
 	catalog_buffer_close(&changes->bytes);
 	catalog_buffer_close(&changes->line);

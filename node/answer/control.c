@@ -314,6 +314,7 @@ static int handle_loop(struct node_session *session, const struct catalog_value 
 		{"box", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                                 \
 		{"cursor", CATALOG_VALUE_STRING, OPTIONAL, CURSOR_MAX},                            \
 		{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},                                         \
+		{"translate", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                           \
 	{                                                                                          \
 		"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX                                   \
 	}
@@ -408,7 +409,6 @@ static const struct op {
 	  {"values", CATALOG_VALUE_INT, OPTIONAL, 0},
 	  {"explain", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 	  {"like", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
-	  {"translate", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 	  {"others", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"changes", NODE_CONTROL_READ, NODE(node_changes_answer), {SEARCH_FIELDS}},
 	{"reindex",

@@ -133,7 +133,8 @@
  *          where that is the answer itself: with a filter by language, and with translate "only".
  *          docs/search.md says what they mean.  All but offset, limit, values and others are text;
  *          what can be counted by may be a list of texts, of which a listing has any
- * changes  {as search, but facets, sort, offset and explain; [since: date or time]} -> {updated:
+ * changes  {as search, but facets, values, sort, offset, explain, like, others and translate
+ *          "only"; [since: date or time]} -> {updated:
  *          time|null, items: [{member, id, title, title_lang, summary|null, summary_lang|null,
  *          publisher|null, keywords: [...], entry, updated: time, [receipt], [log]}], withdrawn:
  *          [{member, id, time, reason|null, entry}], [index_missing], [cursor]}.  What a search

@@ -53,7 +53,8 @@ static const struct parameter {
 	 "its title",
 	 NULL},
 	{"translate",
-	 "Whether to search for what the words are called in other languages: no, or only that",
+	 "Whether to search for what the words are called in other languages: no, or only that "
+	 "(not in feeds)",
 	 "yes no only"},
 	{"others", "How many hits of the second list, in other languages: 0 to 100", ""},
 	{"offset", "Leave out so many", ""},

@@ -256,14 +256,14 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 			  struct catalog_value *request, struct node_error *ret_error)
 {
 	static const char *const not_of_changes[] = {
-		"sort", "facets", "values", "explain", "like", "offset", "translate", "others"};
+		"sort", "facets", "values", "explain", "like", "offset", "others"};
 	bool changes = strcmp(op, "changes") == 0;
 	int r = 0;
 
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS && r == 0; i++) {
 		const char *name = names[i], *value = search->values[i];
 
-		if (value == NULL || (changes && catalog_among_texts(name, not_of_changes, 8)))
+		if (value == NULL || (changes && catalog_among_texts(name, not_of_changes, 7)))
 			continue;
 		if (strcmp(name, "offset") == 0 || strcmp(name, "limit") == 0 ||
 		    strcmp(name, "values") == 0 || strcmp(name, "others") == 0)
@@ -335,15 +335,27 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 	return r;
 }
 
-int node_http_search_feed(const struct node_http_search *search, const char *path,
+int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
 			  struct catalog_buffer *target)
 {
 	const char *since = node_http_search_get(search, "since");
 	const char *text = node_http_search_get(search, "q");
+	const char *translate = node_http_search_get(search, "translate");
+	bool is_literal = translate != NULL && strcmp(translate, "no") == 0;
+	bool is_translated = !is_literal && text != NULL && lang[0] != '\0' &&
+			     node_http_search_get(search, "language") != NULL;
 	struct catalog_buffer words = {0};
-	struct node_http_search_change changes[] = {{"sort", NULL},   {"facets", NULL},
-						    {"values", NULL}, {"since", NULL},
-						    {"limit", NULL},  {"q", text}};
+	struct node_http_search_change changes[] = {
+		{"q", text},
+		{"translate", is_literal ? translate : NULL},
+		{"lang", is_translated ? lang : node_http_search_get(search, "lang")},
+		{"sort", NULL},
+		{"facets", NULL},
+		{"values", NULL},
+		{"since", NULL},
+		{"limit", NULL},
+		{"like", NULL},
+		{"others", NULL}};
 	int r = 0;
 
 	if (since != NULL) {
@@ -352,7 +364,7 @@ int node_http_search_feed(const struct node_http_search *search, const char *pat
 		if (r == 0)
 			r = catalog_buffer_append(&words, "", 1);
 		if (r == 0)
-			changes[5].value = (const char *)words.bytes;
+			changes[0].value = (const char *)words.bytes;
 	}
 	if (r == 0)
 		r = node_http_search_target(search, path, changes,

@@ -21,9 +21,9 @@
  * which have an order of their own. */
 #define NODE_HTTP_SEARCH_SHARED                                                                    \
 	"q " CATALOG_INDEX_FACETS_WORDS "usage may purpose where since time from to bbox west "    \
-	"south east north box cursor limit lang"
+	"south east north box cursor limit lang translate"
 #define NODE_HTTP_SEARCH_PARAMETERS                                                                \
-	NODE_HTTP_SEARCH_SHARED " sort facets values explain like offset translate others"
+	NODE_HTTP_SEARCH_SHARED " sort facets values explain like offset others"
 
 #define NODE_HTTP_SEARCH_FIELDS     (17 + CATALOG_INDEX_FACETS_COUNT)
 #define NODE_HTTP_SEARCH_PART_BYTES 128 /* of what is put together, with the NUL */
@@ -77,8 +77,9 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 			    struct catalog_buffer *target);
 
 /* The same for a feed: without an order; a day of modification becomes a word of the query, since
- * there "since" is when a listing came. */
-int node_http_search_feed(const struct node_http_search *search, const char *path,
+ * there "since" is when a listing came.  lang is the language that the search was asked in, "" if
+ * none: a feed that is translated names it, since a feed reader may prefer another. */
+int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
 			  struct catalog_buffer *target);
 
 #endif

@@ -29,6 +29,7 @@ CLI_TESTS = \
 	%D%/test_daemon.sh \
 	%D%/test_demo.sh \
 	%D%/test_dictionary.sh \
+	%D%/test_translated_feed.sh \
 	%D%/test_docs.sh \
 	%D%/test_edition.sh \
 	%D%/test_erase.sh \

@@ -301,7 +301,7 @@ static void write_languages(struct node_page *page)
 static void write_alternate(struct node_page *page, const char *type, const char *path)
 {
 	struct catalog_buffer target = {0};
-	int r = node_http_search_feed(page->search, path, &target);
+	int r = node_http_search_feed(page->search, path, page->texts, &target);
 
 	if (r == 0)
 		r = catalog_buffer_append(&target, "", 1);

@@ -236,7 +236,7 @@ static void write_pages(struct node_page *page, const struct catalog_value *foun
 static void write_feed(struct node_page *page, const char *path, const char *name)
 {
 	struct catalog_buffer target = {0};
-	int r = node_http_search_feed(page->search, path, &target);
+	int r = node_http_search_feed(page->search, path, page->texts, &target);
 
 	if (r == 0)
 		r = catalog_buffer_append(&target, "", 1);
