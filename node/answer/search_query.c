@@ -6,14 +6,17 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/among.h"
 #include "catalog/index/text/text.h"
 #include "catalog/index/whole.h"
+#include "catalog/lower.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "node/answer/answer.h"
 #include "node/answer/search.h"
 #include "node/clock.h"
 
-#define BUDGET_MS 2000 /* then what was found so far is the answer, and says so */
+#define BUDGET_MS    2000 /* then what was found so far is the answer, and says so */
+#define CHOICE_BYTES 32   /* of a value that a facet has, with the NUL */
 
 static const char *text_of(const struct catalog_value *request, const char *key)
 {
@@ -43,7 +46,23 @@ static int check_country(const char *given, struct node_error *error)
 	return 0;
 }
 
-/* Check one value of a facet: members and countries that there are not are slips. */
+#define CHOICES(number, id, name, title, value, words, help) [number] = (words),
+
+static int check_use(const char *given, struct node_error *error)
+{
+	static const char *const choices[] = {CATALOG_INDEX_FACETS(CHOICES)};
+	const char *words = choices[CATALOG_INDEX_FACET_USE];
+	char lower[CHOICE_BYTES];
+
+	if (catalog_lower_write(given, lower, sizeof lower) == 0 ||
+	    !catalog_among_words(lower, words))
+		return node_error_set(error, -EINVAL, "use: \"%.40s\" is none of these: %s", given,
+				      words);
+	return 0;
+}
+
+/* Check one value of a facet: members, countries and answers that there are not are slips.  Any
+ * value of doi is taken, for clients of 0.1.0. */
 static int check_value(const struct node_control_options *options, enum catalog_index_facet facet,
 		       const char *value, struct node_error *error)
 {
@@ -51,6 +70,8 @@ static int check_value(const struct node_control_options *options, enum catalog_
 
 	if (facet == CATALOG_INDEX_FACET_MEMBER)
 		return node_answer_member(options, value, &member, error);
+	if (facet == CATALOG_INDEX_FACET_USE)
+		return check_use(value, error);
 	return facet == CATALOG_INDEX_FACET_COUNTRY ? check_country(value, error) : 0;
 }
 

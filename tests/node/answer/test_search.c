@@ -66,6 +66,10 @@ static void test_filters_and_pages(void **state)
 	refuse("{'op':'search','member':'moh'}", -ENOENT, "no member");
 	refuse("{'op':'search','country':'Atlantis'}", -EINVAL, "ISO 3166");
 	refuse("{'op':'search','country':''}", -EINVAL, "ISO 3166");
+	refuse("{'op':'search','use':'bogus'}", -EINVAL, "\"bogus\" is none of these: yes free");
+	answer = ask("{'op':'search','use':['Unsaid','YES'],'doi':'bogus'}");
+	assert_int_equal(scratch_int(answer, "total"), 0);
+	catalog_value_free(answer);
 	refuse("{'op':'search','limit':0}", -EINVAL, "from 1 to 100");
 	refuse("{'op':'search','limit':101}", -EINVAL, "from 1 to 100");
 	refuse("{'op':'search','offset':-1}", -EINVAL, "offset");
