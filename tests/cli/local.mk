@@ -32,6 +32,7 @@ CLI_TESTS = \
 	%D%/test_translated_feed.sh \
 	%D%/test_docs.sh \
 	%D%/test_edition.sh \
+	%D%/test_encoding.sh \
 	%D%/test_erase.sh \
 	%D%/test_escapes.sh \
 	%D%/test_faces.sh \

@@ -8,11 +8,13 @@
 
 #include "catalog/among.h"
 #include "catalog/id.h"
+#include "catalog/utf8.h"
 #include "node/base64.h"
 #include "node/spelling.h"
 #include "tools/command/output.h"
 
-#define NAME_BYTES 64 /* of a command or an option, with the NUL */
+#define NAME_BYTES  64 /* of a command or an option, with the NUL */
+#define SHOWN_BYTES 64 /* of a text that a message quotes, with the NUL */
 
 /* --- reading the command line ------------------------------------------------------------ */
 
@@ -483,6 +485,40 @@ int tools_call_open_to_sign(const struct tools_call *call, struct node_client **
 	return open_with(call, node_client_open, ret_client);
 }
 
+/* The first text of a value, or of the values in it, that is not UTF-8; NULL if all are. */
+static const char *find_misencoded(const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(value);
+
+	if (text != NULL)
+		return catalog_utf8_check(text, strlen(text)) != 0 ? text : NULL;
+	for (size_t i = 0; text == NULL && i < catalog_value_count(value); i++)
+		text = find_misencoded(catalog_value_at(value, i, NULL));
+	return text;
+}
+
+int tools_call_check_texts(const struct catalog_value *request, struct node_error *ret_error)
+{
+	const char *text = find_misencoded(request);
+	char shown[SHOWN_BYTES];
+	size_t len = 0;
+
+	if (text == NULL)
+		return 0;
+	while (*text != '\0' && len + 4 < sizeof shown) {
+		uint32_t character;
+		int taken = catalog_utf8_next(text, strnlen(text, 4), &character);
+
+		len += catalog_utf8_write(taken > 0 ? character : 0xfffd, shown + len);
+		text += taken > 0 ? taken : 1;
+	}
+	shown[len] = '\0';
+	return node_error_set(ret_error, -EINVAL,
+			      "\"%s\" is not UTF-8; set the terminal, or the script that has this "
+			      "text, to UTF-8",
+			      shown);
+}
+
 int tools_call_ask(const struct tools_call *call, struct node_client *client,
 		   struct catalog_value *request, struct catalog_value **ret_answer)
 {
@@ -491,7 +527,11 @@ int tools_call_ask(const struct tools_call *call, struct node_client *client,
 
 	if (request == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	r = node_client_call(client, request, ret_answer, &error);
+	r = tools_call_check_texts(request, &error);
+	if (r == 0)
+		r = node_client_call(client, request, ret_answer, &error);
+	else
+		catalog_value_free(request);
 	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 }
 

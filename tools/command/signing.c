@@ -50,8 +50,10 @@ static int ask(const struct tools_call *call, struct node_client *client,
 	uint64_t waited_ms, began_ms = tools_progress_now_ms();
 	struct tools_progress progress;
 	bool is_said = false;
-	int r;
+	int r = tools_call_check_texts(request, error);
 
+	if (r != 0)
+		return r;
 	tools_progress_init(&progress, &call->err, began_ms);
 	for (;;) {
 		r = node_client_call(client, catalog_value_clone(request), ret_answer, error);
