@@ -165,6 +165,19 @@ static void put_member(struct catalog_reader_dataset *dataset,
 		    catalog_reader_literal_named(member, property->name));
 }
 
+/* Put what stands between brackets as if it were the cell. */
+static void put_bracketed(struct catalog_reader_dataset *dataset,
+			  const struct catalog_reader_column *column, const char *text)
+{
+	struct catalog_buffer inner = {0};
+
+	check(dataset, catalog_buffer_append(&inner, text + 1, strlen(text) - 2));
+	check(dataset, catalog_buffer_append(&inner, "", 1));
+	if (dataset->error == 0)
+		put_cell(dataset, column, (const char *)inner.bytes);
+	catalog_buffer_close(&inner);
+}
+
 /* Put a cell that holds a list or a map as programs write it.  False if it holds none. */
 static bool put_literal(struct catalog_reader_dataset *dataset,
 			const struct catalog_reader_column *column, const char *text)
@@ -177,6 +190,11 @@ static bool put_literal(struct catalog_reader_dataset *dataset,
 	if (property->split == CATALOG_READER_PROPERTY_ONE &&
 	    (property->kind != CATALOG_READER_PROPERTY_TEXT || *text != '{'))
 		return false;
+	if (strcmp(property->name, "creator") == 0 &&
+	    catalog_reader_literal_has_inverted_names(text)) {
+		put_bracketed(dataset, column, text);
+		return true;
+	}
 	r = catalog_reader_literal_read(text, &list);
 	if (r == -ENOENT)
 		return false;

@@ -7,7 +7,8 @@
 #include "catalog/reader/build/build.h"
 #include "catalog/reader/table/header/property.h"
 
-#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define LETTERS  "abcdefghijklmnopqrstuvwxyz" CAPITALS
 
 /* Write a text in quotes of either kind as JSON has it, and step over it. */
 static int put_quoted(const char **text, struct catalog_buffer *json)
@@ -117,10 +118,31 @@ static int plain_to_json(const char *text, struct catalog_buffer *json)
 	return r;
 }
 
+static int read_form(const char *text, int (*form)(const char *, struct catalog_buffer *),
+		     struct catalog_value **ret_value)
+{
+	struct catalog_buffer json = {0};
+	int r = form(text, &json);
+
+	if (r == 0)
+		r = catalog_json_read(catalog_buffer_span(&json), ret_value, NULL);
+	catalog_buffer_close(&json);
+	return r;
+}
+
+/* Read a text as JSON, or in a form that quotes what holds a comma. */
+static int read_quoted(const char *text, struct catalog_value **ret_value)
+{
+	int r = catalog_json_read((struct catalog_span){(const uint8_t *)text, strlen(text)},
+				  ret_value, NULL);
+
+	if (r != 0 && r != -ENOMEM)
+		r = read_form(text, to_json, ret_value);
+	return r != 0 && r != -ENOMEM ? read_form(text, array_to_json, ret_value) : r;
+}
+
 int catalog_reader_literal_read(const char *text, struct catalog_value **ret_list)
 {
-	static int (*const forms[])(const char *, struct catalog_buffer *) = {
-		to_json, array_to_json, plain_to_json};
 	struct catalog_value *value = NULL, *list;
 	size_t len = strlen(text);
 	int r;
@@ -128,15 +150,9 @@ int catalog_reader_literal_read(const char *text, struct catalog_value **ret_lis
 	if (len < 2 ||
 	    !((*text == '[' && text[len - 1] == ']') || (*text == '{' && text[len - 1] == '}')))
 		return -ENOENT;
-	r = catalog_json_read((struct catalog_span){(const uint8_t *)text, len}, &value, NULL);
-	for (size_t i = 0; i < sizeof forms / sizeof *forms && r != 0 && r != -ENOMEM; i++) {
-		struct catalog_buffer json = {0};
-
-		r = forms[i](text, &json);
-		if (r == 0)
-			r = catalog_json_read(catalog_buffer_span(&json), &value, NULL);
-		catalog_buffer_close(&json);
-	}
+	r = read_quoted(text, &value);
+	if (r != 0 && r != -ENOMEM)
+		r = read_form(text, plain_to_json, &value);
 	if (r != 0)
 		return r == -ENOMEM ? r : -ENOENT;
 	if (catalog_value_type(value) == CATALOG_VALUE_MAP) {
@@ -151,6 +167,41 @@ int catalog_reader_literal_read(const char *text, struct catalog_value **ret_lis
 	}
 	*ret_list = value;
 	return 0;
+}
+
+/* Whether text[0..len) is initials alone: "J.", "J.-P.", "J. K.". */
+static bool are_initials(const char *text, size_t len)
+{
+	size_t at = 0;
+
+	while (at + 1 < len && strchr(CAPITALS, text[at]) != NULL && text[at + 1] == '.')
+		at += 2 + strspn(text + at + 2, " -");
+	return len > 0 && at >= len;
+}
+
+bool catalog_reader_literal_has_inverted_names(const char *text)
+{
+	size_t count = 0, words = 0; /* parts; those of one word that is no abbreviation */
+	struct catalog_value *list = NULL;
+	bool has_initials = false;
+	int r;
+
+	if (*text != '[' || text[strlen(text) - 1] != ']' || strpbrk(text + 1, "[\"{") != NULL ||
+	    strchr(text, ',') == NULL)
+		return false;
+	r = read_quoted(text, &list);
+	catalog_value_free(list);
+	if (r == 0 || r == -ENOMEM) /* who reads the list meets the latter again */
+		return false;
+	if (strchr(text, ';') != NULL)
+		return true;
+	for (size_t len; *text != ']'; text += len, count++) {
+		text += 1 + strspn(text + 1, " ");
+		len = strcspn(text, ",]");
+		has_initials = has_initials || are_initials(text, len);
+		words += memchr(text, ' ', len) == NULL && strspn(text, CAPITALS) < len;
+	}
+	return has_initials || (words == count && count % 2 == 0);
 }
 
 struct catalog_value *catalog_reader_literal_named(const struct catalog_value *map,

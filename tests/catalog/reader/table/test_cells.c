@@ -279,6 +279,33 @@ static void test_numbers_that_were_cut_name_nothing(void **state)
 	reading_close(&reading);
 }
 
+#define NAMED(name) "{\"name\":{\"und\":\"" name "\"}}"
+
+static void test_a_comma_within_a_name_does_not_divide_a_list_of_creators(void **state)
+{
+	static const char *const cases[][2] = {
+		{"[Doe, Jane]", "[" NAMED("Doe, Jane") "]"},
+		{"[O'Neill, Émile]", "[" NAMED("O'Neill, Émile") "]"},
+		{"[van Dyke, J.-P.]", "[" NAMED("van Dyke, J.-P.") "]"},
+		{"[Doe, Jane; Roe, John]", "[" NAMED("Doe, Jane") "," NAMED("Roe, John") "]"},
+		{"['Doe, Jane', 'Roe, J.']", "[" NAMED("Doe, Jane") "," NAMED("Roe, J.") "]"},
+		{"[Jane Doe, J. Roe]", "[" NAMED("Jane Doe") "," NAMED("J. Roe") "]"},
+		{"['Doe', None]", "[" NAMED("Doe") "]"},
+		{"[KNBS, Eurostat]", "[" NAMED("KNBS") "," NAMED("Eurostat") "]"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct reading reading;
+		char table[100];
+
+		(void)snprintf(table, sizeof table, "title,creator\nBuoys,\"%s\"\n", cases[i][0]);
+		reading_of(table, &reading);
+		reading_has(&reading, 0, "creator", cases[i][1]);
+		reading_close(&reading);
+	}
+}
+
 static void test_lists_have_the_signs_of_their_programs(void **state)
 {
 	struct reading reading;
@@ -430,6 +457,7 @@ TEST_MAIN("catalog/reader_cells", cmocka_unit_test(test_lists_have_the_separator
 	  cmocka_unit_test(test_formats_stand_between_commas),
 	  cmocka_unit_test(test_a_cell_that_cannot_be_what_its_column_holds_is_kept),
 	  cmocka_unit_test(test_numbers_that_were_cut_name_nothing),
+	  cmocka_unit_test(test_a_comma_within_a_name_does_not_divide_a_list_of_creators),
 	  cmocka_unit_test(test_lists_have_the_signs_of_their_programs),
 	  cmocka_unit_test(test_hyperlinks_of_access_are_links),
 	  cmocka_unit_test(test_a_link_within_another_is_checked_like_any),
