@@ -163,12 +163,15 @@ static void read_licences(const struct catalog_value *listing,
 	for (size_t i = 0; i < catalog_value_count(files); i++) {
 		const struct catalog_value *file = catalog_value_at(files, i, NULL);
 		struct catalog_use_stated own = licence_of(memory, file);
+		size_t before = ret_all->count;
 
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);
 		if (own.text == NULL || (has_licence && own.text != text_of(file, "license")))
 			add_stated(ret_all, memory, &general);
 		add_limits(ret_all, memory, file);
+		if (i > 0 && ret_all->count > before)
+			ret_all->files_differ = true;
 	}
 	if (catalog_value_count(files) == 0)
 		add_stated(ret_all, memory, &general);

@@ -53,6 +53,7 @@ struct catalog_use_licences {
 	size_t count; /* different ones */
 	struct catalog_use_stated each[CATALOG_USE_NAMES_MAX];
 	bool untold, yes, no, ask; /* whether any file names none; whether any licence says so */
+	bool files_differ;         /* a file has one that the first has not */
 	unsigned terms;
 	const char *limit; /* the rights that limit them; NULL: none */
 };

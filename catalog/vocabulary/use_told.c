@@ -199,6 +199,25 @@ static void say_own(const char *text, struct catalog_use_told *told)
 		put(told->url, sizeof told->url, text);
 }
 
+/* Several licences, or one that not all files have. */
+static void say_several(const struct catalog_use_licences *all, struct catalog_use_told *told)
+{
+	const char *why = "licences-several", *words = "It has several licences: ";
+
+	if (all->untold) {
+		why = "licences-missing";
+		words = "Some of its files name no licence, others have ";
+	} else if (all->files_differ) {
+		why = "licences-differ";
+		words = "Its files have different licences: ";
+	}
+	say_why(told, why, told->licence);
+	put(told->reason, sizeof told->reason, words);
+	add(told->reason, sizeof told->reason, told->licence);
+	add(told->reason, sizeof told->reason, ".");
+	told->url[0] = '\0';
+}
+
 static void say_licence(const struct catalog_use_licences *all, const struct catalog_use *use,
 			struct catalog_use_told *told)
 {
@@ -209,12 +228,7 @@ static void say_licence(const struct catalog_use_licences *all, const struct cat
 	if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
 		say_own(all->limit, told);
 	} else if (all->count > 1 || (all->count == 1 && all->untold)) {
-		say_why(told, all->untold ? "licences-missing" : "licences-differ", told->licence);
-		(void)snprintf(told->reason, sizeof told->reason,
-			       all->untold ? "Some of its files name no licence, others have %s."
-					   : "Its files have different licences: %s.",
-			       told->licence);
-		told->url[0] = '\0';
+		say_several(all, told);
 	} else if (first->licence.name[0] == '\0') {
 		say_own(first->text, told);
 	} else

@@ -49,6 +49,7 @@ static const struct {
 	{"licence-permits", NODE_WORDS("{by} permits it.")},
 	{"licence-prohibits", NODE_WORDS("{by} does not permit it.")},
 	{"licence-unclear", NODE_WORDS("{by} does not say what is permitted.")},
+	{"licences-several", NODE_WORDS("It has several licences: {by}.")},
 	{"licences-differ", NODE_WORDS("Its files have different licences: {by}.")},
 	{"licences-missing", NODE_WORDS("Some of its files name no licence, others have {by}.")},
 	{"own-terms", NODE_WORDS("It has terms of its own: {by}")},
