@@ -119,7 +119,7 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "Licence Ouverte / Open Licence version 2.0|Licence Ouverte / Open Licence v2.0|"
 	 "Licence Ouverte version 2.0|Licence Ouverte v2.0|Licence Ouverte 2.0|"
 	 "Licence Ouverte v2.0 (Etalab)|Licence Ouverte (Etalab)|Etalab Open Licence V 2.0|"
-	 "Etalab Open License 2.0|Open Licence|Open Licence 2.0|"
+	 "Etalab Open License 2.0|Etalab Open Licence|Open Licence (Etalab)|Open Licence 2.0|"
 	 "etalab.gouv.fr/wp-content/uploads/2014/05/Licence_Ouverte.pdf|"
 	 "etalab.gouv.fr/wp-content/uploads/2017/04/ETALAB-Licence-Ouverte-v2.0.pdf|"
 	 "github.com/etalab/licence-ouverte/blob/master/LO.md"},
@@ -182,8 +182,8 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "data.vlaanderen.be/doc/licentie/modellicentie-gratis-hergebruik/v1.0"},
 	{"https://opendata.swiss/en/terms-of-use/#terms_open", "opendata.swiss: open use", NULL,
 	 NULL, NULL, 0,
-	 "NonCommercialAllowed-CommercialAllowed-ReferenceNotRequired|Freie Nutzung|"
-	 "Utilisation libre|" DCAT_AP_CH "terms_open|" SWISS "terms_open"},
+	 "NonCommercialAllowed-CommercialAllowed-ReferenceNotRequired|" DCAT_AP_CH
+	 "terms_open|" SWISS "terms_open"},
 	{"https://opendata.swiss/en/terms-of-use/#terms_by", "opendata.swiss: name the source",
 	 NULL, NULL, NULL, SOURCE,
 	 "NonCommercialAllowed-CommercialAllowed-ReferenceRequired|"
@@ -389,7 +389,8 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "other-opensource"},
 	/* Who writes this need not know what the word means to lawyers. */
 	{NULL, "Open data", NULL, "notspecified", NULL, ASK,
-	 "Open|Opendata|Open data licence|Offen|Offene Daten|Ouvert|Données ouvertes|Abierto|"
+	 "Open|Opendata|Open data licence|Open licence|"
+	 "Offen|Offene Daten|Ouvert|Données ouvertes|Abierto|"
 	 "Datos abiertos|Aberto|Dados abertos|Aperto|Dati aperti|Avoin data|Öppna data|"
 	 "Åpne data|Åbne data|Otwarte dane|Otevřená data|Nyílt adat|Date deschise|Açık veri|"
 	 "Ανοικτά δεδομένα|Открытые данные|Відкриті дані|開放資料|开放数据|オープンデータ|"
