@@ -15,6 +15,7 @@
 
 #define WORD_BYTES   40
 #define TEXT_MAX     200  /* a longer text around a name has more to say */
+#define SHORT_MAX    3    /* letters of a word whose full stop ends no sentence: "Inc." */
 #define SENTENCE_MAX 1000 /* around an address */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -280,6 +281,96 @@ static bool is_of_other(const char *text, size_t len)
 	return false;
 }
 
+/* --- copyright notices -------------------------------------------------------------------- */
+
+/* The length of what a notice begins with; 0 if the text does not. */
+static size_t mark_len(const char *text, size_t len)
+{
+	static const char *const marks[] = {"©", "(c)", "copyright ", "copyright:"};
+
+	for (size_t i = 0; i < COUNT(marks); i++)
+		if (starts(text, len, marks[i]))
+			return strlen(marks[i]);
+	return 0;
+}
+
+/* Whether a word may be one of a holder's name, or a year. */
+static bool is_of_holder(const char *word)
+{
+	static const char joining[] =
+		"of the and for by c contributors authors der des und für e v "
+		"de du la le d l et del y da do di van";
+	static const char terms[] = "cc licence license lizenz licencia licença licenza rights "
+				    "required registration proprietary protected";
+	struct catalog_licence licence;
+	char lower[WORD_BYTES];
+
+	if (catalog_lower_write(word, lower, sizeof lower) == 0 ||
+	    catalog_among_words(lower, terms))
+		return false;
+	return catalog_among_words(lower, joining) ||
+	       (is_name(word) && is_plain(word, 0) &&
+		catalog_licence_read(word, strlen(word), &licence) != 0);
+}
+
+bool catalog_licence_text_is_notice(const char *text, size_t len)
+{
+	char copy[TEXT_MAX + 1];
+	bool has_ended = false; /* the sentence */
+
+	if (len > TEXT_MAX || mark_len(text, len) == 0)
+		return false;
+	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* it fits */
+	for (const char *at = copy + mark_len(text, len); *at != '\0';) {
+		char word[WORD_BYTES];
+		size_t own = 0;
+
+		while (is_letter((unsigned char)at[own]) && sign_len(at + own) == 0)
+			own++;
+		if (own == 0) {
+			at += sign_len(at) > 0 ? sign_len(at) : 1;
+			continue;
+		}
+		(void)snprintf(word, sizeof word, "%.*s", (int)own, at); /* if cut, it is refused */
+		if (has_ended || own >= sizeof word || !is_of_holder(word))
+			return false;
+		has_ended = own > SHORT_MAX && !isdigit((unsigned char)*at) && at[own] == '.' &&
+			    at[own + 1] == ' ';
+		at += own;
+	}
+	return true;
+}
+
+static bool is_reservation(const char *text, size_t len, struct catalog_licence *ret_licence)
+{
+	return catalog_licence_read(text, len, ret_licence) == 0 &&
+	       (ret_licence->terms & CATALOG_LICENCES_NOTHING) != 0;
+}
+
+/* "© 2020 Acme. All rights reserved.", in either order. */
+static int read_reserved(const char *text, size_t len, struct catalog_licence *ret_licence)
+{
+	bool is_first = mark_len(text, len) > 0; /* the notice */
+	struct catalog_licence licence;
+
+	for (size_t at = 1; len <= TEXT_MAX && at < len; at++) {
+		const char *rest = text + at;
+
+		if (text[at - 1] != ' ')
+			continue;
+		if (is_first ? is_reservation(rest, len - at, &licence) &&
+				       catalog_licence_text_is_notice(text, at)
+			     : catalog_licence_text_is_notice(rest, len - at) &&
+				       is_reservation(text, at, &licence)) {
+			*ret_licence = licence;
+			return 0;
+		}
+	}
+	return -ENOENT;
+}
+
+/* --- any text ----------------------------------------------------------------------------- */
+
 int catalog_licence_text_read(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
 	struct catalog_licence licence = {.terms = 0}, other;
@@ -292,7 +383,7 @@ int catalog_licence_text_read(const char *text, size_t len, struct catalog_licen
 		return r;
 	text += label_len(text, len);
 	len = (size_t)(end - text);
-	if (read_answer(text, len, ret_licence) == 0)
+	if (read_answer(text, len, ret_licence) == 0 || read_reserved(text, len, ret_licence) == 0)
 		return 0;
 	if (is_of_other(text, len))
 		return -ENOENT;

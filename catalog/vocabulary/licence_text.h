@@ -5,11 +5,15 @@
 #include "catalog/vocabulary/licence.h"
 
 /* As catalog_licence_read(), and also of a sentence around a licence's name or URL ("Available
- * under [CC BY 4.0](https://...)"), if none of its words could limit it. */
+ * under [CC BY 4.0](https://...)"), if none of its words could limit it, and of a copyright notice
+ * with "All rights reserved". */
 int catalog_licence_text_read(const char *text, size_t len, struct catalog_licence *ret_licence);
 
 /* As catalog_licence_read(), and also of a text that is a link of Markdown's and nothing else:
  * "[CC BY 4.0](https://...)". */
 int catalog_licence_text_name(const char *text, size_t len, struct catalog_licence *ret_licence);
+
+/* Whether a text says whose copyright it is, and nothing else: "© 2020 Ministry of Health". */
+bool catalog_licence_text_is_notice(const char *text, size_t len);
 
 #endif

@@ -13,6 +13,7 @@
 
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/permission.h"
 
 #define NAMES_MAX    CATALOG_USE_NAMES_MAX
@@ -150,6 +151,23 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 		}
 }
 
+/* Whether all that a file states is whose copyright it is, which holds under any licence. */
+static bool has_only_notices(const struct catalog_value *file, const struct catalog_use_stated *own)
+{
+	const struct catalog_value *rights = catalog_value_get(file, "rights");
+
+	if (own->text == NULL || own->text == text_of(file, "license") ||
+	    own->licence.name[0] != '\0')
+		return false;
+	for (size_t i = 0; i < catalog_value_count(rights); i++) {
+		const char *text = catalog_value_text(catalog_value_at(rights, i, NULL));
+
+		if (text == NULL || !catalog_licence_text_is_notice(text, strlen(text)))
+			return false;
+	}
+	return true;
+}
+
 /* A file has its own licence, else that of the dataset, which its rights do not lift. */
 static void read_licences(const struct catalog_value *listing,
 			  struct catalog_licence_memory *memory,
@@ -165,6 +183,8 @@ static void read_licences(const struct catalog_value *listing,
 		struct catalog_use_stated own = licence_of(memory, file);
 		size_t before = ret_all->count;
 
+		if (general.text != NULL && has_only_notices(file, &own))
+			own.text = NULL;
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);
 		if (own.text == NULL || (has_licence && own.text != text_of(file, "license")))
