@@ -268,6 +268,7 @@ static bool is_number(const struct catalog_words_phrase *phrase)
  * told by its parts, most by the first: "Polizeiwache".  Returns -ENOENT if it is none. */
 static int translate_parts(struct translating *t, size_t nth)
 {
+	const char *unheard = t->unheard;
 	struct catalog_words_word parts[2];
 	int r = catalog_words_parts_split(t->senses.table, t->senses.text, t->question->language,
 					  t->question->words[nth].form, parts);
@@ -291,6 +292,7 @@ static int translate_parts(struct translating *t, size_t nth)
 	}
 	t->part = 1;
 	t->span_parts = SIZE_MAX;
+	t->unheard = unheard;
 	return r == -E2BIG ? 0 : r;
 }
 

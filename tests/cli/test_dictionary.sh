@@ -368,3 +368,9 @@ printf '%s\t%s\n' Konkurs bankruptcy Insolvenz bankruptcy >bust-deu-eng.tsv
 expect 0 fedcat dictionary add bust-deu-eng.tsv
 others "de-bust en-bust" Konkurse --lang de
 others "en-bust" Insolvenz --lang de
+
+# That is so for a word whose English is a phrase, too, of which the parts are tried first.
+printf '%s\t%s\n' Kehrichtdienst 'garbage service' >garbage-deu-eng.tsv
+printf '%s\t%s\n' 'garbage service' basurero 'refuse collection' basurero >garbage-eng-spa.tsv
+expect 0 fedcat dictionary add garbage-deu-eng.tsv garbage-eng-spa.tsv
+others "de-rubbish" Kehrichtdienst --lang de
