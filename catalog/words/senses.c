@@ -9,10 +9,14 @@
 #include <string.h>
 #include <strings.h>
 
+#include <unicode/uchar.h>
+
+#include "catalog/utf8.h"
 #include "catalog/words/parts.h"
 
 #define ENGLISH     CATALOG_WORDS_SENSES_ENGLISH
 #define FRENCH      "fr" /* whose plurals keep the accents */
+#define GERMAN      "de" /* whose nouns have capitals */
 #define OTHER       0.2f /* what is another word with its accents */
 #define OWN         2.0f /* English of the question's language, beside that of others */
 #define DIRECT      2.0f /* what needs no English in between */
@@ -158,6 +162,41 @@ int catalog_words_senses_step(struct catalog_words_senses *senses,
 	catalog_words_pool_sort(&senses->to);
 	*ret_count = take_steps(&senses->to, steps);
 	return r;
+}
+
+static bool begins_small(const char *text)
+{
+	uint32_t first;
+
+	return catalog_utf8_next(text, strlen(text), &first) > 0 && u_islower((UChar32)first);
+}
+
+int catalog_words_senses_is_adjective(struct catalog_words_senses *senses,
+				      const struct catalog_words_word *word,
+				      const struct catalog_words_step *step, bool *ret_is)
+{
+	struct catalog_words_phrase phrase;
+	float small = 0, capital = 0;
+	int r = strcmp(senses->language, GERMAN) == 0
+			? catalog_words_senses_read(senses, ENGLISH, step->text, &phrase)
+			: -ENOENT;
+
+	senses->back.count = 0;
+	if (r == 0)
+		r = catalog_words_pool_look_up(&senses->back, senses->table, ENGLISH, &phrase,
+					       GERMAN, 1);
+	for (size_t i = 0; r == 0 && i < senses->back.count; i++) {
+		const struct catalog_words_candidate *item = &senses->back.items[i];
+
+		r = catalog_words_senses_read(senses, GERMAN, item->text, &phrase);
+		if (r == 0 && strcmp(phrase.form, word->form) == 0)
+			*(begins_small(item->text) ? &small : &capital) += item->weight;
+		r = r == -ENOENT || r == -E2BIG ? 0 : r;
+	}
+	if (r != 0 && r != -ENOENT && r != -E2BIG)
+		return r;
+	*ret_is = small > capital;
+	return 0;
 }
 
 /* Look up what the first translations of an English word are in English. */

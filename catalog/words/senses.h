@@ -50,6 +50,13 @@ int catalog_words_senses_compose(struct catalog_words_senses *senses,
 				 struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS],
 				 size_t *ret_count);
 
+/* Whether a word of the question's language, of which step is the likeliest English, is more likely
+ * an adjective than a noun.  Only German tells: by the capitals with which it is translated back.
+ */
+int catalog_words_senses_is_adjective(struct catalog_words_senses *senses,
+				      const struct catalog_words_word *word,
+				      const struct catalog_words_step *step, bool *ret_is);
+
 /* Add English phrases for the same as the best. */
 int catalog_words_senses_add_synonyms(struct catalog_words_senses *senses,
 				      struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS],

@@ -265,7 +265,8 @@ static bool is_number(const struct catalog_words_phrase *phrase)
 }
 
 /* A compound that no dictionary has, or for which listings of a language need several words, is
- * told by its parts, most by the first: "Polizeiwache".  Returns -ENOENT if it is none. */
+ * told by its parts, most by the first: "Polizeiwache".  An adjective there tells nothing by
+ * itself: "Feinstaub" is not about what is fine.  Returns -ENOENT if it is none. */
 static int translate_parts(struct translating *t, size_t nth)
 {
 	const char *unheard = t->unheard;
@@ -279,11 +280,17 @@ static int translate_parts(struct translating *t, size_t nth)
 		struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS];
 		struct catalog_words_phrase phrase;
 		size_t step_count = 0;
+		bool is_adjective = false;
 
 		r = catalog_words_phrase_join(&parts[i], 1, &phrase);
 		if (r == 0)
 			r = catalog_words_senses_step(&t->senses, &phrase, (struct catalog_span){0},
 						      steps, &step_count);
+		if (r == 0 && i == 0 && step_count > 0)
+			r = catalog_words_senses_is_adjective(&t->senses, &parts[i], &steps[0],
+							      &is_adjective);
+		if (is_adjective)
+			continue;
 		if (r == 0)
 			r = catalog_words_senses_go_on(&t->senses, steps, step_count);
 		t->part = i == 0 ? FIRST_PART : LAST_PART;

@@ -374,3 +374,18 @@ printf '%s\t%s\n' Kehrichtdienst 'garbage service' >garbage-deu-eng.tsv
 printf '%s\t%s\n' 'garbage service' basurero 'refuse collection' basurero >garbage-eng-spa.tsv
 expect 0 fedcat dictionary add garbage-deu-eng.tsv garbage-eng-spa.tsv
 others "de-rubbish" Kehrichtdienst --lang de
+
+# An adjective that begins a compound is not what it is about: Feinstaub is dust, and no fine.
+cat >dust.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "fr-fines", "title": {"fr": "Amendes de stationnement"}, "language": ["fr"]},
+	{"identifier": "fr-dust", "title": {"fr": "Poussières des carrières"}, "language": ["fr"]},
+	{"identifier": "fr-ends", "title": {"fr": "Fin des travaux"}, "language": ["fr"]}
+	]}
+END
+expect 0 fedcat publish dust.json --rejects 0
+printf '%s\t%s\n' Feinstaub 'particulate matter' fein fine Staub dust Menge amount >dust-deu-eng.tsv
+printf '%s\t%s\n' fine amende fine fin dust poussière >dust-eng-fra.tsv
+expect 0 fedcat dictionary add dust-deu-eng.tsv dust-eng-fra.tsv
+others "fr-dust" Feinstaub --lang de
+others "fr-dust" Staubmenge --lang de
