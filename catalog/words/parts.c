@@ -16,6 +16,7 @@
 #define VOTE        0.1f /* what each counts, beside 1 of a sure translation */
 #define FIRST_LEAST 3    /* bytes */
 #define LAST_LEAST  4
+#define PIECE_MAX   2 /* bytes */
 
 /* Whether a table has a phrase with these stems. */
 static int is_known(const struct catalog_words_table *table, const char *language,
@@ -36,6 +37,26 @@ static int is_known(const struct catalog_words_table *table, const char *languag
 		return r == -ENOENT ? 0 : r;
 	*ret_is = strcmp(row.from, language) == 0 && strcmp(row.stems, phrase->stems) == 0;
 	return 0;
+}
+
+int catalog_words_parts_is_piece(const struct catalog_words_table *table, const char *language,
+				 const struct catalog_words_word *words, size_t count, size_t nth,
+				 bool *ret_is)
+{
+	int r = 0;
+
+	*ret_is = false;
+	if (strlen(words[nth].form) > PIECE_MAX)
+		return 0;
+	for (size_t i = nth > 0 ? nth - 1 : 0; r == 0 && !*ret_is && i <= nth && i + 1 < count;
+	     i++) {
+		struct catalog_words_phrase phrase;
+
+		if (catalog_words_phrase_join(words + i, 2, &phrase) == 0 && !words[i].is_small &&
+		    !words[i + 1].is_small)
+			r = is_known(table, language, &phrase, ret_is);
+	}
+	return r;
 }
 
 /* --- German compounds --------------------------------------------------------------------- */

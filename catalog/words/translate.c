@@ -500,11 +500,18 @@ static int translate_span(struct translating *t, size_t first, size_t count)
 	struct catalog_span key;
 	char bytes[KEY_BYTES];
 	size_t own_count;
+	bool is_piece = false;
 	int r = catalog_words_phrase_join(t->question->words + first, count, &phrase);
 
 	if (r != 0 || phrase.great > GREAT_MAX || is_number(&phrase) ||
 	    t->question->words[first].is_small || t->question->words[first + count - 1].is_small)
 		return 0;
+	if (count == 1)
+		r = catalog_words_parts_is_piece(t->senses.table, t->question->language,
+						 t->question->words, t->question->count, first,
+						 &is_piece);
+	if (r != 0 || is_piece)
+		return r;
 	t->span_first = t->known_count;
 	key = (struct catalog_span){(const uint8_t *)bytes,
 				    recall == NULL ? 0

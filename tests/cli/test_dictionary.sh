@@ -389,3 +389,19 @@ printf '%s\t%s\n' fine amende fine fin dust poussière >dust-eng-fra.tsv
 expect 0 fedcat dictionary add dust-deu-eng.tsv dust-eng-fra.tsv
 others "fr-dust" Feinstaub --lang de
 others "fr-dust" Staubmenge --lang de
+
+# A letter or two that belong to a phrase stand for nothing else; by themselves they may.
+cat >wifi.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "de-state", "title": {"de": "Seen in Wisconsin"}, "language": ["de"]},
+	{"identifier": "fr-net", "title": {"fr": "Réseau sans fil"}, "language": ["fr"]}
+	]}
+END
+expect 0 fedcat publish wifi.json --rejects 0
+printf '%s\t%s\n' WI Wisconsin lake See >wifi-eng-deu.tsv
+printf '%s\t%s\n' Wi-Fi 'réseau sans fil' >wifi-eng-fra.tsv
+expect 0 fedcat dictionary add wifi-eng-deu.tsv wifi-eng-fra.tsv
+others "fr-net" Wi-Fi --lang en
+others "de-state" WI --lang en
+expect 0 fedcat search Wi-Fi --language de --lang en --json
+[ "$(jq -c '[.hits, .searched]' out)" = '[[],[]]' ] || fail "Wi-Fi in German: $(cat out)"
