@@ -18,14 +18,12 @@ void catalog_buffer_close(struct catalog_buffer *buffer)
 	*buffer = (struct catalog_buffer){0};
 }
 
-int catalog_buffer_reserve(struct catalog_buffer *buffer, size_t len)
+int catalog_buffer_grow(struct catalog_buffer *buffer, size_t len)
 {
 	size_t room = buffer->room < ROOM_BYTES_MIN ? ROOM_BYTES_MIN : buffer->room;
 	uint8_t *bytes;
 
 	assert(buffer->len <= buffer->room);
-	if (len <= buffer->room - buffer->len)
-		return 0;
 	if (len > SIZE_MAX / 2 - buffer->len)
 		return -ENOMEM;
 	if (buffer->room == 0 && room < len)
@@ -42,7 +40,7 @@ int catalog_buffer_reserve(struct catalog_buffer *buffer, size_t len)
 
 int catalog_buffer_append(struct catalog_buffer *buffer, const void *bytes, size_t len)
 {
-	int r = len <= buffer->room - buffer->len ? 0 : catalog_buffer_reserve(buffer, len);
+	int r = catalog_buffer_reserve(buffer, len);
 
 	if (r != 0)
 		return r;

@@ -24,16 +24,22 @@ struct catalog_buffer {
 /* End a buffer's memory and leave it empty, ready for use again. */
 void catalog_buffer_close(struct catalog_buffer *buffer);
 
-/* Append a copy of len bytes.  Returns 0, -ENOMEM (and changes nothing). */
-int catalog_buffer_append(struct catalog_buffer *buffer, const void *bytes, size_t len);
-
 /* Append text formatted as by printf, without its NUL.  Returns 0, -ENOMEM. */
 int catalog_buffer_print(struct catalog_buffer *buffer, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
+/* What catalog_buffer_reserve() does if there is too little room. */
+int catalog_buffer_grow(struct catalog_buffer *buffer, size_t len);
+
 /* Make room for len more bytes after buffer->len, without changing len.
  * Returns 0, -ENOMEM. */
-int catalog_buffer_reserve(struct catalog_buffer *buffer, size_t len);
+static inline int catalog_buffer_reserve(struct catalog_buffer *buffer, size_t len)
+{
+	return len <= buffer->room - buffer->len ? 0 : catalog_buffer_grow(buffer, len);
+}
+
+/* Append a copy of len bytes.  Returns 0, -ENOMEM (and changes nothing). */
+int catalog_buffer_append(struct catalog_buffer *buffer, const void *bytes, size_t len);
 
 /* Give back the room that is not used, if that succeeds. */
 void catalog_buffer_trim(struct catalog_buffer *buffer);
