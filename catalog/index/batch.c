@@ -12,6 +12,7 @@
 #include "catalog/index/entry.h"
 #include "catalog/index/lender.h"
 #include "catalog/index/merge.h"
+#include "catalog/index/order.h"
 #include "catalog/index/origin.h"
 #include "catalog/index/postings.h"
 #include "catalog/index/segment.h"
@@ -32,6 +33,7 @@ struct part {
 	uint32_t *slots; /* of the words -> of the batch; NULL: the same */
 	/* While terms are merged: the one that it has come to, and the place of the next. */
 	struct catalog_span term;
+	uint64_t begins;     /* its first bytes */
 	size_t first, count; /* its postings */
 	size_t next;
 };
@@ -42,12 +44,9 @@ struct row {
 	const struct catalog_index_numbers *numbers; /* of words that stay */
 };
 
-/* That a slot has a value of a facet. */
-struct value {
-	uint32_t slot, id;
-};
+/* Which slots have which values of a facet: `at` is a slot, `term` the number of a value. */
 struct values {
-	struct value *values;
+	struct catalog_index_place *values;
 	size_t count, room;
 };
 
@@ -252,11 +251,8 @@ static int compare_postings(const void *a, const void *b)
 /* Whether a part's term comes before another's; equal ones in the order of their parts. */
 static bool comes_before(const struct part *a, const struct part *b)
 {
-	size_t len = a->term.len < b->term.len ? a->term.len : b->term.len;
-	int order = memcmp(a->term.bytes, b->term.bytes, len);
+	int order = catalog_index_order_of(a->begins, a->term, b->begins, b->term);
 
-	if (order == 0)
-		order = (a->term.len > b->term.len) - (a->term.len < b->term.len);
 	return order != 0 ? order < 0 : a < b;
 }
 
@@ -277,8 +273,12 @@ static void sink(struct part **heap, size_t count, size_t at)
 
 static bool advance(struct part *part)
 {
-	return catalog_index_words_term(part->words, part->next++, &part->term, &part->first,
-					&part->count);
+	bool is_there = catalog_index_words_term(part->words, part->next++, &part->term,
+						 &part->first, &part->count);
+
+	if (is_there)
+		part->begins = catalog_index_order_first(part->term);
+	return is_there;
 }
 
 /* Note a part's postings of its term as the batch numbers its documents. */
@@ -319,7 +319,7 @@ static int take_value(struct catalog_index_batch *batch, struct catalog_span ter
 		return r;
 	if (values->count + count > values->room) {
 		size_t room = values->room * 2 + count + 256;
-		struct value *more = reallocarray(values->values, room, sizeof *more);
+		struct catalog_index_place *more = reallocarray(values->values, room, sizeof *more);
 
 		if (more == NULL)
 			return -ENOMEM;
@@ -327,17 +327,24 @@ static int take_value(struct catalog_index_batch *batch, struct catalog_span ter
 		values->room = room;
 	}
 	for (size_t i = 0; i < count; i++)
-		values->values[values->count++] = (struct value){batch->postings[i].slot, id};
+		values->values[values->count++] =
+			(struct catalog_index_place){.term = id, .at = batch->postings[i].slot};
 	return 0;
 }
 
-static int compare_numbers(const void *a, const void *b)
-{
-	const struct value *x = a, *y = b;
+enum value_order { BY_NUMBER, BY_SLOT }; /* and then by the other */
 
-	if (x->id != y->id)
-		return x->id < y->id ? -1 : 1;
-	return (x->slot > y->slot) - (x->slot < y->slot);
+static int sort_values(struct values *values, enum value_order order)
+{
+	for (size_t i = 0; i < values->count; i++) {
+		struct catalog_index_place *value = &values->values[i];
+
+		value->first = order == BY_NUMBER ? (uint64_t)value->term << 32 | value->at
+						  : (uint64_t)value->at << 32 | value->term;
+	}
+	return values->count < 2
+		       ? 0
+		       : catalog_index_order_sort(values->values, values->count, NULL, NULL);
 }
 
 /* Write the terms of the values that were noted of facets before end. */
@@ -349,11 +356,9 @@ static int write_values(struct catalog_index_batch *batch, size_t end)
 		struct values *values = &batch->values[batch->facet];
 		size_t next;
 
-		if (values->count > 0)
-			qsort(values->values, values->count, sizeof *values->values,
-			      compare_numbers);
+		r = sort_values(values, BY_NUMBER);
 		for (size_t i = 0; i < values->count && r == 0; i = next) {
-			uint32_t id = values->values[i].id;
+			uint32_t id = values->values[i].term;
 			uint8_t term[CATALOG_INDEX_VALUE_TERM_BYTES];
 
 			catalog_index_writer_begin(
@@ -361,11 +366,11 @@ static int write_values(struct catalog_index_batch *batch, size_t end)
 				catalog_index_value_term((enum catalog_index_facet)batch->facet, id,
 							 term),
 				true);
-			for (next = i; next < values->count && values->values[next].id == id &&
-				       r == 0;
+			for (next = i;
+			     next < values->count && values->values[next].term == id && r == 0;
 			     next++) {
 				struct catalog_index_posting posting = {
-					.slot = values->values[next].slot};
+					.slot = values->values[next].at};
 
 				r = catalog_index_writer_post(&batch->writer, &posting);
 			}
@@ -419,6 +424,7 @@ static int merge_terms(struct catalog_index_batch *batch, struct part **heap)
 	while (left > 0 && r == 0) {
 		struct catalog_span term = heap[0]->term; /* of the words, which stay */
 		bool counted = heap[0]->first == CATALOG_INDEX_POSTINGS_COUNTED;
+		uint64_t begins = heap[0]->begins;
 		size_t count = 0;
 
 		do {
@@ -429,8 +435,8 @@ static int merge_terms(struct catalog_index_batch *batch, struct part **heap)
 			if (!advance(heap[0]))
 				heap[0] = heap[--left];
 			sink(heap, left, 0);
-		} while (left > 0 && heap[0]->term.len == term.len &&
-			 memcmp(heap[0]->term.bytes, term.bytes, term.len) == 0);
+		} while (left > 0 &&
+			 catalog_index_order_of(heap[0]->begins, heap[0]->term, begins, term) == 0);
 		if (count > 0)
 			r = write_term(batch, term, counted, count);
 	}
@@ -452,15 +458,6 @@ static int write_terms(struct catalog_index_batch *batch, uint32_t segment)
 	return r;
 }
 
-static int compare_values(const void *a, const void *b)
-{
-	const struct value *x = a, *y = b;
-
-	if (x->slot != y->slot)
-		return x->slot < y->slot ? -1 : 1;
-	return (x->id > y->id) - (x->id < y->id);
-}
-
 static int write_columns(struct catalog_index_batch *batch, uint32_t segment, uint32_t count)
 {
 	struct catalog_index_window *window;
@@ -478,13 +475,11 @@ static int write_columns(struct catalog_index_batch *batch, uint32_t segment, ui
 	for (int f = 0; f < CATALOG_INDEX_FACET_COUNTED && r == 0; f++) {
 		struct values *values = &batch->values[f];
 
-		if (values->count > 0)
-			qsort(values->values, values->count, sizeof *values->values,
-			      compare_values);
+		r = sort_values(values, BY_SLOT);
 		for (size_t i = 0; i < values->count && r == 0; i++)
-			r = catalog_index_columns_add_value(window, values->values[i].slot,
+			r = catalog_index_columns_add_value(window, values->values[i].at,
 							    (enum catalog_index_facet)f,
-							    values->values[i].id);
+							    values->values[i].term);
 	}
 	if (r == 0)
 		r = catalog_index_columns_write(batch->txn, segment, 0, window);

@@ -11,6 +11,7 @@
 #include "catalog/index/columns.h"
 #include "catalog/index/due.h"
 #include "catalog/index/garbage.h"
+#include "catalog/index/order.h"
 #include "catalog/index/rows.h"
 #include "catalog/index/text/stemmed.h"
 #include "catalog/index/lists/walk.h"
@@ -81,7 +82,9 @@ struct part {
 	uint64_t *left_out; /* bits */
 	uint32_t *ranks;    /* how many were left out before each word */
 	struct catalog_index_reader reader;
+	uint64_t first; /* bytes of its term */
 	bool ended;
+	bool is_next; /* its term is the one that is merged */
 };
 
 struct merge {
@@ -201,32 +204,40 @@ static int merge_window(struct merge *merge)
 
 /* --- terms ------------------------------------------------------------------------------- */
 
-static int step(struct merge *merge, struct part *part)
+static struct catalog_span term_of(const struct part *part)
 {
-	int r = catalog_index_terms_next(merge->cursor, &part->reader);
+	return (struct catalog_span){part->reader.term, part->reader.term_len};
+}
 
+/* Take notice of what came of reading a part's next term. */
+static int arrive(struct part *part, int r)
+{
 	part->ended = r == -ENOENT;
+	if (r == 0)
+		part->first = catalog_index_order_first(term_of(part));
 	return r == -ENOENT ? 0 : r;
 }
 
-static int order_of(const struct part *a, const struct part *b)
+static int step(struct merge *merge, struct part *part)
 {
-	size_t a_len = a->reader.term_len, b_len = b->reader.term_len;
-	int order = memcmp(a->reader.term, b->reader.term, a_len < b_len ? a_len : b_len);
-
-	return order != 0 ? order : (a_len > b_len) - (a_len < b_len);
+	return arrive(part, catalog_index_terms_next(merge->cursor, &part->reader));
 }
 
-/* The part with the smallest term, the oldest of equals; NULL at the end. */
+/* The part with the smallest term, the oldest of equals; NULL at the end.  Of those from it on,
+ * is_next tells which have that term. */
 static struct part *smallest(struct merge *merge)
 {
 	struct part *best = NULL;
 
 	for (size_t i = 0; i < merge->merging->part_count; i++) {
 		struct part *part = &merge->parts[i];
+		int order = part->ended    ? 1
+			    : best == NULL ? -1
+					   : catalog_index_order_of(part->first, term_of(part),
+								    best->first, term_of(best));
 
-		if (!part->ended && (best == NULL || order_of(part, best) < 0))
-			best = part;
+		part->is_next = order <= 0;
+		best = order < 0 ? part : best;
 	}
 	return best;
 }
@@ -314,7 +325,7 @@ static int count_living(struct merge *merge, const struct part *part,
  * all that have the word, if it was all before. */
 static int count_stem(struct merge *merge, const struct part *part, uint32_t *ret_count)
 {
-	struct catalog_span term = {part->reader.term, part->reader.term_len};
+	struct catalog_span term = term_of(part);
 	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
 	uint32_t count = part->reader.list.count, living;
 	struct catalog_index_stemmed word;
@@ -343,19 +354,19 @@ static int count_stem(struct merge *merge, const struct part *part, uint32_t *re
 }
 
 /* Add up how many documents have a stem by a word. */
-static int merge_count(struct merge *merge)
+static int merge_count(struct merge *merge, const struct part *first)
 {
 	const uint8_t *term = merge->merging->term;
 	size_t len = merge->merging->term_len;
 	uint32_t count = 0;
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < merge->merging->part_count; i++) {
+	for (size_t i = (size_t)(first - merge->parts); r == 0 && i < merge->merging->part_count;
+	     i++) {
 		struct part *part = &merge->parts[i];
 		uint32_t own = 0;
 
-		if (part->ended || part->reader.term_len != len ||
-		    memcmp(part->reader.term, term, len) != 0)
+		if (!part->is_next)
 			continue;
 		r = count_stem(merge, part, &own);
 		count += own;
@@ -433,7 +444,7 @@ static int merge_term(struct merge *merge, struct part *first)
 	merging->term_len = (uint32_t)len;
 	merge->spent += 4; /* of the term itself */
 	if (first->reader.list.counted)
-		return merge_count(merge);
+		return merge_count(merge, first);
 	if (merging->begun.from > 0)
 		catalog_index_writer_resume(&merge->writer, term, &merging->begun);
 	else
@@ -442,8 +453,7 @@ static int merge_term(struct merge *merge, struct part *first)
 	     r == 0 && !merge->paused && i < merging->part_count; i++) {
 		struct part *part = &merge->parts[i];
 
-		if (part->ended || part->reader.term_len != len ||
-		    memcmp(part->reader.term, merging->term, len) != 0)
+		if (!part->is_next)
 			continue;
 		r = take_postings(merge, part);
 		if (r == 0 && !merge->paused)
@@ -468,10 +478,9 @@ static int merge_terms(struct merge *merge, bool *ret_done)
 	for (size_t i = 0; r == 0 && i < merging->part_count; i++) {
 		struct part *part = &merge->parts[i];
 
-		r = catalog_index_terms_begin(merge->cursor, &part->reader, part->segment->id, from,
-					      again ? CATALOG_INDEX_AT : CATALOG_INDEX_AFTER);
-		part->ended = r == -ENOENT;
-		r = part->ended ? 0 : r;
+		r = arrive(part, catalog_index_terms_begin(
+					 merge->cursor, &part->reader, part->segment->id, from,
+					 again ? CATALOG_INDEX_AT : CATALOG_INDEX_AFTER));
 	}
 	while (r == 0 && (first = smallest(merge)) != NULL && merge->spent < merge->budget)
 		r = merge_term(merge, first);

@@ -465,30 +465,28 @@ int catalog_index_postings_weigh(struct catalog_index_postings *postings,
 
 /* --- reading -------------------------------------------------------------------------- */
 
+static struct catalog_span bytes_of(const struct catalog_index_postings *postings, size_t term)
+{
+	return (struct catalog_span){postings->arena.bytes + postings->terms[term].at,
+				     postings->terms[term].len};
+}
+
 static int compare_places(const void *a, const void *b, void *arg)
 {
 	const struct catalog_index_place *x = a, *y = b;
-	const struct catalog_index_postings *postings = arg;
-	const struct term *s = &postings->terms[x->term], *t = &postings->terms[y->term];
-	int order;
 
-	order = memcmp(postings->arena.bytes + s->at, postings->arena.bytes + t->at,
-		       s->len < t->len ? s->len : t->len);
-	return order != 0 ? order : (s->len > t->len) - (s->len < t->len);
+	return catalog_index_order_of(x->first, bytes_of(arg, x->term), y->first,
+				      bytes_of(arg, y->term));
 }
 
 static int sort_places(struct catalog_index_postings *postings)
 {
 	struct catalog_index_place *places = postings->places;
 
-	for (size_t i = 0; i < postings->term_count; i++) {
-		const struct term *term = &postings->terms[i];
-
-		places[i].term = (uint32_t)i;
-		for (size_t k = 0; k < 8; k++)
-			places[i].first = places[i].first << 8 |
-					  (k < term->len ? postings->arena.bytes[term->at + k] : 0);
-	}
+	for (size_t i = 0; i < postings->term_count; i++)
+		places[i] = (struct catalog_index_place){
+			.first = catalog_index_order_first(bytes_of(postings, i)),
+			.term = (uint32_t)i};
 	return catalog_index_order_sort(places, postings->term_count, compare_places, postings);
 }
 

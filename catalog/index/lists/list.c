@@ -109,11 +109,18 @@ static uint8_t commonest(const uint8_t *fields, size_t count)
 /* Returns how many bytes they are, FIELDS_BYTES at most. */
 static size_t pack_fields(uint8_t *bytes, const uint8_t *fields, size_t count)
 {
-	uint8_t most = commonest(fields, count), *differ = bytes + 1;
-	uint8_t *start = differ + (count + 7) / 8, *others = start;
+	uint8_t most, *differ = bytes + 1;
+	uint8_t *others = differ + (count + 7) / 8;
 	uint32_t held = 0;
 	unsigned bits = 0;
+	size_t same = 1;
 
+	while (same < count && fields[same] == fields[0])
+		same++;
+	bytes[0] = fields[0];
+	if (same == count) /* of most lists */
+		return 1;
+	most = commonest(fields, count);
 	memset(differ, 0, (count + 7) / 8);
 	for (size_t i = 0; i < count; i++) {
 		if (fields[i] == most)
@@ -125,8 +132,8 @@ static size_t pack_fields(uint8_t *bytes, const uint8_t *fields, size_t count)
 	}
 	if (bits > 0)
 		*others++ = (uint8_t)held;
-	bytes[0] = others > start ? most | MIXED : most;
-	return others > start ? (size_t)(others - bytes) : 1;
+	bytes[0] = most | MIXED;
+	return (size_t)(others - bytes);
 }
 
 /* How long they are; 0 if the bytes are none. */

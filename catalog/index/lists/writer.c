@@ -226,7 +226,7 @@ int catalog_index_writer_post(struct catalog_index_writer *writer,
 	block->impacts[block->count] = posting->impact;
 	block->fields[block->count++] = posting->fields;
 	writer->count++;
-	return posting->placed
+	return posting->placed && posting->positions.tail.len > 0
 		       ? catalog_buffer_append(&writer->tails, posting->positions.tail.bytes,
 					       posting->positions.tail.len)
 		       : 0;
