@@ -5,7 +5,7 @@
 #define WORD_MAX 40 /* letters of the longest, and more */
 
 /* In small letters, without spaces and signs. */
-static const char *const words[] = {
+static const char words[][WORD_MAX] = {
 	"none",
 	"na",
 	"null",
@@ -90,8 +90,8 @@ bool catalog_untold_is(const char *text, size_t len)
 		word[count++] = (char)(is_letter ? c | 0x20 : c);
 	}
 	word[count] = '\0';
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
-		if (words[i][0] == word[0] && strcmp(words[i], word) == 0)
+	for (size_t i = 0; count > 1 && i < sizeof words / sizeof *words; i++)
+		if (memcmp(words[i], word, 2) == 0 && strcmp(words[i], word) == 0)
 			return true;
 	return count == 0;
 }

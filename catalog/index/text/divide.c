@@ -13,19 +13,27 @@
 
 #include "catalog/index/text/letter.h"
 #include "catalog/index/text/run.h"
+#include "catalog/vocabulary/recent.h"
 
 #define KANA_FIRST 0x3041
 #define KANA_END   0x3100
+#define SHORT_MAX  64 /* units of a run whose words are remembered */
 
 struct catalog_index_divide {
 	UBreakIterator *breaker;
 	UChar run[CATALOG_INDEX_RUN_BYTES_MAX];       /* at hand */
 	uint16_t usual[CATALOG_INDEX_LETTER_CHINESE]; /* see catalog_index_letter_fill() */
+	/* Names of offices and of columns come over and over.  Of each short run, a bit for the
+	 * last unit of each word. */
+	struct catalog_recent recent;
+	uint64_t ends[CATALOG_RECENT_COUNT];
+	bool is_short; /* the one at hand */
+	uint64_t left; /* of its ends */
 };
 
 int catalog_index_divide_new(struct catalog_index_divide **ret_divide)
 {
-	struct catalog_index_divide *divide = malloc(sizeof *divide);
+	struct catalog_index_divide *divide = calloc(1, sizeof *divide);
 	UErrorCode status = U_ZERO_ERROR;
 
 	if (divide == NULL)
@@ -47,8 +55,7 @@ void catalog_index_divide_free(struct catalog_index_divide *divide)
 	free(divide);
 }
 
-int catalog_index_divide_begin(struct catalog_index_divide *divide, const uint16_t *units,
-			       int32_t count)
+static int give_to_icu(struct catalog_index_divide *divide, const uint16_t *units, int32_t count)
 {
 	UErrorCode status = U_ZERO_ERROR;
 	bool kana = false;
@@ -70,9 +77,34 @@ int catalog_index_divide_begin(struct catalog_index_divide *divide, const uint16
 	return 0;
 }
 
+int catalog_index_divide_begin(struct catalog_index_divide *divide, const uint16_t *units,
+			       int32_t count)
+{
+	size_t number;
+	int r = 0;
+
+	divide->is_short = count > 0 && count <= SHORT_MAX;
+	if (!divide->is_short)
+		return give_to_icu(divide, units, count);
+	if (!catalog_recent_find(&divide->recent, (const char *)units,
+				 (size_t)count * sizeof *units, &number))
+		divide->ends[number] = 0;
+	if (divide->ends[number] == 0 && (r = give_to_icu(divide, units, count)) == 0)
+		for (int32_t end; (end = ubrk_next(divide->breaker)) != UBRK_DONE;)
+			divide->ends[number] |= UINT64_C(1) << (end - 1);
+	divide->left = divide->ends[number];
+	return r;
+}
+
 int32_t catalog_index_divide_next(struct catalog_index_divide *divide)
 {
-	int32_t end = ubrk_next(divide->breaker);
+	int32_t end;
 
+	if (divide->is_short) {
+		end = divide->left == 0 ? -1 : 1 + __builtin_ctzll(divide->left);
+		divide->left &= divide->left - 1;
+		return end;
+	}
+	end = ubrk_next(divide->breaker);
 	return end == UBRK_DONE ? -1 : end;
 }

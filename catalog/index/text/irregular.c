@@ -1,5 +1,6 @@
 #include "catalog/index/text/irregular.h"
 
+#include <stdbool.h>
 #include <string.h>
 
 #define WORD_BYTES_MAX 40
@@ -113,6 +114,19 @@ static uint32_t head_of(const char *word, size_t len)
 	return letters * UINT32_C(2654435761) >> 22;
 }
 
+/* Likewise of the two bytes before the end of a word. */
+static uint32_t tail_of(const char *end)
+{
+	const char last[] = {end[-2], end[-1], 0};
+
+	return head_of(last, 2);
+}
+
+static bool has_bit(const uint64_t *bits, uint32_t number)
+{
+	return (bits[number / 64] >> number % 64 & 1) != 0;
+}
+
 void catalog_index_irregular_open(const char *language,
 				  struct catalog_index_irregular *ret_irregular)
 {
@@ -128,6 +142,11 @@ void catalog_index_irregular_open(const char *language,
 
 		irregular.heads[head / 64] |= UINT64_C(1) << head % 64;
 	}
+	for (const char *at = irregular.endings + 1; *at != '\0'; at += strcspn(at, " ") + 1) {
+		uint32_t tail = tail_of(at + strcspn(at, ">"));
+
+		irregular.tails[tail / 64] |= UINT64_C(1) << tail % 64;
+	}
 	*ret_irregular = irregular;
 }
 
@@ -136,10 +155,9 @@ static const char *find_word(const struct catalog_index_irregular *irregular, co
 			     size_t len)
 {
 	char sought[WORD_BYTES_MAX + 2] = " ";
-	uint32_t head = head_of(word, len);
 	const char *found;
 
-	if ((irregular->heads[head / 64] >> head % 64 & 1) == 0)
+	if (!has_bit(irregular->heads, head_of(word, len)))
 		return NULL;
 	memcpy(sought + 1, word, len);
 	sought[len + 1] = '>';
@@ -174,7 +192,8 @@ size_t catalog_index_irregular_find(const struct catalog_index_irregular *irregu
 	if (word.len > WORD_BYTES_MAX || word.len < 3)
 		return 0;
 	base = find_word(irregular, bytes, word.len);
-	if (base == NULL && word.len >= ENDING_LEAST)
+	if (base == NULL && word.len >= ENDING_LEAST &&
+	    has_bit(irregular->tails, tail_of(bytes + word.len)))
 		base = find_ending(irregular->endings, bytes, word.len, &kept);
 	if (base == NULL)
 		return 0;

@@ -14,6 +14,7 @@
 struct catalog_index_irregular {
 	const char *words, *endings;
 	uint64_t heads[16]; /* beginnings and lengths of the words, as bits: few others are so */
+	uint64_t tails[16]; /* likewise the last two bytes of the endings */
 };
 
 /* Open those of a language (two letters); one that has none has no irregular word. */

@@ -91,22 +91,23 @@ static size_t find_end(struct catalog_span text, size_t start, struct catalog_in
 	return end;
 }
 
-bool catalog_index_run_find(struct catalog_span text, size_t *at, struct catalog_index_run *ret_run)
+size_t catalog_index_run_find(struct catalog_span text, size_t at,
+			      struct catalog_index_run *ret_run)
 {
-	while (*at < text.len) {
-		size_t start = *at, end;
+	while (at < text.len) {
+		size_t start = at, end;
 
 		if (text.bytes[start] == ' ') {
-			++*at;
+			at++;
 			continue;
 		}
-		end = find_end(text, start, ret_run, at);
+		end = find_end(text, start, ret_run, &at);
 		if (end > start) {
 			ret_run->bytes = (struct catalog_span){text.bytes + start, end - start};
 			ret_run->joins = !ret_run->dense && is_hyphen(text, end);
-			*at = end;
-			return true;
+			return end;
 		}
 	}
-	return false;
+	ret_run->bytes.len = 0;
+	return at;
 }

@@ -27,11 +27,12 @@ static inline size_t catalog_index_run_plain(const uint8_t *bytes)
 		(catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
 }
 
-/* Find the run that begins at *at or follows, and go behind it; false if there is none. */
-bool catalog_index_run_find(struct catalog_span text, size_t *at,
-			    struct catalog_index_run *ret_run);
+/* Find the run that begins at `at` or follows; it is empty if there is none.  Returns where it
+ * ends. */
+size_t catalog_index_run_find(struct catalog_span text, size_t at,
+			      struct catalog_index_run *ret_run);
 
-/* The same, without a call for short words in ASCII. */
+/* The same, without a call for short words in ASCII: go behind the run; false if there is none. */
 static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
 					  struct catalog_index_run *ret_run)
 {
@@ -47,7 +48,8 @@ static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
 			return true;
 		}
 	}
-	return catalog_index_run_find(text, at, ret_run);
+	*at = catalog_index_run_find(text, *at, ret_run);
+	return ret_run->bytes.len > 0;
 }
 
 #endif

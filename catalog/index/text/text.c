@@ -135,17 +135,21 @@ static void write_key(struct catalog_span word, size_t readable,
 {
 	static const uint8_t masks[2 * CATALOG_INDEX_KNOWN_BYTES] = {
 		[0 ... CATALOG_INDEX_KNOWN_BYTES - 1] = 0xff};
-	struct catalog_index_known_key mask, key = {{0}};
+	uint8_t padded[CATALOG_INDEX_KNOWN_BYTES];
 
-	assert(word.len <= sizeof key);
-	memcpy(&mask, masks + sizeof mask - word.len, sizeof mask);
-	if (readable >= sizeof key)
-		memcpy(&key, word.bytes, sizeof key);
-	else
-		memcpy(&key, word.bytes, word.len);
+	assert(word.len <= sizeof padded);
+	if (readable < sizeof padded) {
+		memset(padded, 0, sizeof padded);
+		word.bytes = memcpy(padded, word.bytes, word.len);
+	}
 #pragma GCC unroll 3
-	for (size_t i = 0; i < sizeof key / 8; i++)
-		ret_key->written[i] = lower_eight(key.written[i] & mask.written[i]);
+	for (size_t i = 0; i < sizeof padded; i += sizeof(uint64_t)) {
+		uint64_t eight, mask;
+
+		memcpy(&eight, word.bytes + i, sizeof eight);
+		memcpy(&mask, masks + sizeof padded - word.len + i, sizeof mask);
+		ret_key->written[i / sizeof eight] = lower_eight(eight & mask);
+	}
 }
 
 /* Find the next runs, from *at on, and have what is known of them fetched: to wait for each in turn
@@ -155,8 +159,9 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 {
 	struct coming *next = ret_comings;
 	size_t most = letters == UINT32_MAX ? AHEAD : 1; /* who wants some stops at the first */
+	size_t place = *at;
 
-	while (next < ret_comings + most && catalog_index_run_next(bytes, at, &next->run)) {
+	while (next < ret_comings + most && catalog_index_run_next(bytes, &place, &next->run)) {
 		struct catalog_span word = next->run.bytes;
 
 		if (letters != UINT32_MAX && next->run.ascii && word.bytes[0] > '9' &&
@@ -170,6 +175,7 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 		}
 		next++;
 	}
+	*at = place;
 	return (size_t)(next - ret_comings);
 }
 
