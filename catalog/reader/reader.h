@@ -57,6 +57,7 @@ struct catalog_reader_record {
 	const char *place; /* "record 17 (line 120)": where in the source, for people */
 	const char *id;    /* local id; NULL if it could not be made */
 	const struct catalog_value *listing;   /* borrowed; NULL if rejected or left out */
+	struct catalog_span encoded;           /* the listing as msgpack; borrowed */
 	const struct catalog_problem *problem; /* why rejected; NULL if not */
 	unsigned repairs;                      /* how many properties were repaired */
 	bool is_repeat;                        /* an earlier record said exactly the same */

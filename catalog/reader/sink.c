@@ -159,12 +159,9 @@ static int take_id(struct catalog_reader_sink *sink, const struct catalog_reader
 	char found[CATALOG_ID_BYTES_MAX + 160];
 	int r;
 
-	sink->bytes.len = 0;
-	r = catalog_value_encode(build->listing, &sink->bytes);
 	name_by_member(sink, build, id);
-	if (r == 0)
-		r = catalog_reader_files_take(sink->files, id, catalog_buffer_span(&sink->bytes),
-					      &here, &first);
+	r = catalog_reader_files_take(sink->files, id, catalog_buffer_span(&sink->bytes), &here,
+				      &first);
 	if (r == 0)
 		r = keep_owner(sink, build, id, &here);
 	if (r == -EEXIST) {
@@ -229,11 +226,20 @@ int catalog_reader_sink_next(struct catalog_reader_sink *sink)
 	return r;
 }
 
-/* Check a listing; one that we made is not rejected for a character that we cut. */
-static int check(const struct catalog_reader_build *build, struct catalog_problem *ret_problem)
+/* Check a listing.  It is not rejected for what can be left out, as catalog_reader_fit_listing()
+ * tells, nor one that we made for a character that we cut. */
+static int check(const struct catalog_reader_build *build, char *ret_left_out,
+		 struct catalog_problem *ret_problem)
 {
-	int r = catalog_listing_check(build->listing, ret_problem);
+	int r;
 
+	ret_left_out[0] = '\0';
+	if (catalog_listing_check(build->listing, NULL) == 0)
+		return 0;
+	r = catalog_reader_fit_listing(build->listing, ret_left_out);
+	if (r != 0)
+		return r;
+	r = catalog_listing_check(build->listing, ret_problem);
 	if (r == 0 || build->is_exact)
 		return r;
 	r = catalog_reader_fit_characters(build->listing);
@@ -256,9 +262,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		record.is_doubtful = build->hidden.is_doubtful;
 		return tell(sink, place, &record);
 	}
-	r = catalog_reader_fit_listing(build->listing, left_out);
-	if (r == 0)
-		r = check(build, &problem);
+	r = check(build, left_out, &problem);
 	if (r == 0 && record.id == NULL) {
 		snprintf(problem.path, sizeof problem.path, "/identifier");
 		snprintf(problem.found, sizeof problem.found, "nothing");
@@ -266,6 +270,9 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 			 "an identifier, landing page, distribution or title to name it by");
 		r = -EBADMSG;
 	}
+	sink->bytes.len = 0;
+	if (r == 0)
+		r = catalog_value_encode(build->listing, &sink->bytes);
 	if (r == 0)
 		r = take_id(sink, place, id, build, &problem, &record.is_taken);
 	if (r == -ENOMEM)
@@ -276,10 +283,12 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	if (r == 0 && left_out[0] != '\0')
 		note_shortened(sink, id, left_out,
 			       "left out, since a listing holds at most 255 KiB");
-	if (r < 0)
+	if (r < 0) {
 		record.problem = &problem;
-	else
+	} else {
 		record.listing = build->listing;
+		record.encoded = catalog_buffer_span(&sink->bytes);
+	}
 	return tell(sink, place, &record);
 }
 

@@ -357,14 +357,12 @@ static void drop_gathered(struct node_client *client)
 }
 
 /* Append {id, listing}.  Returns 0, -E2BIG if it would not fit a request, -ENOMEM. */
-static int append_item(struct gathered *items, const char *id, const struct catalog_value *listing)
+static int append_item(struct gathered *items, const char *id, struct catalog_span listing)
 {
 	struct catalog_buffer *frame = &items->frame;
 	int r = begin(items);
 	size_t before = frame->len;
 
-	if (r == 0)
-		r = catalog_listing_check_depth(listing);
 	if (r == 0)
 		r = catalog_pack_map(frame, 2);
 	if (r == 0)
@@ -374,7 +372,7 @@ static int append_item(struct gathered *items, const char *id, const struct cata
 	if (r == 0)
 		r = catalog_pack_text(frame, "listing");
 	if (r == 0)
-		r = catalog_value_encode(listing, frame);
+		r = catalog_buffer_append(frame, listing.bytes, listing.len);
 	/* A listing may be longer than allowed: that the node says better.  Much longer is ours. */
 	if (r == 0 && frame->len - before > NODE_CONTROL_REQUEST_MAX / 2)
 		r = -E2BIG;
@@ -390,7 +388,7 @@ static bool is_id(const char *id)
 	return catalog_utf8_check(id, strlen(id)) == 0 && catalog_id_check(id) == 0;
 }
 
-int node_client_put(struct node_client *client, const char *id, const struct catalog_value *listing,
+int node_client_put(struct node_client *client, const char *id, struct catalog_span listing,
 		    struct node_error *ret_error)
 {
 	int r;
@@ -402,7 +400,7 @@ int node_client_put(struct node_client *client, const char *id, const struct cat
 	}
 	r = append_item(&client->items, id, listing);
 	if (r == -E2BIG) {
-		report_rejected(client, id, "", "a listing that is too long or nested too deep",
+		report_rejected(client, id, "", "a listing that is too long",
 				"a listing of at most 255 KiB in all");
 		return node_client_reject(client, id, ret_error);
 	}

@@ -125,10 +125,12 @@ void catalog_reader_hidden_embargo(struct catalog_reader_hidden_flags *flags, co
 }
 
 /* What members mean, by their names without capitals, "_" and "-". */
+#define NAME_BYTES 24
+
 enum meaning { HIDDEN_IF_YES, HIDDEN_IF_NO, STATE, EMBARGO };
 
 static const struct row {
-	const char *name;
+	char name[NAME_BYTES];
 	enum meaning meaning;
 	enum catalog_reader_hidden reason;
 	bool is_plain; /* and not said of the data alone */
@@ -173,16 +175,15 @@ static const struct row {
 /* The row of a member; NULL if it says nothing of this. */
 static const struct row *find_row(const char *key)
 {
-	char name[24];
+	char name[NAME_BYTES];
 	size_t len = 0;
 
 	for (; *key != '\0' && len + 1 < sizeof name; key++)
 		if (*key != '_' && *key != '-' && *key != ' ')
-			name[len++] = *key;
+			name[len++] = (char)(*key >= 'A' && *key <= 'Z' ? *key | 0x20 : *key);
 	name[len] = '\0';
 	for (size_t i = 0; *key == '\0' && len > 1 && i < sizeof rows / sizeof *rows; i++)
-		if ((name[0] | 0x20) == rows[i].name[0] && (name[1] | 0x20) == rows[i].name[1] &&
-		    strcasecmp(name, rows[i].name) == 0)
+		if (memcmp(name, rows[i].name, 2) == 0 && strcmp(name, rows[i].name) == 0)
 			return &rows[i];
 	return NULL;
 }

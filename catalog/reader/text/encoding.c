@@ -142,7 +142,7 @@ static size_t look_at(struct look *look, const char *bytes, size_t len, bool is_
 		}
 		look->nuls[look->bytes % 4] += bytes[i] == '\0';
 		look->controls += bytes[i] > '\0' && bytes[i] < '\t';
-		for (int k = 0; k < used; k++)
+		for (int k = 0; look->word_at < SAMPLE_BYTES && k < used; k++)
 			sample_byte(look, (uint8_t)bytes[i + (size_t)k]);
 		look->bytes += (uint64_t)used;
 		i += (size_t)used;

@@ -67,6 +67,32 @@ static void test_ids_are_remembered_while_the_table_grows(void **state)
 	catalog_reader_sink_close(&sink);
 }
 
+static void test_a_listing_that_is_nested_too_deep_is_rejected(void **state)
+{
+	const struct catalog_reader_place place = {.name = "deep"};
+	struct catalog_value *inner = catalog_value_new_map(), *title = catalog_value_new_map();
+	struct catalog_reader_build build;
+	struct catalog_reader_sink sink;
+	struct seen seen = {0};
+
+	(void)state;
+	for (unsigned i = 0; i < CATALOG_VALUE_DEPTH_MAX; i++) {
+		struct catalog_value *outer = catalog_value_new_map();
+
+		assert_int_equal(catalog_value_set(outer, "in", inner), 0);
+		inner = outer;
+	}
+	catalog_reader_sink_init(&sink, each, &seen);
+	catalog_reader_build_init(&build, "und");
+	assert_int_equal(catalog_value_set(title, "und", catalog_value_new_string("Deep")), 0);
+	assert_int_equal(catalog_value_set(build.listing, "title", title), 0);
+	assert_int_equal(catalog_value_set(build.listing, "extra", inner), 0);
+	assert_int_equal(catalog_reader_sink_put(&sink, &place, "deep", &build), 0);
+	assert_int_equal(seen.rejected, 1);
+	assert_non_null(strstr(seen.problem, "nested at most 20 deep"));
+	catalog_reader_sink_close(&sink);
+}
+
 static void test_a_rejected_record_takes_no_id(void **state)
 {
 	struct catalog_reader_sink sink;
@@ -137,6 +163,7 @@ static void test_long_words_are_cut_at_a_character(void **state)
 
 TEST_MAIN("catalog/reader_sink", cmocka_unit_test(test_ids_are_remembered_while_the_table_grows),
 	  cmocka_unit_test(test_a_rejected_record_takes_no_id),
+	  cmocka_unit_test(test_a_listing_that_is_nested_too_deep_is_rejected),
 	  cmocka_unit_test(test_half_a_character_rejects_no_record),
 	  cmocka_unit_test(test_more_records_than_the_limit_are_refused),
 	  cmocka_unit_test(test_long_words_are_cut_at_a_character))

@@ -105,7 +105,7 @@ static int pass_on(struct run *run, const struct catalog_reader_record *record)
 	int r = 0;
 
 	if (record->listing != NULL)
-		return node_client_put(run->client, id, record->listing, &run->error);
+		return node_client_put(run->client, id, record->encoded, &run->error);
 	if (id == NULL)
 		return 0;
 	/* What may be public is neither published nor withdrawn. */
