@@ -12,9 +12,12 @@
 
 #include "catalog/index/text/text.h"
 
+#define CHARACTERS_MAX CATALOG_INDEX_TEXT_WORD_BYTES_MAX
+
 struct word {
 	uint32_t letters;        /* a bit for each, some of which share one */
 	uint32_t count;          /* of documents */
+	uint32_t at;             /* of its bytes */
 	uint8_t len, characters; /* len is in bytes */
 };
 
@@ -23,7 +26,8 @@ struct part {
 	uint32_t segment;
 	uint32_t terms; /* that were looked at */
 	bool whole;
-	struct word *words;
+	struct word *words;                  /* those of fewer characters first */
+	uint32_t starts[CHARACTERS_MAX + 2]; /* of those that have so many */
 	size_t count, room;
 	struct catalog_buffer bytes; /* of the words, one after the other */
 };
@@ -92,8 +96,30 @@ static int add_word(struct part *part, struct catalog_span bytes, uint32_t count
 		part->room = room;
 	}
 	part->words[part->count] = describe(bytes);
+	part->words[part->count].at = (uint32_t)part->bytes.len;
 	part->words[part->count++].count = count;
 	return catalog_buffer_append(&part->bytes, bytes.bytes, bytes.len);
+}
+
+/* Put words of one length together; among them their order stays. */
+static int sort_words(struct part *part)
+{
+	struct word *sorted = calloc(part->count + 1, sizeof *sorted);
+	uint32_t next[CHARACTERS_MAX + 2];
+
+	if (sorted == NULL)
+		return -ENOMEM;
+	for (size_t i = 0; i < part->count; i++)
+		part->starts[part->words[i].characters + 1]++;
+	for (size_t i = 1; i < CHARACTERS_MAX + 2; i++)
+		part->starts[i] += part->starts[i - 1];
+	memcpy(next, part->starts, sizeof next);
+	for (size_t i = 0; i < part->count; i++)
+		sorted[next[part->words[i].characters]++] = part->words[i];
+	free(part->words);
+	part->words = sorted;
+	part->room = part->count;
+	return 0;
 }
 
 /* Read the words of a segment, among at most so many terms. */
@@ -116,7 +142,7 @@ static int read_part(struct catalog_cursor *cursor, uint32_t terms_max, struct p
 	}
 	catalog_index_terms_end(&reader);
 	part->whole = r == -ENOENT;
-	return r == -ENOENT ? 0 : r;
+	return r == 0 || r == -ENOENT ? sort_words(part) : r;
 }
 
 /* Take over the part of a segment that was read before, if it is enough. */
@@ -189,26 +215,35 @@ void catalog_index_lexicon_leave(struct catalog_index_lexicon *lexicon)
 
 /* --- going through it --------------------------------------------------------------------- */
 
+/* Whether there are at most so many bits. */
+static bool has_few(uint32_t bits, unsigned most)
+{
+	for (unsigned n = 0; n < most; n++)
+		bits &= bits - 1;
+	return bits == 0;
+}
+
 void catalog_index_lexicon_near(const struct catalog_index_lexicon *lexicon,
 				struct catalog_span word, unsigned edits,
 				void (*each)(void *arg, struct catalog_span word, uint64_t count),
 				void *arg)
 {
 	const struct word asked = describe(word);
+	size_t least = asked.characters > edits ? asked.characters - edits : 0;
+	size_t most = asked.characters + edits < CHARACTERS_MAX ? asked.characters + edits
+								: CHARACTERS_MAX;
 
-	for (size_t i = 0; i < lexicon->count; i++) {
+	for (size_t i = 0; least <= most && i < lexicon->count; i++) {
 		const struct part *part = &lexicon->parts[i];
-		const uint8_t *bytes = part->bytes.bytes;
 
-		for (size_t k = 0; k < part->count; bytes += part->words[k++].len) {
+		for (size_t k = part->starts[least]; k < part->starts[most + 1]; k++) {
 			const struct word *own = &part->words[k];
-			uint32_t differ = own->letters ^ asked.letters;
 
-			for (unsigned n = 0; n < 2 * edits; n++)
-				differ &= differ - 1;
-			if (differ == 0 && own->characters <= asked.characters + edits &&
-			    asked.characters <= own->characters + edits)
-				each(arg, (struct catalog_span){bytes, own->len}, own->count);
+			if (has_few(own->letters & ~asked.letters, edits) &&
+			    has_few(asked.letters & ~own->letters, edits))
+				each(arg,
+				     (struct catalog_span){part->bytes.bytes + own->at, own->len},
+				     own->count);
 		}
 	}
 }

@@ -32,7 +32,7 @@ int catalog_index_lexicon_enter(struct catalog_index_lexicon *lexicon,
 void catalog_index_lexicon_leave(struct catalog_index_lexicon *lexicon);
 
 /* Give each word that may be at most so many edits from one: all that are, and some others.  By
- * segment, the newest first, and in order; count is of its documents in the segment. */
+ * segment, the newest first, and by length; count is of its documents in the segment. */
 void catalog_index_lexicon_near(const struct catalog_index_lexicon *lexicon,
 				struct catalog_span word, unsigned edits,
 				void (*each)(void *arg, struct catalog_span word, uint64_t count),

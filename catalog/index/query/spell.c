@@ -97,9 +97,14 @@ static unsigned edits_to(struct distance *distance, struct catalog_span other, u
 
 static bool is_better(const struct catalog_index_spelled *a, const struct catalog_index_spelled *b)
 {
+	int order;
+
 	if (a->edits != b->edits)
 		return a->edits < b->edits;
-	return a->count > b->count;
+	if (a->count != b->count)
+		return a->count > b->count;
+	order = memcmp(a->bytes, b->bytes, a->len < b->len ? a->len : b->len);
+	return order != 0 ? order < 0 : a->len < b->len;
 }
 
 /* Keep a word among the best; of one that is there already the count grows. */
