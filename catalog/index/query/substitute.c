@@ -90,25 +90,50 @@ static int each_stemmed(void *arg, struct catalog_span term, uint32_t count)
 
 /* --- wholes ------------------------------------------------------------------------------- */
 
-/* Append the slots of a window as postings that are all worth the same.  block has those that do
- * not yet fill one. */
-static int take_window(const struct catalog_index_plain *plain, uint32_t window,
-		       struct catalog_index_block *block, uint32_t *base,
-		       struct catalog_buffer *body)
-{
-	uint64_t bits[WINDOW_WORDS] = {0};
-	int r = catalog_index_list_plain_bits(plain, window, bits) ? 0 : -EIO;
+/* Postings in the making that are all worth the same. */
+struct whole {
+	struct catalog_index_block block; /* those that do not yet fill one */
+	uint32_t base;
+	struct catalog_buffer body;
+};
 
-	for (uint32_t i = 0; i < WINDOW_WORDS; i++)
-		for (uint64_t left = bits[i]; r == 0 && left != 0; left &= left - 1) {
-			block->slots[block->count++] =
-				window * WINDOW + i * 64 + (uint32_t)__builtin_ctzll(left);
-			if (block->count < BLOCK)
-				continue;
-			r = catalog_index_list_pack(body, block, *base);
-			*base = block->slots[BLOCK - 1] + 1;
-			block->count = 0;
-		}
+static int take_slot(struct whole *whole, uint32_t slot)
+{
+	int r;
+
+	whole->block.slots[whole->block.count++] = slot;
+	if (whole->block.count < BLOCK)
+		return 0;
+	r = catalog_index_list_pack(&whole->body, &whole->block, whole->base);
+	whole->base = slot + 1;
+	whole->block.count = 0;
+	return r;
+}
+
+static int take_few(struct whole *whole, const struct catalog_index_plain *plain)
+{
+	uint32_t slots[CATALOG_INDEX_LIST_FEW_MAX];
+	int r = catalog_index_list_plain_few(plain, slots) ? 0 : -EIO;
+
+	for (uint32_t i = 0; r == 0 && i < plain->count; i++)
+		r = take_slot(whole, slots[i]);
+	return r;
+}
+
+static int take_windows(struct whole *whole, const struct catalog_index_plain *plain)
+{
+	int r = 0;
+
+	for (uint32_t w = catalog_index_list_plain_window(plain, 0); r == 0 && w != UINT32_MAX;
+	     w = catalog_index_list_plain_window(plain, w + 1)) {
+		uint64_t bits[WINDOW_WORDS] = {0};
+
+		r = catalog_index_list_plain_bits(plain, w, bits) ? 0 : -EIO;
+		for (uint32_t i = 0; i < WINDOW_WORDS; i++)
+			for (uint64_t left = bits[i]; r == 0 && left != 0; left &= left - 1)
+				r = take_slot(whole, w * WINDOW + i * 64 +
+							     (uint32_t)__builtin_ctzll(left));
+	}
 	return r;
 }
 
@@ -123,25 +148,25 @@ static int add_whole(struct finder *finder, const struct catalog_index_list *lis
 		.term = finder->term,
 		.form = FORMS - 1,
 		.languages = UINT32_MAX};
-	struct catalog_index_block block = {.count = 0};
+	struct whole whole = {.base = 0};
 	struct catalog_index_plain plain;
-	struct catalog_buffer body = {0};
-	uint32_t base = 0;
 	int r = catalog_index_walk_plain(finder->cursor, finder->segment, list, &plain);
 
-	memset(block.impacts, catalog_index_impact_of(once, words), sizeof block.impacts);
-	memset(block.fields, (1u << CATALOG_INDEX_FIELD_COUNT) - 1, sizeof block.fields);
-	for (uint32_t w = r == 0 ? catalog_index_list_plain_window(&plain, 0) : UINT32_MAX;
-	     r == 0 && w != UINT32_MAX; w = catalog_index_list_plain_window(&plain, w + 1))
-		r = take_window(&plain, w, &block, &base, &body);
-	if (r == 0 && block.count > 0)
-		r = catalog_index_list_pack(&body, &block, base);
-	found.list.body = catalog_buffer_span(&body);
-	found.made = body.bytes;
+	memset(whole.block.impacts, catalog_index_impact_of(once, words),
+	       sizeof whole.block.impacts);
+	memset(whole.block.fields, (1u << CATALOG_INDEX_FIELD_COUNT) - 1,
+	       sizeof whole.block.fields);
+	if (r == 0)
+		r = plain.count <= CATALOG_INDEX_LIST_FEW_MAX ? take_few(&whole, &plain)
+							      : take_windows(&whole, &plain);
+	if (r == 0 && whole.block.count > 0)
+		r = catalog_index_list_pack(&whole.body, &whole.block, whole.base);
+	found.list.body = catalog_buffer_span(&whole.body);
+	found.made = whole.body.bytes;
 	if (r == 0)
 		r = append(finder->substitutes, &found);
 	if (r != 0)
-		catalog_buffer_close(&body);
+		catalog_buffer_close(&whole.body);
 	return r;
 }
 
