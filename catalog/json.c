@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/plain.h"
+
 #define INDENT_SPACES 2
 
 static int put(struct catalog_buffer *buffer, const char *text)
@@ -34,47 +36,12 @@ static const char *escape_of(unsigned char byte, char room[8])
 	return room;
 }
 
-/* Bytes equal to one, as the highest bit of each; others above the first may be wrong. */
-static uint64_t equal_to(uint64_t bytes, unsigned char byte)
-{
-	static const uint64_t ones = UINT64_C(0x0101010101010101);
-	uint64_t other = bytes ^ ones * byte;
-
-	return (other - ones) & ~other;
-}
-
-/* Whether some of eight bytes do not stand for themselves. */
-static bool has_other(uint64_t eight)
-{
-	static const uint64_t spaces = UINT64_C(0x2020202020202020);
-	static const uint64_t highs = UINT64_C(0x8080808080808080);
-
-	return ((((eight - spaces) & ~eight) | equal_to(eight, '"') | equal_to(eight, '\\') |
-		 equal_to(eight, 0x7f)) &
-		highs) != 0;
-}
-
-/* How many bytes stand for themselves before the first that does not; eight at a time. */
+/* How many bytes stand for themselves before the first that does not. */
 static size_t plain_len(const char *text, size_t len)
 {
-	uint64_t eight;
-	size_t i = 0;
-	char room[8];
+	static const struct catalog_plain plain = {{'"', '\\', 0x7f, 0x7f}, .below = ' '};
 
-	for (; len - i >= sizeof eight; i += sizeof eight) {
-		memcpy(&eight, text + i, sizeof eight);
-		if (has_other(eight))
-			break;
-	}
-	if (i < len && len - i < sizeof eight) {
-		eight = UINT64_C(0x2020202020202020);
-		memcpy(&eight, text + i, len - i);
-		if (!has_other(eight))
-			return len;
-	}
-	while (i < len && escape_of((unsigned char)text[i], room) == NULL)
-		i++;
-	return i;
+	return catalog_plain_len(text, len, &plain);
 }
 
 static int write_string(const char *text, size_t len, struct catalog_buffer *buffer)
