@@ -15,7 +15,6 @@
 
 #define WORD_BYTES   40
 #define TEXT_MAX     200  /* a longer text around a name has more to say */
-#define SHORT_MAX    3    /* letters of a word whose full stop ends no sentence: "Inc." */
 #define SENTENCE_MAX 1000 /* around an address */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -294,49 +293,74 @@ static size_t mark_len(const char *text, size_t len)
 	return 0;
 }
 
-/* Whether a word may be one of a holder's name, or a year. */
-static bool is_of_holder(const char *word)
+/* Find the word that begins at *at or follows, and go behind it; false if there is none.  It is ""
+ * in small letters if it is too long for a word. */
+static bool next_word(const char **at, char ret_word[WORD_BYTES], char ret_lower[WORD_BYTES])
 {
-	static const char joining[] =
-		"of the and for by c contributors authors der des und für e v "
-		"de du la le d l et del y da do di van";
-	static const char terms[] = "cc licence license lizenz licencia licença licenza rights "
-				    "required registration proprietary protected";
-	struct catalog_licence licence;
-	char lower[WORD_BYTES];
+	size_t len = 0;
 
-	if (catalog_lower_write(word, lower, sizeof lower) == 0 ||
-	    catalog_among_words(lower, terms))
-		return false;
-	return catalog_among_words(lower, joining) ||
-	       (is_name(word) && is_plain(word, 0) &&
-		catalog_licence_read(word, strlen(word), &licence) != 0);
+	while (**at != '\0' && (!is_letter((unsigned char)**at) || sign_len(*at) > 0))
+		*at += sign_len(*at) > 0 ? sign_len(*at) : 1;
+	while (is_letter((unsigned char)(*at)[len]) && sign_len(*at + len) == 0)
+		len++;
+	(void)snprintf(ret_word, WORD_BYTES, "%.*s", len < WORD_BYTES ? (int)len : 0, *at);
+	(void)catalog_lower_write(ret_word, ret_lower, WORD_BYTES); /* "" then, too */
+	*at += len;
+	return len > 0;
 }
 
-bool catalog_licence_text_is_notice(const char *text, size_t len)
+/* Whether a word of a notice names nobody: a year, a legal form, what joins names. */
+static bool is_filler(const char *lower)
 {
-	char copy[TEXT_MAX + 1];
-	bool has_ended = false; /* the sentence */
+	static const char fillers[] =
+		"of the and by c contributors authors der des und für e v de du "
+		"la le d l et del y da do di van inc ltd gmbh ltda";
 
-	if (len > TEXT_MAX || mark_len(text, len) == 0)
+	return (strlen(lower) == 4 && strspn(lower, "0123456789") == 4) ||
+	       catalog_among_words(lower, fillers);
+}
+
+static bool has_word(const char *text, const char *sought)
+{
+	char word[WORD_BYTES], lower[WORD_BYTES];
+
+	while (next_word(&text, word, lower))
+		if (lower[0] != '\0' && strcmp(lower, sought) == 0)
+			return true;
+	return false;
+}
+
+bool catalog_licence_text_is_notice_of(const char *text, const char *holder)
+{
+	size_t mark = mark_len(text, strlen(text));
+	char word[WORD_BYTES], lower[WORD_BYTES];
+
+	if (mark == 0 || strlen(text) > TEXT_MAX || strlen(holder) > TEXT_MAX)
 		return false;
-	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* it fits */
-	for (const char *at = copy + mark_len(text, len); *at != '\0';) {
-		char word[WORD_BYTES];
-		size_t own = 0;
-
-		while (is_letter((unsigned char)at[own]) && sign_len(at + own) == 0)
-			own++;
-		if (own == 0) {
-			at += sign_len(at) > 0 ? sign_len(at) : 1;
-			continue;
-		}
-		(void)snprintf(word, sizeof word, "%.*s", (int)own, at); /* if cut, it is refused */
-		if (has_ended || own >= sizeof word || !is_of_holder(word))
+	for (text += mark; next_word(&text, word, lower);)
+		if (!is_filler(lower) && !has_word(holder, lower))
 			return false;
-		has_ended = own > SHORT_MAX && !isdigit((unsigned char)*at) && at[own] == '.' &&
-			    at[own + 1] == ' ';
-		at += own;
+	return true;
+}
+
+/* Whether a text is a notice that grants nothing, whoever it names. */
+static bool is_notice(const char *text, size_t len)
+{
+	static const char grants[] = "cc commons licence license licensed lizenz licencia licença "
+				     "licenza rights free open domain except unless";
+	char copy[TEXT_MAX + 1], word[WORD_BYTES], lower[WORD_BYTES];
+	size_t mark = mark_len(text, len);
+
+	if (mark == 0)
+		return false;
+	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* the caller's limit */
+	for (const char *at = copy + mark; next_word(&at, word, lower);) {
+		bool is_caseless = (unsigned char)word[0] > 0xc3; /* or of another alphabet */
+
+		if (catalog_among_words(lower, grants) ||
+		    !(is_name(word) || is_caseless || is_filler(lower) ||
+		      strcmp(lower, "for") == 0))
+			return false;
 	}
 	return true;
 }
@@ -358,10 +382,8 @@ static int read_reserved(const char *text, size_t len, struct catalog_licence *r
 
 		if (text[at - 1] != ' ')
 			continue;
-		if (is_first ? is_reservation(rest, len - at, &licence) &&
-				       catalog_licence_text_is_notice(text, at)
-			     : catalog_licence_text_is_notice(rest, len - at) &&
-				       is_reservation(text, at, &licence)) {
+		if (is_first ? is_reservation(rest, len - at, &licence) && is_notice(text, at)
+			     : is_notice(rest, len - at) && is_reservation(text, at, &licence)) {
 			*ret_licence = licence;
 			return 0;
 		}

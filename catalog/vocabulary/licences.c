@@ -120,6 +120,7 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "Licence Ouverte version 2.0|Licence Ouverte v2.0|Licence Ouverte 2.0|"
 	 "Licence Ouverte v2.0 (Etalab)|Licence Ouverte (Etalab)|Etalab Open Licence V 2.0|"
 	 "Etalab Open License 2.0|Etalab Open Licence|Open Licence (Etalab)|Open Licence 2.0|"
+	 "Open Licence (Licence Ouverte)|Licence Ouverte (Open Licence)|"
 	 "etalab.gouv.fr/wp-content/uploads/2014/05/Licence_Ouverte.pdf|"
 	 "etalab.gouv.fr/wp-content/uploads/2017/04/ETALAB-Licence-Ouverte-v2.0.pdf|"
 	 "github.com/etalab/licence-ouverte/blob/master/LO.md"},

@@ -151,8 +151,24 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 		}
 }
 
-/* Whether all that a file states is whose copyright it is, which holds under any licence. */
-static bool has_only_notices(const struct catalog_value *file, const struct catalog_use_stated *own)
+/* Whether a text is the copyright notice of a publisher or a creator. */
+static bool is_notice_of(const char *text, const struct catalog_value *agent)
+{
+	const struct catalog_value *names = catalog_value_get(agent, "name");
+
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
+
+		if (name != NULL && catalog_licence_text_is_notice_of(text, name))
+			return true;
+	}
+	return false;
+}
+
+/* Whether all that a file states is that the copyright is of those who have licensed the dataset.
+ */
+static bool has_only_notices(const struct catalog_value *listing, const struct catalog_value *file,
+			     const struct catalog_use_stated *own)
 {
 	const struct catalog_value *rights = catalog_value_get(file, "rights");
 
@@ -162,7 +178,9 @@ static bool has_only_notices(const struct catalog_value *file, const struct cata
 	for (size_t i = 0; i < catalog_value_count(rights); i++) {
 		const char *text = catalog_value_text(catalog_value_at(rights, i, NULL));
 
-		if (text == NULL || !catalog_licence_text_is_notice(text, strlen(text)))
+		if (text == NULL || (!is_notice_of(text, catalog_value_get(listing, "publisher")) &&
+				     !is_notice_of(text, catalog_value_first(catalog_value_get(
+								 listing, "creator")))))
 			return false;
 	}
 	return true;
@@ -183,7 +201,7 @@ static void read_licences(const struct catalog_value *listing,
 		struct catalog_use_stated own = licence_of(memory, file);
 		size_t before = ret_all->count;
 
-		if (general.text != NULL && has_only_notices(file, &own))
+		if (general.text != NULL && has_only_notices(listing, file, &own))
 			own.text = NULL;
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);

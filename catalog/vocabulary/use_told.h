@@ -20,8 +20,9 @@ struct catalog_use_told {
 	char reason[CATALOG_USE_TOLD_REASON_BYTES];   /* a sentence */
 	char url[CATALOG_USE_TOLD_URL_BYTES];         /* of the deciding licence or policy, or "" */
 	char licence[CATALOG_USE_TOLD_LICENCE_BYTES]; /* names between commas, or "" */
-	/* The reason again, for who says it in another language or acts by it: a word (docs/http.md
-	 * lists them), and what decided: licences, terms of its own, a rule; "": nothing more. */
+	/* The reason again, for whoever says it in another language or acts by it: a word
+	 * (docs/http.md lists them), and what decided: licences, terms of its own, a rule; "":
+	 * nothing more. */
 	const char *why;
 	char by[CATALOG_USE_TOLD_REASON_BYTES];
 };

@@ -26,6 +26,11 @@ static struct catalog_value *read_listing(const char *text)
 
 #define CC_BY "'https://creativecommons.org/licenses/by/4.0/'"
 
+#define OF_ACME(rights)                                                                            \
+	"{'license':" CC_BY                                                                        \
+	",'publisher':{'name':{'en':'Acme Research'}},'distribution':[{'rights':{'en':'" rights    \
+	"'}}]}"
+
 static void test_a_listing_says_whether_it_may_be_used(void **state)
 {
 	static const struct {
@@ -86,6 +91,10 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		 "no", NULL, NULL, NULL},
 		{"{'license':'Tous droits réservés. © Ville de Lyon'}", NULL, "no", NULL, NULL,
 		 NULL},
+		{"{'license':'© Ministry of Education. All rights reserved.'}", NULL, "no", NULL,
+		 NULL, NULL},
+		{"{'license':'© 衛生局. All rights reserved.'}", NULL, "no", NULL, NULL, NULL},
+		{"{'license':'Open Licence (Licence Ouverte)'}", NULL, "source", NULL, NULL, NULL},
 		{"{'license':'© Acme. Some rights reserved.'}", NULL, "ask", NULL, NULL, NULL},
 		{"{'license':'© Acme, CC BY 4.0. All rights reserved.'}", NULL, "ask", NULL, NULL,
 		 NULL},
@@ -192,26 +201,25 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		 NULL, NULL, NULL},
 		{"{'license':'CC BY-NC 4.0','distribution':[{'rights':{'en':'Public domain'}}]}",
 		 NULL, "noncommercial", NULL, NULL, NULL},
-		/* Whose a file is says nothing of its terms. */
-		{"{'license':" CC_BY ",'distribution':[{'rights':{'en':'© Acme'}}]}", NULL,
-		 "source", NULL,
+		/* That a file is the publisher's says nothing of its terms. */
+		{OF_ACME("© Acme"), NULL, "source", NULL,
 		 "CC BY 4.0 permits it if you name the source and say what you changed.", NULL},
-		{"{'rights':{'en':'CC BY 4.0'},'distribution':[{'rights':{'en':'Copyright "
-		 "2019-2021 Ministry of Health (MoH)'}}]}",
+		{OF_ACME("Copyright 2019-2021 ACME Research, Inc."), NULL, "source", NULL, NULL,
+		 NULL},
+		{"{'rights':{'en':'CC BY 4.0'},'creator':[{'name':{'zh':'衛生局'}}],"
+		 "'distribution':[{'rights':{'zh':'© 2020 衛生局'}}]}",
 		 NULL, "source", NULL, NULL, NULL},
-		{"{'license':" CC_BY
-		 ",'distribution':[{'rights':{'de':'© GeoBasis-DE / BKG 2020'}}]}",
-		 NULL, "source", NULL, NULL, NULL},
+		{OF_ACME("© Another Firm"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© 2020 Acme, Derechos Reservados"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© 2020 Acme Ltd. Redistribution Forbidden"), NULL, "ask", NULL, NULL,
+		 NULL},
+		{OF_ACME("© Acme, Nutzung Kostenpflichtig"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme - For Research"), NULL, "ask", NULL, NULL, NULL},
 		{"{'distribution':[{'rights':{'en':'© Acme'}}]}", NULL, "ask", NULL, NULL, NULL},
-		{"{'license':" CC_BY
-		 ",'distribution':[{'rights':{'en':'© Acme. All rights reserved.'}}]}",
-		 NULL, "ask", NULL, NULL, NULL},
-		{"{'license':" CC_BY ",'distribution':[{'rights':{'en':'© Acme, Members Only'}}]}",
-		 NULL, "ask", NULL, NULL, NULL},
-		{"{'license':" CC_BY ",'distribution':[{'rights':{'en':'© Acme. Ask First'}}]}",
-		 NULL, "ask", NULL, NULL, NULL},
-		{"{'license':" CC_BY ",'distribution':[{'rights':{'en':'© Acme, ask us first'}}]}",
-		 NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme. All rights reserved."), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme, Members Only"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme. Ask First"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme, ask us first"), NULL, "ask", NULL, NULL, NULL},
 		{"{'license':'CC0','distribution':[{'rights':{'en':'© Acme, CC BY 4.0'}}]}", NULL,
 		 "ask", NULL, NULL, NULL},
 		{"{'license':'CC0','distribution':[{'rights':{'en':'© Acme (MIT)'}}]}", NULL, "ask",
