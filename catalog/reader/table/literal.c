@@ -3,9 +3,12 @@
 #include <errno.h>
 #include <string.h>
 
+#include <unicode/uchar.h>
+
 #include "catalog/json.h"
 #include "catalog/reader/build/build.h"
 #include "catalog/reader/table/header/property.h"
+#include "catalog/utf8.h"
 
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define LETTERS  "abcdefghijklmnopqrstuvwxyz" CAPITALS
@@ -179,11 +182,42 @@ static bool are_initials(const char *text, size_t len)
 	return len > 0 && at >= len;
 }
 
+/* Whether text[0..len) is one word as a name is written: a capital, and small letters too. */
+static bool is_one_name(const char *text, size_t len)
+{
+	bool has_small = false;
+
+	for (size_t at = 0; at < len;) {
+		uint32_t character;
+		int used = catalog_utf8_next(text + at, len - at, &character);
+
+		if (used < 0 || (at == 0 && !u_isupper((UChar32)character)) ||
+		    (character < 0x80 && strchr(LETTERS "'-", (int)character) == NULL))
+			return false;
+		has_small = has_small || u_islower((UChar32)character);
+		at += (size_t)used;
+	}
+	return has_small;
+}
+
+/* Whether a text has a ";" that ends no reference of HTML, as in "&amp;". */
+static bool has_semicolon(const char *text)
+{
+	for (const char *at = text; (at = strchr(at, ';')) != NULL; at++) {
+		const char *name = at;
+
+		while (name > text && strchr(LETTERS "#0123456789", name[-1]) != NULL)
+			name--;
+		if (name == text || name[-1] != '&')
+			return true;
+	}
+	return false;
+}
+
 bool catalog_reader_literal_has_inverted_names(const char *text)
 {
-	size_t count = 0, words = 0; /* parts; those of one word that is no abbreviation */
+	size_t count = 0, names = 0, initials = 0; /* parts; of these kinds */
 	struct catalog_value *list = NULL;
-	bool has_initials = false;
 	int r;
 
 	if (*text != '[' || text[strlen(text) - 1] != ']' || strpbrk(text + 1, "[\"{") != NULL ||
@@ -193,15 +227,15 @@ bool catalog_reader_literal_has_inverted_names(const char *text)
 	catalog_value_free(list);
 	if (r == 0 || r == -ENOMEM) /* who reads the list meets the latter again */
 		return false;
-	if (strchr(text, ';') != NULL)
+	if (has_semicolon(text))
 		return true;
 	for (size_t len; *text != ']'; text += len, count++) {
 		text += 1 + strspn(text + 1, " ");
 		len = strcspn(text, ",]");
-		has_initials = has_initials || are_initials(text, len);
-		words += memchr(text, ' ', len) == NULL && strspn(text, CAPITALS) < len;
+		initials += count % 2 == 1 && are_initials(text, len);
+		names += is_one_name(text, len);
 	}
-	return has_initials || (words == count && count % 2 == 0);
+	return count == 2 * initials || (count == 2 && names == 2);
 }
 
 struct catalog_value *catalog_reader_literal_named(const struct catalog_value *map,
