@@ -52,7 +52,8 @@ int catalog_words_parts_is_piece(const struct catalog_words_table *table, const 
 	     i++) {
 		struct catalog_words_phrase phrase;
 
-		if (catalog_words_phrase_join(words + i, 2, &phrase) == 0 && !words[i].is_small &&
+		if (words[i + 1].is_joined &&
+		    catalog_words_phrase_join(words + i, 2, &phrase) == 0 && !words[i].is_small &&
 		    !words[i + 1].is_small)
 			r = is_known(table, language, &phrase, ret_is);
 	}

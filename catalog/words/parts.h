@@ -14,8 +14,8 @@ int catalog_words_parts_split(const struct catalog_words_table *table,
 			      struct catalog_index_text *text, const char *language,
 			      const char *word, struct catalog_words_word ret_parts[2]);
 
-/* Whether the nth of words[0..count) is a letter or two that make a phrase of a table with
- * a neighbour, and so are no word of their own: "Wi-Fi", "x ray".  Returns 0, -EBADMSG. */
+/* Whether the nth of words[0..count) is a letter or two that a hyphen joins into a phrase of a
+ * table, and so no word of its own: "Wi-Fi", "x-ray".  Returns 0, -EBADMSG. */
 int catalog_words_parts_is_piece(const struct catalog_words_table *table, const char *language,
 				 const struct catalog_words_word *words, size_t count, size_t nth,
 				 bool *ret_is);

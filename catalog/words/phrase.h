@@ -17,6 +17,7 @@ struct catalog_words_word {
 	char form[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]; /* folded */
 	char stem[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]; /* the form where there is no other */
 	bool is_small, is_dense;                          /* "the"; of a script without spaces */
+	bool is_joined; /* in a question: to the word before, by a hyphen */
 };
 
 struct catalog_words_phrase {

@@ -85,6 +85,16 @@ static int read_word(struct catalog_index_text *text, const struct catalog_index
 	return r;
 }
 
+/* Whether nothing but a hyphen was typed between two words, which may be parts of one text. */
+static bool are_joined(const struct catalog_index_leaf *first,
+		       const struct catalog_index_leaf *next)
+{
+	const char *end = first->text + first->text_len;
+
+	return next->text == first->text ||
+	       ((uintptr_t)next->text == (uintptr_t)end + 1 && *end == '-');
+}
+
 /* Find the words, and the language that they are in. */
 static int read_question(struct catalog_words_widen *widen, struct catalog_index_text *text,
 			 struct catalog_index_plan *plan, struct words *words)
@@ -106,6 +116,8 @@ static int read_question(struct catalog_words_widen *widen, struct catalog_index
 	for (size_t i = 0; r == 0 && i < words->count; i++) {
 		r = read_word(text, plan, leaf_of(plan, words, i), question->language,
 			      &question->words[i], &widen->typed[i]);
+		question->words[i].is_joined =
+			i > 0 && are_joined(leaf_of(plan, words, i - 1), leaf_of(plan, words, i));
 		if (r == 0 && leaf_of(plan, words, i)->small)
 			question->words[i].is_small =
 				question->words[i].is_small ||

@@ -403,5 +403,9 @@ printf '%s\t%s\n' Wi-Fi 'réseau sans fil' >wifi-eng-fra.tsv
 expect 0 fedcat dictionary add wifi-eng-deu.tsv wifi-eng-fra.tsv
 others "fr-net" Wi-Fi --lang en
 others "de-state" WI --lang en
+printf '%s\t%s\n' 'WI lake' 'lac du Wisconsin' >lake-eng-fra.tsv
+expect 0 fedcat dictionary add lake-eng-fra.tsv
+expect 0 fedcat search WI lake --lang en --json
+jq -e 'tostring | test("\"wisconsin\""; "i")' out >/dev/null || fail "WI is not translated beside a word: $(cat out)"
 expect 0 fedcat search Wi-Fi --language de --lang en --json
 [ "$(jq -c '[.hits, .searched]' out)" = '[[],[]]' ] || fail "Wi-Fi in German: $(cat out)"
