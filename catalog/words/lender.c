@@ -119,6 +119,16 @@ int catalog_words_lender_borrow(struct catalog_words_lender *lender,
 	return r;
 }
 
+uint64_t catalog_words_lender_stamp(const struct catalog_words_lender *lender)
+{
+	struct stat file;
+
+	if (stat(lender->path, &file) != 0)
+		return 0;
+	return file.st_ino + (uint64_t)file.st_mtim.tv_sec * 1000000000 +
+	       (uint64_t)file.st_mtim.tv_nsec;
+}
+
 void catalog_words_lender_give_back(struct catalog_words_lender *lender,
 				    struct catalog_words_table *table)
 {

@@ -23,4 +23,7 @@ int catalog_words_lender_borrow(struct catalog_words_lender *lender,
 void catalog_words_lender_give_back(struct catalog_words_lender *lender,
 				    struct catalog_words_table *table); /* NULL is allowed */
 
+/* A number that changes when another file takes the table's place; 0 while there is none. */
+uint64_t catalog_words_lender_stamp(const struct catalog_words_lender *lender);
+
 #endif

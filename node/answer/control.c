@@ -118,6 +118,13 @@ static void end_run(struct node_session *session)
 	session->control->publishing = NULL;
 }
 
+uint64_t node_control_words_stamp(const struct node_session *session)
+{
+	const struct catalog_words_lender *lender = session->control->options.lender;
+
+	return lender != NULL ? catalog_words_lender_stamp(lender) : 0;
+}
+
 void node_control_session_free(struct node_session *session)
 {
 	if (session == NULL)

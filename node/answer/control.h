@@ -270,6 +270,9 @@ void node_control_free(struct node_control *control); /* after its sessions */
 int node_control_session_new(struct node_control *control, struct node_session **ret_session);
 void node_control_session_free(struct node_session *session);
 
+/* A number that changes when the dictionaries do, by which a session's searches are translated. */
+uint64_t node_control_words_stamp(const struct node_session *session);
+
 enum node_control_kind node_control_kind(const struct catalog_value *request);
 
 /* Carry out a request.  The answer is the inside of "ok"; the caller owns it.

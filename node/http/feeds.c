@@ -14,17 +14,24 @@
 
 enum target { IDENTITY, SELF, FIRST, NEXT, PAGE, TARGETS };
 
-/* Make what a feed names; each ends with a NUL. */
+/* Make what a feed names; each ends with a NUL.  reader is the reader's language, "" if none. */
 static int make_targets(const struct node_http_search *search, const char *path, const char *next,
-			struct catalog_buffer targets[TARGETS])
+			const char *reader, struct catalog_buffer targets[TARGETS])
 {
-	/* How many at a time, since when and in which language does not make it another feed. */
+	const char *named = node_http_search_get(search, "lang");
+	bool is_translated = node_http_search_is_translated(search);
+	const char *lang = named == NULL && is_translated && reader[0] != '\0' ? reader : named;
+	/* How many at a time and since when does not make it another feed; nor does the language,
+	 * unless the question is translated from it. */
 	const struct node_http_search_change changes[TARGETS][3] = {
-		[IDENTITY] = {{"since", NULL}, {"limit", NULL}, {"lang", NULL}},
-		[SELF] = {{"cursor", node_http_search_get(search, "cursor")}},
-		[NEXT] = {{"cursor", next}},
-		[PAGE] = {{"since", NULL}, {"limit", NULL}}};
-	static const size_t counts[TARGETS] = {3, 1, 0, 1, 2};
+		[IDENTITY] = {{"lang", is_translated ? lang : NULL},
+			      {"since", NULL},
+			      {"limit", NULL}},
+		[SELF] = {{"lang", lang}, {"cursor", node_http_search_get(search, "cursor")}},
+		[FIRST] = {{"lang", lang}},
+		[NEXT] = {{"lang", lang}, {"cursor", next}},
+		[PAGE] = {{"lang", lang}, {"since", NULL}, {"limit", NULL}}};
+	static const size_t counts[TARGETS] = {3, 2, 1, 2, 3};
 	int r = 0;
 
 	for (size_t i = 0; i < TARGETS && r == 0; i++) {
@@ -44,7 +51,8 @@ static int write_feed(const struct node_http_context *context,
 	const char *cursor = catalog_value_text(catalog_value_get(changes, "cursor"));
 	const char *query = node_http_search_get(search, "q");
 	struct catalog_buffer targets[TARGETS] = {{0}};
-	int r = make_targets(search, atom ? "/feed.atom" : "/feed.json", cursor, targets);
+	int r = make_targets(search, atom ? "/feed.atom" : "/feed.json", cursor, context->lang,
+			     targets);
 
 	if (r == 0) {
 		const struct node_feed feed = {
@@ -66,16 +74,17 @@ static int write_feed(const struct node_http_context *context,
 }
 
 /* Say since when there has been nothing else to tell: the catalogue, what the search index lacks of
- * it and the charter are as they were, and it is the same day, with whose end old withdrawals are
- * told no longer. */
+ * it, the charter and the dictionaries are as they were, and it is the same day, with whose end old
+ * withdrawals are told no longer. */
 static int date_feed(const struct node_http_context *context, struct node_http_reply *reply)
 {
 	int64_t now_s = (int64_t)time(NULL), today_s = now_s - now_s % DAY_SECONDS, since_s;
-	uint64_t missing = 0;
+	uint64_t missing = 0, words = node_control_words_stamp(context->session);
 	struct catalog_hash vector, all;
 	const struct catalog_span parts[] = {
 		{vector.bytes, sizeof vector.bytes},
 		{(const uint8_t *)&missing, sizeof missing},
+		{(const uint8_t *)&words, sizeof words},
 		{catalog_charter_head(context->charter)->bytes, sizeof vector.bytes}};
 	struct catalog_txn *txn;
 	int r;

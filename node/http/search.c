@@ -335,6 +335,15 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 	return r;
 }
 
+bool node_http_search_is_translated(const struct node_http_search *search)
+{
+	const char *translate = node_http_search_get(search, "translate");
+
+	return (translate == NULL || strcmp(translate, "no") != 0) &&
+	       node_http_search_get(search, "q") != NULL &&
+	       node_http_search_get(search, "language") != NULL;
+}
+
 int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
 			  struct catalog_buffer *target)
 {
@@ -342,8 +351,7 @@ int node_http_search_feed(const struct node_http_search *search, const char *pat
 	const char *text = node_http_search_get(search, "q");
 	const char *translate = node_http_search_get(search, "translate");
 	bool is_literal = translate != NULL && strcmp(translate, "no") == 0;
-	bool is_translated = !is_literal && text != NULL && lang[0] != '\0' &&
-			     node_http_search_get(search, "language") != NULL;
+	bool is_translated = lang[0] != '\0' && node_http_search_is_translated(search);
 	struct catalog_buffer words = {0};
 	struct node_http_search_change changes[] = {
 		{"q", text},

@@ -82,4 +82,7 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
 			  struct catalog_buffer *target);
 
+/* Whether the language that a search is asked in decides what its first list has. */
+bool node_http_search_is_translated(const struct node_http_search *search);
+
 #endif

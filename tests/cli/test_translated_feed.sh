@@ -54,3 +54,19 @@ linked() {
 linked "q=hospital&language=de&lang=en" "q=hospital&language=de"
 linked "q=hospital&language=de&translate=no" "q=hospital&language=de&translate=no"
 linked "q=hospital" "q=hospital&translate=only&others=3&like=all"
+
+# The language that it is translated from makes it another feed, and is named in it.
+id_of() { get nbs "/feed.atom?$1" | grep -m1 -o '<id>[^<]*'; }
+[ "$(id_of 'q=pain&language=de&lang=en')" != "$(id_of 'q=pain&language=de&lang=fr')" ] || fail "two feeds have one id"
+[ "$(id_of 'q=pain&lang=en')" = "$(id_of 'q=pain&lang=fr')" ] || fail "one feed has two ids"
+curl -fsS --max-time 60 -H "Accept-Language: en" "$at/feed.json?q=hospital&language=de&limit=1" |
+	jq -e '[.feed_url, .next_url] | all(contains("lang=en"))' >out || fail "a feed does not name its language"
+
+# A new dictionary is a change.
+sea="$at/feed.json?q=sea&language=de&lang=en"
+is_dated() { curl -fsS --max-time 60 -o /dev/null -D - "$sea" | tr -d '\r' | sed -n 's/^Last-Modified: //p' | grep . >date; }
+within 60 is_dated
+printf '%s\t%s\n' sea Meer >sea-eng-deu.tsv
+fedcat dictionary add sea-eng-deu.tsv --dir "$(dir nbs)" >out || fail "no further dictionary"
+curl -fsS --max-time 60 -H "If-Modified-Since: $(cat date)" "$sea" | grep -q "Wasser der Meere" ||
+	fail "a feed is said to be as it was before a dictionary came"
