@@ -17,6 +17,7 @@ check() {
 	fedcat publish "$latin.json" >out 2>err || fail "not published: $(cat err)"
 	refused search "$latin"
 	refused search "$latin" --json
+	refused search "a question that is much longer than what a message quotes of it, about $latin"
 	refused search --publisher Bonn --publisher "$latin"
 	refused withdraw "$1" --reason "$latin"
 	[ "$(fedcat search Köln --json | jq -r '.hits[0].id')" = "$1" ] || fail "Köln is not found"

@@ -505,6 +505,9 @@ int tools_call_check_texts(const struct catalog_value *request, struct node_erro
 
 	if (text == NULL)
 		return 0;
+	while (strlen(text) > SHOWN_BYTES / 2 &&
+	       catalog_utf8_check(text, strcspn(text, " ")) == 0 && strchr(text, ' ') != NULL)
+		text = strchr(text, ' ') + 1; /* on to the word that is wrong */
 	while (*text != '\0' && len + 4 < sizeof shown) {
 		uint32_t character;
 		int taken = catalog_utf8_next(text, strnlen(text, 4), &character);
