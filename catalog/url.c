@@ -63,8 +63,7 @@ static bool authority_is_good(const char *text)
 	return host_len > 0 && memchr(text, '[', len) == NULL && memchr(text, ']', len) == NULL;
 }
 
-/* How many of sixteen bytes may stand anywhere, from the first on: what most of a URL is made of.
- */
+/* How many of sixteen bytes, from the first on, may stand anywhere in a URL. */
 static size_t usual_len(const char *text)
 {
 	catalog_plain_sixteen held = catalog_plain_load(text);

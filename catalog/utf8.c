@@ -93,8 +93,8 @@ static bool is_ascii(const char *text, size_t len)
 	return ((all | eight) & UINT64_C(0x8080808080808080)) == 0;
 }
 
-/* The length of a character beyond ASCII, of those that most are: two or three bytes long, and of
- * which any that begins so is one, and no control character.  0 of anything else. */
+/* The length of a common character of two or three bytes, which needs no further check and is no
+ * control character; else 0. */
 static size_t usual_len(const uint8_t *bytes, size_t len)
 {
 	if (len < 3 || (bytes[1] & 0xc0) != 0x80)

@@ -299,7 +299,7 @@ static inline int reserve(struct catalog_index_postings *postings, size_t count)
 	return r;
 }
 
-/* The occurrence of a term in the slot at hand.  Whether it is the first is anybody's guess, so a
+/* The occurrence of a term in the slot at hand.  Whether it is the first cannot be predicted, so a
  * posting is written either way, and counts only then. */
 static inline struct catalog_index_occurrence *post(struct catalog_index_postings *postings,
 						    uint32_t number)

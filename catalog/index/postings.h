@@ -53,8 +53,8 @@ int catalog_index_postings_count(struct catalog_index_postings *postings, struct
 void catalog_index_postings_place(struct catalog_index_postings *postings,
 				  struct catalog_index_occurrence *occurrence, uint32_t position);
 
-/* All three for words of a field, and their stems, of which the marks are such numbers: they stand
- * one after the other, behind a position.  Returns 0, -ENOMEM. */
+/* Note and place consecutive words of a field, from position + 1 on, and count their stems.  Their
+ * marks are the numbers of their terms.  Returns 0, -ENOMEM. */
 int catalog_index_postings_note_words(struct catalog_index_postings *postings,
 				      const struct catalog_index_text_marks *marks, size_t count,
 				      enum catalog_index_field field, uint32_t position);

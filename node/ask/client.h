@@ -51,10 +51,10 @@ int node_client_call(struct node_client *client, struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 
 /* Between publish-begin and publish-end: put a listing, as msgpack and nested no deeper than
- * CATALOG_LISTING_DEPTH_MAX, or name a record that was rejected (an id
- * that is none is told as rejected, or passed over: it was never listed).  They are gathered into
- * large requests, a few of which are on their way at once; node_client_call() sends and settles
- * what is gathered before it asks.  Return 0, or as node_client_call(): then the run is over. */
+ * CATALOG_LISTING_DEPTH_MAX, or name a record that was rejected (an id that is none is told as
+ * rejected, or passed over: it was never listed).  They are gathered into large requests, a few of
+ * which are on their way at once; node_client_call() sends and settles what is gathered before it
+ * asks.  Return 0, or as node_client_call(): then the run is over. */
 int node_client_put(struct node_client *client, const char *id, struct catalog_span listing,
 		    struct node_error *ret_error);
 int node_client_reject(struct node_client *client, const char *id, struct node_error *ret_error);

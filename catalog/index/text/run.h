@@ -32,7 +32,8 @@ static inline size_t catalog_index_run_plain(const uint8_t *bytes)
 size_t catalog_index_run_find(struct catalog_span text, size_t at,
 			      struct catalog_index_run *ret_run);
 
-/* The same, without a call for short words in ASCII: go behind the run; false if there is none. */
+/* Find the next run and move *at past it; false if there is none.  Short words in ASCII take no
+ * call. */
 static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
 					  struct catalog_index_run *ret_run)
 {
