@@ -40,7 +40,8 @@ static void test_ascii_and_a_few_bytes_are_found_at_any_place(void **state)
 	for (size_t len = 0; len <= BYTES; len++)
 		for (size_t at = 0; at + 3 <= BYTES; at++) {
 			memset(text, '1', sizeof text);
-			memcpy(text + at, "1\xc3\xa9", 3);
+			text[at + 1] = '\xc3';
+			text[at + 2] = '\xa9';
 			assert_int_equal(catalog_plain_ascii(text, len),
 					 at + 1 < len ? at + 1 : len);
 			assert_ptr_equal(catalog_plain_find(text, len, "1\xc3\xa9"),

@@ -64,9 +64,9 @@ curl -fsS --max-time 60 -H "Accept-Language: en" "$at/feed.json?q=hospital&langu
 
 # A new dictionary is a change.
 sea="$at/feed.json?q=sea&language=de&lang=en"
-is_dated() { curl -fsS --max-time 60 -o /dev/null -D - "$sea" | tr -d '\r' | sed -n 's/^Last-Modified: //p' | grep . >date; }
+is_dated() { curl -fsS --max-time 60 -o /dev/null -D - "$sea" | tr -d '\r' | sed -n 's/^Last-Modified: //p' | grep . >modified; }
 within 60 is_dated
 printf '%s\t%s\n' sea Meer >sea-eng-deu.tsv
 fedcat dictionary add sea-eng-deu.tsv --dir "$(dir nbs)" >out || fail "no further dictionary"
-curl -fsS --max-time 60 -H "If-Modified-Since: $(cat date)" "$sea" | grep -q "Wasser der Meere" ||
+curl -fsS --max-time 60 -H "If-Modified-Since: $(cat modified)" "$sea" | grep -q "Wasser der Meere" ||
 	fail "a feed is said to be as it was before a dictionary came"
