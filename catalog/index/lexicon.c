@@ -13,6 +13,7 @@
 #include "catalog/index/text/text.h"
 
 #define CHARACTERS_MAX CATALOG_INDEX_TEXT_WORD_BYTES_MAX
+#define TOGETHER       16 /* words whose letters are compared at once */
 
 struct word {
 	uint32_t letters;        /* a bit for each, some of which share one */
@@ -27,6 +28,7 @@ struct part {
 	uint32_t terms; /* that were looked at */
 	bool whole;
 	struct word *words;                  /* those of fewer characters first */
+	uint32_t *letters;                   /* of each, apart; then room for TOGETHER more */
 	uint32_t starts[CHARACTERS_MAX + 2]; /* of those that have so many */
 	size_t count, room;
 	struct catalog_buffer bytes; /* of the words, one after the other */
@@ -55,6 +57,7 @@ static void close_parts(struct part *parts, size_t count)
 {
 	for (size_t i = 0; i < count; i++) {
 		free(parts[i].words);
+		free(parts[i].letters);
 		catalog_buffer_close(&parts[i].bytes);
 	}
 	free(parts);
@@ -119,7 +122,10 @@ static int sort_words(struct part *part)
 	free(part->words);
 	part->words = sorted;
 	part->room = part->count;
-	return 0;
+	part->letters = calloc(part->count + TOGETHER, sizeof *part->letters);
+	for (size_t i = 0; part->letters != NULL && i < part->count; i++)
+		part->letters[i] = sorted[i].letters;
+	return part->letters == NULL ? -ENOMEM : 0;
 }
 
 /* Read the words of a segment, among at most so many terms. */
@@ -215,12 +221,22 @@ void catalog_index_lexicon_leave(struct catalog_index_lexicon *lexicon)
 
 /* --- going through it --------------------------------------------------------------------- */
 
-/* Whether there are at most so many bits. */
-static bool has_few(uint32_t bits, unsigned most)
+/* Whether some of TOGETHER words have at most so many letters that the asked one lacks, and lack at
+ * most so many: those for which ret_far is 0.  A compiler does each step for all at once. */
+static bool any_is_near(const uint32_t letters[TOGETHER], uint32_t asked, unsigned edits,
+			uint32_t ret_far[restrict TOGETHER])
 {
-	for (unsigned n = 0; n < most; n++)
-		bits &= bits - 1;
-	return bits == 0;
+	uint32_t once = edits >= 1, twice = edits >= 2, any = 0;
+
+	for (size_t i = 0; i < TOGETHER; i++) {
+		uint32_t more = letters[i] & ~asked, less = asked & ~letters[i];
+
+		more &= more - once; /* without its lowest bit */
+		less &= less - once;
+		ret_far[i] = (more & (more - twice)) | (less & (less - twice));
+		any |= ret_far[i] == 0;
+	}
+	return any != 0;
 }
 
 void catalog_index_lexicon_near(const struct catalog_index_lexicon *lexicon,
@@ -233,17 +249,23 @@ void catalog_index_lexicon_near(const struct catalog_index_lexicon *lexicon,
 	size_t most = asked.characters + edits < CHARACTERS_MAX ? asked.characters + edits
 								: CHARACTERS_MAX;
 
+	assert(edits <= 2);
 	for (size_t i = 0; least <= most && i < lexicon->count; i++) {
 		const struct part *part = &lexicon->parts[i];
+		size_t end = part->starts[most + 1];
 
-		for (size_t k = part->starts[least]; k < part->starts[most + 1]; k++) {
-			const struct word *own = &part->words[k];
+		for (size_t first = part->starts[least]; first < end; first += TOGETHER) {
+			const struct word *own = &part->words[first];
+			uint32_t far[TOGETHER];
 
-			if (has_few(own->letters & ~asked.letters, edits) &&
-			    has_few(asked.letters & ~own->letters, edits))
-				each(arg,
-				     (struct catalog_span){part->bytes.bytes + own->at, own->len},
-				     own->count);
+			if (!any_is_near(part->letters + first, asked.letters, edits, far))
+				continue;
+			for (size_t k = 0; k < TOGETHER && first + k < end; k++)
+				if (far[k] == 0)
+					each(arg,
+					     (struct catalog_span){part->bytes.bytes + own[k].at,
+								   own[k].len},
+					     own[k].count);
 		}
 	}
 }

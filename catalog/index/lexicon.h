@@ -31,8 +31,9 @@ int catalog_index_lexicon_enter(struct catalog_index_lexicon *lexicon,
 				const struct catalog_index_state *state, bool *ret_whole);
 void catalog_index_lexicon_leave(struct catalog_index_lexicon *lexicon);
 
-/* Give each word that may be at most so many edits from one: all that are, and some others.  By
- * segment, the newest first, and by length; count is of its documents in the segment. */
+/* Give each word that may be at most so many edits, up to two, from one: all that are, and some
+ * others.  By segment, the newest first, and by length; count is of its documents in the segment.
+ */
 void catalog_index_lexicon_near(const struct catalog_index_lexicon *lexicon,
 				struct catalog_span word, unsigned edits,
 				void (*each)(void *arg, struct catalog_span word, uint64_t count),
