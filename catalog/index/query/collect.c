@@ -6,23 +6,6 @@
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
 
-static void note_title(struct catalog_index_seen *seen, uint32_t title)
-{
-	uint64_t *once = &seen->once[title / 64 % CATALOG_INDEX_SEARCH_SEEN_WORDS],
-		 bit = UINT64_C(1) << title % 64;
-
-	if (seen->count++ >= CATALOG_INDEX_SEARCH_SEEN_MAX)
-		return;
-	seen->again[title / 64 % CATALOG_INDEX_SEARCH_SEEN_WORDS] |= *once & bit;
-	*once |= bit;
-}
-
-bool catalog_index_collect_may_repeat(const struct catalog_index_seen *seen, uint32_t title)
-{
-	return seen->count > CATALOG_INDEX_SEARCH_SEEN_MAX ||
-	       (seen->again[title / 64 % CATALOG_INDEX_SEARCH_SEEN_WORDS] >> title % 64 & 1) != 0;
-}
-
 void catalog_index_collect_newest(struct catalog_index_search *search,
 				  const struct catalog_index_part *segment, uint32_t start,
 				  const uint64_t *bits)
@@ -104,6 +87,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_LANGUAGES, &spoken);
 	if (r == 0 && search->best.titles != NULL)
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_TITLE, &titles);
+	if (r == 0 && !titles.none)
+		r = catalog_index_columns_gather(&titles, slots, count, &search->met);
 	if (lone != NULL)
 		search->good += count;
 	for (size_t i = count; r == 0 && i > 0; i--) {
@@ -113,8 +98,6 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 
 		if (lone == NULL)
 			search->good += scores[at] >= search->thin;
-		if (search->seen != NULL && !titles.none)
-			note_title(search->seen, catalog_index_columns_u32(&titles, at));
 		if (scores[at] < floor)
 			continue;
 		hit = (struct catalog_index_hit){
@@ -140,23 +123,6 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			continue;
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);
-	}
-	return r;
-}
-
-int catalog_index_collect_like(struct catalog_index_search *search,
-			       const struct catalog_index_part *segment, uint32_t window,
-			       const uint16_t *slots, size_t count)
-{
-	struct catalog_found *found = search->found;
-	struct catalog_index_column titles;
-	int r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_TITLE, &titles);
-
-	for (size_t i = 0; r == 0 && i < count; i++) {
-		uint32_t title = catalog_index_columns_u32(&titles, slots[i]);
-
-		for (size_t k = 0; title != 0 && k < found->count; k++)
-			found->hits[k].like += found->hits[k].title == title;
 	}
 	return r;
 }

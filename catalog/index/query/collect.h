@@ -22,12 +22,4 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			       const struct catalog_index_part *segment, uint32_t window,
 			       const uint16_t *slots, size_t count);
 
-/* Count those of a window for the hits that have their titles.  Returns 0, -EIO. */
-int catalog_index_collect_like(struct catalog_index_search *search,
-			       const struct catalog_index_part *segment, uint32_t window,
-			       const uint16_t *slots, size_t count);
-
-/* Whether more than one of what matched may have a title. */
-bool catalog_index_collect_may_repeat(const struct catalog_index_seen *seen, uint32_t title);
-
 #endif

@@ -149,8 +149,6 @@ static int take_window(struct catalog_index_search *search,
 	}
 	(void)catalog_index_bits_list(bits, WINDOW, slots, &count); /* room for all */
 	add_found(search, bits, count);
-	if (search->doing == CATALOG_INDEX_SEARCH_COUNT_LIKE)
-		return catalog_index_collect_like(search, segment, window, slots, count);
 	if (!search->flat)
 		r = catalog_index_collect_best(search, segment, window, slots, count);
 	if (r == 0 && search->query->facets != 0 && search->doing == CATALOG_INDEX_SEARCH_RANK)
@@ -175,8 +173,6 @@ static int take_few(struct catalog_index_search *search, const struct catalog_in
 		count--;
 	search->all += count;
 	search->found->total += count;
-	if (search->doing == CATALOG_INDEX_SEARCH_COUNT_LIKE)
-		return catalog_index_collect_like(search, segment, window, slots, count);
 	r = catalog_index_collect_best(search, segment, window, slots, count);
 	return r == 0 && search->query->facets != 0 && search->doing == CATALOG_INDEX_SEARCH_RANK
 		       ? catalog_index_tally_window(&search->tally, ~search->aside.facets,
@@ -283,8 +279,7 @@ static int run(struct catalog_index_search *search)
 	search->good = 0;
 	search->best.count = 0;
 	search->best.is_full = false;
-	if (search->seen != NULL && search->doing == CATALOG_INDEX_SEARCH_RANK)
-		memset(search->seen, 0, sizeof *search->seen);
+	search->met.len = 0;
 	search->found->total = search->all = 0;
 	catalog_index_aside_begin(search);
 	catalog_index_tally_reset(&search->tally, ~search->aside.settled);
@@ -471,44 +466,6 @@ static bool wants_more(struct catalog_index_search *search)
 	return true;
 }
 
-/* Tell for each hit how many others with its title match: all of them are searched for once more,
- * if there are any. */
-static int add_like(struct catalog_index_search *search)
-{
-	struct catalog_found *found = search->found;
-	struct catalog_index_question *question = search->question;
-	uint64_t total = found->total, all = search->all;
-	uint32_t *titles = calloc(found->count + 1, sizeof *titles);
-	size_t count = 0;
-	int r = titles == NULL ? -ENOMEM : 0;
-
-	for (size_t i = 0; r == 0 && i < found->count; i++) {
-		bool several = false;
-
-		if (found->hits[i].title != 0 &&
-		    catalog_index_collect_may_repeat(search->seen, found->hits[i].title))
-			r = catalog_index_question_has_several(question, found->hits[i].title,
-							       &several);
-		if (several)
-			titles[count++] = found->hits[i].title;
-	}
-	if (r == 0 && count > 0) {
-		r = catalog_index_plan_add_titles(search->plan, titles, count);
-		if (r == 0)
-			r = catalog_index_question_look_up(question);
-		search->doing = CATALOG_INDEX_SEARCH_COUNT_LIKE;
-		search->from = NULL;
-		if (r == 0)
-			r = run(search);
-		for (size_t i = 0; r == 0 && i < found->count; i++)
-			found->hits[i].like -= found->hits[i].like > 0; /* itself */
-	}
-	free(titles);
-	found->total = total;
-	search->all = all;
-	return r == -E2BIG ? 0 : r; /* so long a question does without */
-}
-
 /* Whether only the best listing of each title is a hit. */
 static bool gathers(const struct catalog_index_search *search)
 {
@@ -525,8 +482,7 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 	if (r == 0 && gathers(search)) {
 		search->best.spare = 0;
 		search->best.titles = calloc(search->best.room, sizeof *search->best.titles);
-		search->seen = calloc(1, sizeof *search->seen);
-		r = search->best.titles == NULL || search->seen == NULL ? -ENOMEM : 0;
+		r = search->best.titles == NULL ? -ENOMEM : 0;
 		search->doing = CATALOG_INDEX_SEARCH_NOTE_GIVEN;
 		if (r == 0 && search->from != NULL)
 			r = run(search);
@@ -541,7 +497,9 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 	search->found->more = search->all - search->found->total;
 	if (r == 0)
 		r = answer(search);
-	return r == 0 && search->best.titles != NULL ? add_like(search) : r;
+	if (r == 0 && search->best.titles != NULL)
+		r = catalog_index_like_count(catalog_buffer_span(&search->met), search->found);
+	return r;
 }
 
 int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query *query,
@@ -603,7 +561,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 	free(search.question);
 	free(search.best.hits);
 	free(search.best.titles);
-	free(search.seen);
+	catalog_buffer_close(&search.met);
 	catalog_index_like_close(&search.given);
 	if (r != 0) {
 		catalog_index_found_close(&found);

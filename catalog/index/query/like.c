@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 
 #define ROOM_START 256
 
@@ -54,4 +55,30 @@ void catalog_index_like_close(struct catalog_index_like *like)
 {
 	free(like->titles);
 	*like = (struct catalog_index_like){0};
+}
+
+int catalog_index_like_count(struct catalog_span met, struct catalog_found *found)
+{
+	struct catalog_index_like hits = {0};
+	uint32_t *counts = NULL, title;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < found->count; i++)
+		r = catalog_index_like_add(&hits, found->hits[i].title);
+	if (r == 0 && hits.room > 0 && (counts = calloc(hits.room, sizeof *counts)) == NULL)
+		r = -ENOMEM;
+	for (size_t at = 0; counts != NULL && at < met.len; at += sizeof title) {
+		size_t place;
+
+		memcpy(&title, met.bytes + at, sizeof title);
+		place = place_of(&hits, title);
+		if (hits.titles[place] != 0)
+			counts[place]++;
+	}
+	for (size_t i = 0; counts != NULL && i < found->count; i++)
+		if (found->hits[i].title != 0)
+			found->hits[i].like = counts[place_of(&hits, found->hits[i].title)] - 1;
+	free(counts);
+	catalog_index_like_close(&hits);
+	return r;
 }

@@ -224,41 +224,24 @@ static int take(struct catalog_index_maker *maker, uint16_t at, uint16_t *ret_no
 	return 0;
 }
 
-/* Any of some titles. */
-static int take_titles(struct catalog_index_maker *maker, const uint32_t *titles, size_t count,
-		       uint16_t *ret_node)
+/* A title, by its number. */
+static int take_title(struct catalog_index_maker *maker, uint32_t title, uint16_t *ret_node)
 {
+	uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
 	struct catalog_index_leaf *leaf;
+	struct catalog_index_term *word;
 	int r = catalog_index_maker_leaf(maker, CATALOG_INDEX_LEAF_WORD, ret_node, &leaf);
-
-	for (size_t i = 0; r == 0 && i < count; i++) {
-		uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
-		struct catalog_index_term *word;
-
-		catalog_index_whole_title_term(titles[i], term);
-		r = catalog_index_maker_term(maker->plan, leaf,
-					     (struct catalog_span){term, sizeof term}, &word);
-		if (r == 0)
-			catalog_index_maker_allow(word, CATALOG_INDEX_TERMS_FORMS - 1, 1.0f,
-						  CATALOG_INDEX_PLAN_ANYWHERE);
-	}
-	if (r == 0)
-		leaf->quoted = true;
-	return r;
-}
-
-int catalog_index_plan_add_titles(struct catalog_index_plan *plan, const uint32_t *titles,
-				  size_t count)
-{
-	struct catalog_index_maker maker = {.plan = plan};
-	uint16_t node;
-	int r = take_titles(&maker, titles, count, &node);
 
 	if (r != 0)
 		return r;
-	plan->nodes[node].next = plan->nodes[plan->root].child;
-	plan->nodes[plan->root].child = node;
-	return 0;
+	leaf->quoted = true;
+	catalog_index_whole_title_term(title, term);
+	r = catalog_index_maker_term(maker->plan, leaf, (struct catalog_span){term, sizeof term},
+				     &word);
+	if (r == 0)
+		catalog_index_maker_allow(word, CATALOG_INDEX_TERMS_FORMS - 1, 1.0f,
+					  CATALOG_INDEX_PLAN_ANYWHERE);
+	return r;
 }
 
 /* What the query asks for besides its text. */
@@ -293,7 +276,7 @@ static int take_filters(struct catalog_index_maker *maker, const struct catalog_
 		catalog_index_maker_append(maker, first, last, node);
 	}
 	if (query->title != 0) {
-		r = take_titles(maker, &query->title, 1, &node);
+		r = take_title(maker, query->title, &node);
 		if (r != 0)
 			return r;
 		catalog_index_maker_append(maker, first, last, node);

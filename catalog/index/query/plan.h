@@ -150,8 +150,4 @@ int catalog_index_plan_add_parts(struct catalog_index_plan *plan, struct catalog
  * begins at that byte.  Returns likewise. */
 int catalog_index_plan_add_apart(struct catalog_index_plan *plan, uint16_t node, size_t at);
 
-/* Require the term of a title, or any of some titles.  Returns likewise. */
-int catalog_index_plan_add_titles(struct catalog_index_plan *plan, const uint32_t *titles,
-				  size_t count);
-
 #endif

@@ -30,32 +30,19 @@ int catalog_index_question_look_up(struct catalog_index_question *question)
 	return r;
 }
 
-/* How many listings have a title, from `least` on no more than that. */
-static int count_title(const struct catalog_index_question *question, uint32_t title,
-		       uint64_t least, uint64_t *ret_count)
+/* Whether any listing has a title, by its term. */
+static int has_title(const struct catalog_index_question *question, struct catalog_span term,
+		     bool *ret_has)
 {
-	uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
 	struct catalog_index_list lists[FORMS];
 	int r = 0;
 
-	*ret_count = 0;
-	catalog_index_whole_title_term(title, term);
-	for (size_t s = 0; r == 0 && *ret_count < least && s < question->state->count; s++) {
+	*ret_has = false;
+	for (size_t s = 0; r == 0 && !*ret_has && s < question->state->count; s++) {
 		r = catalog_index_terms_find_forms(question->cursor,
-						   question->state->segments[s].id,
-						   (struct catalog_span){term, sizeof term}, lists);
-		*ret_count += r == 0 ? lists[FORMS - 1].count : 0;
+						   question->state->segments[s].id, term, lists);
+		*ret_has = r == 0 && lists[FORMS - 1].count > 0;
 	}
-	return r;
-}
-
-int catalog_index_question_has_several(const struct catalog_index_question *question,
-				       uint32_t title, bool *ret_has)
-{
-	uint64_t count;
-	int r = count_title(question, title, 2, &count);
-
-	*ret_has = r == 0 && count > 1;
 	return r;
 }
 
@@ -231,7 +218,6 @@ static int look_for_title(struct catalog_index_question *question,
 	struct catalog_span asked = {(const uint8_t *)question->query->text,
 				     strlen(question->query->text)};
 	uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
-	uint64_t count = 0;
 	uint32_t title;
 	int r;
 
@@ -241,10 +227,11 @@ static int look_for_title(struct catalog_index_question *question,
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
 	catalog_index_whole_title_term(title, term);
-	if (from == NULL)
-		r = count_title(question, title, 1, &count);
-	/* As it was for the first answer, whatever came since. */
-	question->titled = from != NULL ? from->titled : count > 0;
+	if (from != NULL) /* as it was for the first answer, whatever came since */
+		question->titled = from->titled;
+	else
+		r = has_title(question, (struct catalog_span){term, sizeof term},
+			      &question->titled);
 	if (r != 0 || !question->titled)
 		return r;
 	r = catalog_index_plan_add_title(&question->plan, (struct catalog_span){term, sizeof term},

@@ -31,10 +31,6 @@ void catalog_index_question_close(struct catalog_index_question *question);
 /* Find the lists of the plan's terms anew, after it got others.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_question_look_up(struct catalog_index_question *question);
 
-/* Whether more than one listing has a title, by its number.  Returns 0, -ENOMEM, -EIO. */
-int catalog_index_question_has_several(const struct catalog_index_question *question,
-				       uint32_t title, bool *ret_has);
-
 /* Those of a segment, by its place in the state. */
 const struct catalog_index_list *
 catalog_index_question_lists(const struct catalog_index_question *question, size_t segment);

@@ -18,16 +18,6 @@
 #include "catalog/index/query/question.h"
 #include "catalog/index/query/tally.h"
 
-#define CATALOG_INDEX_SEARCH_SEEN_WORDS 1024
-/* Titles: with more, too many bits are set to tell. */
-#define CATALOG_INDEX_SEARCH_SEEN_MAX (CATALOG_INDEX_SEARCH_SEEN_WORDS * 32)
-
-/* Which titles matched, and which of them perhaps more than once. */
-struct catalog_index_seen {
-	uint64_t once[CATALOG_INDEX_SEARCH_SEEN_WORDS], again[CATALOG_INDEX_SEARCH_SEEN_WORDS];
-	size_t count;
-};
-
 /* What of a segment is looked at. */
 struct catalog_index_part {
 	uint32_t at;    /* in the state */
@@ -59,11 +49,10 @@ struct catalog_index_search {
 	enum {
 		CATALOG_INDEX_SEARCH_RANK,
 		CATALOG_INDEX_SEARCH_NOTE_GIVEN,
-		CATALOG_INDEX_SEARCH_COUNT_LIKE,
 	} doing;
 	struct catalog_index_like given; /* titles that answers before gave, if they are gathered */
+	struct catalog_buffer met;       /* then also the title of each that matches, as uint32_t */
 	struct catalog_found *found;
-	struct catalog_index_seen *seen; /* while titles are gathered; else NULL */
 };
 
 #endif
