@@ -7,7 +7,7 @@ set -eu
 out=$work/out
 TMPDIR=$work srcdir=$srcdir "${top_builddir:?}/tools/bench_search" -n 1500 -q 25 -p 1 -w 1000 >"$out" 2>"$work/err" ||
 	fail "bench_search failed: $(cat "$work/err")"
-for class in 'rare term' 'common term' 'two terms' 'three terms' phrase prefix facets 'deep page'; do
+for class in 'rare term' 'common term' 'two terms' 'three terms' phrase prefix facets 'deep page' sideways; do
 	grep -q "^  $class *0 of 25" "$out" || fail "$class: $(grep "^  $class" "$out")"
 done
 grep -q '^build ' "$out" || fail "no figures: $(cat "$out")"

@@ -7,9 +7,9 @@
  *   'C'            commit                           -> u8
  *   'O'            merge into one segment           -> u8
  *   'S'            processor time, bytes on disk    -> i64 ns, i64
- *   'Q' question   kind u8, count facets u8, country i32, theme i32 (-1: any), offset i32, words u8, for each: terms
- *                  u8, for each: length u8, bytes   -> total i64, hits i32, their numbers i32, counts i32 [5][64] if
- *                  they were asked for, time i64 ns, of the processor i64 ns
+ *   'Q' question   kind u8, count facets u8, sideways u8, country i32, theme i32 (-1: any), offset i32, words u8, for
+ *                  each: terms u8, for each: length u8, bytes   -> total i64, hits i32, their numbers i32, counts i32
+ *                  [5][64] if they were asked for, time i64 ns, of the processor i64 ns
  *
  * Its first argument is a directory, the others are the weights of fields; without, all texts are one field.
  */
@@ -185,9 +185,8 @@ public class Lucene {
 	}
 
 	/* The most frequent values of each facet, with their names. */
-	static List<FacetResult> count(FacetsCollector matches) throws IOException
+	static List<FacetResult> count(Facets counts) throws IOException
 	{
-		SortedSetDocValuesFacetCounts counts = new SortedSetDocValuesFacetCounts(values, matches);
 		List<FacetResult> best = new ArrayList<>();
 
 		for (int f = 0; f < FACETS; f++)
@@ -195,10 +194,29 @@ public class Lucene {
 		return best;
 	}
 
+	static List<FacetResult> search(Query query, boolean counts, Collector best) throws IOException
+	{
+		FacetsCollector matches = counts ? new FacetsCollector() : null;
+
+		searcher.search(query, counts ? MultiCollector.wrap(best, matches) : best);
+		return counts ? count(new SortedSetDocValuesFacetCounts(values, matches)) : List.of();
+	}
+
+	static List<FacetResult> searchSideways(Query words, int country, int theme, Collector best) throws IOException
+	{
+		DrillDownQuery query = new DrillDownQuery(facets, words);
+
+		if (country >= 0)
+			query.add(COUNTRY, "" + country);
+		if (theme >= 0)
+			query.add(THEME, "" + theme);
+		return count(new DrillSideways(searcher, facets, values).search(query, best).facets);
+	}
+
 	static void answer() throws IOException
 	{
 		int kind = in.readUnsignedByte();
-		boolean counts = in.readUnsignedByte() != 0;
+		boolean counts = in.readUnsignedByte() != 0, sideways = in.readUnsignedByte() != 0;
 		int country = in.readInt(), theme = in.readInt(), offset = in.readInt();
 		BytesRef[][] words = new BytesRef[in.readUnsignedByte()][];
 
@@ -214,11 +232,9 @@ public class Lucene {
 		}
 		long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(), start = System.nanoTime();
 		TopScoreDocCollector best = TopScoreDocCollector.create(offset + HITS, Integer.MAX_VALUE);
-		FacetsCollector matches = counts ? new FacetsCollector() : null;
-
-		searcher.search(query(kind, words, country, theme), counts ? MultiCollector.wrap(best, matches) : best);
+		List<FacetResult> counted = sideways ? searchSideways(query(kind, words, -1, -1), country, theme, best)
+						     : search(query(kind, words, country, theme), counts, best);
 		TopDocs found = best.topDocs(offset, HITS);
-		List<FacetResult> counted = counts ? count(matches) : List.of();
 
 		start = System.nanoTime() - start;
 		cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpu;

@@ -56,10 +56,11 @@ static const char *const themes[THEMES] = {THEME "SOCI", THEME "ENVI", THEME "EC
 static const char *const formats[] = {"text/csv", "application/json", "application/geo+json",
 				      "application/vnd.ms-excel", "application/pdf"};
 static const char *const class_names[TOOLS_BENCH_CLASSES] = {
-	[TOOLS_BENCH_RARE] = "rare term", [TOOLS_BENCH_COMMON] = "common term",
-	[TOOLS_BENCH_TWO] = "two terms",  [TOOLS_BENCH_THREE] = "three terms",
-	[TOOLS_BENCH_QUOTED] = "phrase",  [TOOLS_BENCH_BEGINNING] = "prefix",
-	[TOOLS_BENCH_FACETED] = "facets", [TOOLS_BENCH_DEEP] = "deep page",
+	[TOOLS_BENCH_RARE] = "rare term",    [TOOLS_BENCH_COMMON] = "common term",
+	[TOOLS_BENCH_TWO] = "two terms",     [TOOLS_BENCH_THREE] = "three terms",
+	[TOOLS_BENCH_QUOTED] = "phrase",     [TOOLS_BENCH_BEGINNING] = "prefix",
+	[TOOLS_BENCH_FACETED] = "facets",    [TOOLS_BENCH_DEEP] = "deep page",
+	[TOOLS_BENCH_SIDEWAYS] = "sideways",
 };
 
 const char *tools_bench_corpus_class_name(enum tools_bench_corpus_class kind)
@@ -548,7 +549,8 @@ void tools_bench_corpus_query(const struct tools_bench_corpus *corpus,
 			      enum tools_bench_corpus_class kind, unsigned number,
 			      struct tools_bench_query *ret_query)
 {
-	uint64_t rng = corpus->seed * 8191 + (uint64_t)kind * 1000003 + number;
+	uint64_t like = kind == TOOLS_BENCH_SIDEWAYS ? TOOLS_BENCH_FACETED : kind;
+	uint64_t rng = corpus->seed * 8191 + like * 1000003 + number;
 	size_t deep = corpus->count / 200;
 
 	rng = tools_bench_words_next(&rng); /* far from that of the next number */
@@ -567,7 +569,9 @@ void tools_bench_corpus_query(const struct tools_bench_corpus *corpus,
 		beginning(corpus, &rng, ret_query);
 		break;
 	case TOOLS_BENCH_FACETED:
+	case TOOLS_BENCH_SIDEWAYS:
 		ret_query->facets = true;
+		ret_query->sideways = kind == TOOLS_BENCH_SIDEWAYS;
 		if (number % 2 == 0)
 			common_word(corpus, &rng, ret_query);
 		else

@@ -16,6 +16,7 @@ enum tools_bench_corpus_class {
 	TOOLS_BENCH_BEGINNING, /* the first letters of a word */
 	TOOLS_BENCH_FACETED,   /* one or two words and a filter, all facets counted */
 	TOOLS_BENCH_DEEP,      /* a common word, a page far back */
+	TOOLS_BENCH_SIDEWAYS,  /* those of FACETED; the filter's own facet counted without it */
 	TOOLS_BENCH_CLASSES
 };
 

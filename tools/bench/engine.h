@@ -55,7 +55,8 @@ struct tools_bench_query {
 	char text[200];
 	enum tools_bench_engine_how how;
 	bool facets;                     /* count them all */
-	const char *country, *theme_url; /* filters; NULL: none */
+	const char *country, *theme_url; /* filters, one at most; NULL: none */
+	bool sideways; /* the facet of a filter is counted as if that were not there */
 	bool anywhere; /* stems count in listings of every language: the others know no other way */
 	size_t offset; /* of the first of TOOLS_BENCH_ENGINE_HITS_MAX hits */
 };

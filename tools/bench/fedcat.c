@@ -18,7 +18,7 @@
 #include "tools/bench/peer.h"
 
 #define TIME_S      1700000000
-#define TEXT_BYTES  256
+#define TEXT_BYTES  384
 #define KNOWN       256
 #define KNOWN_BYTES 80
 #define THEIRS      0 /* the member whose log tools/bench_peer serves */
@@ -213,15 +213,22 @@ static int reader_new(struct tools_bench_store *store, struct tools_bench_reader
 	return 0;
 }
 
-/* As people type it. */
+/* As people type it.  A filter that is typed holds for the counts of its own facet, too. */
 static void write_text(const struct tools_bench_query *query, char text[TEXT_BYTES])
 {
+	size_t len;
+
 	switch (query->how) {
 	case TOOLS_BENCH_PHRASE: snprintf(text, TEXT_BYTES, "\"%s\"", query->text); break;
 	case TOOLS_BENCH_PREFIX: snprintf(text, TEXT_BYTES, "%s*", query->text); break;
 	case TOOLS_BENCH_ANY:
 	case TOOLS_BENCH_WORDS: snprintf(text, TEXT_BYTES, "%s", query->text); break;
 	}
+	len = strlen(text);
+	if (!query->sideways && query->country != NULL)
+		snprintf(text + len, TEXT_BYTES - len, " country:%s", query->country);
+	else if (!query->sideways && query->theme_url != NULL)
+		snprintf(text + len, TEXT_BYTES - len, " theme:%s", query->theme_url);
 }
 
 static unsigned number_of(struct tools_bench_reader *reader, enum tools_bench_engine_facet which,
@@ -262,8 +269,8 @@ static int search(struct tools_bench_reader *reader, const struct tools_bench_qu
 		[TOOLS_BENCH_THEME] = CATALOG_INDEX_FACET_THEME};
 	char text[TEXT_BYTES];
 	struct catalog_query ours = {.text = text,
-				     .country = query->country,
-				     .theme = query->theme_url,
+				     .country = query->sideways ? query->country : NULL,
+				     .theme = query->sideways ? query->theme_url : NULL,
 				     .facet_values = TOOLS_BENCH_ENGINE_FACET_MAX,
 				     .lenient = query->how == TOOLS_BENCH_ANY,
 				     .anywhere = query->anywhere,

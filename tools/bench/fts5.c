@@ -509,8 +509,8 @@ static int search(struct tools_bench_reader *reader, const struct tools_bench_qu
 	int r = tools_bench_terms_query(reader->tokens.text, query, reader->store->languages,
 					&reader->tokens.query);
 
-	if (r != 0)
-		return r;
+	if (r != 0 || query->sideways)
+		return r != 0 ? r : -ENOTSUP;
 	assert(query->offset <= OFFSET_MAX);
 	*ret_answer = (struct tools_bench_answer){0};
 	if (reader->tokens.query.count == 0)

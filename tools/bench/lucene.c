@@ -309,6 +309,7 @@ static void send_query(struct tools_bench_reader *reader, const struct tools_ben
 	put8(store, 'Q');
 	put8(store, query->how);
 	put8(store, query->facets);
+	put8(store, query->sideways);
 	put32(store, filter_of(TOOLS_BENCH_COUNTRY, query->country));
 	put32(store, filter_of(TOOLS_BENCH_THEME, query->theme_url));
 	put32(store, (uint32_t)query->offset);

@@ -68,7 +68,8 @@ static void print_class(struct tools_bench_all *bench, unsigned kind)
 		    {"p99 us", 99, false},
 		    {"p50 us CPU", 50, true},
 		    {"p99 us CPU", 99, true}};
-	const char *target = kind == TOOLS_BENCH_FACETED ? "<= 0.3" : "<= 0.5";
+	const char *target =
+		kind == TOOLS_BENCH_FACETED || kind == TOOLS_BENCH_SIDEWAYS ? "<= 0.3" : "<= 0.5";
 	size_t count = (size_t)bench->passes * bench->queries;
 
 	for (size_t row = 0; row < sizeof rows / sizeof *rows; row++) {

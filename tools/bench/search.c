@@ -268,14 +268,6 @@ static void compare_query(struct tools_bench_all *bench, struct tools_bench_read
 			continue;
 		}
 		must(r, query->text);
-		/* What a query is narrowed down by, ours counts as if it were not, so that one can
-		 * choose another value. */
-		if (query->country != NULL)
-			memset(answers[e].counts[TOOLS_BENCH_COUNTRY], 0,
-			       sizeof answers[e].counts[TOOLS_BENCH_COUNTRY]);
-		if (query->theme_url != NULL)
-			memset(answers[e].counts[TOOLS_BENCH_THEME], 0,
-			       sizeof answers[e].counts[TOOLS_BENCH_THEME]);
 		if (first == NULL)
 			first = &answers[e];
 		same = same && agree(first, &answers[e]);

@@ -296,8 +296,8 @@ int search(struct tools_bench_reader *reader, const struct tools_bench_query *qu
 	int r = tools_bench_terms_query(reader->text, query, reader->store->languages,
 					&reader->terms);
 
-	if (r != 0)
-		return r;
+	if (r != 0 || query->sideways)
+		return r != 0 ? r : -ENOTSUP;
 	return guarded([&] {
 		for (;;) {
 			try {
