@@ -18,9 +18,6 @@
 #define KEY_BYTES 9
 #define HEADER    CATALOG_INDEX_COLUMNS_ENCODE_HEADER
 
-#define TURNS       4   /* see tally_bytes() */
-#define TURNS_LEAST 200 /* slots for which they are worth their clearing */
-
 /* Those of numbers, in the order of their keys. */
 static const uint8_t kinds[] = {'B', 'D', 'E', 'G', 'I', 'L', 'M', 'T'};
 
@@ -303,7 +300,7 @@ static int open_in_rows(struct catalog_span rows, size_t facet, uint32_t slots,
 	ret_column->each = each;
 	ret_column->stride = (uint16_t)stride;
 	ret_column->ids = rows.bytes + ROWS_HEADER(facets) + at;
-	return (size_t)at + each <= stride ? 0 : -EIO;
+	return each <= CATALOG_INDEX_COLUMNS_ROW_IDS && (size_t)at + each <= stride ? 0 : -EIO;
 }
 
 int catalog_index_columns_rows(struct catalog_cursor *cursor, uint32_t segment, uint32_t number,
@@ -536,70 +533,9 @@ static size_t sum_bytes(const uint8_t *bytes, size_t count)
 	return sum;
 }
 
-/* Columns with room for one or two ids a slot, of one byte each, are what is counted most.
- * Neighbours are often alike, and a count that has just been written is slow to read again, so they
- * count in turns; "no id" (0) is counted too, because to ask costs more. */
-static void tally_one(const uint8_t *ids, size_t stride, const uint16_t *slots, size_t count,
-		      uint32_t turns[TURNS][UINT8_MAX + 1])
-{
-	size_t i = 0;
-
-	for (; i + 4 <= count; i += 4) {
-		turns[0][ids[slots[i] * stride]]++;
-		turns[1][ids[slots[i + 1] * stride]]++;
-		turns[2][ids[slots[i + 2] * stride]]++;
-		turns[3][ids[slots[i + 3] * stride]]++;
-	}
-	for (; i < count; i++)
-		turns[0][ids[slots[i] * stride]]++;
-}
-
-static void tally_two(const uint8_t *ids, size_t stride, const uint16_t *slots, size_t count,
-		      uint32_t turns[TURNS][UINT8_MAX + 1])
-{
-	size_t i = 0;
-
-	for (; i + 2 <= count; i += 2) {
-		const uint8_t *a = ids + slots[i] * stride, *b = ids + slots[i + 1] * stride;
-
-		turns[0][a[0]]++;
-		turns[1][a[1]]++;
-		turns[2][b[0]]++;
-		turns[3][b[1]]++;
-	}
-	if (i < count) {
-		turns[0][ids[slots[i] * stride]]++;
-		turns[1][ids[slots[i] * stride + 1]]++;
-	}
-}
-
-static bool tally_bytes(const struct catalog_index_column *column, const uint16_t *slots,
-			size_t count, uint32_t *counts, uint32_t room)
-{
-	uint32_t turns[TURNS][UINT8_MAX + 1], ids = room < UINT8_MAX ? room : UINT8_MAX;
-	size_t left = count * column->each;
-
-	for (size_t i = 0; i < TURNS; i++) /* most facets have far fewer values */
-		memset(turns[i], 0, (ids + 1) * sizeof *turns[i]);
-	if (column->each == 1)
-		tally_one(column->ids, column->stride, slots, count, turns);
-	else
-		tally_two(column->ids, column->stride, slots, count, turns);
-	for (uint32_t id = 0; id <= ids; id++) {
-		uint32_t sum = turns[0][id] + turns[1][id] + turns[2][id] + turns[3][id];
-
-		left -= sum;
-		if (id > 0)
-			counts[id - 1] += sum;
-	}
-	return left == 0; /* else there were ids beyond room */
-}
-
 static bool tally_each(const struct catalog_index_column *column, const uint16_t *slots,
 		       size_t count, uint32_t *counts, uint32_t room)
 {
-	if (column->width == 1 && column->each <= 2 && count >= TURNS_LEAST)
-		return tally_bytes(column, slots, count, counts, room);
 	for (size_t i = 0; i < count; i++)
 		for (uint8_t k = 0; k < column->each; k++) {
 			uint32_t id =

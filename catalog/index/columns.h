@@ -33,7 +33,8 @@ enum catalog_index_column_kind {
 	CATALOG_INDEX_COLUMNS_ROWS = 'R',
 	CATALOG_INDEX_COLUMNS_FACET = 128,
 };
-#define CATALOG_INDEX_COLUMNS_APART UINT8_MAX
+#define CATALOG_INDEX_COLUMNS_APART   UINT8_MAX
+#define CATALOG_INDEX_COLUMNS_ROW_IDS 2 /* of one facet in a row, at most */
 
 /* The documents of one window, to be written or taken from others. */
 struct catalog_index_values {

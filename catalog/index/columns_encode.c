@@ -9,7 +9,7 @@
 #include "catalog/index/lists/little.h"
 
 #define HEADER  CATALOG_INDEX_COLUMNS_ENCODE_HEADER
-#define ROW_IDS 2 /* of one facet, in a row */
+#define ROW_IDS CATALOG_INDEX_COLUMNS_ROW_IDS
 
 static void put_id(uint8_t *to, uint8_t width, uint32_t id)
 {
