@@ -16,9 +16,32 @@ bool catalog_index_bits_are_none(const uint64_t bits[CATALOG_INDEX_LIST_WINDOW_W
 {
 	uint64_t any = 0;
 
-	for (size_t i = 0; i < WINDOW_WORDS; i++)
-		any |= bits[i];
+	for (size_t i = 0; any == 0 && i < WINDOW_WORDS; i += TOGETHER)
+		for (size_t k = 0; k < TOGETHER; k++)
+			any |= bits[i + k];
 	return any == 0;
+}
+
+void catalog_index_bits_and(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
+			    const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS])
+{
+#pragma GCC unroll 8
+	for (size_t i = 0; i < WINDOW_WORDS; i++)
+		bits[i] &= others[i];
+}
+
+void catalog_index_bits_or(uint64_t bits[restrict CATALOG_INDEX_LIST_WINDOW_WORDS],
+			   const uint64_t others[restrict CATALOG_INDEX_LIST_WINDOW_WORDS])
+{
+#pragma GCC unroll 8
+	for (size_t i = 0; i < WINDOW_WORDS; i++)
+		bits[i] |= others[i];
+}
+
+void catalog_index_bits_keep_first(uint64_t bits[CATALOG_INDEX_LIST_WINDOW_WORDS], uint32_t slots)
+{
+	for (uint32_t i = slots / 64; i < WINDOW_WORDS; i++)
+		bits[i] = i * 64 >= slots ? 0 : bits[i] & ((UINT64_C(1) << slots % 64) - 1);
 }
 
 /* Bits set in a window, without asking what the processor can: counted within the bytes of some

@@ -71,27 +71,43 @@ static uint64_t load(const uint8_t *bytes)
 	return le64toh(held);
 }
 
-/* Unpack gaps and add them up; false if they do not ascend within 32 bits.  Eight bytes beyond the
- * packed ones must be readable. */
+/* Unpack gaps and add them up; returns the last slot.  Eight gaps are whole bytes, so where the
+ * width is a constant each shift is one.  Eight bytes beyond the packed ones must be readable. */
+static inline __attribute__((always_inline)) uint64_t
+unpack_gaps(const uint8_t *bytes, unsigned width, uint32_t base, uint32_t *restrict slots)
+{
+	uint64_t mask = (UINT64_C(1) << width) - 1, sum = base;
+
+	for (size_t i = 0; i < BLOCK; i += 8, bytes += width, sum += 8) {
+#pragma GCC unroll 8
+		for (unsigned k = 0; k < 8; k++) {
+			sum += load(bytes + k * width / 8) >> k * width % 8 & mask;
+			slots[i + k] = (uint32_t)(sum + k);
+		}
+	}
+	return sum - 1;
+}
+
+/* False if the slots do not ascend within 32 bits. */
 static bool unpack_slots(const uint8_t *bytes, unsigned width, uint32_t base, uint32_t *slots)
 {
-	uint64_t mask = (UINT64_C(1) << width) - 1, next = base;
-
-	if (width <= 14) /* four at once: with the bits before them at most 63 */
-		for (size_t i = 0, bit = 0; i < BLOCK; i += 4, bit += 4 * width) {
-			uint64_t held = load(bytes + (bit >> 3)) >> (bit & 7);
-
-			for (size_t k = 0; k < 4; k++, held >>= width) {
-				next += (held & mask) + 1;
-				slots[i + k] = (uint32_t)(next - 1);
-			}
-		}
-	else
-		for (size_t i = 0, bit = 0; i < BLOCK; i++, bit += width) {
-			next += (load(bytes + (bit >> 3)) >> (bit & 7) & mask) + 1;
-			slots[i] = (uint32_t)(next - 1);
-		}
-	return next <= UINT32_MAX;
+#define OF_WIDTH(n)                                                                                \
+	case n: return unpack_gaps(bytes, n, base, slots) < UINT32_MAX
+	switch (width) { /* those of long lists */
+		OF_WIDTH(2);
+		OF_WIDTH(3);
+		OF_WIDTH(4);
+		OF_WIDTH(5);
+		OF_WIDTH(6);
+		OF_WIDTH(7);
+		OF_WIDTH(8);
+		OF_WIDTH(9);
+		OF_WIDTH(10);
+		OF_WIDTH(11);
+		OF_WIDTH(12);
+	default: return unpack_gaps(bytes, width, base, slots) < UINT32_MAX;
+	}
+#undef OF_WIDTH
 }
 
 /* Fields of the postings of a block: those that most have, and whether any has others; then a bit

@@ -72,13 +72,12 @@ int catalog_index_aside_window(struct catalog_index_search *search,
 	for (size_t i = 0; r == 0 && i < set; i++) {
 		memcpy(others, bits, sizeof others);
 		for (size_t k = 0; k < set; k++)
-			for (size_t w = 0; k != i && w < WINDOW_WORDS; w++)
-				others[w] &= filters[k][w];
+			if (k != i)
+				catalog_index_bits_and(others, filters[k]);
 		r = count(search, part, window, facets[i], others);
 	}
 	for (size_t i = 0; i < set; i++)
-		for (size_t w = 0; w < WINDOW_WORDS; w++)
-			bits[w] &= filters[i][w];
+		catalog_index_bits_and(bits, filters[i]);
 	return r;
 }
 

@@ -125,13 +125,6 @@ static void add_found(struct catalog_index_search *search, const uint64_t *bits,
 	search->found->total += search->relaxed ? catalog_index_bits_count(both) : count;
 }
 
-/* Clear the bits of all but the first slots. */
-static void keep_first(uint64_t *bits, uint32_t slots)
-{
-	for (uint32_t i = slots / 64; i < WINDOW_WORDS; i++)
-		bits[i] = i * 64 >= slots ? 0 : bits[i] & ((UINT64_C(1) << slots % 64) - 1);
-}
-
 /* Count and rank what matches in a window, and count its facets. */
 static int take_window(struct catalog_index_search *search,
 		       const struct catalog_index_part *segment, uint32_t window,
@@ -212,7 +205,8 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 		}
 		if ((r = catalog_index_match_window(search->match, w, bits)) != 0)
 			return r;
-		keep_first(bits, catalog_index_segment_window_slots(own.slots, w));
+		catalog_index_bits_keep_first(bits,
+					      catalog_index_segment_window_slots(own.slots, w));
 		r = drop_unwanted(search, segment, w, bits);
 		if (r == 0 && search->aside.now != 0)
 			r = catalog_index_aside_window(search, &own, w, bits);
@@ -436,6 +430,8 @@ static int answer(struct catalog_index_search *search)
 						      : CATALOG_INDEX_VALUES_DEFAULT;
 	int r = give_hits(search);
 
+	if (r == 0)
+		r = catalog_index_tally_sum(&search->tally);
 	if (most > CATALOG_INDEX_VALUES_MAX)
 		most = CATALOG_INDEX_VALUES_MAX;
 	for (int f = 0; r == 0 && f < CATALOG_INDEX_FACET_COUNTED; f++)

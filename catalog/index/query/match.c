@@ -239,8 +239,7 @@ static void add_scores(struct catalog_index_match *match, const struct catalog_i
 
 		scores[at] = before + catalog_index_leaf_score(leaf, sums[at]);
 	}
-	for (uint32_t w = 0; w < WINDOW_WORDS; w++)
-		match->scored[w] |= bits[w];
+	catalog_index_bits_or(match->scored, bits);
 }
 
 /* Which of those needed meet a leaf; a word or phrase leaves what it is worth in sums. */
@@ -277,8 +276,7 @@ static int leaf_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 						window, need, bits);
 		break;
 	}
-	for (size_t i = 0; i < WINDOW_WORDS; i++)
-		bits[i] &= need[i];
+	catalog_index_bits_and(bits, need);
 	return r;
 }
 
@@ -403,11 +401,9 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 			if (choice != NULL)
 				catalog_index_choice_take(choice, own, match->scores,
 							  match->scored);
-			for (size_t i = 0; i < WINDOW_WORDS; i++)
-				bits[i] |= own[i];
-			for (size_t i = 0; node->tiers && !nodes[at].optional && i < WINDOW_WORDS;
-			     i++)
-				match->whole[i] &= own[i];
+			catalog_index_bits_or(bits, own);
+			if (node->tiers && !nodes[at].optional)
+				catalog_index_bits_and(match->whole, own);
 		}
 		if (choice != NULL)
 			catalog_index_choice_end(choice, match->scores, match->scored);
@@ -430,18 +426,16 @@ int catalog_index_match_window(struct catalog_index_match *match, uint32_t windo
 
 	if (r != 0)
 		return r;
-	for (uint32_t i = 0; i < WINDOW_WORDS; i++)
-		need[i] = i * 64 + 64 <= slots ? ~need[i]
-			  : i * 64 >= slots    ? 0
-					       : ~need[i] & ((UINT64_C(1) << slots % 64) - 1);
+	for (size_t i = 0; i < WINDOW_WORDS; i++)
+		need[i] = ~need[i];
+	catalog_index_bits_keep_first(need, slots);
 	memset(match->whole, 0xff, sizeof match->whole);
 	if (match->few.is_there) {
 		catalog_index_few_window(&match->few, window, ret_bits,
 					 match->lone != NULL ? match->few.sums : match->few.scores,
 					 match->scores);
 		match->lone_sums = match->scores;
-		for (size_t i = 0; i < WINDOW_WORDS; i++)
-			ret_bits[i] &= need[i];
+		catalog_index_bits_and(ret_bits, need);
 		return 0;
 	}
 	memset(match->scored, 0, sizeof match->scored);

@@ -10,7 +10,7 @@
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
 #define SEEK_COST    8 /* to seek one document, in postings that are read */
 #define SEEKS_MAX    1024
-#define FEW_NEEDED   128 /* slots: so few that it pays to ask whether one is needed */
+#define FEW_NEEDED   (WINDOW / 4) /* slots: so few that it pays to ask whether one is needed */
 #define MANY         512 /* postings of a list in a window: so many that their bits take turns */
 
 /* What postings are worth in a window. */
@@ -31,29 +31,26 @@ static inline void add(uint64_t *bits, float *sums, uint32_t at, float sum)
 	bits[at / 64] |= bit;
 }
 
-/* Add the postings of a part of a block, of slots that are needed. */
+/* Add the postings of a part of a block that count, of slots that are needed.  Those are picked
+ * first, without a branch that no processor can foresee. */
 static void add_needed(const struct catalog_index_block *block, uint32_t from, uint32_t to,
 		       uint32_t start, const struct choice *choice, const uint64_t *need,
 		       uint64_t *bits, float *sums)
 {
+	uint32_t picked[CATALOG_INDEX_LIST_BLOCK];
+	size_t count = 0;
+
 	for (uint32_t i = from; i < to; i++) {
 		uint32_t at = block->slots[i] - start;
 
-		if ((need[at / 64] >> at % 64 & 1) != 0)
-			add(bits, sums, at, choice->sums[block->impacts[i]] * choice->weights[0]);
+		picked[count] = i;
+		count += need[at / 64] >> at % 64 & 1;
 	}
-}
-
-static void add_chosen(const struct catalog_index_block *block, uint32_t from, uint32_t to,
-		       uint32_t start, const uint64_t *need, const struct choice *choice,
-		       uint64_t *bits, float *sums)
-{
-	for (uint32_t i = from; i < to; i++) {
-		uint32_t at = block->slots[i] - start;
+	for (size_t k = 0; k < count; k++) {
+		uint32_t i = picked[k], at = block->slots[i] - start;
 		float weight = choice->weights[choice->spoken != NULL ? choice->spoken[at] : 0];
 
-		if ((need[at / 64] >> at % 64 & 1) != 0 && weight > 0 &&
-		    (choice->fields == 0 || (block->fields[i] & choice->fields) != 0))
+		if (weight > 0 && (choice->fields == 0 || (block->fields[i] & choice->fields) != 0))
 			add(bits, sums, at, choice->sums[block->impacts[i]] * weight);
 	}
 }
@@ -179,12 +176,10 @@ static int take_all(struct catalog_index_hands *hands, struct catalog_index_hand
 					? block->count
 					: catalog_index_leaf_place(block, place, end);
 
-		if (fields != 0 || (choice.spoken != NULL && few_needed))
-			add_chosen(block, place, stop, start, need, &choice, bits, sums);
+		if (fields != 0 || few_needed)
+			add_needed(block, place, stop, start, &choice, need, bits, sums);
 		else if (choice.spoken != NULL)
 			add_spoken(block, place, stop, start, &choice, bits, odd, even, sums);
-		else if (few_needed)
-			add_needed(block, place, stop, start, &choice, need, bits, sums);
 		else if (first)
 			add_first(block, place, stop, start, &choice, odd, even, sums);
 		else
