@@ -463,17 +463,15 @@ bool node_http_route_fits(const char *template, const char *path, size_t len,
 	size_t count = 0;
 
 	for (;;) {
-		size_t literal = strcspn(template, "{"), taken = 0;
-		bool is_rest = strncmp(template + literal, "{id}", 4) == 0 ||
-			       strncmp(template + literal, "{path}", 6) == 0;
+		size_t taken = 0;
+		bool is_rest;
 
-		if (len < literal || memcmp(path, template, literal) != 0)
-			return false;
-		path += literal;
-		len -= literal;
-		template += literal;
+		for (; *template != '{' && *template != '\0'; template++, path++, len--)
+			if (len == 0 || *path != *template)
+				return false;
 		if (*template == '\0')
 			break;
+		is_rest = strncmp(template, "{id}", 4) == 0 || strncmp(template, "{path}", 6) == 0;
 		assert(count < 2);
 		template += strcspn(template, "}") + 1;
 		if (is_rest) /* an id may hold anything, a slash as it is, too */
