@@ -12,7 +12,8 @@
 #include "catalog/index/text/forms.h"
 #include "catalog/vocabulary/reader_language.h"
 
-#define AHEAD 32 /* runs that are found before the first of them is given */
+#define AHEAD      32 /* runs that are found before the first of them is given */
+#define SOME_AHEAD 6  /* for who wants some, and stops at the first that fits */
 
 int catalog_index_text_new(struct catalog_index_text **ret_text)
 {
@@ -158,7 +159,7 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 			 uint32_t letters, struct coming ret_comings[AHEAD])
 {
 	struct coming *next = ret_comings;
-	size_t most = letters == UINT32_MAX ? AHEAD : 1; /* who wants some stops at the first */
+	size_t most = letters == UINT32_MAX ? AHEAD : SOME_AHEAD;
 	size_t place = *at;
 
 	while (next < ret_comings + most && catalog_index_run_next(bytes, &place, &next->run)) {
