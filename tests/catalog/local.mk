@@ -129,6 +129,8 @@ UNIT_TESTS += %D%/index/test_detect
 UNIT_TESTS += %D%/index/test_text
 %C%_index_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/index/test_windows
+%C%_index_test_windows_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/index/test_words
 %C%_index_test_words_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/index/test_index_query

@@ -252,6 +252,38 @@ static void test_lists_of_any_length_are_read_as_they_were_written(void **state)
 	catalog_store_end(txn);
 }
 
+static void test_gaps_of_each_width_are_unpacked(void **state)
+{
+	(void)state;
+	for (unsigned width = 0; width <= 32; width++) {
+		struct catalog_index_block block = {.count = CATALOG_INDEX_LIST_BLOCK}, read = {0};
+		uint32_t widest = width == 0 ? 0 : UINT32_C(1) << (width - 1), next = 5;
+		struct catalog_buffer packed = {0};
+		struct catalog_span bytes;
+
+		for (uint32_t i = 0; i < block.count; i++) {
+			uint32_t gap = width == 0 ? 0 : i * 2654435761u >> (32 - width);
+
+			block.slots[i] = next + (i == width ? widest : gap % (1u << 23));
+			next = block.slots[i] + 1;
+		}
+		assert_int_equal(catalog_index_list_pack(&packed, &block, 5), 0);
+		assert_int_equal(packed.bytes[0], width);
+		bytes = catalog_buffer_span(&packed);
+		assert_true(catalog_index_list_unpack(&bytes, block.count, 5, &read));
+		assert_memory_equal(read.slots, block.slots, sizeof block.slots);
+		/* The last slot may be UINT32_MAX - 1, and none beyond. */
+		for (uint32_t more = 0; more < 2; more++) {
+			bytes = catalog_buffer_span(&packed);
+			assert_int_equal(catalog_index_list_unpack(&bytes, block.count,
+								   UINT32_MAX - next + 5 + more,
+								   &read),
+					 more == 0);
+		}
+		catalog_buffer_close(&packed);
+	}
+}
+
 static int is_full(struct catalog_txn *txn, void *arg)
 {
 	struct catalog_cursor *cursor;
@@ -411,6 +443,7 @@ static void test_a_term_that_is_too_long_is_refused(void **state)
 #define A_TEST(function) cmocka_unit_test_setup_teardown(function, setup, teardown)
 
 TEST_MAIN("catalog/index_list", A_TEST(test_lists_of_any_length_are_read_as_they_were_written),
+	  cmocka_unit_test(test_gaps_of_each_width_are_unpacked),
 	  A_TEST(test_pages_of_chunks_are_nearly_full),
 	  A_TEST(test_damaged_bytes_are_read_without_harm),
 	  A_TEST(test_a_term_that_is_too_long_is_refused))
