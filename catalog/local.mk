@@ -193,6 +193,7 @@ libcatalog_a_SOURCES = \
 	%D%/reader/reader.c %D%/reader/reader.h \
 	%D%/reader/build/build.c %D%/reader/build/build.h \
 	%D%/reader/table/aside.c %D%/reader/table/aside.h \
+	%D%/reader/table/put.c %D%/reader/table/put.h \
 	%D%/reader/table/register.c %D%/reader/table/register.h \
 	%D%/reader/table/release.c %D%/reader/table/release.h \
 	%D%/reader/table/cells.c %D%/reader/table/cells.h \

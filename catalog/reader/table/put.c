@@ -1,0 +1,291 @@
+#include "catalog/reader/table/put.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/reader/table/links.h"
+#include "catalog/reader/table/literal.h"
+#include "catalog/reader/table/values.h"
+
+#define SPACE " \t\r\n"
+
+void catalog_reader_put_check(struct catalog_reader_dataset *dataset, int r)
+{
+	if (r != 0)
+		dataset->error = r;
+}
+
+void catalog_reader_put_add(struct catalog_reader_dataset *dataset, struct catalog_value *map,
+			    const char *key, struct catalog_value *value)
+{
+	if (dataset->error != 0)
+		catalog_value_free(value);
+	else
+		catalog_reader_put_check(dataset, catalog_reader_build_add(map, key, value));
+}
+
+/* The place among the files of value i of a cell: behind all links of columns with lower numbers.
+ */
+static size_t place_file(struct catalog_reader_dataset *dataset,
+			 const struct catalog_reader_header *header, size_t i)
+{
+	size_t nth = header->number > 0 ? header->number - 1 : 0,
+	       place = dataset->row_files + nth + i;
+
+	if (place >= CATALOG_LISTING_DISTRIBUTIONS_MAX)
+		return place;
+	if (header->number > 0 && header->property->kind == CATALOG_READER_PROPERTY_LINK &&
+	    i > dataset->more_links[nth])
+		dataset->more_links[nth] = (uint16_t)i;
+	for (size_t k = 0; k < nth; k++)
+		place += dataset->more_links[k];
+	return place;
+}
+
+struct catalog_value *catalog_reader_put_map(struct catalog_reader_dataset *dataset,
+					     const struct catalog_reader_header *header, size_t i)
+{
+	enum catalog_reader_property_part part = header->property->part;
+	struct catalog_value **map = &dataset->parts[part];
+
+	if (part == CATALOG_READER_PROPERTY_DATASET)
+		return dataset->record;
+	if (part == CATALOG_READER_PROPERTY_DISTRIBUTION) {
+		i = place_file(dataset, header, i);
+		if (i >= CATALOG_LISTING_DISTRIBUTIONS_MAX)
+			return NULL;
+		map = &dataset->files[i];
+		if (i >= dataset->file_count)
+			dataset->file_count = i + 1;
+	}
+	if (*map == NULL)
+		*map = catalog_value_new_map();
+	if (*map == NULL)
+		dataset->error = -ENOMEM;
+	return *map;
+}
+
+static void put_cell(struct catalog_reader_dataset *dataset,
+		     const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	/* Keywords whose language is known stand between commas, too; others are cut later. */
+	const char *signs =
+		strchr(text, '|') != NULL ? "|\n"
+		: column->header.language[0] != '\0' && strcmp(property->name, "keyword") == 0
+			? "|\n;,"
+		: strcmp(property->name, "contact") == 0 &&
+				catalog_reader_values_are_one_contact(text)
+			? ""
+		: strcmp(property->name, "theme") == 0 && catalog_reader_values_are_close(text)
+			? "|\n;,"
+			: "|\n;";
+
+	for (size_t i = 0; *text != '\0' && dataset->error == 0; i++) {
+		struct catalog_value *map;
+		size_t end = 0, len, front, sign = 0;
+
+		text += strspn(text, " \t\r");
+		while (text[end] != '\0' &&
+		       (sign = catalog_reader_values_end(text, end, property, signs)) == 0)
+			end++;
+		front = catalog_reader_values_begin(text, property);
+		len = catalog_reader_values_len(column, text, end);
+		while (len > 0 && strchr(SPACE, text[len - 1]) != NULL)
+			len--;
+		map = len > front ? catalog_reader_put_map(dataset, &column->header, i) : NULL;
+		if (map != NULL)
+			catalog_reader_put_add(dataset, map, property->key,
+					       catalog_reader_values_make(dataset->columns, column,
+									  text + front,
+									  len - front));
+		text += end + sign;
+	}
+}
+
+/* A member of a list that a program wrote: text, or a map with a name or the properties of a part.
+ */
+static void put_member(struct catalog_reader_dataset *dataset,
+		       const struct catalog_reader_column *column, size_t i,
+		       const struct catalog_value *member)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	struct catalog_value *map = catalog_reader_put_map(dataset, &column->header, i);
+	char room[32];
+	const char *text = catalog_reader_build_text(member, room);
+
+	if (map == NULL)
+		return;
+	if (catalog_value_type(member) != CATALOG_VALUE_MAP && text != NULL)
+		catalog_reader_put_add(
+			dataset, map, property->key,
+			catalog_reader_values_make(dataset->columns, column, text, strlen(text)));
+	else if (property->part == CATALOG_READER_PROPERTY_DISTRIBUTION)
+		catalog_reader_put_check(dataset, catalog_reader_literal_take_file(member, map));
+	else
+		catalog_reader_put_add(dataset, map, property->key,
+				       catalog_reader_literal_named(member, property->name));
+}
+
+/* Put what stands between brackets as if it were the cell. */
+static void put_bracketed(struct catalog_reader_dataset *dataset,
+			  const struct catalog_reader_column *column, const char *text)
+{
+	struct catalog_buffer inner = {0};
+
+	catalog_reader_put_check(dataset,
+				 catalog_buffer_append(&inner, text + 1, strlen(text) - 2));
+	catalog_reader_put_check(dataset, catalog_buffer_append(&inner, "", 1));
+	if (dataset->error == 0)
+		put_cell(dataset, column, (const char *)inner.bytes);
+	catalog_buffer_close(&inner);
+}
+
+/* Put a cell that holds a list or a map as programs write it.  False if it holds none. */
+static bool put_literal(struct catalog_reader_dataset *dataset,
+			const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	struct catalog_value *list = NULL;
+	int r;
+
+	/* "{'name': 'pwd', 'title': 'Road Office'}" is a publisher, "[Draft] Wells" a title. */
+	if (property->split == CATALOG_READER_PROPERTY_ONE &&
+	    (property->kind != CATALOG_READER_PROPERTY_TEXT || *text != '{'))
+		return false;
+	if (strcmp(property->name, "creator") == 0 &&
+	    catalog_reader_literal_has_inverted_names(text)) {
+		put_bracketed(dataset, column, text);
+		return true;
+	}
+	r = catalog_reader_literal_read(text, &list);
+	if (r == -ENOENT)
+		return false;
+	catalog_reader_put_check(dataset, r);
+	for (size_t i = 0; i < catalog_value_count(list) && dataset->error == 0; i++)
+		put_member(dataset, column, i, catalog_value_at(list, i, NULL));
+	catalog_value_free(list);
+	return true;
+}
+
+bool catalog_reader_put_is_of_file(const struct catalog_reader_column *column)
+{
+	return column->header.property != NULL &&
+	       column->header.property->part == CATALOG_READER_PROPERTY_DISTRIBUTION;
+}
+
+void catalog_reader_put_unknown(struct catalog_reader_dataset *dataset,
+				const struct catalog_reader_column *column, const char *text)
+{
+	if (dataset->unknown == NULL)
+		dataset->unknown = catalog_value_new_map();
+	if (dataset->unknown == NULL)
+		dataset->error = -ENOMEM;
+	else
+		catalog_reader_put_add(dataset, dataset->unknown, column->name,
+				       catalog_value_new_string(text));
+}
+
+void catalog_reader_put_linked(struct catalog_reader_dataset *dataset,
+			       const struct catalog_reader_column *column, const char *text,
+			       const char *link)
+{
+	struct catalog_buffer both = {0};
+
+	if (link == NULL || strncmp(link, "http", 4) != 0 || strstr(text, link) != NULL) {
+		catalog_reader_put_unknown(dataset, column, text);
+		return;
+	}
+	if (catalog_buffer_print(&both, "%s (%s)", text, link) != 0 ||
+	    catalog_buffer_append(&both, "", 1) != 0)
+		dataset->error = -ENOMEM;
+	else
+		catalog_reader_put_unknown(dataset, column, (const char *)both.bytes);
+	catalog_buffer_close(&both);
+}
+
+/* Put links that stand amid other text: what is said of a file's is its title and size. */
+static void put_told_links(struct catalog_reader_dataset *dataset,
+			   const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	struct catalog_reader_link link;
+
+	if (!catalog_reader_put_is_of_file(column))
+		catalog_reader_put_unknown(dataset, column, text);
+	for (size_t i = 0; dataset->error == 0 && catalog_reader_links_next(&text, &link); i++) {
+		struct catalog_value *map = catalog_reader_put_map(dataset, &column->header, i);
+
+		if (map == NULL)
+			return;
+		catalog_reader_put_add(dataset, map, property->key,
+				       catalog_value_new_string_n(link.url, link.url_len));
+		if (catalog_reader_put_is_of_file(column) && link.name_len > 0)
+			catalog_reader_put_add(
+				dataset, map, "title",
+				catalog_value_new_string_n(link.name, link.name_len));
+		if (catalog_reader_put_is_of_file(column) && link.size_len > 0)
+			catalog_reader_put_add(
+				dataset, map, "byteSize",
+				catalog_value_new_string_n(link.size, link.size_len));
+	}
+}
+
+static bool has_several_links(const char *text, bool are_told)
+{
+	const struct catalog_reader_property *page = catalog_reader_property_named("page");
+	struct catalog_reader_link link;
+
+	if (are_told)
+		return catalog_reader_links_next(&text, &link) &&
+		       catalog_reader_links_next(&text, &link);
+	for (size_t i = 0; text[i] != '\0'; i++)
+		if (i > 0 && catalog_reader_values_end(text, i, page, "") > 0)
+			return true;
+	return false;
+}
+
+/* Put the links of a cell.  For a page one is enough: several, or one of which more is said, are
+ * those of files; or further pages, where other columns have the files. */
+static void put_links(struct catalog_reader_dataset *dataset,
+		      const struct catalog_reader_column *column, const char *text)
+{
+	struct catalog_reader_column links = *column;
+	bool are_told = catalog_reader_links_are_told(text), has_files = false;
+	bool has_several = has_several_links(text, are_told);
+
+	for (size_t i = 0; i < dataset->columns->count && !has_files; i++)
+		has_files = catalog_reader_put_is_of_file(&dataset->columns->columns[i]) &&
+			    dataset->columns->columns[i].header.property->kind ==
+				    CATALOG_READER_PROPERTY_LINK;
+	if (strcmp(column->header.property->name, "landingPage") == 0) {
+		if (has_several && has_files)
+			links.header.property = catalog_reader_property_named("page");
+		else if ((has_several || are_told) && !has_files)
+			links.header.property =
+				catalog_reader_property_named("distribution.accessURL");
+	}
+	if (are_told)
+		put_told_links(dataset, &links, text);
+	else
+		put_cell(dataset, &links, text);
+}
+
+void catalog_reader_put_text(struct catalog_reader_dataset *dataset,
+			     const struct catalog_reader_column *column, const char *text)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	struct catalog_buffer room = {0};
+
+	if (property->kind != CATALOG_READER_PROPERTY_LINK &&
+	    catalog_reader_values_are_looked_up(property, text)) {
+		catalog_reader_put_check(dataset, catalog_reader_values_looked_up(text, &room));
+		text = dataset->error == 0 ? (const char *)room.bytes : "";
+	}
+	if (strcmp(property->name, "landingPage") == 0 ||
+	    (property->kind == CATALOG_READER_PROPERTY_LINK && catalog_reader_links_are_told(text)))
+		put_links(dataset, column, text);
+	else if (!put_literal(dataset, column, text))
+		put_cell(dataset, column, text);
+	catalog_buffer_close(&room);
+}
