@@ -8,7 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/among.h"
 #include "catalog/date.h"
+#include "catalog/lower.h"
 #include "catalog/plain.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/frequency.h"
@@ -20,6 +22,8 @@
 #include "catalog/url.h"
 #include "catalog/vocabulary/use.h"
 
+#define CHOICE_BYTES 64 /* of a choice as it is typed, with the NUL */
+
 static const char *const names[CATALOG_INDEX_FACET_COUNTED] = {
 #define NAME(number, id, name, ...) [number] = name,
 	CATALOG_INDEX_FACETS(NAME)
@@ -30,6 +34,30 @@ const char *catalog_index_facet_name(enum catalog_index_facet facet)
 {
 	assert(facet < CATALOG_INDEX_FACET_COUNT);
 	return facet < CATALOG_INDEX_FACET_COUNTED ? names[facet] : NULL;
+}
+
+const char *catalog_index_facet_choices(enum catalog_index_facet facet)
+{
+	static const char *const choices[CATALOG_INDEX_FACET_COUNTED] = {
+#define CHOICES(number, id, name, title, value, words, help) [number] = (words),
+		CATALOG_INDEX_FACETS(CHOICES)
+#undef CHOICES
+	};
+
+	assert(facet < CATALOG_INDEX_FACET_COUNTED);
+	return choices[facet];
+}
+
+bool catalog_index_facet_may_have(enum catalog_index_facet facet, const char *text, size_t len)
+{
+	const char *choices = catalog_index_facet_choices(facet);
+	char given[CHOICE_BYTES] = "", lower[CHOICE_BYTES];
+
+	if (choices == NULL || len >= sizeof given)
+		return choices == NULL;
+	memcpy(given, text, len);
+	return catalog_lower_write(given, lower, sizeof lower) > 0 &&
+	       catalog_among_words(lower, choices);
 }
 
 enum catalog_index_facet catalog_index_facet_of(const char *name, size_t len)

@@ -42,6 +42,10 @@ _Static_assert((UINT64_C(1) << CATALOG_INDEX_FACET_POLICY |
 
 /* "member", "sector", ...; NULL for one that people do not name. */
 const char *catalog_index_facet_name(enum catalog_index_facet facet);
+/* All values of a facet that has few, with spaces between them; NULL: it may have any. */
+const char *catalog_index_facet_choices(enum catalog_index_facet facet);
+/* Whether a text, in any case, is one of those. */
+bool catalog_index_facet_may_have(enum catalog_index_facet facet, const char *text, size_t len);
 /* The facet of that name; CATALOG_INDEX_FACET_COUNT if there is none. */
 enum catalog_index_facet catalog_index_facet_of(const char *name, size_t len);
 

@@ -190,9 +190,10 @@ static int leaf(struct parser *parser, const char *name, size_t name_len, const 
 			       : range;
 	} else if (name_len > 0 && field == CATALOG_INDEX_FIELD_COUNT) {
 		if (facet != CATALOG_INDEX_FACET_COUNT && facet != CATALOG_INDEX_FACET_YEAR &&
-		    facet != CATALOG_INDEX_FACET_POLICY) {
+		    facet != CATALOG_INDEX_FACET_POLICY &&
+		    catalog_index_facet_may_have(facet, text, len)) {
 			kind = CATALOG_QUERY_VALUE;
-		} else { /* no name of ours: all of it is text */
+		} else { /* no name of ours, or "land use:forest": all of it is text */
 			len = (size_t)(text + len - name) + (quoted ? 1 : 0);
 			text = name;
 			kind = CATALOG_QUERY_TEXT;

@@ -6,17 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/among.h"
 #include "catalog/index/text/text.h"
 #include "catalog/index/whole.h"
-#include "catalog/lower.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "node/answer/answer.h"
 #include "node/answer/search.h"
 #include "node/clock.h"
 
 #define BUDGET_MS    2000 /* then what was found so far is the answer, and says so */
-#define CHOICE_BYTES 32   /* of a value that a facet has, with the NUL */
 
 static const char *text_of(const struct catalog_value *request, const char *key)
 {
@@ -46,18 +43,11 @@ static int check_country(const char *given, struct node_error *error)
 	return 0;
 }
 
-#define CHOICES(number, id, name, title, value, words, help) [number] = (words),
-
 static int check_use(const char *given, struct node_error *error)
 {
-	static const char *const choices[] = {CATALOG_INDEX_FACETS(CHOICES)};
-	const char *words = choices[CATALOG_INDEX_FACET_USE];
-	char lower[CHOICE_BYTES];
-
-	if (catalog_lower_write(given, lower, sizeof lower) == 0 ||
-	    !catalog_among_words(lower, words))
+	if (!catalog_index_facet_may_have(CATALOG_INDEX_FACET_USE, given, strlen(given)))
 		return node_error_set(error, -EINVAL, "use: \"%.40s\" is none of these: %s", given,
-				      words);
+				      catalog_index_facet_choices(CATALOG_INDEX_FACET_USE));
 	return 0;
 }
 

@@ -135,6 +135,9 @@ static const struct {
 	{"open street map", "", "osm"},
 	{"landuse", "en", "landuse land"},
 	{"land use", "en", "landuse land"},
+	{"land use:coast", "en", "land"}, /* no answer to "May I use it?" */
+	{"coast use:Unsaid", "en", "land"},
+	{"coast use:yes", "en", ""},
 	{"PM 2.5", "en", "pm"},
 	{"pm 10", "en", "pm"},
 	{"Boots Verleih", "", "koeln"},
