@@ -235,7 +235,7 @@ bool catalog_reader_literal_has_inverted_names(const char *text)
 		initials += count % 2 == 1 && are_initials(text, len);
 		names += is_one_name(text, len);
 	}
-	return count == 2 * initials || (count == 2 && names == 2);
+	return initials > 0 || (count == 2 && names == 2);
 }
 
 struct catalog_value *catalog_reader_literal_named(const struct catalog_value *map,

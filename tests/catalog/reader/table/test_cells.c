@@ -291,6 +291,7 @@ static void test_a_comma_within_a_name_does_not_divide_a_list_of_creators(void *
 		{"['Doe, Jane', 'Roe, J.']", "[" NAMED("Doe, Jane") "," NAMED("Roe, J.") "]"},
 		{"[Jane Doe, J. Roe]", "[" NAMED("Jane Doe") "," NAMED("J. Roe") "]"},
 		{"['Doe', None]", "[" NAMED("Doe") "]"},
+		{"[Doe, J., Roe, K., et al.]", "[" NAMED("Doe, J., Roe, K., et al.") "]"},
 		{"[张三, 李四]", "[" NAMED("张三") "," NAMED("李四") "]"},
 		{"[ВОЗ, ЮНЕСКО]", "[" NAMED("ВОЗ") "," NAMED("ЮНЕСКО") "]"},
 		{"[Insee, Istat, Eurostat, Destatis]",
