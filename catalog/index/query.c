@@ -190,13 +190,16 @@ static int leaf(struct parser *parser, const char *name, size_t name_len, const 
 			       : range;
 	} else if (name_len > 0 && field == CATALOG_INDEX_FIELD_COUNT) {
 		if (facet != CATALOG_INDEX_FACET_COUNT && facet != CATALOG_INDEX_FACET_YEAR &&
-		    facet != CATALOG_INDEX_FACET_POLICY &&
-		    catalog_index_facet_may_have(facet, text, len)) {
-			kind = CATALOG_QUERY_VALUE;
-		} else { /* no name of ours, or "land use:forest": all of it is text */
+		    facet != CATALOG_INDEX_FACET_POLICY)
+			/* "land use:forest" is words, which no lenient search leaves out. */
+			kind = catalog_index_facet_may_have(facet, text, len)
+				       ? CATALOG_QUERY_VALUE
+				       : CATALOG_QUERY_PHRASE;
+		else /* no name of ours */
+			kind = CATALOG_QUERY_TEXT;
+		if (kind != CATALOG_QUERY_VALUE) {
 			len = (size_t)(text + len - name) + (quoted ? 1 : 0);
 			text = name;
-			kind = CATALOG_QUERY_TEXT;
 		}
 	}
 	if (kind == CATALOG_QUERY_TEXT && len > 0 && text[len - 1] == '*') {

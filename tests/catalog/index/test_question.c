@@ -135,7 +135,8 @@ static const struct {
 	{"open street map", "", "osm"},
 	{"landuse", "en", "landuse land"},
 	{"land use", "en", "landuse land"},
-	{"land use:coast", "en", "land"}, /* no answer to "May I use it?" */
+	{"land use:of", "en", "land"}, /* no answer to "May I use it?" */
+	{"land use:coast", "en", ""},
 	{"coast use:Unsaid", "en", "land"},
 	{"coast use:yes", "en", ""},
 	{"PM 2.5", "en", "pm"},
