@@ -545,7 +545,8 @@ static int add_licence(struct catalog_value *list, const char *name)
 	struct node_fields fields;
 	bool is_open;
 
-	if (catalog_licence_read(name, strlen(name), &licence) != 0)
+	if (catalog_licence_read(name, strlen(name), &licence) != 0 ||
+	    strcmp(licence.ckan, "notspecified") == 0) /* which comes last, in CKAN's words */
 		return 0;
 	for (size_t i = 0; i < catalog_value_count(list); i++)
 		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "id"),
