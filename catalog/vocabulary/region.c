@@ -86,3 +86,35 @@ const char *catalog_region_title(const char *name)
 	}
 	return strcasecmp(LEAST_DEVELOPED, name) == 0 ? LEAST_DEVELOPED : NULL;
 }
+
+const char *catalog_region_meant(const char *name, size_t nth)
+{
+	static const struct {
+		const char *name, *regions[4];
+	} others[] = {
+		/* Of M49, too */
+		{"Sub-Saharan Africa",
+		 {"Eastern Africa", "Middle Africa", "Southern Africa", "Western Africa"}},
+		{"Americas", {AMERICAS, "Northern America"}},
+		/* As people say it */
+		{"Latin America", {AMERICAS}},
+		{"North Africa", {"Northern Africa"}},
+		{"East Africa", {"Eastern Africa"}},
+		{"Central Africa", {"Middle Africa"}},
+		{"West Africa", {"Western Africa"}},
+		{"North America", {"Northern America"}},
+		{"East Asia", {"Eastern Asia"}},
+		{"Southeast Asia", {"South-eastern Asia"}},
+		{"South Asia", {"Southern Asia"}},
+		{"West Asia", {"Western Asia"}},
+		{"LDC", {LEAST_DEVELOPED}},
+		{"LDCs", {LEAST_DEVELOPED}},
+	};
+
+	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
+		if (strcasecmp(others[i].name, name) == 0)
+			return nth < sizeof others[i].regions / sizeof *others[i].regions
+				       ? others[i].regions[nth]
+				       : NULL;
+	return nth == 0 ? catalog_region_title(name) : NULL;
+}

@@ -8,7 +8,9 @@
 
 #include "catalog/index/text/text.h"
 #include "catalog/index/whole.h"
+#include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/reader_country.h"
+#include "catalog/vocabulary/region.h"
 #include "node/answer/answer.h"
 #include "node/answer/search.h"
 #include "node/clock.h"
@@ -51,8 +53,8 @@ static int check_use(const char *given, struct node_error *error)
 	return 0;
 }
 
-/* Check one value of a facet: members, countries and answers that there are not are slips.  Any
- * value of doi is taken, for clients of 0.1.0. */
+/* Check one value of a facet: members, countries, regions, frequencies and answers that there are
+ * not are slips.  Any value of doi is taken, for clients of 0.1.0. */
 static int check_value(const struct node_control_options *options, enum catalog_index_facet facet,
 		       const char *value, struct node_error *error)
 {
@@ -62,6 +64,19 @@ static int check_value(const struct node_control_options *options, enum catalog_
 		return node_answer_member(options, value, &member, error);
 	if (facet == CATALOG_INDEX_FACET_USE)
 		return check_use(value, error);
+	if (facet == CATALOG_INDEX_FACET_REGION && catalog_region_meant(value, 0) == NULL)
+		return node_error_set(
+			error, -EINVAL,
+			"region: \"%.40s\" is none of the United Nations' regions, such "
+			"as Africa, Eastern Africa or least developed countries",
+			value);
+	if (facet == CATALOG_INDEX_FACET_FREQUENCY &&
+	    catalog_frequency_find(value, strlen(value)) == NULL)
+		return node_error_set(
+			error, -EINVAL,
+			"frequency: \"%.40s\" does not say how often; take a word such as "
+			"daily, monthly, yearly or irregular",
+			value);
 	return facet == CATALOG_INDEX_FACET_COUNTRY ? check_country(value, error) : 0;
 }
 

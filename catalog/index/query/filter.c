@@ -13,6 +13,7 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/reader_language.h"
+#include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/url.h"
 #include "catalog/vocabulary/use.h"
@@ -20,6 +21,7 @@
 #define NAME_BYTES    64    /* of a country or language, with the NUL; a longer one is nobody's */
 #define LICENCE_BYTES 128   /* likewise, or of a URL that has a name */
 #define YEAR_BYTES    4
+#define PARTS_MAX     CATALOG_FORMAT_NAMES_MAX /* values that one text stands for */
 #define KNOWN_MAX     10000 /* languages, or licences, that are looked at */
 #define KINDS_MAX     256   /* of one of them that are asked for: anybody can publish more */
 
@@ -155,6 +157,39 @@ static int add_namesakes(struct catalog_txn *txn, struct catalog_span text,
 	return r;
 }
 
+/* Append the licences of the index that are kinds of one whose version is not said ("CC BY"), or
+ * that have the text as CKAN's id ("other-at"). */
+static int add_versions(struct catalog_txn *txn, const char *text, size_t len,
+			struct catalog_buffer *values)
+{
+	struct catalog_index_value_group group = {0};
+	struct catalog_licence wanted, own;
+	struct catalog_span known;
+	size_t count = 0, front;
+	bool is_id;
+	int r = 0;
+
+	if (catalog_licence_read(text, len, &wanted) != 0)
+		return 0;
+	front = strlen(wanted.address);
+	is_id = strlen(wanted.ckan) == len && strncasecmp(wanted.ckan, text, len) == 0;
+	for (uint32_t id = 0;
+	     r == 0 && id < KNOWN_MAX && count < KINDS_MAX &&
+	     catalog_index_value_get(txn, CATALOG_INDEX_FACET_LICENCE, id, &group, &known) == 0;
+	     id++) {
+		const char *address = (const char *)known.bytes;
+
+		if ((known.len > front && address[front] == '/' &&
+		     strncasecmp(address, wanted.address, front) == 0) ||
+		    (is_id && catalog_licence_read(address, known.len, &own) == 0 &&
+		     strcmp(own.ckan, wanted.ckan) == 0)) {
+			r = catalog_index_filter_add(values, CATALOG_INDEX_FACET_LICENCE, id);
+			count++;
+		}
+	}
+	return r;
+}
+
 /* Append the years of the index that lie in "2019..2021", of which either end may be left out. */
 static int add_years(struct catalog_txn *txn, const char *text, size_t len, const char *dots,
 		     struct catalog_buffer *values)
@@ -189,15 +224,7 @@ static int add_yes(struct catalog_txn *txn, const struct catalog_index_state *st
 	return r;
 }
 
-/* The one name of a format; what is none is looked for as it stands. */
-static struct catalog_span ask_format(struct catalog_span text)
-{
-	struct catalog_span name = catalog_format_find((const char *)text.bytes, text.len);
-
-	return name.len > 0 ? name : text;
-}
-
-/* Likewise of a frequency. */
+/* The one word for a frequency; what is none is looked for as it stands. */
 static struct catalog_span ask_frequency(struct catalog_span text)
 {
 	const char *word = catalog_frequency_find((const char *)text.bytes, text.len);
@@ -234,10 +261,9 @@ static struct catalog_span ask_language(struct catalog_span text,
 	return catalog_url_tail((const char *)text.bytes, text.len);
 }
 
-int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_index_state *state,
-			      struct catalog_index_text *folder,
-			      enum catalog_index_facet facet, const char *text, size_t len,
-			      struct catalog_buffer *values)
+static int read_one(struct catalog_txn *txn, const struct catalog_index_state *state,
+		    struct catalog_index_text *folder, enum catalog_index_facet facet,
+		    const char *text, size_t len, struct catalog_buffer *values)
 {
 	struct catalog_span value = {(const uint8_t *)text, len};
 	char industry[CATALOG_INDEX_FACET_INDUSTRY_BYTES], code[3];
@@ -257,8 +283,6 @@ int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_inde
 		value = catalog_index_facet_access(text, len);
 	else if (facet == CATALOG_INDEX_FACET_COUNTRY)
 		value = ask_country(value, code);
-	else if (facet == CATALOG_INDEX_FACET_FORMAT)
-		value = ask_format(value);
 	else if (facet == CATALOG_INDEX_FACET_FREQUENCY)
 		value = ask_frequency(value);
 	else if (licence && catalog_licence_find(text, len, address) == 0) {
@@ -281,6 +305,76 @@ int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_inde
 			      catalog_buffer_span(&folded));
 	if (r == 0 && by_name)
 		r = add_namesakes(txn, value, values);
+	if (r == 0 && by_name)
+		r = add_versions(txn, text, len, values);
 	catalog_buffer_close(&folded);
 	return r == -EBADMSG ? 0 : r;
+}
+
+/* The themes of the EU and the industries in "heal,envi"; 0 if any part is none. */
+static size_t find_themes(const char *text, size_t len, struct catalog_span ret_parts[PARTS_MAX])
+{
+	size_t count = 0;
+
+	for (const char *end = text + len, *comma; text < end; text = comma + 1) {
+		const char *name;
+		enum catalog_theme_question kind;
+
+		while (text < end && *text == ' ')
+			text++;
+		comma = memchr(text, ',', (size_t)(end - text));
+		comma = comma != NULL ? comma : end;
+		kind = catalog_theme_ask(text, (size_t)(comma - text), &name);
+		if (count == PARTS_MAX ||
+		    (kind != CATALOG_THEME_CODE && kind != CATALOG_THEME_INDUSTRY))
+			return 0;
+		ret_parts[count++] =
+			(struct catalog_span){(const uint8_t *)text, (size_t)(comma - text)};
+	}
+	return count;
+}
+
+static size_t find_regions(const char *text, size_t len, struct catalog_span ret_parts[PARTS_MAX])
+{
+	char name[NAME_BYTES] = "";
+	const char *region;
+	size_t count = 0;
+
+	if (len < sizeof name)
+		memcpy(name, text, len);
+	while (count < PARTS_MAX && (region = catalog_region_meant(name, count)) != NULL)
+		ret_parts[count++] = (struct catalog_span){(const uint8_t *)region, strlen(region)};
+	return count;
+}
+
+/* The values that a text stands for where they may be several; 0: it is read as it is. */
+static size_t find_parts(enum catalog_index_facet facet, const char *text, size_t len,
+			 struct catalog_span ret_parts[PARTS_MAX])
+{
+	const char *name;
+
+	if (facet == CATALOG_INDEX_FACET_FORMAT)
+		return catalog_format_find_all(text, len, ret_parts);
+	if (facet == CATALOG_INDEX_FACET_REGION)
+		return find_regions(text, len, ret_parts);
+	return facet == CATALOG_INDEX_FACET_THEME && memchr(text, ',', len) != NULL &&
+			       catalog_theme_ask(text, len, &name) != CATALOG_THEME_CODE
+		       ? find_themes(text, len, ret_parts)
+		       : 0;
+}
+
+int catalog_index_filter_read(struct catalog_txn *txn, const struct catalog_index_state *state,
+			      struct catalog_index_text *folder, enum catalog_index_facet facet,
+			      const char *text, size_t len, struct catalog_buffer *values)
+{
+	struct catalog_span parts[PARTS_MAX];
+	size_t count = find_parts(facet, text, len, parts);
+	int r = 0;
+
+	if (count == 0 || facet == CATALOG_INDEX_FACET_THEME) /* a theme may be called so */
+		r = read_one(txn, state, folder, facet, text, len, values);
+	for (size_t i = 0; r == 0 && i < count; i++)
+		r = read_one(txn, state, folder, facet, (const char *)parts[i].bytes, parts[i].len,
+			     values);
+	return r;
 }

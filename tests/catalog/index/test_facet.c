@@ -94,6 +94,15 @@ static void test_frequencies_have_one_word_however_they_are_written(void **state
 		assert_non_null(word);
 		assert_string_equal(word, cases[i][1]);
 	}
+	/* A filter takes what its facet gives. */
+	for (int days = 1; days < 800; days++) {
+		char interval[20];
+		int len = snprintf(interval, sizeof interval, "R/P%dD", days);
+		const char *word = catalog_frequency_find(interval, (size_t)len);
+
+		assert_non_null(catalog_frequency_find(word, strlen(word)));
+		assert_string_equal(catalog_frequency_find(word, strlen(word)), word);
+	}
 	assert_null(catalog_frequency_find("unknown", 7));
 	assert_null(catalog_frequency_find("R/P", 3));
 	assert_null(catalog_frequency_find("R/P0Y", 5));

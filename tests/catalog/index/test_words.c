@@ -497,6 +497,7 @@ static void test_a_title_as_a_filter_is_never_left_out(void **state)
 static void test_a_filter_finds_what_its_facet_counts(void **state)
 {
 	struct catalog_value *issued = titled("en", "Wells"), *modified = titled("en", "Lakes");
+	struct catalog_value *file = catalog_value_new_map();
 	struct fixture *fixture = *state;
 
 	put(issued, "issued", catalog_value_new_string("2019-03-01"));
@@ -507,6 +508,9 @@ static void test_a_filter_finds_what_its_facet_counts(void **state)
 	put(modified, "modified", catalog_value_new_string("2020-05-01"));
 	put(modified, "license",
 	    catalog_value_new_string("https://creativecommons.org/licenses/by/3.0/us/"));
+	put(modified, "theme", list_of(catalog_value_new_string("Environment")));
+	put(file, "format", catalog_value_new_string("text/csv"));
+	put(modified, "distribution", list_of(file));
 	add(fixture, 0, issued);
 	add(fixture, 1, modified);
 	assert_int_equal(total_of(fixture, "year:2020"), 1);
@@ -517,6 +521,14 @@ static void test_a_filter_finds_what_its_facet_counts(void **state)
 	assert_int_equal(total_of(fixture, "frequency:annual"), 1);
 	assert_int_equal(total_of(fixture, "theme:休閒旅遊"), 1);
 	assert_int_equal(total_of(fixture, "licence:creativecommons.org/licenses/by/3.0/us"), 1);
+	/* One text for several values. */
+	assert_int_equal(total_of(fixture, "licence:\"CC BY\""), 2);
+	assert_int_equal(total_of(fixture, "licence:cc-by"), 2);
+	assert_int_equal(total_of(fixture, "licence:cc-by-sa"), 0);
+	assert_int_equal(total_of(fixture, "region:\"sub-saharan africa\""), 2);
+	assert_int_equal(total_of(fixture, "region:\"West Africa\""), 0);
+	assert_int_equal(total_of(fixture, "format:json,csv"), 1);
+	assert_int_equal(total_of(fixture, "theme:heal,envi"), 1);
 }
 
 static void test_the_last_part_of_a_compound_is_found_in_others(void **state)

@@ -279,6 +279,8 @@ static void test_each_mistake_is_told_with_what_to_do(void **state)
 		{"country=Atlantis", "two letters", 400},
 		{"country=K1", "two letters", 400},
 		{"use=bogus", "yes free source alike unchanged noncommercial no ask unsaid", 400},
+		{"region=Atlantis", "such as Africa", 400},
+		{"frequency=sometimes", "such as daily", 400},
 		{"use=free&use=yes+free", "is none of", 400},
 		{"usage=for+fun+and+more+in+K", "research in KE", 400},
 		{"usage=research&purpose=research", "give one of the two", 400},
