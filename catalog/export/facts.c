@@ -226,9 +226,9 @@ enum catalog_export_facts_access catalog_export_facts_access(const struct catalo
 		return CATALOG_EXPORT_FACTS_UNSAID;
 	if (catalog_export_authority_find(CATALOG_EXPORT_AUTHORITY_ACCESS_RIGHT, said, iri) != 0) {
 		access = catalog_access_read(said);
-		return access == '\0'  ? CATALOG_EXPORT_FACTS_UNSAID
-		       : access == 'c' ? CATALOG_EXPORT_FACTS_CLOSED
-				       : CATALOG_EXPORT_FACTS_RESTRICTED;
+		return access == '\0' || access == 'u' ? CATALOG_EXPORT_FACTS_UNSAID
+		       : access == 'c'                 ? CATALOG_EXPORT_FACTS_CLOSED
+						       : CATALOG_EXPORT_FACTS_RESTRICTED;
 	}
 	code = strrchr(iri, '/');
 	return strcmp(code, "/PUBLIC") == 0       ? CATALOG_EXPORT_FACTS_OPEN

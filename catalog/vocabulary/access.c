@@ -1,51 +1,77 @@
 #include "catalog/vocabulary/access.h"
 
-#include <ctype.h>
 #include <stdbool.h>
 #include <stddef.h>
-#include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/among.h"
 #include "catalog/lower.h"
+#include "catalog/vocabulary/licence_text.h"
+#include "catalog/vocabulary/restriction.h"
+#include "catalog/vocabulary/untold.h"
 
+#define TEXT_BYTES   1024 /* a longer text has more to say than "public" */
+#define EU_PUBLIC    "http://publications.europa.eu/resource/authority/access-right/PUBLIC"
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-#define DENIAL_WORDS 3 /* how far before a word its denial may stand */
-
-/* Whether a word begins at a place: "unrestricted" has no "restricted", "accessRestricted" has. */
-static bool begins_word(const char *text, const char *at)
+/* Whether a text in small letters says that it is for everybody, or that nothing stands in the way.
+ */
+static bool is_open(const char *lower)
 {
-	return at == text || isalpha((unsigned char)at[-1]) == 0 ||
-	       (islower((unsigned char)at[-1]) != 0 && isupper((unsigned char)*at) != 0);
+	static const char open[] =
+		"public|publicly|publique*|open|openly|openaccess|opendata|"
+		"free|freely|everyone|anyone|anybody|direct|download*|online|yes|"
+		"unrestricted|unlimited|unclassified|nolimitations|noconditionsapply|c_abf2|"
+		"öffentlich*|offen*|frei|freie*|uneingeschränkt*|ja|ouvert*|libre*|oui|públic*|"
+		"publiek*|abiert*|abert*|livre*|irrestrit*|pubblic*|apert*|liber*|vrij*|öppen|"
+		"öppna|"
+		"åpen|åpne|åben|åbne|avoin|julkinen|allmenn*|otwart*|veřejn*|otevřen*|verejn*|"
+		"nyilvános|javn*|açık|terbuka|publik|umum|wazi|umma|công khai|открыт*|общедоступ*|"
+		"публичн*|свободн*|відкрит*|δημόσι*|ανοικτ*|مفتوح|عام|सार्वजनिक|खुला|公開|公开|開放|"
+		"开放|無條件|无条件|オープン|공개|개방|สาธารณะ";
+	static const char circles[] = /* "open to staff" */
+		"staff|employee*|member*|partner*|student*|researcher*|approved|authori*|mitarbeit*"
+		"|"
+		"mitglied*|personnel|membre*|empleado*|miembro*|funcionário*|сотрудник*|内部|內部";
+	static const char denials[] = "no|not|non|none|without|nicht|kein*|ohne|pas|sans|aucun*|"
+				      "sin|ningun*|não|sem|nenhum*|"
+				      "nessun*|senza|geen|niet|zonder|inga|ingen|ikke|inte|nie|"
+				      "brak|bez|tidak|si|không|нет|"
+				      "без|не |غير|بدون|لا |नहीं|非|不|未|なし|없음|비공개";
+	static const char *const limits[] = {
+		"restri",    "limit",   "constraint", "contrainte", "condi",     "confiden",
+		"personal",  "regist",  "login",      "embargo",    "schränk",   "bedingung",
+		"beperking", "begräns", "begrens",    "ogranicze",  "ограничен", "قيود",
+		"制限",      "限制",    "제한"};
+
+	if (catalog_restriction_has_any(lower, circles))
+		return false;
+	if (!catalog_restriction_has_any(lower, denials))
+		return catalog_restriction_has_any(lower, open);
+	for (size_t i = 0; i < COUNT(limits); i++)
+		if (strstr(lower, limits[i]) != NULL)
+			return true;
+	return false;
 }
 
-/* Whether the words before a place deny what is there: "no personal or confidential data" restricts
- * nothing, "no access unless registered" does. */
-static bool is_denied(const char *text, const char *at)
+/* Of a text that has none of the usual terms.  ISO's codes "copyright" and "license", and a
+ * licence's name, are about use. */
+static char read_words(const char *text)
 {
-	static const char denials[] =
-		"no not non nicht kein keine pas sans aucun aucune sin não sem";
-	static const char ends[] =
-		"access available unless without except accès acceso acesso zugang";
+	struct catalog_licence licence;
+	char lower[TEXT_BYTES];
 
-	for (int count = 0; count < DENIAL_WORDS && at > text && strchr(" -", at[-1]) != NULL;
-	     count++) {
-		const char *end = --at;
-		char word[32], lower[sizeof word];
-
-		while (at > text && strchr(" -.,;:()", at[-1]) == NULL)
-			at--;
-		/* One that is cut is none of those. */
-		(void)snprintf(word, sizeof word, "%.*s", (int)(end - at), at);
-		if (catalog_lower_write(word, lower, sizeof lower) == 0 ||
-		    catalog_among_words(lower, ends))
-			return false;
-		if (catalog_among_words(lower, denials))
-			return count == 0 || *end == ' '; /* "non-public internal" */
-	}
-	return false;
+	if (catalog_untold_is(text, strlen(text)) || strcmp(text, "copyright") == 0 ||
+	    strcmp(text, "license") == 0 || strcmp(text, "licence") == 0)
+		return '\0';
+	if (catalog_restriction_is_said(text))
+		return 'u';
+	if (catalog_lower_write(text, lower, sizeof lower) > 0 && is_open(lower))
+		return '\0';
+	return catalog_licence_text_read(text, strlen(text), &licence) == 0 &&
+			       catalog_licence_is_open(licence.terms)
+		       ? '\0'
+		       : 'u';
 }
 
 char catalog_access_read(const char *text)
@@ -81,14 +107,14 @@ char catalog_access_read(const char *text)
 	static const char *const whole[] = {"closed", "private", "secret",
 					    "intern", "privé",   "privado"};
 
-	if (text == NULL || strncasecmp(text, "unrestricted", strlen("unrestricted")) == 0)
+	if (text == NULL || strcmp(text, "public") == 0 || strcmp(text, EU_PUBLIC) == 0)
 		return '\0';
 	for (size_t i = 0; i < COUNT(known); i++)
 		for (const char *at = text; (at = strcasestr(at, known[i].part)) != NULL; at++)
-			if (begins_word(text, at) && !is_denied(text, at))
+			if (catalog_restriction_holds(text, at))
 				return known[i].access;
 	for (size_t i = 0; i < COUNT(whole); i++)
 		if (strcasecmp(text, whole[i]) == 0)
 			return 'c';
-	return '\0';
+	return read_words(text);
 }

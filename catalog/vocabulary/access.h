@@ -3,8 +3,8 @@
 #ifndef CATALOG_VOCABULARY_ACCESS_H
 #define CATALOG_VOCABULARY_ACCESS_H
 
-/* 'r': some; 'e': nobody yet; 'c': nobody from outside; 0: everybody, or nobody says.  What is
- * written by hand and says neither is passed over.  text may be NULL. */
+/* 'r': some; 'e': nobody yet; 'c': nobody from outside; 'u': other words, which do not plainly say
+ * that everybody has; 0: everybody, or nobody says.  text may be NULL. */
 char catalog_access_read(const char *text);
 
 #endif

@@ -316,31 +316,42 @@ static bool is_filler(const char *lower)
 		"of the and by c contributors authors der des und für e v de du "
 		"la le d l et del y da do di van inc ltd gmbh ltda";
 
-	return (strlen(lower) == 4 && strspn(lower, "0123456789") == 4) ||
+	return (strlen(lower) == 4 && strspn(lower, "0123456789") == 4 &&
+		(starts(lower, 4, "19") || starts(lower, 4, "20"))) ||
 	       catalog_among_words(lower, fillers);
 }
 
-static bool has_word(const char *text, const char *sought)
+/* Go behind the next word that names somebody; false if there is none.  *ret_is_apart: whether a
+ * sentence ended before it. */
+static bool next_name(const char **at, char ret_lower[WORD_BYTES], bool *ret_is_apart)
 {
-	char word[WORD_BYTES], lower[WORD_BYTES];
+	const char *from = *at;
+	char word[WORD_BYTES];
+	bool is_there;
 
-	while (next_word(&text, word, lower))
-		if (lower[0] != '\0' && strcmp(lower, sought) == 0)
-			return true;
-	return false;
+	while ((is_there = next_word(at, word, ret_lower)) && is_filler(ret_lower))
+		continue;
+	*ret_is_apart = memmem(from, (size_t)(*at - from), ". ", 2) != NULL;
+	return is_there;
 }
 
 bool catalog_licence_text_is_notice_of(const char *text, const char *holder)
 {
-	size_t mark = mark_len(text, strlen(text));
-	char word[WORD_BYTES], lower[WORD_BYTES];
+	static const char *const prices[] = {"$", "€", "£", "¥", "₹"};
+	size_t mark = mark_len(text, strlen(text)), count = 0;
+	char said[WORD_BYTES], own[WORD_BYTES];
+	bool is_apart, is_own_apart;
 
 	if (mark == 0 || strlen(text) > TEXT_MAX || strlen(holder) > TEXT_MAX)
 		return false;
-	for (text += mark; next_word(&text, word, lower);)
-		if (!is_filler(lower) && !has_word(holder, lower))
+	for (size_t i = 0; i < COUNT(prices); i++)
+		if (strstr(text, prices[i]) != NULL)
 			return false;
-	return true;
+	for (text += mark; next_name(&text, said, &is_apart); count++)
+		if (!next_name(&holder, own, &is_own_apart) || said[0] == '\0' ||
+		    strcmp(said, own) != 0 || (count > 0 && is_apart && !is_own_apart))
+			return false;
+	return count > 0;
 }
 
 /* Whether a text is a notice that grants nothing, whoever it names. */
@@ -356,8 +367,10 @@ static bool is_notice(const char *text, size_t len)
 	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* the caller's limit */
 	for (const char *at = copy + mark; next_word(&at, word, lower);) {
 		bool is_caseless = (unsigned char)word[0] > 0xc3; /* or of another alphabet */
+		struct catalog_licence licence;
 
 		if (catalog_among_words(lower, grants) ||
+		    catalog_licence_read(word, strlen(word), &licence) == 0 ||
 		    !(is_name(word) || is_caseless || is_filler(lower) ||
 		      strcmp(lower, "for") == 0))
 			return false;

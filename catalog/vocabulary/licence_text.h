@@ -14,7 +14,8 @@ int catalog_licence_text_read(const char *text, size_t len, struct catalog_licen
 int catalog_licence_text_name(const char *text, size_t len, struct catalog_licence *ret_licence);
 
 /* Whether a text says that the copyright is a holder's, and nothing else: "© 2020 Ministry of
- * Health".  Of any other name nobody can tell where it ends and terms begin. */
+ * Health", or the beginning of that name.  Of any other name nobody can tell where it ends and
+ * terms begin. */
 bool catalog_licence_text_is_notice_of(const char *text, const char *holder);
 
 #endif

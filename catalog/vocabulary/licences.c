@@ -235,6 +235,12 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "Open Government Licence – Ontario|ontario.ca/government/open-government-licence-ontario"},
 	{"https://open.toronto.ca/open-data-license/", "Open Government Licence, Toronto", NULL,
 	 NULL, NULL, SOURCE, "Open Government Licence – Toronto|open.toronto.ca/open-data-licence"},
+	{"https://novascotia.ca/opendata/licence.asp", "Open Government Licence, Nova Scotia", NULL,
+	 NULL, NULL, SOURCE,
+	 "Open Government Licence – Nova Scotia|Nova Scotia Open Government Licence"},
+	{"https://www.statcan.gc.ca/en/reference/licence", "Statistics Canada Open Licence", NULL,
+	 NULL, NULL, SOURCE,
+	 "Statistics Canada Open Licence|Licence ouverte de Statistique Canada"},
 	{"https://www.usa.gov/publicdomain/label/1.0/", "US public domain", NULL, "us-pd", NULL, 0,
 	 "us-pd|US Public Domain|U.S. Public Domain|U.S. Public Domain Works|"
 	 "United States Public Domain"},
@@ -265,15 +271,19 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	 "政府標準利用規約|政府標準利用規約（第2.0版）|"
 	 "Government of Japan Standard Terms of Use (Version 2.0)"},
 	{KOGL "licenseType1.do", "KOGL type 1", NULL, NULL, NULL, SOURCE,
+	 "공공저작물: 출처표시 (제1유형)|"
 	 "KOGL Type 1|공공누리 제1유형|공공누리 1유형|공공누리 1유형: 출처표시|공공누리 제1유형: "
 	 "출처표시"},
 	{KOGL "licenseType2.do", "KOGL type 2", NULL, NULL, NULL, SOURCE | NO_COMMERCE,
+	 "공공저작물: 출처표시, 상업적 이용금지 (제2유형)|"
 	 "KOGL Type 2|공공누리 제2유형|공공누리 2유형|공공누리 2유형: 출처표시·상업적 "
 	 "이용금지|공공누리 제2유형: 출처표시·상업적 이용금지"},
 	{KOGL "licenseType3.do", "KOGL type 3", NULL, NULL, NULL, SOURCE | NO_CHANGES,
+	 "공공저작물: 출처표시, 변경금지 (제3유형)|"
 	 "KOGL Type 3|공공누리 제3유형|공공누리 3유형|공공누리 3유형: 출처표시·변경금지|공공누리 "
 	 "제3유형: 출처표시·변경금지"},
 	{KOGL "licenseType4.do", "KOGL type 4", NULL, NULL, NULL, SOURCE | NO_COMMERCE | NO_CHANGES,
+	 "공공저작물: 출처표시, 상업적 이용금지, 변경금지 (제4유형)|"
 	 "KOGL Type 4|공공누리 제4유형|공공누리 4유형|공공누리 4유형: 출처표시·상업적 "
 	 "이용금지·변경금지|"
 	 "공공누리 제4유형: 출처표시·상업적 이용금지·변경금지"},
@@ -302,6 +312,8 @@ const struct catalog_licences_row catalog_licences_table[] = {
 	{"https://opensource.org/licenses/MIT", "MIT", "MIT", NULL, "MIT", SOURCE,
 	 "MIT|MIT License|The MIT License|opensource.org/license/mit|"
 	 "opensource.org/licenses/mit-license.php"},
+	{"https://unlicense.org/", "Unlicense", "Unlicense", "other-pd", NULL, 0,
+	 "Unlicense|The Unlicense|opensource.org/license/unlicense"},
 	{"https://opensource.org/licenses/BSD-3-Clause", "BSD 3-Clause", "BSD-3-Clause", NULL,
 	 "BSD_3_CLAUSE", SOURCE,
 	 "BSD|BSD License|BSD 3-Clause|BSD-3-Clause|3-Clause BSD License|"

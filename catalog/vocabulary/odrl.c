@@ -10,7 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/vocabulary/licences.h"
+#include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/url.h"
 
@@ -208,7 +208,7 @@ static void put_duties(struct line *line, const struct catalog_value *duties, bo
 			const char *name = name_of(list_at(actions, k));
 
 			put(line, *first ? "&" : ",", 1);
-			put_action(line, name != NULL ? name : "duty");
+			put_action(line, name != NULL ? name : "do what is said elsewhere");
 			*first = false;
 		}
 	}
@@ -220,6 +220,7 @@ struct policy {
 	const struct catalog_value *own, *parents[PARENTS_MAX];
 	size_t parent_count;
 	bool inherits_unknown;
+	bool is_personal; /* by its kind, whoever it names */
 };
 
 /* What all rules share stands at the policy, of which a parent's counts as well. */
@@ -257,7 +258,7 @@ static void put_rule(struct line *line, const struct policy *policy,
 	put(line, permits ? "+" : "-", 1);
 	put_action(line, name_of(action));
 	if (!put_constraints(line, rule, action) || is_narrowed(policy, rule) ||
-	    (permits && name_of(action) == NULL)) /* nobody can tell what it permits */
+	    (permits && (name_of(action) == NULL || policy->is_personal)))
 		put(line, "!", 1);
 	if (!permits)
 		return;
@@ -358,28 +359,55 @@ static bool can_be_judged(const struct catalog_value *policy)
 	return true;
 }
 
-/* Somebody's wish to be permitted something permits nothing. */
-static bool is_request(const struct catalog_value *policy)
+static bool is_a(const struct catalog_value *policy, const char *kind)
 {
 	const struct catalog_value *types = catalog_value_get(policy, "@type");
 
 	if (types == NULL)
 		types = get(policy, "type");
 	for (size_t i = 0; i < list_count(types); i++)
-		if (ends_with(name_of(list_at(types, i)), "Request"))
+		if (ends_with(name_of(list_at(types, i)), kind))
 			return true;
 	return false;
+}
+
+/* Whether a policy that permits nothing obliges to more than a licence may. */
+static bool has_burden(const struct catalog_value *policy)
+{
+	struct line duties = {.len = 0};
+	bool first = true;
+	char *rest;
+
+	put_duties(&duties, get(policy, "obligation"), &first);
+	for (char *duty = strtok_r(duties.bytes, "&,", &rest); duty != NULL;
+	     duty = strtok_r(NULL, "&,", &rest))
+		if (strcmp(duty, "attribute") != 0 && strcmp(duty, "sharealike") != 0)
+			return true;
+	return duties.full;
+}
+
+/* Whether a policy without rules is the address of one that stands elsewhere, and no licence's. */
+static bool is_elsewhere(const struct catalog_value *policy)
+{
+	const char *name =
+		get(policy, "uid") != NULL ? name_of(get(policy, "uid")) : name_of(policy);
+	struct catalog_licence licence;
+
+	return name != NULL && catalog_licence_read(name, strlen(name), &licence) != 0;
 }
 
 static void put_policy(struct line *to, const struct catalog_value *all,
 		       const struct catalog_value *own)
 {
 	struct policy policy = {.all = all, .own = own};
+	bool first = true, obliges = get(own, "obligation") != NULL;
 	struct line line = {.len = 0};
-	bool first = true;
 
-	if (is_request(own))
+	if (is_a(own, "Request")) /* somebody's wish permits nothing */
 		return;
+	/* Between two parties, for its holder, or what somebody believes to have been granted. */
+	policy.is_personal = is_a(own, "Agreement") || is_a(own, "Privacy") ||
+			     is_a(own, "Ticket") || is_a(own, "Assertion");
 	find_parents(&policy, own);
 	put(&line, ":", 1);
 	put(&line, strategy_of(&policy), 1);
@@ -391,8 +419,12 @@ static void put_policy(struct line *to, const struct catalog_value *all,
 	}
 	if (line.full || !can_be_judged(own))
 		put(to, ":x", 2);
-	else if (!first || policy.inherits_unknown || get(own, "obligation") != NULL)
+	else if (!first || policy.inherits_unknown || obliges)
 		put(to, line.bytes, line.len); /* who only obliges says something, too */
+	else if (is_elsewhere(own))
+		put(to, ":i^", 3);
+	if (obliges && memchr(line.bytes, '+', line.len) == NULL && has_burden(own))
+		put(to, ":x", 2);
 }
 
 void catalog_odrl_write(const struct catalog_value *policies,

@@ -7,6 +7,7 @@
 
 #include "catalog/vocabulary/licences.h"
 #include "catalog/vocabulary/odrl.h"
+#include "catalog/vocabulary/purpose.h"
 #include "catalog/vocabulary/region.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -73,62 +74,6 @@ static bool has(struct catalog_span name, const char *part)
 	return name.len > 0 && memmem(name.bytes, name.len, part, strlen(part)) != NULL;
 }
 
-/* Whether the first *len bytes of a text end with a word; if so *len becomes where it begins. */
-static bool take_last(const uint8_t *text, size_t *len, const char *word)
-{
-	size_t own = strlen(word), end = *len;
-
-	while (end > 0 && strchr(" _-", text[end - 1]) != NULL)
-		end--;
-	if (end < own || memcmp(text + end - own, word, own) != 0 ||
-	    (end < *len && end > own && isalpha(text[end - own - 1]) != 0))
-		return false; /* "casino business" */
-	*len = end - own;
-	return true;
-}
-
-/* Whether a text denies the word that follows it: "research, not for ". */
-static bool ends_in_denial(const uint8_t *text, size_t len)
-{
-	static const char *const between[] = {"for",   "de",  "di", "fines", "fins",
-					      "scopo", "but", "ال", "用于",  "用於"};
-	static const char *const denials[] = {"non",  "no",      "not",      "nicht",    "keine",
-					      "não",  "sin",     "sans",     "sem",      "senza",
-					      "ohne", "without", "не",       "غير",      "गैर",
-					      "非",   "不",      "isiyo ya", "yasiyo ya"};
-
-	for (size_t i = 0; i < COUNT(between); i++)
-		(void)take_last(text, &len, between[i]); /* most are not there */
-	for (size_t i = 0; i < COUNT(denials); i++)
-		if (take_last(text, &len, denials[i]))
-			return true;
-	return false;
-}
-
-/* Whether a purpose is all but commerce, as vocabularies write it: "noncommercial",
- * "not_for_commerce". */
-static bool is_not_commercial(struct catalog_span purpose)
-{
-	return has(purpose, "commerc") && memcmp(purpose.bytes, "no", 2) == 0;
-}
-
-/* Whether a purpose is commerce, in a language of the pages: "commercial_use", "kommerziell". */
-static bool is_commercial(struct catalog_span purpose)
-{
-	static const char *const stems[] = {
-		"commerc", "business", "profit",   "kommerz", "gewerblich", "comerci",
-		"lucro",   "lucrat",   "biashara", "коммерч", "تجار",       "व्यावसायिक",
-		"商业",    "商業",     "商用",     "營利",    "营利"};
-
-	for (size_t i = 0; i < COUNT(stems) && purpose.len > 0; i++) {
-		const uint8_t *at = memmem(purpose.bytes, purpose.len, stems[i], strlen(stems[i]));
-
-		if (at != NULL && !ends_in_denial(purpose.bytes, (size_t)(at - purpose.bytes)))
-			return !is_not_commercial(purpose);
-	}
-	return false;
-}
-
 /* Whether every name of a list is such. */
 static bool are_all(struct catalog_span list, bool (*is_such)(struct catalog_span name))
 {
@@ -145,44 +90,6 @@ static bool are_all(struct catalog_span list, bool (*is_such)(struct catalog_spa
 	(CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES | CATALOG_LICENCES_NO_SHARING)
 
 /* --- actions ------------------------------------------------------------------------------ */
-
-const char *catalog_odrl_answer_action(const char *purpose)
-{
-	static const char *const actions[][2] = {{"sale", "commercialize"},
-						 {"sell", "commercialize"},
-						 {"selling", "commercialize"},
-						 {"resale", "commercialize"},
-						 {"marketing", "commercialize"},
-						 {"advertising", "commercialize"},
-						 {"sharing", "distribute"},
-						 {"share", "distribute"},
-						 {"redistribution", "distribute"},
-						 {"redistribute", "distribute"},
-						 {"distribution", "distribute"},
-						 {"distribute", "distribute"},
-						 {"republish", "distribute"},
-						 {"adaptation", "derive"},
-						 {"adapt", "derive"},
-						 {"change", "derive"},
-						 {"changes", "derive"},
-						 {"modification", "derive"},
-						 {"modify", "derive"},
-						 {"derivatives", "derive"},
-						 {"derivative works", "derive"},
-						 {"derive", "derive"},
-						 {"remix", "derive"},
-						 {"translate", "derive"},
-						 {"translation", "derive"}};
-
-	if (purpose == NULL)
-		return "use";
-	if (is_commercial((struct catalog_span){(const uint8_t *)purpose, strlen(purpose)}))
-		return "commercialize";
-	for (size_t i = 0; i < COUNT(actions); i++)
-		if (strcmp(purpose, actions[i][0]) == 0)
-			return actions[i][1];
-	return "use";
-}
 
 /* Whether an action encompasses another, by the ODRL vocabulary: "use" all but the transfer of
  * ownership. */
@@ -238,13 +145,13 @@ enum fit { FITS_NOT, FITS_PERHAPS, FITS };
  * other ("academic_research", "research") it may be. */
 static enum fit fit_purpose(struct catalog_span purposes, const char *asked)
 {
-	bool is_commerce = strcmp(catalog_odrl_answer_action(asked), "commercialize") == 0;
+	bool is_commerce = strcmp(catalog_purpose_action(asked), "commercialize") == 0;
 	struct catalog_span whole = {(const uint8_t *)asked, strlen(asked)}, name;
 	enum fit best = FITS_NOT;
 	char part[80];
 
 	for (size_t at = 0; next_part(purposes, ',', &at, &name);) {
-		if (is(name, asked) || (is_commerce && is_commercial(name)))
+		if (is(name, asked) || (is_commerce && catalog_purpose_is_commercial(name)))
 			return FITS;
 		(void)snprintf(part, sizeof part, "%.*s", (int)name.len, (const char *)name.bytes);
 		if (!has(name, "commerc") && part[0] != '\0' &&
@@ -308,7 +215,7 @@ static enum fit holds(const struct rule *rule, const struct catalog_odrl_questio
 /* Whether a rule is about the action that is asked for.  Who may copy data may use it. */
 static bool is_about(const struct rule *rule, const struct catalog_odrl_question *question)
 {
-	const char *action = catalog_odrl_answer_action(question->purpose);
+	const char *action = catalog_purpose_action(question->purpose);
 	struct catalog_span wanted = {(const uint8_t *)action, strlen(action)};
 
 	return covers(rule->action, wanted) ||
@@ -377,7 +284,7 @@ struct judged {
 static bool may_prohibit(const struct rule *rule, const struct catalog_odrl_question *question)
 {
 	static const char *const needed[] = {"read", "reproduce"};
-	const char *action = catalog_odrl_answer_action(question->purpose);
+	const char *action = catalog_purpose_action(question->purpose);
 	unsigned limit = limit_of((struct catalog_span){(const uint8_t *)action, strlen(action)});
 
 	return is_among(rule->action, needed, COUNT(needed)) ||
@@ -483,12 +390,17 @@ static void tell_permission(const struct judged *judged, struct catalog_odrl_tol
 {
 	const struct rule *rule = &judged->permission;
 
-	if (!read_duties(rule->duties, &told->terms))
+	if (!read_duties(rule->duties, &told->terms)) {
 		tell(told, CATALOG_ODRL_DEPENDS, "policy-permits", rule);
-	else if (judged->permitted == FITS)
-		tell(told, CATALOG_ODRL_PERMITS, "policy-permits", rule);
-	else if (!rule->other && rule->places.len == 0 &&
-		 are_all(rule->purposes, is_not_commercial)) {
+		told->is_disputed = judged->permitted == FITS;
+	} else if (judged->permitted == FITS) {
+		struct said said = begin_reason(told, CATALOG_ODRL_PERMITS, "policy-permits");
+
+		say_rule(&said, "", rule);
+		if ((told->terms & LIMITS) != 0 && judged->limit.text.len > 0)
+			say_rule(&said, ", but not", &judged->limit);
+	} else if (!rule->other && rule->places.len == 0 &&
+		   are_all(rule->purposes, catalog_purpose_is_not_commercial)) {
 		told->terms |= CATALOG_LICENCES_NO_COMMERCE;
 		tell(told, CATALOG_ODRL_PERMITS, "policy-permits", rule);
 	} else
@@ -505,7 +417,7 @@ static void answer_policy(struct catalog_span rules, char strategy,
 	judge(rules, question, &judged);
 	told->terms = strategy == 'p' && judged.permitted != FITS_NOT ? 0 : judged.terms;
 	only_commerce = !judged.prohibition.other && judged.prohibition.places.len == 0 &&
-			are_all(judged.prohibition.purposes, is_commercial);
+			are_all(judged.prohibition.purposes, catalog_purpose_is_commercial);
 	if (judged.permitted == FITS && judged.prohibited == FITS && strategy == 'i') {
 		tell_conflict(told, &judged.permission, &judged.prohibition);
 		told->is_disputed = true;
@@ -524,7 +436,10 @@ static void answer_policy(struct catalog_span rules, char strategy,
 		told->terms |= CATALOG_LICENCES_NO_COMMERCE;
 	}
 	if (judged.near.text.len > 0 && (strategy != 'p' || judged.permitted == FITS_NOT)) {
-		tell(told, CATALOG_ODRL_DOUBTFUL, "policy-prohibits-if", &judged.near);
+		tell(told, CATALOG_ODRL_DOUBTFUL,
+		     holds(&judged.near, question) == FITS ? "policy-prohibits"
+							   : "policy-prohibits-if",
+		     &judged.near);
 		return;
 	}
 	if (judged.permitted == FITS_NOT) {
@@ -575,7 +490,8 @@ void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl
 			(void)begin_reason(&told, CATALOG_ODRL_DOUBTFUL, "policy-inherits");
 		}
 		limits |= told.terms & LIMITS;
-		if (told.answer > ret_told->answer)
+		if (told.answer > ret_told->answer ||
+		    (told.answer == ret_told->answer && told.is_disputed))
 			*ret_told = told;
 		else if (told.answer == ret_told->answer)
 			ret_told->terms |= told.terms;

@@ -38,15 +38,13 @@ struct catalog_odrl_told {
 	/* Bits of enum catalog_licences_terms: what a permission asks for, and, whatever the
 	 * answer, which uses are prohibited. */
 	unsigned terms;
-	bool is_disputed; /* rules permit and prohibit just what is asked */
-	const char *why;  /* in a word, as docs/http.md lists them: "policy-permits" */
+	/* Rules permit and prohibit just what is asked, or want a duty done first that is more than
+	 * terms can tell: so not even a licence beside them is a yes. */
+	bool is_disputed;
+	const char *why; /* in a word, as docs/http.md lists them: "policy-permits" */
 	char reason[CATALOG_ODRL_REASON_BYTES]; /* "permitted: use for research in KE" */
 	size_t rule; /* where in it the rule begins, with a colon, or its end */
 };
-
-/* The action that a purpose asks for: "commercialize" for "commercial use", "distribute", "derive",
- * else "use".  A constant; purpose is in small letters or NULL. */
-const char *catalog_odrl_answer_action(const char *purpose);
 
 /* What a line (catalog/vocabulary/odrl.h) answers to a question. */
 void catalog_odrl_answer_ask(struct catalog_span line, const struct catalog_odrl_question *question,

@@ -149,7 +149,8 @@ static const struct {
 		"обязательной|обязательным|на|kutaja|taja|utaje|ukitaja|ذكر|بذكر|الإشارة|إلى"},
 	{ABOUT, "註明|注明|标明|標明|標示|标示|載明|请|請|須|须|需|應|应|资料|資料|数据|數據"},
 
-	{NC, "non commercial|noncommercial|not for commercial|non commercial use only|"
+	{NC, "non commercial|noncommercial|not for commercial|no commercial|keine kommerzielle|"
+	     "non commercial use only|"
 	     "for non commercial use only|for non commercial purposes only|"
 	     "nicht kommerziell|nicht kommerzielle|nichtkommerzielle|nicht kommerziellen|"
 	     "nichtkommerziellen|non commerciale|non commerciales|no comercial|no comerciales|"
@@ -324,7 +325,8 @@ static size_t skip_names(const struct words *words, size_t at)
 	return at;
 }
 
-int catalog_permission_read(const char *text, size_t len, unsigned *ret_terms)
+/* The terms of a text of which each word is known, and which has all roles that are needed. */
+static int read_terms(const char *text, size_t len, unsigned needed, unsigned *ret_terms)
 {
 	bool about = false, source = false; /* since what is neither */
 	struct words words;
@@ -353,9 +355,19 @@ int catalog_permission_read(const char *text, size_t len, unsigned *ret_terms)
 			about = source = false;
 		}
 	}
-	if ((all & MAY) == 0 || (about && !source))
+	if ((all & needed) != needed || (about && !source))
 		return -ENOENT;
 	*ret_terms = ((all & SOURCE) != 0 ? CATALOG_LICENCES_SOURCE : 0) |
 		     ((all & NC) != 0 ? CATALOG_LICENCES_NO_COMMERCE : 0);
 	return 0;
+}
+
+int catalog_permission_read(const char *text, size_t len, unsigned *ret_terms)
+{
+	return read_terms(text, len, MAY, ret_terms);
+}
+
+int catalog_permission_read_limits(const char *text, size_t len, unsigned *ret_terms)
+{
+	return read_terms(text, len, NC, ret_terms);
 }

@@ -1,6 +1,7 @@
 /* catalog/vocabulary/use.c - a line begins with "=" and what the licences say ("y": yes, "n": no,
- * "k": ask, then a letter for each term), "~" and who has access ("r": some, "e": nobody yet, "c":
- * nobody from outside), if that is told; the rest is that of catalog/vocabulary/odrl.h.
+ * "k": ask, "l": ask whatever a policy permits; then a letter for each term), "~" and who has
+ * access (catalog/vocabulary/access.h), if that is told; the rest is that of
+ * catalog/vocabulary/odrl.h.
  *
  * A "no" counts more than anything, then what may be one; a permission more than what is unclear.
  */
@@ -15,6 +16,8 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/permission.h"
+#include "catalog/vocabulary/purpose.h"
+#include "catalog/vocabulary/restriction.h"
 
 #define NAMES_MAX    CATALOG_USE_NAMES_MAX
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -90,6 +93,9 @@ static void add_licence(struct catalog_use_licences *all, const struct catalog_u
 		    (name[0] != '\0' && strcmp(name, stated->licence.name) == 0))
 			return;
 	}
+	if ((terms & CATALOG_LICENCES_ASK) != 0 &&
+	    strcmp(stated->licence.ckan, "other-closed") == 0)
+		all->is_closed = true;
 	if ((terms & CATALOG_LICENCES_NOTHING) != 0)
 		all->no = true;
 	else if ((terms & CATALOG_LICENCES_ASK) != 0)
@@ -103,22 +109,34 @@ static void add_licence(struct catalog_use_licences *all, const struct catalog_u
 	all->count++;
 }
 
+/* The length of the first of several names, and of what stands behind it: ";", "|", SPDX's "AND".
+ */
+static size_t name_len(const char *text, size_t *ret_gap)
+{
+	static const char and[] = " AND ";
+	size_t len = strcspn(text, ";|");
+	const char *at = memmem(text, len, and, strlen(and));
+
+	*ret_gap = at != NULL ? strlen(and) : text[len] != '\0';
+	return at != NULL ? (size_t)(at - text) : len;
+}
+
 /* Add what a text says; of several names, "MIT; CC BY 4.0", each, if all are known.  Nobody says
  * whether one may choose: all hold. */
 static void add_stated(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
 		       const struct catalog_use_stated *stated)
 {
 	struct catalog_use_stated parts[NAMES_MAX];
-	size_t count = 0, len;
+	size_t count = 0, len, gap;
 
 	if (stated->text == NULL || stated->licence.name[0] != '\0' ||
-	    strpbrk(stated->text, ";|") == NULL) {
+	    stated->text[name_len(stated->text, &gap)] == '\0') {
 		add_licence(all, stated);
 		return;
 	}
-	for (const char *text = stated->text; *text != '\0'; text += len + (text[len] != '\0')) {
+	for (const char *text = stated->text; *text != '\0'; text += len + gap) {
 		text += strspn(text, " ");
-		len = strcspn(text, ";|");
+		len = name_len(text, &gap);
 		if (len == 0)
 			continue;
 		if (count == NAMES_MAX ||
@@ -143,12 +161,23 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 
 	if (!all->yes || text_of(map, "license") == NULL)
 		return;
-	for (size_t i = 0; i < catalog_value_count(rights); i++)
-		if (state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)), &stated) &&
-		    (stated.licence.terms & limits & ~all->terms) != 0) {
-			all->terms |= stated.licence.terms & limits;
+	for (size_t i = 0; all->restriction == NULL && i < catalog_value_count(rights); i++) {
+		unsigned *terms = &stated.licence.terms;
+
+		if (!state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)), &stated))
+			continue;
+		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* else they stay */
+			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),
+							     terms);
+		if ((*terms & CATALOG_LICENCES_NOTHING) != 0 ||
+		    ((*terms & CATALOG_LICENCES_ASK) != 0 &&
+		     catalog_restriction_is_said(stated.text))) {
+			all->restriction = stated.text;
+		} else if ((*terms & limits & ~all->terms) != 0) {
+			all->terms |= *terms & limits;
 			all->limit = stated.text;
 		}
+	}
 }
 
 /* Whether a text is the copyright notice of a publisher or a creator. */
@@ -242,6 +271,17 @@ static void write_policies(const struct catalog_value *listing, char line[CATALO
 	}
 }
 
+/* Whether licences that cannot be judged plainly keep something back. */
+static bool keep_back(const struct catalog_use_licences *all)
+{
+	bool any = all->no || all->is_closed || all->count > NAMES_MAX;
+
+	for (size_t i = 0; !any && i < all->count; i++)
+		any = (all->each[i].licence.terms & CATALOG_LICENCES_ASK) != 0 &&
+		      catalog_restriction_is_said(all->each[i].text);
+	return any;
+}
+
 static void write_line(const struct catalog_value *listing, const struct catalog_use_licences *all,
 		       char ret_line[CATALOG_USE_LINE_BYTES])
 {
@@ -249,12 +289,15 @@ static void write_line(const struct catalog_value *listing, const struct catalog
 		access = catalog_access_read(text_of(listing, "accessRights"));
 	size_t len = 0;
 
+	write_policies(listing, policies);
 	if (all->count > 0) {
 		bool mixed = all->untold || all->ask || (all->yes && all->no);
+		bool is_limited = all->restriction != NULL ||
+				  (mixed && policies[0] != '\0' && keep_back(all));
 
 		ret_line[len++] = '=';
-		ret_line[len++] = "ykn"[mixed ? 1 : all->no ? 2 : 0];
-		for (size_t i = 0; !mixed && all->yes && i < COUNT(letters); i++)
+		ret_line[len++] = "yknl"[is_limited ? 3 : mixed ? 1 : all->no ? 2 : 0];
+		for (size_t i = 0; !mixed && !is_limited && all->yes && i < COUNT(letters); i++)
 			if ((all->terms & letters[i].term) != 0)
 				ret_line[len++] = letters[i].letter;
 	}
@@ -262,7 +305,6 @@ static void write_line(const struct catalog_value *listing, const struct catalog
 		ret_line[len++] = '~';
 		ret_line[len++] = access;
 	}
-	write_policies(listing, policies);
 	memcpy(ret_line + len, policies, strlen(policies) + 1); /* it fits */
 }
 
@@ -315,7 +357,7 @@ static enum catalog_use_answer ask_licence(const struct front *front, const char
 		{"distribute", CATALOG_LICENCES_NO_SHARING, 0},
 		{"derive", CATALOG_LICENCES_NO_CHANGES, 0},
 	};
-	const char *action = catalog_odrl_answer_action(purpose);
+	const char *action = catalog_purpose_action(purpose);
 
 	if (front->licence == '\0')
 		return CATALOG_USE_UNSAID;
@@ -349,7 +391,7 @@ void catalog_use_ask(struct catalog_span line, const struct catalog_odrl_questio
 		use.source = CATALOG_USE_BY_ACCESS;
 	} else if (said == CATALOG_ODRL_PROHIBITS) {
 		use.answer = CATALOG_USE_NO;
-	} else if (licence == CATALOG_USE_NO) {
+	} else if (licence == CATALOG_USE_NO || front.licence == 'l') {
 		use.answer = licence;
 		use.source = CATALOG_USE_BY_LICENCE;
 	} else if (said == CATALOG_ODRL_DOUBTFUL || policy.is_disputed) {

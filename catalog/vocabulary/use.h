@@ -55,7 +55,9 @@ struct catalog_use_licences {
 	bool untold, yes, no, ask; /* whether any file names none; whether any licence says so */
 	bool files_differ;         /* a file has one that the first has not */
 	unsigned terms;
-	const char *limit; /* the rights that limit them; NULL: none */
+	bool is_closed;          /* one is of the kinds that are not open */
+	const char *limit;       /* the rights that limit them; NULL: none */
+	const char *restriction; /* likewise, but in ways that terms cannot tell */
 };
 
 /* Write the line of a listing; "" if it says nothing of use.  The memory (here and below) goes from

@@ -225,7 +225,9 @@ static void say_licence(const struct catalog_use_licences *all, const struct cat
 
 	assert(first->text != NULL); /* a licence decided, so there is one */
 	put(told->url, sizeof told->url, first->licence.url);
-	if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
+	if (all->restriction != NULL) {
+		say_own(all->restriction, told);
+	} else if (all->limit != NULL && use->answer != CATALOG_USE_ASK) {
 		say_own(all->limit, told);
 	} else if (all->count > 1 || (all->count == 1 && all->untold)) {
 		say_several(all, told);
@@ -264,6 +266,10 @@ static void say_access(const struct catalog_value *listing, struct catalog_use_t
 {
 	char access = catalog_access_read(text_of(listing, "accessRights"));
 
+	if (access == 'u') {
+		say_own(text_of(listing, "accessRights"), told);
+		return;
+	}
 	say_why(told, access == 'c' ? "not-public" : access == 'e' ? "embargo" : "restricted", "");
 	put(told->reason, sizeof told->reason,
 	    access == 'c'   ? "It is not public."

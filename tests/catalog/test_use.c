@@ -53,6 +53,17 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		 "It has several licences: MIT, CC BY 4.0.", ""},
 		{"{'license':'MIT; CC BY 4','distribution':[{},{}]}", NULL, "source", NULL,
 		 "It has several licences: MIT, CC BY 4.0.", ""},
+		{"{'license':'CC-BY-4.0 AND CC-BY-NC-4.0'}", NULL, "noncommercial", NULL,
+		 "It has several licences: CC BY 4.0, CC BY-NC 4.0.", ""},
+		{"{'license':'공공저작물 : 출처표시, 상업적 이용금지 (제 2유형)'}", NULL,
+		 "noncommercial", NULL, NULL, NULL},
+		{"{'license':'Unlicense'}", NULL, "free", NULL, NULL, "https://unlicense.org/"},
+		{"{'policy':{'conflict':'prohibit','permission':{'action':'use'},'prohibition':{"
+		 "'action':'sell'}}}",
+		 NULL, "noncommercial", NULL, "By its policy, permitted: use, but not: sell.",
+		 NULL},
+		{"{'policy':{'prohibition':{'action':'read'}}}", NULL, "ask", NULL,
+		 "By its policy, prohibited: read.", NULL},
 		{"{'license':'MIT; see the website'}", NULL, "ask", NULL,
 		 "It has terms of its own: MIT; see the website", NULL},
 		{"{'license':'Open data'}", NULL, "ask", "Ask the publisher",
@@ -143,7 +154,7 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		{"{'license':" CC_BY ",'policy':{'prohibition':{'action':'commercialize'}}}",
 		 "commercial use", "no", "No", NULL, NULL},
 		{"{'license':" CC_BY ",'policy':[{'permission':{'action':'use','duty':{'action':"
-		 "'pay'}}},{'prohibition':{'action':'distribute'}}]}",
+		 "'attribute'}}},{'prohibition':{'action':'distribute'}}]}",
 		 NULL, "unchanged", "Yes, if you name the source, but without passing it on", NULL,
 		 NULL},
 		{"{'license':" CC_BY ",'policy':{'permission':{'action':'use'},'prohibition':{"
@@ -209,6 +220,12 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		{"{'rights':{'en':'CC BY 4.0'},'creator':[{'name':{'zh':'衛生局'}}],"
 		 "'distribution':[{'rights':{'zh':'© 2020 衛生局'}}]}",
 		 NULL, "source", NULL, NULL, NULL},
+		{OF_ACME("© The Authors"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme, $5000"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme €2000"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Acme. Research"), NULL, "ask", NULL, NULL, NULL},
+		{OF_ACME("© Research Ltd"), NULL, "ask", NULL, NULL, NULL},
+		{"{'license':'© Acme, ODbL. All rights reserved.'}", NULL, "ask", NULL, NULL, NULL},
 		{OF_ACME("© Another Firm"), NULL, "ask", NULL, NULL, NULL},
 		{OF_ACME("© 2020 Acme, Derechos Reservados"), NULL, "ask", NULL, NULL, NULL},
 		{OF_ACME("© 2020 Acme Ltd. Redistribution Forbidden"), NULL, "ask", NULL, NULL,
@@ -325,6 +342,134 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 	}
 }
 
+/* Check what a listing answers that has a text in the place of the %s. */
+static void expect(const char *form, const char *text, const char *purpose, const char *value)
+{
+	struct catalog_odrl_question question = {purpose, NULL};
+	const char *place = strstr(form, "%s");
+	struct catalog_value *listing;
+	struct catalog_use_told told;
+	char json[600];
+
+	snprintf(json, sizeof json, "%.*s%s%s", (int)(place - form), form, text, place + 2);
+	listing = read_listing(json);
+	catalog_use_told_read(listing, NULL, &question, &told);
+	if (strcmp(told.value, value) != 0)
+		fail_msg("%s: %s, not %s: %s", json, told.value, value, told.reason);
+	catalog_value_free(listing);
+}
+
+#define EXPECT(form, value, ...)                                                                   \
+	for (const char *const *text = (const char *const[]){__VA_ARGS__, NULL}; *text != NULL;    \
+	     text++)                                                                               \
+	expect(form, *text, NULL, value)
+
+static void test_rights_that_take_something_away_mean_ask(void **state)
+{
+	static const char form[] = "{'license':" CC_BY ",'rights':{'und':'%s'}}";
+
+	(void)state;
+	EXPECT(form, "ask", "Written permission required before any use",
+	       "Use by third parties is forbidden", "Redistribution is prohibited",
+	       "Embargoed until 2030", "Solo para uso académico", "僅限學術研究使用",
+	       "Not for resale", "A fee is charged for business use", "May not be altered",
+	       "All rights reserved", "Weitergabe nicht gestattet", "Toute diffusion est interdite",
+	       "Только для служебного пользования", "No commercial use or redistribution");
+	EXPECT(form, "noncommercial", "Not for commercial use", "No commercial use",
+	       "Keine kommerzielle Nutzung");
+	EXPECT(form, "source", "Use constraints: none", "No permission is needed", "No fee",
+	       "Please cite the survey", "Quelle: Stadt Nürnberg", "Solomon Islands Government",
+	       "Provided as is, without warranty", "Feedback is welcome");
+}
+
+static void test_access_in_other_words_must_plainly_be_open(void **state)
+{
+	static const char form[] = "{'license':'CC0','accessRights':'%s'}";
+
+	(void)state;
+	EXPECT(form, "ask", "Staff only", "Nur für den Dienstgebrauch", "Safeguarded",
+	       "Open to staff", "After publication", "Not available to the public", "licensed",
+	       "有条件开放", "Unrestricted for members only", "Terbatas");
+	EXPECT(form, "free", "Public", "Open access", "info:eu-repo/semantics/openAccess",
+	       "http://purl.org/coar/access_right/c_abf2", "Öffentlich", "Público", "Accès libre",
+	       "Es gelten keine Zugriffsbeschränkungen", "no limitations to public access",
+	       "http://inspire.ec.europa.eu/metadata-codelist/LimitationsOnPublicAccess/"
+	       "noLimitations",
+	       "无条件开放", "Открытый доступ", "Terbuka", "direct", "copyright", "CC BY 4.0",
+	       "n/a");
+}
+
+static void test_no_other_sentence_hides_a_restriction(void **state)
+{
+	static const char *const words[] = {"no",    "not",  "public", "free", "open",
+					    "keine", "data", "Straße", "公開", "2020",
+					    "-",     "(",    "use",    "CC0",  "none"};
+	static const char *const restrictions[] = {"Staff only", "RESALE IS PROHIBITED",
+						   "Nur für Behörden", "禁止转载"};
+	uint32_t seed = 20261226;
+
+	(void)state;
+	printf("seed %u\n", seed);
+	for (size_t round = 0; round < 400; round++) {
+		char text[300];
+		size_t len = 0;
+
+		for (size_t i = 0; i < 12; i++) {
+			seed = seed * 1664525u + 1013904223u;
+			len += (size_t)snprintf(text + len, sizeof text - len,
+						i == round % 12 ? ". %s. " : "%s ",
+						i == round % 12 ? restrictions[(seed >> 16) % 4]
+								: words[(seed >> 16) % 15]);
+		}
+		expect("{'license':'CC0','rights':{'und':'%s'}}", text, NULL, "ask");
+	}
+}
+
+static void test_a_policy_lifts_no_restriction(void **state)
+{
+	static const char form[] = "{'license':'%s','policy':{'permission':{'action':'use'}}}";
+
+	(void)state;
+	EXPECT(form, "ask", "Confidential: written consent required", "For members only",
+	       "other-closed");
+	EXPECT(form, "free", "https://example.org/policy/1");
+}
+
+static void test_a_licence_lifts_no_duty(void **state)
+{
+	static const char form[] = "{'license':" CC_BY ",'policy':%s}";
+
+	(void)state;
+	EXPECT(form, "ask", "{'obligation':{'action':'obtainConsent'}}",
+	       "{'permission':{'action':'use','duty':{'action':'compensate'}}}",
+	       "{'@id':'http://example.org/policy/9'}");
+	EXPECT(form, "source", "{'obligation':{'action':'attribute'}}", "{'@id':" CC_BY "}");
+	EXPECT(form, "no", "{'obligation':{'action':'inform'},'prohibition':{'action':'use'}}");
+}
+
+static void test_some_kinds_of_policy_are_not_for_everybody(void **state)
+{
+	static const char form[] = "{'policy':{'@type':'%s','permission':{'action':'use'}}}";
+
+	(void)state;
+	EXPECT(form, "ask", "Agreement", "odrl:Ticket", "http://www.w3.org/ns/odrl/2/Assertion");
+	EXPECT(form, "free", "Set", "Offer", "Policy");
+}
+
+static void test_a_purpose_is_known_in_its_forms(void **state)
+{
+	static const char form[] = "{'license':'%s'}";
+
+	(void)state;
+	expect(form, "CC BY-ND 4.0", "changing", "no");
+	expect(form, "CC BY-ND 4.0", "modifying the tables", "no");
+	expect(form, "CC BY-ND 4.0", "change in climate", "unchanged");
+	expect(form, "CC BY-NC 4.0", "営利", "no");
+	expect(form, "CC BY-NC 4.0", "非営利", "noncommercial");
+	expect(form, "CC BY-NC 4.0", "वाणिज्यिक", "no");
+	expect(form, "CC BY-NC 4.0", "gewerbe", "no");
+}
+
 /* What a search finds by a line is what the listing then says. */
 static void test_each_value_has_a_label(void **state)
 {
@@ -390,6 +535,13 @@ static void test_a_long_rule_is_cut_between_letters(void **state)
 }
 
 TEST_MAIN("use", cmocka_unit_test(test_a_listing_says_whether_it_may_be_used),
+	  cmocka_unit_test(test_rights_that_take_something_away_mean_ask),
+	  cmocka_unit_test(test_access_in_other_words_must_plainly_be_open),
+	  cmocka_unit_test(test_no_other_sentence_hides_a_restriction),
+	  cmocka_unit_test(test_a_policy_lifts_no_restriction),
+	  cmocka_unit_test(test_a_licence_lifts_no_duty),
+	  cmocka_unit_test(test_some_kinds_of_policy_are_not_for_everybody),
+	  cmocka_unit_test(test_a_purpose_is_known_in_its_forms),
 	  cmocka_unit_test(test_each_value_has_a_label),
 	  cmocka_unit_test(test_a_long_rule_is_cut_between_letters),
 	  cmocka_unit_test(test_long_texts_are_cut_between_letters))

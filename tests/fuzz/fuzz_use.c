@@ -3,11 +3,14 @@
 #include <stdint.h>
 #include <string.h>
 
+#include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/json.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
+#include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/theme.h"
+#include "catalog/vocabulary/untold.h"
 #include "catalog/vocabulary/use_told.h"
 #include "catalog/utf8.h"
 #include "tests/fuzz/target.h"
@@ -84,6 +87,18 @@ static void ask(const struct catalog_value *listing, const struct catalog_odrl_q
 	require_text(told.licence);
 }
 
+/* Access of which a restriction is said is never everybody's. */
+static void read_access(const char *text, size_t len)
+{
+	struct catalog_value *value = catalog_value_new_string_n(text, len);
+
+	require(value != NULL);
+	text = catalog_value_text(value);
+	require(catalog_access_read(text) != '\0' || !catalog_restriction_is_said(text) ||
+		catalog_untold_is(text, len));
+	catalog_value_free(value);
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const struct catalog_odrl_question questions[] = {
@@ -96,6 +111,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	name_formats(text, size);
 	name_themes(text, size);
 	name_licence(text, size);
+	read_access(text, size);
 	if (catalog_json_read((struct catalog_span){data, size}, &listing, NULL) != 0)
 		return 0;
 	for (size_t i = 0; i < sizeof questions / sizeof *questions; i++)

@@ -360,13 +360,16 @@ static void write_licence(struct node_page *page, const struct catalog_value *li
 {
 	const char *licence = catalog_value_get_text(listing, "license");
 	const struct catalog_value *because = catalog_value_get(use, "because");
+	const char *by = catalog_value_get_text(because, "by");
+	size_t uncut = strlen(by) > 3 ? strlen(by) - 3 : strlen(by); /* without "..." */
 
 	node_html_raw(&page->html, "<div id=\"use\"><dt>");
 	node_say_words(page, "May I use it?");
 	node_html_raw(&page->html, "</dt><dd>");
 	node_terms_write(page, use);
-	/* Words of its own stand below, as the licence. */
-	if (strcmp(catalog_value_get_text(because, "why"), "own-terms") != 0) {
+	/* Words of its own that are its licence stand below. */
+	if (strcmp(catalog_value_get_text(because, "why"), "own-terms") != 0 ||
+	    strncmp(by, licence, uncut) != 0) {
 		node_html_raw(&page->html, "<p class=\"soft\">");
 		node_terms_reason(page, because);
 		node_html_raw(&page->html, "</p>");

@@ -1,0 +1,22 @@
+/* catalog/vocabulary/restriction.h - whether words that a publisher wrote of rights or of access
+ * plainly take something away: "Staff only", "Weitergabe verboten".
+ *
+ * It tells that somebody has to ask, never what is permitted.  Pure functions.
+ */
+#ifndef CATALOG_VOCABULARY_RESTRICTION_H
+#define CATALOG_VOCABULARY_RESTRICTION_H
+
+#include <stdbool.h>
+
+/* Of a text of any length; one of more than some 4,000 bytes is taken to. */
+bool catalog_restriction_is_said(const char *text);
+
+/* Whether a word begins at a place of a text, and the words before do not deny it: "no personal or
+ * confidential data" restricts nothing, "no access unless registered" does. */
+bool catalog_restriction_holds(const char *text, const char *at);
+
+/* Whether a text in small letters has any of some words, with "|" between them, that is not denied.
+ * A "*" stands for any end of one. */
+bool catalog_restriction_has_any(const char *lower, const char *words);
+
+#endif
