@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include <unicode/uchar.h>
 #include <unicode/utf8.h>
 
 #include "catalog/index/text/detect.h"
@@ -17,6 +18,7 @@
 
 struct reading {
 	struct catalog_words_phrase *phrase;
+	struct catalog_index_text *text;
 	const char *tag;
 };
 
@@ -29,6 +31,15 @@ static bool is_dense(const char *word)
 	U8_NEXT(bytes, i, len, c);
 	return (c >= DENSE && (c < HANGUL || c > HANGUL_END)) || (c >= THAI && c < GEORGIAN) ||
 	       (c >= KHMER && c < KHMER_END);
+}
+
+static bool begins_lower(struct catalog_span written)
+{
+	size_t i = 0;
+	UChar32 c;
+
+	U8_NEXT(written.bytes, i, written.len, c);
+	return u_islower(c);
 }
 
 static int each(void *arg, enum catalog_index_text_form form, struct catalog_span word)
@@ -57,6 +68,7 @@ static int each(void *arg, enum catalog_index_text_form form, struct catalog_spa
 	memcpy(to->stem, to->form, sizeof to->stem);
 	to->is_small = catalog_index_detect_is_small_in(word, reading->tag);
 	to->is_dense = is_dense(to->form);
+	to->is_lower = begins_lower(catalog_index_text_run(reading->text));
 	return 0;
 }
 
@@ -99,7 +111,7 @@ int catalog_words_phrase_join(const struct catalog_words_word *words, size_t cou
 int catalog_words_phrase_read(struct catalog_index_text *text, const char *tag,
 			      struct catalog_span bytes, struct catalog_words_phrase *ret_phrase)
 {
-	struct reading reading = {.phrase = ret_phrase, .tag = tag};
+	struct reading reading = {.phrase = ret_phrase, .text = text, .tag = tag};
 	int r;
 
 	ret_phrase->count = 0;

@@ -18,6 +18,7 @@ struct catalog_words_word {
 	char stem[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]; /* the form where there is no other */
 	bool is_small, is_dense;                          /* "the"; of a script without spaces */
 	bool is_joined; /* in a question: to the word before, by a hyphen */
+	bool is_lower;  /* in a text that was read: it begins with a small letter there */
 };
 
 struct catalog_words_phrase {

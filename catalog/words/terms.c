@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <math.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/index/compound.h"
 
@@ -29,12 +28,14 @@ static void put_term(struct catalog_words_meant *meant, uint64_t *founds,
 
 /* Whether a word of a translation only describes another: in German, nouns are the words that begin
  * with a capital. */
-static bool is_remark(const struct catalog_words_candidate *item, const char *word)
+static bool is_remark(const char *language, const struct catalog_words_phrase *phrase, size_t nth)
 {
-	const char *at = strcasestr(item->text, word);
+	bool has_noun = false;
 
-	return strcmp(item->language, "de") == 0 && at != NULL && *at >= 'a' && *at <= 'z' &&
-	       strpbrk(item->text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ") != NULL;
+	for (size_t i = 0; i < phrase->count; i++)
+		has_noun =
+			has_noun || (!phrase->words[i].is_lower && phrase->words[i].form[0] > '9');
+	return has_noun && phrase->words[nth].is_lower && strcmp(language, "de") == 0;
 }
 
 static bool is_compounding(const char *language)
@@ -66,7 +67,8 @@ int catalog_words_terms_find(struct catalog_words_senses *senses,
 		uint64_t found;
 
 		if ((word->is_small && phrase.great < phrase.count) ||
-		    (phrase.great > 1 && meant->count == 1 && is_remark(item, word->form)))
+		    (phrase.great > 1 && meant->count == 1 &&
+		     is_remark(item->language, &phrase, i)))
 			continue;
 		if (phrase.count == 1 && word->is_dense && strlen(word->form) < 3 * DENSE_LEAST)
 			return 0;

@@ -409,3 +409,18 @@ expect 0 fedcat search WI lake --lang en --json
 jq -e 'tostring | test("\"wisconsin\""; "i")' out >/dev/null || fail "WI is not translated beside a word: $(cat out)"
 expect 0 fedcat search Wi-Fi --language de --lang en --json
 [ "$(jq -c '[.hits, .searched]' out)" = '[[],[]]' ] || fail "Wi-Fi in German: $(cat out)"
+
+# An adjective beside a German noun only describes it, whatever its letters.
+cat >graves.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "de-graves", "title": {"de": "Friedhöfe in Kiel"}, "language": ["de"]},
+	{"identifier": "fr-graves", "title": {"fr": "Cimetières"}, "language": ["fr"]},
+	{"identifier": "en-peace", "title": {"en": "Peace and courts"}, "language": ["en"]},
+	{"identifier": "es-hospital", "title": {"es": "Sanatorios"}, "language": ["es"]},
+	{"identifier": "fr-ward", "title": {"fr": "Infirmeries"}, "language": ["fr"]}
+	]}
+END
+expect 0 fedcat publish graves.json --rejects 0
+printf '%s\t%s\n' cemetery 'großer Friedhof' >graves-eng-deu.tsv
+expect 0 fedcat dictionary add graves-eng-deu.tsv
+others "de-graves" cemetery --lang en
