@@ -149,6 +149,24 @@ int catalog_words_parts_split(const struct catalog_words_table *table,
 	return -ENOENT;
 }
 
+static bool has_word(const char *text, const char *word)
+{
+	for (const char *at = strcasestr(text, word); at != NULL; at = strcasestr(at + 1, word))
+		if (at == text || at[-1] == ' ' || at[-1] == '-')
+			return true;
+	return false;
+}
+
+bool catalog_words_parts_tells(const struct catalog_words_step *part, size_t part_count,
+			       const struct catalog_words_step *whole, size_t whole_count)
+{
+	for (size_t i = 0; i < part_count; i++)
+		for (size_t k = 0; k < whole_count; k++)
+			if (has_word(whole[k].text, part[i].text))
+				return true;
+	return false;
+}
+
 /* --- Chinese ones ------------------------------------------------------------------------- */
 
 struct vote {

@@ -6,7 +6,7 @@
 #ifndef CATALOG_WORDS_PARTS_H
 #define CATALOG_WORDS_PARTS_H
 
-#include "catalog/words/pool.h"
+#include "catalog/words/senses.h"
 
 /* Divide a word of a language that writes words together into two that a table has: "Polizeiwache".
  * Returns 0, -ENOENT if it has not both, -EBADMSG if it is damaged, -ENOMEM. */
@@ -26,5 +26,10 @@ int catalog_words_parts_is_piece(const struct catalog_words_table *table, const 
 int catalog_words_parts_add_common(struct catalog_words_pool *pool,
 				   const struct catalog_words_table *table,
 				   struct catalog_index_text *text);
+
+/* Whether a part of a compound tells what that is about: an English word for it begins a word of
+ * the compound's English.  "Polizei" tells of a police station, "Hof" of no burial ground. */
+bool catalog_words_parts_tells(const struct catalog_words_step *part, size_t part_count,
+			       const struct catalog_words_step *whole, size_t whole_count);
 
 #endif

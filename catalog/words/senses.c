@@ -199,6 +199,21 @@ int catalog_words_senses_is_adjective(struct catalog_words_senses *senses,
 	return 0;
 }
 
+bool catalog_words_senses_is_whole(const struct catalog_words_senses *senses)
+{
+	const char *before = "";
+
+	for (size_t i = 0; i < senses->from.count; i++) {
+		const struct catalog_words_candidate *item = &senses->from.items[i];
+
+		if (strcmp(item->language, before) != 0 && (uint8_t)item->text[0] < DENSE &&
+		    strchr(item->text, ' ') == NULL)
+			return true;
+		before = item->language; /* the weightiest of each */
+	}
+	return false;
+}
+
 /* Look up what the first translations of an English word are in English. */
 static int come_back(struct catalog_words_senses *senses, const char *word)
 {

@@ -57,6 +57,10 @@ int catalog_words_senses_is_adjective(struct catalog_words_senses *senses,
 				      const struct catalog_words_word *word,
 				      const struct catalog_words_step *step, bool *ret_is);
 
+/* Whether the word that was looked up means something of its own, whatever its parts are: a
+ * dictionary calls it by one word in a language with spaces. */
+bool catalog_words_senses_is_whole(const struct catalog_words_senses *senses);
+
 /* Add English phrases for the same as the best. */
 int catalog_words_senses_add_synonyms(struct catalog_words_senses *senses,
 				      struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS],

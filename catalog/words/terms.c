@@ -98,3 +98,35 @@ int catalog_words_terms_find(struct catalog_words_senses *senses,
 	*ret_found = founds[meant->rarest];
 	return 0;
 }
+
+bool catalog_words_terms_are_same(const struct catalog_words_meant *a,
+				  const struct catalog_words_meant *b)
+{
+	for (size_t i = 0; i < a->term_count && i < b->term_count; i++)
+		if (strcmp(a->is_phrase ? a->terms[i].form : a->terms[i].stem,
+			   a->is_phrase ? b->terms[i].form : b->terms[i].stem) != 0)
+			return false;
+	return a->term_count == b->term_count;
+}
+
+bool catalog_words_terms_are_one(const struct catalog_words_meant *a,
+				 const struct catalog_words_meant *b)
+{
+	char stems[2][CATALOG_WORDS_TRANSLATE_TERMS_MAX * (CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1)];
+	const struct catalog_words_meant *both[] = {a, b};
+
+	for (size_t i = 0; i < 2; i++) {
+		size_t len = 0;
+
+		if (!both[i]->terms[0].is_dense)
+			return false;
+		for (size_t k = 0; k < both[i]->term_count; k++) {
+			size_t own = strlen(both[i]->terms[k].stem);
+
+			memcpy(stems[i] + len, both[i]->terms[k].stem, own);
+			len += own;
+		}
+		stems[i][len] = '\0';
+	}
+	return strcmp(stems[0], stems[1]) == 0;
+}

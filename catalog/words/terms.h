@@ -14,4 +14,13 @@ int catalog_words_terms_find(struct catalog_words_senses *senses,
 			     const struct catalog_words_candidate *item, const char *unheard,
 			     bool alike, struct catalog_words_meant *meant, uint64_t *ret_found);
 
+/* Whether two translations find the same: forms of a word, or its two scripts. */
+bool catalog_words_terms_are_same(const struct catalog_words_meant *a,
+				  const struct catalog_words_meant *b);
+
+/* Whether two translations are one in the two scripts of Chinese, whose words may be divided
+ * otherwise. */
+bool catalog_words_terms_are_one(const struct catalog_words_meant *a,
+				 const struct catalog_words_meant *b);
+
 #endif

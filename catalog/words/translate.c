@@ -84,40 +84,6 @@ static bool is_no_noun(const struct catalog_words_candidate *item)
 		       : false;
 }
 
-/* Whether two translations find the same: forms of a word, or its two scripts. */
-static bool is_same(const struct catalog_words_meant *a, const struct catalog_words_meant *b)
-{
-	for (size_t i = 0; i < a->term_count && i < b->term_count; i++)
-		if (strcmp(a->is_phrase ? a->terms[i].form : a->terms[i].stem,
-			   a->is_phrase ? b->terms[i].form : b->terms[i].stem) != 0)
-			return false;
-	return a->term_count == b->term_count;
-}
-
-/* Whether two translations are one in the two scripts of Chinese, whose words may be divided
- * otherwise. */
-static bool is_written_otherwise(const struct catalog_words_meant *a,
-				 const struct catalog_words_meant *b)
-{
-	char stems[2][CATALOG_WORDS_TRANSLATE_TERMS_MAX * (CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1)];
-	const struct catalog_words_meant *both[] = {a, b};
-
-	for (size_t i = 0; i < 2; i++) {
-		size_t len = 0;
-
-		if (!both[i]->terms[0].is_dense)
-			return false;
-		for (size_t k = 0; k < both[i]->term_count; k++) {
-			size_t own = strlen(both[i]->terms[k].stem);
-
-			memcpy(stems[i] + len, both[i]->terms[k].stem, own);
-			len += own;
-		}
-		stems[i][len] = '\0';
-	}
-	return strcmp(stems[0], stems[1]) == 0;
-}
-
 /* Keep the best translations of a span of the question into one language: items[0..count). */
 static int keep_best(struct translating *t, size_t first, size_t count,
 		     const struct catalog_words_candidate *items, size_t item_count)
@@ -147,7 +113,7 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 				(float)(0.4 + 0.6 * fmin(1, log1p((double)found) / log1p(MANY)));
 		memcpy(meant.language, items[i].language, sizeof meant.language);
 		memcpy(meant.text, items[i].text, sizeof meant.text);
-		for (at = 0; at < kept && !is_same(&best[at], &meant);)
+		for (at = 0; at < kept && !catalog_words_terms_are_same(&best[at], &meant);)
 			at++;
 		if (at < kept) { /* another form of it: the plainest is shown */
 			if (strchr(best[at].text, ' ') != NULL &&
@@ -171,7 +137,8 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 		if (best[i].term_count > 1 && !best[i].is_phrase &&
 		    (place > 0 || is_idle(&best[i], best, kept)))
 			continue;
-		while (other < t->known_count && !is_written_otherwise(&t->known[other], &best[i]))
+		while (other < t->known_count &&
+		       !catalog_words_terms_are_one(&t->known[other], &best[i]))
 			other++;
 		if (other == t->known_count && place == EACH)
 			continue;
@@ -188,7 +155,7 @@ static int keep_best(struct translating *t, size_t first, size_t count,
 static bool is_known(const struct translating *t, const struct catalog_words_meant *meant)
 {
 	for (size_t i = t->span_first; i < t->known_count; i++)
-		if (is_same(&t->known[i], meant))
+		if (catalog_words_terms_are_same(&t->known[i], meant))
 			return true;
 	return false;
 }
@@ -266,8 +233,10 @@ static bool is_number(const struct catalog_words_phrase *phrase)
 
 /* A compound that no dictionary has, or for which listings of a language need several words, is
  * told by its parts, most by the first: "Polizeiwache".  An adjective there tells nothing by
- * itself: "Feinstaub" is not about what is fine.  Returns -ENOENT if it is none. */
-static int translate_parts(struct translating *t, size_t nth)
+ * itself: "Feinstaub" is not about what is fine.  If it means something of its own, whole is its
+ * English, and only parts count that are in there.  Returns -ENOENT if it is none. */
+static int translate_parts(struct translating *t, size_t nth,
+			   const struct catalog_words_step *whole, size_t whole_count)
 {
 	const char *unheard = t->unheard;
 	struct catalog_words_word parts[2];
@@ -289,7 +258,9 @@ static int translate_parts(struct translating *t, size_t nth)
 		if (r == 0 && i == 0 && step_count > 0)
 			r = catalog_words_senses_is_adjective(&t->senses, &parts[i], &steps[0],
 							      &is_adjective);
-		if (is_adjective)
+		if (is_adjective ||
+		    (whole_count > 0 &&
+		     !catalog_words_parts_tells(steps, step_count, whole, whole_count)))
 			continue;
 		if (r == 0)
 			r = catalog_words_senses_go_on(&t->senses, steps, step_count);
@@ -306,7 +277,7 @@ static int translate_parts(struct translating *t, size_t nth)
 /* Translate a word that no dictionary has. */
 static int translate_unknown(struct translating *t, size_t nth)
 {
-	int r = translate_parts(t, nth);
+	int r = translate_parts(t, nth, NULL, 0);
 
 	if (r != -ENOENT || t->question->only[0] == '\0')
 		return r == -ENOENT ? 0 : r;
@@ -372,6 +343,16 @@ static int add_alike(struct translating *t, size_t nth, const struct catalog_wor
 	return r;
 }
 
+/* Whether next to no listing has any translation of the span at hand. */
+static bool is_scarce(const struct translating *t)
+{
+	uint64_t most = 0;
+
+	for (size_t i = t->span_first; i < t->known_count; i++)
+		most = t->known[i].found > most ? t->known[i].found : most;
+	return most < ENOUGH;
+}
+
 /* Listings that have no translation of a word may have one of another for the same: who asks for
  * taxation finds taxes. */
 static int try_synonyms(struct translating *t, size_t nth, const struct catalog_words_step *step)
@@ -429,9 +410,10 @@ static int look_up_span(struct translating *t, size_t first, size_t count,
 	if (r == 0)
 		r = choose(t, first, count);
 	if (r == 0 && strchr(steps[0].text, ' ') != NULL)
-		r = translate_parts(t, first);
+		r = translate_parts(t, first, steps,
+				    catalog_words_senses_is_whole(&t->senses) ? step_count : 0);
 	r = r == -ENOENT ? 0 : r;
-	if (r == 0 && (only[0] != '\0' ? !is_there(t, only) : t->known_count == t->span_first))
+	if (r == 0 && (only[0] != '\0' ? !is_there(t, only) : is_scarce(t)))
 		r = try_synonyms(t, first, &steps[0]);
 	return r == 0 && only[0] != '\0' ? add_alike(t, first, steps, step_count) : r;
 }

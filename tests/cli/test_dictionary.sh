@@ -424,3 +424,16 @@ expect 0 fedcat publish graves.json --rejects 0
 printf '%s\t%s\n' cemetery 'großer Friedhof' >graves-eng-deu.tsv
 expect 0 fedcat dictionary add graves-eng-deu.tsv
 others "de-graves" cemetery --lang en
+
+# A compound that another language has one word for is not told by parts that its English lacks.
+printf '%s\t%s\n' Friedhöfe 'burial grounds' Frieden peace Höfe courts >graves-deu-eng.tsv
+printf '%s\t%s\n' Friedhof cimetière >graves-deu-fra.tsv
+expect 0 fedcat dictionary add graves-deu-eng.tsv graves-deu-fra.tsv
+others "fr-graves" Friedhöfe --lang de
+
+# Others for the same are tried where next to no listing has a translation.
+printf '%s\t%s\n' infirmary अस्पताल >ward-eng-hin.tsv
+printf '%s\t%s\n' infirmary infirmerie sanatorium infirmerie >ward-eng-fra.tsv
+printf '%s\t%s\n' sanatorium sanatorio >ward-eng-spa.tsv
+expect 0 fedcat dictionary add ward-eng-hin.tsv ward-eng-fra.tsv ward-eng-spa.tsv
+others "es-hospital fr-ward" अस्पताल
