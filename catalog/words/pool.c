@@ -10,7 +10,11 @@
 #define PHRASE 0.3f /* one with small words: "to waste", "by birth" */
 #define LIKE   0.1f /* at least */
 
-#define ARTICLE "ال"
+#define GENDER 0.2f /* an Arabic word without the feminine ending that was asked with */
+
+#define ARTICLE   "ال"
+#define FEMININE  "ه" /* as it is folded */
+#define FEMININES "ات"
 
 static uint32_t hash_of(const char *language, const char *text)
 {
@@ -76,10 +80,18 @@ static const char *without_article(const char *form)
 	return strncmp(form, ARTICLE, len) == 0 && strlen(form) >= 2 * len ? form + len : form;
 }
 
+/* The length of a word without an ending; 0 if it ends otherwise. */
+static size_t len_before(const char *word, const char *ending)
+{
+	size_t len = strlen(word), own = strlen(ending);
+
+	return len > own && strcmp(word + len - own, ending) == 0 ? len - own : 0;
+}
+
 /* How likely a form is meant by another with the same stems. */
 static float likeness(const char *form, const char *asked)
 {
-	size_t len, asked_len, same = 0;
+	size_t len, asked_len, bare, same = 0;
 	float part;
 
 	form = without_article(form);
@@ -91,6 +103,13 @@ static float likeness(const char *form, const char *asked)
 		return 1;
 	if (strchr(form, ' ') != NULL && strchr(asked, ' ') == NULL)
 		return PHRASE;
+	/* An Arabic plural in "ات" is first that of the feminine, and what lacks both endings is
+	 * mostly another word: libraries are no office. */
+	bare = len_before(asked, FEMININES);
+	if (bare > 0 && strncmp(form, asked, bare) == 0 && strcmp(form + bare, FEMININE) == 0)
+		return 1;
+	if ((len == bare || len == len_before(asked, FEMININE)) && strncmp(form, asked, len) == 0)
+		return GENDER;
 	while (form[same] != '\0' && form[same] == asked[same])
 		same++;
 	part = (float)same / (float)(len > asked_len ? len : asked_len);

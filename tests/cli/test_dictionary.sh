@@ -437,3 +437,9 @@ printf '%s\t%s\n' infirmary infirmerie sanatorium infirmerie >ward-eng-fra.tsv
 printf '%s\t%s\n' sanatorium sanatorio >ward-eng-spa.tsv
 expect 0 fedcat dictionary add ward-eng-hin.tsv ward-eng-fra.tsv ward-eng-spa.tsv
 others "es-hospital fr-ward" अस्पताल
+
+# An Arabic plural is that of the feminine before it is that of the word without an ending.
+printf '%s\t%s\n' 'المكتبة' library 'المكتب' desk >library-ara-eng.tsv
+expect 0 fedcat dictionary add library-ara-eng.tsv
+others "fr-library" مكتبات --lang ar
+others "fr-library" مكتبة --lang ar
