@@ -1,12 +1,15 @@
 /* catalog/index/text/detect.c - the script tells most languages; those in Latin letters are told by
  * their small words, the most frequent of a language and hardly shared, so that a few of them
- * decide. */
+ * decide.  Titles have few of those: words that are frequent in titles, and letters that few
+ * languages have, count beside them. */
 #include "catalog/index/text/detect.h"
 
+#include <assert.h>
 #include <endian.h>
 #include <pthread.h>
 #include <string.h>
 
+#include <unicode/uchar.h>
 #include <unicode/utf8.h>
 
 #include "catalog/index/text/letter.h"
@@ -113,6 +116,27 @@ static const struct small {
 
 #define SMALLS (sizeof smalls / sizeof *smalls)
 
+/* Words of titles that tell a language as small words do, but say something.  Folded, of at most
+ * eight letters, each before a space. */
+static const struct {
+	uint32_t languages;
+	const char *words;
+} tellings[] = {
+	{PT, "alunos bairro bairros concelho dados despesas ensino escolas idade receitas saude "},
+	{ES, "alumnos barrio barrios datos edad escuelas hogares ingresos listado salud "},
+	{IT, "abitanti anni comuni dati elenco famiglie imprese scuole spese "},
+	{NL, "aantal buurt buurten gemeente inwoners jaar leeftijd scholen wijken "},
+	{ID, "daftar desa jenis jumlah kelamin luas menurut penduduk provinsi sekolah tahun "},
+	{PL, "dane dla dzielnic gmin gminach latach liczba ludnosc ludnosci szkol wedlug wykaz "},
+	{CS, "krajich letech obci obcich obyvatel pocet podil prehled seznam udaje "},
+	{PL | CS, "roku "},
+	{RO, "anul judet judete judetul numar numarul scoli "},
+	{HU, "adatai adatok megye nepesseg szama szerint "},
+	{TR, "ilce ilcelere illere listesi nufus nufusu sayilari sayisi verileri yillara "},
+	{SW, "idadi katika kaunti mkoa mwaka takwimu wilaya "},
+};
+#define TELLINGS_MAX 128 /* words */
+
 /* A word as one number, in the order of words. */
 static uint64_t number_of(const char word[WORD_BYTES])
 {
@@ -162,10 +186,10 @@ static uint64_t letters_of(const char *bytes, size_t len)
 
 /* The small words again, by their hash: each word of a text is looked for.  0 is none. */
 #define PLACE_BITS 11
-_Static_assert(SMALLS <= (1u << PLACE_BITS) / 4, "most places are free");
+_Static_assert(SMALLS + TELLINGS_MAX <= (1u << PLACE_BITS) / 4, "most places are free");
 static struct place {
 	uint64_t word;
-	uint32_t languages;
+	uint32_t languages, told; /* in which it is small; which it tells */
 } places[1u << PLACE_BITS];
 
 /* The place of a word, or the free one where it would be. */
@@ -183,8 +207,19 @@ static void make_places(void)
 	for (size_t i = 0; i < SMALLS; i++) {
 		uint64_t word = letters_of(smalls[i].word, strlen(smalls[i].word));
 
-		*place_of(word) = (struct place){word, smalls[i].languages};
+		*place_of(word) = (struct place){word, smalls[i].languages, smalls[i].languages};
 	}
+	for (size_t i = 0, count = 0; i < sizeof tellings / sizeof *tellings; i++)
+		for (const char *at = tellings[i].words; *at != '\0'; at += strcspn(at, " ") + 1) {
+			uint64_t word = letters_of(at, strcspn(at, " "));
+			struct place *place = place_of(word);
+
+			count++;
+			assert(count <= TELLINGS_MAX);
+			assert(strcspn(at, " ") < WORD_BYTES);
+			place->word = word;
+			place->told |= tellings[i].languages;
+		}
 }
 
 static void need_places(void)
@@ -328,26 +363,37 @@ static const struct script {
 	{0x0370, 0x03ff, "el"}, {0x0454, 0x0457, "uk"}, {0x0491, 0x0491, "uk"},
 	{0x0458, 0x045b, "sr"}, {0x0400, 0x04ff, "ru"}, {0x0530, 0x058f, "hy"},
 	{0x0590, 0x05ff, "he"}, {0x067e, 0x067e, "fa"}, {0x0686, 0x0686, "fa"},
-	{0x0679, 0x0679, "ur"}, {0x06d2, 0x06d2, "ur"}, {0x0600, 0x06ff, "ar"},
-	{0x0900, 0x097f, "hi"}, {0x0980, 0x09ff, "bn"}, {0x0b80, 0x0bff, "ta"},
-	{0x0e00, 0x0e7f, "th"}, {0x0e80, 0x0eff, "lo"}, {0x1000, 0x109f, "my"},
-	{0x10a0, 0x10ff, "ka"}, {0x1200, 0x137f, "am"}, {0x1780, 0x17ff, "km"},
-	{0x3040, 0x30ff, "ja"}, {0x3400, 0x9fff, "zh"}, {0xac00, 0xd7a3, "ko"},
+	{0x0679, 0x0679, "ur"}, {0x06d2, 0x06d2, "ur"}, {0x06c1, 0x06c3, "ur"},
+	{0x0600, 0x06ff, "ar"}, {0x0900, 0x097f, "hi"}, {0x0980, 0x09ff, "bn"},
+	{0x0b80, 0x0bff, "ta"}, {0x0e00, 0x0e7f, "th"}, {0x0e80, 0x0eff, "lo"},
+	{0x1000, 0x109f, "my"}, {0x10a0, 0x10ff, "ka"}, {0x1200, 0x137f, "am"},
+	{0x1780, 0x17ff, "km"}, {0x3040, 0x30ff, "ja"}, {0x3400, 0x9fff, "zh"},
+	{0xac00, 0xd7a3, "ko"},
 };
 #define SCRIPTS (sizeof scripts / sizeof *scripts)
+#define EAST    (SCRIPTS - 3) /* the first of East Asia's, whose characters are the most */
 
 /* Letters that only some languages of a script have tell more than the others. */
 static const struct {
 	const char *some, *most;
-} tellers[] = {{"uk", "ru"}, {"sr", "ru"}, {"fa", "ar"}, {"ur", "ar"}, {"ja", "zh"}};
+} tellers[] = {{"uk", "ru"}, {"sr", "ru"}, {"ur", "ar"}, {"fa", "ar"}, {"ja", "zh"}};
 
 static size_t script_of(UChar32 c)
 {
-	size_t i = 0;
+	size_t i = c < scripts[EAST].first ? 0 : EAST;
 
 	while (i < SCRIPTS && (c < scripts[i].first || c > scripts[i].last))
 		i++;
 	return i;
+}
+
+/* Letters that Persian and Urdu write otherwise than Arabic, and that stray into its texts from
+ * their keyboards: 1 for one of theirs, -1 for one of Arabic's own. */
+static int eastern(UChar32 c)
+{
+	if (c == 0x06a9 || c == 0x06cc || c == 0x06af || c == 0x0698)
+		return 1;
+	return -(c == 0x0643 || c == 0x064a || c == 0x0649 || c == 0x0629);
 }
 
 /* The language of the script that has most of the characters; NULL if Latin has more. */
@@ -372,9 +418,57 @@ static const char *by_script(const unsigned counts[SCRIPTS], unsigned latin)
 
 static void count_word(uint64_t word, size_t len, unsigned counts[COUNT])
 {
-	for (uint32_t left = len < WORD_BYTES ? place_of(word)->languages : 0; left != 0;
+	for (uint32_t left = len < WORD_BYTES ? place_of(word)->told : 0; left != 0;
 	     left &= left - 1)
 		counts[__builtin_ctz(left)]++;
+}
+
+/* The languages of a small Latin letter that few have; 0 of any other character. */
+static uint32_t told_by(UChar32 c)
+{
+	switch (c) {
+	case u'ã': return PT;
+	case u'ñ': return ES;
+	case u'ł':
+	case u'ń':
+	case u'ś':
+	case u'ź':
+	case u'ż': return PL;
+	case u'ě':
+	case u'ř':
+	case u'ů': return CS;
+	case u'ő':
+	case u'ű': return HU;
+	case u'ğ':
+	case u'ı': return TR;
+	case u'ș':
+	case u'ț': return RO;
+	case u'ơ':
+	case u'ư': return VI;
+	/* With a tone, but those that Yoruba, Igbo and Guarani have. */
+	case u'ẹ':
+	case u'ị':
+	case u'ọ':
+	case u'ụ':
+	case u'ẽ':
+	case u'ỹ': return 0;
+	default: return c >= u'ạ' && c < u'ỹ' ? VI : 0;
+	}
+}
+
+/* The languages that the letters of the word at bytes[at] tell.  A name tells none, and so no word
+ * that begins with a capital: "Floods in Đà Nẵng". */
+static uint32_t told_by_word(const uint8_t *bytes, size_t at, UChar32 c)
+{
+	uint32_t told = told_by(c);
+	int32_t i = (int32_t)at;
+
+	while (told != 0 && i > 0) {
+		U8_PREV(bytes, 0, i, c);
+		if (!u_islower(c))
+			return u_isupper(c) ? 0 : told;
+	}
+	return told;
 }
 
 static const char *by_words(const unsigned counts[COUNT])
@@ -423,6 +517,8 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 	size_t len = bytes.len < DETECT_BYTES ? bytes.len : DETECT_BYTES, own = 0;
 	unsigned words[COUNT] = {0}, counts[SCRIPTS] = {0}, latin = 0;
 	uint64_t word = 0;
+	uint32_t told = 0;
+	int east = 0;
 	const char *tag;
 
 	need_places();
@@ -437,6 +533,14 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 		} else {
 			U8_NEXT(bytes.bytes, i, len, c);
 			letter = catalog_index_letter_latin(c);
+			if (c < scripts[0].first || (c >= u'Ạ' && c <= u'ỹ')) {
+				uint32_t some = told_by_word(bytes.bytes, i, c);
+
+				told |= some;
+				words[PLACE_VI] += some == VI;
+				if (letter == '\0' && u_isalpha(c))
+					letter = '?'; /* within a word, which is no small one */
+			}
 		}
 		if (letter != '\0') {
 			latin++;
@@ -452,13 +556,19 @@ const char *catalog_index_detect_tag(struct catalog_span bytes)
 
 			if (script < SCRIPTS)
 				counts[script]++;
+			east += c <= 0x06ff ? eastern(c) : 0;
 		} else {
 			i = count_plain(bytes.bytes, i, len, words, &latin);
 		}
 	}
 	if (own > 0)
 		count_word(word, own, words);
+	/* Other letters than those of Vietnamese count once: alone they decide nothing. */
+	for (uint32_t left = told & ~(uint32_t)VI; left != 0; left &= left - 1)
+		words[__builtin_ctz(left)]++;
 	tag = by_script(counts, latin);
+	if (east > 0 && tag != NULL && strcmp(tag, "ar") == 0)
+		return "fa";
 	return tag != NULL ? tag : by_words(words);
 }
 

@@ -49,7 +49,42 @@ static void test_words_that_ask_are_small_in_questions_alone(void **state)
 	assert_false(catalog_index_detect_is_small(span("looking"), 0));
 }
 
+static void test_a_plain_title_tells_its_language(void **state)
+{
+	static const char *const titles[][2] = {
+		{"pt", "Número de escolas por município"},
+		{"pt", "Taxa de ocupação por região"},
+		{"es", "Número de escuelas por municipio"},
+		{"pl", "Liczba mieszkańców według dzielnic"},
+		{"pl", "Przystanki i ścieżki rowerowe"},
+		{"id", "Jumlah penduduk menurut kecamatan dan jenis kelamin"},
+		{"vi", "Danh sách các trường học"},
+		{"vi", "Diện tích đất nông nghiệp"},
+		{"cs", "Počet obyvatel v obcích"},
+		{"tr", "İlçelere göre okul sayısı"},
+		{"fa", "جمعیت استان‌های کشور به تفکیک"},
+		{"ur", "پنجاب کے اضلاع کی آبادی"},
+		{"ar", "عدد السكان في المدینة"}, /* with one letter of a Persian keyboard */
+		/* Names tell nothing, nor does one word, nor do letters alone. */
+		{"", "Flood map: Đà Nẵng, Hải Phòng, Cần Thơ"},
+		{"", "Maranhão, Guimarães: escolas"},
+		{"", "Przedszkola"},
+		{"", "qaçqın yığımı"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof titles / sizeof *titles; i++) {
+		const char *tag = catalog_index_detect_tag(span(titles[i][1]));
+
+		if (strcmp(tag != NULL ? tag : "", titles[i][0]) != 0)
+			fail_msg("\"%s\" is taken for %s", titles[i][1],
+				 tag != NULL ? tag : "none");
+	}
+	assert_false(catalog_index_detect_is_small(span("escolas"), 0));
+}
+
 TEST_MAIN("catalog/index/text/detect",
 	  cmocka_unit_test(test_small_words_are_told_by_their_language),
+	  cmocka_unit_test(test_a_plain_title_tells_its_language),
 	  cmocka_unit_test(test_a_stem_is_that_of_a_small_word_or_one),
 	  cmocka_unit_test(test_words_that_ask_are_small_in_questions_alone))
