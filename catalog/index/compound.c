@@ -10,11 +10,13 @@
 #define ENDING_LEAST 8 /* characters of a stem that may be a compound */
 #define WORD_LEAST   4 /* of a word that is asked for */
 #define SURE         6 /* characters that are hardly by chance the beginning or end of another word */
-#define REST_LEAST   4   /* of what follows; what stands before may be one shorter */
-#define WORDS_MAX    12  /* compounds on either side, the most frequent */
-#define FEW          10  /* listings that have a compound, where its parts are not looked for */
-#define PARTS_MAX    4   /* a word and its stems */
-#define TERMS_MAX    500 /* that are looked at in a segment */
+#define REST_LEAST   4       /* of what follows; what stands before may be one shorter */
+#define WORDS_MAX    12      /* compounds on either side, the most frequent */
+#define FEW          10      /* listings that have a compound, where its parts are not looked for */
+#define PARTS_MAX    4       /* a word and its stems */
+#define CUT_MAX      48      /* stems that are tried for a word of which compounds keep less */
+#define LONG         "tatat" /* makes a word long enough for a stemmer to take any ending off */
+#define TERMS_MAX    500     /* that are looked at in a segment */
 
 uint32_t catalog_index_compound_languages(void)
 {
@@ -68,8 +70,8 @@ struct search {
 	bool typed;           /* somebody has typed the words, and they are no translations */
 	uint8_t asked, forms; /* joints: of which it is known whether they make a form of the part
 				 at hand; which do */
-	struct catalog_index_spelled words[WORDS_MAX]; /* the most frequent first */
-	size_t count;
+	struct catalog_index_spelled words[CUT_MAX]; /* the most frequent first */
+	size_t count, most;
 };
 
 /* --- what the index has ------------------------------------------------------------------- */
@@ -193,7 +195,7 @@ static void keep(struct search *search, const struct catalog_index_spelled *word
 				      memcmp(search->words[at].bytes, word->bytes, word->len) != 0))
 		at++;
 	if (at == search->count) {
-		if (search->count < WORDS_MAX)
+		if (search->count < search->most)
 			search->count++;
 		else if (search->words[--at].count >= word->count)
 			return;
@@ -257,9 +259,8 @@ static int is_compound(struct search *search, const struct catalog_index_spelled
 	return is_rest(search, (struct catalog_span){word->bytes, part.len}, rest, ret_is);
 }
 
-/* Add the compounds that begin or end with a word, or with its stem. */
-static int add_compounds(struct search *search, struct catalog_index_leaf *leaf,
-			 struct catalog_span part, bool ending, bool *ret_changed)
+/* Keep the most frequent compounds that begin or end with a part, and no others. */
+static int gather(struct search *search, struct catalog_span part, bool ending, size_t most)
 {
 	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
 	struct catalog_span sought = part;
@@ -271,9 +272,19 @@ static int add_compounds(struct search *search, struct catalog_index_leaf *leaf,
 		sought = (struct catalog_span){bytes, part.len + 1};
 	}
 	search->count = 0;
+	search->most = most;
 	search->asked = search->forms = 0;
 	for (size_t s = 0; r == 0 && s < search->state->count; s++)
 		r = scan(search, search->state->segments[s].id, sought);
+	return r;
+}
+
+/* Add the compounds that were kept, which begin or end with a part. */
+static int add_kept(struct search *search, struct catalog_index_leaf *leaf,
+		    struct catalog_span part, bool ending, bool *ret_changed)
+{
+	int r = 0;
+
 	for (size_t i = 0; r == 0 && i < search->count; i++) {
 		const struct catalog_index_spelled *word = &search->words[i];
 		size_t before = leaf->count;
@@ -301,6 +312,61 @@ static int add_compounds(struct search *search, struct catalog_index_leaf *leaf,
 	return r == -E2BIG ? 0 : r; /* then without the rest */
 }
 
+/* Add the compounds that begin or end with a word, or with its stem. */
+static int add_compounds(struct search *search, struct catalog_index_leaf *leaf,
+			 struct catalog_span part, bool ending, bool *ret_changed)
+{
+	int r = gather(search, part, ending, WORDS_MAX);
+
+	return r == 0 ? add_kept(search, leaf, part, ending, ret_changed) : r;
+}
+
+static int each_shortest(void *arg, enum catalog_index_text_form form, struct catalog_span word)
+{
+	struct catalog_span *shortest = arg;
+
+	if (form == CATALOG_INDEX_TEXT_STEM && word.len < shortest->len &&
+	    memcmp(word.bytes, shortest->bytes, word.len) == 0)
+		shortest->len = word.len;
+	return 0;
+}
+
+/* Stemmers take more off a long word than off a short one: "Messung" is a stem, but that of
+ * "Verkehrsmessung" ends in "mess", as does that of "Buchmesse".  So add the words of such stems
+ * that go on as the short stem does. */
+static int add_cut(struct search *search, struct catalog_index_leaf *leaf, struct catalog_span stem,
+		   bool *ret_changed)
+{
+	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + sizeof LONG] = LONG;
+	struct catalog_span cut = {bytes, strlen(LONG) + stem.len};
+	struct catalog_index_spelled longer[CUT_MAX];
+	size_t count, lost, rest = search->rest;
+	int r;
+
+	memcpy(bytes + strlen(LONG), stem.bytes, stem.len);
+	r = catalog_index_text_words(search->text, cut, search->languages, each_shortest, &cut);
+	lost = strlen(LONG) + stem.len - cut.len;
+	if (r != 0 || lost < JOINED_LEAST || lost + JOINED_LEAST > stem.len)
+		return r;
+	r = gather(search, (struct catalog_span){stem.bytes, stem.len - lost}, true, CUT_MAX);
+	count = search->count;
+	memcpy(longer, search->words, count * sizeof *longer);
+	search->count = search->rest = 0;
+	search->most = WORDS_MAX;
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		struct catalog_span begun = {bytes, longer[i].len + lost};
+
+		memcpy(bytes, longer[i].bytes, longer[i].len);
+		if (begun.len > CATALOG_INDEX_TEXT_WORD_BYTES_MAX)
+			continue;
+		memcpy(bytes + longer[i].len, stem.bytes + stem.len - lost, lost);
+		for (size_t s = 0; r == 0 && s < search->state->count; s++)
+			r = scan(search, search->state->segments[s].id, begun);
+	}
+	search->rest = rest;
+	return r == 0 ? add_kept(search, leaf, stem, true, ret_changed) : r;
+}
+
 static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed)
 {
 	struct catalog_index_leaf *leaf = &search->plan->leaves[nth];
@@ -324,6 +390,8 @@ static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed
 		r = add_compounds(search, leaf, part, false, ret_changed);
 		if (r == 0)
 			r = add_compounds(search, leaf, part, true, ret_changed);
+		if (r == 0)
+			r = add_cut(search, leaf, part, ret_changed);
 	}
 	return r;
 }

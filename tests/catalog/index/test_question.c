@@ -65,6 +65,9 @@ static const struct {
 	{"format", "{\"title\":{\"fr\":\"Le format des fichiers\"}}"},
 	{"cas", "{\"title\":{\"fr\":\"Le cas du lac\"}}"},
 	{"vijana", "{\"title\":{\"sw\":\"Afya: vijana, mjini\"}}"},
+	{"metingen", "{\"title\":{\"nl\":\"Luchtkwaliteitsmetingen\"}}"},
+	{"zaehlung", "{\"title\":{\"de\":\"Verkehrszählungen\"}}"},
+	{"zahlen", "{\"title\":{\"de\":\"Verkehrszahlen\"}}"},
 	{"uuid", "{\"title\":{\"en\":\"Beetles\"},"
 		 "\"identifier\":[\"urn:uuid:4fa7b334-ce0d-4e88-aaae-2e0c138d049e\"]}"},
 	{"doi",
@@ -120,6 +123,9 @@ static const struct {
 	{"zwemplas", "", "water"},
 	{"sjukhus", "", "platser"},
 	{"Betten", "", "betten"},
+	{"metingen", "", "metingen"}, /* a stemmer takes more off the compound */
+	{"meting", "nl", "metingen"},
+	{"Zählung", "de", "zaehlung"},
 	/* Letters as they are typed. */
 	{"lodzi", "", "lodz"},
 	{"dak lak", "", "daklak"},
