@@ -7,11 +7,17 @@
 
 #include "catalog/index/lists/terms.h"
 
-#define NONE  CATALOG_INDEX_PLAN_NONE
-#define MOST  3  /* words that are joined */
-#define LEAST 6  /* bytes of what they are together */
-#define PART  3  /* bytes of either part of a word that is taken apart */
-#define FEW   10 /* listings that have such a word */
+#define NONE   CATALOG_INDEX_PLAN_NONE
+#define MOST   3  /* words that are joined */
+#define JOINED 5  /* bytes of what they are together */
+#define LEAST  6  /* bytes of a word that is taken apart */
+#define PART   3  /* bytes of either part of it */
+#define FEW    10 /* listings that have such a word */
+
+/* The same of a word that no listing has. */
+#define SHORT      5
+#define SHORT_PART 2
+#define WAYS       3 /* in which it is taken apart */
 
 /* The same of a word in Chinese characters, of three bytes each. */
 #define CHINESE_LEAST 12
@@ -58,6 +64,16 @@ static uint16_t first_of(const struct catalog_index_plan *plan, uint16_t node)
 	return plan->nodes[node].kind == CATALOG_INDEX_NODE_AND ? plan->nodes[node].child : node;
 }
 
+/* Whether a word begins with a letter and has a digit, as short names of things do: "h5n1". */
+static bool is_code(const uint8_t *bytes, size_t len)
+{
+	size_t at = 0;
+
+	while (at < len && bytes[at] > '9')
+		at++;
+	return at > 0 && at < len;
+}
+
 /* Join the words of a node and its neighbours, one after the other. */
 static int join(struct catalog_index_question *question, uint16_t first, bool *changed)
 {
@@ -81,7 +97,7 @@ static int join(struct catalog_index_question *question, uint16_t first, bool *c
 		memcpy(bytes + len, typed->bytes, typed->len);
 		len += typed->len;
 		leaves[count++] = leaf;
-		if (count > 1 && (len >= LEAST || (bytes[0] > '9' && typed->bytes[0] <= '9')))
+		if (count > 1 && (len >= JOINED || is_code(bytes, len)))
 			r = is_there(question, (struct catalog_span){bytes, len}, &is);
 		for (size_t i = 0; r == 0 && is && i < count; i++)
 			r = catalog_index_plan_add_term(plan, leaves[i],
@@ -104,44 +120,56 @@ int catalog_index_joined_add(struct catalog_index_question *question, bool *ret_
 	return r == -E2BIG ? 0 : r; /* then without the rest */
 }
 
-/* Where a word is to be divided so that listings have both parts as words, of about one length; 0:
- * nowhere. */
-static int find_parts(const struct catalog_index_question *question,
-		      const struct catalog_index_term *word, size_t *ret_at)
+/* Whether a word can be divided before a byte: within no character, and no number. */
+static bool is_between(const struct catalog_index_term *word, size_t at)
 {
-	size_t middle = word->len / 2, least = is_chinese(word->bytes[0]) ? CHINESE_PART : PART;
+	return !U8_IS_TRAIL(word->bytes[at]) &&
+	       (word->bytes[at - 1] > '9' || word->bytes[at] > '9');
+}
 
-	*ret_at = 0;
-	for (size_t off = 0; middle + off + least <= word->len; off++) {
-		for (int side = 0; side < 2; side++) {
-			size_t at = side == 0 ? middle + off : middle - off;
-			struct catalog_span first = {word->bytes, at},
-					    second = {word->bytes + at, word->len - at};
-			bool is = false;
-			int r = at < least || U8_IS_TRAIL(word->bytes[at])
-					? 0
-					: is_there(question, first, &is);
+/* Where a word can be divided so that listings have both parts as words, the nearest to its middle
+ * first.  Of one that is nowhere the parts may be shorter, and several ways are kept, as only a
+ * search tells which stand together: "danang" is Da Nang, though "dan" and "ang" are words. */
+static int find_parts(const struct catalog_index_question *question,
+		      const struct catalog_index_term *word, uint64_t found, size_t ret_ats[WAYS],
+		      size_t *ret_count)
+{
+	bool chinese = is_chinese(word->bytes[0]);
+	size_t least = chinese ? CHINESE_PART : found == 0 ? SHORT_PART : PART;
+	size_t middle = word->len / 2, most = chinese || found > 0 ? 1 : WAYS, count = 0;
 
-			if (r == 0 && is)
-				r = is_there(question, second, &is);
-			if (r != 0 || is) {
-				*ret_at = at;
-				return r;
-			}
-		}
+	for (size_t n = 1; count < most && n / 2 + least <= word->len - middle; n++) {
+		size_t at = n % 2 == 0 ? middle + n / 2 : middle - n / 2;
+		struct catalog_span first = {word->bytes, at},
+				    second = {word->bytes + at, word->len - at};
+		bool is = false;
+		int r = at < least || !is_between(word, at) ? 0 : is_there(question, first, &is);
+
+		if (r == 0 && is)
+			r = is_there(question, second, &is);
+		if (r != 0)
+			return r;
+		if (is)
+			ret_ats[count++] = at;
 	}
+	*ret_count = count;
 	return 0;
 }
 
-/* Whether a word may be two: of small letters of ASCII, or of Chinese characters. */
-static bool may_be_two(const struct catalog_index_term *word)
+/* Whether a word may be two: of Chinese characters, or of small letters of ASCII; if it is nowhere,
+ * also with digits after the first. */
+static bool may_be_two(const struct catalog_index_term *word, uint64_t found)
 {
+	bool digit = false;
+
 	if (is_chinese(word->bytes[0]))
 		return word->len >= CHINESE_LEAST;
-	for (size_t i = 0; i < word->len; i++)
-		if (word->bytes[i] < 'a' || word->bytes[i] > 'z')
+	for (size_t i = 0; i < word->len; i++) {
+		if (word->bytes[i] > 'z' || (word->bytes[i] < 'a' && (i == 0 || found > 0)))
 			return false;
-	return word->len >= LEAST;
+		digit = digit || word->bytes[i] <= '9';
+	}
+	return digit || word->len >= (found == 0 ? SHORT : LEAST);
 }
 
 /* Let a word be met by two: one after the other, but for Chinese, where others may stand between:
@@ -171,13 +199,16 @@ int catalog_index_joined_divide(struct catalog_index_question *question, bool *r
 	for (uint16_t node = plan->nodes[plan->root].child; r == 0 && node != NONE;
 	     node = plan->nodes[node].next) {
 		const struct catalog_index_leaf *leaf = word_of(plan, node);
-		size_t at;
+		size_t ats[WAYS], count = 0;
+		uint16_t own = node;
 
-		if (leaf == NULL || leaf->found >= FEW || !may_be_two(&plan->terms[leaf->first]))
+		if (leaf == NULL || leaf->found >= FEW ||
+		    !may_be_two(&plan->terms[leaf->first], leaf->found))
 			continue;
-		r = find_parts(question, &plan->terms[leaf->first], &at);
-		if (r == 0 && at > 0) {
-			r = divide(question, node, at);
+		r = find_parts(question, &plan->terms[leaf->first], leaf->found, ats, &count);
+		for (size_t i = 0; r == 0 && i < count; i++) {
+			r = divide(question, own, ats[i]);
+			own = plan->nodes[own].child; /* the word itself */
 			*ret_changed = true;
 		}
 	}

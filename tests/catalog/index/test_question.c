@@ -68,6 +68,11 @@ static const struct {
 	{"metingen", "{\"title\":{\"nl\":\"Luchtkwaliteitsmetingen\"}}"},
 	{"zaehlung", "{\"title\":{\"de\":\"Verkehrszählungen\"}}"},
 	{"zahlen", "{\"title\":{\"de\":\"Verkehrszahlen\"}}"},
+	{"danang", "{\"title\":{\"vi\":\"Cảng Đà Nẵng\"}}"},
+	{"ang", "{\"title\":{\"en\":\"Ang Thong, Dan Sai\"}}"},
+	{"hanoi", "{\"title\":{\"en\":\"Hanoi\"}}"},
+	{"flu", "{\"title\":{\"en\":\"H5N1 outbreaks\"}}"},
+	{"flu7", "{\"title\":{\"en\":\"H7 N9 outbreaks\"}}"},
 	{"uuid", "{\"title\":{\"en\":\"Beetles\"},"
 		 "\"identifier\":[\"urn:uuid:4fa7b334-ce0d-4e88-aaae-2e0c138d049e\"]}"},
 	{"doi",
@@ -147,6 +152,10 @@ static const struct {
 	{"coast use:yes", "en", ""},
 	{"PM 2.5", "en", "pm"},
 	{"pm 10", "en", "pm"},
+	{"danang", "", "danang"},
+	{"ha noi", "en", "hanoi"},
+	{"h5 n1", "", "flu"},
+	{"h7n9", "", "flu7"},
 	{"Boots Verleih", "", "koeln"},
 	{"irmaklari", "", "irmak"},
 	/* Arabic: the article, plurals of both kinds, digits. */
