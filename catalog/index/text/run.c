@@ -56,6 +56,28 @@ static bool is_hyphen(struct catalog_span text, size_t i)
 	return next >= 0 && is_of_word(next) && !is_dense(next);
 }
 
+/* Whether the word at text[*i] is one letter, which *i is moved past. */
+static bool is_letter(struct catalog_span text, size_t *i)
+{
+	UChar32 c, next = ' ';
+	size_t after;
+
+	U8_NEXT(text.bytes, *i, text.len, c);
+	after = *i;
+	if (after < text.len)
+		U8_NEXT(text.bytes, after, text.len, next);
+	return u_isalpha(c) && !is_dense(c) && (next < 0 || !is_of_word(next));
+}
+
+/* Whether the run text[start..end) is a letter of an abbreviation that goes on: "U.S.A.". */
+static bool is_initial(struct catalog_span text, size_t start, size_t end)
+{
+	size_t next = end + 1;
+
+	return next < text.len && text.bytes[end] == '.' && is_letter(text, &start) &&
+	       is_letter(text, &next);
+}
+
 /* Where the run that begins at start ends; *ret_next is where to go on. */
 static size_t find_end(struct catalog_span text, size_t start, struct catalog_index_run *run,
 		       size_t *ret_next)
@@ -104,7 +126,8 @@ size_t catalog_index_run_find(struct catalog_span text, size_t at,
 		end = find_end(text, start, ret_run, &at);
 		if (end > start) {
 			ret_run->bytes = (struct catalog_span){text.bytes + start, end - start};
-			ret_run->joins = !ret_run->dense && is_hyphen(text, end);
+			ret_run->joins = !ret_run->dense &&
+					 (is_hyphen(text, end) || is_initial(text, start, end));
 			return end;
 		}
 	}

@@ -15,7 +15,8 @@ struct catalog_index_run {
 	bool ascii;  /* of letters and digits of ASCII alone */
 	bool dense;  /* some is of a script without spaces */
 	bool hangul; /* some is Korean */
-	bool joins;  /* one hyphen, of those that are typed, is all between it and the next word */
+	bool joins;  /* one hyphen is all between it and the next word, or a full stop between two
+			single letters */
 };
 
 /* How many of sixteen bytes are letters and digits of ASCII, from the first on. */
@@ -41,7 +42,8 @@ static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
 		const uint8_t *word = text.bytes + *at;
 		size_t len = catalog_index_run_plain(word);
 
-		if (len == CATALOG_PLAIN_BYTES || word[len] >= 0x80 || word[len] == '-')
+		if (len == CATALOG_PLAIN_BYTES || word[len] >= 0x80 || word[len] == '-' ||
+		    (len == 1 && word[1] == '.'))
 			break;
 		*at += len + 1;
 		if (len > 0) {

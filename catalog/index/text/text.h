@@ -28,7 +28,7 @@ enum catalog_index_text_form {
 	CATALOG_INDEX_TEXT_PART = 1, /* two neighbouring characters of a longer word of the
 					  scripts that a dictionary divides, and of Korean; or,
 					  after its words, what hyphens join, as one: "covid19" of
-					  "COVID-19" */
+					  "COVID-19"; likewise "usa" of "U.S.A." */
 };
 
 struct catalog_index_text;

@@ -73,6 +73,7 @@ static const struct {
 	{"hanoi", "{\"title\":{\"en\":\"Hanoi\"}}"},
 	{"flu", "{\"title\":{\"en\":\"H5N1 outbreaks\"}}"},
 	{"flu7", "{\"title\":{\"en\":\"H7 N9 outbreaks\"}}"},
+	{"usa", "{\"title\":{\"en\":\"U.S.A. exports, table 4.2 a.csv\"}}"},
 	{"uuid", "{\"title\":{\"en\":\"Beetles\"},"
 		 "\"identifier\":[\"urn:uuid:4fa7b334-ce0d-4e88-aaae-2e0c138d049e\"]}"},
 	{"doi",
@@ -156,6 +157,8 @@ static const struct {
 	{"ha noi", "en", "hanoi"},
 	{"h5 n1", "", "flu"},
 	{"h7n9", "", "flu7"},
+	{"usa", "", "usa"},
+	{"U.S.A.", "", "usa"},
 	{"Boots Verleih", "", "koeln"},
 	{"irmaklari", "", "irmak"},
 	/* Arabic: the article, plurals of both kinds, digits. */
