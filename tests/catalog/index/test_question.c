@@ -74,6 +74,7 @@ static const struct {
 	{"flu", "{\"title\":{\"en\":\"H5N1 outbreaks\"}}"},
 	{"flu7", "{\"title\":{\"en\":\"H7 N9 outbreaks\"}}"},
 	{"usa", "{\"title\":{\"en\":\"U.S.A. exports, table 4.2 a.csv\"}}"},
+	{"adwiya", "{\"title\":{\"ar\":\"مخزون الأدوية والأجهزة\"}}"},
 	{"uuid", "{\"title\":{\"en\":\"Beetles\"},"
 		 "\"identifier\":[\"urn:uuid:4fa7b334-ce0d-4e88-aaae-2e0c138d049e\"]}"},
 	{"doi",
@@ -169,6 +170,9 @@ static const struct {
 	{"سد", "", "sudud"},
 	{"والسدود", "", "sudud"},
 	{"معدل الأمطار", "", "sudud"},
+	{"دواء", "", "adwiya"},
+	{"جهاز", "", "adwiya"},
+	{"غذاء", "", "asaar"},
 	{"سعر", "", "asaar"},
 	{"الأسعار 2020", "", "asaar"},
 	/* Scripts of East Asia. */
