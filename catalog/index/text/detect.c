@@ -371,7 +371,9 @@ static const struct script {
 	{0xac00, 0xd7a3, "ko"},
 };
 #define SCRIPTS (sizeof scripts / sizeof *scripts)
-#define EAST    (SCRIPTS - 3) /* the first of East Asia's, whose characters are the most */
+/* Where a search may begin: no range before Hebrew's or before Japanese's reaches beyond it. */
+#define HEBREW   6
+#define JAPANESE (SCRIPTS - 3)
 
 /* Letters that only some languages of a script have tell more than the others. */
 static const struct {
@@ -380,7 +382,9 @@ static const struct {
 
 static size_t script_of(UChar32 c)
 {
-	size_t i = c < scripts[EAST].first ? 0 : EAST;
+	size_t i = c >= scripts[JAPANESE].first ? JAPANESE
+		   : c >= scripts[HEBREW].first ? HEBREW
+						: 0;
 
 	while (i < SCRIPTS && (c < scripts[i].first || c > scripts[i].last))
 		i++;
