@@ -5,71 +5,58 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/lower.h"
+#include "catalog/url.h"
 #include "catalog/vocabulary/licence_text.h"
+#include "catalog/vocabulary/open_words.h"
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/untold.h"
 
-#define TEXT_BYTES   1024 /* a longer text has more to say than "public" */
 #define EU_PUBLIC    "http://publications.europa.eu/resource/authority/access-right/PUBLIC"
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-/* Whether a text in small letters says that it is for everybody, or that nothing stands in the way.
- */
-static bool is_open(const char *lower)
+/* Whether a text says nothing of access: it only fills the field, or is about use, as some of ISO's
+ * codes and the name of an open licence are.  "Not available" may be meant. */
+static bool is_beside(const char *text, size_t len)
 {
-	static const char open[] =
-		"public|publicly|publique*|open|openly|openaccess|opendata|"
-		"free|freely|everyone|anyone|anybody|direct|download*|online|yes|"
-		"unrestricted|unlimited|unclassified|nolimitations|noconditionsapply|c_abf2|"
-		"öffentlich*|offen*|frei|freie*|uneingeschränkt*|ja|ouvert*|libre*|oui|públic*|"
-		"publiek*|abiert*|abert*|livre*|irrestrit*|pubblic*|apert*|liber*|vrij*|öppen|"
-		"öppna|"
-		"åpen|åpne|åben|åbne|avoin|julkinen|allmenn*|otwart*|veřejn*|otevřen*|verejn*|"
-		"nyilvános|javn*|açık|terbuka|publik|umum|wazi|umma|công khai|открыт*|общедоступ*|"
-		"публичн*|свободн*|відкрит*|δημόσι*|ανοικτ*|مفتوح|عام|सार्वजनिक|खुला|公開|公开|開放|"
-		"开放|無條件|无条件|オープン|공개|개방|สาธารณะ";
-	static const char circles[] = /* "open to staff" */
-		"staff|employee*|member*|partner*|student*|researcher*|approved|authori*|mitarbeit*"
-		"|"
-		"mitglied*|personnel|membre*|empleado*|miembro*|funcionário*|сотрудник*|内部|內部";
-	static const char denials[] = "no|not|non|none|without|nicht|kein*|ohne|pas|sans|aucun*|"
-				      "sin|ningun*|não|sem|nenhum*|"
-				      "nessun*|senza|geen|niet|zonder|inga|ingen|ikke|inte|nie|"
-				      "brak|bez|tidak|si|không|нет|"
-				      "без|не |غير|بدون|لا |नहीं|非|不|未|なし|없음|비공개";
-	static const char *const limits[] = {
-		"restri",    "limit",   "constraint", "contrainte", "condi",     "confiden",
-		"personal",  "regist",  "login",      "embargo",    "schränk",   "bedingung",
-		"beperking", "begräns", "begrens",    "ogranicze",  "ограничен", "قيود",
-		"制限",      "限制",    "제한"};
+	static const char *const codes[] = {"copyright",
+					    "license",
+					    "licence",
+					    "intellectualPropertyRights",
+					    "conditionsUnknown",
+					    "conditions unknown",
+					    "data_na"};
+	struct catalog_licence licence;
 
-	if (catalog_restriction_has_any(lower, circles))
-		return false;
-	if (!catalog_restriction_has_any(lower, denials))
-		return catalog_restriction_has_any(lower, open);
-	for (size_t i = 0; i < COUNT(limits); i++)
-		if (strstr(lower, limits[i]) != NULL)
+	for (size_t i = 0; i < COUNT(codes); i++)
+		if (strlen(codes[i]) == len && strncasecmp(text, codes[i], len) == 0)
 			return true;
-	return false;
+	return (catalog_untold_is(text, len) && strcasestr(text, "available") == NULL) ||
+	       (catalog_licence_text_read(text, len, &licence) == 0 &&
+		catalog_licence_is_open(licence.terms));
 }
 
-/* Of a text that has none of the usual terms.  ISO's codes "copyright" and "license", and a
- * licence's name, are about use. */
+/* Of a text that has none of the usual terms: a URL by its last part, or a first sentence, after
+ * which nothing may be taken back. */
 static char read_words(const char *text)
 {
-	struct catalog_licence licence;
-	char lower[TEXT_BYTES];
+	static const char *const codes[] = {"noLimitations", "noConditionsApply", "c_abf2", "cc40",
+					    "info:eu-repo/semantics/openAccess"};
+	const char *rest = strstr(text, ". ");
+	size_t len = rest != NULL ? (size_t)(rest - text) : strlen(text);
 
-	if (catalog_untold_is(text, strlen(text)) || strcmp(text, "copyright") == 0 ||
-	    strcmp(text, "license") == 0 || strcmp(text, "licence") == 0)
+	if (is_beside(text, strlen(text)))
 		return '\0';
-	if (catalog_restriction_is_said(text))
-		return 'u';
-	if (catalog_lower_write(text, lower, sizeof lower) > 0 && is_open(lower))
-		return '\0';
-	return catalog_licence_text_read(text, strlen(text), &licence) == 0 &&
-			       catalog_licence_is_open(licence.terms)
+	if (strchr(text, ' ') == NULL) {
+		struct catalog_span tail = catalog_url_tail(text, len);
+
+		text = (const char *)tail.bytes;
+		len = tail.len;
+	}
+	for (size_t i = 0; i < COUNT(codes); i++)
+		if (strlen(codes[i]) == len && strncasecmp(text, codes[i], len) == 0)
+			return '\0';
+	return (catalog_open_words_are(text, len) || is_beside(text, len)) &&
+			       (rest == NULL || !catalog_restriction_is_said(rest))
 		       ? '\0'
 		       : 'u';
 }

@@ -309,12 +309,12 @@ static bool next_word(const char **at, char ret_word[WORD_BYTES], char ret_lower
 	return len > 0;
 }
 
-/* Whether a word of a notice names nobody: a year, a legal form, what joins names. */
+/* Whether a word of a notice names nobody: a year, a legal form, "city", what joins names. */
 static bool is_filler(const char *lower)
 {
 	static const char fillers[] =
 		"of the and by c contributors authors der des und für e v de du "
-		"la le d l et del y da do di van inc ltd gmbh ltda";
+		"la le d l et del y da do di van inc ltd gmbh ltda city stadt ville";
 
 	return (strlen(lower) == 4 && strspn(lower, "0123456789") == 4 &&
 		(starts(lower, 4, "19") || starts(lower, 4, "20"))) ||

@@ -122,6 +122,7 @@ static void put_action(struct line *line, const char *name)
 		{"Sharing", "distribute"},
 		{"Attribution", "attribute"},
 		{"Notice", "attribute"},
+		{"attachPolicy", "attribute"},
 		{"license", "grantUse"},
 		{"pay", "compensate"},
 	};
@@ -400,7 +401,7 @@ static void put_policy(struct line *to, const struct catalog_value *all,
 		       const struct catalog_value *own)
 {
 	struct policy policy = {.all = all, .own = own};
-	bool first = true, obliges = get(own, "obligation") != NULL;
+	bool first = true, obliges = get(own, "obligation") != NULL, says;
 	struct line line = {.len = 0};
 
 	if (is_a(own, "Request")) /* somebody's wish permits nothing */
@@ -417,12 +418,11 @@ static void put_policy(struct line *to, const struct catalog_value *all,
 		for (size_t i = 0; i < policy.parent_count; i++)
 			put_rules(&line, &policy, policy.parents[i], permits != 0, &first);
 	}
-	if (line.full || !can_be_judged(own))
+	says = !first || policy.inherits_unknown || obliges; /* who only obliges does, too */
+	if (line.full || !can_be_judged(own) || (!says && is_elsewhere(own)))
 		put(to, ":x", 2);
-	else if (!first || policy.inherits_unknown || obliges)
-		put(to, line.bytes, line.len); /* who only obliges says something, too */
-	else if (is_elsewhere(own))
-		put(to, ":i^", 3);
+	else if (says)
+		put(to, line.bytes, line.len);
 	if (obliges && memchr(line.bytes, '+', line.len) == NULL && has_burden(own))
 		put(to, ":x", 2);
 }

@@ -392,7 +392,9 @@ static void tell_permission(const struct judged *judged, struct catalog_odrl_tol
 
 	if (!read_duties(rule->duties, &told->terms)) {
 		tell(told, CATALOG_ODRL_DEPENDS, "policy-permits", rule);
-		told->is_disputed = judged->permitted == FITS;
+		/* What is to be paid for one purpose alone leaves the others to a licence. */
+		told->is_disputed = judged->permitted == FITS ||
+				    (rule->purposes.len == 0 && rule->places.len == 0);
 	} else if (judged->permitted == FITS) {
 		struct said said = begin_reason(told, CATALOG_ODRL_PERMITS, "policy-permits");
 

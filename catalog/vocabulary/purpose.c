@@ -50,11 +50,9 @@ bool catalog_purpose_is_not_commercial(struct catalog_span purpose)
 bool catalog_purpose_is_commercial(struct catalog_span purpose)
 {
 	static const char *const stems[] = {
-		"commerc",   "business",  "profit",     "kommerz", "gewerb", "company",
-		"companies", "corporate", "entreprise", "empresa", "бизнес", "comerci",
-		"lucro",     "lucrat",    "biashara",   "коммерч", "تجار",   "व्यावसायिक",
-		"商业",      "商業",      "商用",       "營利",    "营利",   "営利",
-		"वाणिज्य",    "व्यापार"};
+		"commerc", "business", "profit",   "kommerz", "gewerb", "бизнес",    "comerci",
+		"lucro",   "lucrat",   "biashara", "коммерч", "تجار",   "व्यावसायिक", "商业",
+		"商業",    "商用",     "營利",     "营利",    "営利",   "वाणिज्य",    "व्यापार"};
 
 	for (size_t i = 0; i < COUNT(stems) && purpose.len > 0; i++) {
 		const uint8_t *at = memmem(purpose.bytes, purpose.len, stems[i], strlen(stems[i]));
@@ -72,7 +70,8 @@ const char *catalog_purpose_action(const char *purpose)
 		const char *nouns; /* by themselves: "change", but not "change in climate" */
 		const char *verbs; /* also with what follows: "sharing it with students" */
 	} actions[] = {
-		{"commercialize", "sale sales resale marketing advertising",
+		{"commercialize",
+		 "sale sales resale marketing advertising company corporate entreprise empresa",
 		 "sell selling resell reselling"},
 		{"distribute", "redistribution distribution republication dissemination",
 		 "share sharing distribute distributing redistribute redistributing republish "

@@ -1,5 +1,5 @@
-/* catalog/vocabulary/restriction.h - whether words that a publisher wrote of rights or of access
- * plainly take something away: "Staff only", "Weitergabe verboten".
+/* catalog/vocabulary/restriction.h - whether words that a publisher wrote of rights plainly take
+ * something away: "Staff only", "Weitergabe verboten", but not "for information only".
  *
  * It tells that somebody has to ask, never what is permitted.  Pure functions.
  */
@@ -8,15 +8,11 @@
 
 #include <stdbool.h>
 
-/* Of a text of any length; one of more than some 4,000 bytes is taken to. */
+/* A text of more than some 16,000 bytes is taken to. */
 bool catalog_restriction_is_said(const char *text);
 
 /* Whether a word begins at a place of a text, and the words before do not deny it: "no personal or
  * confidential data" restricts nothing, "no access unless registered" does. */
 bool catalog_restriction_holds(const char *text, const char *at);
-
-/* Whether a text in small letters has any of some words, with "|" between them, that is not denied.
- * A "*" stands for any end of one. */
-bool catalog_restriction_has_any(const char *lower, const char *words);
 
 #endif

@@ -155,7 +155,7 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 		       const struct catalog_value *map)
 {
 	const unsigned limits = CATALOG_LICENCES_NO_COMMERCE | CATALOG_LICENCES_NO_CHANGES |
-				CATALOG_LICENCES_NO_SHARING;
+				CATALOG_LICENCES_NO_SHARING | CATALOG_LICENCES_ASK_COMMERCE;
 	const struct catalog_value *rights = catalog_value_get(map, "rights");
 	struct catalog_use_stated stated;
 

@@ -374,12 +374,18 @@ static void test_rights_that_take_something_away_mean_ask(void **state)
 	       "Embargoed until 2030", "Solo para uso académico", "僅限學術研究使用",
 	       "Not for resale", "A fee is charged for business use", "May not be altered",
 	       "All rights reserved", "Weitergabe nicht gestattet", "Toute diffusion est interdite",
-	       "Только для служебного пользования", "No commercial use or redistribution");
+	       "Только для служебного пользования", "No commercial use or redistribution",
+	       "Keine Nutzung ohne Genehmigung", "Reproduction sans autorisation interdite",
+	       "No usar sin permiso", "info:eu-repo/semantics/closedAccess", "For internal use",
+	       "No warranty is given. For research only");
 	EXPECT(form, "noncommercial", "Not for commercial use", "No commercial use",
 	       "Keine kommerzielle Nutzung");
 	EXPECT(form, "source", "Use constraints: none", "No permission is needed", "No fee",
 	       "Please cite the survey", "Quelle: Stadt Nürnberg", "Solomon Islands Government",
-	       "Provided as is, without warranty", "Feedback is welcome");
+	       "Provided as is, without warranty", "Feedback is welcome",
+	       "May be reproduced without permission", "For informational purposes only",
+	       "The city shall not be liable for errors", "Certains droits réservés",
+	       "Commercial and non-commercial use is permitted", "Nutzung genehmigungsfrei");
 }
 
 static void test_access_in_other_words_must_plainly_be_open(void **state)
@@ -389,13 +395,20 @@ static void test_access_in_other_words_must_plainly_be_open(void **state)
 	(void)state;
 	EXPECT(form, "ask", "Staff only", "Nur für den Dienstgebrauch", "Safeguarded",
 	       "Open to staff", "After publication", "Not available to the public", "licensed",
-	       "有条件开放", "Unrestricted for members only", "Terbatas");
+	       "有条件开放", "Unrestricted for members only", "Terbatas", "No access without login",
+	       "Registration required, no fee", "Closed to the public", "Partially open",
+	       "Will be made public in 2030", "Ei julkinen", "Açık değil", "部分公开", "No access",
+	       "Yes", "Public. Registration required");
 	EXPECT(form, "free", "Public", "Open access", "info:eu-repo/semantics/openAccess",
 	       "http://purl.org/coar/access_right/c_abf2", "Öffentlich", "Público", "Accès libre",
 	       "Es gelten keine Zugriffsbeschränkungen", "no limitations to public access",
 	       "http://inspire.ec.europa.eu/metadata-codelist/LimitationsOnPublicAccess/"
 	       "noLimitations",
-	       "无条件开放", "Открытый доступ", "Terbuka", "direct", "copyright", "CC BY 4.0",
+	       "无条件开放", "Открытый доступ", "Terbuka", "direct", "Openbaar",
+	       "Accès non restreint", "Public (no PII)",
+	       "https://publications.europa.eu/resource/authority/access-right/PUBLIC/",
+	       "Open access. No permission required.", "None. Please see the details.",
+	       "Pas de restriction d’accès public", "Public, read-only", "copyright", "CC BY 4.0",
 	       "n/a");
 }
 
@@ -442,6 +455,7 @@ static void test_a_licence_lifts_no_duty(void **state)
 	(void)state;
 	EXPECT(form, "ask", "{'obligation':{'action':'obtainConsent'}}",
 	       "{'permission':{'action':'use','duty':{'action':'compensate'}}}",
+	       "{'permission':{'action':'use','duty':{'action':'pay'},'constraint':{}}}",
 	       "{'@id':'http://example.org/policy/9'}");
 	EXPECT(form, "source", "{'obligation':{'action':'attribute'}}", "{'@id':" CC_BY "}");
 	EXPECT(form, "no", "{'obligation':{'action':'inform'},'prohibition':{'action':'use'}}");
@@ -468,6 +482,7 @@ static void test_a_purpose_is_known_in_its_forms(void **state)
 	expect(form, "CC BY-NC 4.0", "非営利", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "वाणिज्यिक", "no");
 	expect(form, "CC BY-NC 4.0", "gewerbe", "no");
+	expect(form, "CC BY-NC 4.0", "research on companies", "noncommercial");
 }
 
 /* What a search finds by a line is what the listing then says. */

@@ -10,7 +10,6 @@
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/vocabulary/untold.h"
 #include "catalog/vocabulary/use_told.h"
 #include "catalog/utf8.h"
 #include "tests/fuzz/target.h"
@@ -87,16 +86,20 @@ static void ask(const struct catalog_value *listing, const struct catalog_odrl_q
 	require_text(told.licence);
 }
 
-/* Access of which a restriction is said is never everybody's. */
+/* Whatever stands before it, a sentence that restricts does so. */
 static void read_access(const char *text, size_t len)
 {
-	struct catalog_value *value = catalog_value_new_string_n(text, len);
+	static const char after[] = " . Resale is prohibited";
+	struct catalog_buffer both = {0};
 
-	require(value != NULL);
-	text = catalog_value_text(value);
-	require(catalog_access_read(text) != '\0' || !catalog_restriction_is_said(text) ||
-		catalog_untold_is(text, len));
-	catalog_value_free(value);
+	require(catalog_buffer_append(&both, text, len) == 0 &&
+		catalog_buffer_append(&both, after, sizeof after) == 0);
+	text = (const char *)both.bytes;
+	require(catalog_restriction_is_said(text));
+	both.bytes[len] = '\0';
+	(void)catalog_restriction_is_said(text); /* either may be */
+	require(strchr("recu", catalog_access_read(text)) != NULL);
+	catalog_buffer_close(&both);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
