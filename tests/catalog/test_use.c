@@ -402,10 +402,9 @@ static void test_access_in_other_words_must_plainly_be_open(void **state)
 	EXPECT(form, "free", "Public", "Open access", "info:eu-repo/semantics/openAccess",
 	       "http://purl.org/coar/access_right/c_abf2", "Öffentlich", "Público", "Accès libre",
 	       "Es gelten keine Zugriffsbeschränkungen", "no limitations to public access",
-	       "http://inspire.ec.europa.eu/metadata-codelist/LimitationsOnPublicAccess/"
-	       "noLimitations",
-	       "无条件开放", "Открытый доступ", "Terbuka", "direct", "Openbaar",
-	       "Accès non restreint", "Public (no PII)",
+	       "http://example.org/LimitationsOnPublicAccess/noLimitations", "无条件开放",
+	       "Открытый доступ", "Terbuka", "direct", "Openbaar", "Accès non restreint",
+	       "Public (no PII)",
 	       "https://publications.europa.eu/resource/authority/access-right/PUBLIC/",
 	       "Open access. No permission required.", "None. Please see the details.",
 	       "Pas de restriction d’accès public", "Public, read-only", "copyright", "CC BY 4.0",

@@ -37,13 +37,13 @@ static void add_needed(const struct catalog_index_block *block, uint32_t from, u
 		       uint32_t start, const struct choice *choice, const uint64_t *need,
 		       uint64_t *bits, float *sums)
 {
-	uint32_t picked[CATALOG_INDEX_LIST_BLOCK];
+	uint8_t picked[CATALOG_INDEX_LIST_BLOCK] = {0};
 	size_t count = 0;
 
 	for (uint32_t i = from; i < to; i++) {
 		uint32_t at = block->slots[i] - start;
 
-		picked[count] = i;
+		picked[count] = (uint8_t)i;
 		count += need[at / 64] >> at % 64 & 1;
 	}
 	for (size_t k = 0; k < count; k++) {
