@@ -11,6 +11,9 @@
 #include "catalog/plain.h"
 
 #define INDENT_SPACES 2
+#define NUMBER_BYTES  40
+#define SURE_DIGITS   15      /* that a double keeps of any decimal number */
+#define PARTS         1048576 /* of one, a power of two: see write_exact() */
 
 static int put(struct catalog_buffer *buffer, const char *text)
 {
@@ -72,14 +75,57 @@ static int write_string(const char *text, size_t len, struct catalog_buffer *buf
 	return r != 0 ? r : put(buffer, "\"");
 }
 
+/* Write the digits of a number so that they end before end.  Returns where they begin. */
+static char *put_digits(uint64_t number, char *end)
+{
+	do
+		*--end = (char)('0' + number % 10);
+	while ((number /= 10) > 0);
+	return end;
+}
+
+static int write_int(int64_t number, struct catalog_buffer *buffer)
+{
+	char text[NUMBER_BYTES], *end = text + sizeof text;
+	char *start = put_digits(number < 0 ? -(uint64_t)number : (uint64_t)number, end);
+
+	if (number < 0)
+		*--start = '-';
+	return catalog_buffer_append(buffer, start, (size_t)(end - start));
+}
+
+/* The text of a number that few decimal digits tell exactly, as most scores are; else NULL. */
+static const char *write_exact(double d, char text[NUMBER_BYTES])
+{
+	char *point = text + NUMBER_BYTES / 2, *end = point + 1, *start;
+	uint64_t parts;
+
+	if (d < 1 || d > UINT32_MAX)
+		return NULL;
+	parts = (uint64_t)(d * PARTS);
+	if ((double)parts != d * PARTS)
+		return NULL;
+	start = put_digits(parts / PARTS, point);
+	*point = '.';
+	do {
+		parts = parts % PARTS * 10;
+		*end++ = (char)('0' + parts / PARTS);
+	} while (parts % PARTS != 0 && end - start <= SURE_DIGITS);
+	*end = '\0';
+	return parts % PARTS == 0 ? start : NULL;
+}
+
 /* The shortest text that reads back as d, with a point, and ".0" or an exponent where it is
  * integral, so that it reads back as a double. */
 static int write_double(double d, struct catalog_buffer *buffer)
 {
-	char text[40];
+	char text[NUMBER_BYTES];
+	const char *exact = write_exact(d, text);
 	int digits;
 	char *c;
 
+	if (exact != NULL)
+		return put(buffer, exact);
 	for (digits = 15; digits <= 17; digits++) {
 		(void)snprintf(text, sizeof text, "%.*g", digits, d); /* at most 24 characters */
 		if (strtod(text, NULL) == d)
@@ -138,8 +184,7 @@ static int write_value(const struct catalog_value *value, enum catalog_json_styl
 	switch (catalog_value_type(value)) {
 	case CATALOG_VALUE_NULL: return put(buffer, "null");
 	case CATALOG_VALUE_BOOL: return put(buffer, catalog_value_bool(value) ? "true" : "false");
-	case CATALOG_VALUE_INT:
-		return catalog_buffer_print(buffer, "%lld", (long long)catalog_value_int(value));
+	case CATALOG_VALUE_INT: return write_int(catalog_value_int(value), buffer);
 	case CATALOG_VALUE_DOUBLE: return write_double(catalog_value_double(value), buffer);
 	case CATALOG_VALUE_STRING:
 		return write_string(catalog_value_text(value), catalog_value_text_len(value),

@@ -126,6 +126,37 @@ static void test_integers_use_all_64_bits(void **state)
 	assert_rewritten("-9223372036854775808", "-9223372036854775808");
 }
 
+static void expect_written(struct catalog_value *value, const char *text)
+{
+	struct catalog_buffer written = {0};
+
+	assert_int_equal(catalog_json_write(value, CATALOG_JSON_COMPACT, &written), 0);
+	assert_int_equal(catalog_buffer_append(&written, "", 1), 0);
+	assert_string_equal((const char *)written.bytes, text);
+	catalog_buffer_close(&written);
+	catalog_value_free(value);
+}
+
+static void test_numbers_are_written_as_the_c_library_does(void **state)
+{
+	(void)state;
+	expect_written(catalog_value_new_int(INT64_MIN), "-9223372036854775808");
+	expect_written(catalog_value_new_int(INT64_MAX), "9223372036854775807");
+	expect_written(catalog_value_new_int(0), "0");
+	for (int64_t parts = 1; parts < INT64_C(1) << 48; parts += parts / 100 + 1) {
+		double d = (double)parts / 8192;
+		char text[40];
+		int digits = 15, len;
+
+		do
+			len = snprintf(text, sizeof text, "%.*g", digits++, d);
+		while (strtod(text, NULL) != d);
+		if (strpbrk(text, ".e") == NULL)
+			memcpy(text + len, ".0", 3);
+		expect_written(catalog_value_new_double(d), text);
+	}
+}
+
 static void test_an_integer_beyond_64_bits_becomes_a_double(void **state)
 {
 	(void)state;
@@ -304,6 +335,7 @@ int main(void)
 		cmocka_unit_test(test_each_character_is_read_again_wherever_it_stands),
 		cmocka_unit_test(test_an_integral_double_stays_a_double),
 		cmocka_unit_test(test_integers_use_all_64_bits),
+		cmocka_unit_test(test_numbers_are_written_as_the_c_library_does),
 		cmocka_unit_test(test_an_integer_beyond_64_bits_becomes_a_double),
 		cmocka_unit_test(test_digits_in_text_are_left_alone),
 		cmocka_unit_test(test_the_last_of_equal_keys_wins),
