@@ -309,16 +309,18 @@ libcatalog_a_SOURCES = \
 	%D%/reader/table/heading.c %D%/reader/table/heading.h \
 	%D%/reader/table/beside.c %D%/reader/table/beside.h \
 	%D%/reader/table/merged.c %D%/reader/table/merged.h \
-	%D%/reader/table/box.c %D%/reader/table/box.h \
+	%D%/reader/table/cell/box.c %D%/reader/table/cell/box.h \
 	%D%/reader/table/values.c %D%/reader/table/values.h \
-	%D%/reader/table/links.c %D%/reader/table/links.h \
+	%D%/reader/table/cell/links.c %D%/reader/table/cell/links.h \
+	%D%/reader/table/kind.c %D%/reader/table/kind.h \
+	%D%/reader/table/reading.h \
 	%D%/reader/table/left_out.c %D%/reader/table/left_out.h \
 	%D%/reader/table/marked.c %D%/reader/table/marked.h \
 	%D%/reader/table/section.c %D%/reader/table/section.h \
 	%D%/reader/table/withheld.c %D%/reader/table/withheld.h \
-	%D%/reader/table/literal.c %D%/reader/table/literal.h \
+	%D%/reader/table/cell/literal.c %D%/reader/table/cell/literal.h \
 	%D%/reader/table/listopad.c %D%/reader/table/listopad.h \
-	%D%/reader/table/nothing.c %D%/reader/table/nothing.h \
+	%D%/reader/table/cell/nothing.c %D%/reader/table/cell/nothing.h \
 	%D%/reader/table/notes.c %D%/reader/table/notes.h \
 	%D%/reader/table/order.c %D%/reader/table/order.h \
 	%D%/reader/table/header/phrase.c %D%/reader/table/header/phrase.h \

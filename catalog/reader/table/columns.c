@@ -13,7 +13,7 @@
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/notes.h"
-#include "catalog/reader/table/nothing.h"
+#include "catalog/reader/table/cell/nothing.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/resources.h"

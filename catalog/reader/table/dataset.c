@@ -11,9 +11,9 @@
 #include <strings.h>
 
 #include "catalog/iri.h"
-#include "catalog/reader/table/box.h"
+#include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/guess.h"
-#include "catalog/reader/table/links.h"
+#include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/put.h"
 #include "catalog/reader/table/values.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/reader/table/links.h"
+#include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/words.h"

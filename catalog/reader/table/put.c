@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/reader/table/links.h"
-#include "catalog/reader/table/literal.h"
+#include "catalog/reader/table/cell/links.h"
+#include "catalog/reader/table/cell/literal.h"
 #include "catalog/reader/table/values.h"
 
 #define SPACE " \t\r\n"

@@ -5,9 +5,9 @@
  *   where does it begin?          heading; turned (on its side), beside (side by side)
  *   what does a column hold?      columns; by its name: property, names, phrase, resources, words;
  *                                 by the other columns and its cells: guess, order, merged
- *   which rows are datasets?      aside, foot, left_out; register (it is no catalogue)
+ *   which rows are datasets?      kind; aside, foot, left_out; register (it is no catalogue)
  *   which are for the public?     withheld; release (columns that ask), marked, section
- *   what does a row say of one?   dataset; what stands in a cell: values, literal, links, box
+ *   what does a row say of one?   dataset; what stands in a cell: values, and cell/
  */
 #include "catalog/reader/table/table.h"
 
@@ -26,54 +26,16 @@
 #include "catalog/reader/table/foot.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/heading.h"
+#include "catalog/reader/table/kind.h"
 #include "catalog/reader/table/left_out.h"
 #include "catalog/reader/table/merged.h"
+#include "catalog/reader/table/reading.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/section.h"
 #include "catalog/reader/table/turned.h"
 #include "catalog/reader/table/withheld.h"
 
-#define LINKS          3
-#define FULL_CELLS_MIN 3  /* of a row beside which one with a single cell is no dataset */
-#define HEADERS_MAX    3  /* below one another */
-#define TABLES_MAX     20 /* with headers of their own, below one another */
-
-struct table {
-	const struct catalog_reader_rows *rows;
-	const struct catalog_reader_options *options;
-	struct catalog_reader_sink *sink;
-	struct catalog_reader_heading header;
-	struct catalog_reader_columns *columns;
-	/* What names a dataset: its identifier, one of its links, its title. */
-	const struct catalog_reader_property *identifier, *links[LINKS], *title;
-	struct catalog_reader_twice shared; /* links of several datasets */
-	size_t full_rows, lone_rows;        /* with several cells; with one */
-	size_t pairs, numbered_pairs;       /* rows with two cells and more; "1. Lakes" as title */
-	bool has_chapters;                  /* "1. Introduction" */
-	bool is_apart;                      /* the last row was empty, or a heading */
-	bool has_rows;                      /* of whatever kind */
-	bool is_below;                      /* another table, whose datasets were taken */
-	struct catalog_reader_foot foot;    /* notes below the datasets */
-	bool has_merged;                    /* cells were merged */
-	struct catalog_value *above;        /* then the last row, with what they say */
-	uint64_t next_line;                 /* of the next table's header; 0 if there is none */
-	bool has_sections;                  /* the first row has one */
-	struct catalog_reader_left_out texts;      /* headings and notes */
-	struct catalog_reader_left_out literature; /* books and articles beside the datasets */
-	struct catalog_reader_left_out folders;    /* that hold datasets */
-	struct catalog_reader_left_out struck;     /* out */
-	struct catalog_reader_left_out marked;     /* "DO NOT PUBLISH" */
-	struct catalog_reader_left_out below;      /* a heading that says so */
-	struct catalog_reader_left_out files;      /* rows with such a file of a public dataset */
-	struct catalog_reader_left_out beside;     /* cells beside the table */
-	struct catalog_reader_section section;
-	size_t hidden_rows; /* in the workbook: left out */
-	struct catalog_reader_dataset *open;
-	uint64_t open_line;
-	struct catalog_reader_hidden_flags open_flags; /* why it is not for the public */
-	struct catalog_buffer
-		name; /* of the open one, NUL-terminated; empty if its listing tells */
-};
+#define TABLES_MAX 20 /* with headers of their own, below one another */
 
 /* --- the header -------------------------------------------------------------------------- */
 
@@ -110,139 +72,6 @@ static int begin(struct table *table)
 	if (r == 0 && table->rows->expect != NULL)
 		table->rows->expect(table->rows->arg, table->columns->count);
 	return r;
-}
-
-/* --- rows that are no datasets ------------------------------------------------------------- */
-
-/* Whether one cell alone holds something, and no file: a heading between datasets, or a note below
- * them. */
-static bool is_alone(const struct table *table, const struct catalog_value *cells)
-{
-	const struct catalog_reader_property *property;
-	size_t at = 0;
-
-	if (table->rows->is_of_records || table->columns->count < FULL_CELLS_MIN ||
-	    catalog_reader_aside_count(cells, &at) != 1 || at >= table->columns->count)
-		return false;
-	property = table->columns->columns[at].header.property;
-	return property == NULL || property->part != CATALOG_READER_PROPERTY_DISTRIBUTION;
-}
-
-/* Whether a row is the header again: word for word, or just below it in another language. */
-static bool is_header(const struct table *table, const struct catalog_reader_row *row)
-{
-	bool is_near = row->line <= table->header.line + HEADERS_MAX;
-	size_t same = 0, others = 0;
-
-	for (size_t i = 0; i < table->columns->count; i++) {
-		const struct catalog_reader_column *column = &table->columns->columns[i];
-		struct catalog_reader_header header = {.property = NULL};
-		char room[32];
-		const char *text = catalog_reader_columns_cell(row->cells, i, room);
-
-		if (text == NULL)
-			continue;
-		if (strcmp(text, column->name) != 0) {
-			if (!is_near)
-				return false;
-			catalog_reader_property_read(text, &header);
-			if (header.property == NULL || header.property != column->header.property) {
-				others++;
-				continue;
-			}
-		}
-		same++;
-	}
-	return same >= 2 && same > others;
-}
-
-/* Whether another table begins with a row: a header that stands apart from what is above it, or
- * has the same word for the title. */
-static bool begins_table(const struct table *table, const struct catalog_reader_row *row)
-{
-	struct catalog_reader_columns *columns = NULL;
-	size_t last, cells;
-	bool is_begin = table->is_apart;
-
-	if (row->line <= table->header.line + HEADERS_MAX)
-		return false;
-	for (size_t i = 0; i < table->columns->count && !is_begin; i++) {
-		const struct catalog_reader_column *column = &table->columns->columns[i];
-		char room[32];
-		const char *text = column->header.property != table->title
-					   ? NULL
-					   : catalog_reader_columns_cell(row->cells, i, room);
-
-		is_begin = text != NULL && strcmp(text, column->name) == 0;
-	}
-	if (!is_begin || catalog_reader_heading_has_data(row->cells) || is_header(table, row) ||
-	    catalog_reader_columns_new(row->cells, NULL, table->options, &columns) != 0)
-		return false;
-	cells = catalog_reader_aside_count(row->cells, &last);
-	is_begin = columns->known >= 2 && 2 * columns->known >= cells;
-	catalog_reader_columns_free(columns);
-	return is_begin;
-}
-
-/* Whether a row just below the header tells what belongs into the columns: kinds and examples, or
- * units, as in the tables of ERDDAP (",,degrees_east,UTC"), where no text, link or number is. */
-static bool is_hint(const struct table *table, const struct catalog_reader_row *row)
-{
-	if (row->line > table->header.line + HEADERS_MAX)
-		return false;
-	if (catalog_reader_aside_is_hint(row->cells))
-		return true;
-	for (size_t i = 0; i < table->columns->count; i++) {
-		const struct catalog_reader_property *property =
-			table->columns->columns[i].header.property;
-		char room[32];
-		const char *text = catalog_reader_columns_cell(row->cells, i, room);
-
-		if (text != NULL &&
-		    (strpbrk(text, "0123456789") != NULL ||
-		     (property != NULL && property->part == CATALOG_READER_PROPERTY_DATASET &&
-		      property->kind != CATALOG_READER_PROPERTY_DATE)))
-			return false;
-	}
-	return true;
-}
-
-/* Whether a row is the heading of a part of a document, which a number tells: "2. Lakes" where the
- * titles of datasets have none. */
-static bool is_numbered(const struct table *table, const struct catalog_value *cells)
-{
-	char room[32];
-	size_t at = 0;
-
-	return !table->rows->is_of_records && table->pairs > 0 && table->numbered_pairs == 0 &&
-	       catalog_reader_aside_count(cells, &at) == 1 && at < table->columns->count &&
-	       table->columns->columns[at].header.property == table->title &&
-	       catalog_reader_aside_is_numbered(catalog_reader_columns_cell(cells, at, room));
-}
-
-/* Whether a row is a heading or a note.  Headings are only where one stands above the first
- * dataset: elsewhere a title alone is a dataset of which nobody has said more. */
-static bool is_text(const struct table *table, const struct catalog_value *cells)
-{
-	const struct catalog_reader_property *property;
-	char room[32];
-	size_t at = 0;
-
-	if (is_numbered(table, cells))
-		return true;
-	if (!is_alone(table, cells))
-		return false;
-	if (catalog_reader_section_is(cells))
-		return true;
-	(void)catalog_reader_aside_count(cells, &at); /* one: for the place alone */
-	property = table->columns->columns[at].header.property;
-	/* Without a name it is no dataset: "2 datasets" in the last column. */
-	if (property == NULL || (property != table->title && property != table->identifier &&
-				 property->kind != CATALOG_READER_PROPERTY_LINK))
-		return true;
-	return (table->has_sections && table->full_rows > 1 &&
-		table->lone_rows <= 2 * table->full_rows) ||
-	       catalog_reader_aside_is_note(catalog_reader_columns_cell(cells, at, room));
 }
 
 /* --- names ------------------------------------------------------------------------------- */
@@ -432,7 +261,7 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 					    text_of(table, row->cells, table->title, room));
 		return 0;
 	}
-	if (r == 0 && (is_text(table, row->cells) ||
+	if (r == 0 && (catalog_reader_kind_is_text(table, row->cells) ||
 		       (table->foot.line > 0 && row->line >= table->foot.line))) {
 		catalog_reader_left_out_add(&table->texts, row, NULL);
 		catalog_reader_section_heed(&table->section, row->cells);
@@ -440,9 +269,9 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 					  : catalog_reader_merged_fill(table->columns, row->cells,
 								       &table->above);
 	}
-	if (r == 0 && is_header(table, row))
+	if (r == 0 && catalog_reader_kind_is_header(table, row))
 		return 0;
-	if (r == 0 && is_hint(table, row)) {
+	if (r == 0 && catalog_reader_kind_is_hint(table, row)) {
 		catalog_reader_left_out_row(table->options, row->line,
 					    "says what belongs into the columns");
 		return 0;
@@ -496,22 +325,24 @@ static int look(struct table *table)
 		if (r != 0 || row.cells == NULL)
 			continue;
 		if (!catalog_reader_foot_explains(&table->foot, row.cells) &&
-		    begins_table(table, &row)) {
+		    catalog_reader_kind_begins_table(table, &row)) {
 			table->next_line = row.line;
 			break;
 		}
 		if (!catalog_reader_aside_is_empty(row.cells))
-			catalog_reader_foot_look(&table->foot, &row, is_alone(table, row.cells),
+			catalog_reader_foot_look(&table->foot, &row,
+						 catalog_reader_kind_is_alone(table, row.cells),
 						 is_empty);
 		is_empty = catalog_reader_aside_is_empty(row.cells);
-		table->is_apart = is_empty || is_alone(table, row.cells);
+		table->is_apart = is_empty || catalog_reader_kind_is_alone(table, row.cells);
 		if (is_empty || table->foot.has_legend ||
-		    catalog_reader_aside_is_total(row.cells) || is_hint(table, &row))
+		    catalog_reader_aside_is_total(row.cells) ||
+		    catalog_reader_kind_is_hint(table, &row))
 			continue;
 		if (!table->rows->is_of_records)
 			catalog_reader_merged_look(table->columns, row.cells);
 		look_for_numbers(table, row.cells);
-		if (is_alone(table, row.cells)) {
+		if (catalog_reader_kind_is_alone(table, row.cells)) {
 			table->has_sections = table->has_sections || table->full_rows == 0;
 			table->lone_rows++;
 			continue;

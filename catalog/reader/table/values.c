@@ -6,8 +6,8 @@
 
 #include "catalog/among.h"
 #include "catalog/iri.h"
-#include "catalog/reader/table/box.h"
-#include "catalog/reader/table/links.h"
+#include "catalog/reader/table/cell/box.h"
+#include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/text/phone.h"

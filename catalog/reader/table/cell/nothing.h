@@ -1,6 +1,7 @@
-/* catalog/reader/table/nothing.h - what people and programs write into a cell that is empty. */
-#ifndef CATALOG_READER_TABLE_NOTHING_H
-#define CATALOG_READER_TABLE_NOTHING_H
+/* catalog/reader/table/cell/nothing.h - what people and programs write into a cell that is empty.
+ */
+#ifndef CATALOG_READER_TABLE_CELL_NOTHING_H
+#define CATALOG_READER_TABLE_CELL_NOTHING_H
 
 #include <stdbool.h>
 

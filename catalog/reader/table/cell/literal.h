@@ -1,7 +1,8 @@
-/* catalog/reader/table/literal.h - cells that hold a list as programs write it: JSON, what pandas
- * makes of it, "[{'name': 'bus'}, {'name': None}]", or an array of PostgreSQL, "{bus,rail}". */
-#ifndef CATALOG_READER_TABLE_LITERAL_H
-#define CATALOG_READER_TABLE_LITERAL_H
+/* catalog/reader/table/cell/literal.h - cells that hold a list as programs write it: JSON, what
+ * pandas makes of it, "[{'name': 'bus'}, {'name': None}]", or an array of PostgreSQL, "{bus,rail}".
+ */
+#ifndef CATALOG_READER_TABLE_CELL_LITERAL_H
+#define CATALOG_READER_TABLE_CELL_LITERAL_H
 
 #include <stdbool.h>
 

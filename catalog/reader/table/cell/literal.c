@@ -1,4 +1,4 @@
-#include "catalog/reader/table/literal.h"
+#include "catalog/reader/table/cell/literal.h"
 
 #include <errno.h>
 #include <string.h>

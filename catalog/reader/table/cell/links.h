@@ -1,7 +1,7 @@
-/* catalog/reader/table/links.h - links in cells: which of them is a file, and those that stand amid
- * other text: "CSV: https://...", "a.zip (https://...)", "[a.csv](https://...) (12 MB)". */
-#ifndef CATALOG_READER_TABLE_LINKS_H
-#define CATALOG_READER_TABLE_LINKS_H
+/* catalog/reader/table/cell/links.h - links in cells: which of them is a file, and those that stand
+ * amid other text: "CSV: https://...", "a.zip (https://...)", "[a.csv](https://...) (12 MB)". */
+#ifndef CATALOG_READER_TABLE_CELL_LINKS_H
+#define CATALOG_READER_TABLE_CELL_LINKS_H
 
 #include "catalog/value.h"
 

@@ -1,4 +1,4 @@
-#include "catalog/reader/table/box.h"
+#include "catalog/reader/table/cell/box.h"
 
 #include <errno.h>
 #include <math.h>

@@ -1,4 +1,4 @@
-#include "catalog/reader/table/nothing.h"
+#include "catalog/reader/table/cell/nothing.h"
 
 #include <string.h>
 #include <strings.h>

@@ -1,4 +1,4 @@
-#include "catalog/reader/table/links.h"
+#include "catalog/reader/table/cell/links.h"
 
 #include <errno.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-/* catalog/reader/table/box.h - boxes and points as people type them into cells. */
-#ifndef CATALOG_READER_TABLE_BOX_H
-#define CATALOG_READER_TABLE_BOX_H
+/* catalog/reader/table/cell/box.h - boxes and points as people type them into cells. */
+#ifndef CATALOG_READER_TABLE_CELL_BOX_H
+#define CATALOG_READER_TABLE_CELL_BOX_H
 
 #include <stdbool.h>
 
