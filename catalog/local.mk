@@ -182,6 +182,7 @@ libcatalog_a_SOURCES = \
 	%D%/vocabulary/odrl.c %D%/vocabulary/odrl.h \
 	%D%/vocabulary/odrl_answer.c %D%/vocabulary/odrl_answer.h \
 	%D%/vocabulary/open_words.c %D%/vocabulary/open_words.h \
+	%D%/vocabulary/denial.c %D%/vocabulary/denial.h \
 	%D%/vocabulary/purpose.c %D%/vocabulary/purpose.h \
 	%D%/vocabulary/restriction.c %D%/vocabulary/restriction.h \
 	%D%/number.c %D%/number.h \

@@ -8,13 +8,14 @@
 
 #include "catalog/among.h"
 #include "catalog/lower.h"
+#include "catalog/vocabulary/denial.h"
 
 #define TEXT_BYTES   256 /* a longer text has more to say */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static const char open[] =
 	"public publicly open openly openaccess opendata free freely everyone everybody anyone "
-	"all available unrestricted unlimited unclassified direct download online api none "
+	"all available unrestricted unlimited unclassified direct download online api "
 	"öffentlich öffentliche öffentlicher öffentlichen offen offene offener frei freie "
 	"freier kostenlos kostenfrei uneingeschränkt alle publique publiques publics ouvert "
 	"ouverte ouvertes libre gratuit tous público pública públicos públicas publico publica "
@@ -30,35 +31,51 @@ static const char open[] =
 	"published full anonymous web website publieke tilgjengelig fritt publicznym vieša "
 	"publisks متاح للجميع ข้อมูลสาธารณะ";
 
-static const char denials[] =
-	"no not non without kein keine keinen nicht ohne pas sans aucun aucune sin ninguna não "
-	"sem nenhuma nessun nessuna senza geen zonder inga ingen uten ei brak bez fără χωρίς "
-	"tanpa без нет بدون žádné nema nincs ni";
-
-/* Parts of words. */
+/* Beginnings of words, or of the second part of a compound. */
 static const char *const limits[] = {
-	"restri",    "restreint", "limit",      "constraint", "contrainte", "condi",
-	"confiden",  "sensitive", "personal",   "pii",        "regist",     "login",
-	"embargo",   "fee",       "permission", "schränk",    "bedingung",  "beperking",
-	"begräns",   "begrens",   "villkor",    "rajoitu",    "ogranicze",  "omezen",
-	"περιορισμ", "batasan",   "charge",     "classified", "account",    "voorwaarde",
-	"obmedzen",  "ograničen", "omejit",     "korlátoz",   "ограничен",  "قيود"};
+	"restri",    "restreint", "limit",   "constraint", "contrainte", "condi",   "confiden",
+	"sensitive", "pii",       "regist",  "login",      "embargo",    "fee",     "schränk",
+	"bedingung", "beperking", "begräns", "begrens",    "villkor",    "rajoitu", "ogranicze",
+	"omezen",    "περιορισμ", "batasan", "charge",     "classified", "account", "voorwaarde",
+	"obmedzen",  "ograničen", "omejit",  "korlátoz",   "ограничен",  "قيود"};
 
 static const char fillers[] =
 	"access accessible data dataset datasets file files use level a an the is are it this "
-	"there to for of on or and known applies required needed read view fully government "
+	"there to for of on or and known applies required needed read view fully "
 	"zugang zugriff zugänglich verfügbar daten es gelten gibt bestehen der des für ist sind "
 	"und accès données de d du à l la le pour en selon inspire acceso acesso datos dato "
-	"dados del al ao o y e gobierno uso accesso dati di toegang tillämpliga tillgång "
+	"dados del al ao o y e uso accesso dati di toegang tillämpliga tillgång "
 	"tilgang muita dostęp přístup přístupu akses доступ доступа данные дані البيانات وصول "
-	"these that intended users general spatial sets services zugangs et tout se aplican "
+	"these that intended general spatial sets services zugangs et tout se aplican "
 	"voor oppgitt tillgänglig adgang w dostępie";
 
+/* Fillers that no denial reaches over: "no or limited access", "no fee for registered users". */
+static const char joints[] = "or and to for of on und für à pour et al ao o y e voor";
+
+static bool begins(const char *text, const char *front)
+{
+	return strncmp(text, front, strlen(front)) == 0;
+}
+
+/* Whether a word names a limit, and not the lack of one: "unbeschränkt", "bedingungslos". */
 static bool is_limit(const char *word)
 {
-	for (size_t i = 0; i < COUNT(limits); i++)
-		if (strstr(word, limits[i]) != NULL)
-			return true;
+	static const char *const fronts[] = {"zugriffs", "zugangs", "nutzungs", "toegangs",
+					     "gebruiks", "åtkomst", "tilgangs", "adgangs",
+					     "bruks",    "käyttö",  "ein",      "ge",
+					     "be",       "ال",      ""};
+	static const char *const lacks[] = {"los", "less", "frei", "free", "vrij", "fri"};
+
+	for (size_t i = 0; i < COUNT(lacks); i++)
+		if (strstr(word, lacks[i]) != NULL)
+			return false;
+	for (size_t k = 0; k < COUNT(fronts); k++) {
+		for (size_t i = 0; i < COUNT(limits); i++)
+			if (begins(word, limits[i]))
+				return true;
+		if (begins(word, fronts[k]))
+			word += strlen(fronts[k]);
+	}
 	return false;
 }
 
@@ -67,10 +84,30 @@ static bool is_letter(char c)
 	return (unsigned char)c >= 0x80 || isalnum((unsigned char)c) != 0;
 }
 
-/* In small letters, without signs and phrases that say nothing of who has access. */
+/* In small letters, and with phrases in words that the lists have. */
 static bool write_plain(const char *text, size_t len, char ret_lower[TEXT_BYTES])
 {
-	static const char *const blanks[] = {"’", "–", "read-only", "read only", "of charge"};
+	/* None grows. */
+	static const struct {
+		const char *phrase, *plain;
+	} phrases[] = {
+		{"’", "'"},
+		{"–", ","},
+		{" - ", ","},
+		{"read-only", ""},
+		{"read only", ""},
+		{"of charge", ""},
+		{"open government", "open"},
+		{"gobierno abierto", "abierto"},
+		{"del gobierno", ""},
+		{"all users", "all"},
+		{"personal data", "pii"},
+		{"personal or", "pii or"},
+		{"permission required", "limit"},
+		{"permission needed", "limit"},
+		{"permission is required", "limit"},
+		{"permission is needed", "limit"},
+	};
 	char copy[TEXT_BYTES];
 
 	if (len >= sizeof copy)
@@ -78,48 +115,84 @@ static bool write_plain(const char *text, size_t len, char ret_lower[TEXT_BYTES]
 	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* it fits */
 	if (catalog_lower_write(copy, ret_lower, TEXT_BYTES) == 0)
 		return false;
-	for (size_t i = 0; i < COUNT(blanks); i++)
-		for (char *at = ret_lower; (at = strstr(at, blanks[i])) != NULL;)
-			memset(at, ' ', strlen(blanks[i]));
+	for (size_t i = 0; i < COUNT(phrases); i++)
+		for (char *at = ret_lower; (at = strstr(at, phrases[i].phrase)) != NULL; at++) {
+			memset(at, ' ', strlen(phrases[i].phrase));
+			memcpy(at, phrases[i].plain, strlen(phrases[i].plain));
+		}
 	return true;
+}
+
+/* Where a clause is, after a word. */
+enum clause {
+	PLAIN,
+	DENYING, /* a limit must follow: "no" */
+	DENIED,  /* "no fee" */
+	FURTHER, /* another may follow: "no fee or" */
+	NOTHING, /* "none": of limits, unless more is said, as in "none available" */
+	OTHER,   /* it does not plainly say "open" */
+};
+
+static enum clause after_filler(enum clause clause, const char *word)
+{
+	if (clause == DENYING && catalog_among_words(word, joints))
+		return OTHER;
+	return clause == DENIED && strcmp(word, "or") == 0 ? FURTHER : clause;
+}
+
+static enum clause after_word(enum clause clause, const char *word, bool *is_said)
+{
+	/* Here, where each word is known, "ni" is Slovene. */
+	if (catalog_denial_of(word, strlen(word)) != CATALOG_DENIAL_NONE || strcmp(word, "ni") == 0)
+		return clause == DENYING ? OTHER : DENYING; /* "no access without login" */
+	if (catalog_among_words(word, fillers))
+		return after_filler(clause, word);
+	if (clause == DENIED && catalog_among_words(word, "apply restrictions constraints"))
+		return DENIED; /* but not "apply online" */
+	if (clause == DENIED && catalog_among_words(word, "free frei"))
+		return OTHER; /* "not fee-free" */
+	*is_said = true;
+	if (catalog_among_words(word, open))
+		return clause == DENYING || clause == NOTHING ? OTHER : clause;
+	return (clause == DENYING || clause == FURTHER) && is_limit(word) ? DENIED : OTHER;
+}
+
+static enum clause after_sign(enum clause clause, char sign)
+{
+	if (strchr(" -'_", sign) != NULL)
+		return clause;
+	if (clause == DENYING || sign == '?')
+		return OTHER;
+	if (sign == '/')
+		return clause == DENIED ? FURTHER : clause;
+	return PLAIN;
 }
 
 bool catalog_open_words_are(const char *text, size_t len)
 {
-	enum { PLAIN, DENYING, DENIED } clause = PLAIN;
 	char lower[TEXT_BYTES], word[TEXT_BYTES];
+	enum clause clause = PLAIN;
 	bool is_said = false;
 
 	if (!write_plain(text, len, lower))
 		return false;
-	for (const char *at = lower; *at != '\0'; at += len) {
-		for (len = 0; is_letter(at[len]);)
-			len++;
-		if (len == 0) {
-			bool ends = strchr(" -'/_", at[len++]) == NULL;
+	for (const char *at = lower; *at != '\0' && clause != OTHER;) {
+		size_t letters = 0;
 
-			if (ends && clause == DENYING)
-				return false;
-			clause = ends ? PLAIN : clause;
+		while (is_letter(at[letters]))
+			letters++;
+		if (letters == 0) {
+			clause = after_sign(clause, *at++);
 			continue;
 		}
-		(void)snprintf(word, sizeof word, "%.*s", (int)len, at); /* it fits */
-		if (catalog_among_words(word, denials)) {
-			if (clause == DENYING)
-				return false; /* "no access without login" */
-			clause = DENYING;
-		} else if (catalog_among_words(word, open)) {
-			if (clause == DENYING)
-				return false;
+		(void)snprintf(word, sizeof word, "%.*s", (int)letters, at); /* it fits */
+		if (at == lower && strcmp(word, "none") == 0) { /* but not "access: none" */
+			clause = NOTHING;
 			is_said = true;
-		} else if (!catalog_among_words(word, fillers) &&
-			   (clause != DENIED ||
-			    strcmp(word, "apply") != 0)) { /* not "apply online" */
-			if (clause == PLAIN || !is_limit(word))
-				return false;
-			clause = DENIED;
-			is_said = true;
+		} else {
+			clause = after_word(clause, word, &is_said);
 		}
+		at += letters;
 	}
-	return is_said && clause != DENYING;
+	return is_said && clause != DENYING && clause != OTHER;
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/among.h"
+#include "catalog/vocabulary/denial.h"
 
 #define WORD_BYTES   24
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -28,17 +29,21 @@ static bool ends_in_denial(const uint8_t *text, size_t len)
 {
 	static const char *const between[] = {"for",   "de",  "di", "fines", "fins",
 					      "scopo", "but", "ال", "用于",  "用於"};
-	static const char *const denials[] = {"non",  "no",      "not",      "nicht",    "keine",
-					      "não",  "sin",     "sans",     "sem",      "senza",
-					      "ohne", "without", "не",       "غير",      "गैर",
-					      "非",   "不",      "isiyo ya", "yasiyo ya"};
+	/* What may be written in one with the word, or is several words. */
+	static const char *const prefixes[] = {"non", "no", "not", "nicht",    "не",       "غير",
+					       "गैर",  "非", "不",  "isiyo ya", "yasiyo ya"};
+	size_t start;
 
 	for (size_t i = 0; i < COUNT(between); i++)
 		(void)take_last(text, &len, between[i]); /* most are not there */
-	for (size_t i = 0; i < COUNT(denials); i++)
-		if (take_last(text, &len, denials[i]))
+	for (size_t i = 0; i < COUNT(prefixes); i++)
+		if (take_last(text, &len, prefixes[i]))
 			return true;
-	return false;
+	while (len > 0 && strchr(" _-", text[len - 1]) != NULL)
+		len--;
+	for (start = len; start > 0 && (text[start - 1] >= 0x80 || isalpha(text[start - 1]) != 0);)
+		start--;
+	return catalog_denial_of((const char *)text + start, len - start) != CATALOG_DENIAL_NONE;
 }
 
 bool catalog_purpose_is_not_commercial(struct catalog_span purpose)

@@ -8,8 +8,14 @@
 
 #include <stdbool.h>
 
-/* A text of more than some 16,000 bytes is taken to. */
+#define CATALOG_RESTRICTION_TEXT_BYTES 16384
+
+/* A text of CATALOG_RESTRICTION_TEXT_BYTES or more, in small letters, is not read and is taken to
+ * restrict, here and below. */
 bool catalog_restriction_is_said(const char *text);
+
+/* Whether a text speaks of non-commercial use, and not of commercial use beside it. */
+bool catalog_restriction_is_of_commerce(const char *text);
 
 /* Whether a word begins at a place of a text, and the words before do not deny it: "no personal or
  * confidential data" restricts nothing, "no access unless registered" does. */

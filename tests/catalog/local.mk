@@ -9,6 +9,8 @@ UNIT_TESTS += %D%/council/test_charter_store
 UNIT_TESTS += %D%/test_odrl
 %C%_test_odrl_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/test_restriction
+%C%_test_restriction_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/test_use
 %C%_test_use_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -481,6 +481,9 @@ static void test_a_purpose_is_known_in_its_forms(void **state)
 	expect(form, "CC BY-NC 4.0", "非営利", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "वाणिज्यिक", "no");
 	expect(form, "CC BY-NC 4.0", "gewerbe", "no");
+	expect(form, "CC BY-NC 4.0", "ni biashara", "no");
+	expect(form, "CC BY-NC 4.0", "pas de commerce", "noncommercial");
+	expect(form, "CC BY-NC 4.0", "sin fines de lucro", "noncommercial");
 	expect(form, "CC BY-NC 4.0", "research on companies", "noncommercial");
 }
 

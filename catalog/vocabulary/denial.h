@@ -1,0 +1,17 @@
+/* catalog/vocabulary/denial.h - the words that deny what follows them, in the languages in which
+ * rights, access and purposes are read.  Pure. */
+#ifndef CATALOG_VOCABULARY_DENIAL_H
+#define CATALOG_VOCABULARY_DENIAL_H
+
+#include <stddef.h>
+
+enum catalog_denial {
+	CATALOG_DENIAL_NONE,
+	CATALOG_DENIAL_NOT,     /* "no", "nicht" */
+	CATALOG_DENIAL_WITHOUT, /* "without", "ohne": the rest of the sentence says what then is */
+};
+
+/* What word[0..len) is, in capitals or not. */
+enum catalog_denial catalog_denial_of(const char *word, size_t len);
+
+#endif

@@ -1,0 +1,150 @@
+/* What words of rights take away, and which words of access are open. */
+#include "tests/test.h"
+
+#include <string.h>
+
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/restriction.h"
+
+static bool is_open(const char *text)
+{
+	return catalog_access_read(text) == '\0';
+}
+
+static void expect(bool (*is)(const char *), bool wanted, const char *const *texts)
+{
+	size_t wrong = 0;
+
+	for (; *texts != NULL; texts++)
+		if (is(*texts) != wanted) {
+			print_error("wrong: %s\n", *texts);
+			wrong++;
+		}
+	assert_int_equal(wrong, 0);
+}
+
+#define EXPECT(is, wanted, ...) expect(is, wanted, (const char *const[]){__VA_ARGS__, NULL})
+#define RESTRICT(...)           EXPECT(catalog_restriction_is_said, true, __VA_ARGS__)
+#define LEAVE(...)              EXPECT(catalog_restriction_is_said, false, __VA_ARGS__)
+
+static void test_a_mark_restricts_where_it_stands_alone(void **state)
+{
+	(void)state;
+	RESTRICT("Internal", "INTERNAL.", "intern", "Interne", "Uso interno", "Confidential",
+		 "Confidentiel", "Confidencial", "Private", "Classification: internal",
+		 "Acme - Internal", "© Acme (internal)", "内部");
+	LEAVE("Internal Revenue Service", "Ministero dell'Interno", "International", "Internet",
+	      "Collected from the private sector", "Non-confidential", "Non-sensitive");
+}
+
+static void test_a_denied_permission_may_be_a_refusal(void **state)
+{
+	(void)state;
+	RESTRICT("No permission to redistribute", "No permission is granted to copy",
+		 "Keine Erlaubnis zur Weitergabe", "Use without permission is an offence",
+		 "Use without permission may be prosecuted", "Nobody may copy without permission",
+		 "Использование без разрешения не допускается", "Can’t be copied without consent",
+		 "Copying (no use without permission)");
+	LEAVE("No permission is needed", "No prior written permission required",
+	      "May be copied without permission", "Nutzung ohne Genehmigung erlaubt");
+}
+
+static void test_a_denial_reaches_over_known_words_alone(void **state)
+{
+	(void)state;
+	RESTRICT("No download before registration", "Non members need permission",
+		 "Download without registration is not possible", "No\nregistration required",
+		 "Aucune utilisation commerciale", "Restrictions apply", "Ni marufuku kuuza");
+	LEAVE("No fee, no registration", "Contains no personal or confidential data",
+	      "Open data\nNo fee", "No restrictions apply", "No access restrictions apply");
+}
+
+static void test_a_disclaimer_lifts_only_its_own_clause(void **state)
+{
+	(void)state;
+	RESTRICT("For research only, without warranty",
+		 "May not be redistributed and comes with no warranty",
+		 "No guarantee is given! Staff only",
+		 "Users are responsible for making sure that these records are used by staff only");
+	LEAVE("The city, its officers and agents shall not be liable",
+	      "The data may not be complete, current or accurate", "We cannot guarantee it");
+}
+
+static void test_harmless_phrases_hide_nothing(void **state)
+{
+	(void)state;
+	RESTRICT("Uso autorizado solo para docentes", "Ethics approval is required",
+		 "Reuse needs informed consent");
+	LEAVE("Mapa de uso do solo", "Ethics approval 2019/123", "Collected with informed consent");
+}
+
+static void test_a_phrase_is_found_whatever_parts_its_words(void **state)
+{
+	(void)state;
+	RESTRICT("Resale is not\npermitted", "All rights \r\n  reserved", "Not  allowed",
+		 "Tous\u00a0droits réservés", "not\tallowed");
+	LEAVE("", " \n");
+}
+
+static void test_a_text_too_long_to_read_restricts(void **state)
+{
+	static const char last[] = " only";
+	static char text[CATALOG_RESTRICTION_TEXT_BYTES + 1];
+	const size_t most = 16383;
+
+	(void)state;
+	memset(text, 'x', most);
+	assert_false(catalog_restriction_is_said(text));
+	assert_false(catalog_restriction_is_of_commerce(text));
+	text[most] = 'x';
+	assert_true(catalog_restriction_is_said(text));
+	assert_true(catalog_restriction_is_of_commerce(text));
+	/* The longest that is read is read to its end. */
+	memcpy(text + most - strlen(last), last, sizeof last);
+	assert_true(catalog_restriction_is_said(text));
+	/* It is the small letters that count: this one grows by a byte. */
+	memset(text, 'x', most);
+	memcpy(text + most - strlen("Ⱥ"), "Ⱥ", sizeof "Ⱥ");
+	assert_true(catalog_restriction_is_said(text));
+}
+
+static void test_access_for_some_is_not_open(void **state)
+{
+	(void)state;
+	EXPECT(is_open, false, "Open to government", "Available to known users",
+	       "No fee for registered users", "No restrictions for personal use", "Public?");
+	EXPECT(is_open, true, "Open government data", "Open to all users",
+	       "No restrictions for the public");
+}
+
+static void test_a_denial_of_access_is_none_of_a_limit(void **state)
+{
+	(void)state;
+	EXPECT(is_open, false, "Public access: none", "None available", "No permission",
+	       "No - registration required", "No access – login required", "No/limited access",
+	       "No or limited access", "No access to sensitive data",
+	       "No fee - registration required", "No fee and registration required");
+	EXPECT(is_open, true, "None", "None known", "No fee or registration", "No fee/login",
+	       "No permission required", "No personal data", "No confidentiality restrictions",
+	       "Ni omejitev");
+}
+
+static void test_the_lack_of_a_limit_is_no_limit(void **state)
+{
+	(void)state;
+	EXPECT(is_open, false, "Kein uneingeschränkter Zugang", "Nicht bedingungslos",
+	       "Not unconditional", "Not declassified", "Accès non illimité", "Not fee-free");
+	EXPECT(is_open, true, "Keine Nutzungseinschränkungen", "Nicht eingeschränkt",
+	       "Geen toegangsbeperkingen", "Inga åtkomstbegränsningar", "Not classified");
+}
+
+TEST_MAIN("restriction", cmocka_unit_test(test_a_mark_restricts_where_it_stands_alone),
+	  cmocka_unit_test(test_a_denied_permission_may_be_a_refusal),
+	  cmocka_unit_test(test_a_denial_reaches_over_known_words_alone),
+	  cmocka_unit_test(test_a_disclaimer_lifts_only_its_own_clause),
+	  cmocka_unit_test(test_harmless_phrases_hide_nothing),
+	  cmocka_unit_test(test_a_phrase_is_found_whatever_parts_its_words),
+	  cmocka_unit_test(test_a_text_too_long_to_read_restricts),
+	  cmocka_unit_test(test_access_for_some_is_not_open),
+	  cmocka_unit_test(test_a_denial_of_access_is_none_of_a_limit),
+	  cmocka_unit_test(test_the_lack_of_a_limit_is_no_limit))
