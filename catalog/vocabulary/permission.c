@@ -25,6 +25,8 @@ enum role {
 	ABOUT = 4,  /* says how, beside such: "must", "required" */
 	NC = 8,     /* no commercial use */
 	LINK = 16,  /* nothing by itself */
+	FIRST = 32, /* only where a text begins: "sharing and commercial use prohibited" says more
+		     */
 };
 
 /* English, German, French, Spanish, Portuguese, Italian, Dutch, Russian, Swahili, Arabic, Chinese
@@ -156,6 +158,21 @@ static const struct {
 	     "nichtkommerziellen|non commerciale|non commerciales|no comercial|no comerciales|"
 	     "sin fines comerciales|não comercial|não comerciais|non commerciali|"
 	     "niet commercieel|некоммерческое|некоммерческих|非商業|非商业"},
+	{NC | FIRST,
+	 "commercial use prohibited|commercial use forbidden|commercial use not permitted|"
+	 "commercial use not allowed|commercial use excluded|may not used for commercial|"
+	 "must not used for commercial|cannot used for commercial|not to used for commercial|"
+	 "may not use for commercial|may not use material for commercial|"
+	 "may not use work for commercial|do not use for commercial|non commercial only|"
+	 "noncommercial only|noncommercial use only|for noncommercial use only|"
+	 "non commercial purposes only|only non commercial|only for non commercial purposes|"
+	 "for noncommercial purposes only|available for non commercial use only|"
+	 "kommerzielle nutzung verboten|kommerzielle nutzung untersagt|"
+	 "kommerzielle nutzung nicht gestattet|kommerzielle nutzung nicht erlaubt|"
+	 "nicht für kommerzielle|pas d utilisation commerciale|aucune utilisation commerciale|"
+	 "utilisation commerciale interdite|usage commercial interdit|uso comercial prohibido|"
+	 "prohibido uso comercial|no se permite uso comercial|uso comercial proibido|"
+	 "proibido uso comercial|vietato uso commerciale|geen commercieel gebruik"},
 	{MAY | NC, "only for non commercial use|nur für nicht kommerzielle nutzung|"
 		   "nur für nichtkommerzielle nutzung|nur nicht kommerzielle nutzung|"
 		   "nur für nicht kommerzielle zwecke|usage non commercial uniquement|"
@@ -297,7 +314,8 @@ static size_t find(const struct words *words, size_t at, unsigned *ret_roles)
 
 			end = strchrnul(phrase, '|');
 			count = match(words, at, phrase, (size_t)(end - phrase));
-			if (count < longest || count == 0)
+			if (count < longest || count == 0 ||
+			    (at > 0 && (table[i].roles & FIRST) != 0))
 				continue;
 			*ret_roles = (count == longest ? *ret_roles : 0) | table[i].roles;
 			longest = count;

@@ -150,6 +150,13 @@ static void add_stated(struct catalog_use_licences *all, struct catalog_licence_
 		add_licence(all, &parts[i]);
 }
 
+/* Whether rights in unknown words take away more than the terms that hold already. */
+static bool restricts(const char *text, unsigned terms)
+{
+	return catalog_restriction_is_said(text) || ((terms & CATALOG_LICENCES_NO_COMMERCE) == 0 &&
+						     catalog_restriction_is_of_commerce(text));
+}
+
 /* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only". */
 static void add_limits(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
 		       const struct catalog_value *map)
@@ -170,8 +177,7 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),
 							     terms);
 		if ((*terms & CATALOG_LICENCES_NOTHING) != 0 ||
-		    ((*terms & CATALOG_LICENCES_ASK) != 0 &&
-		     catalog_restriction_is_said(stated.text))) {
+		    ((*terms & CATALOG_LICENCES_ASK) != 0 && restricts(stated.text, all->terms))) {
 			all->restriction = stated.text;
 		} else if ((*terms & limits & ~all->terms) != 0) {
 			all->terms |= *terms & limits;
@@ -278,7 +284,7 @@ static bool keep_back(const struct catalog_use_licences *all)
 
 	for (size_t i = 0; !any && i < all->count; i++)
 		any = (all->each[i].licence.terms & CATALOG_LICENCES_ASK) != 0 &&
-		      catalog_restriction_is_said(all->each[i].text);
+		      restricts(all->each[i].text, 0);
 	return any;
 }
 

@@ -388,6 +388,24 @@ static void test_rights_that_take_something_away_mean_ask(void **state)
 	       "Commercial and non-commercial use is permitted", "Nutzung genehmigungsfrei");
 }
 
+static void test_rights_may_repeat_that_commerce_is_out(void **state)
+{
+	static const char by[] = "{'license':" CC_BY ",'rights':{'und':'%s'}}";
+	static const char nc[] = "{'license':'CC BY-NC 4.0','rights':{'und':'%s'}}";
+
+	(void)state;
+	for (size_t i = 0; i < 2; i++) {
+		EXPECT(i == 0 ? by : nc, "noncommercial", "Non-commercial purposes only",
+		       "You may not use the material for commercial purposes.",
+		       "Commercial use is prohibited", "Aucune utilisation commerciale");
+		EXPECT(i == 0 ? by : nc, "ask", "Weitergabe und kommerzielle Nutzung verboten",
+		       "Non-commercial use is prohibited", "Academic non-commercial use only",
+		       "Commercial use is prohibited. Staff only", "Internal");
+	}
+	EXPECT(nc, "noncommercial", "Strictly non-commercial", "Licensed for noncommercial use");
+	EXPECT(by, "ask", "Strictly non-commercial", "Licensed for noncommercial use");
+}
+
 static void test_access_in_other_words_must_plainly_be_open(void **state)
 {
 	static const char form[] = "{'license':'CC0','accessRights':'%s'}";
@@ -553,6 +571,7 @@ static void test_a_long_rule_is_cut_between_letters(void **state)
 
 TEST_MAIN("use", cmocka_unit_test(test_a_listing_says_whether_it_may_be_used),
 	  cmocka_unit_test(test_rights_that_take_something_away_mean_ask),
+	  cmocka_unit_test(test_rights_may_repeat_that_commerce_is_out),
 	  cmocka_unit_test(test_access_in_other_words_must_plainly_be_open),
 	  cmocka_unit_test(test_no_other_sentence_hides_a_restriction),
 	  cmocka_unit_test(test_a_policy_lifts_no_restriction),
