@@ -12,6 +12,7 @@
 
 #include "catalog/among.h"
 #include "catalog/iri.h"
+#include "catalog/reader/rdf/targets.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/spool/queue.h"
 #include "catalog/reader/spool/spool.h"
@@ -50,6 +51,7 @@ struct catalog_reader_graph {
 	struct catalog_buffer value;
 	/* Of the dataset in work. */
 	size_t nodes, bytes;
+	struct catalog_reader_targets targets;
 	const char *path[CATALOG_READER_GRAPH_DEPTH_MAX];
 };
 
@@ -99,6 +101,7 @@ void catalog_reader_graph_free(struct catalog_reader_graph *graph)
 	catalog_reader_queue_free(graph->datasets);
 	catalog_reader_spool_free(graph->spool);
 	catalog_buffer_close(&graph->value);
+	catalog_reader_targets_close(&graph->targets);
 	free(graph);
 }
 
@@ -201,6 +204,8 @@ int catalog_reader_graph_add(struct catalog_reader_graph *graph,
 	}
 	graph->has_next |= strcmp(s->predicate, NEXT) == 0 || strcmp(s->predicate, NEXT_PAGE) == 0;
 	r = add(graph, s);
+	if (r == 0 && !s->is_literal)
+		r = catalog_reader_targets_note(graph->spool, s->subject, s->predicate, s->object);
 	if (r < 0 || s->is_literal || strcmp(s->predicate, SERVES) != 0)
 		return r;
 	inverse.subject = s->object;
@@ -476,6 +481,10 @@ static int add_statement(struct catalog_reader_graph *graph, const struct statem
 	/* A service may serve thousands; each has it the other way round. */
 	if (depth > 0 && strcmp(s->predicate, SERVES) == 0)
 		return 0;
+	r = catalog_reader_targets_is_foreign(&graph->targets, graph->spool, s->predicate,
+					      s->object);
+	if (r != 0)
+		return r < 0 ? r : 0;
 	r = catalog_iri_compact(s->predicate, &name);
 	if (r == 0 && s->head.kind == KIND_REFERENCE)
 		r = make_object(graph, s->object, depth + 1, &child);
@@ -484,6 +493,19 @@ static int add_statement(struct catalog_reader_graph *graph, const struct statem
 	if (r == 0)
 		r = add_value(node, (const char *)name.bytes, false, child);
 	catalog_buffer_close(&name);
+	return r;
+}
+
+/* Give a dataset the policies whose target it is. */
+static int add_policies(struct catalog_reader_graph *graph, struct catalog_value *node)
+{
+	struct statement s = {.head.kind = KIND_REFERENCE,
+			      .predicate = CATALOG_READER_TARGETS_HAS_POLICY};
+	int r = catalog_reader_targets_find(&graph->targets, graph->spool, graph->path[0]);
+
+	while (r == 0 && (s.object = catalog_reader_targets_next(&graph->targets)) != NULL)
+		r = add_statement(graph, &s, 0, node);
+	graph->targets.policy = NULL; /* also after a failure */
 	return r;
 }
 
@@ -502,6 +524,8 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 		at += unpack(statements->bytes + at, &s);
 		r = add_statement(graph, &s, depth, node);
 	}
+	if (r == 0 && depth == 0)
+		r = add_policies(graph, node);
 	if (r < 0) {
 		catalog_value_free(node);
 		return r;

@@ -5,7 +5,8 @@
  * its name (catalog/iri.h: "dct:title"), one loose value or a list of them: text; {"@value",
  * "@language"}; {"@value", "@type"}; {"@id"}; {"@list"}; or a node that the property points to, if
  * the file describes it.  What is a dataset, a catalogue or such by itself is pointed to only.
- * A service that says dcat:servesDataset is found under the dataset's "fedcat:service".
+ * A service that says dcat:servesDataset is found under the dataset's "fedcat:service", and a
+ * policy whose odrl:target it is under its "odrl:hasPolicy".
  *
  * Memory   that of a catalog/reader_spool, and one dataset.
  * Threads  none: one caller at a time.
