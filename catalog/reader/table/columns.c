@@ -461,9 +461,8 @@ static bool is_answer(const struct catalog_reader_column *column, const char *te
 {
 	enum catalog_reader_hidden hidden;
 
-	return column->release != CATALOG_READER_RELEASE_NONE &&
-	       column->release != CATALOG_READER_RELEASE_EMBARGO &&
-	       catalog_reader_release_answers(column->release, text, &hidden);
+	return catalog_reader_release_answers(column->release, text, &hidden) ||
+	       catalog_reader_release_is_unrestricted(column->name, text);
 }
 
 bool catalog_reader_columns_counts(const struct catalog_reader_columns *columns,

@@ -58,6 +58,10 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 	struct catalog_reader_hidden_flags flags = {0}; /* see catalog/reader/table/withheld.h */
 	enum catalog_reader_hidden hidden = CATALOG_READER_PRIVATE;
 
+	if (text != NULL && column->header.property != NULL &&
+	    strcmp(column->header.property->name, "accessRights") == 0 &&
+	    catalog_reader_release_is_unrestricted(column->name, text))
+		return true;
 	if (column->release != CATALOG_READER_RELEASE_OPEN)
 		return catalog_reader_withheld_cell(column, text, &flags);
 	if (text == NULL || !catalog_reader_release_answers(column->release, text, &hidden))

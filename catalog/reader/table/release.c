@@ -361,3 +361,19 @@ bool catalog_reader_release_answers(enum catalog_reader_release column, const ch
 	}
 	return found >= 0;
 }
+
+bool catalog_reader_release_is_unrestricted(const char *name, const char *cell)
+{
+	/* Whole names: "Access without restrictions" asks the opposite. */
+	static const char names[] =
+		" accessrestriction accessrestrictions accessconstraint accessconstraints "
+		"accessconditions restrictedaccess accessrestricted confidentiality "
+		"restrictiondacces "
+		"restrictionsdacces conditionsdacces restriccionesdeacceso condicionesdeacceso "
+		"restricoesdeacesso condicoesdeacesso restrizionidiaccesso condizionidiaccesso "
+		"zugangsbeschrankung zugangsbeschrankungen zugangsbedingungen ограничениядоступа "
+		"конфиденциальность ";
+
+	return catalog_reader_names_is_among(name, strcspn(name, "([?"), names) &&
+	       find(answers, COUNT(answers), cell, strlen(cell)) == NO;
+}

@@ -32,4 +32,7 @@ bool catalog_reader_release_is_mark(const char *cell);
 bool catalog_reader_release_answers(enum catalog_reader_release column, const char *cell,
 				    enum catalog_reader_hidden *ret_hidden);
 
+/* Whether a header asks for restrictions of access, and a cell only says that there are none. */
+bool catalog_reader_release_is_unrestricted(const char *name, const char *cell);
+
 #endif

@@ -172,9 +172,34 @@ static void test_who_filled_a_form_in_may_say_no(void **state)
 		"A ");
 }
 
+static void has_access(const char *headers, const char *cells, const char *json)
+{
+	struct reading reading;
+	char text[300];
+
+	snprintf(text, sizeof text, "Title,Description,%s\nA,a,%s\n", headers, cells);
+	read_table(text, &reading);
+	reading_has(&reading, 0, "accessRights", json);
+	reading_close(&reading);
+}
+
+static void test_no_under_access_restrictions_restricts_nothing(void **state)
+{
+	(void)state;
+	has_access("Access restrictions", "No", NULL);
+	has_access("Zugangsbeschränkung", "nein", NULL);
+	has_access("Access restrictions", "Yes", "\"Yes\"");
+	has_access("Access restrictions", "No students", "\"No students\"");
+	has_access("Access", "No", "\"No\"");
+	has_access("Access without restrictions", "No", "\"No\"");
+	has_access("Access restrictions,Access level", "No,Staff only", "\"Staff only\"");
+	has_access("Access restrictions,Open data", "No,no", "\"restricted\"");
+}
+
 TEST_MAIN("catalog/reader_table_withheld", cmocka_unit_test(test_a_licence_may_say_so),
 	  cmocka_unit_test(test_who_filled_a_form_in_may_say_no),
 	  cmocka_unit_test(test_a_remark_keeps_a_row), cmocka_unit_test(test_a_title_may_say_so),
 	  cmocka_unit_test(test_a_heading_keeps_the_rows_below),
+	  cmocka_unit_test(test_no_under_access_restrictions_restricts_nothing),
 	  cmocka_unit_test(test_a_file_may_be_kept_alone),
 	  cmocka_unit_test(test_headers_ask_in_many_words))
