@@ -380,6 +380,7 @@ libcatalog_a_SOURCES = \
 	%D%/utf8.c %D%/utf8.h \
 	%D%/value.c %D%/value.h \
 	%D%/value_get.c %D%/value_get.h \
+	%D%/value_pack.c \
 	%D%/value_parts.h \
 	%D%/value_read.c %D%/value_read.h \
 	%D%/log/view.c %D%/log/view.h \

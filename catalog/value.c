@@ -13,12 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <msgpack.h>
-
-#include "catalog/pack.h"
-#include "catalog/utf8.h"
 #include "catalog/value_parts.h"
-#include "catalog/wire.h"
 
 #define ROOM_MIN 4
 #define FEW_KEYS 24 /* that are quicker to go through than to halve */
@@ -127,7 +122,7 @@ void catalog_value_free(struct catalog_value *value)
 	free(value);
 }
 
-static int reserve(struct catalog_value *value, uint32_t room)
+int catalog_value_parts_reserve(struct catalog_value *value, uint32_t room)
 {
 	struct catalog_value_member *members;
 
@@ -147,7 +142,8 @@ static int grow(struct catalog_value *value)
 		return 0;
 	if (value->c.room > UINT32_MAX / 2)
 		return -ENOMEM;
-	return reserve(value, value->c.room == 0 ? ROOM_MIN : value->c.room * 2);
+	return catalog_value_parts_reserve(value,
+					   value->c.room == 0 ? ROOM_MIN : value->c.room * 2);
 }
 
 static struct catalog_value *clone_children(const struct catalog_value *value)
@@ -156,7 +152,7 @@ static struct catalog_value *clone_children(const struct catalog_value *value)
 	struct catalog_value *done = NULL;
 	uint32_t i;
 
-	if (copy == NULL || reserve(copy, value->count) != 0)
+	if (copy == NULL || catalog_value_parts_reserve(copy, value->count) != 0)
 		goto out;
 	for (i = 0; i < value->count; i++) {
 		const struct catalog_value_member *from = &value->c.members[i];
@@ -390,116 +386,6 @@ bool catalog_value_equal(const struct catalog_value *a, const struct catalog_val
 	return false;
 }
 
-static int pack(struct catalog_buffer *buffer, const struct catalog_value *value, int depth)
-{
-	int r;
-
-	switch (catalog_value_type(value)) {
-	case CATALOG_VALUE_NULL: return catalog_pack_nil(buffer);
-	case CATALOG_VALUE_BOOL: return catalog_pack_bool(buffer, value->b);
-	case CATALOG_VALUE_INT: return catalog_pack_int(buffer, value->i);
-	case CATALOG_VALUE_DOUBLE: return catalog_pack_double(buffer, value->d);
-	case CATALOG_VALUE_STRING: return catalog_pack_text_n(buffer, value->text, value->count);
-	case CATALOG_VALUE_LIST:
-	case CATALOG_VALUE_MAP: break;
-	}
-	if (depth == CATALOG_VALUE_DEPTH_MAX)
-		return -E2BIG;
-	r = value->type == CATALOG_VALUE_LIST ? catalog_pack_array(buffer, value->count)
-					      : catalog_pack_map(buffer, value->count);
-	for (uint32_t i = 0; r == 0 && i < value->count; i++) {
-		const struct catalog_value_member *member = &value->c.members[i];
-
-		if (member->key != NULL)
-			r = catalog_pack_text(buffer, member->key);
-		if (r == 0)
-			r = pack(buffer, member->child, depth + 1);
-	}
-	return r;
-}
-
-/* How many bytes a text takes: its tag, maybe a length, and itself. */
-static size_t measure_text(size_t len)
-{
-	return 1 + (len < 32 ? 0 : len <= UINT8_MAX ? 1 : len <= UINT16_MAX ? 2 : 4) + len;
-}
-
-/* Add how many bytes a value takes to *len; levels are how many lists and maps may be in one another.
- */
-static int measure(const struct catalog_value *value, unsigned levels, size_t *len)
-{
-	uint8_t room[16];
-	struct catalog_buffer scalar = {room, 0, sizeof room};
-	int r = 0;
-
-	if (catalog_value_type(value) == CATALOG_VALUE_STRING) {
-		*len += measure_text(value->count);
-		return 0;
-	}
-	if (!has_children(value)) {
-		r = pack(&scalar, value, 0);
-		*len += scalar.len;
-		return r;
-	}
-	if (levels == 0)
-		return -E2BIG;
-	*len += value->count < 16 ? 1 : value->count <= UINT16_MAX ? 3 : 5;
-	for (uint32_t i = 0; r == 0 && i < value->count; i++) {
-		const struct catalog_value_member *member = &value->c.members[i];
-
-		if (member->key != NULL)
-			*len += measure_text(strlen(member->key));
-		r = measure(member->child, levels - 1, len);
-	}
-	return r;
-}
-
-int catalog_value_measure(const struct catalog_value *value, unsigned depth_max, size_t *ret_len)
-{
-	size_t len = 0;
-	int r = measure(value, depth_max, &len);
-
-	if (r == 0)
-		*ret_len = len;
-	return r;
-}
-
-int catalog_value_encode(const struct catalog_value *value, struct catalog_buffer *buffer)
-{
-	size_t len = buffer->len;
-	int r = pack(buffer, value, 0);
-
-	if (r != 0)
-		buffer->len = len;
-	return r;
-}
-
-static int from_object(const msgpack_object *o, int depth, struct catalog_value **ret_value);
-
-static int list_from_object(const msgpack_object_array *array, int depth,
-			    struct catalog_value **ret_value)
-{
-	struct catalog_value *list = catalog_value_new_list();
-	struct catalog_value *child;
-	uint32_t i;
-	int r = -ENOMEM;
-
-	if (list == NULL || reserve(list, array->size) != 0)
-		goto out;
-	for (i = 0; i < array->size; i++) {
-		r = from_object(&array->ptr[i], depth, &child);
-		if (r != 0)
-			goto out;
-		list->c.members[list->count++] = (struct catalog_value_member){.child = child};
-	}
-	r = 0;
-	*ret_value = list;
-	list = NULL;
-out:
-	catalog_value_free(list);
-	return r;
-}
-
 static int compare_members(const void *a, const void *b)
 {
 	const struct catalog_value_member *other = b;
@@ -522,124 +408,4 @@ int catalog_value_sort(struct catalog_value *map)
 		if (compare_members(&members[i - 1], &members[i]) == 0)
 			return -EBADMSG;
 	return 0;
-}
-
-static int key_from_object(const msgpack_object *o, char **ret_key)
-{
-	const char *bytes;
-	size_t len;
-	char *key;
-
-	if (o->type != MSGPACK_OBJECT_STR)
-		return -EBADMSG;
-	len = o->via.str.size;
-	bytes = len > 0 ? o->via.str.ptr : ""; /* an empty string has no ptr */
-	if (memchr(bytes, '\0', len) != NULL || catalog_utf8_check(bytes, len) != 0)
-		return -EBADMSG;
-	key = strndup(bytes, len);
-	if (key == NULL)
-		return -ENOMEM;
-	*ret_key = key;
-	return 0;
-}
-
-static int map_from_object(const msgpack_object_map *object, int depth,
-			   struct catalog_value **ret_value)
-{
-	struct catalog_value *map = catalog_value_new_map();
-	uint32_t i;
-	int r = -ENOMEM;
-
-	if (map == NULL || reserve(map, object->size) != 0)
-		goto out;
-	for (i = 0; i < object->size; i++) {
-		struct catalog_value_member *member = &map->c.members[i];
-
-		*member = (struct catalog_value_member){0};
-		map->count++;
-		r = key_from_object(&object->ptr[i].key, &member->key);
-		if (r == 0)
-			r = from_object(&object->ptr[i].val, depth, &member->child);
-		if (r != 0)
-			goto out;
-		member->head = catalog_value_parts_head(member->key);
-	}
-	r = catalog_value_sort(map);
-	if (r != 0)
-		goto out;
-	*ret_value = map;
-	map = NULL;
-out:
-	catalog_value_free(map);
-	return r;
-}
-
-static int scalar_from_object(const msgpack_object *o, struct catalog_value **ret_value)
-{
-	struct catalog_value *value = NULL;
-	const char *bytes;
-
-	switch (o->type) {
-	case MSGPACK_OBJECT_NIL: value = catalog_value_new_null(); break;
-	case MSGPACK_OBJECT_BOOLEAN: value = catalog_value_new_bool(o->via.boolean); break;
-	case MSGPACK_OBJECT_POSITIVE_INTEGER:
-		if (o->via.u64 > INT64_MAX)
-			return -EBADMSG;
-		value = catalog_value_new_int((int64_t)o->via.u64);
-		break;
-	case MSGPACK_OBJECT_NEGATIVE_INTEGER: value = catalog_value_new_int(o->via.i64); break;
-	case MSGPACK_OBJECT_FLOAT32:
-	case MSGPACK_OBJECT_FLOAT64:
-		if (!isfinite(o->via.f64))
-			return -EBADMSG;
-		value = catalog_value_new_double(o->via.f64);
-		break;
-	case MSGPACK_OBJECT_STR:
-		bytes = o->via.str.size > 0 ? o->via.str.ptr : "";
-		if (catalog_utf8_check(bytes, o->via.str.size) != 0)
-			return -EBADMSG;
-		value = catalog_value_new_string_n(bytes, o->via.str.size);
-		break;
-	case MSGPACK_OBJECT_ARRAY:
-	case MSGPACK_OBJECT_MAP:
-	case MSGPACK_OBJECT_BIN:
-	case MSGPACK_OBJECT_EXT: return -EBADMSG;
-	}
-	if (value == NULL)
-		return -ENOMEM;
-	*ret_value = value;
-	return 0;
-}
-
-static int from_object(const msgpack_object *o, int depth, struct catalog_value **ret_value)
-{
-	if (o->type != MSGPACK_OBJECT_ARRAY && o->type != MSGPACK_OBJECT_MAP)
-		return scalar_from_object(o, ret_value);
-	if (depth == CATALOG_VALUE_DEPTH_MAX)
-		return -E2BIG;
-	if (o->type == MSGPACK_OBJECT_ARRAY)
-		return list_from_object(&o->via.array, depth + 1, ret_value);
-	return map_from_object(&o->via.map, depth + 1, ret_value);
-}
-
-int catalog_value_decode(struct catalog_span bytes, struct catalog_value **ret_value)
-{
-	msgpack_unpacked unpacked;
-	size_t used = 0;
-	int r;
-
-	r = catalog_wire_check(bytes.bytes, bytes.len);
-	if (r != 0)
-		return r;
-	msgpack_unpacked_init(&unpacked);
-	switch (msgpack_unpack_next(&unpacked, (const char *)bytes.bytes, bytes.len, &used)) {
-	case MSGPACK_UNPACK_SUCCESS: r = from_object(&unpacked.data, 0, ret_value); break;
-	/* msgpack-c says this beyond its own 32 levels, which is the likely case by far. */
-	case MSGPACK_UNPACK_NOMEM_ERROR: r = -E2BIG; break;
-	case MSGPACK_UNPACK_EXTRA_BYTES:
-	case MSGPACK_UNPACK_CONTINUE:
-	case MSGPACK_UNPACK_PARSE_ERROR: r = -EBADMSG; break;
-	}
-	msgpack_unpacked_destroy(&unpacked);
-	return r;
 }

@@ -1,5 +1,5 @@
-/* catalog/value_parts.h - what a value is made of, shared by value and json_read (which allocate
- * each part by itself) and value_read (which lays all of them out in one piece).  Nobody else
+/* catalog/value_parts.h - what a value is made of, shared by value, value_pack and json_read (which
+ * allocate the parts) and value_read (which lays all of them out in one piece).  Nobody else
  * includes this.
  */
 #ifndef CATALOG_VALUE_PARTS_H
@@ -56,6 +56,9 @@ struct catalog_value {
 	};
 	char text[]; /* of a string: count bytes and a NUL */
 };
+
+/* Give a list or map room for so many members in all.  Returns 0, -ENOMEM. */
+int catalog_value_parts_reserve(struct catalog_value *value, uint32_t room);
 
 /* Bring the members of a map into order.  Returns 0, -EBADMSG if a key is there twice. */
 int catalog_value_sort(struct catalog_value *map);
