@@ -1,4 +1,5 @@
-/* catalog/value.c - one allocation for a scalar or a string, two for a list or a map.
+/* catalog/value.c - one allocation for a scalar or a string, two for a list or a map.  A map with
+ * room has its members and its scalars behind it, in the same one: an answer has hundreds of them.
  *
  * A map is an array of (key, child) sorted by key: small, quick to search, and its order is that
  * of the encoding.  A hash table would cost more for the dozen keys that a listing has, and would
@@ -16,6 +17,7 @@
 #include "catalog/value_parts.h"
 
 #define ROOM_MIN 4
+#define INSIDE_MAX (32 * 1024)
 #define FEW_KEYS 24 /* that are quicker to go through than to halve */
 
 static bool has_children(const struct catalog_value *value)
@@ -74,6 +76,14 @@ struct catalog_value *catalog_value_new_string(const char *text)
 	return catalog_value_new_string_n(text, strlen(text));
 }
 
+static void write_text(struct catalog_value *string, const char *bytes, size_t len)
+{
+	if (len > 0)
+		memcpy(string->text, bytes, len);
+	string->text[len] = '\0';
+	string->count = (uint32_t)len;
+}
+
 struct catalog_value *catalog_value_new_string_n(const char *bytes, size_t len)
 {
 	struct catalog_value *value;
@@ -81,12 +91,8 @@ struct catalog_value *catalog_value_new_string_n(const char *bytes, size_t len)
 	if (len >= UINT32_MAX)
 		return NULL;
 	value = new_value(CATALOG_VALUE_STRING, len + 1);
-	if (value == NULL)
-		return NULL;
-	if (len > 0)
-		memcpy(value->text, bytes, len);
-	value->text[len] = '\0';
-	value->count = (uint32_t)len;
+	if (value != NULL)
+		write_text(value, bytes, len);
 	return value;
 }
 
@@ -98,6 +104,33 @@ struct catalog_value *catalog_value_new_list(void)
 struct catalog_value *catalog_value_new_map(void)
 {
 	return new_value(CATALOG_VALUE_MAP, 0);
+}
+
+struct catalog_value *catalog_value_new_map_with_room(size_t members, size_t bytes)
+{
+	size_t front = members * sizeof(struct catalog_value_member);
+	struct catalog_value *map;
+
+	assert(members > 0 && front + bytes <= INSIDE_MAX);
+	map = new_value(CATALOG_VALUE_MAP, front + bytes);
+	if (map == NULL)
+		return NULL;
+	map->c.members = (void *)map->text;
+	map->c.room = (uint32_t)members;
+	map->c.spare_at = (uint16_t)front;
+	map->c.spare_end = (uint16_t)(front + bytes);
+	return map;
+}
+
+static bool has_members_inside(const struct catalog_value *value)
+{
+	return value->c.spare_end > 0 && (const void *)value->c.members == value->text;
+}
+
+static void free_child(const struct catalog_value_member *member)
+{
+	if (!member->is_inside)
+		catalog_value_free(member->child);
 }
 
 static void free_key(const struct catalog_value_member *member)
@@ -115,22 +148,26 @@ void catalog_value_free(struct catalog_value *value)
 	if (has_children(value)) {
 		for (i = 0; i < value->count; i++) {
 			free_key(&value->c.members[i]);
-			catalog_value_free(value->c.members[i].child);
+			free_child(&value->c.members[i]);
 		}
-		free(value->c.members);
+		if (!has_members_inside(value))
+			free(value->c.members);
 	}
 	free(value);
 }
 
 int catalog_value_parts_reserve(struct catalog_value *value, uint32_t room)
 {
+	bool are_inside = has_members_inside(value);
 	struct catalog_value_member *members;
 
 	if (room <= value->c.room)
 		return 0;
-	members = reallocarray(value->c.members, room, sizeof *members);
+	members = reallocarray(are_inside ? NULL : value->c.members, room, sizeof *members);
 	if (members == NULL)
 		return -ENOMEM;
+	if (are_inside)
+		memcpy(members, value->c.members, value->count * sizeof *members);
 	value->c.members = members;
 	value->c.room = room;
 	return 0;
@@ -297,25 +334,27 @@ int catalog_value_append(struct catalog_value *list, struct catalog_value *child
 	return 0;
 }
 
-static int set(struct catalog_value *map, const char *key, bool is_lasting,
-	       struct catalog_value *child)
+/* Put member's child under key; member has the child and the flags. */
+static int set(struct catalog_value *map, const char *key, struct catalog_value_member member)
 {
-	struct catalog_value_member *members, member = {.child = child, .is_lasting = is_lasting};
+	struct catalog_value_member *members;
 	uint32_t i;
 
 	assert(catalog_value_type(map) == CATALOG_VALUE_MAP);
-	if (child == NULL)
+	if (member.child == NULL)
 		return -ENOMEM;
+	members = map->c.members;
 	if (find(map, key, &i)) {
-		catalog_value_free(map->c.members[i].child);
-		map->c.members[i].child = child;
+		free_child(&members[i]);
+		members[i].child = member.child;
+		members[i].is_inside = member.is_inside;
 		return 0;
 	}
 	member.head = catalog_value_parts_head(key);
-	member.key = is_lasting ? (char *)(uintptr_t)key : strdup(key);
+	member.key = member.is_lasting ? (char *)(uintptr_t)key : strdup(key);
 	if (member.key == NULL || grow(map) != 0) {
 		free_key(&member);
-		catalog_value_free(child);
+		free_child(&member);
 		return -ENOMEM;
 	}
 	members = map->c.members;
@@ -327,13 +366,59 @@ static int set(struct catalog_value *map, const char *key, bool is_lasting,
 
 int catalog_value_set(struct catalog_value *map, const char *key, struct catalog_value *child)
 {
-	return set(map, key, false, child);
+	return set(map, key, (struct catalog_value_member){.child = child});
 }
 
 int catalog_value_set_lasting(struct catalog_value *map, const char *key,
 			      struct catalog_value *child)
 {
-	return set(map, key, true, child);
+	return set(map, key, (struct catalog_value_member){.child = child, .is_lasting = true});
+}
+
+/* A scalar for a map: in its room, while that lasts.  The child is NULL when out of memory. */
+static struct catalog_value_member new_member(struct catalog_value *map,
+					      enum catalog_value_type type, size_t text_room)
+{
+	struct catalog_value_member member = {.is_lasting = true};
+	size_t len = catalog_value_parts_aligned(sizeof *map + text_room);
+
+	assert(catalog_value_type(map) == CATALOG_VALUE_MAP);
+	member.is_inside = len <= (size_t)(map->c.spare_end - map->c.spare_at);
+	if (!member.is_inside) {
+		member.child = new_value(type, text_room);
+		return member;
+	}
+	member.child = (void *)(map->text + map->c.spare_at);
+	*member.child = (struct catalog_value){.type = type};
+	map->c.spare_at = (uint16_t)(map->c.spare_at + len);
+	return member;
+}
+
+int catalog_value_put_string(struct catalog_value *map, const char *key, const char *bytes,
+			     size_t len)
+{
+	struct catalog_value_member member;
+
+	if (len >= UINT32_MAX)
+		return -ENOMEM;
+	member = new_member(map, CATALOG_VALUE_STRING, len + 1);
+	if (member.child != NULL)
+		write_text(member.child, bytes, len);
+	return set(map, key, member);
+}
+
+int catalog_value_put_int(struct catalog_value *map, const char *key, int64_t i)
+{
+	struct catalog_value_member member = new_member(map, CATALOG_VALUE_INT, 0);
+
+	if (member.child != NULL)
+		member.child->i = i;
+	return set(map, key, member);
+}
+
+int catalog_value_put_null(struct catalog_value *map, const char *key)
+{
+	return set(map, key, new_member(map, CATALOG_VALUE_NULL, 0));
 }
 
 struct catalog_value *catalog_value_take(struct catalog_value *map, const char *key)
@@ -345,7 +430,9 @@ struct catalog_value *catalog_value_take(struct catalog_value *map, const char *
 	if (catalog_value_type(map) != CATALOG_VALUE_MAP || !find(map, key, &i))
 		return NULL;
 	members = map->c.members;
-	child = members[i].child;
+	child = members[i].is_inside ? catalog_value_clone(members[i].child) : members[i].child;
+	if (child == NULL)
+		return NULL;
 	free_key(&members[i]);
 	map->count--;
 	memmove(members + i, members + i + 1, (map->count - i) * sizeof *members);

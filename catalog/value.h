@@ -83,7 +83,19 @@ int catalog_value_set(struct catalog_value *map, const char *key, struct catalog
 int catalog_value_set_lasting(struct catalog_value *map, const char *key,
 			      struct catalog_value *child);
 
-/* Take the child under key out of map; the caller owns it.  NULL if there is none. */
+/* A map with room for so many members, and for so many bytes of the scalars that the functions
+ * below put into it, 32 KB in all: up to that it is one allocation, and beyond it grows like any
+ * other.  The caller owns it; NULL when out of memory. */
+struct catalog_value *catalog_value_new_map_with_room(size_t members, size_t bytes);
+
+/* As catalog_value_set_lasting() of a new string, int or null. */
+int catalog_value_put_string(struct catalog_value *map, const char *key, const char *bytes,
+			     size_t len);
+int catalog_value_put_int(struct catalog_value *map, const char *key, int64_t i);
+int catalog_value_put_null(struct catalog_value *map, const char *key);
+
+/* Take the child under key out of map; the caller owns it.  NULL if there is none, or if it lay in
+ * the map's room and there is no memory for a copy; then the map keeps it. */
 struct catalog_value *catalog_value_take(struct catalog_value *map, const char *key);
 
 /* Whether two values are the same, children included.  1 and 1.0 differ. */

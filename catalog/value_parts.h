@@ -16,6 +16,7 @@ struct catalog_value_member {
 	struct catalog_value *child;
 	uint32_t head;   /* the key's first four bytes, as a number in the order of keys */
 	bool is_lasting; /* the key, which is then not the map's to free */
+	bool is_inside;  /* the child: a scalar that lies in the map's own allocation */
 };
 
 /* The head of a key: most comparisons need no more of it. */
@@ -49,13 +50,23 @@ struct catalog_value {
 		struct {
 			struct catalog_value_member *members;
 			uint32_t room;
+			uint16_t spare_at, spare_end; /* bytes of text that are free for scalars */
 		} c; /* list or map; first, so that {0} empties it */
 		bool b;
 		int64_t i;
 		double d;
 	};
-	char text[]; /* of a string: count bytes and a NUL */
+	char text[]; /* of a string: count bytes and a NUL; of a map with room: members, then
+			scalars */
 };
+
+/* How many bytes a part takes where another may follow it. */
+static inline size_t catalog_value_parts_aligned(size_t len)
+{
+	const size_t unit = _Alignof(struct catalog_value);
+
+	return (len + unit - 1) / unit * unit;
+}
 
 /* Give a list or map room for so many members in all.  Returns 0, -ENOMEM. */
 int catalog_value_parts_reserve(struct catalog_value *value, uint32_t room);

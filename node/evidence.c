@@ -27,8 +27,7 @@ static int set_url(struct catalog_value *map, const char *key, struct catalog_bu
 	size_t len = url->len;
 
 	url->len = 0;
-	return catalog_value_set_lasting(
-		map, key, catalog_value_new_string_n((const char *)url->bytes, len));
+	return catalog_value_put_string(map, key, (const char *)url->bytes, len);
 }
 
 int node_evidence_set(struct catalog_value *map, const char *base, const char *member,

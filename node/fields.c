@@ -2,12 +2,21 @@
 
 #include <errno.h>
 #include <stddef.h>
+#include <string.h>
 
 #include "catalog/date.h"
 
+#define USUAL_COUNT 5
+#define USUAL_BYTES 224
+
 void node_fields_init(struct node_fields *fields)
 {
-	fields->map = catalog_value_new_map();
+	node_fields_init_for(fields, USUAL_COUNT, USUAL_BYTES);
+}
+
+void node_fields_init_for(struct node_fields *fields, size_t count, size_t bytes)
+{
+	fields->map = catalog_value_new_map_with_room(count, bytes);
 }
 
 void node_fields_value(struct node_fields *fields, const char *key, struct catalog_value *value)
@@ -28,13 +37,22 @@ void node_fields_named(struct node_fields *fields, const char *key, struct catal
 
 void node_fields_text(struct node_fields *fields, const char *key, const char *text)
 {
-	node_fields_value(fields, key,
-			  text != NULL ? catalog_value_new_string(text) : catalog_value_new_null());
+	if (text != NULL)
+		node_fields_text_n(fields, key, text, strlen(text));
+	else
+		node_fields_null(fields, key);
+}
+
+void node_fields_text_n(struct node_fields *fields, const char *key, const char *text, size_t len)
+{
+	if (fields->map != NULL && catalog_value_put_string(fields->map, key, text, len) != 0)
+		node_fields_drop(fields);
 }
 
 void node_fields_count(struct node_fields *fields, const char *key, uint64_t count)
 {
-	node_fields_value(fields, key, catalog_value_new_int((int64_t)count));
+	if (fields->map != NULL && catalog_value_put_int(fields->map, key, (int64_t)count) != 0)
+		node_fields_drop(fields);
 }
 
 void node_fields_bool(struct node_fields *fields, const char *key, bool b)
@@ -44,7 +62,8 @@ void node_fields_bool(struct node_fields *fields, const char *key, bool b)
 
 void node_fields_null(struct node_fields *fields, const char *key)
 {
-	node_fields_value(fields, key, catalog_value_new_null());
+	if (fields->map != NULL && catalog_value_put_null(fields->map, key) != 0)
+		node_fields_drop(fields);
 }
 
 void node_fields_hash(struct node_fields *fields, const char *key, const struct catalog_hash *hash)

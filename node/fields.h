@@ -18,10 +18,13 @@ struct node_fields {
 
 /* Begin an empty map; node_fields_close() ends it. */
 void node_fields_init(struct node_fields *fields);
+/* The same of a large one, of which there are many: about so many fields, and bytes of them. */
+void node_fields_init_for(struct node_fields *fields, size_t count, size_t bytes);
 
 /* Keys are not copied: they are string constants, but for node_fields_named()'s. */
 void node_fields_text(struct node_fields *fields, const char *key,
 		      const char *text); /* NULL: null */
+void node_fields_text_n(struct node_fields *fields, const char *key, const char *text, size_t len);
 void node_fields_count(struct node_fields *fields, const char *key, uint64_t count);
 void node_fields_bool(struct node_fields *fields, const char *key, bool b);
 void node_fields_null(struct node_fields *fields, const char *key);
