@@ -12,14 +12,14 @@
 #include "catalog/value_parts.h"
 #include "catalog/wire.h"
 
-#define ALIGNED 8
+#define ALIGNED _Alignof(struct catalog_value)
 
 _Static_assert(sizeof(struct catalog_value) % ALIGNED == 0, "a value may follow a value");
 _Static_assert(sizeof(struct catalog_value_member) % ALIGNED == 0, "and a member");
 
 struct reading {
-	const uint8_t *at; /* of the bytes */
-	uint8_t *next;     /* of the room */
+	const uint8_t *at, *end; /* of the bytes */
+	uint8_t *next;           /* of the room */
 };
 
 /* The next place in the room, aligned for all that is put there. */
@@ -27,7 +27,7 @@ static void *take_room(struct reading *reading, size_t len)
 {
 	void *place = reading->next;
 
-	reading->next += (len + ALIGNED - 1) / ALIGNED * ALIGNED;
+	reading->next += catalog_value_parts_aligned(len);
 	return place;
 }
 
@@ -127,8 +127,56 @@ static int take_key(struct reading *reading, struct catalog_value_member *member
 	return r;
 }
 
+/* What is said of a key, if anything.  *next goes on from one key of a map to the next; of keys
+ * that are out of order some are missed, and then read. */
+static const struct catalog_value_unread *find_unread(const struct catalog_value_unread **next,
+						      const char *key)
+{
+	for (; *next != NULL && (*next)->key != NULL; (*next)++) {
+		const char *own = (*next)->key;
+		int order = own[0] != key[0] ? (uint8_t)own[0] - (uint8_t)key[0] : strcmp(own, key);
+
+		if (order >= 0)
+			return order == 0 ? *next : NULL;
+	}
+	return NULL;
+}
+
+static int take_value(struct reading *reading, unsigned levels,
+		      const struct catalog_value_unread *unread, struct catalog_value **ret_value);
+
+/* Read the members of a map, which has room for them and says how many they are. */
+static int take_map(struct reading *reading, unsigned levels,
+		    const struct catalog_value_unread *unread, struct catalog_value *map)
+{
+	int r = 0;
+
+	map->count = 0;
+	for (uint32_t i = 0; r == 0 && i < map->c.room; i++) {
+		struct catalog_value_member *member = &map->c.members[map->count];
+		const struct catalog_value_unread *said;
+		size_t len = 0;
+
+		*member = (struct catalog_value_member){0};
+		r = take_key(reading, member);
+		if (r != 0)
+			break;
+		said = find_unread(&unread, member->key);
+		if (said != NULL && said->within == NULL) {
+			r = catalog_wire_measure(reading->at, (size_t)(reading->end - reading->at),
+						 &len);
+			reading->at += len;
+			continue;
+		}
+		r = take_value(reading, levels, said != NULL ? said->within : NULL, &member->child);
+		map->count++;
+	}
+	return r == 0 ? catalog_value_sort(map) : r;
+}
+
 /* Read a value; the depth is bounded by levels. */
-static int take_value(struct reading *reading, unsigned levels, struct catalog_value **ret_value)
+static int take_value(struct reading *reading, unsigned levels,
+		      const struct catalog_value_unread *unread, struct catalog_value **ret_value)
 {
 	struct catalog_value head, *value;
 	int r = take_head(reading, &head);
@@ -148,20 +196,26 @@ static int take_value(struct reading *reading, unsigned levels, struct catalog_v
 		return -E2BIG;
 	value->c.room = head.count;
 	value->c.members = take_room(reading, head.count * sizeof *value->c.members);
+	if (head.type == CATALOG_VALUE_MAP)
+		return take_map(reading, levels - 1, unread, value);
 	for (uint32_t i = 0; r == 0 && i < head.count; i++) {
 		struct catalog_value_member *member = &value->c.members[i];
 
 		*member = (struct catalog_value_member){0};
-		if (head.type == CATALOG_VALUE_MAP)
-			r = take_key(reading, member);
-		if (r == 0)
-			r = take_value(reading, levels - 1, &member->child);
+		r = take_value(reading, levels - 1, unread, &member->child);
 	}
-	return r == 0 && head.type == CATALOG_VALUE_MAP ? catalog_value_sort(value) : r;
+	return r;
 }
 
 int catalog_value_read(struct catalog_span bytes, unsigned depth_max, struct catalog_buffer *room,
 		       const struct catalog_value **ret_value)
+{
+	return catalog_value_read_part(bytes, depth_max, NULL, room, ret_value);
+}
+
+int catalog_value_read_part(struct catalog_span bytes, unsigned depth_max,
+			    const struct catalog_value_unread *unread, struct catalog_buffer *room,
+			    const struct catalog_value **ret_value)
 {
 	struct reading reading = {.at = bytes.bytes};
 	struct catalog_value *value = NULL;
@@ -178,7 +232,8 @@ int catalog_value_read(struct catalog_span bytes, unsigned depth_max, struct cat
 	if (r != 0)
 		return r;
 	reading.next = room->bytes;
-	r = take_value(&reading, depth_max, &value);
+	reading.end = bytes.bytes + bytes.len;
+	r = take_value(&reading, depth_max, unread, &value);
 	assert(reading.next <= room->bytes + len);
 	if (r == 0)
 		*ret_value = value;

@@ -6,7 +6,6 @@
 
 #include "catalog/listing.h"
 #include "catalog/log/log.h"
-#include "catalog/value_read.h"
 #include "node/home/keyfile.h"
 
 int node_answer_failed(struct node_error *error, int r, const char *what)
@@ -114,14 +113,15 @@ int node_answer_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 }
 
 int node_answer_look(struct catalog_txn *txn, uint32_t log, uint64_t index,
-		     struct node_answer_room *room, struct catalog_entry *ret_entry,
-		     const struct catalog_value **ret_body)
+		     const struct catalog_value_unread *unread, struct node_answer_room *room,
+		     struct catalog_entry *ret_entry, const struct catalog_value **ret_body)
 {
 	int r = read_entry(txn, log, index, &room->bytes, ret_entry);
 
 	if (r != 0)
 		return r;
-	r = catalog_value_read(ret_entry->body, CATALOG_LISTING_DEPTH_MAX, &room->body, ret_body);
+	r = catalog_value_read_part(ret_entry->body, CATALOG_LISTING_DEPTH_MAX, unread, &room->body,
+				    ret_body);
 	return r == -E2BIG ? -EBADMSG : r;
 }
 

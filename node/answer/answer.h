@@ -11,6 +11,7 @@
 
 #include "catalog/entry.h"
 #include "catalog/log/log.h"
+#include "catalog/value_read.h"
 #include "node/answer/control.h"
 #include "node/fields.h"
 
@@ -39,14 +40,14 @@ int node_answer_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		      struct catalog_buffer *bytes, struct catalog_entry *ret_entry,
 		      struct catalog_value **ret_body);
 
-/* The same of an entry that is only looked at: all of it lies in room, until the next one does.
- * {0} is an empty room. */
+/* The same of an entry that is only looked at, without what is unread: all of it lies in room,
+ * until the next one does.  {0} is an empty room. */
 struct node_answer_room {
 	struct catalog_buffer bytes, body;
 };
 int node_answer_look(struct catalog_txn *txn, uint32_t log, uint64_t index,
-		     struct node_answer_room *room, struct catalog_entry *ret_entry,
-		     const struct catalog_value **ret_body);
+		     const struct catalog_value_unread *unread, struct node_answer_room *room,
+		     struct catalog_entry *ret_entry, const struct catalog_value **ret_body);
 void node_answer_room_close(struct node_answer_room *room);
 
 /* A number of the request, or standard if it has none, from least to most.  Returns 0, -EINVAL. */

@@ -16,6 +16,9 @@
 #include "node/answer/search_query.h"
 #include "node/snippet.h"
 
+#define HIT_FIELDS 24 /* that most hits have at most, and their bytes */
+#define HIT_BYTES  1280
+
 struct search {
 	const struct node_control_options *options;
 	struct catalog_txn *txn;
@@ -25,6 +28,25 @@ struct search {
 	struct node_answer_room room; /* of the listing at hand */
 	struct catalog_buffer line;
 };
+
+/* What takes most of a listing's bytes, and has no say in a hit. */
+static const struct catalog_value_unread unshown_of_files[] = {
+	{"accessURL", NULL},   {"checksum", NULL}, {"description", NULL},
+	{"downloadURL", NULL}, {"extra", NULL},    {"id", NULL},
+	{"service", NULL},     {"title", NULL},    {NULL, NULL}};
+static const struct catalog_value_unread unshown_of_places[] = {
+	{"bbox", NULL}, {"geometry", NULL}, {"name", NULL}, {NULL, NULL}};
+static const struct catalog_value_unread unshown[] = {{"contact", NULL},
+						      {"distribution", unshown_of_files},
+						      {"extra", NULL},
+						      {"identifier", NULL},
+						      {"keyword", NULL},
+						      {"landingPage", NULL},
+						      {"original", NULL},
+						      {"provenance", NULL},
+						      {"spatial", unshown_of_places},
+						      {"theme", NULL},
+						      {NULL, NULL}};
 
 /* The text of a hit's modified, or of what says nearly the same. */
 static const char *modified_of(const struct catalog_value *listing)
@@ -73,7 +95,8 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
 	struct node_fields fields;
-	int r = node_answer_look(search->txn, hit->log, hit->index, &search->room, &entry, &listing);
+	int r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room, &entry,
+				 &listing);
 
 	if (r == -EBADMSG || (r == 0 && member == NULL))
 		r = -EIO; /* the index has listings of members alone */
@@ -85,16 +108,15 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	if (r != 0 && r != -ENOENT)
 		return r;
 	title = catalog_listing_text(catalog_value_get(listing, "title"), search->lang, &title_tag);
-	node_fields_init(&fields);
+	node_fields_init_for(&fields, HIT_FIELDS, HIT_BYTES);
 	node_fields_text(&fields, "member", member->name);
 	node_fields_text(&fields, "member_title", member->title);
 	node_fields_text(&fields, "id", entry.id);
 	node_fields_text(&fields, "title", title);
 	node_fields_text(&fields, "title_lang", title_tag);
 	if (r == 0)
-		node_fields_value(&fields, "snippet",
-				  catalog_value_new_string_n((const char *)search->line.bytes,
-							     search->line.len));
+		node_fields_text_n(&fields, "snippet", (const char *)search->line.bytes,
+				   search->line.len);
 	else
 		node_fields_null(&fields, "snippet");
 	node_fields_text(&fields, "snippet_lang", tag);

@@ -1,4 +1,5 @@
 #include "catalog/value.h"
+#include "catalog/json.h"
 #include "catalog/value_get.h"
 #include "catalog/value_read.h"
 
@@ -431,6 +432,109 @@ static void test_changed_bytes_are_read_alike_into_one_piece(void **state)
 	}
 }
 
+/* Put the same into a map with room and into one without, at random; now and then take one out. */
+static void change_both(struct catalog_value *roomy, struct catalog_value *plain, uint32_t chance)
+{
+	static const char *const keys[] = {"a", "id", "title", "title_lang", "total", "url", "z"};
+	static const char text[] = "Rice yields by county, from the census of agriculture of 2019";
+	const char *key = keys[chance % (sizeof keys / sizeof *keys)];
+	size_t len = (chance >> 8) % sizeof text;
+	struct catalog_value *same, *taken;
+
+	switch ((chance >> 16) % 5) {
+	case 0:
+		assert_int_equal(catalog_value_put_string(roomy, key, text, len), 0);
+		same = catalog_value_new_string_n(text, len);
+		break;
+	case 1:
+		assert_int_equal(catalog_value_put_int(roomy, key, -(int64_t)len), 0);
+		same = catalog_value_new_int(-(int64_t)len);
+		break;
+	case 2:
+		assert_int_equal(catalog_value_put_null(roomy, key), 0);
+		same = catalog_value_new_null();
+		break;
+	case 3:
+		assert_int_equal(catalog_value_set(roomy, key, a_tree()), 0);
+		same = a_tree();
+		break;
+	default:
+		same = catalog_value_take(plain, key);
+		taken = catalog_value_take(roomy, key);
+		assert_true((same == NULL) == (taken == NULL) && catalog_value_equal(same, taken));
+		catalog_value_free(same);
+		catalog_value_free(taken);
+		return;
+	}
+	assert_int_equal(catalog_value_set(plain, key, same), 0);
+}
+
+static void test_a_map_with_room_is_like_any_other(void **state)
+{
+	uint32_t chance = 20261226;
+
+	(void)state;
+	print_message("seed %u\n", chance);
+	for (size_t round = 0; round < 300; round++) {
+		struct catalog_value *roomy = catalog_value_new_map_with_room(1 + round % 8, round),
+				     *plain = catalog_value_new_map(), *copy;
+
+		for (size_t i = 0; i < 30; i++) {
+			chance = chance * 1664525 + 1013904223;
+			change_both(roomy, plain, chance >> 4);
+			assert_true(catalog_value_equal(roomy, plain));
+		}
+		copy = catalog_value_clone(roomy);
+		catalog_value_free(roomy);
+		assert_true(catalog_value_equal(copy, plain));
+		catalog_value_free(copy);
+		catalog_value_free(plain);
+	}
+}
+
+static struct catalog_value *of_json(const char *json)
+{
+	struct catalog_value *value = NULL;
+
+	assert_int_equal(
+		catalog_json_read((struct catalog_span){(const uint8_t *)json, strlen(json)},
+				  &value, NULL),
+		0);
+	return value;
+}
+
+static void test_what_is_unread_is_left_out_and_no_more(void **state)
+{
+	static const struct catalog_value_unread of_files[] = {{"title", NULL}, {NULL, NULL}};
+	static const struct catalog_value_unread unread[] = {{"absent", NULL},
+							     {"extra", NULL},
+							     {"files", of_files},
+							     {"zone", NULL},
+							     {NULL, NULL}};
+	struct catalog_value *whole = of_json(
+		"{\"ex\":1,\"extra\":{\"a\":[1,2]},\"extras\":{\"extra\":2},\"title\":\"Rice\","
+		"\"files\":[{\"title\":\"A\",\"url\":\"a\"},7,{\"title\":[]}],\"zone\":\"\"}");
+	struct catalog_value *part =
+		of_json("{\"ex\":1,\"extras\":{\"extra\":2},\"title\":\"Rice\","
+			"\"files\":[{\"url\":\"a\"},7,{}]}");
+	struct catalog_buffer bytes = {0}, room = {0};
+	const struct catalog_value *read = NULL;
+
+	(void)state;
+	assert_int_equal(catalog_value_encode(whole, &bytes), 0);
+	assert_int_equal(
+		catalog_value_read_part(catalog_buffer_span(&bytes), 4, unread, &room, &read), 0);
+	assert_true(catalog_value_equal(read, part));
+	for (bytes.len--; bytes.len > 0; bytes.len--)
+		assert_int_equal(catalog_value_read_part(catalog_buffer_span(&bytes), 4, unread,
+							 &room, &read),
+				 -EBADMSG);
+	catalog_buffer_close(&bytes);
+	catalog_buffer_close(&room);
+	catalog_value_free(whole);
+	catalog_value_free(part);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -455,6 +559,8 @@ int main(void)
 		cmocka_unit_test(test_nesting_has_a_limit_both_ways),
 		cmocka_unit_test(test_what_a_map_says_under_a_key),
 		cmocka_unit_test(test_changed_bytes_are_read_alike_into_one_piece),
+		cmocka_unit_test(test_a_map_with_room_is_like_any_other),
+		cmocka_unit_test(test_what_is_unread_is_left_out_and_no_more),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
