@@ -15,9 +15,17 @@
 #define SURE_DIGITS   15      /* that a double keeps of any decimal number */
 #define PARTS         1048576 /* of one, a power of two: see write_exact() */
 
-static int put(struct catalog_buffer *buffer, const char *text)
+/* Inline, so that a constant, as most are, is stored without a call. */
+static inline int put(struct catalog_buffer *buffer, const char *text)
 {
-	return catalog_buffer_append(buffer, text, strlen(text));
+	size_t len = strlen(text);
+	int r = catalog_buffer_reserve(buffer, len);
+
+	if (r == 0) {
+		memcpy(buffer->bytes + buffer->len, text, len);
+		buffer->len += len;
+	}
+	return r;
 }
 
 /* What stands for a byte inside a JSON string, or NULL if it stands for itself. */
@@ -166,7 +174,7 @@ static int write_children(const struct catalog_value *value, enum catalog_json_s
 		if (r == 0 && key != NULL)
 			r = write_string(key, strlen(key), buffer);
 		if (r == 0 && key != NULL)
-			r = put(buffer, style == CATALOG_JSON_COMPACT ? ":" : ": ");
+			r = style == CATALOG_JSON_COMPACT ? put(buffer, ":") : put(buffer, ": ");
 		if (r == 0)
 			r = write_value(child, style, depth + 1, buffer);
 	}

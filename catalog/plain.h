@@ -54,15 +54,44 @@ static inline size_t catalog_plain_first(catalog_plain_sixteen marks)
 }
 
 /* The first of sixteen bytes that ends it; 16 if none does. */
-static inline size_t catalog_plain_end(const uint8_t *bytes, const struct catalog_plain *plain)
+static inline size_t catalog_plain_end_of(catalog_plain_sixteen held,
+					  const struct catalog_plain *plain)
 {
-	catalog_plain_sixteen held = catalog_plain_load(bytes);
 	catalog_plain_sixteen ends = (catalog_plain_sixteen)(held < plain->below);
 
 #pragma GCC unroll 4
 	for (size_t i = 0; i < CATALOG_PLAIN_STOPS; i++)
 		ends |= (catalog_plain_sixteen)(held == plain->stops[i]);
 	return catalog_plain_first(ends);
+}
+
+static inline size_t catalog_plain_end(const uint8_t *bytes, const struct catalog_plain *plain)
+{
+	return catalog_plain_end_of(catalog_plain_load(bytes), plain);
+}
+
+/* Sixteen bytes that are all of bytes[0..len), some of them twice, and letters a; len is 1 to 16.
+ */
+static inline catalog_plain_sixteen catalog_plain_load_few(const uint8_t *bytes, size_t len)
+{
+	typedef uint64_t halves __attribute__((vector_size(CATALOG_PLAIN_BYTES)));
+	const uint64_t letters = UINT64_C(0x6161616161616161);
+	uint64_t eights[2];
+	uint32_t fours[2];
+
+	if (len >= sizeof *eights) {
+		memcpy(&eights[0], bytes, sizeof *eights);
+		memcpy(&eights[1], bytes + len - sizeof *eights, sizeof *eights);
+		return (catalog_plain_sixteen)(halves){eights[0], eights[1]};
+	}
+	if (len < sizeof *fours)
+		return (catalog_plain_sixteen)(halves){letters << 24 | (uint64_t)bytes[0] << 16 |
+							       (uint64_t)bytes[len / 2] << 8 |
+							       bytes[len - 1],
+						       letters};
+	memcpy(&fours[0], bytes, sizeof *fours);
+	memcpy(&fours[1], bytes + len - sizeof *fours, sizeof *fours);
+	return (catalog_plain_sixteen)(halves){(uint64_t)fours[0] << 32 | fours[1], letters};
 }
 
 /* How many of bytes[0..len) come before the first that ends it; len if none does. */
@@ -83,6 +112,8 @@ static inline size_t catalog_plain_len(const void *bytes, size_t len,
 	if (i > 0) /* the last sixteen, of which the first are plain */
 		return len - CATALOG_PLAIN_BYTES +
 		       catalog_plain_end(at + len - CATALOG_PLAIN_BYTES, plain);
+	if (catalog_plain_end_of(catalog_plain_load_few(at, len), plain) == CATALOG_PLAIN_BYTES)
+		return len;
 	memset(rest, 'a', sizeof rest);
 	memcpy(rest, at, len);
 	end = catalog_plain_end(rest, plain);

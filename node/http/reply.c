@@ -10,6 +10,7 @@
 #include "catalog/json.h"
 
 #define NODE_HTTP_REPLY_NAME_BYTES 230 /* of a proposed file's name, with the NUL */
+#define JSON_BYTES                 16384 /* that most answers fit into, and are then not moved as they grow */
 
 static bool is_plain(unsigned char c)
 {
@@ -84,6 +85,8 @@ int node_http_reply_json(struct node_http_reply *reply, struct catalog_value *va
 	int r = value != NULL ? 0 : -ENOMEM;
 
 	reply->body.len = 0;
+	if (r == 0)
+		r = catalog_buffer_reserve(&reply->body, JSON_BYTES);
 	if (r == 0)
 		r = catalog_json_write(value, CATALOG_JSON_COMPACT, &reply->body);
 	if (r == 0)
