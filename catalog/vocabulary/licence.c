@@ -13,6 +13,7 @@
 
 #include "catalog/url.h"
 #include "catalog/vocabulary/commons.h"
+#include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/untold.h"
 
 #define TEXT_MAX    200 /* a longer text is more than a name */
@@ -401,20 +402,26 @@ int catalog_licence_read(const char *text, size_t len, struct catalog_licence *r
 	return catalog_untold_is(text, len) ? -ENODATA : -ENOENT;
 }
 
+static void get_to_know(const char *text, size_t len, struct catalog_licence_known *ret_known)
+{
+	ret_known->found = catalog_licence_text_read(text, len, &ret_known->licence);
+	if (ret_known->found != 0)
+		ret_known->licence = (struct catalog_licence){.terms = CATALOG_LICENCES_ASK};
+	if (ret_known->found == -ENOENT) /* else it stays "ask" */
+		(void)catalog_permission_read(text, len, &ret_known->licence.terms);
+}
+
 int catalog_licence_recall(struct catalog_licence_memory *memory, const char *text, size_t len,
 			   struct catalog_licence *ret_licence)
 {
-	struct catalog_licence_known *known;
+	struct catalog_licence_known unkept, *known;
 	size_t number = CATALOG_RECENT_COUNT;
 	bool is_known = memory != NULL && catalog_recent_find(&memory->recent, text, len, &number);
 
-	if (number == CATALOG_RECENT_COUNT)
-		return catalog_licence_text_read(text, len, ret_licence);
-	known = &memory->known[number];
+	known = number == CATALOG_RECENT_COUNT ? &unkept : &memory->known[number];
 	if (!is_known)
-		known->found = catalog_licence_text_read(text, len, &known->licence);
-	if (known->found == 0)
-		*ret_licence = known->licence;
+		get_to_know(text, len, known);
+	*ret_licence = known->licence;
 	return known->found;
 }
 

@@ -51,11 +51,8 @@ static bool state(struct catalog_licence_memory *memory, const char *text,
 	int r = text == NULL ? -ENODATA
 			     : catalog_licence_recall(memory, text, strlen(text), &stated->licence);
 
-	if (r != 0) {
+	if (text == NULL)
 		stated->licence = (struct catalog_licence){.terms = CATALOG_LICENCES_ASK};
-		if (r == -ENOENT) /* else it stays "ask" */
-			(void)catalog_permission_read(text, strlen(text), &stated->licence.terms);
-	}
 	stated->text = r != -ENODATA ? text : NULL;
 	return stated->text != NULL;
 }

@@ -417,9 +417,26 @@ static void test_what_is_recalled_is_what_was_read(void **state)
 		assert_int_equal(catalog_licence_recall(&memory, own, strlen(own), &recalled), r);
 		assert_string_equal(recalled.address, read.address);
 		assert_string_equal(recalled.name, read.name);
-		assert_int_equal(recalled.terms, read.terms);
+		assert_int_equal(recalled.terms, r == 0 ? read.terms : CATALOG_LICENCES_ASK);
 		assert_int_equal(catalog_licence_recall(&memory, text, sizeof text, &recalled),
 				 -ENOENT);
+	}
+}
+
+static void test_what_a_text_permits_in_its_own_words_is_recalled_too(void **state)
+{
+	static const char text[] = "Free to use for non-commercial purposes";
+	static struct catalog_licence_memory memory;
+
+	(void)state;
+	for (size_t i = 0; i < 3; i++) {
+		struct catalog_licence recalled;
+
+		assert_int_equal(catalog_licence_recall(i == 0 ? NULL : &memory, text, strlen(text),
+							&recalled),
+				 -ENOENT);
+		assert_int_equal(recalled.terms, CATALOG_LICENCES_NO_COMMERCE);
+		assert_string_equal(recalled.name, "");
 	}
 }
 
@@ -455,6 +472,7 @@ TEST_MAIN("licence", cmocka_unit_test(test_one_licence_has_one_address_however_i
 	  cmocka_unit_test(test_each_licence_has_its_ids_and_terms),
 	  cmocka_unit_test(test_each_name_in_the_table_means_its_own_row),
 	  cmocka_unit_test(test_a_sentence_may_put_all_under_one_licence),
+	  cmocka_unit_test(test_what_a_text_permits_in_its_own_words_is_recalled_too),
 	  cmocka_unit_test(test_a_link_is_the_licence_that_it_names),
 	  cmocka_unit_test(test_own_words_permit_only_what_they_plainly_say),
 	  cmocka_unit_test(test_what_is_recalled_is_what_was_read))
