@@ -15,6 +15,8 @@
 
 #define ID_BYTES 4
 #define LEVEL    3 /* what it costs is told in docs/architecture.md */
+#define LINE_BYTES  64 /* that a processor fetches at once */
+#define FETCHED_MAX 2048
 #define IDLE_MAX 8 /* contexts of each kind kept for the next caller */
 
 enum use {
@@ -354,6 +356,9 @@ int catalog_codec_unpack(const struct catalog_codec *codec, struct catalog_span 
 
 	if (packed.len < ID_BYTES)
 		return -EBADMSG;
+	/* zstd reads from several places at once, and backwards: no processor foresees that. */
+	for (size_t at = 0; at < packed.len && at < FETCHED_MAX; at += LINE_BYTES)
+		__builtin_prefetch(packed.bytes + at);
 	ddict = find(codec, read_id(packed.bytes));
 	return ddict == NULL ? -ENOENT
 			     : expand(codec->pool, ddict, frame_of(packed), bytes_max, buffer);

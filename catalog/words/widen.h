@@ -23,8 +23,8 @@ struct catalog_words_widen {
 	struct catalog_words_question question;                       /* .only is the caller's */
 	struct catalog_span typed[CATALOG_WORDS_TRANSLATE_WORDS_MAX]; /* its words, of the query */
 	bool is_damaged; /* the table, so that nothing was added */
-	struct catalog_words_meant meant[CATALOG_WORDS_TRANSLATE_MAX];
 	size_t count;
+	struct catalog_words_meant meant[CATALOG_WORDS_TRANSLATE_MAX];
 };
 
 /* Returns 0, -ENODATA if there is nothing to add and only translations were asked for, -ENOMEM,

@@ -1,6 +1,7 @@
 #include "node/answer/others.h"
 
 #include <errno.h>
+#include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -48,7 +49,7 @@ int node_others_new(const struct node_control_options *options, const struct cat
 		    struct catalog_query *query, struct node_others **ret_others,
 		    struct node_error *ret_error)
 {
-	struct node_others *others = calloc(1, sizeof *others);
+	struct node_others *others = malloc(sizeof *others);
 	const char *lang = catalog_value_text(catalog_value_get(request, "lang"));
 	const char *language = query->values[CATALOG_INDEX_FACET_LANGUAGE];
 	bool only = false, first;
@@ -57,6 +58,7 @@ int node_others_new(const struct node_control_options *options, const struct cat
 
 	if (others == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	memset(others, 0, offsetof(struct node_others, widen.meant));
 	r = read_request(request, others, &only, ret_error);
 	if (r != 0) {
 		free(others);
@@ -78,6 +80,7 @@ int node_others_new(const struct node_control_options *options, const struct cat
 		others->left_out = r == -ENOENT ? NULL : DAMAGED;
 		return 0;
 	}
+	memset(others->widen.meant, 0, sizeof others->widen.meant);
 	others->widen.table = others->table;
 	others->widen.given = lang != NULL ? lang : "";
 	if (only) {

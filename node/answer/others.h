@@ -25,11 +25,12 @@
 struct node_others {
 	struct catalog_words_lender *lender;
 	struct catalog_words_table *table; /* borrowed; NULL: there is none */
-	struct catalog_words_widen widen;
-	struct catalog_query query; /* the second one */
-	bool is_wanted;             /* after the first */
-	const char *meant;          /* what was translated instead of the question; or NULL */
-	const char *left_out;       /* why there is none, a sentence; NULL: nothing to say */
+	struct catalog_query query;        /* the second one */
+	bool is_wanted;                    /* after the first */
+	const char *meant;    /* what was translated instead of the question; or NULL */
+	const char *left_out; /* why there is none, a sentence; NULL: nothing to say */
+	struct catalog_words_widen
+		widen; /* last: its translations are cleared if there is a table */
 };
 
 /* Read what a request says of it, and widen the query where that is the answer.  The options, the

@@ -160,6 +160,17 @@ static int find_stem(struct catalog_index_text *text, size_t language, struct ca
 	return r;
 }
 
+/* Have the known stems of a word in all languages fetched together. */
+static void expect_stems(struct catalog_index_text *text, struct catalog_span bytes)
+{
+	struct catalog_index_known_key key;
+
+	for (uint32_t left = catalog_index_known_write(bytes, &key) ? text->set : 0; left != 0;
+	     left &= left - 1)
+		(void)catalog_index_known_expect(text->known, (uint8_t)(1 + __builtin_ctz(left)),
+						 &key);
+}
+
 /* Fold a word as it was written, and find its stems in all languages of the set.  Its length is 0
  * if there is nothing of it. */
 static int make_forms(struct catalog_index_text *text, struct catalog_span bytes, bool ascii)
@@ -190,6 +201,8 @@ static int make_forms(struct catalog_index_text *text, struct catalog_span bytes
 		count = catalog_index_letter_type(text->folded, count, text->spare, UNITS_MAX);
 		forms->len = to_utf8(text->folded, count, forms->word, sizeof forms->word);
 	}
+	if (text->only == SEVERAL)
+		expect_stems(text, bytes);
 	for (uint32_t left = forms->len > 0 ? text->set : 0; left != 0; left &= left - 1) {
 		size_t language = (size_t)__builtin_ctz(left);
 		int r = find_stem(text, language, bytes, span_of(written, len),
