@@ -31,6 +31,7 @@
 #include "node/answer/search.h"
 #include "node/answer/show.h"
 #include "node/answer/status.h"
+#include "node/answer/written.h"
 #include "node/answer/trust.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
@@ -73,10 +74,12 @@ int node_control_new(const struct node_control_options *options, struct node_con
 		return -ENOMEM;
 	control->options = *options;
 	control->options.lender = NULL;
-	r = options->words == NULL
-		    ? 0
-		    : catalog_words_lender_new(options->words, &control->options.lender);
+	control->options.written = NULL;
+	r = node_written_new(&control->options.written);
+	if (r == 0 && options->words != NULL)
+		r = catalog_words_lender_new(options->words, &control->options.lender);
 	if (r != 0) {
+		node_written_free(control->options.written);
 		free(control);
 		return r;
 	}
@@ -94,7 +97,13 @@ void node_control_free(struct node_control *control)
 	assert(control->publishing == NULL);
 	note_own_log(control); /* others may have given it back to us */
 	catalog_words_lender_free(control->options.lender);
+	node_written_free(control->options.written);
 	free(control);
+}
+
+struct node_written *node_control_written(const struct node_control *control)
+{
+	return control->options.written;
 }
 
 int node_control_session_new(struct node_control *control, struct node_session **ret_session)

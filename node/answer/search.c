@@ -8,12 +8,14 @@
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/listing.h"
 #include "catalog/log/log.h"
+#include "catalog/vocabulary/concept.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/evidence.h"
 #include "node/fields.h"
 #include "node/answer/others.h"
 #include "node/answer/search_query.h"
+#include "node/answer/written.h"
 #include "node/snippet.h"
 
 #define HIT_FIELDS 24 /* that most hits have at most, and their bytes */
@@ -153,7 +155,24 @@ int node_search_failed(struct node_error *error, int r, const char *why)
 
 /* --- facets ------------------------------------------------------------------------------- */
 
-static struct catalog_value *facet_values(const struct catalog_facet *facet, const char *name)
+/* What people call a publisher or a licence, of which the index has small letters or an address. */
+static void add_label(const struct search *search, int facet, const char *value,
+		      struct node_fields *fields)
+{
+	char label[NODE_WRITTEN_BYTES];
+
+	_Static_assert(CATALOG_CONCEPT_NAME_BYTES <= sizeof label, "either fits");
+	if ((facet == CATALOG_INDEX_FACET_LICENCE && catalog_concept_name(value, label) == 0) ||
+	    (facet == CATALOG_INDEX_FACET_PUBLISHER &&
+	     node_written_find(search->options->written, search->txn, CATALOG_INDEX_FACET_PUBLISHER,
+			       value, label)))
+		node_fields_text(fields, "label", label);
+}
+
+/* Values, each under name, with their counts; those of a search also with the labels of facet
+ * which. */
+static struct catalog_value *facet_values(const struct search *search, int which,
+					  const struct catalog_facet *facet, const char *name)
 {
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -ENOMEM : 0;
@@ -164,6 +183,8 @@ static struct catalog_value *facet_values(const struct catalog_facet *facet, con
 		node_fields_init(&fields);
 		node_fields_text(&fields, name, facet->values[i].value);
 		node_fields_count(&fields, "count", facet->values[i].count);
+		if (search != NULL)
+			add_label(search, which, facet->values[i].value, &fields);
 		r = node_fields_append(&fields, list);
 	}
 	if (r == 0)
@@ -202,9 +223,10 @@ static struct catalog_value *facet_totals(const struct catalog_query *query,
 }
 
 /* The facets that were asked for; policies only as what they answer. */
-static void add_facets(const struct catalog_query *query, const struct catalog_found *found,
+static void add_facets(const struct search *search, const struct catalog_found *found,
 		       struct node_fields *to)
 {
+	const struct catalog_query *query = search->query;
 	struct catalog_value *facets = catalog_value_new_map();
 	int r = facets == NULL ? -ENOMEM : 0;
 
@@ -212,7 +234,7 @@ static void add_facets(const struct catalog_query *query, const struct catalog_f
 		if ((query->facets >> f & 1) != 0 && f != CATALOG_INDEX_FACET_POLICY)
 			r = catalog_value_set(facets,
 					      catalog_index_facet_name((enum catalog_index_facet)f),
-					      facet_values(&found->facets[f], "value"));
+					      facet_values(search, f, &found->facets[f], "value"));
 	if (r == 0 && query->usage != NULL)
 		r = catalog_value_set(facets, "usage", usage_counts(found));
 	if (r != 0) {
@@ -323,7 +345,7 @@ int node_search_answer(const struct node_control_options *options,
 		list = NULL; /* taken */
 		add_remarks(&found, unindexed, &fields);
 		if (asked.query.facets != 0)
-			add_facets(&asked.query, &found, &fields);
+			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)
 			node_others_searched(others, &fields);
 		else
@@ -359,7 +381,7 @@ int node_search_suggest(const struct node_control_options *options,
 	catalog_store_end(txn);
 	if (r == 0) {
 		node_fields_init(&fields);
-		node_fields_value(&fields, "words", facet_values(&words, "word"));
+		node_fields_value(&fields, "words", facet_values(NULL, 0, &words, "word"));
 		r = node_fields_close(&fields, ret_answer);
 	}
 	catalog_index_suggest_close(&words);

@@ -17,7 +17,6 @@
 
 #include <microhttpd.h>
 
-#include "node/answer/written.h"
 #include "node/http/ckan/ckan.h"
 #include "node/http/changed.h"
 #include "node/http/check.h"
@@ -43,7 +42,6 @@ struct node_http {
 	struct node_http_changed *changed;
 	struct node_http_whole *whole;
 	struct node_ckan *ckan;
-	struct node_written *written;
 	struct node_http_events *events;
 	struct node_http_writes *writes; /* NULL: nothing is written */
 	struct node_http_send send;
@@ -165,7 +163,7 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 		.log = http->options.log,
 		.changed = http->changed,
 		.ckan = http->ckan,
-		.written = http->written,
+		.written = node_control_written(http->options.control),
 		.events = http->events,
 		.event = node_http_send_header(exchange->connection, "Last-Event-ID"),
 		.member = http->options.member,
@@ -548,8 +546,6 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 	if (r == 0)
 		r = node_ckan_new(options->store, options->charter, &http->ckan);
 	if (r == 0)
-		r = node_written_new(&http->written);
-	if (r == 0)
 		r = node_http_events_new(&http->events);
 	if (r == 0)
 		r = open_writes(http);
@@ -586,7 +582,6 @@ void node_http_close(struct node_http *http)
 	node_http_watch_free(http->watch);
 	node_http_changed_free(http->changed);
 	node_ckan_free(http->ckan);
-	node_written_free(http->written);
 	free(http);
 }
 

@@ -16,6 +16,24 @@ static void publish_described(const char *id, const char *listing)
 	assert_int_equal(try("{'op':'publish-end'}"), 0);
 }
 
+static void test_publishers_and_licences_are_counted_under_their_names(void **state)
+{
+	struct catalog_value *answer;
+
+	(void)state;
+	publish_described("tides",
+			  "{'title':{'en':'Tides'},'publisher':{'name':{'en':'NOAA Océan'}},"
+			  "'license':'https://creativecommons.org/licenses/by/4.0/'}");
+	answer = ask("{'op':'search','text':'tides','facets':'publisher,licence'}");
+	assert_string_equal(scratch_text(answer, "facets/publisher/0/value"), "noaa ocean");
+	assert_string_equal(scratch_text(answer, "facets/publisher/0/label"), "NOAA Océan");
+	assert_string_equal(scratch_text(answer, "facets/licence/0/label"), "CC BY 4.0");
+	catalog_value_free(answer);
+	answer = ask("{'op':'search','publisher':'NOAA Océan','licence':'CC BY 4.0'}");
+	assert_int_equal(scratch_int(answer, "total"), 1);
+	catalog_value_free(answer);
+}
+
 static void test_hits_come_in_the_language_asked(void **state)
 {
 	struct catalog_value *answer;
@@ -189,5 +207,6 @@ static void test_a_reader_is_through_before_the_writer_is(void **state)
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 TEST_MAIN("node/search", TEST(test_hits_come_in_the_language_asked), TEST(test_filters_and_pages),
+	  TEST(test_publishers_and_licences_are_counted_under_their_names),
 	  TEST(test_readers_do_not_wait_for_the_writer),
 	  TEST(test_a_reader_is_through_before_the_writer_is))

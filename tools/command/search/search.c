@@ -209,13 +209,18 @@ static void show_help(const struct tools_terminal *t, const struct catalog_value
 		tools_terminal_print(t, "Not everything could be looked at: there may be more.\n");
 }
 
+/* label is the node's; NULL: it gave none. */
 static void show_value(const struct tools_terminal *t, const char *facet, const char *value,
-		       const char *count)
+		       const char *label, const char *count)
 {
-	const char *label = strcmp(facet, "theme") == 0 ? catalog_theme_label(value)
-			    : strcmp(facet, "use") == 0 ? catalog_use_told_label(value)
-							: NULL;
-
+	if (strcmp(facet, "theme") == 0) {
+		label = catalog_theme_label(value);
+	} else if (strcmp(facet, "use") == 0) {
+		label = catalog_use_told_label(value);
+	} else if (strcmp(facet, "publisher") == 0 && label != NULL) {
+		value = label; /* --publisher takes either */
+		label = NULL;
+	}
 	tools_terminal_print(t, "%12s  ", count);
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, value);
 	if (label != NULL) {
@@ -252,7 +257,7 @@ static void show_facets(const struct tools_terminal *t, const struct catalog_val
 						  : catalog_value_get_count(values, name),
 					   count);
 			show_value(t, facet, listed ? catalog_value_get_text(value, "value") : name,
-				   count);
+				   catalog_value_text(catalog_value_get(value, "label")), count);
 		}
 	}
 }
