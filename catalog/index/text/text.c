@@ -165,8 +165,7 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 	while (next < ret_comings + most && catalog_index_run_next(bytes, &place, &next->run)) {
 		struct catalog_span word = next->run.bytes;
 
-		if (letters != UINT32_MAX && !next->run.dense && !next->run.hangul &&
-		    word.bytes[0] > '9' && word.bytes[0] < 0x80 &&
+		if (letters != UINT32_MAX && next->run.ascii && word.bytes[0] > '9' &&
 		    (letters >> ((word.bytes[0] | 0x20) - 'a') & 1) == 0)
 			continue;
 		next->likely = NULL;

@@ -50,7 +50,7 @@ typedef int (*catalog_index_text_each)(void *arg, enum catalog_index_text_form f
 int catalog_index_text_words(struct catalog_index_text *text, struct catalog_span bytes,
 			     uint32_t languages, catalog_index_text_each each, void *arg);
 
-/* The same for who looks for some words: those that begin with other letters of ASCII are passed
+/* The same for who looks for some words: those in ASCII that begin with other letters are passed
  * over.  letters has a bit for each, from a on. */
 int catalog_index_text_some_words(struct catalog_index_text *text, struct catalog_span bytes,
 				  uint32_t languages, uint32_t letters,
