@@ -13,7 +13,7 @@
 #include "catalog/vocabulary/use.h"
 #include "catalog/value.h"
 
-#define CATALOG_INDEX_VERSION         17 /* of the bytes in the store: see docs/formats.md */
+#define CATALOG_INDEX_VERSION         18 /* of the bytes in the store: see docs/formats.md */
 #define CATALOG_INDEX_QUERY_WORDS_MAX 32
 #define CATALOG_INDEX_HITS_MAX        1000  /* of one answer */
 #define CATALOG_INDEX_WINDOW_MAX      10000 /* offset + limit */
