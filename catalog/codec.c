@@ -15,9 +15,10 @@
 
 #define ID_BYTES 4
 #define LEVEL    3 /* what it costs is told in docs/architecture.md */
-#define LINE_BYTES  64 /* that a processor fetches at once */
-#define FETCHED_MAX 2048
 #define IDLE_MAX 8 /* contexts of each kind kept for the next caller */
+
+#define LINE_BYTES  64   /* that a processor fetches at once */
+#define FETCHED_MAX 2048 /* bytes of a frame that are fetched ahead */
 
 enum use {
 	USE_PACK,    /* set up for this build's dictionary */

@@ -70,8 +70,8 @@ static inline size_t catalog_plain_end(const uint8_t *bytes, const struct catalo
 	return catalog_plain_end_of(catalog_plain_load(bytes), plain);
 }
 
-/* Sixteen bytes that are all of bytes[0..len), some of them twice, and letters a; len is 1 to 16.
- */
+/* Load 1 to 16 bytes without reading past them.  The other places are filled with the same bytes
+ * again or with the letter a, so this tells whether a byte is there, but not where. */
 static inline catalog_plain_sixteen catalog_plain_load_few(const uint8_t *bytes, size_t len)
 {
 	typedef uint64_t halves __attribute__((vector_size(CATALOG_PLAIN_BYTES)));

@@ -83,9 +83,9 @@ int catalog_value_set(struct catalog_value *map, const char *key, struct catalog
 int catalog_value_set_lasting(struct catalog_value *map, const char *key,
 			      struct catalog_value *child);
 
-/* A map with room for so many members, and for so many bytes of the scalars that the functions
- * below put into it, 32 KB in all: up to that it is one allocation, and beyond it grows like any
- * other.  The caller owns it; NULL when out of memory. */
+/* A map that is one allocation while it has at most so many members, and the scalars that the
+ * functions below put into it take at most so many bytes; beyond that it grows like any other.  Ask
+ * for one member at least, and 32 KB at most.  The caller owns it; NULL when out of memory. */
 struct catalog_value *catalog_value_new_map_with_room(size_t members, size_t bytes);
 
 /* As catalog_value_set_lasting() of a new string, int or null. */

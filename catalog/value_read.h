@@ -11,15 +11,15 @@
 int catalog_value_read(struct catalog_span bytes, unsigned depth_max, struct catalog_buffer *room,
 		       const struct catalog_value **ret_value);
 
-/* A key that nobody will ask a map for; several stand in byte order, and end with a key that is
- * NULL.  Of a list they are said of each map in it. */
+/* A key of a map that the caller does not need.  An array of them is in byte order and ends with a
+ * NULL key.  For a list it applies to each map in the list. */
 struct catalog_value_unread {
 	const char *key;
 	const struct catalog_value_unread *within; /* only these of its child; NULL: all of it */
 };
 
-/* The same of a value that was checked before, without what is unread: that is passed over, and
- * need be no more than msgpack. */
+/* The same, but leave out what is unread.  That part is only checked to be msgpack, so use this for
+ * values that were read whole before. */
 int catalog_value_read_part(struct catalog_span bytes, unsigned depth_max,
 			    const struct catalog_value_unread *unread, struct catalog_buffer *room,
 			    const struct catalog_value **ret_value);

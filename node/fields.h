@@ -18,7 +18,7 @@ struct node_fields {
 
 /* Begin an empty map; node_fields_close() ends it. */
 void node_fields_init(struct node_fields *fields);
-/* The same of a large one, of which there are many: about so many fields, and bytes of them. */
+/* The same for a larger map, which will have about count fields with so many bytes in all. */
 void node_fields_init_for(struct node_fields *fields, size_t count, size_t bytes);
 
 /* Keys are not copied: they are string constants, but for node_fields_named()'s. */

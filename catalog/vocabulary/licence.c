@@ -402,7 +402,8 @@ int catalog_licence_read(const char *text, size_t len, struct catalog_licence *r
 	return catalog_untold_is(text, len) ? -ENODATA : -ENOENT;
 }
 
-static void get_to_know(const char *text, size_t len, struct catalog_licence_known *ret_known)
+static void read_name_or_terms(const char *text, size_t len,
+			       struct catalog_licence_known *ret_known)
 {
 	ret_known->found = catalog_licence_text_read(text, len, &ret_known->licence);
 	if (ret_known->found != 0)
@@ -420,7 +421,7 @@ int catalog_licence_recall(struct catalog_licence_memory *memory, const char *te
 
 	known = number == CATALOG_RECENT_COUNT ? &unkept : &memory->known[number];
 	if (!is_known)
-		get_to_know(text, len, known);
+		read_name_or_terms(text, len, known);
 	*ret_licence = known->licence;
 	return known->found;
 }

@@ -45,9 +45,9 @@ struct catalog_licence_memory {
 	} known[CATALOG_RECENT_COUNT];
 };
 
-/* As catalog_licence_text_read(), which is dear, for who reads many; memory may be NULL.  Of a text
- * that names none, *ret_licence has only terms: what its words permit
- * (catalog/vocabulary/permission.h), or "ask". */
+/* As catalog_licence_text_read(), which is dear, for who reads many; memory may be NULL.  But
+ * *ret_licence is written for a text that names no licence, too: it then has only terms, those that
+ * the words permit (catalog/vocabulary/permission.h) or "ask". */
 int catalog_licence_recall(struct catalog_licence_memory *memory, const char *text, size_t len,
 			   struct catalog_licence *ret_licence);
 

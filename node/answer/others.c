@@ -13,6 +13,10 @@
 	"the table of translations is damaged; make it anew with `fedcat dictionary add`, or "     \
 	"delete it"
 
+_Static_assert(sizeof(struct node_others) == offsetof(struct node_others, widen.meant) +
+						     sizeof((struct node_others){0}.widen.meant),
+	       "the translations come last, and are cleared only where there is a table");
+
 static int read_request(const struct catalog_value *request, struct node_others *others,
 			bool *ret_only, struct node_error *error)
 {

@@ -29,8 +29,7 @@ struct node_others {
 	bool is_wanted;                    /* after the first */
 	const char *meant;    /* what was translated instead of the question; or NULL */
 	const char *left_out; /* why there is none, a sentence; NULL: nothing to say */
-	struct catalog_words_widen
-		widen; /* last: its translations are cleared if there is a table */
+	struct catalog_words_widen widen;
 };
 
 /* Read what a request says of it, and widen the query where that is the answer.  The options, the

@@ -18,7 +18,7 @@
 #include "node/answer/written.h"
 #include "node/snippet.h"
 
-#define HIT_FIELDS 24 /* that most hits have at most, and their bytes */
+#define HIT_FIELDS 24 /* enough for most hits */
 #define HIT_BYTES  1280
 
 struct search {
