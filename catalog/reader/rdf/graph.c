@@ -12,6 +12,7 @@
 
 #include "catalog/among.h"
 #include "catalog/iri.h"
+#include "catalog/reader/rdf/spooled.h"
 #include "catalog/reader/rdf/targets.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/spool/queue.h"
@@ -26,20 +27,6 @@
 #define NEXT_PAGE      "http://www.w3.org/ns/hydra/core#nextPage"
 #define TOTAL          "http://www.w3.org/ns/hydra/core#totalItems"
 #define SERVICE        "urn:fedcat:service"
-
-enum kind { KIND_REFERENCE, KIND_PLAIN, KIND_LANGUAGE, KIND_TYPED };
-
-/* What precedes the three texts of a spooled statement. */
-struct head {
-	uint64_t line, number;
-	enum kind kind;
-};
-
-/* A spooled statement; texts borrowed. */
-struct statement {
-	struct head head;
-	const char *predicate, *object, *qualifier;
-};
 
 struct catalog_reader_graph {
 	struct catalog_reader_spool *spool;
@@ -155,18 +142,19 @@ static const char *write_tag(const char *tag, char room[TAG_BYTES_MAX + 1])
 static int add(struct catalog_reader_graph *graph, const struct catalog_reader_statement *s)
 {
 	char tag[TAG_BYTES_MAX + 1];
-	struct head head = {.line = s->line, .number = graph->count, .kind = KIND_REFERENCE};
+	struct catalog_reader_spooled_head head = {
+		.line = s->line, .number = graph->count, .kind = CATALOG_READER_SPOOLED_REFERENCE};
 	const char *qualifier = "";
 	int r;
 
 	if (s->is_literal && s->language != NULL && s->language[0] != '\0') {
-		head.kind = KIND_LANGUAGE;
+		head.kind = CATALOG_READER_SPOOLED_LANGUAGE;
 		qualifier = write_tag(s->language, tag);
 	} else if (s->is_literal && s->datatype != NULL && strcmp(s->datatype, XSD_STRING) != 0) {
-		head.kind = KIND_TYPED;
+		head.kind = CATALOG_READER_SPOOLED_TYPED;
 		qualifier = s->datatype;
 	} else if (s->is_literal) {
-		head.kind = KIND_PLAIN;
+		head.kind = CATALOG_READER_SPOOLED_PLAIN;
 	}
 	r = s->is_literal ? 0 : says_dataset(graph, s->predicate, s->object);
 	if (r == 1)
@@ -174,13 +162,9 @@ static int add(struct catalog_reader_graph *graph, const struct catalog_reader_s
 	if (r < 0)
 		return r;
 	graph->value.len = 0;
-	r = catalog_buffer_append(&graph->value, &head, sizeof head);
-	if (r == 0)
-		r = catalog_buffer_append(&graph->value, s->predicate, strlen(s->predicate) + 1);
-	if (r == 0)
-		r = catalog_buffer_append(&graph->value, s->object, strlen(s->object) + 1);
-	if (r == 0)
-		r = catalog_buffer_append(&graph->value, qualifier, strlen(qualifier) + 1);
+	r = catalog_reader_spooled_pack(
+		&(struct catalog_reader_spooled){head, s->predicate, s->object, qualifier},
+		&graph->value);
 	if (r == 0)
 		r = catalog_reader_spool_add(graph->spool, span_of(s->subject),
 					     catalog_buffer_span(&graph->value));
@@ -242,19 +226,6 @@ int catalog_reader_graph_finish(struct catalog_reader_graph *graph)
 }
 
 /* --- nodes -------------------------------------------------------------------------- */
-
-/* Read a statement out of bytes that graph_add made. */
-static size_t unpack(const uint8_t *bytes, struct statement *ret_statement)
-{
-	const char *text = (const char *)bytes + sizeof ret_statement->head;
-
-	memcpy(&ret_statement->head, bytes, sizeof ret_statement->head);
-	ret_statement->predicate = text;
-	ret_statement->object = text + strlen(text) + 1;
-	ret_statement->qualifier = ret_statement->object + strlen(ret_statement->object) + 1;
-	return (size_t)(ret_statement->qualifier + strlen(ret_statement->qualifier) + 1 -
-			(const char *)bytes);
-}
 
 /* Read all that is said of subject.  Returns 0, -ENOENT if nothing is, -E2BIG, -EIO, -ENOMEM. */
 static int load(struct catalog_reader_graph *graph, const char *subject,
@@ -321,14 +292,14 @@ static struct catalog_value *new_pair(const char *a, const char *a_text, const c
 	return map;
 }
 
-static int make_literal(const struct statement *s, struct catalog_value **ret_value)
+static int make_literal(const struct catalog_reader_spooled *s, struct catalog_value **ret_value)
 {
 	struct catalog_buffer name = {0};
 	int r = 0;
 
-	if (s->head.kind == KIND_PLAIN) {
+	if (s->head.kind == CATALOG_READER_SPOOLED_PLAIN) {
 		*ret_value = catalog_value_new_string(s->object);
-	} else if (s->head.kind == KIND_LANGUAGE) {
+	} else if (s->head.kind == CATALOG_READER_SPOOLED_LANGUAGE) {
 		*ret_value = new_pair("@value", s->object, "@language", s->qualifier);
 	} else {
 		r = catalog_iri_compact(s->qualifier, &name);
@@ -347,10 +318,10 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 
 /* The first object of a property among statements; NULL if there is none. */
 static const char *find_object(const struct catalog_buffer *statements, const char *predicate,
-			       struct statement *ret_statement)
+			       struct catalog_reader_spooled *ret_statement)
 {
 	for (size_t at = 0; at < statements->len;) {
-		at += unpack(statements->bytes + at, ret_statement);
+		at += catalog_reader_spooled_unpack(statements->bytes + at, ret_statement);
 		if (strcmp(ret_statement->predicate, predicate) == 0)
 			return ret_statement->object;
 	}
@@ -366,14 +337,14 @@ static int make_list(struct catalog_reader_graph *graph, size_t depth,
 	int r = list == NULL || map == NULL ? -ENOMEM : 0;
 
 	while (r == 0) {
-		struct statement first, rest;
+		struct catalog_reader_spooled first, rest;
 		struct catalog_value *child = NULL;
 
 		if (++count > LIST_COUNT_MAX)
 			r = -E2BIG;
 		else if (find_object(statements, RDF "first", &first) == NULL)
 			break;
-		else if (first.head.kind == KIND_REFERENCE)
+		else if (first.head.kind == CATALOG_READER_SPOOLED_REFERENCE)
 			r = make_object(graph, first.object, depth + 1, &child);
 		else
 			r = make_literal(&first, &child);
@@ -410,12 +381,12 @@ static int make_list(struct catalog_reader_graph *graph, size_t depth,
 static int is_own(const struct catalog_buffer *statements, size_t depth, bool *ret_own)
 {
 	struct catalog_buffer name = {0};
-	struct statement s;
+	struct catalog_reader_spooled s;
 	int r = 0;
 
 	*ret_own = false;
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += unpack(statements->bytes + at, &s);
+		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
 		if (!is_type(s.predicate))
 			continue;
 		name.len = 0;
@@ -444,7 +415,7 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 	if (r == 0)
 		r = is_own(&statements, depth, &own);
 	if (r == 0 && !own) {
-		struct statement first;
+		struct catalog_reader_spooled first;
 
 		if (++graph->nodes > CATALOG_READER_GRAPH_NODES_MAX)
 			r = -E2BIG;
@@ -463,14 +434,14 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 	return r;
 }
 
-static int add_statement(struct catalog_reader_graph *graph, const struct statement *s,
+static int add_statement(struct catalog_reader_graph *graph, const struct catalog_reader_spooled *s,
 			 size_t depth, struct catalog_value *node)
 {
 	struct catalog_buffer name = {0}, type = {0};
 	struct catalog_value *child = NULL;
 	int r;
 
-	if (is_type(s->predicate) && s->head.kind == KIND_REFERENCE) {
+	if (is_type(s->predicate) && s->head.kind == CATALOG_READER_SPOOLED_REFERENCE) {
 		r = catalog_iri_compact(s->object, &type);
 		if (r == 0)
 			r = add_value(node, "@type", true,
@@ -486,7 +457,7 @@ static int add_statement(struct catalog_reader_graph *graph, const struct statem
 	if (r != 0)
 		return r < 0 ? r : 0;
 	r = catalog_iri_compact(s->predicate, &name);
-	if (r == 0 && s->head.kind == KIND_REFERENCE)
+	if (r == 0 && s->head.kind == CATALOG_READER_SPOOLED_REFERENCE)
 		r = make_object(graph, s->object, depth + 1, &child);
 	else if (r == 0)
 		r = make_literal(s, &child);
@@ -499,8 +470,8 @@ static int add_statement(struct catalog_reader_graph *graph, const struct statem
 /* Give a dataset the policies whose target it is. */
 static int add_policies(struct catalog_reader_graph *graph, struct catalog_value *node)
 {
-	struct statement s = {.head.kind = KIND_REFERENCE,
-			      .predicate = CATALOG_READER_TARGETS_HAS_POLICY};
+	struct catalog_reader_spooled s = {.head.kind = CATALOG_READER_SPOOLED_REFERENCE,
+					   .predicate = CATALOG_READER_TARGETS_HAS_POLICY};
 	int r = catalog_reader_targets_find(&graph->targets, graph->spool, graph->path[0]);
 
 	while (r == 0 && (s.object = catalog_reader_targets_next(&graph->targets)) != NULL)
@@ -513,7 +484,7 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 		     struct catalog_buffer *statements, struct catalog_value **ret_node)
 {
 	struct catalog_value *node = catalog_value_new_map();
-	struct statement s;
+	struct catalog_reader_spooled s;
 	int r = node == NULL ? -ENOMEM : 0;
 
 	assert(depth < CATALOG_READER_GRAPH_DEPTH_MAX);
@@ -521,7 +492,7 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 	if (r == 0 && strncmp(subject, "_:", 2) != 0)
 		r = catalog_value_set(node, "@id", catalog_value_new_string(subject));
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += unpack(statements->bytes + at, &s);
+		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
 		r = add_statement(graph, &s, depth, node);
 	}
 	if (r == 0 && depth == 0)
@@ -536,21 +507,21 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 
 /* The number and line of the first statement that says that this is a dataset. */
 static int first_said(struct catalog_reader_graph *graph, const struct catalog_buffer *statements,
-		      struct head *ret_head)
+		      struct catalog_reader_spooled_head *ret_head)
 {
-	struct statement s;
+	struct catalog_reader_spooled s;
 	int r = 0;
 
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += unpack(statements->bytes + at, &s);
-		if (s.head.kind == KIND_REFERENCE)
+		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
+		if (s.head.kind == CATALOG_READER_SPOOLED_REFERENCE)
 			r = says_dataset(graph, s.predicate, s.object);
 		if (r == 1)
 			*ret_head = s.head;
 		if (r != 0)
 			return r < 0 ? r : 0;
 	}
-	*ret_head = (struct head){0};
+	*ret_head = (struct catalog_reader_spooled_head){0};
 	return 0;
 }
 
@@ -561,7 +532,7 @@ int catalog_reader_graph_next(struct catalog_reader_graph *graph,
 	struct catalog_value *node = NULL;
 	const char *subject;
 	uint64_t number = 0;
-	struct head head = {0};
+	struct catalog_reader_spooled_head head = {0};
 	int r;
 
 	do {
