@@ -36,9 +36,10 @@ struct catalog_reader_graph {
 	uint64_t total; /* that the catalogue says it has */
 	bool has_next;	/* page */
 	struct catalog_buffer value;
+	struct catalog_reader_targets *targets;
 	/* Of the dataset in work. */
 	size_t nodes, bytes;
-	struct catalog_reader_targets targets;
+	struct catalog_reader_targets_view view;
 	const char *path[CATALOG_READER_GRAPH_DEPTH_MAX];
 };
 
@@ -73,6 +74,8 @@ int catalog_reader_graph_new(const char *temporary_dir, struct catalog_reader_gr
 	r = catalog_reader_spool_new(temporary_dir, &graph->spool);
 	if (r == 0)
 		r = catalog_reader_queue_new(temporary_dir, &graph->datasets);
+	if (r == 0)
+		r = catalog_reader_targets_new(graph->spool, temporary_dir, &graph->targets);
 	if (r < 0) {
 		catalog_reader_graph_free(graph);
 		return r;
@@ -88,7 +91,7 @@ void catalog_reader_graph_free(struct catalog_reader_graph *graph)
 	catalog_reader_queue_free(graph->datasets);
 	catalog_reader_spool_free(graph->spool);
 	catalog_buffer_close(&graph->value);
-	catalog_reader_targets_close(&graph->targets);
+	catalog_reader_targets_free(graph->targets);
 	free(graph);
 }
 
@@ -187,9 +190,15 @@ int catalog_reader_graph_add(struct catalog_reader_graph *graph,
 		graph->total = total > graph->total ? total : graph->total;
 	}
 	graph->has_next |= strcmp(s->predicate, NEXT) == 0 || strcmp(s->predicate, NEXT_PAGE) == 0;
-	r = add(graph, s);
-	if (r == 0 && !s->is_literal)
-		r = catalog_reader_targets_note(graph->spool, s->subject, s->predicate, s->object);
+	r = s->is_literal ? 0
+			  : catalog_reader_targets_note(graph->targets, s->subject, s->predicate,
+							s->object);
+	if (r == 1) {
+		graph->count++;
+		return 0;
+	}
+	if (r == 0)
+		r = add(graph, s);
 	if (r < 0 || s->is_literal || strcmp(s->predicate, SERVES) != 0)
 		return r;
 	inverse.subject = s->object;
@@ -222,7 +231,9 @@ int catalog_reader_graph_finish(struct catalog_reader_graph *graph)
 {
 	int r = catalog_reader_queue_finish(graph->datasets);
 
-	return r == 0 ? catalog_reader_spool_sort(graph->spool) : r;
+	if (r == 0)
+		r = catalog_reader_spool_sort(graph->spool);
+	return r == 0 ? catalog_reader_targets_finish(graph->targets) : r;
 }
 
 /* --- nodes -------------------------------------------------------------------------- */
@@ -234,17 +245,20 @@ static int load(struct catalog_reader_graph *graph, const char *subject,
 	struct catalog_span value;
 	int r = catalog_reader_spool_seek(graph->spool, span_of(subject));
 
-	while (r == 0) {
-		r = catalog_reader_spool_next(graph->spool, &value);
-		if (r == -ENOENT)
-			return 0;
-		if (r == 0 && graph->bytes + value.len > CATALOG_READER_RECORD_BYTES_MAX)
-			return -E2BIG;
-		if (r == 0)
-			r = catalog_buffer_append(statements, value.bytes, value.len);
-		graph->bytes += value.len;
-	}
-	return r;
+	assert(statements->len == 0);
+	while (r == 0 && (r = catalog_reader_spool_next(graph->spool, &value)) == 0)
+		r = graph->bytes + statements->len + value.len > CATALOG_READER_RECORD_BYTES_MAX
+			    ? -E2BIG
+			    : catalog_buffer_append(statements, value.bytes, value.len);
+	if (r == -ENOENT)
+		r = catalog_reader_targets_complete(graph->targets, &graph->view, subject,
+						    statements);
+	if (r < 0)
+		return r;
+	graph->bytes += statements->len;
+	if (graph->bytes > CATALOG_READER_RECORD_BYTES_MAX)
+		return -E2BIG;
+	return statements->len > 0 ? 0 : -ENOENT;
 }
 
 /* Set property of node: one value stands alone, more are a list. */
@@ -434,6 +448,25 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 	return r;
 }
 
+/* Make what a statement points to: a file and a policy that names its target change the view. */
+static int follow(struct catalog_reader_graph *graph, const struct catalog_reader_spooled *s,
+		  const char *property, size_t depth, struct catalog_value **ret_value)
+{
+	static const char files[] = "dcat:distribution schema:distribution schema:hasPart";
+	const struct catalog_reader_targets_view view = graph->view;
+	int r;
+
+	if (s->qualifier[0] != '\0') {
+		graph->view.data = s->qualifier;
+		graph->view.policy = s->object;
+	} else if (depth == 0 && catalog_among_words(property, files)) {
+		graph->view.data = s->object;
+	}
+	r = make_object(graph, s->object, depth + 1, ret_value);
+	graph->view = view;
+	return r;
+}
+
 static int add_statement(struct catalog_reader_graph *graph, const struct catalog_reader_spooled *s,
 			 size_t depth, struct catalog_value *node)
 {
@@ -452,31 +485,14 @@ static int add_statement(struct catalog_reader_graph *graph, const struct catalo
 	/* A service may serve thousands; each has it the other way round. */
 	if (depth > 0 && strcmp(s->predicate, SERVES) == 0)
 		return 0;
-	r = catalog_reader_targets_is_foreign(&graph->targets, graph->spool, s->predicate,
-					      s->object);
-	if (r != 0)
-		return r < 0 ? r : 0;
 	r = catalog_iri_compact(s->predicate, &name);
 	if (r == 0 && s->head.kind == CATALOG_READER_SPOOLED_REFERENCE)
-		r = make_object(graph, s->object, depth + 1, &child);
+		r = follow(graph, s, (const char *)name.bytes, depth, &child);
 	else if (r == 0)
 		r = make_literal(s, &child);
 	if (r == 0)
 		r = add_value(node, (const char *)name.bytes, false, child);
 	catalog_buffer_close(&name);
-	return r;
-}
-
-/* Give a dataset the policies whose target it is. */
-static int add_policies(struct catalog_reader_graph *graph, struct catalog_value *node)
-{
-	struct catalog_reader_spooled s = {.head.kind = CATALOG_READER_SPOOLED_REFERENCE,
-					   .predicate = CATALOG_READER_TARGETS_HAS_POLICY};
-	int r = catalog_reader_targets_find(&graph->targets, graph->spool, graph->path[0]);
-
-	while (r == 0 && (s.object = catalog_reader_targets_next(&graph->targets)) != NULL)
-		r = add_statement(graph, &s, 0, node);
-	graph->targets.policy = NULL; /* also after a failure */
 	return r;
 }
 
@@ -495,8 +511,6 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
 		r = add_statement(graph, &s, depth, node);
 	}
-	if (r == 0 && depth == 0)
-		r = add_policies(graph, node);
 	if (r < 0) {
 		catalog_value_free(node);
 		return r;
@@ -541,6 +555,7 @@ int catalog_reader_graph_next(struct catalog_reader_graph *graph,
 			goto out;
 		statements.len = 0;
 		graph->bytes = graph->nodes = 0;
+		graph->view = (struct catalog_reader_targets_view){subject, subject, NULL};
 		r = load(graph, subject, &statements);
 		assert(r != -ENOENT);
 		if (r == 0 || r == -E2BIG) {

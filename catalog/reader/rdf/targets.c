@@ -1,52 +1,157 @@
+/* Whatever is read for one dataset is a list of that dataset's own, or the first few of a list, or
+ * whether a key is there.  So the work grows with the data, however they share policies. */
 #include "catalog/reader/rdf/targets.h"
 
 #include <errno.h>
+#include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
-#define ODRL "http://www.w3.org/ns/odrl/2/"
+#include "catalog/among.h"
+#include "catalog/reader/rdf/spooled.h"
+#include "catalog/reader/reader.h"
+#include "catalog/reader/spool/queue.h"
 
-/* What is noted of a name.  Its key is the name, a NUL and one of these. */
+#define ODRL         "http://www.w3.org/ns/odrl/2/"
+#define HAS_POLICY   ODRL "hasPolicy"
+#define COUNT_MAX    CATALOG_READER_TARGETS_COUNT_MAX
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+/* What is noted of a name: a list of other names.  Its key is the name, a NUL and one of these;
+ * with one of the list behind that, if it must be found by itself. */
 enum note {
-	NAMED_BY = 'n', /* of data: the policies and rules whose target it is */
-	HAS = 'h',      /* of data: the policies that it names */
-	TARGET = 't',   /* of a policy or a rule: its targets */
-	RULE_OF = 'o',  /* of a rule: its policies */
-	RULES = 'r',    /* of a policy: its rules, and the policies that it inherits from */
+	PERMISSION, /* of a policy: its rules of a kind */
+	PROHIBITION,
+	OBLIGATION,
+	TARGET,   /* of a policy or a rule: its targets */
+	NAMED_BY, /* of data: the policies and rules whose target it is */
+	HELD_BY,  /* of a policy: the data that have it, and the policies that inherit from it */
+	RULE_OF,  /* of a rule: its policies */
+	PARTS,    /* of a policy: its rules, and the policies that it inherits from */
 };
 
-void catalog_reader_targets_close(struct catalog_reader_targets *targets)
+static const char *const predicates[] = {[PERMISSION] = ODRL "permission",
+					 [PROHIBITION] = ODRL "prohibition",
+					 [OBLIGATION] = ODRL "obligation",
+					 [TARGET] = ODRL "target"};
+
+struct catalog_reader_targets {
+	struct catalog_reader_spool *spool;   /* borrowed */
+	struct catalog_reader_spool *general; /* rules without a target, by policy and kind */
+	struct catalog_reader_queue *rules;   /* for each its policy, then itself, with its kind */
+	bool has_links;
+};
+
+/* Each with its NUL. */
+struct names {
+	struct catalog_buffer bytes;
+	size_t count;
+};
+
+int catalog_reader_targets_new(struct catalog_reader_spool *spool, const char *temporary_dir,
+			       struct catalog_reader_targets **ret_targets)
 {
-	catalog_buffer_close(&targets->naming);
-	catalog_buffer_close(&targets->policies);
+	struct catalog_reader_targets *targets = calloc(1, sizeof *targets);
+	int r;
+
+	if (targets == NULL)
+		return -ENOMEM;
+	targets->spool = spool;
+	r = catalog_reader_queue_new(temporary_dir, &targets->rules);
+	if (r == 0)
+		r = catalog_reader_spool_new(temporary_dir, &targets->general);
+	if (r < 0) {
+		catalog_reader_targets_free(targets);
+		return r;
+	}
+	*ret_targets = targets;
+	return 0;
 }
 
-static int write_key(const char *name, enum note note, struct catalog_buffer *key)
+void catalog_reader_targets_free(struct catalog_reader_targets *targets)
 {
-	const char end[] = {'\0', (char)note};
+	if (targets == NULL)
+		return;
+	catalog_reader_queue_free(targets->rules);
+	catalog_reader_spool_free(targets->general);
+	free(targets);
+}
+
+/* --- names -------------------------------------------------------------------------- */
+
+/* The name behind another, or the first for NULL; NULL after the last. */
+static const char *after(const struct names *names, const char *name)
+{
+	const char *first = (const char *)names->bytes.bytes;
+	size_t at = name == NULL ? 0 : (size_t)(name - first) + strlen(name) + 1;
+
+	return at < names->bytes.len ? first + at : NULL;
+}
+
+static int add_name(struct names *names, const char *name)
+{
+	names->count++;
+	return catalog_buffer_append(&names->bytes, name, strlen(name) + 1);
+}
+
+/* Add a name unless it is there, or COUNT_MAX are. */
+static int add_new(struct names *names, const char *name)
+{
+	for (const char *old = NULL; (old = after(names, old)) != NULL;)
+		if (strcmp(old, name) == 0)
+			return 0;
+	return names->count < COUNT_MAX ? add_name(names, name) : 0;
+}
+
+/* --- notes -------------------------------------------------------------------------- */
+
+/* member is "" for the whole list. */
+static int write_key(const char *name, enum note note, const char *member,
+		     struct catalog_buffer *key)
+{
+	const char middle[] = {'\0', (char)note};
 	int r = catalog_buffer_append(key, name, strlen(name));
 
-	return r == 0 ? catalog_buffer_append(key, end, sizeof end) : r;
+	if (r == 0)
+		r = catalog_buffer_append(key, middle, sizeof middle);
+	return r == 0 ? catalog_buffer_append(key, member, strlen(member)) : r;
 }
 
-static int put(struct catalog_reader_spool *spool, const char *name, enum note note,
-	       const char *other)
+static int put_under(struct catalog_reader_spool *spool, const char *name, enum note note,
+		     const char *member, const char *value)
 {
 	struct catalog_buffer key = {0};
-	int r = write_key(name, note, &key);
+	int r = write_key(name, note, member, &key);
 
 	if (r == 0)
 		r = catalog_reader_spool_add(
 			spool, catalog_buffer_span(&key),
-			(struct catalog_span){(const uint8_t *)other, strlen(other) + 1});
+			(struct catalog_span){(const uint8_t *)value, strlen(value) + 1});
 	catalog_buffer_close(&key);
 	return r;
 }
 
-/* Go to what is noted of a name.  Returns 1, 0 if nothing is, -EIO, -ENOMEM. */
-static int seek(struct catalog_reader_spool *spool, const char *name, enum note note)
+static int put(struct catalog_reader_spool *spool, const char *name, enum note note,
+	       const char *member)
+{
+	return put_under(spool, name, note, "", member);
+}
+
+/* Likewise, so that seek() finds the member. */
+static int put_findable(struct catalog_reader_spool *spool, const char *name, enum note note,
+			const char *member)
+{
+	int r = put(spool, name, note, member);
+
+	return r == 0 ? put_under(spool, name, note, member, "") : r;
+}
+
+/* Go to a list, or see whether it has a member.  Returns 1, 0 if not, -EIO, -ENOMEM. */
+static int seek(struct catalog_reader_spool *spool, const char *name, enum note note,
+		const char *member)
 {
 	struct catalog_buffer key = {0};
-	int r = write_key(name, note, &key);
+	int r = write_key(name, note, member, &key);
 
 	if (r == 0)
 		r = catalog_reader_spool_seek(spool, catalog_buffer_span(&key));
@@ -54,125 +159,253 @@ static int seek(struct catalog_reader_spool *spool, const char *name, enum note 
 	return r == 0 ? 1 : r == -ENOENT ? 0 : r;
 }
 
-/* Append what is noted of a name. */
-static int get(struct catalog_reader_spool *spool, const char *name, enum note note,
-	       struct catalog_buffer *names)
+/* Add the members of a list until there are so many names: each once, unless all (SIZE_MAX) are
+ * wanted. */
+static int get(struct catalog_reader_spool *spool, const char *name, enum note note, size_t most,
+	       struct names *names)
 {
 	struct catalog_span value;
-	int r = seek(spool, name, note);
+	int r = seek(spool, name, note, "");
 
 	if (r <= 0)
 		return r;
-	while ((r = catalog_reader_spool_next(spool, &value)) == 0)
-		if ((r = catalog_buffer_append(names, value.bytes, value.len)) != 0)
-			break;
+	for (r = 0; r == 0 && names->count < most;) {
+		if (names->bytes.len > CATALOG_READER_RECORD_BYTES_MAX)
+			return -E2BIG;
+		r = catalog_reader_spool_next(spool, &value);
+		if (r == 0)
+			r = (most == SIZE_MAX ? add_name : add_new)(names,
+								    (const char *)value.bytes);
+	}
 	return r == -ENOENT ? 0 : r;
 }
 
-/* The name behind another, or the first for NULL; NULL after the last. */
-static const char *after(const struct catalog_buffer *names, const char *name)
+static int note_link(struct catalog_reader_targets *targets, const char *subject, enum note note,
+		     const char *object)
 {
-	const char *first = (const char *)names->bytes;
-	size_t at = name == NULL ? 0 : (size_t)(name - first) + strlen(name) + 1;
+	int r = put_findable(targets->spool, subject, note, object);
 
-	return at < names->len ? first + at : NULL;
+	targets->has_links = true;
+	if (r == 0)
+		r = put(targets->spool, object, note == TARGET ? NAMED_BY : RULE_OF, subject);
+	if (r < 0 || note == TARGET)
+		return r;
+	r = put(targets->spool, subject, PARTS, object);
+	if (r == 0)
+		r = catalog_reader_queue_add(targets->rules, note, subject);
+	return r == 0 ? catalog_reader_queue_add(targets->rules, note, object) : r;
 }
 
-static bool has(const struct catalog_buffer *names, const char *wanted)
-{
-	for (const char *name = NULL; (name = after(names, name)) != NULL;)
-		if (strcmp(name, wanted) == 0)
-			return true;
-	return false;
-}
-
-static bool is_rule(const char *predicate)
-{
-	return strcmp(predicate, ODRL "permission") == 0 ||
-	       strcmp(predicate, ODRL "prohibition") == 0 ||
-	       strcmp(predicate, ODRL "obligation") == 0;
-}
-
-int catalog_reader_targets_note(struct catalog_reader_spool *spool, const char *subject,
+int catalog_reader_targets_note(struct catalog_reader_targets *targets, const char *subject,
 				const char *predicate, const char *object)
 {
 	int r;
 
 	if (strncmp(predicate, ODRL, strlen(ODRL)) != 0)
 		return 0;
-	if (strcmp(predicate, CATALOG_READER_TARGETS_HAS_POLICY) == 0)
-		return put(spool, subject, HAS, object);
-	if (strcmp(predicate, ODRL "inheritFrom") == 0)
-		return put(spool, subject, RULES, object);
-	if (strcmp(predicate, ODRL "target") == 0) {
-		r = put(spool, subject, TARGET, object);
-		return r == 0 ? put(spool, object, NAMED_BY, subject) : r;
+	if (strcmp(predicate, HAS_POLICY) == 0)
+		return put_findable(targets->spool, object, HELD_BY, subject);
+	if (strcmp(predicate, ODRL "inheritFrom") == 0) {
+		r = put(targets->spool, subject, PARTS, object);
+		return r == 0 ? put(targets->spool, object, HELD_BY, subject) : r;
 	}
-	if (!is_rule(predicate))
-		return 0;
-	r = put(spool, subject, RULES, object);
-	return r == 0 ? put(spool, object, RULE_OF, subject) : r;
+	for (enum note note = PERMISSION; note <= TARGET; note++)
+		if (strcmp(predicate, predicates[note]) == 0) {
+			r = note_link(targets, subject, note, object);
+			return r < 0 ? r : 1;
+		}
+	return 0;
 }
 
-/* Append a name if it is a policy's, else its policies; the duty of a permission has none. */
-static int get_policies(struct catalog_reader_spool *spool, const char *name,
-			struct catalog_buffer *policies)
+/* Note the next rule if it has no target.  Returns 0, -ENOENT after the last, else as
+ * catalog_reader_spool_add(). */
+static int sort_rule(struct catalog_reader_targets *targets)
 {
-	int r = seek(spool, name, RULES);
+	struct names policy = {0};
+	const char *name;
+	uint64_t note;
+	int r = catalog_reader_queue_next(targets->rules, &note, &name);
 
 	if (r == 0)
-		return get(spool, name, RULE_OF, policies);
-	return r < 0 ? r : catalog_buffer_append(policies, name, strlen(name) + 1);
+		r = add_name(&policy, name);
+	if (r == 0)
+		r = catalog_reader_queue_next(targets->rules, &note, &name);
+	if (r == 0)
+		r = seek(targets->spool, name, TARGET, "");
+	if (r == 0)
+		r = put(targets->general, (const char *)policy.bytes.bytes, (enum note)note, name);
+	catalog_buffer_close(&policy.bytes);
+	return r < 0 ? r : 0;
 }
 
-int catalog_reader_targets_find(struct catalog_reader_targets *targets,
-				struct catalog_reader_spool *spool, const char *dataset)
+int catalog_reader_targets_finish(struct catalog_reader_targets *targets)
 {
-	struct catalog_buffer own = {0}, all = {0};
-	size_t count = 0;
-	int r;
+	int r = catalog_reader_queue_finish(targets->rules);
 
-	targets->dataset = dataset;
-	targets->policy = NULL;
-	targets->naming.len = targets->policies.len = 0;
-	r = get(spool, dataset, NAMED_BY, &targets->naming);
-	if (r == 0 && targets->naming.len > 0)
-		r = get(spool, dataset, HAS, &own);
-	for (const char *name = NULL; r == 0 && (name = after(&targets->naming, name)) != NULL;)
-		r = get_policies(spool, name, &all);
-	for (const char *name = NULL; r == 0 && count < CATALOG_READER_TARGETS_POLICIES_MAX &&
-				      (name = after(&all, name)) != NULL;) {
-		if (has(&own, name) || has(&targets->policies, name))
-			continue;
-		r = catalog_buffer_append(&targets->policies, name, strlen(name) + 1);
-		count++;
-	}
-	catalog_buffer_close(&own);
-	catalog_buffer_close(&all);
+	while (r == 0)
+		r = sort_rule(targets);
+	return r == -ENOENT ? catalog_reader_spool_sort(targets->general) : r;
+}
+
+/* --- targets and rules -------------------------------------------------------------- */
+
+/* Add a target or the rules of a kind that name the data. */
+static int get_own(struct catalog_reader_spool *spool, const char *subject, enum note note,
+		   const char *data, struct names *names)
+{
+	struct names naming = {0};
+	int r = note == TARGET ? add_name(&naming, data)
+			       : get(spool, data, NAMED_BY, SIZE_MAX, &naming);
+
+	for (const char *name = NULL; r == 0 && (name = after(&naming, name)) != NULL;)
+		if ((r = seek(spool, subject, note, name)) == 1)
+			r = add_new(names, name);
+	catalog_buffer_close(&naming.bytes);
 	return r;
 }
 
-const char *catalog_reader_targets_next(struct catalog_reader_targets *targets)
+/* Within a policy that was found by its target.  In doubt a permission is for other data, and what
+ * takes something away is for these. */
+static int get_targeted(struct catalog_reader_targets *targets,
+			const struct catalog_reader_targets_view *view, const char *subject,
+			enum note note, struct names *names)
 {
-	targets->policy = after(&targets->policies, targets->policy);
-	return targets->policy;
+	int r = get_own(targets->spool, subject, note, view->data, names);
+
+	if (r < 0 || note == TARGET)
+		return r;
+	r = seek(targets->spool, view->policy, TARGET, view->data);
+	if (r < 0 || (r == 0 && note == PERMISSION))
+		return r;
+	return get(r == 1 && note != PERMISSION ? targets->spool : targets->general, subject, note,
+		   COUNT_MAX, names);
 }
 
-int catalog_reader_targets_is_foreign(const struct catalog_reader_targets *targets,
-				      struct catalog_reader_spool *spool, const char *predicate,
-				      const char *object)
+/* Within a policy that the data have: all.  But of too many targets only their own, and of too many
+ * rules that they share with others the first, after their own. */
+static int get_held(struct catalog_reader_spool *spool, const char *data, const char *subject,
+		    enum note note, struct names *names)
 {
-	bool is_whole;
+	struct names holders = {0};
+	int r = get(spool, subject, note, COUNT_MAX, names);
 
-	if (targets->policy == NULL)
+	if (r < 0 || names->count < COUNT_MAX)
+		return r;
+	names->count = names->bytes.len = 0;
+	if (note == TARGET)
+		return get_own(spool, subject, note, data, names);
+	r = get(spool, subject, HELD_BY, 2, &holders);
+	catalog_buffer_close(&holders.bytes);
+	if (r == 0 && holders.count > 1)
+		r = get_own(spool, subject, note, data, names);
+	return r == 0 ? get(spool, subject, note, holders.count > 1 ? COUNT_MAX : SIZE_MAX, names)
+		      : r;
+}
+
+static int append(const char *predicate, const struct names *objects, const char *qualifier,
+		  struct catalog_buffer *statements)
+{
+	struct catalog_reader_spooled s = {.head.kind = CATALOG_READER_SPOOLED_REFERENCE,
+					   .predicate = predicate,
+					   .qualifier = qualifier};
+	int r = 0;
+
+	while (r == 0 && (s.object = after(objects, s.object)) != NULL)
+		r = catalog_reader_spooled_pack(&s, statements);
+	return r;
+}
+
+static int append_links(struct catalog_reader_targets *targets,
+			const struct catalog_reader_targets_view *view, const char *subject,
+			enum note note, struct catalog_buffer *statements)
+{
+	struct names names = {0};
+	int r = seek(targets->spool, subject, note, "");
+
+	if (r <= 0)
+		return r;
+	r = view->policy != NULL ? get_targeted(targets, view, subject, note, &names)
+				 : get_held(targets->spool, view->data, subject, note, &names);
+	if (r == 0)
+		r = append(predicates[note], &names, "", statements);
+	catalog_buffer_close(&names.bytes);
+	return r;
+}
+
+/* --- policies ----------------------------------------------------------------------- */
+
+/* Add a name if it is a policy's, else its policies; the duty of a permission has none.  Those that
+ * the data or their dataset have count already. */
+static int get_policies(struct catalog_reader_spool *spool,
+			const struct catalog_reader_targets_view *view, const char *name,
+			struct names *policies)
+{
+	struct names all = {0};
+	int r = seek(spool, name, PARTS, "");
+
+	if (r >= 0)
+		r = r == 1 ? add_name(&all, name) : get(spool, name, RULE_OF, COUNT_MAX, &all);
+	for (const char *policy = NULL; r >= 0 && (policy = after(&all, policy)) != NULL;) {
+		r = seek(spool, policy, HELD_BY, view->data);
+		if (r == 0)
+			r = seek(spool, policy, HELD_BY, view->dataset);
+		if (r == 0)
+			r = add_new(policies, policy);
+	}
+	catalog_buffer_close(&all.bytes);
+	return r < 0 ? r : 0;
+}
+
+static int append_policies(struct catalog_reader_spool *spool,
+			   const struct catalog_reader_targets_view *view, const char *target,
+			   struct catalog_buffer *statements)
+{
+	struct names naming = {0}, policies = {0};
+	int r = get(spool, target, NAMED_BY, SIZE_MAX, &naming);
+
+	for (const char *name = NULL;
+	     r == 0 && policies.count < COUNT_MAX && (name = after(&naming, name)) != NULL;)
+		r = get_policies(spool, view, name, &policies);
+	if (r == 0)
+		r = append(HAS_POLICY, &policies, target, statements);
+	catalog_buffer_close(&naming.bytes);
+	catalog_buffer_close(&policies.bytes);
+	return r;
+}
+
+/* What policies may call the data: by their name, and by where they are downloaded. */
+static int get_aliases(const char *data, const struct catalog_buffer *statements,
+		       struct names *aliases)
+{
+	static const char *const downloads[] = {"http://www.w3.org/ns/dcat#downloadURL",
+						"http://schema.org/contentUrl",
+						"https://schema.org/contentUrl"};
+	struct catalog_reader_spooled s;
+	int r = add_name(aliases, data);
+
+	for (size_t at = 0; r == 0 && at < statements->len;) {
+		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
+		if (catalog_among_texts(s.predicate, downloads, COUNT(downloads)))
+			r = add_new(aliases, s.object);
+	}
+	return r;
+}
+
+int catalog_reader_targets_complete(struct catalog_reader_targets *targets,
+				    const struct catalog_reader_targets_view *view,
+				    const char *subject, struct catalog_buffer *statements)
+{
+	struct names aliases = {0};
+	int r = 0;
+
+	if (!targets->has_links)
 		return 0;
-	if (strcmp(predicate, ODRL "target") == 0)
-		return strcmp(object, targets->dataset) != 0;
-	if (!is_rule(predicate) || has(&targets->naming, object))
-		return 0;
-	is_whole = has(&targets->naming, targets->policy);
-	/* In doubt a permission is for other data, and what takes something away is for these. */
-	if (strcmp(predicate, ODRL "permission") == 0)
-		return is_whole ? seek(spool, object, TARGET) : 1;
-	return is_whole ? 0 : seek(spool, object, TARGET);
+	if (view->policy == NULL && strcmp(subject, view->data) == 0)
+		r = get_aliases(subject, statements, &aliases);
+	for (const char *name = NULL; r == 0 && (name = after(&aliases, name)) != NULL;)
+		r = append_policies(targets->spool, view, name, statements);
+	for (enum note note = PERMISSION; r == 0 && note <= TARGET; note++)
+		r = append_links(targets, view, subject, note, statements);
+	catalog_buffer_close(&aliases.bytes);
+	return r;
 }

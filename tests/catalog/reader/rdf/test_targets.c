@@ -90,9 +90,106 @@ static void test_too_many_policies_mean_ask(void **state)
 	expect(text, 33, "ask", "unsaid");
 }
 
+#define FILES                                                                                      \
+	":a dcat:distribution :f . :f dcat:downloadURL :f.csv .\n"                                 \
+	":b dcat:distribution :g . :g dcat:downloadURL :g.csv .\n"
+
+static void test_a_policy_counts_for_a_file(void **state)
+{
+	(void)state;
+	expect(FILES ":p odrl:target :f ; " PROHIBITS "] .", 0, "no", "unsaid");
+	expect(FILES ":p " PROHIBITS "; odrl:target :f ] ; " PERMITS "; odrl:target :g ] .", 0,
+	       "no", "free");
+	expect(FILES ":p odrl:target :f.csv ; " PROHIBITS "] .", 0, "no", "unsaid");
+	expect(":a dcat:distribution :f . :p odrl:target :f ; " PROHIBITS "] .", 0, "no", "unsaid");
+}
+
+static void test_a_policy_for_one_of_several_files_means_ask(void **state)
+{
+	(void)state;
+	expect(FILES ":a dcat:distribution :g . :p odrl:target :g ; " PROHIBITS "] .", 0, "ask",
+	       "no");
+}
+
+static void test_a_file_does_not_repeat_the_policy_of_its_dataset(void **state)
+{
+	(void)state;
+	expect(FILES ":a odrl:hasPolicy :p . :p odrl:prohibition [ odrl:action odrl:sell ; "
+		     "odrl:target :f ], [ odrl:action odrl:derive ; odrl:target :a ] .",
+	       1, "noncommercial", "unsaid");
+}
+
+/* Read 100 datasets under CC0, each with more statements, in which a # stands for its number. Check
+ * the answer of the last, and how many values a property of its policy has. */
+static void expect_shared(const char *once, const char *each, const char *property, size_t count,
+			  const char *value)
+{
+	static const struct catalog_odrl_question any = {NULL, NULL};
+	const struct catalog_value *listing, *values;
+	struct catalog_buffer text = {0};
+	struct catalog_use_told told;
+	struct reading reading;
+	int r = catalog_buffer_print(&text, "@prefix : <http://example.org/> .\n%s\n", once);
+
+	for (int i = 0; i < 100; i++) {
+		r |= catalog_buffer_print(
+			&text, ":d%d a dcat:Dataset ; dct:title \"D\" ; dct:license \"CC0\" .\n",
+			i);
+		for (const char *c = each; *c != '\0'; c++)
+			r |= *c == '#' ? catalog_buffer_print(&text, "%d", i)
+				       : catalog_buffer_append(&text, c, 1);
+	}
+	assert_int_equal(r, 0);
+	reading_of_bytes((const char *)text.bytes, text.len, CATALOG_READER_TURTLE, &reading);
+	assert_int_equal(reading.accepted, 100);
+	listing = catalog_value_at(reading.listings, 99, NULL);
+	values = catalog_value_get(catalog_value_first(catalog_value_get(listing, "policy")),
+				   property);
+	assert_int_equal(catalog_value_type(values) == CATALOG_VALUE_LIST
+				 ? catalog_value_count(values)
+				 : values != NULL,
+			 count);
+	catalog_use_told_read(listing, NULL, &any, &told);
+	assert_string_equal(told.value, value);
+	reading_close(&reading);
+	catalog_buffer_close(&text);
+}
+
+#define ODRL "http://www.w3.org/ns/odrl/2/"
+
+static void test_a_shared_policy_does_not_grow_with_the_catalogue(void **state)
+{
+	(void)state;
+	expect_shared("", ":p " PROHIBITS "; odrl:target :d# ] .\n", ODRL "prohibition", 1, "no");
+	expect_shared(":p " PROHIBITS "] .", ":p odrl:target :d# . :d# odrl:hasPolicy :p .\n",
+		      ODRL "target", 1, "no");
+	expect_shared("", ":d# odrl:hasPolicy :p . :p " PERMITS "; odrl:target :d# ] .\n",
+		      ODRL "permission", 33, "ask");
+}
+
+static void test_rules_that_are_cut_mean_ask(void **state)
+{
+	(void)state;
+	expect_shared("", ":p odrl:target :d# ; odrl:obligation [ odrl:action odrl:attribute ] .\n",
+		      ODRL "obligation", 33, "ask");
+}
+
+static void test_a_policy_of_one_dataset_keeps_all_rules(void **state)
+{
+	(void)state;
+	expect_shared(":d99 odrl:hasPolicy :p .", ":p " PERMITS "] .\n", ODRL "permission", 100,
+		      "ask");
+}
+
 TEST_MAIN("catalog/reader/rdf/targets", cmocka_unit_test(test_a_policy_counts_for_its_target),
 	  cmocka_unit_test(test_rules_for_other_data_do_not_count),
 	  cmocka_unit_test(test_a_prohibition_without_a_target_counts_for_all),
 	  cmocka_unit_test(test_a_policy_counts_once),
 	  cmocka_unit_test(test_the_target_of_a_duty_has_no_policy),
+	  cmocka_unit_test(test_a_policy_counts_for_a_file),
+	  cmocka_unit_test(test_a_policy_for_one_of_several_files_means_ask),
+	  cmocka_unit_test(test_a_file_does_not_repeat_the_policy_of_its_dataset),
+	  cmocka_unit_test(test_a_shared_policy_does_not_grow_with_the_catalogue),
+	  cmocka_unit_test(test_rules_that_are_cut_mean_ask),
+	  cmocka_unit_test(test_a_policy_of_one_dataset_keeps_all_rules),
 	  cmocka_unit_test(test_too_many_policies_mean_ask))
