@@ -24,7 +24,8 @@ static const char forbidding[] =
 	"prohib*|forbid*|illegal|unlawful|not permitted|not allowed|not authori*|proprietary|"
 	"internal use|separate licen*|all rights reserved|no reuse|no sharing|no redistribution|"
 	"no distribution|no resale|no commercial|no derivative*|no modification*|closedaccess|"
-	"restrictedaccess|embargoedaccess|non_public|c_16ec|c_14cb|c_f1cf|inc-edu|"
+	"restrictedaccess|embargoedaccess|non_public|c_16ec|c_14cb|c_f1cf|inc-edu|inc-ow-eu|"
+	"inc-ruu|noc-cr|noc-oklr|eu orphan work|unlocatable|"
 	"commercialnotallowed|verboten|untersagt|unzulässig|nicht gestattet|nicht erlaubt|"
 	"nicht zulässig|keine weitergabe|keine kommerzielle|alle rechte vorbehalten|interdi*|"
 	"pas autorisé*|tous droits réservés|réservé à|réservé aux|"
@@ -59,7 +60,8 @@ static const char obstacles[] =
 	"payment|subscription*|subscriber*|registration|login|on request|upon request|"
 	"genehmigungspflichtig*|kostenpflichtig*|gebührenpflichtig*|registrierung|vertraulich|"
 	"payant*|redevance|須經|须经|需經|需经|未經|未经|有條件|有条件|before use|before any use|"
-	"prior to use";
+	"prior to use|contractual restriction*|contractually required|other legal restrictions|"
+	"other known legal restrictions|impose restrictions";
 
 /* What a denial reaches over: "no prior written permission", but not "no use before approval". */
 static const char between[] =
@@ -90,6 +92,7 @@ static const char narrowing[] =
 	"solamente|únicamente|exclusiv*|no puede*|no podrá*|somente|apenas|não pode*|soltanto|"
 	"alleen|uitsluitend|endast|tylko|wyłącznie|pouze|yalnızca|sadece|hanya|pekee|только|"
 	"исключительно|лише|فقط|केवल|僅限|仅限|僅供|仅供|のみ|limited to|for research|"
+	"educational use permitted|"
 	"for academic|for personal|for educational|for non-commercial|non commercial research|"
 	"non-commercial research|cannot|can not|can't|don't|mustn't|should not|shouldn't|"
 	"never be|utilisation commerciale";
@@ -394,7 +397,7 @@ bool catalog_restriction_is_said(const char *text)
 bool catalog_restriction_is_of_commerce(const char *text)
 {
 	static const char commerce[] = "commerci*|comerci*|kommerziell*";
-	static const char joined[] = "noncommercial*|nocomercial*|nichtkommerziell*";
+	static const char joined[] = "noncommercial*|nocomercial*|nichtkommerziell*|inc-nc|noc-nc";
 	char plain[CATALOG_RESTRICTION_TEXT_BYTES];
 
 	if (!write_plain(text, plain))

@@ -11,6 +11,8 @@ UNIT_TESTS += %D%/test_odrl
 
 UNIT_TESTS += %D%/test_restriction
 %C%_test_restriction_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/test_rights
+%C%_test_rights_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/test_use
 %C%_test_use_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

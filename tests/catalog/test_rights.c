@@ -1,0 +1,75 @@
+/* What rights, and the policies of files, take from a licence. */
+#include "tests/test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/json.h"
+#include "catalog/vocabulary/use_told.h"
+
+#define BESIDE(licence)    "{'license':'" licence "','rights':{'und':'%s'}}"
+#define STATEMENT(id)      "http://rightsstatements.org/vocab/" id "/1.0/"
+#define PAGE(id)           "https://rightsstatements.org/page/" id "/1.0/?language=en"
+
+/* Check what a listing answers with each text in the place of the %s; ' stands for ". */
+static void expect(const char *form, const char *value, const char *const *texts)
+{
+	static const struct catalog_odrl_question any = {NULL, NULL};
+	const char *place = strstr(form, "%s");
+	size_t wrong = 0;
+
+	for (; *texts != NULL; texts++) {
+		struct catalog_value *listing;
+		struct catalog_use_told told;
+		char json[600];
+
+		snprintf(json, sizeof json, "%.*s%s%s", (int)(place - form), form, *texts,
+			 place + 2);
+		for (char *c = json; (c = strchr(c, '\'')) != NULL;)
+			*c = '"';
+		assert_int_equal(catalog_json_read(
+					 (struct catalog_span){(const uint8_t *)json, strlen(json)},
+					 &listing, NULL),
+				 0);
+		catalog_use_told_read(listing, NULL, &any, &told);
+		if (strcmp(told.value, value) != 0) {
+			print_error("%s: %s, not %s\n", json, told.value, value);
+			wrong++;
+		}
+		catalog_value_free(listing);
+	}
+	assert_int_equal(wrong, 0);
+}
+
+#define EXPECT(form, value, ...) expect(form, value, (const char *const[]){__VA_ARGS__, NULL})
+
+static void test_in_copyright_leaves_a_licence_as_it_is(void **state)
+{
+	(void)state;
+	EXPECT(BESIDE("CC BY 4.0"), "source", STATEMENT("InC"), PAGE("InC"), "In Copyright",
+	       STATEMENT("NoC-US"), STATEMENT("CNE"), "No other known legal restrictions",
+	       "No contractual restrictions");
+}
+
+static void test_a_statement_that_limits_use_means_ask(void **state)
+{
+	(void)state;
+	EXPECT(BESIDE("CC BY 4.0"), "ask", STATEMENT("InC-EDU"), STATEMENT("NoC-CR"),
+	       STATEMENT("NoC-OKLR"), STATEMENT("InC-OW-EU"), STATEMENT("InC-RUU"), PAGE("NoC-CR"),
+	       PAGE("InC-NC"), "NoC-NC", "In Copyright - Educational Use Permitted",
+	       "No Copyright - Contractual Restrictions", "In Copyright - EU Orphan Work",
+	       "No Copyright – Other Known Legal Restrictions",
+	       "The library is contractually required to limit its use",
+	       "Other laws are known to impose restrictions");
+}
+
+static void test_a_statement_may_keep_commerce_out(void **state)
+{
+	(void)state;
+	EXPECT(BESIDE("CC BY 4.0"), "noncommercial", STATEMENT("InC-NC"), STATEMENT("NoC-NC"));
+	EXPECT(BESIDE("CC BY-NC 4.0"), "noncommercial", STATEMENT("InC-NC"), PAGE("InC-NC"));
+}
+
+TEST_MAIN("rights", cmocka_unit_test(test_in_copyright_leaves_a_licence_as_it_is),
+	  cmocka_unit_test(test_a_statement_that_limits_use_means_ask),
+	  cmocka_unit_test(test_a_statement_may_keep_commerce_out))
