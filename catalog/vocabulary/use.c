@@ -154,7 +154,17 @@ static bool restricts(const char *text, unsigned terms)
 						     catalog_restriction_is_of_commerce(text));
 }
 
-/* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only". */
+/* Whether a text has been taken as a licence. */
+static bool is_added(const struct catalog_use_licences *all, const char *text)
+{
+	for (size_t i = 0; i < all->count && i < NAMES_MAX; i++)
+		if (strcmp(all->each[i].text, text) == 0)
+			return true;
+	return false;
+}
+
+/* Add the rights that stand beside a licence, if they limit it: "Non-commercial use only".  The
+ * licence may be a file's, or another text of the rights. */
 static void add_limits(struct catalog_use_licences *all, struct catalog_licence_memory *memory,
 		       const struct catalog_value *map)
 {
@@ -163,12 +173,14 @@ static void add_limits(struct catalog_use_licences *all, struct catalog_licence_
 	const struct catalog_value *rights = catalog_value_get(map, "rights");
 	struct catalog_use_stated stated;
 
-	if (!all->yes || text_of(map, "license") == NULL)
+	if (!all->yes)
 		return;
 	for (size_t i = 0; all->restriction == NULL && i < catalog_value_count(rights); i++) {
 		unsigned *terms = &stated.licence.terms;
 
-		if (!state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)), &stated))
+		if (!state(memory, catalog_value_text(catalog_value_at(rights, i, NULL)),
+			   &stated) ||
+		    (text_of(map, "license") == NULL && is_added(all, stated.text)))
 			continue;
 		if ((*terms & CATALOG_LICENCES_ASK) != 0) /* else they stay */
 			(void)catalog_permission_read_limits(stated.text, strlen(stated.text),

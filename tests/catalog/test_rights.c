@@ -70,6 +70,22 @@ static void test_a_statement_may_keep_commerce_out(void **state)
 	EXPECT(BESIDE("CC BY-NC 4.0"), "noncommercial", STATEMENT("InC-NC"), PAGE("InC-NC"));
 }
 
+static void test_rights_limit_a_licence_wherever_it_stands(void **state)
+{
+	static const char *const forms[] = {
+		"{'rights':{'und':'%s'},'distribution':[{'license':'CC BY 4.0'}]}",
+		"{'rights':{'en':'CC BY 4.0','und':'%s'}}",
+		"{'distribution':[{'rights':{'en':'CC BY 4.0','und':'%s'}}]}"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+		EXPECT(forms[i], "ask", STATEMENT("InC-EDU"), "Redistribution is prohibited");
+		EXPECT(forms[i], "noncommercial", "Not for commercial use");
+		EXPECT(forms[i], "source", "© Acme", "Please cite the survey");
+	}
+}
+
 TEST_MAIN("rights", cmocka_unit_test(test_in_copyright_leaves_a_licence_as_it_is),
 	  cmocka_unit_test(test_a_statement_that_limits_use_means_ask),
-	  cmocka_unit_test(test_a_statement_may_keep_commerce_out))
+	  cmocka_unit_test(test_a_statement_may_keep_commerce_out),
+	  cmocka_unit_test(test_rights_limit_a_licence_wherever_it_stands))
