@@ -25,8 +25,8 @@ enum role {
 	ABOUT = 4,  /* says how, beside such: "must", "required" */
 	NC = 8,     /* no commercial use */
 	LINK = 16,  /* nothing by itself */
-	FIRST = 32, /* only where a text begins: "sharing and commercial use prohibited" says more
-		     */
+	FIRST = 32, /* only at the start: "sharing and commercial use prohibited" says more */
+	ND = 64,    /* no changes */
 };
 
 /* English, German, French, Spanish, Portuguese, Italian, Dutch, Russian, Swahili, Arabic, Chinese
@@ -183,6 +183,18 @@ static const struct {
 	{MAY | NC, "free for non commercial use|free for noncommercial use|"
 		   "free for non commercial purposes|free non commercial use|"
 		   "free for non commercial use only|freie nicht kommerzielle nutzung"},
+
+	{ND, "no derivatives|noderivatives|no derivs|noderivs|no derivative works|no modification|"
+	     "no modifications|no adaptations|no derivatives allowed|no derivatives permitted|"
+	     "no derivative works allowed|no derivative works permitted|no modifications allowed|"
+	     "no modifications permitted|keine bearbeitung|keine bearbeitungen|pas modification|"
+	     "sin obra derivada|sin obras derivadas|sin derivadas|sem derivações|"
+	     "non opere derivate|geen afgeleide werken|без производных|禁止改作|禁止演绎"},
+	{ND | FIRST,
+	 "do not modify|may not modified|must not modified|modification prohibited|"
+	 "modification not permitted|modification not allowed|modifications not permitted|"
+	 "modifications not allowed|derivatives not permitted|derivatives not allowed|"
+	 "derivative works prohibited|derivative works not permitted|derivative works not allowed"},
 
 	{LINK, "with|if|but|provided|providing|as long as|so long as|on condition|use|purpose|"
 	       "purposes|for|everyone|anyone|share|copy|distribute|redistribute|adapt|modify|"
@@ -343,12 +355,13 @@ static size_t skip_names(const struct words *words, size_t at)
 	return at;
 }
 
-/* The terms of a text of which each word is known, and which has all roles that are needed. */
+/* The terms of a text of which each word is known, and which has one of the roles that are needed.
+ */
 static int read_terms(const char *text, size_t len, unsigned needed, unsigned *ret_terms)
 {
 	bool about = false, source = false; /* since what is neither */
 	struct words words;
-	unsigned all = 0;
+	unsigned all = 0, last = 0;
 
 	if (len > TEXT_MAX || split(text, len, &words) != 0)
 		return -ENOENT;
@@ -356,10 +369,12 @@ static int read_terms(const char *text, size_t len, unsigned needed, unsigned *r
 		unsigned roles;
 		size_t count = find(&words, at, &roles);
 
-		if (count == 0)
+		/* A denial may reach further: "do not modify, copy and distribute". */
+		if (count == 0 || ((last & ND) != 0 && (roles & (NC | ND | SOURCE)) == 0))
 			return -ENOENT;
 		at += count;
-		all |= roles & (MAY | NC | SOURCE);
+		last = roles;
+		all |= roles & (MAY | NC | ND | SOURCE);
 		if ((roles & SOURCE) != 0) {
 			source = true;
 			at = skip_names(&words, at);
@@ -373,10 +388,11 @@ static int read_terms(const char *text, size_t len, unsigned needed, unsigned *r
 			about = source = false;
 		}
 	}
-	if ((all & needed) != needed || (about && !source))
+	if ((all & needed) == 0 || (about && !source))
 		return -ENOENT;
 	*ret_terms = ((all & SOURCE) != 0 ? CATALOG_LICENCES_SOURCE : 0) |
-		     ((all & NC) != 0 ? CATALOG_LICENCES_NO_COMMERCE : 0);
+		     ((all & NC) != 0 ? CATALOG_LICENCES_NO_COMMERCE : 0) |
+		     ((all & ND) != 0 ? CATALOG_LICENCES_NO_CHANGES : 0);
 	return 0;
 }
 
@@ -387,5 +403,5 @@ int catalog_permission_read(const char *text, size_t len, unsigned *ret_terms)
 
 int catalog_permission_read_limits(const char *text, size_t len, unsigned *ret_terms)
 {
-	return read_terms(text, len, NC, ret_terms);
+	return read_terms(text, len, NC | ND, ret_terms);
 }

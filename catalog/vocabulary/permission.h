@@ -14,8 +14,8 @@
  * not plainly permit use. */
 int catalog_permission_read(const char *text, size_t len, unsigned *ret_terms);
 
-/* The same of a text that need permit nothing, but plainly keeps commerce out: "Not for commercial
- * use". */
+/* The same of a text that need permit nothing, but plainly keeps commerce or changes out: "Not for
+ * commercial use", "No derivatives". */
 int catalog_permission_read_limits(const char *text, size_t len, unsigned *ret_terms);
 
 #endif

@@ -230,6 +230,19 @@ static bool has_only_notices(const struct catalog_value *listing, const struct c
 	return true;
 }
 
+/* Whether all that a file states is a limit, "No derivatives", to a licence that permits use. */
+static bool has_only_limit(const struct catalog_value *file, const struct catalog_use_stated *own,
+			   const struct catalog_use_stated *general)
+{
+	unsigned terms;
+
+	return own->text != NULL && own->text != text_of(file, "license") &&
+	       own->licence.terms == CATALOG_LICENCES_ASK &&
+	       (general->licence.terms & (CATALOG_LICENCES_ASK | CATALOG_LICENCES_NOTHING)) == 0 &&
+	       catalog_value_count(catalog_value_get(file, "rights")) == 1 &&
+	       catalog_permission_read_limits(own->text, strlen(own->text), &terms) == 0;
+}
+
 /* A file has its own licence, else that of the dataset, which its rights do not lift. */
 static void read_licences(const struct catalog_value *listing,
 			  struct catalog_licence_memory *memory,
@@ -245,7 +258,8 @@ static void read_licences(const struct catalog_value *listing,
 		struct catalog_use_stated own = licence_of(memory, file);
 		size_t before = ret_all->count;
 
-		if (general.text != NULL && has_only_notices(listing, file, &own))
+		if (general.text != NULL &&
+		    (has_only_notices(listing, file, &own) || has_only_limit(file, &own, &general)))
 			own.text = NULL;
 		if (own.text != NULL)
 			add_stated(ret_all, memory, &own);

@@ -8,6 +8,7 @@
 #include "catalog/vocabulary/use_told.h"
 
 #define BESIDE(licence)    "{'license':'" licence "','rights':{'und':'%s'}}"
+#define OF_A_FILE(licence) "{'license':'" licence "','distribution':[{'rights':{'und':'%s'}}]}"
 #define STATEMENT(id)      "http://rightsstatements.org/vocab/" id "/1.0/"
 #define PAGE(id)           "https://rightsstatements.org/page/" id "/1.0/?language=en"
 
@@ -85,7 +86,26 @@ static void test_rights_limit_a_licence_wherever_it_stands(void **state)
 	}
 }
 
+static void test_rights_may_repeat_that_changes_are_out(void **state)
+{
+	static const char *const forms[] = {BESIDE("CC BY-ND 4.0"), BESIDE("CC BY 4.0"),
+					    OF_A_FILE("CC BY-ND 4.0")};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+		EXPECT(forms[i], "unchanged", "No derivatives", "NoDerivs", "Keine Bearbeitungen",
+		       "Attribution, no derivative works.", "Modification is not permitted",
+		       "Pas de modification", "Sin obras derivadas");
+		EXPECT(forms[i], "noncommercial", "No commercial use, no derivatives",
+		       "No derivatives, non-commercial");
+		EXPECT(forms[i], "ask", "No derivatives or redistribution",
+		       "No derivatives. Staff only", "Do not modify, copy and distribute",
+		       "No modification, use", "Use and modification prohibited");
+	}
+}
+
 TEST_MAIN("rights", cmocka_unit_test(test_in_copyright_leaves_a_licence_as_it_is),
 	  cmocka_unit_test(test_a_statement_that_limits_use_means_ask),
 	  cmocka_unit_test(test_a_statement_may_keep_commerce_out),
-	  cmocka_unit_test(test_rights_limit_a_licence_wherever_it_stands))
+	  cmocka_unit_test(test_rights_limit_a_licence_wherever_it_stands),
+	  cmocka_unit_test(test_rights_may_repeat_that_changes_are_out))
