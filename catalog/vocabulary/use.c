@@ -276,8 +276,20 @@ static void read_licences(const struct catalog_value *listing,
 
 /* --- policies ----------------------------------------------------------------------------- */
 
-/* The policies of a dataset; else those of its files, if all have the same.  A file that prohibits
- * something besides makes the dataset's unclear. */
+/* Whether policies prohibit something, or are such that no licence beside them is a yes. */
+static bool take_away(const char *line)
+{
+	static const struct catalog_odrl_question any = {NULL, NULL};
+	struct catalog_odrl_told told;
+
+	catalog_odrl_answer_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, &any,
+				&told);
+	return strchr(line, '-') != NULL || told.answer == CATALOG_ODRL_DOUBTFUL ||
+	       told.is_disputed;
+}
+
+/* The policies of a dataset; else those of its files, if all have the same.  A file that takes
+ * something away besides makes the dataset's unclear. */
 static void write_policies(const struct catalog_value *listing, char line[CATALOG_ODRL_LINE_BYTES])
 {
 	const struct catalog_value *own = catalog_value_get(listing, "policy");
@@ -290,7 +302,7 @@ static void write_policies(const struct catalog_value *listing, char line[CATALO
 				   other);
 		if (i == 0 && own == NULL)
 			memcpy(line, other, sizeof other);
-		else if (strcmp(line, other) != 0 && (own == NULL || strchr(other, '-') != NULL)) {
+		else if (strcmp(line, other) != 0 && (own == NULL || take_away(other))) {
 			size_t len =
 				own != NULL && strlen(line) + 3 <= sizeof other ? strlen(line) : 0;
 

@@ -104,8 +104,20 @@ static void test_rights_may_repeat_that_changes_are_out(void **state)
 	}
 }
 
+static void test_a_policy_of_the_dataset_lifts_no_doubt_about_a_file(void **state)
+{
+	static const char form[] = "{'license':'CC0','policy':{'permission':{'action':'use'}},"
+				   "'distribution':[{'policy':%s}]}";
+
+	(void)state;
+	EXPECT(form, "ask", "{'permission':{'action':'use','duty':{'action':'compensate'}}}",
+	       "{'obligation':{'action':'compensate'}}", "{'@id':'http://example.org/p'}");
+	EXPECT(form, "free", "{'permission':{'action':'distribute'}}");
+}
+
 TEST_MAIN("rights", cmocka_unit_test(test_in_copyright_leaves_a_licence_as_it_is),
 	  cmocka_unit_test(test_a_statement_that_limits_use_means_ask),
 	  cmocka_unit_test(test_a_statement_may_keep_commerce_out),
 	  cmocka_unit_test(test_rights_limit_a_licence_wherever_it_stands),
-	  cmocka_unit_test(test_rights_may_repeat_that_changes_are_out))
+	  cmocka_unit_test(test_rights_may_repeat_that_changes_are_out),
+	  cmocka_unit_test(test_a_policy_of_the_dataset_lifts_no_doubt_about_a_file))
