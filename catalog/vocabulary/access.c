@@ -105,3 +105,11 @@ char catalog_access_read(const char *text)
 			return 'c';
 	return read_words(text);
 }
+
+unsigned catalog_access_strictness(const char *text)
+{
+	static const char order[] = "urec";
+	char access = catalog_access_read(text);
+
+	return access == '\0' ? 0 : 1 + (unsigned)(strchr(order, access) - order);
+}

@@ -7,4 +7,7 @@
  * that everybody has; 0: everybody, or nobody says.  text may be NULL. */
 char catalog_access_read(const char *text);
 
+/* The same as a number: 0 for everybody, and the greater the fewer have access. */
+unsigned catalog_access_strictness(const char *text);
+
 #endif

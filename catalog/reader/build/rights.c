@@ -2,16 +2,22 @@
 
 #include <errno.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/json.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/reader/build/field.h"
 #include "catalog/reader/build/tree.h"
 #include "catalog/url.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/licences.h"
+#include "catalog/vocabulary/permission.h"
+#include "catalog/vocabulary/restriction.h"
 
 #define WORDS_BYTES_MAX 200  /* a longer text speaks about rights and names none */
 #define LINE_BYTES_MAX  4096 /* of license and accessRights, see docs/listing.md */
 #define URL_BYTES_MAX   1000
+#define LANGUAGES_MAX   100 /* texts whose languages are compared */
 
 /* What is in the URLs of licences, and of concepts of who has access. */
 static const char *const license_urls[] = {
@@ -246,4 +252,107 @@ void catalog_reader_rights_field(struct catalog_reader_build *build,
 	if (catalog_value_count(words) > 0)
 		catalog_reader_tree_paragraphs(build, target, words);
 	catalog_value_free(words);
+}
+
+/* --- several values where a listing has room for one -------------------------------- */
+
+static bool is_translation(const struct catalog_value *one, const struct catalog_value *first)
+{
+	const char *a = catalog_value_text(catalog_value_get(one, "@language"));
+	const char *b = catalog_value_text(catalog_value_get(first, "@language"));
+
+	return a != NULL && b != NULL && strcmp(a, b) != 0;
+}
+
+void catalog_reader_rights_access(struct catalog_reader_build *build,
+				  const struct catalog_reader_build_target *target,
+				  const struct catalog_value *value)
+{
+	const struct catalog_value *old = catalog_value_get(target->into, target->key);
+	const struct catalog_value *strictest = NULL;
+	size_t count = catalog_reader_build_count(value);
+	bool has_choice = count > 1 || old != NULL;
+	unsigned most = catalog_access_strictness(catalog_value_text(old));
+
+	for (size_t i = 0; has_choice && i < count; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		char room[32];
+		unsigned own = catalog_access_strictness(catalog_reader_build_iri(one, room));
+
+		if (own > most && !is_translation(one, catalog_reader_build_at(value, 0))) {
+			strictest = one;
+			most = own;
+		}
+	}
+	if (strictest != NULL) {
+		catalog_reader_build_repaired(build, target, old != NULL ? old : value);
+		if (old != NULL && count > 1)
+			catalog_reader_build_keep(build, target, value);
+		catalog_value_free(catalog_value_take(target->into, target->key));
+	}
+	catalog_reader_field_phrase(build, target, strictest != NULL ? strictest : value);
+}
+
+bool catalog_reader_rights_limit(const char *text)
+{
+	struct catalog_licence licence;
+	unsigned terms;
+
+	if (catalog_licence_read(text, strlen(text), &licence) == 0 &&
+	    (licence.terms & CATALOG_LICENCES_ASK) == 0)
+		return !catalog_licence_is_open(licence.terms);
+	return catalog_restriction_is_said(text) || catalog_restriction_is_of_commerce(text) ||
+	       catalog_permission_read_limits(text, strlen(text), &terms) == 0;
+}
+
+static const char *language_of(const struct catalog_reader_build *build,
+			       const struct catalog_value *text)
+{
+	const char *said = catalog_value_text(catalog_value_get(text, "@language"));
+
+	return said != NULL ? said : build->language;
+}
+
+/* Whether an earlier one of several texts may be in the same language, and so take its place. */
+static bool is_displaced(const struct catalog_reader_build *build,
+			 const struct catalog_value *texts, size_t i)
+{
+	const char *own = language_of(build, catalog_reader_build_at(texts, i));
+
+	for (size_t k = 0; k < i; k++)
+		if (k == LANGUAGES_MAX ||
+		    strcasecmp(own, language_of(build, catalog_reader_build_at(texts, k))) == 0)
+			return true;
+	return false;
+}
+
+void catalog_reader_rights_texts(struct catalog_reader_build *build,
+				 const struct catalog_reader_build_target *target,
+				 const struct catalog_value *value)
+{
+	size_t count = catalog_reader_build_count(value);
+	struct catalog_value *texts = count > 1 ? catalog_value_new_list() : NULL;
+	bool has_more = false;
+
+	if (count > 1 && texts == NULL)
+		build->error = -ENOMEM;
+	for (size_t i = 0; count > 1 && i < count && build->error == 0; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		char room[32];
+		const char *text = catalog_reader_build_text(one, room);
+		bool is_more = is_displaced(build, value, i);
+
+		if (text == NULL || (is_more && !catalog_reader_rights_limit(text)))
+			continue;
+		has_more = has_more || is_more;
+		if (catalog_value_append(texts, catalog_value_clone(one)) != 0)
+			build->error = -ENOMEM;
+	}
+	if (has_more) {
+		catalog_reader_build_repaired(build, target, value);
+		catalog_reader_tree_paragraphs(build, target, texts);
+	} else {
+		catalog_reader_field_text(build, target, value);
+	}
+	catalog_value_free(texts);
 }

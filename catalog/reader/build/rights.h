@@ -24,4 +24,19 @@ void catalog_reader_rights_field(struct catalog_reader_build *build,
 				 const struct catalog_reader_build_target *target,
 				 const struct catalog_value *value);
 
+/* A field for accessRights: of several values, or beside one that is set, the strictest holds; but
+ * not one that is in another language than the first. */
+void catalog_reader_rights_access(struct catalog_reader_build *build,
+				  const struct catalog_reader_build_target *target,
+				  const struct catalog_value *value);
+
+/* A field for rights: the first text of each language, and as further paragraphs those that limit
+ * use. */
+void catalog_reader_rights_texts(struct catalog_reader_build *build,
+				 const struct catalog_reader_build_target *target,
+				 const struct catalog_value *value);
+
+/* Whether a text of rights would take something from an open licence beside it. */
+bool catalog_reader_rights_limit(const char *text);
+
 #endif

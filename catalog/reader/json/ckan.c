@@ -19,6 +19,7 @@
 #include "catalog/reader/build/geometry.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/reader/build/part.h"
+#include "catalog/reader/build/rights.h"
 #include "catalog/reader/json/records.h"
 
 #define EXTRAS_MAX   1000 /* that become members; more stay extras */
@@ -304,7 +305,7 @@ static const struct catalog_reader_build_row resource_rows[] = {
 	{"license", "license", catalog_reader_field_phrase},
 	{"license_url", "license", catalog_reader_field_phrase},
 	{"license_id", "license", catalog_reader_field_phrase},
-	{"rights", "rights", catalog_reader_field_text},
+	{"rights", "rights", catalog_reader_rights_texts},
 	{"issued", "issued", catalog_reader_field_date},
 	{"created", "issued", catalog_reader_field_date},
 	{"modified", "modified", catalog_reader_field_date},
@@ -406,8 +407,8 @@ static const struct catalog_reader_build_row package_rows[] = {
 	{"license", "license", catalog_reader_field_phrase},
 	{"license_title", "license", catalog_reader_field_phrase},
 	{"license_id", "license", catalog_reader_field_phrase},
-	{"access_rights", "accessRights", catalog_reader_field_phrase},
-	{"rights", "rights", catalog_reader_field_text},
+	{"access_rights", "accessRights", catalog_reader_rights_access},
+	{"rights", "rights", catalog_reader_rights_texts},
 	{"contact", "contact", catalog_reader_part_contacts},
 	{"creator", "creator", catalog_reader_part_agents},
 	{"publisher", "publisher", catalog_reader_part_agent},

@@ -8,6 +8,7 @@
 
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/reader/build/part.h"
+#include "catalog/reader/build/rights.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/json/mend.h"
 #include "catalog/reader/json/records.h"
@@ -30,7 +31,7 @@ static const struct catalog_reader_build_row distribution_rows[] = {
 	{"byteSize", "byteSize", catalog_reader_field_bytes},
 	{"checksum", "checksum", catalog_reader_part_checksum},
 	{"license", "license", catalog_reader_field_licence},
-	{"rights", "rights", catalog_reader_field_text},
+	{"rights", "rights", catalog_reader_rights_texts},
 	{"issued", "issued", catalog_reader_field_date},
 	{"modified", "modified", catalog_reader_field_date},
 	{"conformsTo", "conformsTo", catalog_reader_field_lines},
@@ -59,9 +60,9 @@ static const struct catalog_reader_build_row dataset_rows[] = {
 	{"references", "page", catalog_reader_field_urls},
 	{"page", "page", catalog_reader_field_urls},
 	{"license", "license", catalog_reader_field_licence},
-	{"accessLevel", "accessRights", catalog_reader_field_phrase},
-	{"accessRights", "accessRights", catalog_reader_field_phrase},
-	{"rights", "rights", catalog_reader_field_text},
+	{"accessLevel", "accessRights", catalog_reader_rights_access},
+	{"accessRights", "accessRights", catalog_reader_rights_access},
+	{"rights", "rights", catalog_reader_rights_texts},
 	{"policy", "policy", catalog_reader_field_maps},
 	{"contactPoint", "contact", catalog_reader_part_contacts},
 	{"contact", "contact", catalog_reader_part_contacts},

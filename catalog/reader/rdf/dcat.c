@@ -18,6 +18,7 @@
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/reader/build/own.h"
 #include "catalog/reader/build/part.h"
+#include "catalog/reader/build/rights.h"
 #include "catalog/reader/rdf/plain.h"
 
 #define COUNT(array)    (sizeof(array) / sizeof *(array))
@@ -127,7 +128,7 @@ static const struct catalog_reader_build_row distribution_rows[] = {
 	{"schema:sha256", "checksum", digest},
 	{CROISSANT "md5", "checksum", digest},
 	{"dct:license", "license", catalog_reader_field_licence},
-	{"dct:rights", "rights", catalog_reader_field_text},
+	{"dct:rights", "rights", catalog_reader_rights_texts},
 	{"dct:issued", "issued", catalog_reader_field_date},
 	{"dct:modified", "modified", catalog_reader_field_date},
 	{"dct:language", "language", catalog_reader_field_languages},
@@ -222,8 +223,8 @@ static const struct catalog_reader_build_row dataset_rows[] = {
 	{"foaf:page", "page", catalog_reader_field_urls},
 	{"dct:license", "license", catalog_reader_field_licence},
 	{"schema:license", "license", catalog_reader_field_licence},
-	{"dct:accessRights", "accessRights", catalog_reader_field_phrase},
-	{"dct:rights", "rights", catalog_reader_field_text},
+	{"dct:accessRights", "accessRights", catalog_reader_rights_access},
+	{"dct:rights", "rights", catalog_reader_rights_texts},
 	{"odrl:hasPolicy", "policy", catalog_reader_field_maps},
 	{"dcat:contactPoint", "contact", catalog_reader_part_contacts},
 	{"dct:creator", "creator", catalog_reader_part_agents},

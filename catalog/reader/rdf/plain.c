@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/reader/build/build.h"
+#include "catalog/reader/build/rights.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -113,6 +114,25 @@ static int append_plain(struct catalog_value *list, const struct catalog_value *
 	return catalog_value_append(list, catalog_value_clone(catalog_reader_build_at(label, 0)));
 }
 
+/* Append the IRI of a statement of rights that limits use, if its labels do not tell that. */
+static int append_limit(struct catalog_value *list, const struct catalog_value *node)
+{
+	const char *iri = catalog_value_text(catalog_value_get(node, "@id"));
+	const struct catalog_value *label = label_of(node, PLAIN_LABELS);
+
+	if (iri == NULL || label == NULL || !catalog_reader_rights_limit(iri))
+		return 0;
+	for (size_t i = 0; i < catalog_reader_build_count(label); i++) {
+		char room[32];
+		const char *text =
+			catalog_reader_build_text(catalog_reader_build_at(label, i), room);
+
+		if (text != NULL && catalog_reader_rights_limit(text))
+			return 0;
+	}
+	return catalog_value_append(list, catalog_value_new_string(iri));
+}
+
 /* Make one property of node plain.  What its nodes say beyond that moves to a property of the same
  * name with "=" before it, which no row names. */
 static int make_plain(struct catalog_value *node, const struct plain_row *row)
@@ -138,6 +158,8 @@ static int make_plain(struct catalog_value *node, const struct plain_row *row)
 			continue;
 		}
 		r = append_plain(list, one, row->plain, &is_all_of_one);
+		if (r == 0 && strcmp(row->name, "dct:rights") == 0)
+			r = append_limit(list, one);
 		is_all = is_all && is_all_of_one;
 	}
 	if (r == 0 && !is_all) {

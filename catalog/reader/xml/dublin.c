@@ -238,7 +238,7 @@ static const struct catalog_reader_build_row rows[] = {
 	{"type", "type", types},
 	{"language", "language", catalog_reader_tree_languages},
 	{"license", "license", catalog_reader_field_line},
-	{"accessRights", "accessRights", catalog_reader_field_line},
+	{"accessRights", "accessRights", catalog_reader_rights_access},
 	{"rights", "rights", catalog_reader_rights_field},
 	{"provenance", "provenance", catalog_reader_tree_paragraphs},
 	{"source", "source", catalog_reader_field_lines},
