@@ -11,12 +11,14 @@
 #include <strings.h>
 
 #include "catalog/iri.h"
+#include "catalog/reader/build/rights.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/put.h"
 #include "catalog/reader/table/values.h"
+#include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/reader/table/withheld.h"
 #include "catalog/reader/text/relative.h"
@@ -51,6 +53,68 @@ static bool is_said_first(const struct catalog_reader_dataset *dataset, size_t i
 	return first != NULL && catalog_reader_values_are_same(first, text);
 }
 
+static bool is_of_access(const struct catalog_reader_column *column)
+{
+	return column->header.property != NULL &&
+	       strcmp(column->header.property->name, "accessRights") == 0;
+}
+
+/* How much a cell keeps from the public: 0 if nothing; least if it is the "no" to "Open data?". */
+static size_t strictness(const struct catalog_reader_column *column, const char *text)
+{
+	enum catalog_reader_hidden hidden;
+	unsigned own;
+
+	if (text == NULL ||
+	    (!is_of_access(column) && column->release != CATALOG_READER_RELEASE_OPEN))
+		return 0;
+	if (catalog_reader_release_answers(column->release, text, &hidden))
+		return column->release == CATALOG_READER_RELEASE_OPEN &&
+		       hidden != CATALOG_READER_SHOWN;
+	if (!is_of_access(column) || catalog_reader_release_is_unrestricted(column->name, text))
+		return 0;
+	own = catalog_access_strictness(text);
+	return own > 0 ? own + 1 : 0;
+}
+
+/* The column whose cell restricts access most, of equal ones that which counts anyway;
+ * CATALOG_READER_COLUMNS_NONE if none restricts it. */
+static size_t find_strictest(const struct catalog_reader_columns *columns,
+			     const struct catalog_value *cells)
+{
+	size_t found = CATALOG_READER_COLUMNS_NONE, most = 0;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		char room[32];
+		size_t own = strictness(&columns->columns[i],
+					catalog_reader_columns_value(columns, cells, i, room));
+
+		if (own > most || (own > 0 && own == most &&
+				   !catalog_reader_columns_counts(columns, cells, found) &&
+				   catalog_reader_columns_counts(columns, cells, i))) {
+			found = i;
+			most = own;
+		}
+	}
+	return found;
+}
+
+/* Whether a cell is the value of its property, of which other columns may speak, too.  None hides
+ * what limits access or use. */
+static bool counts(const struct catalog_reader_columns *columns, const struct catalog_value *cells,
+		   size_t i, const char *text)
+{
+	const struct catalog_reader_column *column = &columns->columns[i];
+	size_t strictest =
+		is_of_access(column) ? find_strictest(columns, cells) : CATALOG_READER_COLUMNS_NONE;
+
+	if (strictest != CATALOG_READER_COLUMNS_NONE)
+		return i == strictest;
+	return catalog_reader_columns_counts(columns, cells, i) ||
+	       (strcmp(column->header.property->name, "rights") == 0 &&
+		catalog_reader_rights_limit(text));
+}
+
 /* Whether a cell answers if the row, or its data, are for the public; then it says no more. */
 static bool take_answer(struct catalog_reader_dataset *dataset,
 			const struct catalog_reader_column *column, const char *text)
@@ -58,8 +122,7 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 	struct catalog_reader_hidden_flags flags = {0}; /* see catalog/reader/table/withheld.h */
 	enum catalog_reader_hidden hidden = CATALOG_READER_PRIVATE;
 
-	if (text != NULL && column->header.property != NULL &&
-	    strcmp(column->header.property->name, "accessRights") == 0 &&
+	if (text != NULL && is_of_access(column) &&
 	    catalog_reader_release_is_unrestricted(column->name, text))
 		return true;
 	if (column->release != CATALOG_READER_RELEASE_OPEN)
@@ -67,7 +130,10 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 	if (text == NULL || !catalog_reader_release_answers(column->release, text, &hidden))
 		return false;
 	/* Who is told "no" may still ask. */
-	dataset->access = hidden == CATALOG_READER_SHOWN ? "public" : "restricted";
+	if (hidden != CATALOG_READER_SHOWN)
+		dataset->access = "restricted";
+	else if (dataset->access == NULL)
+		dataset->access = "public";
 	return true;
 }
 
@@ -150,7 +216,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		if (column->header.property == NULL)
 			catalog_reader_put_linked(dataset, column, text,
 						  catalog_reader_columns_linked(cells, i));
-		else if (is_answer || !catalog_reader_columns_counts(columns, cells, i) ||
+		else if (is_answer || !counts(columns, cells, i, text) ||
 			 is_misplaced(dataset, column, text))
 			catalog_reader_put_unknown(dataset, column, text);
 		else

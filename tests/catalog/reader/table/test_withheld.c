@@ -196,10 +196,47 @@ static void test_no_under_access_restrictions_restricts_nothing(void **state)
 	has_access("Access restrictions,Open data", "No,no", "\"restricted\"");
 }
 
+static void test_of_several_access_columns_the_strictest_holds(void **state)
+{
+	(void)state;
+	has_access("Access,Access restrictions", "Public,Yes", "\"Yes\"");
+	has_access("accessRights,Access restrictions", "Public,Staff only", "\"Staff only\"");
+	has_access("Access,Access level", "N/A,Staff only", "\"Staff only\"");
+	has_access("Access,Access level", "Restricted,Non-public", "\"Non-public\"");
+	has_access("Access,Access level", "Non-public,Restricted", "\"Non-public\"");
+	has_access("Access,Open data", "Public,no", "\"restricted\"");
+	has_access("Open data,Open access", "no,yes", "\"restricted\"");
+	has_access("Open data,Access", "no,Staff only", "\"Staff only\"");
+}
+
+static void test_of_equally_strict_columns_the_preferred_holds(void **state)
+{
+	(void)state;
+	has_access("Access,Access restrictions", "Public,None", "\"Public\"");
+	has_access("Access,Access restrictions", "Public,No", "\"Public\"");
+	has_access("Access,accessRights", "Staff only,Members", "\"Members\"");
+}
+
+static void test_a_second_column_of_rights_counts_if_it_limits_use(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	read_table(
+		"Title,Description,Rights,Rights statement\nA,a,Acme,No resale\nB,b,Acme,Cite us\n",
+		&reading);
+	reading_has(&reading, 0, "rights", "{\"und\":\"Acme\\n\\nNo resale\"}");
+	reading_has(&reading, 1, "rights", "{\"und\":\"Acme\"}");
+	reading_close(&reading);
+}
+
 TEST_MAIN("catalog/reader_table_withheld", cmocka_unit_test(test_a_licence_may_say_so),
 	  cmocka_unit_test(test_who_filled_a_form_in_may_say_no),
 	  cmocka_unit_test(test_a_remark_keeps_a_row), cmocka_unit_test(test_a_title_may_say_so),
 	  cmocka_unit_test(test_a_heading_keeps_the_rows_below),
 	  cmocka_unit_test(test_no_under_access_restrictions_restricts_nothing),
+	  cmocka_unit_test(test_of_several_access_columns_the_strictest_holds),
+	  cmocka_unit_test(test_of_equally_strict_columns_the_preferred_holds),
+	  cmocka_unit_test(test_a_second_column_of_rights_counts_if_it_limits_use),
 	  cmocka_unit_test(test_a_file_may_be_kept_alone),
 	  cmocka_unit_test(test_headers_ask_in_many_words))
