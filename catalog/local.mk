@@ -380,8 +380,8 @@ libcatalog_a_SOURCES = \
 	%D%/url.c %D%/url.h \
 	%D%/utf8.c %D%/utf8.h \
 	%D%/value.c %D%/value.h \
+	%D%/value_decode.c \
 	%D%/value_get.c %D%/value_get.h \
-	%D%/value_pack.c \
 	%D%/value_parts.h \
 	%D%/value_read.c %D%/value_read.h \
 	%D%/log/view.c %D%/log/view.h \

@@ -1,5 +1,5 @@
-/* catalog/value_parts.h - what a value is made of, shared by value, value_pack and json_read (which
- * allocate the parts) and value_read (which lays all of them out in one piece).  Nobody else
+/* catalog/value_parts.h - what a value is made of, shared by value, value_decode and json_read
+ * (which allocate the parts) and value_read (which lays all of them out in one piece).  Nobody else
  * includes this.
  */
 #ifndef CATALOG_VALUE_PARTS_H

@@ -1,4 +1,4 @@
-/* catalog/value_pack.c - values as msgpack, and back. */
+/* catalog/value_decode.c - values from msgpack, each part in an allocation of its own. */
 #include "catalog/value.h"
 
 #include <errno.h>
@@ -7,96 +7,9 @@
 
 #include <msgpack.h>
 
-#include "catalog/pack.h"
 #include "catalog/utf8.h"
 #include "catalog/value_parts.h"
 #include "catalog/wire.h"
-
-static int pack(struct catalog_buffer *buffer, const struct catalog_value *value, int depth)
-{
-	int r;
-
-	switch (catalog_value_type(value)) {
-	case CATALOG_VALUE_NULL: return catalog_pack_nil(buffer);
-	case CATALOG_VALUE_BOOL: return catalog_pack_bool(buffer, value->b);
-	case CATALOG_VALUE_INT: return catalog_pack_int(buffer, value->i);
-	case CATALOG_VALUE_DOUBLE: return catalog_pack_double(buffer, value->d);
-	case CATALOG_VALUE_STRING: return catalog_pack_text_n(buffer, value->text, value->count);
-	case CATALOG_VALUE_LIST:
-	case CATALOG_VALUE_MAP: break;
-	}
-	if (depth == CATALOG_VALUE_DEPTH_MAX)
-		return -E2BIG;
-	r = value->type == CATALOG_VALUE_LIST ? catalog_pack_array(buffer, value->count)
-					      : catalog_pack_map(buffer, value->count);
-	for (uint32_t i = 0; r == 0 && i < value->count; i++) {
-		const struct catalog_value_member *member = &value->c.members[i];
-
-		if (member->key != NULL)
-			r = catalog_pack_text(buffer, member->key);
-		if (r == 0)
-			r = pack(buffer, member->child, depth + 1);
-	}
-	return r;
-}
-
-/* How many bytes a text takes: its tag, maybe a length, and itself. */
-static size_t measure_text(size_t len)
-{
-	return 1 + (len < 32 ? 0 : len <= UINT8_MAX ? 1 : len <= UINT16_MAX ? 2 : 4) + len;
-}
-
-/* Add how many bytes a value takes to *len; levels are how many lists and maps may be in one
- * another.
- */
-static int measure(const struct catalog_value *value, unsigned levels, size_t *len)
-{
-	uint8_t room[16];
-	struct catalog_buffer scalar = {room, 0, sizeof room};
-	int r = 0;
-
-	if (catalog_value_type(value) == CATALOG_VALUE_STRING) {
-		*len += measure_text(value->count);
-		return 0;
-	}
-	if (catalog_value_type(value) != CATALOG_VALUE_LIST &&
-	    catalog_value_type(value) != CATALOG_VALUE_MAP) {
-		r = pack(&scalar, value, 0);
-		*len += scalar.len;
-		return r;
-	}
-	if (levels == 0)
-		return -E2BIG;
-	*len += value->count < 16 ? 1 : value->count <= UINT16_MAX ? 3 : 5;
-	for (uint32_t i = 0; r == 0 && i < value->count; i++) {
-		const struct catalog_value_member *member = &value->c.members[i];
-
-		if (member->key != NULL)
-			*len += measure_text(strlen(member->key));
-		r = measure(member->child, levels - 1, len);
-	}
-	return r;
-}
-
-int catalog_value_measure(const struct catalog_value *value, unsigned depth_max, size_t *ret_len)
-{
-	size_t len = 0;
-	int r = measure(value, depth_max, &len);
-
-	if (r == 0)
-		*ret_len = len;
-	return r;
-}
-
-int catalog_value_encode(const struct catalog_value *value, struct catalog_buffer *buffer)
-{
-	size_t len = buffer->len;
-	int r = pack(buffer, value, 0);
-
-	if (r != 0)
-		buffer->len = len;
-	return r;
-}
 
 static int from_object(const msgpack_object *o, int depth, struct catalog_value **ret_value);
 
