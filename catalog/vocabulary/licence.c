@@ -415,11 +415,12 @@ static void read_name_or_terms(const char *text, size_t len,
 int catalog_licence_recall(struct catalog_licence_memory *memory, const char *text, size_t len,
 			   struct catalog_licence *ret_licence)
 {
-	struct catalog_licence_known unkept, *known;
+	struct catalog_licence_known unkept = {.found = 0}, *known = &unkept;
 	size_t number = CATALOG_RECENT_COUNT;
 	bool is_known = memory != NULL && catalog_recent_find(&memory->recent, text, len, &number);
 
-	known = number == CATALOG_RECENT_COUNT ? &unkept : &memory->known[number];
+	if (number < CATALOG_RECENT_COUNT)
+		known = &memory->known[number];
 	if (!is_known)
 		read_name_or_terms(text, len, known);
 	*ret_licence = known->licence;
