@@ -373,7 +373,13 @@ bool catalog_reader_release_is_unrestricted(const char *name, const char *cell)
 		"restricoesdeacesso condicoesdeacesso restrizionidiaccesso condizionidiaccesso "
 		"zugangsbeschrankung zugangsbeschrankungen zugangsbedingungen ограничениядоступа "
 		"конфиденциальность ";
+	/* Fewer than the answers: "never" and "不可" deny access itself. */
+	static const char nones[] = " no none false non aucun aucune nao nenhum nenhuma ninguna "
+				    "ninguno nessuna nein keine "
+				    "nee geen nie brak ne nej nei ei nem nu нет ні οχι hayır לא لا "
+				    "خیر 否 无 無 いいえ なし "
+				    "tidak hapana 아니오 아니요 ";
 
 	return catalog_reader_names_is_among(name, strcspn(name, "([?"), names) &&
-	       find(answers, COUNT(answers), cell, strlen(cell)) == NO;
+	       catalog_reader_names_is_among(cell, strlen(cell), nones);
 }

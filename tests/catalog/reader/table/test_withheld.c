@@ -190,6 +190,10 @@ static void test_no_under_access_restrictions_restricts_nothing(void **state)
 	has_access("Zugangsbeschränkung", "nein", NULL);
 	has_access("Access restrictions", "Yes", "\"Yes\"");
 	has_access("Access restrictions", "No students", "\"No students\"");
+	has_access("Access conditions", "Keine", NULL);
+	has_access("Access conditions", "不可", "\"不可\"");
+	has_access("Access conditions", "never", "\"never\"");
+	has_access("Access conditions", "off", "\"off\"");
 	has_access("Access", "No", "\"No\"");
 	has_access("Access without restrictions", "No", "\"No\"");
 	has_access("Access restrictions,Access level", "No,Staff only", "\"Staff only\"");
