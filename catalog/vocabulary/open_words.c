@@ -69,6 +69,8 @@ static bool is_limit(const char *word)
 	for (size_t i = 0; i < COUNT(lacks); i++)
 		if (strstr(word, lacks[i]) != NULL)
 			return false;
+	if (strstr(word, "schränkung") != NULL) /* German makes any compound of it */
+		return true;
 	for (size_t k = 0; k < COUNT(fronts); k++) {
 		for (size_t i = 0; i < COUNT(limits); i++)
 			if (begins(word, limits[i]))
@@ -98,12 +100,26 @@ static bool write_plain(const char *text, size_t len, char ret_lower[TEXT_BYTES]
 		{"read only", ""},
 		{"of charge", ""},
 		{"open government", "open"},
+		{"government open", "open"},
+		{"government data", "data"},
 		{"gobierno abierto", "abierto"},
 		{"del gobierno", ""},
+		{"de gobierno", ""},
+		{"access or use", "use"},
+		{"access and use", "use"},
+		{"access/use", "use"},
+		{"use or access", "access"},
+		{"use and access", "access"},
+		{"use/access", "access"},
+		{"zugangs- und", ""},
+		{"zugriffs- und", ""},
+		{"restrictions and conditions", "limit"},
 		{"all users", "all"},
 		{"personal data", "pii"},
 		{"personal or", "pii or"},
 		{"permission required", "limit"},
+		{"permissions required", "limit"},
+		{"permissions needed", "limit"},
 		{"permission needed", "limit"},
 		{"permission is required", "limit"},
 		{"permission is needed", "limit"},

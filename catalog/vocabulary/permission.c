@@ -27,6 +27,7 @@ enum role {
 	LINK = 16,  /* nothing by itself */
 	FIRST = 32, /* only at the start: "sharing and commercial use prohibited" says more */
 	ND = 64,    /* no changes */
+	NOUN = 128, /* ends the phrase before it: "for commercial" "purposes" */
 };
 
 /* English, German, French, Spanish, Portuguese, Italian, Dutch, Russian, Swahili, Arabic, Chinese
@@ -196,9 +197,10 @@ static const struct {
 	 "modifications not allowed|derivatives not permitted|derivatives not allowed|"
 	 "derivative works prohibited|derivative works not permitted|derivative works not allowed"},
 
-	{LINK, "with|if|but|provided|providing|as long as|so long as|on condition|use|purpose|"
-	       "purposes|for|everyone|anyone|share|copy|distribute|redistribute|adapt|modify|"
-	       "mit|bei|wenn|sofern|für|zwecke|nutzung|avec|sous réserve|à condition|à|fins|usage|"
+	{LINK | NOUN, "use|purpose|purposes|zwecke|nutzung"},
+	{LINK, "with|if|but|provided|providing|as long as|so long as|on condition|"
+	       "for|everyone|anyone|share|copy|distribute|redistribute|adapt|modify|"
+	       "mit|bei|wenn|sofern|für|avec|sous réserve|à condition|à|fins|usage|"
 	       "con|siempre que|para|fines|com|desde que|fins|purché|se|met|mits|с|при|условии|"
 	       "для|целей|kwa|مع|بشرط|可|但|並|并|且"},
 };
@@ -366,14 +368,14 @@ static int read_terms(const char *text, size_t len, unsigned needed, unsigned *r
 	if (len > TEXT_MAX || split(text, len, &words) != 0)
 		return -ENOENT;
 	for (size_t at = 0; at < words.count;) {
-		unsigned roles;
+		unsigned roles, next = NC | ND | SOURCE | ((last & NC) != 0 ? NOUN : 0);
 		size_t count = find(&words, at, &roles);
 
 		/* A denial may reach further: "do not modify, copy and distribute". */
-		if (count == 0 || ((last & ND) != 0 && (roles & (NC | ND | SOURCE)) == 0))
+		if (count == 0 || ((last & (ND | FIRST)) != 0 && (roles & next) == 0))
 			return -ENOENT;
 		at += count;
-		last = roles;
+		last = (roles & NOUN) != 0 ? last : roles;
 		all |= roles & (MAY | NC | ND | SOURCE);
 		if ((roles & SOURCE) != 0) {
 			source = true;

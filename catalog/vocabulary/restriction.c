@@ -13,6 +13,7 @@
 
 #define SENTENCE_BYTES 300 /* on either side of a word, at most */
 #define NEAR_BYTES     56  /* likewise, of what makes it a disclaimer */
+#define PAIR_BYTES     20  /* of "commercial, and non-" */
 #define DENIAL_WORDS   3   /* how far before a word its denial may stand */
 #define SIGNS          " \n-.,;:!?()[]\"/"
 
@@ -28,7 +29,8 @@ static const char forbidding[] =
 	"inc-ruu|noc-cr|noc-oklr|eu orphan work|unlocatable|"
 	"commercialnotallowed|verboten|untersagt|unzulässig|nicht gestattet|nicht erlaubt|"
 	"nicht zulässig|keine weitergabe|keine kommerzielle|alle rechte vorbehalten|interdi*|"
-	"pas autorisé*|tous droits réservés|réservé à|réservé aux|"
+	"pas autorisé*|utilisation commerciale|aucune utilisation commerciale|"
+	"sans utilisation commerciale|tous droits réservés|réservé à|réservé aux|"
 	"no se permite|no permitid*|todos los derechos|proib*|vedad*|não é permitid*|"
 	"todos os direitos|vietat*|divieto|non è consentit*|tutti i diritti|verboden|"
 	"niet toegestaan|alle rechten|förbjud*|zabronion*|zakázán*|yasak*|dilarang|marufuku|"
@@ -46,8 +48,8 @@ static const char marks[] =
 	"wewnętrzne|interní|sisäinen|rahasia|внутренний|секретно|داخلي|سري|内部|內部|机密|機密|"
 	"非公開|非公开|대외비|비공개";
 
-/* What somebody must give.  Its denial may be a refusal: "no permission to share". */
-static const char leaves[] =
+/* Words for a permission.  Denying one may be a refusal: "no permission to share". */
+static const char permissions[] =
 	"permission|consent|approval|authorisation|authorization|genehmigung|zustimmung|erlaubnis|"
 	"einwilligung|autorisation|accord préalable|autorización|permiso|consentimiento|"
 	"autorização|autorizzazione|toestemming|tillstånd|разрешения|согласия|إذن|موافقة|"
@@ -68,21 +70,29 @@ static const char between[] =
 	"a|an|any|the|or|nor|prior|written|special|further|additional|explicit|other|ask|asking|"
 	"need|for|require|requiring|contain|personal|sensitive|private|use|usage|known|licence|"
 	"license|user|oder|vorherige|schriftliche|besondere|weitere|de|besoin|ou|o|previa|prévia|"
-	"previo|necesidad|requiere|necesita|necessidade";
+	"previo|necesidad|requiere|necesita|necessidade|se|es|é|necesaria|necesario|necessária|"
+	"include|including|containing|involve|have|has|obtain|obtaining|seek|seeking|pay|paying|"
+	"charge|licensing|royalty|download|registration|subscription|extra|hidden|express|formal|"
+	"specific|separate|subject|to|considered";
 
 /* What says that something must be had. */
 static const char demanding[] =
 	"need*|requir*|necessary|must|subject to|nötig|notwendig|erforderlich|nécessaire|requis*|"
 	"besoin|requiere|necesit*|necesari*|necessári*|necessari*|nodig|vereist|krävs|требует";
 
+/* What begins to speak of something else: "no permission to share data that needs credit". */
+static const char asides[] = "that|which|who|unless|requiring|needing";
+
 /* What permits: the first before what one does without, the second on either side. */
 static const char permitting[] = "may|can|free|freely|frei|darf|dürfen|kann|können|peut|peuvent|"
-				 "libre*|puede*|pode*|livre*|liber*|può|mag|vrij|можно";
+				 "libre*|puede*|pode*|livre*|liber*|può|mag|vrij|можно|"
+				 "sin necesidad|sem necessidade|without need*|without the need";
 static const char permitted[] = "allowed|permitted|erlaubt|gestattet|zulässig|autorisé*|"
 				"permitid*|consentit*|toegestaan";
 
-/* What denies a whole sentence, besides catalog/vocabulary/denial.h. */
-static const char refusing[] = "nobody|nothing|none|neither|niemand|nadie|nul";
+/* What denies a whole sentence, besides catalog/vocabulary/denial.h, or threatens. */
+static const char refusing[] = "nobody|nothing|none|neither|niemand|nadie|nul|"
+			       "prosecut*|sued|fined|punish*|legal action";
 
 /* What narrows a use, but is in most disclaimers, too. */
 static const char narrowing[] =
@@ -94,24 +104,33 @@ static const char narrowing[] =
 	"исключительно|лише|فقط|केवल|僅限|仅限|僅供|仅供|のみ|limited to|for research|"
 	"educational use permitted|"
 	"for academic|for personal|for educational|for non-commercial|non commercial research|"
-	"non-commercial research|cannot|can not|can't|don't|mustn't|should not|shouldn't|"
-	"never be|utilisation commerciale";
+	"non-commercial research|mustn't|never be";
+
+/* What narrows only before a way to use data: not "if you can't open the file". */
+static const char cannots[] = "cannot|can not|can't|don't|should not|shouldn't";
+static const char uses[] = "use|used|reuse*|re-use*|share*|distribute*|redistribute*|copy|copied|"
+			   "sell|sold|resell|resold|publish*|republish*|reproduce*|modify|modified";
 
 static const char disclaiming[] =
 	"warrant*|liab*|responsib*|guarantee*|accura*|errors|endorse*|informational|"
 	"information only|information purposes|reference only|reference purposes|illustrat*|"
-	"planning purposes|descriptive purposes|navigation*|suitable|relied|rely|be complete|be "
-	"current|be up to date|haftung|haftet|"
+	"planning purposes|descriptive purposes|navigation*|suitable|relied|be complete|"
+	"be current|be timely|be up to date|used for legal|used for engineering|"
+	"haftung|haftet|"
 	"gewähr*|zur information|informationszweck*|responsab*|garanti*|garantí*|indicati*|"
 	"informativ*|aansprakelijk*|参考|參考";
 
 /* What has such words and takes nothing away, unless it is denied. */
 static const char harmless[] =
 	"permission is hereby granted|permission is granted|not only|nicht nur|no exclusiva|"
-	"non-exclusive|do not forget|don't forget|not limited to|do solo|no access restrictions";
+	"non-exclusive|do not forget|don't forget|do not hesitate|don't hesitate|"
+	"not limited to|do solo|no access restrictions|not under embargo";
 
 /* What tells how the data were collected, unless it is demanded. */
 static const char reported[] = "informed consent|ethics approval";
+
+/* Not "comerci*": the Portuguese "no comercio" means "in trade". */
+static const char commerce[] = "commerci*|comercia*|kommerziell*";
 
 /* A part of a text. */
 struct part {
@@ -170,6 +189,18 @@ static bool has_any(const char *text, struct part in, const char *word)
 	return false;
 }
 
+/* Where the first word of a list stands in a part; else its end. */
+static const char *first_of(const char *text, struct part in, const char *word)
+{
+	for (size_t len = 0; next_of(&word, &len);) {
+		const char *at = find(text, in, word, len);
+
+		if (at != NULL)
+			in.end = at;
+	}
+	return in.end;
+}
+
 /* Whether a part is a word of a list, as a whole. */
 static bool is_any(struct part part, const char *word)
 {
@@ -214,8 +245,14 @@ static struct part around(const char *text, const char *at, bool (*ends)(const c
 
 /* --- denials ------------------------------------------------------------------------------ */
 
-/* The denial among so many words before a place.  Only words of a list may stand between; if that
- * is NULL, all but those that end a denial's reach. */
+static bool is_before_or(struct part word)
+{
+	return stands(word.end, " or ", strlen(" or ")) ||
+	       stands(word.end, " oder ", strlen(" oder "));
+}
+
+/* The denial among so many words before a place.  Only words of a list may stand between, and any
+ * before "or"; if the list is NULL, all but those that end a denial's reach. */
 static enum catalog_denial denial_before(const char *text, const char *at, int most,
 					 const char *list)
 {
@@ -231,7 +268,8 @@ static enum catalog_denial denial_before(const char *text, const char *at, int m
 		denial = catalog_denial_of(at, (size_t)(word.end - at));
 		if (denial != CATALOG_DENIAL_NONE) /* but "non-public internal" */
 			return count == 0 || *word.end == ' ' ? denial : CATALOG_DENIAL_NONE;
-		if (at == word.end || (list != NULL ? !is_any(word, list) : is_any(word, ends)))
+		if (at == word.end || is_any(word, ends) ||
+		    (list != NULL && !is_any(word, list) && !is_before_or(word)))
 			break;
 	}
 	return CATALOG_DENIAL_NONE;
@@ -268,6 +306,23 @@ static bool forbids(const char *text, struct part word)
 	return denial_before(text, word.start, 1, NULL) == CATALOG_DENIAL_NONE;
 }
 
+static bool is_affirmed(const char *text, struct part word)
+{
+	return denial_before(text, word.start, DENIAL_WORDS, between) == CATALOG_DENIAL_NONE;
+}
+
+/* Whether ": no" stands at a place, and nothing more. */
+static bool is_answered_no(const char *at)
+{
+	size_t len;
+
+	if (*at != ':')
+		return false;
+	at += strspn(at, ": ");
+	len = strcspn(at, SIGNS);
+	return catalog_denial_of(at, len) == CATALOG_DENIAL_NOT && strchr("\n.,;", at[len]) != NULL;
+}
+
 static bool stands_alone(const char *text, struct part word)
 {
 	static const char signs[] = "\n.,;:!()[]\"/*|";
@@ -276,6 +331,8 @@ static bool stands_alone(const char *text, struct part word)
 	while (before > text && before[-1] == ' ')
 		before--;
 	after += strspn(after, " ");
+	if (is_answered_no(after))
+		return false;
 	return (before == text || strchr(signs, before[-1]) != NULL ||
 		(before[-1] == '-' && before < word.start)) &&
 	       (strchr(signs, *after) != NULL || (*after == '-' && after > word.end));
@@ -288,7 +345,7 @@ static bool is_in_the_way(const char *text, struct part word)
 	return denial == CATALOG_DENIAL_NONE || denies_twice(text, word.start, denial);
 }
 
-/* A leave is needed unless it is said not to be, or something is permitted without it. */
+/* Permission is needed unless the text says that it is not, or allows something without it. */
 static bool is_needed(const char *text, struct part word)
 {
 	struct part clause, before;
@@ -296,8 +353,10 @@ static bool is_needed(const char *text, struct part word)
 	if (is_in_the_way(text, word))
 		return true;
 	clause = around(text, word.start, ends_clause, SENTENCE_BYTES);
-	if (denial_before(text, word.start, DENIAL_WORDS, between) == CATALOG_DENIAL_NOT)
+	if (denial_before(text, word.start, DENIAL_WORDS, between) == CATALOG_DENIAL_NOT) {
+		clause.end = first_of(text, (struct part){word.end, clause.end}, asides);
 		return !has_any(text, clause, demanding);
+	}
 	before = around(text, word.start, ends_sentence, SENTENCE_BYTES);
 	before.end = word.start;
 	return !has_any(text, before, permitting) && !has_any(text, clause, permitted);
@@ -306,6 +365,13 @@ static bool is_needed(const char *text, struct part word)
 static bool narrows(const char *text, struct part word)
 {
 	return !has_any(text, around(text, word.start, ends_clause, NEAR_BYTES), disclaiming);
+}
+
+static bool denies_use(const char *text, struct part word)
+{
+	struct part rest = {word.start, around(text, word.start, ends_clause, NEAR_BYTES).end};
+
+	return has_any(text, rest, uses) && narrows(text, word);
 }
 
 static bool is_reported(const char *text, struct part word)
@@ -318,9 +384,30 @@ static bool is_not_commerce(const char *text, struct part word)
 	return denial_before(text, word.start, 2, "for|fines|fins|scopo") != CATALOG_DENIAL_NONE;
 }
 
-static bool is_commerce(const char *text, struct part word)
+static bool ends_phrase(const char *at)
 {
-	return !is_not_commerce(text, word);
+	return *at == ',' || *at == '(' || ends_sentence(at);
+}
+
+/* Whether commerce is not named right beside a word, as in "commercial and non-commercial use". */
+static bool is_unpaired(const char *text, struct part word)
+{
+	struct part in = around(text, word.start, ends_phrase, SENTENCE_BYTES);
+	const char *close = around(text, word.start, ends_sentence, PAIR_BYTES).start;
+	const char *other = commerce;
+
+	in.start = close < in.start ? close : in.start;
+	for (size_t len = 0; next_of(&other, &len);)
+		for (const char *at = in.start;
+		     (at = find(text, (struct part){at, in.end}, other, len)) != NULL; at++)
+			if (!is_not_commerce(text, (struct part){at, at}))
+				return false;
+	return true;
+}
+
+static bool denies_commerce(const char *text, struct part word)
+{
+	return is_not_commerce(text, word) && is_unpaired(text, word);
 }
 
 /* --- texts -------------------------------------------------------------------------------- */
@@ -352,8 +439,8 @@ static void blank(char *text, const char *word, judge counts)
 				memset(text + (at - text), ' ', len);
 }
 
-/* In small letters, with ASCII's apostrophe, and one space or line feed between words.  False if it
- * is too long, or has nothing of UTF-8. */
+/* Write a text in small letters, with ASCII's apostrophe, and one space or line feed between words.
+ * False if it is too long, or none of it is valid UTF-8. */
 static bool write_plain(const char *text, char ret_plain[CATALOG_RESTRICTION_TEXT_BYTES])
 {
 	char *to = ret_plain;
@@ -387,23 +474,21 @@ bool catalog_restriction_is_said(const char *text)
 
 	if (!write_plain(text, plain))
 		return true;
-	blank(plain, harmless, forbids);
+	blank(plain, harmless, is_affirmed);
 	blank(plain, reported, is_reported);
 	return has(plain, forbidding, forbids) || has(plain, marks, stands_alone) ||
-	       has(plain, leaves, is_needed) || has(plain, obstacles, is_in_the_way) ||
-	       has(plain, narrowing, narrows);
+	       has(plain, permissions, is_needed) || has(plain, obstacles, is_in_the_way) ||
+	       has(plain, narrowing, narrows) || has(plain, cannots, denies_use);
 }
 
 bool catalog_restriction_is_of_commerce(const char *text)
 {
-	static const char commerce[] = "commerci*|comerci*|kommerziell*";
 	static const char joined[] = "noncommercial*|nocomercial*|nichtkommerziell*|inc-nc|noc-nc";
 	char plain[CATALOG_RESTRICTION_TEXT_BYTES];
 
 	if (!write_plain(text, plain))
 		return true;
-	return (has(plain, commerce, is_not_commerce) || has(plain, joined, forbids)) &&
-	       !has(plain, commerce, is_commerce);
+	return has(plain, commerce, denies_commerce) || has(plain, joined, is_unpaired);
 }
 
 bool catalog_restriction_holds(const char *text, const char *at)

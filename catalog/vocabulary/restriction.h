@@ -14,7 +14,7 @@
  * restrict, here and below. */
 bool catalog_restriction_is_said(const char *text);
 
-/* Whether a text speaks of non-commercial use, and not of commercial use beside it. */
+/* Whether a text speaks of non-commercial use, other than in one phrase with commercial use. */
 bool catalog_restriction_is_of_commerce(const char *text);
 
 /* Whether a word begins at a place of a text, and the words before do not deny it: "no personal or

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/restriction.h"
 
 static bool is_open(const char *text)
@@ -32,9 +33,11 @@ static void test_a_mark_restricts_where_it_stands_alone(void **state)
 	(void)state;
 	RESTRICT("Internal", "INTERNAL.", "intern", "Interne", "Uso interno", "Confidential",
 		 "Confidentiel", "Confidencial", "Private", "Classification: internal",
-		 "Acme - Internal", "© Acme (internal)", "内部");
+		 "Acme - Internal", "© Acme (internal)", "Private: yes", "Internal: no outsiders",
+		 "内部");
 	LEAVE("Internal Revenue Service", "Ministero dell'Interno", "International", "Internet",
-	      "Collected from the private sector", "Non-confidential", "Non-sensitive");
+	      "Collected from the private sector", "Non-confidential", "Non-sensitive",
+	      "Sensitive: no", "Private: No");
 }
 
 static void test_a_denied_permission_may_be_a_refusal(void **state)
@@ -44,9 +47,14 @@ static void test_a_denied_permission_may_be_a_refusal(void **state)
 		 "Keine Erlaubnis zur Weitergabe", "Use without permission is an offence",
 		 "Use without permission may be prosecuted", "Nobody may copy without permission",
 		 "Использование без разрешения не допускается", "Can’t be copied without consent",
-		 "Copying (no use without permission)");
+		 "Copying (no use without permission)", "No further permission is granted",
+		 "No written permission is granted to redistribute",
+		 "No permission to redistribute data that requires attribution",
+		 "You may be prosecuted for copying without permission");
 	LEAVE("No permission is needed", "No prior written permission required",
-	      "May be copied without permission", "Nutzung ohne Genehmigung erlaubt");
+	      "May be copied without permission", "Nutzung ohne Genehmigung erlaubt",
+	      "May be used without fee or permission", "No se requiere autorización",
+	      "Sin necesidad de autorización");
 }
 
 static void test_a_denial_reaches_over_known_words_alone(void **state)
@@ -56,7 +64,10 @@ static void test_a_denial_reaches_over_known_words_alone(void **state)
 		 "Download without registration is not possible", "No\nregistration required",
 		 "Aucune utilisation commerciale", "Restrictions apply", "Ni marufuku kuuza");
 	LEAVE("No fee, no registration", "Contains no personal or confidential data",
-	      "Open data\nNo fee", "No restrictions apply", "No access restrictions apply");
+	      "Open data\nNo fee", "No restrictions apply", "No access restrictions apply",
+	      "No registration or fee is required", "No login or registration is required",
+	      "There are no licensing fees", "Keine Anmeldung oder Registrierung erforderlich",
+	      "Does not include confidential data");
 }
 
 static void test_a_disclaimer_lifts_only_its_own_clause(void **state)
@@ -65,9 +76,49 @@ static void test_a_disclaimer_lifts_only_its_own_clause(void **state)
 	RESTRICT("For research only, without warranty",
 		 "May not be redistributed and comes with no warranty",
 		 "No guarantee is given! Staff only",
-		 "Users are responsible for making sure that these records are used by staff only");
+		 "Users are responsible for making sure that these records are used by staff only",
+		 "Do not redistribute or rely on this data",
+		 "Pas d'utilisation commerciale ni de garantie");
 	LEAVE("The city, its officers and agents shall not be liable",
-	      "The data may not be complete, current or accurate", "We cannot guarantee it");
+	      "The data may not be complete, current or accurate", "We cannot guarantee it",
+	      "Data should not be used for legal, engineering or navigation purposes");
+}
+
+static void test_cannot_restricts_only_a_use(void **state)
+{
+	(void)state;
+	RESTRICT("You cannot sell it", "Don't share", "Users should not redistribute the files");
+	LEAVE("We cannot and do not guarantee accuracy",
+	      "The City cannot assure the completeness of the data", "Don't hesitate to contact us",
+	      "If you can't open the file, contact us");
+}
+
+static void test_commerce_in_another_phrase_lifts_nothing(void **state)
+{
+	(void)state;
+	EXPECT(catalog_restriction_is_of_commerce, true,
+	       "Non-commercial use. For commercial use contact the author",
+	       "Strictly non-commercial. Commercial users must buy a licence",
+	       "Noncommercial use, for commercial use write to us");
+	EXPECT(catalog_restriction_is_of_commerce, false, "Commercial and non-commercial use",
+	       "Noncommercial or commercial use", "Private, commercial, and non-commercial use",
+	       "Dados de emprego no comercio");
+}
+
+static bool is_only_a_term(const char *text)
+{
+	unsigned terms;
+
+	return catalog_permission_read_limits(text, strlen(text), &terms) == 0;
+}
+
+static void test_a_denial_of_commerce_may_reach_further(void **state)
+{
+	(void)state;
+	EXPECT(is_only_a_term, false, "Nicht für kommerzielle Zwecke und Weitergabe",
+	       "You may not use for commercial purposes, share, adapt");
+	EXPECT(is_only_a_term, true, "Nicht für kommerzielle Zwecke",
+	       "You may not use for commercial purposes. Attribution required");
 }
 
 static void test_harmless_phrases_hide_nothing(void **state)
@@ -113,8 +164,8 @@ static void test_access_for_some_is_not_open(void **state)
 	(void)state;
 	EXPECT(is_open, false, "Open to government", "Available to known users",
 	       "No fee for registered users", "No restrictions for personal use", "Public?");
-	EXPECT(is_open, true, "Open government data", "Open to all users",
-	       "No restrictions for the public");
+	EXPECT(is_open, true, "Open government data", "Open to all users", "Public government data",
+	       "Government open data", "No restrictions for the public");
 }
 
 static void test_a_denial_of_access_is_none_of_a_limit(void **state)
@@ -122,11 +173,12 @@ static void test_a_denial_of_access_is_none_of_a_limit(void **state)
 	(void)state;
 	EXPECT(is_open, false, "Public access: none", "None available", "No permission",
 	       "No - registration required", "No access – login required", "No/limited access",
-	       "No or limited access", "No access to sensitive data",
+	       "No or limited access", "No access or use", "No access to sensitive data",
 	       "No fee - registration required", "No fee and registration required");
 	EXPECT(is_open, true, "None", "None known", "No fee or registration", "No fee/login",
 	       "No permission required", "No personal data", "No confidentiality restrictions",
-	       "Ni omejitev");
+	       "Ni omejitev", "No access or use restrictions", "No access and use constraints",
+	       "No use or access constraints", "No access/use restrictions");
 }
 
 static void test_the_lack_of_a_limit_is_no_limit(void **state)
@@ -135,13 +187,17 @@ static void test_the_lack_of_a_limit_is_no_limit(void **state)
 	EXPECT(is_open, false, "Kein uneingeschränkter Zugang", "Nicht bedingungslos",
 	       "Not unconditional", "Not declassified", "Accès non illimité", "Not fee-free");
 	EXPECT(is_open, true, "Keine Nutzungseinschränkungen", "Nicht eingeschränkt",
-	       "Geen toegangsbeperkingen", "Inga åtkomstbegränsningar", "Not classified");
+	       "Geen toegangsbeperkingen", "Inga åtkomstbegränsningar", "Not classified",
+	       "Keine Datenschutzbeschränkungen", "Keine Zugangs- und Nutzungsbeschränkungen");
 }
 
 TEST_MAIN("restriction", cmocka_unit_test(test_a_mark_restricts_where_it_stands_alone),
 	  cmocka_unit_test(test_a_denied_permission_may_be_a_refusal),
 	  cmocka_unit_test(test_a_denial_reaches_over_known_words_alone),
 	  cmocka_unit_test(test_a_disclaimer_lifts_only_its_own_clause),
+	  cmocka_unit_test(test_cannot_restricts_only_a_use),
+	  cmocka_unit_test(test_commerce_in_another_phrase_lifts_nothing),
+	  cmocka_unit_test(test_a_denial_of_commerce_may_reach_further),
 	  cmocka_unit_test(test_harmless_phrases_hide_nothing),
 	  cmocka_unit_test(test_a_phrase_is_found_whatever_parts_its_words),
 	  cmocka_unit_test(test_a_text_too_long_to_read_restricts),
