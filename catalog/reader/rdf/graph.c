@@ -160,7 +160,7 @@ static int add(struct catalog_reader_graph *graph, const struct catalog_reader_s
 		head.kind = CATALOG_READER_SPOOLED_PLAIN;
 	}
 	r = s->is_literal ? 0 : says_dataset(graph, s->predicate, s->object);
-	if (r == 1)
+	if (r == 1 && (r = catalog_reader_targets_note_dataset(graph->targets, s->subject)) == 0)
 		r = catalog_reader_queue_add(graph->datasets, graph->count, s->subject);
 	if (r < 0)
 		return r;

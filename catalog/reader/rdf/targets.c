@@ -2,6 +2,7 @@
  * whether a key is there.  So the work grows with the data, however they share policies. */
 #include "catalog/reader/rdf/targets.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdbool.h>
 #include <stdlib.h>
@@ -14,6 +15,7 @@
 
 #define ODRL         "http://www.w3.org/ns/odrl/2/"
 #define HAS_POLICY   ODRL "hasPolicy"
+#define TYPE         "http://www.w3.org/1999/02/22-rdf-syntax-ns#type"
 #define COUNT_MAX    CATALOG_READER_TARGETS_COUNT_MAX
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -27,8 +29,15 @@ enum note {
 	NAMED_BY, /* of data: the policies and rules whose target it is */
 	HELD_BY,  /* of a policy: the data that have it, and the policies that inherit from it */
 	RULE_OF,  /* of a rule: its policies */
-	PARTS,    /* of a policy: its rules, and the policies that it inherits from */
+	PARTS,    /* of a policy: its general rules, and the policies that it inherits from */
+	/* Without a list: */
+	IS_DATA,     /* a dataset, a file or a download */
+	IS_PERSONAL, /* a policy that is not for everybody */
 };
+
+static const char *const downloads[] = {"http://www.w3.org/ns/dcat#downloadURL",
+					"http://schema.org/contentUrl",
+					"https://schema.org/contentUrl"};
 
 static const char *const predicates[] = {[PERMISSION] = ODRL "permission",
 					 [PROHIBITION] = ODRL "prohibition",
@@ -37,7 +46,7 @@ static const char *const predicates[] = {[PERMISSION] = ODRL "permission",
 
 struct catalog_reader_targets {
 	struct catalog_reader_spool *spool;   /* borrowed */
-	struct catalog_reader_spool *general; /* rules without a target, by policy and kind */
+	struct catalog_reader_spool *general; /* PARTS, and by kind the rules of is_general() */
 	struct catalog_reader_queue *rules;   /* for each its policy, then itself, with its kind */
 	bool has_links;
 };
@@ -190,10 +199,31 @@ static int note_link(struct catalog_reader_targets *targets, const char *subject
 		r = put(targets->spool, object, note == TARGET ? NAMED_BY : RULE_OF, subject);
 	if (r < 0 || note == TARGET)
 		return r;
-	r = put(targets->spool, subject, PARTS, object);
-	if (r == 0)
-		r = catalog_reader_queue_add(targets->rules, note, subject);
+	r = catalog_reader_queue_add(targets->rules, note, subject);
 	return r == 0 ? catalog_reader_queue_add(targets->rules, note, object) : r;
+}
+
+int catalog_reader_targets_note_dataset(struct catalog_reader_targets *targets, const char *name)
+{
+	return put(targets->spool, name, IS_DATA, "");
+}
+
+/* Note what a statement outside ODRL's properties shows something to be. */
+static int note_kind(struct catalog_reader_spool *spool, const char *subject, const char *predicate,
+		     const char *object)
+{
+	static const char *const files[] = {"http://www.w3.org/ns/dcat#distribution",
+					    "http://schema.org/distribution",
+					    "https://schema.org/distribution"};
+	static const char *const personal[] = {ODRL "Request", ODRL "Agreement", ODRL "Ticket",
+					       ODRL "Privacy", ODRL "Assertion"};
+
+	if (catalog_among_texts(predicate, files, COUNT(files)) ||
+	    catalog_among_texts(predicate, downloads, COUNT(downloads)))
+		return put(spool, object, IS_DATA, "");
+	if (strcmp(predicate, TYPE) == 0 && catalog_among_texts(object, personal, COUNT(personal)))
+		return put(spool, subject, IS_PERSONAL, "");
+	return 0;
 }
 
 int catalog_reader_targets_note(struct catalog_reader_targets *targets, const char *subject,
@@ -202,11 +232,11 @@ int catalog_reader_targets_note(struct catalog_reader_targets *targets, const ch
 	int r;
 
 	if (strncmp(predicate, ODRL, strlen(ODRL)) != 0)
-		return 0;
+		return note_kind(targets->spool, subject, predicate, object);
 	if (strcmp(predicate, HAS_POLICY) == 0)
 		return put_findable(targets->spool, object, HELD_BY, subject);
 	if (strcmp(predicate, ODRL "inheritFrom") == 0) {
-		r = put(targets->spool, subject, PARTS, object);
+		r = put(targets->general, subject, PARTS, object);
 		return r == 0 ? put(targets->spool, object, HELD_BY, subject) : r;
 	}
 	for (enum note note = PERMISSION; note <= TARGET; note++)
@@ -217,7 +247,23 @@ int catalog_reader_targets_note(struct catalog_reader_targets *targets, const ch
 	return 0;
 }
 
-/* Note the next rule if it has no target.  Returns 0, -ENOENT after the last, else as
+/* Whether a rule may be about any data of its policy: it has no target, or it takes something away
+ * and has a target that is not known to be a dataset or a file.  Returns 1, 0, -E2BIG, -EIO,
+ * -ENOMEM. */
+static int is_general(struct catalog_reader_spool *spool, const char *rule, enum note note)
+{
+	struct names all = {0};
+	int known = seek(spool, rule, TARGET, ""), r = 0;
+
+	if (known == 1 && note != PERMISSION)
+		r = get(spool, rule, TARGET, COUNT_MAX, &all);
+	for (const char *name = NULL; r == 0 && known == 1 && (name = after(&all, name)) != NULL;)
+		known = seek(spool, name, IS_DATA, "");
+	catalog_buffer_close(&all.bytes);
+	return r < 0 ? r : known < 0 ? known : known == 0;
+}
+
+/* Note the next rule if it is general.  Returns 0, -ENOENT after the last, else as
  * catalog_reader_spool_add(). */
 static int sort_rule(struct catalog_reader_targets *targets)
 {
@@ -231,9 +277,15 @@ static int sort_rule(struct catalog_reader_targets *targets)
 	if (r == 0)
 		r = catalog_reader_queue_next(targets->rules, &note, &name);
 	if (r == 0)
-		r = seek(targets->spool, name, TARGET, "");
-	if (r == 0)
-		r = put(targets->general, (const char *)policy.bytes.bytes, (enum note)note, name);
+		r = is_general(targets->spool, name, (enum note)note);
+	if (r == 1) {
+		const char *holder = (const char *)policy.bytes.bytes;
+
+		assert(holder != NULL);
+		r = put(targets->general, holder, (enum note)note, name);
+		if (r == 0)
+			r = put(targets->general, holder, PARTS, name);
+	}
 	catalog_buffer_close(&policy.bytes);
 	return r < 0 ? r : 0;
 }
@@ -272,13 +324,14 @@ static int get_targeted(struct catalog_reader_targets *targets,
 {
 	int r = get_own(targets->spool, subject, note, view->data, names);
 
+	if (r == 0 && note == TARGET && names->count == 0 && strcmp(subject, view->policy) != 0)
+		return get(targets->spool, subject, note, COUNT_MAX, names); /* of a general rule */
 	if (r < 0 || note == TARGET)
 		return r;
 	r = seek(targets->spool, view->policy, TARGET, view->data);
 	if (r < 0 || (r == 0 && note == PERMISSION))
 		return r;
-	return get(r == 1 && note != PERMISSION ? targets->spool : targets->general, subject, note,
-		   COUNT_MAX, names);
+	return get(targets->general, subject, note, COUNT_MAX, names);
 }
 
 /* Within a policy that the data have: all.  But of too many targets only their own, and of too many
@@ -334,14 +387,16 @@ static int append_links(struct catalog_reader_targets *targets,
 
 /* --- policies ----------------------------------------------------------------------- */
 
-/* Add a name if it is a policy's, else its policies; the duty of a permission has none.  Those that
- * the data or their dataset have count already. */
-static int get_policies(struct catalog_reader_spool *spool,
+/* Add a name if it is a policy's that has PARTS, else a rule's policies; the duty of a permission
+ * has none.  Those that the data or their dataset have count already, and personal ones are other
+ * people's business. */
+static int get_policies(struct catalog_reader_targets *targets,
 			const struct catalog_reader_targets_view *view, const char *name,
 			struct names *policies)
 {
 	struct names all = {0};
-	int r = seek(spool, name, PARTS, "");
+	struct catalog_reader_spool *spool = targets->spool;
+	int r = seek(targets->general, name, PARTS, "");
 
 	if (r >= 0)
 		r = r == 1 ? add_name(&all, name) : get(spool, name, RULE_OF, COUNT_MAX, &all);
@@ -350,22 +405,24 @@ static int get_policies(struct catalog_reader_spool *spool,
 		if (r == 0)
 			r = seek(spool, policy, HELD_BY, view->dataset);
 		if (r == 0)
+			r = seek(spool, policy, IS_PERSONAL, "");
+		if (r == 0)
 			r = add_new(policies, policy);
 	}
 	catalog_buffer_close(&all.bytes);
 	return r < 0 ? r : 0;
 }
 
-static int append_policies(struct catalog_reader_spool *spool,
+static int append_policies(struct catalog_reader_targets *targets,
 			   const struct catalog_reader_targets_view *view, const char *target,
 			   struct catalog_buffer *statements)
 {
 	struct names naming = {0}, policies = {0};
-	int r = get(spool, target, NAMED_BY, SIZE_MAX, &naming);
+	int r = get(targets->spool, target, NAMED_BY, SIZE_MAX, &naming);
 
 	for (const char *name = NULL;
 	     r == 0 && policies.count < COUNT_MAX && (name = after(&naming, name)) != NULL;)
-		r = get_policies(spool, view, name, &policies);
+		r = get_policies(targets, view, name, &policies);
 	if (r == 0)
 		r = append(HAS_POLICY, &policies, target, statements);
 	catalog_buffer_close(&naming.bytes);
@@ -373,19 +430,17 @@ static int append_policies(struct catalog_reader_spool *spool,
 	return r;
 }
 
-/* What policies may call the data: by their name, and by where they are downloaded. */
+/* What policies may call the data: by their name, their download and their collection. */
 static int get_aliases(const char *data, const struct catalog_buffer *statements,
 		       struct names *aliases)
 {
-	static const char *const downloads[] = {"http://www.w3.org/ns/dcat#downloadURL",
-						"http://schema.org/contentUrl",
-						"https://schema.org/contentUrl"};
 	struct catalog_reader_spooled s;
 	int r = add_name(aliases, data);
 
 	for (size_t at = 0; r == 0 && at < statements->len;) {
 		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
-		if (catalog_among_texts(s.predicate, downloads, COUNT(downloads)))
+		if (catalog_among_texts(s.predicate, downloads, COUNT(downloads)) ||
+		    strcmp(s.predicate, ODRL "partOf") == 0)
 			r = add_new(aliases, s.object);
 	}
 	return r;
@@ -403,7 +458,7 @@ int catalog_reader_targets_complete(struct catalog_reader_targets *targets,
 	if (view->policy == NULL && strcmp(subject, view->data) == 0)
 		r = get_aliases(subject, statements, &aliases);
 	for (const char *name = NULL; r == 0 && (name = after(&aliases, name)) != NULL;)
-		r = append_policies(targets->spool, view, name, statements);
+		r = append_policies(targets, view, name, statements);
 	for (enum note note = PERMISSION; r == 0 && note <= TARGET; note++)
 		r = append_links(targets, view, subject, note, statements);
 	catalog_buffer_close(&aliases.bytes);

@@ -4,8 +4,8 @@
  * as their odrl:hasPolicy, the other way round.  One policy may have targets and rules for a whole
  * catalogue, so they are kept apart from other statements, and each dataset reads only its own.
  *
- * Memory   notes lie in the spool of a graph, under keys that no subject has; rules without a
- *          target in a second spool.
+ * Memory   notes lie in the spool of a graph, under keys that no subject has; rules that may
+ *          be about any data in a second spool.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_RDF_TARGETS_H
@@ -38,12 +38,16 @@ void catalog_reader_targets_free(struct catalog_reader_targets *targets);
 int catalog_reader_targets_note(struct catalog_reader_targets *targets, const char *subject,
 				const char *predicate, const char *object);
 
+/* Note that a name is a dataset's.  Returns as catalog_reader_spool_add(). */
+int catalog_reader_targets_note_dataset(struct catalog_reader_targets *targets, const char *name);
+
 /* All is noted, and the spool is sorted.  Returns as catalog_reader_spool_sort(). */
 int catalog_reader_targets_finish(struct catalog_reader_targets *targets);
 
 /* Append to the statements of a subject (catalog/reader/rdf/spooled.h) its targets and rules, as
- * far as they count in a view; to those of view->data also the policies that name it or its
- * download. Returns 0, -E2BIG if they are more than a record may be, -EIO, -ENOMEM. */
+ * far as they count in a view; to those of view->data also the policies that name it, its
+ * download or its collection.  Returns 0, -E2BIG if they are more than a record may be, -EIO,
+ * -ENOMEM. */
 int catalog_reader_targets_complete(struct catalog_reader_targets *targets,
 				    const struct catalog_reader_targets_view *view,
 				    const char *subject, struct catalog_buffer *statements);

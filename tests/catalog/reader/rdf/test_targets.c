@@ -111,6 +111,35 @@ static void test_a_policy_for_one_of_several_files_means_ask(void **state)
 	       "no");
 }
 
+#define FREE_B ":p " PERMITS "; odrl:target :b ] ; "
+
+static void test_what_takes_away_counts_unless_it_is_for_other_data(void **state)
+{
+	(void)state;
+	expect(FILES FREE_B PROHIBITS "; odrl:target :g ] .", 0, "free", "ask");
+	expect(FREE_B PROHIBITS "; odrl:target :unknown ] .", 0, "free", "ask");
+	expect(FREE_B PROHIBITS "; odrl:target :all ] . :b odrl:partOf :all .", 0, "free", "no");
+	expect(FREE_B PROHIBITS "; odrl:target :a ] . :b odrl:partOf :a .", 1, "no", "no");
+	expect(FREE_B "odrl:obligation [ odrl:action odrl:compensate ; odrl:target :money ] .", 0,
+	       "free", "ask");
+	expect(FILES FREE_B PROHIBITS "; odrl:target :f, :f.csv ] .", 0, "no", "free");
+	expect(":p odrl:target :a, :b ; " PROHIBITS "; odrl:target :b ] .", 0, "free", "no");
+}
+
+static void test_a_personal_policy_is_not_found_by_its_target(void **state)
+{
+	(void)state;
+	expect(":p a odrl:Request ; " PERMITS "; odrl:target :a ; odrl:assignee :ann ] .", 0,
+	       "free", "unsaid");
+	expect(":p a odrl:Agreement ; odrl:target :a ; " PERMITS
+	       "; odrl:assignee :ann ; odrl:duty [ odrl:action odrl:compensate ] ] .",
+	       0, "free", "unsaid");
+	expect("[] a odrl:Ticket ; odrl:target :a ; " PERMITS "] .\n"
+	       "[] a odrl:Privacy ; odrl:target :a ; " PERMITS "] .\n"
+	       "[] a odrl:Assertion ; odrl:target :a ; " PERMITS "] .",
+	       0, "free", "unsaid");
+}
+
 static void test_a_file_does_not_repeat_the_policy_of_its_dataset(void **state)
 {
 	(void)state;
@@ -184,6 +213,8 @@ static void test_a_policy_of_one_dataset_keeps_all_rules(void **state)
 TEST_MAIN("catalog/reader/rdf/targets", cmocka_unit_test(test_a_policy_counts_for_its_target),
 	  cmocka_unit_test(test_rules_for_other_data_do_not_count),
 	  cmocka_unit_test(test_a_prohibition_without_a_target_counts_for_all),
+	  cmocka_unit_test(test_what_takes_away_counts_unless_it_is_for_other_data),
+	  cmocka_unit_test(test_a_personal_policy_is_not_found_by_its_target),
 	  cmocka_unit_test(test_a_policy_counts_once),
 	  cmocka_unit_test(test_the_target_of_a_duty_has_no_policy),
 	  cmocka_unit_test(test_a_policy_counts_for_a_file),
