@@ -14,12 +14,12 @@
  * Unknown keys and ops are refused.  [x] is optional, x|null may be null.  Times are text,
  * "2026-11-24T09:12:00Z"; hashes and keys are 64 hexadecimal digits.
  *
- * status   {} -> {version, build (the commit it was built of)|null, federation: {name, id,
- * amendment, conflicts: [number], profile: {licences: [text], vocabularies: [text],
- * listing_bytes|null, listings|null, retention_days|null, checkpoint_seconds|null}}, member:
- * name|null, standing: "member"|"suspended"|"expelled"|null (of that member), vector, listings,
- *          withdrawn, entries, disk_free_bytes, store_bytes, index_bytes, index_missing (entries
- * that are not in the search index yet), trouble (why nothing can be stored, a sentence)|null,
+ * status   {} -> {version, build (the commit it was built of)|null, federation: {name, id, amendment, conflicts: [number], profile:
+ *          {licences: [text], vocabularies: [text], listing_bytes|null, listings|null,
+ *          retention_days|null, checkpoint_seconds|null}}, member: name|null,
+ *          standing: "member"|"suspended"|"expelled"|null (of that member), vector, listings,
+ *          withdrawn, entries, disk_free_bytes, store_bytes, index_bytes, index_missing (entries that are not in the
+ *          search index yet), trouble (why nothing can be stored, a sentence)|null,
  *          uptime_s|null (null: fedcatd is not running), members: [{index, name,
  *          title, country, sector, entries, target, live, over, withdrawn, state, standing:
  *          "member"|"suspended"|"expelled", newest: time|null, current: time|null, old, fork:
@@ -48,60 +48,72 @@
  *          on it), addresses]}
  * show     {member, id, [lang]} -> {member: {name, title, country, sector, key, fingerprint, state,
  *          current: time|null, old (all three as in status)}, id, state: "current"|"withdrawn",
- *          use|null (as in search), listing|null, reason|null, entry: {index, time, prev|null},
- * checkpoint: {size, root, note}|null, verified, verification, [receipt], [log]}. receipt and log
- * are URLs of the proof (node/evidence.h), in hits and items, too: not there when the node's
- * public-url is not set, but over HTTP always.  verified is the outcome of checking, on this
- * request, the entry's inclusion proof and the member's signature; verification says it in a
- * sentence, which numbers entries from 1 (index is from 0).  reason is why it was withdrawn history
- * {member, id, [lang]} -> {member, id, versions: [{entry: index, time, state: "listed"|
- *          "withdrawn", reason|null, title|null, [changes: [{field, [from: text|null, to:
- * text|null], [added, removed]}]]}], older}.  The versions of a listing that are held, the newest
- * first, at most 20; changes are to the one before, with values where both are texts, and counts
+ *          use|null (as in search), listing|null, reason|null, entry: {index, time, prev|null}, checkpoint: {size, root,
+ *          note}|null, verified, verification, [receipt], [log]}.
+ *          receipt and log are URLs of the proof (node/evidence.h), in hits and items, too: not
+ *          there when the node's public-url is not set, but over HTTP always.  verified is the
+ *          outcome of checking, on this request, the entry's inclusion proof and the member's
+ *          signature; verification says it in a sentence, which numbers entries from 1 (index is
+ *          from 0).  reason is why it was withdrawn
+ * history  {member, id, [lang]} -> {member, id, versions: [{entry: index, time, state: "listed"|
+ *          "withdrawn", reason|null, title|null, [changes: [{field, [from: text|null, to: text|null],
+ *          [added, removed]}]]}], older}.  The versions of a listing that are held, the newest first,
+ *          at most 20; changes are to the one before, with values where both are texts, and counts
  *          where both are lists.  older: there were more
  * coverage {} -> {countries: [{country, least_developed, datasets, industries: {name: count}}],
  *          partial}.  How many listings are about each country there is, by the industries of
  *          docs/search.md
- * growth   {} -> {points: [{time, listings}]}.  How many listings there were, at most 200 points,
- * the last as of now harvests {} -> {harvests: [{name, began: time|null (it has not run), late (it
- * should have run again long ago), new, changed, withdrawn, trouble: text|null}]}.  What `fedcat
- * harvest` publishes by itself, and how the last run of each went prove    {member, id, [absent],
- * [entry: index]} -> {member, id, claim: "current"|"withdrawn"| "superseded"|"absent", entry:
- * {index, time, newest: index}|null, size, receipt: text}. The receipt (catalog/publish/receipt.h)
- * of the listing's newest entry, or of entry; with absent, of there being none or of its
- * withdrawal, and code refused when it is listed. size is the checkpoint's fork     {member} ->
- * {member, fork: as in status, proof: base64 of the proof (catalog/log/fork.h)} charter-line
- * {member, [after: entries]} -> {size, root, note: text}.  The newest checkpoint of the member's
- * log of which all is here, and of no more entries than that, for an amendment that draws a line;
- * size 0 and no note: none charter-submit  {amendment: base64} -> {number, taken}.  The node takes
- * it, if enough of the council signed it, and tells the others; number is that of its newest then.
- * code key-rejected or refused with the reason otherwise charter-conflict {number} -> {number,
- * hashes: [hash, hash], proof: base64 of the proof that the council signed two amendments of that
- * number (catalog/charter/conflict.h)}.  The first hash is of the one that counts; the numbers are
- * in the status charter-motions {} -> {motions: [{id, number, state:
- * "open"|"early"|"expired"|"adopted"| "overtaken", member, time, expires, [voters: [name or
- * fingerprint], signed, needed, council_changes, new_signed, new_needed], [amendment: base64 of its
- * body]}]}.  The council's, by member, and others' for another key; id is the amendment's hash as
- * it was proposed, number the one that it has now.  What is in brackets is there of those that are
- * open; the body as long as all of them are at most 2 MiB charter-propose {amendment: base64 of a
- * body, [days 1..365, default 14], [new_vote: base64 of a vote's body, by the key that the
- * amendment gives us], [force_new_log]} -> as one that is open, and taken: whether the charter is
- * amended now.  Puts a motion and our vote into our log charter-vote    {id: at least 8 of its
- * digits, [force_new_log]} -> likewise.  Puts our vote into our log charter-carry   {} -> {votes,
- * changed}.  Votes again for the motions that our member has voted for and that have another number
- * since; votes is how many nodes    {[member]} -> {nodes: [{member, key, fingerprint, charter,
- * state: "good"|"expired"| "withdrawn"|"suspended"|"expelled", role|null, expires: time|null,
- * addresses: [text]}]}. The nodes that members name (catalog/log/node.h); charter: their charter
- * does, too. role, expires and addresses are what the log says node-name       {key, [role:
- * "publisher"|"mirror"|"leaf"], [days 1..3650, default 365], [addresses: [text]], [renew], [tell],
- * [force_new_log]} -> as one of nodes, and changed. Names a node in our member's log; what is not
- * given stays as it was (a new one is a mirror without an address).  With renew nothing is written
- * that is known already, for at least half of that time, unless the log tells of another fedcat
- * than this or, with tell, of none; code key-rejected if the key was withdrawn node-withdraw {key,
- * [force_new_log]} -> likewise search   {[text], [member], [country], [theme], [sector], [licence],
- * [format], [access], [language], [keyword], [year], [doi], [usage: "research in KE", or with "no:"
- * or "unknown:" before it], [since: date], [time: "1990..2000"], [bbox: "west,south,east,north"],
- * [box: "meets"|"within"], [sort: "relevance"|"modified"|"entry"], [facets: "theme,year"|"all"],
+ * growth   {} -> {points: [{time, listings}]}.  How many listings there were, at most 200 points, the
+ *          last as of now
+ * harvests {} -> {harvests: [{name, began: time|null (it has not run), late (it should have run
+ *          again long ago), new, changed, withdrawn, trouble: text|null}]}.  What `fedcat harvest`
+ *          publishes by itself, and how the last run of each went
+ * prove    {member, id, [absent], [entry: index]} -> {member, id, claim: "current"|"withdrawn"|
+ *          "superseded"|"absent", entry: {index, time, newest: index}|null, size, receipt: text}.
+ *          The receipt (catalog/publish/receipt.h) of the listing's newest entry, or of entry; with
+ *          absent, of there being none or of its withdrawal, and code refused when it is listed.
+ *          size is the checkpoint's
+ * fork     {member} -> {member, fork: as in status, proof: base64 of the proof
+ *          (catalog/log/fork.h)}
+ * charter-line    {member, [after: entries]} -> {size, root, note: text}.  The newest checkpoint of
+ *          the member's log of which all is here, and of no more entries than that, for an
+ *          amendment that draws a line; size 0 and no note: none
+ * charter-submit  {amendment: base64} -> {number, taken}.  The node takes it, if enough of the
+ *          council signed it, and tells the others; number is that of its newest then.  code
+ *          key-rejected or refused with the reason otherwise
+ * charter-conflict {number} -> {number, hashes: [hash, hash], proof: base64 of the proof that the
+ *          council signed two amendments of that number (catalog/charter/conflict.h)}.  The first
+ *          hash is of the one that counts; the numbers are in the status
+ * charter-motions {} -> {motions: [{id, number, state: "open"|"early"|"expired"|"adopted"|
+ *          "overtaken", member, time, expires, [voters: [name or fingerprint], signed, needed,
+ *          council_changes, new_signed, new_needed], [amendment: base64 of its body]}]}.  The
+ *          council's, by member, and others' for another key; id is the amendment's hash as it was
+ *          proposed, number the one that it has now.  What is in brackets is there of those
+ *          that are open; the body as long as all of them are at most 2 MiB
+ * charter-propose {amendment: base64 of a body, [days 1..365, default 14], [new_vote: base64 of a
+ *          vote's body, by the key that the amendment gives us], [force_new_log]} -> as one that is
+ *          open, and taken: whether the charter is amended now.  Puts a motion and our vote into
+ *          our log
+ * charter-vote    {id: at least 8 of its digits, [force_new_log]} -> likewise.  Puts our vote into
+ *          our log
+ * charter-carry   {} -> {votes, changed}.  Votes again for the motions that our member has voted
+ *          for and that have another number since; votes is how many
+ * nodes    {[member]} -> {nodes: [{member, key, fingerprint, charter, state: "good"|"expired"|
+ *          "withdrawn"|"suspended"|"expelled", role|null, expires: time|null, addresses: [text]}]}.
+ *          The nodes that members name (catalog/log/node.h); charter: their charter does, too.
+ *          role, expires and addresses are what the log says
+ * node-name       {key, [role: "publisher"|"mirror"|"leaf"], [days 1..3650, default 365],
+ *          [addresses: [text]], [renew], [tell], [force_new_log]} -> as one of nodes, and changed.
+ * Names a node in our member's log; what is not given stays as it was (a new one is a mirror
+ *          without an address).  With renew nothing is written that is known already, for at least
+ *          half of that time, unless the log tells of another fedcat than this or, with tell, of
+ *          none; code key-rejected if the key was withdrawn
+ * node-withdraw   {key, [force_new_log]} -> likewise
+ * search   {[text], [member], [country], [theme], [sector], [licence], [format], [access],
+ *          [language], [keyword], [year], [doi], [usage: "research in KE", or with "no:" or
+ *          "unknown:" before it], [since: date], [time: "1990..2000"],
+ *          [bbox: "west,south,east,north"], [box: "meets"|"within"],
+ *          [sort: "relevance"|"modified"|"entry"], [facets: "theme,year"|"all"],
  *          [values: of each facet, 1..1000, default 50], [cursor], [explain: "1"],
  *          [like: "all"|the key of a hit's], [offset], [limit 1..100, default 20], [lang],
  *          [translate: "no"|"only"], [others 0..100, default 5]} ->
@@ -136,24 +148,27 @@
  *          does as much by itself; where it took the last step, done is 0
  * suggest  {text} -> {words: [{word, count}]}.  Words of titles that begin as the last one does
  * export   {[member], [after], [limit 1..1000]} -> {items: [{member, id, listing, entry, time,
- *          [receipt], [log]}], after: text|null}.  time is when it was signed.  Current listings,
- * member by member, in the order in which they were published; ask again with after until it is
- * null (a page may hold fewer than limit, or none).  A listing that changes meanwhile may come
- * twice, the newer one later. What a member signed although it is no valid listing is left out wait
- * {[vector], [equal: peers], timeout_ms} -> {vector, waited_ms}.  Answers when this node's vector
- * hash is vector and at least so many peers say that theirs is the same; code timeout otherwise.
- * Only fedcatd waits witness  {count, timeout_ms} -> {wanted, found}.  Asks so many other members'
- * nodes to cosign our newest checkpoint; answers when they have, or when the time is over with how
- * many have. code busy when another asks already.  Only fedcatd can ask keys     {} -> {}.  There
- * are new keys in the directory: fedcatd uses them when they count (node/home/rotation.h) pull {}
- * -> {}.  What is known of and lacking is fetched now, although the setting pull says that it
- * waits; status tells how much.  Only fedcatd does follow   {[after], [limit]} -> {items: [{uri,
- * member, id, version, signed: time, listing or withdrawn: true}], after, level: whether there is
- * nothing more now}.  What has changed since a place (node/answer/follow.h); stale: the place is of
- * another store config   {} -> {settings: [{name, value, source:
- * "default"|"file"|"environment"|"flag"}]}.  What is in force; without fedcatd nobody answers stop
- * {} -> {}.  fedcatd finishes what it is writing and exits bundle-take  {items: [{log: index, head:
- * base64 of a note} | {chunk: base64}, ...]} -> {results:
+ *          [receipt], [log]}], after: text|null}.  time is when it was signed.  Current listings, member by member, in the order in which
+ *          they were published; ask again with after until it is null (a page may hold fewer than
+ *          limit, or none).  A listing that changes meanwhile may come twice, the newer one later.
+ *          What a member signed although it is no valid listing is left out
+ * wait     {[vector], [equal: peers], timeout_ms} -> {vector, waited_ms}.  Answers when this node's
+ *          vector hash is vector and at least so many peers say that theirs is the same; code
+ *          timeout otherwise.  Only fedcatd waits
+ * witness  {count, timeout_ms} -> {wanted, found}.  Asks so many other members' nodes to cosign our
+ *          newest checkpoint; answers when they have, or when the time is over with how many have.
+ *          code busy when another asks already.  Only fedcatd can ask
+ * keys     {} -> {}.  There are new keys in the directory: fedcatd uses them when they count
+ *          (node/home/rotation.h)
+ * pull     {} -> {}.  What is known of and lacking is fetched now, although the setting pull says
+ *          that it waits; status tells how much.  Only fedcatd does
+ * follow   {[after], [limit]} -> {items: [{uri, member, id, version, signed: time, listing or withdrawn:
+ *          true}], after, level: whether there is nothing more now}.  What has changed since a place
+ *          (node/answer/follow.h); stale: the place is of another store
+ * config   {} -> {settings: [{name, value, source: "default"|"file"|"environment"|"flag"}]}.  What is
+ *          in force; without fedcatd nobody answers
+ * stop     {} -> {}.  fedcatd finishes what it is writing and exits
+ * bundle-take  {items: [{log: index, head: base64 of a note} | {chunk: base64}, ...]} -> {results:
  *          [{result, member|null, from, to, held}, ...]}.  At most 64 items, which are taken as
  *          those of a peer are, the heads first (node/answer/bundle.h).  from and to are the
  *          entries of a chunk, held how many are held of its log now.  result is "taken", "held"
