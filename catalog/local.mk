@@ -331,8 +331,6 @@ libcatalog_a_SOURCES = \
 	%D%/reader/spool/tape.c %D%/reader/spool/tape.h \
 	%D%/reader/json/terms.c %D%/reader/json/terms.h \
 	%D%/reader/text/text.c %D%/reader/text/text.h \
-	%D%/reader/rdf/spooled.c %D%/reader/rdf/spooled.h \
-	%D%/reader/rdf/targets.c %D%/reader/rdf/targets.h \
 	%D%/reader/rdf/turtle.c %D%/reader/rdf/turtle.h \
 	%D%/reader/spool/twice.c %D%/reader/spool/twice.h \
 	%D%/reader/xml/atom.c %D%/reader/xml/atom.h \

@@ -419,8 +419,7 @@ static void put_policy(struct line *to, const struct catalog_value *all,
 			put_rules(&line, &policy, policy.parents[i], permits != 0, &first);
 	}
 	says = !first || policy.inherits_unknown || obliges; /* who only obliges does, too */
-	if (line.full || list_count(get(own, "obligation")) > RULES_MAX || !can_be_judged(own) ||
-	    (!says && is_elsewhere(own)))
+	if (line.full || !can_be_judged(own) || (!says && is_elsewhere(own)))
 		put(to, ":x", 2);
 	else if (says)
 		put(to, line.bytes, line.len);

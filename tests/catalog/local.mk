@@ -304,8 +304,6 @@ UNIT_TESTS += %D%/test_reader_language
 
 UNIT_TESTS += %D%/reader/test_limits
 %C%_reader_test_limits_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/reader/rdf/test_targets
-%C%_reader_rdf_test_targets_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/reader/rdf/test_rdf
 %C%_reader_rdf_test_rdf_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -12,8 +12,6 @@
 
 #include "catalog/among.h"
 #include "catalog/iri.h"
-#include "catalog/reader/rdf/spooled.h"
-#include "catalog/reader/rdf/targets.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/spool/queue.h"
 #include "catalog/reader/spool/spool.h"
@@ -28,6 +26,20 @@
 #define TOTAL          "http://www.w3.org/ns/hydra/core#totalItems"
 #define SERVICE        "urn:fedcat:service"
 
+enum kind { KIND_REFERENCE, KIND_PLAIN, KIND_LANGUAGE, KIND_TYPED };
+
+/* What precedes the three texts of a spooled statement. */
+struct head {
+	uint64_t line, number;
+	enum kind kind;
+};
+
+/* A spooled statement; texts borrowed. */
+struct statement {
+	struct head head;
+	const char *predicate, *object, *qualifier;
+};
+
 struct catalog_reader_graph {
 	struct catalog_reader_spool *spool;
 	struct catalog_reader_queue *datasets; /* subject, and which statement says so */
@@ -36,10 +48,8 @@ struct catalog_reader_graph {
 	uint64_t total; /* that the catalogue says it has */
 	bool has_next;	/* page */
 	struct catalog_buffer value;
-	struct catalog_reader_targets *targets;
 	/* Of the dataset in work. */
 	size_t nodes, bytes;
-	struct catalog_reader_targets_view view;
 	const char *path[CATALOG_READER_GRAPH_DEPTH_MAX];
 };
 
@@ -74,8 +84,6 @@ int catalog_reader_graph_new(const char *temporary_dir, struct catalog_reader_gr
 	r = catalog_reader_spool_new(temporary_dir, &graph->spool);
 	if (r == 0)
 		r = catalog_reader_queue_new(temporary_dir, &graph->datasets);
-	if (r == 0)
-		r = catalog_reader_targets_new(graph->spool, temporary_dir, &graph->targets);
 	if (r < 0) {
 		catalog_reader_graph_free(graph);
 		return r;
@@ -91,7 +99,6 @@ void catalog_reader_graph_free(struct catalog_reader_graph *graph)
 	catalog_reader_queue_free(graph->datasets);
 	catalog_reader_spool_free(graph->spool);
 	catalog_buffer_close(&graph->value);
-	catalog_reader_targets_free(graph->targets);
 	free(graph);
 }
 
@@ -145,29 +152,32 @@ static const char *write_tag(const char *tag, char room[TAG_BYTES_MAX + 1])
 static int add(struct catalog_reader_graph *graph, const struct catalog_reader_statement *s)
 {
 	char tag[TAG_BYTES_MAX + 1];
-	struct catalog_reader_spooled_head head = {
-		.line = s->line, .number = graph->count, .kind = CATALOG_READER_SPOOLED_REFERENCE};
+	struct head head = {.line = s->line, .number = graph->count, .kind = KIND_REFERENCE};
 	const char *qualifier = "";
 	int r;
 
 	if (s->is_literal && s->language != NULL && s->language[0] != '\0') {
-		head.kind = CATALOG_READER_SPOOLED_LANGUAGE;
+		head.kind = KIND_LANGUAGE;
 		qualifier = write_tag(s->language, tag);
 	} else if (s->is_literal && s->datatype != NULL && strcmp(s->datatype, XSD_STRING) != 0) {
-		head.kind = CATALOG_READER_SPOOLED_TYPED;
+		head.kind = KIND_TYPED;
 		qualifier = s->datatype;
 	} else if (s->is_literal) {
-		head.kind = CATALOG_READER_SPOOLED_PLAIN;
+		head.kind = KIND_PLAIN;
 	}
 	r = s->is_literal ? 0 : says_dataset(graph, s->predicate, s->object);
-	if (r == 1 && (r = catalog_reader_targets_note_dataset(graph->targets, s->subject)) == 0)
+	if (r == 1)
 		r = catalog_reader_queue_add(graph->datasets, graph->count, s->subject);
 	if (r < 0)
 		return r;
 	graph->value.len = 0;
-	r = catalog_reader_spooled_pack(
-		&(struct catalog_reader_spooled){head, s->predicate, s->object, qualifier},
-		&graph->value);
+	r = catalog_buffer_append(&graph->value, &head, sizeof head);
+	if (r == 0)
+		r = catalog_buffer_append(&graph->value, s->predicate, strlen(s->predicate) + 1);
+	if (r == 0)
+		r = catalog_buffer_append(&graph->value, s->object, strlen(s->object) + 1);
+	if (r == 0)
+		r = catalog_buffer_append(&graph->value, qualifier, strlen(qualifier) + 1);
 	if (r == 0)
 		r = catalog_reader_spool_add(graph->spool, span_of(s->subject),
 					     catalog_buffer_span(&graph->value));
@@ -190,15 +200,7 @@ int catalog_reader_graph_add(struct catalog_reader_graph *graph,
 		graph->total = total > graph->total ? total : graph->total;
 	}
 	graph->has_next |= strcmp(s->predicate, NEXT) == 0 || strcmp(s->predicate, NEXT_PAGE) == 0;
-	r = s->is_literal ? 0
-			  : catalog_reader_targets_note(graph->targets, s->subject, s->predicate,
-							s->object);
-	if (r == 1) {
-		graph->count++;
-		return 0;
-	}
-	if (r == 0)
-		r = add(graph, s);
+	r = add(graph, s);
 	if (r < 0 || s->is_literal || strcmp(s->predicate, SERVES) != 0)
 		return r;
 	inverse.subject = s->object;
@@ -231,12 +233,23 @@ int catalog_reader_graph_finish(struct catalog_reader_graph *graph)
 {
 	int r = catalog_reader_queue_finish(graph->datasets);
 
-	if (r == 0)
-		r = catalog_reader_spool_sort(graph->spool);
-	return r == 0 ? catalog_reader_targets_finish(graph->targets) : r;
+	return r == 0 ? catalog_reader_spool_sort(graph->spool) : r;
 }
 
 /* --- nodes -------------------------------------------------------------------------- */
+
+/* Read a statement out of bytes that graph_add made. */
+static size_t unpack(const uint8_t *bytes, struct statement *ret_statement)
+{
+	const char *text = (const char *)bytes + sizeof ret_statement->head;
+
+	memcpy(&ret_statement->head, bytes, sizeof ret_statement->head);
+	ret_statement->predicate = text;
+	ret_statement->object = text + strlen(text) + 1;
+	ret_statement->qualifier = ret_statement->object + strlen(ret_statement->object) + 1;
+	return (size_t)(ret_statement->qualifier + strlen(ret_statement->qualifier) + 1 -
+			(const char *)bytes);
+}
 
 /* Read all that is said of subject.  Returns 0, -ENOENT if nothing is, -E2BIG, -EIO, -ENOMEM. */
 static int load(struct catalog_reader_graph *graph, const char *subject,
@@ -245,20 +258,17 @@ static int load(struct catalog_reader_graph *graph, const char *subject,
 	struct catalog_span value;
 	int r = catalog_reader_spool_seek(graph->spool, span_of(subject));
 
-	assert(statements->len == 0);
-	while (r == 0 && (r = catalog_reader_spool_next(graph->spool, &value)) == 0)
-		r = graph->bytes + statements->len + value.len > CATALOG_READER_RECORD_BYTES_MAX
-			    ? -E2BIG
-			    : catalog_buffer_append(statements, value.bytes, value.len);
-	if (r == -ENOENT)
-		r = catalog_reader_targets_complete(graph->targets, &graph->view, subject,
-						    statements);
-	if (r < 0)
-		return r;
-	graph->bytes += statements->len;
-	if (graph->bytes > CATALOG_READER_RECORD_BYTES_MAX)
-		return -E2BIG;
-	return statements->len > 0 ? 0 : -ENOENT;
+	while (r == 0) {
+		r = catalog_reader_spool_next(graph->spool, &value);
+		if (r == -ENOENT)
+			return 0;
+		if (r == 0 && graph->bytes + value.len > CATALOG_READER_RECORD_BYTES_MAX)
+			return -E2BIG;
+		if (r == 0)
+			r = catalog_buffer_append(statements, value.bytes, value.len);
+		graph->bytes += value.len;
+	}
+	return r;
 }
 
 /* Set property of node: one value stands alone, more are a list. */
@@ -306,14 +316,14 @@ static struct catalog_value *new_pair(const char *a, const char *a_text, const c
 	return map;
 }
 
-static int make_literal(const struct catalog_reader_spooled *s, struct catalog_value **ret_value)
+static int make_literal(const struct statement *s, struct catalog_value **ret_value)
 {
 	struct catalog_buffer name = {0};
 	int r = 0;
 
-	if (s->head.kind == CATALOG_READER_SPOOLED_PLAIN) {
+	if (s->head.kind == KIND_PLAIN) {
 		*ret_value = catalog_value_new_string(s->object);
-	} else if (s->head.kind == CATALOG_READER_SPOOLED_LANGUAGE) {
+	} else if (s->head.kind == KIND_LANGUAGE) {
 		*ret_value = new_pair("@value", s->object, "@language", s->qualifier);
 	} else {
 		r = catalog_iri_compact(s->qualifier, &name);
@@ -332,10 +342,10 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 
 /* The first object of a property among statements; NULL if there is none. */
 static const char *find_object(const struct catalog_buffer *statements, const char *predicate,
-			       struct catalog_reader_spooled *ret_statement)
+			       struct statement *ret_statement)
 {
 	for (size_t at = 0; at < statements->len;) {
-		at += catalog_reader_spooled_unpack(statements->bytes + at, ret_statement);
+		at += unpack(statements->bytes + at, ret_statement);
 		if (strcmp(ret_statement->predicate, predicate) == 0)
 			return ret_statement->object;
 	}
@@ -351,14 +361,14 @@ static int make_list(struct catalog_reader_graph *graph, size_t depth,
 	int r = list == NULL || map == NULL ? -ENOMEM : 0;
 
 	while (r == 0) {
-		struct catalog_reader_spooled first, rest;
+		struct statement first, rest;
 		struct catalog_value *child = NULL;
 
 		if (++count > LIST_COUNT_MAX)
 			r = -E2BIG;
 		else if (find_object(statements, RDF "first", &first) == NULL)
 			break;
-		else if (first.head.kind == CATALOG_READER_SPOOLED_REFERENCE)
+		else if (first.head.kind == KIND_REFERENCE)
 			r = make_object(graph, first.object, depth + 1, &child);
 		else
 			r = make_literal(&first, &child);
@@ -395,12 +405,12 @@ static int make_list(struct catalog_reader_graph *graph, size_t depth,
 static int is_own(const struct catalog_buffer *statements, size_t depth, bool *ret_own)
 {
 	struct catalog_buffer name = {0};
-	struct catalog_reader_spooled s;
+	struct statement s;
 	int r = 0;
 
 	*ret_own = false;
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
+		at += unpack(statements->bytes + at, &s);
 		if (!is_type(s.predicate))
 			continue;
 		name.len = 0;
@@ -429,7 +439,7 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 	if (r == 0)
 		r = is_own(&statements, depth, &own);
 	if (r == 0 && !own) {
-		struct catalog_reader_spooled first;
+		struct statement first;
 
 		if (++graph->nodes > CATALOG_READER_GRAPH_NODES_MAX)
 			r = -E2BIG;
@@ -448,33 +458,14 @@ static int make_object(struct catalog_reader_graph *graph, const char *object, s
 	return r;
 }
 
-/* Make what a statement points to: a file and a policy that names its target change the view. */
-static int follow(struct catalog_reader_graph *graph, const struct catalog_reader_spooled *s,
-		  const char *property, size_t depth, struct catalog_value **ret_value)
-{
-	static const char files[] = "dcat:distribution schema:distribution schema:hasPart";
-	const struct catalog_reader_targets_view view = graph->view;
-	int r;
-
-	if (s->qualifier[0] != '\0') {
-		graph->view.data = s->qualifier;
-		graph->view.policy = s->object;
-	} else if (depth == 0 && catalog_among_words(property, files)) {
-		graph->view.data = s->object;
-	}
-	r = make_object(graph, s->object, depth + 1, ret_value);
-	graph->view = view;
-	return r;
-}
-
-static int add_statement(struct catalog_reader_graph *graph, const struct catalog_reader_spooled *s,
+static int add_statement(struct catalog_reader_graph *graph, const struct statement *s,
 			 size_t depth, struct catalog_value *node)
 {
 	struct catalog_buffer name = {0}, type = {0};
 	struct catalog_value *child = NULL;
 	int r;
 
-	if (is_type(s->predicate) && s->head.kind == CATALOG_READER_SPOOLED_REFERENCE) {
+	if (is_type(s->predicate) && s->head.kind == KIND_REFERENCE) {
 		r = catalog_iri_compact(s->object, &type);
 		if (r == 0)
 			r = add_value(node, "@type", true,
@@ -486,8 +477,8 @@ static int add_statement(struct catalog_reader_graph *graph, const struct catalo
 	if (depth > 0 && strcmp(s->predicate, SERVES) == 0)
 		return 0;
 	r = catalog_iri_compact(s->predicate, &name);
-	if (r == 0 && s->head.kind == CATALOG_READER_SPOOLED_REFERENCE)
-		r = follow(graph, s, (const char *)name.bytes, depth, &child);
+	if (r == 0 && s->head.kind == KIND_REFERENCE)
+		r = make_object(graph, s->object, depth + 1, &child);
 	else if (r == 0)
 		r = make_literal(s, &child);
 	if (r == 0)
@@ -500,7 +491,7 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 		     struct catalog_buffer *statements, struct catalog_value **ret_node)
 {
 	struct catalog_value *node = catalog_value_new_map();
-	struct catalog_reader_spooled s;
+	struct statement s;
 	int r = node == NULL ? -ENOMEM : 0;
 
 	assert(depth < CATALOG_READER_GRAPH_DEPTH_MAX);
@@ -508,7 +499,7 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 	if (r == 0 && strncmp(subject, "_:", 2) != 0)
 		r = catalog_value_set(node, "@id", catalog_value_new_string(subject));
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
+		at += unpack(statements->bytes + at, &s);
 		r = add_statement(graph, &s, depth, node);
 	}
 	if (r < 0) {
@@ -521,21 +512,21 @@ static int make_node(struct catalog_reader_graph *graph, const char *subject, si
 
 /* The number and line of the first statement that says that this is a dataset. */
 static int first_said(struct catalog_reader_graph *graph, const struct catalog_buffer *statements,
-		      struct catalog_reader_spooled_head *ret_head)
+		      struct head *ret_head)
 {
-	struct catalog_reader_spooled s;
+	struct statement s;
 	int r = 0;
 
 	for (size_t at = 0; at < statements->len && r == 0;) {
-		at += catalog_reader_spooled_unpack(statements->bytes + at, &s);
-		if (s.head.kind == CATALOG_READER_SPOOLED_REFERENCE)
+		at += unpack(statements->bytes + at, &s);
+		if (s.head.kind == KIND_REFERENCE)
 			r = says_dataset(graph, s.predicate, s.object);
 		if (r == 1)
 			*ret_head = s.head;
 		if (r != 0)
 			return r < 0 ? r : 0;
 	}
-	*ret_head = (struct catalog_reader_spooled_head){0};
+	*ret_head = (struct head){0};
 	return 0;
 }
 
@@ -546,7 +537,7 @@ int catalog_reader_graph_next(struct catalog_reader_graph *graph,
 	struct catalog_value *node = NULL;
 	const char *subject;
 	uint64_t number = 0;
-	struct catalog_reader_spooled_head head = {0};
+	struct head head = {0};
 	int r;
 
 	do {
@@ -555,7 +546,6 @@ int catalog_reader_graph_next(struct catalog_reader_graph *graph,
 			goto out;
 		statements.len = 0;
 		graph->bytes = graph->nodes = 0;
-		graph->view = (struct catalog_reader_targets_view){subject, subject, NULL};
 		r = load(graph, subject, &statements);
 		assert(r != -ENOENT);
 		if (r == 0 || r == -E2BIG) {

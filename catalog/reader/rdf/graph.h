@@ -5,10 +5,9 @@
  * its name (catalog/iri.h: "dct:title"), one loose value or a list of them: text; {"@value",
  * "@language"}; {"@value", "@type"}; {"@id"}; {"@list"}; or a node that the property points to, if
  * the file describes it.  What is a dataset, a catalogue or such by itself is pointed to only.
- * A service that says dcat:servesDataset is found under the dataset's "fedcat:service", and a
- * policy whose odrl:target is a dataset or one of its files under their "odrl:hasPolicy".
+ * A service that says dcat:servesDataset is found under the dataset's "fedcat:service".
  *
- * Memory   that of two spools (catalog/reader/spool/spool.h), and one dataset.
+ * Memory   that of a catalog/reader_spool, and one dataset.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_RDF_GRAPH_H
