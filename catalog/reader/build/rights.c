@@ -264,6 +264,15 @@ static bool is_translation(const struct catalog_value *one, const struct catalog
 	return a != NULL && b != NULL && strcmp(a, b) != 0;
 }
 
+/* Words that are not known take the place of others only if they restrict: "Staff only" does,
+ * "Access via the portal" does not. */
+static unsigned strictness_of(const char *text)
+{
+	if (catalog_access_read(text) == 'u' && !catalog_restriction_is_said(text))
+		return 0;
+	return catalog_access_strictness(text);
+}
+
 void catalog_reader_rights_access(struct catalog_reader_build *build,
 				  const struct catalog_reader_build_target *target,
 				  const struct catalog_value *value)
@@ -277,7 +286,7 @@ void catalog_reader_rights_access(struct catalog_reader_build *build,
 	for (size_t i = 0; has_choice && i < count; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		char room[32];
-		unsigned own = catalog_access_strictness(catalog_reader_build_iri(one, room));
+		unsigned own = strictness_of(catalog_reader_build_iri(one, room));
 
 		if (own > most && !is_translation(one, catalog_reader_build_at(value, 0))) {
 			strictest = one;

@@ -28,6 +28,8 @@ static void test_of_several_access_rights_the_strictest_holds(void **state)
 	(void)state;
 	expect("dct:accessRights 'Public', 'Staff only'", "ask");
 	expect("dct:accessRights 'Restricted', 'Non-public', 'Public'", "no");
+	expect("dct:accessRights 'Public', 'Access via the portal'", "free");
+	expect("dct:accessRights 'Public'@en, 'Ya umma'", "free");
 	expect("dct:accessRights 'Public'@en, 'Ya umma'@sw", "free");
 }
 
