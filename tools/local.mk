@@ -106,6 +106,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/harvest.c %D%/harvest/harvest.h \
 	%D%/harvest/kept.c %D%/harvest/kept.h \
 	%D%/harvest/link.c %D%/harvest/link.h \
+	%D%/harvest/link_header.c %D%/harvest/link_header.h \
 	%D%/harvest/survey.c %D%/harvest/survey.h \
 	%D%/harvest/plan.c %D%/harvest/plan.h \
 	%D%/harvest/page.c %D%/harvest/page.h \

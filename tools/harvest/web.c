@@ -17,6 +17,7 @@
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
 #include "tools/harvest/guard.h"
+#include "tools/harvest/link_header.h"
 
 #define CONNECT_SECONDS 15
 #define SLOW_SECONDS    120
@@ -252,6 +253,23 @@ static void copy_header(CURL *curl, const char *name, char *ret_value, size_t ro
 		(void)snprintf(ret_value, room, "%s", header->value);
 }
 
+static void copy_next(CURL *curl, struct tools_web_answer *answer)
+{
+	struct curl_header *header;
+	struct catalog_span target;
+
+	for (size_t i = 0;
+	     curl_easy_header(curl, "Link", i, CURLH_HEADER, -1, &header) == CURLHE_OK; i++) {
+		if (!tools_link_header_next(header->value, &target))
+			continue;
+		answer->is_next_too_long = target.len >= sizeof answer->next;
+		if (!answer->is_next_too_long)
+			(void)snprintf(answer->next, sizeof answer->next, "%.*s", (int)target.len,
+				       (const char *)target.bytes);
+		return;
+	}
+}
+
 static void read_answer(CURL *curl, struct tools_web_answer *ret_answer)
 {
 	curl_off_t retry_after_s = 0;
@@ -269,6 +287,7 @@ static void read_answer(CURL *curl, struct tools_web_answer *ret_answer)
 		(void)snprintf(ret_answer->url, sizeof ret_answer->url, "%s", url);
 	copy_header(curl, "ETag", ret_answer->etag, sizeof ret_answer->etag);
 	copy_header(curl, "Last-Modified", ret_answer->modified, sizeof ret_answer->modified);
+	copy_next(curl, ret_answer);
 	copy_header(curl, "Date", date, sizeof date);
 	ret_answer->time_s = (int64_t)curl_getdate(date, NULL);
 	if (ret_answer->time_s < 0)

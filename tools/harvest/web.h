@@ -60,6 +60,10 @@ struct tools_web_answer {
 	char etag[256], modified[64];  /* "" if it has none */
 	uint64_t retry_after_s;        /* 0 if it does not say */
 	int64_t time_s;                /* by the server's clock; 0 if it does not say */
+	/* The target of the final response's Link header with rel="next", unresolved; "" if there
+	 * is none, or if it does not fit: then is_next_too_long is set. */
+	char next[TOOLS_WEB_URL_BYTES];
+	bool is_next_too_long;
 };
 
 struct tools_web;

@@ -1,5 +1,8 @@
 #include "tests/test.h"
 
+#include <string.h>
+
+#include "tools/harvest/link_header.h"
 #include "tools/harvest/web.h"
 
 static void test_waits_grow_up_to_a_minute(void **state)
@@ -30,6 +33,37 @@ static void test_only_what_passes_is_tried_again(void **state)
 	assert_false(tools_web_is_passing(501));
 }
 
+static void test_the_next_page_is_found_in_a_link_header(void **state)
+{
+	static const struct {
+		const char *header, *next;
+	} rows[] = {
+		{"<?page=2>; rel=\"next\"", "?page=2"},
+		{"</1>;rel=prev,</3>;REL = Next", "/3"},
+		{"</a,b;c>; rel=\"last next\"; type=\"text/csv\"", "/a,b;c"},
+		{"</1>; title=\"\\\", </x>; rel=next\"; rel=prev, </2>; hidden; rel=next", "/2"},
+		{"</x>; rel=next; anchor=\"/other\", </2>; rel=next", "/2"},
+		{"</1>; rel=prev; rel=next", NULL},
+		{"</1>; rel=\"next-archive\"; title=next", NULL},
+		{"</1>; title=\"open\\", NULL},
+		{"</1; rel=next", NULL},
+		{"", NULL},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		struct catalog_span target;
+
+		assert_int_equal(tools_link_header_next(rows[i].header, &target),
+				 rows[i].next != NULL);
+		if (rows[i].next == NULL)
+			continue;
+		assert_int_equal(target.len, strlen(rows[i].next));
+		assert_memory_equal(target.bytes, rows[i].next, target.len);
+	}
+}
+
 TEST_MAIN("tools/harvest/web", cmocka_unit_test(test_waits_grow_up_to_a_minute),
 	  cmocka_unit_test(test_a_server_is_given_the_time_it_asks_for),
+	  cmocka_unit_test(test_the_next_page_is_found_in_a_link_header),
 	  cmocka_unit_test(test_only_what_passes_is_tried_again))
