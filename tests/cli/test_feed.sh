@@ -18,7 +18,8 @@ begin_database() {
 	database=$! nodes="$nodes $!"
 	within 60 "$bin/pg_isready" -q -h "$work/sockets"
 }
-sql() { "$bin/psql" -h "$work/sockets" -U feeder -d postgres -At -c "$1"; }
+catalogue=postgres
+sql() { "$bin/psql" -h "$work/sockets" -U feeder -d "$catalogue" -Atq -c "$1"; }
 url="postgresql://feeder@/postgres?host=$work/sockets"
 begin_database
 
@@ -56,4 +57,76 @@ wait "$feeder" 2>/dev/null || :
 lines 61 70 >last.jsonl
 fedcat publish --dir "$dir" last.jsonl >out || fail "not published"
 fedcat feed "$url" --once --dir "$dir" --json | jq -e '.changes == 10' >/dev/null || fail "not where it was"
+
+# A role that has its own schema, but may not create one.
+sql 'create role guest login' >out
+sql 'create database hosted' >out
+catalogue=hosted
+is() { [ "$(sql "$1")" = "$2" ]; }
+expect() { is "$@" || fail "$1: \"$(sql "$1")\" instead of \"$2\""; }
+url="postgresql://guest@/hosted?host=$work/sockets"
+fedcat feed "$url" --dir "$dir" >out 2>err && fail "fed without a schema"
+grep -q 'permission denied for database' err || fail "a permanent error is not reported: $(cat err)"
+sql 'create schema fedcat authorization guest'
+echo '{"id": "strait", "listing": {"title": {"en": "Sea ice"}, "spatial": [{"bbox": [170, 60, -165, 68]}]}}' >strait.jsonl
+fedcat publish --dir "$dir" strait.jsonl >out || fail "not published"
+fedcat feed "$url" --once --dir "$dir" >out 2>&1 || fail "not fed in its own schema: $(cat out)"
+expect 'select count(*) from fedcat.listing' 72
+
+# A box that crosses the date line is found on both sides, and with fedcat.boxes() nowhere else.
+in_box() { echo "select id from fedcat.listing where area && box '$1' and box '$1' && any (fedcat.boxes(listing))"; }
+check_areas() {
+	expect "$(in_box '(175,62),(176,63)')" strait
+	expect "$(in_box '(-170,62),(-169,63)')" strait
+	expect "$(in_box '(10,62),(11,63)')" ''
+	expect "select area from fedcat.listing where id = 'odd'" '(41.9,5.5),(33.9,-4.7)'
+}
+check_areas
+
+# The generated column of earlier releases is corrected, and a view on it survives.
+sql "set client_min_messages = warning; drop function fedcat.set_area, fedcat.boxes cascade;
+	alter table fedcat.listing drop area, add area box generated always as (box(
+		point((listing #>> '{spatial,0,bbox,0}')::float8, (listing #>> '{spatial,0,bbox,1}')::float8),
+		point((listing #>> '{spatial,0,bbox,2}')::float8, (listing #>> '{spatial,0,bbox,3}')::float8))) stored;
+	create view map as select id, area from fedcat.listing"
+expect "select area from map where id = 'strait'" '(170,68),(-165,60)'
+fedcat feed "$url" --once --dir "$dir" >out 2>&1 || fail "not upgraded: $(cat out)"
+expect "select area from map where id = 'strait'" '(180,68),(-180,60)'
+check_areas
+
+# Temporary errors on a live connection: the feed waits, and then continues.
+fedcat feed "$url" --dir "$dir" >out 2>feed.log &
+feeder=$! nodes="$nodes $!"
+count=72
+publish_one() {
+	count=$((count + 1))
+	lines "$count" "$count" >one.jsonl
+	fedcat publish --dir "$dir" one.jsonl >out || fail "not published"
+}
+has_all() { is 'select count(*) from fedcat.listing' "$count" 2>/dev/null; }
+set_read_only() {
+	sql "alter system set default_transaction_read_only = $1"
+	sql 'select pg_reload_conf()' >out
+	within 60 is 'show default_transaction_read_only' "$1"
+}
+set_read_only on
+publish_one
+within 60 grep -q 'read-only transaction; trying again in 2 s' feed.log
+set_read_only off
+within 60 has_all
+for state in 40P01 53100 57014; do
+	sql "create function fault() returns trigger language plpgsql as 'begin raise sqlstate ''$state''; end';
+		create trigger fault before insert on fedcat.listing execute function fault()"
+	publish_one
+	within 60 grep -q "$state; trying again" feed.log
+	sql 'set client_min_messages = warning; drop function fault cascade'
+	within 60 has_all
+done
+
+# A dropped table is filled from the beginning.
+sql 'drop view map; drop table fedcat.listing'
+publish_one
+within 60 has_all
+kill -INT "$feeder"
+wait "$feeder" || fail "the feed did not exit cleanly"
 stop nbs

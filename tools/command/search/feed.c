@@ -12,10 +12,11 @@
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
 
-#define LOOK_MS   1000
-#define NAP_MS    50   /* in which Ctrl-C is seen */
-#define AGAIN_MS  1000 /* before the first new try, twice as long before each later one */
-#define AGAIN_MAX 60000
+#define LOOK_MS          1000
+#define NAP_MS           50   /* in which Ctrl-C is seen */
+#define AGAIN_MS         1000 /* before the first new try, twice as long before each later one */
+#define AGAIN_MAX        60000
+#define ONCE_RETRIES_MAX 3 /* of a whole run with --once */
 
 struct feed {
 	const struct tools_call *call;
@@ -24,6 +25,8 @@ struct feed {
 	struct tools_feed_engine engine;
 	struct catalog_value *after; /* a text; NULL: from the beginning */
 	uint64_t changes;
+	unsigned again_ms; /* before the next attempt */
+	unsigned retries;
 	bool is_level;
 };
 
@@ -82,7 +85,8 @@ static int step(struct feed *feed, struct node_error *error)
 	if (catalog_value_count(items) == 0 && feed->after != NULL &&
 	    strcmp(catalog_value_get_text(answer, "after"), catalog_value_text(feed->after)) == 0) {
 		catalog_value_free(answer);
-		return 0;
+		return feed->engine.verify != NULL ? feed->engine.verify(feed->engine.arg, error)
+						   : 0;
 	}
 	r = feed->engine.take(feed->engine.arg, items, catalog_value_get_text(answer, "after"),
 			      error);
@@ -105,23 +109,27 @@ static bool wait_ms(unsigned ms)
 	return !tools_interrupt_came();
 }
 
-/* Try the node and the engine again after a while; what is not in it yet is asked for again. */
-static bool open_again(struct feed *feed, struct node_error *error)
+static bool may_retry(const struct feed *feed, int r)
 {
-	unsigned ms = AGAIN_MS;
+	if (is_once(feed))
+		return r == -EAGAIN && feed->retries < ONCE_RETRIES_MAX;
+	return feed->client == NULL || feed->engine.is_lost(feed->engine.arg);
+}
+
+/* Report the error, wait, and reconnect to the node and the engine.  The delay grows until a step
+ * succeeds: a read-only database accepts connections. */
+static int open_again(struct feed *feed, struct node_error *error)
+{
 	int r;
 
-	do {
-		tools_terminal_print(&feed->call->err, "fedcat: %s; trying again in %u s\n",
-				     error->text, ms / 1000);
-		if (!wait_ms(ms))
-			return false;
-		ms = ms * 2 < AGAIN_MAX ? ms * 2 : AGAIN_MAX;
-		r = feed->client == NULL ? open_node(feed, error) : 0;
-		if (r == 0)
-			r = open_engine(feed, error);
-	} while (r != 0);
-	return true;
+	tools_terminal_print(&feed->call->err, "fedcat: %s; trying again in %u s\n", error->text,
+			     feed->again_ms / 1000);
+	if (!wait_ms(feed->again_ms))
+		return node_error_set(error, -EINTR, "interrupted");
+	feed->again_ms = feed->again_ms * 2 < AGAIN_MAX ? feed->again_ms * 2 : AGAIN_MAX;
+	feed->retries++;
+	r = feed->client == NULL ? open_node(feed, error) : 0;
+	return r == 0 ? open_engine(feed, error) : r;
 }
 
 static int feed_on(struct feed *feed)
@@ -132,14 +140,20 @@ static int feed_on(struct feed *feed)
 	while (!tools_interrupt_came()) {
 		if (r == 0)
 			r = step(feed, &error);
-		if (r != 0 && (is_once(feed) ||
-			       (feed->client != NULL && !feed->engine.is_lost(feed->engine.arg))))
-			return tools_call_fail_code(feed->call, r, &error);
-		if (r != 0 && !open_again(feed, &error))
+		if (r == 0) {
+			feed->again_ms = AGAIN_MS;
+			if (feed->is_level && (is_once(feed) || !wait_ms(LOOK_MS)))
+				break;
+			continue;
+		}
+		feed->is_level = false;
+		if (tools_interrupt_came() && !is_once(feed))
 			break;
-		r = 0;
-		if (feed->is_level && (is_once(feed) || !wait_ms(LOOK_MS)))
-			break;
+		if (!may_retry(feed, r))
+			return tools_call_fail_code(feed->call, r == -EAGAIN ? -EIO : r, &error);
+		do /* a server that is starting up may fail in any way */
+			r = open_again(feed, &error);
+		while (r != 0 && !is_once(feed) && !tools_interrupt_came());
 	}
 	return 0;
 }
@@ -188,7 +202,7 @@ int tools_command_feed_run(const struct tools_call *call)
 {
 	char federation[CATALOG_HASH_HEX_BYTES];
 	struct catalog_charter *charter = NULL;
-	struct feed feed = {.call = call};
+	struct feed feed = {.call = call, .again_ms = AGAIN_MS};
 	struct node_error error;
 	int status = tools_call_charter(call, &charter);
 

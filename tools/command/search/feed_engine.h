@@ -4,6 +4,9 @@
  * Changes may come again, after a failure or from the beginning; an engine keeps the larger version
  * of each listing.  The place up to which they are in is the engine's to keep, so that it goes with
  * them.
+ *
+ * -EAGAIN from any function means that the server is up and that opening the engine again may help;
+ * even --once then makes a few more attempts.
  */
 #ifndef TOOLS_COMMAND_SEARCH_FEED_ENGINE_H
 #define TOOLS_COMMAND_SEARCH_FEED_ENGINE_H
@@ -20,6 +23,9 @@ struct tools_feed_engine {
 	 * likewise. */
 	int (*take)(void *arg, const struct catalog_value *items, const char *after,
 		    struct node_error *ret_error);
+	/* Check, while there are no changes, that the engine still has what it was given.  May be
+	 * NULL.  Returns likewise. */
+	int (*verify)(void *arg, struct node_error *ret_error);
 	/* Whether what failed last may go well later. */
 	bool (*is_lost)(void *arg);
 	void (*close)(void *arg);

@@ -11,28 +11,24 @@
 
 #include "catalog/json.h"
 
-/* What a new database gets.  Words are found by any word of the listing, places by their box. */
-static const char schema[] =
-	"create schema if not exists fedcat;\n"
-	"create table if not exists fedcat.listing (\n"
+static const char place_table[] =
+	"create table fedcat.place (federation text primary key, after text);\n"
+	"comment on table fedcat.place is 'Up to where the changes are in';\n";
+
+/* A new table is empty, so places that remain from a dropped one are void. */
+static const char listing_table[] =
+	"delete from fedcat.place;\n"
+	"create table fedcat.listing (\n"
 	"  uri text primary key, member text not null, id text not null, version bigint not null,\n"
 	"  signed timestamptz not null, withdrawn boolean not null, listing jsonb,\n"
 	"  title text generated always as (coalesce(listing #>> '{title,en}',\n"
 	"    jsonb_path_query_first(listing, '$.title.*') #>> '{}')) stored,\n"
 	"  words tsvector generated always as\n"
 	"    (jsonb_to_tsvector('simple', coalesce(listing, '{}'), '[\"string\"]')) stored,\n"
-	"  area box generated always as (case when jsonb_array_length(\n"
-	"    case when jsonb_typeof(listing #> '{spatial,0,bbox}') = 'array'\n"
-	"    then listing #> '{spatial,0,bbox}' else '[]' end) = 4 then box(\n"
-	"    point((listing #>> '{spatial,0,bbox,0}')::float8, (listing #>> "
-	"'{spatial,0,bbox,1}')::float8),\n"
-	"    point((listing #>> '{spatial,0,bbox,2}')::float8, (listing #>> "
-	"'{spatial,0,bbox,3}')::float8))\n"
-	"    end) stored);\n"
-	"create index if not exists listing_words on fedcat.listing using gin (words);\n"
-	"create index if not exists listing_area on fedcat.listing using gist (area);\n"
-	"create index if not exists listing_member on fedcat.listing (member);\n"
-	"create table if not exists fedcat.place (federation text primary key, after text);\n"
+	"  area box);\n"
+	"create index listing_words on fedcat.listing using gin (words);\n"
+	"create index listing_area on fedcat.listing using gist (area);\n"
+	"create index listing_member on fedcat.listing (member);\n"
 	"comment on table fedcat.listing is 'All listings of the federation, kept in step by "
 	"fedcat feed';\n"
 	"comment on column fedcat.listing.uri is 'The same at every node';\n"
@@ -46,8 +42,50 @@ static const char schema[] =
 	"comment on column fedcat.listing.words is 'All its words, for full text: words @@ "
 	"''rice''';\n"
 	"comment on column fedcat.listing.area is 'What it is about, in degrees: area && box "
-	"''(41,5),(33,-4)''';\n"
-	"comment on table fedcat.place is 'Up to where the changes are in';\n";
+	"''(41,5),(33,-4)''';\n";
+
+/* A PostgreSQL box cannot cross the date line, so such a listing's area spans all longitudes, and
+ * fedcat.boxes() returns its two halves.  Earlier releases made area a generated column.  A trigger
+ * replaces the expression, because changing that means dropping the column before PostgreSQL 17,
+ * and the user's views and indexes with it. */
+static const char area_trigger[] =
+	"alter table fedcat.listing alter column area drop expression if exists;\n"
+	"create or replace function fedcat.boxes(listing jsonb) returns box[]\n"
+	"language plpgsql immutable strict parallel safe as $$\n"
+	"declare b jsonb := listing #> '{spatial,0,bbox}'; w float8; s float8; e float8; n "
+	"float8;\n"
+	"begin\n"
+	"  if jsonb_typeof(b) is distinct from 'array' then return null; end if;\n"
+	"  if jsonb_array_length(b) <> 4 then return null; end if;\n"
+	"  w := b->>0; s := b->>1; e := b->>2; n := b->>3;\n"
+	"  if w <= e then return array[box(point(w, s), point(e, n))]; end if;\n"
+	"  return array[box(point(w, s), point(180, n)), box(point(-180, s), point(e, n))];\n"
+	"end $$;\n"
+	"comment on function fedcat.boxes(jsonb) is\n"
+	"  'The bounding box of a listing, split in two if it crosses the date line';\n"
+	"create or replace function fedcat.set_area() returns trigger language plpgsql as $$\n"
+	"declare b box[] := fedcat.boxes(new.listing);\n"
+	"begin\n"
+	"  new.area := coalesce(bound_box(b[1], b[2]), b[1]);\n"
+	"  return new;\n"
+	"end $$;\n"
+	"create trigger set_area before insert or update on fedcat.listing\n"
+	"  for each row execute function fedcat.set_area();\n"
+	"update fedcat.listing set area = null where cardinality(fedcat.boxes(listing)) = 2;\n";
+
+/* Each script runs only if its query returns a row.  "if not exists" would not do: it requires the
+ * privilege to create the object even if the object exists. */
+static const struct {
+	const char *is_needed, *script;
+} setup[] = {
+	{"select 1 where to_regnamespace('fedcat') is null", "create schema fedcat"},
+	{"select 1 where to_regclass('fedcat.place') is null", place_table},
+	{"select 1 where to_regclass('fedcat.listing') is null", listing_table},
+	{"select 1 from pg_attribute where attrelid = 'fedcat.listing'::regclass\n"
+	 "  and attname = 'area' and atttypid = 'box'::regtype and not exists\n"
+	 "  (select from pg_trigger where tgrelid = attrelid and tgname = 'set_area')",
+	 area_trigger},
+};
 
 static const char upsert[] =
 	"insert into fedcat.listing as l (uri, member, id, version, signed, withdrawn, listing)\n"
@@ -66,29 +104,57 @@ struct engine {
 	const char *url;
 	char federation[CATALOG_HASH_HEX_BYTES];
 	PGconn *database;
+	bool is_lost;
 };
 
-static int say_why(const struct engine *engine, struct node_error *error)
+/* Whether an error may pass, by its SQLSTATE or class (PostgreSQL's manual, appendix A). */
+static bool is_temporary(const char *state)
 {
+	static const char *const prefixes[] = {
+		"08",    /* connection exception, also reported by poolers */
+		"25006", /* read-only transaction */
+		"25P03", /* idle in transaction for too long */
+		"3F000", /* the schema was dropped: it is created again */
+		"40",    /* deadlock or serialization failure */
+		"42P01", /* a table was dropped: it is created again */
+		"53",    /* insufficient resources */
+		"55006", /* object in use */
+		"55P03", /* lock not available */
+		"57",    /* operator intervention, statement timeout */
+		"58",    /* system error */
+	};
+
+	for (size_t i = 0; state != NULL && i < sizeof prefixes / sizeof *prefixes; i++)
+		if (strncmp(state, prefixes[i], strlen(prefixes[i])) == 0)
+			return true;
+	return false;
+}
+
+/* Report the failure of a statement, or of the connection if result is NULL. */
+static int say_why(struct engine *engine, const PGresult *result, struct node_error *error)
+{
+	bool may_pass = is_temporary(PQresultErrorField(result, PG_DIAG_SQLSTATE));
 	char text[NODE_ERROR_BYTES];
 
+	engine->is_lost = may_pass || PQstatus(engine->database) != CONNECTION_OK;
 	(void)snprintf(text, sizeof text, "%s",
 		       PQerrorMessage(engine->database)); /* cut: for people */
 	text[strcspn(text, "\n")] = '\0';
-	return node_error_set(error, -EIO, "the database says: %s", text);
+	return node_error_set(error, may_pass ? -EAGAIN : -EIO, "the database says: %s", text);
 }
 
 /* Run a statement.  *ret_value (may be NULL) is the first field of the first row, NULL if there is
  * none; the caller owns it. */
-static int run(const struct engine *engine, const char *statement, size_t count,
+static int run(struct engine *engine, const char *statement, size_t count,
 	       const char *const *values, struct catalog_value **ret_value,
 	       struct node_error *error)
 {
 	PGresult *result =
 		PQexecParams(engine->database, statement, (int)count, NULL, values, NULL, NULL, 0);
 	ExecStatusType status = PQresultStatus(result);
-	int r = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK ? 0
-									: say_why(engine, error);
+	int r = status == PGRES_COMMAND_OK || status == PGRES_TUPLES_OK
+			? 0
+			: say_why(engine, result, error);
 
 	if (r == 0 && ret_value != NULL) {
 		*ret_value = NULL;
@@ -99,12 +165,51 @@ static int run(const struct engine *engine, const char *statement, size_t count,
 	return r;
 }
 
+/* Run statements that have no parameters. */
+static int run_script(struct engine *engine, const char *script, struct node_error *error)
+{
+	PGresult *result = PQexec(engine->database, script);
+	int r = PQresultStatus(result) == PGRES_COMMAND_OK ? 0 : say_why(engine, result, error);
+
+	PQclear(result);
+	return r;
+}
+
+/* Commit if r is 0, or else roll back.  Returns the first error. */
+static int end_transaction(struct engine *engine, int r, struct node_error *error)
+{
+	if (r == 0)
+		return run_script(engine, "commit", error);
+	PQclear(PQexec(engine->database, "rollback")); /* or it ends with the connection */
+	return r;
+}
+
+/* Create or upgrade what is missing.  The lock serialises feeds that start together; its key is
+ * "fedcat" in ASCII. */
+static int set_up(struct engine *engine, struct node_error *error)
+{
+	int r = run_script(engine,
+			   "begin isolation level read committed;"
+			   "select pg_advisory_xact_lock(x'666564636174'::bigint);"
+			   "set local client_min_messages = warning",
+			   error);
+
+	for (size_t i = 0; r == 0 && i < sizeof setup / sizeof *setup; i++) {
+		struct catalog_value *row = NULL;
+
+		r = run(engine, setup[i].is_needed, 0, NULL, &row, error);
+		if (row != NULL)
+			r = run_script(engine, setup[i].script, error);
+		catalog_value_free(row);
+	}
+	return end_transaction(engine, r, error);
+}
+
 static int open_engine(void *arg, struct catalog_value **ret_after, struct node_error *error)
 {
 	struct engine *engine = arg;
 	const char *const federation[] = {engine->federation};
-	PGresult *result;
-	int r = 0;
+	int r;
 
 	if (engine->database != NULL)
 		PQfinish(engine->database);
@@ -112,15 +217,9 @@ static int open_engine(void *arg, struct catalog_value **ret_after, struct node_
 	if (engine->database == NULL)
 		return node_error_set(error, -ENOMEM, "out of memory");
 	if (PQstatus(engine->database) != CONNECTION_OK)
-		return say_why(engine, error);
+		return say_why(engine, NULL, error);
 	(void)PQsetClientEncoding(engine->database, "UTF8"); /* it says so when it cannot */
-	result = PQexec(engine->database,
-			"set client_min_messages = warning"); /* "already exists" */
-	PQclear(result);
-	result = PQexec(engine->database, schema);
-	if (PQresultStatus(result) != PGRES_COMMAND_OK)
-		r = say_why(engine, error);
-	PQclear(result);
+	r = set_up(engine, error);
 	return r == 0 ? run(engine, "select after from fedcat.place where federation = $1", 1,
 			    federation, ret_after, error)
 		      : r;
@@ -137,22 +236,17 @@ static void leave_out_nuls(char *json)
 }
 
 /* One batch and its place: all or nothing. */
-static int store(const struct engine *engine, const char *items, const char *after,
+static int store(struct engine *engine, const char *items, const char *after,
 		 struct node_error *error)
 {
 	const char *const batch[] = {items}, *const place[] = {engine->federation, after};
-	struct node_error ignored;
 	int r = run(engine, "begin", 0, NULL, NULL, error);
 
 	if (r == 0)
 		r = run(engine, upsert, 1, batch, NULL, error);
 	if (r == 0)
 		r = run(engine, keep_place, 2, place, NULL, error);
-	if (r == 0)
-		return run(engine, "commit", 0, NULL, NULL, error);
-	(void)run(engine, "rollback", 0, NULL, NULL,
-		  &ignored); /* it ends with the connection, else */
-	return r;
+	return end_transaction(engine, r, error);
 }
 
 static int take(void *arg, const struct catalog_value *items, const char *after,
@@ -177,7 +271,7 @@ static bool is_lost(void *arg)
 {
 	const struct engine *engine = arg;
 
-	return PQstatus(engine->database) != CONNECTION_OK;
+	return engine->is_lost;
 }
 
 static void close_engine(void *arg)
