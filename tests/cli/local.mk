@@ -56,6 +56,7 @@ CLI_TESTS = \
 	%D%/test_motions.sh \
 	%D%/test_nodes.sh \
 	%D%/test_opensearch.sh \
+	%D%/test_opensearch_faults.sh \
 	%D%/test_profile.sh \
 	%D%/test_prove.sh \
 	%D%/test_public_url.sh \
@@ -92,3 +93,6 @@ check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c
 %C%_bad_disk_so_CFLAGS = -fPIC
 %C%_bad_disk_so_LDFLAGS = -shared
+# Modules of fedcat feed.
+libtools_a_SOURCES += tools/command/search/feed_document.c tools/command/search/feed_document.h \
+	tools/command/search/feed_http.c tools/command/search/feed_http.h

@@ -1,15 +1,18 @@
-/* tools/command/search/feed_opensearch.c - keeps an index of OpenSearch or Elasticsearch in step,
- * by their bulk requests.
+/* tools/command/search/feed_opensearch.c - keeps an index of OpenSearch or Elasticsearch up to date
+ * with bulk requests.
  *
- * A document's version is the listing's (version_type external), so the engine keeps the larger one
- * and says 409 to what comes twice.  What is withdrawn stays as a document that says so, since the
- * version of a deleted one is forgotten.  The place is a document, too: it goes when the index
- * does. */
+ * A document has the listing's version (version_type external), so the engine keeps the newer one
+ * and responds with 409 to a duplicate.  A withdrawn listing remains as a document, because the
+ * engine forgets the version of a deleted one.
+ *
+ * The place is a document too, so it disappears with the index.  It is written before the first
+ * listing, with a random id, and read again before every write: writing to a deleted index would
+ * create one with a guessed mapping.  If it is missing or has another id, the index is filled from
+ * the beginning.  Nothing is ever deleted: the index may hold other people's documents. */
 #include "tools/command/search/feed_engine.h"
 
 #include <errno.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,333 +21,468 @@
 
 #include "catalog/json.h"
 #include "catalog/value_get.h"
-#include "node/fields.h"
-#include "tools/command/search/changes.h"
-#include "tools/command/interrupt.h"
+#include "node/answer/follow.h"
+#include "tools/command/search/feed_document.h"
+#include "tools/command/search/feed_http.h"
 #include "tools/harvest/web.h"
 
 #define INDEX_STANDARD  "fedcat"
 #define INDEX_BYTES_MAX 100
-#define ANSWER_MAX      ((uint64_t)64 << 20)
 #define TRIES           5
 #define REFUSALS_SHOWN  10
+#define PLACE_ID_BYTES  17
+#define BULK_BYTES_SAFE ((size_t)64 << 10) /* a broken connection is not blamed on this length */
 
-/* A listing itself is kept and not taken apart: it may have any member under "extra", and an index
- * has room for a thousand names of fields. */
-static const char mappings[] =
-	"{\"mappings\": {\"dynamic\": false, \"properties\": {"
-	"\"uri\": {\"type\": \"keyword\"}, \"member\": {\"type\": \"keyword\"}, "
-	"\"id\": {\"type\": \"keyword\"}, \"version\": {\"type\": \"long\"}, "
-	"\"signed\": {\"type\": \"date\"}, \"withdrawn\": {\"type\": \"boolean\"}, "
-	"\"title\": {\"type\": \"text\"}, \"words\": {\"type\": \"text\"}, "
-	"\"area\": {\"type\": \"geo_shape\", \"ignore_malformed\": true}, "
-	"\"listing\": {\"type\": \"object\", \"enabled\": false}}}}";
+/* The place document, as read from the index. */
+struct place {
+	bool exists;
+	char id[PLACE_ID_BYTES];             /* "" if an earlier release wrote it */
+	char after[NODE_FOLLOW_PLACE_BYTES]; /* "" before the first batch */
+	int64_t seq_no, primary_term;        /* -1 if the response has none */
+};
 
 struct engine {
 	const struct tools_call *call;
-	struct tools_web *web;
-	char url[TOOLS_WEB_URL_BYTES]; /* without a slash at its end */
-	char index[INDEX_BYTES_MAX + 1];
-	char place[sizeof "place-" +
-		   CATALOG_HASH_HEX_BYTES]; /* id of the document with the place */
-	struct catalog_buffer answer;       /* the last one */
+	struct tools_feed_http *http;
+	char url[TOOLS_WEB_URL_BYTES]; /* of the index */
+	char place_path[sizeof "/_doc/place-" + CATALOG_HASH_HEX_BYTES];
+	struct place place;    /* what the index should have */
+	size_t bulk_bytes_max; /* lowered after 413 */
 	uint64_t refused;
+	bool has_responded;
 	bool is_lost;
 };
 
-/* --- asking --------------------------------------------------------------------------------- */
+/* Changes on their way into the index. */
+struct batch {
+	const struct catalog_value *items;
+	bool *done;
+	size_t count, left;
+	char reason[200]; /* why the engine last postponed a document */
+};
 
-static int begin(void *arg)
+/* --- requests ------------------------------------------------------------------------------- */
+
+static const char *error_text(const struct catalog_value *json, const char *key)
 {
-	struct engine *engine = arg;
-
-	engine->answer.len = 0;
-	return 0;
+	return catalog_value_get_text(catalog_value_get(json, "error"), key);
 }
 
-static int take_bytes(void *arg, const void *bytes, size_t len)
+/* Whether a request, or an item of a bulk request, may succeed later. */
+static bool is_temporary(int status, const struct catalog_value *json)
 {
-	struct engine *engine = arg;
+	const char *type = error_text(json, "type");
 
-	return engine->answer.len + len > ANSWER_MAX
-		       ? -E2BIG
-		       : catalog_buffer_append(&engine->answer, bytes, len);
+	return tools_web_is_passing(status) || strcmp(type, "cluster_block_exception") == 0 ||
+	       strcmp(type, "index_closed_exception") == 0;
 }
 
-/* Say what the engine said: of its error the reason, if there is one. */
-static int say_why(const struct engine *engine, int status, const struct catalog_value *answer,
-		   struct node_error *error)
+static int send_request(struct engine *engine, const struct tools_feed_http_request *request,
+			struct tools_feed_http_response *ret_response, struct node_error *error)
 {
-	const struct catalog_value *why = catalog_value_get(answer, "error");
-	const char *reason = catalog_value_get_text(why, "reason");
+	int r = tools_feed_http_send(engine->http, request, ret_response, error);
 
-	return node_error_set(error, -EIO, "%s says %d%s%.300s", engine->url, status,
+	engine->has_responded |= r == 0;
+	engine->is_lost = r != 0 || is_temporary(ret_response->status, ret_response->json);
+	return r;
+}
+
+static int get(struct engine *engine, const char *path,
+	       struct tools_feed_http_response *ret_response, struct node_error *error)
+{
+	const struct tools_feed_http_request request = {.method = "GET", .path = path};
+
+	return send_request(engine, &request, ret_response, error);
+}
+
+static int put(struct engine *engine, const char *path, const char *json,
+	       struct tools_feed_http_response *ret_response, struct node_error *error)
+{
+	const struct tools_feed_http_request request = {
+		"PUT", path, "application/json", {(const uint8_t *)json, strlen(json)}};
+
+	return send_request(engine, &request, ret_response, error);
+}
+
+static bool is_success(const struct tools_feed_http_response *response)
+{
+	return (response->status == 200 || response->status == 201) && response->json != NULL;
+}
+
+static int fail_with(const struct engine *engine, const struct tools_feed_http_response *response,
+		     struct node_error *error)
+{
+	const char *reason = response->status < 300 ? "unexpected response; check the address"
+						    : error_text(response->json, "reason");
+
+	return node_error_set(error, -EIO, "%s says %d%s%.300s", engine->url, response->status,
 			      reason[0] != '\0' ? ": " : "", reason);
 }
 
-/* Send body (NULL: none) to a path below the address.  *ret_answer, which the caller owns, is NULL
- * if it is no JSON.  Returns 0, or a negative errno. */
-static int ask(struct engine *engine, const char *method, const char *path,
-	       const struct catalog_span *body, int *ret_status, struct catalog_value **ret_answer,
-	       struct node_error *error)
+/* Whether to repeat an attempt that failed with r.  A server that has never responded is more
+ * likely misspelt than down. */
+static bool is_worth_retrying(const struct engine *engine, int r, unsigned tries)
 {
-	char url[TOOLS_WEB_URL_BYTES + 2 * INDEX_BYTES_MAX + 100];
-	struct tools_web_request request = {.url = url,
-					    .method = method,
-					    .body = body,
-					    .type = "application/x-ndjson",
-					    .reads_netrc = true,
-					    .begin = begin,
-					    .take = take_bytes,
-					    .arg = engine};
-	struct tools_web_answer answer;
-	int r;
+	return tries < TRIES && engine->is_lost && engine->has_responded &&
+	       (r == -EIO || r == -EBUSY || r == -EPIPE || r == -ETIMEDOUT || r == -ECONNREFUSED);
+}
 
-	(void)snprintf(url, sizeof url, "%s/%s%s", engine->url, engine->index, path); /* it fits */
-	if (body != NULL && strcmp(method, "POST") != 0)
-		request.type = "application/json";
-	r = tools_web_ask(engine->web, &request, &answer, error);
-	engine->is_lost = r != 0 || tools_web_is_passing(answer.status);
+/* --- the place ------------------------------------------------------------------------------ */
+
+/* Copy a field of the place document; "" if it is not one that we can have written. */
+static void copy_field(const struct catalog_value *source, const char *key, char *ret_text,
+		       size_t room)
+{
+	const char *text = catalog_value_get_text(source, key);
+	size_t len = strspn(text, "0123456789abcdef-");
+
+	(void)snprintf(ret_text, room, "%s", text[len] == '\0' && len < room ? text : "");
+}
+
+static int read_place(struct engine *engine, struct place *ret_place, struct node_error *error)
+{
+	struct tools_feed_http_response response = {0};
+	int r = get(engine, engine->place_path, &response, error);
+	const struct catalog_value *source = catalog_value_get(response.json, "_source");
+
+	if (r == 0 && response.status != 404 && !is_success(&response))
+		r = fail_with(engine, &response, error);
+	if (r == 0) {
+		ret_place->exists = response.status != 404;
+		copy_field(source, "id", ret_place->id, sizeof ret_place->id);
+		copy_field(source, "after", ret_place->after, sizeof ret_place->after);
+		ret_place->seq_no = catalog_value_get_int(response.json, "_seq_no", -1);
+		ret_place->primary_term = catalog_value_get_int(response.json, "_primary_term", -1);
+	}
+	catalog_value_free(response.json);
+	return r;
+}
+
+static int fail_replaced(struct engine *engine, struct node_error *error)
+{
+	engine->is_lost = true;
+	return node_error_set(error, -EAGAIN,
+			      "%s was deleted, replaced or changed by another client", engine->url);
+}
+
+/* Check that the index is still the one that we have been filling, and not an older snapshot of it.
+ * The feed of another node may share it; that node's places begin with another store id. */
+static int verify(void *arg, struct node_error *error)
+{
+	struct engine *engine = arg;
+	struct place *ours = &engine->place, found;
+	int r = read_place(engine, &found, error);
+
 	if (r != 0)
 		return r;
-	*ret_status = answer.status;
-	*ret_answer = NULL;
-	r = catalog_json_read(catalog_buffer_span(&engine->answer), ret_answer, NULL);
-	return r == -ENOMEM ? node_error_set(error, r, "out of memory") : 0;
+	if (!found.exists || strcmp(found.id, ours->id) != 0)
+		return fail_replaced(engine, error);
+	if (ours->id[0] != '\0' && strcmp(found.after, ours->after) != 0 &&
+	    strncmp(found.after, ours->after, strcspn(found.after, "-")) == 0)
+		return fail_replaced(engine, error);
+	ours->seq_no = found.seq_no;
+	ours->primary_term = found.primary_term;
+	return 0;
+}
+
+/* Write the place, unless the document has changed since it was read.  The random id goes into a
+ * field that listings have too, so that a strict mapping accepts it. */
+static int write_place(struct engine *engine, const char *after, struct node_error *error)
+{
+	struct tools_feed_http_response response = {0};
+	struct place *place = &engine->place;
+	char path[sizeof engine->place_path + 80], text[200];
+	int r;
+
+	/* All of these fit. */
+	if (place->seq_no >= 0 && place->primary_term > 0)
+		(void)snprintf(path, sizeof path,
+			       "%s?if_seq_no=%" PRId64 "&if_primary_term=%" PRId64,
+			       engine->place_path, place->seq_no, place->primary_term);
+	else
+		(void)snprintf(path, sizeof path, "%s", engine->place_path);
+	(void)snprintf(text, sizeof text, "{\"withdrawn\": true, \"id\": \"%s%s%s\"}", place->id,
+		       after[0] != '\0' ? "\", \"after\": \"" : "", after);
+	r = put(engine, path, text, &response, error);
+	engine->is_lost |= response.status == 409 || response.status == 404; /* read it again */
+	if (r == 0 && !is_success(&response))
+		r = fail_with(engine, &response, error);
+	if (r == 0)
+		(void)snprintf(place->after, sizeof place->after, "%s", after);
+	catalog_value_free(response.json);
+	return r;
 }
 
 /* --- the index ------------------------------------------------------------------------------ */
 
-/* Make the index, unless there is one: it may be somebody's own. */
-static int make_index(struct engine *engine, struct node_error *error)
+/* Create the index, unless it exists. */
+static int create_index(struct engine *engine, struct node_error *error)
 {
-	const struct catalog_span body = {(const uint8_t *)mappings, sizeof mappings - 1};
-	struct catalog_value *answer = NULL;
-	int status = 0, r = ask(engine, "PUT", "", &body, &status, &answer, error);
-	const char *type = catalog_value_get_text(catalog_value_get(answer, "error"), "type");
+	struct tools_feed_http_response response = {0};
+	int r = put(engine, "",
+		    "{\"mappings\": {\"dynamic\": false, "
+		    "\"properties\": " TOOLS_FEED_DOCUMENT_PROPERTIES "}}",
+		    &response, error);
 
-	if (r == 0 && status != 200 && strcmp(type, "resource_already_exists_exception") != 0)
-		r = say_why(engine, status, answer, error);
-	catalog_value_free(answer);
+	if (r == 0 && !is_success(&response) &&
+	    strcmp(error_text(response.json, "type"), "resource_already_exists_exception") != 0 &&
+	    strstr(error_text(response.json, "reason"), "already exists as alias") == NULL)
+		r = fail_with(engine, &response, error);
+	catalog_value_free(response.json);
 	return r;
+}
+
+/* Map those of our fields that are not among the properties of the index. */
+static int add_fields(struct engine *engine, const struct catalog_value *properties,
+		      struct node_error *error)
+{
+	static const char all[] = TOOLS_FEED_DOCUMENT_PROPERTIES;
+	struct tools_feed_http_response response = {0};
+	struct catalog_value *missing = NULL, *body;
+	struct catalog_buffer json = {0};
+	int r = catalog_json_read((struct catalog_span){(const uint8_t *)all, sizeof all - 1},
+				  &missing, NULL);
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(properties); i++) {
+		const char *name = NULL;
+
+		(void)catalog_value_at(properties, i, &name); /* only the key matters */
+		if (name != NULL)
+			catalog_value_free(catalog_value_take(missing, name));
+	}
+	body = tools_call_with_value(catalog_value_new_map(), "properties", missing);
+	r = body == NULL ? -ENOMEM : catalog_json_write(body, CATALOG_JSON_COMPACT, &json);
+	if (r == 0)
+		r = catalog_buffer_append(&json, "", 1);
+	r = r == 0 ? put(engine, "/_mapping", (const char *)json.bytes, &response, error)
+		   : node_error_set(error, r, "out of memory");
+	if (r == 0 && !is_success(&response) && response.status != 403)
+		r = fail_with(engine, &response, error);
+	catalog_value_free(response.json);
+	catalog_value_free(body);
+	catalog_buffer_close(&json);
+	return r;
+}
+
+/* Keep the engine from guessing the types of our fields, or warn if it already has: it maps any
+ * string as text with a keyword subfield.  Permission to read or change mappings is optional. */
+static int check_mapping(struct engine *engine, struct node_error *error)
+{
+	struct tools_feed_http_response response = {0};
+	int r = get(engine, "/_mapping", &response, error);
+	const struct catalog_value *mapping =
+		catalog_value_get(catalog_value_first(response.json), "mappings");
+	const struct catalog_value *properties = catalog_value_get(mapping, "properties");
+	const struct catalog_value *uri = catalog_value_get(properties, "uri");
+	bool is_dynamic = r == 0 && is_success(&response) &&
+			  catalog_value_get(mapping, "dynamic") == NULL &&
+			  catalog_value_get(mapping, "dynamic_templates") == NULL;
+
+	if (r == 0 && engine->is_lost)
+		r = fail_with(engine, &response, error);
+	else if (is_dynamic && uri == NULL)
+		r = add_fields(engine, properties, error);
+	else if (is_dynamic &&
+		 catalog_value_get(catalog_value_get(uri, "fields"), "keyword") != NULL &&
+		 catalog_value_get(catalog_value_get(properties, "area"), "type") == NULL)
+		tools_terminal_print(
+			&engine->call->err,
+			"fedcat: %s has a dynamic mapping, so searches by area fail and "
+			"listings may be rejected; delete the index to have it rebuilt, or "
+			"choose another with --index\n",
+			engine->url);
+	catalog_value_free(response.json);
+	return r;
+}
+
+/* Find the place, or start from the beginning.  A place without an id is not trusted: earlier
+ * releases kept it when the index was deleted. */
+static int prepare_index(struct engine *engine, struct node_error *error)
+{
+	struct place *place = &engine->place;
+	int r = read_place(engine, place, error);
+
+	if (r == 0 && !place->exists)
+		r = create_index(engine, error);
+	if (r == 0 && place->id[0] == '\0') {
+		uint8_t id[PLACE_ID_BYTES / 2];
+
+		randombytes_buf(id, sizeof id);
+		sodium_bin2hex(place->id, sizeof place->id, id, sizeof id);
+		r = write_place(engine, "", error);
+		if (r == 0) /* a mapping without _source does not return the id */
+			r = read_place(engine, place, error);
+	}
+	return r == 0 ? check_mapping(engine, error) : r;
 }
 
 static int open_engine(void *arg, struct catalog_value **ret_after, struct node_error *error)
 {
-	struct catalog_value *answer = NULL;
 	struct engine *engine = arg;
-	char path[sizeof engine->place + 10];
-	int status = 0, r;
+	int r = prepare_index(engine, error);
 
-	(void)snprintf(path, sizeof path, "/_doc/%s", engine->place); /* it fits */
-	r = ask(engine, "GET", path, NULL, &status, &answer, error);
-	if (r != 0)
-		return r;
-	*ret_after = NULL;
-	if (status == 404)
-		r = make_index(engine, error);
-	else if (status != 200)
-		r = say_why(engine, status, answer, error);
-	else
-		*ret_after = catalog_value_clone(
-			catalog_value_get(catalog_value_get(answer, "_source"), "after"));
-	catalog_value_free(answer);
-	return r;
-}
-
-static int keep_place(struct engine *engine, const char *after, struct node_error *error)
-{
-	struct catalog_value *answer = NULL;
-	char path[sizeof engine->place + 10];
-	char text[200];
-	int status = 0, r;
-
-	(void)snprintf(path, sizeof path, "/_doc/%s", engine->place); /* both fit */
-	(void)snprintf(text, sizeof text, "{\"withdrawn\": true, \"after\": \"%.100s\"}", after);
-	r = ask(engine, "PUT", path, &(struct catalog_span){(const uint8_t *)text, strlen(text)},
-		&status, &answer, error);
-	if (r == 0 && status != 200 && status != 201)
-		r = say_why(engine, status, answer, error);
-	catalog_value_free(answer);
-	return r;
-}
-
-/* --- documents ------------------------------------------------------------------------------ */
-
-/* Append all texts that are in a value to a list. */
-static int gather_texts(const struct catalog_value *value, struct catalog_value *list)
-{
-	int r = 0;
-
-	if (catalog_value_type(value) == CATALOG_VALUE_STRING)
-		return catalog_value_append(list, catalog_value_clone(value));
-	for (size_t i = 0; r == 0 && i < catalog_value_count(value); i++)
-		r = gather_texts(catalog_value_at(value, i, NULL), list);
-	return r;
-}
-
-/* NULL when out of memory. */
-static struct catalog_value *texts_of(const struct catalog_value *value)
-{
-	struct catalog_value *list = catalog_value_new_list();
-
-	if (list == NULL || gather_texts(value, list) == 0)
-		return list;
-	catalog_value_free(list);
-	return NULL;
-}
-
-/* A box, west, south, east, north, as its upper left and its lower right corner. */
-static struct catalog_value *envelope_of(const struct catalog_value *bbox)
-{
-	static const size_t corners[2][2] = {{0, 3}, {2, 1}};
-	struct catalog_value *points = catalog_value_new_list(), *map = NULL;
-	struct node_fields fields;
-	int r = points != NULL ? 0 : -ENOMEM;
-
-	for (size_t i = 0; r == 0 && i < 2; i++) {
-		struct catalog_value *point = catalog_value_new_list();
-
-		for (size_t k = 0; r == 0 && k < 2; k++)
-			r = point == NULL ? -ENOMEM
-					  : catalog_value_append(
-						    point, catalog_value_clone(catalog_value_at(
-								   bbox, corners[i][k], NULL)));
+	for (unsigned tries = 1; is_worth_retrying(engine, r, tries); tries++) {
+		r = tools_feed_http_pause(engine->http, tries, error);
 		if (r == 0)
-			r = catalog_value_append(points, point);
-		else
-			catalog_value_free(point);
+			r = prepare_index(engine, error);
 	}
-	if (r != 0) {
-		catalog_value_free(points);
-		return NULL;
-	}
-	node_fields_init(&fields);
-	node_fields_text(&fields, "type", "envelope");
-	node_fields_value(&fields, "coordinates", points);
-	(void)node_fields_close(&fields, &map); /* NULL says it */
-	return map;
-}
-
-/* What the index finds a listing by, beside the change itself.  NULL when out of memory. */
-static struct catalog_value *document_of(const struct catalog_value *change)
-{
-	const struct catalog_value *listing = catalog_value_get(change, "listing");
-	const struct catalog_value *places = catalog_value_get(listing, "spatial"), *bbox;
-	struct node_fields fields = {.map = catalog_value_clone(change)};
-	struct catalog_value *document = NULL;
-
-	if (listing != NULL) {
-		bbox = catalog_value_get(catalog_value_first(places), "bbox");
-		node_fields_bool(&fields, "withdrawn", false);
-		node_fields_value(&fields, "title", texts_of(catalog_value_get(listing, "title")));
-		node_fields_value(&fields, "words", texts_of(listing));
-		if (catalog_value_count(bbox) == 4)
-			node_fields_value(&fields, "area", envelope_of(bbox));
-	}
-	(void)node_fields_close(&fields, &document); /* NULL says it */
-	return document;
-}
-
-static int add_line(struct catalog_buffer *bulk, struct catalog_value *value)
-{
-	int r = value == NULL ? -ENOMEM : catalog_json_write(value, CATALOG_JSON_COMPACT, bulk);
-
-	catalog_value_free(value);
-	return r == 0 ? catalog_buffer_append(bulk, "\n", 1) : r;
+	if (r == 0)
+		*ret_after = engine->place.after[0] != '\0'
+				     ? catalog_value_new_string(engine->place.after)
+				     : NULL;
+	return r;
 }
 
 /* --- bulk requests -------------------------------------------------------------------------- */
 
-/* A document that the engine will never take: it is told, and the rest goes on. */
-static void note_refusal(struct engine *engine, const struct catalog_value *change, int status,
-			 const struct catalog_value *outcome)
+/* Record the final status of a change.  A rejected one is reported and does not hold up the rest;
+ * 409 means that the index already has this version or a newer one. */
+static void finish(struct engine *engine, struct batch *batch, size_t i, int status,
+		   const char *reason)
 {
-	const struct catalog_value *why = catalog_value_get(outcome, "error");
+	const struct catalog_value *change = catalog_value_at(batch->items, i, NULL);
 
-	if (++engine->refused <= REFUSALS_SHOWN)
+	batch->done[i] = true;
+	batch->left--;
+	if (status >= 300 && status != 409 && ++engine->refused <= REFUSALS_SHOWN)
 		tools_terminal_print(&engine->call->err,
 				     "fedcat: %s/%s is not taken (%d): %.200s\n",
 				     catalog_value_get_text(change, "member"),
-				     catalog_value_get_text(change, "id"), status,
-				     catalog_value_get_text(why, "reason"));
+				     catalog_value_get_text(change, "id"), status, reason);
 }
 
-/* Send those of the items that are not done; mark those that are.  *ret_left is how many are to be
- * sent again. */
-static int send_some(struct engine *engine, const struct catalog_value *items, bool *done,
-		     size_t *ret_left, struct node_error *error)
+/* Record the outcomes of the pending changes from first to before end.  403 and 404 concern the
+ * index, not the document, which therefore stays pending. */
+static void read_outcomes(struct engine *engine, struct batch *batch, size_t first, size_t end,
+			  const struct catalog_value *outcomes)
 {
-	struct catalog_value *answer = NULL;
+	size_t sent = 0;
+
+	for (size_t i = first; i < end && sent < catalog_value_count(outcomes); i++) {
+		const struct catalog_value *outcome;
+		int status;
+
+		if (batch->done[i])
+			continue;
+		outcome = catalog_value_get(catalog_value_at(outcomes, sent++, NULL), "index");
+		status = (int)catalog_value_get_int(outcome, "status", 429);
+		if (status == 403 || status == 404 || is_temporary(status, outcome))
+			(void)snprintf(batch->reason, sizeof batch->reason, "%s",
+				       error_text(outcome, "reason")); /* may be cut */
+		else
+			finish(engine, batch, i, status, error_text(outcome, "reason"));
+	}
+}
+
+/* Write pending changes from first on: at least one, and as many as fit in bytes_max. */
+static int fill_bulk(const struct batch *batch, size_t first, size_t bytes_max,
+		     struct catalog_buffer *bulk, size_t *ret_end, size_t *ret_count)
+{
+	size_t end = first, count = 0;
+
+	for (; end < batch->count; end++) {
+		size_t len = bulk->len;
+
+		if (batch->done[end])
+			continue;
+		if (tools_feed_document_append(catalog_value_at(batch->items, end, NULL), bulk) !=
+		    0)
+			return -ENOMEM;
+		if (count > 0 && bulk->len > bytes_max) {
+			bulk->len = len;
+			break;
+		}
+		count++;
+	}
+	*ret_end = end;
+	*ret_count = count;
+	return 0;
+}
+
+/* Send one bulk request, starting at the pending change *next, and advance *next.  If the request
+ * is too large, lower the limit instead.  Some proxies close the connection in that case. */
+static int send_bulk(struct engine *engine, struct batch *batch, size_t *next,
+		     struct node_error *error)
+{
+	struct tools_feed_http_request request = {
+		.method = "POST", .path = "/_bulk", .type = "application/x-ndjson"};
+	struct tools_feed_http_response response = {0};
 	const struct catalog_value *outcomes;
 	struct catalog_buffer bulk = {0};
-	struct catalog_span body;
-	size_t sent = 0;
-	int status = 0, r = 0;
+	size_t end = 0, count = 0;
+	int r = fill_bulk(batch, *next, engine->bulk_bytes_max, &bulk, &end, &count);
 
-	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
-		const struct catalog_value *change = catalog_value_at(items, i, NULL);
-
-		if (done[i])
-			continue;
-		r = add_line(&bulk, tools_command_changes_action(change, NULL));
-		if (r == 0)
-			r = add_line(&bulk, document_of(change));
+	r = r == 0 ? verify(engine, error) : node_error_set(error, r, "out of memory");
+	if (r != 0)
+		goto out;
+	request.body = catalog_buffer_span(&bulk);
+	r = send_request(engine, &request, &response, error);
+	outcomes = catalog_value_get(response.json, "items");
+	if (count > 1 && (response.status == 413 || (r == -EPIPE && bulk.len > BULK_BYTES_SAFE))) {
+		engine->bulk_bytes_max = bulk.len / 2;
+		r = 0;
+	} else if (response.status == 413) {
+		finish(engine, batch, *next, 413,
+		       "too large; raise the request size limit of the server or its proxy");
+	} else if (response.status == 404) {
+		r = fail_replaced(engine, error);
+	} else if (response.status == 200 && outcomes != NULL) {
+		read_outcomes(engine, batch, *next, end, outcomes);
+		*next = end;
+	} else if (r == 0) {
+		r = fail_with(engine, &response, error);
 	}
-	body = catalog_buffer_span(&bulk);
-	r = r == 0 ? ask(engine, "POST", "/_bulk", &body, &status, &answer, error)
-		   : node_error_set(error, r, "out of memory");
-	outcomes = catalog_value_get(answer, "items");
-	if (r == 0 && (status != 200 || outcomes == NULL))
-		r = say_why(engine, status, answer, error);
-	*ret_left = 0;
-	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
-		const struct catalog_value *outcome;
-		int64_t code;
-
-		if (done[i])
-			continue;
-		outcome =
-			sent < catalog_value_count(outcomes)
-				? catalog_value_get(catalog_value_at(outcomes, sent, NULL), "index")
-				: NULL;
-		sent++;
-		code = catalog_value_get_int(outcome, "status", 429); /* not told: send it again */
-		done[i] = !tools_web_is_passing((int)code);
-		*ret_left += !done[i];
-		if (done[i] && code != 409 && code >= 300) /* 409: it has a newer one */
-			note_refusal(engine, catalog_value_at(items, i, NULL), (int)code, outcome);
-	}
-	catalog_value_free(answer);
+out:
+	catalog_value_free(response.json);
 	catalog_buffer_close(&bulk);
 	return r;
 }
 
-/* Send all, and again what the engine had no time for. */
+/* Send every pending change once, and the place if none is left. */
+static int send_batch(struct engine *engine, struct batch *batch, const char *after,
+		      struct node_error *error)
+{
+	int r = 0;
+
+	for (size_t next = 0; r == 0 && next < batch->count;) {
+		if (batch->done[next])
+			next++;
+		else
+			r = send_bulk(engine, batch, &next, error);
+	}
+	if (r == 0)
+		r = verify(engine, error);
+	if (r != 0)
+		return r;
+	if (batch->left == 0)
+		return write_place(engine, after, error);
+	engine->is_lost = true;
+	return node_error_set(error, -EBUSY, "%s: %zu documents were not indexed: %s", engine->url,
+			      batch->left, batch->reason);
+}
+
 static int take(void *arg, const struct catalog_value *items, const char *after,
 		struct node_error *error)
 {
-	bool *done = calloc(catalog_value_count(items) + 1, sizeof *done); /* never of nothing */
-	size_t left = catalog_value_count(items);
+	struct batch batch = {.items = items, .reason = "the response is incomplete"};
 	struct engine *engine = arg;
-	int r = 0;
+	int r;
 
-	if (done == NULL)
+	batch.count = batch.left = catalog_value_count(items);
+	batch.done = calloc(batch.count + 1, sizeof *batch.done); /* never 0 bytes */
+	if (batch.done == NULL)
 		return node_error_set(error, -ENOMEM, "out of memory");
-	for (unsigned tries = 1; r == 0 && left > 0; tries++) {
-		r = send_some(engine, items, done, &left, error);
-		if (r == 0 && left > 0 && tries == TRIES) {
-			engine->is_lost = true;
-			r = node_error_set(error, -EBUSY, "%s has no time for %zu documents",
-					   engine->url, left);
-		}
-		if (r == 0 && left > 0)
-			r = tools_web_pause(tries, randombytes_random()) == 0
-				    ? 0
-				    : node_error_set(error, -EINTR, "interrupted");
+	r = send_batch(engine, &batch, after, error);
+	for (unsigned tries = 1; is_worth_retrying(engine, r, tries);) {
+		size_t left = batch.left;
+
+		r = tools_feed_http_pause(engine->http, tries, error);
+		if (r == 0)
+			r = send_batch(engine, &batch, after, error);
+		tries = batch.left < left ? 1 : tries + 1;
 	}
-	free(done);
-	return r == 0 ? keep_place(engine, after, error) : r;
+	free(batch.done);
+	return r;
 }
 
 /* --- from beginning to end ------------------------------------------------------------------ */
@@ -364,8 +502,7 @@ static void close_engine(void *arg)
 		tools_terminal_print(&engine->call->err,
 				     "fedcat: %" PRIu64 " listings are not taken\n",
 				     engine->refused);
-	tools_web_free(engine->web);
-	catalog_buffer_close(&engine->answer);
+	tools_feed_http_free(engine->http);
 	free(engine);
 }
 
@@ -384,7 +521,7 @@ static int check(const struct tools_call *call, const char *url, const char *ind
 	const char *host = strstr(url, "://");
 
 	if ((strncmp(url, "http://", 7) != 0 && strncmp(url, "https://", 8) != 0) ||
-	    strlen(url) >= TOOLS_WEB_URL_BYTES)
+	    strlen(url) >= TOOLS_WEB_URL_BYTES - INDEX_BYTES_MAX - 1)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "\"%.60s\" is no address of an OpenSearch, as in "
 				       "https://search.example.org:9200",
@@ -405,34 +542,32 @@ static int check(const struct tools_call *call, const char *url, const char *ind
 int tools_feed_opensearch_new(const struct tools_call *call, const char *url,
 			      const char *federation, struct tools_feed_engine *ret_engine)
 {
-	/* It is the user's own server, however long it takes. */
-	const struct tools_web_limits limits = {.may_private = true,
-						.tries = TRIES,
-						.a_minute = 60000,
-						.bytes_max = UINT64_MAX,
-						.seconds_max = UINT_MAX,
-						.ca_file = tools_call_option(call, "ca")};
 	const char *index = tools_call_option(call, "index");
+	size_t len = strlen(url);
 	struct engine *engine;
 	int status = check(call, url, index != NULL ? index : INDEX_STANDARD);
 
 	if (status != 0)
 		return status;
 	engine = calloc(1, sizeof *engine);
-	if (engine == NULL || tools_web_new(&limits, &engine->web) != 0) {
+	if (engine == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	engine->call = call;
+	engine->bulk_bytes_max = SIZE_MAX;
+	while (url[len - 1] == '/')
+		len--;
+	/* Both fit. */
+	(void)snprintf(engine->url, sizeof engine->url, "%.*s/%s", (int)len, url,
+		       index != NULL ? index : INDEX_STANDARD);
+	(void)snprintf(engine->place_path, sizeof engine->place_path, "/_doc/place-%.64s",
+		       federation);
+	if (tools_feed_http_new(engine->url, tools_call_option(call, "ca"), &engine->http) != 0) {
 		free(engine);
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	}
-	engine->call = call;
-	/* All of them fit. */
-	(void)snprintf(engine->url, sizeof engine->url, "%s", url);
-	while (engine->url[0] != '\0' && engine->url[strlen(engine->url) - 1] == '/')
-		engine->url[strlen(engine->url) - 1] = '\0';
-	(void)snprintf(engine->index, sizeof engine->index, "%s",
-		       index != NULL ? index : INDEX_STANDARD);
-	(void)snprintf(engine->place, sizeof engine->place, "place-%.64s", federation);
 	*ret_engine = (struct tools_feed_engine){.open = open_engine,
 						 .take = take,
+						 .verify = verify,
 						 .is_lost = is_lost,
 						 .close = close_engine,
 						 .name = "the index",

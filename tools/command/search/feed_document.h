@@ -1,0 +1,22 @@
+/* tools/command/search/feed_document.h - a listing as a document of OpenSearch or Elasticsearch. */
+#ifndef TOOLS_COMMAND_SEARCH_FEED_DOCUMENT_H
+#define TOOLS_COMMAND_SEARCH_FEED_DOCUMENT_H
+
+#include "catalog/buffer.h"
+#include "catalog/value.h"
+
+/* The mapping of the documents' fields, as a JSON object.  The listing itself is stored but not
+ * indexed: "extra" may have any keys, and an index is limited to 1,000 fields. */
+#define TOOLS_FEED_DOCUMENT_PROPERTIES                                                             \
+	"{\"uri\": {\"type\": \"keyword\"}, \"member\": {\"type\": \"keyword\"}, "                 \
+	"\"id\": {\"type\": \"keyword\"}, \"version\": {\"type\": \"long\"}, "                     \
+	"\"signed\": {\"type\": \"date\"}, \"withdrawn\": {\"type\": \"boolean\"}, "               \
+	"\"title\": {\"type\": \"text\"}, \"words\": {\"type\": \"text\"}, "                       \
+	"\"area\": {\"type\": \"geo_shape\", \"ignore_malformed\": true}, "                        \
+	"\"listing\": {\"type\": \"object\", \"enabled\": false}}"
+
+/* Append the two lines of a bulk request that index a change (node/answer/follow.h).  Returns 0,
+ * -ENOMEM. */
+int tools_feed_document_append(const struct catalog_value *change, struct catalog_buffer *bulk);
+
+#endif
