@@ -11,9 +11,6 @@ skip() {
 }
 
 [ "$(id -u)" -eq 0 ] || skip "namespaces and chroot need root"
-for tool in buildah debootstrap ip unshare jq; do
-	command -v "$tool" >/dev/null || skip "$tool is not installed (tools/install-packages test)"
-done
 # All mounts are made in a mount namespace of ours, so that however this ends none is left; network
 # namespaces, too, which are mounts in /run/netns.
 if [ -z "${IN_NAMESPACE:-}" ]; then
@@ -22,6 +19,7 @@ if [ -z "${IN_NAMESPACE:-}" ]; then
 fi
 mkdir -p /run/netns
 mount -t tmpfs none /run/netns || skip "nothing can be mounted here"
+ip -Version # a missing program is a failure, not a reason to skip
 ip netns add probe 2>/dev/null && ip -n probe link add name wires type bridge 2>/dev/null ||
 	skip "no network namespace with a bridge can be made here"
 ip netns del probe
@@ -195,6 +193,36 @@ within 60 eval '[ "$(in_root lakes fedcat status --json | jq .listings)" = 19 ]'
 ip -n switch link set dev clinic up
 within 120 eval '[ "$(in_root clinic fedcat status --json | jq .listings)" = 19 ]'
 took "and again after one was cut off"
+
+# --- an https harvest -----------------------------------------------------------------------------
+
+[ "$(grep -c 'BEGIN CERTIFICATE' "$root/etc/ssl/certs/ca-certificates.crt")" -gt 100 ] ||
+	fail "the image does not trust the public certificate authorities"
+certificate() { # NAME OPTION...
+	openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 2 -subj "/CN=$1" \
+		-keyout "$1.key" -out "$1.crt" "${@:2}" 2>openssl.log || fail "cannot create the certificate $1"
+}
+certificate test-ca
+certificate localhost -CA test-ca.crt -CAkey test-ca.key -addext basicConstraints=CA:FALSE \
+	-addext subjectAltName=DNS:localhost
+mkdir portal
+echo '{"dataset": [{"identifier": "perch", "title": "Perch landings", "description": "By month."}]}' >portal/data.json
+ip netns exec lakes python3 "$srcdir/tests/integration/https_server.py" localhost.crt localhost.key portal \
+	>portal.port 2>portal.log &
+pid[portal]=$!
+within 60 test -s portal.port
+harvest() {
+	in_root lakes fedcat publish "https://localhost:$(cat portal.port)/data.json" --private-addresses given >harvest.log 2>&1
+}
+
+! harvest || fail "a certificate from an unknown authority was accepted"
+grep -qi certificate harvest.log || fail "the harvest failed for another reason than the certificate"
+# The image's own program adds the test's authority to the system's trust store, which fedcat uses by default.
+cp test-ca.crt "$root/usr/local/share/ca-certificates/"
+env -i "${environment[@]}" chroot "$root" update-ca-certificates >trust.log 2>&1 || fail "update-ca-certificates"
+harvest || fail "the https harvest"
+in_root lakes fedcat show lakes/perch | grep 'Perch landings' >/dev/null || fail "the harvested listing is missing"
+took "an https harvest"
 
 for name in "${nodes[@]}"; do
 	code=0

@@ -16,6 +16,11 @@ sed -n '/^Build-Depends:/,/^[A-Z]/s/^ \([a-z0-9.+-]*\),$/\1/p' "$srcdir/debian/c
 	grep -vE '^(bash-completion|dh-sequence-installsysusers)$' | sort >"$work/control"
 cmp "$work/build" "$work/control" || fail "debian/control builds with other packages: $(diff "$work/build" "$work/control")"
 
+# dpkg-shlibdeps finds the libraries.  Every other package that the programs need at run time must be named.
+for package in $(awk '$1 == "run" && $2 !~ /^z?lib/ {print $2}' "$srcdir/tools/packages"); do
+	grep -qE "^Depends:.* $package(,|\$)" "$srcdir/debian/control" || fail "debian/control does not depend on $package"
+done
+
 version=$(sed -n 's/^AC_INIT(\[fedcat\], \[\(.*\)\])$/\1/p' "$srcdir/configure.ac")
 head -n 1 "$srcdir/debian/changelog" | grep -qF "fedcat ($version)" || fail "debian/changelog is not of $version"
 grep -qF "## $version" "$srcdir/docs/changelog.md" || fail "docs/changelog.md has nothing of $version"
