@@ -7,7 +7,7 @@ skip() {
 	echo "skipped: $*"
 	exit 77
 }
-command -v node >/dev/null && command -v npm >/dev/null || skip "there is no node or npm (apt-get install nodejs npm)"
+npm --version # a missing program is a failure; only an unreachable registry is a reason to skip
 here=$(realpath "$top_builddir")/tests/assistant
 export MODULES=$here/node_modules
 if [ ! -d "$MODULES/@modelcontextprotocol/client" ]; then

@@ -7,9 +7,11 @@ skip() {
 	echo "skipped: $*"
 	exit 77
 }
-browser=$(command -v chromium || :)
-[ -n "$browser" ] || skip "there is no chromium (apt-get install chromium)"
-command -v node >/dev/null && command -v npm >/dev/null || skip "there is no node or npm (apt-get install nodejs npm)"
+browser=$(command -v chromium) || {
+	echo "FAILED: chromium is not installed; run tools/install-packages test" >&2
+	exit 1
+}
+npm --version # a missing program is a failure; only an unreachable registry is a reason to skip
 modules=$top_builddir/tests/browser/node_modules
 if [ ! -d "$modules/playwright-core" ] || [ ! -d "$modules/axe-core" ]; then
 	mkdir -p "$top_builddir/tests/browser"

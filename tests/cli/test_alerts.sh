@@ -10,14 +10,5 @@ cmp alerts named || fail "docs/troubleshooting.md names others: $(diff alerts na
 sed -n 's/.*alertname: \(Fedcat[A-Za-z]*\).*/\1/p' "$folder/alerts-test.yaml" | sort -u >tested
 cmp alerts tested || fail "without a test: $(diff alerts tested)"
 
-# Of Debian's package only this program is taken: installed, it would start a server.
-command -v promtool >/dev/null || {
-	apt-get download prometheus >/dev/null 2>&1 || {
-		echo "SKIPPED: promtool is not here, and apt-get cannot fetch it (apt-get update)"
-		exit 77
-	}
-	dpkg --fsys-tarfile prometheus_*.deb | tar -x ./usr/bin/promtool
-	PATH=$work/usr/bin:$PATH
-}
 expect 0 promtool check rules "$folder/alerts.yaml"
 expect 0 promtool test rules "$folder/alerts-test.yaml"

@@ -1,10 +1,6 @@
 #!/bin/sh
 # Somebody else's program audits a member's log over HTTP, and finds out when it is lied to.
 . "${srcdir:?}/tests/cli/nodes.sh"
-command -v python3 >/dev/null || {
-	echo "python3 is not here: skipped" >&2
-	exit 77
-}
 audit="python3 $srcdir/tests/cli/auditor.py"
 PYTHONDONTWRITEBYTECODE=1
 export PYTHONDONTWRITEBYTECODE

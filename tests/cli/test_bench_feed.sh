@@ -2,8 +2,6 @@
 # The benchmark fills a database of its own, beside COPY, and tells how far the feed is behind.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
-ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 && { [ "$(id -u)" -ne 0 ] || id postgres >/dev/null 2>&1; } ||
-	{ echo "SKIPPED: PostgreSQL is not installed (Debian's package postgresql)"; exit 77; }
 catalogue 1 30 >rice.json
 timeout 300 "$srcdir/tools/bench_feed" -c 2 rice.json >out 2>err || fail "bench_feed failed: $(cat out err)"
 grep -Eq '^fedcat feed, from nothing +60 in ' out && grep -Eq '^COPY of the same rows +60 in ' out &&

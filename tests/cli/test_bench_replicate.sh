@@ -1,5 +1,5 @@
 #!/bin/sh
-# The benchmark brings catalogues over, ours and those of the others that are there, and tells figures and limits.
+# The benchmark brings catalogues over, with fedcat, git and rsync, and tells figures and limits.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
@@ -13,8 +13,7 @@ run() {
 run -n 300 -c 10 -w fgrh
 for way in fedcat 'git fetch' 'rsync -a'; do
 	for job in 'cold start' changes; do
-		grep -q "^  $job  *$way  *[0-9]" "$out" || grep -q "^  without $way: " "$out" ||
-			fail "no $job by $way: $(cat "$out")"
+		grep -q "^  $job  *$way  *[0-9]" "$out" || fail "no $job by $way: $(cat "$out")"
 	done
 done
 grep -q '^  without hypercore: ' "$out" || fail "hypercore was neither asked for nor passed over: $(cat "$out")"

@@ -1,12 +1,13 @@
 #!/bin/sh
 # Our index, SQLite's FTS5 and Xapian give the same totals and counts of facets for the same queries of the same
-# listings, two engines that we did not write being the judges of the third.  Those that are not there judge nothing.
+# listings, two engines that we did not write being the judges of the third.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
 out=$work/out
 TMPDIR=$work srcdir=$srcdir "${top_builddir:?}/tools/bench_search" -n 1500 -q 25 -p 1 -w 1000 >"$out" 2>"$work/err" ||
 	fail "bench_search failed: $(cat "$work/err")"
+! grep 'bench_search: without' "$work/err" || fail "an engine is missing; run tools/install-packages test, then configure"
 for class in 'rare term' 'common term' 'two terms' 'three terms' phrase prefix facets 'deep page' sideways; do
 	grep -q "^  $class *0 of 25" "$out" || fail "$class: $(grep "^  $class" "$out")"
 done

@@ -60,7 +60,6 @@ catalogue 1 8000 >big.json
 expect 0 fedcat publish big.json
 clean out
 [ ! -s err ] || fail "there is a progress bar in a pipe"
-command -v script >/dev/null || { echo "script is not here: colours are not tested"; exit 0; }
 on_terminal() { TERM=$1 script -qec "fedcat show nbs/b" /dev/null </dev/null; }
 on_terminal xterm >terminal
 grep -q "$esc\[" terminal || fail "no colour on a terminal"

@@ -12,51 +12,44 @@ fedcat publish listings.jsonl --dir "$(dir nbs)" >out || fail "cannot publish"
 fedcat withdraw rice-7 --dir "$(dir nbs)" >out || fail "cannot withdraw"
 
 [ -f "$shared/oai-pmh/all.xsd" ] || echo "skipped: no schemas in $shared"
-for tool in xmllint rapper; do
-	command -v "$tool" >/dev/null || echo "skipped: what needs $tool, which is not installed"
-done
 # valid FILE: by the schema of OAI-PMH, and of what its records hold.
 valid() {
 	[ ! -f "$shared/oai-pmh/all.xsd" ] || xmllint --nonet --noout --schema "$shared/oai-pmh/all.xsd" "$1" 2>errors ||
 		fail "$1: $(head -n 5 errors)"
 }
 
-if command -v xmllint >/dev/null; then
-	number=0
-	for query in verb=Identify verb=ListSets verb=ListMetadataFormats verb=junk \
-		"verb=ListRecords&metadataPrefix=oai_dc" "verb=ListIdentifiers&metadataPrefix=oai_dc" \
-		"verb=ListRecords&metadataPrefix=dcat_ap" "verb=ListRecords&metadataPrefix=a+b" \
-		"verb=ListRecords&metadataPrefix=oai_dc&set=%3C%22+%3E" \
-		"verb=GetRecord&metadataPrefix=oai_dc&identifier=invalid%22id%3C%F0%9F%8C%BE" \
-		"verb=ListRecords&metadataPrefix=oai_dc&until=1971-01-01"; do
-		number=$((number + 1))
-		get nbs "/oai?$query" >"$number.xml"
-		valid "$number.xml"
-	done
-	grep -q "<adminEmail>data@example.org<" 1.xml || fail "no contact: $(cat 1.xml)"
-	token=$(sed -n 's/.*>\(1[^<]*\)<.resumptionToken>/\1/p' 5.xml)
-	[ -n "$token" ] || fail "no token: $(tail -n 3 5.xml)"
-	stop nbs # the token outlives it
-	start nbs --public-url=https://data.example.org
-	get nbs "/oai?verb=ListRecords&resumptionToken=$token" >last.xml
-	valid last.xml
-	[ "$(cat 5.xml last.xml | grep -c '<record>')" = 151 ] || fail "records: $(grep -c '<record>' last.xml)"
-	[ "$(cat 5.xml last.xml | grep -c 'status="deleted"')" = 1 ] || fail "no deleted record"
-	get nbs /sitemap.xml >map.xml
-	get nbs /sitemap-1.xml >map-1.xml
-	xmllint --nonet --noout map.xml map-1.xml || fail "the sitemap is no XML"
-fi
+number=0
+for query in verb=Identify verb=ListSets verb=ListMetadataFormats verb=junk \
+	"verb=ListRecords&metadataPrefix=oai_dc" "verb=ListIdentifiers&metadataPrefix=oai_dc" \
+	"verb=ListRecords&metadataPrefix=dcat_ap" "verb=ListRecords&metadataPrefix=a+b" \
+	"verb=ListRecords&metadataPrefix=oai_dc&set=%3C%22+%3E" \
+	"verb=GetRecord&metadataPrefix=oai_dc&identifier=invalid%22id%3C%F0%9F%8C%BE" \
+	"verb=ListRecords&metadataPrefix=oai_dc&until=1971-01-01"; do
+	number=$((number + 1))
+	get nbs "/oai?$query" >"$number.xml"
+	valid "$number.xml"
+done
+grep -q "<adminEmail>data@example.org<" 1.xml || fail "no contact: $(cat 1.xml)"
+token=$(sed -n 's/.*>\(1[^<]*\)<.resumptionToken>/\1/p' 5.xml)
+[ -n "$token" ] || fail "no token: $(tail -n 3 5.xml)"
+stop nbs # the token outlives it
+start nbs --public-url=https://data.example.org
+get nbs "/oai?verb=ListRecords&resumptionToken=$token" >last.xml
+valid last.xml
+[ "$(cat 5.xml last.xml | grep -c '<record>')" = 151 ] || fail "records: $(grep -c '<record>' last.xml)"
+[ "$(cat 5.xml last.xml | grep -c 'status="deleted"')" = 1 ] || fail "no deleted record"
+get nbs /sitemap.xml >map.xml
+get nbs /sitemap-1.xml >map-1.xml
+xmllint --nonet --noout map.xml map-1.xml || fail "the sitemap is no XML"
 
 # Each format of a page makes the same statements.
-if command -v rapper >/dev/null; then
-	for format in ttl:turtle rdf:rdfxml nt:ntriples; do
-		get nbs "/catalog.${format%:*}?limit=1000" | sed "s/catalog\.${format%:*}/catalog/g" >page
-		rapper -q -i "${format#*:}" -o ntriples page http://example.org/ | sed -E 's/_:[A-Za-z0-9]+/_:b/g' | sort >"said.${format%:*}"
-	done
-	cmp said.ttl said.rdf || fail "Turtle and RDF/XML differ"
-	cmp said.ttl said.nt || fail "Turtle and N-Triples differ"
-	[ "$(grep -c 'type> <http://www.w3.org/ns/dcat#Dataset> ' said.nt)" = 150 ] || fail "datasets"
-fi
+for format in ttl:turtle rdf:rdfxml nt:ntriples; do
+	get nbs "/catalog.${format%:*}?limit=1000" | sed "s/catalog\.${format%:*}/catalog/g" >page
+	rapper -q -i "${format#*:}" -o ntriples page http://example.org/ | sed -E 's/_:[A-Za-z0-9]+/_:b/g' | sort >"said.${format%:*}"
+done
+cmp said.ttl said.rdf || fail "Turtle and RDF/XML differ"
+cmp said.ttl said.nt || fail "Turtle and N-Triples differ"
+[ "$(grep -c 'type> <http://www.w3.org/ns/dcat#Dataset> ' said.nt)" = 150 ] || fail "datasets"
 
 # One of CKAN's harvesters asks for pages of data.json until there is none, and looks into each list of files.
 get nbs "/data.json?page=1" | jq -e '.dataset | length == 150 and all(.distribution | type == "array")' >/dev/null || fail "data.json"

@@ -53,7 +53,6 @@ done <codes
 says "$top_builddir/tools/man/fedcatd.8" "\\fB\\-\\-listen\\fR"
 expect 2 fedcat --man nonsense
 
-command -v groff >/dev/null || { echo "groff is not here: whether man pages render is not tested"; exit 0; }
 for page in "$top_builddir"/tools/man/*.[18]; do
 	groff -man -ww -Tutf8 -z "$page" 2>warnings
 	[ ! -s warnings ] || fail "$page: $(cat warnings)"

@@ -124,7 +124,6 @@ expect 0 fedcat key decrypt --dir "$dir"
 expect 3 fedcat key encrypt --dir m/mirror
 
 # At a terminal: asked for twice, without echo.
-command -v script >/dev/null || exit 0
 mkfifo keys
 script -qefc "fedcat key encrypt --dir '$dir'" screen <keys >/dev/null 2>&1 &
 typing=$!

@@ -5,7 +5,6 @@ set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 # shellcheck source=tests/cli/within.sh
 . "$srcdir/tests/cli/within.sh"
-command -v python3 >/dev/null || exit 77
 found
 export FEDCAT_DIR="$work/hd/nbs"
 catalogue 1 1 >data.json

@@ -28,22 +28,14 @@ stop nbs
 
 get uni /metrics >metrics
 tail -n 1 metrics | grep -q '^# EOF$' || fail "no end"
-read=
-for python in python3 /usr/bin/python3; do
-	$python -c "import prometheus_client" 2>/dev/null && read=$python
-done
-if [ -n "$read" ]; then
-	$read -c 'import sys
+# Debian's modules are installed for Debian's interpreter, which need not be the first in PATH.
+/usr/bin/python3 -c 'import sys
 from prometheus_client.openmetrics.parser import text_string_to_metric_families
 families = list(text_string_to_metric_families(sys.stdin.read()))
 assert len(families) > 20, families
 assert all(family.name.startswith("fedcat_") for family in families)' <metrics || fail "no OpenMetrics"
-else
-	echo "python3-prometheus-client is not here: its parser was not asked" >&2
-fi
-# The older format, in which promtool knows what good names are.
-if command -v promtool >/dev/null; then
-	sed '/^# EOF/d; /^# UNIT/d; s/^# \(TYPE\|HELP\) fedcat_build /&_info /; s/ _info/_info/; s/ info$/ gauge/
-		s/^# \(TYPE\|HELP\) \(fedcat_links\|fedcat_link_[a-z]*\|fedcat_log_lines\) /# \1 \2_total /' \
-		metrics | promtool check metrics || fail "promtool"
-fi
+
+# promtool checks names and help texts, but reads only Prometheus's older text format.
+curl -fsS --max-time 30 -H 'Accept: text/plain; version=0.0.4' "http://$(address http uni)/metrics" >metrics.txt
+[ "$(grep -c '^# TYPE' metrics.txt)" = "$(grep -c '^# TYPE' metrics)" ] || fail "the two formats have different metrics"
+promtool check metrics <metrics.txt || fail "promtool rejects the text format"

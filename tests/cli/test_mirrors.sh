@@ -2,7 +2,6 @@
 # Three nodes behind one reverse proxy: whatever one of them hands out to go on with works at that node, and at
 # another it works, too, or is refused in words; it never leads to a wrong page.
 . "${srcdir:?}/tests/cli/nodes.sh"
-command -v python3 >/dev/null || { echo "SKIPPED: there is no python3"; exit 77; }
 found nbs uni moh
 : >nodes
 python3 "$srcdir/tests/cli/door.py" >ports 2>door.log &

@@ -17,9 +17,7 @@ skip() {
 	exit 77
 }
 [ "$(id -u)" = 0 ] || skip "network namespaces take root"
-for tool in ip jq; do
-	command -v $tool >/dev/null || skip "there is no $tool here"
-done
+ip -Version || exit 1 # a missing program is a failure, not a reason to skip
 [ -c /dev/net/tun ] || skip "there is no /dev/net/tun here"
 
 pids=()

@@ -2,7 +2,6 @@
 # The unit of tools/systemd: systemd reads it without a word, and finds little that it leaves open.
 set -eu
 : "${top_builddir:?}" "${srcdir:?}"
-command -v systemd-analyze >/dev/null || { echo "SKIPPED: systemd-analyze is not installed"; exit 77; }
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 # systemd-analyze looks whether the program is there.

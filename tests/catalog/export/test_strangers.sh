@@ -9,13 +9,6 @@ shared=${FEDCAT_SHARED:-$srcdir/../shared}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-has() {
-	command -v "$1" >/dev/null || {
-		echo "skipped: $1 is not here"
-		return 1
-	}
-}
-
 python3 "$here/hard.py" >"$work/hard.jsonl"
 for format in turtle rdfxml ntriples jsonld datajson dcat-us-3 native datacite oai_dc schema-org csl bibtex ris text; do
 	"$convert" "$format" "$work/hard.jsonl" >"$work/hard.$format"
@@ -31,26 +24,23 @@ for format in native schema-org csl; do # a value a line
 done
 
 echo "--- XML"
-if has xmllint; then
-	xmllint --nonet --noout "$work"/hard.{rdfxml,datacite,oai_dc}
-fi
+xmllint --nonet --noout "$work"/hard.{rdfxml,datacite,oai_dc}
 
 echo "--- RDF: three formats, the same statements"
-if has rapper; then
-	for format in turtle rdfxml ntriples; do
-		rapper -q -i "$format" -o ntriples "$work/hard.$format" "http://example.org/" |
-		sed -E 's/_:[A-Za-z0-9]+/_:b/g' | sort >"$work/said.$format"
-	done
-	[ "$(wc -l <"$work/said.turtle")" -gt 50 ]
-	cmp "$work/said.turtle" "$work/said.ntriples"
-	cmp "$work/said.turtle" "$work/said.rdfxml"
-fi
+for format in turtle rdfxml ntriples; do
+	rapper -q -i "$format" -o ntriples "$work/hard.$format" "http://example.org/" |
+	sed -E 's/_:[A-Za-z0-9]+/_:b/g' | sort >"$work/said.$format"
+done
+[ "$(wc -l <"$work/said.turtle")" -gt 50 ]
+cmp "$work/said.turtle" "$work/said.ntriples"
+cmp "$work/said.turtle" "$work/said.rdfxml"
 
 echo "--- the shapes of DCAT-AP"
 shapes=$shared/conformance/dcat-ap/dcat-ap-SHACL.ttl
 if [ ! -f "$shapes" ]; then
 	echo "skipped: no shapes in $shared/conformance"
-elif has node && has npm; then
+else
+	npm --version # a missing program is a failure, not a reason to skip
 	npm=${FEDCAT_NPM:-$top_builddir/tests/catalog/export/shapes}
 	mkdir -p "$npm"
 	[ "$npm" -ef "$here/shapes" ] || cp "$here/shapes/"* "$npm"
