@@ -1,24 +1,22 @@
 #!/bin/sh
-# This fedcat and the released one (commit 7998aae) in one federation.  OLD_FEDCAT is the directory of its programs,
-# or "build": then they are built from this repository's history, which takes minutes.
-released=7998aae
+# This build and a released one in one federation.
+# Usage: test_versions.sh [COMMIT]        The default is the latest release.
+# The released programs are built from the git history, unless OLD_FEDCAT names a directory that has them.
+release=${1:-76a1fb0}
 . "${srcdir:?}/tests/cli/nodes.sh"
 
-if [ "${OLD_FEDCAT:-}" = build ]; then
-	git -C "$srcdir" cat-file -e "$released^{commit}" 2>/dev/null || {
-		echo "skipped: the history of $released is not here"
-		exit 77
-	}
-	mkdir released
-	git -C "$srcdir" archive "$released" | tar -x -C released
-	(cd released && autoreconf -fi && ./configure && make fedcat fedcatd) >build.log 2>&1 || fail "building $released"
-	OLD_FEDCAT=$work/released
-fi
-[ -x "${OLD_FEDCAT:-}/fedcatd" ] || {
-	echo "skipped: OLD_FEDCAT names no directory with the fedcat and fedcatd of $released; OLD_FEDCAT=build makes them"
-	exit 77
-}
-new=$PATH old=$OLD_FEDCAT:$PATH
+programs=${OLD_FEDCAT:-}
+[ -n "$programs" ] && [ "$programs" != build ] || programs=$("$srcdir/tests/upgrade/build_release.sh" "$release") || exit
+[ -x "$programs/fedcat" ] && [ -x "$programs/fedcatd" ] || fail "$programs does not contain fedcat and fedcatd"
+new=$PATH old=$programs:$PATH
+
+# The highest charter edition that the release supports, and how `fedcat members` describes its nodes.
+version=$("$programs/fedcat" --version | awk 'NR == 1 {print $2}')
+case $version in
+0.1.0) edition=1 described="0.1.0 or earlier" ;;
+0.2.0) edition=2 described=$version ;;
+*) fail "$programs/fedcat has the unknown version $version; add it to $0" ;;
+esac
 
 # at OLD|NEW NAME: its node, run by that version where it has been before.
 at() {
@@ -45,8 +43,8 @@ fedcat publish data.jsonl --dir "$(dir one)" >/dev/null || fail "publish with th
 within 60 are_equal 30 one two three
 PATH=$old fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish with the released one"
 within 60 are_equal 60 one two three
-[ "$(runs one) $(runs two) $(runs three)" = "2 1 null" ] || fail "members runs $(runs one) $(runs two) $(runs three)"
-fedcat members --dir "$(dir one)" | grep "^two " | grep -q "0.1.0 or earlier" || fail "members does not say what two runs"
+[ "$(runs one) $(runs two) $(runs three)" = "2 $edition null" ] || fail "members runs $(runs one) $(runs two) $(runs three)"
+fedcat members --dir "$(dir one)" | grep "^two " | grep -qF "$described" || fail "members does not say what two runs"
 
 # They amend the charter by what both know: proposed here, voted for there, and the other way round.
 id=$(fedcat charter propose --listings 1000 --online --dir "$(dir one)" --json | jq -r .id)
@@ -64,6 +62,30 @@ fedcat prove one/rice-1 --dir "$(dir one)" --output ours >/dev/null || fail "pro
 PATH=$old fedcat prove two/rice-1 --dir "$(dir two)" --output theirs >/dev/null || fail "prove with the released one"
 PATH=$old fedcat verify ours --charter "$(dir two)/charter" >/dev/null || fail "the released one refuses our receipt"
 fedcat verify theirs --charter "$(dir one)/charter" >/dev/null || fail "this one refuses a receipt of the released one"
+
+if [ "$edition" = 2 ]; then
+	# Both versions adopt edition 2, and the release then replicates past an entry of an unknown kind.
+	id=$(fedcat charter propose --edition 2 --yes --online --dir "$(dir one)" --json 2>err | jq -r .id)
+	within 60 listed "$id" two
+	PATH=$old fedcat charter vote "$id" --dir "$(dir two)" >/dev/null || fail "vote for edition 2 with the release"
+	for name in one two three; do within 60 is_at 3 "$name"; done
+	stop one
+	"$top_builddir/tests/cli/later" "$(dir one)" entry 7 model-1 "a model" || fail "later"
+	at "$new" one
+	fedcat withdraw rice-1 --dir "$(dir one)" >/dev/null || fail "withdraw with this version"
+	within 60 are_equal 59 one two three
+
+	# During an upgrade, the command and the daemon of one node have different versions.
+	fedcat publish data.jsonl --dir "$(dir three)" >/dev/null || fail "publish through the released daemon"
+	within 60 are_equal 89 one two three
+	stop two
+	at "$new" two
+	PATH=$old fedcat withdraw rice-2 --dir "$(dir two)" >/dev/null || fail "withdraw with the released command"
+	within 60 are_equal 88 one two three
+	finds_all() { [ "$(get "$1" '/api/v1/search?q=rice' | jq .total)" = 88 ]; }
+	for name in one two three; do within 60 finds_all "$name"; done
+	exit 0
+fi
 
 # A new edition would leave two behind, and three, of which nothing is known.
 code=0

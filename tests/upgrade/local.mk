@@ -1,6 +1,6 @@
 # What releases stored and offered goes on working: a store and a list of each.
-EXTRA_DIST += %D%/make_store.sh %D%/offers.sh \
+EXTRA_DIST += %D%/build_release.sh %D%/make_store.sh %D%/offers.sh \
 	%D%/listings-harbour.jsonl %D%/listings-museum.jsonl \
 	%D%/offers-7998aae.txt %D%/store-7998aae.tar.xz
-dist_check_SCRIPTS += %D%/test_offers.sh %D%/test_store.sh
-TESTS += %D%/test_offers.sh %D%/test_store.sh
+dist_check_SCRIPTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_store.sh
+TESTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_store.sh

@@ -1,0 +1,41 @@
+#!/bin/bash
+# Build fedcat and fedcatd of a released commit from the git history, and print the directory that contains them.
+# Usage: build_release.sh COMMIT
+# The programs are cached in build-releases/COMMIT.  Exits with 77 (skip) if the history is absent.
+set -euo pipefail
+commit=${1:?usage: build_release.sh COMMIT}
+top=$(cd "$(dirname "$0")/../.." && pwd)
+programs=$top/build-releases/$commit
+
+skip() {
+	echo "SKIPPED: cannot build release $commit: $*" >&2
+	exit 77
+}
+[ -e "$top/.git" ] || skip "$top has no git history"
+git -C "$top" rev-parse --git-dir >/dev/null # any other problem with git is a failure
+git -C "$top" cat-file -e "$commit^{commit}" 2>/dev/null || skip "the clone lacks that commit; run git fetch --unshallow"
+
+mkdir -p "$top/build-releases"
+exec 9>"$programs.lock"
+flock 9 # tools/check starts this build ahead of the test that needs it
+
+# After an upgrade of a shared library, cached programs may no longer start.
+if ! { "$programs/fedcat" --version && "$programs/fedcatd" --version; } >/dev/null 2>&1; then
+	source=$programs.source
+	rm -rf "$programs" "$source"
+	mkdir "$source"
+	git -C "$top" archive "$commit" | tar -x -C "$source"
+	# The empty environment keeps out the flags of the make that runs the tests.
+	(cd "$source" && nice -n 19 env -i PATH="$PATH" sh -ec '
+		autoreconf -i
+		./configure --disable-dependency-tracking --with-build-id="$1" CFLAGS="-O0 -pipe" LDFLAGS=-s
+		make -j"$(nproc)" fedcat fedcatd' sh "$commit") >"$programs.log" 2>&1 || {
+		tail -n 30 "$programs.log" >&2
+		echo "FAILED: cannot build release $commit; the full output is in $programs.log" >&2
+		exit 1
+	}
+	mkdir "$programs"
+	mv "$source/fedcat" "$source/fedcatd" "$programs"
+	rm -rf "$source"
+fi
+echo "$programs"
