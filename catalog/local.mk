@@ -37,6 +37,7 @@ libcatalog_a_SOURCES = \
 	%D%/charter/conflict.c %D%/charter/conflict.h \
 	%D%/proof/cosignature.c %D%/proof/cosignature.h \
 	%D%/calendar.c %D%/calendar.h \
+	%D%/csv.c %D%/csv.h \
 	%D%/date.c %D%/date.h \
 	%D%/date_words.c %D%/date_words.h \
 	%D%/dictionary.h \

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/csv.h"
 #include "node/home/datadir.h"
 
 struct tools_sheet {
@@ -15,55 +16,11 @@ struct tools_sheet {
 	int error; /* the first that happened */
 };
 
-/* Whether a spreadsheet may take what begins so for a formula; East Asian ones read wide signs,
- * too.
- */
-static bool begins_formula(const char *text)
-{
-	static const char *const signs[] = {"=", "+", "-", "@", "＝", "＋", "－", "＠"};
-
-	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-		if (strncmp(text, signs[i], strlen(signs[i])) == 0)
-			return true;
-	return false;
-}
-
-int tools_sheet_cell(const char *text, struct catalog_buffer *buffer)
-{
-	bool is_begin = true;
-	int r = catalog_buffer_append(buffer, "\"", 1);
-
-	for (; r == 0 && *text != '\0'; text++) {
-		char c = *text;
-
-		if ((unsigned char)c < 0x20 || c == 0x7f)
-			c = ' ';
-		if (is_begin && begins_formula(text))
-			r = catalog_buffer_append(buffer, "'", 1);
-		if (r == 0 && c == '"')
-			r = catalog_buffer_append(buffer, "\"", 1);
-		if (r == 0)
-			r = catalog_buffer_append(buffer, &c, 1);
-		/* Where numbers have decimal commas, spreadsheets begin a cell after a semicolon,
-		 * even between quotes that are not at a cell's begin. */
-		is_begin = c == ';' || (is_begin && c == ' ');
-	}
-	return r == 0 ? catalog_buffer_append(buffer, "\"", 1) : r;
-}
-
 void tools_sheet_add(struct tools_sheet *sheet, const char *const *cells)
 {
 	struct catalog_buffer line = {0};
-	int r = 0;
+	int r = catalog_csv_row(cells, sheet->count, CATALOG_CSV_QUOTE_ALL, &line);
 
-	for (size_t i = 0; r == 0 && i < sheet->count; i++) {
-		if (i > 0)
-			r = catalog_buffer_append(&line, ",", 1);
-		if (r == 0)
-			r = tools_sheet_cell(cells[i] != NULL ? cells[i] : "", &line);
-	}
-	if (r == 0)
-		r = catalog_buffer_append(&line, "\r\n", 2);
 	if (r == 0 && fwrite(line.bytes, 1, line.len, sheet->file) != line.len)
 		r = -errno;
 	if (sheet->error == 0)

@@ -1,7 +1,6 @@
 /* tools/command/sheet.h - a CSV file for people who open it in a spreadsheet.
  *
- * UTF-8 with a byte order mark, every cell between quotes.  What others wrote stays text there: a
- * cell that a spreadsheet would take for a formula (= + - @) gets an apostrophe in front.
+ * UTF-8 with a byte order mark, every cell between quotes.  catalog/csv.h guards against formulas.
  */
 #ifndef TOOLS_COMMAND_SHEET_H
 #define TOOLS_COMMAND_SHEET_H
@@ -9,7 +8,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/buffer.h"
 #include "node/error.h"
 
 struct tools_sheet;
@@ -25,8 +23,5 @@ void tools_sheet_add(struct tools_sheet *sheet, const char *const *cells);
 /* End it: put it at path, or drop it.  NULL is allowed.  Returns 0, or why it could not be written.
  */
 int tools_sheet_close(struct tools_sheet *sheet, bool is_wanted, struct node_error *ret_error);
-
-/* Append a cell.  Returns 0, -ENOMEM. */
-int tools_sheet_cell(const char *text, struct catalog_buffer *buffer);
 
 #endif

@@ -2,10 +2,12 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/csv.h"
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/value_get.h"
@@ -210,23 +212,29 @@ out:
 int node_coverage_write_csv(const struct catalog_value *coverage, struct catalog_buffer *buffer)
 {
 	const struct catalog_value *countries = catalog_value_get(coverage, "countries");
-	int r = catalog_buffer_print(buffer, "country,least_developed,datasets");
+	const char *cells[3 + CATALOG_THEME_INDUSTRIES] = {"country", "least_developed",
+							   "datasets"};
+	const size_t count = sizeof cells / sizeof *cells;
+	char numbers[sizeof cells / sizeof *cells][sizeof "-9223372036854775808"];
+	int r;
 
-	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES && r == 0; i++)
-		r = catalog_buffer_print(buffer, ",%s", catalog_theme_industry(i)->name);
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		cells[3 + i] = catalog_theme_industry(i)->name;
+	r = catalog_csv_row(cells, count, CATALOG_CSV_QUOTE_TEXT, buffer);
 	for (size_t i = 0; i < catalog_value_count(countries) && r == 0; i++) {
 		const struct catalog_value *one = catalog_value_at(countries, i, NULL);
 		const struct catalog_value *industries = catalog_value_get(one, "industries");
 
-		r = catalog_buffer_print(
-			buffer, "\r\n%s,%s,%" PRId64, catalog_value_get_text(one, "country"),
-			catalog_value_get_bool(one, "least_developed") ? "yes" : "no",
-			catalog_value_get_int(one, "datasets", 0));
-		for (size_t k = 0; k < CATALOG_THEME_INDUSTRIES && r == 0; k++)
-			r = catalog_buffer_print(
-				buffer, ",%" PRId64,
-				catalog_value_get_int(industries, catalog_theme_industry(k)->name,
-						      0));
+		cells[0] = catalog_value_get_text(one, "country");
+		cells[1] = catalog_value_get_bool(one, "least_developed") ? "yes" : "no";
+		for (size_t k = 2; k < count; k++) {
+			const char *key = k == 2 ? "datasets" : catalog_theme_industry(k - 3)->name;
+
+			(void)snprintf(numbers[k], sizeof numbers[k], "%" PRId64,
+				       catalog_value_get_int(k == 2 ? one : industries, key, 0));
+			cells[k] = numbers[k];
+		}
+		r = catalog_csv_row(cells, count, CATALOG_CSV_QUOTE_TEXT, buffer);
 	}
-	return r == 0 ? catalog_buffer_append(buffer, "\r\n", 2) : r;
+	return r;
 }

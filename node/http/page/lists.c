@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/csv.h"
 #include "catalog/export/cite.h"
 #include "catalog/value_get.h"
 #include "node/fields.h"
@@ -12,44 +13,31 @@
 #include "node/http/export/item.h"
 #include "node/http/search.h"
 
-#define AT_ONCE 100            /* hits of one question */
+#define AT_ONCE 100 /* hits of one question */
+#define COLUMNS 8
 #define BOM     "\xef\xbb\xbf" /* U+FEFF */
 
-/* Append a cell.  A spreadsheet takes a text that begins with one of these signs for a formula, so
- * a quote goes before it. */
-static int put_cell(struct catalog_buffer *csv, const char *text, const char *after)
+/* "csv, json": a list as the text of one cell.  Names of formats may have blanks. */
+static int join(const struct catalog_value *list, struct catalog_buffer *text)
 {
-	bool is_formula = text[0] != '\0' && strchr("=+-@\t\r", text[0]) != NULL;
-	int r = catalog_buffer_append(csv, is_formula ? "\"'" : "\"", is_formula ? 2 : 1);
-
-	while (*text != '\0' && r == 0) {
-		size_t len = strcspn(text, "\"");
-
-		r = catalog_buffer_append(csv, text, len);
-		if (r == 0 && text[len] == '"')
-			r = catalog_buffer_append(csv, "\"\"", 2);
-		text += len + (text[len] == '"');
-	}
-	if (r == 0)
-		r = catalog_buffer_append(csv, "\"", 1);
-	return r == 0 ? catalog_buffer_append(csv, after, strlen(after)) : r;
-}
-
-/* "csv, json": a list in one cell.  Names of formats may have blanks. */
-static int put_list(struct catalog_buffer *csv, const struct catalog_value *list)
-{
-	struct catalog_buffer text = {0};
 	int r = 0;
 
 	for (size_t i = 0; i < catalog_value_count(list) && r == 0; i++)
-		r = catalog_buffer_print(&text, "%s%s", i > 0 ? ", " : "",
+		r = catalog_buffer_print(text, "%s%s", i > 0 ? ", " : "",
 					 catalog_value_text(catalog_value_at(list, i, NULL)));
-	if (r == 0)
-		r = catalog_buffer_append(&text, "", 1);
-	if (r == 0)
-		r = put_cell(csv, (const char *)text.bytes, ",");
-	catalog_buffer_close(&text);
-	return r;
+	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
+}
+
+static int put_header(const struct node_http_context *context, struct catalog_buffer *csv)
+{
+	static const char *const titles[COLUMNS] = {"title",   "publisher", "country", "licence",
+						    "formats", "changed",   "url",     "use"};
+	int r = 0;
+
+	/* CKAN's dumps have the same parameter: programs want no mark, Excel does. */
+	if (node_http_request_parameter(context->request, "bom") != NULL)
+		r = catalog_buffer_append(csv, BOM, strlen(BOM));
+	return r == 0 ? catalog_csv_row(titles, COLUMNS, CATALOG_CSV_QUOTE_TEXT, csv) : r;
 }
 
 static int put_hit(const struct node_http_context *context, const struct catalog_value *hit,
@@ -58,7 +46,7 @@ static int put_hit(const struct node_http_context *context, const struct catalog
 	const char *name = catalog_value_get_text(hit, "member");
 	const struct catalog_member *member = catalog_charter_member_named(context->charter, name);
 	const char *publisher = catalog_value_get_text(hit, "publisher");
-	struct catalog_buffer url = {0};
+	struct catalog_buffer url = {0}, countries = {0}, formats = {0};
 	struct node_html html = {.buffer = &url};
 	char day[sizeof "2024-05-01"]; /* one form in the column: spreadsheets and pandas know it */
 	int r;
@@ -73,22 +61,24 @@ static int put_hit(const struct node_http_context *context, const struct catalog
 	node_html_segment(&html, catalog_value_get_text(hit, "id"));
 	r = html.failed != 0 ? html.failed : catalog_buffer_append(&url, "", 1);
 	if (r == 0)
-		r = put_cell(csv, catalog_value_get_text(hit, "title"), ",");
+		r = join(catalog_value_get(hit, "countries"), &countries);
 	if (r == 0)
-		r = put_cell(csv, publisher, ",");
-	if (r == 0)
-		r = put_list(csv, catalog_value_get(hit, "countries"));
-	if (r == 0)
-		r = put_cell(csv, catalog_value_get_text(hit, "licence"), ",");
-	if (r == 0)
-		r = put_list(csv, catalog_value_get(hit, "formats"));
-	if (r == 0)
-		r = put_cell(csv, day, ",");
-	if (r == 0)
-		r = put_cell(csv, (const char *)url.bytes, ",");
-	if (r == 0)
-		r = put_cell(csv, catalog_value_get_text(catalog_value_get(hit, "use"), "answer"),
-			     "\r\n");
+		r = join(catalog_value_get(hit, "formats"), &formats);
+	if (r == 0) {
+		const char *cells[COLUMNS] = {
+			catalog_value_get_text(hit, "title"),
+			publisher,
+			(const char *)countries.bytes,
+			catalog_value_get_text(hit, "licence"),
+			(const char *)formats.bytes,
+			day,
+			(const char *)url.bytes,
+			catalog_value_get_text(catalog_value_get(hit, "use"), "answer")};
+
+		r = catalog_csv_row(cells, COLUMNS, CATALOG_CSV_QUOTE_ALL, csv);
+	}
+	catalog_buffer_close(&countries);
+	catalog_buffer_close(&formats);
 	catalog_buffer_close(&url);
 	return r;
 }
@@ -176,11 +166,7 @@ int node_lists_answer(struct node_http_context *context, struct node_http_reply 
 	if (r == 0)
 		r = read_limit(&search, is_table ? NODE_LISTS_ROWS_MAX : NODE_LISTS_REFERENCES_MAX,
 			       &wanted, ret_error);
-	/* CKAN's dumps have the same parameter: programs want no mark, Excel does. */
-	if (r == 0 && is_table &&
-	    catalog_buffer_print(
-		    &reply->body, "%stitle,publisher,country,licence,formats,changed,url,use\r\n",
-		    node_http_request_parameter(context->request, "bom") != NULL ? BOM : "") != 0)
+	if (r == 0 && is_table && put_header(context, &reply->body) != 0)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	for (bool more = true; r == 0 && more && count < wanted;) {
 		struct catalog_value *before = found;

@@ -2,14 +2,15 @@
 
 #include <string.h>
 
-#include "tools/command/sheet.h"
+#include "catalog/csv.h"
 
 static void expect_cell(const char *text, const char *wanted)
 {
 	struct catalog_buffer buffer = {0};
 
-	assert_int_equal(tools_sheet_cell(text, &buffer), 0);
-	assert_int_equal(catalog_buffer_append(&buffer, "", 1), 0);
+	assert_int_equal(catalog_csv_row(&text, 1, CATALOG_CSV_QUOTE_ALL, &buffer), 0);
+	assert_memory_equal(buffer.bytes + buffer.len - 2, "\r\n", 2);
+	buffer.bytes[buffer.len - 2] = '\0';
 	assert_string_equal((const char *)buffer.bytes, wanted);
 	catalog_buffer_close(&buffer);
 }
@@ -38,5 +39,19 @@ static void test_no_cell_is_a_formula(void **state)
 	expect_cell("a; =1", "\"a; '=1\"");
 }
 
+static void test_only_plain_words_are_unquoted(void **state)
+{
+	static const char *const cells[] = {"KE", NULL, "12", "-12", "a,b"};
+	static const char wanted[] = "KE,,12,\"'-12\",\"a,b\"\r\n";
+	struct catalog_buffer buffer = {0};
+
+	(void)state;
+	assert_int_equal(catalog_csv_row(cells, 5, CATALOG_CSV_QUOTE_TEXT, &buffer), 0);
+	assert_int_equal(buffer.len, strlen(wanted));
+	assert_memory_equal(buffer.bytes, wanted, buffer.len);
+	catalog_buffer_close(&buffer);
+}
+
 TEST_MAIN("tools/command/sheet", cmocka_unit_test(test_text_stays_as_it_is),
+	  cmocka_unit_test(test_only_plain_words_are_unquoted),
 	  cmocka_unit_test(test_no_cell_is_a_formula))
