@@ -18,10 +18,10 @@ TESTS =
 # Link order is the layer order: a library may only use those after it.
 CATALOG_LIBS = $(MSGPACK_LIBS) $(LMDB_LIBS) $(SODIUM_LIBS) $(NETTLE_LIBS) $(ZSTD_LIBS) \
 	$(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(CMARK_LIBS) $(YAML_LIBS) \
-	$(ICU_LIBS) $(STEMMER_LIBS) -lm
+	$(ICU_LIBS) $(STEMMER_LIBS) $(ZLIB_LIBS) -lbz2 -llzma -lm
 CATALOG = libcatalog.a libdictionary.a $(CATALOG_LIBS)
 GOSSIP  = libgossip.a $(CATALOG)
-NODE    = libnode.a $(GOSSIP) $(UV_LIBS) $(MHD_LIBS) $(ZLIB_LIBS)
+NODE    = libnode.a $(GOSSIP) $(UV_LIBS) $(MHD_LIBS)
 
 include $(srcdir)/catalog/local.mk
 include $(srcdir)/gossip/local.mk

@@ -41,6 +41,7 @@ libcatalog_a_SOURCES = \
 	%D%/date.c %D%/date.h \
 	%D%/date_words.c %D%/date_words.h \
 	%D%/dictionary.h \
+	%D%/decompress.c %D%/decompress.h \
 	%D%/edition.c %D%/edition.h \
 	%D%/entry.c %D%/entry.h \
 	%D%/log/erased.c %D%/log/erased.h \

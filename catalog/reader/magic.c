@@ -7,7 +7,6 @@
 #define TABLE   "list the datasets in a table, as .xlsx or CSV"
 #define DATA    "it holds data; give what describes them, as CSV, .xlsx, DDI Codebook or DCAT"
 #define ARCHIVE "unpack it, and publish what is in it"
-#define AGAIN   "copy it again" /* catalog/reader/packed.c reads whole ones */
 
 static const struct {
 	const char *bytes;
@@ -30,12 +29,6 @@ static const struct {
 	{"\0\0\x27\x0a", 4, "a shapefile", DATA},
 	{"7z\xbc\xaf", 4, "a 7-Zip archive", ARCHIVE},
 	{"Rar!", 4, "a RAR archive", ARCHIVE},
-	{"\x1f\x8b", 2, "a damaged gzip file", AGAIN},
-	{"BZh", 3, "a damaged bzip2 file", AGAIN},
-	{"\xfd"
-	 "7zXZ",
-	 5, "a damaged xz file", AGAIN},
-	{"\x28\xb5\x2f\xfd", 4, "a damaged zstd file", AGAIN},
 };
 
 /* Whether this is the header of a table of dBase: its version, the day of its last change, and how

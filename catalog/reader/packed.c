@@ -8,14 +8,15 @@
 #include <archive.h>
 #include <archive_entry.h>
 
+#include "catalog/decompress.h"
 #include "catalog/reader/workbook/workbook.h"
 
 #define BLOCK_BYTES 65536
-#define DEPTH_MAX   3 /* "data.csv.gz" in a ZIP file; each is copied */
+#define DEPTH_MAX   6 /* layers: "data.csv.gz" in a .tar.gz file has three; each is copied */
 #define PARTS_MAX   1000
 #define NAME_BYTES  200
 
-enum kind { NOT_PACKED, COMPRESSED, ZIP };
+#define DAMAGED "this compressed file is damaged or cut off: copy it again"
 
 /* What an archive holds. */
 struct contents {
@@ -31,29 +32,7 @@ static int fail(struct catalog_reader_error *ret_error, const char *what)
 	return -EBADMSG;
 }
 
-static enum kind kind_of(FILE *file)
-{
-	static const struct {
-		const char *bytes;
-		size_t len;
-		enum kind kind;
-	} kinds[] = {{"\x1f\x8b", 2, COMPRESSED},
-		     {"BZh", 3, COMPRESSED},
-		     {"\xfd\x37zXZ", 5, COMPRESSED},
-		     {"\x28\xb5\x2f\xfd", 4, COMPRESSED},
-		     {"PK\3\4", 4, ZIP}};
-	char head[8] = "";
-	size_t len;
-
-	rewind(file);
-	len = fread(head, 1, sizeof head, file);
-	rewind(file);
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-		if (len >= kinds[i].len && memcmp(head, kinds[i].bytes, kinds[i].len) == 0)
-			return kinds[i].kind;
-	return NOT_PACKED;
-}
-
+/* No filter is enabled: catalog/decompress.h removes compression first. */
 static int open_archive(FILE *file, struct archive **ret_archive)
 {
 	struct archive *archive = archive_read_new();
@@ -61,16 +40,30 @@ static int open_archive(FILE *file, struct archive **ret_archive)
 	rewind(file);
 	if (archive == NULL)
 		return -ENOMEM;
-	(void)archive_read_support_filter_all(archive); /* what is not there fails below */
 	if (archive_read_support_format_zip_streamable(archive) != ARCHIVE_OK ||
 	    archive_read_support_format_tar(archive) != ARCHIVE_OK ||
-	    archive_read_support_format_raw(archive) != ARCHIVE_OK ||
 	    archive_read_open_FILE(archive, file) != ARCHIVE_OK) {
 		(void)archive_read_free(archive); /* nothing was written */
 		return -EBADMSG;
 	}
 	*ret_archive = archive;
 	return 0;
+}
+
+/* Old tar files have no signature, so only a valid first header identifies one. */
+static bool is_tar(FILE *file)
+{
+	struct archive_entry *entry;
+	struct archive *archive = NULL;
+	bool is = false;
+
+	if (open_archive(file, &archive) == 0) {
+		is = archive_read_next_header(archive, &entry) != ARCHIVE_EOF &&
+		     (archive_format(archive) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR;
+		(void)archive_read_free(archive); /* nothing was written */
+	}
+	rewind(file);
+	return is;
 }
 
 /* --- which file -------------------------------------------------------------------------- */
@@ -139,29 +132,26 @@ static int list(FILE *file, struct contents *ret_contents)
 
 /* --- unpacking --------------------------------------------------------------------------- */
 
-static int copy(struct archive *archive, uint64_t bytes_max, FILE *to,
-		struct catalog_reader_error *ret_error)
+/* Returns 0, -EBADMSG, -E2BIG, or what the file system says. */
+static int copy(struct archive *archive, uint64_t bytes_max, FILE *to)
 {
 	char block[BLOCK_BYTES];
 	la_ssize_t len;
 
 	while ((len = archive_read_data(archive, block, sizeof block)) > 0) {
 		if ((uint64_t)len > bytes_max)
-			return fail(ret_error,
-				    "this file unpacks to more than 200 times its size, as "
-				    "no catalogue does: unpack it, and publish what is in it");
+			return -E2BIG;
 		bytes_max -= (uint64_t)len;
 		if (fwrite(block, 1, (size_t)len, to) != (size_t)len)
 			return -errno;
 	}
 	if (len != 0)
-		return fail(ret_error, "this compressed file is damaged or cut off: copy it again");
+		return -EBADMSG;
 	return fflush(to) == 0 ? 0 : -errno;
 }
 
-/* Copy the file of this name, or the first if it is "". */
-static int extract(FILE *file, const char *name, uint64_t bytes_max, FILE *to,
-		   struct catalog_reader_error *ret_error)
+/* Copy the file of this name.  Returns likewise, or -ENOKEY if it is encrypted. */
+static int extract(FILE *file, const char *name, uint64_t bytes_max, FILE *to)
 {
 	struct archive_entry *entry;
 	struct archive *archive = NULL;
@@ -175,43 +165,49 @@ static int extract(FILE *file, const char *name, uint64_t bytes_max, FILE *to,
 		if (next != ARCHIVE_OK && next != ARCHIVE_WARN)
 			break;
 		found = archive_entry_pathname(entry);
-		is_found = name[0] == '\0' || strcmp(found == NULL ? "?" : found, name) == 0;
-		if (is_found && archive_entry_is_encrypted(entry) > 0)
-			r = fail(ret_error,
-				 "this ZIP file is protected by a password: unpack it, and "
-				 "publish what is in it");
-		else if (is_found)
-			r = copy(archive, bytes_max, to, ret_error);
+		is_found = strcmp(found == NULL ? "?" : found, name) == 0;
+		if (is_found)
+			r = archive_entry_is_encrypted(entry) > 0 ? -ENOKEY
+								  : copy(archive, bytes_max, to);
 	}
 	if (archive != NULL)
 		(void)archive_read_free(archive); /* nothing was written */
-	if (r == 0 && !is_found)
-		r = -EBADMSG;
-	if (r == -EBADMSG && ret_error->text[0] == '\0')
-		return fail(ret_error, "this compressed file is damaged or cut off: copy it again");
-	return r;
+	return r == 0 && !is_found ? -EBADMSG : r;
 }
 
-/* Unpack once.  Returns 1 if there was something to unpack. */
-static int open_once(struct catalog_reader_source *source, const char *temporary_dir,
-		     struct catalog_reader_error *ret_error)
+/* A catalog_reader_zip_list() callback. */
+static int stop_at_first(void *arg, const char *name)
 {
-	const struct catalog_reader_zip zip = {source->file, source->total_bytes};
-	enum kind kind = kind_of(source->file);
+	(void)arg, (void)name;
+	return 1;
+}
+
+/* Choose the file to read from an archive.  Returns 1, 0 if source is no archive or is left to the
+ * reader of workbooks, -EBADMSG and *ret_error, -ENOMEM. */
+static int choose(struct catalog_reader_source *source, char ret_name[NAME_BYTES],
+		  struct catalog_reader_error *ret_error)
+{
+	struct catalog_reader_zip zip = {source->file, source->total_bytes};
+	bool is_zip = catalog_reader_zip_is(source->file);
 	struct contents contents;
-	const char *name;
-	FILE *file = NULL;
 	int r;
 
-	if (kind == NOT_PACKED)
+	if (!is_zip && !is_tar(source->file))
 		return 0;
+	/* A truncated ZIP file lacks its central directory, which list() does not read. */
+	r = is_zip ? catalog_reader_zip_list(&zip, stop_at_first, NULL, ret_error) : 0;
+	if (r < 0)
+		return r;
 	r = list(source->file, &contents);
 	rewind(source->file);
 	/* The reader of workbooks says what is wrong with a ZIP file. */
-	if (kind == ZIP && (r != 0 || contents.is_workbook || contents.count == 0))
+	if (is_zip && (r != 0 || contents.is_workbook || contents.count == 0))
 		return r == -ENOMEM ? r : 0;
-	name = contents.about[0] != '\0' ? contents.about : contents.first;
-	if (r == 0 && contents.count > 1 && contents.about[0] == '\0') {
+	if (r != 0)
+		return r == -EBADMSG ? fail(ret_error, DAMAGED) : r;
+	if (contents.count == 0)
+		return fail(ret_error, "this archive contains no file: add the catalogue to it");
+	if (contents.count > 1 && contents.about[0] == '\0') {
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "this archive holds %s%zu files (%.60s, %.60s%s): unpack it, and publish "
 			 "those that list datasets",
@@ -219,15 +215,42 @@ static int open_once(struct catalog_reader_source *source, const char *temporary
 			 contents.first, contents.second, contents.count > 2 ? ", ..." : "");
 		return -EBADMSG;
 	}
-	ret_error->text[0] = '\0';
-	r = catalog_reader_source_temporary(temporary_dir, &file);
-	if (r == 0)
-		r = extract(source->file, name, catalog_reader_zip_bytes_max(&zip), file,
-			    ret_error);
-	if (r != 0) {
-		if (file != NULL)
-			(void)fclose(file); /* it goes away */
+	memcpy(ret_name, contents.about[0] != '\0' ? contents.about : contents.first, NAME_BYTES);
+	return 1;
+}
+
+static int explain(int r, struct catalog_reader_error *ret_error)
+{
+	if (r == -E2BIG)
+		return fail(ret_error, "this file unpacks to more than 200 times its size, as no "
+				       "catalogue does: unpack it, and publish what is in it");
+	if (r == -ENOKEY)
+		return fail(ret_error, "this ZIP file is protected by a password: unpack it, and "
+				       "publish what is in it");
+	return r == -EBADMSG ? fail(ret_error, DAMAGED) : r;
+}
+
+/* Unpack one layer completely, so that its checksums are verified before any record is read.
+ * Returns 1 if there was something to unpack. */
+static int open_once(struct catalog_reader_source *source, const char *temporary_dir,
+		     uint64_t bytes_max, struct catalog_reader_error *ret_error)
+{
+	enum catalog_decompress_format format;
+	bool is_compressed = catalog_decompress_detect(source->file, &format);
+	char name[NAME_BYTES];
+	FILE *file = NULL;
+	int r = is_compressed ? 1 : choose(source, name, ret_error);
+
+	if (r != 1)
 		return r;
+	r = catalog_reader_source_temporary(temporary_dir, &file);
+	if (r != 0)
+		return r;
+	r = is_compressed ? catalog_decompress_file(format, source->file, bytes_max, file)
+			  : extract(source->file, name, bytes_max, file);
+	if (r != 0) {
+		(void)fclose(file); /* it goes away */
+		return explain(r, ret_error);
 	}
 	(void)fclose(source->file); /* only read */
 	source->file = file;
@@ -239,9 +262,14 @@ static int open_once(struct catalog_reader_source *source, const char *temporary
 int catalog_reader_packed_open(struct catalog_reader_source *source, const char *temporary_dir,
 			       struct catalog_reader_error *ret_error)
 {
+	const struct catalog_reader_zip outermost = {source->file, source->total_bytes};
+	uint64_t bytes_max = catalog_reader_zip_bytes_max(&outermost);
 	int r = 1;
 
-	for (int i = 0; r == 1 && i < DEPTH_MAX; i++)
-		r = open_once(source, temporary_dir, ret_error);
-	return r == 1 ? 0 : r;
+	for (int i = 0; r == 1 && i <= DEPTH_MAX; i++)
+		r = open_once(source, temporary_dir, bytes_max, ret_error);
+	if (r == 1)
+		return fail(ret_error, "this file has more than 6 layers of compression and "
+				       "archives: unpack it, and publish its content");
+	return r;
 }

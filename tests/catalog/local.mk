@@ -37,6 +37,9 @@ UNIT_TESTS += %D%/charter/test_join
 UNIT_TESTS += %D%/test_buffer
 %C%_test_buffer_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/test_decompress
+%C%_test_decompress_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/chunk/test_bundle
 %C%_chunk_test_bundle_SOURCES = %D%/chunk/test_bundle.c %D%/pair.c %D%/pair.h
 %C%_chunk_test_bundle_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

@@ -7,7 +7,7 @@
 
 /* If the file at path is compressed with gzip, bzip2, xz or zstd, put what it holds in its place,
  * at most bytes_max.  An archive of several files stays as it is.  Returns 0, -E2BIG, -EBADMSG if
- * it is damaged, -ENOMEM, or what the file system says. */
+ * it is damaged or truncated, -ENOMEM, or what the file system says. */
 int tools_unpack_file(const char *path, uint64_t bytes_max);
 
 #endif

@@ -8,11 +8,14 @@
 
 #include <raptor2.h>
 
+#include "catalog/reader/xml/xml.h"
 #include "catalog/utf8.h"
 
 /* What relative references are resolved against, and what is taken away again: they stay relative,
  * since where a file lies says nothing about what it describes. */
 #define BASE "http://base.invalid/"
+
+#define SILENT_BYTES_MAX (2u * CATALOG_READER_RECORD_BYTES_MAX) /* of XML without a statement */
 
 struct catalog_reader_raptor {
 	raptor_world *world;
@@ -24,7 +27,9 @@ struct catalog_reader_raptor {
 	struct catalog_buffer subject, object;
 	struct catalog_reader_raptor_error error;
 	int result; /* 0, -EBADMSG, -ENOMEM, or what each returned */
-	bool looks_inside;
+	bool is_xml;
+	struct catalog_reader_xml_gate gate;
+	uint64_t silent_bytes; /* XML since the last statement, with its entities expanded */
 };
 
 static void fail(struct catalog_reader_raptor *raptor, int line, const char *text)
@@ -129,6 +134,7 @@ static void on_statement(void *arg, raptor_statement *s)
 		fail(raptor, line_of(raptor), "found text that is not UTF-8");
 		return;
 	}
+	raptor->silent_bytes = 0;
 	raptor->result = raptor->each(raptor->arg, &statement);
 }
 
@@ -167,6 +173,7 @@ void catalog_reader_raptor_free(struct catalog_reader_raptor *raptor)
 		raptor_free_uri(raptor->base);
 	if (raptor->world != NULL)
 		raptor_free_world(raptor->world);
+	catalog_reader_xml_close(&raptor->gate);
 	catalog_buffer_close(&raptor->subject);
 	catalog_buffer_close(&raptor->object);
 	free(raptor);
@@ -183,9 +190,9 @@ int catalog_reader_raptor_base(struct catalog_reader_raptor *raptor, const char 
 	return 0;
 }
 
-void catalog_reader_raptor_look_inside(struct catalog_reader_raptor *raptor)
+const char *catalog_reader_raptor_root(const struct catalog_reader_raptor *raptor)
 {
-	raptor->looks_inside = true;
+	return raptor->gate.root;
 }
 
 static int no_fetching(void *arg, raptor_uri *uri)
@@ -205,6 +212,9 @@ int catalog_reader_raptor_begin(struct catalog_reader_raptor *raptor,
 	if (raptor->parser != NULL)
 		raptor_free_parser(raptor->parser);
 	raptor->result = 0;
+	raptor->is_xml = strcmp(name, "rdfxml") == 0;
+	raptor->silent_bytes = 0;
+	catalog_reader_xml_close(&raptor->gate);
 	raptor->parser = raptor_new_parser(raptor->world, name);
 	if (raptor->parser == NULL)
 		return -ENOMEM;
@@ -216,21 +226,65 @@ int catalog_reader_raptor_begin(struct catalog_reader_raptor *raptor,
 				     0) != 0 ||
 	    /* It would remember each rdf:ID for ever. */
 	    raptor_parser_set_option(raptor->parser, RAPTOR_OPTION_CHECK_RDF_ID, NULL, 0) != 0 ||
-	    raptor_parser_set_option(raptor->parser, RAPTOR_OPTION_SCANNING, NULL,
-				     raptor->looks_inside) != 0 ||
 	    raptor_parser_parse_start(raptor->parser, raptor->base) != 0)
 		return -ENOMEM;
 	return 0;
 }
 
-int catalog_reader_raptor_feed(struct catalog_reader_raptor *raptor, struct catalog_span bytes,
-			       bool is_last, struct catalog_reader_raptor_error *ret_error)
+static int parse(struct catalog_reader_raptor *raptor, struct catalog_span bytes, bool is_last)
 {
-	assert(raptor->parser != NULL);
-	assert(raptor->result == 0);
 	if (raptor_parser_parse_chunk(raptor->parser, bytes.len > 0 ? bytes.bytes : NULL, bytes.len,
 				      is_last) != 0)
 		fail(raptor, line_of(raptor), "what follows is no RDF that can be read");
+	return raptor->result;
+}
+
+/* Whether a server has put its answer around the RDF, by the root element with its prefix. */
+static bool is_answer(const char *root)
+{
+	const char *colon = strchr(root, ':');
+
+	root = colon != NULL ? colon + 1 : root;
+	return strcmp(root, "OAI-PMH") == 0 || strncmp(root, "GetRecord", 9) == 0;
+}
+
+/* A catalog_reader_xml_parse. */
+static int parse_xml(void *arg, struct catalog_span bytes)
+{
+	struct catalog_reader_raptor *raptor = arg;
+
+	/* raptor creates its parser with the first bytes.  In these encodings libxml2 then applies
+	 * the declared encoding at another offset, and could see other markup than the gate did. */
+	if (!raptor->gate.is_ascii_based) {
+		fail(raptor, 1, "the XML is in UTF-16, UTF-32 or EBCDIC; convert it to UTF-8");
+		return raptor->result;
+	}
+	if (is_answer(raptor->gate.root) &&
+	    raptor_parser_set_option(raptor->parser, RAPTOR_OPTION_SCANNING, NULL, 1) != 0)
+		return -ENOMEM;
+	raptor->silent_bytes += bytes.len;
+	for (size_t i = 0; i < bytes.len; i++)
+		if (bytes.bytes[i] == '&')
+			raptor->silent_bytes += raptor->gate.entity_bytes;
+	if (raptor->silent_bytes <= SILENT_BYTES_MAX)
+		return parse(raptor, bytes, bytes.len == 0);
+	fail(raptor, line_of(raptor), "there are more than 16 MiB without one statement of RDF");
+	return raptor->result;
+}
+
+int catalog_reader_raptor_feed(struct catalog_reader_raptor *raptor, struct catalog_span bytes,
+			       bool is_last, struct catalog_reader_raptor_error *ret_error)
+{
+	int r;
+
+	assert(raptor->parser != NULL);
+	assert(raptor->result == 0);
+	r = raptor->is_xml
+		    ? catalog_reader_xml_pass(&raptor->gate, bytes, is_last, parse_xml, raptor)
+		    : parse(raptor, bytes, is_last);
+	if (raptor->gate.refusal[0] != '\0')
+		fail(raptor, (int)raptor->gate.refusal_line, raptor->gate.refusal);
+	raptor->result = r;
 	if (raptor->result == -EBADMSG)
 		*ret_error = raptor->error;
 	return raptor->result;

@@ -3,6 +3,9 @@
  * Nothing is ever fetched: neither the network nor files are opened, entities from elsewhere are
  * not read.  Blank nodes that the source names and those that it does not are kept apart.
  *
+ * RDF/XML must be in an ASCII-based encoding, and passes the check of catalog/reader/xml/xml.h
+ * first.  In a response of OAI-PMH or CSW, the rdf:RDF elements inside it are parsed.
+ *
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_RDF_RAPTOR_H
@@ -35,8 +38,9 @@ void catalog_reader_raptor_free(struct catalog_reader_raptor *raptor);
 /* Resolve relative references against url, from the next document on.  Returns 0, -ENOMEM. */
 int catalog_reader_raptor_base(struct catalog_reader_raptor *raptor, const char *url);
 
-/* From the next document on, look for rdf:RDF within other XML, as answers of servers have it. */
-void catalog_reader_raptor_look_inside(struct catalog_reader_raptor *raptor);
+/* The name of the current XML document's root element, with its prefix; "" if there is none yet.
+ * Borrowed until the next document. */
+const char *catalog_reader_raptor_root(const struct catalog_reader_raptor *raptor);
 
 /* Begin a document.  format is CATALOG_READER_TURTLE, CATALOG_READER_NTRIPLES or
  * CATALOG_READER_RDFXML.  Returns 0, -ENOMEM. */

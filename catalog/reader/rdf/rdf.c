@@ -24,14 +24,12 @@
 #include "catalog/reader/rdf/quads.h"
 #include "catalog/reader/rdf/raptor.h"
 #include "catalog/reader/rdf/turtle.h"
-#include "catalog/reader/xml/xml.h"
 
 #define BATCH_BYTES          (256u * 1024)
 #define DIRECTIVES_BYTES_MAX (256u * 1024)
 #define PREFIX_BYTES_MAX     40
 #define DECLARED_MAX         20    /* by us, for one statement */
 #define REJECTED_MAX         10000 /* statements; libraptor2 loses a little memory at each */
-#define SILENT_BYTES_MAX     (2u * CATALOG_READER_RECORD_BYTES_MAX) /* without a statement */
 
 /* A statement of the source in the batch. */
 struct piece {
@@ -58,10 +56,7 @@ struct reading {
 	uint64_t word_line;      /* where its first word is */
 	bool is_too_big;         /* the open statement */
 	bool is_in_graph;        /* of TriG */
-	uint64_t silent_bytes;   /* XML without a statement, its entities written out */
-	size_t growth;           /* of an ampersand */
 	struct catalog_reader_loose loose; /* text of XML that says nothing */
-	char root[CATALOG_READER_XML_NAME_BYTES]; /* the element of XML */
 };
 
 /* --- what was parsed ---------------------------------------------------------------- */
@@ -96,7 +91,6 @@ static int on_statement(void *arg, const struct catalog_reader_statement *s)
 {
 	struct reading *reading = arg;
 
-	reading->silent_bytes = 0;
 	return reading->format == CATALOG_READER_RDFXML
 		       ? catalog_reader_graph_add(reading->graph, s)
 		       : hold(reading, s);
@@ -452,19 +446,8 @@ static int end_text(struct reading *reading)
 static int feed_xml(struct reading *reading, struct catalog_span bytes, bool is_last)
 {
 	struct catalog_reader_raptor_error error = {0};
-	int r;
+	int r = catalog_reader_raptor_feed(reading->raptor, bytes, is_last, &error);
 
-	reading->silent_bytes += bytes.len;
-	for (size_t i = 0; i < bytes.len; i++)
-		if (bytes.bytes[i] == '&')
-			reading->silent_bytes += reading->growth - 1;
-	if (reading->silent_bytes > SILENT_BYTES_MAX) {
-		snprintf(reading->error->text, sizeof reading->error->text,
-			 "there are more than 16 MiB without one statement of RDF, so nothing was "
-			 "read; check that the file is RDF/XML");
-		return -EBADMSG;
-	}
-	r = catalog_reader_raptor_feed(reading->raptor, bytes, is_last, &error);
 	if (r == -EBADMSG)
 		snprintf(reading->error->text, sizeof reading->error->text,
 			 "line %" PRIu64 ": %s; nothing of the file was read, correct it there",
@@ -526,10 +509,11 @@ static int declare_usual(struct reading *reading)
 /* A file in which nothing was said: XML of another kind is read as that, too. */
 static int fail_empty(const struct reading *reading)
 {
-	size_t len = strlen(reading->root);
+	const char *root = catalog_reader_raptor_root(reading->raptor);
+	size_t len = strlen(root);
 
 	if (reading->format != CATALOG_READER_RDFXML ||
-	    (len >= 3 && strcmp(reading->root + len - 3, "RDF") == 0))
+	    (len >= 3 && strcmp(root + len - 3, "RDF") == 0))
 		snprintf(reading->error->text, sizeof reading->error->text,
 			 "the file holds no statement of RDF, so it is no catalogue; check that it "
 			 "is whole");
@@ -537,17 +521,8 @@ static int fail_empty(const struct reading *reading)
 		snprintf(reading->error->text, sizeof reading->error->text,
 			 "this is XML, but not DCAT in RDF/XML: its root element is \"%s\", and it "
 			 "holds no statement of RDF; export the catalogue as DCAT",
-			 reading->root);
+			 root);
 	return -EBADMSG;
-}
-
-/* Whether a server has put its answer around the RDF, by the root element with its prefix. */
-static bool is_answer(const char *root)
-{
-	const char *colon = strchr(root, ':');
-
-	root = colon != NULL ? colon + 1 : root;
-	return strcmp(root, "OAI-PMH") == 0 || strncmp(root, "GetRecord", 9) == 0;
 }
 
 int catalog_reader_rdf_read(struct catalog_reader_source *source,
@@ -568,10 +543,6 @@ int catalog_reader_rdf_read(struct catalog_reader_source *source,
 		r = catalog_reader_raptor_base(reading.raptor, options->base_url);
 	if (r == 0)
 		r = catalog_reader_graph_new(options->temporary_dir, &reading.graph);
-	if (r == 0 && format == CATALOG_READER_RDFXML)
-		r = catalog_reader_xml_check(source, &reading.growth, reading.root, ret_error);
-	if (r == 0 && is_answer(reading.root))
-		catalog_reader_raptor_look_inside(reading.raptor);
 	if (r == 0 && format == CATALOG_READER_TURTLE)
 		r = declare_usual(&reading);
 	if (r == 0)

@@ -208,6 +208,8 @@ static int open_workbook(struct opened *opened, struct catalog_reader_error *ret
 	if (!catalog_reader_zip_is(opened->workbook.zip.file))
 		return open_ole2(opened, ret_error);
 	r = catalog_reader_zip_list(&opened->workbook.zip, look_at_part, &kind, ret_error);
+	if (r == 0)
+		r = catalog_reader_zip_verify(&opened->workbook.zip, ret_error);
 	if (r != 0)
 		return r;
 	switch (kind) {

@@ -12,20 +12,23 @@
 #include <archive_entry.h>
 #include <libxml/parser.h>
 
+#include "catalog/reader/xml/xml.h"
+
 #define BLOCK_BYTES ((size_t)64 * 1024)
 #define PARTS_MAX   10000
 
 struct opened {
 	struct catalog_reader_zip *zip;
 	struct archive *archive;
+	uint64_t unpacked_bytes;
 	char block[BLOCK_BYTES];
 };
 
 struct parsing {
 	const struct catalog_reader_zip_told *told;
 	xmlParserCtxt *parser;
+	struct catalog_reader_xml_gate gate;
 	int stopped; /* what told returned */
-	bool has_doctype;
 };
 
 static int fail(struct catalog_reader_error *ret_error, const char *what)
@@ -197,42 +200,39 @@ static void on_text(void *arg, const xmlChar *text, int len)
 
 static void on_doctype(void *arg, const xmlChar *name, const xmlChar *id, const xmlChar *system)
 {
-	struct parsing *parsing = arg;
-
 	(void)name;
 	(void)id;
 	(void)system;
-	parsing->has_doctype = true;
-	stop(parsing, -EBADMSG);
+	stop(arg, -EBADMSG);
 }
 
 /* --- parts ------------------------------------------------------------------------------- */
 
-/* What came of parsing, after a chunk of which libxml2 returned code.  Returns 0, or why it ends.
- */
-static int judge(const struct parsing *parsing, int code, struct catalog_reader_error *ret_error)
+/* Parse more bytes; none at the end.  Returns 0, or why parsing ends. */
+static int feed(struct parsing *parsing, const char *block, size_t len,
+		struct catalog_reader_error *ret_error)
 {
-	if (parsing->has_doctype)
+	int r = catalog_reader_xml_feed(&parsing->gate, parsing->parser,
+					(struct catalog_span){(const uint8_t *)block, len},
+					len == 0);
+
+	if (parsing->gate.has_doctype)
 		return fail(ret_error, "this workbook declares a document type, as none does: save "
 				       "it again");
 	if (parsing->stopped != 0)
 		return parsing->stopped;
-	if (code == XML_ERR_NO_MEMORY)
-		return -ENOMEM;
-	return code == XML_ERR_OK ? 0
-				  : fail(ret_error, "this workbook is damaged: its XML cannot be "
-						    "read; open it and save it again");
+	return r != -EBADMSG ? r
+			     : fail(ret_error, "this workbook is damaged: its XML cannot be "
+					       "read; open it and save it again");
 }
 
-/* Unpack the part that the archive is at into the parser. */
-static int parse(struct opened *opened, struct parsing *parsing,
-		 struct catalog_reader_error *ret_error)
+/* Unpack the part that the archive is at into the parser, or only verify it if parsing is NULL. */
+static int unpack(struct opened *opened, struct parsing *parsing,
+		  struct catalog_reader_error *ret_error)
 {
-	struct catalog_reader_zip *zip = opened->zip;
-	uint64_t unpacked = 0, bytes_max = catalog_reader_zip_bytes_max(zip);
 	char block[BLOCK_BYTES / 4];
 	la_ssize_t len;
-	int r = XML_ERR_OK;
+	int r = 0;
 
 	do {
 		len = archive_read_data(opened->archive, block, sizeof block);
@@ -243,14 +243,33 @@ static int parse(struct opened *opened, struct parsing *parsing,
 					? "this file is protected by a password: save it "
 					  "without one"
 					: "this ZIP file or workbook is damaged: save it again");
-		unpacked += (uint64_t)len;
-		if (unpacked > bytes_max)
+		opened->unpacked_bytes += (uint64_t)len;
+		if (opened->unpacked_bytes > catalog_reader_zip_bytes_max(opened->zip))
 			return fail(ret_error,
 				    "this file unpacks to more than 200 times its size, as no "
 				    "workbook does: save the table alone, or as CSV");
-		r = xmlParseChunk(parsing->parser, block, (int)len, len == 0);
-	} while (len > 0 && r == XML_ERR_OK && parsing->stopped == 0);
-	return judge(parsing, r, ret_error);
+		if (parsing != NULL)
+			r = feed(parsing, block, (size_t)len, ret_error);
+	} while (len > 0 && r == 0);
+	return r;
+}
+
+int catalog_reader_zip_verify(struct catalog_reader_zip *zip,
+			      struct catalog_reader_error *ret_error)
+{
+	struct archive_entry *entry;
+	struct opened *opened = NULL;
+	const char *name;
+	size_t count = 0;
+	int r = open_zip(zip, &opened, ret_error);
+
+	while (r == 0) {
+		r = next_part(opened, &count, &name, &entry, ret_error);
+		if (r == 0)
+			r = unpack(opened, NULL, ret_error);
+	}
+	close_zip(opened);
+	return r == -ENOENT ? 0 : r;
 }
 
 static int open_parser(struct parsing *parsing)
@@ -263,13 +282,14 @@ static int open_parser(struct parsing *parsing)
 				 .ignorableWhitespace = on_text,
 				 .internalSubset = on_doctype};
 
-	parsing->parser = xmlCreatePushParserCtxt(&handler, parsing, NULL, 0, NULL);
-	if (parsing->parser == NULL)
-		return -ENOMEM;
-	/* NOENT makes "&" of "&amp;" in attributes, too; other entities need a DOCTYPE. */
-	(void)xmlCtxtUseOptions(parsing->parser, XML_PARSE_NOENT | XML_PARSE_NONET |
-							 XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-	return 0;
+	parsing->parser = catalog_reader_xml_parser_new(&handler, parsing);
+	return parsing->parser == NULL ? -ENOMEM : 0;
+}
+
+static void close_parser(struct parsing *parsing)
+{
+	xmlFreeParserCtxt(parsing->parser);
+	catalog_reader_xml_close(&parsing->gate);
 }
 
 static int parse_part(struct opened *opened, const struct catalog_reader_zip_told *told,
@@ -280,8 +300,8 @@ static int parse_part(struct opened *opened, const struct catalog_reader_zip_tol
 
 	if (r != 0)
 		return r;
-	r = parse(opened, &parsing, ret_error);
-	xmlFreeParserCtxt(parsing.parser);
+	r = unpack(opened, &parsing, ret_error);
+	close_parser(&parsing);
 	return r;
 }
 
@@ -305,11 +325,9 @@ int catalog_reader_zip_read_plain(struct catalog_reader_source *source,
 			    strchr("\t\r\n", block[i]) == NULL)
 				block[i] = ' ';
 		if (r == 0)
-			r = judge(&parsing,
-				  xmlParseChunk(parsing.parser, block, (int)len, len == 0),
-				  ret_error);
+			r = feed(&parsing, block, len, ret_error);
 	}
-	xmlFreeParserCtxt(parsing.parser);
+	close_parser(&parsing);
 	return r;
 }
 

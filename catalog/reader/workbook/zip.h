@@ -1,10 +1,10 @@
 /* catalog/reader/workbook/zip.h - the parts of a ZIP file, and XML in them: what a workbook is made
  * of.
  *
- * Limits   a part that unpacks to more than CATALOG_READER_ZIP_FREE_BYTES must not be more than
+ * Limits   parts that unpack to more than CATALOG_READER_ZIP_FREE_BYTES must not be more than
  *          CATALOG_READER_ZIP_GROWTH_MAX times as long as the whole file: else it is a
  *          decompression bomb.  A DOCTYPE, which no workbook has, is refused.
- * Memory   some 100 KB while a part is read, however long it is.
+ * Memory   some 200 KB while a part is read, however long it is.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_WORKBOOK_ZIP_H
@@ -52,6 +52,12 @@ uint64_t catalog_reader_zip_bytes_max(const struct catalog_reader_zip *zip);
 int catalog_reader_zip_list(struct catalog_reader_zip *zip,
 			    int (*each)(void *arg, const char *name), void *arg,
 			    struct catalog_reader_error *ret_error);
+
+/* Verify the checksums of all parts.  Reading a part reports a wrong checksum only after its
+ * content was delivered.  Returns 0, -EBADMSG and *ret_error if a part is damaged or encrypted or
+ * the parts are over the limit, -ENOMEM. */
+int catalog_reader_zip_verify(struct catalog_reader_zip *zip,
+			      struct catalog_reader_error *ret_error);
 
 /* Read the XML part of this name; upper and lower case are the same.
  * Returns 0, -ENOENT if there is none, -EBADMSG and *ret_error if it is damaged, encrypted, no XML

@@ -41,6 +41,7 @@ struct frame {
 struct reading {
 	const struct catalog_reader_elements *elements;
 	xmlParserCtxt *parser;
+	struct catalog_reader_xml_gate gate;
 	struct catalog_buffer clean; /* what the parser is fed with */
 	char cut[4];                 /* a character that goes on in the next block */
 	size_t cut_len;
@@ -505,10 +506,10 @@ static int feed(struct reading *reading, const char *block, size_t len)
 		r = clean(reading, block + more, len - more, is_last);
 	if (r != 0)
 		return r;
-	(void)xmlParseChunk(reading->parser, (const char *)reading->clean.bytes,
-			    (int)reading->clean.len, is_last); /* asked for below */
-	if (reading->result == 0 && reading->parser->wellFormed == 0)
-		reading->result = reading->parser->errNo == XML_ERR_NO_MEMORY ? -ENOMEM : -EBADMSG;
+	r = catalog_reader_xml_feed(&reading->gate, reading->parser,
+				    catalog_buffer_span(&reading->clean), is_last);
+	if (reading->result == 0)
+		reading->result = r;
 	return reading->result;
 }
 
@@ -544,12 +545,11 @@ static xmlParserCtxt *new_parser(struct reading *reading)
 	handler.externalSubset = NULL;
 	handler.resolveEntity = NULL;
 	handler.serror = on_error;
-	parser = xmlCreatePushParserCtxt(&handler, NULL, NULL, 0, NULL);
+	parser = catalog_reader_xml_parser_new(&handler, NULL);
 	if (parser == NULL)
 		return NULL;
 	parser->_private = reading;
 	parser->hasExternalSubset = 1; /* what is declared nowhere is no mistake then */
-	(void)xmlCtxtUseOptions(parser, XML_PARSE_NONET | XML_PARSE_NOENT); /* both are known */
 	return parser;
 }
 
@@ -557,20 +557,18 @@ int catalog_reader_elements_read(struct catalog_reader_source *source,
 				 const struct catalog_reader_elements *elements,
 				 struct catalog_reader_error *ret_error)
 {
-	char root[CATALOG_READER_XML_NAME_BYTES];
-	struct reading *reading;
-	size_t growth;
-	int r = catalog_reader_xml_check(source, &growth, root, ret_error);
+	struct reading *reading = calloc(1, sizeof *reading);
+	int r;
 
-	if (r != 0)
-		return r;
-	reading = calloc(1, sizeof *reading);
 	if (reading == NULL)
 		return -ENOMEM;
 	reading->elements = elements;
 	reading->parser = new_parser(reading);
 	r = reading->parser == NULL ? -ENOMEM : read_all(reading, source);
-	if (r == -EBADMSG && reading->message[0] != '\0')
+	if (r == -EBADMSG && reading->gate.refusal[0] != '\0')
+		snprintf(ret_error->text, sizeof ret_error->text, "line %" PRIu64 ": %s",
+			 reading->gate.refusal_line, reading->gate.refusal);
+	else if (r == -EBADMSG && reading->message[0] != '\0')
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "line %d: %s; nothing was read from there on, correct it there",
 			 reading->line, reading->message);
@@ -579,6 +577,7 @@ int catalog_reader_elements_read(struct catalog_reader_source *source,
 		xmlFreeDoc(reading->parser->myDoc); /* holds the entities */
 		xmlFreeParserCtxt(reading->parser);
 	}
+	catalog_reader_xml_close(&reading->gate);
 	catalog_buffer_close(&reading->clean);
 	catalog_buffer_close(&reading->text);
 	catalog_buffer_close(&reading->piece);

@@ -93,7 +93,7 @@ static void test_what_is_no_catalogue_is_refused_with_a_reason(void **state)
 	refuses("title: A\nurl: 'b\n", 17, "YAML");
 	refuses("{\"a\": 1}", 8, "no datasets");
 	refuses("[[dataset]]\ntitle = 1\n", 22, "TOML");
-	refuses(gzip, 4, "damaged gzip");
+	refuses(gzip, 4, "damaged or cut off");
 	refuses("PK\3\4....", 8, "ZIP");
 	refuses("%PDF-1.4\n", 9, "PDF file");
 	refuses("$FL2@(#)", 8, "SPSS");

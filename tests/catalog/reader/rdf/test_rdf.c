@@ -5,6 +5,10 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <unicode/ucnv.h>
+
+#include "catalog/reader/rdf/raptor.h"
+
 #define PREFIXES                                                                                   \
 	"@prefix dcat: <http://www.w3.org/ns/dcat#> .\n"                                           \
 	"@prefix dct: <http://purl.org/dc/terms/> .\n"
@@ -270,6 +274,74 @@ static void test_xml_bombs_are_refused(void **state)
 	memset(doctype + strlen(doctype), 'x', 1000);
 	strncat(doctype, "\">]>", sizeof doctype - strlen(doctype) - 1);
 	refused_entity(doctype, "256 bytes");
+}
+
+static int count_statement(void *arg, const struct catalog_reader_statement *statement)
+{
+	(void)statement;
+	++*(size_t *)arg;
+	return 0;
+}
+
+/* Feed a document to the wrapper byte by byte, without the reader's conversion to UTF-8. */
+static int feed_encoded(const char *encoding, const char *subset, size_t *count,
+			struct catalog_reader_raptor_error *ret_error)
+{
+	struct catalog_reader_raptor *raptor = NULL;
+	UErrorCode error = U_ZERO_ERROR;
+	char text[400], bytes[1000];
+	int32_t len;
+	int r = 0;
+
+	snprintf(text, sizeof text,
+		 "<?xml version='1.0' encoding='%s'?><!DOCTYPE RDF [%s]><RDF "
+		 "xmlns='http://www.w3.org/1999/02/22-rdf-syntax-ns#'><Bag/></RDF>",
+		 encoding, subset);
+	len = ucnv_convert(encoding, "UTF-8", bytes, sizeof bytes, text, -1, &error);
+	assert_true(U_SUCCESS(error));
+	assert_int_equal(catalog_reader_raptor_new(count_statement, count, &raptor), 0);
+	assert_int_equal(catalog_reader_raptor_begin(raptor, CATALOG_READER_RDFXML), 0);
+	for (int32_t i = 0; r == 0 && i < len; i++)
+		r = catalog_reader_raptor_feed(raptor,
+					       (struct catalog_span){(const uint8_t *)bytes + i, 1},
+					       i + 1 == len, ret_error);
+	catalog_reader_raptor_free(raptor);
+	return r;
+}
+
+static void test_the_wrapper_checks_entities_in_every_encoding(void **state)
+{
+	static const char *const encodings[] = {"UTF-8", "ISO-8859-1", "UTF-16", "IBM037"};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof encodings / sizeof *encodings; i++) {
+		struct catalog_reader_raptor_error error;
+		size_t count = 0;
+
+		assert_int_equal(feed_encoded(encodings[i], "<!ENTITY % p SYSTEM 'none.dtd'>%p;",
+					      &count, &error),
+				 -EBADMSG);
+		assert_non_null(strstr(error.text, "parameter entities"));
+		assert_int_equal(count, 0);
+		/* The reader converts the last two to UTF-8 before they reach the wrapper. */
+		assert_int_equal(feed_encoded(encodings[i], "<!ENTITY a 'b'>", &count, &error),
+				 i < 2 ? 0 : -EBADMSG);
+		assert_int_equal(count, i < 2 ? 1 : 0);
+	}
+}
+
+/* The limit of the prolog falls inside the word "DOCTYPE". */
+static void test_a_long_prolog_hides_no_doctype(void **state)
+{
+	struct catalog_buffer text = {0};
+
+	(void)state;
+	assert_int_equal(
+		catalog_buffer_print(&text, "<!--%65525s--><!DOCTYPE r [<!ENTITY %% p ''>]><r/>%c",
+				     "", '\0'),
+		0);
+	refused((const char *)text.bytes, CATALOG_READER_RDFXML, "64 KiB");
+	catalog_buffer_close(&text);
 }
 
 static void test_a_short_entity_does_not_grow_without_end(void **state)
@@ -554,6 +626,8 @@ TEST_MAIN("catalog/reader_rdf", cmocka_unit_test(test_properties_find_their_plac
 	  cmocka_unit_test(test_prefixes_need_not_be_declared),
 	  cmocka_unit_test(test_a_file_that_breaks_off_delivers_nothing),
 	  cmocka_unit_test(test_xml_bombs_are_refused),
+	  cmocka_unit_test(test_the_wrapper_checks_entities_in_every_encoding),
+	  cmocka_unit_test(test_a_long_prolog_hides_no_doctype),
 	  cmocka_unit_test(test_a_short_entity_does_not_grow_without_end),
 	  cmocka_unit_test(test_nothing_is_fetched),
 	  cmocka_unit_test(test_loops_and_crowds_have_an_end),
