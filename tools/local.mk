@@ -100,6 +100,7 @@ libtools_a_SOURCES = \
 	%D%/command/web_options.c %D%/command/web_options.h \
 	%D%/harvest/address.c %D%/harvest/address.h \
 	%D%/harvest/ask.c %D%/harvest/ask.h \
+	%D%/harvest/coding.c %D%/harvest/coding.h \
 	%D%/harvest/entrance.c %D%/harvest/entrance.h \
 	%D%/harvest/find.c %D%/harvest/find.h \
 	%D%/harvest/guard.c %D%/harvest/guard.h \

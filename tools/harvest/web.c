@@ -16,6 +16,7 @@
 #include "catalog/url.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
+#include "tools/harvest/coding.h"
 #include "tools/harvest/guard.h"
 #include "tools/harvest/link_header.h"
 
@@ -43,6 +44,8 @@ struct tools_web {
 	const struct tools_web_request *request;
 	int outcome; /* why its body was not taken */
 	bool has_byte;
+	struct tools_coding coding;
+	int coding_error; /* why its body could not be decoded */
 	char why[CURL_ERROR_SIZE];
 };
 
@@ -69,23 +72,61 @@ uint64_t tools_web_wait_ms(unsigned tries, uint64_t retry_after_s, uint32_t rand
 
 /* --- what libcurl calls ---------------------------------------------------------------------- */
 
-static size_t on_bytes(char *bytes, size_t one, size_t len, void *arg)
+/* A catalog_decompress_output. */
+static int on_decoded(void *arg, const void *bytes, size_t len)
 {
 	struct tools_web *web = arg;
 
-	(void)one; /* is 1 */
-	if (web->request->want == TOOLS_WEB_FIRST_BYTE) {
-		web->has_byte = len > 0;
-		return len > 0 ? 0 : len; /* that is enough */
-	}
 	if (len > web->limits.bytes_max - web->bytes)
 		web->outcome = -E2BIG;
 	else if (web->request->take != NULL)
 		web->outcome = web->request->take(web->request->arg, bytes, len);
-	if (web->outcome != 0)
-		return len > 0 ? 0 : 1; /* anything but len ends it */
-	web->bytes += len;
-	return len;
+	if (web->outcome == 0)
+		web->bytes += len;
+	return web->outcome;
+}
+
+/* Set up decoding from the headers of the final response. */
+static int begin_body(struct tools_web *web)
+{
+	struct curl_header *header;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && curl_easy_header(web->curl, "Content-Encoding", i,
+						      CURLH_HEADER, -1, &header) == CURLHE_OK;
+	     i++)
+		r = tools_coding_add(&web->coding, header->value);
+	return r;
+}
+
+static size_t on_bytes(char *bytes, size_t one, size_t len, void *arg)
+{
+	struct tools_web *web = arg;
+	int r;
+
+	(void)one; /* is 1 */
+	if (len == 0)
+		return 0;
+	r = web->has_byte || web->request->want != TOOLS_WEB_ALL ? 0 : begin_body(web);
+	web->has_byte = true;
+	if (web->request->want == TOOLS_WEB_FIRST_BYTE)
+		return 0; /* that is enough */
+	if (r == 0)
+		r = tools_coding_feed(&web->coding, bytes, len);
+	if (r == -E2BIG)
+		web->outcome = r;
+	if (web->outcome == 0)
+		web->coding_error = r;
+	return r == 0 ? len : 0; /* anything but len ends it */
+}
+
+/* Verify the end of a body that HTTP delivered completely.  Responses such as 204 and 304 may name
+ * a coding without having a body. */
+static int end_body(struct tools_web *web, int status)
+{
+	int r = !web->has_byte && status == 200 ? begin_body(web) : 0;
+
+	return r == 0 ? tools_coding_finish(&web->coding) : r;
 }
 
 static int on_progress(void *arg, curl_off_t total, curl_off_t done, curl_off_t up_total,
@@ -110,14 +151,16 @@ bool tools_web_is_over(const struct tools_web *web)
 	return left_ms(web) == 0;
 }
 
-/* Headers that ask only for what has changed.  Returns 0, -ENOMEM. */
+/* The headers of a request.  Returns 0, -ENOMEM. */
 static int make_headers(const struct tools_web_request *request, struct curl_slist **ret_headers)
 {
 	const struct {
 		const char *name, *value;
-	} rows[] = {{"If-None-Match", request->etag},
-		    {"If-Modified-Since", request->modified},
-		    {"Content-Type", request->body != NULL ? request->type : NULL}};
+	} rows[] = {
+		{"If-None-Match", request->etag},
+		{"If-Modified-Since", request->modified},
+		{"Accept-Encoding", request->want == TOOLS_WEB_ALL ? TOOLS_CODING_ACCEPTED : NULL},
+		{"Content-Type", request->body != NULL ? request->type : NULL}};
 	struct curl_slist *headers = NULL, *more;
 	char line[400];
 
@@ -175,8 +218,8 @@ static void set_up(struct tools_web *web, const struct curl_slist *headers)
 		(void)curl_easy_setopt(curl, CURLOPT_CUSTOMREQUEST, request->method);
 	if (request->reads_netrc)
 		(void)curl_easy_setopt(curl, CURLOPT_NETRC, (long)CURL_NETRC_OPTIONAL);
-	if (request->want == TOOLS_WEB_ALL)
-		(void)curl_easy_setopt(curl, CURLOPT_ACCEPT_ENCODING, ""); /* all it knows */
+	/* libcurl would accept a truncated stream. */
+	(void)curl_easy_setopt(curl, CURLOPT_HTTP_CONTENT_DECODING, 0L);
 	if (request->want == TOOLS_WEB_HEAD)
 		(void)curl_easy_setopt(curl, CURLOPT_NOBODY, 1L);
 	if (request->want == TOOLS_WEB_FIRST_BYTE)
@@ -187,7 +230,10 @@ static int outcome_of(const struct tools_web *web, CURLcode code)
 {
 	if (web->outcome != 0)
 		return web->outcome;
-	if (code == CURLE_OK || (code == CURLE_WRITE_ERROR && web->has_byte))
+	if (web->coding_error != 0)
+		return web->coding_error == -ENOMEM ? -ENOMEM : -EIO;
+	if (code == CURLE_OK || (code == CURLE_WRITE_ERROR && web->has_byte &&
+				 web->request->want == TOOLS_WEB_FIRST_BYTE))
 		return 0;
 	if (code == CURLE_COULDNT_CONNECT && web->guard.has_refused)
 		return -EPERM;
@@ -209,6 +255,10 @@ static int say(const struct tools_web *web, int r, CURLcode code, struct node_er
 	const char *url = web->request->url;
 	const char *why = web->why[0] != '\0' ? web->why : curl_easy_strerror(code);
 
+	if (web->coding_error != 0)
+		why = web->coding_error == -ENOTSUP
+			      ? "the response has an unsupported Content-Encoding"
+			      : "the compressed response is damaged or truncated";
 	switch (r) {
 	case -E2BIG:
 		return node_error_set(
@@ -302,7 +352,7 @@ static int ask_once(struct tools_web *web, const struct tools_web_request *reque
 	int r;
 
 	web->request = request;
-	web->outcome = 0;
+	web->outcome = web->coding_error = 0;
 	web->has_byte = web->guard.has_refused = false;
 	web->why[0] = '\0';
 	*ret_answer = (struct tools_web_answer){0};
@@ -321,6 +371,9 @@ static int ask_once(struct tools_web *web, const struct tools_web_request *reque
 	set_up(web, headers);
 	code = curl_easy_perform(web->curl);
 	read_answer(web->curl, ret_answer);
+	if (code == CURLE_OK && request->want == TOOLS_WEB_ALL)
+		web->coding_error = end_body(web, ret_answer->status);
+	tools_coding_close(&web->coding);
 	r = outcome_of(web, code);
 	if (r != 0)
 		(void)say(web, r, code, ret_error);
@@ -434,6 +487,8 @@ int tools_web_new(const struct tools_web_limits *limits, struct tools_web **ret_
 	if (web == NULL)
 		return -ENOMEM;
 	web->limits = *limits;
+	web->coding = (struct tools_coding){
+		.output = on_decoded, .arg = web, .bytes_max = limits->bytes_max};
 	web->guard.may_private = limits->may_private;
 	web->guard.may_first = limits->may_first;
 	web->begun_ms = tools_progress_now_ms();

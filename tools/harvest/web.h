@@ -73,7 +73,9 @@ int tools_web_new(const struct tools_web_limits *limits, struct tools_web **ret_
 void tools_web_free(struct tools_web *web); /* NULL is allowed */
 
 /* Ask, and wait for an answer, whatever its status.  One that says "not now" (429, 503, ...) and
- * what broke off are tried again as often as the limits allow.  Returns 0, -EINVAL if it is no http
+ * what broke off are tried again as often as the limits allow; a damaged or truncated
+ * Content-Encoding counts as broken off.  Use the body only on success.
+ * Returns 0, -EINVAL if it is no http
  * or https address, -EPERM (a private address), -ENXIO (nobody knows the host), -ECONNREFUSED,
  * -ETIMEDOUT, -EKEYREJECTED (the server's certificate), -ELOOP (redirects), -E2BIG, -EINTR
  * (Ctrl-C), -EIO (all that can be wrong else), -ENOMEM, or what take returned. */
