@@ -2,7 +2,7 @@
 # forbidden dependency fails to link.  A program without _SOURCES is made of the one .c file of its name.
 AM_DEFAULT_SOURCE_EXT = .c
 
-EXTRA_DIST += %D%/lsan.supp %D%/relevance/queries.json %D%/founder.h %D%/scratch.h %D%/test.h
+EXTRA_DIST += %D%/lsan.supp %D%/needs.sh %D%/relevance/queries.json %D%/founder.h %D%/scratch.h %D%/test.h
 
 # =2: cmocka catches these signals itself and would hide ASan's stack trace.  SIGILL is what
 # -fsanitize-undefined-trap-on-error ends with.
@@ -37,6 +37,19 @@ if HAVE_CMOCKA
 check_PROGRAMS += $(UNIT_TESTS)
 TESTS += $(UNIT_TESTS)
 endif
+
+# Automake's `check` builds everything before it runs any test.  These arguments to its inner make replace that with
+# what $(TESTS) need.  The target is a variable so that Automake does not take the line for a rule of our own.
+CHECK = check
+NEEDS = srcdir='$(srcdir)' INSTALLED='$(bin_PROGRAMS)' AUXILIARY='$(noinst_PROGRAMS) $(check_PROGRAMS)' \
+	MANUALS='$(MANS) $(nodist_bashcompletion_DATA)' $(srcdir)/%D%/needs.sh
+$(CHECK): AM_MAKEFLAGS = PROGRAMS= LIBRARIES= MANS= DATA= check_PROGRAMS="`$(NEEDS) $(TESTS) | xargs`"
+
+# For tools/check --quick.
+list-tests:
+	@printf '%s\n' $(TESTS)
+list-needs:
+	@$(NEEDS) $(TESTS)
 
 # Automake's harness keeps test output in .log files; show cmocka's closing
 # lines on the console too, where people (and CI) look for them.
