@@ -184,6 +184,17 @@ bool gossip_book_knows(const struct gossip_book *book, uint32_t member)
 	return page != NULL && page->count > 0;
 }
 
+const char *gossip_book_address(const struct gossip_book *book, uint32_t member)
+{
+	const struct page *page = page_of(book, member);
+	const struct entry *best = NULL;
+
+	for (size_t i = 0; page != NULL && i < page->count; i++)
+		if (best == NULL || page->entries[i].failures < best->failures)
+			best = &page->entries[i];
+	return best != NULL ? best->address : NULL;
+}
+
 /* --- what a log tells ------------------------------------------------------------------------- */
 
 /* Strike out what nobody tells of any more and nobody uses. */

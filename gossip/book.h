@@ -54,6 +54,10 @@ void gossip_book_free(struct gossip_book *book);
 /* Whether an address of the member is known. */
 bool gossip_book_knows(const struct gossip_book *book, uint32_t member);
 
+/* The member's address that has failed least, or NULL if none is known.  Borrowed from the book
+ * until its next call. */
+const char *gossip_book_address(const struct gossip_book *book, uint32_t member);
+
 /* What is to be dialled; borrowed from the book until its next call. */
 struct gossip_book_dial {
 	const char *address;

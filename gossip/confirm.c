@@ -11,6 +11,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "gossip/state.h"
@@ -48,6 +49,13 @@ static bool is_reachable(const struct catalog_member *member,
 	return member->address_count > 0;
 }
 
+static bool runs_node(const struct gossip_roster *roster, uint32_t member, int64_t now_s)
+{
+	struct catalog_node_key keys[GOSSIP_ROSTER_NODES_MAX];
+
+	return gossip_roster_nodes(roster, member, now_s, keys) > 0;
+}
+
 size_t gossip_confirm_needed(const struct catalog_charter *charter,
 			     const struct gossip_node_options *options,
 			     const struct gossip_roster *roster, uint64_t held)
@@ -57,7 +65,10 @@ size_t gossip_confirm_needed(const struct catalog_charter *charter,
 	for (size_t i = 0; i < catalog_charter_member_count(charter); i++) {
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 
-		count += is_other(member, options->self) && is_reachable(member, options, roster);
+		count += is_other(member, options->self) &&
+			 (is_reachable(member, options, roster) ||
+			  (options->is_recovering &&
+			   runs_node(roster, member->index, options->now_s)));
 	}
 	if (count == 0 && held < options->held_before && has_others(charter, options->self))
 		return 1;
@@ -84,17 +95,22 @@ static bool is_cut(const struct gossip_node *node)
 	       has_others(node->charter, node->options.self);
 }
 
-/* Members that can be asked, without those that were given up; of all that can be dialled one must
- * answer in any case, and where our log was cut somebody must. */
+/* Whether a member is one of those that the node waits for. */
+static bool is_askable(const struct gossip_node *node, const struct catalog_member *member)
+{
+	return is_other(member, node->options.self) &&
+	       (gossip_book_knows(node->book, member->index) ||
+		(node->is_recovering && runs_node(node->roster, member->index, node->now_s)));
+}
+
+/* Members that can be asked, without those that were given up; one of them must answer in any case,
+ * and where our log was cut somebody must.  Counting stops above GOSSIP_CONFIRM_MEMBERS. */
 static size_t count_askable(const struct gossip_node *node)
 {
-	size_t count = 0, given_up = 0;
+	size_t members = catalog_charter_member_count(node->charter), count = 0, given_up = 0;
 
-	for (size_t i = 0; i < catalog_charter_member_count(node->charter); i++) {
-		const struct catalog_member *member = catalog_charter_member_at(node->charter, i);
-
-		if (!is_other(member, node->options.self) ||
-		    !gossip_book_knows(node->book, member->index))
+	for (size_t i = 0; i < members && count <= GOSSIP_CONFIRM_MEMBERS; i++) {
+		if (!is_askable(node, catalog_charter_member_at(node->charter, i)))
 			continue;
 		if (i < node->log_count && is_given_up(&node->logs[i]))
 			given_up++;
@@ -108,8 +124,17 @@ void gossip_confirm_amended(struct gossip_node *node)
 {
 	size_t count = count_askable(node);
 
-	if (node->confirm_needed > count)
-		node->confirm_needed = count;
+	/* A recovering node may learn of members and nodes that its backup did not know. */
+	if (node->is_recovering || node->confirm_needed > count)
+		node->confirm_needed =
+			count < GOSSIP_CONFIRM_MEMBERS ? count : GOSSIP_CONFIRM_MEMBERS;
+}
+
+void gossip_confirm_override(struct gossip_node *node)
+{
+	node->is_recovering = false;
+	node->options.held_before = 0; /* the operator has given those entries up */
+	gossip_confirm_amended(node);
 }
 
 static bool is_asking(const struct gossip_node *node)
@@ -168,7 +193,8 @@ void gossip_confirm_greeted(struct gossip_node *node, struct gossip_link *link, 
 				   "another node says that it is of our own member: if it has the "
 				   "member's key, too, and publishes, the log forks; let one node "
 				   "publish");
-	if (is_asking(node))
+	/* Until the first confirmation, the number of answers needed can still rise. */
+	if (own_log(node) < node->log_count && !node->was_confirmed)
 		gossip_link_say(link, &ping);
 }
 
@@ -239,6 +265,37 @@ static void wait_for_proof(struct gossip_node *node, size_t member, uint64_t now
 		*due_ms = log->claimed_ms + GOSSIP_CONFIRM_CLAIM_MS;
 }
 
+bool gossip_confirm_may_sign(const struct gossip_node *node)
+{
+	size_t own = own_log(node);
+
+	return own < node->log_count && node->confirm_answers >= node->confirm_needed &&
+	       !node->is_claimed &&
+	       node->logs[own].status.size == node->logs[own].status.target_size &&
+	       node->logs[own].status.health == CATALOG_LOG_GOOD;
+}
+
+/* Decide how many answers are needed now, until the node is confirmed for the first time. */
+static void apply_rule(struct gossip_node *node, const struct catalog_log_status *own,
+		       uint64_t now_ms, uint64_t *due_ms)
+{
+	uint64_t patience_ms = node->started_ms + GOSSIP_CONFIRM_PATIENCE_MS;
+
+	if (own->size < own->target_size)
+		node->is_recovering = true; /* a checkpoint proves that the store is behind */
+	node->accepts_one = !node->is_recovering && now_ms >= patience_ms;
+	if (node->is_recovering)
+		gossip_confirm_amended(node);
+	else if (node->accepts_one && node->confirm_answers > 0 && is_asking(node))
+		node->confirm_needed = node->confirm_answers;
+	else if (!node->accepts_one && patience_ms < *due_ms)
+		*due_ms = patience_ms;
+	if (gossip_confirm_may_sign(node)) {
+		node->was_confirmed = true;
+		node->is_recovering = false;
+	}
+}
+
 void gossip_confirm_settle(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 {
 	size_t own = own_log(node);
@@ -266,6 +323,27 @@ void gossip_confirm_settle(struct gossip_node *node, uint64_t now_ms, uint64_t *
 			wait_for(node, link, member, now_ms, due_ms);
 		}
 	}
+	if (!node->was_confirmed)
+		apply_rule(node, &node->logs[own].status, now_ms, due_ms);
+}
+
+static void list_awaited(const struct gossip_node *node, struct gossip_confirm *confirm)
+{
+	for (size_t i = 0; i < node->log_count; i++) {
+		const struct catalog_member *member = catalog_charter_member_at(node->charter, i);
+		struct gossip_confirm_awaited *awaited;
+		const char *address;
+
+		if (node->logs[i].has_answered || !is_askable(node, member))
+			continue;
+		if (confirm->awaited_count++ >= GOSSIP_CONFIRM_AWAITED_MAX)
+			continue;
+		awaited = &confirm->awaited[confirm->awaited_count - 1];
+		address = gossip_book_address(node->book, member->index);
+		awaited->member = member->index;
+		(void)snprintf(awaited->address, sizeof awaited->address, "%s",
+			       address != NULL ? address : ""); /* it fits */
+	}
 }
 
 void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *ret_confirm)
@@ -292,8 +370,11 @@ void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *
 		if (target > confirm.known)
 			confirm.known = target;
 	}
-	confirm.is_confirmed = confirm.answered >= confirm.needed && !node->is_claimed &&
-			       status->size == status->target_size &&
-			       status->health == CATALOG_LOG_GOOD;
+	confirm.is_confirmed = gossip_confirm_may_sign(node);
+	confirm.is_recovering = node->is_recovering;
+	if (is_asking(node))
+		list_awaited(node, &confirm);
+	if (is_asking(node) && node->accepts_one)
+		confirm.needed = 1;
 	*ret_confirm = confirm;
 }

@@ -4,6 +4,12 @@
  * A store that was lost or put back from a backup looks like one that never held more.  Only the
  * others know; so nothing is signed after a start before they were asked.
  *
+ * A node is *recovering* if its store was restored, is empty or is shorter than it was
+ * (options.is_recovering), or if a peer proves that the log is longer before the first
+ * confirmation.  It waits for GOSSIP_CONFIRM_MEMBERS of the members that run nodes, or all of them,
+ * whether it can dial them or they have to connect to it.  Any other node waits only for members
+ * that it can dial, and accepts a single answer GOSSIP_CONFIRM_PATIENCE_MS after its start.
+ *
  * A node answers for the member that named its key, a mirror too, and each member counts once.
  *
  * A member that speaks of more of the log than was shown holds the publisher back for
@@ -33,6 +39,15 @@
 #define GOSSIP_CONFIRM_CHANCES   3
 #define GOSSIP_CONFIRM_CHANCE_MS (10u * 60 * 1000)
 
+#define GOSSIP_CONFIRM_PATIENCE_MS 10000
+#define GOSSIP_CONFIRM_AWAITED_MAX 8
+
+/* A member whose answer would count and has not arrived. */
+struct gossip_confirm_awaited {
+	uint32_t member;
+	char address[CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1]; /* "": it has to connect to us */
+};
+
 /* How things stand. */
 struct gossip_confirm {
 	size_t answered; /* other members that have told since the start where our log stands */
@@ -41,15 +56,22 @@ struct gossip_confirm {
 	uint64_t known; /* and in the largest checkpoint of it that anybody told of, proven or not
 			 */
 	bool is_confirmed;
+	bool is_recovering;
+	size_t awaited_count; /* 0 once enough have answered; the first of them are in awaited */
+	struct gossip_confirm_awaited awaited[GOSSIP_CONFIRM_AWAITED_MAX];
 };
 
 /* How many members must have answered: of those that are not our own, were not expelled and can be
  * dialled, by the charter, by options or by what their logs tell, GOSSIP_CONFIRM_MEMBERS at the
- * most.  0: there is nobody to ask.  held is how many entries of our log are here: where there were
- * more (options->held_before), one member must answer in any case, if only by calling us. */
+ * most.  With options->is_recovering, members that run a node count even without an address.
+ * 0: there is nobody to ask.  held is how many entries of our log are here: where there were more
+ * (options->held_before), one member must answer in any case, if only by calling us. */
 size_t gossip_confirm_needed(const struct catalog_charter *charter,
 			     const struct gossip_node_options *options,
 			     const struct gossip_roster *roster, uint64_t held);
+
+/* End the recovery without the answers, because the operator has forced a signature. */
+void gossip_confirm_override(struct gossip_node *node);
 
 /* As of the last event.  A node of no member is never confirmed. */
 void gossip_confirm_look(const struct gossip_node *node, struct gossip_confirm *ret_confirm);

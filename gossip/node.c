@@ -62,11 +62,13 @@ int gossip_node_look(struct gossip_node *node)
 	return r;
 }
 
-static void begin_confirming(struct gossip_node *node)
+static void begin_confirming(struct gossip_node *node, uint64_t now_ms)
 {
 	size_t own = gossip_node_position(node, node->options.self);
 	uint64_t held = own < node->log_count ? node->logs[own].status.size : 0;
 
+	node->started_ms = now_ms;
+	node->is_recovering = node->options.is_recovering;
 	node->confirm_needed =
 		gossip_confirm_needed(node->charter, &node->options, node->roster, held);
 }
@@ -119,7 +121,7 @@ int gossip_node_new(struct catalog_store *store, const struct catalog_charter *c
 	for (size_t i = 0; i < node->log_count && r == 0; i++) /* before we began */
 		node->logs[i].told_size = node->logs[i].status.target_size;
 	if (r == 0)
-		begin_confirming(node);
+		begin_confirming(node, now_ms);
 	/* The caller's list need not outlive this. */
 	node->options.addresses = NULL;
 	node->options.address_count = 0;

@@ -67,6 +67,7 @@ struct gossip_node_options {
 	size_t score_count;
 	uint64_t held_before; /* entries that our own log is known to have had, whatever the store
 				 says; 0 if nobody knows */
+	bool is_recovering;   /* the store may lack part of our own log (gossip/confirm.h) */
 	int64_t now_s;        /* gossip_node_clock() */
 };
 

@@ -134,6 +134,10 @@ struct gossip_node {
 
 	size_t confirm_needed; /* members that must answer before we sign, and that have */
 	size_t confirm_answers;
+	uint64_t started_ms;
+	bool is_recovering; /* see gossip/confirm.h */
+	bool accepts_one;   /* a single answer is enough by now */
+	bool was_confirmed; /* at some time since the start */
 	bool is_claimed; /* somebody speaks of more of our log than was shown yet */
 
 	size_t head_count; /* to be verified */
@@ -283,6 +287,9 @@ void gossip_compare_due(struct gossip_node *node, uint64_t now_ms, uint64_t *due
 /* A peer's hello was good; is_equal: its vector was the one that we told it, so that neither will
  * send one. */
 void gossip_confirm_greeted(struct gossip_node *node, struct gossip_link *link, bool is_equal);
+
+/* Whether the node is confirmed, as gossip_confirm_look() reports it. */
+bool gossip_confirm_may_sign(const struct gossip_node *node);
 
 /* The charter has changed: nobody is waited for who was expelled. */
 void gossip_confirm_amended(struct gossip_node *node);

@@ -287,8 +287,6 @@ static void gather(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 
 void gossip_witness_begin(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 {
-	struct gossip_confirm confirm;
-
 	if (!node->options.can_sign)
 		return;
 	for (size_t i = 0; i < node->link_count; i++)
@@ -298,8 +296,7 @@ void gossip_witness_begin(struct gossip_node *node, uint64_t now_ms, uint64_t *d
 		gather(node, now_ms, due_ms);
 		return;
 	}
-	gossip_confirm_look(node, &confirm);
-	if (!confirm.is_confirmed)
+	if (!gossip_confirm_may_sign(node))
 		return; /* there may be a newer checkpoint of ours than we know */
 	if (now_ms >= node->attest_ms && !node->is_writing && begin_attest(node))
 		node->attest_ms = now_ms + LOOK_MS;

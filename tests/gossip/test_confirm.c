@@ -226,6 +226,101 @@ static void test_a_node_that_comes_back_whole_is_confirmed_by_hellos(void **stat
 	world_free(world);
 }
 
+/* Node 0 publishes 21 entries, takes a backup, publishes 6 more, and all nodes go down. */
+static struct world *world_with_old_backup(const struct world_options *options)
+{
+	struct world *world = world_new(options);
+
+	world_publish(world, 0, 0, 20);
+	assert_true(world_settle(world, STEPS));
+	world_kill(world, 0);
+	world_keep(world, 0);
+	world_start(world, 0);
+	confirm_with(world, 21);
+	world_publish(world, 0, 20, 5);
+	assert_true(world_settle(world, STEPS));
+	for (size_t node = 0; node < options->node_count; node++)
+		world_kill(world, node);
+	return world;
+}
+
+static void test_a_restored_node_waits_for_members_that_only_call_in(void **state)
+{
+	/* The fourth member runs no node, and is not waited for. */
+	struct world_options options = {
+		.seed = seed_of(121), .node_count = 3, .member_count = 4, .has_one_address = true};
+	struct world *world = world_with_old_backup(&options);
+	struct gossip_confirm confirm;
+
+	(void)state;
+	world_restore(world, 0);
+	world_start(world, 0);
+	assert_false(world_confirm(world, 0).is_confirmed);
+	world_start(world, 1);
+	world_pass(world, 60000);
+	confirm = world_confirm(world, 0);
+	assert_false(confirm.is_confirmed);
+	assert_true(confirm.is_recovering);
+	assert_int_equal(confirm.answered, 1);
+	assert_int_equal(confirm.needed, 2);
+	assert_int_equal(confirm.awaited_count, 1);
+	assert_int_equal(confirm.awaited[0].member, 2);
+	assert_string_equal(confirm.awaited[0].address, "");
+	world_start(world, 2);
+	confirm_with(world, 27);
+	assert_false(world_confirm(world, 0).is_recovering);
+	assert_int_equal(world_confirm(world, 0).awaited_count, 0);
+	world_free(world);
+}
+
+static void test_an_intact_node_accepts_one_answer_after_ten_seconds(void **state)
+{
+	struct world_options options = {.seed = seed_of(131), .node_count = 3};
+	struct world *world = world_with_old_backup(&options);
+	struct catalog_member absent;
+
+	(void)state;
+	world_member(world, 2, &absent);
+	world_start(world, 1);
+	world_start(world, 0);
+	world_pass(world, GOSSIP_CONFIRM_PATIENCE_MS - 1);
+	assert_int_equal(world_confirm(world, 0).answered, 1);
+	assert_false(world_confirm(world, 0).is_confirmed);
+	assert_int_equal(world_confirm(world, 0).awaited_count, 1);
+	assert_string_equal(world_confirm(world, 0).awaited[0].address, absent.addresses[0]);
+	world_pass(world, 2);
+	assert_true(world_confirm(world, 0).is_confirmed);
+	/* No answer is never enough. */
+	world_kill(world, 0);
+	world_kill(world, 1);
+	world_start(world, 0);
+	world_pass(world, 60000);
+	assert_int_equal(world_confirm(world, 0).needed, 1);
+	assert_false(world_confirm(world, 0).is_confirmed);
+	world_free(world);
+}
+
+static void test_a_node_that_is_shown_a_longer_log_begins_to_recover(void **state)
+{
+	struct world_options options = {.seed = seed_of(141), .node_count = 3};
+	struct world *world = world_with_old_backup(&options);
+
+	(void)state;
+	world_roll_back(world, 0);
+	world_start(world, 1);
+	world_start(world, 0);
+	assert_false(world_confirm(world, 0).is_recovering);
+	world_pass(world, 120000);
+	assert_int_equal(world_confirm(world, 0).held, 27);
+	assert_true(world_confirm(world, 0).is_recovering);
+	assert_false(world_confirm(world, 0).is_confirmed);
+	gossip_confirm_override(world_node(world, 0));
+	world_published(world, 0);
+	world_pass(world, 1000);
+	assert_true(world_confirm(world, 0).is_confirmed);
+	world_free(world);
+}
+
 /* --- strangers -------------------------------------------------------------------------------- */
 
 /* A stranger whose key named_by has named, and that says of itself to be of member. */
@@ -383,14 +478,26 @@ static void misbehave(struct world *world)
 	world_pass(world, 10u * 60 * 1000);
 }
 
+/* Node 0 has a log and is recovering, so that it needs every answer.  Node 1 is down. */
+static struct world *world_in_recovery(const struct world_options *options)
+{
+	struct world *world = world_new(options);
+
+	world_publish(world, 0, 0, 30);
+	world_kill(world, 0);
+	world_kill(world, 1);
+	world_keep(world, 0);
+	world_restore(world, 0);
+	world_start(world, 0);
+	return world;
+}
+
 static void test_who_is_thrown_out_each_time_is_not_waited_for(void **state)
 {
 	struct world_options options = {.seed = seed_of(91), .node_count = 3};
-	struct world *world = world_new(&options);
+	struct world *world = world_in_recovery(&options);
 
 	(void)state;
-	world_publish(world, 0, 0, 30);
-	world_kill(world, 1);
 	world_pass(world, 1000);
 	assert_int_equal(world_confirm(world, 0).answered, 1);
 	assert_int_equal(world_confirm(world, 0).needed, 2);
@@ -429,12 +536,10 @@ static void test_who_stays_and_does_not_say_is_not_waited_for(void **state)
 	struct world_options options = {.seed = seed_of(111), .node_count = 3};
 	struct gossip_message pong = {.kind = GOSSIP_MESSAGE_PONG, .as.ping = 1};
 	const uint64_t turn_ms = 20000;
-	struct world *world = world_new(&options);
+	struct world *world = world_in_recovery(&options);
 	struct world_stranger *stranger;
 
 	(void)state;
-	world_publish(world, 0, 0, 30);
-	world_kill(world, 1);
 	stranger = greet(world, 1, 1);
 	for (uint64_t ms = 0; ms < GOSSIP_CONFIRM_CHANCES * GOSSIP_CONFIRM_CHANCE_MS;
 	     ms += turn_ms) {
@@ -455,6 +560,9 @@ TEST_MAIN("gossip/confirm", cmocka_unit_test(test_a_wiped_publisher_gets_its_log
 	  cmocka_unit_test(test_a_federation_of_one_may_sign_at_once),
 	  cmocka_unit_test(test_who_holds_as_much_must_still_tell_what_more_was_signed),
 	  cmocka_unit_test(test_a_node_that_comes_back_whole_is_confirmed_by_hellos),
+	  cmocka_unit_test(test_a_restored_node_waits_for_members_that_only_call_in),
+	  cmocka_unit_test(test_an_intact_node_accepts_one_answer_after_ten_seconds),
+	  cmocka_unit_test(test_a_node_that_is_shown_a_longer_log_begins_to_recover),
 	  cmocka_unit_test(test_a_claim_that_nobody_proves_counts_for_nothing),
 	  cmocka_unit_test(test_a_member_that_claims_again_and_again_is_waited_for_once),
 	  cmocka_unit_test(test_our_own_members_other_nodes_do_not_count),

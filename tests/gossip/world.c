@@ -29,7 +29,7 @@ void world_member(const struct world *world, size_t i, struct catalog_member *re
 	memcpy(member->key.bytes, world->secrets[i].bytes + 32, sizeof member->key.bytes);
 	if (i >= world->options.node_count)
 		return;
-	member->address_count = 1;
+	member->address_count = i == 0 || !world->options.has_one_address;
 	snprintf(member->addresses[0], sizeof member->addresses[0], "127.0.0.1:%zu", i + 1);
 	gossip_noise_public(&world->nodes[i].key, &member->nodes[0]);
 	gossip_noise_public(&(struct gossip_noise_secret){{STRANGER_KEY, (uint8_t)i}},
@@ -78,6 +78,7 @@ void world_start(struct world *world, size_t number)
 					      .is_leaf =
 						      number > 0 && world->options.leaf == number,
 					      .can_sign = true,
+					      .is_recovering = node->is_recovering,
 					      .now_s = world_now_s(world)};
 
 	must(node->gossip == NULL, "the node is down");
@@ -129,6 +130,8 @@ void world_kill(struct world *world, size_t number)
 {
 	struct node *node = &world->nodes[number];
 
+	if (node->gossip != NULL && world_confirm(world, number).is_confirmed)
+		node->is_recovering = false;
 	for (size_t i = 0; i < node->job_count; i++)
 		gossip_node_job_done(node->gossip, node->jobs[i], world->now_ms);
 	node->job_count = 0;
@@ -181,6 +184,7 @@ static void change_store(struct world *world, size_t number, const char *from, c
 void world_wipe(struct world *world, size_t number)
 {
 	change_store(world, number, NULL, "data.mdb");
+	world->nodes[number].is_recovering = true;
 }
 
 void world_keep(struct world *world, size_t number)
@@ -189,6 +193,12 @@ void world_keep(struct world *world, size_t number)
 }
 
 void world_restore(struct world *world, size_t number)
+{
+	world_roll_back(world, number);
+	world->nodes[number].is_recovering = true;
+}
+
+void world_roll_back(struct world *world, size_t number)
 {
 	change_store(world, number, "kept.mdb", "data.mdb");
 }

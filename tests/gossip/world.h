@@ -48,6 +48,7 @@ struct world_options {
 	size_t leaf;           /* that node is one (0: none is) */
 	size_t text_bytes;     /* of a listing, about (0: few) */
 	uint64_t line_bytes_s; /* that nodes are told of every link's line (0: nothing) */
+	bool has_one_address;  /* only node 0 has an address; the others are behind NAT */
 	bool strangers_stay;   /* they do not close a link that a node ends, unless it is cut */
 };
 
@@ -86,6 +87,9 @@ void world_wipe(struct world *world, size_t node);
 /* Give a node that is down the store as it was when it was kept, its backup. */
 void world_keep(struct world *world, size_t node);
 void world_restore(struct world *world, size_t node);
+
+/* The same without marking the node as recovering, as when a virtual machine is rolled back. */
+void world_roll_back(struct world *world, size_t node);
 
 /* What a node holds of the charter. */
 const struct catalog_charter *world_charter_of(const struct world *world, size_t node);

@@ -45,6 +45,7 @@ struct node {
 	char dir[40];
 	char address[40]; /* where it takes connections */
 	bool is_mute;     /* its dials fail */
+	bool is_recovering; /* the mark that node/peer/recovery keeps in a file */
 	struct catalog_store *store;
 	struct catalog_charter *charter;
 	struct gossip_noise_secret key;
