@@ -305,6 +305,7 @@ bool chaos_is_alive(struct chaos *chaos, size_t node)
 /* --- losses ----------------------------------------------------------------------------------- */
 
 /* Only what the others have can be had back; and who asks three members must meet one that knows.
+ * It does not matter whether the node can dial them: it must wait for those that call in.
  * One store at a time: nobody can do anything about more. */
 static bool may_lose(struct chaos *chaos, size_t node)
 {
@@ -322,8 +323,7 @@ static bool may_lose(struct chaos *chaos, size_t node)
 			return false;
 		if (i == node || member == NULL)
 			continue;
-		askable += member->address_count > 0 && !chaos->members[i].is_gone &&
-			   !is_liar(chaos, i);
+		askable += !chaos->members[i].is_gone && !is_liar(chaos, i);
 		unknowing += !knows_all_of(chaos, i, (uint32_t)node);
 	}
 	return knows_all_of(chaos, node, (uint32_t)node) && unknowing < askable &&
@@ -506,6 +506,18 @@ static void go_through_faults(struct chaos *chaos)
 
 /* --- all -------------------------------------------------------------------------------------- */
 
+/* Firewalls stay when the faults end.  Node 0 has none, so all nodes are connected through it. */
+static void add_firewalls(struct chaos *chaos)
+{
+	const struct plan *plan = chaos->plan;
+	struct gossip_random random = {plan->seed ^ 0x77616c6c};
+
+	for (size_t from = 1; from < plan->node_count; from++)
+		for (size_t to = 1; to < plan->node_count; to++)
+			if (gossip_random_below(&random, 100) < plan->firewall_percent)
+				net_firewall(chaos->net, from, to);
+}
+
 static void begin(struct chaos *chaos)
 {
 	const struct plan *plan = chaos->plan;
@@ -513,7 +525,7 @@ static void begin(struct chaos *chaos)
 		.seed = plan->seed,
 		.node_count = plan->node_count,
 		.founded = plan->founded,
-		.nat_percent = 60,
+		.nat_percent = plan->nat_percent,
 		.is_rough = true,
 		.watch = {chaos, on_speaks, on_ran, on_noticed, on_closed},
 	};
@@ -525,6 +537,7 @@ static void begin(struct chaos *chaos)
 	if (chaos->members == NULL || chaos->is_forked == NULL)
 		abort();
 	chaos->net = net_new(&options);
+	add_firewalls(chaos);
 	for (size_t i = 0; i < plan->node_count; i++) {
 		struct chaos_member *member = &chaos->members[i];
 

@@ -8,7 +8,8 @@
  *
  * After the faults: all honest nodes know the whole charter and hold all of every honest member's
  * log, every entry as it was written and as current as it is; all agree on who forked; every member
- * may publish, what it publishes reaches everybody, and then nothing more is sent.
+ * may publish, what it publishes reaches everybody, and then nothing more is sent.  NAT and
+ * firewalls stay; only a recovering node that they cut off from too many members needs its operator.
  */
 #ifndef TESTS_SIM_CHAOS_H
 #define TESTS_SIM_CHAOS_H

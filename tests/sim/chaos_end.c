@@ -152,6 +152,25 @@ static void mend(struct chaos *chaos)
 			chaos_publish(chaos, i, 1);
 }
 
+/* A recovering node that NAT and firewalls keep from meeting enough honest members waits for ever,
+ * by design.  Its operator overrides the wait once the whole log is back. */
+static void override_if_cut_off(struct chaos *chaos, size_t node)
+{
+	uint64_t newest = catalog_charter_number(chaos->charter);
+	struct gossip_confirm confirm;
+	size_t reachable = 0;
+
+	gossip_confirm_look(net_gossip(chaos->net, node), &confirm);
+	if (!confirm.is_recovering || chaos_amendment(chaos, node) != newest ||
+	    confirm.held != truth_size(chaos->truth, (uint32_t)node, newest))
+		return;
+	for (size_t i = 0; i < chaos->plan->node_count; i++)
+		reachable += i != node && is_honest(chaos, i) &&
+			     (net_may_dial(chaos->net, node, i) || net_may_dial(chaos->net, i, node));
+	if (reachable < confirm.needed)
+		net_override(chaos->net, node);
+}
+
 /* Wait until nobody lacks anything. */
 static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *what)
 {
@@ -161,6 +180,9 @@ static void wait_until_well(struct chaos *chaos, uint64_t ms_max, const char *wh
 	for (;;) {
 		size_t i = 0;
 
+		for (size_t node = 0; node < chaos->plan->node_count; node++)
+			if (is_honest(chaos, node))
+				override_if_cut_off(chaos, node);
 		mend(chaos);
 		find_forks(chaos);
 		find_conflicts(chaos);

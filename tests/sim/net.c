@@ -13,6 +13,7 @@
 #include "catalog/charter/founding.h"
 #include "catalog/publish/publisher.h"
 #include "catalog/value.h"
+#include "gossip/confirm.h"
 #include "gossip/job.h"
 #include "tests/sim/net_state.h"
 
@@ -366,6 +367,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 					      .secret = &node->key,
 					      .self = (uint32_t)number,
 					      .can_sign = true,
+					      .is_recovering = node->is_recovering,
 					      .now_s = net_clock_s(net, number)};
 	char path[100];
 
@@ -408,6 +410,8 @@ struct net *net_new(const struct net_options *options)
 	net->link_count = 1; /* 0 is none */
 	net->nodes = calloc(count, sizeof *net->nodes);
 	net->is_blocked = calloc(count, count);
+	net->is_firewalled = calloc(count, count);
+	net_must(net->is_firewalled != NULL, "memory");
 	net->links = calloc(1, sizeof *net->links);
 	net->link_room = 1;
 	net_must(net->nodes != NULL && net->is_blocked != NULL && net->links != NULL, "memory");
@@ -426,7 +430,10 @@ struct net *net_new(const struct net_options *options)
 void net_kill(struct net *net, size_t number)
 {
 	struct net_node *node = &net->nodes[number];
+	struct gossip_confirm confirm;
 
+	gossip_confirm_look(node->gossip, &confirm);
+	node->is_recovering = node->is_recovering && !confirm.is_confirmed;
 	for (size_t i = 0; i < node->job_count; i++) {
 		gossip_node_job_done(node->gossip, node->jobs[i]->job, net_time_of(net, number));
 		node->jobs[i]->job = NULL;
@@ -479,6 +486,7 @@ void net_free(struct net *net)
 	queue_close(&net->queue);
 	free(net->links);
 	free(net->is_blocked);
+	free(net->is_firewalled);
 	free(net->nodes);
 	catalog_charter_free(net->charter);
 	free(net);

@@ -100,11 +100,21 @@ bool net_has_kept(const struct net *net, size_t node);
 void net_restore(struct net *net, size_t node);
 void net_wipe(struct net *net, size_t node);
 
+/* The operator of a node that is up ends its recovery, as a forced signature does. */
+void net_override(struct net *net, size_t node);
+
 void net_fill(struct net *net, size_t node, bool is_full);       /* its disk */
 void net_set_clock(struct net *net, size_t node, int64_t off_s); /* its time of day */
 
 /* What one node sends to another is lost. */
 void net_block(struct net *net, size_t from, size_t to, bool is_blocked);
+
+/* From now on one node cannot open connections to another.  Connections that the other opens still
+ * carry data both ways. */
+void net_firewall(struct net *net, size_t from, size_t to);
+
+/* Whether neither NAT nor a firewall keeps one node from opening a connection to another. */
+bool net_may_dial(const struct net *net, size_t from, size_t to);
 
 /* Connections to it are made, and nothing is ever answered. */
 void net_mute(struct net *net, size_t node, bool is_mute);

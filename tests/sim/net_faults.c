@@ -2,6 +2,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
+#include "gossip/confirm.h"
 #include "tests/sim/net_state.h"
 
 /* Of a node that is down: copy one of its files over another, or remove one. */
@@ -45,11 +46,20 @@ bool net_has_kept(const struct net *net, size_t number)
 void net_restore(struct net *net, size_t number)
 {
 	change_file(&net->nodes[number], "kept.mdb", "data.mdb");
+	net->nodes[number].is_recovering = true;
 }
 
 void net_wipe(struct net *net, size_t number)
 {
 	change_file(&net->nodes[number], NULL, "data.mdb");
+	net->nodes[number].is_recovering = true;
+}
+
+void net_override(struct net *net, size_t number)
+{
+	net->nodes[number].is_recovering = false;
+	gossip_confirm_override(net->nodes[number].gossip);
+	net_drain(net, number);
 }
 
 void net_crash(struct net *net, size_t number, unsigned long writes)

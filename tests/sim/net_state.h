@@ -68,6 +68,7 @@ struct net_node {
 	unsigned region, life;
 	bool is_behind_nat, has_started, has_kept;
 	bool is_mute;
+	bool is_recovering; /* the mark that node/peer/recovery keeps in a file */
 	uint64_t bytes_s, busy_us; /* its line: 0, or how thin it is, and until when it is taken */
 	uint64_t epoch_ms; /* its monotonic clock began then */
 	int64_t clock_s;   /* its clock is so far off */
@@ -97,6 +98,7 @@ struct net {
 	struct net_node *nodes;
 	size_t first_parted; /* 0: nobody is */
 	bool *is_blocked;    /* from * node_count + to */
+	bool *is_firewalled; /* likewise */
 	uint64_t job_us_max; /* 0: jobs take no time, or little in a rough net */
 	unsigned refuse_percent, deaf_percent, slow_percent, ghost_percent, garble_thousandths;
 };

@@ -145,7 +145,7 @@ void net_wires_dial(struct net *net, size_t from, const struct gossip_action *ac
 	struct net_event *event;
 	struct net_wire *wire;
 
-	if ((node->gossip == NULL && !node->is_mute) || node->is_behind_nat ||
+	if ((node->gossip == NULL && !node->is_mute) || !net_may_dial(net, from, to) ||
 	    !is_reachable(net, from, to)) {
 		event = net_add_event(net, NET_EVENT_FAILED, from,
 				      net->now_us + 1000 * DIAL_MS_MAX);
@@ -323,6 +323,17 @@ void net_part(struct net *net, size_t first, bool parted)
 void net_block(struct net *net, size_t from, size_t to, bool blocked)
 {
 	net->is_blocked[from * net->options.node_count + to] = blocked;
+}
+
+void net_firewall(struct net *net, size_t from, size_t to)
+{
+	net->is_firewalled[from * net->options.node_count + to] = true;
+}
+
+bool net_may_dial(const struct net *net, size_t from, size_t to)
+{
+	return !net->nodes[to].is_behind_nat &&
+	       !net->is_firewalled[from * net->options.node_count + to];
 }
 
 void net_mute(struct net *net, size_t node, bool is_mute)

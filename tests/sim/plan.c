@@ -149,6 +149,25 @@ static void add_attacks(struct plan *plan)
 			make_fault(plan, attacks[k].kind, &random, &plan->faults[plan->count++]);
 }
 
+/* A third of the seeds each: many nodes have an address; only node 0 has one; a few have one, and
+ * one-way firewalls stand between them.  Where only node 0 has an address, it restores a backup
+ * that lacks its last batch, and can then only wait for the others to connect. */
+static void choose_network(struct plan *plan)
+{
+	static const unsigned nat_percents[] = {60, 100, 80}, firewall_percents[] = {0, 0, 50};
+	static const struct plan_fault restore[] = {
+		{.kind = PLAN_KEEP, .at_ms = 4000},
+		{.kind = PLAN_PUBLISH, .at_ms = 9000, .number = 5},
+		{.kind = PLAN_RESTORE, .at_ms = 20000, .for_ms = 5000},
+	};
+
+	plan->nat_percent = nat_percents[plan->seed % 3];
+	plan->firewall_percent = firewall_percents[plan->seed % 3];
+	for (size_t i = 0; i < sizeof restore / sizeof restore[0]; i++)
+		if (plan->nat_percent == 100 && plan->count < PLAN_FAULTS_MAX)
+			plan->faults[plan->count++] = restore[i];
+}
+
 void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 {
 	struct gossip_random random = {seed ^ 0x706c616e};
@@ -172,6 +191,7 @@ void plan_make(struct plan *plan, uint64_t seed, enum plan_size size)
 		while (is_out_of_place(plan, plan->faults[i].kind));
 	}
 	add_attacks(plan);
+	choose_network(plan);
 	qsort(plan->faults, plan->count, sizeof plan->faults[0], by_time);
 	for (size_t i = 0; i < plan->count; i++)
 		plan->faults[i].number_in_plan = i;

@@ -56,6 +56,8 @@ struct plan {
 	uint64_t seed;
 	size_t node_count, founded;
 	size_t liar_count; /* malicious ones: nodes 1.. */
+	unsigned nat_percent;      /* of the nodes but node 0: they have no address */
+	unsigned firewall_percent; /* of the ordered pairs of those nodes: one cannot dial the other */
 	bool prunes;       /* nodes prune, without a grace; then no line is drawn */
 	bool erases;       /* publishers erase */
 	uint64_t end_ms;   /* of the faults */

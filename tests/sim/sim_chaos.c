@@ -245,6 +245,8 @@ static int list(const struct task *task)
 	printf("seed %llu: %zu members at first, %zu later, %zu malicious, faults for %.0f s\n",
 	       (unsigned long long)plan.seed, plan.founded, plan.node_count - plan.founded,
 	       plan.liar_count, (double)plan.end_ms / 1000);
+	printf("%u %% of the nodes behind NAT, %u %% of the routes firewalled\n", plan.nat_percent,
+	       plan.firewall_percent);
 	for (size_t i = 0; i < plan.count; i++)
 		plan_print(&plan, i, stdout);
 	return 0;
