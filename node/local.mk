@@ -145,6 +145,7 @@ libnode_a_SOURCES = \
 	%D%/home/secretfile.c %D%/home/secretfile.h \
 	%D%/daemon/parts.c \
 	%D%/daemon/pruner.c %D%/daemon/pruner.h %D%/daemon/state.h \
+	%D%/peer/recovery.c %D%/peer/recovery.h \
 	%D%/peer/seen.c %D%/peer/seen.h \
 	%D%/ask/server.c %D%/ask/server.h \
 	%D%/answer/show.c %D%/answer/show.h \

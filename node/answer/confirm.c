@@ -1,12 +1,13 @@
 #include "node/answer/confirm.h"
 
 #include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
-#include "catalog/log/log.h"
-#include "catalog/log/signed.h"
+#include "catalog/value_get.h"
 #include "node/peer/peers.h"
-#include "node/peer/seen.h"
+#include "node/peer/recovery.h"
 #include "node/answer/verify.h"
 
 #define INSIST                                                                                     \
@@ -19,35 +20,94 @@ static void look(const struct node_control_options *options, struct gossip_confi
 		node_peers_get_confirm(options->peers, ret_confirm);
 	else
 		*ret_confirm = (struct gossip_confirm){.needed = options->others,
+						       .is_recovering = options->is_recovering &&
+									options->others > 0,
 						       .is_confirmed = options->others == 0};
 }
 
-/* Whether our log has had more entries than the store knows of, which was lost then, or put back
- * from a backup.  What the charter has taken from a log the store knows of.  *ret_held is how many
- * are here, *ret_had how many there were.  Returns 0, -ENODATA if it is so, -ENOMEM, -EIO. */
 static int look_for_lost(const struct node_control_options *options, uint64_t *ret_held,
 			 uint64_t *ret_had)
 {
-	uint64_t had = node_seen_own(options->seen, &options->member->key); /* before the store */
-	uint64_t signed_here = 0;
-	struct catalog_log_status status;
-	struct catalog_txn *txn;
-	int r;
+	return node_recovery_find_loss(options->store, options->member, options->seen, ret_held,
+				       ret_had);
+}
 
-	if (had == 0)
-		return 0;
-	r = catalog_store_begin(options->store, &txn);
-	if (r != 0)
-		return r;
-	r = catalog_log_status(txn, options->member->index, &status);
-	if (r == 0)
-		r = catalog_signed_largest(txn, &options->member->key, &signed_here);
-	catalog_store_end(txn);
-	if (r != 0 || had <= status.size || had <= signed_here)
-		return r;
-	*ret_held = status.size;
-	*ret_had = had;
-	return -ENODATA;
+/* Add the fields that list the members whose answers are missing. */
+static void add_awaited(struct node_fields *fields, const struct catalog_charter *charter,
+			const struct gossip_confirm *confirm)
+{
+	struct catalog_value *list = catalog_value_new_list();
+
+	for (size_t i = 0;
+	     i < confirm->awaited_count && i < GOSSIP_CONFIRM_AWAITED_MAX && list != NULL; i++) {
+		const struct gossip_confirm_awaited *awaited = &confirm->awaited[i];
+		const struct catalog_member *member =
+			catalog_charter_member(charter, awaited->member);
+		struct node_fields item;
+
+		if (member == NULL)
+			continue; /* the charter has just changed */
+		node_fields_init(&item);
+		node_fields_text(&item, "member", member->name);
+		node_fields_text(&item, "address",
+				 awaited->address[0] != '\0' ? awaited->address : NULL);
+		if (node_fields_append(&item, list) != 0) {
+			catalog_value_free(list);
+			list = NULL;
+		}
+	}
+	node_fields_count(fields, "unanswered", confirm->awaited_count);
+	node_fields_value(fields, "waiting_for", list);
+}
+
+void node_confirm_awaited(const struct catalog_value *signing,
+			  char ret_text[NODE_CONFIRM_AWAITED_BYTES])
+{
+	const size_t room = NODE_CONFIRM_AWAITED_BYTES - sizeof " and 4294967295 more";
+	const struct catalog_value *list = catalog_value_get(signing, "waiting_for");
+	uint64_t total = catalog_value_get_count(signing, "unanswered");
+	size_t len = 0, count = 0;
+
+	for (; list != NULL && count < catalog_value_count(list); count++) {
+		const struct catalog_value *item = catalog_value_at(list, count, NULL);
+		const char *address = catalog_value_get_text(item, "address");
+		int added = snprintf(ret_text + len, room - len, "%s%.40s (%.80s)",
+				     count == 0 ? "; waiting for " : ", ",
+				     catalog_value_get_text(item, "member"),
+				     address[0] != '\0' ? address : "no address");
+
+		if (added < 0 || (size_t)added >= room - len)
+			break;
+		len += (size_t)added;
+	}
+	ret_text[len] = '\0';
+	if (count < total)
+		(void)snprintf(ret_text + len, NODE_CONFIRM_AWAITED_BYTES - len,
+			       " and %" PRIu64 " more", total - count); /* room was left for it */
+}
+
+static int refuse_unanswered(const struct node_control_options *options,
+			     const struct gossip_confirm *confirm, const char *verb,
+			     struct node_error *error)
+{
+	char awaited[NODE_CONFIRM_AWAITED_BYTES] = "";
+	struct catalog_value *map = NULL;
+	struct node_fields fields;
+
+	node_fields_init(&fields);
+	add_awaited(&fields, options->charter, confirm);
+	if (node_fields_close(&fields, &map) == 0)
+		node_confirm_awaited(map, awaited);
+	catalog_value_free(map);
+	return node_error_set(
+		error, -EINPROGRESS,
+		"cannot %s yet: %zu of %zu members have answered where the log of %s stands%s.  "
+		"%s; `fedcat doctor` checks the network.  " INSIST,
+		verb, confirm->answered, confirm->needed, options->member->name, awaited,
+		confirm->is_recovering
+			? "The store was restored, empty or incomplete, so members without an "
+			  "address must connect to this node too"
+			: "A node asks them after each start, so that it never forks the log");
 }
 
 static int check_lost(const struct node_control_options *options, const char *verb,
@@ -94,13 +154,7 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			"again.  " INSIST,
 			verb, name, confirm.needed, verb);
 	if (confirm.answered < confirm.needed)
-		return node_error_set(
-			ret_error, -EINPROGRESS,
-			"cannot %s yet: %zu of %zu members have answered where the log of %s "
-			"stands.  Since its start this node asks them before it signs, so that a "
-			"lost or restored store never forks the log; `fedcat status` shows who is "
-			"linked.  " INSIST,
-			verb, confirm.answered, confirm.needed, name);
+		return refuse_unanswered(options, &confirm, verb, ret_error);
 	node_verify_number(confirm.held, held);
 	node_verify_number(confirm.known, known);
 	if (confirm.known > confirm.held)
@@ -135,6 +189,8 @@ void node_confirm_field(struct node_fields *fields, const struct node_control_op
 	node_fields_count(&inner, "answered", confirm.answered);
 	node_fields_count(&inner, "needed", confirm.needed);
 	node_fields_count(&inner, "lost", had - held);
+	node_fields_bool(&inner, "recovering", confirm.is_recovering);
+	add_awaited(&inner, options->charter, &confirm);
 	(void)node_fields_close(&inner, &map); /* NULL says it */
 	node_fields_value(fields, "signing", map);
 }

@@ -9,6 +9,8 @@
 #include "node/answer/control.h"
 #include "node/fields.h"
 
+#define NODE_CONFIRM_AWAITED_BYTES 200 /* with the NUL */
+
 /* verb is what is to be done: "publish".  Returns 0, or with a sentence -EINPROGRESS: other members
  * must tell first where our own log stands; -ENODATA: it has had more entries than are here;
  * -ENOMEM, -EIO. */
@@ -17,5 +19,10 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 
 /* Add "signing" as status shows it. */
 void node_confirm_field(struct node_fields *fields, const struct node_control_options *options);
+
+/* Name the members that "signing" of a status waits for, as a clause to append to a message:
+ * "; waiting for moh (moh.example:7420), uni (no address) and 2 more", or "" if there are none. */
+void node_confirm_awaited(const struct catalog_value *signing,
+			  char ret_text[NODE_CONFIRM_AWAITED_BYTES]);
 
 #endif

@@ -39,7 +39,9 @@
  *          are known of and lacking, what they will take on their way and how long, about, and
  *          whether they wait for pull,
  *          signing: {confirmed, answered, needed, lost (entries that our log has had, and are not
- *          here)}|null (null: no key)}.
+ *          here), recovering, unanswered (how many members could still answer while answers are
+ *          missing), waiting_for: [{member, address|null}] (the first 8 of them)}|null (null: no
+ *          key)}.
  *          state is "empty", "complete", "partial", "broken" or "forked".  current is when the
  *          member last said that the newest checkpoint known here is its newest, and old that this
  *          is more than two days ago, or ahead of this node's clock.  fork: the checkpoints that no
@@ -260,6 +262,7 @@ struct node_control_options {
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed
 			*/
+	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
 	const char *words; /* path of the table of translations (catalog/words/table); NULL: none */
 	const char *dir;   /* of the node, for what is told of it; NULL: not known */
 	struct catalog_words_lender *lender; /* of that table, which node_control_new() makes */

@@ -5,6 +5,7 @@
 #include "catalog/log/signed.h"
 #include "catalog/value_get.h"
 #include "node/answer/confirm.h"
+#include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 
 int node_own_log_failed(const struct node_control_options *options, struct node_error *error, int r)
@@ -137,6 +138,10 @@ int node_own_log_note(const struct node_control_options *options, uint64_t *sign
 				      node_error_words(r));
 	has_signed = *signed_here != UINT64_MAX && *signed_here != size;
 	*signed_here = size;
+	if (options->dir != NULL && status.target_size > 0)
+		node_recovery_unmark_new(options->dir);
+	if (options->dir != NULL && has_signed)
+		node_recovery_end(options->dir, &options->member->key, status.size);
 	if (!has_signed &&
 	    status.target_size <= node_seen_own(options->seen, &options->member->key))
 		return 0;

@@ -18,6 +18,7 @@
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/peer/reach.h"
+#include "node/peer/recovery.h"
 #include "node/home/rotation.h"
 #include "node/peer/seen.h"
 
@@ -29,6 +30,7 @@ struct node_alone {
 	struct catalog_secret *secret;
 	struct catalog_store *store;
 	struct node_seen *seen;
+	bool is_recovering;
 	char public_url[NODE_CONFIG_URL_BYTES];
 	struct node_control *control;
 	struct node_session *session;
@@ -60,6 +62,7 @@ static size_t count_others(const struct node_alone *alone, const struct catalog_
 	struct node_reach_places places;
 	struct gossip_node_options options = {.self = member != NULL ? member->index : UINT32_MAX,
 					      .addresses = places.addresses,
+					      .is_recovering = alone->is_recovering,
 					      .now_s = (int64_t)time(NULL)};
 	char flag[NODE_DATADIR_PATH_BYTES + 8], peers[NODE_CONFIG_VALUE_MAX + 16] = "";
 	const char *flags[] = {flag}, *environment[] = {peers, NULL};
@@ -206,6 +209,13 @@ static int open_control(struct node_alone *alone, struct node_error *error)
 	r = node_datadir_path(alone->dir, NODE_DATADIR_WORDS, alone->words, error);
 	if (r != 0)
 		return r;
+	alone->is_recovering = node_recovery_is_needed(alone->dir, alone->store, alone->charter,
+						       options.member, alone->seen);
+	if (alone->is_recovering && use != NODE_ALONE_READ)
+		r = node_recovery_begin(alone->dir, error);
+	if (r != 0)
+		return r;
+	options.is_recovering = alone->is_recovering;
 	options.words = alone->words;
 	options.dir = alone->dir;
 	options.store = alone->store;

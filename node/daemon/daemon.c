@@ -25,6 +25,7 @@
 #include "node/home/nodekey.h"
 #include "node/notify.h"
 #include "node/peer/reach.h"
+#include "node/peer/recovery.h"
 
 #define CUT_MS         5000 /* then connections that take nothing are cut */
 #define SEEN_FIRST_MS  5000
@@ -86,6 +87,17 @@ static void note_signals(void)
 	(void)signal(SIGINT, note_signal);
 }
 
+/* Save what the next start needs: the peers' addresses, and whether a recovery has ended. */
+static void save_progress(struct node_daemon *daemon)
+{
+	struct gossip_confirm confirm;
+
+	node_reach_note(daemon->peers, daemon->home.charter, daemon->seen, daemon->log);
+	node_peers_get_confirm(daemon->peers, &confirm);
+	if (confirm.is_confirmed && daemon->home.member != NULL)
+		node_recovery_end(daemon->config->dir, &daemon->home.member->key, confirm.held);
+}
+
 /* Have everything end.  Runs on the loop. */
 static void stop(void *arg)
 {
@@ -109,7 +121,7 @@ static void stop(void *arg)
 		note_signals();
 	uv_close((uv_handle_t *)&daemon->seen_due, NULL);
 	node_links_show(daemon->links);
-	node_reach_note(daemon->peers, daemon->home.charter, daemon->seen, daemon->log);
+	save_progress(daemon);
 	node_storing_stop(daemon->storing);
 	daemon->storing = NULL; /* it frees itself */
 	node_pruner_stop(daemon->pruner);
@@ -229,7 +241,7 @@ static void on_seen_due(uv_timer_t *timer)
 {
 	struct node_daemon *daemon = timer->data;
 
-	node_reach_note(daemon->peers, daemon->home.charter, daemon->seen, daemon->log);
+	save_progress(daemon);
 }
 
 static void open_signals(struct node_daemon *daemon)

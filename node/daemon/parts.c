@@ -13,6 +13,7 @@
 #include "node/home/datadir.h"
 #include "node/home/rotation.h"
 #include "node/peer/reach.h"
+#include "node/peer/recovery.h"
 
 /* --- what the parts tell each other ----------------------------------------------------- */
 
@@ -43,6 +44,11 @@ static void on_published(void *arg)
 {
 	struct node_daemon *daemon = arg;
 
+	/* A signature removes the mark, and only a forced one can precede the confirmation. */
+	if (daemon->has_recovery_mark && !node_recovery_is_marked(daemon->config->dir)) {
+		daemon->has_recovery_mark = false;
+		node_links_override(daemon->links);
+	}
 	node_links_published(daemon->links);
 	look_for_votes(daemon);
 }
@@ -221,6 +227,21 @@ static void on_turned(void *arg)
 	node_daemon_restart(daemon);
 }
 
+/* Decide whether the node has to recover, and record that before any entry arrives. */
+static bool begin_recovery(struct node_daemon *daemon)
+{
+	const struct node_home *home = &daemon->home;
+	const char *dir = daemon->config->dir;
+	struct node_error error;
+
+	if (!node_recovery_is_needed(dir, home->store, home->charter, home->member, daemon->seen))
+		return false;
+	daemon->has_recovery_mark = node_recovery_begin(dir, &error) == 0;
+	if (!daemon->has_recovery_mark) /* a node with a full disk still serves */
+		node_log_line(daemon->log, NODE_LOG_WARNING, "%s", error.text);
+	return true;
+}
+
 static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	const struct node_config *config = daemon->config;
@@ -265,6 +286,7 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 	randombytes_buf(&gossip.seed, sizeof gossip.seed);
 	gossip.address_count = places.count;
 	gossip.score_count = places.score_count;
+	gossip.is_recovering = begin_recovery(daemon);
 	if (is_member)
 		gossip.held_before = node_seen_own(daemon->seen, &daemon->home.member->key);
 	return node_links_open(&options, &daemon->links, ret_error);

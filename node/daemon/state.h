@@ -50,6 +50,7 @@ struct node_daemon {
 	uv_timer_t deadline;
 	struct node_seen *seen;
 	uv_timer_t seen_due;
+	bool has_recovery_mark; /* node/peer/recovery.h */
 	bool stopping;
 	bool is_restarting; /* after this */
 	const struct node_home_secrets *before;

@@ -9,6 +9,8 @@
  *   lock          held by fedcatd, or by a command that works on the store itself
  *   control.sock  where a running fedcatd answers the command (node/control)
  *   seen          where other nodes answered, how long our own log was (node/seen)
+ *   new           the member has never signed, so an empty store is no loss (node/peer/recovery.h)
+ *   recovering    the store was restored or lost, and other members have not confirmed it yet
  *   columns       what columns of tables hold, as `fedcat publish --map` said (tools/columns)
  *   harvest/      what `fedcat publish` fetched from portals (tools/harvest/kept.h)
  *   links         since when files that listings point to are gone, as `fedcat links` found it
@@ -43,6 +45,9 @@
 #define NODE_DATADIR_LINKS     "links"
 #define NODE_DATADIR_WORDS     "words"
 #define NODE_DATADIR_TOKENS    "tokens"
+
+#define NODE_DATADIR_NEW        "new"
+#define NODE_DATADIR_RECOVERING "recovering"
 
 #define NODE_DATADIR_SERVICE "/var/lib/fedcat" /* of the service (tools/systemd) */
 

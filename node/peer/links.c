@@ -647,6 +647,11 @@ void node_links_vector(const struct node_links *links, struct catalog_hash *ret_
 	gossip_node_vector(links->node, ret_vector, ret_equal);
 }
 
+void node_links_override(struct node_links *links)
+{
+	gossip_confirm_override(links->node);
+}
+
 void node_links_show(struct node_links *links)
 {
 	struct gossip_peer_status table[NODE_PEERS_MAX];

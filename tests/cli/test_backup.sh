@@ -53,5 +53,31 @@ fedcat restore kept --dir "$dir" --yes --json >out || fail "not replaced"
 aside=$(jq -r .replaced out)
 [ -s "$aside/store/data.mdb" ] && [ -s "$aside/member.key" ] || fail "what was there is gone: $(cat out)"
 
+# No member has an address. The restored node waits until the other one calls in, also across a restart.
+publish_later() { fedcat publish --dir "$dir" later.jsonl "$@" >out 2>err; }
+lines 41 45 >later.jsonl
+code=0
+publish_later || code=$?
+[ "$code" -eq 4 ] || fail "signed without fedcatd after a restore: $code"
+start nbs
+stop nbs
+start nbs
+code=0
+publish_later --timeout 0 || code=$?
+[ "$code" -eq 4 ] && grep -qF "waiting for uni (no address)" err || fail "signed after a restore: $code $(cat err)"
+fedcat doctor --dir "$dir" >out || :
+tr -s ' \n' ' ' <out | grep -qF "waiting for uni (no address)" || fail "doctor does not name the member: $(cat out)"
+[ "$(ask nbs '.signing | [.recovering, .waiting_for[0].member] | @csv')" = 'true,"uni"' ] || fail "$(ask nbs .signing)"
+start uni --peers="nbs@$(address gossip nbs)"
+publish_later || fail "an incoming connection does not count: $(cat err)"
+within 60 are_equal 45 nbs uni
+stop uni
+stop nbs
+fedcat withdraw rice-45 --dir "$dir" >out 2>err || fail "the recovery has not ended: $(cat err)"
+
+# The directory of a founder may be restored a second time, so its mark as new does not travel.
+fedcat restore "$(dir uni)" --dir founder >out || fail "not restored: $(cat out)"
+[ -e "$(dir uni)/new" ] && [ ! -e founder/new ] && [ -e founder/recovering ] || fail "wrong marks: $(ls founder)"
+
 echo nonsense >kept/charter
 ! fedcat restore kept --dir second 2>err || fail "restored a damaged backup"

@@ -68,6 +68,9 @@ typed hd/nbs 'fedcat audit --dir /var/lib/fedcat' /var/lib/fedcat hd/nbs
 typed hd/nbs 'fedcat backup /var/backups/nbs' /var/backups/nbs "$work/backup-of-nbs"
 typed hd/nbs 'fedcat restore /var/backups/nbs --dir /var/lib/fedcat' /var/backups/nbs "$work/backup-of-nbs" \
 	/var/lib/fedcat brought-back
+typed hd/nbs 'fedcat backup /var/backups/rolled-back --dir /var/lib/fedcat' /var/backups "$work" /var/lib/fedcat snapshot
+typed hd/nbs 'fedcat restore /var/backups/rolled-back --dir /var/lib/fedcat --yes' /var/backups "$work" /var/lib/fedcat snapshot
+expect 4 fedcat publish schools.json --dir snapshot
 typed hd/nbs 'fedcat config'
 says out retention-days
 typed hd/nbs 'fedcat harvests'

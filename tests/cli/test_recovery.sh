@@ -44,18 +44,22 @@ are_good() {
 start a
 lines 1 3 >listings.jsonl
 fedcat publish --dir "$a" listings.jsonl >out || fail "the first listings"
+[ ! -e "$a/new" ] || fail "the node is still marked as new"
 stop a
 rm -rf "$a/store"
 unconfirmed "without fedcatd" fedcat publish --dir "$a" listings.jsonl
 start a
-unconfirmed "0 of 1 members" fedcat publish --dir "$a" listings.jsonl
+unconfirmed "0 of 2 members" fedcat publish --dir "$a" listings.jsonl --timeout 0
 fedcat publish --dir "$a" --force-new-log listings.jsonl >out || fail "insisting, where nobody has the log"
+fedcat withdraw --dir "$a" rice-3 >out || fail "a forced signature does not end the recovery"
 stop a
 lines 1 4 >listings.jsonl
 fedcat publish --dir "$a" listings.jsonl >out || fail "publishing without fedcatd"
 rm -rf "$a/store"
 unconfirmed "without fedcatd" fedcat publish --dir "$a" listings.jsonl
-rm -f "$a/seen"
+rm -rf "$a/seen" "$a/store" "$a/recovering"
+# An empty store that is not marked as new is a loss, even if nothing remembers a longer log.
+unconfirmed "without fedcatd" fedcat publish --dir "$a" listings.jsonl
 
 start b
 start c
@@ -148,6 +152,7 @@ fedcat status --dir "$a" | grep -q '^Signing *not yet; 0 of 2 members' || fail "
 start b --peers="a@$(address gossip a)"
 within 60 are_equal 2961 a b
 unconfirmed "1 of 2 members" fedcat publish --dir "$a" more.jsonl --timeout 1
+grep -qF "waiting for c (127.0.0.1:" err || fail "publish does not name the member: $(cat err)"
 lines 404 404 >more.jsonl
 fedcat publish --dir "$a" more.jsonl >out 2>err &
 publishing=$!

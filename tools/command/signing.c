@@ -2,10 +2,12 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 
 #include <uv.h>
 
 #include "catalog/value_get.h"
+#include "node/answer/confirm.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
 
@@ -17,13 +19,15 @@ static void show_answers(struct node_client *client, struct tools_progress *prog
 {
 	const struct catalog_value *signing;
 	struct catalog_value *answer = NULL;
+	char awaited[NODE_CONFIRM_AWAITED_BYTES], text[NODE_CONFIRM_AWAITED_BYTES + 32];
 
 	if (node_client_call(client, tools_call_request("status"), &answer, NULL) != 0)
 		return; /* what is wrong the next try says better */
 	signing = catalog_value_get(answer, "signing");
+	node_confirm_awaited(signing, awaited);
+	(void)snprintf(text, sizeof text, "checking this log%s", awaited); /* it fits */
 	tools_progress_update(progress, catalog_value_get_count(signing, "answered"),
-			      catalog_value_get_count(signing, "needed"),
-			      "asking members where this log stands, before signing",
+			      catalog_value_get_count(signing, "needed"), text,
 			      tools_progress_now_ms());
 	catalog_value_free(answer);
 }

@@ -11,6 +11,7 @@
 #include "catalog/charter/founding.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
+#include "node/peer/recovery.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/draft.h"
 #include "tools/command/charter/institutions.h"
@@ -268,6 +269,8 @@ static int write_federation(const char *draft, const struct founding *founding,
 		if (r == 0)
 			r = tools_draft_write(dir, charter, &founding->secrets[i],
 					      founding->nodes[i], ret_error);
+		if (r == 0)
+			r = node_recovery_mark_new(dir, &founding->members[i].key, ret_error);
 	}
 	return r;
 }

@@ -22,6 +22,7 @@
 #include "node/home/config.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
+#include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/dial.h"
@@ -197,8 +198,13 @@ static int make_directory(const char *dir, struct source *source, struct catalog
 	if (access(path, F_OK) == 0) {
 		r = node_keyfile_read(path, ret_secret, error);
 	} else {
+		struct catalog_key key;
+
 		node_keyfile_generate(ret_secret);
-		r = node_keyfile_write(path, ret_secret, error);
+		node_keyfile_public(ret_secret, &key);
+		r = node_recovery_mark_new(dir, &key, error);
+		if (r == 0)
+			r = node_keyfile_write(path, ret_secret, error);
 	}
 	return r == 0 ? node_nodekey_open(dir, ret_secret, ret_node, error) : r;
 }

@@ -12,6 +12,7 @@
 
 #include "catalog/date.h"
 #include "node/home/owner.h"
+#include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/running.h"
@@ -347,6 +348,21 @@ static int keep_count(struct restore *restore, struct node_error *error)
 	return r;
 }
 
+/* The mark was written before the charter, when nothing showed whose directory it is. */
+static void give_mark_to_owner(const char *dir)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int fd;
+
+	if (node_datadir_path(dir, NODE_DATADIR_RECOVERING, path, NULL) != 0)
+		return;
+	fd = open(path, O_RDONLY | O_NOFOLLOW | O_CLOEXEC);
+	if (fd < 0)
+		return;
+	node_owner_give(fd, path);
+	(void)close(fd); /* nothing was written */
+}
+
 static int carry_out(struct restore *restore)
 {
 	struct node_error error;
@@ -354,9 +370,12 @@ static int carry_out(struct restore *restore)
 	int r;
 
 	r = move_aside(restore, &error);
+	if (r == 0) /* first, so that an interrupted restore is marked too */
+		r = node_recovery_begin(restore->dir, &error);
 	if (r == 0)
 		r = tools_copy_make(restore->from, restore->dir, &restore->keys, &has_store,
 				    &error);
+	give_mark_to_owner(restore->dir);
 	if (r == 0 && has_store)
 		r = renew_store(restore->dir, &error);
 	if (r == 0)
@@ -372,7 +391,10 @@ static void tell_what_is_missing(const struct restore *restore)
 
 	if (catalog_charter_member_count(restore->keys.charter) > 1) {
 		tools_terminal_say(t, "It fetches what this member has published since the "
-				      "backup, and signs only then.");
+				      "backup, and signs only then: three other members must "
+				      "answer first, or all of them if there are fewer.  If this "
+				      "member has never published, `fedcat publish "
+				      "--force-new-log` need not wait for them.");
 	} else if (restore->known > 0) {
 		tools_output_count(restore->known, count);
 		tools_terminal_say(t,

@@ -15,6 +15,7 @@
 
 #include "catalog/json.h"
 #include "catalog/value_get.h"
+#include "node/answer/confirm.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 #include "node/peer/seen.h"
@@ -190,6 +191,27 @@ static bool has_published(const struct doctor *doctor)
 	return has;
 }
 
+static void report_unconfirmed(struct doctor *doctor, const char *member,
+			       const struct catalog_value *signing)
+{
+	char awaited[NODE_CONFIRM_AWAITED_BYTES];
+
+	node_confirm_awaited(signing, awaited);
+	find(doctor, STATE_WORSE, "keys",
+	     catalog_value_get_bool(signing, "recovering")
+		     ? "The store was restored, empty or incomplete. Check that those members' "
+		       "nodes run and that no firewall blocks them; a member without an address "
+		       "has to connect to this node, which can take ten minutes. If they cannot, "
+		       "ask them how many entries of this log they hold (`fedcat status`), and use "
+		       "--force-new-log only if none holds more than this node."
+		     : "Ten seconds after the start, one answer is enough. Check that those "
+		       "members' nodes run and that this machine may connect to their addresses.",
+	     "%s cannot sign yet: %" PRIu64 " of %" PRIu64
+	     " members have answered where its log stands%s",
+	     member, catalog_value_get_count(signing, "answered"),
+	     catalog_value_get_count(signing, "needed"), awaited);
+}
+
 static void check_keys(struct doctor *doctor)
 {
 	const struct catalog_value *signing = catalog_value_get(doctor->status, "signing");
@@ -217,12 +239,7 @@ static void check_keys(struct doctor *doctor)
 	}
 	if (catalog_value_type(signing) == CATALOG_VALUE_MAP &&
 	    !catalog_value_get_bool(signing, "confirmed"))
-		find(doctor, STATE_WORSE, "keys",
-		     "Wait a moment after a start. Else see who is linked: `fedcat status`.",
-		     "%s cannot sign yet: %" PRIu64 " of %" PRIu64
-		     " members have answered where its log stands",
-		     member, catalog_value_get_count(signing, "answered"),
-		     catalog_value_get_count(signing, "needed"));
+		report_unconfirmed(doctor, member, signing);
 	else
 		find(doctor, STATE_GOOD, "keys", "", "%s can publish", member);
 }

@@ -11,6 +11,7 @@
 #include "catalog/date.h"
 #include "catalog/edition.h"
 #include "catalog/value_get.h"
+#include "node/answer/confirm.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/pull.h"
 #include "tools/command/operate/running.h"
@@ -63,10 +64,12 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 			 bool is_running)
 {
 	const struct tools_terminal *t = &call->out;
+	char awaited[NODE_CONFIRM_AWAITED_BYTES];
 
 	if (signing == NULL || catalog_value_type(signing) != CATALOG_VALUE_MAP ||
 	    catalog_value_get_bool(signing, "confirmed"))
 		return;
+	node_confirm_awaited(signing, awaited);
 	label(t, "Signing");
 	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not yet");
 	if (catalog_value_get_count(signing, "lost") > 0 &&
@@ -80,9 +83,9 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 	else if (is_running)
 		tools_terminal_print(t,
 				     "; %" PRIu64 " of %" PRIu64
-				     " members have answered where this node's own log stands\n",
+				     " members have answered where this node's own log stands%s\n",
 				     catalog_value_get_count(signing, "answered"),
-				     catalog_value_get_count(signing, "needed"));
+				     catalog_value_get_count(signing, "needed"), awaited);
 	else
 		tools_terminal_print(t, "; fedcatd asks the other members first\n");
 }
