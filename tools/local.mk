@@ -68,7 +68,9 @@ libtools_a_SOURCES = \
 	%D%/command/operate/token.c %D%/command/operate/token.h \
 	%D%/command/operate/top.c %D%/command/operate/top.h \
 	%D%/command/search/feed.c %D%/command/search/feed.h \
+	%D%/command/search/feed_document.c %D%/command/search/feed_document.h \
 	%D%/command/search/feed_engine.h \
+	%D%/command/search/feed_http.c %D%/command/search/feed_http.h \
 	%D%/command/search/feed_opensearch.c %D%/command/search/feed_postgresql.c \
 	%D%/command/fetch.c %D%/command/fetch.h \
 	%D%/command/publish/withdraw.c %D%/command/publish/withdraw.h \
@@ -79,6 +81,8 @@ libtools_a_SOURCES = \
 	%D%/command/output.c %D%/command/output.h \
 	%D%/command/search/phrase.c %D%/command/search/phrase.h \
 	%D%/command/progress.c %D%/command/progress.h \
+	%D%/command/publish/publish_confirm.c %D%/command/publish/publish_confirm.h \
+	%D%/command/publish/publish_read.c %D%/command/publish/publish_read.h \
 	%D%/command/publish/publish_doubt.c %D%/command/publish/publish_doubt.h \
 	%D%/command/publish/publish_finds.c %D%/command/publish/publish_finds.h \
 	%D%/command/publish/publish_options.c %D%/command/publish/publish_options.h \
@@ -105,6 +109,16 @@ libtools_a_SOURCES = \
 	%D%/harvest/find.c %D%/harvest/find.h \
 	%D%/harvest/guard.c %D%/harvest/guard.h \
 	%D%/harvest/harvest.c %D%/harvest/harvest.h \
+	%D%/harvest/idset.c %D%/harvest/idset.h \
+	%D%/harvest/lookup.c %D%/harvest/lookup.h \
+	%D%/harvest/nada.c %D%/harvest/nada.h \
+	%D%/harvest/oai.c %D%/harvest/oai.h \
+	%D%/harvest/page_json.c %D%/harvest/page_json.h \
+	%D%/harvest/page_xml.c %D%/harvest/page_xml.h \
+	%D%/harvest/pager.c %D%/harvest/pager.h \
+	%D%/harvest/pages.c %D%/harvest/pages.h \
+	%D%/harvest/paging.c %D%/harvest/paging.h \
+	%D%/harvest/source.c %D%/harvest/source.h \
 	%D%/harvest/kept.c %D%/harvest/kept.h \
 	%D%/harvest/link.c %D%/harvest/link.h \
 	%D%/harvest/link_header.c %D%/harvest/link_header.h \

@@ -41,7 +41,8 @@ struct file {
 	uint32_t first, last; /* places: after first, up to last */
 	bool has_lines;
 	uint64_t records, repeats, total;
-	bool has_next; /* page */
+	char *next; /* the link to the next page; NULL: it names none */
+	bool is_exempt;
 };
 
 struct catalog_reader_files {
@@ -64,8 +65,10 @@ void catalog_reader_files_free(struct catalog_reader_files *files)
 {
 	if (files == NULL)
 		return;
-	for (size_t i = 0; i < files->file_count; i++)
+	for (size_t i = 0; i < files->file_count; i++) {
 		free(files->files[i].name);
+		free(files->files[i].next);
+	}
 	for (size_t i = 0; i < PARTS; i++)
 		free(files->parts[i].seen);
 	free(files->files);
@@ -210,23 +213,45 @@ void catalog_reader_files_total(struct catalog_reader_files *files, uint64_t tot
 		current(files)->total = total;
 }
 
-void catalog_reader_files_next(struct catalog_reader_files *files)
+int catalog_reader_files_next(struct catalog_reader_files *files, const char *link)
 {
-	current(files)->has_next = true;
+	struct file *file = current(files);
+
+	if (file->next == NULL)
+		file->next = strdup(link);
+	return file->next == NULL ? -ENOMEM : 0;
+}
+
+void catalog_reader_files_paging(struct catalog_reader_files *files, uint64_t *ret_records,
+				 uint64_t *ret_total, const char **ret_next)
+{
+	const struct file *file = current(files);
+
+	*ret_records = file->records;
+	*ret_total = file->total;
+	*ret_next = file->next != NULL ? file->next : "";
+}
+
+void catalog_reader_files_exempt(struct catalog_reader_files *files)
+{
+	current(files)->is_exempt = true;
 }
 
 bool catalog_reader_files_are_whole(const struct catalog_reader_files *files, uint64_t *ret_read,
 				    uint64_t *ret_total)
 {
 	uint64_t read = 0, total = 0;
-	size_t last = 0;
+	size_t last = 0, judged = 0;
 
 	/* A record that comes twice has moved to the next page meanwhile, and another one to the
 	 * page before. */
 	for (size_t i = 0; i < files->file_count; i++) {
 		const struct file *file = &files->files[i];
 
-		last += !file->has_next;
+		if (file->is_exempt)
+			continue;
+		judged++;
+		last += file->next == NULL;
 		if (file->total <= file->records - file->repeats)
 			continue; /* whole by itself, or it does not say */
 		read += file->records - file->repeats;
@@ -235,5 +260,5 @@ bool catalog_reader_files_are_whole(const struct catalog_reader_files *files, ui
 	}
 	*ret_read = read;
 	*ret_total = total;
-	return read >= total && (last > 0 || files->file_count == 0);
+	return read >= total && (last > 0 || judged == 0);
 }

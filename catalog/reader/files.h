@@ -45,8 +45,18 @@ bool catalog_reader_files_has(const struct catalog_reader_files *files, const ch
 void catalog_reader_files_count(struct catalog_reader_files *files);
 void catalog_reader_files_total(struct catalog_reader_files *files, uint64_t total);
 
-/* The current file is a page and names the next one. */
-void catalog_reader_files_next(struct catalog_reader_files *files);
+/* The current file is a page and names the next one: link (copied), or "" if the caller has not
+ * extracted it.  Returns 0, -ENOMEM. */
+int catalog_reader_files_next(struct catalog_reader_files *files, const char *link);
+
+/* The paging information of the current file: its records, good or not; the total that it
+ * announces, or 0; and its link to the next page, borrowed, or "". */
+void catalog_reader_files_paging(struct catalog_reader_files *files, uint64_t *ret_records,
+				 uint64_t *ret_total, const char **ret_next);
+
+/* Exclude the current file from catalog_reader_files_are_whole(): the harvester has judged the
+ * list that it is a page of. */
+void catalog_reader_files_exempt(struct catalog_reader_files *files);
 
 /* Whether every page was read.  If not, *ret_read of *ret_total records were there; *ret_total is 0
  * where each file names a next page, so that the last one is missing. */

@@ -1,5 +1,6 @@
 #include "catalog/reader/sink.h"
 #include "catalog/reader/build/place.h"
+#include "catalog/reader/text/literature.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -217,13 +218,11 @@ int catalog_reader_sink_total(struct catalog_reader_sink *sink, uint64_t total)
 	return r;
 }
 
-int catalog_reader_sink_next(struct catalog_reader_sink *sink)
+int catalog_reader_sink_next(struct catalog_reader_sink *sink, const char *link)
 {
 	int r = make_files(sink);
 
-	if (r == 0)
-		catalog_reader_files_next(sink->files);
-	return r;
+	return r == 0 ? catalog_reader_files_next(sink->files, link) : r;
 }
 
 /* Check a listing.  It is not rejected for what can be left out, as catalog_reader_fit_listing()
@@ -304,12 +303,26 @@ static void drop_empty_files(struct catalog_value *listing)
 		catalog_value_free(catalog_value_take(listing, "distribution"));
 }
 
+/* Whether a repository's record has only the types of papers or software.  A listing has one type;
+ * if the record had several, all of them are in "original". */
+static bool is_literature(const struct catalog_reader_build *build)
+{
+	const struct catalog_value *types = catalog_value_get(build->original, "/type");
+
+	return catalog_reader_literature_describes(
+		types != NULL ? types : catalog_value_get(build->listing, "type"));
+}
+
 int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 			    const struct catalog_reader_place *place, const char *identifier,
 			    struct catalog_reader_build *build)
 {
 	int r = build->error;
 
+	if (r == 0 && sink->is_repository && !build->is_exact && is_literature(build)) {
+		catalog_reader_build_close(build);
+		return catalog_reader_sink_pass_over(sink);
+	}
 	if (r == 0)
 		r = count(sink);
 	if (r == 0 && !build->is_exact)

@@ -37,6 +37,7 @@ struct catalog_reader_sink {
 	catalog_reader_noted noted;
 	void *noted_arg;
 	struct catalog_buffer bytes; /* of a listing; kept for their room */
+	bool is_repository; /* an OAI-PMH response, which has papers and software, too */
 	uint64_t passed_over; /* records that describe no dataset */
 	uint64_t shortened; /* listings of which something was cut or left out for its length */
 };
@@ -50,8 +51,9 @@ void catalog_reader_sink_close(struct catalog_reader_sink *sink);
  */
 int catalog_reader_sink_total(struct catalog_reader_sink *sink, uint64_t total);
 
-/* The source names the page that follows it.  Returns likewise. */
-int catalog_reader_sink_next(struct catalog_reader_sink *sink);
+/* The source names the page that follows it; link is as for catalog_reader_files_next().  Returns
+ * likewise. */
+int catalog_reader_sink_next(struct catalog_reader_sink *sink, const char *link);
 
 /* Deliver a finished listing, which moves out of build (build is closed whatever is returned).
  * identifier (borrowed) is the best name that the source gives the dataset, of which the local id

@@ -1,7 +1,7 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
-	%D%/secrets.py %D%/within.sh
+	%D%/paged_portal.py %D%/secrets.py %D%/within.sh
 CLI_TESTS = \
 	%D%/test_admit.sh \
 	%D%/test_alerts.sh \
@@ -40,6 +40,7 @@ CLI_TESTS = \
 	%D%/test_feed.sh \
 	%D%/test_full_disk.sh \
 	%D%/test_harvest.sh \
+	%D%/test_harvest_paging.sh \
 	%D%/test_harvests.sh \
 	%D%/test_health.sh \
 	%D%/test_help.sh \
@@ -93,6 +94,3 @@ check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c
 %C%_bad_disk_so_CFLAGS = -fPIC
 %C%_bad_disk_so_LDFLAGS = -shared
-# Modules of fedcat feed.
-libtools_a_SOURCES += tools/command/search/feed_document.c tools/command/search/feed_document.h \
-	tools/command/search/feed_http.c tools/command/search/feed_http.h

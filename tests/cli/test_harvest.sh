@@ -5,7 +5,6 @@ set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 # shellcheck source=tests/cli/within.sh
 . "$srcdir/tests/cli/within.sh"
-command -v python3 >/dev/null || exit 77
 found
 export FEDCAT_DIR="$work/hd/nbs"
 catalogue 1 20 >data.json
@@ -127,7 +126,7 @@ jq -e '.unchanged == 250' out >/dev/null
 touch broken
 publish 1 cut/api/3/action/package_search --prefix ckan- --withdraw-missing
 jq -e '.read == 100 and .unchanged == 100 and .withdrawn == 0 and .missing == 150' out >/dev/null
-says err "goes on from there"
+says err "partial: read 100 of 250 records"
 rm broken
 publish 0 cut/api/3/action/package_search --prefix ckan- --withdraw-missing
 jq -e '.read == 250 and .withdrawn == 0' out >/dev/null
@@ -147,7 +146,7 @@ grep -q "start=100" requests || fail "the page for people was kept for an answer
 publish 4 short/api/3/action/package_search --prefix ckan- --withdraw-missing
 jq -e '.read == 240 and .withdrawn == 0 and .missing == 10
 	and ([.findings[] | select(.what == "missing")][0].first[0].id | test("^ckan-set-20"))' out >/dev/null
-says err "it has 250 records, and 240 were read"
+says err "read 240 of 250 records"
 
 # No catalogue at all.
 publish 1 refuse/api/3/action/package_search

@@ -1,7 +1,9 @@
 #include "tools/harvest/address.h"
 
 #include <errno.h>
-#include <stdbool.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
@@ -104,4 +106,58 @@ int tools_address_bare(const char *url, struct catalog_buffer *ret_url)
 		r = append(parts, ret_url);
 	curl_url_cleanup(parts);
 	return r;
+}
+
+int tools_address_with_number(const char *url, const char *name, uint64_t number,
+			      struct catalog_buffer *ret_url)
+{
+	char text[24];
+	int r;
+
+	(void)snprintf(text, sizeof text, "%" PRIu64, number); /* it fits */
+	r = tools_address_with(url, &(struct tools_address_parameter){name, text}, 1, ret_url);
+	return r == -EINVAL ? 0 : r;
+}
+
+/* The next "name=value" of a query; pair is the previous one, or NULL.  NULL after the last. */
+static const char *next_pair(const char *url, const char *pair)
+{
+	const char *at = pair == NULL ? url + strcspn(url, "?#") : pair + strcspn(pair, "&#");
+
+	return *at == '?' || *at == '&' ? at + 1 : NULL;
+}
+
+/* What follows the name of a parameter, from its "=" on; NULL if url lacks it. */
+static const char *find(const char *url, const char *name, size_t len)
+{
+	for (const char *at = next_pair(url, NULL); at != NULL; at = next_pair(url, at))
+		if (strcspn(at, "=&#") == len && strncasecmp(at, name, len) == 0)
+			return at + len;
+	return NULL;
+}
+
+int tools_address_merge(const char *url, const char *other, struct catalog_buffer *ret_url)
+{
+	int r = catalog_buffer_print(ret_url, "%s", url);
+
+	for (const char *at = next_pair(other, NULL); r == 0 && at != NULL;
+	     at = next_pair(other, at))
+		if (find(url, at, strcspn(at, "=&#")) == NULL)
+			r = catalog_buffer_print(ret_url, "&%.*s", (int)strcspn(at, "&#"), at);
+	return r == 0 ? catalog_buffer_append(ret_url, "", 1) : r;
+}
+
+bool tools_address_has(const char *url, const char *name)
+{
+	return find(url, name, strlen(name)) != NULL;
+}
+
+bool tools_address_number(const char *url, const char *name, uint64_t *ret_number)
+{
+	const char *value = find(url, name, strlen(name));
+
+	if (value == NULL || value[0] != '=' || value[1] < '0' || value[1] > '9')
+		return false;
+	*ret_number = strtoull(value + 1, NULL, 10);
+	return true;
 }

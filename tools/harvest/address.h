@@ -2,6 +2,9 @@
 #ifndef TOOLS_HARVEST_ADDRESS_H
 #define TOOLS_HARVEST_ADDRESS_H
 
+#include <stdbool.h>
+#include <stdint.h>
+
 #include "catalog/buffer.h"
 
 struct tools_address_parameter {
@@ -17,5 +20,20 @@ int tools_address_with(const char *url, const struct tools_address_parameter *pa
 
 /* Likewise, without any query. */
 int tools_address_bare(const char *url, struct catalog_buffer *ret_url);
+
+/* As tools_address_with(), for one numeric parameter.  Appends nothing if url is not a URL.
+ * Returns 0, -ENOMEM. */
+int tools_address_with_number(const char *url, const char *name, uint64_t number,
+			      struct catalog_buffer *ret_url);
+
+/* Append url with those parameters of other that it lacks, NUL-terminated.  url must have a query
+ * and no fragment.  Returns 0, -ENOMEM. */
+int tools_address_merge(const char *url, const char *other, struct catalog_buffer *ret_url);
+
+/* Whether url has the parameter. */
+bool tools_address_has(const char *url, const char *name);
+
+/* Read a numeric parameter.  False if url has none. */
+bool tools_address_number(const char *url, const char *name, uint64_t *ret_number);
 
 #endif

@@ -2,12 +2,16 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
 #include <time.h>
+#include <unistd.h>
 
-#include "tools/harvest/page.h"
+#include "tools/harvest/tag.h"
 #include "tools/harvest/unpack.h"
 
 struct download {
@@ -32,6 +36,12 @@ static int take(void *arg, const void *bytes, size_t len)
 	return fwrite(bytes, 1, len, download->file) == len ? 0 : -errno;
 }
 
+/* CKAN answers 409 while its search server is down; proxies use 5xx codes of their own. */
+static bool is_temporary(int status)
+{
+	return tools_web_is_passing(status) || status == 409 || (status > 501 && status != 505);
+}
+
 static int refuse(const char *url, const struct tools_web_answer *answer, struct node_error *error)
 {
 	if (answer->retry_after_s > 0)
@@ -46,45 +56,50 @@ static int refuse(const char *url, const struct tools_web_answer *answer, struct
 			answer->status);
 	return node_error_set(error,
 			      answer->status == 404 || answer->status == 410 ? -ENOENT
-			      : answer->status == 400                        ? -EBADMSG
-									     : -EIO,
+			      : is_temporary(answer->status)                 ? -EAGAIN
+									     : -EBADMSG,
 			      "%s: the server answers %d", url, answer->status);
 }
 
-/* Put the answer that came last in the place of what is kept of url. */
-static int keep(struct tools_ask *ask, const char *url, struct tools_web_answer *answer,
-		int64_t now, struct node_error *error)
+/* Store the last response, to url, under key. */
+static int keep(struct tools_ask *ask, const char *url, const char *key,
+		struct tools_web_answer *answer, int64_t now, struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	int r = tools_kept_next(ask->kept, path, error);
 
 	if (r != 0)
 		return r;
+	if (answer->is_next_too_long)
+		return node_error_set(error, -EIO,
+				      "%s: the link to the next page is longer than %d bytes", url,
+				      TOOLS_WEB_URL_BYTES - 1);
 	r = tools_unpack_file(path, ask->bytes_max);
 	if (r != 0)
-		return node_error_set(error, r, "%s: is compressed, and cannot be unpacked: %s",
-				      url,
+		return node_error_set(error, r == -EBADMSG ? -EIO : r,
+				      "%s: is compressed, and cannot be unpacked: %s", url,
 				      r == -E2BIG     ? "it holds more than --max-mb allows"
 				      : r == -EBADMSG ? "it is damaged"
 						      : node_error_words(r));
 	return tools_kept_put(ask->kept,
-			      &(struct tools_kept_page){.url = (char *)(uintptr_t)url,
+			      &(struct tools_kept_page){.url = (char *)(uintptr_t)key,
 							.from = answer->url,
 							.etag = answer->etag,
 							.modified = answer->modified,
+							.next = answer->next,
 							.time = now},
 			      error);
 }
 
-/* Whether the answer that came last is one of OAI-PMH although its status says 4xx: "no more
- * records" may come so. */
-static bool is_oai_error(const struct tools_ask *ask, const struct tools_web_answer *answer)
+/* Whether the last response has status 4xx and an error document of OAI-PMH or CSW, which says
+ * more than the status does. */
+static bool is_protocol_error(const struct tools_ask *ask, const struct tools_web_answer *answer)
 {
-	char path[NODE_DATADIR_PATH_BYTES], head[1024];
+	char path[NODE_DATADIR_PATH_BYTES], head[1024], root[32];
 	size_t len = 0;
 	FILE *file;
 
-	if (answer->status < 400 || answer->status >= 500 ||
+	if (answer->status < 400 || answer->status >= 500 || is_temporary(answer->status) ||
 	    tools_kept_next(ask->kept, path, NULL) != 0)
 		return false;
 	file = fopen(path, "re");
@@ -92,17 +107,18 @@ static bool is_oai_error(const struct tools_ask *ask, const struct tools_web_ans
 		len = fread(head, 1, sizeof head, file);
 		(void)fclose(file); /* only read */
 	}
-	return tools_page_kind_of((struct catalog_span){(const uint8_t *)head, len}, "") ==
-	       TOOLS_PAGE_OAI;
+	return tools_tag_root((struct catalog_span){(const uint8_t *)head, len}, root,
+			      sizeof root) &&
+	       (strcmp(root, "OAI-PMH") == 0 || strcmp(root, "ExceptionReport") == 0);
 }
 
-int tools_ask_page(struct tools_ask *ask, const char *url, bool is_once,
-		   const struct tools_kept_page **ret_page, struct node_error *error)
+static int fetch(struct tools_ask *ask, const char *url, const char *key,
+		 const struct tools_kept_page **ret_page, struct node_error *error)
 {
-	struct tools_kept_page *page = tools_kept_find(ask->kept, url);
+	struct tools_kept_page *page = tools_kept_find(ask->kept, key);
 	struct download download = {.kept = ask->kept};
 	struct tools_web_request request = {
-		.url = url, .is_once = is_once, .begin = begin, .take = take, .arg = &download};
+		.url = url, .begin = begin, .take = take, .arg = &download};
 	struct tools_web_answer answer;
 	int64_t now = (int64_t)time(NULL);
 	int r;
@@ -131,11 +147,54 @@ int tools_ask_page(struct tools_ask *ask, const char *url, bool is_once,
 		*ret_page = page;
 		return 0;
 	}
-	if (answer.status != 200 && !is_oai_error(ask, &answer))
+	if (answer.status != 200 && !is_protocol_error(ask, &answer))
 		return refuse(url, &answer, error);
-	r = keep(ask, url, &answer, now, error);
-	*ret_page = r == 0 ? tools_kept_find(ask->kept, url) : NULL;
+	r = keep(ask, url, key, &answer, now, error);
+	*ret_page = r == 0 ? tools_kept_find(ask->kept, key) : NULL;
 	return r;
+}
+
+int tools_ask_page(struct tools_ask *ask, const char *url, const struct tools_kept_page **ret_page,
+		   struct node_error *error)
+{
+	char key[TOOLS_WEB_URL_BYTES + 16];
+
+	if (!ask->is_recheck)
+		return fetch(ask, url, url, ret_page, error);
+	(void)snprintf(key, sizeof key, "recheck %s", url); /* a longer URL is refused below */
+	tools_kept_forget(ask->kept, key);
+	return fetch(ask, url, key, ret_page, error);
+}
+
+void tools_ask_report(const struct tools_ask *ask, size_t pages, uint64_t records, uint64_t total)
+{
+	if (ask->progress != NULL)
+		ask->progress(ask->progress_arg, pages, records, total);
+}
+
+int tools_ask_map(const char *path, struct catalog_span *ret_text, struct node_error *ret_error)
+{
+	struct stat status = {0};
+	void *bytes = NULL;
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	int r = fd < 0 || fstat(fd, &status) != 0 ? -errno : 0;
+
+	if (r == 0 && status.st_size > 0)
+		bytes = mmap(NULL, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0);
+	if (bytes == MAP_FAILED)
+		r = -errno;
+	if (fd >= 0)
+		(void)close(fd); /* only read */
+	if (r != 0)
+		return node_error_set(ret_error, r, "%s: %s", path, node_error_words(r));
+	*ret_text = (struct catalog_span){bytes != NULL ? bytes : "", (size_t)status.st_size};
+	return 0;
+}
+
+void tools_ask_unmap(struct catalog_span text)
+{
+	if (text.len > 0)
+		(void)munmap((void *)(uintptr_t)text.bytes, text.len); /* it was mapped */
 }
 
 int tools_ask_read(const struct tools_kept_page *page, size_t len_max,

@@ -7,19 +7,32 @@
 #include "tools/harvest/kept.h"
 #include "tools/harvest/web.h"
 
+/* Called after each page with the pages so far, their records, and the total (0 if unknown). */
+typedef void (*tools_ask_progress)(void *arg, size_t pages, uint64_t records, uint64_t total);
+
 /* Whom to ask; its owner opens and closes what it has. */
 struct tools_ask {
 	struct tools_web *web;
 	struct tools_kept *kept;
-	uint64_t bytes_max; /* of an answer that is unpacked */
-	bool is_resumed;    /* an answer of an earlier run was taken for one of this */
+	uint64_t bytes_max;          /* of an answer that is unpacked */
+	tools_ask_progress progress; /* may be NULL */
+	void *progress_arg;
+	bool is_recheck; /* bypass the cache, and store responses beside the earlier ones */
+	bool is_resumed; /* an answer of an earlier run was taken for one of this */
 };
 
-/* Have the answer to url in a file; is_once: do not try again.  *ret_page is borrowed until the
- * next call.  Returns 0, or as tools_web_ask(); -ENOENT or -EACCES if the server has no such page,
- * or does not show it; -EAGAIN, -EIO if it answers with another error. */
-int tools_ask_page(struct tools_ask *ask, const char *url, bool is_once,
-		   const struct tools_kept_page **ret_page, struct node_error *error);
+/* Have the answer to url in a file.  *ret_page is borrowed until the next call.  Returns 0, or as
+ * tools_web_ask(); -ENOENT if the server has no such page; -EACCES if it is not public; -EAGAIN
+ * for a temporary error; -EBADMSG if the server rejects the request in another way. */
+int tools_ask_page(struct tools_ask *ask, const char *url, const struct tools_kept_page **ret_page,
+		   struct node_error *error);
+
+void tools_ask_report(const struct tools_ask *ask, size_t pages, uint64_t records, uint64_t total);
+
+/* Map the file of a page into memory, until tools_ask_unmap().  Returns 0, or the file system's
+ * error. */
+int tools_ask_map(const char *path, struct catalog_span *ret_text, struct node_error *ret_error);
+void tools_ask_unmap(struct catalog_span text);
 
 /* Append at most len_max bytes of a page; *ret_is_all is whether that is all.  Returns 0, -ENOMEM,
  * or what the file system says. */

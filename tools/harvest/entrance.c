@@ -5,9 +5,6 @@
 #include <string.h>
 #include <strings.h>
 
-#include "tools/harvest/address.h"
-#include "tools/harvest/tag.h"
-
 #define ROWS     "100" /* datasets in an answer of CKAN */
 #define CSW_ROWS "50"
 
@@ -105,70 +102,29 @@ int tools_entrance_ckan(const char *url, bool is_api, struct catalog_buffer *ret
 
 /* --- OAI-PMH --------------------------------------------------------------------------------- */
 
-int tools_entrance_oai_formats(const char *url, struct catalog_buffer *ret_list)
+int tools_entrance_oai_request(const char *url, const struct tools_address_parameter *arguments,
+			       size_t count, struct catalog_buffer *ret_url)
 {
-	static const struct tools_address_parameter parameters[] = {
-		{"verb", "ListMetadataFormats"}};
-	struct catalog_buffer bare = {0};
-	int r = tools_address_bare(url, &bare);
+	static const struct tools_address_parameter all[] = {
+		{"verb", NULL}, {"metadataPrefix", NULL}, {"identifier", NULL},     {"set", NULL},
+		{"from", NULL}, {"until", NULL},          {"resumptionToken", NULL}};
+	struct catalog_buffer base = {0};
+	int r = tools_address_with(url, all, sizeof all / sizeof *all, &base);
 
 	if (r == 0)
-		r = tools_address_with((const char *)bare.bytes, parameters, 1, ret_list);
-	catalog_buffer_close(&bare);
+		r = tools_address_with((const char *)base.bytes, arguments, count, ret_url);
+	catalog_buffer_close(&base);
 	return r;
 }
 
-/* How much a format says, by the beginning of its namespace: servers call one format by many
- * prefixes.  Only DCAT's may be that of all RDF.  0: it is none that may be read. */
-static unsigned worth_of(const char *prefix, const char *namespace)
+int tools_entrance_oai(const char *url, const char *prefix, struct catalog_buffer *ret_first)
 {
-	static const char *const namespaces[] = {/* from the least */
-						 "http://www.openarchives.org/OAI/2.0/oai_dc",
-						 "http://www.icpsr.umich.edu/DDI",
-						 "ddi:codebook",
-						 "http://schema.datacite.org/",
-						 "http://datacite.org/schema/kernel-",
-						 "http://www.isotc211.org/2005/gmd",
-						 "http://standards.iso.org/iso/19115/-3/mdb",
-						 "http://www.w3.org/ns/dcat"};
+	const struct tools_address_parameter parameters[] = {{"verb", "ListRecords"},
+							     {"metadataPrefix", prefix},
+							     {"identifier", NULL},
+							     {"resumptionToken", NULL}};
 
-	if (strncasecmp(prefix, "dcat", 4) == 0)
-		return sizeof namespaces / sizeof *namespaces;
-	for (size_t i = sizeof namespaces / sizeof *namespaces; i > 0; i--)
-		if (strncmp(namespace, namespaces[i - 1], strlen(namespaces[i - 1])) == 0)
-			return (unsigned)i;
-	return 0;
-}
-
-int tools_entrance_oai(const char *url, struct catalog_span list, struct catalog_buffer *ret_first,
-		       char ret_format[TOOLS_ENTRANCE_FORMAT_BYTES])
-{
-	struct tools_address_parameter parameters[] = {
-		{"verb", "ListRecords"}, {"metadataPrefix", NULL}, {"resumptionToken", NULL}};
-	char prefix[64], namespace[200], best[64] = "", names[TOOLS_ENTRANCE_FORMAT_BYTES] = "";
-	unsigned worth = 0;
-	struct tools_tag tag;
-
-	while (tools_tag_find(list, "metadataPrefix", &tag)) {
-		size_t len = strlen(names);
-
-		list = tag.after;
-		if (!tools_tag_text(&tag, prefix, sizeof prefix))
-			continue;
-		(void)snprintf(names + len, sizeof names - len, "%s%s", len > 0 ? ", " : "",
-			       prefix); /* too many are cut */
-		if (!tools_tag_find(list, "metadataNamespace", &tag) ||
-		    !tools_tag_text(&tag, namespace, sizeof namespace) ||
-		    worth_of(prefix, namespace) <= worth)
-			continue;
-		worth = worth_of(prefix, namespace);
-		(void)snprintf(best, sizeof best, "%s", prefix);
-	}
-	(void)snprintf(ret_format, TOOLS_ENTRANCE_FORMAT_BYTES, "%s", worth > 0 ? best : names);
-	if (worth == 0)
-		return -ENOTSUP;
-	parameters[1].value = best;
-	return tools_address_with(url, parameters, 3, ret_first);
+	return tools_address_with(url, parameters, 4, ret_first);
 }
 
 /* --- CSW ------------------------------------------------------------------------------------- */

@@ -9,9 +9,9 @@
 #include <stdbool.h>
 
 #include "catalog/buffer.h"
+#include "tools/harvest/address.h"
 #include "tools/harvest/page.h"
 
-#define TOOLS_ENTRANCE_FORMAT_BYTES 200
 #define TOOLS_ENTRANCE_FOLDER_BYTES 100
 
 /* A place where portals of some kind have their catalogue. */
@@ -36,14 +36,13 @@ void tools_entrance_as_folder(const char *url, char ret_folder[TOOLS_ENTRANCE_FO
  * NUL-terminated, as below.  Returns 0, -EINVAL, -ENOMEM. */
 int tools_entrance_ckan(const char *url, bool is_api, struct catalog_buffer *ret_first);
 
-/* Of an OAI-PMH server: where it lists its formats, ... */
-int tools_entrance_oai_formats(const char *url, struct catalog_buffer *ret_list);
+/* A request to the OAI-PMH server at url: its arguments are replaced by these, and other
+ * parameters, such as pycsw's mode=oaipmh, stay. */
+int tools_entrance_oai_request(const char *url, const struct tools_address_parameter *arguments,
+			       size_t count, struct catalog_buffer *ret_url);
 
-/* ... and from that list the first page in the format that says the most of those that may be read,
- * and the format's name.  Returns 0, -ENOTSUP with the names of all formats if none may be,
- * -EINVAL, -ENOMEM. */
-int tools_entrance_oai(const char *url, struct catalog_span list, struct catalog_buffer *ret_first,
-		       char ret_format[TOOLS_ENTRANCE_FORMAT_BYTES]);
+/* The first page of its records in a format; "set", "from" and "until" of url stay. */
+int tools_entrance_oai(const char *url, const char *prefix, struct catalog_buffer *ret_first);
 
 /* Of a CSW server: records of ISO 19139, or plain ones for servers that have no others. */
 int tools_entrance_csw(const char *url, bool is_plain, struct catalog_buffer *ret_first);

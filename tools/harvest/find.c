@@ -14,76 +14,94 @@ static int out_of_memory(struct node_error *error)
 	return node_error_set(error, -ENOMEM, "out of memory");
 }
 
-/* Look for what is guessed at a reference from url.  *ret_found is where it is, if it is there,
- * else empty.
- */
+/* Whether an error shows that no catalogue is at a URL.  A temporary error shows nothing, and
+ * trying the next guess after one could select a poorer catalogue of the same portal. */
+static bool is_absent(int r)
+{
+	return r == -ENOENT || r == -EACCES || r == -EBADMSG || r == -ELOOP;
+}
+
+/* Fetch url, and set *ret_is_there if it has the catalogue that guess describes. */
+static int probe(struct tools_ask *ask, const char *url, const struct tools_entrance_guess *guess,
+		 bool *ret_is_there, struct node_error *error)
+{
+	const struct tools_kept_page *page = NULL;
+	struct catalog_buffer head = {0};
+	bool is_all;
+	int r = tools_ask_page(ask, url, &page, error);
+
+	if (r == 0)
+		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, error);
+	*ret_is_there = r == 0 && head.bytes != NULL &&
+			tools_page_kind_of(catalog_buffer_span(&head), url) == guess->kind &&
+			memmem(head.bytes, head.len, guess->word, strlen(guess->word)) != NULL;
+	catalog_buffer_close(&head);
+	return is_absent(r) ? 0 : r;
+}
+
+/* Try a guess below root, which is relative to url.  *ret_found stays empty if it is wrong. */
 static int try_guess(struct tools_ask *ask, const char *url, const char *root,
 		     const struct tools_entrance_guess *guess, struct catalog_buffer *ret_found,
 		     struct node_error *error)
 {
-	const struct tools_kept_page *page = NULL;
-	struct catalog_buffer head = {0};
-	struct node_error why;
 	char reference[100 + TOOLS_ENTRANCE_FOLDER_BYTES];
-	bool is_all, is_there;
+	struct node_error why;
+	bool is_there = false;
 	int r;
 
 	(void)snprintf(reference, sizeof reference, "%s%s", root, guess->path); /* they fit */
 	if (catalog_iri_resolve(url, reference, ret_found) != 0)
 		return out_of_memory(error);
-	r = tools_ask_page(ask, (const char *)ret_found->bytes, true, &page, &why);
-	if (r == 0)
-		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, &why);
-	is_there = r == 0 && head.bytes != NULL &&
-		   tools_page_kind_of(catalog_buffer_span(&head), (const char *)ret_found->bytes) ==
-			   guess->kind &&
-		   memmem(head.bytes, head.len, guess->word, strlen(guess->word)) != NULL;
-	catalog_buffer_close(&head);
+	r = probe(ask, (const char *)ret_found->bytes, guess, &is_there, &why);
 	if (!is_there)
 		ret_found->len = 0;
-	if (r != -EINTR && r != -ENOMEM && r != -EPERM)
-		return 0; /* whatever it was, it is no catalogue */
-	*error = why;
+	if (r == -EAGAIN)
+		return node_error_set(
+			error, r,
+			"%.450s, so the portal's catalogue cannot be located; try again "
+			"later, or give the URL of the catalogue itself",
+			why.text);
+	if (r != 0)
+		*error = why;
 	return r;
 }
 
-/* Look where the catalogue was the last time.  While a portal's CKAN is down there may be another
- * catalogue beside it, which says the same in other words and under other ids.  *ret_found is empty
- * if it has moved. */
-static int try_last(struct tools_ask *ask, struct catalog_buffer *ret_found,
-		    enum tools_page_kind *ret_kind, struct node_error *error)
+/* The guess that led to the catalogue at url; NULL if none did. */
+static const struct tools_entrance_guess *guess_of(const char *url)
 {
-	const char *last = tools_kept_entrance(ask->kept);
-	const struct tools_kept_page *page = NULL;
-	struct catalog_buffer head = {0};
-	bool is_all;
-	int r;
+	const struct tools_entrance_guess *guess;
+	size_t len = strlen(url);
 
-	if (last[0] == '\0')
-		return 0;
-	r = tools_ask_page(ask, last, false, &page, error);
-	if (r == 0)
-		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, error);
-	if (r == 0)
-		*ret_kind = tools_page_kind_of(catalog_buffer_span(&head), last);
-	if (r == 0 && *ret_kind != TOOLS_PAGE_HTML &&
-	    catalog_buffer_append(ret_found, last, strlen(last) + 1) != 0)
-		r = out_of_memory(error);
-	catalog_buffer_close(&head);
-	return r == -ENOENT || r == -EACCES ? 0 : r;
+	for (size_t i = 0; (guess = tools_entrance_guess_at(i)) != NULL; i++)
+		if (len > strlen(guess->path) &&
+		    strcmp(url + len - strlen(guess->path), guess->path) == 0)
+			return guess;
+	return NULL;
 }
 
-int tools_find_catalogue(struct tools_ask *ask, const char *url, struct catalog_buffer *ret_found,
-			 enum tools_page_kind *ret_kind, struct node_error *error)
+/* Whether a catalogue may take the place of the one harvested before.  Another protocol describes
+ * the same datasets with other content and other ids, so only a move of the same one is followed.
+ */
+static bool may_replace(const struct tools_entrance_guess *guess,
+			const struct tools_entrance_guess *last)
+{
+	return last == NULL || guess == last ||
+	       (guess->kind == last->kind && guess->kind != TOOLS_PAGE_FILE);
+}
+
+/* Try each guess that may replace last.  *ret_found stays empty if all are wrong. */
+static int try_guesses(struct tools_ask *ask, const char *url,
+		       const struct tools_entrance_guess *last, struct catalog_buffer *ret_found,
+		       enum tools_page_kind *ret_kind, struct node_error *error)
 {
 	const struct tools_entrance_guess *guess;
 	char folder[TOOLS_ENTRANCE_FOLDER_BYTES];
-	int r = try_last(ask, ret_found, ret_kind, error);
+	int r = 0;
 
-	if (r != 0 || ret_found->len > 0)
-		return r;
 	tools_entrance_as_folder(url, folder);
 	for (size_t i = 0; r == 0 && (guess = tools_entrance_guess_at(i)) != NULL; i++) {
+		if (!may_replace(guess, last))
+			continue;
 		r = try_guess(ask, url, folder, guess, ret_found, error);
 		if (r == 0 && ret_found->len == 0 && folder[0] != '\0')
 			r = try_guess(ask, url, "", guess, ret_found, error);
@@ -94,8 +112,33 @@ int tools_find_catalogue(struct tools_ask *ask, const char *url, struct catalog_
 			return tools_kept_note_entrance(ask->kept, (const char *)ret_found->bytes,
 							error);
 	}
-	if (r != 0)
+	return r;
+}
+
+int tools_find_catalogue(struct tools_ask *ask, const char *url, struct catalog_buffer *ret_found,
+			 enum tools_page_kind *ret_kind, struct node_error *error)
+{
+	const char *known = tools_kept_entrance(ask->kept);
+	const struct tools_entrance_guess *last = guess_of(known);
+	bool is_there = false;
+	int r = last == NULL ? 0 : probe(ask, known, last, &is_there, error);
+
+	if (r == 0 && is_there) {
+		*ret_kind = last->kind;
+		return catalog_buffer_append(ret_found, known, strlen(known) + 1) == 0
+			       ? 0
+			       : out_of_memory(error);
+	}
+	if (r == 0)
+		r = try_guesses(ask, url, last, ret_found, ret_kind, error);
+	if (r != 0 || ret_found->len > 0)
 		return r;
+	if (last != NULL)
+		return node_error_set(
+			error, -EAGAIN,
+			"%.300s: the catalogue that was harvested here before is not "
+			"available; try again later, or give its new URL if it has moved",
+			known);
 	return node_error_set(
 		error, -ENOENT,
 		"%s: is a page for people, and no catalogue was found beside it "

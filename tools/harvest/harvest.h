@@ -1,56 +1,71 @@
-/* tools/harvest/harvest.h - the catalogue that a portal serves, fetched into files: from the
- * address of a file, of an API, or of the portal's front page, which is enough to find the rest.
+/* tools/harvest/harvest.h - fetches the catalogue of a portal into files, given the URL of a file,
+ * of an API, or of the portal's front page.
  *
- * What cannot be fetched to its end is no failure: the pages that came are there, with the reason
- * why they are not all; the next harvest of the same address goes on from there
- * (tools/harvest/kept.h).
+ * A partial harvest is not an error: the pages that arrived are available, with the reason why
+ * they are not all.  The next harvest of the same URL resumes an interrupted one
+ * (tools/harvest/kept.h).  This module alone decides whether a paged source was read completely.
  *
- * Limits   those of tools/harvest/web.h; TOOLS_HARVEST_PAGES_MAX pages, of 32 MiB each; a catalogue
- * in one file may have any length. Threads  none: one caller at a time.
+ * Limits   those of tools/harvest/web.h and tools/harvest/pager.h.
+ * Threads  none: one caller at a time.
  */
 #ifndef TOOLS_HARVEST_HARVEST_H
 #define TOOLS_HARVEST_HARVEST_H
 
-#include "tools/harvest/web.h"
+#include "catalog/value.h"
+#include "tools/harvest/ask.h"
+#include "tools/harvest/pages.h"
 
-#define TOOLS_HARVEST_PAGES_MAX 100000
+#define TOOLS_HARVEST_LOOKUPS_MAX 100 /* more missing listings are checked by listing again */
 
 struct tools_harvest;
 
-struct tools_harvest_page {
-	const char *path; /* the file */
-	const char *url;
-};
-
-/* Told after each page: how many came, and how many records of how many (0: not known). */
-typedef void (*tools_harvest_progress)(void *arg, size_t pages, uint64_t records, uint64_t total);
-
 struct tools_harvest_options {
-	const char *dir; /* for the files; made if need be */
+	const char *dir; /* for the files; created if necessary */
 	struct tools_web_limits limits;
-	tools_harvest_progress progress; /* may be NULL */
+	tools_ask_progress
+		progress; /* may be NULL; called only until tools_harvest_new() returns */
 	void *progress_arg;
 };
 
 /* Fetch what url serves; url is borrowed for the harvest's life.  The caller owns *ret_harvest.
- * Returns 0 if there is at least a page, -EINTR at Ctrl-C, else as tools_web_ask() and
- * tools_kept_open(); -ENOENT if nothing is there, -ENOTSUP if nothing that is there can be read. */
+ * Returns 0 if at least one page arrived, -EINTR at Ctrl-C, -ENOENT if nothing is there, -ENOTSUP
+ * if nothing there can be read, or as tools_ask_page() and tools_kept_open(). */
 int tools_harvest_new(const char *url, const struct tools_harvest_options *options,
 		      struct tools_harvest **ret_harvest, struct node_error *ret_error);
 
-/* End it and its files; is_done: what it has was read to its end, so the next one begins anew. */
+/* Free it; is_done: its pages were published, so the next harvest starts from the beginning. */
 void tools_harvest_free(struct tools_harvest *harvest, bool is_done); /* NULL is allowed */
 
-size_t tools_harvest_count(const struct tools_harvest *harvest);
-struct tools_harvest_page tools_harvest_page_at(const struct tools_harvest *harvest, size_t i);
+/* A listing that none of the pages has. */
+struct tools_harvest_missing {
+	const char *name;                    /* the source's id that named it; NULL if unknown */
+	const struct catalog_value *listing; /* as it was published */
+};
 
-/* The address that it was made of. */
+/* Check that the missing listings are really gone: offsets shift while a list is read.  Each is
+ * looked up by its id; if that is impossible, or count is 0, the source is listed again.
+ * Afterwards the records that still exist are on supplementary pages or among the retained ids,
+ * or else the harvest is no longer complete.  Call it once.  Returns 0, -EINTR, -ENOMEM. */
+int tools_harvest_confirm(struct tools_harvest *harvest,
+			  const struct tools_harvest_missing *missing, size_t count);
+
+/* The pages to publish, borrowed until tools_harvest_confirm(). */
+const struct tools_pages *tools_harvest_pages(const struct tools_harvest *harvest);
+
+/* A list of the source's ids for records that exist but are on no page; borrowed. */
+const struct catalog_value *tools_harvest_retained(const struct tools_harvest *harvest);
+
+/* The URL that it was made from. */
 const char *tools_harvest_url(const struct tools_harvest *harvest);
 
-/* What the portal speaks: "CKAN", "OAI-PMH (oai_dc)", "CSW", "a file". */
+/* The protocol: "CKAN", "OAI-PMH (oai_dc)", "CSW", "a file". */
 const char *tools_harvest_format(const struct tools_harvest *harvest);
 
-/* Why it broke off, and why it may lack something although it did not; "" if nothing says so. */
+/* Whether the source is a paged list rather than a single file. */
+bool tools_harvest_is_paged(const struct tools_harvest *harvest);
+
+/* Why a request failed, and why records are missing, such as "read 100 of 250 records".  The
+ * harvest is complete if both are "". */
 const char *tools_harvest_broken(const struct tools_harvest *harvest);
 const char *tools_harvest_doubt(const struct tools_harvest *harvest);
 

@@ -36,6 +36,7 @@ static void free_page(struct tools_kept_page *page)
 	free(page->path);
 	free(page->etag);
 	free(page->modified);
+	free(page->next);
 	*page = (struct tools_kept_page){0};
 }
 
@@ -89,8 +90,9 @@ static int take(struct tools_kept *kept, const struct tools_kept_page *page)
 	copy.path = strdup(path);
 	copy.etag = strdup(page->etag);
 	copy.modified = strdup(page->modified);
+	copy.next = strdup(page->next != NULL ? page->next : "");
 	if (copy.url == NULL || copy.from == NULL || copy.path == NULL || copy.etag == NULL ||
-	    copy.modified == NULL) {
+	    copy.modified == NULL || copy.next == NULL) {
 		free_page(&copy);
 		return -ENOMEM;
 	}
@@ -158,6 +160,7 @@ static int append_page(const struct tools_kept_page *page, struct catalog_buffer
 	line = tools_call_with(line, "from", page->from);
 	line = tools_call_with(line, "etag", page->etag);
 	line = tools_call_with(line, "modified", page->modified);
+	line = tools_call_with(line, "next", page->next != NULL ? page->next : "");
 	line = tools_call_with_value(line, "file", catalog_value_new_int((int64_t)page->file));
 	line = tools_call_with_value(line, "bytes", catalog_value_new_int((int64_t)page->bytes));
 	line = tools_call_with_value(line, "time", catalog_value_new_int(page->time));
@@ -189,6 +192,7 @@ static int take_line(struct tools_kept *kept, const struct catalog_value *line)
 		.from = (char *)(uintptr_t)catalog_value_get_text(line, "from"),
 		.etag = (char *)(uintptr_t)catalog_value_get_text(line, "etag"),
 		.modified = (char *)(uintptr_t)catalog_value_get_text(line, "modified"),
+		.next = (char *)(uintptr_t)catalog_value_get_text(line, "next"),
 		.file = catalog_value_get_count(line, "file"),
 		.bytes = catalog_value_get_count(line, "bytes"),
 		.time = catalog_value_get_int(line, "time", 0),
@@ -207,6 +211,11 @@ static int take_line(struct tools_kept *kept, const struct catalog_value *line)
 	    path_of_number(kept, page.file, path, NULL) != 0 || stat(path, &status) != 0 ||
 	    (uint64_t)status.st_size != page.bytes)
 		return 0;
+	/* Version 0.2.0 did not store the Link header, so its pages must be fetched again. */
+	if (catalog_value_get(line, "next") == NULL) {
+		page.etag = page.modified = page.next;
+		page.is_unfinished = false;
+	}
 	r = take(kept, &page);
 	return r == -ENOMEM ? r : 0;
 }
@@ -423,4 +432,29 @@ void tools_kept_close(struct tools_kept *kept, bool is_whole)
 		(void)node_datadir_write(path, catalog_buffer_span(&lines), 0600, NULL);
 	catalog_buffer_close(&lines);
 	free_kept(kept);
+}
+
+int tools_kept_read_note(const struct tools_kept *kept, const char *name,
+			 struct catalog_buffer *ret_text, struct node_error *ret_error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = path_of(kept, name, path, ret_error);
+
+	if (r == 0)
+		r = node_datadir_read(path, LIST_BYTES_MAX, ret_text, ret_error);
+	if (r != 0 && r != -ENOENT)
+		return r;
+	return catalog_buffer_append(ret_text, "", 1) == 0
+		       ? 0
+		       : node_error_set(ret_error, -ENOMEM, "out of memory");
+}
+
+int tools_kept_write_note(const struct tools_kept *kept, const char *name, const char *text,
+			  struct node_error *ret_error)
+{
+	const struct catalog_span bytes = {(const uint8_t *)text, strlen(text)};
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = path_of(kept, name, path, ret_error);
+
+	return r == 0 ? node_datadir_write(path, bytes, 0600, ret_error) : r;
 }

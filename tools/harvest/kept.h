@@ -4,9 +4,9 @@
  * again. What is in a portal's directory may be removed at any time; then all is fetched anew.
  *
  *   pages    JSON lines, the newest last: {"url", "from", "file", "bytes", "time", "etag",
- *            "modified"}, or {"begun": time} where a run begins after one that came to its end,
- *            or {"entrance": url}
- *   1, 2...  the answers
+ *            "modified", "next"}, or {"begun": time} where a run begins after one that came to its
+ * end, or {"entrance": url} 1, 2...  the answers others   notes that outlast a run, such as the
+ * record format that was harvested
  *
  * Threads  none: one caller at a time; a second process is kept out.
  */
@@ -17,6 +17,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "catalog/buffer.h"
 #include "node/error.h"
 #include "node/home/datadir.h"
 
@@ -29,6 +30,7 @@ struct tools_kept_page {
 	char *from;            /* where redirects led to */
 	char *path;            /* the file */
 	char *etag, *modified; /* "" if the server gave none */
+	char *next;            /* the Link header's rel="next", unresolved; "" if it has none */
 	uint64_t file, bytes;
 	int64_t time;       /* when it came, in seconds since 1970 */
 	bool is_current;    /* of this run */
@@ -59,8 +61,8 @@ int tools_kept_next(const struct tools_kept *kept, char ret_path[NODE_DATADIR_PA
 int tools_kept_begin(struct tools_kept *kept, FILE **ret_file, struct node_error *ret_error);
 
 /* The file that was begun last is closed and whole: it takes the place of what is kept of
- * page->url. Of page url, from, etag, modified and time are read and copied.  Returns 0, -ENOMEM,
- * or what the file system says. */
+ * page->url. Of page url, from, etag, modified, next (may be NULL) and time are read and copied.
+ * Returns 0, -ENOMEM, or what the file system says. */
 int tools_kept_put(struct tools_kept *kept, const struct tools_kept_page *page,
 		   struct node_error *ret_error);
 
@@ -81,5 +83,14 @@ int tools_kept_note_entrance(struct tools_kept *kept, const char *url,
 
 /* No page is fresh any more: the server is asked about each again. */
 void tools_kept_doubt(struct tools_kept *kept);
+
+/* Append the note of that name, NUL-terminated; an empty string if there is none.  Returns 0,
+ * -ENOMEM, or the file system's error. */
+int tools_kept_read_note(const struct tools_kept *kept, const char *name,
+			 struct catalog_buffer *ret_text, struct node_error *ret_error);
+
+/* Replace the note of that name.  Returns 0, or the file system's error. */
+int tools_kept_write_note(const struct tools_kept *kept, const char *name, const char *text,
+			  struct node_error *ret_error);
 
 #endif

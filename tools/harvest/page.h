@@ -1,6 +1,6 @@
-/* tools/harvest/page.h - what an answer of a portal is, and where the next one lies.
+/* tools/harvest/page.h - classifies a portal's response and extracts its paging information.
  *
- * Bytes in, an address out: nothing is asked here.
+ * Bytes in, facts out: no request is made here, and tools/harvest/pager.h draws the conclusions.
  */
 #ifndef TOOLS_HARVEST_PAGE_H
 #define TOOLS_HARVEST_PAGE_H
@@ -13,35 +13,52 @@
 #define TOOLS_PAGE_TEXT_BYTES 300
 
 enum tools_page_kind {
-	TOOLS_PAGE_FILE, /* any file; DCAT may have more pages (hydra:next) */
+	TOOLS_PAGE_FILE, /* any other response; it may link to a next page */
 	TOOLS_PAGE_CKAN, /* package_search */
 	TOOLS_PAGE_CKAN_API,
 	TOOLS_PAGE_DATAVERSE,
 	TOOLS_PAGE_NADA, /* the search of a survey archive */
 	TOOLS_PAGE_OAI,
 	TOOLS_PAGE_CSW,
-	TOOLS_PAGE_HTML, /* made for people: no page of any catalogue */
+	TOOLS_PAGE_HTML, /* a web page, not a page of a catalogue */
 };
 
-/* What an answer that begins with these bytes, from url, is. */
+/* Classify a response from url by its first bytes. */
 enum tools_page_kind tools_page_kind_of(struct catalog_span head, const char *url);
 
-/* Whether a page for people lists datasets itself, as catalog/reader/html.c reads them. */
+/* Whether a web page describes datasets itself, as catalog/reader/html.c reads them. */
 bool tools_page_lists(struct catalog_span text);
 
-/* What a page says besides its records. */
-struct tools_page {
-	struct catalog_buffer next;          /* the URL of the next one, NUL-terminated; empty: this
-						is the last.  The caller ends it */
-	uint64_t records, total;             /* here, and in all; 0: it is not told */
-	bool is_expired;                     /* the place to go on from is forgotten: begin anew */
-	char problem[TOOLS_PAGE_TEXT_BYTES]; /* why it is no page, or broken off; "" if it is fine
-					      */
+/* Protocol errors that the caller can react to. */
+enum tools_page_error {
+	TOOLS_PAGE_ERROR_OTHER,
+	TOOLS_PAGE_ERROR_EXPIRED,  /* OAI-PMH: the resumption token is no longer valid */
+	TOOLS_PAGE_ERROR_ARGUMENT, /* OAI-PMH: badArgument */
+	TOOLS_PAGE_ERROR_SCHEMA,   /* the requested record format is not supported */
 };
 
-/* Look at a page of kind from url, after so many records on the pages before.  Returns 0, -ENOMEM.
- */
+struct tools_page {
+	struct catalog_buffer next; /* URL of the next page, NUL-terminated; empty if none */
+	struct catalog_buffer ids;  /* one NUL-terminated key for each record that has one */
+	uint64_t records;           /* on this page; 0 unless is_counted */
+	uint64_t total;             /* on all pages; 0 if the page does not say */
+	bool is_counted;
+	bool is_json_list;  /* an array of records, which may be paged without a link */
+	bool is_last;       /* it states that no page follows */
+	bool has_more;      /* it states that a page follows, but gives no usable link */
+	bool has_rdf;       /* RDF records, whose ids are not those of the protocol */
+	const char *offset; /* the API's offset parameter, if the response shows which; a literal */
+	enum tools_page_error error;
+	char problem[TOOLS_PAGE_TEXT_BYTES]; /* why this is not a valid page; "" if it is */
+};
+
+/* Inspect a page from url that follows `before` records on earlier pages.  The caller ends
+ * *ret_page with tools_page_close().  Returns 0, -ENOMEM. */
 int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const char *url,
 		    uint64_t before, struct tools_page *ret_page);
+void tools_page_close(struct tools_page *page);
+
+/* Count a record of a page; id is copied and may be NULL.  Returns 0, -ENOMEM. */
+int tools_page_count(struct tools_page *page, const char *id);
 
 #endif

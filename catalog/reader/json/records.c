@@ -95,7 +95,7 @@ static int each_member(void *arg, const char *key, const struct catalog_reader_j
 	if (r != 0)
 		return r;
 	if (names_next(key, value))
-		r = catalog_reader_sink_next(reading->sink);
+		r = catalog_reader_sink_next(reading->sink, "");
 	if (r == 0 && reading->records->member != NULL)
 		r = reading->records->member(reading->records->arg, key, value);
 	catalog_value_free(value);

@@ -514,8 +514,8 @@ int catalog_reader_dcat_deliver(struct catalog_reader_graph *graph,
 
 	if (r == 0)
 		r = catalog_reader_sink_total(sink, catalog_reader_graph_total(graph));
-	if (r == 0 && catalog_reader_graph_has_next(graph))
-		r = catalog_reader_sink_next(sink);
+	if (r == 0 && catalog_reader_graph_next_page(graph) != NULL)
+		r = catalog_reader_sink_next(sink, catalog_reader_graph_next_page(graph));
 	while (r == 0) {
 		char identifier[CATALOG_READER_DCAT_ID_BYTES_MAX];
 		struct catalog_reader_graph_dataset dataset;

@@ -46,7 +46,7 @@ struct catalog_reader_graph {
 	uint64_t count;                        /* statements */
 	bool has_catalog;
 	uint64_t total; /* that the catalogue says it has */
-	bool has_next;	/* page */
+	char *next_page; /* NULL: none */
 	struct catalog_buffer value;
 	/* Of the dataset in work. */
 	size_t nodes, bytes;
@@ -99,6 +99,7 @@ void catalog_reader_graph_free(struct catalog_reader_graph *graph)
 	catalog_reader_queue_free(graph->datasets);
 	catalog_reader_spool_free(graph->spool);
 	catalog_buffer_close(&graph->value);
+	free(graph->next_page);
 	free(graph);
 }
 
@@ -199,7 +200,13 @@ int catalog_reader_graph_add(struct catalog_reader_graph *graph,
 
 		graph->total = total > graph->total ? total : graph->total;
 	}
-	graph->has_next |= strcmp(s->predicate, NEXT) == 0 || strcmp(s->predicate, NEXT_PAGE) == 0;
+	if (graph->next_page == NULL &&
+	    (strcmp(s->predicate, NEXT) == 0 || strcmp(s->predicate, NEXT_PAGE) == 0) &&
+	    s->object[0] != '\0') {
+		graph->next_page = strdup(s->object);
+		if (graph->next_page == NULL)
+			return -ENOMEM;
+	}
 	r = add(graph, s);
 	if (r < 0 || s->is_literal || strcmp(s->predicate, SERVES) != 0)
 		return r;
@@ -219,9 +226,9 @@ bool catalog_reader_graph_is_empty(const struct catalog_reader_graph *graph)
 	return graph->count == 0;
 }
 
-bool catalog_reader_graph_has_next(const struct catalog_reader_graph *graph)
+const char *catalog_reader_graph_next_page(const struct catalog_reader_graph *graph)
 {
-	return graph->has_next;
+	return graph->next_page;
 }
 
 uint64_t catalog_reader_graph_total(const struct catalog_reader_graph *graph)

@@ -63,8 +63,8 @@ bool catalog_reader_graph_is_foreign(const struct catalog_reader_graph *graph);
 /* Whether there is no statement at all. */
 bool catalog_reader_graph_is_empty(const struct catalog_reader_graph *graph);
 
-/* Whether the catalogue is a page and names the next one. */
-bool catalog_reader_graph_has_next(const struct catalog_reader_graph *graph);
+/* The link to the catalogue's next page, borrowed; NULL if it names none. */
+const char *catalog_reader_graph_next_page(const struct catalog_reader_graph *graph);
 
 /* How many datasets the catalogue says it has on all its pages (hydra:totalItems); 0 if it does not
  * say. */

@@ -13,7 +13,8 @@ static const char works[] =
 	"bachelorthesis dissertation conferencepaper conferenceproceeding conferenceitem "
 	"conferenceobject conferencepaperinproceedings conferenceposter poster presentation "
 	"preprint workingpaper technicalreport report review lecture manuscript patent text "
-	"learningobject teachingresource software computerprogram ";
+	"learningobject teachingresource software computerprogram journal datapaper peerreview "
+	"conferenceproceedings outputmanagementplan computationalnotebook document ";
 
 /* https://api.zotero.org/itemTypes, and what Figshare and Socrata have */
 static const char others[] =
@@ -54,4 +55,23 @@ bool catalog_reader_literature_is_item(const char *type)
 	read_word(type, word);
 	return word[0] != '\0' &&
 	       (catalog_among_words(word, works) || catalog_among_words(word, others));
+}
+
+bool catalog_reader_literature_describes(const struct catalog_value *types)
+{
+	bool is_list = catalog_value_type(types) == CATALOG_VALUE_LIST, is_one = false;
+
+	for (size_t i = 0; i < (is_list ? catalog_value_count(types) : 1); i++) {
+		const struct catalog_value *type =
+			is_list ? catalog_value_at(types, i, NULL) : types;
+		const char *text =
+			catalog_value_text(catalog_value_get(type, "resourceTypeGeneral"));
+
+		if (text == NULL)
+			text = catalog_value_text(type);
+		if (text != NULL && strcasestr(text, "dataset") != NULL)
+			return false;
+		is_one = is_one || (text != NULL && catalog_reader_literature_is(text));
+	}
+	return is_one;
 }

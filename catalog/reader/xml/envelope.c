@@ -131,25 +131,6 @@ static const char *header_id(const struct reading *reading)
 		       : catalog_value_text(catalog_reader_build_at(id, 0));
 }
 
-/* Whether what a repository says of the type names papers or programs, and no dataset. */
-static bool is_literature(const struct catalog_value *types)
-{
-	bool is_one = false;
-
-	for (size_t i = 0; i < catalog_reader_build_count(types); i++) {
-		const struct catalog_value *type = catalog_reader_build_at(types, i);
-		const char *text =
-			catalog_value_text(catalog_value_get(type, "resourceTypeGeneral"));
-
-		if (text == NULL)
-			text = catalog_value_text(type);
-		if (text != NULL && strcasestr(text, "dataset") != NULL)
-			return false;
-		is_one = is_one || (text != NULL && catalog_reader_literature_is(text));
-	}
-	return is_one;
-}
-
 static int put_record(struct reading *reading, uint64_t line, struct catalog_value *record)
 {
 	const struct catalog_reader_place place = {.line = line};
@@ -159,7 +140,7 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 
 	/* A repository gives all that it has; who gives one record by itself means it. */
 	if (reading->oai.is_open &&
-	    is_literature(catalog_value_get(
+	    catalog_reader_literature_describes(catalog_value_get(
 		    record, reading->format->build == catalog_reader_datacite_build ? "resourceType"
 										    : "type"))) {
 		catalog_value_free(record);
@@ -327,6 +308,7 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 	reading->format = find_format(element);
 	if (reading->depth == 0) {
 		copy_named(element, &reading->root);
+		reading->sink->is_repository = is_oai(reading);
 		if (reading->format == NULL &&
 		    catalog_reader_unread_is(element, NULL, reading->error))
 			return -EBADMSG;

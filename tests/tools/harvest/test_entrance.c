@@ -6,6 +6,7 @@
 
 #include "tools/harvest/address.h"
 #include "tools/harvest/entrance.h"
+#include "tools/harvest/oai.h"
 
 static void expect_url(int r, struct catalog_buffer *url, const char *wanted)
 {
@@ -65,23 +66,24 @@ static const char ours[] =
 
 static void test_oai_is_read_in_the_format_that_says_the_most(void **state)
 {
-	char format[TOOLS_ENTRANCE_FORMAT_BYTES];
 	struct catalog_span list = {(const uint8_t *)formats, strlen(formats)};
+	struct tools_oai_formats found;
 	struct catalog_buffer url = {0};
 
 	(void)state;
-	expect_url(tools_entrance_oai("https://a.example/oai?verb=Identify&set=data", list, &url,
-				      format),
-		   &url,
-		   "https://a.example/oai?set=data&verb=ListRecords&metadataPrefix=oai_datacite");
-	assert_string_equal(format, "oai_datacite");
+	tools_oai_read_formats(list, &found);
+	assert_int_equal(found.count, 2);
+	assert_string_equal(found.list[0].prefix, "oai_datacite");
+	assert_string_equal(found.list[1].prefix, "dc");
+	expect_url(tools_entrance_oai("https://a.example/oai?verb=Identify&set=data", "dc", &url),
+		   &url, "https://a.example/oai?set=data&verb=ListRecords&metadataPrefix=dc");
 	list.len = (size_t)(strstr(formats, "<metadataFormat><metadataPrefix>dc") - formats);
-	assert_int_equal(tools_entrance_oai("https://a.example/oai", list, &url, format), -ENOTSUP);
-	assert_string_equal(format, "marc21");
+	tools_oai_read_formats(list, &found);
+	assert_int_equal(found.count, 0);
+	assert_string_equal(found.names, "marc21");
 	/* as a node of fedcat has it */
-	list = (struct catalog_span){(const uint8_t *)ours, strlen(ours)};
-	expect_url(tools_entrance_oai("https://a.example/oai", list, &url, format), &url,
-		   "https://a.example/oai?verb=ListRecords&metadataPrefix=dcat_ap");
+	tools_oai_read_formats((struct catalog_span){(const uint8_t *)ours, strlen(ours)}, &found);
+	assert_string_equal(found.list[0].prefix, "dcat_ap");
 }
 
 static void test_csw_is_asked_for_records(void **state)

@@ -21,7 +21,7 @@ static struct tools_page look(enum tools_page_kind kind, const char *text, const
 	assert_int_equal(tools_page_look(kind, span(text), url, before, &page), 0);
 	if (strcasecmp(page.next.len > 0 ? (const char *)page.next.bytes : "", next) != 0)
 		fail_msg("%s is not %s", (const char *)page.next.bytes, next); /* "%2f" is "%2F" */
-	catalog_buffer_close(&page.next);
+	tools_page_close(&page);
 	return page;
 }
 
@@ -93,7 +93,7 @@ static void test_what_is_no_page_of_ckan_says_why(void **state)
 	assert_string_equal(page.problem, "the portal says \"Access denied\"");
 	page = look(TOOLS_PAGE_CKAN, "{\"success\": true, \"result\": {\"results\": [{\"id\": 1},",
 		    "http://a/", 0, "");
-	assert_non_null(strstr(page.problem, "breaks off"));
+	assert_non_null(strstr(page.problem, "truncated"));
 }
 
 static void test_oai_goes_on_with_the_token(void **state)
@@ -116,11 +116,11 @@ static void test_oai_goes_on_with_the_token(void **state)
 	assert_string_equal(page.problem, "");
 	page = look(TOOLS_PAGE_OAI, "<OAI-PMH><ListRecords><record><header></header></rec", url, 0,
 		    "");
-	assert_string_equal(page.problem, "it breaks off");
+	assert_string_equal(page.problem, "the response is truncated");
 	page = look(TOOLS_PAGE_OAI,
 		    "<OAI-PMH><error code=\"badResumptionToken\">Expired</error></OAI-PMH>", url, 0,
 		    "");
-	assert_true(page.is_expired);
+	assert_int_equal(page.error, TOOLS_PAGE_ERROR_EXPIRED);
 	assert_string_equal(page.problem, "the server says badResumptionToken: Expired");
 	page = look(TOOLS_PAGE_OAI, "<OAI-PMH><error code=\"noRecordsMatch\"/></OAI-PMH>", url, 0,
 		    "");
@@ -149,7 +149,8 @@ static void test_csw_goes_on_at_the_next_record(void **state)
 static void test_dcat_goes_on_however_it_writes_the_link(void **state)
 {
 	static const char url[] = "http://a.example/dcat/catalog.ttl?page=1";
-	static const char prefix[] = "@prefix hydra: <http://www.w3.org/ns/hydra/core#> . ";
+	static const char prefix[] = "@prefix hydra: <http://www.w3.org/ns/hydra/core#> . "
+				     "<> a <http://www.w3.org/ns/dcat#Catalog> . ";
 	static const struct {
 		const char *text, *next;
 	} rows[] = {
@@ -174,8 +175,53 @@ static void test_dcat_goes_on_however_it_writes_the_link(void **state)
 		TOOLS_PAGE_FILE,
 		"<rdf:RDF xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\" "
 		"xmlns:hydra=\"http://www.w3.org/ns/hydra/core#\"><rdf:Description rdf:about=\"\">"
+		"<rdf:type rdf:resource=\"http://www.w3.org/ns/dcat#Catalog\"/>"
 		"<hydra:next rdf:resource=\"?page=2\"/></rdf:Description></rdf:RDF>",
 		url, 0, "http://a.example/dcat/catalog.ttl?page=2");
+}
+
+static void test_json_names_its_next_page_in_many_ways(void **state)
+{
+	static const char url[] = "http://a.example/api?page=1";
+	static const char *const members[] = {
+		"\"next\": \"?page=2\"",
+		"\"next_page\": \"http://a.example/api?page=2\"",
+		"\"@odata.nextLink\": \"/api?page=2\"",
+		"\"links\": {\"prev\": null, \"next\": \"?page=2\"}",
+		"\"_links\": {\"next\": {\"href\": \"?page=2\"}}",
+		"\"links\": [{\"rel\": \"self\", \"href\": \"?page=1\"}, "
+		"{\"rel\": \"next\", \"href\": \"?page=2\"}]",
+		"\"hydra:view\": {\"hydra:next\": \"?page=2\"}"};
+	struct tools_page page;
+	char text[400];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof members / sizeof *members; i++) {
+		(void)snprintf(text, sizeof text, "{\"data\": [{\"id\": 1}], %s}", members[i]);
+		page = look(TOOLS_PAGE_FILE, text, url, 0, "http://a.example/api?page=2");
+		assert_int_equal(page.records, 1);
+	}
+	page = look(TOOLS_PAGE_FILE, "{\"data\": [{\"id\": 1}], \"next\": null}", url, 0, "");
+	assert_true(page.is_last);
+	page = look(TOOLS_PAGE_FILE, "{\"data\": [{}], \"next\": \"AoE\", \"total\": \"7\"}", url,
+		    0, "");
+	assert_true(page.has_more);
+	assert_int_equal(page.total, 7);
+	/* The next dataset of a series is not a page. */
+	(void)look(TOOLS_PAGE_FILE, "{\"title\": \"2024\", \"next\": \"/2025\"}", url, 0, "");
+	(void)look(TOOLS_PAGE_FILE, "[{\"title\": \"2024\", \"next\": \"/2025\"}]", url, 0, "");
+}
+
+static void test_a_token_that_is_too_long_does_not_end_the_list(void **state)
+{
+	char text[4000];
+
+	(void)state;
+	(void)snprintf(text, sizeof text,
+		       "<OAI-PMH><ListRecords><resumptionToken>%03000d</resumptionToken>"
+		       "</ListRecords></OAI-PMH>",
+		       1);
+	assert_true(look(TOOLS_PAGE_OAI, text, "http://a.example/oai", 0, "").has_more);
 }
 
 static void test_a_page_that_is_cut_anywhere_is_not_the_last(void **state)
@@ -213,7 +259,7 @@ static void test_a_page_that_is_cut_anywhere_is_not_the_last(void **state)
 			if ((page.problem[0] == '\0') != (len == whole))
 				fail_msg("kind %d, %zu of %zu bytes: \"%s\"", (int)rows[i].kind,
 					 len, whole, page.problem);
-			catalog_buffer_close(&page.next);
+			tools_page_close(&page);
 			free(bytes);
 		}
 	}
@@ -226,4 +272,6 @@ TEST_MAIN("tools/harvest/page", cmocka_unit_test(test_an_answer_tells_what_it_is
 	  cmocka_unit_test(test_oai_goes_on_with_the_token),
 	  cmocka_unit_test(test_csw_goes_on_at_the_next_record),
 	  cmocka_unit_test(test_dcat_goes_on_however_it_writes_the_link),
+	  cmocka_unit_test(test_json_names_its_next_page_in_many_ways),
+	  cmocka_unit_test(test_a_token_that_is_too_long_does_not_end_the_list),
 	  cmocka_unit_test(test_a_page_that_is_cut_anywhere_is_not_the_last))

@@ -40,19 +40,39 @@ static int add(struct tools_publish_sources *sources, const struct tools_publish
 	return 0;
 }
 
-static int add_harvest(struct tools_publish_sources *sources, const struct tools_harvest *harvest,
-		       const char *url)
+static int add_harvest(struct tools_publish_sources *sources, const struct tools_harvest *harvest)
 {
+	const struct tools_pages *pages = tools_harvest_pages(harvest);
 	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < tools_harvest_count(harvest); i++) {
-		const struct tools_harvest_page page = tools_harvest_page_at(harvest, i);
+	for (size_t i = 0; r == 0 && i < pages->count; i++) {
+		const struct tools_publish_source source = {
+			.path = pages->items[i].path,
+			.name = pages->items[i].url,
+			.given = tools_harvest_url(harvest),
+			.format = tools_harvest_format(harvest),
+			.is_page = tools_harvest_is_paged(harvest),
+			.is_supplement = pages->items[i].is_supplement};
 
-		r = add(sources,
-			&(struct tools_publish_source){.path = page.path,
-						       .name = page.url,
-						       .given = url,
-						       .format = tools_harvest_format(harvest)});
+		sources->has_supplements |= source.is_supplement;
+		r = add(sources, &source);
+	}
+	return r;
+}
+
+int tools_publish_sources_list(const struct tools_call *call, struct tools_publish_sources *sources)
+{
+	size_t harvest = 0;
+	int r = 0;
+
+	sources->count = 0;
+	for (size_t i = 0; r == 0 && i < call->word_count; i++) {
+		const char *word = call->words[i];
+
+		r = tools_fetch_is_url(word)
+			    ? add_harvest(sources, sources->harvests[harvest++])
+			    : add(sources, &(struct tools_publish_source){
+						   .path = word, .name = word, .given = word});
 	}
 	return r;
 }
@@ -78,6 +98,7 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 	char dir[NODE_DATADIR_PATH_BYTES], below[NODE_DATADIR_PATH_BYTES];
 	struct tools_harvest_options options = {.dir = below};
 	struct tools_harvest *harvest = NULL;
+	const struct tools_pages *pages;
 	struct tools_progress progress;
 	struct node_error error;
 	int status = tools_call_dir(call, dir), r;
@@ -104,12 +125,10 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	sources->harvests[sources->harvest_count++] = harvest;
-	if (add_harvest(sources, harvest, url) != 0)
-		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	if (tools_harvest_count(harvest) == 0)
-		return 0;
-	return tools_publish_own_refuse(call, tools_harvest_page_at(harvest, 0).url,
-					tools_harvest_page_at(harvest, 0).path);
+	pages = tools_harvest_pages(harvest);
+	return pages->count == 0
+		       ? 0
+		       : tools_publish_own_refuse(call, pages->items[0].url, pages->items[0].path);
 }
 
 int tools_publish_sources_open(const struct tools_call *call,
@@ -119,16 +138,12 @@ int tools_publish_sources_open(const struct tools_call *call,
 		.harvests = calloc(call->word_count + 1, sizeof(void *))};
 	int status = 0;
 
-	for (size_t i = 0; status == 0 && sources.harvests != NULL && i < call->word_count; i++) {
-		const char *word = call->words[i];
-
-		if (tools_fetch_is_url(word))
-			status = fetch(call, &sources, word);
-		else if (add(&sources, &(struct tools_publish_source){
-					       .path = word, .name = word, .given = word}) != 0)
-			status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	}
 	if (sources.harvests == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	for (size_t i = 0; status == 0 && i < call->word_count; i++)
+		if (tools_fetch_is_url(call->words[i]))
+			status = fetch(call, &sources, call->words[i]);
+	if (status == 0 && tools_publish_sources_list(call, &sources) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (status != 0)
 		tools_publish_sources_close(&sources, false);
@@ -146,23 +161,40 @@ void tools_publish_sources_close(struct tools_publish_sources *sources, bool is_
 	*sources = (struct tools_publish_sources){0};
 }
 
+static void note_retained(const struct tools_harvest *harvest, struct tools_publish_tally *tally)
+{
+	const struct catalog_value *names = tools_harvest_retained(harvest);
+	char text[400];
+
+	for (size_t i = 0; i < catalog_value_count(names) && i < tally->named_max; i++) {
+		(void)snprintf(text, sizeof text,
+			       "%.200s still exists at the source, but its record was not "
+			       "delivered; its listing stays as it is",
+			       catalog_value_text(catalog_value_at(names, i, NULL)));
+		tools_publish_tally_noted(
+			tally, tools_harvest_url(harvest),
+			&(struct catalog_reader_note){.kind = "listed", .name = "", .text = text});
+	}
+}
+
 void tools_publish_sources_note(const struct tools_publish_sources *sources,
 				struct tools_publish_tally *tally)
 {
 	for (size_t i = 0; i < sources->harvest_count; i++) {
 		const struct tools_harvest *harvest = sources->harvests[i];
 		const char *doubt = tools_harvest_doubt(harvest);
+		size_t pages = tools_harvest_pages(harvest)->count;
 		char count[TOOLS_OUTPUT_TEXT_BYTES], text[sizeof(struct node_error) + 80];
 
-		tools_output_count(tools_harvest_count(harvest), count);
+		tools_output_count(pages, count);
 		(void)snprintf(text, sizeof text, "read from there, in %s answer%s%s%s", count,
-			       tools_harvest_count(harvest) == 1 ? "" : "s",
-			       doubt[0] != '\0' ? "; " : "", doubt);
+			       pages == 1 ? "" : "s", doubt[0] != '\0' ? "; " : "", doubt);
 		tools_publish_tally_noted(
 			tally, tools_harvest_url(harvest),
 			&(struct catalog_reader_note){.kind = "source",
 						      .name = tools_harvest_format(harvest),
 						      .text = text});
+		note_retained(harvest, tally);
 		if (tools_harvest_broken(harvest)[0] != '\0')
 			tally->broken = tools_harvest_broken(harvest);
 		if (doubt[0] != '\0')

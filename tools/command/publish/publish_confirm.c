@@ -1,0 +1,75 @@
+#include "tools/command/publish/publish_confirm.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "node/answer/withdrawing.h"
+
+_Static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
+	       "a list of ids that is short enough for lookups must be complete");
+
+bool tools_publish_confirm_is_needed(const struct tools_publish_sources *sources)
+{
+	bool is_needed = false;
+
+	for (size_t i = 0; i < sources->harvest_count; i++) {
+		const struct tools_harvest *harvest = sources->harvests[i];
+
+		if (tools_harvest_broken(harvest)[0] != '\0' ||
+		    tools_harvest_doubt(harvest)[0] != '\0')
+			return false;
+		is_needed |= tools_harvest_is_paged(harvest);
+	}
+	return is_needed;
+}
+
+/* The identifier of a listing from which its local id was made, borrowed; NULL if there is none. */
+static const char *find_name(const struct tools_publish_run *run,
+			     const struct catalog_value *listing, const char *id)
+{
+	const struct catalog_value *names = catalog_value_get(listing, "identifier");
+	char made[CATALOG_ID_BYTES_MAX + 1], room[CATALOG_ID_BYTES_MAX + 1];
+
+	for (size_t i = 0; i < catalog_value_count(names); i++) {
+		const char *name = catalog_value_text(catalog_value_at(names, i, NULL));
+
+		if (name != NULL && catalog_id_make(name, made) == 0 &&
+		    strcmp(tools_publish_read_id(run, made, room), id) == 0)
+			return name;
+	}
+	return NULL;
+}
+
+int tools_publish_confirm_missing(const struct tools_publish_run *run,
+				  struct tools_publish_sources *sources, const char *member,
+				  const struct catalog_value *ids)
+{
+	struct tools_harvest_missing missing[TOOLS_HARVEST_LOOKUPS_MAX];
+	struct catalog_value *shown[TOOLS_HARVEST_LOOKUPS_MAX] = {NULL};
+	size_t count = catalog_value_count(ids) <= TOOLS_HARVEST_LOOKUPS_MAX
+			       ? catalog_value_count(ids)
+			       : 0;
+	int r = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL));
+		struct catalog_value *request = tools_call_request("show");
+
+		request = tools_call_with(tools_call_with(request, "member", member), "id", id);
+		/* Without the listing its name is unknown, and the source is listed again. */
+		(void)node_client_call(run->client, request, &shown[i], NULL);
+		missing[i].listing = catalog_value_get(shown[i], "listing");
+		missing[i].name = find_name(run, missing[i].listing, id);
+	}
+	for (size_t i = 0; r == 0 && i < sources->harvest_count; i++)
+		if (tools_harvest_is_paged(sources->harvests[i]))
+			r = tools_harvest_confirm(sources->harvests[i], missing, count);
+	for (size_t i = 0; i < count; i++)
+		catalog_value_free(shown[i]);
+	if (r == 0)
+		r = tools_publish_sources_list(run->call, sources);
+	if (r == -EINTR)
+		return tools_call_fail(run->call, TOOLS_EXIT_INTERRUPTED,
+				       "interrupted: nothing was changed");
+	return r == 0 ? 0 : tools_call_fail(run->call, TOOLS_EXIT_FAILED, "out of memory");
+}

@@ -1,0 +1,18 @@
+/* tools/command/publish/publish_confirm.h - checks at paged sources that the listings which a run
+ * would withdraw are really gone. */
+#ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_CONFIRM_H
+#define TOOLS_COMMAND_PUBLISH_PUBLISH_CONFIRM_H
+
+#include "tools/command/publish/publish_read.h"
+
+/* Whether a source is paged, and none is known to be partial, which withdraws nothing anyway. */
+bool tools_publish_confirm_is_needed(const struct tools_publish_sources *sources);
+
+/* Check the member's listings with these ids, the first of those that are missing, at each paged
+ * source, and update sources with the result.  No run may be open.  Returns 0, or an exit status
+ * after printing an error. */
+int tools_publish_confirm_missing(const struct tools_publish_run *run,
+				  struct tools_publish_sources *sources, const char *member,
+				  const struct catalog_value *ids);
+
+#endif

@@ -1,0 +1,227 @@
+#include "tools/command/publish/publish_read.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "catalog/publish/prefix.h"
+#include "catalog/reader/files.h"
+#include "catalog/reader/spool/queue.h"
+#include "tools/command/interrupt.h"
+#include "tools/command/nearby.h"
+#include "tools/command/output.h"
+
+/* A node_client_rejected: the node did not like what the reader took. */
+static void on_rejected(void *arg, const char *id, const char *path, const char *found,
+			const char *expected)
+{
+	struct tools_publish_run *run = arg;
+
+	tools_publish_tally_refused(&run->tally, id, path, found, expected);
+	if (run->options.is_strict)
+		run->ending = ENDING_BAD_RECORD;
+}
+
+const char *tools_publish_read_id(const struct tools_publish_run *run, const char *id,
+				  char room[CATALOG_ID_BYTES_MAX + 1])
+{
+	char text[CATALOG_PREFIX_BYTES_MAX + CATALOG_ID_BYTES_MAX + 1];
+	int r;
+
+	if (run->options.prefix[0] == '\0')
+		return id;
+	(void)snprintf(text, sizeof text, "%s%s", run->options.prefix, id); /* both fit */
+	r = catalog_id_make(text, room);
+	assert(r == 0); /* it is not empty */
+	return room;
+}
+
+/* Tell the node of a record, if there is something to tell.  Returns 0, or as node_client_put(). */
+static int pass_on(struct tools_publish_run *run, const struct catalog_reader_record *record)
+{
+	char room[CATALOG_ID_BYTES_MAX + 1];
+	const char *id = record->id == NULL ? NULL : tools_publish_read_id(run, record->id, room);
+	int r = 0;
+
+	if (record->listing != NULL)
+		return node_client_put(run->client, id, record->encoded, &run->error);
+	if (id == NULL)
+		return 0;
+	/* What may be public is neither published nor withdrawn. */
+	if (record->hidden == CATALOG_READER_SHOWN || record->is_doubtful)
+		r = node_client_reject(run->client, id, &run->error);
+	if (record->hidden == CATALOG_READER_SHOWN || r != 0)
+		return r;
+	return catalog_reader_queue_add(run->hidden,
+					record->hidden + (record->is_doubtful ? STAYS : 0U),
+					record->id) == 0
+		       ? 0
+		       : node_error_set(&run->error, -EIO,
+					"cannot keep in mind which records are not public: is the "
+					"disk of the temporary files full?");
+}
+
+/* A catalog_reader_each. */
+static int each(void *arg, const struct catalog_reader_record *record)
+{
+	struct tools_publish_run *run = arg;
+	int r;
+
+	if (tools_interrupt_came()) {
+		run->ending = ENDING_INTERRUPTED;
+		return -EINTR;
+	}
+	if (run->source->is_supplement && record->id != NULL &&
+	    tools_idset_has(&run->seen, record->id))
+		return 0;
+	if (run->sources->has_supplements && record->id != NULL &&
+	    tools_idset_add(&run->seen, record->id) != 0)
+		return -ENOMEM;
+	tools_publish_tally_add(&run->tally, record);
+	if (run->options.is_strict && record->problem != NULL) {
+		run->ending = ENDING_BAD_RECORD;
+		return -ECANCELED;
+	}
+	r = pass_on(run, record);
+	if (r != 0) {
+		run->ending = ENDING_NODE;
+		run->error_code = r;
+		return r;
+	}
+	return run->ending == ENDING_BAD_RECORD ? -ECANCELED : 0;
+}
+
+/* A catalog_reader_noted. */
+static void on_noted(void *arg, const struct catalog_reader_note *note)
+{
+	struct tools_publish_run *run = arg;
+
+	tools_publish_tally_noted(&run->tally, run->source->given, note);
+}
+
+/* A catalog_reader_progress. */
+static void on_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
+{
+	struct tools_publish_run *run = arg;
+	char count[TOOLS_OUTPUT_TEXT_BYTES], words[TOOLS_OUTPUT_TEXT_BYTES + 40];
+
+	(void)total_bytes; /* of this file: known already */
+	tools_output_count(run->tally.read, count);
+	(void)snprintf(words, sizeof words, "%s listings %s", count,
+		       run->is_dry ? "checked" : "published");
+	tools_progress_update(&run->progress, run->bytes_before + done_bytes, run->bytes_total,
+			      words, tools_progress_now_ms());
+}
+
+/* How many records so far were what they should be. */
+static uint64_t understood(const struct tools_publish_tally *tally)
+{
+	return tally->good + tally->taken + tools_publish_tally_left_out(tally);
+}
+
+/* Say why the run ends at the file that is being read. */
+static void explain_file(struct tools_publish_run *run, int r, const char *why)
+{
+	const struct tools_publish_source *source = run->source;
+	char nearby[TOOLS_NEARBY_BYTES];
+
+	run->ending = ENDING_BAD_FILE;
+	run->error_code = r;
+	if (r == -ENOENT && access(source->path, F_OK) != 0)
+		why = tools_nearby_words(source->path, nearby);
+	else if (why[0] == '\0')
+		why = node_error_words(r);
+	if (source->format != NULL)
+		(void)node_error_set(&run->error, r, "%s, which is %s: %s", source->name,
+				     source->format, why);
+	else if (strncmp(why, source->path, strlen(source->path)) == 0)
+		(void)node_error_set(&run->error, r, "%s", why);
+	else
+		(void)node_error_set(&run->error, r, "%s: %s", source->name, why);
+}
+
+static void read_file(struct tools_publish_run *run, const struct catalog_reader_options *common)
+{
+	const struct tools_publish_source *source = run->source;
+	struct catalog_reader_options options = *common;
+	struct catalog_reader_error error = {""};
+	struct stat status;
+	int r;
+
+	run->tally.file = options.name = source->name;
+	if (source->format != NULL && options.base_url == NULL)
+		options.base_url = source->name;
+	if (source->is_supplement) /* its notes would repeat those of the earlier pages */
+		options.noted = NULL;
+	r = catalog_reader_read(source->path, &options, each, run, &error);
+	if (stat(source->path, &status) == 0)
+		run->bytes_before += (uint64_t)status.st_size;
+	if (r == 0 && source->is_page)
+		catalog_reader_files_exempt(run->files);
+	if (r != 0 && run->ending == ENDING_WHOLE)
+		explain_file(run, r, error.text);
+}
+
+/* Read the files of one argument, from list[first] on, and judge them together: a single page of a
+ * portal may well have no dataset.  Returns the position after them. */
+static size_t read_argument(struct tools_publish_run *run,
+			    const struct catalog_reader_options *options, size_t first)
+{
+	const struct tools_publish_sources *sources = run->sources;
+	const char *given = sources->list[first].given;
+	uint64_t before = run->tally.read, good = understood(&run->tally);
+	size_t i = first;
+
+	for (; i < sources->count && sources->list[i].given == given && run->ending == ENDING_WHOLE;
+	     i++) {
+		run->source = &sources->list[i];
+		read_file(run, options);
+	}
+	if (run->ending == ENDING_WHOLE && run->tally.read == before)
+		run->tally.empty_file = given;
+	else if (run->ending == ENDING_WHOLE && understood(&run->tally) == good)
+		run->tally.bad_file = given;
+	return i;
+}
+
+/* Tell the node of the records that still exist at a portal although none of its pages has them. */
+static void retain(struct tools_publish_run *run, const struct catalog_value *names)
+{
+	char id[CATALOG_ID_BYTES_MAX + 1], room[CATALOG_ID_BYTES_MAX + 1];
+
+	for (size_t i = 0; i < catalog_value_count(names) && run->ending == ENDING_WHOLE; i++) {
+		if (catalog_id_make(catalog_value_text(catalog_value_at(names, i, NULL)), id) != 0)
+			continue; /* it was never listed */
+		run->error_code = node_client_reject(
+			run->client, tools_publish_read_id(run, id, room), &run->error);
+		if (run->error_code != 0)
+			run->ending = ENDING_NODE;
+	}
+}
+
+void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader_options *options)
+{
+	const struct tools_publish_sources *sources = run->sources;
+	struct stat status;
+
+	node_client_on_rejected(run->client, on_rejected, run);
+	for (size_t i = 0; i < sources->count; i++)
+		if (stat(sources->list[i].path, &status) == 0)
+			run->bytes_total += (uint64_t)status.st_size;
+	options->progress = run->call->json ? NULL : on_progress;
+	options->progress_arg = run;
+	options->noted = on_noted;
+	options->noted_arg = run;
+	options->files = run->files;
+	tools_publish_sources_note(sources, &run->tally);
+	tools_progress_init(&run->progress, &run->call->err, tools_progress_now_ms());
+	for (size_t i = 0; i < sources->count && run->ending == ENDING_WHOLE;)
+		i = read_argument(run, options, i);
+	for (size_t i = 0; i < sources->harvest_count; i++)
+		retain(run, tools_harvest_retained(sources->harvests[i]));
+	tools_progress_clear(&run->progress);
+	tools_idset_close(&run->seen);
+}

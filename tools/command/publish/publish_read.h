@@ -1,0 +1,53 @@
+/* tools/command/publish/publish_read.h - the state of a publishing run, and the step that reads its
+ * sources and passes their records to the node.  For the files of `fedcat publish` only. */
+#ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_READ_H
+#define TOOLS_COMMAND_PUBLISH_PUBLISH_READ_H
+
+#include "catalog/id.h"
+#include "tools/command/progress.h"
+#include "tools/command/publish/publish_options.h"
+#include "tools/command/publish/publish_sources.h"
+#include "tools/harvest/idset.h"
+
+#define STAYS CATALOG_READER_HIDDEN_COUNT
+
+/* How reading the files ended. */
+enum ending {
+	ENDING_WHOLE,
+	ENDING_BAD_RECORD, /* --strict */
+	ENDING_BAD_FILE,
+	ENDING_INTERRUPTED,
+	ENDING_NODE, /* the node failed: the run is over */
+};
+
+struct tools_publish_run {
+	const struct tools_call *call;
+	struct node_client *client;
+	struct tools_publish_options options;
+	bool is_dry;
+	const struct tools_publish_sources *sources;
+	const struct tools_publish_source *source; /* being read */
+	struct tools_sheet *sheet;                 /* of --report; NULL: none */
+	struct tools_publish_tally tally;
+	struct catalog_reader_files *files;
+	/* Ids of what is not public, with the reason; above STAYS, of what may be all the same. */
+	struct catalog_reader_queue *hidden;
+	struct tools_idset seen; /* ids of the records so far, if a source has supplements */
+	bool is_rehearsal;       /* it only finds the missing listings */
+	bool is_unconfirmed;     /* they could not be confirmed to be gone, so they stay */
+	struct catalog_value *missing_ids; /* of a rehearsal, as the node lists them; or NULL */
+	enum ending ending;
+	struct node_error error; /* of the node, or of a file */
+	int error_code;
+	struct tools_progress progress;
+	uint64_t bytes_before, bytes_total; /* of the files: read before this one; in all */
+};
+
+/* Read all sources, between publish-begin and publish-end.  run->ending says how that went. */
+void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader_options *options);
+
+/* A reader's id as the member's log has it, with the prefix; either id itself or room. */
+const char *tools_publish_read_id(const struct tools_publish_run *run, const char *id,
+				  char room[CATALOG_ID_BYTES_MAX + 1]);
+
+#endif

@@ -1,0 +1,192 @@
+#include "tools/harvest/nada.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/id.h"
+#include "catalog/iri.h"
+#include "catalog/json.h"
+#include "catalog/reader/json/mend.h"
+#include "catalog/url.h"
+#include "catalog/value_get.h"
+
+#define NOTE       "nada-studies" /* the studies that were ever described, one on each line */
+#define HEAD_BYTES 1024
+
+/* An archive that refuses so many studies, and has never described one, lacks that API. */
+#define REFUSALS_MAX 20
+
+struct archive {
+	struct tools_source *source;
+	bool is_supplement;
+	struct catalog_buffer note;   /* without a NUL */
+	struct tools_idset described; /* the names in it */
+	size_t refusals;
+	struct catalog_value
+		*rows; /* of the current search page, for studies without description */
+};
+
+static int read_note(struct archive *archive, struct node_error *error)
+{
+	int r = tools_kept_read_note(archive->source->ask.kept, NOTE, &archive->note, error);
+	char *line = (char *)archive->note.bytes, *end;
+
+	if (r != 0)
+		return r;
+	archive->note.len--;
+	for (; r == 0 && (end = strchr(line, '\n')) != NULL; line = end + 1) {
+		*end = '\0';
+		r = tools_idset_add(&archive->described, line);
+		*end = '\n';
+	}
+	return r;
+}
+
+static int remember(struct archive *archive, const char *name)
+{
+	if (tools_idset_has(&archive->described, name))
+		return 0;
+	return tools_idset_add(&archive->described, name) == 0
+		       ? catalog_buffer_print(&archive->note, "%s\n", name)
+		       : -ENOMEM;
+}
+
+/* Returns 0, -EBADMSG if the response is not a study, or as tools_ask_page(). */
+static int fetch_study(struct archive *archive, const char *search, const char *name,
+		       struct node_error *error)
+{
+	struct tools_source *source = archive->source;
+	const struct tools_kept_page *page = NULL;
+	struct catalog_buffer url = {0}, head = {0};
+	char segment[3 * CATALOG_ID_BYTES_MAX + 1];
+	bool is_all;
+	int r;
+
+	(void)catalog_url_segment(name, segment); /* it fits */
+	r = catalog_iri_resolve(search, segment, &url);
+	if (r == 0)
+		r = tools_ask_page(&source->ask, (const char *)url.bytes, &page, error);
+	if (r == 0)
+		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, error);
+	if (r == 0 && (head.len == 0 || memmem(head.bytes, head.len, "\"dataset\"", 9) == NULL))
+		r = -EBADMSG;
+	if (r == 0)
+		r = tools_pages_add(&source->pages, page->path, (const char *)url.bytes,
+				    archive->is_supplement);
+	catalog_buffer_close(&url);
+	catalog_buffer_close(&head);
+	return r;
+}
+
+static int add_study(struct archive *archive, const char *search, const struct catalog_value *row,
+		     struct node_error *error)
+{
+	const char *name = catalog_value_get_text(row, "idno");
+	bool has_api = archive->note.len > 0 || archive->refusals < REFUSALS_MAX;
+	int r = -ENOENT;
+
+	if (has_api && name[0] != '\0' && strlen(name) <= CATALOG_ID_BYTES_MAX &&
+	    strchr(name, '\n') == NULL)
+		r = fetch_study(archive, search, name, error);
+	switch (r) {
+	case 0: return remember(archive, name);
+	case -ENOENT:
+	case -EACCES:
+	case -EBADMSG: /* NADA answers 400 for a hidden study, and for its own faults */
+		archive->refusals++;
+		if (tools_idset_has(&archive->described, name))
+			return catalog_value_append(archive->source->retained,
+						    catalog_value_new_string(name));
+		return catalog_value_append(archive->rows, catalog_value_clone(row));
+	case -EAGAIN:
+	case -EIO: archive->source->doubt = *error; return 0;
+	default: return r;
+	}
+}
+
+/* Store archive->rows as a page of their own. */
+static int add_rows(struct archive *archive, const char *search, struct node_error *error)
+{
+	struct tools_source *source = archive->source;
+	struct catalog_buffer key = {0}, json = {0};
+	struct tools_kept_page page = {.etag = (char[]){""}, .modified = (char[]){""}};
+	FILE *file = NULL;
+	int r = catalog_buffer_print(&key, "%s#%s%c", search,
+				     archive->is_supplement ? "more-rows" : "rows", '\0');
+
+	if (r == 0)
+		r = catalog_json_write(archive->rows, CATALOG_JSON_COMPACT, &json);
+	if (r == 0)
+		r = tools_kept_begin(source->ask.kept, &file, error);
+	if (r == 0) {
+		bool is_written = fwrite(json.bytes, 1, json.len, file) == json.len;
+
+		if (fclose(file) != 0 || !is_written)
+			r = node_error_set(error, -EIO, "%s: cannot store the response: %s", search,
+					   strerror(errno));
+	}
+	page.url = page.from = (char *)key.bytes;
+	if (r == 0)
+		r = tools_kept_put(source->ask.kept, &page, error);
+	if (r == 0)
+		r = tools_pages_add(&source->pages,
+				    tools_kept_find(source->ask.kept, page.url)->path, search,
+				    archive->is_supplement);
+	catalog_buffer_close(&key);
+	catalog_buffer_close(&json);
+	return r;
+}
+
+static int add_page(struct archive *archive, const struct tools_pages_item *page,
+		    struct node_error *error)
+{
+	struct tools_source *source = archive->source;
+	struct catalog_value *response = NULL;
+	const struct catalog_value *rows;
+	struct catalog_span text;
+	int r = tools_ask_map(page->path, &text, error);
+
+	if (r != 0)
+		return r;
+	r = catalog_reader_mend_read(text, &response, NULL);
+	tools_ask_unmap(text);
+	if (r != 0)
+		return node_error_set(error, r, "%s: the response is not valid JSON", page->url);
+	rows = catalog_value_get(response, "result");
+	rows = catalog_value_get(rows != NULL ? rows : response, "rows");
+	archive->rows = catalog_value_new_list();
+	r = archive->rows == NULL ? -ENOMEM : 0;
+	for (size_t i = 0; i < catalog_value_count(rows) && r == 0; i++) {
+		r = add_study(archive, page->url, catalog_value_at(rows, i, NULL), error);
+		tools_ask_report(&source->ask, source->pages.count, source->pages.count,
+				 source->lists[0].total);
+	}
+	if (r == 0 && catalog_value_count(archive->rows) > 0)
+		r = add_rows(archive, page->url, error);
+	catalog_value_free(archive->rows);
+	catalog_value_free(response);
+	return r;
+}
+
+int tools_nada_add_studies(struct tools_source *source, const struct tools_pages *search,
+			   bool is_supplement, struct node_error *ret_error)
+{
+	struct archive archive = {.source = source, .is_supplement = is_supplement};
+	int noted = read_note(&archive, ret_error), r = noted;
+
+	for (size_t i = 0; i < search->count && r == 0; i++)
+		r = add_page(&archive, &search->items[i], ret_error);
+	if (r != 0 && r != -EINTR && r != -ENOMEM && source->pages.count > 0) {
+		source->broken = *ret_error;
+		r = 0;
+	}
+	if (r == 0 && noted == 0)
+		r = catalog_buffer_append(&archive.note, "", 1);
+	if (r == 0 && noted == 0)
+		r = tools_kept_write_note(source->ask.kept, NOTE, (const char *)archive.note.bytes,
+					  ret_error);
+	catalog_buffer_close(&archive.note);
+	tools_idset_close(&archive.described);
+	return r == -ENOMEM ? node_error_set(ret_error, r, "out of memory") : r;
+}

@@ -1,0 +1,15 @@
+/* tools/harvest/page_xml.h - paging information in responses of OAI-PMH and CSW; part of
+ * tools_page_look(). */
+#ifndef TOOLS_HARVEST_PAGE_XML_H
+#define TOOLS_HARVEST_PAGE_XML_H
+
+#include "tools/harvest/page.h"
+
+/* Fill in *page from a response to ListRecords.  Returns 0, -ENOMEM. */
+int tools_page_xml_oai(struct catalog_span text, const char *url, struct tools_page *page);
+
+/* Fill in *page from a response to GetRecords, except for its ids.  Returns 0, -ENOMEM. */
+int tools_page_xml_csw(struct catalog_span text, const char *url, uint64_t before,
+		       struct tools_page *page);
+
+#endif

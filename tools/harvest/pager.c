@@ -1,0 +1,329 @@
+/* One loop serves every protocol: fetch a page, let tools/harvest/page.h extract its facts, go to
+ * the next.  The loop knows nothing of earlier runs.  A cached, fresh response replaces a request,
+ * so an interrupted run is replayed without requests up to the page where it stopped.
+ */
+#include "tools/harvest/pager.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/hash.h"
+#include "catalog/iri.h"
+#include "tools/command/output.h"
+#include "tools/harvest/address.h"
+#include "tools/harvest/paging.h"
+
+#define DONE 1 /* no page follows; not an error */
+
+/* Elasticsearch stops counting here by default, so the true total may be larger. */
+#define SEARCH_WINDOW 10000
+
+/* The state of one pass over the list. */
+struct walk {
+	struct tools_pager *pager;
+	struct catalog_buffer url;  /* to fetch next */
+	struct tools_idset visited; /* URLs, and hashes of responses */
+	size_t count;               /* pages accepted, including those omitted as known */
+	uint64_t records;           /* on them, including duplicates */
+	uint64_t page_size;         /* records on the first page */
+	bool has_links;             /* a page has named its successor */
+	bool is_guess;              /* url is a guess: no page named it */
+	bool is_limited;            /* the URL or a page shows that the server limits pages */
+	bool repeats_arguments; /* OAI-PMH: tokens are sent with the first request's arguments */
+	const char *open_end;   /* why more records may follow the last page; NULL: none do */
+};
+
+static bool has_all(const struct tools_pager *pager)
+{
+	return pager->total > 0 && pager->read >= pager->total;
+}
+
+static int set_url(struct walk *walk, const char *url)
+{
+	walk->url.len = 0;
+	return catalog_buffer_append(&walk->url, url, strlen(url) + 1);
+}
+
+/* End the walk at walk->url, which is not a usable page. */
+static int break_off(struct walk *walk, const char *why)
+{
+	(void)node_error_set(&walk->pager->broken, -EBADMSG, "%s: %s",
+			     (const char *)walk->url.bytes, why);
+	return DONE;
+}
+
+/* --- one page -------------------------------------------------------------------------------- */
+
+/* How many of a page's records are in set. */
+static uint64_t count_in(const struct tools_page *page, const struct tools_idset *set)
+{
+	const char *ids = (const char *)page->ids.bytes;
+	uint64_t count = 0;
+
+	for (size_t at = 0; at < page->ids.len; at += strlen(ids + at) + 1)
+		count += tools_idset_has(set, ids + at);
+	return count;
+}
+
+/* Add a page to the list.  A record that an earlier page had counts once: it has moved, and may
+ * have displaced another.  Equal ids within one page are separate records of the source. */
+static int accept_page(struct walk *walk, const struct tools_kept_page *kept,
+		       const struct tools_page *page, const char *digest)
+{
+	struct tools_pager *pager = walk->pager;
+	const char *url = (const char *)walk->url.bytes, *ids = (const char *)page->ids.bytes;
+	bool is_known = pager->known != NULL && page->is_counted &&
+			count_in(page, pager->known) == page->records;
+	bool is_empty = page->is_counted && page->records == 0 && walk->count > 0;
+	int r = is_known || is_empty ? 0 : tools_pages_add(&pager->pages, kept->path, url, false);
+
+	pager->read += page->records - count_in(page, &pager->ids);
+	for (size_t at = 0; r == 0 && at < page->ids.len; at += strlen(ids + at) + 1)
+		r = tools_idset_add(&pager->ids, ids + at);
+	if (r == 0)
+		r = tools_idset_add(&walk->visited, url);
+	if (r == 0 && !is_empty)
+		r = tools_idset_add(&walk->visited, digest);
+	if (walk->count++ == 0)
+		walk->page_size = page->records;
+	walk->records += page->records;
+	if (page->total > pager->total)
+		pager->total = page->total;
+	pager->has_rdf |= page->has_rdf;
+	if (page->has_rdf && !page->is_counted && walk->count > 1)
+		walk->open_end = "one of its pages could not be read";
+	tools_ask_report(pager->ask, walk->count, pager->read, pager->total);
+	return r;
+}
+
+/* Put the URL of the page that follows into ret_next; nothing if the list ends here. */
+static int find_next(struct walk *walk, const struct tools_kept_page *kept,
+		     const struct tools_page *page, struct catalog_buffer *ret_next)
+{
+	struct tools_pager *pager = walk->pager;
+	const char *next = (const char *)page->next.bytes;
+	int r = 0;
+
+	walk->is_guess = false;
+	if (page->next.len > 0)
+		r = walk->repeats_arguments ? tools_address_merge(next, pager->first, ret_next)
+					    : catalog_buffer_append(ret_next, next, page->next.len);
+	else if (pager->kind == TOOLS_PAGE_FILE && kept->next[0] != '\0')
+		r = catalog_iri_resolve(kept->from, kept->next, ret_next);
+	walk->has_links |= ret_next->len > 0;
+	if (r != 0 || ret_next->len > 0)
+		return r;
+	if (pager->kind == TOOLS_PAGE_FILE && !walk->has_links) {
+		const struct tools_paging_state state = {.url = (const char *)walk->url.bytes,
+							 .is_first = walk->count == 1,
+							 .has_validator = kept->etag[0] != '\0' ||
+									  kept->modified[0] != '\0',
+							 .records = walk->records,
+							 .page_size = walk->page_size};
+
+		r = tools_paging_guess(&state, page, ret_next);
+		walk->is_guess = ret_next->len > 0;
+	}
+	if (page->has_more && !walk->is_guess)
+		walk->open_end = "its link to the next page cannot be followed";
+	walk->is_limited = page->has_more || tools_paging_is_limit(pager->first, page->records);
+	return r;
+}
+
+/* A guessed URL gave no further records.  That shows the list to be complete if it is a plain file
+ * of a round length, or if the server does page and has no such page. */
+static int end_guess(struct walk *walk, bool is_absent)
+{
+	if (walk->count == 1 ? walk->is_limited : !is_absent)
+		walk->open_end = "the server limits the page size, and its next page was not found";
+	return DONE;
+}
+
+/* Handle a response that is not a valid page.  Returns 0 to fetch walk->url, DONE, -ENOMEM. */
+static int handle_problem(struct walk *walk, const struct tools_page *page)
+{
+	struct tools_pager *pager = walk->pager;
+	struct catalog_buffer merged = {0};
+	int r;
+
+	/* Some servers put a token on their last page, and then reject it. */
+	if (page->error == TOOLS_PAGE_ERROR_EXPIRED && has_all(pager))
+		return DONE;
+	/* pycsw requires metadataPrefix beside a token, although the protocol forbids it. */
+	if (page->error == TOOLS_PAGE_ERROR_ARGUMENT && walk->count > 0 &&
+	    !walk->repeats_arguments) {
+		walk->repeats_arguments = true;
+		r = tools_address_merge((const char *)walk->url.bytes, pager->first, &merged);
+		catalog_buffer_close(&walk->url);
+		walk->url = merged;
+		return r;
+	}
+	pager->error = page->error;
+	return break_off(walk, page->problem);
+}
+
+static int inspect(const struct walk *walk, const struct tools_kept_page *kept,
+		   struct tools_page *ret_page, char ret_digest[CATALOG_HASH_HEX_BYTES],
+		   struct node_error *error)
+{
+	enum tools_page_kind kind = walk->pager->kind;
+	struct catalog_span text;
+	struct catalog_hash hash;
+	int r = tools_ask_map(kept->path, &text, error);
+
+	if (r != 0)
+		return r;
+	if (tools_page_kind_of(text, kept->from) == TOOLS_PAGE_HTML &&
+	    (kind != TOOLS_PAGE_FILE || !tools_page_lists(text)))
+		kind = TOOLS_PAGE_HTML; /* an error or a login page with status 200 */
+	catalog_hash_of(text.bytes, text.len, &hash);
+	catalog_hash_to_hex(&hash, ret_digest);
+	r = tools_page_look(kind, text, kept->from, walk->records, ret_page);
+	tools_ask_unmap(text);
+	return r;
+}
+
+/* Handle a request for walk->url that failed with r. */
+static int handle_failure(struct walk *walk, int r)
+{
+	if (!walk->is_guess || (r != -ENOENT && r != -EACCES && r != -EBADMSG))
+		return r;
+	walk->is_limited |= r == -EBADMSG; /* an API that pages in some other way */
+	return end_guess(walk, r == -ENOENT);
+}
+
+/* Fetch walk->url and move it on.  Returns 0, DONE, or as tools_ask_page(). */
+static int step(struct walk *walk, struct node_error *error)
+{
+	struct tools_pager *pager = walk->pager;
+	const char *url = (const char *)walk->url.bytes;
+	const struct tools_kept_page *kept = NULL;
+	char digest[CATALOG_HASH_HEX_BYTES];
+	struct catalog_buffer next = {0};
+	struct tools_page page = {0};
+	int r = tools_ask_page(pager->ask, url, &kept, error);
+
+	if (r != 0)
+		return handle_failure(walk, r);
+	r = inspect(walk, kept, &page, digest, error);
+	if (r != 0)
+		return r;
+	if (page.problem[0] != '\0') {
+		tools_kept_forget(pager->ask->kept, kept->url);
+		r = handle_problem(walk, &page);
+	} else if (walk->is_guess && page.records > 0 &&
+		   (tools_idset_has(&walk->visited, digest) ||
+		    count_in(&page, &pager->ids) == page.records)) {
+		r = end_guess(walk, false);
+	} else if (walk->is_guess && !page.is_counted) {
+		r = handle_failure(walk, -EBADMSG);
+	} else if (tools_idset_has(&walk->visited, digest)) {
+		tools_kept_forget(pager->ask->kept, kept->url);
+		r = break_off(walk, "the server repeats an earlier page");
+	} else {
+		r = accept_page(walk, kept, &page, digest);
+		if (r == 0)
+			r = find_next(walk, kept, &page, &next);
+		if (r == 0 && (next.len == 0 || (pager->stops_at_total && pager->total > 0)))
+			r = DONE;
+		if (r == 0)
+			r = set_url(walk, (const char *)next.bytes);
+	}
+	catalog_buffer_close(&next);
+	tools_page_close(&page);
+	return r;
+}
+
+/* --- the list -------------------------------------------------------------------------------- */
+
+/* Decide whether the pages are the complete list. */
+static void judge(struct tools_pager *pager, const struct walk *walk)
+{
+	char read[TOOLS_OUTPUT_TEXT_BYTES], total[TOOLS_OUTPUT_TEXT_BYTES];
+	const char *why = walk->open_end;
+
+	pager->is_paged = pager->kind != TOOLS_PAGE_FILE || walk->count > 1 || walk->has_links ||
+			  pager->total > 0;
+	tools_output_count(pager->read, read);
+	tools_output_count(pager->total, total);
+	if (pager->read < pager->total) {
+		(void)node_error_set(&pager->doubt, -EBADMSG, "read %s of %s records", read, total);
+		return;
+	}
+	if (pager->kind == TOOLS_PAGE_FILE && pager->total == SEARCH_WINDOW)
+		why = "search engines often stop counting at that number";
+	else if (has_all(pager))
+		why = NULL;
+	else if (tools_paging_is_midway(pager->first))
+		why = "the URL does not start at the first page";
+	if (why != NULL)
+		(void)node_error_set(&pager->doubt, -EBADMSG,
+				     "read %s records, but the source may have more: %s", read,
+				     why);
+}
+
+static int walk_list(struct tools_pager *pager, struct node_error *error)
+{
+	struct walk walk = {.pager = pager};
+	int r = set_url(&walk, pager->first);
+
+	while (r == 0) {
+		if (tools_idset_has(&walk.visited, (const char *)walk.url.bytes))
+			r = has_all(pager) ? DONE
+					   : break_off(&walk, "the server links back to this page");
+		else if (walk.count == TOOLS_PAGER_PAGES_MAX)
+			r = break_off(&walk, "the list is longer than the limit of 100,000 pages");
+		else
+			r = step(&walk, error);
+	}
+	if (r == DONE && walk.count == 0)
+		r = node_error_set(error, -EBADMSG, "%s", pager->broken.text);
+	if (r < 0 && r != -EINTR && r != -ENOMEM && walk.count > 0) {
+		pager->broken = *error;
+		r = DONE;
+	}
+	if (r == DONE)
+		judge(pager, &walk);
+	catalog_buffer_close(&walk.url);
+	tools_idset_close(&walk.visited);
+	return r == DONE ? 0 : r;
+}
+
+static int start(struct tools_pager *pager, const char *url, struct node_error *error)
+{
+	int r;
+
+	tools_pager_close(pager);
+	pager->first = strdup(url);
+	r = pager->first == NULL ? -ENOMEM : walk_list(pager, error);
+	return r == -ENOMEM ? node_error_set(error, r, "out of memory") : r;
+}
+
+int tools_pager_run(struct tools_pager *pager, const char *url, struct node_error *ret_error)
+{
+	int r = start(pager, url, ret_error);
+
+	if (r != 0 || pager->error != TOOLS_PAGE_ERROR_EXPIRED || !pager->ask->is_resumed)
+		return r;
+	/* The token came from the cache of an interrupted run. */
+	pager->ask->is_resumed = false;
+	tools_kept_doubt(pager->ask->kept);
+	return start(pager, url, ret_error);
+}
+
+bool tools_pager_is_complete(const struct tools_pager *pager)
+{
+	return pager->broken.text[0] == '\0' && pager->doubt.text[0] == '\0';
+}
+
+void tools_pager_close(struct tools_pager *pager)
+{
+	free(pager->first);
+	tools_pages_close(&pager->pages);
+	tools_idset_close(&pager->ids);
+	*pager = (struct tools_pager){.ask = pager->ask,
+				      .kind = pager->kind,
+				      .known = pager->known,
+				      .stops_at_total = pager->stops_at_total};
+}

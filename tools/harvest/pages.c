@@ -1,0 +1,49 @@
+#include "tools/harvest/pages.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+int tools_pages_add(struct tools_pages *pages, const char *path, const char *url,
+		    bool is_supplement)
+{
+	struct tools_pages_item item;
+
+	if (pages->count == pages->room) {
+		size_t room = pages->room == 0 ? 64 : pages->room * 2;
+		struct tools_pages_item *more = realloc(pages->items, room * sizeof *more);
+
+		if (more == NULL)
+			return -ENOMEM;
+		pages->items = more;
+		pages->room = room;
+	}
+	item = (struct tools_pages_item){strdup(path), strdup(url), is_supplement};
+	if (item.path == NULL || item.url == NULL) {
+		free(item.path);
+		free(item.url);
+		return -ENOMEM;
+	}
+	pages->items[pages->count++] = item;
+	return 0;
+}
+
+int tools_pages_add_all(struct tools_pages *pages, const struct tools_pages *more,
+			bool is_supplement)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < more->count; i++)
+		r = tools_pages_add(pages, more->items[i].path, more->items[i].url, is_supplement);
+	return r;
+}
+
+void tools_pages_close(struct tools_pages *pages)
+{
+	for (size_t i = 0; i < pages->count; i++) {
+		free(pages->items[i].path);
+		free(pages->items[i].url);
+	}
+	free(pages->items);
+	*pages = (struct tools_pages){0};
+}

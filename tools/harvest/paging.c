@@ -1,0 +1,84 @@
+#include "tools/harvest/paging.h"
+
+#include <stddef.h>
+
+#include "tools/harvest/address.h"
+
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+#define PAGE_SIZE_MAX      10000 /* a longer list without paging information is a whole file */
+#define STATIC_RECORDS_MAX 50    /* so is a shorter one that is served like a static file */
+
+static const char *const limit_names[] = {"limit",     "$limit",   "rows",    "size",
+					  "page_size", "per_page", "pageSize"};
+static const char *const offset_names[] = {"offset", "$offset", "start"};
+
+bool tools_paging_is_limit(const char *url, uint64_t records)
+{
+	uint64_t limit;
+
+	for (size_t i = 0; i < COUNT(limit_names); i++)
+		if (tools_address_number(url, limit_names[i], &limit) && limit > 0 &&
+		    limit <= records)
+			return true;
+	return false;
+}
+
+bool tools_paging_is_midway(const char *url)
+{
+	uint64_t number;
+
+	for (size_t i = 0; i < COUNT(offset_names); i++)
+		if (tools_address_number(url, offset_names[i], &number) && number > 0)
+			return true;
+	return (tools_address_number(url, "page", &number) && number > 1) ||
+	       tools_address_has(url, "cursor") || tools_address_has(url, "resumptionToken");
+}
+
+/* ckanext-dcat serves data.json in pages of a configured size, 100 by default, and nothing in a
+ * page says so.  The only sign is a round number of records. */
+static bool looks_like_a_page(const struct tools_paging_state *state, uint64_t records)
+{
+	if (state->has_validator && records < STATIC_RECORDS_MAX)
+		return false;
+	return records <= PAGE_SIZE_MAX && (records % 10 == 0 || records % 25 == 0);
+}
+
+static bool expects_more(const struct tools_paging_state *state, const struct tools_page *page)
+{
+	if (!page->is_json_list || page->records == 0)
+		return false;
+	if (page->has_more || page->is_last)
+		return page->has_more;
+	if (page->total > 0)
+		return state->records < page->total;
+	if (!state->is_first)
+		return page->records >= state->page_size;
+	return tools_paging_is_limit(state->url, page->records) ||
+	       looks_like_a_page(state, page->records);
+}
+
+/* The offset parameter to advance; NULL if the API counts pages. */
+static const char *find_offset(const char *url, const struct tools_page *page)
+{
+	if (tools_address_has(url, "page"))
+		return NULL;
+	for (size_t i = 0; i < COUNT(offset_names); i++)
+		if (tools_address_has(url, offset_names[i]))
+			return offset_names[i];
+	return page->offset;
+}
+
+int tools_paging_guess(const struct tools_paging_state *state, const struct tools_page *page,
+		       struct catalog_buffer *ret_next)
+{
+	const char *offset = find_offset(state->url, page);
+	const char *name = offset != NULL ? offset : "page";
+	uint64_t number = offset != NULL ? 0 : 1;
+
+	if (!expects_more(state, page))
+		return 0;
+	(void)tools_address_number(state->url, name, &number); /* else this is the first page */
+	return tools_address_with_number(state->url, name,
+					 number + (offset != NULL ? page->records : 1), ret_next);
+}

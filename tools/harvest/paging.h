@@ -1,0 +1,29 @@
+/* tools/harvest/paging.h - rules for JSON APIs that page their results without linking the pages.
+ *
+ * URLs in, a URL out: no request is made here.
+ */
+#ifndef TOOLS_HARVEST_PAGING_H
+#define TOOLS_HARVEST_PAGING_H
+
+#include "tools/harvest/page.h"
+
+struct tools_paging_state {
+	const char *url;    /* of the current page */
+	bool is_first;      /* it is the first of the list */
+	bool has_validator; /* it came with ETag or Last-Modified, as static files do */
+	uint64_t records;   /* so far, including the current page */
+	uint64_t page_size; /* records on the first page */
+};
+
+/* Append the URL at which the list probably continues, NUL-terminated; nothing if there is no
+ * reason to expect more records.  Returns 0, -ENOMEM. */
+int tools_paging_guess(const struct tools_paging_state *state, const struct tools_page *page,
+		       struct catalog_buffer *ret_next);
+
+/* Whether url asks for at most as many records as a page had. */
+bool tools_paging_is_limit(const char *url, uint64_t records);
+
+/* Whether url asks for a page other than the first. */
+bool tools_paging_is_midway(const char *url);
+
+#endif
