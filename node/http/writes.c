@@ -318,8 +318,37 @@ static enum MHD_Result answer(struct node_http_write *write)
 				       response);
 }
 
+/* The reader recognises compressed bodies by their signature, and verifies them.  It would take any
+ * other encoded body for text, and publish the lines that happen to be intact.  Returns 0, or the
+ * HTTP status with write->error. */
+static unsigned check_coding(struct node_http_write *write)
+{
+	const char *name =
+		node_http_send_header(write->connection, MHD_HTTP_HEADER_CONTENT_ENCODING);
+	const char *signature;
+
+	if (name == NULL || name[0] == '\0' || strcasecmp(name, "identity") == 0)
+		return 0;
+	if (strcasecmp(name, "gzip") == 0 || strcasecmp(name, "x-gzip") == 0) {
+		signature = "\x1f\x8b";
+	} else if (strcasecmp(name, "zstd") == 0) {
+		signature = "\x28\xb5\x2f\xfd";
+	} else {
+		(void)node_error_set(&write->error, -ENOTSUP,
+				     "unsupported Content-Encoding; use gzip, zstd or none");
+		return 415;
+	}
+	if (write->body.len == 0 || (write->body.len >= strlen(signature) &&
+				     memcmp(write->body.bytes, signature, strlen(signature)) == 0))
+		return 0;
+	(void)node_error_set(&write->error, -EBADMSG,
+			     "the body is damaged or is not %s data; send it again", name);
+	return 400;
+}
+
 enum MHD_Result node_http_writes_go_on(struct node_http_write *write, const char *target)
 {
+	unsigned status;
 	int r;
 
 	if (write->is_begun)
@@ -327,6 +356,9 @@ enum MHD_Result node_http_writes_go_on(struct node_http_write *write, const char
 	r = node_http_request_read_write(write->route, target, &write->request, &write->error);
 	if (r != 0)
 		return send_error(write, r == -ENAMETOOLONG ? 414 : 400);
+	status = check_coding(write);
+	if (status != 0)
+		return send_error(write, status);
 	write->request.json = catalog_buffer_span(&write->body);
 	hand_over(write);
 	return MHD_YES; /* called again when it is back */

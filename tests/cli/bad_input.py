@@ -154,6 +154,8 @@ def test_damaged_api_bodies() -> None:
     lines = (json.dumps({"id": f"bad{i}", "listing": {"title": {"en": "Well"}}}) for i in range(ROWS))
     text = "\n".join(lines).encode()
     assert post(damage(gzip.compress(text, 0)), token, "gzip") == 400
+    assert post(b"\x1e" + damage(gzip.compress(text, 0))[1:], token, "gzip") == 400
+    assert post(damage(zlib.compress(text, 0)), token, "deflate") == 415
     assert listed() == 0
 
 

@@ -1,7 +1,7 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
-	%D%/paged_portal.py %D%/secrets.py %D%/within.sh
+	%D%/bad_input.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 CLI_TESTS = \
 	%D%/test_admit.sh \
 	%D%/test_alerts.sh \
@@ -11,6 +11,7 @@ CLI_TESTS = \
 	%D%/test_ckan.sh \
 	%D%/test_backup.sh \
 	%D%/test_bad_disk.sh \
+	%D%/test_bad_input.sh \
 	%D%/test_base.sh \
 	%D%/test_bench_feed.sh \
 	%D%/test_bench_faces.sh \
