@@ -87,6 +87,8 @@ PKG_CHECK_MODULES([MSGPACK], [msgpack-c >= 4], [],
 # Snowball and CRoaring come without a .pc file in Debian 12.
 AC_CHECK_HEADER([libstemmer.h], [], [AC_MSG_ERROR([libstemmer.h not found: apt-get install libstemmer-dev])])
 AC_SUBST([STEMMER_LIBS], [-lstemmer])
+AC_CHECK_HEADER([bzlib.h], [], [AC_MSG_ERROR([bzlib.h not found: apt-get install libbz2-dev])])
+AC_CHECK_HEADER([lzma.h], [], [AC_MSG_ERROR([lzma.h not found: apt-get install liblzma-dev])])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
 AM_CONDITIONAL([HAVE_CMOCKA], [test "$have_cmocka" = yes])
 AS_IF([test "$have_cmocka" = no],

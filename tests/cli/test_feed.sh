@@ -2,10 +2,8 @@
 # fedcat feed: a real PostgreSQL database holds what the node has, whoever is killed meanwhile.
 . "${srcdir:?}/tests/cli/nodes.sh"
 bin=$(ls -d /usr/lib/postgresql/*/bin 2>/dev/null | tail -n 1)
-[ -x "$bin/initdb" ] || { echo "SKIPPED: PostgreSQL is not installed (Debian's package postgresql)"; exit 77; }
 as= # PostgreSQL does not run as root
 if [ "$(id -u)" -eq 0 ]; then
-	id postgres >/dev/null 2>&1 || { echo "SKIPPED: there is no user postgres"; exit 77; }
 	as="setpriv --reuid=postgres --regid=postgres --clear-groups"
 	chmod 755 "$work"
 	mkdir -m 700 db sockets && chown postgres db sockets

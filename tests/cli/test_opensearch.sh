@@ -1,7 +1,6 @@
 #!/bin/sh
 # fedcat feed opensearch: an index ends with what the node has, though its engine is busy, refuses or is new.
 . "${srcdir:?}/tests/cli/nodes.sh"
-command -v python3 >/dev/null || { echo "SKIPPED: there is no python3"; exit 77; }
 python3 "$srcdir/tests/cli/engine.py" >port 2>engine.log &
 nodes="$nodes $!"
 within 60 test -s port
