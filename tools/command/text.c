@@ -5,11 +5,11 @@
 /* clang-format off: rows are read as text */
 
 #define SIGNING_TEXT                                                                               \
-	"After a start the node asks three other members, or all there are, where its own log "    \
-	"stands, and fetches what it lacks, before it signs anything: so a lost or restored "      \
-	"store never forks the log. The command waits for that. Without fedcatd nobody can be "    \
-	"asked, and nothing is signed unless there is nobody to ask. --force-new-log signs all "   \
-	"the same."
+	"After a start the node asks other members where its own log stands, and fetches missing " \
+	"entries, before it signs anything. It waits for three members that it can dial, or one "  \
+	"after ten seconds. With a restored, empty or shortened store it waits for three members " \
+	"that run a node, or all of them. The command waits for that. Without fedcatd nothing is " \
+	"signed unless there is nobody to ask. --force-new-log signs all the same."
 
 const char *const tools_command_text_create[] = {
 	"Makes the charter that says what the federation is: its name, its members with their "
