@@ -3,14 +3,15 @@
 #include <string.h>
 
 #include "tests/fuzz/target.h"
-#include "tools/harvest/entrance.h"
+#include "tools/harvest/lookup.h"
+#include "tools/harvest/oai.h"
 #include "tools/harvest/page.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	static const char url[] = "http://a.example/api/3/action/package_search?start=0";
-	char format[TOOLS_ENTRANCE_FORMAT_BYTES];
-	struct catalog_buffer first = {0};
+	struct tools_oai_formats formats;
+	enum tools_page_kind kind;
 	struct tools_page page;
 	struct catalog_span text;
 
@@ -18,14 +19,16 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		return 0;
 	text = (struct catalog_span){data + 1, size - 1};
 	(void)tools_page_kind_of(text, url);
-	if (tools_page_look((enum tools_page_kind)(data[0] % (TOOLS_PAGE_HTML + 1)), text, url, 0,
-			    &page) == 0) {
+	kind = (enum tools_page_kind)(data[0] % (TOOLS_PAGE_HTML + 1));
+	if (tools_page_look(kind, text, url, 0, &page) == 0) {
 		require(page.next.len == 0 ||
 			strlen((const char *)page.next.bytes) + 1 == page.next.len);
 		require(memchr(page.problem, '\0', sizeof page.problem) != NULL);
-		catalog_buffer_close(&page.next);
+		require(page.ids.len == 0 || page.ids.bytes[page.ids.len - 1] == '\0');
+		tools_page_close(&page);
 	}
-	(void)tools_entrance_oai(url, text, &first, format);
-	catalog_buffer_close(&first);
+	(void)tools_lookup_judge(kind, text);
+	tools_oai_read_formats(text, &formats);
+	require(formats.count <= TOOLS_OAI_FORMATS_MAX);
 	return 0;
 }
