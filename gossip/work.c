@@ -433,6 +433,10 @@ static void after_withheld(struct gossip_node *node, const struct catalog_chunk 
 	if (is_known && !is_excused(node, link->named_by, now_ms))
 		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "entries of %s were withheld",
 				  catalog_charter_member_at(node->charter, log)->name);
+	/* Entries that are current under a step (gossip/step) can be erased or pruned by now.  The
+	 * same request would then fail for ever, so fetch under the newest checkpoint instead. */
+	if (catalog_chunk_size(chunk) == node->logs[log].step)
+		gossip_step_take(node, log, 0);
 	go_back(node, log, node->logs[log].status.settled);
 }
 

@@ -25,6 +25,7 @@
 
 #define TEST_SEEDS      6
 #define STANDARD_SEED   1
+#define STEP_SEED       15 /* a node with one peer fetches under a step whose entries are erased */
 #define SHRINK_RUNS_MAX 400
 #define SHRINK_S_MAX    300
 
@@ -232,6 +233,8 @@ static int run_all(struct task *task)
 
 	for (uint64_t i = 0; i < task->count && !is_interrupted; i++)
 		run_seed(task, task->seed + i, result);
+	if (task->is_twice && task->count == TEST_SEEDS)
+		run_seed(task, STEP_SEED, result);
 	printf("%u seeds from %llu on in %lld s, %u failed\n", task->done,
 	       (unsigned long long)task->seed, (long long)(time(NULL) - start_s), task->failed);
 	return task->failed == 0 ? 0 : 1;
