@@ -1,5 +1,9 @@
 noinst_LIBRARIES += libcatalog.a
 libcatalog_a_SOURCES = \
+	%D%/reader/json/ckan_read.c %D%/reader/json/datajson_read.c \
+	%D%/reader/json/datajson_put.c %D%/reader/json/datajson_put.h \
+	%D%/reader/rdf/dcat_deliver.c %D%/reader/rdf/dcat_deliver.h \
+	%D%/reader/spool/temporary.c %D%/reader/spool/temporary.h %D%/reader/types.h \
 	%D%/among.c %D%/among.h \
 	%D%/charter/amendment.c %D%/charter/amendment.h \
 	%D%/charter/armour.c %D%/charter/armour.h \

@@ -8,7 +8,7 @@
 #ifndef CATALOG_READER_FORMAT_H
 #define CATALOG_READER_FORMAT_H
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/sink.h"
 #include "catalog/reader/source.h"
 

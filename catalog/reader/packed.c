@@ -243,7 +243,7 @@ static int open_once(struct catalog_reader_source *source, const char *temporary
 
 	if (r != 1)
 		return r;
-	r = catalog_reader_source_temporary(temporary_dir, &file);
+	r = catalog_reader_temporary_open(temporary_dir, &file);
 	if (r != 0)
 		return r;
 	r = is_compressed ? catalog_decompress_file(format, source->file, bytes_max, file)

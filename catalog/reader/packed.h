@@ -9,7 +9,7 @@
 
 /* If source is compressed (gzip, bzip2, xz, zstd) or an archive (ZIP, tar) that holds one file, or
  * one that describes the others, read that from now on: a copy without a name in temporary_dir, as
- * in catalog_reader_source_temporary().  Workbooks, which are ZIP files, stay as they are.
+ * in catalog_reader_temporary_open().  Workbooks, which are ZIP files, stay as they are.
  * Returns 0; -EBADMSG and *ret_error if it is damaged, encrypted, over the limit, or an archive of
  * several files; -EIO, -ENOMEM, or what the file system says. */
 int catalog_reader_packed_open(struct catalog_reader_source *source, const char *temporary_dir,

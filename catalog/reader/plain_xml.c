@@ -194,7 +194,7 @@ int catalog_reader_plain_xml_read(struct catalog_reader_source *source,
 
 	if (r != 0)
 		return r == -EBADMSG ? -ENOENT : r; /* it has been said what is wrong */
-	r = catalog_reader_source_temporary(options->temporary_dir, &reading.json);
+	r = catalog_reader_temporary_open(options->temporary_dir, &reading.json);
 	if (r != 0)
 		return r;
 	reading.depth = 0;

@@ -310,7 +310,7 @@ int catalog_reader_readme_open(struct catalog_reader_source *source,
 	if (r == 0)
 		r = read_text(&readme, text);
 	if (r == 0)
-		r = catalog_reader_source_temporary(options->temporary_dir, &json);
+		r = catalog_reader_temporary_open(options->temporary_dir, &json);
 	if (r == 0 && (fprintf(json, "[%.*s]\n", (int)readme.json.len,
 			       readme.json.len == 0 ? "" : (const char *)readme.json.bytes) < 0 ||
 		       fflush(json) != 0))

@@ -7,7 +7,7 @@
 #ifndef CATALOG_READER_SINK_H
 #define CATALOG_READER_SINK_H
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/build/build.h"
 #include "catalog/reader/dates.h"
 #include "catalog/reader/files.h"

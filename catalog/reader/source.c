@@ -19,41 +19,13 @@
 #define NO_CHARACTER  0xdc00u /* half a surrogate, which UTF-8 has not */
 #define REPLACEMENT   0xfffdu /* what stands for a character that nobody knows */
 
-int catalog_reader_source_temporary(const char *temporary_dir, FILE **ret_file)
-{
-	char path[4096];
-	FILE *file = NULL;
-	int fd, n;
-
-	if (temporary_dir == NULL)
-		temporary_dir = getenv("TMPDIR");
-	if (temporary_dir == NULL || temporary_dir[0] == '\0')
-		temporary_dir = "/tmp";
-	n = snprintf(path, sizeof path, "%s/fedcat-XXXXXX", temporary_dir);
-	if (n < 0 || (size_t)n >= sizeof path)
-		return -ENAMETOOLONG;
-	fd = mkstemp(path);
-	if (fd < 0)
-		return -errno;
-	(void)unlink(path); /* if it stays, it is a stray file and nothing worse */
-	file = fdopen(fd, "w+b");
-	if (file == NULL) {
-		int r = -errno;
-
-		close(fd);
-		return r;
-	}
-	*ret_file = file;
-	return 0;
-}
-
 /* Standard input cannot be rewound: keep a copy of it. */
 static int spool(const char *temporary_dir, FILE **ret_file)
 {
 	char block[CATALOG_READER_SOURCE_BLOCK_BYTES];
 	FILE *file = NULL;
 	size_t len;
-	int r = catalog_reader_source_temporary(temporary_dir, &file);
+	int r = catalog_reader_temporary_open(temporary_dir, &file);
 
 	if (r < 0)
 		return r;

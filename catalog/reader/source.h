@@ -13,7 +13,8 @@
 #include <stdio.h>
 
 #include "catalog/buffer.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
+#include "catalog/reader/spool/temporary.h"
 #include "catalog/reader/text/encoding.h"
 
 #define CATALOG_READER_SOURCE_BLOCK_BYTES (64u * 1024)
@@ -44,7 +45,7 @@ struct catalog_reader_source {
 };
 
 /* Open path; "-" is standard input, spooled into an unnamed file in temporary_dir (NULL: see
- * catalog_reader_source_temporary()).  The caller ends it with catalog_reader_source_close().
+ * catalog_reader_temporary_open()).  The caller ends it with catalog_reader_source_close().
  * Returns 0, -EISDIR, or what the file system says.  Until catalog_reader_source_decode() the
  * bytes come as they are. */
 int catalog_reader_source_open(const char *path, const char *temporary_dir,
@@ -67,9 +68,5 @@ int catalog_reader_source_read(struct catalog_reader_source *source, void *block
 
 /* Begin again.  Returns 0, -EIO. */
 int catalog_reader_source_rewind(struct catalog_reader_source *source);
-
-/* Make an unnamed file, gone when closed, in temporary_dir (NULL: $TMPDIR, else /tmp).
- * Returns 0, or what the file system says. */
-int catalog_reader_source_temporary(const char *temporary_dir, FILE **ret_file);
 
 #endif

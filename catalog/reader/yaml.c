@@ -325,7 +325,7 @@ int catalog_reader_yaml_open(struct catalog_reader_source *source,
 	int r = writing == NULL ? -ENOMEM : catalog_reader_source_rewind(source);
 
 	if (r == 0)
-		r = catalog_reader_source_temporary(options->temporary_dir, &writing->json);
+		r = catalog_reader_temporary_open(options->temporary_dir, &writing->json);
 	if (r == 0 && yaml_parser_initialize(&writing->parser) == 0)
 		r = -ENOMEM;
 	if (r != 0)

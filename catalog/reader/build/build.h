@@ -16,6 +16,8 @@
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/value.h"
 
+#define CATALOG_READER_RECORD_BYTES_MAX (8u << 20) /* one record in the source */
+
 #define CATALOG_READER_BUILD_PATH_BYTES 200
 #define CATALOG_READER_BUILD_ROWS_MAX   128
 

@@ -15,12 +15,10 @@
 #include <string.h>
 
 #include "catalog/json.h"
-#include "catalog/reader/format.h"
 #include "catalog/reader/build/geometry.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/reader/build/part.h"
 #include "catalog/reader/build/rights.h"
-#include "catalog/reader/json/records.h"
 
 #define EXTRAS_MAX   1000 /* that become members; more stay extras */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -475,11 +473,6 @@ static int prepare(struct catalog_value *package, bool is_ours)
 	return r;
 }
 
-struct reading {
-	struct catalog_reader_sink *sink;
-	const char *language;
-};
-
 int catalog_reader_ckan_build(const char *language, struct catalog_value *package,
 			      const struct catalog_reader_own *own,
 			      struct catalog_reader_build *build)
@@ -499,51 +492,4 @@ int catalog_reader_ckan_build(const char *language, struct catalog_value *packag
 					    build->listing, "");
 	catalog_reader_own_apply(own, build);
 	return r == 0 ? build->error : r;
-}
-
-static int put(const struct reading *reading, const struct catalog_reader_place *place,
-	       struct catalog_value *package)
-{
-	struct catalog_reader_build build;
-	struct catalog_reader_own own;
-	int r;
-
-	catalog_reader_own_take(package, &own);
-	r = catalog_reader_ckan_build(reading->language, package, &own, &build);
-	if (r == -ENOMEM)
-		catalog_reader_build_close(&build);
-	else
-		r = catalog_reader_sink_put(reading->sink, place, own.is_ours ? own.id : NULL,
-					    &build);
-	catalog_reader_own_close(&own);
-	return r;
-}
-
-static int each_record(void *arg, struct catalog_value *record,
-		       const struct catalog_reader_place *place)
-{
-	const struct catalog_value *result = catalog_value_get(record, "result");
-	struct catalog_value *package;
-	int r;
-
-	/* The answer to package_show wraps it. */
-	if (catalog_value_type(result) != CATALOG_VALUE_MAP)
-		result = record;
-	package = catalog_reader_build_without_nothing(result);
-	if (package == NULL)
-		return -ENOMEM;
-	r = put(arg, place, package);
-	catalog_value_free(package);
-	return r;
-}
-
-int catalog_reader_ckan_read(struct catalog_reader_source *source,
-			     const struct catalog_reader_options *options,
-			     struct catalog_reader_sink *sink,
-			     struct catalog_reader_error *ret_error)
-{
-	struct reading reading = {sink, options->default_language};
-	const struct catalog_reader_records records = {each_record, NULL, &reading};
-
-	return catalog_reader_records_read(source, sink, &records, ret_error);
 }

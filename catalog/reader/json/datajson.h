@@ -4,18 +4,12 @@
 
 #include "catalog/reader/build/build.h"
 #include "catalog/reader/build/own.h"
-#include "catalog/reader/format.h"
 
 /* Turn record, whose members are taken out, into build, which is begun here and the caller's to
- * close; own was taken out of it before.  language as below. */
+ * close; own was taken out of it before.  language is that of text that does not say,
+ * unless the record names exactly one language. */
 void catalog_reader_datajson_build(const char *language, struct catalog_value *record,
 				   const struct catalog_reader_own *own,
 				   struct catalog_reader_build *build);
-
-/* Put record, whose members are taken out, into sink.  language is that of text that does not say,
- * unless the record names exactly one language.  Returns as catalog_reader_sink_put(). */
-int catalog_reader_datajson_put(struct catalog_reader_sink *sink,
-				const struct catalog_reader_place *place, const char *language,
-				struct catalog_value *record);
 
 #endif

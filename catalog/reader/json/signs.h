@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/value.h"
 
 /* "this is WHAT, which is not read: INSTEAD" */

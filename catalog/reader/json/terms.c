@@ -13,7 +13,7 @@
 
 #include "catalog/iri.h"
 #include "catalog/reader/build/tree.h"
-#include "catalog/reader/json/datajson.h"
+#include "catalog/reader/json/datajson_put.h"
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/text/epoch.h"
 #include "catalog/reader/text/markdown.h"

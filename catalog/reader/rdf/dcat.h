@@ -5,7 +5,6 @@
 
 #include "catalog/reader/build/build.h"
 #include "catalog/reader/rdf/graph.h"
-#include "catalog/reader/sink.h"
 #include "catalog/value.h"
 
 #define CATALOG_READER_DCAT_ID_BYTES_MAX 4096 /* of an identifier, before the local id is made */
@@ -16,13 +15,5 @@
 void catalog_reader_dcat_build(struct catalog_value *node, const char *language,
 			       struct catalog_reader_build *build,
 			       char ret_identifier[CATALOG_READER_DCAT_ID_BYTES_MAX]);
-
-/* Put all datasets of graph, which is finished here, into sink.  Returns 0; -EBADMSG and
- * *ret_error if there are statements but nothing of DCAT; -EIO, -ENOSPC, -ENOMEM; or what the sink
- * returned. */
-int catalog_reader_dcat_deliver(struct catalog_reader_graph *graph,
-				const struct catalog_reader_options *options,
-				struct catalog_reader_sink *sink,
-				struct catalog_reader_error *ret_error);
 
 #endif

@@ -12,7 +12,7 @@
 
 #include "catalog/among.h"
 #include "catalog/iri.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/build/build.h"
 #include "catalog/reader/spool/queue.h"
 #include "catalog/reader/spool/spool.h"
 

@@ -15,7 +15,7 @@
 
 #include "catalog/json.h"
 #include "catalog/reader/json/json.h"
-#include "catalog/reader/rdf/dcat.h"
+#include "catalog/reader/rdf/dcat_deliver.h"
 #include "catalog/reader/rdf/jsonld_node.h"
 
 #define DCAT "http://www.w3.org/ns/dcat#"

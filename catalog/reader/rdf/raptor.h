@@ -16,7 +16,7 @@
 #include <stdint.h>
 
 #include "catalog/buffer.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/rdf/graph.h"
 
 /* Told of each statement.  Non-zero stops the parsing and is returned. */

@@ -18,7 +18,7 @@
 #include <string.h>
 
 #include "catalog/iri.h"
-#include "catalog/reader/rdf/dcat.h"
+#include "catalog/reader/rdf/dcat_deliver.h"
 #include "catalog/reader/rdf/graph.h"
 #include "catalog/reader/rdf/loose.h"
 #include "catalog/reader/rdf/quads.h"

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "catalog/buffer.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/spool/temporary.h"
 
 #define MEMORY_BYTES_MAX (256u * 1024)
 
@@ -59,7 +59,7 @@ static int flush(struct catalog_reader_queue *queue)
 	int r = 0;
 
 	if (queue->file == NULL)
-		r = catalog_reader_source_temporary(queue->temporary_dir, &queue->file);
+		r = catalog_reader_temporary_open(queue->temporary_dir, &queue->file);
 	if (r < 0)
 		return r;
 	errno = 0;

@@ -20,7 +20,7 @@
 #include <string.h>
 
 #include "catalog/hash.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/spool/temporary.h"
 #include "catalog/reader/spool/tape.h"
 
 #define ARENA_BYTES     (16u * 1024 * 1024) /* of pairs in memory */
@@ -146,7 +146,7 @@ static int write_run(struct catalog_reader_spool *spool)
 	if (spool->run_count == RUNS_MAX)
 		return -ENOSPC;
 	if (spool->runs_file == NULL)
-		r = catalog_reader_source_temporary(spool->temporary_dir, &spool->runs_file);
+		r = catalog_reader_temporary_open(spool->temporary_dir, &spool->runs_file);
 	if (r < 0)
 		return r;
 	qsort_r(spool->pairs, spool->pair_count, sizeof *spool->pairs, compare_pairs, spool);
@@ -380,7 +380,7 @@ int catalog_reader_spool_sort(struct catalog_reader_spool *spool)
 	spool->arena = NULL;
 	spool->pairs = NULL;
 	count = spool->run_count;
-	r = catalog_reader_source_temporary(spool->temporary_dir, &spool->sorted_file);
+	r = catalog_reader_temporary_open(spool->temporary_dir, &spool->sorted_file);
 	tapes = calloc(count + 1, sizeof *tapes);
 	heap = calloc(count + 1, sizeof *heap);
 	if (r == 0 && (tapes == NULL || heap == NULL))

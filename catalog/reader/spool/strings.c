@@ -12,7 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/reader/source.h"
+#include "catalog/reader/spool/temporary.h"
 
 #define STEP       16
 #define PAGES      128
@@ -38,7 +38,7 @@ int catalog_reader_strings_new(const char *temporary_dir,
 {
 	struct catalog_reader_strings *strings = calloc(1, sizeof *strings);
 	int r = strings == NULL ? -ENOMEM
-				: catalog_reader_source_temporary(temporary_dir, &strings->file);
+				: catalog_reader_temporary_open(temporary_dir, &strings->file);
 
 	if (r == 0) {
 		strings->pages = calloc(PAGES, sizeof *strings->pages);

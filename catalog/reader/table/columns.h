@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "catalog/date.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/table/header/property.h"
 #include "catalog/reader/table/release.h"
 #include "catalog/reader/table/rows.h"

@@ -7,7 +7,7 @@
 #ifndef CATALOG_READER_TABLE_TABLE_H
 #define CATALOG_READER_TABLE_TABLE_H
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/sink.h"
 #include "catalog/reader/table/rows.h"
 

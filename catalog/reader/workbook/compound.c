@@ -220,7 +220,7 @@ int catalog_reader_compound_copy(FILE *file, uint64_t file_bytes, const char *na
 	if (r == 0 && is_small)
 		r = read_small(&compound, root.sector);
 	if (r == 0)
-		r = catalog_reader_source_temporary(temporary_dir, &stream);
+		r = catalog_reader_temporary_open(temporary_dir, &stream);
 	if (r == 0)
 		r = copy(&compound, &entry, is_small, stream);
 	free(compound.sectors.next);

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "catalog/number.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/source.h"
 #include "catalog/reader/spool/spool.h"
 #include "catalog/reader/table/columns.h"
@@ -70,7 +70,7 @@ int catalog_reader_sheet_new(const char *temporary_dir, uint64_t bytes_max,
 {
 	struct catalog_reader_sheet *sheet = calloc(1, sizeof *sheet);
 	int r = sheet == NULL ? -ENOMEM
-			      : catalog_reader_source_temporary(temporary_dir, &sheet->file);
+			      : catalog_reader_temporary_open(temporary_dir, &sheet->file);
 
 	if (r != 0) {
 		catalog_reader_sheet_free(sheet);

@@ -13,7 +13,7 @@
 #include <stdint.h>
 
 #include "catalog/buffer.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/table/rows.h"
 
 #define CATALOG_READER_SHEET_MERGED_MAX ((size_t)1024 * 1024)

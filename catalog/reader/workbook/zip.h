@@ -15,7 +15,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/source.h"
 
 #define CATALOG_READER_ZIP_FREE_BYTES ((uint64_t)64 * 1024 * 1024)

@@ -16,7 +16,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/source.h"
 #include "catalog/value.h"
 

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/types.h"
 #include "catalog/reader/source.h"
 
 /* Look at the root element of source: CATALOG_READER_RDFXML or CATALOG_READER_XML.  One that nobody
