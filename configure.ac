@@ -1,6 +1,6 @@
 AC_PREREQ([2.71])
 AC_INIT([fedcat], [0.2.0])
-AC_CONFIG_SRCDIR([catalog/listing.h])
+AC_CONFIG_SRCDIR([catalog/model/listing.h])
 AC_CONFIG_AUX_DIR([build-aux])
 AM_INIT_AUTOMAKE([1.16 foreign subdir-objects dist-xz no-dist-gzip -Wall -Werror])
 AM_SILENT_RULES([yes])
@@ -94,7 +94,7 @@ AM_CONDITIONAL([HAVE_CMOCKA], [test "$have_cmocka" = yes])
 AS_IF([test "$have_cmocka" = no],
       [AC_MSG_WARN([cmocka not found, so no unit tests: apt-get install libcmocka-dev])])
 
-# Only benchmarks use these; Xapian's is the one C++ file.  tools/bench_search says what is missing.
+# Only benchmarks use these; Xapian's is the one C++ file.  tests/bench/bench_search says what is missing.
 AC_PROG_CXX
 AC_LANG_PUSH([C++])
 AC_COMPILE_IFELSE([AC_LANG_PROGRAM()], [have_cxx=yes], [have_cxx=no])

@@ -1,421 +1,45 @@
-noinst_LIBRARIES += libcatalog.a
-libcatalog_a_SOURCES = \
-	%D%/reader/json/ckan_read.c %D%/reader/json/datajson_read.c \
-	%D%/reader/json/datajson_put.c %D%/reader/json/datajson_put.h \
-	%D%/reader/rdf/dcat_deliver.c %D%/reader/rdf/dcat_deliver.h \
-	%D%/reader/spool/temporary.c %D%/reader/spool/temporary.h %D%/reader/types.h \
-	%D%/among.c %D%/among.h \
-	%D%/charter/amendment.c %D%/charter/amendment.h \
-	%D%/charter/armour.c %D%/charter/armour.h \
-	%D%/log/arrival.c %D%/log/arrival.h \
-	%D%/log/attest.c %D%/log/attest.h \
-	%D%/upkeep/audit.c %D%/upkeep/audit.h \
-	%D%/upkeep/audit_repair.c %D%/upkeep/audit_repair.h \
-	%D%/upkeep/audit_view.c %D%/upkeep/audit_view.h \
-	%D%/council/beyond.c %D%/council/beyond.h \
-	%D%/council/beyond_return.c %D%/council/beyond_return.h \
-	%D%/log/beyond_row.c %D%/log/beyond_row.h \
-	%D%/buffer.c %D%/buffer.h \
-	%D%/chunk/bundle.c %D%/chunk/bundle.h \
-	%D%/charter/change.c %D%/charter/change.h \
-	%D%/charter/change_wrong.c \
-	%D%/charter/charter.c %D%/charter/charter.h \
-	%D%/log/charter_lines.c %D%/log/charter_lines.h \
-	%D%/charter/rules.c %D%/charter/rules.h \
-	%D%/council/carry.c %D%/council/carry.h \
-	%D%/council/charter_store.c %D%/council/charter_store.h \
-	%D%/proof/checkpoint.c %D%/proof/checkpoint.h \
-	%D%/chunk/chunk.c %D%/chunk/chunk.h %D%/chunk/data.h \
-	%D%/chunk/commit.c \
-	%D%/chunk/edge.c %D%/chunk/edge.h \
-	%D%/chunk/fork.c %D%/chunk/fork.h \
-	%D%/chunk/hash.c %D%/chunk/hash.h \
-	%D%/chunk/rest.c %D%/chunk/rest.h \
-	%D%/chunk/items.c %D%/chunk/items.h \
-	%D%/chunk/walk.c %D%/chunk/walk.h \
-	%D%/codec.c %D%/codec.h \
-	%D%/vocabulary/commons.c %D%/vocabulary/commons.h \
-	%D%/vocabulary/concept.c %D%/vocabulary/concept.h \
-	%D%/vocabulary/country_forms.c %D%/vocabulary/country_forms.h \
-	%D%/vocabulary/country_names.c %D%/vocabulary/country_names.h \
-	%D%/charter/conflict.c %D%/charter/conflict.h \
-	%D%/proof/cosignature.c %D%/proof/cosignature.h \
-	%D%/calendar.c %D%/calendar.h \
-	%D%/csv.c %D%/csv.h \
-	%D%/date.c %D%/date.h \
-	%D%/date_words.c %D%/date_words.h \
-	%D%/dictionary.h \
-	%D%/decompress.c %D%/decompress.h \
-	%D%/edition.c %D%/edition.h \
-	%D%/entry.c %D%/entry.h \
-	%D%/log/erased.c %D%/log/erased.h \
-	%D%/exact.c %D%/exact.h \
-	%D%/export/ckan.c %D%/export/ckan.h \
-	%D%/export/ckan_extra.c %D%/export/ckan_extra.h \
-	%D%/export/ckan_part.c %D%/export/ckan_part.h \
-	%D%/export/export.c %D%/export/export.h \
-	%D%/export/authority.c %D%/export/authority.h \
-	%D%/export/cite.c %D%/export/cite.h \
-	%D%/export/croissant.c %D%/export/croissant.h \
-	%D%/export/datacite.c %D%/export/datacite.h \
-	%D%/export/datajson.c %D%/export/datajson.h \
-	%D%/export/dcat.c %D%/export/dcat.h \
-	%D%/export/dcat_us.c %D%/export/dcat_us.h \
-	%D%/export/dcat_us_1.c %D%/export/dcat_us_1.h \
-	%D%/export/dcat_us_3.c %D%/export/dcat_us_3.h \
-	%D%/export/dublin.c %D%/export/dublin.h \
-	%D%/export/extra.c %D%/export/extra.h \
-	%D%/export/facts.c %D%/export/facts.h \
-	%D%/export/file_type.c %D%/export/file_type.h \
-	%D%/export/fit.c %D%/export/fit.h \
-	%D%/export/item.h \
-	%D%/export/make.c %D%/export/make.h \
-	%D%/export/node.c %D%/export/node.h \
-	%D%/export/ntriples.c %D%/export/ntriples.h \
-	%D%/export/rdfxml.c %D%/export/rdfxml.h \
-	%D%/export/said.c %D%/export/said.h \
-	%D%/export/schema_org.c %D%/export/schema_org.h \
-	%D%/export/shape.c %D%/export/shape.h \
-	%D%/export/term.c %D%/export/term.h \
-	%D%/export/turtle.c %D%/export/turtle.h \
-	%D%/export/xml.c %D%/export/xml.h \
-	%D%/log/fork.c %D%/log/fork.h \
-	%D%/log/growth.c %D%/log/growth.h \
-	%D%/vocabulary/access.c %D%/vocabulary/access.h \
-	%D%/vocabulary/format.c %D%/vocabulary/format.h \
-	%D%/vocabulary/format_names.c %D%/vocabulary/format_names.h \
-	%D%/vocabulary/frequency.c %D%/vocabulary/frequency.h \
-	%D%/vocabulary/storage.c %D%/vocabulary/storage.h \
-	%D%/charter/founding.c %D%/charter/founding.h \
-	%D%/log/fork.c %D%/log/fork.h \
-	%D%/hash.c %D%/hash.h \
-	%D%/id.c %D%/id.h \
-	%D%/index/index.c %D%/index/index.h \
-	%D%/index/query/answer.c %D%/index/query/answer.h \
-	%D%/index/text/arabic.c %D%/index/text/arabic.h \
-	%D%/index/query/aside.c %D%/index/query/aside.h \
-	%D%/index/query/asked.c %D%/index/query/asked.h \
-	%D%/index/compound.c %D%/index/compound.h \
-	%D%/index/query/like.c %D%/index/query/like.h \
-	%D%/index/query/question.c %D%/index/query/question.h \
-	%D%/index/text/context.h \
-	%D%/index/text/divide.c %D%/index/text/divide.h \
-	%D%/index/text/forms.c %D%/index/text/forms.h \
-	%D%/index/text/irregular.c %D%/index/text/irregular.h \
-	%D%/index/text/known.c %D%/index/text/known.h \
-	%D%/index/text/letter.c %D%/index/text/letter.h \
-	%D%/index/text/run.c %D%/index/text/run.h \
-	%D%/index/text/stem.c %D%/index/text/stem.h \
-	%D%/index/text/stemmed.c %D%/index/text/stemmed.h \
-	%D%/index/text/swahili.c %D%/index/text/swahili.h \
-	%D%/upkeep/index_audit.c %D%/upkeep/index_audit.h \
-	%D%/index/batch.c %D%/index/batch.h \
-	%D%/index/query/best.c %D%/index/query/best.h \
-	%D%/index/bits.c %D%/index/bits.h \
-	%D%/index/columns.c %D%/index/columns.h \
-	%D%/index/columns_encode.c %D%/index/columns_encode.h \
-	%D%/index/query/collect.c %D%/index/query/collect.h %D%/index/query/search.h \
-	%D%/index/query/cursor.c %D%/index/query/cursor.h \
-	%D%/index/text/detect.c %D%/index/text/detect.h \
-	%D%/index/due.c %D%/index/due.h \
-	%D%/index/entry.c %D%/index/entry.h \
-	%D%/index/facet.c %D%/index/facet.h \
-	%D%/index/facets.h \
-	%D%/index/query/filter.c %D%/index/query/filter.h \
-	%D%/index/query/choice.c %D%/index/query/choice.h \
-	%D%/index/query/few.c %D%/index/query/few.h \
-	%D%/index/garbage.c %D%/index/garbage.h \
-	%D%/index/impact.c %D%/index/impact.h \
-	%D%/index/later.c %D%/index/later.h \
-	%D%/upkeep/index_later_part.c %D%/upkeep/index_later_part.h \
-	%D%/index/query/leaf.c %D%/index/query/leaf.h \
-	%D%/index/lender.c %D%/index/lender.h \
-	%D%/index/lexicon.c %D%/index/lexicon.h \
-	%D%/index/lists/list.c %D%/index/lists/list.h \
-	%D%/index/lists/little.h \
-	%D%/index/query/phrase.c %D%/index/query/phrase.h \
-	%D%/index/lists/page.c %D%/index/lists/page.h \
-	%D%/index/lists/positions.c %D%/index/lists/positions.h \
-	%D%/index/query/match.c %D%/index/query/match.h \
-	%D%/index/merge.c %D%/index/merge.h \
-	%D%/index/query/number.c %D%/index/query/number.h \
-	%D%/index/order.c %D%/index/order.h \
-	%D%/index/origin.c %D%/index/origin.h \
-	%D%/index/postings.c %D%/index/postings.h \
-	%D%/index/query/maker.c %D%/index/query/maker.h \
-	%D%/index/query/typed.c %D%/index/query/typed.h \
-	%D%/index/query/plan.c %D%/index/query/plan.h \
-	%D%/index/query/index_query.c %D%/index/query/index_query.h \
-	%D%/upkeep/index_rebuild.c %D%/upkeep/index_rebuild.h \
-	%D%/index/query/relax.c %D%/index/query/relax.h \
-	%D%/index/rows.c %D%/index/rows.h \
-	%D%/index/segment.c %D%/index/segment.h \
-	%D%/index/query/spell.c %D%/index/query/spell.h \
-	%D%/index/query/substitute.c %D%/index/query/substitute.h \
-	%D%/index/query/sums.c %D%/index/query/sums.h \
-	%D%/index/query/tally.c %D%/index/query/tally.h \
-	%D%/index/lists/terms.c %D%/index/lists/terms.h \
-	%D%/index/text/text.c %D%/index/text/text.h \
-	%D%/index/query/typo.c %D%/index/query/typo.h \
-	%D%/index/query/joined.c %D%/index/query/joined.h \
-	%D%/index/value.c %D%/index/value.h \
-	%D%/index/lists/walk.c %D%/index/lists/walk.h \
-	%D%/index/whole.c %D%/index/whole.h \
-	%D%/index/words.c %D%/index/words.h \
-	%D%/index/lists/writer.c %D%/index/lists/writer.h \
-	%D%/iri.c %D%/iri.h \
-	%D%/charter/join.c %D%/charter/join.h \
-	%D%/json.c %D%/json.h %D%/json_read.c \
-	%D%/vocabulary/licence.c %D%/vocabulary/licence.h \
-	%D%/vocabulary/licences.c %D%/vocabulary/licences.h \
-	%D%/listing.c %D%/listing.h \
-	%D%/log/log.c %D%/log/log.h \
-	%D%/lower.c %D%/lower.h \
-	%D%/log/back.c %D%/log/back.h \
-	%D%/log/batch.c %D%/log/batch.h \
-	%D%/log/entry.c %D%/log/entry.h \
-	%D%/log/row.c %D%/log/row.h \
-	%D%/log/log_view.c %D%/log/log_view.h \
-	%D%/proof/merkle.c %D%/proof/merkle.h \
-	%D%/council/motion.c %D%/council/motion.h \
-	%D%/log/node.c %D%/log/node.h \
-	%D%/name.c %D%/name.h \
-	%D%/plain.h \
-	%D%/vocabulary/recent.c %D%/vocabulary/recent.h \
-	%D%/proof/note.c %D%/proof/note.h \
-	%D%/proof/note_pack.c %D%/proof/note_pack.h \
-	%D%/vocabulary/permission.c %D%/vocabulary/permission.h \
-	%D%/vocabulary/odrl.c %D%/vocabulary/odrl.h \
-	%D%/vocabulary/odrl_answer.c %D%/vocabulary/odrl_answer.h \
-	%D%/vocabulary/open_words.c %D%/vocabulary/open_words.h \
-	%D%/vocabulary/denial.c %D%/vocabulary/denial.h \
-	%D%/vocabulary/purpose.c %D%/vocabulary/purpose.h \
-	%D%/vocabulary/restriction.c %D%/vocabulary/restriction.h \
-	%D%/number.c %D%/number.h \
-	%D%/pack.c %D%/pack.h \
-	%D%/publish/prefix.c %D%/publish/prefix.h \
-	%D%/charter/profile.c %D%/charter/profile.h \
-	%D%/publish/prover.c %D%/publish/prover.h \
-	%D%/log/prune.c %D%/log/prune.h \
-	%D%/publish/publisher.c %D%/publish/publisher.h \
-	%D%/publish/publisher_batch.c %D%/publish/publisher_batch.h \
-	%D%/index/query.c %D%/index/query.h \
-	%D%/reader/reader.c %D%/reader/reader.h \
-	%D%/reader/build/build.c %D%/reader/build/build.h \
-	%D%/reader/table/aside.c %D%/reader/table/aside.h \
-	%D%/reader/table/put.c %D%/reader/table/put.h \
-	%D%/reader/table/register.c %D%/reader/table/register.h \
-	%D%/reader/table/release.c %D%/reader/table/release.h \
-	%D%/reader/table/cells.c %D%/reader/table/cells.h \
-	%D%/reader/json/ckan.c %D%/reader/json/ckan.h \
-	%D%/reader/table/columns.c %D%/reader/table/columns.h \
-	%D%/vocabulary/reader_country.c %D%/vocabulary/reader_country.h \
-	%D%/reader/workbook/biff.c %D%/reader/workbook/biff.h \
-	%D%/reader/workbook/compound.c %D%/reader/workbook/compound.h \
-	%D%/reader/workbook/xls.c %D%/reader/workbook/xls.h \
-	%D%/reader/workbook/cell.c %D%/reader/workbook/cell.h \
-	%D%/reader/table/csv.c %D%/reader/table/csv.h \
-	%D%/reader/workbook/docx.c %D%/reader/workbook/docx.h \
-	%D%/reader/workbook/ods.c %D%/reader/workbook/ods.h \
-	%D%/reader/workbook/sheet.c %D%/reader/workbook/sheet.h \
-	%D%/reader/spool/strings.c %D%/reader/spool/strings.h \
-	%D%/reader/workbook/workbook.c %D%/reader/workbook/workbook.h \
-	%D%/reader/workbook/xlsx.c %D%/reader/workbook/xlsx.h \
-	%D%/reader/workbook/xml2003.c %D%/reader/workbook/xml2003.h \
-	%D%/reader/workbook/xlsx_formats.c %D%/reader/workbook/xlsx_formats.h \
-	%D%/reader/workbook/xlsx_links.c %D%/reader/workbook/xlsx_links.h \
-	%D%/reader/workbook/xlsx_strings.c %D%/reader/workbook/xlsx_strings.h \
-	%D%/reader/workbook/zip.c %D%/reader/workbook/zip.h \
-	%D%/reader/table/dataset.c %D%/reader/table/dataset.h \
-	%D%/reader/json/datacite_json.c \
-	%D%/reader/json/datajson.c %D%/reader/json/datajson.h \
-	%D%/reader/json/datapackage.c \
-	%D%/reader/json/dataverse.c \
-	%D%/reader/rdf/dcat.c %D%/reader/rdf/dcat.h \
-	%D%/reader/dates.c %D%/reader/dates.h \
-	%D%/reader/detect.c %D%/reader/detect.h \
-	%D%/reader/text/email.c %D%/reader/text/email.h \
-	%D%/reader/text/epoch.c %D%/reader/text/epoch.h \
-	%D%/reader/text/redirect.c %D%/reader/text/redirect.h \
-	%D%/reader/text/encoding.c %D%/reader/text/encoding.h \
-	%D%/reader/text/letters.c %D%/reader/text/letters.h \
-	%D%/reader/build/field.c %D%/reader/build/field.h \
-	%D%/reader/files.c %D%/reader/files.h \
-	%D%/reader/fit.c %D%/reader/fit.h \
-	%D%/reader/format.h \
-	%D%/reader/build/hidden.c %D%/reader/build/hidden.h \
-	%D%/reader/build/place.c %D%/reader/build/place.h \
-	%D%/reader/build/projection.c %D%/reader/build/projection.h \
-	%D%/reader/build/geometry.c %D%/reader/build/geometry.h \
-	%D%/reader/rdf/graph.c %D%/reader/rdf/graph.h \
-	%D%/reader/rdf/loose.c %D%/reader/rdf/loose.h \
-	%D%/reader/text/duration.c %D%/reader/text/duration.h \
-	%D%/reader/text/interval.c %D%/reader/text/interval.h \
-	%D%/reader/json/json.c %D%/reader/json/json.h \
-	%D%/reader/json/mend.c %D%/reader/json/mend.h \
-	%D%/reader/rdf/jsonld.c \
-	%D%/reader/rdf/jsonld_context.c %D%/reader/rdf/jsonld_context.h \
-	%D%/reader/rdf/jsonld_node.c %D%/reader/rdf/jsonld_node.h \
-	%D%/reader/build/lang.c %D%/reader/build/lang.h \
-	%D%/vocabulary/reader_language.c %D%/vocabulary/reader_language.h \
-	%D%/reader/text/markdown.c %D%/reader/text/markdown.h \
-	%D%/reader/table/header/names.c %D%/reader/table/header/names.h \
-	%D%/reader/front.c %D%/reader/front.h \
-	%D%/reader/html.c \
-	%D%/reader/objects.c %D%/reader/objects.h \
-	%D%/reader/plain_xml.c %D%/reader/plain_xml.h \
-	%D%/reader/foreign.c %D%/reader/foreign.h \
-	%D%/reader/magic.c %D%/reader/magic.h \
-	%D%/reader/packed.c %D%/reader/packed.h \
-	%D%/reader/readme.c %D%/reader/readme.h \
-	%D%/reader/yaml.c %D%/reader/yaml.h \
-	%D%/reader/json/nada.c \
-	%D%/reader/json/native.c \
-	%D%/reader/json/opendatasoft.c \
-	%D%/reader/build/own.c %D%/reader/build/own.h \
-	%D%/reader/build/part.c %D%/reader/build/part.h \
-	%D%/reader/build/part_places.c %D%/reader/build/part_kind.h \
-	%D%/reader/build/person.c %D%/reader/build/person.h \
-	%D%/reader/rdf/plain.c %D%/reader/rdf/plain.h \
-	%D%/reader/table/header/property.c %D%/reader/table/header/property.h \
-	%D%/reader/spool/queue.c %D%/reader/spool/queue.h \
-	%D%/reader/rdf/quads.c %D%/reader/rdf/quads.h \
-	%D%/reader/rdf/raptor.c %D%/reader/rdf/raptor.h \
-	%D%/reader/rdf/rdf.c \
-	%D%/reader/json/records.c %D%/reader/json/records.h \
-	%D%/reader/table/rows.h \
-	%D%/reader/text/separator.c %D%/reader/text/separator.h \
-	%D%/reader/naming.c %D%/reader/naming.h \
-	%D%/reader/sink.c %D%/reader/sink.h \
-	%D%/reader/json/signs.c %D%/reader/json/signs.h \
-	%D%/reader/text/size.c %D%/reader/text/size.h \
-	%D%/reader/text/phone.c %D%/reader/text/phone.h \
-	%D%/reader/text/contact.c %D%/reader/text/contact.h \
-	%D%/reader/text/degrees.c %D%/reader/text/degrees.h \
-	%D%/reader/text/quarter.c %D%/reader/text/quarter.h \
-	%D%/reader/text/literature.c %D%/reader/text/literature.h \
-	%D%/reader/text/relative.c %D%/reader/text/relative.h \
-	%D%/reader/hosts.c %D%/reader/hosts.h \
-	%D%/reader/json/socrata.c \
-	%D%/reader/json/stac.c \
-	%D%/reader/json/arcgis.c \
-	%D%/reader/json/citation.c %D%/reader/json/zenodo.c \
-	%D%/reader/json/csl.c %D%/reader/json/geonode.c \
-	%D%/reader/json/unfold.c %D%/reader/json/unfold.h \
-	%D%/reader/json/piveau.c %D%/reader/json/pxweb.c \
-	%D%/reader/json/huggingface.c %D%/reader/json/pure.c \
-	%D%/reader/json/dataverse_ore.c %D%/reader/json/dataverse_ore.h \
-	%D%/reader/json/ogc.c \
-	%D%/reader/json/sdmx_json.c \
-	%D%/reader/source.c %D%/reader/source.h \
-	%D%/reader/spool/spool.c %D%/reader/spool/spool.h \
-	%D%/reader/table/table.c %D%/reader/table/table.h \
-	%D%/reader/table/fault.c %D%/reader/table/fault.h \
-	%D%/reader/table/foot.c %D%/reader/table/foot.h \
-	%D%/reader/table/guess.c %D%/reader/table/guess.h \
-	%D%/reader/table/heading.c %D%/reader/table/heading.h \
-	%D%/reader/table/beside.c %D%/reader/table/beside.h \
-	%D%/reader/table/merged.c %D%/reader/table/merged.h \
-	%D%/reader/table/cell/box.c %D%/reader/table/cell/box.h \
-	%D%/reader/table/values.c %D%/reader/table/values.h \
-	%D%/reader/table/cell/links.c %D%/reader/table/cell/links.h \
-	%D%/reader/table/kind.c %D%/reader/table/kind.h \
-	%D%/reader/table/reading.h \
-	%D%/reader/table/left_out.c %D%/reader/table/left_out.h \
-	%D%/reader/table/marked.c %D%/reader/table/marked.h \
-	%D%/reader/table/section.c %D%/reader/table/section.h \
-	%D%/reader/table/withheld.c %D%/reader/table/withheld.h \
-	%D%/reader/table/cell/literal.c %D%/reader/table/cell/literal.h \
-	%D%/reader/table/listopad.c %D%/reader/table/listopad.h \
-	%D%/reader/table/cell/nothing.c %D%/reader/table/cell/nothing.h \
-	%D%/reader/table/notes.c %D%/reader/table/notes.h \
-	%D%/reader/table/order.c %D%/reader/table/order.h \
-	%D%/reader/table/header/phrase.c %D%/reader/table/header/phrase.h \
-	%D%/reader/table/resources.c %D%/reader/table/resources.h \
-	%D%/reader/table/turned.c %D%/reader/table/turned.h \
-	%D%/reader/table/words.c %D%/reader/table/words.h \
-	%D%/reader/spool/tape.c %D%/reader/spool/tape.h \
-	%D%/reader/json/terms.c %D%/reader/json/terms.h \
-	%D%/reader/text/text.c %D%/reader/text/text.h \
-	%D%/reader/rdf/turtle.c %D%/reader/rdf/turtle.h \
-	%D%/reader/spool/twice.c %D%/reader/spool/twice.h \
-	%D%/reader/xml/atom.c %D%/reader/xml/atom.h \
-	%D%/reader/xml/layers.c %D%/reader/xml/layers.h \
-	%D%/reader/xml/datacite.c %D%/reader/xml/datacite.h \
-	%D%/reader/xml/ddi.c %D%/reader/xml/ddi.h \
-	%D%/reader/xml/dublin.c %D%/reader/xml/dublin.h \
-	%D%/reader/xml/elements.c %D%/reader/xml/elements.h \
-	%D%/reader/xml/envelope.c %D%/reader/xml/envelope.h \
-	%D%/reader/build/formats.c %D%/reader/build/formats.h \
-	%D%/reader/xml/eml.c %D%/reader/xml/eml.h \
-	%D%/reader/xml/fgdc.c %D%/reader/xml/fgdc.h \
-	%D%/reader/xml/sdmx.c %D%/reader/xml/sdmx.h \
-	%D%/reader/xml/iso.c %D%/reader/xml/iso.h \
-	%D%/reader/xml/iso_extent.c %D%/reader/xml/iso_extent.h \
-	%D%/reader/xml/iso_online.c %D%/reader/xml/iso_online.h \
-	%D%/reader/xml/iso_party.c %D%/reader/xml/iso_party.h \
-	%D%/reader/xml/iso_plain.c %D%/reader/xml/iso_plain.h \
-	%D%/reader/build/rights.c %D%/reader/build/rights.h \
-	%D%/reader/build/shape.c %D%/reader/build/shape.h \
-	%D%/reader/build/tree.c %D%/reader/build/tree.h \
-	%D%/reader/xml/unread.c %D%/reader/xml/unread.h \
-	%D%/reader/text/unwrap.c %D%/reader/text/unwrap.h \
-	%D%/reader/xml/xml.c %D%/reader/xml/xml.h \
-	%D%/publish/receipt.c %D%/publish/receipt.h \
-	%D%/log/runs.c %D%/log/runs.h \
-	%D%/publish/same.c %D%/publish/same.h \
-	%D%/publish/spelling.c %D%/publish/spelling.h \
-	%D%/log/signed.c %D%/log/signed.h \
-	%D%/vocabulary/region.c %D%/vocabulary/region.h \
-	%D%/vocabulary/licence_text.c %D%/vocabulary/licence_text.h \
-	%D%/store.c %D%/store.h \
-	%D%/store_env.c %D%/store_env.h \
-	%D%/store_label.c %D%/store_label.h \
-	%D%/take.c %D%/take.h \
-	%D%/vocabulary/theme.c %D%/vocabulary/theme.h \
-	%D%/vocabulary/theme_labels.c %D%/vocabulary/theme_labels.h \
-	%D%/vocabulary/untold.c %D%/vocabulary/untold.h \
-	%D%/vocabulary/use.c %D%/vocabulary/use.h \
-	%D%/vocabulary/use_told.c %D%/vocabulary/use_told.h \
-	%D%/log/tile.c %D%/log/tile.h \
-	%D%/log/tree.c %D%/log/tree.h \
-	%D%/proof/trie.c %D%/proof/trie.h \
-	%D%/unpack.c %D%/unpack.h \
-	%D%/url.c %D%/url.h \
-	%D%/utf8.c %D%/utf8.h \
-	%D%/value.c %D%/value.h \
-	%D%/value_decode.c \
-	%D%/value_get.c %D%/value_get.h \
-	%D%/value_parts.h \
-	%D%/value_read.c %D%/value_read.h \
-	%D%/log/view.c %D%/log/view.h \
-	%D%/log/view_kept.c %D%/log/view_kept.h \
-	%D%/words/character.c %D%/words/character.h \
-	%D%/words/dictionary.c %D%/words/dictionary.h \
-	%D%/words/entry.c %D%/words/entry.h \
-	%D%/words/found.c %D%/words/found.h \
-	%D%/words/input.c %D%/words/input.h \
-	%D%/words/language.c %D%/words/language.h \
-	%D%/words/lender.c %D%/words/lender.h \
-	%D%/words/licence.c %D%/words/licence.h \
-	%D%/words/maker.c %D%/words/maker.h \
-	%D%/words/names.c %D%/words/names.h \
-	%D%/words/pair.c %D%/words/pair.h \
-	%D%/words/parts.c %D%/words/parts.h \
-	%D%/words/phrase.c %D%/words/phrase.h \
-	%D%/words/pool.c %D%/words/pool.h \
-	%D%/words/rarity.c %D%/words/rarity.h \
-	%D%/words/recall.c %D%/words/recall.h \
-	%D%/words/senses.c %D%/words/senses.h \
-	%D%/words/table.c %D%/words/table.h \
-	%D%/words/terms.c %D%/words/terms.h \
-	%D%/words/titles.c %D%/words/titles.h \
-	%D%/words/translate.c %D%/words/translate.h \
-	%D%/words/widen.c %D%/words/widen.h \
-	%D%/wire.c %D%/wire.h
+# One archive for each part; Makefile.am gives their link order.  Each folder lists its own files.
+noinst_LIBRARIES += libbase.a libvocab.a libledger.a libsearch.a libformat.a libreader.a
+libbase_a_SOURCES =
+libvocab_a_SOURCES =
+libledger_a_SOURCES =
+libsearch_a_SOURCES =
+libformat_a_SOURCES =
+libreader_a_SOURCES =
+
+include $(srcdir)/catalog/base/local.mk
+include $(srcdir)/catalog/export/local.mk
+include $(srcdir)/catalog/format/local.mk
+include $(srcdir)/catalog/format/build/local.mk
+include $(srcdir)/catalog/format/spool/local.mk
+include $(srcdir)/catalog/format/text/local.mk
+include $(srcdir)/catalog/ledger/charter/local.mk
+include $(srcdir)/catalog/ledger/chunk/local.mk
+include $(srcdir)/catalog/ledger/council/local.mk
+include $(srcdir)/catalog/ledger/log/local.mk
+include $(srcdir)/catalog/ledger/proof/local.mk
+include $(srcdir)/catalog/ledger/publish/local.mk
+include $(srcdir)/catalog/ledger/upkeep/local.mk
+include $(srcdir)/catalog/model/local.mk
+include $(srcdir)/catalog/reader/local.mk
+include $(srcdir)/catalog/reader/core/local.mk
+include $(srcdir)/catalog/reader/json/local.mk
+include $(srcdir)/catalog/reader/rdf/local.mk
+include $(srcdir)/catalog/reader/table/local.mk
+include $(srcdir)/catalog/reader/table/cell/local.mk
+include $(srcdir)/catalog/reader/table/header/local.mk
+include $(srcdir)/catalog/reader/workbook/local.mk
+include $(srcdir)/catalog/reader/xml/local.mk
+include $(srcdir)/catalog/search/index/local.mk
+include $(srcdir)/catalog/search/lists/local.mk
+include $(srcdir)/catalog/search/query/local.mk
+include $(srcdir)/catalog/search/text/local.mk
+include $(srcdir)/catalog/search/translate/local.mk
+include $(srcdir)/catalog/store/local.mk
+include $(srcdir)/catalog/vocabulary/local.mk
 
 # The dictionary that entries are compressed with, made in the build from listings of our own.
-# A library of its own, because mkdict is linked with libcatalog.
+# A library of its own, because mkdict is linked with libbase.
 noinst_LIBRARIES += libdictionary.a
 nodist_libdictionary_a_SOURCES = %D%/dictionary.c
 DICTIONARY_LISTINGS = %D%/dictionary/listings.jsonl
@@ -423,8 +47,8 @@ EXTRA_DIST += $(DICTIONARY_LISTINGS)
 CLEANFILES += %D%/dictionary.c
 
 noinst_PROGRAMS += tools/mkdict
-tools_mkdict_SOURCES = tools/bench/mkdict.c
-tools_mkdict_LDADD = libcatalog.a $(CATALOG_LIBS)
+tools_mkdict_SOURCES = tools/generate/mkdict.c
+tools_mkdict_LDADD = libbase.a $(CATALOG_LIBS)
 
 %D%/dictionary.c: tools/mkdict$(EXEEXT) $(DICTIONARY_LISTINGS)
 	$(AM_V_GEN)for f in $(DICTIONARY_LISTINGS); do echo "$(srcdir)/$$f"; done | \

@@ -21,8 +21,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/log/node.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/node.h"
 #include "gossip/node.h"
 #include "gossip/random.h"
 

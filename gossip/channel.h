@@ -23,9 +23,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/hash.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/hash.h"
 #include "gossip/frame.h"
 #include "gossip/noise.h"
 

@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/number.h"
+#include "catalog/base/number.h"
 
 #define FULL_MAX     32 /* logs: so few are sent as they are */
 #define FANOUT       GOSSIP_MESSAGE_DIGESTS_MAX

@@ -11,8 +11,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/charter/conflict.h"
-#include "catalog/number.h"
+#include "catalog/ledger/charter/conflict.h"
+#include "catalog/base/number.h"
 #include "gossip/state.h"
 
 #define TRAILS_MAX 32 /* of one link: nobody honest has so much to say */

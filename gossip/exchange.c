@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/proof/checkpoint.h"
-#include "catalog/proof/note.h"
-#include "catalog/proof/note_pack.h"
+#include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/ledger/proof/note.h"
+#include "catalog/ledger/proof/note_pack.h"
 
 #define REPEATS_MAX         64
 #define TELL_PAUSE_MS       100  /* between two words of our vector */

@@ -10,7 +10,7 @@
 #ifndef GOSSIP_FRAME_H
 #define GOSSIP_FRAME_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 #define GOSSIP_FRAME_PAYLOAD_MAX                                                                   \
 	(16u * 1024 - 64) /* leaves room for a cipher's tag within 16 KiB */

@@ -5,14 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/council/beyond_return.h"
-#include "catalog/council/charter_store.h"
-#include "catalog/proof/checkpoint.h"
-#include "catalog/chunk/fork.h"
-#include "catalog/chunk/rest.h"
-#include "catalog/proof/cosignature.h"
-#include "catalog/log/fork.h"
-#include "catalog/log/back.h"
+#include "catalog/ledger/council/beyond_return.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/ledger/chunk/fork.h"
+#include "catalog/ledger/chunk/rest.h"
+#include "catalog/ledger/proof/cosignature.h"
+#include "catalog/ledger/log/fork.h"
+#include "catalog/ledger/log/back.h"
 #include "gossip/message.h"
 
 struct gossip_job *gossip_job_new(enum gossip_job_kind kind)

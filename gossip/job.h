@@ -11,12 +11,12 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/log/attest.h"
-#include "catalog/buffer.h"
-#include "catalog/chunk/chunk.h"
-#include "catalog/chunk/edge.h"
-#include "catalog/log/log.h"
-#include "catalog/log/node.h"
+#include "catalog/ledger/log/attest.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/chunk/edge.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/node.h"
 #include "gossip/node.h"
 
 #define GOSSIP_JOB_HEADS_MAX  64             /* checkpoints judged in one transaction */

@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/hash.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/hash.h"
 #include "gossip/book.h"
 #include "gossip/channel.h"
 #include "gossip/frame.h"

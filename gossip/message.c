@@ -7,11 +7,11 @@
 
 #include <msgpack.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/chunk/chunk.h"
-#include "catalog/log/fork.h"
-#include "catalog/take.h"
-#include "catalog/wire.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/log/fork.h"
+#include "catalog/base/take.h"
+#include "catalog/base/wire.h"
 #include "gossip/frame.h"
 
 #define SIZE_MAX_OF_LOG (UINT64_MAX / 2)

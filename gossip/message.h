@@ -11,9 +11,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/hash.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/hash.h"
 
 #define GOSSIP_MESSAGE_PLACES_MAX 1024 /* in one vector message */
 #define GOSSIP_MESSAGE_HEADS_MAX  128  /* in one heads message */
@@ -103,7 +103,7 @@ struct gossip_head {
 	uint64_t size;            /* that the note says */
 	uint64_t held;            /* entries that the speaker holds */
 	uint64_t attested_s;      /* of the note: its member's own cosignature */
-	struct catalog_span note; /* catalog/proof/note_pack.h, or as it is; borrowed */
+	struct catalog_span note; /* catalog/ledger/proof/note_pack.h, or as it is; borrowed */
 };
 
 struct gossip_heads {
@@ -123,11 +123,11 @@ struct gossip_pull_ask {
 	bool is_hasty;    /* with that dictionary: more bytes will do, if they are there sooner */
 };
 
-/* REST + n: as ZSTD, but for the first n bytes, which the asker has (catalog/chunk/rest).  Version
+/* REST + n: as ZSTD, but for the first n bytes, which the asker has (catalog/ledger/chunk/rest).  Version
  * 0.1 takes it for a dictionary that it does not have, and sends all. */
 enum { GOSSIP_MESSAGE_PLAIN = 0, GOSSIP_MESSAGE_ZSTD = 1, GOSSIP_MESSAGE_REST = 2 };
 
-/* The proof of a fork: catalog/log/fork.h, at most CATALOG_FORK_BYTES_MAX; borrowed. */
+/* The proof of a fork: catalog/ledger/log/fork.h, at most CATALOG_FORK_BYTES_MAX; borrowed. */
 struct gossip_fork {
 	uint32_t log;
 	struct catalog_span proof;
@@ -170,7 +170,7 @@ struct gossip_message {
 		struct gossip_pull_ask pull;
 		struct {
 			uint32_t request;
-			struct catalog_span wire; /* catalog/chunk/chunk.h; borrowed */
+			struct catalog_span wire; /* catalog/ledger/chunk/chunk.h; borrowed */
 		} chunk;
 		uint32_t none; /* request */
 		struct catalog_hash equal;

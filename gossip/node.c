@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/fork.h"
+#include "catalog/ledger/log/fork.h"
 #include "gossip/state.h"
 
 #define OUTGOING_LINKS 4

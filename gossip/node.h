@@ -21,10 +21,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/hash.h"
-#include "catalog/store.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/hash.h"
+#include "catalog/store/store.h"
 #include "gossip/noise.h"
 
 #define GOSSIP_PROTOCOL_VERSION   1

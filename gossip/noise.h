@@ -19,9 +19,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/hash.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/hash.h"
 
 #define GOSSIP_NOISE_TAG_BYTES         16
 #define GOSSIP_NOISE_FIRST_BYTES       48 /* messages 1 and 2 without a payload */

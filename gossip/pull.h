@@ -21,7 +21,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/chunk/chunk.h"
+#include "catalog/ledger/chunk/chunk.h"
 
 #define GOSSIP_PULL_REQUESTS_MAX 32
 #define GOSSIP_PULL_BYTES_MAX    (12u * 1024 * 1024)

@@ -3,7 +3,7 @@
  * at once. */
 #include <errno.h>
 
-#include "catalog/chunk/rest.h"
+#include "catalog/ledger/chunk/rest.h"
 #include "gossip/pull_state.h"
 
 /* Keep what came, behind what had come before.  Returns whether more is there than was. */

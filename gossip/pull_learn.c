@@ -1,5 +1,5 @@
 /* gossip/pull_learn.c - what a log's chunks tell of those that are to be asked for. */
-#include "catalog/chunk/chunk.h"
+#include "catalog/ledger/chunk/chunk.h"
 #include "gossip/pull_state.h"
 
 #define LATELY     (64u * 1024) /* bytes on their way */

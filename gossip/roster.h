@@ -10,8 +10,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/log/node.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/node.h"
 
 #define GOSSIP_ROSTER_NODES_MAX (CATALOG_CHARTER_NODES_MAX + CATALOG_NODE_PLACES)
 #define GOSSIP_ROSTER_WHY_BYTES 200 /* a sentence, with the NUL */

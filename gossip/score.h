@@ -12,7 +12,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "gossip/node.h"
 
 #define GOSSIP_SCORE_MAX          64

@@ -3,7 +3,7 @@
  *
  * A node that lacks much of a log tells its peers how far it has come, now and then, in a part of a
  * vector that is not the last.  What it holds it can prove under the checkpoint that it is on its
- * way to, by the proof that the last chunk came with (catalog/chunk/edge), and so it answers
+ * way to, by the proof that the last chunk came with (catalog/ledger/chunk/edge), and so it answers
  * requests for that.  Whoever is asked by several such nodes for the same part gives it to one of
  * them and lets the others wait: they soon hear that it is to be had there.  If they do not, they
  * get it after all.

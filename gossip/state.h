@@ -9,10 +9,10 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/log/attest.h"
-#include "catalog/charter/charter.h"
-#include "catalog/chunk/edge.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/attest.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/chunk/edge.h"
+#include "catalog/ledger/log/log.h"
 #include "gossip/book.h"
 #include "gossip/confirm.h"
 #include "gossip/haste.h"

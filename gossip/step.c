@@ -6,7 +6,7 @@
  * asker fetches so much under that, unless it knows a peer that holds more. */
 #include <string.h>
 
-#include "catalog/proof/note_pack.h"
+#include "catalog/ledger/proof/note_pack.h"
 #include "gossip/state.h"
 
 /* The note of the checkpoint that all we hold of a log ends at, and what it says. */

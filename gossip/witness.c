@@ -8,7 +8,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/proof/cosignature.h"
+#include "catalog/ledger/proof/cosignature.h"
 #include "gossip/state.h"
 
 #define COSIGN_PAUSE_MS 1000              /* between two cosignatures for one peer */

@@ -1,6 +1,6 @@
 #include "node/base64.h"
 
-#include "catalog/proof/note.h"
+#include "catalog/ledger/proof/note.h"
 
 struct catalog_value *node_base64_value(struct catalog_span bytes)
 {

@@ -2,8 +2,8 @@
 #ifndef NODE_BASE64_H
 #define NODE_BASE64_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 /* The caller owns it.  NULL when out of memory. */
 struct catalog_value *node_base64_value(struct catalog_span bytes);

@@ -9,7 +9,7 @@
 
 #include <uv.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 
 /* Bytes that are no character are "?": a limit such as "%.40s" cuts within one, and who reads JSON
  * refuses all of a text that has half of one. */

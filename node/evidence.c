@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/buffer.h"
-#include "catalog/url.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/url.h"
 
 static int append(struct catalog_buffer *url, const char *text)
 {

@@ -7,7 +7,7 @@
 #ifndef NODE_EVIDENCE_H
 #define NODE_EVIDENCE_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/fields.h"
 
 /* Set "receipt" and "log" in a map, unless they are there.  Returns 0, -ENOMEM. */

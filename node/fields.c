@@ -4,7 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 
 #define USUAL_COUNT 5
 #define USUAL_BYTES 224

@@ -9,8 +9,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/hash.h"
-#include "catalog/value.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/value.h"
 
 struct node_fields {
 	struct catalog_value *map; /* NULL after a failure */

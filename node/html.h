@@ -6,7 +6,7 @@
 #ifndef NODE_HTML_H
 #define NODE_HTML_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 struct node_html {
 	struct catalog_buffer *buffer; /* borrowed */

@@ -13,8 +13,8 @@
 
 #include <uv.h>
 
-#include "catalog/hash.h"
-#include "catalog/utf8.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/utf8.h"
 
 #define PEER_BYTES      64
 #define CHARACTER_BYTES 4                           /* that one takes at most */

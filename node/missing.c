@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/erased.h"
-#include "catalog/id.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/prefix.h"
-#include "catalog/log/view.h"
+#include "catalog/ledger/log/erased.h"
+#include "catalog/model/id.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/ledger/log/view.h"
 
 struct node_missing {
 	struct catalog_store *store;

@@ -3,7 +3,7 @@
  * One bit for each entry that the log had before the run: a current listing whose entry is older
  * than the run and has no bit is missing at the source; one that the run put has a younger entry.
  * (A set of the ids that were seen would take a hundred times the memory.)  Only what belongs to
- * the run's prefix can be missing (catalog/publish/prefix.h). Threads  one caller at a time.
+ * the run's prefix can be missing (catalog/ledger/publish/prefix.h). Threads  one caller at a time.
  */
 #ifndef NODE_MISSING_H
 #define NODE_MISSING_H
@@ -11,8 +11,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/id.h"
-#include "catalog/store.h"
+#include "catalog/model/id.h"
+#include "catalog/store/store.h"
 
 #define NODE_MISSING_AT_ONCE 256 /* ids from one look into the store */
 

@@ -10,12 +10,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/index/index.h"
-#include "catalog/index/lender.h"
-#include "catalog/index/text/text.h"
-#include "catalog/listing.h"
-#include "catalog/index/query.h"
-#include "catalog/utf8.h"
+#include "catalog/search/index/index.h"
+#include "catalog/search/index/lender.h"
+#include "catalog/search/text/text.h"
+#include "catalog/model/listing.h"
+#include "catalog/search/index/query.h"
+#include "catalog/base/utf8.h"
 
 #define FORMS_MAX         (4 * CATALOG_INDEX_QUERY_WORDS_MAX)
 #define CHARACTERS_BEFORE 60 /* of context before the word */
@@ -34,7 +34,7 @@ struct node_snippet {
 	char query[CATALOG_QUERY_BYTES_MAX + 1];
 	struct form forms[FORMS_MAX]; /* of the query, in the language at hand */
 	size_t form_count;
-	uint32_t letters;     /* with which they begin (catalog/index/text/text) */
+	uint32_t letters;     /* with which they begin (catalog/search/text/text) */
 	const uint8_t *found; /* where the first of them is in a text */
 };
 

@@ -5,9 +5,9 @@
 #ifndef NODE_SNIPPET_H
 #define NODE_SNIPPET_H
 
-#include "catalog/buffer.h"
-#include "catalog/store.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/store/store.h"
+#include "catalog/base/value.h"
 
 #define NODE_SNIPPET_CHARACTERS_MAX 200        /* without the marks of what was left out */
 #define NODE_SNIPPET_SEARCHED_MAX   (8 * 1024) /* bytes of a description that are looked through */

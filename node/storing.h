@@ -8,7 +8,7 @@
 
 #include <uv.h>
 
-#include "catalog/store.h"
+#include "catalog/store/store.h"
 #include "node/jobs.h"
 #include "node/log.h"
 

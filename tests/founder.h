@@ -2,8 +2,8 @@
 #ifndef TESTS_FOUNDER_H
 #define TESTS_FOUNDER_H
 
-#include "catalog/charter/charter.h"
-#include "catalog/charter/founding.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/charter/founding.h"
 
 /* secret is that of the first member's key.  The caller owns the charter; NULL if there can be none
  * with these members, or memory is short. */

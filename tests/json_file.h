@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "tests/test.h"
 
 #define JSON_FILE_BYTES_MAX (1u << 20)

@@ -30,6 +30,7 @@ include $(srcdir)/tests/tools/local.mk
 include $(srcdir)/tests/cli/local.mk
 include $(srcdir)/tests/fuzz/local.mk
 include $(srcdir)/tests/upgrade/local.mk
+include $(srcdir)/tests/bench/local.mk
 EXTRA_DIST += %D%/gossip/noise_sessions.py
 UNIT_TESTS += %D%/gossip/test_noise_dissononce
 %C%_gossip_test_noise_dissononce_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

@@ -8,7 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/store.h"
+#include "catalog/store/store.h"
 #include "tests/test.h"
 
 #define SCRATCH_BYTES 40

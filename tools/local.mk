@@ -6,7 +6,7 @@ fedcatd_LDADD = $(NODE)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
-EXTRA_DIST += %D%/bench_asking %D%/bench_feed %D%/bench_languages %D%/bench_publish %D%/bench/inventory.py %D%/check %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
+EXTRA_DIST += %D%/check %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/lint %D%/packages
 
 # What fedcat is made of, but its main(), so that tests can link it.
@@ -229,77 +229,3 @@ $(UNITS): Makefile
 	$(AM_V_GEN)$(MKDIR_P) %D%/systemd/sysusers.d && cp $(srcdir)/%D%/systemd/fedcat.sysusers $@
 %D%/systemd/tmpfiles.d/fedcat.conf: %D%/systemd/fedcat.tmpfiles
 	$(AM_V_GEN)$(MKDIR_P) %D%/systemd/tmpfiles.d && cp $(srcdir)/%D%/systemd/fedcat.tmpfiles $@
-
-# Benchmarks: built with everything, run by hand.
-noinst_PROGRAMS += tools/bench_faces tools/bench_files tools/bench_history tools/bench_pull tools/bench_relevance \
-	tools/bench_replicate tools/bench_search tools/bench_store
-tools_bench_faces_SOURCES = %D%/bench/faces.c %D%/bench/process.c %D%/bench/process.h
-tools_bench_faces_CPPFLAGS = $(BENCH_CPPFLAGS) $(CURL_CFLAGS)
-tools_bench_faces_LDADD = libbench.a $(NODE) $(CURL_LIBS)
-tools_bench_files_SOURCES = %D%/bench/files.c %D%/bench/place.c %D%/bench/place.h
-tools_bench_files_LDADD = $(CATALOG)
-tools_bench_history_SOURCES = %D%/bench/history.c
-tools_bench_history_LDADD = $(GOSSIP)
-tools_bench_pull_SOURCES = %D%/bench/pull.c \
-	%D%/bench/index.c %D%/bench/index.h \
-	%D%/bench/listing.c %D%/bench/listing.h \
-	%D%/bench/log.c %D%/bench/log.h \
-	%D%/bench/peer.c %D%/bench/peer.h \
-	%D%/bench/place.c %D%/bench/place.h
-tools_bench_pull_LDADD = $(NODE)
-tools_bench_relevance_SOURCES = %D%/bench/relevance.c
-tools_bench_relevance_CPPFLAGS = $(BENCH_CPPFLAGS)
-tools_bench_relevance_LDADD = $(BENCH)
-tools_bench_replicate_SOURCES = %D%/bench/replicate.c \
-	%D%/bench/process.c %D%/bench/process.h \
-	%D%/bench/proxy.c %D%/bench/proxy.h \
-	%D%/bench/way.c %D%/bench/way.h \
-	%D%/bench/way_fedcat.c %D%/bench/way_git.c %D%/bench/way_hypercore.c \
-	%D%/bench/way_rsync.c
-tools_bench_replicate_CPPFLAGS = $(BENCH_CPPFLAGS)
-tools_bench_replicate_LDADD = libbench.a $(NODE)
-EXTRA_DIST += %D%/bench/hypercore.js
-tools_bench_search_SOURCES = \
-	%D%/bench/kept.c %D%/bench/kept.h \
-	%D%/bench/report.c %D%/bench/report.h \
-	%D%/bench/search.c
-tools_bench_search_CPPFLAGS = $(BENCH_CPPFLAGS)
-tools_bench_search_LDADD = $(BENCH)
-tools_bench_store_SOURCES = %D%/bench/store.c \
-	%D%/bench/link.c %D%/bench/link.h \
-	%D%/bench/listing.c %D%/bench/listing.h \
-	%D%/bench/log.c %D%/bench/log.h \
-	%D%/bench/place.c %D%/bench/place.h \
-	%D%/bench/take.c %D%/bench/take.h \
-	%D%/bench/view.c %D%/bench/view.h
-tools_bench_store_LDADD = $(GOSSIP)
-
-# Search engines, ours and those that are there to compare it with: each behind tools/bench/engine.h.
-BENCH_CPPFLAGS = $(AM_CPPFLAGS) -DBENCH_SRCDIR='"$(srcdir)"'
-BENCH = libbench.a
-noinst_LIBRARIES += libbench.a
-libbench_a_SOURCES = \
-	%D%/bench/corpus.c %D%/bench/corpus.h \
-	%D%/bench/engine.h \
-	%D%/bench/fedcat.c \
-	%D%/bench/log.c %D%/bench/log.h \
-	%D%/bench/lucene.c \
-	%D%/bench/peer.c %D%/bench/peer.h \
-	%D%/bench/place.c %D%/bench/place.h \
-	%D%/bench/terms.c %D%/bench/terms.h \
-	%D%/bench/words.c %D%/bench/words.h
-EXTRA_DIST += %D%/bench/Lucene.java
-libbench_a_CPPFLAGS = $(BENCH_CPPFLAGS) $(SQLITE_CFLAGS)
-if HAVE_SQLITE
-libbench_a_SOURCES += %D%/bench/fts5.c
-BENCH_CPPFLAGS += -DHAVE_SQLITE
-endif
-if HAVE_XAPIAN
-# C++ by itself, so that whoever has no C++ compiler can link all the rest.
-noinst_LIBRARIES += libbenchxapian.a
-libbenchxapian_a_SOURCES = %D%/bench/xapian.cc
-libbenchxapian_a_CPPFLAGS = $(AM_CPPFLAGS) $(XAPIAN_CFLAGS)
-BENCH_CPPFLAGS += -DHAVE_XAPIAN
-BENCH += libbenchxapian.a libbench.a $(XAPIAN_LIBS) -lstdc++
-endif
-BENCH += $(NODE) $(SQLITE_LIBS)

@@ -14,7 +14,7 @@
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define TABLES       "http://publications.europa.eu/resource/authority/"

@@ -9,7 +9,7 @@
 #include "catalog/export/datacite.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 
 /* What all styles say. */
 struct reference {

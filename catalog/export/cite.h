@@ -8,7 +8,7 @@
 #ifndef CATALOG_EXPORT_CITE_H
 #define CATALOG_EXPORT_CITE_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "catalog/export/item.h"
 
 enum catalog_export_cite_style {

@@ -12,8 +12,8 @@
 #include "catalog/export/dcat.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
-#include "catalog/listing.h"
-#include "catalog/reader/json/ckan.h"
+#include "catalog/model/listing.h"
+#include "catalog/format/ckan.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use.h"
 

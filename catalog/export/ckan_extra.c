@@ -7,8 +7,8 @@
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/facts.h"
-#include "catalog/json.h"
-#include "catalog/listing.h"
+#include "catalog/base/json.h"
+#include "catalog/model/listing.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

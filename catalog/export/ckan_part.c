@@ -10,10 +10,10 @@
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/storage.h"
-#include "catalog/json.h"
-#include "catalog/lower.h"
-#include "catalog/listing.h"
-#include "catalog/utf8.h"
+#include "catalog/base/json.h"
+#include "catalog/base/lower.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/utf8.h"
 
 #define THEMES    "http://publications.europa.eu/resource/authority/data-theme/"
 #define TAG_CHARS 100

@@ -10,7 +10,7 @@
 #include <stdint.h>
 
 #include "catalog/export/make.h"
-#include "catalog/name.h"
+#include "catalog/model/name.h"
 
 #define CATALOG_EXPORT_CKAN_PART_TAG_BYTES  401 /* 100 characters */
 #define CATALOG_EXPORT_CKAN_PART_TIME_BYTES 27  /* 2026-12-20T10:00:00.000000 */

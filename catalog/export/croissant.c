@@ -13,8 +13,8 @@
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/export/schema_org.h"
-#include "catalog/listing.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/model/listing.h"
+#include "catalog/format/build/build.h"
 #include "catalog/vocabulary/storage.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))

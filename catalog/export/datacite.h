@@ -3,7 +3,7 @@
 #ifndef CATALOG_EXPORT_DATACITE_H
 #define CATALOG_EXPORT_DATACITE_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "catalog/export/item.h"
 
 /* Append the element resource, with the names that it needs declared.  Returns 0, -ENOMEM. */

@@ -6,9 +6,9 @@
 #include "catalog/export/dcat.h"
 #include "catalog/export/dcat_us_1.h"
 #include "catalog/export/dcat_us_3.h"
-#include "catalog/json.h"
-#include "catalog/listing.h"
-#include "catalog/reader/json/datajson.h"
+#include "catalog/base/json.h"
+#include "catalog/model/listing.h"
+#include "catalog/format/datajson.h"
 
 #define POD     "https://project-open-data.cio.gov/v1.1/schema"
 #define DCAT_US "https://raw.githubusercontent.com/DOI-DO/dcat-us/main/context/dcat-us-3.0.jsonld"

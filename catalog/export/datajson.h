@@ -3,9 +3,9 @@
 #ifndef CATALOG_EXPORT_DATAJSON_H
 #define CATALOG_EXPORT_DATAJSON_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "catalog/export/item.h"
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 enum catalog_export_datajson_version {
 	CATALOG_EXPORT_DATAJSON_1_1,

@@ -8,13 +8,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/exact.h"
+#include "catalog/model/exact.h"
 #include "catalog/export/make.h"
 #include "catalog/export/node.h"
-#include "catalog/json.h"
-#include "catalog/reader/build/own.h"
-#include "catalog/reader/rdf/dcat.h"
-#include "catalog/reader/rdf/jsonld_node.h"
+#include "catalog/base/json.h"
+#include "catalog/format/build/own.h"
+#include "catalog/format/dcat.h"
+#include "catalog/format/jsonld_node.h"
 
 #define HYDRA "http://www.w3.org/ns/hydra/core#"
 

@@ -4,8 +4,8 @@
 #define CATALOG_EXPORT_DCAT_H
 
 #include "catalog/export/item.h"
-#include "catalog/reader/rdf/graph.h"
-#include "catalog/value.h"
+#include "catalog/format/graph.h"
+#include "catalog/base/value.h"
 
 /* Make the nodes (catalog/export/node.h) with "fedcat:id", "fedcat:member" and, under
  * "fedcat:exact", what reading the rest back would not give.  The links of item are there twice:

@@ -8,8 +8,8 @@
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/fit.h"
-#include "catalog/listing.h"
-#include "catalog/url.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

@@ -6,7 +6,7 @@
 #include "catalog/export/authority.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

@@ -9,9 +9,9 @@
 #include "catalog/export/ntriples.h"
 #include "catalog/export/rdfxml.h"
 #include "catalog/export/turtle.h"
-#include "catalog/iri.h"
-#include "catalog/json.h"
-#include "catalog/url.h"
+#include "catalog/base/iri.h"
+#include "catalog/base/json.h"
+#include "catalog/base/url.h"
 
 static int put(struct catalog_buffer *buffer, const char *text)
 {

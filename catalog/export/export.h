@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "catalog/export/item.h"
 #include "catalog/export/said.h"
 

@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/iri.h"
-#include "catalog/url.h"
+#include "catalog/base/iri.h"
+#include "catalog/base/url.h"
 
 static struct catalog_value *others(struct catalog_export_make *maker,
 				    const struct catalog_value *value);

@@ -8,10 +8,10 @@
 #include "catalog/export/file_type.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence_text.h"
-#include "catalog/listing.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/model/listing.h"
+#include "catalog/format/build/build.h"
 #include "catalog/vocabulary/reader_country.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

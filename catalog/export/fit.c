@@ -4,9 +4,9 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/date.h"
-#include "catalog/reader/build/build.h"
-#include "catalog/url.h"
+#include "catalog/base/date.h"
+#include "catalog/format/build/build.h"
+#include "catalog/base/url.h"
 
 #define SHORT_CHARACTERS_MAX 255
 #define TEXTS_MAX            1000

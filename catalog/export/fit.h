@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 enum catalog_export_fit_kind {
 	CATALOG_EXPORT_FIT_TEXT,

@@ -5,7 +5,7 @@
 
 #include <stdint.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* All texts are borrowed; those that may be NULL are not known then. */
 struct catalog_export_item {
@@ -18,8 +18,8 @@ struct catalog_export_item {
 	const char *page;         /* where people read the listing; may be NULL */
 	const char *taken;        /* when the listing came, in UTC ("2026-12-20T10:00:00Z"); may be
 				     NULL */
-	const char *receipt;      /* URL, see catalog/publish/receipt.h; may be NULL */
-	const char *log;          /* URL of the member's log, as catalog/log/tile.h has it;
+	const char *receipt;      /* URL, see catalog/ledger/publish/receipt.h; may be NULL */
+	const char *log;          /* URL of the member's log, as catalog/ledger/log/tile.h has it;
 				     "/checkpoint" and the rest come after; may be NULL */
 	const struct catalog_value *listing;
 };

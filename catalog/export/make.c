@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/iri.h"
-#include "catalog/url.h"
+#include "catalog/base/iri.h"
+#include "catalog/base/url.h"
 
 void catalog_export_make_set(struct catalog_export_make *maker, struct catalog_value *map,
 			     const char *name, struct catalog_value *child)

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 
 #include "catalog/export/item.h"
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 struct catalog_export_make {
 	const struct catalog_export_item *item; /* may be NULL where nothing asks for it */

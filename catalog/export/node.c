@@ -15,8 +15,8 @@
 #include "catalog/export/make.h"
 #include "catalog/export/shape.h"
 #include "catalog/export/term.h"
-#include "catalog/listing.h"
-#include "catalog/name.h"
+#include "catalog/model/listing.h"
+#include "catalog/model/name.h"
 #include "catalog/vocabulary/licence.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))

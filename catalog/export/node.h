@@ -1,5 +1,5 @@
 /* catalog/export/node.h - a listing as a dcat:Dataset of DCAT-AP 3 in JSON-LD, with the names of
- * catalog/iri.h. */
+ * catalog/base/iri.h. */
 #ifndef CATALOG_EXPORT_NODE_H
 #define CATALOG_EXPORT_NODE_H
 

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/export/dcat.h"
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 
 struct writer {
 	char prefix[17]; /* of the names of blank nodes */

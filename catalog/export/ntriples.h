@@ -2,8 +2,8 @@
 #ifndef CATALOG_EXPORT_NTRIPLES_H
 #define CATALOG_EXPORT_NTRIPLES_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 /* Append what the nodes of graph (catalog/export/dcat.h) say.  Their blank nodes are named after
  * uri, so that those of several graphs in one file stay apart.  Returns 0, -ENOMEM. */

@@ -9,8 +9,8 @@
 
 #include "catalog/export/make.h"
 #include "catalog/export/xml.h"
-#include "catalog/iri.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/base/iri.h"
+#include "catalog/format/build/build.h"
 
 struct writer {
 	struct catalog_buffer *buffer;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 
 #define ROOM 65536u /* marks, a power of two; three quarters are used */
 

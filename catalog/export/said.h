@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 struct catalog_export_said {
 	uint64_t *marks; /* of nodes; 0: free */

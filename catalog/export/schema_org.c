@@ -8,7 +8,7 @@
 
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/storage.h"
 

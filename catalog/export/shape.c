@@ -9,13 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/among.h"
+#include "catalog/base/among.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/make.h"
-#include "catalog/reader/build/build.h"
-#include "catalog/utf8.h"
+#include "catalog/format/build/build.h"
+#include "catalog/base/utf8.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define LIST_COUNT_MAX                                                                             \

@@ -8,7 +8,7 @@
 #ifndef CATALOG_EXPORT_SHAPE_H
 #define CATALOG_EXPORT_SHAPE_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* Make of node, a class's, one that is in shape.  The caller owns *ret_node, which is NULL if it
  * lacks what its class must have.  Returns 0, -ENOMEM. */

@@ -1,4 +1,4 @@
-/* catalog/export/term.h - single values of a listing in JSON-LD, with the names of catalog/iri.h:
+/* catalog/export/term.h - single values of a listing in JSON-LD, with the names of catalog/base/iri.h:
  * for the rows of catalog/export/node.c.  Each gives NULL where value says nothing of the kind. */
 #ifndef CATALOG_EXPORT_TERM_H
 #define CATALOG_EXPORT_TERM_H

@@ -7,8 +7,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/iri.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/base/iri.h"
+#include "catalog/format/build/build.h"
 
 struct writer {
 	struct catalog_buffer *buffer;

@@ -2,10 +2,10 @@
 #ifndef CATALOG_EXPORT_TURTLE_H
 #define CATALOG_EXPORT_TURTLE_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
-/* Append the prefixes of catalog/iri.h, and what the nodes of graph (catalog/export/dcat.h) say.
+/* Append the prefixes of catalog/base/iri.h, and what the nodes of graph (catalog/export/dcat.h) say.
  * Return 0, -ENOMEM. */
 int catalog_export_turtle_begin(struct catalog_buffer *buffer);
 int catalog_export_turtle_write(const struct catalog_value *graph, struct catalog_buffer *buffer);

@@ -2,7 +2,7 @@
 #ifndef CATALOG_EXPORT_XML_H
 #define CATALOG_EXPORT_XML_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 /* Append text for an element or an attribute's value between double quotes, which has no
  * lines.  What XML 1.0 has no place for becomes U+FFFD.  Returns 0, -ENOMEM. */

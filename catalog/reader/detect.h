@@ -3,7 +3,7 @@
 #define CATALOG_READER_DETECT_H
 
 #include "catalog/reader/reader.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 
 /* Look at source from its beginning, as far as its first record.  What options say of columns
  * counts.

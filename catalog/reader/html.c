@@ -3,7 +3,7 @@
  * table.  So a page is read once for its scripts and, if these describe no dataset, once more for
  * its tables, the first of which that names a title counts.  Tables around other tables are layout.
  */
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 
 #include <errno.h>
 #include <stdio.h>

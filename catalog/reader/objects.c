@@ -8,9 +8,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/among.h"
-#include "catalog/json.h"
-#include "catalog/reader/format.h"
+#include "catalog/base/among.h"
+#include "catalog/base/json.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/json/unfold.h"
 #include "catalog/reader/table/header/property.h"

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* Whether a record is a row of a table: one of its values is the title, and it has names that only
  * tables know ("Titel", "url").  Or it is a whole table, column by column or row by row:

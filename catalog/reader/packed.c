@@ -8,7 +8,7 @@
 #include <archive.h>
 #include <archive_entry.h>
 
-#include "catalog/decompress.h"
+#include "catalog/base/decompress.h"
 #include "catalog/reader/workbook/workbook.h"
 
 #define BLOCK_BYTES 65536
@@ -32,7 +32,7 @@ static int fail(struct catalog_reader_error *ret_error, const char *what)
 	return -EBADMSG;
 }
 
-/* No filter is enabled: catalog/decompress.h removes compression first. */
+/* No filter is enabled: catalog/base/decompress.h removes compression first. */
 static int open_archive(FILE *file, struct archive **ret_archive)
 {
 	struct archive *archive = archive_read_new();

@@ -5,7 +5,7 @@
 #ifndef CATALOG_READER_PACKED_H
 #define CATALOG_READER_PACKED_H
 
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 
 /* If source is compressed (gzip, bzip2, xz, zstd) or an archive (ZIP, tar) that holds one file, or
  * one that describes the others, read that from now on: a copy without a name in temporary_dir, as

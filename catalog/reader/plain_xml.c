@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/base/json.h"
+#include "catalog/format/build/build.h"
 #include "catalog/reader/objects.h"
 #include "catalog/reader/xml/elements.h"
 

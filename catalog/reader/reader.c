@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/dates.h"
+#include "catalog/reader/core/dates.h"
 #include "catalog/reader/detect.h"
-#include "catalog/reader/files.h"
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/files.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/magic.h"
 #include "catalog/reader/packed.h"
 #include "catalog/reader/plain_xml.h"

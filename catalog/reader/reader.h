@@ -6,7 +6,7 @@
 #ifndef CATALOG_READER_READER_H
 #define CATALOG_READER_READER_H
 
-#include "catalog/reader/types.h"
+#include "catalog/reader/core/types.h"
 
 /* Read the file at path.  Returns 0, -EBADMSG with *ret_error if the file as a whole cannot be read
  * as its format (records before the place were delivered), -EINVAL and *ret_error if

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "catalog/reader/table/header/names.h"
-#include "catalog/reader/text/markdown.h"
-#include "catalog/value.h"
+#include "catalog/format/text/markdown.h"
+#include "catalog/base/value.h"
 
 #define LABEL_BYTES_MAX 160
 #define KNOWN_MIN       3 /* labels that tell of datasets, the title among them */

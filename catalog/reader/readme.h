@@ -7,7 +7,7 @@
 #include <stdbool.h>
 
 #include "catalog/reader/reader.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 
 /* Whether text, whose last line may be cut, has a line that is the title of a dataset, and others
  * that tell of it. */

@@ -13,7 +13,7 @@
 
 #include <yaml.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 
 #define DIGITS     "0123456789"
 #define DEPTH_MAX  24 /* as of JSON */

@@ -7,7 +7,7 @@
 #define CATALOG_READER_YAML_H
 
 #include "catalog/reader/reader.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 
 /* Whether text, whose last line may be cut, is YAML: what begins at the margin is a key or a member
  * of a list. */

@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/open_words.h"
 #include "catalog/vocabulary/restriction.h"

@@ -8,8 +8,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/lower.h"
+#include "catalog/base/among.h"
+#include "catalog/base/lower.h"
 #include "catalog/vocabulary/licences.h"
 
 #define TEXT_MAX   200 /* a longer text is more than a name */

@@ -16,7 +16,7 @@
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 struct pair {
 	const char *code, *name;

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/lower.h"
+#include "catalog/base/among.h"
+#include "catalog/base/lower.h"
 
 #define WORD_BYTES 16 /* of the longest, and more */
 

@@ -7,7 +7,7 @@
 
 #include "catalog/vocabulary/format_names.h"
 #include "catalog/vocabulary/untold.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 /* Words that stand where a format should, and name none. */
 static const char *const none[] = {"other",        "autre",

@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 #define CATALOG_FORMAT_NAMES_MAX 8 /* that one text may name */
 

@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 struct catalog_format_names_row {
 	const char *called; /* in small letters */

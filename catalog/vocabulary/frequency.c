@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/lower.h"
-#include "catalog/url.h"
+#include "catalog/base/lower.h"
+#include "catalog/base/url.h"
 
 #define PHRASE_BYTES 80
 

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 #include "catalog/vocabulary/commons.h"
 #include "catalog/vocabulary/permission.h"
 #include "catalog/vocabulary/untold.h"

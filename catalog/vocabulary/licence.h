@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "catalog/vocabulary/recent.h"
 #include "catalog/vocabulary/licences.h"
 

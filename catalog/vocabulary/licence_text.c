@@ -9,8 +9,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/among.h"
-#include "catalog/lower.h"
+#include "catalog/base/among.h"
+#include "catalog/base/lower.h"
 #include "catalog/vocabulary/licences.h"
 
 #define WORD_BYTES   40

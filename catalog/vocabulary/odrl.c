@@ -12,7 +12,7 @@
 
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/reader_country.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 #define RULES_MAX   32
 #define PARENTS_MAX 4 /* policies that inherit from one another */

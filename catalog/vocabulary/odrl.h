@@ -13,7 +13,7 @@
 #ifndef CATALOG_VOCABULARY_ODRL_H
 #define CATALOG_VOCABULARY_ODRL_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 #define CATALOG_ODRL_LINE_BYTES 360 /* with the NUL */
 

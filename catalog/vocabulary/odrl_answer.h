@@ -13,8 +13,8 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 #define CATALOG_ODRL_REASON_BYTES 440
 

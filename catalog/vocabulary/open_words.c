@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/lower.h"
+#include "catalog/base/among.h"
+#include "catalog/base/lower.h"
 #include "catalog/vocabulary/denial.h"
 
 #define TEXT_BYTES   256 /* a longer text has more to say */

@@ -9,9 +9,9 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/lower.h"
-#include "catalog/utf8.h"
+#include "catalog/base/among.h"
+#include "catalog/base/lower.h"
+#include "catalog/base/utf8.h"
 #include "catalog/vocabulary/licences.h"
 
 #define TEXT_MAX     240 /* bytes; a longer text has more to say */

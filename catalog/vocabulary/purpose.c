@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/among.h"
+#include "catalog/base/among.h"
 #include "catalog/vocabulary/denial.h"
 
 #define WORD_BYTES   24

@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 /* ODRL's action: "commercialize" for "commercial use", "distribute", "derive", else "use", also for
  * NULL.  A constant. */

@@ -11,7 +11,7 @@
 
 #include "catalog/vocabulary/country_forms.h"
 #include "catalog/vocabulary/country_names.h"
-#include "catalog/lower.h"
+#include "catalog/base/lower.h"
 
 static const struct country {
 	char alpha2[3];

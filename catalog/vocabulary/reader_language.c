@@ -9,7 +9,7 @@
 
 #include <unicode/uloc.h>
 
-#include "catalog/lower.h"
+#include "catalog/base/lower.h"
 
 /* Names of languages, in lower case: in English, in their own words, and of the most common ones in
  * those of the members' (CLDR has them). */

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 
 #define WAYS 4 /* numbers that a text may have */
 

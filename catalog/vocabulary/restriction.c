@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/lower.h"
+#include "catalog/base/lower.h"
 #include "catalog/vocabulary/denial.h"
 
 #define SENTENCE_BYTES 300 /* on either side of a word, at most */

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 #include "catalog/vocabulary/theme_labels.h"
 
 /* Indexes of codes. */

@@ -14,7 +14,7 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/odrl.h"
 #include "catalog/vocabulary/odrl_answer.h"
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 #define CATALOG_USE_LINE_BYTES (CATALOG_ODRL_LINE_BYTES + 16) /* with the NUL */
 #define CATALOG_USE_NAMES_MAX  3 /* licences of a listing that are kept by name */

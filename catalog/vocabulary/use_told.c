@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 #include "catalog/vocabulary/access.h"
 
 #define QUOTED_MAX   160 /* bytes of a licence's own words in a sentence */

@@ -4,8 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
 #include "node/home/keyfile.h"
 
 int node_answer_failed(struct node_error *error, int r, const char *what)

@@ -9,9 +9,9 @@
 
 #include <stdint.h>
 
-#include "catalog/entry.h"
-#include "catalog/log/log.h"
-#include "catalog/value_read.h"
+#include "catalog/model/entry.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/value_read.h"
 #include "node/answer/control.h"
 #include "node/fields.h"
 

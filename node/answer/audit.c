@@ -14,10 +14,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "catalog/upkeep/audit_repair.h"
-#include "catalog/council/charter_store.h"
-#include "catalog/index/index.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/upkeep/audit_repair.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/search/index/index.h"
+#include "catalog/ledger/log/log.h"
 #include "node/home/datadir.h"
 
 #define SWEEP_ROWS 10000 /* between two words of progress */

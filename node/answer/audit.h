@@ -12,8 +12,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/upkeep/audit.h"
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/ledger/charter/charter.h"
 #include "node/error.h"
 
 #define NODE_AUDIT_SILENCE_S 600

@@ -4,9 +4,9 @@
 #include <string.h>
 
 #include "catalog/vocabulary/format.h"
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 #include "catalog/vocabulary/use_told.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 
 #define FORMATS_MAX   8
 #define COUNTRIES_MAX 8

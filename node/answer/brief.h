@@ -4,7 +4,7 @@
 #define NODE_ANSWER_BRIEF_H
 
 #include "catalog/vocabulary/use_told.h"
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "catalog/vocabulary/licence.h"
 #include "node/fields.h"
 

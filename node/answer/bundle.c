@@ -8,9 +8,9 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/chunk/bundle.h"
-#include "catalog/log/log.h"
-#include "catalog/proof/note.h"
+#include "catalog/ledger/chunk/bundle.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/proof/note.h"
 #include "gossip/job.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"

@@ -8,11 +8,11 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/date.h"
-#include "catalog/edition.h"
-#include "catalog/index/index.h"
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
+#include "catalog/base/date.h"
+#include "catalog/model/edition.h"
+#include "catalog/search/index/index.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
 #include "node/fields.h"

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/peer/peers.h"
 #include "node/peer/recovery.h"
 #include "node/answer/verify.h"

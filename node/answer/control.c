@@ -8,10 +8,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/id.h"
-#include "catalog/index/facets.h"
-#include "catalog/publish/prefix.h"
-#include "catalog/words/lender.h"
+#include "catalog/model/id.h"
+#include "catalog/search/index/facets.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/search/translate/lender.h"
 #include "node/answer/bundle.h"
 #include "node/answer/changes.h"
 #include "node/answer/council/conflicts.h"

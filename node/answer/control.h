@@ -72,11 +72,11 @@
  *          publishes by itself, and how the last run of each went
  * prove    {member, id, [absent], [entry: index]} -> {member, id, claim: "current"|"withdrawn"|
  *          "superseded"|"absent", entry: {index, time, newest: index}|null, size, receipt: text}.
- *          The receipt (catalog/publish/receipt.h) of the listing's newest entry, or of entry; with
+ *          The receipt (catalog/ledger/publish/receipt.h) of the listing's newest entry, or of entry; with
  *          absent, of there being none or of its withdrawal, and code refused when it is listed.
  *          size is the checkpoint's
  * fork     {member} -> {member, fork: as in status, proof: base64 of the proof
- *          (catalog/log/fork.h)}
+ *          (catalog/ledger/log/fork.h)}
  * charter-line    {member, [after: entries]} -> {size, root, note: text}.  The newest checkpoint of
  *          the member's log of which all is here, and of no more entries than that, for an
  *          amendment that draws a line; size 0 and no note: none
@@ -84,7 +84,7 @@
  *          council signed it, and tells the others; number is that of its newest then.  code
  *          key-rejected or refused with the reason otherwise
  * charter-conflict {number} -> {number, hashes: [hash, hash], proof: base64 of the proof that the
- *          council signed two amendments of that number (catalog/charter/conflict.h)}.  The first
+ *          council signed two amendments of that number (catalog/ledger/charter/conflict.h)}.  The first
  *          hash is of the one that counts; the numbers are in the status
  * charter-motions {} -> {motions: [{id, number, state: "open"|"early"|"expired"|"adopted"|
  *          "overtaken", member, time, expires, [voters: [name or fingerprint], signed, needed,
@@ -102,7 +102,7 @@
  *          for and that have another number since; votes is how many
  * nodes    {[member]} -> {nodes: [{member, key, fingerprint, charter, state: "good"|"expired"|
  *          "withdrawn"|"suspended"|"expelled", role|null, expires: time|null, addresses: [text]}]}.
- *          The nodes that members name (catalog/log/node.h); charter: their charter does, too.
+ *          The nodes that members name (catalog/ledger/log/node.h); charter: their charter does, too.
  *          role, expires and addresses are what the log says
  * node-name       {key, [role: "publisher"|"mirror"|"leaf"], [days 1..3650, default 365],
  *          [addresses: [text]], [renew], [tell], [force_new_log]} -> as one of nodes, and changed.
@@ -186,7 +186,7 @@
  * publish-begin   {[withdraw_missing], [withdraw_percent], [yes], [dry], [prefix], [force_new_log]}
  *                 -> {member, live}.
  *                 prefix is what the ids of this source begin with (the requests give them with
- *                 it): only such can be missing (catalog/publish/prefix.h).  dry counts and changes
+ *                 it): only such can be missing (catalog/ledger/publish/prefix.h).  dry counts and changes
  *                 nothing; all else is refused with unconfirmed until enough members have told,
  *                 since the start, where our own log stands, and all of it is here
  *                 (gossip/confirm.h).  force_new_log signs without that: it forks the log if
@@ -220,11 +220,11 @@
 #ifndef NODE_ANSWER_CONTROL_H
 #define NODE_ANSWER_CONTROL_H
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/proof/checkpoint.h"
-#include "catalog/store.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/store/store.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 #include "node/places.h"
 
@@ -263,7 +263,7 @@ struct node_control_options {
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed
 			*/
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
-	const char *words; /* path of the table of translations (catalog/words/table); NULL: none */
+	const char *words; /* path of the table of translations (catalog/search/translate/table); NULL: none */
 	const char *dir;   /* of the node, for what is told of it; NULL: not known */
 	struct catalog_words_lender *lender; /* of that table, which node_control_new() makes */
 	struct node_written *written;        /* which it makes, too */

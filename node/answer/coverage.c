@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/index/index.h"
-#include "catalog/log/log.h"
+#include "catalog/search/index/index.h"
+#include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/answer/answer.h"

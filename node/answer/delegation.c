@@ -7,10 +7,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/edition.h"
-#include "catalog/log/log.h"
-#include "catalog/log/node.h"
-#include "catalog/value_get.h"
+#include "catalog/model/edition.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/node.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/fields.h"
 #include "node/home/nodekey.h"

@@ -6,7 +6,7 @@
 #ifndef NODE_ANSWER_DELEGATION_H
 #define NODE_ANSWER_DELEGATION_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/answer/control.h"
 #include "node/error.h"
 

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
 #include "node/fields.h"

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/arrival.h"
-#include "catalog/name.h"
+#include "catalog/ledger/log/arrival.h"
+#include "catalog/model/name.h"
 #include "node/answer/answer.h"
 #include "node/answer/export.h"
 #include "node/fields.h"

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/date.h"
-#include "catalog/log/growth.h"
+#include "catalog/base/date.h"
+#include "catalog/ledger/log/growth.h"
 #include "node/answer/answer.h"
 #include "node/fields.h"
 

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/fields.h"
 #include "node/home/config.h"

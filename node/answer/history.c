@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/fields.h"
 

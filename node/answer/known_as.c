@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/prefix.h"
-#include "catalog/reader/naming.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/format/naming.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 
 #define NAMES_MAX 16 /* identifiers that are tried */

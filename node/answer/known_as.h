@@ -7,9 +7,9 @@
 #ifndef NODE_ANSWER_KNOWN_AS_H
 #define NODE_ANSWER_KNOWN_AS_H
 
-#include "catalog/id.h"
-#include "catalog/store.h"
-#include "catalog/value.h"
+#include "catalog/model/id.h"
+#include "catalog/store/store.h"
+#include "catalog/base/value.h"
 
 /* The id under which log lists the dataset of listing now, if it does not under id, with prefix
  * before it: one made of

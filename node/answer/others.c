@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/words/dictionary.h"
+#include "catalog/search/translate/dictionary.h"
 #include "node/answer/answer.h"
 
 #define DAMAGED                                                                                    \

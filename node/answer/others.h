@@ -9,9 +9,9 @@
 #ifndef NODE_ANSWER_OTHERS_H
 #define NODE_ANSWER_OTHERS_H
 
-#include "catalog/index/index.h"
-#include "catalog/words/lender.h"
-#include "catalog/words/widen.h"
+#include "catalog/search/index/index.h"
+#include "catalog/search/translate/lender.h"
+#include "catalog/search/translate/widen.h"
 #include "node/answer/control.h"
 #include "node/fields.h"
 

@@ -2,8 +2,8 @@
 
 #include <errno.h>
 
-#include "catalog/log/signed.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/log/signed.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"

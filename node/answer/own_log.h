@@ -6,7 +6,7 @@
 #ifndef NODE_ANSWER_OWN_LOG_H
 #define NODE_ANSWER_OWN_LOG_H
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/control.h"
 
 /* Returns 0, or -ENOKEY with a sentence: this node has no member's key. */
@@ -31,7 +31,7 @@ int node_own_log_status(const struct node_control_options *options,
 int node_own_log_note(const struct node_control_options *options, uint64_t *signed_here,
 		      struct node_error *ret_error);
 
-/* Say why our log did not grow: r is what catalog/publisher or catalog/log returned.  Returns r, or
+/* Say why our log did not grow: r is what catalog/publisher or catalog/ledger/log returned.  Returns r, or
  * -EPERM where the log takes nothing more. */
 int node_own_log_failed(const struct node_control_options *options, struct node_error *ret_error,
 			int r);

@@ -3,7 +3,7 @@
 #ifndef NODE_ANSWER_PARAMETERS_H
 #define NODE_ANSWER_PARAMETERS_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 #define NODE_PARAMETERS_MAX 48 /* of one request */

@@ -4,11 +4,11 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/prover.h"
-#include "catalog/publish/receipt.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/prover.h"
+#include "catalog/ledger/publish/receipt.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/fields.h"
 #include "node/answer/verify.h"

@@ -1,5 +1,5 @@
 /* node/answer/prove.h - the answer to "prove": a receipt that is checked without this node
- * (catalog/publish/receipt.h).  What the request takes and gives is in node/answer/control.h; its shape was
+ * (catalog/ledger/publish/receipt.h).  What the request takes and gives is in node/answer/control.h; its shape was
  * checked there.
  *
  * Threads  any, several at once.
@@ -7,7 +7,7 @@
 #ifndef NODE_ANSWER_PROVE_H
 #define NODE_ANSWER_PROVE_H
 
-#include "catalog/publish/receipt.h"
+#include "catalog/ledger/publish/receipt.h"
 #include "node/answer/control.h"
 
 /* Makes the inside of "ok", which the caller owns, from one snapshot of the store; the receipt was

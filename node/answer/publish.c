@@ -8,14 +8,14 @@
 
 #include <sodium.h>
 
-#include "catalog/id.h"
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
-#include "catalog/charter/profile.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/publish/same.h"
-#include "catalog/utf8.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/charter/profile.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/ledger/publish/same.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/peer/peers.h"
 #include "node/answer/known_as.h"

@@ -7,7 +7,7 @@
 
 #include <stddef.h>
 
-#include "catalog/entry.h"
+#include "catalog/model/entry.h"
 #include "node/answer/control.h"
 
 struct node_publish;

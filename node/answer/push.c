@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/publish/prefix.h"
+#include "catalog/ledger/publish/prefix.h"
 #include "catalog/reader/reader.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 
 #define ITEMS_AT_ONCE 500

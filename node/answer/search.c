@@ -3,11 +3,11 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/index/index.h"
-#include "catalog/index/whole.h"
-#include "catalog/upkeep/index_rebuild.h"
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
+#include "catalog/search/index/index.h"
+#include "catalog/search/index/whole.h"
+#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/concept.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"

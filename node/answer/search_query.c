@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/index/text/text.h"
-#include "catalog/index/whole.h"
+#include "catalog/search/text/text.h"
+#include "catalog/search/index/whole.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/region.h"

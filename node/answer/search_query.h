@@ -1,8 +1,8 @@
-/* node/answer/search_query.h - the request of a search (node/answer/control.h) as catalog/index wants it. */
+/* node/answer/search_query.h - the request of a search (node/answer/control.h) as catalog/search/index wants it. */
 #ifndef NODE_ANSWER_SEARCH_QUERY_H
 #define NODE_ANSWER_SEARCH_QUERY_H
 
-#include "catalog/index/index.h"
+#include "catalog/search/index/index.h"
 #include "node/answer/control.h"
 
 #define NODE_SEARCH_LISTS_BYTES 8192

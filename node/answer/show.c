@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <time.h>
 
-#include "catalog/log/erased.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/erased.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/evidence.h"

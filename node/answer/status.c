@@ -4,10 +4,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/edition.h"
-#include "catalog/index/later.h"
-#include "catalog/log/log.h"
-#include "catalog/charter/profile.h"
+#include "catalog/model/edition.h"
+#include "catalog/search/index/later.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/charter/profile.h"
 #include "node/answer/answer.h"
 #include "node/answer/confirm.h"
 #include "node/answer/council/conflicts.h"

@@ -6,8 +6,8 @@
 #ifndef NODE_ANSWER_TRUST_H
 #define NODE_ANSWER_TRUST_H
 
-#include "catalog/log/fork.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/fork.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/control.h"
 #include "node/fields.h"
 

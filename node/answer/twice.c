@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/prefix.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/base/value_get.h"
 
 #define LOOKED_AT 20 /* items */
 #define LEAST     3

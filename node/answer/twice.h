@@ -8,8 +8,8 @@
 
 #include <stdint.h>
 
-#include "catalog/store.h"
-#include "catalog/value.h"
+#include "catalog/store/store.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 /* Whether log lists all of the items of a request to publish (node/answer/control.h) under one

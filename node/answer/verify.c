@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/log/log.h"
-#include "catalog/proof/merkle.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/proof/merkle.h"
 #include "node/home/keyfile.h"
 
 void node_verify_number(uint64_t number, char ret_text[NODE_VERIFY_NUMBER_BYTES])

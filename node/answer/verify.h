@@ -6,10 +6,10 @@
 
 #include <stdbool.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/proof/checkpoint.h"
-#include "catalog/entry.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/model/entry.h"
+#include "catalog/store/store.h"
 
 #define NODE_VERIFY_BYTES 700 /* of the sentence, with its NUL */
 

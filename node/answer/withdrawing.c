@@ -9,9 +9,9 @@
 
 #include <sodium.h>
 
-#include "catalog/id.h"
-#include "catalog/publish/prefix.h"
-#include "catalog/reader/spool/queue.h"
+#include "catalog/model/id.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/format/spool/queue.h"
 #include "node/missing.h"
 #include "node/answer/own_log.h"
 #include "node/answer/verify.h"

@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/publish/publisher.h"
-#include "catalog/reader/build/hidden.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/format/build/hidden.h"
 #include "node/answer/control.h"
 
 #define NODE_WITHDRAWING_NAMED_MAX 1000

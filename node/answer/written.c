@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/hash.h"
-#include "catalog/index/lender.h"
-#include "catalog/index/text/text.h"
-#include "catalog/lower.h"
+#include "catalog/base/hash.h"
+#include "catalog/search/index/lender.h"
+#include "catalog/search/text/text.h"
+#include "catalog/base/lower.h"
 #include "node/answer/answer.h"
 
 struct known {

@@ -8,10 +8,10 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/council/charter_store.h"
-#include "catalog/index/index.h"
-#include "catalog/log/log.h"
-#include "catalog/upkeep/index_rebuild.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/search/index/index.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
 #include "node/home/config.h"
 #include "node/answer/control.h"

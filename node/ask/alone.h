@@ -11,7 +11,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 struct node_alone;

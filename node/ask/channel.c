@@ -12,7 +12,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "catalog/number.h"
+#include "catalog/base/number.h"
 #include "node/answer/control.h"
 #include "node/home/datadir.h"
 

@@ -8,8 +8,8 @@
 #ifndef NODE_ASK_CHANNEL_H
 #define NODE_ASK_CHANNEL_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 struct node_channel;
 

@@ -13,12 +13,12 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/id.h"
-#include "catalog/listing.h"
-#include "catalog/number.h"
-#include "catalog/pack.h"
-#include "catalog/utf8.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/number.h"
+#include "catalog/base/pack.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
 #include "node/ask/alone.h"
 #include "node/ask/channel.h"
 #include "node/answer/control.h"

@@ -12,8 +12,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/value.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 struct node_client;

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/bundle.h"
 #include "node/ask/request.h"
 #include "node/ask/waiting.h"

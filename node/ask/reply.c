@@ -4,8 +4,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/number.h"
-#include "catalog/utf8.h"
+#include "catalog/base/number.h"
+#include "catalog/base/utf8.h"
 #include "node/answer/control.h"
 #include "node/fields.h"
 

@@ -3,8 +3,8 @@
 #ifndef NODE_ASK_REPLY_H
 #define NODE_ASK_REPLY_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 /* Append the frame of a request or a reply.  Returns 0, -E2BIG, -ENOMEM. */

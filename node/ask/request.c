@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/number.h"
-#include "catalog/value_read.h"
+#include "catalog/base/number.h"
+#include "catalog/base/value_read.h"
 #include "node/ask/reply.h"
 
 void node_request_close(struct node_request *request)

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "catalog/log/attest.h"
+#include "catalog/ledger/log/attest.h"
 #include "gossip/node.h"
 
 bool node_waiting_is(const struct catalog_value *request, const char *op)

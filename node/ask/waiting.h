@@ -7,8 +7,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/hash.h"
-#include "catalog/value.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 #define NODE_WAITING_MS_MAX         (24u * 60 * 60 * 1000)

@@ -8,7 +8,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "gossip/roster.h"
 #include "node/error.h"
 #include "node/fields.h"

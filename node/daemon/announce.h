@@ -13,7 +13,7 @@
 
 #include <uv.h>
 
-#include "catalog/log/node.h"
+#include "catalog/ledger/log/node.h"
 #include "node/answer/control.h"
 #include "node/jobs.h"
 #include "node/log.h"

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "catalog/council/motion.h"
+#include "catalog/ledger/council/motion.h"
 #include "node/error.h"
 
 struct node_assembly {

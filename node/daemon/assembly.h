@@ -6,8 +6,8 @@
 #ifndef NODE_DAEMON_ASSEMBLY_H
 #define NODE_DAEMON_ASSEMBLY_H
 
-#include "catalog/charter/charter.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "node/jobs.h"
 #include "node/log.h"
 

@@ -11,8 +11,8 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "catalog/upkeep/index_later_part.h"
-#include "catalog/index/lender.h"
+#include "catalog/ledger/upkeep/index_later_part.h"
+#include "catalog/search/index/lender.h"
 #include "node/error.h"
 
 #define GATHER_MAX     2

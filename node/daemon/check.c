@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "node/home/datadir.h"
 #include "node/home/nodekey.h"
 #include "node/socket.h"

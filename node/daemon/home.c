@@ -5,7 +5,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/index/later.h"
+#include "catalog/search/index/later.h"
 #include "gossip/roster.h"
 #include "node/ask/channel.h"
 #include "node/home/datadir.h"

@@ -6,8 +6,8 @@
 
 #include <stdbool.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "gossip/noise.h"
 #include "node/home/config.h"
 #include "node/log.h"

@@ -5,9 +5,9 @@
 #include <malloc.h>
 #include <stdlib.h>
 
-#include "catalog/index/index.h"
-#include "catalog/index/lender.h"
-#include "catalog/upkeep/index_rebuild.h"
+#include "catalog/search/index/index.h"
+#include "catalog/search/index/lender.h"
+#include "catalog/ledger/upkeep/index_rebuild.h"
 #include "node/daemon/catchup.h"
 #include "node/error.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <time.h>
 
-#include "catalog/log/prune.h"
+#include "catalog/ledger/log/prune.h"
 #include "node/error.h"
 
 #define PERIOD_MS (60u * 60 * 1000)

@@ -8,8 +8,8 @@
 
 #include <uv.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "node/jobs.h"
 #include "node/log.h"
 

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <arpa/inet.h>
 
-#include "catalog/log/node.h"
+#include "catalog/ledger/log/node.h"
 #include "node/home/config_table.h"
 #include "node/home/config_value.h"
 #include "node/spelling.h"

@@ -13,8 +13,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/log/node.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/node.h"
 #include "node/home/datadir.h"
 #include "node/error.h"
 #include "node/limits.h"

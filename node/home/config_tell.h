@@ -2,7 +2,7 @@
 #ifndef NODE_HOME_CONFIG_TELL_H
 #define NODE_HOME_CONFIG_TELL_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/home/config.h"
 
 /* {settings: [{name, value, source: "default"|"file"|"environment"|"flag"}]}, in the order of the

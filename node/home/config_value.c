@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 int node_config_value_digits(const char *text, unsigned least, unsigned most, unsigned *ret_count)
 {

@@ -13,8 +13,8 @@
 
 #include <sodium.h>
 
-#include "catalog/council/charter_store.h"
-#include "catalog/log/arrival.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/log/arrival.h"
 #include "node/home/denied.h"
 #include "node/home/keyfile.h"
 #include "node/home/outer.h"

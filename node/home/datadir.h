@@ -23,9 +23,9 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/store.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "node/error.h"
 
 #define NODE_DATADIR_PATH_BYTES  4096 /* with the NUL */

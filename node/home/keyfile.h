@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/proof/checkpoint.h"
+#include "catalog/ledger/proof/checkpoint.h"
 #include "node/error.h"
 #include "node/home/passphrase.h"
 

@@ -18,8 +18,8 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
-#include "catalog/proof/checkpoint.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/proof/checkpoint.h"
 #include "node/home/passphrase.h"
 
 #define NODE_KEYSEAL_BYTES_MAX  512 /* of a text, with a NUL */

@@ -10,7 +10,7 @@
 
 #include <stddef.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/error.h"
 
 /* Write a new file, synchronised to disk; an existing one is never touched.

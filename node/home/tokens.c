@@ -10,9 +10,9 @@
 
 #include <sodium.h>
 
-#include "catalog/id.h"
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/home/datadir.h"
 

@@ -12,8 +12,8 @@
 
 #include <stdint.h>
 
-#include "catalog/hash.h"
-#include "catalog/publish/prefix.h"
+#include "catalog/base/hash.h"
+#include "catalog/ledger/publish/prefix.h"
 #include "node/error.h"
 
 #define NODE_TOKENS_MAX            256

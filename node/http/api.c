@@ -7,10 +7,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/fork.h"
-#include "catalog/json.h"
-#include "catalog/proof/note.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/log/fork.h"
+#include "catalog/base/json.h"
+#include "catalog/ledger/proof/note.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/search.h"
 #include "node/evidence.h"
 #include "node/http/search.h"

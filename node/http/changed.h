@@ -10,7 +10,7 @@
 
 #include <stdint.h>
 
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 
 struct node_http_changed;
 

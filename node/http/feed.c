@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/html.h"
 

@@ -7,9 +7,9 @@
 #ifndef NODE_HTTP_FEED_H
 #define NODE_HTTP_FEED_H
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/value.h"
 
 struct node_feed {
 	const struct catalog_charter *charter;

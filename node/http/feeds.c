@@ -4,8 +4,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/log/log.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/value_get.h"
 #include "node/http/feed.h"
 #include "node/http/api.h"
 #include "node/http/search.h"

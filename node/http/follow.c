@@ -7,8 +7,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "node/http/events.h"
 

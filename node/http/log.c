@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/log.h"
-#include "catalog/proof/note.h"
-#include "catalog/log/tile.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/proof/note.h"
+#include "catalog/ledger/log/tile.h"
 #include "node/error.h"
 
 /* A log as it is shown: under one checkpoint. */

@@ -1,5 +1,5 @@
 /* node/http/log.h - each member's log as C2SP tlog-tiles, for auditors: the signed checkpoint,
- * tiles of hashes, bundles of entries (catalog/log/tile.h).
+ * tiles of hashes, bundles of entries (catalog/ledger/log/tile.h).
  *
  * What is shown is the log under the largest checkpoint that covers nothing but what is held: all
  * that a tile says can be proved under it.  Every answer is from one snapshot of the store; a

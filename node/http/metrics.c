@@ -1,6 +1,6 @@
 /* node/http/metrics.c - one family after the other, each with all its members, as OpenMetrics wants it.
  * Labels are members' names and plain words, which need no escaping. */
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/metrics.h"
 
 #include <inttypes.h>

@@ -6,8 +6,8 @@
 #ifndef NODE_HTTP_METRICS_H
 #define NODE_HTTP_METRICS_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 #include "node/log.h"
 
 #define NODE_METRICS_TYPE      "application/openmetrics-text; version=1.0.0; charset=utf-8"

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 struct MHD_Connection;
 

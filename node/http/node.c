@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <time.h>
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "node/http/api.h"
 #include "node/http/metrics.h"
 #include "node/storing.h"

@@ -11,7 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/index/facets.h"
+#include "catalog/search/index/facets.h"
 #include "node/fields.h"
 #include "node/http/route.h"
 

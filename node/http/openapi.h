@@ -6,7 +6,7 @@
 #ifndef NODE_HTTP_OPENAPI_H
 #define NODE_HTTP_OPENAPI_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* Make the description.  The caller owns *ret_document.  Returns 0, -ENOMEM. */
 int node_openapi_make(struct catalog_value **ret_document);

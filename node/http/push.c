@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "node/answer/push.h"
 #include "node/evidence.h"

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/hash.h"
-#include "catalog/json.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/json.h"
 
 #define NODE_HTTP_REPLY_NAME_BYTES 230 /* of a proposed file's name, with the NUL */
 #define JSON_BYTES                 16384 /* that most answers fit into, and are then not moved as they grow */

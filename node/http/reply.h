@@ -7,8 +7,8 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 #include "node/http/date.h"
 
 #define NODE_HTTP_REPLY_ETAG_BYTES        35 /* with its quotes and the NUL */

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 #include "node/http/route.h"
 
 /* --- the target ------------------------------------------------------------------------- */

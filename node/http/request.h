@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 #include "node/home/config.h"
 #include "node/error.h"
 

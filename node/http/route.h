@@ -15,8 +15,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "node/answer/control.h"
 #include "node/error.h"
 #include "node/http/changed.h"
@@ -40,7 +40,7 @@ struct node_http_context {
 	const char *lang;                 /* the reader's, if the form is for readers; "": none */
 	const char *accept_language;      /* the header; NULL: none */
 	const char *base;                 /* where the client reaches this server; "": not known */
-	const char *site;    /* the address in names (catalog/name.h), the same in all answers: the
+	const char *site;    /* the address in names (catalog/model/name.h), the same in all answers: the
 				federation's own, else that of this node for others; "": none */
 	const char *contact; /* e-mail address for questions; NULL or "": none */
 	bool is_full;        /* all connections are taken */

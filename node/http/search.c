@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/value_get.h"
+#include "catalog/base/among.h"
+#include "catalog/base/value_get.h"
 
 /* In the order in which URLs have them. */
 static const char *const names[NODE_HTTP_SEARCH_FIELDS] = {

@@ -11,9 +11,9 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
-#include "catalog/index/facets.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/search/index/facets.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 #include "node/http/request.h"
 

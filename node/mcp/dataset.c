@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "catalog/export/cite.h"
-#include "catalog/listing.h"
-#include "catalog/name.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/model/name.h"
+#include "catalog/base/value_get.h"
 #include "node/mcp/tell.h"
 
 /* Texts in several languages, of which one is told. */

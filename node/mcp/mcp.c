@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/proof/note.h"
+#include "catalog/base/json.h"
+#include "catalog/ledger/proof/note.h"
 #include "node/fields.h"
 #include "node/mcp/tool.h"
 

@@ -11,9 +11,9 @@
 #ifndef NODE_MCP_MCP_H
 #define NODE_MCP_MCP_H
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 #define NODE_MCP_BYTES_MAX (1024u * 1024) /* of a message */

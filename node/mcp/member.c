@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/mcp/tell.h"
 
 /* Whether a member is one of those that were asked for. */

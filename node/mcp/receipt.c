@@ -4,8 +4,8 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/publish/receipt.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/publish/receipt.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/prove.h"
 #include "node/mcp/tell.h"
 

@@ -1,5 +1,5 @@
 /* node/mcp/receipt.h - check_receipt: what a receipt proves, whoever made it
- * (catalog/publish/receipt.h). */
+ * (catalog/ledger/publish/receipt.h). */
 #ifndef NODE_MCP_RECEIPT_H
 #define NODE_MCP_RECEIPT_H
 

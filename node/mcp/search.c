@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/mcp/tell.h"
 
 /* Make the request of what was given, which is taken apart.  Returns 0, -ENOMEM. */

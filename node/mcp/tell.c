@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/url.h"
-#include "catalog/utf8.h"
+#include "catalog/model/id.h"
+#include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
 #include "node/evidence.h"
 
 #define CUT_MARK "..."

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/index/facets.h"
+#include "catalog/search/index/facets.h"
 #include "node/fields.h"
 #include "node/mcp/dataset.h"
 #include "node/mcp/member.h"

@@ -9,7 +9,7 @@
 
 #include <uv.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/home/config.h"
 
 #define NODE_LINK_NAME_BYTES NODE_CONFIG_PLACE_BYTES

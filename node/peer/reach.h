@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "gossip/node.h"
 #include "gossip/score.h"
 #include "node/home/config.h"

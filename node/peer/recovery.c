@@ -8,8 +8,8 @@
 
 #include <sodium.h>
 
-#include "catalog/log/log.h"
-#include "catalog/log/signed.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/signed.h"
 #include "node/home/datadir.h"
 
 #define KEY_LINE_BYTES (2 * sizeof(struct catalog_key) + 1) /* hexadecimal, and a newline */

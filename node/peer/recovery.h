@@ -16,8 +16,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
 #include "node/error.h"
 #include "node/peer/seen.h"
 

@@ -9,8 +9,8 @@
 
 #include <uv.h>
 
-#include "catalog/hash.h"
-#include "catalog/log/node.h"
+#include "catalog/base/hash.h"
+#include "catalog/ledger/log/node.h"
 
 #define DAY_S     ((int64_t)24 * 60 * 60)
 #define STALE_S   (60 * 60)

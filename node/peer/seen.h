@@ -23,7 +23,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "node/home/datadir.h"
 #include "node/error.h"
 

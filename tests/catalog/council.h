@@ -8,9 +8,9 @@
 
 #include <sodium.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/charter/charter.h"
-#include "catalog/charter/founding.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/charter/founding.h"
 #include "tests/test.h"
 
 #define COUNCIL_SIGNERS 8 /* whose keys the council may have; members have others */

@@ -1,97 +1,97 @@
-UNIT_TESTS += %D%/charter/test_amendment
-%C%_charter_test_amendment_SOURCES = %D%/charter/test_amendment.c %D%/council.h
-%C%_charter_test_amendment_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/charter/test_amendment
+%C%_ledger_charter_test_amendment_SOURCES = %D%/ledger/charter/test_amendment.c %D%/council.h
+%C%_ledger_charter_test_amendment_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/council/test_charter_store
-%C%_council_test_charter_store_SOURCES = %D%/council/test_charter_store.c %D%/council.h
-%C%_council_test_charter_store_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/council/test_charter_store
+%C%_ledger_council_test_charter_store_SOURCES = %D%/ledger/council/test_charter_store.c %D%/council.h
+%C%_ledger_council_test_charter_store_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_odrl
-%C%_test_odrl_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_odrl
+%C%_vocabulary_test_odrl_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_restriction
-%C%_test_restriction_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/test_rights
-%C%_test_rights_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/test_use
-%C%_test_use_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_restriction
+%C%_vocabulary_test_restriction_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_rights
+%C%_vocabulary_test_rights_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_use
+%C%_vocabulary_test_use_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_format
-%C%_test_format_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_format
+%C%_vocabulary_test_format_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_concept
-%C%_test_concept_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_concept
+%C%_vocabulary_test_concept_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/charter/test_conflict
-%C%_charter_test_conflict_SOURCES = %D%/charter/test_conflict.c %D%/council.h
-%C%_charter_test_conflict_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/charter/test_conflict
+%C%_ledger_charter_test_conflict_SOURCES = %D%/ledger/charter/test_conflict.c %D%/council.h
+%C%_ledger_charter_test_conflict_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/upkeep/test_audit
-%C%_upkeep_test_audit_SOURCES = %D%/upkeep/test_audit.c %D%/pair.c %D%/pair.h %D%/taking.h
-%C%_upkeep_test_audit_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/upkeep/test_audit
+%C%_ledger_upkeep_test_audit_SOURCES = %D%/ledger/upkeep/test_audit.c %D%/pair.c %D%/pair.h %D%/taking.h
+%C%_ledger_upkeep_test_audit_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/charter/test_join
-%C%_charter_test_join_SOURCES = %D%/charter/test_join.c %D%/council.h
-%C%_charter_test_join_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/charter/test_join
+%C%_ledger_charter_test_join_SOURCES = %D%/ledger/charter/test_join.c %D%/council.h
+%C%_ledger_charter_test_join_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_buffer
-%C%_test_buffer_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_buffer
+%C%_base_test_buffer_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_decompress
-%C%_test_decompress_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_decompress
+%C%_base_test_decompress_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/chunk/test_bundle
-%C%_chunk_test_bundle_SOURCES = %D%/chunk/test_bundle.c %D%/pair.c %D%/pair.h
-%C%_chunk_test_bundle_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_bundle
+%C%_ledger_chunk_test_bundle_SOURCES = %D%/ledger/chunk/test_bundle.c %D%/pair.c %D%/pair.h
+%C%_ledger_chunk_test_bundle_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_store
-%C%_test_store_LDADD = $(CATALOG) $(CMOCKA_LIBS) -lpthread
-UNIT_TESTS += %D%/test_store_disk
-%C%_test_store_disk_SOURCES = %D%/test_store_disk.c %D%/bad_disk.c
-%C%_test_store_disk_LDADD = $(CATALOG) $(CMOCKA_LIBS) -lpthread
-UNIT_TESTS += %D%/publish/test_same
-%C%_publish_test_same_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/store/test_store
+%C%_store_test_store_LDADD = $(CATALOG) $(CMOCKA_LIBS) -lpthread
+UNIT_TESTS += %D%/store/test_store_disk
+%C%_store_test_store_disk_SOURCES = %D%/store/test_store_disk.c %D%/bad_disk.c
+%C%_store_test_store_disk_LDADD = $(CATALOG) $(CMOCKA_LIBS) -lpthread
+UNIT_TESTS += %D%/ledger/publish/test_same
+%C%_ledger_publish_test_same_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_runs
-%C%_log_test_runs_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/test_json
-%C%_test_json_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/test_value
-%C%_test_value_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_runs
+%C%_ledger_log_test_runs_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_json
+%C%_base_test_json_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_value
+%C%_base_test_value_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_name
-%C%_test_name_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/model/test_name
+%C%_model_test_name_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_merkle
-%C%_test_merkle_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_merkle
+%C%_ledger_proof_test_merkle_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_edition
-%C%_test_edition_SOURCES = %D%/test_edition.c %D%/pair.c %D%/pair.h
-%C%_test_edition_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/model/test_edition
+%C%_model_test_edition_SOURCES = %D%/model/test_edition.c %D%/pair.c %D%/pair.h
+%C%_model_test_edition_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_entry
-%C%_test_entry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/model/test_entry
+%C%_model_test_entry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_checkpoint
-%C%_test_checkpoint_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_checkpoint
+%C%_ledger_proof_test_checkpoint_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_arrival
-%C%_log_test_arrival_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_arrival
+%C%_ledger_log_test_arrival_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_attest
-%C%_log_test_attest_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_attest
+%C%_ledger_log_test_attest_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_cosignature
-%C%_test_cosignature_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_cosignature
+%C%_ledger_proof_test_cosignature_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_fork
-%C%_log_test_fork_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_fork
+%C%_ledger_log_test_fork_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/export/test_cite
 %C%_export_test_cite_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_growth
-%C%_log_test_growth_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_growth
+%C%_ledger_log_test_growth_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/export/test_export
 %C%_export_test_export_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -105,154 +105,154 @@ dist_check_SCRIPTS += %D%/export/test_strangers.sh
 TESTS += %D%/export/test_strangers.sh
 EXTRA_DIST += %D%/export/items.h %D%/export/hard.py %D%/export/shapes/check.js %D%/export/shapes/package.json
 
-UNIT_TESTS += %D%/index/test_best
-%C%_index_test_best_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_best
+%C%_search_index_test_best_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/index/test_index
-%C%_index_test_index_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_later
-%C%_index_test_later_SOURCES = %D%/index/test_later.c %D%/pair.c %D%/pair.h
-%C%_index_test_later_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_merge
-%C%_index_test_merge_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_question
-%C%_index_test_question_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_bits
-%C%_index_test_bits_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_facet
-%C%_index_test_facet_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_list
-%C%_index_test_list_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_positions
-%C%_index_test_positions_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_stemmed
-%C%_index_test_stemmed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_tally
-%C%_index_test_tally_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_value
-%C%_index_test_value_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-EXTRA_DIST += %D%/index/asking.h
-UNIT_TESTS += %D%/index/test_detect
-%C%_index_test_detect_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_index
+%C%_search_index_test_index_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_later
+%C%_search_index_test_later_SOURCES = %D%/search/index/test_later.c %D%/pair.c %D%/pair.h
+%C%_search_index_test_later_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_merge
+%C%_search_index_test_merge_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_question
+%C%_search_index_test_question_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_bits
+%C%_search_index_test_bits_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_facet
+%C%_search_index_test_facet_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_list
+%C%_search_index_test_list_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_positions
+%C%_search_index_test_positions_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_stemmed
+%C%_search_index_test_stemmed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_tally
+%C%_search_index_test_tally_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_value
+%C%_search_index_test_value_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+EXTRA_DIST += %D%/search/index/asking.h
+UNIT_TESTS += %D%/search/index/test_detect
+%C%_search_index_test_detect_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/index/test_text
-%C%_index_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_text
+%C%_search_index_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/index/test_windows
-%C%_index_test_windows_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_words
-%C%_index_test_words_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/index/test_index_query
-%C%_index_test_index_query_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_windows
+%C%_search_index_test_windows_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_words
+%C%_search_index_test_words_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/index/test_index_query
+%C%_search_index_test_index_query_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_date
-%C%_test_date_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_date
+%C%_base_test_date_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_number
-%C%_test_number_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_number
+%C%_base_test_number_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_licence
-%C%_test_licence_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_licence
+%C%_vocabulary_test_licence_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_listing
-%C%_test_listing_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/model/test_listing
+%C%_model_test_listing_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_url
-%C%_test_url_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_url
+%C%_base_test_url_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_log
-%C%_log_test_log_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_log
+%C%_ledger_log_test_log_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/council/test_carry
-%C%_council_test_carry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/council/test_carry
+%C%_ledger_council_test_carry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/council/test_motion
-%C%_council_test_motion_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/council/test_motion
+%C%_ledger_council_test_motion_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_note
-%C%_test_note_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_note
+%C%_ledger_proof_test_note_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_note_pack
-%C%_test_note_pack_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_note_pack
+%C%_ledger_proof_test_note_pack_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_node
-%C%_log_test_node_SOURCES = %D%/log/test_node.c %D%/pair.c %D%/pair.h
-%C%_log_test_node_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_node
+%C%_ledger_log_test_node_SOURCES = %D%/ledger/log/test_node.c %D%/pair.c %D%/pair.h
+%C%_ledger_log_test_node_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/charter/test_charter
-%C%_charter_test_charter_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/charter/test_charter
+%C%_ledger_charter_test_charter_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 EXTRA_DIST += %D%/proving.h
-UNIT_TESTS += %D%/charter/test_profile
-%C%_charter_test_profile_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/charter/test_profile
+%C%_ledger_charter_test_profile_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/publish/test_prover
-%C%_publish_test_prover_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/publish/test_prover
+%C%_ledger_publish_test_prover_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/publish/test_receipt
-%C%_publish_test_receipt_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/publish/test_receipt
+%C%_ledger_publish_test_receipt_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/council/test_beyond
-%C%_council_test_beyond_SOURCES = %D%/council/test_beyond.c %D%/pair.c %D%/pair.h
-%C%_council_test_beyond_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/council/test_beyond
+%C%_ledger_council_test_beyond_SOURCES = %D%/ledger/council/test_beyond.c %D%/pair.c %D%/pair.h
+%C%_ledger_council_test_beyond_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 # A log grows between two of its transactions.
-%C%_council_test_beyond_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_store_write
+%C%_ledger_council_test_beyond_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_store_write
 
-UNIT_TESTS += %D%/log/test_prune
-%C%_log_test_prune_SOURCES = %D%/log/test_prune.c %D%/pair.c %D%/pair.h %D%/taking.h
-%C%_log_test_prune_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_prune
+%C%_ledger_log_test_prune_SOURCES = %D%/ledger/log/test_prune.c %D%/pair.c %D%/pair.h %D%/taking.h
+%C%_ledger_log_test_prune_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/publish/test_publisher
-%C%_publish_test_publisher_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/publish/test_publisher
+%C%_ledger_publish_test_publisher_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/chunk/test_kept
-%C%_chunk_test_kept_SOURCES = %D%/chunk/test_kept.c %D%/pair.c %D%/pair.h
-%C%_chunk_test_kept_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_kept
+%C%_ledger_chunk_test_kept_SOURCES = %D%/ledger/chunk/test_kept.c %D%/pair.c %D%/pair.h
+%C%_ledger_chunk_test_kept_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/chunk/test_rest
-%C%_chunk_test_rest_SOURCES = %D%/chunk/test_rest.c %D%/pair.c %D%/pair.h
-%C%_chunk_test_rest_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/chunk/test_chunk
-%C%_chunk_test_chunk_SOURCES = %D%/chunk/test_chunk.c %D%/pair.c %D%/pair.h
-%C%_chunk_test_chunk_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_rest
+%C%_ledger_chunk_test_rest_SOURCES = %D%/ledger/chunk/test_rest.c %D%/pair.c %D%/pair.h
+%C%_ledger_chunk_test_rest_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_chunk
+%C%_ledger_chunk_test_chunk_SOURCES = %D%/ledger/chunk/test_chunk.c %D%/pair.c %D%/pair.h
+%C%_ledger_chunk_test_chunk_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_plain
-%C%_test_plain_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_plain
+%C%_base_test_plain_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_recent
-%C%_test_recent_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_recent
+%C%_vocabulary_test_recent_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_theme
-%C%_test_theme_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_theme
+%C%_vocabulary_test_theme_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_tile
-%C%_log_test_tile_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_tile
+%C%_ledger_log_test_tile_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_tree
-%C%_log_test_tree_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_tree
+%C%_ledger_log_test_tree_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_trie
-%C%_test_trie_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_trie
+%C%_ledger_proof_test_trie_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_view
-%C%_log_test_view_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_view
+%C%_ledger_log_test_view_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/log/test_view_proof
-%C%_log_test_view_proof_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/log/test_view_proof
+%C%_ledger_log_test_view_proof_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 # It counts the store's reads.
-%C%_log_test_view_proof_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_store_get \
+%C%_ledger_log_test_view_proof_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=catalog_store_get \
 	-Wl,--wrap=catalog_store_cursor_seek -Wl,--wrap=catalog_store_cursor_next \
 	-Wl,--wrap=catalog_store_cursor_prev
 
-UNIT_TESTS += %D%/test_merkle_vectors
-%C%_test_merkle_vectors_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/proof/test_merkle_vectors
+%C%_ledger_proof_test_merkle_vectors_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 EXTRA_DIST += %D%/reading.h %D%/reader/emptied.h %D%/reader/workbook/book.h
 UNIT_TESTS += %D%/reader/test_reader
 %C%_reader_test_reader_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_reader_country
-%C%_test_reader_country_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_reader_country
+%C%_vocabulary_test_reader_country_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/workbook/test_cell
 %C%_reader_workbook_test_cell_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -266,11 +266,11 @@ UNIT_TESTS += %D%/reader/workbook/test_xls
 UNIT_TESTS += %D%/reader/workbook/test_xlsx
 %C%_reader_workbook_test_xlsx_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/build/test_geometry
-%C%_reader_build_test_geometry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/build/test_geometry
+%C%_format_build_test_geometry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/text/test_interval
-%C%_reader_text_test_interval_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/text/test_interval
+%C%_format_text_test_interval_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/table/test_csv
 %C%_reader_table_test_csv_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -281,8 +281,8 @@ UNIT_TESTS += %D%/reader/table/test_cells
 UNIT_TESTS += %D%/reader/table/test_columns
 %C%_reader_table_test_columns_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/text/test_markdown
-%C%_reader_text_test_markdown_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/text/test_markdown
+%C%_format_text_test_markdown_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/json/test_portals
 %C%_reader_json_test_portals_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -302,8 +302,8 @@ UNIT_TESTS += %D%/reader/json/test_datajson
 UNIT_TESTS += %D%/reader/rdf/test_jsonld
 %C%_reader_rdf_test_jsonld_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/test_reader_language
-%C%_test_reader_language_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_reader_language
+%C%_vocabulary_test_reader_language_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_limits
 %C%_reader_test_limits_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -331,8 +331,8 @@ UNIT_TESTS += %D%/reader/test_shared
 UNIT_TESTS += %D%/reader/json/test_json
 %C%_reader_json_test_json_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/publish/test_prefix
-%C%_publish_test_prefix_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/publish/test_prefix
+%C%_ledger_publish_test_prefix_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_emptied
 %C%_reader_test_emptied_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -346,21 +346,21 @@ UNIT_TESTS += %D%/reader/test_packed
 UNIT_TESTS += %D%/reader/test_files
 %C%_reader_test_files_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/build/test_hidden
-%C%_reader_build_test_hidden_SOURCES = %D%/reader/build/test_hidden.c %D%/reading.h
-%C%_reader_build_test_hidden_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/build/test_hidden
+%C%_format_build_test_hidden_SOURCES = %D%/format/build/test_hidden.c %D%/reading.h
+%C%_format_build_test_hidden_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_sink
 %C%_reader_test_sink_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/text/test_encoding
-%C%_reader_text_test_encoding_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/text/test_encoding
+%C%_format_text_test_encoding_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/table/test_names
 %C%_reader_table_test_names_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/text/test_size
-%C%_reader_text_test_size_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/text/test_size
+%C%_format_text_test_size_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/table/test_withheld
 %C%_reader_table_test_withheld_SOURCES = %D%/reader/table/test_withheld.c %D%/reading.h
@@ -374,8 +374,8 @@ UNIT_TESTS += %D%/reader/table/test_lists
 %C%_reader_table_test_lists_SOURCES = %D%/reader/table/test_lists.c %D%/reading.h
 %C%_reader_table_test_lists_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/text/test_typed
-%C%_reader_text_test_typed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/text/test_typed
+%C%_format_text_test_typed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_readme
 %C%_reader_test_readme_SOURCES = %D%/reader/test_readme.c %D%/reading.h
@@ -388,14 +388,14 @@ UNIT_TESTS += %D%/reader/test_yaml
 UNIT_TESTS += %D%/reader/table/test_table
 %C%_reader_table_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/text/test_text
-%C%_reader_text_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/format/text/test_text
+%C%_format_text_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/words/test_found
-%C%_words_test_found_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/translate/test_found
+%C%_search_translate_test_found_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/words/test_recall
-%C%_words_test_recall_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/translate/test_recall
+%C%_search_translate_test_recall_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/words/test_table
-%C%_words_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/translate/test_table
+%C%_search_translate_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)

@@ -11,12 +11,12 @@
 
 #include <sodium.h>
 
-#include "catalog/chunk/chunk.h"
-#include "catalog/edition.h"
-#include "catalog/index/index.h"
-#include "catalog/pack.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/value.h"
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/model/edition.h"
+#include "catalog/search/index/index.h"
+#include "catalog/base/pack.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/base/value.h"
 
 struct pair *pair_new(void)
 {

@@ -5,10 +5,10 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
-#include "catalog/log/log.h"
-#include "catalog/store.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/store/store.h"
 #include "tests/scratch.h"
 
 #define PAIR_SELF   2 /* the member's index */

@@ -10,10 +10,10 @@
 
 #include <sodium.h>
 
-#include "catalog/log/log.h"
-#include "catalog/publish/prover.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/publish/receipt.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/prover.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/ledger/publish/receipt.h"
 #include "tests/founder.h"
 
 #define SELF 5

@@ -9,8 +9,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/json.h"
+#include "catalog/model/id.h"
+#include "catalog/base/json.h"
 #include "catalog/reader/reader.h"
 
 struct reading {

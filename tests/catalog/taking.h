@@ -5,7 +5,7 @@
 
 #include <stdio.h>
 
-#include "catalog/log/batch.h"
+#include "catalog/ledger/log/batch.h"
 #include "tests/catalog/pair.h"
 #include "tests/test.h"
 

@@ -10,8 +10,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/log/prune.h"
-#include "catalog/store.h"
+#include "catalog/ledger/log/prune.h"
+#include "catalog/store/store.h"
 
 #define RAW_BYTES 64
 

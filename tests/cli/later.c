@@ -9,9 +9,9 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/charter/armour.h"
-#include "catalog/pack.h"
-#include "catalog/publish/publisher.h"
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/base/pack.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 

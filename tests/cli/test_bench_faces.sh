@@ -4,7 +4,7 @@ set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
 out=$work/out
-TMPDIR=$work srcdir=$srcdir timeout 300 "${top_builddir:?}/tools/bench_faces" -n 250 -c 2 -t 1 >"$out" 2>"$work/err" ||
+TMPDIR=$work srcdir=$srcdir timeout 300 "${top_builddir:?}/tests/bench/bench_faces" -n 250 -c 2 -t 1 >"$out" 2>"$work/err" ||
 	fail "bench_faces failed: $(cat "$out" "$work/err")"
 [ -z "$(find "$work" -name 'bench_faces.*')" ] || fail "files stay behind"
 for face in 'page of a listing' 'CKAN package_show' 'OAI-PMH ListRecords' 'MCP get_dataset'; do

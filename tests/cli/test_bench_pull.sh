@@ -5,7 +5,7 @@ set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
 out=$work/out
-TMPDIR=$work "${top_builddir:?}/tools/bench_pull" -n 700 -r 1 >"$out" 2>"$work/err" ||
+TMPDIR=$work "${top_builddir:?}/tests/bench/bench_pull" -n 700 -r 1 >"$out" 2>"$work/err" ||
 	fail "bench_pull failed: $(cat "$work/err")"
 [ -s "$work/err" ] && fail "the nodes complain: $(cat "$work/err")"
 grep -Eq '^cold start, without index +[1-9]' "$out" || fail "no rate: $(cat "$out")"
@@ -16,7 +16,7 @@ grep -Eq 'over the socket [1-9].* of one file [1-9].*: [0-9]+\.[0-9]+$' "$out" |
 grep -Eiq '(^|[^a-z])(nan|inf)([^a-z]|$)' "$out" && fail "no number: $(cat "$out")"
 
 code=0
-TMPDIR=$work "$top_builddir/tools/bench_files" "$work" >"$out" 2>"$work/err" || code=$?
+TMPDIR=$work "$top_builddir/tests/bench/bench_files" "$work" >"$out" 2>"$work/err" || code=$?
 [ $code -eq 1 ] || fail "bench_files of a directory ended with $code"
 grep -q 'name files that `fedcat publish` reads' "$work/err" || fail "not helpful: $(cat "$work/err")"
 [ ! -s "$out" ] || fail "figures of nothing: $(cat "$out")"

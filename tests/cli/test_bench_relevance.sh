@@ -5,7 +5,7 @@ set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
 out=$work/out
-TMPDIR=$work srcdir=$srcdir "${top_builddir:?}/tools/bench_relevance" >"$out" 2>"$work/err" ||
+TMPDIR=$work srcdir=$srcdir "${top_builddir:?}/tests/bench/bench_relevance" >"$out" 2>"$work/err" ||
 	fail "bench_relevance failed: $(cat "$work/err")"
 if grep '^skipped' "$out"; then
 	exit 77

@@ -5,7 +5,7 @@ set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
 out=$work/out
-TMPDIR=$work srcdir=$srcdir "${top_builddir:?}/tools/bench_search" -n 1500 -q 25 -p 1 -w 1000 >"$out" 2>"$work/err" ||
+TMPDIR=$work srcdir=$srcdir "${top_builddir:?}/tests/bench/bench_search" -n 1500 -q 25 -p 1 -w 1000 >"$out" 2>"$work/err" ||
 	fail "bench_search failed: $(cat "$work/err")"
 ! grep 'bench_search: without' "$work/err" || fail "an engine is missing; run tools/install-packages test, then configure"
 for class in 'rare term' 'common term' 'two terms' 'three terms' phrase prefix facets 'deep page' sideways; do
@@ -19,7 +19,7 @@ grep -q '^fedcat .*[0-9]' "$out" || fail "no queries a second: $(cat "$out")"
 # part of the benchmark finds a listing too few for some Chinese words.
 export BENCH_WITHOUT_LUCENE=1
 for said in '^1000 listings are loaded' '^  facets *0 of 5' '^  facets *0 of 5'; do
-	srcdir=$srcdir "$top_builddir/tools/bench_search" -d "$work/kept" -l 1 -n 2000 -q 5 -p 1 -w 10 -c facets \
+	srcdir=$srcdir "$top_builddir/tests/bench/bench_search" -d "$work/kept" -l 1 -n 2000 -q 5 -p 1 -w 10 -c facets \
 		>"$out" 2>"$work/err" || fail "bench_search -d failed: $(cat "$work/err")"
 	grep -q "$said" "$out" || fail "not \"$said\": $(cat "$out")"
 done

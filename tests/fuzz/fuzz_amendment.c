@@ -7,8 +7,8 @@
 
 #include <sodium.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/charter/join.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/charter/join.h"
 #include "tests/founder.h"
 #include "tests/fuzz/target.h"
 

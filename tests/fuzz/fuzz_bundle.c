@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/chunk/bundle.h"
-#include "catalog/chunk/chunk.h"
+#include "catalog/ledger/chunk/bundle.h"
+#include "catalog/ledger/chunk/chunk.h"
 #include "tests/fuzz/target.h"
 
 /* The next record from at most len bytes that are there, asking for more one by one. */

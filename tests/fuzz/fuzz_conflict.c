@@ -9,8 +9,8 @@
 
 #include <sodium.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/charter/conflict.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/charter/conflict.h"
 #include "tests/founder.h"
 #include "tests/fuzz/target.h"
 

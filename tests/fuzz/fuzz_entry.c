@@ -2,7 +2,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "catalog/entry.h"
+#include "catalog/model/entry.h"
 #include "tests/fuzz/target.h"
 
 static void same_state(struct catalog_span body)

@@ -7,7 +7,7 @@
 
 #include <sodium.h>
 
-#include "catalog/log/fork.h"
+#include "catalog/ledger/log/fork.h"
 #include "tests/founder.h"
 #include "tests/fuzz/target.h"
 

@@ -5,7 +5,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 #include "gossip/frame.h"
 #include "tests/fuzz/target.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 #include "node/html.h"
 #include "node/http/route.h"
 #include "tests/fuzz/target.h"

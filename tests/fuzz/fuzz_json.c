@@ -1,6 +1,6 @@
 /* Whatever the bytes: no crash, an error has a place and a reason, and what is read is the same
  * when it is written and read again. */
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "tests/fuzz/target.h"
 
 #include <errno.h>

@@ -1,7 +1,7 @@
 /* What an assistant's program sends.  A first line that begins with "@" is what three headers say,
  * with tabs between them.  Whatever it is: there is an answer if one is due, and it is a message.
  */
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/mcp/mcp.h"
 #include "tests/fuzz/small_node.h"
 

@@ -4,7 +4,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "catalog/council/motion.h"
+#include "catalog/ledger/council/motion.h"
 #include "tests/fuzz/target.h"
 
 static void try_motion(struct catalog_span bytes)

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/node.h"
+#include "catalog/ledger/log/node.h"
 #include "tests/fuzz/target.h"
 
 /* Bytes as a text, read as an address by itself. */

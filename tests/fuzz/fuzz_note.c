@@ -5,9 +5,9 @@
 
 #include <sodium.h>
 
-#include "catalog/proof/cosignature.h"
-#include "catalog/proof/note.h"
-#include "catalog/proof/note_pack.h"
+#include "catalog/ledger/proof/cosignature.h"
+#include "catalog/ledger/proof/note.h"
+#include "catalog/ledger/proof/note_pack.h"
 #include "tests/fuzz/target.h"
 
 #define TIME 1795511520

@@ -5,7 +5,7 @@
  * for its peer than it may. */
 #include <errno.h>
 
-#include "catalog/proof/checkpoint.h"
+#include "catalog/ledger/proof/checkpoint.h"
 #include "gossip/frame.h"
 #include "tests/fuzz/target.h"
 #include "tests/gossip/amending.h"

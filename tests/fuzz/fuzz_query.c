@@ -4,7 +4,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/index/query.h"
+#include "catalog/search/index/query.h"
 #include "tests/fuzz/target.h"
 
 /* Each node is reached once at most, and no deeper than the grammar goes. */

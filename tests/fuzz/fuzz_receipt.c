@@ -6,8 +6,8 @@
 
 #include <sodium.h>
 
-#include "catalog/proof/cosignature.h"
-#include "catalog/publish/receipt.h"
+#include "catalog/ledger/proof/cosignature.h"
+#include "catalog/ledger/publish/receipt.h"
 #include "tests/fuzz/target.h"
 
 static void same_bytes(const struct catalog_receipt *receipt, const uint8_t *data, size_t size)

@@ -3,8 +3,8 @@
  * as it is before it is encoded: "q=rice (a OR", "cursor=...".  Whatever it is: no crash, an answer
  * or a sentence; an answer is within its limits, and what others wrote is markup on no page and in
  * no feed. */
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/http/api.h"
 #include "node/http/route.h"
 #include "node/http/search.h"

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/text/contact.h"
-#include "catalog/reader/text/degrees.h"
-#include "catalog/reader/text/interval.h"
-#include "catalog/reader/text/quarter.h"
+#include "catalog/format/text/contact.h"
+#include "catalog/format/text/degrees.h"
+#include "catalog/format/text/interval.h"
+#include "catalog/format/text/quarter.h"
 #include "tests/fuzz/target.h"
 
 static void require_period(const char *text)

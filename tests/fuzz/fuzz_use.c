@@ -5,13 +5,13 @@
 
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use_told.h"
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 #include "tests/fuzz/target.h"
 
 static void require_text(const char *text)

@@ -2,7 +2,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/words/table.h"
+#include "catalog/search/translate/table.h"
 #include "tests/fuzz/target.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

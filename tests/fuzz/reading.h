@@ -6,7 +6,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/id.h"
+#include "catalog/model/id.h"
 #include "catalog/reader/reader.h"
 #include "tests/fuzz/target.h"
 

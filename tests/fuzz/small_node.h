@@ -9,7 +9,7 @@
 
 #include <sodium.h>
 
-#include "catalog/store.h"
+#include "catalog/store/store.h"
 #include "node/answer/control.h"
 #include "tests/founder.h"
 #include "tests/fuzz/target.h"

@@ -3,7 +3,7 @@
 #ifndef TESTS_GOSSIP_AMENDING_H
 #define TESTS_GOSSIP_AMENDING_H
 
-#include "catalog/charter/amendment.h"
+#include "catalog/ledger/charter/amendment.h"
 #include "tests/gossip/world_state.h"
 
 /* Write the amendment of one change that follows what a node holds.  ret_hash may be NULL. */

@@ -10,11 +10,11 @@
 
 #include <sodium.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/council/motion.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/value.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/base/value.h"
 
 #define DAY_S 86400
 

@@ -4,7 +4,7 @@
 #ifndef TESTS_GOSSIP_HISTORY_H
 #define TESTS_GOSSIP_HISTORY_H
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "gossip/random.h"
 #include "tests/gossip/world.h"
 

@@ -5,10 +5,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/charter/charter.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/publisher.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "gossip/message.h"
 #include "tests/gossip/amending.h"
 #include "tests/gossip/speak.h"

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/charter/charter.h"
-#include "catalog/charter/conflict.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/charter/conflict.h"
+#include "catalog/ledger/log/log.h"
 #include "tests/gossip/amending.h"
 #include "tests/gossip/world.h"
 

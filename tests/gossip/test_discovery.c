@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/log/node.h"
+#include "catalog/ledger/log/node.h"
 #include "tests/gossip/world.h"
 
 #define STEPS   2000000

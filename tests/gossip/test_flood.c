@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/chunk/chunk.h"
-#include "catalog/council/motion.h"
-#include "catalog/log/node.h"
-#include "catalog/publish/publisher.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/log/node.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "gossip/frame.h"
 #include "gossip/message.h"
 #include "tests/gossip/amending.h"

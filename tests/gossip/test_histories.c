@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "tests/gossip/history.h"
 
 #define FOUNDED 4

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/row.h"
-#include "catalog/log/prune.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/log/runs.h"
+#include "catalog/ledger/log/row.h"
+#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/ledger/log/runs.h"
 #include "gossip/job.h"
 #include "gossip/pull_state.h"
 #include "gossip/score.h"

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/chunk/chunk.h"
-#include "catalog/codec.h"
-#include "catalog/log/fork.h"
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/store/codec.h"
+#include "catalog/ledger/log/fork.h"
 #include "gossip/frame.h"
 #include "gossip/message.h"
 

@@ -2,10 +2,10 @@
 
 #include <string.h>
 
-#include "catalog/log/row.h"
-#include "catalog/log/prune.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/log/runs.h"
+#include "catalog/ledger/log/row.h"
+#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/ledger/log/runs.h"
 #include "gossip/job.h"
 #include "gossip/random.h"
 #include "tests/gossip/world.h"

@@ -4,9 +4,9 @@
 
 #include "tests/test.h"
 
-#include "catalog/chunk/chunk.h"
-#include "catalog/chunk/data.h"
-#include "catalog/pack.h"
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/chunk/data.h"
+#include "catalog/base/pack.h"
 #include "gossip/pull.h"
 #include "gossip/pull_state.h"
 

@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/log/attest.h"
-#include "catalog/proof/cosignature.h"
-#include "catalog/log/fork.h"
+#include "catalog/ledger/log/attest.h"
+#include "catalog/ledger/proof/cosignature.h"
+#include "catalog/ledger/log/fork.h"
 #include "gossip/frame.h"
 #include "gossip/message.h"
 #include "gossip/random.h"

@@ -1,8 +1,8 @@
 /* Members cosign what another has signed. */
 #include "tests/test.h"
 
-#include "catalog/log/attest.h"
-#include "catalog/proof/cosignature.h"
+#include "catalog/ledger/log/attest.h"
+#include "catalog/ledger/proof/cosignature.h"
 #include "gossip/message.h"
 #include "tests/gossip/speak.h"
 #include "tests/gossip/world.h"

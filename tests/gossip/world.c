@@ -9,10 +9,10 @@
 
 #include <sodium.h>
 
-#include "catalog/council/charter_store.h"
-#include "catalog/council/motion.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/value.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/base/value.h"
 #include "gossip/job.h"
 
 /* --- making ----------------------------------------------------------------------------------- */

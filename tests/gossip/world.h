@@ -11,9 +11,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/log/log.h"
-#include "catalog/log/node.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/log/node.h"
 #include "gossip/confirm.h"
 #include "gossip/message.h"
 #include "gossip/node.h"

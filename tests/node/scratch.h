@@ -12,10 +12,10 @@
 
 #include <sodium.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/charter/founding.h"
-#include "catalog/json.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/charter/founding.h"
+#include "catalog/base/json.h"
+#include "catalog/store/store.h"
 #include "node/answer/control.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"

@@ -5,7 +5,7 @@
 
 #include "tests/test.h"
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "tests/node/scratch.h"
 
 struct fixture {

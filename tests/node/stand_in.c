@@ -10,7 +10,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "catalog/number.h"
+#include "catalog/base/number.h"
 #include "node/home/datadir.h"
 #include "node/ask/reply.h"
 

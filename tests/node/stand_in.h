@@ -5,7 +5,7 @@
 
 #include <pthread.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/answer/control.h"
 
 struct stand_in {

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 #include "node/snippet.h"
 
 static struct catalog_buffer line;

@@ -7,7 +7,7 @@
 #ifndef TESTS_SIM_ATTACKER_H
 #define TESTS_SIM_ATTACKER_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "gossip/random.h"
 
 #define ATTACKER_KEPT 8

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/log/prune.h"
+#include "catalog/ledger/log/prune.h"
 #include "gossip/confirm.h"
 #include "gossip/job.h"
 #include "gossip/score.h"

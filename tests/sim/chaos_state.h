@@ -5,7 +5,7 @@
 #ifndef TESTS_SIM_CHAOS_STATE_H
 #define TESTS_SIM_CHAOS_STATE_H
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "gossip/random.h"
 #include "tests/sim/attacker.h"
 #include "tests/sim/chaos.h"

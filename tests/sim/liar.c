@@ -6,10 +6,10 @@
 
 #include <zstd.h>
 
-#include "catalog/chunk/data.h"
-#include "catalog/pack.h"
+#include "catalog/ledger/chunk/data.h"
+#include "catalog/base/pack.h"
 
-#define FORMAT 2 /* of catalog/chunk/chunk.c */
+#define FORMAT 2 /* of catalog/ledger/chunk/chunk.c */
 
 /* An item as it is to be sent: an entry's bytes, or a hash. */
 struct item {

@@ -3,7 +3,7 @@
 #ifndef TESTS_SIM_LIAR_H
 #define TESTS_SIM_LIAR_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "gossip/random.h"
 
 enum liar_lie {

@@ -15,8 +15,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/log.h"
 #include "gossip/node.h"
 
 struct net;

@@ -4,8 +4,8 @@
 #ifndef TESTS_SIM_NET_STATE_H
 #define TESTS_SIM_NET_STATE_H
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
 #include "gossip/random.h"
 #include "tests/sim/disk.h"
 #include "tests/sim/net.h"

@@ -8,8 +8,8 @@
 
 #include <sodium.h>
 
-#include "catalog/entry.h"
-#include "catalog/value.h"
+#include "catalog/model/entry.h"
+#include "catalog/base/value.h"
 
 /* An entry, and the log that ends with it. */
 struct step {

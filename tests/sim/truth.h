@@ -13,9 +13,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/log/log.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/store/store.h"
 
 #define TRUTH_WHY_BYTES 400
 

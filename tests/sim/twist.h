@@ -2,7 +2,7 @@
 #ifndef TESTS_SIM_TWIST_H
 #define TESTS_SIM_TWIST_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "gossip/random.h"
 
 /* Make a message one of its kind with a false claim: a number next to what it was, at an edge or

@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "catalog/proof/checkpoint.h"
-#include "catalog/entry.h"
-#include "catalog/log/log.h"
-#include "catalog/publish/publisher.h"
-#include "catalog/value.h"
+#include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/model/entry.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/base/value.h"
 
 static void must(bool holds)
 {

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/id.h"
-#include "catalog/utf8.h"
+#include "catalog/base/among.h"
+#include "catalog/model/id.h"
+#include "catalog/base/utf8.h"
 #include "node/base64.h"
 #include "node/spelling.h"
 #include "tools/command/output.h"

@@ -10,8 +10,8 @@
 #include <stdint.h>
 #include <stddef.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/value.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/value.h"
 #include "node/ask/client.h"
 #include "node/home/datadir.h"
 #include "node/error.h"

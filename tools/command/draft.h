@@ -5,8 +5,8 @@
 #ifndef TOOLS_COMMAND_DRAFT_H
 #define TOOLS_COMMAND_DRAFT_H
 
-#include "catalog/buffer.h"
-#include "catalog/proof/checkpoint.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/proof/checkpoint.h"
 #include "gossip/noise.h"
 #include "node/home/datadir.h"
 #include "tools/command/call.h"

@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/error.h"
 
 #define TOOLS_FETCH_SECONDS 120

@@ -4,9 +4,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/utf8.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
 
 /* Whether a character is written as an escape: DEL, C1 controls, line separators, direction. */
 static int is_escaped(uint32_t c)

@@ -1,6 +1,6 @@
 #include "tools/command/rows_use.h"
 
-#include "catalog/index/facets.h"
+#include "catalog/search/index/facets.h"
 #include "tools/command/text.h"
 #include "tools/command/rows.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/csv.h"
+#include "catalog/base/csv.h"
 #include "node/home/datadir.h"
 
 struct tools_sheet {

@@ -6,7 +6,7 @@
 
 #include <uv.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"

@@ -4,7 +4,7 @@
 #ifndef TOOLS_COMMAND_SIGNING_H
 #define TOOLS_COMMAND_SIGNING_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/ask/client.h"
 #include "tools/command/call.h"
 

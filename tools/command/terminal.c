@@ -14,7 +14,7 @@
 
 #include <unicode/uchar.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 
 #define REPLACEMENT   "\xef\xbf\xbd" /* U+FFFD */
 #define ISOLATE       "\xe2\x81\xa8" /* U+2068 */

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 struct tools_address_parameter {
 	const char *name;  /* in ASCII; capitals do not matter */

@@ -8,7 +8,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/decompress.h"
+#include "catalog/base/decompress.h"
 
 #define TOOLS_CODING_ACCEPTED   "gzip, deflate, zstd" /* the value of Accept-Encoding */
 #define TOOLS_CODING_LAYERS_MAX 5

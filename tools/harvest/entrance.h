@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "tools/harvest/address.h"
 #include "tools/harvest/page.h"
 

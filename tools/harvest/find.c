@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/iri.h"
+#include "catalog/base/iri.h"
 #include "tools/harvest/entrance.h"
 
 #define HEAD_BYTES ((size_t)64 * 1024)

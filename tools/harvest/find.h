@@ -2,7 +2,7 @@
 #ifndef TOOLS_HARVEST_FIND_H
 #define TOOLS_HARVEST_FIND_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "tools/harvest/ask.h"
 #include "tools/harvest/page.h"
 

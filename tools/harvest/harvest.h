@@ -11,7 +11,7 @@
 #ifndef TOOLS_HARVEST_HARVEST_H
 #define TOOLS_HARVEST_HARVEST_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "tools/harvest/ask.h"
 #include "tools/harvest/pages.h"
 

@@ -1,6 +1,6 @@
 #include "tools/harvest/idset.h"
 
-#include "catalog/reader/files.h"
+#include "catalog/reader/core/files.h"
 
 void tools_idset_close(struct tools_idset *set)
 {

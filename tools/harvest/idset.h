@@ -1,6 +1,6 @@
 /* tools/harvest/idset.h - a set of strings, such as the identifiers of the records read so far.
  *
- * Memory   about 20 bytes for each string; only hashes are stored (catalog/reader/files.h).
+ * Memory   about 20 bytes for each string; only hashes are stored (catalog/reader/core/files.h).
  * Threads  none: one caller at a time.
  */
 #ifndef TOOLS_HARVEST_IDSET_H

@@ -9,9 +9,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/hash.h"
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/home/datadir.h"
 #include "tools/command/call.h"
 

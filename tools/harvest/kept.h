@@ -17,7 +17,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/error.h"
 #include "node/home/datadir.h"
 

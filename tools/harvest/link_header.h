@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 /* Find the first link with the relation type "next" in the value of one Link header.  A link with
  * an "anchor" parameter describes another resource and is skipped.  *ret_target is the unresolved

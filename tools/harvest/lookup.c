@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/iri.h"
+#include "catalog/base/iri.h"
 #include "catalog/reader/json/mend.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/harvest/entrance.h"
 #include "tools/harvest/tag.h"
 

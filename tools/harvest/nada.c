@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/iri.h"
-#include "catalog/json.h"
+#include "catalog/model/id.h"
+#include "catalog/base/iri.h"
+#include "catalog/base/json.h"
 #include "catalog/reader/json/mend.h"
-#include "catalog/url.h"
-#include "catalog/value_get.h"
+#include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
 
 #define NOTE       "nada-studies" /* the studies that were ever described, one on each line */
 #define HEAD_BYTES 1024

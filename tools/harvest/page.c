@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/iri.h"
-#include "catalog/reader/files.h"
+#include "catalog/base/iri.h"
+#include "catalog/reader/core/files.h"
 #include "catalog/reader/reader.h"
 #include "tools/harvest/page_json.h"
 #include "tools/harvest/page_xml.h"

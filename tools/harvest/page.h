@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 #define TOOLS_PAGE_TEXT_BYTES 300
 

@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/hash.h"
-#include "catalog/iri.h"
+#include "catalog/base/among.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/iri.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/json/mend.h"
 #include "catalog/reader/json/terms.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/harvest/address.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))

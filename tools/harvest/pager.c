@@ -8,8 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/hash.h"
-#include "catalog/iri.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/iri.h"
 #include "tools/command/output.h"
 #include "tools/harvest/address.h"
 #include "tools/harvest/paging.h"

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 

@@ -2,7 +2,7 @@
 #ifndef TOOLS_HARVEST_SOURCE_H
 #define TOOLS_HARVEST_SOURCE_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "tools/harvest/pager.h"
 
 #define TOOLS_SOURCE_LISTS_MAX    2

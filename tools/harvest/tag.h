@@ -10,7 +10,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 struct tools_tag {
 	struct catalog_span inside; /* "<oai:error code="x">": between the name and the ">" */

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "catalog/decompress.h"
+#include "catalog/base/decompress.h"
 #include "node/home/datadir.h"
 
 #define LAYERS_MAX 3 /* any further ones are left to catalog/reader/packed.h */

@@ -12,8 +12,8 @@
 #include <curl/curl.h>
 #include <sodium.h>
 
-#include "catalog/hash.h"
-#include "catalog/url.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/url.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
 #include "tools/harvest/coding.h"

@@ -13,7 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/error.h"
 
 #define TOOLS_WEB_REDIRECTS_MAX 5

@@ -1,8 +1,8 @@
-/* Reads the packages of a CKAN response or dump; catalog/reader/json/ckan.h converts each. */
+/* Reads the packages of a CKAN response or dump; catalog/format/ckan.h converts each. */
 #include <errno.h>
 
-#include "catalog/reader/format.h"
-#include "catalog/reader/json/ckan.h"
+#include "catalog/reader/core/format.h"
+#include "catalog/format/ckan.h"
 #include "catalog/reader/json/records.h"
 
 struct reading {

@@ -1,6 +1,6 @@
 #include "catalog/reader/json/datajson_put.h"
 
-#include "catalog/reader/json/datajson.h"
+#include "catalog/format/datajson.h"
 
 int catalog_reader_datajson_put(struct catalog_reader_sink *sink,
 				const struct catalog_reader_place *place, const char *language,

@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_JSON_DATAJSON_PUT_H
 #define CATALOG_READER_JSON_DATAJSON_PUT_H
 
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 
 /* Put record, whose members are taken out, into sink.  language is that of text that does not say,
  * unless the record names exactly one language.  Returns as catalog_reader_sink_put(). */

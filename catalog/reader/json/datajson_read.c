@@ -1,4 +1,4 @@
-/* Reads the datasets of a data.json file; catalog/reader/json/datajson.h converts each. */
+/* Reads the datasets of a data.json file; catalog/format/datajson.h converts each. */
 #include <errno.h>
 #include <string.h>
 

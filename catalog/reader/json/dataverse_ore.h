@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 bool catalog_reader_dataverse_ore_is(const struct catalog_value *record);
 

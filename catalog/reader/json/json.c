@@ -15,9 +15,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/json.h"
-#include "catalog/plain.h"
+#include "catalog/base/among.h"
+#include "catalog/base/json.h"
+#include "catalog/base/plain.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

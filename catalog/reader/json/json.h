@@ -12,8 +12,8 @@
 
 #include <stdbool.h>
 
-#include "catalog/buffer.h"
-#include "catalog/reader/source.h"
+#include "catalog/base/buffer.h"
+#include "catalog/reader/core/source.h"
 
 struct catalog_reader_json_item {
 	struct catalog_span text; /* borrowed; empty if the item is over the limit */

@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_JSON_MEND_H
 #define CATALOG_READER_JSON_MEND_H
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 
 /* Read a JSON value as catalog_json_read() does.  If it is none, read it once more without those
  * mistakes that have one plain meaning: NaN and Infinity for nothing (Python writes them), \u0000

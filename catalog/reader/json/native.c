@@ -2,8 +2,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/reader/format.h"
+#include "catalog/model/id.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/json/records.h"
 
 static int each_record(void *arg, struct catalog_value *record,

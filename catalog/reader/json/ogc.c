@@ -6,7 +6,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/among.h"
+#include "catalog/base/among.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

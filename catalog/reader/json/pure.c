@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/among.h"
+#include "catalog/base/among.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -294,7 +294,7 @@ static bool is_yes(const struct catalog_value *value)
 }
 
 /* Forget what says that a record is for everybody: the rest is heeded by
- * catalog/reader/build/hidden.h. */
+ * catalog/format/build/hidden.h. */
 static void drop_public(struct catalog_value *record)
 {
 	static const char *const steps[] = {"validated", "approved"};

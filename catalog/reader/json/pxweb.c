@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define DIGITS       "0123456789"

@@ -3,9 +3,9 @@
 #ifndef CATALOG_READER_JSON_RECORDS_H
 #define CATALOG_READER_JSON_RECORDS_H
 
-#include "catalog/reader/sink.h"
-#include "catalog/reader/source.h"
-#include "catalog/value.h"
+#include "catalog/reader/core/sink.h"
+#include "catalog/reader/core/source.h"
+#include "catalog/base/value.h"
 
 /* What to do with what was found; each may be NULL.  Non-zero stops and is returned. */
 struct catalog_reader_records {

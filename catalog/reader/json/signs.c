@@ -6,7 +6,7 @@
 
 #include <string.h>
 
-#include "catalog/among.h"
+#include "catalog/base/among.h"
 #include "catalog/reader/json/dataverse_ore.h"
 #include "catalog/reader/json/terms.h"
 

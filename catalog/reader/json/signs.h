@@ -5,8 +5,8 @@
 
 #include <stdbool.h>
 
-#include "catalog/reader/types.h"
-#include "catalog/value.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/base/value.h"
 
 /* "this is WHAT, which is not read: INSTEAD" */
 struct catalog_reader_signs_stranger {

@@ -11,14 +11,14 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/iri.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/base/iri.h"
+#include "catalog/format/build/tree.h"
 #include "catalog/reader/json/datajson_put.h"
 #include "catalog/reader/json/records.h"
-#include "catalog/reader/text/epoch.h"
-#include "catalog/reader/text/markdown.h"
-#include "catalog/reader/text/text.h"
-#include "catalog/url.h"
+#include "catalog/format/text/epoch.h"
+#include "catalog/format/text/markdown.h"
+#include "catalog/format/text/text.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define NAME_BYTES   64 /* one name of a path */

@@ -7,8 +7,8 @@
 #ifndef CATALOG_READER_JSON_TERMS_H
 #define CATALOG_READER_JSON_TERMS_H
 
-#include "catalog/reader/format.h"
-#include "catalog/value.h"
+#include "catalog/reader/core/format.h"
+#include "catalog/base/value.h"
 
 /* A reading: what the functions of a format may ask. */
 struct catalog_reader_terms {
@@ -42,7 +42,7 @@ struct catalog_reader_terms_format {
 	int (*prepare)(struct catalog_reader_terms *terms, struct catalog_value **record);
 };
 
-/* Read source from its beginning.  Returns as the functions of catalog/reader/format.h. */
+/* Read source from its beginning.  Returns as the functions of catalog/reader/core/format.h. */
 int catalog_reader_terms_read(struct catalog_reader_source *source,
 			      const struct catalog_reader_options *options,
 			      const struct catalog_reader_terms_format *format,

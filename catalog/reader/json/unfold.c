@@ -5,8 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/among.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/base/among.h"
+#include "catalog/format/build/build.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

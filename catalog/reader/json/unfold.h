@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_JSON_UNFOLD_H
 #define CATALOG_READER_JSON_UNFOLD_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* *ret_rows is what the whole file, record, holds: a map of rows by their numbers, each a map of
  * cells by the names of their columns, owned by the caller; NULL if it is no such file.  Returns 0,

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/rdf/dcat.h"
+#include "catalog/format/dcat.h"
 
 /* Folders within an RO-Crate are datasets to it: "data/". */
 static bool is_folder(const char *subject)

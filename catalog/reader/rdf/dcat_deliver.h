@@ -2,8 +2,8 @@
 #ifndef CATALOG_READER_RDF_DCAT_DELIVER_H
 #define CATALOG_READER_RDF_DCAT_DELIVER_H
 
-#include "catalog/reader/rdf/graph.h"
-#include "catalog/reader/sink.h"
+#include "catalog/format/graph.h"
+#include "catalog/reader/core/sink.h"
 
 /* Put all datasets of graph, which is finished here, into sink.  Returns 0; -EBADMSG and
  * *ret_error if there are statements but nothing of DCAT; -EIO, -ENOSPC, -ENOMEM; or what the sink

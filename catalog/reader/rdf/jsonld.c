@@ -4,7 +4,7 @@
  * The file is scanned twice: for the context of the object that holds the records, which may stand
  * behind them; then for the records.
  */
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -13,10 +13,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/rdf/dcat_deliver.h"
-#include "catalog/reader/rdf/jsonld_node.h"
+#include "catalog/format/jsonld_node.h"
 
 #define DCAT "http://www.w3.org/ns/dcat#"
 

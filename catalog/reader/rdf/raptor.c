@@ -8,8 +8,8 @@
 
 #include <raptor2.h>
 
-#include "catalog/reader/xml/xml.h"
-#include "catalog/utf8.h"
+#include "catalog/reader/core/xml.h"
+#include "catalog/base/utf8.h"
 
 /* What relative references are resolved against, and what is taken away again: they stay relative,
  * since where a file lies says nothing about what it describes. */

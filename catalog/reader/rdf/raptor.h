@@ -3,7 +3,7 @@
  * Nothing is ever fetched: neither the network nor files are opened, entities from elsewhere are
  * not read.  Blank nodes that the source names and those that it does not are kept apart.
  *
- * RDF/XML must be in an ASCII-based encoding, and passes the check of catalog/reader/xml/xml.h
+ * RDF/XML must be in an ASCII-based encoding, and passes the check of catalog/reader/core/xml.h
  * first.  In a response of OAI-PMH or CSW, the rdf:RDF elements inside it are parsed.
  *
  * Threads  none: one caller at a time.
@@ -15,9 +15,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/reader/types.h"
-#include "catalog/reader/rdf/graph.h"
+#include "catalog/base/buffer.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/format/graph.h"
 
 /* Told of each statement.  Non-zero stops the parsing and is returned. */
 typedef int (*catalog_reader_raptor_each)(void *arg,

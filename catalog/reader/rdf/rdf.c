@@ -7,7 +7,7 @@
  * Nothing is delivered of a file that breaks off or is no XML: what belongs to a dataset may stand
  * anywhere, and half a dataset would take the place of a whole one that was published before.
  */
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 
 #include <assert.h>
 #include <ctype.h>
@@ -17,9 +17,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/iri.h"
+#include "catalog/base/iri.h"
 #include "catalog/reader/rdf/dcat_deliver.h"
-#include "catalog/reader/rdf/graph.h"
+#include "catalog/format/graph.h"
 #include "catalog/reader/rdf/loose.h"
 #include "catalog/reader/rdf/quads.h"
 #include "catalog/reader/rdf/raptor.h"

@@ -11,7 +11,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 enum catalog_reader_turtle_state {
 	CATALOG_READER_TURTLE_PLAIN,

@@ -6,7 +6,7 @@
 
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/header/names.h"
-#include "catalog/reader/text/literature.h"
+#include "catalog/format/text/literature.h"
 
 #define NUMBERS_MIN 4 /* that are those of columns, and no dataset */
 

@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 struct catalog_reader_column;
 struct catalog_reader_columns;

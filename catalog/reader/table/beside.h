@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_TABLE_BESIDE_H
 #define CATALOG_READER_TABLE_BESIDE_H
 
-#include "catalog/reader/types.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/reader/table/rows.h"
 
 struct catalog_reader_beside;

@@ -7,7 +7,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/reader/types.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/rows.h"
 

@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 /* What a byte did. */
 enum catalog_reader_cells_found {

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/lower.h"
-#include "catalog/reader/build/hidden.h"
+#include "catalog/base/lower.h"
+#include "catalog/format/build/hidden.h"
 #include "catalog/reader/table/aside.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/listopad.h"
@@ -18,10 +18,10 @@
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/resources.h"
 #include "catalog/reader/table/words.h"
-#include "catalog/reader/text/redirect.h"
-#include "catalog/reader/text/relative.h"
-#include "catalog/reader/text/text.h"
-#include "catalog/utf8.h"
+#include "catalog/format/text/redirect.h"
+#include "catalog/format/text/relative.h"
+#include "catalog/format/text/text.h"
+#include "catalog/base/utf8.h"
 #include "catalog/vocabulary/frequency.h"
 
 #define SPACE       " \t\r\n"

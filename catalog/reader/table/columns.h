@@ -6,8 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/date.h"
-#include "catalog/reader/types.h"
+#include "catalog/base/date.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/reader/table/header/property.h"
 #include "catalog/reader/table/release.h"
 #include "catalog/reader/table/rows.h"

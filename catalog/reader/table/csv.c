@@ -15,7 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/table/cells.h"
 #include "catalog/reader/table/heading.h"
 

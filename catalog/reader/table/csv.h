@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_TABLE_CSV_H
 #define CATALOG_READER_TABLE_CSV_H
 
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 #include "catalog/reader/table/rows.h"
 #include "catalog/reader/table/table.h"
 

@@ -10,8 +10,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/iri.h"
-#include "catalog/reader/build/rights.h"
+#include "catalog/base/iri.h"
+#include "catalog/format/build/rights.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/cell/links.h"
@@ -21,7 +21,7 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/reader/table/withheld.h"
-#include "catalog/reader/text/relative.h"
+#include "catalog/format/text/relative.h"
 
 static const char *const part_keys[CATALOG_READER_PROPERTY_PARTS] = {
 	[CATALOG_READER_PROPERTY_CONTACT] = "contactPoint",

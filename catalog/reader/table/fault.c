@@ -1,7 +1,7 @@
 #include "catalog/reader/table/fault.h"
 
 #include "catalog/reader/table/columns.h"
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 
 static bool is_utf8(const struct catalog_value *cells)
 {

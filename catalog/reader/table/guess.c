@@ -7,7 +7,7 @@
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/words.h"
-#include "catalog/reader/text/email.h"
+#include "catalog/format/text/email.h"
 #include "catalog/vocabulary/format.h"
 
 #define TOLD_MIN                                                                                   \

@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_TABLE_HEADING_H
 #define CATALOG_READER_TABLE_HEADING_H
 
-#include "catalog/reader/types.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/reader/table/rows.h"
 
 #define CATALOG_READER_HEADING_ROWS_MAX 20 /* among which the header is looked for */

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/text/text.h"
+#include "catalog/format/text/text.h"
 
 #define TOLD_BYTES 80 /* of a row */
 

@@ -8,7 +8,7 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "catalog/among.h"
+#include "catalog/base/among.h"
 #include "catalog/reader/table/header/names.h"
 
 #define TEXT_BYTES_MAX 200 /* longer is a text about something else */

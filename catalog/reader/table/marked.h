@@ -4,7 +4,7 @@
 #ifndef CATALOG_READER_TABLE_MARKED_H
 #define CATALOG_READER_TABLE_MARKED_H
 
-#include "catalog/reader/build/hidden.h"
+#include "catalog/format/build/hidden.h"
 
 enum catalog_reader_marked_place {
 	CATALOG_READER_MARKED_TEXT, /* about something: sentences count alone */

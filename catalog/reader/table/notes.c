@@ -2,7 +2,7 @@
 
 #include <stdio.h>
 
-#include "catalog/reader/build/hidden.h"
+#include "catalog/format/build/hidden.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/order.h"
 

@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_TABLE_READING_H
 #define CATALOG_READER_TABLE_READING_H
 
-#include "catalog/reader/spool/twice.h"
+#include "catalog/format/spool/twice.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/dataset.h"
 #include "catalog/reader/table/foot.h"

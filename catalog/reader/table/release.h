@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_TABLE_RELEASE_H
 #define CATALOG_READER_TABLE_RELEASE_H
 
-#include "catalog/reader/build/hidden.h"
+#include "catalog/format/build/hidden.h"
 
 /* What a column asks. */
 enum catalog_reader_release {

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 #define CATALOG_READER_ROWS_CELLS_MAX 500 /* a row with more in it is rejected */
 

@@ -3,8 +3,8 @@
 #ifndef CATALOG_READER_TABLE_SECTION_H
 #define CATALOG_READER_TABLE_SECTION_H
 
-#include "catalog/reader/build/hidden.h"
-#include "catalog/value.h"
+#include "catalog/format/build/hidden.h"
+#include "catalog/base/value.h"
 
 struct catalog_reader_section {         /* begins as {0} */
 	enum catalog_reader_hidden why; /* the rows below it are not for the public */

@@ -16,8 +16,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/json/datajson.h"
-#include "catalog/reader/spool/twice.h"
+#include "catalog/format/datajson.h"
+#include "catalog/format/spool/twice.h"
 #include "catalog/reader/table/aside.h"
 #include "catalog/reader/table/beside.h"
 #include "catalog/reader/table/columns.h"
@@ -497,7 +497,7 @@ static int read_tables(const struct catalog_reader_rows *rows,
 			      .options = options,
 			      .sink = sink,
 			      .identifier = catalog_reader_property_named("identifier"),
-			      /* The best first, as in catalog/reader/sink.c. */
+			      /* The best first, as in catalog/reader/core/sink.c. */
 			      .links = {catalog_reader_property_named("landingPage"),
 					catalog_reader_property_named("distribution.accessURL"),
 					catalog_reader_property_named("distribution.downloadURL")},

@@ -7,8 +7,8 @@
 #ifndef CATALOG_READER_TABLE_TABLE_H
 #define CATALOG_READER_TABLE_TABLE_H
 
-#include "catalog/reader/types.h"
-#include "catalog/reader/sink.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/reader/core/sink.h"
 #include "catalog/reader/table/rows.h"
 
 /* Put the datasets of a table into sink.  The rows are read twice: first for what only whole

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/header/names.h"
 

@@ -4,15 +4,15 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/among.h"
-#include "catalog/iri.h"
+#include "catalog/base/among.h"
+#include "catalog/base/iri.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/order.h"
-#include "catalog/reader/text/phone.h"
-#include "catalog/reader/text/relative.h"
-#include "catalog/reader/text/separator.h"
+#include "catalog/format/text/phone.h"
+#include "catalog/format/text/relative.h"
+#include "catalog/format/text/separator.h"
 #include "catalog/vocabulary/licence.h"
 
 #define SPACE  " \t\r\n"
@@ -221,7 +221,7 @@ int catalog_reader_values_compare_days(const struct catalog_reader_column *colum
 
 /* --- making them ------------------------------------------------------------------------ */
 
-/* {"@value": text, key: what}, which the fields of catalog/reader/build/field.h read. */
+/* {"@value": text, key: what}, which the fields of catalog/format/build/field.h read. */
 static struct catalog_value *make_told(const char *text, size_t len, const char *key,
 				       const char *what)
 {

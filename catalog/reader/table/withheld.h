@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_TABLE_WITHHELD_H
 #define CATALOG_READER_TABLE_WITHHELD_H
 
-#include "catalog/reader/build/hidden.h"
+#include "catalog/format/build/hidden.h"
 #include "catalog/reader/table/columns.h"
 
 struct catalog_reader_withheld {

@@ -5,7 +5,7 @@
 
 #include <unicode/ucnv.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 
 #define CONTINUE 0x3c
 

@@ -11,7 +11,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 struct UConverter;
 

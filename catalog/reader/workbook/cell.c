@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 
 #define DAY_SECONDS 86400
 #define DAYS_MAX    2958466 /* 10000-01-01 */

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 
 #define HEADER_BYTES  512
 #define HEADER_TABLES 109 /* sectors of the table that the header names itself */

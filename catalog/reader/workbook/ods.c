@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 #include "catalog/reader/workbook/cell.h"
 
 #define CONTENT       "content.xml"

@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "catalog/number.h"
-#include "catalog/reader/types.h"
-#include "catalog/reader/source.h"
-#include "catalog/reader/spool/spool.h"
+#include "catalog/base/number.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/reader/core/source.h"
+#include "catalog/format/spool/spool.h"
 #include "catalog/reader/table/columns.h"
 
 #define CELLS_MAX  CATALOG_READER_ROWS_CELLS_MAX

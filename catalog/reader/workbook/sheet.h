@@ -4,7 +4,7 @@
  * What is only said behind the rows, as which cells are merged and where links lead, counts for
  * them all the same: a merged cell's value is that of each row that it covers.
  * Memory   one row, 16 bytes for each merged cell, and for links that of a
- * catalog/reader/spool/spool; the rest is in a temporary file without a name. Threads  none: one
+ * catalog/format/spool/spool; the rest is in a temporary file without a name. Threads  none: one
  * caller at a time.
  */
 #ifndef CATALOG_READER_WORKBOOK_SHEET_H
@@ -12,8 +12,8 @@
 
 #include <stdint.h>
 
-#include "catalog/buffer.h"
-#include "catalog/reader/types.h"
+#include "catalog/base/buffer.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/reader/table/rows.h"
 
 #define CATALOG_READER_SHEET_MERGED_MAX ((size_t)1024 * 1024)
@@ -21,7 +21,7 @@
 struct catalog_reader_sheet;
 
 /* Make an empty sheet that takes bytes_max of text and no more.  temporary_dir is as in
- * catalog/reader/source.h, borrowed until the end.  The caller owns *ret_sheet.  Returns 0,
+ * catalog/reader/core/source.h, borrowed until the end.  The caller owns *ret_sheet.  Returns 0,
  * -ENOMEM, or what the file system says. */
 int catalog_reader_sheet_new(const char *temporary_dir, uint64_t bytes_max,
 			     struct catalog_reader_sheet **ret_sheet);

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/reader/format.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/marked.h"
 #include "catalog/reader/table/table.h"

@@ -7,7 +7,7 @@
 
 #include <unicode/ucnv.h>
 
-#include "catalog/reader/spool/strings.h"
+#include "catalog/format/spool/strings.h"
 #include "catalog/reader/workbook/biff.h"
 #include "catalog/reader/workbook/cell.h"
 #include "catalog/reader/workbook/compound.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 #define FORMATS_MAX 65536 /* of cells */
 #define CUSTOM_MAX  4096  /* that do not have a number alone */

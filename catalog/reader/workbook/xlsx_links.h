@@ -4,7 +4,7 @@
 #ifndef CATALOG_READER_WORKBOOK_XLSX_LINKS_H
 #define CATALOG_READER_WORKBOOK_XLSX_LINKS_H
 
-#include "catalog/reader/spool/spool.h"
+#include "catalog/format/spool/spool.h"
 #include "catalog/reader/workbook/zip.h"
 
 #define CATALOG_READER_XLSX_LINKS_PART_BYTES 200

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 
 void catalog_reader_xlsx_strings_unescape(struct catalog_buffer *text, size_t offset)
 {

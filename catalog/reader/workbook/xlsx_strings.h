@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_WORKBOOK_XLSX_STRINGS_H
 #define CATALOG_READER_WORKBOOK_XLSX_STRINGS_H
 
-#include "catalog/reader/spool/strings.h"
+#include "catalog/format/spool/strings.h"
 #include "catalog/reader/workbook/zip.h"
 
 /* Read the texts of a part into strings.  Returns as catalog_reader_zip_read(), -E2BIG, -EIO. */

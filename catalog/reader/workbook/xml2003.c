@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 #include "catalog/reader/workbook/cell.h"
 
 #define STYLES_MAX    4096 /* Excel has no more */

@@ -12,7 +12,7 @@
 #include <archive_entry.h>
 #include <libxml/parser.h>
 
-#include "catalog/reader/xml/xml.h"
+#include "catalog/reader/core/xml.h"
 
 #define BLOCK_BYTES ((size_t)64 * 1024)
 #define PARTS_MAX   10000

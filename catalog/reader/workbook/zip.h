@@ -15,8 +15,8 @@
 #include <stdint.h>
 #include <stdio.h>
 
-#include "catalog/reader/types.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/reader/core/source.h"
 
 #define CATALOG_READER_ZIP_FREE_BYTES ((uint64_t)64 * 1024 * 1024)
 #define CATALOG_READER_ZIP_GROWTH_MAX 200

@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

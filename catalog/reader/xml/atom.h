@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_XML_ATOM_H
 #define CATALOG_READER_XML_ATOM_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* Whether an entry, as catalog/reader/xml/elements.h makes it, says that it is a dataset. */
 bool catalog_reader_atom_is(const struct catalog_value *record);

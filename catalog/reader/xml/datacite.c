@@ -8,10 +8,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/reader/build/formats.h"
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/format/build/formats.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

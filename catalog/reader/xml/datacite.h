@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_XML_DATACITE_H
 #define CATALOG_READER_XML_DATACITE_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* Turn a resource, as catalog/reader/xml/elements.h makes it, into build, which is begun here
  * and the caller's to close.  language is that of text if the resource says none. */

@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
 #include "catalog/vocabulary/reader_country.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array)        (sizeof(array) / sizeof *(array))
 #define VARIABLES_BYTES_MAX ((size_t)64 * 1024) /* of names and labels */

@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_XML_DDI_H
 #define CATALOG_READER_XML_DDI_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* What of a codeBook is nothing for a catalogue and makes it long: categories and statistics of
  * variables.  For catalog/reader/xml/elements.h. */

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/reader/build/formats.h"
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
-#include "catalog/reader/text/interval.h"
+#include "catalog/format/build/formats.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
+#include "catalog/format/text/interval.h"
 #include "catalog/reader/xml/iso_online.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

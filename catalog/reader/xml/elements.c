@@ -17,10 +17,10 @@
 #include <libxml/parser.h>
 #include <libxml/SAX2.h>
 
-#include "catalog/reader/build/build.h"
-#include "catalog/reader/text/unwrap.h"
-#include "catalog/reader/xml/xml.h"
-#include "catalog/utf8.h"
+#include "catalog/format/build/build.h"
+#include "catalog/format/text/unwrap.h"
+#include "catalog/reader/core/xml.h"
+#include "catalog/base/utf8.h"
 
 #define SPACES        " \t\r\n"
 #define ELEMENT_BYTES 64                 /* what an element counts, besides its text */

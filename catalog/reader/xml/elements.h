@@ -16,9 +16,9 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/reader/types.h"
-#include "catalog/reader/source.h"
-#include "catalog/value.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/reader/core/source.h"
+#include "catalog/base/value.h"
 
 #define CATALOG_READER_ELEMENTS_DEPTH_MAX 100 /* elements inside one another */
 
@@ -52,7 +52,7 @@ struct catalog_reader_elements {
 };
 
 /* Read source from its beginning.  Nothing is ever fetched; entities are limited as
- * catalog/reader/xml/xml.h says.
+ * catalog/reader/core/xml.h says.
  * Returns 0, -EBADMSG with *ret_error where the file is no XML (what came before was told), -EIO,
  * -ENOMEM, or what a callback returned. */
 int catalog_reader_elements_read(struct catalog_reader_source *source,

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
-#include "catalog/url.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
+#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define NAME_BYTES   300

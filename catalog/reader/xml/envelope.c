@@ -10,10 +10,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/iri.h"
-#include "catalog/reader/build/field.h"
-#include "catalog/reader/build/tree.h"
-#include "catalog/reader/format.h"
+#include "catalog/base/iri.h"
+#include "catalog/format/build/field.h"
+#include "catalog/format/build/tree.h"
+#include "catalog/reader/core/format.h"
 #include "catalog/reader/xml/atom.h"
 #include "catalog/reader/xml/datacite.h"
 #include "catalog/reader/xml/ddi.h"
@@ -25,7 +25,7 @@
 #include "catalog/reader/xml/layers.h"
 #include "catalog/reader/xml/sdmx.h"
 #include "catalog/reader/xml/unread.h"
-#include "catalog/reader/text/literature.h"
+#include "catalog/format/text/literature.h"
 
 #define NAME_BYTES  80
 #define SPACE_BYTES 200

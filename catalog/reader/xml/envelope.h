@@ -1,12 +1,12 @@
 /* catalog/reader/xml/envelope.h - whether an XML file is RDF or metadata of another kind, which
- * catalog_reader_envelope_read() reads (catalog/reader/format.h). */
+ * catalog_reader_envelope_read() reads (catalog/reader/core/format.h). */
 #ifndef CATALOG_READER_XML_ENVELOPE_H
 #define CATALOG_READER_XML_ENVELOPE_H
 
 #include <stdbool.h>
 
-#include "catalog/reader/types.h"
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/types.h"
+#include "catalog/reader/core/source.h"
 
 /* Look at the root element of source: CATALOG_READER_RDFXML or CATALOG_READER_XML.  One that nobody
  * knows is RDF if the file speaks of that (has_rdf), since any vocabulary may name a node.

@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_XML_FGDC_H
 #define CATALOG_READER_XML_FGDC_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* Turn an <idinfo>, as catalog/reader/xml/elements.h makes it, into build, which is begun here and
  * the caller's to close. */

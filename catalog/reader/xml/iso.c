@@ -9,11 +9,11 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/among.h"
-#include "catalog/reader/build/hidden.h"
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/base/among.h"
+#include "catalog/format/build/hidden.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
 #include "catalog/reader/xml/iso_extent.h"
 #include "catalog/reader/xml/iso_online.h"
 #include "catalog/reader/xml/iso_party.h"

@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_XML_ISO_H
 #define CATALOG_READER_XML_ISO_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* Turn an MD_Metadata, as catalog/reader/xml/elements.h makes it, into build, which is begun
  * here and the caller's to close.  language is that of text if the record says none. */

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/tree.h"
 
 #define COUNT(array)   (sizeof(array) / sizeof *(array))
 #define WKT_BYTES_MAX  ((size_t)64 * 1024) /* of a geometry, see docs/listing.md */
@@ -103,7 +103,7 @@ static struct catalog_value *polygon_of(struct catalog_reader_build *build,
 
 /* --- places ---------------------------------------------------------------------------------- */
 
-/* "west,south,east,north", as the places of catalog/reader/build/part.h are read; NULL if one is
+/* "west,south,east,north", as the places of catalog/format/build/part.h are read; NULL if one is
  * missing.
  */
 static struct catalog_value *box_of(struct catalog_reader_build *build,

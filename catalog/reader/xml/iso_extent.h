@@ -2,7 +2,7 @@
 #ifndef CATALOG_READER_XML_ISO_EXTENT_H
 #define CATALOG_READER_XML_ISO_EXTENT_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* A catalog_reader_build_field: each EX_Extent without types (catalog/reader/xml/iso_plain.h)
  * becomes places and periods of the listing.  Heights go to "extra". */

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/tree.h"
-#include "catalog/reader/text/size.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/tree.h"
+#include "catalog/format/text/size.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

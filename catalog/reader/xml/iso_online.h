@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_XML_ISO_ONLINE_H
 #define CATALOG_READER_XML_ISO_ONLINE_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* A catalog_reader_build_field: MD_Distribution without types (catalog/reader/xml/iso_plain.h)
  * becomes distributions; links to information about the data become the listing's page. */

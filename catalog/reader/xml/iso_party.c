@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/tree.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_XML_ISO_PARTY_H
 #define CATALOG_READER_XML_ISO_PARTY_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* Take all parties out of a record without types (catalog/reader/xml/iso_plain.h) and put them into
  * build.  Where nobody is called the publisher, the organisation is that is nearest to it by its

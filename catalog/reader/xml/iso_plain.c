@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 #include "catalog/vocabulary/reader_language.h"
 
 /* What a record calls its languages: "FR" -> "fr". */

@@ -7,7 +7,7 @@
 #ifndef CATALOG_READER_XML_ISO_PLAIN_H
 #define CATALOG_READER_XML_ISO_PLAIN_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* Copy a record as catalog/reader/xml/elements.h makes it.  A code is its text; text in several
  * languages a list of {"@value", "@language"}; an anchor {"@id", "@value"}.

@@ -8,9 +8,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/reader/build/part.h"
-#include "catalog/reader/build/rights.h"
-#include "catalog/reader/build/tree.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/build/tree.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

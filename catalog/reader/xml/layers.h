@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_XML_LAYERS_H
 #define CATALOG_READER_XML_LAYERS_H
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 #include "catalog/reader/xml/elements.h"
 
 /* What the server says of itself, which holds for all of its layers; begins as {0}. */

@@ -6,7 +6,7 @@
 #ifndef NODE_ANSWER_COUNCIL_CONFLICTS_H
 #define NODE_ANSWER_COUNCIL_CONFLICTS_H
 
-#include "catalog/charter/conflict.h"
+#include "catalog/ledger/charter/conflict.h"
 #include "node/answer/control.h"
 
 /* The numbers, as in the status; the caller owns it.  NULL when out of memory. */

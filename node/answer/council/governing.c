@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/council/charter_store.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
 #include "node/fields.h"

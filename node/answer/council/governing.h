@@ -3,7 +3,7 @@
 #ifndef NODE_ANSWER_COUNCIL_GOVERNING_H
 #define NODE_ANSWER_COUNCIL_GOVERNING_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/answer/control.h"
 #include "node/error.h"
 

@@ -6,7 +6,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/council/motion.h"
+#include "catalog/ledger/council/motion.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
 #include "node/fields.h"

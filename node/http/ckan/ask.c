@@ -7,7 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 
 /* --- reading ------------------------------------------------------------------------------ */
 

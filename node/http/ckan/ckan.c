@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/url.h"
+#include "catalog/base/json.h"
+#include "catalog/base/url.h"
 #include "node/answer/answer.h"
 #include "node/http/ckan/ask.h"
 #include "node/http/ckan/complete.h"

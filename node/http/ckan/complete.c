@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/lower.h"
-#include "catalog/value_get.h"
+#include "catalog/base/lower.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/search.h"

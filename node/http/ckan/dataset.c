@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/date.h"
-#include "catalog/log/log.h"
-#include "catalog/value_get.h"
+#include "catalog/base/date.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/value_get.h"
 #include "node/http/ckan/query.h"
 #include "node/http/export/item.h"
 

@@ -9,7 +9,7 @@
 
 #include "catalog/export/ckan_extra.h"
 #include "catalog/export/ckan_part.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/clock.h"
 #include "node/http/ckan/dataset.h"

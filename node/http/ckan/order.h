@@ -19,7 +19,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 
 #define NODE_CKAN_ORDER_IDLE_MS   (15u * 60 * 1000) /* then a harvest is over */
 #define NODE_CKAN_ORDER_MAX       256               /* kept at a time */

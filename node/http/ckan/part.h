@@ -9,7 +9,7 @@
 #ifndef NODE_HTTP_CKAN_PART_H
 #define NODE_HTTP_CKAN_PART_H
 
-#include "catalog/name.h"
+#include "catalog/model/name.h"
 #include "node/http/ckan/ckan.h"
 
 struct node_ckan_parts;

@@ -10,8 +10,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/log/arrival.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/arrival.h"
+#include "catalog/ledger/log/log.h"
 
 #define STEP_ENTRIES ((size_t)1 << 20) /* looked at in one step of the walk */
 #define VERSIONS_MAX 64                /* of one listing, to find its first */

@@ -16,9 +16,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/name.h"
-#include "catalog/store.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/model/name.h"
+#include "catalog/store/store.h"
 
 #define NODE_CKAN_ROLL_NONE   UINT32_MAX
 #define NODE_CKAN_ROLL_GONE_S (24 * 60 * 60) /* so long a withdrawn listing has a row at least */

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/clock.h"
 #include "node/fields.h"
 #include "node/http/ckan/count.h"

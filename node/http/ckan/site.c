@@ -9,7 +9,7 @@
 #include "catalog/export/ckan_part.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/dataset.h"

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/http/ckan/dataset.h"
 
 #define STEP_BYTES ((size_t)64 * 1024) /* made with one snapshot, or one dataset that is longer */

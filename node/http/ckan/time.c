@@ -8,7 +8,7 @@
 #include <strings.h>
 #include <time.h>
 
-#include "catalog/index/facet.h"
+#include "catalog/search/index/facet.h"
 
 #define DAY_S (24 * 60 * 60)
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 #include "node/answer/answer.h"
 
 struct title {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "catalog/export/xml.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/api.h"
 
 #define COMPLETIONS_MAX 8

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/listing.h"
-#include "catalog/url.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
 #include "node/evidence.h"
 #include "node/http/api.h"
 

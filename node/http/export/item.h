@@ -3,10 +3,10 @@
 #ifndef NODE_HTTP_EXPORT_ITEM_H
 #define NODE_HTTP_EXPORT_ITEM_H
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 #include "catalog/export/item.h"
-#include "catalog/log/arrival.h"
-#include "catalog/name.h"
+#include "catalog/ledger/log/arrival.h"
+#include "catalog/model/name.h"
 #include "node/http/route.h"
 
 struct node_http_item {

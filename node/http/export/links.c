@@ -7,8 +7,8 @@
 
 #include "catalog/export/facts.h"
 #include "catalog/export/schema_org.h"
-#include "catalog/json.h"
-#include "catalog/url.h"
+#include "catalog/base/json.h"
+#include "catalog/base/url.h"
 #include "node/http/export/item.h"
 
 #define HEADER_MAX                                                                                 \

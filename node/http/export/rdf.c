@@ -9,9 +9,9 @@
 #include <string.h>
 
 #include "catalog/export/export.h"
-#include "catalog/log/log.h"
-#include "catalog/url.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/url.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "node/http/api.h"
 #include "node/http/export/item.h"

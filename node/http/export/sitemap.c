@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "catalog/export/xml.h"
-#include "catalog/url.h"
+#include "catalog/base/url.h"
 #include "node/http/export/item.h"
 
 #define NAMESPACE "http://www.sitemaps.org/schemas/sitemap/0.9"

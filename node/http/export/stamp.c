@@ -4,7 +4,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 
 int node_http_stamp_read(const char *text, int64_t *ret_time_s,
 			 enum node_http_stamp_grain *ret_grain)

@@ -12,7 +12,7 @@
 
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/home/config.h"
 #include "node/http/export/stamp.h"

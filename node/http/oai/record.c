@@ -7,8 +7,8 @@
 #include "catalog/export/datacite.h"
 #include "catalog/export/dublin.h"
 #include "catalog/export/export.h"
-#include "catalog/listing.h"
-#include "catalog/log/log.h"
+#include "catalog/model/listing.h"
+#include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/theme.h"
 
 void node_http_record_theme(unsigned number, char ret_spec[NODE_HTTP_RECORD_THEME_BYTES])

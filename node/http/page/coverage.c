@@ -7,10 +7,10 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/csv.h"
+#include "catalog/base/csv.h"
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
 #include "node/http/page/say.h"
 

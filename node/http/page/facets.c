@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/index/facets.h"
-#include "catalog/value_get.h"
+#include "catalog/search/index/facets.h"
+#include "catalog/base/value_get.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/names.h"
 #include "node/http/page/say.h"

@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/charter/amendment.h"
+#include "catalog/ledger/charter/amendment.h"
 #include "catalog/vocabulary/concept.h"
-#include "catalog/date.h"
-#include "catalog/value_get.h"
+#include "catalog/base/date.h"
+#include "catalog/base/value_get.h"
 #include "node/base64.h"
 #include "node/http/page/front.h"
 #include "node/http/page/growth.h"

@@ -4,9 +4,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 #include "catalog/vocabulary/format.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
 #include "node/http/page/say.h"
 #include "catalog/vocabulary/storage.h"

@@ -5,7 +5,7 @@
 
 #include "node/http/page/page.h"
 
-/* The distributions and services of a listing (catalog/listing.h); without any, where its publisher
+/* The distributions and services of a listing (catalog/model/listing.h); without any, where its publisher
  * shows it, or whom to ask.  member is that of an answer to `show`. */
 void node_files_write(struct node_page *page, const struct catalog_value *listing,
 		      const struct catalog_value *member);

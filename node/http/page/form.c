@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/index/facets.h"
+#include "catalog/search/index/facets.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/map.h"
 #include "node/http/page/say.h"

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/date.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/base/date.h"
+#include "catalog/base/value_get.h"
 #include "node/http/export/stamp.h"
 #include "node/http/page/say.h"
 

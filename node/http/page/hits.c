@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/marked.h"
 #include "node/http/page/names.h"
 #include "node/http/page/say.h"

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/json.h"
-#include "catalog/listing.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/facts.h"
 #include "node/http/page/files.h"
 #include "node/http/page/hits.h"

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/csv.h"
+#include "catalog/base/csv.h"
 #include "catalog/export/cite.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/html.h"
 #include "node/http/export/item.h"

@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 
 #define NODE_LOCALE_NAME_BYTES 160
 #define NODE_LOCALE_DATES      4 /* year, month, day, moment */

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/say.h"
 
 #define LEFT      (-144.0) /* of the drawing, as its x and y */

@@ -7,7 +7,7 @@
 #ifndef NODE_HTTP_PAGE_MAP_H
 #define NODE_HTTP_PAGE_MAP_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/http/page/page.h"
 
 #define NODE_MAP_STRETCH 0.8
@@ -18,7 +18,7 @@
 void node_map_countries(struct node_page *page, const struct catalog_value *values,
 			const char *path);
 
-/* The part of the world around the boxes of places (catalog/listing.h), with them on it.  Nothing
+/* The part of the world around the boxes of places (catalog/model/listing.h), with them on it.  Nothing
  * if there is none. */
 void node_map_places(struct node_page *page, const struct catalog_value *places);
 

@@ -6,8 +6,8 @@
 #include <unicode/uchar.h>
 #include <unicode/unorm2.h>
 
-#include "catalog/index/text/detect.h"
-#include "catalog/utf8.h"
+#include "catalog/search/text/detect.h"
+#include "catalog/base/utf8.h"
 
 #define WHOLE_MAX 4      /* letters: a shorter word is marked only as a whole */
 #define LONG      7      /* letters: another form of such a word may lack two, of others one */

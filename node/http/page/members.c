@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/facts.h"

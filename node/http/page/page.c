@@ -7,8 +7,8 @@
 
 #include <sodium.h>
 
-#include "catalog/listing.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/form.h"
 #include "node/http/page/assets/made.h"
 #include "node/http/page/say.h"

@@ -10,8 +10,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/value.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/value.h"
 #include "node/html.h"
 #include "node/http/page/locale.h"
 #include "node/http/page/words.h"

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "catalog/export/cite.h"
-#include "catalog/listing.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/value_get.h"
 #include "node/fields.h"
 #include "node/http/api.h"
 #include "node/http/export/item.h"

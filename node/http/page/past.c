@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/vocabulary/concept.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/say.h"
 
 #define CHANGES_MAX 12  /* of one version */

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 
 /* Around a text within a sentence that has no markup: FIRST STRONG ISOLATE, POP DIRECTIONAL
  * ISOLATE. */

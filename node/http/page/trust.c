@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/http/page/say.h"
 
 static void write_fork(struct node_page *page, const struct catalog_value *member)

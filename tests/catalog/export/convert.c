@@ -12,7 +12,7 @@
 #include "catalog/export/dublin.h"
 #include "catalog/export/export.h"
 #include "catalog/export/schema_org.h"
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "catalog/reader/reader.h"
 
 static const struct {

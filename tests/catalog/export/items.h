@@ -8,10 +8,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/exact.h"
+#include "catalog/model/exact.h"
 #include "catalog/export/export.h"
-#include "catalog/json.h"
-#include "catalog/listing.h"
+#include "catalog/base/json.h"
+#include "catalog/model/listing.h"
 #include "catalog/reader/reader.h"
 
 static const struct {

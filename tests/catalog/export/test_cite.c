@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/export/cite.h"
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 
 /* Check that a listing as a reference holds a text, or, after "!", does not. */
 static void cites(const char *listing, enum catalog_export_cite_style style, const char *text)

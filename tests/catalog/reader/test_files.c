@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/files.h"
+#include "catalog/reader/core/files.h"
 
 static struct catalog_span span(const char *text)
 {

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/reader/sink.h"
+#include "catalog/reader/core/sink.h"
 
 struct seen {
 	unsigned accepted, rejected, repeats;

@@ -1,8 +1,8 @@
 /* What is new in a search, and since when: the times are those that the member signed. */
 #include "tests/node/session.h"
 
-#include "catalog/date.h"
-#include "catalog/publish/publisher.h"
+#include "catalog/base/date.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "node/answer/changes.h"
 
 #define DAY_S   (24 * 60 * 60)

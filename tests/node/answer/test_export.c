@@ -1,7 +1,7 @@
 /* All current listings, page by page. */
 #include "tests/node/session.h"
 
-#include "catalog/publish/publisher.h"
+#include "catalog/ledger/publish/publisher.h"
 #include "node/ask/reply.h"
 
 static void test_current_listings_are_exported_in_order(void **state)

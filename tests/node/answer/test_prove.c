@@ -1,6 +1,6 @@
 #include "tests/node/session.h"
 
-#include "catalog/publish/receipt.h"
+#include "catalog/ledger/publish/receipt.h"
 
 /* 0 rice, 1 tea, 2 state; 3 rice again, 4 state; 5 tea withdrawn, 6 state. */
 static void publish_versions(void)

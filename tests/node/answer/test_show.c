@@ -1,5 +1,5 @@
 /* One listing, and whether it verifies. */
-#include "catalog/log/prune.h"
+#include "catalog/ledger/log/prune.h"
 #include "tests/node/session.h"
 
 static void test_a_listing_is_shown_with_its_proof(void **state)

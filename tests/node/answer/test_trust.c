@@ -2,8 +2,8 @@
 
 #include <time.h>
 
-#include "catalog/log/fork.h"
-#include "catalog/proof/note.h"
+#include "catalog/ledger/log/fork.h"
+#include "catalog/ledger/proof/note.h"
 #include "node/http/metrics.h"
 #include "node/answer/trust.h"
 

@@ -7,8 +7,8 @@
 #include <sys/time.h>
 #include <sys/un.h>
 
-#include "catalog/log/log.h"
-#include "catalog/number.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/number.h"
 #include "node/ask/reply.h"
 #include "node/ask/server.h"
 #include "tests/node/scratch.h"

@@ -1,7 +1,7 @@
 #include "tests/node/http/awkward.h"
 
-#include "catalog/upkeep/index_later_part.h"
-#include "catalog/index/lender.h"
+#include "catalog/ledger/upkeep/index_later_part.h"
+#include "catalog/search/index/lender.h"
 #include "node/http/route.h"
 
 /* --- the API ------------------------------------------------------------------------------- */

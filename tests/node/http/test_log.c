@@ -1,11 +1,11 @@
 /* An auditor who has nothing but the federation's charter and HTTP. */
 #include "tests/node/asking.h"
 
-#include "catalog/proof/checkpoint.h"
-#include "catalog/proof/merkle.h"
-#include "catalog/log/prune.h"
-#include "catalog/publish/receipt.h"
-#include "catalog/log/tile.h"
+#include "catalog/ledger/proof/checkpoint.h"
+#include "catalog/ledger/proof/merkle.h"
+#include "catalog/ledger/log/prune.h"
+#include "catalog/ledger/publish/receipt.h"
+#include "catalog/ledger/log/tile.h"
 #include "node/http/log.h"
 
 #define LISTINGS   400

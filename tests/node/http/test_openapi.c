@@ -2,7 +2,7 @@
  * that are told and no other, and its answers hold the fields that are told and no other. */
 #include "tests/node/asking.h"
 
-#include "catalog/index/facets.h"
+#include "catalog/search/index/facets.h"
 #include "node/http/route.h"
 #include "node/http/openapi.h"
 

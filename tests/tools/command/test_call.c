@@ -167,7 +167,7 @@ static bool is_among(const struct tools_option *options, const char *name)
 	return false;
 }
 
-/* A facet that is added (catalog/index/facets.h) is an option of search, too. */
+/* A facet that is added (catalog/search/index/facets.h) is an option of search, too. */
 static void test_each_option_of_a_command_has_one_meaning(void **state)
 {
 	(void)state;

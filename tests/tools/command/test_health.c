@@ -10,7 +10,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/answer/control.h"
 #include "node/ask/reply.h"
 #include "tools/command/operate/health.h"

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/csv.h"
+#include "catalog/base/csv.h"
 
 static void expect_cell(const char *text, const char *wanted)
 {

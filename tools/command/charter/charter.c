@@ -11,9 +11,9 @@
 
 #include <uv.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/charter/armour.h"
-#include "catalog/edition.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/model/edition.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/charter/armour.h"
-#include "catalog/edition.h"
-#include "catalog/charter/join.h"
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/model/edition.h"
+#include "catalog/ledger/charter/join.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"

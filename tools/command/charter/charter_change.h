@@ -2,7 +2,7 @@
 #ifndef TOOLS_COMMAND_CHARTER_CHARTER_CHANGE_H
 #define TOOLS_COMMAND_CHARTER_CHARTER_CHANGE_H
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "node/ask/client.h"
 #include "node/home/keyfile.h"
 #include "tools/command/call.h"

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
-#include "catalog/edition.h"
-#include "catalog/value_get.h"
+#include "catalog/model/edition.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 
 #define NAMED_MAX 10 /* members in the sentence */

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_CHARTER_CHARTER_EDITION_H
 #define TOOLS_COMMAND_CHARTER_CHARTER_EDITION_H
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "node/ask/client.h"
 #include "tools/command/call.h"
 

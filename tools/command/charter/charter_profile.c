@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/entry.h"
+#include "catalog/model/entry.h"
 #include "catalog/vocabulary/licence.h"
 #include "tools/command/output.h"
 

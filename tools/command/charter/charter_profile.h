@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/charter/change.h"
+#include "catalog/ledger/charter/change.h"
 #include "tools/command/terminal.h"
 
 /* Whether an option is about the profile. */

@@ -7,8 +7,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "catalog/charter/armour.h"
-#include "catalog/charter/join.h"
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/ledger/charter/join.h"
 
 #define ARMOUR "JOIN REQUEST"
 

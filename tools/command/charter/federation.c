@@ -8,7 +8,7 @@
 
 #include <uv.h>
 
-#include "catalog/charter/founding.h"
+#include "catalog/ledger/charter/founding.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "node/peer/recovery.h"

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/source.h"
+#include "catalog/reader/core/source.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/csv.h"
 #include "catalog/reader/table/header/names.h"
-#include "catalog/reader/text/text.h"
+#include "catalog/format/text/text.h"
 #include "catalog/vocabulary/reader_country.h"
 
 #define HEADER_ROWS_MAX 20

@@ -7,7 +7,7 @@
 #ifndef TOOLS_COMMAND_CHARTER_INSTITUTIONS_H
 #define TOOLS_COMMAND_CHARTER_INSTITUTIONS_H
 
-#include "catalog/charter/change.h"
+#include "catalog/ledger/charter/change.h"
 #include "tools/command/call.h"
 
 #define TOOLS_INSTITUTIONS_MAX 4096 /* as many as a charter has members */

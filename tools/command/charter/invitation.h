@@ -5,7 +5,7 @@
 
 #include <stddef.h>
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "node/error.h"
 #include "tools/command/terminal.h"
 

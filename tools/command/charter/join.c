@@ -12,11 +12,11 @@
 
 #include <sodium.h>
 
-#include "catalog/charter/armour.h"
-#include "catalog/charter/charter.h"
-#include "catalog/charter/join.h"
-#include "catalog/json.h"
-#include "catalog/log/node.h"
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/charter/join.h"
+#include "catalog/base/json.h"
+#include "catalog/ledger/log/node.h"
 #include "gossip/noise.h"
 #include "node/ask/channel.h"
 #include "node/home/config.h"

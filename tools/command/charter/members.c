@@ -8,7 +8,7 @@
 #include <strings.h>
 
 #include "catalog/vocabulary/reader_country.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 

@@ -4,9 +4,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/charter/amendment.h"
-#include "catalog/council/motion.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/charter/amendment.h"
+#include "catalog/ledger/council/motion.h"
+#include "catalog/base/value_get.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
 #include "tools/command/charter/charter_change.h"

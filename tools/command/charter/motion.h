@@ -2,8 +2,8 @@
 #ifndef TOOLS_COMMAND_CHARTER_MOTION_H
 #define TOOLS_COMMAND_CHARTER_MOTION_H
 
-#include "catalog/buffer.h"
-#include "catalog/charter/charter.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/charter/charter.h"
 #include "node/ask/client.h"
 #include "tools/command/call.h"
 

@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 
-#include "catalog/charter/amendment.h"
+#include "catalog/ledger/charter/amendment.h"
 #include "node/home/config.h"
 #include "tools/command/dial.h"
 

@@ -2,7 +2,7 @@
 #ifndef TOOLS_COMMAND_CHARTER_REACH_H
 #define TOOLS_COMMAND_CHARTER_REACH_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "tools/command/call.h"
 
 /* Connect to the addresses of those whom the changes admit, and print which do not answer: a typing

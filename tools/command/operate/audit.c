@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/audit.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"

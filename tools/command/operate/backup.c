@@ -10,7 +10,7 @@
 
 #include <sodium.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 #include "node/home/owner.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "node/home/config_tell.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/table.h"

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/log/log.h"
+#include "catalog/ledger/log/log.h"
 #include "node/home/owner.h"
 #include "node/peer/seen.h"
 

@@ -13,8 +13,8 @@
 #include <sys/timex.h>
 #include <time.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"

@@ -12,8 +12,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/date.h"
-#include "catalog/value_get.h"
+#include "catalog/base/date.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/running.h"
 

@@ -11,8 +11,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/listing.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/operate/links_since.h"
 #include "tools/command/output.h"

@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/home/datadir.h"
 
 #define BYTES_MAX ((size_t)256 * 1024 * 1024)

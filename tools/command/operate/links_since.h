@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_OPERATE_LINKS_SINCE_H
 #define TOOLS_COMMAND_OPERATE_LINKS_SINCE_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "tools/command/call.h"
 
 /* What is known; the caller owns it.  NULL without memory; an empty map if nothing is known. */

@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/buffer.h"
-#include "catalog/value_get.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/signing.h"
 #include "tools/command/table.h"
 

@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/terminal.h"
 

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_OPERATE_PULL_H
 #define TOOLS_COMMAND_OPERATE_PULL_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "tools/command/call.h"
 
 int tools_command_pull_run(const struct tools_call *call);

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "node/ask/channel.h"
 #include "node/ask/reply.h"
 #include "node/home/datadir.h"

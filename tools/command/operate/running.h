@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_OPERATE_RUNNING_H
 #define TOOLS_COMMAND_OPERATE_RUNNING_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 #include "tools/command/terminal.h"
 

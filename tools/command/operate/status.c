@@ -8,9 +8,9 @@
 
 #include <uv.h>
 
-#include "catalog/date.h"
-#include "catalog/edition.h"
-#include "catalog/value_get.h"
+#include "catalog/base/date.h"
+#include "catalog/model/edition.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/pull.h"

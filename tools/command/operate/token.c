@@ -8,7 +8,7 @@
 
 #include <sodium.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 #include "node/fields.h"
 #include "node/home/tokens.h"
 #include "tools/command/output.h"

@@ -6,8 +6,8 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/date.h"
-#include "catalog/value_get.h"
+#include "catalog/base/date.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/command/operate/pull.h"

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_PROVE_BELIEF_H
 #define TOOLS_COMMAND_PROVE_BELIEF_H
 
-#include "catalog/publish/receipt.h"
+#include "catalog/ledger/publish/receipt.h"
 #include "tools/command/call.h"
 
 struct tools_belief {

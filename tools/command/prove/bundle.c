@@ -10,8 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/chunk/bundle.h"
-#include "catalog/log/log.h"
+#include "catalog/ledger/chunk/bundle.h"
+#include "catalog/ledger/log/log.h"
 #include "tools/command/prove/bundle_file.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stdio.h>
 
-#include "catalog/buffer.h"
-#include "catalog/chunk/bundle.h"
+#include "catalog/base/buffer.h"
+#include "catalog/ledger/chunk/bundle.h"
 
 struct tools_bundle_file {
 	FILE *file; /* borrowed */

@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "catalog/charter/conflict.h"
+#include "catalog/ledger/charter/conflict.h"
 #include "node/answer/council/conflicts.h"
 #include "node/home/datadir.h"
 #include "tools/command/call.h"

@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/charter/charter.h"
+#include "catalog/ledger/charter/charter.h"
 #include "tools/command/call.h"
 
 int tools_command_conflict_show(const struct tools_call *call);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/log/fork.h"
+#include "catalog/ledger/log/fork.h"
 #include "node/home/datadir.h"
 #include "node/answer/trust.h"
 #include "tools/command/call.h"

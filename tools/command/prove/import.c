@@ -12,8 +12,8 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include "catalog/chunk/bundle.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/chunk/bundle.h"
+#include "catalog/base/value_get.h"
 #include "node/base64.h"
 #include "node/answer/bundle.h"
 #include "node/answer/control.h"

@@ -8,9 +8,9 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "catalog/log/attest.h"
-#include "catalog/proof/note.h"
-#include "catalog/publish/receipt.h"
+#include "catalog/ledger/log/attest.h"
+#include "catalog/ledger/proof/note.h"
+#include "catalog/ledger/publish/receipt.h"
 #include "node/fields.h"
 #include "node/home/keyfile.h"
 #include "node/answer/prove.h"

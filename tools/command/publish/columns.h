@@ -4,7 +4,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_COLUMNS_H
 #define TOOLS_COMMAND_PUBLISH_COLUMNS_H
 
-#include "catalog/buffer.h"
+#include "catalog/base/buffer.h"
 #include "tools/command/call.h"
 
 struct tools_columns {

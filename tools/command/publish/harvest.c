@@ -13,9 +13,9 @@
 
 #include <uv.h>
 
-#include "catalog/date.h"
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/date.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"

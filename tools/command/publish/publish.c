@@ -16,11 +16,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/id.h"
+#include "catalog/model/id.h"
 #include "catalog/reader/reader.h"
-#include "catalog/reader/files.h"
-#include "catalog/reader/spool/queue.h"
-#include "catalog/value_get.h"
+#include "catalog/reader/core/files.h"
+#include "catalog/format/spool/queue.h"
+#include "catalog/base/value_get.h"
 #include "node/home/keyfile.h"
 #include "node/answer/control.h"
 #include "tools/command/publish/columns.h"

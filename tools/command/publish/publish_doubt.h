@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/reader/files.h"
+#include "catalog/reader/core/files.h"
 #include "node/error.h"
 #include "tools/command/publish/publish_tally.h"
 

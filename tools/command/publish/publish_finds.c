@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"
 

@@ -8,7 +8,7 @@
 
 #include <stdint.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "tools/command/sheet.h"
 #include "tools/command/terminal.h"
 
@@ -21,7 +21,7 @@ struct tools_publish_find {
 			       "note" */
 	const char *kind;
 	const char *file, *place, *id; /* where */
-	const char *path;              /* of a property, as in catalog/listing.h */
+	const char *path;              /* of a property, as in catalog/model/listing.h */
 	const char *found, *expected;
 };
 
@@ -44,7 +44,7 @@ void tools_publish_finds_rejected(struct tools_publish_finds *finds,
 				  const struct tools_publish_find *find);
 
 /* Add what a reader repaired in a listing, or dropped from it: what stands under "original"
- * (catalog/listing.h), but for what the source left empty.  *ret_repaired is whether there was any,
+ * (catalog/model/listing.h), but for what the source left empty.  *ret_repaired is whether there was any,
  * *ret_dropped whether something was dropped. */
 void tools_publish_finds_repairs(struct tools_publish_finds *finds,
 				 const struct catalog_value *listing, const char *file,

@@ -4,9 +4,9 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/id.h"
-#include "catalog/log/attest.h"
-#include "catalog/publish/prefix.h"
+#include "catalog/model/id.h"
+#include "catalog/ledger/log/attest.h"
+#include "catalog/ledger/publish/prefix.h"
 #include "node/answer/control.h"
 
 #define REJECTS_MAX      10000

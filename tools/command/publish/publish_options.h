@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/date.h"
+#include "catalog/base/date.h"
 #include "catalog/reader/reader.h"
 #include "tools/command/call.h"
 

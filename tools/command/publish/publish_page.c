@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/charter/charter.h"
-#include "catalog/value_get.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 
 #define URL_BYTES 500

@@ -2,7 +2,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_PAGE_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_PAGE_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/ask/client.h"
 
 /* Put the address of the member's page under "page" of a run's report, if the fedcatd that client

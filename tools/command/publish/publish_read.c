@@ -7,9 +7,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/publish/prefix.h"
-#include "catalog/reader/files.h"
-#include "catalog/reader/spool/queue.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/reader/core/files.h"
+#include "catalog/format/spool/queue.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/nearby.h"
 #include "tools/command/output.h"

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_READ_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_READ_H
 
-#include "catalog/id.h"
+#include "catalog/model/id.h"
 #include "tools/command/progress.h"
 #include "tools/command/publish/publish_options.h"
 #include "tools/command/publish/publish_sources.h"

@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 #include "tools/command/publish/notes.h"
 #include "tools/command/output.h"

@@ -8,7 +8,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "node/ask/client.h"
 #include "tools/command/publish/publish_tally.h"
 #include "tools/command/terminal.h"

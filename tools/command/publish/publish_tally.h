@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "catalog/reader/reader.h"
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 #include "tools/command/publish/publish_finds.h"
 
 #define TOOLS_PUBLISH_TALLY_TEXT_BYTES 400

@@ -1,6 +1,6 @@
 #include "tools/command/publish/publish_witness.h"
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 
 #define WITNESS_TIMEOUT_S 60
 

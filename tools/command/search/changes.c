@@ -6,8 +6,8 @@
 
 #include <uv.h>
 
-#include "catalog/id.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
 

@@ -7,12 +7,12 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/index/text/text.h"
-#include "catalog/value_get.h"
-#include "catalog/words/dictionary.h"
-#include "catalog/words/language.h"
-#include "catalog/words/names.h"
-#include "catalog/words/titles.h"
+#include "catalog/search/text/text.h"
+#include "catalog/base/value_get.h"
+#include "catalog/search/translate/dictionary.h"
+#include "catalog/search/translate/language.h"
+#include "catalog/search/translate/names.h"
+#include "catalog/search/translate/titles.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 

@@ -11,8 +11,8 @@
 #include <uv.h>
 
 #include "catalog/export/export.h"
-#include "catalog/hash.h"
-#include "catalog/value_get.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"

@@ -7,7 +7,7 @@
 
 #include <uv.h>
 
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/search/feed_engine.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"

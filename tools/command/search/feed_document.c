@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/fields.h"
 #include "tools/command/search/changes.h"
 

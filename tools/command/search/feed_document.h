@@ -2,8 +2,8 @@
 #ifndef TOOLS_COMMAND_SEARCH_FEED_DOCUMENT_H
 #define TOOLS_COMMAND_SEARCH_FEED_DOCUMENT_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 /* The mapping of the documents' fields, as a JSON object.  The listing itself is stored but not
  * indexed: "extra" may have any keys, and an index is limited to 1,000 fields. */

@@ -11,7 +11,7 @@
 #ifndef TOOLS_COMMAND_SEARCH_FEED_ENGINE_H
 #define TOOLS_COMMAND_SEARCH_FEED_ENGINE_H
 
-#include "catalog/hash.h"
+#include "catalog/base/hash.h"
 #include "tools/command/call.h"
 
 struct tools_feed_engine {

@@ -12,7 +12,7 @@
 #include <sodium.h>
 #include <uv.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "tools/command/interrupt.h"
 #include "tools/harvest/web.h"
 

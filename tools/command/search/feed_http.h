@@ -12,8 +12,8 @@
 #ifndef TOOLS_COMMAND_SEARCH_FEED_HTTP_H
 #define TOOLS_COMMAND_SEARCH_FEED_HTTP_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 #include "node/error.h"
 
 struct tools_feed_http;

@@ -19,8 +19,8 @@
 
 #include <sodium.h>
 
-#include "catalog/json.h"
-#include "catalog/value_get.h"
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "tools/command/search/feed_document.h"
 #include "tools/command/search/feed_http.h"

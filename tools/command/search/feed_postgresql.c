@@ -9,7 +9,7 @@
 
 #include <libpq-fe.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 
 static const char place_table[] =
 	"create table fedcat.place (federation text primary key, after text);\n"

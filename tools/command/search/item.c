@@ -3,8 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/value_get.h"
+#include "catalog/model/id.h"
+#include "catalog/base/value_get.h"
 
 /* What status says of the member of this name; NULL if nothing. */
 static const struct catalog_value *find_member(const struct catalog_value *status, const char *name)

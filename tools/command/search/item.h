@@ -4,7 +4,7 @@
 #define TOOLS_COMMAND_SEARCH_ITEM_H
 
 #include "catalog/export/item.h"
-#include "catalog/name.h"
+#include "catalog/model/name.h"
 
 struct tools_item {
 	struct catalog_export_item item; /* points into the rest, and into the answers */

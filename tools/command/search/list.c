@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/listing.h"
-#include "catalog/value_get.h"
+#include "catalog/model/listing.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 

@@ -7,7 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "node/mcp/mcp.h"
 
 /* What is open while a message is answered. */

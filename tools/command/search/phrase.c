@@ -5,13 +5,13 @@
 #include <string.h>
 
 #include "catalog/vocabulary/concept.h"
-#include "catalog/date.h"
-#include "catalog/json.h"
+#include "catalog/base/date.h"
+#include "catalog/base/json.h"
 #include "catalog/vocabulary/licence_text.h"
-#include "catalog/listing.h"
+#include "catalog/model/listing.h"
 #include "catalog/vocabulary/odrl_answer.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"
 

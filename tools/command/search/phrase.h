@@ -5,8 +5,8 @@
 #ifndef TOOLS_COMMAND_SEARCH_PHRASE_H
 #define TOOLS_COMMAND_SEARCH_PHRASE_H
 
-#include "catalog/buffer.h"
-#include "catalog/value.h"
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
 
 enum tools_phrase_shape {
 	TOOLS_PHRASE_TEXT,      /* text, number, or list of them: one line each */

@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/id.h"
-#include "catalog/index/facets.h"
-#include "catalog/index/index.h"
-#include "catalog/index/query.h"
+#include "catalog/model/id.h"
+#include "catalog/search/index/facets.h"
+#include "catalog/search/index/index.h"
+#include "catalog/search/index/query.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use_told.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 
 #define REINDEX_A_LINE 10000u /* listings between two lines of progress */

@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "catalog/export/cite.h"
-#include "catalog/value_get.h"
+#include "catalog/base/value_get.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/search/phrase.h"

@@ -7,9 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 #include "catalog/reader/table/header/names.h"
-#include "catalog/reader/text/degrees.h"
+#include "catalog/format/text/degrees.h"
 
 #define PLACE_BYTES 160 /* of up to four numbers */
 #define WKT_BYTES   (PLACE_BYTES + sizeof "POINT()")

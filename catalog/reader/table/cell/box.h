@@ -4,7 +4,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* "8,5; 47,2; 9,1; 48": the numbers with points, and commas between them.  Text of another form as
  * it is.  NULL when out of memory. */

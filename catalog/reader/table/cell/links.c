@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/buffer.h"
-#include "catalog/reader/text/redirect.h"
+#include "catalog/base/buffer.h"
+#include "catalog/format/text/redirect.h"
 #include "catalog/vocabulary/format.h"
 
 #define SPACE " \t\r\n"

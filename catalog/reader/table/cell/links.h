@@ -3,7 +3,7 @@
 #ifndef CATALOG_READER_TABLE_CELL_LINKS_H
 #define CATALOG_READER_TABLE_CELL_LINKS_H
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 struct catalog_reader_link { /* all of it lies in the text */
 	const char *name, *url, *size;

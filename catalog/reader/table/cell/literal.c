@@ -5,10 +5,10 @@
 
 #include <unicode/uchar.h>
 
-#include "catalog/json.h"
-#include "catalog/reader/build/build.h"
+#include "catalog/base/json.h"
+#include "catalog/format/build/build.h"
 #include "catalog/reader/table/header/property.h"
-#include "catalog/utf8.h"
+#include "catalog/base/utf8.h"
 
 #define CAPITALS "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 #define LETTERS  "abcdefghijklmnopqrstuvwxyz" CAPITALS

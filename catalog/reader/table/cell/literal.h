@@ -6,7 +6,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/value.h"
+#include "catalog/base/value.h"
 
 /* Read such a list; an object alone becomes a list of one.  The caller owns *ret_list.  Returns 0,
  * -ENOENT if text is none, -ENOMEM. */

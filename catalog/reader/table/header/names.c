@@ -14,8 +14,8 @@
 #include <unicode/utf16.h>
 #include <unicode/utf8.h>
 
-#include "catalog/among.h"
-#include "catalog/hash.h"
+#include "catalog/base/among.h"
+#include "catalog/base/hash.h"
 
 static const struct {
 	const char *name;

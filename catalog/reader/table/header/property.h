@@ -5,7 +5,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/reader/build/build.h"
+#include "catalog/format/build/build.h"
 
 /* How several values stand in a cell. */
 enum catalog_reader_property_split {

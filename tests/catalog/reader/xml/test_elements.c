@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/json.h"
+#include "catalog/base/json.h"
 #include "catalog/reader/xml/elements.h"
 
 /* What was told: "<a", "a>" for elements that were looked into, and those that came whole, as JSON;

@@ -1,6 +1,6 @@
 #include "tests/catalog/reading.h"
 
-#include "catalog/reader/files.h"
+#include "catalog/reader/core/files.h"
 
 #define ISO(id)                                                                                    \
 	"<gmd:MD_Metadata xmlns:gmd=\"http://www.isotc211.org/2005/gmd\" xmlns:gco=\"urn:gco\">"   \

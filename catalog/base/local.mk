@@ -1,0 +1,26 @@
+libbase_a_SOURCES += \
+	%D%/among.c %D%/among.h \
+	%D%/buffer.c %D%/buffer.h \
+	%D%/calendar.c %D%/calendar.h \
+	%D%/csv.c %D%/csv.h \
+	%D%/date.c %D%/date.h \
+	%D%/date_words.c %D%/date_words.h \
+	%D%/decompress.c %D%/decompress.h \
+	%D%/hash.c %D%/hash.h \
+	%D%/iri.c %D%/iri.h \
+	%D%/json.c %D%/json.h \
+	%D%/json_read.c \
+	%D%/lower.c %D%/lower.h \
+	%D%/number.c %D%/number.h \
+	%D%/pack.c %D%/pack.h \
+	%D%/plain.h \
+	%D%/take.c %D%/take.h \
+	%D%/unpack.c %D%/unpack.h \
+	%D%/url.c %D%/url.h \
+	%D%/utf8.c %D%/utf8.h \
+	%D%/value.c %D%/value.h \
+	%D%/value_decode.c \
+	%D%/value_get.c %D%/value_get.h \
+	%D%/value_parts.h \
+	%D%/value_read.c %D%/value_read.h \
+	%D%/wire.c %D%/wire.h

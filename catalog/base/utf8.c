@@ -1,0 +1,166 @@
+/* catalog/base/utf8.c - the lead byte gives the length and the least character that may take it. */
+#include "catalog/base/utf8.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/plain.h"
+
+int catalog_utf8_next(const char *text, size_t len, uint32_t *ret_character)
+{
+	static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
+	const uint8_t *bytes = (const uint8_t *)text;
+	uint32_t character;
+	int count, i;
+
+	if (len == 0)
+		return -EBADMSG;
+	if (bytes[0] < 0x80) {
+		*ret_character = bytes[0];
+		return 1;
+	}
+	if (bytes[0] < 0xc2 || bytes[0] > 0xf4)
+		return -EBADMSG;
+	count = bytes[0] < 0xe0 ? 2 : bytes[0] < 0xf0 ? 3 : 4;
+	if (len < (size_t)count)
+		return -EBADMSG;
+	character = bytes[0] & (0x7fu >> count);
+	for (i = 1; i < count; i++) {
+		if ((bytes[i] & 0xc0) != 0x80)
+			return -EBADMSG;
+		character = character << 6 | (bytes[i] & 0x3fu);
+	}
+	if (character < least[count] || character > 0x10ffff ||
+	    (character >= 0xd800 && character <= 0xdfff))
+		return -EBADMSG;
+	*ret_character = character;
+	return count;
+}
+
+size_t catalog_utf8_write(uint32_t character, char ret_bytes[4])
+{
+	assert(character <= 0x10ffff);
+	if (character < 0x80) {
+		ret_bytes[0] = (char)character;
+		return 1;
+	}
+	if (character < 0x800) {
+		ret_bytes[0] = (char)(0xc0 | character >> 6);
+		ret_bytes[1] = (char)(0x80 | (character & 0x3f));
+		return 2;
+	}
+	if (character < 0x10000) {
+		ret_bytes[0] = (char)(0xe0 | character >> 12);
+		ret_bytes[1] = (char)(0x80 | (character >> 6 & 0x3f));
+		ret_bytes[2] = (char)(0x80 | (character & 0x3f));
+		return 3;
+	}
+	ret_bytes[0] = (char)(0xf0 | character >> 18);
+	ret_bytes[1] = (char)(0x80 | (character >> 12 & 0x3f));
+	ret_bytes[2] = (char)(0x80 | (character >> 6 & 0x3f));
+	ret_bytes[3] = (char)(0x80 | (character & 0x3f));
+	return 4;
+}
+
+bool catalog_utf8_is_space(uint32_t character)
+{
+	return character == ' ' || (character >= 0x09 && character <= 0x0d) || character == 0x85 ||
+	       character == 0xa0 || character == 0x1680 ||
+	       (character >= 0x2000 && character <= 0x200a) || character == 0x2028 ||
+	       character == 0x2029 || character == 0x202f || character == 0x205f ||
+	       character == 0x3000;
+}
+
+/* Its last bytes are looked at together, some of them again: most texts are short. */
+static bool is_ascii(const char *text, size_t len)
+{
+	uint64_t all = 0, eight;
+	uint32_t four[2];
+
+	if (len < sizeof *four)
+		return len == 0 || ((text[0] | text[len / 2] | text[len - 1]) & 0x80) == 0;
+	if (len < sizeof eight) {
+		memcpy(&four[0], text, sizeof *four);
+		memcpy(&four[1], text + len - sizeof *four, sizeof *four);
+		return ((four[0] | four[1]) & UINT32_C(0x80808080)) == 0;
+	}
+	for (size_t i = 0; i < len - sizeof eight; i += sizeof eight) {
+		memcpy(&eight, text + i, sizeof eight);
+		all |= eight;
+	}
+	memcpy(&eight, text + len - sizeof eight, sizeof eight);
+	return ((all | eight) & UINT64_C(0x8080808080808080)) == 0;
+}
+
+/* The length of a common character of two or three bytes, which needs no further check and is no
+ * control character; else 0. */
+static size_t usual_len(const uint8_t *bytes, size_t len)
+{
+	if (len < 3 || (bytes[1] & 0xc0) != 0x80)
+		return 0;
+	if (bytes[0] > 0xc2 && bytes[0] < 0xe0)
+		return 2;
+	return bytes[0] > 0xe0 && bytes[0] < 0xed && (bytes[2] & 0xc0) == 0x80 ? 3 : 0;
+}
+
+int catalog_utf8_check(const char *text, size_t len)
+{
+	const uint8_t *bytes = (const uint8_t *)text;
+
+	if (is_ascii(text, len))
+		return 0;
+	for (size_t i = 0, step; i < len; i += step) {
+		uint32_t character;
+		int count;
+
+		step = bytes[i] < 0x80 ? catalog_plain_ascii(bytes + i, len - i)
+				       : usual_len(bytes + i, len - i);
+		if (step > 0)
+			continue;
+		count = catalog_utf8_next(text + i, len - i, &character);
+		if (count < 0)
+			return count;
+		step = (size_t)count;
+	}
+	return 0;
+}
+
+/* How many bytes are printable ASCII, from the first on. */
+static size_t printable_len(const uint8_t *bytes, size_t len)
+{
+	size_t i = 0;
+
+	for (; len - i >= CATALOG_PLAIN_BYTES; i += CATALOG_PLAIN_BYTES) {
+		size_t first = catalog_plain_first(
+			(catalog_plain_sixteen)(catalog_plain_load(bytes + i) - ' ' >= 0x7f - ' '));
+
+		if (first < CATALOG_PLAIN_BYTES)
+			return i + first;
+	}
+	while (i < len && bytes[i] >= ' ' && bytes[i] < 0x7f)
+		i++;
+	return i;
+}
+
+bool catalog_utf8_is_text(const char *text, size_t len, bool lines)
+{
+	const uint8_t *bytes = (const uint8_t *)text;
+
+	for (size_t i = 0, step; i < len; i += step) {
+		uint32_t c = 0;
+		int n;
+
+		step = bytes[i] < 0x80 ? printable_len(bytes + i, len - i)
+				       : usual_len(bytes + i, len - i);
+		if (step > 0)
+			continue;
+		n = catalog_utf8_next(text + i, len - i, &c);
+		if (n < 0 || (c >= 0x7f && c <= 0x9f))
+			return false;
+		if (c < 0x20 && !(lines && (c == '\n' || c == '\t')))
+			return false;
+		step = (size_t)n;
+	}
+	return true;
+}

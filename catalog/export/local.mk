@@ -1,0 +1,30 @@
+libformat_a_SOURCES += \
+	%D%/authority.c %D%/authority.h \
+	%D%/cite.c %D%/cite.h \
+	%D%/ckan.c %D%/ckan.h \
+	%D%/ckan_extra.c %D%/ckan_extra.h \
+	%D%/ckan_part.c %D%/ckan_part.h \
+	%D%/croissant.c %D%/croissant.h \
+	%D%/datacite.c %D%/datacite.h \
+	%D%/datajson.c %D%/datajson.h \
+	%D%/dcat.c %D%/dcat.h \
+	%D%/dcat_us.c %D%/dcat_us.h \
+	%D%/dcat_us_1.c %D%/dcat_us_1.h \
+	%D%/dcat_us_3.c %D%/dcat_us_3.h \
+	%D%/dublin.c %D%/dublin.h \
+	%D%/export.c %D%/export.h \
+	%D%/extra.c %D%/extra.h \
+	%D%/facts.c %D%/facts.h \
+	%D%/file_type.c %D%/file_type.h \
+	%D%/fit.c %D%/fit.h \
+	%D%/item.h \
+	%D%/make.c %D%/make.h \
+	%D%/node.c %D%/node.h \
+	%D%/ntriples.c %D%/ntriples.h \
+	%D%/rdfxml.c %D%/rdfxml.h \
+	%D%/said.c %D%/said.h \
+	%D%/schema_org.c %D%/schema_org.h \
+	%D%/shape.c %D%/shape.h \
+	%D%/term.c %D%/term.h \
+	%D%/turtle.c %D%/turtle.h \
+	%D%/xml.c %D%/xml.h

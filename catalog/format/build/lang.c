@@ -1,0 +1,259 @@
+/* A text goes through the same steps whatever it is for: UTF-8 taken for Latin-1 is put right,
+ * Markdown and HTML become plain text, and what is over the limit is cut between two words.
+ */
+#include "catalog/format/build/lang.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/format/text/markdown.h"
+#include "catalog/format/text/separator.h"
+#include "catalog/format/text/text.h"
+#include "catalog/vocabulary/reader_language.h"
+
+#define LIST_COUNT_MAX   5000
+#define SOURCE_BYTES_MAX ((size_t)256 * 1024) /* of one text with its markup */
+
+/* The limits of catalog/model/listing.c. */
+static const size_t bytes_max[] = {
+	[CATALOG_READER_LANG_TITLE] = 2000,
+	[CATALOG_READER_LANG_TEXT] = (size_t)64 * 1024,
+	[CATALOG_READER_LANG_MARKDOWN] = (size_t)64 * 1024,
+	[CATALOG_READER_LANG_KEYWORDS] = 4096,
+};
+
+struct lang {
+	struct catalog_reader_build *build;
+	const struct catalog_reader_build_target *target;
+	enum catalog_reader_lang_kind kind;
+	bool changed;
+};
+
+static void check(struct catalog_reader_build *build, int r)
+{
+	if (r == -ENOMEM)
+		build->error = r;
+}
+
+/* The language of a single value: what it says, or what is assumed. */
+static void tag_of(const struct catalog_reader_build *build, const struct catalog_value *value,
+		   char ret_tag[CATALOG_READER_LANGUAGE_BYTES])
+{
+	const char *said = catalog_value_text(catalog_value_get(value, "@language"));
+
+	if (said == NULL || catalog_reader_language_find(said, ret_tag) != 0)
+		memcpy(ret_tag, build->language, CATALOG_READER_LANGUAGE_BYTES);
+}
+
+/* Whether a map is {language: text or texts}, and no node. */
+static bool is_lang_map(const struct catalog_value *value)
+{
+	char tag[CATALOG_READER_LANGUAGE_BYTES];
+
+	/* "id" is Indonesian, and alone it is more likely an id. */
+	if (catalog_value_type(value) != CATALOG_VALUE_MAP ||
+	    (catalog_value_count(value) == 1 && catalog_value_get(value, "id") != NULL))
+		return false;
+	for (size_t i = 0; i < catalog_value_count(value); i++) {
+		const char *key;
+		enum catalog_value_type type = catalog_value_type(catalog_value_at(value, i, &key));
+
+		if (catalog_reader_language_find(key, tag) != 0 || strcmp(key, "url") == 0 ||
+		    strcmp(key, "uri") == 0)
+			return false;
+		if (type != CATALOG_VALUE_STRING && type != CATALOG_VALUE_LIST &&
+		    type != CATALOG_VALUE_NULL)
+			return false;
+	}
+	return catalog_value_count(value) > 0;
+}
+
+/* --- one text --------------------------------------------------------------------------- */
+
+/* Append text without markup, NUL-terminated. */
+static int make_plain(struct lang *lang, const char *text, size_t len, struct catalog_buffer *plain)
+{
+	struct catalog_buffer unmarked = {0};
+	bool has_html = true, changed = false;
+	int r = 0;
+
+	if (lang->kind == CATALOG_READER_LANG_MARKDOWN) {
+		r = catalog_reader_markdown_read(text, len, &unmarked, &has_html);
+		text = (const char *)unmarked.bytes;
+		len = unmarked.len;
+	}
+	if (r == 0)
+		r = catalog_reader_text_clean((struct catalog_span){(const uint8_t *)text, len},
+					      plain, &changed);
+	if (r == 0)
+		r = catalog_buffer_append(plain, "", 1);
+	/* Markdown is the form of the source, and no mistake in it. */
+	lang->changed = lang->changed || (changed && has_html);
+	catalog_buffer_close(&unmarked);
+	return r;
+}
+
+/* Cut the text in the build's line to what the property holds. */
+static void cut(struct lang *lang)
+{
+	char *text = (char *)lang->build->line.bytes;
+	size_t len = strlen(text), kept = catalog_reader_text_cut(text, len, bytes_max[lang->kind]);
+
+	if (kept == len)
+		return;
+	text[kept] = '\0';
+	lang->changed = lang->build->was_cut = true;
+}
+
+/* The cleaned text in the build's line, NUL-terminated; false if nothing is left. */
+static bool clean(struct lang *lang, const char *text, size_t len)
+{
+	bool is_line = lang->kind == CATALOG_READER_LANG_TITLE ||
+		       lang->kind == CATALOG_READER_LANG_KEYWORDS;
+	struct catalog_buffer mended = {0};
+	int r;
+
+	lang->build->room.len = lang->build->line.len = 0;
+	if (len > SOURCE_BYTES_MAX) {
+		len = catalog_reader_text_cut(text, len, SOURCE_BYTES_MAX);
+		lang->changed = lang->build->was_cut = true;
+	}
+	if (catalog_reader_text_mend(text, len, &mended) == 0) {
+		text = (const char *)mended.bytes;
+		len = mended.len;
+		lang->changed = true;
+	}
+	r = make_plain(lang, text, len, is_line ? &lang->build->room : &lang->build->line);
+	catalog_buffer_close(&mended);
+	if (r == 0 && is_line)
+		r = catalog_reader_text_line((const char *)lang->build->room.bytes,
+					     &lang->build->line, &lang->changed);
+	check(lang->build, r);
+	if (r != 0)
+		return false;
+	cut(lang);
+	lang->changed = lang->changed || lang->build->line.bytes[0] == '\0';
+	return lang->build->line.bytes[0] != '\0';
+}
+
+/* --- where it goes ---------------------------------------------------------------------- */
+
+/* The map of the property, made when needed. */
+static struct catalog_value *lang_map(struct lang *lang)
+{
+	const struct catalog_value *map = catalog_value_get(lang->target->into, lang->target->key);
+
+	if (map == NULL) {
+		struct catalog_value *made = catalog_value_new_map();
+
+		catalog_reader_build_set(lang->build, lang->target, made);
+		map = made;
+	}
+	/* It is ours. */
+	return lang->build->error < 0 ? NULL : (struct catalog_value *)(uintptr_t)map;
+}
+
+static void put_text(struct lang *lang, const char *tag, const char *text, size_t len)
+{
+	struct catalog_reader_build_target target = {.key = tag, .from = tag, .path = ""};
+	const char *old;
+
+	if (lang->build->error < 0 || !clean(lang, text, len))
+		return;
+	text = (const char *)lang->build->line.bytes;
+	target.into = lang_map(lang);
+	if (target.into == NULL)
+		return;
+	if (lang->kind == CATALOG_READER_LANG_KEYWORDS) {
+		if (catalog_value_count(catalog_value_get(target.into, tag)) < LIST_COUNT_MAX)
+			catalog_reader_build_append_text(lang->build, &target, text);
+		else
+			lang->changed = true;
+		return;
+	}
+	old = catalog_value_text(catalog_value_get(target.into, tag));
+	if (old == NULL)
+		catalog_reader_build_set(lang->build, &target, catalog_value_new_string(text));
+	else if (strcmp(old, text) != 0)
+		lang->changed = true; /* two texts in one language: the first stays */
+}
+
+static void put_value(struct lang *lang, const char *tag, const struct catalog_value *value)
+{
+	char number[32];
+	const char *text = catalog_reader_build_text(value, number);
+
+	if (text == NULL)
+		lang->changed = true;
+	else if (catalog_value_type(value) == CATALOG_VALUE_STRING)
+		put_text(lang, tag, text, catalog_value_text_len(value));
+	else
+		put_text(lang, tag, text, strlen(text));
+}
+
+/* {language: text}, {language: [text, ...]}. */
+static void put_lang_map(struct lang *lang, const struct catalog_value *map)
+{
+	for (size_t i = 0; i < catalog_value_count(map); i++) {
+		char tag[CATALOG_READER_LANGUAGE_BYTES];
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(map, i, &key);
+
+		if (catalog_reader_language_find(key, tag) != 0)
+			continue; /* it was one when is_lang_map() looked */
+		for (size_t k = 0; k < catalog_reader_build_count(value); k++)
+			put_value(lang, tag, catalog_reader_build_at(value, k));
+	}
+}
+
+/* "roads, bridges; rivers": several keywords in one text. */
+static bool put_split(struct lang *lang, const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(value);
+	char tag[CATALOG_READER_LANGUAGE_BYTES];
+
+	if (text == NULL || text[catalog_reader_separator_find(text, ",;|")] == '\0')
+		return false;
+	tag_of(lang->build, value, tag);
+	while (*text != '\0') {
+		size_t len = catalog_reader_separator_find(text, ",;|");
+
+		if (strspn(text, " ") < len)
+			put_text(lang, tag, text, len);
+		text += len;
+		text += catalog_reader_separator_at(text, ",;|");
+	}
+	lang->changed = true;
+	return true;
+}
+
+static void put_lang(struct lang *lang, const struct catalog_value *value)
+{
+	if (!(lang->kind == CATALOG_READER_LANG_KEYWORDS && put_split(lang, value))) {
+		for (size_t i = 0; i < catalog_reader_build_count(value); i++) {
+			const struct catalog_value *one = catalog_reader_build_at(value, i);
+			char tag[CATALOG_READER_LANGUAGE_BYTES];
+
+			if (is_lang_map(one)) {
+				put_lang_map(lang, one);
+				continue;
+			}
+			if (catalog_value_type(one) == CATALOG_VALUE_MAP &&
+			    catalog_value_count(one) == 0)
+				continue;
+			tag_of(lang->build, one, tag);
+			put_value(lang, tag, one);
+		}
+	}
+	if (lang->changed)
+		catalog_reader_build_repaired(lang->build, lang->target, value);
+}
+
+void catalog_reader_lang_fill(struct catalog_reader_build *build,
+			      const struct catalog_reader_build_target *target,
+			      const struct catalog_value *value, enum catalog_reader_lang_kind kind)
+{
+	struct lang lang = {.build = build, .target = target, .kind = kind};
+
+	put_lang(&lang, value);
+}

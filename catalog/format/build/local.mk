@@ -1,0 +1,15 @@
+libformat_a_SOURCES += \
+	%D%/build.c %D%/build.h \
+	%D%/field.c %D%/field.h \
+	%D%/formats.c %D%/formats.h \
+	%D%/geometry.c %D%/geometry.h \
+	%D%/hidden.c %D%/hidden.h \
+	%D%/lang.c %D%/lang.h \
+	%D%/own.c %D%/own.h \
+	%D%/part.c %D%/part.h \
+	%D%/part_kind.h \
+	%D%/part_places.c \
+	%D%/person.c %D%/person.h \
+	%D%/rights.c %D%/rights.h \
+	%D%/shape.c %D%/shape.h \
+	%D%/tree.c %D%/tree.h

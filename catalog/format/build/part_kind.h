@@ -1,0 +1,33 @@
+/* catalog/format/build/part_kind.h - how the parts of a listing are made, shared by part and
+ * part_places. Nobody else includes this.
+ */
+#ifndef CATALOG_FORMAT_BUILD_PART_KIND_H
+#define CATALOG_FORMAT_BUILD_PART_KIND_H
+
+#include "catalog/format/build/build.h"
+
+struct catalog_reader_part_kind {
+	const struct catalog_reader_build_row *rows;
+	size_t count;
+	/* Fills part, whose path is given, from a text; NULL: text says nothing. */
+	void (*of_text)(struct catalog_reader_build *build, struct catalog_value *part,
+			const char *path, const struct catalog_value *value);
+	/* Completes a part; may be NULL. */
+	void (*finish)(struct catalog_reader_build *build, struct catalog_value *part);
+};
+
+/* Append a part for each value. */
+void catalog_reader_part_append(struct catalog_reader_build *build,
+				const struct catalog_reader_build_target *target,
+				const struct catalog_value *value,
+				const struct catalog_reader_part_kind *kind);
+
+void catalog_reader_part_set_text(struct catalog_reader_build *build, struct catalog_value *part,
+				  const char *path, const char *key, const char *text);
+
+/* Give a value to a field of part. */
+void catalog_reader_part_fill(struct catalog_reader_build *build, struct catalog_value *part,
+			      const char *path, const char *key, catalog_reader_build_field field,
+			      const struct catalog_value *value);
+
+#endif

@@ -1,0 +1,101 @@
+#include "catalog/format/build/shape.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/format/build/build.h"
+
+#define NUMBER_BYTES 40
+
+/* The text of a member; "" if there is none. */
+static const char *text_at(const struct catalog_value *node, const char *key, char room[32])
+{
+	const struct catalog_value *value = catalog_value_get(node, key);
+	const char *text =
+		catalog_reader_build_count(value) == 0
+			? NULL
+			: catalog_reader_build_text(catalog_reader_build_at(value, 0), room);
+
+	return text == NULL ? "" : text;
+}
+
+/* Take a number, as it is written, off *text.  False if none comes. */
+static bool take(const char **text, char ret_number[NUMBER_BYTES])
+{
+	const char *begin = *text + strspn(*text, " ,\t\r\n");
+	size_t len = strspn(begin, "+-.0123456789eE");
+
+	if (len == 0 || len >= NUMBER_BYTES)
+		return false;
+	memcpy(ret_number, begin, len);
+	ret_number[len] = '\0';
+	*text = begin + len;
+	return true;
+}
+
+/* Append "longitude latitude, ..." of text that has latitude first.  Returns how many points there
+ * are, 0 if something else is among them, -ENOMEM. */
+static int write_points(const char *text, struct catalog_buffer *points)
+{
+	char latitude[NUMBER_BYTES], longitude[NUMBER_BYTES];
+	int count = 0, r = 0;
+
+	while (r == 0 && text[strspn(text, " ,\t\r\n")] != '\0') {
+		if (count == CATALOG_READER_SHAPE_POINTS_MAX || !take(&text, latitude) ||
+		    !take(&text, longitude))
+			return 0;
+		r = catalog_buffer_print(points, "%s%s %s", count > 0 ? ", " : "", longitude,
+					 latitude);
+		count++;
+	}
+	return r == 0 ? count : r;
+}
+
+/* "south west north east" as "west,south,east,north". */
+static int write_box(const char *text, struct catalog_buffer *box)
+{
+	char sides[4][NUMBER_BYTES];
+
+	for (int i = 0; i < 4; i++)
+		if (!take(&text, sides[i]))
+			return -EBADMSG;
+	return catalog_buffer_print(box, "%s,%s,%s,%s", sides[1], sides[0], sides[3], sides[2]);
+}
+
+int catalog_reader_shape_read(const struct catalog_value *node, struct catalog_value **ret_text)
+{
+	char room[32], other_room[32];
+	const char *box = text_at(node, "schema:box", room);
+	const char *polygon = text_at(node, "schema:polygon", other_room);
+	struct catalog_buffer text = {0}, points = {0};
+	struct catalog_value *value = NULL;
+	int r = -EBADMSG;
+
+	if (*box != '\0') {
+		r = write_box(box, &text);
+	} else if (*polygon != '\0') {
+		r = write_points(polygon, &points);
+		if (r > 0)
+			r = catalog_buffer_print(&text, "POLYGON((%.*s))", (int)points.len,
+						 (const char *)points.bytes);
+		else if (r == 0)
+			r = -EBADMSG;
+	} else {
+		const char *latitude = text_at(node, "schema:latitude", room);
+		const char *longitude = text_at(node, "schema:longitude", other_room);
+
+		if (*latitude != '\0' && *longitude != '\0')
+			r = catalog_buffer_print(&text, "POINT(%.39s %.39s)", longitude, latitude);
+	}
+	if (r == 0) {
+		value = catalog_value_new_string_n((const char *)text.bytes, text.len);
+		r = value == NULL ? -ENOMEM : 0;
+	}
+	if (r == 0)
+		*ret_text = value;
+	catalog_buffer_close(&text);
+	catalog_buffer_close(&points);
+	return r;
+}

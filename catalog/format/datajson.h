@@ -1,0 +1,15 @@
+/* catalog/format/datajson.h - a dataset in the terms of DCAT-US 1.1 data.json. */
+#ifndef CATALOG_FORMAT_DATAJSON_H
+#define CATALOG_FORMAT_DATAJSON_H
+
+#include "catalog/format/build/build.h"
+#include "catalog/format/build/own.h"
+
+/* Turn record, whose members are taken out, into build, which is begun here and the caller's to
+ * close; own was taken out of it before.  language is that of text that does not say,
+ * unless the record names exactly one language. */
+void catalog_reader_datajson_build(const char *language, struct catalog_value *record,
+				   const struct catalog_reader_own *own,
+				   struct catalog_reader_build *build);
+
+#endif

@@ -1,0 +1,494 @@
+/* The rows below say what each property of DCAT means; the fields and parts are those of all
+ * readers.  Before them, nodes that a property has where the listing has plain text are made plain:
+ * the labels of a dct:ProvenanceStatement, the IRI of a licence.  What such a node says beyond that
+ * is kept under "extra", so that nothing is lost.
+ *
+ * Names are those of catalog/base/iri.h while a listing is made; at the end those under "extra",
+ * "original" and "policy" become IRIs.
+ */
+#include "catalog/format/dcat.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/iri.h"
+#include "catalog/vocabulary/reader_language.h"
+#include "catalog/format/build/own.h"
+#include "catalog/format/build/part.h"
+#include "catalog/format/build/rights.h"
+#include "catalog/format/plain.h"
+
+#define COUNT(array)    (sizeof(array) / sizeof *(array))
+#define CROISSANT       "http://mlcommons.org/croissant/"
+#define CROISSANT_DRAFT "http://mlcommons.org/schema/" /* until version 0.8 */
+
+static void check(struct catalog_reader_build *build, int r)
+{
+	if (r == -ENOMEM)
+		build->error = r;
+}
+
+/* --- fields of our own -------------------------------------------------------------- */
+
+/* The name at the end of the IRI that IANA's list of media types has for it, by either scheme; NULL
+ * if it is none of them. */
+static const char *after_media_types(const char *iri)
+{
+	static const char *const lists[] = {"http://www.iana.org/assignments/media-types/",
+					    "https://www.iana.org/assignments/media-types/"};
+
+	for (size_t i = 0; i < COUNT(lists); i++)
+		if (strncmp(iri, lists[i], strlen(lists[i])) == 0)
+			return iri + strlen(lists[i]);
+	return NULL;
+}
+
+/* "text/csv", whether it is written so or as IANA's IRI. */
+static void media_type(struct catalog_reader_build *build,
+		       const struct catalog_reader_build_target *target,
+		       const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(
+		catalog_reader_build_count(value) == 1 ? catalog_reader_build_at(value, 0) : NULL);
+	const char *last = text != NULL ? after_media_types(text) : NULL;
+	struct catalog_value *name = last != NULL ? catalog_value_new_string(last) : NULL;
+
+	if (last != NULL && name == NULL)
+		build->error = -ENOMEM;
+	catalog_reader_field_line(build, target, name != NULL ? name : value);
+	catalog_value_free(name);
+}
+
+/* The name of SPDX's algorithm: "sha256". */
+static void checksum(struct catalog_reader_build *build,
+		     const struct catalog_reader_build_target *target,
+		     const struct catalog_value *value)
+{
+	static const char prefix[] = "http://spdx.org/rdf/terms#checksumAlgorithm_";
+	struct catalog_value *copy = catalog_value_clone(value);
+	const char *iri = catalog_value_text(
+		catalog_value_get(catalog_value_get(copy, "spdx:algorithm"), "@id"));
+
+	if (copy == NULL)
+		build->error = -ENOMEM;
+	else if (iri != NULL && strncmp(iri, prefix, sizeof prefix - 1) == 0)
+		check(build, catalog_value_set(copy, "spdx:algorithm",
+					       catalog_value_new_string(iri + sizeof prefix - 1)));
+	if (copy != NULL && build->error == 0)
+		catalog_reader_part_checksum(build, target, copy);
+	catalog_value_free(copy);
+}
+
+/* The digits of a file, under the name of their algorithm: schema:sha256.  Croissant wants some of
+ * each file, so that what has none may say anything. */
+static void digest(struct catalog_reader_build *build,
+		   const struct catalog_reader_build_target *target,
+		   const struct catalog_value *value)
+{
+	char room[32];
+	const char *text = catalog_reader_build_text(value, room);
+	struct catalog_value *node = catalog_value_new_map();
+
+	if (text == NULL || text[strspn(text, "0123456789abcdefABCDEF")] != '\0')
+		catalog_reader_build_keep(build, target, value);
+	else if (node == NULL ||
+		 catalog_value_set(node, "algorithm",
+				   catalog_value_new_string(strstr(target->from, "sha256") != NULL
+								    ? "sha256"
+								    : "md5")) != 0 ||
+		 catalog_value_set(node, "value", catalog_value_new_string(text)) != 0)
+		build->error = -ENOMEM;
+	else
+		catalog_reader_part_checksum(build, target, node);
+	catalog_value_free(node);
+}
+
+/* --- rows --------------------------------------------------------------------------- */
+
+static const struct catalog_reader_build_row distribution_rows[] = {
+	{"@id", "id", catalog_reader_field_line},
+	{"dct:identifier", "id", catalog_reader_field_line},
+	{"dct:title", "title", catalog_reader_field_title},
+	{"schema:name", "title", catalog_reader_field_title},
+	{"dct:description", "description", catalog_reader_field_text},
+	{"schema:description", "description", catalog_reader_field_text},
+	{"dcat:accessURL", "accessURL", catalog_reader_field_url},
+	{"dcat:downloadURL", "downloadURL", catalog_reader_field_url},
+	{"schema:contentUrl", "downloadURL", catalog_reader_field_url},
+	{"dcat:mediaType", "mediaType", media_type},
+	{"dct:format", "format", catalog_reader_field_line},
+	{"schema:url", "accessURL", catalog_reader_field_url},
+	{"schema:encodingFormat", "format", catalog_reader_field_line},
+	{"dcat:byteSize", "byteSize", catalog_reader_field_bytes},
+	{"schema:contentSize", "byteSize", catalog_reader_field_bytes},
+	{"spdx:checksum", "checksum", checksum},
+	{"schema:sha256", "checksum", digest},
+	{CROISSANT "md5", "checksum", digest},
+	{"dct:license", "license", catalog_reader_field_licence},
+	{"dct:rights", "rights", catalog_reader_rights_texts},
+	{"dct:issued", "issued", catalog_reader_field_date},
+	{"dct:modified", "modified", catalog_reader_field_date},
+	{"dct:language", "language", catalog_reader_field_languages},
+	{"dc:language", "language", catalog_reader_field_languages},
+	{"dct:conformsTo", "conformsTo", catalog_reader_field_lines},
+	{"dcatap:availability", "availability", catalog_reader_field_line},
+	{"odrl:hasPolicy", "policy", catalog_reader_field_maps},
+	{"dcat:accessService", "service", catalog_reader_part_service},
+	{"@type", "extra", catalog_reader_field_type},
+};
+
+/* Distributions, made plain first. */
+static void distributions(struct catalog_reader_build *build,
+			  const struct catalog_reader_build_target *target,
+			  const struct catalog_value *value)
+{
+	struct catalog_value *list = catalog_value_new_list();
+
+	check(build, list == NULL ? -ENOMEM : catalog_reader_build_gather(list, value));
+	for (size_t i = 0; i < catalog_value_count(list) && build->error == 0; i++) {
+		/* The list is ours. */
+		struct catalog_value *one =
+			(struct catalog_value *)(uintptr_t)catalog_value_at(list, i, NULL);
+
+		if (catalog_value_type(one) == CATALOG_VALUE_MAP)
+			check(build, catalog_reader_plain_make(one));
+	}
+	if (build->error == 0)
+		catalog_reader_part_each(build, target, list, distribution_rows,
+					 COUNT(distribution_rows));
+	catalog_value_free(list);
+}
+
+/* schema.org has two words for who made it; many pages say both. */
+static void authors(struct catalog_reader_build *build,
+		    const struct catalog_reader_build_target *target,
+		    const struct catalog_value *value)
+{
+	if (catalog_value_get(target->into, target->key) == NULL)
+		catalog_reader_part_agents(build, target, value);
+	else
+		catalog_reader_build_keep(build, target, value);
+}
+
+/* The files of an RO-Crate, whose names are their addresses if they lie on the web; other parts are
+ * works of their own. */
+static void parts(struct catalog_reader_build *build,
+		  const struct catalog_reader_build_target *target,
+		  const struct catalog_value *value)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		const struct catalog_value *types = catalog_value_get(one, "@type");
+		const char *id = catalog_value_text(catalog_value_get(one, "@id"));
+		struct catalog_value *file;
+		bool is_file = false;
+
+		for (size_t k = 0; k < catalog_reader_build_count(types); k++) {
+			const char *type = catalog_value_text(catalog_reader_build_at(types, k));
+
+			is_file = is_file || (type != NULL && (strcmp(type, "schema:File") == 0 ||
+							       strcmp(type, "schema:MediaObject") == 0));
+		}
+		if (!is_file) {
+			catalog_reader_build_keep(build, target, one);
+			continue;
+		}
+		file = catalog_value_clone(one);
+		check(build, file == NULL ? -ENOMEM : 0);
+		catalog_value_free(catalog_value_take(file, "@type")); /* the place says it */
+		if (build->error == 0 && id != NULL && strstr(id, "://") != NULL &&
+		    catalog_value_get(file, "schema:contentUrl") == NULL)
+			check(build, catalog_value_set(file, "schema:contentUrl",
+						       catalog_value_new_string(id)));
+		if (build->error == 0)
+			distributions(build, target, file);
+		catalog_value_free(file);
+	}
+}
+
+static const struct catalog_reader_build_row dataset_rows[] = {
+	{"dct:title", "title", catalog_reader_field_title},
+	{"dct:description", "description", catalog_reader_field_text},
+	{"schema:description", "description", catalog_reader_field_text},
+	{"dcat:keyword", "keyword", catalog_reader_field_keywords},
+	{"schema:keywords", "keyword", catalog_reader_field_keywords},
+	{"dcat:theme", "theme", catalog_reader_field_phrases},
+	{"dct:identifier", "identifier", catalog_reader_field_lines},
+	{"schema:identifier", "identifier", catalog_reader_field_lines},
+	{"dcat:landingPage", "landingPage", catalog_reader_field_url},
+	{"schema:url", "landingPage", catalog_reader_field_url},
+	{"foaf:page", "page", catalog_reader_field_urls},
+	{"dct:license", "license", catalog_reader_field_licence},
+	{"schema:license", "license", catalog_reader_field_licence},
+	{"dct:accessRights", "accessRights", catalog_reader_rights_access},
+	{"dct:rights", "rights", catalog_reader_rights_texts},
+	{"odrl:hasPolicy", "policy", catalog_reader_field_maps},
+	{"dcat:contactPoint", "contact", catalog_reader_part_contacts},
+	{"dct:creator", "creator", catalog_reader_part_agents},
+	{"schema:creator", "creator", catalog_reader_part_agents},
+	{"schema:author", "creator", authors},
+	{"dct:publisher", "publisher", catalog_reader_part_agent},
+	{"schema:publisher", "publisher", catalog_reader_part_agent},
+	{"dct:issued", "issued", catalog_reader_field_date},
+	{"schema:datePublished", "issued", catalog_reader_field_date},
+	{"dct:accrualPeriodicity", "frequency", catalog_reader_field_phrase},
+	{"dct:modified", "modified", catalog_reader_field_modified},
+	{"schema:dateModified", "modified", catalog_reader_field_date},
+	{"dct:language", "language", catalog_reader_field_languages},
+	{"dc:language", "language", catalog_reader_field_languages},
+	{"schema:inLanguage", "language", catalog_reader_field_languages},
+	{"dct:spatial", "spatial", catalog_reader_part_places},
+	{"schema:spatialCoverage", "spatial", catalog_reader_part_places},
+	{"dct:temporal", "temporal", catalog_reader_part_periods},
+	{"schema:temporalCoverage", "temporal", catalog_reader_part_periods},
+	{"dct:provenance", "provenance", catalog_reader_field_text},
+	{"dcat:version", "version", catalog_reader_field_phrase},
+	{"owl:versionInfo", "version", catalog_reader_field_phrase},
+	{"schema:version", "version", catalog_reader_field_phrase},
+	{"adms:versionNotes", "versionNotes", catalog_reader_field_text},
+	{"dct:type", "type", catalog_reader_field_line},
+	{"dct:conformsTo", "conformsTo", catalog_reader_field_lines},
+	{"dct:source", "source", catalog_reader_field_lines},
+	{"dct:isVersionOf", "isVersionOf", catalog_reader_field_lines},
+	{"dcat:isVersionOf", "isVersionOf", catalog_reader_field_lines},
+	{"dct:hasVersion", "hasVersion", catalog_reader_field_lines},
+	{"dcat:hasVersion", "hasVersion", catalog_reader_field_lines},
+	{"dct:isReferencedBy", "isReferencedBy", catalog_reader_field_lines},
+	{"dct:relation", "relation", catalog_reader_field_lines},
+	{"dcat:distribution", "distribution", distributions},
+	{"schema:distribution", "distribution", distributions},
+	{"schema:hasPart", "distribution", parts},
+	{CROISSANT "recordSet", "distribution", distributions},
+	{CROISSANT_DRAFT "recordSet", "distribution", distributions},
+	{"fedcat:service", "service", catalog_reader_part_services},
+	{"@type", "extra", catalog_reader_field_type},
+};
+
+/* --- names to IRIs ------------------------------------------------------------------ */
+
+/* Keys that begin with "=" without it; such a one goes before its plain form. */
+static int without_marks(const struct catalog_value *map, struct catalog_value **ret_map)
+{
+	struct catalog_value *made = catalog_value_new_map();
+	const char *key;
+	int r = made == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; i < catalog_value_count(map) && r == 0; i++) {
+		const struct catalog_value *child = catalog_value_at(map, i, &key);
+
+		if (key[0] == '=')
+			r = catalog_value_set(made, key + 1, catalog_value_clone(child));
+		else if (catalog_value_get(made, key) == NULL)
+			r = catalog_value_set(made, key, catalog_value_clone(child));
+	}
+	if (r < 0) {
+		catalog_value_free(made);
+		return r;
+	}
+	*ret_map = made;
+	return 0;
+}
+
+static int finish_tree(const struct catalog_value *value, struct catalog_value **ret_value);
+
+/* A member of a listing or a part of it: names become IRIs in those that hold nodes. */
+static int finish_member(const char *key, const struct catalog_value *value,
+			 struct catalog_value **ret_value)
+{
+	struct catalog_value *unmarked = NULL;
+	int r;
+
+	if (strcmp(key, "policy") == 0)
+		return catalog_iri_expand_tree(value, ret_value);
+	if (strcmp(key, "extra") != 0)
+		return finish_tree(value, ret_value);
+	r = without_marks(value, &unmarked);
+	if (r == 0)
+		r = catalog_iri_expand_tree(unmarked, ret_value);
+	catalog_value_free(unmarked);
+	return r;
+}
+
+static int finish_tree(const struct catalog_value *value, struct catalog_value **ret_value)
+{
+	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
+	struct catalog_value *made, *child;
+	const char *key;
+	int r = 0;
+
+	if (!is_map && catalog_value_type(value) != CATALOG_VALUE_LIST) {
+		*ret_value = catalog_value_clone(value);
+		return *ret_value == NULL ? -ENOMEM : 0;
+	}
+	made = is_map ? catalog_value_new_map() : catalog_value_new_list();
+	if (made == NULL)
+		return -ENOMEM;
+	for (size_t i = 0; i < catalog_value_count(value) && r == 0; i++) {
+		const struct catalog_value *old = catalog_value_at(value, i, &key);
+
+		child = NULL;
+		r = is_map ? finish_member(key, old, &child) : finish_tree(old, &child);
+		if (r == 0)
+			r = is_map ? catalog_value_set(made, key, child)
+				   : catalog_value_append(made, child);
+	}
+	if (r < 0) {
+		catalog_value_free(made);
+		return r;
+	}
+	*ret_value = made;
+	return 0;
+}
+
+static int replace(struct catalog_value **value,
+		   int (*make)(const struct catalog_value *, struct catalog_value **))
+{
+	struct catalog_value *made = NULL;
+	int r = make(*value, &made);
+
+	if (r < 0)
+		return r;
+	catalog_value_free(*value);
+	*value = made;
+	return 0;
+}
+
+/* schema.org has a word for how far a work is.  The statuses of DCAT are of data whose description
+ * is public. */
+static struct catalog_reader_hidden_flags hidden_of(const struct catalog_value *node)
+{
+	const struct catalog_value *status = catalog_value_get(node, "schema:creativeWorkStatus");
+	char number[32];
+	const char *text =
+		catalog_reader_build_count(status) == 1
+			? catalog_reader_build_text(catalog_reader_build_at(status, 0), number)
+			: NULL;
+
+	return (struct catalog_reader_hidden_flags){
+		.reasons = text != NULL && strcasecmp(text, "draft") == 0
+				   ? 1u << CATALOG_READER_DRAFT
+				   : 0};
+}
+
+/* --- listings ----------------------------------------------------------------------- */
+
+static void first_identifier(const struct catalog_value *node,
+			     char ret_identifier[CATALOG_READER_DCAT_ID_BYTES_MAX])
+{
+	static const char *const names[] = {"dct:identifier", "schema:identifier"};
+	const char *iri = catalog_value_text(catalog_value_get(node, "@id"));
+	char number[32];
+
+	for (size_t i = 0; i < COUNT(names); i++) {
+		const struct catalog_value *value = catalog_value_get(node, names[i]);
+
+		for (size_t k = 0; k < catalog_reader_build_count(value); k++) {
+			const char *text =
+				catalog_reader_build_iri(catalog_reader_build_at(value, k), number);
+
+			if (text == NULL || text[0] == '\0')
+				continue;
+			snprintf(ret_identifier, CATALOG_READER_DCAT_ID_BYTES_MAX, "%s", text);
+			return;
+		}
+	}
+	snprintf(ret_identifier, CATALOG_READER_DCAT_ID_BYTES_MAX, "%s", iri != NULL ? iri : "");
+}
+
+/* A dataset without dct:title may have its title elsewhere. */
+static int find_title(struct catalog_value *node)
+{
+	static const char *const names[] = {"schema:name", "rdfs:label", "skos:prefLabel",
+					    "foaf:name"};
+
+	for (size_t i = 0; i < COUNT(names); i++) {
+		if (catalog_value_get(node, "dct:title") != NULL)
+			return 0;
+		if (catalog_value_get(node, names[i]) != NULL) {
+			struct catalog_value *title = catalog_value_take(node, names[i]);
+
+			return catalog_value_set(node, "dct:title", title);
+		}
+	}
+	return 0;
+}
+
+/* Leave of a node its address alone. */
+static void point_to(struct catalog_value *node)
+{
+	const char *key;
+
+	for (size_t i = catalog_value_count(node); i > 0; i--) {
+		(void)catalog_value_at(node, i - 1, &key);
+		if (strcmp(key, "@id") != 0)
+			catalog_value_free(catalog_value_take(node, key));
+	}
+}
+
+/* Nodes that our export has named below the dataset's own name had none.  Of those with other names
+ * it says the class, for others, and no more. */
+static void take_names(struct catalog_value *value, const char *subject)
+{
+	const char *id = catalog_value_text(catalog_value_get(value, "@id"));
+	size_t len = strlen(subject);
+
+	if (id != NULL && strncmp(id, subject, len) == 0 && id[len] == '#')
+		catalog_value_free(catalog_value_take(value, "@id"));
+	else if (id != NULL)
+		point_to(value);
+	for (size_t i = 0; i < catalog_value_count(value); i++)
+		/* The tree is ours. */
+		take_names((struct catalog_value *)(uintptr_t)catalog_value_at(value, i, NULL),
+			   subject);
+}
+
+/* The node of an export of ours, as the source had it. */
+static int restore(struct catalog_value *node, const struct catalog_reader_own *own)
+{
+	struct catalog_value *id = catalog_value_take(node, "@id");
+
+	if (catalog_value_text(id) != NULL)
+		take_names(node, catalog_value_text(id));
+	catalog_value_free(id);
+	return own->has_source
+		       ? catalog_value_set(node, "@id", catalog_value_new_string(own->source))
+		       : 0;
+}
+
+void catalog_reader_dcat_build(struct catalog_value *node, const char *language,
+			       struct catalog_reader_build *build,
+			       char ret_identifier[CATALOG_READER_DCAT_ID_BYTES_MAX])
+{
+	static const char *const languages[] = {"dct:language", "dc:language",
+						"schema:inLanguage"};
+	char tag[CATALOG_READER_LANGUAGE_BYTES];
+	struct catalog_reader_own own;
+
+	snprintf(tag, sizeof tag, "%s", language);
+	for (size_t i = 0; i < sizeof languages / sizeof *languages; i++)
+		if (catalog_reader_build_language(catalog_value_get(node, languages[i]), tag) == 0)
+			break;
+	catalog_reader_own_take(node, &own);
+	catalog_reader_build_init(build, own.language[0] != '\0' ? own.language : tag);
+	first_identifier(node, ret_identifier);
+	if (!own.is_ours)
+		build->hidden = hidden_of(node);
+	if (own.is_ours) {
+		snprintf(ret_identifier, CATALOG_READER_DCAT_ID_BYTES_MAX, "%s", own.id);
+		check(build, restore(node, &own));
+	}
+	check(build, find_title(node));
+	check(build, catalog_reader_plain_make(node));
+	if (build->error == 0)
+		catalog_reader_build_object(build, dataset_rows, COUNT(dataset_rows), node,
+					    build->listing, "");
+	if (build->error == 0)
+		check(build, replace(&build->listing, finish_tree));
+	if (build->error == 0)
+		check(build, replace(&build->original, catalog_iri_expand_tree));
+	catalog_reader_own_apply(&own, build);
+	catalog_reader_own_close(&own);
+}

@@ -1,0 +1,9 @@
+libformat_a_SOURCES += \
+	%D%/ckan.c %D%/ckan.h \
+	%D%/datajson.c %D%/datajson.h \
+	%D%/dcat.c %D%/dcat.h \
+	%D%/graph.c %D%/graph.h \
+	%D%/jsonld_context.c %D%/jsonld_context.h \
+	%D%/jsonld_node.c %D%/jsonld_node.h \
+	%D%/naming.c %D%/naming.h \
+	%D%/plain.c %D%/plain.h

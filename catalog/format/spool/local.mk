@@ -1,0 +1,7 @@
+libformat_a_SOURCES += \
+	%D%/queue.c %D%/queue.h \
+	%D%/spool.c %D%/spool.h \
+	%D%/strings.c %D%/strings.h \
+	%D%/tape.c %D%/tape.h \
+	%D%/temporary.c %D%/temporary.h \
+	%D%/twice.c %D%/twice.h

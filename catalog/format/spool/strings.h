@@ -1,0 +1,31 @@
+/* catalog/format/spool/strings.h - texts by their number: those that the cells of a workbook share.
+ *
+ * Memory   about 5 MB and half a byte for each text; the texts are in a temporary file without a
+ *          name.
+ * Threads  none: one caller at a time.
+ */
+#ifndef CATALOG_FORMAT_SPOOL_STRINGS_H
+#define CATALOG_FORMAT_SPOOL_STRINGS_H
+
+#include <stdint.h>
+
+#include "catalog/base/buffer.h"
+
+struct catalog_reader_strings;
+
+/* The caller owns *ret_strings.  temporary_dir is as in catalog/reader/core/source.h, borrowed for the
+ * call.  Returns 0, -ENOMEM, or what the file system says. */
+int catalog_reader_strings_new(const char *temporary_dir,
+			       struct catalog_reader_strings **ret_strings);
+void catalog_reader_strings_free(struct catalog_reader_strings *strings); /* NULL is allowed */
+
+/* Add the next text, from number 0 on.  Returns 0, -E2BIG if it is longer than 4 GB, -EIO, -ENOSPC,
+ * -ENOMEM. */
+int catalog_reader_strings_add(struct catalog_reader_strings *strings, struct catalog_span text);
+
+/* Append a text to buffer.  Returns 0, -ENOENT if there is none of this number, -EIO, -ENOSPC,
+ * -ENOMEM. */
+int catalog_reader_strings_get(struct catalog_reader_strings *strings, uint64_t number,
+			       struct catalog_buffer *buffer);
+
+#endif

@@ -1,0 +1,27 @@
+/* catalog/format/spool/twice.h - which texts come more than once.
+ *
+ * Memory   8 bytes a text, in a table up to a quarter empty at best.  Two texts that share 63 bits
+ *          of their hash count as one.
+ */
+#ifndef CATALOG_FORMAT_SPOOL_TWICE_H
+#define CATALOG_FORMAT_SPOOL_TWICE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* {0} is the beginning. */
+struct catalog_reader_twice {
+	uint64_t *slots; /* hashes; the lowest bit says "more than once" */
+	size_t count, room;
+};
+
+/* Returns 0, -ENOMEM. */
+int catalog_reader_twice_add(struct catalog_reader_twice *twice, const char *text);
+
+/* Whether text was added more than once. */
+bool catalog_reader_twice_has(const struct catalog_reader_twice *twice, const char *text);
+
+void catalog_reader_twice_close(struct catalog_reader_twice *twice);
+
+#endif

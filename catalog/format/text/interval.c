@@ -1,0 +1,357 @@
+#include "catalog/format/text/interval.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/calendar.h"
+#include "catalog/base/lower.h"
+#include "catalog/format/text/duration.h"
+#include "catalog/format/text/quarter.h"
+
+#define END_BYTES       60 /* of an end, with its NUL */
+#define YEAR_MAX        9999
+#define THAI_START_YEAR 2300 /* no period begins that late in Gregorian years */
+
+/* Copy an end without the spaces around it.  Returns false if it is too long. */
+static bool copy_end(const char *text, size_t len, char ret_end[END_BYTES])
+{
+	for (; len > 0 && *text == ' '; len--)
+		text++;
+	while (len > 0 && text[len - 1] == ' ')
+		len--;
+	if (len >= END_BYTES)
+		return false;
+	memcpy(ret_end, text, len);
+	ret_end[len] = '\0';
+	return true;
+}
+
+/* Whether an end says that there is none yet. */
+static bool is_open(const char *text)
+{
+	static const char *const open[] = {"present",
+					   "now",
+					   "today",
+					   "ongoing",
+					   "heute",
+					   "présent",
+					   "hoy",
+					   "oggi",
+					   "hoje",
+					   "date",
+					   "aujourd'hui",
+					   "jetzt",
+					   "настоящее время",
+					   "sekarang",
+					   "現在",
+					   "今",
+					   "la actualidad",
+					   "actualidad",
+					   "en curso",
+					   "en cours",
+					   "em curso",
+					   "in corso",
+					   "laufend",
+					   "heden",
+					   "nu",
+					   "pågår",
+					   "pågående",
+					   "nå",
+					   "nykyhetki",
+					   "jatkuu",
+					   "obecnie",
+					   "nadal",
+					   "dziś",
+					   "současnost",
+					   "dosud",
+					   "súčasnosť",
+					   "jelenleg",
+					   "prezent",
+					   "сьогодні",
+					   "теперішній час",
+					   "дотепер",
+					   "danas",
+					   "σήμερα",
+					   "bugün",
+					   "halen",
+					   "devam ediyor",
+					   "nay",
+					   "hiện nay",
+					   "현재",
+					   "ปัจจุบัน",
+					   "اکنون",
+					   "تاکنون",
+					   "الآن",
+					   "היום",
+					   "sasa"};
+
+	for (size_t i = 0; i < sizeof open / sizeof *open; i++)
+		if (strcasecmp(text, open[i]) == 0)
+			return true;
+	return false;
+}
+
+/* Read an end: a date, or open. */
+static bool read_end(const char *text, char ret_date[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	ret_date[0] = '\0';
+	if (text[0] == '\0' || strcmp(text, "..") == 0)
+		return true;
+	if (is_open(text)) {
+		*ret_changed = true;
+		return true;
+	}
+	if (catalog_date_check(text) == 0) {
+		memcpy(ret_date, text, strlen(text) + 1);
+		return true;
+	}
+	*ret_changed = true;
+	return catalog_date_repair(text, ret_date) == 0;
+}
+
+/* "2019/20", "2015, 2016, 2017": years that follow each other. */
+static bool read_years(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1],
+		       char end[CATALOG_DATE_BYTES_MAX + 1])
+{
+	long first = 0, last = 0;
+
+	for (const char *at = text; *at != '\0'; at += strspn(at, ",;/- ")) {
+		size_t digits = strspn(at, "0123456789");
+		long year = strtol(at, NULL, 10);
+
+		if (digits == 2 && first != 0)
+			year += (last + 1) / 100 * 100;
+		else if (digits != 4)
+			return false;
+		if (first != 0 && year != last + 1)
+			return false;
+		first = first == 0 ? year : first;
+		last = year;
+		at += digits;
+	}
+	if (first == last || last > YEAR_MAX)
+		return false;
+	snprintf(start, CATALOG_DATE_BYTES_MAX + 1, "%04ld", first);
+	snprintf(end, CATALOG_DATE_BYTES_MAX + 1, "%04ld", last);
+	return true;
+}
+
+/* Read an end that is itself a period, "Q3 2021" or "2018/19": its first day, or its last. */
+static bool read_side(const char *text, bool is_last, char ret_date[CATALOG_DATE_BYTES_MAX + 1],
+		      bool *ret_changed)
+{
+	char start[CATALOG_DATE_BYTES_MAX + 1], end[CATALOG_DATE_BYTES_MAX + 1];
+
+	/* "2010-11" is a month. */
+	if (text[0] == '\0' || catalog_date_check(text) == 0 ||
+	    (catalog_reader_quarter_read(text, start, end) != 0 && !read_years(text, start, end)))
+		return read_end(text, ret_date, ret_changed);
+	*ret_changed = true;
+	memcpy(ret_date, is_last ? end : start, sizeof start);
+	return true;
+}
+
+/* Write a date of Thailand as the Gregorian one.  Returns false if there is no such day: its leap
+ * years are not those that the number suggests. */
+static bool from_thai(char date[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	char digits[24];
+
+	snprintf(digits, sizeof digits, "%04ld",
+		 strtol(date, NULL, 10) - CATALOG_CALENDAR_THAI_YEARS);
+	memcpy(date, digits, 4);
+	*ret_changed = true;
+	return catalog_date_check(date) == 0;
+}
+
+/* Write the ends of a period in Gregorian years where they are in those of Thailand: "2480-2560",
+ * "2015-2566".  A projection, "1850-2500", stays.  Returns false if there is no such day. */
+static bool read_thai(char start[CATALOG_DATE_BYTES_MAX + 1], char end[CATALOG_DATE_BYTES_MAX + 1],
+		      bool *ret_changed)
+{
+	int first = (int)strtol(start, NULL, 10), last = (int)strtol(end, NULL, 10);
+	bool is_first_thai = catalog_calendar_of_year(first) == CATALOG_CALENDAR_THAI;
+	bool is_last_thai = catalog_calendar_of_year(last) == CATALOG_CALENDAR_THAI;
+
+	if (is_last_thai && first >= THAI_START_YEAR)
+		is_first_thai = true;
+	else if (is_last_thai && start[0] != '\0')
+		is_last_thai = last % 100 != 0 && last - CATALOG_CALENDAR_THAI_YEARS >= first;
+	return (!is_first_thai || from_thai(start, ret_changed)) &&
+	       (!is_last_thai || from_thai(end, ret_changed));
+}
+
+/* Read the end that a duration is counted from.  Months have their Gregorian lengths. */
+static bool read_anchor(const char *text, char ret_date[CATALOG_DATE_BYTES_MAX + 1],
+			bool *ret_changed)
+{
+	char none[CATALOG_DATE_BYTES_MAX + 1] = "";
+
+	return read_end(text, ret_date, ret_changed) && ret_date[0] != '\0' &&
+	       read_thai(ret_date, none, ret_changed);
+}
+
+/* Read both ends, of which one may be a duration. */
+static bool read_ends(const char *from, const char *to, char start[CATALOG_DATE_BYTES_MAX + 1],
+		      char end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	if (*to == 'P')
+		return read_anchor(from, start, ret_changed) &&
+		       catalog_reader_duration_add(start, to, CATALOG_READER_DURATION_FROM_START,
+						   end) == 0;
+	if (*from == 'P')
+		return read_anchor(to, end, ret_changed) &&
+		       catalog_reader_duration_add(end, from, CATALOG_READER_DURATION_FROM_END,
+						   start) == 0;
+	return read_side(from, false, start, ret_changed) &&
+	       read_side(to, true, end, ret_changed) && (start[0] != '\0' || end[0] != '\0');
+}
+
+/* Cut text in two where a word or a sign stands between two dates, and read them. */
+static bool read_between(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1],
+			 char end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	static const char *const between[] = {"/",    " - ",     "–",     "—",    " to ",
+					      " TO ", " until ", " bis ", " au ", " à ",
+					      " al ", " a ",     " até "};
+	char from[END_BYTES], to[END_BYTES];
+
+	for (size_t i = 0; i < sizeof between / sizeof *between; i++) {
+		const char *at = strstr(text, between[i]);
+		bool changed = i > 0;
+
+		if (at != NULL && copy_end(text, (size_t)(at - text), from) &&
+		    copy_end(at + strlen(between[i]), strlen(at + strlen(between[i])), to) &&
+		    read_ends(from, to, start, end, &changed)) {
+			*ret_changed = changed;
+			return true;
+		}
+	}
+	return false;
+}
+
+/* "start=2010-01-01; end=2010-12-31; name=..." */
+static bool read_dublin_core(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1],
+			     char end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	char from[END_BYTES] = "", to[END_BYTES] = "";
+
+	while (*text != '\0') {
+		size_t len;
+
+		text += strspn(text, "; ");
+		len = strcspn(text, ";");
+		if (strncasecmp(text, "start=", 6) == 0 && !copy_end(text + 6, len - 6, from))
+			return false;
+		if (strncasecmp(text, "end=", 4) == 0 && !copy_end(text + 4, len - 4, to))
+			return false;
+		text += len;
+	}
+	return read_ends(from, to, start, end, ret_changed);
+}
+
+/* Cut text behind the first of words that it begins with.  Returns whether there was one. */
+static bool skip_word(const char **text, const char *const *words, size_t count)
+{
+	for (size_t i = 0; i < count; i++)
+		if (strncmp(*text, words[i], strlen(words[i])) == 0) {
+			*text += strlen(words[i]);
+			return true;
+		}
+	return false;
+}
+
+/* "von 2010 bis 2015", "since 2010", "2010年～2015年", as people say it in the members' languages.
+ */
+static bool read_phrase(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1],
+			char end[CATALOG_DATE_BYTES_MAX + 1])
+{
+	static const char *const since[] = {
+		"since ", "seit ",    "ab ",  "depuis ", "desde ", "dal ",   "с ",
+		"dari ",  "kuanzia ", "منذ ", "od ",     "sinds ", "vanaf ", "sedan ",
+		"siden ", "din ",     "від ", "з ",      "από ",   "từ ",    "از "};
+	static const char *const from[] = {"from ",     "between ", "von ", "vom ",
+					   "zwischen ", "de ",      "du ",  "entre ",
+					   "da ",       "dalla ",   "من "};
+	static const char *const between[] = {
+		" bis zum ", " bis ",     " to ",   " until ",      " and ",    " und ",
+		" au ",      " à ",       " et ",   " y ",          " hasta ",  " a ",
+		" al ",      " e ",       " até ",  " по ",         " до ",     "～",
+		"〜",        "~",         "から",   "至",           "到",       " إلى ",
+		" الى ",     " s/d ",     " s.d. ", " sampai ",     " hingga ", " hadi ",
+		" do ",      " až ",      " t/m ",  " tot en met ", " tot ",    " till ",
+		" til ",     " până la ", " έως ",  " μέχρι ",      " đến ",    " تا ",
+		" حتى ",     " ถึง ",      "부터",   " - ",          "–",        "-"};
+	char lower[2 * END_BYTES], from_text[END_BYTES], to_text[END_BYTES];
+	const char *at = lower;
+	bool is_since, changed;
+
+	if (catalog_lower_write(text, lower, sizeof lower) == 0)
+		return false;
+	if (read_years(lower, start, end))
+		return true;
+	is_since = skip_word(&at, since, sizeof since / sizeof *since);
+	(void)(is_since || skip_word(&at, from, sizeof from / sizeof *from)); /* it may have none */
+	for (size_t i = 0; i < sizeof between / sizeof *between; i++) {
+		const char *word = strstr(at, between[i]);
+
+		if (word != NULL && word != at && copy_end(at, (size_t)(word - at), from_text) &&
+		    copy_end(word + strlen(between[i]), strlen(word + strlen(between[i])),
+			     to_text) &&
+		    read_ends(from_text, to_text, start, end, &changed))
+			return true;
+	}
+	end[0] = '\0';
+	if (!read_end(at, start, &changed) || start[0] == '\0')
+		return false;
+	if (!is_since)
+		memcpy(end, start, strlen(start) + 1);
+	return true;
+}
+
+int catalog_reader_interval_read(const char *text, char ret_start[CATALOG_DATE_BYTES_MAX + 1],
+				 char ret_end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
+{
+	char start[CATALOG_DATE_BYTES_MAX + 1] = "", end[CATALOG_DATE_BYTES_MAX + 1] = "";
+	char inner[2 * END_BYTES];
+	char years[2][5], first[END_BYTES];
+	bool changed = false, is_read;
+
+	if (text[0] == '[' && strlen(text) < sizeof inner && text[strlen(text) - 1] == ']') {
+		/* "[2019-01-01T00:00:00 TO 2019-12-31T23:59:59]" */
+		snprintf(inner, sizeof inner, "%.*s", (int)strlen(text) - 2, text + 1);
+		text = inner;
+	}
+	if (strncmp(text, "R/", 2) == 0 && strchr(text + 2, '/') != NULL) {
+		/* Repeated for ever: only the start is a date. */
+		changed = true;
+		is_read = copy_end(text + 2, strcspn(text + 2, "/"), first) &&
+			  read_end(first, start, &changed) && start[0] != '\0';
+	} else if (strlen(text) == 9 && sscanf(text, "%4[0-9]-%4[0-9]", years[0], years[1]) == 2 &&
+		   text[4] == '-' && strlen(years[1]) == 4) {
+		changed = true;
+		is_read = read_ends(years[0], years[1], start, end, &changed);
+	} else if (catalog_date_check(text) == 0) {
+		memcpy(start, text, strlen(text) + 1);
+		memcpy(end, start, sizeof end);
+		is_read = true;
+	} else if (catalog_reader_quarter_read(text, start, end) == 0) {
+		changed = is_read = true;
+	} else {
+		is_read = read_between(text, start, end, &changed) ||
+			  read_dublin_core(text, start, end, &changed);
+	}
+	if (!is_read) {
+		changed = true;
+		is_read = read_phrase(text, start, end);
+	}
+	if (!is_read || !read_thai(start, end, &changed))
+		return -EBADMSG;
+	memcpy(ret_start, start, sizeof start);
+	memcpy(ret_end, end, sizeof end);
+	*ret_changed = changed;
+	return 0;
+}

@@ -1,0 +1,17 @@
+libformat_a_SOURCES += \
+	%D%/contact.c %D%/contact.h \
+	%D%/degrees.c %D%/degrees.h \
+	%D%/duration.c %D%/duration.h \
+	%D%/email.c %D%/email.h \
+	%D%/epoch.c %D%/epoch.h \
+	%D%/interval.c %D%/interval.h \
+	%D%/literature.c %D%/literature.h \
+	%D%/markdown.c %D%/markdown.h \
+	%D%/phone.c %D%/phone.h \
+	%D%/quarter.c %D%/quarter.h \
+	%D%/redirect.c %D%/redirect.h \
+	%D%/relative.c %D%/relative.h \
+	%D%/separator.c %D%/separator.h \
+	%D%/size.c %D%/size.h \
+	%D%/text.c %D%/text.h \
+	%D%/unwrap.c %D%/unwrap.h

@@ -1,0 +1,33 @@
+#include "catalog/format/text/relative.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/url.h"
+
+static const char space[] = " \t\r\n";
+
+bool catalog_reader_relative_is_local(const char *text)
+{
+	text += strspn(text, space);
+	return strncasecmp(text, "file:", 5) == 0 || strncmp(text, "\\\\", 2) == 0 ||
+	       ((unsigned char)((text[0] | 0x20) - 'a') < 26 && text[1] == ':' &&
+		(text[2] == '\\' || text[2] == '/'));
+}
+
+bool catalog_reader_relative_is(const char *text)
+{
+	const char *dot = strrchr(text, '.');
+
+	text += strspn(text, space);
+	if (catalog_reader_relative_is_local(text) || strncmp(text, "//", 2) == 0 ||
+	    strncmp(text, "10.", 3) == 0 || /* a DOI */
+	    catalog_url_has_bare_host(text) || strchr(text, ':') != NULL ||
+	    strncasecmp(text, "www.", 4) == 0 || strchr(text, '@') != NULL ||
+	    strcasecmp(text, "n/a") == 0)
+		return false;
+	/* A path, or a file with an extension; "none" and "see our page" are neither. */
+	return *text == '/' || (strchr(text, '/') != NULL && strchr(text, ' ') == NULL) ||
+	       (dot != NULL && dot > text && strlen(dot) >= 3 && strlen(dot) <= 8 &&
+		strpbrk(dot, space) == NULL);
+}

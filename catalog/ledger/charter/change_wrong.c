@@ -1,0 +1,154 @@
+/* catalog/ledger/charter/change_wrong.c - what a change may say: its lengths, letters and numbers, with
+ * the sentence that refuses all else. */
+#include "catalog/ledger/charter/change.h"
+
+#include <string.h>
+
+#include "catalog/model/edition.h"
+#include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
+
+static bool name_is_good(const char *name)
+{
+	size_t len = strnlen(name, CATALOG_MEMBER_NAME_BYTES_MAX + 1);
+
+	if (len == 0 || len > CATALOG_MEMBER_NAME_BYTES_MAX || name[0] == '-')
+		return false;
+	return strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") == len;
+}
+
+/* One line of UTF-8, 1..max bytes, without control characters. */
+static bool line_is_good(const char *text, size_t max)
+{
+	size_t len = strnlen(text, max + 1);
+
+	if (len == 0 || len > max || catalog_utf8_check(text, len) != 0)
+		return false;
+	for (size_t i = 0; i < len; i++)
+		if ((unsigned char)text[i] < 0x20 || text[i] == 0x7f)
+			return false;
+	return true;
+}
+
+static bool country_is_good(const char *country)
+{
+	return strnlen(country, 3) == 2 && country[0] >= 'A' && country[0] <= 'Z' &&
+	       country[1] >= 'A' && country[1] <= 'Z';
+}
+
+static bool terms_are_good(const char (*terms)[CATALOG_CHARTER_TERM_BYTES_MAX + 1], size_t count)
+{
+	if (count > CATALOG_CHARTER_TERMS_MAX)
+		return false;
+	for (size_t i = 0; i < count; i++)
+		if (!line_is_good(terms[i], CATALOG_CHARTER_TERM_BYTES_MAX))
+			return false;
+	return true;
+}
+
+static const char *wrong_with_profile(const struct catalog_profile *profile)
+{
+	if (!line_is_good(profile->name, CATALOG_CHARTER_TITLE_BYTES_MAX))
+		return "a federation's name is one line of at most 200 bytes";
+	if (!terms_are_good(profile->licences, profile->licence_count))
+		return "a profile has at most 32 licences, each one line of at most 200 bytes";
+	if (!terms_are_good(profile->vocabularies, profile->vocabulary_count))
+		return "a profile has at most 32 vocabularies, each one line of at most 200 bytes";
+	if (profile->retention_days > CATALOG_CHARTER_RETENTION_MAX)
+		return "superseded entries are kept for at most 36,500 days";
+	if (profile->checkpoint_seconds > CATALOG_CHARTER_CHECKPOINT_S_MAX)
+		return "a member's checkpoints are passed on at least once an hour";
+	return NULL;
+}
+
+static const char *wrong_with_council(const struct catalog_council *council)
+{
+	if (council->count == 0 || council->count > CATALOG_CHARTER_COUNCIL_MAX)
+		return "a council has 1 to 64 keys";
+	if (council->threshold == 0 || council->threshold > council->count)
+		return "the threshold is at least 1 and at most the number of the council's keys";
+	for (size_t i = 0; i < council->count; i++)
+		for (size_t k = 0; k < i; k++)
+			if (memcmp(&council->keys[i], &council->keys[k], sizeof council->keys[i]) ==
+			    0)
+				return "a key is on the council twice";
+	return NULL;
+}
+
+static const char *wrong_with_admission(const struct catalog_member *member)
+{
+	if (member->index == UINT32_MAX)
+		return "a member's index is below 4,294,967,295";
+	if (!name_is_good(member->name))
+		return "a member's name is 1 to 40 of a-z, 0-9 and -, and does not begin with -";
+	if (!line_is_good(member->title, CATALOG_CHARTER_TITLE_BYTES_MAX))
+		return "a member's title is one line of at most 200 bytes";
+	if (!country_is_good(member->country))
+		return "a member's country is two capitals of ISO 3166-1, such as KE";
+	if (!line_is_good(member->sector, CATALOG_CHARTER_SECTOR_BYTES_MAX))
+		return "a member's sector is one line of at most 40 bytes";
+	if (member->address_count > CATALOG_CHARTER_ADDRESSES_MAX)
+		return "a member has at most 8 addresses";
+	for (size_t i = 0; i < member->address_count; i++)
+		if (!line_is_good(member->addresses[i], CATALOG_CHARTER_ADDRESS_BYTES_MAX) ||
+		    strchr(member->addresses[i], ':') == NULL)
+			return "an address is host:port, of at most 255 bytes";
+	if (member->node_count > CATALOG_CHARTER_NODES_MAX)
+		return "a member has at most 8 nodes to begin with";
+	for (size_t i = 0; i < member->node_count; i++)
+		for (size_t k = 0; k < i; k++)
+			if (memcmp(&member->nodes[i], &member->nodes[k], sizeof member->nodes[i]) ==
+			    0)
+				return "a node's key is there twice";
+	return NULL;
+}
+
+static const char *wrong_with_base(const char *base)
+{
+	size_t len = strlen(base);
+
+	if (len == 0)
+		return NULL;
+	if ((strncmp(base, "https://", 8) != 0 && strncmp(base, "http://", 7) != 0) ||
+	    catalog_url_check(base) != 0 || base[len - 1] == '/' || strpbrk(base, "?#") != NULL)
+		return "a federation's address is http:// or https://, a host and perhaps a path, "
+		       "without a slash at its end";
+	return NULL;
+}
+
+static const char *wrong_with_line(const struct catalog_line *line)
+{
+	struct catalog_hash nothing;
+
+	if (line->size > 0)
+		return line->note.len > 0 && line->note.len <= CATALOG_CHECKPOINT_BYTES_MAX
+			       ? NULL
+			       : "a line is drawn at a checkpoint, with its note of at most 4 KiB";
+	catalog_hash_of(NULL, 0, &nothing);
+	if (line->note.len > 0 || !catalog_hash_equal(&line->root, &nothing))
+		return "a line at size 0 has the root of nothing, and no note";
+	return NULL;
+}
+
+const char *catalog_change_wrong(const struct catalog_change *change)
+{
+	switch (change->verb) {
+	case CATALOG_CHANGE_PROFILE: return wrong_with_profile(&change->as.profile);
+	case CATALOG_CHANGE_COUNCIL: return wrong_with_council(&change->as.council);
+	case CATALOG_CHANGE_ADMIT: return wrong_with_admission(&change->as.admit);
+	case CATALOG_CHANGE_ROTATE:
+	case CATALOG_CHANGE_SUSPEND:
+	case CATALOG_CHANGE_READMIT:
+	case CATALOG_CHANGE_EXPEL: return wrong_with_line(&change->as.move.line);
+	case CATALOG_CHANGE_EDITION:
+		return change->as.edition > 0 && change->as.edition <= CATALOG_EDITION_MAX
+			       ? NULL
+			       : "an edition is a number from 1 to 255";
+	case CATALOG_CHANGE_BASE: return wrong_with_base(change->as.base);
+	case CATALOG_CHANGE_OTHER:
+		return name_is_good(change->as.other.word)
+			       ? NULL
+			       : "a verb is 1 to 40 of a-z, 0-9 and -, and does not begin with -";
+	}
+	return "it is no change that there is";
+}

@@ -1,0 +1,11 @@
+libledger_a_SOURCES += \
+	%D%/amendment.c %D%/amendment.h \
+	%D%/armour.c %D%/armour.h \
+	%D%/change.c %D%/change.h \
+	%D%/change_wrong.c \
+	%D%/charter.c %D%/charter.h \
+	%D%/conflict.c %D%/conflict.h \
+	%D%/founding.c %D%/founding.h \
+	%D%/join.c %D%/join.h \
+	%D%/profile.c %D%/profile.h \
+	%D%/rules.c %D%/rules.h

@@ -1,0 +1,383 @@
+/* catalog/ledger/chunk/chunk.c - a chunk is made from the store, travels, is taken apart on a worker, and is
+ * judged where the log is written (catalog/chunk_commit).  What the receiver holds of the subtree
+ * it hashes itself, so a chunk carries only what is new. */
+#include "catalog/ledger/chunk/chunk.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/ledger/chunk/data.h"
+#include "catalog/ledger/chunk/edge.h"
+#include "catalog/ledger/chunk/items.h"
+#include "catalog/ledger/chunk/walk.h"
+#include "catalog/ledger/log/erased.h"
+#include "catalog/search/index/later.h"
+#include "catalog/search/index/lender.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/base/pack.h"
+#include "catalog/base/take.h"
+#include "catalog/ledger/log/tree.h"
+
+#define FORMAT       2
+#define FIELDS       7
+#define SIZE_MAX_LOG (UINT64_MAX / 2)
+
+_Static_assert(CATALOG_ENTRY_BYTES_MAX <= CATALOG_CHUNK_BYTES_MAX, "one entry always fits");
+
+/* Where the subtree that holds leaf `from` at a level ends, cut off at size. */
+static uint64_t end_of(uint64_t from, unsigned level, uint64_t size)
+{
+	uint64_t end = ((from >> level) + 1) << level;
+
+	return end < size ? end : size;
+}
+
+/* --- making ---------------------------------------------------------------------------------- */
+
+/* What the wire carries besides the items. */
+struct frame {
+	uint32_t log;
+	unsigned level;
+	uint64_t from, size;
+	size_t proof_count;
+	struct catalog_hash proof[CATALOG_MERKLE_PROOF_MAX];
+};
+
+static int pack_frame(const struct frame *frame, struct catalog_buffer *ret_wire)
+{
+	int r;
+
+	if ((r = catalog_pack_array(ret_wire, FIELDS)) != 0 ||
+	    (r = catalog_pack_number(ret_wire, FORMAT)) != 0 ||
+	    (r = catalog_pack_number(ret_wire, frame->log)) != 0 ||
+	    (r = catalog_pack_number(ret_wire, frame->size)) != 0 ||
+	    (r = catalog_pack_number(ret_wire, frame->level)) != 0 ||
+	    (r = catalog_pack_number(ret_wire, frame->from)) != 0 ||
+	    (r = catalog_pack_array(ret_wire, (uint32_t)frame->proof_count)) != 0)
+		return r;
+	for (size_t i = 0; i < frame->proof_count && r == 0; i++)
+		r = catalog_pack_bin(ret_wire, frame->proof[i].bytes, sizeof frame->proof[i].bytes);
+	return r;
+}
+
+/* The path from the frame's subtree to the root. */
+static int prove(struct catalog_txn *txn, const struct catalog_chunk_edge *edge,
+		 struct frame *frame)
+{
+	struct catalog_log_tree tree = {txn, frame->log};
+	uint64_t index = frame->from >> frame->level;
+
+	return edge != NULL ? catalog_chunk_edge_prove(txn, frame->log, edge, frame->level, index,
+						       frame->proof, &frame->proof_count)
+			    : catalog_merkle_prove_range(frame->level, index, frame->size,
+							 catalog_log_tree_read, &tree, frame->proof,
+							 &frame->proof_count);
+}
+
+/* The largest subtree around from that the items which were gathered, up to end, fill. */
+static unsigned level_of(uint64_t from, uint64_t end, uint64_t size)
+{
+	unsigned level = CATALOG_TREE_LEVEL_MAX;
+
+	while (end_of(from, level, size) > end)
+		level--; /* at level 0 it is one leaf, and there is one item at least */
+	/* The smallest that ends there: it takes the least of what the receiver holds to check. */
+	while (level > 0 && end_of(from, level - 1, size) == end_of(from, level, size))
+		level--;
+	return level;
+}
+
+int catalog_chunk_make(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to_max,
+		       uint64_t size, struct catalog_buffer *ret_wire, uint64_t *ret_to)
+{
+	static const struct catalog_chunk_form form = {.bytes_max = CATALOG_CHUNK_BYTES_MAX,
+						       .packing = CATALOG_CHUNK_ZSTD};
+
+	return catalog_chunk_make_as(txn, log, from, to_max, size, &form, ret_wire, ret_to);
+}
+
+/* What a chunk is to be made of. */
+struct range {
+	uint32_t log;
+	uint64_t from, to_max, size;
+	const struct catalog_chunk_edge *edge; /* NULL: all that the checkpoint covers is held */
+};
+
+static int make(struct catalog_txn *txn, const struct range *range,
+		const struct catalog_chunk_form *form, struct catalog_buffer *ret_wire,
+		uint64_t *ret_to)
+{
+	uint64_t held = range->edge == NULL ? range->size : range->edge->held;
+	struct catalog_chunk_walk *walk = NULL;
+	struct frame frame = {.log = range->log, .size = range->size};
+	struct catalog_log_status status;
+	size_t before = ret_wire->len;
+	uint64_t end = 0, to = 0, erased;
+	int r;
+
+	assert(range->from < range->to_max);
+	assert(range->to_max <= held);
+	assert(form->bytes_max <= CATALOG_CHUNK_BYTES_MAX);
+	r = catalog_log_status(txn, range->log, &status);
+	if (r != 0)
+		return r;
+	if (held > status.size)
+		return -ENOENT;
+	walk = malloc(sizeof *walk);
+	if (walk == NULL)
+		return -ENOMEM;
+	catalog_chunk_walk_init(walk, form->bytes_max, form->packing == CATALOG_CHUNK_KEPT);
+	r = catalog_chunk_walk_gather(txn, range->log, range->from, range->to_max, walk,
+				      &frame.from, &end);
+	if (r == 0 && end > held)
+		r = -ENOENT; /* what was pruned as a whole ends after that checkpoint */
+	if (r != 0)
+		goto out;
+	frame.level = level_of(frame.from, end, range->size);
+	to = end_of(frame.from, frame.level, range->size);
+	r = catalog_erased_next_current(txn, range->log, frame.from, to, &erased, NULL);
+	if (r == 0)
+		r = -ENOENT; /* it is current, and its body is not to be had here */
+	else if (r == -ENOENT)
+		r = 0;
+	if (r != 0)
+		goto out;
+	if ((r = prove(txn, range->edge, &frame)) == 0 && (r = pack_frame(&frame, ret_wire)) == 0)
+		r = catalog_chunk_items_write(walk, to, form->packing,
+					      catalog_store_codec(catalog_store_of(txn)), ret_wire);
+	if (r == 0 && ret_to != NULL)
+		*ret_to = to;
+out:
+	catalog_chunk_walk_close(walk);
+	free(walk);
+	if (r != 0)
+		ret_wire->len = before;
+	return r;
+}
+
+int catalog_chunk_make_as(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to_max,
+			  uint64_t size, const struct catalog_chunk_form *form,
+			  struct catalog_buffer *ret_wire, uint64_t *ret_to)
+{
+	const struct range range = {log, from, to_max, size, NULL};
+
+	return make(txn, &range, form, ret_wire, ret_to);
+}
+
+int catalog_chunk_edge_make(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to_max,
+			    const struct catalog_chunk_edge *edge,
+			    const struct catalog_chunk_form *form, struct catalog_buffer *ret_wire,
+			    uint64_t *ret_to)
+{
+	const struct range range = {log, from, to_max, edge->size, edge};
+
+	return make(txn, &range, form, ret_wire, ret_to);
+}
+
+/* --- reading -----------------------------------------------------------------------------------
+ */
+
+static int take_proof(struct catalog_span *rest, struct catalog_chunk *chunk)
+{
+	uint64_t count;
+
+	if (catalog_take_array(rest, &count) != 0 || count > CATALOG_MERKLE_PROOF_MAX)
+		return -EBADMSG;
+	for (; chunk->proof_count < count; chunk->proof_count++) {
+		struct catalog_hash *hash = &chunk->proof[chunk->proof_count];
+
+		if (catalog_take_fixed(rest, hash->bytes, sizeof hash->bytes) != 0)
+			return -EBADMSG;
+	}
+	return 0;
+}
+
+int catalog_chunk_read_frame(struct catalog_span *rest, struct catalog_chunk *chunk)
+{
+	uint64_t fields, format, log, level;
+
+	if (catalog_take_array(rest, &fields) != 0 || fields != FIELDS ||
+	    catalog_take_unsigned(rest, FORMAT, &format) != 0 || format != FORMAT ||
+	    catalog_take_unsigned(rest, UINT32_MAX - 1, &log) != 0 ||
+	    catalog_take_unsigned(rest, SIZE_MAX_LOG, &chunk->size) != 0 ||
+	    catalog_take_unsigned(rest, CATALOG_TREE_LEVEL_MAX, &level) != 0 ||
+	    catalog_take_unsigned(rest, SIZE_MAX_LOG, &chunk->from) != 0 ||
+	    take_proof(rest, chunk) != 0 || chunk->from >= chunk->size)
+		return -EBADMSG;
+	chunk->log = (uint32_t)log;
+	chunk->level = (unsigned)level;
+	chunk->to = end_of(chunk->from, chunk->level, chunk->size);
+	return 0;
+}
+
+static int read_wire(struct catalog_span rest, const struct catalog_chunk_reader *reader,
+		     struct catalog_chunk *chunk)
+{
+	int r = catalog_chunk_read_frame(&rest, chunk);
+
+	if (r == 0)
+		r = catalog_chunk_items_read(rest, reader, chunk);
+	return r == 0 && catalog_chunk_bytes(chunk) > reader->memory_max ? -ENOSPC : r;
+}
+
+int catalog_chunk_new(struct catalog_span wire, struct catalog_chunk **ret_chunk)
+{
+	static const struct catalog_chunk_reader reader = {.memory_max = SIZE_MAX};
+
+	return catalog_chunk_read(wire, &reader, ret_chunk);
+}
+
+int catalog_chunk_read(struct catalog_span wire, const struct catalog_chunk_reader *reader,
+		       struct catalog_chunk **ret_chunk)
+{
+	struct catalog_chunk *chunk;
+	int r;
+
+	if (wire.len > CATALOG_CHUNK_WIRE_MAX)
+		return -E2BIG;
+	chunk = calloc(1, sizeof *chunk);
+	if (chunk == NULL)
+		return -ENOMEM;
+	r = read_wire(wire, reader, chunk);
+	if (r == 0) {
+		*ret_chunk = chunk;
+		chunk = NULL; /* the caller's now */
+	}
+	catalog_chunk_free(chunk);
+	return r;
+}
+
+void catalog_chunk_free(struct catalog_chunk *chunk)
+{
+	if (chunk == NULL)
+		return;
+	catalog_buffer_close(&chunk->plain);
+	catalog_buffer_close(&chunk->packed);
+	catalog_index_words_free(chunk->words);
+	free(chunk->items);
+	free(chunk->entries);
+	free(chunk);
+}
+
+/* Whether the words of a chunk are wanted when it is committed. */
+static int wants_words(const struct catalog_chunk *chunk, struct catalog_store *store,
+		       bool *ret_wants)
+{
+	struct catalog_log_status status;
+	struct catalog_txn *txn;
+	bool later = false;
+	int r;
+
+	*ret_wants = false;
+	if (chunk->words != NULL || chunk->entry_count == 0 || catalog_store_leaves_search(store))
+		return 0;
+	r = catalog_store_begin(store, &txn);
+	if (r != 0)
+		return r;
+	r = catalog_log_status(txn, chunk->log, &status);
+	if (r == 0) {
+		struct catalog_index_later_load load = {status.size, status.target_size,
+							chunk->lacked};
+
+		r = catalog_index_later_expect(txn, chunk->log, &load, &later);
+	}
+	catalog_store_end(txn);
+	*ret_wants = r == 0 && !later;
+	return r;
+}
+
+int catalog_chunk_pack(struct catalog_chunk *chunk, struct catalog_store *store, uint64_t lacked)
+{
+	size_t count = chunk->entry_count;
+	struct catalog_buffer packed = {0};
+	bool wants;
+	int r;
+
+	chunk->lacked = lacked;
+	if (chunk->packed.len == 0 && count > 0) {
+		r = catalog_log_entry_pack(catalog_store_codec(store), chunk->entries, count,
+					   &packed);
+		if (r != 0) {
+			catalog_buffer_close(&packed);
+			return r;
+		}
+		chunk->packed = packed;
+	}
+	r = wants_words(chunk, store, &wants);
+	if (r == 0 && wants)
+		r = catalog_log_entry_gather(catalog_index_lender_of(store), chunk->entries, count,
+					     &chunk->words);
+	if (r == 0)
+		chunk->bytes_packed = catalog_chunk_bytes(chunk);
+	return r;
+}
+
+void catalog_chunk_unpack(struct catalog_chunk *chunk)
+{
+	for (size_t i = 0; i < chunk->entry_count; i++) {
+		chunk->entries[i].packed = (struct catalog_span){NULL, 0};
+		chunk->entries[i].words = NULL;
+	}
+	catalog_buffer_close(&chunk->packed);
+	catalog_index_words_free(chunk->words);
+	chunk->words = NULL;
+}
+
+uint32_t catalog_chunk_log(const struct catalog_chunk *chunk)
+{
+	return chunk->log;
+}
+
+uint64_t catalog_chunk_from(const struct catalog_chunk *chunk)
+{
+	return chunk->from;
+}
+
+uint64_t catalog_chunk_to(const struct catalog_chunk *chunk)
+{
+	return chunk->to;
+}
+
+uint64_t catalog_chunk_start(const struct catalog_chunk *chunk)
+{
+	return chunk->from >> chunk->level << chunk->level;
+}
+
+uint64_t catalog_chunk_size(const struct catalog_chunk *chunk)
+{
+	return chunk->size;
+}
+
+size_t catalog_chunk_bytes(const struct catalog_chunk *chunk)
+{
+	return sizeof *chunk + chunk->item_count * sizeof chunk->items[0] +
+	       chunk->entry_count * sizeof chunk->entries[0] + chunk->plain.room +
+	       chunk->packed.room +
+	       (chunk->words == NULL ? 0 : catalog_index_words_bytes(chunk->words));
+}
+
+size_t catalog_chunk_bytes_packed(const struct catalog_chunk *chunk)
+{
+	return chunk->bytes_packed;
+}
+
+size_t catalog_chunk_plain(const struct catalog_chunk *chunk)
+{
+	size_t bytes = 0;
+
+	for (size_t i = 0; i < chunk->entry_count; i++)
+		bytes += chunk->entries[i].bytes.len;
+	return bytes;
+}
+
+size_t catalog_chunk_entries(const struct catalog_chunk *chunk)
+{
+	return chunk->entry_count;
+}
+
+size_t catalog_chunk_pruned(const struct catalog_chunk *chunk)
+{
+	return chunk->item_count - chunk->entry_count;
+}

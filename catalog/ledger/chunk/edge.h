@@ -1,0 +1,44 @@
+/* catalog/ledger/chunk/edge.h - what a chunk's proof says of the entries behind it.  Who has taken a chunk
+ * and lacks the rest of the log can prove all that it holds with this, under the checkpoint that
+ * the chunk was proven under.
+ *
+ * A plain value; it stays right as long as what the log held then stays.
+ */
+#ifndef CATALOG_LEDGER_CHUNK_EDGE_H
+#define CATALOG_LEDGER_CHUNK_EDGE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/proof/merkle.h"
+#include "catalog/store/store.h"
+
+struct catalog_chunk_edge {
+	uint64_t size; /* of the checkpoint */
+	uint64_t held; /* where the chunk ended */
+	size_t count;
+	struct catalog_chunk_edge_node { /* subtrees behind it, on the way to the root */
+		unsigned level;
+		uint64_t index;
+		struct catalog_hash hash;
+	} nodes[CATALOG_MERKLE_PROOF_MAX];
+};
+
+/* The edge of a chunk that was committed. */
+void catalog_chunk_edge_of(const struct catalog_chunk *chunk, struct catalog_chunk_edge *ret_edge);
+
+/* Proof of a range that ends where the edge begins, or before: like catalog_merkle_prove_range().
+ * Returns 0, -ENOENT if what is held was pruned there, -EIO. */
+int catalog_chunk_edge_prove(struct catalog_txn *txn, uint32_t log,
+			     const struct catalog_chunk_edge *edge, unsigned level, uint64_t index,
+			     struct catalog_hash *ret_proof, size_t *ret_count);
+
+/* Like catalog_chunk_make_as(), under the edge's checkpoint; to_max is at most where the edge
+ * begins.  Returns also -ENOENT if less is held by now. */
+int catalog_chunk_edge_make(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to_max,
+			    const struct catalog_chunk_edge *edge,
+			    const struct catalog_chunk_form *form, struct catalog_buffer *ret_wire,
+			    uint64_t *ret_to);
+
+#endif

@@ -1,0 +1,11 @@
+libledger_a_SOURCES += \
+	%D%/bundle.c %D%/bundle.h \
+	%D%/chunk.c %D%/chunk.h \
+	%D%/commit.c \
+	%D%/data.h \
+	%D%/edge.c %D%/edge.h \
+	%D%/fork.c %D%/fork.h \
+	%D%/hash.c %D%/hash.h \
+	%D%/items.c %D%/items.h \
+	%D%/rest.c %D%/rest.h \
+	%D%/walk.c %D%/walk.h

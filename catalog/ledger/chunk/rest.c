@@ -1,0 +1,61 @@
+#include "catalog/ledger/chunk/rest.h"
+
+#include <errno.h>
+#include <stdint.h>
+
+#include "catalog/ledger/chunk/data.h"
+#include "catalog/base/hash.h"
+#include "catalog/base/pack.h"
+#include "catalog/base/take.h"
+
+#define FIELDS 2 /* a whole chunk has more */
+
+bool catalog_chunk_rest_is_of(struct catalog_span begun)
+{
+	struct catalog_chunk chunk = {.log = 0};
+
+	return catalog_chunk_read_frame(&begun, &chunk) == 0 && begun.len > 0 &&
+	       !catalog_take_is_array(begun);
+}
+
+int catalog_chunk_rest_cut(struct catalog_buffer *wire, size_t from)
+{
+	struct catalog_buffer rest = {0};
+	struct catalog_hash before;
+	int r;
+
+	if (from == 0 || from >= wire->len)
+		return 0;
+	catalog_hash_of(wire->bytes, from, &before);
+	r = catalog_pack_array(&rest, FIELDS);
+	if (r == 0)
+		r = catalog_pack_bin(&rest, before.bytes, sizeof before.bytes);
+	if (r == 0)
+		r = catalog_pack_bin(&rest, wire->bytes + from, wire->len - from);
+	if (r != 0) {
+		catalog_buffer_close(&rest);
+		return r;
+	}
+	catalog_buffer_close(wire);
+	*wire = rest;
+	return 0;
+}
+
+int catalog_chunk_rest_join(struct catalog_buffer *begun, struct catalog_span rest)
+{
+	struct catalog_hash said, ours;
+	struct catalog_span bytes;
+	uint64_t fields;
+
+	if (catalog_take_array(&rest, &fields) != 0 || fields != FIELDS)
+		return -ENOENT;
+	if (catalog_take_fixed(&rest, said.bytes, sizeof said.bytes) != 0 ||
+	    catalog_take_bin_begun(&rest, &bytes) != 0)
+		return -EBADMSG;
+	if (begun->len + bytes.len > CATALOG_CHUNK_WIRE_MAX)
+		return -E2BIG;
+	catalog_hash_of(begun->bytes, begun->len, &ours);
+	return catalog_hash_equal(&said, &ours)
+		       ? catalog_buffer_append(begun, bytes.bytes, bytes.len)
+		       : -ESTALE;
+}

@@ -1,0 +1,77 @@
+/* catalog/ledger/log/arrival.h - when entries came to this node, and what has changed since.
+ *
+ * Whoever harvests asks "what changed since I last asked you".  When a member signed something does
+ * not answer that: it may arrive days later.  So this node notes when each run of entries came, in
+ * the order of their arrival.  A place in that order is given once, and stamps never go back: that
+ * of a transaction is the clock's (catalog_store_use_clock()) or the one before, whichever is
+ * later.
+ *
+ * What came to a store of an earlier version has the time at which this one first opened it.
+ *
+ * A log that steps back to a line of the charter's (catalog/ledger/log/back) says nothing here: what is
+ * current again is so under its old stamp.
+ */
+#ifndef CATALOG_LEDGER_LOG_ARRIVAL_H
+#define CATALOG_LEDGER_LOG_ARRIVAL_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/model/entry.h"
+#include "catalog/store/store.h"
+
+/* The newest entry about a listing, which puts or withdraws it. */
+struct catalog_arrival {
+	uint64_t place;
+	int64_t time_s; /* when it came: seconds since 1970 */
+	uint32_t log;
+	uint64_t index;
+	struct catalog_entry entry; /* its body is borrowed until the walk's next step or end */
+};
+
+/* Go through what is current and what is withdrawn, in the order of arrival, from a place on (0:
+ * everything).  Each listing is there once, where its newest entry came; whoever goes on later, in
+ * another snapshot, misses nothing, since what changes meanwhile moves to the end.  The caller owns
+ * *ret_walk, and ends it before the transaction.  Returns 0, -ENOMEM, -EIO. */
+struct catalog_arrival_walk;
+int catalog_arrival_walk_open(struct catalog_txn *txn, uint64_t from,
+			      struct catalog_arrival_walk **ret_walk);
+void catalog_arrival_walk_close(struct catalog_arrival_walk *walk); /* NULL is allowed */
+
+/* The next one, if it is among the next entries_max entries.  Returns 0, -ENOENT at the end,
+ * -EAGAIN if it is not, -ENOMEM, -EIO. */
+int catalog_arrival_walk_next(struct catalog_arrival_walk *walk, size_t entries_max,
+			      struct catalog_arrival *ret_arrival);
+
+/* The place to go on from later: after what was looked at. */
+uint64_t catalog_arrival_walk_place(const struct catalog_arrival_walk *walk);
+
+/* The first place whose stamp is at or after time_s; the end if there is none. Returns 0, -ENOMEM,
+ * -EIO. */
+int catalog_arrival_since(struct catalog_txn *txn, int64_t time_s, uint64_t *ret_place);
+
+/* The place that the next entry gets, and the newest stamp: 0, 0 if nothing has come yet.  Whoever
+ * asks for all from that stamp on misses nothing that comes later.  Returns 0, -ENOMEM, -EIO. */
+int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *ret_time_s);
+
+/* Where an entry that is held came, and when.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
+int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
+		       int64_t *ret_time_s);
+
+/* --- inside catalog_store_write() ----------------------------------------------------------- */
+
+struct catalog_arrival_run {
+	uint64_t place; /* of its first entry */
+	uint32_t log;
+	uint64_t index, count;
+};
+
+/* Entries have come, at the end.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_arrival_put(struct catalog_txn *txn, const struct catalog_arrival_run *runs,
+			size_t count);
+
+/* Note what came while a version wrote that notes nothing: once after the store was opened. Returns
+ * likewise. */
+int catalog_arrival_catch_up(struct catalog_txn *txn);
+
+#endif

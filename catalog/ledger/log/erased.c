@@ -1,0 +1,139 @@
+#include "catalog/ledger/log/erased.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/model/id.h"
+#include "catalog/base/number.h"
+#include "catalog/ledger/log/view.h"
+
+#define KEY_PREFIX   "erased"
+#define PREFIX_BYTES (sizeof KEY_PREFIX - 1)
+#define KEY_BYTES    (PREFIX_BYTES + 4 + 8)
+#define HEAD_BYTES   (32 + 8) /* thing, prev u64; the id follows */
+#define ROW_BYTES    (HEAD_BYTES + CATALOG_ID_BYTES_MAX)
+
+static struct catalog_span key_of(uint32_t log, uint64_t index, uint8_t key[KEY_BYTES])
+{
+	memcpy(key, KEY_PREFIX, PREFIX_BYTES);
+	catalog_number_put(key + PREFIX_BYTES, log, 4);
+	catalog_number_put(key + PREFIX_BYTES + 4, index, 8);
+	return (struct catalog_span){key, KEY_BYTES};
+}
+
+int catalog_erased_keep(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			const struct catalog_entry *put)
+{
+	uint8_t key[KEY_BYTES], row[ROW_BYTES];
+	size_t len = strlen(put->id);
+	struct catalog_hash thing;
+
+	catalog_entry_thing(put->kind, put->id, &thing);
+	memcpy(row, thing.bytes, sizeof thing.bytes);
+	catalog_number_put(row + sizeof thing.bytes, put->prev, 8);
+	memcpy(row + HEAD_BYTES, put->id, len);
+	return catalog_store_put(txn, CATALOG_TABLE_META, key_of(log, index, key),
+				 (struct catalog_span){row, HEAD_BYTES + len});
+}
+
+static int decode(struct catalog_span row, struct catalog_erased *ret_erased)
+{
+	if (row.len < HEAD_BYTES || row.len > ROW_BYTES)
+		return -EIO;
+	memcpy(ret_erased->thing.bytes, row.bytes, sizeof ret_erased->thing.bytes);
+	ret_erased->prev = catalog_number_get(row.bytes + sizeof ret_erased->thing.bytes, 8);
+	memcpy(ret_erased->id, row.bytes + HEAD_BYTES, row.len - HEAD_BYTES);
+	ret_erased->id[row.len - HEAD_BYTES] = '\0';
+	return 0;
+}
+
+int catalog_erased_get(struct catalog_txn *txn, uint32_t log, uint64_t index,
+		       struct catalog_erased *ret_erased)
+{
+	uint8_t key[KEY_BYTES];
+	struct catalog_span row;
+	int r = catalog_store_get(txn, CATALOG_TABLE_META, key_of(log, index, key), &row);
+
+	return r != 0 ? r : decode(row, ret_erased);
+}
+
+int catalog_erased_drop(struct catalog_txn *txn, uint32_t log, uint64_t index)
+{
+	uint8_t key[KEY_BYTES];
+	int r = catalog_store_del(txn, CATALOG_TABLE_META, key_of(log, index, key));
+
+	return r == -ENOENT ? 0 : r;
+}
+
+int catalog_erased_drop_from(struct catalog_txn *txn, uint32_t log, uint64_t from)
+{
+	uint8_t key[KEY_BYTES];
+
+	return catalog_store_del_range(txn, CATALOG_TABLE_META, key_of(log, from, key),
+				       PREFIX_BYTES + 4);
+}
+
+int catalog_erased_next(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to,
+			uint64_t *ret_index, struct catalog_erased *ret_erased)
+{
+	struct catalog_cursor *cursor;
+	struct catalog_span key, row;
+	uint8_t first[KEY_BYTES];
+	uint64_t index = from;
+	int r = catalog_store_cursor_open(txn, CATALOG_TABLE_META, &cursor);
+
+	if (r != 0)
+		return r;
+	r = catalog_store_cursor_seek(cursor, key_of(log, from, first), &key, &row);
+	if (r == 0 && (key.len != KEY_BYTES || memcmp(key.bytes, first, PREFIX_BYTES + 4) != 0 ||
+		       (index = catalog_number_get(key.bytes + PREFIX_BYTES + 4, 8)) >= to))
+		r = -ENOENT;
+	if (r == 0)
+		r = decode(row, ret_erased);
+	if (r == 0)
+		*ret_index = index;
+	catalog_store_cursor_close(cursor);
+	return r;
+}
+
+/* Whether the view has the entry as the newest of its thing. */
+static int is_newest(struct catalog_txn *txn, uint32_t log, uint64_t index,
+		     const struct catalog_hash *thing, bool *ret_is_newest)
+{
+	struct catalog_view_row row;
+	int r = catalog_view_get(txn, log, thing, &row);
+
+	*ret_is_newest = r == 0 && row.index == index;
+	return r == -ENOENT ? 0 : r;
+}
+
+int catalog_erased_is_current(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			      bool *ret_is_current)
+{
+	struct catalog_erased erased;
+	int r = catalog_erased_get(txn, log, index, &erased);
+
+	*ret_is_current = false;
+	if (r != 0)
+		return r == -ENOENT ? 0 : r;
+	return is_newest(txn, log, index, &erased.thing, ret_is_current);
+}
+
+int catalog_erased_next_current(struct catalog_txn *txn, uint32_t log, uint64_t from, uint64_t to,
+				uint64_t *ret_index, struct catalog_erased *ret_erased)
+{
+	struct catalog_erased erased;
+	bool is_current = false;
+	uint64_t index;
+	int r;
+
+	while ((r = catalog_erased_next(txn, log, from, to, &index, &erased)) == 0 &&
+	       (r = is_newest(txn, log, index, &erased.thing, &is_current)) == 0 && !is_current)
+		from = index + 1;
+	if (r != 0)
+		return r;
+	*ret_index = index;
+	if (ret_erased != NULL)
+		*ret_erased = erased;
+	return 0;
+}

@@ -1,0 +1,22 @@
+libledger_a_SOURCES += \
+	%D%/arrival.c %D%/arrival.h \
+	%D%/attest.c %D%/attest.h \
+	%D%/back.c %D%/back.h \
+	%D%/batch.c %D%/batch.h \
+	%D%/beyond_row.c %D%/beyond_row.h \
+	%D%/charter_lines.c %D%/charter_lines.h \
+	%D%/entry.c %D%/entry.h \
+	%D%/erased.c %D%/erased.h \
+	%D%/fork.c %D%/fork.h \
+	%D%/growth.c %D%/growth.h \
+	%D%/log.c %D%/log.h \
+	%D%/log_view.c %D%/log_view.h \
+	%D%/node.c %D%/node.h \
+	%D%/prune.c %D%/prune.h \
+	%D%/row.c %D%/row.h \
+	%D%/runs.c %D%/runs.h \
+	%D%/signed.c %D%/signed.h \
+	%D%/tile.c %D%/tile.h \
+	%D%/tree.c %D%/tree.h \
+	%D%/view.c %D%/view.h \
+	%D%/view_kept.c %D%/view_kept.h

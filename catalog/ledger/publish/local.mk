@@ -1,0 +1,8 @@
+libledger_a_SOURCES += \
+	%D%/prefix.c %D%/prefix.h \
+	%D%/prover.c %D%/prover.h \
+	%D%/publisher.c %D%/publisher.h \
+	%D%/publisher_batch.c %D%/publisher_batch.h \
+	%D%/receipt.c %D%/receipt.h \
+	%D%/same.c %D%/same.h \
+	%D%/spelling.c %D%/spelling.h

@@ -1,0 +1,29 @@
+/* catalog/ledger/publish/prefix.h - a member that publishes several sources gives their ids prefixes;
+ * which ones its log has seen here, so that one source's run takes no other's listings for missing.
+ *
+ * An id belongs to the longest prefix that it begins with; else to the source without one.
+ */
+#ifndef CATALOG_LEDGER_PUBLISH_PREFIX_H
+#define CATALOG_LEDGER_PUBLISH_PREFIX_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/store/store.h"
+#include "catalog/base/value.h"
+
+#define CATALOG_PREFIX_BYTES_MAX 100
+#define CATALOG_PREFIX_COUNT_MAX 1000 /* of one log */
+
+/* The prefixes of a log, a list of text that the caller owns.  Returns 0, -ENOMEM, -EIO. */
+int catalog_prefix_load(struct catalog_txn *txn, uint32_t log, struct catalog_value **ret_prefixes);
+
+/* Inside catalog_store_write(): the log has listings under prefix, or has none any more.  Return 0,
+ * -E2BIG if there are too many, -ENOSPC, -ENOMEM, -EIO. */
+int catalog_prefix_note(struct catalog_txn *txn, uint32_t log, const char *prefix);
+int catalog_prefix_forget(struct catalog_txn *txn, uint32_t log, const char *prefix);
+
+/* Whether id belongs to prefix ("": to none of them). */
+bool catalog_prefix_owns(const struct catalog_value *prefixes, const char *prefix, const char *id);
+
+#endif

@@ -1,0 +1,131 @@
+/* catalog/reader/core/format.h - the seam between catalog/reader and the formats, each in the file of
+ * its name: catalog/format/datajson.c, ...
+ *
+ * Each reads source from its beginning, puts every record into sink, and owns nothing afterwards.
+ * Returns 0; -EBADMSG and a sentence in *ret_error if the file as a whole cannot be read further
+ * (what came before was put); -EIO; -ENOMEM; or what the sink returned.
+ */
+#ifndef CATALOG_READER_CORE_FORMAT_H
+#define CATALOG_READER_CORE_FORMAT_H
+
+#include "catalog/reader/core/types.h"
+#include "catalog/reader/core/sink.h"
+#include "catalog/reader/core/source.h"
+
+int catalog_reader_datajson_read(struct catalog_reader_source *source,
+				 const struct catalog_reader_options *options,
+				 struct catalog_reader_sink *sink,
+				 struct catalog_reader_error *ret_error);
+int catalog_reader_ckan_read(struct catalog_reader_source *source,
+			     const struct catalog_reader_options *options,
+			     struct catalog_reader_sink *sink,
+			     struct catalog_reader_error *ret_error);
+int catalog_reader_csv_read(struct catalog_reader_source *source,
+			    const struct catalog_reader_options *options,
+			    struct catalog_reader_sink *sink,
+			    struct catalog_reader_error *ret_error);
+int catalog_reader_workbook_read(struct catalog_reader_source *source,
+				 const struct catalog_reader_options *options,
+				 struct catalog_reader_sink *sink,
+				 struct catalog_reader_error *ret_error);
+/* Returns -ENOENT with *ret_error, too: of XML that is of no known format. */
+int catalog_reader_envelope_read(struct catalog_reader_source *source,
+				 const struct catalog_reader_options *options,
+				 struct catalog_reader_sink *sink,
+				 struct catalog_reader_error *ret_error);
+int catalog_reader_datapackage_read(struct catalog_reader_source *source,
+				    const struct catalog_reader_options *options,
+				    struct catalog_reader_sink *sink,
+				    struct catalog_reader_error *ret_error);
+int catalog_reader_datacite_json_read(struct catalog_reader_source *source,
+				      const struct catalog_reader_options *options,
+				      struct catalog_reader_sink *sink,
+				      struct catalog_reader_error *ret_error);
+int catalog_reader_dataverse_read(struct catalog_reader_source *source,
+				  const struct catalog_reader_options *options,
+				  struct catalog_reader_sink *sink,
+				  struct catalog_reader_error *ret_error);
+int catalog_reader_nada_read(struct catalog_reader_source *source,
+			     const struct catalog_reader_options *options,
+			     struct catalog_reader_sink *sink,
+			     struct catalog_reader_error *ret_error);
+int catalog_reader_opendatasoft_read(struct catalog_reader_source *source,
+				     const struct catalog_reader_options *options,
+				     struct catalog_reader_sink *sink,
+				     struct catalog_reader_error *ret_error);
+int catalog_reader_socrata_read(struct catalog_reader_source *source,
+				const struct catalog_reader_options *options,
+				struct catalog_reader_sink *sink,
+				struct catalog_reader_error *ret_error);
+int catalog_reader_stac_read(struct catalog_reader_source *source,
+			     const struct catalog_reader_options *options,
+			     struct catalog_reader_sink *sink,
+			     struct catalog_reader_error *ret_error);
+int catalog_reader_arcgis_read(struct catalog_reader_source *source,
+			       const struct catalog_reader_options *options,
+			       struct catalog_reader_sink *sink,
+			       struct catalog_reader_error *ret_error);
+int catalog_reader_ogc_read(struct catalog_reader_source *source,
+			    const struct catalog_reader_options *options,
+			    struct catalog_reader_sink *sink,
+			    struct catalog_reader_error *ret_error);
+int catalog_reader_sdmx_json_read(struct catalog_reader_source *source,
+				  const struct catalog_reader_options *options,
+				  struct catalog_reader_sink *sink,
+				  struct catalog_reader_error *ret_error);
+int catalog_reader_zenodo_read(struct catalog_reader_source *source,
+			       const struct catalog_reader_options *options,
+			       struct catalog_reader_sink *sink,
+			       struct catalog_reader_error *ret_error);
+int catalog_reader_citation_read(struct catalog_reader_source *source,
+				 const struct catalog_reader_options *options,
+				 struct catalog_reader_sink *sink,
+				 struct catalog_reader_error *ret_error);
+int catalog_reader_csl_read(struct catalog_reader_source *source,
+			    const struct catalog_reader_options *options,
+			    struct catalog_reader_sink *sink,
+			    struct catalog_reader_error *ret_error);
+int catalog_reader_geonode_read(struct catalog_reader_source *source,
+				const struct catalog_reader_options *options,
+				struct catalog_reader_sink *sink,
+				struct catalog_reader_error *ret_error);
+int catalog_reader_piveau_read(struct catalog_reader_source *source,
+			       const struct catalog_reader_options *options,
+			       struct catalog_reader_sink *sink,
+			       struct catalog_reader_error *ret_error);
+int catalog_reader_pxweb_read(struct catalog_reader_source *source,
+			      const struct catalog_reader_options *options,
+			      struct catalog_reader_sink *sink,
+			      struct catalog_reader_error *ret_error);
+int catalog_reader_huggingface_read(struct catalog_reader_source *source,
+				    const struct catalog_reader_options *options,
+				    struct catalog_reader_sink *sink,
+				    struct catalog_reader_error *ret_error);
+int catalog_reader_pure_read(struct catalog_reader_source *source,
+			     const struct catalog_reader_options *options,
+			     struct catalog_reader_sink *sink,
+			     struct catalog_reader_error *ret_error);
+int catalog_reader_html_read(struct catalog_reader_source *source,
+			     const struct catalog_reader_options *options,
+			     struct catalog_reader_sink *sink,
+			     struct catalog_reader_error *ret_error);
+int catalog_reader_objects_read(struct catalog_reader_source *source,
+				const struct catalog_reader_options *options,
+				struct catalog_reader_sink *sink,
+				struct catalog_reader_error *ret_error);
+int catalog_reader_native_read(struct catalog_reader_source *source,
+			       const struct catalog_reader_options *options,
+			       struct catalog_reader_sink *sink,
+			       struct catalog_reader_error *ret_error);
+int catalog_reader_jsonld_read(struct catalog_reader_source *source,
+			       const struct catalog_reader_options *options,
+			       struct catalog_reader_sink *sink,
+			       struct catalog_reader_error *ret_error);
+
+/* format is CATALOG_READER_TURTLE, CATALOG_READER_NTRIPLES or CATALOG_READER_RDFXML. */
+int catalog_reader_rdf_read(struct catalog_reader_source *source,
+			    const struct catalog_reader_options *options,
+			    enum catalog_reader_format format, struct catalog_reader_sink *sink,
+			    struct catalog_reader_error *ret_error);
+
+#endif

@@ -1,0 +1,11 @@
+/* catalog/reader/core/front.h - what stands in front of XML and is no part of it, or no longer true. */
+#ifndef CATALOG_READER_CORE_FRONT_H
+#define CATALOG_READER_CORE_FRONT_H
+
+#include <stddef.h>
+
+/* Blank it in the first block of a text, which is UTF-8 now: the encoding that a declaration names,
+ * and what may not stand before one. */
+void catalog_reader_front_blank(char *block, size_t len);
+
+#endif

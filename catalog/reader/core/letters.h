@@ -1,0 +1,49 @@
+/* catalog/reader/core/letters.h - in which encoding a few words may be, by the letters that their
+ * bytes are in it.
+ *
+ * ICU's detector compares groups of three letters, so it needs a page of text: of titles of one to
+ * three words in Cyrillic, Greek, Turkish, Czech or Chinese it takes nearly all for Latin-1.  A
+ * catalogue saved by a spreadsheet may have one accent in all.  So the letters decide here: decoded
+ * rightly, they are those of one language, and the common ones among them; decoded wrongly, they
+ * are a mixture that no language has.
+ */
+#ifndef CATALOG_READER_CORE_LETTERS_H
+#define CATALOG_READER_CORE_LETTERS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#define CATALOG_READER_LETTERS_COMMONEST  "windows-1252" /* of what is not UTF-8 */
+#define CATALOG_READER_LETTERS_IMPOSSIBLE (-100.0)
+
+/* Words with bytes beyond ASCII, between spaces. */
+struct catalog_reader_letters_sample {
+	const char *bytes;
+	size_t len;
+	bool is_cut; /* it may end within a character */
+};
+
+/* An encoding of a language: of one encoding there are as many as languages are written in it. */
+struct catalog_reader_letters_pair {
+	size_t language; /* a number */
+	const char *encoding;
+	const char *usual; /* the most common encoding of that language */
+	double doubt;      /* by which another one of equal score is the better guess */
+};
+
+/* Pair number i.  False past the last. */
+bool catalog_reader_letters_at(size_t i, struct catalog_reader_letters_pair *ret_pair);
+
+/* How well the sample fits a pair, from -4 to 4: from 0 on it may be text of that language;
+ * CATALOG_READER_LETTERS_IMPOSSIBLE if it cannot be.  hinted is how much else speaks for the
+ * encoding, from 0 to 1.  Returns 0, -ENOMEM. */
+int catalog_reader_letters_score(const struct catalog_reader_letters_sample *sample,
+				 const struct catalog_reader_letters_pair *pair, double hinted,
+				 double *ret_score);
+
+/* The most common encoding of the language that a sample in UTF-8 is in; "" if its characters have
+ * several bytes.  Returns 0, -ENOMEM. */
+int catalog_reader_letters_usual(const struct catalog_reader_letters_sample *sample,
+				 const char **ret_encoding);
+
+#endif

@@ -1,0 +1,15 @@
+libreader_a_SOURCES += \
+	%D%/dates.c %D%/dates.h \
+	%D%/encoding.c %D%/encoding.h \
+	%D%/files.c %D%/files.h \
+	%D%/fit.c %D%/fit.h \
+	%D%/format.h \
+	%D%/front.c %D%/front.h \
+	%D%/hosts.c %D%/hosts.h \
+	%D%/letters.c %D%/letters.h \
+	%D%/place.c %D%/place.h \
+	%D%/projection.c %D%/projection.h \
+	%D%/sink.c %D%/sink.h \
+	%D%/source.c %D%/source.h \
+	%D%/types.h \
+	%D%/xml.c %D%/xml.h

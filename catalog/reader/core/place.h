@@ -1,0 +1,14 @@
+/* catalog/reader/core/place.h - gives each place of a listing the box by which searches find it.
+ */
+#ifndef CATALOG_READER_CORE_PLACE_H
+#define CATALOG_READER_CORE_PLACE_H
+
+#include "catalog/reader/core/projection.h"
+#include "catalog/base/value.h"
+
+/* Set "bbox" where a place has a geometry, or in its "extra" a centre, but no box.  *projection is
+ * made when one is needed; the caller frees it.  Returns 0, -ENOMEM. */
+int catalog_reader_place_find_boxes(struct catalog_value *listing,
+				    struct catalog_reader_projection **projection);
+
+#endif

@@ -1,0 +1,367 @@
+#include "catalog/reader/core/sink.h"
+#include "catalog/reader/core/place.h"
+#include "catalog/format/text/literature.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/model/id.h"
+#include "catalog/reader/core/fit.h"
+#include "catalog/format/naming.h"
+
+#define PLACE_BYTES   400
+#define SHORTENED_MAX 20 /* that are named */
+#define OWNER_BYTES   (2 * CATALOG_ID_BYTES_MAX + 2)
+
+void catalog_reader_sink_init(struct catalog_reader_sink *sink, catalog_reader_each each, void *arg)
+{
+	*sink = (struct catalog_reader_sink){.each = each, .arg = arg};
+}
+
+static void note(const struct catalog_reader_sink *sink, const char *name, const char *text)
+{
+	const struct catalog_reader_note note = {.kind = "length", .name = name, .text = text};
+
+	if (sink->noted != NULL)
+		sink->noted(sink->noted_arg, &note);
+}
+
+/* Say that something of a listing was too long. */
+static void note_shortened(struct catalog_reader_sink *sink, const char *id, const char *path,
+			   const char *text)
+{
+	char name[CATALOG_ID_BYTES_MAX + CATALOG_READER_BUILD_PATH_BYTES + 2];
+
+	(void)snprintf(name, sizeof name, "%s%s%s", id, path[0] == '/' ? " " : " /", path);
+	if (++sink->shortened <= SHORTENED_MAX)
+		note(sink, name, text);
+}
+
+void catalog_reader_sink_close(struct catalog_reader_sink *sink)
+{
+	char text[80];
+
+	(void)snprintf(text, sizeof text, "%" PRIu64 " more listings hold something too long",
+		       sink->shortened - SHORTENED_MAX);
+	if (sink->shortened > SHORTENED_MAX)
+		note(sink, "", text);
+	catalog_reader_files_free(sink->own_files);
+	catalog_reader_projection_free(sink->projection);
+	catalog_buffer_close(&sink->bytes);
+	*sink = (struct catalog_reader_sink){0};
+}
+
+static void write_place(const struct catalog_reader_sink *sink,
+			const struct catalog_reader_place *place, char ret_text[PLACE_BYTES])
+{
+	uint64_t number = sink->count;
+
+	if (sink->sheet != NULL)
+		snprintf(ret_text, PLACE_BYTES, "record %" PRIu64 " (%s, row %" PRIu64 ")", number,
+			 sink->sheet, place->line);
+	else if (place->line > 0)
+		snprintf(ret_text, PLACE_BYTES, "record %" PRIu64 " (line %" PRIu64 ")", number,
+			 place->line);
+	else if (place->name != NULL)
+		snprintf(ret_text, PLACE_BYTES, "record %" PRIu64 " (%.100s)", number, place->name);
+	else
+		snprintf(ret_text, PLACE_BYTES, "record %" PRIu64, number);
+}
+
+/* Copy text, cut before a character that does not fit. */
+static void copy_cut(const char *text, char *ret_text, size_t room)
+{
+	size_t len = strlen(text), kept = len < room ? len : room - 1;
+
+	while (kept < len && kept > 0 && ((unsigned char)text[kept] & 0xc0) == 0x80)
+		kept--;
+	memcpy(ret_text, text, kept);
+	ret_text[kept] = '\0';
+}
+
+static int tell(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
+		struct catalog_reader_record *record)
+{
+	char text[PLACE_BYTES];
+
+	write_place(sink, place, text);
+	record->place = text;
+	return sink->each(sink->arg, record);
+}
+
+/* What names a listing, the most lasting first: its identifier, or what is there if it has none. */
+static bool find_id(const struct catalog_value *listing, const char *identifier,
+		    char ret_id[CATALOG_ID_BYTES_MAX + 1], bool *ret_has_identifier)
+{
+	const char *names[1 + CATALOG_READER_NAMING_MAX] = {identifier};
+
+	catalog_reader_naming_list(listing, names + 1);
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (names[i] != NULL && catalog_id_make(names[i], ret_id) == 0) {
+			*ret_has_identifier = i < 2;
+			return true;
+		}
+	return false;
+}
+
+/* "MEMBER ID", which no listing is called: how it is kept that a member's listing has an id. */
+static void name_owner(const struct catalog_reader_build *build, const char *id,
+		       char ret_owner[OWNER_BYTES])
+{
+	(void)snprintf(ret_owner, OWNER_BYTES, "%s %s", build->member, id); /* it fits */
+}
+
+/* Give a listing the id "MEMBER:ID" if another member's has its id. */
+static void name_by_member(const struct catalog_reader_sink *sink,
+			   const struct catalog_reader_build *build, char *id)
+{
+	char name[OWNER_BYTES], owner[OWNER_BYTES];
+
+	if (build->member[0] == '\0')
+		return;
+	name_owner(build, id, owner);
+	if (!catalog_reader_files_has(sink->files, id) ||
+	    catalog_reader_files_has(sink->files, owner))
+		return;
+	(void)snprintf(name, sizeof name, "%s:%s", build->member, id); /* it fits */
+	(void)catalog_id_make(name, id); /* it has letters: an id is one already */
+}
+
+/* Keep whose listing has an id. */
+static int keep_owner(struct catalog_reader_sink *sink, const struct catalog_reader_build *build,
+		      const char *id, const struct catalog_reader_files_place *here)
+{
+	struct catalog_reader_files_place first;
+	char owner[OWNER_BYTES];
+
+	if (build->member[0] == '\0')
+		return 0;
+	name_owner(build, id, owner);
+	return catalog_reader_files_take(sink->files, owner,
+					 (struct catalog_span){(const uint8_t *)"", 0}, here,
+					 &first);
+}
+
+/* Take the id for the listing, or one that names its member, too.  Returns 0; 1 if the same listing
+ * had it; -EEXIST and *ret_problem if another had it, *ret_elsewhere if that is in another file;
+ * -ENOMEM. */
+static int take_id(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
+		   char *id, const struct catalog_reader_build *build,
+		   struct catalog_problem *ret_problem, bool *ret_elsewhere)
+{
+	const struct catalog_reader_files_place here = {
+		.is_line = place->line > 0,
+		.number = (uint32_t)(place->line > 0 ? place->line : sink->count)};
+	struct catalog_reader_files_place first = {0};
+	char found[CATALOG_ID_BYTES_MAX + 160];
+	int r;
+
+	name_by_member(sink, build, id);
+	r = catalog_reader_files_take(sink->files, id, catalog_buffer_span(&sink->bytes), &here,
+				      &first);
+	if (r == 0)
+		r = keep_owner(sink, build, id, &here);
+	if (r == -EEXIST) {
+		*ret_elsewhere = first.file != NULL;
+		*ret_problem = (struct catalog_problem){.path = "/identifier"};
+		snprintf(found, sizeof found, "the id of the record %s %" PRIu32 "%s%.80s: %s",
+			 first.is_line ? "in line" : "of number", first.number,
+			 first.file != NULL ? " of " : "", first.file != NULL ? first.file : "",
+			 id);
+		copy_cut(found, ret_problem->found, sizeof ret_problem->found);
+		snprintf(ret_problem->expected, sizeof ret_problem->expected,
+			 "an identifier that no other record %s has",
+			 first.file != NULL ? "of the files" : "of the file");
+	}
+	return r;
+}
+
+/* A sink that was given no files is that of one file. */
+static int make_files(struct catalog_reader_sink *sink)
+{
+	int r;
+
+	if (sink->files != NULL)
+		return 0;
+	r = catalog_reader_files_new(&sink->own_files);
+	if (r == 0)
+		r = catalog_reader_files_begin(sink->own_files, NULL);
+	if (r == 0)
+		sink->files = sink->own_files;
+	return r;
+}
+
+/* Count a record.  Returns 0, -E2BIG, -ENOMEM. */
+static int count(struct catalog_reader_sink *sink)
+{
+	int r = make_files(sink);
+
+	if (r != 0)
+		return r;
+	if (sink->count == CATALOG_READER_SINK_RECORDS_MAX)
+		return -E2BIG;
+	sink->count++;
+	catalog_reader_files_count(sink->files);
+	return 0;
+}
+
+int catalog_reader_sink_total(struct catalog_reader_sink *sink, uint64_t total)
+{
+	int r = make_files(sink);
+
+	if (r == 0)
+		catalog_reader_files_total(sink->files, total);
+	return r;
+}
+
+int catalog_reader_sink_next(struct catalog_reader_sink *sink, const char *link)
+{
+	int r = make_files(sink);
+
+	return r == 0 ? catalog_reader_files_next(sink->files, link) : r;
+}
+
+/* Check a listing.  It is not rejected for what can be left out, as catalog_reader_fit_listing()
+ * tells, nor one that we made for a character that we cut. */
+static int check(const struct catalog_reader_build *build, char *ret_left_out,
+		 struct catalog_problem *ret_problem)
+{
+	int r;
+
+	ret_left_out[0] = '\0';
+	if (catalog_listing_check(build->listing, NULL) == 0)
+		return 0;
+	r = catalog_reader_fit_listing(build->listing, ret_left_out);
+	if (r != 0)
+		return r;
+	r = catalog_listing_check(build->listing, ret_problem);
+	if (r == 0 || build->is_exact)
+		return r;
+	r = catalog_reader_fit_characters(build->listing);
+	return r != 0 ? r : catalog_listing_check(build->listing, ret_problem);
+}
+
+static int put(struct catalog_reader_sink *sink, const struct catalog_reader_place *place,
+	       const char *identifier, const struct catalog_reader_build *build)
+{
+	struct catalog_reader_record record = {.repairs = build->repairs};
+	struct catalog_problem problem = {0};
+	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_FIT_NAME_BYTES];
+	int r;
+
+	if (find_id(build->listing, identifier, id, &record.has_identifier))
+		record.id = id;
+	record.hidden = catalog_reader_hidden_why(&build->hidden, sink->leave_out, sink->today);
+	if (record.hidden != CATALOG_READER_SHOWN) {
+		record.repairs = 0;
+		record.is_doubtful = build->hidden.is_doubtful;
+		return tell(sink, place, &record);
+	}
+	r = check(build, left_out, &problem);
+	if (r == 0 && record.id == NULL) {
+		snprintf(problem.path, sizeof problem.path, "/identifier");
+		snprintf(problem.found, sizeof problem.found, "nothing");
+		snprintf(problem.expected, sizeof problem.expected,
+			 "an identifier, landing page, distribution or title to name it by");
+		r = -EBADMSG;
+	}
+	sink->bytes.len = 0;
+	if (r == 0)
+		r = catalog_value_encode(build->listing, &sink->bytes);
+	if (r == 0)
+		r = take_id(sink, place, id, build, &problem, &record.is_taken);
+	if (r == -ENOMEM)
+		return r;
+	record.is_repeat = r == 1;
+	if (r == 0 && build->cut[0] != '\0')
+		note_shortened(sink, id, build->cut, "the text was too long and is cut");
+	if (r == 0 && left_out[0] != '\0')
+		note_shortened(sink, id, left_out,
+			       "left out, since a listing holds at most 255 KiB");
+	if (r < 0) {
+		record.problem = &problem;
+	} else {
+		record.listing = build->listing;
+		record.encoded = catalog_buffer_span(&sink->bytes);
+	}
+	return tell(sink, place, &record);
+}
+
+/* Files of which nothing is known, since their links lead nowhere, are none. */
+static void drop_empty_files(struct catalog_value *listing)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (catalog_value_count(catalog_value_at(files, i, NULL)) > 0)
+			return;
+	if (files != NULL)
+		catalog_value_free(catalog_value_take(listing, "distribution"));
+}
+
+/* Whether a repository's record has only the types of papers or software.  A listing has one type;
+ * if the record had several, all of them are in "original". */
+static bool is_literature(const struct catalog_reader_build *build)
+{
+	const struct catalog_value *types = catalog_value_get(build->original, "/type");
+
+	return catalog_reader_literature_describes(
+		types != NULL ? types : catalog_value_get(build->listing, "type"));
+}
+
+int catalog_reader_sink_put(struct catalog_reader_sink *sink,
+			    const struct catalog_reader_place *place, const char *identifier,
+			    struct catalog_reader_build *build)
+{
+	int r = build->error;
+
+	if (r == 0 && sink->is_repository && !build->is_exact && is_literature(build)) {
+		catalog_reader_build_close(build);
+		return catalog_reader_sink_pass_over(sink);
+	}
+	if (r == 0)
+		r = count(sink);
+	if (r == 0 && !build->is_exact)
+		r = catalog_reader_place_find_boxes(build->listing, &sink->projection);
+	if (r == 0 && !build->is_exact)
+		r = catalog_reader_dates_settle(&sink->dates, build);
+	if (r == 0 && !build->is_exact)
+		r = catalog_reader_hosts_settle(&sink->hosts, build);
+	if (r == 0 && !build->is_exact)
+		drop_empty_files(build->listing);
+	if (r == 0 && catalog_value_count(build->original) > 0) {
+		r = catalog_value_set(build->listing, "original", build->original);
+		build->original = NULL;
+	}
+	if (r == 0)
+		r = put(sink, place, identifier, build);
+	catalog_reader_build_close(build);
+	return r;
+}
+
+int catalog_reader_sink_pass_over(struct catalog_reader_sink *sink)
+{
+	int r = count(sink);
+
+	sink->passed_over += r == 0;
+	return r;
+}
+
+int catalog_reader_sink_reject(struct catalog_reader_sink *sink,
+			       const struct catalog_reader_place *place, const char *found,
+			       const char *expected)
+{
+	struct catalog_problem problem = {0};
+	struct catalog_reader_record record = {.problem = &problem};
+	int r = count(sink);
+
+	if (r != 0)
+		return r;
+	copy_cut(found, problem.found, sizeof problem.found);
+	copy_cut(expected, problem.expected, sizeof problem.expected);
+	return tell(sink, place, &record);
+}

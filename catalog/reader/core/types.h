@@ -1,0 +1,110 @@
+/* catalog/reader/core/types.h - the options, records and errors that all readers share. */
+#ifndef CATALOG_READER_CORE_TYPES_H
+#define CATALOG_READER_CORE_TYPES_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/model/listing.h"
+#include "catalog/format/build/build.h"
+#include "catalog/format/build/hidden.h"
+#include "catalog/base/value.h"
+
+enum catalog_reader_format {
+	CATALOG_READER_AUTO, /* by content */
+	CATALOG_READER_DATAJSON,
+	CATALOG_READER_CKAN,
+	CATALOG_READER_JSONLD,
+	CATALOG_READER_TURTLE,
+	CATALOG_READER_NTRIPLES,
+	CATALOG_READER_RDFXML,
+	CATALOG_READER_XML, /* ISO 19139 and 19115-3, DDI, DataCite, Dublin Core; CSW, OAI-PMH */
+	CATALOG_READER_CSV,
+	CATALOG_READER_WORKBOOK, /* .xlsx and .ods */
+	CATALOG_READER_HTML,     /* pages that describe datasets to search engines, or list them */
+	CATALOG_READER_OBJECTS,  /* tables in JSON: objects whose members are cells */
+	CATALOG_READER_YAML,     /* any format in JSON, written so */
+	CATALOG_READER_README,   /* of one dataset or several, with a label in each line */
+	CATALOG_READER_DATAPACKAGE,
+	CATALOG_READER_DATACITE,
+	CATALOG_READER_DATAVERSE,
+	CATALOG_READER_NADA,
+	CATALOG_READER_OPENDATASOFT,
+	CATALOG_READER_SOCRATA,
+	CATALOG_READER_STAC,     /* its collections */
+	CATALOG_READER_ARCGIS,   /* items of a portal */
+	CATALOG_READER_OGC,      /* OGC API Records */
+	CATALOG_READER_SDMX,     /* dataflows in JSON; those in XML are CATALOG_READER_XML */
+	CATALOG_READER_ZENODO,   /* and other repositories with InvenioRDM */
+	CATALOG_READER_CITATION, /* CITATION.cff */
+	CATALOG_READER_CSL,      /* references to datasets */
+	CATALOG_READER_GEONODE,
+	CATALOG_READER_PIVEAU, /* data.europa.eu */
+	CATALOG_READER_PXWEB,  /* and StatBank: tables of statistics offices */
+	CATALOG_READER_HUGGINGFACE,
+	CATALOG_READER_PURE,   /* a university's register of its research */
+	CATALOG_READER_NATIVE, /* our own JSON lines: {"id": ..., "listing": {...}}, as `fedcat
+				  export --format native` writes */
+};
+
+/* One record of the source: good, rejected, or left out. */
+struct catalog_reader_record {
+	const char *place; /* "record 17 (line 120)": where in the source, for people */
+	const char *id;    /* local id; NULL if it could not be made */
+	const struct catalog_value *listing;   /* borrowed; NULL if rejected or left out */
+	struct catalog_span encoded;           /* the listing as msgpack; borrowed */
+	const struct catalog_problem *problem; /* why rejected; NULL if not */
+	unsigned repairs;                      /* how many properties were repaired */
+	bool is_repeat;                        /* an earlier record said exactly the same */
+	bool has_identifier;               /* id is of its identifier, not of its page or title */
+	bool is_taken;                     /* rejected: another file of the run has the id */
+	enum catalog_reader_hidden hidden; /* why it is left out */
+	bool is_doubtful; /* it is left out, but some sources say the same of what is public */
+};
+
+/* Called for each record, good or rejected.  Non-zero stops reading and is returned. */
+typedef int (*catalog_reader_each)(void *arg, const struct catalog_reader_record *record);
+
+/* Progress: bytes of the source read so far, of total. */
+typedef void (*catalog_reader_progress)(void *arg, uint64_t done_bytes, uint64_t total_bytes);
+
+/* What is to be said of a source as a whole, once. */
+struct catalog_reader_note {
+	const char *kind; /* "encoding", "column", "dates", "links", "rows", "sheet",
+			     "cells" */
+	const char *name; /* of the encoding, of the column; "" if it has none */
+	const char *text; /* what became of it and what to do, for people */
+};
+typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note *note);
+
+struct catalog_reader_files;
+
+struct catalog_reader_options {
+	enum catalog_reader_format format;
+	const char *name;             /* of the file, where another is told of it; NULL: its path */
+	const char *temporary_dir;    /* for RDF; NULL: $TMPDIR or /tmp */
+	const char *encoding;         /* "windows-1252", ...; NULL: by content */
+	const char *default_language; /* BCP 47 for text whose language nobody says; NULL: und */
+	const char *base_url;         /* of relative links, and of a portal whose answers do not say
+					 where it is; NULL: such links are left out, but in RDF */
+	const char *sheet; /* of a workbook; "all" of them; NULL: the first with a title */
+	const char *const
+		*maps; /* "COLUMN=property": what columns of tables hold, by the names
+			  of catalog/reader/table/header/property.h; "none" leaves one out */
+	size_t map_count;
+	catalog_reader_noted noted; /* may be NULL */
+	void *noted_arg;
+	catalog_reader_progress progress; /* may be NULL */
+	void *progress_arg;
+	unsigned leave_out; /* a bit, 1 << CATALOG_READER_PRIVATE, ..., for each reason to leave
+			       records out; 0: all are read */
+	const char *today;  /* as ISO 8601 has it, by which an embargo may be over; NULL: none is */
+	struct catalog_reader_files *files; /* of the run that this file belongs to
+					       (catalog/reader/core/files.h); NULL: it stands alone */
+};
+
+struct catalog_reader_error {
+	char text[300]; /* a sentence: what is wrong with the file as a whole, and what to do */
+};
+
+#endif

@@ -1,0 +1,11 @@
+libreader_a_SOURCES += \
+	%D%/detect.c %D%/detect.h \
+	%D%/foreign.c %D%/foreign.h \
+	%D%/html.c \
+	%D%/magic.c %D%/magic.h \
+	%D%/objects.c %D%/objects.h \
+	%D%/packed.c %D%/packed.h \
+	%D%/plain_xml.c %D%/plain_xml.h \
+	%D%/reader.c %D%/reader.h \
+	%D%/readme.c %D%/readme.h \
+	%D%/yaml.c %D%/yaml.h

@@ -1,0 +1,17 @@
+libreader_a_SOURCES += \
+	%D%/atom.c %D%/atom.h \
+	%D%/datacite.c %D%/datacite.h \
+	%D%/ddi.c %D%/ddi.h \
+	%D%/dublin.c %D%/dublin.h \
+	%D%/elements.c %D%/elements.h \
+	%D%/eml.c %D%/eml.h \
+	%D%/envelope.c %D%/envelope.h \
+	%D%/fgdc.c %D%/fgdc.h \
+	%D%/iso.c %D%/iso.h \
+	%D%/iso_extent.c %D%/iso_extent.h \
+	%D%/iso_online.c %D%/iso_online.h \
+	%D%/iso_party.c %D%/iso_party.h \
+	%D%/iso_plain.c %D%/iso_plain.h \
+	%D%/layers.c %D%/layers.h \
+	%D%/sdmx.c %D%/sdmx.h \
+	%D%/unread.c %D%/unread.h

@@ -1,0 +1,23 @@
+/* catalog/search/index/columns_encode.h - the documents of a window as the bytes of its columns. */
+#ifndef CATALOG_SEARCH_INDEX_COLUMNS_ENCODE_H
+#define CATALOG_SEARCH_INDEX_COLUMNS_ENCODE_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/search/index/columns.h"
+
+#define CATALOG_INDEX_COLUMNS_ENCODE_HEADER 2 /* bytes with which a facet's column begins */
+
+/* The bytes of a facet's column in to (which has room); their length, 0 if no slot has a value. */
+size_t catalog_index_columns_encode_values(const struct catalog_index_values *values,
+					   uint32_t count, uint8_t *to);
+
+/* The same of the facets that lie together (see CATALOG_INDEX_COLUMNS_ROWS). */
+size_t catalog_index_columns_encode_rows(const struct catalog_index_window *window, uint8_t *to);
+
+/* The same of a column of numbers (enum catalog_index_column_kind). */
+size_t catalog_index_columns_encode_numbers(const struct catalog_index_window *window, uint8_t kind,
+					    uint8_t *to);
+
+#endif

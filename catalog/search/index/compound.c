@@ -1,0 +1,592 @@
+#include "catalog/search/index/compound.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include <unicode/utf8.h>
+
+#include "catalog/search/query/spell.h"
+
+#define ENDING_LEAST 8 /* characters of a stem that may be a compound */
+#define WORD_LEAST   4 /* of a word that is asked for */
+#define SURE         6 /* characters that are hardly by chance the beginning or end of another word */
+#define REST_LEAST   4       /* of what follows; what stands before may be one shorter */
+#define WORDS_MAX    12      /* compounds on either side, the most frequent */
+#define FEW          10      /* listings that have a compound, where its parts are not looked for */
+#define PARTS_MAX    4       /* a word and its stems */
+#define CUT_MAX      48      /* stems that are tried for a word of which compounds keep less */
+#define LONG         "tatat" /* makes a word long enough for a stemmer to take any ending off */
+#define TERMS_MAX    500     /* that are looked at in a segment */
+
+uint32_t catalog_index_compound_languages(void)
+{
+	static const char *const tags[] = {"da", "de", "fi", "hu", "nl", "no", "sv"};
+	uint32_t languages = 0;
+
+	for (size_t i = 0; i < sizeof tags / sizeof *tags; i++)
+		languages |= catalog_index_text_language(tags[i]);
+	return languages;
+}
+
+static size_t characters_of(const uint8_t *bytes, size_t len)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < len; i++)
+		count += !U8_IS_TRAIL(bytes[i]);
+	return count;
+}
+
+/* Write a word backwards. */
+static void turn(struct catalog_span word, uint8_t *to)
+{
+	for (size_t i = 0, next; i < word.len; i = next) {
+		for (next = i + 1; next < word.len && U8_IS_TRAIL(word.bytes[next]);)
+			next++;
+		memcpy(to + word.len - next, word.bytes + i, next - i);
+	}
+}
+
+struct catalog_span
+catalog_index_compound_ending(struct catalog_span stem,
+			      uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1])
+{
+	if (characters_of(stem.bytes, stem.len) < ENDING_LEAST || stem.bytes[0] <= '9')
+		return (struct catalog_span){bytes, 0};
+	bytes[0] = CATALOG_INDEX_TERMS_ENDING;
+	turn(stem, bytes + 1);
+	return (struct catalog_span){bytes, stem.len + 1};
+}
+
+struct search {
+	struct catalog_cursor *cursor;
+	struct catalog_index_reader reader; /* of one scan after the other, with its memory */
+	struct catalog_index_text *text;
+	const struct catalog_index_state *state;
+	struct catalog_index_plan *plan;
+	uint32_t languages;
+	size_t rest;          /* letters of what follows, at least */
+	size_t joints;        /* that may stand before the rest of a compound */
+	bool typed;           /* somebody has typed the words, and they are no translations */
+	uint8_t asked, forms; /* joints: of which it is known whether they make a form of the part
+				 at hand; which do */
+	struct catalog_index_spelled words[CUT_MAX]; /* the most frequent first */
+	size_t count, most;
+};
+
+/* --- what the index has ------------------------------------------------------------------- */
+
+static int each_form(void *arg, enum catalog_index_text_form form, struct catalog_span word)
+{
+	struct search *search = arg;
+	struct catalog_index_list lists[CATALOG_INDEX_TERMS_FORMS];
+
+	for (size_t s = search->state->count; s > 0 && form != CATALOG_INDEX_TEXT_PART; s--) {
+		int r = catalog_index_terms_find_forms(
+			search->cursor, search->state->segments[s - 1].id, word, lists);
+
+		if (r != 0 || lists[0].count > 0 || lists[1].count > 0)
+			return r != 0 ? r : 1;
+	}
+	return 0;
+}
+
+/* Whether some listing has a word in any of its forms.  Returns 0, -ENOMEM, -EIO. */
+static int is_word(struct search *search, struct catalog_span word, bool *ret_is)
+{
+	int r = catalog_index_text_words(search->text, word, search->languages, each_form, search);
+
+	*ret_is = r == 1;
+	return r < 0 ? r : 0;
+}
+
+/* What joins the parts of a compound: the "s" of "Belastungsgrenze".  At the end of the first part
+ * each is looked for; at the beginning of the rest no "er", which is "Schüler" as a rule. */
+static const char *const joints[] = {"", "s", "es", "n", "en", "e", "er"};
+#define JOINTS       (sizeof joints / sizeof *joints)
+#define JOINTS_REST  (JOINTS - 1)
+#define JOINTS_SURE  2 /* of a word that was typed */
+#define JOINED_LEAST 3 /* bytes of what is joined */
+
+/* Whether the first part of a compound is a word, which is then *part, also without what joins it
+ * to the next. */
+static int is_first(struct search *search, struct catalog_span *part, bool *ret_is)
+{
+	int r = 0;
+
+	*ret_is = false;
+	for (size_t i = 0; r == 0 && !*ret_is && i < JOINTS; i++) {
+		size_t len = strlen(joints[i]);
+		struct catalog_span first = {part->bytes, part->len - len};
+
+		if (part->len < len + JOINED_LEAST ||
+		    memcmp(part->bytes + first.len, joints[i], len) != 0)
+			continue;
+		r = is_word(search, first, ret_is);
+		if (*ret_is)
+			*part = first;
+	}
+	return r;
+}
+
+struct form {
+	struct catalog_span of;
+	bool is;
+};
+
+static int each_form_of(void *arg, enum catalog_index_text_form form, struct catalog_span word)
+{
+	struct form *wanted = arg;
+
+	wanted->is = wanted->is || (form == CATALOG_INDEX_TEXT_STEM && word.len == wanted->of.len &&
+				    memcmp(word.bytes, wanted->of.bytes, word.len) == 0);
+	return 0;
+}
+
+/* Whether a part with the nth joint is a form of it, as "Hunde" is of "Hund".  It is asked once. */
+static int is_form(struct search *search, struct catalog_span part, size_t nth, bool *ret_is)
+{
+	uint8_t bit = (uint8_t)(1u << nth);
+	struct form form = {part, false};
+	int r;
+
+	if ((search->asked & bit) == 0) {
+		r = catalog_index_text_words(
+			search->text,
+			(struct catalog_span){part.bytes, part.len + strlen(joints[nth])},
+			search->languages, each_form_of, &form);
+		if (r != 0)
+			return r;
+		search->asked |= bit;
+		search->forms |= form.is ? bit : 0;
+	}
+	*ret_is = (search->forms & bit) != 0;
+	return 0;
+}
+
+/* Whether what follows the first part is a word, after what joins them: "steuer" of "Hundesteuer".
+ * Of a word that was typed, both must be a form of it. */
+static int is_rest(struct search *search, struct catalog_span part, struct catalog_span rest,
+		   bool *ret_is)
+{
+	int r = 0;
+
+	*ret_is = false;
+	for (size_t i = 0; r == 0 && !*ret_is && i < search->joints; i++) {
+		size_t len = strlen(joints[i]);
+		bool joins = !search->typed || i < JOINTS_SURE;
+
+		if (rest.len < len + JOINED_LEAST || memcmp(rest.bytes, joints[i], len) != 0)
+			continue;
+		if (!joins)
+			r = is_form(search, part, i, &joins);
+		if (r == 0 && joins)
+			r = is_word(search, (struct catalog_span){rest.bytes + len, rest.len - len},
+				    ret_is);
+	}
+	return r;
+}
+
+static void keep(struct search *search, const struct catalog_index_spelled *word)
+{
+	size_t at = 0;
+
+	while (at < search->count && (search->words[at].len != word->len ||
+				      memcmp(search->words[at].bytes, word->bytes, word->len) != 0))
+		at++;
+	if (at == search->count) {
+		if (search->count < search->most)
+			search->count++;
+		else if (search->words[--at].count >= word->count)
+			return;
+		search->words[at] = *word;
+	} else {
+		search->words[at].count += word->count;
+	}
+	for (; at > 0 && search->words[at].count > search->words[at - 1].count; at--) {
+		struct catalog_index_spelled other = search->words[at];
+
+		search->words[at] = search->words[at - 1];
+		search->words[at - 1] = other;
+	}
+}
+
+/* Keep the compounds of a segment that begin with part or, if it is a term by its end, end so. */
+static int scan(struct search *search, uint32_t segment, struct catalog_span part)
+{
+	bool ending = part.bytes[0] == CATALOG_INDEX_TERMS_ENDING;
+	struct catalog_index_reader *reader = &search->reader;
+	int r = catalog_index_terms_begin(search->cursor, reader, segment, part, CATALOG_INDEX_AT);
+
+	for (unsigned n = 0; r == 0 && n < TERMS_MAX;
+	     n++, r = catalog_index_terms_next(search->cursor, reader)) {
+		struct catalog_index_spelled word = {.count = reader->list.count};
+		size_t more = ending ? 0 : 1; /* the form */
+
+		if (reader->term_len < part.len || memcmp(reader->term, part.bytes, part.len) != 0)
+			break;
+		if (reader->term_len - more > part.len + CATALOG_INDEX_TEXT_WORD_BYTES_MAX ||
+		    reader->term_len < part.len + more + search->rest - ending ||
+		    (!ending && reader->term[reader->term_len - 1] != CATALOG_INDEX_TEXT_WORD))
+			continue;
+		word.len = reader->term_len - more - ending;
+		if (word.len > sizeof word.bytes)
+			continue;
+		if (ending)
+			turn((struct catalog_span){reader->term + 1, word.len}, word.bytes);
+		else
+			memcpy(word.bytes, reader->term, word.len);
+		keep(search, &word);
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
+/* --- words within compounds --------------------------------------------------------------- */
+
+/* Whether a compound that was kept is one: whatever stands beside a short word is a word as well.
+ */
+static int is_compound(struct search *search, const struct catalog_index_spelled *word,
+		       struct catalog_span part, bool ending, bool *ret_is)
+{
+	struct catalog_span rest = {word->bytes, word->len - part.len};
+
+	*ret_is = true;
+	if (characters_of(part.bytes, part.len) >= SURE)
+		return 0;
+	if (ending)
+		return is_first(search, &rest, ret_is);
+	rest.bytes += part.len;
+	return is_rest(search, (struct catalog_span){word->bytes, part.len}, rest, ret_is);
+}
+
+/* Keep the most frequent compounds that begin or end with a part, and no others. */
+static int gather(struct search *search, struct catalog_span part, bool ending, size_t most)
+{
+	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
+	struct catalog_span sought = part;
+	int r = 0;
+
+	if (ending) {
+		bytes[0] = CATALOG_INDEX_TERMS_ENDING;
+		turn(part, bytes + 1);
+		sought = (struct catalog_span){bytes, part.len + 1};
+	}
+	search->count = 0;
+	search->most = most;
+	search->asked = search->forms = 0;
+	for (size_t s = 0; r == 0 && s < search->state->count; s++)
+		r = scan(search, search->state->segments[s].id, sought);
+	return r;
+}
+
+/* Add the compounds that were kept, which begin or end with a part. */
+static int add_kept(struct search *search, struct catalog_index_leaf *leaf,
+		    struct catalog_span part, bool ending, bool *ret_changed)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < search->count; i++) {
+		const struct catalog_index_spelled *word = &search->words[i];
+		size_t before = leaf->count;
+		bool is = false;
+
+		/* Where a word is nowhere by itself, anything that has it is better than nothing.
+		 */
+		is = leaf->found == 0;
+		if (!is)
+			r = is_compound(search, word, part, ending, &is);
+		if (r == 0 && is) {
+			r = catalog_index_plan_add_term_of(
+				search->plan, leaf, (struct catalog_span){word->bytes, word->len},
+				CATALOG_INDEX_PLAN_COMPOUND,
+				search->plan->asked == 0 && leaf->found == 0
+					? CATALOG_INDEX_PLAN_ANYWHERE /* nothing tells which */
+					: search->languages);
+			/* Of a word that is nowhere else they tell all that there is to know. */
+			if (r == 0 && leaf->count > before)
+				search->plan->terms[leaf->first + before].is_compound =
+					leaf->found > 0;
+			*ret_changed = true;
+		}
+	}
+	return r == -E2BIG ? 0 : r; /* then without the rest */
+}
+
+/* Add the compounds that begin or end with a word, or with its stem. */
+static int add_compounds(struct search *search, struct catalog_index_leaf *leaf,
+			 struct catalog_span part, bool ending, bool *ret_changed)
+{
+	int r = gather(search, part, ending, WORDS_MAX);
+
+	return r == 0 ? add_kept(search, leaf, part, ending, ret_changed) : r;
+}
+
+static int each_shortest(void *arg, enum catalog_index_text_form form, struct catalog_span word)
+{
+	struct catalog_span *shortest = arg;
+
+	if (form == CATALOG_INDEX_TEXT_STEM && word.len < shortest->len &&
+	    memcmp(word.bytes, shortest->bytes, word.len) == 0)
+		shortest->len = word.len;
+	return 0;
+}
+
+/* Stemmers take more off a long word than off a short one: "Messung" is a stem, but that of
+ * "Verkehrsmessung" ends in "mess", as does that of "Buchmesse".  So add the words of such stems
+ * that go on as the short stem does. */
+static int add_cut(struct search *search, struct catalog_index_leaf *leaf, struct catalog_span stem,
+		   bool *ret_changed)
+{
+	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + sizeof LONG] = LONG;
+	struct catalog_span cut = {bytes, strlen(LONG) + stem.len};
+	struct catalog_index_spelled longer[CUT_MAX];
+	size_t count, lost, rest = search->rest;
+	int r;
+
+	memcpy(bytes + strlen(LONG), stem.bytes, stem.len);
+	r = catalog_index_text_words(search->text, cut, search->languages, each_shortest, &cut);
+	lost = strlen(LONG) + stem.len - cut.len;
+	if (r != 0 || lost < JOINED_LEAST || lost + JOINED_LEAST > stem.len)
+		return r;
+	r = gather(search, (struct catalog_span){stem.bytes, stem.len - lost}, true, CUT_MAX);
+	count = search->count;
+	memcpy(longer, search->words, count * sizeof *longer);
+	search->count = search->rest = 0;
+	search->most = WORDS_MAX;
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		struct catalog_span begun = {bytes, longer[i].len + lost};
+
+		memcpy(bytes, longer[i].bytes, longer[i].len);
+		if (begun.len > CATALOG_INDEX_TEXT_WORD_BYTES_MAX)
+			continue;
+		memcpy(bytes + longer[i].len, stem.bytes + stem.len - lost, lost);
+		for (size_t s = 0; r == 0 && s < search->state->count; s++)
+			r = scan(search, search->state->segments[s].id, begun);
+	}
+	search->rest = rest;
+	return r == 0 ? add_kept(search, leaf, stem, true, ret_changed) : r;
+}
+
+static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed)
+{
+	struct catalog_index_leaf *leaf = &search->plan->leaves[nth];
+	struct catalog_index_term parts[PARTS_MAX] = {search->plan->terms[leaf->first]};
+	size_t count = 1;
+	int r = 0;
+
+	/* The stems that the word has in these languages. */
+	for (size_t i = leaf->first + 1; i < leaf->first + leaf->count && count < PARTS_MAX; i++)
+		if ((search->plan->terms[i].languages[1] & search->languages) != 0 &&
+		    search->plan->terms[i].languages[1] != UINT32_MAX)
+			parts[count++] = search->plan->terms[i];
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		struct catalog_span part = {parts[i].bytes, parts[i].len};
+
+		if (characters_of(part.bytes, part.len) < WORD_LEAST)
+			continue;
+		/* "Kinder" is of "Kind"; of "Schule" no "Schüler" is, though the stem is the same.
+		 */
+		search->joints = i == 0 ? JOINTS : JOINTS_REST;
+		r = add_compounds(search, leaf, part, false, ret_changed);
+		if (r == 0)
+			r = add_compounds(search, leaf, part, true, ret_changed);
+		if (r == 0)
+			r = add_cut(search, leaf, part, ret_changed);
+	}
+	return r;
+}
+
+/* --- parts of a compound ------------------------------------------------------------------ */
+
+/* Divide a compound that is nowhere where the longest word ends that it begins with, though what
+ * follows is nowhere either: "Krankenhausbett" is about a Krankenhaus. */
+static int divide_unknown(struct search *search, uint16_t node, struct catalog_span word,
+			  bool *ret_changed)
+{
+	for (size_t at = word.len - REST_LEAST; at >= SURE; at--) {
+		struct catalog_span first = {word.bytes, at},
+				    second = {word.bytes + at, word.len - at};
+		bool is = false;
+		int r = U8_IS_TRAIL(second.bytes[0]) ? 0 : is_first(search, &first, &is);
+
+		if (r != 0)
+			return r;
+		if (!is || characters_of(first.bytes, first.len) < SURE)
+			continue;
+		*ret_changed = true;
+		r = catalog_index_plan_add_parts(search->plan, search->text, node, first, second,
+						 search->languages);
+		return r == -E2BIG ? 0 : r;
+	}
+	return 0;
+}
+
+/* Let what a compound is a kind of, its last part, be met in other compounds, too: "Straßenbaum" by
+ * "Baumstandorte". */
+static int widen_last(struct search *search, bool *ret_changed)
+{
+	struct catalog_index_leaf *last = &search->plan->leaves[search->plan->leaf_count - 1];
+	const struct catalog_index_term part = search->plan->terms[last->first];
+	size_t own = last->count;
+	int r = 0;
+
+	last->found = 1; /* somewhere, so that only compounds count */
+	search->joints = JOINTS_REST;
+	for (int side = 0; r == 0 && side < 2; side++)
+		r = add_compounds(search, last, (struct catalog_span){part.bytes, part.len},
+				  side == 1, ret_changed);
+	for (size_t i = last->first + own; i < last->first + last->count; i++)
+		for (size_t f = 0; f < CATALOG_INDEX_TERMS_FORMS; f++)
+			search->plan->terms[i].weights[f] *= CATALOG_INDEX_PLAN_COMPOUND;
+	return r;
+}
+
+/* Find where a compound is to be divided so that both parts are words: of all ways that whose parts
+ * are nearest to one length.  *ret_first is without what joins it to the rest; its length is 0 if
+ * there is no way. */
+static int find_parts(struct search *search, struct catalog_span word,
+		      struct catalog_span *ret_first, struct catalog_span *ret_second)
+{
+	size_t middle = word.len / 2;
+
+	ret_first->len = 0;
+	for (size_t off = 0; middle + off + REST_LEAST <= word.len; off++) {
+		for (int side = 0; side < 2; side++) {
+			size_t at = side == 0 ? middle + off : middle - off;
+			struct catalog_span first = {word.bytes, at},
+					    second = {word.bytes + at, word.len - at};
+			bool is = false;
+			int r;
+
+			if (at < REST_LEAST || U8_IS_TRAIL(second.bytes[0]))
+				continue;
+			r = is_word(search, second, &is);
+			if (r == 0 && is)
+				r = is_first(search, &first, &is);
+			if (r != 0)
+				return r;
+			if (!is)
+				continue;
+			*ret_first = first;
+			*ret_second = second;
+			return 0;
+		}
+	}
+	return 0;
+}
+
+/* The same of three parts: the first and the last of "Solardachkataster", which tell the most. */
+static int find_three(struct search *search, struct catalog_span word,
+		      struct catalog_span *ret_first, struct catalog_span *ret_last)
+{
+	ret_first->len = 0;
+	for (size_t at = word.len - REST_LEAST; at >= 2 * REST_LEAST; at--) {
+		struct catalog_span rest = {word.bytes, at}, second,
+				    last = {word.bytes + at, word.len - at};
+		bool is = false;
+		int r = U8_IS_TRAIL(last.bytes[0]) ? 0 : is_word(search, last, &is);
+
+		if (r == 0 && is)
+			r = find_parts(search, rest, ret_first, &second);
+		if (r != 0)
+			return r;
+		if (ret_first->len == 0)
+			continue;
+		*ret_last = last;
+		return 0;
+	}
+	return 0;
+}
+
+/* Let a compound that few listings have be met by those that have its parts. */
+static int divide(struct search *search, uint16_t node, bool *ret_changed)
+{
+	const struct catalog_index_leaf *leaf =
+		&search->plan->leaves[search->plan->nodes[node].leaf];
+	const struct catalog_index_term typed = search->plan->terms[leaf->first];
+	struct catalog_span word = {typed.bytes, typed.len}, first = {word.bytes, 0}, last = first;
+	size_t found = leaf->found;
+	int r;
+
+	if (found >= FEW || characters_of(word.bytes, word.len) < ENDING_LEAST)
+		return 0;
+	r = find_parts(search, word, &first, &last);
+	if (r == 0 && first.len == 0 && found == 0)
+		r = find_three(search, word, &first, &last);
+	if (r != 0)
+		return r;
+	if (first.len == 0)
+		return found > 0 ? 0 : divide_unknown(search, node, word, ret_changed);
+	*ret_changed = true;
+	r = catalog_index_plan_add_parts(search->plan, search->text, node, first, last,
+					 search->languages);
+	if (r == 0)
+		r = widen_last(search, ret_changed);
+	return r == -E2BIG ? 0 : r;
+}
+
+int catalog_index_compound_add(struct catalog_txn *txn, struct catalog_index_text *text,
+			       const struct catalog_index_state *state,
+			       struct catalog_index_plan *plan, uint32_t languages,
+			       bool *ret_changed)
+{
+	struct search search = {.text = text,
+				.state = state,
+				.plan = plan,
+				.languages = languages,
+				.rest = REST_LEAST,
+				.typed = true};
+	uint16_t nodes = plan->node_count;
+	int r = catalog_store_cursor_open(txn, CATALOG_TABLE_POSTINGS, &search.cursor);
+
+	*ret_changed = false;
+	if (r != 0)
+		return r;
+	for (uint16_t n = 0; r == 0 && n < nodes; n++) {
+		const struct catalog_index_node *node = &plan->nodes[n];
+		const struct catalog_index_leaf *leaf;
+
+		if (node->kind != CATALOG_INDEX_NODE_LEAF || node->optional)
+			continue;
+		leaf = &plan->leaves[node->leaf];
+		if (leaf->kind != CATALOG_INDEX_LEAF_WORD || !leaf->scored || leaf->quoted ||
+		    leaf->small || leaf->count == 0 || plan->terms[leaf->first].bytes[0] <= '9')
+			continue;
+		if (leaf->found > 0 && plan->asked != 0 && (plan->asked & languages) == 0)
+			continue;
+		r = find_compounds(&search, node->leaf, ret_changed);
+		if (r == 0)
+			r = divide(&search, n, ret_changed);
+	}
+	catalog_index_terms_end(&search.reader);
+	catalog_store_cursor_close(search.cursor);
+	return r;
+}
+
+int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_text *text,
+				  const struct catalog_index_state *state,
+				  struct catalog_index_plan *plan, struct catalog_index_leaf *leaf,
+				  struct catalog_span word, uint32_t languages)
+{
+	bool compounds = (languages & catalog_index_compound_languages()) != 0;
+	struct search search = {.text = text,
+				.state = state,
+				.plan = plan,
+				.languages = languages,
+				.rest = compounds ? REST_LEAST : 1,
+				.joints = JOINTS_REST};
+	bool changed;
+	int r;
+
+	if (characters_of(word.bytes, word.len) < WORD_LEAST)
+		return 0;
+	r = catalog_store_cursor_open(txn, CATALOG_TABLE_POSTINGS, &search.cursor);
+	if (r != 0)
+		return r;
+	r = add_compounds(&search, leaf, word, false, &changed);
+	if (r == 0)
+		r = add_compounds(&search, leaf, word, true, &changed);
+	catalog_index_terms_end(&search.reader);
+	catalog_store_cursor_close(search.cursor);
+	return r;
+}

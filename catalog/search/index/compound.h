@@ -1,0 +1,43 @@
+/* catalog/search/index/compound.h - words that are written together in some languages: who asks for
+ * "Feinstaub" or for "Belastung" finds "Feinstaubbelastung", and the other way round.
+ *
+ * The parts are what the index itself has.  What a long word begins with is near it in the
+ * dictionary; for what it ends with its stem is in there backwards (CATALOG_INDEX_TERMS_ENDING).
+ */
+#ifndef CATALOG_SEARCH_INDEX_COMPOUND_H
+#define CATALOG_SEARCH_INDEX_COMPOUND_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/search/query/plan.h"
+#include "catalog/search/index/segment.h"
+#include "catalog/search/lists/terms.h"
+
+/* The set of languages (catalog/search/text/text) that write words together. */
+uint32_t catalog_index_compound_languages(void);
+
+/* The term of a stem by its end; its length is 0 if the stem is too short to be a compound. */
+struct catalog_span
+catalog_index_compound_ending(struct catalog_span stem,
+			      uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]);
+
+/* Let each word of a question also be met by compounds that have it, and a compound by both its
+ * parts, in listings of these languages.  If the question is asked in none of them, only words that
+ * no listing has.  *ret_changed: the plan has terms that it had not.
+ * Returns 0, -ENOMEM, -EIO. */
+int catalog_index_compound_add(struct catalog_txn *txn, struct catalog_index_text *text,
+			       const struct catalog_index_state *state,
+			       struct catalog_index_plan *plan, uint32_t languages,
+			       bool *ret_changed);
+
+/* Let a leaf also be met by compounds that begin or end with a word in listings of these languages;
+ * of a word that nobody typed also by those that have more than an "s" between the parts.  In
+ * languages that write no compounds, by all that begins so.
+ * Returns 0, -ENOMEM, -EIO. */
+int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_text *text,
+				  const struct catalog_index_state *state,
+				  struct catalog_index_plan *plan, struct catalog_index_leaf *leaf,
+				  struct catalog_span word, uint32_t languages);
+
+#endif

@@ -1,0 +1,541 @@
+#include "catalog/search/index/facet.h"
+
+#include <assert.h>
+#include <endian.h>
+#include <errno.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/among.h"
+#include "catalog/base/date.h"
+#include "catalog/base/lower.h"
+#include "catalog/base/plain.h"
+#include "catalog/vocabulary/format.h"
+#include "catalog/vocabulary/frequency.h"
+#include "catalog/search/text/detect.h"
+#include "catalog/vocabulary/licence.h"
+#include "catalog/vocabulary/reader_language.h"
+#include "catalog/vocabulary/theme.h"
+#include "catalog/vocabulary/untold.h"
+#include "catalog/base/url.h"
+#include "catalog/vocabulary/use.h"
+
+#define CHOICE_BYTES 64 /* of a choice as it is typed, with the NUL */
+
+static const char *const names[CATALOG_INDEX_FACET_COUNTED] = {
+#define NAME(number, id, name, ...) [number] = name,
+	CATALOG_INDEX_FACETS(NAME)
+#undef NAME
+};
+
+const char *catalog_index_facet_name(enum catalog_index_facet facet)
+{
+	assert(facet < CATALOG_INDEX_FACET_COUNT);
+	return facet < CATALOG_INDEX_FACET_COUNTED ? names[facet] : NULL;
+}
+
+const char *catalog_index_facet_choices(enum catalog_index_facet facet)
+{
+	static const char *const choices[CATALOG_INDEX_FACET_COUNTED] = {
+#define CHOICES(number, id, name, title, value, words, help) [number] = (words),
+		CATALOG_INDEX_FACETS(CHOICES)
+#undef CHOICES
+	};
+
+	assert(facet < CATALOG_INDEX_FACET_COUNTED);
+	return choices[facet];
+}
+
+bool catalog_index_facet_may_have(enum catalog_index_facet facet, const char *text, size_t len)
+{
+	const char *choices = catalog_index_facet_choices(facet);
+	char given[CHOICE_BYTES] = "", lower[CHOICE_BYTES];
+
+	if (choices == NULL || len >= sizeof given)
+		return choices == NULL;
+	memcpy(given, text, len);
+	return catalog_lower_write(given, lower, sizeof lower) > 0 &&
+	       catalog_among_words(lower, choices);
+}
+
+enum catalog_index_facet catalog_index_facet_of(const char *name, size_t len)
+{
+	if (len == 7 && memcmp(name, "license", 7) == 0)
+		return CATALOG_INDEX_FACET_LICENCE;
+	for (int i = 0; i < CATALOG_INDEX_FACET_COUNTED; i++)
+		if (names[i] != NULL && strlen(names[i]) == len && memcmp(names[i], name, len) == 0)
+			return (enum catalog_index_facet)i;
+	return CATALOG_INDEX_FACET_COUNT;
+}
+
+/* --- dates ------------------------------------------------------------------------------ */
+
+/* The number of two digits of a date that was checked. */
+static int two_digits(const char *at)
+{
+	return (at[0] - '0') * 10 + at[1] - '0';
+}
+
+int32_t catalog_index_facet_day(const char *date, enum catalog_index_end end)
+{
+	int year, month = 1, day = 1;
+	bool has_month, has_day;
+
+	if (date == NULL || catalog_date_check(date) != 0)
+		return CATALOG_INDEX_FACET_NO_DAY;
+	year = two_digits(date) * 100 + two_digits(date + 2);
+	has_month = date[4] == '-';
+	if (has_month)
+		month = two_digits(date + 5);
+	has_day = has_month && date[7] == '-';
+	if (has_day)
+		day = two_digits(date + 8);
+	if (!has_month && end == CATALOG_INDEX_LAST)
+		return catalog_date_days(year + 1, 1, 1) - 1;
+	if (!has_day && end == CATALOG_INDEX_LAST)
+		return month == 12 ? catalog_date_days(year + 1, 1, 1) - 1 : catalog_date_days(year, month + 1, 1) - 1;
+	return catalog_date_days(year, month, day);
+}
+
+/* Seconds since 1970 of a date and time; 0 if there is none or it was before. */
+static uint32_t seconds_of(const char *date)
+{
+	int32_t day = catalog_index_facet_day(date, CATALOG_INDEX_FIRST);
+	const char *time, *zone;
+	int64_t seconds;
+
+	if (day == CATALOG_INDEX_FACET_NO_DAY)
+		return 0;
+	time = strchr(date, 'T');
+	seconds = (int64_t)day * 86400;
+	if (time != NULL)
+		seconds += two_digits(time + 1) * 3600 + two_digits(time + 4) * 60 +
+			   (time[6] == ':' ? two_digits(time + 7) : 0);
+	zone = time != NULL ? strpbrk(time, "+-") : NULL;
+	if (zone != NULL)
+		seconds += (zone[0] == '+' ? -1 : 1) *
+			   (two_digits(zone + 1) * 3600 + two_digits(zone + 4) * 60);
+	if (seconds <= 0)
+		return 0;
+	return seconds > UINT32_MAX ? UINT32_MAX : (uint32_t)seconds;
+}
+
+static const char *text_of(const struct catalog_value *map, const char *key)
+{
+	return catalog_value_text(catalog_value_get(map, key));
+}
+
+static void read_bbox(const struct catalog_value *place, struct catalog_index_numbers *numbers)
+{
+	const struct catalog_value *bbox = catalog_value_get(place, "bbox");
+	double corners[4];
+
+	if (catalog_value_type(bbox) != CATALOG_VALUE_LIST || catalog_value_count(bbox) != 4)
+		return;
+	for (size_t i = 0; i < 4; i++) {
+		const struct catalog_value *corner = catalog_value_at(bbox, i, NULL);
+
+		if (catalog_value_type(corner) != CATALOG_VALUE_INT &&
+		    catalog_value_type(corner) != CATALOG_VALUE_DOUBLE)
+			return;
+		corners[i] = catalog_value_double(corner);
+	}
+	if (isnan(numbers->bbox[0])) {
+		for (size_t i = 0; i < 4; i++)
+			numbers->bbox[i] = (float)corners[i];
+		return;
+	}
+	for (size_t i = 0; i < 2; i++) { /* several places: the box around all */
+		if ((float)corners[i] < numbers->bbox[i])
+			numbers->bbox[i] = (float)corners[i];
+		if ((float)corners[i + 2] > numbers->bbox[i + 2])
+			numbers->bbox[i + 2] = (float)corners[i + 2];
+	}
+}
+
+void catalog_index_facet_numbers(const struct catalog_value *listing, int64_t signed_s,
+				 struct catalog_index_numbers *ret_numbers)
+{
+	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
+	const struct catalog_value *temporal = catalog_value_get(listing, "temporal");
+	const char *modified = text_of(listing, "modified"), *issued = text_of(listing, "issued");
+	struct catalog_index_numbers numbers = {
+		.modified = seconds_of(modified != NULL ? modified : issued),
+		.issued = catalog_index_facet_day(issued, CATALOG_INDEX_FIRST),
+		.start = CATALOG_INDEX_FACET_NO_DAY,
+		.end = CATALOG_INDEX_FACET_NO_DAY,
+		.bbox = {NAN, NAN, NAN, NAN}};
+
+	for (size_t i = 0; i < catalog_value_count(spatial); i++)
+		read_bbox(catalog_value_at(spatial, i, NULL), &numbers);
+	for (size_t i = 0; i < catalog_value_count(temporal); i++) {
+		const struct catalog_value *time = catalog_value_at(temporal, i, NULL);
+		int32_t start =
+			catalog_index_facet_day(text_of(time, "start"), CATALOG_INDEX_FIRST);
+		int32_t end = catalog_index_facet_day(text_of(time, "end"), CATALOG_INDEX_LAST);
+
+		if (start == CATALOG_INDEX_FACET_NO_DAY && end == CATALOG_INDEX_FACET_NO_DAY)
+			continue;
+		if (start == CATALOG_INDEX_FACET_NO_DAY)
+			start = INT32_MIN + 1; /* open: from ever, to ever */
+		if (end == CATALOG_INDEX_FACET_NO_DAY)
+			end = INT32_MAX;
+		if (numbers.end == CATALOG_INDEX_FACET_NO_DAY || start < numbers.start)
+			numbers.start = start;
+		if (numbers.end == CATALOG_INDEX_FACET_NO_DAY || end > numbers.end)
+			numbers.end = end;
+	}
+	if (numbers.modified > signed_s) /* a day, as most say it: the hour is nobody's advantage */
+		numbers.modified = signed_s > 0 ? (uint32_t)(signed_s - signed_s % 86400) : 0;
+	*ret_numbers = numbers;
+}
+
+/* --- values ----------------------------------------------------------------------------- */
+
+struct values {
+	struct catalog_licence_memory *memory;
+	struct catalog_theme_memory *themes;
+	catalog_index_facet_each each;
+	void *arg;
+};
+
+static int give(const struct values *values, enum catalog_index_facet facet, const char *text)
+{
+	return text == NULL || text[0] == '\0'
+		       ? 0
+		       : values->each(values->arg, facet, text, strlen(text));
+}
+
+/* What people write, who may have had nothing to say.  (Of a code, NA is Namibia's.) */
+static int give_words(const struct values *values, enum catalog_index_facet facet, const char *text)
+{
+	return text == NULL || catalog_untold_is(text, strlen(text)) ? 0
+								     : give(values, facet, text);
+}
+
+struct catalog_span catalog_index_facet_access(const char *text, size_t len)
+{
+	static const char closed[] = "non-public";
+	struct catalog_span tail = catalog_url_tail(text, len);
+
+	return tail.len == sizeof closed - 1 &&
+			       strncasecmp((const char *)tail.bytes, "non_public", tail.len) == 0
+		       ? (struct catalog_span){(const uint8_t *)closed, tail.len}
+		       : tail;
+}
+
+static int give_access(const struct values *values, const char *text)
+{
+	struct catalog_span access = {NULL, 0};
+
+	if (text != NULL)
+		access = catalog_index_facet_access(text, strlen(text));
+	return access.len == 0 ? 0
+			       : values->each(values->arg, CATALOG_INDEX_FACET_ACCESS,
+					      (const char *)access.bytes, access.len);
+}
+
+static int give_format(const struct values *values, const char *text)
+{
+	struct catalog_span formats[CATALOG_FORMAT_NAMES_MAX];
+	size_t count = text != NULL ? catalog_format_find_all(text, strlen(text), formats) : 0;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++)
+		r = values->each(values->arg, CATALOG_INDEX_FACET_FORMAT,
+				 (const char *)formats[i].bytes, formats[i].len);
+	return r;
+}
+
+/* One address for those that are known; others are told apart by more than their last part. */
+static int give_licence(const struct values *values, const char *text)
+{
+	struct catalog_licence licence;
+	struct catalog_span core;
+	int r;
+
+	if (text == NULL)
+		return 0;
+	r = catalog_licence_recall(values->memory, text, strlen(text), &licence);
+	if (r != -ENOENT)
+		return r == 0 ? give(values, CATALOG_INDEX_FACET_LICENCE, licence.address) : 0;
+	core = catalog_licence_core(text);
+	return core.len == 0 ? 0
+			     : values->each(values->arg, CATALOG_INDEX_FACET_LICENCE,
+					    (const char *)core.bytes, core.len);
+}
+
+const char *catalog_index_facet_doi(const char *text, size_t len)
+{
+	const char *doi = catalog_plain_find(text, len, "10."), *end = text + len, *at;
+
+	if (doi == NULL || (doi != text && catalog_plain_find(text, len, "doi") == NULL &&
+			    catalog_plain_find(text, len, "DOI") == NULL))
+		return NULL;
+	for (at = doi + 3; at < end && ((*at >= '0' && *at <= '9') || *at == '.'); at++)
+		;
+	return at - doi >= 7 && at + 1 < end && *at == '/' ? doi : NULL;
+}
+
+int catalog_index_facet_dois(const struct catalog_value *listing, catalog_index_facet_each each,
+			     void *arg)
+{
+	const struct catalog_value *ids = catalog_value_get(listing, "identifier");
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i <= catalog_value_count(ids); i++) {
+		const char *text = i == 0 ? text_of(listing, "landingPage")
+					  : catalog_value_text(catalog_value_at(ids, i - 1, NULL));
+		size_t len = text != NULL ? strlen(text) : 0;
+		const char *doi = text != NULL ? catalog_index_facet_doi(text, len) : NULL;
+
+		if (doi != NULL)
+			r = each(arg, CATALOG_INDEX_FACET_DOI, doi, (size_t)(text + len - doi));
+	}
+	return r;
+}
+
+static int is_there(void *arg, enum catalog_index_facet facet, const char *text, size_t len)
+{
+	(void)facet;
+	(void)text;
+	(void)len;
+	*(bool *)arg = true;
+	return 1;
+}
+
+static int give_doi(const struct values *values, const struct catalog_value *listing)
+{
+	bool found = false;
+
+	(void)catalog_index_facet_dois(listing, is_there, &found); /* as told there */
+	return give(values, CATALOG_INDEX_FACET_DOI, found ? "yes" : "no");
+}
+
+static int give_distributions(const struct values *values, const struct catalog_value *listing)
+{
+	const struct catalog_value *all = catalog_value_get(listing, "distribution");
+	const char *before = "";
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
+		const struct catalog_value *one = catalog_value_at(all, i, NULL);
+		const char *format = text_of(one, "format");
+
+		if (format != NULL && strcmp(format, before) == 0)
+			format = NULL; /* as the file before */
+		before = format != NULL ? format : before;
+		if ((r = give_format(values, format)) == 0 &&
+		    (r = give_format(values, text_of(one, "mediaType"))) == 0)
+			r = give_licence(values, text_of(one, "license"));
+	}
+	return r;
+}
+
+static int give_keywords(const struct values *values, const struct catalog_value *map)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(map); i++) {
+		const struct catalog_value *list = catalog_value_at(map, i, NULL);
+
+		for (size_t k = 0; r == 0 && k < catalog_value_count(list); k++)
+			r = give_words(values, CATALOG_INDEX_FACET_KEYWORD,
+				 catalog_value_text(catalog_value_at(list, k, NULL)));
+	}
+	return r;
+}
+
+/* Without a number in parentheses at the end, which says how many a portal has of a theme; of length
+ * 0 if it is nothing but a number, or says nothing. */
+static struct catalog_span without_count(struct catalog_span theme)
+{
+	const char *text = (const char *)theme.bytes;
+	size_t at = theme.len;
+
+	if (at > 0 && text[at - 1] == ')') {
+		at--;
+		while (at > 0 && text[at - 1] >= '0' && text[at - 1] <= '9')
+			at--;
+		if (at > 1 && text[at - 1] == '(')
+			theme.len = at - 1;
+	}
+	while (theme.len > 0 && text[theme.len - 1] == ' ')
+		theme.len--;
+	for (at = 0; at < theme.len && strchr("0123456789. ", text[at]) != NULL;)
+		at++;
+	if (at == theme.len || catalog_untold_is(text, theme.len))
+		theme.len = 0;
+	return theme;
+}
+
+/* A theme is counted as what it stands for; as it stands it is still found, and by industry. */
+static int give_theme(const struct values *values, const char *text)
+{
+	struct catalog_theme themes[CATALOG_THEME_PARTS_MAX];
+	struct catalog_span tail = catalog_url_tail(text, strlen(text));
+	size_t count = catalog_theme_recall(values->themes, (const char *)tail.bytes,
+					    tail.len, themes);
+	bool counted = false;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		char industry[CATALOG_INDEX_FACET_INDUSTRY_BYTES];
+
+		r = give(values, CATALOG_INDEX_FACET_THEME, themes[i].code);
+		counted = counted || themes[i].code != NULL;
+		if (r == 0 && themes[i].industry != NULL) {
+			catalog_index_facet_industry(themes[i].industry, industry);
+			r = give(values, CATALOG_INDEX_FACET_THEME_URL, industry);
+		}
+	}
+	if (r == 0 && count > 0)
+		r = values->each(values->arg, CATALOG_INDEX_FACET_THEME_URL,
+				 (const char *)tail.bytes, tail.len);
+	tail = without_count(tail);
+	if (r == 0 && !counted && tail.len > 0)
+		r = values->each(values->arg, CATALOG_INDEX_FACET_THEME, (const char *)tail.bytes,
+				 tail.len);
+	return r == 0 && strstr(text, "://") != NULL
+		       ? give(values, CATALOG_INDEX_FACET_THEME_URL, text)
+		       : r;
+}
+
+static int give_themes(const struct values *values, const struct catalog_value *themes)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(themes); i++) {
+		const char *text = catalog_value_text(catalog_value_at(themes, i, NULL));
+
+		if (text != NULL && text[0] != '\0')
+			r = give_theme(values, text);
+	}
+	return r;
+}
+
+/* By its English name, else by that of the first language. */
+static int give_publisher(const struct values *values, const struct catalog_value *called)
+{
+	const char *name = text_of(called, "en");
+
+	if (name == NULL)
+		name = catalog_value_text(catalog_value_first(called));
+	return give_words(values, CATALOG_INDEX_FACET_PUBLISHER, name);
+}
+
+static int give_frequency(const struct values *values, const char *text)
+{
+	return give(values, CATALOG_INDEX_FACET_FREQUENCY,
+		    text != NULL ? catalog_frequency_find(text, strlen(text)) : NULL);
+}
+
+/* The line that answers questions of use, and what it answers to the plainest. */
+static int give_use(const struct values *values, const struct catalog_value *listing)
+{
+	static const struct catalog_odrl_question any = {NULL, NULL};
+	char line[CATALOG_USE_LINE_BYTES];
+	struct catalog_use use;
+	int r;
+
+	catalog_use_write(listing, values->memory, line);
+	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, &any, &use);
+	r = give(values, CATALOG_INDEX_FACET_USE, catalog_use_value(&use));
+	return r == 0 ? give(values, CATALOG_INDEX_FACET_POLICY, line) : r;
+}
+
+/* The language that a text plainly is in; NULL if it does not tell. */
+static const char *detect(const struct catalog_value *text)
+{
+	const char *bytes = catalog_value_text(text);
+
+	return bytes == NULL ? NULL
+			     : catalog_index_detect_tag((struct catalog_span){
+				       (const uint8_t *)bytes, strlen(bytes)});
+}
+
+/* By its shortest tag: "es" for "spa". */
+static int give_language(const struct values *values, const char *tag)
+{
+	char found[CATALOG_READER_LANGUAGE_BYTES];
+
+	return give(values, CATALOG_INDEX_FACET_LANGUAGE,
+		    tag != NULL && strcspn(tag, "-") != 2 &&
+				    catalog_reader_language_find(tag, found) == 0
+			    ? found
+			    : tag);
+}
+
+static int give_declared(const struct values *values, const struct catalog_value *list)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(list); i++)
+		r = give_language(values, catalog_value_text(catalog_value_at(list, i, NULL)));
+	return r;
+}
+
+/* Those that are declared, else those of the title. */
+static int give_languages(const struct values *values, const struct catalog_value *listing)
+{
+	const struct catalog_value *declared = catalog_value_get(listing, "language");
+	const struct catalog_value *titles = catalog_value_get(listing, "title");
+	int r = 0;
+
+	if (catalog_value_count(declared) > 0)
+		return give_declared(values, declared);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(titles); i++) {
+		const char *tag;
+		const struct catalog_value *title = catalog_value_at(titles, i, &tag);
+
+		if (strcmp(tag, "und") == 0)
+			tag = detect(title);
+		if (tag == NULL)
+			tag = detect(catalog_value_get(catalog_value_get(listing, "description"),
+						       "und"));
+		r = give_language(values, tag);
+	}
+	return r;
+}
+
+void catalog_index_facet_industry(const char *name,
+				  char ret_value[CATALOG_INDEX_FACET_INDUSTRY_BYTES])
+{
+	int n = snprintf(ret_value, CATALOG_INDEX_FACET_INDUSTRY_BYTES, "industry/%s", name);
+
+	assert(n > 0 && n < CATALOG_INDEX_FACET_INDUSTRY_BYTES);
+	(void)n;
+}
+
+int catalog_index_facet_values(const struct catalog_value *listing,
+			       struct catalog_licence_memory *memory,
+			       struct catalog_theme_memory *themes, catalog_index_facet_each each,
+			       void *arg)
+{
+	const struct values values = {memory, themes, each, arg};
+	const struct catalog_value *spatial = catalog_value_get(listing, "spatial");
+	const char *issued = text_of(listing, "issued");
+	int r = 0;
+
+	if (issued == NULL)
+		issued = text_of(listing, "modified");
+	for (size_t i = 0; r == 0 && i < catalog_value_count(spatial); i++)
+		r = give(&values, CATALOG_INDEX_FACET_COUNTRY,
+			 text_of(catalog_value_at(spatial, i, NULL), "country"));
+	if (r != 0 || (r = give_themes(&values, catalog_value_get(listing, "theme"))) != 0 ||
+	    (r = give_licence(&values, text_of(listing, "license"))) != 0 ||
+	    (r = give_distributions(&values, listing)) != 0 ||
+	    (r = give_access(&values, text_of(listing, "accessRights"))) != 0 ||
+	    (r = give_languages(&values, listing)) != 0 ||
+	    (r = give_keywords(&values, catalog_value_get(listing, "keyword"))) != 0 ||
+	    (r = give_publisher(&values, catalog_value_get(catalog_value_get(listing, "publisher"),
+							   "name"))) != 0 ||
+	    (r = give_frequency(&values, text_of(listing, "frequency"))) != 0 ||
+	    (r = give_doi(&values, listing)) != 0)
+		return r;
+	if (issued != NULL && strlen(issued) >= 4)
+		r = each(arg, CATALOG_INDEX_FACET_YEAR, issued, 4);
+	return r == 0 ? give_use(&values, listing) : r;
+}

@@ -1,0 +1,42 @@
+/* catalog/search/index/lexicon.h - the words of the index in memory, so that whoever looks for one that is
+ * nearly another need not read the dictionary with all its terms, which takes ten times as long as
+ * the search.  Parts of the index (segments) never change: the words of each are read once, when
+ * first asked for.
+ *
+ * Limits  the words among the first CATALOG_INDEX_LEXICON_TERMS_MAX terms, newest segments first:
+ *         2 MB or so.
+ * Threads any: one goes through it while others wait.
+ */
+#ifndef CATALOG_SEARCH_INDEX_LEXICON_H
+#define CATALOG_SEARCH_INDEX_LEXICON_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/search/index/segment.h"
+
+#define CATALOG_INDEX_LEXICON_TERMS_MAX 200000u
+
+struct catalog_index_lexicon;
+
+/* The caller owns *ret_lexicon.  Returns 0, -ENOMEM. */
+int catalog_index_lexicon_new(struct catalog_index_lexicon **ret_lexicon);
+void catalog_index_lexicon_free(struct catalog_index_lexicon *lexicon); /* NULL is allowed */
+
+/* Have the words of an index's segments, and nobody else change them until _leave.  *ret_whole
+ * tells whether they are all.  After a failure there is nothing to leave.  Returns 0, -ENOMEM,
+ * -EIO. */
+int catalog_index_lexicon_enter(struct catalog_index_lexicon *lexicon,
+				struct catalog_cursor *cursor,
+				const struct catalog_index_state *state, bool *ret_whole);
+void catalog_index_lexicon_leave(struct catalog_index_lexicon *lexicon);
+
+/* Give each word that may be at most so many edits, up to two, from one: all that are, and some
+ * others.  By segment, the newest first, and by length; count is of its documents in the segment.
+ */
+void catalog_index_lexicon_near(const struct catalog_index_lexicon *lexicon,
+				struct catalog_span word, unsigned edits,
+				void (*each)(void *arg, struct catalog_span word, uint64_t count),
+				void *arg);
+
+#endif

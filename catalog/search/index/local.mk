@@ -1,0 +1,26 @@
+libsearch_a_SOURCES += \
+	%D%/batch.c %D%/batch.h \
+	%D%/bits.c %D%/bits.h \
+	%D%/columns.c %D%/columns.h \
+	%D%/columns_encode.c %D%/columns_encode.h \
+	%D%/compound.c %D%/compound.h \
+	%D%/due.c %D%/due.h \
+	%D%/entry.c %D%/entry.h \
+	%D%/facet.c %D%/facet.h \
+	%D%/facets.h \
+	%D%/garbage.c %D%/garbage.h \
+	%D%/impact.c %D%/impact.h \
+	%D%/index.c %D%/index.h \
+	%D%/later.c %D%/later.h \
+	%D%/lender.c %D%/lender.h \
+	%D%/lexicon.c %D%/lexicon.h \
+	%D%/merge.c %D%/merge.h \
+	%D%/order.c %D%/order.h \
+	%D%/origin.c %D%/origin.h \
+	%D%/postings.c %D%/postings.h \
+	%D%/query.c %D%/query.h \
+	%D%/rows.c %D%/rows.h \
+	%D%/segment.c %D%/segment.h \
+	%D%/value.c %D%/value.h \
+	%D%/whole.c %D%/whole.h \
+	%D%/words.c %D%/words.h

@@ -1,0 +1,25 @@
+/* catalog/search/index/rows.h - what columns have of a document, copied to a window of another segment. */
+#ifndef CATALOG_SEARCH_INDEX_ROWS_H
+#define CATALOG_SEARCH_INDEX_ROWS_H
+
+#include <stdint.h>
+
+#include "catalog/search/index/columns.h"
+#include "catalog/search/index/segment.h"
+#include "catalog/store/store.h"
+
+/* All columns of a window of a segment; borrows from the transaction. */
+struct catalog_index_rows {
+	struct catalog_index_column doc, entry, modified, issued, time, bbox, title, languages;
+	struct catalog_index_column facets[CATALOG_INDEX_FACET_COUNTED];
+};
+/* Returns 0, -EIO. */
+int catalog_index_rows_open(struct catalog_txn *txn, const struct catalog_index_segment *segment,
+			    uint32_t window, struct catalog_index_rows *rows);
+
+/* Append the document of a slot of the window to `to`, which has room for it.  Returns 0, -ENOMEM.
+ */
+int catalog_index_rows_copy(const struct catalog_index_rows *rows, uint32_t slot,
+			    struct catalog_index_window *to);
+
+#endif

@@ -1,0 +1,264 @@
+/* catalog/search/index/value.c - a value stands in a group of neighbours, by number, that fills a page:
+ * how many (u16), where each ends (u16), then the values.  Its number is in a bucket, with the
+ * value's hash (u32 each).  There is a bucket for every BUCKET values: one is divided whenever so
+ * many have come, so that none grows and nothing is ever done at once (linear hashing). */
+#include "catalog/search/index/value.h"
+
+#include <assert.h>
+#include <endian.h>
+#include <errno.h>
+#include <string.h>
+
+#include <sodium.h>
+
+#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/terms.h"
+
+#define GROUP_BYTES 4080 /* a page of LMDB, without what it begins with */
+#define BUCKET      32u
+#define ENTRY_BYTES 8
+#define KEY_BYTES   6
+
+_Static_assert(2 + 2 + CATALOG_INDEX_FACET_BYTES_MAX <= GROUP_BYTES, "a value has room in a group");
+
+enum kind { BY_NUMBER = 'V', BY_HASH = 'v' };
+
+static struct catalog_span key_of(uint8_t bytes[KEY_BYTES], enum kind kind,
+				  enum catalog_index_facet facet, uint32_t number)
+{
+	bytes[0] = (uint8_t)kind;
+	bytes[1] = (uint8_t)facet;
+	number = htobe32(number);
+	memcpy(bytes + 2, &number, sizeof number);
+	return (struct catalog_span){bytes, KEY_BYTES};
+}
+
+/* --- by number -------------------------------------------------------------------------- */
+
+/* Find the group that a number belongs to, or would.  Returns 0, -ENOENT if there is none yet,
+ * -EIO, -ENOMEM. */
+static int find_group(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t id,
+		      struct catalog_index_value_group *ret_group)
+{
+	struct catalog_cursor *cursor = NULL;
+	uint8_t bytes[KEY_BYTES];
+	struct catalog_span key = key_of(bytes, BY_NUMBER, facet, id), found, value;
+	uint32_t first;
+	size_t count;
+	int r = catalog_store_cursor_open(txn, CATALOG_TABLE_INDEX, &cursor);
+
+	if (r == 0)
+		r = catalog_store_cursor_seek_back(cursor, key, &found, &value);
+	catalog_store_cursor_close(cursor);
+	if (r == 0 && (found.len != KEY_BYTES || memcmp(found.bytes, key.bytes, 2) != 0))
+		r = -ENOENT;
+	if (r != 0)
+		return r;
+	memcpy(&first, found.bytes + 2, sizeof first);
+	count = value.len >= 2 ? catalog_index_little_u16(value.bytes) : 0;
+	if (count == 0 || value.len < 2 + 2 * count)
+		return -EIO;
+	*ret_group = (struct catalog_index_value_group){
+		.first = be32toh(first),
+		.count = (uint32_t)count,
+		.ends = {value.bytes + 2, 2 * count},
+		.values = {value.bytes + 2 + 2 * count, value.len - 2 - 2 * count}};
+	return 0;
+}
+
+/* Append a value to the last group, or begin another if that is full. */
+static int put_in_group(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t id,
+			struct catalog_span value)
+{
+	struct catalog_index_value_group group = {.first = id};
+	uint8_t key[KEY_BYTES], bytes[GROUP_BYTES];
+	size_t len = 2;
+	uint16_t n;
+	int r = id == 0 ? 0 : find_group(txn, facet, id, &group);
+
+	if (r != 0 || group.first + group.count != id)
+		return r == 0 || r == -ENOENT ? -EIO : r;
+	if (2 + group.ends.len + 2 + group.values.len + value.len > GROUP_BYTES)
+		group = (struct catalog_index_value_group){.first = id};
+	n = htole16((uint16_t)(group.count + 1));
+	memcpy(bytes, &n, sizeof n);
+	if (group.count > 0)
+		memcpy(bytes + len, group.ends.bytes, group.ends.len);
+	len += group.ends.len;
+	n = htole16((uint16_t)(group.values.len + value.len));
+	memcpy(bytes + len, &n, sizeof n);
+	len += sizeof n;
+	if (group.values.len > 0)
+		memcpy(bytes + len, group.values.bytes, group.values.len);
+	len += group.values.len;
+	memcpy(bytes + len, value.bytes, value.len);
+	len += value.len;
+	return catalog_store_put(txn, CATALOG_TABLE_INDEX,
+				 key_of(key, BY_NUMBER, facet, group.first),
+				 (struct catalog_span){bytes, len});
+}
+
+int catalog_index_value_get(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t id,
+			    struct catalog_index_value_group *group, struct catalog_span *ret_value)
+{
+	size_t start, end, at;
+	int r = 0;
+
+	if (id - group->first >= group->count)
+		r = find_group(txn, facet, id, group);
+	at = id - group->first;
+	if (r != 0 || at >= group->count)
+		return r == 0 || r == -ENOENT ? -EIO : r;
+	start = at > 0 ? catalog_index_little_u16(group->ends.bytes + 2 * (at - 1)) : 0;
+	end = catalog_index_little_u16(group->ends.bytes + 2 * at);
+	if (start > end || end > group->values.len)
+		return -EIO;
+	*ret_value = (struct catalog_span){group->values.bytes + start, end - start};
+	return 0;
+}
+
+/* --- by hash ---------------------------------------------------------------------------- */
+
+/* Of a key that nobody else knows: who chose values for one bucket would slow all down. */
+static uint32_t hash_of(const struct catalog_index_state *state, struct catalog_span value)
+{
+	uint8_t key[crypto_shorthash_KEYBYTES] = {0};
+	uint64_t hash;
+
+	_Static_assert(sizeof hash == crypto_shorthash_BYTES, "libsodium's");
+	memcpy(key, &state->seed, sizeof state->seed);
+	(void)crypto_shorthash((uint8_t *)&hash, value.bytes, value.len, key); /* always 0 */
+	return (uint32_t)hash;
+}
+
+/* The bucket of a hash among count of them: its lowest bits, one less where that is not there yet.
+ */
+static uint32_t bucket_of(uint32_t hash, uint32_t count)
+{
+	uint32_t mask = count > 1 ? UINT32_MAX >> __builtin_clz(count - 1) : 0;
+
+	return (hash & mask) < count ? hash & mask : hash & mask >> 1;
+}
+
+static int get_bucket(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t bucket,
+		      struct catalog_span *ret_entries)
+{
+	uint8_t key[KEY_BYTES];
+	int r = catalog_store_get(txn, CATALOG_TABLE_INDEX, key_of(key, BY_HASH, facet, bucket),
+				  ret_entries);
+
+	if (r == -ENOENT)
+		*ret_entries = (struct catalog_span){NULL, 0};
+	if (r == 0 && ret_entries->len % ENTRY_BYTES != 0)
+		r = -EIO;
+	return r == -ENOENT ? 0 : r;
+}
+
+static int put_bucket(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t bucket,
+		      const struct catalog_buffer *entries)
+{
+	uint8_t key[KEY_BYTES];
+
+	return catalog_store_put(txn, CATALOG_TABLE_INDEX, key_of(key, BY_HASH, facet, bucket),
+				 catalog_buffer_span(entries));
+}
+
+/* A last bucket has come, of count: give it what is now its own. */
+static int divide(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t count)
+{
+	uint32_t from = bucket_of(count - 1, count - 1);
+	struct catalog_buffer kept = {0}, moved = {0};
+	struct catalog_span entries;
+	int r = get_bucket(txn, facet, from, &entries);
+
+	for (size_t at = 0; r == 0 && at < entries.len; at += ENTRY_BYTES) {
+		bool stays = bucket_of(catalog_index_little_u32(entries.bytes + at), count) == from;
+
+		r = catalog_buffer_append(stays ? &kept : &moved, entries.bytes + at, ENTRY_BYTES);
+	}
+	if (r == 0)
+		r = put_bucket(txn, facet, from, &kept);
+	if (r == 0)
+		r = put_bucket(txn, facet, count - 1, &moved);
+	catalog_buffer_close(&kept);
+	catalog_buffer_close(&moved);
+	return r;
+}
+
+static int put_hash(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t bucket,
+		    uint32_t hash, uint32_t id)
+{
+	uint32_t entry[] = {htole32(hash), htole32(id)};
+	struct catalog_buffer bytes = {0};
+	struct catalog_span entries;
+	int r = get_bucket(txn, facet, bucket, &entries);
+
+	_Static_assert(sizeof entry == ENTRY_BYTES, "a hash and a number");
+	if (r == 0 && (r = catalog_buffer_append(&bytes, entries.bytes, entries.len)) == 0 &&
+	    (r = catalog_buffer_append(&bytes, entry, sizeof entry)) == 0)
+		r = put_bucket(txn, facet, bucket, &bytes);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+/* Look for a value in the bucket that its hash tells. */
+static int find(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_t bucket,
+		uint32_t hash, struct catalog_span value, uint32_t *ret_id)
+{
+	struct catalog_span entries, known;
+	int r = get_bucket(txn, facet, bucket, &entries);
+
+	for (size_t at = 0; r == 0 && at < entries.len; at += ENTRY_BYTES) {
+		struct catalog_index_value_group group = {0};
+
+		if (catalog_index_little_u32(entries.bytes + at) != hash)
+			continue;
+		*ret_id = catalog_index_little_u32(entries.bytes + at + 4);
+		r = catalog_index_value_get(txn, facet, *ret_id, &group, &known);
+		if (r == 0 && known.len == value.len &&
+		    memcmp(known.bytes, value.bytes, value.len) == 0)
+			return 0;
+	}
+	return r == 0 ? -ENOENT : r;
+}
+
+int catalog_index_value_find(struct catalog_txn *txn, const struct catalog_index_state *state,
+			     enum catalog_index_facet facet, struct catalog_span value,
+			     uint32_t *ret_id)
+{
+	uint32_t hash = hash_of(state, value);
+
+	return find(txn, facet, bucket_of(hash, state->values[facet] / BUCKET + 1), hash, value,
+		    ret_id);
+}
+
+int catalog_index_value_number(struct catalog_txn *txn, struct catalog_index_state *state,
+			       enum catalog_index_facet facet, struct catalog_span value,
+			       uint32_t *ret_id)
+{
+	uint32_t *next = &state->values[facet], id = *next, hash = hash_of(state, value);
+	uint32_t buckets = id / BUCKET + 1, bucket = bucket_of(hash, buckets);
+	int r = find(txn, facet, bucket, hash, value, ret_id);
+
+	assert(value.len <= CATALOG_INDEX_FACET_BYTES_MAX);
+	if (r != -ENOENT)
+		return r;
+	if (id >= UINT32_C(1) << 31)
+		return -ENOSPC;
+	if ((r = put_in_group(txn, facet, id, value)) != 0 ||
+	    (r = put_hash(txn, facet, bucket, hash, id)) != 0)
+		return r;
+	*ret_id = id;
+	(*next)++;
+	return *next / BUCKET + 1 > buckets ? divide(txn, facet, buckets + 1) : 0;
+}
+
+struct catalog_span catalog_index_value_term(enum catalog_index_facet facet, uint32_t id,
+					     uint8_t bytes[CATALOG_INDEX_VALUE_TERM_BYTES])
+{
+	bytes[0] = CATALOG_INDEX_TERMS_FILTER;
+	bytes[1] = (uint8_t)facet;
+	id = htobe32(id);
+	memcpy(bytes + 2, &id, sizeof id);
+	return (struct catalog_span){bytes, CATALOG_INDEX_VALUE_TERM_BYTES};
+}

@@ -1,0 +1,128 @@
+#include "catalog/search/query/collect.h"
+
+#include "catalog/search/index/columns.h"
+#include "catalog/search/query/leaf.h"
+
+#define WINDOW       CATALOG_INDEX_LIST_WINDOW
+#define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
+
+void catalog_index_collect_newest(struct catalog_index_search *search,
+				  const struct catalog_index_part *segment, uint32_t start,
+				  const uint64_t *bits)
+{
+	size_t left = search->best.room;
+
+	for (uint32_t w = WINDOW_WORDS; w > 0 && left > 0; w--)
+		for (uint64_t word = bits[w - 1]; word != 0 && left > 0;) {
+			uint32_t bit = 63 - (uint32_t)__builtin_clzll(word);
+			struct catalog_index_hit hit = {.whole = !search->relaxed,
+							.segment = segment->at,
+							.slot = start + (w - 1) * 64 + bit};
+
+			word &= ~(UINT64_C(1) << bit);
+			if (search->from != NULL && hit.slot >= segment->after)
+				continue;
+			catalog_index_best_keep(&search->best, &hit);
+			left--;
+		}
+}
+
+/* Whether an answer before gave the hit. */
+static bool was_given(const struct catalog_index_cursor *from,
+		      const struct catalog_index_part *segment, const struct catalog_index_hit *hit)
+{
+	if (hit->whole != from->whole)
+		return hit->whole;
+	return hit->key > from->key || (hit->key >= from->key && hit->slot >= segment->after);
+}
+
+/* What scores, or sums of a lone leaf, must be at least to be looked at. */
+static float floor_of(const struct catalog_index_search *search,
+		      const struct catalog_index_leaf *lone)
+{
+	const struct catalog_index_hit *least = catalog_index_best_least(&search->best);
+
+	if (search->doing != CATALOG_INDEX_SEARCH_RANK || least == NULL || !least->whole ||
+	    search->query->sort == CATALOG_QUERY_BY_MODIFIED)
+		return 0;
+	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
+}
+
+/* A number for each slot of a window that an order or titles need. */
+static int open_column(const struct catalog_index_search *search,
+		       const struct catalog_index_part *segment, uint32_t window, uint8_t kind,
+		       struct catalog_index_column *ret_column)
+{
+	const struct catalog_index_segment *of = &search->state.segments[segment->at];
+
+	return catalog_index_columns_seek(search->columns, of->id, window, kind,
+					  catalog_index_segment_window_slots(of->slots, window),
+					  ret_column);
+}
+
+/* Whether a listing says its language, and it is none of some. */
+static bool is_foreign(const struct catalog_index_column *spoken, uint32_t slot, uint32_t own)
+{
+	uint32_t set = catalog_index_columns_languages(spoken, slot);
+
+	return set != 0 && (set & own) == 0;
+}
+
+int catalog_index_collect_best(struct catalog_index_search *search,
+			       const struct catalog_index_part *segment, uint32_t window,
+			       const uint16_t *slots, size_t count)
+{
+	const struct catalog_index_leaf *lone = catalog_index_match_lone(search->match);
+	const float *scores = catalog_index_match_scores(search->match);
+	const uint64_t *whole = catalog_index_match_whole(search->match);
+	bool by_time = search->query->sort == CATALOG_QUERY_BY_MODIFIED;
+	struct catalog_index_column modified = {0}, titles = {.none = true}, spoken;
+	uint32_t own = by_time ? 0 : search->plan->own;
+	float floor = floor_of(search, lone);
+	int r = 0;
+
+	if (by_time)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_MODIFIED, &modified);
+	if (r == 0 && own != 0)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_LANGUAGES, &spoken);
+	if (r == 0 && search->best.titles != NULL)
+		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_TITLE, &titles);
+	if (r == 0 && !titles.none)
+		r = catalog_index_columns_gather(&titles, slots, count, &search->met);
+	if (lone != NULL)
+		search->good += count;
+	for (size_t i = count; r == 0 && i > 0; i--) {
+		uint32_t at = slots[i - 1];
+		struct catalog_index_hit hit;
+		bool given;
+
+		if (lone == NULL)
+			search->good += scores[at] >= search->thin;
+		if (scores[at] < floor)
+			continue;
+		hit = (struct catalog_index_hit){
+			.key = by_time        ? catalog_index_columns_u32(&modified, at)
+			       : lone != NULL ? (double)catalog_index_leaf_score(lone, scores[at])
+					      : (double)scores[at],
+			.whole = (whole[at / 64] >> (at % 64) & 1) != 0 &&
+				 (by_time || !search->relaxed || scores[at] >= search->thin),
+			.segment = segment->at,
+			.slot = window * WINDOW + at,
+			.title = titles.none ? 0 : catalog_index_columns_u32(&titles, at)};
+		if (own != 0 && is_foreign(&spoken, at, own)) {
+			hit.is_foreign = true;
+			hit.key *= CATALOG_INDEX_PLAN_FOREIGN;
+			hit.whole = hit.whole && (!search->relaxed || hit.key >= search->thin);
+		}
+		given = search->from != NULL && was_given(search->from, segment, &hit);
+		if (search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN) {
+			r = given ? catalog_index_like_add(&search->given, hit.title) : 0;
+			continue;
+		}
+		if (given || catalog_index_like_has(&search->given, hit.title))
+			continue;
+		if (catalog_index_best_keep(&search->best, &hit))
+			floor = floor_of(search, lone);
+	}
+	return r;
+}

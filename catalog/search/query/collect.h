@@ -1,0 +1,25 @@
+/* catalog/search/query/collect.h - which of what matches in a window an answer keeps.
+ *
+ * Windows come the newest first: of equals the newest are the best, and the others need no place.
+ */
+#ifndef CATALOG_SEARCH_QUERY_COLLECT_H
+#define CATALOG_SEARCH_QUERY_COLLECT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/search/query/search.h"
+
+/* Keep the newest of a window that begins at slot start, of which there are no scores. */
+void catalog_index_collect_newest(struct catalog_index_search *search,
+				  const struct catalog_index_part *segment, uint32_t start,
+				  const uint64_t *bits);
+
+/* Keep the best of slots[0..count) of a window, or note their titles if an answer before gave them.
+ * Returns 0, -ENOMEM, -EIO. */
+int catalog_index_collect_best(struct catalog_index_search *search,
+			       const struct catalog_index_part *segment, uint32_t window,
+			       const uint16_t *slots, size_t count);
+
+#endif

@@ -1,0 +1,569 @@
+/* catalog/search/query/index_query.c - the newest segment first, each window by window: count, tally
+ * facets, keep the best (catalog/search/query/collect).  A document is a segment and a slot until it
+ * is given out; both ascend as documents' numbers do, so ties are broken without looking at them.
+ */
+#include "catalog/search/query/index_query.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/search/query/answer.h"
+#include "catalog/search/index/bits.h"
+#include "catalog/search/index/columns.h"
+#include "catalog/search/query/collect.h"
+#include "catalog/search/query/cursor.h"
+#include "catalog/search/query/leaf.h"
+#include "catalog/search/index/lender.h"
+#include "catalog/search/index/origin.h"
+#include "catalog/search/query/relax.h"
+#include "catalog/search/query/search.h"
+
+#define WINDOW       CATALOG_INDEX_LIST_WINDOW
+#define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
+#define HEAP_MAX     100 /* hits; more are gathered */
+
+/* --- preparing --------------------------------------------------------------------------- */
+
+static int prepare(struct catalog_index_search *search, const char **ret_why)
+{
+	char origin[CATALOG_INDEX_ORIGIN_BYTES];
+	bool is_other = false;
+	int r;
+
+	if ((r = catalog_index_segment_state_open(search->txn, &search->state)) != 0 ||
+	    (r = catalog_index_origin_get(search->txn, origin, &is_other)) != 0 ||
+	    (r = catalog_index_lender_borrow(search->lender, &search->text)) != 0)
+		return r;
+	search->question->txn = search->txn;
+	search->question->query = search->query;
+	search->question->text = search->text;
+	search->question->state = &search->state;
+	r = catalog_index_question_open(search->question, search->from, ret_why);
+	if (r != 0)
+		return r;
+	search->found->did_you_mean = search->question->meant;
+	search->question->meant = NULL;
+	/* Words that another version made may be missed; what does not say has most likely none. */
+	search->found->partial = search->state.rebuild != 0 || (is_other && origin[0] != '\0');
+	search->bound = search->from != NULL ? search->from->bound : search->state.doc_next;
+	r = catalog_store_cursor_open(search->txn, CATALOG_TABLE_DOCS, &search->columns);
+	if (r != 0)
+		return r;
+	return catalog_index_tally_open(search->txn, search->query->facets, &search->state,
+					&search->tally);
+}
+
+/* How many of a segment's documents have a number below bound: its first slots. */
+static int slots_below(struct catalog_index_search *search,
+		       const struct catalog_index_segment *segment, uint32_t bound,
+		       uint32_t *ret_slots)
+{
+	uint32_t low = 0, high = segment->slots;
+
+	if (segment->doc_last < bound) {
+		*ret_slots = segment->slots;
+		return 0;
+	}
+	while (low < high) {
+		uint32_t middle = low + (high - low) / 2, w = middle / WINDOW;
+		struct catalog_index_column column;
+		int r = catalog_index_columns_get(
+			search->txn, segment->id, w, CATALOG_INDEX_COLUMNS_DOC,
+			catalog_index_segment_window_slots(segment->slots, w), &column);
+
+		if (r != 0)
+			return r;
+		if (catalog_index_columns_u32(&column, middle % WINDOW) < bound)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	*ret_slots = low;
+	return 0;
+}
+
+/* --- all segments ------------------------------------------------------------------------ */
+
+/* Clear the bits of what the query's own filter does not want. */
+static int drop_unwanted(const struct catalog_index_search *search,
+			 const struct catalog_index_segment *segment, uint32_t window,
+			 uint64_t *bits)
+{
+	struct catalog_index_column column;
+	int r;
+
+	if (search->query->wants == NULL)
+		return 0;
+	r = catalog_index_columns_get(search->txn, segment->id, window, CATALOG_INDEX_COLUMNS_ENTRY,
+				      catalog_index_segment_window_slots(segment->slots, window),
+				      &column);
+	for (uint32_t i = 0; r == 0 && i < WINDOW_WORDS; i++) {
+		for (uint64_t left = bits[i]; left != 0; left &= left - 1) {
+			uint32_t bit = (uint32_t)__builtin_ctzll(left), log;
+			uint64_t index;
+
+			catalog_index_columns_entry(&column, i * 64 + bit, &log, &index);
+			if (!search->query->wants(search->query->wants_arg, log, index))
+				bits[i] &= ~(UINT64_C(1) << bit);
+		}
+	}
+	return r;
+}
+
+/* Add what matches in a window: count documents. */
+static void add_found(struct catalog_index_search *search, const uint64_t *bits, uint64_t count)
+{
+	const uint64_t *whole = catalog_index_match_whole(search->match);
+	uint64_t both[WINDOW_WORDS];
+
+	search->all += count;
+	for (size_t i = 0; search->relaxed && i < WINDOW_WORDS; i++)
+		both[i] = bits[i] & whole[i];
+	search->found->total += search->relaxed ? catalog_index_bits_count(both) : count;
+}
+
+/* Count and rank what matches in a window, and count its facets. */
+static int take_window(struct catalog_index_search *search,
+		       const struct catalog_index_part *segment, uint32_t window,
+		       const uint64_t *bits)
+{
+	uint16_t slots[WINDOW];
+	size_t count = 0;
+	int r = 0;
+
+	if (search->flat)
+		catalog_index_collect_newest(search, segment, window * WINDOW, bits);
+	if (search->flat && search->query->facets == 0) {
+		add_found(search, bits, catalog_index_bits_count(bits));
+		return 0;
+	}
+	(void)catalog_index_bits_list(bits, WINDOW, slots, &count); /* room for all */
+	add_found(search, bits, count);
+	if (!search->flat)
+		r = catalog_index_collect_best(search, segment, window, slots, count);
+	if (r == 0 && search->query->facets != 0 && search->doing == CATALOG_INDEX_SEARCH_RANK)
+		r = catalog_index_tally_window(&search->tally, ~search->aside.facets,
+					       &search->state.segments[segment->at], window, slots,
+					       count);
+	return r;
+}
+
+/* The same of a window with so few matches that nothing goes by bits. */
+static int take_few(struct catalog_index_search *search, const struct catalog_index_part *segment,
+		    uint32_t window)
+{
+	uint32_t bound = catalog_index_segment_window_slots(segment->slots, window);
+	uint16_t slots[WINDOW];
+	size_t count;
+	int r = catalog_index_match_few(search->match, window, slots, &count);
+
+	if (r != 0)
+		return r;
+	while (count > 0 && slots[count - 1] >= bound)
+		count--;
+	search->all += count;
+	search->found->total += count;
+	r = catalog_index_collect_best(search, segment, window, slots, count);
+	return r == 0 && search->query->facets != 0 && search->doing == CATALOG_INDEX_SEARCH_RANK
+		       ? catalog_index_tally_window(&search->tally, ~search->aside.facets,
+						    &search->state.segments[segment->at], window,
+						    slots, count)
+		       : r;
+}
+
+static int search_segment(struct catalog_index_search *search, uint32_t at)
+{
+	const struct catalog_index_segment *segment = &search->state.segments[at];
+	const struct catalog_index_list *lists = catalog_index_question_lists(search->question, at);
+	struct catalog_index_part own = {.at = at};
+	bool few;
+	int r = 0;
+
+	if (segment->doc_first >= search->bound)
+		return 0;
+	if ((r = slots_below(search, segment, search->bound, &own.slots)) != 0 ||
+	    (search->from != NULL &&
+	     (r = slots_below(search, segment, search->from->doc, &own.after)) != 0) ||
+	    (r = catalog_index_match_begin(search->match, segment, lists)) != 0)
+		return r;
+	few = catalog_index_match_has_few(search->match) && !search->flat && !search->relaxed &&
+	      search->query->wants == NULL;
+	for (uint32_t w = catalog_index_match_next(search->match, 0); w != UINT32_MAX;
+	     w = catalog_index_match_next(search->match, w + 1)) {
+		uint64_t bits[WINDOW_WORDS];
+
+		if (search->query->is_over != NULL &&
+		    search->query->is_over(search->query->over_arg))
+			return -ENOSPC;
+		if (few) {
+			if ((r = take_few(search, &own, w)) != 0)
+				return r;
+			continue;
+		}
+		if ((r = catalog_index_match_window(search->match, w, bits)) != 0)
+			return r;
+		catalog_index_bits_keep_first(bits,
+					      catalog_index_segment_window_slots(own.slots, w));
+		r = drop_unwanted(search, segment, w, bits);
+		if (r == 0 && search->aside.now != 0)
+			r = catalog_index_aside_window(search, &own, w, bits);
+		if (r != 0)
+			return r;
+		if (!catalog_index_bits_are_none(bits) &&
+		    (r = take_window(search, &own, w, bits)) != 0)
+			return r;
+	}
+	return 0;
+}
+
+/* Whether anything in the plan tells one document from another by more than its age. */
+static bool is_flat(const struct catalog_index_search *search)
+{
+	bool scored = false;
+
+	for (size_t i = 0; i < search->plan->leaf_count; i++) {
+		const struct catalog_index_leaf *leaf = &search->plan->leaves[i];
+
+		scored = scored || (leaf->scored && leaf->kind != CATALOG_INDEX_LEAF_PREFIX);
+	}
+	switch (search->query->sort) {
+	case CATALOG_QUERY_RELEVANCE: return !scored;
+	case CATALOG_QUERY_BY_MODIFIED: return false;
+	case CATALOG_QUERY_BY_ENTRY: return true;
+	}
+	return true;
+}
+
+/* A long text has most words somewhere.  It follows from the rarities alone, which a cursor keeps,
+ * so that it is the same for all pages. */
+static double thin_of(const struct catalog_index_plan *plan)
+{
+	double sum = 0;
+
+	if (plan->guessed)
+		return INFINITY;
+	for (size_t i = 0; i < plan->leaf_count; i++) {
+		const struct catalog_index_leaf *leaf = &plan->leaves[i];
+
+		if (leaf->kind == CATALOG_INDEX_LEAF_WORD && leaf->scored && !leaf->small &&
+		    !leaf->title && !leaf->divided)
+			sum += leaf->idf;
+	}
+	return sum * CATALOG_INDEX_PLAN_THIN;
+}
+
+static int run(struct catalog_index_search *search)
+{
+	const struct catalog_query *query = search->query;
+	uint64_t most = query->postings_max > 0 ? query->postings_max : CATALOG_INDEX_POSTINGS_MAX;
+	int r;
+
+	if (search->from != NULL) {
+		/* What a word may stand for can change between two answers. */
+		for (size_t i = 0; search->from->idf_count == search->plan->leaf_count &&
+				   i < search->plan->leaf_count;
+		     i++)
+			search->plan->leaves[i].idf = search->from->idfs[i];
+	}
+	search->flat = is_flat(search);
+	search->thin = thin_of(search->plan);
+	search->good = 0;
+	search->best.count = 0;
+	search->best.is_full = false;
+	search->met.len = 0;
+	search->found->total = search->all = 0;
+	catalog_index_aside_begin(search);
+	catalog_index_tally_reset(&search->tally, ~search->aside.settled);
+	catalog_index_match_free(search->match);
+	search->match = NULL;
+	r = catalog_index_match_new(search->txn, search->plan, most, &search->match);
+	if (r == 0)
+		catalog_index_match_set_aside(search->match, search->aside.now);
+	for (uint32_t s = search->state.count; r == 0 && s > 0; s--)
+		r = search_segment(search, s - 1);
+	if (r == -ENOSPC) {
+		search->found->partial = true;
+		r = 0;
+	}
+	return r;
+}
+
+/* The same; if that was too much with filters set aside, with them. */
+static int run_aside(struct catalog_index_search *search)
+{
+	const struct catalog_query *query = search->query;
+	bool before = search->found->partial;
+	int r = run(search);
+
+	if (r != 0 || search->found->partial == before || search->aside.facets == 0 ||
+	    (query->is_over != NULL && query->is_over(query->over_arg)))
+		return r;
+	search->found->partial = before;
+	search->aside.facets = search->aside.settled = 0;
+	return run(search);
+}
+
+/* --- the answer -------------------------------------------------------------------------- */
+
+static int explain(struct catalog_index_search *search, const struct catalog_index_hit *hit,
+		   struct catalog_buffer *buffer)
+{
+	const struct catalog_index_plan *plan = search->plan;
+	const struct catalog_index_list *lists =
+		catalog_index_question_lists(search->question, hit->segment);
+	float gives[CATALOG_INDEX_PLAN_LEAVES_MAX];
+	int r = catalog_index_match_explain(search->match, &search->state.segments[hit->segment],
+					    lists, hit->slot, gives);
+
+	return r != 0 ? r
+		      : catalog_index_answer_explain(plan, gives, hit, search->query->sort, buffer);
+}
+
+/* Seek the column of a kind where a hit is. */
+static int seek_column(const struct catalog_index_search *search,
+		       const struct catalog_index_hit *hit, uint8_t kind,
+		       struct catalog_index_column *ret_column)
+{
+	const struct catalog_index_segment *segment = &search->state.segments[hit->segment];
+	uint32_t w = hit->slot / WINDOW;
+
+	return catalog_index_columns_seek(search->columns, segment->id, w, kind,
+					  catalog_index_segment_window_slots(segment->slots, w),
+					  ret_column);
+}
+
+static int give_hit(struct catalog_index_search *search, const struct catalog_index_hit *hit,
+		    struct catalog_hit *ret_hit)
+{
+	struct catalog_index_column entry;
+	struct catalog_buffer buffer = {0};
+	int r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_ENTRY, &entry);
+
+	if (r != 0)
+		return r;
+	catalog_index_columns_entry(&entry, hit->slot % WINDOW, &ret_hit->log, &ret_hit->index);
+	ret_hit->score = hit->key;
+	ret_hit->title = hit->title;
+	if (search->query->explain) {
+		r = explain(search, hit, &buffer);
+		if (r == 0)
+			ret_hit->explanation = (char *)buffer.bytes;
+		else
+			catalog_buffer_close(&buffer);
+	}
+	return r;
+}
+
+static uint64_t hash_of(struct catalog_txn *txn, const struct catalog_query *query)
+{
+	return catalog_index_cursor_hash(query, catalog_store_incarnation(catalog_store_of(txn)));
+}
+
+static int give_cursor(struct catalog_index_search *search, const struct catalog_index_hit *last)
+{
+	struct catalog_index_cursor cursor = {.query = hash_of(search->txn, search->query),
+					      .key = last->key,
+					      .bound = search->bound,
+					      .relaxed = search->relaxed,
+					      .whole = last->whole,
+					      .titled = search->question->titled,
+					      .idf_count = search->plan->leaf_count};
+	struct catalog_index_column doc;
+	int r = seek_column(search, last, CATALOG_INDEX_COLUMNS_DOC, &doc);
+
+	if (r != 0)
+		return r;
+	cursor.doc = catalog_index_columns_u32(&doc, last->slot % WINDOW);
+	for (size_t i = 0; i < search->plan->leaf_count; i++)
+		cursor.idfs[i] = search->plan->leaves[i].idf;
+	return catalog_index_cursor_write(&cursor, &search->found->cursor);
+}
+
+/* Leave out what is far from the best, before the rest is put in order. */
+static void drop_poor(struct catalog_index_search *search)
+{
+	struct catalog_index_best *best = &search->best;
+	size_t count = best->count;
+	double most = 0;
+
+	for (size_t i = 0; i < count; i++)
+		most = fmax(most, best->hits[i].key);
+	best->count = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct catalog_index_hit hit = best->hits[i]; /* its place may be taken */
+
+		if (hit.key >= search->query->least * most)
+			(void)catalog_index_best_keep(best, &hit); /* there is room */
+	}
+	search->found->total = best->count;
+	search->found->more = 0;
+}
+
+static int give_hits(struct catalog_index_search *search)
+{
+	struct catalog_found *found = search->found;
+	int r = 0;
+
+	if (search->query->least > 0)
+		drop_poor(search);
+	catalog_index_best_sort(&search->best, search->query->offset);
+	found->hits = calloc(search->query->limit, sizeof *found->hits);
+	if (found->hits == NULL)
+		return -ENOMEM;
+	for (size_t i = search->query->offset;
+	     r == 0 && i < search->best.count && found->count < search->query->limit; i++)
+		r = give_hit(search, &search->best.hits[i], &found->hits[found->count++]);
+	/* One more than was asked for was kept, to know whether there is a next page. */
+	if (r == 0 && search->query->least <= 0 && found->count > 0 &&
+	    search->query->offset + found->count < search->best.count)
+		r = give_cursor(search,
+				&search->best.hits[search->query->offset + found->count - 1]);
+	return r;
+}
+
+static int answer(struct catalog_index_search *search)
+{
+	size_t most = search->query->facet_values > 0 ? search->query->facet_values
+						      : CATALOG_INDEX_VALUES_DEFAULT;
+	int r = give_hits(search);
+
+	if (r == 0)
+		r = catalog_index_tally_sum(&search->tally);
+	if (most > CATALOG_INDEX_VALUES_MAX)
+		most = CATALOG_INDEX_VALUES_MAX;
+	for (int f = 0; r == 0 && f < CATALOG_INDEX_FACET_COUNTED; f++)
+		if (search->tally.counts[f] != NULL)
+			r = catalog_index_answer_facet(search->txn, f, search->tally.counts[f],
+						       search->state.values[f], most,
+						       &search->found->facets[f]);
+	if (r != 0 || search->query->usage == NULL ||
+	    search->tally.counts[CATALOG_INDEX_FACET_POLICY] == NULL)
+		return r;
+	return catalog_index_answer_usage(search->txn, search->query->usage,
+					  search->tally.counts[CATALOG_INDEX_FACET_POLICY],
+					  search->state.values[CATALOG_INDEX_FACET_POLICY],
+					  search->all, search->found->usage);
+}
+
+/* Whether the list should go on with what has some of the words: where few have all of them.  Of
+ * facets whose filters were set aside some may have enough without. */
+static bool wants_more(struct catalog_index_search *search)
+{
+	bool ranked = search->query->sort == CATALOG_QUERY_RELEVANCE && !search->flat;
+	uint64_t enough = search->query->sort == CATALOG_QUERY_RELEVANCE ? CATALOG_INDEX_ENOUGH : 1;
+
+	if (!search->query->lenient || search->from != NULL || search->found->partial ||
+	    (ranked ? search->good : search->found->total) >= enough)
+		return false;
+	catalog_index_aside_settle(&search->aside, ranked, enough);
+	return true;
+}
+
+/* Whether only the best listing of each title is a hit. */
+static bool gathers(const struct catalog_index_search *search)
+{
+	return search->query->gather && search->query->sort == CATALOG_QUERY_RELEVANCE &&
+	       search->query->title == 0 && !is_flat(search);
+}
+
+static int find(struct catalog_index_search *search, const char **ret_why)
+{
+	int r = prepare(search, ret_why);
+
+	if (r == 0 && search->from != NULL && search->from->relaxed)
+		search->relaxed = catalog_index_relax_words(search->plan);
+	if (r == 0 && gathers(search)) {
+		search->best.spare = 0;
+		search->best.titles = calloc(search->best.room, sizeof *search->best.titles);
+		r = search->best.titles == NULL ? -ENOMEM : 0;
+		search->doing = CATALOG_INDEX_SEARCH_NOTE_GIVEN;
+		if (r == 0 && search->from != NULL)
+			r = run(search);
+		search->doing = CATALOG_INDEX_SEARCH_RANK;
+	}
+	if (r == 0)
+		r = run_aside(search);
+	if (r == 0 && wants_more(search) && catalog_index_relax_words(search->plan)) {
+		search->relaxed = true;
+		r = run_aside(search);
+	}
+	search->found->more = search->all - search->found->total;
+	if (r == 0)
+		r = answer(search);
+	if (r == 0 && search->best.titles != NULL)
+		r = catalog_index_like_count(catalog_buffer_span(&search->met), search->found);
+	return r;
+}
+
+int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query *query,
+			    struct catalog_found *ret_found, uint32_t *ret_free,
+			    const char **ret_why)
+{
+	struct catalog_found found = {0};
+	struct catalog_index_cursor cursor;
+	struct catalog_index_search search = {
+		.txn = txn,
+		.query = query,
+		.lender = catalog_index_lender_of(catalog_store_of(txn)),
+		.found = &found};
+	int r = 0;
+
+	*ret_why = "";
+	if (query->limit < 1 || query->limit > CATALOG_INDEX_HITS_MAX ||
+	    query->offset > CATALOG_INDEX_WINDOW_MAX - query->limit) {
+		*ret_why = "only the first 10,000 hits can be asked for by number: go on by cursor";
+		return -EINVAL;
+	}
+	if (query->cursor != NULL) {
+		r = catalog_index_cursor_read(query->cursor, &cursor);
+		if (r == 0 && (cursor.query != hash_of(txn, query) || query->offset != 0))
+			r = -ESTALE;
+		if (r != 0) {
+			*ret_why = "the cursor is none of this search";
+			return r;
+		}
+		search.from = &cursor;
+	} else { /* what came since the first answer counts, too, where no filter is */
+		search.aside.facets = catalog_index_aside_of(query) &
+				      ~(UINT32_C(1) << CATALOG_INDEX_FACET_POLICY);
+	}
+	search.best.room =
+		query->least > 0 ? CATALOG_INDEX_HITS_MAX : query->offset + query->limit + 1;
+	if (query->least <= 0 && search.best.room > HEAP_MAX)
+		search.best.spare = search.best.room / 2;
+	search.best.hits =
+		malloc((search.best.room + search.best.spare) * sizeof *search.best.hits);
+	search.question = malloc(sizeof *search.question); /* what is used is set as it is made */
+	if (search.question != NULL) {
+		search.question->lists = NULL;
+		search.question->cursor = NULL;
+		search.question->meant = NULL;
+		search.question->titled = false;
+		search.question->plan.terms = NULL;
+		search.question->plan.leaf_count = 0;
+		search.plan = &search.question->plan;
+	}
+	r = search.best.hits == NULL || search.question == NULL ? -ENOMEM : find(&search, ret_why);
+	catalog_index_match_free(search.match);
+	if (search.question != NULL)
+		catalog_index_question_close(search.question);
+	catalog_index_lender_give_back(search.lender, search.text);
+	catalog_index_segment_state_close(&search.state);
+	catalog_index_tally_close(&search.tally);
+	catalog_store_cursor_close(search.columns);
+	free(search.question);
+	free(search.best.hits);
+	free(search.best.titles);
+	catalog_buffer_close(&search.met);
+	catalog_index_like_close(&search.given);
+	if (r != 0) {
+		catalog_index_found_close(&found);
+		return r;
+	}
+	*ret_found = found;
+	*ret_free = search.aside.facets;
+	return 0;
+}

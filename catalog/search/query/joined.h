@@ -1,0 +1,16 @@
+/* catalog/search/query/joined.h - words that were typed apart and that listings write as one: "open
+ * street map" is OpenStreetMap; and the other way round: "landuse" is land use. */
+#ifndef CATALOG_SEARCH_QUERY_JOINED_H
+#define CATALOG_SEARCH_QUERY_JOINED_H
+
+#include "catalog/search/query/question.h"
+
+/* Let two or three neighbours also be met by what they are together, if a listing has it.
+ * Returns 0, -ENOMEM, -EIO. */
+int catalog_index_joined_add(struct catalog_index_question *question, bool *ret_changed);
+
+/* Let a word that few listings have also be met by two, one after the other, that are it together.
+ * Returns likewise. */
+int catalog_index_joined_divide(struct catalog_index_question *question, bool *ret_changed);
+
+#endif

@@ -1,0 +1,14 @@
+/* catalog/search/query/phrase.h - the documents of a segment in which words stand one after the
+ * other. */
+#ifndef CATALOG_SEARCH_QUERY_PHRASE_H
+#define CATALOG_SEARCH_QUERY_PHRASE_H
+
+#include "catalog/search/query/leaf.h"
+
+/* Find those of a leaf whose hands are open, one for each of its words, and add them to its state.
+ * Returns 0, -EIO, -ENOMEM, -ENOSPC if the budget of postings is spent. */
+int catalog_index_phrase_find(struct catalog_index_hands *hands,
+			      const struct catalog_index_leaf *leaf,
+			      struct catalog_index_state_of *state);
+
+#endif

@@ -1,0 +1,117 @@
+#include "catalog/search/query/relax.h"
+
+#define NONE CATALOG_INDEX_PLAN_NONE
+
+void catalog_index_relax_small(struct catalog_index_plan *plan, uint16_t parent)
+{
+	bool others = false;
+
+	if (parent == NONE || plan->nodes[parent].kind != CATALOG_INDEX_NODE_AND)
+		return;
+	for (uint16_t at = plan->nodes[parent].child; at != NONE; at = plan->nodes[at].next) {
+		const struct catalog_index_node *node = &plan->nodes[at];
+
+		others = others || node->is_word ||
+			 (node->kind == CATALOG_INDEX_NODE_LEAF &&
+			  plan->leaves[node->leaf].scored && !plan->leaves[node->leaf].small);
+	}
+	for (uint16_t at = plan->nodes[parent].child; others && at != NONE;
+	     at = plan->nodes[at].next) {
+		struct catalog_index_node *node = &plan->nodes[at];
+
+		node->optional =
+			node->kind == CATALOG_INDEX_NODE_LEAF && plan->leaves[node->leaf].small;
+	}
+}
+
+/* The first of both parts of a compound that few or none have, which may be met by both
+ * (catalog/search/index/compound); NONE: the word is none. */
+static uint16_t parts_of(const struct catalog_index_plan *plan, uint16_t word)
+{
+	const struct catalog_index_node *node = &plan->nodes[word];
+	uint16_t parts;
+
+	if (!node->is_word || node->by_best || node->child == NONE)
+		return NONE;
+	parts = plan->nodes[node->child].next;
+	return parts != NONE && plan->nodes[parts].kind == CATALOG_INDEX_NODE_AND &&
+			       plan->nodes[parts].next == NONE
+		       ? plan->nodes[parts].child
+		       : NONE;
+}
+
+/* Let either part of a word do as well.  The parts beside it are those that count then, so that
+ * none counts twice.  Returns how many parts stand behind the word now. */
+static unsigned add_parts(struct catalog_index_plan *plan, uint16_t word, uint16_t *last)
+{
+	unsigned count = 0;
+
+	for (uint16_t at = parts_of(plan, word);
+	     at != NONE && plan->node_count + 1 < CATALOG_INDEX_PLAN_NODES_MAX &&
+	     plan->leaf_count < CATALOG_INDEX_PLAN_LEAVES_MAX;
+	     at = plan->nodes[at].next) {
+		struct catalog_index_leaf *part = &plan->leaves[plan->nodes[at].leaf];
+
+		plan->leaves[plan->leaf_count] = *part; /* a word has no values to share */
+		part->scored = false;
+		plan->nodes[plan->node_count] =
+			(struct catalog_index_node){.kind = CATALOG_INDEX_NODE_LEAF,
+						    .optional = true,
+						    .leaf = plan->leaf_count++,
+						    .child = NONE,
+						    .next = NONE};
+		plan->nodes[*last].next = plan->node_count;
+		*last = plan->node_count++;
+		count++;
+	}
+	return count;
+}
+
+bool catalog_index_relax_words(struct catalog_index_plan *plan)
+{
+	struct catalog_index_node *root = &plan->nodes[plan->root];
+	uint16_t words = NONE, words_last = NONE, rest = NONE, rest_last = NONE, next;
+	unsigned count = 0;
+
+	if (plan->node_count == CATALOG_INDEX_PLAN_NODES_MAX)
+		return false;
+	for (uint16_t at = root->child; at != NONE; at = next) {
+		struct catalog_index_node *node = &plan->nodes[at];
+		bool word = node->is_word ||
+			    (node->kind == CATALOG_INDEX_NODE_LEAF && !node->optional &&
+			     plan->leaves[node->leaf].kind == CATALOG_INDEX_LEAF_WORD &&
+			     plan->leaves[node->leaf].scored); /* a title as a filter is not */
+
+		next = node->next;
+		node->next = NONE;
+		if (word) {
+			if (words == NONE)
+				words = at;
+			else
+				plan->nodes[words_last].next = at;
+			words_last = at;
+			count += 1 + add_parts(plan, at, &words_last);
+		} else {
+			if (rest == NONE)
+				rest = at;
+			else
+				plan->nodes[rest_last].next = at;
+			rest_last = at;
+		}
+	}
+	if (count < 2) {
+		if (words != NONE) {
+			plan->nodes[words_last].next = rest;
+			rest = words;
+		}
+		root->child = rest;
+		return false;
+	}
+	plan->nodes[plan->node_count] = (struct catalog_index_node){.kind = CATALOG_INDEX_NODE_OR,
+								    .tiers = true,
+								    .leaf = NONE,
+								    .child = words,
+								    .next = rest};
+	root->child = plan->node_count++;
+	return true;
+}

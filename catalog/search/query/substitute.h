@@ -1,0 +1,36 @@
+/* catalog/search/query/substitute.h - the lists that a search looks at where a segment has none for
+ * a term of the plan: for a stem those of its words (catalog/search/text/stemmed), for a whole
+ * (catalog/search/index/whole), whose list is plain, the same one with an impact. */
+#ifndef CATALOG_SEARCH_QUERY_SUBSTITUTE_H
+#define CATALOG_SEARCH_QUERY_SUBSTITUTE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/search/query/plan.h"
+#include "catalog/search/lists/terms.h"
+#include "catalog/store/store.h"
+
+struct catalog_index_substitute {
+	struct catalog_index_list list;
+	size_t term, form;  /* of the plan, for which it stands */
+	uint32_t languages; /* in which the word has the stem; UINT32_MAX: all */
+	uint8_t *made;      /* bytes of the list, if they are not the store's */
+};
+
+/* {0} begins; ended by _close. */
+struct catalog_index_substitutes {
+	struct catalog_index_substitute *lists; /* in the order of the terms */
+	size_t count, room;
+};
+void catalog_index_substitute_close(struct catalog_index_substitutes *substitutes);
+
+/* Find those of all terms, in the place of what was there.  lists are what the segment has,
+ * CATALOG_INDEX_TERMS_FORMS for each.  Returns 0, -EIO, -ENOMEM. */
+int catalog_index_substitute_find(struct catalog_index_substitutes *substitutes,
+				  struct catalog_cursor *cursor, uint32_t segment,
+				  const struct catalog_index_plan *plan,
+				  const struct catalog_index_list *lists);
+
+#endif

@@ -1,0 +1,18 @@
+/* catalog/search/query/sums.h - what the words of a leaf are worth in each slot of a window. */
+#ifndef CATALOG_SEARCH_QUERY_SUMS_H
+#define CATALOG_SEARCH_QUERY_SUMS_H
+
+#include "catalog/search/query/leaf.h"
+
+/* Set the bits of those slots that have a word, among them all that are needed, and their sums;
+ * other sums are old.  Windows ascend.  Returns 0, -EIO. */
+int catalog_index_sums_word_window(struct catalog_index_hands *hands,
+				   const struct catalog_index_leaf *leaf,
+				   struct catalog_index_state_of *state, uint32_t window,
+				   const uint64_t *need, uint64_t *bits, float *sums);
+
+/* The same of a phrase, whose documents are known. */
+void catalog_index_sums_phrase_window(struct catalog_index_state_of *state, uint32_t window,
+				      uint64_t *bits, float *sums);
+
+#endif

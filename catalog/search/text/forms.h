@@ -1,0 +1,20 @@
+/* catalog/search/text/forms.h - a run of letters into words, each given in all its forms to whoever
+ * asked catalog/search/text/text for them.
+ *
+ * All return 0, -ENOMEM, or what was returned for a word.
+ */
+#ifndef CATALOG_SEARCH_TEXT_FORMS_H
+#define CATALOG_SEARCH_TEXT_FORMS_H
+
+#include "catalog/search/text/context.h"
+
+/* Give the words of a run.  key is the run in small letters if it is ASCII and short enough for
+ * one, else NULL. */
+int catalog_index_forms_give(struct catalog_index_text *text, const struct catalog_index_run *run,
+			     const struct catalog_index_known_key *key);
+
+/* As catalog_index_text_fold(). */
+int catalog_index_forms_fold(struct catalog_index_text *text, struct catalog_span bytes,
+			     struct catalog_buffer *ret_folded);
+
+#endif

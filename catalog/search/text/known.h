@@ -1,0 +1,71 @@
+/* catalog/search/text/known.h - words that were made, each in one of the few places that the hash
+ * of its text and language tells: a batch has the same few thousand words over and over, and
+ * folding and stemming take longer than all the rest. */
+#ifndef CATALOG_SEARCH_TEXT_KNOWN_H
+#define CATALOG_SEARCH_TEXT_KNOWN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/base/buffer.h"
+
+#define CATALOG_INDEX_KNOWN_BYTES 24 /* of a word that is kept */
+
+/* A word as it is written, with zeros behind it. */
+struct catalog_index_known_key {
+	uint64_t written[CATALOG_INDEX_KNOWN_BYTES / 8];
+};
+
+struct catalog_index_known_word {
+	struct catalog_index_known_key key;
+	uint8_t language;           /* a number of the caller's; 0: free */
+	uint8_t made_len, stem_len; /* a stem that is the word itself has length 0 */
+	bool is_as_written;         /* what was made of it is the beginning of its key */
+	uint8_t stem[CATALOG_INDEX_KNOWN_BYTES];
+	/* Of the word and of the stem, for who is given them (catalog/search/text/text); those of
+	 * another round are void. */
+	uint32_t round, marks[2];
+};
+
+/* The caller owns *ret_known.  Returns 0, -ENOMEM. */
+struct catalog_index_known;
+int catalog_index_known_new(struct catalog_index_known **ret_known);
+void catalog_index_known_free(struct catalog_index_known *known); /* NULL is allowed */
+
+/* Write a word as a key; false if it is too long to be kept. */
+bool catalog_index_known_write(struct catalog_span bytes, struct catalog_index_known_key *ret_key);
+
+/* Say that a word will soon be looked for.  Returns the place where it most likely is, which the
+ * processor fetches meanwhile. */
+struct catalog_index_known_word *
+catalog_index_known_expect(struct catalog_index_known *known, uint8_t language,
+			   const struct catalog_index_known_key *key);
+
+/* Whether a place is that of a word. */
+static inline bool catalog_index_known_is(const struct catalog_index_known_word *word,
+					  uint8_t language,
+					  const struct catalog_index_known_key *key)
+{
+	return ((word->key.written[0] ^ key->written[0]) |
+		(word->key.written[1] ^ key->written[1]) |
+		(word->key.written[2] ^ key->written[2]) | (word->language ^ language)) == 0;
+}
+
+/* What is kept of a word, until another is; NULL if nothing is. */
+struct catalog_index_known_word *
+catalog_index_known_find(struct catalog_index_known *known, uint8_t language,
+			 const struct catalog_index_known_key *key);
+
+/* Keep what was made of a word.  Returns its place; NULL if there is no room for it. */
+struct catalog_index_known_word *catalog_index_known_keep(struct catalog_index_known *known,
+							  uint8_t language,
+							  const struct catalog_index_known_key *key,
+							  struct catalog_span made,
+							  struct catalog_span stem);
+
+/* What was made of a word that is kept. */
+struct catalog_span catalog_index_known_made(const struct catalog_index_known *known,
+					     const struct catalog_index_known_word *word);
+
+#endif

@@ -1,0 +1,58 @@
+/* catalog/search/text/run.h - the runs of letters, digits and marks that a text consists of. */
+#ifndef CATALOG_SEARCH_TEXT_RUN_H
+#define CATALOG_SEARCH_TEXT_RUN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/base/plain.h"
+
+#define CATALOG_INDEX_RUN_BYTES_MAX 4096 /* a longer run is divided here, whatever its words */
+
+struct catalog_index_run {
+	struct catalog_span bytes;
+	bool ascii;  /* of letters and digits of ASCII alone */
+	bool dense;  /* some is of a script without spaces */
+	bool hangul; /* some is Korean */
+	bool joins;  /* one hyphen is all between it and the next word, or a full stop between two
+			single letters */
+};
+
+/* How many of sixteen bytes are letters and digits of ASCII, from the first on. */
+static inline size_t catalog_index_run_plain(const uint8_t *bytes)
+{
+	catalog_plain_sixteen held = catalog_plain_load(bytes);
+
+	return catalog_plain_first(
+		(catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
+}
+
+/* Find the run that begins at `at` or follows; it is empty if there is none.  Returns where it
+ * ends. */
+size_t catalog_index_run_find(struct catalog_span text, size_t at,
+			      struct catalog_index_run *ret_run);
+
+/* Find the next run and move *at past it; false if there is none.  Short words in ASCII take no
+ * call. */
+static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
+					  struct catalog_index_run *ret_run)
+{
+	while (text.len - *at > CATALOG_PLAIN_BYTES) {
+		const uint8_t *word = text.bytes + *at;
+		size_t len = catalog_index_run_plain(word);
+
+		if (len == CATALOG_PLAIN_BYTES || word[len] >= 0x80 || word[len] == '-' ||
+		    (len == 1 && word[1] == '.'))
+			break;
+		*at += len + 1;
+		if (len > 0) {
+			*ret_run = (struct catalog_index_run){.bytes = {word, len}, .ascii = true};
+			return true;
+		}
+	}
+	*at = catalog_index_run_find(text, *at, ret_run);
+	return ret_run->bytes.len > 0;
+}
+
+#endif

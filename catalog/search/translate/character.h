@@ -1,0 +1,29 @@
+/* catalog/search/translate/character.h - the characters that most Chinese translations of a word have in
+ * common.  They are to Chinese what stems are to other languages: who asks for fishing (漁撈) wants
+ * fisheries (漁業) and fishing ports (漁港), too.
+ *
+ * Pure, but for what it reads.
+ */
+#ifndef CATALOG_SEARCH_TRANSLATE_CHARACTER_H
+#define CATALOG_SEARCH_TRANSLATE_CHARACTER_H
+
+#include "catalog/search/translate/found.h"
+#include "catalog/search/translate/pool.h"
+
+#define CATALOG_WORDS_CHARACTER_MAX 8
+
+struct catalog_words_character {
+	struct catalog_words_word word;
+	uint64_t found; /* listings that have it, also within words of titles and keywords */
+	float share;    /* 0 to 1: of the translations, by their weight */
+};
+
+/* Find them among items[0..count), the weightiest first.  What more than `most` listings have tells
+ * too little.  Returns 0, -ENOMEM, -EIO. */
+int catalog_words_character_find(
+	struct catalog_index_text *text, struct catalog_words_found *found,
+	const struct catalog_words_candidate *items, size_t count, uint64_t most,
+	struct catalog_words_character ret_characters[CATALOG_WORDS_CHARACTER_MAX],
+	size_t *ret_count);
+
+#endif

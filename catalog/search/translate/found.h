@@ -1,0 +1,34 @@
+/* catalog/search/translate/found.h - about how many listings have a word: what the largest parts of the search
+ * index say, and of a word that they have not, the others.
+ *
+ * Threads  each struct one at a time.
+ */
+#ifndef CATALOG_SEARCH_TRANSLATE_FOUND_H
+#define CATALOG_SEARCH_TRANSLATE_FOUND_H
+
+#include "catalog/search/index/segment.h"
+#include "catalog/search/translate/phrase.h"
+
+#define CATALOG_WORDS_FOUND_SEGMENTS_MAX 64 /* the largest; only a bulk load has more */
+
+struct catalog_words_found {
+	const struct catalog_store *store;
+	struct catalog_cursor *cursor;
+	uint32_t segments[CATALOG_WORDS_FOUND_SEGMENTS_MAX]; /* the largest first */
+	size_t count;
+};
+
+/* The state is borrowed for the call.  Ended by _close.  Returns 0, -ENOMEM, -EIO. */
+int catalog_words_found_open(struct catalog_txn *txn, const struct catalog_index_state *state,
+			     struct catalog_words_found *ret_found);
+void catalog_words_found_close(struct catalog_words_found *found);
+
+/* Count the listings that have a word in some form, as far as they were looked at.
+ * Returns 0, -EIO. */
+int catalog_words_found_count(struct catalog_words_found *found,
+			      const struct catalog_words_word *word, uint64_t *ret_count);
+/* The same of those that have it in a compound: Fischerei in Fischereischein. */
+int catalog_words_found_compounds(struct catalog_words_found *found,
+				  const struct catalog_words_word *word, uint64_t *ret_count);
+
+#endif

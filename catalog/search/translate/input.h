@@ -1,0 +1,34 @@
+/* catalog/search/translate/input.h - a dictionary's file, unpacked as it is read: plain, or packed by gzip or
+ * dictzip.
+ *
+ * Threads  each struct one at a time.
+ */
+#ifndef CATALOG_SEARCH_TRANSLATE_INPUT_H
+#define CATALOG_SEARCH_TRANSLATE_INPUT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/base/buffer.h"
+
+#define CATALOG_WORDS_INPUT_LINE_BYTES 65536 /* longer lines are cut */
+
+struct catalog_words_input;
+
+/* The caller owns *ret_input.  Returns 0, -ENOENT, -EACCES, ..., -EBADMSG if it cannot be unpacked,
+ * -ENOMEM. */
+int catalog_words_input_open(const char *path, struct catalog_words_input **ret_input);
+void catalog_words_input_close(struct catalog_words_input *input); /* NULL is allowed */
+
+/* Pass over bytes, or append them to ret_bytes.  Returns 0, -ENODATA if there are fewer, -EBADMSG,
+ * -EIO, -ENOMEM. */
+int catalog_words_input_skip(struct catalog_words_input *input, uint64_t len);
+int catalog_words_input_take(struct catalog_words_input *input, size_t len,
+			     struct catalog_buffer *ret_bytes);
+
+/* The next line without its end, borrowed until the next call, with a NUL behind it.  Returns 0,
+ * -ENOENT at the end, -EBADMSG, -EIO, -ENOMEM. */
+int catalog_words_input_line(struct catalog_words_input *input, struct catalog_span *ret_line);
+
+#endif

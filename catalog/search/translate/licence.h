@@ -1,0 +1,13 @@
+/* catalog/search/translate/licence.h - under whose terms a dictionary is, as it says itself, in a few words.
+ * Pure. */
+#ifndef CATALOG_SEARCH_TRANSLATE_LICENCE_H
+#define CATALOG_SEARCH_TRANSLATE_LICENCE_H
+
+#include <stddef.h>
+
+#include "catalog/base/buffer.h"
+
+/* Copy the SPDX identifier of the first licence that text names, or nothing. */
+void catalog_words_licence_find(struct catalog_span text, char *ret_licence, size_t room);
+
+#endif

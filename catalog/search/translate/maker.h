@@ -1,0 +1,48 @@
+/* catalog/search/translate/maker.h - makes a table of words (catalog/search/translate/table) of rows in any order.
+ *
+ * Rows are put in order a piece at a time, and the pieces merged from a file beside the table, so
+ * that memory stays below CATALOG_WORDS_MAKER_BYTES however many there are.  The table appears
+ * under its name when it is whole and on disk.
+ *
+ * Threads  each struct one at a time.
+ */
+#ifndef CATALOG_SEARCH_TRANSLATE_MAKER_H
+#define CATALOG_SEARCH_TRANSLATE_MAKER_H
+
+#include "catalog/search/translate/language.h"
+#include "catalog/search/translate/table.h"
+
+#define CATALOG_WORDS_MAKER_BYTES ((size_t)24 * 1024 * 1024)
+
+struct catalog_words_maker;
+
+/* Begin the table that will be at path.  The caller owns *ret_maker.  Returns 0, -EBUSY if another
+ * process makes one there, -EACCES, -ENOSPC, ..., -ENOMEM. */
+int catalog_words_maker_new(const char *path, struct catalog_words_maker **ret_maker);
+/* Also drops a table that was not finished.  NULL is allowed. */
+void catalog_words_maker_free(struct catalog_words_maker *maker);
+
+/* Add a dictionary, whose number its rows bear; how many rows it has is counted.
+ * Returns 0, -ENOSPC if there are too many. */
+int catalog_words_maker_add_source(struct catalog_words_maker *maker,
+				   const struct catalog_words_source *source, uint8_t *ret_number);
+
+/* Say anew which pairs of languages a dictionary that was added has. */
+void catalog_words_maker_set_pairs(struct catalog_words_maker *maker, uint8_t number,
+				   const struct catalog_words_source *source);
+
+/* The languages of the dictionaries that were added (catalog/search/translate/language).  Returns how many. */
+size_t catalog_words_maker_languages(
+	const struct catalog_words_maker *maker,
+	char ret_tags[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES]);
+
+/* Add a row, copied; one whose texts are too long is left out.  Returns 0, -E2BIG, -ENOSPC, -EIO,
+ * ... */
+int catalog_words_maker_add(struct catalog_words_maker *maker, const struct catalog_words_row *row);
+
+/* Put the table in the place of the one before.  Returns 0, -E2BIG if it has too much, -ENOSPC,
+ * -EIO, ...
+ */
+int catalog_words_maker_finish(struct catalog_words_maker *maker);
+
+#endif

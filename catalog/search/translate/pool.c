@@ -1,0 +1,167 @@
+#include "catalog/search/translate/pool.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define ROWS_MAX 4000 /* of one phrase */
+
+#define LONGER 0.6f /* a form that is longer than what is asked for: hardly what that is one of */
+#define PHRASE 0.3f /* one with small words: "to waste", "by birth" */
+#define LIKE   0.1f /* at least */
+
+#define GENDER 0.2f /* an Arabic word without the feminine ending that was asked with */
+
+#define ARTICLE   "ال"
+#define FEMININE  "ه" /* as it is folded */
+#define FEMININES "ات"
+
+static uint32_t hash_of(const char *language, const char *text)
+{
+	uint32_t hash = 2166136261u; /* FNV-1a */
+
+	for (; *language != '\0'; language++)
+		hash = (hash ^ (uint8_t)*language) * 16777619u;
+	for (; *text != '\0'; text++)
+		hash = (hash ^ (uint8_t)*text) * 16777619u;
+	return hash;
+}
+
+void catalog_words_pool_add(struct catalog_words_pool *pool, const char *language, const char *text,
+			    float weight)
+{
+	uint32_t hash = hash_of(language, text);
+	struct catalog_words_candidate *item;
+
+	for (size_t i = 0; i < pool->count; i++) {
+		item = &pool->items[i];
+		if (item->hash == hash && strcmp(item->text, text) == 0 &&
+		    strcmp(item->language, language) == 0) {
+			item->weight += weight;
+			return;
+		}
+	}
+	if (pool->count == CATALOG_WORDS_POOL_MAX)
+		return;
+	item = &pool->items[pool->count++];
+	item->hash = hash;
+	item->weight = weight;
+	memcpy(item->language, language, strlen(language) + 1);
+	memcpy(item->text, text, strlen(text) + 1);
+}
+
+static int compare(const void *a, const void *b)
+{
+	const struct catalog_words_candidate *x = a, *y = b;
+	int order = strcmp(x->language, y->language);
+
+	if (order == 0)
+		order = (x->weight < y->weight) - (x->weight > y->weight);
+	return order != 0 ? order : strcmp(x->text, y->text);
+}
+
+void catalog_words_pool_sort(struct catalog_words_pool *pool)
+{
+	qsort(pool->items, pool->count, sizeof *pool->items, compare);
+}
+
+/* Neighbouring rows of the same words: what both directions of dictionaries say. */
+struct group {
+	char form[CATALOG_WORDS_TABLE_TEXT_BYTES], to[CATALOG_WORDS_TABLE_TAG_BYTES],
+		text[CATALOG_WORDS_TABLE_TEXT_BYTES];
+	float ways[2];
+};
+
+/* A form without Arabic's article, which some dictionaries give with each noun. */
+static const char *without_article(const char *form)
+{
+	size_t len = strlen(ARTICLE);
+
+	return strncmp(form, ARTICLE, len) == 0 && strlen(form) >= 2 * len ? form + len : form;
+}
+
+/* The length of a word without an ending; 0 if it ends otherwise. */
+static size_t len_before(const char *word, const char *ending)
+{
+	size_t len = strlen(word), own = strlen(ending);
+
+	return len > own && strcmp(word + len - own, ending) == 0 ? len - own : 0;
+}
+
+/* How likely a form is meant by another with the same stems. */
+static float likeness(const char *form, const char *asked)
+{
+	size_t len, asked_len, bare, same = 0;
+	float part;
+
+	form = without_article(form);
+	asked = without_article(asked);
+	len = strlen(form);
+	asked_len = strlen(asked);
+
+	if (strcmp(form, asked) == 0)
+		return 1;
+	if (strchr(form, ' ') != NULL && strchr(asked, ' ') == NULL)
+		return PHRASE;
+	/* An Arabic plural in "ات" is first that of the feminine, and what lacks both endings is
+	 * mostly another word: libraries are no office. */
+	bare = len_before(asked, FEMININES);
+	if (bare > 0 && strncmp(form, asked, bare) == 0 && strcmp(form + bare, FEMININE) == 0)
+		return 1;
+	if ((len == bare || len == len_before(asked, FEMININE)) && strncmp(form, asked, len) == 0)
+		return GENDER;
+	while (form[same] != '\0' && form[same] == asked[same])
+		same++;
+	part = (float)same / (float)(len > asked_len ? len : asked_len);
+	part *= len > asked_len ? LONGER * part : part;
+	return part > LIKE ? part : LIKE;
+}
+
+static void end_group(struct catalog_words_pool *pool, const struct group *group, const char *form,
+		      float weight)
+{
+	float both = (group->ways[0] + group->ways[1]) / 2;
+
+	if (both > 0)
+		catalog_words_pool_add(pool, group->to, group->text,
+				       both * weight * likeness(group->form, form));
+}
+
+int catalog_words_pool_look_up(struct catalog_words_pool *pool,
+			       const struct catalog_words_table *table, const char *language,
+			       const struct catalog_words_phrase *phrase, const char *only,
+			       float weight)
+{
+	struct catalog_words_row row = {
+		.from = language, .stems = phrase->stems, .form = "", .to = "", .text = ""};
+	struct catalog_words_reader reader;
+	char texts[CATALOG_WORDS_TABLE_ROW_BYTES];
+	struct group group = {.ways = {0, 0}};
+	size_t len = catalog_words_table_texts(&row, texts) - 3;
+	int r = catalog_words_table_seek(table, (struct catalog_span){(const uint8_t *)texts, len},
+					 &reader);
+
+	for (size_t i = 0; r == 0 && i < ROWS_MAX; i++) {
+		float own;
+
+		r = catalog_words_table_next(&reader, &row);
+		if (r != 0 || strcmp(row.from, language) != 0 ||
+		    strcmp(row.stems, phrase->stems) != 0)
+			break;
+		if (only[0] != '\0' && strcmp(row.to, only) != 0)
+			continue;
+		if (strcmp(row.form, group.form) != 0 || strcmp(row.to, group.to) != 0 ||
+		    strcmp(row.text, group.text) != 0) {
+			end_group(pool, &group, phrase->form, weight);
+			group = (struct group){.ways = {0, 0}};
+			memcpy(group.form, row.form, strlen(row.form) + 1);
+			memcpy(group.to, row.to, strlen(row.to) + 1);
+			memcpy(group.text, row.text, strlen(row.text) + 1);
+		}
+		own = 1 / (1 + 0.5f * (float)(row.rank - 1));
+		if (group.ways[row.is_reverse] < own)
+			group.ways[row.is_reverse] = own;
+	}
+	end_group(pool, &group, phrase->form, weight);
+	return r == -ENOENT ? 0 : r;
+}

@@ -1,0 +1,39 @@
+/* catalog/search/translate/recall.h - remembers what words and phrases of questions were found to be called
+ * (catalog/search/translate/translate): questions have words in common, and to find them anew costs more than
+ * the search itself.
+ *
+ * It holds for one table, and for an index whose parts are as they were; when they are others,
+ * all is forgotten: a listing that has just come may have the first word of its language.
+ *
+ * Limits  CATALOG_WORDS_RECALL_COUNT words and phrases, of CATALOG_WORDS_RECALL_BYTES_MAX each;
+ *         what was asked for longest ago makes room.
+ * Threads any.
+ */
+#ifndef CATALOG_SEARCH_TRANSLATE_RECALL_H
+#define CATALOG_SEARCH_TRANSLATE_RECALL_H
+
+#include "catalog/search/translate/found.h"
+#include "catalog/search/translate/translate.h"
+
+#define CATALOG_WORDS_RECALL_COUNT     1024
+#define CATALOG_WORDS_RECALL_BYTES_MAX 4096
+
+struct catalog_words_recall;
+
+/* The caller owns *ret_recall.  Returns 0, -ENOMEM. */
+int catalog_words_recall_new(struct catalog_words_recall **ret_recall);
+void catalog_words_recall_free(struct catalog_words_recall *recall); /* NULL is allowed */
+
+/* Write what a key stands for in ret_meant[0..*ret_count), but for .first and .count, which are the
+ * question's.  False if it is not known, or is more than there is room for. */
+bool catalog_words_recall_get(struct catalog_words_recall *recall,
+			      const struct catalog_words_found *found, struct catalog_span key,
+			      struct catalog_words_meant *ret_meant, size_t room,
+			      size_t *ret_count);
+
+/* Remember it.  What there is no memory for is not. */
+void catalog_words_recall_put(struct catalog_words_recall *recall,
+			      const struct catalog_words_found *found, struct catalog_span key,
+			      const struct catalog_words_meant *meant, size_t count);
+
+#endif

@@ -1,0 +1,579 @@
+/* catalog/search/translate/translate.c - of all that the words and phrases of a question may be in other
+ * languages (catalog/search/translate/senses) the likeliest that listings have. */
+#include "catalog/search/translate/translate.h"
+
+#include <errno.h>
+#include <math.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/search/translate/character.h"
+#include "catalog/search/translate/parts.h"
+#include "catalog/search/translate/recall.h"
+#include "catalog/search/translate/senses.h"
+#include "catalog/search/translate/terms.h"
+
+#define CHINESE     "zh"
+#define WORDS_MAX   CATALOG_WORDS_TRANSLATE_WORDS_MAX
+#define EACH        CATALOG_WORDS_TRANSLATE_EACH
+#define LOOKED_AT   64    /* translations into a language that are looked for in listings */
+#define HAD_MAX     32    /* of them that listings have */
+#define LEAST       0.3f  /* of the best into that language */
+#define LEAST_KEPT  0.25f /* of the best that listings have */
+#define COVERED     0.2f  /* a word of a phrase that has a translation */
+#define ALIKE       0.1f  /* what is only called as in English */
+#define ALIKE_LEAST 6     /* letters: shorter ones are others' words */
+#define VERB        0.5f  /* what is no noun, beside nouns */
+#define FIRST_PART  0.7f  /* of a compound */
+#define LAST_PART   0.4f
+#define SYNONYM     0.5f /* of another word for the same */
+#define CHARACTER   0.3f /* that all translations have; of those that fewer have, less */
+#define RARE        200  /* of so many listings one may have such a character */
+#define FEW         10   /* any may that so many have */
+#define ENOUGH      3    /* listings that have several words, so that no parts are looked for */
+#define MANY        100. /* listings: so many are as good as more */
+#define SPAN_MAX    5    /* words, small ones included */
+#define GREAT_MAX   3
+#define KNOWN_MAX   512 /* before the best are chosen */
+#define SPAN_KNOWN  384 /* of one span */
+#define KEY_BYTES   768 /* of what is remembered; a longer span is not */
+
+struct translating {
+	const struct catalog_words_question *question;
+	struct catalog_words_found found;
+	struct catalog_words_senses senses;
+	/* What words are in English, for who puts phrases together: of those that were asked. */
+	struct catalog_words_step steps[WORDS_MAX][CATALOG_WORDS_SENSES_STEPS];
+	size_t step_counts[WORDS_MAX];
+	bool stepped[WORDS_MAX];
+	uint64_t rare;       /* listings: what more have tells little */
+	bool alike;          /* what is looked for is no translation, but called the same */
+	float part;          /* what a part of a compound tells of it; 1: all */
+	const char *unheard; /* stems that no listing has: others for the same may do; or NULL */
+	struct catalog_words_meant
+		known[KNOWN_MAX + SPAN_KNOWN]; /* last, those of the span at hand */
+	size_t known_count, span_first;        /* the latter begin there */
+	size_t span_parts; /* where those of a compound's parts begin; or SIZE_MAX */
+};
+
+/* Whether a translation of several words is of no use: one of its words is a translation already,
+ * or any is, where spaces tell words apart. */
+static bool is_idle(const struct catalog_words_meant *several,
+		    const struct catalog_words_meant *meant, size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		if (meant[i].term_count != 1 || meant[i].weight < LEAST * meant[0].weight)
+			continue;
+		if (!several->is_phrase)
+			return true;
+		for (size_t k = 0; k < several->term_count; k++)
+			if (strcmp(several->terms[k].form, meant[i].terms[0].form) == 0)
+				return true;
+	}
+	return false;
+}
+
+/* Datasets are about things: "to waste" is seldom meant. */
+static bool is_no_noun(const struct catalog_words_candidate *item)
+{
+	return strcmp(item->language, CATALOG_WORDS_SENSES_ENGLISH) == 0
+		       ? strncmp(item->text, "to ", 3) == 0
+	       : strcmp(item->language, "de") == 0
+		       ? strpbrk(item->text, "ABCDEFGHIJKLMNOPQRSTUVWXYZ\xc3") == NULL
+		       : false;
+}
+
+/* Keep the best translations of a span of the question into one language: items[0..count). */
+static int keep_best(struct translating *t, size_t first, size_t count,
+		     const struct catalog_words_candidate *items, size_t item_count)
+{
+	struct catalog_words_meant best[HAD_MAX];
+	/* The question's own language needs no words for a word: that would be what it means. */
+	bool own = item_count > 0 && strcmp(items[0].language, t->question->language) == 0;
+	size_t kept = 0;
+	float sure;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < item_count && i < LOOKED_AT && kept < HAD_MAX; i++) {
+		struct catalog_words_meant meant = {.first = first, .count = count};
+		uint64_t found;
+		size_t at;
+
+		if (items[i].weight < LEAST * LEAST * items[0].weight)
+			break;
+		r = catalog_words_terms_find(&t->senses, &items[i], t->unheard, t->alike, &meant,
+					     &found);
+		if (r != 0 || found == 0 || (own && !meant.is_word))
+			continue;
+		meant.found = found;
+		if (is_no_noun(&items[i]))
+			meant.weight *= VERB;
+		meant.weight *= items[i].weight *
+				(float)(0.4 + 0.6 * fmin(1, log1p((double)found) / log1p(MANY)));
+		memcpy(meant.language, items[i].language, sizeof meant.language);
+		memcpy(meant.text, items[i].text, sizeof meant.text);
+		for (at = 0; at < kept && !catalog_words_terms_are_same(&best[at], &meant);)
+			at++;
+		if (at < kept) { /* another form of it: the plainest is shown */
+			if (strchr(best[at].text, ' ') != NULL &&
+			    strchr(items[i].text, ' ') == NULL)
+				memcpy(best[at].text, items[i].text, sizeof best[at].text);
+			continue;
+		}
+		for (kept++; at > 0 && best[at - 1].weight < meant.weight; at--)
+			best[at] = best[at - 1];
+		best[at] = meant;
+	}
+	for (size_t i = 0, place = 0, from = t->known_count; r == 0 && i < kept; i++) {
+		struct catalog_words_meant *to = &t->known[t->known_count];
+		size_t other = from;
+
+		if (best[i].weight < LEAST_KEPT * best[0].weight ||
+		    t->known_count == t->span_first + SPAN_KNOWN)
+			break;
+		/* What needs several words is there only for want of one word, but where no
+		 * spaces tell words apart. */
+		if (best[i].term_count > 1 && !best[i].is_phrase &&
+		    (place > 0 || is_idle(&best[i], best, kept)))
+			continue;
+		while (other < t->known_count &&
+		       !catalog_words_terms_are_one(&t->known[other], &best[i]))
+			other++;
+		if (other == t->known_count && place == EACH)
+			continue;
+		*to = best[i];
+		to->place = other < t->known_count ? t->known[other].place : (unsigned)place++;
+		sure = best[i].weight / best[0].weight;
+		to->weight = sure * sure * t->part;
+		t->known_count++;
+	}
+	return r;
+}
+
+/* Whether the span at hand has a translation that finds the same. */
+static bool is_known(const struct translating *t, const struct catalog_words_meant *meant)
+{
+	for (size_t i = t->span_first; i < t->known_count; i++)
+		if (catalog_words_terms_are_same(&t->known[i], meant))
+			return true;
+	return false;
+}
+
+/* Add the characters that Chinese translations have in common. */
+static int add_characters(struct translating *t, size_t first, size_t count,
+			  const struct catalog_words_candidate *items, size_t item_count)
+{
+	struct catalog_words_character characters[CATALOG_WORDS_CHARACTER_MAX];
+	size_t character_count;
+	int r = catalog_words_character_find(t->senses.text, &t->found, items, item_count, t->rare,
+					     characters, &character_count);
+
+	for (size_t i = 0; r == 0 && i < character_count; i++) {
+		struct catalog_words_meant *to = &t->known[t->known_count];
+
+		if (t->known_count == t->span_first + SPAN_KNOWN)
+			break;
+		*to = (struct catalog_words_meant){.first = first,
+						   .count = count,
+						   .terms = {characters[i].word},
+						   .term_count = 1,
+						   .is_word = true,
+						   .found = characters[i].found,
+						   .weight = CHARACTER * characters[i].share *
+							     t->part,
+						   .place = EACH};
+		memcpy(to->language, items[0].language, sizeof to->language);
+		memcpy(to->text, characters[i].word.form, strlen(characters[i].word.form) + 1);
+		t->known_count += !is_known(t, to);
+	}
+	return r;
+}
+
+/* Whether the span at hand has a translation into a language already.  Beside parts of a compound
+ * others may stand, and what needs several words is rather found by them. */
+static bool is_there(const struct translating *t, const char *language)
+{
+	bool parts = t->span_parts < SIZE_MAX;
+
+	for (size_t i = t->span_first; i < (parts ? t->span_parts : t->known_count); i++)
+		if (strcmp(t->known[i].language, language) == 0 &&
+		    (!parts || t->known[i].is_word || t->known[i].found >= ENOUGH))
+			return true;
+	return false;
+}
+
+/* Choose among all that a span of the question may be. */
+static int choose(struct translating *t, size_t first, size_t count)
+{
+	int r = 0;
+
+	for (size_t i = 0, next; r == 0 && i < t->senses.to.count; i = next) {
+		const char *language = t->senses.to.items[i].language;
+
+		for (next = i; next < t->senses.to.count &&
+			       strcmp(t->senses.to.items[next].language, language) == 0;)
+			next++;
+		if ((t->unheard == NULL && strcmp(language, t->question->language) == 0) ||
+		    is_there(t, language))
+			continue;
+		r = keep_best(t, first, count, &t->senses.to.items[i], next - i);
+		/* Who wants one language wants all that may be meant. */
+		if (r == 0 && t->question->only[0] != '\0' && strcmp(language, CHINESE) == 0)
+			r = add_characters(t, first, count, &t->senses.to.items[i], next - i);
+	}
+	return r;
+}
+
+/* Numbers are the same in every language. */
+static bool is_number(const struct catalog_words_phrase *phrase)
+{
+	return strspn(phrase->form, "0123456789 ") == strlen(phrase->form);
+}
+
+/* A compound that no dictionary has, or for which listings of a language need several words, is
+ * told by its parts, most by the first: "Polizeiwache".  An adjective there tells nothing by
+ * itself: "Feinstaub" is not about what is fine.  If it means something of its own, whole is its
+ * English, and only parts count that are in there.  Returns -ENOENT if it is none. */
+static int translate_parts(struct translating *t, size_t nth,
+			   const struct catalog_words_step *whole, size_t whole_count)
+{
+	const char *unheard = t->unheard;
+	struct catalog_words_word parts[2];
+	int r = catalog_words_parts_split(t->senses.table, t->senses.text, t->question->language,
+					  t->question->words[nth].form, parts);
+
+	t->span_parts = t->known_count;
+	t->unheard = NULL; /* of a part, others would tell nothing */
+	for (size_t i = 0; r == 0 && i < 2; i++) {
+		struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS];
+		struct catalog_words_phrase phrase;
+		size_t step_count = 0;
+		bool is_adjective = false;
+
+		r = catalog_words_phrase_join(&parts[i], 1, &phrase);
+		if (r == 0)
+			r = catalog_words_senses_step(&t->senses, &phrase, (struct catalog_span){0},
+						      steps, &step_count);
+		if (r == 0 && i == 0 && step_count > 0)
+			r = catalog_words_senses_is_adjective(&t->senses, &parts[i], &steps[0],
+							      &is_adjective);
+		if (is_adjective ||
+		    (whole_count > 0 &&
+		     !catalog_words_parts_tells(steps, step_count, whole, whole_count)))
+			continue;
+		if (r == 0)
+			r = catalog_words_senses_go_on(&t->senses, steps, step_count);
+		t->part = i == 0 ? FIRST_PART : LAST_PART;
+		if (r == 0)
+			r = choose(t, nth, 1);
+	}
+	t->part = 1;
+	t->span_parts = SIZE_MAX;
+	t->unheard = unheard;
+	return r == -E2BIG ? 0 : r;
+}
+
+/* Translate a word that no dictionary has. */
+static int translate_unknown(struct translating *t, size_t nth)
+{
+	int r = translate_parts(t, nth, NULL, 0);
+
+	if (r != -ENOENT || t->question->only[0] == '\0')
+		return r == -ENOENT ? 0 : r;
+	/* What nobody has heard of may be called the same: radares. */
+	t->senses.to.count = t->senses.from.count = 0;
+	catalog_words_pool_add(&t->senses.to, t->question->only, t->question->words[nth].stem, 1);
+	t->alike = true;
+	r = choose(t, nth, 1);
+	t->alike = false;
+	return r;
+}
+
+/* What a word is in English, for who puts phrases together. */
+static int step_word(struct translating *t, size_t nth)
+{
+	struct catalog_words_phrase phrase;
+
+	if (t->stepped[nth] || catalog_words_phrase_join(t->question->words + nth, 1, &phrase) != 0)
+		return 0;
+	t->stepped[nth] = true;
+	return catalog_words_senses_step(&t->senses, &phrase, t->question->typed[nth],
+					 t->steps[nth], &t->step_counts[nth]);
+}
+
+/* Whether listings may have others for the same in the question's own language: of words that no
+ * listing has, as bankruptcies are insolvencies there, and of Chinese ones, which differ by region.
+ * Where no spaces tell words apart, it may be there, but not as one. */
+static int is_unheard(struct translating *t, size_t first, size_t count, bool *ret_is)
+{
+	const struct catalog_words_word *word = t->question->words + first;
+	bool asks = t->question->only[0] == '\0' &&
+		    (word->is_dense || (t->question->is_missed && count == 1));
+	uint64_t found = 0;
+	int r = asks && count == 1 ? catalog_words_found_count(&t->found, word, &found) : 0;
+
+	*ret_is = asks && found == 0;
+	return r;
+}
+
+/* What no dictionary has in the only language is most likely called as in English: malaria.  What
+ * has a translation may be, too: an election is more often an élection than a choix. */
+static int add_alike(struct translating *t, size_t nth, const struct catalog_words_step *steps,
+		     size_t step_count)
+{
+	const char *only = t->question->only;
+	bool there = is_there(t, only);
+	size_t before = t->known_count;
+	int r;
+
+	t->senses.to.count = 0;
+	for (size_t i = 0; i < step_count; i++)
+		if (!there || strlen(steps[i].text) >= ALIKE_LEAST)
+			catalog_words_pool_add(&t->senses.to, only, steps[i].text,
+					       steps[i].weight / steps[0].weight);
+	catalog_words_pool_sort(&t->senses.to);
+	t->part = there ? ALIKE : 1;
+	t->alike = !there;
+	r = keep_best(t, nth, 1, t->senses.to.items, t->senses.to.count);
+	t->alike = false;
+	t->part = 1;
+	for (size_t i = before; there && i < t->known_count; i++)
+		t->known[i].text[0] = '\0';
+	return r;
+}
+
+/* Whether next to no listing has any translation of the span at hand. */
+static bool is_scarce(const struct translating *t)
+{
+	uint64_t most = 0;
+
+	for (size_t i = t->span_first; i < t->known_count; i++)
+		most = t->known[i].found > most ? t->known[i].found : most;
+	return most < ENOUGH;
+}
+
+/* Listings that have no translation of a word may have one of another for the same: who asks for
+ * taxation finds taxes. */
+static int try_synonyms(struct translating *t, size_t nth, const struct catalog_words_step *step)
+{
+	struct catalog_words_step others[CATALOG_WORDS_SENSES_STEPS] = {*step};
+	size_t count = 1;
+	int r = catalog_words_senses_add_synonyms(&t->senses, others, &count);
+	t->senses.from.count = 0;
+	if (r == 0 && count > 1)
+		r = catalog_words_senses_go_on(&t->senses, others + 1, count - 1);
+	t->part = SYNONYM;
+	if (r == 0 && count > 1)
+		r = choose(t, nth, 1);
+	t->part = 1;
+	return r;
+}
+
+/* Look up all that a span of the question may be called. */
+static int look_up_span(struct translating *t, size_t first, size_t count,
+			const struct catalog_words_phrase *phrase)
+{
+	const char *only = t->question->only;
+	struct catalog_words_step steps[CATALOG_WORDS_SENSES_STEPS];
+	size_t step_count = 0, last = first + count - 1;
+	bool composes = phrase->great == 2 &&
+			strcmp(t->question->language, CATALOG_WORDS_SENSES_ENGLISH) != 0;
+	bool unheard;
+	int r = is_unheard(t, first, count, &unheard);
+
+	t->unheard = r == 0 && unheard ? phrase->stems : NULL;
+	if (r == 0 && composes)
+		r = step_word(t, first);
+	if (r == 0 && composes)
+		r = step_word(t, last);
+	if (r == 0)
+		r = catalog_words_senses_step(&t->senses, phrase,
+					      count == 1 ? t->question->typed[first]
+							 : (struct catalog_span){0},
+					      steps, &step_count);
+	if (r == 0 && composes && step_count == 0)
+		r = catalog_words_senses_compose(&t->senses, t->steps[first], t->step_counts[first],
+						 t->steps[last], t->step_counts[last], steps,
+						 &step_count);
+	if (r == 0 && count > 1)
+		r = catalog_words_senses_add_synonyms(&t->senses, steps, &step_count);
+	if (r == 0)
+		r = catalog_words_senses_go_on(&t->senses, steps, step_count);
+	if (r == 0)
+		r = choose(t, first, count);
+	if (r != 0 || count > 1)
+		return r;
+	if (step_count == 0)
+		return translate_unknown(t, first);
+	r = catalog_words_senses_by_words(&t->senses, &steps[0]);
+	if (r == 0)
+		r = choose(t, first, count);
+	if (r == 0 && strchr(steps[0].text, ' ') != NULL)
+		r = translate_parts(t, first, steps,
+				    catalog_words_senses_is_whole(&t->senses) ? step_count : 0);
+	r = r == -ENOENT ? 0 : r;
+	if (r == 0 && (only[0] != '\0' ? !is_there(t, only) : is_scarce(t)))
+		r = try_synonyms(t, first, &steps[0]);
+	return r == 0 && only[0] != '\0' ? add_alike(t, first, steps, step_count) : r;
+}
+
+/* All that what a span may be called depends on: the languages and its words, and how they were
+ * typed if that may have accents.  The length of the key, or 0 if it is too long. */
+static size_t make_key(const struct catalog_words_question *question, size_t first, size_t count,
+		       char ret_key[KEY_BYTES])
+{
+	int len = snprintf(ret_key, KEY_BYTES, "%s/%s%d", question->language, question->only,
+			   question->is_missed);
+
+	for (size_t i = first; i < first + count && len < KEY_BYTES; i++) {
+		const struct catalog_words_word *word = &question->words[i];
+		const struct catalog_span *typed = &question->typed[i];
+		size_t ascii = 0;
+
+		while (ascii < typed->len && typed->bytes[ascii] < 0x80)
+			ascii++;
+		len += snprintf(ret_key + len, KEY_BYTES - (size_t)len, "\n%d%d %s %s %.*s",
+				word->is_small, word->is_dense, word->form, word->stem,
+				ascii < typed->len ? (int)typed->len : 0,
+				(const char *)typed->bytes);
+	}
+	return len < KEY_BYTES ? (size_t)len : 0;
+}
+
+/* Whether words of the question have a translation into a language as part of a longer phrase. */
+static bool is_covered(const struct translating *t, const struct catalog_words_meant *own)
+{
+	for (size_t i = 0; i < t->span_first; i++) {
+		const struct catalog_words_meant *meant = &t->known[i];
+
+		if (meant->count > own->count && meant->is_word && meant->first <= own->first &&
+		    meant->first + meant->count >= own->first + own->count &&
+		    strcmp(meant->language, own->language) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* Let translations of the span at hand count little, or not at all, where a longer phrase has one.
+ * Who wants one language wants all that may be meant. */
+static void cover(struct translating *t)
+{
+	float rest = t->question->only[0] != '\0' ? COVERED : 0;
+	size_t kept = t->span_first;
+
+	for (size_t i = t->span_first; i < t->known_count && kept < KNOWN_MAX; i++) {
+		float covered = is_covered(t, &t->known[i]) ? rest : 1;
+
+		if (covered <= 0)
+			continue;
+		if (kept < i)
+			t->known[kept] = t->known[i];
+		t->known[kept++].weight *= covered;
+	}
+	t->known_count = kept;
+}
+
+static int translate_span(struct translating *t, size_t first, size_t count)
+{
+	struct catalog_words_recall *recall = t->senses.table->recall;
+	struct catalog_words_meant *own = &t->known[t->known_count];
+	struct catalog_words_phrase phrase;
+	struct catalog_span key;
+	char bytes[KEY_BYTES];
+	size_t own_count;
+	bool is_piece = false;
+	int r = catalog_words_phrase_join(t->question->words + first, count, &phrase);
+
+	if (r != 0 || phrase.great > GREAT_MAX || is_number(&phrase) ||
+	    t->question->words[first].is_small || t->question->words[first + count - 1].is_small)
+		return 0;
+	if (count == 1)
+		r = catalog_words_parts_is_piece(t->senses.table, t->question->language,
+						 t->question->words, t->question->count, first,
+						 &is_piece);
+	if (r != 0 || is_piece)
+		return r;
+	t->span_first = t->known_count;
+	key = (struct catalog_span){(const uint8_t *)bytes,
+				    recall == NULL ? 0
+						   : make_key(t->question, first, count, bytes)};
+	if (key.len > 0 &&
+	    catalog_words_recall_get(recall, &t->found, key, own, SPAN_KNOWN, &own_count)) {
+		t->known_count += own_count;
+		for (size_t i = 0; i < own_count; i++) {
+			own[i].first = first;
+			own[i].count = count;
+		}
+	} else {
+		r = look_up_span(t, first, count, &phrase);
+		if (r != 0)
+			return r;
+		if (key.len > 0)
+			catalog_words_recall_put(recall, &t->found, key, own,
+						 t->known_count - t->span_first);
+	}
+	cover(t);
+	return 0;
+}
+
+/* The first of each word and language before the second of any, so that none is starved. */
+static int compare_meant(const void *a, const void *b)
+{
+	const struct catalog_words_meant *x = a, *y = b;
+
+	if (x->place != y->place)
+		return x->place < y->place ? -1 : 1;
+	if (x->first != y->first)
+		return x->first < y->first ? -1 : 1;
+	if (x->count != y->count)
+		return x->count > y->count ? -1 : 1;
+	return strcmp(x->language, y->language);
+}
+
+int catalog_words_translate_find(const struct catalog_words_table *table,
+				 struct catalog_index_text *text, struct catalog_txn *txn,
+				 const struct catalog_index_state *state,
+				 const struct catalog_words_question *question,
+				 struct catalog_words_meant ret_meant[CATALOG_WORDS_TRANSLATE_MAX],
+				 size_t *ret_count)
+{
+	struct translating *t = malloc(sizeof *t); /* what is used is set as it is made */
+	int r;
+
+	if (t == NULL)
+		return -ENOMEM;
+	t->found.cursor = NULL;
+	memset(t->step_counts, 0, sizeof t->step_counts);
+	memset(t->stepped, 0, sizeof t->stepped);
+	t->known_count = 0;
+	t->senses.from.count = t->senses.to.count = t->senses.back.count = 0;
+	t->senses.table = table;
+	t->senses.text = text;
+	t->senses.found = &t->found;
+	t->senses.language = question->language;
+	t->senses.only = question->only;
+	t->question = question;
+	t->part = 1;
+	t->alike = false;
+	t->span_parts = SIZE_MAX;
+	t->unheard = NULL;
+	t->rare = 0;
+	for (size_t i = 0; i < state->count; i++)
+		t->rare += state->segments[i].slots;
+	t->rare = t->rare < RARE * FEW ? FEW : t->rare / RARE;
+	r = catalog_words_found_open(txn, state, &t->found);
+	for (size_t count = SPAN_MAX; r == 0 && count > 0; count--)
+		for (size_t i = 0; r == 0 && i + count <= question->count; i++)
+			r = translate_span(t, i, count);
+	if (r == 0) {
+		qsort(t->known, t->known_count, sizeof *t->known, compare_meant);
+		*ret_count = t->known_count < CATALOG_WORDS_TRANSLATE_MAX
+				     ? t->known_count
+				     : CATALOG_WORDS_TRANSLATE_MAX;
+		memcpy(ret_meant, t->known, *ret_count * sizeof *ret_meant);
+	}
+	catalog_words_found_close(&t->found);
+	free(t);
+	return r;
+}

@@ -1,0 +1,407 @@
+/* catalog/store/store_env.c - LMDB maps the file at a size that is fixed while any transaction is open in
+ * the process, and an environment may be closed only when none is.  So every transaction holds the
+ * read side of `map`, and whoever must remap or reopen takes the write side.  Whoever waits for
+ * that goes before new readers: readers that overlap for ever cannot starve it.
+ *
+ * When LMDB cannot write its meta page it refuses every later transaction, also those that read
+ * (MDB_PANIC), until the environment is closed.  The next transaction of anybody then reopens it.
+ * Where the disk lets nobody write any more, it is reopened to read, and each write tries again. */
+#include "catalog/store/store_env.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include <lmdb.h>
+
+#define MAP_BYTES_START ((size_t)64 << 20)
+#define MAP_BYTES_STEP  ((size_t)1 << 30)   /* the most that the map grows at once */
+#define FULL_DISK_BYTES ((uint64_t)1 << 20) /* less than this is free on a disk that is full */
+#define REOPEN_TRIES    3    /* of one that writes, while others' writes go on failing */
+#define READ_TRIES      1000 /* of one that reads: each time another write has failed */
+
+static const char *const table_names[CATALOG_TABLE_COUNT] = {
+	[CATALOG_TABLE_META] = "meta",         [CATALOG_TABLE_LOGS] = "logs",
+	[CATALOG_TABLE_RUNS] = "runs",         [CATALOG_TABLE_ENTRIES] = "entries",
+	[CATALOG_TABLE_TILES] = "tiles",       [CATALOG_TABLE_TREE] = "tree",
+	[CATALOG_TABLE_CHECKPOINTS] = "notes", [CATALOG_TABLE_STALE] = "stale",
+	[CATALOG_TABLE_BEYOND] = "beyond",     [CATALOG_TABLE_VIEW] = "view",
+	[CATALOG_TABLE_TRIE] = "trie",         [CATALOG_TABLE_CHARTER] = "charter",
+	[CATALOG_TABLE_DICTIONARIES] = "dict", [CATALOG_TABLE_ARRIVALS] = "arrivals",
+	[CATALOG_TABLE_DOCS] = "docs",         [CATALOG_TABLE_POSTINGS] = "postings",
+	[CATALOG_TABLE_INDEX] = "index",
+};
+
+struct catalog_store_env {
+	MDB_env *mdb; /* NULL: it was closed, and could not be opened again */
+	MDB_dbi tables[CATALOG_TABLE_COUNT];
+	char *path;
+	enum catalog_store_env_mode mode;
+	size_t map_bytes;  /* to open it with */
+	unsigned opened;   /* how often */
+	int why_read_only; /* why it was not reopened to write; 0: it was */
+	bool is_unsettled; /* what a failed write left may yet reach the disk; the writer's */
+	int memory;        /* the descriptor of one in memory, or -1 */
+	pthread_rwlock_t
+		map; /* read side: held by each transaction; write side: to remap, reopen */
+};
+
+int catalog_store_env_code(int rc)
+{
+	/* LMDB returns 0, a positive errno, or a negative code of its own. */
+	switch (rc) {
+	case MDB_SUCCESS: return 0;
+	case MDB_NOTFOUND: return -ENOENT;
+	case MDB_MAP_FULL:
+	case MDB_TXN_FULL: return -ENOSPC;
+	case MDB_INVALID: return -EBADMSG;
+	case MDB_VERSION_MISMATCH: return -EPROTONOSUPPORT;
+	case MDB_READERS_FULL: return -EAGAIN;
+	default: return rc > 0 ? -rc : -EIO;
+	}
+}
+
+/* LMDB says EIO when a write came out short, as it does on a disk that has just filled up; some
+ * file systems then give back a part of what they had no use for. */
+static int disk_code(const struct catalog_store_env *env, int rc)
+{
+	int r = catalog_store_env_code(rc);
+	struct statvfs fs;
+
+	if (r == -EIO && statvfs(env->path, &fs) == 0 &&
+	    (uint64_t)fs.f_bavail * fs.f_frsize < FULL_DISK_BYTES)
+		return -ENOSPC;
+	return r == -EDQUOT || r == -EFBIG ? -ENOSPC : r;
+}
+
+/* --- opening -------------------------------------------------------------------------------- */
+
+static unsigned flags_of(const struct catalog_store_env *env)
+{
+	switch (env->mode) {
+	case CATALOG_STORE_ENV_WRITE: return 0;
+	case CATALOG_STORE_ENV_BESIDE: return MDB_RDONLY;
+	case CATALOG_STORE_ENV_ALONE: return MDB_RDONLY | MDB_NOLOCK;
+	case CATALOG_STORE_ENV_MEMORY: return MDB_NOSUBDIR | MDB_NOLOCK;
+	}
+	return 0;
+}
+
+static int open_mdb(struct catalog_store_env *env, unsigned flags)
+{
+	int rc, dead;
+
+	if ((rc = mdb_env_create(&env->mdb)) == 0 &&
+	    (rc = mdb_env_set_mapsize(env->mdb, env->map_bytes)) == 0 &&
+	    (rc = mdb_env_set_maxdbs(env->mdb, CATALOG_TABLE_COUNT)) == 0 &&
+	    (rc = mdb_env_set_maxreaders(env->mdb, CATALOG_STORE_READERS_MAX)) == 0 &&
+	    (rc = mdb_env_open(env->mdb, env->path, MDB_NOTLS | flags, 0600)) == 0 &&
+	    /* Readers of processes that were killed would keep old pages for ever. */
+	    (rc = mdb_reader_check(env->mdb, &dead)) == 0)
+		return 0;
+	mdb_env_close(env->mdb); /* must be, also when it did not open */
+	env->mdb = NULL;
+	return catalog_store_env_code(rc);
+}
+
+/* Find the tables of an environment that has just been opened. */
+static int find_again(struct catalog_store_env *env)
+{
+	MDB_txn *txn;
+	int rc, r;
+
+	rc = mdb_txn_begin(env->mdb, NULL, MDB_RDONLY, &txn);
+	if (rc != 0)
+		return catalog_store_env_code(rc);
+	r = catalog_store_env_find_tables(env, txn);
+	if (r == 0)
+		return catalog_store_env_code(mdb_txn_commit(txn)); /* so they stay open */
+	mdb_txn_abort(txn);
+	return r;
+}
+
+/* Whether the file may be written, as far as can be told without opening it. */
+static int may_write(const struct catalog_store_env *env)
+{
+	char path[PATH_MAX];
+	int len = snprintf(path, sizeof path, "%s/data.mdb", env->path);
+
+	if (len < 0 || len >= (int)sizeof path)
+		return -ENAMETOOLONG;
+	return access(path, W_OK) == 0 ? 0 : -errno;
+}
+
+/* Close it and open it again, with nobody in a transaction. */
+static int open_again(struct catalog_store_env *env)
+{
+	MDB_envinfo info;
+	int r;
+
+	if (env->mdb != NULL && env->why_read_only != 0 && (r = may_write(env)) != 0)
+		return r; /* what can be read stays open */
+	if (env->mdb != NULL && mdb_env_info(env->mdb, &info) == 0)
+		env->map_bytes = info.me_mapsize;
+	if (env->mdb != NULL)
+		mdb_env_close(env->mdb);
+	env->opened++;
+	env->why_read_only = r = open_mdb(env, flags_of(env));
+	env->is_unsettled = true;
+	if (r != 0 && env->mode == CATALOG_STORE_ENV_WRITE)
+		r = open_mdb(env, MDB_RDONLY);
+	if (r == 0)
+		r = find_again(env);
+	if (r != 0 && env->mdb != NULL) {
+		mdb_env_close(env->mdb);
+		env->mdb = NULL;
+	}
+	return r;
+}
+
+/* The same, unless somebody has done it since it was opened for the `opened`th time. */
+static int reopen(struct catalog_store_env *env, unsigned opened)
+{
+	int r = pthread_rwlock_wrlock(&env->map);
+
+	assert(r == 0);
+	if (env->opened == opened)
+		r = open_again(env);
+	pthread_rwlock_unlock(&env->map);
+	return r;
+}
+
+static int open_memory(struct catalog_store_env *env)
+{
+	char path[40];
+
+	env->memory = memfd_create("fedcat store", MFD_CLOEXEC);
+	if (env->memory < 0)
+		return -errno;
+	(void)snprintf(path, sizeof path, "/proc/self/fd/%d", env->memory); /* it fits */
+	env->path = strdup(path);
+	return env->path == NULL ? -ENOMEM : 0;
+}
+
+int catalog_store_env_new(const char *dir, enum catalog_store_env_mode mode,
+			  struct catalog_store_env **ret_env)
+{
+	struct catalog_store_env *env = calloc(1, sizeof *env);
+	pthread_rwlockattr_t attr;
+	int r;
+
+	assert((dir == NULL) == (mode == CATALOG_STORE_ENV_MEMORY));
+	if (env == NULL)
+		return -ENOMEM;
+	env->mode = mode;
+	env->memory = -1;
+	env->map_bytes = MAP_BYTES_START;
+	/* Neither fails on Linux for an attribute of the process's own memory. */
+	r = pthread_rwlockattr_init(&attr);
+	assert(r == 0);
+	r = pthread_rwlockattr_setkind_np(&attr, PTHREAD_RWLOCK_PREFER_WRITER_NONRECURSIVE_NP);
+	assert(r == 0);
+	r = pthread_rwlock_init(&env->map, &attr);
+	assert(r == 0);
+	pthread_rwlockattr_destroy(&attr);
+	if (dir == NULL)
+		r = open_memory(env);
+	else
+		r = (env->path = strdup(dir)) == NULL ? -ENOMEM : 0;
+	if (r == 0)
+		r = open_mdb(env, flags_of(env));
+	if (r != 0) {
+		catalog_store_env_free(env);
+		return r;
+	}
+	*ret_env = env;
+	return 0;
+}
+
+void catalog_store_env_free(struct catalog_store_env *env)
+{
+	if (env == NULL)
+		return;
+	if (env->mdb != NULL)
+		mdb_env_close(env->mdb);
+	if (env->memory >= 0)
+		(void)close(env->memory); /* it is gone with it */
+	pthread_rwlock_destroy(&env->map);
+	free(env->path);
+	free(env);
+}
+
+/* --- tables --------------------------------------------------------------------------------- */
+
+int catalog_store_env_make_table(struct catalog_store_env *env, struct MDB_txn *txn,
+				 enum catalog_table table)
+{
+	return catalog_store_env_code(
+		mdb_dbi_open(txn, table_names[table], MDB_CREATE, &env->tables[table]));
+}
+
+int catalog_store_env_find_table(struct catalog_store_env *env, struct MDB_txn *txn,
+				 enum catalog_table table)
+{
+	return catalog_store_env_code(
+		mdb_dbi_open(txn, table_names[table], 0, &env->tables[table]));
+}
+
+int catalog_store_env_find_tables(struct catalog_store_env *env, struct MDB_txn *txn)
+{
+	int r = 0;
+
+	for (unsigned i = 0; r == 0 && i < CATALOG_TABLE_COUNT; i++) {
+		r = catalog_store_env_find_table(env, txn, (enum catalog_table)i);
+		if (r == -ENOENT && (i == CATALOG_TABLE_BEYOND || i == CATALOG_TABLE_ARRIVALS)) {
+			/* Its writer makes it, when it starts anew. */
+			env->tables[i] = CATALOG_STORE_ENV_NO_TABLE;
+			r = 0;
+		}
+	}
+	return r == -ENOENT ? -EBADMSG : r;
+}
+
+unsigned catalog_store_env_table(const struct catalog_store_env *env, enum catalog_table table)
+{
+	return env->tables[table];
+}
+
+/* --- transactions --------------------------------------------------------------------------- */
+
+/* Begin with the environment as it is.  Returns a code of LMDB's: MDB_PANIC if it must be opened
+ * again first. */
+static int begin(struct catalog_store_env *env, enum catalog_store_env_use use, MDB_txn **ret_txn)
+{
+	int rc = 0;
+
+	if (env->mdb == NULL)
+		return MDB_PANIC;
+	if (use == CATALOG_STORE_ENV_READS)
+		return mdb_txn_begin(env->mdb, NULL, MDB_RDONLY, ret_txn);
+	if (env->why_read_only != 0)
+		return MDB_PANIC;
+	/* The meta page that could not be written may be on the disk all the same, and the pages
+	 * that it leads to are free now.  LMDB has put the one before back, which must be there
+	 * before they are written to. */
+	if (env->is_unsettled)
+		rc = mdb_env_sync(env->mdb, 1);
+	env->is_unsettled = env->is_unsettled && rc != 0;
+	return rc != 0 ? rc : mdb_txn_begin(env->mdb, NULL, 0, ret_txn);
+}
+
+/* Map the file anew: map_bytes, or 0 for the size that another process has grown it to. */
+static int remap(struct catalog_store_env *env, size_t map_bytes)
+{
+	int rc = pthread_rwlock_wrlock(&env->map);
+
+	assert(rc == 0);
+	rc = env->mdb != NULL ? mdb_env_set_mapsize(env->mdb, map_bytes) : 0;
+	pthread_rwlock_unlock(&env->map);
+	return catalog_store_env_code(rc);
+}
+
+int catalog_store_env_begin(struct catalog_store_env *env, enum catalog_store_env_use use,
+			    struct MDB_txn **ret_txn)
+{
+	unsigned tries = 0, most = use == CATALOG_STORE_ENV_READS ? READ_TRIES : REOPEN_TRIES;
+
+	for (;;) {
+		int why, r, rc = pthread_rwlock_rdlock(&env->map);
+		unsigned opened = env->opened;
+
+		if (rc != 0)
+			return -rc; /* more readers than the lock can count */
+		rc = begin(env, use, ret_txn);
+		if (rc == 0)
+			return 0;
+		why = env->why_read_only;
+		pthread_rwlock_unlock(&env->map);
+		if (rc == MDB_MAP_RESIZED)
+			r = remap(env, 0);
+		else if (rc == MDB_PANIC && tries++ < most)
+			r = reopen(env, opened);
+		else
+			r = rc == MDB_PANIC && why != 0 ? why : disk_code(env, rc);
+		if (r != 0)
+			return r;
+	}
+}
+
+void catalog_store_env_abort(struct catalog_store_env *env, struct MDB_txn *txn)
+{
+	mdb_txn_abort(txn);
+	pthread_rwlock_unlock(&env->map);
+}
+
+int catalog_store_env_commit(struct catalog_store_env *env, struct MDB_txn *txn, bool *ret_map_full)
+{
+	int rc = mdb_txn_commit(txn);
+
+	pthread_rwlock_unlock(&env->map);
+	*ret_map_full = rc == MDB_MAP_FULL;
+	return disk_code(env, rc);
+}
+
+/* LMDB lets go of its map before it has the next, and is of no use without one: see first whether
+ * the process may have so much more (RLIMIT_AS). */
+static bool may_map(size_t more)
+{
+	void *map = mmap(NULL, more, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+
+	return map != MAP_FAILED && munmap(map, more) == 0;
+}
+
+/* A process that was killed while it read keeps old pages from being used again: where there was
+ * one, what is there may do. */
+int catalog_store_env_grow(struct catalog_store_env *env)
+{
+	MDB_envinfo info = {0};
+	int dead = 0, rc = pthread_rwlock_rdlock(&env->map);
+	size_t more;
+
+	if (rc != 0)
+		return -rc;     /* as above */
+	if (env->mdb != NULL) { /* else there is nothing to grow */
+		rc = mdb_reader_check(env->mdb, &dead);
+		if (rc == 0)
+			rc = mdb_env_info(env->mdb, &info);
+	}
+	pthread_rwlock_unlock(&env->map);
+	if (rc != 0 || dead > 0 || info.me_mapsize == 0)
+		return catalog_store_env_code(rc);
+	if (info.me_mapsize > SIZE_MAX / 2)
+		return -ENOSPC;
+	more = info.me_mapsize < MAP_BYTES_STEP ? info.me_mapsize : MAP_BYTES_STEP;
+	return may_map(more) ? remap(env, info.me_mapsize + more) : -ENOMEM;
+}
+
+int catalog_store_env_copy(struct catalog_store_env *env, const char *dir)
+{
+	int rc, r;
+
+	do {
+		rc = pthread_rwlock_rdlock(&env->map);
+		if (rc != 0)
+			return -rc; /* more readers than the lock can count */
+		rc = env->mdb != NULL ? mdb_env_copy2(env->mdb, dir, MDB_CP_COMPACT) : EIO;
+		pthread_rwlock_unlock(&env->map);
+		r = rc == MDB_MAP_RESIZED ? remap(env, 0) : catalog_store_env_code(rc);
+	} while (rc == MDB_MAP_RESIZED && r == 0);
+	return r == -EDQUOT || r == -EFBIG ? -ENOSPC : r;
+}
+
+int catalog_store_env_free_bytes(const struct catalog_store_env *env, uint64_t *ret_bytes)
+{
+	struct statvfs fs;
+
+	if (statvfs(env->path, &fs) != 0)
+		return -errno;
+	*ret_bytes = (uint64_t)fs.f_bavail * fs.f_frsize;
+	return 0;
+}
