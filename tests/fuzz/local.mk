@@ -82,9 +82,8 @@ FUZZ_TARGETS += %D%/fuzz_note
 %C%_fuzz_note_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
 FUZZ_TARGETS += %D%/fuzz_page
-%C%_fuzz_page_SOURCES = %D%/fuzz_page.c tools/harvest/address.c tools/harvest/entrance.c tools/harvest/page.c \
-	tools/harvest/tag.c $(FUZZ_MAIN)
-%C%_fuzz_page_LDADD = $(CATALOG) $(CURL_LIBS) $(FUZZ_ENGINE)
+%C%_fuzz_page_SOURCES = %D%/fuzz_page.c $(FUZZ_MAIN)
+%C%_fuzz_page_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(FUZZ_ENGINE)
 
 FUZZ_TARGETS += %D%/fuzz_peer
 %C%_fuzz_peer_SOURCES = %D%/fuzz_peer.c tests/sim/twist.c tests/sim/twist.h $(GOSSIP_WORLD) $(FUZZ_MAIN)
