@@ -76,6 +76,7 @@ FC_PACKAGE([CURL],     [libcurl >= 7.85], [libcurl4-gnutls-dev])
 FC_PACKAGE([ZLIB],     [zlib >= 1.2.11], [zlib1g-dev])
 FC_PACKAGE([PQ],       [libpq >= 13], [libpq-dev])
 FC_PACKAGE([MHD],      [libmicrohttpd >= 0.9.73], [libmicrohttpd-dev])
+FC_PACKAGE([SECCOMP],  [libseccomp >= 2.5], [libseccomp-dev])
 # Debian ships an lmdb.pc; upstream LMDB does not.
 PKG_CHECK_MODULES([LMDB], [lmdb >= 0.9.24], [], [
   AC_CHECK_HEADER([lmdb.h], [], [AC_MSG_ERROR([lmdb.h not found: apt-get install liblmdb-dev])])
