@@ -6,8 +6,15 @@ libledger_a_SOURCES =
 libsearch_a_SOURCES =
 libformat_a_SOURCES =
 libreader_a_SOURCES =
+WORD_LISTS =
+nodist_libbase_a_SOURCES =
+nodist_libvocab_a_SOURCES =
+nodist_libsearch_a_SOURCES =
+nodist_libformat_a_SOURCES =
+nodist_libreader_a_SOURCES =
 
 include $(srcdir)/catalog/base/local.mk
+include $(srcdir)/catalog/data/local.mk
 include $(srcdir)/catalog/export/local.mk
 include $(srcdir)/catalog/format/local.mk
 include $(srcdir)/catalog/format/build/local.mk

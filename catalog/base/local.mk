@@ -7,6 +7,7 @@ libbase_a_SOURCES += \
 	%D%/date_words.c %D%/date_words.h \
 	%D%/decompress.c %D%/decompress.h \
 	%D%/hash.c %D%/hash.h \
+	%D%/heading.c %D%/heading.h \
 	%D%/iri.c %D%/iri.h \
 	%D%/json.c %D%/json.h \
 	%D%/json_read.c \
@@ -23,4 +24,5 @@ libbase_a_SOURCES += \
 	%D%/value_get.c %D%/value_get.h \
 	%D%/value_parts.h \
 	%D%/value_read.c %D%/value_read.h \
-	%D%/wire.c %D%/wire.h
+	%D%/wire.c %D%/wire.h \
+	%D%/wordlist.c %D%/wordlist.h

@@ -8,14 +8,9 @@
 #include <stdint.h>
 #include <string.h>
 
-#include <unicode/uchar.h>
-#include <unicode/unorm2.h>
-#include <unicode/ustring.h>
-#include <unicode/utf16.h>
-#include <unicode/utf8.h>
-
 #include "catalog/base/among.h"
 #include "catalog/base/hash.h"
+#include "catalog/base/heading.h"
 
 static const struct {
 	const char *name;
@@ -4407,50 +4402,10 @@ bool catalog_reader_names_at(size_t i, const char **ret_name, const char **ret_p
 	return true;
 }
 
-/* Accents that people write or not, as they like.  Others make another letter: those of Japanese
- * and Hindi, and that of the Russian short i. */
-static bool is_accent(UChar32 character, UChar32 before)
-{
-	if (before == 0x438 && character == 0x306)
-		return false;
-	return (character >= 0x300 && character <= 0x36f) ||
-	       (character >= 0x64b && character <= 0x65f) || character == 0x640;
-}
-
 void catalog_reader_names_normalise(const char *name, size_t len,
 				    char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1])
 {
-	enum { UNITS = 4 * CATALOG_READER_NAMES_BYTES_MAX };
-	UErrorCode error = U_ZERO_ERROR;
-	const UNormalizer2 *fold = unorm2_getNFKCCasefoldInstance(&error);
-	const UNormalizer2 *split = unorm2_getNFDInstance(&error);
-	const UNormalizer2 *join = unorm2_getNFCInstance(&error);
-	UChar text[UNITS], other[UNITS];
-	int32_t count = 0, kept = 0, used = 0;
-	UChar32 before = 0;
-
-	ret_name[0] = '\0';
-	len = len < CATALOG_READER_NAMES_BYTES_MAX ? len : CATALOG_READER_NAMES_BYTES_MAX;
-	u_strFromUTF8WithSub(text, UNITS, &count, name, (int32_t)len, ' ', NULL, &error);
-	count = unorm2_normalize(fold, text, count, other, UNITS, &error);
-	count = unorm2_normalize(split, other, count, text, UNITS, &error);
-	for (int32_t i = 0; U_SUCCESS(error) && i < count;) {
-		UChar32 character;
-
-		U16_NEXT(text, i, count, character);
-		if (!is_accent(character, before))
-			U16_APPEND_UNSAFE(other, kept, character);
-		before = character;
-	}
-	count = unorm2_normalize(join, other, kept, text, UNITS, &error);
-	for (int32_t i = 0; U_SUCCESS(error) && i < count;) {
-		UChar32 character;
-
-		U16_NEXT(text, i, count, character);
-		if (u_isalnum(character) && used + 4 <= CATALOG_READER_NAMES_BYTES_MAX)
-			U8_APPEND_UNSAFE(ret_name, used, character);
-	}
-	ret_name[used] = '\0';
+	catalog_heading_normalise(name, len, ret_name);
 }
 
 bool catalog_reader_names_is_among(const char *name, size_t len, const char *words)

@@ -1,0 +1,26 @@
+# Word lists: catalog/data/NAME.txt and catalog/data/lang/*/NAME.txt become catalog/list/NAME.c.
+# A folder that uses a list adds that file to WORD_LISTS and to nodist_ARCHIVE_a_SOURCES.
+EXTRA_DIST += catalog/data
+CLEANFILES += $(WORD_LISTS) catalog/list/checksums
+
+# Linked with single objects, because libbase.a itself contains word lists.
+noinst_PROGRAMS += tools/mkwords
+tools_mkwords_SOURCES = \
+	tools/generate/mkwords.c \
+	tools/generate/normalisers.c tools/generate/normalisers.h \
+	tools/generate/wordfile.c tools/generate/wordfile.h \
+	catalog/base/heading.c \
+	catalog/base/lower.c \
+	catalog/base/utf8.c \
+	catalog/base/wordlist.c
+tools_mkwords_LDADD = $(ICU_LIBS)
+
+# Rewritten only when a data file is added, changed or removed, so no makefile names those files.
+scan-word-lists:
+catalog/list/checksums: scan-word-lists
+	@$(MKDIR_P) catalog/list
+	@(cd $(srcdir)/catalog/data && find . -name '*.txt' -exec cksum {} +) | sort >$@.$$$$ && \
+	  if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv -f $@.$$$$ $@; fi
+
+$(WORD_LISTS): tools/mkwords$(EXEEXT) catalog/list/checksums
+	$(AM_V_GEN)tools/mkwords$(EXEEXT) $(srcdir)/catalog/data `basename $@ .c` >$@.tmp && mv -f $@.tmp $@
