@@ -32,9 +32,9 @@ libnode_a_SOURCES = \
 	%D%/evidence.c %D%/evidence.h \
 	%D%/answer/export.c %D%/answer/export.h \
 	%D%/answer/follow.c %D%/answer/follow.h \
-	%D%/http/follow.c %D%/http/follow.h \
-	%D%/http/feed.c %D%/http/feed.h \
-	%D%/http/feeds.c %D%/http/feeds.h \
+	%D%/http/api/follow.c %D%/http/api/follow.h \
+	%D%/http/api/feed.c %D%/http/api/feed.h \
+	%D%/http/api/feeds.c %D%/http/api/feeds.h \
 	%D%/fields.c %D%/fields.h \
 	%D%/daemon/files.c %D%/daemon/files.h \
 	%D%/peer/gate.c %D%/peer/gate.h \
@@ -48,10 +48,10 @@ libnode_a_SOURCES = \
 	%D%/home/tokens.c %D%/home/tokens.h \
 	%D%/home/torn.c %D%/home/torn.h \
 	%D%/http/events.c %D%/http/events.h \
-	%D%/http/push.c %D%/http/push.h \
+	%D%/http/api/push.c %D%/http/api/push.h \
 	%D%/http/writes.c %D%/http/writes.h \
 	%D%/http/http.c %D%/http/http.h \
-	%D%/http/api.c %D%/http/api.h \
+	%D%/http/api/api.c %D%/http/api/api.h \
 	%D%/http/ckan/ask.c %D%/http/ckan/ask.h \
 	%D%/http/ckan/ckan.c %D%/http/ckan/ckan.h \
 	%D%/http/ckan/complete.c %D%/http/ckan/complete.h \
@@ -85,16 +85,16 @@ libnode_a_SOURCES = \
 	%D%/http/oai/oai.c %D%/http/oai/oai.h \
 	%D%/http/oai/record.c %D%/http/oai/record.h \
 	%D%/http/oai/token.c %D%/http/oai/token.h \
-	%D%/http/llms.c %D%/http/llms.h \
-	%D%/http/log.c %D%/http/log.h \
-	%D%/http/mcp.c %D%/http/mcp.h \
+	%D%/http/api/llms.c %D%/http/api/llms.h \
+	%D%/http/api/log.c %D%/http/api/log.h \
+	%D%/http/api/mcp.c %D%/http/api/mcp.h \
 	%D%/http/multipart.c %D%/http/multipart.h \
-	%D%/http/node.c %D%/http/node.h \
+	%D%/http/api/node.c %D%/http/api/node.h \
 	%D%/http/reply.c %D%/http/reply.h \
 	%D%/http/request.c %D%/http/request.h \
 	%D%/http/route.c %D%/http/route.h \
-	%D%/http/search.c %D%/http/search.h \
-	%D%/http/shapes.h \
+	%D%/http/api/search.c %D%/http/api/search.h \
+	%D%/http/api/shapes.h \
 	%D%/http/send.c %D%/http/send.h \
 	%D%/http/stream.c %D%/http/stream.h \
 	%D%/http/watch.c %D%/http/watch.h \
@@ -110,7 +110,7 @@ libnode_a_SOURCES = \
 	%D%/peer/link.c %D%/peer/link.h \
 	%D%/peer/links.c %D%/peer/links.h \
 	%D%/log.c %D%/log.h \
-	%D%/http/metrics.c %D%/http/metrics.h \
+	%D%/http/api/metrics.c %D%/http/api/metrics.h \
 	%D%/mcp/dataset.c %D%/mcp/dataset.h \
 	%D%/mcp/mcp.c %D%/mcp/mcp.h \
 	%D%/mcp/member.c %D%/mcp/member.h \
@@ -122,7 +122,7 @@ libnode_a_SOURCES = \
 	%D%/answer/council/motions.c %D%/answer/council/motions.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \
 	%D%/notify.c %D%/notify.h \
-	%D%/http/openapi.c %D%/http/openapi.h \
+	%D%/http/api/openapi.c %D%/http/api/openapi.h \
 	%D%/home/owner.c %D%/home/owner.h \
 	%D%/answer/own_log.c %D%/answer/own_log.h \
 	%D%/answer/parameters.c %D%/answer/parameters.h \

@@ -23,7 +23,7 @@
 #include "node/http/encode.h"
 #include "node/http/events.h"
 #include "node/http/multipart.h"
-#include "node/http/node.h"
+#include "node/http/api/node.h"
 #include "node/http/route.h"
 #include "node/http/stream.h"
 #include "node/http/watch.h"

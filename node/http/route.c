@@ -6,8 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/http/api.h"
-#include "node/http/follow.h"
+#include "node/http/api/api.h"
+#include "node/http/api/follow.h"
 #include "node/http/ckan/ckan.h"
 #include "node/http/export/browser.h"
 #include "node/http/export/cite.h"
@@ -15,18 +15,18 @@
 #include "node/http/export/links.h"
 #include "node/http/export/rdf.h"
 #include "node/http/export/sitemap.h"
-#include "node/http/llms.h"
-#include "node/http/log.h"
-#include "node/http/mcp.h"
-#include "node/http/node.h"
-#include "node/http/feeds.h"
+#include "node/http/api/llms.h"
+#include "node/http/api/log.h"
+#include "node/http/api/mcp.h"
+#include "node/http/api/node.h"
+#include "node/http/api/feeds.h"
 #include "node/http/page/lists.h"
 #include "node/http/page/pages.h"
-#include "node/http/push.h"
+#include "node/http/api/push.h"
 #include "node/http/oai/oai.h"
 #include "node/http/oai/record.h"
-#include "node/http/search.h"
-#include "node/http/shapes.h"
+#include "node/http/api/search.h"
+#include "node/http/api/shapes.h"
 
 /* --- the table ---------------------------------------------------------------------------- */
 

@@ -76,7 +76,7 @@ struct node_http_route {
 	node_http_route_answer *answer;
 	const char *name, *summary; /* for OpenAPI; NULL: a page, or described by the standard that
 				       it follows */
-	const char *shape;          /* of JSON (node/http/openapi.c); NULL of anything else */
+	const char *shape;          /* of JSON (node/http/api/openapi.c); NULL of anything else */
 	bool is_urgent;             /* answered although all connections are taken */
 	bool takes_post;            /* with a body of at most NODE_HTTP_REQUEST_BODY_MAX */
 	const char *method;         /* of what writes; NULL: it only asks */

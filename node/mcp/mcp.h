@@ -1,5 +1,5 @@
 /* node/mcp/mcp.h - the Model Context Protocol: how assistants ask a node.  One message in, one out,
- * whether it came over HTTP (node/http/mcp.h) or over standard input (`fedcat mcp`).
+ * whether it came over HTTP (node/http/api/mcp.h) or over standard input (`fedcat mcp`).
  *
  * Clients of both kinds are answered: those that begin with a handshake (initialize; versions up to
  * 2025-11-25), and those whose requests each say their version (from 2026-07-28 on).  Nothing is

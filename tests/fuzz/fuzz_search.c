@@ -5,9 +5,9 @@
  * no feed. */
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
-#include "node/http/api.h"
+#include "node/http/api/api.h"
 #include "node/http/route.h"
-#include "node/http/search.h"
+#include "node/http/api/search.h"
 #include "tests/fuzz/small_node.h"
 
 #define LISTINGS 60

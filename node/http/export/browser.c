@@ -5,7 +5,7 @@
 
 #include "catalog/export/xml.h"
 #include "catalog/base/value_get.h"
-#include "node/http/api.h"
+#include "node/http/api/api.h"
 
 #define COMPLETIONS_MAX 8
 

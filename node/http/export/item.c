@@ -9,7 +9,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/evidence.h"
-#include "node/http/api.h"
+#include "node/http/api/api.h"
 
 /* Give the item its names and links; its listing is there. */
 static int name_it(const struct node_http_item_place *place, const struct catalog_member *member,

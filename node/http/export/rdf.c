@@ -13,7 +13,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
-#include "node/http/api.h"
+#include "node/http/api/api.h"
 #include "node/http/export/item.h"
 #include "node/http/export/stamp.h"
 

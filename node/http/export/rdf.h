@@ -4,7 +4,7 @@
 #define NODE_HTTP_EXPORT_RDF_H
 
 #include "node/http/route.h"
-#include "node/http/search.h"
+#include "node/http/api/search.h"
 
 #define NODE_HTTP_RDF_PARAMETERS   NODE_HTTP_SEARCH_PARAMETERS " modified_since after"
 #define NODE_HTTP_RDF_LISTINGS     100 /* of a page, unless asked otherwise */

@@ -11,7 +11,7 @@
 #include "node/fields.h"
 #include "node/html.h"
 #include "node/http/export/item.h"
-#include "node/http/search.h"
+#include "node/http/api/search.h"
 
 #define AT_ONCE 100 /* hits of one question */
 #define COLUMNS 8

@@ -15,7 +15,7 @@
 #include "node/html.h"
 #include "node/http/page/locale.h"
 #include "node/http/page/words.h"
-#include "node/http/search.h"
+#include "node/http/api/search.h"
 
 #define NODE_PAGE_POLICY_BYTES 384
 

@@ -7,7 +7,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
 #include "node/fields.h"
-#include "node/http/api.h"
+#include "node/http/api/api.h"
 #include "node/http/export/item.h"
 #include "node/http/export/links.h"
 #include "node/http/page/coverage.h"

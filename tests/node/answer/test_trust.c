@@ -4,7 +4,7 @@
 
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/proof/note.h"
-#include "node/http/metrics.h"
+#include "node/http/api/metrics.h"
 #include "node/answer/trust.h"
 
 static void test_two_days_are_old_in_both_directions(void **state)

@@ -6,7 +6,7 @@
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/ledger/log/tile.h"
-#include "node/http/log.h"
+#include "node/http/api/log.h"
 
 #define LISTINGS   400
 #define ENTRIES    402 /* and two state entries */

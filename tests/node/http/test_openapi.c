@@ -4,7 +4,7 @@
 
 #include "catalog/search/index/facets.h"
 #include "node/http/route.h"
-#include "node/http/openapi.h"
+#include "node/http/api/openapi.h"
 
 #define SEEN_MAX  400
 #define WHERE_MAX 160

@@ -4,7 +4,7 @@
 
 #include <inttypes.h>
 
-#include "node/http/search.h"
+#include "node/http/api/search.h"
 
 static void publish(void)
 {

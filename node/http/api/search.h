@@ -1,4 +1,4 @@
-/* node/http/search.h - a search as the parameters of an HTTP request have it: read once, and
+/* node/http/api/search.h - a search as the parameters of an HTTP request have it: read once, and
  * written again as the target of the same search with something changed, so that a URL holds all
  * of a search and every link keeps what it does not change.
  *
@@ -6,8 +6,8 @@
  * purpose and where, bbox as west, south, east and north, time as from and to.  docs/http.md lists
  * all.
  */
-#ifndef NODE_HTTP_SEARCH_H
-#define NODE_HTTP_SEARCH_H
+#ifndef NODE_HTTP_API_SEARCH_H
+#define NODE_HTTP_API_SEARCH_H
 
 #include <stdbool.h>
 

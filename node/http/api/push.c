@@ -1,4 +1,4 @@
-#include "node/http/push.h"
+#include "node/http/api/push.h"
 
 #include <assert.h>
 #include <errno.h>

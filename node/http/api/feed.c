@@ -1,4 +1,4 @@
-#include "node/http/feed.h"
+#include "node/http/api/feed.h"
 
 #include <errno.h>
 #include <string.h>

@@ -1,7 +1,7 @@
-/* node/http/llms.h - /llms.txt: for programs that read a site to answer people's questions, where
+/* node/http/api/llms.h - /llms.txt: for programs that read a site to answer people's questions, where
  * they get what the pages say without the pages.  Made of the table of routes. */
-#ifndef NODE_HTTP_LLMS_H
-#define NODE_HTTP_LLMS_H
+#ifndef NODE_HTTP_API_LLMS_H
+#define NODE_HTTP_API_LLMS_H
 
 #include "node/http/route.h"
 

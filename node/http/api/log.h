@@ -1,4 +1,4 @@
-/* node/http/log.h - each member's log as C2SP tlog-tiles, for auditors: the signed checkpoint,
+/* node/http/api/log.h - each member's log as C2SP tlog-tiles, for auditors: the signed checkpoint,
  * tiles of hashes, bundles of entries (catalog/ledger/log/tile.h).
  *
  * What is shown is the log under the largest checkpoint that covers nothing but what is held: all
@@ -7,8 +7,8 @@
  *
  * Threads  any, several at once; a bundle has one caller at a time.
  */
-#ifndef NODE_HTTP_LOG_H
-#define NODE_HTTP_LOG_H
+#ifndef NODE_HTTP_API_LOG_H
+#define NODE_HTTP_API_LOG_H
 
 #include "node/http/route.h"
 

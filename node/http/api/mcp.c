@@ -1,4 +1,4 @@
-#include "node/http/mcp.h"
+#include "node/http/api/mcp.h"
 
 #include <errno.h>
 #include <string.h>

@@ -1,6 +1,6 @@
-/* node/http/api.h - the answers of /api: what the control protocol answers, as it is. */
-#ifndef NODE_HTTP_API_H
-#define NODE_HTTP_API_H
+/* node/http/api/api.h - the answers of /api: what the control protocol answers, as it is. */
+#ifndef NODE_HTTP_API_API_H
+#define NODE_HTTP_API_API_H
 
 #include "node/http/route.h"
 

@@ -1,11 +1,11 @@
-#include "node/http/node.h"
+#include "node/http/api/node.h"
 
 #include <errno.h>
 #include <time.h>
 
 #include "catalog/ledger/log/log.h"
-#include "node/http/api.h"
-#include "node/http/metrics.h"
+#include "node/http/api/api.h"
+#include "node/http/api/metrics.h"
 #include "node/storing.h"
 
 int node_http_node_health(struct node_http_context *context, struct node_http_reply *reply,

@@ -1,10 +1,10 @@
-/* node/http/push.h - a member's listings, one by one, for its own systems: read by anybody, written
+/* node/http/api/push.h - a member's listings, one by one, for its own systems: read by anybody, written
  * with a token (node/http/writes.h).  docs/http.md describes them.
  *
  * A listing's entity tag is its version (node_follow_version()), the same at every node.
  */
-#ifndef NODE_HTTP_PUSH_H
-#define NODE_HTTP_PUSH_H
+#ifndef NODE_HTTP_API_PUSH_H
+#define NODE_HTTP_API_PUSH_H
 
 #include "node/http/route.h"
 

@@ -1,10 +1,10 @@
-/* node/http/metrics.h - a node's status as OpenMetrics text 1.0, or in the older text format of
+/* node/http/api/metrics.h - a node's status as OpenMetrics text 1.0, or in the older text format of
  * Prometheus, for those who watch many programs.
  *
  * Threads  any.
  */
-#ifndef NODE_HTTP_METRICS_H
-#define NODE_HTTP_METRICS_H
+#ifndef NODE_HTTP_API_METRICS_H
+#define NODE_HTTP_API_METRICS_H
 
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"

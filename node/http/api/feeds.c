@@ -1,4 +1,4 @@
-#include "node/http/feeds.h"
+#include "node/http/api/feeds.h"
 
 #include <errno.h>
 #include <string.h>
@@ -6,9 +6,9 @@
 
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
-#include "node/http/feed.h"
-#include "node/http/api.h"
-#include "node/http/search.h"
+#include "node/http/api/feed.h"
+#include "node/http/api/api.h"
+#include "node/http/api/search.h"
 
 #define DAY_SECONDS (24 * 60 * 60)
 

@@ -1,4 +1,4 @@
-#include "node/http/llms.h"
+#include "node/http/api/llms.h"
 
 #include <string.h>
 

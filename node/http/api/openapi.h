@@ -1,10 +1,10 @@
-/* node/http/openapi.h - the HTTP API described as OpenAPI 3.1.
+/* node/http/api/openapi.h - the HTTP API described as OpenAPI 3.1.
  *
  * It is made from the table that requests are dispatched by (node/http/route.h), so it cannot
  * differ from that; what answers hold is told there, too, and a test compares it with answers.
  */
-#ifndef NODE_HTTP_OPENAPI_H
-#define NODE_HTTP_OPENAPI_H
+#ifndef NODE_HTTP_API_OPENAPI_H
+#define NODE_HTTP_API_OPENAPI_H
 
 #include "catalog/base/value.h"
 

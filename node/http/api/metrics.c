@@ -1,7 +1,7 @@
-/* node/http/metrics.c - one family after the other, each with all its members, as OpenMetrics wants it.
+/* node/http/api/metrics.c - one family after the other, each with all its members, as OpenMetrics wants it.
  * Labels are members' names and plain words, which need no escaping. */
 #include "catalog/base/value_get.h"
-#include "node/http/metrics.h"
+#include "node/http/api/metrics.h"
 
 #include <inttypes.h>
 #include <stdio.h>

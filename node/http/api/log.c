@@ -1,4 +1,4 @@
-#include "node/http/log.h"
+#include "node/http/api/log.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -1,9 +1,9 @@
-/* node/http/shapes.h - what the JSON answers of node/http/route.c hold, as node/http/openapi.c
+/* node/http/api/shapes.h - what the JSON answers of node/http/route.c hold, as node/http/api/openapi.c
  * reads it. A test compares them with answers: a new field stands here, too.  Nobody else includes
  * this.
  */
-#ifndef NODE_HTTP_SHAPES_H
-#define NODE_HTTP_SHAPES_H
+#ifndef NODE_HTTP_API_SHAPES_H
+#define NODE_HTTP_API_SHAPES_H
 
 #define FORK "{checkpoints:[{size:int,root:text}],first:int|null,entries:int|null}|null"
 #define MEMBER                                                                                     \

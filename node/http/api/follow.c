@@ -1,6 +1,6 @@
-/* node/http/follow.c - both forms say the same: a JSON object for each change, and one with the
+/* node/http/api/follow.c - both forms say the same: a JSON object for each change, and one with the
  * place that they lead to, which is the id of its event. */
-#include "node/http/follow.h"
+#include "node/http/api/follow.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-#include "node/http/api.h"
+#include "node/http/api/api.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -13,8 +13,8 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/search.h"
 #include "node/evidence.h"
-#include "node/http/search.h"
-#include "node/http/openapi.h"
+#include "node/http/api/search.h"
+#include "node/http/api/openapi.h"
 
 #define NUMBER_DIGITS_MAX 18
 #define EXPORT_LISTINGS   100 /* of one snapshot */

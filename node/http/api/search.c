@@ -1,4 +1,4 @@
-#include "node/http/search.h"
+#include "node/http/api/search.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -1,10 +1,10 @@
-/* node/http/openapi.c - what an answer holds is told in a short form, which is written out as JSON
+/* node/http/api/openapi.c - what an answer holds is told in a short form, which is written out as JSON
  * Schema:
  *
  *   shape = "int" | "number" | "text" | "bool" | "map" (of anything)
  *         | "[" shape "]" | "{" name ["?"] ":" shape { "," name ["?"] ":" shape } "}"
  *   and "|null" after a shape that may be null; "?" marks what may be left out. */
-#include "node/http/openapi.h"
+#include "node/http/api/openapi.h"
 
 #include <assert.h>
 #include <errno.h>

@@ -1,11 +1,11 @@
-/* node/http/feed.h - the answer to changes (node/answer/control.h) as a feed: Atom (RFC 4287), in pages (RFC
+/* node/http/api/feed.h - the answer to changes (node/answer/control.h) as a feed: Atom (RFC 4287), in pages (RFC
  * 5005), with what was withdrawn as deleted entries (RFC 6721); or JSON Feed 1.1.  Pure functions.
  *
  * The id of a listing is the same at every node and for ever: "urn:fedcat:" federation ":" member
  * ":" id, the last two percent-encoded.
  */
-#ifndef NODE_HTTP_FEED_H
-#define NODE_HTTP_FEED_H
+#ifndef NODE_HTTP_API_FEED_H
+#define NODE_HTTP_API_FEED_H
 
 #include "catalog/base/buffer.h"
 #include "catalog/ledger/charter/charter.h"

@@ -1,6 +1,6 @@
-/* node/http/node.h - what a node tells of itself to those who watch it, or want to join. */
-#ifndef NODE_HTTP_NODE_H
-#define NODE_HTTP_NODE_H
+/* node/http/api/node.h - what a node tells of itself to those who watch it, or want to join. */
+#ifndef NODE_HTTP_API_NODE_H
+#define NODE_HTTP_API_NODE_H
 
 #include "node/http/route.h"
 

@@ -1,0 +1,11 @@
+/* node/http/api/mcp.h - the Model Context Protocol over HTTP: each message is a POST, answered at once
+ * as JSON (node/mcp/mcp.h). */
+#ifndef NODE_HTTP_API_MCP_H
+#define NODE_HTTP_API_MCP_H
+
+#include "node/http/route.h"
+
+/* A function of the table of routes. */
+node_http_route_answer node_http_mcp_answer;
+
+#endif
