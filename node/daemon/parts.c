@@ -9,6 +9,7 @@
 #include <sodium.h>
 
 #include "node/daemon/files.h"
+#include "node/daemon/routes.h"
 #include "node/home/config_tell.h"
 #include "node/home/datadir.h"
 #include "node/home/rotation.h"
@@ -336,6 +337,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 {
 	const struct node_config *config = daemon->config;
 	struct node_http_options options = {
+		.routes = &node_routes,
 		.listen = &daemon->config->http,
 		.public_url = daemon->config->public_url,
 		.contact = daemon->config->contact,

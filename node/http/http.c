@@ -1,5 +1,5 @@
 /* node/http/http.c - libmicrohttpd's side: sockets, threads, headers; what is answered is decided
- * by the functions of the table in node/http_route.
+ * by the functions of the route table (node/http/route.h).
  *
  * libmicrohttpd hands out the target with its percent-encoding undone and cut at a NUL, with which
  * an id that holds a slash or a question mark cannot be told from a path.  So we take the target as
@@ -17,13 +17,11 @@
 
 #include <microhttpd.h>
 
-#include "node/http/ckan/ckan.h"
 #include "node/http/changed.h"
 #include "node/http/check.h"
 #include "node/http/encode.h"
 #include "node/http/events.h"
 #include "node/http/multipart.h"
-#include "node/http/api/node.h"
 #include "node/http/route.h"
 #include "node/http/stream.h"
 #include "node/http/watch.h"
@@ -41,7 +39,7 @@ struct node_http {
 	struct node_http_watch *watch;
 	struct node_http_changed *changed;
 	struct node_http_whole *whole;
-	struct node_ckan *ckan;
+	void *state; /* of the handlers */
 	struct node_http_events *events;
 	struct node_http_writes *writes; /* NULL: nothing is written */
 	struct node_http_send send;
@@ -148,6 +146,7 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 		       : NULL;
 	char lang[NODE_HTTP_REQUEST_LANG_BYTES] = "", base[BASE_BYTES];
 	struct node_http_context context = {
+		.routes = http->options.routes,
 		.request = request,
 		.form = form,
 		.target = exchange->target,
@@ -162,7 +161,7 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 		.charter = http->options.charter,
 		.log = http->options.log,
 		.changed = http->changed,
-		.ckan = http->ckan,
+		.state = http->state,
 		.written = node_control_written(http->options.control),
 		.events = http->events,
 		.event = node_http_send_header(exchange->connection, "Last-Event-ID"),
@@ -232,15 +231,16 @@ static enum MHD_Result answer(struct node_http *http, struct node_http_exchange 
 
 	if (request == NULL)
 		return MHD_NO;
-	r = node_http_request_read(exchange->target, request, &form, &error);
+	r = node_http_request_read(exchange->send->routes, exchange->target, request, &form,
+				   &error);
 	if (r == 0 && exchange->is_post)
 		r = read_body(exchange, request, &error);
 	chosen = r == 0 ? node_http_route_choose(request->route,
 						 node_http_send_header(exchange->connection,
 								       MHD_HTTP_HEADER_ACCEPT))
 			: form;
-	if (r == -ENOENT &&
-	    node_http_request_write(MHD_HTTP_METHOD_POST, exchange->target) != NULL) {
+	if (r == -ENOENT && node_http_request_write(exchange->send->routes, MHD_HTTP_METHOD_POST,
+						    exchange->target) != NULL) {
 		sent = ask_for_post(exchange);
 	} else if (r != 0) {
 		sent = node_http_send_error(exchange->send, exchange->connection, form,
@@ -256,7 +256,7 @@ static enum MHD_Result answer(struct node_http *http, struct node_http_exchange 
 	} else if (!exchange->has_place && !request->route->is_urgent) {
 		atomic_fetch_add(&http->options.places->refused, 1);
 		sent = node_http_send_error(exchange->send, exchange->connection, form, 503,
-					    NODE_HTTP_NODE_FULL);
+					    NODE_HTTP_ROUTE_FULL);
 	} else {
 		sent = answer_as(http, exchange, request, chosen);
 	}
@@ -315,8 +315,10 @@ static size_t on_unescape(void *arg, struct MHD_Connection *connection, char *te
 static unsigned begin(struct node_http *http, struct node_http_exchange *exchange,
 		      const char *method, const char *version, const char **ret_why)
 {
-	const struct node_http_route *route = node_http_request_route(exchange->target),
-				     *writes = node_http_request_write(method, exchange->target);
+	const struct node_http_route *route = node_http_request_route(exchange->send->routes,
+								      exchange->target),
+				     *writes = node_http_request_write(exchange->send->routes,
+								       method, exchange->target);
 	const struct node_http_check check = {.method = method,
 					      .listen = &http->address,
 					      .public_url = http->options.public_url,
@@ -344,7 +346,8 @@ static bool is_late(struct node_http_exchange *exchange, const char *method, uns
 {
 	const char *len =
 		node_http_send_header(exchange->connection, MHD_HTTP_HEADER_CONTENT_LENGTH);
-	bool writes = node_http_request_write(method, exchange->target) != NULL;
+	bool writes =
+		node_http_request_write(exchange->send->routes, method, exchange->target) != NULL;
 
 	return (status == 413 || (writes && (status == 401 || status == 403 || status == 405))) &&
 	       len != NULL && strtoull(len, NULL, 10) <= UNREAD_MAX &&
@@ -383,9 +386,10 @@ static enum MHD_Result go_on(struct node_http *http, struct node_http_exchange *
 	if (exchange->refusal != 0) {
 		(void)node_http_watch_answering(
 			watched(exchange->connection)); /* it has few bytes */
-		return node_http_send_error(&http->send, exchange->connection,
-					    node_http_request_guess(exchange->target),
-					    exchange->refusal, exchange->why);
+		return node_http_send_error(
+			&http->send, exchange->connection,
+			node_http_request_guess(exchange->send->routes, exchange->target),
+			exchange->refusal, exchange->why);
 	}
 	if (exchange->made != NULL)
 		return node_http_stream_send_made(exchange);
@@ -395,7 +399,7 @@ static enum MHD_Result go_on(struct node_http *http, struct node_http_exchange *
 		exchange->has_place = node_http_watch_answering(watched(exchange->connection));
 	if (!exchange->is_options)
 		return answer(http, exchange);
-	route = node_http_request_route(exchange->target);
+	route = node_http_request_route(exchange->send->routes, exchange->target);
 	return node_http_send_options(&http->send, exchange->connection,
 				      route != NULL && route->takes_post);
 }
@@ -425,14 +429,15 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 	if (status == 0 && exchange->write != NULL && !exchange->has_place) {
 		atomic_fetch_add(&http->options.places->refused, 1);
 		status = 503;
-		why = NODE_HTTP_NODE_FULL;
+		why = NODE_HTTP_ROUTE_FULL;
 	}
 	node_log_line(http->options.log, NODE_LOG_DEBUG, "http: %s %.200s%s%s", method,
 		      exchange->target, status != 0 ? ": " : "", status != 0 ? why : "");
 	if (status == 0 || exchange->refusal != 0)
 		return MHD_YES; /* called again when the request is whole */
-	return node_http_send_error(&http->send, connection,
-				    node_http_request_guess(exchange->target), status, why);
+	return node_http_send_error(
+		&http->send, connection,
+		node_http_request_guess(exchange->send->routes, exchange->target), status, why);
 }
 
 static void on_completed(void *arg, struct MHD_Connection *connection, void **context,
@@ -523,7 +528,7 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	http->options = *options;
 	http->address = *options->listen;
-	node_http_send_init(&http->send, options->charter, options->public_url);
+	node_http_send_init(&http->send, options->routes, options->charter, options->public_url);
 	node_config_print(options->listen, text);
 	r = node_socket_listen(options->listen, BACKLOG, &fd, &http->address.port);
 	if (r != 0)
@@ -544,7 +549,7 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 	if (r == 0)
 		r = node_http_whole_new(options->whole_bytes, &http->whole);
 	if (r == 0)
-		r = node_ckan_new(options->store, options->charter, &http->ckan);
+		r = options->routes->new_state(options->store, options->charter, &http->state);
 	if (r == 0)
 		r = node_http_events_new(&http->events);
 	if (r == 0)
@@ -581,7 +586,7 @@ void node_http_close(struct node_http *http)
 	node_http_writes_free(http->writes);
 	node_http_watch_free(http->watch);
 	node_http_changed_free(http->changed);
-	node_ckan_free(http->ckan);
+	http->options.routes->free_state(http->state);
 	free(http);
 }
 

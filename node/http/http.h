@@ -30,9 +30,11 @@
 #define NODE_HTTP_MEMORY_BYTES     (48u * 1024)      /* of one connection */
 
 struct node_http;
+struct node_http_routes;
 
 /* All borrowed for the life of the server. */
 struct node_http_options {
+	const struct node_http_routes *routes;
 	const struct node_socket_address *listen;
 	const char *public_url; /* whose host is ours, too; NULL or "": none */
 	const char *contact;    /* e-mail address for questions; NULL or "": none */

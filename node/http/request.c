@@ -90,17 +90,18 @@ static size_t first_len(const char *path)
 	return path[0] == '/' ? 1 + strcspn(path + 1, "/.?") : 0;
 }
 
-enum node_http_request_form node_http_request_guess(const char *target)
+enum node_http_request_form node_http_request_guess(const struct node_http_routes *routes,
+						    const char *target)
 {
-	const struct node_http_route *found = node_http_request_route(target);
+	const struct node_http_route *found = node_http_request_route(routes, target);
 	enum node_http_request_form form = NODE_HTTP_REQUEST_NO_FORM;
 	size_t len = first_len(target);
 
 	if (found != NULL)
 		return found->forms[0];
 	/* Where there are pages, people may have mistyped the address of one. */
-	for (size_t i = 0; i < node_http_route_count && form != NODE_HTTP_REQUEST_HTML; i++) {
-		const struct node_http_route *route = &node_http_route_table[i];
+	for (size_t i = 0; i < routes->read_count && form != NODE_HTTP_REQUEST_HTML; i++) {
+		const struct node_http_route *route = &routes->reads[i];
 
 		if (first_len(route->path) == len && memcmp(route->path, target, len) == 0 &&
 		    (form == NODE_HTTP_REQUEST_NO_FORM ||
@@ -111,57 +112,60 @@ enum node_http_request_form node_http_request_guess(const char *target)
 }
 
 /* The first row that a path fits, and what it names. */
-static const struct node_http_route *first_that_fits(const char *path, size_t len,
+static const struct node_http_route *first_that_fits(const struct node_http_routes *routes,
+						     const char *path, size_t len,
 						     struct catalog_span ret_names[2])
 {
-	for (size_t i = 0; i < node_http_route_count; i++)
-		if (node_http_route_fits(node_http_route_table[i].path, path, len, ret_names))
-			return &node_http_route_table[i];
+	for (size_t i = 0; i < routes->read_count; i++)
+		if (node_http_route_fits(routes->reads[i].path, path, len, ret_names))
+			return &routes->reads[i];
 	return NULL;
 }
 
-static const struct node_http_route *find_route(const char *path, size_t len,
+static const struct node_http_route *find_route(const struct node_http_routes *routes,
+						const char *path, size_t len,
 						struct catalog_span ret_names[2])
 {
-	const struct node_http_route *route = first_that_fits(path, len, ret_names);
+	const struct node_http_route *route = first_that_fits(routes, path, len, ret_names);
 
 	if (route != NULL || len < 2 || path[len - 1] != '/' || path[len - 2] == '/')
 		return route;
 	/* People type the address of a page with a slash at the end. */
-	route = first_that_fits(path, len - 1, ret_names);
+	route = first_that_fits(routes, path, len - 1, ret_names);
 	return route != NULL && route->forms[0] == NODE_HTTP_REQUEST_HTML ? route : NULL;
 }
 
-const struct node_http_route *node_http_request_route(const char *target)
+const struct node_http_route *node_http_request_route(const struct node_http_routes *routes,
+						      const char *target)
 {
 	struct catalog_span names[2] = {{NULL, 0}, {NULL, 0}};
 	const char *path = skip_authority(target);
 
-	return find_route(path, strcspn(path, "?"), names);
+	return find_route(routes, path, strcspn(path, "?"), names);
 }
 
-const struct node_http_route *node_http_request_write(const char *method, const char *target)
+const struct node_http_route *node_http_request_write(const struct node_http_routes *routes,
+						      const char *method, const char *target)
 {
 	struct catalog_span names[2] = {{NULL, 0}, {NULL, 0}};
 	const char *path = skip_authority(target);
 
-	for (size_t i = 0; i < node_http_route_write_count; i++)
-		if (strcmp(node_http_route_writes[i].method, method) == 0 &&
-		    node_http_route_fits(node_http_route_writes[i].path, path, strcspn(path, "?"),
-					 names))
-			return &node_http_route_writes[i];
+	for (size_t i = 0; i < routes->write_count; i++)
+		if (strcmp(routes->writes[i].method, method) == 0 &&
+		    node_http_route_fits(routes->writes[i].path, path, strcspn(path, "?"), names))
+			return &routes->writes[i];
 	return NULL;
 }
 
 /* request->route is what the path is of, or NULL: then it is looked for among what only asks. */
-static int read_path(const char *path, size_t len, char **at, struct node_http_request *request,
-		     struct node_error *ret_error)
+static int read_path(const struct node_http_routes *routes, const char *path, size_t len, char **at,
+		     struct node_http_request *request, struct node_error *ret_error)
 {
 	struct catalog_span names[2] = {{NULL, 0}, {NULL, 0}};
 	const char **const places[2] = {&request->member, &request->id};
 
 	if (request->route == NULL)
-		request->route = find_route(path, len, names);
+		request->route = find_route(routes, path, len, names);
 	else if (!node_http_route_fits(request->route->path, path, len, names))
 		assert(false); /* it was found by it */
 	if (request->route == NULL)
@@ -271,8 +275,8 @@ int node_http_request_read_body(struct node_http_request *request, struct catalo
 }
 
 /* request->route as above. */
-static int read_target(const char *target, struct node_http_request *request,
-		       struct node_error *ret_error)
+static int read_target(const struct node_http_routes *routes, const char *target,
+		       struct node_http_request *request, struct node_error *ret_error)
 {
 	const char *path = skip_authority(target), *query, *end;
 	char *at = request->text;
@@ -290,20 +294,21 @@ static int read_target(const char *target, struct node_http_request *request,
 		return node_error_set(ret_error, -EBADMSG,
 				      "the address has a character that must be percent-encoded, "
 				      "such as %%20 for a space");
-	r = read_path(path, (size_t)((query != NULL ? query : end) - path), &at, request,
+	r = read_path(routes, path, (size_t)((query != NULL ? query : end) - path), &at, request,
 		      ret_error);
 	return r == 0 ? read_parameters(query != NULL ? query + 1 : end, &at, request, ret_error)
 		      : r;
 }
 
-int node_http_request_read(const char *target, struct node_http_request *ret_request,
+int node_http_request_read(const struct node_http_routes *routes, const char *target,
+			   struct node_http_request *ret_request,
 			   enum node_http_request_form *ret_form, struct node_error *ret_error)
 {
 	int r;
 
 	memset(ret_request, 0, sizeof *ret_request);
-	*ret_form = node_http_request_guess(skip_authority(target));
-	r = read_target(target, ret_request, ret_error);
+	*ret_form = node_http_request_guess(routes, skip_authority(target));
+	r = read_target(routes, target, ret_request, ret_error);
 	if (ret_request->route != NULL)
 		*ret_form = ret_request->route->forms[0];
 	return r;
@@ -315,7 +320,7 @@ int node_http_request_read_write(const struct node_http_route *route, const char
 {
 	memset(ret_request, 0, sizeof *ret_request);
 	ret_request->route = route;
-	return read_target(target, ret_request, ret_error);
+	return read_target(NULL, target, ret_request, ret_error);
 }
 
 const char *node_http_request_parameter(const struct node_http_request *request, const char *name)

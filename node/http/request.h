@@ -16,6 +16,7 @@
 #define NODE_HTTP_REQUEST_LANG_BYTES     36    /* a language tag and the NUL */
 
 struct node_http_route;
+struct node_http_routes;
 
 enum node_http_request_form {
 	NODE_HTTP_REQUEST_NO_FORM = 0,
@@ -65,7 +66,8 @@ struct node_http_request {
  * error has, is written on failure, too.  Returns 0, -ENAMETOOLONG, -EBADMSG if it is not
  * well-formed, -ENOENT if there is nothing of that name, -EINVAL if a parameter is given twice or,
  * but for pages, which pass over it, unknown. */
-int node_http_request_read(const char *target, struct node_http_request *ret_request,
+int node_http_request_read(const struct node_http_routes *routes, const char *target,
+			   struct node_http_request *ret_request,
 			   enum node_http_request_form *ret_form, struct node_error *ret_error);
 
 /* The same of a request that writes; route is node_http_request_write()'s. */
@@ -84,13 +86,16 @@ int node_http_request_read_body(struct node_http_request *request, struct catalo
 #define NODE_HTTP_REQUEST_NO_PATH "there is nothing at this path"
 
 /* The row of the table that a target is of; NULL if there is none. */
-const struct node_http_route *node_http_request_route(const char *target);
+const struct node_http_route *node_http_request_route(const struct node_http_routes *routes,
+						      const char *target);
 
 /* The row of what this method writes at a target; NULL if it writes nothing there. */
-const struct node_http_route *node_http_request_write(const char *method, const char *target);
+const struct node_http_route *node_http_request_write(const struct node_http_routes *routes,
+						      const char *method, const char *target);
 
 /* Which form an error has whose request was not read to the end. */
-enum node_http_request_form node_http_request_guess(const char *target);
+enum node_http_request_form node_http_request_guess(const struct node_http_routes *routes,
+						    const char *target);
 
 /* The media type of a form, without its charset, and with it. */
 const char *node_http_request_type(enum node_http_request_form form);

@@ -1,8 +1,8 @@
-/* node/http/route.h - the table of all HTTP paths (node/http/route.c): what each looks like, in
- * which forms it is answered, what it takes, who answers, and how it is described.
+/* node/http/route.h - the route table that the server is given: each path's template, response
+ * formats, parameters, handler and description.
  *
- * Requests are read by it, dispatched by it, and described by it as OpenAPI; a test compares it
- * with docs/http.md.  A new path is a row and a function.  One with a suffix ("/table.csv") is a
+ * The table drives request parsing, dispatch and the OpenAPI document.  The table of fedcatd is
+ * node/daemon/routes.c.  A new path is a row and a function.  One with a suffix ("/table.csv") is a
  * row of its own, which may name the same function: context->form tells it which is asked for.  A
  * row with several forms is answered in the one that Accept prefers.  Every path takes GET and
  * HEAD, and POST if the row says so: to ask, as everything in that table.
@@ -24,16 +24,22 @@
 #include "node/http/request.h"
 #include "node/log.h"
 
-#define NODE_HTTP_ROUTE_FORMS_MAX 4
-#define NODE_HTTP_ROUTE_ANY       "*" /* parameters: any, and often; who answers judges them */
+#define NODE_HTTP_ROUTE_FORMS_MAX    4
+#define NODE_HTTP_ROUTE_POLICY_BYTES 512
+#define NODE_HTTP_ROUTE_ANY          "*" /* parameters: any, and often; who answers judges them */
+
+/* The error message when is_full is set. */
+#define NODE_HTTP_ROUTE_FULL                                                                       \
+	"all HTTP connections of this node are taken; those of slow clients are ended soon: try "  \
+	"again"
 
 struct MHD_Connection;
-struct node_ckan;
 struct node_http_events;
 struct node_http_writer;
 
 /* What an answer is made from.  All is borrowed. */
 struct node_http_context {
+	const struct node_http_routes *routes;
 	const struct node_http_request *request;
 	enum node_http_request_form form; /* one of the route's */
 	const char *target;               /* as it came */
@@ -50,7 +56,7 @@ struct node_http_context {
 	const struct catalog_charter *charter;
 	struct node_log *log;
 	struct node_http_changed *changed;
-	struct node_ckan *ckan;                /* node/http/ckan/ckan.h */
+	void *state;                           /* from routes->new_state() */
 	struct node_written *written;          /* node/answer/written.h */
 	struct node_http_events *events;       /* node/http/events.h */
 	const char *event;                     /* the header Last-Event-ID; NULL: none */
@@ -83,12 +89,22 @@ struct node_http_route {
 	size_t body_max;            /* bytes, of what writes; 0: it has none */
 };
 
-extern const struct node_http_route node_http_route_table[];
-extern const size_t node_http_route_count;
-
-/* What writes: each is answered on the writer, for who has a token. */
-extern const struct node_http_route node_http_route_writes[];
-extern const size_t node_http_route_write_count;
+/* Everything that a server serves. */
+struct node_http_routes {
+	const struct node_http_route *reads;
+	size_t read_count;
+	const struct node_http_route *writes; /* run on the writer; the client needs a token */
+	size_t write_count;
+	/* State that the handlers share while the server runs.  Returns 0, -ENOMEM. */
+	int (*new_state)(struct catalog_store *store, const struct catalog_charter *charter,
+			 void **ret_state);
+	void (*free_state)(void *state); /* NULL is allowed */
+	/* Append the HTML page for an error.  accept_language may be NULL.  Returns 0, -ENOMEM. */
+	int (*write_error_page)(const struct catalog_charter *charter, const char *accept_language,
+				unsigned status, const char *detail, struct catalog_buffer *body);
+	/* The Content-Security-Policy of HTML responses, in NODE_HTTP_ROUTE_POLICY_BYTES. */
+	void (*write_policy)(char *ret_policy);
+};
 
 /* Whether a path of len bytes is one of this template, the path of a row.  ret_names, written only
  * then, are what it names, not decoded yet; one that it does not name is left as it is. */

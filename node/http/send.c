@@ -5,17 +5,17 @@
 
 #include "node/http/date.h"
 #include "node/http/encode.h"
-#include "node/http/page/fault.h"
 
 #define METHODS          "GET, HEAD"
 #define METHODS_AND_POST "GET, HEAD, POST"
 
-void node_http_send_init(struct node_http_send *send, const struct catalog_charter *charter,
-			 const char *public_url)
+void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
+			 const struct catalog_charter *charter, const char *public_url)
 {
 	send->is_public = public_url != NULL && public_url[0] != '\0';
 	send->charter = charter;
-	node_page_policy(send->policy);
+	send->routes = routes;
+	routes->write_policy(send->policy);
 }
 
 const char *node_http_send_header(struct MHD_Connection *connection, const char *name)
@@ -158,21 +158,16 @@ enum MHD_Result node_http_send_error(const struct node_http_send *send,
 				     enum node_http_request_form form, unsigned status,
 				     const char *detail)
 {
-	const struct node_page_reader reader = {
-		.charter = send->charter,
-		.accept_language =
-			node_http_send_header(connection, MHD_HTTP_HEADER_ACCEPT_LANGUAGE)};
+	const char *languages = node_http_send_header(connection, MHD_HTTP_HEADER_ACCEPT_LANGUAGE);
 	struct node_http_reply reply = {.status = status,
 					.type = "text/html; charset=utf-8",
 					.speaks = form == NODE_HTTP_REQUEST_HTML};
-	struct node_page page;
 	enum MHD_Result sent = MHD_NO;
 	int r;
 
 	if (form == NODE_HTTP_REQUEST_HTML) {
-		node_page_open(&page, &reader, &reply.body);
-		node_fault_write(&page, status, detail);
-		r = node_page_close(&page);
+		r = send->routes->write_error_page(send->charter, languages, status, detail,
+						   &reply.body);
 	} else {
 		r = node_http_reply_problem(&reply, status, detail, NULL);
 	}

@@ -7,18 +7,19 @@
 
 #include "node/http/reply.h"
 #include "node/http/request.h"
-#include "node/http/page/page.h"
+#include "node/http/route.h"
 
 struct node_http_send {
+	const struct node_http_routes *routes;
 	const struct catalog_charter *charter;
 	bool is_public; /* pages from anywhere may read us */
-	char policy[NODE_PAGE_POLICY_BYTES];
+	char policy[NODE_HTTP_ROUTE_POLICY_BYTES];
 };
 
-/* charter is borrowed.  public_url (NULL or "": none) is that of this node: without one, what it
- * says is for this machine, and a browser must not let others' pages read it. */
-void node_http_send_init(struct node_http_send *send, const struct catalog_charter *charter,
-			 const char *public_url);
+/* routes and charter are borrowed.  public_url (NULL or "": none) is that of this node: without
+ * one, what it says is for this machine, and a browser must not let others' pages read it. */
+void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
+			 const struct catalog_charter *charter, const char *public_url);
 
 /* The value of a request's header; NULL if it has none. */
 const char *node_http_send_header(struct MHD_Connection *connection, const char *name);

@@ -249,7 +249,8 @@ static void run(void *arg)
 {
 	struct node_http_write *write = arg;
 	const struct node_http_writes_options *options = &write->writes->options;
-	struct node_http_context context = {.request = &write->request,
+	struct node_http_context context = {.routes = options->send->routes,
+					    .request = &write->request,
 					    .form = write->route->forms[0],
 					    .lang = "",
 					    .charter = options->charter,

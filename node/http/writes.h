@@ -1,4 +1,4 @@
-/* node/http/writes.h - requests that write (node_http_route_writes): who may, how much they may
+/* node/http/writes.h - requests that write (node_http_routes.writes): who may, how much they may
  * send, and their turn with the writer, for which the connection waits without a thread.
  *
  * Whoever has a token may (node/home/tokens.h), which is looked at before the body is taken.  While
@@ -20,7 +20,7 @@
 
 #define NODE_HTTP_WRITES_TOGETHER_MAX (128u << 20) /* bytes */
 
-/* Who writes, and under which condition: what an answer of node_http_route_writes gets. */
+/* Who writes, and under which condition: what the handler of such a route gets. */
 struct node_http_writer {
 	struct node_token token;
 	const char *match, *none_match; /* the headers If-Match and If-None-Match; NULL: none */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/utf8.h"
+#include "node/daemon/routes.h"
 #include "node/html.h"
 #include "node/http/route.h"
 #include "tests/fuzz/target.h"
@@ -33,7 +34,7 @@ static void look_at_target(const char *target)
 	const char *name;
 
 	error.text[0] = '\0';
-	if (node_http_request_read(target, &request, &form, &error) != 0) {
+	if (node_http_request_read(&node_routes, target, &request, &form, &error) != 0) {
 		require(error.text[0] != '\0');
 		return;
 	}

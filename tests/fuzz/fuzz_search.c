@@ -5,6 +5,7 @@
  * no feed. */
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
+#include "node/daemon/routes.h"
 #include "node/http/api/api.h"
 #include "node/http/route.h"
 #include "node/http/api/search.h"
@@ -205,7 +206,8 @@ static void look_at_answer(const struct node_http_request *request)
 			0);
 		require(catalog_buffer_append(&target, "", 1) == 0);
 		catalog_value_free(answer);
-		if (node_http_request_read((const char *)target.bytes, &next, &form, &error) != 0) {
+		if (node_http_request_read(&node_routes, (const char *)target.bytes, &next, &form,
+					   &error) != 0) {
 			answer = NULL; /* the target has become too long */
 			whole = false;
 		} else {
@@ -253,7 +255,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (node.control == NULL)
 		open_node();
 	if (!make_target((const char *)data, size, target, sizeof target) ||
-	    node_http_request_read(target, &request, &form, &error) != 0)
+	    node_http_request_read(&node_routes, target, &request, &form, &error) != 0)
 		return 0;
 	if (strcmp(request.route->path, "/api/v1/search") == 0)
 		look_at_answer(&request);

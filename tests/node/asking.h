@@ -12,6 +12,7 @@
 #include <sys/socket.h>
 #include <sys/time.h>
 
+#include "node/daemon/routes.h"
 #include "node/http/http.h"
 #include "node/http/request.h"
 #include "tests/node/scratch.h"
@@ -78,7 +79,8 @@ static inline void open_control(void)
 static inline void open_http(void)
 {
 	static const struct node_socket_address listen = {.host = "127.0.0.1"};
-	const struct node_http_options options = {.listen = &listen,
+	const struct node_http_options options = {.routes = &node_routes,
+						  .listen = &listen,
 						  .public_url = f.public_url,
 						  .threads = 2,
 						  .connections =

@@ -37,12 +37,13 @@ static int put_others(struct catalog_buffer *body, const char *base)
 	return r;
 }
 
-static int put_routes(struct catalog_buffer *body, const char *base)
+static int put_routes(struct catalog_buffer *body, const struct node_http_routes *routes,
+		      const char *base)
 {
 	int r = catalog_buffer_print(body, "\n## API\n\n");
 
-	for (size_t i = 0; i < node_http_route_count && r == 0; i++) {
-		const struct node_http_route *route = &node_http_route_table[i];
+	for (size_t i = 0; i < routes->read_count && r == 0; i++) {
+		const struct node_http_route *route = &routes->reads[i];
 
 		if (route->name != NULL && !route->is_urgent)
 			r = catalog_buffer_print(body, "- [%s](%s%s): %s\n", route->path, base,
@@ -71,6 +72,6 @@ int node_http_llms_answer(struct node_http_context *context, struct node_http_re
 	if (r == 0)
 		r = put_others(body, context->base);
 	if (r == 0)
-		r = put_routes(body, context->base);
+		r = put_routes(body, context->routes, context->base);
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

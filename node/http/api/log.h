@@ -14,7 +14,7 @@
 
 #define NODE_HTTP_LOG_STEP_BYTES (64u * 1024) /* of entries that are read from one snapshot */
 
-/* One for each path (node/http/route.c): a member's signed checkpoint; a tile, or a bundle of
+/* One for each path (node/daemon/routes.c): a member's signed checkpoint; a tile, or a bundle of
  * entries. */
 node_http_route_answer node_http_log_checkpoint, node_http_log_tile;
 

@@ -25,7 +25,7 @@ int node_http_node_health(struct node_http_context *context, struct node_http_re
 	if (trouble != NULL)
 		return node_error_set(ret_error, -EAGAIN, "%s", trouble);
 	if (context->is_full)
-		return node_error_set(ret_error, -EAGAIN, NODE_HTTP_NODE_FULL);
+		return node_error_set(ret_error, -EAGAIN, NODE_HTTP_ROUTE_FULL);
 	reply->fresh = true;
 	r = catalog_buffer_print(&reply->body, "ok\n");
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");

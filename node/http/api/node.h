@@ -4,11 +4,7 @@
 
 #include "node/http/route.h"
 
-#define NODE_HTTP_NODE_FULL                                                                        \
-	"all HTTP connections of this node are taken; those of slow clients are ended soon: try "  \
-	"again"
-
-/* One for each path (node/http/route.c). */
+/* One for each path (node/daemon/routes.c). */
 node_http_route_answer node_http_node_health, node_http_node_metrics, node_http_node_charter;
 
 #endif

@@ -368,15 +368,16 @@ static struct catalog_value *operation(const struct node_http_route *route)
 }
 
 /* All that can be done at a path: read (NULL: nothing can), and what writes there. */
-static struct catalog_value *item(const char *path, const struct node_http_route *read)
+static struct catalog_value *item(const struct node_http_routes *routes, const char *path,
+				  const struct node_http_route *read)
 {
 	struct node_fields fields;
 
 	node_fields_init(&fields);
 	if (read != NULL)
 		node_fields_value(&fields, "get", operation(read));
-	for (size_t i = 0; i < node_http_route_write_count; i++) {
-		const struct node_http_route *route = &node_http_route_writes[i];
+	for (size_t i = 0; i < routes->write_count; i++) {
+		const struct node_http_route *route = &routes->writes[i];
 		char method[8] = "";
 
 		for (size_t k = 0; route->method[k] != '\0' && k + 1 < sizeof method; k++)
@@ -388,19 +389,18 @@ static struct catalog_value *item(const char *path, const struct node_http_route
 }
 
 /* All but the pages for people. */
-static struct catalog_value *all_paths(void)
+static struct catalog_value *all_paths(const struct node_http_routes *routes)
 {
 	struct node_fields paths;
 
 	node_fields_init(&paths);
-	for (size_t i = 0; i < node_http_route_write_count; i++) /* some are only written to */
-		node_fields_value(&paths, node_http_route_writes[i].path,
-				  item(node_http_route_writes[i].path, NULL));
-	for (size_t i = 0; i < node_http_route_count; i++)
-		if (node_http_route_table[i].name != NULL)
-			node_fields_value(&paths, node_http_route_table[i].path,
-					  item(node_http_route_table[i].path,
-					       &node_http_route_table[i]));
+	for (size_t i = 0; i < routes->write_count; i++) /* some are only written to */
+		node_fields_value(&paths, routes->writes[i].path,
+				  item(routes, routes->writes[i].path, NULL));
+	for (size_t i = 0; i < routes->read_count; i++)
+		if (routes->reads[i].name != NULL)
+			node_fields_value(&paths, routes->reads[i].path,
+					  item(routes, routes->reads[i].path, &routes->reads[i]));
 	return closed(&paths);
 }
 
@@ -431,7 +431,7 @@ static struct catalog_value *list_of(struct catalog_value *one)
 	return NULL;
 }
 
-int node_openapi_make(struct catalog_value **ret_document)
+int node_openapi_make(const struct node_http_routes *routes, struct catalog_value **ret_document)
 {
 	struct node_fields info, schemas, components, document;
 
@@ -454,7 +454,7 @@ int node_openapi_make(struct catalog_value **ret_document)
 	node_fields_value(&document, "info", closed(&info));
 	node_fields_value(&document, "servers", list_of(pair("url", "/")));
 	node_fields_value(&document, "security", catalog_value_new_list()); /* what reads is free */
-	node_fields_value(&document, "paths", all_paths());
+	node_fields_value(&document, "paths", all_paths(routes));
 	node_fields_value(&document, "components", closed(&components));
 	return node_fields_close(&document, ret_document);
 }

@@ -7,8 +7,9 @@
 #define NODE_HTTP_API_OPENAPI_H
 
 #include "catalog/base/value.h"
+#include "node/http/route.h"
 
 /* Make the description.  The caller owns *ret_document.  Returns 0, -ENOMEM. */
-int node_openapi_make(struct catalog_value **ret_document);
+int node_openapi_make(const struct node_http_routes *routes, struct catalog_value **ret_document);
 
 #endif

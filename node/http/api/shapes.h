@@ -1,6 +1,6 @@
-/* node/http/api/shapes.h - what the JSON answers of node/http/route.c hold, as node/http/api/openapi.c
- * reads it. A test compares them with answers: a new field stands here, too.  Nobody else includes
- * this.
+/* node/http/api/shapes.h - what the JSON answers of node/daemon/routes.c hold, as
+ * node/http/api/openapi.c reads it. A test compares them with answers: a new field stands here,
+ * too.  Nobody else includes this.
  */
 #ifndef NODE_HTTP_API_SHAPES_H
 #define NODE_HTTP_API_SHAPES_H

@@ -459,7 +459,7 @@ int node_ckan_dataset_page(struct node_http_context *context, struct node_http_r
 	const char *member = NULL;
 	int r;
 
-	r = find_listing(context->ckan, name, &member, id);
+	r = find_listing(node_ckan_of(context), name, &member, id);
 	if (r != 0)
 		return node_error_set(ret_error, r, "there is no dataset \"%.100s\"", name);
 	return redirect(context, "/listing/", member, id, reply, ret_error);

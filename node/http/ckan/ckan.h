@@ -31,6 +31,12 @@ int node_ckan_new(struct catalog_store *store, const struct catalog_charter *cha
 		  struct node_ckan **ret_ckan);
 void node_ckan_free(struct node_ckan *ckan); /* NULL is allowed */
 
+/* The CKAN state of the server that received a request. */
+static inline struct node_ckan *node_ckan_of(const struct node_http_context *context)
+{
+	return context->state;
+}
+
 /* Functions of the table of routes. */
 node_http_route_answer node_ckan_answer, node_ckan_version, node_ckan_status,
 	node_ckan_dataset_page, node_ckan_organization_page;

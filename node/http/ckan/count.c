@@ -280,7 +280,7 @@ int node_ckan_count_facets(struct node_ckan_ask *ask, struct catalog_txn *txn,
 int node_ckan_count_all(struct node_ckan_ask *ask, const char *field,
 			struct catalog_value **ret_items)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	const struct facet *facet = facet_of(field);
 	struct node_ckan_match match = {0};
 	struct catalog_found found = {0};

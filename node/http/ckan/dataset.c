@@ -148,7 +148,8 @@ int node_ckan_dataset_says(const struct node_http_context *http, struct catalog_
 			   uint32_t row, const struct node_ckan_query_node *node, bool *ret_is_so)
 {
 	struct catalog_value *dataset = NULL;
-	int r = node_ckan_dataset_make(http->ckan, txn, row, http->site, http->base, &dataset);
+	int r = node_ckan_dataset_make(node_ckan_of(http), txn, row, http->site, http->base,
+				       &dataset);
 
 	*ret_is_so =
 		r == 0 && (strcmp(node->field, "res_url") == 0 ? says_url(dataset, node)
@@ -206,7 +207,8 @@ static int each_resource(void *arg, struct catalog_txn *txn, uint32_t row)
 	const struct node_http_context *http = resources->http;
 	struct catalog_value *dataset = NULL;
 	const struct catalog_value *list;
-	int r = node_ckan_dataset_make(http->ckan, txn, row, http->site, http->base, &dataset);
+	int r = node_ckan_dataset_make(node_ckan_of(http), txn, row, http->site, http->base,
+				       &dataset);
 
 	list = catalog_value_get(dataset, "resources");
 	for (size_t i = 0; r == 0 && i < catalog_value_count(list); i++)
@@ -221,10 +223,10 @@ int node_ckan_dataset_resources(const struct node_http_context *http, node_ckan_
 	struct resources resources = {http, each, arg};
 	int r;
 
-	if (pthread_mutex_trylock(&http->ckan->scan) != 0)
+	if (pthread_mutex_trylock(&node_ckan_of(http)->scan) != 0)
 		return -EBUSY;
-	r = go_through(http->ckan, each_resource, &resources);
-	(void)pthread_mutex_unlock(&http->ckan->scan);
+	r = go_through(node_ckan_of(http), each_resource, &resources);
+	(void)pthread_mutex_unlock(&node_ckan_of(http)->scan);
 	return r;
 }
 

@@ -43,7 +43,7 @@ bool node_ckan_match_has(const struct node_ckan_match *match, uint32_t row)
 int node_ckan_match_open(const struct node_http_context *http, struct catalog_txn *txn,
 			 int64_t now_s, struct node_ckan_match *ret_match)
 {
-	struct node_ckan *ckan = http->ckan;
+	struct node_ckan *ckan = node_ckan_of(http);
 	size_t count = node_ckan_roll_count(ckan->roll);
 
 	*ret_match = (struct node_ckan_match){.http = http,

@@ -132,7 +132,7 @@ static int look(const struct node_http_context *http, const struct catalog_name_
 		const struct node_ckan_parts *parts, size_t from,
 		struct catalog_value **ret_resource)
 {
-	struct node_ckan *ckan = http->ckan;
+	struct node_ckan *ckan = node_ckan_of(http);
 	struct catalog_txn *txn;
 	int r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
 
@@ -158,13 +158,13 @@ static int look(const struct node_http_context *http, const struct catalog_name_
 int node_ckan_part_find(const struct node_http_context *http, const struct catalog_name_uuid *id,
 			struct catalog_value **ret_resource)
 {
-	struct node_ckan_parts *parts = http->ckan->parts;
+	struct node_ckan_parts *parts = node_ckan_of(http)->parts;
 	const struct place wanted = {first_bytes(id), 0};
 	size_t low = 0, high;
 	int r;
 
 	(void)pthread_mutex_lock(&parts->mutex); /* not held by this thread */
-	r = catch_up(parts, http->ckan);
+	r = catch_up(parts, node_ckan_of(http));
 	high = parts->count;
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;

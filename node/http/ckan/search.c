@@ -196,7 +196,7 @@ static int get_order(struct node_ckan_ask *ask, struct catalog_txn *txn, int64_t
 		     struct node_ckan_order_question *question,
 		     const struct node_ckan_order **ret_order)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	uint32_t *rows = NULL;
 	size_t count = 0;
 	int r;
@@ -373,7 +373,7 @@ static int write_frame(struct node_ckan_ask *ask, struct catalog_txn *txn,
 
 int node_ckan_search_packages(struct node_ckan_ask *ask)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	const struct node_ckan_order *order = NULL;
 	struct node_ckan_order_question question;
 	struct page page = {0};
@@ -417,7 +417,7 @@ static int set_text(struct node_ckan_ask *ask, const char *name, const char *tex
 static int send_list(struct node_ckan_ask *ask, enum node_ckan_stream_what what, int64_t start,
 		     int64_t most)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	const struct node_ckan_order *order = NULL;
 	struct node_ckan_order_question question;
 	struct page page = {0};
@@ -500,7 +500,7 @@ int node_ckan_search_group(struct node_ckan_ask *ask)
 int node_ckan_search_first(struct node_ckan_ask *ask, const char *filter_text, size_t most,
 			   struct catalog_value **ret_datasets)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	struct catalog_value *list = catalog_value_new_list();
 	struct node_ckan_match match = {0};
 	uint32_t *rows = NULL;
@@ -543,7 +543,7 @@ int node_ckan_search_first(struct node_ckan_ask *ask, const char *filter_text, s
 
 int node_ckan_search_show(struct node_ckan_ask *ask)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	const char *id = node_ckan_ask_id(ask, "name_or_id");
 	struct catalog_name_uuid uuid;
 	struct catalog_txn *txn;

@@ -51,7 +51,7 @@ static int append(struct catalog_value *list, struct catalog_value *object, uint
 /* Members that list something, or still may. */
 static int list_organizations(struct node_ckan_ask *ask, struct catalog_value *list)
 {
-	struct node_ckan *ckan = ask->http->ckan;
+	struct node_ckan *ckan = node_ckan_of(ask->http);
 	size_t members = catalog_charter_member_count(ckan->charter), logs = 0;
 	uint64_t *counts;
 	struct catalog_txn *txn;

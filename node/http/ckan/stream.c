@@ -139,7 +139,7 @@ int node_ckan_stream_send(const struct node_http_context *http,
 		free(question->rows);
 		return -ENOMEM;
 	}
-	*stream = (struct stream){.ckan = http->ckan,
+	*stream = (struct stream){.ckan = node_ckan_of(http),
 				  .what = question->what,
 				  .generation = question->generation,
 				  .site = strdup(http->site),

@@ -39,7 +39,7 @@ static struct catalog_value *describe(void)
 {
 	struct catalog_value *document = NULL;
 
-	assert_int_equal(node_openapi_make(&document), 0);
+	assert_int_equal(node_openapi_make(&node_routes, &document), 0);
 	return document;
 }
 
@@ -310,8 +310,8 @@ static void test_every_reference_leads_somewhere(void **state)
 static void test_each_path_takes_get_and_head_alone(void **state)
 {
 	(void)state;
-	for (size_t i = 0; i < node_http_route_count; i++) {
-		const struct node_http_route *route = &node_http_route_table[i];
+	for (size_t i = 0; i < node_routes.read_count; i++) {
+		const struct node_http_route *route = &node_routes.reads[i];
 		bool is_page = route->forms[0] == NODE_HTTP_REQUEST_HTML;
 		char target[200];
 
@@ -347,9 +347,9 @@ static void read_page(const char *name, char *ret_text, size_t room)
 
 static bool is_path(const char *path, size_t len)
 {
-	for (size_t i = 0; i < node_http_route_count; i++)
-		if (strlen(node_http_route_table[i].path) == len &&
-		    memcmp(node_http_route_table[i].path, path, len) == 0)
+	for (size_t i = 0; i < node_routes.read_count; i++)
+		if (strlen(node_routes.reads[i].path) == len &&
+		    memcmp(node_routes.reads[i].path, path, len) == 0)
 			return true;
 	return false;
 }
@@ -361,8 +361,8 @@ static void test_the_manual_lists_each_path(void **state)
 
 	(void)state;
 	read_page("http.md", text, sizeof text);
-	for (size_t i = 0; i < node_http_route_count; i++) {
-		(void)snprintf(path, sizeof path, "`GET %s`", node_http_route_table[i].path);
+	for (size_t i = 0; i < node_routes.read_count; i++) {
+		(void)snprintf(path, sizeof path, "`GET %s`", node_routes.reads[i].path);
 		if (strstr(text, path) == NULL)
 			fail_msg("docs/http.md does not list %s", path);
 	}

@@ -507,13 +507,15 @@ static void test_a_target_is_what_was_read(void **state)
 	struct node_error error;
 
 	(void)state;
-	assert_int_equal(node_http_request_read(target, &request, &form, &error), 0);
+	assert_int_equal(node_http_request_read(&node_routes, target, &request, &form, &error), 0);
 	assert_int_equal(node_http_search_read(&request, &search, &error), 0);
 	assert_int_equal(node_http_search_target(&search, "/", &change, 1, &buffer), 0);
 	assert_int_equal(catalog_buffer_append(&buffer, "", 1), 0);
 	assert_string_equal((char *)buffer.bytes,
 			    "/?q=a%26b%3D%22c%22%20%C3%A9&facets=all&limit=5");
-	assert_int_equal(node_http_request_read((char *)buffer.bytes, &again, &form, &error), 0);
+	assert_int_equal(
+		node_http_request_read(&node_routes, (char *)buffer.bytes, &again, &form, &error),
+		0);
 	assert_int_equal(node_http_search_read(&again, &other, &error), 0);
 	assert_string_equal(node_http_search_get(&other, "q"), node_http_search_get(&search, "q"));
 	assert_null(node_http_search_get(&other, "cursor"));
