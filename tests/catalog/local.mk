@@ -287,20 +287,11 @@ UNIT_TESTS += %D%/format/text/test_markdown
 UNIT_TESTS += %D%/reader/json/test_portals
 %C%_reader_json_test_portals_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/json/test_answers
-%C%_reader_json_test_answers_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
 UNIT_TESTS += %D%/reader/json/test_emptied
 %C%_reader_json_test_emptied_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/json/test_ckan
-%C%_reader_json_test_ckan_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
 UNIT_TESTS += %D%/reader/json/test_datajson
 %C%_reader_json_test_datajson_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
-UNIT_TESTS += %D%/reader/rdf/test_jsonld
-%C%_reader_rdf_test_jsonld_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/vocabulary/test_reader_language
 %C%_vocabulary_test_reader_language_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -313,14 +304,8 @@ UNIT_TESTS += %D%/reader/rdf/test_rdf
 UNIT_TESTS += %D%/reader/xml/test_elements
 %C%_reader_xml_test_elements_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/xml/test_iso
-%C%_reader_xml_test_iso_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
 UNIT_TESTS += %D%/reader/xml/test_ddi
 %C%_reader_xml_test_ddi_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
-UNIT_TESTS += %D%/reader/xml/test_datacite
-%C%_reader_xml_test_datacite_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/xml/test_envelope
 %C%_reader_xml_test_envelope_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -336,9 +321,6 @@ UNIT_TESTS += %D%/ledger/publish/test_prefix
 
 UNIT_TESTS += %D%/reader/test_emptied
 %C%_reader_test_emptied_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
-UNIT_TESTS += %D%/reader/test_html
-%C%_reader_test_html_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_packed
 %C%_reader_test_packed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -366,10 +348,6 @@ UNIT_TESTS += %D%/reader/table/test_withheld
 %C%_reader_table_test_withheld_SOURCES = %D%/reader/table/test_withheld.c %D%/reading.h
 %C%_reader_table_test_withheld_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/table/test_guess
-%C%_reader_table_test_guess_SOURCES = %D%/reader/table/test_guess.c %D%/reading.h
-%C%_reader_table_test_guess_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
 UNIT_TESTS += %D%/reader/table/test_lists
 %C%_reader_table_test_lists_SOURCES = %D%/reader/table/test_lists.c %D%/reading.h
 %C%_reader_table_test_lists_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -377,16 +355,9 @@ UNIT_TESTS += %D%/reader/table/test_lists
 UNIT_TESTS += %D%/format/text/test_typed
 %C%_format_text_test_typed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/test_readme
-%C%_reader_test_readme_SOURCES = %D%/reader/test_readme.c %D%/reading.h
-%C%_reader_test_readme_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
 UNIT_TESTS += %D%/reader/test_yaml
 %C%_reader_test_yaml_SOURCES = %D%/reader/test_yaml.c %D%/reading.h
 %C%_reader_test_yaml_LDADD = $(CATALOG) $(CMOCKA_LIBS)
-
-UNIT_TESTS += %D%/reader/table/test_table
-%C%_reader_table_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/format/text/test_text
 %C%_format_text_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -399,3 +370,8 @@ UNIT_TESTS += %D%/search/translate/test_recall
 
 UNIT_TESTS += %D%/search/translate/test_table
 %C%_search_translate_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
+# Reader fixtures: tests/cases/FORMAT/NAME.input and NAME.expected.
+EXTRA_DIST += tests/cases
+UNIT_TESTS += tests/cases/test_cases
+tests_cases_test_cases_LDADD = $(CATALOG) $(CMOCKA_LIBS)

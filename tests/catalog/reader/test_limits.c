@@ -33,18 +33,6 @@ static void test_of_several_access_rights_the_strictest_holds(void **state)
 	expect("dct:accessRights 'Public'@en, 'Ya umma'@sw", "free");
 }
 
-static void test_an_access_level_hides_no_access_rights(void **state)
-{
-	static const char json[] = "{\"dataset\":[{\"identifier\":\"a\",\"title\":\"A\","
-				   "\"accessLevel\":\"public\",\"accessRights\":\"Staff only\"}]}";
-	struct reading reading;
-
-	(void)state;
-	reading_of_bytes(json, strlen(json), CATALOG_READER_DATAJSON, &reading);
-	reading_has(&reading, 0, "accessRights", "\"Staff only\"");
-	reading_close(&reading);
-}
-
 static void test_the_first_rights_hide_none_that_limit_use(void **state)
 {
 	(void)state;
@@ -65,6 +53,5 @@ static void test_a_label_hides_no_statement_that_limits_use(void **state)
 
 TEST_MAIN("catalog/reader/limits",
 	  cmocka_unit_test(test_of_several_access_rights_the_strictest_holds),
-	  cmocka_unit_test(test_an_access_level_hides_no_access_rights),
 	  cmocka_unit_test(test_the_first_rights_hide_none_that_limit_use),
 	  cmocka_unit_test(test_a_label_hides_no_statement_that_limits_use))

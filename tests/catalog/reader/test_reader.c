@@ -156,36 +156,6 @@ static size_t to_utf16(const char *text, bool is_big_endian, uint8_t *ret_bytes)
 	return (size_t)(at - ret_bytes);
 }
 
-static void test_files_in_utf_16_are_read(void **state)
-{
-	static const char *const files[] = {
-		"title\tidentifier\r\nRice ^\ta\r\n~\tb\r\nC\tc\r\n",
-		"[{\"identifier\": \"a\", \"title\": \"Rice ^\"}, {\"identifier\": \"b\", "
-		"\"title\": \"~\"}, {\"identifier\": \"c\", \"title\": \"C\"}]",
-	};
-	static const char xml[] =
-		"<?xml version=\"1.0\" encoding=\"UTF-16\"?><rdf:RDF "
-		"xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\" "
-		"xmlns:dcat=\"http://www.w3.org/ns/dcat#\" xmlns:dct=\"http://purl.org/dc/terms/\">"
-		"<dcat:Dataset><dct:identifier>a</dct:identifier><dct:title>Rice ^</dct:title>"
-		"</dcat:Dataset></rdf:RDF>";
-	uint8_t bytes[2000];
-	struct reading reading;
-
-	(void)state;
-	for (size_t i = 0; i < 6; i++) {
-		const char *text = i < 4 ? files[i / 2] : xml;
-		size_t len = to_utf16(text, i % 2 == 1, bytes);
-
-		reading_of_bytes(bytes, len, CATALOG_READER_AUTO, &reading);
-		assert_int_equal(reading.result, 0);
-		assert_string_equal(reading.ids, i < 4 ? "a c " : "a ");
-		assert_int_equal(reading.rejected, i < 4 ? 1 : 0);
-		reading_has(&reading, 0, "title", "{\"und\":\"Rice \xf0\x9f\x8c\xbe\"}");
-		reading_close(&reading);
-	}
-}
-
 static void test_utf_16_longer_than_a_block_is_whole(void **state)
 {
 	size_t rows = 20000, len = 0;
@@ -224,66 +194,6 @@ static void test_format_names_go_both_ways(void **state)
 	assert_int_equal(catalog_reader_format_named("xls", &format), -EINVAL);
 }
 
-static void test_one_bad_record_does_not_stop_the_others(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("{\"dataset\": [\n"
-		   "{\"identifier\": \"a\", \"title\": \"A\"},\n"
-		   "{\"identifier\": \"b\", \"title\" \"B\"},\n"
-		   "{\"identifier\": \"c\"},\n"
-		   "17,\n"
-		   "{\"identifier\": \"d\", \"title\": \"D\"}]}",
-		   &reading);
-	assert_int_equal(reading.accepted, 2);
-	assert_int_equal(reading.rejected, 3);
-	assert_string_equal(reading.ids, "a d ");
-	assert_non_null(strstr(reading.problems, "record 2 (line 3): : found line 3, column"));
-	assert_non_null(strstr(reading.problems,
-			       "record 3 (line 4): /title: found nothing, expected a title"));
-	assert_non_null(strstr(reading.problems, "record 4 (line 5): : found no object"));
-	reading_close(&reading);
-}
-
-static void test_an_id_given_twice_is_refused_where_it_comes_again(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("[{\"identifier\": \"a\", \"title\": \"A\"},\n"
-		   "{\"identifier\": \"a\", \"title\": \"B\"},\n"
-		   "{\"identifier\": \" a \", \"title\": \"A\"},\n"
-		   "{\"identifier\": \"a\", \"title\": \"A\"},\n"
-		   "{\"identifier\": \"b\", \"title\": \"A\"}]",
-		   &reading);
-	assert_int_equal(reading.accepted, 4);
-	assert_int_equal(reading.repeats, 2);
-	assert_string_equal(reading.problems,
-			    "record 2 (line 2): /identifier: found the id of the record in "
-			    "line 1: "
-			    "a, expected an identifier that no other record of the file has\n");
-	reading_close(&reading);
-}
-
-static void test_what_has_no_identifier_is_named_by_what_lasts(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("[{\"title\": \"A\", \"landingPage\": \"http://example.org/a\", "
-		   "\"distribution\": [{\"accessURL\": \"http://example.org/x\"}]},\n"
-		   "{\"title\": \"B\", \"distribution\": [{\"downloadURL\": "
-		   "\"http://example.org/b\", \"accessURL\": \"http://example.org/c\"}]},\n"
-		   "{\"title\": \"D\", \"distribution\": [{\"downloadURL\": "
-		   "\"http://example.org/d\"}]},\n"
-		   "{\"identifier\": \" \", \"title\": \"Rice yield\"}]",
-		   &reading);
-	assert_string_equal(reading.ids, "http://example.org/a http://example.org/c "
-					 "http://example.org/d Rice-yield ");
-	reading_close(&reading);
-}
-
 static void test_a_file_cut_short_gives_what_came_before(void **state)
 {
 	static const char json[] = "{\"dataset\": [{\"identifier\": \"a\", \"title\": \"A\"}, "
@@ -301,41 +211,6 @@ static void test_a_file_cut_short_gives_what_came_before(void **state)
 		assert_non_null(strstr(reading.error.text, "line 1"));
 		reading_close(&reading);
 	}
-}
-
-static void test_native_lines_come_back_as_they_are(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("{\"id\":\"a\",\"member\":\"nbs\",\"listing\":{\"title\":{\"en\":\"A\"},"
-		   "\"original\":{\"/issued\":\"?\"}}}\n"
-		   "{\"id\":\"b\"}\n"
-		   "{\"id\":\"c\",\"listing\":{\"title\":{\"en\":\"C\"},\"issued\":\"?\"}}\n",
-		   &reading);
-	assert_int_equal(reading.accepted, 1);
-	assert_int_equal(reading.repairs, 0);
-	assert_int_equal(reading.rejected, 2);
-	reading_has(&reading, 0, "original", "{\"/issued\":\"?\"}");
-	assert_non_null(strstr(reading.problems, "/issued: found ?, expected a date"));
-	reading_close(&reading);
-}
-
-/* What another federation's members call alike stays apart, and a listing given twice does not. */
-static void test_members_may_use_the_same_ids(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("{\"id\":\"1\",\"member\":\"nbs\",\"listing\":{\"title\":{\"en\":\"A\"}}}\n"
-		   "{\"id\":\"1\",\"member\":\"nbs\",\"listing\":{\"title\":{\"en\":\"B\"}}}\n"
-		   "{\"id\":\"1\",\"member\":\"uni\",\"listing\":{\"title\":{\"en\":\"C\"}}}\n"
-		   "{\"id\":\"2\",\"member\":\"uni\",\"listing\":{\"title\":{\"en\":\"D\"}}}\n",
-		   &reading);
-	assert_int_equal(reading.accepted, 3);
-	assert_int_equal(reading.rejected, 1);
-	assert_string_equal(reading.ids, "1 uni:1 2 ");
-	reading_close(&reading);
 }
 
 /* A dataset in data.json, of CKAN and in CSV. */
@@ -493,75 +368,15 @@ static void test_a_file_is_read_from_disk_and_tells_its_progress(void **state)
 	reading_close(&reading);
 }
 
-static void test_json_is_read_in_spite_of_common_mistakes(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("{\"dataset\": [{\"identifier\": \"a\", \"title\": \"A\\u0000\", \"modified\": NaN},\n"
-		   "{\"identifier\": \"b\", \"title\": \"two\nlines\", \"keyword\": [\"x, ]\", \"y\",],}]}",
-		   &reading);
-	assert_string_equal(reading.problems, "");
-	reading_has(&reading, 0, "title", "{\"und\":\"A\"}");
-	reading_has(&reading, 0, "modified", NULL);
-	reading_has(&reading, 1, "title", "{\"und\":\"two lines\"}");
-	reading_has(&reading, 1, "keyword", "{\"und\":[\"x, ]\",\"y\"]}");
-	reading_close(&reading);
-}
-
 /* It would be a table with a column called title else. */
-/* An object for each column, which is the default there, and rows within "data". */
-static void test_tables_of_pandas_are_read(void **state)
-{
-	static const char *const texts[] = {
-		"{\"Titel\":{\"0\":\"Wells\",\"1\":\"Pumps\"},\"Link\":{\"0\":null,"
-		"\"1\":\"https://w.example/p\"}}",
-		"{\"schema\":{\"fields\":[{\"name\":\"Titel\",\"type\":\"string\"}]},\"data\":["
-		"{\"Titel\":\"Wells\",\"Link\":null},"
-		"{\"Titel\":\"Pumps\",\"Link\":\"https://w.example/p\"}]}",
-	};
-	struct reading reading;
-
-	(void)state;
-	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-		reading_of(texts[i], &reading);
-		assert_string_equal(reading.ids, "Wells https://w.example/p ");
-		reading_has(&reading, 1, "title", "{\"und\":\"Pumps\"}");
-		reading_close(&reading);
-	}
-}
-
-static void test_text_above_json_is_told(void **state)
-{
-	static const char *const texts[] = {"```json\n{\n\"title\": \"A\",\n\"identifier\": 1\n}\n```\n",
-					    "// exported\n{\n\"title\": \"A\"\n}\n"};
-	struct reading reading;
-
-	(void)state;
-	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-		reading_of_bytes(texts[i], strlen(texts[i]), CATALOG_READER_AUTO, &reading);
-		assert_int_equal(reading.result, -EBADMSG);
-		assert_non_null(strstr(reading.error.text, "before line 2"));
-		reading_close(&reading);
-	}
-}
-
-TEST_MAIN("catalog/reader", cmocka_unit_test(test_json_is_read_in_spite_of_common_mistakes),
-	  cmocka_unit_test(test_tables_of_pandas_are_read),
-	  cmocka_unit_test(test_text_above_json_is_told),
+TEST_MAIN("catalog/reader",
 	  cmocka_unit_test(test_json_formats_are_told_apart),
 	  cmocka_unit_test(test_other_formats_are_told_apart),
 	  cmocka_unit_test(test_what_is_no_catalogue_is_refused_with_a_reason),
 	  cmocka_unit_test(test_what_other_programs_write_is_named),
-	  cmocka_unit_test(test_files_in_utf_16_are_read),
 	  cmocka_unit_test(test_utf_16_longer_than_a_block_is_whole),
 	  cmocka_unit_test(test_format_names_go_both_ways),
-	  cmocka_unit_test(test_one_bad_record_does_not_stop_the_others),
-	  cmocka_unit_test(test_an_id_given_twice_is_refused_where_it_comes_again),
-	  cmocka_unit_test(test_what_has_no_identifier_is_named_by_what_lasts),
 	  cmocka_unit_test(test_a_file_cut_short_gives_what_came_before),
-	  cmocka_unit_test(test_native_lines_come_back_as_they_are),
-	  cmocka_unit_test(test_members_may_use_the_same_ids),
 	  cmocka_unit_test(test_one_dataset_in_three_formats_is_one),
 	  cmocka_unit_test(test_the_default_language_is_that_of_text_that_does_not_say),
 	  cmocka_unit_test(test_what_the_caller_returns_stops_reading),

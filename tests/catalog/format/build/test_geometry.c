@@ -137,14 +137,6 @@ static void test_a_geometry_has_its_box(void **state)
 		"spatial", "[{\"bbox\":[1.0,2.0,1.0,2.0],\"geometry\":\"POINT (1 2)\"}]", 0);
 }
 
-/* A spreadsheet's cell holds 32,767 characters. */
-static void test_a_geometry_that_is_cut_has_no_box(void **state)
-{
-	(void)state;
-	reading_makes("\"spatial\": \"POLYGON((33 -4, 41 -4, 41 5\"", "spatial",
-		      "[{\"geometry\":\"POLYGON((33 -4, 41 -4, 41 5\"}]", 0);
-}
-
 /* The box of any points in any form holds them all, and no more. */
 static void test_any_points_are_held(void **state)
 {
@@ -191,7 +183,6 @@ int main(void)
 		cmocka_unit_test(test_the_reference_system_says_which_number_is_first),
 		cmocka_unit_test(test_projections_are_converted),
 		cmocka_unit_test(test_a_geometry_has_its_box),
-		cmocka_unit_test(test_a_geometry_that_is_cut_has_no_box),
 		cmocka_unit_test(test_any_points_are_held),
 	};
 

@@ -69,47 +69,6 @@ static void test_dates_are_repaired_where_they_have_one_meaning(void **state)
 		      "[{\"text\":\"the dry season\"}]", 0);
 }
 
-static void test_the_dates_of_the_file_show_which_number_is_the_day(void **state)
-{
-	static const char text[] =
-		"{\"dataset\": [{\"title\": \"03/04/2019\", \"issued\": \"03/04/2019\", "
-		"\"distribution\": [{\"format\": \"CSV\", \"modified\": \"05\\/06\\/2019\"}]}, "
-		"{\"title\": \"B\", \"modified\": \"%s/2019\"}]}";
-	struct reading reading;
-	char json[1000];
-
-	(void)state;
-	snprintf(json, sizeof json, text, "25/12");
-	reading_of(json, &reading);
-	reading_has(&reading, 0, "title", "{\"und\":\"03/04/2019\"}");
-	reading_has(&reading, 0, "issued", "\"2019-04-03\"");
-	reading_has(&reading, 0, "distribution",
-		    "[{\"format\":\"CSV\",\"modified\":\"2019-06-05\"}]");
-	assert_string_equal(reading.notes, "");
-	reading_close(&reading);
-	snprintf(json, sizeof json, text, "12/25");
-	reading_of(json, &reading);
-	reading_has(&reading, 0, "issued", "\"2019-03-04\"");
-	reading_close(&reading);
-	snprintf(json, sizeof json, text, "12/11");
-	reading_of(json, &reading);
-	reading_has(&reading, 0, "issued", NULL);
-	assert_non_null(strstr(reading.notes, "3 dates such as"));
-	reading_close(&reading);
-}
-
-static void test_an_interval_as_modified_is_the_frequency(void **state)
-{
-	(void)state;
-	reading_makes("\"modified\": \"R/P1W\"", "frequency", "\"R/P1W\"", 0);
-	reading_makes("\"modified\": \"R/P1W\"", "modified", NULL, 0);
-	reading_makes("\"modified\": \"R/PT1S\", \"accrualPeriodicity\": \"R/P1Y\"", "frequency",
-		      "\"R/P1Y\"", 0);
-	reading_makes("\"modified\": \"R/PT1S\", \"accrualPeriodicity\": \"R/P1Y\"", "extra",
-		      "{\"modified\":\"R/PT1S\"}", 0);
-	reading_makes("\"modified\": \"R/now\"", "original", "{\"/modified\":\"R/now\"}", 1);
-}
-
 static void test_the_nodes_of_dcat_us_3_are_read(void **state)
 {
 	(void)state;
@@ -213,27 +172,6 @@ static void test_languages_are_understood(void **state)
 	reading_makes("\"language\": [\"fr\", \"en\"]", "title", "{\"und\":\"T\"}", 0);
 }
 
-static void test_the_catalogues_language_is_assumed(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_of("{\"language\": [\"spa\"], \"dataset\": [{\"title\": \"A\"}, {\"title\": \"B\", "
-		   "\"language\": \"fr\"}]}",
-		   &reading);
-	reading_has(&reading, 0, "title", "{\"es\":\"A\"}");
-	reading_has(&reading, 1, "title", "{\"fr\":\"B\"}");
-	reading_close(&reading);
-	/* It may stand behind them. */
-	reading_of("{\"dataset\": [{\"title\": \"A\"}], \"language\": [\"spa\"]}", &reading);
-	reading_has(&reading, 0, "title", "{\"es\":\"A\"}");
-	reading_close(&reading);
-	/* A line of JSON lines is no catalogue. */
-	reading_of("{\"title\": \"A\", \"language\": \"fr\"}\n{\"title\": \"B\"}\n", &reading);
-	reading_has(&reading, 1, "title", "{\"und\":\"B\"}");
-	reading_close(&reading);
-}
-
 /* A text of count words of four letters is kept in this many bytes. */
 static void cuts(const char *name, const char *property, unsigned count, size_t len_max)
 {
@@ -320,44 +258,15 @@ static void test_what_is_over_the_limits_is_rejected(void **state)
 	free(title);
 }
 
-static void test_links_without_a_host_are_completed_or_told(void **state)
-{
-	static const char text[] =
-		"{\"dataset\":[{\"title\":\"Wells\",\"landingPage\":\"/wells\",\"distribution\":"
-		"[{\"downloadURL\":\"a/wells.csv\"}]},{\"title\":\"Rain\",\"landingPage\":"
-		"\"//p.example/rain\"},{\"title\":\"Pay\",\"landingPage\":\"G:\\\\pay.xlsx\"}]}";
-	struct reading reading;
-
-	(void)state;
-	reading_of(text, &reading);
-	assert_non_null(strstr(reading.notes, "2 links without a host, such as "));
-	reading_has(&reading, 0, "landingPage", NULL);
-	reading_has(&reading, 0, "distribution", NULL);
-	reading_has(&reading, 1, "landingPage", "\"https://p.example/rain\"");
-	reading_has(&reading, 2, "landingPage", NULL); /* on somebody's disk */
-	reading_close(&reading);
-	reading_with(text, strlen(text),
-		     (struct catalog_reader_options){.base_url = "https://d.example/x/"}, &reading);
-	assert_string_equal(reading.notes, "");
-	reading_has(&reading, 0, "landingPage", "\"https://d.example/wells\"");
-	reading_has(&reading, 0, "distribution",
-		    "[{\"downloadURL\":\"https://d.example/x/a/wells.csv\"}]");
-	reading_close(&reading);
-}
-
 TEST_MAIN("catalog/reader_datajson",
-	  cmocka_unit_test(test_links_without_a_host_are_completed_or_told),
 	  cmocka_unit_test(test_every_property_finds_its_place),
 	  cmocka_unit_test(test_what_is_empty_is_left_out_and_noted),
 	  cmocka_unit_test(test_dates_are_repaired_where_they_have_one_meaning),
-	  cmocka_unit_test(test_the_dates_of_the_file_show_which_number_is_the_day),
-	  cmocka_unit_test(test_an_interval_as_modified_is_the_frequency),
 	  cmocka_unit_test(test_the_nodes_of_dcat_us_3_are_read),
 	  cmocka_unit_test(test_text_is_repaired),
 	  cmocka_unit_test(test_urls_and_addresses_are_repaired),
 	  cmocka_unit_test(test_places_are_understood),
 	  cmocka_unit_test(test_languages_are_understood),
-	  cmocka_unit_test(test_the_catalogues_language_is_assumed),
 	  cmocka_unit_test(test_long_texts_are_cut_between_words_and_noted),
 	  cmocka_unit_test(test_what_nobody_knows_gives_way_to_the_rest),
 	  cmocka_unit_test(test_what_is_over_the_limits_is_rejected))

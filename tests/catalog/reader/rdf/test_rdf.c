@@ -35,183 +35,6 @@ static void turtle_makes(const char *statements, const char *property, const cha
 	reading_close(&reading);
 }
 
-static void test_properties_find_their_place(void **state)
-{
-	(void)state;
-	turtle_makes("dct:description \"Rice\"@en, \"Riz\"@fr .", "description",
-		     "{\"en\":\"Rice\",\"fr\":\"Riz\"}");
-	turtle_makes("dcat:keyword \"a\"@en, \"b\"@en, \"c\" .", "keyword",
-		     "{\"en\":[\"a\",\"b\"],\"und\":[\"c\"]}");
-	turtle_makes("dct:license <http://example.org/l> .", "license", "\"http://example.org/l\"");
-	turtle_makes("dct:publisher [ a foaf:Agent ; foaf:name \"N\"@en ; foaf:mbox "
-		     "<mailto:a@example.org> ] .",
-		     "publisher", "{\"email\":\"a@example.org\",\"name\":{\"en\":\"N\"}}");
-	turtle_makes("dct:temporal [ dcat:startDate \"2010-01-01\"^^xsd:date ] .", "temporal",
-		     "[{\"start\":\"2010-01-01\"}]");
-	turtle_makes("dct:spatial "
-		     "<http://publications.europa.eu/resource/authority/country/KEN> .",
-		     "spatial",
-		     "[{\"country\":\"KE\",\"id\":\"http://publications.europa.eu/resource/"
-		     "authority/country/KEN\"}]");
-	turtle_makes("dct:provenance [ rdfs:label \"Census\"@en, \"Sensa\"@sw ] .", "provenance",
-		     "{\"en\":\"Census\",\"sw\":\"Sensa\"}");
-	turtle_makes("dcat:distribution [ dcat:mediaType "
-		     "<http://www.iana.org/assignments/media-types/text/csv> ; dcat:byteSize "
-		     "\"12\"^^xsd:decimal ; spdx:checksum [ spdx:algorithm "
-		     "spdx:checksumAlgorithm_sha256 ; spdx:checksumValue \"ab\" ] ] .",
-		     "distribution",
-		     "[{\"byteSize\":12,\"checksum\":{\"algorithm\":\"sha256\",\"value\":\"ab\"},"
-		     "\"mediaType\":\"text/csv\"}]");
-	turtle_makes("dcat:distribution [ dcat:mediaType "
-		     "<https://www.iana.org/assignments/media-types/application/geo+json> ] .",
-		     "distribution", "[{\"mediaType\":\"application/geo+json\"}]");
-}
-
-static void test_what_is_not_known_is_kept_under_its_iri(void **state)
-{
-	(void)state;
-	turtle_makes("<http://example.org/p> \"1\"^^xsd:integer, [ dct:title \"in\" ] .", "extra",
-		     "{\"@id\":\"http://example.org/d\",\"http://example.org/p\":[{\"@type\":"
-		     "\"http://www.w3.org/2001/XMLSchema#integer\",\"@value\":\"1\"},{\"http://"
-		     "purl.org/dc/terms/title\":\"in\"}]}");
-	turtle_makes("dct:license [ rdfs:label \"Free\" ; rdfs:seeAlso <http://example.org/l> ] .",
-		     "license", "\"Free\"");
-	turtle_makes("dct:license [ rdfs:label \"Free\" ; rdfs:seeAlso <http://example.org/l> ] .",
-		     "extra",
-		     "{\"@id\":\"http://example.org/d\",\"http://purl.org/dc/terms/license\":{"
-		     "\"http://www.w3.org/2000/01/rdf-schema#label\":\"Free\",\"http://www.w3.org/"
-		     "2000/01/rdf-schema#seeAlso\":{\"@id\":\"http://example.org/l\"}}}");
-	turtle_makes("<http://example.org/p> ( \"a\" \"b\" ) .", "extra",
-		     "{\"@id\":\"http://example.org/d\",\"http://example.org/p\":{\"@list\":[\"a\","
-		     "\"b\"]}}");
-}
-
-static void test_a_dataset_may_be_scattered_over_the_file(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_rdf(
-		PREFIXES
-		"<http://example.org/x> dct:title \"Table\" ; dcat:downloadURL "
-		"<http://example.org/x.csv> .\n"
-		"<http://example.org/b> a dcat:Dataset ; dct:title \"B\" .\n"
-		"<http://example.org/a> dct:title \"A\" ; dcat:distribution <http://example.org/x> "
-		".\n"
-		"<http://example.org/a> a dcat:Dataset, dcat:Resource ; dct:identifier \"a-1\" .\n"
-		"<http://example.org/a> a dcat:Dataset ; dct:relation <http://example.org/b> .\n"
-		"<http://example.org/c> a dcat:Catalog ; dct:title \"C\" ; dcat:dataset "
-		"<http://example.org/a> .\n"
-		"<http://example.org/r> a dcat:CatalogRecord ; dct:title \"R\" .\n"
-		"<http://example.org/s> a dcat:DataService ; dct:title \"S\" ; "
-		"dcat:servesDataset <http://example.org/a> .\n"
-		"<http://example.org/i> a dcat:DatasetSeries ; dct:title \"I\" .\n",
-		CATALOG_READER_TURTLE, &reading);
-	assert_int_equal(reading.result, 0);
-	assert_string_equal(reading.ids, "http://example.org/b a-1 http://example.org/i ");
-	reading_has(&reading, 1, "distribution",
-		    "[{\"downloadURL\":\"http://example.org/x.csv\",\"id\":\"http://example.org/"
-		    "x\",\"title\":{\"und\":\"Table\"}}]");
-	reading_has(&reading, 1, "relation", "[\"http://example.org/b\"]");
-	reading_has(&reading, 1, "service",
-		    "[{\"id\":\"http://example.org/s\",\"title\":{\"und\":\"S\"}}]");
-	reading_close(&reading);
-}
-
-static void test_the_three_syntaxes_say_the_same(void **state)
-{
-	static const char ntriples[] =
-		"<http://example.org/d> <http://www.w3.org/1999/02/22-rdf-syntax-ns#type> "
-		"<http://www.w3.org/ns/dcat#Dataset> .\n"
-		"<http://example.org/d> <http://purl.org/dc/terms/title> \"T\\u00e9\"@fr .\n"
-		"<http://example.org/d> <http://purl.org/dc/terms/publisher> _:b .\n"
-		"_:b <http://xmlns.com/foaf/0.1/name> \"N\" .\n";
-	static const char turtle[] =
-		PREFIXES "<http://example.org/d> a dcat:Dataset ; dct:title \"T\xc3\xa9\"@fr ; "
-			 "dct:publisher [ <http://xmlns.com/foaf/0.1/name> \"N\" ] .";
-	static const char rdfxml[] =
-		"<?xml version=\"1.0\"?>\n<!DOCTYPE rdf:RDF [ <!ENTITY dcat "
-		"\"http://www.w3.org/ns/dcat#\"> ]>\n"
-		"<rdf:RDF xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\" "
-		"xmlns:dcat=\"&dcat;\" xmlns:dct=\"http://purl.org/dc/terms/\" "
-		"xmlns:foaf=\"http://xmlns.com/foaf/0.1/\">\n"
-		"<dcat:Dataset rdf:about=\"http://example.org/d\"><dct:title "
-		"xml:lang=\"fr\">T&#233;</dct:title><dct:publisher><rdf:Description><foaf:name>N"
-		"</foaf:name></rdf:Description></dct:publisher></dcat:Dataset></rdf:RDF>\n";
-	static const char *const texts[] = {ntriples, turtle, rdfxml};
-	struct reading first, other;
-
-	(void)state;
-	reading_of(ntriples, &first);
-	assert_string_equal(first.ids, "http://example.org/d ");
-	reading_has(&first, 0, "title", "{\"fr\":\"T\xc3\xa9\"}");
-	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
-		reading_of(texts[i], &other);
-		assert_true(catalog_value_equal(first.listings, other.listings));
-		reading_close(&other);
-	}
-	reading_close(&first);
-}
-
-static void test_a_bad_statement_spoils_no_other(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_rdf(PREFIXES
-		    "\n<http://example.org/a> a dcat:Dataset ; dct:title \"A\" .\n"
-		    "<http://example.org/b> a dcat:Dataset ; dct:title \"B ;\n"
-		    "  dct:issued 2020 .\n"
-		    "# a comment. With 'quotes' and \"more.\n"
-		    "<http://example.org/c> a dcat:Dataset ; dct:title \"\"\"C.\n \"d\" .\"\"\" .\n"
-		    "<http://example.org/e> dct:title dct:title dct:title .\n",
-		    CATALOG_READER_TURTLE, &reading);
-	assert_int_equal(reading.result, 0);
-	assert_string_equal(reading.ids, "http://example.org/a http://example.org/c ");
-	assert_int_equal(reading.rejected, 2);
-	assert_non_null(strstr(reading.problems, "record 1 (line 5)"));
-	assert_non_null(strstr(reading.problems, "record 2 (line 10)"));
-	reading_close(&reading);
-
-	reading_rdf(PREFIXES "<http://example.org/a> a { dcat:Dataset .\n"
-			     "<http://example.org/b> a dcat:Dataset ; dct:title \"{B}\" .\n"
-			     "}\n"
-			     "<http://example.org/c> a dcat:Dataset ; dct:title \"C\" .\n",
-		    CATALOG_READER_TURTLE, &reading);
-	assert_int_equal(reading.result, 0);
-	assert_string_equal(reading.ids, "http://example.org/b ");
-	assert_int_equal(reading.rejected, 2);
-	assert_non_null(strstr(reading.problems, "a brace"));
-	reading_close(&reading);
-
-	reading_rdf("<http://example.org/a> <http://www.w3.org/1999/02/22-rdf-syntax-ns#type> "
-		    "<http://www.w3.org/ns/dcat#Dataset> .\n"
-		    "<http://example.org/a> <http://purl.org/dc/terms/title> \"A .\n"
-		    "<http://example.org/a> <http://purl.org/dc/terms/title> \"A\" .\n",
-		    CATALOG_READER_NTRIPLES, &reading);
-	assert_int_equal(reading.result, 0);
-	assert_int_equal(reading.accepted, 1);
-	assert_non_null(strstr(reading.problems, "record 1 (line 2)"));
-	reading_close(&reading);
-}
-
-static void test_prefixes_need_not_be_declared(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_rdf("<http://example.org/a> a dcat:Dataset ; dcterms:title \"A\" ; x:y \"1\" .\n"
-		    "PREFIX dct: <http://purl.org/dc/terms/>\nprefix x: <http://example.org/x#> "
-		    "<http://example.org/b> a dcat:Dataset ; dct:title \"B\" ; x:y \"2\" .",
-		    CATALOG_READER_TURTLE, &reading);
-	assert_string_equal(reading.problems, "");
-	assert_int_equal(reading.accepted, 2);
-	reading_has(&reading, 0, "extra", "{\"@id\":\"http://example.org/a\",\"x:y\":\"1\"}");
-	reading_has(&reading, 1, "extra",
-		    "{\"@id\":\"http://example.org/b\",\"http://example.org/x#y\":\"2\"}");
-	reading_close(&reading);
-}
-
 static void refused(const char *text, enum catalog_reader_format format, const char *said)
 {
 	struct reading reading;
@@ -222,58 +45,6 @@ static void refused(const char *text, enum catalog_reader_format format, const c
 	if (strstr(reading.error.text, said) == NULL)
 		fail_msg("%s", reading.error.text);
 	reading_close(&reading);
-}
-
-static void test_a_file_that_breaks_off_delivers_nothing(void **state)
-{
-	(void)state;
-	refused(PREFIXES "<http://example.org/a> a dcat:Dataset ; dct:title \"A\" .\n\n"
-			 "<http://example.org/b> a dcat:Dataset ;\n dct:ti",
-		CATALOG_READER_TURTLE, "line 5");
-	refused(PREFIXES "<http://example.org/a> a dcat:Dataset ; dct:title \"\"\"A .\n",
-		CATALOG_READER_TURTLE, "line 3");
-	refused("<rdf:RDF xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\" "
-		"xmlns:dcat=\"http://www.w3.org/ns/dcat#\">\n<dcat:Dataset "
-		"rdf:about=\"http://example.org/d\">\n",
-		CATALOG_READER_RDFXML, "line 2");
-	refused("<rdf:RDF xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\">\n<a></b>",
-		CATALOG_READER_RDFXML, "line 2");
-	refused(PREFIXES "<http://example.org/a> dct:title \"A\" .\n", CATALOG_READER_TURTLE,
-		"dcat:Dataset");
-}
-
-/* A document that declares an entity and uses it. */
-static void refused_entity(const char *doctype, const char *said)
-{
-	char text[2000];
-
-	snprintf(
-		text, sizeof text,
-		"<?xml version=\"1.0\"?>\n%s\n<rdf:RDF "
-		"xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\" "
-		"xmlns:dcat=\"http://www.w3.org/ns/dcat#\" xmlns:dct=\"http://purl.org/dc/terms/\">"
-		"<dcat:Dataset rdf:about=\"http://example.org/d\"><dct:title>&a;</dct:title>"
-		"</dcat:Dataset></rdf:RDF>",
-		doctype);
-	refused(text, CATALOG_READER_RDFXML, said);
-}
-
-static void test_xml_bombs_are_refused(void **state)
-{
-	char doctype[1200] = "<!DOCTYPE r [<!ENTITY a \"";
-
-	(void)state;
-	refused_entity("<!DOCTYPE r [<!ENTITY b \"ha\"><!ENTITY a \"&b;&b;&b;&b;\">]>",
-		       "holds others");
-	refused_entity("<!DOCTYPE r [<!ENTITY % b \"ha\"> %b; ]>", "parameter entities");
-	refused_entity("<!DOCTYPE r [<!ENTITY a SYSTEM \"file:///etc/passwd\">]>", "never fetched");
-	refused_entity("<!DOCTYPE r [<!ENTITY a PUBLIC \"x\" \"http://example.org/\">]>",
-		       "never fetched");
-	refused_entity("<!-- <!DOCTYPE --><?x [?><!DOCTYPE r [<!-- ] --><!ENTITY a '<b/>'>]>",
-		       "holds others");
-	memset(doctype + strlen(doctype), 'x', 1000);
-	strncat(doctype, "\">]>", sizeof doctype - strlen(doctype) - 1);
-	refused_entity(doctype, "256 bytes");
 }
 
 static int count_statement(void *arg, const struct catalog_reader_statement *statement)
@@ -368,47 +139,6 @@ static void test_a_short_entity_does_not_grow_without_end(void **state)
 	free(text);
 }
 
-/* Nobody must come to a socket that a document points to. */
-static void test_nothing_is_fetched(void **state)
-{
-	static const enum catalog_reader_format formats[] = {CATALOG_READER_RDFXML,
-							     CATALOG_READER_TURTLE};
-	struct sockaddr_in address = {.sin_family = AF_INET,
-				      .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-	socklen_t len = sizeof address;
-	int listener = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0);
-
-	(void)state;
-	assert_true(listener >= 0);
-	assert_int_equal(bind(listener, (struct sockaddr *)&address, sizeof address), 0);
-	assert_int_equal(listen(listener, 8), 0);
-	assert_int_equal(getsockname(listener, (struct sockaddr *)&address, &len), 0);
-	for (size_t i = 0; i < 2; i++) {
-		struct reading reading;
-		char text[1000];
-		unsigned port = ntohs(address.sin_port);
-
-		if (i == 0)
-			snprintf(text, sizeof text,
-				 "<!DOCTYPE r SYSTEM \"http://127.0.0.1:%u/r.dtd\">\n<rdf:RDF "
-				 "xmlns:rdf=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\" "
-				 "xmlns:dcat=\"http://www.w3.org/ns/dcat#\"><dcat:Dataset "
-				 "rdf:about=\"http://127.0.0.1:%u/d\"/></rdf:RDF>",
-				 port, port);
-		else
-			snprintf(text, sizeof text,
-				 "@base <http://127.0.0.1:%u/> .\n<d> a "
-				 "<http://www.w3.org/ns/dcat#Dataset> .\n<http://127.0.0.1:%u/c> "
-				 "<http://www.w3.org/2002/07/owl#imports> <b> .",
-				 port, port);
-		reading_rdf(text, formats[i], &reading);
-		reading_close(&reading);
-		assert_int_equal(accept(listener, NULL, NULL), -1);
-		assert_int_equal(errno, EAGAIN);
-	}
-	close(listener);
-}
-
 static void test_loops_and_crowds_have_an_end(void **state)
 {
 	enum { LEVELS = 30 };
@@ -492,49 +222,6 @@ static void test_many_datasets_come_in_their_order(void **state)
 	catalog_buffer_close(&text);
 }
 
-/* A stray sign, or the colours of a terminal, between elements. */
-static void test_loose_text_in_xml_says_nothing(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_rdf("<?xml version='1.0'?><!-- <a> \"--><!DOCTYPE r [<!ENTITY e 'x>y'>]>"
-		    "<r:RDF xmlns:r='http://www.w3.org/1999/02/22-rdf-syntax-ns#' "
-		    "xmlns:c='http://www.w3.org/ns/dcat#' xmlns:d='http://purl.org/dc/terms/'>"
-		    "<c:Dataset r:about='http://example.org/a'><d:title>Wells</d:title> \033[0m &amp;"
-		    "<d:description r:parseType='Literal'><p>All <b>deep</b> wells</p></d:description>"
-		    "<c:keyword>a<!-- b -->c</c:keyword></c:Dataset> ;</r:RDF>",
-		    CATALOG_READER_AUTO, &reading);
-	if (reading.result != 0)
-		fail_msg("%s", reading.error.text);
-	assert_string_equal(reading.ids, "http://example.org/a ");
-	reading_has(&reading, 0, "description", "{\"und\":\"All deep wells\"}");
-	reading_has(&reading, 0, "keyword", "{\"und\":[\"ac\"]}");
-	reading_close(&reading);
-}
-
-static void test_text_that_is_not_utf8_is_told(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	reading_rdf(PREFIXES "<http://example.org/a> a dcat:Dataset ; dct:title \"A\xff\" .\n"
-			     "<http://example.org/b> a dcat:Dataset ; dct:title \"B\" .\n",
-		    CATALOG_READER_TURTLE, &reading);
-	assert_int_equal(reading.result, 0);
-	assert_int_equal(reading.rejected, 1);
-	assert_string_equal(reading.ids, "http://example.org/b ");
-	reading_close(&reading);
-	reading_rdf(PREFIXES
-		    "<http://example.org/a> a dcat:Dataset ; dct:title \"A\" .\n"
-		    "<http://example.org/a> dct:issued \"1\"^^<http://example.org/\xff> .\n",
-		    CATALOG_READER_TURTLE, &reading);
-	assert_int_equal(reading.result, 0);
-	assert_int_equal(reading.rejected, 1);
-	assert_string_equal(reading.ids, "http://example.org/a ");
-	reading_close(&reading);
-}
-
 /* --- what others have published --------------------------------------------------------- */
 
 static void test_catalogues_of_others_are_read(void **state)
@@ -592,47 +279,10 @@ static void test_catalogues_of_others_are_read(void **state)
 	}
 }
 
-static void test_the_statements_of_graphs_are_read(void **state)
-{
-	static const char trig[] = "@prefix ex: <http://x.example/> .\n"
-				   "{ ex:0 a dcat:Dataset ; dct:title \"Zero {0}\" }\n"
-				   "GRAPH ex:g { ex:1 a dcat:Dataset ; dct:title \"One\" .\n"
-				   "  ex:2 a dcat:Dataset ; dct:title \"Two\" . }\r"
-				   "# a comment\rex:3 a dcat:Dataset ; dct:title \"Three\" .";
-	static const char quads[] =
-		"<http://x.example/1> <http://www.w3.org/1999/02/22-rdf-syntax-ns#type> "
-		"<http://www.w3.org/ns/dcat#Dataset> <http://x.example/g> .\n"
-		"<http://x.example/1> <http://purl.org/dc/terms/title> \"A \\\"b\\\" c\"@en _:g .\n";
-	struct reading reading;
-
-	(void)state;
-	reading_of(trig, &reading);
-	assert_string_equal(reading.problems, "");
-	assert_string_equal(reading.ids, "http://x.example/0 http://x.example/1 http://x.example/2 "
-					 "http://x.example/3 ");
-	reading_has(&reading, 0, "title", "{\"und\":\"Zero {0}\"}");
-	reading_close(&reading);
-	reading_of(quads, &reading);
-	assert_string_equal(reading.ids, "http://x.example/1 ");
-	reading_has(&reading, 0, "title", "{\"en\":\"A \\\"b\\\" c\"}");
-	reading_close(&reading);
-}
-
-TEST_MAIN("catalog/reader_rdf", cmocka_unit_test(test_properties_find_their_place),
-	  cmocka_unit_test(test_what_is_not_known_is_kept_under_its_iri),
-	  cmocka_unit_test(test_a_dataset_may_be_scattered_over_the_file),
-	  cmocka_unit_test(test_the_three_syntaxes_say_the_same),
-	  cmocka_unit_test(test_a_bad_statement_spoils_no_other),
-	  cmocka_unit_test(test_prefixes_need_not_be_declared),
-	  cmocka_unit_test(test_a_file_that_breaks_off_delivers_nothing),
-	  cmocka_unit_test(test_xml_bombs_are_refused),
+TEST_MAIN("catalog/reader_rdf",
 	  cmocka_unit_test(test_the_wrapper_checks_entities_in_every_encoding),
 	  cmocka_unit_test(test_a_long_prolog_hides_no_doctype),
 	  cmocka_unit_test(test_a_short_entity_does_not_grow_without_end),
-	  cmocka_unit_test(test_nothing_is_fetched),
 	  cmocka_unit_test(test_loops_and_crowds_have_an_end),
 	  cmocka_unit_test(test_many_datasets_come_in_their_order),
-	  cmocka_unit_test(test_loose_text_in_xml_says_nothing),
-	  cmocka_unit_test(test_text_that_is_not_utf8_is_told),
-	  cmocka_unit_test(test_the_statements_of_graphs_are_read),
 	  cmocka_unit_test(test_catalogues_of_others_are_read))

@@ -69,49 +69,6 @@ static void test_a_remark_keeps_a_row(void **state)
 	reading_close(&reading);
 }
 
-static void test_a_title_may_say_so(void **state)
-{
-	(void)state;
-	publishes("Title,Owner\nPay (do not publish),W\n[DRAFT] Floods,W\nWells,W\n", "Wells ");
-	publishes("Title,Owner\nPay [confidential],W\nWells,W\n", "Wells ");
-	publishes("Title,Owner\nBudget (draft),W\nMigration (internal),W\n",
-		  "Budget-(draft) Migration-(internal) ");
-}
-
-static void test_a_heading_keeps_the_rows_below(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	read_table("Title,Description,Owner\nOpen,,\nA,a,W\nInternal data - not for publication,,\n"
-		   "B,b,W\nC,c,W\nRoads,,\nD,d,W\n",
-		   &reading);
-	assert_string_equal(reading.ids, "A D ");
-	assert_non_null(strstr(reading.notes, "2 rows left out for the heading above"));
-	reading_close(&reading);
-	/* It may be the only one, have another below it, or stand above the header. */
-	publishes("Title,Description,Owner\nA,a,W\nNot for publication,,\nHealth,,\nB,b,W\n", "A ");
-	publishes("Internal use only,,\nInventory,,\nTitle,Description,Owner\nA,a,W\n", "");
-	publishes("Inventory of the Interior,,\nTitle,Description,Owner\nA,a,W\n", "A ");
-}
-
-static void test_a_file_may_be_kept_alone(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	read_table("ID,Title,File URL,Publish\na,A,https://x.example/1,yes\n"
-		   "a,A,https://x.example/2,no\nb,B,https://x.example/3,no\n"
-		   "b,B,https://x.example/4,yes\nc,C,https://x.example/5,no\n"
-		   ",,https://x.example/6,\n",
-		   &reading);
-	assert_string_equal(reading.ids, "a b ");
-	reading_has(&reading, 0, "distribution", "[{\"accessURL\":\"https://x.example/1\"}]");
-	reading_has(&reading, 1, "distribution", "[{\"accessURL\":\"https://x.example/4\"}]");
-	assert_non_null(strstr(reading.notes, "1 row with a file that is not for the public"));
-	reading_close(&reading);
-}
-
 static void test_headers_ask_in_many_words(void **state)
 {
 	static const char *const columns[][3] = {
@@ -153,25 +110,6 @@ static void test_headers_ask_in_many_words(void **state)
 	}
 }
 
-static void test_a_licence_may_say_so(void **state)
-{
-	(void)state;
-	publishes(
-		"Title,Description,Licence\nA,a,CC BY 4.0\nB,b,do not publish\nC,c,Confidential\n",
-		"A ");
-	/* It is said of the data, whose description is public. */
-	publishes("Title,Description,Access rights\nA,a,public\nB,b,Internal use only\n", "A B ");
-}
-
-static void test_who_filled_a_form_in_may_say_no(void **state)
-{
-	(void)state;
-	publishes(
-		"What is the title of your dataset?,Who collected the data?,May we list it in the "
-		"catalog?\nA,Ann,\"Yes, please\"\nB,Bob,\"No, personal data\"\n",
-		"A ");
-}
-
 static void has_access(const char *headers, const char *cells, const char *json)
 {
 	struct reading reading;
@@ -200,47 +138,6 @@ static void test_no_under_access_restrictions_restricts_nothing(void **state)
 	has_access("Access restrictions,Open data", "No,no", "\"restricted\"");
 }
 
-static void test_of_several_access_columns_the_strictest_holds(void **state)
-{
-	(void)state;
-	has_access("Access,Access restrictions", "Public,Yes", "\"Yes\"");
-	has_access("accessRights,Access restrictions", "Public,Staff only", "\"Staff only\"");
-	has_access("Access,Access level", "N/A,Staff only", "\"Staff only\"");
-	has_access("Access,Access level", "Restricted,Non-public", "\"Non-public\"");
-	has_access("Access,Access level", "Non-public,Restricted", "\"Non-public\"");
-	has_access("Access,Open data", "Public,no", "\"restricted\"");
-	has_access("Open data,Open access", "no,yes", "\"restricted\"");
-	has_access("Open data,Access", "no,Staff only", "\"Staff only\"");
-}
-
-static void test_of_equally_strict_columns_the_preferred_holds(void **state)
-{
-	(void)state;
-	has_access("Access,Access restrictions", "Public,None", "\"Public\"");
-	has_access("Access,Access restrictions", "Public,No", "\"Public\"");
-	has_access("Access,accessRights", "Staff only,Members", "\"Members\"");
-}
-
-static void test_a_second_column_of_rights_counts_if_it_limits_use(void **state)
-{
-	struct reading reading;
-
-	(void)state;
-	read_table(
-		"Title,Description,Rights,Rights statement\nA,a,Acme,No resale\nB,b,Acme,Cite us\n",
-		&reading);
-	reading_has(&reading, 0, "rights", "{\"und\":\"Acme\\n\\nNo resale\"}");
-	reading_has(&reading, 1, "rights", "{\"und\":\"Acme\"}");
-	reading_close(&reading);
-}
-
-TEST_MAIN("catalog/reader_table_withheld", cmocka_unit_test(test_a_licence_may_say_so),
-	  cmocka_unit_test(test_who_filled_a_form_in_may_say_no),
-	  cmocka_unit_test(test_a_remark_keeps_a_row), cmocka_unit_test(test_a_title_may_say_so),
-	  cmocka_unit_test(test_a_heading_keeps_the_rows_below),
+TEST_MAIN("catalog/reader_table_withheld", cmocka_unit_test(test_a_remark_keeps_a_row),
 	  cmocka_unit_test(test_no_under_access_restrictions_restricts_nothing),
-	  cmocka_unit_test(test_of_several_access_columns_the_strictest_holds),
-	  cmocka_unit_test(test_of_equally_strict_columns_the_preferred_holds),
-	  cmocka_unit_test(test_a_second_column_of_rights_counts_if_it_limits_use),
-	  cmocka_unit_test(test_a_file_may_be_kept_alone),
 	  cmocka_unit_test(test_headers_ask_in_many_words))
