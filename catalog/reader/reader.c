@@ -296,6 +296,12 @@ static int read_source(struct catalog_reader_source *source,
 			 options->default_language);
 		return -EINVAL;
 	}
+	if (options->format_name != NULL &&
+	    catalog_reader_format_named(options->format_name, &settled.format) != 0) {
+		snprintf(ret_error->text, sizeof ret_error->text, "unknown format \"%.40s\"",
+			 options->format_name);
+		return -EINVAL;
+	}
 	settled.default_language = language;
 	r = settle(source, options, language, &settled.format, ret_error);
 	if (r != 0)

@@ -20,6 +20,10 @@ static const struct tools_command rows[] = {
 		{
 			{"format", "FORMAT", "The files' format, where the content does not tell.",
 			 TOOLS_ROWS_FORMATS},
+			{"mapping", "FILE",
+			 "Read JSON of any other format with the mapping in this file, which is "
+			 "written in jq.",
+			 NULL},
 			{"lang", "LANG",
 			 "The language of text whose language the file does not say, as in fr, "
 			 "pt-BR, zh. Default: unknown.",

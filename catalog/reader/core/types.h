@@ -79,8 +79,13 @@ typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note
 
 struct catalog_reader_files;
 
+#define CATALOG_READER_MAPPING_BYTES_MAX ((size_t)64 * 1024)
+
 struct catalog_reader_options {
 	enum catalog_reader_format format;
+	const char *format_name;      /* as --format has it; if not NULL, it overrides format */
+	const char *mapping;          /* the text of a user's mapping; NULL: none */
+	const char *mapping_name;     /* its file, for messages */
 	const char *name;             /* of the file, where another is told of it; NULL: its path */
 	const char *temporary_dir;    /* for RDF; NULL: $TMPDIR or /tmp */
 	const char *encoding;         /* "windows-1252", ...; NULL: by content */

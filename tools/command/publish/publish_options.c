@@ -39,11 +39,31 @@ static int read_include(const struct tools_call *call, unsigned *ret_leave_out)
 	return 0;
 }
 
+/* Read the file of --mapping.  Returns 0 or an exit status. */
+static int read_mapping(const struct tools_call *call,
+			char ret_text[CATALOG_READER_MAPPING_BYTES_MAX + 1])
+{
+	const char *path = tools_call_option(call, "mapping");
+	struct catalog_buffer text = {0};
+	struct node_error error;
+	int status = 0;
+
+	if (node_datadir_read(path, CATALOG_READER_MAPPING_BYTES_MAX, &text, &error) != 0)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE, "--mapping: %s", error.text);
+	else if (text.len == 0 || memchr(text.bytes, '\0', text.len) != NULL)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
+					 "--mapping: %s is empty or not a text file", path);
+	else
+		(void)snprintf(ret_text, CATALOG_READER_MAPPING_BYTES_MAX + 1, "%.*s",
+			       (int)text.len, (const char *)text.bytes); /* it fits */
+	catalog_buffer_close(&text);
+	return status;
+}
+
 int tools_publish_options_read(const struct tools_call *call,
 			       struct tools_publish_options *ret_options,
 			       struct catalog_reader_options *ret_reader)
 {
-	const char *format = tools_call_option(call, "format");
 	struct catalog_reader_options reader = {.format = CATALOG_READER_AUTO};
 	struct tools_publish_options options = {.report = tools_call_option(call, "report")};
 
@@ -61,9 +81,8 @@ int tools_publish_options_read(const struct tools_call *call,
 			CATALOG_PREFIX_BYTES_MAX);
 	if (read_include(call, &reader.leave_out) != 0)
 		return TOOLS_EXIT_USAGE;
-	if (format != NULL && catalog_reader_format_named(format, &reader.format) != 0)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--format: \"%.40s\" is not known",
-				       format);
+	reader.format_name = tools_call_option(call, "format");
+	reader.mapping_name = tools_call_option(call, "mapping");
 	reader.default_language = tools_call_option(call, "lang");
 	reader.encoding = tools_call_option(call, "encoding");
 	reader.base_url = tools_call_option(call, "base");
@@ -75,8 +94,11 @@ int tools_publish_options_read(const struct tools_call *call,
 	    tools_call_number(call, "rejects", 0, REJECTS_MAX, REJECTS_STANDARD,
 			      &options.rejections_max) != 0)
 		return TOOLS_EXIT_USAGE;
+	if (reader.mapping_name != NULL && read_mapping(call, options.mapping) != 0)
+		return TOOLS_EXIT_USAGE;
 	catalog_date_from_seconds((int64_t)time(NULL), options.today);
 	*ret_options = options;
+	reader.mapping = reader.mapping_name != NULL ? ret_options->mapping : NULL;
 	reader.today = ret_options->today;
 	*ret_reader = reader;
 	return 0;

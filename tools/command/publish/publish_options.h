@@ -17,6 +17,7 @@ struct tools_publish_options {
 	unsigned long witnesses;     /* to be found when all is published */
 	unsigned long withdraw_most; /* percent of the listings */
 	char today[CATALOG_DATE_BYTES_MAX + 1];
+	char mapping[CATALOG_READER_MAPPING_BYTES_MAX + 1]; /* the text of --mapping */
 };
 
 /* ret_reader borrows from ret_options, too.  Returns 0, or an exit status after saying what is
