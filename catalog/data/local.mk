@@ -12,7 +12,9 @@ tools_mkwords_SOURCES = \
 	catalog/base/heading.c \
 	catalog/base/lower.c \
 	catalog/base/utf8.c \
-	catalog/base/wordlist.c
+	catalog/base/wordlist.c \
+	catalog/search/text/letter.c \
+	catalog/vocabulary/fold.c
 tools_mkwords_LDADD = $(ICU_LIBS)
 
 # Rewritten only when a data file is added, changed or removed, so no makefile names those files.
@@ -24,3 +26,12 @@ catalog/list/checksums: scan-word-lists
 
 $(WORD_LISTS): tools/mkwords$(EXEEXT) catalog/list/checksums
 	$(AM_V_GEN)tools/mkwords$(EXEEXT) $(srcdir)/catalog/data `basename $@ .c` >$@.tmp && mv -f $@.tmp $@
+
+# Tables: catalog/data/tables/NAME.txt becomes catalog/list/table_NAME.c, listed in DATA_TABLES.
+DATA_TABLES =
+EXTRA_DIST += tools/generate/mktable.awk
+CLEANFILES += $(DATA_TABLES)
+
+$(DATA_TABLES): $(srcdir)/tools/generate/mktable.awk catalog/list/checksums
+	$(AM_V_GEN)name=`basename $@ .c` && LC_ALL=C $(AWK) -f $(srcdir)/tools/generate/mktable.awk \
+	  $(srcdir)/catalog/data/tables/$${name#table_}.txt >$@.tmp && mv -f $@.tmp $@

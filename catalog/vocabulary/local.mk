@@ -5,6 +5,7 @@ libvocab_a_SOURCES += \
 	%D%/country_forms.c %D%/country_forms.h \
 	%D%/country_names.c %D%/country_names.h \
 	%D%/denial.c %D%/denial.h \
+	%D%/fold.c %D%/fold.h \
 	%D%/format.c %D%/format.h \
 	%D%/format_names.c %D%/format_names.h \
 	%D%/frequency.c %D%/frequency.h \

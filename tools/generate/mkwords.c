@@ -51,7 +51,8 @@ static void print_list(const struct tools_wordfile *list, size_t concept_index, 
 		printf("\t{");
 		print_string(words[i]->normal);
 		printf(", ");
-		print_string(list->concepts[words[i]->concept_index].name);
+		print_string(list->has_languages ? words[i]->languages
+						 : list->concepts[words[i]->concept_index].name);
 		printf(", %zu, %zu},\n", len, words[i]->concept_index);
 	}
 	printf("%s};\nstatic const uint16_t %s_slots[] = {", count == 0 ? "\t{0},\n" : "", name);

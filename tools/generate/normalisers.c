@@ -5,8 +5,14 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <unicode/unorm2.h>
+#include <unicode/ustring.h>
+
 #include "catalog/base/heading.h"
 #include "catalog/base/lower.h"
+#include "catalog/search/text/irregular.h"
+#include "catalog/search/text/letter.h"
+#include "catalog/vocabulary/fold.h"
 
 #define WORD_BYTES (CATALOG_WORDLIST_WORD_BYTES_MAX + 1)
 
@@ -25,10 +31,61 @@ static void write_heading(const char *spelling, char ret_word[WORD_BYTES])
 	catalog_heading_normalise(spelling, strlen(spelling), ret_word);
 }
 
+static void write_ascii(const char *spelling, char ret_word[WORD_BYTES])
+{
+	catalog_fold_ascii(spelling, strlen(spelling), ret_word);
+}
+
+static void write_compact(const char *spelling, char ret_word[WORD_BYTES])
+{
+	(void)catalog_fold_compact(spelling, strlen(spelling), ret_word, WORD_BYTES); /* fits */
+}
+
+static void write_label(const char *spelling, char ret_word[WORD_BYTES])
+{
+	if (!catalog_fold_label(spelling, strlen(spelling), ret_word))
+		ret_word[0] = '\0';
+}
+
+/* The two steps of the search tokenizer. */
+static void write_search(const char *spelling, char ret_word[WORD_BYTES])
+{
+	enum { UNITS = 4 * WORD_BYTES };
+	UErrorCode error = U_ZERO_ERROR;
+	const UNormalizer2 *casefold = unorm2_getNFKCCasefoldInstance(&error);
+	UChar units[UNITS], folded[UNITS];
+	int32_t count = 0;
+
+	u_strFromUTF8(units, UNITS, &count, spelling, -1, &error);
+	count = unorm2_normalize(casefold, units, count, folded, UNITS, &error);
+	count = U_SUCCESS(error) ? catalog_index_letter_type(folded, count, units, UNITS) : 0;
+	u_strToUTF8(ret_word, WORD_BYTES - 1, &count, folded, count, &error);
+	ret_word[U_SUCCESS(error) ? count : 0] = '\0';
+}
+
+/* "Cães > cão" becomes "caes>cão": the stemmer needs the accents of the base form. */
+static void write_inflection(const char *spelling, char ret_word[WORD_BYTES])
+{
+	const char *arrow = strstr(spelling, " > ");
+	char form[WORD_BYTES];
+	size_t len, base_len = 0;
+
+	(void)snprintf(form, sizeof form, "%.*s", arrow != NULL ? (int)(arrow - spelling) : 0,
+		       spelling);
+	write_search(form, ret_word);
+	len = strlen(ret_word);
+	if (arrow != NULL && len >= 2 && len < WORD_BYTES - 1) {
+		ret_word[len] = '>';
+		base_len = catalog_lower_write(arrow + 3, ret_word + len + 1, WORD_BYTES - len - 1);
+	}
+	if (base_len == 0 || base_len > len + CATALOG_INDEX_IRREGULAR_MORE)
+		ret_word[0] = '\0';
+}
+
 static const struct tools_normaliser normalisers[] = {
-	{"exact", write_exact},
-	{"lower", write_lower},
-	{"heading", write_heading},
+	{"exact", write_exact},   {"lower", write_lower},           {"heading", write_heading},
+	{"ascii", write_ascii},   {"compact", write_compact},       {"label", write_label},
+	{"search", write_search}, {"inflection", write_inflection},
 };
 
 const struct tools_normaliser *tools_normalisers_find(const char *name)

@@ -44,6 +44,27 @@ static char *trim(char *text)
 	return text;
 }
 
+/* Record the language of the current file, which is the name of its folder. */
+static int add_language(struct parser *parser, struct tools_wordfile_word *word)
+{
+	const char *end = strrchr(parser->path, '/'), *start = end;
+	char *languages;
+
+	if (!parser->list->has_languages)
+		return 0;
+	if (parser->path == parser->list->main_path)
+		return fail(parser,
+			    "the words of this list need a language; move them to lang/LL/");
+	while (start[-1] != '/')
+		start--;
+	if (asprintf(&languages, "%s%s%.*s", word->languages != NULL ? word->languages : "",
+		     word->languages != NULL ? " " : "", (int)(end - start), start) < 0)
+		return fail(parser, "out of memory");
+	free(word->languages);
+	word->languages = languages;
+	return 0;
+}
+
 static int add_word(struct parser *parser, const char *spelling)
 {
 	struct tools_wordfile *list = parser->list;
@@ -60,12 +81,12 @@ static int add_word(struct parser *parser, const char *spelling)
 			    concept->normaliser->name);
 	for (at = (uint16_t)catalog_wordlist_hash(normal, strlen(normal)); list->slots[at] != 0;
 	     at++) {
-		const struct tools_wordfile_word *word = &list->words[list->slots[at] - 1];
+		struct tools_wordfile_word *word = &list->words[list->slots[at] - 1];
 
 		if (strcmp(word->normal, normal) != 0)
 			continue;
 		if (word->concept_index == parser->concept_index)
-			return 0;
+			return add_language(parser, word);
 		if (!list->is_sets)
 			return fail(
 				parser, "\"%s\" means %s here but %s at %s:%zu; remove one of them",
@@ -78,10 +99,10 @@ static int add_word(struct parser *parser, const char *spelling)
 	copy = strdup(normal);
 	if (copy == NULL)
 		return fail(parser, "out of memory");
-	list->words[list->word_count++] = (struct tools_wordfile_word){copy, parser->concept_index,
-								       parser->path, parser->line};
+	list->words[list->word_count++] = (struct tools_wordfile_word){
+		copy, parser->concept_index, NULL, parser->path, parser->line};
 	list->slots[at] = (uint16_t)list->word_count;
-	return 0;
+	return add_language(parser, &list->words[list->word_count - 1]);
 }
 
 /* Remove the quotation marks of the spelling at text, in place.  Returns the position after the
@@ -156,6 +177,10 @@ static int parse_directive(struct parser *parser, char *text)
 	parser->concept_index = NO_CONCEPT;
 	if (parser->path != list->main_path)
 		return fail(parser, "directives are only allowed in %s", list->main_path);
+	if (strcmp(text, "@languages") == 0) {
+		list->has_languages = true;
+		return 0;
+	}
 	if (strcmp(text, "@sets") == 0) {
 		list->is_sets = true;
 		return list->concept_count == 0
@@ -163,7 +188,9 @@ static int parse_directive(struct parser *parser, char *text)
 			       : fail(parser, "@sets must come before the first concept");
 	}
 	if (strncmp(text, normalise, sizeof normalise - 1) != 0)
-		return fail(parser, "unknown directive \"%s\"; use @normalise NAME or @sets", text);
+		return fail(parser,
+			    "unknown directive \"%s\"; use @normalise NAME, @sets or @languages",
+			    text);
 	text = trim(text + sizeof normalise - 1);
 	list->normaliser = tools_normalisers_find(text);
 	if (list->normaliser == NULL)
@@ -209,6 +236,9 @@ int tools_wordfile_read(struct tools_wordfile *list, const char *path)
 		return fail(&parser, "cannot open the file: %s", strerror(errno));
 	if (list->main_path == NULL)
 		list->main_path = path;
+	if (list->has_languages && ++list->language_count > TOOLS_WORDFILE_LANGUAGES_MAX)
+		r = fail(&parser, "the list has more than %d languages; remove one",
+			 TOOLS_WORDFILE_LANGUAGES_MAX);
 	while (r == 0 && (len = getline(&line, &room, file)) >= 0) {
 		bool has_mark = ++parser.line == 1 && strncmp(line, BYTE_ORDER_MARK, 3) == 0;
 
@@ -229,6 +259,8 @@ void tools_wordfile_close(struct tools_wordfile *list)
 {
 	for (size_t i = 0; i < list->concept_count; i++)
 		free(list->concepts[i].name);
-	for (size_t i = 0; i < list->word_count; i++)
+	for (size_t i = 0; i < list->word_count; i++) {
 		free(list->words[i].normal);
+		free(list->words[i].languages);
+	}
 }

@@ -8,7 +8,8 @@
 
 #include "tools/generate/normalisers.h"
 
-#define TOOLS_WORDFILE_CONCEPTS_MAX 2000
+#define TOOLS_WORDFILE_CONCEPTS_MAX  2000
+#define TOOLS_WORDFILE_LANGUAGES_MAX 32 /* with @languages: users keep them as bits */
 
 struct tools_wordfile_concept {
 	char *name;
@@ -18,6 +19,7 @@ struct tools_wordfile_concept {
 struct tools_wordfile_word {
 	char *normal;
 	size_t concept_index;
+	char *languages;  /* with @languages: "da no sv" */
 	const char *path; /* of the first occurrence */
 	size_t line;
 };
@@ -25,7 +27,9 @@ struct tools_wordfile_word {
 /* The contents of all files of one list.  {0} is an empty list. */
 struct tools_wordfile {
 	const char *main_path;
-	bool is_sets;                              /* each concept is a list of its own */
+	bool is_sets;       /* each concept is a list of its own */
+	bool has_languages; /* entries name their languages instead of a concept */
+	size_t language_count;
 	const struct tools_normaliser *normaliser; /* for the next new concept */
 	struct tools_wordfile_concept concepts[TOOLS_WORDFILE_CONCEPTS_MAX];
 	size_t concept_count;
