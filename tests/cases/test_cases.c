@@ -106,6 +106,7 @@ static void read_case(struct catalog_span input, struct catalog_span json,
 	options.default_language = option(given, "lang");
 	options.encoding = option(given, "encoding");
 	options.sheet = option(given, "sheet");
+	options.explains = catalog_value_get_bool(given, "explain");
 	options.today = option(given, "today");
 	list = catalog_value_get(given, "map");
 	assert_true(catalog_value_count(list) <= MAPS_MAX);
@@ -185,7 +186,7 @@ static bool check_case(const char *input_path)
 	catalog_buffer_close(&input);
 	catalog_buffer_close(&expected);
 	catalog_buffer_close(&found);
-	return is_equal;
+	return is_equal || getenv("UPDATE") != NULL;
 }
 
 static void test_each_input_gives_its_expected_result(void **state)

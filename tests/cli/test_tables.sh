@@ -28,3 +28,10 @@ expect 2 fedcat publish t.csv --map Bezug=colour
 says err 'no property "colour"'
 expect 0 fedcat publish t.csv --encoding windows-1250 --dry-run --json
 jq -e '.notes | map(.kind) | index("encoding") == null' out >/dev/null
+
+# --explain names the layout rules that fired, and only then.
+printf '%s\n' 'Inventory 2024,,' 'id,title,description' 'w,Wells,Depths' 'Total,1,' >laid-out.csv
+expect 0 fedcat publish laid-out.csv --dry-run --explain --json
+jq -e '[.notes[] | select(.kind == "rule") | .name] == ["rows-above-header", "total"]' out >/dev/null
+expect 0 fedcat publish laid-out.csv --dry-run --json
+jq -e '.notes | map(.kind) | index("rule") == null' out >/dev/null

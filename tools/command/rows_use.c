@@ -71,6 +71,9 @@ static const struct tools_command rows[] = {
 			 "Report so many rejected records one by one; the rest are counted. "
 			 "Default: 20.",
 			 NULL},
+			{"explain", NULL,
+			 "Show which layout rules were applied to each table, as notes in the report.",
+			 NULL},
 			{"report", "FILE",
 			 "Write all that was rejected, repaired, dropped, left out or withdrawn to "
 			 "this file, a CSV for a spreadsheet.",

@@ -97,6 +97,7 @@ struct catalog_reader_options {
 		*maps; /* "COLUMN=property": what columns of tables hold, by the names
 			  of catalog/reader/table/header/property.h; "none" leaves one out */
 	size_t map_count;
+	bool explains; /* also note which layout rules fired (catalog/reader/table/rules.h) */
 	catalog_reader_noted noted; /* may be NULL */
 	void *noted_arg;
 	catalog_reader_progress progress; /* may be NULL */

@@ -17,6 +17,7 @@
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/resources.h"
+#include "catalog/reader/table/rules.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/format/text/redirect.h"
 #include "catalog/format/text/relative.h"
@@ -293,22 +294,9 @@ int catalog_reader_columns_new(const struct catalog_value *cells, const struct c
 	}
 	if (has_title && columns->known == 0)
 		columns->known = 1;
-	if (!has_title && catalog_reader_guess_title(columns)) {
-		has_title = true;
-		columns->known++;
-	}
-	columns->known += catalog_reader_guess_date(columns);
-	columns->is_register = catalog_reader_register_is(columns);
-	catalog_reader_words_look(columns);
-	if (!has_title && catalog_reader_guess_name(columns)) {
-		has_title = true;
-		columns->known++;
-	}
-	if (!has_title && !columns->is_register && catalog_reader_guess_first(columns)) {
-		has_title = true;
-		columns->known++;
-	}
-	if (!has_title || columns->is_register)
+	columns->has_title = has_title;
+	catalog_reader_rules_names(columns);
+	if (!columns->has_title || columns->is_register)
 		columns->known = 0;
 	find_releases(columns);
 	rank(columns);

@@ -97,7 +97,12 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 		    (columns->known > best.known ||
 		     (columns->known > 0 && columns->known == best.known &&
 		      row.line == best.line + 1))) {
+			size_t last;
+			bool has_two_rows = best.known > 0 && row.line == best.line + 1 &&
+					    catalog_reader_aside_count(above, &last) >= 2;
+
 			best = (struct catalog_reader_heading){.line = row.line,
+							       .has_two_rows = has_two_rows,
 							       .known = columns->known,
 							       .columns = columns->count};
 			catalog_value_free(above);
@@ -105,6 +110,7 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 		} else if (r == 0 && best.known > 0 && row.line == best.line + 1 &&
 			   is_below_groups(row.cells, above, columns)) {
 			best.line = row.line;
+			best.has_two_rows = true;
 			best.known += columns->known;
 		}
 		catalog_reader_columns_free(columns);

@@ -16,7 +16,8 @@ struct catalog_reader_heading {
 	bool is_register; /* none does, but one has the columns of a list of people, places or goods
 			   */
 	bool is_data;     /* its rows are data themselves */
-	bool is_turned;   /* the names stand in a column instead, this one: */
+	bool has_two_rows; /* line is the lower one */
+	bool is_turned;    /* the names stand in a column instead, this one: */
 	size_t turned_column;
 };
 

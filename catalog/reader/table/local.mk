@@ -22,6 +22,7 @@ libreader_a_SOURCES += \
 	%D%/release.c %D%/release.h \
 	%D%/resources.c %D%/resources.h \
 	%D%/rows.h \
+	%D%/rules.c %D%/rules.h \
 	%D%/section.c %D%/section.h \
 	%D%/table.c %D%/table.h \
 	%D%/turned.c %D%/turned.h \

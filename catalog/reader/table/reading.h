@@ -1,5 +1,5 @@
-/* catalog/reader/table/reading.h - what is known of a table while it is read, shared by table and
- * kind.  Nobody else includes this. */
+/* catalog/reader/table/reading.h - what is known of a table while it is read, shared by table,
+ * kind and rules.  Nobody else includes this. */
 #ifndef CATALOG_READER_TABLE_READING_H
 #define CATALOG_READER_TABLE_READING_H
 
@@ -9,6 +9,7 @@
 #include "catalog/reader/table/foot.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/left_out.h"
+#include "catalog/reader/table/rules.h"
 #include "catalog/reader/table/section.h"
 #include "catalog/reader/table/withheld.h"
 
@@ -35,14 +36,8 @@ struct table {
 	struct catalog_value *above;        /* then the last row, with what they say */
 	uint64_t next_line;                 /* of the next table's header; 0 if there is none */
 	bool has_sections;                  /* the first row has one */
-	struct catalog_reader_left_out texts;      /* headings and notes */
-	struct catalog_reader_left_out literature; /* books and articles beside the datasets */
-	struct catalog_reader_left_out folders;    /* that hold datasets */
-	struct catalog_reader_left_out struck;     /* out */
-	struct catalog_reader_left_out marked;     /* "DO NOT PUBLISH" */
-	struct catalog_reader_left_out below;      /* a heading that says so */
-	struct catalog_reader_left_out files;      /* rows with such a file of a public dataset */
-	struct catalog_reader_left_out beside;     /* cells beside the table */
+	bool is_beside;                     /* the sheet has other tables next to it */
+	struct catalog_reader_left_out fired[CATALOG_READER_RULE_COUNT]; /* the rows of each rule */
 	struct catalog_reader_section section;
 	size_t hidden_rows; /* in the workbook: left out */
 	struct catalog_reader_dataset *open;

@@ -8,6 +8,8 @@
  *   which rows are datasets?      kind; aside, foot, left_out; register (it is no catalogue)
  *   which are for the public?     withheld; release (columns that ask), marked, section
  *   what does a row say of one?   dataset; what stands in a cell: values, and cell/
+ *
+ * rules.c names the heuristics among these, and gives their order.
  */
 #include "catalog/reader/table/table.h"
 
@@ -24,13 +26,11 @@
 #include "catalog/reader/table/dataset.h"
 #include "catalog/reader/table/fault.h"
 #include "catalog/reader/table/foot.h"
-#include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/kind.h"
 #include "catalog/reader/table/left_out.h"
 #include "catalog/reader/table/merged.h"
 #include "catalog/reader/table/reading.h"
-#include "catalog/reader/table/register.h"
 #include "catalog/reader/table/section.h"
 #include "catalog/reader/table/turned.h"
 #include "catalog/reader/table/withheld.h"
@@ -188,11 +188,13 @@ static void count_withheld(struct table *table, const struct catalog_reader_row 
 	if (!is_withheld(table, &withheld->flags))
 		return;
 	if (withheld->is_struck)
-		catalog_reader_left_out_add(&table->struck, row, NULL);
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_STRUCK_OUT, row, NULL);
 	else if (withheld->mark != NULL)
-		catalog_reader_left_out_add(&table->marked, row, withheld->mark);
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_MARKED_PRIVATE, row,
+					    withheld->mark);
 	else if (section->why != CATALOG_READER_SHOWN)
-		catalog_reader_left_out_add(&table->below, row, section->text);
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_PRIVATE_SECTION, row,
+					    section->text);
 }
 
 /* Whether a row is about another file of the open dataset.  What is for the public is not left out
@@ -213,12 +215,13 @@ static bool goes_on(const struct table *table, const struct catalog_reader_row *
 static int go_on(struct table *table, const struct catalog_reader_row *row,
 		 const struct catalog_reader_withheld *withheld)
 {
+	catalog_reader_rules_record(table, CATALOG_READER_RULE_CONTINUATION, row, NULL);
 	if (is_withheld(table, &table->open_flags))
 		return 0;
 	if (!is_withheld(table, &withheld->flags))
 		return catalog_reader_dataset_add(table->open, row->cells);
 	if (!row->is_hidden)
-		catalog_reader_left_out_add(&table->files, row, NULL);
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_PRIVATE_FILE, row, NULL);
 	return 0;
 }
 
@@ -232,6 +235,7 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 	const struct catalog_reader_withheld withheld = withhold(table, row);
 	char room[32];
 	const char *beside = catalog_reader_fault_beside(row, columns, room);
+	enum catalog_reader_rule rule;
 	int r;
 
 	table->hidden_rows += row->is_hidden && leaves_out_hidden(table);
@@ -241,43 +245,23 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 			      : catalog_reader_sink_reject(table->sink, &place, fault, expected);
 	}
 	if (beside != NULL)
-		catalog_reader_left_out_add(&table->beside, row, beside);
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_NOTE_BESIDE, row, beside);
 	if (goes_on(table, row, &withheld))
 		return go_on(table, row, &withheld);
 	r = put_open(table);
-	if (r == 0 && (catalog_reader_aside_is_total(row->cells) ||
-		       (text_of(table, row->cells, table->title, room) == NULL &&
-			catalog_reader_aside_is_subtotal(row->cells)))) {
-		catalog_reader_left_out_row(table->options, row->line, "is a row of totals");
-		return 0;
-	}
-	if (r == 0 && catalog_reader_aside_is_literature(table->columns, row->cells)) {
-		catalog_reader_left_out_add(&table->literature, row,
-					    text_of(table, row->cells, table->title, room));
-		return 0;
-	}
-	if (r == 0 && catalog_reader_aside_is_folder(table->columns, row->cells)) {
-		catalog_reader_left_out_add(&table->folders, row,
-					    text_of(table, row->cells, table->title, room));
-		return 0;
-	}
-	if (r == 0 && (catalog_reader_kind_is_text(table, row->cells) ||
-		       (table->foot.line > 0 && row->line >= table->foot.line))) {
-		catalog_reader_left_out_add(&table->texts, row, NULL);
+	if (r != 0)
+		return r;
+	rule = catalog_reader_rules_skip(table, row);
+	if (rule == CATALOG_READER_RULE_HEADING_OR_NOTE) {
 		catalog_reader_section_heed(&table->section, row->cells);
-		return !table->has_merged ? 0
-					  : catalog_reader_merged_fill(table->columns, row->cells,
-								       &table->above);
+		if (table->has_merged)
+			r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
 	}
-	if (r == 0 && catalog_reader_kind_is_header(table, row))
-		return 0;
-	if (r == 0 && catalog_reader_kind_is_hint(table, row)) {
-		catalog_reader_left_out_row(table->options, row->line,
-					    "says what belongs into the columns");
-		return 0;
-	}
-	if (r == 0)
-		r = find_name(table, row->cells);
+	if (rule != CATALOG_READER_RULE_NONE)
+		return r;
+	r = find_name(table, row->cells);
+	if (table->name.len > 0)
+		catalog_reader_rules_record(table, CATALOG_READER_RULE_SHARED_LINK, row, NULL);
 	if (r == 0 && table->has_merged)
 		r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
 	if (r == 0)
@@ -387,16 +371,22 @@ static int make(struct table *table)
 	return r == -ENODATA ? put_open(table) : r;
 }
 
-/* Whether the cells let the rows be datasets; else the header is none, or that of data. */
-static bool is_catalogue(struct table *table)
+/* Apply the rules for whole columns.  Returns 0, -EBADMSG if one refuses the table, or as the rows
+ * do. */
+static int judge_columns(struct table *table)
 {
-	bool has_title = false;
+	enum catalog_reader_rule rule = CATALOG_READER_RULE_NONE;
+	int r = 0;
 
-	for (size_t i = 0; i < table->columns->count; i++)
-		has_title = has_title || table->columns->columns[i].header.property == table->title;
-	if (!has_title || catalog_reader_register_is_data(table->columns))
-		table->header = (struct catalog_reader_heading){.is_data = has_title};
-	return table->header.known > 0;
+	while (r == 0 &&
+	       (rule = catalog_reader_rules_next(table, rule)) != CATALOG_READER_RULE_NONE) {
+		if (rule == CATALOG_READER_RULE_LINKS_BY_CONTENT)
+			r = look_for_links(table);
+		if (rule == CATALOG_READER_RULE_DOCUMENT_TEXT ||
+		    rule == CATALOG_READER_RULE_DATA_TABLE)
+			r = -EBADMSG;
+	}
+	return r;
 }
 
 /* Read the table whose header is known, and find the next one below it.  -EBADMSG: it is the text
@@ -410,53 +400,22 @@ static int read_table(struct table *table)
 	table->next_line = 0;
 	table->full_rows = table->lone_rows = table->hidden_rows = 0;
 	table->pairs = table->numbered_pairs = 0;
-	table->texts = table->literature = table->folders = (struct catalog_reader_left_out){0};
-	table->struck = table->marked = table->below = table->files = table->beside =
-		(struct catalog_reader_left_out){0};
+	memset(table->fired, 0, sizeof table->fired);
 	table->has_sections = table->is_apart = table->has_rows = table->has_chapters = false;
 	table->foot = (struct catalog_reader_foot){0};
 	catalog_value_free(table->above);
 	table->above = NULL;
 	r = look(table);
-	if (r == 0 && table->has_chapters && table->pairs == 0)
-		return -EBADMSG;
-	if (r == 0 && catalog_reader_guess_by_cells(table->columns))
-		r = look_for_links(table);
-	if (r == 0 && !table->is_below && table->has_rows && !is_catalogue(table))
-		r = -EBADMSG;
-	if (r != 0)
-		return r;
-	table->has_merged = catalog_reader_merged_any(table->columns);
-	catalog_reader_columns_settle(table->columns, table->options);
-	/* A file of which nothing was read must not look like an empty catalogue. */
-	if (!table->has_rows)
-		catalog_reader_left_out_all(table->options, table->header.line);
-	r = make(table);
-	catalog_reader_left_out_note(&table->texts,
-				     table->foot.has_legend
-					     ? "left out as headings and notes"
-					     : "with one cell alone left out as heading or note",
-				     table->options);
-	catalog_reader_left_out_note(&table->literature, "of another type than datasets left out",
-				     table->options);
-	catalog_reader_left_out_note(&table->folders, "with the type \"folder\" left out",
-				     table->options);
-	catalog_reader_left_out_note(&table->struck,
-				     "struck out, and so left out (--include deleted publishes "
-				     "them)",
-				     table->options);
-	catalog_reader_left_out_note(
-		&table->marked, "left out for what is written there (--include publishes them)",
-		table->options);
-	catalog_reader_left_out_note(&table->below,
-				     "left out for the heading above (--include publishes them)",
-				     table->options);
-	catalog_reader_left_out_note(&table->files,
-				     "with a file that is not for the public left out of a dataset "
-				     "that is",
-				     table->options);
-	catalog_reader_left_out_note(
-		&table->beside, "with a note beside the table, which was left out", table->options);
+	if (r == 0)
+		r = judge_columns(table);
+	if (r == 0) {
+		catalog_reader_columns_settle(table->columns, table->options);
+		/* A file of which nothing was read must not look like an empty catalogue. */
+		if (!table->has_rows)
+			catalog_reader_left_out_all(table->options, table->header.line);
+		r = make(table);
+	}
+	catalog_reader_rules_report(table);
 	catalog_reader_left_out_hidden(table->options, table->hidden_rows);
 	return r;
 }
@@ -490,12 +449,14 @@ static int read_turned(struct table *table, struct catalog_reader_error *ret_err
 
 /* Read a table, and those below it. */
 static int read_tables(const struct catalog_reader_rows *rows,
+		       const struct catalog_reader_beside *beside,
 		       const struct catalog_reader_options *options,
 		       struct catalog_reader_sink *sink, struct catalog_reader_error *ret_error)
 {
 	struct table table = {.rows = rows,
 			      .options = options,
 			      .sink = sink,
+			      .is_beside = beside != NULL,
 			      .identifier = catalog_reader_property_named("identifier"),
 			      /* The best first, as in catalog/reader/core/sink.c. */
 			      .links = {catalog_reader_property_named("landingPage"),
@@ -504,12 +465,12 @@ static int read_tables(const struct catalog_reader_rows *rows,
 			      .title = catalog_reader_property_named("title")};
 	int r = catalog_reader_heading_find(rows, options, &table.header);
 
-	if (r == 0 && table.header.known == 0)
+	if (r == 0 && table.header.known == 0) {
+		catalog_reader_rules_report(&table);
 		r = catalog_reader_heading_refuse(&table.header, ret_error);
-	else if (r == 0 && table.header.is_turned)
-		r = read_turned(&table, ret_error);
-	else if (r == 0)
-		r = read_table(&table);
+	} else if (r == 0) {
+		r = table.header.is_turned ? read_turned(&table, ret_error) : read_table(&table);
+	}
 	/* A word for the title in the last row is no header: "Name" among the data that are kept.
 	 */
 	if (r == 0 && !table.has_rows && table.header.known == 1 && table.header.line > 1)
@@ -545,9 +506,9 @@ int catalog_reader_table_read(const struct catalog_reader_rows *rows,
 
 	sink->hosts.is_told = true;
 	if (r != 0 || beside == NULL)
-		return r != 0 ? r : read_tables(rows, options, sink, ret_error);
+		return r != 0 ? r : read_tables(rows, NULL, options, sink, ret_error);
 	while (r == 0 && (rows = catalog_reader_beside_next(beside)) != NULL)
-		r = read_tables(rows, options, sink, ret_error);
+		r = read_tables(rows, beside, options, sink, ret_error);
 	catalog_reader_beside_free(beside);
 	return r;
 }

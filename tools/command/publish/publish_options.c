@@ -86,6 +86,7 @@ int tools_publish_options_read(const struct tools_call *call,
 	reader.default_language = tools_call_option(call, "lang");
 	reader.encoding = tools_call_option(call, "encoding");
 	reader.base_url = tools_call_option(call, "base");
+	reader.explains = tools_call_option(call, "explain") != NULL;
 	reader.sheet = tools_call_option(call, "sheet");
 	if (tools_call_number(call, "withdraw-most", 1, 100, NODE_CONTROL_MISSING_PERCENT,
 			      &options.withdraw_most) != 0 ||
