@@ -7,7 +7,7 @@ set -eu
 
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-(cd "$srcdir" && tar cf - tools/words node/http/page node/answer catalog/search/index/facets.h catalog/vocabulary) | (cd "$copy" && tar xf -)
+(cd "$srcdir" && tar cf - tools/words catalog/data node/http/page node/answer catalog/search/index/facets.h catalog/vocabulary) | (cd "$copy" && tar xf -)
 chmod -R u+w "$copy"
 fr=$copy/node/http/page/words/fr.po
 sed -i -e 's/^msgstr "Rechercher"$/msgstr ""/' -e 's/^msgstr "Rechercher sans {value}"$/msgstr "Rechercher sans {valeur}"/' "$fr"

@@ -1,6 +1,5 @@
-/* catalog/model/listing.c - the model is a table: for each property its name and kind, and for those that
- * hold others the table of theirs.  One walk checks a listing against it, keeping the path for the
- * message. */
+/* catalog/model/listing.c - one walk checks a listing against the property table, keeping the path
+ * for the message. */
 #include "catalog/model/listing.h"
 
 #include <assert.h>
@@ -13,6 +12,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+#include "catalog/model/property.h"
 
 #define LIST_COUNT_MAX  5000
 #define TEXT_BYTES_MAX  (64u * 1024)
@@ -31,102 +31,33 @@ enum kind {
 	KIND_COUNTRY,
 	KIND_COUNT, /* an integer from 0 */
 	KIND_BBOX,
-	KIND_MAP, /* a map with a table of its own */
+	KIND_MAP, /* a map with properties of its own */
 	KIND_ANY_MAP,
 };
 
-struct property {
-	const char *name;
-	enum kind kind;
-	bool is_list;
-	const struct property *properties; /* of KIND_MAP; ends with a NULL name */
-};
-
-static const struct property agent[] = {
-	{"name", KIND_TITLE, false, NULL}, {"id", KIND_LINE, false, NULL},
-	{"type", KIND_LINE, false, NULL},  {"email", KIND_LINE, false, NULL},
-	{"url", KIND_URL, false, NULL},    {"extra", KIND_ANY_MAP, false, NULL},
-	{NULL, KIND_LINE, false, NULL},
-};
-static const struct property contact[] = {
-	{"name", KIND_LINE, false, NULL},     {"email", KIND_LINE, false, NULL},
-	{"url", KIND_URL, false, NULL},       {"phone", KIND_LINE, false, NULL},
-	{"extra", KIND_ANY_MAP, false, NULL}, {NULL, KIND_LINE, false, NULL},
-};
-static const struct property place[] = {
-	{"name", KIND_TITLE, false, NULL},      {"id", KIND_LINE, false, NULL},
-	{"country", KIND_COUNTRY, false, NULL}, {"bbox", KIND_BBOX, false, NULL},
-	{"geometry", KIND_TEXT, false, NULL},   {"extra", KIND_ANY_MAP, false, NULL},
-	{NULL, KIND_LINE, false, NULL},
-};
-static const struct property period[] = {
-	{"start", KIND_DATE, false, NULL}, {"end", KIND_DATE, false, NULL},
-	{"text", KIND_LINE, false, NULL},  {"extra", KIND_ANY_MAP, false, NULL},
-	{NULL, KIND_LINE, false, NULL},
-};
-static const struct property checksum[] = {
-	{"algorithm", KIND_LINE, false, NULL},
-	{"value", KIND_LINE, false, NULL},
-	{"extra", KIND_ANY_MAP, false, NULL},
-	{NULL, KIND_LINE, false, NULL},
-};
-static const struct property service[] = {
-	{"id", KIND_LINE, false, NULL},
-	{"title", KIND_TITLE, false, NULL},
-	{"description", KIND_LANG, false, NULL},
-	{"endpointURL", KIND_URL, true, NULL},
-	{"endpointDescription", KIND_URL, true, NULL},
-	{"extra", KIND_ANY_MAP, false, NULL},
-	{NULL, KIND_LINE, false, NULL},
-};
-static const struct property distribution[] = {
-	{"id", KIND_LINE, false, NULL},          {"title", KIND_TITLE, false, NULL},
-	{"description", KIND_LANG, false, NULL}, {"accessURL", KIND_URL, false, NULL},
-	{"downloadURL", KIND_URL, false, NULL},  {"mediaType", KIND_LINE, false, NULL},
-	{"format", KIND_LINE, false, NULL},      {"byteSize", KIND_COUNT, false, NULL},
-	{"checksum", KIND_MAP, false, checksum}, {"license", KIND_LINE, false, NULL},
-	{"rights", KIND_LANG, false, NULL},      {"issued", KIND_DATE, false, NULL},
-	{"modified", KIND_DATE, false, NULL},    {"language", KIND_TAG, true, NULL},
-	{"conformsTo", KIND_LINE, true, NULL},   {"availability", KIND_LINE, false, NULL},
-	{"policy", KIND_ANY_MAP, true, NULL},    {"service", KIND_MAP, false, service},
-	{"extra", KIND_ANY_MAP, false, NULL},    {NULL, KIND_LINE, false, NULL},
-};
-static const struct property dataset[] = {
-	{"title", KIND_TITLE, false, NULL},
-	{"description", KIND_LANG, false, NULL},
-	{"keyword", KIND_LANG_LIST, false, NULL},
-	{"theme", KIND_LINE, true, NULL},
-	{"identifier", KIND_LINE, true, NULL},
-	{"landingPage", KIND_URL, false, NULL},
-	{"page", KIND_URL, true, NULL},
-	{"license", KIND_LINE, false, NULL},
-	{"accessRights", KIND_LINE, false, NULL},
-	{"rights", KIND_LANG, false, NULL},
-	{"policy", KIND_ANY_MAP, true, NULL},
-	{"contact", KIND_MAP, true, contact},
-	{"creator", KIND_MAP, true, agent},
-	{"publisher", KIND_MAP, false, agent},
-	{"issued", KIND_DATE, false, NULL},
-	{"modified", KIND_DATE, false, NULL},
-	{"frequency", KIND_LINE, false, NULL},
-	{"language", KIND_TAG, true, NULL},
-	{"spatial", KIND_MAP, true, place},
-	{"temporal", KIND_MAP, true, period},
-	{"provenance", KIND_LANG, false, NULL},
-	{"version", KIND_LINE, false, NULL},
-	{"versionNotes", KIND_LANG, false, NULL},
-	{"type", KIND_LINE, false, NULL},
-	{"conformsTo", KIND_LINE, true, NULL},
-	{"source", KIND_LINE, true, NULL},
-	{"isVersionOf", KIND_LINE, true, NULL},
-	{"hasVersion", KIND_LINE, true, NULL},
-	{"isReferencedBy", KIND_LINE, true, NULL},
-	{"relation", KIND_LINE, true, NULL},
-	{"distribution", KIND_MAP, true, distribution},
-	{"service", KIND_MAP, true, service},
-	{"extra", KIND_ANY_MAP, false, NULL},
-	{"original", KIND_ANY_MAP, false, NULL},
-	{NULL, KIND_LINE, false, NULL},
+/* How a stored value of each type is checked.  The default is KIND_LINE. */
+static const enum kind kinds[CATALOG_PROPERTY_TYPES] = {
+	[CATALOG_PROPERTY_DISTRIBUTION] = KIND_MAP,
+	[CATALOG_PROPERTY_SERVICE] = KIND_MAP,
+	[CATALOG_PROPERTY_AGENT] = KIND_MAP,
+	[CATALOG_PROPERTY_CONTACT] = KIND_MAP,
+	[CATALOG_PROPERTY_PLACE] = KIND_MAP,
+	[CATALOG_PROPERTY_PERIOD] = KIND_MAP,
+	[CATALOG_PROPERTY_CHECKSUM] = KIND_MAP,
+	[CATALOG_PROPERTY_TITLE] = KIND_TITLE,
+	[CATALOG_PROPERTY_DESCRIPTION] = KIND_LANG,
+	[CATALOG_PROPERTY_TEXT] = KIND_LANG,
+	[CATALOG_PROPERTY_RIGHTS] = KIND_LANG,
+	[CATALOG_PROPERTY_KEYWORDS] = KIND_LANG_LIST,
+	[CATALOG_PROPERTY_URL] = KIND_URL,
+	[CATALOG_PROPERTY_DATE] = KIND_DATE,
+	[CATALOG_PROPERTY_LANGUAGE] = KIND_TAG,
+	[CATALOG_PROPERTY_COUNTRY] = KIND_COUNTRY,
+	[CATALOG_PROPERTY_BYTES] = KIND_COUNT,
+	[CATALOG_PROPERTY_BOX] = KIND_BBOX,
+	[CATALOG_PROPERTY_GEOMETRY] = KIND_TEXT,
+	[CATALOG_PROPERTY_POLICY] = KIND_ANY_MAP,
+	[CATALOG_PROPERTY_MAP] = KIND_ANY_MAP,
 };
 
 /* --- the walk -------------------------------------------------------------------------- */
@@ -327,19 +258,19 @@ static bool is_country(const char *text)
 }
 
 static int check_map(struct check *check, const struct catalog_value *map,
-		     const struct property *properties);
+		     enum catalog_property_type class);
 
 static int check_one(struct check *check, const struct catalog_value *value,
-		     const struct property *property)
+		     const struct catalog_property *property)
 {
 	const char *text = catalog_value_text(value);
 
-	switch (property->kind) {
+	switch (kinds[property->type]) {
 	case KIND_LINE: return check_text(check, value, false, LINE_BYTES_MAX);
 	case KIND_TEXT: return check_text(check, value, true, TEXT_BYTES_MAX);
 	case KIND_LANG:
 	case KIND_TITLE:
-	case KIND_LANG_LIST: return check_lang(check, value, property->kind);
+	case KIND_LANG_LIST: return check_lang(check, value, kinds[property->type]);
 	case KIND_URL:
 		return text != NULL && strlen(text) == catalog_value_text_len(value) &&
 				       catalog_url_check(text) == 0
@@ -368,7 +299,7 @@ static int check_one(struct check *check, const struct catalog_value *value,
 			       ? 0
 			       : fail(check, value,
 				      "four numbers: west, south, east, north, in degrees");
-	case KIND_MAP: return check_map(check, value, property->properties);
+	case KIND_MAP: return check_map(check, value, property->type);
 	case KIND_ANY_MAP:
 		if (catalog_value_type(value) != CATALOG_VALUE_MAP)
 			return fail(check, value, "a map");
@@ -379,13 +310,14 @@ static int check_one(struct check *check, const struct catalog_value *value,
 }
 
 static int check_list(struct check *check, const struct catalog_value *list,
-		      const struct property *property)
+		      const struct catalog_property *property)
 {
 	size_t count = catalog_value_count(list);
 
 	if (catalog_value_type(list) != CATALOG_VALUE_LIST || count == 0)
 		return fail(check, list, "a list that is not empty; leave the property out");
-	if (property->properties == distribution && count > CATALOG_LISTING_DISTRIBUTIONS_MAX)
+	if (property->type == CATALOG_PROPERTY_DISTRIBUTION &&
+	    count > CATALOG_LISTING_DISTRIBUTIONS_MAX)
 		return fail(check, list, "at most 1,000 distributions");
 	if (count > LIST_COUNT_MAX)
 		return fail(check, list, "a list of at most 5,000");
@@ -405,23 +337,27 @@ static int check_list(struct check *check, const struct catalog_value *list,
 	return 0;
 }
 
-static const struct property *find(const struct property *properties, const char *name)
+/* A property that is read from "extra" is not a valid key. */
+static const struct catalog_property *find_stored(enum catalog_property_type class,
+						  const char *name)
 {
-	for (; properties->name != NULL; properties++)
-		if (properties->name[0] == name[0] && strcmp(properties->name, name) == 0)
-			return properties;
+	const struct catalog_property *property = catalog_property_table[class].properties;
+
+	for (; property->name != NULL; property++)
+		if (property->name[0] == name[0] && strcmp(property->name, name) == 0)
+			return property->extra_keys == NULL ? property : NULL;
 	return NULL;
 }
 
 static int check_map(struct check *check, const struct catalog_value *map,
-		     const struct property *properties)
+		     enum catalog_property_type class)
 {
 	if (catalog_value_type(map) != CATALOG_VALUE_MAP)
 		return fail(check, map, "a map of properties");
 	for (size_t i = 0; i < catalog_value_count(map); i++) {
 		const char *name;
 		const struct catalog_value *value = catalog_value_at(map, i, &name);
-		const struct property *property = find(properties, name);
+		const struct catalog_property *property = find_stored(class, name);
 		size_t before = step(check, name);
 		int r;
 
@@ -460,7 +396,7 @@ static int check_whole(const struct catalog_value *listing, struct catalog_probl
 		(void)step(&check, "title"); /* the message is the end of it */
 		return fail(&check, NULL, "a title in at least one language");
 	}
-	r = check_map(&check, listing, dataset);
+	r = check_map(&check, listing, CATALOG_PROPERTY_DATASET);
 	if (r != 0)
 		return r;
 	if (catalog_value_measure(listing, CATALOG_LISTING_DEPTH_MAX, &len) != 0)

@@ -1,34 +1,9 @@
 /* catalog/model/listing.h - a dcat:Dataset (DCAT 3, DCAT-AP 3) as a value: its properties, what is valid.
  *
- * A listing is a catalog_value map with these keys.  All are optional but title.  LANG is a map
- * from BCP 47 tag ("und" when unknown) to text; URL by RFC 3986; DATE by ISO 8601 (year,
- * year-month, date, or date and time).
+ * A listing is a catalog_value map with the stored keys of catalog/data/properties.txt, whose types
+ * catalog/model/property.h describes.  All are optional but title.  Text in languages is a map from
+ * BCP 47 tag ("und" when unknown) to text.  Two keys hold data from the source:
  *
- *   title, description, rights, provenance, versionNotes     LANG
- *   keyword                map from BCP 47 tag to list of text
- *   theme                  list of text: URL of a concept, or a plain name
- *   identifier             list of text: dct:identifier, as the source wrote them
- *   landingPage            URL
- *   page                   list of URL
- *   license, frequency     text: URL or plain words
- *   accessRights, version, type                              text
- *   issued, modified       DATE
- *   language               list of BCP 47 tags
- *   policy                 list of maps: ODRL, kept as JSON-LD
- *   contact                list of {name, email, phone: text; url: URL}
- *   publisher              {name: LANG; id, type, email: text; url: URL}
- *   creator                list of the same
- *   spatial                list of {name: LANG; id: text; country: ISO 3166-1 alpha-2;
- *                          bbox: [W, S, E, N]; geometry: WKT or GeoJSON as given}
- *   temporal               list of {start, end: DATE; text: text}
- *   conformsTo, source, relation, isVersionOf, hasVersion, isReferencedBy      list of text
- *   distribution           list of {id, license, mediaType, format, availability: text;
- *                          title, description, rights: LANG; accessURL, downloadURL: URL;
- *                          byteSize: int; checksum: {algorithm, value: text};
- *                          issued, modified: DATE; language, conformsTo, policy: as above;
- *                          service: one of the next}
- *   service                list of {id: text; title, description: LANG;
- *                          endpointURL, endpointDescription: list of URL}
  *   extra                  map: what we do not know, under the source's own name (a property's URL,
  *                          or the source's key), as it was; contacts, places, ... have one, too
  *   original               map from a path ("/issued", "/distribution/0/accessURL") to the value
@@ -55,7 +30,7 @@ struct catalog_problem {
 	char expected[120]; /* what should be */
 };
 
-/* Check a listing against the model above and the limits.
+/* Check a listing against the property table and the limits.
  * Returns 0, or -EBADMSG and the first problem in *ret_problem (may be NULL). */
 int catalog_listing_check(const struct catalog_value *listing, struct catalog_problem *ret_problem);
 
@@ -63,7 +38,7 @@ int catalog_listing_check(const struct catalog_value *listing, struct catalog_pr
  * itself included.  Returns 0, -E2BIG. */
 int catalog_listing_check_depth(const struct catalog_value *value);
 
-/* The best text of a LANG map for a reader who prefers the language tag lang (may be NULL): lang,
+/* The best text of a language map for a reader who prefers the language tag lang (may be NULL): lang,
  * a relative of it ("pt-BR" for "pt"), English, "und", the first.  *ret_tag (may be NULL) says
  * which.  Borrowed; NULL if the map is NULL or empty. */
 const char *catalog_listing_text(const struct catalog_value *lang_map, const char *lang,

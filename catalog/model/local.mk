@@ -4,4 +4,13 @@ libbase_a_SOURCES += \
 	%D%/exact.c %D%/exact.h \
 	%D%/id.c %D%/id.h \
 	%D%/listing.c %D%/listing.h \
-	%D%/name.c %D%/name.h
+	%D%/name.c %D%/name.h \
+	%D%/property.c %D%/property.h
+
+nodist_libbase_a_SOURCES += %D%/property_table.c
+EXTRA_DIST += tools/generate/properties.awk
+CLEANFILES += %D%/property_table.c
+
+%D%/property_table.c: tools/generate/properties.awk %D%/property.h catalog/data/properties.txt
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && LC_ALL=C $(AWK) -f $(srcdir)/tools/generate/properties.awk \
+		$(srcdir)/%D%/property.h $(srcdir)/catalog/data/properties.txt >$@.tmp && mv -f $@.tmp $@

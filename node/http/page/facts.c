@@ -10,6 +10,7 @@
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/model/listing.h"
+#include "catalog/model/property.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/map.h"
@@ -19,6 +20,12 @@
 #include "node/http/page/terms.h"
 
 #define TERMS_MAX 40 /* keywords, themes: of each */
+
+/* The English label of a property of the listing. */
+static const char *label_of(const char *name)
+{
+	return catalog_property_find(CATALOG_PROPERTY_DATASET, name)->label;
+}
 
 static void begin_fact(struct node_page *page, const char *english)
 {
@@ -160,7 +167,7 @@ void node_facts_rhythm(struct node_page *page, const struct catalog_value *listi
 
 static void write_date(struct node_page *page, const char *english, const char *date)
 {
-	if (date[0] == '\0')
+	if (date == NULL || date[0] == '\0')
 		return;
 	begin_fact(page, english);
 	NODE_SAY(page, "{date}", NODE_SAY_DATE("date", date));
@@ -195,7 +202,7 @@ static void write_times(struct node_page *page, const struct catalog_value *time
 {
 	if (catalog_value_count(times) == 0)
 		return;
-	begin_fact(page, NODE_WORDS("Time covered"));
+	begin_fact(page, label_of("temporal"));
 	for (size_t i = 0; i < catalog_value_count(times) && i < 5; i++) {
 		const struct catalog_value *time = catalog_value_at(times, i, NULL);
 		const char *start = catalog_value_get_text(time, "start"),
@@ -227,7 +234,7 @@ static void write_places(struct node_page *page, const struct catalog_value *pla
 
 	if (catalog_value_count(places) == 0)
 		return;
-	begin_fact(page, NODE_WORDS("Place"));
+	begin_fact(page, label_of("spatial"));
 	for (size_t i = 0; i < catalog_value_count(places) && written < TERMS_MAX; i++) {
 		const struct catalog_value *place = catalog_value_at(places, i, NULL);
 		const char *country = catalog_value_get_text(place, "country");
@@ -259,7 +266,7 @@ static void write_keywords(struct node_page *page, const struct catalog_value *m
 
 	if (catalog_value_count(map) == 0)
 		return;
-	begin_fact(page, NODE_WORDS("Keywords"));
+	begin_fact(page, label_of("keyword"));
 	node_html_raw(&page->html, "<ul class=\"tags\">");
 	for (size_t i = 0; i < catalog_value_count(map); i++) {
 		const char *tag;
@@ -300,7 +307,7 @@ static void write_themes(struct node_page *page, const struct catalog_value *the
 	struct catalog_value *written = catalog_value_new_map();
 
 	if (catalog_value_count(themes) > 0 && written != NULL) {
-		begin_fact(page, NODE_WORDS("Themes"));
+		begin_fact(page, label_of("theme"));
 		for (size_t i = 0; i < catalog_value_count(themes) && i < TERMS_MAX; i++) {
 			const char *text = catalog_value_text(catalog_value_at(themes, i, NULL));
 			char name[CATALOG_CONCEPT_NAME_BYTES];
@@ -325,7 +332,7 @@ static void write_languages(struct node_page *page, const struct catalog_value *
 {
 	if (catalog_value_count(languages) == 0)
 		return;
-	begin_fact(page, NODE_WORDS("Languages"));
+	begin_fact(page, label_of("language"));
 	for (size_t i = 0; i < catalog_value_count(languages) && i < TERMS_MAX; i++) {
 		node_html_raw(&page->html, i > 0 ? "<br>" : "");
 		node_names_write(page, "language",
@@ -379,7 +386,7 @@ static void write_licence(struct node_page *page, const struct catalog_value *li
 	/* "notspecified" is none. */
 	if (licence[0] == '\0' || strcmp(catalog_value_get_text(because, "why"), "unsaid") == 0)
 		return;
-	begin_fact(page, NODE_WORDS("Licence"));
+	begin_fact(page, label_of("license"));
 	write_licence_name(page, licence);
 	end_fact(page);
 }
@@ -388,7 +395,7 @@ static void write_access(struct node_page *page, const char *access)
 {
 	if (access[0] == '\0')
 		return;
-	begin_fact(page, NODE_WORDS("Access"));
+	begin_fact(page, label_of("accessRights"));
 	node_names_write(page, "access", access);
 	end_fact(page);
 }
@@ -407,32 +414,37 @@ static void write_prose(struct node_page *page, const char *english,
 	end_fact(page);
 }
 
+/* A property whose type needs no code of its own; nothing for any other. */
+static void write_property(struct node_page *page, const struct catalog_property *property,
+			   const struct catalog_value *part)
+{
+	struct catalog_property_value found;
+	enum catalog_property_type type = property->type;
+
+	if (catalog_property_get(property, part, &found) != 0)
+		return; /* out of memory: the page lacks this row */
+	if (type == CATALOG_PROPERTY_DATE && !property->is_list)
+		write_date(page, property->label, catalog_value_text(found.value));
+	else if (type == CATALOG_PROPERTY_TEXT || type == CATALOG_PROPERTY_RIGHTS)
+		write_prose(page, property->label, found.value);
+	else if (property->extra_keys != NULL || type == CATALOG_PROPERTY_LINE ||
+		 type == CATALOG_PROPERTY_TERM || type == CATALOG_PROPERTY_PHRASE ||
+		 type == CATALOG_PROPERTY_URL)
+		write_plain(page, property->label, found.value);
+	catalog_value_free(found.owned);
+}
+
 void node_facts_write(struct node_page *page, const struct catalog_value *show)
 {
-	static const struct {
-		const char *key, *english;
-	} plain[] = {
-		{"landingPage", NODE_WORDS("Home page")},
-		{"page", NODE_WORDS("Documentation")},
-		{"version", NODE_WORDS("Version")},
-		{"type", NODE_WORDS("Kind")},
-		{"conformsTo", NODE_WORDS("Conforms to")},
-		{"source", NODE_WORDS("Made from")},
-		{"isVersionOf", NODE_WORDS("Version of")},
-		{"hasVersion", NODE_WORDS("Other versions")},
-		{"isReferencedBy", NODE_WORDS("Used in")},
-		{"relation", NODE_WORDS("Related")},
-		{"identifier", NODE_WORDS("Identifiers")},
-	};
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 
 	node_html_raw(&page->html, "<dl class=\"facts\">\n");
 	write_licence(page, listing, catalog_value_get(show, "use"));
 	write_access(page, catalog_value_get_text(listing, "accessRights"));
-	write_agents(page, NODE_WORDS("Publisher"), catalog_value_get(listing, "publisher"));
-	write_agents(page, NODE_WORDS("Creator"), catalog_value_get(listing, "creator"));
+	write_agents(page, label_of("publisher"), catalog_value_get(listing, "publisher"));
+	write_agents(page, label_of("creator"), catalog_value_get(listing, "creator"));
 	if (catalog_value_count(catalog_value_get(listing, "contact")) > 0) {
-		begin_fact(page, NODE_WORDS("Contact"));
+		begin_fact(page, label_of("contact"));
 		node_facts_contacts(page, catalog_value_get(listing, "contact"));
 		end_fact(page);
 	}
@@ -441,12 +453,9 @@ void node_facts_write(struct node_page *page, const struct catalog_value *show)
 	write_themes(page, catalog_value_get(listing, "theme"));
 	write_keywords(page, catalog_value_get(listing, "keyword"));
 	write_languages(page, catalog_value_get(listing, "language"));
-	write_date(page, NODE_WORDS("Issued"), catalog_value_get_text(listing, "issued"));
-	write_date(page, NODE_WORDS("Changed"), catalog_value_get_text(listing, "modified"));
-	for (size_t i = 0; i < sizeof plain / sizeof plain[0]; i++)
-		write_plain(page, plain[i].english, catalog_value_get(listing, plain[i].key));
-	write_prose(page, NODE_WORDS("Rights"), catalog_value_get(listing, "rights"));
-	write_prose(page, NODE_WORDS("Provenance"), catalog_value_get(listing, "provenance"));
-	write_prose(page, NODE_WORDS("This version"), catalog_value_get(listing, "versionNotes"));
+	for (const struct catalog_property *property =
+		     catalog_property_table[CATALOG_PROPERTY_DATASET].properties;
+	     property->name != NULL; property++)
+		write_property(page, property, listing);
 	node_html_raw(&page->html, "</dl>\n");
 }

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "catalog/model/listing.h"
+#include "catalog/model/property.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
@@ -143,6 +144,34 @@ static void write_way(struct node_page *page, const struct catalog_value *one)
 	}
 }
 
+/* The extra properties of a distribution, as "label: value". */
+static void write_properties(struct node_page *page, const struct catalog_value *one)
+{
+	for (const struct catalog_property *property =
+		     catalog_property_table[CATALOG_PROPERTY_DISTRIBUTION].properties;
+	     property->name != NULL; property++) {
+		struct catalog_property_value found;
+
+		if (property->extra_keys == NULL ||
+		    catalog_property_get(property, one, &found) != 0 || found.value == NULL)
+			continue;
+		node_html_raw(&page->html, "<p class=\"soft\">");
+		node_say_words(page, property->label);
+		for (size_t i = 0; i < (property->is_list ? catalog_value_count(found.value) : 1);
+		     i++) {
+			const struct catalog_value *value =
+				property->is_list ? catalog_value_at(found.value, i, NULL)
+						  : found.value;
+
+			node_html_raw(&page->html, i == 0 ? ": <bdi>" : ", <bdi>");
+			node_html_text(&page->html, catalog_value_text(value));
+			node_html_raw(&page->html, "</bdi>");
+		}
+		node_html_raw(&page->html, "</p>\n");
+		catalog_value_free(found.owned);
+	}
+}
+
 static void write_file(struct node_page *page, const struct catalog_value *one,
 		       const char *licence_of_all)
 {
@@ -169,6 +198,7 @@ static void write_file(struct node_page *page, const struct catalog_value *one,
 		node_names_write(page, "licence", licence);
 		node_html_raw(&page->html, "</p>\n");
 	}
+	write_properties(page, one);
 	write_columns(page, one);
 	node_html_raw(&page->html, "</li>\n");
 }

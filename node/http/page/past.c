@@ -4,6 +4,7 @@
 
 #include "catalog/vocabulary/concept.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/property.h"
 #include "node/http/page/say.h"
 
 #define CHANGES_MAX 12  /* of one version */
@@ -11,36 +12,10 @@
 
 static const char *field_of(const char *key)
 {
-	static const struct {
-		const char *key, *english;
-	} fields[] = {
-		{"title", NODE_WORDS("Title")},
-		{"description", NODE_WORDS("Description")},
-		{"keyword", NODE_WORDS("Keywords")},
-		{"theme", NODE_WORDS("Themes")},
-		{"license", NODE_WORDS("Licence")},
-		{"accessRights", NODE_WORDS("Access")},
-		{"rights", NODE_WORDS("Rights")},
-		{"publisher", NODE_WORDS("Publisher")},
-		{"creator", NODE_WORDS("Creator")},
-		{"contact", NODE_WORDS("Contact")},
-		{"issued", NODE_WORDS("Issued")},
-		{"modified", NODE_WORDS("Changed")},
-		{"frequency", NODE_WORDS("Updated")},
-		{"distribution", NODE_WORDS("Files")},
-		{"service", NODE_WORDS("Services")},
-		{"spatial", NODE_WORDS("Place")},
-		{"temporal", NODE_WORDS("Time covered")},
-		{"language", NODE_WORDS("Language")},
-		{"landingPage", NODE_WORDS("Home page")},
-		{"version", NODE_WORDS("Version")},
-		{"identifier", NODE_WORDS("Identifiers")},
-	};
+	const struct catalog_property *property =
+		catalog_property_find(CATALOG_PROPERTY_DATASET, key);
 
-	for (size_t i = 0; i < sizeof fields / sizeof fields[0]; i++)
-		if (strcmp(fields[i].key, key) == 0)
-			return fields[i].english;
-	return key;
+	return property != NULL && property->label != NULL ? property->label : key;
 }
 
 /* What a value is called; dates and licences have names. */

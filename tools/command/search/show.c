@@ -1,6 +1,5 @@
-/* tools/command/search/show.c - a listing in the words of people.  Properties stand in one table, in the
- * order in which they are of use, and tools/phrase says each.  What no table row names is shown as
- * it is, at the end: nothing is hidden.
+/* tools/command/search/show.c - a listing as text.  The property table gives the order and the
+ * labels, and phrase.c formats each value.  Other keys are shown unchanged at the end.
  */
 #include "tools/command/search/show.h"
 
@@ -10,79 +9,35 @@
 
 #include "catalog/export/cite.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/property.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/search/phrase.h"
 
-#define LABEL_COLUMNS  16
-#define LISTED_AT_MOST 100 /* distributions, services */
+#define LABEL_COLUMNS     16
+#define LABEL_COLUMNS_MAX 24  /* of a label that shares its line with the value */
+#define LISTED_AT_MOST    100 /* distributions, services */
 
-struct row {
-	const char *key;
-	const char *label; /* NULL: shown by code of its own */
-	enum tools_phrase_shape shape;
-};
-
-static const struct row listing_rows[] = {
-	{.key = "title"},
-	{.key = "description"},
-	{"keyword", "Keywords", TOOLS_PHRASE_KEYWORDS},
-	{"theme", "Themes", TOOLS_PHRASE_CONCEPTS},
-	{"publisher", "Publisher", TOOLS_PHRASE_AGENT},
-	{"creator", "Creator", TOOLS_PHRASE_AGENT},
-	{"contact", "Contact", TOOLS_PHRASE_AGENT},
-	{"issued", "Issued", TOOLS_PHRASE_DATE},
-	{"modified", "Modified", TOOLS_PHRASE_DATE},
-	{"frequency", "Frequency", TOOLS_PHRASE_CONCEPTS},
-	{"temporal", "Covers", TOOLS_PHRASE_PERIOD},
-	{"spatial", "Places", TOOLS_PHRASE_PLACE},
-	{"language", "Languages", TOOLS_PHRASE_LANGUAGES},
-	{"license", "Licence", TOOLS_PHRASE_LICENCE},
-	{"accessRights", "Access", TOOLS_PHRASE_CONCEPTS},
-	{"rights", "Rights", TOOLS_PHRASE_LANG},
-	{"policy", "Policy", TOOLS_PHRASE_POLICY},
-	{"landingPage", "Landing page", TOOLS_PHRASE_TEXT},
-	{"page", "Pages", TOOLS_PHRASE_TEXT},
-	{"identifier", "Identifier", TOOLS_PHRASE_TEXT},
-	{"version", "Version", TOOLS_PHRASE_TEXT},
-	{"versionNotes", "Version notes", TOOLS_PHRASE_LANG},
-	{"type", "Type", TOOLS_PHRASE_TEXT},
-	{"provenance", "Provenance", TOOLS_PHRASE_LANG},
-	{"conformsTo", "Conforms to", TOOLS_PHRASE_TEXT},
-	{"source", "Source", TOOLS_PHRASE_TEXT},
-	{"relation", "Related", TOOLS_PHRASE_TEXT},
-	{"isVersionOf", "Version of", TOOLS_PHRASE_TEXT},
-	{"hasVersion", "Has version", TOOLS_PHRASE_TEXT},
-	{"isReferencedBy", "Referenced by", TOOLS_PHRASE_TEXT},
-	{.key = "distribution"},
-	{.key = "service"},
-	{.key = "extra"},
-	{.key = "original"},
-	{.key = NULL},
-};
-
-static const struct row part_rows[] = {
-	{.key = "title"},
-	{"description", "Description", TOOLS_PHRASE_LANG},
-	{"downloadURL", "Download", TOOLS_PHRASE_TEXT},
-	{"accessURL", "Access", TOOLS_PHRASE_TEXT},
-	{"endpointURL", "Endpoint", TOOLS_PHRASE_TEXT},
-	{"endpointDescription", "Described at", TOOLS_PHRASE_TEXT},
-	{"format", "Format", TOOLS_PHRASE_TEXT},
-	{"mediaType", "Media type", TOOLS_PHRASE_TEXT},
-	{"byteSize", "Length", TOOLS_PHRASE_BYTES},
-	{"checksum", "Checksum", TOOLS_PHRASE_CHECKSUM},
-	{"license", "Licence", TOOLS_PHRASE_LICENCE},
-	{"rights", "Rights", TOOLS_PHRASE_LANG},
-	{"issued", "Issued", TOOLS_PHRASE_DATE},
-	{"modified", "Modified", TOOLS_PHRASE_DATE},
-	{"language", "Languages", TOOLS_PHRASE_LANGUAGES},
-	{"conformsTo", "Conforms to", TOOLS_PHRASE_TEXT},
-	{"availability", "Availability", TOOLS_PHRASE_TEXT},
-	{"policy", "Policy", TOOLS_PHRASE_POLICY},
-	{"service", "Service", TOOLS_PHRASE_JSON},
-	{"id", "Id", TOOLS_PHRASE_TEXT},
-	{.key = NULL},
+/* How a value of each type is formatted.  The default is TOOLS_PHRASE_TEXT. */
+static const enum tools_phrase_shape shapes[CATALOG_PROPERTY_TYPES] = {
+	[CATALOG_PROPERTY_SERVICE] = TOOLS_PHRASE_JSON,
+	[CATALOG_PROPERTY_AGENT] = TOOLS_PHRASE_AGENT,
+	[CATALOG_PROPERTY_CONTACT] = TOOLS_PHRASE_AGENT,
+	[CATALOG_PROPERTY_PLACE] = TOOLS_PHRASE_PLACE,
+	[CATALOG_PROPERTY_PERIOD] = TOOLS_PHRASE_PERIOD,
+	[CATALOG_PROPERTY_CHECKSUM] = TOOLS_PHRASE_CHECKSUM,
+	[CATALOG_PROPERTY_THEME] = TOOLS_PHRASE_CONCEPTS,
+	[CATALOG_PROPERTY_FREQUENCY] = TOOLS_PHRASE_CONCEPTS,
+	[CATALOG_PROPERTY_LICENCE] = TOOLS_PHRASE_LICENCE,
+	[CATALOG_PROPERTY_ACCESS] = TOOLS_PHRASE_CONCEPTS,
+	[CATALOG_PROPERTY_DESCRIPTION] = TOOLS_PHRASE_LANG,
+	[CATALOG_PROPERTY_TEXT] = TOOLS_PHRASE_LANG,
+	[CATALOG_PROPERTY_RIGHTS] = TOOLS_PHRASE_LANG,
+	[CATALOG_PROPERTY_KEYWORDS] = TOOLS_PHRASE_KEYWORDS,
+	[CATALOG_PROPERTY_DATE] = TOOLS_PHRASE_DATE,
+	[CATALOG_PROPERTY_LANGUAGE] = TOOLS_PHRASE_LANGUAGES,
+	[CATALOG_PROPERTY_BYTES] = TOOLS_PHRASE_BYTES,
+	[CATALOG_PROPERTY_POLICY] = TOOLS_PHRASE_POLICY,
 };
 
 /* Where and how a listing is shown. */
@@ -100,6 +55,8 @@ static void show_words(const struct page *page, const char *label, const char *w
 
 	tools_terminal_print(page->terminal, "%*s", (int)page->indent, "");
 	tools_terminal_text(page->terminal, TOOLS_TERMINAL_DIM, label);
+	if (width + 1 > column && width <= LABEL_COLUMNS_MAX)
+		column = width + 1;
 	if (width + 1 > column) {
 		/* A long name from the source: what it says goes below. */
 		tools_terminal_print(page->terminal, "\n%*s", (int)(page->indent + column), "");
@@ -123,30 +80,51 @@ static int show_value(const struct page *page, const char *label, enum tools_phr
 	return r;
 }
 
-static const struct row *find_row(const struct row *rows, const char *key)
+/* Whether a property is a labelled row, and not a heading, a paragraph or a section. */
+static bool is_row(enum catalog_property_type class, const struct catalog_property *property)
 {
-	for (; rows->key != NULL; rows++)
-		if (strcmp(rows->key, key) == 0)
-			return rows;
-	return NULL;
+	enum catalog_property_type type = property->type;
+
+	if (property->label == NULL || type == CATALOG_PROPERTY_TITLE)
+		return false;
+	return class != CATALOG_PROPERTY_DATASET ||
+	       (type != CATALOG_PROPERTY_DESCRIPTION && type != CATALOG_PROPERTY_DISTRIBUTION &&
+		type != CATALOG_PROPERTY_SERVICE);
 }
 
-/* Show what the rows name, in their order, and then what none names. */
-static int show_rows(const struct page *page, const struct row *rows,
+/* Show a property of map, and remove the member that it represents from extra (may be NULL). */
+static int show_property(const struct page *page, const struct catalog_property *property,
+			 const struct catalog_value *map, struct catalog_value *extra)
+{
+	struct catalog_property_value found;
+	int r = catalog_property_get(property, map, &found);
+
+	if (r != 0 || found.value == NULL)
+		return r;
+	r = show_value(page, property->label, shapes[property->type], found.value);
+	if (found.extra_key != NULL)
+		catalog_value_free(catalog_value_take(extra, found.extra_key));
+	catalog_value_free(found.owned);
+	return r;
+}
+
+/* Show the properties of a class, then unknown keys, then the rest of "extra". */
+static int show_rows(const struct page *page, enum catalog_property_type class,
 		     const struct catalog_value *map)
 {
-	const struct catalog_value *value, *extra = catalog_value_get(map, "extra");
+	const struct catalog_value *value = catalog_value_get(map, "extra");
+	struct catalog_value *extra = value != NULL ? catalog_value_clone(value) : NULL;
+	const struct catalog_property *property = catalog_property_table[class].properties;
 	const char *key;
-	int r = 0;
+	int r = value != NULL && extra == NULL ? -ENOMEM : 0;
 
-	for (const struct row *row = rows; row->key != NULL && r == 0; row++) {
-		value = catalog_value_get(map, row->key);
-		if (value != NULL && row->label != NULL)
-			r = show_value(page, row->label, row->shape, value);
-	}
+	for (; property->name != NULL && r == 0; property++)
+		if (is_row(class, property))
+			r = show_property(page, property, map, extra);
 	for (size_t i = 0; i < catalog_value_count(map) && r == 0; i++) {
 		value = catalog_value_at(map, i, &key);
-		if (find_row(rows, key) == NULL && strcmp(key, "extra") != 0)
+		property = catalog_property_find(class, key);
+		if (property == NULL || property->extra_keys != NULL)
 			r = show_value(page, key, TOOLS_PHRASE_JSON, value);
 	}
 	for (size_t i = 0; i < catalog_value_count(extra) && r == 0; i++) {
@@ -156,6 +134,7 @@ static int show_rows(const struct page *page, const struct row *rows,
 								 : TOOLS_PHRASE_JSON,
 			       value);
 	}
+	catalog_value_free(extra);
 	return r;
 }
 
@@ -166,7 +145,8 @@ static void show_heading(const struct page *page, const char *words)
 }
 
 /* Distributions or services: one, its title, what it says. */
-static int show_parts(const struct page *page, const char *name, const struct catalog_value *list)
+static int show_parts(const struct page *page, const char *name, enum catalog_property_type class,
+		      const struct catalog_value *list)
 {
 	size_t count = catalog_value_count(list);
 	struct page inner = *page;
@@ -187,7 +167,7 @@ static int show_parts(const struct page *page, const char *name, const struct ca
 			(void)snprintf(heading, sizeof heading, "%s%s%s", name,
 				       title != NULL ? ": " : "", title != NULL ? title : "");
 		show_heading(page, heading);
-		r = show_rows(&inner, part_rows, part);
+		r = show_rows(&inner, class, part);
 	}
 	if (count > LISTED_AT_MOST)
 		tools_terminal_print(page->terminal, "\n... and %zu more; --json has them all\n",
@@ -293,12 +273,14 @@ static int show_listing(const struct page *page, const struct catalog_value *lis
 	}
 	show_use(page, use);
 	show_words(page, "Cite it as", reference);
-	r = show_rows(page, listing_rows, listing);
+	r = show_rows(page, CATALOG_PROPERTY_DATASET, listing);
 	show_languages(page, title);
 	if (r == 0)
-		r = show_parts(page, "Distribution", catalog_value_get(listing, "distribution"));
+		r = show_parts(page, "Distribution", CATALOG_PROPERTY_DISTRIBUTION,
+			       catalog_value_get(listing, "distribution"));
 	if (r == 0)
-		r = show_parts(page, "Service", catalog_value_get(listing, "service"));
+		r = show_parts(page, "Service", CATALOG_PROPERTY_SERVICE,
+			       catalog_value_get(listing, "service"));
 	return r == 0 ? show_original(page, catalog_value_get(listing, "original")) : r;
 }
 
