@@ -1,4 +1,4 @@
-/* A CKAN package is put into order first and read by a table then.
+/* A CKAN package is put into order first and read by the property table then.
  *
  * Into order: the members of "extras" become members; what CKAN writes for "nothing" (null, "")
  * goes; members that speak of one thing ("publisher_name", "publisher_email") become one node; a
@@ -18,7 +18,6 @@
 #include "catalog/format/build/geometry.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/format/build/part.h"
-#include "catalog/format/build/rights.h"
 
 #define EXTRAS_MAX   1000 /* that become members; more stay extras */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -281,39 +280,24 @@ static int fall_back(struct catalog_value *package, const char *to, const char *
 
 /* --- tables ----------------------------------------------------------------------------- */
 
+static void resources(struct catalog_reader_build *build,
+		      const struct catalog_reader_build_target *target,
+		      const struct catalog_value *value);
+
+static const catalog_reader_build_field fields[CATALOG_PROPERTY_TYPES] = {
+	[CATALOG_PROPERTY_DISTRIBUTION] = resources,
+	[CATALOG_PROPERTY_LICENCE] = catalog_reader_field_phrase,
+	[CATALOG_PROPERTY_DESCRIPTION] = catalog_reader_field_markdown,
+};
+
 static const struct catalog_reader_build_row resource_rows[] = {
-	{"language", "language", catalog_reader_field_languages},
-	{"uri", "id", catalog_reader_field_line},
-	{"id", "id", catalog_reader_field_line},
-	{"name_translated", "title", catalog_reader_field_title},
-	{"name", "title", catalog_reader_field_title},
-	{"title_translated", "title", catalog_reader_field_title},
-	{"title", "title", catalog_reader_field_title},
-	{"description_translated", "description", catalog_reader_field_markdown},
-	{"description", "description", catalog_reader_field_markdown},
-	{"access_url", "accessURL", catalog_reader_field_url},
-	{"url", "accessURL", catalog_reader_field_url},
-	{"download_url", "downloadURL", catalog_reader_field_url},
-	{"mimetype", "mediaType", catalog_reader_field_line},
-	{"mime", "mediaType", catalog_reader_field_line},
-	{"format", "format", catalog_reader_field_line},
-	{"size", "byteSize", catalog_reader_field_bytes},
-	{"filesize", "byteSize", catalog_reader_field_bytes},
-	{"checksum", "checksum", catalog_reader_part_checksum},
-	{"license", "license", catalog_reader_field_phrase},
-	{"license_url", "license", catalog_reader_field_phrase},
-	{"license_id", "license", catalog_reader_field_phrase},
-	{"rights", "rights", catalog_reader_rights_texts},
-	{"issued", "issued", catalog_reader_field_date},
-	{"created", "issued", catalog_reader_field_date},
-	{"modified", "modified", catalog_reader_field_date},
-	{"last_modified", "modified", catalog_reader_field_date},
-	{"conforms_to", "conformsTo", catalog_reader_field_lines},
-	{"availability", "availability", catalog_reader_field_line},
-	{"access_services", "service", catalog_reader_part_service},
 	{"package_id", NULL, NULL},       /* the package that it stands in */
 	{"tracking_summary", NULL, NULL}, /* how often it was looked at: no change */
 	{"metrics", NULL, NULL},          /* likewise, of udata */
+};
+static const struct catalog_reader_build_schema resource_schema = {
+	CATALOG_PROPERTY_DISTRIBUTION, CATALOG_PROPERTY_CKAN, fields, resource_rows,
+	COUNT(resource_rows),
 };
 
 static void resources(struct catalog_reader_build *build,
@@ -337,8 +321,7 @@ static void resources(struct catalog_reader_build *build,
 		if (resource == NULL)
 			build->error = -ENOMEM;
 		else
-			catalog_reader_part_each(build, target, resource, resource_rows,
-						 COUNT(resource_rows));
+			catalog_reader_part_each_class(build, target, resource, &resource_schema);
 		catalog_value_free(resource);
 	}
 }
@@ -383,65 +366,17 @@ static void kind(struct catalog_reader_build *build,
 }
 
 static const struct catalog_reader_build_row package_rows[] = {
-	{"language", "language", catalog_reader_field_languages},
-	{"identifier", "identifier", catalog_reader_field_lines},
-	{"title_translated", "title", catalog_reader_field_title},
-	{"title", "title", catalog_reader_field_title},
-	{"notes_translated", "description", catalog_reader_field_markdown},
-	{"notes", "description", catalog_reader_field_markdown},
-	{"description", "description", catalog_reader_field_markdown},
-	{"tags_translated", "keyword", catalog_reader_field_keywords},
-	{"keywords", "keyword", catalog_reader_field_keywords},
-	{"tags", "keyword", catalog_reader_field_keywords},
-	{"tag_string", "keyword", catalog_reader_field_keywords},
-	{"theme", "theme", catalog_reader_field_phrases},
-	{"theme_text", "theme", catalog_reader_field_phrases},
-	{"groups", "theme", catalog_reader_field_phrases},
-	{"landing_page", "landingPage", catalog_reader_field_url},
-	{"url", "landingPage", catalog_reader_field_url},
-	{"page", "landingPage", catalog_reader_field_url},
-	{"documentation", "page", catalog_reader_field_urls},
-	{"license_url", "license", catalog_reader_field_phrase},
-	{"license", "license", catalog_reader_field_phrase},
-	{"license_title", "license", catalog_reader_field_phrase},
-	{"license_id", "license", catalog_reader_field_phrase},
-	{"access_rights", "accessRights", catalog_reader_rights_access},
-	{"rights", "rights", catalog_reader_rights_texts},
-	{"contact", "contact", catalog_reader_part_contacts},
-	{"creator", "creator", catalog_reader_part_agents},
-	{"publisher", "publisher", catalog_reader_part_agent},
 	{"organization", "publisher", organization},
-	{"issued", "issued", catalog_reader_field_date},
-	{"dcat_issued", "issued", catalog_reader_field_date},
-	{"metadata_created", "issued", catalog_reader_field_date},
-	{"created_at", "issued", catalog_reader_field_date},
-	{"frequency", "frequency", catalog_reader_field_phrase},
-	{"modified", "modified", catalog_reader_field_modified},
-	{"dcat_modified", "modified", catalog_reader_field_modified},
 	{"metadata_modified", "modified", catalog_reader_field_date},
 	{"last_modified", "modified", catalog_reader_field_date},
-	{"spatial_coverage", "spatial", catalog_reader_part_places},
-	{"spatial", "spatial", catalog_reader_part_places},
-	{"temporal_coverage", "temporal", catalog_reader_part_periods},
-	{"temporal", "temporal", catalog_reader_part_periods},
-	{"dataset_date", "temporal", catalog_reader_part_periods}, /* of the UN's HDX */
-	{"provenance", "provenance", catalog_reader_field_text},
-	{"version", "version", catalog_reader_field_phrase},
-	{"dcat_version", "version", catalog_reader_field_phrase},
-	{"version_notes", "versionNotes", catalog_reader_field_text},
-	{"dcat_type", "type", catalog_reader_field_line},
-	{"conforms_to", "conformsTo", catalog_reader_field_lines},
-	{"source", "source", catalog_reader_field_lines},
-	{"related_resource", "relation", catalog_reader_field_lines},
-	{"is_version_of", "isVersionOf", catalog_reader_field_lines},
-	{"has_version", "hasVersion", catalog_reader_field_lines},
-	{"is_referenced_by", "isReferencedBy", catalog_reader_field_lines},
-	{"resources", "distribution", resources},
 	{"type", "extra", kind},
 	{"num_resources", NULL, NULL},    /* counted */
 	{"num_tags", NULL, NULL},         /* counted */
 	{"tracking_summary", NULL, NULL}, /* how often it was looked at: no change */
 	{"metrics", NULL, NULL},          /* likewise, of udata */
+};
+static const struct catalog_reader_build_schema package_schema = {
+	CATALOG_PROPERTY_DATASET, CATALOG_PROPERTY_CKAN, fields, package_rows, COUNT(package_rows),
 };
 
 /* --- records ---------------------------------------------------------------------------- */
@@ -488,8 +423,7 @@ int catalog_reader_ckan_build(const char *language, struct catalog_value *packag
 	if (!own->is_ours) /* what was published was meant to be */
 		build->hidden = hidden;
 	if (r == 0)
-		catalog_reader_build_object(build, package_rows, COUNT(package_rows), package,
-					    build->listing, "");
+		catalog_reader_build_class(build, &package_schema, package, build->listing, "");
 	catalog_reader_own_apply(own, build);
 	return r == 0 ? build->error : r;
 }

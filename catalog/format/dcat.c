@@ -1,4 +1,4 @@
-/* The rows below say what each property of DCAT means; the fields and parts are those of all
+/* The property table and the rows below map the properties of DCAT; the fields and parts are those of all
  * readers.  Before them, nodes that a property has where the listing has plain text are made plain:
  * the labels of a dct:ProvenanceStatement, the IRI of a licence.  What such a node says beyond that
  * is kept under "extra", so that nothing is lost.
@@ -18,7 +18,6 @@
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/format/build/own.h"
 #include "catalog/format/build/part.h"
-#include "catalog/format/build/rights.h"
 #include "catalog/format/plain.h"
 
 #define COUNT(array)    (sizeof(array) / sizeof *(array))
@@ -108,36 +107,24 @@ static void digest(struct catalog_reader_build *build,
 
 /* --- rows --------------------------------------------------------------------------- */
 
+static void distributions(struct catalog_reader_build *build,
+			  const struct catalog_reader_build_target *target,
+			  const struct catalog_value *value);
+
+static const catalog_reader_build_field fields[CATALOG_PROPERTY_TYPES] = {
+	[CATALOG_PROPERTY_DISTRIBUTION] = distributions,
+	[CATALOG_PROPERTY_CHECKSUM] = checksum,
+	[CATALOG_PROPERTY_MEDIA_TYPE] = media_type,
+};
+
 static const struct catalog_reader_build_row distribution_rows[] = {
-	{"@id", "id", catalog_reader_field_line},
-	{"dct:identifier", "id", catalog_reader_field_line},
-	{"dct:title", "title", catalog_reader_field_title},
-	{"schema:name", "title", catalog_reader_field_title},
-	{"dct:description", "description", catalog_reader_field_text},
-	{"schema:description", "description", catalog_reader_field_text},
-	{"dcat:accessURL", "accessURL", catalog_reader_field_url},
-	{"dcat:downloadURL", "downloadURL", catalog_reader_field_url},
-	{"schema:contentUrl", "downloadURL", catalog_reader_field_url},
-	{"dcat:mediaType", "mediaType", media_type},
-	{"dct:format", "format", catalog_reader_field_line},
-	{"schema:url", "accessURL", catalog_reader_field_url},
-	{"schema:encodingFormat", "format", catalog_reader_field_line},
-	{"dcat:byteSize", "byteSize", catalog_reader_field_bytes},
-	{"schema:contentSize", "byteSize", catalog_reader_field_bytes},
-	{"spdx:checksum", "checksum", checksum},
 	{"schema:sha256", "checksum", digest},
 	{CROISSANT "md5", "checksum", digest},
-	{"dct:license", "license", catalog_reader_field_licence},
-	{"dct:rights", "rights", catalog_reader_rights_texts},
-	{"dct:issued", "issued", catalog_reader_field_date},
-	{"dct:modified", "modified", catalog_reader_field_date},
-	{"dct:language", "language", catalog_reader_field_languages},
-	{"dc:language", "language", catalog_reader_field_languages},
-	{"dct:conformsTo", "conformsTo", catalog_reader_field_lines},
-	{"dcatap:availability", "availability", catalog_reader_field_line},
-	{"odrl:hasPolicy", "policy", catalog_reader_field_maps},
-	{"dcat:accessService", "service", catalog_reader_part_service},
 	{"@type", "extra", catalog_reader_field_type},
+};
+static const struct catalog_reader_build_schema distribution_schema = {
+	CATALOG_PROPERTY_DISTRIBUTION, CATALOG_PROPERTY_DCAT, fields, distribution_rows,
+	COUNT(distribution_rows),
 };
 
 /* Distributions, made plain first. */
@@ -157,8 +144,7 @@ static void distributions(struct catalog_reader_build *build,
 			check(build, catalog_reader_plain_make(one));
 	}
 	if (build->error == 0)
-		catalog_reader_part_each(build, target, list, distribution_rows,
-					 COUNT(distribution_rows));
+		catalog_reader_part_each_class(build, target, list, &distribution_schema);
 	catalog_value_free(list);
 }
 
@@ -210,61 +196,16 @@ static void parts(struct catalog_reader_build *build,
 }
 
 static const struct catalog_reader_build_row dataset_rows[] = {
-	{"dct:title", "title", catalog_reader_field_title},
-	{"dct:description", "description", catalog_reader_field_text},
-	{"schema:description", "description", catalog_reader_field_text},
-	{"dcat:keyword", "keyword", catalog_reader_field_keywords},
-	{"schema:keywords", "keyword", catalog_reader_field_keywords},
-	{"dcat:theme", "theme", catalog_reader_field_phrases},
-	{"dct:identifier", "identifier", catalog_reader_field_lines},
-	{"schema:identifier", "identifier", catalog_reader_field_lines},
-	{"dcat:landingPage", "landingPage", catalog_reader_field_url},
-	{"schema:url", "landingPage", catalog_reader_field_url},
-	{"foaf:page", "page", catalog_reader_field_urls},
-	{"dct:license", "license", catalog_reader_field_licence},
-	{"schema:license", "license", catalog_reader_field_licence},
-	{"dct:accessRights", "accessRights", catalog_reader_rights_access},
-	{"dct:rights", "rights", catalog_reader_rights_texts},
-	{"odrl:hasPolicy", "policy", catalog_reader_field_maps},
-	{"dcat:contactPoint", "contact", catalog_reader_part_contacts},
-	{"dct:creator", "creator", catalog_reader_part_agents},
-	{"schema:creator", "creator", catalog_reader_part_agents},
 	{"schema:author", "creator", authors},
-	{"dct:publisher", "publisher", catalog_reader_part_agent},
-	{"schema:publisher", "publisher", catalog_reader_part_agent},
-	{"dct:issued", "issued", catalog_reader_field_date},
-	{"schema:datePublished", "issued", catalog_reader_field_date},
-	{"dct:accrualPeriodicity", "frequency", catalog_reader_field_phrase},
-	{"dct:modified", "modified", catalog_reader_field_modified},
 	{"schema:dateModified", "modified", catalog_reader_field_date},
-	{"dct:language", "language", catalog_reader_field_languages},
-	{"dc:language", "language", catalog_reader_field_languages},
-	{"schema:inLanguage", "language", catalog_reader_field_languages},
-	{"dct:spatial", "spatial", catalog_reader_part_places},
-	{"schema:spatialCoverage", "spatial", catalog_reader_part_places},
-	{"dct:temporal", "temporal", catalog_reader_part_periods},
-	{"schema:temporalCoverage", "temporal", catalog_reader_part_periods},
-	{"dct:provenance", "provenance", catalog_reader_field_text},
-	{"dcat:version", "version", catalog_reader_field_phrase},
-	{"owl:versionInfo", "version", catalog_reader_field_phrase},
-	{"schema:version", "version", catalog_reader_field_phrase},
-	{"adms:versionNotes", "versionNotes", catalog_reader_field_text},
-	{"dct:type", "type", catalog_reader_field_line},
-	{"dct:conformsTo", "conformsTo", catalog_reader_field_lines},
-	{"dct:source", "source", catalog_reader_field_lines},
-	{"dct:isVersionOf", "isVersionOf", catalog_reader_field_lines},
-	{"dcat:isVersionOf", "isVersionOf", catalog_reader_field_lines},
-	{"dct:hasVersion", "hasVersion", catalog_reader_field_lines},
-	{"dcat:hasVersion", "hasVersion", catalog_reader_field_lines},
-	{"dct:isReferencedBy", "isReferencedBy", catalog_reader_field_lines},
-	{"dct:relation", "relation", catalog_reader_field_lines},
-	{"dcat:distribution", "distribution", distributions},
-	{"schema:distribution", "distribution", distributions},
 	{"schema:hasPart", "distribution", parts},
 	{CROISSANT "recordSet", "distribution", distributions},
 	{CROISSANT_DRAFT "recordSet", "distribution", distributions},
-	{"fedcat:service", "service", catalog_reader_part_services},
 	{"@type", "extra", catalog_reader_field_type},
+};
+static const struct catalog_reader_build_schema dataset_schema = {
+	CATALOG_PROPERTY_DATASET, CATALOG_PROPERTY_DCAT, fields, dataset_rows,
+	COUNT(dataset_rows),
 };
 
 /* --- names to IRIs ------------------------------------------------------------------ */
@@ -483,8 +424,7 @@ void catalog_reader_dcat_build(struct catalog_value *node, const char *language,
 	check(build, find_title(node));
 	check(build, catalog_reader_plain_make(node));
 	if (build->error == 0)
-		catalog_reader_build_object(build, dataset_rows, COUNT(dataset_rows), node,
-					    build->listing, "");
+		catalog_reader_build_class(build, &dataset_schema, node, build->listing, "");
 	if (build->error == 0)
 		check(build, replace(&build->listing, finish_tree));
 	if (build->error == 0)

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/format/build/types.h"
+
 /* Under which keys a node says in words what it is, the best first. */
 static const char *const labels[] = {
 	"@value",    "rdfs:label", "skos:prefLabel", "foaf:name", "vcard:fn", "schema:name",
@@ -134,37 +136,92 @@ static bool is_among(const struct catalog_value *value, const struct catalog_val
 	return false;
 }
 
+/* A map from the source, and the members that have been read. */
+struct object {
+	const struct catalog_value *source;
+	struct catalog_value *into;
+	const char *path;
+	size_t all, used;
+	const struct catalog_value **named; /* CATALOG_READER_BUILD_ROWS_MAX */
+};
+
+static void read_member(struct catalog_reader_build *build, struct object *object,
+			const struct catalog_reader_build_row *row,
+			const struct catalog_value *value)
+{
+	const struct catalog_reader_build_target target = {object->into, object->path, row->to,
+							   row->from};
+	const char *outer_key = build->row_key;
+
+	if (is_among(value, object->named, object->used))
+		return;
+	assert(object->used < CATALOG_READER_BUILD_ROWS_MAX);
+	object->named[object->used++] = value;
+	build->row_key = row->to;
+	if (row->field != NULL)
+		row->field(build, &target, value);
+	build->row_key = outer_key;
+}
+
+/* Read the members that rows name, and keep the remaining ones in "extra". */
+static void read_rest(struct catalog_reader_build *build, struct object *object,
+		      const struct catalog_reader_build_row *rows, size_t count)
+{
+	for (size_t i = 0; i < count && object->used < object->all && build->error == 0; i++) {
+		const struct catalog_value *value = catalog_value_get(object->source, rows[i].from);
+
+		if (value != NULL)
+			read_member(build, object, &rows[i], value);
+	}
+	for (size_t i = 0; i < object->all && object->used < object->all && build->error == 0;
+	     i++) {
+		struct catalog_reader_build_target target = {.into = object->into,
+							     .path = object->path};
+		const struct catalog_value *value =
+			catalog_value_at(object->source, i, &target.from);
+
+		/* Null says nothing, so nothing is lost with it. */
+		if (catalog_value_type(value) != CATALOG_VALUE_NULL &&
+		    !is_among(value, object->named, object->used))
+			catalog_reader_build_keep(build, &target, value);
+	}
+}
+
 void catalog_reader_build_object(struct catalog_reader_build *build,
 				 const struct catalog_reader_build_row *rows, size_t count,
 				 const struct catalog_value *source, struct catalog_value *into,
 				 const char *path)
 {
 	const struct catalog_value *named[CATALOG_READER_BUILD_ROWS_MAX];
-	const char *outer_key = build->row_key;
-	size_t all = catalog_value_count(source), used = 0;
+	struct object object = {source, into, path, catalog_value_count(source), 0, named};
 
 	assert(count <= CATALOG_READER_BUILD_ROWS_MAX);
-	for (size_t i = 0; i < count && used < all && build->error == 0; i++) {
-		struct catalog_reader_build_target target = {into, path, rows[i].to, rows[i].from};
-		const struct catalog_value *value = catalog_value_get(source, rows[i].from);
+	read_rest(build, &object, rows, count);
+}
 
-		if (value == NULL || is_among(value, named, used))
+void catalog_reader_build_class(struct catalog_reader_build *build,
+				const struct catalog_reader_build_schema *schema,
+				const struct catalog_value *source, struct catalog_value *into,
+				const char *path)
+{
+	const struct catalog_value *named[CATALOG_READER_BUILD_ROWS_MAX];
+	struct object object = {source, into, path, catalog_value_count(source), 0, named};
+	const struct catalog_property_mapping *mapping =
+		catalog_property_table[schema->class].imports[schema->format];
+
+	for (; mapping->name != NULL && object.used < object.all && build->error == 0; mapping++) {
+		const struct catalog_value *value = catalog_value_get(source, mapping->name);
+		struct catalog_reader_build_row row;
+
+		if (value == NULL)
 			continue;
-		named[used++] = value;
-		build->row_key = rows[i].to;
-		if (rows[i].field != NULL)
-			rows[i].field(build, &target, value);
+		row = (struct catalog_reader_build_row){mapping->name, mapping->property->name,
+							schema->fields[mapping->property->type]};
+		if (row.field == NULL)
+			row.field = catalog_reader_types_field(schema->class, mapping->property);
+		read_member(build, &object, &row, value);
 	}
-	build->row_key = outer_key;
-	for (size_t i = 0; i < all && used < all && build->error == 0; i++) {
-		struct catalog_reader_build_target target = {.into = into, .path = path};
-		const struct catalog_value *value = catalog_value_at(source, i, &target.from);
-
-		/* Null says nothing, so nothing is lost with it. */
-		if (catalog_value_type(value) != CATALOG_VALUE_NULL &&
-		    !is_among(value, named, used))
-			catalog_reader_build_keep(build, &target, value);
-	}
+	read_rest(build, &object, schema->rows, schema->count);
 }
 
 size_t catalog_reader_build_count(const struct catalog_value *value)

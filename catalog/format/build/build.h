@@ -12,6 +12,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/model/id.h"
+#include "catalog/model/property.h"
 #include "catalog/format/build/hidden.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/base/value.h"
@@ -60,6 +61,16 @@ struct catalog_reader_build_row {
 	catalog_reader_build_field field;
 };
 
+/* How a format reads one class: by the names of the property table, then by rows of its own. */
+struct catalog_reader_build_schema {
+	enum catalog_property_type class;
+	enum catalog_property_format format;
+	/* By type, CATALOG_PROPERTY_TYPES of them; NULL selects catalog_reader_types_field(). */
+	const catalog_reader_build_field *fields;
+	const struct catalog_reader_build_row *rows;
+	size_t count;
+};
+
 /* Begin a listing.  language is the catalogue's, or what the caller assumes. */
 void catalog_reader_build_init(struct catalog_reader_build *build, const char *language);
 void catalog_reader_build_close(struct catalog_reader_build *build);
@@ -70,6 +81,12 @@ void catalog_reader_build_object(struct catalog_reader_build *build,
 				 const struct catalog_reader_build_row *rows, size_t count,
 				 const struct catalog_value *source, struct catalog_value *into,
 				 const char *path);
+
+/* The same by a schema. */
+void catalog_reader_build_class(struct catalog_reader_build *build,
+				const struct catalog_reader_build_schema *schema,
+				const struct catalog_value *source, struct catalog_value *into,
+				const char *path);
 
 /* Set target's property (takes child). */
 void catalog_reader_build_set(struct catalog_reader_build *build,

@@ -12,4 +12,5 @@ libformat_a_SOURCES += \
 	%D%/person.c %D%/person.h \
 	%D%/rights.c %D%/rights.h \
 	%D%/shape.c %D%/shape.h \
-	%D%/tree.c %D%/tree.h
+	%D%/tree.c %D%/tree.h \
+	%D%/types.c %D%/types.h

@@ -48,8 +48,13 @@ static struct catalog_value *make_part(struct catalog_reader_build *build, const
 	    (kind->of_text == NULL || catalog_value_get(value, "@value") == NULL)) {
 		if (catalog_reader_person_join(value, &person) == -ENOMEM)
 			goto no_memory;
-		catalog_reader_build_object(build, kind->rows, kind->count,
-					    person != NULL ? person : value, part, path);
+		if (person != NULL)
+			value = person;
+		if (kind->schema != NULL)
+			catalog_reader_build_class(build, kind->schema, value, part, path);
+		else
+			catalog_reader_build_object(build, kind->rows, kind->count, value, part,
+						    path);
 		catalog_value_free(person);
 	} else if (catalog_value_type(value) != CATALOG_VALUE_NULL && kind->of_text != NULL) {
 		kind->of_text(build, part, path, value);
@@ -107,14 +112,12 @@ static void set_part(struct catalog_reader_build *build,
 		catalog_reader_build_repaired(build, target, value);
 }
 
-void catalog_reader_part_each(struct catalog_reader_build *build,
-			      const struct catalog_reader_build_target *target,
-			      const struct catalog_value *value,
-			      const struct catalog_reader_build_row *rows, size_t count)
+static void append_nodes(struct catalog_reader_build *build,
+			 const struct catalog_reader_build_target *target,
+			 const struct catalog_value *value,
+			 const struct catalog_reader_part_kind *kind)
 {
-	const struct catalog_reader_part_kind kind = {.rows = rows, .count = count};
-
-	catalog_reader_part_append(build, target, value, &kind);
+	catalog_reader_part_append(build, target, value, kind);
 	/* What is no node has no place among parts. */
 	for (size_t i = 0; i < catalog_reader_build_count(value); i++) {
 		enum catalog_value_type type =
@@ -125,6 +128,26 @@ void catalog_reader_part_each(struct catalog_reader_build *build,
 			return;
 		}
 	}
+}
+
+void catalog_reader_part_each(struct catalog_reader_build *build,
+			      const struct catalog_reader_build_target *target,
+			      const struct catalog_value *value,
+			      const struct catalog_reader_build_row *rows, size_t count)
+{
+	const struct catalog_reader_part_kind kind = {.rows = rows, .count = count};
+
+	append_nodes(build, target, value, &kind);
+}
+
+void catalog_reader_part_each_class(struct catalog_reader_build *build,
+				    const struct catalog_reader_build_target *target,
+				    const struct catalog_value *value,
+				    const struct catalog_reader_build_schema *schema)
+{
+	const struct catalog_reader_part_kind kind = {.schema = schema};
+
+	append_nodes(build, target, value, &kind);
 }
 
 void catalog_reader_part_one(struct catalog_reader_build *build,
@@ -247,7 +270,7 @@ static void agent_of_text(struct catalog_reader_build *build, struct catalog_val
 }
 
 static const struct catalog_reader_part_kind agent = {agent_rows, COUNT(agent_rows), agent_of_text,
-						      NULL};
+						      NULL, NULL};
 
 CATALOG_READER_PART(agent)
 {
@@ -323,7 +346,7 @@ static void contact_of_text(struct catalog_reader_build *build, struct catalog_v
 CATALOG_READER_PART(contacts)
 {
 	static const struct catalog_reader_part_kind contact = {contact_rows, COUNT(contact_rows),
-								contact_of_text, NULL};
+								contact_of_text, NULL, NULL};
 
 	catalog_reader_part_append(build, target, value, &contact);
 }
@@ -371,7 +394,7 @@ static void period_of_text(struct catalog_reader_build *build, struct catalog_va
 CATALOG_READER_PART(periods)
 {
 	static const struct catalog_reader_part_kind period = {period_rows, COUNT(period_rows),
-							       period_of_text, NULL};
+							       period_of_text, NULL, NULL};
 
 	catalog_reader_part_append(build, target, value, &period);
 }
@@ -397,7 +420,7 @@ static void checksum_of_text(struct catalog_reader_build *build, struct catalog_
 CATALOG_READER_PART(checksum)
 {
 	static const struct catalog_reader_part_kind checksum = {
-		checksum_rows, COUNT(checksum_rows), checksum_of_text, NULL};
+		checksum_rows, COUNT(checksum_rows), checksum_of_text, NULL, NULL};
 
 	set_part(build, target, value, &checksum);
 }
@@ -428,7 +451,7 @@ static void service_of_text(struct catalog_reader_build *build, struct catalog_v
 }
 
 static const struct catalog_reader_part_kind service = {service_rows, COUNT(service_rows),
-							service_of_text, NULL};
+							service_of_text, NULL, NULL};
 
 CATALOG_READER_PART(service)
 {

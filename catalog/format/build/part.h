@@ -35,4 +35,10 @@ void catalog_reader_part_one(struct catalog_reader_build *build,
 			     const struct catalog_value *value,
 			     const struct catalog_reader_build_row *rows, size_t count);
 
+/* As catalog_reader_part_each(), by a schema. */
+void catalog_reader_part_each_class(struct catalog_reader_build *build,
+				    const struct catalog_reader_build_target *target,
+				    const struct catalog_value *value,
+				    const struct catalog_reader_build_schema *schema);
+
 #endif

@@ -14,6 +14,7 @@ struct catalog_reader_part_kind {
 			const char *path, const struct catalog_value *value);
 	/* Completes a part; may be NULL. */
 	void (*finish)(struct catalog_reader_build *build, struct catalog_value *part);
+	const struct catalog_reader_build_schema *schema; /* replaces rows unless NULL */
 };
 
 /* Append a part for each value. */

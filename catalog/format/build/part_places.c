@@ -217,7 +217,7 @@ static void append_wrapped(struct catalog_reader_build *build,
 CATALOG_READER_PART(places)
 {
 	static const struct catalog_reader_part_kind place = {place_rows, COUNT(place_rows),
-							      place_of_text, find_country};
+							      place_of_text, find_country, NULL};
 	double box[4];
 
 	/* The four numbers of one box, not four places; GeoJSON, not a node. */
