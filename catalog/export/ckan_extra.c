@@ -119,46 +119,35 @@ static void add_contact(struct extras *extras, const struct catalog_value *conta
 
 /* --- what is text or a list of texts ------------------------------------------------------ */
 
-/* With the table of the European Union by whose codes harvesters know what words mean. */
-struct row {
-	const char *property, *key;
-	enum catalog_export_authority table;
-};
-static const struct row rows[] = {
-	{"issued", "issued", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"modified", "modified", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"frequency", "frequency", CATALOG_EXPORT_AUTHORITY_FREQUENCY},
-	{"language", "language", CATALOG_EXPORT_AUTHORITY_LANGUAGE},
-	{"theme", "theme", CATALOG_EXPORT_AUTHORITY_DATA_THEME},
-	{"accessRights", "access_rights", CATALOG_EXPORT_AUTHORITY_ACCESS_RIGHT},
-	{"conformsTo", "conforms_to", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"provenance", "provenance", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"versionNotes", "version_notes", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"rights", "rights", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"type", "dcat_type", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"page", "documentation", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"source", "source", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"relation", "related_resource", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"isVersionOf", "is_version_of", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"hasVersion", "has_version", CATALOG_EXPORT_AUTHORITY_NONE},
-	{"isReferencedBy", "is_referenced_by", CATALOG_EXPORT_AUTHORITY_NONE},
+/* The tables of the European Union whose codes harvesters recognise, by type. */
+static const enum catalog_export_authority authorities[CATALOG_PROPERTY_TYPES] = {
+	[CATALOG_PROPERTY_THEME] = CATALOG_EXPORT_AUTHORITY_DATA_THEME,
+	[CATALOG_PROPERTY_FREQUENCY] = CATALOG_EXPORT_AUTHORITY_FREQUENCY,
+	[CATALOG_PROPERTY_ACCESS] = CATALOG_EXPORT_AUTHORITY_ACCESS_RIGHT,
+	[CATALOG_PROPERTY_LANGUAGE] = CATALOG_EXPORT_AUTHORITY_LANGUAGE,
 };
 
+static const struct catalog_property_mapping *first_row(void)
+{
+	return catalog_property_table[CATALOG_PROPERTY_DATASET].exports[CATALOG_PROPERTY_CKAN];
+}
+
 /* The code for words, or the text itself; what is an IRI says what it means already. */
-static const char *code_of(const struct row *row, const char *text,
+static const char *code_of(const struct catalog_property_mapping *row, const char *text,
 			   char room[CATALOG_EXPORT_AUTHORITY_IRI_BYTES])
 {
 	return text != NULL && !catalog_export_make_is_iri(text) &&
-			       catalog_export_authority_find(row->table, text, room) == 0
+			       catalog_export_authority_find(authorities[row->property->type], text,
+							     room) == 0
 		       ? room
 		       : text;
 }
 
 /* Themes that are words stand apart, since ckanext-dcat makes IRIs of the others. */
-static void add_texts(struct extras *extras, const struct row *row,
+static void add_texts(struct extras *extras, const struct catalog_property_mapping *row,
 		      const struct catalog_value *texts)
 {
-	bool is_theme = row->table == CATALOG_EXPORT_AUTHORITY_DATA_THEME;
+	bool is_theme = row->property->type == CATALOG_PROPERTY_THEME;
 	struct catalog_export_make *maker = extras->maker;
 	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list());
 	struct catalog_value *words = catalog_export_make_made(maker, catalog_value_new_list());
@@ -172,13 +161,14 @@ static void add_texts(struct extras *extras, const struct row *row,
 			maker, is_theme && !catalog_export_make_is_iri(text) ? words : all,
 			catalog_value_new_string(text));
 	}
-	catalog_export_ckan_extra_add_list(maker, extras->list, row->key, all);
+	catalog_export_ckan_extra_add_list(maker, extras->list, row->name, all);
 	catalog_export_ckan_extra_add_list(maker, extras->list, "theme_text", words);
 	catalog_value_free(all);
 	catalog_value_free(words);
 }
 
-static void add_row(struct extras *extras, const struct row *row, const struct catalog_value *value)
+static void add_row(struct extras *extras, const struct catalog_property_mapping *row,
+		    const struct catalog_value *value)
 {
 	const char *text = catalog_value_type(value) == CATALOG_VALUE_MAP
 				   ? catalog_listing_text(value, NULL, NULL)
@@ -188,7 +178,7 @@ static void add_row(struct extras *extras, const struct row *row, const struct c
 	if (catalog_value_type(value) == CATALOG_VALUE_LIST)
 		add_texts(extras, row, value);
 	else
-		add(extras, row->key, code_of(row, text, room));
+		add(extras, row->name, code_of(row, text, room));
 }
 
 /* --- all ---------------------------------------------------------------------------------- */
@@ -211,8 +201,14 @@ void catalog_export_ckan_extra_add_all(struct catalog_export_make *maker,
 	if (catalog_value_count(identifiers) > 1)
 		catalog_export_ckan_extra_add_list(maker, list, "alternate_identifier",
 						   identifiers);
-	for (size_t i = 0; i < COUNT(rows); i++)
-		add_row(&extras, &rows[i], catalog_value_get(listing, rows[i].property));
+	for (const struct catalog_property_mapping *row = first_row();
+	     row->name != NULL && maker->error == 0; row++) {
+		struct catalog_property_value found = {0};
+
+		maker->error = catalog_property_get(row->property, listing, &found);
+		add_row(&extras, row, found.value);
+		catalog_value_free(found.owned);
+	}
 	add_places(&extras, catalog_value_get(listing, "spatial"));
 	add(&extras, "temporal_start", text_at(period, "start"));
 	add(&extras, "temporal_end", text_at(period, "end"));
@@ -227,8 +223,8 @@ bool catalog_export_ckan_extra_is(const char *key)
 	static const char *const begins[] = {"publisher_", "creator_", "contact_", "spatial_",
 					     "temporal_"};
 
-	for (size_t i = 0; i < COUNT(rows); i++)
-		if (strcmp(rows[i].key, key) == 0)
+	for (const struct catalog_property_mapping *row = first_row(); row->name != NULL; row++)
+		if (strcmp(row->name, key) == 0)
 			return true;
 	for (size_t i = 0; i < COUNT(others); i++)
 		if (strcmp(others[i], key) == 0)

@@ -264,38 +264,42 @@ static void set_unused(struct catalog_export_make *maker, struct catalog_value *
 	catalog_export_make_set(maker, resource, "datastore_active", catalog_value_new_bool(false));
 }
 
+/* A property as text: one language of a language map, a list as JSON. */
+static void set_property(struct catalog_export_make *maker, struct catalog_value *resource,
+			 const char *key, const struct catalog_value *value)
+{
+	const char *text = catalog_value_type(value) == CATALOG_VALUE_MAP
+				   ? catalog_listing_text(value, NULL, NULL)
+				   : catalog_value_text(value);
+	struct catalog_buffer json = {0};
+
+	if (catalog_value_type(value) == CATALOG_VALUE_LIST &&
+	    (catalog_json_write(value, CATALOG_JSON_COMPACT, &json) != 0 ||
+	     catalog_buffer_append(&json, "", 1) != 0))
+		maker->error = -ENOMEM;
+	else if (json.len > 0)
+		text = (const char *)json.bytes;
+	if (text != NULL)
+		catalog_export_ckan_part_text(maker, resource, key, text);
+	catalog_buffer_close(&json);
+}
+
 /* What CKAN has no member for, under the names of ckanext-dcat: text all of it. */
 static void set_said(struct catalog_export_make *maker, const struct catalog_value *distribution,
 		     struct catalog_value *resource)
 {
-	static const char *const rows[][2] = {{"accessURL", "access_url"},
-					      {"downloadURL", "download_url"},
-					      {"license", "license"},
-					      {"rights", "rights"},
-					      {"issued", "issued"},
-					      {"modified", "modified"},
-					      {"language", "language"},
-					      {"conformsTo", "conforms_to"},
-					      {"availability", "availability"}};
+	const struct catalog_property_mapping *row =
+		catalog_property_table[CATALOG_PROPERTY_DISTRIBUTION]
+			.exports[CATALOG_PROPERTY_CKAN];
 	const char *id = text_at(distribution, "id");
 	const char *algorithm = text_at(catalog_value_get(distribution, "checksum"), "algorithm");
 
-	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-		const struct catalog_value *value = catalog_value_get(distribution, rows[i][0]);
-		const char *text = catalog_value_type(value) == CATALOG_VALUE_MAP
-					   ? catalog_listing_text(value, NULL, NULL)
-					   : catalog_value_text(value);
-		struct catalog_buffer json = {0};
+	for (; row->name != NULL && maker->error == 0; row++) {
+		struct catalog_property_value found = {0};
 
-		if (catalog_value_type(value) == CATALOG_VALUE_LIST &&
-		    (catalog_json_write(value, CATALOG_JSON_COMPACT, &json) != 0 ||
-		     catalog_buffer_append(&json, "", 1) != 0))
-			maker->error = -ENOMEM;
-		if (json.len > 0)
-			text = (const char *)json.bytes;
-		if (text != NULL)
-			catalog_export_ckan_part_text(maker, resource, rows[i][1], text);
-		catalog_buffer_close(&json);
+		maker->error = catalog_property_get(row->property, distribution, &found);
+		set_property(maker, resource, row->name, found.value);
+		catalog_value_free(found.owned);
 	}
 	if (catalog_export_make_is_iri(id))
 		catalog_export_ckan_part_text(maker, resource, "uri", id);

@@ -65,18 +65,13 @@ struct catalog_value *catalog_export_dcat_us_keywords(struct catalog_export_make
 struct catalog_value *catalog_export_dcat_us_node(struct catalog_export_make *maker,
 						  const struct catalog_value *part,
 						  const char *type,
-						  const struct catalog_export_dcat_us_row *rows,
-						  size_t count)
+						  const struct catalog_export_make_profile *profile,
+						  enum catalog_property_type class)
 {
 	struct catalog_value *node = catalog_export_make_pair(maker, "@type", type, NULL, NULL);
 
-	for (size_t i = 0; i < count && node != NULL && maker->error == 0; i++) {
-		const struct catalog_value *value = catalog_value_get(part, rows[i].key);
-		struct catalog_value *one = value != NULL ? rows[i].make(maker, value) : NULL;
-
-		if (one != NULL)
-			catalog_export_make_set(maker, node, rows[i].name, one);
-	}
+	if (node != NULL)
+		catalog_export_make_properties(maker, profile, class, part, node);
 	return node;
 }
 
@@ -101,12 +96,13 @@ struct catalog_value *catalog_export_dcat_us_interval(struct catalog_export_make
  * in ".invalid", to which no mail goes (RFC 2606). */
 struct catalog_value *
 catalog_export_dcat_us_contact(struct catalog_export_make *maker, const char *type,
-			       const struct catalog_export_dcat_us_row *rows, size_t count,
+			       const struct catalog_export_make_profile *profile,
 			       const struct catalog_export_catalogue *catalogue)
 {
 	const struct catalog_value *said =
 		catalog_value_first(catalog_value_get(maker->item->listing, "contact"));
-	struct catalog_value *node = catalog_export_dcat_us_node(maker, said, type, rows, count);
+	struct catalog_value *node =
+		catalog_export_dcat_us_node(maker, said, type, profile, CATALOG_PROPERTY_CONTACT);
 	const char *name = catalog_export_facts_name(said);
 	char email[CATALOG_EXPORT_FACTS_EMAIL_BYTES], address[400];
 

@@ -1,6 +1,6 @@
 /* catalog/export/dcat_us.h - what both versions of DCAT-US say alike (catalog/export/dcat_us_1.h,
- * dcat_us_3.h): each is a table over these values.  What the schemas demand and a listing does not
- * say comes from catalog/export/facts.h.
+ * dcat_us_3.h): each is a profile over these values.  What the schemas demand and a listing does
+ * not say comes from catalog/export/facts.h.
  *
  * Values are the caller's; NULL: there is none, or see maker->error.
  */
@@ -10,19 +10,12 @@
 #include "catalog/export/fit.h"
 #include "catalog/export/make.h"
 
-/* Which property of a part goes under which name, and how. */
-struct catalog_export_dcat_us_row {
-	const char *key;
-	const char *name;
-	catalog_export_make_function make;
-};
-
-/* A node of one type with what rows name of part. */
+/* A node of one type with the properties of part, which is of the given class. */
 struct catalog_value *catalog_export_dcat_us_node(struct catalog_export_make *maker,
 						  const struct catalog_value *part,
 						  const char *type,
-						  const struct catalog_export_dcat_us_row *rows,
-						  size_t count);
+						  const struct catalog_export_make_profile *profile,
+						  enum catalog_property_type class);
 
 /* Bring the members of node to what the schema allows; NULL is allowed. */
 void catalog_export_dcat_us_fit(struct catalog_export_make *maker, struct catalog_value *node,
@@ -34,7 +27,7 @@ struct catalog_value *catalog_export_dcat_us_text(struct catalog_export_make *ma
 struct catalog_value *catalog_export_dcat_us_alone(struct catalog_export_make *maker,
 						   struct catalog_value *value);
 
-/* For rows: the text in the record's language (maker->tag), or the best; the keywords of all
+/* For profiles: the text in the record's language (maker->tag), or the best; the keywords of all
  * languages, its own first; how often, as ISO 8601 has it. */
 struct catalog_value *catalog_export_dcat_us_lang(struct catalog_export_make *maker,
 						  const struct catalog_value *map);
@@ -43,10 +36,10 @@ struct catalog_value *catalog_export_dcat_us_keywords(struct catalog_export_make
 struct catalog_value *catalog_export_dcat_us_interval(struct catalog_export_make *maker,
 						      const struct catalog_value *value);
 
-/* Who answers questions, as a node of a type that has what rows name of the contact, too. */
+/* Who answers questions, as a node of a type that also has the properties of the contact. */
 struct catalog_value *
 catalog_export_dcat_us_contact(struct catalog_export_make *maker, const char *type,
-			       const struct catalog_export_dcat_us_row *rows, size_t count,
+			       const struct catalog_export_make_profile *profile,
 			       const struct catalog_export_catalogue *catalogue);
 
 /* Set what must be there whatever the listing says. */

@@ -13,6 +13,8 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
+static const struct catalog_export_make_profile profile;
+
 static struct catalog_value *first(struct catalog_export_make *maker,
 				   const struct catalog_value *list)
 {
@@ -48,18 +50,11 @@ static void add_extra(struct catalog_export_make *maker, const struct catalog_va
 static struct catalog_value *publisher(struct catalog_export_make *maker,
 				       const struct catalog_value *part)
 {
-	static const struct catalog_export_dcat_us_row rows[] = {
-		{"name", "name", catalog_export_dcat_us_lang},
-		{"id", "id", catalog_export_make_literal},
-		{"type", "type", catalog_export_make_literal},
-		{"email", "mbox", catalog_export_make_literal},
-		{"url", "homepage", catalog_export_make_literal},
-	};
 	static const struct catalog_export_fit_row fits[] = {
 		{"subOrganizationOf", CATALOG_EXPORT_FIT_NEVER},
 	};
-	struct catalog_value *node =
-		catalog_export_dcat_us_node(maker, part, "org:Organization", rows, COUNT(rows));
+	struct catalog_value *node = catalog_export_dcat_us_node(maker, part, "org:Organization",
+								 &profile, CATALOG_PROPERTY_AGENT);
 
 	add_extra(maker, part, node);
 	catalog_export_dcat_us_fit(maker, node, fits, COUNT(fits));
@@ -114,34 +109,14 @@ static struct catalog_value *period(struct catalog_export_make *maker,
 static struct catalog_value *distribution(struct catalog_export_make *maker,
 					  const struct catalog_value *part)
 {
-	static const struct catalog_export_dcat_us_row rows[] = {
-		{"id", "identifier", catalog_export_make_literal},
-		{"title", "title", catalog_export_dcat_us_lang},
-		{"description", "description", catalog_export_dcat_us_lang},
-		{"accessURL", "accessURL", catalog_export_make_literal},
-		{"downloadURL", "downloadURL", catalog_export_make_literal},
-		{"mediaType", "mediaType", catalog_export_make_literal},
-		{"format", "format", catalog_export_make_literal},
-		{"byteSize", "byteSize", catalog_export_make_literal},
-		{"checksum", "checksum", catalog_export_make_literal},
-		{"license", "license", catalog_export_make_literal},
-		{"rights", "rights", catalog_export_dcat_us_lang},
-		{"issued", "issued", catalog_export_make_literal},
-		{"modified", "modified", catalog_export_make_literal},
-		{"language", "language", catalog_export_make_literal},
-		{"conformsTo", "conformsTo", first},
-		{"availability", "availability", catalog_export_make_literal},
-		{"policy", "policy", catalog_export_make_literal},
-		{"service", "service", catalog_export_make_literal},
-	};
 	static const struct catalog_export_fit_row fits[] = {
 		{"conformsTo", CATALOG_EXPORT_FIT_URL},
 		{"describedBy", CATALOG_EXPORT_FIT_URL},
 		{"describedByType", CATALOG_EXPORT_FIT_MEDIA_TYPE},
 		{"mediaType", CATALOG_EXPORT_FIT_MEDIA_TYPE},
 	};
-	struct catalog_value *node =
-		catalog_export_dcat_us_node(maker, part, "dcat:Distribution", rows, COUNT(rows));
+	struct catalog_value *node = catalog_export_dcat_us_node(
+		maker, part, "dcat:Distribution", &profile, CATALOG_PROPERTY_DISTRIBUTION);
 	const char *type = catalog_export_facts_media_type(part);
 
 	add_extra(maker, part, node);
@@ -158,44 +133,25 @@ static struct catalog_value *distribution(struct catalog_export_make *maker,
 	return node;
 }
 
-static struct catalog_value *distributions(struct catalog_export_make *maker,
-					   const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, distribution);
-}
+static const struct catalog_export_make_exception exceptions[] = {
+	{CATALOG_PROPERTY_DATASET, "license", licence},
+	{CATALOG_PROPERTY_DATASET, "publisher", publisher},
+	{CATALOG_PROPERTY_DATASET, "spatial", place},
+	{CATALOG_PROPERTY_DATASET, "temporal", period},
+	{CATALOG_PROPERTY_DATASET, "conformsTo", first},
+	{CATALOG_PROPERTY_DISTRIBUTION, "conformsTo", first},
+	{.property = NULL},
+};
 
-static const struct catalog_export_dcat_us_row rows[] = {
-	{"title", "title", catalog_export_dcat_us_lang},
-	{"description", "description", catalog_export_dcat_us_lang},
-	{"keyword", "keyword", catalog_export_dcat_us_keywords},
-	{"theme", "theme", catalog_export_make_literal},
-	{"landingPage", "landingPage", catalog_export_make_literal},
-	{"page", "references", catalog_export_make_literal},
-	{"license", "license", licence},
-	{"rights", "rights", catalog_export_dcat_us_lang},
-	{"publisher", "publisher", publisher},
-	{"issued", "issued", catalog_export_make_literal},
-	{"modified", "modified", catalog_export_make_literal},
-	{"frequency", "accrualPeriodicity", catalog_export_dcat_us_interval},
-	{"language", "language", catalog_export_make_literal},
-	{"spatial", "spatial", place},
-	{"temporal", "temporal", period},
-	{"conformsTo", "conformsTo", first},
-	{"distribution", "distribution", distributions},
-	/* Names of the model's own. */
-	{"accessRights", "accessRights", catalog_export_make_literal},
-	{"policy", "policy", catalog_export_make_literal},
-	{"creator", "creator", catalog_export_make_literal},
-	{"provenance", "provenance", catalog_export_make_literal},
-	{"version", "version", catalog_export_make_literal},
-	{"versionNotes", "versionNotes", catalog_export_make_literal},
-	{"type", "type", catalog_export_make_literal},
-	{"source", "source", catalog_export_make_literal},
-	{"isVersionOf", "isVersionOf", catalog_export_make_literal},
-	{"hasVersion", "hasVersion", catalog_export_make_literal},
-	{"isReferencedBy", "isReferencedBy", catalog_export_make_literal},
-	{"relation", "relation", catalog_export_make_literal},
-	{"service", "service", catalog_export_make_literal},
+static const struct catalog_export_make_profile profile = {
+	.format = CATALOG_PROPERTY_DCAT_US,
+	.types[CATALOG_PROPERTY_DISTRIBUTION] = distribution,
+	.types[CATALOG_PROPERTY_FREQUENCY] = catalog_export_dcat_us_interval,
+	.types[CATALOG_PROPERTY_TITLE] = catalog_export_dcat_us_lang,
+	.types[CATALOG_PROPERTY_DESCRIPTION] = catalog_export_dcat_us_lang,
+	.types[CATALOG_PROPERTY_RIGHTS] = catalog_export_dcat_us_lang,
+	.types[CATALOG_PROPERTY_KEYWORDS] = catalog_export_dcat_us_keywords,
+	.exceptions = exceptions,
 };
 
 static const struct catalog_export_fit_row fits[] = {
@@ -221,11 +177,6 @@ static const struct catalog_export_fit_row fits[] = {
 	{"theme", CATALOG_EXPORT_FIT_TEXTS},
 };
 
-static const struct catalog_export_dcat_us_row contact_rows[] = {
-	{"url", "hasURL", catalog_export_make_literal},
-	{"phone", "hasTelephone", catalog_export_make_literal},
-};
-
 struct catalog_value *
 catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 			      const struct catalog_export_catalogue *catalogue)
@@ -239,8 +190,8 @@ catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 		[CATALOG_EXPORT_FACTS_CLOSED] = "non-public",
 	};
 	const char *level = levels[catalog_export_facts_access(maker->item)];
-	struct catalog_value *record =
-		catalog_export_dcat_us_node(maker, listing, "dcat:Dataset", rows, COUNT(rows));
+	struct catalog_value *record = catalog_export_dcat_us_node(
+		maker, listing, "dcat:Dataset", &profile, CATALOG_PROPERTY_DATASET);
 	struct catalog_value *one;
 
 	if (record == NULL)
@@ -265,8 +216,7 @@ catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 					catalog_export_make_made(maker, catalog_value_new_list()));
 	if (catalog_value_get(record, "publisher") == NULL)
 		catalog_export_make_set(maker, record, "publisher", publisher(maker, NULL));
-	one = catalog_export_dcat_us_contact(maker, "vcard:Contact", contact_rows,
-					     COUNT(contact_rows), catalogue);
+	one = catalog_export_dcat_us_contact(maker, "vcard:Contact", &profile, catalogue);
 	if (one != NULL) {
 		add_extra(maker, catalog_value_first(catalog_value_get(listing, "contact")), one);
 		catalog_export_make_set(maker, record, "contactPoint", one);

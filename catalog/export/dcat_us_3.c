@@ -13,6 +13,8 @@
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
+static const struct catalog_export_make_profile profile;
+
 static struct catalog_value *lang_alone(struct catalog_export_make *maker,
 					const struct catalog_value *map)
 {
@@ -94,39 +96,17 @@ static struct catalog_value *box(struct catalog_export_make *maker,
 static struct catalog_value *location(struct catalog_export_make *maker,
 				      const struct catalog_value *part)
 {
-	static const struct catalog_export_dcat_us_row rows[] = {
-		{"name", "prefLabel", catalog_export_dcat_us_lang},
-		{"id", "identifier", catalog_export_make_literal},
-		{"bbox", "bbox", box},
-		{"geometry", "geometry", catalog_export_make_literal},
-	};
-
-	return catalog_export_dcat_us_node(maker, part, "Location", rows, COUNT(rows));
-}
-
-static struct catalog_value *locations(struct catalog_export_make *maker,
-				       const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, location);
+	return catalog_export_dcat_us_node(maker, part, "Location", &profile,
+					   CATALOG_PROPERTY_PLACE);
 }
 
 static struct catalog_value *span(struct catalog_export_make *maker,
 				  const struct catalog_value *part)
 {
-	static const struct catalog_export_dcat_us_row rows[] = {
-		{"start", "startDate", catalog_export_make_literal},
-		{"end", "endDate", catalog_export_make_literal},
-	};
-
 	return catalog_value_get(part, "start") != NULL || catalog_value_get(part, "end") != NULL
-		       ? catalog_export_dcat_us_node(maker, part, "PeriodOfTime", rows, COUNT(rows))
+		       ? catalog_export_dcat_us_node(maker, part, "PeriodOfTime", &profile,
+						     CATALOG_PROPERTY_PERIOD)
 		       : NULL;
-}
-
-static struct catalog_value *spans(struct catalog_export_make *maker,
-				   const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, span);
 }
 
 static struct catalog_value *checksum(struct catalog_export_make *maker,
@@ -150,26 +130,9 @@ static const struct catalog_export_fit_row fits[] = {
 static struct catalog_value *file(struct catalog_export_make *maker,
 				  const struct catalog_value *part)
 {
-	static const struct catalog_export_dcat_us_row rows[] = {
-		{"id", "identifier", catalog_export_make_literal},
-		{"title", "title", catalog_export_dcat_us_lang},
-		{"description", "description", catalog_export_dcat_us_lang},
-		{"accessURL", "accessURL", catalog_export_make_literal},
-		{"downloadURL", "downloadURL", catalog_export_make_literal},
-		{"format", "format", catalog_export_make_literal},
-		{"byteSize", "byteSize", digits},
-		{"checksum", "checksum", checksum},
-		{"license", "license", catalog_export_make_literal},
-		{"rights", "rights", lang_alone},
-		{"issued", "issued", catalog_export_make_literal},
-		{"modified", "modified", catalog_export_make_literal},
-		{"language", "language", catalog_export_make_literal},
-		{"conformsTo", "conformsTo", standards},
-		{"availability", "availability", catalog_export_make_literal},
-	};
 	const struct catalog_value *license = catalog_value_get(maker->item->listing, "license");
-	struct catalog_value *node =
-		catalog_export_dcat_us_node(maker, part, "Distribution", rows, COUNT(rows));
+	struct catalog_value *node = catalog_export_dcat_us_node(
+		maker, part, "Distribution", &profile, CATALOG_PROPERTY_DISTRIBUTION);
 	const char *type = catalog_export_facts_media_type(part);
 
 	if (node == NULL)
@@ -183,48 +146,40 @@ static struct catalog_value *file(struct catalog_export_make *maker,
 	return node;
 }
 
-static struct catalog_value *files(struct catalog_export_make *maker,
-				   const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, file);
-}
+static const struct catalog_export_make_exception exceptions[] = {
+	{CATALOG_PROPERTY_DATASET, "landingPage", document},
+	{CATALOG_PROPERTY_DATASET, "page", documents},
+	{CATALOG_PROPERTY_DATASET, "creator", creator},
+	{CATALOG_PROPERTY_DATASET, "provenance", lang_alone},
+	{CATALOG_PROPERTY_DATASET, "type", text_alone},
+	{CATALOG_PROPERTY_DATASET, "conformsTo", standards},
+	{CATALOG_PROPERTY_DISTRIBUTION, "conformsTo", standards},
+	{.property = NULL},
+};
 
-static const struct catalog_export_dcat_us_row rows[] = {
-	{"title", "title", catalog_export_dcat_us_lang},
-	{"description", "description", catalog_export_dcat_us_lang},
-	{"keyword", "keyword", catalog_export_dcat_us_keywords},
-	{"theme", "theme", catalog_export_make_literal},
-	{"identifier", "otherIdentifier", catalog_export_make_literal},
-	{"landingPage", "landingPage", document},
-	{"page", "page", documents},
-	{"accessRights", "accessRights", catalog_export_make_literal},
-	{"rights", "rights", lang_alone},
-	{"creator", "creator", creator},
-	{"issued", "issued", catalog_export_make_literal},
-	{"modified", "modified", catalog_export_make_literal},
-	{"frequency", "accrualPeriodicity", catalog_export_dcat_us_interval},
-	{"language", "language", catalog_export_make_literal},
-	{"spatial", "spatial", locations},
-	{"temporal", "temporal", spans},
-	{"provenance", "provenance", lang_alone},
-	{"version", "version", catalog_export_make_literal},
-	{"versionNotes", "versionNotes", catalog_export_dcat_us_lang},
-	{"type", "category", text_alone},
-	{"conformsTo", "conformsTo", standards},
-	{"isReferencedBy", "isReferencedBy", catalog_export_make_literal},
-	{"relation", "relation", catalog_export_make_literal},
-	{"distribution", "distribution", files},
+static const struct catalog_export_make_profile profile = {
+	.format = CATALOG_PROPERTY_DCAT_US_3,
+	.types[CATALOG_PROPERTY_DISTRIBUTION] = file,
+	.types[CATALOG_PROPERTY_PLACE] = location,
+	.types[CATALOG_PROPERTY_PERIOD] = span,
+	.types[CATALOG_PROPERTY_CHECKSUM] = checksum,
+	.types[CATALOG_PROPERTY_FREQUENCY] = catalog_export_dcat_us_interval,
+	.types[CATALOG_PROPERTY_TITLE] = catalog_export_dcat_us_lang,
+	.types[CATALOG_PROPERTY_DESCRIPTION] = catalog_export_dcat_us_lang,
+	.types[CATALOG_PROPERTY_TEXT] = catalog_export_dcat_us_lang,
+	.types[CATALOG_PROPERTY_RIGHTS] = lang_alone,
+	.types[CATALOG_PROPERTY_KEYWORDS] = catalog_export_dcat_us_keywords,
+	.types[CATALOG_PROPERTY_BYTES] = digits,
+	.types[CATALOG_PROPERTY_BOX] = box,
+	.exceptions = exceptions,
 };
 
 struct catalog_value *
 catalog_export_dcat_us_3_make(struct catalog_export_make *maker,
 			      const struct catalog_export_catalogue *catalogue)
 {
-	static const struct catalog_export_dcat_us_row contact_rows[] = {
-		{"phone", "tel", catalog_export_make_literal},
-	};
-	struct catalog_value *record = catalog_export_dcat_us_node(maker, maker->item->listing,
-								   "Dataset", rows, COUNT(rows));
+	struct catalog_value *record = catalog_export_dcat_us_node(
+		maker, maker->item->listing, "Dataset", &profile, CATALOG_PROPERTY_DATASET);
 
 	if (record == NULL)
 		return NULL;
@@ -236,7 +191,6 @@ catalog_export_dcat_us_3_make(struct catalog_export_make *maker,
 		catalog_export_make_pair(maker, "@type", "Organization", "name",
 					 catalog_export_facts_publisher(maker->item)));
 	catalog_export_make_set(maker, record, "contactPoint",
-				catalog_export_dcat_us_contact(maker, "Kind", contact_rows,
-							       COUNT(contact_rows), catalogue));
+				catalog_export_dcat_us_contact(maker, "Kind", &profile, catalogue));
 	return record;
 }

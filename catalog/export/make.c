@@ -98,3 +98,42 @@ struct catalog_value *catalog_export_make_each(struct catalog_export_make *maker
 	}
 	return all;
 }
+
+static struct catalog_value *make_property(struct catalog_export_make *maker,
+					   const struct catalog_export_make_profile *profile,
+					   enum catalog_property_type class,
+					   const struct catalog_property *property,
+					   const struct catalog_value *value)
+{
+	catalog_export_make_function make = profile->types[property->type];
+
+	for (const struct catalog_export_make_exception *exception = profile->exceptions;
+	     exception->property != NULL; exception++)
+		if (exception->class == class && strcmp(exception->property, property->name) == 0)
+			return exception->make(maker, value);
+	if (make == NULL)
+		return catalog_export_make_literal(maker, value);
+	return property->is_list ? catalog_export_make_each(maker, value, make)
+				 : make(maker, value);
+}
+
+void catalog_export_make_properties(struct catalog_export_make *maker,
+				    const struct catalog_export_make_profile *profile,
+				    enum catalog_property_type class,
+				    const struct catalog_value *part, struct catalog_value *node)
+{
+	for (const struct catalog_property_mapping *mapping =
+		     catalog_property_table[class].exports[profile->format];
+	     mapping->name != NULL && maker->error == 0; mapping++) {
+		struct catalog_property_value found;
+		struct catalog_value *made;
+
+		maker->error = catalog_property_get(mapping->property, part, &found);
+		if (maker->error != 0 || found.value == NULL)
+			continue;
+		made = make_property(maker, profile, class, mapping->property, found.value);
+		if (made != NULL)
+			catalog_export_make_set(maker, node, mapping->name, made);
+		catalog_value_free(found.owned);
+	}
+}

@@ -6,6 +6,7 @@
 
 #include "catalog/export/item.h"
 #include "catalog/base/value.h"
+#include "catalog/model/property.h"
 
 struct catalog_export_make {
 	const struct catalog_export_item *item; /* may be NULL where nothing asks for it */
@@ -45,5 +46,27 @@ struct catalog_value *catalog_export_make_literal(struct catalog_export_make *ma
 struct catalog_value *catalog_export_make_each(struct catalog_export_make *maker,
 					       const struct catalog_value *list,
 					       catalog_export_make_function make);
+
+/* A stored property that a format does not export in the usual way for its type.  make gets the
+ * whole value, even if it is a list. */
+struct catalog_export_make_exception {
+	enum catalog_property_type class;
+	const char *property;
+	catalog_export_make_function make;
+};
+
+/* How a format exports the properties that the property table names for it. */
+struct catalog_export_make_profile {
+	enum catalog_property_format format;
+	/* By type, applied to each element of a list; NULL copies the value. */
+	catalog_export_make_function types[CATALOG_PROPERTY_TYPES];
+	const struct catalog_export_make_exception *exceptions; /* ends with a NULL property */
+};
+
+/* Set the properties of part, which is of the given class and may be NULL, in node. */
+void catalog_export_make_properties(struct catalog_export_make *maker,
+				    const struct catalog_export_make_profile *profile,
+				    enum catalog_property_type class,
+				    const struct catalog_value *part, struct catalog_value *node);
 
 #endif

@@ -1,4 +1,4 @@
-/* One table for each kind of node says under which name a property goes.  Words stay words here:
+/* The property table gives the name under which a property is exported.  Words stay words here:
  * catalog/export/shape.h makes of them what DCAT-AP wants.  What has no place is left out, and
  * catalog/export/dcat.c adds what is missing as a whole.
  *
@@ -23,29 +23,13 @@
 
 #define LICENSE_BYTES 200 /* of one that is said at each distribution again: a name, no text */
 
-struct row {
-	const char *key;
-	const char *name;
-	catalog_export_make_function make;
-};
+static const struct catalog_export_make_profile profile;
 
 /* --- parts -------------------------------------------------------------------------- */
 
-static void fill(struct catalog_export_make *maker, const struct catalog_value *part,
-		 const struct row *rows, size_t count, struct catalog_value *node)
-{
-	for (size_t i = 0; i < count && maker->error == 0; i++) {
-		const struct catalog_value *value = catalog_value_get(part, rows[i].key);
-		struct catalog_value *one = value != NULL ? rows[i].make(maker, value) : NULL;
-
-		if (one != NULL)
-			catalog_export_make_set(maker, node, rows[i].name, one);
-	}
-}
-
 static struct catalog_value *node_of(struct catalog_export_make *maker,
 				     const struct catalog_value *part, const char *type,
-				     const struct row *rows, size_t count)
+				     enum catalog_property_type class)
 {
 	struct catalog_value *node = catalog_export_make_made(maker, catalog_value_new_map()),
 			     *types;
@@ -56,7 +40,7 @@ static struct catalog_value *node_of(struct catalog_export_make *maker,
 	if (types != NULL)
 		catalog_export_make_append(maker, types, catalog_value_new_string(type));
 	catalog_export_make_set(maker, node, "@type", types);
-	fill(maker, part, rows, count, node);
+	catalog_export_make_properties(maker, &profile, class, part, node);
 	catalog_export_extra_add(maker, part, node);
 	return node;
 }
@@ -71,109 +55,45 @@ static bool is_pointer(const struct catalog_value *part)
 static struct catalog_value *agent(struct catalog_export_make *maker,
 				   const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"name", "foaf:name", catalog_export_term_lang},
-		{"id", "dct:identifier", catalog_export_term_words},
-		{"type", "dct:type", catalog_export_term_words},
-		{"email", "foaf:mbox", catalog_export_term_mailbox},
-		{"url", "foaf:homepage", catalog_export_term_reference},
-	};
-
 	return is_pointer(part)
 		       ? catalog_export_term_reference(maker, catalog_value_get(part, "id"))
-		       : node_of(maker, part, "foaf:Agent", rows, COUNT(rows));
-}
-
-static struct catalog_value *agents(struct catalog_export_make *maker,
-				    const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, agent);
+		       : node_of(maker, part, "foaf:Agent", CATALOG_PROPERTY_AGENT);
 }
 
 static struct catalog_value *contact(struct catalog_export_make *maker,
 				     const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"name", "vcard:fn", catalog_export_make_literal},
-		{"email", "vcard:hasEmail", catalog_export_term_mailbox},
-		{"url", "vcard:hasURL", catalog_export_term_reference},
-		{"phone", "vcard:hasTelephone", catalog_export_make_literal},
-	};
-
-	return node_of(maker, part, "vcard:Kind", rows, COUNT(rows));
-}
-
-static struct catalog_value *contacts(struct catalog_export_make *maker,
-				      const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, contact);
+	return node_of(maker, part, "vcard:Kind", CATALOG_PROPERTY_CONTACT);
 }
 
 static struct catalog_value *place(struct catalog_export_make *maker,
 				   const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"name", "skos:prefLabel", catalog_export_term_lang},
-		{"id", "dct:identifier", catalog_export_term_words},
-		{"bbox", "dcat:bbox", catalog_export_term_box},
-		{"geometry", "geosparql:hasGeometry", catalog_export_term_geometry},
-	};
 	bool is_country =
 		catalog_value_count(part) == 2 && catalog_value_get(part, "country") != NULL &&
 		catalog_export_make_is_iri(catalog_value_text(catalog_value_get(part, "id")));
 
 	return is_pointer(part) || is_country
 		       ? catalog_export_term_reference(maker, catalog_value_get(part, "id"))
-		       : node_of(maker, part, "dct:Location", rows, COUNT(rows));
-}
-
-static struct catalog_value *places(struct catalog_export_make *maker,
-				    const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, place);
+		       : node_of(maker, part, "dct:Location", CATALOG_PROPERTY_PLACE);
 }
 
 static struct catalog_value *period(struct catalog_export_make *maker,
 				    const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"start", "dcat:startDate", catalog_export_term_date},
-		{"end", "dcat:endDate", catalog_export_term_date},
-		{"text", "rdfs:label", catalog_export_make_literal},
-	};
-
-	return node_of(maker, part, "dct:PeriodOfTime", rows, COUNT(rows));
-}
-
-static struct catalog_value *periods(struct catalog_export_make *maker,
-				     const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, period);
+	return node_of(maker, part, "dct:PeriodOfTime", CATALOG_PROPERTY_PERIOD);
 }
 
 static struct catalog_value *checksum(struct catalog_export_make *maker,
 				      const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"algorithm", "spdx:algorithm", catalog_export_term_algorithm},
-		{"value", "spdx:checksumValue", catalog_export_make_literal},
-	};
-
-	return node_of(maker, part, "spdx:Checksum", rows, COUNT(rows));
+	return node_of(maker, part, "spdx:Checksum", CATALOG_PROPERTY_CHECKSUM);
 }
 
 static struct catalog_value *service(struct catalog_export_make *maker,
 				     const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"id", "dct:identifier", catalog_export_make_literal},
-		{"title", "dct:title", catalog_export_term_lang},
-		{"description", "dct:description", catalog_export_term_lang},
-		{"endpointURL", "dcat:endpointURL", catalog_export_term_references},
-		{"endpointDescription", "dcat:endpointDescription", catalog_export_term_references},
-	};
-
-	return node_of(maker, part, "dcat:DataService", rows, COUNT(rows));
+	return node_of(maker, part, "dcat:DataService", CATALOG_PROPERTY_SERVICE);
 }
 
 /* The first address that the dataset has, the nearest to its data first. */
@@ -229,28 +149,8 @@ static void inherit(struct catalog_export_make *maker, const struct catalog_valu
 static struct catalog_value *distribution(struct catalog_export_make *maker,
 					  const struct catalog_value *part)
 {
-	static const struct row rows[] = {
-		{"id", "dct:identifier", catalog_export_make_literal},
-		{"title", "dct:title", catalog_export_term_lang},
-		{"description", "dct:description", catalog_export_term_lang},
-		{"accessURL", "dcat:accessURL", catalog_export_term_address},
-		{"downloadURL", "dcat:downloadURL", catalog_export_term_address},
-		{"mediaType", "dcat:mediaType", catalog_export_term_media_type},
-		{"format", "dct:format", catalog_export_term_words},
-		{"byteSize", "dcat:byteSize", catalog_export_term_bytes},
-		{"checksum", "spdx:checksum", checksum},
-		{"license", "dct:license", licence},
-		{"rights", "dct:rights", catalog_export_term_lang},
-		{"issued", "dct:issued", catalog_export_term_date},
-		{"modified", "dct:modified", catalog_export_term_date},
-		{"language", "dct:language", catalog_export_term_literals},
-		{"conformsTo", "dct:conformsTo", catalog_export_term_all_words},
-		{"availability", "dcatap:availability", catalog_export_term_words},
-		{"policy", "odrl:hasPolicy", catalog_export_extra_policies},
-		{"service", "dcat:accessService", service},
-	};
-
-	struct catalog_value *node = node_of(maker, part, "dcat:Distribution", rows, COUNT(rows));
+	struct catalog_value *node =
+		node_of(maker, part, "dcat:Distribution", CATALOG_PROPERTY_DISTRIBUTION);
 
 	if (node != NULL)
 		inherit(maker, part, node);
@@ -291,39 +191,45 @@ static struct catalog_value *distributions(struct catalog_export_make *maker,
 	return all;
 }
 
-static const struct row dataset_rows[] = {
-	{"title", "dct:title", catalog_export_term_lang},
-	{"description", "dct:description", catalog_export_term_lang},
-	{"keyword", "dcat:keyword", catalog_export_term_lang},
-	{"theme", "dcat:theme", catalog_export_term_all_words},
-	{"identifier", "adms:identifier", catalog_export_term_notations},
-	{"landingPage", "dcat:landingPage", catalog_export_term_reference},
-	{"page", "foaf:page", catalog_export_term_references},
-	{"license", "dct:license", licence},
-	{"accessRights", "dct:accessRights", catalog_export_term_words},
-	{"rights", "dct:rights", catalog_export_term_lang},
-	{"policy", "odrl:hasPolicy", catalog_export_extra_policies},
-	{"contact", "dcat:contactPoint", contacts},
-	{"creator", "dct:creator", agents},
-	{"publisher", "dct:publisher", agent},
-	{"issued", "dct:issued", catalog_export_term_date},
-	{"modified", "dct:modified", catalog_export_term_date},
-	{"frequency", "dct:accrualPeriodicity", catalog_export_term_words},
-	{"language", "dct:language", catalog_export_term_literals},
-	{"spatial", "dct:spatial", places},
-	{"temporal", "dct:temporal", periods},
-	{"provenance", "dct:provenance", catalog_export_term_lang},
-	{"version", "dcat:version", catalog_export_make_literal},
-	{"versionNotes", "adms:versionNotes", catalog_export_term_lang},
-	{"type", "dct:type", catalog_export_term_words},
-	{"conformsTo", "dct:conformsTo", catalog_export_term_all_words},
-	/* DCAT-AP's dct:source is another dataset of the same catalogue. */
-	{"source", "prov:wasDerivedFrom", catalog_export_term_all_words},
-	{"isVersionOf", "dct:isVersionOf", catalog_export_term_all_words},
-	{"hasVersion", "dct:hasVersion", catalog_export_term_all_words},
-	{"isReferencedBy", "dct:isReferencedBy", catalog_export_term_all_words},
-	{"relation", "dct:relation", catalog_export_term_all_words},
-	{"distribution", "dcat:distribution", distributions},
+static const struct catalog_export_make_exception exceptions[] = {
+	{CATALOG_PROPERTY_DATASET, "identifier", catalog_export_term_notations},
+	{CATALOG_PROPERTY_DATASET, "policy", catalog_export_extra_policies},
+	{CATALOG_PROPERTY_DATASET, "distribution", distributions},
+	{CATALOG_PROPERTY_DISTRIBUTION, "accessURL", catalog_export_term_address},
+	{CATALOG_PROPERTY_DISTRIBUTION, "downloadURL", catalog_export_term_address},
+	{CATALOG_PROPERTY_DISTRIBUTION, "policy", catalog_export_extra_policies},
+	{CATALOG_PROPERTY_CHECKSUM, "algorithm", catalog_export_term_algorithm},
+	{.property = NULL},
+};
+
+static const struct catalog_export_make_profile profile = {
+	.format = CATALOG_PROPERTY_DCAT,
+	.types[CATALOG_PROPERTY_SERVICE] = service,
+	.types[CATALOG_PROPERTY_AGENT] = agent,
+	.types[CATALOG_PROPERTY_CONTACT] = contact,
+	.types[CATALOG_PROPERTY_PLACE] = place,
+	.types[CATALOG_PROPERTY_PERIOD] = period,
+	.types[CATALOG_PROPERTY_CHECKSUM] = checksum,
+	.types[CATALOG_PROPERTY_TERM] = catalog_export_term_words,
+	.types[CATALOG_PROPERTY_EMAIL] = catalog_export_term_mailbox,
+	.types[CATALOG_PROPERTY_MEDIA_TYPE] = catalog_export_term_media_type,
+	.types[CATALOG_PROPERTY_THEME] = catalog_export_term_words,
+	.types[CATALOG_PROPERTY_FREQUENCY] = catalog_export_term_words,
+	.types[CATALOG_PROPERTY_LICENCE] = licence,
+	.types[CATALOG_PROPERTY_ACCESS] = catalog_export_term_words,
+	.types[CATALOG_PROPERTY_TITLE] = catalog_export_term_lang,
+	.types[CATALOG_PROPERTY_DESCRIPTION] = catalog_export_term_lang,
+	.types[CATALOG_PROPERTY_TEXT] = catalog_export_term_lang,
+	.types[CATALOG_PROPERTY_RIGHTS] = catalog_export_term_lang,
+	.types[CATALOG_PROPERTY_KEYWORDS] = catalog_export_term_lang,
+	.types[CATALOG_PROPERTY_URL] = catalog_export_term_reference,
+	.types[CATALOG_PROPERTY_DATE] = catalog_export_term_date,
+	.types[CATALOG_PROPERTY_DECIMAL] = catalog_export_term_decimal,
+	.types[CATALOG_PROPERTY_DURATION] = catalog_export_term_duration,
+	.types[CATALOG_PROPERTY_BYTES] = catalog_export_term_bytes,
+	.types[CATALOG_PROPERTY_BOX] = catalog_export_term_box,
+	.types[CATALOG_PROPERTY_GEOMETRY] = catalog_export_term_geometry,
+	.exceptions = exceptions,
 };
 
 /* What others expect of each dataset, from what is known besides. */
@@ -366,7 +272,7 @@ static void add_dataset(struct catalog_export_make *maker, struct catalog_value 
 	const char *source =
 		catalog_value_text(catalog_value_get(catalog_value_get(listing, "extra"), "@id"));
 	struct catalog_value *node =
-		node_of(maker, listing, "dcat:Dataset", dataset_rows, COUNT(dataset_rows));
+		node_of(maker, listing, "dcat:Dataset", CATALOG_PROPERTY_DATASET);
 
 	if (node != NULL)
 		complete(maker, node);

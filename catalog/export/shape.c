@@ -197,18 +197,8 @@ static bool is_of_type(const char *text, const char *type)
 		       text[strspn(text, "0123456789abcdefABCDEF")] == '\0';
 	if (strcmp(type, "xsd:nonNegativeInteger") == 0)
 		return digits > 0 && text[digits] == '\0';
-	if (strcmp(type, "xsd:decimal") == 0)
-		return digits > 0 &&
-		       (text[digits] == '\0' ||
-			(text[digits] == '.' && text[digits + 1] != '\0' &&
-			 text[digits + 1 + strspn(text + digits + 1, "0123456789")] == '\0'));
-	/* xsd:duration, of one unit: others are rare, and need a grammar. */
-	if (text[0] != 'P')
-		return false;
-	text += text[1] == 'T' ? 2 : 1;
-	digits = strspn(text, "0123456789");
-	return digits > 0 && strchr(text[-1] == 'T' ? "HMS" : "YMD", text[digits]) != NULL &&
-	       text[digits] != '\0' && text[digits + 1] == '\0';
+	return strcmp(type, "xsd:decimal") == 0 ? catalog_property_is_decimal(text)
+						: catalog_property_is_duration(text);
 }
 
 static bool is_literal(const struct catalog_value *value)

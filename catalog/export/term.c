@@ -50,24 +50,6 @@ struct catalog_value *catalog_export_term_words(struct catalog_export_make *make
 		       : catalog_export_make_literal(maker, value);
 }
 
-struct catalog_value *catalog_export_term_references(struct catalog_export_make *maker,
-						     const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, catalog_export_term_reference);
-}
-
-struct catalog_value *catalog_export_term_literals(struct catalog_export_make *maker,
-						   const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, catalog_export_make_literal);
-}
-
-struct catalog_value *catalog_export_term_all_words(struct catalog_export_make *maker,
-						    const struct catalog_value *list)
-{
-	return catalog_export_make_each(maker, list, catalog_export_term_words);
-}
-
 static struct catalog_value *tagged(struct catalog_export_make *maker, const char *tag,
 				    const struct catalog_value *text)
 {
@@ -128,6 +110,20 @@ struct catalog_value *catalog_export_term_bytes(struct catalog_export_make *make
 		return NULL;
 	snprintf(text, sizeof text, "%lld", (long long)catalog_value_int(value));
 	return catalog_export_make_pair(maker, "@value", text, "@type", XSD "nonNegativeInteger");
+}
+
+struct catalog_value *catalog_export_term_decimal(struct catalog_export_make *maker,
+						  const struct catalog_value *value)
+{
+	return catalog_export_make_pair(maker, "@value", catalog_value_text(value), "@type",
+					XSD "decimal");
+}
+
+struct catalog_value *catalog_export_term_duration(struct catalog_export_make *maker,
+						   const struct catalog_value *value)
+{
+	return catalog_export_make_pair(maker, "@value", catalog_value_text(value), "@type",
+					XSD "duration");
 }
 
 /* IANA's IRI, where the text is a media type. */
