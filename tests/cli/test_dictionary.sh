@@ -117,6 +117,11 @@ gzip -dc our-eng-deu.dict.dz | head -c 200 >short-eng-deu.dict
 cp our-eng-deu.index short-eng-deu.index
 expect 8 fedcat dictionary add short-eng-deu.index
 says err "beyond the end"
+# The text is intact, but its checksum is wrong.
+{ head -c -8 our-eng-deu.dict.dz; printf 'CRC!'; tail -c 4 our-eng-deu.dict.dz; } >crc-eng-deu.dict.dz
+cp our-eng-deu.index crc-eng-deu.index
+expect 8 fedcat dictionary add crc-eng-deu.index
+says err "damaged"
 echo "no index" >bad-eng-deu.index
 cp our-eng-deu.dict.dz bad-eng-deu.dict.dz
 expect 8 fedcat dictionary add bad-eng-deu.index

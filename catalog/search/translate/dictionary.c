@@ -1,5 +1,5 @@
-/* catalog/search/translate/dictionary.c - an .index of dictd's names places in a file that is packed, so the
- * places are put in order and the file is read once, from front to back. */
+/* catalog/search/translate/dictionary.c - an .index of dictd's names places in a file that is
+ * packed, so the places are put in order and the file is read once, from front to back. */
 #include "catalog/search/translate/dictionary.h"
 
 #include <ctype.h>
@@ -321,6 +321,8 @@ static int read_dictd(struct reading *reading, const char *path)
 		r = fail(reading, r, "%s: %s", dict, strerror(-r));
 	if (r == 0) {
 		r = read_entries(reading, input, places, count);
+		if (r == 0)
+			r = catalog_words_input_finish(input);
 		catalog_words_input_close(input);
 		if (r == -ENODATA)
 			r = fail(reading, -EBADMSG,

@@ -1,58 +1,33 @@
 #include "catalog/search/translate/input.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
-#include <archive.h>
-#include <archive_entry.h>
+#include <zlib.h>
 
-#define READ_BYTES ((size_t)64 * 1024)
+#define READ_BYTES (64u * 1024)
 
 struct catalog_words_input {
-	int fd;
-	struct archive *archive;
+	gzFile file;          /* zlib passes a file through that is not compressed */
 	const uint8_t *block; /* what was unpacked and not yet taken */
 	size_t left;
-	bool is_empty;
 	struct catalog_buffer line;
+	uint8_t room[READ_BYTES];
 };
-
-/* What libarchive says of a file that is no archive: its own bytes are all that can be wrong. */
-static int failed(struct archive *archive)
-{
-	int code = archive_errno(archive);
-
-	return code == ENOMEM ? -ENOMEM : code == EIO ? -EIO : -EBADMSG;
-}
 
 int catalog_words_input_open(const char *path, struct catalog_words_input **ret_input)
 {
 	struct catalog_words_input *input = calloc(1, sizeof *input);
-	struct archive_entry *entry;
-	int r = 0, status;
 
 	if (input == NULL)
 		return -ENOMEM;
-	input->fd = open(path, O_RDONLY | O_CLOEXEC);
-	if (input->fd < 0)
-		r = -errno;
-	else if ((input->archive = archive_read_new()) == NULL)
-		r = -ENOMEM;
-	else if (archive_read_support_filter_gzip(input->archive) != ARCHIVE_OK ||
-		 archive_read_support_format_raw(input->archive) != ARCHIVE_OK ||
-		 archive_read_support_format_empty(input->archive) != ARCHIVE_OK ||
-		 archive_read_open_fd(input->archive, input->fd, READ_BYTES) != ARCHIVE_OK)
-		r = failed(input->archive);
-	if (r == 0) {
-		status = archive_read_next_header(input->archive, &entry);
-		input->is_empty = status == ARCHIVE_EOF;
-		r = status == ARCHIVE_OK || status == ARCHIVE_EOF ? 0 : failed(input->archive);
-	}
-	if (r != 0) {
-		catalog_words_input_close(input);
+	errno = ENOMEM; /* gzopen() sets it only if open() fails */
+	input->file = gzopen(path, "rbe");
+	if (input->file == NULL) {
+		int r = -errno;
+
+		free(input);
 		return r;
 	}
 	*ret_input = input;
@@ -63,36 +38,40 @@ void catalog_words_input_close(struct catalog_words_input *input)
 {
 	if (input == NULL)
 		return;
-	if (input->archive != NULL)
-		(void)archive_read_free(input->archive); /* only read */
-	if (input->fd >= 0)
-		(void)close(input->fd);
+	(void)gzclose(input->file); /* only read */
 	catalog_buffer_close(&input->line);
 	free(input);
 }
 
-/* Unpack more, if nothing is left.  Returns 0, -ENOENT at the end, ... */
+/* Unpack more, if nothing is left.  Returns 0, -ENOENT at the end, -EBADMSG, -EIO, -ENOMEM. */
 static int fill(struct catalog_words_input *input)
 {
-	while (input->left == 0) {
-		const void *block;
-		la_int64_t offset;
-		int status = input->is_empty ? ARCHIVE_EOF
-					     : archive_read_data_block(input->archive, &block,
-								       &input->left, &offset);
+	int len, status;
 
-		if (status == ARCHIVE_EOF) {
-			input->is_empty = true;
-			input->left = 0;
-			return -ENOENT;
-		}
-		if (status != ARCHIVE_OK) {
-			input->left = 0;
-			return failed(input->archive);
-		}
-		input->block = block;
+	if (input->left > 0)
+		return 0;
+	len = gzread(input->file, input->room, sizeof input->room);
+	if (len > 0) {
+		input->block = input->room;
+		input->left = (size_t)len;
+		return 0;
 	}
-	return 0;
+	(void)gzerror(input->file, &status); /* its text is not needed */
+	switch (status) {
+	case Z_OK: return -ENOENT;
+	case Z_ERRNO: return errno == EISDIR ? -EBADMSG : -EIO;
+	case Z_MEM_ERROR: return -ENOMEM;
+	default: return -EBADMSG; /* truncated, damaged, or a wrong checksum */
+	}
+}
+
+int catalog_words_input_finish(struct catalog_words_input *input)
+{
+	int r;
+
+	while ((r = fill(input)) == 0)
+		input->left = 0;
+	return r == -ENOENT ? 0 : r;
 }
 
 static void pass(struct catalog_words_input *input, size_t len)

@@ -1,5 +1,5 @@
-/* catalog/search/translate/input.h - a dictionary's file, unpacked as it is read: plain, or packed by gzip or
- * dictzip.
+/* catalog/search/translate/input.h - a dictionary's file, unpacked as it is read: plain, or packed
+ * by gzip or dictzip.
  *
  * Threads  each struct one at a time.
  */
@@ -16,8 +16,7 @@
 
 struct catalog_words_input;
 
-/* The caller owns *ret_input.  Returns 0, -ENOENT, -EACCES, ..., -EBADMSG if it cannot be unpacked,
- * -ENOMEM. */
+/* The caller owns *ret_input.  Returns 0, -ENOENT, -EACCES, ..., -ENOMEM. */
 int catalog_words_input_open(const char *path, struct catalog_words_input **ret_input);
 void catalog_words_input_close(struct catalog_words_input *input); /* NULL is allowed */
 
@@ -30,5 +29,9 @@ int catalog_words_input_take(struct catalog_words_input *input, size_t len,
 /* The next line without its end, borrowed until the next call, with a NUL behind it.  Returns 0,
  * -ENOENT at the end, -EBADMSG, -EIO, -ENOMEM. */
 int catalog_words_input_line(struct catalog_words_input *input, struct catalog_span *ret_line);
+
+/* Skip to the end, where the checksum of a packed file is verified.  Returns 0, -EBADMSG, -EIO,
+ * -ENOMEM. */
+int catalog_words_input_finish(struct catalog_words_input *input);
 
 #endif
