@@ -1,4 +1,5 @@
 libformat_a_SOURCES += \
+	%D%/input.c %D%/input.h \
 	%D%/queue.c %D%/queue.h \
 	%D%/spool.c %D%/spool.h \
 	%D%/strings.c %D%/strings.h \

@@ -10,6 +10,7 @@
 #include <unicode/ucnv.h>
 #include <unicode/utf16.h>
 
+#include "catalog/format/spool/input.h"
 #include "catalog/reader/core/front.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/base/utf8.h"
@@ -19,61 +20,37 @@
 #define NO_CHARACTER  0xdc00u /* half a surrogate, which UTF-8 has not */
 #define REPLACEMENT   0xfffdu /* what stands for a character that nobody knows */
 
-/* Standard input cannot be rewound: keep a copy of it. */
-static int spool(const char *temporary_dir, FILE **ret_file)
+/* Standard input as it is, from its start, if it is a regular file; else NULL. */
+static FILE *open_regular_input(void)
 {
-	char block[CATALOG_READER_SOURCE_BLOCK_BYTES];
-	FILE *file = NULL;
-	size_t len;
-	int r = catalog_reader_temporary_open(temporary_dir, &file);
+	struct stat status;
+	FILE *file;
+	int fd;
 
-	if (r < 0)
-		return r;
-	while ((len = fread(block, 1, sizeof block, stdin)) > 0) {
-		if (fwrite(block, 1, len, file) != len) {
-			r = -errno;
-			goto out;
-		}
-	}
-	if (ferror(stdin) != 0 || fflush(file) != 0) {
-		r = -EIO;
-		goto out;
-	}
-	rewind(file);
-	*ret_file = file;
-	file = NULL;
-out:
-	if (file != NULL)
-		fclose(file);
-	return r;
+	if (fstat(STDIN_FILENO, &status) != 0 || !S_ISREG(status.st_mode) ||
+	    lseek(STDIN_FILENO, 0, SEEK_SET) != 0 || (fd = dup(STDIN_FILENO)) < 0)
+		return NULL;
+	file = fdopen(fd, "rb");
+	if (file == NULL)
+		(void)close(fd); /* only read */
+	return file;
 }
 
 int catalog_reader_source_open(const char *path, const char *temporary_dir,
 			       struct catalog_reader_source *ret_source)
 {
-	struct catalog_reader_source source = {0};
-	struct stat st;
-	int r;
+	FILE *file = strcmp(path, "-") == 0 ? open_regular_input() : NULL;
+	int r = file != NULL ? 0 : catalog_reader_input_open(path, temporary_dir, &file);
+	struct stat status;
 
-	if (strcmp(path, "-") == 0) {
-		r = spool(temporary_dir, &source.file);
-		if (r < 0)
-			return r;
-	} else {
-		source.file = fopen(path, "rb");
-		if (source.file == NULL)
-			return -errno;
-	}
-	if (fstat(fileno(source.file), &st) != 0)
-		r = -errno;
-	else
-		r = S_ISDIR(st.st_mode) ? -EISDIR : S_ISREG(st.st_mode) ? 0 : -ESPIPE;
-	if (r < 0) {
-		fclose(source.file);
+	if (r != 0)
 		return r;
+	if (fstat(fileno(file), &status) != 0) {
+		(void)fclose(file); /* only read */
+		return -EIO;
 	}
-	source.total_bytes = (uint64_t)st.st_size;
-	*ret_source = source;
+	*ret_source = (struct catalog_reader_source){.file = file,
+						     .total_bytes = (uint64_t)status.st_size};
 	return 0;
 }
 

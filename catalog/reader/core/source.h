@@ -44,8 +44,8 @@ struct catalog_reader_source {
 	void *progress_arg;
 };
 
-/* Open path; "-" is standard input, spooled into an unnamed file in temporary_dir (NULL: see
- * catalog_reader_temporary_open()).  The caller ends it with catalog_reader_source_close().
+/* Open path; "-" is standard input: all of it if it is a regular file, else as in
+ * catalog_reader_input_open().  The caller ends it with catalog_reader_source_close().
  * Returns 0, -EISDIR, or what the file system says.  Until catalog_reader_source_decode() the
  * bytes come as they are. */
 int catalog_reader_source_open(const char *path, const char *temporary_dir,
