@@ -1,6 +1,6 @@
 /* tools/harvest/idset.h - a set of strings, such as the identifiers of the records read so far.
  *
- * Memory   about 20 bytes for each string; only hashes are stored (catalog/reader/core/files.h).
+ * Memory   at most 22 bytes for each string; only hashes are stored.
  * Threads  none: one caller at a time.
  */
 #ifndef TOOLS_HARVEST_IDSET_H
@@ -8,9 +8,11 @@
 
 #include <stdbool.h>
 
+#include "catalog/format/spool/twice.h"
+
 /* {0} is the empty set. */
 struct tools_idset {
-	struct catalog_reader_files *table;
+	struct catalog_reader_twice table;
 };
 
 /* Free the set's memory and leave it empty. */

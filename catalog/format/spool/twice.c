@@ -66,6 +66,11 @@ bool catalog_reader_twice_has(const struct catalog_reader_twice *twice, const ch
 	return twice->room > 0 && (*slot_of(twice->slots, twice->room, hash_of(text)) & 1) != 0;
 }
 
+bool catalog_reader_twice_has_any(const struct catalog_reader_twice *twice, const char *text)
+{
+	return twice->room > 0 && *slot_of(twice->slots, twice->room, hash_of(text)) != 0;
+}
+
 void catalog_reader_twice_close(struct catalog_reader_twice *twice)
 {
 	free(twice->slots);

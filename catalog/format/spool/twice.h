@@ -22,6 +22,9 @@ int catalog_reader_twice_add(struct catalog_reader_twice *twice, const char *tex
 /* Whether text was added more than once. */
 bool catalog_reader_twice_has(const struct catalog_reader_twice *twice, const char *text);
 
+/* Whether text was added at all. */
+bool catalog_reader_twice_has_any(const struct catalog_reader_twice *twice, const char *text);
+
 void catalog_reader_twice_close(struct catalog_reader_twice *twice);
 
 #endif
