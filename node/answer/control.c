@@ -502,6 +502,7 @@ static const struct op {
 	 {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 	  {"reason", CATALOG_VALUE_STRING, OPTIONAL, REASON_MAX},
 	  {"erase", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"expected_entry", CATALOG_VALUE_INT, OPTIONAL, 0},
 	  {"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 };
 

@@ -4,12 +4,12 @@
  * many bytes: one msgpack map.  Requests carry at most NODE_CONTROL_REQUEST_MAX bytes, replies
  * NODE_CONTROL_REPLY_MAX.  Each request gets one reply, in order; a client may send
  * NODE_CONTROL_WINDOW requests ahead of their replies.  A frame that breaks these rules ends the
- * connection.
+ * connection.  <dir>/publish/sock accepts a subset of the requests (node/ask/restricted.h).
  *
  *   request   {"op": name, ...}
  *   reply     {"ok": {...}}  or  {"error": {"code": word, "text": sentence for people}}
  *   codes     bad-request, not-found, busy, refused, no-key, key-rejected, partial, stale,
- *             unconfirmed, lost, too-big, disk-full, timeout, failed, stopping
+ *             unconfirmed, lost, too-big, disk-full, timeout, failed, stopping, conflict
  *
  * Unknown keys and ops are refused.  [x] is optional, x|null may be null.  Times are text,
  * "2026-11-24T09:12:00Z"; hashes and keys are 64 hexadecimal digits.
@@ -191,11 +191,12 @@
  *                 since the start, where our own log stands, and all of it is here
  *                 (gossip/confirm.h).  force_new_log signs without that: it forks the log if
  *                 another node holds more of it
- * publish-put     {items: [{id, listing}, ...]} -> {new, changed, unchanged, kept, rejected: [{id,
- *                 path, found, expected}], [known_as: [{id, as}]]}.  A listing that is not valid is
- *                 counted as seen; one whose dataset is listed under another of its identifiers
- *                 stays there, as known_as tells (node/answer/known_as.h).  kept
- *                 is how many of the whole run are on disk and signed, or were before
+ * publish-put     {items: [{id, listing, [expected_entry]}, ...]} -> {new, changed, unchanged, kept,
+ *                 rejected: [{id, path, found, expected}], [known_as: [{id, as}]]}.  A listing that
+ *                 is not valid is counted as seen; one whose dataset is listed under another of its
+ *                 identifiers stays there, as known_as tells (node/answer/known_as.h).  kept is how
+ *                 many of the whole run are on disk and signed, or were before.  code conflict, and
+ *                 no item is put, if an expected_entry is not current (node/answer/expected.h)
  * publish-reject  {ids: [...]} -> {kept}.  Records that could be named but not shown: they are at
  *                 the source still, so that withdraw_missing leaves them alone
  * publish-hide    {ids: [...], reason: "private"|"draft"|"deleted", [keep]} -> {kept, listed:
@@ -210,9 +211,9 @@
  *                 refused, the puts kept, when more than withdraw_percent of the listings before
  *                 it would go (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes
  * publish-abort   {} -> {}
- * withdraw        {id, [reason], [erase], [force_new_log]} -> {checkpoint: {size, root}, wait_s}.
- *                 Likewise.  With erase the bodies of all its versions go from every node that this
- *                 reaches; one that is withdrawn already can be erased, too
+ * withdraw        {id, [reason], [erase], [expected_entry], [force_new_log]} -> {checkpoint: {size,
+ *                 root}, wait_s}.  Likewise.  With erase the bodies of all its versions go from every
+ *                 node that this reaches; one that is withdrawn already can be erased, too
  *
  * Threads  node_control_handle() runs requests of kind READ on any thread, several at once, those
  * of kind WRITE one at a time; node_control_kind() tells which is which.

@@ -20,6 +20,7 @@
 #include "node/peer/peers.h"
 #include "node/answer/known_as.h"
 #include "node/answer/answer.h"
+#include "node/answer/expected.h"
 #include "node/answer/own_log.h"
 #include "node/answer/twice.h"
 #include "node/answer/withdrawing.h"
@@ -333,15 +334,43 @@ static void kept_field(struct node_fields *fields, const struct node_publish *ru
 		run->dry ? 0 : catalog_publisher_kept(run->publisher) + run->counts.unchanged);
 }
 
+static bool is_item(const struct catalog_value *item)
+{
+	size_t count = catalog_value_get(item, NODE_EXPECTED_KEY) != NULL ? 3 : 2;
+
+	return catalog_value_type(item) == CATALOG_VALUE_MAP &&
+	       catalog_value_count(item) == count && catalog_value_get(item, "listing") != NULL &&
+	       catalog_value_text(catalog_value_get(item, "id")) != NULL;
+}
+
+/* Refuse the whole request if a listing is not the version that its item expects. */
+static int check_expected(struct node_publish *run, const struct catalog_value *items,
+			  struct node_error *error)
+{
+	int r;
+
+	if (!node_expected_is_among(items))
+		return 0;
+	r = flush(run); /* earlier puts of this run count, too */
+	if (r != 0)
+		return node_own_log_failed(run->options, error, r);
+	return node_expected_check_items(run->options, node_withdrawing_prefix(run->withdrawing),
+					 items, error);
+}
+
 int node_publish_put(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	const struct catalog_value *items = catalog_value_get(request, "items");
-	struct catalog_value *rejected = catalog_value_new_list();
+	struct catalog_value *rejected;
 	struct counts counts = {0};
 	struct node_fields fields;
-	int r = rejected == NULL ? -ENOMEM : 0;
+	int r = check_expected(run, items, ret_error);
 
+	if (r != 0)
+		return r;
+	rejected = catalog_value_new_list();
+	r = rejected == NULL ? -ENOMEM : 0;
 	if (r == 0 && run->looks) {
 		run->looks = false; /* the first request tells */
 		r = node_twice_check(run->options->store, run->options->member->index, items,
@@ -354,9 +383,7 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
 		const struct catalog_value *item = catalog_value_at(items, i, NULL);
 
-		if (catalog_value_type(item) != CATALOG_VALUE_MAP ||
-		    catalog_value_count(item) != 2 || catalog_value_get(item, "listing") == NULL ||
-		    catalog_value_text(catalog_value_get(item, "id")) == NULL) {
+		if (!is_item(item)) {
 			catalog_value_free(rejected);
 			return node_error_set(ret_error, -EINVAL,
 					      "publish-put: item %zu is not a map of \"id\" (text) "
@@ -554,6 +581,8 @@ int node_publish_withdraw(const struct node_control_options *options,
 			"white space or control characters",
 			id);
 	r = node_own_log_check(options, request, "withdraw", &after, ret_error);
+	if (r == 0)
+		r = node_expected_check(options, id, request, ret_error);
 	if (r != 0)
 		return r;
 	r = catalog_publisher_new(options->store, options->charter, options->member->index,

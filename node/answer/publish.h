@@ -22,7 +22,7 @@ int node_publish_begin(const struct node_control_options *options,
 /* End a run; what publish-end did not answer for may or may not be there.  NULL is allowed. */
 void node_publish_free(struct node_publish *run);
 
-/* Returns 0, -EINVAL, -ESTALE, -EPERM, -ENOSPC, -ENOMEM, -EIO. */
+/* Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ESTALE, -EPERM, -ENOSPC, -ENOMEM, -EIO. */
 int node_publish_put(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 
@@ -38,7 +38,7 @@ int node_publish_hide(struct node_publish *run, const struct catalog_value *requ
 int node_publish_end(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 
-/* Outside of any run.  Returns 0, -ENOENT (nothing current under that id), -EINVAL, and as
+/* Outside of any run.  Returns 0, -ENOENT (nothing current under that id), -EINVAL, -EBADE, and as
  * node_publish_begin(). */
 int node_publish_withdraw(const struct node_control_options *options,
 			  const struct catalog_value *request, struct catalog_value **ret_answer,

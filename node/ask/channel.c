@@ -14,6 +14,7 @@
 
 #include "catalog/base/number.h"
 #include "node/answer/control.h"
+#include "node/ask/restricted.h"
 #include "node/home/datadir.h"
 
 #define READ_BYTES 65536
@@ -50,24 +51,34 @@ static int connect_to(const char *path)
 	return r;
 }
 
-int node_channel_open(const char *dir, struct node_channel **ret_channel)
+static int open_named(const char *dir, const char *name, struct node_channel **ret_channel)
 {
 	char path[sizeof((struct sockaddr_un *)NULL)->sun_path];
 	int len, fd, dir_fd = -1;
 
-	len = snprintf(path, sizeof path, "%s/%s", dir, NODE_DATADIR_CONTROL);
+	len = snprintf(path, sizeof path, "%s/%s", dir, name);
 	if (len < 0 || (size_t)len >= sizeof path) {
 		/* Too long for a socket's address: the same file by a short name. */
 		dir_fd = open(dir, O_PATH | O_DIRECTORY | O_CLOEXEC);
 		if (dir_fd < 0)
 			return -errno;
 		(void)snprintf(path, sizeof path, "/proc/self/fd/%d/%s", dir_fd,
-			       NODE_DATADIR_CONTROL); /* it fits */
+			       name); /* it fits */
 	}
 	fd = connect_to(path);
 	if (dir_fd >= 0)
 		(void)close(dir_fd); /* only named a place */
 	return fd < 0 ? fd : node_channel_new(fd, ret_channel);
+}
+
+int node_channel_open(const char *dir, struct node_channel **ret_channel)
+{
+	return open_named(dir, NODE_DATADIR_CONTROL, ret_channel);
+}
+
+int node_channel_open_restricted(const char *dir, struct node_channel **ret_channel)
+{
+	return open_named(dir, NODE_RESTRICTED_SOCKET, ret_channel);
 }
 
 int node_channel_new(int fd, struct node_channel **ret_channel)

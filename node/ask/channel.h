@@ -18,6 +18,9 @@ struct node_channel;
  */
 int node_channel_open(const char *dir, struct node_channel **ret_channel);
 
+/* The same for its restricted socket (node/ask/restricted.h). */
+int node_channel_open_restricted(const char *dir, struct node_channel **ret_channel);
+
 /* Talk over a connected stream socket, which is the channel's from now on, whatever is returned.
  * Returns 0, -ENOMEM, or what fcntl() says. */
 int node_channel_new(int fd, struct node_channel **ret_channel);

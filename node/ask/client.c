@@ -12,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
@@ -23,6 +24,7 @@
 #include "node/ask/channel.h"
 #include "node/answer/control.h"
 #include "node/ask/reply.h"
+#include "node/ask/signer.h"
 #include "node/home/datadir.h"
 
 #define GATHERED_BYTES (256u * 1024) /* send when it is more */
@@ -41,8 +43,10 @@ struct gathered {
 
 struct node_client {
 	char dir[NODE_DATADIR_PATH_BYTES];
-	struct node_channel *channel; /* to fedcatd, or */
+	struct node_channel *channel; /* to fedcatd or to a signer, or */
 	struct node_alone *alone;     /* we answer ourselves */
+	pid_t signer;                 /* 0: none */
+	bool is_signer_alone;         /* no fedcatd is behind it */
 	/* Publishing. */
 	struct gathered items, ids;
 	unsigned under_way; /* requests whose replies have not been read */
@@ -93,29 +97,92 @@ static int find_way(struct node_client *client, enum node_alone_use use, struct 
 	return r;
 }
 
+/* Whether this process sees only the restricted socket's part of the directory, as a service of
+ * tools/systemd does. */
+static bool is_confined(const char *dir)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	return node_datadir_path(dir, NODE_RESTRICTED_DIR, path, NULL) == 0 &&
+	       access(path, F_OK) == 0 &&
+	       node_datadir_path(dir, NODE_DATADIR_CHARTER, path, NULL) == 0 &&
+	       access(path, F_OK) != 0;
+}
+
+/* Wait for a fedcatd that may be restarting. */
+static int await_restricted(struct node_client *client, struct node_error *error)
+{
+	const struct timespec pause = {.tv_nsec = OPEN_WAIT_MS * 1000000L};
+
+	for (unsigned i = 0; i < OPEN_TRIES; i++) {
+		if (node_channel_open_restricted(client->dir, &client->channel) == 0)
+			return 0;
+		(void)nanosleep(&pause, NULL); /* a shorter one does no harm */
+	}
+	return node_error_set(error, -EBUSY,
+			      "%s/" NODE_RESTRICTED_SOCKET ": fedcatd does not answer, and this "
+			      "process cannot sign without it; start fedcatd",
+			      client->dir);
+}
+
+static int receive(struct node_client *client, struct catalog_value **ret_answer,
+		   struct node_error *error);
+
+/* Find fedcatd's restricted socket, or start a signer. */
+static int find_restricted(struct node_client *client, enum node_restricted_access access,
+			   struct node_error *error)
+{
+	struct catalog_value *greeting = NULL;
+	int r;
+
+	if (is_confined(client->dir))
+		return await_restricted(client, error);
+	if (access != NODE_RESTRICTED_FORCE &&
+	    node_channel_open_restricted(client->dir, &client->channel) == 0)
+		return 0;
+	client->is_signer_alone = true;
+	r = node_signer_start(client->dir, access, &client->channel, &client->signer, error);
+	if (r == 0)
+		r = receive(client, &greeting, error);
+	client->is_signer_alone = !catalog_value_get_bool(greeting, "running");
+	catalog_value_free(greeting);
+	return r;
+}
+
+static int new_client(const char *dir, struct node_client **ret_client, struct node_error *error)
+{
+	struct node_client *client = NULL;
+	size_t len = strlen(dir);
+
+	if (len >= sizeof client->dir)
+		return node_error_set(error, -ENAMETOOLONG, "%.100s...: the path is too long", dir);
+	client = calloc(1, sizeof *client);
+	if (client == NULL)
+		return node_error_set(error, -ENOMEM, "%s: out of memory", dir);
+	memcpy(client->dir, dir, len + 1);
+	client->items = (struct gathered){.op = "publish-put", .list = "items"};
+	client->ids = (struct gathered){.op = "publish-reject", .list = "ids"};
+	*ret_client = client;
+	return 0;
+}
+
+/* Give the client to the caller if r is 0, else close it.  Returns r. */
+static int hand_over(int r, struct node_client *client, struct node_client **ret_client)
+{
+	if (r == 0)
+		*ret_client = client;
+	else
+		node_client_close(client);
+	return r;
+}
+
 static int open_for(const char *dir, enum node_alone_use use, struct node_client **ret_client,
 		    struct node_error *ret_error)
 {
 	struct node_client *client = NULL;
-	size_t len = strlen(dir);
-	int r;
+	int r = new_client(dir, &client, ret_error);
 
-	if (len >= sizeof client->dir)
-		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: the path is too long",
-				      dir);
-	client = calloc(1, sizeof *client);
-	if (client == NULL)
-		return node_error_set(ret_error, -ENOMEM, "%s: out of memory", dir);
-	memcpy(client->dir, dir, len + 1);
-	client->items = (struct gathered){.op = "publish-put", .list = "items"};
-	client->ids = (struct gathered){.op = "publish-reject", .list = "ids"};
-	r = find_way(client, use, ret_error);
-	if (r == 0) {
-		*ret_client = client;
-		client = NULL; /* the caller's now */
-	}
-	node_client_close(client);
-	return r;
+	return r != 0 ? r : hand_over(find_way(client, use, ret_error), client, ret_client);
 }
 
 int node_client_open(const char *dir, struct node_client **ret_client, struct node_error *ret_error)
@@ -129,11 +196,23 @@ int node_client_open_to_read(const char *dir, struct node_client **ret_client,
 	return open_for(dir, NODE_ALONE_READ, ret_client, ret_error);
 }
 
+int node_client_open_restricted(const char *dir, enum node_restricted_access access,
+				struct node_client **ret_client, struct node_error *ret_error)
+{
+	struct node_client *client = NULL;
+	int r = new_client(dir, &client, ret_error);
+
+	return r != 0 ? r
+		      : hand_over(find_restricted(client, access, ret_error), client, ret_client);
+}
+
 void node_client_close(struct node_client *client)
 {
 	if (client == NULL)
 		return;
 	node_channel_free(client->channel);
+	if (client->signer != 0)
+		node_signer_wait(client->signer);
 	node_alone_free(client->alone);
 	catalog_buffer_close(&client->items.frame);
 	catalog_buffer_close(&client->ids.frame);
@@ -151,7 +230,7 @@ bool node_client_is_there(const char *dir)
 
 bool node_client_running(const struct node_client *client)
 {
-	return client->channel != NULL;
+	return client->channel != NULL && !client->is_signer_alone;
 }
 
 const struct node_client_counts *node_client_counts(const struct node_client *client)
@@ -182,6 +261,11 @@ static int receive(struct node_client *client, struct catalog_value **ret_answer
 
 	if (r == 0)
 		r = node_reply_outcome(reply, ret_answer, error);
+	else if (r == -EPIPE && client->is_signer_alone)
+		r = node_error_set(
+			error, r,
+			"the signer process for %s ended unexpectedly; repeat the command",
+			client->dir);
 	else if (r == -EPIPE)
 		r = node_error_set(error, r,
 				   "fedcatd in %s went away before it answered; what it had "
@@ -458,7 +542,8 @@ static int ask(struct node_client *client, const struct catalog_value *request,
 	struct catalog_buffer frame = {0};
 	int r = node_reply_frame(request, NODE_CONTROL_REQUEST_MAX, &frame);
 
-	node_channel_limit(client->channel, is_quick(request) ? SILENCE_MS : -1);
+	node_channel_limit(client->channel,
+			   is_quick(request) && node_client_running(client) ? SILENCE_MS : -1);
 	if (r == -E2BIG)
 		r = node_error_set(error, r,
 				   "the request is too long for fedcatd: %u bytes are "

@@ -14,6 +14,7 @@
 
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/base/value.h"
+#include "node/ask/restricted.h"
 #include "node/error.h"
 
 struct node_client;
@@ -33,6 +34,12 @@ int node_client_open_to_read(const char *dir, struct node_client **ret_client,
 			     struct node_error *ret_error);
 int node_client_open(const char *dir, struct node_client **ret_client,
 		     struct node_error *ret_error);
+
+/* The same for a command that fetches or parses: this process never opens a key.  Requests go to
+ * fedcatd's restricted socket or else to a signer process (node/ask/signer.h).  Returns as above;
+ * -EBUSY also if fedcatd is not running and this process cannot see the rest of the directory. */
+int node_client_open_restricted(const char *dir, enum node_restricted_access access,
+				struct node_client **ret_client, struct node_error *ret_error);
 void node_client_close(struct node_client *client); /* NULL is allowed */
 
 /* Whether a fedcatd runs in directory dir.  Unlike opening it, this holds up none that starts. */
@@ -45,8 +52,8 @@ bool node_client_running(const struct node_client *client);
  * could not be made) is -ENOMEM.  Returns 0, the outcome's code (node/answer/control.h: -EINVAL
  * bad-request, -ENOENT not-found, -EBUSY busy, -EPERM refused, -ENOKEY no-key, -EKEYREJECTED,
  * -EAGAIN partial, -ESTALE stale, -EINPROGRESS unconfirmed, -E2BIG, -ENOSPC, -ETIMEDOUT timeout,
- * -ESHUTDOWN stopping, -EIO failed), -ENOMEM, -EPIPE when fedcatd went away, or -EPROTO when it
- * does not speak this protocol. */
+ * -ESHUTDOWN stopping, -EBADE conflict, -EIO failed), -ENOMEM, -EPIPE when fedcatd went away, or
+ * -EPROTO when it does not speak this protocol. */
 int node_client_call(struct node_client *client, struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 

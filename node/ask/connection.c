@@ -12,6 +12,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/answer/bundle.h"
 #include "node/ask/request.h"
+#include "node/ask/restricted.h"
 #include "node/ask/waiting.h"
 
 enum request_state {
@@ -45,6 +46,7 @@ struct node_connection {
 	size_t unsent;
 	bool reading, ended; /* ended: nothing more comes from the client */
 	bool closing;
+	enum node_connection_socket socket;
 	unsigned handles, writes;
 };
 
@@ -425,6 +427,7 @@ static bool handle_here(struct request *request)
 static bool begin_first(struct node_connection *connection)
 {
 	struct request *request = connection->first;
+	struct node_error error;
 
 	if (connection->shared->stopping) {
 		reply_error(request, -ESHUTDOWN, "fedcatd is stopping");
@@ -432,6 +435,11 @@ static bool begin_first(struct node_connection *connection)
 	}
 	if (request->it.bad != 0) {
 		reply_error(request, -EINVAL, "the request is no well-formed msgpack");
+		return true;
+	}
+	if (connection->socket == NODE_CONNECTION_RESTRICTED &&
+	    node_restricted_check(NODE_RESTRICTED_PUBLISH, request->it.value, &error) != 0) {
+		reply_error(request, -EPERM, error.text);
 		return true;
 	}
 	switch (node_control_kind(request->it.value)) {
@@ -563,6 +571,7 @@ uint64_t node_connection_own_size(const struct node_connection_shared *shared)
 }
 
 int node_connection_accept(struct node_connection_shared *shared, uv_stream_t *listener,
+			   enum node_connection_socket socket,
 			   struct node_connection **ret_connection)
 {
 	struct node_connection *connection = calloc(1, sizeof *connection);
@@ -571,6 +580,7 @@ int node_connection_accept(struct node_connection_shared *shared, uv_stream_t *l
 	if (connection == NULL)
 		return -ENOMEM;
 	connection->shared = shared;
+	connection->socket = socket;
 	/* Neither fails. */
 	(void)uv_pipe_init(shared->loop, &connection->pipe, 0);
 	(void)uv_timer_init(shared->loop, &connection->timer);

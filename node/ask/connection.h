@@ -53,9 +53,16 @@ struct node_connection_shared {
 	void *server;
 };
 
+enum node_connection_socket {
+	NODE_CONNECTION_CONTROL,
+	NODE_CONNECTION_RESTRICTED, /* node/ask/restricted.h */
+	NODE_CONNECTION_SOCKETS
+};
+
 /* Take the connection that waits at listener.  It ends itself.  Returns 0, -ENOMEM (it waits
  * still). */
 int node_connection_accept(struct node_connection_shared *shared, uv_stream_t *listener,
+			   enum node_connection_socket socket,
 			   struct node_connection **ret_connection);
 
 /* What vector() says may be another now. */

@@ -41,7 +41,7 @@ static const struct {
 	{-E2BIG, "too-big"},      {-ENOSPC, "disk-full"},
 	{-ETIMEDOUT, "timeout"},  {-EIO, "failed"},
 	{-ESHUTDOWN, "stopping"}, {-EINPROGRESS, "unconfirmed"},
-	{-ENODATA, "lost"},
+	{-ENODATA, "lost"},       {-EBADE, "conflict"},
 };
 
 static const char *word_of(int code)

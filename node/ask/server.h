@@ -3,7 +3,7 @@
  *
  * Process  SIGPIPE is ignored: a client that goes away is an error like any other.
  * Threads  the loop's alone.
- * Limits   NODE_SERVER_CONNECTIONS_MAX connections; more wait in the backlog.
+ * Limits   NODE_SERVER_CONNECTIONS_MAX connections for each socket; more wait in the backlog.
  */
 #ifndef NODE_ASK_SERVER_H
 #define NODE_ASK_SERVER_H
@@ -43,7 +43,8 @@ struct node_server_options {
 };
 
 /* Listen on the socket at path, replacing one that a killed process left: the caller holds the
- * directory's lock.  The socket is 0600.  The caller owns *ret_server.
+ * directory's lock.  The socket is 0600.  Also listen on the restricted socket of the same directory
+ * (node/ask/restricted.h); a failure of that is only logged.  The caller owns *ret_server.
  * Returns 0, -ENAMETOOLONG, -EACCES, ..., -ENOMEM. */
 int node_server_open(const struct node_server_options *options, const char *path,
 		     struct node_server **ret_server, struct node_error *ret_error);

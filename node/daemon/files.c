@@ -9,7 +9,7 @@
 #include "node/ask/server.h"
 
 /* All but those of HTTP that have a place. */
-#define FILES_OURS   (NODE_LINKS_MAX + NODE_SERVER_CONNECTIONS_MAX + NODE_HTTP_WATCH_SPARE + 64)
+#define FILES_OURS   (NODE_LINKS_MAX + 2 * NODE_SERVER_CONNECTIONS_MAX + NODE_HTTP_WATCH_SPARE + 64)
 #define FILES_WANTED (FILES_OURS + NODE_HTTP_CONNECTIONS_MAX)
 #define HTTP_LEAST   8
 

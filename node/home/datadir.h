@@ -8,6 +8,7 @@
  *   store/        the catalogue
  *   lock          held by fedcatd, or by a command that works on the store itself
  *   control.sock  where a running fedcatd answers the command (node/control)
+ *   publish/sock  where it answers processes that fetch or parse (node/ask/restricted.h)
  *   seen          where other nodes answered, how long our own log was (node/seen)
  *   new           the member has never signed, so an empty store is no loss (node/peer/recovery.h)
  *   recovering    the store was restored or lost, and other members have not confirmed it yet

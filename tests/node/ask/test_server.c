@@ -9,7 +9,9 @@
 
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/number.h"
+#include "catalog/base/value_get.h"
 #include "node/ask/reply.h"
+#include "node/ask/restricted.h"
 #include "node/ask/server.h"
 #include "tests/node/scratch.h"
 
@@ -148,18 +150,31 @@ static int tear_down(void **state)
 
 /* --- a client ------------------------------------------------------------------------------ */
 
-static int dial(void)
+static int dial_path(const char *path)
 {
 	struct sockaddr_un to = {.sun_family = AF_UNIX};
 	struct timeval patience = {.tv_sec = SECONDS_MAX};
 	int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
 
 	assert_true(fd >= 0);
-	assert_true(strlen(f.path) < sizeof to.sun_path);
-	memcpy(to.sun_path, f.path, strlen(f.path) + 1);
+	assert_true(strlen(path) < sizeof to.sun_path);
+	memcpy(to.sun_path, path, strlen(path) + 1);
 	assert_int_equal(setsockopt(fd, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience), 0);
 	assert_int_equal(connect(fd, (struct sockaddr *)&to, sizeof to), 0);
 	return fd;
+}
+
+static int dial(void)
+{
+	return dial_path(f.path);
+}
+
+static int dial_restricted(void)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	assert_int_equal(node_datadir_path(f.scratch.dir, NODE_RESTRICTED_SOCKET, path, NULL), 0);
+	return dial_path(path);
 }
 
 static void say_bytes(int fd, const void *bytes, size_t len)
@@ -514,6 +529,169 @@ static void test_a_client_that_reads_nothing_does_not_keep_others_waiting(void *
 	close(other);
 }
 
+static void test_the_restricted_socket_refuses_what_is_not_on_its_list(void **state)
+{
+	static const char *const refused[] = {
+		"{'op':'charter-propose','amendment':'AA=='}",
+		"{'op':'charter-vote','id':'00000000'}",
+		"{'op':'charter-carry'}",
+		"{'op':'charter-submit','amendment':'AA=='}",
+		"{'op':'node-name','key':'00'}",
+		"{'op':'node-withdraw','key':'00'}",
+		"{'op':'keys'}",
+		"{'op':'stop'}",
+		"{'op':'pull'}",
+		"{'op':'reindex'}",
+		"{'op':'bundle-take','items':[]}",
+		"{'op':'bundle-back','member':'nbs'}",
+		"{'op':'of-a-later-version'}",
+		"{'op':'publish-begin','force_new_log':true}",
+		"{'op':'withdraw','id':'a','force_new_log':true}",
+		"{}",
+		"[]",
+	};
+	int fd = dial_restricted();
+
+	(void)state;
+	for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++) {
+		say(fd, refused[i]);
+		expect_error(fd, "refused", "not allowed on the restricted socket");
+	}
+	say(fd, "{'op':'status'}");
+	expect_ok(fd, "ok/vector");
+	close(fd);
+}
+
+static void test_restricted_clients_leave_the_control_socket_free(void **state)
+{
+	int fds[NODE_SERVER_CONNECTIONS_MAX], fd, waiting;
+
+	(void)state;
+	for (size_t i = 0; i < NODE_SERVER_CONNECTIONS_MAX; i++) {
+		fds[i] = dial_restricted();
+		say(fds[i], "{'op':'status'}");
+		expect_ok(fds[i], "ok/vector");
+	}
+	waiting = dial_restricted();
+	say(waiting, "{'op':'status'}");
+	fd = dial();
+	say(fd, "{'op':'status'}");
+	expect_ok(fd, "ok/vector");
+	close(fd);
+	for (size_t i = 0; i < NODE_SERVER_CONNECTIONS_MAX; i++)
+		close(fds[i]);
+	expect_ok(waiting, "ok/vector");
+	close(waiting);
+}
+
+/* The index of the newest entry about an id, or -1. */
+static int64_t entry_of(int fd, const char *id)
+{
+	struct catalog_value *reply;
+	char json[100];
+	int64_t index;
+
+	snprintf(json, sizeof json, "{'op':'show','member':'nbs','id':'%s'}", id);
+	say(fd, json);
+	reply = hear(fd);
+	assert_non_null(reply);
+	index = catalog_value_get_int(scratch_at(reply, "ok/entry"), "index", -1);
+	catalog_value_free(reply);
+	return index;
+}
+
+/* Begin a run, and put a new listing "other" and then the listing "a" with that expectation. */
+static void put_expecting(int fd, const char *title, const char *expected)
+{
+	char json[300];
+
+	say(fd, "{'op':'publish-begin'}");
+	expect_ok(fd, "ok/member");
+	snprintf(json, sizeof json,
+		 "{'op':'publish-put','items':[{'id':'other-%s','listing':{'title':{'en':'O%s'}}},"
+		 "{'id':'a','listing':{'title':{'en':'%s'}},'expected_entry':%s}]}",
+		 title, title, title, expected);
+	say(fd, json);
+}
+
+static void end_put(int fd)
+{
+	expect_ok(fd, "ok/new");
+	say(fd, "{'op':'publish-end'}");
+	expect_ok(fd, "ok/checkpoint/root");
+}
+
+static void test_a_put_is_refused_unless_the_expected_entry_is_current(void **state)
+{
+	int fd = dial_restricted();
+	char first[24];
+	int64_t second;
+
+	(void)state;
+	put_expecting(fd, "A", "0");
+	expect_error(fd, "conflict", "a: expected entry 0, but found none");
+	put_expecting(fd, "A", "null");
+	end_put(fd);
+	snprintf(first, sizeof first, "%lld", (long long)entry_of(fd, "a"));
+	put_expecting(fd, "B", first);
+	end_put(fd);
+	second = entry_of(fd, "a");
+
+	put_expecting(fd, "C", first);
+	expect_error(fd, "conflict", "but found entry");
+	put_expecting(fd, "C", "null");
+	expect_error(fd, "conflict", "expected no listing");
+	put_expecting(fd, "C", "'1'");
+	expect_error(fd, "bad-request", "expected_entry");
+	put_expecting(fd, "C", "-1");
+	expect_error(fd, "bad-request", "expected_entry");
+	assert_int_equal(entry_of(fd, "a"), second);
+	assert_int_equal(entry_of(fd, "other-C"), -1);
+	close(fd);
+}
+
+static void test_an_expectation_sees_earlier_puts_of_its_run(void **state)
+{
+	int fd = dial_restricted();
+
+	(void)state;
+	put_expecting(fd, "A", "null");
+	expect_ok(fd, "ok/new");
+	say(fd, "{'op':'publish-put','items':[{'id':'a','listing':{'title':{'en':'B'}},"
+		"'expected_entry':null}]}");
+	expect_error(fd, "conflict", "expected no listing");
+	close(fd);
+}
+
+static void test_a_withdrawal_is_refused_unless_the_expected_entry_is_current(void **state)
+{
+	static const char format[] = "{'op':'withdraw','id':'a','erase':%s,'expected_entry':%lld}";
+	int fd = dial_restricted();
+	char json[100];
+	long long listed;
+
+	(void)state;
+	put_expecting(fd, "A", "null");
+	end_put(fd);
+	listed = entry_of(fd, "a");
+	snprintf(json, sizeof json, format, "false", listed - 1);
+	say(fd, json);
+	expect_error(fd, "conflict", "but found entry");
+	assert_int_equal(entry_of(fd, "a"), listed);
+	snprintf(json, sizeof json, format, "false", listed);
+	say(fd, json);
+	expect_ok(fd, "ok/checkpoint/root");
+	snprintf(json, sizeof json, format, "true", listed);
+	say(fd, json);
+	expect_error(fd, "conflict", "but found entry");
+	snprintf(json, sizeof json, format, "true", (long long)entry_of(fd, "a"));
+	say(fd, json);
+	expect_ok(fd, "ok/checkpoint/root");
+	put_expecting(fd, "B", "null"); /* it is not listed any more */
+	end_put(fd);
+	close(fd);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("server", TEST(test_the_socket_is_the_owners_alone),
@@ -524,6 +702,11 @@ TEST_MAIN("server", TEST(test_the_socket_is_the_owners_alone),
 	  TEST(test_a_run_ends_with_its_connection), TEST(test_what_is_published_is_told_at_once),
 	  TEST(test_a_run_ends_with_its_end_whatever_comes_between),
 	  TEST(test_what_bundles_bring_is_told),
+	  TEST(test_the_restricted_socket_refuses_what_is_not_on_its_list),
+	  TEST(test_restricted_clients_leave_the_control_socket_free),
+	  TEST(test_a_put_is_refused_unless_the_expected_entry_is_current),
+	  TEST(test_an_expectation_sees_earlier_puts_of_its_run),
+	  TEST(test_a_withdrawal_is_refused_unless_the_expected_entry_is_current),
 	  TEST(test_who_waits_is_answered_when_it_comes_true_or_too_late),
 	  TEST(test_stopping_answers_who_waits_and_closes),
 	  TEST(test_a_client_that_reads_nothing_does_not_keep_others_waiting))

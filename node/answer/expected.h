@@ -1,0 +1,29 @@
+/* node/answer/expected.h - optimistic locking: a put or a withdrawal names the entry that it
+ * replaces, and is refused if the listing has changed since.
+ *
+ * "expected_entry" is the index of the newest entry about the id, as `show` reports it, or null if
+ * the id must not be listed.  Only committed entries are seen.
+ */
+#ifndef NODE_ANSWER_EXPECTED_H
+#define NODE_ANSWER_EXPECTED_H
+
+#include <stdbool.h>
+
+#include "node/answer/control.h"
+
+#define NODE_EXPECTED_KEY "expected_entry"
+
+/* Check the expectation of a request or an item about id in the member's log; without one there is
+ * nothing to check.  Returns 0, -EBADE if the listing has changed, -EINVAL, -EIO. */
+int node_expected_check(const struct node_control_options *options, const char *id,
+			const struct catalog_value *request, struct node_error *ret_error);
+
+/* Whether any of the items of a publish-put has an expectation. */
+bool node_expected_is_among(const struct catalog_value *items);
+
+/* Check all items, each under the id that it would be stored under (node/answer/known_as.h).
+ * Returns as node_expected_check(), or -ENOMEM. */
+int node_expected_check_items(const struct node_control_options *options, const char *prefix,
+			      const struct catalog_value *items, struct node_error *ret_error);
+
+#endif

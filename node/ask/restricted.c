@@ -1,0 +1,51 @@
+#include "node/ask/restricted.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "node/home/datadir.h"
+
+_Static_assert(sizeof NODE_RESTRICTED_SOCKET <= sizeof NODE_DATADIR_CONTROL, "see the header");
+
+/* A request that is not listed here is refused. */
+static const struct {
+	const char *op;
+	enum node_restricted_access access;
+} allowed[] = {
+	{"status", NODE_RESTRICTED_READ},
+	{"config", NODE_RESTRICTED_READ},
+	{"show", NODE_RESTRICTED_READ},
+	{"history", NODE_RESTRICTED_READ},
+	{"prove", NODE_RESTRICTED_READ},
+	{"export", NODE_RESTRICTED_READ},
+	{"follow", NODE_RESTRICTED_READ},
+	{"harvests", NODE_RESTRICTED_READ},
+	{"publish-begin", NODE_RESTRICTED_PUBLISH},
+	{"publish-put", NODE_RESTRICTED_PUBLISH},
+	{"publish-reject", NODE_RESTRICTED_PUBLISH},
+	{"publish-hide", NODE_RESTRICTED_PUBLISH},
+	{"publish-end", NODE_RESTRICTED_PUBLISH},
+	{"publish-abort", NODE_RESTRICTED_PUBLISH},
+	{"withdraw", NODE_RESTRICTED_PUBLISH},
+	{"witness", NODE_RESTRICTED_PUBLISH},
+};
+
+int node_restricted_check(enum node_restricted_access access, const struct catalog_value *request,
+			  struct node_error *ret_error)
+{
+	const char *op = catalog_value_get_text(request, "op");
+
+	if (access < NODE_RESTRICTED_FORCE && catalog_value_get_bool(request, "force_new_log"))
+		return node_error_set(
+			ret_error, -EPERM,
+			"--force-new-log is not allowed on the restricted socket; run "
+			"the command with access to " NODE_DATADIR_CONTROL);
+	for (size_t i = 0; i < sizeof allowed / sizeof allowed[0]; i++)
+		if (strcmp(allowed[i].op, op) == 0 && allowed[i].access <= access)
+			return 0;
+	return node_error_set(ret_error, -EPERM,
+			      "the request \"%.40s\" is not allowed on the restricted socket; send "
+			      "it to " NODE_DATADIR_CONTROL,
+			      op);
+}
