@@ -5,6 +5,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node/ask/relay.h"
+#include "node/ask/signer.h"
 #include "node/build.h"
 #include "node/home/torn.h"
 #include "tools/command/call.h"
@@ -225,6 +227,8 @@ int main(int argc, char **argv)
 
 	keep_some_memory();
 	node_torn_tell();
+	if (argc >= 2 && strcmp(argv[1], NODE_SIGNER_OPTION) == 0)
+		return node_relay_main(argc - 2, argv + 2);
 	if (argc >= 3 && strcmp(argv[1], "--complete") == 0 && strcmp(argv[2], "members") == 0)
 		return run_complete(argc, argv);
 	if (argc >= 4 && strcmp(argv[1], "--complete") == 0 && strcmp(argv[2], "words") == 0)

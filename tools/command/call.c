@@ -485,6 +485,34 @@ int tools_call_open_to_sign(const struct tools_call *call, struct node_client **
 	return open_with(call, node_client_open, ret_client);
 }
 
+static int open_to_read(const char *dir, struct node_client **ret_client, struct node_error *error)
+{
+	return node_client_open_restricted(dir, NODE_RESTRICTED_READ, ret_client, error);
+}
+
+static int open_to_publish(const char *dir, struct node_client **ret_client,
+			   struct node_error *error)
+{
+	return node_client_open_restricted(dir, NODE_RESTRICTED_PUBLISH, ret_client, error);
+}
+
+static int open_to_force(const char *dir, struct node_client **ret_client, struct node_error *error)
+{
+	return node_client_open_restricted(dir, NODE_RESTRICTED_FORCE, ret_client, error);
+}
+
+int tools_call_open_restricted(const struct tools_call *call, struct node_client **ret_client)
+{
+	return open_with(call, open_to_read, ret_client);
+}
+
+int tools_call_open_to_publish(const struct tools_call *call, struct node_client **ret_client)
+{
+	bool forces = tools_call_option(call, "force-new-log") != NULL;
+
+	return open_with(call, forces ? open_to_force : open_to_publish, ret_client);
+}
+
 /* The first text of a value, or of the values in it, that is not UTF-8; NULL if all are. */
 static const char *find_misencoded(const struct catalog_value *value)
 {

@@ -73,6 +73,11 @@ int tools_call_charter(const struct tools_call *call, struct catalog_charter **r
 int tools_call_open(const struct tools_call *call, struct node_client **ret_client);
 int tools_call_open_to_sign(const struct tools_call *call, struct node_client **ret_client);
 
+/* The same for a command that fetches or parses: it must use these, which keep the key out of this
+ * process (node_client_open_restricted()). */
+int tools_call_open_restricted(const struct tools_call *call, struct node_client **ret_client);
+int tools_call_open_to_publish(const struct tools_call *call, struct node_client **ret_client);
+
 /* Check that the texts of a request are UTF-8, as those of a command line need not be.  Returns 0,
  * -EINVAL with a sentence that quotes the first that is not. */
 int tools_call_check_texts(const struct catalog_value *request, struct node_error *ret_error);

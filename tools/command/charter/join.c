@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -185,11 +187,8 @@ static int make_directory(const char *dir, struct source *source, struct catalog
 			  struct gossip_noise_secret **ret_node, struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_path(dir, NODE_DATADIR_CHARTER, path, error);
+	int r;
 
-	if (r != 0)
-		return r;
-	source->is_there = access(path, F_OK) == 0;
 	r = node_datadir_adopt_bytes(dir, source->name, catalog_buffer_span(&source->bytes), error);
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_KEY, path, error);
@@ -412,41 +411,96 @@ static int read_wait(const struct tools_call *call, const char *dir, bool *ret_w
 }
 
 /* Make the keys and the request; what is there already stays. */
-static int join(const struct tools_call *call, const char *dir, struct source *source,
-		struct catalog_member *member, bool waits)
+static int make_request(const char *dir, struct source *source, struct catalog_member *member,
+			struct catalog_key *ret_key, struct node_error *error)
 {
 	struct gossip_noise_secret *node = NULL;
 	struct catalog_charter *charter = NULL;
 	struct catalog_secret *secret = NULL;
 	const struct catalog_member *known;
 	struct catalog_buffer text = {0};
-	struct catalog_key key;
-	struct node_error error;
-	int r, status;
+	int r;
 
 	r = node_keyfile_new(&secret);
 	if (r != 0)
-		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	r = make_directory(dir, source, secret, &node, &error);
+		return node_error_set(error, r, "out of memory");
+	r = make_directory(dir, source, secret, &node, error);
 	if (r == 0)
-		r = node_datadir_charter(dir, &charter, &error);
+		r = node_datadir_charter(dir, &charter, error);
 	if (r == 0) {
-		node_keyfile_public(secret, &key);
-		known = catalog_charter_member_with_key(charter, &key);
+		node_keyfile_public(secret, ret_key);
+		known = catalog_charter_member_with_key(charter, ret_key);
 		if (known != NULL)
-			r = node_error_set(&error, -EPERM, "%s is a member already, as %s", dir,
+			r = node_error_set(error, -EPERM, "%s is a member already, as %s", dir,
 					   known->name);
 	}
 	if (r == 0)
-		r = write_request(dir, charter, member, secret, node, &text, &error);
-	if (r == 0)
-		get_seeds(dir, source);
-	status = r == 0 ? show(call, source, dir, &key, &text, waits)
-			: tools_call_fail_code(call, r, &error);
+		r = write_request(dir, charter, member, secret, node, &text, error);
 	catalog_charter_free(charter);
 	catalog_buffer_close(&text);
 	node_nodekey_free(node);
 	node_keyfile_free(secret);
+	return r;
+}
+
+/* The same in a child process, so that this one, which fetches, never has the keys in memory. */
+static int make_request_in_child(const char *dir, struct source *source,
+				 struct catalog_member *member, struct catalog_key *ret_key,
+				 struct node_error *error)
+{
+	struct {
+		int code;
+		struct node_error error;
+		struct catalog_key key;
+	} *result = mmap(NULL, sizeof *result, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS,
+			 -1, 0);
+	pid_t pid;
+	int r;
+
+	if (result == MAP_FAILED)
+		return node_error_set(error, -ENOMEM, "out of memory");
+	result->code =
+		node_error_set(&result->error, -EIO,
+			       "%s: the process that creates the keys did not finish; repeat "
+			       "the command",
+			       dir);
+	pid = fork();
+	if (pid == 0) {
+		result->code = make_request(dir, source, member, &result->key, &result->error);
+		_exit(0);
+	}
+	while (pid > 0 && waitpid(pid, NULL, 0) < 0 && errno == EINTR)
+		;
+	r = result->code;
+	if (r == 0)
+		*ret_key = result->key;
+	else
+		*error = result->error;
+	(void)munmap(result, sizeof *result); /* cannot fail for a whole mapping */
+	return r;
+}
+
+static int join(const struct tools_call *call, const char *dir, struct source *source,
+		struct catalog_member *member, bool waits)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer text = {0};
+	struct catalog_key key;
+	struct node_error error;
+	int status, r = node_datadir_path(dir, NODE_DATADIR_CHARTER, path, &error);
+
+	source->is_there = r == 0 && access(path, F_OK) == 0;
+	if (r == 0)
+		r = make_request_in_child(dir, source, member, &key, &error);
+	if (r == 0)
+		r = node_datadir_path(dir, NODE_DATADIR_JOINING, path, &error);
+	if (r == 0)
+		r = node_datadir_read(path, NODE_DATADIR_CHARTER_MAX, &text, &error);
+	if (r == 0)
+		get_seeds(dir, source);
+	status = r == 0 ? show(call, source, dir, &key, &text, waits)
+			: tools_call_fail_code(call, r, &error);
+	catalog_buffer_close(&text);
 	return status;
 }
 

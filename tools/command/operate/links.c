@@ -473,7 +473,7 @@ int tools_command_links_run(const struct tools_call *call)
 	int status = tools_web_options_read(call, &limits), r = 0;
 
 	if (status == 0)
-		status = tools_call_open(call, &client);
+		status = tools_call_open_restricted(call, &client);
 	if (status != 0)
 		return status;
 	tools_interrupt_catch();

@@ -450,7 +450,7 @@ int tools_command_publish_run(const struct tools_call *call)
 	if (status == 0)
 		status = tools_publish_sources_open(call, &sources);
 	if (status == 0)
-		status = tools_call_open_to_sign(call, &run.client);
+		status = tools_call_open_to_publish(call, &run.client);
 	if (status != 0)
 		goto out;
 	if (run.options.withdraws && tools_publish_confirm_is_needed(&sources))

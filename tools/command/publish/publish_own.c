@@ -83,7 +83,7 @@ int tools_publish_own_refuse(const struct tools_call *call, const char *url, con
 
 	if (len < end || strcmp(url + len - end, EXPORT) != 0)
 		return 0;
-	status = tools_call_open(call, &client);
+	status = tools_call_open_restricted(call, &client);
 	if (status == 0)
 		status = read_own(call, client, &own);
 	if (status == 0)

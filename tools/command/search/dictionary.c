@@ -334,7 +334,7 @@ static int make_anew(const struct tools_call *call, const char *path, bool is_ad
 	if (status != 0)
 		return status;
 	(void)snprintf(making.path, sizeof making.path, "%s", path); /* it fits */
-	status = tools_call_open(call, &making.client);
+	status = tools_call_open_restricted(call, &making.client);
 	if (status == 0) {
 		r = catalog_words_maker_new(path, &making.maker);
 		status = r == 0 ? copy_old(&making) : fail_to_write(&making, r);

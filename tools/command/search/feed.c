@@ -41,7 +41,7 @@ static int open_node(struct feed *feed, struct node_error *error)
 {
 	if (!is_once(feed) && !node_client_is_there(feed->dir))
 		return node_error_set(error, -ENOTCONN, "no fedcatd runs in %.300s", feed->dir);
-	return node_client_open_to_read(feed->dir, &feed->client, error);
+	return node_client_open_restricted(feed->dir, NODE_RESTRICTED_READ, &feed->client, error);
 }
 
 /* Connect, and go on at the place that the engine has. */
