@@ -1,8 +1,11 @@
 #include "tools/command/publish/columns.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "catalog/reader/table/header/property.h"
 
@@ -99,6 +102,31 @@ static bool is_replaced(const struct tools_columns *columns, size_t i)
 	return false;
 }
 
+/* Write the file in place: the harvest service has it bind-mounted, and would not see a new one.
+ * The text is padded with empty lines to the old length, so that one write replaces all of it. */
+static int write_in_place(const char *path, struct catalog_buffer *lines, struct node_error *error)
+{
+	int fd = open(path, O_WRONLY | O_NOFOLLOW | O_CLOEXEC), r = 0;
+	size_t len = lines->len;
+	struct stat old;
+
+	if (fd < 0 || fstat(fd, &old) != 0 || old.st_nlink != 1) {
+		if (fd >= 0)
+			(void)close(fd); /* nothing was written */
+		return node_datadir_write(path, catalog_buffer_span(lines), 0644, error);
+	}
+	while (r == 0 && lines->len < (size_t)old.st_size)
+		r = catalog_buffer_append(lines, "\n", 1);
+	errno = ENOSPC; /* a short write sets none */
+	if (r == 0 &&
+	    ((lines->len > 0 && write(fd, lines->bytes, lines->len) != (ssize_t)lines->len) ||
+	     fsync(fd) != 0 || ftruncate(fd, (off_t)len) != 0))
+		r = -errno;
+	(void)close(fd); /* synchronised above */
+	return r == 0 ? 0
+		      : node_error_set(error, r, "%s: cannot write: %s", path, node_error_words(r));
+}
+
 void tools_columns_keep(const struct tools_call *call, const struct tools_columns *columns)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
@@ -124,7 +152,7 @@ void tools_columns_keep(const struct tools_call *call, const struct tools_column
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_COLUMNS, path, &error);
 	if (r == 0)
-		r = node_datadir_write(path, catalog_buffer_span(&lines), 0644, &error);
+		r = write_in_place(path, &lines, &error);
 	catalog_buffer_close(&lines);
 	if (r != 0)
 		tools_terminal_print(&call->err,
