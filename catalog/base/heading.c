@@ -2,12 +2,15 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 #include <unicode/uchar.h>
 #include <unicode/unorm2.h>
 #include <unicode/ustring.h>
 #include <unicode/utf16.h>
 #include <unicode/utf8.h>
+
+#define SIGNS " \t\r\n_./:;,'\"()[]{}*-&|" /* separate words */
 
 /* Whether a combining mark is optional in writing.  Those of Japanese and Hindi, and the breve of
  * the Russian short i, make a different letter. */
@@ -53,4 +56,29 @@ void catalog_heading_normalise(const char *text, size_t len,
 			U8_APPEND_UNSAFE(ret_normal, used, character);
 	}
 	ret_normal[used] = '\0';
+}
+
+void catalog_heading_split(const char *heading, char ret_words[CATALOG_HEADING_WORDS_BYTES])
+{
+	char word[CATALOG_HEADING_BYTES_MAX + 1];
+	size_t used = 1;
+
+	ret_words[0] = ' ';
+	while (*heading != '\0') {
+		size_t len = strcspn(heading, SIGNS), word_len;
+		const char *dash = strstr(heading, "\xe2\x80"); /* dashes and quotation marks */
+
+		if (dash != NULL && (size_t)(dash - heading) < len)
+			len = (size_t)(dash - heading);
+		catalog_heading_normalise(heading, len, word);
+		word_len = strlen(word);
+		if (word_len > 0 && used + word_len + 2 < CATALOG_HEADING_WORDS_BYTES) {
+			memcpy(ret_words + used, word, word_len);
+			used += word_len;
+			ret_words[used++] = ' ';
+		}
+		heading += len;
+		heading += heading == dash ? strnlen(heading, 3) : *heading != '\0';
+	}
+	ret_words[used] = '\0';
 }

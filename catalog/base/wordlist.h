@@ -40,6 +40,10 @@ struct catalog_wordlist {
 const struct catalog_wordlist_entry *catalog_wordlist_find(const struct catalog_wordlist *list,
 							   const char *text, size_t len);
 
+/* Likewise for a list with "@normalise ascii": the case of A to Z in text is ignored. */
+const struct catalog_wordlist_entry *
+catalog_wordlist_find_ascii(const struct catalog_wordlist *list, const char *text, size_t len);
+
 /* The concept of a NUL-terminated word, or NULL if the list lacks the word. */
 const char *catalog_wordlist_concept(const struct catalog_wordlist *list, const char *word);
 

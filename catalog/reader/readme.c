@@ -6,9 +6,12 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/format/text/markdown.h"
 #include "catalog/base/value.h"
+
+extern const struct catalog_wordlist catalog_list_headings_person_labels;
 
 #define LABEL_BYTES_MAX 160
 #define KNOWN_MIN       3 /* labels that tell of datasets, the title among them */
@@ -111,7 +114,8 @@ static const char *property_of(struct part label)
 /* Whether the label is that of a person's name, which as a column is a dataset's. */
 static bool is_name(struct part label)
 {
-	return catalog_reader_names_is_among(label.text, label.len, " name nom nombre nome имя ");
+	return catalog_reader_names_is_among(label.text, label.len,
+					     &catalog_list_headings_person_labels);
 }
 
 static bool is_title(struct part label)

@@ -31,6 +31,19 @@ static void write_heading(const char *spelling, char ret_word[WORD_BYTES])
 	catalog_heading_normalise(spelling, strlen(spelling), ret_word);
 }
 
+/* "Mise à jour*" becomes " mise a jour": a * removes the space that marks the end of a word. */
+static void write_pattern(const char *spelling, char ret_word[WORD_BYTES])
+{
+	char words[CATALOG_HEADING_WORDS_BYTES];
+	size_t len;
+
+	catalog_heading_split(spelling, words);
+	len = strlen(words);
+	if (len > 1 && spelling[strlen(spelling) - 1] == '*')
+		words[len - 1] = '\0';
+	write_exact(len == 1 ? "" : words + (spelling[0] == '*'), ret_word);
+}
+
 static void write_ascii(const char *spelling, char ret_word[WORD_BYTES])
 {
 	catalog_fold_ascii(spelling, strlen(spelling), ret_word);
@@ -83,9 +96,9 @@ static void write_inflection(const char *spelling, char ret_word[WORD_BYTES])
 }
 
 static const struct tools_normaliser normalisers[] = {
-	{"exact", write_exact},   {"lower", write_lower},           {"heading", write_heading},
-	{"ascii", write_ascii},   {"compact", write_compact},       {"label", write_label},
-	{"search", write_search}, {"inflection", write_inflection},
+	{"exact", write_exact},     {"lower", write_lower},   {"heading", write_heading},
+	{"pattern", write_pattern}, {"ascii", write_ascii},   {"compact", write_compact},
+	{"label", write_label},     {"search", write_search}, {"inflection", write_inflection},
 };
 
 const struct tools_normaliser *tools_normalisers_find(const char *name)

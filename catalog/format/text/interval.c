@@ -8,8 +8,12 @@
 
 #include "catalog/base/calendar.h"
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/format/text/duration.h"
 #include "catalog/format/text/quarter.h"
+
+extern const struct catalog_wordlist catalog_list_periods_ongoing, catalog_list_periods_since,
+	catalog_list_periods_from, catalog_list_periods_until, catalog_list_periods_dashes;
 
 #define END_BYTES       60 /* of an end, with its NUL */
 #define YEAR_MAX        9999
@@ -32,66 +36,8 @@ static bool copy_end(const char *text, size_t len, char ret_end[END_BYTES])
 /* Whether an end says that there is none yet. */
 static bool is_open(const char *text)
 {
-	static const char *const open[] = {"present",
-					   "now",
-					   "today",
-					   "ongoing",
-					   "heute",
-					   "présent",
-					   "hoy",
-					   "oggi",
-					   "hoje",
-					   "date",
-					   "aujourd'hui",
-					   "jetzt",
-					   "настоящее время",
-					   "sekarang",
-					   "現在",
-					   "今",
-					   "la actualidad",
-					   "actualidad",
-					   "en curso",
-					   "en cours",
-					   "em curso",
-					   "in corso",
-					   "laufend",
-					   "heden",
-					   "nu",
-					   "pågår",
-					   "pågående",
-					   "nå",
-					   "nykyhetki",
-					   "jatkuu",
-					   "obecnie",
-					   "nadal",
-					   "dziś",
-					   "současnost",
-					   "dosud",
-					   "súčasnosť",
-					   "jelenleg",
-					   "prezent",
-					   "сьогодні",
-					   "теперішній час",
-					   "дотепер",
-					   "danas",
-					   "σήμερα",
-					   "bugün",
-					   "halen",
-					   "devam ediyor",
-					   "nay",
-					   "hiện nay",
-					   "현재",
-					   "ปัจจุบัน",
-					   "اکنون",
-					   "تاکنون",
-					   "الآن",
-					   "היום",
-					   "sasa"};
-
-	for (size_t i = 0; i < sizeof open / sizeof *open; i++)
-		if (strcasecmp(text, open[i]) == 0)
-			return true;
-	return false;
+	return catalog_wordlist_find_ascii(&catalog_list_periods_ongoing, text, strlen(text)) !=
+	       NULL;
 }
 
 /* Read an end: a date, or open. */
@@ -253,14 +199,33 @@ static bool read_dublin_core(const char *text, char start[CATALOG_DATE_BYTES_MAX
 	return read_ends(from, to, start, end, ret_changed);
 }
 
-/* Cut text behind the first of words that it begins with.  Returns whether there was one. */
-static bool skip_word(const char **text, const char *const *words, size_t count)
+/* Cut text after the word that it begins with.  Returns whether there was one. */
+static bool skip_word(const char **text, const struct catalog_wordlist *words)
 {
-	for (size_t i = 0; i < count; i++)
-		if (strncmp(*text, words[i], strlen(words[i])) == 0) {
-			*text += strlen(words[i]);
+	const struct catalog_wordlist_entry *entry =
+		catalog_wordlist_prefix(words, *text, strlen(*text));
+
+	*text += entry != NULL ? entry->len : 0;
+	return entry != NULL;
+}
+
+/* Read the two ends around the first of separators that gives valid ones. */
+static bool read_around(const char *text, const struct catalog_wordlist *separators,
+			char start[CATALOG_DATE_BYTES_MAX + 1],
+			char end[CATALOG_DATE_BYTES_MAX + 1])
+{
+	char from[END_BYTES], to[END_BYTES];
+	bool changed;
+
+	for (size_t i = 0; i < separators->count; i++) {
+		const char *at = strstr(text, separators->entries[i].word);
+		size_t len = separators->entries[i].len;
+
+		if (at != NULL && at != text && copy_end(text, (size_t)(at - text), from) &&
+		    copy_end(at + len, strlen(at + len), to) &&
+		    read_ends(from, to, start, end, &changed))
 			return true;
-		}
+	}
 	return false;
 }
 
@@ -269,23 +234,7 @@ static bool skip_word(const char **text, const char *const *words, size_t count)
 static bool read_phrase(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1],
 			char end[CATALOG_DATE_BYTES_MAX + 1])
 {
-	static const char *const since[] = {
-		"since ", "seit ",    "ab ",  "depuis ", "desde ", "dal ",   "с ",
-		"dari ",  "kuanzia ", "منذ ", "od ",     "sinds ", "vanaf ", "sedan ",
-		"siden ", "din ",     "від ", "з ",      "από ",   "từ ",    "از "};
-	static const char *const from[] = {"from ",     "between ", "von ", "vom ",
-					   "zwischen ", "de ",      "du ",  "entre ",
-					   "da ",       "dalla ",   "من "};
-	static const char *const between[] = {
-		" bis zum ", " bis ",     " to ",   " until ",      " and ",    " und ",
-		" au ",      " à ",       " et ",   " y ",          " hasta ",  " a ",
-		" al ",      " e ",       " até ",  " по ",         " до ",     "～",
-		"〜",        "~",         "から",   "至",           "到",       " إلى ",
-		" الى ",     " s/d ",     " s.d. ", " sampai ",     " hingga ", " hadi ",
-		" do ",      " až ",      " t/m ",  " tot en met ", " tot ",    " till ",
-		" til ",     " până la ", " έως ",  " μέχρι ",      " đến ",    " تا ",
-		" حتى ",     " ถึง ",      "부터",   " - ",          "–",        "-"};
-	char lower[2 * END_BYTES], from_text[END_BYTES], to_text[END_BYTES];
+	char lower[2 * END_BYTES];
 	const char *at = lower;
 	bool is_since, changed;
 
@@ -293,17 +242,11 @@ static bool read_phrase(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1]
 		return false;
 	if (read_years(lower, start, end))
 		return true;
-	is_since = skip_word(&at, since, sizeof since / sizeof *since);
-	(void)(is_since || skip_word(&at, from, sizeof from / sizeof *from)); /* it may have none */
-	for (size_t i = 0; i < sizeof between / sizeof *between; i++) {
-		const char *word = strstr(at, between[i]);
-
-		if (word != NULL && word != at && copy_end(at, (size_t)(word - at), from_text) &&
-		    copy_end(word + strlen(between[i]), strlen(word + strlen(between[i])),
-			     to_text) &&
-		    read_ends(from_text, to_text, start, end, &changed))
-			return true;
-	}
+	is_since = skip_word(&at, &catalog_list_periods_since);
+	(void)(is_since || skip_word(&at, &catalog_list_periods_from)); /* it may have none */
+	if (read_around(at, &catalog_list_periods_until, start, end) ||
+	    read_around(at, &catalog_list_periods_dashes, start, end))
+		return true;
 	end[0] = '\0';
 	if (!read_end(at, start, &changed) || start[0] == '\0')
 		return false;

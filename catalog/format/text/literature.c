@@ -3,26 +3,12 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/wordlist.h"
+
+extern const struct catalog_wordlist catalog_list_literature_works,
+	catalog_list_literature_other_items;
 
 #define WORD_BYTES 40 /* of the longest, and more */
-
-static const char works[] =
-	" article journalarticle magazinearticle newspaperarticle journalcontribution book "
-	"booksection bookchapter bookpart monograph thesis doctoralthesis masterthesis "
-	"bachelorthesis dissertation conferencepaper conferenceproceeding conferenceitem "
-	"conferenceobject conferencepaperinproceedings conferenceposter poster presentation "
-	"preprint workingpaper technicalreport report review lecture manuscript patent text "
-	"learningobject teachingresource software computerprogram journal datapaper peerreview "
-	"conferenceproceedings outputmanagementplan computationalnotebook document ";
-
-/* https://api.zotero.org/itemTypes, and what Figshare and Socrata have */
-static const char others[] =
-	" artwork audiorecording bill blogpost case dictionaryentry email encyclopediaarticle film "
-	"forumpost hearing instantmessage interview letter note podcast radiobroadcast standard "
-	"statute tvbroadcast videorecording webpage video image sound audio media chart story "
-	"filter "
-	"calendar ";
 
 /* The letters of the last part of a type, in small. */
 static void read_word(const char *type, char ret_word[WORD_BYTES])
@@ -45,7 +31,7 @@ bool catalog_reader_literature_is(const char *type)
 	char word[WORD_BYTES];
 
 	read_word(type, word);
-	return word[0] != '\0' && catalog_among_words(word, works);
+	return catalog_wordlist_has(&catalog_list_literature_works, word);
 }
 
 bool catalog_reader_literature_is_item(const char *type)
@@ -53,8 +39,8 @@ bool catalog_reader_literature_is_item(const char *type)
 	char word[WORD_BYTES];
 
 	read_word(type, word);
-	return word[0] != '\0' &&
-	       (catalog_among_words(word, works) || catalog_among_words(word, others));
+	return catalog_wordlist_has(&catalog_list_literature_works, word) ||
+	       catalog_wordlist_has(&catalog_list_literature_other_items, word);
 }
 
 bool catalog_reader_literature_describes(const struct catalog_value *types)

@@ -15,3 +15,12 @@ libformat_a_SOURCES += \
 	%D%/size.c %D%/size.h \
 	%D%/text.c %D%/text.h \
 	%D%/unwrap.c %D%/unwrap.h
+
+TEXT_WORD_LISTS = \
+	catalog/list/literature.c \
+	catalog/list/periods.c \
+	catalog/list/phones.c \
+	catalog/list/quarters.c \
+	catalog/list/sizes.c
+WORD_LISTS += $(TEXT_WORD_LISTS)
+nodist_libformat_a_SOURCES += $(TEXT_WORD_LISTS)

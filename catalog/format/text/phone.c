@@ -6,7 +6,10 @@
 #include <errno.h>
 #include <stdbool.h>
 #include <string.h>
-#include <strings.h>
+
+#include "catalog/base/wordlist.h"
+
+extern const struct catalog_wordlist catalog_list_phones;
 
 #define DIGITS        "0123456789"
 #define AMONG         DIGITS " ()-./\xc2\xa0"
@@ -18,27 +21,16 @@
  */
 static size_t announced_by(const char *text, size_t end)
 {
-	static const char *const words[] = {
-		"telephone",    "téléphone", "telefono",     "teléfono",
-		"telefone",     "telefon",   "phone",        "mobile",
-		"simu",         "telepon",   "телефон",      "هاتف",
-		"电话",         "電話",      "mob",          "cell",
-		"fon",          "tél",       "tel",          "тел",
-		"ph",           "Тел",       "Телефон",      "τηλ",
-		"Τηλ",          "טל",        "טל'",          "تلفن",
-		"전화",         "โทร",       "điện thoại",   "ĐT",
-		"puh",          "tlf",       "phone number", "telephone number",
-		"telefonnummer"};
 	size_t word_end = end;
 
 	while (word_end > 0 && strchr(" .:", text[word_end - 1]) != NULL)
 		word_end--;
-	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
-		size_t len = strlen(words[i]);
+	for (size_t len = 1; len <= word_end && len <= catalog_list_phones.len_max; len++) {
+		size_t begin = word_end - len;
 
-		if (word_end >= len && strncasecmp(text + word_end - len, words[i], len) == 0 &&
-		    (word_end == len || strchr(" \t\r\n,;/|(", text[word_end - len - 1]) != NULL))
-			return end - (word_end - len);
+		if ((begin == 0 || strchr(" \t\r\n,;/|(", text[begin - 1]) != NULL) &&
+		    catalog_wordlist_find_ascii(&catalog_list_phones, text + begin, len) != NULL)
+			return end - begin;
 	}
 	return 0;
 }

@@ -6,6 +6,9 @@
 #include <string.h>
 
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
+
+extern const struct catalog_wordlist catalog_list_quarters;
 
 #define DIGITS     "0123456789"
 #define TEXT_BYTES 60
@@ -13,28 +16,9 @@
 /* What the letters around the number of the part say: how many parts the year has; 0: nothing. */
 static int parts_of(const char *letters)
 {
-	static const struct {
-		const char *letters;
-		int parts;
-	} known[] = {
-		{"q", 4},          {"qtr", 4},         {"quarter", 4},    {"stquarter", 4},
-		{"ndquarter", 4},  {"rdquarter", 4},   {"thquarter", 4},  {"t", 4},
-		{"trimestre", 4},  {"ertrimestre", 4}, {"etrimestre", 4}, {"otrimestre", 4},
-		{"quartal", 4},    {"kv", 4},          {"кв", 4},         {"квартал", 4},
-		{"triwulan", 4},   {"年第季度", 4},    {"年第四半期", 4}, {"h", 2},
-		{"half", 2},       {"sthalf", 2},      {"ndhalf", 2},     {"s", 2},
-		{"semestre", 2},   {"ersemestre", 2},  {"esemestre", 2},  {"osemestre", 2},
-		{"halbjahr", 2},   {"hj", 2},          {"полугодие", 2},  {"negyedév", 4},
-		{"kwartał", 4},    {"kvartál", 4},     {"kvartal", 4},    {"kwartaal", 4},
-		{"čtvrtletí", 4},  {"štvrťrok", 4},    {"çeyrek", 4},     {"τρίμηνο", 4},
-		{"quý", 4},        {"년분기", 4},      {"분기", 4},       {"ไตรมาส", 4},
-		{"trimestrul", 4}, {"tromjesečje", 4},
-	};
+	const char *parts = catalog_wordlist_concept(&catalog_list_quarters, letters);
 
-	for (size_t i = 0; i < sizeof known / sizeof *known; i++)
-		if (strcmp(letters, known[i].letters) == 0)
-			return known[i].parts;
-	return 0;
+	return parts == NULL ? 0 : (int)strtol(parts, NULL, 10);
 }
 
 int catalog_reader_quarter_read(const char *text, char ret_start[CATALOG_DATE_BYTES_MAX + 1],

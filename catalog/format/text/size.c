@@ -7,38 +7,29 @@
 #include <strings.h>
 
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
+
+extern const struct catalog_wordlist catalog_list_sizes;
 
 #define DIGITS      "0123456789"
 #define SIZE_BYTES  80 /* of a size as text, with its NUL */
 #define DIGITS_MAX  40
 #define THIN_SPACES "\xc2\xa0\xe2\x80\xaf\xe2\x80\x89" /* U+00A0, U+202F, U+2009 */
 
-static const struct {
-	const char *name;
-	double bytes;
-} units[] = {
-	{"", 1},           {"b", 1},          {"byte", 1},       {"bytes", 1},    {"o", 1},
-	{"octets", 1},     {"k", 1e3},        {"kb", 1e3},       {"ko", 1e3},     {"m", 1e6},
-	{"mb", 1e6},       {"mo", 1e6},       {"g", 1e9},        {"gb", 1e9},     {"go", 1e9},
-	{"tb", 1e12},      {"to", 1e12},      {"kib", 0x1p10},   {"mib", 0x1p20}, {"gib", 0x1p30},
-	{"tib", 0x1p40},   {"б", 1},          {"байт", 1},       {"кб", 1e3},     {"мб", 1e6},
-	{"гб", 1e9},       {"тб", 1e12},      {"кбайт", 1e3},    {"мбайт", 1e6},  {"гбайт", 1e9},
-	{"بايت", 1},       {"كب", 1e3},       {"كيلوبايت", 1e3}, {"مب", 1e6},     {"ميجابايت", 1e6},
-	{"ميغابايت", 1e6}, {"جيجابايت", 1e9}, {"غيغابايت", 1e9},
-};
-
 /* The size of a unit; 0 if nobody knows it. */
 static double unit_of(const char *text)
 {
+	const struct catalog_wordlist_entry *unit;
 	size_t len;
 
 	text += strspn(text, " " THIN_SPACES);
 	len = strcspn(text, " .");
-	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-		if (strlen(units[i].name) == len && strncasecmp(text, units[i].name, len) == 0 &&
-		    text[len + strspn(text + len, " .")] == '\0')
-			return units[i].bytes;
-	return 0;
+	if (text[len + strspn(text + len, " .")] != '\0')
+		return 0;
+	if (len == 0)
+		return 1;
+	unit = catalog_wordlist_find_ascii(&catalog_list_sizes, text, len);
+	return unit == NULL ? 0 : strtod(unit->concept, NULL);
 }
 
 static bool is_mark(char sign)

@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/format/build/hidden.h"
 #include "catalog/reader/table/aside.h"
 #include "catalog/reader/table/guess.h"
@@ -24,6 +25,9 @@
 #include "catalog/format/text/text.h"
 #include "catalog/base/utf8.h"
 #include "catalog/vocabulary/frequency.h"
+
+extern const struct catalog_wordlist catalog_list_headings_preferred,
+	catalog_list_headings_form_columns, catalog_list_headings_form_times;
 
 #define SPACE       " \t\r\n"
 #define COUNTED_MIN 3  /* rows that show that a column counts them */
@@ -133,7 +137,6 @@ static bool collide(const struct catalog_reader_header *a, const struct catalog_
  * ("displayName" beside "name") or for other institutions ("idno" beside "id"). */
 static bool has_own_name(const struct catalog_reader_column *column)
 {
-	static const char others[] = " displayname displaytitle idno ";
 	const struct catalog_reader_property *property = column->header.property;
 	const char *tail = strpbrk(column->name, ".:");
 
@@ -143,7 +146,8 @@ static bool has_own_name(const struct catalog_reader_column *column)
 										 : tail + 1;
 	return strcasecmp(column->name, property->name) == 0 ||
 	       strcasecmp(tail, property->name) == 0 || strcasecmp(tail, property->key) == 0 ||
-	       catalog_reader_names_is_among(column->name, strlen(column->name), others);
+	       catalog_reader_names_is_among(column->name, strlen(column->name),
+					     &catalog_list_headings_preferred);
 }
 
 /* Of columns for the same single value the one that has the property's own name counts first
@@ -203,18 +207,18 @@ static bool is_title(const struct catalog_reader_column *column)
  * is no period of a dataset. */
 static void leave_out_filling(struct catalog_reader_columns *columns)
 {
-	static const char signs[] = " submissiontime submissiondate instanceid metainstanceid ";
-	static const char filling[] = " start end today ";
 	bool is_form = false;
 
 	for (size_t i = 0; i < columns->count && !is_form; i++)
 		is_form = catalog_reader_names_is_among(columns->columns[i].name,
-							strlen(columns->columns[i].name), signs);
+							strlen(columns->columns[i].name),
+							&catalog_list_headings_form_columns);
 	for (size_t i = 0; i < columns->count && is_form; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
 
 		if (!column->is_mapped &&
-		    catalog_reader_names_is_among(column->name, strlen(column->name), filling))
+		    catalog_reader_names_is_among(column->name, strlen(column->name),
+						  &catalog_list_headings_form_times))
 			column->header = (struct catalog_reader_header){.property = NULL};
 	}
 }

@@ -3,12 +3,18 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/format/text/email.h"
 #include "catalog/vocabulary/format.h"
+
+extern const struct catalog_wordlist catalog_list_headings_listed_items,
+	catalog_list_headings_title_endings, catalog_list_headings_row_numbers,
+	catalog_list_patterns_first_column_unless, catalog_list_headings_dates,
+	catalog_list_headings_counters, catalog_list_patterns_location;
 
 #define TOLD_MIN                                                                                   \
 	2 /* columns that only datasets have, beside which one is the title by what it lists */
@@ -17,19 +23,6 @@
 
 bool catalog_reader_guess_title(struct catalog_reader_columns *columns)
 {
-	static const char words[] =
-		" collection collectionname statistic statistics featureclass survey surveyname "
-		"study studyname map mapname layer "
-		"layername register database databasename enquete etude carte couche registre "
-		"basededonnees encuesta estudio mapa capa registro basededatos coleccion "
-		"pesquisa estudo camada bancodedados colecao erhebung studie karte verzeichnis "
-		"datenbank sammlung fachverfahren indagine studio mappa strato bancadati "
-		"collezione исследование карта реестр базаданных коллекция المسح الدراسة "
-		"الخريطة السجل قاعدةالبيانات 调查 調查 地图 地圖 图层 圖層 数据库 資料庫 調査 "
-		"地図 データベース survei peta basisdata utafiti ramani ";
-
-	static const char ends[] = " title titre titulo titel titolo titul tytuł ";
-
 	/* A table of data has such a column, too. */
 	if (catalog_reader_register_count(columns) < TOLD_MIN)
 		return false;
@@ -38,8 +31,11 @@ bool catalog_reader_guess_title(struct catalog_reader_columns *columns)
 		const char *end = strrchr(column->name, ' '); /* "Series title" */
 
 		if (column->header.property != NULL || column->is_mapped || column->is_left_out ||
-		    (!catalog_reader_names_is_among(column->name, strlen(column->name), words) &&
-		     (end == NULL || !catalog_reader_names_is_among(end, strlen(end), ends))))
+		    (!catalog_reader_names_is_among(column->name, strlen(column->name),
+						    &catalog_list_headings_listed_items) &&
+		     (end == NULL ||
+		      !catalog_reader_names_is_among(end, strlen(end),
+						     &catalog_list_headings_title_endings))))
 			continue;
 		column->header.property = catalog_reader_property_named("title");
 		return true;
@@ -80,27 +76,14 @@ bool catalog_reader_guess_name(struct catalog_reader_columns *columns)
 
 bool catalog_reader_guess_counts(const struct catalog_reader_column *column)
 {
-	static const char words[] =
-		" no nr number num serial namba 순번 sno slno srno serialno serialnumber numero "
-		"lfdnr lfdnummer "
-		"laufendenummer nummer nord npp noпп nпп номер номерпп порядковыйномер الرقم م رقم "
-		"序号 序號 番号 "
-		"項番 通番 連番 연번 번호 nomor nomorurut nambari stt lp porc sıra sırano αα ردیف "
-		"ลาดบ ลาดบท करमसखय करम n зп noзп eilnr nrpk jrk jrknr sorszam nrcrt nro lopnr "
-		"løbenr poradovecislo zapst rbr redbr рбр ";
-
 	return !column->has_name || strcmp(column->name, "#") == 0 ||
 	       column->name[strspn(column->name, "0123456789")] == '\0' || /* see columns_new */
-	       catalog_reader_names_is_among(column->name, strlen(column->name), words);
+	       catalog_reader_names_is_among(column->name, strlen(column->name),
+					     &catalog_list_headings_row_numbers);
 }
 
 bool catalog_reader_guess_first(struct catalog_reader_columns *columns)
 {
-	/* What may stand before it, and is none. */
-	static const char without[] =
-		" id , ids , code , codes , kod , codigo , codice , key , number , nr , no , ref , "
-		"date , day , year , month , status , state , level , url , link , email , "
-		"timestamp , version , comment , remark , notes , yes , flag ";
 	static const char *const before[] = {"identifier", "theme", "publisher.name", "spatial"};
 
 	if (catalog_reader_register_sure(columns) < SURE_MIN ||
@@ -119,7 +102,8 @@ bool catalog_reader_guess_first(struct catalog_reader_columns *columns)
 		if (property != NULL || column->is_mapped || column->is_left_out ||
 		    column->release != CATALOG_READER_RELEASE_NONE ||
 		    catalog_reader_guess_counts(column) ||
-		    catalog_reader_words_has(column->name, without))
+		    catalog_reader_words_has(column->name,
+					     &catalog_list_patterns_first_column_unless))
 			continue;
 		column->header.property = catalog_reader_property_named("title");
 		column->header.is_likely = column->is_guessed = true;
@@ -150,8 +134,6 @@ static void guess_noted_day(struct catalog_reader_columns *columns, const char *
 /* "Date" is the day of issue where no column has another. */
 static bool guess_plain_day(struct catalog_reader_columns *columns)
 {
-	static const char words[] = " date fecha datum дата датум ημερομηνια tarih dato kuupaev "
-				    "datums ngay التاريخ תאריך 日期 日付 날짜 tanggal tarehe ";
 	struct catalog_reader_column *found = NULL;
 
 	for (size_t i = 0; i < columns->count; i++) {
@@ -163,7 +145,8 @@ static bool guess_plain_day(struct catalog_reader_columns *columns)
 			return false;
 		if (property == NULL && !column->is_mapped && !column->is_left_out &&
 		    found == NULL &&
-		    catalog_reader_names_is_among(column->name, strlen(column->name), words))
+		    catalog_reader_names_is_among(column->name, strlen(column->name),
+						  &catalog_list_headings_dates))
 			found = column;
 	}
 	if (found != NULL)
@@ -217,23 +200,12 @@ enum catalog_reader_columns_content catalog_reader_guess_content(const char *tex
 /* Leave out what a portal counts and notes by itself: each run would change all listings. */
 static void drop_tallies(struct catalog_reader_columns *columns)
 {
-	static const char words[] =
-		" views viewcount viewcounts totalviews pageviews numberofviews visits visitcount "
-		"hits downloads downloadcount downloadcounts totaldownloads numberofdownloads "
-		"datelastviewed lastviewed vues nombredevues visites nombredevisites "
-		"telechargements nombredetelechargements visitas visualizaciones descargas "
-		"numerodedescargas visualizacoes acessos numerodedownloads numerodeacessos "
-		"visualizzazioni numerodownload aufrufe zugriffe anzahldownloads "
-		"anzahlaufrufe просмотры скачивания количествопросмотров количествоскачиваний "
-		"odsłony pobrania liczbapobran liczbaodsłon 浏览量 浏览次数 访问量 访问次数 "
-		"下载量 下载次数 瀏覽次數 點閱次數 下載次數 閲覧数 アクセス数 ダウンロード数 "
-		"조회수 다운로드수 다운로드 ";
-
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
 
 		if (column->is_mapped || !column->has_cells || column->has_other_than_digits ||
-		    !catalog_reader_names_is_among(column->name, strlen(column->name), words))
+		    !catalog_reader_names_is_among(column->name, strlen(column->name),
+						   &catalog_list_headings_counters))
 			continue;
 		column->header = (struct catalog_reader_header){.property = NULL};
 		column->is_left_out = column->is_tally = true;
@@ -244,9 +216,6 @@ static void drop_tallies(struct catalog_reader_columns *columns)
  * but links and paths. */
 static void free_locations(struct catalog_reader_columns *columns)
 {
-	static const char words[] = " location , locations , where , ubicacion , localizacion , "
-				    "localizacao , localizzazione , emplacement , standort , ort , "
-				    "speicherort , lokasi , lokalizacja , расположение ";
 	const unsigned other = 1u << CATALOG_READER_COLUMNS_OTHER;
 
 	for (size_t i = 0; i < columns->count; i++) {
@@ -255,7 +224,7 @@ static void free_locations(struct catalog_reader_columns *columns)
 		if (column->header.property != NULL && !column->is_mapped &&
 		    strcmp(column->header.property->name, "spatial") == 0 && column->has_cells &&
 		    (column->contents & other) == 0 &&
-		    catalog_reader_words_has(column->name, words))
+		    catalog_reader_words_has(column->name, &catalog_list_patterns_location))
 			column->header = (struct catalog_reader_header){.property = NULL};
 	}
 }

@@ -3,41 +3,40 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
+
+extern const struct catalog_wordlist catalog_list_headings_listopad_november_letters,
+	catalog_list_headings_listopad_november, catalog_list_headings_listopad_october_letters,
+	catalog_list_headings_listopad_october;
 
 bool catalog_reader_listopad_is_in(const char *date)
 {
 	return strcasestr(date, "listopad") != NULL;
 }
 
-static bool has_any(const char *name, const char *const *letters)
-{
-	for (; *letters != NULL; letters++)
-		if (strcasestr(name, *letters) != NULL)
-			return true;
-	return false;
-}
-
 const char *catalog_reader_listopad_month(const struct catalog_reader_columns *columns)
 {
-	/* Letters and words that one has and the other has not; Czech has those of Croatian, too.
-	 */
-	static const char *const western[] = {"ą", "ę", "ł", "ń", "ś", "ź", "ż", "Ł", "Ś", "Ź",
-					      "á", "é", "í", "ý", "ě", "ř", "ů", "ú", NULL};
-	static const char *const croatian[] = {"č", "š", "ž", "đ", "Č", "Š", "Ž", "Đ", NULL};
-	static const char polish_words[] = " nazwa wydawca instytucja temat licencja ";
-	static const char croatian_words[] = " naziv naslov tijelo institucija licenca jezik ";
 	bool is_western = false, is_croatian = false;
 
 	for (size_t i = 0; i < columns->count; i++) {
 		const char *name = columns->columns[i].name;
 		size_t len = strlen(name);
 
-		is_western = is_western || has_any(name, western) ||
-			     catalog_reader_names_is_among(name, len, polish_words);
-		is_croatian = is_croatian || has_any(name, croatian) ||
-			      catalog_reader_names_is_among(name, len, croatian_words);
+		is_western =
+			is_western ||
+			catalog_wordlist_within(&catalog_list_headings_listopad_november_letters,
+						name) != NULL ||
+			catalog_reader_names_is_among(name, len,
+						      &catalog_list_headings_listopad_november);
+		is_croatian =
+			is_croatian ||
+			catalog_wordlist_within(&catalog_list_headings_listopad_october_letters,
+						name) != NULL ||
+			catalog_reader_names_is_among(name, len,
+						      &catalog_list_headings_listopad_october);
 	}
+	/* Czech has the Croatian letters too, so its own take precedence. */
 	return is_western ? "nov" : is_croatian ? "oct" : NULL;
 }
 

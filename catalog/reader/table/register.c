@@ -5,58 +5,27 @@
 
 #include <string.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
+
+extern const struct catalog_wordlist catalog_list_registers_others,
+	catalog_list_registers_person_names, catalog_list_registers_variables,
+	catalog_list_registers_works, catalog_list_registers_any_names,
+	catalog_list_registers_dataset_sizes, catalog_list_registers_any_titles;
 
 #define OTHERS_MIN 2 /* columns that no dataset has, beside what is said of all */
 
 /* People, places and goods have these, and no dataset. */
 static bool is_of_others(const struct catalog_reader_column *column)
 {
-	static const char words[] =
-		" firstname lastname surname familyname givenname fullname birthdate "
-		"dateofbirth birthday gender sex age salary jobtitle position rank address "
-		"street streetaddress postcode postalcode zip zipcode city fax mobile prenom "
-		"nomdefamille datedenaissance sexe adresse rue codepostal ville poste apellido "
-		"apellidos fechadenacimiento sexo direccion calle codigopostal ciudad cargo "
-		"puesto sobrenome datadenascimento rua cep cidade cognome datadinascita "
-		"indirizzo via cap vorname nachname familienname geburtsdatum geschlecht "
-		"strasse anschrift plz postleitzahl фамилия отчество датарождения пол адрес "
-		"должность العنوانالبريدي تاريخالميلاد الجنس 姓名 性别 性別 出生日期 地址 住址 "
-		"職稱 職務 职务 氏名 生年月日 住所 郵便番号 alamat jeniskelamin jabatan "
-		"tanggallahir anwani jinsia voornaam achternaam adres straat woonplaats "
-		"geboortedatum geslacht imie nazwisko ulica miasto dataurodzenia plec stanowisko "
-		"jmeno prijmeni adresa ulice psc mesto datumnarozeni fornamn efternamn adress gata "
-		"postnummer personnummer fodelsedatum fornavn etternavn efternavn etunimi sukunimi "
-		"osoite postinumero syntymaaika vezeteknev keresztnev lakcim iranyitoszam prenume "
-		"codpostal прізвище адреса датанародження посада prezime επωνυμο διευθυνση soyadı "
-		"adısoyadı dogumtarihi cinsiyet שםפרטי שםמשפחה כתובת תאריךלידה نامخانوادگی آدرس "
-		"성명 생년월일 주소 우편번호 직위 직급 성별 hovaten ngaysinh gioitinh "
-		"adresas pastokodas pavarde gimimodata adrese uzvards dzimsanasdatums aadress "
-		"perekonnanimi sunniaeg isikukood адрес пощенскикод датанараждане презиме "
-		"company sensorid stationid deviceid technique dimensions medium openinghours "
-		"hours room roomno roomnumber phoneextension extension ext price "
-		"unitprice "
-		"stock quantity sku barcode capacity seats horaires heuresdouverture "
-		"salle prix stock quantite horario horarios sala precio existencias "
-		"cantidad preco estoque quantidade offnungszeiten "
-		"zimmer preis menge orari orariodiapertura stanza prezzo "
-		"giacenza quantita часыработы кабинет цена количество "
-		"ساعاتالعمل الغرفة السعر الكمية 营业时间 營業時間 房间 價格 价格 库存 庫存 "
-		"営業時間 部屋 価格 在庫 jambuka harga stok bei ";
-
-	return catalog_reader_names_is_among(column->name, strlen(column->name), words);
+	return catalog_reader_names_is_among(column->name, strlen(column->name),
+					     &catalog_list_registers_others);
 }
 
 static bool is_name_of_person(const struct catalog_reader_column *column)
 {
-	static const char words[] =
-		" firstname lastname surname familyname givenname prenom nomdefamille apellido "
-		"apellidos nombredepila sobrenome primeironome cognome vorname nachname "
-		"familienname фамилия имя отчество 姓 名 voornaam achternaam imie nazwisko jmeno "
-		"prijmeni fornamn efternamn fornavn etternavn etunimi sukunimi keresztnev "
-		"vezeteknev prenume ";
-
-	return catalog_reader_names_is_among(column->name, strlen(column->name), words);
+	return catalog_reader_names_is_among(column->name, strlen(column->name),
+					     &catalog_list_registers_person_names);
 }
 
 static bool has_description(const struct catalog_reader_columns *columns)
@@ -71,30 +40,15 @@ static bool has_description(const struct catalog_reader_columns *columns)
 /* So has a codebook, which lists the columns of data. */
 static bool is_of_variables(const struct catalog_reader_column *column)
 {
-	static const char words[] =
-		" width decimals varnum length datatype columnname isnullable nullable "
-		"ordinalposition allowedvalues missingvalues missing measure align values "
-		"valuelabels fieldtype variabletype branchinglogic ";
-
-	return catalog_reader_names_is_among(column->name, strlen(column->name), words);
+	return catalog_reader_names_is_among(column->name, strlen(column->name),
+					     &catalog_list_registers_variables);
 }
 
 /* Papers, books, events and tasks have these. */
 static bool is_of_works(const struct catalog_reader_column *column)
 {
-	static const char words[] =
-		" isbn callnumber callno shelfmark cote signatur signatura segnatura assignee "
-		"journal journaltitle journalname revue zeitschrift revista rivista "
-		"периодика "
-		"журнал مجلة 期刊 雑誌 jurnal jarida speaker speakers intervenant intervenants "
-		"ponente ponentes palestrante referent referentin relatore докладчик المتحدث "
-		"演讲者 講者 講師 pembicara msemaji "
-		/* of museums */
-		"artist artists artiste artista kunstler kunstlerin kunstenaar kunstnar konstnar "
-		"kunstner taiteilija художник sanatcı الفنان 艺术家 藝術家 作家名 creditline "
-		"objectnumber objectno numerodinventaire inventarnummer ";
-
-	return catalog_reader_names_is_among(column->name, strlen(column->name), words);
+	return catalog_reader_names_is_among(column->name, strlen(column->name),
+					     &catalog_list_registers_works);
 }
 
 /* So are these, which datasets may have, too. */
@@ -179,18 +133,8 @@ size_t catalog_reader_register_sure(const struct catalog_reader_columns *columns
 	return found;
 }
 
-/* What a title is called that may be anything's name. */
-static const char titles[] =
-	" name names fullname nom nombre nome имя фио الاسم 姓名 名前 氏名 名称 名稱 "
-	"nama jina naam nazwa nazev nazov namn navn nimi nume naziv назва ονομα adı שם نام "
-	"이름 명칭 pavadinimas nosaukums nimetus megnevezes heiti назив designacao ";
-
 bool catalog_reader_register_is_data(const struct catalog_reader_columns *columns)
 {
-	static const char sizes[] =
-		" rows records observations variables columns fields tables files features "
-		"featurecount rowcount recordcount numberofrecords numberofrows lignes filas "
-		"registros zeilen datensatze строк записей ";
 	size_t numbers = 0;
 	bool has_name = false;
 
@@ -205,11 +149,12 @@ bool catalog_reader_register_is_data(const struct catalog_reader_columns *column
 			return false;
 		if (property != NULL && strcmp(property->name, "title") == 0) {
 			if (!catalog_reader_names_is_among(column->name, strlen(column->name),
-							   titles))
+							   &catalog_list_registers_any_names))
 				return false;
 			has_name = true;
 		}
-		if (catalog_reader_names_is_among(column->name, strlen(column->name), sizes))
+		if (catalog_reader_names_is_among(column->name, strlen(column->name),
+						  &catalog_list_registers_dataset_sizes))
 			return false;
 		numbers += property == NULL && !column->is_left_out && column->has_cells &&
 			   !column->has_other_than_numbers;
@@ -219,8 +164,6 @@ bool catalog_reader_register_is_data(const struct catalog_reader_columns *column
 
 bool catalog_reader_register_is(const struct catalog_reader_columns *columns)
 {
-	static const char plain[] = " title titre titulo titolo titel название العنوان 标题 "
-				    "標題 タイトル judul kichwa event evento veranstaltung ";
 	size_t others = 0, works = 0, variables = 0, strong = 0, persons = 0;
 	bool is_plain = false, has_name = false, is_register = false;
 
@@ -240,11 +183,13 @@ bool catalog_reader_register_is(const struct catalog_reader_columns *columns)
 			continue;
 		if (column->is_mapped)
 			return false;
-		if (catalog_reader_names_is_among(column->name, strlen(column->name), plain)) {
+		if (catalog_reader_names_is_among(column->name, strlen(column->name),
+						  &catalog_list_registers_any_titles)) {
 			is_plain = true;
 			continue;
 		}
-		if (!catalog_reader_names_is_among(column->name, strlen(column->name), titles))
+		if (!catalog_reader_names_is_among(column->name, strlen(column->name),
+						   &catalog_list_registers_any_names))
 			return false;
 		has_name = true;
 	}

@@ -2,21 +2,20 @@
 
 #include <string.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
+
+extern const struct catalog_wordlist catalog_list_headings_package_prefixes;
 
 /* "dataset.title", "package_id" */
 static bool is_of_dataset(const struct catalog_reader_column *column)
 {
-	static const char *const fronts[] = {"dataset", "package",      "datensatz",
-					     "数据集",  "データセット", "資料集"};
 	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
 
 	catalog_reader_names_normalise(column->name, strlen(column->name), normal);
-	for (size_t i = 0; i < sizeof fronts / sizeof *fronts; i++)
-		if (strncmp(normal, fronts[i], strlen(fronts[i])) == 0 &&
-		    normal[strlen(fronts[i])] != '\0')
-			return true;
-	return false;
+	/* At least one byte must follow. */
+	return normal[0] != '\0' && catalog_wordlist_prefix(&catalog_list_headings_package_prefixes,
+							    normal, strlen(normal) - 1) != NULL;
 }
 
 /* Whether a column of the dataset, or another, holds a property. */

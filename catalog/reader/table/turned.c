@@ -5,9 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/header/names.h"
+
+extern const struct catalog_wordlist catalog_list_cells_dictionary_types,
+	catalog_list_cells_dictionary_names, catalog_list_cells_form_names,
+	catalog_list_cells_form_help;
 
 #define NAME_BYTES_MAX 100 /* of a property; longer text is some other */
 
@@ -48,18 +53,6 @@ static bool has_cell_behind(const struct catalog_value *cells, size_t i)
 /* Whether a row is the header of a data dictionary: "Variable", "Type", "Description", "Unit". */
 static bool is_dictionary(const struct catalog_value *cells)
 {
-	static const char names[] =
-		" variable variables variablename field fieldname column columnname attribute "
-		"attributename champ colonne nomduchamp nomdelavariable campo columna "
-		"nombredelcampo variavel coluna nomedocampo feld feldname spalte spaltenname "
-		"merkmal variabile colonna nomecampo поле столбец переменная المتغير الحقل 变量 "
-		"變數 字段 欄位 字段名 変数 列名 項目名 kolom variabel safu ";
-	static const char kinds[] =
-		" type datatype unit units length allowedvalues codes typededonnees unite unites "
-		"tipo tipodedato tipodedados unidad unidade unita typ datentyp einheit "
-		"wertebereich "
-		"тип типданных единица النوع الوحدة 类型 類型 单位 單位 型 データ型 単位 tipe "
-		"satuan aina kipimo ";
 	bool has_name = false;
 	char room[32];
 
@@ -68,9 +61,12 @@ static bool is_dictionary(const struct catalog_value *cells)
 
 		if (text == NULL)
 			continue;
-		if (has_name && catalog_reader_names_is_among(text, strlen(text), kinds))
+		if (has_name && catalog_reader_names_is_among(text, strlen(text),
+							      &catalog_list_cells_dictionary_types))
 			return true;
-		has_name = has_name || catalog_reader_names_is_among(text, strlen(text), names);
+		has_name = has_name ||
+			   catalog_reader_names_is_among(text, strlen(text),
+							 &catalog_list_cells_dictionary_names);
 	}
 	return false;
 }
@@ -124,31 +120,12 @@ size_t catalog_reader_turned_names(const struct catalog_reader_turned_signs *sig
 /* Whether text heads the column of the names ("Field"), or one that explains them ("Example"). */
 static bool heads_names(const char *text)
 {
-	static const char words[] =
-		" field fields element elements property properties attribute item metadata "
-		"metadatafield metadataelement champ champs element attribut campo campos elemento "
-		"atributo propiedad propriedade feld metadatenfeld merkmal angabe proprieta "
-		"attributo поле элемент атрибут свойство الحقل العنصر 字段 项目 項目 元数据项 "
-		"項目名 "
-		"属性 kolom unsur atribut sehemu ";
-
-	return catalog_reader_names_is_among(text, strlen(text), words);
+	return catalog_reader_names_is_among(text, strlen(text), &catalog_list_cells_form_names);
 }
 
 static bool heads_help(const char *text)
 {
-	static const char words[] =
-		" description definition guidance guideline notes note comment comments remark "
-		"remarks example examples obligation mandatory required instructions instruction "
-		"help explanation commentaire commentaires remarque exemple exemples aide consigne "
-		"obligatoire descripcion definicion ejemplo ejemplos comentario comentarios ayuda "
-		"obligatorio descricao definicao exemplo exemplos obrigatorio ajuda beschreibung "
-		"erlauterung erklarung hinweis hinweise beispiel beispiele pflicht pflichtfeld "
-		"bemerkung descrizione definizione esempio esempi commento obbligatorio описание "
-		"пояснение пример примечание обязательность الوصف مثال ملاحظات 说明 說明 示例 备注 "
-		"備註 必填 説明 例 備考 必須 deskripsi contoh catatan keterangan maelezo mfano ";
-
-	return catalog_reader_names_is_among(text, strlen(text), words);
+	return catalog_reader_names_is_among(text, strlen(text), &catalog_list_cells_form_help);
 }
 
 /* Heed a row above the names that says what the columns hold.  Returns whether it does. */

@@ -3,248 +3,171 @@
  * that "Update period" is found before "Period".  A header that could also ask something else
  * (whether, how many, when next) is left alone: it is then named in the report.
  *
- * Words stand as catalog_reader_names_normalise() leaves them, between commas, and fit anywhere in
- * the header; a space before or after one is where a word of the header begins or ends.
+ * The patterns are in catalog/data/patterns.txt.
  */
 #include "catalog/reader/table/words.h"
 
 #include <string.h>
 
-#include "catalog/reader/table/header/names.h"
+#include "catalog/base/heading.h"
+#include "catalog/base/wordlist.h"
 
-#define SIGNS " \t\r\n_./:;,'\"()[]{}*-&|"
+extern const struct catalog_wordlist catalog_list_patterns_email,
+	catalog_list_patterns_email_unless, catalog_list_patterns_phone,
+	catalog_list_patterns_phone_unless, catalog_list_patterns_contact,
+	catalog_list_patterns_contact_unless, catalog_list_patterns_frequency,
+	catalog_list_patterns_frequency_unless, catalog_list_patterns_cycle,
+	catalog_list_patterns_update, catalog_list_patterns_cycle_of,
+	catalog_list_patterns_cycle_unless, catalog_list_patterns_last,
+	catalog_list_patterns_publish, catalog_list_patterns_event_unless,
+	catalog_list_patterns_date, catalog_list_patterns_modified_unless,
+	catalog_list_patterns_start, catalog_list_patterns_year,
+	catalog_list_patterns_start_or_end_unless, catalog_list_patterns_end,
+	catalog_list_patterns_end_unless, catalog_list_patterns_from,
+	catalog_list_patterns_coverage, catalog_list_patterns_from_unless,
+	catalog_list_patterns_until, catalog_list_patterns_until_unless,
+	catalog_list_patterns_issued_unless, catalog_list_patterns_period,
+	catalog_list_patterns_period_unless, catalog_list_patterns_license,
+	catalog_list_patterns_license_unless, catalog_list_patterns_access,
+	catalog_list_patterns_level, catalog_list_patterns_access_unless,
+	catalog_list_patterns_open, catalog_list_patterns_closed, catalog_list_patterns_format,
+	catalog_list_patterns_format_unless, catalog_list_patterns_keyword,
+	catalog_list_patterns_theme, catalog_list_patterns_theme_unless,
+	catalog_list_patterns_geographic, catalog_list_patterns_area,
+	catalog_list_patterns_geographic_unless, catalog_list_patterns_publisher,
+	catalog_list_patterns_publisher_unless, catalog_list_patterns_description,
+	catalog_list_patterns_description_unless, catalog_list_patterns_ask_license,
+	catalog_list_patterns_ask_frequency, catalog_list_patterns_ask_creator,
+	catalog_list_patterns_ask_description, catalog_list_patterns_ask_period,
+	catalog_list_patterns_ask_place, catalog_list_patterns_ask_page,
+	catalog_list_patterns_yes_no, catalog_list_patterns_request,
+	catalog_list_patterns_unrelated, catalog_list_patterns_title,
+	catalog_list_patterns_title_unless;
 
-#define TEXT_BYTES       (2 * CATALOG_READER_NAMES_BYTES_MAX)
 #define CODE_LETTERS_MAX 2 /* of a script without spaces */
+#define SETS_MAX         3 /* in one condition of a rule */
 
-/* When something was, is, or is said to be. */
-#define DATE                                                                                       \
-	" date, datum, data de , data di , data do , data ostat, data publik, data aktual, dato "  \
-	", fecha, дата, tarih, tanggal, tarehe, ημερομηνια, ngay , time "            \
-	",تاريخ,تاریخ,日期,時間,时间,年月日,일자,วนท,तथ"
-
-#define YEAR                                                                                        \
-	" year, annee, ano , ano, anno , jahr, jaar, rok , год , рік , yıl , tahun , nam , " \
-	"temp,period, coverage, collect"
-
-#define LAST                                                                                                 \
-	" last , latest, most recent, derni, ultim, letzt, ostatni, posledn, последн, останн, " \
-	"son , terakhir, gan nhat, cuoi, τελευτ, اخر,最終,最后,最後,최종,마지막, "       \
-	"viimeksi,ลาสด,अतम"
-
-#define UPDATE                                                                                                   \
-	" updat, refresh, revis, modif, modyf, edited , changed , mise a jour, maj , actualiz, "                 \
-	"actualis, atualiz, aggiorn, aktuali, ander, guncelle, cap nhat, обновл, оновл, измен, " \
-	"ενημερωσ, pemutakhiran, pembaruan, تحديث,به روز, "                                    \
-	"بروزرسان,更新,수정,갱신,업데이트,ปรบปรง,अदयतन"
-
-#define PUBLISH                                                                                    \
-	" publi, publ , release, issue, created , creation, creacion, criacao, erstell, "          \
-	"veroffentlich, opublik, utworz, entered , added , cong bo, ban hanh, yayın, rilis, "     \
-	"terbit, опублик, оприлюдн, δημοσιευ, نشر, انتشار, "       \
-	"اصدار,发布,發布,公開,公表,등록,เผยแพร,परकशन"
-
-struct rule {
-	const char *property;
-	const char *words;   /* one of which is there */
-	const char *with;    /* and one of these; NULL: any */
-	const char *without; /* and none of these; NULL: any */
-};
-
-static const struct rule rules[] = {
-	{"contact.email",
-	 " email, mail , courriel, correo elec, correo , e posta , ηλ ταχυδρομειο, poczta, البريد, "
-	 "ایمیل,อเมล,ईमल,邮箱,郵箱,メール,이메일",
-	 NULL, " mailing, postal"},
-	{"contact.phone",
-	 " phone, telephone, telefon, đien thoai, τηλεφωνο, телефон, هاتف, "
-	 "تلفن,电话,電話,전화,โทรศพท",
-	 NULL, " survey"},
-	{"contact",
-	 " contact, dane kontakt, focal p, ponto focal, punto focal, steward, curator , custodian "
-	 ", kontakt, "
-	 "contato , ansprech, correspondant , data officer , liaison, ผตดตอ,सपरक",
-	 NULL,
-	 " unit , office , id , url , web, address, date, hours, organi, role , type , rate, "
-	 "method, mode"},
-	{"frequency",
-	 " how often , wie oft , frequen, frecuencia, periodici, czestotliw, cetnost, sıklıgı, "
-	 "συχνοτητα, частот, "
-	 "периодичн, періодичн, tan suat, frekuensi, cadence, دورية, "
-	 "تواتر,zyklus,turnus,更新周期,周期,週期,頻度,频率,주기,ความถ,आवतत",
-	 NULL, " sampl, sensor, measur, observ, record, radio"},
-	{"frequency", " period, rythme, interval, cycle, jadwal, دوره", UPDATE ",انتشار",
-	 " last , latest, date, covered"},
-	{"modified", LAST, UPDATE "," PUBLISH, " by , review, period"},
-	{"modified", UPDATE, DATE, " by , review, period, creat"},
-	{"temporal.start",
-	 " start, begin, debut, inicio, inizio, anfang, poczatk, zacat, начал, початк, baslangıc, "
-	 "mulai, bat đau, εναρξη, شروع, بداية, بدء,开始,起始,開始,시작",
-	 YEAR "," DATE, PUBLISH ", maint, service, operat"},
-	{"temporal.end",
-	 " end , fin , final , fim , fine , ende , endet, koniec, konc, konec, конец, оконч, кінц, "
-	 "bitis, akhir, ket thuc, ληξη, پایان, نهاية, انتهاء,结束,終了,종료",
-	 YEAR "," DATE, PUBLISH ", maint, service, operat, support"},
-	{"temporal.start", " from , since , seit , depuis , desde ", " coverage, data , period ",
-	 " source"},
-	{"temporal.end", " to , until , till , bis , hasta ", " coverage, data , period ",
-	 " access, link, source"},
-	{"issued", PUBLISH, DATE, " by , review, period, last "},
-	{"temporal",
-	 " period , periods , periodo, periode, zeitraum, okres , zakres czas, lata , years , "
-	 "annees , anos , jahre , fieldwork , период , період , περιοδοσ , donem, thoi gian, "
-	 "الفترة,期间,期間,기간,ชวงเวลา,अवध",
-	 NULL, UPDATE "," PUBLISH ", retain, storage, review, notice, ago , old "},
-	{"license",
-	 " others use , licen, lizenz, лиценз, ліценз, lisans , lisens, terms of use, conditions "
-	 "of use, reuse, "
-	 "re use, reutilis, ponownego wykorzyst, nutzungsbed, αδεια, giay phep, "
-	 "ترخيص,许可,許可,授权,ライセンス,ใบอนญาต,สญญาอนญาต,लइसस",
-	 NULL, " driv, holder, number, fee, cost, count"},
-	{"accessRights",
-	 " access , acces , acceso , acesso , accesso , zugang, erisim, dostep, pristup, доступ, "
-	 "προσβαση, chia se, sharing , الوصول,การเขาถง",
-	 " level, niveau, nivel, livello, stufe, categor, kategor, type , tipo , condi, restrict, "
-	 "status, statut, durum, rights , muc đo, poziom, class, klass, уров, рівень,ระดบ",
-	 " url , point , date, count"},
-	{"accessRights", " open , public ", " restricted , closed ", NULL},
-	{"distribution.format",
-	 " format , formats , μορφοτυποσ , тип файл, نوع فايل , نوع فایل , dang tep , รปแบบ , "
-	 "forma udostep, "
-	 " formato , formatos , formati , formate , formaty , formatu , формат "
-	 ", формати , форматы , μορφοτυπο , dosya tur, type de fichier , tipo de archivo , file "
-	 "type , dateityp , صيغة , تنسيق , قالب , فرمت,格式,形式,형식,형태,รปแบบไฟล,รปแบบขอมล,पररप",
-	 NULL, " date, time, survey, question, url "},
-	{"keyword",
-	 " keyword, key word, mots cle, mot cle, palabras clave, palavras chave, parole chiave, "
-	 "schlagw, słowa klucz, kljucn, ключев, ключов, λεξεισ κλ, anahtar kel, tu khoa, كلمات, "
-	 "کلیدواژ,کلمات کلید,关键,關鍵,キーワード,키워드,คาสาคญ",
-	 NULL, NULL},
-	{"theme",
-	 " categor, categ, kategor, катег, κατηγορια , theme , themes , theme, thematic, themati, "
-	 "tematic, тематик, topic , topics , subject , subjects , sector , "
-	 "sectors,分野,领域,หมวดหม,शरण",
-	 NULL,
-	 " access, acces, open , closed , file, format, age , data type, staff, number, school, "
-	 "size"},
-	{"spatial",
-	 " geographic, geograph, geograf, spatial , territorial , raumlich, географ, γεωγραφ, "
-	 "cografi, جغرافي, جغرافیایی, đia ly,地理,空间,空間,공간",
-	 " coverage, couverture, cobertura, copertura, area , zone , extent , scope, abdeckung, "
-	 "охват, охоплен, پوشش, التغطية, καλυψη, kapsam, pham vi, zasieg,范围,範圍,範囲,범위",
-	 " level, unit , resolution, detail, system"},
-	{"publisher.name",
-	 " sahibi , organ odpowiedz, nadlezni , αρμοδια , αρμοδιοσ , اداره , "
-	 "directorate, department , departement, departament, dependencia , division , ministry , "
-	 "agency , directie , abteilung, komorka organizacyjna , jednostka, đon vi quan ly, co "
-	 "quan , responsible unit , provided by , producer , producers , producteur , owner , "
-	 "proprietaire , eigentumer , ufficio , sorumlu birim , الادارة , الجهة , دستگاه, відділ "
-	 ",управлен,部门,部門,单位,單位,部署,所管,부서,기관,หนวยงาน,वभग",
-	 NULL,
-	 " id , ids , code , url , web, address, type , number, image, logo, phone, contact, "
-	 "email, level, date, user, system, copyright, product"},
-	{"description",
-	 " what is in it , what it holds , what it contains , description , descriptions , resume "
-	 ", resumen , descripcion , descricao , descrizione , "
-	 "beschreibung , opis , popis , περιγραφη , acıklama , mo ta , وصف , الوصف , توضیحات , "
-	 "definition , definisi , definicion , keterangan , characteristic, charakterystyk, "
-	 "dien giai , شرح ,描述,概要,설명,รายละเอยด,ववरण",
-	 NULL,
-	 " id , file , resource , url , image, role, job, column, field, geographic, contact"},
-};
-
-/* What a form asks; the first that fits counts. */
 static const struct {
-	const char *property, *words;
-} questions[] = {
-	{"license", " licen, lizenz, лиценз"},
-	{"frequency", " how often , wie oft , a quelle frequence , con que frecuencia , com que "
-		      "frequencia , con quale frequenza , как часто "},
-	{"creator",
-	 " who collected , who created , who made , who produced , who compiled , who wrote , wer "
-	 "hat , qui a collecte , qui a produit , qui a cree , quien recogio , quien creo , quem "
-	 "coletou , quem criou , chi ha raccolto , chi ha creato , кто собрал , кто создал "},
-	{"description", " describe , what does it contain , what do they contain , what is in it , "
-			"what is it about "
-			", beschreib, was enthalt , decrivez , que contient , describa , que "
-			"contiene , descreva , o "
-			"que contem , descriva , cosa contiene , опишите "},
+	const char *property;
+	const struct catalog_wordlist *words;             /* the header matches this set, */
+	const struct catalog_wordlist *with[SETS_MAX];    /* one of these if any are given, */
+	const struct catalog_wordlist *without[SETS_MAX]; /* and none of these */
+} rules[] = {
+	{"contact.email",
+	 &catalog_list_patterns_email,
+	 {NULL},
+	 {&catalog_list_patterns_email_unless}},
+	{"contact.phone",
+	 &catalog_list_patterns_phone,
+	 {NULL},
+	 {&catalog_list_patterns_phone_unless}},
+	{"contact",
+	 &catalog_list_patterns_contact,
+	 {NULL},
+	 {&catalog_list_patterns_contact_unless}},
+	{"frequency",
+	 &catalog_list_patterns_frequency,
+	 {NULL},
+	 {&catalog_list_patterns_frequency_unless}},
+	{"frequency",
+	 &catalog_list_patterns_cycle,
+	 {&catalog_list_patterns_update, &catalog_list_patterns_cycle_of},
+	 {&catalog_list_patterns_cycle_unless}},
+	{"modified",
+	 &catalog_list_patterns_last,
+	 {&catalog_list_patterns_update, &catalog_list_patterns_publish},
+	 {&catalog_list_patterns_event_unless}},
+	{"modified",
+	 &catalog_list_patterns_update,
+	 {&catalog_list_patterns_date},
+	 {&catalog_list_patterns_event_unless, &catalog_list_patterns_modified_unless}},
+	{"temporal.start",
+	 &catalog_list_patterns_start,
+	 {&catalog_list_patterns_year, &catalog_list_patterns_date},
+	 {&catalog_list_patterns_publish, &catalog_list_patterns_start_or_end_unless}},
+	{"temporal.end",
+	 &catalog_list_patterns_end,
+	 {&catalog_list_patterns_year, &catalog_list_patterns_date},
+	 {&catalog_list_patterns_publish, &catalog_list_patterns_start_or_end_unless,
+	  &catalog_list_patterns_end_unless}},
+	{"temporal.start",
+	 &catalog_list_patterns_from,
+	 {&catalog_list_patterns_coverage},
+	 {&catalog_list_patterns_from_unless}},
+	{"temporal.end",
+	 &catalog_list_patterns_until,
+	 {&catalog_list_patterns_coverage},
+	 {&catalog_list_patterns_until_unless}},
+	{"issued",
+	 &catalog_list_patterns_publish,
+	 {&catalog_list_patterns_date},
+	 {&catalog_list_patterns_event_unless, &catalog_list_patterns_issued_unless}},
 	{"temporal",
-	 " when were the data , when was the data , when were they collected , when was it "
-	 "collected , which years , which period , what years , what period , wann wurden "
-	 ", quand ont , cuando se recog, quando foram colet, когда были собраны "},
+	 &catalog_list_patterns_period,
+	 {NULL},
+	 {&catalog_list_patterns_update, &catalog_list_patterns_publish,
+	  &catalog_list_patterns_period_unless}},
+	{"license",
+	 &catalog_list_patterns_license,
+	 {NULL},
+	 {&catalog_list_patterns_license_unless}},
+	{"accessRights",
+	 &catalog_list_patterns_access,
+	 {&catalog_list_patterns_level},
+	 {&catalog_list_patterns_access_unless}},
+	{"accessRights", &catalog_list_patterns_open, {&catalog_list_patterns_closed}, {NULL}},
+	{"distribution.format",
+	 &catalog_list_patterns_format,
+	 {NULL},
+	 {&catalog_list_patterns_format_unless}},
+	{"keyword", &catalog_list_patterns_keyword, {NULL}, {NULL}},
+	{"theme", &catalog_list_patterns_theme, {NULL}, {&catalog_list_patterns_theme_unless}},
 	{"spatial",
-	 " where were the data , where was the data , which area , which region , which "
-	 "country , what area , wo wurden , ou ont ete , donde se recog, onde foram colet"},
-	{"landingPage",
-	 " where can , where is it , where are , where do , where to find , wo finde, wo "
-	 "liegen , ou trouver , ou peut on , donde se encuentr, donde se puede , onde "
-	 "encontr, dove si trova, где найти , где можно "},
+	 &catalog_list_patterns_geographic,
+	 {&catalog_list_patterns_area},
+	 {&catalog_list_patterns_geographic_unless}},
+	{"publisher.name",
+	 &catalog_list_patterns_publisher,
+	 {NULL},
+	 {&catalog_list_patterns_publisher_unless}},
+	{"description",
+	 &catalog_list_patterns_description,
+	 {NULL},
+	 {&catalog_list_patterns_description_unless}},
 };
 
-/* Where a header could be about one of these, no rule says what it holds. */
-static const char others[] =
-	" next , planned, expected, estimat, estimad, tentativ, target , scheduled, foreseen, "
-	"programad, programm, planif, planead, voraussicht, ожидаем, prochain, proxim, prevu, "
-	"previst, nachst, geplant, nastepn, planowan, dalsi, следующ, планир, наступн, "
-	"sonraki,次回,下次,차기, viewed, accessed, number of, no of, anzahl, liczba, pocet, "
-	"количеств, "
-	"кількість, so luong, count , counts , metadata, metadat, metadon, retention, "
-	"conservation, aufbewahr, embargo, contract, project, projet , projekt, proyect, projeto, "
-	"software, source system, priorit, comment, remark, expir, cost , quality, percent, yes no "
-	", y n , j n , ja nein , oui non , o n , si no , s n , sim nao , t n , tak nie , да нет , "
-	"так ні , ano ne , evet hayır ";
+/* Questions on forms; the first that matches applies. */
+static const struct {
+	const char *property;
+	const struct catalog_wordlist *words;
+} questions[] = {
+	{"license", &catalog_list_patterns_ask_license},
+	{"frequency", &catalog_list_patterns_ask_frequency},
+	{"creator", &catalog_list_patterns_ask_creator},
+	{"description", &catalog_list_patterns_ask_description},
+	{"temporal", &catalog_list_patterns_ask_period},
+	{"spatial", &catalog_list_patterns_ask_place},
+	{"landingPage", &catalog_list_patterns_ask_page},
+};
 
-/* Whether one of words, which stand between commas, is in text. */
-static bool has(const char *text, const char *words)
+static bool has(const char *text, const struct catalog_wordlist *words)
 {
-	char word[TEXT_BYTES];
+	return catalog_wordlist_within(words, text) != NULL;
+}
 
-	while (*words != '\0') {
-		size_t len = strcspn(words, ",");
-
-		if (len > 0 && len < sizeof word) {
-			memcpy(word, words, len);
-			word[len] = '\0';
-			if (strstr(text, word) != NULL)
-				return true;
-		}
-		words += len + (words[len] == ',');
-	}
+static bool has_any(const char *text, const struct catalog_wordlist *const sets[SETS_MAX])
+{
+	for (size_t i = 0; i < SETS_MAX && sets[i] != NULL; i++)
+		if (has(text, sets[i]))
+			return true;
 	return false;
 }
 
-/* Write the words of a header with a space before and behind each. */
-static void split(const char *header, char ret_text[TEXT_BYTES])
+bool catalog_reader_words_has(const char *header, const struct catalog_wordlist *words)
 {
-	char word[CATALOG_READER_NAMES_BYTES_MAX + 1];
-	size_t used = 1;
+	char text[CATALOG_HEADING_WORDS_BYTES];
 
-	ret_text[0] = ' ';
-	while (*header != '\0') {
-		size_t len = strcspn(header, SIGNS), word_len;
-		const char *dash = strstr(header, "\xe2\x80"); /* dashes, and signs of quotation */
-
-		if (dash != NULL && (size_t)(dash - header) < len)
-			len = (size_t)(dash - header);
-		catalog_reader_names_normalise(header, len, word);
-		word_len = strlen(word);
-		if (word_len > 0 && used + word_len + 2 < TEXT_BYTES) {
-			memcpy(ret_text + used, word, word_len);
-			used += word_len;
-			ret_text[used++] = ' ';
-		}
-		header += len;
-		header += header == dash ? strnlen(header, 3) : *header != '\0';
-	}
-	ret_text[used] = '\0';
-}
-
-bool catalog_reader_words_has(const char *header, const char *words)
-{
-	char text[TEXT_BYTES];
-
-	split(header, text);
+	catalog_heading_split(header, text);
 	return has(text, words);
 }
 
@@ -252,14 +175,8 @@ bool catalog_reader_words_has(const char *header, const char *words)
  * or is answered with yes or no. */
 static const struct catalog_reader_property *find_question(const char *text)
 {
-	static const char *const doubts[] = {" do ",     " does ", " is ",  " are ",  " has ",
-					     " have ",   " can ",  " may ", " was ",  " were ",
-					     " did ",    " will ", " ist ", " sind ", " hat ",
-					     " est ce ", " es ",   " e "};
-
-	for (size_t i = 0; i < sizeof doubts / sizeof *doubts; i++)
-		if (strncmp(text, doubts[i], strlen(doubts[i])) == 0)
-			return NULL;
+	if (catalog_wordlist_prefix(&catalog_list_patterns_yes_no, text, strlen(text)) != NULL)
+		return NULL;
 	for (size_t i = 0; i < sizeof questions / sizeof *questions; i++)
 		if (has(text, questions[i].words))
 			return catalog_reader_property_named(questions[i].property);
@@ -269,17 +186,17 @@ static const struct catalog_reader_property *find_question(const char *text)
 /* The property that the words of a header tell; NULL if none does. */
 static const struct catalog_reader_property *find(const char *header)
 {
-	char text[TEXT_BYTES];
+	char text[CATALOG_HEADING_WORDS_BYTES];
 
-	split(header, text);
-	if (strchr(header, '?') != NULL || has(text, " please "))
+	catalog_heading_split(header, text);
+	if (strchr(header, '?') != NULL || has(text, &catalog_list_patterns_request))
 		return find_question(text);
-	if (has(text, others))
+	if (has(text, &catalog_list_patterns_unrelated))
 		return NULL;
 	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
 		if (has(text, rules[i].words) &&
-		    (rules[i].with == NULL || has(text, rules[i].with)) &&
-		    (rules[i].without == NULL || !has(text, rules[i].without)))
+		    (rules[i].with[0] == NULL || has_any(text, rules[i].with)) &&
+		    !has_any(text, rules[i].without))
 			return catalog_reader_property_named(rules[i].property);
 	return NULL;
 }
@@ -371,22 +288,10 @@ void catalog_reader_words_settle(struct catalog_reader_columns *columns)
 
 bool catalog_reader_words_are_title(const char *header)
 {
-	static const char words[] =
-		" title , titre , intitule , titulo , titolo , titel , tytuł , "
-		"nazev , name , nom , nombre , nome , nazwa , naziv , название "
-		", наименование , назва , τιτλοσ , ονομασια , adı , ten , "
-		"judul , nama , jina , nimi , neve , megnevezese , denumire, ime , naam , navn , "
-		"namn , "
-		"nazov , pavadinimas , nosaukums , ονομα , اسم , عنوان , نام ,名称,名稱,件名,ชอ,नम";
-	static const char without[] =
-		" contact, person, employee, staff, first , last , family, full , file, fichier, "
-		"archiv, author, owner, department, office, agency, publisher, user, scientific, "
-		"country, city , town , street, column, field, variable, responsab, responsav, "
-		"sorumlu, short, host , server , school , hospital , station , site , company , "
-		"customer , student , patient , species , river , lake , road , brand , drug , "
-		"vessel , plant , animal , crop , player , team , event ";
-	char text[TEXT_BYTES];
+	char text[CATALOG_HEADING_WORDS_BYTES];
 
-	split(header, text);
-	return has(text, words) && !has(text, without) && !has(text, others);
+	catalog_heading_split(header, text);
+	return has(text, &catalog_list_patterns_title) &&
+	       !has(text, &catalog_list_patterns_title_unless) &&
+	       !has(text, &catalog_list_patterns_unrelated);
 }

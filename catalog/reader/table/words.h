@@ -3,6 +3,7 @@
 #ifndef CATALOG_READER_TABLE_WORDS_H
 #define CATALOG_READER_TABLE_WORDS_H
 
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/columns.h"
 
 /* Give each column that means nothing so far the property that its words tell, unless another
@@ -17,8 +18,8 @@ bool catalog_reader_words_is_date(const char *text);
 void catalog_reader_words_try(struct catalog_reader_column *column, const char *text);
 void catalog_reader_words_settle(struct catalog_reader_columns *columns);
 
-/* Whether a header has one of words, as the tables of catalog/reader/table/words.c write them. */
-bool catalog_reader_words_has(const char *header, const char *words);
+/* Whether a header matches a set of catalog/data/patterns.txt. */
+bool catalog_reader_words_has(const char *header, const struct catalog_wordlist *words);
 
 /* Whether a header says that its column names what is listed: "Asset name", "Intitulé de la base".
  * People, places and files have names, too, and are none. */

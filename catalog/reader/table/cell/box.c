@@ -7,9 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/format/build/build.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/format/text/degrees.h"
+
+extern const struct catalog_wordlist catalog_list_headings_o_is_east,
+	catalog_list_headings_o_is_west;
 
 #define PLACE_BYTES 160 /* of up to four numbers */
 #define WKT_BYTES   (PLACE_BYTES + sizeof "POINT()")
@@ -88,16 +92,11 @@ static bool is_letter(char c)
 /* Write E or W for an O behind degrees, if the header tells which it is. */
 static void turn_o(const char *header, char *text)
 {
-	static const char easts[] =
-		" lange laenge langengrad laengengrad geographischelange koordinaten lage "
-		"geokoordinaten lengtegraad coordinaten ";
-	static const char wests[] =
-		" longitud longitude longitudine coordenadas coordonnees coordonneesgps "
-		"coordonneesgeographiques coordinategeografiche ubicacion emplacement localisation "
-		"localizacao ";
-	bool is_east = catalog_reader_names_is_among(header, strlen(header), easts);
+	bool is_east = catalog_reader_names_is_among(header, strlen(header),
+						     &catalog_list_headings_o_is_east);
 
-	if (!is_east && !catalog_reader_names_is_among(header, strlen(header), wests))
+	if (!is_east && !catalog_reader_names_is_among(header, strlen(header),
+						       &catalog_list_headings_o_is_west))
 		return;
 	for (size_t i = strcspn(text, "0123456789"); text[i] != '\0'; i++)
 		if (text[i] == 'O' && !is_letter(text[i - 1]) && !is_letter(text[i + 1]))

@@ -2,3 +2,14 @@ libreader_a_SOURCES += \
 	%D%/names.c %D%/names.h \
 	%D%/phrase.c %D%/phrase.h \
 	%D%/property.c %D%/property.h
+
+READER_WORD_LISTS = \
+	catalog/list/cells.c \
+	catalog/list/columns.c \
+	catalog/list/headings.c \
+	catalog/list/patterns.c \
+	catalog/list/registers.c \
+	catalog/list/release.c \
+	catalog/list/remarks.c
+WORD_LISTS += $(READER_WORD_LISTS)
+nodist_libreader_a_SOURCES += $(READER_WORD_LISTS)

@@ -17,7 +17,7 @@ bool catalog_reader_phrase_shorten(const char *text,
 bool catalog_reader_phrase_word(const char *text, size_t i,
 				char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1]);
 
-/* Whether text is a question in which one of words stands, which stand between spaces. */
-bool catalog_reader_phrase_asks(const char *text, const char *words);
+/* Whether text is a question that contains one of words. */
+bool catalog_reader_phrase_asks(const char *text, const struct catalog_wordlist *words);
 
 #endif

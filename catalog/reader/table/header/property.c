@@ -8,9 +8,14 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/header/phrase.h"
+
+extern const struct catalog_wordlist catalog_list_headings_file_prefixes,
+	catalog_list_headings_units, catalog_list_headings_unit_prepositions,
+	catalog_list_headings_dataset_objects;
 
 #define SPACE " \t\r\n"
 
@@ -122,16 +127,10 @@ catalog_reader_property_of_file(const struct catalog_reader_property *property)
 /* "resource_url", "ファイル_説明": what is said of a file. */
 static const struct catalog_reader_property *find_of_file(const char *normal)
 {
-	static const char *const fronts[] = {
-		"distribution", "resource", "file",    "ressource",  "fichier", "recurso",
-		"archivo",      "arquivo",  "risorsa", "datei",      "ресурс",  "файл",
-		"المورد",       "الملف",    "文件",    "资源",       "檔案",    "資源",
-		"ファイル",     "リソース", "berkas",  "sumberdaya", "faili"};
-	const char *name = NULL;
+	const struct catalog_wordlist_entry *prefix = catalog_wordlist_prefix(
+		&catalog_list_headings_file_prefixes, normal, strlen(normal));
+	const char *name = prefix == NULL ? NULL : catalog_reader_names_find(normal + prefix->len);
 
-	for (size_t i = 0; i < sizeof fronts / sizeof *fronts && name == NULL; i++)
-		if (strncmp(normal, fronts[i], strlen(fronts[i])) == 0)
-			name = catalog_reader_names_find(normal + strlen(fronts[i]));
 	return name == NULL ? NULL
 			    : catalog_reader_property_of_file(catalog_reader_property_named(name));
 }
@@ -221,15 +220,15 @@ static bool read_tagged(const char *text, struct catalog_reader_header *header)
 /* Cut the unit off a name, "Size in MB"; catalog/reader/table/columns.c reads it. */
 static void drop_unit(char *name)
 {
-	static const char units[] = " kb mb gb ko mo go ", words[] = " in en em ";
 	size_t len = strlen(name);
 	char *unit = len > 3 ? name + len - 3 : name, *word = len > 6 ? unit - 3 : name;
 
 	if (unit == name || strchr(" _", *unit) == NULL ||
-	    !catalog_reader_names_is_among(unit, 3, units))
+	    !catalog_reader_names_is_among(unit, 3, &catalog_list_headings_units))
 		return;
 	*unit = '\0';
-	if (word > name && *word == ' ' && catalog_reader_names_is_among(word, 3, words))
+	if (word > name && *word == ' ' &&
+	    catalog_reader_names_is_among(word, 3, &catalog_list_headings_unit_prepositions))
 		*word = '\0';
 }
 
@@ -350,9 +349,6 @@ static bool is_of_anything(const struct catalog_reader_property *property)
  * another: what the last name means of what the one before it says. */
 static const struct catalog_reader_property *find_within(const char *text)
 {
-	/* These say it of the dataset. */
-	static const char wholes[] = " dataset metadata summary attributes properties info details "
-				     "general documentation ";
 	const char *dot = strrchr(text, '.'), *begin = dot;
 	char group[CATALOG_READER_NAMES_BYTES_MAX + 1];
 	const struct catalog_reader_property *property, *whole;
@@ -367,7 +363,9 @@ static const struct catalog_reader_property *find_within(const char *text)
 	memcpy(group, begin, (size_t)(dot - begin));
 	group[dot - begin] = '\0';
 	property = find(dot + 1, strlen(dot + 1));
-	if (property == NULL || catalog_reader_names_is_among(group, strlen(group), wholes))
+	if (property == NULL ||
+	    catalog_reader_names_is_among(group, strlen(group),
+					  &catalog_list_headings_dataset_objects))
 		return property;
 	whole = find(group, strlen(group));
 	if (whole == NULL)

@@ -3,22 +3,24 @@
 #include <string.h>
 
 #include "catalog/reader/table/header/names.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/property.h"
+
+extern const struct catalog_wordlist catalog_list_columns;
 
 static void test_each_name_is_normal_and_means_one_property(void **state)
 {
 	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
-	const char *name, *property;
 
 	(void)state;
-	for (size_t i = 0; catalog_reader_names_at(i, &name, &property); i++) {
-		catalog_reader_names_normalise(name, strlen(name), normal);
-		assert_string_equal(name, normal);
-		if (catalog_reader_property_named(property) == NULL)
-			fail_msg("%s: no property %s", name, property);
-		if (catalog_reader_names_find(name) != property &&
-		    strcmp(catalog_reader_names_find(name), property) != 0)
-			fail_msg("%s stands twice", name);
+	for (size_t i = 0; i < catalog_list_columns.count; i++) {
+		const struct catalog_wordlist_entry *entry = &catalog_list_columns.entries[i];
+
+		catalog_reader_names_normalise(entry->word, entry->len, normal);
+		assert_string_equal(entry->word, normal);
+		if (catalog_reader_property_named(entry->concept) == NULL)
+			fail_msg("%s: no property %s", entry->word, entry->concept);
+		assert_string_equal(catalog_reader_names_find(entry->word), entry->concept);
 	}
 }
 
