@@ -15,6 +15,7 @@ tools_mkwords_SOURCES = \
 	catalog/base/wordlist.c \
 	catalog/search/text/letter.c \
 	catalog/vocabulary/fold.c
+nodist_tools_mkwords_SOURCES = catalog/list/table_han_simplified.c catalog/list/table_han_usual.c
 tools_mkwords_LDADD = $(ICU_LIBS)
 
 # Rewritten only when a data file is added, changed or removed, so no makefile names those files.
@@ -35,3 +36,12 @@ CLEANFILES += $(DATA_TABLES)
 $(DATA_TABLES): $(srcdir)/tools/generate/mktable.awk catalog/list/checksums
 	$(AM_V_GEN)name=`basename $@ .c` && LC_ALL=C $(AWK) -f $(srcdir)/tools/generate/mktable.awk \
 	  $(srcdir)/catalog/data/tables/$${name#table_}.txt >$@.tmp && mv -f $@.tmp $@
+
+# For catalog/base/date_words.c.
+DATE_LISTS = \
+	catalog/list/calendar_months.c \
+	catalog/list/date_fillers.c \
+	catalog/list/date_signs.c \
+	catalog/list/months.c
+WORD_LISTS += $(DATE_LISTS)
+nodist_libbase_a_SOURCES += $(DATE_LISTS)

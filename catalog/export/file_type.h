@@ -2,11 +2,17 @@
 #ifndef CATALOG_EXPORT_FILE_TYPE_H
 #define CATALOG_EXPORT_FILE_TYPE_H
 
+#include <stddef.h>
+
 struct catalog_export_file_type {
 	const char *code;       /* of the table: "RDF_TURTLE" */
 	const char *name;       /* "ttl" */
 	const char *media_type; /* "text/turtle"; NULL: none */
 };
+
+/* Compiled from catalog/data/tables/file_types.txt. */
+extern const struct catalog_export_file_type catalog_file_types_table[];
+extern const size_t catalog_file_types_count;
 
 /* What text names: a media type, an ending or a word; NULL if the table has no such format. */
 const struct catalog_export_file_type *catalog_export_file_type_find(const char *text);

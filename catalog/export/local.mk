@@ -28,3 +28,6 @@ libformat_a_SOURCES += \
 	%D%/term.c %D%/term.h \
 	%D%/turtle.c %D%/turtle.h \
 	%D%/xml.c %D%/xml.h
+
+DATA_TABLES += catalog/list/table_file_types.c
+nodist_libformat_a_SOURCES += catalog/list/table_file_types.c

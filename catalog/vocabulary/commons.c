@@ -8,13 +8,20 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
 
 #define TEXT_MAX   200 /* a longer text is more than a name */
 #define WORDS_MAX  24
 #define WORD_BYTES 64
+
+extern const struct catalog_wordlist catalog_list_creative_commons_cc,
+	catalog_list_creative_commons_by, catalog_list_creative_commons_nc,
+	catalog_list_creative_commons_nd, catalog_list_creative_commons_sa,
+	catalog_list_creative_commons_zero, catalog_list_creative_commons_international,
+	catalog_list_creative_commons_filler, catalog_list_creative_commons_not,
+	catalog_list_creative_commons_bare, catalog_list_creative_commons_ports;
 
 /* What a word says of a licence. */
 enum part {
@@ -30,194 +37,40 @@ enum part {
 	BARE = 512, /* it says the opposite without such a word */
 };
 
-/* Words in small letters, with a space before and after each. */
 static const struct {
-	unsigned parts;
-	const char *words;
+	enum part part;
+	const struct catalog_wordlist *words;
 } table[] = {
-	/* As ids and addresses have them */
-	{OWN, " cc creativecommons "},
-	{OWN | ZERO, " cc0 cco "},
-	{OWN | BY, " ccby "},
-	{OWN | BY | NC, " ccbync "},
-	{OWN | BY | ND, " ccbynd "},
-	{OWN | BY | SA, " ccbysa "},
-	{OWN | BY | NC | SA, " ccbyncsa "},
-	{ZERO, " zero "},
-	{BY, " by "},
-	{NC, " nc "},
-	{ND, " nd "},
-	{SA, " sa "},
-	{BY | NC, " bync "},
-	{BY | ND, " bynd "},
-	{BY | SA, " bysa "},
-	{BY | NC | SA, " byncsa "},
-	{BY | NC | ND, " byncnd "},
-	{REST, " v ver version licenses legalcode deed org html json txt spdx "
-	       "publications europa eu resource authority opendefinition okd dcat ap "
-	       "de def "},
-	{NOT, " no non nicht keine pas sin não nao sem niet geen ikke icke ingen inga ei bez brez "
-	      "без fără μη όχι غير không "},
-	{NC | BARE, " commercial kommerziell comercial commerciale commercieel "},
-	/* English */
-	{OWN, " commons "},
-	{BY, " attribution "},
-	{NC, " noncommercial "},
-	{ND, " noderivs noderivatives derivatives derivs "},
-	{SA, " alike sharealike "},
-	{WORLD, " international unported generic "},
-	{REST, " creative new share universal public domain publicdomain dedication "
-	       "license licence united open access "},
-	/* German */
-	{BY, " namensnennung "},
-	{NC, " nichtkommerziell "},
-	{ND, " bearbeitung bearbeitungen keinebearbeitung keinebearbeitungen "},
-	{SA, " weitergabe weitergabeuntergleichenbedingungen "},
-	{REST, " unter gleichen bedingungen lizenz "},
-	/* French */
-	{BY, " paternité "},
-	{ND, " modification "},
-	{SA, " partage "},
-	{REST, " d utilisation dans les mêmes conditions "},
-	/* Spanish, Catalan, Galician, Basque */
-	{BY, " reconocimiento atribución reconeixement recoñecemento aitortu "},
-	{NC, " nocomercial noncomercial ezkomertziala "},
-	{ND, " derivadas sinderivadas sinobraderivada senseobraderivada "
-	     "senobraderivada laneratorririkgabe "},
-	{SA, " compartirigual partekatuberdin "},
-	{WORLD, " internacional "},
-	{REST, " obra obras licencia compartir igual "},
-	/* Portuguese */
-	{BY, " atribuição "},
-	{NC, " nãocomercial "},
-	{ND, " semderivações derivações "},
-	{SA, " compartilhaigual "},
-	{REST, " uso a compartilha licença "},
-	/* Italian */
-	{BY, " attribuzione "},
-	{ND, " opere derivate "},
-	{SA, " condividi "},
-	{WORLD, " internazionale "},
-	{REST, " allo stesso modo licenza "},
-	/* Dutch, Afrikaans */
-	{BY, " naamsvermelding erkenning "},
-	{NC, " nietcommercieel niekommersieel "},
-	{ND, " geenafgeleidewerken geenafleidings afgeleide "},
-	{SA, " gelijkdelen "},
-	{WORLD, " internationaal "},
-	{REST, " werken gelijk delen licentie "},
-	/* Danish, Norwegian, Swedish */
-	{BY, " navngivelse erkännande "},
-	{NC, " kommerciel ikkekommerciel kommersiell ikkekommersiell ickekommersiell "},
-	{ND, " bearbejdelse bearbejdelser ingenbearbejdelse ingenbearbejdelser "
-	     "bearbeidelse bearbeidelser ingenbearbeidelse ingenbearbeidelser "
-	     "bearbetningar ingabearbetningar "},
-	{SA, " delpåsammevilkår vilkår delalika lika "},
-	{WORLD, " internasjonal internationell "},
-	{REST, " del på samme dela licens lisens "},
-	/* Finnish, Estonian, Hungarian */
-	{BY, " nimeä viitamine meg "},
-	{NC, " kaupallinen eikaupallinen epäkaupallinen mitteäriline el "},
-	{ND, " muutoksia eimuutoksia változtasd "},
-	{SA, " jaasamoin samoin tovább "},
-	{WORLD, " kansainvälinen rahvusvaheline nemzetközi "},
-	{REST, " jaa autorile nevezd ne add így "},
-	/* Polish, Czech, Slovak */
-	{BY, " autorstwa původ autora "},
-	{NC, " niekomercyjne komerčně komerčne "},
-	{ND, " zależnych nezpracovávejte díla "},
-	{SA, " warunkach zachovejte zachovajte "},
-	{WORLD, " międzynarodowe mezinárodní medzinárodná "},
-	{REST, " uznanie użycie utworów na tych samych licencja uveďte uvedenie "
-	       "neužívejte dílo nezasahujte do licenci licenciu obecná "},
-	/* Slovene, Croatian, Macedonian, Bulgarian */
-	{BY, " avtorstva imenovanje наведиизвор признание "},
-	{NC, " nekomercialno nekomercijalno некомерцијално некомерсиално "},
-	{ND, " predelav prerada безадаптиранидела производни "},
-	{SA, " pogoji uvjetima споделяне "},
-	{WORLD, " mednarodna međunarodna "},
-	{REST, " priznanje deljenje pod enakimi dijeli istim споделеното на "},
-	/* Romanian, Lithuanian, Greek, Turkish */
-	{BY, " atribuire priskyrimas δημιουργού atıf "},
-	{NC, " necomercial nekomercinis εμπορική gayriticari "},
-	{ND, " jokiųišvestinių παράγωγα türetilemez "},
-	{SA, " identice analogiškasplatinimas διανομή aynılisanslapaylaş "},
-	{WORLD, " internațional internaţional tarptautinė διεθνές uluslararası "},
-	{REST, " partajare distribuire în condiții condiţii αναφορά χρήση "
-	       "έργα έργο παρόμοια "},
-	/* Russian, Ukrainian */
-	{BY, " авторства атрибуция "},
-	{NC, " некоммерческая некоммерческое некомерційна "},
-	{ND, " производных похідних "},
-	{SA, " условий умовах "},
-	{WORLD, " всемирная международная міжнародна "},
-	{REST, " с указанием использование произведений сохранением лицензия із "
-	       "зазначенням творів поширення тих самих "},
-	/* Arabic */
-	{OWN, " الإبداعي "},
-	{BY, " المصنف المُصنَّف "},
-	{NC, " تجاري "},
-	{ND, " الاشتقاق "},
-	{SA, " بالمثل "},
-	{WORLD, " دولي "},
-	{REST, " المشاع نسب نَسب منع الترخيص رخصة "},
-	/* Indonesian, Malay, Vietnamese */
-	{BY, " atribusi pengiktirafan công "},
-	{NC, " nonkomersial bukankomersial mại "},
-	{ND, " tanpaturunan tiadaterbitan sinh "},
-	{SA, " berbagiserupa perkongsianserupa "},
-	{WORLD, " internasional antarabangsa quốc "},
-	{REST, " ghi phi thương phái tế lisensi giấy phép "},
-	/* Swahili */
-	{BY, " utambuzi "},
-	{REST, " leseni ya "},
-	/* Chinese */
-	{OWN, " 知识共享 創用cc 创用cc "},
-	{OWN | BY, " 知识共享署名 "},
-	{BY, " 姓名標示 署名 "},
-	{NC, " 非商業性 非商业性使用 "},
-	{ND, " 禁止改作 禁止演绎 "},
-	{SA, " 相同方式分享 相同方式共享 "},
-	{WORLD, " 國際 国际 国际许可协议 國際授權條款 "},
-	{REST, " 授權條款 许可协议 "},
-	/* Japanese, Korean */
-	{OWN, " クリエイティブ・コモンズ クリエイティブ・コモンズ・ライセンス 커먼즈 "},
-	{BY, " 表示 저작자표시 "},
-	{NC, " 非営利 비영리 "},
-	{ND, " 改変禁止 변경금지 "},
-	{SA, " 継承 동일조건변경허락 "},
-	{WORLD, " 国際 국제 "},
-	{REST, " ライセンス 크리에이티브 라이선스 "},
-};
-
-static const char *const ports[][2] = {
-	{"states", "us"},      {"germany", "de"}, {"deutschland", "de"}, {"austria", "at"},
-	{"österreich", "at"},  {"france", "fr"},  {"spain", "es"},       {"españa", "es"},
-	{"italy", "it"},       {"italia", "it"},  {"netherlands", "nl"}, {"nederland", "nl"},
-	{"australia", "au"},   {"brazil", "br"},  {"brasil", "br"},      {"argentina", "ar"},
-	{"switzerland", "ch"}, {"schweiz", "ch"}, {"japan", "jp"},       {"日本", "jp"},
-	{"taiwan", "tw"},      {"台灣", "tw"},    {"臺灣", "tw"},        {"zealand", "nz"},
-	{"portugal", "pt"},    {"chile", "cl"},   {"colombia", "co"},    {"ecuador", "ec"},
-	{"polska", "pl"},      {"norge", "no"},   {"igo", "igo"},
+	{OWN, &catalog_list_creative_commons_cc},
+	{BY, &catalog_list_creative_commons_by},
+	{NC, &catalog_list_creative_commons_nc},
+	{ND, &catalog_list_creative_commons_nd},
+	{SA, &catalog_list_creative_commons_sa},
+	{ZERO, &catalog_list_creative_commons_zero},
+	{WORLD, &catalog_list_creative_commons_international},
+	{REST, &catalog_list_creative_commons_filler},
+	{NOT, &catalog_list_creative_commons_not},
+	{BARE, &catalog_list_creative_commons_bare},
 };
 
 /* What a word in small letters says; 0 if it may not stand in such a name. */
 static unsigned parts_of(const char *word)
 {
+	unsigned parts = 0;
+
 	for (size_t i = 0; i < sizeof table / sizeof *table; i++)
-		if (catalog_among_words(word, table[i].words))
-			return table[i].parts;
-	return 0;
+		if (catalog_wordlist_has(table[i].words, word))
+			parts |= table[i].part;
+	return parts;
 }
 
 /* The code of a country for whose law versions 1.0 to 3.0 were written anew ("österreich": "at");
  * word itself if it is none. */
 static const char *port_of(const char *word)
 {
-	for (size_t i = 0; i < sizeof ports / sizeof *ports; i++)
-		if (strcmp(ports[i][0], word) == 0)
-			return ports[i][1];
-	return word;
+	const char *port = catalog_wordlist_concept(&catalog_list_creative_commons_ports, word);
+
+	return port != NULL ? port : word;
 }
 
 size_t catalog_commons_sign_len(const unsigned char *text, size_t len)

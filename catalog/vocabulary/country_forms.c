@@ -1,86 +1,34 @@
-/* Left out is "state of": most of those are parts of a country.  Korea and Congo are two countries
- * each, which only the form tells apart: their formal names stand in
- * catalog/vocabulary/reader_country.c.
- */
 #include "catalog/vocabulary/country_forms.h"
 
 #include <stdio.h>
 #include <string.h>
 
-/* What stands before the name; longer ones first where one begins another. */
-static const char *const before[] = {
-	"the ",
-	"democratic socialist republic of ",
-	"federal democratic republic of ",
-	"people's democratic republic of ",
-	"socialist republic of ",
-	"co-operative republic of ",
-	"federative republic of ",
-	"federal republic of ",
-	"islamic republic of ",
-	"united republic of ",
-	"people's republic of ",
-	"arab republic of ",
-	"republic of ",
-	"hashemite kingdom of ",
-	"kingdom of ",
-	"commonwealth of ",
-	"sultanate of ",
-	"principality of ",
-	"grand duchy of ",
-	"plurinational state of ",
-	"federated states of ",
-	"république fédérale de ",
-	"république fédérale du ",
-	"république islamique de ",
-	"république islamique d'",
-	"république unie de ",
-	"république-unie de ",
-	"république de ",
-	"république du ",
-	"république des ",
-	"république d'",
-	"royaume de ",
-	"royaume du ",
-	"royaume des ",
-	"royaume d'",
-	"la ",
-	"le ",
-	"l'",
-	"república federativa do ",
-	"república federal de ",
-	"república oriental del ",
-	"república bolivariana de ",
-	"república unida de ",
-	"república de ",
-	"república del ",
-	"república do ",
-	"república da ",
-	"reino de ",
-	"reino da ",
-	"republik ",
-	"königreich ",
-	"vereinigte republik ",
-};
+#include "catalog/base/wordlist.h"
 
-/* How what stands behind it begins, after a comma or in brackets. */
-static const char *const behind[] = {
-	"the",        "rep",        "islamic",   "arab",  "united rep", "plurinational",
-	"bolivarian", "rb",         "federated", "fed",   "people",     "kingdom",
-	"state of",   "république", "república", "islam",
-};
+extern const struct catalog_wordlist catalog_list_country_forms_before,
+	catalog_list_country_forms_after;
+
+/* The length of the longest form of state at the start of a name, with its space; or 0. */
+static size_t form_len(const char *name)
+{
+	const struct catalog_wordlist_entry *form;
+
+	for (size_t len = strlen(name);
+	     (form = catalog_wordlist_prefix(&catalog_list_country_forms_before, name, len)) !=
+	     NULL;
+	     len = form->len - 1u) {
+		if (name[form->len - 1] == '\'')
+			return form->len;
+		if (name[form->len] == ' ')
+			return form->len + 1u;
+	}
+	return 0;
+}
 
 static const char *skip_forms(const char *name)
 {
-	size_t i = 0;
-
-	while (i < sizeof before / sizeof *before) {
-		size_t len = strlen(before[i]);
-		bool is_there = strncmp(name, before[i], len) == 0;
-
-		name += is_there ? len : 0;
-		i = is_there ? 0 : i + 1; /* "the republic of the" */
-	}
+	for (size_t len; (len = form_len(name)) > 0;) /* "the republic of the" */
+		name += len;
 	return name;
 }
 
@@ -93,11 +41,8 @@ bool catalog_country_forms_strip(const char *lower, char *ret_plain, size_t room
 	while (kept > 0 && name[kept - 1] == ' ')
 		kept--;
 	if (name[len] != '\0') {
-		bool is_form = false;
-
-		for (size_t i = 0; i < sizeof behind / sizeof *behind; i++)
-			is_form = is_form || strncmp(form, behind[i], strlen(behind[i])) == 0;
-		if (!is_form)
+		if (catalog_wordlist_prefix(&catalog_list_country_forms_after, form,
+					    strlen(form)) == NULL)
 			return false;
 	} else if (name == lower) {
 		return false;

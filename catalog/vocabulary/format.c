@@ -5,19 +5,25 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/vocabulary/format_names.h"
+#include "catalog/base/wordlist.h"
+#include "catalog/vocabulary/fold.h"
 #include "catalog/vocabulary/untold.h"
 #include "catalog/base/url.h"
 
-/* Words that stand where a format should, and name none. */
-static const char *const none[] = {"other",        "autre",
-				   "otro",         "andere",
-				   "sonstige",     "data",
-				   "daten",        "file",
-				   "files",        "fichier",
-				   "datei",        "binary",
-				   "octet-stream", "application/octet-stream",
-				   "utf8",         "utf-8"};
+extern const struct catalog_wordlist catalog_list_formats, catalog_list_format_fillers;
+
+static const char *find_name(struct catalog_span text)
+{
+	return catalog_fold_concept(&catalog_list_formats, (const char *)text.bytes, text.len);
+}
+
+static bool is_filler(struct catalog_span text, const char *kind)
+{
+	const char *found = catalog_fold_concept(&catalog_list_format_fillers,
+						 (const char *)text.bytes, text.len);
+
+	return found != NULL && strcmp(found, kind) == 0;
+}
 
 static bool is(struct catalog_span text, const char *name, size_t len)
 {
@@ -30,10 +36,8 @@ static bool is_none(struct catalog_span text)
 
 	while (digits < text.len && (isdigit(text.bytes[digits]) || text.bytes[digits] == '.'))
 		digits++;
-	for (size_t i = 0; i < sizeof none / sizeof *none; i++)
-		if (is(text, none[i], strlen(none[i])))
-			return true;
-	return digits == text.len || catalog_untold_is((const char *)text.bytes, text.len);
+	return digits == text.len || is_filler(text, "none") ||
+	       catalog_untold_is((const char *)text.bytes, text.len);
 }
 
 /* Whether a text is a piece of an address, of a portal that took the end of a link for a format:
@@ -73,15 +77,14 @@ static const char *look_up_suffix(struct catalog_span text)
 	if (plus == NULL || memchr(text.bytes, '/', text.len) == NULL)
 		return NULL;
 	plus++;
-	return catalog_format_names_find(
-		(struct catalog_span){plus, (size_t)(text.bytes + text.len - plus)});
+	return find_name((struct catalog_span){plus, (size_t)(text.bytes + text.len - plus)});
 }
 
 /* Also of a file that is packed ("csv.gz"), and with remarks after it ("shp (wgs84)"). */
 static const char *know(struct catalog_span text)
 {
 	static const char *const packed[] = {".zip", ".gz", ".bz2", ".xz", ".7z", " zip"};
-	const char *name = catalog_format_names_find(text), *remark;
+	const char *name = find_name(text), *remark;
 
 	if (name != NULL)
 		return name;
@@ -95,10 +98,10 @@ static const char *know(struct catalog_span text)
 		if (text.len > len &&
 		    is((struct catalog_span){text.bytes + text.len - len, len}, packed[i], len)) {
 			text.len -= len;
-			return catalog_format_names_find(text);
+			return find_name(text);
 		}
 	}
-	return remark != NULL ? catalog_format_names_find(trim(text)) : look_up_suffix(text);
+	return remark != NULL ? find_name(trim(text)) : look_up_suffix(text);
 }
 
 /* The end of a part of a list of names: at a sign, a space or the end. */
@@ -114,17 +117,13 @@ static size_t part_len(struct catalog_span text, size_t from)
 /* Each part must be known, or say nothing, for a text to be a list of them. */
 static size_t split(struct catalog_span text, struct catalog_span names[CATALOG_FORMAT_NAMES_MAX])
 {
-	static const char *const and[] = {"and", "et", "und", "y", "e", "ou", "or"};
 	size_t count = 0;
 
 	for (size_t from = 0, len; from < text.len; from += len + 1) {
 		struct catalog_span part = {text.bytes + from, len = part_len(text, from)};
 		const char *name = know(trim(part));
-		bool skipped = part.len == 0 || is_none(part);
 
-		for (size_t i = 0; i < sizeof and / sizeof *and; i++)
-			skipped = skipped || is(part, and[i], strlen(and[i]));
-		if (skipped)
+		if (part.len == 0 || is_none(part) || is_filler(part, "and"))
 			continue;
 		if (name == NULL || count == CATALOG_FORMAT_NAMES_MAX)
 			return 0;

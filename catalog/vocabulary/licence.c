@@ -1,6 +1,7 @@
 /* catalog/vocabulary/licence.c - Creative Commons' licences are put together of few words, which
  * commons.c reads.  The others are in a table, by their letters and digits alone. */
 #include "catalog/vocabulary/licence.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licence_text.h"
 
 #include <assert.h>
@@ -20,6 +21,8 @@
 #define NAMES_MAX   2048
 #define ITALY       "w3id.org/italia/controlled-vocabulary/licences/"
 #define COMMONS_LEN (sizeof "creativecommons.org/" - 1)
+
+extern const struct catalog_wordlist catalog_list_licence_placeholders;
 
 /* The length of a word at a place that tells no licence from another: "version" and "v" before a
  * number. */
@@ -359,24 +362,6 @@ static const struct catalog_licences_row *find_named_twice(const char *text, siz
 
 int catalog_licence_read(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
-	/* Only of a licence does it say nothing. */
-	static const char *const untold[] = {"License not specified",
-					     "License not provided",
-					     "No license",
-					     "No license provided",
-					     "No license specified",
-					     "Other",
-					     "Lizenz nicht angegeben",
-					     "Licence non spécifiée",
-					     "Licence non précisée",
-					     "Licencia no especificada",
-					     "Sin licencia",
-					     "Licença não especificada",
-					     "Licenza non specificata",
-					     "Nessuna licenza",
-					     "Keine Lizenz",
-					     "Keine Lizenz angegeben",
-					     "project-open-data.cio.gov/unknown-license"};
 	struct catalog_span name = strip(text, len);
 	const struct catalog_licences_row *row;
 	struct catalog_commons commons;
@@ -396,8 +381,9 @@ int catalog_licence_read(const char *text, size_t len, struct catalog_licence *r
 		give_row(row, ret_licence);
 		return 0;
 	}
-	for (size_t i = 0; i < sizeof untold / sizeof *untold; i++)
-		if (is_same(untold[i], strlen(untold[i]), text, len))
+	for (size_t i = 0; i < catalog_list_licence_placeholders.count; i++)
+		if (is_same(catalog_list_licence_placeholders.entries[i].word,
+			    catalog_list_licence_placeholders.entries[i].len, text, len))
 			return -ENODATA;
 	return catalog_untold_is(text, len) ? -ENODATA : -ENOENT;
 }

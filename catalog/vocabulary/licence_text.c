@@ -9,8 +9,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/among.h"
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
 
 #define WORD_BYTES   40
@@ -18,77 +18,22 @@
 #define SENTENCE_MAX 1000 /* around an address */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
+extern const struct catalog_wordlist catalog_list_licence_name_parts_no_commerce,
+	catalog_list_licence_name_parts_no_changes, catalog_list_licence_name_parts_source,
+	catalog_list_licence_name_parts_alike, catalog_list_licence_sentences_neutral,
+	catalog_list_licence_sentences_limit, catalog_list_licence_sentences_limit_prefix,
+	catalog_list_licence_sentences_licence, catalog_list_licence_sentences_yes,
+	catalog_list_licence_sentences_holder_filler, catalog_list_licence_sentences_grant;
+
 /* Words that are parts of a licence's name: it must have such terms. */
 static const struct {
-	const char *word;
+	const struct catalog_wordlist *words;
 	unsigned term;
 } named[] = {
-	{"nc", CATALOG_LICENCES_NO_COMMERCE},
-	{"non", CATALOG_LICENCES_NO_COMMERCE},
-	{"commercial", CATALOG_LICENCES_NO_COMMERCE},
-	{"noncommercial", CATALOG_LICENCES_NO_COMMERCE},
-	{"nd", CATALOG_LICENCES_NO_CHANGES},
-	{"no", CATALOG_LICENCES_NO_CHANGES},
-	{"derivatives", CATALOG_LICENCES_NO_CHANGES},
-	{"noderivatives", CATALOG_LICENCES_NO_CHANGES},
-	{"noderivs", CATALOG_LICENCES_NO_CHANGES},
-	{"attribution", CATALOG_LICENCES_SOURCE},
-	{"credit", CATALOG_LICENCES_SOURCE},
-	{"sa", CATALOG_LICENCES_ALIKE},
-	{"alike", CATALOG_LICENCES_ALIKE},
-	{"sharealike", CATALOG_LICENCES_ALIKE},
-	{"odbl", CATALOG_LICENCES_ALIKE},
-	{"gpl", CATALOG_LICENCES_ALIKE},
-	{"lgpl", CATALOG_LICENCES_ALIKE},
-	{"agpl", CATALOG_LICENCES_ALIKE},
-};
-
-/* Words that change nothing: English; then German, French, Spanish, Portuguese and Italian, in
- * which catalogues say it most. */
-static const char plain[] =
-	" "
-	"a access adapt all an and anyone appropriate are as available be by can cc "
-	"charge contained contains copy copyright data database databases dataset datasets deed "
-	"distributed domain everyone files for free freely from full fully governed here "
-	"information international is it its licence licenced license licensed made makes material "
-	"of "
-	"on open our product products proper provided public published re released reuse "
-	"s sector see share shared the their these this to under universal unported use used v "
-	"version view visit was we were with work works you "
-	"bereitgestellt daten der die dieser lizenz lizenziert sind stehen unter "
-	"verfügbar veröffentlicht données disponibles la les publiées sont sous bajo "
-	"datos de disponible está están licencia los una dados disponíveis estão licença "
-	"os sob dati disponibili i licenza sono sotto "
-	"ist steht œuvre est mise à disposition obra trabalho licenciado dataset distribuito "
-	"Данные распространяются "
-	"utwór dostępny dostępne dostępna dane są jest udostępniono udostępnione udostępniane "
-	"dílo dielo data jsou je licencováno dostupná zveřejněna údaje sú "
-	"дані набір доступні доступний поширюються поширюється ";
-
-/* Words that limit a use, also where they are written like names; and beginnings of such. */
-static const char limits[] =
-	" "
-	"some most many part parts not never none nothing may must will shall would was were other "
-	"nur ohne nicht kein keine wird aucun aucune jamais sans nunca ninguno sin sem senza "
-	"hors sauf pas solo sólo só não niet alleen "
-	"nie tylko není nejsou pouze jen iba len ";
-static const char *const limiting[] = {
-	"only",      "except",       "exclu",     "unless",       "however",     "varies",
-	"vary",      "depend",       "agree",     "terms",        "condition",   "prohib",
-	"restrict",  "permission",   "apart",     "portion",      "request",     "research",
-	"academic",  "educat",       "personal",  "private",      "member",      "commerc",
-	"kommerz",   "comerc",       "forschung", "wissenschaft", "ausgenommen", "ausschl",
-	"außer",     "verbot",       "untersagt", "interdi",      "uniquement",  "seulement",
-	"recherche", "salvo",        "excepto",   "investig",     "apenas",      "somente",
-	"proib",     "pesquisa",     "tranne",    "viet",         "ricerca",     "eccett",
-	"behalve",   "uitgezonderd", "reserved",  "former",       "previous",    "earlier",
-	"until",     "once",         "soon",      "longer",       "planned",     "proposed",
-	"unlike",    "instead",      "neither",   "few",          "partly",      "partial",
-	"mostly",    "mainly",       "usually",   "generally",    "normally",    "typically",
-	"früher",    "bisher",       "teilweise", "ancien",       "antes",       "anterior",
-	"parcial",   "partiel",      "parzial",   "niedost",      "nieudost",    "częś",
-	"wyłączn",   "niektór",      "dawniej",   "nedost",       "nezveř",      "nezver",
-	"někter",    "niektor",      "nonprofit", "confiden",     "vertraul",    "embargo",
+	{&catalog_list_licence_name_parts_no_commerce, CATALOG_LICENCES_NO_COMMERCE},
+	{&catalog_list_licence_name_parts_no_changes, CATALOG_LICENCES_NO_CHANGES},
+	{&catalog_list_licence_name_parts_source, CATALOG_LICENCES_SOURCE},
+	{&catalog_list_licence_name_parts_alike, CATALOG_LICENCES_ALIKE},
 };
 
 static bool is_letter(unsigned char c)
@@ -107,10 +52,9 @@ static bool is_name(const char *word)
 
 static bool is_limit(const char *lower)
 {
-	for (size_t i = 0; i < COUNT(limiting); i++)
-		if (strncmp(limiting[i], lower, strlen(limiting[i])) == 0)
-			return true;
-	return catalog_among_words(lower, limits);
+	return catalog_wordlist_prefix(&catalog_list_licence_sentences_limit_prefix, lower,
+				       strlen(lower)) != NULL ||
+	       catalog_wordlist_has(&catalog_list_licence_sentences_limit, lower);
 }
 
 static bool is_plain(const char *word, unsigned terms)
@@ -122,9 +66,10 @@ static bool is_plain(const char *word, unsigned terms)
 		lower[len] = (char)tolower((unsigned char)word[len]);
 	lower[len] = '\0';
 	for (size_t i = 0; i < COUNT(named); i++)
-		if (strcmp(named[i].word, lower) == 0)
+		if (catalog_wordlist_has(named[i].words, lower))
 			return (terms & named[i].term) != 0;
-	return is_name(word) ? !is_limit(lower) : catalog_among_words(lower, plain);
+	return is_name(word) ? !is_limit(lower)
+			     : catalog_wordlist_has(&catalog_list_licence_sentences_neutral, lower);
 }
 
 /* The length of a sign beyond ASCII that is no letter: dashes, quotes, (c), TM. */
@@ -184,15 +129,13 @@ static size_t skip_articles(const char *text, size_t len)
 /* The name of a licence, also after the word for one: "Licencia ODbL", "授權方式：CC BY 4.0". */
 static int read_named(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
-	static const char *const kinds[] = {
-		"licence",  "license", "lizenz",   "licencia", "licença",    "licenza", "licencją",
-		"лицензии", "依",      "授權方式", "授权方式", "本資料採用", "本資料採"};
+	const struct catalog_wordlist *kinds = &catalog_list_licence_sentences_licence;
 	size_t longest = 0;
 	int r = catalog_licence_read(text, len, ret_licence);
 
-	for (size_t i = 0; r == -ENOENT && i < COUNT(kinds); i++)
-		if (starts(text, len, kinds[i]) && strlen(kinds[i]) > longest)
-			longest = strlen(kinds[i]);
+	for (size_t i = 0; r == -ENOENT && i < kinds->count; i++)
+		if (starts(text, len, kinds->entries[i].word) && kinds->entries[i].len > longest)
+			longest = kinds->entries[i].len;
 	while (longest > 0 && longest < len && (text[longest] == ' ' || text[longest] == ':'))
 		longest++;
 	return longest > 0 && longest < len
@@ -236,8 +179,6 @@ static int read_under(const char *text, size_t len, struct catalog_licence *ret_
 /* "Yes - CC BY 4.0", as an inventory answers whether others may use it. */
 static int read_answer(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
-	/* Of those who fill inventories in. */
-	static const char yes[] = " yes oui ja sí si sim sì да نعم 是 ya ndiyo ";
 	char first[WORD_BYTES], lower[WORD_BYTES];
 	size_t at = 0;
 
@@ -246,7 +187,7 @@ static int read_answer(const char *text, size_t len, struct catalog_licence *ret
 		at++;
 	(void)snprintf(first, sizeof first, "%.*s", (int)at, text);
 	if (catalog_lower_write(first, lower, sizeof lower) == 0 ||
-	    !catalog_among_words(lower, yes))
+	    !catalog_wordlist_has(&catalog_list_licence_sentences_yes, lower))
 		return -ENOENT;
 	while (at < len && (strchr(" ,;:.(-", text[at]) != NULL || sign_len(text + at) > 0))
 		at += sign_len(text + at) > 0 ? sign_len(text + at) : 1;
@@ -312,13 +253,9 @@ static bool next_word(const char **at, char ret_word[WORD_BYTES], char ret_lower
 /* Whether a word of a notice names nobody: a year, a legal form, "city", what joins names. */
 static bool is_filler(const char *lower)
 {
-	static const char fillers[] =
-		"of the and by c contributors authors der des und für e v de du "
-		"la le d l et del y da do di van inc ltd gmbh ltda city stadt ville";
-
 	return (strlen(lower) == 4 && strspn(lower, "0123456789") == 4 &&
 		(starts(lower, 4, "19") || starts(lower, 4, "20"))) ||
-	       catalog_among_words(lower, fillers);
+	       catalog_wordlist_has(&catalog_list_licence_sentences_holder_filler, lower);
 }
 
 /* Go behind the next word that names somebody; false if there is none.  *ret_is_apart: whether a
@@ -357,8 +294,6 @@ bool catalog_licence_text_is_notice_of(const char *text, const char *holder)
 /* Whether a text is a notice that grants nothing, whoever it names. */
 static bool is_notice(const char *text, size_t len)
 {
-	static const char grants[] = "cc commons licence license licensed lizenz licencia licença "
-				     "licenza rights free open domain except unless";
 	char copy[TEXT_MAX + 1], word[WORD_BYTES], lower[WORD_BYTES];
 	size_t mark = mark_len(text, len);
 
@@ -369,7 +304,7 @@ static bool is_notice(const char *text, size_t len)
 		bool is_caseless = (unsigned char)word[0] > 0xc3; /* or of another alphabet */
 		struct catalog_licence licence;
 
-		if (catalog_among_words(lower, grants) ||
+		if (catalog_wordlist_has(&catalog_list_licence_sentences_grant, lower) ||
 		    catalog_licence_read(word, strlen(word), &licence) == 0 ||
 		    !(is_name(word) || is_caseless || is_filler(lower) ||
 		      strcmp(lower, "for") == 0))

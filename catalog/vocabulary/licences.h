@@ -1,5 +1,5 @@
 /* catalog/vocabulary/licences.h - the one table of licences: what each is called in catalogues and
- * elsewhere, and what it asks and forbids.
+ * elsewhere, and what it asks and forbids.  It is compiled from catalog/data/tables/licences.txt.
  *
  * Creative Commons' are not in it: their names are put together of few words, which
  * catalog/vocabulary/licence.c reads.  Whoever wants to know a licence asks there.

@@ -8,49 +8,15 @@
 
 #include "catalog/base/among.h"
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
 #define TEXT_BYTES   256 /* a longer text has more to say */
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
-static const char open[] =
-	"public publicly open openly openaccess opendata free freely everyone everybody anyone "
-	"all available unrestricted unlimited unclassified direct download online api "
-	"öffentlich öffentliche öffentlicher öffentlichen offen offene offener frei freie "
-	"freier kostenlos kostenfrei uneingeschränkt alle publique publiques publics ouvert "
-	"ouverte ouvertes libre gratuit tous público pública públicos públicas publico publica "
-	"abierto abierta abiertos aberto aberta abertos livre irrestrito gratuito todos "
-	"pubblico pubblica pubblici aperto aperti libero openbaar openbare publiek vrij öppen "
-	"öppna offentlig publik åpen åpne åben åbne allmenn ugradert avoin julkinen avalik "
-	"publiczny publiczne otwarty otwarte veřejný veřejné veřejného otevřená otevřený "
-	"verejný nyilvános javno javni açık terbuka umum wazi umma открытый открытые открытая "
-	"открыт общедоступный общедоступные публичный свободный відкритий відкриті δημόσια "
-	"δημόσιο ανοικτά ανοικτή مفتوح مفتوحة عام عامة सार्वजनिक खुला 公开 公開 完全公开 完全公開 "
-	"一般公開 开放 開放 完全开放 普遍开放 无条件开放 無條件開放 无条件共享 無條件共享 "
-	"无限制 無限制 制限なし オープン 공개 전체공개 개방 สาธารณะ publicaccess publicdata "
-	"published full anonymous web website publieke tilgjengelig fritt publicznym vieša "
-	"publisks متاح للجميع ข้อมูลสาธารณะ";
-
-/* Beginnings of words, or of the second part of a compound. */
-static const char *const limits[] = {
-	"restri",    "restreint", "limit",   "constraint", "contrainte", "condi",   "confiden",
-	"sensitive", "pii",       "regist",  "login",      "embargo",    "fee",     "schränk",
-	"bedingung", "beperking", "begräns", "begrens",    "villkor",    "rajoitu", "ogranicze",
-	"omezen",    "περιορισμ", "batasan", "charge",     "classified", "account", "voorwaarde",
-	"obmedzen",  "ograničen", "omejit",  "korlátoz",   "ограничен",  "قيود"};
-
-static const char fillers[] =
-	"access accessible data dataset datasets file files use level a an the is are it this "
-	"there to for of on or and known applies required needed read view fully "
-	"zugang zugriff zugänglich verfügbar daten es gelten gibt bestehen der des für ist sind "
-	"und accès données de d du à l la le pour en selon inspire acceso acesso datos dato "
-	"dados del al ao o y e uso accesso dati di toegang tillämpliga tillgång "
-	"tilgang muita dostęp přístup přístupu akses доступ доступа данные дані البيانات وصول "
-	"these that intended general spatial sets services zugangs et tout se aplican "
-	"voor oppgitt tillgänglig adgang w dostępie";
-
-/* Fillers that no denial reaches over: "no or limited access", "no fee for registered users". */
-static const char joints[] = "or and to for of on und für à pour et al ao o y e voor";
+extern const struct catalog_wordlist catalog_list_open_access_open,
+	catalog_list_open_access_limit_prefix, catalog_list_open_access_filler,
+	catalog_list_open_access_joint, catalog_list_open_access_lack;
 
 static bool begins(const char *text, const char *front)
 {
@@ -64,17 +30,15 @@ static bool is_limit(const char *word)
 					     "gebruiks", "åtkomst", "tilgangs", "adgangs",
 					     "bruks",    "käyttö",  "ein",      "ge",
 					     "be",       "ال",      ""};
-	static const char *const lacks[] = {"los", "less", "frei", "free", "vrij", "fri"};
 
-	for (size_t i = 0; i < COUNT(lacks); i++)
-		if (strstr(word, lacks[i]) != NULL)
-			return false;
+	if (catalog_wordlist_within(&catalog_list_open_access_lack, word) != NULL)
+		return false;
 	if (strstr(word, "schränkung") != NULL) /* German makes any compound of it */
 		return true;
 	for (size_t k = 0; k < COUNT(fronts); k++) {
-		for (size_t i = 0; i < COUNT(limits); i++)
-			if (begins(word, limits[i]))
-				return true;
+		if (catalog_wordlist_prefix(&catalog_list_open_access_limit_prefix, word,
+					    strlen(word)) != NULL)
+			return true;
 		if (begins(word, fronts[k]))
 			word += strlen(fronts[k]);
 	}
@@ -151,7 +115,7 @@ enum clause {
 
 static enum clause after_filler(enum clause clause, const char *word)
 {
-	if (clause == DENYING && catalog_among_words(word, joints))
+	if (clause == DENYING && catalog_wordlist_has(&catalog_list_open_access_joint, word))
 		return OTHER;
 	return clause == DENIED && strcmp(word, "or") == 0 ? FURTHER : clause;
 }
@@ -161,14 +125,14 @@ static enum clause after_word(enum clause clause, const char *word, bool *is_sai
 	/* Here, where each word is known, "ni" is Slovene. */
 	if (catalog_denial_of(word, strlen(word)) != CATALOG_DENIAL_NONE || strcmp(word, "ni") == 0)
 		return clause == DENYING ? OTHER : DENYING; /* "no access without login" */
-	if (catalog_among_words(word, fillers))
+	if (catalog_wordlist_has(&catalog_list_open_access_filler, word))
 		return after_filler(clause, word);
 	if (clause == DENIED && catalog_among_words(word, "apply restrictions constraints"))
 		return DENIED; /* but not "apply online" */
 	if (clause == DENIED && catalog_among_words(word, "free frei"))
 		return OTHER; /* "not fee-free" */
 	*is_said = true;
-	if (catalog_among_words(word, open))
+	if (catalog_wordlist_has(&catalog_list_open_access_open, word))
 		return clause == DENYING || clause == NOTHING ? OTHER : clause;
 	return (clause == DENYING || clause == FURTHER) && is_limit(word) ? DENIED : OTHER;
 }

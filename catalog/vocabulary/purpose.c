@@ -4,11 +4,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
 #define WORD_BYTES   24
 #define COUNT(array) (sizeof(array) / sizeof *(array))
+
+extern const struct catalog_wordlist catalog_list_commerce, catalog_list_purpose_nouns,
+	catalog_list_purpose_verbs;
 
 /* Whether the first *len bytes of a text end with a word; if so *len becomes where it begins. */
 static bool take_last(const uint8_t *text, size_t *len, const char *word)
@@ -54,13 +57,9 @@ bool catalog_purpose_is_not_commercial(struct catalog_span purpose)
 
 bool catalog_purpose_is_commercial(struct catalog_span purpose)
 {
-	static const char *const stems[] = {
-		"commerc", "business", "profit",   "kommerz", "gewerb", "бизнес",    "comerci",
-		"lucro",   "lucrat",   "biashara", "коммерч", "تجار",   "व्यावसायिक", "商业",
-		"商業",    "商用",     "營利",     "营利",    "営利",   "वाणिज्य",    "व्यापार"};
-
-	for (size_t i = 0; i < COUNT(stems) && purpose.len > 0; i++) {
-		const uint8_t *at = memmem(purpose.bytes, purpose.len, stems[i], strlen(stems[i]));
+	for (size_t i = 0; i < catalog_list_commerce.count && purpose.len > 0; i++) {
+		const struct catalog_wordlist_entry *stem = &catalog_list_commerce.entries[i];
+		const uint8_t *at = memmem(purpose.bytes, purpose.len, stem->word, stem->len);
 
 		if (at != NULL && !ends_in_denial(purpose.bytes, (size_t)(at - purpose.bytes)))
 			return !catalog_purpose_is_not_commercial(purpose);
@@ -70,23 +69,8 @@ bool catalog_purpose_is_commercial(struct catalog_span purpose)
 
 const char *catalog_purpose_action(const char *purpose)
 {
-	static const struct {
-		const char *action;
-		const char *nouns; /* by themselves: "change", but not "change in climate" */
-		const char *verbs; /* also with what follows: "sharing it with students" */
-	} actions[] = {
-		{"commercialize",
-		 "sale sales resale marketing advertising company corporate entreprise empresa",
-		 "sell selling resell reselling"},
-		{"distribute", "redistribution distribution republication dissemination",
-		 "share sharing distribute distributing redistribute redistributing republish "
-		 "republishing"},
-		{"derive", "adaptation change changes modification modifications translation",
-		 "changing adapt adapting modify modifying alter altering edit editing derive "
-		 "deriving derivative derivatives remix remixing translate translating transform "
-		 "transforming"},
-	};
 	char first[WORD_BYTES];
+	const char *action;
 
 	if (purpose == NULL)
 		return "use";
@@ -95,9 +79,8 @@ const char *catalog_purpose_action(const char *purpose)
 		return "commercialize";
 	/* One that is cut is none of those. */
 	(void)snprintf(first, sizeof first, "%.*s", (int)strcspn(purpose, " "), purpose);
-	for (size_t i = 0; i < COUNT(actions); i++)
-		if (catalog_among_words(first, actions[i].verbs) ||
-		    (strcmp(first, purpose) == 0 && catalog_among_words(first, actions[i].nouns)))
-			return actions[i].action;
-	return "use";
+	action = catalog_wordlist_concept(&catalog_list_purpose_verbs, first);
+	if (action == NULL)
+		action = catalog_wordlist_concept(&catalog_list_purpose_nouns, purpose);
+	return action != NULL ? action : "use";
 }

@@ -6,131 +6,30 @@
 #include <ctype.h>
 #include <stddef.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/base/lower.h"
+#include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
+#include "catalog/vocabulary/fold.h"
 
 #define SENTENCE_BYTES 300 /* on either side of a word, at most */
 #define NEAR_BYTES     56  /* likewise, of what makes it a disclaimer */
 #define PAIR_BYTES     20  /* of "commercial, and non-" */
 #define DENIAL_WORDS   3   /* how far before a word its denial may stand */
 #define SIGNS          " \n-.,;:!?()[]\"/"
+#define LIST(name)     (&catalog_list_restrictions_##name)
 
-/* Lists of words in small letters, with "|" between them; a "*" stands for any end of one.  Those
- * of other scripts than Latin count within words, too. */
-
-/* What forbids, in any sentence. */
-static const char forbidding[] =
-	"prohib*|forbid*|illegal|unlawful|not permitted|not allowed|not authori*|proprietary|"
-	"internal use|separate licen*|all rights reserved|no reuse|no sharing|no redistribution|"
-	"no distribution|no resale|no commercial|no derivative*|no modification*|closedaccess|"
-	"restrictedaccess|embargoedaccess|non_public|c_16ec|c_14cb|c_f1cf|inc-edu|inc-ow-eu|"
-	"inc-ruu|noc-cr|noc-oklr|eu orphan work|unlocatable|"
-	"commercialnotallowed|verboten|untersagt|unzulässig|nicht gestattet|nicht erlaubt|"
-	"nicht zulässig|keine weitergabe|keine kommerzielle|alle rechte vorbehalten|interdi*|"
-	"pas autorisé*|utilisation commerciale|aucune utilisation commerciale|"
-	"sans utilisation commerciale|tous droits réservés|réservé à|réservé aux|"
-	"no se permite|no permitid*|todos los derechos|proib*|vedad*|não é permitid*|"
-	"todos os direitos|vietat*|divieto|non è consentit*|tutti i diritti|verboden|"
-	"niet toegestaan|alle rechten|förbjud*|zabronion*|zakázán*|yasak*|dilarang|marufuku|"
-	"hairuhusiwi|запрещ|заборон|يحظر|ممنوع|لا يجوز|निषिद्ध|प्रतिबंधित|禁止|不得|嚴禁|严禁|"
-	"非商业|非商業|禁じ|無断|금지|closed access|no copying|cannot redistribute|"
-	"can't be shared|not entitled|not commercial|commercial use excluded|uso interno|"
-	"usage interne|interne nutzung|interne verwendung|internen gebrauch|dienstgebrauch|"
-	"intern gebruik|служебного пользования|内部使用|內部使用|社外秘|部外秘";
-
-/* What a document is stamped with, where it stands alone: not "Internal Revenue Service". */
-static const char marks[] =
-	"internal|internal data|internal document|intern|interne|interno|interna|internt|private|"
-	"privat|privé|privado|privato|secret|secreto|geheim|classified|sensitive|closed|non-public|"
-	"not public|nicht öffentlich|restreint|restringido|restrito|reservado|riservato|sigiloso|"
-	"wewnętrzne|interní|sisäinen|rahasia|внутренний|секретно|داخلي|سري|内部|內部|机密|機密|"
-	"非公開|非公开|대외비|비공개";
-
-/* Words for a permission.  Denying one may be a refusal: "no permission to share". */
-static const char permissions[] =
-	"permission|consent|approval|authorisation|authorization|genehmigung|zustimmung|erlaubnis|"
-	"einwilligung|autorisation|accord préalable|autorización|permiso|consentimiento|"
-	"autorização|autorizzazione|toestemming|tillstånd|разрешения|согласия|إذن|موافقة|"
-	"written agreement";
-
-/* What stands in the way, unless it is denied. */
-static const char obstacles[] =
-	"restricted|restrictions apply|subject to restriction*|confidential*|confidentiel*|"
-	"confidencial*|confidenziale|vertrouwelijk|конфиденциальн|embargo*|fee|fees|charged|"
-	"payment|subscription*|subscriber*|registration|login|on request|upon request|"
-	"genehmigungspflichtig*|kostenpflichtig*|gebührenpflichtig*|registrierung|vertraulich|"
-	"payant*|redevance|須經|须经|需經|需经|未經|未经|有條件|有条件|before use|before any use|"
-	"prior to use|contractual restriction*|contractually required|other legal restrictions|"
-	"other known legal restrictions|impose restrictions";
-
-/* What a denial reaches over: "no prior written permission", but not "no use before approval". */
-static const char between[] =
-	"a|an|any|the|or|nor|prior|written|special|further|additional|explicit|other|ask|asking|"
-	"need|for|require|requiring|contain|personal|sensitive|private|use|usage|known|licence|"
-	"license|user|oder|vorherige|schriftliche|besondere|weitere|de|besoin|ou|o|previa|prévia|"
-	"previo|necesidad|requiere|necesita|necessidade|se|es|é|necesaria|necesario|necessária|"
-	"include|including|containing|involve|have|has|obtain|obtaining|seek|seeking|pay|paying|"
-	"charge|licensing|royalty|download|registration|subscription|extra|hidden|express|formal|"
-	"specific|separate|subject|to|considered";
-
-/* What says that something must be had. */
-static const char demanding[] =
-	"need*|requir*|necessary|must|subject to|nötig|notwendig|erforderlich|nécessaire|requis*|"
-	"besoin|requiere|necesit*|necesari*|necessári*|necessari*|nodig|vereist|krävs|требует";
-
-/* What begins to speak of something else: "no permission to share data that needs credit". */
-static const char asides[] = "that|which|who|unless|requiring|needing";
-
-/* What permits: the first before what one does without, the second on either side. */
-static const char permitting[] = "may|can|free|freely|frei|darf|dürfen|kann|können|peut|peuvent|"
-				 "libre*|puede*|pode*|livre*|liber*|può|mag|vrij|можно|"
-				 "sin necesidad|sem necessidade|without need*|without the need";
-static const char permitted[] = "allowed|permitted|erlaubt|gestattet|zulässig|autorisé*|"
-				"permitid*|consentit*|toegestaan";
-
-/* What denies a whole sentence, besides catalog/vocabulary/denial.h, or threatens. */
-static const char refusing[] = "nobody|nothing|none|neither|niemand|nadie|nul|"
-			       "prosecut*|sued|fined|punish*|legal action";
-
-/* What narrows a use, but is in most disclaimers, too. */
-static const char narrowing[] =
-	"only|solely|exclusively|not for|not be|not to be|may not|must not|shall not|cannot be|"
-	"do not|nur|ausschließlich|ausschliesslich|nicht für|darf nicht|dürfen nicht|uniquement|"
-	"seulement|exclusivement|ne peut|ne peuvent|ne doit|ne doivent|ne pas|solo|sólo|"
-	"solamente|únicamente|exclusiv*|no puede*|no podrá*|somente|apenas|não pode*|soltanto|"
-	"alleen|uitsluitend|endast|tylko|wyłącznie|pouze|yalnızca|sadece|hanya|pekee|только|"
-	"исключительно|лише|فقط|केवल|僅限|仅限|僅供|仅供|のみ|limited to|for research|"
-	"educational use permitted|"
-	"for academic|for personal|for educational|for non-commercial|non commercial research|"
-	"non-commercial research|mustn't|never be";
-
-/* What narrows only before a way to use data: not "if you can't open the file". */
-static const char cannots[] = "cannot|can not|can't|don't|should not|shouldn't";
-static const char uses[] = "use|used|reuse*|re-use*|share*|distribute*|redistribute*|copy|copied|"
-			   "sell|sold|resell|resold|publish*|republish*|reproduce*|modify|modified";
-
-static const char disclaiming[] =
-	"warrant*|liab*|responsib*|guarantee*|accura*|errors|endorse*|informational|"
-	"information only|information purposes|reference only|reference purposes|illustrat*|"
-	"planning purposes|descriptive purposes|navigation*|suitable|relied|be complete|"
-	"be current|be timely|be up to date|used for legal|used for engineering|"
-	"haftung|haftet|"
-	"gewähr*|zur information|informationszweck*|responsab*|garanti*|garantí*|indicati*|"
-	"informativ*|aansprakelijk*|参考|參考";
-
-/* What has such words and takes nothing away, unless it is denied. */
-static const char harmless[] =
-	"permission is hereby granted|permission is granted|not only|nicht nur|no exclusiva|"
-	"non-exclusive|do not forget|don't forget|do not hesitate|don't hesitate|"
-	"not limited to|do solo|no access restrictions|not under embargo";
-
-/* What tells how the data were collected, unless it is demanded. */
-static const char reported[] = "informed consent|ethics approval";
-
-/* Not "comerci*": the Portuguese "no comercio" means "in trade". */
-static const char commerce[] = "commerci*|comercia*|kommerziell*";
+extern const struct catalog_wordlist catalog_list_restrictions_forbids,
+	catalog_list_restrictions_stamp, catalog_list_restrictions_permission,
+	catalog_list_restrictions_obstacle, catalog_list_restrictions_between,
+	catalog_list_restrictions_demands, catalog_list_restrictions_aside,
+	catalog_list_restrictions_may, catalog_list_restrictions_allowed,
+	catalog_list_restrictions_refuses, catalog_list_restrictions_narrows,
+	catalog_list_restrictions_cannot, catalog_list_restrictions_use,
+	catalog_list_restrictions_disclaimer, catalog_list_restrictions_commerce,
+	catalog_list_restrictions_non_commercial, catalog_list_restrictions_harmless,
+	catalog_list_restrictions_reported, catalog_list_restrictions_negation_end,
+	catalog_list_restrictions_before_commerce;
 
 /* A part of a text. */
 struct part {
@@ -155,9 +54,17 @@ static bool stands(const char *at, const char *phrase, size_t len)
 	return true;
 }
 
-/* The first place in a part of a text at which a word of a list stands; or NULL. */
-static const char *find(const char *text, struct part in, const char *word, size_t len)
+static size_t len_without_star(const struct catalog_wordlist_entry *entry)
 {
+	return entry->word[entry->len - 1] == '*' ? entry->len - 1u : entry->len;
+}
+
+/* The first place in a part of a text at which a word of a list stands; or NULL. */
+static const char *find(const char *text, struct part in,
+			const struct catalog_wordlist_entry *entry)
+{
+	const char *word = entry->word;
+	size_t len = entry->len;
 	bool is_latin = (unsigned char)word[0] < 0xc4, is_whole = is_latin && word[len - 1] != '*';
 	const char *space = memchr(word, ' ', len);
 	size_t first;
@@ -173,27 +80,19 @@ static const char *find(const char *text, struct part in, const char *word, size
 	return NULL;
 }
 
-/* Go to the next word of a list; false behind the last.  *len is 0 at first. */
-static bool next_of(const char **word, size_t *len)
+static bool has_any(const char *text, struct part in, const struct catalog_wordlist *list)
 {
-	*word += *len + ((*word)[*len] == '|');
-	*len = (size_t)(strchrnul(*word, '|') - *word);
-	return *len > 0;
-}
-
-static bool has_any(const char *text, struct part in, const char *word)
-{
-	for (size_t len = 0; next_of(&word, &len);)
-		if (find(text, in, word, len) != NULL)
+	for (size_t i = 0; i < list->count; i++)
+		if (find(text, in, &list->entries[i]) != NULL)
 			return true;
 	return false;
 }
 
 /* Where the first word of a list stands in a part; else its end. */
-static const char *first_of(const char *text, struct part in, const char *word)
+static const char *first_of(const char *text, struct part in, const struct catalog_wordlist *list)
 {
-	for (size_t len = 0; next_of(&word, &len);) {
-		const char *at = find(text, in, word, len);
+	for (size_t i = 0; i < list->count; i++) {
+		const char *at = find(text, in, &list->entries[i]);
 
 		if (at != NULL)
 			in.end = at;
@@ -202,13 +101,9 @@ static const char *first_of(const char *text, struct part in, const char *word)
 }
 
 /* Whether a part is a word of a list, as a whole. */
-static bool is_any(struct part part, const char *word)
+static bool is_any(struct part part, const struct catalog_wordlist *list)
 {
-	for (size_t len = 0; next_of(&word, &len);)
-		if (len == (size_t)(part.end - part.start) &&
-		    strncasecmp(part.start, word, len) == 0)
-			return true;
-	return false;
+	return catalog_fold_concept(list, part.start, (size_t)(part.end - part.start)) != NULL;
 }
 
 /* --- sentences ---------------------------------------------------------------------------- */
@@ -254,10 +149,8 @@ static bool is_before_or(struct part word)
 /* The denial among so many words before a place.  Only words of a list may stand between, and any
  * before "or"; if the list is NULL, all but those that end a denial's reach. */
 static enum catalog_denial denial_before(const char *text, const char *at, int most,
-					 const char *list)
+					 const struct catalog_wordlist *list)
 {
-	static const char ends[] = "access|available|unless|except|accès|acceso|acesso|zugang";
-
 	for (int count = 0; count < most && at > text && strchr(" -", at[-1]) != NULL; count++) {
 		struct part word = {.end = --at};
 		enum catalog_denial denial;
@@ -268,7 +161,7 @@ static enum catalog_denial denial_before(const char *text, const char *at, int m
 		denial = catalog_denial_of(at, (size_t)(word.end - at));
 		if (denial != CATALOG_DENIAL_NONE) /* but "non-public internal" */
 			return count == 0 || *word.end == ' ' ? denial : CATALOG_DENIAL_NONE;
-		if (at == word.end || is_any(word, ends) ||
+		if (at == word.end || is_any(word, LIST(negation_end)) ||
 		    (list != NULL && !is_any(word, list) && !is_before_or(word)))
 			break;
 	}
@@ -296,7 +189,7 @@ static bool denies_twice(const char *text, const char *at, enum catalog_denial d
 	if (denial == CATALOG_DENIAL_NOT)
 		return count_denials((struct part){own.start, at}) > 1;
 	own.start = around(text, at, ends_sentence, SENTENCE_BYTES).start;
-	return count_denials(own) > 1 || has_any(text, own, refusing);
+	return count_denials(own) > 1 || has_any(text, own, LIST(refuses));
 }
 
 /* --- whether a word counts at its place --------------------------------------------------- */
@@ -308,7 +201,7 @@ static bool forbids(const char *text, struct part word)
 
 static bool is_affirmed(const char *text, struct part word)
 {
-	return denial_before(text, word.start, DENIAL_WORDS, between) == CATALOG_DENIAL_NONE;
+	return denial_before(text, word.start, DENIAL_WORDS, LIST(between)) == CATALOG_DENIAL_NONE;
 }
 
 /* Whether ": no" stands at a place, and nothing more. */
@@ -340,7 +233,7 @@ static bool stands_alone(const char *text, struct part word)
 
 static bool is_in_the_way(const char *text, struct part word)
 {
-	enum catalog_denial denial = denial_before(text, word.start, DENIAL_WORDS, between);
+	enum catalog_denial denial = denial_before(text, word.start, DENIAL_WORDS, LIST(between));
 
 	return denial == CATALOG_DENIAL_NONE || denies_twice(text, word.start, denial);
 }
@@ -353,35 +246,36 @@ static bool is_needed(const char *text, struct part word)
 	if (is_in_the_way(text, word))
 		return true;
 	clause = around(text, word.start, ends_clause, SENTENCE_BYTES);
-	if (denial_before(text, word.start, DENIAL_WORDS, between) == CATALOG_DENIAL_NOT) {
-		clause.end = first_of(text, (struct part){word.end, clause.end}, asides);
-		return !has_any(text, clause, demanding);
+	if (denial_before(text, word.start, DENIAL_WORDS, LIST(between)) == CATALOG_DENIAL_NOT) {
+		clause.end = first_of(text, (struct part){word.end, clause.end}, LIST(aside));
+		return !has_any(text, clause, LIST(demands));
 	}
 	before = around(text, word.start, ends_sentence, SENTENCE_BYTES);
 	before.end = word.start;
-	return !has_any(text, before, permitting) && !has_any(text, clause, permitted);
+	return !has_any(text, before, LIST(may)) && !has_any(text, clause, LIST(allowed));
 }
 
 static bool narrows(const char *text, struct part word)
 {
-	return !has_any(text, around(text, word.start, ends_clause, NEAR_BYTES), disclaiming);
+	return !has_any(text, around(text, word.start, ends_clause, NEAR_BYTES), LIST(disclaimer));
 }
 
 static bool denies_use(const char *text, struct part word)
 {
 	struct part rest = {word.start, around(text, word.start, ends_clause, NEAR_BYTES).end};
 
-	return has_any(text, rest, uses) && narrows(text, word);
+	return has_any(text, rest, LIST(use)) && narrows(text, word);
 }
 
 static bool is_reported(const char *text, struct part word)
 {
-	return !has_any(text, around(text, word.start, ends_sentence, SENTENCE_BYTES), demanding);
+	return !has_any(text, around(text, word.start, ends_sentence, SENTENCE_BYTES),
+			LIST(demands));
 }
 
 static bool is_not_commerce(const char *text, struct part word)
 {
-	return denial_before(text, word.start, 2, "for|fines|fins|scopo") != CATALOG_DENIAL_NONE;
+	return denial_before(text, word.start, 2, LIST(before_commerce)) != CATALOG_DENIAL_NONE;
 }
 
 static bool ends_phrase(const char *at)
@@ -394,12 +288,12 @@ static bool is_unpaired(const char *text, struct part word)
 {
 	struct part in = around(text, word.start, ends_phrase, SENTENCE_BYTES);
 	const char *close = around(text, word.start, ends_sentence, PAIR_BYTES).start;
-	const char *other = commerce;
+	const struct catalog_wordlist *list = LIST(commerce);
 
 	in.start = close < in.start ? close : in.start;
-	for (size_t len = 0; next_of(&other, &len);)
+	for (size_t i = 0; i < list->count; i++)
 		for (const char *at = in.start;
-		     (at = find(text, (struct part){at, in.end}, other, len)) != NULL; at++)
+		     (at = find(text, (struct part){at, in.end}, &list->entries[i])) != NULL; at++)
 			if (!is_not_commerce(text, (struct part){at, at}))
 				return false;
 	return true;
@@ -415,28 +309,36 @@ static bool denies_commerce(const char *text, struct part word)
 typedef bool (*judge)(const char *text, struct part word);
 
 /* Whether a text has a word of a list at a place where it counts. */
-static bool has(const char *text, const char *word, judge counts)
+static bool has(const char *text, const struct catalog_wordlist *list, judge counts)
 {
 	struct part all = {text, text + strlen(text)};
 
-	for (size_t len = 0; next_of(&word, &len);)
+	for (size_t i = 0; i < list->count; i++) {
+		const struct catalog_wordlist_entry *entry = &list->entries[i];
+		size_t len = len_without_star(entry);
+
 		for (const char *at = text;
-		     (at = find(text, (struct part){at, all.end}, word, len)) != NULL; at++)
-			if (counts(text, (struct part){at, at + len - (word[len - 1] == '*')}))
+		     (at = find(text, (struct part){at, all.end}, entry)) != NULL; at++)
+			if (counts(text, (struct part){at, at + len}))
 				return true;
+	}
 	return false;
 }
 
-/* Write spaces over the phrases of a list, which have no "*", where they count. */
-static void blank(char *text, const char *word, judge counts)
+/* Write spaces over the phrases of a list where they count. */
+static void blank(char *text, const struct catalog_wordlist *list, judge counts)
 {
 	struct part all = {text, text + strlen(text)};
 
-	for (size_t len = 0; next_of(&word, &len);)
+	for (size_t i = 0; i < list->count; i++) {
+		const struct catalog_wordlist_entry *entry = &list->entries[i];
+		size_t len = len_without_star(entry);
+
 		for (const char *at = text;
-		     (at = find(text, (struct part){at, all.end}, word, len)) != NULL; at++)
+		     (at = find(text, (struct part){at, all.end}, entry)) != NULL; at++)
 			if (counts(text, (struct part){at, at + len}))
 				memset(text + (at - text), ' ', len);
+	}
 }
 
 /* Write a text in small letters, with ASCII's apostrophe, and one space or line feed between words.
@@ -474,21 +376,22 @@ bool catalog_restriction_is_said(const char *text)
 
 	if (!write_plain(text, plain))
 		return true;
-	blank(plain, harmless, is_affirmed);
-	blank(plain, reported, is_reported);
-	return has(plain, forbidding, forbids) || has(plain, marks, stands_alone) ||
-	       has(plain, permissions, is_needed) || has(plain, obstacles, is_in_the_way) ||
-	       has(plain, narrowing, narrows) || has(plain, cannots, denies_use);
+	blank(plain, LIST(harmless), is_affirmed);
+	blank(plain, LIST(reported), is_reported);
+	return has(plain, LIST(forbids), forbids) || has(plain, LIST(stamp), stands_alone) ||
+	       has(plain, LIST(permission), is_needed) ||
+	       has(plain, LIST(obstacle), is_in_the_way) || has(plain, LIST(narrows), narrows) ||
+	       has(plain, LIST(cannot), denies_use);
 }
 
 bool catalog_restriction_is_of_commerce(const char *text)
 {
-	static const char joined[] = "noncommercial*|nocomercial*|nichtkommerziell*|inc-nc|noc-nc";
 	char plain[CATALOG_RESTRICTION_TEXT_BYTES];
 
 	if (!write_plain(text, plain))
 		return true;
-	return has(plain, commerce, denies_commerce) || has(plain, joined, is_unpaired);
+	return has(plain, LIST(commerce), denies_commerce) ||
+	       has(plain, LIST(non_commercial), is_unpaired);
 }
 
 bool catalog_restriction_holds(const char *text, const char *at)

@@ -1,5 +1,5 @@
-/* catalog/vocabulary/theme.h - what a listing's themes stand for: the data themes of the European Union, and
- * the industries.
+/* catalog/vocabulary/theme.h - what a listing's themes stand for: the data themes of the European
+ * Union, and the industries.
  *
  * Catalogues name a theme by its URL, its code ("HEAL"), its label in some language ("Gesundheit")
  * or a word of their own ("medicine").  Those that have one plain meaning get it here; the others
@@ -14,9 +14,8 @@
 
 #define CATALOG_THEME_CODES      13
 #define CATALOG_THEME_INDUSTRIES 14
-#define CATALOG_THEME_PARTS_MAX  16  /* themes that one text may name */
-#define CATALOG_THEME_KNOWN_MAX  4   /* of them that are remembered */
-#define CATALOG_THEME_TEXT_MAX   200 /* bytes; a longer one is nobody's label */
+#define CATALOG_THEME_PARTS_MAX  16 /* themes that one text may name */
+#define CATALOG_THEME_KNOWN_MAX  4  /* of them that are remembered */
 
 /* A theme that portals give to nearly anything has neither. */
 struct catalog_theme {

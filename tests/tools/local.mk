@@ -12,3 +12,6 @@ UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entrance %D%/harvest/test_
 %C%_harvest_test_link_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 %C%_harvest_test_page_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 %C%_harvest_test_web_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
+
+dist_check_SCRIPTS += %D%/test_tables.sh
+TESTS += %D%/test_tables.sh

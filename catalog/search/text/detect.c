@@ -1,5 +1,5 @@
-/* catalog/search/text/detect.c - the script tells most languages; those in Latin letters are told by
- * their small words, the most frequent of a language and hardly shared, so that a few of them
+/* catalog/search/text/detect.c - the script tells most languages; those in Latin letters are told
+ * by their small words, the most frequent of a language and hardly shared, so that a few of them
  * decide.  Titles have few of those: words that are frequent in titles, and letters that few
  * languages have, count beside them. */
 #include "catalog/search/text/detect.h"
@@ -7,11 +7,13 @@
 #include <assert.h>
 #include <endian.h>
 #include <pthread.h>
+#include <stdio.h>
 #include <string.h>
 
 #include <unicode/uchar.h>
 #include <unicode/utf8.h>
 
+#include "catalog/base/wordlist.h"
 #include "catalog/search/text/letter.h"
 #include "catalog/search/text/text.h"
 #include "catalog/base/plain.h"
@@ -19,154 +21,35 @@
 #define DETECT_BYTES 600
 #define WORDS_LEAST  2
 #define WORD_BYTES   9 /* of a small word, with the NUL */
+#define TAG_BYTES    12
+#define COUNT        32 /* languages, at most: the word-list compiler enforces it */
 
-/* Bits of the languages that have small words here. */
-/* clang-format off */
-#define TAGS(TAG) \
-	TAG(EN, "en") TAG(FR, "fr") TAG(ES, "es") TAG(PT, "pt") TAG(DE, "de") \
-	TAG(IT, "it") TAG(NL, "nl") TAG(SV, "sv") TAG(DA, "da") TAG(NO, "no") \
-	TAG(FI, "fi") TAG(ID, "id") TAG(RO, "ro") TAG(TR, "tr") TAG(HU, "hu") \
-	TAG(CA, "ca") TAG(PL, "pl") TAG(CS, "cs") TAG(SW, "sw") TAG(VI, "vi") \
-	TAG(AR, "ar") TAG(HI, "hi") TAG(JA, "ja") TAG(RU, "ru") TAG(UK, "uk") \
-	TAG(ZH, "zh")
-/* clang-format on */
-enum {
-#define PLACE(name, tag) PLACE_##name,
-	TAGS(PLACE)
-#undef PLACE
-		COUNT
-};
-enum {
-#define BIT(name, tag) name = 1 << PLACE_##name,
-	TAGS(BIT)
-#undef BIT
-};
-static const char tags[COUNT][3] = {
-#define TEXT(name, tag) tag,
-	TAGS(TEXT)
-#undef TEXT
-};
+/* The concept of an entry names its languages. */
+extern const struct catalog_wordlist catalog_list_stop_words_stop, catalog_list_stop_words_title,
+	catalog_list_stop_words_question;
 
-/* Folded, in order. */
-static const struct small {
-	char word[WORD_BYTES];
-	uint32_t languages;
-} smalls[] = {
-	/* clang-format off */
-	{"a", EN | FR | ES | PT | IT | RO | HU | CA | CS}, {"aan", NL}, {"about", EN},
-	{"ad", IT}, {"af", DA}, {"al", ES | IT | RO | CA}, {"ale", RO}, {"all", EN | IT},
-	{"alla", IT}, {"als", DE | NL | CA}, {"am", DE}, {"amb", CA}, {"an", EN | DE},
-	{"and", EN}, {"ao", PT}, {"ar", SV}, {"are", EN}, {"as", EN | PT}, {"at", EN | DA},
-	{"atau", ID}, {"ate", PT}, {"att", SV}, {"au", FR}, {"auf", DE}, {"aus", DE},
-	{"aux", FR}, {"av", SV | NO}, {"avec", FR}, {"az", HU}, {"bei", DE}, {"between", EN},
-	{"bij", NL}, {"bir", TR}, {"bis", DE}, {"bu", TR}, {"by", EN}, {"c", FR}, {"ca", VI},
-	{"cac", VI}, {"care", RO}, {"ce", FR}, {"ces", FR}, {"cha", SW}, {"che", IT},
-	{"chez", FR}, {"cho", VI}, {"com", PT}, {"come", IT}, {"como", ES}, {"con", ES | IT},
-	{"cu", RO}, {"cua", VI}, {"d", FR | IT | CA}, {"da", PT | IT | TR}, {"dal", IT},
-	{"dalam", ID}, {"dan", ID}, {"dans", FR}, {"dari", ID}, {"das", PT | DE}, {"dat", NL},
-	{"de", FR | ES | PT | NL | DA | NO | RO | TR | CA}, {"dei", IT}, {"del", ES | IT | CA},
-	{"dell", IT}, {"della", IT}, {"delle", IT}, {"dels", CA}, {"dem", DE},
-	{"den", DE | SV | DA | NO}, {"dengan", ID}, {"der", DE | DA}, {"des", FR | DE},
-	{"desde", ES | PT}, {"det", SV | DA | NO}, {"di", IT | ID}, {"die", DE}, {"din", RO},
-	{"do", PT | PL}, {"door", NL}, {"dos", PT}, {"du", FR}, {"duoc", VI}, {"durch", DE},
-	{"e", ES | PT | IT}, {"ed", IT}, {"een", NL}, {"egy", HU}, {"ei", FI}, {"ein", DE},
-	{"eine", DE}, {"el", ES | CA}, {"els", CA}, {"em", PT},
-	{"en", FR | ES | NL | DA | NO | CA}, {"entre", FR | ES | PT}, {"er", DA | NO},
-	{"es", ES | HU | CA}, {"est", FR}, {"esta", ES}, {"este", RO}, {"et", FR | DA | NO},
-	{"ett", SV}, {"for", EN | SV | DA | NO}, {"fra", IT | DA | NO}, {"fran", SV},
-	{"from", EN}, {"fur", DE}, {"gli", IT}, {"gore", TR}, {"ha", ES}, {"has", EN},
-	{"hasta", ES}, {"have", EN}, {"het", NL}, {"hogy", HU}, {"how", EN},
-	{"i", IT | SV | DA | NO | CA | PL}, {"icin", TR}, {"il", IT}, {"ile", TR}, {"im", DE},
-	{"in", EN | DE | IT | NL}, {"ini", ID}, {"into", EN}, {"is", EN | NL | HU}, {"ist", DE},
-	{"it", EN}, {"itu", ID}, {"ja", FI}, {"je", CS}, {"jest", PL}, {"joka", FI},
-	{"jsou", CS}, {"ke", ID}, {"kun", FI}, {"kwa", SW}, {"l", FR | IT | CA},
-	{"la", FR | ES | IT | RO | CA | SW | VI}, {"las", ES}, {"le", FR | IT}, {"les", FR | CA},
-	{"leur", FR}, {"lo", ES}, {"los", ES}, {"lub", PL}, {"mas", ES}, {"med", SV | DA | NO},
-	{"meg", HU}, {"mellan", SV}, {"mellem", DA}, {"mellom", NO}, {"met", NL}, {"mit", DE},
-	{"mot", VI}, {"mukaan", FI}, {"myos", FI}, {"n", FR}, {"na", PT | PL | CS | SW},
-	{"naar", NL}, {"nach", DE}, {"nas", PT}, {"nebo", CS}, {"nel", IT}, {"nell", IT},
-	{"nem", HU}, {"nhung", VI}, {"ni", SW}, {"niet", NL}, {"no", ES | PT}, {"nos", PT},
-	{"o", ES | PT | IT | CA | PL | CS}, {"och", SV}, {"od", PL | CS}, {"oder", DE},
-	{"of", EN | NL}, {"og", DA | NO}, {"ohne", DE}, {"olarak", TR}, {"oleh", ID},
-	{"om", NL | SV | DA | NO}, {"on", EN | FI}, {"op", NL}, {"or", EN}, {"oraz", PL},
-	{"os", PT}, {"ou", FR | PT}, {"ovat", FI}, {"over", NL}, {"pa", SV | DA | NO},
-	{"pada", ID}, {"par", FR}, {"para", ES | PT}, {"pas", FR}, {"pe", RO}, {"pela", PT},
-	{"pelo", PT}, {"pentru", RO}, {"per", IT | NL | SV | CA}, {"po", PL}, {"podle", CS},
-	{"por", ES | PT}, {"pour", FR}, {"prin", RO}, {"pro", DE | CS}, {"przez", PL},
-	{"qu", FR}, {"que", FR | ES | PT | CA}, {"qui", FR}, {"s", FR}, {"sao", PT}, {"sau", RO},
-	{"se", ES | PT | FI | CS}, {"segons", CA}, {"segun", ES}, {"segundo", PT}, {"seka", FI},
-	{"selon", FR}, {"sem", PT}, {"ses", FR}, {"seu", PT}, {"si", IT | RO}, {"sie", PL},
-	{"sin", ES}, {"sind", DE}, {"sobre", ES | PT}, {"som", SV | DA | NO}, {"son", FR | ES},
-	{"sono", IT}, {"sont", FR}, {"su", ES | IT}, {"sua", PT}, {"sull", IT}, {"sur", FR},
-	{"sus", ES}, {"tai", FI | VI}, {"te", NL}, {"that", EN}, {"the", EN}, {"their", EN},
-	{"theo", VI}, {"these", EN}, {"this", EN}, {"til", DA | NO}, {"till", SV}, {"to", EN},
-	{"tot", NL}, {"tra", IT}, {"trong", VI}, {"tu", VI}, {"tussen", NL}, {"u", ES},
-	{"uber", DE}, {"uit", NL}, {"um", PT | DE}, {"uma", PT}, {"un", FR | ES | IT | RO | CA},
-	{"una", ES | IT | CA}, {"und", DE}, {"under", SV | DA | NO}, {"une", FR}, {"unter", DE},
-	{"untuk", ID}, {"v", CS}, {"va", VI}, {"vagy", HU}, {"van", NL}, {"ve", TR | CS | VI},
-	{"ved", DA | NO}, {"veya", TR}, {"vid", SV}, {"voi", VI}, {"vom", DE}, {"von", DE},
-	{"voor", NL}, {"vor", DE}, {"vya", SW}, {"w", PL}, {"wa", SW}, {"was", EN},
-	{"werden", DE}, {"what", EN}, {"where", EN}, {"which", EN}, {"who", EN}, {"wie", DE},
-	{"wird", DE}, {"with", EN}, {"worden", NL}, {"y", FR | ES}, {"ya", SW}, {"yake", SW},
-	{"yang", ID}, {"z", PL | CS}, {"za", PL | CS | SW}, {"zijn", NL}, {"zu", DE},
-	{"zum", DE}, {"zur", DE}, {"zwischen", DE}, {"الي", AR}, {"او", AR}, {"بين", AR},
-	{"حسب", AR}, {"علي", AR}, {"عن", AR}, {"في", AR}, {"مع", AR}, {"من", AR},
-	/* clang-format on */
-};
+/* The languages that letters identify.  Those of the word lists follow in tags[]. */
+enum { PLACE_VI, VI = 1, PT = 2, ES = 4, PL = 8, CS = 16, HU = 32, TR = 64, RO = 128 };
+static char tags[COUNT][TAG_BYTES] = {"vi", "pt", "es", "pl", "cs", "hu", "tr", "ro"};
 
-#define SMALLS (sizeof smalls / sizeof *smalls)
-
-/* Words of titles that tell a language as small words do, but say something.  Folded, of at most
- * eight letters, each before a space. */
-static const struct {
-	uint32_t languages;
-	const char *words;
-} tellings[] = {
-	{PT, "alunos bairro bairros concelho dados despesas ensino escolas idade receitas saude "},
-	{ES, "alumnos barrio barrios datos edad escuelas hogares ingresos listado salud "},
-	{IT, "abitanti anni comuni dati elenco famiglie imprese scuole spese "},
-	{NL, "aantal buurt buurten gemeente inwoners jaar leeftijd scholen wijken "},
-	{ID, "daftar desa jenis jumlah kelamin luas menurut penduduk provinsi sekolah tahun "},
-	{PL, "dane dla dzielnic gmin gminach latach liczba ludnosc ludnosci szkol wedlug wykaz "},
-	{CS, "krajich letech obci obcich obyvatel pocet podil prehled seznam udaje "},
-	{PL | CS, "roku "},
-	{RO, "anul judet judete judetul numar numarul scoli "},
-	{HU, "adatai adatok megye nepesseg szama szerint "},
-	{TR, "ilce ilcelere illere listesi nufus nufusu sayilari sayisi verileri yillara "},
-	{SW, "idadi katika kaunti mkoa mwaka takwimu wilaya "},
-};
-#define TELLINGS_MAX 128 /* words */
-
-/* A word as one number, in the order of words. */
-static uint64_t number_of(const char word[WORD_BYTES])
+/* The bits of languages such as "es pt".  A new language takes the next bit. */
+static uint32_t add_languages(const char *codes)
 {
-	uint64_t number;
+	uint32_t bits = 0;
 
-	_Static_assert(sizeof number == WORD_BYTES - 1, "all letters of the longest");
-	memcpy(&number, word, sizeof number);
-	return be64toh(number);
-}
+	for (size_t len; *codes != '\0'; codes += len + (codes[len] == ' ')) {
+		char tag[TAG_BYTES] = "";
+		size_t k = 0;
 
-/* The first small word that is `bytes` or comes after it; NULL if none can begin so. */
-static const struct small *find_small(const char *bytes, size_t len)
-{
-	size_t low = 0, high = SMALLS;
-	char word[WORD_BYTES] = "";
-	uint64_t sought;
-
-	if (len >= sizeof word)
-		return NULL;
-	memcpy(word, bytes, len);
-	sought = number_of(word);
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-
-		if (number_of(smalls[middle].word) < sought)
-			low = middle + 1;
-		else
-			high = middle;
+		len = strcspn(codes, " ");
+		memcpy(tag, codes, len < sizeof tag ? len : sizeof tag - 1);
+		while (k < COUNT && tags[k][0] != '\0' && strcmp(tags[k], tag) != 0)
+			k++;
+		assert(k < COUNT);
+		memcpy(tags[k], tag, sizeof tag);
+		bits |= UINT32_C(1) << k;
 	}
-	return low < SMALLS ? &smalls[low] : NULL;
+	return bits;
 }
 
 /* A word as one number, letter by letter. */
@@ -186,40 +69,50 @@ static uint64_t letters_of(const char *bytes, size_t len)
 
 /* The small words again, by their hash: each word of a text is looked for.  0 is none. */
 #define PLACE_BITS 11
-_Static_assert(SMALLS + TELLINGS_MAX <= (1u << PLACE_BITS) / 4, "most places are free");
 static struct place {
 	uint64_t word;
-	uint32_t languages, told; /* in which it is small; which it tells */
-} places[1u << PLACE_BITS];
+	uint32_t languages, told;                    /* in which it is small; which it tells */
+} places[1u << PLACE_BITS], stems[1u << PLACE_BITS]; /* stems: without the last byte */
 
 /* The place of a word, or the free one where it would be. */
-static struct place *place_of(uint64_t word)
+static struct place *place_of(struct place *table, uint64_t word)
 {
 	size_t at = word * UINT64_C(0x9e3779b97f4a7c15) >> (64 - PLACE_BITS);
 
-	while (places[at].word != word && places[at].word != 0)
+	while (table[at].word != word && table[at].word != 0)
 		at = (at + 1) % (1u << PLACE_BITS);
-	return &places[at];
+	return &table[at];
+}
+
+static void add_places(const struct catalog_wordlist *list)
+{
+	for (size_t i = 0; i < list->count; i++) {
+		const struct catalog_wordlist_entry *entry = &list->entries[i];
+		uint64_t word = letters_of(entry->word, entry->len);
+		uint32_t languages = add_languages(entry->concept);
+		struct place *place = place_of(places, word);
+
+		if (entry->len >= WORD_BYTES)
+			continue;
+		place->word = word;
+		place->told |= languages;
+		if (list != &catalog_list_stop_words_stop)
+			continue;
+		place->languages = languages;
+		if (entry->len == 1)
+			continue;
+		place = place_of(stems, word >> 8);
+		place->word = word >> 8;
+		place->languages |= languages;
+	}
 }
 
 static void make_places(void)
 {
-	for (size_t i = 0; i < SMALLS; i++) {
-		uint64_t word = letters_of(smalls[i].word, strlen(smalls[i].word));
-
-		*place_of(word) = (struct place){word, smalls[i].languages, smalls[i].languages};
-	}
-	for (size_t i = 0, count = 0; i < sizeof tellings / sizeof *tellings; i++)
-		for (const char *at = tellings[i].words; *at != '\0'; at += strcspn(at, " ") + 1) {
-			uint64_t word = letters_of(at, strcspn(at, " "));
-			struct place *place = place_of(word);
-
-			count++;
-			assert(count <= TELLINGS_MAX);
-			assert(strcspn(at, " ") < WORD_BYTES);
-			place->word = word;
-			place->told |= tellings[i].languages;
-		}
+	assert(catalog_list_stop_words_stop.count + catalog_list_stop_words_title.count <
+	       1u << PLACE_BITS);
+	add_places(&catalog_list_stop_words_stop);
+	add_places(&catalog_list_stop_words_title);
 }
 
 static void need_places(void)
@@ -233,20 +126,22 @@ static void need_places(void)
 static uint32_t languages_of(const char *bytes, size_t len)
 {
 	need_places();
-	return len < WORD_BYTES ? place_of(letters_of(bytes, len))->languages : 0;
+	return len < WORD_BYTES ? place_of(places, letters_of(bytes, len))->languages : 0;
 }
 
-/* Whether any language of a set of those here is in a set of catalog/search/text/text, or a tag's.
- */
+/* Whether a language is in a set of catalog/search/text/text.h, or is that of tag. */
+static bool is_language(const char *own, uint32_t set, const char *tag)
+{
+	return (set & catalog_index_text_language(own)) != 0 ||
+	       (tag != NULL && strcmp(own, tag) == 0);
+}
+
+/* The same for any of the languages in tags[] that have a bit in own. */
 static bool is_in(uint32_t own, uint32_t set, const char *tag)
 {
-	for (uint32_t left = own; left != 0; left &= left - 1) {
-		const char *one = tags[__builtin_ctz(left)];
-
-		if ((set & catalog_index_text_language(one)) != 0 ||
-		    (tag != NULL && strcmp(one, tag) == 0))
+	for (uint32_t left = own; left != 0; left &= left - 1)
+		if (is_language(tags[__builtin_ctz(left)], set, tag))
 			return true;
-	}
 	return false;
 }
 
@@ -264,91 +159,27 @@ bool catalog_index_detect_is_small_in(struct catalog_span word, const char *tag)
 
 uint32_t catalog_index_detect_small_stem(struct catalog_span stem)
 {
-	const struct small *small = find_small((const char *)stem.bytes, stem.len);
-	uint32_t set = 0;
+	uint32_t own = languages_of((const char *)stem.bytes, stem.len), set = 0;
 
-	for (; small != NULL && small < smalls + SMALLS &&
-	       memcmp(small->word, stem.bytes, stem.len) == 0;
-	     small++) {
-		if (small->word[stem.len] != '\0' && small->word[stem.len + 1] != '\0')
-			continue;
-		for (uint32_t left = small->languages; left != 0; left &= left - 1)
-			set |= catalog_index_text_language(tags[__builtin_ctz(left)]);
-	}
+	if (stem.len < WORD_BYTES)
+		own |= place_of(stems, letters_of((const char *)stem.bytes, stem.len))->languages;
+	for (; own != 0; own &= own - 1)
+		set |= catalog_index_text_language(tags[__builtin_ctz(own)]);
 	return set;
-}
-
-/* --- questions ---------------------------------------------------------------------------- */
-
-/* Folded, in the order of their bytes. */
-static const struct {
-	const char *word;
-	uint32_t languages;
-} askings[] = {
-	/* clang-format off */
-	{"a", FR}, {"all", EN}, {"alle", DE}, {"am", EN}, {"any", EN}, {"be", EN}, {"bitte", DE},
-	{"buscar", ES | PT}, {"busco", ES}, {"can", EN}, {"cerco", IT}, {"cherche", FR},
-	{"ci", IT}, {"combien", FR}, {"could", EN}, {"cual", ES}, {"cuales", ES}, {"cuanta", ES},
-	{"cuantas", ES}, {"cuanto", ES}, {"cuantos", ES}, {"dados", PT}, {"data", EN | SW},
-	{"dataset", EN}, {"datasets", EN}, {"daten", DE}, {"datensatz", DE}, {"datensatze", DE},
-	{"dati", IT}, {"datos", ES}, {"do", EN}, {"does", EN}, {"donde", ES}, {"donnees", FR},
-	{"dove", IT}, {"elenco", IT}, {"encontrar", ES | PT}, {"es", DE}, {"find", EN},
-	{"finde", DE}, {"finden", DE}, {"gani", SW}, {"get", EN}, {"gibt", DE}, {"give", EN},
-	{"ha", PT}, {"haben", DE}, {"hat", DE}, {"hay", ES}, {"i", EN}, {"ich", DE}, {"il", FR},
-	{"je", FR}, {"kann", DE}, {"kuhusu", SW}, {"kujua", SW}, {"list", EN}, {"lista", ES | PT},
-	{"liste", FR}, {"looking", EN}, {"man", DE}, {"many", EN}, {"me", EN}, {"mir", DE},
-	{"much", EN}, {"my", EN}, {"natafuta", SW}, {"nataka", SW}, {"need", EN}, {"ngapi", SW},
-	{"onde", PT}, {"orodha", SW}, {"peut", FR}, {"please", EN}, {"posso", PT}, {"procuro", PT},
-	{"puedo", ES}, {"puis", FR}, {"quais", PT}, {"qual", PT}, {"quale", IT}, {"quali", IT},
-	{"quantas", PT}, {"quante", IT}, {"quanti", IT}, {"quanto", PT}, {"quantos", PT},
-	{"quel", FR}, {"quelle", FR}, {"quelles", FR}, {"quels", FR}, {"quero", PT},
-	{"quiero", ES}, {"show", EN}, {"sind", DE}, {"some", EN}, {"sono", IT}, {"sont", FR},
-	{"suche", DE}, {"t", FR}, {"there", EN}, {"tiene", ES}, {"todas", ES | PT},
-	{"todos", ES | PT}, {"tous", FR}, {"toutes", FR}, {"trouve", FR}, {"trouver", FR},
-	{"trovare", IT}, {"tutte", IT}, {"tutti", IT}, {"veux", FR}, {"viel", DE}, {"viele", DE},
-	{"want", EN}, {"wapi", SW}, {"we", EN}, {"welche", DE}, {"welchen", DE}, {"welcher", DE},
-	{"welches", DE}, {"wieviel", DE}, {"wieviele", DE}, {"wo", DE}, {"y", FR}, {"you", EN},
-	{"zeige", DE}, {"в", RU | UK}, {"все", RU}, {"від", UK}, {"где", RU}, {"данные", RU},
-	{"де", UK}, {"для", RU | UK}, {"до", UK}, {"есть", RU}, {"з", UK}, {"за", RU | UK},
-	{"и", RU}, {"из", RU}, {"к", RU}, {"как", RU}, {"какие", RU}, {"на", RU | UK},
-	{"наити", RU}, {"о", RU | UK}, {"от", RU}, {"по", RU | UK}, {"при", RU | UK}, {"с", RU},
-	{"сколько", RU}, {"та", UK}, {"у", UK}, {"что", RU}, {"що", UK}, {"як", UK}, {"які", UK},
-	{"є", UK}, {"і", UK}, {"із", UK}, {"ابحث", AR}, {"اجد", AR}, {"اريد", AR}, {"اين", AR},
-	{"بيانات", AR}, {"كل", AR}, {"كم", AR}, {"كيف", AR}, {"ما", AR}, {"هل", AR}, {"هناك", AR},
-	{"هو", AR}, {"هي", AR}, {"يوجد", AR}, {"और", HI}, {"कहाँ", HI}, {"कहां", HI}, {"का", HI},
-	{"कितनी", HI}, {"कितने", HI}, {"की", HI}, {"के", HI}, {"को", HI}, {"क्या", HI}, {"पर", HI},
-	{"मे", HI}, {"में", HI}, {"मै", HI}, {"लिए", HI}, {"से", HI}, {"है", HI}, {"हैं", HI},
-	{"が", JA}, {"で", JA}, {"と", JA}, {"に", JA}, {"の", JA}, {"は", JA}, {"へ", JA}, {"も", JA},
-	{"を", JA}, {"与", ZH}, {"乡", ZH}, {"了", ZH}, {"什么", ZH}, {"什麼", ZH}, {"几", ZH}, {"区", ZH},
-	{"區", ZH}, {"县", ZH}, {"及", ZH}, {"吗", ZH}, {"呢", ZH}, {"和", ZH}, {"哪些", ZH}, {"哪裏", ZH},
-	{"哪裡", ZH}, {"哪里", ZH}, {"嗎", ZH}, {"在", ZH}, {"多少", ZH}, {"市", ZH}, {"幾", ZH}, {"想", ZH},
-	{"我", ZH}, {"我想", ZH}, {"找", ZH}, {"数据", ZH}, {"是", ZH}, {"有", ZH}, {"有多少", ZH}, {"的", ZH},
-	{"縣", ZH}, {"與", ZH}, {"請問", ZH}, {"请问", ZH}, {"資料", ZH}, {"鄉", ZH}, {"鎮", ZH}, {"镇", ZH},
-	/* clang-format on */
-};
-
-/* How a word in bytes[0..len) compares with another. */
-static int compare(struct catalog_span word, const char *other)
-{
-	int order = strncmp((const char *)word.bytes, other, word.len);
-
-	return order != 0 ? order : -(other[word.len] != '\0');
 }
 
 bool catalog_index_detect_is_asking(struct catalog_span word, uint32_t set, const char *tag)
 {
-	size_t low = 0, high = sizeof askings / sizeof *askings;
+	const struct catalog_wordlist_entry *entry = catalog_wordlist_find(
+		&catalog_list_stop_words_question, (const char *)word.bytes, word.len);
 
-	while (low < high) {
-		size_t middle = low + (high - low) / 2;
-		int order = compare(word, askings[middle].word);
+	for (const char *at = entry != NULL ? entry->concept : ""; *at != '\0'; at += *at == ' ') {
+		char own[TAG_BYTES];
 
-		if (order == 0)
-			return is_in(askings[middle].languages, set, tag);
-		if (order < 0)
-			high = middle;
-		else
-			low = middle + 1;
+		(void)snprintf(own, sizeof own, "%.*s", (int)strcspn(at, " "), at);
+		if (is_language(own, set, tag))
+			return true;
+		at += strcspn(at, " ");
 	}
 	return false;
 }
@@ -422,7 +253,7 @@ static const char *by_script(const unsigned counts[SCRIPTS], unsigned latin)
 
 static void count_word(uint64_t word, size_t len, unsigned counts[COUNT])
 {
-	for (uint32_t left = len < WORD_BYTES ? place_of(word)->told : 0; left != 0;
+	for (uint32_t left = len < WORD_BYTES ? place_of(places, word)->told : 0; left != 0;
 	     left &= left - 1)
 		counts[__builtin_ctz(left)]++;
 }

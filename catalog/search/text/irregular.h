@@ -12,12 +12,12 @@
 
 /* The lists of one language. */
 struct catalog_index_irregular {
-	const char *words, *endings;
+	const char *language;
 	uint64_t heads[16]; /* beginnings and lengths of the words, as bits: few others are so */
 	uint64_t tails[16]; /* likewise the last two bytes of the endings */
 };
 
-/* Open those of a language (two letters); one that has none has no irregular word. */
+/* Open those of a language (two letters, borrowed); one that has none has no irregular word. */
 void catalog_index_irregular_open(const char *language,
 				  struct catalog_index_irregular *ret_irregular);
 

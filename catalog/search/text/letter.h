@@ -25,6 +25,15 @@ int32_t catalog_index_letter_type(uint16_t *units, int32_t count, uint16_t *spar
 /* The simplified form of a traditional Chinese character; others stay. */
 uint16_t catalog_index_letter_simplify(uint16_t c);
 
+/* The tables han_simplified.txt, which is sorted by from, and han_usual.txt in
+ * catalog/data/tables/. */
+struct catalog_index_letter_pair {
+	uint16_t from, to;
+};
+extern const struct catalog_index_letter_pair catalog_han_simplified_table[],
+	catalog_han_usual_table[];
+extern const size_t catalog_han_simplified_count, catalog_han_usual_count;
+
 /* Chinese characters: the first, and the end. */
 #define CATALOG_INDEX_LETTER_FIRST   0x3400
 #define CATALOG_INDEX_LETTER_END     0xa000

@@ -12,3 +12,15 @@ libsearch_a_SOURCES += \
 	%D%/stemmed.c %D%/stemmed.h \
 	%D%/swahili.c %D%/swahili.h \
 	%D%/text.c %D%/text.h
+
+TOKENIZER_LISTS = \
+	catalog/list/inflections.c \
+	catalog/list/stop_words.c
+WORD_LISTS += $(TOKENIZER_LISTS)
+nodist_libsearch_a_SOURCES += $(TOKENIZER_LISTS)
+
+TOKENIZER_TABLES = \
+	catalog/list/table_han_simplified.c \
+	catalog/list/table_han_usual.c
+DATA_TABLES += $(TOKENIZER_TABLES)
+nodist_libsearch_a_SOURCES += $(TOKENIZER_TABLES)

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "catalog/vocabulary/format.h"
-#include "catalog/vocabulary/format_names.h"
+#include "catalog/base/wordlist.h"
 
 static void test_one_format_has_one_name(void **state)
 {
@@ -59,17 +59,18 @@ static void test_one_format_has_one_name(void **state)
 	}
 }
 
+extern const struct catalog_wordlist catalog_list_formats;
+
 static void test_each_name_of_a_format_is_found(void **state)
 {
 	(void)state;
-	for (size_t i = 0; i < catalog_format_names_count; i++) {
-		const struct catalog_format_names_row *row = &catalog_format_names_table[i];
-		const char *called = row->called, *found;
+	for (size_t i = 0; i < catalog_list_formats.count; i++) {
+		const struct catalog_wordlist_entry *entry = &catalog_list_formats.entries[i];
+		struct catalog_span found = catalog_format_find(entry->word, entry->len);
 
-		found = catalog_format_names_find(
-			(struct catalog_span){(const uint8_t *)called, strlen(called)});
-		if (found != row->name || (i > 0 && strcmp(row[-1].called, called) >= 0))
-			fail_msg("\"%s\" is not in its place", called);
+		/* Parameters are removed from a media type before it is looked up. */
+		if (strchr(entry->word, ';') == NULL)
+			assert_string_equal((const char *)found.bytes, entry->concept);
 	}
 }
 

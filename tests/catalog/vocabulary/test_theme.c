@@ -1,7 +1,9 @@
 #include "tests/test.h"
 
+#include <stdio.h>
 #include <string.h>
 
+#include "catalog/vocabulary/fold.h"
 #include "catalog/vocabulary/theme.h"
 
 static const char *code_of(const char *text)
@@ -41,7 +43,7 @@ static void test_what_has_no_plain_meaning_is_itself(void **state)
 		"",     " ", "general", "news",     "Healthy", "()",
 		"(12)", ",", "HEAL,",   "\303\227", "\303",    "Card Services Program"};
 	struct catalog_theme themes[CATALOG_THEME_PARTS_MAX];
-	char *text = test_malloc(CATALOG_THEME_TEXT_MAX + 100);
+	char *text = test_malloc(CATALOG_FOLD_LABEL_BYTES_MAX + 100);
 	const char *name;
 
 	(void)state;
@@ -50,12 +52,12 @@ static void test_what_has_no_plain_meaning_is_itself(void **state)
 		assert_int_equal(catalog_theme_ask(texts[i], strlen(texts[i]), &name),
 				 CATALOG_THEME_ITSELF);
 	}
-	memset(text, 'x', CATALOG_THEME_TEXT_MAX + 100);
-	for (size_t len = 0; len < CATALOG_THEME_TEXT_MAX + 100; len++)
+	memset(text, 'x', CATALOG_FOLD_LABEL_BYTES_MAX + 100);
+	for (size_t len = 0; len < CATALOG_FOLD_LABEL_BYTES_MAX + 100; len++)
 		assert_int_equal(catalog_theme_find_all(text, len, themes), 0);
-	for (size_t i = 0; i < CATALOG_THEME_TEXT_MAX + 100; i += 2)
+	for (size_t i = 0; i < CATALOG_FOLD_LABEL_BYTES_MAX + 100; i += 2)
 		memcpy(text + i, "\303\237", 2); /* grows when it is folded */
-	assert_int_equal(catalog_theme_find_all(text, CATALOG_THEME_TEXT_MAX, themes), 0);
+	assert_int_equal(catalog_theme_find_all(text, CATALOG_FOLD_LABEL_BYTES_MAX, themes), 0);
 	test_free(text);
 }
 
@@ -113,6 +115,27 @@ static void test_every_industry_has_a_name_of_its_own(void **state)
 	}
 }
 
+extern const struct catalog_wordlist catalog_list_themes, catalog_list_theme_words;
+
+/* The word lists name themes and industries of two tables, which the build does not cross-check. */
+static void test_the_word_lists_name_known_themes_and_industries(void **state)
+{
+	struct catalog_theme theme;
+	char concept[80];
+
+	(void)state;
+	for (size_t i = 0; i < catalog_list_themes.count; i++)
+		assert_non_null(catalog_theme_label(catalog_list_themes.entries[i].concept));
+	for (size_t i = 0; i < catalog_list_theme_words.count; i++) {
+		const struct catalog_wordlist_entry *entry = &catalog_list_theme_words.entries[i];
+
+		assert_int_equal(catalog_theme_find(entry->word, entry->len, &theme), 0);
+		snprintf(concept, sizeof concept, "%s/%s", theme.code != NULL ? theme.code : "none",
+			 theme.industry != NULL ? theme.industry : "none");
+		assert_string_equal(concept, entry->concept);
+	}
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -121,6 +144,7 @@ int main(void)
 		cmocka_unit_test(test_several_themes_in_one_text_are_told_apart),
 		cmocka_unit_test(test_a_filter_is_a_theme_an_industry_or_itself),
 		cmocka_unit_test(test_every_industry_has_a_name_of_its_own),
+		cmocka_unit_test(test_the_word_lists_name_known_themes_and_industries),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
