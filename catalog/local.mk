@@ -26,7 +26,6 @@ include $(srcdir)/catalog/ledger/council/local.mk
 include $(srcdir)/catalog/ledger/log/local.mk
 include $(srcdir)/catalog/ledger/proof/local.mk
 include $(srcdir)/catalog/ledger/publish/local.mk
-include $(srcdir)/catalog/ledger/upkeep/local.mk
 include $(srcdir)/catalog/model/local.mk
 include $(srcdir)/catalog/reader/local.mk
 include $(srcdir)/catalog/reader/core/local.mk
@@ -43,6 +42,7 @@ include $(srcdir)/catalog/search/query/local.mk
 include $(srcdir)/catalog/search/text/local.mk
 include $(srcdir)/catalog/search/translate/local.mk
 include $(srcdir)/catalog/store/local.mk
+include $(srcdir)/catalog/upkeep/local.mk
 include $(srcdir)/catalog/vocabulary/local.mk
 
 # The dictionary that entries are compressed with, made in the build from listings of our own.

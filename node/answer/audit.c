@@ -14,7 +14,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "catalog/ledger/upkeep/audit_repair.h"
+#include "catalog/upkeep/audit_repair.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/log.h"

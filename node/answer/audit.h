@@ -12,7 +12,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 #include "catalog/ledger/charter/charter.h"
 #include "node/error.h"
 

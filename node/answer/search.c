@@ -5,7 +5,7 @@
 
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/whole.h"
-#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/vocabulary/concept.h"

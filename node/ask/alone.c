@@ -11,7 +11,7 @@
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/log.h"
-#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
 #include "node/home/config.h"
 #include "node/answer/control.h"

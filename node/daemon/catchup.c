@@ -11,7 +11,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
-#include "catalog/ledger/upkeep/index_later_part.h"
+#include "catalog/upkeep/index_later_part.h"
 #include "catalog/search/index/lender.h"
 #include "node/error.h"
 

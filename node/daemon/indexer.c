@@ -7,7 +7,7 @@
 
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/lender.h"
-#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/upkeep/index_rebuild.h"
 #include "node/daemon/catchup.h"
 #include "node/error.h"
 

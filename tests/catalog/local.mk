@@ -26,9 +26,9 @@ UNIT_TESTS += %D%/ledger/charter/test_conflict
 %C%_ledger_charter_test_conflict_SOURCES = %D%/ledger/charter/test_conflict.c %D%/council.h
 %C%_ledger_charter_test_conflict_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/ledger/upkeep/test_audit
-%C%_ledger_upkeep_test_audit_SOURCES = %D%/ledger/upkeep/test_audit.c %D%/pair.c %D%/pair.h %D%/taking.h
-%C%_ledger_upkeep_test_audit_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/upkeep/test_audit
+%C%_upkeep_test_audit_SOURCES = %D%/upkeep/test_audit.c %D%/pair.c %D%/pair.h %D%/taking.h
+%C%_upkeep_test_audit_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/ledger/charter/test_join
 %C%_ledger_charter_test_join_SOURCES = %D%/ledger/charter/test_join.c %D%/council.h

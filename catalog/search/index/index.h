@@ -116,7 +116,7 @@ struct catalog_found {
 int catalog_index_has(struct catalog_txn *txn, uint32_t log, uint64_t index, bool *ret_has);
 
 /* Whether the index is of a form that this fedcat reads: else it has to be made anew
- * (catalog/ledger/upkeep/index_rebuild).  Returns 0, -ENOMEM, -EIO. */
+ * (catalog/upkeep/index_rebuild).  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_is_readable(struct catalog_txn *txn, bool *ret_is);
 
 /* Inside catalog_store_write(): empty the index.  Returns 0, -ENOSPC, -EIO. */

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/publish/prover.h"

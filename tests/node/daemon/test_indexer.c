@@ -1,7 +1,7 @@
 /* The search index is put in order by itself: after an upgrade, and when it was asked for. */
 #include "tests/node/working.h"
 
-#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/upkeep/index_rebuild.h"
 #include "node/daemon/indexer.h"
 
 #define LISTINGS 1300u /* several steps */

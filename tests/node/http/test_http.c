@@ -1,6 +1,6 @@
 #include "tests/node/http/awkward.h"
 
-#include "catalog/ledger/upkeep/index_later_part.h"
+#include "catalog/upkeep/index_later_part.h"
 #include "catalog/search/index/lender.h"
 #include "node/http/route.h"
 

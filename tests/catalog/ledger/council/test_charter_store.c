@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <unistd.h>
 
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/model/id.h"

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/search/index/index.h"
-#include "catalog/ledger/upkeep/index_later_part.h"
+#include "catalog/upkeep/index_later_part.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/log/view.h"

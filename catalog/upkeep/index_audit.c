@@ -1,4 +1,4 @@
-#include "catalog/ledger/upkeep/index_audit.h"
+#include "catalog/upkeep/index_audit.h"
 
 #include <errno.h>
 #include <math.h>

@@ -1,4 +1,4 @@
-#include "catalog/ledger/upkeep/audit_view.h"
+#include "catalog/upkeep/audit_view.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -9,9 +9,9 @@
 
 #include "catalog/ledger/log/erased.h"
 #include "catalog/search/index/index.h"
-#include "catalog/ledger/upkeep/index_audit.h"
+#include "catalog/upkeep/index_audit.h"
 #include "catalog/search/index/later.h"
-#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/proof/trie.h"
 

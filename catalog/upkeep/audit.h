@@ -1,4 +1,4 @@
-/* catalog/ledger/upkeep/audit.h - verify everything that the store holds, trusting nothing that is kept beside
+/* catalog/upkeep/audit.h - verify everything that the store holds, trusting nothing that is kept beside
  * it.
  *
  * Of each log: every checkpoint's signature; every entry against its leaf hash; the tree from its
@@ -9,8 +9,8 @@
  * LMDB trusts its own pages: bytes that are flipped in the file may end the process that reads
  * them.  So whoever audits a store that may be damaged does it in a process of its own.
  */
-#ifndef CATALOG_LEDGER_UPKEEP_AUDIT_H
-#define CATALOG_LEDGER_UPKEEP_AUDIT_H
+#ifndef CATALOG_UPKEEP_AUDIT_H
+#define CATALOG_UPKEEP_AUDIT_H
 
 #include <stdint.h>
 

@@ -1,4 +1,5 @@
-libledger_a_SOURCES += \
+noinst_LIBRARIES += libupkeep.a
+libupkeep_a_SOURCES = \
 	%D%/audit.c %D%/audit.h \
 	%D%/audit_repair.c %D%/audit_repair.h \
 	%D%/audit_view.c %D%/audit_view.h \

@@ -1,10 +1,10 @@
-/* catalog/ledger/upkeep/audit_view.h - the view that entries make, computed beside the one that is kept. */
-#ifndef CATALOG_LEDGER_UPKEEP_AUDIT_VIEW_H
-#define CATALOG_LEDGER_UPKEEP_AUDIT_VIEW_H
+/* catalog/upkeep/audit_view.h - the view that entries make, computed beside the one that is kept. */
+#ifndef CATALOG_UPKEEP_AUDIT_VIEW_H
+#define CATALOG_UPKEEP_AUDIT_VIEW_H
 
 #include <stdint.h>
 
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/view.h"

@@ -1,11 +1,11 @@
-/* catalog/ledger/upkeep/index_rebuild.h - makes the search index anew, a little at a time, while it serves.
+/* catalog/upkeep/index_rebuild.h - makes the search index anew, a little at a time, while it serves.
  *
  * Each current listing is taken out and put in again, in the order in which they came, so that an
  * index that is whole stays whole, and the newest are found first as before.  One that another
  * version wrote is emptied first: searches say that they are partial until it is done.
  */
-#ifndef CATALOG_LEDGER_UPKEEP_INDEX_REBUILD_H
-#define CATALOG_LEDGER_UPKEEP_INDEX_REBUILD_H
+#ifndef CATALOG_UPKEEP_INDEX_REBUILD_H
+#define CATALOG_UPKEEP_INDEX_REBUILD_H
 
 #include <stdbool.h>
 #include <stdint.h>

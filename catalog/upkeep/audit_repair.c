@@ -1,10 +1,10 @@
-#include "catalog/ledger/upkeep/audit_repair.h"
+#include "catalog/upkeep/audit_repair.h"
 
 #include <errno.h>
 #include <stdbool.h>
 #include <stdlib.h>
 
-#include "catalog/ledger/upkeep/audit_view.h"
+#include "catalog/upkeep/audit_view.h"
 #include "catalog/search/index/index.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"

@@ -1,14 +1,14 @@
-/* catalog/ledger/upkeep/audit_repair.h - what an audit found is made right again: from what is good in the store,
+/* catalog/upkeep/audit_repair.h - what an audit found is made right again: from what is good in the store,
  * and where that is not enough, by stepping back so that it is pulled again.
  *
  * Inside catalog_store_write().
  */
-#ifndef CATALOG_LEDGER_UPKEEP_AUDIT_REPAIR_H
-#define CATALOG_LEDGER_UPKEEP_AUDIT_REPAIR_H
+#ifndef CATALOG_UPKEEP_AUDIT_REPAIR_H
+#define CATALOG_UPKEEP_AUDIT_REPAIR_H
 
 #include <stdint.h>
 
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 
 /* Make a log right: with a damaged view, compute it anew; with a damaged entry, go back to the last
  * checkpoint before it; with a damaged older checkpoint, drop that; with anything else, forget all

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/ledger/upkeep/audit.h"
-#include "catalog/ledger/upkeep/audit_repair.h"
+#include "catalog/upkeep/audit.h"
+#include "catalog/upkeep/audit_repair.h"
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/prune.h"
 #include "gossip/random.h"

@@ -1,4 +1,4 @@
-#include "catalog/ledger/upkeep/index_rebuild.h"
+#include "catalog/upkeep/index_rebuild.h"
 
 #include <endian.h>
 #include <errno.h>

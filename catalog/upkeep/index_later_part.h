@@ -1,11 +1,11 @@
-/* catalog/ledger/upkeep/index_later_part.h - the search index catches up with a log, a part of it at a time.
+/* catalog/upkeep/index_later_part.h - the search index catches up with a log, a part of it at a time.
  *
  * A part is read from a snapshot, its words are gathered with no transaction at all, and it is
  * written with others: one after the other for one part, but different parts by different threads.
  * Parts are read in order, each after the one before, and written in that order.
  */
-#ifndef CATALOG_LEDGER_UPKEEP_INDEX_LATER_PART_H
-#define CATALOG_LEDGER_UPKEEP_INDEX_LATER_PART_H
+#ifndef CATALOG_UPKEEP_INDEX_LATER_PART_H
+#define CATALOG_UPKEEP_INDEX_LATER_PART_H
 
 #include <stdbool.h>
 #include <stddef.h>

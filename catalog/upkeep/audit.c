@@ -1,7 +1,7 @@
-/* catalog/ledger/upkeep/audit.c - one pass over the entries computes everything that is kept beside them: the
+/* catalog/upkeep/audit.c - one pass over the entries computes everything that is kept beside them: the
  * tree as a compact range (the roots of the complete subtrees so far), the view as rows to be
  * sorted. */
-#include "catalog/ledger/upkeep/audit.h"
+#include "catalog/upkeep/audit.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/ledger/upkeep/audit_view.h"
+#include "catalog/upkeep/audit_view.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/row.h"

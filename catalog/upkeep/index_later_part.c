@@ -1,4 +1,4 @@
-#include "catalog/ledger/upkeep/index_later_part.h"
+#include "catalog/upkeep/index_later_part.h"
 
 #include <assert.h>
 #include <errno.h>

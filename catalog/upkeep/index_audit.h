@@ -1,7 +1,7 @@
-/* catalog/ledger/upkeep/index_audit.h - whether what the search index keeps of each listing is what the listing
+/* catalog/upkeep/index_audit.h - whether what the search index keeps of each listing is what the listing
  * says.  The words are not compared: that would be to make the index anew. */
-#ifndef CATALOG_LEDGER_UPKEEP_INDEX_AUDIT_H
-#define CATALOG_LEDGER_UPKEEP_INDEX_AUDIT_H
+#ifndef CATALOG_UPKEEP_INDEX_AUDIT_H
+#define CATALOG_UPKEEP_INDEX_AUDIT_H
 
 #include <stdbool.h>
 #include <stdint.h>
