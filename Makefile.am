@@ -19,8 +19,7 @@ TESTS =
 CATALOG_LIBS = $(MSGPACK_LIBS) $(LMDB_LIBS) $(SODIUM_LIBS) $(NETTLE_LIBS) $(ZSTD_LIBS) \
 	$(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(CMARK_LIBS) $(YAML_LIBS) \
 	$(ICU_LIBS) $(STEMMER_LIBS) $(ZLIB_LIBS) -lbz2 -llzma -lm
-# The ledger and the search index call each other, so they are named more than once.
-CATALOG = libreader.a libformat.a libupkeep.a libsearch.a libledger.a libsearch.a libledger.a libsearch.a libvocab.a \
+CATALOG = libreader.a libformat.a libupkeep.a libsearch.a libledger.a libvocab.a \
 	libbase.a libdictionary.a $(CATALOG_LIBS)
 GOSSIP  = libgossip.a $(CATALOG)
 NODE    = libnode.a $(GOSSIP) $(UV_LIBS) $(MHD_LIBS)

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/text/text.h"
 #include "catalog/model/listing.h"

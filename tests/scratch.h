@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/search/index/subscriber.h"
 #include "catalog/store/store.h"
 #include "tests/test.h"
 
@@ -61,7 +62,8 @@ static inline struct catalog_store *scratch_store(char ret_dir[SCRATCH_BYTES], u
 	struct catalog_store *store = NULL;
 
 	scratch_make(ret_dir);
-	assert_int_equal(catalog_store_open(ret_dir, incarnation, &store), 0);
+	assert_int_equal(
+		catalog_store_open(ret_dir, incarnation, &catalog_index_subscriber, &store), 0);
 	return store;
 }
 

@@ -24,7 +24,7 @@ struct catalog_store {
 	void *guest; /* what the search index keeps with the store, or NULL */
 	void (*free_guest)(void *guest);
 	uint64_t incarnation;
-	bool leaves_search;
+	const struct catalog_subscriber *subscriber;
 	uint64_t later;         /* entries that a log lacks */
 	int64_t (*now_s)(void); /* NULL: no clock */
 	pthread_mutex_t writer; /* held through catalog_store_write() */
@@ -126,12 +126,12 @@ uint64_t catalog_store_incarnation(const struct catalog_store *store)
 
 void catalog_store_leave_search(struct catalog_store *store)
 {
-	store->leaves_search = true;
+	store->subscriber = NULL;
 }
 
-bool catalog_store_leaves_search(const struct catalog_store *store)
+const struct catalog_subscriber *catalog_store_subscriber(const struct catalog_store *store)
 {
-	return store->leaves_search;
+	return store->subscriber;
 }
 
 void catalog_store_search_later(struct catalog_store *store, uint64_t entries)
@@ -193,13 +193,15 @@ static int make(const char *dir, enum catalog_store_env_mode mode, struct catalo
 }
 
 static int open_to_write(const char *dir, enum catalog_store_env_mode mode, uint64_t incarnation,
+			 const struct catalog_subscriber *subscriber,
 			 struct catalog_store **ret_store)
 {
 	struct catalog_store *store;
-	int r = make(dir, mode, &store);
+	int r = subscriber != NULL ? make(dir, mode, &store) : -EINVAL;
 
 	if (r != 0)
 		return r;
+	store->subscriber = subscriber;
 	r = catalog_store_write(store, open_tables, &incarnation);
 	if (r != 0) {
 		catalog_store_close(store);
@@ -209,15 +211,18 @@ static int open_to_write(const char *dir, enum catalog_store_env_mode mode, uint
 	return 0;
 }
 
-int catalog_store_open(const char *dir, uint64_t incarnation, struct catalog_store **ret_store)
+int catalog_store_open(const char *dir, uint64_t incarnation,
+		       const struct catalog_subscriber *subscriber,
+		       struct catalog_store **ret_store)
 {
 	assert(dir != NULL);
-	return open_to_write(dir, CATALOG_STORE_ENV_WRITE, incarnation, ret_store);
+	return open_to_write(dir, CATALOG_STORE_ENV_WRITE, incarnation, subscriber, ret_store);
 }
 
-int catalog_store_open_empty(struct catalog_store **ret_store)
+int catalog_store_open_empty(const struct catalog_subscriber *subscriber,
+			     struct catalog_store **ret_store)
 {
-	return open_to_write(NULL, CATALOG_STORE_ENV_MEMORY, 0, ret_store);
+	return open_to_write(NULL, CATALOG_STORE_ENV_MEMORY, 0, subscriber, ret_store);
 }
 
 /* Open what is there, in a transaction that only reads. */

@@ -48,17 +48,22 @@ enum catalog_table {
 };
 
 struct catalog_store;
+struct catalog_subscriber; /* catalog/ledger/log/subscriber.h */
 struct catalog_txn;
 
 /* Open or create the store in directory dir, which must exist.  A new store gets incarnation
  * (random, from the caller). The caller owns *ret_store and ends it with catalog_store_close().
- * Returns 0, -ENOENT if there is no such directory, -EPROTONOSUPPORT if a newer fedcat wrote it,
+ * The subscriber, which is borrowed, follows every change of the logs.  Returns 0, -EINVAL if it is
+ * NULL, -ENOENT if there is no such directory, -EPROTONOSUPPORT if a newer fedcat wrote it,
  * -EACCES, -ENOSPC, -ENOMEM, -EBADMSG if it is no store of ours. */
-int catalog_store_open(const char *dir, uint64_t incarnation, struct catalog_store **ret_store);
+int catalog_store_open(const char *dir, uint64_t incarnation,
+		       const struct catalog_subscriber *subscriber,
+		       struct catalog_store **ret_store);
 
 /* An empty store that is in memory alone, for whoever reads where there is none yet.  The caller
- * owns *ret_store.  Returns 0, -ENOMEM, -ENOENT without /proc. */
-int catalog_store_open_empty(struct catalog_store **ret_store);
+ * owns *ret_store.  Returns 0, -EINVAL as above, -ENOMEM, -ENOENT without /proc. */
+int catalog_store_open_empty(const struct catalog_subscriber *subscriber,
+			     struct catalog_store **ret_store);
 
 /* Open a store to read it and no more: nothing waits for its writer.  Where a writer may run,
  * LMDB's own locks are taken, which must be there and writable; where the caller keeps writers out
@@ -89,7 +94,9 @@ uint64_t catalog_store_incarnation(const struct catalog_store *store);
 /* From now on leave the search index as it is, whatever is written: for a measurement of the rest,
  * in a store that is thrown away.  Told before any other thread uses the store. */
 void catalog_store_leave_search(struct catalog_store *store);
-bool catalog_store_leaves_search(const struct catalog_store *store);
+
+/* The store's subscriber; NULL if it is open for reading, or after catalog_store_leave_search(). */
+const struct catalog_subscriber *catalog_store_subscriber(const struct catalog_store *store);
 
 /* The search index is made later (catalog/index_later) of logs that lack more than so many entries;
  * 0: of all.  Told as above; CATALOG_STORE_LATER_NEVER at first. */

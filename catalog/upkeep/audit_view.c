@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "catalog/ledger/log/erased.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/upkeep/index_audit.h"
 #include "catalog/search/index/later.h"
 #include "catalog/upkeep/index_rebuild.h"

@@ -4,7 +4,7 @@
 #include <math.h>
 
 #include "catalog/model/entry.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/index/columns.h"
 #include "catalog/search/index/entry.h"
 #include "catalog/search/index/segment.h"

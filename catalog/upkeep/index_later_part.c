@@ -6,6 +6,7 @@
 
 #include "catalog/search/index/batch.h"
 #include "catalog/search/index/later.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/search/index/words.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/entry.h"
@@ -141,7 +142,7 @@ int catalog_index_later_part_gather(struct catalog_index_later_part *part,
 		catalog_log_entry_read((struct catalog_span){part->bytes.bytes + at, end - at},
 				       &part->entries[i]);
 	}
-	r = catalog_log_entry_gather(lender, part->entries, part->count, &part->words);
+	r = catalog_index_subscriber_gather(lender, part->entries, part->count, &part->words);
 	if (r == 0)
 		catalog_buffer_close(&part->bytes);
 	return r;
@@ -160,7 +161,7 @@ static int add_current(struct catalog_txn *txn, struct catalog_index_batch *batc
 		int r;
 
 		if (entry->kind != CATALOG_ENTRY_PUT ||
-		    entry->words_slot == CATALOG_LOG_ENTRY_NO_WORDS)
+		    entry->prepared_slot == CATALOG_INDEX_SUBSCRIBER_NO_WORDS)
 			continue;
 		r = catalog_view_get(txn, part->log, &entry->thing, &row);
 		if (r != 0 && r != -ENOENT)
@@ -168,7 +169,7 @@ static int add_current(struct catalog_txn *txn, struct catalog_index_batch *batc
 		if (r == -ENOENT || row.index != part->puts[i].index)
 			continue;
 		r = catalog_index_batch_add_words(batch, member, row.index, part->words,
-						  entry->words_slot);
+						  entry->prepared_slot);
 		if (r != 0 && r != -EEXIST)
 			return r;
 	}

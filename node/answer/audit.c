@@ -14,9 +14,10 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "catalog/search/index/subscriber.h"
 #include "catalog/upkeep/audit_repair.h"
 #include "catalog/ledger/council/charter_store.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/ledger/log/log.h"
 #include "node/home/datadir.h"
 
@@ -219,7 +220,7 @@ static int mend_body(struct catalog_txn *txn, void *arg)
 static int run_mend(struct child *child)
 {
 	struct catalog_store *store = NULL;
-	int r = catalog_store_open(child->store, 0, &store);
+	int r = catalog_store_open(child->store, 0, &catalog_index_subscriber, &store);
 
 	if (r != 0)
 		return r;

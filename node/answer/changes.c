@@ -10,9 +10,10 @@
 
 #include "catalog/base/date.h"
 #include "catalog/model/edition.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/later.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
 #include "node/fields.h"
@@ -327,7 +328,7 @@ static int find_items(struct changes *changes, const char **ret_why)
 	if (r == 0)
 		r = catalog_index_find(changes->txn, query, &found, ret_why);
 	if (r == 0)
-		r = catalog_log_unindexed(changes->txn, &changes->missing);
+		r = catalog_index_later_count(changes->txn, &changes->missing);
 	if (r == 0)
 		r = changes->failed;
 	for (size_t i = 0; i < found.count && r == 0; i++)

@@ -8,8 +8,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/later.h"
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/answer/answer.h"
@@ -131,7 +132,7 @@ int node_coverage_answer(const struct node_control_options *options,
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES && r == 0; i++)
 		r = count(txn, catalog_theme_industry(i)->name, 1 + i, table, &is_partial, &why);
 	if (r == 0)
-		r = catalog_log_unindexed(txn, &missing);
+		r = catalog_index_later_count(txn, &missing);
 	catalog_store_end(txn);
 	countries = catalog_value_new_list();
 	if (r == 0 && countries == NULL)

@@ -9,7 +9,7 @@
 #ifndef NODE_ANSWER_OTHERS_H
 #define NODE_ANSWER_OTHERS_H
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/translate/lender.h"
 #include "catalog/search/translate/widen.h"
 #include "node/answer/control.h"

@@ -3,7 +3,8 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
+#include "catalog/search/index/later.h"
 #include "catalog/search/index/whole.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
@@ -332,7 +333,7 @@ int node_search_answer(const struct node_control_options *options,
 	if (r == 0)
 		r = node_snippet_new(options->store, asked.query.text, &search.snippet);
 	if (r == 0)
-		r = catalog_log_unindexed(search.txn, &unindexed);
+		r = catalog_index_later_count(search.txn, &unindexed);
 	for (size_t i = 0; i < found.count && r == 0; i++)
 		r = add_hit(&search, &found.hits[i], list);
 	if (r == 0) {

@@ -2,7 +2,7 @@
 #ifndef NODE_ANSWER_SEARCH_QUERY_H
 #define NODE_ANSWER_SEARCH_QUERY_H
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "node/answer/control.h"
 
 #define NODE_SEARCH_LISTS_BYTES 8192

@@ -332,7 +332,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 		return r;
 	r = catalog_log_vector_hash(txn, &vector);
 	if (r == 0)
-		r = catalog_log_unindexed(txn, &missing);
+		r = catalog_index_later_count(txn, &missing);
 	if (r == 0)
 		r = list_members(options, txn, WITHOUT_KEYS, &sum, &members);
 	catalog_store_end(txn);

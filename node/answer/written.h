@@ -10,7 +10,7 @@
 
 #include <stdbool.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 
 #define NODE_WRITTEN_MAX   4096
 #define NODE_WRITTEN_BYTES 401 /* of a longer value nothing is told */

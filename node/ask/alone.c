@@ -11,6 +11,7 @@
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
 #include "node/home/config.h"
@@ -150,7 +151,7 @@ static int open_store_to_read(struct node_alone *alone, struct node_error *error
 	int r = node_datadir_store_shared(alone->dir, &alone->store, error);
 
 	if (r == -ENOENT) {
-		r = catalog_store_open_empty(&alone->store);
+		r = catalog_store_open_empty(&catalog_index_subscriber, &alone->store);
 		if (r == 0)
 			r = catalog_charter_store_open(alone->store, alone->charter, why);
 	} else if (r == 0) {

@@ -15,6 +15,7 @@
 
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/log/arrival.h"
+#include "catalog/search/index/subscriber.h"
 #include "node/home/denied.h"
 #include "node/home/keyfile.h"
 #include "node/home/outer.h"
@@ -569,7 +570,7 @@ int node_datadir_store(const char *dir, struct catalog_store **ret_store,
 	r = sodium_init();
 	assert(r >= 0);
 	randombytes_buf(&incarnation, sizeof incarnation);
-	r = catalog_store_open(path, incarnation, ret_store);
+	r = catalog_store_open(path, incarnation, &catalog_index_subscriber, ret_store);
 	node_owner_give_store(path);
 	if (r == 0) {
 		catalog_store_use_clock(*ret_store, now_s);

@@ -9,10 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/index/later.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
+#include "catalog/search/index/subscriber.h"
 #include "tests/bench/corpus.h"
 #include "tests/bench/log.h"
 #include "tests/bench/peer.h"
@@ -75,7 +76,7 @@ static int open_store(const char *dir, struct tools_bench_store **ret_store)
 	snprintf(store->dir, sizeof store->dir, "%s", dir);
 	store->charter = make_charter();
 	tools_bench_place_secret(OURS, &secret);
-	r = catalog_store_open(dir, 1, &store->store);
+	r = catalog_store_open(dir, 1, &catalog_index_subscriber, &store->store);
 	if (r == 0)
 		r = catalog_publisher_new(store->store, store->charter, OURS, &secret,
 					  &store->publisher);
@@ -144,7 +145,7 @@ static int tidy_piece(struct catalog_txn *txn, void *more)
 /* What a node does while nobody writes. */
 static int optimize(struct tools_bench_store *store)
 {
-	bool more = !catalog_store_leaves_search(store->store);
+	bool more = catalog_store_subscriber(store->store) != NULL;
 	int r = 0;
 
 	while (more && r == 0)

@@ -19,6 +19,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/publish/publisher.h"
+#include "catalog/search/index/subscriber.h"
 #include "gossip/random.h"
 
 struct side {
@@ -42,7 +43,8 @@ static void open_side(struct side *side)
 	snprintf(side->dir, sizeof side->dir, "/tmp/bench_history.XXXXXX");
 	if (mkdtemp(side->dir) == NULL)
 		must(-errno, "mkdtemp");
-	must(catalog_store_open(side->dir, 1, &side->store), "open a store");
+	must(catalog_store_open(side->dir, 1, &catalog_index_subscriber, &side->store),
+	     "open a store");
 }
 
 static void close_side(struct side *side)

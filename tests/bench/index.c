@@ -9,6 +9,7 @@
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/search/index/batch.h"
 #include "catalog/search/index/lender.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/search/index/words.h"
 #include "catalog/ledger/log/entry.h"
 
@@ -36,11 +37,11 @@ static void *gather(void *arg)
 		for (size_t i = 0; i < count; i++)
 			catalog_log_entry_read(catalog_buffer_span(&group->bytes[at + i]),
 					       &group->entries[at + i]);
-		tools_bench_place_must(
-			catalog_log_entry_gather(catalog_index_lender_of(group->store),
-						 &group->entries[at], count,
-						 &group->words[at / CATALOG_CHUNK_LEAVES_MAX]),
-			"gather words");
+		tools_bench_place_must(catalog_index_subscriber_gather(
+					       catalog_index_lender_of(group->store),
+					       &group->entries[at], count,
+					       &group->words[at / CATALOG_CHUNK_LEAVES_MAX]),
+				       "gather words");
 	}
 	return NULL;
 }
@@ -54,9 +55,9 @@ static int write_group(struct catalog_txn *txn, void *arg)
 	for (size_t i = 0; i < group->count && r == 0; i++) {
 		const struct catalog_log_entry *entry = &group->entries[i];
 
-		if (entry->words_slot != CATALOG_LOG_ENTRY_NO_WORDS)
+		if (entry->prepared_slot != CATALOG_INDEX_SUBSCRIBER_NO_WORDS)
 			r = catalog_index_batch_add_words(batch, group->member, group->from + i,
-							  entry->words, entry->words_slot);
+							  entry->prepared, entry->prepared_slot);
 	}
 	if (r == 0)
 		r = catalog_index_batch_finish(batch);

@@ -64,7 +64,7 @@ static void on_look(uv_timer_t *timer)
 	uint64_t missing;
 
 	tools_bench_place_must(catalog_store_begin(peer->store, &txn), "look");
-	tools_bench_place_must(catalog_log_unindexed(txn, &missing), "look");
+	tools_bench_place_must(catalog_index_later_count(txn, &missing), "look");
 	catalog_store_end(txn);
 	if (missing > 0)
 		return;

@@ -11,6 +11,7 @@
 #include <sodium.h>
 
 #include "catalog/ledger/charter/founding.h"
+#include "catalog/search/index/subscriber.h"
 
 #define PATH_BYTES  300
 #define MEMBERS_MAX 4
@@ -56,7 +57,8 @@ struct catalog_store *tools_bench_place_open(const char *dir, const char *name)
 	if (mkdir(path, 0700) != 0 && errno != EEXIST)
 		tools_bench_place_must(-errno, path);
 	randombytes_buf(&incarnation, sizeof incarnation); /* two nodes are told apart by it */
-	tools_bench_place_must(catalog_store_open(path, incarnation, &store), path);
+	tools_bench_place_must(
+		catalog_store_open(path, incarnation, &catalog_index_subscriber, &store), path);
 	return store;
 }
 

@@ -26,6 +26,8 @@ UNIT_TESTS += %D%/ledger/charter/test_conflict
 %C%_ledger_charter_test_conflict_SOURCES = %D%/ledger/charter/test_conflict.c %D%/council.h
 %C%_ledger_charter_test_conflict_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/log/test_subscriber
+%C%_ledger_log_test_subscriber_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/upkeep/test_audit
 %C%_upkeep_test_audit_SOURCES = %D%/upkeep/test_audit.c %D%/pair.c %D%/pair.h %D%/taking.h
 %C%_upkeep_test_audit_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

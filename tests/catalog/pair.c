@@ -13,7 +13,7 @@
 
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/model/edition.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/base/pack.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/base/value.h"

@@ -14,6 +14,7 @@
 #include "catalog/ledger/publish/prover.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/ledger/publish/receipt.h"
+#include "catalog/search/index/subscriber.h"
 #include "tests/founder.h"
 
 #define SELF 5
@@ -61,7 +62,7 @@ static inline int set_up(void **state)
 	f->time_s = TIME;
 	snprintf(f->dir, sizeof f->dir, "/tmp/test_receipt.XXXXXX");
 	assert_non_null(mkdtemp(f->dir));
-	assert_int_equal(catalog_store_open(f->dir, 1, &f->store), 0);
+	assert_int_equal(catalog_store_open(f->dir, 1, &catalog_index_subscriber, &f->store), 0);
 	return catalog_publisher_new(f->store, f->charter, SELF, &f->secret, &f->publisher);
 }
 

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/log/prune.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/store/store.h"
 
 #define RAW_BYTES 64
@@ -70,7 +71,7 @@ static int flip_value(const char *dir, const char *table, const char *row)
 			flip.table = tables[i].table;
 	if (flip.table == CATALOG_TABLE_COUNT)
 		return -1;
-	r = catalog_store_open(dir, 1, &store);
+	r = catalog_store_open(dir, 1, &catalog_index_subscriber, &store);
 	if (r == 0)
 		r = catalog_store_write(store, flip_body, &flip);
 	catalog_store_close(store);
@@ -108,7 +109,7 @@ static int flip_raw(const char *path, uint64_t seed)
 static int prune(const char *dir)
 {
 	struct catalog_store *store = NULL;
-	int r = catalog_store_open(dir, 1, &store);
+	int r = catalog_store_open(dir, 1, &catalog_index_subscriber, &store);
 	size_t count;
 
 	do {
@@ -131,7 +132,7 @@ static int origin_body(struct catalog_txn *txn, void *arg)
 static int change_origin(const char *dir)
 {
 	struct catalog_store *store = NULL;
-	int r = catalog_store_open(dir, 1, &store);
+	int r = catalog_store_open(dir, 1, &catalog_index_subscriber, &store);
 
 	if (r == 0)
 		r = catalog_store_write(store, origin_body, NULL);

@@ -12,6 +12,7 @@
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/base/pack.h"
 #include "catalog/ledger/publish/publisher.h"
+#include "catalog/search/index/subscriber.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 
@@ -35,7 +36,7 @@ static int append(struct node *node, unsigned kind, const char *id, const char *
 	int r = node_datadir_path(node->dir, NODE_DATADIR_STORE, path, &node->error);
 
 	if (r == 0)
-		r = catalog_store_open(path, 0, &store);
+		r = catalog_store_open(path, 0, &catalog_index_subscriber, &store);
 	if (r == 0)
 		r = node_datadir_amended(node->dir, store, node->charter, &node->error);
 	if (r == 0)

@@ -9,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "catalog/search/index/subscriber.h"
 #include "catalog/store/store.h"
 #include "node/answer/control.h"
 #include "tests/founder.h"
@@ -54,7 +55,7 @@ static inline void small_node_open(struct small_node *node, bool has_key)
 	require(node->charter != NULL);
 	strcpy(node->dir, "/tmp/fuzz_node.XXXXXX");
 	require(mkdtemp(node->dir) != NULL);
-	require(catalog_store_open(node->dir, 1, &node->store) == 0);
+	require(catalog_store_open(node->dir, 1, &catalog_index_subscriber, &node->store) == 0);
 	options.store = node->store;
 	options.charter = node->charter;
 	if (has_key) {

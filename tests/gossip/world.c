@@ -13,6 +13,7 @@
 #include "catalog/ledger/council/motion.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/base/value.h"
+#include "catalog/search/index/subscriber.h"
 #include "gossip/job.h"
 
 /* --- making ----------------------------------------------------------------------------------- */
@@ -116,7 +117,7 @@ struct world *world_new(const struct world_options *options)
 			 access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
 		must(mkdtemp(node->dir) != NULL, "mkdtemp");
 		must(catalog_store_open(node->dir, gossip_random_next(&world->random),
-					&node->store) == 0,
+					&catalog_index_subscriber, &node->store) == 0,
 		     "open a store");
 		if (options->starts_down)
 			open_charter(world, node);
@@ -177,7 +178,8 @@ static void change_store(struct world *world, size_t number, const char *from, c
 	must(node->gossip == NULL, "the node is down");
 	catalog_store_close(node->store);
 	change_file(node, from, to);
-	must(catalog_store_open(node->dir, gossip_random_next(&world->random), &node->store) == 0,
+	must(catalog_store_open(node->dir, gossip_random_next(&world->random),
+				&catalog_index_subscriber, &node->store) == 0,
 	     "open the store");
 }
 

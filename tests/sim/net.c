@@ -13,6 +13,7 @@
 #include "catalog/ledger/charter/founding.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/base/value.h"
+#include "catalog/search/index/subscriber.h"
 #include "gossip/confirm.h"
 #include "gossip/job.h"
 #include "tests/sim/net_state.h"
@@ -374,7 +375,8 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 	net_must(node->gossip == NULL, "the node is down");
 	if (!node->has_started)
 		make_dir(net, node);
-	net_must(catalog_store_open(node->dir, gossip_random_next(&net->random), &node->store) == 0,
+	net_must(catalog_store_open(node->dir, gossip_random_next(&net->random),
+				    &catalog_index_subscriber, &node->store) == 0,
 		 "open a store");
 	snprintf(path, sizeof path, "%s/data.mdb", node->dir);
 	if (!net->options.is_rough)

@@ -13,8 +13,6 @@
 #include "catalog/ledger/chunk/items.h"
 #include "catalog/ledger/chunk/walk.h"
 #include "catalog/ledger/log/erased.h"
-#include "catalog/search/index/later.h"
-#include "catalog/search/index/lender.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/pack.h"
 #include "catalog/base/take.h"
@@ -255,44 +253,43 @@ void catalog_chunk_free(struct catalog_chunk *chunk)
 		return;
 	catalog_buffer_close(&chunk->plain);
 	catalog_buffer_close(&chunk->packed);
-	catalog_index_words_free(chunk->words);
+	catalog_subscriber_prepared_close(&chunk->prepared);
 	free(chunk->items);
 	free(chunk->entries);
 	free(chunk);
 }
 
-/* Whether the words of a chunk are wanted when it is committed. */
-static int wants_words(const struct catalog_chunk *chunk, struct catalog_store *store,
-		       bool *ret_wants)
+/* Let the subscriber prepare the entries, if it will use the result at the commit. */
+static int prepare(struct catalog_chunk *chunk, struct catalog_store *store)
 {
+	const struct catalog_subscriber *subscriber = catalog_store_subscriber(store);
 	struct catalog_log_status status;
 	struct catalog_txn *txn;
-	bool later = false;
+	bool wants = false;
 	int r;
 
-	*ret_wants = false;
-	if (chunk->words != NULL || chunk->entry_count == 0 || catalog_store_leaves_search(store))
+	if (chunk->prepared.data != NULL || chunk->entry_count == 0 || subscriber == NULL)
 		return 0;
 	r = catalog_store_begin(store, &txn);
 	if (r != 0)
 		return r;
 	r = catalog_log_status(txn, chunk->log, &status);
 	if (r == 0) {
-		struct catalog_index_later_load load = {status.size, status.target_size,
-							chunk->lacked};
+		struct catalog_subscriber_load load = {status.size, status.target_size,
+						       chunk->lacked};
 
-		r = catalog_index_later_expect(txn, chunk->log, &load, &later);
+		r = subscriber->wants_prepared(txn, chunk->log, &load, &wants);
 	}
 	catalog_store_end(txn);
-	*ret_wants = r == 0 && !later;
-	return r;
+	if (r != 0 || !wants)
+		return r;
+	return subscriber->prepare(store, chunk->entries, chunk->entry_count, &chunk->prepared);
 }
 
 int catalog_chunk_pack(struct catalog_chunk *chunk, struct catalog_store *store, uint64_t lacked)
 {
 	size_t count = chunk->entry_count;
 	struct catalog_buffer packed = {0};
-	bool wants;
 	int r;
 
 	chunk->lacked = lacked;
@@ -305,10 +302,7 @@ int catalog_chunk_pack(struct catalog_chunk *chunk, struct catalog_store *store,
 		}
 		chunk->packed = packed;
 	}
-	r = wants_words(chunk, store, &wants);
-	if (r == 0 && wants)
-		r = catalog_log_entry_gather(catalog_index_lender_of(store), chunk->entries, count,
-					     &chunk->words);
+	r = prepare(chunk, store);
 	if (r == 0)
 		chunk->bytes_packed = catalog_chunk_bytes(chunk);
 	return r;
@@ -318,11 +312,10 @@ void catalog_chunk_unpack(struct catalog_chunk *chunk)
 {
 	for (size_t i = 0; i < chunk->entry_count; i++) {
 		chunk->entries[i].packed = (struct catalog_span){NULL, 0};
-		chunk->entries[i].words = NULL;
+		chunk->entries[i].prepared = NULL;
 	}
 	catalog_buffer_close(&chunk->packed);
-	catalog_index_words_free(chunk->words);
-	chunk->words = NULL;
+	catalog_subscriber_prepared_close(&chunk->prepared);
 }
 
 uint32_t catalog_chunk_log(const struct catalog_chunk *chunk)
@@ -354,8 +347,7 @@ size_t catalog_chunk_bytes(const struct catalog_chunk *chunk)
 {
 	return sizeof *chunk + chunk->item_count * sizeof chunk->items[0] +
 	       chunk->entry_count * sizeof chunk->entries[0] + chunk->plain.room +
-	       chunk->packed.room +
-	       (chunk->words == NULL ? 0 : catalog_index_words_bytes(chunk->words));
+	       chunk->packed.room + chunk->prepared.bytes;
 }
 
 size_t catalog_chunk_bytes_packed(const struct catalog_chunk *chunk)

@@ -3,8 +3,8 @@
 #define CATALOG_LEDGER_CHUNK_DATA_H
 
 #include "catalog/ledger/chunk/chunk.h"
-#include "catalog/search/index/words.h"
 #include "catalog/ledger/log/entry.h"
+#include "catalog/ledger/log/subscriber.h"
 #include "catalog/ledger/proof/merkle.h"
 
 /* One entry, or one pruned subtree. */
@@ -29,7 +29,7 @@ struct catalog_chunk {
 	uint64_t lacked;     /* catalog_chunk_pack() */
 	size_t bytes_packed; /* memory it had once all was made */
 	struct catalog_buffer packed;
-	struct catalog_index_words *words;
+	struct catalog_subscriber_prepared prepared;
 };
 
 /* Read what the wire carries before the items: the ends of the chunk, and its proof.  Returns 0,

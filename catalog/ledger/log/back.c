@@ -10,11 +10,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/log/subscriber.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/erased.h"
-#include "catalog/search/index/index.h"
-#include "catalog/search/index/later.h"
-#include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/proof/merkle.h"
@@ -197,51 +195,29 @@ static int find_before(struct back *back)
 
 /* --- changing --------------------------------------------------------------------------------- */
 
-static int put_back(struct back *back, struct catalog_index_batch *batch, uint64_t index)
+static int notify(struct back *back)
 {
-	struct catalog_value *listing = NULL;
-	struct catalog_buffer bytes = {0};
-	struct catalog_entry entry;
-	int r = read_entry(back, index, &bytes, &entry);
-
-	if (r == 0)
-		r = catalog_value_decode(entry.body, &listing);
-	if (r == 0 && catalog_listing_check(listing, NULL) == 0)
-		r = catalog_index_batch_add(batch, back->member, index, listing, entry.time_s);
-	catalog_value_free(listing);
-	catalog_buffer_close(&bytes);
-	/* It was not found before, either, or is erased. */
-	return r == -EBADMSG || r == -E2BIG || r == -ENOENT ? 0 : r;
-}
-
-static int move_search(struct back *back)
-{
-	uint32_t log = back->member->index;
-	struct catalog_index_later_mark mark;
+	const struct catalog_subscriber *subscriber =
+		catalog_store_subscriber(catalog_store_of(back->txn));
+	struct catalog_subscriber_change *changes;
 	int r;
 
-	if (catalog_store_leaves_search(catalog_store_of(back->txn)))
+	if (subscriber == NULL)
 		return 0;
-	r = catalog_index_later_get(back->txn, log, &mark);
-	for (size_t at = 0; at < back->count && r == 0;) {
-		struct catalog_index_batch *batch = NULL;
-		size_t end = at + CATALOG_INDEX_BATCH_DOCS_MAX / 2;
+	changes = calloc(back->count + 1, sizeof *changes);
+	if (changes == NULL)
+		return -ENOMEM;
+	for (size_t i = 0; i < back->count; i++) {
+		const struct change *change = &back->changes[i];
+		bool was_put = change->row.kind == CATALOG_ENTRY_PUT;
+		bool is_put = change->index != NONE && change->kind == CATALOG_ENTRY_PUT;
 
-		r = catalog_index_batch_new(back->txn, &batch);
-		for (; r == 0 && at < back->count && at < end; at++) {
-			const struct change *change = &back->changes[at];
-
-			if (change->row.kind == CATALOG_ENTRY_PUT)
-				r = catalog_index_batch_remove(batch, log, change->row.index);
-			if (r == 0 && change->index != NONE && change->kind == CATALOG_ENTRY_PUT &&
-			    change->index < mark.indexed)
-				r = put_back(back, batch, change->index);
-		}
-		if (r == 0)
-			r = catalog_index_batch_finish(batch);
-		catalog_index_batch_free(batch);
+		changes[i].old_index = was_put ? change->row.index : CATALOG_SUBSCRIBER_NO_PUT;
+		changes[i].new_index = is_put ? change->index : CATALOG_SUBSCRIBER_NO_PUT;
 	}
-	return r == 0 ? catalog_index_later_back(back->txn, log, back->size) : r;
+	r = subscriber->roll_back(back->txn, back->member, back->size, changes, back->count);
+	free(changes);
+	return r;
 }
 
 static void count(struct back *back)
@@ -369,7 +345,7 @@ int catalog_log_back_to(struct catalog_txn *txn, const struct catalog_member *me
 		return r;
 	if ((r = find_changes(&back)) == 0 && (r = find_before(&back)) == 0 &&
 	    (r = count_kept(&back)) == 0 && (r = find_state(&back)) == 0 &&
-	    (r = move_search(&back)) == 0) {
+	    (r = notify(&back)) == 0) {
 		count(&back);
 		r = move_view(&back);
 	}

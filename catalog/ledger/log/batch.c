@@ -11,10 +11,8 @@
 
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/beyond_row.h"
-#include "catalog/search/index/index.h"
-#include "catalog/search/index/later.h"
-#include "catalog/model/listing.h"
 #include "catalog/ledger/log/row.h"
+#include "catalog/ledger/log/subscriber.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/log/tree.h"
@@ -23,7 +21,6 @@
 #define TABLE_COUNT 4096u /* places of changes by hash: twice as many as there may be */
 
 _Static_assert(CATALOG_LOG_BATCH_ENTRIES_MAX <= CATALOG_TREE_BATCH_MAX, "a batch is one append");
-_Static_assert(CATALOG_LOG_TXN_ENTRIES_MAX <= CATALOG_INDEX_BATCH_DOCS_MAX, "one segment each");
 _Static_assert(CATALOG_LOG_TXN_ENTRIES_MAX < TABLE_COUNT, "a free place ends every search");
 _Static_assert((TABLE_COUNT & (TABLE_COUNT - 1)) == 0, "a place is some bits of a hash");
 
@@ -38,7 +35,8 @@ struct change {
 struct catalog_log_batch {
 	struct catalog_txn *txn;
 	enum catalog_log_batch_root root;
-	struct catalog_index_batch *index; /* made when there is something for it */
+	const struct catalog_subscriber *subscriber; /* may be NULL */
+	void *update;                                /* the subscriber's; NULL until it makes one */
 	size_t entry_count;                /* in all */
 	uint64_t lacked;                   /* catalog_log_batch_lacked() */
 	/* The log that is being appended to; NULL before the first. */
@@ -64,6 +62,7 @@ int catalog_log_batch_new(struct catalog_txn *txn, enum catalog_log_batch_root r
 	if (batch == NULL)
 		return -ENOMEM;
 	batch->txn = txn;
+	batch->subscriber = catalog_store_subscriber(catalog_store_of(txn));
 	batch->root = root;
 	*ret_batch = batch;
 	return 0;
@@ -78,7 +77,8 @@ void catalog_log_batch_free(struct catalog_log_batch *batch)
 {
 	if (batch == NULL)
 		return;
-	catalog_index_batch_free(batch->index);
+	if (batch->update != NULL)
+		batch->subscriber->free_update(batch->update);
 	catalog_buffer_close(&batch->packed);
 	catalog_buffer_close(&batch->erased.indices);
 	catalog_buffer_close(&batch->erased.hidden);
@@ -260,57 +260,31 @@ static int move_rows(struct catalog_log_batch *batch, enum catalog_log_batch_roo
 	return r;
 }
 
-/* A body that is no listing of our model is not found by searching; it is kept all the same. */
-static int index_put(struct catalog_log_batch *batch, const struct change *change)
+/* Report the changes to the subscriber, in log order. */
+static int notify(struct catalog_log_batch *batch)
 {
-	const struct catalog_log_entry *entry = change->entry;
-	struct catalog_value *listing = NULL;
+	const struct catalog_subscriber_load load = {batch->settled_size, batch->status.target_size,
+						     batch->lacked};
+	struct catalog_subscriber_change *changes;
 	int r;
 
-	if (entry->words != NULL && entry->words_slot == CATALOG_LOG_ENTRY_NO_WORDS)
+	if (batch->subscriber == NULL)
 		return 0;
-	if (entry->words != NULL)
-		return catalog_index_batch_add_words(batch->index, batch->member, change->row.index,
-						     entry->words, entry->words_slot);
-	r = catalog_value_decode(entry->body, &listing);
-	if (r == 0 && catalog_listing_check(listing, NULL) == 0)
-		r = catalog_index_batch_add(batch->index, batch->member, change->row.index, listing,
-					    entry->time_s);
-	catalog_value_free(listing);
-	return r == -EBADMSG || r == -E2BIG ? 0 : r;
-}
-
-/* What of a change the index is to have, and to have no longer, by how far it has come. */
-static int index_change(struct catalog_log_batch *batch, const struct change *change,
-			const struct catalog_index_later_mark *mark)
-{
-	bool is_new =
-		change->row.kind == CATALOG_ENTRY_PUT && mark->indexed == CATALOG_INDEX_LATER_ALL;
-	bool is_old = change->was_put && change->old_index < mark->indexed;
-	int r = 0;
-
-	if ((is_new || is_old) && batch->index == NULL)
-		r = catalog_index_batch_new(batch->txn, &batch->index);
-	if (r == 0 && is_old)
-		r = catalog_index_batch_remove(batch->index, batch->member->index,
-					       change->old_index);
-	return r == 0 && is_new ? index_put(batch, change) : r;
-}
-
-/* In the order of the entries, which is that of their words. */
-static int gather_index(struct catalog_log_batch *batch)
-{
-	struct catalog_index_later_load load = {batch->settled_size, batch->status.target_size,
-						batch->lacked};
-	struct catalog_index_later_mark mark;
-	int r;
-
-	if (catalog_store_leaves_search(catalog_store_of(batch->txn)))
-		return 0;
-	r = catalog_index_later_begin(batch->txn, batch->member->index, &load, &mark);
+	changes = malloc(batch->change_count * sizeof *changes);
+	if (changes == NULL)
+		return -ENOMEM;
 	qsort(batch->order, batch->change_count, sizeof *batch->order, by_index);
-	for (size_t i = 0; i < batch->change_count && r == 0; i++)
-		r = index_change(batch, batch->order[i], &mark);
+	for (size_t i = 0; i < batch->change_count; i++) {
+		const struct change *change = batch->order[i];
+		bool is_put = change->row.kind == CATALOG_ENTRY_PUT;
+
+		changes[i] = (struct catalog_subscriber_change){
+			change->was_put ? change->old_index : CATALOG_SUBSCRIBER_NO_PUT,
+			is_put ? change->row.index : CATALOG_SUBSCRIBER_NO_PUT, change->entry};
+	}
+	r = batch->subscriber->append(batch->txn, &batch->update, batch->member, &load, changes,
+				      batch->change_count);
+	free(changes);
 	return r;
 }
 
@@ -370,7 +344,7 @@ static int settle(struct catalog_log_batch *batch, enum catalog_log_batch_root r
 	for (size_t i = 0; i < batch->change_count; i++)
 		batch->order[i] = &batch->changes[i];
 	if (batch->change_count > 0 &&
-	    ((r = move_rows(batch, root)) != 0 || (r = gather_index(batch)) != 0))
+	    ((r = move_rows(batch, root)) != 0 || (r = notify(batch)) != 0))
 		return r;
 	if ((r = let_go(batch)) != 0)
 		return r;
@@ -533,8 +507,8 @@ int catalog_log_batch_finish(struct catalog_log_batch *batch)
 {
 	int r = leave(batch);
 
-	if (r == 0 && batch->index != NULL)
-		r = catalog_index_batch_finish(batch->index);
+	if (r == 0 && batch->update != NULL)
+		r = batch->subscriber->finish(batch->update);
 	/* Last, so that the time is that of the commit, as nearly as can be. */
 	return r == 0 ? catalog_arrival_put(batch->txn,
 					    (const struct catalog_arrival_run *)(const void *)

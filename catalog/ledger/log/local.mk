@@ -16,6 +16,7 @@ libledger_a_SOURCES += \
 	%D%/row.c %D%/row.h \
 	%D%/runs.c %D%/runs.h \
 	%D%/signed.c %D%/signed.h \
+	%D%/subscriber.h \
 	%D%/tile.c %D%/tile.h \
 	%D%/tree.c %D%/tree.h \
 	%D%/view.c %D%/view.h \

@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "catalog/store/codec.h"
-#include "catalog/search/index/later.h"
 #include "catalog/ledger/log/batch.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/proof/merkle.h"
@@ -31,30 +30,6 @@ int catalog_log_status(struct catalog_txn *txn, uint32_t log, struct catalog_log
 	*ret_status = (struct catalog_log_status){0};
 	catalog_merkle_empty(&ret_status->root);
 	catalog_trie_hash_empty(&ret_status->view_root);
-	return 0;
-}
-
-int catalog_log_unindexed(struct catalog_txn *txn, uint64_t *ret_entries)
-{
-	struct catalog_index_later_mark mark;
-	uint64_t entries = 0;
-	uint32_t log = 0;
-	int r;
-
-	while ((r = catalog_index_later_next(txn, log, &log, &mark)) == 0) {
-		struct catalog_log_status status;
-
-		r = catalog_log_status(txn, log, &status);
-		if (r != 0)
-			return r;
-		if (status.size > mark.indexed)
-			entries += status.size - mark.indexed;
-		if (log++ == UINT32_MAX)
-			break;
-	}
-	if (r != 0 && r != -ENOENT)
-		return r;
-	*ret_entries = entries;
 	return 0;
 }
 

@@ -57,10 +57,6 @@ struct catalog_log_status {
 int catalog_log_status(struct catalog_txn *txn, uint32_t log,
 		       struct catalog_log_status *ret_status);
 
-/* Entries of all logs that the search index is behind with (catalog/index_later).  Returns 0,
- * -ENOMEM, -EIO. */
-int catalog_log_unindexed(struct catalog_txn *txn, uint64_t *ret_entries);
-
 /* Append the newest checkpoint's note (of target_size).  Returns 0, -ENOENT, -ENOMEM,
  * -EIO. */
 int catalog_log_checkpoint(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *buffer);

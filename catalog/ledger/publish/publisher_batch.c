@@ -11,7 +11,6 @@
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/proof/cosignature.h"
 #include "catalog/model/edition.h"
-#include "catalog/search/index/lender.h"
 #include "catalog/ledger/log/batch.h"
 #include "catalog/ledger/log/signed.h"
 
@@ -19,8 +18,7 @@
 
 void catalog_publisher_batch_empty(struct catalog_publisher_batch *batch)
 {
-	catalog_index_words_free(batch->words);
-	batch->words = NULL;
+	catalog_subscriber_prepared_close(&batch->prepared);
 	batch->count = 0;
 	batch->bytes.len = 0;
 	batch->packed.len = 0;
@@ -80,6 +78,7 @@ int catalog_publisher_batch_add(struct catalog_publisher_batch *batch, struct ca
 int catalog_publisher_batch_prepare(struct catalog_publisher_batch *batch)
 {
 	struct catalog_store *store = batch->signer->store;
+	const struct catalog_subscriber *subscriber = catalog_store_subscriber(store);
 	size_t start = 0;
 	int r;
 
@@ -93,9 +92,8 @@ int catalog_publisher_batch_prepare(struct catalog_publisher_batch *batch)
 	}
 	r = catalog_log_entry_pack(catalog_store_codec(store), batch->entries, batch->count,
 				   &batch->packed);
-	if (r == 0 && !catalog_store_leaves_search(store))
-		r = catalog_log_entry_gather(catalog_index_lender_of(store), batch->entries,
-					     batch->count, &batch->words);
+	if (r == 0 && subscriber != NULL)
+		r = subscriber->prepare(store, batch->entries, batch->count, &batch->prepared);
 	return r;
 }
 

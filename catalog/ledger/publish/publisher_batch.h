@@ -11,9 +11,9 @@
 
 #include "catalog/base/buffer.h"
 #include "catalog/ledger/charter/charter.h"
-#include "catalog/search/index/words.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/entry.h"
+#include "catalog/ledger/log/subscriber.h"
 
 #define CATALOG_PUBLISHER_BATCH_MAX    (CATALOG_LOG_BATCH_ENTRIES_MAX - 1) /* and the state entry */
 #define CATALOG_PUBLISHER_BATCH_BYTES  (4u * 1024 * 1024)                  /* of its entries */
@@ -44,7 +44,7 @@ struct catalog_publisher_batch {
 	/* Once it is prepared: */
 	struct catalog_log_entry entries[CATALOG_PUBLISHER_BATCH_MAX];
 	struct catalog_buffer packed;
-	struct catalog_index_words *words;
+	struct catalog_subscriber_prepared prepared;
 	/* For who commits it: */
 	uint64_t size; /* of the log that it continues */
 	int64_t now_s;

@@ -8,109 +8,10 @@
 #include <stdint.h>
 
 #include "catalog/search/index/batch.h"
-#include "catalog/search/index/facet.h"
 #include "catalog/store/store.h"
-#include "catalog/vocabulary/use.h"
 #include "catalog/base/value.h"
 
-#define CATALOG_INDEX_VERSION         18 /* of the bytes in the store: see docs/formats.md */
-#define CATALOG_INDEX_QUERY_WORDS_MAX 32
-#define CATALOG_INDEX_HITS_MAX        1000  /* of one answer */
-#define CATALOG_INDEX_WINDOW_MAX      10000 /* offset + limit */
-#define CATALOG_INDEX_POSTINGS_MAX    UINT64_C(200000000)
-#define CATALOG_INDEX_VALUES_DEFAULT  50
-#define CATALOG_INDEX_VALUES_MAX      1000
-#define CATALOG_INDEX_SUGGEST_MAX     20
-#define CATALOG_INDEX_ENOUGH          10 /* with all words: where there are fewer, some do */
-
-struct catalog_index_question;
-
-enum catalog_query_sort {
-	CATALOG_QUERY_RELEVANCE,   /* the best first, and of equals the newest entry */
-	CATALOG_QUERY_BY_MODIFIED, /* what was modified last first */
-	CATALOG_QUERY_BY_ENTRY,    /* the newest entry first */
-};
-enum catalog_query_box {
-	CATALOG_QUERY_BOX_NONE,
-	CATALOG_QUERY_BOX_MEETS, /* the listing's box and this have something in common */
-	CATALOG_QUERY_BOX_WITHIN,
-};
-
-/* What is searched for.  All of {.text = "", .limit = 1} is left out when it is zero. */
-struct catalog_query {
-	const char *text;    /* catalog/query; "" finds all that the filters let through */
-	uint32_t languages;  /* of who asks, a set (catalog/search/text/text); 0: not known */
-	const char *member;  /* short name */
-	const char *country; /* ISO 3166-1 alpha-2: where the data is of (spatial), else its
-				member's country */
-	const char
-		*theme; /* exact, case folded: the theme's URL, its last part, or its plain name */
-	const char *values[CATALOG_INDEX_FACET_COUNTED]; /* likewise, by facet; of several lines any
-							    one is met */
-	const char *usage; /* "research in KE": catalog/vocabulary/use */
-	enum catalog_use_answer usage_answer; /* CATALOG_USE_ASK stands for UNSAID, too */
-	int64_t since;              /* modified at or after: seconds since 1970 */
-	int32_t time_from, time_to; /* days since 1970-01-01, both included; 0, 0: not asked */
-	enum catalog_query_box box;
-	double bbox[4]; /* west, south, east, north; west > east crosses the date line */
-	enum catalog_query_sort sort;
-	const char *cursor;  /* of the answer before: go on there; offset is then 0 */
-	uint32_t facets;     /* to count: a bit for each of enum catalog_index_facet */
-	size_t facet_values; /* of each, the most frequent; 0: CATALOG_INDEX_VALUES_DEFAULT */
-	bool lenient;        /* a word that is nowhere may be misspelled; and if fewer than
-				CATALOG_INDEX_ENOUGH have all words, those with some of them follow: in
-				another order than by relevance only if nothing has all */
-	bool anywhere;      /* stems count in listings of every language: to compare totals */
-	bool gather;        /* by relevance: of listings with one title only the best is a hit */
-	uint32_t title;     /* only those with this title (catalog_hit); 0: any */
-	bool explain;
-	size_t offset, limit;  /* limit 1..CATALOG_INDEX_HITS_MAX */
-	uint64_t postings_max; /* to read at most; 0: CATALOG_INDEX_POSTINGS_MAX */
-	bool (*wants)(void *arg, uint32_t log,
-		      uint64_t index); /* one more filter, of entries; NULL: all */
-	void *wants_arg;
-	bool (*is_over)(void *arg); /* asked now and then; NULL: never */
-	void *over_arg;
-	/* Lets words stand for more than they do (catalog/search/translate/widen); NULL: nothing does.  What it
-	 * returns, if not 0, is returned. */
-	int (*widen)(void *arg, struct catalog_index_question *question);
-	void *widen_arg;
-	/* What scores less than this part of the best is left out.  Then total counts what is left,
-	 * CATALOG_INDEX_HITS_MAX at most.  0: nothing is. */
-	double least;
-};
-
-struct catalog_hit {
-	uint32_t log;
-	uint64_t index; /* of the entry that puts the listing */
-	double score;
-	uint32_t title;    /* a number that other listings with this title have; 0: none */
-	uint64_t like;     /* how many others with this title match, if they are gathered */
-	char *explanation; /* NULL if it was not asked for */
-};
-
-struct catalog_facet_value {
-	char *value;
-	uint64_t count;
-};
-struct catalog_facet {
-	struct catalog_facet_value *values; /* most frequent first, then by value */
-	size_t count;
-	uint64_t distinct; /* how many values there are in all */
-};
-
-struct catalog_found {
-	struct catalog_hit *hits;
-	size_t count;
-	uint64_t total;     /* that have all the words, exactly, unless it is partial */
-	uint64_t more;      /* that have some of them, and come after those; 0 if not asked for */
-	bool partial;       /* the budget was spent, or the index is made anew: some of what matches
-			       was not looked at */
-	char *did_you_mean; /* the query with words that are known; or NULL */
-	char *cursor;       /* for the next; NULL at the end */
-	struct catalog_facet facets[CATALOG_INDEX_FACET_COUNTED];
-	uint64_t usage[CATALOG_USE_ANSWERS]; /* of facet policy: what usage answers */
-};
+#define CATALOG_INDEX_VERSION 18 /* of the bytes in the store: see docs/formats.md */
 
 /* Whether an entry is in the index.  Returns 0, -EIO. */
 int catalog_index_has(struct catalog_txn *txn, uint32_t log, uint64_t index, bool *ret_has);
@@ -128,26 +29,5 @@ int catalog_index_clear(struct catalog_txn *txn);
 int catalog_index_tidy(struct catalog_txn *txn, bool *ret_more);
 /* Whether there is any such work, without a write.  Returns likewise. */
 int catalog_index_is_untidy(struct catalog_txn *txn, bool *ret_untidy);
-
-/* Search.  A facet that is filtered by and counted is counted as if it were not filtered by: so one
- * sees what another value would add.  The caller owns what *ret_found holds and ends it with catalog_index_found_close().
- * Returns 0, -E2BIG if the query has too many bytes, words or parts, -EINVAL if something in it has
- * no meaning, each with a sentence in *ret_why (borrowed for ever), -ESTALE if the cursor is none
- * for this query, -EPROTONOSUPPORT as batch_new, -ENOMEM, -EIO. */
-int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *query,
-		       struct catalog_found *ret_found, const char **ret_why);
-void catalog_index_found_close(struct catalog_found *found);
-
-/* The same, in short: hits[] has room for query->limit, and offset + limit is at most
- * CATALOG_INDEX_WINDOW_MAX, else -EINVAL. */
-int catalog_index_search(struct catalog_txn *txn, const struct catalog_query *query,
-			 struct catalog_hit *ret_hits, size_t *ret_count, uint64_t *ret_total);
-
-/* Words of titles that begin as the last word of text does, most frequent first: at most
- * CATALOG_INDEX_SUGGEST_MAX, each with its count, as a facet, which catalog_index_suggest_close()
- * ends.  Returns 0, -EPROTONOSUPPORT, -ENOMEM, -EIO. */
-int catalog_index_suggest(struct catalog_txn *txn, const char *text,
-			  struct catalog_facet *ret_words);
-void catalog_index_suggest_close(struct catalog_facet *words);
 
 #endif

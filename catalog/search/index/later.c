@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/ledger/log/log.h"
+
 #define PREFIX       "later"
 #define PREFIX_BYTES 5
 
@@ -59,7 +61,7 @@ int catalog_index_later_get(struct catalog_txn *txn, uint32_t log,
 	return 0;
 }
 
-static bool is_much(const struct catalog_index_later_load *load, uint64_t gap)
+static bool is_much(const struct catalog_subscriber_load *load, uint64_t gap)
 {
 	uint64_t own = load->target > load->held ? load->target - load->held : 0;
 
@@ -67,7 +69,7 @@ static bool is_much(const struct catalog_index_later_load *load, uint64_t gap)
 }
 
 int catalog_index_later_expect(struct catalog_txn *txn, uint32_t log,
-			       const struct catalog_index_later_load *load, bool *ret_is)
+			       const struct catalog_subscriber_load *load, bool *ret_is)
 {
 	struct catalog_index_later_mark mark;
 	int r = catalog_index_later_get(txn, log, &mark);
@@ -79,7 +81,7 @@ int catalog_index_later_expect(struct catalog_txn *txn, uint32_t log,
 }
 
 int catalog_index_later_begin(struct catalog_txn *txn, uint32_t log,
-			      const struct catalog_index_later_load *load,
+			      const struct catalog_subscriber_load *load,
 			      struct catalog_index_later_mark *ret_mark)
 {
 	struct catalog_index_later_mark mark;
@@ -147,4 +149,28 @@ int catalog_index_later_next(struct catalog_txn *txn, uint32_t from, uint32_t *r
 		*ret_log = be32toh(log);
 	catalog_store_cursor_close(cursor);
 	return r;
+}
+
+int catalog_index_later_count(struct catalog_txn *txn, uint64_t *ret_entries)
+{
+	struct catalog_index_later_mark mark;
+	uint64_t entries = 0;
+	uint32_t log = 0;
+	int r;
+
+	while ((r = catalog_index_later_next(txn, log, &log, &mark)) == 0) {
+		struct catalog_log_status status;
+
+		r = catalog_log_status(txn, log, &status);
+		if (r != 0)
+			return r;
+		if (status.size > mark.indexed)
+			entries += status.size - mark.indexed;
+		if (log++ == UINT32_MAX)
+			break;
+	}
+	if (r != 0 && r != -ENOENT)
+		return r;
+	*ret_entries = entries;
+	return 0;
 }

@@ -3,8 +3,8 @@ libsearch_a_SOURCES += \
 	%D%/bits.c %D%/bits.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/columns_encode.c %D%/columns_encode.h \
-	%D%/compound.c %D%/compound.h \
 	%D%/due.c %D%/due.h \
+	%D%/ending.c %D%/ending.h \
 	%D%/entry.c %D%/entry.h \
 	%D%/facet.c %D%/facet.h \
 	%D%/facets.h \
@@ -21,6 +21,7 @@ libsearch_a_SOURCES += \
 	%D%/query.c %D%/query.h \
 	%D%/rows.c %D%/rows.h \
 	%D%/segment.c %D%/segment.h \
+	%D%/subscriber.c %D%/subscriber.h \
 	%D%/value.c %D%/value.h \
 	%D%/whole.c %D%/whole.h \
 	%D%/words.c %D%/words.h

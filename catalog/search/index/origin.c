@@ -13,6 +13,7 @@
 #include <unicode/uchar.h>
 #include <unicode/uversion.h>
 
+#include "catalog/search/index/facet.h"
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/base/number.h"

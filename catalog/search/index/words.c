@@ -8,7 +8,7 @@
 
 #include <unicode/utf8.h>
 
-#include "catalog/search/index/compound.h"
+#include "catalog/search/index/ending.h"
 #include "catalog/search/text/detect.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/postings.h"
@@ -59,7 +59,7 @@ int catalog_index_words_new(struct catalog_index_lender *lender, size_t slots_ma
 	words->lender = lender;
 	words->count_max = (uint32_t)slots_max;
 	words->english = catalog_index_text_language("en");
-	words->compounding = catalog_index_compound_languages();
+	words->compounding = catalog_index_ending_languages();
 	words->numbers = calloc(slots_max, sizeof *words->numbers);
 	words->placed = calloc(slots_max, sizeof *words->placed);
 	r = words->numbers == NULL || words->placed == NULL
@@ -107,7 +107,7 @@ int catalog_index_words_begin(struct catalog_index_words *words, uint32_t *ret_s
 static int add_ending(struct catalog_index_words *words, struct catalog_span stem)
 {
 	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
-	struct catalog_span term = catalog_index_compound_ending(stem, bytes);
+	struct catalog_span term = catalog_index_ending_term(stem, bytes);
 	struct catalog_index_occurrence *occurrence;
 
 	return term.len == 0 ? 0

@@ -1,12 +1,12 @@
 /* catalog/search/lists/terms.h - the dictionary of a segment: its terms in order, each with its
  * list.
  *
- * A term is a word and a byte for the form in which documents have it (catalog/search/text/text); so
- * the forms of one word are neighbours and one look finds them all.  A stem has no list: it is a
+ * A term is a word and a byte for the form in which documents have it (catalog/search/text/text);
+ * so the forms of one word are neighbours and one look finds them all.  A stem has no list: it is a
  * term for each of its words (catalog/search/text/stemmed), which have lists.  The terms of filters
- * begin with byte 1, those by which compounds are found (catalog/search/index/compound) with byte 2; these
- * and wholes (catalog/search/index/whole) have no form, and plain lists.  docs/formats.md describes the
- * bytes.
+ * begin with byte 1, those by which compounds are found (catalog/search/query/compound) with byte
+ * 2; these and wholes (catalog/search/index/whole) have no form, and plain lists.  docs/formats.md
+ * describes the bytes.
  */
 #ifndef CATALOG_SEARCH_LISTS_TERMS_H
 #define CATALOG_SEARCH_LISTS_TERMS_H

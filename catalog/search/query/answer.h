@@ -6,7 +6,7 @@
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/query/best.h"
 #include "catalog/search/query/plan.h"
 

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/lists/list.h"
 
 struct catalog_index_part;

@@ -2,7 +2,7 @@
 #ifndef CATALOG_SEARCH_QUERY_INDEX_QUERY_H
 #define CATALOG_SEARCH_QUERY_INDEX_QUERY_H
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 
 /* As catalog_index_find(), but that of the facets that are filtered by and counted only those of
  * *ret_free, a set of bits, are counted as if they were not filtered by. */

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 
 struct catalog_index_like { /* {0} is empty */
 	uint32_t *titles;   /* by hash; 0: free */

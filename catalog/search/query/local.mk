@@ -5,9 +5,11 @@ libsearch_a_SOURCES += \
 	%D%/best.c %D%/best.h \
 	%D%/choice.c %D%/choice.h \
 	%D%/collect.c %D%/collect.h \
+	%D%/compound.c %D%/compound.h \
 	%D%/cursor.c %D%/cursor.h \
 	%D%/few.c %D%/few.h \
 	%D%/filter.c %D%/filter.h \
+	%D%/index.c %D%/index.h \
 	%D%/index_query.c %D%/index_query.h \
 	%D%/joined.c %D%/joined.h \
 	%D%/leaf.c %D%/leaf.h \

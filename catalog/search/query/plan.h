@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/index/segment.h"
 #include "catalog/search/text/text.h"
 #include "catalog/search/index/query.h"

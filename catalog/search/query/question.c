@@ -5,7 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/search/index/compound.h"
+#include "catalog/search/index/ending.h"
+#include "catalog/search/query/compound.h"
 #include "catalog/search/query/asked.h"
 #include "catalog/search/query/joined.h"
 #include "catalog/search/query/match.h"
@@ -181,9 +182,9 @@ static void take_asked(struct catalog_index_question *question)
 static int help(struct catalog_index_question *question)
 {
 	uint32_t compounding =
-		catalog_index_compound_languages() &
+		catalog_index_ending_languages() &
 		(question->plan.asked != 0 ? question->plan.asked : question->state->languages);
-	uint32_t others = catalog_index_compound_languages() & question->state->languages;
+	uint32_t others = catalog_index_ending_languages() & question->state->languages;
 	bool changed = false;
 	int r = catalog_index_joined_add(question, &changed);
 

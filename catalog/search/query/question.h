@@ -4,7 +4,7 @@
 #define CATALOG_SEARCH_QUERY_QUESTION_H
 
 #include "catalog/search/query/cursor.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/query/plan.h"
 #include "catalog/search/index/segment.h"
 #include "catalog/search/text/text.h"

@@ -25,7 +25,7 @@ void catalog_index_relax_small(struct catalog_index_plan *plan, uint16_t parent)
 }
 
 /* The first of both parts of a compound that few or none have, which may be met by both
- * (catalog/search/index/compound); NONE: the word is none. */
+ * (catalog/search/query/compound); NONE: the word is none. */
 static uint16_t parts_of(const struct catalog_index_plan *plan, uint16_t word)
 {
 	const struct catalog_index_node *node = &plan->nodes[word];

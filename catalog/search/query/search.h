@@ -9,7 +9,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/query/aside.h"
 #include "catalog/search/query/best.h"
 #include "catalog/search/query/cursor.h"

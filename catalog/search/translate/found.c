@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/search/index/compound.h"
+#include "catalog/search/index/ending.h"
 #include "catalog/search/lists/terms.h"
 #include "catalog/search/text/letter.h"
 
@@ -105,7 +105,7 @@ int catalog_words_found_compounds(struct catalog_words_found *found,
 	if (stem.len < PART_LEAST)
 		return 0;
 	r = count_longer(found, stem, ret_count);
-	ending = catalog_index_compound_ending(stem, bytes);
+	ending = catalog_index_ending_term(stem, bytes);
 	return r == 0 && ending.len > 0 ? count_longer(found, ending, ret_count) : r;
 }
 

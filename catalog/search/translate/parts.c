@@ -6,7 +6,7 @@
 
 #include <unicode/utf8.h>
 
-#include "catalog/search/index/compound.h"
+#include "catalog/search/index/ending.h"
 
 #define CHINESE     "zh"
 #define PART_BYTES  6 /* two characters */
@@ -129,7 +129,7 @@ int catalog_words_parts_split(const struct catalog_words_table *table,
 
 	if (strcmp(language, CHINESE) == 0)
 		return split_chinese(table, text, bytes, len, ret_parts);
-	if ((catalog_index_text_language(language) & catalog_index_compound_languages()) == 0)
+	if ((catalog_index_text_language(language) & catalog_index_ending_languages()) == 0)
 		return -ENOENT;
 	/* The longest last part: it is the least likely to be one by chance. */
 	for (size_t at = FIRST_LEAST; at + LAST_LEAST <= len; at++) {

@@ -4,7 +4,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "catalog/search/index/compound.h"
+#include "catalog/search/index/ending.h"
 
 #define BEGIN_LEAST 7    /* letters of a stem with which words of another language may begin */
 #define WITHIN      0.4f /* what listings have only in compounds */
@@ -40,7 +40,7 @@ static bool is_remark(const char *language, const struct catalog_words_phrase *p
 
 static bool is_compounding(const char *language)
 {
-	return (catalog_index_text_language(language) & catalog_index_compound_languages()) != 0;
+	return (catalog_index_text_language(language) & catalog_index_ending_languages()) != 0;
 }
 
 /* Of what one word is called, one that is far rarer than the others says it all ("large cemetery"),

@@ -5,7 +5,8 @@
 
 #include <unicode/utf8.h>
 
-#include "catalog/search/index/compound.h"
+#include "catalog/search/index/ending.h"
+#include "catalog/search/query/compound.h"
 #include "catalog/search/query/filter.h"
 #include "catalog/search/query/relax.h"
 #include "catalog/search/text/detect.h"
@@ -269,7 +270,7 @@ static int add_compounds(struct catalog_index_question *question, struct catalog
 			 const struct catalog_words_meant *meant)
 {
 	uint32_t languages = catalog_index_text_language(meant->language) &
-			     (meant->begins ? UINT32_MAX : catalog_index_compound_languages());
+			     (meant->begins ? UINT32_MAX : catalog_index_ending_languages());
 	const char *word = meant->terms[0].stem;
 	int r;
 

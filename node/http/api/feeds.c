@@ -6,6 +6,7 @@
 
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
+#include "catalog/search/index/later.h"
 #include "node/http/api/feed.h"
 #include "node/http/api/api.h"
 #include "node/http/api/search.h"
@@ -94,7 +95,7 @@ static int date_feed(const struct node_http_context *context, struct node_http_r
 		return r;
 	r = catalog_log_vector_hash(txn, &vector);
 	if (r == 0)
-		r = catalog_log_unindexed(txn, &missing);
+		r = catalog_index_later_count(txn, &missing);
 	catalog_store_end(txn);
 	if (r != 0)
 		return r;

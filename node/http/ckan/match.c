@@ -10,6 +10,7 @@
 #include "catalog/export/ckan_extra.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/later.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/clock.h"
 #include "node/http/ckan/dataset.h"
@@ -113,7 +114,7 @@ static int ask(const struct node_ckan_match *match, struct catalog_query *query,
 	struct gathering gathering = {match, found};
 	uint64_t missing = 0;
 	const char *why = "";
-	int r = catalog_log_unindexed(match->txn, &missing);
+	int r = catalog_index_later_count(match->txn, &missing);
 
 	query->wants = gather;
 	query->wants_arg = &gathering;

@@ -7,7 +7,7 @@
 #ifndef NODE_HTTP_CKAN_MATCH_H
 #define NODE_HTTP_CKAN_MATCH_H
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "node/http/ckan/ckan.h"
 #include "node/http/ckan/query.h"
 

@@ -14,13 +14,14 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "catalog/search/index/subscriber.h"
 #include "catalog/store/store.h"
 
 static struct catalog_store *open_store(void **state)
 {
 	struct catalog_store *store;
 
-	assert_int_equal(catalog_store_open(*state, 77, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 77, &catalog_index_subscriber, &store), 0);
 	return store;
 }
 
@@ -118,7 +119,7 @@ static void test_what_is_written_is_there_after_reopening(void **state)
 
 	assert_int_equal(catalog_store_write(store, put_pair, &pair), 0);
 	catalog_store_close(store);
-	assert_int_equal(catalog_store_open(*state, 99, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 99, &catalog_index_subscriber, &store), 0);
 	assert_true(holds(store, "key", "value"));
 	assert_int_equal(catalog_store_incarnation(store), 77);
 	catalog_store_close(store);
@@ -305,7 +306,8 @@ static void test_a_newer_schema_is_refused(void **state)
 
 	assert_int_equal(catalog_store_write(store, put_newer_schema, NULL), 0);
 	catalog_store_close(store);
-	assert_int_equal(catalog_store_open(*state, 1, &store), -EPROTONOSUPPORT);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store),
+			 -EPROTONOSUPPORT);
 }
 
 static void test_a_file_that_is_no_store_is_refused(void **state)
@@ -320,7 +322,8 @@ static void test_a_file_that_is_no_store_is_refused(void **state)
 	for (unsigned i = 0; i < 4096; i++)
 		assert_int_not_equal(fprintf(file, "no store "), 0);
 	assert_int_equal(fclose(file), 0);
-	assert_int_equal(catalog_store_open(*state, 1, &store), -EBADMSG);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store),
+			 -EBADMSG);
 }
 
 static void test_a_store_opens_to_be_read_alone(void **state)
@@ -351,7 +354,7 @@ static void test_a_directory_that_is_missing_is_named_so(void **state)
 	char path[200];
 
 	snprintf(path, sizeof path, "%s/missing", (const char *)*state);
-	assert_int_equal(catalog_store_open(path, 1, &store), -ENOENT);
+	assert_int_equal(catalog_store_open(path, 1, &catalog_index_subscriber, &store), -ENOENT);
 }
 
 static void test_a_cursor_walks_both_ways_in_byte_order(void **state)

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/search/index/subscriber.h"
 #include "catalog/store/store.h"
 
 #define KEYS   50
@@ -74,7 +75,7 @@ static void test_a_meta_page_that_fails_once_ends_nothing(void **state)
 	struct pair pair = {1, 1, 8};
 	struct catalog_store *store;
 
-	assert_int_equal(catalog_store_open(*state, 77, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 77, &catalog_index_subscriber, &store), 0);
 	assert_int_equal(catalog_store_write(store, put_pair, &pair), 0);
 	for (size_t i = 0; i < 2; i++) {
 		order(*state, "meta", 0, 1, codes[i], false);
@@ -94,7 +95,7 @@ static void test_what_is_there_is_read_while_nothing_can_be_written(void **state
 	struct pair pair = {1, 1, 8};
 	struct catalog_store *store;
 
-	assert_int_equal(catalog_store_open(*state, 77, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 77, &catalog_index_subscriber, &store), 0);
 	assert_int_equal(catalog_store_write(store, put_pair, &pair), 0);
 	order(*state, "any", 0, 1000, EIO, false);
 	pair.number = 2;
@@ -128,7 +129,7 @@ static void fail_anywhere(const char *dir, uint32_t seed)
 	uint32_t random = seed;
 	unsigned failed = 0;
 
-	assert_int_equal(catalog_store_open(dir, 77, &store), 0);
+	assert_int_equal(catalog_store_open(dir, 77, &catalog_index_subscriber, &store), 0);
 	for (uint64_t i = 1; i <= ROUNDS; i++) {
 		struct pair pair = {(uint8_t)next_of(&random, KEYS), i + ((uint64_t)seed << 32),
 				    8 * (1 + next_of(&random, 1000))};
@@ -148,7 +149,8 @@ static void fail_anywhere(const char *dir, uint32_t seed)
 		if (next_of(&random, 20) == 0) {
 			order(dir, "any", 0, 0, 0, false);
 			catalog_store_close(store);
-			assert_int_equal(catalog_store_open(dir, 77, &store), 0);
+			assert_int_equal(
+				catalog_store_open(dir, 77, &catalog_index_subscriber, &store), 0);
 		}
 	}
 	order(dir, "any", 0, 0, 0, false);
@@ -195,7 +197,7 @@ static void test_readers_go_on_while_it_is_opened_again(void **state)
 	struct catalog_store *store;
 	pthread_t threads[3];
 
-	assert_int_equal(catalog_store_open(*state, 77, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 77, &catalog_index_subscriber, &store), 0);
 	assert_int_equal(catalog_store_write(store, put_pair, &pair), 0);
 	for (size_t i = 0; i < 3; i++) {
 		readers[i] = (struct reader){store, false};

@@ -6,7 +6,7 @@
 
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/index/query.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use_told.h"

@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/base/value.h"
+#include "catalog/search/index/subscriber.h"
 #include "tests/scratch.h"
 
 #define MEMBER_KEY COUNCIL_SIGNERS /* of member 0; the next is member 1's */
@@ -44,7 +45,7 @@ static void restart(void)
 {
 	catalog_charter_free(charter);
 	catalog_store_close(store);
-	assert_int_equal(catalog_store_open(dir, 2, &store), 0);
+	assert_int_equal(catalog_store_open(dir, 2, &catalog_index_subscriber, &store), 0);
 	assert_int_equal(catalog_charter_as_of(c.charter, 0, &charter), 0);
 	assert_int_equal(catalog_charter_store_open(store, charter, c.why), 0);
 }

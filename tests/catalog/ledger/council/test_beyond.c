@@ -12,6 +12,7 @@
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/log/back.h"
 #include "catalog/ledger/log/prune.h"
+#include "catalog/search/index/subscriber.h"
 #include "tests/catalog/pair.h"
 
 #define TIME_S 1000
@@ -122,7 +123,9 @@ static void test_what_counts_again_comes_back(void **state)
 	assert_true(count_rows(pair, 1, "three", &found) > 0);
 	assert_int_equal(found, BATCH);
 	catalog_store_close(pair->stores[1]);
-	assert_int_equal(catalog_store_open(pair->dirs[1], 2, &pair->stores[1]), 0);
+	assert_int_equal(
+		catalog_store_open(pair->dirs[1], 2, &catalog_index_subscriber, &pair->stores[1]),
+		0);
 	take_back(pair, 1);
 	pair_assert_equal(pair, 0, 1);
 	assert_int_equal(pair_find(pair, 1, "three"), BATCH);

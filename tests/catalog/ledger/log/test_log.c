@@ -7,12 +7,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/base/json.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/merkle.h"
 #include "catalog/ledger/proof/trie.h"
 #include "catalog/ledger/log/view.h"
+#include "catalog/search/index/subscriber.h"
 
 #define IDS     300
 #define ENTRIES 6000
@@ -215,7 +216,9 @@ static void test_random_batches_leave_what_the_plain_way_leaves(void **state)
 		if (random_below(4) == 0) {
 			catalog_store_close(f->store);
 			f->store = NULL;
-			assert_int_equal(catalog_store_open(f->dir, 8, &f->store), 0);
+			assert_int_equal(
+				catalog_store_open(f->dir, 8, &catalog_index_subscriber, &f->store),
+				0);
 			check_against_model(f);
 		}
 	}

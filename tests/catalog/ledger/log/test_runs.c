@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/log/runs.h"
+#include "catalog/search/index/subscriber.h"
 
 #define ITEM_BYTES 400
 
@@ -69,7 +70,7 @@ static void test_sequences_that_arrive_mixed_are_found_again(void **state)
 	struct catalog_txn *txn;
 	uint64_t place;
 
-	assert_int_equal(catalog_store_open(*state, 1, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store), 0);
 	put(store, 1, 0, 0, 3);
 	put(store, 1, 4, 0, 1);
 	put(store, 1, 0, 3, 2);
@@ -105,7 +106,7 @@ static void test_what_was_dropped_is_not_there_to_be_dropped(void **state)
 	struct catalog_store *store;
 	struct catalog_txn *txn;
 
-	assert_int_equal(catalog_store_open(*state, 1, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store), 0);
 	put(store, 1, 0, 0, 3);
 	assert_int_equal(catalog_store_write(store, drop_items, dropped), 0);
 	assert_int_equal(catalog_store_write(store, drop_items, dropped), -ENOENT);
@@ -124,7 +125,7 @@ static void test_what_is_there_is_gone_through_from_either_end(void **state)
 	struct catalog_store *store;
 	struct catalog_txn *txn;
 
-	assert_int_equal(catalog_store_open(*state, 1, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store), 0);
 	put(store, 1, 0, 0, 4);
 	put(store, 3, 0, 0, 2);
 	put(store, 1, 0, 4, 1);
@@ -174,7 +175,7 @@ static void test_what_follows_at_the_end_makes_a_run_longer(void **state)
 {
 	struct catalog_store *store;
 
-	assert_int_equal(catalog_store_open(*state, 1, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store), 0);
 	put(store, 1, 0, 0, 3);
 	put(store, 1, 0, 3, 3);
 	assert_int_equal(count_runs(store), 1);
@@ -190,7 +191,7 @@ static void test_pages_are_full_although_logs_take_turns(void **state)
 	struct catalog_txn *txn;
 	uint64_t bytes;
 
-	assert_int_equal(catalog_store_open(*state, 1, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store), 0);
 	for (uint64_t i = 0; i < 20; i++)
 		for (uint32_t log = 1; log <= 5; log++)
 			put(store, log, 0, i * 20, 20);
@@ -213,7 +214,7 @@ static void test_nothing_is_appended_but_at_the_end(void **state)
 {
 	struct catalog_store *store;
 
-	assert_int_equal(catalog_store_open(*state, 1, &store), 0);
+	assert_int_equal(catalog_store_open(*state, 1, &catalog_index_subscriber, &store), 0);
 	put(store, 1, 0, 0, 3);
 	assert_int_equal(catalog_store_write(store, append_before, NULL), -EIO);
 	catalog_store_close(store);

@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 
 struct fixture {
 	char dir[SCRATCH_BYTES];

@@ -7,8 +7,9 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/index/lender.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/search/index/words.h"
 #include "catalog/search/index/query.h"
 
@@ -28,7 +29,8 @@ static int setup(void **state)
 	assert_non_null(fixture);
 	snprintf(fixture->dir, sizeof fixture->dir, "/tmp/test_index.XXXXXX");
 	assert_non_null(mkdtemp(fixture->dir));
-	assert_int_equal(catalog_store_open(fixture->dir, 1, &fixture->store), 0);
+	assert_int_equal(
+		catalog_store_open(fixture->dir, 1, &catalog_index_subscriber, &fixture->store), 0);
 	for (uint32_t i = 0; i < 2; i++) {
 		fixture->members[i].index = i;
 		snprintf(fixture->members[i].name, sizeof fixture->members[i].name, "member-%u", i);

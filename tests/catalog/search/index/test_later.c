@@ -8,7 +8,7 @@
 
 #include "catalog/upkeep/audit.h"
 #include "catalog/ledger/log/erased.h"
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/upkeep/index_later_part.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/ledger/log/back.h"
@@ -49,7 +49,7 @@ static uint64_t missing(struct pair *pair)
 	struct catalog_txn *txn = begin(pair);
 	uint64_t entries;
 
-	assert_int_equal(catalog_log_unindexed(txn, &entries), 0);
+	assert_int_equal(catalog_index_later_count(txn, &entries), 0);
 	catalog_store_end(txn);
 	return entries;
 }
@@ -147,7 +147,7 @@ static void assert_found(struct pair *pair)
 	assert_int_equal(r, -ENOENT);
 	catalog_store_cursor_close(cursor);
 	assert_int_equal(found.total, current);
-	assert_int_equal(catalog_log_unindexed(txn, &unindexed), 0);
+	assert_int_equal(catalog_index_later_count(txn, &unindexed), 0);
 	assert_int_equal(unindexed > 0, mark.indexed != CATALOG_INDEX_LATER_ALL);
 	catalog_index_found_close(&found);
 	catalog_store_end(txn);
@@ -197,7 +197,7 @@ static void test_a_log_that_lacks_little_is_indexed_at_once(void **state)
 
 static bool is_later(struct pair *pair, uint64_t own, uint64_t lacked)
 {
-	struct catalog_index_later_load load = {10, 10 + own, lacked};
+	struct catalog_subscriber_load load = {10, 10 + own, lacked};
 	struct catalog_txn *txn = begin(pair);
 	bool is;
 

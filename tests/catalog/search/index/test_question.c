@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/search/index/index.h"
+#include "catalog/search/query/index.h"
 #include "catalog/search/text/text.h"
 #include "catalog/base/json.h"
 

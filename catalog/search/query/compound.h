@@ -1,11 +1,11 @@
-/* catalog/search/index/compound.h - words that are written together in some languages: who asks for
+/* catalog/search/query/compound.h - words that are written together in some languages: who asks for
  * "Feinstaub" or for "Belastung" finds "Feinstaubbelastung", and the other way round.
  *
  * The parts are what the index itself has.  What a long word begins with is near it in the
  * dictionary; for what it ends with its stem is in there backwards (CATALOG_INDEX_TERMS_ENDING).
  */
-#ifndef CATALOG_SEARCH_INDEX_COMPOUND_H
-#define CATALOG_SEARCH_INDEX_COMPOUND_H
+#ifndef CATALOG_SEARCH_QUERY_COMPOUND_H
+#define CATALOG_SEARCH_QUERY_COMPOUND_H
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -13,14 +13,6 @@
 #include "catalog/search/query/plan.h"
 #include "catalog/search/index/segment.h"
 #include "catalog/search/lists/terms.h"
-
-/* The set of languages (catalog/search/text/text) that write words together. */
-uint32_t catalog_index_compound_languages(void);
-
-/* The term of a stem by its end; its length is 0 if the stem is too short to be a compound. */
-struct catalog_span
-catalog_index_compound_ending(struct catalog_span stem,
-			      uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1]);
 
 /* Let each word of a question also be met by compounds that have it, and a compound by both its
  * parts, in listings of these languages.  If the question is asked in none of them, only words that

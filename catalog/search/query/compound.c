@@ -1,13 +1,13 @@
-#include "catalog/search/index/compound.h"
+#include "catalog/search/query/compound.h"
 
 #include <errno.h>
 #include <string.h>
 
 #include <unicode/utf8.h>
 
+#include "catalog/search/index/ending.h"
 #include "catalog/search/query/spell.h"
 
-#define ENDING_LEAST 8 /* characters of a stem that may be a compound */
 #define WORD_LEAST   4 /* of a word that is asked for */
 #define SURE         6 /* characters that are hardly by chance the beginning or end of another word */
 #define REST_LEAST   4       /* of what follows; what stands before may be one shorter */
@@ -17,46 +17,6 @@
 #define CUT_MAX      48      /* stems that are tried for a word of which compounds keep less */
 #define LONG         "tatat" /* makes a word long enough for a stemmer to take any ending off */
 #define TERMS_MAX    500     /* that are looked at in a segment */
-
-uint32_t catalog_index_compound_languages(void)
-{
-	static const char *const tags[] = {"da", "de", "fi", "hu", "nl", "no", "sv"};
-	uint32_t languages = 0;
-
-	for (size_t i = 0; i < sizeof tags / sizeof *tags; i++)
-		languages |= catalog_index_text_language(tags[i]);
-	return languages;
-}
-
-static size_t characters_of(const uint8_t *bytes, size_t len)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < len; i++)
-		count += !U8_IS_TRAIL(bytes[i]);
-	return count;
-}
-
-/* Write a word backwards. */
-static void turn(struct catalog_span word, uint8_t *to)
-{
-	for (size_t i = 0, next; i < word.len; i = next) {
-		for (next = i + 1; next < word.len && U8_IS_TRAIL(word.bytes[next]);)
-			next++;
-		memcpy(to + word.len - next, word.bytes + i, next - i);
-	}
-}
-
-struct catalog_span
-catalog_index_compound_ending(struct catalog_span stem,
-			      uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1])
-{
-	if (characters_of(stem.bytes, stem.len) < ENDING_LEAST || stem.bytes[0] <= '9')
-		return (struct catalog_span){bytes, 0};
-	bytes[0] = CATALOG_INDEX_TERMS_ENDING;
-	turn(stem, bytes + 1);
-	return (struct catalog_span){bytes, stem.len + 1};
-}
 
 struct search {
 	struct catalog_cursor *cursor;
@@ -233,7 +193,8 @@ static int scan(struct search *search, uint32_t segment, struct catalog_span par
 		if (word.len > sizeof word.bytes)
 			continue;
 		if (ending)
-			turn((struct catalog_span){reader->term + 1, word.len}, word.bytes);
+			catalog_index_ending_reverse(
+				(struct catalog_span){reader->term + 1, word.len}, word.bytes);
 		else
 			memcpy(word.bytes, reader->term, word.len);
 		keep(search, &word);
@@ -251,7 +212,7 @@ static int is_compound(struct search *search, const struct catalog_index_spelled
 	struct catalog_span rest = {word->bytes, word->len - part.len};
 
 	*ret_is = true;
-	if (characters_of(part.bytes, part.len) >= SURE)
+	if (catalog_index_ending_characters(part.bytes, part.len) >= SURE)
 		return 0;
 	if (ending)
 		return is_first(search, &rest, ret_is);
@@ -268,7 +229,7 @@ static int gather(struct search *search, struct catalog_span part, bool ending, 
 
 	if (ending) {
 		bytes[0] = CATALOG_INDEX_TERMS_ENDING;
-		turn(part, bytes + 1);
+		catalog_index_ending_reverse(part, bytes + 1);
 		sought = (struct catalog_span){bytes, part.len + 1};
 	}
 	search->count = 0;
@@ -382,7 +343,7 @@ static int find_compounds(struct search *search, uint16_t nth, bool *ret_changed
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		struct catalog_span part = {parts[i].bytes, parts[i].len};
 
-		if (characters_of(part.bytes, part.len) < WORD_LEAST)
+		if (catalog_index_ending_characters(part.bytes, part.len) < WORD_LEAST)
 			continue;
 		/* "Kinder" is of "Kind"; of "Schule" no "Schüler" is, though the stem is the same.
 		 */
@@ -411,7 +372,7 @@ static int divide_unknown(struct search *search, uint16_t node, struct catalog_s
 
 		if (r != 0)
 			return r;
-		if (!is || characters_of(first.bytes, first.len) < SURE)
+		if (!is || catalog_index_ending_characters(first.bytes, first.len) < SURE)
 			continue;
 		*ret_changed = true;
 		r = catalog_index_plan_add_parts(search->plan, search->text, node, first, second,
@@ -508,7 +469,8 @@ static int divide(struct search *search, uint16_t node, bool *ret_changed)
 	size_t found = leaf->found;
 	int r;
 
-	if (found >= FEW || characters_of(word.bytes, word.len) < ENDING_LEAST)
+	if (found >= FEW || catalog_index_ending_characters(word.bytes, word.len) <
+				    CATALOG_INDEX_ENDING_CHARACTERS_MIN)
 		return 0;
 	r = find_parts(search, word, &first, &last);
 	if (r == 0 && first.len == 0 && found == 0)
@@ -568,7 +530,7 @@ int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_
 				  struct catalog_index_plan *plan, struct catalog_index_leaf *leaf,
 				  struct catalog_span word, uint32_t languages)
 {
-	bool compounds = (languages & catalog_index_compound_languages()) != 0;
+	bool compounds = (languages & catalog_index_ending_languages()) != 0;
 	struct search search = {.text = text,
 				.state = state,
 				.plan = plan,
@@ -578,7 +540,7 @@ int catalog_index_compound_add_of(struct catalog_txn *txn, struct catalog_index_
 	bool changed;
 	int r;
 
-	if (characters_of(word.bytes, word.len) < WORD_LEAST)
+	if (catalog_index_ending_characters(word.bytes, word.len) < WORD_LEAST)
 		return 0;
 	r = catalog_store_cursor_open(txn, CATALOG_TABLE_POSTINGS, &search.cursor);
 	if (r != 0)

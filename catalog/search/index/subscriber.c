@@ -1,0 +1,211 @@
+#include "catalog/search/index/subscriber.h"
+
+#include <assert.h>
+#include <errno.h>
+
+#include "catalog/base/value_read.h"
+#include "catalog/ledger/log/batch.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/model/listing.h"
+#include "catalog/search/index/batch.h"
+#include "catalog/search/index/later.h"
+#include "catalog/search/index/lender.h"
+#include "catalog/search/index/words.h"
+
+#define NO_PUT CATALOG_SUBSCRIBER_NO_PUT
+
+_Static_assert(CATALOG_LOG_TXN_ENTRIES_MAX <= CATALOG_INDEX_BATCH_DOCS_MAX, "one segment each");
+
+/* --- before the transaction ------------------------------------------------------------------- */
+
+/* Tokenize the listing that an entry puts.  room is scratch memory. */
+static int gather(struct catalog_index_words *words, struct catalog_log_entry *entry,
+		  struct catalog_buffer *room)
+{
+	const struct catalog_value *listing;
+	uint32_t slot = CATALOG_INDEX_SUBSCRIBER_NO_WORDS;
+	int r;
+
+	entry->prepared = words;
+	entry->prepared_slot = slot;
+	if (entry->kind != CATALOG_ENTRY_PUT)
+		return 0;
+	r = catalog_value_read(entry->body, CATALOG_LISTING_DEPTH_MAX, room, &listing);
+	if (r == 0 && (entry->is_checked || catalog_listing_check(listing, NULL) == 0) &&
+	    (r = catalog_index_words_begin(words, &slot)) == 0 &&
+	    (r = catalog_index_words_add(words, listing, entry->time_s)) == 0)
+		entry->prepared_slot = slot;
+	return r == -EBADMSG || r == -E2BIG ? 0 : r;
+}
+
+int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
+				    struct catalog_log_entry *entries, size_t count,
+				    struct catalog_index_words **ret_words)
+{
+	struct catalog_index_words *words = NULL;
+	struct catalog_buffer room = {0};
+	int r;
+
+	assert(count <= CATALOG_INDEX_WORDS_SLOTS_MAX);
+	r = catalog_index_words_new(lender, count > 0 ? count : 1, &words);
+	if (r != 0)
+		return r;
+	for (size_t i = 0; i < count && r == 0; i++)
+		r = gather(words, &entries[i], &room);
+	catalog_buffer_close(&room);
+	if (r == 0)
+		r = catalog_index_words_sort(words);
+	if (r == 0) {
+		*ret_words = words;
+		return 0;
+	}
+	for (size_t i = 0; i < count; i++)
+		entries[i].prepared = NULL;
+	catalog_index_words_free(words);
+	return r;
+}
+
+static int wants_prepared(struct catalog_txn *txn, uint32_t log,
+			  const struct catalog_subscriber_load *load, bool *ret_wants)
+{
+	bool is_deferred = false;
+	int r = catalog_index_later_expect(txn, log, load, &is_deferred);
+
+	if (r == 0)
+		*ret_wants = !is_deferred;
+	return r;
+}
+
+static void free_words(void *words)
+{
+	catalog_index_words_free(words);
+}
+
+static int prepare(struct catalog_store *store, struct catalog_log_entry *entries, size_t count,
+		   struct catalog_subscriber_prepared *ret_prepared)
+{
+	struct catalog_index_words *words = NULL;
+	int r = catalog_index_subscriber_gather(catalog_index_lender_of(store), entries, count,
+						&words);
+
+	if (r == 0)
+		*ret_prepared = (struct catalog_subscriber_prepared){
+			words, catalog_index_words_bytes(words), free_words};
+	return r;
+}
+
+/* --- appending -------------------------------------------------------------------------------- */
+
+/* A body that is not a valid listing stays in the log, but is not indexed. */
+static int add_body(struct catalog_index_batch *batch, const struct catalog_member *member,
+		    uint64_t index, struct catalog_span body, int64_t time_s)
+{
+	struct catalog_value *listing = NULL;
+	int r = catalog_value_decode(body, &listing);
+
+	if (r == 0 && catalog_listing_check(listing, NULL) == 0)
+		r = catalog_index_batch_add(batch, member, index, listing, time_s);
+	catalog_value_free(listing);
+	return r == -EBADMSG || r == -E2BIG ? 0 : r;
+}
+
+static int add_entry(struct catalog_index_batch *batch, const struct catalog_member *member,
+		     uint64_t index, const struct catalog_log_entry *entry)
+{
+	if (entry->prepared == NULL)
+		return add_body(batch, member, index, entry->body, entry->time_s);
+	if (entry->prepared_slot == CATALOG_INDEX_SUBSCRIBER_NO_WORDS)
+		return 0;
+	return catalog_index_batch_add_words(batch, member, index, entry->prepared,
+					     entry->prepared_slot);
+}
+
+/* Entries from the log's mark on are not in the index yet, and are left to the catch-up. */
+static int append(struct catalog_txn *txn, void **update, const struct catalog_member *member,
+		  const struct catalog_subscriber_load *load,
+		  const struct catalog_subscriber_change *changes, size_t count)
+{
+	struct catalog_index_batch *batch = *update;
+	struct catalog_index_later_mark mark;
+	int r = catalog_index_later_begin(txn, member->index, load, &mark);
+
+	for (size_t i = 0; i < count && r == 0; i++) {
+		const struct catalog_subscriber_change *change = &changes[i];
+		bool adds = change->new_index != NO_PUT && mark.indexed == CATALOG_INDEX_LATER_ALL;
+		bool removes = change->old_index != NO_PUT && change->old_index < mark.indexed;
+
+		if ((adds || removes) && batch == NULL)
+			r = catalog_index_batch_new(txn, &batch);
+		if (r == 0 && removes)
+			r = catalog_index_batch_remove(batch, member->index, change->old_index);
+		if (r == 0 && adds)
+			r = add_entry(batch, member, change->new_index, change->entry);
+	}
+	*update = batch;
+	return r;
+}
+
+static int finish(void *update)
+{
+	return catalog_index_batch_finish(update);
+}
+
+static void free_update(void *update)
+{
+	catalog_index_batch_free(update);
+}
+
+/* --- rolling back ----------------------------------------------------------------------------- */
+
+/* Index a put that becomes current again, unless it was erased. */
+static int restore(struct catalog_txn *txn, struct catalog_index_batch *batch,
+		   const struct catalog_member *member, uint64_t index)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	int r = catalog_log_read(txn, member->index, index, &bytes);
+
+	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
+		r = -EIO; /* it was valid when it was appended */
+	if (r == 0)
+		r = add_body(batch, member, index, entry.body, entry.time_s);
+	catalog_buffer_close(&bytes);
+	return r == -EBADMSG || r == -E2BIG || r == -ENOENT ? 0 : r;
+}
+
+static int roll_back(struct catalog_txn *txn, const struct catalog_member *member, uint64_t size,
+		     const struct catalog_subscriber_change *changes, size_t count)
+{
+	struct catalog_index_later_mark mark;
+	int r = catalog_index_later_get(txn, member->index, &mark);
+
+	for (size_t at = 0; at < count && r == 0;) {
+		struct catalog_index_batch *batch = NULL;
+		size_t end = at + CATALOG_INDEX_BATCH_DOCS_MAX / 2;
+
+		r = catalog_index_batch_new(txn, &batch);
+		for (; r == 0 && at < count && at < end; at++) {
+			const struct catalog_subscriber_change *change = &changes[at];
+
+			if (change->old_index != NO_PUT)
+				r = catalog_index_batch_remove(batch, member->index,
+							       change->old_index);
+			if (r == 0 && change->new_index != NO_PUT &&
+			    change->new_index < mark.indexed)
+				r = restore(txn, batch, member, change->new_index);
+		}
+		if (r == 0)
+			r = catalog_index_batch_finish(batch);
+		catalog_index_batch_free(batch);
+	}
+	return r == 0 ? catalog_index_later_back(txn, member->index, size) : r;
+}
+
+const struct catalog_subscriber catalog_index_subscriber = {
+	.wants_prepared = wants_prepared,
+	.prepare = prepare,
+	.append = append,
+	.finish = finish,
+	.free_update = free_update,
+	.roll_back = roll_back,
+};
