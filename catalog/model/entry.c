@@ -16,6 +16,29 @@
 
 #define FIELDS 6
 
+#define OPEN_EDITION 2 /* the first whose nodes store entries of unknown kinds */
+
+struct kind_row {
+	uint8_t record, edition;
+	bool is_pruned, is_provable;
+};
+
+#define ROW(name, number, ...) [number] = {__VA_ARGS__},
+static const struct kind_row kinds[CATALOG_ENTRY_FIRST_UNKNOWN] = {CATALOG_ENTRY_KINDS(ROW)};
+
+#define CHECK_ROW(name, number, record, edition, is_pruned, is_provable)                           \
+	_Static_assert((number) <= CATALOG_ENTRY_STATE ||                                          \
+			       ((record) == (number) && (edition) >= OPEN_EDITION && (is_pruned)), \
+		       #name " must be stored as older nodes store an unknown kind");
+CATALOG_ENTRY_KINDS(CHECK_ROW)
+
+static struct kind_row row_of(enum catalog_entry_kind kind)
+{
+	if (kind < CATALOG_ENTRY_FIRST_UNKNOWN)
+		return kinds[kind];
+	return (struct kind_row){(uint8_t)kind, OPEN_EDITION, true, true};
+}
+
 static int buffer_write(void *data, const char *bytes, size_t len)
 {
 	return catalog_buffer_append(data, bytes, len);
@@ -33,7 +56,22 @@ bool catalog_entry_is_understood(enum catalog_entry_kind kind)
 
 bool catalog_entry_may_go(enum catalog_entry_kind kind)
 {
-	return kind == CATALOG_ENTRY_PUT || kind > CATALOG_ENTRY_STATE;
+	return row_of(kind).is_pruned;
+}
+
+bool catalog_entry_is_provable(enum catalog_entry_kind kind)
+{
+	return row_of(kind).is_provable;
+}
+
+bool catalog_entry_is_listing(enum catalog_entry_kind kind)
+{
+	return row_of(kind).record == CATALOG_ENTRY_PUT;
+}
+
+unsigned catalog_entry_edition(enum catalog_entry_kind kind)
+{
+	return row_of(kind).edition;
 }
 
 int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffer *buffer)
@@ -193,7 +231,7 @@ int catalog_entry_erases(enum catalog_entry_kind kind, struct catalog_span body,
 void catalog_entry_thing(enum catalog_entry_kind kind, const char *id, struct catalog_hash *ret_key)
 {
 	static const char domain[] = "fedcat-thing-v1"; /* with its NUL */
-	uint8_t thing = (uint8_t)(kind == CATALOG_ENTRY_WITHDRAW ? CATALOG_ENTRY_PUT : kind);
+	uint8_t thing = row_of(kind).record;
 	const struct catalog_span parts[] = {{(const uint8_t *)domain, sizeof domain},
 					     {&thing, 1},
 					     {(const uint8_t *)id, strlen(id)}};

@@ -18,15 +18,32 @@
 #define CATALOG_ENTRY_PREV_NONE  UINT64_MAX /* nil on the wire */
 #define CATALOG_ENTRY_SALT_BYTES 16
 
+/* The entry kinds, numbered without gaps.  docs/formats.md describes their bodies.
+ *
+ * record    the kind whose record key it shares (catalog_entry_thing())
+ * edition   the charter's edition must be at least this before it is published
+ * pruned    it is dropped some time after it was superseded
+ * provable  it can have a receipt
+ *
+ * Older nodes store a kind that they do not know as a record of its own and prune it, and all nodes
+ * must hold the same entries; entry.c asserts that a new row agrees with them. */
+/* clang-format off */
+#define CATALOG_ENTRY_KINDS(X)                                          \
+	/* name    number record edition pruned provable */             \
+	X(PUT,      1,     1,     1,      true,  true)  /* a listing */ \
+	X(WITHDRAW, 2,     1,     1,      false, true)                  \
+	X(NODE,     3,     3,     1,      false, false) /* a delegated key */ \
+	X(MOTION,   4,     4,     1,      false, false)                 \
+	X(VOTE,     5,     5,     1,      false, false)                 \
+	X(STATE,    6,     6,     1,      false, false) /* ends each batch; has no id */
+
+#define CATALOG_ENTRY_ENUMERATOR(name, number, ...) CATALOG_ENTRY_##name = (number),
 enum catalog_entry_kind {
-	CATALOG_ENTRY_PUT = 1,      /* body: a listing */
-	CATALOG_ENTRY_WITHDRAW = 2, /* body: {reason: text, erase: bool}, both optional */
-	CATALOG_ENTRY_NODE = 3,     /* a node's delegated key and addresses */
-	CATALOG_ENTRY_MOTION = 4,   /* charter business */
-	CATALOG_ENTRY_VOTE = 5,
-	CATALOG_ENTRY_STATE = 6, /* body: struct catalog_state; id is empty; closes each batch */
-	CATALOG_ENTRY_NEWEST = CATALOG_ENTRY_STATE, /* that this version knows: a new one is it */
+	CATALOG_ENTRY_KINDS(CATALOG_ENTRY_ENUMERATOR)
+	CATALOG_ENTRY_FIRST_UNKNOWN,
+	CATALOG_ENTRY_NEWEST = CATALOG_ENTRY_FIRST_UNKNOWN - 1,
 };
+/* clang-format on */
 
 /* A later version has more kinds, up to this number.  Such an entry is carried: it is about the
  * thing of its kind and id, and supersedes the one before, as every other is. */
@@ -54,6 +71,15 @@ bool catalog_entry_is_understood(enum catalog_entry_kind kind);
 /* Whether an entry is dropped some time after a later one about the same thing came: a put is, and
  * one of a kind that the first version did not know, since all versions must keep the same. */
 bool catalog_entry_may_go(enum catalog_entry_kind kind);
+
+/* Whether entries of a kind can have a receipt.  Those of an unknown kind can. */
+bool catalog_entry_is_provable(enum catalog_entry_kind kind);
+
+/* Whether an entry of a kind puts or withdraws a listing. */
+bool catalog_entry_is_listing(enum catalog_entry_kind kind);
+
+/* The lowest edition of the charter (catalog/model/edition.h) that allows a kind. */
+unsigned catalog_entry_edition(enum catalog_entry_kind kind);
 
 /* Append the entry's bytes.  Returns 0, -E2BIG beyond CATALOG_ENTRY_BYTES_MAX, -ENOMEM. */
 int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffer *buffer);

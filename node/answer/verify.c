@@ -106,7 +106,7 @@ int node_verify_entry(struct catalog_txn *txn, const struct catalog_charter *cha
 	node_verify_number(index + 1, number);
 	node_verify_number(ret_verify->checkpoint.size, of);
 	if (catalog_entry_decode(bytes, &entry) != 0 || strcmp(entry.id, id) != 0 ||
-	    (entry.kind != CATALOG_ENTRY_PUT && entry.kind != CATALOG_ENTRY_WITHDRAW))
+	    !catalog_entry_is_listing(entry.kind))
 		return say(ret_verify, false,
 			   "NOT VERIFIED: entry %s of %s (%s) is not about this listing, although "
 			   "this node's table says so: the store is damaged",

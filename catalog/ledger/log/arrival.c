@@ -320,7 +320,7 @@ static int is_newest(struct catalog_arrival_walk *walk, const struct catalog_ent
 	uint64_t newest;
 	int r;
 
-	if (entry->kind != CATALOG_ENTRY_PUT && entry->kind != CATALOG_ENTRY_WITHDRAW)
+	if (!catalog_entry_is_listing(entry->kind))
 		return -ENOENT;
 	r = catalog_log_find(walk->txn, walk->row.run.log, CATALOG_ENTRY_PUT, entry->id, &newest,
 			     NULL);

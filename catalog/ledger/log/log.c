@@ -251,7 +251,7 @@ int catalog_log_find_other(struct catalog_txn *txn, uint32_t log, const char *id
 {
 	int r = -ENOENT;
 
-	for (unsigned kind = CATALOG_ENTRY_NEWEST + 1;
+	for (unsigned kind = CATALOG_ENTRY_FIRST_UNKNOWN;
 	     kind <= CATALOG_ENTRY_KIND_MAX && r == -ENOENT; kind++)
 		r = catalog_log_find(txn, log, (enum catalog_entry_kind)kind, id, ret_index,
 				     ret_kind);

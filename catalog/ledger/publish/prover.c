@@ -164,8 +164,7 @@ int catalog_prover_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		r = catalog_log_read(txn, log, index, &proof.entry);
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&proof.entry), &entry) != 0)
 		r = -EIO;
-	if (r == 0 && entry.kind != CATALOG_ENTRY_PUT && entry.kind != CATALOG_ENTRY_WITHDRAW &&
-	    catalog_entry_is_understood(entry.kind))
+	if (r == 0 && !catalog_entry_is_provable(entry.kind))
 		r = -ENOENT;
 	if (r == 0) {
 		proof.kind = entry.kind;

@@ -446,8 +446,7 @@ int catalog_publisher_append(struct catalog_publisher *publisher, enum catalog_e
 	assert(kind != CATALOG_ENTRY_STATE);
 	if (body.len > CATALOG_ENTRY_BYTES_MAX)
 		return -E2BIG;
-	if (kind > CATALOG_ENTRY_STATE &&
-	    catalog_charter_edition(publisher->signer.charter) == CATALOG_EDITION_FIRST)
+	if (catalog_charter_edition(publisher->signer.charter) < catalog_entry_edition(kind))
 		return -EPERM; /* there are nodes that would refuse the log */
 	r = begin(publisher, kind, id, now_s, salt, &entry, &thing);
 	return r != 0 ? r : append(publisher, &entry, &thing, body, ret_outcome);

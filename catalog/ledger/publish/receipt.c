@@ -541,9 +541,7 @@ static int judge_entry(const struct catalog_receipt *receipt,
 			    "The inclusion proof of the entry does not lead to the checkpoint's "
 			    "root.");
 	if (catalog_entry_decode(receipt->entry, &outcome->entry) != 0 ||
-	    (outcome->entry.kind != CATALOG_ENTRY_PUT &&
-	     outcome->entry.kind != CATALOG_ENTRY_WITHDRAW &&
-	     catalog_entry_is_understood(outcome->entry.kind)))
+	    !catalog_entry_is_provable(outcome->entry.kind))
 		return fail(why, -EPROTO, "The entry is not about a listing.");
 	if (strcmp(outcome->entry.id, receipt->id) != 0)
 		return fail(why, -EKEYREJECTED,
@@ -573,7 +571,7 @@ static int judge_presence(const struct catalog_receipt *receipt,
 	if (outcome->newest < outcome->index || outcome->newest >= outcome->checkpoint.size)
 		return fail(why, -EPROTO,
 			    "The view root names an entry as the newest that cannot be it.");
-	if (!catalog_entry_is_understood(outcome->entry.kind))
+	if (!catalog_entry_is_listing(outcome->entry.kind))
 		outcome->claim = CATALOG_RECEIPT_OTHER;
 	else if (outcome->newest > outcome->index)
 		outcome->claim = CATALOG_RECEIPT_SUPERSEDED;
