@@ -7,11 +7,10 @@
 
 #include <msgpack.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/log/fork.h"
-#include "catalog/base/take.h"
-#include "catalog/base/wire.h"
 #include "gossip/frame.h"
 
 #define SIZE_MAX_OF_LOG (UINT64_MAX / 2)
@@ -273,88 +272,35 @@ out:
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-/* The elements of an array, taken one by one; what does not fit makes it bad. */
-struct fields {
-	const msgpack_object *at;
-	size_t left;
-	bool is_bad;
-};
-
-static const msgpack_object *take(struct fields *fields, msgpack_object_type type)
+/* The header of an array of items that have each elements.  Returns the number of items. */
+static size_t take_items(struct catalog_unpack *in, size_t each)
 {
-	if (fields->is_bad || fields->left == 0 || fields->at->type != type) {
-		fields->is_bad = true;
-		return NULL;
-	}
-	fields->left--;
-	return fields->at++;
+	size_t count = catalog_unpack_array(in, UINT32_MAX);
+
+	catalog_unpack_require(in, count % each == 0);
+	return count / each;
 }
 
-static uint64_t take_number(struct fields *fields, uint64_t max)
+static void take_hello(struct catalog_unpack *in, struct gossip_hello *hello)
 {
-	const msgpack_object *o = take(fields, MSGPACK_OBJECT_POSITIVE_INTEGER);
-
-	if (o != NULL && o->via.u64 <= max)
-		return o->via.u64;
-	fields->is_bad = true;
-	return 0;
+	hello->version = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+	hello->amendment = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+	hello->member = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+	hello->incarnation = catalog_unpack_unsigned(in, UINT64_MAX);
+	catalog_unpack_bytes(in, hello->vector.bytes, sizeof hello->vector.bytes);
+	catalog_unpack_bytes(in, hello->course.bytes, sizeof hello->course.bytes);
+	hello->is_leaf = catalog_unpack_unsigned(in, 1) == 1;
 }
 
-static struct catalog_span take_span(struct fields *fields)
+static int take_vector(struct catalog_unpack *in, struct gossip_vector *vector)
 {
-	const msgpack_object *o = take(fields, MSGPACK_OBJECT_BIN);
-
-	if (o == NULL)
-		return (struct catalog_span){(const uint8_t *)"", 0};
-	return (struct catalog_span){(const uint8_t *)o->via.bin.ptr, o->via.bin.size};
-}
-
-static void take_bytes(struct fields *fields, uint8_t *ret_bytes, size_t len)
-{
-	struct catalog_span span = take_span(fields);
-
-	if (span.len == len)
-		memcpy(ret_bytes, span.bytes, len);
-	else
-		fields->is_bad = true;
-}
-
-/* An array of so many items of so many elements each. */
-static struct fields take_items(struct fields *fields, size_t each, size_t *ret_count)
-{
-	const msgpack_object *o = take(fields, MSGPACK_OBJECT_ARRAY);
-
-	*ret_count = 0;
-	if (o == NULL)
-		return (struct fields){NULL, 0, true};
-	if (o->via.array.size % each != 0)
-		fields->is_bad = true;
-	*ret_count = o->via.array.size / each;
-	return (struct fields){o->via.array.ptr, o->via.array.size, fields->is_bad};
-}
-
-static void take_hello(struct fields *fields, struct gossip_hello *hello)
-{
-	hello->version = (uint32_t)take_number(fields, UINT32_MAX);
-	hello->amendment = take_number(fields, SIZE_MAX_OF_LOG);
-	hello->member = (uint32_t)take_number(fields, UINT32_MAX);
-	hello->incarnation = take_number(fields, UINT64_MAX);
-	take_bytes(fields, hello->vector.bytes, sizeof hello->vector.bytes);
-	take_bytes(fields, hello->course.bytes, sizeof hello->course.bytes);
-	hello->is_leaf = take_number(fields, 1) == 1;
-}
-
-static int take_vector(struct fields *fields, struct gossip_vector *vector)
-{
-	struct fields items;
-
-	uint64_t flags = take_number(fields, VECTOR_ANSWER | VECTOR_PARTIAL);
+	uint64_t flags = catalog_unpack_unsigned(in, VECTOR_ANSWER | VECTOR_PARTIAL);
 
 	vector->is_answer = (flags & VECTOR_ANSWER) != 0;
 	vector->is_partial = (flags & VECTOR_PARTIAL) != 0;
-	vector->is_last = take_number(fields, 1) == 1;
-	items = take_items(fields, PLACE_FIELDS, &vector->count);
-	if (fields->is_bad)
+	vector->is_last = catalog_unpack_unsigned(in, 1) == 1;
+	vector->count = take_items(in, PLACE_FIELDS);
+	if (in->is_bad)
 		return 0;
 	if (vector->count > GOSSIP_MESSAGE_PLACES_MAX)
 		return -E2BIG;
@@ -364,22 +310,21 @@ static int take_vector(struct fields *fields, struct gossip_vector *vector)
 	for (size_t i = 0; i < vector->count; i++) {
 		struct gossip_place *place = &vector->places[i];
 
-		place->log = (uint32_t)take_number(&items, UINT32_MAX - 1);
-		place->is_forked = take_number(&items, 1) == 1;
-		place->target = take_number(&items, SIZE_MAX_OF_LOG);
-		place->held = take_number(&items, place->target);
-		place->attested_s = take_number(&items, TIME_MAX);
-		take_bytes(&items, place->root, sizeof place->root);
+		place->log = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX - 1);
+		place->is_forked = catalog_unpack_unsigned(in, 1) == 1;
+		place->target = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+		place->held = catalog_unpack_unsigned(in, place->target);
+		place->attested_s = catalog_unpack_unsigned(in, TIME_MAX);
+		catalog_unpack_bytes(in, place->root, sizeof place->root);
 	}
-	fields->is_bad |= items.is_bad;
 	return 0;
 }
 
-static int take_heads(struct fields *fields, struct gossip_heads *heads)
+static int take_heads(struct catalog_unpack *in, struct gossip_heads *heads)
 {
-	struct fields items = take_items(fields, HEAD_FIELDS, &heads->count);
+	heads->count = take_items(in, HEAD_FIELDS);
 
-	if (fields->is_bad)
+	if (in->is_bad)
 		return 0;
 	if (heads->count > GOSSIP_MESSAGE_HEADS_MAX)
 		return -E2BIG;
@@ -389,37 +334,35 @@ static int take_heads(struct fields *fields, struct gossip_heads *heads)
 	for (size_t i = 0; i < heads->count; i++) {
 		struct gossip_head *head = &heads->heads[i];
 
-		head->log = (uint32_t)take_number(&items, UINT32_MAX - 1);
-		head->size = take_number(&items, SIZE_MAX_OF_LOG);
-		head->held = take_number(&items, head->size);
-		head->attested_s = take_number(&items, TIME_MAX);
-		head->note = take_span(&items);
+		head->log = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX - 1);
+		head->size = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+		head->held = catalog_unpack_unsigned(in, head->size);
+		head->attested_s = catalog_unpack_unsigned(in, TIME_MAX);
+		head->note = catalog_unpack_bin(in);
 	}
-	fields->is_bad |= items.is_bad;
 	return 0;
 }
 
-static void take_pull(struct fields *fields, struct gossip_pull_ask *pull)
+static void take_pull(struct catalog_unpack *in, struct gossip_pull_ask *pull)
 {
-	pull->request = (uint32_t)take_number(fields, UINT32_MAX);
-	pull->log = (uint32_t)take_number(fields, UINT32_MAX - 1);
-	pull->from = take_number(fields, SIZE_MAX_OF_LOG);
-	pull->to = take_number(fields, SIZE_MAX_OF_LOG);
-	pull->size = take_number(fields, SIZE_MAX_OF_LOG);
-	pull->bytes = (uint32_t)take_number(fields, CATALOG_CHUNK_BYTES_MAX);
-	pull->packing = (uint32_t)take_number(fields, UINT32_MAX);
-	pull->is_hasty = take_number(fields, 1) == 1;
-	if (pull->from >= pull->to || pull->to > pull->size)
-		fields->is_bad = true;
+	pull->request = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+	pull->log = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX - 1);
+	pull->from = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+	pull->to = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+	pull->size = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+	pull->bytes = (uint32_t)catalog_unpack_unsigned(in, CATALOG_CHUNK_BYTES_MAX);
+	pull->packing = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+	pull->is_hasty = catalog_unpack_unsigned(in, 1) == 1;
+	catalog_unpack_require(in, pull->from < pull->to && pull->to <= pull->size);
 }
 
 /* A reason is shown to people: printable ASCII, or a mark in its place. */
-static void take_bye(struct fields *fields, char ret_text[GOSSIP_MESSAGE_TEXT_MAX + 1])
+static void take_bye(struct catalog_unpack *in, char ret_text[GOSSIP_MESSAGE_TEXT_MAX + 1])
 {
-	struct catalog_span text = take_span(fields);
+	struct catalog_span text = catalog_unpack_bin(in);
 
 	if (text.len > GOSSIP_MESSAGE_TEXT_MAX) {
-		fields->is_bad = true;
+		catalog_unpack_require(in, false);
 		return;
 	}
 	for (size_t i = 0; i < text.len; i++)
@@ -428,19 +371,19 @@ static void take_bye(struct fields *fields, char ret_text[GOSSIP_MESSAGE_TEXT_MA
 	ret_text[text.len] = '\0';
 }
 
-static int take_fork(struct fields *fields, struct gossip_fork *fork)
+static int take_fork(struct catalog_unpack *in, struct gossip_fork *fork)
 {
-	fork->log = (uint32_t)take_number(fields, UINT32_MAX - 1);
-	fork->proof = take_span(fields);
+	fork->log = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX - 1);
+	fork->proof = catalog_unpack_bin(in);
 	return fork->proof.len > CATALOG_FORK_BYTES_MAX ? -E2BIG : 0;
 }
 
-static int take_amendment(struct fields *fields, struct gossip_amendment *amendment)
+static int take_amendment(struct catalog_unpack *in, struct gossip_amendment *amendment)
 {
-	amendment->number = take_number(fields, SIZE_MAX_OF_LOG);
-	amendment->len_all = (uint32_t)take_number(fields, CATALOG_AMENDMENT_BYTES_MAX);
-	amendment->at = (uint32_t)take_number(fields, CATALOG_AMENDMENT_BYTES_MAX);
-	amendment->part = take_span(fields);
+	amendment->number = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+	amendment->len_all = (uint32_t)catalog_unpack_unsigned(in, CATALOG_AMENDMENT_BYTES_MAX);
+	amendment->at = (uint32_t)catalog_unpack_unsigned(in, CATALOG_AMENDMENT_BYTES_MAX);
+	amendment->part = catalog_unpack_bin(in);
 	if (amendment->part.len > GOSSIP_MESSAGE_PART_MAX)
 		return -E2BIG;
 	if (amendment->len_all == 0)
@@ -452,14 +395,12 @@ static int take_amendment(struct fields *fields, struct gossip_amendment *amendm
 		       : 0;
 }
 
-static int take_digests(struct fields *fields, struct gossip_digests *digests)
+static int take_digests(struct catalog_unpack *in, struct gossip_digests *digests)
 {
-	struct fields items;
-
-	digests->salt = (uint32_t)take_number(fields, UINT32_MAX);
-	digests->span = (uint32_t)take_number(fields, UINT32_MAX);
-	items = take_items(fields, RANGE_FIELDS, &digests->count);
-	if (fields->is_bad)
+	digests->salt = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+	digests->span = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+	digests->count = take_items(in, RANGE_FIELDS);
+	if (in->is_bad)
 		return 0;
 	if (digests->count > GOSSIP_MESSAGE_RANGES_MAX)
 		return -E2BIG;
@@ -470,101 +411,95 @@ static int take_digests(struct fields *fields, struct gossip_digests *digests)
 		struct gossip_range *range = &digests->ranges[i];
 		struct catalog_span bytes;
 
-		range->first = (uint32_t)take_number(&items, UINT32_MAX);
-		bytes = take_span(&items);
+		range->first = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+		bytes = catalog_unpack_bin(in);
 		range->count = bytes.len / GOSSIP_MESSAGE_DIGEST_BYTES;
 		if (bytes.len == 0 || bytes.len > sizeof range->digests ||
 		    bytes.len % GOSSIP_MESSAGE_DIGEST_BYTES != 0) {
-			fields->is_bad = true;
+			catalog_unpack_require(in, false);
 			return 0;
 		}
 		memcpy(range->digests, bytes.bytes, bytes.len);
 	}
-	fields->is_bad |= items.is_bad;
 	return 0;
 }
 
-static int take_trail(struct fields *fields, struct gossip_trail *trail)
+static int take_trail(struct catalog_unpack *in, struct gossip_trail *trail)
 {
-	struct fields items;
-
-	trail->is_answer = take_number(fields, 1) == 1;
-	items = take_items(fields, 1, &trail->conflict_count);
-	if (fields->is_bad)
+	trail->is_answer = catalog_unpack_unsigned(in, 1) == 1;
+	trail->conflict_count = take_items(in, 1);
+	if (in->is_bad)
 		return 0;
 	if (trail->conflict_count > CATALOG_CHARTER_CONFLICTS_MAX)
 		return -E2BIG;
 	for (size_t i = 0; i < trail->conflict_count; i++)
-		trail->conflicts[i] = take_number(&items, SIZE_MAX_OF_LOG);
-	fields->is_bad |= items.is_bad;
-	items = take_items(fields, STEP_FIELDS, &trail->count);
-	if (fields->is_bad)
+		trail->conflicts[i] = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+	trail->count = take_items(in, STEP_FIELDS);
+	if (in->is_bad)
 		return 0;
 	if (trail->count > GOSSIP_MESSAGE_STEPS_MAX)
 		return -E2BIG;
 	for (size_t i = 0; i < trail->count; i++) {
-		trail->steps[i].number = take_number(&items, SIZE_MAX_OF_LOG);
-		take_bytes(&items, trail->steps[i].hash.bytes, sizeof trail->steps[i].hash.bytes);
+		trail->steps[i].number = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
+		catalog_unpack_bytes(in, trail->steps[i].hash.bytes,
+				     sizeof trail->steps[i].hash.bytes);
 	}
-	fields->is_bad |= items.is_bad || trail->count == 0;
+	catalog_unpack_require(in, trail->count > 0);
 	return 0;
 }
 
-static int take_cosign(struct fields *fields, bool has_line, struct gossip_cosign *cosign)
+static int take_cosign(struct catalog_unpack *in, bool has_line, struct gossip_cosign *cosign)
 {
-	cosign->log = (uint32_t)take_number(fields, UINT32_MAX - 1);
-	cosign->size = take_number(fields, SIZE_MAX_OF_LOG);
+	cosign->log = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX - 1);
+	cosign->size = catalog_unpack_unsigned(in, SIZE_MAX_OF_LOG);
 	if (has_line)
-		cosign->line = take_span(fields);
+		cosign->line = catalog_unpack_bin(in);
 	return cosign->line.len > GOSSIP_MESSAGE_LINE_MAX ? -E2BIG : 0;
 }
 
-static int from_object(const msgpack_object *o, struct gossip_message *message)
+/* The bytes are exactly one value, so an array with too few or too many elements runs out of bytes
+ * or leaves some. */
+static int take_message(struct catalog_unpack *in, struct gossip_message *message)
 {
-	struct fields fields = {0};
 	uint64_t kind;
 	int r = 0;
 
-	if (o->type != MSGPACK_OBJECT_ARRAY)
-		return -EBADMSG;
-	fields = (struct fields){o->via.array.ptr, o->via.array.size, false};
-	kind = take_number(&fields, GOSSIP_MESSAGE_TRAIL);
-	if (fields.is_bad || kind < GOSSIP_MESSAGE_HELLO)
+	(void)catalog_unpack_array(in, UINT32_MAX); /* see above */
+	kind = catalog_unpack_unsigned(in, GOSSIP_MESSAGE_TRAIL);
+	if (kind < GOSSIP_MESSAGE_HELLO)
 		return -EBADMSG;
 	message->kind = (enum gossip_message_kind)kind;
 	switch (message->kind) {
-	case GOSSIP_MESSAGE_HELLO: take_hello(&fields, &message->as.hello); break;
-	case GOSSIP_MESSAGE_VECTOR: r = take_vector(&fields, &message->as.vector); break;
-	case GOSSIP_MESSAGE_HEADS: r = take_heads(&fields, &message->as.heads); break;
-	case GOSSIP_MESSAGE_PULL: take_pull(&fields, &message->as.pull); break;
+	case GOSSIP_MESSAGE_HELLO: take_hello(in, &message->as.hello); break;
+	case GOSSIP_MESSAGE_VECTOR: r = take_vector(in, &message->as.vector); break;
+	case GOSSIP_MESSAGE_HEADS: r = take_heads(in, &message->as.heads); break;
+	case GOSSIP_MESSAGE_PULL: take_pull(in, &message->as.pull); break;
 	case GOSSIP_MESSAGE_CHUNK:
-		message->as.chunk.request = (uint32_t)take_number(&fields, UINT32_MAX);
-		message->as.chunk.wire = take_span(&fields);
+		message->as.chunk.request = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
+		message->as.chunk.wire = catalog_unpack_bin(in);
 		break;
 	case GOSSIP_MESSAGE_NONE:
-		message->as.none = (uint32_t)take_number(&fields, UINT32_MAX);
+		message->as.none = (uint32_t)catalog_unpack_unsigned(in, UINT32_MAX);
 		break;
 	case GOSSIP_MESSAGE_EQUAL:
-		take_bytes(&fields, message->as.equal.bytes, sizeof message->as.equal.bytes);
+		catalog_unpack_bytes(in, message->as.equal.bytes, sizeof message->as.equal.bytes);
 		break;
 	case GOSSIP_MESSAGE_PING:
-	case GOSSIP_MESSAGE_PONG: message->as.ping = take_number(&fields, UINT64_MAX); break;
-	case GOSSIP_MESSAGE_BYE: take_bye(&fields, message->as.bye); break;
-	case GOSSIP_MESSAGE_FORK: r = take_fork(&fields, &message->as.fork); break;
-	case GOSSIP_MESSAGE_COSIGN: r = take_cosign(&fields, false, &message->as.cosign); break;
-	case GOSSIP_MESSAGE_COSIGNED: r = take_cosign(&fields, true, &message->as.cosign); break;
-	case GOSSIP_MESSAGE_AMENDMENT: r = take_amendment(&fields, &message->as.amendment); break;
-	case GOSSIP_MESSAGE_DIGESTS: r = take_digests(&fields, &message->as.digests); break;
-	case GOSSIP_MESSAGE_TRAIL: r = take_trail(&fields, &message->as.trail); break;
+	case GOSSIP_MESSAGE_PONG: message->as.ping = catalog_unpack_unsigned(in, UINT64_MAX); break;
+	case GOSSIP_MESSAGE_BYE: take_bye(in, message->as.bye); break;
+	case GOSSIP_MESSAGE_FORK: r = take_fork(in, &message->as.fork); break;
+	case GOSSIP_MESSAGE_COSIGN: r = take_cosign(in, false, &message->as.cosign); break;
+	case GOSSIP_MESSAGE_COSIGNED: r = take_cosign(in, true, &message->as.cosign); break;
+	case GOSSIP_MESSAGE_AMENDMENT: r = take_amendment(in, &message->as.amendment); break;
+	case GOSSIP_MESSAGE_DIGESTS: r = take_digests(in, &message->as.digests); break;
+	case GOSSIP_MESSAGE_TRAIL: r = take_trail(in, &message->as.trail); break;
 	}
 	if (r != 0)
 		return r;
-	return fields.is_bad || fields.left > 0 ? -EBADMSG : 0;
+	return catalog_unpack_done(in) ? 0 : -EBADMSG;
 }
 
-/* msgpack-c makes an object of 24 bytes for each value, so a large message of tiny values would
- * take many times its own size: what is longer than a control message must be a chunk, whose length
- * is one bin. */
+/* A message that is longer than a control message must be a chunk, whose last field is one bin. */
 static int check_large(struct catalog_span bytes)
 {
 	static const uint8_t chunk[] = {0x90 | 3, GOSSIP_MESSAGE_CHUNK};
@@ -575,7 +510,9 @@ static int check_large(struct catalog_span bytes)
 		return 0;
 	if (memcmp(bytes.bytes, chunk, sizeof chunk) != 0)
 		return -E2BIG;
-	if (catalog_wire_measure(bytes.bytes + sizeof chunk, bytes.len - sizeof chunk, &len) != 0 ||
+	if (catalog_unpack_measure(
+		    (struct catalog_span){bytes.bytes + sizeof chunk, bytes.len - sizeof chunk},
+		    &len) != 0 ||
 	    len > 5)
 		return -EBADMSG;
 	bin = bytes.bytes[sizeof chunk + len];
@@ -585,18 +522,17 @@ static int check_large(struct catalog_span bytes)
 /* An array that begins with a number beyond those that we know. */
 static bool is_later(struct catalog_span bytes)
 {
-	uint64_t count, kind;
+	struct catalog_unpack in = catalog_unpack_of(bytes);
 
-	return catalog_take_array(&bytes, &count) == 0 && count > 0 &&
-	       catalog_take_unsigned(&bytes, UINT64_MAX, &kind) == 0 && kind > GOSSIP_MESSAGE_TRAIL;
+	return catalog_unpack_array(&in, UINT32_MAX) > 0 &&
+	       catalog_unpack_unsigned(&in, UINT64_MAX) > GOSSIP_MESSAGE_TRAIL;
 }
 
 int gossip_message_decode(struct catalog_span bytes, struct gossip_message *ret_message)
 {
 	struct gossip_message message = {0};
-	msgpack_unpacked u;
-	size_t used = 0;
-	int r = catalog_wire_check(bytes.bytes, bytes.len);
+	struct catalog_unpack in = catalog_unpack_of(bytes);
+	int r = catalog_unpack_check(bytes, NULL);
 
 	if (r == 0 && is_later(bytes))
 		return -EPROTONOSUPPORT;
@@ -604,15 +540,7 @@ int gossip_message_decode(struct catalog_span bytes, struct gossip_message *ret_
 		r = check_large(bytes);
 	if (r != 0)
 		return r;
-	msgpack_unpacked_init(&u);
-	switch (msgpack_unpack_next(&u, (const char *)bytes.bytes, bytes.len, &used)) {
-	case MSGPACK_UNPACK_SUCCESS:
-	case MSGPACK_UNPACK_EXTRA_BYTES: r = from_object(&u.data, &message); break;
-	case MSGPACK_UNPACK_NOMEM_ERROR: r = -ENOMEM; break;
-	case MSGPACK_UNPACK_CONTINUE:
-	case MSGPACK_UNPACK_PARSE_ERROR: r = -EBADMSG; break;
-	}
-	msgpack_unpacked_destroy(&u); /* spans point into bytes, not into it */
+	r = take_message(&in, &message);
 	if (r == 0)
 		*ret_message = message;
 	else
@@ -623,16 +551,16 @@ int gossip_message_decode(struct catalog_span bytes, struct gossip_message *ret_
 int gossip_message_begun(struct catalog_span bytes, uint32_t *ret_request,
 			 struct catalog_span *ret_wire)
 {
-	uint64_t fields, kind, request;
+	struct catalog_unpack in = catalog_unpack_of(bytes);
+	uint64_t kind, request;
 
-	if (catalog_take_array(&bytes, &fields) != 0 || fields != 3 ||
-	    catalog_take_unsigned(&bytes, GOSSIP_MESSAGE_TRAIL, &kind) != 0 ||
-	    kind != GOSSIP_MESSAGE_CHUNK ||
-	    catalog_take_unsigned(&bytes, UINT32_MAX, &request) != 0)
+	catalog_unpack_tuple(&in, 3);
+	kind = catalog_unpack_unsigned(&in, GOSSIP_MESSAGE_TRAIL);
+	request = catalog_unpack_unsigned(&in, UINT32_MAX);
+	if (in.is_bad || kind != GOSSIP_MESSAGE_CHUNK)
 		return -EBADMSG;
 	*ret_request = (uint32_t)request;
-	if (catalog_take_bin_begun(&bytes, ret_wire) != 0)
-		*ret_wire = (struct catalog_span){NULL, 0};
+	*ret_wire = catalog_unpack_bin_prefix(&in);
 	return 0;
 }
 

@@ -15,14 +15,11 @@ libbase_a_SOURCES += \
 	%D%/number.c %D%/number.h \
 	%D%/pack.c %D%/pack.h \
 	%D%/plain.h \
-	%D%/take.c %D%/take.h \
-	%D%/unpack.c %D%/unpack.h \
+	%D%/unpack.c %D%/unpack.h %D%/unpack_head.h \
 	%D%/url.c %D%/url.h \
 	%D%/utf8.c %D%/utf8.h \
 	%D%/value.c %D%/value.h \
-	%D%/value_decode.c \
 	%D%/value_get.c %D%/value_get.h \
 	%D%/value_parts.h \
 	%D%/value_read.c %D%/value_read.h \
-	%D%/wire.c %D%/wire.h \
 	%D%/wordlist.c %D%/wordlist.h

@@ -582,3 +582,8 @@ int catalog_value_sort(struct catalog_value *map)
 			return -EBADMSG;
 	return 0;
 }
+
+int catalog_value_decode(struct catalog_span bytes, struct catalog_value **ret_value)
+{
+	return catalog_value_read_owned(bytes, ret_value);
+}

@@ -1,7 +1,5 @@
-/* catalog/base/value_parts.h - what a value is made of, shared by value, value_decode and json_read
- * (which allocate the parts) and value_read (which lays all of them out in one piece).  Nobody else
- * includes this.
- */
+/* catalog/base/value_parts.h - the layout of a value, private to value.c, value_read.c and
+ * json_read.c. */
 #ifndef CATALOG_BASE_VALUE_PARTS_H
 #define CATALOG_BASE_VALUE_PARTS_H
 
@@ -73,5 +71,8 @@ int catalog_value_parts_reserve(struct catalog_value *value, uint32_t room);
 
 /* Bring the members of a map into order.  Returns 0, -EBADMSG if a key is there twice. */
 int catalog_value_sort(struct catalog_value *map);
+
+/* The implementation of catalog_value_decode(), in value_read.c. */
+int catalog_value_read_owned(struct catalog_span bytes, struct catalog_value **ret_value);
 
 #endif

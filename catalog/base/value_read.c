@@ -1,16 +1,19 @@
-/* catalog/base/value_read.c - the bytes are looked over first, which tells how many values there are: so
- * the room is reserved once, and what a length says is there needs no second look. */
+/* catalog/base/value_read.c - builds values from MessagePack, in one block or on the heap.
+ *
+ * The bytes are checked first.  That counts the values, so the block is reserved once, and it
+ * proves every length and count, so no allocation exceeds a small multiple of the input. */
 #include "catalog/base/value_read.h"
 
 #include <assert.h>
 #include <errno.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/number.h"
+#include "catalog/base/unpack.h"
+#include "catalog/base/unpack_head.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_parts.h"
-#include "catalog/base/wire.h"
 
 #define ALIGNED _Alignof(struct catalog_value)
 
@@ -18,110 +21,76 @@ _Static_assert(sizeof(struct catalog_value) % ALIGNED == 0, "a value may follow 
 _Static_assert(sizeof(struct catalog_value_member) % ALIGNED == 0, "and a member");
 
 struct reading {
-	const uint8_t *at, *end; /* of the bytes */
-	uint8_t *next;           /* of the room */
+	struct catalog_span rest;
+	uint8_t *next; /* in the block; NULL: each part is allocated on the heap */
 };
 
-/* The next place in the room, aligned for all that is put there. */
-static void *take_room(struct reading *reading, size_t len)
+/* Memory for a part of a value.  NULL when out of memory. */
+static inline void *allocate(struct reading *reading, size_t len)
 {
 	void *place = reading->next;
 
+	if (place == NULL)
+		return malloc(len);
 	reading->next += catalog_value_parts_aligned(len);
 	return place;
 }
 
-static uint64_t take_number(struct reading *reading, size_t width)
-{
-	uint64_t number = catalog_number_get(reading->at, width);
-
-	reading->at += width;
-	return number;
-}
-
-/* Copy a text of the bytes, with a NUL after it. */
+/* Copy the next len bytes, which must be UTF-8, and a NUL. */
 static int take_text(struct reading *reading, size_t len, char *to)
 {
-	if (catalog_utf8_check((const char *)reading->at, len) != 0)
+	if (catalog_utf8_check((const char *)reading->rest.bytes, len) != 0)
 		return -EBADMSG;
-	memcpy(to, reading->at, len);
+	memcpy(to, reading->rest.bytes, len);
 	to[len] = '\0';
-	reading->at += len;
+	reading->rest.bytes += len;
+	reading->rest.len -= len;
 	return 0;
 }
 
-static int take_int(struct reading *reading, uint8_t tag, int64_t *ret_int)
+static double double_of(struct catalog_unpack_head head)
 {
-	size_t width = (size_t)1 << tag % 4;
-	uint64_t number = take_number(reading, width);
-
-	if (tag < 0xd0 && number > INT64_MAX)
-		return -EBADMSG;
-	if (tag >= 0xd0 && width < 8 && number >> (8 * width - 1) != 0)
-		number |= UINT64_MAX << 8 * width; /* the sign */
-	memcpy(ret_int, &number, sizeof number);
-	return 0;
-}
-
-static int take_double(struct reading *reading, uint8_t tag, double *ret_double)
-{
-	uint64_t bits = take_number(reading, tag == 0xca ? 4 : 8);
-	uint32_t half = (uint32_t)bits;
+	uint32_t bits = (uint32_t)head.number;
+	double wide;
 	float single;
 
-	memcpy(&single, &half, sizeof single);
-	memcpy(ret_double, &bits, sizeof bits);
-	if (tag == 0xca)
-		*ret_double = (double)single;
-	return isfinite(*ret_double) ? 0 : -EBADMSG;
+	memcpy(&single, &bits, sizeof single);
+	memcpy(&wide, &head.number, sizeof wide);
+	return head.type == CATALOG_UNPACK_FLOAT ? (double)single : wide;
 }
 
-/* Read the type and, of what has one, the length that a value begins with; a scalar is whole then.
- */
-static inline int take_head(struct reading *reading, struct catalog_value *value)
+/* Set a value that is neither a string, a list nor a map. */
+static int set_scalar(struct catalog_unpack_head head, struct catalog_value *value)
 {
-	uint8_t tag = *reading->at++;
-
-	*value = (struct catalog_value){.type = CATALOG_VALUE_INT};
-	if (tag < 0x80 || tag >= 0xe0) {
-		value->i = tag < 0x80 ? tag : (int64_t)tag - 256;
-	} else if (tag < 0xc0) {
-		value->type = tag < 0x90   ? CATALOG_VALUE_MAP
-			      : tag < 0xa0 ? CATALOG_VALUE_LIST
-					   : CATALOG_VALUE_STRING;
-		value->count = tag & (tag < 0xa0 ? 0x0f : 0x1f);
-	} else if (tag >= 0xd9 && tag <= 0xdb) {
-		value->type = CATALOG_VALUE_STRING;
-		value->count = (uint32_t)take_number(reading, (size_t)1 << (tag - 0xd9));
-	} else if (tag >= 0xdc) {
-		value->type = tag < 0xde ? CATALOG_VALUE_LIST : CATALOG_VALUE_MAP;
-		value->count = (uint32_t)take_number(reading, (size_t)2 << tag % 2);
-	} else if (tag >= 0xcc && tag <= 0xd3) {
-		return take_int(reading, tag, &value->i);
-	} else if (tag == 0xca || tag == 0xcb) {
+	if (head.type == CATALOG_UNPACK_SIGNED ||
+	    (head.type == CATALOG_UNPACK_UNSIGNED && head.number <= INT64_MAX)) {
+		value->type = CATALOG_VALUE_INT;
+		value->i = (int64_t)head.number;
+	} else if (head.type == CATALOG_UNPACK_FLOAT || head.type == CATALOG_UNPACK_DOUBLE) {
 		value->type = CATALOG_VALUE_DOUBLE;
-		return take_double(reading, tag, &value->d);
-	} else if (tag == 0xc0) {
-		value->type = CATALOG_VALUE_NULL;
-	} else if (tag == 0xc2 || tag == 0xc3) {
+		value->d = double_of(head);
+		return isfinite(value->d) ? 0 : -EBADMSG;
+	} else if (head.type == CATALOG_UNPACK_BOOL) {
 		value->type = CATALOG_VALUE_BOOL;
-		value->b = tag == 0xc3;
-	} else {
-		return -EBADMSG; /* bin or ext */
+		value->b = head.number != 0;
+	} else if (head.type != CATALOG_UNPACK_NIL) {
+		return -EBADMSG;
 	}
 	return 0;
 }
 
 static int take_key(struct reading *reading, struct catalog_value_member *member)
 {
-	struct catalog_value head;
-	int r = take_head(reading, &head);
+	struct catalog_unpack_head head = catalog_unpack_head(&reading->rest);
+	size_t len = (size_t)head.number;
+	int r;
 
-	if (r != 0 || head.type != CATALOG_VALUE_STRING ||
-	    memchr(reading->at, '\0', head.count) != NULL)
+	if (head.type != CATALOG_UNPACK_STR || memchr(reading->rest.bytes, '\0', len) != NULL)
 		return -EBADMSG;
-	member->key = take_room(reading, (size_t)head.count + 1);
-	r = take_text(reading, head.count, member->key);
+	member->key = allocate(reading, len + 1);
+	if (member->key == NULL)
+		return -ENOMEM;
+	r = take_text(reading, len, member->key);
 	if (r == 0)
 		member->head = catalog_value_parts_head(member->key);
 	return r;
@@ -145,17 +114,14 @@ static const struct catalog_value_unread *find_unread(const struct catalog_value
 static int take_value(struct reading *reading, unsigned levels,
 		      const struct catalog_value_unread *unread, struct catalog_value **ret_value);
 
-/* Read the members of a map, which has room for them and says how many they are. */
 static int take_map(struct reading *reading, unsigned levels,
 		    const struct catalog_value_unread *unread, struct catalog_value *map)
 {
 	int r = 0;
 
-	map->count = 0;
 	for (uint32_t i = 0; r == 0 && i < map->c.room; i++) {
-		struct catalog_value_member *member = &map->c.members[map->count];
+		struct catalog_value_member *member = &map->c.members[map->count++];
 		const struct catalog_value_unread *said;
-		size_t len = 0;
 
 		*member = (struct catalog_value_member){0};
 		r = take_key(reading, member);
@@ -163,47 +129,73 @@ static int take_map(struct reading *reading, unsigned levels,
 			break;
 		said = find_unread(&unread, member->key);
 		if (said != NULL && said->within == NULL) {
-			r = catalog_wire_measure(reading->at, (size_t)(reading->end - reading->at),
-						 &len);
-			reading->at += len;
+			struct catalog_unpack unpack = catalog_unpack_of(reading->rest);
+
+			assert(reading->next != NULL);     /* so the key is not leaked */
+			(void)catalog_unpack_any(&unpack); /* the bytes were checked */
+			reading->rest = unpack.rest;
+			map->count--;
 			continue;
 		}
 		r = take_value(reading, levels, said != NULL ? said->within : NULL, &member->child);
-		map->count++;
 	}
 	return r == 0 ? catalog_value_sort(map) : r;
 }
 
-/* Read a value; the depth is bounded by levels. */
+/* Read a value with at most levels of nesting.  After a failure *ret_value is unchanged or a
+ * partial value that catalog_value_free() accepts. */
 static int take_value(struct reading *reading, unsigned levels,
 		      const struct catalog_value_unread *unread, struct catalog_value **ret_value)
 {
-	struct catalog_value head, *value;
-	int r = take_head(reading, &head);
+	struct catalog_unpack_head head = catalog_unpack_head(&reading->rest);
+	size_t count = (size_t)head.number;
+	struct catalog_value *value = allocate(
+		reading, sizeof *value + (head.type == CATALOG_UNPACK_STR ? count + 1 : 0));
+	int r = 0;
 
-	if (r != 0)
-		return r;
-	value = take_room(reading,
-			  sizeof *value +
-				  (head.type == CATALOG_VALUE_STRING ? (size_t)head.count + 1 : 0));
-	*value = head;
+	if (value == NULL)
+		return -ENOMEM;
+	*value = (struct catalog_value){.type = CATALOG_VALUE_NULL};
 	*ret_value = value;
-	if (head.type == CATALOG_VALUE_STRING)
-		return take_text(reading, head.count, value->text);
-	if (head.type != CATALOG_VALUE_LIST && head.type != CATALOG_VALUE_MAP)
-		return 0;
+	if (head.type == CATALOG_UNPACK_STR) {
+		value->type = CATALOG_VALUE_STRING;
+		value->count = (uint32_t)count;
+		return take_text(reading, count, value->text);
+	}
+	if (head.type != CATALOG_UNPACK_ARRAY && head.type != CATALOG_UNPACK_MAP)
+		return set_scalar(head, value);
 	if (levels == 0)
 		return -E2BIG;
-	value->c.room = head.count;
-	value->c.members = take_room(reading, head.count * sizeof *value->c.members);
-	if (head.type == CATALOG_VALUE_MAP)
+	value->type = head.type == CATALOG_UNPACK_MAP ? CATALOG_VALUE_MAP : CATALOG_VALUE_LIST;
+	if (count == 0)
+		return 0;
+	value->c.members = allocate(reading, count * sizeof *value->c.members);
+	if (value->c.members == NULL)
+		return -ENOMEM;
+	value->c.room = (uint32_t)count;
+	if (head.type == CATALOG_UNPACK_MAP)
 		return take_map(reading, levels - 1, unread, value);
-	for (uint32_t i = 0; r == 0 && i < head.count; i++) {
-		struct catalog_value_member *member = &value->c.members[i];
+	while (r == 0 && value->count < count) {
+		struct catalog_value_member *member = &value->c.members[value->count++];
 
 		*member = (struct catalog_value_member){0};
 		r = take_value(reading, levels - 1, unread, &member->child);
 	}
+	return r;
+}
+
+int catalog_value_read_owned(struct catalog_span bytes, struct catalog_value **ret_value)
+{
+	struct reading reading = {.rest = bytes};
+	struct catalog_value *value = NULL;
+	int r = catalog_unpack_check(bytes, NULL);
+
+	if (r == 0)
+		r = take_value(&reading, CATALOG_VALUE_DEPTH_MAX, NULL, &value);
+	if (r == 0)
+		*ret_value = value;
+	else
+		catalog_value_free(value);
 	return r;
 }
 
@@ -217,10 +209,10 @@ int catalog_value_read_part(struct catalog_span bytes, unsigned depth_max,
 			    const struct catalog_value_unread *unread, struct catalog_buffer *room,
 			    const struct catalog_value **ret_value)
 {
-	struct reading reading = {.at = bytes.bytes};
+	struct reading reading = {.rest = bytes};
 	struct catalog_value *value = NULL;
 	size_t values = 0, len;
-	int r = catalog_wire_count(bytes.bytes, bytes.len, &values);
+	int r = catalog_unpack_check(bytes, &values);
 
 	assert(depth_max <= CATALOG_VALUE_DEPTH_MAX);
 	if (r != 0)
@@ -232,7 +224,6 @@ int catalog_value_read_part(struct catalog_span bytes, unsigned depth_max,
 	if (r != 0)
 		return r;
 	reading.next = room->bytes;
-	reading.end = bytes.bytes + bytes.len;
 	r = take_value(&reading, depth_max, unread, &value);
 	assert(reading.next <= room->bytes + len);
 	if (r == 0)

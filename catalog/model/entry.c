@@ -1,5 +1,4 @@
-/* catalog/model/entry.c - the array is read field by field, so that the body stays where it is, and by
- * hand: msgpack-c would allocate for each field, and every entry that a node takes passes here. */
+/* catalog/model/entry.c - the array is read field by field, so that the body stays where it is. */
 #include "catalog/model/entry.h"
 
 #include <assert.h>
@@ -8,11 +7,10 @@
 
 #include <msgpack.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/model/id.h"
-#include "catalog/base/take.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/wire.h"
 
 #define FIELDS 6
 
@@ -83,7 +81,7 @@ int catalog_entry_encode(const struct catalog_entry *entry, struct catalog_buffe
 	assert(is_kind(entry->kind));
 	assert(id_len <= CATALOG_ID_BYTES_MAX);
 	assert((id_len == 0) == (entry->kind == CATALOG_ENTRY_STATE));
-	assert(catalog_wire_check(entry->body.bytes, entry->body.len) == 0);
+	assert(catalog_unpack_check(entry->body, NULL) == 0);
 
 	msgpack_packer_init(&pk, buffer, buffer_write);
 	if ((r = msgpack_pack_array(&pk, FIELDS)) != 0 ||
@@ -106,83 +104,34 @@ out:
 	return r;
 }
 
-/* --- reading: what an entry is made of, without a tree of values -------------------------------
- */
-
-static int take_fields(struct catalog_span *rest, uint64_t count)
+static bool is_id(struct catalog_span id, enum catalog_entry_kind kind)
 {
-	uint64_t found;
-
-	return catalog_take_array(rest, &found) != 0 || found != count ? -EBADMSG : 0;
-}
-
-static int take_kind(struct catalog_span *rest, enum catalog_entry_kind *ret_kind)
-{
-	uint64_t kind = 0;
-
-	if (catalog_take_unsigned(rest, CATALOG_ENTRY_KIND_MAX, &kind) != 0 || !is_kind(kind))
-		return -EBADMSG;
-	*ret_kind = (enum catalog_entry_kind)kind;
-	return 0;
-}
-
-static int take_id(struct catalog_span *rest, enum catalog_entry_kind kind,
-		   char ret_id[CATALOG_ID_BYTES_MAX + 1])
-{
-	struct catalog_span id;
-
-	if (catalog_take_str(rest, &id) != 0 || id.len > CATALOG_ID_BYTES_MAX ||
-	    (id.len == 0) != (kind == CATALOG_ENTRY_STATE) ||
-	    memchr(id.bytes, '\0', id.len) != NULL ||
-	    catalog_utf8_check((const char *)id.bytes, id.len) != 0)
-		return -EBADMSG;
-	memcpy(ret_id, id.bytes, id.len);
-	ret_id[id.len] = '\0';
-	return 0;
-}
-
-static int take_time(struct catalog_span *rest, int64_t *ret_time_s)
-{
-	bool negative = false;
-	uint64_t time = 0;
-	int r = catalog_take_integer(rest, &time, &negative);
-
-	if (r != 0 || (!negative && time > INT64_MAX))
-		return -EBADMSG;
-	*ret_time_s = (int64_t)time;
-	return 0;
-}
-
-static int take_prev(struct catalog_span *rest, uint64_t *ret_prev)
-{
-	uint64_t prev = 0;
-
-	if (catalog_take_nil(rest)) {
-		*ret_prev = CATALOG_ENTRY_PREV_NONE;
-		return 0;
-	}
-	if (catalog_take_unsigned(rest, CATALOG_ENTRY_PREV_NONE - 1, &prev) != 0)
-		return -EBADMSG;
-	*ret_prev = prev;
-	return 0;
+	return id.len <= CATALOG_ID_BYTES_MAX && (id.len == 0) == (kind == CATALOG_ENTRY_STATE) &&
+	       memchr(id.bytes, '\0', id.len) == NULL &&
+	       catalog_utf8_check((const char *)id.bytes, id.len) == 0;
 }
 
 int catalog_entry_decode(struct catalog_span bytes, struct catalog_entry *ret_entry)
 {
+	struct catalog_unpack in = catalog_unpack_of(bytes);
 	struct catalog_entry entry;
-	int r;
+	struct catalog_span id;
 
 	if (bytes.len > CATALOG_ENTRY_BYTES_MAX)
 		return -E2BIG;
-	entry.body = bytes;
-	if ((r = take_fields(&entry.body, FIELDS)) != 0 ||
-	    (r = take_kind(&entry.body, &entry.kind)) != 0 ||
-	    (r = take_id(&entry.body, entry.kind, entry.id)) != 0 ||
-	    (r = take_time(&entry.body, &entry.time_s)) != 0 ||
-	    (r = take_prev(&entry.body, &entry.prev)) != 0 ||
-	    (r = catalog_take_fixed(&entry.body, entry.salt, sizeof entry.salt)) != 0 ||
-	    (r = catalog_wire_check(entry.body.bytes, entry.body.len)) != 0)
-		return r;
+	catalog_unpack_tuple(&in, FIELDS);
+	entry.kind = (enum catalog_entry_kind)catalog_unpack_unsigned(&in, CATALOG_ENTRY_KIND_MAX);
+	id = catalog_unpack_str(&in);
+	entry.time_s = catalog_unpack_int(&in);
+	entry.prev = catalog_unpack_nil(&in)
+			     ? CATALOG_ENTRY_PREV_NONE
+			     : catalog_unpack_unsigned(&in, CATALOG_ENTRY_PREV_NONE - 1);
+	catalog_unpack_bytes(&in, entry.salt, sizeof entry.salt);
+	entry.body = catalog_unpack_any(&in);
+	if (!catalog_unpack_done(&in) || !is_kind(entry.kind) || !is_id(id, entry.kind))
+		return -EBADMSG;
+	memcpy(entry.id, id.bytes, id.len);
+	entry.id[id.len] = '\0';
 	*ret_entry = entry;
 	return 0;
 }
@@ -205,14 +154,14 @@ int catalog_entry_encode_state(const struct catalog_state *state, struct catalog
 
 int catalog_entry_decode_state(struct catalog_span body, struct catalog_state *ret_state)
 {
-	struct catalog_span rest = body;
-	struct catalog_state state = {0};
+	struct catalog_unpack in = catalog_unpack_of(body);
+	struct catalog_state state;
 
-	if (take_fields(&rest, 3) != 0 ||
-	    catalog_take_unsigned(&rest, UINT64_MAX, &state.live) != 0 ||
-	    catalog_take_unsigned(&rest, UINT64_MAX, &state.withdrawn) != 0 ||
-	    catalog_take_fixed(&rest, state.view_root.bytes, sizeof state.view_root.bytes) != 0 ||
-	    rest.len != 0)
+	catalog_unpack_tuple(&in, 3);
+	state.live = catalog_unpack_unsigned(&in, UINT64_MAX);
+	state.withdrawn = catalog_unpack_unsigned(&in, UINT64_MAX);
+	catalog_unpack_bytes(&in, state.view_root.bytes, sizeof state.view_root.bytes);
+	if (!catalog_unpack_done(&in))
 		return -EBADMSG;
 	*ret_state = state;
 	return 0;

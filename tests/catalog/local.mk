@@ -58,6 +58,8 @@ UNIT_TESTS += %D%/ledger/log/test_runs
 %C%_ledger_log_test_runs_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/base/test_json
 %C%_base_test_json_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_unpack
+%C%_base_test_unpack_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/base/test_value
 %C%_base_test_value_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

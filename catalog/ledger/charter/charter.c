@@ -9,9 +9,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/charter/rules.h"
 #include "catalog/model/edition.h"
-#include "catalog/base/wire.h"
 
 /* What the charter says now.  What it said before is kept, for those who are reading it. */
 static struct catalog_charter_rules *state_of(const struct catalog_charter *charter)
@@ -284,7 +284,9 @@ static int step_all(struct catalog_charter_rules *state, enum trust trust,
 	for (; r == 0 && at < state->bytes.len; at += len) {
 		uint64_t number = state->step_count;
 
-		r = catalog_wire_measure(state->bytes.bytes + at, state->bytes.len - at, &len);
+		r = catalog_unpack_measure(
+			(struct catalog_span){state->bytes.bytes + at, state->bytes.len - at},
+			&len);
 		if (r != 0) {
 			(void)catalog_change_refuse(ret_why, r, "it is no amendment, or cut short");
 		} else {

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/ledger/chunk/edge.h"
 #include "catalog/ledger/chunk/items.h"
@@ -15,7 +16,6 @@
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/pack.h"
-#include "catalog/base/take.h"
 #include "catalog/ledger/log/tree.h"
 
 #define FORMAT       2
@@ -177,35 +177,22 @@ int catalog_chunk_edge_make(struct catalog_txn *txn, uint32_t log, uint64_t from
 /* --- reading -----------------------------------------------------------------------------------
  */
 
-static int take_proof(struct catalog_span *rest, struct catalog_chunk *chunk)
-{
-	uint64_t count;
-
-	if (catalog_take_array(rest, &count) != 0 || count > CATALOG_MERKLE_PROOF_MAX)
-		return -EBADMSG;
-	for (; chunk->proof_count < count; chunk->proof_count++) {
-		struct catalog_hash *hash = &chunk->proof[chunk->proof_count];
-
-		if (catalog_take_fixed(rest, hash->bytes, sizeof hash->bytes) != 0)
-			return -EBADMSG;
-	}
-	return 0;
-}
-
 int catalog_chunk_read_frame(struct catalog_span *rest, struct catalog_chunk *chunk)
 {
-	uint64_t fields, format, log, level;
+	struct catalog_unpack in = catalog_unpack_of(*rest);
 
-	if (catalog_take_array(rest, &fields) != 0 || fields != FIELDS ||
-	    catalog_take_unsigned(rest, FORMAT, &format) != 0 || format != FORMAT ||
-	    catalog_take_unsigned(rest, UINT32_MAX - 1, &log) != 0 ||
-	    catalog_take_unsigned(rest, SIZE_MAX_LOG, &chunk->size) != 0 ||
-	    catalog_take_unsigned(rest, CATALOG_TREE_LEVEL_MAX, &level) != 0 ||
-	    catalog_take_unsigned(rest, SIZE_MAX_LOG, &chunk->from) != 0 ||
-	    take_proof(rest, chunk) != 0 || chunk->from >= chunk->size)
+	catalog_unpack_tuple(&in, FIELDS);
+	catalog_unpack_require(&in, catalog_unpack_unsigned(&in, FORMAT) == FORMAT);
+	chunk->log = (uint32_t)catalog_unpack_unsigned(&in, UINT32_MAX - 1);
+	chunk->size = catalog_unpack_unsigned(&in, SIZE_MAX_LOG);
+	chunk->level = (unsigned)catalog_unpack_unsigned(&in, CATALOG_TREE_LEVEL_MAX);
+	chunk->from = catalog_unpack_unsigned(&in, SIZE_MAX_LOG);
+	chunk->proof_count = catalog_unpack_array(&in, CATALOG_MERKLE_PROOF_MAX);
+	for (size_t i = 0; i < chunk->proof_count; i++)
+		catalog_unpack_bytes(&in, chunk->proof[i].bytes, sizeof chunk->proof[i].bytes);
+	if (in.is_bad || chunk->from >= chunk->size)
 		return -EBADMSG;
-	chunk->log = (uint32_t)log;
-	chunk->level = (unsigned)level;
+	*rest = in.rest;
 	chunk->to = end_of(chunk->from, chunk->level, chunk->size);
 	return 0;
 }

@@ -9,10 +9,10 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/store/codec.h"
 #include "catalog/base/pack.h"
-#include "catalog/base/take.h"
 #include "catalog/ledger/log/tree.h"
 
 #define ITEMS_MAX  (CATALOG_CHUNK_LEAVES_MAX + CATALOG_CHUNK_NODES_MAX)
@@ -138,14 +138,18 @@ static int take_array(struct catalog_span rest, const struct catalog_chunk_reade
 		      struct catalog_chunk *chunk)
 {
 	size_t memory_max = reader->memory_max, bytes_max = lesser(memory_max, PLAIN_BYTES_MAX);
-	bool is_frame = !catalog_take_is_array(rest);
+	struct catalog_unpack in = catalog_unpack_of(rest);
+	bool is_frame = !catalog_unpack_is_array(&in);
 	struct catalog_span packed;
-	uint64_t fields, kind = 0;
+	uint64_t kind = 0;
 	int r;
 
-	if ((!is_frame && (catalog_take_array(&rest, &fields) != 0 || fields != 2 ||
-			   catalog_take_unsigned(&rest, KEPT, &kind) != 0)) ||
-	    catalog_take_bin(&rest, &packed) != 0 || rest.len > 0)
+	if (!is_frame) {
+		catalog_unpack_tuple(&in, 2);
+		kind = catalog_unpack_unsigned(&in, KEPT);
+	}
+	packed = catalog_unpack_bin(&in);
+	if (!catalog_unpack_done(&in))
 		return -EBADMSG;
 	if (!is_frame && kind == AS_IT_IS)
 		return packed.len > PLAIN_BYTES_MAX ? -E2BIG
@@ -159,16 +163,12 @@ static int take_array(struct catalog_span rest, const struct catalog_chunk_reade
 	return r == -E2BIG && bytes_max < PLAIN_BYTES_MAX ? -ENOSPC : r;
 }
 
-static int take_pruned(struct catalog_span *rest, struct catalog_chunk_item *item)
+static int take_pruned(struct catalog_unpack *in, struct catalog_chunk_item *item)
 {
-	uint64_t fields, level;
-
-	if (catalog_take_array(rest, &fields) != 0 || fields != 2 ||
-	    catalog_take_unsigned(rest, CATALOG_TREE_LEVEL_MAX, &level) != 0 ||
-	    catalog_take_fixed(rest, item->hash.bytes, sizeof item->hash.bytes) != 0)
-		return -EBADMSG;
-	item->level = (unsigned)level;
-	return 0;
+	catalog_unpack_tuple(in, 2);
+	item->level = (unsigned)catalog_unpack_unsigned(in, CATALOG_TREE_LEVEL_MAX);
+	catalog_unpack_bytes(in, item->hash.bytes, sizeof item->hash.bytes);
+	return in->is_bad ? -EBADMSG : 0;
 }
 
 /* Unpack an entry that came as the sender keeps it, into plain, where there is room for it. */
@@ -182,16 +182,15 @@ static int take_kept(const struct catalog_chunk_reader *reader, struct catalog_c
 	return r;
 }
 
-static int take_entry(struct catalog_span *rest, const struct catalog_chunk_reader *reader,
+static int take_entry(struct catalog_unpack *in, const struct catalog_chunk_reader *reader,
 		      struct catalog_chunk *chunk, struct catalog_chunk_item *item)
 {
 	bool is_kept = chunk->packed.len > 0;
-	struct catalog_span came, bytes;
-	int r = catalog_take_bin(rest, &came);
+	struct catalog_span came = catalog_unpack_bin(in), bytes = came;
+	int r = in->is_bad ? -EBADMSG : 0;
 
 	if (r == 0 && chunk->entry_count == CATALOG_CHUNK_LEAVES_MAX)
 		return -E2BIG;
-	bytes = came;
 	if (r == 0 && is_kept)
 		r = take_kept(reader, chunk, came, &bytes);
 	if (r != 0 || bytes.len == 0)
@@ -210,11 +209,10 @@ static int take_entry(struct catalog_span *rest, const struct catalog_chunk_read
  * itself is believed no further than a chunk may go. */
 static int make_room(const struct catalog_chunk_reader *reader, struct catalog_chunk *chunk)
 {
-	struct catalog_span rest = catalog_buffer_span(&chunk->packed);
-	size_t bytes = 0;
-	uint64_t count;
+	struct catalog_unpack in = catalog_unpack_of(catalog_buffer_span(&chunk->packed));
+	size_t bytes = 0, count = catalog_unpack_array(&in, UINT32_MAX);
 
-	if (catalog_take_array(&rest, &count) != 0)
+	if (in.is_bad)
 		return -EBADMSG;
 	for (; count > 0 && bytes <= PLAIN_BYTES_MAX; count--) {
 		struct catalog_chunk_item pruned;
@@ -222,12 +220,12 @@ static int make_room(const struct catalog_chunk_reader *reader, struct catalog_c
 		size_t len = 0;
 		int r;
 
-		if (catalog_take_is_array(rest)) {
-			r = take_pruned(&rest, &pruned);
+		if (catalog_unpack_is_array(&in)) {
+			r = take_pruned(&in, &pruned);
 		} else {
-			r = catalog_take_bin(&rest, &packed);
-			if (r == 0)
-				r = catalog_codec_measure(reader->codec, packed, &len);
+			packed = catalog_unpack_bin(&in);
+			r = in.is_bad ? -EBADMSG
+				      : catalog_codec_measure(reader->codec, packed, &len);
 		}
 		if (r != 0)
 			return r;
@@ -242,11 +240,11 @@ static int make_room(const struct catalog_chunk_reader *reader, struct catalog_c
  * and end where the chunk's own subtree does. */
 static int split(const struct catalog_chunk_reader *reader, struct catalog_chunk *chunk)
 {
-	struct catalog_span rest =
-		catalog_buffer_span(chunk->packed.len > 0 ? &chunk->packed : &chunk->plain);
-	uint64_t count, at = chunk->from;
+	struct catalog_unpack in = catalog_unpack_of(
+		catalog_buffer_span(chunk->packed.len > 0 ? &chunk->packed : &chunk->plain));
+	uint64_t count = catalog_unpack_array(&in, UINT32_MAX), at = chunk->from;
 
-	if (catalog_take_array(&rest, &count) != 0 || count == 0)
+	if (count == 0)
 		return -EBADMSG;
 	if (count > ITEMS_MAX)
 		return -E2BIG;
@@ -257,8 +255,8 @@ static int split(const struct catalog_chunk_reader *reader, struct catalog_chunk
 		return -ENOMEM;
 	for (; chunk->item_count < count; chunk->item_count++) {
 		struct catalog_chunk_item *item = &chunk->items[chunk->item_count];
-		int r = catalog_take_is_array(rest) ? take_pruned(&rest, item)
-						    : take_entry(&rest, reader, chunk, item);
+		int r = catalog_unpack_is_array(&in) ? take_pruned(&in, item)
+						     : take_entry(&in, reader, chunk, item);
 
 		if (r != 0)
 			return r;
@@ -268,7 +266,7 @@ static int split(const struct catalog_chunk_reader *reader, struct catalog_chunk
 			return -EBADMSG;
 		at += (uint64_t)1 << item->level;
 	}
-	return at != chunk->to || rest.len > 0 ? -EBADMSG : 0;
+	return at != chunk->to || !catalog_unpack_done(&in) ? -EBADMSG : 0;
 }
 
 /* Whether entries came in clearly more bytes than we would keep them in, by those that chance

@@ -3,19 +3,22 @@
 #include <errno.h>
 #include <stdint.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/chunk/data.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/pack.h"
-#include "catalog/base/take.h"
 
 #define FIELDS 2 /* a whole chunk has more */
 
 bool catalog_chunk_rest_is_of(struct catalog_span begun)
 {
 	struct catalog_chunk chunk = {.log = 0};
+	struct catalog_unpack in;
 
-	return catalog_chunk_read_frame(&begun, &chunk) == 0 && begun.len > 0 &&
-	       !catalog_take_is_array(begun);
+	if (catalog_chunk_read_frame(&begun, &chunk) != 0)
+		return false;
+	in = catalog_unpack_of(begun);
+	return begun.len > 0 && !catalog_unpack_is_array(&in);
 }
 
 int catalog_chunk_rest_cut(struct catalog_buffer *wire, size_t from)
@@ -45,12 +48,14 @@ int catalog_chunk_rest_join(struct catalog_buffer *begun, struct catalog_span re
 {
 	struct catalog_hash said, ours;
 	struct catalog_span bytes;
-	uint64_t fields;
+	struct catalog_unpack in = catalog_unpack_of(rest);
 
-	if (catalog_take_array(&rest, &fields) != 0 || fields != FIELDS)
+	catalog_unpack_tuple(&in, FIELDS);
+	if (in.is_bad)
 		return -ENOENT;
-	if (catalog_take_fixed(&rest, said.bytes, sizeof said.bytes) != 0 ||
-	    catalog_take_bin_begun(&rest, &bytes) != 0)
+	catalog_unpack_bytes(&in, said.bytes, sizeof said.bytes);
+	bytes = catalog_unpack_bin_prefix(&in);
+	if (in.is_bad)
 		return -EBADMSG;
 	if (begun->len + bytes.len > CATALOG_CHUNK_WIRE_MAX)
 		return -E2BIG;

@@ -7,13 +7,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/council/beyond.h"
 #include "catalog/ledger/council/beyond_return.h"
 #include "catalog/ledger/log/charter_lines.h"
 #include "catalog/ledger/charter/conflict.h"
 #include "catalog/base/number.h"
-#include "catalog/base/wire.h"
 
 #define KEY_BYTES 8
 
@@ -245,7 +245,7 @@ static int take_all(struct catalog_store *store, struct catalog_charter *charter
 	size_t len = 0;
 
 	for (; amendments.len > 0; amendments.bytes += len, amendments.len -= len) {
-		int r = catalog_wire_measure(amendments.bytes, amendments.len, &len);
+		int r = catalog_unpack_measure(amendments, &len);
 
 		if (r != 0)
 			return catalog_change_refuse(ret_why, r,

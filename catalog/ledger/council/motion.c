@@ -11,11 +11,11 @@
 
 #include <msgpack.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/council/carry.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
-#include "catalog/base/take.h"
 
 #define PLACE_BYTES 12
 
@@ -68,21 +68,20 @@ int catalog_motion_encode_vote(const struct catalog_hash *hash,
 int catalog_motion_decode(struct catalog_span bytes, struct catalog_motion *ret_motion)
 {
 	struct catalog_amendment *amendment = malloc(sizeof *amendment);
+	struct catalog_unpack in = catalog_unpack_of(bytes);
 	struct catalog_span body;
-	uint64_t count, expires;
-	bool negative = false;
+	int64_t expires_s;
 	int r = -EBADMSG;
 
 	if (amendment == NULL)
 		return -ENOMEM;
-	if (catalog_take_array(&bytes, &count) != 0 || count != 2 ||
-	    catalog_take_bin(&bytes, &body) != 0 ||
-	    catalog_take_integer(&bytes, &expires, &negative) != 0 ||
-	    (!negative && expires > INT64_MAX) || bytes.len != 0 ||
-	    catalog_amendment_decode_body(body, amendment) != 0)
+	catalog_unpack_tuple(&in, 2);
+	body = catalog_unpack_bin(&in);
+	expires_s = catalog_unpack_int(&in);
+	if (!catalog_unpack_done(&in) || catalog_amendment_decode_body(body, amendment) != 0)
 		goto out;
 	ret_motion->body = body;
-	ret_motion->expires_s = (int64_t)expires;
+	ret_motion->expires_s = expires_s;
 	ret_motion->hash = amendment->hash;
 	ret_motion->prev = amendment->prev;
 	ret_motion->number = amendment->number;
@@ -99,13 +98,13 @@ int catalog_motion_decode_vote(struct catalog_span bytes, struct catalog_hash *r
 {
 	struct catalog_signature signature;
 	struct catalog_hash hash;
-	uint64_t count;
+	struct catalog_unpack in = catalog_unpack_of(bytes);
 
-	if (catalog_take_array(&bytes, &count) != 0 || count != 3 ||
-	    catalog_take_fixed(&bytes, hash.bytes, sizeof hash.bytes) != 0 ||
-	    catalog_take_fixed(&bytes, signature.key.bytes, sizeof signature.key.bytes) != 0 ||
-	    catalog_take_fixed(&bytes, signature.bytes, sizeof signature.bytes) != 0 ||
-	    bytes.len != 0)
+	catalog_unpack_tuple(&in, 3);
+	catalog_unpack_bytes(&in, hash.bytes, sizeof hash.bytes);
+	catalog_unpack_bytes(&in, signature.key.bytes, sizeof signature.key.bytes);
+	catalog_unpack_bytes(&in, signature.bytes, sizeof signature.bytes);
+	if (!catalog_unpack_done(&in))
 		return -EBADMSG;
 	*ret_hash = hash;
 	*ret_signature = signature;

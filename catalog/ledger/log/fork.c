@@ -6,10 +6,10 @@
 
 #include <msgpack.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/base/number.h"
-#include "catalog/base/wire.h"
 
 #define PROOF_VERSION 1
 #define FIELDS_SIZES  4
@@ -188,86 +188,43 @@ int catalog_fork_encode(const struct catalog_charter *charter, const struct cata
 
 /* --- reading ---------------------------------------------------------------------------------- */
 
-static bool span_from(const msgpack_object *o, struct catalog_span *ret_span)
+static void take_side(struct catalog_unpack *in, struct catalog_fork_side *side)
 {
-	if (o->type != MSGPACK_OBJECT_BIN)
-		return false;
-	*ret_span = (struct catalog_span){(const uint8_t *)o->via.bin.ptr, o->via.bin.size};
-	return true;
-}
-
-static bool number_from(const msgpack_object *o, uint64_t max, uint64_t *ret_number)
-{
-	if (o->type != MSGPACK_OBJECT_POSITIVE_INTEGER || o->via.u64 > max)
-		return false;
-	*ret_number = o->via.u64;
-	return true;
-}
-
-static bool hash_from(const msgpack_object *o, struct catalog_hash *ret_hash)
-{
-	struct catalog_span span;
-
-	if (!span_from(o, &span) || span.len != sizeof ret_hash->bytes)
-		return false;
-	memcpy(ret_hash->bytes, span.bytes, sizeof ret_hash->bytes);
-	return true;
-}
-
-static bool side_from(const msgpack_object *o, struct catalog_fork_side *side)
-{
-	if (!hash_from(&o[0], &side->hash) || o[1].type != MSGPACK_OBJECT_ARRAY ||
-	    o[1].via.array.size > CATALOG_MERKLE_PROOF_MAX)
-		return false;
-	side->proof_count = o[1].via.array.size;
+	catalog_unpack_bytes(in, side->hash.bytes, sizeof side->hash.bytes);
+	side->proof_count = catalog_unpack_array(in, CATALOG_MERKLE_PROOF_MAX);
 	for (size_t i = 0; i < side->proof_count; i++)
-		if (!hash_from(&o[1].via.array.ptr[i], &side->proof[i]))
-			return false;
-	return true;
+		catalog_unpack_bytes(in, side->proof[i].bytes, sizeof side->proof[i].bytes);
 }
 
-static int from_object(const msgpack_object *o, struct catalog_fork *fork)
+static int decode(struct catalog_span proof, struct catalog_fork *fork)
 {
-	const msgpack_object *f = o->via.array.ptr;
-	uint64_t version, log, level = 0;
+	struct catalog_unpack in = catalog_unpack_of(proof);
+	size_t count = catalog_unpack_array(&in, FIELDS_NODE);
 
-	if (o->type != MSGPACK_OBJECT_ARRAY ||
-	    (o->via.array.size != FIELDS_SIZES && o->via.array.size != FIELDS_NODE))
-		return -EBADMSG;
-	fork->has_node = o->via.array.size == FIELDS_NODE;
-	if (!number_from(&f[0], PROOF_VERSION, &version) || version != PROOF_VERSION ||
-	    !number_from(&f[1], UINT32_MAX - 1, &log) || !span_from(&f[2], &fork->sides[0].note) ||
-	    !span_from(&f[3], &fork->sides[1].note))
-		return -EBADMSG;
-	fork->log = (uint32_t)log;
-	if (fork->has_node &&
-	    (!number_from(&f[4], LEVEL_MAX, &level) ||
-	     !number_from(&f[5], UINT64_MAX, &fork->index) || !side_from(&f[6], &fork->sides[0]) ||
-	     !side_from(&f[8], &fork->sides[1])))
-		return -EBADMSG;
-	fork->level = (unsigned)level;
-	return 0;
+	fork->has_node = count == FIELDS_NODE;
+	catalog_unpack_require(&in, fork->has_node || count == FIELDS_SIZES);
+	catalog_unpack_require(&in, catalog_unpack_unsigned(&in, PROOF_VERSION) == PROOF_VERSION);
+	fork->log = (uint32_t)catalog_unpack_unsigned(&in, UINT32_MAX - 1);
+	fork->sides[0].note = catalog_unpack_bin(&in);
+	fork->sides[1].note = catalog_unpack_bin(&in);
+	if (fork->has_node) {
+		fork->level = (unsigned)catalog_unpack_unsigned(&in, LEVEL_MAX);
+		fork->index = catalog_unpack_unsigned(&in, UINT64_MAX);
+		take_side(&in, &fork->sides[0]);
+		take_side(&in, &fork->sides[1]);
+	}
+	return catalog_unpack_done(&in) ? 0 : -EBADMSG;
 }
 
 int catalog_fork_verify(const struct catalog_charter *charter, struct catalog_span proof,
 			struct catalog_fork *ret_fork)
 {
 	struct catalog_fork fork = {0};
-	msgpack_unpacked u;
-	size_t used = 0;
 	int r;
 
 	if (proof.len > CATALOG_FORK_BYTES_MAX)
 		return -E2BIG;
-	r = catalog_wire_check(proof.bytes, proof.len);
-	if (r != 0)
-		return r;
-	msgpack_unpacked_init(&u);
-	r = msgpack_unpack_next(&u, (const char *)proof.bytes, proof.len, &used) ==
-			    MSGPACK_UNPACK_SUCCESS
-		    ? from_object(&u.data, &fork)
-		    : -EBADMSG;
-	msgpack_unpacked_destroy(&u); /* spans point into the proof */
+	r = decode(proof, &fork);
 	if (r == 0)
 		r = verify(charter, &fork);
 	if (r == 0 && first_of(&fork) != 0)

@@ -15,10 +15,10 @@
 #include <msgpack.h>
 #include <sodium.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/proof/note.h"
-#include "catalog/base/wire.h"
 
 #define HEADER       "c2sp.org/tlog-proof@v1"
 #define EXTRA        "extra "
@@ -171,92 +171,41 @@ out:
 
 /* --- reading --------------------------------------------------------------------------------- */
 
-static bool bin_from(const msgpack_object *o, size_t len_max, struct catalog_span *ret_span)
+static struct catalog_span take_bin(struct catalog_unpack *in, size_t len_max)
 {
-	if (o->type != MSGPACK_OBJECT_BIN || o->via.bin.size == 0 || o->via.bin.size > len_max)
-		return false;
-	/* msgpack-c points into the bytes that it was given. */
-	*ret_span = (struct catalog_span){(const uint8_t *)o->via.bin.ptr, o->via.bin.size};
-	return true;
+	struct catalog_span bytes = catalog_unpack_bin(in);
+
+	catalog_unpack_require(in, bytes.len > 0 && bytes.len <= len_max);
+	return bytes;
 }
 
-static bool hash_from(const msgpack_object *o, struct catalog_hash *ret_hash)
+static int decode_extra(struct catalog_receipt *receipt)
 {
-	if (o->type != MSGPACK_OBJECT_BIN || o->via.bin.size != HASH_BYTES)
-		return false;
-	memcpy(ret_hash->bytes, o->via.bin.ptr, HASH_BYTES);
-	return true;
-}
+	struct catalog_unpack in = catalog_unpack_of(catalog_buffer_span(&receipt->extra));
 
-static bool id_from(const msgpack_object *o, char ret_id[CATALOG_ID_BYTES_MAX + 1])
-{
-	size_t len = o->via.str.size;
-
-	if (o->type != MSGPACK_OBJECT_STR || len == 0 || len > CATALOG_ID_BYTES_MAX ||
-	    memchr(o->via.str.ptr, '\0', len) != NULL)
-		return false;
-	memcpy(ret_id, o->via.str.ptr, len);
-	ret_id[len] = '\0';
-	return true;
-}
-
-static bool proof_from(const msgpack_object *o, struct catalog_receipt *receipt)
-{
-	if (o->type != MSGPACK_OBJECT_ARRAY || o->via.array.size > CATALOG_MERKLE_PROOF_MAX)
-		return false;
-	receipt->state_proof_count = o->via.array.size;
+	catalog_unpack_tuple(&in, FIELDS);
+	catalog_unpack_require(&in, catalog_unpack_unsigned(&in, VERSION_BYTE) == VERSION_BYTE);
+	catalog_unpack_text(&in, receipt->id, CATALOG_ID_BYTES_MAX + 1);
+	if (!catalog_unpack_nil(&in))
+		receipt->entry = take_bin(&in, CATALOG_ENTRY_BYTES_MAX);
+	receipt->state = take_bin(&in, CATALOG_RECEIPT_STATE_BYTES_MAX);
+	receipt->state_proof_count = catalog_unpack_array(&in, CATALOG_MERKLE_PROOF_MAX);
 	for (size_t i = 0; i < receipt->state_proof_count; i++)
-		if (!hash_from(&o->via.array.ptr[i], &receipt->state_proof[i]))
-			return false;
-	return true;
-}
-
-static bool is_pair(const msgpack_object *o)
-{
-	return o->type == MSGPACK_OBJECT_ARRAY && o->via.array.size == 2;
-}
-
-static bool leaf_from(const msgpack_object *o, struct catalog_receipt *receipt)
-{
-	const msgpack_object *pair = o->via.array.ptr;
-
-	receipt->has_leaf = o->type != MSGPACK_OBJECT_NIL;
-	if (!receipt->has_leaf)
-		return true;
-	if (!is_pair(o) || !hash_from(&pair[0], &receipt->leaf.key) ||
-	    pair[1].type != MSGPACK_OBJECT_POSITIVE_INTEGER)
-		return false;
-	receipt->leaf.index = pair[1].via.u64;
-	return true;
-}
-
-static bool path_from(const msgpack_object *o, struct catalog_receipt *receipt)
-{
-	if (o->type != MSGPACK_OBJECT_ARRAY || o->via.array.size > CATALOG_TRIE_PROOF_MAX)
-		return false;
-	receipt->step_count = o->via.array.size;
-	for (size_t i = 0; i < receipt->step_count; i++) {
-		const msgpack_object *step = &o->via.array.ptr[i], *pair = step->via.array.ptr;
-
-		if (!is_pair(step) || pair[0].type != MSGPACK_OBJECT_POSITIVE_INTEGER ||
-		    pair[0].via.u64 > UINT8_MAX || !hash_from(&pair[1], &receipt->steps[i].sibling))
-			return false;
-		receipt->steps[i].bit = (uint16_t)pair[0].via.u64;
+		catalog_unpack_bytes(&in, receipt->state_proof[i].bytes, HASH_BYTES);
+	receipt->has_leaf = !catalog_unpack_nil(&in);
+	if (receipt->has_leaf) {
+		catalog_unpack_tuple(&in, 2);
+		catalog_unpack_bytes(&in, receipt->leaf.key.bytes, HASH_BYTES);
+		receipt->leaf.index = catalog_unpack_unsigned(&in, UINT64_MAX);
 	}
-	return true;
-}
-
-static bool extra_from(const msgpack_object *o, struct catalog_receipt *receipt)
-{
-	const msgpack_object *f = o->via.array.ptr;
-
-	return o->type == MSGPACK_OBJECT_ARRAY && o->via.array.size == FIELDS &&
-	       f[0].type == MSGPACK_OBJECT_POSITIVE_INTEGER && f[0].via.u64 == VERSION_BYTE &&
-	       id_from(&f[1], receipt->id) &&
-	       (f[2].type == MSGPACK_OBJECT_NIL ||
-		bin_from(&f[2], CATALOG_ENTRY_BYTES_MAX, &receipt->entry)) &&
-	       bin_from(&f[3], CATALOG_RECEIPT_STATE_BYTES_MAX, &receipt->state) &&
-	       proof_from(&f[4], receipt) && leaf_from(&f[5], receipt) && path_from(&f[6], receipt);
+	receipt->step_count = catalog_unpack_array(&in, CATALOG_TRIE_PROOF_MAX);
+	for (size_t i = 0; i < receipt->step_count; i++) {
+		catalog_unpack_tuple(&in, 2);
+		receipt->steps[i].bit = (uint16_t)catalog_unpack_unsigned(&in, UINT8_MAX);
+		catalog_unpack_bytes(&in, receipt->steps[i].sibling.bytes, HASH_BYTES);
+	}
+	(void)catalog_unpack_any(&in); /* the check field, which is compared later */
+	return catalog_unpack_done(&in) ? 0 : -EBADMSG;
 }
 
 /* Take receipt->extra apart, and see that it has no other form, by writing it again.  The check at
@@ -264,18 +213,8 @@ static bool extra_from(const msgpack_object *o, struct catalog_receipt *receipt)
 static int read_extra(struct catalog_receipt *receipt)
 {
 	struct catalog_buffer again = {0};
-	msgpack_unpacked u;
-	size_t used = 0;
-	int r = catalog_wire_check(receipt->extra.bytes, receipt->extra.len);
+	int r = decode_extra(receipt);
 
-	if (r != 0)
-		return r;
-	msgpack_unpacked_init(&u);
-	if (msgpack_unpack_next(&u, (const char *)receipt->extra.bytes, receipt->extra.len,
-				&used) != MSGPACK_UNPACK_SUCCESS ||
-	    !extra_from(&u.data, receipt))
-		r = -EBADMSG;
-	msgpack_unpacked_destroy(&u);
 	if (r == 0)
 		r = pack_extra(receipt, &again);
 	if (r == 0 && (again.len != receipt->extra.len ||

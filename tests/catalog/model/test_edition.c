@@ -14,7 +14,6 @@
 #include "catalog/ledger/log/prune.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/base/unpack.h"
-#include "catalog/base/wire.h"
 #include "tests/catalog/pair.h"
 
 #define IDS   12

@@ -11,10 +11,10 @@
 #include <sodium.h>
 #include <zstd.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/ledger/chunk/edge.h"
 #include "catalog/ledger/publish/publisher.h"
-#include "catalog/base/take.h"
 #include "catalog/ledger/log/view.h"
 
 enum { FROM, TO, PASSED }; /* of the pair's stores */
@@ -433,28 +433,27 @@ static void pack_bin(msgpack_packer *pk, struct catalog_span span)
 /* The items of a chunk, in another order: what is packed is unpacked, changed and packed again. */
 static void rearrange(struct catalog_buffer *wire, const size_t *order, size_t count)
 {
-	struct catalog_span rest = catalog_buffer_span(wire), head = rest, packed, items[16];
+	struct catalog_span head = catalog_buffer_span(wire), packed, items[16];
 	struct catalog_buffer plain = {0}, again = {0}, made = {0};
-	uint64_t fields, number, found;
+	struct catalog_unpack in = catalog_unpack_of(head);
 	msgpack_packer pk;
-	size_t len;
+	size_t len, found;
 
-	assert_int_equal(catalog_take_array(&rest, &fields), 0);
+	catalog_unpack_tuple(&in, 7);
 	for (unsigned i = 0; i < 5; i++)
-		assert_int_equal(catalog_take_unsigned(&rest, UINT64_MAX, &number), 0);
-	assert_int_equal(catalog_take_array(&rest, &number), 0);
-	for (uint64_t i = 0; i < number; i++)
-		assert_int_equal(catalog_take_bin(&rest, &packed), 0);
-	head.len -= rest.len;
-	assert_int_equal(catalog_take_bin(&rest, &packed), 0);
+		(void)catalog_unpack_unsigned(&in, UINT64_MAX);
+	(void)catalog_unpack_any(&in); /* the proof */
+	assert_false(in.is_bad);
+	head.len -= in.rest.len;
+	packed = catalog_unpack_bin(&in);
 	assert_int_equal(catalog_buffer_reserve(&plain, 100000), 0);
 	plain.len = ZSTD_decompress(plain.bytes, 100000, packed.bytes, packed.len);
 	assert_false(ZSTD_isError(plain.len));
-	rest = catalog_buffer_span(&plain);
-	assert_int_equal(catalog_take_array(&rest, &found), 0);
-	assert_true(found <= 16);
-	for (uint64_t i = 0; i < found; i++)
-		assert_int_equal(catalog_take_bin(&rest, &items[i]), 0);
+	in = catalog_unpack_of(catalog_buffer_span(&plain));
+	found = catalog_unpack_array(&in, 16);
+	for (size_t i = 0; i < found; i++)
+		items[i] = catalog_unpack_bin(&in);
+	assert_true(catalog_unpack_done(&in));
 	msgpack_packer_init(&pk, &made, write_to);
 	assert_int_equal(msgpack_pack_array(&pk, count), 0);
 	for (size_t i = 0; i < count; i++)
@@ -476,17 +475,16 @@ static void rearrange(struct catalog_buffer *wire, const size_t *order, size_t c
 static void put_packed(const struct catalog_buffer *wire, struct catalog_span instead,
 		       struct catalog_buffer *ret_wire)
 {
-	struct catalog_span rest = catalog_buffer_span(wire), head = rest, packed;
-	uint64_t fields, number;
+	struct catalog_span head = catalog_buffer_span(wire);
+	struct catalog_unpack in = catalog_unpack_of(head);
 	msgpack_packer pk;
 
-	assert_int_equal(catalog_take_array(&rest, &fields), 0);
+	catalog_unpack_tuple(&in, 7);
 	for (unsigned i = 0; i < 5; i++)
-		assert_int_equal(catalog_take_unsigned(&rest, UINT64_MAX, &number), 0);
-	assert_int_equal(catalog_take_array(&rest, &number), 0);
-	for (uint64_t i = 0; i < number; i++)
-		assert_int_equal(catalog_take_bin(&rest, &packed), 0);
-	head.len -= rest.len;
+		(void)catalog_unpack_unsigned(&in, UINT64_MAX);
+	(void)catalog_unpack_any(&in); /* the proof */
+	assert_false(in.is_bad);
+	head.len -= in.rest.len;
 	ret_wire->len = 0;
 	assert_int_equal(catalog_buffer_append(ret_wire, head.bytes, head.len), 0);
 	msgpack_packer_init(&pk, ret_wire, write_to);

@@ -8,10 +8,10 @@
 
 #include <zstd.h>
 
+#include "catalog/base/unpack.h"
 #include "catalog/ledger/chunk/chunk.h"
 #include "catalog/store/codec.h"
 #include "catalog/base/pack.h"
-#include "catalog/base/take.h"
 #include "tests/catalog/pair.h"
 
 #define COUNT      40 /* entries: listings, and a state entry */
@@ -39,26 +39,23 @@ static void make(struct pair *pair, struct catalog_buffer *ret_wire)
 static size_t take_apart(const struct catalog_buffer *wire, struct catalog_span *ret_head,
 			 struct catalog_span entries[ITEMS_MAX])
 {
-	struct catalog_span rest = catalog_buffer_span(wire), items;
-	uint64_t count, number;
-	uint8_t hash[32];
+	struct catalog_unpack in = catalog_unpack_of(catalog_buffer_span(wire));
+	size_t count;
 
-	assert_int_equal(catalog_take_array(&rest, &count), 0);
+	catalog_unpack_tuple(&in, 7);
 	for (unsigned i = 0; i < 5; i++)
-		assert_int_equal(catalog_take_unsigned(&rest, UINT64_MAX, &number), 0);
-	assert_int_equal(catalog_take_array(&rest, &count), 0);
-	for (uint64_t i = 0; i < count; i++)
-		assert_int_equal(catalog_take_fixed(&rest, hash, sizeof hash), 0);
-	*ret_head = (struct catalog_span){wire->bytes, wire->len - rest.len};
-	assert_int_equal(catalog_take_array(&rest, &count), 0);
-	assert_int_equal(catalog_take_unsigned(&rest, 2, &number), 0);
-	assert_int_equal(number, 2);
-	assert_int_equal(catalog_take_bin(&rest, &items), 0);
-	assert_int_equal(catalog_take_array(&items, &count), 0);
-	assert_true(count <= ITEMS_MAX);
-	for (uint64_t i = 0; i < count; i++)
-		assert_int_equal(catalog_take_bin(&items, &entries[i]), 0);
-	return (size_t)count;
+		(void)catalog_unpack_unsigned(&in, UINT64_MAX);
+	(void)catalog_unpack_any(&in); /* the proof */
+	assert_false(in.is_bad);
+	*ret_head = (struct catalog_span){wire->bytes, wire->len - in.rest.len};
+	catalog_unpack_tuple(&in, 2);
+	assert_int_equal(catalog_unpack_unsigned(&in, 2), 2);
+	in = catalog_unpack_of(catalog_unpack_bin(&in));
+	count = catalog_unpack_array(&in, ITEMS_MAX);
+	for (size_t i = 0; i < count; i++)
+		entries[i] = catalog_unpack_bin(&in);
+	assert_true(catalog_unpack_done(&in));
+	return count;
 }
 
 static void put_together(struct catalog_span head, const struct catalog_span *entries, size_t count,
