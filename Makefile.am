@@ -17,7 +17,7 @@ TESTS =
 
 # Link order is the layer order: a library may only use those after it.
 CATALOG_LIBS = $(MSGPACK_LIBS) $(LMDB_LIBS) $(SODIUM_LIBS) $(NETTLE_LIBS) $(ZSTD_LIBS) \
-	$(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(CMARK_LIBS) $(YAML_LIBS) \
+	$(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(CMARK_LIBS) $(YAML_LIBS) $(JQ_LIBS) \
 	$(ICU_LIBS) $(STEMMER_LIBS) $(ZLIB_LIBS) -lbz2 -llzma -lm
 CATALOG = libreader.a libformat.a libupkeep.a libsearch.a libledger.a libvocab.a \
 	libbase.a libdictionary.a $(CATALOG_LIBS)

@@ -10,6 +10,8 @@
 #include "catalog/reader/detect.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/core/format.h"
+#include "catalog/reader/json/formats.h"
+#include "catalog/reader/json/mapping.h"
 #include "catalog/reader/magic.h"
 #include "catalog/reader/packed.h"
 #include "catalog/reader/plain_xml.h"
@@ -29,45 +31,41 @@ static const char *const names[] = {
 	[CATALOG_READER_XML] = "xml",
 	[CATALOG_READER_CSV] = "csv",
 	[CATALOG_READER_WORKBOOK] = "workbook",
-	[CATALOG_READER_DATAPACKAGE] = "datapackage",
-	[CATALOG_READER_DATACITE] = "datacite",
-	[CATALOG_READER_DATAVERSE] = "dataverse",
-	[CATALOG_READER_NADA] = "nada",
-	[CATALOG_READER_OPENDATASOFT] = "opendatasoft",
-	[CATALOG_READER_SOCRATA] = "socrata",
-	[CATALOG_READER_STAC] = "stac",
-	[CATALOG_READER_ARCGIS] = "arcgis",
-	[CATALOG_READER_OGC] = "ogc",
-	[CATALOG_READER_SDMX] = "sdmx",
 	[CATALOG_READER_HTML] = "html",
 	[CATALOG_READER_OBJECTS] = "objects",
-	[CATALOG_READER_ZENODO] = "zenodo",
-	[CATALOG_READER_CITATION] = "citation",
-	[CATALOG_READER_CSL] = "csl",
-	[CATALOG_READER_GEONODE] = "geonode",
-	[CATALOG_READER_PIVEAU] = "piveau",
-	[CATALOG_READER_PXWEB] = "pxweb",
-	[CATALOG_READER_HUGGINGFACE] = "huggingface",
-	[CATALOG_READER_PURE] = "pure",
 	[CATALOG_READER_YAML] = "yaml",
 	[CATALOG_READER_README] = "readme",
 	[CATALOG_READER_NATIVE] = "native",
 };
 
+const char *catalog_reader_format_name(enum catalog_reader_format format)
+{
+	return format < CATALOG_READER_PORTAL ? names[format] : catalog_reader_formats_name(format);
+}
+
 int catalog_reader_format_named(const char *name, enum catalog_reader_format *ret_format)
 {
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (strcmp(name, names[i]) == 0) {
-			*ret_format = (enum catalog_reader_format)i;
+	const char *known;
+
+	for (enum catalog_reader_format i = 0; (known = catalog_reader_format_name(i)) != NULL; i++)
+		if (strcmp(name, known) == 0) {
+			*ret_format = i;
 			return 0;
 		}
 	return -EINVAL;
 }
 
-const char *catalog_reader_format_name(enum catalog_reader_format format)
+static int read_mapped(struct catalog_reader_source *source,
+		       const struct catalog_reader_options *options, struct catalog_reader_sink *sink,
+		       struct catalog_reader_error *ret_error)
 {
-	assert((size_t)format < sizeof names / sizeof *names);
-	return names[format];
+	struct catalog_reader_mapping *mapping = NULL;
+	int r = catalog_reader_mapping_new(options, &mapping, ret_error);
+
+	if (r == 0)
+		r = catalog_reader_mapping_read(mapping, source, options, sink, ret_error);
+	catalog_reader_mapping_free(mapping);
+	return r;
 }
 
 /* Read metadata in XML or, if it is of no known format, a table. */
@@ -86,6 +84,8 @@ static int dispatch(struct catalog_reader_source *source,
 		    const struct catalog_reader_options *options, struct catalog_reader_sink *sink,
 		    struct catalog_reader_error *ret_error)
 {
+	if (options->format >= CATALOG_READER_PORTAL)
+		return read_mapped(source, options, sink, ret_error);
 	switch (options->format) {
 	case CATALOG_READER_DATAJSON:
 		return catalog_reader_datajson_read(source, options, sink, ret_error);
@@ -100,44 +100,14 @@ static int dispatch(struct catalog_reader_source *source,
 	case CATALOG_READER_CSV: return catalog_reader_csv_read(source, options, sink, ret_error);
 	case CATALOG_READER_WORKBOOK:
 		return catalog_reader_workbook_read(source, options, sink, ret_error);
-	case CATALOG_READER_DATAPACKAGE:
-		return catalog_reader_datapackage_read(source, options, sink, ret_error);
-	case CATALOG_READER_DATACITE:
-		return catalog_reader_datacite_json_read(source, options, sink, ret_error);
-	case CATALOG_READER_DATAVERSE:
-		return catalog_reader_dataverse_read(source, options, sink, ret_error);
-	case CATALOG_READER_NADA: return catalog_reader_nada_read(source, options, sink, ret_error);
-	case CATALOG_READER_OPENDATASOFT:
-		return catalog_reader_opendatasoft_read(source, options, sink, ret_error);
-	case CATALOG_READER_SOCRATA:
-		return catalog_reader_socrata_read(source, options, sink, ret_error);
-	case CATALOG_READER_STAC: return catalog_reader_stac_read(source, options, sink, ret_error);
-	case CATALOG_READER_ARCGIS:
-		return catalog_reader_arcgis_read(source, options, sink, ret_error);
-	case CATALOG_READER_OGC: return catalog_reader_ogc_read(source, options, sink, ret_error);
-	case CATALOG_READER_SDMX:
-		return catalog_reader_sdmx_json_read(source, options, sink, ret_error);
 	case CATALOG_READER_HTML: return catalog_reader_html_read(source, options, sink, ret_error);
 	case CATALOG_READER_OBJECTS:
 		return catalog_reader_objects_read(source, options, sink, ret_error);
-	case CATALOG_READER_ZENODO:
-		return catalog_reader_zenodo_read(source, options, sink, ret_error);
-	case CATALOG_READER_CITATION:
-		return catalog_reader_citation_read(source, options, sink, ret_error);
-	case CATALOG_READER_CSL: return catalog_reader_csl_read(source, options, sink, ret_error);
-	case CATALOG_READER_GEONODE:
-		return catalog_reader_geonode_read(source, options, sink, ret_error);
-	case CATALOG_READER_PIVEAU:
-		return catalog_reader_piveau_read(source, options, sink, ret_error);
-	case CATALOG_READER_PXWEB:
-		return catalog_reader_pxweb_read(source, options, sink, ret_error);
-	case CATALOG_READER_HUGGINGFACE:
-		return catalog_reader_huggingface_read(source, options, sink, ret_error);
-	case CATALOG_READER_PURE: return catalog_reader_pure_read(source, options, sink, ret_error);
 	case CATALOG_READER_NATIVE:
 		return catalog_reader_native_read(source, options, sink, ret_error);
 	case CATALOG_READER_YAML: /* was turned into JSON */
 	case CATALOG_READER_README:
+	case CATALOG_READER_PORTAL:
 	case CATALOG_READER_AUTO: break;
 	}
 	assert(options->format != CATALOG_READER_AUTO);
@@ -263,14 +233,16 @@ static int settle(struct catalog_reader_source *source,
 			options->encoding);
 	if (r == 0 && source->encoding.is_guessed)
 		note_encoding(options, source->encoding.name);
-	if (r == 0 && *format == CATALOG_READER_AUTO)
+	if (r == 0 && *format == CATALOG_READER_AUTO && options->mapping == NULL)
 		r = catalog_reader_detect_format(source, options, format, ret_error);
 	if (r == 0 && *format == CATALOG_READER_YAML) {
 		note_strays(options, source);
 		r = catalog_reader_yaml_open(source, options, ret_error);
-		if (r == 0)
+		if (r == 0 && options->mapping == NULL)
 			r = catalog_reader_detect_format(source, options, format, ret_error);
 	}
+	if (options->mapping != NULL)
+		*format = CATALOG_READER_PORTAL;
 	if (r == 0 && *format == CATALOG_READER_README) {
 		note_strays(options, source);
 		r = catalog_reader_readme_open(source, options);

@@ -10,7 +10,8 @@
 
 /* Read the file at path.  Returns 0, -EBADMSG with *ret_error if the file as a whole cannot be read
  * as its format (records before the place were delivered), -EINVAL and *ret_error if
- * default_language is no language, -ENOENT etc. and *ret_error from the file system, -ENOMEM, or
+ * default_language is no language or the mapping is invalid,
+ * -ENOENT etc. and *ret_error from the file system, -ENOMEM, or
  * what each returned. */
 int catalog_reader_read(const char *path, const struct catalog_reader_options *options,
 			catalog_reader_each each, void *arg,
@@ -23,7 +24,7 @@ int catalog_reader_read_bytes(struct catalog_span bytes,
 			      struct catalog_reader_error *ret_error);
 
 /* "datajson", "ckan", ..., "auto" <-> format: the names in docs/publishing.md.  Returns 0, -EINVAL.
- */
+ * The name is NULL for the values after the last format. */
 int catalog_reader_format_named(const char *name, enum catalog_reader_format *ret_format);
 const char *catalog_reader_format_name(enum catalog_reader_format format);
 

@@ -288,6 +288,9 @@ UNIT_TESTS += %D%/reader/table/test_columns
 UNIT_TESTS += %D%/format/text/test_markdown
 %C%_format_text_test_markdown_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/reader/json/test_mapping
+%C%_reader_json_test_mapping_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/reader/json/test_portals
 %C%_reader_json_test_portals_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -4,11 +4,6 @@
 
 /* clang-format off: rows are read as text */
 
-#define TOOLS_ROWS_FORMATS                                                                         \
-	"auto datajson ckan jsonld turtle ntriples rdfxml xml csv workbook datapackage datacite "  \
-	"dataverse nada opendatasoft socrata stac arcgis geonode piveau pxweb ogc sdmx zenodo "    \
-	"huggingface pure csl citation yaml readme html objects native"
-
 #define TOOLS_ROWS_FORCE_NEW_LOG                                                                   \
 	{                                                                                          \
 		"force-new-log", NULL,                                                             \

@@ -1,5 +1,6 @@
 #include "tools/command/rows_use.h"
 
+#include "catalog/reader/json/generated.h"
 #include "catalog/search/index/facets.h"
 #include "tools/command/text.h"
 #include "tools/command/rows.h"
@@ -19,7 +20,8 @@ static const struct tools_command rows[] = {
 		tools_command_text_publish,
 		{
 			{"format", "FORMAT", "The files' format, where the content does not tell.",
-			 TOOLS_ROWS_FORMATS},
+			 "auto datajson ckan jsonld turtle ntriples rdfxml xml csv workbook yaml readme "
+			 "html objects native " CATALOG_READER_GENERATED_NAMES},
 			{"mapping", "FILE",
 			 "Read JSON of any other format with the mapping in this file, which is "
 			 "written in jq.",

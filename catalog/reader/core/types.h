@@ -25,26 +25,9 @@ enum catalog_reader_format {
 	CATALOG_READER_OBJECTS,  /* tables in JSON: objects whose members are cells */
 	CATALOG_READER_YAML,     /* any format in JSON, written so */
 	CATALOG_READER_README,   /* of one dataset or several, with a label in each line */
-	CATALOG_READER_DATAPACKAGE,
-	CATALOG_READER_DATACITE,
-	CATALOG_READER_DATAVERSE,
-	CATALOG_READER_NADA,
-	CATALOG_READER_OPENDATASOFT,
-	CATALOG_READER_SOCRATA,
-	CATALOG_READER_STAC,     /* its collections */
-	CATALOG_READER_ARCGIS,   /* items of a portal */
-	CATALOG_READER_OGC,      /* OGC API Records */
-	CATALOG_READER_SDMX,     /* dataflows in JSON; those in XML are CATALOG_READER_XML */
-	CATALOG_READER_ZENODO,   /* and other repositories with InvenioRDM */
-	CATALOG_READER_CITATION, /* CITATION.cff */
-	CATALOG_READER_CSL,      /* references to datasets */
-	CATALOG_READER_GEONODE,
-	CATALOG_READER_PIVEAU, /* data.europa.eu */
-	CATALOG_READER_PXWEB,  /* and StatBank: tables of statistics offices */
-	CATALOG_READER_HUGGINGFACE,
-	CATALOG_READER_PURE,   /* a university's register of its research */
 	CATALOG_READER_NATIVE, /* our own JSON lines: {"id": ..., "listing": {...}}, as `fedcat
 				  export --format native` writes */
+	CATALOG_READER_PORTAL, /* this and the values after it: catalog/reader/json/formats.h */
 };
 
 /* One record of the source: good, rejected, or left out. */

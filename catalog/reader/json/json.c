@@ -18,6 +18,7 @@
 #include "catalog/base/among.h"
 #include "catalog/base/json.h"
 #include "catalog/base/plain.h"
+#include "catalog/reader/json/formats.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 
@@ -27,7 +28,7 @@
 #define KEY_LEVELS    10   /* depth at which keys matter: four catalogues within another */
 #define PATH_BYTES    (PATH_LEVELS * KEY_BYTES_MAX + 1)
 
-/* Under which keys the array of records is found. */
+/* Under which keys the array of records is found; the portal formats add their own. */
 static const char *const record_paths[] = {
 	"dataset",
 	"datasets",
@@ -36,11 +37,6 @@ static const char *const record_paths[] = {
 	"packages",
 	"result.results",
 	"result.packages",
-	"result.rows",
-	"rows",
-	"data.items",
-	"data.dataflows",
-	"hits.hits",
 	"features",
 	"collections",
 	"@graph",
@@ -156,7 +152,8 @@ static bool is_record_path(const struct scan *s)
 		return false;
 	if (is_part || s->is_container)
 		return strcmp(path, record_paths[0]) == 0;
-	return catalog_among_texts(path, record_paths, COUNT(record_paths));
+	return catalog_among_texts(path, record_paths, COUNT(record_paths)) ||
+	       catalog_reader_formats_of_path(path) != CATALOG_READER_AUTO;
 }
 
 /* Begin to hold text, for a record or a member. */

@@ -1,5 +1,5 @@
 /* Each format has members that the others have not.  They are asked for in this order: our own
- * exports, RDF, the formats of the first table, CKAN, what is no catalogue, and data.json at the
+ * exports, RDF, the portal formats, CKAN, what is no catalogue, and data.json at the
  * end, since many an answer has a title.
  */
 #include "catalog/reader/json/signs.h"
@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
-#include "catalog/reader/json/dataverse_ore.h"
+#include "catalog/reader/json/formats.h"
 #include "catalog/reader/json/terms.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
@@ -18,54 +18,6 @@
 /* Paths as catalog_reader_terms_get() has them; all must be there. */
 struct signs {
 	const char *first, *second;
-};
-
-static const struct {
-	enum catalog_reader_format format;
-	struct signs signs;
-} formats[] = {
-	{CATALOG_READER_DATACITE, {"attributes.titles", "attributes.doi"}},
-	{CATALOG_READER_DATACITE, {"data.attributes.titles", "data.attributes.doi"}},
-	{CATALOG_READER_DATACITE, {"titles", "creators"}},
-	{CATALOG_READER_DATAVERSE, {"data.latestVersion", "data.identifier"}},
-	{CATALOG_READER_DATAVERSE, {"latestVersion", "identifier"}},
-	{CATALOG_READER_DATAVERSE, {"datasetVersion", NULL}},
-	{CATALOG_READER_DATAVERSE, {"data.metadataBlocks", NULL}},
-	{CATALOG_READER_DATAVERSE, {"metadataBlocks", NULL}},
-	{CATALOG_READER_DATAVERSE, {"global_id", "type"}},
-	{CATALOG_READER_DATAVERSE, {"identifier_of_dataverse", "type"}},
-	{CATALOG_READER_NADA, {"study_desc", NULL}},
-	{CATALOG_READER_NADA, {"dataset.idno", NULL}},
-	{CATALOG_READER_NADA, {"idno", "title"}},
-	{CATALOG_READER_NADA, {"idno", "metadata"}},
-	{CATALOG_READER_NADA, {"series_description", NULL}},
-	{CATALOG_READER_NADA, {"table_description", NULL}},
-	{CATALOG_READER_NADA, {"document_description", NULL}},
-	{CATALOG_READER_OPENDATASOFT, {"dataset_id", "metas"}},
-	{CATALOG_READER_OPENDATASOFT, {"datasetid", "metas"}},
-	{CATALOG_READER_OPENDATASOFT, {"dataset.dataset_id", "dataset.metas"}},
-	{CATALOG_READER_SOCRATA, {"resource.id", "permalink"}},
-	{CATALOG_READER_SOCRATA, {"resource.id", "classification"}},
-	{CATALOG_READER_SOCRATA, {"id", "viewType"}},
-	{CATALOG_READER_SOCRATA, {"id", "viewLastModified"}},
-	{CATALOG_READER_SOCRATA, {"dataUri", "webUri"}},
-	{CATALOG_READER_STAC, {"stac_version", "extent"}},
-	{CATALOG_READER_STAC, {"extent.spatial", "links.href"}},
-	{CATALOG_READER_ARCGIS, {"typeKeywords", "owner"}},
-	{CATALOG_READER_ARCGIS, {"properties.typeKeywords", "properties.owner"}},
-	{CATALOG_READER_ZENODO, {"metadata.creators", "links.self"}},
-	{CATALOG_READER_CSL, {"issued.date-parts", "type"}},
-	{CATALOG_READER_CSL, {"author.family", "type"}},
-	{CATALOG_READER_GEONODE, {"detail_url", "alternate"}},
-	{CATALOG_READER_GEONODE, {"detail_url", "resource_type"}},
-	{CATALOG_READER_PIVEAU, {"translation_meta", "id"}},
-	{CATALOG_READER_PIVEAU, {"distributions.access_url", "catalog"}},
-	{CATALOG_READER_PXWEB, {"text", "updated"}},
-	{CATALOG_READER_PXWEB, {"label", "firstPeriod"}},
-	{CATALOG_READER_PURE, {"pureId", "title"}},
-	{CATALOG_READER_PURE, {"uuid", "managingOrganization"}},
-	{CATALOG_READER_SDMX, {"agencyID", "name"}},
-	{CATALOG_READER_SDMX, {"agencyID", "names"}},
 };
 
 struct strange {
@@ -224,36 +176,16 @@ enum catalog_reader_format catalog_reader_signs_of_path(const char *path)
 	static const char *const of_anything[] = {
 		"tables",  "objects", "items",     "records",      "entries",
 		"content", "value",   "d.results", "data.results", "data.records"};
+	enum catalog_reader_format portal = catalog_reader_formats_of_path(path);
 
-	if (strcmp(path, "result.rows") == 0 || strcmp(path, "rows") == 0)
-		return CATALOG_READER_NADA;
-	if (strcmp(path, "data.items") == 0)
-		return CATALOG_READER_DATAVERSE;
-	if (strcmp(path, "hits.hits") == 0)
-		return CATALOG_READER_ZENODO;
-	if (strcmp(path, "data.dataflows") == 0)
-		return CATALOG_READER_SDMX;
+	if (portal != CATALOG_READER_AUTO)
+		return portal;
 	/* Where lists of anything are kept, a path tells nothing. */
 	if (catalog_among_texts(path, of_anything, COUNT(of_anything)))
 		return CATALOG_READER_AUTO;
 	return is_ckan_path(path)     ? CATALOG_READER_CKAN
 	       : is_jsonld_path(path) ? CATALOG_READER_JSONLD
 				      : CATALOG_READER_DATAJSON;
-}
-
-/* A data package and a CKAN package both have resources: those of a data package have a path or
- * hold the data themselves, and its licences are a list. */
-static bool is_datapackage(const struct catalog_value *record)
-{
-	const char *profile = catalog_reader_terms_text(record, "profile");
-	const char *schema = catalog_reader_terms_text(record, "$schema");
-
-	if (!has(record, "resources") || has(record, "resources.package_id") ||
-	    has(record, "owner_org") || has(record, "license_id"))
-		return false;
-	return has(record, "resources.path") || has(record, "resources.data") ||
-	       has(record, "licenses") || has(record, "datapackage_version") ||
-	       strstr(profile, "data-package") != NULL || strstr(schema, "datapackage") != NULL;
 }
 
 static bool is_ckan(const struct catalog_value *record, const char *path)
@@ -267,34 +199,6 @@ static bool is_ckan(const struct catalog_value *record, const char *path)
 	return is_ckan_path(path) ||
 	       (!has(record, "result.records") &&
 		catalog_value_type(catalog_value_get(record, "result")) == CATALOG_VALUE_MAP);
-}
-
-/* A feature of GeoJSON that describes a dataset has links, and says of which kind it is; so do the
- * items of STAC, which are data. */
-static bool is_ogc(const struct catalog_value *record)
-{
-	return has(record, "links.href") && has(record, "properties.title") &&
-	       has(record, "properties.type") && !has(record, "stac_version");
-}
-
-/* Datasets of the Hugging Face Hub have no title: their tags tell, or what the Hub adds. */
-static bool is_huggingface(const struct catalog_value *record)
-{
-	static const char *const fronts[] = {
-		"license:", "language:", "task_categories:", "size_categories:", "region:"};
-	const struct catalog_value *tags = catalog_value_get(record, "tags");
-
-	if (has(record, "title") || catalog_value_text(catalog_value_get(record, "id")) == NULL)
-		return false;
-	for (size_t i = 0; i < catalog_value_count(tags); i++) {
-		const char *tag = catalog_value_text(catalog_value_at(tags, i, NULL));
-
-		for (size_t k = 0; tag != NULL && k < COUNT(fronts); k++)
-			if (strncmp(tag, fronts[k], strlen(fronts[k])) == 0)
-				return true;
-	}
-	return catalog_value_type(catalog_value_get(record, "cardData")) == CATALOG_VALUE_MAP ||
-	       (has(record, "sha") && has(record, "likes"));
 }
 
 /* https://www.w3.org/TR/tabular-metadata/ */
@@ -327,6 +231,9 @@ catalog_reader_signs_find(const struct catalog_value *record, const char *path,
 			  bool has_inline_context,
 			  const struct catalog_reader_signs_stranger **ret_stranger)
 {
+	unsigned rank;
+	enum catalog_reader_format portal = catalog_reader_formats_detect(record, path, &rank);
+
 	*ret_stranger = is_csvw(record) ? &csvw : NULL;
 	if (*ret_stranger != NULL)
 		return CATALOG_READER_AUTO;
@@ -336,27 +243,17 @@ catalog_reader_signs_find(const struct catalog_value *record, const char *path,
 	/* Our own data.json keeps what its source said, whatever the names. */
 	if (strcmp(path, "dataset") == 0 && has(record, "fedcat:id"))
 		return CATALOG_READER_DATAJSON;
-	if (catalog_reader_dataverse_ore_is(record))
-		return CATALOG_READER_DATAVERSE;
+	if (rank < CATALOG_READER_FORMATS_RANK_USUAL)
+		return portal;
 	if (has_inline_context || is_jsonld_path(path) || has_rdf_keys(record))
 		return CATALOG_READER_JSONLD;
-	if (strcmp(path, "data.items") == 0 || strcmp(path, "result.rows") == 0)
-		return catalog_reader_signs_of_path(path);
-	for (size_t i = 0; i < COUNT(formats); i++)
-		if (shows(record, &formats[i].signs))
-			return formats[i].format;
-	if (has(record, "cff-version") &&
-	    strcmp(catalog_reader_terms_text(record, "type"), "dataset") == 0)
-		return CATALOG_READER_CITATION;
-	if (is_ogc(record))
-		return CATALOG_READER_OGC;
+	if (rank < CATALOG_READER_FORMATS_RANK_WEAK)
+		return portal;
 	*ret_stranger = find_stranger(hub, COUNT(hub), record);
 	if (*ret_stranger != NULL)
 		return CATALOG_READER_AUTO;
-	if (is_huggingface(record))
-		return CATALOG_READER_HUGGINGFACE;
-	if (is_datapackage(record))
-		return CATALOG_READER_DATAPACKAGE;
+	if (portal != CATALOG_READER_AUTO)
+		return portal;
 	*ret_stranger = find_stranger(answers, COUNT(answers), record);
 	if (*ret_stranger == NULL && is_ckan(record, path))
 		return CATALOG_READER_CKAN;

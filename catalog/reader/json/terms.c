@@ -3,22 +3,11 @@
  */
 #include "catalog/reader/json/terms.h"
 
-#include <ctype.h>
 #include <errno.h>
-#include <inttypes.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <strings.h>
 
-#include "catalog/base/iri.h"
 #include "catalog/format/build/tree.h"
-#include "catalog/reader/json/datajson_put.h"
-#include "catalog/reader/json/records.h"
-#include "catalog/format/text/epoch.h"
-#include "catalog/format/text/markdown.h"
-#include "catalog/format/text/text.h"
-#include "catalog/base/url.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 #define NAME_BYTES   64 /* one name of a path */
@@ -52,13 +41,6 @@ const struct catalog_value *catalog_reader_terms_get(const struct catalog_value 
 		record = catalog_value_get(record, name);
 	}
 	return record;
-}
-
-const char *catalog_reader_terms_text(const struct catalog_value *record, const char *path)
-{
-	const char *text = catalog_value_text(catalog_reader_terms_get(record, path));
-
-	return text != NULL ? text : "";
 }
 
 /* A value that was lent of a tree that is ours. */
@@ -97,18 +79,47 @@ static bool says_something(const struct catalog_value *value, const char *path)
 
 /* --- rows ------------------------------------------------------------------------------- */
 
-/* What a row makes of one value; NULL when out of memory. */
-static struct catalog_value *make_one(struct catalog_reader_terms *terms,
-				      const struct catalog_reader_terms_row *row,
-				      const struct catalog_value *value)
+struct row {
+	const char *from, *to;                 /* to is NULL if the value is dropped */
+	const struct catalog_value *converter; /* a name, a table, or NULL */
+};
+
+static const struct catalog_value *element(const struct catalog_value *list, size_t i)
 {
-	return row->make != NULL ? row->make(terms, value) : catalog_value_clone(value);
+	return i < catalog_value_count(list) ? catalog_value_at(list, i, NULL) : NULL;
+}
+
+static struct row row_of(const struct catalog_value *list)
+{
+	return (struct row){catalog_value_text(element(list, 0)),
+			    catalog_value_text(element(list, 1)), element(list, 2)};
+}
+
+/* What a row makes of one value; the caller owns it.  Returns as catalog_reader_terms_map(). */
+static int make_one(const struct catalog_reader_terms *terms, const struct row *row,
+		    const struct catalog_value *value, struct catalog_value **ret_value)
+{
+	const char *name = catalog_value_text(row->converter);
+	struct catalog_value *copy;
+	int r;
+
+	if (name != NULL)
+		return terms->convert(terms->arg, name, value, ret_value);
+	copy = catalog_value_clone(value);
+	if (copy == NULL)
+		return -ENOMEM;
+	if (row->converter == NULL) {
+		*ret_value = copy;
+		return 0;
+	}
+	r = catalog_reader_terms_map(terms, row->converter, copy, ret_value);
+	catalog_value_free(copy);
+	return r;
 }
 
 /* The map that the last name of a row's target belongs to; NULL if it has the property already.
  * *ret_name is that name. */
-static struct catalog_value *find_target(struct catalog_value *node,
-					 const struct catalog_reader_terms_row *row,
+static struct catalog_value *find_target(struct catalog_value *node, const struct row *row,
 					 const char **ret_name, int *ret_error)
 {
 	char part[NAME_BYTES];
@@ -189,7 +200,7 @@ out:
 }
 
 /* Move what a row names from source to node. */
-static int apply(struct catalog_reader_terms *terms, const struct catalog_reader_terms_row *row,
+static int apply(const struct catalog_reader_terms *terms, const struct row *row,
 		 struct catalog_value *source, struct catalog_value *node)
 {
 	struct catalog_value *taken, *made, *target = NULL;
@@ -208,12 +219,13 @@ static int apply(struct catalog_reader_terms *terms, const struct catalog_reader
 		    ? -ENOMEM
 		    : catalog_reader_tree_gather(source, row->from, '.', taken);
 	for (size_t i = 0; i < catalog_value_count(taken) && r == 0 && row->to != NULL; i++) {
-		struct catalog_value *one = make_one(terms, row, catalog_value_at(taken, i, NULL));
+		struct catalog_value *one = NULL;
 
-		if (one != NULL && !says_something(one, NULL))
-			catalog_value_free(one);
-		else
+		r = make_one(terms, row, catalog_value_at(taken, i, NULL), &one);
+		if (r == 0 && says_something(one, NULL))
 			r = catalog_value_append(made, one);
+		else
+			catalog_value_free(one);
 	}
 	if (r == 0 && catalog_value_count(made) > 1 && name != NULL &&
 	    (strcmp(name, "description") == 0 || strcmp(name, "rights") == 0))
@@ -249,22 +261,42 @@ static int keep_rest(const struct catalog_value *source, struct catalog_value *n
 	return r;
 }
 
-/* A node of data.json; source is emptied.  Returns 0, -ENOMEM. */
-static int make_node(struct catalog_reader_terms *terms,
-		     const struct catalog_reader_terms_row *rows, size_t count,
-		     struct catalog_value *source, struct catalog_value **ret_node)
+/* Apply one element of a table. */
+static int apply_entry(const struct catalog_reader_terms *terms, const struct catalog_value *entry,
+		       struct catalog_value *source, struct catalog_value *node)
 {
+	const struct catalog_value *dropped = catalog_value_get(entry, "drop");
 	bool is_map = catalog_value_type(source) == CATALOG_VALUE_MAP;
+	struct catalog_value *one = NULL;
+	struct row row = {0};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && is_map && i < catalog_value_count(dropped); i++) {
+		row.from = catalog_value_text(element(dropped, i));
+		r = apply(terms, &row, source, node);
+	}
+	if (dropped != NULL)
+		return r;
+	row = row_of(entry);
+	if (is_map == (row.from[0] == '\0'))
+		return 0;
+	if (is_map)
+		return apply(terms, &row, source, node);
+	r = make_one(terms, &row, source, &one);
+	return r != 0 ? r : catalog_value_set(node, row.to, one);
+}
+
+/* Recursion ends with the depth of the table. */
+int catalog_reader_terms_map(const struct catalog_reader_terms *terms,
+			     const struct catalog_value *table, struct catalog_value *source,
+			     struct catalog_value **ret_node)
+{
 	struct catalog_value *node = catalog_value_new_map();
 	int r = node == NULL ? -ENOMEM : 0;
 
-	for (size_t i = 0; i < count && r == 0; i++) {
-		if (is_map && rows[i].from[0] != '\0')
-			r = apply(terms, &rows[i], source, node);
-		else if (!is_map && rows[i].from[0] == '\0')
-			r = catalog_value_set(node, rows[i].to, make_one(terms, &rows[i], source));
-	}
-	if (r == 0 && is_map)
+	for (size_t i = 0; i < catalog_value_count(table) && r == 0; i++)
+		r = apply_entry(terms, element(table, i), source, node);
+	if (r == 0 && catalog_value_type(source) == CATALOG_VALUE_MAP)
 		r = keep_rest(source, node);
 	if (r != 0) {
 		catalog_value_free(node);
@@ -274,216 +306,65 @@ static int make_node(struct catalog_reader_terms *terms,
 	return 0;
 }
 
-struct catalog_value *catalog_reader_terms_node(struct catalog_reader_terms *terms,
-						const struct catalog_reader_terms_row *rows,
-						size_t count, const struct catalog_value *value)
-{
-	struct catalog_value *copy = catalog_value_clone(value), *node = NULL;
+/* --- checking a table ------------------------------------------------------------------- */
 
-	if (copy != NULL && make_node(terms, rows, count, copy, &node) != 0)
-		node = NULL; /* out of memory */
-	catalog_value_free(copy);
-	return node;
+static bool is_path(const char *path)
+{
+	char name[NAME_BYTES];
+
+	if (path == NULL)
+		return false;
+	for (; path != NULL; path = split_path(path, name))
+		if (strcspn(path, ".") >= NAME_BYTES)
+			return false;
+	return true;
 }
 
-/* --- records ---------------------------------------------------------------------------- */
-
-static int each_record(void *arg, struct catalog_value *record,
-		       const struct catalog_reader_place *place)
+/* What is wrong with an element of a table, its nested table aside; NULL if nothing. */
+static const char *check_entry(const struct catalog_reader_terms *terms,
+			       const struct catalog_value *entry)
 {
-	struct catalog_reader_terms *terms = arg;
-	const struct catalog_reader_terms_format *format = terms->format;
-	struct catalog_value *source = catalog_value_clone(record), *node = NULL;
-	int r = source == NULL ? -ENOMEM : 0;
+	const struct catalog_value *dropped = catalog_value_get(entry, "drop");
+	const struct row row = row_of(entry);
+	const char *name = catalog_value_text(row.converter);
 
-	if (r == 0 && format->prepare != NULL)
-		r = format->prepare(terms, &source);
-	if (r == 0)
-		r = make_node(terms, format->rows, format->row_count, source, &node);
-	catalog_value_free(source);
-	if (r != 0)
-		return r == 1 ? catalog_reader_sink_pass_over(terms->sink) : r;
-	r = catalog_reader_datajson_put(terms->sink, place, terms->options->default_language, node);
-	catalog_value_free(node);
-	return r;
-}
-
-static void note_links(const struct catalog_reader_terms *terms)
-{
-	struct catalog_reader_note note = {.kind = "links", .name = ""};
-	char text[160];
-
-	if (terms->links_without_host == 0 || terms->options->noted == NULL)
-		return;
-	snprintf(text, sizeof text,
-		 "%" PRIu64 " link%s without a host left out; --base URL says where the portal or "
-		 "the files are",
-		 terms->links_without_host, terms->links_without_host == 1 ? "" : "s");
-	note.text = text;
-	terms->options->noted(terms->options->noted_arg, &note);
-}
-
-int catalog_reader_terms_read(struct catalog_reader_source *source,
-			      const struct catalog_reader_options *options,
-			      const struct catalog_reader_terms_format *format,
-			      struct catalog_reader_sink *sink,
-			      struct catalog_reader_error *ret_error)
-{
-	struct catalog_reader_terms terms = {.options = options, .sink = sink, .format = format};
-	const struct catalog_reader_records records = {each_record, NULL, &terms};
-	int r = catalog_reader_records_read(source, sink, &records, ret_error);
-
-	note_links(&terms);
-	return r;
-}
-
-int catalog_reader_terms_unwrap(struct catalog_value **record, const char *name)
-{
-	struct catalog_value *inner;
-	const char *key;
-	int r = 0;
-
-	if (catalog_value_type(catalog_value_get(*record, name)) != CATALOG_VALUE_MAP)
-		return 0;
-	inner = catalog_value_take(*record, name);
-	for (size_t i = 0; i < catalog_value_count(*record) && r == 0; i++) {
-		const struct catalog_value *child = catalog_value_at(*record, i, &key);
-
-		if (catalog_value_get(inner, key) == NULL)
-			r = catalog_value_set(inner, key, catalog_value_clone(child));
-	}
-	if (r != 0) {
-		catalog_value_free(inner);
-		return r;
-	}
-	catalog_value_free(*record);
-	*record = inner;
-	return 0;
-}
-
-/* --- values ----------------------------------------------------------------------------- */
-
-struct catalog_value *catalog_reader_terms_below(struct catalog_reader_terms *terms,
-						 const char *format, ...)
-{
-	struct catalog_buffer url = {0};
-	struct catalog_value *link = NULL;
-	char path[CATALOG_URL_BYTES_MAX];
-	va_list args;
-
-	va_start(args, format);
-	(void)vsnprintf(path, sizeof path, format, args); /* what is cut leads nowhere */
-	va_end(args);
-	if (terms->options->base_url == NULL) {
-		terms->links_without_host++;
-		return catalog_value_new_null();
-	}
-	if (catalog_iri_resolve(terms->options->base_url, path, &url) == 0)
-		link = catalog_value_new_string((const char *)url.bytes);
-	catalog_buffer_close(&url);
-	return link;
-}
-
-struct catalog_value *catalog_reader_terms_link(struct catalog_reader_terms *terms,
-						const struct catalog_value *value)
-{
-	const char *text = catalog_value_text(value);
-
-	if (text == NULL || strchr(text, ':') != NULL || strncasecmp(text, "www.", 4) == 0)
-		return catalog_value_clone(value);
-	return catalog_reader_terms_below(terms, "%s", text);
-}
-
-struct catalog_value *catalog_reader_terms_markdown(struct catalog_reader_terms *terms,
-						    const struct catalog_value *value)
-{
-	const char *text = catalog_value_text(value);
-	struct catalog_buffer plain = {0};
-	struct catalog_value *made = NULL;
-	bool has_html;
-
-	(void)terms;
-	if (text == NULL)
-		return catalog_value_clone(value);
-	if (catalog_reader_markdown_read(text, catalog_value_text_len(value), &plain, &has_html) ==
-	    0)
-		made = plain.len > 0
-			       ? catalog_value_new_string_n((const char *)plain.bytes, plain.len)
-			       : catalog_value_new_null();
-	catalog_buffer_close(&plain);
-	return made;
-}
-
-struct catalog_value *catalog_reader_terms_seconds(struct catalog_reader_terms *terms,
-						   const struct catalog_value *value)
-{
-	char room[32], date[CATALOG_DATE_BYTES_MAX + 1];
-	const char *text = catalog_reader_build_text(value, room);
-
-	(void)terms;
-	return text != NULL && catalog_reader_epoch_read_seconds(text, date) == 0
-		       ? catalog_value_new_string(date)
-		       : catalog_value_clone(value);
-}
-
-struct catalog_value *catalog_reader_terms_box(struct catalog_reader_terms *terms,
-					       const struct catalog_value *value)
-{
-	static const char *const sides[] = {"west", "south", "east", "north"};
-	const char *key, *text;
-	char room[32], box[160] = "";
-	size_t len = 0;
-
-	(void)terms;
-	if (catalog_value_type(value) != CATALOG_VALUE_MAP)
-		return catalog_value_clone(value);
-	for (size_t side = 0; side < COUNT(sides); side++)
-		for (size_t i = 0; i < catalog_value_count(value); i++) {
-			const struct catalog_value *child = catalog_value_at(value, i, &key);
-
-			if (strncasecmp(key, sides[side], strlen(sides[side])) != 0)
-				continue;
-			text = catalog_reader_build_text(child, room);
-			len += (size_t)snprintf(box + len, sizeof box - len, "%s%.30s",
-						side > 0 ? "," : "", text != NULL ? text : "");
-			break;
-		}
-	return catalog_value_new_string(box);
-}
-
-struct catalog_value *catalog_reader_terms_doi(struct catalog_reader_terms *terms,
-					       const struct catalog_value *value)
-{
-	const char *text = catalog_value_text(value);
-	char url[CATALOG_URL_BYTES_MAX];
-
-	(void)terms;
-	if (text != NULL && strncasecmp(text, "doi:", 4) == 0)
-		text += 4;
-	if (text == NULL || strncmp(text, "10.", 3) != 0 || strchr(text, '/') == NULL)
-		return catalog_value_clone(value);
-	(void)snprintf(url, sizeof url, "https://doi.org/%s", text); /* a longer one is no DOI */
-	return catalog_value_new_string(url);
-}
-
-struct catalog_value *catalog_reader_terms_checksum(struct catalog_reader_terms *terms,
-						    const struct catalog_value *value)
-{
-	struct catalog_value *node = catalog_value_new_map();
-	const char *text = catalog_value_text(value);
-	size_t colon = text != NULL ? strcspn(text, ":") : 0;
-	bool is_named = text != NULL && text[colon] == ':';
-
-	(void)terms;
-	if (node == NULL || text == NULL)
-		return node;
-	if (catalog_value_set(node, "algorithm",
-			      is_named ? catalog_value_new_string_n(text, colon)
-				       : catalog_value_new_string("md5")) != 0 ||
-	    catalog_value_set(node, "value",
-			      catalog_value_new_string(is_named ? text + colon + 1 : text)) != 0) {
-		catalog_value_free(node);
+	if (catalog_value_type(dropped) == CATALOG_VALUE_LIST && catalog_value_count(entry) == 1) {
+		for (size_t i = 0; i < catalog_value_count(dropped); i++)
+			if (!is_path(catalog_value_text(element(dropped, i))))
+				return "drop takes a list of paths";
 		return NULL;
 	}
-	return node;
+	if (catalog_value_type(entry) != CATALOG_VALUE_LIST || catalog_value_count(entry) > 3 ||
+	    row.from == NULL || row.to == NULL || row.to[0] == '\0')
+		return "expected [PATH, PROPERTY], [PATH, PROPERTY, CONVERTER] or {drop: [PATH, "
+		       "...]}";
+	if (!is_path(row.from) || !is_path(row.to))
+		return "a name in a path has more than 63 bytes";
+	if (row.converter == NULL || catalog_value_type(row.converter) == CATALOG_VALUE_LIST ||
+	    (name != NULL && terms->exists(terms->arg, name)))
+		return NULL;
+	return "unknown converter; give a table, a built-in converter, or a function whose "
+	       "\"def\" begins a line";
+}
+
+const char *catalog_reader_terms_check(const struct catalog_reader_terms *terms,
+				       const struct catalog_value *table,
+				       const struct catalog_value **ret_entry)
+{
+	if (catalog_value_type(table) != CATALOG_VALUE_LIST) {
+		*ret_entry = table;
+		return "expected a list of rows";
+	}
+	for (size_t i = 0; i < catalog_value_count(table); i++) {
+		const struct catalog_value *entry = element(table, i), *inner = element(entry, 2);
+		const char *problem = check_entry(terms, entry);
+
+		if (problem != NULL)
+			*ret_entry = entry;
+		else if (catalog_value_type(inner) == CATALOG_VALUE_LIST)
+			problem = catalog_reader_terms_check(terms, inner, ret_entry);
+		if (problem != NULL)
+			return problem;
+	}
+	return NULL;
 }

@@ -138,7 +138,7 @@ static void test_help_in_front_is_help(void **state)
 static void test_every_format_that_is_read_can_be_asked_for(void **state)
 {
 	(void)state;
-	for (int i = CATALOG_READER_AUTO; i <= CATALOG_READER_NATIVE; i++) {
+	for (int i = CATALOG_READER_AUTO; catalog_reader_format_name((enum catalog_reader_format)i); i++) {
 		const char *name = catalog_reader_format_name((enum catalog_reader_format)i);
 
 		if (parse("publish", "a", "--format", name, NULL) != 0)

@@ -1,10 +1,10 @@
-/* The formats that go by catalog/reader/json/terms.h: one record of each kind of answer. */
+/* The formats in catalog/reader/formats: one record of each kind of answer. */
 #include "tests/catalog/reading.h"
 
 #include <stdlib.h>
 
 /* Read text, which is found to be in this format, with links below base_url. */
-static void read_as(const char *text, const char *base_url, enum catalog_reader_format format,
+static void read_as(const char *text, const char *base_url, const char *format,
 		    struct reading *ret_reading)
 {
 	struct reading named;
@@ -15,7 +15,7 @@ static void read_as(const char *text, const char *base_url, enum catalog_reader_
 		fail_msg("%s", ret_reading->error.text);
 	assert_string_equal(ret_reading->problems, "");
 	reading_with(text, strlen(text),
-		     (struct catalog_reader_options){.base_url = base_url, .format = format},
+		     (struct catalog_reader_options){.base_url = base_url, .format_name = format},
 		     &named);
 	assert_int_equal(named.result, 0);
 	assert_true(catalog_value_equal(named.listings, ret_reading->listings));
@@ -81,17 +81,15 @@ static void test_members_may_be_missing_or_of_another_kind(void **state)
 		"[]",      "{}",         "12",
 		"true",    "[\"a\",{}]", "[[{\"familyName\":\"a\",\"id\":\"b\"}]]",
 		"[[[1]]]", "[null]"};
+	enum catalog_reader_format format = CATALOG_READER_PORTAL;
+	struct catalog_buffer text = {0};
 	const char *given = getenv("SEED");
 	unsigned seed = given != NULL ? (unsigned)strtoul(given, NULL, 10) : 20261221;
 
 	(void)state;
 	print_message("SEED=%u\n", seed);
-	for (unsigned run = 0; run < 3000; run++) {
-		struct catalog_buffer text = {0};
+	for (unsigned run = 0; catalog_reader_format_name(format) != NULL; run++) {
 		struct reading reading;
-		enum catalog_reader_format format =
-			CATALOG_READER_DATAPACKAGE +
-			run % (CATALOG_READER_NATIVE - CATALOG_READER_DATAPACKAGE);
 		unsigned members = 1 + (unsigned)rand_r(&seed) % 6, depth = run % 3;
 
 		for (unsigned level = 0; level <= depth; level++) {
@@ -114,8 +112,11 @@ static void test_members_may_be_missing_or_of_another_kind(void **state)
 		assert_int_equal(catalog_buffer_print(&text, "1"), 0);
 		for (unsigned level = 0; level <= depth; level++)
 			assert_int_equal(catalog_buffer_print(&text, "}"), 0);
-		reading_of_bytes(text.bytes, text.len, format, &reading);
+		if (run % 170 != 169) /* one reading compiles a mapping, so it gets many records */
+			continue;
+		reading_of_bytes(text.bytes, text.len, format++, &reading);
 		assert_int_equal(reading.result, 0);
+		assert_null(strstr(reading.problems, "can map"));
 		reading_close(&reading);
 		catalog_buffer_close(&text);
 	}
@@ -141,7 +142,7 @@ static void test_items_of_an_arcgis_portal(void **state)
 	unsigned hidden = 0;
 
 	(void)state;
-	read_as(text, "https://portal.example/", CATALOG_READER_ARCGIS, &reading);
+	read_as(text, "https://portal.example/", "arcgis", &reading);
 	assert_string_equal(reading.ids, "a1 c3 ");
 	reading_has(&reading, 0, "landingPage", "\"https://portal.example/home/item.html?id=a1\"");
 	reading_has(&reading, 0, "distribution",

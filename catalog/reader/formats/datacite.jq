@@ -1,0 +1,86 @@
+# DataCite's JSON: responses of the REST API (data[].attributes) and single records.
+#
+# detect 110: attributes.titles attributes.doi
+# detect 110: data.attributes.titles data.attributes.doi
+# detect 110: titles creators
+
+# Move the first element of a list that has this type to a member of its own.
+def extract($list; $key; $kind; $name; value):
+  when((.[$list] | type == "array") and (has($name) | not);
+       (.[$list] | position(text($key) == $kind)) as $i
+       | when($i != null; .[$name] = [.[$list][$i] | value][0] | del(.[$list][$i])));
+
+def extract_date($kind; $name): extract("dates"; "dateType"; $kind; $name; member("date"));
+def extract_title($kind; $name): extract("titles"; "titleType"; $kind; $name; .);
+
+def record:
+  unwrap("data")
+  | unwrap("attributes")
+  | extract_date("Issued"; "issued")
+  | extract_date("Available"; "issued")
+  | extract_date("Updated"; "changed")
+  | extract_date("Coverage"; "covered")
+  | extract_date("Collected"; "covered")
+  | extract("descriptions"; "descriptionType"; "Abstract"; "abstracts"; .)
+  | extract_title("Subtitle"; "subtitles")
+  | extract_title("AlternativeTitle"; "alternativeTitles")
+  | extract_title("Other"; "otherTitles");
+
+# "Finch, Fiona", if only the parts of the name are given.
+def agent:
+  when(type == "object";
+       when(text("name") == "";
+            set_text("name"; [text("familyName", "givenName")] | join_texts(", ") | cut(399)))
+       | set_text("id"; text("nameIdentifiers.nameIdentifier")));
+
+def point:
+  [member("pointLongitude", "pointLatitude") | scalar | values | cut(30)]
+  | select(length == 2)
+  | "POINT (\(join(" ")))";
+
+def literal: [
+  ["title", "@value"],
+  ["description", "@value"],
+  ["subject", "@value"],
+  ["lang", "@language"],
+  {drop: ["titleType", "descriptionType"]}
+];
+
+def place: [
+  ["geoLocationPlace", "name"],
+  ["geoLocationBox", "bbox", "box"],
+  ["geoLocationPoint", "geometry", "point"]
+];
+
+def fields: [
+  ["doi", "identifier"],
+  ["id", "identifier"],
+  ["identifiers.identifier", "identifier"],
+  ["language", "language"],
+  ["titles", "title", literal],
+  ["abstracts", "description", literal],
+  ["descriptions", "description", literal],
+  ["subjects", "keyword", literal],
+  ["url", "landingPage"],
+  ["doi", "landingPage", "doi"],
+  ["contentUrl", "distribution", [["", "downloadURL"]]],
+  ["rightsList.rightsUri", "license"],
+  ["rightsList.rightsURI", "license"],
+  ["rightsList.rights", "license"],
+  ["creators", "creator", "agent"],
+  ["publisher", "publisher"],
+  ["issued", "issued"],
+  ["published", "issued"],
+  ["publicationYear", "issued"],
+  ["publication_year", "issued"],
+  ["changed", "modified"],
+  ["updated", "modified"],
+  ["covered", "temporal"],
+  ["geoLocations", "spatial", place],
+  ["types.resourceTypeGeneral", "type"],
+  ["version", "version"],
+  # The same record as XML, and counters that change daily.
+  {drop: ["xml", "viewCount", "viewsOverTime", "downloadCount", "downloadsOverTime",
+          "citationCount", "citationsOverTime", "referenceCount", "partCount", "partOfCount",
+          "versionCount", "versionOfCount", "relationships"]}
+];

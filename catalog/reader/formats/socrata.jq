@@ -1,0 +1,67 @@
+# Socrata: api/catalog/v1, whose responses name their host, and /api/views and
+# /api/views/metadata/v1, which may need --base.
+#
+# detect 150: resource.id permalink|classification
+# detect 150: id viewType|viewLastModified
+# detect 150: dataUri webUri
+
+def url($before; $after):
+  first_text("resource.id", "id") as $id
+  | text("metadata.domain")
+  | if . == "" then $before + $id + $after | below
+    else "https://\(cut(250))\($before)\($id | cut(60))\($after)"
+    end;
+
+# Only tables have a CSV export; other views are maps, charts, files and stories.
+def csv_url:
+  select(first_text("resource.type", "viewType") | IN("dataset", "tabular"))
+  | url("/api/views/"; "/rows.csv?accessType=DOWNLOAD");
+
+def record:
+  when(has("permalink") or has("webUri") | not; .page = url("/d/"; ""))
+  | [csv_url] as [$rows]
+  | when($rows != null; .table = {$rows, type: "text/csv"});
+
+def table: [["rows", "downloadURL"], ["type", "mediaType"]];
+
+def fields: [
+  ["resource.id", "identifier"],
+  ["id", "identifier"],
+  ["resource.name", "title"],
+  ["name", "title"],
+  ["resource.description", "description"],
+  ["description", "description"],
+  ["classification.domain_tags", "keyword"],
+  ["classification.tags", "keyword"],
+  ["tags", "keyword"],
+  ["classification.domain_category", "theme"],
+  ["classification.categories", "theme"],
+  ["category", "theme"],
+  ["permalink", "landingPage"],
+  ["webUri", "landingPage"],
+  ["page", "landingPage"],
+  ["link", "references"],
+  ["license.termsLink", "license"],
+  ["license.name", "license"],
+  ["metadata.license", "license"],
+  ["license", "license"],
+  ["licenseId", "license"],
+  ["resource.attribution", "publisher.name"],
+  ["attribution", "publisher.name"],
+  ["resource.attribution_link", "publisher.homepage"],
+  ["attributionLink", "publisher.homepage"],
+  ["resource.contact_email", "contactPoint.hasEmail"],
+  ["resource.publication_date", "issued"],
+  ["resource.createdAt", "issued"],
+  ["publicationDate", "issued", "seconds"],
+  ["createdAt", "issued", "seconds"],
+  ["resource.data_updated_at", "modified"],
+  ["resource.updatedAt", "modified"],
+  ["rowsUpdatedAt", "modified", "seconds"],
+  ["dataUpdatedAt", "modified"],
+  ["viewLastModified", "modified", "seconds"],
+  ["table", "distribution", table],
+  # Counters that change daily.
+  {drop: ["resource.page_views", "resource.download_count", "viewCount", "downloadCount",
+          "totalTimesRated", "numberOfComments", "averageRating"]}
+];

@@ -1,0 +1,398 @@
+/* A record passes through the mapping's `record` function in jq, then through its `fields` table in
+ * C, and then through the reader of data.json, which checks types, repairs and applies limits.  The
+ * table is data rather than jq code because that is faster, and shows which members are left for
+ * "extra".
+ */
+#include "catalog/reader/json/mapping.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/reader/json/convert.h"
+#include "catalog/reader/json/datajson_put.h"
+#include "catalog/reader/json/filter.h"
+#include "catalog/reader/json/formats.h"
+#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/records.h"
+#include "catalog/reader/json/terms.h"
+
+struct catalog_reader_mapping {
+	const char *name;
+	struct catalog_reader_filter *filter;
+	struct catalog_value *fields; /* NULL if it defines none */
+	bool has_record, has_records, has_next, has_total;
+	struct catalog_reader_terms terms;
+	struct catalog_reader_convert convert;
+	struct catalog_reader_error error; /* of the last call that failed */
+	/* While a source is read. */
+	const struct catalog_reader_options *options;
+	struct catalog_reader_sink *sink;
+};
+
+/* Describe a value of the wrong kind that a function returned.  Returns -EBADMSG. */
+static int refuse(struct catalog_reader_mapping *mapping, const char *function,
+		  const struct catalog_value *value, const char *problem)
+{
+	struct catalog_buffer json = {0};
+	int r = catalog_json_write(value, CATALOG_JSON_COMPACT, &json);
+
+	if (r == 0)
+		(void)snprintf(mapping->error.text, sizeof mapping->error.text,
+			       "%.80s: %s: %.*s%s: %s", mapping->name, function,
+			       (int)(json.len < 60 ? json.len : 60), (const char *)json.bytes,
+			       json.len > 60 ? "..." : "", problem);
+	catalog_buffer_close(&json);
+	return r != 0 ? r : -EBADMSG;
+}
+
+/* Call a function with at most one result; *ret_value, which the caller owns, is NULL if it has
+ * none.  Returns 0, -EBADMSG with mapping->error, -ENOMEM. */
+static int call(struct catalog_reader_mapping *mapping, const char *function,
+		const struct catalog_value *input, struct catalog_value **ret_value)
+{
+	return catalog_reader_filter_one(mapping->filter, function, input, ret_value,
+					 &mapping->error);
+}
+
+/* --- converters -------------------------------------------------------------------------- */
+
+static int convert_built_in(void *arg, const char *name, const struct catalog_value *value,
+			    struct catalog_value **ret_value)
+{
+	struct catalog_reader_mapping *mapping = arg;
+
+	return catalog_reader_convert_value(&mapping->convert, name, value, ret_value);
+}
+
+static bool converter_exists(void *arg, const char *name)
+{
+	struct catalog_reader_mapping *mapping = arg;
+
+	return catalog_reader_convert_exists(name) ||
+	       catalog_reader_filter_has(mapping->filter, name);
+}
+
+/* A function of the mapping, or else a built-in converter. */
+static int convert(void *arg, const char *name, const struct catalog_value *value,
+		   struct catalog_value **ret_value)
+{
+	struct catalog_reader_mapping *mapping = arg;
+	struct catalog_value *made = NULL;
+	int r;
+
+	if (!catalog_reader_filter_has(mapping->filter, name))
+		return convert_built_in(mapping, name, value, ret_value);
+	r = call(mapping, name, value, &made);
+	if (r == 0 && made == NULL)
+		made = catalog_value_new_null();
+	if (r != 0 || made == NULL)
+		return r != 0 ? r : -ENOMEM;
+	*ret_value = made;
+	return 0;
+}
+
+/* --- compiling --------------------------------------------------------------------------- */
+
+/* Find out what the mapping defines.  Returns 0, -EBADMSG with mapping->error, -ENOMEM. */
+static int inspect(struct catalog_reader_mapping *mapping)
+{
+	const struct catalog_value *entry = NULL;
+	const char *problem = NULL;
+	int r = 0;
+
+	mapping->has_record = catalog_reader_filter_has(mapping->filter, "record");
+	mapping->has_records = catalog_reader_filter_has(mapping->filter, "records");
+	mapping->has_next = catalog_reader_filter_has(mapping->filter, "next");
+	mapping->has_total = catalog_reader_filter_has(mapping->filter, "total");
+	if (catalog_reader_filter_has(mapping->filter, "fields"))
+		r = call(mapping, "fields", NULL, &mapping->fields);
+	if (r != 0)
+		return r;
+	if (mapping->fields != NULL)
+		problem = catalog_reader_terms_check(&mapping->terms, mapping->fields, &entry);
+	if (problem != NULL)
+		return refuse(mapping, "fields", entry, problem);
+	if (mapping->fields == NULL && !mapping->has_record)
+		problem = "the mapping defines neither record nor fields; add a definition such as "
+			  "\"def record: {identifier: .id, title: .name};\"";
+	else if ((mapping->has_next || mapping->has_total) && !mapping->has_records)
+		problem = "next and total need a definition of records, such as "
+			  "\"def records: .results[];\"";
+	if (problem == NULL)
+		return 0;
+	(void)snprintf(mapping->error.text, sizeof mapping->error.text, "%.100s: %s", mapping->name,
+		       problem);
+	return -EBADMSG;
+}
+
+int catalog_reader_mapping_new(const struct catalog_reader_options *options,
+			       struct catalog_reader_mapping **ret_mapping,
+			       struct catalog_reader_error *ret_error)
+{
+	struct catalog_reader_mapping *mapping = calloc(1, sizeof *mapping);
+	struct catalog_reader_filter_options filter = {
+		.name = options->mapping_name != NULL ? options->mapping_name : "mapping",
+		.text = options->mapping,
+		.quotes_large_integers = options->mapping != NULL,
+		.convert = convert_built_in,
+		.arg = mapping};
+	int r;
+
+	if (mapping == NULL)
+		return -ENOMEM;
+	if (options->mapping == NULL) {
+		filter.name = catalog_reader_formats_name(options->format);
+		filter.text = catalog_reader_formats_text(options->format);
+	}
+	mapping->name = filter.name;
+	mapping->convert.base_url = options->base_url;
+	mapping->terms = (struct catalog_reader_terms){converter_exists, convert, mapping};
+	r = catalog_reader_filter_new(&filter, &mapping->filter, ret_error);
+	if (r == 0)
+		r = inspect(mapping);
+	if (r == -EBADMSG) {
+		*ret_error = mapping->error;
+		r = -EINVAL;
+	}
+	if (r != 0) {
+		catalog_reader_mapping_free(mapping);
+		return r;
+	}
+	*ret_mapping = mapping;
+	return 0;
+}
+
+void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
+{
+	if (mapping == NULL)
+		return;
+	catalog_reader_filter_free(mapping->filter);
+	catalog_value_free(mapping->fields);
+	free(mapping);
+}
+
+/* --- records ----------------------------------------------------------------------------- */
+
+/* Make a dataset of data.json; *ret_node, which the caller owns, is NULL if the record describes
+ * none.  record may be changed.  Returns as call(). */
+static int map_record(struct catalog_reader_mapping *mapping, struct catalog_value *record,
+		      struct catalog_value **ret_node)
+{
+	struct catalog_value *made = NULL;
+	int r = mapping->has_record ? call(mapping, "record", record, &made) : 0;
+
+	if (mapping->has_record)
+		record = made;
+	if (r == 0 && record != NULL && catalog_value_type(record) != CATALOG_VALUE_MAP)
+		r = refuse(mapping, mapping->has_record ? "record" : "records", record,
+			   "expected an object");
+	if (r == 0 && (record == NULL || mapping->fields == NULL)) {
+		*ret_node = made;
+		return 0;
+	}
+	if (r == 0)
+		r = catalog_reader_terms_map(&mapping->terms, mapping->fields, record, ret_node);
+	catalog_value_free(made);
+	return r;
+}
+
+static int each_record(void *arg, struct catalog_value *record,
+		       const struct catalog_reader_place *place)
+{
+	struct catalog_reader_mapping *mapping = arg;
+	struct catalog_value *node = NULL;
+	int r = map_record(mapping, record, &node);
+
+	if (r == -EBADMSG) {
+		/* A problem has little room, so the path of the mapping goes into its other half.
+		 */
+		const char *problem = strstr(mapping->error.text, ": ") + 2;
+		char expected[160];
+
+		(void)snprintf(expected, sizeof expected, "a record that %.100s can map",
+			       mapping->name);
+		return catalog_reader_sink_reject(mapping->sink, place, problem, expected);
+	}
+	if (r != 0)
+		return r;
+	if (node == NULL)
+		return catalog_reader_sink_pass_over(mapping->sink);
+	r = catalog_reader_datajson_put(mapping->sink, place, mapping->options->default_language,
+					node);
+	catalog_value_free(node);
+	return r;
+}
+
+/* --- whole responses --------------------------------------------------------------------- */
+
+/* Parse source as one value, which the caller owns.  Returns 0, -EBADMSG with mapping->error, -EIO,
+ * -ENOMEM. */
+static int parse_whole(struct catalog_reader_mapping *mapping, struct catalog_reader_source *source,
+		       struct catalog_value **ret_value)
+{
+	uint8_t block[CATALOG_READER_SOURCE_BLOCK_BYTES];
+	struct catalog_buffer text = {0};
+	struct catalog_json_error error = {0};
+	size_t len = 1;
+	int r = catalog_reader_source_rewind(source);
+
+	while (r == 0 && len > 0 && text.len <= CATALOG_READER_MAPPING_FILE_BYTES_MAX) {
+		size_t mark = 0;
+
+		r = catalog_reader_source_read(source, block, &len);
+		if (r == 0 && text.len == 0 && len >= 3 && memcmp(block, "\xef\xbb\xbf", 3) == 0)
+			mark = 3;
+		if (r == 0)
+			r = catalog_buffer_append(&text, block + mark, len - mark);
+	}
+	if (r == 0)
+		r = len > 0 ? -EFBIG
+			    : catalog_reader_mend_read(catalog_buffer_span(&text), ret_value,
+						       &error);
+	catalog_buffer_close(&text);
+	if (r == -EFBIG)
+		(void)snprintf(
+			mapping->error.text, sizeof mapping->error.text,
+			"the file is larger than %zu MiB, the limit for a mapping that defines "
+			"records; extract the records with `jq -c` and remove that definition",
+			CATALOG_READER_MAPPING_FILE_BYTES_MAX >> 20);
+	else if (r == -E2BIG)
+		(void)snprintf(mapping->error.text, sizeof mapping->error.text,
+			       "the JSON is nested more than %d levels deep",
+			       CATALOG_VALUE_DEPTH_MAX);
+	else if (r == -EBADMSG)
+		(void)snprintf(
+			mapping->error.text, sizeof mapping->error.text,
+			"line %zu, column %zu: %s; a mapping that defines records needs a file "
+			"with one JSON value",
+			error.line, error.column, error.text);
+	return r == -EFBIG || r == -E2BIG ? -EBADMSG : r;
+}
+
+/* Returns as call(). */
+static int find_next(struct catalog_reader_mapping *mapping, const struct catalog_value *response,
+		     struct catalog_reader_mapping_page *page)
+{
+	struct catalog_value *next = NULL;
+	int r = call(mapping, "next", response, &next);
+	const char *link = catalog_value_text(next);
+
+	if (link != NULL && link[0] != '\0') {
+		page->next = next;
+		return 0;
+	}
+	if (link == NULL && catalog_value_type(next) != CATALOG_VALUE_NULL)
+		r = refuse(mapping, "next", next, "expected a link, such as \"?page=2\", or null");
+	catalog_value_free(next);
+	return r;
+}
+
+/* Returns as call(). */
+static int find_total(struct catalog_reader_mapping *mapping, const struct catalog_value *response,
+		      struct catalog_reader_mapping_page *page)
+{
+	struct catalog_value *total = NULL;
+	int r = call(mapping, "total", response, &total);
+
+	if (catalog_value_type(total) == CATALOG_VALUE_INT && catalog_value_int(total) >= 0)
+		page->total = (uint64_t)catalog_value_int(total);
+	else if (catalog_value_type(total) != CATALOG_VALUE_NULL)
+		r = refuse(mapping, "total", total, "expected a whole number or null");
+	catalog_value_free(total);
+	return r;
+}
+
+int catalog_reader_mapping_page_init(struct catalog_reader_mapping *mapping,
+				     struct catalog_reader_source *source,
+				     struct catalog_reader_mapping_page *ret_page,
+				     struct catalog_reader_error *ret_error)
+{
+	struct catalog_reader_mapping_page page = {.has_next = mapping->has_next,
+						   .has_total = mapping->has_total};
+	struct catalog_value *response = NULL;
+	int r = mapping->has_records ? parse_whole(mapping, source, &response) : -ENOENT;
+
+	if (r == 0)
+		r = catalog_reader_filter_all(mapping->filter, "records", response,
+					      CATALOG_READER_SINK_RECORDS_MAX, &page.records,
+					      &mapping->error);
+	/* An empty page ends the list, so `next` may simply count on. */
+	if (r == 0 && page.has_next && catalog_value_count(page.records) > 0)
+		r = find_next(mapping, response, &page);
+	if (r == 0 && page.has_total)
+		r = find_total(mapping, response, &page);
+	catalog_value_free(response);
+	if (r == -EBADMSG)
+		*ret_error = mapping->error;
+	if (r != 0) {
+		catalog_reader_mapping_page_close(&page);
+		return r;
+	}
+	*ret_page = page;
+	return 0;
+}
+
+void catalog_reader_mapping_page_close(struct catalog_reader_mapping_page *page)
+{
+	catalog_value_free(page->records);
+	catalog_value_free(page->next);
+	*page = (struct catalog_reader_mapping_page){0};
+}
+
+static int read_whole(struct catalog_reader_mapping *mapping, struct catalog_reader_source *source,
+		      struct catalog_reader_error *ret_error)
+{
+	const struct catalog_reader_place place = {0};
+	struct catalog_reader_mapping_page page = {0};
+	int r = catalog_reader_mapping_page_init(mapping, source, &page, ret_error);
+
+	if (r == 0 && page.next != NULL)
+		r = catalog_reader_sink_next(mapping->sink, catalog_value_text(page.next));
+	if (r == 0 && page.total > 0)
+		r = catalog_reader_sink_total(mapping->sink, page.total);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(page.records); i++) {
+		const struct catalog_value *record = catalog_value_at(page.records, i, NULL);
+
+		r = each_record(mapping, (struct catalog_value *)(uintptr_t)record,
+				&place); /* ours */
+	}
+	catalog_reader_mapping_page_close(&page);
+	return r;
+}
+
+static void note_links(const struct catalog_reader_options *options, uint64_t count)
+{
+	char text[160];
+	const struct catalog_reader_note note = {.kind = "links", .name = "", .text = text};
+
+	if (count == 0 || options->noted == NULL)
+		return;
+	(void)snprintf(text, sizeof text,
+		       "%" PRIu64
+		       " link%s without a host left out; --base URL says where the portal "
+		       "or the files are",
+		       count, count == 1 ? "" : "s");
+	options->noted(options->noted_arg, &note);
+}
+
+int catalog_reader_mapping_read(struct catalog_reader_mapping *mapping,
+				struct catalog_reader_source *source,
+				const struct catalog_reader_options *options,
+				struct catalog_reader_sink *sink,
+				struct catalog_reader_error *ret_error)
+{
+	const struct catalog_reader_records records = {each_record, NULL, mapping};
+	int r;
+
+	mapping->options = options;
+	mapping->sink = sink;
+	mapping->convert = (struct catalog_reader_convert){.base_url = options->base_url};
+	r = mapping->has_records ? read_whole(mapping, source, ret_error)
+				 : catalog_reader_records_read(source, sink, &records, ret_error);
+	note_links(options, mapping->convert.links_without_host);
+	return r;
+}
