@@ -16,6 +16,21 @@
 #define CATALOG_READER_LETTERS_COMMONEST  "windows-1252" /* of what is not UTF-8 */
 #define CATALOG_READER_LETTERS_IMPOSSIBLE (-100.0)
 
+/* A record of catalog/data/tables/letters.txt, which describes the fields. */
+struct catalog_reader_letters_language {
+	enum {
+		CATALOG_READER_LETTERS_ALPHABET,
+		CATALOG_READER_LETTERS_RARE,
+		CATALOG_READER_LETTERS_MIXTURE,
+		CATALOG_READER_LETTERS_CHARACTERS,
+	} kind;
+	const char *const *letters;   /* one string per line of the file, then NULL */
+	const char *const *encodings; /* ends with NULL */
+};
+
+extern const struct catalog_reader_letters_language catalog_reader_letters_table[];
+extern const size_t catalog_reader_letters_count;
+
 /* Words with bytes beyond ASCII, between spaces. */
 struct catalog_reader_letters_sample {
 	const char *bytes;

@@ -13,3 +13,6 @@ libreader_a_SOURCES += \
 	%D%/source.c %D%/source.h \
 	%D%/types.h \
 	%D%/xml.c %D%/xml.h
+
+DATA_TABLES += catalog/list/table_letters.c
+nodist_libreader_a_SOURCES += catalog/list/table_letters.c
