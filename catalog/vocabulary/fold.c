@@ -14,13 +14,8 @@ void catalog_fold_ascii(const char *text, size_t len, char *ret_word)
 
 const char *catalog_fold_concept(const struct catalog_wordlist *list, const char *text, size_t len)
 {
-	char word[CATALOG_WORDLIST_WORD_BYTES_MAX + 1];
-	const struct catalog_wordlist_entry *entry;
+	const struct catalog_wordlist_entry *entry = catalog_wordlist_find_ascii(list, text, len);
 
-	if (len > list->len_max)
-		return NULL;
-	catalog_fold_ascii(text, len, word);
-	entry = catalog_wordlist_find(list, word, len);
 	return entry != NULL ? entry->concept : NULL;
 }
 
