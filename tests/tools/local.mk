@@ -15,3 +15,5 @@ UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entrance %D%/harvest/test_
 
 dist_check_SCRIPTS += %D%/test_tables.sh
 TESTS += %D%/test_tables.sh
+dist_check_SCRIPTS += %D%/generate/test_mkwords.sh
+TESTS += %D%/generate/test_mkwords.sh
