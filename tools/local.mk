@@ -115,8 +115,8 @@ libtools_a_SOURCES = \
 	%D%/harvest/lookup.c %D%/harvest/lookup.h \
 	%D%/harvest/nada.c %D%/harvest/nada.h \
 	%D%/harvest/oai.c %D%/harvest/oai.h \
-	%D%/harvest/page_json.c %D%/harvest/page_json.h \
-	%D%/harvest/page_xml.c %D%/harvest/page_xml.h \
+	%D%/reader/page_json.c %D%/reader/page_json.h \
+	%D%/reader/page_xml.c %D%/reader/page_xml.h \
 	%D%/harvest/pager.c %D%/harvest/pager.h \
 	%D%/harvest/pages.c %D%/harvest/pages.h \
 	%D%/harvest/paging.c %D%/harvest/paging.h \
@@ -126,8 +126,8 @@ libtools_a_SOURCES = \
 	%D%/harvest/link_header.c %D%/harvest/link_header.h \
 	%D%/harvest/survey.c %D%/harvest/survey.h \
 	%D%/harvest/plan.c %D%/harvest/plan.h \
-	%D%/harvest/page.c %D%/harvest/page.h \
-	%D%/harvest/tag.c %D%/harvest/tag.h \
+	%D%/reader/page.c %D%/harvest/page.h \
+	%D%/reader/tag.c %D%/reader/tag.h \
 	%D%/harvest/unpack.c %D%/harvest/unpack.h \
 	%D%/harvest/web.c %D%/harvest/web.h
 

@@ -11,7 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "tools/harvest/tag.h"
+#include "tools/reader/tag.h"
 #include "tools/harvest/unpack.h"
 
 struct download {

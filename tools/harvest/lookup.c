@@ -7,7 +7,7 @@
 #include "catalog/reader/json/mend.h"
 #include "catalog/base/value_get.h"
 #include "tools/harvest/entrance.h"
-#include "tools/harvest/tag.h"
+#include "tools/reader/tag.h"
 
 #define COUNT(array) (sizeof(array) / sizeof *(array))
 

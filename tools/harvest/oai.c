@@ -16,7 +16,7 @@
 
 #include "tools/command/output.h"
 #include "tools/harvest/entrance.h"
-#include "tools/harvest/tag.h"
+#include "tools/reader/tag.h"
 
 #define LIST_BYTES ((size_t)64 * 1024)
 #define NOTE       "oai-format" /* "RANK PREFIX" of the richest format harvested before */

@@ -1,4 +1,4 @@
-#include "tools/harvest/page_xml.h"
+#include "tools/reader/page_xml.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -7,7 +7,7 @@
 
 #include "tools/harvest/address.h"
 #include "tools/harvest/entrance.h"
-#include "tools/harvest/tag.h"
+#include "tools/reader/tag.h"
 
 #define TOKEN_BYTES 2048
 #define ID_BYTES    1024

@@ -8,9 +8,9 @@
 #include "catalog/base/iri.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/reader.h"
-#include "tools/harvest/page_json.h"
-#include "tools/harvest/page_xml.h"
-#include "tools/harvest/tag.h"
+#include "tools/reader/page_json.h"
+#include "tools/reader/page_xml.h"
+#include "tools/reader/tag.h"
 
 static bool holds(struct catalog_span text, const char *word)
 {

@@ -1,4 +1,4 @@
-#include "tools/harvest/page_json.h"
+#include "tools/reader/page_json.h"
 
 #include <errno.h>
 #include <stdio.h>

@@ -1,7 +1,7 @@
-/* tools/harvest/page_xml.h - paging information in responses of OAI-PMH and CSW; part of
+/* tools/reader/page_xml.h - paging information in responses of OAI-PMH and CSW; part of
  * tools_page_look(). */
-#ifndef TOOLS_HARVEST_PAGE_XML_H
-#define TOOLS_HARVEST_PAGE_XML_H
+#ifndef TOOLS_READER_PAGE_XML_H
+#define TOOLS_READER_PAGE_XML_H
 
 #include "tools/harvest/page.h"
 

@@ -1,11 +1,11 @@
-/* tools/harvest/tag.h - single tags in the XML of an answer: what a protocol says of a page around
+/* tools/reader/tag.h - single tags in the XML of an answer: what a protocol says of a page around
  * its records.
  *
  * No parser: many servers send characters that XML forbids, which may cost a record, but not the
  * way to the next page.
  */
-#ifndef TOOLS_HARVEST_TAG_H
-#define TOOLS_HARVEST_TAG_H
+#ifndef TOOLS_READER_TAG_H
+#define TOOLS_READER_TAG_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,4 +1,4 @@
-#include "tools/harvest/tag.h"
+#include "tools/reader/tag.h"
 
 #include <stdint.h>
 #include <stdlib.h>

@@ -1,6 +1,6 @@
-/* tools/harvest/page_json.h - paging information in JSON responses; part of tools_page_look(). */
-#ifndef TOOLS_HARVEST_PAGE_JSON_H
-#define TOOLS_HARVEST_PAGE_JSON_H
+/* tools/reader/page_json.h - paging information in JSON responses; part of tools_page_look(). */
+#ifndef TOOLS_READER_PAGE_JSON_H
+#define TOOLS_READER_PAGE_JSON_H
 
 #include "tools/harvest/page.h"
 
