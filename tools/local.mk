@@ -1,10 +1,10 @@
 bin_PROGRAMS += fedcat fedcatd
 fedcat_SOURCES = %D%/fedcat.c
-fedcat_LDADD = libtools.a $(NODE) libload.a -ldl
+fedcat_LDADD = libtools.a $(NODE:libreader.a=) libload.a -ldl
 include $(srcdir)/tools/load/local.mk
 include $(srcdir)/node/ask/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
-fedcatd_LDADD = $(NODE)
+fedcatd_LDADD = $(NODE:libreader.a=)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
@@ -112,11 +112,10 @@ libtools_a_SOURCES = \
 	%D%/harvest/guard.c %D%/harvest/guard.h \
 	%D%/harvest/harvest.c %D%/harvest/harvest.h \
 	%D%/harvest/idset.c %D%/harvest/idset.h \
+	%D%/harvest/inspect.c %D%/harvest/inspect.h \
 	%D%/harvest/lookup.c %D%/harvest/lookup.h \
 	%D%/harvest/nada.c %D%/harvest/nada.h \
 	%D%/harvest/oai.c %D%/harvest/oai.h \
-	%D%/reader/page_json.c %D%/reader/page_json.h \
-	%D%/reader/page_xml.c %D%/reader/page_xml.h \
 	%D%/harvest/pager.c %D%/harvest/pager.h \
 	%D%/harvest/pages.c %D%/harvest/pages.h \
 	%D%/harvest/paging.c %D%/harvest/paging.h \
@@ -126,10 +125,11 @@ libtools_a_SOURCES = \
 	%D%/harvest/link_header.c %D%/harvest/link_header.h \
 	%D%/harvest/survey.c %D%/harvest/survey.h \
 	%D%/harvest/plan.c %D%/harvest/plan.h \
-	%D%/reader/page.c %D%/harvest/page.h \
-	%D%/reader/tag.c %D%/reader/tag.h \
+	%D%/harvest/page.c %D%/harvest/page.h \
 	%D%/harvest/unpack.c %D%/harvest/unpack.h \
 	%D%/harvest/web.c %D%/harvest/web.h
+
+include $(srcdir)/tools/reader/local.mk
 
 # Man pages and completion, made by the program that was built from the table that it runs by.  tests/cli
 # checks that each command has its page here.

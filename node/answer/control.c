@@ -12,6 +12,7 @@
 #include "catalog/search/index/facets.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/search/translate/lender.h"
+#include "node/answer/body.h"
 #include "node/answer/bundle.h"
 #include "node/answer/changes.h"
 #include "node/answer/council/conflicts.h"
@@ -125,6 +126,11 @@ static void end_run(struct node_session *session)
 	node_publish_free(session->run);
 	session->run = NULL;
 	session->control->publishing = NULL;
+}
+
+const char *node_control_session_dir(const struct node_session *session)
+{
+	return session->control->options.dir;
 }
 
 uint64_t node_control_words_stamp(const struct node_session *session)
@@ -458,6 +464,7 @@ static const struct op {
 	 {{"count", CATALOG_VALUE_INT, NEEDED, 0}, {"timeout_ms", CATALOG_VALUE_INT, NEEDED, 0}}},
 	{"keys", NODE_CONTROL_LOOP, SESSION(handle_loop), {{0}}},
 	{"pull", NODE_CONTROL_LOOP, SESSION(handle_loop), {{0}}},
+	{"reader", NODE_CONTROL_READ, NODE(node_body_check_reader), {{0}}},
 	{"config", NODE_CONTROL_LOOP, SESSION(handle_loop), {{0}}},
 	{"stop", NODE_CONTROL_LOOP, SESSION(handle_loop), {{0}}},
 	{"bundle-take",

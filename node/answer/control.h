@@ -160,6 +160,7 @@
  * witness  {count, timeout_ms} -> {wanted, found}.  Asks so many other members' nodes to cosign our
  *          newest checkpoint; answers when they have, or when the time is over with how many have.
  *          code busy when another asks already.  Only fedcatd can ask
+ * reader   {} -> {state: "confined"|"unconfined"|"failed", problem}, of a fedcat-reader that it starts
  * keys     {} -> {}.  There are new keys in the directory: fedcatd uses them when they count
  *          (node/home/rotation.h)
  * pull     {} -> {}.  What is known of and lacking is fetched now, although the setting pull says
@@ -283,6 +284,9 @@ void node_control_session_free(struct node_session *session);
 
 /* A number that changes when the dictionaries do, by which a session's searches are translated. */
 uint64_t node_control_words_stamp(const struct node_session *session);
+
+/* The node's directory; NULL if it is not known. */
+const char *node_control_session_dir(const struct node_session *session);
 
 enum node_control_kind node_control_kind(const struct catalog_value *request);
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "catalog/ledger/publish/prefix.h"
-#include "catalog/reader/reader.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/body.h"
 #include "node/fields.h"
 
 #define ITEMS_AT_ONCE 500
@@ -71,14 +71,14 @@ static int put(const struct node_push *push, struct catalog_value *items,
 	return ask(push, request, ret_answer, error);
 }
 
-static int add_item(struct catalog_value *items, const char *id,
-		    const struct catalog_value *listing)
+/* Takes listing; NULL is out of memory. */
+static int add_item(struct catalog_value *items, const char *id, struct catalog_value *listing)
 {
 	struct node_fields fields;
 
 	node_fields_init(&fields);
 	node_fields_text(&fields, "id", id);
-	node_fields_value(&fields, "listing", catalog_value_clone(listing));
+	node_fields_value(&fields, "listing", listing);
 	return node_fields_append(&fields, items);
 }
 
@@ -131,7 +131,7 @@ int node_push_put(const struct node_push *push, const char *id, const struct cat
 		catalog_value_free(items);
 		return r;
 	}
-	if (items == NULL || add_item(items, id, listing) != 0) {
+	if (items == NULL || add_item(items, id, catalog_value_clone(listing)) != 0) {
 		catalog_value_free(items);
 		items = NULL; /* there is no request, then; the run ends with the session */
 	}
@@ -220,14 +220,23 @@ static int put_items(struct lines *lines)
 	return r;
 }
 
-/* A catalog_reader_each. */
-static int each(void *arg, const struct catalog_reader_record *record)
+/* A node_reader_read_each. */
+static int each(void *arg, const struct catalog_reader_record *record,
+		const struct catalog_value *repairs)
 {
 	struct lines *lines = arg;
 	const char *prefix = lines->push->prefix;
 	char expected[CATALOG_PREFIX_BYTES_MAX + 60];
+	struct catalog_value *listing = NULL;
+	int r;
 
+	(void)repairs; /* the response does not list them */
 	lines->read++;
+	if (record->hidden != CATALOG_READER_SHOWN)
+		return reject(
+			lines, record->place, record->id, "",
+			catalog_reader_hidden_name(record->hidden),
+			"a public record; DELETE withdraws a listing that is no longer public");
 	if (record->problem != NULL)
 		return reject(lines, record->place, record->id, record->problem->path,
 			      record->problem->found, record->problem->expected);
@@ -239,7 +248,11 @@ static int each(void *arg, const struct catalog_reader_record *record)
 	}
 	if (lines->items == NULL)
 		lines->items = catalog_value_new_list();
-	if (lines->items == NULL || add_item(lines->items, record->id, record->listing) != 0)
+	r = lines->items == NULL ? -ENOMEM : catalog_value_decode(record->encoded, &listing);
+	if (r != 0 && r != -ENOMEM)
+		return reject(lines, record->place, record->id, "", "invalid MessagePack",
+			      "a listing");
+	if (r != 0 || add_item(lines->items, record->id, listing) != 0)
 		return out_of_memory(lines);
 	return catalog_value_count(lines->items) < ITEMS_AT_ONCE ? 0 : put_items(lines);
 }
@@ -264,16 +277,17 @@ static int make_report(struct lines *lines, struct catalog_value *end,
 /* Read them all into the run.  Returns 0, -EBADMSG, or as node_control_handle(). */
 static int read_lines(struct lines *lines, struct catalog_span text)
 {
-	const struct catalog_reader_options options = {.format = CATALOG_READER_NATIVE};
-	struct catalog_reader_error why = {""};
+	struct node_error why = {""};
 	int r;
 
 	lines->error->text[0] = '\0';
-	r = catalog_reader_read_bytes(text, &options, each, lines, &why);
+	r = node_body_read(text, node_control_session_dir(lines->push->session), each, lines, &why);
 	if (r == 0)
 		return put_items(lines);
 	if (lines->error->text[0] != '\0')
 		return r; /* the node's, or memory */
+	if (r == -ECHILD) /* the reader failed on this body */
+		r = -EBADMSG;
 	if (r == -EBADMSG && put_items(lines) != 0)
 		return r;
 	return node_error_set(lines->error, r, "%.400s; what came before that is published",

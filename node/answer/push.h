@@ -31,10 +31,11 @@ int node_push_look(const struct node_push *push, const char *id, struct catalog_
 int node_push_put(const struct node_push *push, const char *id, const struct catalog_value *listing,
 		  struct catalog_value **ret_answer, struct node_error *ret_error);
 
-/* Put what lines have, as `fedcat export --format native` writes them.  The answer is {new,
+/* Put the listings of a body (node/answer/body.h).  The answer is {new,
  * changed, unchanged, rejected, rejections: [{record: text|null, id: text|null, path, found,
  * expected}], checkpoint: {size, root}|null}.  Returns 0, -EBADMSG if they cannot be read to their
- * end (what came before is published), or as node_control_handle(). */
+ * end (what came before is published), -ENOEXEC if fedcat-reader is needed and cannot run,
+ * or as node_control_handle(). */
 int node_push_lines(const struct node_push *push, struct catalog_span lines,
 		    struct catalog_value **ret_answer, struct node_error *ret_error);
 

@@ -3,9 +3,9 @@
 #include <string.h>
 
 #include "tests/fuzz/target.h"
-#include "tools/harvest/lookup.h"
-#include "tools/harvest/oai.h"
-#include "tools/harvest/page.h"
+#include "tools/reader/lookup.h"
+#include "tools/reader/oai.h"
+#include "tools/reader/page.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {

@@ -11,8 +11,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "tools/reader/tag.h"
+#include "tools/harvest/inspect.h"
 #include "tools/harvest/unpack.h"
+
+#define ERROR_HEAD_BYTES 1024
 
 struct download {
 	struct tools_kept *kept;
@@ -95,21 +97,15 @@ static int keep(struct tools_ask *ask, const char *url, const char *key,
  * more than the status does. */
 static bool is_protocol_error(const struct tools_ask *ask, const struct tools_web_answer *answer)
 {
-	char path[NODE_DATADIR_PATH_BYTES], head[1024], root[32];
-	size_t len = 0;
-	FILE *file;
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct tools_inspect_class class;
 
 	if (answer->status < 400 || answer->status >= 500 || is_temporary(answer->status) ||
 	    tools_kept_next(ask->kept, path, NULL) != 0)
 		return false;
-	file = fopen(path, "re");
-	if (file != NULL) {
-		len = fread(head, 1, sizeof head, file);
-		(void)fclose(file); /* only read */
-	}
-	return tools_tag_root((struct catalog_span){(const uint8_t *)head, len}, root,
-			      sizeof root) &&
-	       (strcmp(root, "OAI-PMH") == 0 || strcmp(root, "ExceptionReport") == 0);
+	return tools_inspect_classify(ask->reader, path, answer->url, ERROR_HEAD_BYTES, &class,
+				      NULL) == 0 &&
+	       class.is_protocol;
 }
 
 static int fetch(struct tools_ask *ask, const char *url, const char *key,

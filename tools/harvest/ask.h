@@ -4,6 +4,7 @@
 #ifndef TOOLS_HARVEST_ASK_H
 #define TOOLS_HARVEST_ASK_H
 
+#include "node/reader.h"
 #include "tools/harvest/kept.h"
 #include "tools/harvest/web.h"
 
@@ -14,6 +15,7 @@ typedef void (*tools_ask_progress)(void *arg, size_t pages, uint64_t records, ui
 struct tools_ask {
 	struct tools_web *web;
 	struct tools_kept *kept;
+	struct node_reader *reader;  /* parses the responses; borrowed */
 	uint64_t bytes_max;          /* of an answer that is unpacked */
 	tools_ask_progress progress; /* may be NULL */
 	void *progress_arg;

@@ -6,6 +6,7 @@
 
 #include "catalog/base/iri.h"
 #include "tools/harvest/entrance.h"
+#include "tools/harvest/inspect.h"
 
 #define HEAD_BYTES ((size_t)64 * 1024)
 
@@ -27,13 +28,15 @@ static int probe(struct tools_ask *ask, const char *url, const struct tools_entr
 {
 	const struct tools_kept_page *page = NULL;
 	struct catalog_buffer head = {0};
+	struct tools_inspect_class class;
 	bool is_all;
 	int r = tools_ask_page(ask, url, &page, error);
 
 	if (r == 0)
 		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, error);
-	*ret_is_there = r == 0 && head.bytes != NULL &&
-			tools_page_kind_of(catalog_buffer_span(&head), url) == guess->kind &&
+	if (r == 0)
+		r = tools_inspect_classify(ask->reader, page->path, url, HEAD_BYTES, &class, error);
+	*ret_is_there = r == 0 && head.bytes != NULL && class.kind == guess->kind &&
 			memmem(head.bytes, head.len, guess->word, strlen(guess->word)) != NULL;
 	catalog_buffer_close(&head);
 	return is_absent(r) ? 0 : r;

@@ -8,6 +8,7 @@
 
 #include "tools/harvest/entrance.h"
 #include "tools/harvest/find.h"
+#include "tools/harvest/inspect.h"
 #include "tools/harvest/lookup.h"
 #include "tools/harvest/nada.h"
 #include "tools/harvest/oai.h"
@@ -111,18 +112,16 @@ static int run(struct tools_source *source, const char *url, struct node_error *
 	struct catalog_buffer found = {0};
 	const struct tools_kept_page *page = NULL;
 	enum tools_page_kind kind;
-	struct catalog_span text;
-	bool is_list;
+	struct tools_inspect_class class;
 	char *from;
 	int r = tools_ask_page(&source->ask, url, &page, error);
 
 	if (r == 0)
-		r = tools_ask_map(page->path, &text, error);
+		r = tools_inspect_classify(source->ask.reader, page->path, url, TOOLS_INSPECT_WHOLE,
+					   &class, error);
 	if (r != 0)
 		return r;
-	kind = tools_page_kind_of(text, url);
-	is_list = kind == TOOLS_PAGE_HTML && tools_page_lists(text);
-	tools_ask_unmap(text);
+	kind = class.kind;
 	if (kind != TOOLS_PAGE_HTML)
 		return enter(source, kind, url, error);
 	from = strdup(page->from); /* the next request invalidates page */
@@ -131,7 +130,7 @@ static int run(struct tools_source *source, const char *url, struct node_error *
 	r = tools_find_catalogue(&source->ask, from, &found, &kind, error);
 	if (r == 0)
 		r = enter(source, kind, (const char *)found.bytes, error);
-	else if (r == -ENOENT && is_list) /* the web page is the only catalogue */
+	else if (r == -ENOENT && class.has_datasets) /* the web page is the only catalogue */
 		r = enter(source, TOOLS_PAGE_FILE, from, error);
 	free(from);
 	catalog_buffer_close(&found);
@@ -150,7 +149,8 @@ int tools_harvest_new(const char *url, const struct tools_harvest_options *optio
 		return out_of_memory(ret_error);
 	harvest->url = url;
 	ask = &harvest->source.ask;
-	*ask = (struct tools_ask){.bytes_max = options->limits.bytes_max,
+	*ask = (struct tools_ask){.reader = options->reader,
+				  .bytes_max = options->limits.bytes_max,
 				  .progress = options->progress,
 				  .progress_arg = options->progress_arg};
 	harvest->source.retained = catalog_value_new_list();

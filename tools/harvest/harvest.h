@@ -20,7 +20,8 @@
 struct tools_harvest;
 
 struct tools_harvest_options {
-	const char *dir; /* for the files; created if necessary */
+	const char *dir;            /* for the files; created if necessary */
+	struct node_reader *reader; /* borrowed for the harvest's life */
 	struct tools_web_limits limits;
 	tools_ask_progress
 		progress; /* may be NULL; called only until tools_harvest_new() returns */
@@ -29,7 +30,8 @@ struct tools_harvest_options {
 
 /* Fetch what url serves; url is borrowed for the harvest's life.  The caller owns *ret_harvest.
  * Returns 0 if at least one page arrived, -EINTR at Ctrl-C, -ENOENT if nothing is there, -ENOTSUP
- * if nothing there can be read, or as tools_ask_page() and tools_kept_open(). */
+ * if nothing there can be read, or as tools_ask_page(), tools_kept_open() and
+ * tools/harvest/inspect.h. */
 int tools_harvest_new(const char *url, const struct tools_harvest_options *options,
 		      struct tools_harvest **ret_harvest, struct node_error *ret_error);
 

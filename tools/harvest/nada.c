@@ -6,10 +6,8 @@
 
 #include "catalog/model/id.h"
 #include "catalog/base/iri.h"
-#include "catalog/base/json.h"
-#include "catalog/reader/json/mend.h"
 #include "catalog/base/url.h"
-#include "catalog/base/value_get.h"
+#include "tools/harvest/inspect.h"
 
 #define NOTE       "nada-studies" /* the studies that were ever described, one on each line */
 #define HEAD_BYTES 1024
@@ -23,8 +21,9 @@ struct archive {
 	struct catalog_buffer note;   /* without a NUL */
 	struct tools_idset described; /* the names in it */
 	size_t refusals;
-	struct catalog_value
-		*rows; /* of the current search page, for studies without description */
+	/* The studies without description on the current search page, as the start of a JSON array.
+	 */
+	struct catalog_buffer rows;
 };
 
 static int read_note(struct archive *archive, struct node_error *error)
@@ -79,10 +78,9 @@ static int fetch_study(struct archive *archive, const char *search, const char *
 	return r;
 }
 
-static int add_study(struct archive *archive, const char *search, const struct catalog_value *row,
+static int add_study(struct archive *archive, const char *search, const char *name, const char *row,
 		     struct node_error *error)
 {
-	const char *name = catalog_value_get_text(row, "idno");
 	bool has_api = archive->note.len > 0 || archive->refusals < REFUSALS_MAX;
 	int r = -ENOENT;
 
@@ -98,7 +96,8 @@ static int add_study(struct archive *archive, const char *search, const struct c
 		if (tools_idset_has(&archive->described, name))
 			return catalog_value_append(archive->source->retained,
 						    catalog_value_new_string(name));
-		return catalog_value_append(archive->rows, catalog_value_clone(row));
+		return catalog_buffer_print(&archive->rows, "%c%s",
+					    archive->rows.len == 0 ? '[' : ',', row);
 	case -EAGAIN:
 	case -EIO: archive->source->doubt = *error; return 0;
 	default: return r;
@@ -109,18 +108,18 @@ static int add_study(struct archive *archive, const char *search, const struct c
 static int add_rows(struct archive *archive, const char *search, struct node_error *error)
 {
 	struct tools_source *source = archive->source;
-	struct catalog_buffer key = {0}, json = {0};
+	struct catalog_buffer key = {0}, *json = &archive->rows;
 	struct tools_kept_page page = {.etag = (char[]){""}, .modified = (char[]){""}};
 	FILE *file = NULL;
 	int r = catalog_buffer_print(&key, "%s#%s%c", search,
 				     archive->is_supplement ? "more-rows" : "rows", '\0');
 
 	if (r == 0)
-		r = catalog_json_write(archive->rows, CATALOG_JSON_COMPACT, &json);
+		r = catalog_buffer_append(json, "]", 1);
 	if (r == 0)
 		r = tools_kept_begin(source->ask.kept, &file, error);
 	if (r == 0) {
-		bool is_written = fwrite(json.bytes, 1, json.len, file) == json.len;
+		bool is_written = fwrite(json->bytes, 1, json->len, file) == json->len;
 
 		if (fclose(file) != 0 || !is_written)
 			r = node_error_set(error, -EIO, "%s: cannot store the response: %s", search,
@@ -134,7 +133,6 @@ static int add_rows(struct archive *archive, const char *search, struct node_err
 				    tools_kept_find(source->ask.kept, page.url)->path, search,
 				    archive->is_supplement);
 	catalog_buffer_close(&key);
-	catalog_buffer_close(&json);
 	return r;
 }
 
@@ -142,30 +140,21 @@ static int add_page(struct archive *archive, const struct tools_pages_item *page
 		    struct node_error *error)
 {
 	struct tools_source *source = archive->source;
-	struct catalog_value *response = NULL;
-	const struct catalog_value *rows;
-	struct catalog_span text;
-	int r = tools_ask_map(page->path, &text, error);
+	struct catalog_buffer studies = {0};
+	int r = tools_inspect_studies(source->ask.reader, page, &studies, error);
 
-	if (r != 0)
-		return r;
-	r = catalog_reader_mend_read(text, &response, NULL);
-	tools_ask_unmap(text);
-	if (r != 0)
-		return node_error_set(error, r, "%s: the response is not valid JSON", page->url);
-	rows = catalog_value_get(response, "result");
-	rows = catalog_value_get(rows != NULL ? rows : response, "rows");
-	archive->rows = catalog_value_new_list();
-	r = archive->rows == NULL ? -ENOMEM : 0;
-	for (size_t i = 0; i < catalog_value_count(rows) && r == 0; i++) {
-		r = add_study(archive, page->url, catalog_value_at(rows, i, NULL), error);
+	for (size_t at = 0; r == 0 && at < studies.len;) {
+		const char *name = (const char *)studies.bytes + at, *row = name + strlen(name) + 1;
+
+		at += strlen(name) + strlen(row) + 2;
+		r = add_study(archive, page->url, name, row, error);
 		tools_ask_report(&source->ask, source->pages.count, source->pages.count,
 				 source->lists[0].total);
 	}
-	if (r == 0 && catalog_value_count(archive->rows) > 0)
+	if (r == 0 && archive->rows.len > 0)
 		r = add_rows(archive, page->url, error);
-	catalog_value_free(archive->rows);
-	catalog_value_free(response);
+	catalog_buffer_close(&archive->rows);
+	catalog_buffer_close(&studies);
 	return r;
 }
 

@@ -12,65 +12,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "tools/command/output.h"
 #include "tools/harvest/entrance.h"
-#include "tools/reader/tag.h"
+#include "tools/harvest/inspect.h"
 
-#define LIST_BYTES ((size_t)64 * 1024)
-#define NOTE       "oai-format" /* "RANK PREFIX" of the richest format harvested before */
-
-/* How each namespace starts, from the poorest format on.  Prefixes differ between servers. */
-static const char *const namespaces[TOOLS_OAI_FORMATS_MAX] = {
-	"http://www.openarchives.org/OAI/2.0/oai_dc",
-	"http://www.icpsr.umich.edu/DDI",
-	"ddi:codebook",
-	"http://schema.datacite.org/",
-	"http://datacite.org/schema/kernel-",
-	"http://www.isotc211.org/2005/gmd",
-	"http://standards.iso.org/iso/19115/-3/mdb",
-	"http://www.w3.org/ns/dcat"};
-
-#define RANK_DCAT TOOLS_OAI_FORMATS_MAX
-
-/* 0 if the format cannot be read.  DCAT is often declared with the namespace of RDF. */
-static unsigned rank_of(const char *prefix, const char *namespace)
-{
-	if (strncasecmp(prefix, "dcat", 4) == 0)
-		return RANK_DCAT;
-	for (unsigned i = 0; i < TOOLS_OAI_FORMATS_MAX; i++)
-		if (strncmp(namespace, namespaces[i], strlen(namespaces[i])) == 0)
-			return i + 1;
-	return 0;
-}
-
-void tools_oai_read_formats(struct catalog_span text, struct tools_oai_formats *ret_formats)
-{
-	struct tools_oai_format ranked[TOOLS_OAI_FORMATS_MAX + 1] = {0}, format;
-	char namespace[200], *names = ret_formats->names;
-	struct tools_tag tag;
-
-	*ret_formats = (struct tools_oai_formats){0};
-	while (tools_tag_find(text, "metadataPrefix", &tag)) {
-		size_t len = strlen(names);
-
-		text = tag.after;
-		if (!tools_tag_text(&tag, format.prefix, sizeof format.prefix))
-			continue;
-		(void)snprintf(names + len, TOOLS_OAI_NAMES_BYTES - len, "%s%s",
-			       len > 0 ? ", " : "", format.prefix); /* a long list is cut */
-		if (!tools_tag_find(text, "metadataNamespace", &tag) ||
-		    !tools_tag_text(&tag, namespace, sizeof namespace))
-			continue;
-		format.rank = rank_of(format.prefix, namespace);
-		if (ranked[format.rank].rank == 0)
-			ranked[format.rank] = format;
-	}
-	for (size_t rank = TOOLS_OAI_FORMATS_MAX; rank > 0; rank--)
-		if (ranked[rank].rank != 0)
-			ret_formats->list[ret_formats->count++] = ranked[rank];
-}
+#define NOTE "oai-format" /* "RANK PREFIX" of the richest format harvested before */
 
 struct repository {
 	struct tools_source *source;
@@ -92,17 +39,16 @@ static int first_page(const struct repository *repository, size_t format,
 static int fetch_formats(struct repository *repository, struct node_error *error)
 {
 	const struct tools_address_parameter verb = {"verb", "ListMetadataFormats"};
-	struct catalog_buffer url = {0}, text = {0};
+	struct catalog_buffer url = {0};
 	const struct tools_kept_page *page = NULL;
 	const char *names = repository->formats.names;
-	bool is_all;
 	int r = tools_entrance_oai_request(repository->url, &verb, 1, &url);
 
 	if (r == 0)
 		r = tools_ask_page(&repository->source->ask, (const char *)url.bytes, &page, error);
 	if (r == 0)
-		r = tools_ask_read(page, LIST_BYTES, &text, &is_all, error);
-	tools_oai_read_formats(catalog_buffer_span(&text), &repository->formats);
+		r = tools_inspect_formats(repository->source->ask.reader, page,
+					  &repository->formats, error);
 	if (r == 0 && repository->formats.count == 0)
 		r = node_error_set(
 			error, -ENOTSUP,
@@ -110,7 +56,6 @@ static int fetch_formats(struct repository *repository, struct node_error *error
 			"oai_dc, DataCite or ISO 19139 on the server",
 			repository->url, names[0] != '\0' ? names : "no format");
 	catalog_buffer_close(&url);
-	catalog_buffer_close(&text);
 	return r;
 }
 
@@ -142,7 +87,7 @@ static int find_format(const struct repository *repository, size_t from, uint64_
 	size_t format = from;
 
 	for (; format + 1 < repository->formats.count; format++) {
-		bool must_cover = repository->formats.list[format].rank == RANK_DCAT;
+		bool must_cover = repository->formats.list[format].rank == TOOLS_OAI_RANK_DCAT;
 		uint64_t found;
 		int r = measure(repository, format, &found, error);
 
@@ -167,9 +112,9 @@ static int choose(const struct repository *repository, size_t *ret_format, struc
 
 	if (r == 0)
 		last = strtoul((const char *)note.bytes, &prefix, 10);
-	if (r == 0 && last != RANK_DCAT) {
-		bool skips_dcat =
-			last != 0 && formats->list[0].rank == RANK_DCAT && formats->count > 1;
+	if (r == 0 && last != TOOLS_OAI_RANK_DCAT) {
+		bool skips_dcat = last != 0 && formats->list[0].rank == TOOLS_OAI_RANK_DCAT &&
+				  formats->count > 1;
 
 		r = find_format(repository, skips_dcat ? 1 : 0, repository->size > 0 ? 1 : 0,
 				&format, error);
@@ -211,7 +156,7 @@ static int supplement(const struct repository *repository, size_t richest, struc
 
 	tools_output_count(source->lists[0].read, read);
 	tools_output_count(repository->size, size);
-	if (formats[richest].rank == RANK_DCAT) {
+	if (formats[richest].rank == TOOLS_OAI_RANK_DCAT) {
 		(void)node_error_set(&source->doubt, -ENOTSUP,
 				     "read %s of %s records; the others are not available as %s",
 				     read, size, formats[richest].prefix);

@@ -5,6 +5,7 @@
 #include "tools/harvest/source.h"
 
 #define TOOLS_OAI_FORMATS_MAX 8 /* readable formats that are considered */
+#define TOOLS_OAI_RANK_DCAT   TOOLS_OAI_FORMATS_MAX
 #define TOOLS_OAI_NAMES_BYTES 200
 
 struct tools_oai_format {
@@ -17,9 +18,6 @@ struct tools_oai_formats {
 	size_t count;
 	char names[TOOLS_OAI_NAMES_BYTES]; /* of all formats, readable or not, for messages */
 };
-
-/* Extract the formats from a response to ListMetadataFormats. */
-void tools_oai_read_formats(struct catalog_span text, struct tools_oai_formats *ret_formats);
 
 /* Harvest the repository that answered at url.  Returns 0, -ENOTSUP if it has no readable format,
  * -EAGAIN if it no longer offers the format of earlier harvests, or as tools_pager_run(). */

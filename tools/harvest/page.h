@@ -1,7 +1,5 @@
-/* tools/harvest/page.h - classifies a portal's response and extracts its paging information.
- *
- * Bytes in, facts out: no request is made here, and tools/harvest/pager.h draws the conclusions.
- */
+/* tools/harvest/page.h - the facts about a portal's response.  tools/reader/page.h extracts them,
+ * and tools/harvest/pager.h draws the conclusions. */
 #ifndef TOOLS_HARVEST_PAGE_H
 #define TOOLS_HARVEST_PAGE_H
 
@@ -23,12 +21,6 @@ enum tools_page_kind {
 	TOOLS_PAGE_HTML, /* a web page, not a page of a catalogue */
 };
 
-/* Classify a response from url by its first bytes. */
-enum tools_page_kind tools_page_kind_of(struct catalog_span head, const char *url);
-
-/* Whether a web page describes datasets itself, as catalog/reader/html.c reads them. */
-bool tools_page_lists(struct catalog_span text);
-
 /* Protocol errors that the caller can react to. */
 enum tools_page_error {
 	TOOLS_PAGE_ERROR_OTHER,
@@ -43,22 +35,22 @@ struct tools_page {
 	uint64_t records;           /* on this page; 0 unless is_counted */
 	uint64_t total;             /* on all pages; 0 if the page does not say */
 	bool is_counted;
-	bool is_json_list;  /* an array of records, which may be paged without a link */
-	bool is_last;       /* it states that no page follows */
-	bool has_more;      /* it states that a page follows, but gives no usable link */
-	bool has_rdf;       /* RDF records, whose ids are not those of the protocol */
-	const char *offset; /* the API's offset parameter, if the response shows which; a literal */
+	bool is_json_list; /* an array of records, which may be paged without a link */
+	bool is_last;      /* it states that no page follows */
+	bool has_more;     /* it states that a page follows, but gives no usable link */
+	bool has_rdf;      /* RDF records, whose ids are not those of the protocol */
+	char offset[16];   /* the API's offset parameter, if the response shows which; else "" */
 	enum tools_page_error error;
 	char problem[TOOLS_PAGE_TEXT_BYTES]; /* why this is not a valid page; "" if it is */
 };
 
-/* Inspect a page from url that follows `before` records on earlier pages.  The caller ends
- * *ret_page with tools_page_close().  Returns 0, -ENOMEM. */
-int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const char *url,
-		    uint64_t before, struct tools_page *ret_page);
 void tools_page_close(struct tools_page *page);
 
-/* Count a record of a page; id is copied and may be NULL.  Returns 0, -ENOMEM. */
-int tools_page_count(struct tools_page *page, const char *id);
+/* What a portal says about one record. */
+enum tools_lookup_result {
+	TOOLS_LOOKUP_UNKNOWN, /* the protocol has no lookup, or the response does not say */
+	TOOLS_LOOKUP_GONE,    /* deleted, or no longer public */
+	TOOLS_LOOKUP_PRESENT,
+};
 
 #endif

@@ -1,4 +1,4 @@
-/* One loop serves every protocol: fetch a page, let tools/harvest/page.h extract its facts, go to
+/* One loop serves every protocol: fetch a page, let the reader program extract its facts, go to
  * the next.  The loop knows nothing of earlier runs.  A cached, fresh response replaces a request,
  * so an interrupted run is replayed without requests up to the page where it stopped.
  */
@@ -12,6 +12,7 @@
 #include "catalog/base/iri.h"
 #include "tools/command/output.h"
 #include "tools/harvest/address.h"
+#include "tools/harvest/inspect.h"
 #include "tools/harvest/paging.h"
 
 #define DONE 1 /* no page follows; not an error */
@@ -167,21 +168,18 @@ static int inspect(const struct walk *walk, const struct tools_kept_page *kept,
 		   struct tools_page *ret_page, char ret_digest[CATALOG_HASH_HEX_BYTES],
 		   struct node_error *error)
 {
-	enum tools_page_kind kind = walk->pager->kind;
+	const struct tools_pager *pager = walk->pager;
 	struct catalog_span text;
 	struct catalog_hash hash;
 	int r = tools_ask_map(kept->path, &text, error);
 
 	if (r != 0)
 		return r;
-	if (tools_page_kind_of(text, kept->from) == TOOLS_PAGE_HTML &&
-	    (kind != TOOLS_PAGE_FILE || !tools_page_lists(text)))
-		kind = TOOLS_PAGE_HTML; /* an error or a login page with status 200 */
 	catalog_hash_of(text.bytes, text.len, &hash);
 	catalog_hash_to_hex(&hash, ret_digest);
-	r = tools_page_look(kind, text, kept->from, walk->records, ret_page);
 	tools_ask_unmap(text);
-	return r;
+	return tools_inspect_page(pager->ask->reader, kept, pager->kind, walk->records, ret_page,
+				  error);
 }
 
 /* Handle a request for walk->url that failed with r. */

@@ -66,7 +66,7 @@ static const char *find_offset(const char *url, const struct tools_page *page)
 	for (size_t i = 0; i < COUNT(offset_names); i++)
 		if (tools_address_has(url, offset_names[i]))
 			return offset_names[i];
-	return page->offset;
+	return page->offset[0] != '\0' ? page->offset : NULL;
 }
 
 int tools_paging_guess(const struct tools_paging_state *state, const struct tools_page *page,

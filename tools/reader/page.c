@@ -1,4 +1,4 @@
-#include "tools/harvest/page.h"
+#include "tools/reader/page.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -169,10 +169,4 @@ int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const c
 	}
 	*ret_page = page;
 	return 0;
-}
-
-void tools_page_close(struct tools_page *page)
-{
-	catalog_buffer_close(&page->next);
-	catalog_buffer_close(&page->ids);
 }

@@ -188,7 +188,8 @@ static int on_member(void *arg, const char *key, const struct catalog_reader_jso
 
 	for (size_t i = 0; i < COUNT(offsets); i++)
 		if (strcmp(key, offsets[i].member) == 0)
-			scan->page->offset = offsets[i].parameter;
+			(void)snprintf(scan->page->offset, sizeof scan->page->offset, "%s",
+				       offsets[i].parameter); /* it fits */
 	if (item->is_too_big || strcmp(key, "@context") == 0)
 		return 0;
 	r = catalog_reader_mend_read(item->text, &value, NULL);

@@ -2,7 +2,7 @@
 #ifndef TOOLS_READER_PAGE_JSON_H
 #define TOOLS_READER_PAGE_JSON_H
 
-#include "tools/harvest/page.h"
+#include "tools/reader/page.h"
 
 /* Fill in *page from a search response of CKAN, Dataverse or NADA.  Returns 0, -ENOMEM. */
 int tools_page_json_search(enum tools_page_kind kind, struct catalog_span text, const char *url,

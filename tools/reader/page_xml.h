@@ -3,7 +3,7 @@
 #ifndef TOOLS_READER_PAGE_XML_H
 #define TOOLS_READER_PAGE_XML_H
 
-#include "tools/harvest/page.h"
+#include "tools/reader/page.h"
 
 /* Fill in *page from a response to ListRecords.  Returns 0, -ENOMEM. */
 int tools_page_xml_oai(struct catalog_span text, const char *url, struct tools_page *page);

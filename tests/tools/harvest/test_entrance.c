@@ -6,7 +6,8 @@
 
 #include "tools/harvest/address.h"
 #include "tools/harvest/entrance.h"
-#include "tools/harvest/oai.h"
+#include "tools/reader/oai.h"
+#include "tools/reader/page.h"
 
 static void expect_url(int r, struct catalog_buffer *url, const char *wanted)
 {

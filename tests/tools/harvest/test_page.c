@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "tools/harvest/page.h"
+#include "tools/reader/page.h"
 
 static struct catalog_span span(const char *text)
 {

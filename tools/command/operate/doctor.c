@@ -180,6 +180,33 @@ static void check_fedcatd(struct doctor *doctor, enum tools_running running, con
 	find(doctor, STATE_GOOD, "fedcatd", "", "version %s, running for %s", version, time);
 }
 
+/* fedcatd starts the reader for this, because its unit or container may forbid what works here. */
+static void check_reader(struct doctor *doctor)
+{
+	struct catalog_value *answer = NULL;
+	struct node_error ignored;
+	const char *state, *problem;
+
+	(void)tools_running_ask(doctor->dir, "reader", &answer,
+				&ignored); /* an older one refuses */
+	state = catalog_value_get_text(answer, "state");
+	problem = catalog_value_get_text(answer, "problem");
+	if (strcmp(state, "confined") == 0)
+		find(doctor, STATE_GOOD, "reader", "", "confined by Landlock and seccomp");
+	else if (strcmp(state, "unconfined") == 0)
+		find(doctor, STATE_WORSE, "reader",
+		     "Use Linux 5.13 or later with Landlock enabled (lsm=landlock,...), and allow "
+		     "the system calls landlock_create_ruleset, landlock_add_rule, "
+		     "landlock_restrict_self and seccomp in the unit or the container's profile.",
+		     "%s", problem);
+	else if (answer != NULL)
+		find(doctor, STATE_BAD, "reader",
+		     "Without it, only plain JSON lines and single listings can be published over "
+		     "HTTP. After an upgrade, restart fedcatd.",
+		     "%s", problem);
+	catalog_value_free(answer);
+}
+
 /* Whether this node once signed, with whichever key. */
 static bool has_published(const struct doctor *doctor)
 {
@@ -569,6 +596,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 	check_disk(&doctor);
 	check_limits(&doctor);
 	if (doctor.status != NULL) {
+		check_reader(&doctor);
 		check_keys(&doctor);
 		check_peers(&doctor);
 		check_address(&doctor);

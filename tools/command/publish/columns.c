@@ -7,14 +7,15 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "catalog/reader/table/header/property.h"
-
-#define FILE_BYTES_MAX ((size_t)256 * 1024)
+#include "node/reader_read.h"
 
 /* Whether text is COLUMN=property; "" for the property forgets what was kept. */
-static int check(const struct tools_call *call, const char *text)
+static int check(const struct tools_call *call, struct node_reader *reader, const char *text)
 {
 	const char *property = strrchr(text, '=');
+	struct node_error error;
+	bool is_known = false;
+	int r;
 
 	if (property == NULL || property == text)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
@@ -22,8 +23,12 @@ static int check(const struct tools_call *call, const char *text)
 				       "\"Bezugsraum=spatial\"",
 				       text);
 	property++;
-	if (*property == '\0' || strcmp(property, "none") == 0 ||
-	    catalog_reader_property_named(property) != NULL)
+	if (*property == '\0' || strcmp(property, "none") == 0)
+		return 0;
+	r = node_reader_read_knows(reader, property, &is_known, &error);
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	if (is_known)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_USAGE,
 			       "--map: there is no property \"%.40s\"; `fedcat publish --help` "
@@ -31,57 +36,25 @@ static int check(const struct tools_call *call, const char *text)
 			       property);
 }
 
-/* Read the kept file into columns.  Returns 0 or an exit status. */
-static int read_kept(const struct tools_call *call, struct tools_columns *columns)
+int tools_columns_open(const struct tools_call *call, struct node_reader *reader,
+		       struct tools_columns *ret_columns)
 {
-	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct tools_columns columns = {0};
 	struct node_error error;
 	int status = tools_call_dir(call, dir), r;
 
 	if (status != 0)
 		return status;
-	r = node_datadir_path(dir, NODE_DATADIR_COLUMNS, path, &error);
-	if (r == 0)
-		r = node_datadir_read(path, FILE_BYTES_MAX, &columns->kept, &error);
-	if (r == -ENOENT)
-		return 0;
-	if (r == 0)
-		r = catalog_buffer_append(&columns->kept, "", 1);
+	r = node_columns_open(dir, call->given_count, &columns.all, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	for (size_t i = 0; i < columns->kept.len; i++)
-		if (columns->kept.bytes[i] == '\n')
-			columns->kept.bytes[i] = '\0';
-	return 0;
-}
-
-int tools_columns_open(const struct tools_call *call, struct tools_columns *ret_columns)
-{
-	struct tools_columns columns = {0};
-	int status = read_kept(call, &columns);
-	size_t room = call->given_count;
-
-	for (size_t i = 0; i < columns.kept.len; i++)
-		room += columns.kept.bytes[i] == '\0';
-	columns.maps = calloc(room + 1, sizeof *columns.maps);
-	if (columns.maps == NULL) {
-		catalog_buffer_close(&columns.kept);
-		return status != 0 ? status
-				   : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	}
-	for (size_t at = 0; status == 0 && at < columns.kept.len;) {
-		const char *line = (const char *)columns.kept.bytes + at;
-
-		if (strchr(line, '=') != NULL)
-			columns.maps[columns.count++] = line;
-		at += strlen(line) + 1;
-	}
-	columns.kept_count = columns.count;
+	columns.kept_count = columns.all.count;
 	for (size_t i = 0; status == 0 && i < call->given_count; i++) {
 		if (strcmp(call->given[i].option->name, "map") != 0)
 			continue;
-		status = check(call, call->given[i].value);
-		columns.maps[columns.count++] = call->given[i].value;
+		status = check(call, reader, call->given[i].value);
+		columns.all.maps[columns.all.count++] = call->given[i].value;
 	}
 	if (status != 0)
 		tools_columns_close(&columns);
@@ -93,11 +66,11 @@ int tools_columns_open(const struct tools_call *call, struct tools_columns *ret_
 /* Whether a later map is for the same column as map i. */
 static bool is_replaced(const struct tools_columns *columns, size_t i)
 {
-	size_t len = (size_t)(strrchr(columns->maps[i], '=') - columns->maps[i]) + 1;
+	size_t len = (size_t)(strrchr(columns->all.maps[i], '=') - columns->all.maps[i]) + 1;
 
-	for (size_t k = i + 1; k < columns->count; k++)
-		if (strncmp(columns->maps[i], columns->maps[k], len) == 0 &&
-		    strchr(columns->maps[k] + len, '=') == NULL)
+	for (size_t k = i + 1; k < columns->all.count; k++)
+		if (strncmp(columns->all.maps[i], columns->all.maps[k], len) == 0 &&
+		    strchr(columns->all.maps[k] + len, '=') == NULL)
 			return true;
 	return false;
 }
@@ -134,10 +107,10 @@ void tools_columns_keep(const struct tools_call *call, const struct tools_column
 	struct node_error error = {.text = "out of memory"};
 	int r = 0;
 
-	if (columns->count == columns->kept_count || tools_call_dir(call, dir) != 0)
+	if (columns->all.count == columns->kept_count || tools_call_dir(call, dir) != 0)
 		return;
-	for (size_t i = 0; r == 0 && i < columns->count; i++) {
-		const char *map = columns->maps[i];
+	for (size_t i = 0; r == 0 && i < columns->all.count; i++) {
+		const char *map = columns->all.maps[i];
 
 		if (is_replaced(columns, i) || map[strlen(map) - 1] == '=')
 			continue;
@@ -163,7 +136,6 @@ void tools_columns_keep(const struct tools_call *call, const struct tools_column
 
 void tools_columns_close(struct tools_columns *columns)
 {
-	free(columns->maps);
-	catalog_buffer_close(&columns->kept);
+	node_columns_close(&columns->all);
 	*columns = (struct tools_columns){0};
 }

@@ -4,18 +4,19 @@
 #ifndef TOOLS_COMMAND_PUBLISH_COLUMNS_H
 #define TOOLS_COMMAND_PUBLISH_COLUMNS_H
 
-#include "catalog/base/buffer.h"
+#include "node/home/columns.h"
+#include "node/reader.h"
 #include "tools/command/call.h"
 
 struct tools_columns {
-	const char **maps; /* "COLUMN=property", those of the command line last */
-	size_t count, kept_count;
-	struct catalog_buffer kept; /* the file, its lines ended by NULs */
+	struct node_columns all; /* those of the command line last */
+	size_t kept_count;
 };
 
 /* Read both.  The caller ends *ret_columns with tools_columns_close().  Returns 0, or an exit
  * status after saying what is wrong. */
-int tools_columns_open(const struct tools_call *call, struct tools_columns *ret_columns);
+int tools_columns_open(const struct tools_call *call, struct node_reader *reader,
+		       struct tools_columns *ret_columns);
 
 /* Keep what the command line said for the next time, or say on standard error why not. */
 void tools_columns_keep(const struct tools_call *call, const struct tools_columns *columns);

@@ -3,7 +3,7 @@
 #ifndef TOOLS_COMMAND_PUBLISH_NOTES_H
 #define TOOLS_COMMAND_PUBLISH_NOTES_H
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/core/types.h"
 #include "tools/command/terminal.h"
 
 /* Append a note on file to a list of them; without memory there is one less.  False if the list has

@@ -17,8 +17,6 @@
 #include <string.h>
 
 #include "catalog/model/id.h"
-#include "catalog/reader/reader.h"
-#include "catalog/reader/core/files.h"
 #include "catalog/format/spool/queue.h"
 #include "catalog/base/value_get.h"
 #include "node/home/keyfile.h"
@@ -79,8 +77,12 @@ static int hide_all(struct tools_publish_run *run)
 	int r = catalog_reader_queue_finish(run->hidden);
 
 	while (r == 0 && (r = catalog_reader_queue_next(run->hidden, &reason, &id)) == 0) {
+		bool is_public = false;
+
 		assert(reason < sizeof ids / sizeof *ids);
-		if (catalog_reader_files_has(run->files, id))
+		if (node_reader_read_has(run->sources->reader, id, &is_public, &run->error) != 0)
+			r = -ECHILD;
+		if (r != 0 || is_public)
 			continue;
 		if (ids[reason] == NULL)
 			ids[reason] = catalog_value_new_list();
@@ -241,7 +243,7 @@ static int publish(struct tools_publish_run *run, struct catalog_reader_options 
 	if (status != 0)
 		return status;
 	tools_publish_read_all(run, options);
-	tools_publish_doubt_find(&run->tally, run->files, run->options.yes, ret_why);
+	tools_publish_doubt_find(&run->tally, &run->extent, run->options.yes, ret_why);
 	if (ret_why[0] == '\0' && run->is_unconfirmed)
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
 			       "the source was not checked for them; repeat the command");
@@ -293,9 +295,9 @@ static int open_run(struct tools_publish_run *run)
 	run->error = (struct node_error){"out of memory"};
 	r = tools_publish_tally_init(&run->tally, run->options.rejections_max, run->sheet);
 	if (r == 0)
-		r = catalog_reader_files_new(&run->files);
-	if (r == 0)
 		r = catalog_reader_queue_new(NULL, &run->hidden);
+	if (r == 0)
+		r = node_reader_read_begin(run->sources->reader, &run->error);
 	run->bytes_before = run->bytes_total = 0;
 	run->ending = ENDING_WHOLE;
 	return r;
@@ -309,9 +311,7 @@ static int close_run(struct tools_publish_run *run)
 
 	run->sheet = NULL;
 	tools_publish_tally_close(&run->tally);
-	catalog_reader_files_free(run->files);
 	catalog_reader_queue_free(run->hidden);
-	run->files = NULL;
 	run->hidden = NULL;
 	return r == 0 ? 0 : tools_call_fail_code(run->call, r, &error);
 }
@@ -439,16 +439,22 @@ int tools_command_publish_run(const struct tools_call *call)
 	struct tools_publish_sources sources = {0};
 	struct tools_columns columns = {0};
 	struct tools_publish_run run = {.call = call, .sources = &sources};
+	const struct node_reader_options limits = {.is_interrupted = tools_interrupt_came};
+	struct node_reader *reader = NULL;
 	int status;
 
 	status = tools_publish_options_read(call, &run.options, &options);
-	if (status == 0)
-		status = tools_columns_open(call, &columns);
-	options.maps = columns.maps;
-	options.map_count = columns.count;
+	if (status == 0 && node_reader_new(&limits, &reader) != 0)
+		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	if (status != 0)
+		return status;
+	node_reader_prepare(reader);
+	status = tools_columns_open(call, reader, &columns);
+	options.maps = columns.all.maps;
+	options.map_count = columns.all.count;
 	tools_interrupt_catch();
 	if (status == 0)
-		status = tools_publish_sources_open(call, &sources);
+		status = tools_publish_sources_open(call, reader, &sources);
 	if (status == 0)
 		status = tools_call_open_to_publish(call, &run.client);
 	if (status != 0)
@@ -465,5 +471,6 @@ out:
 	tools_publish_sources_close(&sources, has_served(&run));
 	tools_columns_close(&columns);
 	node_client_close(run.client);
+	node_reader_free(reader);
 	return status;
 }

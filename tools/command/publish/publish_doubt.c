@@ -5,24 +5,23 @@
 #include "tools/command/output.h"
 
 void tools_publish_doubt_find(const struct tools_publish_tally *tally,
-			      const struct catalog_reader_files *files, bool yes,
+			      const struct node_reader_read_extent *extent, bool yes,
 			      char ret_why[NODE_ERROR_BYTES])
 {
 	struct tools_publish_tally_unnamed nameless = tools_publish_tally_nameless(tally);
 	char count[TOOLS_OUTPUT_TEXT_BYTES], of[TOOLS_OUTPUT_TEXT_BYTES];
-	uint64_t read, total;
 
 	ret_why[0] = '\0';
 	if (tally->broken != NULL || tally->doubt != NULL) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES, "%s",
 			       tally->broken != NULL ? tally->broken : tally->doubt);
-	} else if (!catalog_reader_files_are_whole(files, &read, &total) && total == 0) {
+	} else if (!extent->is_whole && extent->total == 0) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
 			       "the source names a next page, which was not read: give all of its "
 			       "pages in one run");
-	} else if (!catalog_reader_files_are_whole(files, &read, &total)) {
-		tools_output_count(read, count);
-		tools_output_count(total, of);
+	} else if (!extent->is_whole) {
+		tools_output_count(extent->read, count);
+		tools_output_count(extent->total, of);
 		(void)snprintf(
 			ret_why, NODE_ERROR_BYTES,
 			"the source says that it has %s records, and %s were read: give all of "

@@ -5,15 +5,15 @@
 
 #include <stdbool.h>
 
-#include "catalog/reader/core/files.h"
 #include "node/error.h"
+#include "node/reader_read.h"
 #include "tools/command/publish/publish_tally.h"
 
 /* Say why nothing can be called missing after these files were read to their end, and what to do;
  * "" if nothing speaks against it.  yes: the user says that all is there, which settles some
  * doubts. */
 void tools_publish_doubt_find(const struct tools_publish_tally *tally,
-			      const struct catalog_reader_files *files, bool yes,
+			      const struct node_reader_read_extent *extent, bool yes,
 			      char ret_why[NODE_ERROR_BYTES]);
 
 #endif

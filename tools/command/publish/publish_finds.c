@@ -110,28 +110,6 @@ void tools_publish_finds_add(struct tools_publish_finds *finds,
 
 /* --- repairs --------------------------------------------------------------------------------- */
 
-/* Whether a listing has something at a path as "original" has them: "/distribution/0/issued". */
-static bool has(const struct catalog_value *value, const char *path)
-{
-	char key[100];
-
-	while (value != NULL && *path == '/') {
-		size_t len = strcspn(path + 1, "/");
-
-		(void)snprintf(key, sizeof key, "%.*s", (int)len, path + 1);
-		if (catalog_value_type(value) == CATALOG_VALUE_LIST) {
-			size_t i = strtoul(key, NULL, 10);
-
-			value = i < catalog_value_count(value) ? catalog_value_at(value, i, NULL)
-							       : NULL;
-		} else {
-			value = catalog_value_get(value, key);
-		}
-		path += 1 + len;
-	}
-	return value != NULL;
-}
-
 /* "/distribution/0/issued" as "distribution.issued". */
 static void name_property(const char *path, char ret_name[KIND_BYTES])
 {
@@ -168,22 +146,26 @@ static bool is_blank(const struct catalog_value *was)
 }
 
 void tools_publish_finds_repairs(struct tools_publish_finds *finds,
-				 const struct catalog_value *listing, const char *file,
+				 const struct catalog_value *repairs, const char *file,
 				 const char *place, const char *id, bool *ret_repaired,
 				 bool *ret_dropped)
 {
-	const struct catalog_value *original = catalog_value_get(listing, "original");
+	bool is_map = catalog_value_type(repairs) == CATALOG_VALUE_MAP;
 
-	*ret_repaired = original == NULL; /* there was no room for it */
+	*ret_repaired = !is_map; /* there was no room for "original" */
 	*ret_dropped = false;
-	for (size_t i = 0; i < catalog_value_count(original); i++) {
+	for (size_t i = 0; is_map && i < catalog_value_count(repairs); i++) {
 		const char *path, *text;
-		const struct catalog_value *was = catalog_value_at(original, i, &path);
-		bool is_there = has(listing, path);
+		const struct catalog_value *pair = catalog_value_at(repairs, i, &path);
+		const struct catalog_value *kept = catalog_value_first(pair);
+		const struct catalog_value *was =
+			catalog_value_count(pair) == 2 ? catalog_value_at(pair, 1, NULL) : NULL;
+		bool is_there =
+			catalog_value_type(kept) == CATALOG_VALUE_BOOL && catalog_value_bool(kept);
 		struct catalog_buffer json = {0};
 		char name[KIND_BYTES];
 
-		if (!is_there && is_blank(was))
+		if (was == NULL || (!is_there && is_blank(was)))
 			continue;
 		text = catalog_value_text(was);
 		if (text == NULL && catalog_json_write(was, CATALOG_JSON_COMPACT, &json) == 0 &&

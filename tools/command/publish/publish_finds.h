@@ -43,11 +43,11 @@ void tools_publish_finds_add(struct tools_publish_finds *finds,
 void tools_publish_finds_rejected(struct tools_publish_finds *finds,
 				  const struct tools_publish_find *find);
 
-/* Add what a reader repaired in a listing, or dropped from it: what stands under "original"
- * (catalog/model/listing.h), but for what the source left empty.  *ret_repaired is whether there was any,
- * *ret_dropped whether something was dropped. */
+/* Add what a reader repaired in a listing, or dropped from it: the repairs of a
+ * node_reader_read_each, but for what the source left empty.  *ret_repaired is whether there was
+ * any, *ret_dropped whether something was dropped. */
 void tools_publish_finds_repairs(struct tools_publish_finds *finds,
-				 const struct catalog_value *listing, const char *file,
+				 const struct catalog_value *repairs, const char *file,
 				 const char *place, const char *id, bool *ret_repaired,
 				 bool *ret_dropped);
 

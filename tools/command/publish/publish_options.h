@@ -5,7 +5,7 @@
 #include <stdbool.h>
 
 #include "catalog/base/date.h"
-#include "catalog/reader/reader.h"
+#include "catalog/reader/core/types.h"
 #include "tools/command/call.h"
 
 /* Strings are borrowed from the call. */

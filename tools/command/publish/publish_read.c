@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/publish/prefix.h"
-#include "catalog/reader/core/files.h"
+#include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/nearby.h"
@@ -46,7 +46,7 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 	const char *id = record->id == NULL ? NULL : tools_publish_read_id(run, record->id, room);
 	int r = 0;
 
-	if (record->listing != NULL)
+	if (record->encoded.len > 0)
 		return node_client_put(run->client, id, record->encoded, &run->error);
 	if (id == NULL)
 		return 0;
@@ -64,8 +64,9 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 					"disk of the temporary files full?");
 }
 
-/* A catalog_reader_each. */
-static int each(void *arg, const struct catalog_reader_record *record)
+/* A node_reader_read_each. */
+static int each(void *arg, const struct catalog_reader_record *record,
+		const struct catalog_value *repairs)
 {
 	struct tools_publish_run *run = arg;
 	int r;
@@ -80,7 +81,7 @@ static int each(void *arg, const struct catalog_reader_record *record)
 	if (run->sources->has_supplements && record->id != NULL &&
 	    tools_idset_add(&run->seen, record->id) != 0)
 		return -ENOMEM;
-	tools_publish_tally_add(&run->tally, record);
+	tools_publish_tally_add(&run->tally, record, repairs);
 	if (run->options.is_strict && record->problem != NULL) {
 		run->ending = ENDING_BAD_RECORD;
 		return -ECANCELED;
@@ -128,7 +129,7 @@ static void explain_file(struct tools_publish_run *run, int r, const char *why)
 	const struct tools_publish_source *source = run->source;
 	char nearby[TOOLS_NEARBY_BYTES];
 
-	run->ending = ENDING_BAD_FILE;
+	run->ending = r == -EINTR ? ENDING_INTERRUPTED : ENDING_BAD_FILE;
 	run->error_code = r;
 	if (r == -ENOENT && access(source->path, F_OK) != 0)
 		why = tools_nearby_words(source->path, nearby);
@@ -147,8 +148,9 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 {
 	const struct tools_publish_source *source = run->source;
 	struct catalog_reader_options options = *common;
-	struct catalog_reader_error error = {""};
+	struct node_error error = {""};
 	struct stat status;
+	FILE *file = NULL;
 	int r;
 
 	run->tally.file = options.name = source->name;
@@ -156,11 +158,19 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 		options.base_url = source->name;
 	if (source->is_supplement) /* its notes would repeat those of the earlier pages */
 		options.noted = NULL;
-	r = catalog_reader_read(source->path, &options, each, run, &error);
+	r = catalog_reader_input_open(source->path, NULL, &file);
+	if (r != 0) {
+		(void)node_error_set(&error, r, "%.200s: %s", source->path,
+				     catalog_reader_input_explain(r));
+	} else {
+		r = node_reader_read_file(run->sources->reader, fileno(file),
+					  source->is_page ? NODE_READER_READ_PAGE
+							  : NODE_READER_READ_FILE,
+					  &options, each, run, &error);
+		(void)fclose(file); /* only read */
+	}
 	if (stat(source->path, &status) == 0)
 		run->bytes_before += (uint64_t)status.st_size;
-	if (r == 0 && source->is_page)
-		catalog_reader_files_exempt(run->files);
 	if (r != 0 && run->ending == ENDING_WHOLE)
 		explain_file(run, r, error.text);
 }
@@ -202,6 +212,21 @@ static void retain(struct tools_publish_run *run, const struct catalog_value *na
 	}
 }
 
+/* Find out whether the files were all pages of their sources. */
+static void measure(struct tools_publish_run *run)
+{
+	int r;
+
+	run->extent = (struct node_reader_read_extent){.is_whole = true};
+	if (run->ending != ENDING_WHOLE)
+		return;
+	r = node_reader_read_extent(run->sources->reader, &run->extent, &run->error);
+	if (r == 0)
+		return;
+	run->ending = r == -EINTR ? ENDING_INTERRUPTED : ENDING_BAD_FILE;
+	run->error_code = r;
+}
+
 void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader_options *options)
 {
 	const struct tools_publish_sources *sources = run->sources;
@@ -215,11 +240,11 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 	options->progress_arg = run;
 	options->noted = on_noted;
 	options->noted_arg = run;
-	options->files = run->files;
 	tools_publish_sources_note(sources, &run->tally);
 	tools_progress_init(&run->progress, &run->call->err, tools_progress_now_ms());
 	for (size_t i = 0; i < sources->count && run->ending == ENDING_WHOLE;)
 		i = read_argument(run, options, i);
+	measure(run);
 	for (size_t i = 0; i < sources->harvest_count; i++)
 		retain(run, tools_harvest_retained(sources->harvests[i]));
 	tools_progress_clear(&run->progress);

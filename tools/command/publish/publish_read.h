@@ -4,6 +4,7 @@
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_READ_H
 
 #include "catalog/model/id.h"
+#include "node/reader_read.h"
 #include "tools/command/progress.h"
 #include "tools/command/publish/publish_options.h"
 #include "tools/command/publish/publish_sources.h"
@@ -29,7 +30,7 @@ struct tools_publish_run {
 	const struct tools_publish_source *source; /* being read */
 	struct tools_sheet *sheet;                 /* of --report; NULL: none */
 	struct tools_publish_tally tally;
-	struct catalog_reader_files *files;
+	struct node_reader_read_extent extent; /* of the files, once they are read */
 	/* Ids of what is not public, with the reason; above STAYS, of what may be all the same. */
 	struct catalog_reader_queue *hidden;
 	struct tools_idset seen; /* ids of the records so far, if a source has supplements */

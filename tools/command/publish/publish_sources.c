@@ -96,7 +96,7 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 		 const char *url)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], below[NODE_DATADIR_PATH_BYTES];
-	struct tools_harvest_options options = {.dir = below};
+	struct tools_harvest_options options = {.dir = below, .reader = sources->reader};
 	struct tools_harvest *harvest = NULL;
 	const struct tools_pages *pages;
 	struct tools_progress progress;
@@ -128,14 +128,14 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 	pages = tools_harvest_pages(harvest);
 	return pages->count == 0
 		       ? 0
-		       : tools_publish_own_refuse(call, pages->items[0].url, pages->items[0].path);
+		       : tools_publish_own_refuse(call, sources->reader, &pages->items[0]);
 }
 
-int tools_publish_sources_open(const struct tools_call *call,
+int tools_publish_sources_open(const struct tools_call *call, struct node_reader *reader,
 			       struct tools_publish_sources *ret_sources)
 {
 	struct tools_publish_sources sources = {
-		.harvests = calloc(call->word_count + 1, sizeof(void *))};
+		.reader = reader, .harvests = calloc(call->word_count + 1, sizeof(void *))};
 	int status = 0;
 
 	if (sources.harvests == NULL)

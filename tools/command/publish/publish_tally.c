@@ -70,7 +70,8 @@ static void note_unnamed(struct tools_publish_tally_unnamed *unnamed, const char
 }
 
 void tools_publish_tally_add(struct tools_publish_tally *tally,
-			     const struct catalog_reader_record *record)
+			     const struct catalog_reader_record *record,
+			     const struct catalog_value *repairs)
 {
 	tally->read++;
 	if (record->hidden != CATALOG_READER_SHOWN) {
@@ -85,12 +86,12 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 		return;
 	}
 	tally->has_identifiers |= record->has_identifier;
-	if (record->listing != NULL) {
+	if (record->encoded.len > 0) {
 		tally->good++;
 		if (record->repairs > 0) {
 			bool repaired, dropped;
 
-			tools_publish_finds_repairs(tally->finds, record->listing, tally->file,
+			tools_publish_finds_repairs(tally->finds, repairs, tally->file,
 						    record->place, record->id, &repaired, &dropped);
 			tally->repaired += repaired;
 			tally->dropped += dropped;

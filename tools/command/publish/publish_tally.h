@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "catalog/reader/reader.h"
+#include "catalog/reader/core/types.h"
 #include "catalog/base/value.h"
 #include "tools/command/publish/publish_finds.h"
 
@@ -47,7 +47,8 @@ void tools_publish_tally_close(struct tools_publish_tally *tally);
 
 /* Count a record of tally->file. */
 void tools_publish_tally_add(struct tools_publish_tally *tally,
-			     const struct catalog_reader_record *record);
+			     const struct catalog_reader_record *record,
+			     const struct catalog_value *repairs);
 
 /* Count a listing that the reader took and the node did not; id is its. */
 void tools_publish_tally_refused(struct tools_publish_tally *tally, const char *id,

@@ -1,0 +1,27 @@
+/* node/answer/body.h - the records in the body of POST /api/v1/listings.
+ *
+ * JSON lines as `fedcat export --format native` writes them are read in this process.  Any other
+ * body goes to a fedcat-reader of its own, which also explains faulty lines.
+ */
+#ifndef NODE_ANSWER_BODY_H
+#define NODE_ANSWER_BODY_H
+
+#include "node/answer/control.h"
+#include "node/reader_read.h"
+
+/* Half of MemoryMax in fedcatd.service, so that the kernel does not have to end the service. */
+#define NODE_BODY_MEMORY_BYTES ((uint64_t)512 * 1024 * 1024)
+
+/* Pass each record to each, as node_reader_read_file() does.  Records that are not public are left
+ * out, and the column mappings in dir (may be NULL) apply, as in `fedcat publish`.  Returns as
+ * node_reader_call(). */
+int node_body_read(struct catalog_span body, const char *dir, node_reader_read_each each, void *arg,
+		   struct node_error *ret_error);
+
+/* The answer to the request "reader": {state: "confined"|"unconfined"|"failed", problem: text}, of
+ * a reader started by this process.  Returns 0, -ENOMEM. */
+int node_body_check_reader(const struct node_control_options *options,
+			   const struct catalog_value *request, struct catalog_value **ret_answer,
+			   struct node_error *ret_error);
+
+#endif

@@ -1,0 +1,235 @@
+#include "tools/reader/catalogue.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/pack.h"
+#include "catalog/reader/core/files.h"
+#include "catalog/reader/json/json.h"
+#include "catalog/reader/reader.h"
+#include "catalog/reader/table/header/property.h"
+#include "node/reader_read.h"
+#include "node/reader_records.h"
+#include "tools/reader/channel.h"
+
+#define FOUND 1 /* stops a trial */
+
+/* Whether a listing has something at a path as "original" has them: "/distribution/0/issued". */
+static bool has(const struct catalog_value *value, const char *path)
+{
+	char key[100];
+
+	while (value != NULL && *path == '/') {
+		size_t len = strcspn(path + 1, "/");
+
+		(void)snprintf(key, sizeof key, "%.*s", (int)len, path + 1);
+		if (catalog_value_type(value) == CATALOG_VALUE_LIST) {
+			size_t i = strtoul(key, NULL, 10);
+
+			value = i < catalog_value_count(value) ? catalog_value_at(value, i, NULL)
+							       : NULL;
+		} else {
+			value = catalog_value_get(value, key);
+		}
+		path += 1 + len;
+	}
+	return value != NULL;
+}
+
+/* Append the repairs of struct node_reader_record. */
+static int pack_repairs(const struct catalog_value *listing, struct catalog_buffer *repairs)
+{
+	const struct catalog_value *original = catalog_value_get(listing, "original");
+	int r;
+
+	if (catalog_value_type(original) != CATALOG_VALUE_MAP)
+		return 0;
+	r = catalog_pack_map(repairs, (uint32_t)catalog_value_count(original));
+	for (size_t i = 0; r == 0 && i < catalog_value_count(original); i++) {
+		const char *path;
+		const struct catalog_value *was = catalog_value_at(original, i, &path);
+
+		r = catalog_pack_text(repairs, path);
+		if (r == 0)
+			r = catalog_pack_array(repairs, 2);
+		if (r == 0)
+			r = catalog_pack_bool(repairs, has(listing, path));
+		if (r == 0)
+			r = catalog_value_encode(was, repairs);
+	}
+	return r;
+}
+
+/* A catalog_reader_each; arg is a buffer to reuse. */
+static int send_record(void *arg, const struct catalog_reader_record *record)
+{
+	struct catalog_buffer *repairs = arg;
+	int r;
+
+	repairs->len = 0;
+	r = record->repairs > 0 ? pack_repairs(record->listing, repairs) : 0;
+	if (r == 0)
+		r = node_reader_records_put(
+			tools_channel_out(),
+			&(struct node_reader_record){*record, catalog_buffer_span(repairs)});
+	return r == 0 ? tools_channel_drain() : r;
+}
+
+static void put_cut(struct node_reader_out *out, const char *text)
+{
+	node_reader_wire_put_bytes(
+		out, (struct catalog_span){(const uint8_t *)text,
+					   strnlen(text, NODE_READER_READ_NOTE_BYTES_MAX)});
+}
+
+/* A catalog_reader_noted. */
+static void send_note(void *arg, const struct catalog_reader_note *note)
+{
+	struct node_reader_out *out = tools_channel_begin(NODE_READER_NOTE);
+
+	(void)arg;
+	put_cut(out, note->kind);
+	put_cut(out, note->name);
+	put_cut(out, note->text);
+	(void)tools_channel_end(); /* a lasting failure shows at the next record */
+}
+
+/* A catalog_reader_progress. */
+static void send_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
+{
+	struct node_reader_out *out = tools_channel_begin(NODE_READER_PROGRESS);
+
+	(void)arg;
+	node_reader_wire_put_number(out, done_bytes);
+	node_reader_wire_put_number(out, total_bytes);
+	if (tools_channel_end() == 0)
+		(void)tools_channel_flush(); /* as above */
+}
+
+/* --- the format of a request's body ---------------------------------------------------------- */
+
+/* A catalog_reader_each: stops at the first record that was understood. */
+static int find_named(void *arg, const struct catalog_reader_record *record)
+{
+	(void)arg;
+	return record->id != NULL ? FOUND : 0;
+}
+
+static bool is_readable_as(enum catalog_reader_format format,
+			   const struct catalog_reader_options *options)
+{
+	struct catalog_reader_options trial = *options;
+	struct catalog_reader_error error;
+
+	trial.format = format;
+	return catalog_reader_read("-", &trial, find_named, NULL, &error) == FOUND;
+}
+
+static int find_array(void *arg, const char *path)
+{
+	(void)arg;
+	(void)path;
+	return FOUND;
+}
+
+/* A record that spans lines is a document, such as a Data Package. */
+static int check_line(void *arg, const struct catalog_reader_json_item *item)
+{
+	size_t *count = arg;
+
+	if (item->text.len > 0 && item->text.bytes[item->text.len - 1] == '}' &&
+	    memchr(item->text.bytes, '\n', item->text.len) != NULL)
+		return FOUND;
+	++*count;
+	return 0;
+}
+
+/* Whether the file is uncompressed JSON with one object on each line. */
+static bool is_json_lines(void)
+{
+	size_t count = 0;
+	const struct catalog_reader_json_found found = {
+		.record = check_line, .array = find_array, .arg = &count};
+	struct catalog_reader_source source;
+	struct catalog_reader_error error;
+	int r = catalog_reader_source_open("-", NULL, &source);
+
+	if (r != 0)
+		return false;
+	r = catalog_reader_json_scan(&source, &found, &error);
+	catalog_reader_source_close(&source);
+	return r != FOUND && count > 0;
+}
+
+/* JSON lines are never taken for another format, however wrong they are: their sender expects
+ * rejections, not listings made of whatever members the lines have. */
+static enum catalog_reader_format format_of_body(const struct catalog_reader_options *options)
+{
+	return is_readable_as(CATALOG_READER_NATIVE, options) || is_json_lines()
+		       ? CATALOG_READER_NATIVE
+		       : CATALOG_READER_AUTO;
+}
+
+/* --- requests -------------------------------------------------------------------------------- */
+
+int tools_catalogue_begin(struct tools_request *request)
+{
+	catalog_reader_files_free(request->files);
+	request->files = NULL;
+	return catalog_reader_files_new(&request->files);
+}
+
+int tools_catalogue_read(struct tools_request *request)
+{
+	uint64_t role = node_reader_wire_number(&request->in, NODE_READER_READ_BODY);
+	bool wants_progress = node_reader_wire_flag(&request->in);
+	struct catalog_reader_options options;
+	struct catalog_buffer repairs = {0};
+	const char **maps = NULL;
+	int r = role != NODE_READER_READ_BODY && request->files == NULL
+			? -EINVAL
+			: node_reader_records_take_options(&request->in, &options, &maps);
+
+	if (r != 0)
+		return r;
+	if (role == NODE_READER_READ_BODY)
+		options.format = format_of_body(&options);
+	else
+		options.files = request->files;
+	options.noted = send_note;
+	options.progress = wants_progress ? send_progress : NULL;
+	r = catalog_reader_read("-", &options, send_record, &repairs, &request->error);
+	if (r == 0 && role == NODE_READER_READ_PAGE)
+		catalog_reader_files_exempt(request->files);
+	catalog_buffer_close(&repairs);
+	free(maps);
+	return r;
+}
+
+int tools_catalogue_has(struct tools_request *request)
+{
+	const char *id = node_reader_wire_text(&request->in, SIZE_MAX);
+
+	if (request->files == NULL)
+		return -EINVAL;
+	return tools_channel_numbers(&(uint64_t){catalog_reader_files_has(request->files, id)}, 1);
+}
+
+int tools_catalogue_whole(struct tools_request *request)
+{
+	uint64_t numbers[3];
+
+	if (request->files == NULL)
+		return -EINVAL;
+	numbers[0] = catalog_reader_files_are_whole(request->files, &numbers[1], &numbers[2]);
+	return tools_channel_numbers(numbers, 3);
+}
+
+int tools_catalogue_property(struct tools_request *request)
+{
+	const char *name = node_reader_wire_text(&request->in, SIZE_MAX);
+
+	return tools_channel_numbers(&(uint64_t){catalog_reader_property_named(name) != NULL}, 1);
+}

@@ -1,0 +1,30 @@
+# The only program that links libreader.a and the parser libraries.  fedcat and fedcatd start it from their own
+# directory, so building either builds it.
+bin_PROGRAMS += fedcat-reader
+fedcat_reader_SOURCES = tools/fedcat-reader.c %D%/channel.c %D%/channel.h %D%/request.h \
+	%D%/catalogue.c %D%/catalogue.h %D%/members.c %D%/members.h %D%/portal.c %D%/portal.h
+fedcat_reader_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(SECCOMP_LIBS)
+EXTRA_fedcat_DEPENDENCIES = fedcat-reader$(EXEEXT)
+EXTRA_fedcatd_DEPENDENCIES = fedcat-reader$(EXEEXT)
+
+# Its parts that tests link, too.  They build URLs with tools/harvest/address.h.
+libtools_a_SOURCES += \
+	%D%/confine.c %D%/confine.h \
+	%D%/lookup.c %D%/lookup.h \
+	%D%/oai.c %D%/oai.h \
+	%D%/page.c %D%/page.h \
+	%D%/page_json.c %D%/page_json.h \
+	%D%/page_xml.c %D%/page_xml.h \
+	%D%/tag.c %D%/tag.h
+
+# The side of the process that starts it.
+libnode_a_SOURCES += \
+	node/reader.c node/reader.h \
+	node/reader_child.c node/reader_child.h \
+	node/reader_read.c node/reader_read.h \
+	node/reader_records.c node/reader_records.h \
+	node/reader_wire.c node/reader_wire.h \
+	node/answer/body.c node/answer/body.h \
+	node/home/columns.c node/home/columns.h
+
+dist_man8_MANS = %D%/fedcat-reader.8

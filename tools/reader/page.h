@@ -1,0 +1,21 @@
+/* tools/reader/page.h - classifies a portal's response and extracts its paging information. */
+#ifndef TOOLS_READER_PAGE_H
+#define TOOLS_READER_PAGE_H
+
+#include "tools/harvest/page.h"
+
+/* Classify a response from url by its first bytes. */
+enum tools_page_kind tools_page_kind_of(struct catalog_span head, const char *url);
+
+/* Whether a web page describes datasets itself, as catalog/reader/html.c reads them. */
+bool tools_page_lists(struct catalog_span text);
+
+/* Inspect a page from url that follows `before` records on earlier pages.  The caller ends
+ * *ret_page with tools_page_close().  Returns 0, -ENOMEM. */
+int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const char *url,
+		    uint64_t before, struct tools_page *ret_page);
+
+/* Count a record of a page; id is copied and may be NULL.  Returns 0, -ENOMEM. */
+int tools_page_count(struct tools_page *page, const char *id);
+
+#endif
