@@ -10,13 +10,13 @@
 
 #include <unicode/uloc.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/file_type.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/url.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define TABLES       "http://publications.europa.eu/resource/authority/"
 
 /* A code, its label, and what else means the same. */

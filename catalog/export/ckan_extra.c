@@ -4,13 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/facts.h"
 #include "catalog/base/json.h"
 #include "catalog/model/listing.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 struct extras {
 	struct catalog_export_make *maker;

@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/cite.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
@@ -17,7 +18,6 @@
 #include "catalog/format/build/build.h"
 #include "catalog/vocabulary/storage.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define CROISSANT    "http://mlcommons.org/croissant/"
 #define SCHEMA       "http://schema.org/"
 #define NAME_BYTES   300

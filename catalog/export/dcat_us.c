@@ -10,8 +10,6 @@
 #include "catalog/export/fit.h"
 #include "catalog/model/listing.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
-
 struct catalog_value *catalog_export_dcat_us_text(struct catalog_export_make *maker,
 						  const char *said)
 {

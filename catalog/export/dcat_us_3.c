@@ -5,13 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/fit.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/url.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static const struct catalog_export_make_profile profile;
 

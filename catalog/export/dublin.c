@@ -3,12 +3,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
 #include "catalog/model/listing.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* Writes what a property says as elements of one name. */
 typedef void (*write_function)(struct catalog_export_xml *xml, const char *name,

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/file_type.h"
 #include "catalog/vocabulary/access.h"
@@ -12,8 +13,6 @@
 #include "catalog/format/build/build.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/url.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static const char *text_of(const struct catalog_value *map, const char *key)
 {

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/extra.h"
 #include "catalog/export/make.h"
 #include "catalog/export/shape.h"
@@ -18,8 +19,6 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
 #include "catalog/vocabulary/licence.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 #define LICENSE_BYTES 200 /* of one that is said at each distribution again: a name, no text */
 

@@ -6,13 +6,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/storage.h"
 
-#define COUNT(array)               (sizeof(array) / sizeof *(array))
 #define DESCRIPTION_CHARACTERS     50 /* of schema.org: search engines want as many */
 #define DESCRIPTION_CHARACTERS_MAX 5000
 

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
@@ -17,7 +18,6 @@
 #include "catalog/format/build/build.h"
 #include "catalog/base/utf8.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define LIST_COUNT_MAX                                                                             \
 	50 /* of an ordered one: RDF/XML has each element two deeper than the last                 \
 	    */

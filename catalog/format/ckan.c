@@ -14,13 +14,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/format/build/geometry.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/format/build/part.h"
 
 #define EXTRAS_MAX   1000 /* that become members; more stay extras */
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* --- into order ------------------------------------------------------------------------- */
 

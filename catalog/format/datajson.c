@@ -6,10 +6,9 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/format/build/part.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static void distributions(struct catalog_reader_build *build,
 			  const struct catalog_reader_build_target *target,

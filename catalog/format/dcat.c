@@ -14,13 +14,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/iri.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/format/build/own.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/plain.h"
 
-#define COUNT(array)    (sizeof(array) / sizeof *(array))
 #define CROISSANT       "http://mlcommons.org/croissant/"
 #define CROISSANT_DRAFT "http://mlcommons.org/schema/" /* until version 0.8 */
 

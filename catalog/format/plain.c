@@ -5,10 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/build/rights.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* How a property's nodes become plain. */
 enum plain {

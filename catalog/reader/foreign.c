@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#include "catalog/base/count.h"
 
 #define LINES_MIN 3 /* that show how a text is laid out */
 

@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/json/records.h"
@@ -16,8 +17,6 @@
 #include "catalog/reader/table/header/property.h"
 #include "catalog/reader/table/table.h"
 #include "catalog/reader/workbook/sheet.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 #define SHEET_BYTES_MAX ((uint64_t)1024 * 1024 * 1024)
 #define LEVELS_MAX      4 /* of objects within a row that have columns of their own */

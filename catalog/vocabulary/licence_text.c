@@ -9,6 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/lower.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
@@ -16,7 +17,6 @@
 #define WORD_BYTES   40
 #define TEXT_MAX     200  /* a longer text around a name has more to say */
 #define SENTENCE_MAX 1000 /* around an address */
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 extern const struct catalog_wordlist catalog_list_licence_name_parts_no_commerce,
 	catalog_list_licence_name_parts_no_changes, catalog_list_licence_name_parts_source,

@@ -5,12 +5,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/vocabulary/licences.h"
 #include "catalog/vocabulary/odrl.h"
 #include "catalog/vocabulary/purpose.h"
 #include "catalog/vocabulary/region.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 struct rule {
 	struct catalog_span text; /* all of it */

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/base/lower.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/wordlist.h"
@@ -18,7 +19,6 @@
 #define TEXT_MAX     240 /* bytes; a longer text has more to say */
 #define WORDS_MAX    40
 #define WORD_BYTES   40
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 extern const struct catalog_wordlist catalog_list_permissions_may, catalog_list_permissions_source,
 	catalog_list_permissions_about, catalog_list_permissions_nc, catalog_list_permissions_link,

@@ -4,11 +4,11 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
 #define WORD_BYTES   24
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 extern const struct catalog_wordlist catalog_list_commerce, catalog_list_purpose_nouns,
 	catalog_list_purpose_verbs;

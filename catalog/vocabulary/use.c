@@ -12,6 +12,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -20,7 +21,6 @@
 #include "catalog/vocabulary/restriction.h"
 
 #define NAMES_MAX    CATALOG_USE_NAMES_MAX
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* Terms: their letters in a line, and their words for programs. */
 static const struct {

@@ -5,12 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/access.h"
 
 #define QUOTED_MAX   160 /* bytes of a licence's own words in a sentence */
 #define NAMED_MAX    76  /* likewise, beside others */
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* How a sentence says a term. */
 struct wording {

@@ -11,10 +11,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/format/build/build.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define SPACE        " \t\r\n"
 #define SAME_DEGREES 0.001 /* what rounding and other datums make of one place */
 

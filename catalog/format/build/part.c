@@ -8,13 +8,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/text/contact.h"
 #include "catalog/format/build/part_kind.h"
 #include "catalog/format/build/person.h"
 #include "catalog/format/text/interval.h"
 #include "catalog/base/url.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 void catalog_reader_part_set_text(struct catalog_reader_build *build, struct catalog_value *part,
 				  const char *path, const char *key, const char *text)

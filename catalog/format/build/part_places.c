@@ -1,5 +1,6 @@
 /* catalog/format/build/part_places.c - places, of catalog/format/build/part.h: names, boxes,
  * geometry. */
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 
 #include <errno.h>
@@ -12,8 +13,6 @@
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/vocabulary/reader_country.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static void check(struct catalog_reader_build *build, int r)
 {

@@ -3,8 +3,7 @@
 #include <errno.h>
 
 #include "catalog/base/buffer.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
+#include "catalog/base/count.h"
 
 /* As CSL, EPrints, DataCite, Dryad and DCAT call them. */
 static const char *const given_names[] = {"given",          "givenName",        "given_name",

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/format/build/field.h"
@@ -30,8 +31,6 @@ static const char *const license_names[] = {"cc by", "cc-by", "cc0",   "cc 0",
 					    "ODC-",  "odbl",  "dl-de", "creative commons"};
 static const char *const license_words[] = {"licen", "lizenz", "public domain", "лиценз",
 					    "许可",  "許可",   "ライセンス",    "رخصة"};
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static bool has_any(const char *text, const char *const *parts, size_t count)
 {

@@ -6,9 +6,8 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/format/build/build.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static bool is_list_of(const struct catalog_value *value, enum catalog_value_type type)
 {

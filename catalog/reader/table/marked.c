@@ -6,6 +6,7 @@
 
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
 
@@ -15,8 +16,6 @@ extern const struct catalog_wordlist catalog_list_remarks_draft, catalog_list_re
 	catalog_list_remarks_internal_use;
 
 #define TEXT_BYTES_MAX 200 /* longer is a text about something else */
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* These count where nothing else is said. */
 static const struct {

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/header/phrase.h"
@@ -25,8 +26,6 @@ extern const struct catalog_wordlist catalog_list_release_ask_publish,
 	catalog_list_release_sharing_levels, catalog_list_release_levels,
 	catalog_list_release_undecided, catalog_list_release_ask_restrictions,
 	catalog_list_release_no_restrictions;
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 struct words {
 	int meaning;

@@ -7,11 +7,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* "47.2 5.9 47.2 15.0 ...": latitudes first, as a ring of WKT or the two corners of a box. */
 static void shape(struct catalog_reader_build *build,

@@ -8,12 +8,11 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/formats.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* What a value's attribute makes of it. */
 struct kind {

@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/url.h"
 
-#define COUNT(array)        (sizeof(array) / sizeof *(array))
 #define VARIABLES_BYTES_MAX ((size_t)64 * 1024) /* of names and labels */
 
 const char *const catalog_reader_ddi_without[] = {

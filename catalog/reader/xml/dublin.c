@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/formats.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
@@ -13,8 +14,6 @@
 #include "catalog/format/text/interval.h"
 #include "catalog/reader/xml/iso_online.h"
 #include "catalog/base/url.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static const char *text_of(const struct catalog_value *value, char room[32])
 {

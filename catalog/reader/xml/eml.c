@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/base/url.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define NAME_BYTES   300
 
 const char *const catalog_reader_eml_without[] = {"attributeList", "constraint", "unitList", NULL};

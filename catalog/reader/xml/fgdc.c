@@ -5,12 +5,11 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/date.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* The text of the first member of this name; NULL if there is none. */
 static const char *text_at(const struct catalog_value *value, const char *key, char room[32])

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/format/build/hidden.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
@@ -18,8 +19,6 @@
 #include "catalog/reader/xml/iso_online.h"
 #include "catalog/reader/xml/iso_party.h"
 #include "catalog/reader/xml/iso_plain.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* --- keywords and themes --------------------------------------------------------------------- */
 

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
 
-#define COUNT(array)   (sizeof(array) / sizeof *(array))
 #define WKT_BYTES_MAX  ((size_t)64 * 1024) /* of a geometry, see docs/listing.md */
 #define RING_POINT_MIN 4
 

@@ -4,11 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/format/text/size.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* Of CI_OnlineResource; what has no row goes to "extra": protocol, function, applicationProfile. */
 static const struct catalog_reader_build_row online_rows[] = {

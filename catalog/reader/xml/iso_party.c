@@ -3,10 +3,9 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static const struct {
 	const char *role;

@@ -8,11 +8,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 const char *const catalog_reader_layers_without[] = {
 	"Style",    "CRS", "BoundingBox",   "Dimension",  "DefaultCRS",  "OtherCRS", "DefaultSRS",

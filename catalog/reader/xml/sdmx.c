@@ -4,10 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* Notes have kinds of their own at each office; these are the same at most. */
 static void notes(struct catalog_reader_build *build,

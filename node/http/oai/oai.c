@@ -10,6 +10,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/count.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/xml.h"
 #include "catalog/ledger/log/log.h"
@@ -19,7 +20,6 @@
 #include "node/http/oai/record.h"
 #include "node/http/oai/token.h"
 
-#define COUNT(array)    (sizeof(array) / sizeof *(array))
 #define DAY_SECONDS     86400
 #define TOKEN_DAYS      7 /* told; it is good for as long as the store */
 #define ENTRIES_AT_ONCE 10000

@@ -1,4 +1,5 @@
 /* A text has the same words wherever in it they stand, and however near to its end. */
+#include "catalog/base/count.h"
 #include "catalog/search/text/text.h"
 #include "tests/test.h"
 
@@ -12,8 +13,6 @@
 #define BYTES_MAX 300
 #define ROUNDS    5000
 #define SEED      19
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static uint32_t draw(uint64_t *rng, uint32_t count)
 {
