@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/buffer.h"
+#include "catalog/base/map.h"
 #include "catalog/base/url.h"
 
 static int append(struct catalog_buffer *url, const char *text)
@@ -49,9 +50,9 @@ int node_evidence_set(struct catalog_value *map, const char *base, const char *m
 	return r;
 }
 
-void node_evidence_fields(struct node_fields *fields, const char *base, const char *member,
+void node_evidence_fields(struct catalog_value **fields, const char *base, const char *member,
 			  const char *id)
 {
-	if (fields->map != NULL && node_evidence_set(fields->map, base, member, id) != 0)
-		node_fields_drop(fields);
+	if (*fields != NULL && node_evidence_set(*fields, base, member, id) != 0)
+		catalog_map_drop(fields);
 }

@@ -7,15 +7,15 @@
 #ifndef NODE_EVIDENCE_H
 #define NODE_EVIDENCE_H
 
+#include "catalog/base/map.h"
 #include "catalog/base/value.h"
-#include "node/fields.h"
 
 /* Set "receipt" and "log" in a map, unless they are there.  Returns 0, -ENOMEM. */
 int node_evidence_set(struct catalog_value *map, const char *base, const char *member,
 		      const char *id);
 
 /* The same among fields. */
-void node_evidence_fields(struct node_fields *fields, const char *base, const char *member,
+void node_evidence_fields(struct catalog_value **fields, const char *base, const char *member,
 			  const char *id);
 
 #endif

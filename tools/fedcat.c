@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "node/ask/relay.h"
 #include "node/ask/signer.h"
 #include "node/build.h"
@@ -179,7 +180,8 @@ static int print_version(const struct tools_call *call)
 		tools_terminal_print(&call->out, "fedcat %s\n", node_build_version());
 		return TOOLS_EXIT_OK;
 	}
-	value = tools_call_with(catalog_value_new_map(), "version", PACKAGE_VERSION);
+	value = catalog_value_new_map();
+	catalog_map_optional(&value, "version", PACKAGE_VERSION);
 	status = tools_call_print_json(call, value);
 	catalog_value_free(value);
 	return status;

@@ -13,6 +13,7 @@ libbase_a_SOURCES += \
 	%D%/json.c %D%/json.h \
 	%D%/json_read.c \
 	%D%/lower.c %D%/lower.h \
+	%D%/map.c %D%/map.h \
 	%D%/number.c %D%/number.h \
 	%D%/pack.c %D%/pack.h \
 	%D%/plain.h \

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/datacite.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
@@ -262,17 +263,17 @@ static void write_ris(struct reference *reference)
 /* {"date-parts": [[2025, 3, 1]]}. */
 static struct catalog_value *make_date(struct catalog_export_make *maker, const char *date)
 {
-	struct catalog_value *issued = catalog_export_make_made(maker, catalog_value_new_map());
-	struct catalog_value *parts = catalog_export_make_made(maker, catalog_value_new_list());
-	struct catalog_value *list = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *issued = catalog_map_check(&maker->error, catalog_value_new_map());
+	struct catalog_value *parts = catalog_map_check(&maker->error, catalog_value_new_list());
+	struct catalog_value *list = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	for (size_t at = 0; parts != NULL && at < 10 && strlen(date) > at; at += at == 0 ? 5 : 3)
-		catalog_export_make_append(maker, parts,
-					   catalog_value_new_int(strtol(date + at, NULL, 10)));
+		catalog_map_push(&maker->error, parts,
+				 catalog_value_new_int(strtol(date + at, NULL, 10)));
 	if (list != NULL)
-		catalog_export_make_append(maker, list, parts);
+		catalog_map_push(&maker->error, list, parts);
 	if (issued != NULL)
-		catalog_export_make_set(maker, issued, "date-parts", list);
+		catalog_map_put(&maker->error, issued, "date-parts", list);
 	return issued;
 }
 
@@ -280,7 +281,7 @@ static void set_text(struct catalog_export_make *maker, struct catalog_value *ma
 		     const char *text)
 {
 	if (text != NULL && text[0] != '\0')
-		catalog_export_make_set(maker, map, name, catalog_value_new_string(text));
+		catalog_map_put(&maker->error, map, name, catalog_value_new_string(text));
 }
 
 static void write_csl(struct reference *reference)
@@ -288,19 +289,18 @@ static void write_csl(struct reference *reference)
 	struct catalog_export_make maker = {0};
 	struct catalog_value *item =
 		catalog_export_make_pair(&maker, "type", "dataset", "id", reference->item->slug);
-	struct catalog_value *list = catalog_export_make_made(&maker, catalog_value_new_list());
-	struct catalog_value *authors = catalog_export_make_made(&maker, catalog_value_new_list());
+	struct catalog_value *list = catalog_map_check(&maker.error, catalog_value_new_list());
+	struct catalog_value *authors = catalog_map_check(&maker.error, catalog_value_new_list());
 	size_t count = creator_count(reference);
 
 	for (size_t i = 0; authors != NULL && i < (count > 0 ? count : 1); i++)
-		catalog_export_make_append(
-			&maker, authors,
-			catalog_export_make_pair(&maker, "literal",
-						 count > 0 ? creator_at(reference, i)
-							   : reference->publisher,
-						 NULL, NULL));
+		catalog_map_push(&maker.error, authors,
+				 catalog_export_make_pair(&maker, "literal",
+							  count > 0 ? creator_at(reference, i)
+								    : reference->publisher,
+							  NULL, NULL));
 	if (item != NULL && list != NULL) {
-		catalog_export_make_set(&maker, item, "author", authors);
+		catalog_map_put(&maker.error, item, "author", authors);
 		set_text(&maker, item, "title", reference->title);
 		set_text(&maker, item, "publisher", reference->publisher);
 		set_text(&maker, item, "version", reference->version);
@@ -311,9 +311,9 @@ static void write_csl(struct reference *reference)
 		set_text(&maker, item, "note",
 			 reference->has_doi ? reference->item->receipt : reference->item->urn);
 		if (reference->year[0] != '\0')
-			catalog_export_make_set(&maker, item, "issued",
-						make_date(&maker, reference->date));
-		catalog_export_make_append(&maker, list, item);
+			catalog_map_put(&maker.error, item, "issued",
+					make_date(&maker, reference->date));
+		catalog_map_push(&maker.error, list, item);
 	}
 	reference->error = maker.error;
 	if (reference->error == 0)

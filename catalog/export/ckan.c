@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/ckan_extra.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/dcat.h"
@@ -38,7 +39,7 @@ static void text(struct making *making, const char *key, const char *value)
 
 static void set(struct making *making, const char *key, struct catalog_value *value)
 {
-	catalog_export_make_set(&making->make, making->package, key, value);
+	catalog_map_put(&making->make.error, making->package, key, value);
 }
 
 static const char *text_at(const struct catalog_value *map, const char *key)
@@ -53,15 +54,15 @@ static void make_translated(struct making *making, const char *key, const char *
 {
 	const struct catalog_value *map = catalog_value_get(making->listing, property);
 	struct catalog_value *translated =
-		catalog_export_make_made(&making->make, catalog_value_new_map());
+		catalog_map_check(&making->make.error, catalog_value_new_map());
 
 	for (size_t i = 0; i < catalog_value_count(map) && translated != NULL; i++) {
 		const char *tag;
 		const struct catalog_value *one = catalog_value_at(map, i, &tag);
 
 		if (strcmp(tag, "und") != 0)
-			catalog_export_make_set(&making->make, translated, tag,
-						catalog_value_clone(one));
+			catalog_map_put(&making->make.error, translated, tag,
+					catalog_value_clone(one));
 	}
 	if (catalog_value_count(translated) > 0)
 		set(making, key, translated);
@@ -139,9 +140,9 @@ static void make_tags(struct making *making)
 {
 	const struct catalog_value *map = catalog_value_get(making->listing, "keyword");
 	struct catalog_value *tags =
-		catalog_export_make_made(&making->make, catalog_value_new_list());
+		catalog_map_check(&making->make.error, catalog_value_new_list());
 	struct catalog_value *all =
-		catalog_export_make_made(&making->make, catalog_value_new_list());
+		catalog_map_check(&making->make.error, catalog_value_new_list());
 	char tag[CATALOG_EXPORT_CKAN_PART_TAG_BYTES];
 	bool has_lost = false;
 
@@ -153,12 +154,12 @@ static void make_tags(struct making *making)
 			int r = catalog_export_ckan_part_tag(keyword, tag);
 			bool fits = r == 0 && catalog_value_count(tags) < TAGS_MAX;
 
-			catalog_export_make_append(&making->make, all,
-						   catalog_value_new_string(keyword));
+			catalog_map_push(&making->make.error, all,
+					 catalog_value_new_string(keyword));
 			has_lost = has_lost || !fits || strcmp(tag, keyword) != 0;
 			if (fits && !has_name(tags, tag))
-				catalog_export_make_append(
-					&making->make, tags,
+				catalog_map_push(
+					&making->make.error, tags,
 					catalog_export_ckan_part_make_tag(&making->make, tag));
 		}
 	}
@@ -173,7 +174,7 @@ static void make_groups(struct making *making)
 {
 	const struct catalog_value *list = catalog_value_get(making->listing, "theme");
 	struct catalog_value *groups =
-		catalog_export_make_made(&making->make, catalog_value_new_list());
+		catalog_map_check(&making->make.error, catalog_value_new_list());
 	unsigned codes = 0;
 
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
@@ -183,9 +184,9 @@ static void make_groups(struct making *making)
 	}
 	for (size_t n = 0; n < CATALOG_THEME_CODES && making->make.error == 0; n++)
 		if ((codes & 1u << n) != 0)
-			catalog_export_make_append(&making->make, groups,
-						   catalog_export_ckan_part_make_group(
-							   &making->make, catalog_theme_code(n)));
+			catalog_map_push(&making->make.error, groups,
+					 catalog_export_ckan_part_make_group(
+						 &making->make, catalog_theme_code(n)));
 	set(making, "groups", groups);
 }
 
@@ -199,7 +200,7 @@ static void make_resources(struct making *making)
 		.said = text_at(making->listing, "modified"),
 		.fallback_url = text_at(making->package, "url")};
 	struct catalog_value *resources =
-		catalog_export_make_made(&making->make, catalog_value_new_list());
+		catalog_map_check(&making->make.error, catalog_value_new_list());
 	size_t count = catalog_value_count(list);
 	struct catalog_name_uuid *ids = calloc(count + 1, sizeof *ids);
 
@@ -210,10 +211,10 @@ static void make_resources(struct making *making)
 		catalog_name_parts(making->item->urn, list, ids);
 	}
 	for (size_t i = 0; i < count && making->make.error == 0; i++)
-		catalog_export_make_append(&making->make, resources,
-					   catalog_export_ckan_part_make_resource(
-						   &making->make, catalog_value_at(list, i, NULL),
-						   i, &ids[i], &package));
+		catalog_map_push(&making->make.error, resources,
+				 catalog_export_ckan_part_make_resource(
+					 &making->make, catalog_value_at(list, i, NULL), i, &ids[i],
+					 &package));
 	free(ids);
 	set(making, "num_resources", catalog_value_new_int((int64_t)count));
 	set(making, "resources", resources);
@@ -289,8 +290,8 @@ int catalog_export_ckan_make(const struct catalog_export_item *item,
 	making->created = write_time(since->created != NULL ? since->created : item->taken,
 				     making->created_text);
 	making->modified = write_time(item->taken, making->modified_text);
-	making->package = catalog_export_make_made(&making->make, catalog_value_new_map());
-	making->extras = catalog_export_make_made(&making->make, catalog_value_new_list());
+	making->package = catalog_map_check(&making->make.error, catalog_value_new_map());
+	making->extras = catalog_map_check(&making->make.error, catalog_value_new_list());
 	if (making->make.error == 0) {
 		make_all(making);
 		set(making, "extras", making->extras);
@@ -333,7 +334,7 @@ int catalog_export_ckan_organization(const struct catalog_export_item *item,
 	catalog_export_ckan_part_text(
 		&make, map, "created",
 		write_time(since->member != NULL ? since->member : item->taken, created));
-	catalog_export_make_set(&make, map, "is_organization", catalog_value_new_bool(true));
+	catalog_map_put(&make.error, map, "is_organization", catalog_value_new_bool(true));
 	catalog_export_ckan_part_text(&make, map, "approval_status", "approved");
 	catalog_export_ckan_part_text(&make, map, "state", "active");
 	if (make.error != 0) {

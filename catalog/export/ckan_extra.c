@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/export/facts.h"
@@ -30,7 +31,7 @@ static void add(struct extras *extras, const char *key, const char *value)
 		return;
 	pair = catalog_export_make_pair(extras->maker, "key", key, "value", value);
 	if (pair != NULL)
-		catalog_export_make_append(extras->maker, extras->list, pair);
+		catalog_map_push(&extras->maker->error, extras->list, pair);
 }
 
 void catalog_export_ckan_extra_add_list(struct catalog_export_make *maker,
@@ -148,17 +149,17 @@ static void add_texts(struct extras *extras, const struct catalog_property_mappi
 {
 	bool is_theme = row->property->type == CATALOG_PROPERTY_THEME;
 	struct catalog_export_make *maker = extras->maker;
-	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list());
-	struct catalog_value *words = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list());
+	struct catalog_value *words = catalog_map_check(&maker->error, catalog_value_new_list());
 	char room[CATALOG_EXPORT_AUTHORITY_IRI_BYTES];
 
 	for (size_t i = 0; i < catalog_value_count(texts) && maker->error == 0; i++) {
 		const char *text =
 			code_of(row, catalog_value_text(catalog_value_at(texts, i, NULL)), room);
 
-		catalog_export_make_append(
-			maker, is_theme && !catalog_export_make_is_iri(text) ? words : all,
-			catalog_value_new_string(text));
+		catalog_map_push(&maker->error,
+				 is_theme && !catalog_export_make_is_iri(text) ? words : all,
+				 catalog_value_new_string(text));
 	}
 	catalog_export_ckan_extra_add_list(maker, extras->list, row->name, all);
 	catalog_export_ckan_extra_add_list(maker, extras->list, "theme_text", words);

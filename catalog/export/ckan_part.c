@@ -6,6 +6,7 @@
 
 #include <unicode/uchar.h>
 
+#include "catalog/base/map.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -21,9 +22,8 @@
 void catalog_export_ckan_part_text(struct catalog_export_make *maker, struct catalog_value *map,
 				   const char *key, const char *text)
 {
-	catalog_export_make_set(maker, map, key,
-				text != NULL ? catalog_value_new_string(text)
-					     : catalog_value_new_null());
+	catalog_map_put(&maker->error, map, key,
+			text != NULL ? catalog_value_new_string(text) : catalog_value_new_null());
 }
 
 /* --- times -------------------------------------------------------------------------------- */
@@ -130,7 +130,7 @@ static void set_uuid(struct catalog_export_make *maker, struct catalog_value *ma
 struct catalog_value *catalog_export_ckan_part_make_tag(struct catalog_export_make *maker,
 							const char *name)
 {
-	struct catalog_value *tag = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *tag = catalog_map_check(&maker->error, catalog_value_new_map());
 	char whole[sizeof "tag:" + CATALOG_EXPORT_CKAN_PART_TAG_BYTES];
 	struct catalog_name_uuid uuid;
 
@@ -187,7 +187,7 @@ const char *catalog_export_ckan_part_licence_title(const char *url)
 struct catalog_value *catalog_export_ckan_part_make_group(struct catalog_export_make *maker,
 							  const char *code)
 {
-	struct catalog_value *group = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *group = catalog_map_check(&maker->error, catalog_value_new_map());
 	char iri[sizeof THEMES + 8], title[CATALOG_CONCEPT_NAME_BYTES];
 	struct catalog_name_uuid uuid;
 	size_t len = sizeof THEMES - 1;
@@ -261,7 +261,7 @@ static void set_unused(struct catalog_export_make *maker, struct catalog_value *
 	for (size_t i = 0; i < sizeof nothing / sizeof *nothing; i++)
 		catalog_export_ckan_part_text(maker, resource, nothing[i], NULL);
 	catalog_export_ckan_part_text(maker, resource, "state", "active");
-	catalog_export_make_set(maker, resource, "datastore_active", catalog_value_new_bool(false));
+	catalog_map_put(&maker->error, resource, "datastore_active", catalog_value_new_bool(false));
 }
 
 /* A property as text: one language of a language map, a list as JSON. */
@@ -327,7 +327,7 @@ catalog_export_ckan_part_make_resource(struct catalog_export_make *maker,
 				       const struct catalog_name_uuid *id,
 				       const struct catalog_export_ckan_part_package *package)
 {
-	struct catalog_value *resource = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *resource = catalog_map_check(&maker->error, catalog_value_new_map());
 	const struct catalog_value *size = catalog_value_get(distribution, "byteSize");
 	struct catalog_storage storage;
 	const char *url = find_url(distribution, &storage);
@@ -348,8 +348,8 @@ catalog_export_ckan_part_make_resource(struct catalog_export_make *maker,
 	write_format(distribution, format);
 	set_uuid(maker, resource, "id", id);
 	catalog_export_ckan_part_text(maker, resource, "package_id", package->id);
-	catalog_export_make_set(maker, resource, "position",
-				catalog_value_new_int((int64_t)position));
+	catalog_map_put(&maker->error, resource, "position",
+			catalog_value_new_int((int64_t)position));
 	catalog_export_ckan_part_text(maker, resource, "name", name_of(distribution, url));
 	catalog_export_ckan_part_text(maker, resource, "description",
 				      description != NULL ? description : "");
@@ -358,10 +358,9 @@ catalog_export_ckan_part_make_resource(struct catalog_export_make *maker,
 	catalog_export_ckan_part_text(maker, resource, "format", format);
 	catalog_export_ckan_part_text(maker, resource, "mimetype",
 				      text_at(distribution, "mediaType"));
-	catalog_export_make_set(maker, resource, "size",
-				catalog_value_type(size) == CATALOG_VALUE_INT
-					? catalog_value_clone(size)
-					: catalog_value_new_null());
+	catalog_map_put(&maker->error, resource, "size",
+			catalog_value_type(size) == CATALOG_VALUE_INT ? catalog_value_clone(size)
+								      : catalog_value_new_null());
 	catalog_export_ckan_part_text(maker, resource, "hash", hash != NULL ? hash : "");
 	catalog_export_ckan_part_text(maker, resource, "created",
 				      created != NULL ? created : package->created);

@@ -10,6 +10,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
@@ -64,17 +65,17 @@ static struct catalog_value *make_context(struct catalog_export_make *maker)
 		{"sc", "https://schema.org/"}, {"cr", CROISSANT},
 		{"rai", CROISSANT "RAI/"},     {"dct", "http://purl.org/dc/terms/"},
 	};
-	struct catalog_value *context = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *context = catalog_map_check(&maker->error, catalog_value_new_map());
 
 	for (size_t i = 0; i < COUNT(prefixes) && context != NULL; i++)
-		catalog_export_make_set(maker, context, prefixes[i][0],
-					catalog_value_new_string(prefixes[i][1]));
+		catalog_map_put(&maker->error, context, prefixes[i][0],
+				catalog_value_new_string(prefixes[i][1]));
 	for (size_t i = 0; i < COUNT(terms) && context != NULL; i++)
-		catalog_export_make_set(
-			maker, context, terms[i].name,
-			terms[i].type == NULL ? catalog_value_new_string(terms[i].iri)
-					      : catalog_export_make_pair(maker, "@id", terms[i].iri,
-									 "@type", terms[i].type));
+		catalog_map_put(&maker->error, context, terms[i].name,
+				terms[i].type == NULL
+					? catalog_value_new_string(terms[i].iri)
+					: catalog_export_make_pair(maker, "@id", terms[i].iri,
+								   "@type", terms[i].type));
 	return context;
 }
 
@@ -87,7 +88,7 @@ static void set_text(struct catalog_export_make *maker, struct catalog_value *ma
 		     const char *text)
 {
 	if (text != NULL && text[0] != '\0')
-		catalog_export_make_set(maker, map, key, catalog_value_new_string(text));
+		catalog_map_put(&maker->error, map, key, catalog_value_new_string(text));
 }
 
 /* --- files -------------------------------------------------------------------------------- */
@@ -198,14 +199,14 @@ static const char *type_of(const char *type)
 static struct catalog_value *make_source(struct catalog_export_make *maker, const char *file,
 					 const char *column)
 {
-	struct catalog_value *source = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *source = catalog_map_check(&maker->error, catalog_value_new_map());
 
 	if (source == NULL)
 		return NULL;
-	catalog_export_make_set(maker, source, "fileObject",
-				catalog_export_make_pair(maker, "@id", file, NULL, NULL));
-	catalog_export_make_set(maker, source, "extract",
-				catalog_export_make_pair(maker, "column", column, NULL, NULL));
+	catalog_map_put(&maker->error, source, "fileObject",
+			catalog_export_make_pair(maker, "@id", file, NULL, NULL));
+	catalog_map_put(&maker->error, source, "extract",
+			catalog_export_make_pair(maker, "column", column, NULL, NULL));
 	return source;
 }
 
@@ -215,7 +216,7 @@ static struct catalog_value *make_table(struct catalog_export_make *maker,
 {
 	const struct catalog_value *columns = catalog_value_get(
 		catalog_value_get(catalog_value_get(part, "extra"), "schema"), "fields");
-	struct catalog_value *fields = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *fields = catalog_map_check(&maker->error, catalog_value_new_list());
 	struct catalog_value *table = NULL;
 	char id[2 * NAME_BYTES];
 
@@ -233,14 +234,14 @@ static struct catalog_value *make_table(struct catalog_export_make *maker,
 		set_text(maker, field, "description",
 			 about != NULL ? about : text_at(column, "title"));
 		set_text(maker, field, "dataType", type_of(text_at(column, "type")));
-		catalog_export_make_set(maker, field, "source", make_source(maker, file, name));
-		catalog_export_make_append(maker, fields, field);
+		catalog_map_put(&maker->error, field, "source", make_source(maker, file, name));
+		catalog_map_push(&maker->error, fields, field);
 	}
 	if (catalog_value_count(fields) > 0 && maker->error == 0) {
 		(void)snprintf(id, sizeof id, "%s/records", file);
 		table = catalog_export_make_pair(maker, "@type", "cr:RecordSet", "@id", id);
 		set_text(maker, table, "name", id);
-		catalog_export_make_set(maker, table, "field", fields);
+		catalog_map_put(&maker->error, table, "field", fields);
 		return table;
 	}
 	catalog_value_free(fields);
@@ -301,9 +302,9 @@ static void shorten_members(struct catalog_export_make *maker, const struct cata
 		if (strcmp(key, "@type") == 0 || strcmp(key, "dataType") == 0) {
 			iri = iri != NULL ? iri : catalog_value_text(first);
 			if (iri != NULL)
-				catalog_export_make_set(maker, to, key, make_class(iri));
+				catalog_map_put(&maker->error, to, key, make_class(iri));
 		} else {
-			catalog_export_make_set(maker, to, key, shorten(maker, child));
+			catalog_map_put(&maker->error, to, key, shorten(maker, child));
 		}
 	}
 }
@@ -319,7 +320,7 @@ static struct catalog_value *shorten(struct catalog_export_make *maker,
 		return catalog_value_clone(value);
 	if (catalog_value_get(value, "@value") != NULL)
 		return catalog_value_clone(catalog_value_get(value, "@value"));
-	node = catalog_export_make_made(maker, catalog_value_new_map());
+	node = catalog_map_check(&maker->error, catalog_value_new_map());
 	if (node != NULL)
 		shorten_members(maker, value, node);
 	return node;
@@ -404,16 +405,16 @@ static void add_parts(struct catalog_export_make *maker, struct catalog_value *f
 		one = make_file(maker, part, i);
 		if (one == NULL)
 			continue;
-		catalog_export_make_append(maker, files, one);
+		catalog_map_push(&maker->error, files, one);
 		write_id(part, i, id);
 		one = make_table(maker, part, id);
 		if (one != NULL)
-			catalog_export_make_append(maker, records, one);
+			catalog_map_push(&maker->error, records, one);
 	}
 	for (size_t i = 0; i < catalog_value_count(list) && maker->error == 0; i++) {
 		one = make_records(maker, catalog_value_at(list, i, NULL), files);
 		if (one != NULL)
-			catalog_export_make_append(maker, records, one);
+			catalog_map_push(&maker->error, records, one);
 	}
 }
 
@@ -442,8 +443,8 @@ static void add_own(struct catalog_export_make *maker, struct catalog_value *pla
 		set_text(maker, node, "version", version);
 	for (size_t i = 0; i < COUNT(kept) && maker->error == 0; i++)
 		if (catalog_value_get(plain, kept[i]) != NULL)
-			catalog_export_make_set(maker, node, kept[i],
-						catalog_value_take(plain, kept[i]));
+			catalog_map_put(&maker->error, node, kept[i],
+					catalog_value_take(plain, kept[i]));
 }
 
 int catalog_export_croissant_make(const struct catalog_export_item *item,
@@ -451,8 +452,8 @@ int catalog_export_croissant_make(const struct catalog_export_item *item,
 {
 	const struct catalog_export_catalogue none = {.title = ""};
 	struct catalog_export_make maker = {.item = item};
-	struct catalog_value *files = catalog_export_make_made(&maker, catalog_value_new_list());
-	struct catalog_value *records = catalog_export_make_made(&maker, catalog_value_new_list());
+	struct catalog_value *files = catalog_map_check(&maker.error, catalog_value_new_list());
+	struct catalog_value *records = catalog_map_check(&maker.error, catalog_value_new_list());
 	struct catalog_value *plain = NULL, *node = NULL;
 	int r;
 
@@ -472,11 +473,11 @@ int catalog_export_croissant_make(const struct catalog_export_item *item,
 		catalog_value_free(plain);
 		return r != 0 ? r : -ENOMEM;
 	}
-	catalog_export_make_set(&maker, node, "@context", make_context(&maker));
+	catalog_map_put(&maker.error, node, "@context", make_context(&maker));
 	add_own(&maker, plain, node);
-	catalog_export_make_set(&maker, node, "distribution", files);
+	catalog_map_put(&maker.error, node, "distribution", files);
 	if (catalog_value_count(records) > 0)
-		catalog_export_make_set(&maker, node, "recordSet", records);
+		catalog_map_put(&maker.error, node, "recordSet", records);
 	else
 		catalog_value_free(records);
 	catalog_value_free(plain);

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/dcat.h"
 #include "catalog/export/dcat_us_1.h"
 #include "catalog/export/dcat_us_3.h"
@@ -27,17 +28,16 @@ int catalog_export_datajson_begin(enum catalog_export_datajson_version version,
 
 	if (map == NULL)
 		return -ENOMEM;
-	catalog_export_make_set(&maker, map, "title", catalog_value_new_string(catalogue->title));
+	catalog_map_put(&maker.error, map, "title", catalog_value_new_string(catalogue->title));
 	if (is_first) {
-		catalog_export_make_set(&maker, map, "conformsTo", catalog_value_new_string(POD));
-		catalog_export_make_set(&maker, map, "describedBy",
-					catalog_value_new_string(POD "/catalog.json"));
+		catalog_map_put(&maker.error, map, "conformsTo", catalog_value_new_string(POD));
+		catalog_map_put(&maker.error, map, "describedBy",
+				catalog_value_new_string(POD "/catalog.json"));
 	} else {
-		catalog_export_make_set(&maker, map, "@id",
-					catalog_value_new_string(catalogue->uri));
-		catalog_export_make_set(&maker, map, "publisher",
-					catalog_export_make_pair(&maker, "@type", "Organization",
-								 "name", catalogue->title));
+		catalog_map_put(&maker.error, map, "@id", catalog_value_new_string(catalogue->uri));
+		catalog_map_put(&maker.error, map, "publisher",
+				catalog_export_make_pair(&maker, "@type", "Organization", "name",
+							 catalogue->title));
 	}
 	r = maker.error;
 	if (r == 0)
@@ -88,17 +88,17 @@ int catalog_export_datajson_make(enum catalog_export_datajson_version version,
 			 : catalog_export_dcat_us_3_make(&maker, catalogue);
 	if (record == NULL)
 		return -ENOMEM;
-	catalog_export_make_set(&maker, record, "fedcat:id", catalog_value_new_string(item->id));
-	catalog_export_make_set(&maker, record, "fedcat:member",
-				catalog_value_new_string(item->member));
+	catalog_map_put(&maker.error, record, "fedcat:id", catalog_value_new_string(item->id));
+	catalog_map_put(&maker.error, record, "fedcat:member",
+			catalog_value_new_string(item->member));
 	if (item->receipt != NULL && item->log != NULL) {
-		catalog_export_make_set(&maker, record, "fedcat:receipt",
-					catalog_value_new_string(item->receipt));
-		catalog_export_make_set(&maker, record, "fedcat:log",
-					catalog_value_new_string(item->log));
+		catalog_map_put(&maker.error, record, "fedcat:receipt",
+				catalog_value_new_string(item->receipt));
+		catalog_map_put(&maker.error, record, "fedcat:log",
+				catalog_value_new_string(item->log));
 	}
-	catalog_export_make_set(&maker, record, "fedcat:language",
-				catalog_value_new_string(maker.tag));
+	catalog_map_put(&maker.error, record, "fedcat:language",
+			catalog_value_new_string(maker.tag));
 	r = maker.error;
 	if (r == 0)
 		r = read_back(record, &read);

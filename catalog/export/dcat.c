@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/exact.h"
 #include "catalog/export/make.h"
 #include "catalog/export/node.h"
@@ -177,11 +178,11 @@ static struct catalog_value *make_record(struct catalog_export_make *maker)
 	if (catalog_buffer_print(&name, "%s#record%c", item->uri, '\0') < 0)
 		maker->error = -ENOMEM;
 	else
-		catalog_export_make_set(maker, record, "@id",
-					catalog_value_new_string((const char *)name.bytes));
+		catalog_map_put(&maker->error, record, "@id",
+				catalog_value_new_string((const char *)name.bytes));
 	catalog_buffer_close(&name);
-	catalog_export_make_set(
-		maker, record, "dct:modified",
+	catalog_map_put(
+		&maker->error, record, "dct:modified",
 		catalog_export_make_pair(maker, "@value", item->taken, "@type", "xsd:dateTime"));
 	add_reference(maker, record, "foaf:primaryTopic", item->uri);
 	if (item->receipt != NULL)
@@ -199,7 +200,7 @@ static struct catalog_value *make_entry(struct catalog_export_make *maker,
 		return NULL;
 	add_reference(maker, node, "dcat:dataset", maker->item->uri);
 	if (maker->item->taken != NULL)
-		catalog_export_make_set(maker, node, "dcat:record", make_record(maker));
+		catalog_map_put(&maker->error, node, "dcat:record", make_record(maker));
 	return node;
 }
 
@@ -216,20 +217,20 @@ int catalog_export_dcat_catalogue(const struct catalog_export_catalogue *catalog
 	if (catalog_buffer_print(&text, "The datasets that the members of %s list.%c",
 				 catalogue->title, '\0') < 0)
 		maker.error = -ENOMEM;
-	catalog_export_make_set(&maker, node, "dct:title",
-				catalog_value_new_string(catalogue->title));
-	catalog_export_make_set(&maker, node, "dct:description",
-				maker.error < 0 ? NULL
-						: catalog_export_make_pair(&maker, "@value",
-									   (char *)text.bytes,
-									   "@language", "en"));
-	catalog_export_make_set(&maker, node, "dct:publisher",
-				catalog_export_make_pair(&maker, "@type", "foaf:Agent", "foaf:name",
-							 catalogue->title));
+	catalog_map_put(&maker.error, node, "dct:title",
+			catalog_value_new_string(catalogue->title));
+	catalog_map_put(&maker.error, node, "dct:description",
+			maker.error < 0
+				? NULL
+				: catalog_export_make_pair(&maker, "@value", (char *)text.bytes,
+							   "@language", "en"));
+	catalog_map_put(&maker.error, node, "dct:publisher",
+			catalog_export_make_pair(&maker, "@type", "foaf:Agent", "foaf:name",
+						 catalogue->title));
 	catalog_buffer_close(&text);
 	if (catalogue->page != NULL)
-		catalog_export_make_set(&maker, node, HYDRA "totalItems",
-					catalog_value_new_int((int64_t)catalogue->page->total));
+		catalog_map_put(&maker.error, node, HYDRA "totalItems",
+				catalog_value_new_int((int64_t)catalogue->page->total));
 	if (maker.error < 0) {
 		catalog_value_free(node);
 		return maker.error;
@@ -272,9 +273,9 @@ int catalog_export_dcat_make(const struct catalog_export_catalogue *catalogue,
 		return r;
 	/* The graph is ours. */
 	node = (struct catalog_value *)(uintptr_t)catalog_value_first(graph);
-	catalog_export_make_set(&maker, node, "fedcat:id", catalog_value_new_string(item->id));
-	catalog_export_make_set(&maker, node, "fedcat:member",
-				catalog_value_new_string(item->member));
+	catalog_map_put(&maker.error, node, "fedcat:id", catalog_value_new_string(item->id));
+	catalog_map_put(&maker.error, node, "fedcat:member",
+			catalog_value_new_string(item->member));
 	add_links(&maker, node);
 	r = maker.error;
 	if (r == 0)

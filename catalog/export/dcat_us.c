@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/fit.h"
@@ -13,7 +14,7 @@
 struct catalog_value *catalog_export_dcat_us_text(struct catalog_export_make *maker,
 						  const char *said)
 {
-	return said != NULL ? catalog_export_make_made(maker, catalog_value_new_string(said))
+	return said != NULL ? catalog_map_check(&maker->error, catalog_value_new_string(said))
 			    : NULL;
 }
 
@@ -22,10 +23,10 @@ struct catalog_value *catalog_export_dcat_us_alone(struct catalog_export_make *m
 						   struct catalog_value *value)
 {
 	struct catalog_value *list =
-		value != NULL ? catalog_export_make_made(maker, catalog_value_new_list()) : NULL;
+		value != NULL ? catalog_map_check(&maker->error, catalog_value_new_list()) : NULL;
 
 	if (list != NULL)
-		catalog_export_make_append(maker, list, value);
+		catalog_map_push(&maker->error, list, value);
 	else
 		catalog_value_free(value);
 	return list;
@@ -42,7 +43,7 @@ struct catalog_value *catalog_export_dcat_us_lang(struct catalog_export_make *ma
 struct catalog_value *catalog_export_dcat_us_keywords(struct catalog_export_make *maker,
 						      const struct catalog_value *map)
 {
-	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	for (int pass = 0; pass < 2 && all != NULL; pass++)
 		for (size_t i = 0; i < catalog_value_count(map); i++) {
@@ -52,8 +53,8 @@ struct catalog_value *catalog_export_dcat_us_keywords(struct catalog_export_make
 			if ((strcmp(tag, maker->tag) == 0) != (pass == 0))
 				continue;
 			for (size_t k = 0; k < catalog_value_count(list); k++)
-				catalog_export_make_append(
-					maker, all,
+				catalog_map_push(
+					&maker->error, all,
 					catalog_value_clone(catalog_value_at(list, k, NULL)));
 		}
 	return all;
@@ -114,10 +115,10 @@ catalog_export_dcat_us_contact(struct catalog_export_make *maker, const char *ty
 	if (name == NULL)
 		name = catalog_export_facts_publisher(maker->item);
 	if (node != NULL) {
-		catalog_export_make_set(maker, node, "fn",
-					catalog_export_dcat_us_text(maker, name));
-		catalog_export_make_set(maker, node, "hasEmail",
-					catalog_export_dcat_us_text(maker, address));
+		catalog_map_put(&maker->error, node, "fn",
+				catalog_export_dcat_us_text(maker, name));
+		catalog_map_put(&maker->error, node, "hasEmail",
+				catalog_export_dcat_us_text(maker, address));
 	}
 	return node;
 }
@@ -130,18 +131,18 @@ void catalog_export_dcat_us_complete(struct catalog_export_make *maker,
 	const struct catalog_value *themes = catalog_value_get(item->listing, "theme");
 	const char *type = catalog_value_text(catalog_value_get(item->listing, "type"));
 
-	catalog_export_make_set(maker, record, "identifier", catalog_value_new_string(item->uri));
+	catalog_map_put(&maker->error, record, "identifier", catalog_value_new_string(item->uri));
 	if (catalog_value_get(record, "title") == NULL)
-		catalog_export_make_set(
-			maker, record, "title",
+		catalog_map_put(
+			&maker->error, record, "title",
 			catalog_export_dcat_us_text(maker, catalog_export_facts_title(item)));
 	if (catalog_value_get(record, "description") == NULL)
-		catalog_export_make_set(
-			maker, record, "description",
+		catalog_map_put(
+			&maker->error, record, "description",
 			catalog_export_dcat_us_text(maker, catalog_export_facts_description(item)));
 	if (catalog_value_get(record, "keyword") == NULL)
-		catalog_export_make_set(
-			maker, record, "keyword",
+		catalog_map_put(
+			&maker->error, record, "keyword",
 			themes != NULL
 				? catalog_value_clone(themes)
 				: catalog_export_dcat_us_alone(
@@ -152,7 +153,7 @@ void catalog_export_dcat_us_complete(struct catalog_export_make *maker,
 							  ? type
 							  : catalog_export_facts_publisher(item))));
 	if (catalog_value_get(record, "modified") == NULL)
-		catalog_export_make_set(
-			maker, record, "modified",
+		catalog_map_put(
+			&maker->error, record, "modified",
 			catalog_export_dcat_us_text(maker, catalog_export_facts_some_date(item)));
 }

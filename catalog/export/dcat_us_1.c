@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/fit.h"
@@ -42,7 +43,7 @@ static void add_extra(struct catalog_export_make *maker, const struct catalog_va
 
 		if (strncmp(name, "fedcat:", 7) != 0 && name[0] != '@' &&
 		    catalog_value_get(node, name) == NULL)
-			catalog_export_make_set(maker, node, name, catalog_value_clone(child));
+			catalog_map_put(&maker->error, node, name, catalog_value_clone(child));
 	}
 }
 
@@ -58,10 +59,9 @@ static struct catalog_value *publisher(struct catalog_export_make *maker,
 	add_extra(maker, part, node);
 	catalog_export_dcat_us_fit(maker, node, fits, COUNT(fits));
 	if (node != NULL && catalog_value_get(node, "name") == NULL)
-		catalog_export_make_set(
-			maker, node, "name",
-			catalog_export_dcat_us_text(maker,
-						    catalog_export_facts_publisher(maker->item)));
+		catalog_map_put(&maker->error, node, "name",
+				catalog_export_dcat_us_text(
+					maker, catalog_export_facts_publisher(maker->item)));
 	return node;
 }
 
@@ -120,15 +120,14 @@ static struct catalog_value *distribution(struct catalog_export_make *maker,
 
 	add_extra(maker, part, node);
 	if (node != NULL && catalog_value_get(node, "mediaType") == NULL && type != NULL)
-		catalog_export_make_set(maker, node, "mediaType",
-					catalog_export_dcat_us_text(maker, type));
+		catalog_map_put(&maker->error, node, "mediaType",
+				catalog_export_dcat_us_text(maker, type));
 	catalog_export_dcat_us_fit(maker, node, fits, COUNT(fits));
 	/* The schema asks for the type of each file. */
 	if (node != NULL && catalog_value_get(node, "downloadURL") != NULL &&
 	    catalog_value_get(node, "mediaType") == NULL)
-		catalog_export_make_set(
-			maker, node, "mediaType",
-			catalog_export_dcat_us_text(maker, "application/octet-stream"));
+		catalog_map_put(&maker->error, node, "mediaType",
+				catalog_export_dcat_us_text(maker, "application/octet-stream"));
 	return node;
 }
 
@@ -196,8 +195,8 @@ catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 	if (record == NULL)
 		return NULL;
 	add_extra(maker, listing, record);
-	catalog_export_make_set(maker, record, "accessLevel",
-				catalog_export_dcat_us_text(maker, level));
+	catalog_map_put(&maker->error, record, "accessLevel",
+			catalog_export_dcat_us_text(maker, level));
 	if (rights != NULL && strcmp(rights, level) == 0)
 		catalog_value_free(catalog_value_take(record, "accessRights"));
 	/* data.json takes how often a dataset changes for when it has. */
@@ -206,19 +205,19 @@ catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 							catalog_value_get(listing, "frequency"))
 		      : NULL;
 	if (one != NULL)
-		catalog_export_make_set(maker, record, "modified", one);
+		catalog_map_put(&maker->error, record, "modified", one);
 	catalog_export_dcat_us_fit(maker, record, fits, COUNT(fits));
 	catalog_export_dcat_us_complete(maker, record);
 	/* Some harvesters go through the files without looking whether there are any. */
 	if (catalog_value_get(record, "distribution") == NULL)
-		catalog_export_make_set(maker, record, "distribution",
-					catalog_export_make_made(maker, catalog_value_new_list()));
+		catalog_map_put(&maker->error, record, "distribution",
+				catalog_map_check(&maker->error, catalog_value_new_list()));
 	if (catalog_value_get(record, "publisher") == NULL)
-		catalog_export_make_set(maker, record, "publisher", publisher(maker, NULL));
+		catalog_map_put(&maker->error, record, "publisher", publisher(maker, NULL));
 	one = catalog_export_dcat_us_contact(maker, "vcard:Contact", &profile, catalogue);
 	if (one != NULL) {
 		add_extra(maker, catalog_value_first(catalog_value_get(listing, "contact")), one);
-		catalog_export_make_set(maker, record, "contactPoint", one);
+		catalog_map_put(&maker->error, record, "contactPoint", one);
 	}
 	return record;
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/fit.h"
@@ -44,9 +45,9 @@ static struct catalog_value *document(struct catalog_export_make *maker,
 							      "accessURL", catalog_value_text(url));
 
 	if (node != NULL)
-		catalog_export_make_set(maker, node, "title",
-					catalog_export_dcat_us_text(
-						maker, catalog_export_facts_title(maker->item)));
+		catalog_map_put(&maker->error, node, "title",
+				catalog_export_dcat_us_text(
+					maker, catalog_export_facts_title(maker->item)));
 	return node;
 }
 
@@ -137,10 +138,10 @@ static struct catalog_value *file(struct catalog_export_make *maker,
 	if (node == NULL)
 		return NULL;
 	if (type != NULL)
-		catalog_export_make_set(maker, node, "mediaType",
-					catalog_export_dcat_us_text(maker, type));
+		catalog_map_put(&maker->error, node, "mediaType",
+				catalog_export_dcat_us_text(maker, type));
 	if (license != NULL && catalog_value_get(node, "license") == NULL)
-		catalog_export_make_set(maker, node, "license", catalog_value_clone(license));
+		catalog_map_put(&maker->error, node, "license", catalog_value_clone(license));
 	catalog_export_dcat_us_fit(maker, node, fits, COUNT(fits));
 	return node;
 }
@@ -184,12 +185,11 @@ catalog_export_dcat_us_3_make(struct catalog_export_make *maker,
 		return NULL;
 	catalog_export_dcat_us_fit(maker, record, fits, COUNT(fits));
 	catalog_export_dcat_us_complete(maker, record);
-	catalog_export_make_set(maker, record, "@id", catalog_value_new_string(maker->item->uri));
-	catalog_export_make_set(
-		maker, record, "publisher",
-		catalog_export_make_pair(maker, "@type", "Organization", "name",
-					 catalog_export_facts_publisher(maker->item)));
-	catalog_export_make_set(maker, record, "contactPoint",
-				catalog_export_dcat_us_contact(maker, "Kind", &profile, catalogue));
+	catalog_map_put(&maker->error, record, "@id", catalog_value_new_string(maker->item->uri));
+	catalog_map_put(&maker->error, record, "publisher",
+			catalog_export_make_pair(maker, "@type", "Organization", "name",
+						 catalog_export_facts_publisher(maker->item)));
+	catalog_map_put(&maker->error, record, "contactPoint",
+			catalog_export_dcat_us_contact(maker, "Kind", &profile, catalogue));
 	return record;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/iri.h"
+#include "catalog/base/map.h"
 #include "catalog/base/url.h"
 
 static struct catalog_value *others(struct catalog_export_make *maker,
@@ -23,19 +24,19 @@ static struct catalog_value *others_literal(struct catalog_export_make *maker,
 	if (catalog_value_type(text) == CATALOG_VALUE_MAP ||
 	    catalog_value_type(text) == CATALOG_VALUE_LIST)
 		return NULL;
-	map = catalog_export_make_made(maker, catalog_value_new_map());
+	map = catalog_map_check(&maker->error, catalog_value_new_map());
 	if (map == NULL)
 		return NULL;
-	catalog_export_make_set(maker, map, "@value", catalog_value_clone(text));
+	catalog_map_put(&maker->error, map, "@value", catalog_value_clone(text));
 	is_type = type != NULL && catalog_iri_expand(type, &iri) == 0 &&
 		  catalog_url_check((const char *)iri.bytes) == 0;
 	if (is_type)
-		catalog_export_make_set(maker, map, "@type", catalog_value_new_string(type));
+		catalog_map_put(&maker->error, map, "@type", catalog_value_new_string(type));
 	else if (tag != NULL && tag[0] != '\0' && strlen(tag) < 36 &&
 		 tag[strspn(tag,
 			    "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-")] ==
 			 '\0')
-		catalog_export_make_set(maker, map, "@language", catalog_value_new_string(tag));
+		catalog_map_put(&maker->error, map, "@language", catalog_value_new_string(tag));
 	catalog_buffer_close(&iri);
 	return map;
 }
@@ -44,7 +45,7 @@ static void set_types(struct catalog_export_make *maker, struct catalog_value *n
 		      const struct catalog_value *types)
 {
 	bool is_list = catalog_value_type(types) == CATALOG_VALUE_LIST;
-	struct catalog_value *good = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *good = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	for (size_t i = 0; good != NULL && i < (is_list ? catalog_value_count(types) : 1); i++) {
 		const struct catalog_value *one =
@@ -54,11 +55,11 @@ static void set_types(struct catalog_export_make *maker, struct catalog_value *n
 		if (catalog_value_text(one) != NULL &&
 		    catalog_iri_expand(catalog_value_text(one), &iri) == 0 &&
 		    catalog_url_check((const char *)iri.bytes) == 0)
-			catalog_export_make_append(maker, good, catalog_value_clone(one));
+			catalog_map_push(&maker->error, good, catalog_value_clone(one));
 		catalog_buffer_close(&iri);
 	}
 	if (catalog_value_count(good) > 0)
-		catalog_export_make_set(maker, node, "@type", good);
+		catalog_map_put(&maker->error, node, "@type", good);
 	else
 		catalog_value_free(good);
 }
@@ -87,12 +88,12 @@ static struct catalog_value *others_node(struct catalog_export_make *maker,
 		return catalog_export_make_is_iri(id)
 			       ? catalog_export_make_pair(maker, "@id", id, NULL, NULL)
 			       : NULL;
-	node = catalog_export_make_made(maker, catalog_value_new_map());
+	node = catalog_map_check(&maker->error, catalog_value_new_map());
 	if (node == NULL)
 		return NULL;
 	if (catalog_export_make_is_iri(id))
-		catalog_export_make_set(maker, node, "owl:sameAs",
-					catalog_export_make_pair(maker, "@id", id, NULL, NULL));
+		catalog_map_put(&maker->error, node, "owl:sameAs",
+				catalog_export_make_pair(maker, "@id", id, NULL, NULL));
 	for (size_t i = 0; i < catalog_value_count(value); i++) {
 		const struct catalog_value *child = catalog_value_at(value, i, &name), *old;
 		struct catalog_value *one;
@@ -106,7 +107,7 @@ static struct catalog_value *others_node(struct catalog_export_make *maker,
 			continue;
 		one = others(maker, child);
 		if (one != NULL)
-			catalog_export_make_set(maker, node, name, one);
+			catalog_map_put(&maker->error, node, name, one);
 	}
 	if (catalog_value_count(node) > 0)
 		return node;
@@ -139,11 +140,11 @@ static struct catalog_value *others(struct catalog_export_make *maker,
 		catalog_value_free(list);
 		return NULL;
 	}
-	map = catalog_export_make_made(maker, catalog_value_new_map());
+	map = catalog_map_check(&maker->error, catalog_value_new_map());
 	if (map == NULL)
 		catalog_value_free(list);
 	else
-		catalog_export_make_set(maker, map, "@list", list);
+		catalog_map_put(&maker->error, map, "@list", list);
 	return map;
 }
 
@@ -171,7 +172,7 @@ void catalog_export_extra_add(struct catalog_export_make *maker, const struct ca
 			continue;
 		one = others(maker, child);
 		if (one != NULL)
-			catalog_export_make_set(maker, node, name, one);
+			catalog_map_put(&maker->error, node, name, one);
 	}
 	catalog_value_free(named);
 }

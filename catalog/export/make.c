@@ -4,51 +4,20 @@
 #include <string.h>
 
 #include "catalog/base/iri.h"
+#include "catalog/base/map.h"
 #include "catalog/base/url.h"
-
-void catalog_export_make_set(struct catalog_export_make *maker, struct catalog_value *map,
-			     const char *name, struct catalog_value *child)
-{
-	if (maker->error < 0) {
-		catalog_value_free(child);
-		return;
-	}
-	if (catalog_value_set(map, name, child) < 0)
-		maker->error = -ENOMEM;
-}
-
-void catalog_export_make_append(struct catalog_export_make *maker, struct catalog_value *list,
-				struct catalog_value *child)
-{
-	if (list == NULL) {
-		catalog_value_free(child);
-		maker->error = -ENOMEM;
-		return;
-	}
-	if (catalog_value_append(list, child) < 0)
-		maker->error = -ENOMEM;
-}
-
-/* Whatever is returned was made, or maker->error says why not. */
-struct catalog_value *catalog_export_make_made(struct catalog_export_make *maker,
-					       struct catalog_value *value)
-{
-	if (value == NULL)
-		maker->error = -ENOMEM;
-	return value;
-}
 
 struct catalog_value *catalog_export_make_pair(struct catalog_export_make *maker, const char *a,
 					       const char *a_text, const char *b,
 					       const char *b_text)
 {
-	struct catalog_value *map = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *map = catalog_map_check(&maker->error, catalog_value_new_map());
 
 	if (map == NULL)
 		return NULL;
-	catalog_export_make_set(maker, map, a, catalog_value_new_string(a_text));
+	catalog_map_put(&maker->error, map, a, catalog_value_new_string(a_text));
 	if (b != NULL)
-		catalog_export_make_set(maker, map, b, catalog_value_new_string(b_text));
+		catalog_map_put(&maker->error, map, b, catalog_value_new_string(b_text));
 	return map;
 }
 
@@ -81,20 +50,20 @@ size_t catalog_export_make_split(const char *iri)
 struct catalog_value *catalog_export_make_literal(struct catalog_export_make *maker,
 						  const struct catalog_value *value)
 {
-	return catalog_export_make_made(maker, catalog_value_clone(value));
+	return catalog_map_check(&maker->error, catalog_value_clone(value));
 }
 
 struct catalog_value *catalog_export_make_each(struct catalog_export_make *maker,
 					       const struct catalog_value *list,
 					       catalog_export_make_function make)
 {
-	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	for (size_t i = 0; all != NULL && i < catalog_value_count(list); i++) {
 		struct catalog_value *one = make(maker, catalog_value_at(list, i, NULL));
 
 		if (one != NULL)
-			catalog_export_make_append(maker, all, one);
+			catalog_map_push(&maker->error, all, one);
 	}
 	return all;
 }
@@ -133,7 +102,7 @@ void catalog_export_make_properties(struct catalog_export_make *maker,
 			continue;
 		made = make_property(maker, profile, class, mapping->property, found.value);
 		if (made != NULL)
-			catalog_export_make_set(maker, node, mapping->name, made);
+			catalog_map_put(&maker->error, node, mapping->name, made);
 		catalog_value_free(found.owned);
 	}
 }

@@ -1,4 +1,5 @@
-/* catalog/export/make.h - JSON-LD in the making: small steps that share one sticky error. */
+/* catalog/export/make.h - the state of one export, and JSON-LD helpers on top of
+ * catalog/base/map.h. */
 #ifndef CATALOG_EXPORT_MAKE_H
 #define CATALOG_EXPORT_MAKE_H
 
@@ -17,16 +18,6 @@ struct catalog_export_make {
 /* Makes the JSON-LD of a property, or NULL if it has none. */
 typedef struct catalog_value *(*catalog_export_make_function)(struct catalog_export_make *maker,
 							      const struct catalog_value *value);
-
-/* Set a property of map, append to list (both take child). */
-void catalog_export_make_set(struct catalog_export_make *maker, struct catalog_value *map,
-			     const char *name, struct catalog_value *child);
-void catalog_export_make_append(struct catalog_export_make *maker, struct catalog_value *list,
-				struct catalog_value *child);
-
-/* value as it is; NULL is noted as out of memory. */
-struct catalog_value *catalog_export_make_made(struct catalog_export_make *maker,
-					       struct catalog_value *value);
 
 /* {a: a_text, b: b_text}; b may be NULL. */
 struct catalog_value *catalog_export_make_pair(struct catalog_export_make *maker, const char *a,

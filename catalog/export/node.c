@@ -12,6 +12,7 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/export/extra.h"
 #include "catalog/export/make.h"
 #include "catalog/export/shape.h"
@@ -30,15 +31,15 @@ static struct catalog_value *node_of(struct catalog_export_make *maker,
 				     const struct catalog_value *part, const char *type,
 				     enum catalog_property_type class)
 {
-	struct catalog_value *node = catalog_export_make_made(maker, catalog_value_new_map()),
+	struct catalog_value *node = catalog_map_check(&maker->error, catalog_value_new_map()),
 			     *types;
 
 	if (node == NULL)
 		return NULL;
-	types = catalog_export_make_made(maker, catalog_value_new_list());
+	types = catalog_map_check(&maker->error, catalog_value_new_list());
 	if (types != NULL)
-		catalog_export_make_append(maker, types, catalog_value_new_string(type));
-	catalog_export_make_set(maker, node, "@type", types);
+		catalog_map_push(&maker->error, types, catalog_value_new_string(type));
+	catalog_map_put(&maker->error, node, "@type", types);
 	catalog_export_make_properties(maker, &profile, class, part, node);
 	catalog_export_extra_add(maker, part, node);
 	return node;
@@ -133,16 +134,15 @@ static void inherit(struct catalog_export_make *maker, const struct catalog_valu
 	struct catalog_value *made;
 
 	if (catalog_value_get(catalog_value_get(node, "dcat:accessURL"), "@id") == NULL)
-		catalog_export_make_set(maker, node, "dcat:accessURL",
-					catalog_export_make_pair(maker, "@id",
-								 find_address(maker->item, part),
-								 NULL, NULL));
+		catalog_map_put(&maker->error, node, "dcat:accessURL",
+				catalog_export_make_pair(
+					maker, "@id", find_address(maker->item, part), NULL, NULL));
 	if (license == NULL || catalog_value_get(node, "dct:license") != NULL ||
 	    catalog_value_text_len(license) > LICENSE_BYTES)
 		return;
 	made = licence(maker, license);
 	if (made != NULL)
-		catalog_export_make_set(maker, node, "dct:license", made);
+		catalog_map_put(&maker->error, node, "dct:license", made);
 }
 
 static struct catalog_value *distribution(struct catalog_export_make *maker,
@@ -167,8 +167,8 @@ static void name_below(struct catalog_export_make *maker, const struct catalog_v
 	if (catalog_buffer_print(&name, "%s#%s%c", maker->item->uri, what, '\0') < 0)
 		maker->error = -ENOMEM;
 	else
-		catalog_export_make_set(maker, node, "@id",
-					catalog_value_new_string((char *)name.bytes));
+		catalog_map_put(&maker->error, node, "@id",
+				catalog_value_new_string((char *)name.bytes));
 	catalog_buffer_close(&name);
 }
 
@@ -236,15 +236,15 @@ static void complete(struct catalog_export_make *maker, struct catalog_value *no
 {
 	const struct catalog_export_item *item = maker->item;
 
-	catalog_export_make_set(maker, node, "@id", catalog_value_new_string(item->uri));
-	catalog_export_make_set(maker, node, "dct:identifier", catalog_value_new_string(item->uri));
+	catalog_map_put(&maker->error, node, "@id", catalog_value_new_string(item->uri));
+	catalog_map_put(&maker->error, node, "dct:identifier", catalog_value_new_string(item->uri));
 	if (catalog_value_get(node, "dct:description") == NULL)
-		catalog_export_make_set(maker, node, "dct:description",
-					catalog_value_clone(catalog_value_get(node, "dct:title")));
+		catalog_map_put(&maker->error, node, "dct:description",
+				catalog_value_clone(catalog_value_get(node, "dct:title")));
 	if (catalog_value_get(node, "dct:publisher") == NULL && item->member_title != NULL)
-		catalog_export_make_set(maker, node, "dct:publisher",
-					catalog_export_make_pair(maker, "foaf:name",
-								 item->member_title, NULL, NULL));
+		catalog_map_put(&maker->error, node, "dct:publisher",
+				catalog_export_make_pair(maker, "foaf:name", item->member_title,
+							 NULL, NULL));
 }
 
 /* Put a node in shape (and free it) and append it to graph.  Returns what was appended, NULL if it
@@ -261,7 +261,7 @@ static struct catalog_value *add(struct catalog_export_make *maker, struct catal
 	if (r < 0)
 		maker->error = r;
 	else if (shaped != NULL)
-		catalog_export_make_append(maker, graph, shaped);
+		catalog_map_push(&maker->error, graph, shaped);
 	return maker->error == 0 ? shaped : NULL;
 }
 
@@ -279,10 +279,10 @@ static void add_dataset(struct catalog_export_make *maker, struct catalog_value 
 	if (node == NULL)
 		return;
 	if (catalog_export_make_is_iri(source))
-		catalog_export_make_set(maker, node, "fedcat:source",
-					catalog_export_make_pair(maker, "@id", source, NULL, NULL));
+		catalog_map_put(&maker->error, node, "fedcat:source",
+				catalog_export_make_pair(maker, "@id", source, NULL, NULL));
 	/* Whatever a reader assumes of text without a language. */
-	catalog_export_make_set(maker, node, "fedcat:language", catalog_value_new_string("und"));
+	catalog_map_put(&maker->error, node, "fedcat:language", catalog_value_new_string("und"));
 }
 
 /* Services point to the dataset, not it to them. */
@@ -300,10 +300,9 @@ static void add_services(struct catalog_export_make *maker, struct catalog_value
 		one = add(maker, catalog_export_make_literal(maker, catalog_value_at(all, i, NULL)),
 			  "dcat:DataService", graph);
 		if (one != NULL)
-			catalog_export_make_set(maker, one, "dcat:servesDataset",
-						catalog_export_make_pair(maker, "@id",
-									 maker->item->uri, NULL,
-									 NULL));
+			catalog_map_put(&maker->error, one, "dcat:servesDataset",
+					catalog_export_make_pair(maker, "@id", maker->item->uri,
+								 NULL, NULL));
 	}
 	catalog_value_free(all);
 }
@@ -312,7 +311,7 @@ int catalog_export_node_make(const struct catalog_export_item *item,
 			     struct catalog_value **ret_graph)
 {
 	struct catalog_export_make maker = {.item = item};
-	struct catalog_value *graph = catalog_export_make_made(&maker, catalog_value_new_list());
+	struct catalog_value *graph = catalog_map_check(&maker.error, catalog_value_new_list());
 
 	if (graph != NULL)
 		add_dataset(&maker, graph);

@@ -7,6 +7,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/model/listing.h"
@@ -25,7 +26,7 @@ struct row {
 static struct catalog_value *text(struct catalog_export_make *maker, const char *said)
 {
 	return said != NULL && said[0] != '\0'
-		       ? catalog_export_make_made(maker, catalog_value_new_string(said))
+		       ? catalog_map_check(&maker->error, catalog_value_new_string(said))
 		       : NULL;
 }
 
@@ -35,7 +36,7 @@ static void set_text(struct catalog_export_make *maker, struct catalog_value *no
 	struct catalog_value *one = text(maker, said);
 
 	if (one != NULL)
-		catalog_export_make_set(maker, node, name, one);
+		catalog_map_put(&maker->error, node, name, one);
 }
 
 static struct catalog_value *lang(struct catalog_export_make *maker,
@@ -48,14 +49,14 @@ static struct catalog_value *lang(struct catalog_export_make *maker,
 static struct catalog_value *keywords(struct catalog_export_make *maker,
 				      const struct catalog_value *map)
 {
-	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	for (size_t i = 0; all != NULL && i < catalog_value_count(map); i++) {
 		const struct catalog_value *list = catalog_value_at(map, i, NULL);
 
 		for (size_t k = 0; k < catalog_value_count(list); k++)
-			catalog_export_make_append(
-				maker, all, catalog_value_clone(catalog_value_at(list, k, NULL)));
+			catalog_map_push(&maker->error, all,
+					 catalog_value_clone(catalog_value_at(list, k, NULL)));
 	}
 	return all;
 }
@@ -132,9 +133,8 @@ static struct catalog_value *place(struct catalog_export_make *maker,
 		side[i] = catalog_value_double(catalog_value_at(box, i, NULL));
 	(void)snprintf(corners, sizeof corners, "%.10g %.10g %.10g %.10g", side[1], side[0],
 		       side[3], side[2]);
-	catalog_export_make_set(
-		maker, node, "geo",
-		catalog_export_make_pair(maker, "@type", "GeoShape", "box", corners));
+	catalog_map_put(&maker->error, node, "geo",
+			catalog_export_make_pair(maker, "@type", "GeoShape", "box", corners));
 	return node;
 }
 
@@ -233,9 +233,8 @@ static void set_description(struct catalog_export_make *maker, struct catalog_va
 				  (int)cut(publisher, 200), publisher, item->member) != 0))
 		maker->error = -ENOMEM;
 	else
-		catalog_export_make_set(
-			maker, node, "description",
-			catalog_value_new_string_n((const char *)whole.bytes, whole.len));
+		catalog_map_put(&maker->error, node, "description",
+				catalog_value_new_string_n((const char *)whole.bytes, whole.len));
 	catalog_buffer_close(&whole);
 }
 
@@ -248,7 +247,7 @@ static void fill(struct catalog_export_make *maker, struct catalog_value *node)
 		struct catalog_value *one = value != NULL ? rows[i].make(maker, value) : NULL;
 
 		if (one != NULL)
-			catalog_export_make_set(maker, node, rows[i].name, one);
+			catalog_map_put(&maker->error, node, rows[i].name, one);
 	}
 }
 
@@ -268,19 +267,17 @@ int catalog_export_schema_org_make(const struct catalog_export_catalogue *catalo
 	set_text(&maker, node, "@id", item->uri);
 	set_text(&maker, node, "url", item->page);
 	if (catalog_value_get(node, "publisher") == NULL)
-		catalog_export_make_set(
-			&maker, node, "publisher",
-			catalog_export_make_pair(&maker, "@type", "Organization", "name",
-						 catalog_export_facts_publisher(item)));
+		catalog_map_put(&maker.error, node, "publisher",
+				catalog_export_make_pair(&maker, "@type", "Organization", "name",
+							 catalog_export_facts_publisher(item)));
 	if (catalog_value_get(node, "creator") == NULL)
-		catalog_export_make_set(&maker, node, "creator",
-					catalog_value_clone(catalog_value_get(node, "publisher")));
+		catalog_map_put(&maker.error, node, "creator",
+				catalog_value_clone(catalog_value_get(node, "publisher")));
 	if (access != CATALOG_EXPORT_FACTS_UNSAID)
-		catalog_export_make_set(
-			&maker, node, "isAccessibleForFree",
-			catalog_value_new_bool(access == CATALOG_EXPORT_FACTS_OPEN));
-	catalog_export_make_set(
-		&maker, node, "includedInDataCatalog",
+		catalog_map_put(&maker.error, node, "isAccessibleForFree",
+				catalog_value_new_bool(access == CATALOG_EXPORT_FACTS_OPEN));
+	catalog_map_put(
+		&maker.error, node, "includedInDataCatalog",
 		catalog_export_make_pair(&maker, "@type", "DataCatalog", "name", catalogue->title));
 	if (maker.error < 0) {
 		catalog_value_free(node);

@@ -11,6 +11,7 @@
 
 #include "catalog/base/among.h"
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
@@ -184,7 +185,7 @@ static struct catalog_value *clean(struct catalog_export_make *maker, const char
 	if (r == 0)
 		made = catalog_value_new_string_n((const char *)copy.bytes, copy.len);
 	catalog_buffer_close(&copy);
-	return catalog_export_make_made(maker, made);
+	return catalog_map_check(&maker->error, made);
 }
 
 /* Whether text can be of an XML Schema type that the shapes ask for. */
@@ -229,11 +230,11 @@ static struct catalog_value *make_literal(struct catalog_export_make *maker,
 	text = clean(maker, catalog_value_text(content), catalog_value_text_len(content));
 	if (value == content || text == NULL)
 		return text;
-	made = catalog_export_make_made(maker, catalog_value_clone(value));
+	made = catalog_map_check(&maker->error, catalog_value_clone(value));
 	if (made == NULL)
 		catalog_value_free(text);
 	else
-		catalog_export_make_set(maker, made, "@value", text);
+		catalog_map_put(&maker->error, made, "@value", text);
 	return made;
 }
 
@@ -257,19 +258,19 @@ static void add_type(struct catalog_export_make *maker, struct catalog_value *ty
 		if (strcmp(catalog_value_text(catalog_value_at(types, i, NULL)), type) == 0)
 			return;
 	if (types != NULL)
-		catalog_export_make_append(maker, types, catalog_value_new_string(type));
+		catalog_map_push(&maker->error, types, catalog_value_new_string(type));
 }
 
 static struct catalog_value *new_of_class(struct catalog_export_make *maker, const char *class)
 {
-	struct catalog_value *node = catalog_export_make_made(maker, catalog_value_new_map());
+	struct catalog_value *node = catalog_map_check(&maker->error, catalog_value_new_map());
 	struct catalog_value *types;
 
 	if (node == NULL || class == NULL)
 		return node;
-	types = catalog_export_make_made(maker, catalog_value_new_list());
+	types = catalog_map_check(&maker->error, catalog_value_new_list());
 	add_type(maker, types, class);
-	catalog_export_make_set(maker, node, "@type", types);
+	catalog_map_put(&maker->error, node, "@type", types);
 	return node;
 }
 
@@ -293,16 +294,16 @@ static struct catalog_value *make_pointer(struct catalog_export_make *maker, con
 
 	if (node == NULL)
 		return NULL;
-	catalog_export_make_set(maker, node, "@id", catalog_value_new_string(iri));
+	catalog_map_put(&maker->error, node, "@id", catalog_value_new_string(iri));
 	if (property != NULL)
-		catalog_export_make_set(maker, node, property,
-					catalog_value_new_string(
-						catalog_concept_name(iri, name) == 0 ? name : iri));
+		catalog_map_put(&maker->error, node, property,
+				catalog_value_new_string(
+					catalog_concept_name(iri, name) == 0 ? name : iri));
 	/* By which ckanext-dcat finds the licence that CKAN shows. */
 	if (class != NULL && strcmp(class, "dct:LicenseDocument") == 0)
 		title = catalog_export_ckan_part_licence_title(iri);
 	if (title != NULL)
-		catalog_export_make_set(maker, node, "dct:title", catalog_value_new_string(title));
+		catalog_map_put(&maker->error, node, "dct:title", catalog_value_new_string(title));
 	return node;
 }
 
@@ -325,8 +326,8 @@ static struct catalog_value *make_of_words(struct catalog_export_make *maker,
 	if (node == NULL)
 		catalog_value_free(literal);
 	else
-		catalog_export_make_set(maker, node, property != NULL ? property : "rdfs:label",
-					literal);
+		catalog_map_put(&maker->error, node, property != NULL ? property : "rdfs:label",
+				literal);
 	return node;
 }
 
@@ -341,15 +342,15 @@ static struct catalog_value *make_list(struct catalog_export_make *maker,
 
 	if (catalog_value_count(list) > LIST_COUNT_MAX)
 		return NULL;
-	made = catalog_export_make_made(maker, catalog_value_new_map());
-	all = made != NULL ? catalog_export_make_made(maker, catalog_value_new_list()) : NULL;
+	made = catalog_map_check(&maker->error, catalog_value_new_map());
+	all = made != NULL ? catalog_map_check(&maker->error, catalog_value_new_list()) : NULL;
 	for (size_t i = 0; i < catalog_value_count(list) && all != NULL; i++) {
 		one = make_one(maker, NULL, catalog_value_at(list, i, NULL));
 		if (one != NULL)
-			catalog_export_make_append(maker, all, one);
+			catalog_map_push(&maker->error, all, one);
 	}
 	if (made != NULL)
-		catalog_export_make_set(maker, made, "@list", all);
+		catalog_map_put(&maker->error, made, "@list", all);
 	return made;
 }
 
@@ -377,22 +378,22 @@ static struct catalog_value *make_one(struct catalog_export_make *maker, const s
 static void join_texts(struct catalog_export_make *maker, const struct rule *rule,
 		       const struct catalog_value *values, struct catalog_value *made)
 {
-	struct catalog_value *texts = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *texts = catalog_map_check(&maker->error, catalog_value_new_list());
 	struct catalog_value *node;
 
 	for (size_t i = 0; texts != NULL && i < catalog_reader_build_count(values); i++) {
 		const struct catalog_value *one = catalog_reader_build_at(values, i);
 
 		if (is_literal(one))
-			catalog_export_make_append(maker, texts, make_literal(maker, one, NULL));
+			catalog_map_push(&maker->error, texts, make_literal(maker, one, NULL));
 	}
 	node = catalog_value_count(texts) > 0 ? new_of_class(maker, rule->what) : NULL;
 	if (node == NULL) {
 		catalog_value_free(texts);
 		return;
 	}
-	catalog_export_make_set(maker, node, "rdfs:label", texts);
-	catalog_export_make_append(maker, made, node);
+	catalog_map_put(&maker->error, node, "rdfs:label", texts);
+	catalog_map_push(&maker->error, made, node);
 }
 
 static struct catalog_value *make_property(struct catalog_export_make *maker, const char *name,
@@ -400,7 +401,8 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 {
 	const struct rule *rule = find_rule(name);
 	enum often often = rule != NULL ? rule->often : MANY;
-	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list()), *one;
+	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list()),
+			     *one;
 
 	if (all == NULL)
 		return NULL;
@@ -416,7 +418,7 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 			continue;
 		one = make_one(maker, rule, value);
 		if (one != NULL)
-			catalog_export_make_append(maker, all, one);
+			catalog_map_push(&maker->error, all, one);
 	}
 	if (catalog_value_count(all) > 1)
 		return all;
@@ -433,7 +435,7 @@ static struct catalog_value *make_types(struct catalog_export_make *maker,
 					const struct catalog_value *said, const char *class)
 {
 	bool is_dataset = class != NULL && strcmp(class, "dcat:Dataset") == 0;
-	struct catalog_value *types = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *types = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	if (class != NULL)
 		add_type(maker, types, class);
@@ -469,14 +471,14 @@ static bool add_name(struct catalog_export_make *maker, const char *property,
 		if (text == NULL)
 			continue;
 		if (is_literal(catalog_reader_build_at(value, 0)))
-			catalog_export_make_set(
-				maker, node, property,
+			catalog_map_put(
+				&maker->error, node, property,
 				catalog_value_clone(strcmp(property, "skos:notation") == 0
 							    ? catalog_reader_build_at(value, 0)
 							    : value));
 		else
-			catalog_export_make_set(maker, node, property,
-						catalog_value_new_string(text));
+			catalog_map_put(&maker->error, node, property,
+					catalog_value_new_string(text));
 		return true;
 	}
 	return false;
@@ -497,7 +499,8 @@ static bool has_all(struct catalog_export_make *maker, const char *class,
 static struct catalog_value *make_node(struct catalog_export_make *maker,
 				       const struct catalog_value *node, const char *class)
 {
-	struct catalog_value *made = catalog_export_make_made(maker, catalog_value_new_map()), *one;
+	struct catalog_value *made = catalog_map_check(&maker->error, catalog_value_new_map()),
+			     *one;
 	const char *name;
 
 	for (size_t i = 0; made != NULL && i < catalog_value_count(node) && maker->error == 0;
@@ -505,16 +508,16 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 		const struct catalog_value *value = catalog_value_at(node, i, &name);
 
 		if (strcmp(name, "@id") == 0)
-			catalog_export_make_set(maker, made, name, catalog_value_clone(value));
+			catalog_map_put(&maker->error, made, name, catalog_value_clone(value));
 		if (name[0] == '@' || catalog_among_texts(name, left_out, COUNT(left_out)))
 			continue;
 		one = make_property(maker, name, value);
 		if (one != NULL)
-			catalog_export_make_set(maker, made, name, one);
+			catalog_map_put(&maker->error, made, name, one);
 	}
 	one = made != NULL ? make_types(maker, catalog_value_get(node, "@type"), class) : NULL;
 	if (catalog_value_count(one) > 0)
-		catalog_export_make_set(maker, made, "@type", one);
+		catalog_map_put(&maker->error, made, "@type", one);
 	else
 		catalog_value_free(one);
 	if (maker->error == 0 && catalog_value_count(made) > 0 && has_all(maker, class, made))

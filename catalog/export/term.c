@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/facts.h"
 #include "catalog/vocabulary/storage.h"
 
@@ -65,7 +66,7 @@ static struct catalog_value *tagged(struct catalog_export_make *maker, const cha
 struct catalog_value *catalog_export_term_lang(struct catalog_export_make *maker,
 					       const struct catalog_value *map)
 {
-	struct catalog_value *all = catalog_export_make_made(maker, catalog_value_new_list());
+	struct catalog_value *all = catalog_map_check(&maker->error, catalog_value_new_list());
 
 	for (size_t i = 0; all != NULL && i < catalog_value_count(map); i++) {
 		const char *tag;
@@ -78,7 +79,7 @@ struct catalog_value *catalog_export_term_lang(struct catalog_export_make *maker
 				maker, tag, is_list ? catalog_value_at(value, k, NULL) : value);
 
 			if (one != NULL)
-				catalog_export_make_append(maker, all, one);
+				catalog_map_push(&maker->error, all, one);
 		}
 	}
 	return all;
@@ -192,12 +193,12 @@ struct catalog_value *catalog_export_term_geometry(struct catalog_export_make *m
 
 	if (text == NULL)
 		return NULL;
-	node = catalog_export_make_made(maker, catalog_value_new_map());
+	node = catalog_map_check(&maker->error, catalog_value_new_map());
 	if (node != NULL)
-		catalog_export_make_set(maker, node,
-					is_json ? "geosparql:asGeoJSON" : "geosparql:asWKT",
-					catalog_export_make_pair(maker, "@value", text, "@type",
-								 is_json ? GEOJSON : WKT));
+		catalog_map_put(&maker->error, node,
+				is_json ? "geosparql:asGeoJSON" : "geosparql:asWKT",
+				catalog_export_make_pair(maker, "@value", text, "@type",
+							 is_json ? GEOJSON : WKT));
 	return node;
 }
 

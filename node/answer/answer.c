@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "node/home/keyfile.h"
@@ -46,15 +47,15 @@ int node_answer_member(const struct node_control_options *options, const char *n
 	return 0;
 }
 
-void node_answer_member_fields(struct node_fields *fields, const struct catalog_member *member)
+void node_answer_member_fields(struct catalog_value **fields, const struct catalog_member *member)
 {
-	node_fields_text(fields, "name", member->name);
-	node_fields_text(fields, "title", member->title);
-	node_fields_text(fields, "country", member->country);
-	node_fields_text(fields, "sector", member->sector);
+	catalog_map_text(fields, "name", member->name);
+	catalog_map_text(fields, "title", member->title);
+	catalog_map_text(fields, "country", member->country);
+	catalog_map_text(fields, "sector", member->sector);
 }
 
-void node_answer_key_fields(struct node_fields *fields, const struct catalog_member *member)
+void node_answer_key_fields(struct catalog_value **fields, const struct catalog_member *member)
 {
 	char print[NODE_KEYFILE_FINGERPRINT_BYTES];
 	struct catalog_hash key;
@@ -62,8 +63,8 @@ void node_answer_key_fields(struct node_fields *fields, const struct catalog_mem
 	_Static_assert(sizeof key == sizeof member->key, "a key is written as a hash is");
 	memcpy(key.bytes, member->key.bytes, sizeof key.bytes);
 	node_keyfile_fingerprint(&member->key, print);
-	node_fields_hash(fields, "key", &key);
-	node_fields_text(fields, "fingerprint", print);
+	catalog_map_hash(fields, "key", &key);
+	catalog_map_text(fields, "fingerprint", print);
 }
 
 const char *node_answer_state(const struct catalog_log_status *status)

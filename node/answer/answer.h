@@ -9,11 +9,11 @@
 
 #include <stdint.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_read.h"
 #include "node/answer/control.h"
-#include "node/fields.h"
 
 /* Say that the store could not be read while doing what.  Returns r. */
 int node_answer_failed(struct node_error *ret_error, int r, const char *what);
@@ -27,8 +27,8 @@ int node_answer_member(const struct node_control_options *options, const char *n
 		       const struct catalog_member **ret_member, struct node_error *ret_error);
 
 /* Fields of whoever publishes: name, title, country, sector; key and its fingerprint. */
-void node_answer_member_fields(struct node_fields *fields, const struct catalog_member *member);
-void node_answer_key_fields(struct node_fields *fields, const struct catalog_member *member);
+void node_answer_member_fields(struct catalog_value **fields, const struct catalog_member *member);
+void node_answer_key_fields(struct catalog_value **fields, const struct catalog_member *member);
 
 /* How much of a log is here, in a word. */
 const char *node_answer_state(const struct catalog_log_status *status);

@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/format/spool/twice.h"
 #include "catalog/model/id.h"
-#include "node/fields.h"
 #include "node/home/columns.h"
 #include "node/reader_records.h"
 
@@ -167,7 +167,7 @@ int node_body_check_reader(const struct node_control_options *options,
 	const struct node_reader_options limits = {.wait_ms = CHECK_WAIT_MS};
 	struct node_reader *reader = NULL;
 	struct node_error why = {""};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = node_reader_new(&limits, &reader);
 
 	(void)options;
@@ -176,12 +176,12 @@ int node_body_check_reader(const struct node_control_options *options,
 		return node_error_set(ret_error, r, "out of memory");
 	r = node_reader_check(reader, &why);
 	node_reader_free(reader);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "state",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "state",
 			 r == 0          ? "confined"
 			 : r == -ENOTSUP ? "unconfined"
 					 : "failed");
-	node_fields_text(&fields, "problem", why.text);
-	r = node_fields_close(&fields, ret_answer);
+	catalog_map_text(&fields, "problem", why.text);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

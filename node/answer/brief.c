@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/use_told.h"
@@ -30,27 +31,27 @@ static struct catalog_value *terms_of(const struct catalog_use *use)
 struct catalog_value *node_brief_because(const struct catalog_use_told *told)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "why", told->why);
-	node_fields_text(&fields, "by", told->by[0] != '\0' ? told->by : NULL);
-	node_fields_value(&fields, "terms", terms_of(&told->use));
-	return node_fields_close(&fields, &map) == 0 ? map : NULL;
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "why", told->why);
+	catalog_map_text(&fields, "by", told->by[0] != '\0' ? told->by : NULL);
+	catalog_map_value(&fields, "terms", terms_of(&told->use));
+	return catalog_map_close(&fields, &map) == 0 ? map : NULL;
 }
 
 static struct catalog_value *use_of(const struct catalog_use_told *told)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "value", told->value);
-	node_fields_text(&fields, "answer", told->answer);
-	node_fields_text(&fields, "reason", told->reason);
-	node_fields_text(&fields, "url", told->url[0] != '\0' ? told->url : NULL);
-	node_fields_value(&fields, "because", node_brief_because(told));
-	return node_fields_close(&fields, &map) == 0 ? map : NULL;
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "value", told->value);
+	catalog_map_text(&fields, "answer", told->answer);
+	catalog_map_text(&fields, "reason", told->reason);
+	catalog_map_text(&fields, "url", told->url[0] != '\0' ? told->url : NULL);
+	catalog_map_value(&fields, "because", node_brief_because(told));
+	return catalog_map_close(&fields, &map) == 0 ? map : NULL;
 }
 
 static void read_use(const struct catalog_value *listing, struct catalog_licence_memory *memory,
@@ -136,7 +137,7 @@ static struct catalog_value *countries_of(const struct catalog_value *listing,
 }
 
 /* The one period that the data is about: "1990..2000", "2020-03..", or its words. */
-static void add_period(struct node_fields *fields, const struct catalog_value *periods)
+static void add_period(struct catalog_value **fields, const struct catalog_value *periods)
 {
 	const struct catalog_value *period = catalog_value_first(periods);
 	const char *start = catalog_value_get_text(period, "start"),
@@ -147,10 +148,10 @@ static void add_period(struct node_fields *fields, const struct catalog_value *p
 		  : strcmp(start, end) == 0          ? snprintf(text, sizeof text, "%s", start)
 					    : snprintf(text, sizeof text, "%s..%s", start, end);
 
-	node_fields_text(fields, "temporal", len > 0 && len <= PERIOD_MAX ? text : NULL);
+	catalog_map_text(fields, "temporal", len > 0 && len <= PERIOD_MAX ? text : NULL);
 }
 
-void node_brief_add(struct node_fields *fields, const struct catalog_value *listing,
+void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
 		    struct catalog_licence_memory *memory)
 {
@@ -159,16 +160,16 @@ void node_brief_add(struct node_fields *fields, const struct catalog_value *list
 	struct catalog_use_told told;
 
 	read_use(listing, memory, &told);
-	node_fields_text(fields, "publisher",
+	catalog_map_text(fields, "publisher",
 			 catalog_listing_text(catalog_value_get(publisher, "name"), lang, NULL));
-	node_fields_text(fields, "licence", told.licence[0] != '\0' ? told.licence : NULL);
-	node_fields_value(fields, "use", use_of(&told));
-	node_fields_value(fields, "formats", formats_of(listing));
-	node_fields_text(fields, "issued",
+	catalog_map_text(fields, "licence", told.licence[0] != '\0' ? told.licence : NULL);
+	catalog_map_value(fields, "use", use_of(&told));
+	catalog_map_value(fields, "formats", formats_of(listing));
+	catalog_map_text(fields, "issued",
 			 catalog_value_text(catalog_value_get(listing, "issued")));
 	if (catalog_value_count(periods) == 1)
 		add_period(fields, periods);
 	else
-		node_fields_null(fields, "temporal");
-	node_fields_value(fields, "countries", countries_of(listing, member_country));
+		catalog_map_null(fields, "temporal");
+	catalog_map_value(fields, "countries", countries_of(listing, member_country));
 }

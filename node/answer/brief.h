@@ -3,15 +3,15 @@
 #ifndef NODE_ANSWER_BRIEF_H
 #define NODE_ANSWER_BRIEF_H
 
+#include "catalog/base/map.h"
 #include "catalog/vocabulary/use_told.h"
 #include "catalog/base/value.h"
 #include "catalog/vocabulary/licence.h"
-#include "node/fields.h"
 
 /* Add publisher, licence, use, formats, issued, temporal and countries of a listing, as
  * node/answer/control.h has them under `search`; member_country stands in for a listing without one
  * of its own, and the memory goes from one listing to the next. */
-void node_brief_add(struct node_fields *fields, const struct catalog_value *listing,
+void node_brief_add(struct catalog_value **fields, const struct catalog_value *listing,
 		    const char *lang, const char *member_country,
 		    struct catalog_licence_memory *memory);
 

@@ -8,13 +8,13 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/note.h"
 #include "gossip/job.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
-#include "node/fields.h"
 
 _Static_assert(NODE_BUNDLE_ITEMS_MAX <= GOSSIP_JOB_HEADS_MAX, "each may be a head");
 _Static_assert(NODE_BUNDLE_ITEMS_MAX <= GOSSIP_JOB_CHUNKS_MAX, "or a chunk");
@@ -237,24 +237,24 @@ static int say_item(struct take *take, struct catalog_txn *txn, const struct ite
 	const struct catalog_member *member =
 		catalog_charter_member(take->options->charter, item->log);
 	struct catalog_log_status status = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = member == NULL ? 0 : catalog_log_status(txn, item->log, &status);
 
 	if (r != 0)
 		return r;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "result", word_of(item, status.size));
-	node_fields_text(&fields, "member", member != NULL ? member->name : NULL);
-	node_fields_count(&fields, "from", item->from);
-	node_fields_count(&fields, "to", item->to);
-	node_fields_count(&fields, "held", status.size);
-	return node_fields_append(&fields, results);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "result", word_of(item, status.size));
+	catalog_map_text(&fields, "member", member != NULL ? member->name : NULL);
+	catalog_map_count(&fields, "from", item->from);
+	catalog_map_count(&fields, "to", item->to);
+	catalog_map_count(&fields, "held", status.size);
+	return catalog_map_append(&fields, results);
 }
 
 static int answer(struct take *take, struct catalog_value **ret_answer)
 {
 	struct catalog_value *results = catalog_value_new_list();
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	int r = results == NULL ? -ENOMEM : catalog_store_begin(take->options->store, &txn);
 
@@ -267,9 +267,9 @@ static int answer(struct take *take, struct catalog_value **ret_answer)
 		catalog_value_free(results);
 		return r;
 	}
-	node_fields_init(&fields);
-	node_fields_value(&fields, "results", results);
-	return node_fields_close(&fields, ret_answer);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "results", results);
+	return catalog_map_close(&fields, ret_answer);
 }
 
 int node_bundle_take(const struct node_control_options *options,

@@ -9,6 +9,7 @@
 #include <time.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/search/query/index.h"
 #include "catalog/model/listing.h"
@@ -16,7 +17,6 @@
 #include "catalog/search/index/later.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
-#include "node/fields.h"
 #include "node/answer/others.h"
 #include "node/answer/search.h"
 #include "node/answer/search_query.h"
@@ -264,7 +264,7 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 	const struct catalog_value *publisher =
 		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
 	const char *title_tag = NULL, *tag = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r;
 
 	changes->line.len = 0;
@@ -272,28 +272,28 @@ static int add_item(struct changes *changes, const struct catalog_member *member
 			    changes->lang, &changes->line, &tag);
 	if (r != 0 && r != -ENOENT)
 		return r;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", member->name);
-	node_fields_text(&fields, "id", entry->id);
-	node_fields_text(&fields, "title",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "id", entry->id);
+	catalog_map_text(&fields, "title",
 			 catalog_listing_text(catalog_value_get(listing, "title"), changes->lang,
 					      &title_tag));
-	node_fields_text(&fields, "title_lang", title_tag);
+	catalog_map_text(&fields, "title_lang", title_tag);
 	if (r == 0)
-		node_fields_value(&fields, "summary",
+		catalog_map_value(&fields, "summary",
 				  catalog_value_new_string_n((const char *)changes->line.bytes,
 							     changes->line.len));
 	else
-		node_fields_null(&fields, "summary");
-	node_fields_text(&fields, "summary_lang", tag);
-	node_fields_text(&fields, "publisher",
+		catalog_map_null(&fields, "summary");
+	catalog_map_text(&fields, "summary_lang", tag);
+	catalog_map_text(&fields, "publisher",
 			 catalog_listing_text(publisher, changes->lang, NULL));
-	node_fields_value(&fields, "keywords", keywords_of(listing, title_tag));
-	node_fields_count(&fields, "entry", index);
-	node_fields_time(&fields, "updated", entry->time_s);
+	catalog_map_value(&fields, "keywords", keywords_of(listing, title_tag));
+	catalog_map_count(&fields, "entry", index);
+	catalog_map_time(&fields, "updated", entry->time_s);
 	node_evidence_fields(&fields, changes->options->public_url, member->name, entry->id);
 	note_time(changes, entry->time_s);
-	return node_fields_append(&fields, changes->items);
+	return catalog_map_append(&fields, changes->items);
 }
 
 static int take_hit(struct changes *changes, const struct catalog_hit *hit)
@@ -345,7 +345,7 @@ static int add_withdrawal(struct changes *changes, const struct catalog_member *
 			  uint64_t index, const struct catalog_entry *entry)
 {
 	struct catalog_value *body = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	uint64_t newest;
 	int r = catalog_log_find(changes->txn, member->index, CATALOG_ENTRY_PUT, entry->id, &newest,
 				 NULL);
@@ -355,33 +355,33 @@ static int add_withdrawal(struct changes *changes, const struct catalog_member *
 	r = catalog_value_decode(entry->body, &body);
 	if (r == -ENOMEM)
 		return r;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", member->name);
-	node_fields_text(&fields, "id", entry->id);
-	node_fields_time(&fields, "time", entry->time_s);
-	node_fields_text(&fields, "reason", catalog_value_text(catalog_value_get(body, "reason")));
-	node_fields_count(&fields, "entry", index);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "id", entry->id);
+	catalog_map_time(&fields, "time", entry->time_s);
+	catalog_map_text(&fields, "reason", catalog_value_text(catalog_value_get(body, "reason")));
+	catalog_map_count(&fields, "entry", index);
 	catalog_value_free(body);
 	note_time(changes, entry->time_s);
-	return node_fields_append(&fields, changes->withdrawn);
+	return catalog_map_append(&fields, changes->withdrawn);
 }
 
 /* An entry that this version does not understand. */
 static int add_other(struct changes *changes, const struct catalog_member *member, uint64_t index,
 		     const struct catalog_entry *entry)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (entry->time_s < changes->withdrawn_since_s)
 		return 0;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", member->name);
-	node_fields_text(&fields, "id", entry->id);
-	node_fields_count(&fields, "kind", entry->kind);
-	node_fields_time(&fields, "time", entry->time_s);
-	node_fields_count(&fields, "entry", index);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "id", entry->id);
+	catalog_map_count(&fields, "kind", entry->kind);
+	catalog_map_time(&fields, "time", entry->time_s);
+	catalog_map_count(&fields, "entry", index);
 	note_time(changes, entry->time_s);
-	return node_fields_append(&fields, changes->others);
+	return catalog_map_append(&fields, changes->others);
 }
 
 static bool is_full(const struct changes *changes)
@@ -494,7 +494,7 @@ static int newest_time(struct changes *changes, int64_t *ret_s)
 	return r;
 }
 
-static void add_cursor(struct changes *changes, struct node_fields *fields)
+static void add_cursor(struct changes *changes, struct catalog_value **fields)
 {
 	struct catalog_buffer text = {0};
 	const struct place *place = &changes->place;
@@ -510,7 +510,7 @@ static void add_cursor(struct changes *changes, struct node_fields *fields)
 	if (r == 0)
 		r = catalog_buffer_print(&text, "%s",
 					 changes->cursor != NULL ? changes->cursor : "-");
-	node_fields_value(fields, "cursor",
+	catalog_map_value(fields, "cursor",
 			  r == 0 ? catalog_value_new_string_n((const char *)text.bytes, text.len)
 				 : NULL);
 	catalog_buffer_close(&text);
@@ -518,27 +518,27 @@ static void add_cursor(struct changes *changes, struct node_fields *fields)
 
 static int make_answer(struct changes *changes, struct catalog_value **ret_answer)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = changes->updated_s >= 0 ? 0 : newest_time(changes, &changes->updated_s);
 
 	if (r != 0)
 		return r;
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	if (changes->updated_s >= 0)
-		node_fields_time(&fields, "updated", changes->updated_s);
+		catalog_map_time(&fields, "updated", changes->updated_s);
 	else
-		node_fields_null(&fields, "updated");
+		catalog_map_null(&fields, "updated");
 	if (changes->missing > 0)
-		node_fields_count(&fields, "index_missing", changes->missing);
-	node_fields_value(&fields, "items", changes->items);
-	node_fields_value(&fields, "withdrawn", changes->withdrawn);
+		catalog_map_count(&fields, "index_missing", changes->missing);
+	catalog_map_value(&fields, "items", changes->items);
+	catalog_map_value(&fields, "withdrawn", changes->withdrawn);
 	changes->items = changes->withdrawn = NULL; /* taken */
 	if (catalog_value_count(changes->others) > 0) {
-		node_fields_value(&fields, "not_understood", changes->others);
+		catalog_map_value(&fields, "not_understood", changes->others);
 		changes->others = NULL; /* taken */
 	}
 	add_cursor(changes, &fields);
-	return node_fields_close(&fields, ret_answer);
+	return catalog_map_close(&fields, ret_answer);
 }
 
 static int answer(struct changes *changes, struct catalog_value **ret_answer, const char **ret_why)

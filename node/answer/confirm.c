@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/peer/peers.h"
 #include "node/peer/recovery.h"
@@ -33,7 +34,7 @@ static int look_for_lost(const struct node_control_options *options, uint64_t *r
 }
 
 /* Add the fields that list the members whose answers are missing. */
-static void add_awaited(struct node_fields *fields, const struct catalog_charter *charter,
+static void add_awaited(struct catalog_value **fields, const struct catalog_charter *charter,
 			const struct gossip_confirm *confirm)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -43,21 +44,21 @@ static void add_awaited(struct node_fields *fields, const struct catalog_charter
 		const struct gossip_confirm_awaited *awaited = &confirm->awaited[i];
 		const struct catalog_member *member =
 			catalog_charter_member(charter, awaited->member);
-		struct node_fields item;
+		struct catalog_value *item;
 
 		if (member == NULL)
 			continue; /* the charter has just changed */
-		node_fields_init(&item);
-		node_fields_text(&item, "member", member->name);
-		node_fields_text(&item, "address",
+		item = catalog_map_new();
+		catalog_map_text(&item, "member", member->name);
+		catalog_map_text(&item, "address",
 				 awaited->address[0] != '\0' ? awaited->address : NULL);
-		if (node_fields_append(&item, list) != 0) {
+		if (catalog_map_append(&item, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
 	}
-	node_fields_count(fields, "unanswered", confirm->awaited_count);
-	node_fields_value(fields, "waiting_for", list);
+	catalog_map_count(fields, "unanswered", confirm->awaited_count);
+	catalog_map_value(fields, "waiting_for", list);
 }
 
 void node_confirm_awaited(const struct catalog_value *signing,
@@ -92,11 +93,11 @@ static int refuse_unanswered(const struct node_control_options *options,
 {
 	char awaited[NODE_CONFIRM_AWAITED_BYTES] = "";
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	add_awaited(&fields, options->charter, confirm);
-	if (node_fields_close(&fields, &map) == 0)
+	if (catalog_map_close(&fields, &map) == 0)
 		node_confirm_awaited(map, awaited);
 	catalog_value_free(map);
 	return node_error_set(
@@ -170,27 +171,27 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			      verb, name);
 }
 
-void node_confirm_field(struct node_fields *fields, const struct node_control_options *options)
+void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options)
 {
 	struct gossip_confirm confirm;
 	struct catalog_value *map = NULL;
 	uint64_t held = 0, had = 0;
-	struct node_fields inner;
+	struct catalog_value *inner;
 
 	if (options->member == NULL || options->secret == NULL) {
-		node_fields_null(fields, "signing");
+		catalog_map_null(fields, "signing");
 		return;
 	}
 	look(options, &confirm);
 	if (look_for_lost(options, &held, &had) == -ENODATA)
 		confirm.is_confirmed = false;
-	node_fields_init(&inner);
-	node_fields_bool(&inner, "confirmed", confirm.is_confirmed);
-	node_fields_count(&inner, "answered", confirm.answered);
-	node_fields_count(&inner, "needed", confirm.needed);
-	node_fields_count(&inner, "lost", had - held);
-	node_fields_bool(&inner, "recovering", confirm.is_recovering);
+	inner = catalog_map_new();
+	catalog_map_bool(&inner, "confirmed", confirm.is_confirmed);
+	catalog_map_count(&inner, "answered", confirm.answered);
+	catalog_map_count(&inner, "needed", confirm.needed);
+	catalog_map_count(&inner, "lost", had - held);
+	catalog_map_bool(&inner, "recovering", confirm.is_recovering);
 	add_awaited(&inner, options->charter, &confirm);
-	(void)node_fields_close(&inner, &map); /* NULL says it */
-	node_fields_value(fields, "signing", map);
+	(void)catalog_map_close(&inner, &map); /* NULL says it */
+	catalog_map_value(fields, "signing", map);
 }

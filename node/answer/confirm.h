@@ -6,8 +6,8 @@
 #ifndef NODE_ANSWER_CONFIRM_H
 #define NODE_ANSWER_CONFIRM_H
 
+#include "catalog/base/map.h"
 #include "node/answer/control.h"
-#include "node/fields.h"
 
 #define NODE_CONFIRM_AWAITED_BYTES 200 /* with the NUL */
 
@@ -18,7 +18,7 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 		       struct node_error *ret_error);
 
 /* Add "signing" as status shows it. */
-void node_confirm_field(struct node_fields *fields, const struct node_control_options *options);
+void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options);
 
 /* Name the members that "signing" of a status waits for, as a clause to append to a message:
  * "; waiting for moh (moh.example:7420), uni (no address) and 2 more", or "" if there are none. */

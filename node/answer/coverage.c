@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/search/query/index.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/later.h"
@@ -15,7 +16,6 @@
 #include "catalog/vocabulary/theme.h"
 #include "node/answer/answer.h"
 #include "node/answer/search.h"
-#include "node/fields.h"
 
 #define LETTERS   26
 #define COUNTRIES (LETTERS * LETTERS) /* two letters */
@@ -86,7 +86,7 @@ static bool is_country(size_t place)
 static int add_country(const struct table *table, size_t place, struct catalog_value *countries)
 {
 	struct catalog_value *industries = catalog_value_new_map();
-	struct node_fields fields;
+	struct catalog_value *fields;
 	char code[3];
 
 	write_code(place, code);
@@ -99,12 +99,12 @@ static int add_country(const struct table *table, size_t place, struct catalog_v
 			industries = NULL;
 		}
 	}
-	node_fields_init(&fields);
-	node_fields_text(&fields, "country", code);
-	node_fields_bool(&fields, "least_developed", is_least_developed(place));
-	node_fields_count(&fields, "datasets", table->counts[place][0]);
-	node_fields_value(&fields, "industries", industries);
-	return node_fields_append(&fields, countries);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "country", code);
+	catalog_map_bool(&fields, "least_developed", is_least_developed(place));
+	catalog_map_count(&fields, "datasets", table->counts[place][0]);
+	catalog_map_value(&fields, "industries", industries);
+	return catalog_map_append(&fields, countries);
 }
 
 int node_coverage_answer(const struct node_control_options *options,
@@ -113,7 +113,7 @@ int node_coverage_answer(const struct node_control_options *options,
 {
 	struct catalog_value *countries = NULL;
 	struct table *table = calloc(1, sizeof *table);
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	bool is_partial = false;
 	uint64_t missing = 0;
@@ -143,11 +143,11 @@ int node_coverage_answer(const struct node_control_options *options,
 			r = add_country(table, i, countries);
 	free(table);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "countries", countries);
-		node_fields_bool(&fields, "partial", is_partial || missing > 0);
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "countries", countries);
+		catalog_map_bool(&fields, "partial", is_partial || missing > 0);
 		countries = NULL; /* taken */
-		r = node_fields_close(&fields, ret_answer);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	catalog_value_free(countries);
 	return r == 0 ? 0 : node_search_failed(ret_error, r, why);

@@ -7,12 +7,12 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/node.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
-#include "node/fields.h"
 #include "node/home/nodekey.h"
 #include "node/answer/publish.h"
 
@@ -51,7 +51,7 @@ static enum catalog_node_state judge(const struct page *page, const struct catal
 
 /* --- listing ---------------------------------------------------------------------------------- */
 
-static void node_fields(struct node_fields *fields, const struct page *page,
+static void node_fields(struct catalog_value **fields, const struct page *page,
 			const struct catalog_node_key *key)
 {
 	const struct catalog_node *node = find(page, key);
@@ -59,32 +59,33 @@ static void node_fields(struct node_fields *fields, const struct page *page,
 
 	node_nodekey_hex(key, hex);
 	node_nodekey_fingerprint(key, print);
-	node_fields_text(fields, "member", page->member->name);
-	node_fields_text(fields, "key", hex);
-	node_fields_text(fields, "fingerprint", print);
-	node_fields_bool(fields, "charter", is_in_charter(page, key));
-	node_fields_text(fields, "state", catalog_node_state_word(judge(page, key)));
-	node_fields_text(fields, "role", node != NULL ? catalog_node_role_word(node->role) : NULL);
+	catalog_map_text(fields, "member", page->member->name);
+	catalog_map_text(fields, "key", hex);
+	catalog_map_text(fields, "fingerprint", print);
+	catalog_map_bool(fields, "charter", is_in_charter(page, key));
+	catalog_map_text(fields, "state", catalog_node_state_word(judge(page, key)));
+	catalog_map_text(fields, "role", node != NULL ? catalog_node_role_word(node->role) : NULL);
 	if (node != NULL && node->expires_s > 0)
-		node_fields_time(fields, "expires", node->expires_s);
+		catalog_map_time(fields, "expires", node->expires_s);
 	else
-		node_fields_null(fields, "expires");
+		catalog_map_null(fields, "expires");
 	if ((node == NULL || node->address_count == 0) && is_in_charter(page, key))
-		node_fields_texts(fields, "addresses", page->member->addresses[0],
+		catalog_map_texts(fields, "addresses", page->member->addresses[0],
 				  sizeof page->member->addresses[0], page->member->address_count);
 	else
-		node_fields_texts(fields, "addresses", node != NULL ? node->addresses[0] : NULL,
-				  sizeof node->addresses[0], node != NULL ? node->address_count : 0);
+		catalog_map_texts(fields, "addresses", node != NULL ? node->addresses[0] : NULL,
+				  sizeof node->addresses[0],
+				  node != NULL ? node->address_count : 0);
 }
 
 static int list_one(const struct page *page, const struct catalog_node_key *key,
 		    struct catalog_value *list)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	node_fields(&fields, page, key);
-	return node_fields_append(&fields, list);
+	return catalog_map_append(&fields, list);
 }
 
 static int list_member(const struct page *page, struct catalog_value *list)
@@ -108,7 +109,7 @@ int node_delegation_list(const struct node_control_options *options,
 	struct catalog_value *list = catalog_value_new_list();
 	const struct catalog_member *only = NULL;
 	struct catalog_txn *txn = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = page == NULL || list == NULL ? -ENOMEM : 0;
 
 	if (r == 0 && name != NULL) {
@@ -129,10 +130,10 @@ int node_delegation_list(const struct node_control_options *options,
 	if (txn != NULL)
 		catalog_store_end(txn);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "nodes", list);
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "nodes", list);
 		list = NULL; /* theirs now */
-		r = node_fields_close(&fields, ret_answer);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	if (r != 0)
 		r = node_answer_failed(ret_error, r, "nodes");
@@ -333,16 +334,16 @@ static int answer(const struct node_control_options *options, const char *verb,
 		  struct catalog_value **ret_answer, struct node_error *error)
 {
 	struct page *page;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = open_page(options, verb, &page, error);
 
 	if (r != 0)
 		return r;
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	node_fields(&fields, page, key);
-	node_fields_bool(&fields, "changed", has_changed);
+	catalog_map_bool(&fields, "changed", has_changed);
 	free(page);
-	r = node_fields_close(&fields, ret_answer);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(error, r, verb);
 }
 

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
-#include "node/fields.h"
 
 /* Where an export is: the next entry to look at, of the member at place in the charter. */
 struct export
@@ -65,7 +65,7 @@ static int export_entry(struct export *export, const struct catalog_member *memb
 {
 	struct catalog_value *listing = NULL;
 	struct catalog_entry entry;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	uint64_t newest;
 	int r;
 
@@ -90,14 +90,14 @@ static int export_entry(struct export *export, const struct catalog_member *memb
 		return r == -ENOMEM ? r : 0; /* signed, and no listing: nothing for others */
 	}
 	export->bytes_len += entry.body.len;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", member->name);
-	node_fields_text(&fields, "id", entry.id);
-	node_fields_value(&fields, "listing", listing);
-	node_fields_count(&fields, "entry", export->index);
-	node_fields_time(&fields, "time", entry.time_s);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "id", entry.id);
+	catalog_map_value(&fields, "listing", listing);
+	catalog_map_count(&fields, "entry", export->index);
+	catalog_map_time(&fields, "time", entry.time_s);
 	node_evidence_fields(&fields, export->options->public_url, member->name, entry.id);
-	return node_fields_append(&fields, export->items);
+	return catalog_map_append(&fields, export->items);
 }
 
 /* Go on with the member at hand.  Returns 0 when its log is through, 1 when the answer is full. */
@@ -133,14 +133,14 @@ static int export_logs(struct export *export)
 	return 0;
 }
 
-static void after_field(struct node_fields *fields, const struct export *export)
+static void after_field(struct catalog_value **fields, const struct export *export)
 {
 	char after[CATALOG_MEMBER_NAME_BYTES_MAX + 24];
 
 	(void)snprintf(after, sizeof after, "%s/%" PRIu64,
 		       catalog_charter_member_at(export->options->charter, export->place)->name,
 		       export->index); /* it fits */
-	node_fields_text(fields, "after", after);
+	catalog_map_text(fields, "after", after);
 }
 
 int node_export_answer(const struct node_control_options *options,
@@ -150,7 +150,7 @@ int node_export_answer(const struct node_control_options *options,
 	const char *name = catalog_value_text(catalog_value_get(request, "member"));
 	const char *after = catalog_value_text(catalog_value_get(request, "after"));
 	struct export export = {.options = options};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int more, r;
 
 	r = node_answer_number(request, "limit", NODE_EXPORT_ITEMS_MAX, 1, NODE_EXPORT_ITEMS_MAX,
@@ -171,12 +171,12 @@ int node_export_answer(const struct node_control_options *options,
 		catalog_value_free(export.items);
 		return node_answer_failed(ret_error, more, "export");
 	}
-	node_fields_init(&fields);
-	node_fields_value(&fields, "items", export.items);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "items", export.items);
 	if (more == 1)
 		after_field(&fields, &export);
 	else
-		node_fields_null(&fields, "after");
-	r = node_fields_close(&fields, ret_answer);
+		catalog_map_null(&fields, "after");
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "export");
 }

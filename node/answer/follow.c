@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/model/name.h"
 #include "node/answer/answer.h"
 #include "node/answer/export.h"
-#include "node/fields.h"
 
 /* A log has fewer entries; what it gives back at a line of the charter's counts as so many more. */
 #define VERSIONS_OF_A_LINE ((uint64_t)1 << 40)
@@ -77,7 +77,7 @@ static int add(struct follow *follow, const struct catalog_arrival *arrival)
 	const struct catalog_entry *entry = &arrival->entry;
 	struct catalog_value *listing = NULL;
 	struct catalog_name name;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = 0;
 
 	if (member == NULL)
@@ -93,18 +93,18 @@ static int add(struct follow *follow, const struct catalog_arrival *arrival)
 	}
 	catalog_name_of(catalog_charter_federation(charter), member->name, entry->id, &name);
 	follow->bytes_len += entry->body.len;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "uri", name.urn);
-	node_fields_text(&fields, "member", member->name);
-	node_fields_text(&fields, "id", entry->id);
-	node_fields_count(&fields, "version",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "uri", name.urn);
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "id", entry->id);
+	catalog_map_count(&fields, "version",
 			  node_follow_version(charter, arrival->log, arrival->index));
-	node_fields_time(&fields, "signed", entry->time_s);
+	catalog_map_time(&fields, "signed", entry->time_s);
 	if (listing != NULL)
-		node_fields_value(&fields, "listing", listing);
+		catalog_map_value(&fields, "listing", listing);
 	else
-		node_fields_bool(&fields, "withdrawn", true);
-	return node_fields_append(&fields, follow->items);
+		catalog_map_bool(&fields, "withdrawn", true);
+	return catalog_map_append(&fields, follow->items);
 }
 
 static int walk(struct follow *follow)
@@ -133,7 +133,7 @@ int node_follow_answer(const struct node_control_options *options,
 	struct follow follow = {.options = options};
 	struct catalog_txn *txn = NULL;
 	const char *from = catalog_value_text(catalog_value_get(request, "after"));
-	struct node_fields fields;
+	struct catalog_value *fields;
 	char after[NODE_FOLLOW_PLACE_BYTES];
 	uint64_t place = 0;
 	int r = node_answer_number(request, "limit", NODE_FOLLOW_ITEMS_MAX, 1,
@@ -158,10 +158,10 @@ int node_follow_answer(const struct node_control_options *options,
 		catalog_value_free(follow.items);
 		return node_answer_failed(ret_error, r, "follow");
 	}
-	node_fields_init(&fields);
-	node_fields_value(&fields, "items", follow.items);
-	node_fields_text(&fields, "after", after);
-	node_fields_bool(&fields, "level", follow.is_level);
-	r = node_fields_close(&fields, ret_answer);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "items", follow.items);
+	catalog_map_text(&fields, "after", after);
+	catalog_map_bool(&fields, "level", follow.is_level);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "follow");
 }

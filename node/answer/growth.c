@@ -6,9 +6,9 @@
 #include <time.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/growth.h"
 #include "node/answer/answer.h"
-#include "node/fields.h"
 
 #define LOOKED_AT 256 /* points of all logs together; each log has two at least */
 
@@ -46,13 +46,13 @@ static int add_log(struct catalog_txn *txn, uint32_t log, size_t most, int64_t n
 static int add_point(struct catalog_value *list, int64_t time_s, int64_t listings)
 {
 	char date[CATALOG_DATE_BYTES_MAX + 1];
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	catalog_date_from_seconds(time_s, date);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "time", date);
-	node_fields_count(&fields, "listings", listings > 0 ? (uint64_t)listings : 0);
-	return node_fields_append(&fields, list);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "time", date);
+	catalog_map_count(&fields, "listings", listings > 0 ? (uint64_t)listings : 0);
+	return catalog_map_append(&fields, list);
 }
 
 /* What the steps add up to; of many, one in so many is told, and the last. */
@@ -82,7 +82,7 @@ int node_growth_answer(const struct node_control_options *options,
 	size_t members = catalog_charter_member_count(options->charter), count = 0;
 	size_t most = LOOKED_AT / (members + 1);
 	int64_t now_s = (int64_t)time(NULL);
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	struct step *steps;
 	int r;
@@ -102,9 +102,9 @@ int node_growth_answer(const struct node_control_options *options,
 			    steps, &count);
 	catalog_store_end(txn);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "points", sum_up(steps, count));
-		r = node_fields_close(&fields, ret_answer);
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "points", sum_up(steps, count));
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	free(steps);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "growth");

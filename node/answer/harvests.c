@@ -6,9 +6,9 @@
 #include <time.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
-#include "node/fields.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 
@@ -51,21 +51,21 @@ static int add_source(struct catalog_value *list, const char *dir, const char *n
 					   catalog_value_get(report, "problem"), "error");
 	bool has_failed = catalog_value_get_int(report, "status", 0) != 0;
 	const char *text = catalog_value_get_text(problem, "text");
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "name", name);
-	node_fields_text(&fields, "began", catalog_value_text(catalog_value_get(report, "began")));
-	node_fields_bool(&fields, "late", is_late(report, now_s));
-	node_fields_count(&fields, "new", catalog_value_get_count(answer, "new"));
-	node_fields_count(&fields, "changed", catalog_value_get_count(answer, "changed"));
-	node_fields_count(&fields, "withdrawn", catalog_value_get_count(answer, "withdrawn"));
-	node_fields_text(&fields, "trouble",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", name);
+	catalog_map_text(&fields, "began", catalog_value_text(catalog_value_get(report, "began")));
+	catalog_map_bool(&fields, "late", is_late(report, now_s));
+	catalog_map_count(&fields, "new", catalog_value_get_count(answer, "new"));
+	catalog_map_count(&fields, "changed", catalog_value_get_count(answer, "changed"));
+	catalog_map_count(&fields, "withdrawn", catalog_value_get_count(answer, "withdrawn"));
+	catalog_map_text(&fields, "trouble",
 			 !has_failed       ? NULL
 			 : text[0] != '\0' ? text
 					   : "it was ended");
-	r = node_fields_append(&fields, list);
+	r = catalog_map_append(&fields, list);
 	catalog_value_free(report);
 	return r;
 }
@@ -96,7 +96,7 @@ int node_harvests_answer(const struct node_control_options *options,
 	struct catalog_value *list = catalog_value_new_list();
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_buffer text = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = list == NULL ? -ENOMEM : 0;
 
 	(void)request; /* takes nothing */
@@ -109,10 +109,10 @@ int node_harvests_answer(const struct node_control_options *options,
 	}
 	catalog_buffer_close(&text);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "harvests", list);
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "harvests", list);
 		list = NULL; /* taken */
-		r = node_fields_close(&fields, ret_answer);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	catalog_value_free(list);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "harvests");

@@ -3,11 +3,11 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
-#include "node/fields.h"
 
 #define COMPARISONS_MAX 250000 /* of two lists; of longer ones only the name is told */
 
@@ -41,24 +41,24 @@ static int add_change(const char *key, const struct catalog_value *before,
 		      struct catalog_value *changes)
 {
 	enum catalog_value_type was = catalog_value_type(before), is = catalog_value_type(after);
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "field", key);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "field", key);
 	if (strcmp(key, "title") == 0) { /* short enough to be told in the reader's language */
-		node_fields_text(&fields, "from", catalog_listing_text(before, lang, NULL));
-		node_fields_text(&fields, "to", catalog_listing_text(after, lang, NULL));
+		catalog_map_text(&fields, "from", catalog_listing_text(before, lang, NULL));
+		catalog_map_text(&fields, "to", catalog_listing_text(after, lang, NULL));
 	} else if ((was == CATALOG_VALUE_STRING || before == NULL) &&
 		   (is == CATALOG_VALUE_STRING || after == NULL)) {
-		node_fields_text(&fields, "from", catalog_value_text(before));
-		node_fields_text(&fields, "to", catalog_value_text(after));
+		catalog_map_text(&fields, "from", catalog_value_text(before));
+		catalog_map_text(&fields, "to", catalog_value_text(after));
 	} else if ((was == CATALOG_VALUE_LIST || before == NULL) &&
 		   (is == CATALOG_VALUE_LIST || after == NULL) &&
 		   catalog_value_count(before) * catalog_value_count(after) <= COMPARISONS_MAX) {
-		node_fields_count(&fields, "added", count_missing(after, before));
-		node_fields_count(&fields, "removed", count_missing(before, after));
+		catalog_map_count(&fields, "added", count_missing(after, before));
+		catalog_map_count(&fields, "removed", count_missing(before, after));
 	}
-	return node_fields_append(&fields, changes);
+	return catalog_map_append(&fields, changes);
 }
 
 /* What is another in `after` than in `before`, both listings.  NULL when out of memory. */
@@ -121,21 +121,21 @@ static int add_version(struct history *history, uint64_t index, int64_t time_s,
 		       const struct catalog_value *before)
 {
 	bool is_put = kind == CATALOG_ENTRY_PUT;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_count(&fields, "entry", index);
-	node_fields_time(&fields, "time", time_s);
-	node_fields_text(&fields, "state", is_put ? "listed" : "withdrawn");
-	node_fields_text(&fields, "reason",
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "entry", index);
+	catalog_map_time(&fields, "time", time_s);
+	catalog_map_text(&fields, "state", is_put ? "listed" : "withdrawn");
+	catalog_map_text(&fields, "reason",
 			 is_put ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
-	node_fields_text(
+	catalog_map_text(
 		&fields, "title",
 		is_put ? catalog_listing_text(catalog_value_get(body, "title"), history->lang, NULL)
 		       : NULL);
 	if (is_put && before != NULL)
-		node_fields_value(&fields, "changes", compare(before, body, history->lang));
-	return node_fields_append(&fields, history->versions);
+		catalog_map_value(&fields, "changes", compare(before, body, history->lang));
+	return catalog_map_append(&fields, history->versions);
 }
 
 /* Add the versions from index back.  *ret_older: there were more, which are not held or too many.
@@ -181,7 +181,7 @@ int node_history_answer(const struct node_control_options *options,
 	const char *id = catalog_value_text(catalog_value_get(request, "id"));
 	struct history history = {.lang = catalog_value_text(catalog_value_get(request, "lang"))};
 	const struct catalog_member *member = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	bool is_older = false;
 	uint64_t index;
 	int r;
@@ -202,12 +202,12 @@ int node_history_answer(const struct node_control_options *options,
 	catalog_store_end(history.txn);
 	catalog_buffer_close(&history.bytes);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_text(&fields, "member", member->name);
-		node_fields_text(&fields, "id", id);
-		node_fields_value(&fields, "versions", history.versions);
-		node_fields_bool(&fields, "older", is_older);
-		r = node_fields_close(&fields, ret_answer);
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", member->name);
+		catalog_map_text(&fields, "id", id);
+		catalog_map_value(&fields, "versions", history.versions);
+		catalog_map_bool(&fields, "older", is_older);
+		r = catalog_map_close(&fields, ret_answer);
 		history.versions = NULL; /* taken */
 	}
 	catalog_value_free(history.versions);

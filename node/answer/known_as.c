@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/naming.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 
 #define NAMES_MAX 16 /* identifiers that are tried */
 #define URL_BYTES 1000
@@ -238,16 +238,16 @@ static bool has_id(const struct catalog_value *list, const char *key, const char
 
 static int note(struct catalog_value **known_as, const char *id, const char *as)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (*known_as == NULL)
 		*known_as = catalog_value_new_list();
 	if (*known_as == NULL)
 		return -ENOMEM;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "id", id);
-	node_fields_text(&fields, "as", as);
-	return node_fields_append(&fields, *known_as);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "as", as);
+	return catalog_map_append(&fields, *known_as);
 }
 
 /* The first address among what names a listing; NULL if there is none. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/search/translate/dictionary.h"
 #include "node/answer/answer.h"
 
@@ -246,29 +247,29 @@ static struct catalog_value *translations_of(const struct node_others *others, s
 	return NULL;
 }
 
-void node_others_searched(const struct node_others *others, struct node_fields *fields)
+void node_others_searched(const struct node_others *others, struct catalog_value **fields)
 {
 	const struct catalog_words_meant *meant = others->widen.meant;
 	struct catalog_value *searched = catalog_value_new_list();
 	int r = searched == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; r == 0 && i < others->widen.count; i++) {
-		struct node_fields own;
+		struct catalog_value *own;
 		bool known = meant[i].text[0] == '\0';
 
 		for (size_t k = 0; k < i && !known; k++)
 			known = meant[k].text[0] != '\0' && are_of_one(&meant[k], &meant[i]);
 		if (known)
 			continue;
-		node_fields_init(&own);
-		node_fields_value(&own, "word", typed_of(others, &meant[i]));
-		node_fields_text(&own, "language", meant[i].language);
-		node_fields_value(&own, "translations", translations_of(others, i));
-		r = node_fields_append(&own, searched);
+		own = catalog_map_new();
+		catalog_map_value(&own, "word", typed_of(others, &meant[i]));
+		catalog_map_text(&own, "language", meant[i].language);
+		catalog_map_value(&own, "translations", translations_of(others, i));
+		r = catalog_map_append(&own, searched);
 	}
 	if (r != 0) {
 		catalog_value_free(searched);
 		searched = NULL;
 	}
-	node_fields_value(fields, "searched", searched);
+	catalog_map_value(fields, "searched", searched);
 }

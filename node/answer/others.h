@@ -9,11 +9,11 @@
 #ifndef NODE_ANSWER_OTHERS_H
 #define NODE_ANSWER_OTHERS_H
 
+#include "catalog/base/map.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/translate/lender.h"
 #include "catalog/search/translate/widen.h"
 #include "node/answer/control.h"
-#include "node/fields.h"
 
 #define NODE_OTHERS_HITS_MAX     100
 #define NODE_OTHERS_HITS_DEFAULT 5
@@ -56,6 +56,6 @@ int node_others_find(struct node_others *others, struct catalog_txn *txn,
 int node_others_text(const struct node_others *others, struct catalog_buffer *ret_text);
 
 /* Add what was searched for. */
-void node_others_searched(const struct node_others *others, struct node_fields *fields);
+void node_others_searched(const struct node_others *others, struct catalog_value **fields);
 
 #endif

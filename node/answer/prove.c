@@ -4,13 +4,13 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/prover.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
-#include "node/fields.h"
 #include "node/answer/verify.h"
 
 const char *node_prove_claim(enum catalog_receipt_claim claim)
@@ -164,15 +164,15 @@ static int say_why(struct catalog_txn *txn, const struct question *question, int
 struct catalog_value *node_prove_entry(const struct catalog_receipt_outcome *outcome)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (outcome->claim == CATALOG_RECEIPT_ABSENT)
 		return catalog_value_new_null();
-	node_fields_init(&fields);
-	node_fields_count(&fields, "index", outcome->index);
-	node_fields_time(&fields, "time", outcome->time_s);
-	node_fields_count(&fields, "newest", outcome->newest);
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "index", outcome->index);
+	catalog_map_time(&fields, "time", outcome->time_s);
+	catalog_map_count(&fields, "newest", outcome->newest);
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -185,7 +185,7 @@ static int answer(const struct node_control_options *options, const struct quest
 	struct catalog_receipt_outcome outcome;
 	char why[CATALOG_RECEIPT_WHY_BYTES] = "";
 	struct catalog_receipt receipt;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = catalog_receipt_init(&receipt, bytes, why);
 
 	if (r == 0) {
@@ -201,15 +201,15 @@ static int answer(const struct node_control_options *options, const struct quest
 	if (strcmp(outcome.id, question->id) != 0)
 		return node_error_set(error, -ENOENT, "that entry of %s (%s) is about \"%s\"",
 				      question->member->title, question->member->name, outcome.id);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", outcome.member);
-	node_fields_text(&fields, "id", outcome.id);
-	node_fields_text(&fields, "claim", node_prove_claim(outcome.claim));
-	node_fields_value(&fields, "entry", node_prove_entry(&outcome));
-	node_fields_count(&fields, "size", outcome.checkpoint.size);
-	node_fields_value(&fields, "receipt",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", outcome.member);
+	catalog_map_text(&fields, "id", outcome.id);
+	catalog_map_text(&fields, "claim", node_prove_claim(outcome.claim));
+	catalog_map_value(&fields, "entry", node_prove_entry(&outcome));
+	catalog_map_count(&fields, "size", outcome.checkpoint.size);
+	catalog_map_value(&fields, "receipt",
 			  catalog_value_new_string_n((const char *)bytes.bytes, bytes.len));
-	r = node_fields_close(&fields, ret_answer);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(error, r, "prove");
 }
 

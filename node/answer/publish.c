@@ -8,6 +8,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
@@ -16,7 +17,6 @@
 #include "catalog/ledger/publish/same.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/peer/peers.h"
 #include "node/answer/known_as.h"
 #include "node/answer/answer.h"
@@ -82,7 +82,7 @@ int node_publish_begin(const struct node_control_options *options,
 		       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct node_publish *run = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	const char *prefix = catalog_value_get_text(request, "prefix");
 	size_t percent = 0;
 	int r = node_own_log_check_key(options, ret_error);
@@ -113,10 +113,10 @@ int node_publish_begin(const struct node_control_options *options,
 	if (r == 0)
 		r = begin_withdrawing(run, request, percent);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_text(&fields, "member", options->member->name);
-		node_fields_count(&fields, "live", run->before.live);
-		r = node_fields_close(&fields, ret_answer);
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", options->member->name);
+		catalog_map_count(&fields, "live", run->before.live);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	if (r == 0) {
 		*ret_run = run;
@@ -211,14 +211,14 @@ static int put_listing(struct node_publish *run, const char *id,
 static int add_rejected(struct catalog_value *rejected, const char *id,
 			const struct catalog_problem *problem)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "id", id);
-	node_fields_text(&fields, "path", problem->path);
-	node_fields_text(&fields, "found", problem->found);
-	node_fields_text(&fields, "expected", problem->expected);
-	return node_fields_append(&fields, rejected);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "path", problem->path);
+	catalog_map_text(&fields, "found", problem->found);
+	catalog_map_text(&fields, "expected", problem->expected);
+	return catalog_map_append(&fields, rejected);
 }
 
 /* A text that is an id; it may hold NULs, which a C string hides. */
@@ -319,17 +319,17 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 	return 0;
 }
 
-static void count_fields(struct node_fields *fields, const struct counts *counts)
+static void count_fields(struct catalog_value **fields, const struct counts *counts)
 {
-	node_fields_count(fields, "new", counts->created);
-	node_fields_count(fields, "changed", counts->changed);
-	node_fields_count(fields, "unchanged", counts->unchanged);
+	catalog_map_count(fields, "new", counts->created);
+	catalog_map_count(fields, "changed", counts->changed);
+	catalog_map_count(fields, "unchanged", counts->unchanged);
 }
 
 /* What the run has brought that is on disk and signed, or was there. */
-static void kept_field(struct node_fields *fields, const struct node_publish *run)
+static void kept_field(struct catalog_value **fields, const struct node_publish *run)
 {
-	node_fields_count(
+	catalog_map_count(
 		fields, "kept",
 		run->dry ? 0 : catalog_publisher_kept(run->publisher) + run->counts.unchanged);
 }
@@ -364,7 +364,7 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 	const struct catalog_value *items = catalog_value_get(request, "items");
 	struct catalog_value *rejected;
 	struct counts counts = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = check_expected(run, items, ret_error);
 
 	if (r != 0)
@@ -402,14 +402,14 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 		catalog_value_free(rejected);
 		return node_own_log_failed(run->options, ret_error, r);
 	}
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	count_fields(&fields, &counts);
 	kept_field(&fields, run);
-	node_fields_value(&fields, "rejected", rejected);
+	catalog_map_value(&fields, "rejected", rejected);
 	if (run->known_as != NULL)
-		node_fields_value(&fields, "known_as", run->known_as);
+		catalog_map_value(&fields, "known_as", run->known_as);
 	run->known_as = NULL; /* taken */
-	r = node_fields_close(&fields, ret_answer);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_own_log_failed(run->options, ret_error, r);
 }
 
@@ -417,7 +417,7 @@ int node_publish_reject(struct node_publish *run, const struct catalog_value *re
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	const struct catalog_value *ids = catalog_value_get(request, "ids");
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(ids); i++) {
@@ -432,9 +432,9 @@ int node_publish_reject(struct node_publish *run, const struct catalog_value *re
 			r = look_up(run, id, (struct catalog_span){NULL, 0}, NULL);
 	}
 	if (r == 0) {
-		node_fields_init(&fields);
+		fields = catalog_map_new();
 		kept_field(&fields, run);
-		r = node_fields_close(&fields, ret_answer);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	return r == 0 ? 0 : node_own_log_failed(run->options, ret_error, r);
 }
@@ -459,7 +459,7 @@ int node_publish_hide(struct node_publish *run, const struct catalog_value *requ
 	bool keeps = catalog_value_get_bool(request, "keep");
 	enum catalog_reader_hidden reason;
 	struct catalog_value *listed;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = 0;
 
 	if (catalog_reader_hidden_named(catalog_value_get_text(request, "reason"), &reason) != 0)
@@ -478,49 +478,49 @@ int node_publish_hide(struct node_publish *run, const struct catalog_value *requ
 		catalog_value_free(listed);
 		return node_own_log_failed(run->options, ret_error, r);
 	}
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	kept_field(&fields, run);
-	node_fields_value(&fields, "listed", listed);
-	r = node_fields_close(&fields, ret_answer);
+	catalog_map_value(&fields, "listed", listed);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_own_log_failed(run->options, ret_error, r);
 }
 
 /* --- the end of a run ---------------------------------------------------------------------- */
 
-static void withdrawn_fields(struct node_fields *fields,
+static void withdrawn_fields(struct catalog_value **fields,
 			     const struct node_withdrawing_counts *counts)
 {
 	uint64_t total = counts->missing;
 	struct catalog_value *map = NULL;
-	struct node_fields inner;
+	struct catalog_value *inner;
 
-	node_fields_init(&inner);
-	node_fields_count(&inner, "missing", counts->missing);
+	inner = catalog_map_new();
+	catalog_map_count(&inner, "missing", counts->missing);
 	for (size_t i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++) {
-		node_fields_count(&inner, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
+		catalog_map_count(&inner, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
 				  counts->hidden[i]);
 		total += counts->hidden[i];
 	}
-	(void)node_fields_close(&inner, &map); /* NULL says it */
-	node_fields_count(fields, "withdrawn", total);
-	node_fields_value(fields, "withdrawn_as", map);
-	node_fields_count(fields, "missing", counts->kept);
+	(void)catalog_map_close(&inner, &map); /* NULL says it */
+	catalog_map_count(fields, "withdrawn", total);
+	catalog_map_value(fields, "withdrawn_as", map);
+	catalog_map_count(fields, "missing", counts->kept);
 }
 
-static void checkpoint_field(struct node_fields *fields, const struct catalog_log_status *status)
+static void checkpoint_field(struct catalog_value **fields, const struct catalog_log_status *status)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields inner;
+	struct catalog_value *inner;
 
 	if (status->target_size == 0) {
-		node_fields_null(fields, "checkpoint");
+		catalog_map_null(fields, "checkpoint");
 		return;
 	}
-	node_fields_init(&inner);
-	node_fields_count(&inner, "size", status->target_size);
-	node_fields_hash(&inner, "root", &status->target_root);
-	(void)node_fields_close(&inner, &map); /* NULL says it */
-	node_fields_value(fields, "checkpoint", map);
+	inner = catalog_map_new();
+	catalog_map_count(&inner, "size", status->target_size);
+	catalog_map_hash(&inner, "root", &status->target_root);
+	(void)catalog_map_close(&inner, &map); /* NULL says it */
+	catalog_map_value(fields, "checkpoint", map);
 }
 
 int node_publish_end(struct node_publish *run, const struct catalog_value *request,
@@ -528,7 +528,7 @@ int node_publish_end(struct node_publish *run, const struct catalog_value *reque
 {
 	struct node_withdrawing_counts withdrawn;
 	struct catalog_log_status after;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = flush(run);
 
 	if (r == 0) {
@@ -542,16 +542,16 @@ int node_publish_end(struct node_publish *run, const struct catalog_value *reque
 		r = node_own_log_status(run->options, &after);
 	if (r != 0)
 		return node_own_log_failed(run->options, ret_error, r);
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	count_fields(&fields, &run->counts);
-	node_fields_count(&fields, "rejected", run->counts.rejected);
+	catalog_map_count(&fields, "rejected", run->counts.rejected);
 	withdrawn_fields(&fields, &withdrawn);
-	node_fields_value(&fields, "missing_ids",
+	catalog_map_value(&fields, "missing_ids",
 			  catalog_value_clone(node_withdrawing_missing(run->withdrawing)));
-	node_fields_count(&fields, "live", after.live);
+	catalog_map_count(&fields, "live", after.live);
 	checkpoint_field(&fields, &after);
-	node_fields_count(&fields, "wait_s", node_peers_wait_s(run->options->peers));
-	r = node_fields_close(&fields, ret_answer);
+	catalog_map_count(&fields, "wait_s", node_peers_wait_s(run->options->peers));
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_own_log_failed(run->options, ret_error, r);
 }
 
@@ -569,7 +569,7 @@ int node_publish_withdraw(const struct node_control_options *options,
 	struct catalog_publisher *publisher = NULL;
 	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
 	struct catalog_log_status after;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = node_own_log_check_key(options, ret_error);
 
 	if (r != 0)
@@ -606,10 +606,10 @@ int node_publish_withdraw(const struct node_control_options *options,
 	if (r == 0)
 		r = node_own_log_status(options, &after);
 	if (r == 0) {
-		node_fields_init(&fields);
+		fields = catalog_map_new();
 		checkpoint_field(&fields, &after);
-		node_fields_count(&fields, "wait_s", node_peers_wait_s(options->peers));
-		r = node_fields_close(&fields, ret_answer);
+		catalog_map_count(&fields, "wait_s", node_peers_wait_s(options->peers));
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	return r == 0 ? 0 : node_own_log_failed(options, ret_error, r);
 }

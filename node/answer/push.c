@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/body.h"
-#include "node/fields.h"
 
 #define ITEMS_AT_ONCE 500
 
@@ -39,13 +39,13 @@ static int tell(const struct node_push *push, struct catalog_value *request,
 static struct catalog_value *request_with(const char *op, const char *key, const char *text)
 {
 	struct catalog_value *request = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", op);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", op);
 	if (text != NULL)
-		node_fields_text(&fields, key, text);
-	(void)node_fields_close(&fields, &request); /* NULL says it */
+		catalog_map_text(&fields, key, text);
+	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	return request;
 }
 
@@ -62,24 +62,24 @@ static int put(const struct node_push *push, struct catalog_value *items,
 	       struct catalog_value **ret_answer, struct node_error *error)
 {
 	struct catalog_value *request = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", "publish-put");
-	node_fields_value(&fields, "items", items);
-	(void)node_fields_close(&fields, &request); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "publish-put");
+	catalog_map_value(&fields, "items", items);
+	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	return ask(push, request, ret_answer, error);
 }
 
 /* Takes listing; NULL is out of memory. */
 static int add_item(struct catalog_value *items, const char *id, struct catalog_value *listing)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "id", id);
-	node_fields_value(&fields, "listing", listing);
-	return node_fields_append(&fields, items);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "id", id);
+	catalog_map_value(&fields, "listing", listing);
+	return catalog_map_append(&fields, items);
 }
 
 int node_push_look(const struct node_push *push, const char *id, struct catalog_value **ret_show,
@@ -103,22 +103,22 @@ static int make_answer(const struct catalog_value *put_answer, const char *id,
 {
 	const struct catalog_value *rejected = catalog_value_get(put_answer, "rejected");
 	const struct catalog_value *known_as = catalog_value_get(put_answer, "known_as");
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	if (catalog_value_count(rejected) > 0) {
-		node_fields_value(&fields, "rejected",
+		catalog_map_value(&fields, "rejected",
 				  catalog_value_clone(catalog_value_first(rejected)));
-		return node_fields_close(&fields, ret_answer);
+		return catalog_map_close(&fields, ret_answer);
 	}
 	if (catalog_value_count(known_as) > 0)
 		id = catalog_value_get_text(catalog_value_first(known_as), "as");
-	node_fields_text(&fields, "id", id);
-	node_fields_text(&fields, "outcome",
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "outcome",
 			 catalog_value_get_count(put_answer, "new") > 0       ? "new"
 			 : catalog_value_get_count(put_answer, "changed") > 0 ? "changed"
 									      : "unchanged");
-	return node_fields_close(&fields, ret_answer);
+	return catalog_map_close(&fields, ret_answer);
 }
 
 int node_push_put(const struct node_push *push, const char *id, const struct catalog_value *listing,
@@ -176,18 +176,18 @@ static int out_of_memory(const struct lines *lines)
 static int reject(struct lines *lines, const char *place, const char *id, const char *path,
 		  const char *found, const char *expected)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	lines->rejected++;
 	if (catalog_value_count(lines->rejections) >= NODE_PUSH_REJECTIONS_MAX)
 		return 0;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "record", place);
-	node_fields_text(&fields, "id", id);
-	node_fields_text(&fields, "path", path);
-	node_fields_text(&fields, "found", found);
-	node_fields_text(&fields, "expected", expected);
-	return node_fields_append(&fields, lines->rejections) == 0 ? 0 : out_of_memory(lines);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "record", place);
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "path", path);
+	catalog_map_text(&fields, "found", found);
+	catalog_map_text(&fields, "expected", expected);
+	return catalog_map_append(&fields, lines->rejections) == 0 ? 0 : out_of_memory(lines);
 }
 
 /* Put what was gathered. */
@@ -261,17 +261,17 @@ static int each(void *arg, const struct catalog_reader_record *record,
 static int make_report(struct lines *lines, struct catalog_value *end,
 		       struct catalog_value **ret_answer)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_count(&fields, "new", lines->created);
-	node_fields_count(&fields, "changed", lines->changed);
-	node_fields_count(&fields, "unchanged", lines->unchanged);
-	node_fields_count(&fields, "rejected", lines->rejected);
-	node_fields_value(&fields, "rejections", lines->rejections);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "new", lines->created);
+	catalog_map_count(&fields, "changed", lines->changed);
+	catalog_map_count(&fields, "unchanged", lines->unchanged);
+	catalog_map_count(&fields, "rejected", lines->rejected);
+	catalog_map_value(&fields, "rejections", lines->rejections);
 	lines->rejections = NULL; /* taken */
-	node_fields_value(&fields, "checkpoint", catalog_value_take(end, "checkpoint"));
-	return node_fields_close(&fields, ret_answer) == 0 ? 0 : out_of_memory(lines);
+	catalog_map_value(&fields, "checkpoint", catalog_value_take(end, "checkpoint"));
+	return catalog_map_close(&fields, ret_answer) == 0 ? 0 : out_of_memory(lines);
 }
 
 /* Read them all into the run.  Returns 0, -EBADMSG, or as node_control_handle(). */

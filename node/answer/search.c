@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/whole.h"
@@ -13,7 +14,6 @@
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/evidence.h"
-#include "node/fields.h"
 #include "node/answer/others.h"
 #include "node/answer/search_query.h"
 #include "node/answer/written.h"
@@ -61,7 +61,7 @@ static const char *modified_of(const struct catalog_value *listing)
 
 /* What the listing answers to the question that was asked. */
 static void add_usage(struct search *search, const struct catalog_value *listing,
-		      struct node_fields *fields)
+		      struct catalog_value **fields)
 {
 	struct catalog_odrl_question question;
 	struct catalog_use_text text;
@@ -71,9 +71,9 @@ static void add_usage(struct search *search, const struct catalog_value *listing
 	    catalog_use_question(search->query->usage, &text, &question) != 0)
 		return;
 	catalog_use_told_read(listing, node_snippet_licences(search->snippet), &question, &told);
-	node_fields_text(fields, "usage", catalog_use_word(told.use.answer));
-	node_fields_text(fields, "usage_reason", told.reason);
-	node_fields_value(fields, "usage_because", node_brief_because(&told));
+	catalog_map_text(fields, "usage", catalog_use_word(told.use.answer));
+	catalog_map_text(fields, "usage_reason", told.reason);
+	catalog_map_value(fields, "usage_because", node_brief_because(&told));
 }
 
 /* How many others with its title match, and the key by which they are asked for. */
@@ -81,13 +81,13 @@ static struct catalog_value *like_of(const struct catalog_hit *hit)
 {
 	char key[CATALOG_INDEX_WHOLE_KEY_BYTES];
 	struct catalog_value *like = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	catalog_index_whole_key(hit->title, key);
-	node_fields_init(&fields);
-	node_fields_count(&fields, "count", hit->like);
-	node_fields_text(&fields, "key", key);
-	return node_fields_close(&fields, &like) == 0 ? like : NULL;
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "count", hit->like);
+	catalog_map_text(&fields, "key", key);
+	return catalog_map_close(&fields, &like) == 0 ? like : NULL;
 }
 
 static int add_hit(struct search *search, const struct catalog_hit *hit, struct catalog_value *hits)
@@ -97,7 +97,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	const char *title, *title_tag = NULL, *tag = NULL;
 	const struct catalog_value *listing;
 	struct catalog_entry entry;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = node_answer_look(search->txn, hit->log, hit->index, unshown, &search->room, &entry,
 				 &listing);
 
@@ -111,30 +111,30 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	if (r != 0 && r != -ENOENT)
 		return r;
 	title = catalog_listing_text(catalog_value_get(listing, "title"), search->lang, &title_tag);
-	node_fields_init_for(&fields, HIT_FIELDS, HIT_BYTES);
-	node_fields_text(&fields, "member", member->name);
-	node_fields_text(&fields, "member_title", member->title);
-	node_fields_text(&fields, "id", entry.id);
-	node_fields_text(&fields, "title", title);
-	node_fields_text(&fields, "title_lang", title_tag);
+	fields = catalog_value_new_map_with_room(HIT_FIELDS, HIT_BYTES);
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "member_title", member->title);
+	catalog_map_text(&fields, "id", entry.id);
+	catalog_map_text(&fields, "title", title);
+	catalog_map_text(&fields, "title_lang", title_tag);
 	if (r == 0)
-		node_fields_text_n(&fields, "snippet", (const char *)search->line.bytes,
+		catalog_map_text_n(&fields, "snippet", (const char *)search->line.bytes,
 				   search->line.len);
 	else
-		node_fields_null(&fields, "snippet");
-	node_fields_text(&fields, "snippet_lang", tag);
-	node_fields_count(&fields, "entry", hit->index);
-	node_fields_value(&fields, "score", catalog_value_new_double(hit->score));
-	node_fields_text(&fields, "modified", modified_of(listing));
+		catalog_map_null(&fields, "snippet");
+	catalog_map_text(&fields, "snippet_lang", tag);
+	catalog_map_count(&fields, "entry", hit->index);
+	catalog_map_value(&fields, "score", catalog_value_new_double(hit->score));
+	catalog_map_text(&fields, "modified", modified_of(listing));
 	node_brief_add(&fields, listing, search->lang, member->country,
 		       node_snippet_licences(search->snippet));
 	add_usage(search, listing, &fields);
 	if (hit->like > 0)
-		node_fields_value(&fields, "like", like_of(hit));
+		catalog_map_value(&fields, "like", like_of(hit));
 	if (hit->explanation != NULL)
-		node_fields_text(&fields, "explanation", hit->explanation);
+		catalog_map_text(&fields, "explanation", hit->explanation);
 	node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
-	return node_fields_append(&fields, hits);
+	return catalog_map_append(&fields, hits);
 }
 
 int node_search_failed(struct node_error *error, int r, const char *why)
@@ -158,7 +158,7 @@ int node_search_failed(struct node_error *error, int r, const char *why)
 
 /* What people call a publisher or a licence, of which the index has small letters or an address. */
 static void add_label(const struct search *search, int facet, const char *value,
-		      struct node_fields *fields)
+		      struct catalog_value **fields)
 {
 	char label[NODE_WRITTEN_BYTES];
 
@@ -167,7 +167,7 @@ static void add_label(const struct search *search, int facet, const char *value,
 	    (facet == CATALOG_INDEX_FACET_PUBLISHER &&
 	     node_written_find(search->options->written, search->txn, CATALOG_INDEX_FACET_PUBLISHER,
 			       value, label)))
-		node_fields_text(fields, "label", label);
+		catalog_map_text(fields, "label", label);
 }
 
 /* Values, each under name, with their counts; those of a search also with the labels of facet
@@ -179,14 +179,14 @@ static struct catalog_value *facet_values(const struct search *search, int which
 	int r = list == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; r == 0 && i < facet->count; i++) {
-		struct node_fields fields;
+		struct catalog_value *fields;
 
-		node_fields_init(&fields);
-		node_fields_text(&fields, name, facet->values[i].value);
-		node_fields_count(&fields, "count", facet->values[i].count);
+		fields = catalog_map_new();
+		catalog_map_text(&fields, name, facet->values[i].value);
+		catalog_map_count(&fields, "count", facet->values[i].count);
 		if (search != NULL)
 			add_label(search, which, facet->values[i].value, &fields);
-		r = node_fields_append(&fields, list);
+		r = catalog_map_append(&fields, list);
 	}
 	if (r == 0)
 		return list;
@@ -197,14 +197,14 @@ static struct catalog_value *facet_values(const struct search *search, int which
 static struct catalog_value *usage_counts(const struct catalog_found *found)
 {
 	struct catalog_value *usage = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_count(&fields, "unknown",
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "unknown",
 			  found->usage[CATALOG_USE_UNSAID] + found->usage[CATALOG_USE_ASK]);
-	node_fields_count(&fields, "yes", found->usage[CATALOG_USE_YES]);
-	node_fields_count(&fields, "no", found->usage[CATALOG_USE_NO]);
-	return node_fields_close(&fields, &usage) == 0 ? usage : NULL;
+	catalog_map_count(&fields, "yes", found->usage[CATALOG_USE_YES]);
+	catalog_map_count(&fields, "no", found->usage[CATALOG_USE_NO]);
+	return catalog_map_close(&fields, &usage) == 0 ? usage : NULL;
 }
 
 /* How many values each facet has, of which only the most frequent are listed. */
@@ -212,20 +212,20 @@ static struct catalog_value *facet_totals(const struct catalog_query *query,
 					  const struct catalog_found *found)
 {
 	struct catalog_value *totals = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	for (int f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++)
 		if ((query->facets >> f & 1) != 0 && f != CATALOG_INDEX_FACET_POLICY)
-			node_fields_count(&fields,
+			catalog_map_count(&fields,
 					  catalog_index_facet_name((enum catalog_index_facet)f),
 					  found->facets[f].distinct);
-	return node_fields_close(&fields, &totals) == 0 ? totals : NULL;
+	return catalog_map_close(&fields, &totals) == 0 ? totals : NULL;
 }
 
 /* The facets that were asked for; policies only as what they answer. */
 static void add_facets(const struct search *search, const struct catalog_found *found,
-		       struct node_fields *to)
+		       struct catalog_value **to)
 {
 	const struct catalog_query *query = search->query;
 	struct catalog_value *facets = catalog_value_new_map();
@@ -242,32 +242,32 @@ static void add_facets(const struct search *search, const struct catalog_found *
 		catalog_value_free(facets);
 		facets = NULL;
 	}
-	node_fields_value(to, "facets", facets);
-	node_fields_value(to, "facet_totals", r == 0 ? facet_totals(query, found) : NULL);
+	catalog_map_value(to, "facets", facets);
+	catalog_map_value(to, "facet_totals", r == 0 ? facet_totals(query, found) : NULL);
 }
 
 /* What is said of the answer as a whole, where there is something to say. */
 static void add_remarks(const struct catalog_found *found, uint64_t unindexed,
-			struct node_fields *fields)
+			struct catalog_value **fields)
 {
 	if (found->cursor != NULL)
-		node_fields_text(fields, "cursor", found->cursor);
+		catalog_map_text(fields, "cursor", found->cursor);
 	if (found->did_you_mean != NULL)
-		node_fields_text(fields, "did_you_mean", found->did_you_mean);
+		catalog_map_text(fields, "did_you_mean", found->did_you_mean);
 	if (found->partial || unindexed > 0)
-		node_fields_value(fields, "partial", catalog_value_new_bool(true));
+		catalog_map_value(fields, "partial", catalog_value_new_bool(true));
 	if (unindexed > 0)
-		node_fields_count(fields, "index_missing", unindexed);
+		catalog_map_count(fields, "index_missing", unindexed);
 }
 
 /* Add the second list: what translations find, of the question or of what was meant by it. */
 static int add_others(struct search *search, struct node_others *others,
-		      const struct catalog_found *first, struct node_fields *fields)
+		      const struct catalog_found *first, struct catalog_value **fields)
 {
 	struct catalog_value *list = catalog_value_new_list(), *value = NULL;
 	struct catalog_found found = {0};
 	struct catalog_buffer text = {0};
-	struct node_fields own;
+	struct catalog_value *own;
 	int r = list == NULL ? -ENOMEM : node_others_find(others, search->txn, first, &found);
 
 	if (r == 0)
@@ -281,19 +281,19 @@ static int add_others(struct search *search, struct node_others *others,
 	for (size_t i = 0; i < found.count && r == 0; i++)
 		r = add_hit(search, &found.hits[i], list);
 	if (r == 0) {
-		node_fields_init(&own);
-		node_fields_count(&own, "total", found.total);
-		node_fields_value(&own, "hits", list);
+		own = catalog_map_new();
+		catalog_map_count(&own, "total", found.total);
+		catalog_map_value(&own, "hits", list);
 		list = NULL; /* taken */
 		node_others_searched(others, &own);
 		if (others->meant != NULL)
-			node_fields_text(&own, "did_you_mean", others->meant);
+			catalog_map_text(&own, "did_you_mean", others->meant);
 		if (others->left_out != NULL)
-			node_fields_text(&own, "left_out", others->left_out);
-		r = node_fields_close(&own, &value);
+			catalog_map_text(&own, "left_out", others->left_out);
+		r = catalog_map_close(&own, &value);
 	}
 	if (r == 0)
-		node_fields_value(fields, "others", value);
+		catalog_map_value(fields, "others", value);
 	catalog_value_free(list);
 	catalog_buffer_close(&text);
 	catalog_index_found_close(&found);
@@ -310,7 +310,7 @@ int node_search_answer(const struct node_control_options *options,
 	struct catalog_found found = {0};
 	struct node_others *others = NULL;
 	struct node_search_query asked;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	const char *why = "";
 	uint64_t unindexed = 0;
 	int r;
@@ -337,12 +337,12 @@ int node_search_answer(const struct node_control_options *options,
 	for (size_t i = 0; i < found.count && r == 0; i++)
 		r = add_hit(&search, &found.hits[i], list);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_count(&fields, "total", found.total);
+		fields = catalog_map_new();
+		catalog_map_count(&fields, "total", found.total);
 		if (found.more > 0)
-			node_fields_count(&fields, "more", found.more);
-		node_fields_count(&fields, "offset", asked.query.offset);
-		node_fields_value(&fields, "hits", list);
+			catalog_map_count(&fields, "more", found.more);
+		catalog_map_count(&fields, "offset", asked.query.offset);
+		catalog_map_value(&fields, "hits", list);
 		list = NULL; /* taken */
 		add_remarks(&found, unindexed, &fields);
 		if (asked.query.facets != 0)
@@ -352,9 +352,9 @@ int node_search_answer(const struct node_control_options *options,
 		else
 			r = add_others(&search, others, &found, &fields);
 		if (r == 0)
-			r = node_fields_close(&fields, ret_answer);
+			r = catalog_map_close(&fields, ret_answer);
 		else
-			node_fields_drop(&fields);
+			catalog_map_drop(&fields);
 	}
 	catalog_store_end(search.txn);
 	node_others_free(others);
@@ -372,7 +372,7 @@ int node_search_suggest(const struct node_control_options *options,
 {
 	const char *text = catalog_value_text(catalog_value_get(request, "text"));
 	struct catalog_facet words = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	int r = node_answer_begin(options, &txn, "suggest", ret_error);
 
@@ -381,9 +381,9 @@ int node_search_suggest(const struct node_control_options *options,
 	r = catalog_index_suggest(txn, text != NULL ? text : "", &words);
 	catalog_store_end(txn);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "words", facet_values(NULL, 0, &words, "word"));
-		r = node_fields_close(&fields, ret_answer);
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "words", facet_values(NULL, 0, &words, "word"));
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	catalog_index_suggest_close(&words);
 	return r == 0 ? 0 : node_search_failed(ret_error, r, "");
@@ -412,14 +412,14 @@ int node_search_reindex(const struct node_control_options *options,
 	const struct catalog_value *begin = catalog_value_get(request, "begin");
 	struct reindex reindex = {.charter = options->charter,
 				  .begin = begin != NULL && catalog_value_bool(begin)};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = catalog_store_write(options->store, reindex_step, &reindex);
 
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_count(&fields, "done", reindex.done);
-		node_fields_bool(&fields, "more", reindex.more);
-		r = node_fields_close(&fields, ret_answer);
+		fields = catalog_map_new();
+		catalog_map_count(&fields, "done", reindex.done);
+		catalog_map_bool(&fields, "more", reindex.more);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "reindex");
 }

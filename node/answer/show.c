@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
@@ -67,32 +68,32 @@ static struct catalog_value *checkpoint_of(const struct node_verify *verify,
 					   const struct catalog_buffer *note)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (!verify->has_checkpoint)
 		return catalog_value_new_null();
-	node_fields_init(&fields);
-	node_fields_count(&fields, "size", verify->checkpoint.size);
-	node_fields_hash(&fields, "root", &verify->checkpoint.root);
-	node_fields_value(&fields, "note",
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "size", verify->checkpoint.size);
+	catalog_map_hash(&fields, "root", &verify->checkpoint.root);
+	catalog_map_value(&fields, "note",
 			  catalog_value_new_string_n((const char *)note->bytes, note->len));
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
 static struct catalog_value *place_of(const struct catalog_entry *entry, uint64_t index)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_count(&fields, "index", index);
-	node_fields_time(&fields, "time", entry->time_s);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "index", index);
+	catalog_map_time(&fields, "time", entry->time_s);
 	if (entry->prev != CATALOG_ENTRY_PREV_NONE)
-		node_fields_count(&fields, "prev", entry->prev);
+		catalog_map_count(&fields, "prev", entry->prev);
 	else
-		node_fields_null(&fields, "prev");
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+		catalog_map_null(&fields, "prev");
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -100,18 +101,18 @@ static struct catalog_value *signer_of(const struct catalog_member *member,
 				       const struct catalog_log_status *status)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	node_answer_member_fields(&fields, member);
 	node_answer_key_fields(&fields, member);
-	node_fields_text(&fields, "state", node_answer_state(status));
+	catalog_map_text(&fields, "state", node_answer_state(status));
 	if (status->attested_s > 0)
-		node_fields_time(&fields, "current", status->attested_s);
+		catalog_map_time(&fields, "current", status->attested_s);
 	else
-		node_fields_null(&fields, "current");
-	node_fields_bool(&fields, "old", node_trust_is_old(member, status, (int64_t)time(NULL)));
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+		catalog_map_null(&fields, "current");
+	catalog_map_bool(&fields, "old", node_trust_is_old(member, status, (int64_t)time(NULL)));
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -123,28 +124,28 @@ static int make_show(const struct catalog_member *member, const struct catalog_l
 		     struct catalog_value **ret_answer)
 {
 	bool current = entry->kind == CATALOG_ENTRY_PUT;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "member", signer_of(member, status));
-	node_fields_text(&fields, "id", id);
-	node_fields_text(&fields, "state", current ? "current" : "withdrawn");
-	node_fields_text(&fields, "reason",
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "member", signer_of(member, status));
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "state", current ? "current" : "withdrawn");
+	catalog_map_text(&fields, "reason",
 			 current ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
 	if (current && body != NULL) {
-		node_fields_value(&fields, "use", node_brief_use(body));
-		node_fields_value(&fields, "listing", body);
+		catalog_map_value(&fields, "use", node_brief_use(body));
+		catalog_map_value(&fields, "listing", body);
 	} else {
-		node_fields_null(&fields, "use");
-		node_fields_null(&fields, "listing");
+		catalog_map_null(&fields, "use");
+		catalog_map_null(&fields, "listing");
 		catalog_value_free(body);
 	}
-	node_fields_value(&fields, "entry", place_of(entry, index));
-	node_fields_value(&fields, "checkpoint", checkpoint_of(verify, note));
-	node_fields_bool(&fields, "verified", verify->verified);
-	node_fields_text(&fields, "verification", verify->sentence);
+	catalog_map_value(&fields, "entry", place_of(entry, index));
+	catalog_map_value(&fields, "checkpoint", checkpoint_of(verify, note));
+	catalog_map_bool(&fields, "verified", verify->verified);
+	catalog_map_text(&fields, "verification", verify->sentence);
 	node_evidence_fields(&fields, public_url, member->name, id);
-	return node_fields_close(&fields, ret_answer);
+	return catalog_map_close(&fields, ret_answer);
 }
 
 int node_show_answer(const struct node_control_options *options,

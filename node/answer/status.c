@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/search/index/later.h"
 #include "catalog/ledger/log/log.h"
@@ -18,36 +19,36 @@
 
 #define FULL_SECONDS 600 /* for which it is told that all HTTP connections were taken */
 
-static void status_fields(struct node_fields *fields, const struct catalog_member *member,
+static void status_fields(struct catalog_value **fields, const struct catalog_member *member,
 			  const struct catalog_log_status *status)
 {
-	node_fields_count(fields, "index", member->index);
+	catalog_map_count(fields, "index", member->index);
 	node_answer_member_fields(fields, member);
-	node_fields_count(fields, "entries", status->size);
-	node_fields_count(fields, "target", status->target_size);
-	node_fields_count(fields, "live", status->live);
-	node_fields_count(fields, "withdrawn", status->withdrawn);
-	node_fields_text(fields, "state", node_answer_state(status));
-	node_fields_text(fields, "standing", catalog_change_standing_word(member->standing));
+	catalog_map_count(fields, "entries", status->size);
+	catalog_map_count(fields, "target", status->target_size);
+	catalog_map_count(fields, "live", status->live);
+	catalog_map_count(fields, "withdrawn", status->withdrawn);
+	catalog_map_text(fields, "state", node_answer_state(status));
+	catalog_map_text(fields, "standing", catalog_change_standing_word(member->standing));
 	if (status->size > 0)
-		node_fields_time(fields, "newest", status->time_s);
+		catalog_map_time(fields, "newest", status->time_s);
 	else
-		node_fields_null(fields, "newest");
+		catalog_map_null(fields, "newest");
 }
 
 /* What the member's node runs, as far as its log tells. */
-static int edition_fields(struct node_fields *fields, struct catalog_txn *txn, uint32_t log)
+static int edition_fields(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
 {
 	struct catalog_edition edition;
 	int r = catalog_log_edition(txn, log, &edition);
 
 	if (r != 0)
 		return r;
-	node_fields_text(fields, "version", edition.version[0] != '\0' ? edition.version : NULL);
+	catalog_map_text(fields, "version", edition.version[0] != '\0' ? edition.version : NULL);
 	if (edition.is_known)
-		node_fields_count(fields, "edition", edition.number);
+		catalog_map_count(fields, "edition", edition.number);
 	else
-		node_fields_null(fields, "edition");
+		catalog_map_null(fields, "edition");
 	return 0;
 }
 
@@ -78,7 +79,7 @@ static int list_members(const struct node_control_options *options, struct catal
 		const struct catalog_member *member =
 			catalog_charter_member_at(options->charter, i);
 		struct catalog_log_status status;
-		struct node_fields fields;
+		struct catalog_value *fields;
 
 		r = catalog_log_status(txn, member->index, &status);
 		if (r != 0)
@@ -86,26 +87,26 @@ static int list_members(const struct node_control_options *options, struct catal
 		sum.size += status.size;
 		sum.live += status.live;
 		sum.withdrawn += status.withdrawn;
-		node_fields_init(&fields);
+		fields = catalog_map_new();
 		status_fields(&fields, member, &status);
-		node_fields_bool(&fields, "over",
+		catalog_map_bool(&fields, "over",
 				 catalog_profile_is_over(catalog_charter_profile(options->charter),
 							 status.live));
 		r = node_trust_fields(&fields, options, txn, member, &status, now_s);
 		if (r == 0 && detail == WITH_KEYS)
 			r = edition_fields(&fields, txn, member->index);
 		if (r != 0) {
-			node_fields_drop(&fields);
+			catalog_map_drop(&fields);
 			break;
 		}
 		if (detail == WITH_KEYS) {
 			node_answer_key_fields(&fields, member);
-			node_fields_bool(&fields, "council",
+			catalog_map_bool(&fields, "council",
 					 is_on_council(options->charter, member));
-			node_fields_texts(&fields, "addresses", member->addresses[0],
+			catalog_map_texts(&fields, "addresses", member->addresses[0],
 					  sizeof member->addresses[0], member->address_count);
 		}
-		r = node_fields_append(&fields, list);
+		r = catalog_map_append(&fields, list);
 	}
 	if (r == 0) {
 		*ret_sum = sum;
@@ -130,24 +131,24 @@ static struct catalog_value *list_peers(const struct node_control_options *optio
 		const struct catalog_member *member =
 			catalog_charter_member(options->charter, peer->member);
 		uint64_t age_ms = now_ms > peer->since_ms ? now_ms - peer->since_ms : 0;
-		struct node_fields fields;
+		struct catalog_value *fields;
 
-		node_fields_init(&fields);
-		node_fields_text(&fields, "member", member != NULL ? member->name : NULL);
-		node_fields_text(&fields, "address",
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", member != NULL ? member->name : NULL);
+		catalog_map_text(&fields, "address",
 				 peer->address[0] != '\0' ? peer->address : NULL);
-		node_fields_text(&fields, "direction", peer->outgoing ? "out" : "in");
-		node_fields_bool(&fields, "greeted", peer->greeted);
-		node_fields_bool(&fields, "equal", peer->equal);
-		node_fields_count(&fields, "bytes_in", peer->bytes_in);
-		node_fields_count(&fields, "bytes_out", peer->bytes_out);
-		node_fields_count(&fields, "entries_in", peer->entries_in);
-		node_fields_count(&fields, "entries_out", peer->entries_out);
-		node_fields_count(&fields, "seconds", age_ms / 1000);
-		node_fields_count(&fields, "bytes_s", peer->rate);
-		node_fields_count(&fields, "memory", peer->memory);
-		node_fields_count(&fields, "stalls", peer->stalls);
-		if (node_fields_append(&fields, list) != 0) {
+		catalog_map_text(&fields, "direction", peer->outgoing ? "out" : "in");
+		catalog_map_bool(&fields, "greeted", peer->greeted);
+		catalog_map_bool(&fields, "equal", peer->equal);
+		catalog_map_count(&fields, "bytes_in", peer->bytes_in);
+		catalog_map_count(&fields, "bytes_out", peer->bytes_out);
+		catalog_map_count(&fields, "entries_in", peer->entries_in);
+		catalog_map_count(&fields, "entries_out", peer->entries_out);
+		catalog_map_count(&fields, "seconds", age_ms / 1000);
+		catalog_map_count(&fields, "bytes_s", peer->rate);
+		catalog_map_count(&fields, "memory", peer->memory);
+		catalog_map_count(&fields, "stalls", peer->stalls);
+		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			return NULL;
 		}
@@ -159,67 +160,67 @@ static struct catalog_value *work_of(const struct node_control_options *options)
 {
 	struct catalog_value *map = NULL;
 	struct node_peers_work work;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (options->peers == NULL)
 		return catalog_value_new_null();
 	node_peers_get_work(options->peers, &work);
-	node_fields_init(&fields);
-	node_fields_count(&fields, "links_in", work.totals.links_in);
-	node_fields_count(&fields, "links_out", work.totals.links_out);
-	node_fields_count(&fields, "bytes_in", work.totals.bytes_in);
-	node_fields_count(&fields, "bytes_out", work.totals.bytes_out);
-	node_fields_count(&fields, "entries_in", work.totals.entries_in);
-	node_fields_count(&fields, "entries_out", work.totals.entries_out);
-	node_fields_count(&fields, "reads_waiting", work.reads_waiting);
-	node_fields_count(&fields, "reads_running", work.reads_running);
-	node_fields_count(&fields, "writes_waiting", work.writes_waiting);
-	node_fields_count(&fields, "writes_running", work.writes_running);
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "links_in", work.totals.links_in);
+	catalog_map_count(&fields, "links_out", work.totals.links_out);
+	catalog_map_count(&fields, "bytes_in", work.totals.bytes_in);
+	catalog_map_count(&fields, "bytes_out", work.totals.bytes_out);
+	catalog_map_count(&fields, "entries_in", work.totals.entries_in);
+	catalog_map_count(&fields, "entries_out", work.totals.entries_out);
+	catalog_map_count(&fields, "reads_waiting", work.reads_waiting);
+	catalog_map_count(&fields, "reads_running", work.reads_running);
+	catalog_map_count(&fields, "writes_waiting", work.writes_waiting);
+	catalog_map_count(&fields, "writes_running", work.writes_running);
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
 static struct catalog_value *http_of(const struct node_places *places)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (places == NULL || atomic_load(&places->max) == 0)
 		return catalog_value_new_null();
-	node_fields_init(&fields);
-	node_fields_count(&fields, "connections", atomic_load(&places->taken));
-	node_fields_count(&fields, "connections_max", atomic_load(&places->max));
-	node_fields_count(&fields, "slow", atomic_load(&places->slow));
-	node_fields_count(&fields, "refused", atomic_load(&places->refused));
-	node_fields_bool(&fields, "full", node_places_were_full(places, FULL_SECONDS));
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "connections", atomic_load(&places->taken));
+	catalog_map_count(&fields, "connections_max", atomic_load(&places->max));
+	catalog_map_count(&fields, "slow", atomic_load(&places->slow));
+	catalog_map_count(&fields, "refused", atomic_load(&places->refused));
+	catalog_map_bool(&fields, "full", node_places_were_full(places, FULL_SECONDS));
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
 /* A limit; null if there is none. */
-static void limit_field(struct node_fields *fields, const char *key, uint64_t limit)
+static void limit_field(struct catalog_value **fields, const char *key, uint64_t limit)
 {
 	if (limit > 0)
-		node_fields_count(fields, key, limit);
+		catalog_map_count(fields, key, limit);
 	else
-		node_fields_null(fields, key);
+		catalog_map_null(fields, key);
 }
 
 static struct catalog_value *profile_of(const struct catalog_profile *profile)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_texts(&fields, "licences", profile->licences[0], sizeof profile->licences[0],
+	fields = catalog_map_new();
+	catalog_map_texts(&fields, "licences", profile->licences[0], sizeof profile->licences[0],
 			  profile->licence_count);
-	node_fields_texts(&fields, "vocabularies", profile->vocabularies[0],
+	catalog_map_texts(&fields, "vocabularies", profile->vocabularies[0],
 			  sizeof profile->vocabularies[0], profile->vocabulary_count);
 	limit_field(&fields, "listing_bytes", profile->listing_bytes_max);
 	limit_field(&fields, "listings", profile->listings_max);
 	limit_field(&fields, "retention_days", profile->retention_days);
 	limit_field(&fields, "checkpoint_seconds", profile->checkpoint_seconds);
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -235,16 +236,16 @@ static struct catalog_value *out_of(const struct node_control_options *options)
 		const struct gossip_score_entry *out = &work.out[i];
 		const struct catalog_member *member =
 			catalog_charter_member(options->charter, out->member);
-		struct node_fields fields;
+		struct catalog_value *fields;
 
 		if (out->until_ms <= work.now_ms)
 			continue; /* they may come back */
-		node_fields_init(&fields);
-		node_fields_text(&fields, "member", member != NULL ? member->name : NULL);
-		node_fields_count(&fields, "offences", out->offences);
-		node_fields_count(&fields, "seconds", (out->until_ms - work.now_ms) / 1000);
-		node_fields_text(&fields, "reason", out->reason);
-		if (node_fields_append(&fields, list) != 0) {
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", member != NULL ? member->name : NULL);
+		catalog_map_count(&fields, "offences", out->offences);
+		catalog_map_count(&fields, "seconds", (out->until_ms - work.now_ms) / 1000);
+		catalog_map_text(&fields, "reason", out->reason);
+		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			return NULL;
 		}
@@ -258,43 +259,43 @@ static struct catalog_value *fetching_of(const struct node_control_options *opti
 	const struct gossip_thin_estimate *fetching;
 	struct catalog_value *map = NULL;
 	struct node_peers_work work;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (options->peers == NULL)
 		return catalog_value_new_null();
 	node_peers_get_work(options->peers, &work);
 	fetching = &work.fetching;
-	node_fields_init(&fields);
-	node_fields_count(&fields, "entries", fetching->entries);
-	node_fields_count(&fields, "bytes", fetching->bytes);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "entries", fetching->entries);
+	catalog_map_count(&fields, "bytes", fetching->bytes);
 	if (fetching->bytes_s == 0) {
-		node_fields_null(&fields, "bytes_s");
-		node_fields_null(&fields, "seconds");
+		catalog_map_null(&fields, "bytes_s");
+		catalog_map_null(&fields, "seconds");
 	} else {
-		node_fields_count(&fields, "bytes_s", fetching->bytes_s);
-		node_fields_count(&fields, "seconds", fetching->bytes / fetching->bytes_s);
+		catalog_map_count(&fields, "bytes_s", fetching->bytes_s);
+		catalog_map_count(&fields, "seconds", fetching->bytes / fetching->bytes_s);
 	}
-	node_fields_bool(&fields, "waiting", fetching->is_waiting);
-	node_fields_count(&fields, "still",
+	catalog_map_bool(&fields, "waiting", fetching->is_waiting);
+	catalog_map_count(&fields, "still",
 			  fetching->still_ms == 0 ? 0 : (work.now_ms - fetching->still_ms) / 1000);
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
 static struct catalog_value *federation_of(const struct catalog_charter *charter)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "name", catalog_charter_name(charter));
-	node_fields_hash(&fields, "id", catalog_charter_federation(charter));
-	node_fields_count(&fields, "amendment", catalog_charter_number(charter));
-	node_fields_count(&fields, "edition", catalog_charter_edition(charter));
-	node_fields_count(&fields, "not_understood", catalog_charter_other_count(charter));
-	node_fields_value(&fields, "conflicts", node_conflicts_value(charter));
-	node_fields_value(&fields, "profile", profile_of(catalog_charter_profile(charter)));
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", catalog_charter_name(charter));
+	catalog_map_hash(&fields, "id", catalog_charter_federation(charter));
+	catalog_map_count(&fields, "amendment", catalog_charter_number(charter));
+	catalog_map_count(&fields, "edition", catalog_charter_edition(charter));
+	catalog_map_count(&fields, "not_understood", catalog_charter_other_count(charter));
+	catalog_map_value(&fields, "conflicts", node_conflicts_value(charter));
+	catalog_map_value(&fields, "profile", profile_of(catalog_charter_profile(charter)));
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -317,7 +318,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	struct catalog_value *members = NULL;
 	struct catalog_log_status sum;
 	struct catalog_hash vector;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	int r;
 
@@ -338,34 +339,34 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_store_end(txn);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "status");
-	node_fields_init(&fields);
-	node_fields_text(&fields, "version", PACKAGE_VERSION);
-	node_fields_text(&fields, "build", node_build_commit());
-	node_fields_value(&fields, "federation", federation_of(options->charter));
-	node_fields_text(&fields, "member", options->member != NULL ? options->member->name : NULL);
-	node_fields_text(&fields, "standing", standing_of(options));
-	node_fields_hash(&fields, "vector", &vector);
-	node_fields_count(&fields, "listings", sum.live);
-	node_fields_count(&fields, "withdrawn", sum.withdrawn);
-	node_fields_count(&fields, "entries", sum.size);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "version", PACKAGE_VERSION);
+	catalog_map_text(&fields, "build", node_build_commit());
+	catalog_map_value(&fields, "federation", federation_of(options->charter));
+	catalog_map_text(&fields, "member", options->member != NULL ? options->member->name : NULL);
+	catalog_map_text(&fields, "standing", standing_of(options));
+	catalog_map_hash(&fields, "vector", &vector);
+	catalog_map_count(&fields, "listings", sum.live);
+	catalog_map_count(&fields, "withdrawn", sum.withdrawn);
+	catalog_map_count(&fields, "entries", sum.size);
 	(void)catalog_store_free_bytes(options->store, &disk_free_bytes); /* 0: it cannot be told */
-	node_fields_count(&fields, "disk_free_bytes", disk_free_bytes);
-	node_fields_count(&fields, "store_bytes", store_bytes);
-	node_fields_count(&fields, "index_bytes", index_bytes);
-	node_fields_count(&fields, "index_missing", missing);
-	node_fields_text(&fields, "trouble", trouble);
+	catalog_map_count(&fields, "disk_free_bytes", disk_free_bytes);
+	catalog_map_count(&fields, "store_bytes", store_bytes);
+	catalog_map_count(&fields, "index_bytes", index_bytes);
+	catalog_map_count(&fields, "index_missing", missing);
+	catalog_map_text(&fields, "trouble", trouble);
 	if (uptime_s != UINT64_MAX)
-		node_fields_count(&fields, "uptime_s", uptime_s);
+		catalog_map_count(&fields, "uptime_s", uptime_s);
 	else
-		node_fields_null(&fields, "uptime_s");
-	node_fields_value(&fields, "members", members);
-	node_fields_value(&fields, "peers", list_peers(options));
-	node_fields_value(&fields, "work", work_of(options));
-	node_fields_value(&fields, "http", http_of(options->places));
-	node_fields_value(&fields, "fetching", fetching_of(options));
-	node_fields_value(&fields, "kept_out", out_of(options));
+		catalog_map_null(&fields, "uptime_s");
+	catalog_map_value(&fields, "members", members);
+	catalog_map_value(&fields, "peers", list_peers(options));
+	catalog_map_value(&fields, "work", work_of(options));
+	catalog_map_value(&fields, "http", http_of(options->places));
+	catalog_map_value(&fields, "fetching", fetching_of(options));
+	catalog_map_value(&fields, "kept_out", out_of(options));
 	node_confirm_field(&fields, options);
-	r = node_fields_close(&fields, ret_answer);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "status");
 }
 
@@ -375,7 +376,7 @@ int node_status_members(const struct node_control_options *options,
 {
 	struct catalog_value *members = NULL;
 	struct catalog_log_status sum;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	int r;
 
@@ -386,9 +387,9 @@ int node_status_members(const struct node_control_options *options,
 	r = list_members(options, txn, WITH_KEYS, &sum, &members);
 	catalog_store_end(txn);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "members", members);
-		r = node_fields_close(&fields, ret_answer);
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "members", members);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "members");
 }

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
 
@@ -18,27 +19,27 @@ bool node_trust_is_old(const struct catalog_member *member, const struct catalog
 struct catalog_value *node_trust_fork_value(const struct catalog_fork *fork)
 {
 	struct catalog_value *list = catalog_value_new_list(), *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	for (size_t i = 0; i < 2 && list != NULL; i++) {
-		node_fields_init(&fields);
-		node_fields_count(&fields, "size", fork->checkpoints[i].size);
-		node_fields_hash(&fields, "root", &fork->checkpoints[i].root);
-		if (node_fields_append(&fields, list) != 0) {
+		fields = catalog_map_new();
+		catalog_map_count(&fields, "size", fork->checkpoints[i].size);
+		catalog_map_hash(&fields, "root", &fork->checkpoints[i].root);
+		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
 	}
-	node_fields_init(&fields);
-	node_fields_value(&fields, "checkpoints", list);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "checkpoints", list);
 	if (fork->has_node) {
-		node_fields_count(&fields, "first", fork->index << fork->level);
-		node_fields_count(&fields, "entries", (uint64_t)1 << fork->level);
+		catalog_map_count(&fields, "first", fork->index << fork->level);
+		catalog_map_count(&fields, "entries", (uint64_t)1 << fork->level);
 	} else {
-		node_fields_null(&fields, "first");
-		node_fields_null(&fields, "entries");
+		catalog_map_null(&fields, "first");
+		catalog_map_null(&fields, "entries");
 	}
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -58,7 +59,7 @@ static int read_fork(const struct node_control_options *options, struct catalog_
 	return *ret_value != NULL ? 0 : -ENOMEM;
 }
 
-int node_trust_fields(struct node_fields *fields, const struct node_control_options *options,
+int node_trust_fields(struct catalog_value **fields, const struct node_control_options *options,
 		      struct catalog_txn *txn, const struct catalog_member *member,
 		      const struct catalog_log_status *status, int64_t now_s)
 {
@@ -67,19 +68,19 @@ int node_trust_fields(struct node_fields *fields, const struct node_control_opti
 	int r = 0;
 
 	if (status->attested_s > 0)
-		node_fields_time(fields, "current", status->attested_s);
+		catalog_map_time(fields, "current", status->attested_s);
 	else
-		node_fields_null(fields, "current");
-	node_fields_bool(fields, "old", node_trust_is_old(member, status, now_s));
+		catalog_map_null(fields, "current");
+	catalog_map_bool(fields, "old", node_trust_is_old(member, status, now_s));
 	if (status->health == CATALOG_LOG_FORKED)
 		r = read_fork(options, txn, member->index, &proof, &fork);
 	catalog_buffer_close(&proof);
 	if (r != 0 && r != -ENOENT)
 		return r;
 	if (fork != NULL)
-		node_fields_value(fields, "fork", fork);
+		catalog_map_value(fields, "fork", fork);
 	else
-		node_fields_null(fields, "fork");
+		catalog_map_null(fields, "fork");
 	return 0;
 }
 
@@ -91,7 +92,7 @@ int node_trust_answer_fork(const struct node_control_options *options,
 	struct catalog_buffer proof = {0};
 	struct catalog_value *fork = NULL;
 	const struct catalog_member *member;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	int r = node_answer_member(options, name, &member, ret_error);
 
@@ -103,12 +104,12 @@ int node_trust_answer_fork(const struct node_control_options *options,
 	r = read_fork(options, txn, member->index, &proof, &fork);
 	catalog_store_end(txn);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_text(&fields, "member", member->name);
-		node_fields_value(&fields, "fork", fork);
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", member->name);
+		catalog_map_value(&fields, "fork", fork);
 		fork = NULL; /* taken */
-		node_fields_value(&fields, "proof", node_base64_value(catalog_buffer_span(&proof)));
-		r = node_fields_close(&fields, ret_answer);
+		catalog_map_value(&fields, "proof", node_base64_value(catalog_buffer_span(&proof)));
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	catalog_value_free(fork);
 	catalog_buffer_close(&proof);

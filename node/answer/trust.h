@@ -6,10 +6,10 @@
 #ifndef NODE_ANSWER_TRUST_H
 #define NODE_ANSWER_TRUST_H
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/control.h"
-#include "node/fields.h"
 
 /* An attestation older than that is warned of, and one so far ahead of our clock, too: by it nobody
  * could tell for how long there has been no news. */
@@ -21,7 +21,7 @@ bool node_trust_is_old(const struct catalog_member *member, const struct catalog
 		       int64_t now_s);
 
 /* Add "current": as of when, "old", and "fork" as in node/answer/control.h.  Returns 0, -ENOMEM, -EIO. */
-int node_trust_fields(struct node_fields *fields, const struct node_control_options *options,
+int node_trust_fields(struct catalog_value **fields, const struct node_control_options *options,
 		      struct catalog_txn *txn, const struct catalog_member *member,
 		      const struct catalog_log_status *status, int64_t now_s);
 

@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "node/ask/channel.h"
 #include "node/ask/client.h"
 #include "node/ask/request.h"
 #include "node/ask/restricted.h"
-#include "node/fields.h"
 #include "node/home/datadir.h"
 
 /* Takes answer.  Returns 0, -ENOMEM. */
@@ -47,7 +47,7 @@ static int greet(struct node_channel *channel, enum node_restricted_access acces
 		 struct node_client **ret_client)
 {
 	struct catalog_value *answer = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct node_error error;
 	int r = access == NODE_RESTRICTED_READ ? node_client_open_to_read(dir, ret_client, &error)
 					       : node_client_open(dir, ret_client, &error);
@@ -58,10 +58,10 @@ static int greet(struct node_channel *channel, enum node_restricted_access acces
 	}
 	if (access != NODE_RESTRICTED_READ && !node_client_running(*ret_client))
 		name_parent_in_lock(dir);
-	node_fields_init(&fields);
-	node_fields_value(&fields, "running",
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "running",
 			  catalog_value_new_bool(node_client_running(*ret_client)));
-	r = node_fields_close(&fields, &answer);
+	r = catalog_map_close(&fields, &answer);
 	return r == 0 ? send_reply(channel, 0, answer, NULL) : r;
 }
 

@@ -4,10 +4,10 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/base/utf8.h"
 #include "node/answer/control.h"
-#include "node/fields.h"
 
 int node_reply_frame(const struct catalog_value *message, size_t len_max,
 		     struct catalog_buffer *buffer)
@@ -68,23 +68,23 @@ struct catalog_value *node_reply_make(int code, struct catalog_value *answer,
 				      const struct node_error *error)
 {
 	struct catalog_value *reply = NULL, *inner = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (code == 0) {
-		node_fields_init(&fields);
-		node_fields_value(&fields, "ok", answer);
-		(void)node_fields_close(&fields, &reply); /* NULL says it */
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "ok", answer);
+		(void)catalog_map_close(&fields, &reply); /* NULL says it */
 		return reply;
 	}
 	assert(answer == NULL);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "code", word_of(code));
-	node_fields_value(&fields, "text",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "code", word_of(code));
+	catalog_map_value(&fields, "text",
 			  catalog_value_new_string_n(error->text, whole_characters(error->text)));
-	(void)node_fields_close(&fields, &inner); /* NULL says it */
-	node_fields_init(&fields);
-	node_fields_value(&fields, "error", inner);
-	(void)node_fields_close(&fields, &reply); /* NULL says it */
+	(void)catalog_map_close(&fields, &inner); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "error", inner);
+	(void)catalog_map_close(&fields, &reply); /* NULL says it */
 	return reply;
 }
 

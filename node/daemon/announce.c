@@ -8,10 +8,10 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/log.h"
 #include "gossip/roster.h"
 #include "node/error.h"
-#include "node/fields.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 
@@ -66,22 +66,22 @@ static int name(struct node_announce *announce, const struct catalog_node_key *k
 	const struct node_announce_options *options = &announce->options;
 	char hex[NODE_NODEKEY_HEX_BYTES];
 	struct catalog_value *request = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	node_nodekey_hex(key, hex);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", "node-name");
-	node_fields_text(&fields, "key", hex);
-	node_fields_text(&fields, "role", catalog_node_role_word(CATALOG_NODE_PUBLISHER));
-	node_fields_bool(&fields, "renew", true);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "node-name");
+	catalog_map_text(&fields, "key", hex);
+	catalog_map_text(&fields, "role", catalog_node_role_word(CATALOG_NODE_PUBLISHER));
+	catalog_map_bool(&fields, "renew", true);
 	/* Who publishes says by that what it runs; who has not for an hour begins its log so. */
-	node_fields_bool(&fields, "tell",
+	catalog_map_bool(&fields, "tell",
 			 uv_hrtime() - announce->since_ns >=
 				 (uint64_t)NODE_ANNOUNCE_PERIOD_MS * 1000 * 1000);
 	if (options->address_count > 0)
-		node_fields_texts(&fields, "addresses", announce->addresses[0],
+		catalog_map_texts(&fields, "addresses", announce->addresses[0],
 				  sizeof announce->addresses[0], options->address_count);
-	(void)node_fields_close(&fields, &request); /* NULL says it */
+	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	return ask(announce, request);
 }
 
@@ -89,13 +89,13 @@ static int withdraw(struct node_announce *announce, const struct catalog_node_ke
 {
 	char hex[NODE_NODEKEY_HEX_BYTES];
 	struct catalog_value *request = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	node_nodekey_hex(key, hex);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", "node-withdraw");
-	node_fields_text(&fields, "key", hex);
-	(void)node_fields_close(&fields, &request); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "node-withdraw");
+	catalog_map_text(&fields, "key", hex);
+	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	return ask(announce, request);
 }
 
@@ -103,12 +103,12 @@ static int withdraw(struct node_announce *announce, const struct catalog_node_ke
 static int carry_votes(struct node_announce *announce)
 {
 	struct catalog_value *request = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", "charter-carry");
-	(void)node_fields_close(&fields, &request); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "charter-carry");
+	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	r = ask(announce, request);
 	return r == -EPERM ? 0 : r; /* one that is suspended votes for nothing */
 }

@@ -10,10 +10,10 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/home/datadir.h"
 
 #define MARK       "fedcat_" /* by which programs that look for lost secrets know one */
@@ -80,7 +80,7 @@ static bool read_one(const struct catalog_value *from, struct node_token *ret_to
 static int write_one(const struct node_token *token, struct catalog_value *list)
 {
 	struct catalog_value *may = catalog_value_new_list();
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = may != NULL ? 0 : -ENOMEM;
 
 	if (r == 0 && (token->may & NODE_TOKENS_PUT) != 0)
@@ -91,14 +91,14 @@ static int write_one(const struct node_token *token, struct catalog_value *list)
 		catalog_value_free(may);
 		return r;
 	}
-	node_fields_init(&fields);
-	node_fields_text(&fields, "name", token->name);
-	node_fields_text(&fields, "prefix", token->prefix);
-	node_fields_value(&fields, "may", may);
-	node_fields_count(&fields, "made", (uint64_t)token->made_s);
-	node_fields_count(&fields, "expires", (uint64_t)token->expires_s);
-	node_fields_hash(&fields, "hash", &token->hash);
-	return node_fields_append(&fields, list);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", token->name);
+	catalog_map_text(&fields, "prefix", token->prefix);
+	catalog_map_value(&fields, "may", may);
+	catalog_map_count(&fields, "made", (uint64_t)token->made_s);
+	catalog_map_count(&fields, "expires", (uint64_t)token->expires_s);
+	catalog_map_hash(&fields, "hash", &token->hash);
+	return catalog_map_append(&fields, list);
 }
 
 static int damaged(const char *path, struct node_error *error)

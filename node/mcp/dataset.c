@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
@@ -90,7 +91,7 @@ static struct catalog_value *tell(const struct catalog_value *value, const char 
 
 /* How to cite it, in a line; the links of the fields that are there already are its own. */
 static int add_citation(const struct node_mcp *mcp, const struct catalog_value *show,
-			struct node_fields *fields)
+			struct catalog_value **fields)
 {
 	const struct catalog_value *member = catalog_value_get(show, "member");
 	const char *name = catalog_value_get_text(member, "name"),
@@ -113,14 +114,13 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 			.uri = (const char *)iri.bytes,
 			.urn = names.urn,
 			.slug = names.slug,
-			.page = has_site
-					? catalog_value_text(catalog_value_get(fields->map, "page"))
-					: NULL,
+			.page = has_site ? catalog_value_text(catalog_value_get(*fields, "page"))
+					 : NULL,
 			.taken = catalog_value_text(
 				catalog_value_get(catalog_value_get(show, "entry"), "time")),
-			.receipt = has_site ? catalog_value_text(
-						      catalog_value_get(fields->map, "receipt"))
-					    : NULL,
+			.receipt =
+				has_site ? catalog_value_text(catalog_value_get(*fields, "receipt"))
+					 : NULL,
 			.listing = catalog_value_get(show, "listing")};
 
 		r = catalog_export_cite_write(CATALOG_EXPORT_CITE_TEXT, &item, &text);
@@ -128,7 +128,7 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 	if (r >= 0) {
 		while (text.len > 0 && text.bytes[text.len - 1] == '\n')
 			text.len--;
-		node_fields_value(fields, "citation",
+		catalog_map_value(fields, "citation",
 				  catalog_value_new_string_n((const char *)text.bytes, text.len));
 	}
 	catalog_buffer_close(&site);
@@ -145,7 +145,7 @@ int node_mcp_dataset_answer(const struct node_mcp *mcp, struct catalog_value *gi
 	const char *lang = catalog_value_text(catalog_value_get(given, "lang"));
 	const struct catalog_value *member, *listing;
 	struct catalog_value *request = catalog_value_clone(given), *show = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	size_t files;
 	int r;
 
@@ -160,23 +160,23 @@ int node_mcp_dataset_answer(const struct node_mcp *mcp, struct catalog_value *gi
 	member = catalog_value_get(show, "member");
 	listing = catalog_value_get(show, "listing");
 	files = catalog_value_count(catalog_value_get(listing, "distribution"));
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", catalog_value_get_text(member, "name"));
-	node_fields_text(&fields, "member_title", catalog_value_get_text(member, "title"));
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", catalog_value_get_text(member, "name"));
+	catalog_map_text(&fields, "member_title", catalog_value_get_text(member, "title"));
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
 		node_mcp_tell_copy(&fields, show, kept[i]);
 	node_mcp_tell_links(&fields, mcp, show, catalog_value_get_text(member, "name"),
 			    catalog_value_get_text(show, "id"));
 	if (catalog_value_type(listing) == CATALOG_VALUE_MAP) {
-		node_fields_value(&fields, "listing",
+		catalog_map_value(&fields, "listing",
 				  tell(listing, lang, NODE_MCP_DATASET_CHARACTERS));
 		r = add_citation(mcp, show, &fields);
 	}
 	if (files > NODE_MCP_DATASET_ITEMS)
-		node_fields_count(&fields, "files_in_all", files);
+		catalog_map_count(&fields, "files_in_all", files);
 	catalog_value_free(show);
 	if (r == 0)
-		return node_fields_close(&fields, ret_answer);
-	node_fields_drop(&fields);
+		return catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
 	return r;
 }

@@ -6,8 +6,8 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/ledger/proof/note.h"
-#include "node/fields.h"
 #include "node/mcp/tool.h"
 
 /* Codes of errors: those of JSON-RPC, and two of MCP's own. */
@@ -73,11 +73,11 @@ static struct catalog_value *all_versions(void)
 }
 
 /* Close fields whose failing shows as NULL. */
-static struct catalog_value *closed(struct node_fields *fields)
+static struct catalog_value *closed(struct catalog_value **fields)
 {
 	struct catalog_value *map = NULL;
 
-	(void)node_fields_close(fields, &map); /* NULL says it */
+	(void)catalog_map_close(fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -93,29 +93,29 @@ static int refuse(struct call *call, int code, unsigned status)
 
 static struct catalog_value *server_info(const struct call *call)
 {
-	struct node_fields info;
+	struct catalog_value *info;
 
-	node_fields_init(&info);
-	node_fields_text(&info, "name", "fedcat");
-	node_fields_text(&info, "title", catalog_charter_name(call->mcp->charter));
-	node_fields_text(&info, "version", PACKAGE_VERSION);
+	info = catalog_map_new();
+	catalog_map_text(&info, "name", "fedcat");
+	catalog_map_text(&info, "title", catalog_charter_name(call->mcp->charter));
+	catalog_map_text(&info, "version", PACKAGE_VERSION);
 	return closed(&info);
 }
 
 /* There are tools, always the same. */
 static struct catalog_value *capabilities(void)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "tools", catalog_value_new_map());
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "tools", catalog_value_new_map());
 	return closed(&fields);
 }
 
-static void add_freshness(struct node_fields *fields)
+static void add_freshness(struct catalog_value **fields)
 {
-	node_fields_count(fields, "ttlMs", FRESH_MS);
-	node_fields_text(fields, "cacheScope", "public");
+	catalog_map_count(fields, "ttlMs", FRESH_MS);
+	catalog_map_text(fields, "cacheScope", "public");
 }
 
 /* The handshake: the version that the client wants, else our newest that has one. */
@@ -123,32 +123,32 @@ static int initialize(struct call *call)
 {
 	const char *wanted = catalog_value_text(catalog_value_get(call->params, "protocolVersion"));
 	size_t place = wanted != NULL ? place_of(wanted) : VERSIONS;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (wanted == NULL) {
 		(void)node_error_set(&call->error, -EINVAL, "initialize needs a protocolVersion");
 		return refuse(call, ERROR_PARAMS, 200);
 	}
-	node_fields_init(&fields);
-	node_fields_text(&fields, "protocolVersion",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "protocolVersion",
 			 place < VERSIONS_OPEN || place == VERSIONS ? versions[VERSIONS_OPEN]
 								    : versions[place]);
-	node_fields_value(&fields, "capabilities", capabilities());
-	node_fields_value(&fields, "serverInfo", server_info(call));
-	node_fields_text(&fields, "instructions", INSTRUCTIONS);
-	return node_fields_close(&fields, &call->result);
+	catalog_map_value(&fields, "capabilities", capabilities());
+	catalog_map_value(&fields, "serverInfo", server_info(call));
+	catalog_map_text(&fields, "instructions", INSTRUCTIONS);
+	return catalog_map_close(&fields, &call->result);
 }
 
 static int discover(struct call *call)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "supportedVersions", all_versions());
-	node_fields_value(&fields, "capabilities", capabilities());
-	node_fields_text(&fields, "instructions", INSTRUCTIONS);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "supportedVersions", all_versions());
+	catalog_map_value(&fields, "capabilities", capabilities());
+	catalog_map_text(&fields, "instructions", INSTRUCTIONS);
 	add_freshness(&fields);
-	return node_fields_close(&fields, &call->result);
+	return catalog_map_close(&fields, &call->result);
 }
 
 static int ping(struct call *call)
@@ -159,27 +159,27 @@ static int ping(struct call *call)
 
 static int list_tools(struct call *call)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "tools", node_mcp_tool_list());
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "tools", node_mcp_tool_list());
 	if (call->is_open)
 		add_freshness(&fields);
-	return node_fields_close(&fields, &call->result);
+	return catalog_map_close(&fields, &call->result);
 }
 
 /* A text as the content of a tool's result. */
 static struct catalog_value *content_of(const char *text, size_t len)
 {
 	struct catalog_value *list = catalog_value_new_list();
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "type", "text");
-	node_fields_value(&fields, "text", catalog_value_new_string_n(text, len));
-	if (list != NULL && node_fields_append(&fields, list) == 0)
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "type", "text");
+	catalog_map_value(&fields, "text", catalog_value_new_string_n(text, len));
+	if (list != NULL && catalog_map_append(&fields, list) == 0)
 		return list;
-	node_fields_drop(&fields);
+	catalog_map_drop(&fields);
 	catalog_value_free(list);
 	return NULL;
 }
@@ -192,7 +192,7 @@ static int call_tool(struct call *call)
 	const struct node_mcp_tool *tool = name != NULL ? node_mcp_tool_named(name) : NULL;
 	struct catalog_value *answer = NULL;
 	struct catalog_buffer json = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct node_error error;
 	int r;
 
@@ -206,18 +206,18 @@ static int call_tool(struct call *call)
 	r = node_mcp_tool_call(tool, call->mcp, given, &answer, &error);
 	if (r == -ENOMEM)
 		return r;
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	if (r != 0) {
-		node_fields_value(&fields, "content", content_of(error.text, strlen(error.text)));
-		node_fields_bool(&fields, "isError", true);
-		return node_fields_close(&fields, &call->result);
+		catalog_map_value(&fields, "content", content_of(error.text, strlen(error.text)));
+		catalog_map_bool(&fields, "isError", true);
+		return catalog_map_close(&fields, &call->result);
 	}
 	r = catalog_json_write(answer, CATALOG_JSON_COMPACT, &json);
-	node_fields_value(&fields, "content",
+	catalog_map_value(&fields, "content",
 			  r == 0 ? content_of((const char *)json.bytes, json.len) : NULL);
-	node_fields_value(&fields, "structuredContent", answer);
+	catalog_map_value(&fields, "structuredContent", answer);
 	catalog_buffer_close(&json);
-	return node_fields_close(&fields, &call->result);
+	return catalog_map_close(&fields, &call->result);
 }
 
 enum era { EITHER, HANDSHAKE, OPEN };
@@ -282,11 +282,11 @@ static int check_headers(struct call *call)
 
 static int refuse_version(struct call *call, const char *version)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "supported", all_versions());
-	node_fields_text(&fields, "requested", version);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "supported", all_versions());
+	catalog_map_text(&fields, "requested", version);
 	call->data = closed(&fields);
 	(void)node_error_set(&call->error, -EINVAL, "this node does not speak version \"%.40s\"",
 			     version);
@@ -329,12 +329,12 @@ static int check_version(struct call *call)
 /* What a result says of itself where there is no handshake. */
 static int complete(struct call *call)
 {
-	struct node_fields meta;
+	struct catalog_value *meta;
 
 	if (!call->is_open)
 		return 0;
-	node_fields_init(&meta);
-	node_fields_value(&meta, META "serverInfo", server_info(call));
+	meta = catalog_map_new();
+	catalog_map_value(&meta, META "serverInfo", server_info(call));
 	if (catalog_value_set(call->result, "_meta", closed(&meta)) != 0)
 		return -ENOMEM;
 	return catalog_value_set(call->result, "resultType", catalog_value_new_string("complete"));
@@ -361,24 +361,24 @@ static int carry_out(struct call *call)
 static int reply_to(struct call *call, const struct catalog_value *id,
 		    struct node_mcp_reply *ret_reply)
 {
-	struct node_fields message, error;
+	struct catalog_value *message, *error;
 
-	node_fields_init(&message);
-	node_fields_text(&message, "jsonrpc", "2.0");
+	message = catalog_map_new();
+	catalog_map_text(&message, "jsonrpc", "2.0");
 	if (id != NULL)
-		node_fields_value(&message, "id", catalog_value_clone(id));
+		catalog_map_value(&message, "id", catalog_value_clone(id));
 	if (call->code == 0) {
-		node_fields_value(&message, "result", call->result);
+		catalog_map_value(&message, "result", call->result);
 	} else {
-		node_fields_init(&error);
-		node_fields_value(&error, "code", catalog_value_new_int(call->code));
-		node_fields_text(&error, "message", call->error.text);
+		error = catalog_map_new();
+		catalog_map_value(&error, "code", catalog_value_new_int(call->code));
+		catalog_map_text(&error, "message", call->error.text);
 		if (call->data != NULL)
-			node_fields_value(&error, "data", call->data);
-		node_fields_value(&message, "error", closed(&error));
+			catalog_map_value(&error, "data", call->data);
+		catalog_map_value(&message, "error", closed(&error));
 	}
 	ret_reply->status = call->status;
-	return node_fields_close(&message, &ret_reply->message);
+	return catalog_map_close(&message, &ret_reply->message);
 }
 
 /* What is no message at all. */

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/mcp/tell.h"
 
@@ -42,15 +43,15 @@ static struct catalog_value *tell_members(const struct catalog_value *const *mem
 	struct catalog_value *list = catalog_value_new_list();
 
 	for (size_t i = 0; i < count && list != NULL; i++) {
-		struct node_fields fields;
+		struct catalog_value *fields;
 
-		node_fields_init(&fields);
+		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_tell_copy(&fields, members[i], kept[k]);
-		node_fields_count(&fields, "datasets", catalog_value_get_count(members[i], "live"));
+		catalog_map_count(&fields, "datasets", catalog_value_get_count(members[i], "live"));
 		if (strcmp(catalog_value_get_text(members[i], "standing"), "member") != 0)
 			node_mcp_tell_copy(&fields, members[i], "standing");
-		if (node_fields_append(&fields, list) != 0) {
+		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
@@ -60,7 +61,7 @@ static struct catalog_value *tell_members(const struct catalog_value *const *mem
 
 /* Those who are wanted, from offset on. */
 static int choose(const struct catalog_value *given, const struct catalog_value *all,
-		  struct node_fields *fields)
+		  struct catalog_value **fields)
 {
 	int64_t limit = catalog_value_get_int(given, "limit", NODE_MCP_MEMBER_LINES);
 	size_t offset = catalog_value_get_count(given, "offset"), count = 0;
@@ -73,13 +74,13 @@ static int choose(const struct catalog_value *given, const struct catalog_value 
 		if (is_wanted(given, catalog_value_at(all, i, NULL)))
 			members[count++] = catalog_value_at(all, i, NULL);
 	qsort(members, count, sizeof *members, compare);
-	node_fields_count(fields, "total", count);
+	catalog_map_count(fields, "total", count);
 	offset = offset < count ? offset : count;
 	limit = limit < 1                           ? 1
 		: limit > NODE_MCP_MEMBER_LINES_MAX ? NODE_MCP_MEMBER_LINES_MAX
 						    : limit;
 	count = count - offset < (size_t)limit ? count - offset : (size_t)limit;
-	node_fields_value(fields, "members", tell_members(members + offset, count));
+	catalog_map_value(fields, "members", tell_members(members + offset, count));
 	free(members);
 	return 0;
 }
@@ -88,17 +89,17 @@ int node_mcp_member_answer(const struct node_mcp *mcp, struct catalog_value *giv
 			   struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct catalog_value *answer = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = mcp->ask(mcp->arg, node_mcp_tell_request("members"), &answer, ret_error);
 
 	if (r != 0)
 		return r;
-	node_fields_init(&fields);
-	node_fields_text(&fields, "federation", catalog_charter_name(mcp->charter));
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "federation", catalog_charter_name(mcp->charter));
 	r = choose(given, catalog_value_get(answer, "members"), &fields);
 	catalog_value_free(answer);
 	if (r == 0)
-		return node_fields_close(&fields, ret_answer);
-	node_fields_drop(&fields);
+		return catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
 	return r;
 }

@@ -4,6 +4,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/prove.h"
@@ -30,20 +31,20 @@ static int tell_outcome(const struct node_mcp *mcp, const struct catalog_receipt
 {
 	const struct catalog_member *member =
 		catalog_charter_member_named(mcp->charter, outcome->member);
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_bool(&fields, "valid", true);
-	node_fields_text(&fields, "member", outcome->member);
+	fields = catalog_map_new();
+	catalog_map_bool(&fields, "valid", true);
+	catalog_map_text(&fields, "member", outcome->member);
 	if (member != NULL)
-		node_fields_text(&fields, "member_title", member->title);
-	node_fields_text(&fields, "id", outcome->id);
-	node_fields_text(&fields, "claim", node_prove_claim(outcome->claim));
-	node_fields_text(&fields, "meaning", meaning_of(outcome->claim));
+		catalog_map_text(&fields, "member_title", member->title);
+	catalog_map_text(&fields, "id", outcome->id);
+	catalog_map_text(&fields, "claim", node_prove_claim(outcome->claim));
+	catalog_map_text(&fields, "meaning", meaning_of(outcome->claim));
 	if (outcome->claim != CATALOG_RECEIPT_ABSENT)
-		node_fields_time(&fields, "signed", outcome->time_s);
-	node_fields_time(&fields, "as_of", outcome->state_time_s);
-	return node_fields_close(&fields, ret_answer);
+		catalog_map_time(&fields, "signed", outcome->time_s);
+	catalog_map_time(&fields, "as_of", outcome->state_time_s);
+	return catalog_map_close(&fields, ret_answer);
 }
 
 /* Verify a receipt as a stranger would who has the charter. */

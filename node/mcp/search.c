@@ -2,6 +2,7 @@
 
 #include <errno.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/mcp/tell.h"
 
@@ -42,12 +43,12 @@ static int make_request(struct catalog_value *given, struct catalog_value **ret_
 static struct catalog_value *tell_use(const struct catalog_value *use)
 {
 	struct catalog_value *value = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	node_mcp_tell_copy(&fields, use, "answer");
 	node_mcp_tell_copy(&fields, use, "reason");
-	(void)node_fields_close(&fields, &value); /* NULL says it */
+	(void)catalog_map_close(&fields, &value); /* NULL says it */
 	return value;
 }
 
@@ -62,18 +63,18 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 	for (size_t i = 0; i < catalog_value_count(hits) && list != NULL; i++) {
 		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
 		const char *snippet = catalog_value_get_text(hit, "snippet");
-		struct node_fields fields;
+		struct catalog_value *fields;
 
-		node_fields_init(&fields);
+		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_tell_copy(&fields, hit, kept[k]);
 		if (snippet[0] != '\0')
-			node_fields_value(&fields, "description",
+			catalog_map_value(&fields, "description",
 					  node_mcp_tell_cut(snippet, NODE_MCP_SEARCH_CHARACTERS));
-		node_fields_value(&fields, "use", tell_use(catalog_value_get(hit, "use")));
+		catalog_map_value(&fields, "use", tell_use(catalog_value_get(hit, "use")));
 		node_mcp_tell_links(&fields, mcp, hit, catalog_value_get_text(hit, "member"),
 				    catalog_value_get_text(hit, "id"));
-		if (node_fields_append(&fields, list) != 0) {
+		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
@@ -86,7 +87,7 @@ int node_mcp_search_answer(const struct node_mcp *mcp, struct catalog_value *giv
 {
 	const struct catalog_value *others;
 	struct catalog_value *request = NULL, *found = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = make_request(given, &request);
 
 	if (r == 0)
@@ -94,15 +95,15 @@ int node_mcp_search_answer(const struct node_mcp *mcp, struct catalog_value *giv
 	if (r != 0)
 		return r;
 	others = catalog_value_get(catalog_value_get(found, "others"), "hits");
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	node_mcp_tell_copy(&fields, found, "total");
 	node_mcp_tell_copy(&fields, found, "more");
-	node_fields_value(&fields, "hits", tell_hits(mcp, catalog_value_get(found, "hits")));
+	catalog_map_value(&fields, "hits", tell_hits(mcp, catalog_value_get(found, "hits")));
 	if (catalog_value_count(others) > 0)
-		node_fields_value(&fields, "in_other_languages", tell_hits(mcp, others));
+		catalog_map_value(&fields, "in_other_languages", tell_hits(mcp, others));
 	node_mcp_tell_copy(&fields, found, "did_you_mean");
 	node_mcp_tell_copy(&fields, found, "partial");
 	node_mcp_tell_copy(&fields, found, "cursor");
 	catalog_value_free(found);
-	return node_fields_close(&fields, ret_answer);
+	return catalog_map_close(&fields, ret_answer);
 }

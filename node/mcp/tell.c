@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
@@ -13,16 +14,16 @@
 
 struct catalog_value *node_mcp_tell_request(const char *op)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_value *request = NULL;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", op);
-	(void)node_fields_close(&fields, &request); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", op);
+	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	return request;
 }
 
-void node_mcp_tell_copy(struct node_fields *fields, const struct catalog_value *from,
+void node_mcp_tell_copy(struct catalog_value **fields, const struct catalog_value *from,
 			const char *key)
 {
 	const struct catalog_value *value = catalog_value_get(from, key);
@@ -33,7 +34,7 @@ void node_mcp_tell_copy(struct node_fields *fields, const struct catalog_value *
 	    ((type == CATALOG_VALUE_LIST || type == CATALOG_VALUE_MAP) &&
 	     catalog_value_count(value) == 0))
 		return;
-	node_fields_value(fields, key, catalog_value_clone(value));
+	catalog_map_value(fields, key, catalog_value_clone(value));
 }
 
 struct catalog_value *node_mcp_tell_cut(const char *text, size_t characters_max)
@@ -68,7 +69,7 @@ int node_mcp_tell_site(const struct node_mcp *mcp, const struct catalog_value *s
 	return catalog_buffer_print(ret_site, "%.*s%c", (int)(end - receipt), receipt, '\0');
 }
 
-void node_mcp_tell_links(struct node_fields *fields, const struct node_mcp *mcp,
+void node_mcp_tell_links(struct catalog_value **fields, const struct node_mcp *mcp,
 			 const struct catalog_value *said, const char *member, const char *id)
 {
 	char segment[3 * CATALOG_ID_BYTES_MAX + 1];
@@ -84,13 +85,13 @@ void node_mcp_tell_links(struct node_fields *fields, const struct node_mcp *mcp,
 		r = catalog_buffer_print(&page, "%s/listing/%s/%s%c", base.bytes, member, segment,
 					 '\0');
 		if (r == 0)
-			node_fields_text(fields, "page", (const char *)page.bytes);
+			catalog_map_text(fields, "page", (const char *)page.bytes);
 		node_evidence_fields(fields, (const char *)base.bytes, member, id);
-		if (fields->map != NULL) /* who wants the log knows where */
-			catalog_value_free(catalog_value_take(fields->map, "log"));
+		if (*fields != NULL) /* who wants the log knows where */
+			catalog_value_free(catalog_value_take(*fields, "log"));
 	}
 	if (r != 0)
-		node_fields_drop(fields);
+		catalog_map_drop(fields);
 	catalog_buffer_close(&base);
 	catalog_buffer_close(&page);
 }

@@ -3,14 +3,14 @@
 #ifndef NODE_MCP_TELL_H
 #define NODE_MCP_TELL_H
 
-#include "node/fields.h"
+#include "catalog/base/map.h"
 #include "node/mcp/mcp.h"
 
 /* Make {"op": op}.  The caller owns it; NULL: out of memory. */
 struct catalog_value *node_mcp_tell_request(const char *op);
 
 /* Copy what from says under key, unless it says nothing: null, or an empty list or text. */
-void node_mcp_tell_copy(struct node_fields *fields, const struct catalog_value *from,
+void node_mcp_tell_copy(struct catalog_value **fields, const struct catalog_value *from,
 			const char *key);
 
 /* At most so many characters of a text, with "..." where it was cut.  The caller owns it; NULL: out
@@ -23,7 +23,7 @@ int node_mcp_tell_site(const struct node_mcp *mcp, const struct catalog_value *s
 		       struct catalog_buffer *ret_site);
 
 /* Add page and receipt of a listing: URLs, where they are known. */
-void node_mcp_tell_links(struct node_fields *fields, const struct node_mcp *mcp,
+void node_mcp_tell_links(struct catalog_value **fields, const struct node_mcp *mcp,
 			 const struct catalog_value *said, const char *member, const char *id);
 
 #endif

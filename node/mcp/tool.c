@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/search/index/facets.h"
-#include "node/fields.h"
 #include "node/mcp/dataset.h"
 #include "node/mcp/member.h"
 #include "node/mcp/receipt.h"
@@ -110,11 +110,11 @@ const struct node_mcp_tool *node_mcp_tool_named(const char *name)
 
 /* --- as JSON Schema ------------------------------------------------------------------------ */
 
-static struct catalog_value *closed(struct node_fields *fields)
+static struct catalog_value *closed(struct catalog_value **fields)
 {
 	struct catalog_value *map = NULL;
 
-	(void)node_fields_close(fields, &map); /* NULL says it */
+	(void)catalog_map_close(fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -132,11 +132,11 @@ static struct catalog_value *with(struct catalog_value *list, struct catalog_val
 static struct catalog_value *parameter_schema(const struct parameter *parameter)
 {
 	struct catalog_value *choices = catalog_value_new_list();
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "type", parameter->kind == NUMBER ? "integer" : "string");
-	node_fields_text(&fields, "description", parameter->text);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "type", parameter->kind == NUMBER ? "integer" : "string");
+	catalog_map_text(&fields, "description", parameter->text);
 	for (const char *at = parameter->choices; at != NULL && *at != '\0';
 	     at += strspn(at, " ")) {
 		size_t len = strcspn(at, " ");
@@ -145,7 +145,7 @@ static struct catalog_value *parameter_schema(const struct parameter *parameter)
 		at += len;
 	}
 	if (parameter->choices != NULL)
-		node_fields_value(&fields, "enum", choices);
+		catalog_map_value(&fields, "enum", choices);
 	else
 		catalog_value_free(choices);
 	return closed(&fields);
@@ -154,19 +154,19 @@ static struct catalog_value *parameter_schema(const struct parameter *parameter)
 static struct catalog_value *tool_schema(const struct node_mcp_tool *tool)
 {
 	struct catalog_value *required = catalog_value_new_list();
-	struct node_fields properties, schema;
+	struct catalog_value *properties, *schema;
 
-	node_fields_init(&properties);
+	properties = catalog_map_new();
 	for (const struct parameter *one = tool->parameters; one->name != NULL; one++) {
-		node_fields_value(&properties, one->name, parameter_schema(one));
+		catalog_map_value(&properties, one->name, parameter_schema(one));
 		if (one->need == NEEDED)
 			required = with(required, catalog_value_new_string(one->name));
 	}
-	node_fields_init(&schema);
-	node_fields_text(&schema, "type", "object");
-	node_fields_value(&schema, "properties", closed(&properties));
-	node_fields_value(&schema, "required", required);
-	node_fields_bool(&schema, "additionalProperties", false);
+	schema = catalog_map_new();
+	catalog_map_text(&schema, "type", "object");
+	catalog_map_value(&schema, "properties", closed(&properties));
+	catalog_map_value(&schema, "required", required);
+	catalog_map_bool(&schema, "additionalProperties", false);
 	return closed(&schema);
 }
 
@@ -175,17 +175,17 @@ struct catalog_value *node_mcp_tool_list(void)
 	struct catalog_value *list = catalog_value_new_list();
 
 	for (size_t i = 0; i < sizeof tools / sizeof *tools; i++) {
-		struct node_fields hints, fields;
+		struct catalog_value *hints, *fields;
 
-		node_fields_init(&hints); /* that it may be called without asking anybody */
-		node_fields_bool(&hints, "readOnlyHint", true);
-		node_fields_bool(&hints, "openWorldHint", false);
-		node_fields_init(&fields);
-		node_fields_text(&fields, "name", tools[i].name);
-		node_fields_text(&fields, "title", tools[i].title);
-		node_fields_text(&fields, "description", tools[i].text);
-		node_fields_value(&fields, "inputSchema", tool_schema(&tools[i]));
-		node_fields_value(&fields, "annotations", closed(&hints));
+		hints = catalog_map_new(); /* that it may be called without asking anybody */
+		catalog_map_bool(&hints, "readOnlyHint", true);
+		catalog_map_bool(&hints, "openWorldHint", false);
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "name", tools[i].name);
+		catalog_map_text(&fields, "title", tools[i].title);
+		catalog_map_text(&fields, "description", tools[i].text);
+		catalog_map_value(&fields, "inputSchema", tool_schema(&tools[i]));
+		catalog_map_value(&fields, "annotations", closed(&hints));
 		list = with(list, closed(&fields));
 	}
 	return list;

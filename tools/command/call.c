@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/base/utf8.h"
 #include "node/base64.h"
@@ -383,9 +384,10 @@ static void print_error(const struct tools_call *call, const char *word, const c
 
 	(void)fflush(stdout); /* so that the two streams are in order; main looks for errors */
 	if (call->json) {
-		value = tools_call_with(tools_call_with(catalog_value_new_map(), "code", word),
-					"text", text);
-		value = tools_call_with_value(catalog_value_new_map(), "error", value);
+		value = catalog_value_new_map();
+		catalog_map_optional(&value, "code", word);
+		catalog_map_optional(&value, "text", text);
+		value = catalog_map_of("error", value);
 		if (value == NULL || tools_output_json(stderr, value) != 0)
 			(void)fputs("{\"error\": {\"code\": \"failed\"}}\n", stderr);
 		catalog_value_free(value);
@@ -568,7 +570,7 @@ int tools_call_ask(const struct tools_call *call, struct node_client *client,
 
 struct catalog_value *tools_call_request(const char *op)
 {
-	return tools_call_with(catalog_value_new_map(), "op", op);
+	return catalog_map_of("op", catalog_value_new_string(op));
 }
 
 struct catalog_value *tools_call_with(struct catalog_value *request, const char *key,

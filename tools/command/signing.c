@@ -6,6 +6,7 @@
 
 #include <uv.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "tools/command/interrupt.h"
@@ -117,8 +118,7 @@ int tools_signing_ask_awaited(const struct tools_call *call, struct node_client 
 		&error);
 	if ((r == -EINPROGRESS || r == -ENODATA) && insists) {
 		warn(call);
-		request = tools_call_with_value(request, "force_new_log",
-						catalog_value_new_bool(true));
+		catalog_map_bool(&request, "force_new_log", true);
 		r = node_client_call(client, request, ret_answer, &error); /* takes it */
 		request = NULL;
 	}

@@ -11,6 +11,7 @@
 
 #include "catalog/base/hash.h"
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/home/datadir.h"
 #include "tools/command/call.h"
@@ -155,21 +156,22 @@ static int append_line(struct catalog_value *line, struct catalog_buffer *lines)
 
 static int append_page(const struct tools_kept_page *page, struct catalog_buffer *lines)
 {
-	struct catalog_value *line = tools_call_with(catalog_value_new_map(), "url", page->url);
+	struct catalog_value *line = catalog_value_new_map();
 
-	line = tools_call_with(line, "from", page->from);
-	line = tools_call_with(line, "etag", page->etag);
-	line = tools_call_with(line, "modified", page->modified);
-	line = tools_call_with(line, "next", page->next != NULL ? page->next : "");
-	line = tools_call_with_value(line, "file", catalog_value_new_int((int64_t)page->file));
-	line = tools_call_with_value(line, "bytes", catalog_value_new_int((int64_t)page->bytes));
-	line = tools_call_with_value(line, "time", catalog_value_new_int(page->time));
+	catalog_map_optional(&line, "url", page->url);
+	catalog_map_optional(&line, "from", page->from);
+	catalog_map_optional(&line, "etag", page->etag);
+	catalog_map_optional(&line, "modified", page->modified);
+	catalog_map_optional(&line, "next", page->next != NULL ? page->next : "");
+	catalog_map_value(&line, "file", catalog_value_new_int((int64_t)page->file));
+	catalog_map_value(&line, "bytes", catalog_value_new_int((int64_t)page->bytes));
+	catalog_map_value(&line, "time", catalog_value_new_int(page->time));
 	return append_line(line, lines);
 }
 
 static int append_entrance(const struct tools_kept *kept, struct catalog_buffer *lines)
 {
-	return append_line(tools_call_with(catalog_value_new_map(), "entrance", kept->entrance),
+	return append_line(catalog_map_of("entrance", catalog_value_new_string(kept->entrance)),
 			   lines);
 }
 
@@ -391,9 +393,7 @@ int tools_kept_put(struct tools_kept *kept, const struct tools_kept_page *page,
 	whole.bytes = (uint64_t)status.st_size;
 	whole.is_current = true;
 	if (!kept->is_begun)
-		r = append_line(tools_call_with_value(catalog_value_new_map(), "begun",
-						      catalog_value_new_int(page->time)),
-				&lines);
+		r = append_line(catalog_map_of("begun", catalog_value_new_int(page->time)), &lines);
 	if (r == 0)
 		r = append_page(&whole, &lines);
 	if (r == 0)

@@ -3,11 +3,10 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/iri.h"
 #include "tools/harvest/entrance.h"
 #include "tools/harvest/inspect.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 #define RESPONSE_BYTES_MAX ((size_t)8 * 1024 * 1024)
 

@@ -2,9 +2,8 @@
 
 #include <stddef.h>
 
+#include "catalog/base/count.h"
 #include "tools/harvest/address.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 #define PAGE_SIZE_MAX      10000 /* a longer list without paging information is a whole file */
 #define STATIC_RECORDS_MAX 50    /* so is a shorter one that is served like a static file */

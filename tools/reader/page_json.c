@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/iri.h"
 #include "catalog/reader/json/json.h"
@@ -13,8 +14,6 @@
 #include "catalog/reader/json/terms.h"
 #include "catalog/base/value_get.h"
 #include "tools/harvest/address.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* A larger response is a whole file rather than a page: its records are counted, not parsed. */
 #define KEYED_BYTES_MAX ((size_t)32 * 1024 * 1024)

@@ -6,13 +6,12 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/count.h"
 #include "catalog/base/iri.h"
 #include "catalog/base/url.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/text/epoch.h"
 #include "catalog/format/text/markdown.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 static struct catalog_value *string_or_null(const char *text)
 {

@@ -5,10 +5,10 @@
 #include <limits.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/reader/json/generated.h"
 #include "catalog/reader/json/terms.h"
 
-#define COUNT(array)    (sizeof(array) / sizeof *(array))
 #define CONDITION_BYTES 128
 
 static const struct {

@@ -16,11 +16,10 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/base/plain.h"
 #include "catalog/reader/json/formats.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 #define DEPTH_MAX     512  /* brackets within brackets */
 #define KEY_BYTES_MAX 1024 /* longer keys name nothing */

@@ -7,10 +7,9 @@
 #include <string.h>
 
 #include "catalog/base/among.h"
+#include "catalog/base/count.h"
 #include "catalog/reader/json/formats.h"
 #include "catalog/reader/json/terms.h"
-
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 
 /* In a @context: schema.org has a title under "name", and data.json has not. */
 #define SCHEMA_ORG "schema.org"

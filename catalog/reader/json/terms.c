@@ -7,9 +7,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
 #include "catalog/format/build/tree.h"
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
 #define NAME_BYTES   64 /* one name of a path */
 
 /* What data.json has several of. */

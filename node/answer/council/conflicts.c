@@ -3,9 +3,9 @@
 #include <errno.h>
 #include <inttypes.h>
 
+#include "catalog/base/map.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
-#include "node/fields.h"
 
 #define REPLY_SPARE 4096 /* for what is beside the proof */
 
@@ -58,13 +58,13 @@ static int read_proof(const struct node_control_options *options, uint64_t numbe
 static int make_answer(const struct catalog_buffer *proof, const struct catalog_conflict *conflict,
 		       struct catalog_value **ret_answer)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_count(&fields, "number", conflict->number);
-	node_fields_value(&fields, "hashes", node_conflicts_proof_value(conflict));
-	node_fields_value(&fields, "proof", node_base64_value(catalog_buffer_span(proof)));
-	return node_fields_close(&fields, ret_answer);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "number", conflict->number);
+	catalog_map_value(&fields, "hashes", node_conflicts_proof_value(conflict));
+	catalog_map_value(&fields, "proof", node_base64_value(catalog_buffer_span(proof)));
+	return catalog_map_close(&fields, ret_answer);
 }
 
 int node_conflicts_answer(const struct node_control_options *options,

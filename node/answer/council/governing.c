@@ -3,11 +3,11 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
-#include "node/fields.h"
 
 /* The largest checkpoint under which all is held, of at most so many entries. */
 static int read_line(const struct node_control_options *options, struct catalog_txn *txn,
@@ -35,7 +35,7 @@ int node_governing_line(const struct node_control_options *options,
 	struct catalog_checkpoint checkpoint;
 	const struct catalog_member *member;
 	struct catalog_buffer note = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_txn *txn;
 	size_t size_max = SIZE_MAX;
 	int r = node_answer_member(options, name, &member, ret_error);
@@ -50,12 +50,12 @@ int node_governing_line(const struct node_control_options *options,
 	r = read_line(options, txn, member->index, size_max, &note, &checkpoint);
 	catalog_store_end(txn);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_count(&fields, "size", checkpoint.size);
-		node_fields_hash(&fields, "root", &checkpoint.root);
-		node_fields_value(&fields, "note",
+		fields = catalog_map_new();
+		catalog_map_count(&fields, "size", checkpoint.size);
+		catalog_map_hash(&fields, "root", &checkpoint.root);
+		catalog_map_value(&fields, "note",
 				  catalog_value_new_string_n((const char *)note.bytes, note.len));
-		r = node_fields_close(&fields, ret_answer);
+		r = catalog_map_close(&fields, ret_answer);
 	}
 	catalog_buffer_close(&note);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-line");
@@ -68,7 +68,7 @@ int node_governing_submit(const struct node_control_options *options,
 	uint64_t before = catalog_charter_number(options->charter);
 	char why[CATALOG_CHANGE_WHY_BYTES] = "it is no amendment";
 	struct catalog_buffer amendment = {0};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = node_base64_read(catalog_value_get(request, "amendment"), &amendment);
 
 	if (r == 0)
@@ -93,10 +93,10 @@ int node_governing_submit(const struct node_control_options *options,
 			"tells, and `fedcat charter conflict` shows the proof");
 	default: return node_answer_failed(ret_error, r, "charter-submit");
 	}
-	node_fields_init(&fields);
-	node_fields_count(&fields, "number", catalog_charter_number(options->charter));
-	node_fields_value(
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "number", catalog_charter_number(options->charter));
+	catalog_map_value(
 		&fields, "taken",
 		catalog_value_new_bool(catalog_charter_number(options->charter) > before));
-	return node_fields_close(&fields, ret_answer);
+	return catalog_map_close(&fields, ret_answer);
 }

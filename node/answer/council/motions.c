@@ -6,10 +6,10 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/council/motion.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
-#include "node/fields.h"
 #include "node/home/keyfile.h"
 #include "node/answer/publish.h"
 
@@ -41,17 +41,17 @@ static struct catalog_value *voters_of(const struct catalog_charter *charter,
 	return voters;
 }
 
-static void tally_fields(struct node_fields *fields, const struct catalog_charter *charter,
+static void tally_fields(struct catalog_value **fields, const struct catalog_charter *charter,
 			 const struct catalog_amendment *amendment,
 			 const struct catalog_charter_tally *tally)
 {
-	node_fields_value(fields, "voters", voters_of(charter, amendment));
-	node_fields_count(fields, "signed", tally->signed_count);
-	node_fields_count(fields, "needed", tally->needed);
-	node_fields_bool(fields, "council_changes", tally->is_council_changed);
-	node_fields_count(fields, "new_signed",
+	catalog_map_value(fields, "voters", voters_of(charter, amendment));
+	catalog_map_count(fields, "signed", tally->signed_count);
+	catalog_map_count(fields, "needed", tally->needed);
+	catalog_map_bool(fields, "council_changes", tally->is_council_changed);
+	catalog_map_count(fields, "new_signed",
 			  tally->is_council_changed ? tally->new_signed_count : 0);
-	node_fields_count(fields, "new_needed", tally->is_council_changed ? tally->new_needed : 0);
+	catalog_map_count(fields, "new_needed", tally->is_council_changed ? tally->new_needed : 0);
 }
 
 /* --- listing --------------------------------------------------------------------------------- */
@@ -66,7 +66,7 @@ struct listing {
 };
 
 static int open_fields(struct listing *listing, const struct catalog_motion *motion,
-		       struct node_fields *fields)
+		       struct catalog_value **fields)
 {
 	const struct catalog_charter *charter = listing->options->charter;
 	struct catalog_charter_tally tally = {0};
@@ -80,7 +80,7 @@ static int open_fields(struct listing *listing, const struct catalog_motion *mot
 		tally_fields(fields, charter, listing->amendment, &tally);
 	if (listing->bodies_len + motion->body.len <= BODIES_BYTES_MAX) {
 		listing->bodies_len += motion->body.len;
-		node_fields_value(fields, "amendment", node_base64_value(motion->body));
+		catalog_map_value(fields, "amendment", node_base64_value(motion->body));
 	}
 	return 0;
 }
@@ -91,23 +91,23 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	const struct catalog_charter *charter = listing->options->charter;
 	const struct catalog_member *member = catalog_charter_member(charter, motion->member);
 	enum catalog_motion_state state = catalog_motion_state(charter, motion, listing->now_s);
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = 0;
 
-	node_fields_init(&fields);
-	node_fields_hash(&fields, "id", &motion->id);
-	node_fields_count(&fields, "number", motion->number);
-	node_fields_text(&fields, "state", catalog_motion_state_word(state));
-	node_fields_text(&fields, "member", member != NULL ? member->name : "");
-	node_fields_time(&fields, "time", motion->time_s);
-	node_fields_time(&fields, "expires", motion->expires_s);
+	fields = catalog_map_new();
+	catalog_map_hash(&fields, "id", &motion->id);
+	catalog_map_count(&fields, "number", motion->number);
+	catalog_map_text(&fields, "state", catalog_motion_state_word(state));
+	catalog_map_text(&fields, "member", member != NULL ? member->name : "");
+	catalog_map_time(&fields, "time", motion->time_s);
+	catalog_map_time(&fields, "expires", motion->expires_s);
 	if (state == CATALOG_MOTION_OPEN)
 		r = open_fields(listing, motion, &fields);
 	if (r != 0) {
-		node_fields_drop(&fields);
+		catalog_map_drop(&fields);
 		return r;
 	}
-	return node_fields_append(&fields, listing->motions);
+	return catalog_map_append(&fields, listing->motions);
 }
 
 int node_motions_list(const struct node_control_options *options,
@@ -115,7 +115,7 @@ int node_motions_list(const struct node_control_options *options,
 		      struct node_error *ret_error)
 {
 	struct listing listing = {.options = options, .now_s = (int64_t)time(NULL)};
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = node_answer_begin(options, &listing.txn, "charter-motions", ret_error);
 
 	(void)request; /* takes nothing */
@@ -133,9 +133,9 @@ int node_motions_list(const struct node_control_options *options,
 		catalog_value_free(listing.motions);
 		return node_answer_failed(ret_error, r, "charter-motions");
 	}
-	node_fields_init(&fields);
-	node_fields_value(&fields, "motions", listing.motions);
-	r = node_fields_close(&fields, ret_answer);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "motions", listing.motions);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-motions");
 }
 
@@ -246,7 +246,7 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 	struct node_publish_entry entries[3];
 	size_t count = 0;
 	uint64_t before = catalog_charter_number(options->charter);
-	struct node_fields fields;
+	struct catalog_value *fields;
 	unsigned taken;
 	int r;
 
@@ -262,20 +262,20 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 	r = node_publish_entries(options, request, ballot->verb, entries, count, error);
 	if (r != 0)
 		return r;
-	node_fields_init(&fields); /* first: the votes are counted by the charter as it was */
-	node_fields_hash(&fields, "id", &ballot->motion_id);
-	node_fields_count(&fields, "number", ballot->amendment->number);
-	node_fields_time(&fields, "expires", ballot->expires_s);
+	fields = catalog_map_new(); /* first: the votes are counted by the charter as it was */
+	catalog_map_hash(&fields, "id", &ballot->motion_id);
+	catalog_map_count(&fields, "number", ballot->amendment->number);
+	catalog_map_time(&fields, "expires", ballot->expires_s);
 	tally_fields(&fields, options->charter, ballot->amendment, &ballot->tally);
-	node_fields_value(&fields, "amendment",
+	catalog_map_value(&fields, "amendment",
 			  node_base64_value(catalog_buffer_span(&ballot->body)));
 	r = catalog_motion_assemble(options->store, options->charter, (int64_t)time(NULL), &taken);
-	node_fields_bool(&fields, "taken", catalog_charter_number(options->charter) > before);
+	catalog_map_bool(&fields, "taken", catalog_charter_number(options->charter) > before);
 	if (r != 0) {
-		node_fields_drop(&fields);
+		catalog_map_drop(&fields);
 		return node_answer_failed(error, r, ballot->verb);
 	}
-	r = node_fields_close(&fields, ret_answer);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
 }
 
@@ -587,7 +587,7 @@ int node_motions_carry(const struct node_control_options *options,
 		       const struct catalog_value *request, struct catalog_value **ret_answer,
 		       struct node_error *ret_error)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 	size_t passed_over = 0, count = 0;
 	bool is_cast = false;
 	int r = check_voter(options, ret_error);
@@ -602,9 +602,9 @@ int node_motions_carry(const struct node_control_options *options,
 		}
 	if (r != 0 && count == 0)
 		return r;
-	node_fields_init(&fields);
-	node_fields_count(&fields, "votes", count);
-	node_fields_bool(&fields, "changed", count > 0);
-	r = node_fields_close(&fields, ret_answer);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "votes", count);
+	catalog_map_bool(&fields, "changed", count > 0);
+	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "vote");
 }

@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/html.h"
 
 #define EPOCH "1970-01-01T00:00:00Z" /* of a feed of a catalogue that is empty */
@@ -268,11 +268,11 @@ static struct catalog_value *listing_value(const struct node_feed *feed,
 static struct catalog_value *authors_value(const char *name)
 {
 	struct catalog_value *list = catalog_value_new_list();
-	struct node_fields author;
+	struct catalog_value *author;
 
-	node_fields_init(&author);
-	node_fields_text(&author, "name", name);
-	if (list != NULL && node_fields_append(&author, list) == 0)
+	author = catalog_map_new();
+	catalog_map_text(&author, "name", name);
+	if (list != NULL && catalog_map_append(&author, list) == 0)
 		return list;
 	catalog_value_free(list);
 	return NULL;
@@ -284,35 +284,35 @@ static int append_item(const struct node_feed *feed, const struct catalog_value 
 	const char *lang = catalog_value_get_text(item, "title_lang"),
 		   *summary = catalog_value_get_text(item, "summary");
 	const struct catalog_value *keywords = catalog_value_get(item, "keywords");
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "id", id_value(feed, item));
-	node_fields_value(&fields, "url", listing_value(feed, item));
-	node_fields_text(&fields, "title", catalog_value_get_text(item, "title"));
-	node_fields_text(&fields, "content_text",
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "id", id_value(feed, item));
+	catalog_map_value(&fields, "url", listing_value(feed, item));
+	catalog_map_text(&fields, "title", catalog_value_get_text(item, "title"));
+	catalog_map_text(&fields, "content_text",
 			 summary[0] != '\0' ? summary : catalog_value_get_text(item, "title"));
-	node_fields_text(&fields, "date_modified", catalog_value_get_text(item, "updated"));
-	node_fields_value(&fields, "authors", authors_value(author_of(feed, item)));
+	catalog_map_text(&fields, "date_modified", catalog_value_get_text(item, "updated"));
+	catalog_map_value(&fields, "authors", authors_value(author_of(feed, item)));
 	if (catalog_value_count(keywords) > 0)
-		node_fields_value(&fields, "tags", catalog_value_clone(keywords));
+		catalog_map_value(&fields, "tags", catalog_value_clone(keywords));
 	if (lang[0] != '\0' && strcmp(lang, "und") != 0)
-		node_fields_text(&fields, "language", lang);
-	return node_fields_append(&fields, items);
+		catalog_map_text(&fields, "language", lang);
+	return catalog_map_append(&fields, items);
 }
 
 static int append_withdrawn(const struct node_feed *feed, const struct catalog_value *gone,
 			    struct catalog_value *list)
 {
 	const char *reason = catalog_value_get_text(gone, "reason");
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_value(&fields, "id", id_value(feed, gone));
-	node_fields_text(&fields, "when", catalog_value_get_text(gone, "time"));
-	node_fields_text(&fields, "by", member_title(feed, gone));
-	node_fields_text(&fields, "reason", reason[0] != '\0' ? reason : NULL);
-	return node_fields_append(&fields, list);
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "id", id_value(feed, gone));
+	catalog_map_text(&fields, "when", catalog_value_get_text(gone, "time"));
+	catalog_map_text(&fields, "by", member_title(feed, gone));
+	catalog_map_text(&fields, "reason", reason[0] != '\0' ? reason : NULL);
+	return catalog_map_append(&fields, list);
 }
 
 typedef int (*append_one)(const struct node_feed *feed, const struct catalog_value *one,
@@ -340,34 +340,34 @@ int node_feed_json(const struct node_feed *feed, const struct catalog_value *cha
 	const struct catalog_value *others = catalog_value_get(changes, "not_understood");
 	struct catalog_value *value = NULL, *extension = NULL;
 	struct catalog_buffer title = {0};
-	struct node_fields fields, inner;
+	struct catalog_value *fields, *inner;
 	int r;
 
-	node_fields_init(&inner);
-	node_fields_text(&inner, "updated", updated_of(changes));
-	node_fields_value(
+	inner = catalog_map_new();
+	catalog_map_text(&inner, "updated", updated_of(changes));
+	catalog_map_value(
 		&inner, "withdrawn",
 		list_value(feed, catalog_value_get(changes, "withdrawn"), append_withdrawn));
 	if (others != NULL)
-		node_fields_value(&inner, "not_understood", catalog_value_clone(others));
-	(void)node_fields_close(&inner, &extension); /* NULL says it */
+		catalog_map_value(&inner, "not_understood", catalog_value_clone(others));
+	(void)catalog_map_close(&inner, &extension); /* NULL says it */
 	r = catalog_buffer_print(&title, "%s%s%s", name, feed->query[0] != '\0' ? ": " : "",
 				 feed->query);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "version", "https://jsonfeed.org/version/1.1");
-	node_fields_value(&fields, "title",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "version", "https://jsonfeed.org/version/1.1");
+	catalog_map_value(&fields, "title",
 			  r == 0 ? catalog_value_new_string_n((const char *)title.bytes, title.len)
 				 : NULL);
-	node_fields_value(&fields, "home_page_url", url_value(feed, feed->page));
-	node_fields_value(&fields, "feed_url", url_value(feed, feed->self));
+	catalog_map_value(&fields, "home_page_url", url_value(feed, feed->page));
+	catalog_map_value(&fields, "feed_url", url_value(feed, feed->self));
 	if (feed->next != NULL)
-		node_fields_value(&fields, "next_url", url_value(feed, feed->next));
-	node_fields_value(&fields, "authors", authors_value(name));
-	node_fields_value(&fields, "items",
+		catalog_map_value(&fields, "next_url", url_value(feed, feed->next));
+	catalog_map_value(&fields, "authors", authors_value(name));
+	catalog_map_value(&fields, "items",
 			  list_value(feed, catalog_value_get(changes, "items"), append_item));
-	node_fields_value(&fields, "_fedcat", extension);
+	catalog_map_value(&fields, "_fedcat", extension);
 	catalog_buffer_close(&title);
-	r = node_fields_close(&fields, &value);
+	r = catalog_map_close(&fields, &value);
 	if (r == 0)
 		r = catalog_json_write(value, CATALOG_JSON_COMPACT, buffer);
 	if (r == 0)

@@ -11,8 +11,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/search/index/facets.h"
-#include "node/fields.h"
 #include "node/http/route.h"
 
 static const struct parameter {
@@ -79,11 +79,11 @@ static bool take(const char **at, const char *text)
 	return true;
 }
 
-static struct catalog_value *closed(struct node_fields *fields)
+static struct catalog_value *closed(struct catalog_value **fields)
 {
 	struct catalog_value *map = NULL;
 
-	(void)node_fields_close(fields, &map); /* NULL says it */
+	(void)catalog_map_close(fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -97,12 +97,12 @@ static void append(struct catalog_value **list, const char *text)
 }
 
 /* The inside of an object, up to its end. */
-static void read_names(const char **at, struct node_fields *schema)
+static void read_names(const char **at, struct catalog_value **schema)
 {
 	struct catalog_value *required = catalog_value_new_list();
-	struct node_fields properties;
+	struct catalog_value *properties;
 
-	node_fields_init(&properties);
+	properties = catalog_map_new();
 	do {
 		size_t len = strcspn(*at, "?:");
 		char name[40];
@@ -114,12 +114,12 @@ static void read_names(const char **at, struct node_fields *schema)
 			append(&required, name);
 		if (!take(at, ":"))
 			assert(false); /* no shape */
-		node_fields_named(&properties, name, read_shape(at));
+		catalog_map_named(&properties, name, read_shape(at));
 	} while (take(at, ","));
 	if (!take(at, "}"))
 		assert(false); /* no end */
-	node_fields_value(schema, "properties", closed(&properties));
-	node_fields_value(schema, "required", required);
+	catalog_map_value(schema, "properties", closed(&properties));
+	catalog_map_value(schema, "required", required);
 }
 
 static struct catalog_value *read_shape(const char **at)
@@ -131,12 +131,12 @@ static struct catalog_value *read_shape(const char **at)
 					       {"map", "object"}};
 	const char *type = "object";
 	struct catalog_value *types;
-	struct node_fields schema;
+	struct catalog_value *schema;
 
-	node_fields_init(&schema);
+	schema = catalog_map_new();
 	if (take(at, "[")) {
 		type = "array";
-		node_fields_value(&schema, "items", read_shape(at));
+		catalog_map_value(&schema, "items", read_shape(at));
 		if (!take(at, "]"))
 			assert(false); /* no end */
 	} else if (take(at, "{")) {
@@ -153,9 +153,9 @@ static struct catalog_value *read_shape(const char **at)
 		types = catalog_value_new_list();
 		append(&types, type);
 		append(&types, "null");
-		node_fields_value(&schema, "type", types);
+		catalog_map_value(&schema, "type", types);
 	} else {
-		node_fields_text(&schema, "type", type);
+		catalog_map_text(&schema, "type", type);
 	}
 	return closed(&schema);
 }
@@ -173,20 +173,20 @@ static struct catalog_value *schema_of(const char *shape)
 /* A map with one text: a reference, for one. */
 static struct catalog_value *pair(const char *key, const char *text)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, key, text);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, key, text);
 	return closed(&fields);
 }
 
 static struct catalog_value *parameter_schema(const char *choices)
 {
 	struct catalog_value *list = catalog_value_new_list();
-	struct node_fields schema;
+	struct catalog_value *schema;
 
-	node_fields_init(&schema);
-	node_fields_text(&schema, "type",
+	schema = catalog_map_new();
+	catalog_map_text(&schema, "type",
 			 choices != NULL && choices[0] == '\0' ? "integer" : "string");
 	for (const char *at = choices; at != NULL && *at != '\0'; at += strspn(at, " ")) {
 		char word[16];
@@ -196,7 +196,7 @@ static struct catalog_value *parameter_schema(const char *choices)
 		at += strcspn(at, " ");
 	}
 	if (choices != NULL && choices[0] != '\0')
-		node_fields_value(&schema, "enum", list);
+		catalog_map_value(&schema, "enum", list);
 	else
 		catalog_value_free(list);
 	return closed(&schema);
@@ -208,13 +208,13 @@ static struct catalog_value *parameter_type(const char *name, const char *choice
 {
 	static const char *const several[] = {CATALOG_INDEX_FACETS_NAMES};
 	struct catalog_value *schema = parameter_schema(choices);
-	struct node_fields list;
+	struct catalog_value *list;
 
 	for (size_t i = 0; i < sizeof several / sizeof *several; i++)
 		if (strcmp(several[i], name) == 0 && strcmp(name, "member") != 0) {
-			node_fields_init(&list);
-			node_fields_text(&list, "type", "array");
-			node_fields_value(&list, "items", schema);
+			list = catalog_map_new();
+			catalog_map_text(&list, "type", "array");
+			catalog_map_value(&list, "items", schema);
 			return closed(&list);
 		}
 	return schema;
@@ -222,34 +222,35 @@ static struct catalog_value *parameter_type(const char *name, const char *choice
 
 static struct catalog_value *all_parameters(void)
 {
-	struct node_fields all;
+	struct catalog_value *all;
 
-	node_fields_init(&all);
+	all = catalog_map_new();
 	for (size_t i = 0; i < PARAMETERS; i++) {
-		struct node_fields one;
+		struct catalog_value *one;
 
-		node_fields_init(&one);
-		node_fields_text(&one, "name", parameters[i].name);
-		node_fields_text(&one, "in", "query");
-		node_fields_text(&one, "description", parameters[i].text);
-		node_fields_value(&one, "schema", parameter_type(parameters[i].name, parameters[i].choices));
-		node_fields_value(&all, parameters[i].name, closed(&one));
+		one = catalog_map_new();
+		catalog_map_text(&one, "name", parameters[i].name);
+		catalog_map_text(&one, "in", "query");
+		catalog_map_text(&one, "description", parameters[i].text);
+		catalog_map_value(&one, "schema",
+				  parameter_type(parameters[i].name, parameters[i].choices));
+		catalog_map_value(&all, parameters[i].name, closed(&one));
 	}
 	return closed(&all);
 }
 
 static int append_path_parameter(struct catalog_value *list, const char *name, size_t len)
 {
-	struct node_fields one;
+	struct catalog_value *one;
 	char copy[16];
 
 	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, name);
-	node_fields_init(&one);
-	node_fields_text(&one, "name", copy);
-	node_fields_text(&one, "in", "path");
-	node_fields_bool(&one, "required", true);
-	node_fields_value(&one, "schema", pair("type", "string"));
-	return node_fields_append(&one, list);
+	one = catalog_map_new();
+	catalog_map_text(&one, "name", copy);
+	catalog_map_text(&one, "in", "path");
+	catalog_map_bool(&one, "required", true);
+	catalog_map_value(&one, "schema", pair("type", "string"));
+	return catalog_map_append(&one, list);
 }
 
 /* Those in the path, and references to those after it. */
@@ -280,40 +281,40 @@ static struct catalog_value *route_parameters(const char *path, const char *name
 /* What is told of a media type; a schema of NULL is none. */
 static struct catalog_value *media(struct catalog_value *schema)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	if (schema != NULL)
-		node_fields_value(&fields, "schema", schema);
+		catalog_map_value(&fields, "schema", schema);
 	return closed(&fields);
 }
 
 /* Its answer, in each form that there is. */
 static struct catalog_value *answers(const struct node_http_route *route)
 {
-	struct node_fields content, fields;
+	struct catalog_value *content, *fields;
 
-	node_fields_init(&content);
+	content = catalog_map_new();
 	for (size_t i = 0;
 	     i < NODE_HTTP_ROUTE_FORMS_MAX && route->forms[i] != NODE_HTTP_REQUEST_NO_FORM; i++)
-		node_fields_value(&content, node_http_request_type(route->forms[i]),
+		catalog_map_value(&content, node_http_request_type(route->forms[i]),
 				  media(route->shape != NULL ? schema_of(route->shape) : NULL));
-	node_fields_init(&fields);
-	node_fields_text(&fields, "description", route->summary);
-	node_fields_value(&fields, "content", closed(&content));
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "description", route->summary);
+	catalog_map_value(&fields, "content", closed(&content));
 	return closed(&fields);
 }
 
 static struct catalog_value *problem(void)
 {
-	struct node_fields content, fields;
+	struct catalog_value *content, *fields;
 
-	node_fields_init(&content);
-	node_fields_value(&content, "application/problem+json",
+	content = catalog_map_new();
+	catalog_map_value(&content, "application/problem+json",
 			  media(pair("$ref", "#/components/schemas/problem")));
-	node_fields_init(&fields);
-	node_fields_text(&fields, "description", "What is wrong, and what to do");
-	node_fields_value(&fields, "content", closed(&content));
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "description", "What is wrong, and what to do");
+	catalog_map_value(&fields, "content", closed(&content));
 	return closed(&fields);
 }
 
@@ -321,14 +322,14 @@ static struct catalog_value *problem(void)
 static struct catalog_value *request_body(const struct node_http_route *route)
 {
 	bool is_one = strstr(route->path, "{id}") != NULL;
-	struct node_fields content, fields;
+	struct catalog_value *content, *fields;
 
-	node_fields_init(&content);
-	node_fields_value(&content, is_one ? "application/json" : "application/x-ndjson",
+	content = catalog_map_new();
+	catalog_map_value(&content, is_one ? "application/json" : "application/x-ndjson",
 			  media(is_one ? schema_of("map") : NULL));
-	node_fields_init(&fields);
-	node_fields_bool(&fields, "required", true);
-	node_fields_value(&fields, "content", closed(&content));
+	fields = catalog_map_new();
+	catalog_map_bool(&fields, "required", true);
+	catalog_map_value(&fields, "content", closed(&content));
 	return closed(&fields);
 }
 
@@ -336,11 +337,11 @@ static struct catalog_value *request_body(const struct node_http_route *route)
 static struct catalog_value *security(void)
 {
 	struct catalog_value *list = catalog_value_new_list();
-	struct node_fields token;
+	struct catalog_value *token;
 
-	node_fields_init(&token);
-	node_fields_value(&token, "token", catalog_value_new_list());
-	if (list == NULL || node_fields_append(&token, list) == 0)
+	token = catalog_map_new();
+	catalog_map_value(&token, "token", catalog_value_new_list());
+	if (list == NULL || catalog_map_append(&token, list) == 0)
 		return list;
 	catalog_value_free(list);
 	return NULL;
@@ -348,22 +349,22 @@ static struct catalog_value *security(void)
 
 static struct catalog_value *operation(const struct node_http_route *route)
 {
-	struct node_fields responses, fields;
+	struct catalog_value *responses, *fields;
 
-	node_fields_init(&responses);
-	node_fields_value(&responses, "200", answers(route));
+	responses = catalog_map_new();
+	catalog_map_value(&responses, "200", answers(route));
 	if (route->method != NULL && strcmp(route->method, "PUT") == 0)
-		node_fields_value(&responses, "201", answers(route));
-	node_fields_value(&responses, "default", problem());
-	node_fields_init(&fields);
-	node_fields_text(&fields, "operationId", route->name);
-	node_fields_text(&fields, "summary", route->summary);
-	node_fields_value(&fields, "parameters", route_parameters(route->path, route->parameters));
+		catalog_map_value(&responses, "201", answers(route));
+	catalog_map_value(&responses, "default", problem());
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "operationId", route->name);
+	catalog_map_text(&fields, "summary", route->summary);
+	catalog_map_value(&fields, "parameters", route_parameters(route->path, route->parameters));
 	if (route->method != NULL)
-		node_fields_value(&fields, "security", security());
+		catalog_map_value(&fields, "security", security());
 	if (route->body_max > 0)
-		node_fields_value(&fields, "requestBody", request_body(route));
-	node_fields_value(&fields, "responses", closed(&responses));
+		catalog_map_value(&fields, "requestBody", request_body(route));
+	catalog_map_value(&fields, "responses", closed(&responses));
 	return closed(&fields);
 }
 
@@ -371,11 +372,11 @@ static struct catalog_value *operation(const struct node_http_route *route)
 static struct catalog_value *item(const struct node_http_routes *routes, const char *path,
 				  const struct node_http_route *read)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
+	fields = catalog_map_new();
 	if (read != NULL)
-		node_fields_value(&fields, "get", operation(read));
+		catalog_map_value(&fields, "get", operation(read));
 	for (size_t i = 0; i < routes->write_count; i++) {
 		const struct node_http_route *route = &routes->writes[i];
 		char method[8] = "";
@@ -383,7 +384,7 @@ static struct catalog_value *item(const struct node_http_routes *routes, const c
 		for (size_t k = 0; route->method[k] != '\0' && k + 1 < sizeof method; k++)
 			method[k] = (char)(route->method[k] - 'A' + 'a');
 		if (strcmp(route->path, path) == 0)
-			node_fields_named(&fields, method, operation(route));
+			catalog_map_named(&fields, method, operation(route));
 	}
 	return closed(&fields);
 }
@@ -391,15 +392,15 @@ static struct catalog_value *item(const struct node_http_routes *routes, const c
 /* All but the pages for people. */
 static struct catalog_value *all_paths(const struct node_http_routes *routes)
 {
-	struct node_fields paths;
+	struct catalog_value *paths;
 
-	node_fields_init(&paths);
+	paths = catalog_map_new();
 	for (size_t i = 0; i < routes->write_count; i++) /* some are only written to */
-		node_fields_value(&paths, routes->writes[i].path,
+		catalog_map_value(&paths, routes->writes[i].path,
 				  item(routes, routes->writes[i].path, NULL));
 	for (size_t i = 0; i < routes->read_count; i++)
 		if (routes->reads[i].name != NULL)
-			node_fields_value(&paths, routes->reads[i].path,
+			catalog_map_value(&paths, routes->reads[i].path,
 					  item(routes, routes->reads[i].path, &routes->reads[i]));
 	return closed(&paths);
 }
@@ -407,14 +408,14 @@ static struct catalog_value *all_paths(const struct node_http_routes *routes)
 /* How one shows a token. */
 static struct catalog_value *schemes(void)
 {
-	struct node_fields token, all;
+	struct catalog_value *token, *all;
 
-	node_fields_init(&token);
-	node_fields_text(&token, "type", "http");
-	node_fields_text(&token, "scheme", "bearer");
-	node_fields_text(&token, "description", "Made by `fedcat token make` at the node");
-	node_fields_init(&all);
-	node_fields_value(&all, "token", closed(&token));
+	token = catalog_map_new();
+	catalog_map_text(&token, "type", "http");
+	catalog_map_text(&token, "scheme", "bearer");
+	catalog_map_text(&token, "description", "Made by `fedcat token make` at the node");
+	all = catalog_map_new();
+	catalog_map_value(&all, "token", closed(&token));
 	return closed(&all);
 }
 
@@ -433,28 +434,27 @@ static struct catalog_value *list_of(struct catalog_value *one)
 
 int node_openapi_make(const struct node_http_routes *routes, struct catalog_value **ret_document)
 {
-	struct node_fields info, schemas, components, document;
+	struct catalog_value *info, *schemas, *components, *document;
 
-	node_fields_init(&info);
-	node_fields_text(&info, "title", "fedcat");
-	node_fields_text(&info, "version", PACKAGE_VERSION);
-	node_fields_text(
-		&info, "description",
-		"A catalogue of datasets that nobody owns, the same at every node of the "
-		"federation. Its members' own systems can write to it, with a token.");
-	node_fields_init(&schemas);
-	node_fields_value(&schemas, "problem",
+	info = catalog_map_new();
+	catalog_map_text(&info, "title", "fedcat");
+	catalog_map_text(&info, "version", PACKAGE_VERSION);
+	catalog_map_text(&info, "description",
+			 "A catalogue of datasets that nobody owns, the same at every node of the "
+			 "federation. Its members' own systems can write to it, with a token.");
+	schemas = catalog_map_new();
+	catalog_map_value(&schemas, "problem",
 			  schema_of("{type:text,title:text,status:int,detail:text}"));
-	node_fields_init(&components);
-	node_fields_value(&components, "parameters", all_parameters());
-	node_fields_value(&components, "schemas", closed(&schemas));
-	node_fields_value(&components, "securitySchemes", schemes());
-	node_fields_init(&document);
-	node_fields_text(&document, "openapi", "3.1.0");
-	node_fields_value(&document, "info", closed(&info));
-	node_fields_value(&document, "servers", list_of(pair("url", "/")));
-	node_fields_value(&document, "security", catalog_value_new_list()); /* what reads is free */
-	node_fields_value(&document, "paths", all_paths(routes));
-	node_fields_value(&document, "components", closed(&components));
-	return node_fields_close(&document, ret_document);
+	components = catalog_map_new();
+	catalog_map_value(&components, "parameters", all_parameters());
+	catalog_map_value(&components, "schemas", closed(&schemas));
+	catalog_map_value(&components, "securitySchemes", schemes());
+	document = catalog_map_new();
+	catalog_map_text(&document, "openapi", "3.1.0");
+	catalog_map_value(&document, "info", closed(&info));
+	catalog_map_value(&document, "servers", list_of(pair("url", "/")));
+	catalog_map_value(&document, "security", catalog_value_new_list()); /* what reads is free */
+	catalog_map_value(&document, "paths", all_paths(routes));
+	catalog_map_value(&document, "components", closed(&components));
+	return catalog_map_close(&document, ret_document);
 }

@@ -7,11 +7,11 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
 #include "node/answer/push.h"
 #include "node/evidence.h"
-#include "node/fields.h"
 #include "node/http/writes.h"
 
 static struct node_push push_of(const struct node_http_context *context)
@@ -108,14 +108,14 @@ static struct catalog_value *checkpoint_of(const struct catalog_value *show)
 {
 	const struct catalog_value *from = catalog_value_get(show, "checkpoint");
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (from == NULL || catalog_value_type(from) != CATALOG_VALUE_MAP)
 		return catalog_value_new_null();
-	node_fields_init(&fields);
-	node_fields_count(&fields, "size", catalog_value_get_count(from, "size"));
-	node_fields_text(&fields, "root", catalog_value_get_text(from, "root"));
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "size", catalog_value_get_count(from, "size"));
+	catalog_map_text(&fields, "root", catalog_value_get_text(from, "root"));
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -125,17 +125,17 @@ static int answer(const struct node_http_context *context, const char *id, const
 		  struct node_error *error)
 {
 	struct catalog_value *value = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "member", context->member);
-	node_fields_text(&fields, "id", id);
-	node_fields_text(&fields, "outcome", outcome);
-	node_fields_count(&fields, "entry",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", context->member);
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "outcome", outcome);
+	catalog_map_count(&fields, "entry",
 			  catalog_value_get_count(catalog_value_get(show, "entry"), "index"));
-	node_fields_value(&fields, "checkpoint", checkpoint_of(show));
+	catalog_map_value(&fields, "checkpoint", checkpoint_of(show));
 	node_evidence_fields(&fields, "", context->member, id);
-	(void)node_fields_close(&fields, &value); /* NULL says it */
+	(void)catalog_map_close(&fields, &value); /* NULL says it */
 	if (node_http_reply_json(reply, value) != 0)
 		return node_error_set(error, -ENOMEM, "out of memory");
 	if (is_listed(show))

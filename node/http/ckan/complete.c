@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "catalog/base/lower.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/search.h"
 #include "node/http/ckan/site.h"
@@ -43,12 +43,12 @@ static int complete(struct node_ckan_ask *ask, node_ckan_ask_action *list)
 	for (size_t i = 0; r == 0 && i < catalog_value_count(found); i++) {
 		static const char *const keys[] = {"id", "name", "title"};
 		const struct catalog_value *one = catalog_value_at(found, i, NULL);
-		struct node_fields fields;
+		struct catalog_value *fields;
 
-		node_fields_init(&fields);
+		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof keys / sizeof *keys; k++)
-			node_fields_text(&fields, keys[k], catalog_value_get_text(one, keys[k]));
-		r = node_fields_append(&fields, names);
+			catalog_map_text(&fields, keys[k], catalog_value_get_text(one, keys[k]));
+		r = catalog_map_append(&fields, names);
 	}
 	catalog_value_free(found);
 	if (r == 0)
@@ -103,14 +103,14 @@ static int append_match(struct catalog_value *list, const struct catalog_value *
 	const char *title = catalog_value_text(catalog_value_get(dataset, "title"));
 	const char *name = catalog_value_text(catalog_value_get(dataset, "name"));
 	bool is_name = strcasestr(title, q) == NULL && strcasestr(name, q) != NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "name", name);
-	node_fields_text(&fields, "title", title);
-	node_fields_text(&fields, "match_field", is_name ? "name" : "title");
-	node_fields_text(&fields, "match_displayed", is_name ? name : title);
-	return node_fields_append(&fields, list);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", name);
+	catalog_map_text(&fields, "title", title);
+	catalog_map_text(&fields, "match_field", is_name ? "name" : "title");
+	catalog_map_text(&fields, "match_displayed", is_name ? name : title);
+	return catalog_map_append(&fields, list);
 }
 
 /* What finds datasets whose title has the words typed, the last of them half written perhaps, or

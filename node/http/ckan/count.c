@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/written.h"
-#include "node/fields.h"
 #include "node/http/ckan/match.h"
 
 #define ITEMS_STANDARD 50
@@ -95,7 +95,7 @@ static bool name_item(const struct node_ckan_match *match, enum catalog_index_fa
 /* Add to the item of that name, or append one. */
 static int add_item(struct catalog_value *items, const struct item *item, uint64_t count)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	for (size_t i = 0; i < catalog_value_count(items); i++) {
 		/* The list is ours to change. */
@@ -108,11 +108,11 @@ static int add_item(struct catalog_value *items, const struct item *item, uint64
 				catalog_value_new_int(catalog_value_get_int(one, "count", 0) +
 						      (int64_t)count));
 	}
-	node_fields_init(&fields);
-	node_fields_text(&fields, "name", item->name);
-	node_fields_text(&fields, "display_name", item->title);
-	node_fields_count(&fields, "count", count);
-	return node_fields_append(&fields, items);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", item->name);
+	catalog_map_text(&fields, "display_name", item->title);
+	catalog_map_count(&fields, "count", count);
+	return catalog_map_append(&fields, items);
 }
 
 /* At most so many of what was found of a facet, at least so frequent. */
@@ -154,7 +154,7 @@ static struct catalog_value *make_search_facet(const char *field, const struct c
 	size_t count = catalog_value_count(items);
 	const struct catalog_value **sorted = calloc(count + 1, sizeof *sorted);
 	struct catalog_value *list = catalog_value_new_list(), *facet = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (sorted == NULL || list == NULL) {
 		free(sorted);
@@ -164,13 +164,13 @@ static struct catalog_value *make_search_facet(const char *field, const struct c
 	for (size_t i = 0; i < count; i++)
 		sorted[i] = catalog_value_at(items, i, NULL);
 	qsort(sorted, count, sizeof *sorted, by_title_down);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "title", field);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "title", field);
 	for (size_t i = 0; i < count; i++)
 		if (catalog_value_append(list, catalog_value_clone(sorted[i])) != 0)
-			node_fields_drop(&fields);
-	node_fields_value(&fields, "items", list);
-	(void)node_fields_close(&fields, &facet); /* NULL says it */
+			catalog_map_drop(&fields);
+	catalog_map_value(&fields, "items", list);
+	(void)catalog_map_close(&fields, &facet); /* NULL says it */
 	free(sorted);
 	return facet;
 }

@@ -10,8 +10,8 @@
 #include <time.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "node/clock.h"
-#include "node/fields.h"
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/dataset.h"
 #include "node/http/ckan/match.h"

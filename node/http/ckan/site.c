@@ -6,11 +6,11 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/dataset.h"
 #include "node/http/ckan/part.h"
@@ -363,7 +363,7 @@ int node_ckan_site_complete_tag(struct node_ckan_ask *ask)
 int node_ckan_site_search_tags(struct node_ckan_ask *ask)
 {
 	struct catalog_value *tags = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int64_t limit, offset;
 	size_t count;
 	int r;
@@ -374,10 +374,10 @@ int node_ckan_site_search_tags(struct node_ckan_ask *ask)
 	    (r = find_tags(ask, node_ckan_ask_text(ask, "query"), true, offset, limit, &tags,
 			   &count)) != 0)
 		return r;
-	node_fields_init(&fields);
-	node_fields_count(&fields, "count", count);
-	node_fields_value(&fields, "results", tags);
-	return node_fields_close(&fields, &ask->result);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "count", count);
+	catalog_map_value(&fields, "results", tags);
+	return catalog_map_close(&fields, &ask->result);
 }
 
 int node_ckan_site_tag(struct node_ckan_ask *ask)
@@ -504,7 +504,7 @@ int node_ckan_site_search_resources(struct node_ckan_ask *ask)
 	const char *field = node_ckan_ask_text(ask, "order_by");
 	struct looking looking = {.terms = terms};
 	int64_t limit, offset;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r;
 
 	if ((r = terms != NULL ? check_terms(ask, terms) : -ENOMEM) != 0 ||
@@ -524,11 +524,11 @@ int node_ckan_site_search_resources(struct node_ckan_ask *ask)
 	if (r == 0 && field != NULL)
 		r = order(&looking, field, (size_t)offset, (size_t)(offset + limit));
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_count(&fields, "count", looking.count);
-		node_fields_value(&fields, "results", looking.found);
+		fields = catalog_map_new();
+		catalog_map_count(&fields, "count", looking.count);
+		catalog_map_value(&fields, "results", looking.found);
 		looking.found = NULL; /* taken */
-		r = node_fields_close(&fields, &ask->result);
+		r = catalog_map_close(&fields, &ask->result);
 	}
 out:
 	catalog_value_free(looking.found);
@@ -542,7 +542,7 @@ out:
 static int add_licence(struct catalog_value *list, const char *name)
 {
 	struct catalog_licence licence;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	bool is_open;
 
 	if (catalog_licence_read(name, strlen(name), &licence) != 0 ||
@@ -553,20 +553,20 @@ static int add_licence(struct catalog_value *list, const char *name)
 			   licence.ckan) == 0)
 			return 0;
 	is_open = catalog_licence_is_open(licence.terms);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "id", licence.ckan);
-	node_fields_text(&fields, "title", licence.name);
-	node_fields_text(&fields, "url", licence.url);
-	node_fields_text(&fields, "family", "");
-	node_fields_text(&fields, "status", "active");
-	node_fields_text(&fields, "maintainer", "");
-	node_fields_text(&fields, "od_conformance", is_open ? "approved" : "not reviewed");
-	node_fields_text(&fields, "osd_conformance", "not reviewed");
-	node_fields_bool(&fields, "domain_content", false);
-	node_fields_bool(&fields, "domain_data", is_open);
-	node_fields_bool(&fields, "domain_software", false);
-	node_fields_bool(&fields, "is_generic", licence.url[0] == '\0');
-	return node_fields_append(&fields, list);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "id", licence.ckan);
+	catalog_map_text(&fields, "title", licence.name);
+	catalog_map_text(&fields, "url", licence.url);
+	catalog_map_text(&fields, "family", "");
+	catalog_map_text(&fields, "status", "active");
+	catalog_map_text(&fields, "maintainer", "");
+	catalog_map_text(&fields, "od_conformance", is_open ? "approved" : "not reviewed");
+	catalog_map_text(&fields, "osd_conformance", "not reviewed");
+	catalog_map_bool(&fields, "domain_content", false);
+	catalog_map_bool(&fields, "domain_data", is_open);
+	catalog_map_bool(&fields, "domain_software", false);
+	catalog_map_bool(&fields, "is_generic", licence.url[0] == '\0');
+	return catalog_map_append(&fields, list);
 }
 
 int node_ckan_site_licences(struct node_ckan_ask *ask)
@@ -574,7 +574,7 @@ int node_ckan_site_licences(struct node_ckan_ask *ask)
 	static const char *const commons[] = {"CC BY 4.0", "CC BY-SA 4.0", "CC0 1.0",
 					      "CC BY-NC 4.0"};
 	struct catalog_value *list = catalog_value_new_list();
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r = list != NULL ? 0 : -ENOMEM;
 
 	for (size_t i = 0; i < sizeof commons / sizeof *commons && r == 0; i++)
@@ -582,16 +582,16 @@ int node_ckan_site_licences(struct node_ckan_ask *ask)
 	for (size_t i = 0; i < catalog_licences_count && r == 0; i++)
 		r = add_licence(list, catalog_licences_table[i].name);
 	if (r == 0) {
-		node_fields_init(&fields);
-		node_fields_text(&fields, "id", "notspecified");
-		node_fields_text(&fields, "title", "License not specified");
-		node_fields_text(&fields, "url", "");
-		node_fields_text(&fields, "family", "");
-		node_fields_text(&fields, "status", "active");
-		node_fields_text(&fields, "od_conformance", "not reviewed");
-		node_fields_bool(&fields, "domain_data", false);
-		node_fields_bool(&fields, "is_generic", true);
-		r = node_fields_append(&fields, list);
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "id", "notspecified");
+		catalog_map_text(&fields, "title", "License not specified");
+		catalog_map_text(&fields, "url", "");
+		catalog_map_text(&fields, "family", "");
+		catalog_map_text(&fields, "status", "active");
+		catalog_map_text(&fields, "od_conformance", "not reviewed");
+		catalog_map_bool(&fields, "domain_data", false);
+		catalog_map_bool(&fields, "is_generic", true);
+		r = catalog_map_append(&fields, list);
 	}
 	ask->result = list;
 	return r;
@@ -600,20 +600,20 @@ int node_ckan_site_licences(struct node_ckan_ask *ask)
 int node_ckan_site_status(struct node_ckan_ask *ask)
 {
 	struct catalog_value *extensions = catalog_value_new_list();
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (extensions == NULL ||
 	    catalog_value_append(extensions, catalog_value_new_string("fedcat")) != 0) {
 		catalog_value_free(extensions);
 		return -ENOMEM;
 	}
-	node_fields_init(&fields);
-	node_fields_text(&fields, "ckan_version", "2.11.4"); /* whose answers these are like */
-	node_fields_text(&fields, "site_url", ask->http->base);
-	node_fields_text(&fields, "site_title", catalog_charter_name(ask->http->charter));
-	node_fields_text(&fields, "site_description", "");
-	node_fields_null(&fields, "error_emails_to");
-	node_fields_text(&fields, "locale_default", "en");
-	node_fields_value(&fields, "extensions", extensions);
-	return node_fields_close(&fields, &ask->result);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "ckan_version", "2.11.4"); /* whose answers these are like */
+	catalog_map_text(&fields, "site_url", ask->http->base);
+	catalog_map_text(&fields, "site_title", catalog_charter_name(ask->http->charter));
+	catalog_map_text(&fields, "site_description", "");
+	catalog_map_null(&fields, "error_emails_to");
+	catalog_map_text(&fields, "locale_default", "en");
+	catalog_map_value(&fields, "extensions", extensions);
+	return catalog_map_close(&fields, &ask->result);
 }

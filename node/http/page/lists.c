@@ -6,9 +6,9 @@
 #include <string.h>
 
 #include "catalog/base/csv.h"
+#include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/html.h"
 #include "node/http/export/item.h"
 #include "node/http/api/search.h"
@@ -117,17 +117,17 @@ static int put_reference(struct node_http_context *context, const struct catalog
 {
 	struct catalog_value *show = NULL;
 	struct node_http_item item;
-	struct node_fields fields;
+	struct catalog_value *fields;
 	int r;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "op", "show");
-	node_fields_text(&fields, "member", catalog_value_get_text(hit, "member"));
-	node_fields_text(&fields, "id", catalog_value_get_text(hit, "id"));
-	if (fields.map == NULL)
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "show");
+	catalog_map_text(&fields, "member", catalog_value_get_text(hit, "member"));
+	catalog_map_text(&fields, "id", catalog_value_get_text(hit, "id"));
+	if (fields == NULL)
 		return -ENOMEM;
-	r = node_control_handle(context->session, fields.map, &show, NULL);
-	node_fields_drop(&fields);
+	r = node_control_handle(context->session, fields, &show, NULL);
+	catalog_map_drop(&fields);
 	if (r == 0)
 		r = node_http_item_of(context, show, &item);
 	if (r == 0) {

@@ -11,6 +11,7 @@
 
 #include <uv.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
@@ -126,16 +127,16 @@ static int print_draft(const struct tools_call *call, const struct draft *draft,
 
 	catalog_hash_to_hex(&draft->amendment->hash, hash);
 	if (call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "amendment", hash);
-		answer = tools_call_with_value(
-			answer, "number", catalog_value_new_int((int64_t)draft->amendment->number));
-		answer = tools_call_with_value(
-			answer, "signed",
-			catalog_value_new_int((int64_t)draft->tally.signed_count));
-		answer = tools_call_with_value(answer, "needed",
-					       catalog_value_new_int((int64_t)draft->tally.needed));
-		answer = tools_call_with_value(answer, "taken", catalog_value_new_bool(is_taken));
-		answer = tools_call_with(answer, "file", path);
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "amendment", hash);
+		catalog_map_value(&answer, "number",
+				  catalog_value_new_int((int64_t)draft->amendment->number));
+		catalog_map_value(&answer, "signed",
+				  catalog_value_new_int((int64_t)draft->tally.signed_count));
+		catalog_map_value(&answer, "needed",
+				  catalog_value_new_int((int64_t)draft->tally.needed));
+		catalog_map_bool(&answer, "taken", is_taken);
+		catalog_map_optional(&answer, "file", path);
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;
@@ -237,8 +238,8 @@ static int submit(const struct tools_call *call, struct node_client *client,
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 		goto out;
 	}
-	request = tools_call_with_value(tools_call_request("charter-submit"), "amendment",
-					node_base64_value(catalog_buffer_span(&bytes)));
+	request = tools_call_request("charter-submit");
+	catalog_map_value(&request, "amendment", node_base64_value(catalog_buffer_span(&bytes)));
 	status = tools_call_ask(call, client, request, &answer);
 out:
 	catalog_value_free(answer);
@@ -511,33 +512,31 @@ static int show_charter_json(const struct tools_call *call, const struct catalog
 		struct catalog_value *one;
 
 		node_keyfile_fingerprint(&member->key, print);
-		one = tools_call_with(catalog_value_new_map(), "name", member->name);
-		one = tools_call_with(one, "title", member->title);
-		one = tools_call_with(one, "fingerprint", print);
-		one = tools_call_with(one, "standing",
-				      catalog_change_standing_word(member->standing));
+		one = catalog_value_new_map();
+		catalog_map_optional(&one, "name", member->name);
+		catalog_map_optional(&one, "title", member->title);
+		catalog_map_optional(&one, "fingerprint", print);
+		catalog_map_optional(&one, "standing",
+				     catalog_change_standing_word(member->standing));
 		if (catalog_value_append(members, one) != 0) {
 			catalog_value_free(members);
 			members = NULL;
 		}
 	}
-	answer = tools_call_with(catalog_value_new_map(), "name", catalog_charter_name(charter));
-	answer = tools_call_with(answer, "id", id);
-	answer = tools_call_with_value(
-		answer, "amendment",
-		catalog_value_new_int((int64_t)catalog_charter_number(charter)));
-	answer = tools_call_with_value(answer, "edition",
-				       catalog_value_new_int(catalog_charter_edition(charter)));
-	answer = tools_call_with_value(
-		answer, "not_understood",
-		catalog_value_new_int((int64_t)catalog_charter_other_count(charter)));
+	answer = catalog_value_new_map();
+	catalog_map_optional(&answer, "name", catalog_charter_name(charter));
+	catalog_map_optional(&answer, "id", id);
+	catalog_map_value(&answer, "amendment",
+			  catalog_value_new_int((int64_t)catalog_charter_number(charter)));
+	catalog_map_value(&answer, "edition",
+			  catalog_value_new_int(catalog_charter_edition(charter)));
+	catalog_map_value(&answer, "not_understood",
+			  catalog_value_new_int((int64_t)catalog_charter_other_count(charter)));
 	if (catalog_charter_base(charter)[0] != '\0')
-		answer = tools_call_with(answer, "base", catalog_charter_base(charter));
-	answer = tools_call_with_value(answer, "council",
-				       catalog_value_new_int((int64_t)council->count));
-	answer = tools_call_with_value(answer, "threshold",
-				       catalog_value_new_int((int64_t)council->threshold));
-	answer = tools_call_with_value(answer, "members", members);
+		catalog_map_optional(&answer, "base", catalog_charter_base(charter));
+	catalog_map_value(&answer, "council", catalog_value_new_int((int64_t)council->count));
+	catalog_map_value(&answer, "threshold", catalog_value_new_int((int64_t)council->threshold));
+	catalog_map_value(&answer, "members", members);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

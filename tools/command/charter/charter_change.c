@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/charter/join.h"
@@ -214,10 +215,10 @@ static int read_line(struct reading *reading, const char *option, const char *na
 	status = tools_call_number(reading->call, "after", 0, LONG_MAX, 0, &after);
 	if (status != 0)
 		return status;
-	request = tools_call_with(tools_call_request("charter-line"), "member", name);
+	request = tools_call_request("charter-line");
+	catalog_map_optional(&request, "member", name);
 	if (tools_call_option(reading->call, "after") != NULL)
-		request = tools_call_with_value(request, "after",
-						catalog_value_new_int((int64_t)after));
+		catalog_map_value(&request, "after", catalog_value_new_int((int64_t)after));
 	status = tools_call_ask(reading->call, reading->client, request, &answer);
 	if (status != 0)
 		return status;

@@ -8,6 +8,7 @@
 
 #include <uv.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/founding.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
@@ -303,31 +304,32 @@ static int show_json(const struct tools_call *call, const struct catalog_charter
 
 		node_keyfile_fingerprint(&member->key, print);
 		(void)snprintf(path, sizeof path, "%s/%s", out, member->name); /* it fits */
-		one = tools_call_with(one, "name", member->name);
-		one = tools_call_with(one, "fingerprint", print);
-		one = tools_call_with(one, "dir", path);
+		catalog_map_optional(&one, "name", member->name);
+		catalog_map_optional(&one, "fingerprint", print);
+		catalog_map_optional(&one, "dir", path);
 		if (members != NULL && catalog_value_append(members, one) != 0) {
 			catalog_value_free(members);
 			members = NULL;
 		}
 	}
 	catalog_hash_to_hex(catalog_charter_federation(charter), id);
-	federation =
-		tools_call_with(catalog_value_new_map(), "name", catalog_charter_name(charter));
-	federation = tools_call_with(federation, "id", id);
-	answer = tools_call_with_value(catalog_value_new_map(), "federation", federation);
-	answer = tools_call_with(answer, "dir", out);
-	answer = tools_call_with_value(answer, "threshold",
-				       catalog_value_new_int((int64_t)founding->threshold));
-	answer = tools_call_with_value(answer, "council",
-				       catalog_value_new_int((int64_t)founding->council_count));
+	federation = catalog_value_new_map();
+	catalog_map_optional(&federation, "name", catalog_charter_name(charter));
+	catalog_map_optional(&federation, "id", id);
+	answer = catalog_value_new_map();
+	catalog_map_value(&answer, "federation", federation);
+	catalog_map_optional(&answer, "dir", out);
+	catalog_map_value(&answer, "threshold",
+			  catalog_value_new_int((int64_t)founding->threshold));
+	catalog_map_value(&answer, "council",
+			  catalog_value_new_int((int64_t)founding->council_count));
 	(void)snprintf(path, sizeof path, "%s/" SPARE_KEY, out); /* it fits */
-	answer = tools_call_with_value(answer, "spare_key",
-				       founding->has_spare ? catalog_value_new_string(path)
-							   : catalog_value_new_null());
-	answer = tools_call_with_value(answer, "members", members);
-	answer = tools_call_with_value(answer, "invited",
-				       catalog_value_new_int((int64_t)founding->invited.count));
+	catalog_map_value(&answer, "spare_key",
+			  founding->has_spare ? catalog_value_new_string(path)
+					      : catalog_value_new_null());
+	catalog_map_value(&answer, "members", members);
+	catalog_map_value(&answer, "invited",
+			  catalog_value_new_int((int64_t)founding->invited.count));
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

@@ -14,6 +14,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/charter/join.h"
@@ -334,19 +335,18 @@ static int show(const struct tools_call *call, const struct source *source, cons
 	node_keyfile_fingerprint(key, print);
 	if (call->json) {
 		catalog_hash_to_hex(catalog_charter_federation(source->charter), id);
-		answer = tools_call_with(catalog_value_new_map(), "dir", dir);
-		answer = tools_call_with(answer, "federation", id);
-		answer = tools_call_with(answer, "name", catalog_charter_name(source->charter));
-		answer = tools_call_with(answer, "trusted",
-					 source->is_known   ? "named"
-					 : source->is_there ? "before"
-							    : "first-use");
-		answer = tools_call_with(answer, "fingerprint", print);
-		answer = tools_call_with_value(answer, "seeds",
-					       catalog_value_new_int((int64_t)source->seeds));
-		answer = tools_call_with_value(
-			answer, "request",
-			catalog_value_new_string_n((const char *)text->bytes, text->len));
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "dir", dir);
+		catalog_map_optional(&answer, "federation", id);
+		catalog_map_optional(&answer, "name", catalog_charter_name(source->charter));
+		catalog_map_optional(&answer, "trusted",
+				     source->is_known   ? "named"
+				     : source->is_there ? "before"
+							: "first-use");
+		catalog_map_optional(&answer, "fingerprint", print);
+		catalog_map_value(&answer, "seeds", catalog_value_new_int((int64_t)source->seeds));
+		catalog_map_value(&answer, "request",
+				  catalog_value_new_string_n((const char *)text->bytes, text->len));
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;

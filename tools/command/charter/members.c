@@ -7,6 +7,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/map.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
@@ -215,7 +216,7 @@ int tools_command_members_run(const struct tools_call *call)
 	if (choose(call, catalog_value_get(answer, "members"), &chosen) != 0) {
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	} else if (call->json) {
-		answer = tools_call_with_value(answer, "members", chosen);
+		catalog_map_value(&answer, "members", chosen);
 		status = tools_call_print_json(call, answer);
 	} else {
 		status = show(call, chosen, all);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/council/motion.h"
 #include "catalog/base/value_get.h"
@@ -121,11 +122,11 @@ int tools_command_motion_propose(const struct tools_call *call, struct node_clie
 	if (status == 0 && signature != NULL &&
 	    catalog_motion_encode_vote(&hash, signature, &vote) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	request = tools_call_with_value(request, "amendment", node_base64_value(body));
-	request = tools_call_with_value(request, "days", catalog_value_new_int((int64_t)days));
+	catalog_map_value(&request, "amendment", node_base64_value(body));
+	catalog_map_value(&request, "days", catalog_value_new_int((int64_t)days));
 	if (vote.len > 0)
-		request = tools_call_with_value(request, "new_vote",
-						node_base64_value(catalog_buffer_span(&vote)));
+		catalog_map_value(&request, "new_vote",
+				  node_base64_value(catalog_buffer_span(&vote)));
 	catalog_buffer_close(&vote);
 	if (status != 0) {
 		catalog_value_free(request);
@@ -148,7 +149,8 @@ int tools_command_motion_vote(const struct tools_call *call)
 	if (status == 0)
 		status = tools_call_charter(call, &charter); /* as it is before the vote */
 	if (status == 0) {
-		request = tools_call_with(tools_call_request("charter-vote"), "id", call->words[0]);
+		request = tools_call_request("charter-vote");
+		catalog_map_optional(&request, "id", call->words[0]);
 		status = tools_signing_ask_awaited(call, client, request, "motion", &answer);
 	}
 	if (status == 0)

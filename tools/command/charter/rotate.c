@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "node/ask/channel.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
@@ -65,9 +66,10 @@ static int show_node(const struct tools_call *call, const struct catalog_node_ke
 	node_nodekey_fingerprint(key, print);
 	node_nodekey_hex(key, hex);
 	if (call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "fingerprint", print);
-		answer = tools_call_with(answer, "public", hex);
-		answer = tools_call_with_value(answer, "mirror", catalog_value_new_bool(is_mirror));
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "fingerprint", print);
+		catalog_map_optional(&answer, "public", hex);
+		catalog_map_bool(&answer, "mirror", is_mirror);
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 
+#include "catalog/base/map.h"
 #include "node/base64.h"
 #include "node/home/datadir.h"
 
@@ -14,11 +15,11 @@ static int submit_from(const struct tools_call *call, const struct catalog_chart
 	int status = tools_call_open(call, &client);
 
 	for (; status == 0 && number <= catalog_charter_number(charter); number++) {
-		struct catalog_value *request = tools_call_with_value(
-			tools_call_request("charter-submit"), "amendment",
-			node_base64_value(catalog_charter_amendment(charter, number)));
+		struct catalog_value *request = tools_call_request("charter-submit");
 		struct catalog_value *answer = NULL;
 
+		catalog_map_value(&request, "amendment",
+				  node_base64_value(catalog_charter_amendment(charter, number)));
 		status = tools_call_ask(call, client, request, &answer);
 		catalog_value_free(answer);
 	}
@@ -33,10 +34,10 @@ static int report(const struct tools_call *call, const struct catalog_charter *c
 	int status;
 
 	if (call->json) {
-		answer = tools_call_with_value(
-			catalog_value_new_map(), "number",
-			catalog_value_new_int((int64_t)catalog_charter_number(charter)));
-		answer = tools_call_with_value(answer, "taken", catalog_value_new_bool(taken > 0));
+		answer = catalog_value_new_map();
+		catalog_map_value(&answer, "number",
+				  catalog_value_new_int((int64_t)catalog_charter_number(charter)));
+		catalog_map_bool(&answer, "taken", taken > 0);
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/audit.h"
 #include "tools/command/output.h"
@@ -66,13 +67,14 @@ static struct catalog_value *damage_value(const struct node_audit_report *report
 {
 	struct catalog_value *value = catalog_value_new_map();
 
-	value = tools_call_with(value, "class", class_of(report));
+	catalog_map_optional(&value, "class", class_of(report));
 	if (report->member != NULL)
-		value = tools_call_with(value, "member", report->member->name);
+		catalog_map_optional(&value, "member", report->member->name);
 	if (!report->has_bad_pages)
-		value = tools_call_with_value(
-			value, "entry", catalog_value_new_int((int64_t)report->finding.index));
-	return tools_call_with(value, "text", report->finding.text);
+		catalog_map_value(&value, "entry",
+				  catalog_value_new_int((int64_t)report->finding.index));
+	catalog_map_optional(&value, "text", report->finding.text);
+	return value;
 }
 
 /* Why fedcatd can store nothing; "" if it can, or does not run. */
@@ -87,21 +89,17 @@ static int print_json(struct audit *audit)
 	struct catalog_value *value = catalog_value_new_map();
 	int status;
 
-	value = tools_call_with_value(value, "damage",
-				      report->is_damaged ? damage_value(report)
-							 : catalog_value_new_null());
-	value = tools_call_with_value(value, "logs",
-				      catalog_value_new_int((int64_t)report->log_count));
-	value = tools_call_with_value(value, "entries",
-				      catalog_value_new_int((int64_t)report->entry_count));
-	value = tools_call_with_value(value, "not_understood",
-				      catalog_value_new_int((int64_t)report->other_count));
-	value = tools_call_with_value(value, "search_partial",
-				      catalog_value_new_bool(report->is_search_partial));
+	catalog_map_value(&value, "damage",
+			  report->is_damaged ? damage_value(report) : catalog_value_new_null());
+	catalog_map_value(&value, "logs", catalog_value_new_int((int64_t)report->log_count));
+	catalog_map_value(&value, "entries", catalog_value_new_int((int64_t)report->entry_count));
+	catalog_map_value(&value, "not_understood",
+			  catalog_value_new_int((int64_t)report->other_count));
+	catalog_map_bool(&value, "search_partial", report->is_search_partial);
 	if (trouble_of(audit)[0] != '\0')
-		value = tools_call_with(value, "trouble", trouble_of(audit));
+		catalog_map_optional(&value, "trouble", trouble_of(audit));
 	if (audit->repairs != NULL)
-		value = tools_call_with_value(value, "repairs", audit->repairs);
+		catalog_map_value(&value, "repairs", audit->repairs);
 	audit->repairs = NULL;
 	status = value != NULL ? tools_call_print_json(audit->call, value)
 			       : tools_call_fail(audit->call, TOOLS_EXIT_FAILED, "out of memory");
@@ -210,9 +208,9 @@ static int note_repair(struct audit *audit, const struct node_audit_repair *repa
 		return 0;
 	}
 	one = damage_value(report);
-	one = tools_call_with_value(one, "entries_kept",
-				    catalog_value_new_int((int64_t)repair->entries_after));
-	one = tools_call_with_value(one, "entries_to_fetch", catalog_value_new_int((int64_t)gone));
+	catalog_map_value(&one, "entries_kept",
+			  catalog_value_new_int((int64_t)repair->entries_after));
+	catalog_map_value(&one, "entries_to_fetch", catalog_value_new_int((int64_t)gone));
 	return one != NULL && catalog_value_append(audit->repairs, one) == 0
 		       ? 0
 		       : tools_call_fail(audit->call, TOOLS_EXIT_FAILED, "out of memory");

@@ -11,6 +11,7 @@
 #include <sodium.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "node/home/owner.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
@@ -65,7 +66,8 @@ int tools_command_backup_keys(const struct tools_call *call)
 	if (status != 0)
 		goto out;
 	if (call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "dir", to);
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "dir", to);
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		goto out;
@@ -170,12 +172,12 @@ static int report(const struct tools_call *call, const char *to, const char *tim
 	int status;
 
 	if (call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "dir", to);
-		answer = tools_call_with(answer, "time", time);
-		answer = tools_call_with_value(answer, "entries",
-					       catalog_value_new_int((int64_t)entries));
-		answer = tools_call_with_value(answer, "bytes",
-					       catalog_value_new_int((int64_t)store_bytes(to)));
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "dir", to);
+		catalog_map_optional(&answer, "time", time);
+		catalog_map_value(&answer, "entries", catalog_value_new_int((int64_t)entries));
+		catalog_map_value(&answer, "bytes",
+				  catalog_value_new_int((int64_t)store_bytes(to)));
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;
@@ -418,12 +420,13 @@ static int report_restored(const struct restore *restore)
 	int status;
 
 	if (restore->call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "dir", restore->dir);
-		answer = tools_call_with(answer, "time", restore->time);
-		answer = tools_call_with_value(answer, "entries",
-					       catalog_value_new_int((int64_t)restore->entries));
-		answer = tools_call_with(answer, "replaced",
-					 restore->aside[0] != '\0' ? restore->aside : NULL);
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "dir", restore->dir);
+		catalog_map_optional(&answer, "time", restore->time);
+		catalog_map_value(&answer, "entries",
+				  catalog_value_new_int((int64_t)restore->entries));
+		catalog_map_optional(&answer, "replaced",
+				     restore->aside[0] != '\0' ? restore->aside : NULL);
 		status = tools_call_print_json(restore->call, answer);
 		catalog_value_free(answer);
 		return status;

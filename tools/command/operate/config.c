@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/home/config_tell.h"
 #include "tools/command/operate/running.h"
@@ -74,8 +75,7 @@ int tools_command_config_run(const struct tools_call *call)
 	else if (answer == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "%s", error.text);
 	if (status == 0 && call->json) {
-		answer = tools_call_with_value(
-			answer, "running", catalog_value_new_bool(running != TOOLS_RUNNING_NOT));
+		catalog_map_bool(&answer, "running", running != TOOLS_RUNNING_NOT);
 		status = tools_call_print_json(call, answer);
 	} else if (status == 0) {
 		status = show(call, answer, running != TOOLS_RUNNING_NOT);

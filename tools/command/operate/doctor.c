@@ -14,6 +14,7 @@
 #include <time.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "node/home/config.h"
@@ -522,19 +523,20 @@ static int print_json(const struct doctor *doctor, enum state worst)
 
 	for (size_t i = 0; i < doctor->count && list != NULL; i++) {
 		const struct finding *finding = &doctor->findings[i];
-		struct catalog_value *one =
-			tools_call_with(catalog_value_new_map(), "check", finding->check);
+		struct catalog_value *one = catalog_value_new_map();
 
-		one = tools_call_with(one, "state", words[finding->state]);
-		one = tools_call_with(one, "text", finding->text);
-		one = tools_call_with(one, "advice", finding->advice);
+		catalog_map_optional(&one, "check", finding->check);
+		catalog_map_optional(&one, "state", words[finding->state]);
+		catalog_map_optional(&one, "text", finding->text);
+		catalog_map_optional(&one, "advice", finding->advice);
 		if (catalog_value_append(list, one) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
 	}
-	report = tools_call_with(catalog_value_new_map(), "state", words[worst]);
-	report = tools_call_with_value(report, "checks", list);
+	report = catalog_value_new_map();
+	catalog_map_optional(&report, "state", words[worst]);
+	catalog_map_value(&report, "checks", list);
 	status = tools_call_print_json(doctor->call, report);
 	catalog_value_free(report);
 	return status;

@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/running.h"
@@ -323,16 +324,18 @@ static int print_json(const struct tools_call *call, const struct finding *findi
 
 		if (!findings[i].made)
 			continue;
-		one = tools_call_with(catalog_value_new_map(), "check", names[i]);
-		one = tools_call_with(one, "state", words[findings[i].state]);
-		one = tools_call_with(one, "text", findings[i].text);
+		one = catalog_value_new_map();
+		catalog_map_optional(&one, "check", names[i]);
+		catalog_map_optional(&one, "state", words[findings[i].state]);
+		catalog_map_optional(&one, "text", findings[i].text);
 		if (catalog_value_append(list, one) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
 	}
-	report = tools_call_with(catalog_value_new_map(), "health", words[worst_of(findings)]);
-	report = tools_call_with_value(report, "checks", list);
+	report = catalog_value_new_map();
+	catalog_map_optional(&report, "health", words[worst_of(findings)]);
+	catalog_map_value(&report, "checks", list);
 	status = tools_call_print_json(call, report);
 	catalog_value_free(report);
 	return status;

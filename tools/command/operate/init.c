@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "node/home/secretfile.h"
@@ -142,15 +143,14 @@ static int show(const struct tools_call *call, const struct catalog_charter *cha
 	node_nodekey_hex(&own->key, hex);
 	catalog_hash_to_hex(catalog_charter_federation(charter), id);
 	if (call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "dir", dir);
-		answer = tools_call_with(answer, "node", hex);
-		answer = tools_call_with_value(answer, "known",
-					       catalog_value_new_bool(own->is_known));
-		answer = tools_call_with(answer, "federation", id);
-		answer = tools_call_with_value(answer, "member",
-					       member != NULL
-						       ? catalog_value_new_string(member->name)
-						       : catalog_value_new_null());
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "dir", dir);
+		catalog_map_optional(&answer, "node", hex);
+		catalog_map_bool(&answer, "known", own->is_known);
+		catalog_map_optional(&answer, "federation", id);
+		catalog_map_value(&answer, "member",
+				  member != NULL ? catalog_value_new_string(member->name)
+						 : catalog_value_new_null());
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;

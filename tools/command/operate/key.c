@@ -7,6 +7,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
@@ -35,13 +36,14 @@ static void show_key(const struct tools_call *call, const char *what, const char
 static struct catalog_value *key_value(const char *fingerprint, const char *hex,
 				       const struct catalog_member *member)
 {
-	struct catalog_value *value =
-		tools_call_with(catalog_value_new_map(), "fingerprint", fingerprint);
+	struct catalog_value *value = catalog_value_new_map();
 
-	value = tools_call_with(value, "public", hex);
-	return tools_call_with_value(value, "member",
-				     member != NULL ? catalog_value_new_string(member->name)
-						    : catalog_value_new_null());
+	catalog_map_optional(&value, "fingerprint", fingerprint);
+	catalog_map_optional(&value, "public", hex);
+	catalog_map_value(&value, "member",
+			  member != NULL ? catalog_value_new_string(member->name)
+					 : catalog_value_new_null());
+	return value;
 }
 
 static int show_json(const struct tools_call *call, const struct tools_keys *keys, const char *prints[2],
@@ -53,15 +55,13 @@ static int show_json(const struct tools_call *call, const struct tools_keys *key
 	member = keys->has_member ? key_value(prints[0], hexes[0], keys->member)
 				  : catalog_value_new_null();
 	if (keys->has_member)
-		member = tools_call_with_value(member, "encrypted",
-					       catalog_value_new_bool(keys->is_encrypted));
+		catalog_map_bool(&member, "encrypted", keys->is_encrypted);
 	node = keys->has_node ? key_value(prints[1], hexes[1], keys->node_member)
 			      : catalog_value_new_null();
 	if (keys->has_node)
-		node = tools_call_with_value(node, "encrypted",
-					     catalog_value_new_bool(keys->is_node_encrypted));
-	answer = tools_call_with_value(answer, "member", member);
-	answer = tools_call_with_value(answer, "node", node);
+		catalog_map_bool(&node, "encrypted", keys->is_node_encrypted);
+	catalog_map_value(&answer, "member", member);
+	catalog_map_value(&answer, "node", node);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;
@@ -167,7 +167,8 @@ int tools_command_key_make(const struct tools_call *call)
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	if (call->json) {
-		answer = tools_call_with(key_value(print, hex, NULL), "file", path);
+		answer = key_value(print, hex, NULL);
+		catalog_map_optional(&answer, "file", path);
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;
@@ -192,8 +193,9 @@ static int tell(const struct tools_call *call, const char *path, bool is_encrypt
 							      : " is in clear now.\n");
 		return 0;
 	}
-	answer = tools_call_with(catalog_value_new_map(), "file", path);
-	answer = tools_call_with_value(answer, "encrypted", catalog_value_new_bool(is_encrypted));
+	answer = catalog_value_new_map();
+	catalog_map_optional(&answer, "file", path);
+	catalog_map_bool(&answer, "encrypted", is_encrypted);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

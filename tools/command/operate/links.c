@@ -11,6 +11,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
@@ -137,8 +138,8 @@ static int gather(struct links *links, struct node_client *client)
 		const struct catalog_value *items;
 		int r = 0;
 
-		request = tools_call_with(request, "member", member);
-		request = tools_call_with(request, "after", after);
+		catalog_map_optional(&request, "member", member);
+		catalog_map_optional(&request, "after", after);
 		status = tools_call_ask(links->call, client, request, &answer);
 		free(after);
 		after = NULL;
@@ -363,24 +364,24 @@ static int print_json(const struct links *links)
 
 		if (!is_told(link))
 			continue;
-		one = tools_call_with(catalog_value_new_map(), "id", link->id);
-		one = tools_call_with(one, "title", link->title);
-		one = tools_call_with(one, "file", link->file);
-		one = tools_call_with(one, "url", link->url);
-		one = tools_call_with(one, "state", tools_link_state_name(outcome->state));
-		one = tools_call_with(one, "what", outcome->what);
+		one = catalog_value_new_map();
+		catalog_map_optional(&one, "id", link->id);
+		catalog_map_optional(&one, "title", link->title);
+		catalog_map_optional(&one, "file", link->file);
+		catalog_map_optional(&one, "url", link->url);
+		catalog_map_optional(&one, "state", tools_link_state_name(outcome->state));
+		catalog_map_optional(&one, "what", outcome->what);
 		if (link->address->since[0] != '\0')
-			one = tools_call_with(one, "since", link->address->since);
+			catalog_map_optional(&one, "since", link->address->since);
 		r = catalog_value_append(list, one);
 	}
-	answer = tools_call_with_value(answer, "complete",
-				       catalog_value_new_bool(!links->is_cut_short));
-	answer = tools_call_with_count(answer, "addresses", links->address_count);
-	answer = tools_call_with_count(answer, "good", links->counts[TOOLS_LINK_GOOD]);
-	answer = tools_call_with_count(answer, "dead", links->counts[TOOLS_LINK_DEAD]);
-	answer = tools_call_with_count(answer, "doubtful", links->counts[TOOLS_LINK_DOUBTFUL]);
-	answer = tools_call_with_count(answer, "not_asked", links->counts[TOOLS_LINK_UNASKED]);
-	answer = tools_call_with_value(answer, "links", list);
+	catalog_map_bool(&answer, "complete", !links->is_cut_short);
+	catalog_map_count(&answer, "addresses", links->address_count);
+	catalog_map_count(&answer, "good", links->counts[TOOLS_LINK_GOOD]);
+	catalog_map_count(&answer, "dead", links->counts[TOOLS_LINK_DEAD]);
+	catalog_map_count(&answer, "doubtful", links->counts[TOOLS_LINK_DOUBTFUL]);
+	catalog_map_count(&answer, "not_asked", links->counts[TOOLS_LINK_UNASKED]);
+	catalog_map_value(&answer, "links", list);
 	status = r == 0 ? tools_call_print_json(links->call, answer) : out_of_memory(links);
 	catalog_value_free(answer);
 	return status;

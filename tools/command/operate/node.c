@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/buffer.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/signing.h"
 #include "tools/command/table.h"
@@ -83,7 +84,8 @@ int tools_command_node_list(const struct tools_call *call)
 
 	if (status != 0)
 		return status;
-	request = tools_call_with(tools_call_request("nodes"), "member", call->words[0]);
+	request = tools_call_request("nodes");
+	catalog_map_optional(&request, "member", call->words[0]);
 	status = tools_call_ask(call, client, request, &answer);
 	if (status == 0)
 		status = call->json ? tools_call_print_json(call, answer)
@@ -171,18 +173,20 @@ int tools_command_node_delegate(const struct tools_call *call)
 					 "--address and --no-address: which of the two?");
 	if (status != 0)
 		return status;
-	request = tools_call_with(tools_call_request("node-name"), "key", call->words[0]);
-	request = tools_call_with(request, "role", tools_call_option(call, "role"));
+	request = tools_call_request("node-name");
+	catalog_map_optional(&request, "key", call->words[0]);
+	catalog_map_optional(&request, "role", tools_call_option(call, "role"));
 	if (days > 0)
-		request = tools_call_with_value(request, "days",
-						catalog_value_new_int((int64_t)days));
+		catalog_map_value(&request, "days", catalog_value_new_int((int64_t)days));
 	if (has_none || tools_call_option(call, "address") != NULL)
-		request = tools_call_with_value(request, "addresses", read_addresses(call));
+		catalog_map_value(&request, "addresses", read_addresses(call));
 	return change(call, request);
 }
 
 int tools_command_node_withdraw(const struct tools_call *call)
 {
-	return change(call,
-		      tools_call_with(tools_call_request("node-withdraw"), "key", call->words[0]));
+	struct catalog_value *request = tools_call_request("node-withdraw");
+
+	catalog_map_optional(&request, "key", call->words[0]);
+	return change(call, request);
 }

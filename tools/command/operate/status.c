@@ -9,6 +9,7 @@
 #include <uv.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
@@ -459,10 +460,10 @@ static int wait_first(const struct tools_call *call, struct node_client *client)
 			call, TOOLS_EXIT_FAILED,
 			"no fedcatd runs in this directory, and nothing else can wait "
 			"for other nodes; start it first");
-	request = tools_call_with(tools_call_request("wait"), "vector", vector);
-	request = tools_call_with_value(request, "equal", catalog_value_new_int((int64_t)peers));
-	request = tools_call_with_value(request, "timeout_ms",
-					catalog_value_new_int((int64_t)timeout_s * 1000));
+	request = tools_call_request("wait");
+	catalog_map_optional(&request, "vector", vector);
+	catalog_map_value(&request, "equal", catalog_value_new_int((int64_t)peers));
+	catalog_map_value(&request, "timeout_ms", catalog_value_new_int((int64_t)timeout_s * 1000));
 	status = tools_call_ask(call, client, request, &answer);
 	catalog_value_free(answer);
 	return status;
@@ -483,8 +484,7 @@ int tools_command_status_run(const struct tools_call *call)
 	if (status == 0)
 		status = tools_call_ask(call, client, tools_call_request("status"), &answer);
 	if (status == 0 && call->json) {
-		answer = tools_call_with_value(answer, "running",
-					       catalog_value_new_bool(is_running));
+		catalog_map_bool(&answer, "running", is_running);
 		status = tools_call_print_json(call, answer);
 	} else if (status == 0) {
 		status = show_status(call, answer, is_running);
@@ -507,8 +507,8 @@ static int show_stopped(const struct tools_call *call, bool was_running)
 						 : "No fedcatd runs here.");
 		return 0;
 	}
-	answer = tools_call_with_value(catalog_value_new_map(), "was_running",
-				       catalog_value_new_bool(was_running));
+	answer = catalog_value_new_map();
+	catalog_map_bool(&answer, "was_running", was_running);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

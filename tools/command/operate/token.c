@@ -9,7 +9,7 @@
 #include <sodium.h>
 
 #include "catalog/base/date.h"
-#include "node/fields.h"
+#include "catalog/base/map.h"
 #include "node/home/tokens.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
@@ -47,18 +47,18 @@ static const char *may_words(unsigned may)
 static struct catalog_value *describe(const struct node_token *token, const char *text)
 {
 	struct catalog_value *value = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_text(&fields, "name", token->name);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", token->name);
 	if (text != NULL)
-		node_fields_text(&fields, "token", text);
-	node_fields_text(&fields, "may", may_words(token->may));
-	node_fields_text(&fields, "prefix", token->prefix);
-	node_fields_time(&fields, "made", token->made_s);
-	node_fields_time(&fields, "expires", token->expires_s);
-	node_fields_bool(&fields, "expired", token->expires_s <= (int64_t)time(NULL));
-	(void)node_fields_close(&fields, &value); /* NULL says it */
+		catalog_map_text(&fields, "token", text);
+	catalog_map_text(&fields, "may", may_words(token->may));
+	catalog_map_text(&fields, "prefix", token->prefix);
+	catalog_map_time(&fields, "made", token->made_s);
+	catalog_map_time(&fields, "expires", token->expires_s);
+	catalog_map_bool(&fields, "expired", token->expires_s <= (int64_t)time(NULL));
+	(void)catalog_map_close(&fields, &value); /* NULL says it */
 	return value;
 }
 
@@ -75,7 +75,8 @@ static int list_json(const struct tools_call *call, const struct node_token *lis
 		catalog_value_free(tokens);
 		tokens = NULL;
 	}
-	answer = tools_call_with_value(catalog_value_new_map(), "tokens", tokens);
+	answer = catalog_value_new_map();
+	catalog_map_value(&answer, "tokens", tokens);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/ledger/log/log.h"
 #include "tools/command/prove/bundle_file.h"
@@ -215,11 +216,11 @@ static int write_chunks(struct export *export, struct catalog_txn *txn,
 static int note_log(struct export *export, const struct catalog_member *member, uint64_t from,
 		    uint64_t size)
 {
-	struct catalog_value *one =
-		tools_call_with(catalog_value_new_map(), "member", member->name);
+	struct catalog_value *one = catalog_value_new_map();
 
-	one = tools_call_with_value(one, "from", catalog_value_new_int((int64_t)from));
-	one = tools_call_with_value(one, "entries", catalog_value_new_int((int64_t)size));
+	catalog_map_optional(&one, "member", member->name);
+	catalog_map_value(&one, "from", catalog_value_new_int((int64_t)from));
+	catalog_map_value(&one, "entries", catalog_value_new_int((int64_t)size));
 	export->log_count++;
 	export->entries += size - from;
 	return one != NULL && catalog_value_append(export->logs, one) == 0 ? 0 : -ENOMEM;
@@ -319,10 +320,10 @@ static int report(struct export *export)
 		tools_terminal_print(&export->call->out, " (%s).\n", bytes);
 		return 0;
 	}
-	value = tools_call_with(catalog_value_new_map(), "output", export->path);
-	value = tools_call_with_value(value, "bytes",
-				      catalog_value_new_int((int64_t) export->written));
-	value = tools_call_with_value(value, "logs", export->logs);
+	value = catalog_value_new_map();
+	catalog_map_optional(&value, "output", export->path);
+	catalog_map_value(&value, "bytes", catalog_value_new_int((int64_t) export->written));
+	catalog_map_value(&value, "logs", export->logs);
 	export->logs = NULL;
 	status = value != NULL ? tools_call_print_json(export->call, value)
 			       : out_of_memory(export->call);
@@ -406,8 +407,7 @@ static int print_vector(struct export *export, struct catalog_txn *txn)
 		if (!export->call->json)
 			tools_terminal_print(t, "%s%s=%" PRIu64, between, member->name, log.size);
 		between = ",";
-		value = tools_call_with_value(value, member->name,
-					      catalog_value_new_int((int64_t)log.size));
+		catalog_map_named(&value, member->name, catalog_value_new_int((int64_t)log.size));
 	}
 	if (r != 0)
 		status = tools_call_fail(export->call, TOOLS_EXIT_FAILED,

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/conflict.h"
 #include "node/answer/council/conflicts.h"
 #include "node/home/datadir.h"
@@ -44,12 +45,12 @@ static int report(const struct tools_call *call, const struct catalog_conflict *
 		show(call, conflict);
 		return 0;
 	}
-	value = tools_call_with(catalog_value_new_map(), "claim", "council-conflict");
-	value = tools_call_with_value(value, "number",
-				      catalog_value_new_int((int64_t)conflict->number));
-	value = tools_call_with_value(value, "hashes", node_conflicts_proof_value(conflict));
+	value = catalog_value_new_map();
+	catalog_map_text(&value, "claim", "council-conflict");
+	catalog_map_value(&value, "number", catalog_value_new_int((int64_t)conflict->number));
+	catalog_map_value(&value, "hashes", node_conflicts_proof_value(conflict));
 	if (output != NULL)
-		value = tools_call_with(value, "output", output);
+		catalog_map_optional(&value, "output", output);
 	status = value != NULL ? tools_call_print_json(call, value)
 			       : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	catalog_value_free(value);
@@ -104,8 +105,8 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 				       "%s is no number of an amendment; `fedcat status` tells "
 				       "which the council signed twice",
 				       call->words[0]);
-	request = tools_call_with_value(tools_call_request("charter-conflict"), "number",
-					catalog_value_new_int((int64_t)number));
+	request = tools_call_request("charter-conflict");
+	catalog_map_value(&request, "number", catalog_value_new_int((int64_t)number));
 	status = tools_call_ask(call, client, request, &answer);
 	if (status == 0)
 		status = tools_call_proof(call, answer, &proof);

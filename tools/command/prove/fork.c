@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/fork.h"
 #include "node/home/datadir.h"
 #include "node/answer/trust.h"
@@ -64,12 +65,13 @@ static int report(const struct tools_call *call, const struct catalog_member *me
 		show(call, member, fork);
 		return 0;
 	}
-	value = tools_call_with(catalog_value_new_map(), "claim", "forked");
-	value = tools_call_with(value, "member", member->name);
-	value = tools_call_with(value, "title", member->title);
-	value = tools_call_with_value(value, "fork", node_trust_fork_value(fork));
+	value = catalog_value_new_map();
+	catalog_map_text(&value, "claim", "forked");
+	catalog_map_optional(&value, "member", member->name);
+	catalog_map_optional(&value, "title", member->title);
+	catalog_map_value(&value, "fork", node_trust_fork_value(fork));
 	if (output != NULL)
-		value = tools_call_with(value, "output", output);
+		catalog_map_optional(&value, "output", output);
 	status = value != NULL ? tools_call_print_json(call, value)
 			       : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	catalog_value_free(value);
@@ -127,7 +129,8 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 	struct node_error error;
 	int r, status;
 
-	request = tools_call_with(tools_call_request("fork"), "member", call->words[0]);
+	request = tools_call_request("fork");
+	catalog_map_optional(&request, "member", call->words[0]);
 	status = tools_call_ask(call, client, request, &answer);
 	if (status == 0)
 		status = tools_call_proof(call, answer, &proof);

@@ -12,6 +12,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/base/value_get.h"
 #include "node/base64.h"
@@ -147,7 +148,8 @@ static int send_items(struct import *import)
 
 	if (import->item_count == 0)
 		return 0;
-	request = tools_call_with_value(tools_call_request("bundle-take"), "items", import->items);
+	request = tools_call_request("bundle-take");
+	catalog_map_value(&request, "items", import->items);
 	import->items = catalog_value_new_list();
 	import->item_count = import->item_bytes = 0;
 	if (request == NULL || import->items == NULL) {
@@ -175,12 +177,12 @@ static int add_record(struct import *import, const struct catalog_bundle_record 
 	bool is_head = record->kind == CATALOG_BUNDLE_HEAD;
 	struct catalog_value *text = node_base64_value(record->bytes);
 	size_t bytes = catalog_value_text_len(text) + ITEM_BYTES;
-	struct catalog_value *item =
-		tools_call_with_value(catalog_value_new_map(), is_head ? "head" : "chunk", text);
+	struct catalog_value *item = catalog_value_new_map();
 	int status = 0;
 
+	catalog_map_named(&item, is_head ? "head" : "chunk", text);
 	if (is_head)
-		item = tools_call_with_value(item, "log", catalog_value_new_int(record->log));
+		catalog_map_value(&item, "log", catalog_value_new_int(record->log));
 	if (item == NULL)
 		return out_of_memory(import);
 	if (import->item_count == NODE_BUNDLE_ITEMS_MAX ||
@@ -271,8 +273,9 @@ static int begin_anew(struct import *import, const struct file *file, size_t mem
 	    import->is_back[member])
 		return 0;
 	import->is_back[member] = true;
-	request = tools_call_with(tools_call_request("bundle-back"), "member",
-				  catalog_charter_member_at(import->charter, member)->name);
+	request = tools_call_request("bundle-back");
+	catalog_map_optional(&request, "member",
+			     catalog_charter_member_at(import->charter, member)->name);
 	if (request == NULL)
 		return out_of_memory(import);
 	r = node_client_call(import->client, request, &answer, &error);
@@ -341,8 +344,9 @@ __attribute__((format(printf, 4, 5))) static void warn(const struct import *impo
 		tools_terminal_print(&import->call->out, ".\n");
 		return;
 	}
-	one = tools_call_with(catalog_value_new_map(), "file", file->path);
-	one = tools_call_with(one, "text", text);
+	one = catalog_value_new_map();
+	catalog_map_optional(&one, "file", file->path);
+	catalog_map_optional(&one, "text", text);
 	if (one != NULL)
 		(void)catalog_value_append(problems, one); /* the exit code tells it, too */
 }
@@ -446,13 +450,13 @@ static int report_members(const struct import *import, const struct catalog_valu
 			show_member(import, member, before, now);
 			continue;
 		}
-		one = tools_call_with(catalog_value_new_map(), "member", name);
-		one = tools_call_with_value(one, "new",
-					    catalog_value_new_int((int64_t)(now - before)));
-		one = tools_call_with_value(one, "entries", catalog_value_new_int((int64_t)now));
-		one = tools_call_with(one, "state", catalog_value_get_text(member, "state"));
-		one = tools_call_with(one, "current",
-				      catalog_value_text(catalog_value_get(member, "current")));
+		one = catalog_value_new_map();
+		catalog_map_optional(&one, "member", name);
+		catalog_map_value(&one, "new", catalog_value_new_int((int64_t)(now - before)));
+		catalog_map_value(&one, "entries", catalog_value_new_int((int64_t)now));
+		catalog_map_optional(&one, "state", catalog_value_get_text(member, "state"));
+		catalog_map_optional(&one, "current",
+				     catalog_value_text(catalog_value_get(member, "current")));
 		if (one == NULL || catalog_value_append(list, one) != 0)
 			return out_of_memory(import);
 	}
@@ -478,8 +482,9 @@ static int report(const struct import *import)
 		goto out;
 	wrong = report_files(import, problems);
 	if (import->call->json) {
-		value = tools_call_with_value(catalog_value_new_map(), "members", list);
-		value = tools_call_with_value(value, "problems", problems);
+		value = catalog_value_new_map();
+		catalog_map_value(&value, "members", list);
+		catalog_map_value(&value, "problems", problems);
 		list = problems = NULL;
 		status = value != NULL ? tools_call_print_json(import->call, value)
 				       : out_of_memory(import);

@@ -8,10 +8,10 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/log/attest.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/ledger/publish/receipt.h"
-#include "node/fields.h"
 #include "node/home/keyfile.h"
 #include "node/answer/prove.h"
 #include "node/answer/verify.h"
@@ -105,17 +105,17 @@ static int verify(const struct tools_call *call, const char *name, struct catalo
 static struct catalog_value *checkpoint_value(const struct catalog_receipt_outcome *outcome)
 {
 	struct catalog_value *map = NULL;
-	struct node_fields fields;
+	struct catalog_value *fields;
 
-	node_fields_init(&fields);
-	node_fields_count(&fields, "size", outcome->checkpoint.size);
-	node_fields_hash(&fields, "root", &outcome->checkpoint.root);
-	node_fields_time(&fields, "time", outcome->state_time_s);
+	fields = catalog_map_new();
+	catalog_map_count(&fields, "size", outcome->checkpoint.size);
+	catalog_map_hash(&fields, "root", &outcome->checkpoint.root);
+	catalog_map_time(&fields, "time", outcome->state_time_s);
 	if (outcome->checkpoint.attested_s > 0)
-		node_fields_time(&fields, "current", outcome->checkpoint.attested_s);
+		catalog_map_time(&fields, "current", outcome->checkpoint.attested_s);
 	else
-		node_fields_null(&fields, "current");
-	(void)node_fields_close(&fields, &map); /* NULL says it */
+		catalog_map_null(&fields, "current");
+	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
 
@@ -125,12 +125,12 @@ static struct catalog_value *witnesses_value(const struct proven *proven)
 	struct catalog_value *list = catalog_value_new_list();
 
 	for (size_t i = 0; i < proven->witness_count && list != NULL; i++) {
-		struct node_fields fields;
+		struct catalog_value *fields;
 
-		node_fields_init(&fields);
-		node_fields_text(&fields, "member", proven->witnesses[i].member->name);
-		node_fields_time(&fields, "time", proven->witnesses[i].time_s);
-		if (node_fields_append(&fields, list) != 0) {
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "member", proven->witnesses[i].member->name);
+		catalog_map_time(&fields, "time", proven->witnesses[i].time_s);
+		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
@@ -157,32 +157,32 @@ static int to_value(const struct tools_call *call, const struct proven *proven,
 	bool is_put = outcome->entry.kind == CATALOG_ENTRY_PUT;
 	struct catalog_value *body = body_value(outcome);
 	char print[NODE_KEYFILE_FINGERPRINT_BYTES];
-	struct node_fields fields;
+	struct catalog_value *fields;
 	struct catalog_hash key;
 
 	_Static_assert(sizeof key == sizeof outcome->key, "a key is written as a hash is");
 	memcpy(key.bytes, outcome->key.bytes, sizeof key.bytes);
 	node_keyfile_fingerprint(&outcome->key, print);
-	node_fields_init(&fields);
-	node_fields_text(&fields, "claim", node_prove_claim(outcome->claim));
-	node_fields_text(&fields, "member", outcome->member);
-	node_fields_text(&fields, "title", proven->member != NULL ? proven->member->title : NULL);
-	node_fields_hash(&fields, "key", &key);
-	node_fields_text(&fields, "fingerprint", print);
-	node_fields_text(&fields, "id", outcome->id);
-	node_fields_value(&fields, "entry", node_prove_entry(outcome));
-	node_fields_value(&fields, "checkpoint", checkpoint_value(outcome));
-	node_fields_value(&fields, "witnesses", witnesses_value(proven));
-	node_fields_count(&fields, "live", outcome->live);
-	node_fields_count(&fields, "withdrawn", outcome->withdrawn);
-	node_fields_text(&fields, "reason",
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "claim", node_prove_claim(outcome->claim));
+	catalog_map_text(&fields, "member", outcome->member);
+	catalog_map_text(&fields, "title", proven->member != NULL ? proven->member->title : NULL);
+	catalog_map_hash(&fields, "key", &key);
+	catalog_map_text(&fields, "fingerprint", print);
+	catalog_map_text(&fields, "id", outcome->id);
+	catalog_map_value(&fields, "entry", node_prove_entry(outcome));
+	catalog_map_value(&fields, "checkpoint", checkpoint_value(outcome));
+	catalog_map_value(&fields, "witnesses", witnesses_value(proven));
+	catalog_map_count(&fields, "live", outcome->live);
+	catalog_map_count(&fields, "withdrawn", outcome->withdrawn);
+	catalog_map_text(&fields, "reason",
 			 is_put ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
 	if (!is_put) {
 		catalog_value_free(body);
 		body = catalog_value_new_null();
 	}
-	node_fields_value(&fields, "listing", body);
-	return node_fields_close(&fields, ret_value) == 0 ? 0 : out_of_memory(call);
+	catalog_map_value(&fields, "listing", body);
+	return catalog_map_close(&fields, ret_value) == 0 ? 0 : out_of_memory(call);
 }
 
 /* --- what it shows, in words -------------------------------------------------------------------
@@ -378,13 +378,13 @@ static int make_request(const struct tools_call *call, const char *member, const
 	if (number != 0 && absent)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--entry and --absent cannot be proved at once");
-	request = tools_call_with(tools_call_request("prove"), "member", member);
-	request = tools_call_with(request, "id", id);
+	request = tools_call_request("prove");
+	catalog_map_optional(&request, "member", member);
+	catalog_map_optional(&request, "id", id);
 	if (absent)
-		request = tools_call_with_value(request, "absent", catalog_value_new_bool(true));
+		catalog_map_bool(&request, "absent", true);
 	if (number != 0)
-		request = tools_call_with_value(request, "entry",
-						catalog_value_new_int((int64_t)number - 1));
+		catalog_map_value(&request, "entry", catalog_value_new_int((int64_t)number - 1));
 	*ret_request = request;
 	return 0;
 }
@@ -407,11 +407,10 @@ static int deliver(const struct tools_call *call, struct catalog_span bytes,
 	if (r != 0) {
 		status = tools_call_fail_code(call, r, &error);
 	} else if (call->json) {
-		value = path != NULL ? tools_call_with(value, "output", path)
-				     : tools_call_with_value(
-					       value, "receipt",
-					       catalog_value_new_string_n((const char *)bytes.bytes,
-									  bytes.len));
+		if (path != NULL)
+			catalog_map_text(&value, "output", path);
+		else
+			catalog_map_text_n(&value, "receipt", (const char *)bytes.bytes, bytes.len);
 		status = value != NULL ? tools_call_print_json(call, value) : out_of_memory(call);
 	} else {
 		status = show(call, path != NULL ? &call->out : &call->err, proven, value);

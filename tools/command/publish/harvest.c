@@ -15,6 +15,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
@@ -72,25 +73,24 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 		const struct told *told, struct outcome *outcome, struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES], began[CATALOG_DATE_BYTES_MAX + 1];
-	struct catalog_value *kept = tools_call_with(catalog_value_new_map(), "name", source->name);
+	struct catalog_value *kept = catalog_value_new_map();
 	struct catalog_buffer json = {0};
 	int r;
 
+	catalog_map_optional(&kept, "name", source->name);
 	catalog_date_from_seconds(began_s, began);
-	kept = tools_call_with(kept, "url", source->url);
-	kept = tools_call_with(kept, "began", began);
-	kept = tools_call_with_value(kept, "began_s", catalog_value_new_int(began_s));
-	kept = tools_call_with_value(kept, "every",
-				     catalog_value_new_int((int64_t)source->every_s));
-	kept = tools_call_with_value(kept, "seconds",
-				     catalog_value_new_int((int64_t)time(NULL) - began_s));
-	kept = tools_call_with_value(kept, "status", catalog_value_new_int(outcome->status));
-	kept = tools_call_with_value(kept, "told_s", catalog_value_new_int(told->time_s));
-	kept = tools_call_with(kept, "told", told->text);
+	catalog_map_optional(&kept, "url", source->url);
+	catalog_map_optional(&kept, "began", began);
+	catalog_map_value(&kept, "began_s", catalog_value_new_int(began_s));
+	catalog_map_value(&kept, "every", catalog_value_new_int((int64_t)source->every_s));
+	catalog_map_value(&kept, "seconds", catalog_value_new_int((int64_t)time(NULL) - began_s));
+	catalog_map_value(&kept, "status", catalog_value_new_int(outcome->status));
+	catalog_map_value(&kept, "told_s", catalog_value_new_int(told->time_s));
+	catalog_map_optional(&kept, "told", told->text);
 	if (outcome->answer != NULL)
-		kept = tools_call_with_value(kept, "answer", outcome->answer);
+		catalog_map_value(&kept, "answer", outcome->answer);
 	if (outcome->problem != NULL)
-		kept = tools_call_with_value(kept, "problem", outcome->problem);
+		catalog_map_value(&kept, "problem", outcome->problem);
 	outcome->answer = outcome->problem = NULL; /* taken */
 	r = kept != NULL ? catalog_json_write(kept, CATALOG_JSON_INDENTED, &json) : -ENOMEM;
 	catalog_value_free(kept);
@@ -313,10 +313,12 @@ static void tell(const struct tools_plan_source *source, const char *text)
 static void note_failure(const struct tools_call *call, int r, const struct node_error *error,
 			 struct outcome *outcome)
 {
-	struct catalog_value *text = tools_call_with(catalog_value_new_map(), "text", error->text);
+	struct catalog_value *text = catalog_value_new_map();
 
+	catalog_map_optional(&text, "text", error->text);
 	outcome->status = tools_call_fail_code(call, r, error);
-	outcome->problem = tools_call_with_value(catalog_value_new_map(), "error", text);
+	outcome->problem = catalog_value_new_map();
+	catalog_map_value(&outcome->problem, "error", text);
 }
 
 /* `fedcat publish` says which option to add; whoever harvests has a section instead.  What fails
@@ -342,7 +344,8 @@ static void advise(const struct tools_plan_source *source, struct outcome *outco
 		(void)snprintf(advice, sizeof advice, "%.*s%s%s%s%s", (int)(at - text), text,
 			       words[i].before, source->name, words[i].after,
 			       at + strlen(words[i].option)); /* cut: for people */
-		other = tools_call_with(catalog_value_clone(error), "text", advice);
+		other = catalog_value_clone(error);
+		catalog_map_optional(&other, "text", advice);
 		if (other != NULL)
 			(void)catalog_value_set(outcome->problem, "error", other);
 		return;
@@ -546,17 +549,19 @@ static int list_json(const struct tools_call *call, const char *dir, const struc
 	for (size_t i = 0; i < plan->count && list != NULL; i++) {
 		struct catalog_value *one = read_kept(dir, plan->sources[i].name);
 
-		if (one == NULL)
-			one = tools_call_with(catalog_value_new_map(), "name",
-					      plan->sources[i].name);
-		one = tools_call_with_value(
-			one, "every", catalog_value_new_int((int64_t)plan->sources[i].every_s));
+		if (one == NULL) {
+			one = catalog_value_new_map();
+			catalog_map_optional(&one, "name", plan->sources[i].name);
+		}
+		catalog_map_value(&one, "every",
+				  catalog_value_new_int((int64_t)plan->sources[i].every_s));
 		if (catalog_value_append(list, one) != 0) {
 			catalog_value_free(list);
 			list = NULL;
 		}
 	}
-	answer = tools_call_with_value(catalog_value_new_map(), "harvests", list);
+	answer = catalog_value_new_map();
+	catalog_map_value(&answer, "harvests", list);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

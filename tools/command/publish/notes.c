@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "tools/command/call.h"
 
 static const char *text_of(const struct catalog_value *notes, size_t i, const char *key)
@@ -25,10 +26,10 @@ bool tools_notes_add(struct catalog_value *notes, const char *file,
 		    strcmp(text_of(notes, i, "text"), note->text) == 0)
 			return false;
 	one = catalog_value_new_map();
-	one = tools_call_with(one, "file", file);
-	one = tools_call_with(one, "kind", note->kind);
-	one = tools_call_with(one, "name", note->name);
-	one = tools_call_with(one, "text", note->text);
+	catalog_map_optional(&one, "file", file);
+	catalog_map_optional(&one, "kind", note->kind);
+	catalog_map_optional(&one, "name", note->name);
+	catalog_map_optional(&one, "text", note->text);
 	if (one != NULL)
 		(void)catalog_value_append(notes, one); /* it is only told */
 	return true;

@@ -16,6 +16,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/format/spool/queue.h"
 #include "catalog/base/value_get.h"
@@ -48,10 +49,10 @@ static int hide(struct tools_publish_run *run, uint64_t reason, struct catalog_v
 	const struct catalog_value *listed;
 	int r;
 
-	request = tools_call_with_value(request, "ids", ids);
-	request = tools_call_with(request, "reason", name);
+	catalog_map_value(&request, "ids", ids);
+	catalog_map_optional(&request, "reason", name);
 	if (reason >= STAYS)
-		request = tools_call_with_value(request, "keep", catalog_value_new_bool(true));
+		catalog_map_bool(&request, "keep", true);
 	r = node_client_call(run->client, request, &answer, &run->error);
 	listed = catalog_value_get(answer, "listed");
 	for (size_t i = 0; i < catalog_value_count(listed); i++) {
@@ -134,15 +135,13 @@ static int begin(struct tools_publish_run *run, char ret_member[CATALOG_MEMBER_N
 	struct catalog_value *request = tools_call_request("publish-begin"), *answer = NULL;
 	int status;
 
-	request = tools_call_with_value(request, "withdraw_missing",
-					catalog_value_new_bool(run->options.withdraws));
+	catalog_map_bool(&request, "withdraw_missing", run->options.withdraws);
 	if (run->options.withdraw_most != NODE_CONTROL_MISSING_PERCENT) /* older nodes have that */
-		request = tools_call_with_count(request, "withdraw_percent",
-						run->options.withdraw_most);
-	request = tools_call_with_value(request, "yes", catalog_value_new_bool(run->options.yes));
-	request = tools_call_with_value(request, "dry", catalog_value_new_bool(run->is_dry));
+		catalog_map_count(&request, "withdraw_percent", run->options.withdraw_most);
+	catalog_map_bool(&request, "yes", run->options.yes);
+	catalog_map_bool(&request, "dry", run->is_dry);
 	if (run->options.prefix[0] != '\0')
-		request = tools_call_with(request, "prefix", run->options.prefix);
+		catalog_map_optional(&request, "prefix", run->options.prefix);
 	status = tools_signing_ask(run->call, run->client, request, &answer);
 	if (status == 0)
 		(void)snprintf(ret_member, CATALOG_MEMBER_NAME_BYTES_MAX + 1, "%s",
@@ -211,8 +210,7 @@ static int end(struct tools_publish_run *run, const char *why, struct catalog_va
 		run->ending == ENDING_BAD_RECORD ? "publish-abort" : "publish-end");
 
 	if (keeps && run->ending != ENDING_BAD_RECORD)
-		request = tools_call_with_value(request, "keep_missing",
-						catalog_value_new_bool(true));
+		catalog_map_bool(&request, "keep_missing", true);
 	return node_client_call(run->client, request, ret_answer, &run->error);
 }
 

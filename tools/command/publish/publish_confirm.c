@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "node/answer/withdrawing.h"
 
 _Static_assert(TOOLS_HARVEST_LOOKUPS_MAX < NODE_WITHDRAWING_NAMED_MAX,
@@ -55,7 +56,8 @@ int tools_publish_confirm_missing(const struct tools_publish_run *run,
 		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL));
 		struct catalog_value *request = tools_call_request("show");
 
-		request = tools_call_with(tools_call_with(request, "member", member), "id", id);
+		catalog_map_optional(&request, "member", member);
+		catalog_map_optional(&request, "id", id);
 		/* Without the listing its name is unknown, and the source is listed again. */
 		(void)node_client_call(run->client, request, &shown[i], NULL);
 		missing[i].listing = catalog_value_get(shown[i], "listing");

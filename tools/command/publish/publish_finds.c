@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"
@@ -87,10 +88,11 @@ static void note_place(struct kind *kind, const struct tools_publish_find *find)
 	if (kind->first == NULL ||
 	    catalog_value_count(kind->first) == TOOLS_PUBLISH_FINDS_PLACES_MAX)
 		return;
-	one = tools_call_with(catalog_value_new_map(), "file", find->file);
-	one = tools_call_with(one, "place", find->place);
-	one = tools_call_with(one, "id", find->id);
-	one = tools_call_with(one, "found", find->found);
+	one = catalog_value_new_map();
+	catalog_map_optional(&one, "file", find->file);
+	catalog_map_optional(&one, "place", find->place);
+	catalog_map_optional(&one, "id", find->id);
+	catalog_map_optional(&one, "found", find->found);
 	if (one != NULL)
 		(void)catalog_value_append(kind->first, one); /* else it is only counted */
 }
@@ -210,12 +212,11 @@ struct catalog_value *tools_publish_finds_list(const struct tools_publish_finds 
 		const struct kind *kind = &finds->kinds[i];
 		struct catalog_value *one = catalog_value_new_map();
 
-		one = tools_call_with(one, "what", kind->what);
-		one = tools_call_with(one, "kind", kind->name);
-		one = tools_call_with_value(one, "count",
-					    catalog_value_new_int((int64_t)kind->count));
+		catalog_map_optional(&one, "what", kind->what);
+		catalog_map_optional(&one, "kind", kind->name);
+		catalog_map_value(&one, "count", catalog_value_new_int((int64_t)kind->count));
 		if (kind->first != NULL)
-			one = tools_call_with_value(one, "first", catalog_value_clone(kind->first));
+			catalog_map_value(&one, "first", catalog_value_clone(kind->first));
 		if (catalog_value_append(list, one) != 0) {
 			catalog_value_free(list);
 			return NULL;

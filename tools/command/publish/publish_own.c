@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/harvest/inspect.h"
 
@@ -35,8 +36,8 @@ static bool is_held(struct node_client *client, const struct tools_inspect_line 
 	struct node_error ignored;
 	bool is_same;
 
-	request = tools_call_with(request, "member", first->member);
-	request = tools_call_with(request, "id", first->id);
+	catalog_map_optional(&request, "member", first->member);
+	catalog_map_optional(&request, "id", first->id);
 	if (node_client_call(client, request, &answer, &ignored) != 0)
 		return false;
 	entry = catalog_value_get(answer, "entry");

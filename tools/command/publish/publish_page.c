@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/call.h"
@@ -47,5 +48,6 @@ struct catalog_value *tools_publish_page_add(struct node_client *client,
 		(void)snprintf(url, sizeof url, "http://%.100s/members/%s", http,
 			       catalog_value_get_text(report, "member")); /* it fits */
 	catalog_value_free(answer);
-	return tools_call_with(report, "page", url[0] != '\0' ? url : NULL);
+	catalog_map_optional(&report, "page", url[0] != '\0' ? url : NULL);
+	return report;
 }

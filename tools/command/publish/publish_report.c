@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/call.h"
 #include "tools/command/publish/notes.h"
@@ -16,9 +17,8 @@ static struct catalog_value *left_out_kinds(const struct tools_publish_tally *ta
 	struct catalog_value *map = catalog_value_new_map();
 
 	for (size_t i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
-		map = tools_call_with_count(
-			map, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
-			tally->left_out[i]);
+		catalog_map_named(&map, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
+				  catalog_value_new_int((int64_t)tally->left_out[i]));
 	return map;
 }
 
@@ -28,14 +28,12 @@ static struct catalog_value *with_kinds(struct catalog_value *report,
 {
 	const struct catalog_value *withdrawn = catalog_value_get(run->answer, "withdrawn_as");
 
-	report = tools_call_with_value(report, "left_out_as", left_out_kinds(run->tally));
-	report = tools_call_with_value(report, "rejected_as",
-				       tools_call_with_count(catalog_value_new_map(),
-							     "id_of_another_file",
-							     run->tally->taken));
+	catalog_map_value(&report, "left_out_as", left_out_kinds(run->tally));
+	catalog_map_value(&report, "rejected_as",
+			  catalog_map_of("id_of_another_file",
+					 catalog_value_new_int((int64_t)run->tally->taken)));
 	if (withdrawn != NULL)
-		report = tools_call_with_value(report, "withdrawn_as",
-					       catalog_value_clone(withdrawn));
+		catalog_map_value(&report, "withdrawn_as", catalog_value_clone(withdrawn));
 	return report;
 }
 
@@ -45,44 +43,40 @@ struct catalog_value *tools_publish_report_make(const struct tools_publish_repor
 	struct catalog_value *report = catalog_value_new_map();
 	uint64_t named = catalog_value_count(tally->rejections);
 
-	report = tools_call_with(report, "member", run->member);
-	report = tools_call_with_value(report, "dry_run", catalog_value_new_bool(run->is_dry));
-	report =
-		tools_call_with_value(report, "complete", catalog_value_new_bool(run->is_complete));
-	report = tools_call_with_count(report, "read", tally->read);
+	catalog_map_optional(&report, "member", run->member);
+	catalog_map_bool(&report, "dry_run", run->is_dry);
+	catalog_map_bool(&report, "complete", run->is_complete);
+	catalog_map_count(&report, "read", tally->read);
 	if (run->is_cut_short) { /* what else it answered may be lost with it */
-		report = tools_call_with_count(report, "kept", run->counts->kept);
+		catalog_map_count(&report, "kept", run->counts->kept);
 	} else {
-		report = tools_call_with_count(report, "new", run->counts->created);
-		report = tools_call_with_count(report, "changed", run->counts->changed);
-		report = tools_call_with_count(report, "unchanged", run->counts->unchanged);
+		catalog_map_count(&report, "new", run->counts->created);
+		catalog_map_count(&report, "changed", run->counts->changed);
+		catalog_map_count(&report, "unchanged", run->counts->unchanged);
 	}
-	report = tools_call_with_count(report, "repaired", tally->repaired);
-	report = tools_call_with_count(report, "dropped", tally->dropped);
-	report = tools_call_with_count(report, "rejected", tally->rejected);
-	report = tools_call_with_count(report, "left_out", tools_publish_tally_left_out(tally));
-	report = tools_call_with_count(report, "withdrawn",
-				       catalog_value_get_count(run->answer, "withdrawn"));
+	catalog_map_count(&report, "repaired", tally->repaired);
+	catalog_map_count(&report, "dropped", tally->dropped);
+	catalog_map_count(&report, "rejected", tally->rejected);
+	catalog_map_count(&report, "left_out", tools_publish_tally_left_out(tally));
+	catalog_map_count(&report, "withdrawn", catalog_value_get_count(run->answer, "withdrawn"));
 	report = with_kinds(report, run);
 	if (run->answer != NULL) {
-		report = tools_call_with_count(report, "missing",
-					       catalog_value_get_count(run->answer, "missing"));
-		report = tools_call_with_count(report, "live",
-					       catalog_value_get_count(run->answer, "live"));
-		report = tools_call_with_value(
-			report, "checkpoint",
+		catalog_map_count(&report, "missing",
+				  catalog_value_get_count(run->answer, "missing"));
+		catalog_map_count(&report, "live", catalog_value_get_count(run->answer, "live"));
+		catalog_map_value(
+			&report, "checkpoint",
 			catalog_value_clone(catalog_value_get(run->answer, "checkpoint")));
-		report = tools_call_with_count(report, "wait_s",
-					       catalog_value_get_count(run->answer, "wait_s"));
+		catalog_map_count(&report, "wait_s",
+				  catalog_value_get_count(run->answer, "wait_s"));
 	}
-	report = tools_call_with_value(report, "withdrawals",
-				       catalog_value_clone(tally->withdrawals));
-	report = tools_call_with_value(report, "notes", catalog_value_clone(tally->notes));
-	report = tools_call_with_value(report, "findings", tools_publish_finds_list(tally->finds));
-	report =
-		tools_call_with_value(report, "rejections", catalog_value_clone(tally->rejections));
-	return tools_call_with_count(report, "rejections_left_out",
-				     tally->rejected > named ? tally->rejected - named : 0);
+	catalog_map_value(&report, "withdrawals", catalog_value_clone(tally->withdrawals));
+	catalog_map_value(&report, "notes", catalog_value_clone(tally->notes));
+	catalog_map_value(&report, "findings", tools_publish_finds_list(tally->finds));
+	catalog_map_value(&report, "rejections", catalog_value_clone(tally->rejections));
+	catalog_map_count(&report, "rejections_left_out",
+			  tally->rejected > named ? tally->rejected - named : 0);
+	return report;
 }
 
 /* --- for people ----------------------------------------------------------------------------- */

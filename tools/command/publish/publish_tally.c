@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "tools/command/call.h"
 #include "tools/command/publish/notes.h"
 
@@ -49,12 +50,12 @@ static void note_rejection(struct tools_publish_tally *tally, const char *place,
 	if (catalog_value_count(tally->rejections) >= tally->named_max)
 		return;
 	one = catalog_value_new_map();
-	one = tools_call_with(one, "file", tally->file);
-	one = tools_call_with(one, "place", place);
-	one = tools_call_with(one, "id", id);
-	one = tools_call_with(one, "path", path);
-	one = tools_call_with(one, "found", found);
-	one = tools_call_with(one, "expected", expected);
+	catalog_map_optional(&one, "file", tally->file);
+	catalog_map_optional(&one, "place", place);
+	catalog_map_optional(&one, "id", id);
+	catalog_map_optional(&one, "path", path);
+	catalog_map_optional(&one, "found", found);
+	catalog_map_optional(&one, "expected", expected);
 	if (one != NULL)
 		(void)catalog_value_append(tally->rejections, one); /* else it is only counted */
 }
@@ -123,8 +124,9 @@ void tools_publish_tally_withdrawn(struct tools_publish_tally *tally, const char
 		&(struct tools_publish_find){.what = "withdrawn", .kind = reason, .id = id});
 	if (catalog_value_count(tally->withdrawals) >= tally->named_max)
 		return;
-	one = tools_call_with(catalog_value_new_map(), "id", id);
-	one = tools_call_with(one, "reason", reason);
+	one = catalog_value_new_map();
+	catalog_map_optional(&one, "id", id);
+	catalog_map_optional(&one, "reason", reason);
 	if (one != NULL)
 		(void)catalog_value_append(tally->withdrawals, one); /* else it is only counted */
 }

@@ -1,5 +1,6 @@
 #include "tools/command/publish/publish_witness.h"
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 
 #define WITNESS_TIMEOUT_S 60
@@ -11,14 +12,14 @@ int tools_publish_witness_find(const struct tools_call *call, struct node_client
 	uint64_t found;
 	int status;
 
-	request = tools_call_with_value(request, "count", catalog_value_new_int((int64_t)wanted));
-	request = tools_call_with_value(request, "timeout_ms",
-					catalog_value_new_int((int64_t)WITNESS_TIMEOUT_S * 1000));
+	catalog_map_value(&request, "count", catalog_value_new_int((int64_t)wanted));
+	catalog_map_value(&request, "timeout_ms",
+			  catalog_value_new_int((int64_t)WITNESS_TIMEOUT_S * 1000));
 	status = tools_call_ask(call, client, request, &answer);
 	if (status != 0)
 		return status;
 	found = catalog_value_get_count(answer, "found");
-	*report = tools_call_with_value(*report, "witnesses", answer);
+	catalog_map_value(report, "witnesses", answer);
 	if (found >= wanted)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_REFUSED,

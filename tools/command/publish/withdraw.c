@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "node/home/datadir.h"
 #include "tools/command/output.h"
 #include "tools/command/signing.h"
@@ -82,12 +83,13 @@ int tools_command_withdraw_run(const struct tools_call *call)
 		status = tools_call_open_to_sign(call, &client);
 	if (status != 0)
 		return status;
-	request = tools_call_with(tools_call_request("withdraw"), "id", id);
-	request = tools_call_with(request, "reason", tools_call_option(call, "reason"));
-	request = tools_call_with_value(request, "erase", catalog_value_new_bool(erases));
+	request = tools_call_request("withdraw");
+	catalog_map_optional(&request, "id", id);
+	catalog_map_optional(&request, "reason", tools_call_option(call, "reason"));
+	catalog_map_bool(&request, "erase", erases);
 	status = tools_signing_ask(call, client, request, &answer);
 	if (status == 0 && call->json) {
-		answer = tools_call_with(answer, "id", id);
+		catalog_map_optional(&answer, "id", id);
 		status = tools_call_print_json(call, answer);
 	} else if (status == 0) {
 		const struct catalog_value *checkpoint = catalog_value_get(answer, "checkpoint");

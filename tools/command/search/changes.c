@@ -6,6 +6,7 @@
 
 #include <uv.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/interrupt.h"
@@ -23,17 +24,18 @@ enum form {
 struct catalog_value *tools_command_changes_action(const struct catalog_value *change,
 						   const char *name)
 {
-	struct catalog_value *index = tools_call_with(catalog_value_new_map(), "_index", name);
+	struct catalog_value *index = catalog_value_new_map();
 	char id[CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 2]; /* they take 512 bytes */
 
+	catalog_map_optional(&index, "_index", name);
 	(void)snprintf(id, sizeof id, "%s/%s", catalog_value_get_text(change, "member"),
 		       catalog_value_get_text(change, "id")); /* it fits */
-	index = tools_call_with(index, "_id", id);
-	index = tools_call_with_value(
-		index, "version",
+	catalog_map_optional(&index, "_id", id);
+	catalog_map_value(
+		&index, "version",
 		catalog_value_new_int((int64_t)catalog_value_get_count(change, "version")));
-	index = tools_call_with(index, "version_type", "external");
-	return tools_call_with_value(catalog_value_new_map(), "index", index);
+	catalog_map_text(&index, "version_type", "external");
+	return catalog_map_of("index", index);
 }
 
 static int write_change(const struct tools_call *call, const struct catalog_value *change,
@@ -64,8 +66,8 @@ static int write_answer(const struct tools_call *call, const struct catalog_valu
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++)
 		r = write_change(call, catalog_value_at(items, i, NULL), form);
-	last = tools_call_with(catalog_value_new_map(), "after",
-			       catalog_value_get_text(answer, "after"));
+	last = catalog_value_new_map();
+	catalog_map_optional(&last, "after", catalog_value_get_text(answer, "after"));
 	if (r == 0)
 		r = last == NULL
 			    ? -ENOMEM
@@ -81,7 +83,10 @@ static int write_answer(const struct tools_call *call, const struct catalog_valu
 
 static struct catalog_value *request_after(const char *after)
 {
-	return tools_call_with(tools_call_request("follow"), "after", after);
+	struct catalog_value *request = tools_call_request("follow");
+
+	catalog_map_optional(&request, "after", after);
+	return request;
 }
 
 /* Until the next look.  Returns whether to go on. */

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "catalog/search/text/text.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/translate/dictionary.h"
@@ -92,22 +93,19 @@ static int print_json(const struct tools_call *call, const struct catalog_words_
 	int status, r = list == NULL ? -ENOMEM : 0;
 
 	for (size_t i = 0; r == 0 && catalog_words_table_source(table, i, &source); i++) {
-		struct catalog_value *one =
-			tools_call_with(catalog_value_new_map(), "name", source.name);
+		struct catalog_value *one = catalog_value_new_map();
 
-		one = tools_call_with(one, "licence",
-				      source.licence[0] != '\0' ? source.licence : NULL);
-		one = tools_call_with(one, "pairs", source.pairs);
-		one = tools_call_with_value(one, "rows",
-					    catalog_value_new_int((int64_t)source.rows));
+		catalog_map_optional(&one, "name", source.name);
+		catalog_map_optional(&one, "licence",
+				     source.licence[0] != '\0' ? source.licence : NULL);
+		catalog_map_optional(&one, "pairs", source.pairs);
+		catalog_map_value(&one, "rows", catalog_value_new_int((int64_t)source.rows));
 		r = one == NULL ? -ENOMEM : catalog_value_append(list, one);
 	}
-	answer = r == 0 ? tools_call_with_value(catalog_value_new_map(), "dictionaries", list)
-			: NULL;
+	answer = r == 0 ? catalog_map_of("dictionaries", list) : NULL;
 	if (r != 0)
 		catalog_value_free(list);
-	answer = tools_call_with_value(answer, "bytes",
-				       catalog_value_new_int((int64_t)table->mapped.len));
+	catalog_map_value(&answer, "bytes", catalog_value_new_int((int64_t)table->mapped.len));
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;
@@ -253,12 +251,12 @@ static int copy_old(struct making *making)
 /* Add a page of the node's listings.  *after is where the next begins; NULL after the last. */
 static int add_page(struct making *making, struct catalog_words_titles *titles, char **after)
 {
-	struct catalog_value *answer = NULL;
+	struct catalog_value *answer = NULL, *request = tools_call_request("export");
 	const struct catalog_value *items;
-	int r = 0, status = tools_call_ask(
-			   making->call, making->client,
-			   tools_call_with(tools_call_request("export"), "after", *after), &answer);
+	int r = 0, status;
 
+	catalog_map_optional(&request, "after", *after);
+	status = tools_call_ask(making->call, making->client, request, &answer);
 	free(*after);
 	*after = NULL;
 	items = catalog_value_get(answer, "items");

@@ -10,6 +10,7 @@
 
 #include <uv.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/export.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/value_get.h"
@@ -101,8 +102,9 @@ static int write_pages(struct export *export)
 	int status;
 
 	do {
-		request = tools_call_with(tools_call_request("export"), "member", member);
-		request = tools_call_with(request, "after", after);
+		request = tools_call_request("export");
+		catalog_map_optional(&request, "member", member);
+		catalog_map_optional(&request, "after", after);
 		free(after);
 		after = NULL;
 		status = tools_call_ask(export->call, export->client, request, &answer);
@@ -182,9 +184,9 @@ static int show_written(const struct export *export, const char *path)
 		tools_terminal_print(&call->out, "\n");
 		return 0;
 	}
-	answer = tools_call_with(catalog_value_new_map(), "output", path);
-	answer = tools_call_with_value(answer, "written",
-				       catalog_value_new_int((int64_t) export->written));
+	answer = catalog_value_new_map();
+	catalog_map_optional(&answer, "output", path);
+	catalog_map_value(&answer, "written", catalog_value_new_int((int64_t) export->written));
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

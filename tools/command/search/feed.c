@@ -7,6 +7,7 @@
 
 #include <uv.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/search/feed_engine.h"
 #include "tools/command/interrupt.h"
@@ -56,10 +57,11 @@ static int open_engine(struct feed *feed, struct node_error *error)
  * versions tell what is new. */
 static int ask(struct feed *feed, struct catalog_value **ret_answer, struct node_error *error)
 {
-	struct catalog_value *request = tools_call_with(tools_call_request("follow"), "after",
-							catalog_value_text(feed->after));
-	int r = node_client_call(feed->client, request, ret_answer, error);
+	struct catalog_value *request = tools_call_request("follow");
+	int r;
 
+	catalog_map_optional(&request, "after", catalog_value_text(feed->after));
+	r = node_client_call(feed->client, request, ret_answer, error);
 	if (r == -EPIPE || r == -ESHUTDOWN) {
 		node_client_close(feed->client);
 		feed->client = NULL;
@@ -171,9 +173,9 @@ static int report(const struct feed *feed)
 				     feed->is_level ? ", which is level with this node" : "");
 		return 0;
 	}
-	answer = tools_call_with_value(catalog_value_new_map(), "changes",
-				       catalog_value_new_int((int64_t)feed->changes));
-	answer = tools_call_with_value(answer, "level", catalog_value_new_bool(feed->is_level));
+	answer = catalog_value_new_map();
+	catalog_map_value(&answer, "changes", catalog_value_new_int((int64_t)feed->changes));
+	catalog_map_bool(&answer, "level", feed->is_level);
 	status = tools_call_print_json(feed->call, answer);
 	catalog_value_free(answer);
 	return status;

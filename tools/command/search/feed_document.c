@@ -3,7 +3,7 @@
 #include <errno.h>
 
 #include "catalog/base/json.h"
-#include "node/fields.h"
+#include "catalog/base/map.h"
 #include "tools/command/search/changes.h"
 
 #define DATE_LINE 180.0
@@ -75,8 +75,11 @@ static struct catalog_value *pair_of(struct catalog_value *first, struct catalog
 static struct catalog_value *shape_of(const char *type, const char *key,
 				      struct catalog_value *content)
 {
-	return tools_call_with_value(tools_call_with(catalog_value_new_map(), "type", type), key,
-				     content);
+	struct catalog_value *shape = catalog_map_new();
+
+	catalog_map_text(&shape, "type", type);
+	catalog_map_named(&shape, key, content);
+	return shape;
 }
 
 /* The part of a box between two longitudes, as its upper left and lower right corners. */
@@ -108,18 +111,18 @@ static struct catalog_value *area_of(const struct box *box)
 static struct catalog_value *document_of(const struct catalog_value *change)
 {
 	const struct catalog_value *listing = catalog_value_get(change, "listing");
-	struct node_fields fields = {.map = catalog_value_clone(change)};
+	struct catalog_value *fields = catalog_value_clone(change);
 	struct catalog_value *document = NULL;
 	struct box box;
 
 	if (listing != NULL) {
-		node_fields_bool(&fields, "withdrawn", false);
-		node_fields_value(&fields, "title", texts_of(catalog_value_get(listing, "title")));
-		node_fields_value(&fields, "words", texts_of(listing));
+		catalog_map_bool(&fields, "withdrawn", false);
+		catalog_map_value(&fields, "title", texts_of(catalog_value_get(listing, "title")));
+		catalog_map_value(&fields, "words", texts_of(listing));
 		if (find_box(listing, &box))
-			node_fields_value(&fields, "area", area_of(&box));
+			catalog_map_value(&fields, "area", area_of(&box));
 	}
-	(void)node_fields_close(&fields, &document); /* NULL reports the failure */
+	(void)catalog_map_close(&fields, &document); /* NULL reports the failure */
 	return document;
 }
 
@@ -133,9 +136,10 @@ static struct catalog_value *action_of(const struct catalog_value *change)
 	if (action == NULL || !find_box(catalog_value_get(change, "listing"), &box) ||
 	    box.west <= box.east)
 		return action;
-	index = tools_call_with(catalog_value_take(action, "index"), "version_type",
-				"external_gte");
-	return tools_call_with_value(action, "index", index);
+	index = catalog_value_take(action, "index");
+	catalog_map_text(&index, "version_type", "external_gte");
+	catalog_map_value(&action, "index", index);
+	return action;
 }
 
 static int add_line(struct catalog_buffer *bulk, struct catalog_value *value)

@@ -9,6 +9,7 @@
  * listing, with a random id, and read again before every write: writing to a deleted index would
  * create one with a guessed mapping.  If it is missing or has another id, the index is filled from
  * the beginning.  Nothing is ever deleted: the index may hold other people's documents. */
+#include "catalog/base/map.h"
 #include "tools/command/search/feed_engine.h"
 
 #include <errno.h>
@@ -250,7 +251,8 @@ static int add_fields(struct engine *engine, const struct catalog_value *propert
 		if (name != NULL)
 			catalog_value_free(catalog_value_take(missing, name));
 	}
-	body = tools_call_with_value(catalog_value_new_map(), "properties", missing);
+	body = catalog_value_new_map();
+	catalog_map_value(&body, "properties", missing);
 	r = body == NULL ? -ENOMEM : catalog_json_write(body, CATALOG_JSON_COMPACT, &json);
 	if (r == 0)
 		r = catalog_buffer_append(&json, "", 1);

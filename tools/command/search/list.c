@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
@@ -62,9 +63,10 @@ static int add_items(const struct tools_call *call, const struct catalog_value *
 		struct catalog_value *one;
 
 		if (call->json) {
-			one = tools_call_with(catalog_value_new_map(), "id", id);
-			one = tools_call_with(one, "title", title);
-			one = tools_call_with(one, "published", time);
+			one = catalog_value_new_map();
+			catalog_map_optional(&one, "id", id);
+			catalog_map_optional(&one, "title", title);
+			catalog_map_optional(&one, "published", time);
 			r = catalog_value_append(listings, one);
 			continue;
 		}
@@ -87,12 +89,11 @@ static int gather(const struct tools_call *call, struct node_client *client, con
 	int status = 0;
 
 	do {
-		struct catalog_value *answer = NULL,
-				     *request = tools_call_with(tools_call_request("export"),
-								"member", member);
+		struct catalog_value *answer = NULL, *request = tools_call_request("export");
 		const char *next;
 
-		request = tools_call_with(request, "after", after);
+		catalog_map_optional(&request, "member", member);
+		catalog_map_optional(&request, "after", after);
 		free(after);
 		after = NULL;
 		status = tools_call_ask(call, client, request, &answer);
@@ -126,8 +127,9 @@ int tools_command_list_run(const struct tools_call *call)
 	if (status == 0)
 		status = gather(call, client, member, table, listings);
 	if (status == 0 && call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "member", member);
-		answer = tools_call_with_value(answer, "listings", listings);
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "member", member);
+		catalog_map_value(&answer, "listings", listings);
 		listings = NULL; /* taken */
 		status = tools_call_print_json(call, answer);
 	} else if (status == 0) {

@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 #include "tools/command/search/list.h"
@@ -21,11 +22,12 @@ static const struct tools_table_column columns[] = {{"When", TOOLS_TABLE_LEFT, 0
 static struct catalog_value *ask_history(const struct tools_call *call, const char *member,
 					 const char *id)
 {
-	struct catalog_value *request =
-		tools_call_with(tools_call_request("history"), "member", member);
+	struct catalog_value *request = tools_call_request("history");
 
-	request = tools_call_with(request, "id", id);
-	return tools_call_with(request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
+	catalog_map_optional(&request, "member", member);
+	catalog_map_optional(&request, "id", id);
+	catalog_map_optional(&request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
+	return request;
 }
 
 /* --- one listing --------------------------------------------------------------------------- */
@@ -146,16 +148,18 @@ static int add_row(const struct catalog_value *history, struct tools_table *tabl
 	const char *id = catalog_value_get_text(history, "id"), *title = "",
 		   *time = catalog_value_get_text(newest, "time");
 	char what[WHAT_BYTES], when[TOOLS_OUTPUT_TEXT_BYTES];
-	struct catalog_value *row = tools_call_with(catalog_value_new_map(), "time", time);
+	struct catalog_value *row = catalog_value_new_map();
 	int r;
 
+	catalog_map_optional(&row, "time", time);
 	/* What is withdrawn is called as it was before. */
 	for (size_t i = 0; i < catalog_value_count(versions) && title[0] == '\0'; i++)
 		title = catalog_value_get_text(catalog_value_at(versions, i, NULL), "title");
 	name_change(history, newest, what);
-	row = tools_call_with(row, "what", what);
-	row = tools_call_with(row, "id", id);
-	r = catalog_value_append(rows, tools_call_with(row, "title", title));
+	catalog_map_optional(&row, "what", what);
+	catalog_map_optional(&row, "id", id);
+	catalog_map_optional(&row, "title", title);
+	r = catalog_map_append(&row, rows);
 	tools_output_time(time, when);
 	if (r == 0)
 		r = tools_table_add(table, TOOLS_TERMINAL_DIM, when);
@@ -208,8 +212,8 @@ static int show_member(const struct tools_call *call, struct node_client *client
 	size_t listed = 0, withdrawn = 0, all;
 	int status = 0;
 
-	request = tools_call_with(request, "member", member);
-	request = tools_call_with_count(request, "limit", limit);
+	catalog_map_optional(&request, "member", member);
+	catalog_map_count(&request, "limit", limit);
 	if (rows == NULL ||
 	    tools_table_new(columns, sizeof columns / sizeof columns[0], &table) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
@@ -222,8 +226,9 @@ static int show_member(const struct tools_call *call, struct node_client *client
 	while (status == 0 && listed + withdrawn < limit && listed + withdrawn < all)
 		status = add_next(call, client, member, changes, &listed, &withdrawn, table, rows);
 	if (status == 0 && call->json) {
-		answer = tools_call_with(catalog_value_new_map(), "member", member);
-		answer = tools_call_with_value(answer, "changes", rows);
+		answer = catalog_value_new_map();
+		catalog_map_optional(&answer, "member", member);
+		catalog_map_value(&answer, "changes", rows);
 		rows = NULL; /* taken */
 		status = tools_call_print_json(call, answer);
 	} else if (status == 0) {

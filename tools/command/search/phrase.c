@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/base/date.h"
 #include "catalog/base/json.h"
@@ -169,7 +170,7 @@ static int say_keywords(struct catalog_buffer *words, const char *lang,
 	tags = catalog_value_new_map();
 	for (size_t i = 0; i < catalog_value_count(value) && tags != NULL; i++) {
 		(void)catalog_value_at(value, i, &key);
-		tags = tools_call_with(tags, key, "x");
+		catalog_map_named(&tags, key, catalog_value_new_string("x"));
 	}
 	if (tags == NULL)
 		return -ENOMEM;

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
 #include "catalog/search/query/index.h"
@@ -51,8 +52,10 @@ static struct catalog_value *with_values(struct catalog_value *request,
 
 	for (size_t i = 0; i < call->given_count; i++)
 		count += strcmp(call->given[i].option->name, name) == 0;
-	if (count < 2)
-		return tools_call_with(request, name, tools_call_option(call, name));
+	if (count < 2) {
+		catalog_map_optional(&request, name, tools_call_option(call, name));
+		return request;
+	}
 	list = catalog_value_new_list();
 	for (size_t i = 0; r == 0 && i < call->given_count; i++)
 		if (strcmp(call->given[i].option->name, name) == 0)
@@ -62,7 +65,8 @@ static struct catalog_value *with_values(struct catalog_value *request,
 		catalog_value_free(list);
 		list = NULL;
 	}
-	return tools_call_with_value(request, name, list);
+	catalog_map_named(&request, name, list);
+	return request;
 }
 
 static int make_request(const struct tools_call *call, const char *query,
@@ -87,24 +91,22 @@ static int make_request(const struct tools_call *call, const char *query,
 		catalog_value_free(request);
 		return status;
 	}
-	request = tools_call_with(request, "text", query[0] != '\0' ? query : NULL);
+	catalog_map_optional(&request, "text", query[0] != '\0' ? query : NULL);
 	for (size_t i = 0; i < sizeof facets / sizeof facets[0]; i++)
 		request = with_values(request, call, facets[i]);
 	for (size_t i = 0; i < sizeof filters / sizeof filters[0]; i++)
-		request = tools_call_with(request, filters[i], tools_call_option(call, filters[i]));
-	request = tools_call_with(request, "explain",
-				  tools_call_option(call, "explain") != NULL ? "1" : NULL);
-	request = tools_call_with(request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
+		catalog_map_optional(&request, filters[i], tools_call_option(call, filters[i]));
+	catalog_map_optional(&request, "explain",
+			     tools_call_option(call, "explain") != NULL ? "1" : NULL);
+	catalog_map_optional(&request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
 	if (tools_call_option(call, "values") != NULL)
-		request = tools_call_with_value(request, "values",
-						catalog_value_new_int((int64_t)values));
-	request = tools_call_with_value(request, "limit", catalog_value_new_int((int64_t)limit));
-	request = tools_call_with_value(request, "offset", catalog_value_new_int((int64_t)offset));
+		catalog_map_value(&request, "values", catalog_value_new_int((int64_t)values));
+	catalog_map_value(&request, "limit", catalog_value_new_int((int64_t)limit));
+	catalog_map_value(&request, "offset", catalog_value_new_int((int64_t)offset));
 	if (tools_call_option(call, "no-translate") != NULL)
-		request = tools_call_with(request, "translate", "no");
+		catalog_map_text(&request, "translate", "no");
 	else if (others != OTHERS_STANDARD)
-		request = tools_call_with_value(request, "others",
-						catalog_value_new_int((int64_t)others));
+		catalog_map_value(&request, "others", catalog_value_new_int((int64_t)others));
 	*ret_request = request;
 	return 0;
 }
@@ -470,16 +472,16 @@ static bool is_word(const char *word)
 
 int tools_command_search_complete(const struct tools_call *call, const char *text)
 {
-	struct catalog_value *answer = NULL;
+	struct catalog_value *answer = NULL, *request;
 	struct node_client *client = NULL;
 	const struct catalog_value *words;
 	int status = tools_call_open(call, &client);
 
 	if (status != 0)
 		return status;
-	status = tools_call_ask(call, client,
-				tools_call_with(tools_call_request("suggest"), "text", text),
-				&answer);
+	request = tools_call_request("suggest");
+	catalog_map_optional(&request, "text", text);
+	status = tools_call_ask(call, client, request, &answer);
 	words = catalog_value_get(answer, "words");
 	for (size_t i = 0; i < catalog_value_count(words); i++) {
 		const char *word = catalog_value_get_text(catalog_value_at(words, i, NULL), "word");
@@ -504,7 +506,7 @@ int tools_command_search_reindex(const struct tools_call *call)
 	while (status == 0 && more) {
 		struct catalog_value *request = tools_call_request("reindex"), *answer = NULL;
 
-		request = tools_call_with_value(request, "begin", catalog_value_new_bool(begin));
+		catalog_map_bool(&request, "begin", begin);
 		begin = false;
 		status = tools_call_ask(call, client, request, &answer);
 		if (status != 0)

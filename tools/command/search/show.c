@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/property.h"
@@ -377,11 +378,12 @@ static int show_answer(const struct tools_call *call, struct node_client *client
 static struct catalog_value *make_request(const struct tools_call *call, const char *member,
 					  const char *id)
 {
-	struct catalog_value *request =
-		tools_call_with(tools_call_request("show"), "member", member);
+	struct catalog_value *request = tools_call_request("show");
 
-	request = tools_call_with(request, "id", id);
-	return tools_call_with(request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
+	catalog_map_optional(&request, "member", member);
+	catalog_map_optional(&request, "id", id);
+	catalog_map_optional(&request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
+	return request;
 }
 
 /* Ask every member for id in turn.  Returns 0 or an exit status. */
