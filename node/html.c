@@ -8,15 +8,15 @@
 #include <string.h>
 #include <strings.h>
 
-static void append(struct node_html *html, const char *bytes, size_t len)
+void node_html_raw_n(struct node_html *html, const char *markup, size_t len)
 {
 	if (html->failed == 0)
-		html->failed = catalog_buffer_append(html->buffer, bytes, len);
+		html->failed = catalog_buffer_append(html->buffer, markup, len);
 }
 
 void node_html_raw(struct node_html *html, const char *markup)
 {
-	append(html, markup, strlen(markup));
+	node_html_raw_n(html, markup, strlen(markup));
 }
 
 static const char *entity(char c)
@@ -49,12 +49,12 @@ void node_html_text_n(struct node_html *html, const char *text, size_t len)
 
 		if (instead == NULL)
 			continue;
-		append(html, text + from, i - from);
+		node_html_raw_n(html, text + from, i - from);
 		node_html_raw(html, instead);
 		i += turns ? 2 : 0;
 		from = i + 1;
 	}
-	append(html, text + from, len - from);
+	node_html_raw_n(html, text + from, len - from);
 }
 
 void node_html_text(struct node_html *html, const char *text)
@@ -90,11 +90,11 @@ void node_html_segment(struct node_html *html, const char *text)
 		bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
 			     (c >= '0' && c <= '9') || strchr("-._~", c) != NULL;
 
-		append(html, plain ? text : escaped, plain ? 1 : 3);
+		node_html_raw_n(html, plain ? text : escaped, plain ? 1 : 3);
 	}
 }
 
-static bool is_safe(const char *url)
+bool node_html_is_safe(const char *url)
 {
 	static const char *const schemes[] = {"http://", "https://", "ftp://", "mailto:"};
 
@@ -107,7 +107,7 @@ static bool is_safe(const char *url)
 
 void node_html_link(struct node_html *html, const char *url, const char *text)
 {
-	if (!is_safe(url)) {
+	if (!node_html_is_safe(url)) {
 		node_html_text(html, text);
 		return;
 	}

@@ -6,6 +6,8 @@
 #ifndef NODE_HTML_H
 #define NODE_HTML_H
 
+#include <stdbool.h>
+
 #include "catalog/base/buffer.h"
 
 struct node_html {
@@ -15,6 +17,7 @@ struct node_html {
 
 /* Append markup of our own: a constant. */
 void node_html_raw(struct node_html *html, const char *markup);
+void node_html_raw_n(struct node_html *html, const char *markup, size_t len);
 
 /* Append text, escaped for content and for attributes in quotes; signs that turn what follows are
  * U+FFFD.  NULL is "". */
@@ -28,8 +31,10 @@ void node_html_print(struct node_html *html, const char *format, ...)
 /* Append text percent-encoded, as one segment of a path or one value of a query. */
 void node_html_segment(struct node_html *html, const char *text);
 
-/* Append text as a link to url, if that is one which is safe to follow (http, https, ftp, mailto);
- * else as text. */
+/* Whether a URL is safe to follow: http, https, ftp or mailto. */
+bool node_html_is_safe(const char *url);
+
+/* Append text as a link to url if that is safe, else as text. */
 void node_html_link(struct node_html *html, const char *url, const char *text);
 
 #endif

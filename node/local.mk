@@ -179,7 +179,8 @@ libnode_a_SOURCES = \
 	%D%/http/page/past.c %D%/http/page/past.h \
 	%D%/http/page/prose.c %D%/http/page/prose.h \
 	%D%/http/page/results.c %D%/http/page/results.h \
-	%D%/http/page/say.c %D%/http/page/say.h \
+	%D%/http/page/template.c %D%/http/page/template.h \
+	%D%/http/page/view.c %D%/http/page/view.h \
 	%D%/http/page/trust.c %D%/http/page/trust.h \
 	%D%/http/page/words.c %D%/http/page/words.h \
 	%D%/http/page/coverage.c %D%/http/page/coverage.h \
@@ -207,6 +208,8 @@ CLEANFILES += %D%/http/page/assets/made.c %D%/http/page/words_made.c
 		$(srcdir)/%D%/http/page/words/*.po >$@.new
 	$(AM_V_at)if cmp -s $@.new $@; then rm -f $@.new; else mv $@.new $@; fi
 look-at-words: # never a file
+
+include $(srcdir)/node/http/page/templates.mk
 
 # Only node/build.c includes it, so another commit compiles no more than that.
 nodist_libnode_a_SOURCES += %D%/build_id.h

@@ -69,7 +69,7 @@ static void look_at_markup(const struct catalog_buffer *body)
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct catalog_buffer body = {0};
-	struct node_page page = {.html = {.buffer = &body}};
+	struct node_html html = {.buffer = &body};
 	struct node_marked marked;
 	char *text = malloc(size + 1), *rest;
 
@@ -81,8 +81,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	if (rest != NULL) {
 		*rest = '\0';
 		node_marked_read(&marked, text);
-		node_marked_write(&page, &marked, rest + 1);
-		node_prose_write(&page, rest + 1);
+		node_marked_write(&html, &marked, rest + 1);
+		node_prose_write(&html, rest + 1);
 		look_at_markup(&body);
 	}
 	free(text);

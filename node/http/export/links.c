@@ -118,39 +118,23 @@ static int say_header(void *arg, const char *relation, const char *url, const ch
 
 /* --- the page's head ------------------------------------------------------------------------- */
 
-/* The description as a script of data, in which no text looks like markup. */
 static int add_schema(struct node_http_context *context, const struct node_http_item *item,
-		      struct catalog_buffer *head)
+		      struct catalog_buffer *json)
 {
 	const struct catalog_export_catalogue catalogue = {
 		.title = catalog_charter_name(context->charter)};
 	struct catalog_value *node = NULL;
-	struct catalog_buffer json = {0};
 	int r = catalog_export_schema_org_make(&catalogue, &item->item, &node);
 
 	if (r == 0)
-		r = catalog_json_write(node, CATALOG_JSON_COMPACT, &json);
-	if (r == 0)
-		r = catalog_buffer_print(head, "<script type=\"application/ld+json\">");
-	for (size_t i = 0; i < json.len && r == 0; i++) {
-		bool is_escape = json.bytes[i] == '\\'; /* then another byte follows */
-		bool is_quote = is_escape && json.bytes[i + 1] == '"';
-
-		if (is_quote || strchr("<>&", json.bytes[i]) != NULL)
-			r = catalog_buffer_print(head, "\\u%04x", json.bytes[i + is_quote]);
-		else
-			r = catalog_buffer_append(head, json.bytes + i, 1 + is_escape);
-		i += is_escape;
-	}
-	if (r == 0)
-		r = catalog_buffer_print(head, "</script>\n");
+		r = catalog_json_write(node, CATALOG_JSON_COMPACT, json);
 	catalog_value_free(node);
-	catalog_buffer_close(&json);
 	return r;
 }
 
 int node_http_links_add(struct node_http_context *context, const struct catalog_value *show,
-			struct catalog_buffer *header, struct catalog_buffer *head)
+			struct catalog_buffer *header, struct catalog_buffer *canonical,
+			struct catalog_buffer *schema)
 {
 	struct node_http_item item;
 	int r = node_http_item_of(context, show, &item);
@@ -161,13 +145,11 @@ int node_http_links_add(struct node_http_context *context, const struct catalog_
 		      header);
 	if (r == 0)
 		r = say_links(&item, FILES_MAX, say_header, header);
-	/* Every node has this page; search engines are to keep one.  A path in an address is
-	 * percent-encoded, so that nothing in it is markup. */
+	/* Every node has this page; search engines are to keep one. */
 	if (r == 0 && item.item.page != NULL)
-		r = catalog_buffer_print(head, "<link rel=\"canonical\" href=\"%s\">\n",
-					 item.item.page);
+		r = catalog_buffer_print(canonical, "%s", item.item.page);
 	if (r == 0)
-		r = add_schema(context, &item, head);
+		r = add_schema(context, &item, schema);
 	if (r == 0)
 		r = catalog_buffer_append(header, "", 1);
 	node_http_item_close(&item);

@@ -1,6 +1,5 @@
 #include "node/http/page/coverage.h"
 
-#include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +11,6 @@
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
-#include "node/http/page/say.h"
 
 #define ROWS_MAX 60 /* of one page */
 
@@ -76,88 +74,48 @@ static size_t choose(const struct catalog_value *countries, const char *region,
 
 /* --- the page ----------------------------------------------------------------------------- */
 
-static void write_regions(struct node_page *page, const char *chosen)
+static void add_regions(struct node_page *page, const char *chosen)
 {
-	node_html_raw(&page->html, "<p class=\"orders\"><a");
-	node_page_href(page, "/coverage");
-	node_html_raw(&page->html, chosen == NULL ? " aria-current=\"true\">" : ">");
-	node_say_words(page, "Most datasets");
-	node_html_raw(&page->html, "</a> ");
+	struct node_view *list = node_view_list(page->view, "regions");
+
+	node_view_flag(page->view, "filtered", chosen != NULL);
 	for (size_t i = 0; i < sizeof regions / sizeof regions[0]; i++) {
-		node_html_raw(&page->html, "<a href=\"/coverage?region=");
-		node_html_segment(&page->html, regions[i]);
-		node_page_keep_lang(page, "&amp;");
-		node_html_raw(&page->html, chosen != NULL && strcasecmp(chosen, regions[i]) == 0
-						   ? "\" aria-current=\"true\">"
-						   : "\">");
-		node_names_write(page, "region", regions[i]);
-		node_html_raw(&page->html, "</a> ");
+		struct node_view *view = node_view_map(list, NULL);
+
+		node_view_text(view, "value", regions[i]);
+		node_names_add(page, view, "name", "region", regions[i]);
+		node_view_flag(view, "current", chosen != NULL && strcasecmp(chosen, regions[i]) == 0);
 	}
-	node_html_raw(&page->html, "</p>\n");
 }
 
 /* How dark a figure's cell is: 1 to 4. */
-static int shade_of(int64_t number)
+static const char *shade_of(int64_t number)
 {
-	return number < 10 ? 1 : number < 100 ? 2 : number < 1000 ? 3 : 4;
+	return number < 10 ? "1" : number < 100 ? "2" : number < 1000 ? "3" : "4";
 }
 
-static void write_cell(struct node_page *page, const char *country, const char *industry,
-		       int64_t number)
+static void add_cell(struct node_view *cells, const char *industry, int64_t count)
 {
-	static const char *const cells[] = {"", "<td class=\"s1\">", "<td class=\"s2\">",
-					    "<td class=\"s3\">", "<td class=\"s4\">"};
+	struct node_view *view = node_view_map(cells, NULL);
 
-	if (number == 0) {
-		node_html_raw(&page->html, "<td>");
-		return;
-	}
-	node_html_raw(&page->html, cells[shade_of(number)]);
-	node_html_raw(&page->html, "<a href=\"/?country=");
-	node_html_raw(&page->html, country);
-	node_html_raw(&page->html, industry != NULL ? "&amp;theme=" : "");
-	node_html_raw(&page->html, industry != NULL ? industry : "");
-	node_page_keep_lang(page, "&amp;");
-	node_html_raw(&page->html, "\">");
-	node_page_number(page, number);
-	node_html_raw(&page->html, "</a>");
+	node_view_number(view, "count", count);
+	node_view_text(view, "theme", industry);
+	node_view_text(view, "shade", shade_of(count));
 }
 
-static void write_row(struct node_page *page, const struct catalog_value *one)
+static void add_row(struct node_page *page, struct node_view *list, const struct catalog_value *one)
 {
 	const struct catalog_value *industries = catalog_value_get(one, "industries");
-	const char *country = catalog_value_get_text(one, "country");
+	struct node_view *view = node_view_map(list, NULL), *cells = node_view_list(view, "cells");
 
-	node_html_raw(&page->html, "<tr><th scope=\"row\">");
-	node_names_write(page, "country", country);
-	write_cell(page, country, NULL, catalog_value_get_int(one, "datasets", 0));
+	node_view_copy(view, one, "country");
+	node_names_add(page, view, "name", "country", catalog_value_get_text(one, "country"));
+	add_cell(cells, "", catalog_value_get_int(one, "datasets", 0));
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
 		const char *industry = catalog_theme_industry(i)->name;
 
-		write_cell(page, country, industry, catalog_value_get_int(industries, industry, 0));
+		add_cell(cells, industry, catalog_value_get_int(industries, industry, 0));
 	}
-	node_html_raw(&page->html, "\n");
-}
-
-static void write_table(struct node_page *page, const struct catalog_value *const *rows,
-			size_t count)
-{
-	node_html_raw(&page->html, "<div class=\"scroll\" tabindex=\"0\"><table class=\"coverage\">"
-				   "<thead><tr><th scope=\"col\">");
-	node_say_words(page, "Country");
-	node_html_raw(&page->html, "<th scope=\"col\"><span>");
-	node_say_words(page, "Datasets");
-	node_html_raw(&page->html, "</span>");
-	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
-		node_html_raw(&page->html, "<th scope=\"col\"><span>");
-		node_html_text(&page->html,
-			       node_words_text(page->words, catalog_theme_industry(i)->title));
-		node_html_raw(&page->html, "</span>");
-	}
-	node_html_raw(&page->html, "</thead>\n<tbody>\n");
-	for (size_t i = 0; i < count; i++)
-		write_row(page, rows[i]);
-	node_html_raw(&page->html, "</tbody></table></div>\n");
 }
 
 void node_coverage_write(struct node_page *page, const struct catalog_value *coverage,
@@ -166,44 +124,19 @@ void node_coverage_write(struct node_page *page, const struct catalog_value *cov
 	const struct catalog_value *countries = catalog_value_get(coverage, "countries");
 	const struct catalog_value **rows =
 		calloc(catalog_value_count(countries) + 1, sizeof(const struct catalog_value *));
-	struct catalog_buffer title = {0};
-	size_t count;
+	size_t count = rows != NULL ? choose(countries, region, rows) : 0;
+	struct node_view *industries = node_view_list(page->view, "industries");
+	struct node_view *list = node_view_list(page->view, "rows");
 
-	if (rows == NULL || node_say_plain(page, "Coverage", NULL, &title) != 0 ||
-	    catalog_buffer_append(&title, "", 1) != 0) {
-		page->html.failed = -ENOMEM;
-		goto out;
-	}
-	count = choose(countries, region, rows);
-	node_page_begin(page, NODE_PAGE_OTHER, (const char *)title.bytes);
-	node_html_raw(&page->html, "<h1>");
-	node_say_words(page, "What there is, and what is missing");
-	node_html_raw(&page->html, "</h1>\n<p class=\"lead\">");
-	node_say_words(page, "Datasets about each country, by industry. An empty cell is a gap "
-			     "that somebody could "
-			     "fill.");
-	node_html_raw(&page->html, "</p>\n");
-	write_regions(page, region);
-	if (catalog_value_get_bool(coverage, "partial")) {
-		node_html_raw(&page->html, "<p class=\"notice\">");
-		node_say_words(
-			page,
-			"This node is still making its search index: there may be more. Ask again "
-			"in a few minutes.");
-		node_html_raw(&page->html, "</p>\n");
-	}
-	write_table(page, rows, count);
-	node_html_raw(&page->html, "<p>");
-	NODE_SAY(page,
-		 "<csv>All countries as CSV</csv>, the same at every node that holds the same "
-		 "catalogue.",
-		 NODE_SAY_LINK("csv", "/coverage.csv"));
-	node_html_raw(&page->html, "</p>\n<p class=\"soft\">");
-	node_say_words(page, "Datasets that name no theme count in the first column only.");
-	node_html_raw(&page->html, "</p>\n");
-	node_page_end(page);
-out:
-	catalog_buffer_close(&title);
+	if (rows == NULL)
+		node_view_fail(page->view);
+	add_regions(page, region);
+	node_view_copy(page->view, coverage, "partial");
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++)
+		node_page_label(page, industries, NULL, catalog_theme_industry(i)->title);
+	for (size_t i = 0; i < count; i++)
+		add_row(page, list, rows[i]);
+	node_page_render(page, "coverage", node_words_text(page->words, NODE_WORDS("Coverage")));
 	free(rows);
 }
 

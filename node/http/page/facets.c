@@ -8,7 +8,6 @@
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/names.h"
-#include "node/http/page/say.h"
 
 #define SHOWN    5  /* values of a facet */
 #define MORE     8  /* and behind a click; more are on a page of their own */
@@ -62,7 +61,7 @@ static const char *period_of(const char *time, char room[NODE_LOCALE_NAME_BYTES]
 }
 
 /* One value that is searched by, and the search with the rest of them, one a line; NULL: none. */
-static void write_chosen(struct node_page *page, const char *name, const char *title,
+static void add_filter(struct node_page *page, struct node_view *list, const char *name, const char *title,
 			 const char *value, const char *rest)
 {
 	const struct node_http_search_change without[] = {
@@ -70,6 +69,7 @@ static void write_chosen(struct node_page *page, const char *name, const char *t
 	bool is_number = strcmp(name, "time") == 0 || strcmp(name, "since") == 0 ||
 			 strcmp(name, "bbox") == 0;
 	char room[NODE_LOCALE_NAME_BYTES];
+	struct node_view *view;
 
 	if (value[0] == '\0')
 		return;
@@ -81,20 +81,15 @@ static void write_chosen(struct node_page *page, const char *name, const char *t
 		value = period_of(value, room);
 	else
 		value = node_names_of(page, name, value, room);
-	node_html_raw(&page->html, "<li><a");
-	node_page_href_change(page, "/", without, 2);
-	node_say_attribute_with(
-		page, "title", NODE_WORDS("Search without {value}"),
-		(const struct node_say_place[]){NODE_SAY_TEXT("value", value), {0}});
-	node_html_raw(&page->html, "><span>");
-	node_say_words(page, title);
-	node_html_raw(&page->html, is_number ? "</span> <bdi dir=\"ltr\">" : "</span> <bdi>");
-	node_html_text(&page->html, value);
-	node_html_raw(&page->html, "</bdi></a></li>\n");
+	view = node_view_map(list, NULL);
+	node_page_target(page, view, "url", "/", without, 2);
+	node_page_label(page, view, "label", title);
+	node_view_text(view, "value", value);
+	node_view_flag(view, "numeric", is_number);
 }
 
 /* Each value of a facet. */
-static void write_chosen_values(struct node_page *page, const struct facet *facet)
+static void add_facet_filters(struct node_page *page, struct node_view *list, const struct facet *facet)
 {
 	char value[NODE_HTTP_REQUEST_TARGET_MAX], rest[NODE_HTTP_REQUEST_TARGET_MAX];
 	const char *lines = node_page_parameter(page, facet->name);
@@ -103,77 +98,61 @@ static void write_chosen_values(struct node_page *page, const struct facet *face
 		len = strcspn(lines, "\n");
 		(void)snprintf(value, sizeof value, "%.*s", (int)len, lines); /* it fits */
 		(void)node_http_search_toggle(page->search, facet->name, value, rest);
-		write_chosen(page, facet->name, facet->title, value, rest[0] != '\0' ? rest : NULL);
+		add_filter(page, list, facet->name, facet->title, value, rest[0] != '\0' ? rest : NULL);
 	}
 }
 
-void node_facets_chosen(struct node_page *page)
+void node_facets_add_filters(struct node_page *page)
 {
 	static const struct facet others[] = {{"usage", NODE_WORDS("May I use it?")},
 					      {"since", NODE_WORDS("Changed since")},
 					      {"time", NODE_WORDS("Time covered")},
 					      {"bbox", NODE_WORDS("Area")},
 					      {"like", NODE_WORDS("With the same title")}};
-	size_t given = 0;
+	struct node_view *list = node_view_list(page->view, "filters");
 
 	for (size_t i = 0; i < FACETS; i++)
-		given += node_page_is_given(page, facets[i].name);
+		add_facet_filters(page, list, &facets[i]);
 	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-		given += node_page_is_given(page, others[i].name);
-	if (given == 0)
-		return;
-	node_html_raw(&page->html, "<ul class=\"chosen\"");
-	node_say_attribute(page, "aria-label", "Narrowed down by");
-	node_html_raw(&page->html, ">\n");
-	for (size_t i = 0; i < FACETS; i++)
-		write_chosen_values(page, &facets[i]);
-	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
-		write_chosen(page, others[i].name, others[i].title,
-			     node_page_parameter(page, others[i].name), NULL);
-	node_html_raw(&page->html, "</ul>\n");
+		add_filter(page, list, others[i].name, others[i].title,
+			   node_page_parameter(page, others[i].name), NULL);
 }
 
 /* --- values ------------------------------------------------------------------------------- */
 
-static void write_count(struct node_page *page, const struct catalog_value *one)
+static struct node_view *add_value(struct node_page *page, struct node_view *list, const char *name,
+				   const struct catalog_value *one)
 {
-	node_html_raw(&page->html, " <span class=\"num\">");
-	node_page_number(page, catalog_value_get_int(one, "count", 0));
-	node_html_raw(&page->html, "</span></li>\n");
+	struct node_view *view = node_view_map(list, NULL);
+
+	node_view_copy(view, one, "value count");
+	node_names_add(page, view, "name", name, catalog_value_get_text(one, "value"));
+	return view;
 }
 
-/* A value with a link that adds it to those that are searched by, or takes it from them. */
-static void write_value(struct node_page *page, const char *name, const struct catalog_value *one)
+/* A value with a link that adds it to the filters, or removes it. */
+static void add_toggle(struct node_page *page, struct node_view *list, const char *name,
+		       const struct catalog_value *one)
 {
-	const char *value = catalog_value_get_text(one, "value");
 	char lines[NODE_HTTP_REQUEST_TARGET_MAX];
-	bool is_chosen = node_http_search_toggle(page->search, name, value, lines);
+	bool is_chosen = node_http_search_toggle(page->search, name,
+						 catalog_value_get_text(one, "value"), lines);
 	const struct node_http_search_change with[] = {
 		{name, lines[0] != '\0' ? lines : NULL}, {"facets", NULL}, {"values", NULL}};
+	struct node_view *view = add_value(page, list, name, one);
 
-	node_html_raw(&page->html, "<li><a");
-	node_page_href_change(page, "/", with, 3);
-	node_html_raw(&page->html, is_chosen ? " class=\"on\" aria-current=\"true\">" : ">");
-	node_names_write(page, name, value);
-	node_html_raw(&page->html, "</a>");
-	write_count(page, one);
+	node_page_target(page, view, "url", "/", with, 3);
+	node_view_flag(view, "current", is_chosen);
 }
 
-void node_facets_list(struct node_page *page, const char *name, const struct catalog_value *values,
-		      size_t max_count)
+void node_facets_add_values(struct node_page *page, struct node_view *list,
+			    const struct catalog_value *found, const char *name, size_t max_count)
 {
-	node_html_raw(&page->html, "<ul class=\"values\">\n");
-	for (size_t i = 0; i < catalog_value_count(values) && i < max_count; i++) {
-		const struct catalog_value *one = catalog_value_at(values, i, NULL);
+	const struct catalog_value *values =
+		catalog_value_get(catalog_value_get(found, "facets"), name);
 
-		node_html_raw(&page->html, "<li><a");
-		node_page_href_search(page, name, catalog_value_get_text(one, "value"));
-		node_html_raw(&page->html, ">");
-		node_names_write(page, name, catalog_value_get_text(one, "value"));
-		node_html_raw(&page->html, "</a>");
-		write_count(page, one);
-	}
-	node_html_raw(&page->html, "</ul>\n");
+	for (size_t i = 0; i < catalog_value_count(values) && i < max_count; i++)
+		add_value(page, list, name, catalog_value_at(values, i, NULL));
 }
 
 /* --- years -------------------------------------------------------------------------------- */
@@ -188,37 +167,34 @@ static int compare_years(const void *a, const void *b)
 	return (int)(((const struct year *)a)->year - ((const struct year *)b)->year);
 }
 
-static void write_bar(struct node_page *page, const struct year *year, double x, double height)
+static void add_bar(const struct node_page *page, struct node_view *bars, const struct year *year,
+		    long x, double height)
 {
 	char value[24];
 	const struct node_http_search_change with = {"year", value};
+	struct node_view *view = node_view_map(bars, NULL);
 
 	(void)snprintf(value, sizeof value, "%ld", year->year); /* it fits */
-	node_html_raw(&page->html, "<a tabindex=\"-1\"");
-	node_page_href_change(page, "/", &with, 1);
-	node_html_raw(&page->html, "><rect x=\"");
-	node_html_print(&page->html, "%g", x);
-	node_html_raw(&page->html, "\" y=\"");
-	node_html_print(&page->html, "%.3g", 30 - height);
-	node_html_raw(&page->html, "\" width=\"4\" height=\"");
-	node_html_print(&page->html, "%.3g", height);
-	node_html_raw(&page->html, "\"/><title>");
-	node_html_print(&page->html, "%s: %lld", value, (long long)year->count);
-	node_html_raw(&page->html, "</title></a>");
+	node_page_target(page, view, "url", "/", &with, 1);
+	node_view_print(view, "x", "%ld", x);
+	node_view_print(view, "y", "%.3g", 30 - height);
+	node_view_print(view, "height", "%.3g", height);
+	node_view_print(view, "tip", "%s: %lld", value, (long long)year->count);
 }
 
-static void write_year(struct node_page *page, long year)
+static void add_year(struct node_page *page, struct node_view *view, const char *key, long year)
 {
 	char value[24];
 
 	(void)snprintf(value, sizeof value, "%ld", year); /* it fits */
-	node_names_write(page, "year", value);
+	node_names_add(page, view, key, "year", value);
 }
 
-/* The years of the answer as bars from the first to the last, or the newest of them.  The same
- * years stand below in a list, so they are not heard twice. */
-static void write_years(struct node_page *page, const struct catalog_value *values)
+/* A histogram of the newest YEARS years. */
+static void add_years(struct node_page *page, struct node_view *view,
+		      const struct catalog_value *values)
 {
+	struct node_view *bars;
 	struct year years[YEARS * 2];
 	double largest = 1;
 	size_t count = 0, first = 0;
@@ -238,17 +214,14 @@ static void write_years(struct node_page *page, const struct catalog_value *valu
 		first++;
 	for (size_t i = first; i < count; i++)
 		largest = (double)years[i].count > largest ? (double)years[i].count : largest;
-	node_html_raw(&page->html, "<svg class=\"years\" aria-hidden=\"true\" viewBox=\"0 0 ");
-	node_html_print(&page->html, "%ld", 5 * (years[count - 1].year - years[first].year + 1));
-	node_html_raw(&page->html, " 30\" preserveAspectRatio=\"none\">");
+	view = node_view_map(view, "years");
+	node_view_print(view, "width", "%ld", 5 * (years[count - 1].year - years[first].year + 1));
+	bars = node_view_list(view, "bars");
 	for (size_t i = first; i < count; i++)
-		write_bar(page, &years[i], 5.0 * (double)(years[i].year - years[first].year),
-			  1 + 29 * (double)years[i].count / largest);
-	node_html_raw(&page->html, "</svg>\n<p class=\"ends\" aria-hidden=\"true\"><span>");
-	write_year(page, years[first].year);
-	node_html_raw(&page->html, "</span><span>");
-	write_year(page, years[count - 1].year);
-	node_html_raw(&page->html, "</span></p>\n");
+		add_bar(page, bars, &years[i], 5 * (years[i].year - years[first].year),
+			1 + 29 * (double)years[i].count / largest);
+	add_year(page, view, "first", years[first].year);
+	add_year(page, view, "last", years[count - 1].year);
 }
 
 /* --- the list of facets ------------------------------------------------------------------- */
@@ -272,69 +245,41 @@ static bool narrows(const struct node_page *page, const struct catalog_value *fo
 		catalog_value_get_int(catalog_value_first(values), "count", 0) != total);
 }
 
-bool node_facets_any(const struct node_page *page, const struct catalog_value *found)
-{
-	for (size_t i = 0; i < FACETS; i++)
-		if (narrows(page, found, &facets[i]))
-			return true;
-	return false;
-}
-
-/* Values beyond the first few: behind a click, or many on a page of this facet alone. */
-static void write_more(struct node_page *page, const struct facet *facet,
-		       const struct catalog_value *values)
+/* Values beyond the first few are folded, or, if there are many, on a page of this facet alone. */
+static void add_facet(struct node_page *page, struct node_view *view, const struct facet *facet,
+		      const struct catalog_value *values)
 {
 	const struct node_http_search_change alone[] = {{"facets", facet->name},
 							{"values", "1000"}};
-	size_t count = catalog_value_count(values);
-
-	if (count > MORE) {
-		node_html_raw(&page->html, "<p><a");
-		node_page_href_change(page, "/", alone, 2);
-		node_html_raw(&page->html, ">");
-		node_say_words(page, "Show all");
-		node_html_raw(&page->html, "</a></p>\n");
-		return;
-	}
-	node_html_raw(&page->html, "<details><summary>");
-	node_say_words(page, "More");
-	node_html_raw(&page->html, "</summary>\n<ul class=\"values\">\n");
-	for (size_t i = SHOWN; i < count; i++)
-		write_value(page, facet->name, catalog_value_at(values, i, NULL));
-	node_html_raw(&page->html, "</ul></details>\n");
-}
-
-static void write_facet(struct node_page *page, const struct facet *facet,
-			const struct catalog_value *values, bool is_open)
-{
 	bool is_alone = strcmp(node_page_parameter(page, "facets"), facet->name) == 0;
+	struct node_view *shown = node_view_list(view, "values");
+	struct node_view *folded = node_view_list(view, "folded");
 	size_t count = catalog_value_count(values);
 
-	node_html_raw(&page->html, is_open ? "<details class=\"facet\" open><summary><h3>"
-					   : "<details class=\"facet\"><summary><h3>");
-	node_say_words(page, facet->title);
-	node_html_raw(&page->html, "</h3></summary>\n");
+	node_page_label(page, view, "label", facet->title);
 	if (strcmp(facet->name, "year") == 0)
-		write_years(page, values);
-	node_html_raw(&page->html, "<ul class=\"values\">\n");
-	for (size_t i = 0; i < count && (i < SHOWN || is_alone); i++)
-		write_value(page, facet->name, catalog_value_at(values, i, NULL));
-	node_html_raw(&page->html, "</ul>\n");
-	if (count > SHOWN && !is_alone)
-		write_more(page, facet, values);
-	node_html_raw(&page->html, "</details>\n");
+		add_years(page, view, values);
+	if (count > MORE && !is_alone) {
+		node_page_target(page, view, "all_url", "/", alone, 2);
+		count = SHOWN;
+	}
+	for (size_t i = 0; i < count; i++)
+		add_toggle(page, i < SHOWN || is_alone ? shown : folded, facet->name,
+			   catalog_value_at(values, i, NULL));
 }
 
-void node_facets_write(struct node_page *page, const struct catalog_value *found)
+void node_facets_add(struct node_page *page, const struct catalog_value *found)
 {
-	size_t written = 0;
+	struct node_view *list = node_view_list(page->view, "facets");
+	size_t added = 0;
 
-	node_html_raw(&page->html, "<aside aria-labelledby=\"narrow\">\n<h2 id=\"narrow\">");
-	node_say_words(page, "Narrow down");
-	node_html_raw(&page->html, "</h2>\n");
-	for (size_t i = 0; i < FACETS; i++)
-		if (narrows(page, found, &facets[i]))
-			write_facet(page, &facets[i], values_of(found, &facets[i]),
-				    written++ < OPEN || strcmp(facets[i].name, "year") == 0);
-	node_html_raw(&page->html, "</aside>\n");
+	for (size_t i = 0; i < FACETS; i++) {
+		struct node_view *view;
+
+		if (!narrows(page, found, &facets[i]))
+			continue;
+		view = node_view_map(list, NULL);
+		node_view_flag(view, "open", added++ < OPEN || strcmp(facets[i].name, "year") == 0);
+		add_facet(page, view, &facets[i], values_of(found, &facets[i]));
+	}
 }

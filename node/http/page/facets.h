@@ -4,16 +4,14 @@
 
 #include "node/http/page/page.h"
 
-/* What the search is narrowed down by, each with a link that takes it away. */
-void node_facets_chosen(struct node_page *page);
+/* Add "filters", for search.html: the active filters, each with a link that removes it. */
+void node_facets_add_filters(struct node_page *page);
 
-/* Whether any facet of found, the answer to "search", can narrow it down; and the list of them. */
-bool node_facets_any(const struct node_page *page, const struct catalog_value *found);
-void node_facets_write(struct node_page *page, const struct catalog_value *found);
+/* Add "facets", for facets.html: those that can narrow down found, the response to "search". */
+void node_facets_add(struct node_page *page, const struct catalog_value *found);
 
-/* Links to searches for the values of one facet of an answer, the most frequent max_count of them,
- * with their numbers. */
-void node_facets_list(struct node_page *page, const char *name, const struct catalog_value *values,
-		      size_t max_count);
+/* Add to a list the max_count most frequent values of a facet of found, as {value, name, count}. */
+void node_facets_add_values(struct node_page *page, struct node_view *list,
+			    const struct catalog_value *found, const char *name, size_t max_count);
 
 #endif

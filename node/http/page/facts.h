@@ -5,14 +5,10 @@
 
 #include "node/http/page/page.h"
 
-/* All of them; show is the answer to "show". */
-void node_facts_write(struct node_page *page, const struct catalog_value *show);
+/* Add the data of facts.html, and "updates" for listing.html; show is the response to "show". */
+void node_facts_add(struct node_page *page, const struct catalog_value *show);
 
-/* Whom to ask: the contacts of a listing. */
-void node_facts_contacts(struct node_page *page, const struct catalog_value *contacts);
-
-/* How often it is updated and when it last was: "yearly, last 14 months ago", in a span of its
- * own.  Nothing if neither is said. */
-void node_facts_rhythm(struct node_page *page, const struct catalog_value *listing);
+/* Add "contacts", for contacts.html. */
+void node_facts_add_contacts(struct node_view *view, const struct catalog_value *contacts);
 
 #endif

@@ -5,9 +5,8 @@
 
 #include "node/http/page/page.h"
 
-/* The distributions and services of a listing (catalog/model/listing.h); without any, where its publisher
- * shows it, or whom to ask.  member is that of an answer to `show`. */
-void node_files_write(struct node_page *page, const struct catalog_value *listing,
-		      const struct catalog_value *member);
+/* Add the data of files.html: the distributions and services of a listing
+ * (catalog/model/listing.h), or else its landing page or whom to ask. */
+void node_files_add(struct node_page *page, const struct catalog_value *listing);
 
 #endif

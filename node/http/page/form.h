@@ -4,11 +4,10 @@
 
 #include "node/http/page/page.h"
 
-/* The search field.  It keeps what the page's search is narrowed down by. */
-void node_form_find(struct node_page *page);
+/* For search-box.html: the query, and the filters that it keeps. */
+void node_form_add_search(const struct node_page *page, struct node_view *view);
 
-/* Place, time, what was changed since and what use is permitted: what no list of values can offer.
- */
-void node_form_refine(struct node_page *page);
+/* For refine.html: the filters that no list of values can offer. */
+void node_form_add_refine(struct node_page *page, struct node_view *view);
 
 #endif

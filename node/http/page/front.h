@@ -5,10 +5,10 @@
 
 #include "node/http/page/page.h"
 
-/* How many datasets, institutions and countries there are, as links to them. */
-void node_front_figures(struct node_page *page, const struct catalog_value *status);
+/* For figures.html: the numbers of datasets, institutions and countries. */
+void node_front_add_figures(struct node_page *page, const struct catalog_value *status);
 
-/* The page's own part; found and status as node_results_write() has them. */
+/* found and status are those of node_results_write(). */
 void node_front_write(struct node_page *page, const struct catalog_value *status,
 		      const struct catalog_value *found);
 

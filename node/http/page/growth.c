@@ -1,6 +1,5 @@
 #include "node/http/page/growth.h"
 
-#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,7 +7,6 @@
 #include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
 #include "node/http/export/stamp.h"
-#include "node/http/page/say.h"
 
 #define POINTS_MAX  400
 #define BEGINNING_S (2 * 86400)
@@ -90,22 +88,6 @@ static void find_datasets(const struct catalog_value *points, struct growth *gro
 
 /* --- drawing ------------------------------------------------------------------------------ */
 
-/* A number over time, as steps up to today. */
-static void draw(struct node_page *page, const struct point *points, size_t count)
-{
-	double from = (double)points[0].time_s, span = (double)page->now_s - from, most = 1;
-
-	for (size_t i = 0; i < count; i++)
-		most = (double)points[i].number > most ? (double)points[i].number : most;
-	node_html_raw(&page->html, "<svg aria-hidden=\"true\" viewBox=\"0 0 600 100\" "
-				   "preserveAspectRatio=\"none\"><path d=\"M0 100");
-	for (size_t i = 0; i < count; i++)
-		node_html_print(&page->html, "H%.4gV%.4g",
-				600 * ((double)points[i].time_s - from) / span,
-				100 - 98 * (double)points[i].number / most);
-	node_html_raw(&page->html, "H600V100z\"/></svg>\n");
-}
-
 /* Whether there is anything to see: the first two days are no growth yet. */
 static bool has_grown(const struct node_page *page, const struct point *points, size_t count)
 {
@@ -113,49 +95,45 @@ static bool has_grown(const struct node_page *page, const struct point *points, 
 	       points[count - 1].time_s > points[0].time_s;
 }
 
-static void write_end(struct node_page *page, const char *english, const struct point *points,
-		      size_t count)
+/* A number over time, as steps up to today in an area of 600 by 100. */
+static void add_chart(const struct node_page *page, struct node_view *list, const char *of,
+		      const struct point *points, size_t count)
 {
-	char first[CATALOG_DATE_BYTES_MAX + 1];
-	const struct node_say_place places[] = {NODE_SAY_NUMBER("first", points[0].number),
-						NODE_SAY_DATE("date", first),
-						NODE_SAY_NUMBER("now", points[count - 1].number),
-						{0}};
+	double from = (double)points[0].time_s, span = (double)page->now_s - from, most = 1;
+	char date[CATALOG_DATE_BYTES_MAX + 1];
+	struct node_view *view, *steps;
 
-	catalog_date_from_seconds(points[0].time_s, first);
-	node_html_raw(&page->html, "<p>");
-	node_say_with(page, english, places);
-	node_html_raw(&page->html, "</p>\n");
+	if (!has_grown(page, points, count))
+		return;
+	view = node_view_map(list, NULL);
+	steps = node_view_list(view, "steps");
+	for (size_t i = 0; i < count; i++)
+		most = (double)points[i].number > most ? (double)points[i].number : most;
+	for (size_t i = 0; i < count; i++) {
+		struct node_view *step = node_view_map(steps, NULL);
+
+		node_view_print(step, "x", "%.4g", 600 * ((double)points[i].time_s - from) / span);
+		node_view_print(step, "y", "%.4g", 100 - 98 * (double)points[i].number / most);
+	}
+	catalog_date_from_seconds(points[0].time_s, date);
+	node_view_text(view, "of", of);
+	node_view_time(view, "date", NODE_VIEW_DATE, date);
+	node_view_number(view, "first", points[0].number);
+	node_view_number(view, "now", points[count - 1].number);
 }
 
-void node_growth_write(struct node_page *page, const struct catalog_value *answer)
+void node_growth_add(struct node_page *page, const struct catalog_value *answer)
 {
 	struct growth *growth = calloc(1, sizeof *growth);
-	bool have_members, have_datasets;
+	struct node_view *list = node_view_list(page->view, "growth");
 
 	if (growth == NULL) {
-		page->html.failed = -ENOMEM;
+		node_view_fail(list);
 		return;
 	}
 	find_members(page->reader.charter, growth);
 	find_datasets(catalog_value_get(answer, "points"), growth);
-	have_members = has_grown(page, growth->members, growth->member_count);
-	have_datasets = has_grown(page, growth->datasets, growth->dataset_count);
-	if (have_members || have_datasets) {
-		node_html_raw(&page->html, "<section class=\"growth\"><h2>");
-		node_say_words(page, "Growth");
-		node_html_raw(&page->html, "</h2>\n");
-	}
-	if (have_datasets) {
-		draw(page, growth->datasets, growth->dataset_count);
-		write_end(page, NODE_WORDS("From {first} datasets on {date} to {now} today."),
-			  growth->datasets, growth->dataset_count);
-	}
-	if (have_members) {
-		draw(page, growth->members, growth->member_count);
-		write_end(page, NODE_WORDS("From {first} members on {date} to {now} today."),
-			  growth->members, growth->member_count);
-	}
-	node_html_raw(&page->html, have_members || have_datasets ? "</section>\n" : "");
+	add_chart(page, list, "datasets", growth->datasets, growth->dataset_count);
+	add_chart(page, list, "members", growth->members, growth->member_count);
 	free(growth);
 }

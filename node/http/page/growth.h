@@ -4,7 +4,8 @@
 
 #include "node/http/page/page.h"
 
-/* growth is the answer to "growth".  Nothing is written of what has not changed yet. */
-void node_growth_write(struct node_page *page, const struct catalog_value *growth);
+/* Add "growth", for federation.html, from the response to "growth": a chart of each number that
+ * has changed. */
+void node_growth_add(struct node_page *page, const struct catalog_value *answer);
 
 #endif

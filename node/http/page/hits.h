@@ -5,11 +5,12 @@
 
 #include "node/http/page/page.h"
 
-/* hits is a list as in the answer to "search" (node/answer/control.h). */
-void node_hits_write(struct node_page *page, const struct catalog_value *hits);
+/* Add "hits", for hits.html; hits is a list as in the response to "search"
+ * (node/answer/control.h). */
+void node_hits_add(struct node_page *page, struct node_view *view, const struct catalog_value *hits);
 
-/* The titles alone, in few lines. */
-void node_hits_write_short(struct node_page *page, const struct catalog_value *hits,
-			   size_t max_count);
+/* Add "hits", for titles.html: at most max_count of them. */
+void node_hits_add_titles(struct node_page *page, struct node_view *view,
+			  const struct catalog_value *hits, size_t max_count);
 
 #endif

@@ -1,13 +1,11 @@
 #include "node/http/page/map.h"
 
 #include <math.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/value_get.h"
-#include "node/http/page/say.h"
 
 #define LEFT      (-144.0) /* of the drawing, as its x and y */
 #define TOP       (-84.0)
@@ -26,30 +24,17 @@ static const struct place {
 };
 #define PLACES (sizeof places_of / sizeof places_of[0])
 
-static void print(struct node_page *page, const char *format, ...)
-	__attribute__((format(printf, 2, 3)));
-
-/* Numbers only: nothing to escape. */
-static void print(struct node_page *page, const char *format, ...)
+static struct node_view *add_map(struct node_view *parent, double left, double top, double width,
+				 double height)
 {
-	char markup[400];
-	va_list args;
+	struct node_view *map = node_view_map(parent, "map"), *world = node_view_map(map, "world");
 
-	va_start(args, format);
-	(void)vsnprintf(markup, sizeof markup, format, args); /* it fits */
-	va_end(args);
-	node_html_raw(&page->html, markup);
-}
-
-static void begin(struct node_page *page, const char *attributes, double left, double top,
-		  double width, double height)
-{
-	print(page, "<svg viewBox=\"%.4g %.4g %.4g %.4g\" class=\"map\"", left, top, width, height);
-	node_html_raw(&page->html, attributes);
-	print(page,
-	      "><image href=\"/world.svg?v=" PACKAGE_VERSION
-	      "\" x=\"%g\" y=\"%g\" width=\"%g\" height=\"%g\"/>",
-	      LEFT, TOP, WIDTH, HEIGHT);
+	node_view_print(map, "frame", "%.4g %.4g %.4g %.4g", left, top, width, height);
+	node_view_print(world, "x", "%g", LEFT);
+	node_view_print(world, "y", "%g", TOP);
+	node_view_print(world, "width", "%g", WIDTH);
+	node_view_print(world, "height", "%g", HEIGHT);
+	return map;
 }
 
 /* --- countries ---------------------------------------------------------------------------- */
@@ -59,44 +44,43 @@ static int compare(const void *code, const void *place)
 	return strcmp(code, ((const struct place *)place)->country);
 }
 
-static void write_dot(struct node_page *page, const struct catalog_value *one, double largest,
-		      const char *path)
+static void add_dot(struct node_page *page, struct node_view *dots, const struct catalog_value *one,
+		    double largest)
 {
 	const char *code = catalog_value_get_text(one, "value");
 	int64_t count = catalog_value_get_int(one, "count", 0);
-	char upper[3] = "", name[NODE_LOCALE_NAME_BYTES], target[64];
+	char upper[3] = "", name[NODE_LOCALE_NAME_BYTES];
 	const struct place *place;
+	struct node_view *dot;
 
 	if (strlen(code) == 2)
 		(void)snprintf(upper, sizeof upper, "%c%c", code[0] & ~0x20, code[1] & ~0x20);
 	place = bsearch(upper, places_of, PLACES, sizeof places_of[0], compare);
 	if (place == NULL || count <= 0)
 		return;
-	node_html_raw(&page->html, "<a tabindex=\"-1\"");
-	(void)snprintf(target, sizeof target, "%s%s", path, upper); /* it fits */
-	node_page_href(page, target);
-	print(page, "><circle cx=\"%.4g\" cy=\"%d\" r=\"%.2g\"/><title>",
-	      place->longitude * NODE_MAP_STRETCH, -place->latitude,
-	      1.3 + 6 * sqrt((double)count / largest));
-	node_html_text(&page->html, node_locale_country(&page->locale, upper, name) ? name : upper);
-	node_html_raw(&page->html, ": ");
-	node_page_number(page, count);
-	node_html_raw(&page->html, "</title></a>");
+	dot = node_view_map(dots, NULL);
+	node_view_text(dot, "code", upper);
+	node_view_print(dot, "x", "%.4g", place->longitude * NODE_MAP_STRETCH);
+	node_view_print(dot, "y", "%d", -place->latitude);
+	node_view_print(dot, "radius", "%.2g", 1.3 + 6 * sqrt((double)count / largest));
+	node_view_text(dot, "name", node_locale_country(&page->locale, upper, name) ? name : upper);
+	node_view_number(dot, "count", count);
 }
 
-void node_map_countries(struct node_page *page, const struct catalog_value *values,
-			const char *path)
+struct node_view *node_map_add_countries(struct node_page *page, struct node_view *parent,
+					 const struct catalog_value *values)
 {
+	struct node_view *map = add_map(parent, LEFT, TOP, WIDTH, HEIGHT);
+	struct node_view *dots = node_view_list(map, "dots");
 	size_t count = catalog_value_count(values);
 	double largest = COUNT_MIN;
 
 	for (size_t i = 0; i < count; i++)
 		largest = fmax(largest, (double)catalog_value_get_int(
 						catalog_value_at(values, i, NULL), "count", 0));
-	begin(page, " aria-hidden=\"true\"", LEFT, TOP, WIDTH, HEIGHT);
 	for (size_t i = 0; i < count && i < DOTS_MAX; i++)
-		write_dot(page, catalog_value_at(values, i, NULL), largest, path);
-	node_html_raw(&page->html, "</svg>\n");
+		add_dot(page, dots, catalog_value_at(values, i, NULL), largest);
+	return map;
 }
 
 /* --- boxes -------------------------------------------------------------------------------- */
@@ -130,16 +114,19 @@ static bool read_box(const struct catalog_value *place, struct box *ret_box)
 }
 
 /* A box, which one must see however small it is; over the date line it stands at both ends. */
-static void write_box(struct node_page *page, const struct box *box, double width)
+static void add_box(struct node_view *list, const struct box *box, double width)
 {
 	double w = fmax((box->east - box->west) * NODE_MAP_STRETCH, width / 60);
 	double h = fmax(box->north - box->south, width / 60);
 
-	for (int side = 0; side < (box->east > 180 ? 2 : 1); side++)
-		print(page,
-		      "<rect class=\"box\" x=\"%.5g\" y=\"%.5g\" width=\"%.4g\" height=\"%.4g\"/>",
-		      (box->west - 360 * side) * NODE_MAP_STRETCH, -fmax(box->north, box->south), w,
-		      h);
+	for (int side = 0; side < (box->east > 180 ? 2 : 1); side++) {
+		struct node_view *view = node_view_map(list, NULL);
+
+		node_view_print(view, "x", "%.5g", (box->west - 360 * side) * NODE_MAP_STRETCH);
+		node_view_print(view, "y", "%.5g", -fmax(box->north, box->south));
+		node_view_print(view, "width", "%.4g", w);
+		node_view_print(view, "height", "%.4g", h);
+	}
 }
 
 /* The part of the world around all boxes, with room around it. */
@@ -158,9 +145,10 @@ static struct box frame_of(const struct box *all)
 	return (struct box){.west = x, .north = y, .east = width, .south = height};
 }
 
-void node_map_places(struct node_page *page, const struct catalog_value *places)
+void node_map_add_places(struct node_view *parent, const struct catalog_value *places)
 {
 	struct box boxes[BOXES_MAX], all = {0}, frame;
+	struct node_view *list;
 	size_t count = 0;
 
 	for (size_t i = 0; i < catalog_value_count(places) && count < BOXES_MAX; i++) {
@@ -177,10 +165,10 @@ void node_map_places(struct node_page *page, const struct catalog_value *places)
 	if (count == 0)
 		return;
 	frame = frame_of(&all);
-	begin(page, " aria-hidden=\"true\"", frame.west, frame.north, frame.east, frame.south);
+	list = node_view_list(add_map(parent, frame.west, frame.north, frame.east, frame.south),
+			      "boxes");
 	for (size_t i = 0; i < count; i++)
-		write_box(page, &boxes[i], frame.east);
-	node_html_raw(&page->html, "</svg>\n");
+		add_box(list, &boxes[i], frame.east);
 }
 
 /* Read "west,south,east,north". */
@@ -201,12 +189,12 @@ static bool read_sides(const char *bbox, struct box *ret_box)
 	return true;
 }
 
-void node_map_field(struct node_page *page, const char *bbox)
+void node_map_add_field(struct node_view *parent, const char *bbox)
 {
+	struct node_view *map = add_map(parent, LEFT, TOP, WIDTH, HEIGHT);
 	struct box box;
 
-	begin(page, " id=\"draw\" aria-hidden=\"true\"", LEFT, TOP, WIDTH, HEIGHT);
+	node_view_flag(map, "drawable", true);
 	if (read_sides(bbox, &box))
-		write_box(page, &box, WIDTH);
-	node_html_raw(&page->html, "</svg>\n");
+		add_box(node_view_list(map, "boxes"), &box, WIDTH);
 }

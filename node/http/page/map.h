@@ -12,18 +12,19 @@
 
 #define NODE_MAP_STRETCH 0.8
 
-/* The world, with a dot for each country of a list of {value, count}, as large as its count, that
- * leads to path ("/?country=") with the country's code behind it.  Who does not see it has the same
- * in a list, so it is no part of what is heard. */
-void node_map_countries(struct node_page *page, const struct catalog_value *values,
-			const char *path);
+/* Each adds "map", for map.html, to parent. */
 
-/* The part of the world around the boxes of places (catalog/model/listing.h), with them on it.  Nothing
- * if there is none. */
-void node_map_places(struct node_page *page, const struct catalog_value *places);
+/* The world with a dot for each country of a list of {value, count}, sized by its count.  Returns
+ * the map. */
+struct node_view *node_map_add_countries(struct node_page *page, struct node_view *parent,
+					 const struct catalog_value *values);
+
+/* The part of the world around the boxes of places (catalog/model/listing.h); nothing if there is
+ * no box. */
+void node_map_add_places(struct node_view *parent, const struct catalog_value *places);
 
 /* The world, on which script.js draws the box of the fields west, south, east and north of its
- * form; bbox is as a search has it, "" for none. */
-void node_map_field(struct node_page *page, const char *bbox);
+ * form; bbox is the search parameter, "" for none. */
+void node_map_add_field(struct node_view *parent, const char *bbox);
 
 #endif

@@ -135,7 +135,7 @@ static size_t match(const struct node_marked *marked, const UNormalizer2 *normal
 	return best;
 }
 
-void node_marked_write(struct node_page *page, const struct node_marked *marked, const char *text)
+void node_marked_write(struct node_html *html, const struct node_marked *marked, const char *text)
 {
 	const UNormalizer2 *normalizer = marked->count > 0 ? open_normalizer() : NULL;
 	size_t len = strlen(text), at = 0, written = 0;
@@ -150,11 +150,11 @@ void node_marked_write(struct node_page *page, const struct node_marked *marked,
 		was_letter = is_letter(c);
 		if (found == 0)
 			continue;
-		node_html_text_n(&page->html, text + written, start - written);
-		node_html_raw(&page->html, "<mark>");
-		node_html_text_n(&page->html, text + start, found);
-		node_html_raw(&page->html, "</mark>");
+		node_html_text_n(html, text + written, start - written);
+		node_html_raw(html, "<mark>");
+		node_html_text_n(html, text + start, found);
+		node_html_raw(html, "</mark>");
 		at = written = start + found;
 	}
-	node_html_text_n(&page->html, text + written, len - written);
+	node_html_text_n(html, text + written, len - written);
 }

@@ -6,7 +6,7 @@
 #ifndef NODE_HTTP_PAGE_MARKED_H
 #define NODE_HTTP_PAGE_MARKED_H
 
-#include "node/http/page/page.h"
+#include "node/html.h"
 
 #define NODE_MARKED_WORDS_MAX   12
 #define NODE_MARKED_LETTERS_MAX 32 /* of one */
@@ -27,6 +27,6 @@ void node_marked_read(struct node_marked *marked, const char *query);
 void node_marked_pass_over(struct node_marked *marked, const char *query, const char *reader);
 
 /* Write text, of which nothing but these marks is markup. */
-void node_marked_write(struct node_page *page, const struct node_marked *marked, const char *text);
+void node_marked_write(struct node_html *html, const struct node_marked *marked, const char *text);
 
 #endif

@@ -218,11 +218,11 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	return node_words_text(page->words, name != NULL ? name : value);
 }
 
-void node_names_write(struct node_page *page, const char *facet, const char *value)
+void node_names_add(struct node_page *page, struct node_view *parent, const char *key,
+		    const char *facet, const char *value)
 {
 	char room[NODE_LOCALE_NAME_BYTES];
 
-	node_html_raw(&page->html, "<bdi>");
-	node_html_text(&page->html, node_names_of(page, facet, value, room));
-	node_html_raw(&page->html, "</bdi>");
+	node_view_text(parent, key,
+		       value[0] != '\0' ? node_names_of(page, facet, value, room) : "");
 }

@@ -9,7 +9,8 @@
 const char *node_names_of(struct node_page *page, const char *facet, const char *value,
 			  char room[NODE_LOCALE_NAME_BYTES]);
 
-/* Write it as text. */
-void node_names_write(struct node_page *page, const char *facet, const char *value);
+/* Add that name to a view; "" for the value "". */
+void node_names_add(struct node_page *page, struct node_view *parent, const char *key,
+		    const char *facet, const char *value);
 
 #endif

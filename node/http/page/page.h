@@ -1,8 +1,9 @@
-/* node/http/page/page.h - what all pages share: whose reader it is for, what stands above and
- * below, and links that keep the reader's language.
+/* node/http/page/page.h - what all pages share: the reader's language, the data of the header and
+ * footer, and data that several templates use.
  *
- * A page is HTML that needs no script and loads nothing but the outline of the world.  Its writers
- * append to page->html, which remembers the first failure, so that they return nothing.
+ * A page is HTML that needs no script and loads nothing but the outline of the world.  Its module
+ * adds data to page->view and then renders a template.  The page records the first failure, so
+ * these functions return no error.
  */
 #ifndef NODE_HTTP_PAGE_PAGE_H
 #define NODE_HTTP_PAGE_PAGE_H
@@ -14,6 +15,8 @@
 #include "catalog/base/value.h"
 #include "node/html.h"
 #include "node/http/page/locale.h"
+#include "node/http/page/marked.h"
+#include "node/http/page/view.h"
 #include "node/http/page/words.h"
 #include "node/http/api/search.h"
 
@@ -38,7 +41,9 @@ struct node_page {
 	char texts[NODE_WORDS_TAG_BYTES]; /* the language of titles that the reader likes best; "":
 					     none */
 	const struct node_http_search *search; /* NULL: the page is of none */
-	struct catalog_span head;              /* markup for programs, borrowed; as it is */
+	struct node_marked marked;             /* the words that the helper "highlight" marks */
+	struct node_view_arena arena;
+	struct node_view *view; /* the root of the template's data */
 	int64_t now_s;
 };
 
@@ -51,55 +56,44 @@ void node_page_open(struct node_page *page, const struct node_page_reader *reade
 		    struct catalog_buffer *buffer);
 int node_page_close(struct node_page *page);
 
-/* What stands above and below a page's own part.  title is text, for the window; "": the
- * federation's name alone.  The front page has a search field of its own. */
-enum node_page_kind { NODE_PAGE_FRONT, NODE_PAGE_FOUND, NODE_PAGE_OTHER };
-void node_page_begin(struct node_page *page, enum node_page_kind kind, const char *title);
-void node_page_end(struct node_page *page);
+/* Write a template with page->view, and the data of the header and footer under "page".  title is
+ * for the window, in the reader's language; "": the federation's name alone. */
+void node_page_render(struct node_page *page, const char *template, const char *title);
 
-/* --- attributes --------------------------------------------------------------------------- */
-
-/* "lang=fr" after mark ("?" or "&amp;") if the address names a language: within an href, whose
- * links keep it. */
-void node_page_keep_lang(struct node_page *page, const char *mark);
-
-/* href to a path of this server ("/members"), which keeps the language. */
-void node_page_href(struct node_page *page, const char *path);
-
-/* href to a search for one thing: theme=health. */
-void node_page_href_search(struct node_page *page, const char *name, const char *value);
-
-/* href to the page's search, with changes, below a path. */
-void node_page_href_change(struct node_page *page, const char *path,
-			   const struct node_http_search_change *changes, size_t count);
-
-/* href to a listing, or to what is below it (tail, "": nothing). */
-void node_page_href_listing(struct node_page *page, const char *member, const char *id,
-			    const char *tail);
-
-/* What tells a reference manager that a listing is on the page (node/http/export/cite.h). */
-void node_page_reference(struct node_page *page, const char *member, const char *id);
-
-/* lang (if tag is one) and dir of a text in the language tag. */
-void node_page_tongue(struct node_page *page, const char *tag);
-
-/* --- buttons ------------------------------------------------------------------------------ */
-
-/* "Copy", which copies the element before it; script.js shows it, and what it says afterwards. */
-void node_page_copy(struct node_page *page);
-
-/* --- values ------------------------------------------------------------------------------- */
-
-/* The best text of a LANG map for the reader, in a span of its language. */
-void node_page_text(struct node_page *page, const struct catalog_value *lang_map);
-
-void node_page_number(struct node_page *page, int64_t number);
-
-/* What the search of the page says, "" if nothing; and whether it says something. */
+/* The value of a search parameter, "" if it has none; and whether it has one. */
 const char *node_page_parameter(const struct node_page *page, const char *name);
 bool node_page_is_given(const struct node_page *page, const char *name);
 
-/* The member of that name, called as it is in the charter, linked to its page. */
-void node_page_member(struct node_page *page, const char *name);
+/* Each of the following adds one item to parent. */
+
+/* The translation of an English label from a table. */
+void node_page_label(const struct node_page *page, struct node_view *parent, const char *key,
+		     const char *english);
+
+/* "lang": a language tag; "" if tag is NULL or "und". */
+void node_page_lang(struct node_view *parent, const char *tag);
+
+/* For text.html: the reader's best text of a LANG map, with "long" if it exceeds long_bytes; false
+ * if there is none. */
+void node_page_text(const struct node_page *page, struct node_view *parent, const char *key,
+		    const struct catalog_value *lang_map, size_t long_bytes);
+
+/* For link.html. */
+void node_page_link(struct node_view *parent, const char *key, const char *url, const char *text);
+
+/* For member-link.html: a member's name, and its title in the charter; false if name is "". */
+void node_page_member(const struct node_page *page, struct node_view *parent, const char *key,
+		      const char *name);
+
+/* The URL of the page's search below a path, with changes. */
+void node_page_target(const struct node_page *page, struct node_view *parent, const char *key,
+		      const char *path, const struct node_http_search_change *changes,
+		      size_t count);
+
+/* "reference": a listing's identifier for reference managers (node/http/export/cite.h). */
+void node_page_reference(struct node_view *parent, const char *member, const char *id);
+
+/* A text that was written into buffer with the result r.  Closes buffer. */
+void node_page_take(struct node_view *parent, const char *key, struct catalog_buffer *buffer, int r);
 
 #endif

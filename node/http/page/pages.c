@@ -391,7 +391,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		       struct node_error *ret_error)
 {
 	struct catalog_value *show = NULL, *history = NULL, *like = NULL;
-	struct catalog_buffer head = {0};
+	struct catalog_buffer canonical = {0}, schema = {0};
 	struct node_page page;
 	int r;
 
@@ -412,15 +412,15 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 								page.texts, NULL),
 				 catalog_value_get(listing, "keyword"), page.texts);
 		reply->status = is_gone ? 410 : 200;
-		r = node_http_links_add(context, show, &reply->links, &head);
-		page.head = catalog_buffer_span(&head);
+		r = node_http_links_add(context, show, &reply->links, &canonical, &schema);
+		node_page_take(page.view, "canonical", &canonical, r);
+		node_page_take(page.view, "schema", &schema, r);
 		if (is_gone)
 			node_listing_write_gone(&page, &answers);
 		else
 			write_current(context, &page, &answers);
 	}
 	r = close_page(&page, r, ret_error, reply);
-	catalog_buffer_close(&head);
 	catalog_value_free(show);
 	catalog_value_free(history);
 	catalog_value_free(like);

@@ -5,7 +5,7 @@
 
 #include "node/http/page/page.h"
 
-/* history is the answer to "history". */
-void node_past_write(struct node_page *page, const struct catalog_value *history);
+/* Add the data of history.html; history is the response to "history". */
+void node_past_add(struct node_page *page, const struct catalog_value *history);
 
 #endif

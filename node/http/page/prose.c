@@ -33,7 +33,7 @@ static size_t address_len(const char *text)
 }
 
 /* Text, in which addresses are links. */
-static void write_text(struct node_page *page, const char *text, bool in_link)
+static void write_text(struct node_html *html, const char *text, bool in_link)
 {
 	const char *at = text, *written = text;
 	char url[URL_MAX + 1];
@@ -45,25 +45,25 @@ static void write_text(struct node_page *page, const char *text, bool in_link)
 			at += 4;
 			continue;
 		}
-		node_html_text_n(&page->html, written, (size_t)(at - written));
+		node_html_text_n(html, written, (size_t)(at - written));
 		memcpy(url, at, len);
 		url[len] = '\0';
-		node_html_link(&page->html, url, url);
+		node_html_link(html, url, url);
 		at = written = at + len;
 	}
-	node_html_text(&page->html, written);
+	node_html_text(html, written);
 }
 
 /* Paragraphs are what empty lines divide. */
-static void write_paragraphs(struct node_page *page, const char *text)
+static void write_paragraphs(struct node_html *html, const char *text)
 {
 	while (*text != '\0') {
 		const char *end = strstr(text, "\n\n");
 		size_t len = end != NULL ? (size_t)(end - text) : strlen(text);
 
-		node_html_raw(&page->html, "<p class=\"lines\">");
-		node_html_text_n(&page->html, text, len);
-		node_html_raw(&page->html, "</p>\n");
+		node_html_raw(html, "<p class=\"lines\">");
+		node_html_text_n(html, text, len);
+		node_html_raw(html, "</p>\n");
 		text += len;
 		text += strspn(text, "\n");
 	}
@@ -103,17 +103,17 @@ static bool is_link(cmark_node *node)
 		strncasecmp(url, "mailto:", 7) == 0);
 }
 
-static void write_link(struct node_page *page, cmark_node *node, bool is_begin)
+static void write_link(struct node_html *html, cmark_node *node, bool is_begin)
 {
 	if (!is_link(node))
 		return;
 	if (!is_begin) {
-		node_html_raw(&page->html, "</a>");
+		node_html_raw(html, "</a>");
 		return;
 	}
-	node_html_raw(&page->html, "<a rel=\"nofollow noopener noreferrer\" href=\"");
-	node_html_text(&page->html, cmark_node_get_url(node));
-	node_html_raw(&page->html, "\">");
+	node_html_raw(html, "<a rel=\"nofollow noopener noreferrer\" href=\"");
+	node_html_text(html, cmark_node_get_url(node));
+	node_html_raw(html, "\">");
 }
 
 /* Whether a line only ends since it was full: a short one was meant to end. */
@@ -127,34 +127,34 @@ static bool is_wrapped(cmark_node *line_break)
 	return line != NULL && strlen(line) >= FULL_LINE;
 }
 
-static void enter(struct node_page *page, cmark_node *node, bool in_link)
+static void enter(struct node_html *html, cmark_node *node, bool in_link)
 {
 	switch (cmark_node_get_type(node)) {
 	case CMARK_NODE_TEXT:
 	case CMARK_NODE_HTML_INLINE:
-		write_text(page, cmark_node_get_literal(node), in_link);
+		write_text(html, cmark_node_get_literal(node), in_link);
 		return;
 	case CMARK_NODE_CODE:
-		node_html_raw(&page->html, "<code>");
-		node_html_text(&page->html, cmark_node_get_literal(node));
-		node_html_raw(&page->html, "</code>");
+		node_html_raw(html, "<code>");
+		node_html_text(html, cmark_node_get_literal(node));
+		node_html_raw(html, "</code>");
 		return;
 	/* Mostly an indented paragraph, or a table. */
 	case CMARK_NODE_CODE_BLOCK:
 	case CMARK_NODE_HTML_BLOCK:
-		node_html_raw(&page->html, "<p class=\"lines\">");
-		write_text(page, cmark_node_get_literal(node), in_link);
-		node_html_raw(&page->html, "</p>\n");
+		node_html_raw(html, "<p class=\"lines\">");
+		write_text(html, cmark_node_get_literal(node), in_link);
+		node_html_raw(html, "</p>\n");
 		return;
 	case CMARK_NODE_SOFTBREAK:
-		node_html_raw(&page->html, is_wrapped(node) ? "\n" : "<br>");
+		node_html_raw(html, is_wrapped(node) ? "\n" : "<br>");
 		return;
-	case CMARK_NODE_LINEBREAK: node_html_raw(&page->html, "<br>"); return;
-	default: node_html_raw(&page->html, markup_of(node, true));
+	case CMARK_NODE_LINEBREAK: node_html_raw(html, "<br>"); return;
+	default: node_html_raw(html, markup_of(node, true));
 	}
 }
 
-void node_prose_write(struct node_page *page, const char *text)
+void node_prose_write(struct node_html *html, const char *text)
 {
 	size_t len = strlen(text), links = 0;
 	cmark_node *document = len <= NODE_PROSE_BYTES_MAX
@@ -167,18 +167,18 @@ void node_prose_write(struct node_page *page, const char *text)
 		cmark_consolidate_text_nodes(document); /* an address with "_" in it is one text */
 	iter = document != NULL ? cmark_iter_new(document) : NULL;
 	if (iter == NULL)
-		write_paragraphs(page, text);
+		write_paragraphs(html, text);
 	while (iter != NULL && (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE) {
 		cmark_node *node = cmark_iter_get_node(iter);
 		bool is_begin = event == CMARK_EVENT_ENTER;
 
 		if (cmark_node_get_type(node) == CMARK_NODE_LINK) {
-			write_link(page, node, is_begin);
+			write_link(html, node, is_begin);
 			links = is_begin ? links + 1 : links - 1;
 		} else if (is_begin) {
-			enter(page, node, links > 0);
+			enter(html, node, links > 0);
 		} else {
-			node_html_raw(&page->html, markup_of(node, false));
+			node_html_raw(html, markup_of(node, false));
 		}
 	}
 	if (iter != NULL)

@@ -7,10 +7,10 @@
 #ifndef NODE_HTTP_PAGE_PROSE_H
 #define NODE_HTTP_PAGE_PROSE_H
 
-#include "node/http/page/page.h"
+#include "node/html.h"
 
 #define NODE_PROSE_BYTES_MAX (24u * 1024) /* a longer text is written as paragraphs and no more */
 
-void node_prose_write(struct node_page *page, const char *text);
+void node_prose_write(struct node_html *html, const char *text);
 
 #endif

@@ -4,15 +4,14 @@
 
 #include "node/http/page/page.h"
 
-/* Write the answer of `use`, as hits and listings have it (node/answer/control.h): "Yes, if you
- * name the source".  Nothing if use is NULL. */
-void node_terms_write(struct node_page *page, const struct catalog_value *use);
+/* Add "use", for use.html: the answer in the `use` of a hit or listing (node/answer/control.h).
+ * It is false if use is NULL. */
+void node_terms_add_use(const struct node_page *page, struct node_view *view,
+			const struct catalog_value *use);
 
-/* Write why, in a sentence: `because`, as there.  Nothing if it is NULL. */
-void node_terms_reason(struct node_page *page, const struct catalog_value *because);
-
-/* What a yes asks for, as a list: "Name the source."  Nothing if it asks for nothing. */
-void node_terms_asked(struct node_page *page, const struct catalog_value *because);
+/* Add the data of use-reason.html, or of use-duties.html, from `because`, which may be NULL. */
+void node_terms_add_reason(struct node_view *view, const struct catalog_value *because);
+void node_terms_add_duties(struct node_view *view, const struct catalog_value *because);
 
 /* The English words of the answer whose value is `value`, as in the table of words; NULL if there
  * is none. */

@@ -5,11 +5,7 @@
 
 #include "node/http/page/page.h"
 
-/* The second list of an answer to "search", if it has one. */
-void node_translated_write(struct node_page *page, const struct catalog_value *found);
-
-/* What else was searched for, where the answer itself is of translations, or of none at the
- * reader's wish: nothing elsewhere. */
-void node_translated_say(struct node_page *page, const struct catalog_value *found);
+/* Add to search.html's data the translations that a search used, and its second list of hits. */
+void node_translated_add(struct node_page *page, const struct catalog_value *found);
 
 #endif

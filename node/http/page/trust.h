@@ -8,11 +8,10 @@
 
 #include "node/http/page/page.h"
 
-/* Warnings that nobody may overlook: two histories of one member, two amendments of one number. */
-void node_trust_warn(struct node_page *page, const struct catalog_value *status);
+/* For warnings.html: two histories of one member, two amendments of one number, no peers. */
+void node_trust_add_warnings(struct node_view *view, const struct catalog_value *status);
 
-/* In a few words how a member's catalogue stands here: "up to date", "silent since 3 March 2026".
- */
-void node_trust_state(struct node_page *page, const struct catalog_value *member);
+/* For member-state.html: "up to date", "silent since 3 March 2026". */
+void node_trust_add_state(struct node_view *view, const struct catalog_value *member);
 
 #endif

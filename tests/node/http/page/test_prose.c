@@ -6,9 +6,9 @@
 
 static struct catalog_buffer written;
 
-static const char *finish(struct node_page *page)
+static const char *finish(struct node_html *html)
 {
-	assert_int_equal(page->html.failed, 0);
+	assert_int_equal(html->failed, 0);
 	assert_int_equal(catalog_buffer_append(&written, "", 1), 0);
 	return (const char *)written.bytes;
 }
@@ -39,11 +39,11 @@ static void test_markdown_is_shown(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		struct node_page page = {.html = {.buffer = &written}};
+		struct node_html html = {.buffer = &written};
 
 		written.len = 0;
-		node_prose_write(&page, cases[i][0]);
-		assert_string_equal(finish(&page), cases[i][1]);
+		node_prose_write(&html, cases[i][0]);
+		assert_string_equal(finish(&html), cases[i][1]);
 	}
 	catalog_buffer_close(&written);
 }
@@ -71,14 +71,14 @@ static void test_words_of_the_search_are_marked(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-		struct node_page page = {.html = {.buffer = &written}};
+		struct node_html html = {.buffer = &written};
 		struct node_marked marked;
 
 		written.len = 0;
 		node_marked_read(&marked, cases[i][0]);
 		node_marked_pass_over(&marked, cases[i][0], "es-AR");
-		node_marked_write(&page, &marked, cases[i][1]);
-		assert_string_equal(finish(&page), cases[i][2]);
+		node_marked_write(&html, &marked, cases[i][1]);
+		assert_string_equal(finish(&html), cases[i][2]);
 	}
 	catalog_buffer_close(&written);
 }
