@@ -41,9 +41,13 @@ static bool is_override(const char *text, size_t len)
 
 void node_html_text_n(struct node_html *html, const char *text, size_t len)
 {
+	static const bool is_special[256] = {['&'] = true, ['<'] = true,  ['>'] = true,
+					     ['"'] = true, ['\''] = true, [0xe2] = true};
 	size_t from = 0;
 
 	for (size_t i = 0; i < len; i++) {
+		if (!is_special[(unsigned char)text[i]])
+			continue;
 		bool turns = is_override(text + i, len - i);
 		const char *instead = turns ? "\xef\xbf\xbd" : entity(text[i]);
 
@@ -83,14 +87,18 @@ void node_html_print(struct node_html *html, const char *format, ...)
 void node_html_segment(struct node_html *html, const char *text)
 {
 	static const char digits[] = "0123456789ABCDEF";
+	static const char unreserved[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-._~";
 
-	for (; *text != '\0'; text++) {
-		unsigned char c = (unsigned char)*text;
+	while (*text != '\0') {
+		size_t len = strspn(text, unreserved);
+		unsigned char c = (unsigned char)text[len];
 		char escaped[3] = {'%', digits[c >> 4], digits[c & 15]};
-		bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
-			     (c >= '0' && c <= '9') || strchr("-._~", c) != NULL;
 
-		node_html_raw_n(html, plain ? text : escaped, plain ? 1 : 3);
+		node_html_raw_n(html, text, len);
+		if (c != '\0')
+			node_html_raw_n(html, escaped, sizeof escaped);
+		text += len + (c != '\0');
 	}
 }
 

@@ -179,6 +179,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/past.c %D%/http/page/past.h \
 	%D%/http/page/prose.c %D%/http/page/prose.h \
 	%D%/http/page/results.c %D%/http/page/results.h \
+	%D%/http/page/pool.c %D%/http/page/pool.h %D%/http/state.h \
 	%D%/http/page/template.c %D%/http/page/template.h \
 	%D%/http/page/view.c %D%/http/page/view.h \
 	%D%/http/page/trust.c %D%/http/page/trust.h \

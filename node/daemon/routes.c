@@ -1,5 +1,8 @@
 #include "node/daemon/routes.h"
 
+#include <errno.h>
+#include <stdlib.h>
+
 #include "node/http/api/api.h"
 #include "node/http/api/feeds.h"
 #include "node/http/api/follow.h"
@@ -23,6 +26,7 @@
 #include "node/http/page/lists.h"
 #include "node/http/page/page.h"
 #include "node/http/page/pages.h"
+#include "node/http/state.h"
 
 static const struct node_http_route reads[] = {
 	/* Pages */
@@ -445,20 +449,30 @@ static const struct node_http_route writes[] = {
 
 _Static_assert(NODE_PAGE_POLICY_BYTES <= NODE_HTTP_ROUTE_POLICY_BYTES, "the policy fits");
 
+static void free_state(void *arg)
+{
+	struct node_http_state *state = arg;
+
+	if (state == NULL)
+		return;
+	node_ckan_free(state->ckan);
+	node_pool_free(state->locales);
+	free(state);
+}
+
 static int new_state(struct catalog_store *store, const struct catalog_charter *charter,
 		     void **ret_state)
 {
-	struct node_ckan *ckan = NULL;
-	int r = node_ckan_new(store, charter, &ckan);
+	struct node_http_state *state = calloc(1, sizeof *state);
+	int r = state != NULL ? node_ckan_new(store, charter, &state->ckan) : -ENOMEM;
 
 	if (r == 0)
-		*ret_state = ckan;
+		r = node_pool_new(&state->locales);
+	if (r == 0)
+		*ret_state = state;
+	else
+		free_state(state);
 	return r;
-}
-
-static void free_state(void *state)
-{
-	node_ckan_free(state);
 }
 
 static int write_error_page(const struct catalog_charter *charter, const char *accept_language,

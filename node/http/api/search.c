@@ -286,12 +286,16 @@ static int put_encoded(struct catalog_buffer *target, const char *text, size_t l
 {
 	static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
 				    "0123456789-._~,:/";
+	static const char digits[] = "0123456789ABCDEF";
 	int r = 0;
 
-	for (size_t i = 0; i < len && r == 0; i++)
-		r = strchr(plain, text[i]) != NULL
-			    ? catalog_buffer_append(target, text + i, 1)
-			    : catalog_buffer_print(target, "%%%02X", (unsigned char)text[i]);
+	for (size_t i = 0; i < len && r == 0; i++) {
+		unsigned char c = (unsigned char)text[i];
+		const char escaped[] = {'%', digits[c >> 4], digits[c & 15]};
+
+		r = strchr(plain, c) != NULL ? catalog_buffer_append(target, text + i, 1)
+					     : catalog_buffer_append(target, escaped, 3);
+	}
 	return r;
 }
 
@@ -322,11 +326,13 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 	int r = catalog_buffer_append(target, path, strlen(path));
 
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS && r == 0; i++) {
-		const char *value =
-			catalog_among_texts(names[i], places, 3) ? NULL : search->values[i];
+		const char *value = search->values[i];
 
+		if (value != NULL && catalog_among_texts(names[i], places, 3))
+			value = NULL;
 		for (size_t k = 0; k < count; k++)
-			if (strcmp(names[i], changes[k].name) == 0)
+			if (names[i][0] == changes[k].name[0] &&
+			    strcmp(names[i], changes[k].name) == 0)
 				value = changes[k].value;
 		if (value == NULL)
 			continue;

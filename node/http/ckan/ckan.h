@@ -13,6 +13,7 @@
 #include "node/http/ckan/order.h"
 #include "node/http/ckan/roll.h"
 #include "node/http/route.h"
+#include "node/http/state.h"
 
 /* What lives as long as the server. */
 struct node_ckan {
@@ -34,7 +35,7 @@ void node_ckan_free(struct node_ckan *ckan); /* NULL is allowed */
 /* The CKAN state of the server that received a request. */
 static inline struct node_ckan *node_ckan_of(const struct node_http_context *context)
 {
-	return context->state;
+	return ((const struct node_http_state *)context->state)->ckan;
 }
 
 /* Functions of the table of routes. */

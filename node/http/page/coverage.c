@@ -84,7 +84,8 @@ static void add_regions(struct node_page *page, const char *chosen)
 
 		node_view_text(view, "value", regions[i]);
 		node_names_add(page, view, "name", "region", regions[i]);
-		node_view_flag(view, "current", chosen != NULL && strcasecmp(chosen, regions[i]) == 0);
+		node_view_flag(view, "current",
+			       chosen != NULL && strcasecmp(chosen, regions[i]) == 0);
 	}
 }
 

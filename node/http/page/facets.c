@@ -61,8 +61,8 @@ static const char *period_of(const char *time, char room[NODE_LOCALE_NAME_BYTES]
 }
 
 /* One value that is searched by, and the search with the rest of them, one a line; NULL: none. */
-static void add_filter(struct node_page *page, struct node_view *list, const char *name, const char *title,
-			 const char *value, const char *rest)
+static void add_filter(struct node_page *page, struct node_view *list, const char *name,
+		       const char *title, const char *value, const char *rest)
 {
 	const struct node_http_search_change without[] = {
 		{name, rest}, {strcmp(name, "bbox") == 0 ? "box" : name, rest}};
@@ -89,7 +89,8 @@ static void add_filter(struct node_page *page, struct node_view *list, const cha
 }
 
 /* Each value of a facet. */
-static void add_facet_filters(struct node_page *page, struct node_view *list, const struct facet *facet)
+static void add_facet_filters(struct node_page *page, struct node_view *list,
+			      const struct facet *facet)
 {
 	char value[NODE_HTTP_REQUEST_TARGET_MAX], rest[NODE_HTTP_REQUEST_TARGET_MAX];
 	const char *lines = node_page_parameter(page, facet->name);
@@ -98,7 +99,8 @@ static void add_facet_filters(struct node_page *page, struct node_view *list, co
 		len = strcspn(lines, "\n");
 		(void)snprintf(value, sizeof value, "%.*s", (int)len, lines); /* it fits */
 		(void)node_http_search_toggle(page->search, facet->name, value, rest);
-		add_filter(page, list, facet->name, facet->title, value, rest[0] != '\0' ? rest : NULL);
+		add_filter(page, list, facet->name, facet->title, value,
+			   rest[0] != '\0' ? rest : NULL);
 	}
 }
 

@@ -99,7 +99,8 @@ void node_facts_add_contacts(struct node_view *view, const struct catalog_value 
 
 		view = node_view_map(list, NULL);
 		node_view_copy(view, contact, "name phone");
-		node_view_text(view, "email", strncasecmp(email, "mailto:", 7) == 0 ? email + 7 : email);
+		node_view_text(view, "email",
+			       strncasecmp(email, "mailto:", 7) == 0 ? email + 7 : email);
 		if (url[0] != '\0')
 			node_page_link(view, "site", url, url);
 	}
@@ -206,18 +207,20 @@ static void add_places(const struct facts *facts)
 static void add_keywords(const struct facts *facts)
 {
 	const struct catalog_value *map;
-	struct node_view *list =
-		node_view_list(node_view_map(add_fact(facts, "keyword", &map), "keywords"), "words");
+	struct node_view *list = node_view_list(
+		node_view_map(add_fact(facts, "keyword", &map), "keywords"), "words");
 
 	for (size_t i = 0, added = 0; i < catalog_value_count(map); i++) {
 		const char *tag;
 		const struct catalog_value *words = catalog_value_at(map, i, &tag);
 
-		for (size_t k = 0; k < catalog_value_count(words) && added < TERMS_MAX; k++, added++) {
+		for (size_t k = 0; k < catalog_value_count(words) && added < TERMS_MAX;
+		     k++, added++) {
 			struct node_view *view = node_view_map(list, NULL);
 
 			node_page_lang(view, tag);
-			node_view_text(view, "text", catalog_value_text(catalog_value_at(words, k, NULL)));
+			node_view_text(view, "text",
+				       catalog_value_text(catalog_value_at(words, k, NULL)));
 		}
 	}
 }
@@ -338,7 +341,8 @@ static void add_property(const struct facts *facts, const struct catalog_propert
 	text = catalog_value_text(found.value);
 	if (type == CATALOG_PROPERTY_DATE && !property->is_list) {
 		if (text != NULL && text[0] != '\0')
-			node_view_time(add_labelled(facts, property->label), "day", NODE_VIEW_DATE, text);
+			node_view_time(add_labelled(facts, property->label), "day", NODE_VIEW_DATE,
+				       text);
 	} else if (type == CATALOG_PROPERTY_TEXT || type == CATALOG_PROPERTY_RIGHTS) {
 		if (catalog_listing_text(found.value, facts->page->texts, NULL) != NULL)
 			node_page_text(facts->page, add_labelled(facts, property->label), "prose",

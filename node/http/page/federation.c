@@ -38,7 +38,8 @@ static void add_profile(struct node_view *view, const struct catalog_profile *pr
 		const char *url = profile->licences[i];
 		char name[CATALOG_CONCEPT_NAME_BYTES];
 
-		node_page_link(licences, NULL, url, catalog_concept_name(url, name) == 0 ? name : url);
+		node_page_link(licences, NULL, url,
+			       catalog_concept_name(url, name) == 0 ? name : url);
 	}
 	add_limit(view, "listings_max", profile->listings_max);
 	add_limit(view, "bytes_max", profile->listing_bytes_max);
@@ -77,7 +78,8 @@ static const char *add_details(const struct node_page *page, struct node_view *v
 	case CATALOG_CHANGE_READMIT: verb = "readmit"; break;
 	case CATALOG_CHANGE_EXPEL: verb = "expel"; break;
 	}
-	add_member_title(view, catalog_charter_member(page->reader.charter, change->as.move.member));
+	add_member_title(view,
+			 catalog_charter_member(page->reader.charter, change->as.move.member));
 	return verb;
 }
 

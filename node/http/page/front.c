@@ -49,7 +49,8 @@ void node_front_write(struct node_page *page, const struct catalog_value *status
 	node_view_flag(view, "front", true);
 	node_front_add_figures(page, status);
 	node_map_add_countries(page, view, catalog_value_get(facets, "country"));
-	node_facets_add_values(page, node_view_list(view, "countries"), found, "country", COUNTRIES);
+	node_facets_add_values(page, node_view_list(view, "countries"), found, "country",
+			       COUNTRIES);
 	node_facets_add_values(page, node_view_list(view, "themes"), found, "theme", THEMES);
 	node_hits_add_titles(page, view, catalog_value_get(found, "hits"), SIZE_MAX);
 	node_page_render(page, "front", "");

@@ -7,7 +7,8 @@
 
 /* Add "hits", for hits.html; hits is a list as in the response to "search"
  * (node/answer/control.h). */
-void node_hits_add(struct node_page *page, struct node_view *view, const struct catalog_value *hits);
+void node_hits_add(struct node_page *page, struct node_view *view,
+		   const struct catalog_value *hits);
 
 /* Add "hits", for titles.html: at most max_count of them. */
 void node_hits_add_titles(struct node_page *page, struct node_view *view,

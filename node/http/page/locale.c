@@ -15,8 +15,16 @@
 #include <unicode/ureldatefmt.h>
 #include <unicode/ustring.h>
 
-#define TEXT_MAX 160 /* UTF-16 units of what is formatted */
-#define DAY_S    86400
+#define TEXT_MAX  160 /* UTF-16 units of what is formatted */
+#define DAY_S     86400
+#define NAMES     512 /* in the cache; a key has one slot, by its hash */
+#define KEY_BYTES 120
+
+struct node_locale_name {
+	node_locale_finder *find; /* NULL: the slot is empty */
+	bool is_found;
+	char key[KEY_BYTES], name[NODE_LOCALE_NAME_BYTES];
+};
 
 enum date { YEAR, MONTH, DAY, MOMENT };
 _Static_assert(MOMENT + 1 == NODE_LOCALE_DATES, "a formatter for each kind of date");
@@ -40,12 +48,15 @@ void node_locale_init(struct node_locale *locale, const char *tag)
 void node_locale_close(struct node_locale *locale)
 {
 	unumf_close(locale->number);
-	unumf_close(locale->size);
+	unumf_closeResult(locale->result);
+	for (size_t i = 0; i < NODE_LOCALE_SIZES; i++)
+		unumf_close(locale->sizes[i]);
 	for (size_t i = 0; i < NODE_LOCALE_DATES; i++)
 		if (locale->dates[i] != NULL)
 			udat_close(locale->dates[i]);
 	if (locale->ago != NULL)
 		ureldatefmt_close(locale->ago);
+	free(locale->names);
 }
 
 bool node_locale_is_rtl(const struct node_locale *locale)
@@ -74,16 +85,15 @@ static int format_number(struct node_locale *locale, void **formatter, const UCh
 			 double number, struct catalog_buffer *text)
 {
 	UErrorCode status = U_ZERO_ERROR;
-	UFormattedNumber *result;
 	UChar digits[TEXT_MAX];
 	int32_t len;
 
 	if (*formatter == NULL)
 		*formatter = unumf_openForSkeletonAndLocale(skeleton, -1, locale->id, &status);
-	result = unumf_openResult(&status);
-	unumf_formatDouble(*formatter, number, result, &status);
-	len = unumf_resultToString(result, digits, TEXT_MAX, &status);
-	unumf_closeResult(result);
+	if (locale->result == NULL)
+		locale->result = unumf_openResult(&status);
+	unumf_formatDouble(*formatter, number, locale->result, &status);
+	len = unumf_resultToString(locale->result, digits, TEXT_MAX, &status);
 	return U_FAILURE(status) ? -EINVAL : append(digits, len, text);
 }
 
@@ -100,7 +110,7 @@ int node_locale_bytes(struct node_locale *locale, int64_t bytes, struct catalog_
 	static const struct {
 		const char *word;
 		const UChar *skeleton;
-	} units[] = {
+	} units[NODE_LOCALE_SIZES] = {
 		{"bytes", u"measure-unit/digital-byte unit-width-full-name precision-integer"},
 		{"kB", u"measure-unit/digital-kilobyte unit-width-short @@#"},
 		{"MB", u"measure-unit/digital-megabyte unit-width-short @@#"},
@@ -109,7 +119,6 @@ int node_locale_bytes(struct node_locale *locale, int64_t bytes, struct catalog_
 		{"PB", u"measure-unit/digital-petabyte unit-width-short @@#"},
 	};
 	double number = (double)bytes;
-	void *formatter = NULL;
 	size_t unit = 0;
 	int r;
 
@@ -117,12 +126,7 @@ int node_locale_bytes(struct node_locale *locale, int64_t bytes, struct catalog_
 		number /= 1000;
 		unit++;
 	}
-	if (unit == 2) { /* most files; kept */
-		r = format_number(locale, &locale->size, units[unit].skeleton, number, text);
-	} else {
-		r = format_number(locale, &formatter, units[unit].skeleton, number, text);
-		unumf_close(formatter);
-	}
+	r = format_number(locale, &locale->sizes[unit], units[unit].skeleton, number, text);
 	return r == -EINVAL ? catalog_buffer_print(text, "%.0f %s", number, units[unit].word) : r;
 }
 
@@ -351,4 +355,27 @@ bool node_locale_region(const struct node_locale *locale, const char *english,
 		return find_name(locale, id, uloc_getDisplayCountry, ret_name);
 	}
 	return false;
+}
+
+bool node_locale_name(struct node_locale *locale, node_locale_finder *find, const char *key,
+		      char ret_name[NODE_LOCALE_NAME_BYTES])
+{
+	size_t len = strlen(key), hash = (uintptr_t)find >> 4;
+	struct node_locale_name *slot;
+
+	if (locale->names == NULL)
+		locale->names = calloc(NAMES, sizeof *locale->names);
+	if (locale->names == NULL || len >= KEY_BYTES)
+		return find(locale, key, ret_name);
+	for (size_t i = 0; i < len; i++)
+		hash = hash * 31 + (unsigned char)key[i];
+	slot = &locale->names[hash % NAMES];
+	if (slot->find != find || strcmp(slot->key, key) != 0) {
+		slot->find = find;
+		slot->is_found = find(locale, key, slot->name);
+		memcpy(slot->key, key, len + 1);
+	}
+	if (slot->is_found)
+		memcpy(ret_name, slot->name, NODE_LOCALE_NAME_BYTES);
+	return slot->is_found;
 }

@@ -1,8 +1,8 @@
 /* node/http/page/locale.h - numbers, sizes, dates and the names of places and languages as a reader
  * writes them (ICU).
  *
- * What formats is made when it is first needed, since that costs more than formatting.  A function
- * that cannot format appends what it was given.
+ * A formatter is created when it is first needed, which costs far more than using it: a server
+ * keeps locales in a pool (pool.h).  A function that cannot format appends what it was given.
  *
  * Threads  one struct per thread.
  */
@@ -16,13 +16,16 @@
 
 #define NODE_LOCALE_NAME_BYTES 160
 #define NODE_LOCALE_DATES      4 /* year, month, day, moment */
+#define NODE_LOCALE_SIZES      6 /* bytes to petabytes */
 
 struct node_locale {
 	char id[64];                    /* ICU's */
 	char tag[36];                   /* BCP 47 */
-	void *number, *size;            /* UNumberFormatter */
+	void *number, *result;          /* UNumberFormatter, UFormattedNumber */
+	void *sizes[NODE_LOCALE_SIZES]; /* UNumberFormatter */
 	void *dates[NODE_LOCALE_DATES]; /* UDateFormat */
 	void *ago;                      /* URelativeDateTimeFormatter */
+	struct node_locale_name *names; /* the cache of node_locale_name() */
 };
 
 /* Begin with a language tag; node_locale_close() ends it. */
@@ -56,5 +59,14 @@ bool node_locale_language(const struct node_locale *locale, const char *tag,
 			  char ret_name[NODE_LOCALE_NAME_BYTES]);
 bool node_locale_region(const struct node_locale *locale, const char *english,
 			char ret_name[NODE_LOCALE_NAME_BYTES]);
+
+/* Find the name of key into ret_name, which depends on nothing but the locale and key.  Returns
+ * whether there is one. */
+typedef bool node_locale_finder(const struct node_locale *locale, const char *key,
+				char ret_name[NODE_LOCALE_NAME_BYTES]);
+
+/* Call find, or take its earlier result from the locale's cache. */
+bool node_locale_name(struct node_locale *locale, node_locale_finder *find, const char *key,
+		      char ret_name[NODE_LOCALE_NAME_BYTES]);
 
 #endif

@@ -63,7 +63,9 @@ static void add_dot(struct node_page *page, struct node_view *dots, const struct
 	node_view_print(dot, "x", "%.4g", place->longitude * NODE_MAP_STRETCH);
 	node_view_print(dot, "y", "%d", -place->latitude);
 	node_view_print(dot, "radius", "%.2g", 1.3 + 6 * sqrt((double)count / largest));
-	node_view_text(dot, "name", node_locale_country(&page->locale, upper, name) ? name : upper);
+	node_view_text(dot, "name",
+		       node_locale_name(&page->locale, node_locale_country, upper, name) ? name
+											 : upper);
 	node_view_number(dot, "count", count);
 }
 

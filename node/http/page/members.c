@@ -14,8 +14,8 @@
 #include "node/http/page/trust.h"
 
 #define TOGETHER_MAX 150 /* members in one table; of more, countries come first */
-#define SECTORS_MAX 30
-#define VALUES       8   /* of a member's facets */
+#define SECTORS_MAX  30
+#define VALUES       8 /* of a member's facets */
 
 /* --- groups ------------------------------------------------------------------------------- */
 

@@ -141,14 +141,16 @@ static bool year_of(struct node_page *page, const char *value, char room[NODE_LO
 }
 
 /* A concept that catalogues name by a URL or a code. */
-static const char *concept_of(const char *value, char room[NODE_LOCALE_NAME_BYTES])
+static bool find_concept(const struct node_locale *locale, const char *value,
+			 char ret_name[NODE_LOCALE_NAME_BYTES])
 {
 	char name[CATALOG_CONCEPT_NAME_BYTES];
 
+	(void)locale;
 	if (catalog_concept_name(value, name) != 0)
-		return NULL;
-	(void)snprintf(room, NODE_LOCALE_NAME_BYTES, "%s", name); /* it fits */
-	return room;
+		return false;
+	(void)snprintf(ret_name, NODE_LOCALE_NAME_BYTES, "%s", name); /* it fits */
+	return true;
 }
 
 /* Words of a source's own, which stand beside names that begin with a capital. */
@@ -185,9 +187,11 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	const char *name = NULL;
 
 	if (strcmp(facet, "country") == 0)
-		return node_locale_country(&page->locale, value, room) ? room : value;
+		return node_locale_name(&page->locale, node_locale_country, value, room) ? room
+											 : value;
 	if (strcmp(facet, "language") == 0)
-		return node_locale_language(&page->locale, value, room) ? room : value;
+		return node_locale_name(&page->locale, node_locale_language, value, room) ? room
+											  : value;
 	if (strcmp(facet, "publisher") == 0)
 		return publisher_of(page, value, room);
 	if (strcmp(facet, "frequency") == 0)
@@ -203,10 +207,11 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	else if (strcmp(facet, "theme") == 0)
 		name = theme_of(value);
 	else if (strcmp(facet, "region") == 0)
-		name = node_locale_region(&page->locale, value, room) ? room
-								      : catalog_region_title(value);
+		name = node_locale_name(&page->locale, node_locale_region, value, room)
+			       ? room
+			       : catalog_region_title(value);
 	else if (strcmp(facet, "licence") == 0 || strcmp(facet, "access") == 0)
-		name = concept_of(value, room);
+		name = node_locale_name(&page->locale, find_concept, value, room) ? room : NULL;
 	else if (strcmp(facet, "doi") == 0)
 		name = strcmp(value, "yes") == 0 ? NODE_WORDS("has a DOI") : NODE_WORDS("has none");
 	else if (strcmp(facet, "member") == 0 &&

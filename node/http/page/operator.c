@@ -130,7 +130,8 @@ static void add_harvests(struct node_view *list, const struct catalog_value *har
 		node_view_time(view, "date", NODE_VIEW_MOMENT, began);
 		node_view_time(view, "ago", NODE_VIEW_AGO, began);
 		for (size_t k = 0; k < sizeof counts / sizeof counts[0]; k++)
-			node_view_number(view, counts[k], catalog_value_get_int(harvest, counts[k], 0));
+			node_view_number(view, counts[k],
+					 catalog_value_get_int(harvest, counts[k], 0));
 	}
 }
 

@@ -55,7 +55,7 @@ void node_page_open(struct node_page *page, const struct node_page_reader *reade
 	page->view = node_view_root(&page->arena);
 	page->lang = request != NULL ? node_http_request_parameter(request, "lang") : NULL;
 	page->words = node_words_choose(page->lang, reader->accept_language, tag);
-	node_locale_init(&page->locale, tag);
+	node_pool_take(reader->locales, tag, &page->locale);
 	node_http_request_language(reader->accept_language, first);
 	(void)snprintf(page->texts, sizeof page->texts, "%s",
 		       page->lang != NULL ? page->lang : first); /* cut: a region less */
@@ -63,7 +63,7 @@ void node_page_open(struct node_page *page, const struct node_page_reader *reade
 
 int node_page_close(struct node_page *page)
 {
-	node_locale_close(&page->locale);
+	node_pool_return(page->reader.locales, &page->locale);
 	node_view_close(&page->arena);
 	return page->html.failed;
 }
@@ -195,7 +195,20 @@ static void add_language_url(const struct node_page *page, struct node_view *vie
 	node_page_take(view, "url", &text, url.failed);
 }
 
-/* Each language under its own name for itself. */
+/* A language's own name for itself, whoever reads it. */
+static bool find_own_name(const struct node_locale *reader, const char *tag,
+			  char ret_name[NODE_LOCALE_NAME_BYTES])
+{
+	struct node_locale locale;
+	bool is_found;
+
+	(void)reader;
+	node_locale_init(&locale, tag);
+	is_found = node_locale_language(&locale, tag, ret_name);
+	node_locale_close(&locale);
+	return is_found;
+}
+
 static void add_languages(struct node_page *page, struct node_view *frame)
 {
 	struct node_view *languages = node_view_list(frame, "languages");
@@ -205,12 +218,9 @@ static void add_languages(struct node_page *page, struct node_view *frame)
 		bool is_current = strcmp(tag, page->words->tag) == 0;
 		struct node_view *view = node_view_map(languages, NULL);
 		char room[NODE_LOCALE_NAME_BYTES];
-		struct node_locale locale;
-		const char *name;
+		const char *name =
+			node_locale_name(&page->locale, find_own_name, tag, room) ? room : tag;
 
-		node_locale_init(&locale, tag);
-		name = node_locale_language(&locale, tag, room) ? room : tag;
-		node_locale_close(&locale);
 		node_view_text(view, "tag", tag);
 		node_view_text(view, "name", name);
 		node_view_flag(view, "current", is_current);

@@ -16,6 +16,7 @@
 #include "node/html.h"
 #include "node/http/page/locale.h"
 #include "node/http/page/marked.h"
+#include "node/http/page/pool.h"
 #include "node/http/page/view.h"
 #include "node/http/page/words.h"
 #include "node/http/api/search.h"
@@ -30,6 +31,7 @@ struct node_page_reader {
 	const char *accept_language;             /* the header; NULL: none */
 	struct catalog_store *store;
 	struct node_written *written; /* NULL: names are as the index has them */
+	struct node_pool *locales;    /* NULL: the page creates its own */
 };
 
 struct node_page {
@@ -94,6 +96,7 @@ void node_page_target(const struct node_page *page, struct node_view *parent, co
 void node_page_reference(struct node_view *parent, const char *member, const char *id);
 
 /* A text that was written into buffer with the result r.  Closes buffer. */
-void node_page_take(struct node_view *parent, const char *key, struct catalog_buffer *buffer, int r);
+void node_page_take(struct node_view *parent, const char *key, struct catalog_buffer *buffer,
+		    int r);
 
 #endif

@@ -18,6 +18,7 @@
 #include "node/http/page/members.h"
 #include "node/http/page/operator.h"
 #include "node/http/page/results.h"
+#include "node/http/state.h"
 
 #define NEWEST     10  /* datasets on a member's page */
 #define LIKE_BYTES 300 /* of the words that others like a dataset are looked for by */
@@ -25,12 +26,14 @@
 static void open_page(const struct node_http_context *context, struct node_http_reply *reply,
 		      struct node_page *ret_page)
 {
+	const struct node_http_state *state = context->state;
 	const struct node_page_reader reader = {.charter = context->charter,
 						.request = context->request,
 						.target = context->target,
 						.accept_language = context->accept_language,
 						.store = context->store,
-						.written = context->written};
+						.written = context->written,
+						.locales = state->locales};
 
 	node_page_open(ret_page, &reader, &reply->body);
 }

@@ -146,9 +146,7 @@ static void enter(struct node_html *html, cmark_node *node, bool in_link)
 		write_text(html, cmark_node_get_literal(node), in_link);
 		node_html_raw(html, "</p>\n");
 		return;
-	case CMARK_NODE_SOFTBREAK:
-		node_html_raw(html, is_wrapped(node) ? "\n" : "<br>");
-		return;
+	case CMARK_NODE_SOFTBREAK: node_html_raw(html, is_wrapped(node) ? "\n" : "<br>"); return;
 	case CMARK_NODE_LINEBREAK: node_html_raw(html, "<br>"); return;
 	default: node_html_raw(html, markup_of(node, true));
 	}

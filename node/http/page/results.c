@@ -67,7 +67,8 @@ static void add_answers(const struct node_page *page)
 
 		(void)snprintf(other, sizeof other, "%s:%s", answers[i][0],
 			       colon != NULL ? colon + 1 : usage); /* cut: an answer will say */
-		add_choice(page, list, &with, answers[i][1], is_answer(usage, colon, answers[i][0]));
+		add_choice(page, list, &with, answers[i][1],
+			   is_answer(usage, colon, answers[i][0]));
 	}
 }
 

@@ -205,7 +205,9 @@ static void write_sentence(struct renderer *renderer, const struct node_template
 					   : node_words_text(words, op->text);
 
 	while (*at != '\0') {
-		const char *end = *at == '{' ? strchr(at, '}') : *at == '<' ? strchr(at, '>') : NULL;
+		const char *end = *at == '{'   ? strchr(at, '}')
+				  : *at == '<' ? strchr(at, '>')
+					       : NULL;
 		size_t len = end != NULL ? (size_t)(end - at) - 1 : 0;
 
 		if (len > 0 && (*at == '{' ? write_place(renderer, op, scope, at + 1, len)
@@ -293,7 +295,9 @@ static void run(struct renderer *renderer, const struct node_template_op *ops, s
 		const struct node_template_op *op = &ops[i];
 
 		switch (op->code) {
-		case NODE_TEMPLATE_TEXT: node_html_raw_n(renderer->html, op->text, op->number); break;
+		case NODE_TEMPLATE_TEXT:
+			node_html_raw_n(renderer->html, op->text, op->number);
+			break;
 		case NODE_TEMPLATE_VALUE:
 			write_value(renderer, find(scope, op->text), op->position);
 			break;

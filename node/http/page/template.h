@@ -21,8 +21,8 @@ enum node_template_code {
 	NODE_TEMPLATE_INVERTED, /* likewise */
 	NODE_TEMPLATE_PARTIAL,  /* text: a template's name; number: its index */
 	NODE_TEMPLATE_SENTENCE, /* text: English; other: its plural or NULL; number: as a section */
-	NODE_TEMPLATE_MARK,     /* text: its name in a sentence; other: end tag; inside: start tag */
-	NODE_TEMPLATE_HELPER,   /* text: the argument's name or NULL; number: the helper */
+	NODE_TEMPLATE_MARK,   /* text: its name in a sentence; other: end tag; inside: start tag */
+	NODE_TEMPLATE_HELPER, /* text: the argument's name or NULL; number: the helper */
 	NODE_TEMPLATE_LANGUAGE, /* ends a local link; text: its start; other: "?" or "&amp;" */
 };
 

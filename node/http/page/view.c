@@ -1,6 +1,6 @@
-/* node/http/page/view.c - a search page has about 2,000 items that all end at the same time, so they
- * are cut from large blocks rather than built as catalog values, which are allocated one by one and
- * have no types for dates and sizes. */
+/* node/http/page/view.c - a search page has about 2,000 items that all end at the same time, so
+ * they are cut from large blocks rather than built as catalog values, which are allocated one by
+ * one and have no types for dates and sizes. */
 #include "node/http/page/view.h"
 
 #include <assert.h>

@@ -1,7 +1,12 @@
 /* Numbers, dates and names as readers of each language write them. */
 #include "tests/test.h"
 
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
 #include "node/http/page/locale.h"
+#include "node/http/page/pool.h"
 #include "node/http/page/words.h"
 
 #define NOW INT64_C(1798000000) /* 2026-12-23 */
@@ -131,6 +136,58 @@ static void test_chinese_has_two_scripts(void **state)
 	assert_string_equal(node_words_choose("zh-Hant", "fr", tag)->tag, "zh-Hant");
 }
 
+static unsigned lookups;
+
+static bool find_echo(const struct node_locale *locale, const char *key,
+		      char ret_name[NODE_LOCALE_NAME_BYTES])
+{
+	lookups++;
+	(void)snprintf(ret_name, NODE_LOCALE_NAME_BYTES, "%s %s", locale->tag, key);
+	return key[0] != '1';
+}
+
+/* Look up a key as a request in the language tag does. */
+static void expect_echo(struct node_pool *pool, const char *tag, const char *key)
+{
+	char name[NODE_LOCALE_NAME_BYTES], expected[NODE_LOCALE_NAME_BYTES];
+	struct node_locale locale;
+
+	(void)snprintf(expected, sizeof expected, "%s %s", tag, key);
+	node_pool_take(pool, tag, &locale);
+	assert_int_equal(node_locale_name(&locale, find_echo, key, name), key[0] != '1');
+	if (key[0] != '1')
+		assert_string_equal(name, expected);
+	node_pool_return(pool, &locale);
+}
+
+static void test_a_pool_reuses_only_the_same_locale(void **state)
+{
+	struct node_pool *pool = NULL;
+	char text[16];
+
+	(void)state;
+	assert_int_equal(node_pool_new(&pool), 0);
+	for (int i = 0; i < 3; i++) {
+		expect_echo(pool, "fr", "a");
+		expect_echo(pool, "fr-CH", "a");
+	}
+	assert_int_equal(lookups, 2);
+	for (int i = 0; i < 4000; i++) { /* more keys than the cache has slots */
+		(void)snprintf(text, sizeof text, "%d", i % 2000);
+		expect_echo(pool, "fr", text);
+	}
+	for (int i = 0; i < NODE_POOL_IDLE_MAX; i++) {
+		(void)snprintf(text, sizeof text, "es-%03d", i);
+		expect_echo(pool, text, "a");
+	}
+	lookups = 0;
+	expect_echo(pool, "es-000", "a");
+	assert_int_equal(lookups, 0);
+	expect_echo(pool, "fr-CH", "a"); /* it was closed */
+	assert_int_equal(lookups, 1);
+	node_pool_free(pool);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -139,6 +196,7 @@ int main(void)
 		cmocka_unit_test(test_numbers_sizes_and_names),
 		cmocka_unit_test(test_each_language_has_its_forms_for_numbers),
 		cmocka_unit_test(test_chinese_has_two_scripts),
+		cmocka_unit_test(test_a_pool_reuses_only_the_same_locale),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

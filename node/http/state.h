@@ -1,0 +1,11 @@
+/* node/http/state.h - what the handlers of one server share between requests: the `state` of a
+ * request's context (node/http/route.h).  The owner of the route table creates it. */
+#ifndef NODE_HTTP_STATE_H
+#define NODE_HTTP_STATE_H
+
+struct node_http_state {
+	struct node_ckan *ckan;    /* node/http/ckan/ckan.h */
+	struct node_pool *locales; /* node/http/page/pool.h */
+};
+
+#endif
