@@ -93,6 +93,10 @@ FUZZ_TARGETS += %D%/fuzz_prose
 %C%_fuzz_prose_SOURCES = %D%/fuzz_prose.c $(FUZZ_MAIN)
 %C%_fuzz_prose_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_template
+%C%_fuzz_template_SOURCES = %D%/fuzz_template.c $(FUZZ_MAIN)
+%C%_fuzz_template_LDADD = libmustache.a $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_query
 %C%_fuzz_query_SOURCES = %D%/fuzz_query.c $(FUZZ_MAIN)
 %C%_fuzz_query_LDADD = $(CATALOG) $(FUZZ_ENGINE)
