@@ -3,7 +3,7 @@
 
 AM_CPPFLAGS = -I$(top_srcdir) \
 	$(SODIUM_CFLAGS) $(NETTLE_CFLAGS) $(LMDB_CFLAGS) $(MSGPACK_CFLAGS) $(ZSTD_CFLAGS) \
-	$(XML_CFLAGS) $(ARCHIVE_CFLAGS) $(PROJ_CFLAGS) $(RAPTOR_CFLAGS) $(CMARK_CFLAGS) $(YAML_CFLAGS) $(ICU_CFLAGS) $(UV_CFLAGS) $(MHD_CFLAGS) $(ZLIB_CFLAGS) $(CURL_CFLAGS) $(PQ_CFLAGS)
+	$(XML_CFLAGS) $(ARCHIVE_CFLAGS) $(PROJ_CFLAGS) $(RAPTOR_CFLAGS) $(CMARK_CFLAGS) $(YAML_CFLAGS) $(ICU_CFLAGS) $(UV_CFLAGS) $(MHD_CFLAGS) $(ZLIB_CFLAGS) $(CURL_CFLAGS) $(SECCOMP_CFLAGS) $(PQ_CFLAGS)
 
 EXTRA_DIST = LICENSE NOTICE README.md
 BUILT_SOURCES =
@@ -16,13 +16,16 @@ dist_check_SCRIPTS =
 TESTS =
 
 # Link order is the layer order: a library may only use those after it.
-CATALOG_LIBS = $(MSGPACK_LIBS) $(LMDB_LIBS) $(SODIUM_LIBS) $(NETTLE_LIBS) $(ZSTD_LIBS) \
-	$(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(CMARK_LIBS) $(YAML_LIBS) $(JQ_LIBS) \
+READER_LIBS = $(XML_LIBS) $(ARCHIVE_LIBS) $(PROJ_LIBS) $(RAPTOR_LIBS) $(YAML_LIBS) $(JQ_LIBS)
+CATALOG_LIBS = $(MSGPACK_LIBS) $(LMDB_LIBS) $(SODIUM_LIBS) $(NETTLE_LIBS) $(ZSTD_LIBS) $(CMARK_LIBS) \
 	$(ICU_LIBS) $(STEMMER_LIBS) $(ZLIB_LIBS) -lbz2 -llzma -lm
-CATALOG = libreader.a libformat.a libupkeep.a libsearch.a libledger.a libvocab.a \
+CORE = libformat.a libupkeep.a libsearch.a libledger.a libvocab.a \
 	libbase.a libdictionary.a $(CATALOG_LIBS)
+CATALOG = libreader.a $(CORE) $(READER_LIBS)
 GOSSIP  = libgossip.a $(CATALOG)
 NODE    = libnode.a $(GOSSIP) $(UV_LIBS) $(MHD_LIBS)
+# The same without the readers and their libraries, for fedcat and fedcatd.
+PROGRAM = libnode.a libgossip.a $(CORE) $(UV_LIBS) $(MHD_LIBS)
 
 include $(srcdir)/catalog/local.mk
 include $(srcdir)/gossip/local.mk

@@ -1,10 +1,10 @@
 bin_PROGRAMS += fedcat fedcatd
 fedcat_SOURCES = %D%/fedcat.c
-fedcat_LDADD = libtools.a $(NODE:libreader.a=) libload.a -ldl
+fedcat_LDADD = libtools.a $(PROGRAM) libload.a -ldl
 include $(srcdir)/tools/load/local.mk
 include $(srcdir)/node/ask/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
-fedcatd_LDADD = $(NODE:libreader.a=)
+fedcatd_LDADD = $(PROGRAM)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
