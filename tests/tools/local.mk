@@ -17,3 +17,4 @@ dist_check_SCRIPTS += %D%/test_tables.sh
 TESTS += %D%/test_tables.sh
 dist_check_SCRIPTS += %D%/generate/test_mkwords.sh
 TESTS += %D%/generate/test_mkwords.sh
+include $(srcdir)/tests/tools/reader/local.mk

@@ -1,0 +1,8 @@
+# fedcat-reader, and the side of the process that starts it.
+UNIT_TESTS += %D%/test_confine tests/node/test_reader
+%C%_test_confine_LDADD = libtools.a $(NODE) $(SECCOMP_LIBS) $(CMOCKA_LIBS)
+tests_node_test_reader_LDADD = $(PROGRAM) $(CMOCKA_LIBS)
+
+EXTRA_DIST += tests/cli/reader.py
+dist_check_SCRIPTS += tests/cli/test_reader.sh
+TESTS += tests/cli/test_reader.sh
