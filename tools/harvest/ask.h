@@ -15,7 +15,9 @@ typedef void (*tools_ask_progress)(void *arg, size_t pages, uint64_t records, ui
 struct tools_ask {
 	struct tools_web *web;
 	struct tools_kept *kept;
-	struct node_reader *reader;  /* parses the responses; borrowed */
+	struct node_reader *reader; /* parses the responses; borrowed */
+	const char *mapping;        /* as in struct tools_harvest_options */
+	const char *mapping_name;
 	uint64_t bytes_max;          /* of an answer that is unpacked */
 	tools_ask_progress progress; /* may be NULL */
 	void *progress_arg;

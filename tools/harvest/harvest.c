@@ -150,6 +150,8 @@ int tools_harvest_new(const char *url, const struct tools_harvest_options *optio
 	harvest->url = url;
 	ask = &harvest->source.ask;
 	*ask = (struct tools_ask){.reader = options->reader,
+				  .mapping = options->mapping,
+				  .mapping_name = options->mapping_name,
 				  .bytes_max = options->limits.bytes_max,
 				  .progress = options->progress,
 				  .progress_arg = options->progress_arg};
@@ -158,7 +160,8 @@ int tools_harvest_new(const char *url, const struct tools_harvest_options *optio
 	if (r == 0)
 		r = tools_kept_open(options->dir, url, &ask->kept, &error);
 	if (r == 0)
-		r = run(&harvest->source, url, &error);
+		r = ask->mapping != NULL ? enter(&harvest->source, TOOLS_PAGE_FILE, url, &error)
+					 : run(&harvest->source, url, &error);
 	ask->progress = NULL;
 	if (r != 0 && r != -EINTR && ask->kept != NULL)
 		tools_kept_forget_run(ask->kept);

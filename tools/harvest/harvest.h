@@ -22,6 +22,9 @@ struct tools_harvest;
 struct tools_harvest_options {
 	const char *dir;            /* for the files; created if necessary */
 	struct node_reader *reader; /* borrowed for the harvest's life */
+	/* The text of a user's mapping and its file, borrowed likewise; NULL: none.  With a
+	 * mapping, the URL is read as it is, and no protocol is looked for. */
+	const char *mapping, *mapping_name;
 	struct tools_web_limits limits;
 	tools_ask_progress
 		progress; /* may be NULL; called only until tools_harvest_new() returns */

@@ -113,20 +113,22 @@ static int take_page(struct node_reader_in *in, void *result)
 	return next[0] == '\0' ? 0 : catalog_buffer_append(&page->next, next, strlen(next) + 1);
 }
 
-int tools_inspect_page(struct node_reader *reader, const struct tools_kept_page *kept,
+int tools_inspect_page(const struct tools_ask *ask, const struct tools_kept_page *kept,
 		       enum tools_page_kind kind, uint64_t before, struct tools_page *ret_page,
 		       struct node_error *ret_error)
 {
 	struct tools_page page = {0};
 	struct responses responses = {
 		.items = &page.ids, .texts_in_item = 1, .take_result = take_page, .result = &page};
-	struct node_reader_out *request = node_reader_request(reader, NODE_READER_PAGE);
+	struct node_reader_out *request = node_reader_request(ask->reader, NODE_READER_PAGE);
 	int r;
 
 	node_reader_wire_put_number(request, kind);
 	node_reader_wire_put_text(request, kept->from);
 	node_reader_wire_put_number(request, before);
-	r = call(reader, kept->path, kept->from, &responses, ret_error);
+	node_reader_wire_put_text(request, ask->mapping != NULL ? ask->mapping : "");
+	node_reader_wire_put_text(request, ask->mapping != NULL ? ask->mapping_name : "");
+	r = call(ask->reader, kept->path, kept->from, &responses, ret_error);
 	if (r == 0)
 		*ret_page = page;
 	else

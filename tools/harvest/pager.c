@@ -178,8 +178,7 @@ static int inspect(const struct walk *walk, const struct tools_kept_page *kept,
 	catalog_hash_of(text.bytes, text.len, &hash);
 	catalog_hash_to_hex(&hash, ret_digest);
 	tools_ask_unmap(text);
-	return tools_inspect_page(pager->ask->reader, kept, pager->kind, walk->records, ret_page,
-				  error);
+	return tools_inspect_page(pager->ask, kept, pager->kind, walk->records, ret_page, error);
 }
 
 /* Handle a request for walk->url that failed with r. */

@@ -128,6 +128,11 @@ static int read_records(struct catalog_span text, const char *url, struct tools_
 	return r == -ENOMEM ? r : 0;
 }
 
+static bool is_json(struct catalog_span trimmed)
+{
+	return trimmed.len > 0 && (trimmed.bytes[0] == '{' || trimmed.bytes[0] == '[');
+}
+
 static int look_at_file(struct catalog_span whole, const char *url, struct tools_page *page)
 {
 	struct catalog_span text = trim(whole);
@@ -135,7 +140,7 @@ static int look_at_file(struct catalog_span whole, const char *url, struct tools
 
 	page->has_rdf =
 		holds(text, "/hydra/") || holds(text, "\\/hydra\\/") || holds(text, "\"hydra:");
-	if (text.len > 0 && (text.bytes[0] == '{' || text.bytes[0] == '['))
+	if (is_json(text))
 		r = tools_page_json_any(text, url, page);
 	return r == 0 && page->has_rdf ? read_records(whole, url, page) : r;
 }
@@ -163,6 +168,21 @@ int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const c
 			       "the response is a web page, not a catalogue");
 		break;
 	}
+	if (r != 0) {
+		tools_page_close(&page);
+		return r;
+	}
+	*ret_page = page;
+	return 0;
+}
+
+int tools_page_look_mapped(struct catalog_span text, const struct catalog_reader_options *options,
+			   struct tools_page *ret_page)
+{
+	struct tools_page page = {0};
+	/* Anything else is YAML, or an error that the reader reports. */
+	int r = is_json(trim(text)) ? tools_page_json_mapped(text, options, &page) : 0;
+
 	if (r != 0) {
 		tools_page_close(&page);
 		return r;

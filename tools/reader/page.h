@@ -2,6 +2,7 @@
 #ifndef TOOLS_READER_PAGE_H
 #define TOOLS_READER_PAGE_H
 
+#include "catalog/reader/core/types.h"
 #include "tools/harvest/page.h"
 
 /* Classify a response from url by its first bytes. */
@@ -14,6 +15,10 @@ bool tools_page_lists(struct catalog_span text);
  * *ret_page with tools_page_close().  Returns 0, -ENOMEM. */
 int tools_page_look(enum tools_page_kind kind, struct catalog_span text, const char *url,
 		    uint64_t before, struct tools_page *ret_page);
+
+/* The same for a page that is read with options->mapping; options->base_url is its URL. */
+int tools_page_look_mapped(struct catalog_span text, const struct catalog_reader_options *options,
+			   struct tools_page *ret_page);
 
 /* Count a record of a page; id is copied and may be NULL.  Returns 0, -ENOMEM. */
 int tools_page_count(struct tools_page *page, const char *id);

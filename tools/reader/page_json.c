@@ -10,6 +10,7 @@
 #include "catalog/base/hash.h"
 #include "catalog/base/iri.h"
 #include "catalog/reader/json/json.h"
+#include "catalog/reader/json/mapping.h"
 #include "catalog/reader/json/mend.h"
 #include "catalog/reader/json/terms.h"
 #include "catalog/base/value_get.h"
@@ -133,28 +134,34 @@ static int find_hydra(struct scan *scan, const struct catalog_value *node)
 
 /* --- records --------------------------------------------------------------------------------- */
 
+/* Count a record under its key, or else under the hash of its text. */
+static int count_record(struct tools_page *page, const struct catalog_value *record,
+			struct catalog_span text)
+{
+	char room[32], hex[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash hash;
+	const char *id = NULL;
+
+	for (size_t i = 0; id == NULL && i < COUNT(id_paths); i++)
+		id = catalog_reader_build_text(catalog_reader_terms_get(record, id_paths[i]), room);
+	if (id != NULL)
+		return tools_page_count(page, id);
+	catalog_hash_of(text.bytes, text.len, &hash);
+	catalog_hash_to_hex(&hash, hex);
+	return tools_page_count(page, hex);
+}
+
 static int on_record(void *arg, const struct catalog_reader_json_item *item)
 {
 	struct scan *scan = arg;
 	struct catalog_value *record = NULL;
-	char room[32], hex[CATALOG_HASH_HEX_BYTES];
-	const char *id = NULL;
 	int r;
 
 	if (!scan->wants_ids || !scan->page->is_json_list || item->is_too_big)
 		return tools_page_count(scan->page, NULL);
 	if (catalog_reader_mend_read(item->text, &record, NULL) == -ENOMEM)
 		return -ENOMEM;
-	for (size_t i = 0; id == NULL && i < COUNT(id_paths); i++)
-		id = catalog_reader_build_text(catalog_reader_terms_get(record, id_paths[i]), room);
-	if (id == NULL) {
-		struct catalog_hash hash;
-
-		catalog_hash_of(item->text.bytes, item->text.len, &hash);
-		catalog_hash_to_hex(&hash, hex);
-		id = hex;
-	}
-	r = tools_page_count(scan->page, id);
+	r = count_record(scan->page, record, item->text);
 	if (r == 0 && scan->page->has_rdf)
 		r = find_hydra(scan, record);
 	catalog_value_free(record);
@@ -252,6 +259,86 @@ int tools_page_json_any(struct catalog_span text, const char *url, struct tools_
 	}
 	return 0;
 }
+
+/* --- responses with a mapping ------------------------------------------------------------------
+ */
+
+/* Resolve the result of a mapping's `next`.  A query alone keeps the other parameters of url. */
+static int take_mapped_next(const char *link, const char *url, struct tools_page *page)
+{
+	struct catalog_buffer whole = {0};
+	int r;
+
+	page->next.len = 0;
+	page->has_more = false;
+	page->is_last = link == NULL;
+	if (link == NULL)
+		return 0;
+	if (link[0] != '?' || strchr(link, '#') != NULL)
+		return catalog_iri_resolve(url, link, &page->next);
+	r = catalog_iri_resolve(url, link, &whole);
+	if (r == 0)
+		r = tools_address_merge((const char *)whole.bytes, url, &page->next);
+	catalog_buffer_close(&whole);
+	return r;
+}
+
+/* The usual members give the link and the total, unless the mapping defines them. */
+static int take_mapped(const struct catalog_reader_mapping_page *mapped, struct catalog_span text,
+		       const char *url, struct tools_page *page)
+{
+	struct scan scan = {.url = url, .page = page};
+	struct catalog_reader_error error;
+	struct catalog_buffer json = {0};
+	int r = run(&scan, text, &error) == -ENOMEM ? -ENOMEM : 0;
+
+	page->records = page->ids.len = 0;
+	page->is_counted = page->is_json_list = true;
+	if (mapped->has_total)
+		page->total = mapped->total;
+	if (r == 0 && mapped->has_next)
+		r = take_mapped_next(catalog_value_text(mapped->next), url, page);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(mapped->records); i++) {
+		const struct catalog_value *record = catalog_value_at(mapped->records, i, NULL);
+
+		json.len = 0;
+		r = catalog_json_write(record, CATALOG_JSON_COMPACT, &json);
+		if (r == 0)
+			r = count_record(page, record, catalog_buffer_span(&json));
+	}
+	catalog_buffer_close(&json);
+	return r;
+}
+
+int tools_page_json_mapped(struct catalog_span text, const struct catalog_reader_options *options,
+			   struct tools_page *page)
+{
+	struct catalog_reader_mapping *mapping = NULL;
+	struct catalog_reader_mapping_page mapped = {0};
+	struct catalog_reader_error error = {"the response cannot be read"};
+	struct catalog_reader_source source;
+	int r = catalog_reader_source_of_bytes(text, &source);
+
+	if (r != 0)
+		return r;
+	r = catalog_reader_source_decode(&source, NULL, "und");
+	if (r == 0)
+		r = catalog_reader_mapping_new(options, &mapping, &error);
+	if (r == 0)
+		r = catalog_reader_mapping_page_init(mapping, &source, &mapped, &error);
+	if (r == 0)
+		r = take_mapped(&mapped, text, options->base_url, page);
+	else if (r == -ENOENT)
+		r = tools_page_json_any(text, options->base_url, page);
+	if (r != 0 && r != -ENOMEM)
+		(void)snprintf(page->problem, sizeof page->problem, "%s", error.text); /* it fits */
+	catalog_reader_mapping_page_close(&mapped);
+	catalog_reader_mapping_free(mapping);
+	catalog_reader_source_close(&source);
+	return r == -ENOMEM ? r : 0;
+}
+
+/* --- searches -------------------------------------------------------------------------------- */
 
 /* Explain a response without results: {"success": false, "error": {"message": ...}}, or a string.
  */

@@ -12,4 +12,9 @@ int tools_page_json_search(enum tools_page_kind kind, struct catalog_span text, 
  * page->has_rdf is set.  Invalid JSON is left for the reader to report.  Returns 0, -ENOMEM. */
 int tools_page_json_any(struct catalog_span text, const char *url, struct tools_page *page);
 
+/* Fill in *page from JSON that is read with options->mapping; options->base_url is its URL.  An
+ * error of the mapping becomes page->problem.  Returns 0, -ENOMEM. */
+int tools_page_json_mapped(struct catalog_span text, const struct catalog_reader_options *options,
+			   struct tools_page *page);
+
 #endif

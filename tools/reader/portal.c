@@ -74,13 +74,18 @@ int tools_portal_page(struct tools_request *request)
 	enum tools_page_kind kind = take_kind(request);
 	const char *url = node_reader_wire_text(&request->in, SIZE_MAX);
 	uint64_t before = node_reader_wire_number(&request->in, UINT64_MAX);
+	struct catalog_reader_options options = {.base_url = url};
 	struct tools_page page;
 	int r;
 
+	options.mapping = node_reader_wire_text(&request->in, SIZE_MAX);
+	options.mapping_name = node_reader_wire_text(&request->in, SIZE_MAX);
 	if (tools_page_kind_of(request->text, url) == TOOLS_PAGE_HTML &&
 	    (kind != TOOLS_PAGE_FILE || !tools_page_lists(request->text)))
 		kind = TOOLS_PAGE_HTML; /* an error or a login page with status 200 */
-	r = tools_page_look(kind, request->text, url, before, &page);
+	r = kind == TOOLS_PAGE_FILE && options.mapping[0] != '\0'
+		    ? tools_page_look_mapped(request->text, &options, &page)
+		    : tools_page_look(kind, request->text, url, before, &page);
 	if (r != 0)
 		return r;
 	r = send_page(&page);

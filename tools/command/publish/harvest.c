@@ -116,6 +116,7 @@ struct command {
 	const char *arguments[ARGUMENTS_MAX + 1];
 	size_t count;
 	char names[TOOLS_PLAN_OPTIONS_MAX][ARGUMENT_BYTES];
+	char mapping[NODE_DATADIR_PATH_BYTES];
 };
 
 static const struct tools_option *find_option(const char *name)
@@ -158,6 +159,11 @@ static int make_command(const struct tools_plan_source *source, const char *dir,
 		}
 		if (option->value == NULL && !is_yes)
 			continue;
+		if (strcmp(name, "mapping") == 0 && value[0] != '/') {
+			if (node_datadir_path(dir, value, command->mapping, error) != 0)
+				return -ENAMETOOLONG;
+			value = command->mapping;
+		}
 		says_most = says_most || strcmp(name, "withdraw-most") == 0;
 		(void)snprintf(command->names[i], ARGUMENT_BYTES, "--%s", name); /* it fits */
 		command->arguments[command->count++] = command->names[i];

@@ -452,7 +452,7 @@ int tools_command_publish_run(const struct tools_call *call)
 	options.map_count = columns.all.count;
 	tools_interrupt_catch();
 	if (status == 0)
-		status = tools_publish_sources_open(call, reader, &sources);
+		status = tools_publish_sources_open(call, reader, options.mapping, &sources);
 	if (status == 0)
 		status = tools_call_open_to_publish(call, &run.client);
 	if (status != 0)

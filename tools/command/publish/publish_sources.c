@@ -96,7 +96,10 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 		 const char *url)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], below[NODE_DATADIR_PATH_BYTES];
-	struct tools_harvest_options options = {.dir = below, .reader = sources->reader};
+	struct tools_harvest_options options = {.dir = below,
+						.reader = sources->reader,
+						.mapping = sources->mapping,
+						.mapping_name = tools_call_option(call, "mapping")};
 	struct tools_harvest *harvest = NULL;
 	const struct tools_pages *pages;
 	struct tools_progress progress;
@@ -132,10 +135,12 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 }
 
 int tools_publish_sources_open(const struct tools_call *call, struct node_reader *reader,
-			       struct tools_publish_sources *ret_sources)
+			       const char *mapping, struct tools_publish_sources *ret_sources)
 {
 	struct tools_publish_sources sources = {
-		.reader = reader, .harvests = calloc(call->word_count + 1, sizeof(void *))};
+		.reader = reader,
+		.mapping = mapping,
+		.harvests = calloc(call->word_count + 1, sizeof(void *))};
 	int status = 0;
 
 	if (sources.harvests == NULL)

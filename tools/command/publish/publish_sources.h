@@ -21,6 +21,7 @@ struct tools_publish_source {
 
 struct tools_publish_sources {
 	struct node_reader *reader; /* parses them; borrowed */
+	const char *mapping;        /* the text of --mapping, borrowed; NULL: none */
 	struct tools_publish_source *list;
 	size_t count;
 	struct tools_harvest **harvests; /* one for each address */
@@ -31,7 +32,7 @@ struct tools_publish_sources {
 /* Fetch the addresses among the call's arguments.  The caller ends *ret_sources with _close().
  * Returns 0, or an exit status after saying what went wrong. */
 int tools_publish_sources_open(const struct tools_call *call, struct node_reader *reader,
-			       struct tools_publish_sources *ret_sources);
+			       const char *mapping, struct tools_publish_sources *ret_sources);
 
 /* Make sources->list from the arguments and the current pages of their harvests.  Returns 0,
  * -ENOMEM. */
