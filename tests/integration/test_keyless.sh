@@ -60,7 +60,7 @@ is_separated 1
 grep -q 'JOIN REQUEST' out && [ -s joined/member.key ] || fail "did not join: $(cat out)"
 traced search rainfall --dir "$dir"
 grep -q 'Rainfall 1' out || fail "not found: $(cat out)"
-! grep -E '^open.*lib(pq|microhttpd|ssl)' traces/* || fail "search loaded a network library"
+! grep -E '^open.*lib(curl|pq|microhttpd|gnutls|ssl)' traces/* || fail "search loaded a network library"
 
 # With an encrypted key.
 (umask 077 && echo 'eight or more letters' >passphrase)
