@@ -117,6 +117,10 @@ FUZZ_TARGETS += %D%/fuzz_reader_rdf
 %C%_fuzz_reader_rdf_SOURCES = %D%/fuzz_reader_rdf.c $(FUZZ_MAIN)
 %C%_fuzz_reader_rdf_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_reader_wire
+%C%_fuzz_reader_wire_SOURCES = %D%/fuzz_reader_wire.c $(FUZZ_MAIN)
+%C%_fuzz_reader_wire_LDADD = $(PROGRAM) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_reader_workbook
 %C%_fuzz_reader_workbook_SOURCES = %D%/fuzz_reader_workbook.c $(FUZZ_MAIN)
 %C%_fuzz_reader_workbook_LDADD = $(CATALOG) $(FUZZ_ENGINE)
