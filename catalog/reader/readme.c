@@ -105,9 +105,9 @@ static bool part_label(struct part line, struct part *ret_label, struct part *re
 
 static const char *property_of(struct part label)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 
-	catalog_reader_names_normalise(label.text, label.len, normal);
+	catalog_heading_normalise(label.text, label.len, normal);
 	return catalog_reader_names_find(normal);
 }
 

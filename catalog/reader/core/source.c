@@ -81,9 +81,9 @@ void catalog_reader_source_close(struct catalog_reader_source *source)
 /* A catalog_reader_encoding_knows. */
 static bool is_name(const char *word, size_t len)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 
-	catalog_reader_names_normalise(word, len, normal);
+	catalog_heading_normalise(word, len, normal);
 	return catalog_reader_names_find(normal) != NULL;
 }
 
@@ -100,8 +100,8 @@ static int read_strays(const char *encoding, uint32_t ret_characters[128])
 		UChar32 character = ucnv_getNextUChar(converter, &from, from + 1, &error);
 
 		/* What is no character, or a sign for machines alone. */
-		ret_characters[i] = U_FAILURE(error) || character < 0xa0 ? REPLACEMENT
-									 : (uint32_t)character;
+		ret_characters[i] =
+			U_FAILURE(error) || character < 0xa0 ? REPLACEMENT : (uint32_t)character;
 		error = U_ZERO_ERROR;
 		ucnv_resetToUnicode(converter);
 	}

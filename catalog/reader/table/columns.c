@@ -89,15 +89,15 @@ static int read_name(struct catalog_reader_column *column, const char *text, siz
 static bool read_map(struct catalog_reader_column *column,
 		     const struct catalog_reader_options *options)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1], name[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1], name[CATALOG_HEADING_BYTES_MAX + 1];
 
-	catalog_reader_names_normalise(column->name, strlen(column->name), normal);
+	catalog_heading_normalise(column->name, strlen(column->name), normal);
 	for (size_t i = options->map_count; i > 0; i--) {
 		const char *map = options->maps[i - 1], *equals = strrchr(map, '=');
 
 		if (equals == NULL)
 			continue;
-		catalog_reader_names_normalise(map, (size_t)(equals - map), name);
+		catalog_heading_normalise(map, (size_t)(equals - map), name);
 		if (strcmp(normal, name) != 0)
 			continue;
 		column->header = (struct catalog_reader_header){

@@ -1,5 +1,5 @@
 /* A text is cut where its signs are, and each part is looked at by itself, as
- * catalog_reader_names_normalise() leaves it: "Wells. Please do not publish!" has a part that ends
+ * catalog_heading_normalise() leaves it: "Wells. Please do not publish!" has a part that ends
  * in "donotpublish", and "Firms whose names we do not publish here" has none.
  */
 #include "catalog/reader/table/marked.h"
@@ -97,14 +97,14 @@ bool catalog_reader_marked_is(const char *text, enum catalog_reader_marked_place
 	if (strnlen(text, TEXT_BYTES_MAX + 1) > TEXT_BYTES_MAX)
 		return false;
 	for (const char *begin = text; *begin != '\0';) {
-		char part[CATALOG_READER_NAMES_BYTES_MAX + 1];
+		char part[CATALOG_HEADING_BYTES_MAX + 1];
 		enum catalog_reader_hidden why = CATALOG_READER_SHOWN;
 		const char *end = begin;
 		size_t sign = 0;
 
 		while (*end != '\0' && (sign = sign_at(end)) == 0)
 			end++;
-		catalog_reader_names_normalise(begin, (size_t)(end - begin), part);
+		catalog_heading_normalise(begin, (size_t)(end - begin), part);
 		if (is_sentence(part))
 			why = CATALOG_READER_PRIVATE;
 		else if (is_heading ||

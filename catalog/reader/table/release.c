@@ -60,9 +60,9 @@ static const struct words states[] = {
 /* The meaning of the row that has the first len bytes of text; -1 if none has. */
 static int find(const struct words *rows, size_t count, const char *text, size_t len)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 
-	catalog_reader_names_normalise(text, len, normal);
+	catalog_heading_normalise(text, len, normal);
 	for (size_t i = 0; i < count; i++)
 		if (catalog_wordlist_has(rows[i].words, normal))
 			return rows[i].meaning;

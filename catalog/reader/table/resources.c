@@ -10,9 +10,9 @@ extern const struct catalog_wordlist catalog_list_headings_package_prefixes;
 /* "dataset.title", "package_id" */
 static bool is_of_dataset(const struct catalog_reader_column *column)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 
-	catalog_reader_names_normalise(column->name, strlen(column->name), normal);
+	catalog_heading_normalise(column->name, strlen(column->name), normal);
 	/* At least one byte must follow. */
 	return normal[0] != '\0' && catalog_wordlist_prefix(&catalog_list_headings_package_prefixes,
 							    normal, strlen(normal) - 1) != NULL;

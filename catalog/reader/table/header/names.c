@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "catalog/base/heading.h"
 #include "catalog/base/wordlist.h"
 
 extern const struct catalog_wordlist catalog_list_columns, catalog_list_headings_dataset_prefixes,
@@ -35,7 +34,7 @@ static const char *look_up_rest(const char *normal)
 /* "schluesselwoerter": with umlauts as those write them who lack the keys. */
 static const char *look_up_umlauts(const char *normal)
 {
-	char name[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char name[CATALOG_HEADING_BYTES_MAX + 1];
 	size_t used = 0;
 
 	for (size_t i = 0; normal[i] != '\0'; i++) {
@@ -56,17 +55,11 @@ const char *catalog_reader_names_find(const char *normal)
 	return property != NULL ? property : look_up_umlauts(normal);
 }
 
-void catalog_reader_names_normalise(const char *name, size_t len,
-				    char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1])
-{
-	catalog_heading_normalise(name, len, ret_name);
-}
-
 bool catalog_reader_names_is_among(const char *name, size_t len,
 				   const struct catalog_wordlist *words)
 {
-	char word[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char word[CATALOG_HEADING_BYTES_MAX + 1];
 
-	catalog_reader_names_normalise(name, len, word);
+	catalog_heading_normalise(name, len, word);
 	return catalog_wordlist_has(words, word);
 }

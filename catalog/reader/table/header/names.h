@@ -6,14 +6,8 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "catalog/base/heading.h"
 #include "catalog/base/wordlist.h"
-
-#define CATALOG_READER_NAMES_BYTES_MAX 200 /* of a name; more is cut off */
-
-/* Write the first len bytes of a column's name as the table has it: small letters and digits alone,
- * without accents.  What is no UTF-8 is left out. */
-void catalog_reader_names_normalise(const char *name, size_t len,
-				    char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1]);
 
 /* Whether the first len bytes of name, normalised, are in a list with "@normalise heading". */
 bool catalog_reader_names_is_among(const char *name, size_t len,

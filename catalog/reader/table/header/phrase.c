@@ -22,10 +22,9 @@ static size_t take_word(const char **text, const char **ret_word)
 	return len;
 }
 
-bool catalog_reader_phrase_shorten(const char *text,
-				   char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1])
+bool catalog_reader_phrase_shorten(const char *text, char ret_name[CATALOG_HEADING_BYTES_MAX + 1])
 {
-	char kept[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char kept[CATALOG_HEADING_BYTES_MAX + 1];
 	const char *word;
 	size_t used = 0, len;
 	bool has_filler = false;
@@ -35,12 +34,12 @@ bool catalog_reader_phrase_shorten(const char *text,
 			has_filler = true;
 			continue;
 		}
-		if (used + len > CATALOG_READER_NAMES_BYTES_MAX)
+		if (used + len > CATALOG_HEADING_BYTES_MAX)
 			return false;
 		memcpy(kept + used, word, len);
 		used += len;
 	}
-	catalog_reader_names_normalise(kept, used, ret_name);
+	catalog_heading_normalise(kept, used, ret_name);
 	return has_filler && ret_name[0] != '\0';
 }
 
@@ -50,7 +49,7 @@ static bool is_question(const char *text)
 }
 
 bool catalog_reader_phrase_word(const char *text, size_t i,
-				char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1])
+				char ret_name[CATALOG_HEADING_BYTES_MAX + 1])
 {
 	const char *word;
 	size_t len = take_word(&text, &word);
@@ -62,7 +61,7 @@ bool catalog_reader_phrase_word(const char *text, size_t i,
 		if (catalog_reader_names_is_among(word, len, &catalog_list_headings_fillers) ||
 		    i-- > 0)
 			continue;
-		catalog_reader_names_normalise(word, len, ret_name);
+		catalog_heading_normalise(word, len, ret_name);
 		return true;
 	}
 	return false;

@@ -9,13 +9,12 @@
 
 /* Write text, normalised, without the words that say nothing of a column: articles, prepositions,
  * "data".  False if it has none. */
-bool catalog_reader_phrase_shorten(const char *text,
-				   char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1]);
+bool catalog_reader_phrase_shorten(const char *text, char ret_name[CATALOG_HEADING_BYTES_MAX + 1]);
 
 /* Write word number i, normalised, of a question that begins with "what", "who", "when" and the
  * like, without those that say nothing.  False past the last, or if text is none. */
 bool catalog_reader_phrase_word(const char *text, size_t i,
-				char ret_name[CATALOG_READER_NAMES_BYTES_MAX + 1]);
+				char ret_name[CATALOG_HEADING_BYTES_MAX + 1]);
 
 /* Whether text is a question that contains one of words. */
 bool catalog_reader_phrase_asks(const char *text, const struct catalog_wordlist *words);

@@ -141,7 +141,7 @@ static const struct catalog_reader_property *find(const char *text, size_t len)
 	static const char *const prefixes[] = {"dct:",  "dcterms:", "dcat:", "dc:",
 					       "foaf:", "schema:",  "dc.",   "dcterms.",
 					       "dcat.", "default."};
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 	const char *name;
 
 	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++) {
@@ -153,7 +153,7 @@ static const struct catalog_reader_property *find(const char *text, size_t len)
 			break;
 		}
 	}
-	catalog_reader_names_normalise(text, len, normal);
+	catalog_heading_normalise(text, len, normal);
 	name = catalog_reader_names_find(normal);
 	return name == NULL ? find_of_file(normal) : catalog_reader_property_named(name);
 }
@@ -161,7 +161,7 @@ static const struct catalog_reader_property *find(const char *text, size_t len)
 /* The property of a header that is a phrase. */
 static const struct catalog_reader_property *find_phrase(const char *text)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 	const char *name = catalog_reader_phrase_shorten(text, normal)
 				   ? catalog_reader_names_find(normal)
 				   : NULL;
@@ -233,7 +233,7 @@ static void drop_unit(char *name)
 }
 
 /* Copy text without what stands in brackets, stars, and "1." or "2)" at its beginning. */
-static void drop_hints(const char *text, char ret_text[CATALOG_READER_NAMES_BYTES_MAX + 1])
+static void drop_hints(const char *text, char ret_text[CATALOG_HEADING_BYTES_MAX + 1])
 {
 	static const char *const brackets[][2] = {{"(", ")"},   {"[", "]"},   {"{", "}"},
 						  {"（", "）"}, {"【", "】"}, {"［", "］"}};
@@ -241,7 +241,7 @@ static void drop_hints(const char *text, char ret_text[CATALOG_READER_NAMES_BYTE
 
 	if (number > 0 && strchr(".)", text[number]) != NULL)
 		text += number + (text[number] != '\0');
-	while (*text != '\0' && used < CATALOG_READER_NAMES_BYTES_MAX) {
+	while (*text != '\0' && used < CATALOG_HEADING_BYTES_MAX) {
 		const char *end = NULL;
 
 		for (size_t i = 0; end == NULL && i < sizeof brackets / sizeof *brackets; i++)
@@ -350,7 +350,7 @@ static bool is_of_anything(const struct catalog_reader_property *property)
 static const struct catalog_reader_property *find_within(const char *text)
 {
 	const char *dot = strrchr(text, '.'), *begin = dot;
-	char group[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char group[CATALOG_HEADING_BYTES_MAX + 1];
 	const struct catalog_reader_property *property, *whole;
 	struct catalog_reader_header header;
 
@@ -389,7 +389,7 @@ static const struct catalog_reader_property *find_within(const char *text)
 void catalog_reader_property_read(const char *text, struct catalog_reader_header *ret_header)
 {
 	struct catalog_reader_header header = {.property = find(text, strlen(text))};
-	char name[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char name[CATALOG_HEADING_BYTES_MAX + 1];
 
 	drop_hints(text, name);
 	if (strstr(name, "://") != NULL) { /* "https://example.org/dataset/title" is data */

@@ -10,13 +10,13 @@ extern const struct catalog_wordlist catalog_list_columns;
 
 static void test_each_name_is_normal_and_means_one_property(void **state)
 {
-	char normal[CATALOG_READER_NAMES_BYTES_MAX + 1];
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 
 	(void)state;
 	for (size_t i = 0; i < catalog_list_columns.count; i++) {
 		const struct catalog_wordlist_entry *entry = &catalog_list_columns.entries[i];
 
-		catalog_reader_names_normalise(entry->word, entry->len, normal);
+		catalog_heading_normalise(entry->word, entry->len, normal);
 		assert_string_equal(entry->word, normal);
 		if (catalog_reader_property_named(entry->concept) == NULL)
 			fail_msg("%s: no property %s", entry->word, entry->concept);
