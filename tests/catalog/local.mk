@@ -154,6 +154,8 @@ UNIT_TESTS += %D%/base/test_date
 
 UNIT_TESTS += %D%/base/test_number
 %C%_base_test_number_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_wordlist
+%C%_base_test_wordlist_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/vocabulary/test_licence
 %C%_vocabulary_test_licence_LDADD = $(CATALOG) $(CMOCKA_LIBS)
