@@ -24,6 +24,7 @@ include $(srcdir)/tests/browser/local.mk
 include $(srcdir)/tests/sim/local.mk
 include $(srcdir)/tests/assistant/local.mk
 include $(srcdir)/tests/catalog/local.mk
+include $(srcdir)/tests/catalog/model/local.mk
 include $(srcdir)/tests/gossip/local.mk
 include $(srcdir)/tests/node/local.mk
 include $(srcdir)/tests/tools/local.mk

@@ -1,5 +1,6 @@
-/* catalog/export/term.h - single values of a listing in JSON-LD, with the names of catalog/base/iri.h:
- * for the profile of catalog/export/node.c.  Each gives NULL where value says nothing of the kind. */
+/* catalog/export/term.h - single values of a listing in JSON-LD, with the names of
+ * catalog/base/iri.h: for the profile of catalog/export/node.c.  Each gives NULL where value says
+ * nothing of the kind. */
 #ifndef CATALOG_EXPORT_TERM_H
 #define CATALOG_EXPORT_TERM_H
 
@@ -11,12 +12,12 @@
 
 CATALOG_EXPORT_TERM(reference); /* {"@id": URL} */
 CATALOG_EXPORT_TERM(address);   /* of a file: an object store's as the URL that harvesters follow */
-CATALOG_EXPORT_TERM(words);      /* a URL as what it names, words as words */
-CATALOG_EXPORT_TERM(lang);       /* {tag: text} or {tag: [text]}, each text with its language */
-CATALOG_EXPORT_TERM(date);       /* of the XML Schema type that it has */
-CATALOG_EXPORT_TERM(bytes);      /* a number of them */
-CATALOG_EXPORT_TERM(decimal);    /* xsd:decimal */
-CATALOG_EXPORT_TERM(duration);   /* xsd:duration */
+CATALOG_EXPORT_TERM(words);     /* a URL as what it names, words as words */
+CATALOG_EXPORT_TERM(lang);      /* {tag: text} or {tag: [text]}, each text with its language */
+CATALOG_EXPORT_TERM(date);      /* of the XML Schema type that it has */
+CATALOG_EXPORT_TERM(bytes);     /* a number of them */
+CATALOG_EXPORT_TERM(decimal);   /* xsd:decimal */
+CATALOG_EXPORT_TERM(duration);  /* xsd:duration */
 CATALOG_EXPORT_TERM(media_type); /* IANA's IRI */
 CATALOG_EXPORT_TERM(algorithm);  /* of a checksum: SPDX's IRI */
 CATALOG_EXPORT_TERM(mailbox);    /* mailto: */
