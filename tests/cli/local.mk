@@ -70,6 +70,7 @@ CLI_TESTS = \
 	%D%/test_rejects.sh \
 	%D%/test_reload.sh \
 	%D%/test_replication.sh \
+	%D%/test_resolution.sh \
 	%D%/test_rotate.sh \
 	%D%/test_search.sh \
 	%D%/test_soak.sh \
