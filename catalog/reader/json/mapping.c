@@ -31,6 +31,7 @@ struct catalog_reader_mapping {
 	/* While a source is read. */
 	const struct catalog_reader_options *options;
 	struct catalog_reader_sink *sink;
+	bool has_untitled_outer; /* an object outside any array did not become a dataset */
 };
 
 /* Describe a value of the wrong kind that a function returned.  Returns -EBADMSG. */
@@ -207,6 +208,9 @@ static int each_record(void *arg, struct catalog_value *record,
 	struct catalog_value *node = NULL;
 	int r = map_record(mapping, record, &node);
 
+	mapping->has_untitled_outer |=
+		place->is_outer &&
+		catalog_value_type(catalog_value_get(node, "title")) == CATALOG_VALUE_NULL;
 	if (r == -EBADMSG) {
 		/* A problem has little room, so the path of the mapping goes into its other half.
 		 */
@@ -379,6 +383,22 @@ static void note_links(const struct catalog_reader_options *options, uint64_t co
 	options->noted(options->noted_arg, &note);
 }
 
+/* A user's mapping that took a whole response for one record probably lacks `records`. */
+static void note_outer(const struct catalog_reader_mapping *mapping)
+{
+	const struct catalog_reader_options *options = mapping->options;
+	const struct catalog_reader_note note = {
+		.kind = "rows",
+		.name = "",
+		.text = "the whole file was read as one record; if it contains a list of records, "
+			"add "
+			"its place to the mapping, as in \"def records: .response.docs[];\""};
+
+	if (options->mapping != NULL && options->noted != NULL && mapping->has_untitled_outer &&
+	    mapping->sink->count == 1)
+		options->noted(options->noted_arg, &note);
+}
+
 int catalog_reader_mapping_read(struct catalog_reader_mapping *mapping,
 				struct catalog_reader_source *source,
 				const struct catalog_reader_options *options,
@@ -390,9 +410,11 @@ int catalog_reader_mapping_read(struct catalog_reader_mapping *mapping,
 
 	mapping->options = options;
 	mapping->sink = sink;
+	mapping->has_untitled_outer = false;
 	mapping->convert = (struct catalog_reader_convert){.base_url = options->base_url};
 	r = mapping->has_records ? read_whole(mapping, source, ret_error)
 				 : catalog_reader_records_read(source, sink, &records, ret_error);
 	note_links(options, mapping->convert.links_without_host);
+	note_outer(mapping);
 	return r;
 }

@@ -137,6 +137,20 @@ static void test_records_next_and_total_read_the_response(void **state)
 	reading_close(&reading);
 }
 
+static void test_a_response_read_as_one_record_gets_a_hint(void **state)
+{
+	struct reading reading;
+
+	(void)state;
+	read_with(SIMPLE, "{\"docs\": " WELLS "}", &reading);
+	assert_int_equal(reading.rejected, 1);
+	contains(reading.notes, "def records:");
+	reading_close(&reading);
+	read_with(SIMPLE, "{\"id\": 1, \"name\": \"Wells\"}", &reading);
+	assert_string_equal(reading.notes, "");
+	reading_close(&reading);
+}
+
 static void test_a_response_that_does_not_fit_is_an_error(void **state)
 {
 	size_t len = CATALOG_READER_MAPPING_FILE_BYTES_MAX + 1;
@@ -216,6 +230,7 @@ TEST_MAIN("catalog/reader, mappings", cmocka_unit_test(test_record_makes_a_datas
 	  cmocka_unit_test(test_a_large_id_keeps_its_digits),
 	  cmocka_unit_test(test_a_portal_format_keeps_every_number),
 	  cmocka_unit_test(test_records_next_and_total_read_the_response),
+	  cmocka_unit_test(test_a_response_read_as_one_record_gets_a_hint),
 	  cmocka_unit_test(test_a_response_that_does_not_fit_is_an_error),
 	  cmocka_unit_test(test_an_invalid_mapping_is_named_with_its_line),
 	  cmocka_unit_test(test_a_failure_rejects_only_its_record),
