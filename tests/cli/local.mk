@@ -1,7 +1,7 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
-	%D%/bad_input.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
+	%D%/bad_input.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 CLI_TESTS = \
 	%D%/test_admit.sh \
 	%D%/test_alerts.sh \
@@ -50,6 +50,7 @@ CLI_TESTS = \
 	%D%/test_key.sh \
 	%D%/test_later.sh \
 	%D%/test_links.sh \
+	%D%/test_mapping.sh \
 	%D%/test_mcp.sh \
 	%D%/test_metrics.sh \
 	%D%/test_metadata.sh \

@@ -86,9 +86,10 @@ int tools_publish_options_read(const struct tools_call *call,
 	reader.mapping_name = tools_call_option(call, "mapping");
 	if (reader.mapping_name != NULL && reader.format_name != NULL &&
 	    !catalog_among_words(reader.format_name, "auto yaml"))
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--mapping cannot be combined with --format %s; remove one of them",
-				       reader.format_name);
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"--mapping cannot be combined with --format %s; remove one of them",
+			reader.format_name);
 	reader.default_language = tools_call_option(call, "lang");
 	reader.encoding = tools_call_option(call, "encoding");
 	reader.base_url = tools_call_option(call, "base");
