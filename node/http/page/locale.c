@@ -1,5 +1,6 @@
 #include "node/http/page/locale.h"
 
+#include <assert.h>
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
@@ -363,6 +364,7 @@ bool node_locale_name(struct node_locale *locale, node_locale_finder *find, cons
 	size_t len = strlen(key), hash = (uintptr_t)find >> 4;
 	struct node_locale_name *slot;
 
+	assert(find != NULL);
 	if (locale->names == NULL)
 		locale->names = calloc(NAMES, sizeof *locale->names);
 	if (locale->names == NULL || len >= KEY_BYTES)

@@ -1,5 +1,6 @@
 #include "node/http/page/members.h"
 
+#include <errno.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
@@ -175,8 +176,10 @@ void node_members_write(struct node_page *page, const struct catalog_value *stat
 	size_t count;
 	struct row *rows = sort_members(members, country, sector, &count);
 
-	if (rows == NULL)
-		node_view_fail(page->view);
+	if (rows == NULL) {
+		page->html.failed = -ENOMEM;
+		return;
+	}
 	node_trust_add_warnings(page->view, status);
 	node_view_number(page->view, "count", (int64_t)count);
 	add_sectors(page, members, sector);
