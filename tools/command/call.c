@@ -573,34 +573,6 @@ struct catalog_value *tools_call_request(const char *op)
 	return catalog_map_of("op", catalog_value_new_string(op));
 }
 
-struct catalog_value *tools_call_with(struct catalog_value *request, const char *key,
-				      const char *text)
-{
-	if (text == NULL)
-		return request;
-	return tools_call_with_value(request, key, catalog_value_new_string(text));
-}
-
-struct catalog_value *tools_call_with_value(struct catalog_value *request, const char *key,
-					    struct catalog_value *child)
-{
-	if (request == NULL) {
-		catalog_value_free(child);
-		return NULL;
-	}
-	if (catalog_value_set(request, key, child) != 0) {
-		catalog_value_free(request);
-		return NULL;
-	}
-	return request;
-}
-
-struct catalog_value *tools_call_with_count(struct catalog_value *request, const char *key,
-					    uint64_t count)
-{
-	return tools_call_with_value(request, key, catalog_value_new_int((int64_t)count));
-}
-
 int tools_call_print_json(const struct tools_call *call, const struct catalog_value *value)
 {
 	if (value == NULL || tools_output_json(stdout, value) == -ENOMEM)

@@ -94,19 +94,6 @@ int tools_call_proof(const struct tools_call *call, const struct catalog_value *
 /* A request {"op": op}; NULL when out of memory. */
 struct catalog_value *tools_call_request(const char *op);
 
-/* Put text under key, unless text is NULL.  Takes nothing; request may be NULL.  Returns request,
- * or NULL, with request freed, when out of memory. */
-struct catalog_value *tools_call_with(struct catalog_value *request, const char *key,
-				      const char *text);
-
-/* The same with a child, which is taken. */
-struct catalog_value *tools_call_with_value(struct catalog_value *request, const char *key,
-					    struct catalog_value *child);
-
-/* The same with a number of things. */
-struct catalog_value *tools_call_with_count(struct catalog_value *request, const char *key,
-					    uint64_t count);
-
 /* Print an answer as JSON.  Returns 0 or an exit status. */
 int tools_call_print_json(const struct tools_call *call, const struct catalog_value *value);
 

@@ -14,7 +14,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/home/datadir.h"
-#include "tools/command/call.h"
 
 #define LIST           "pages"
 #define LIST_BYTES_MAX ((size_t)256 * 1024 * 1024)
