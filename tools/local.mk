@@ -74,7 +74,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/feed_engine.h \
 	%D%/command/search/feed_http.c %D%/command/search/feed_http.h \
 	%D%/command/search/feed_opensearch.c %D%/command/search/feed_postgresql.c \
-	%D%/command/fetch.c %D%/command/fetch.h \
+	%D%/harvest/fetch.c %D%/harvest/fetch.h \
 	%D%/command/publish/withdraw.c %D%/command/publish/withdraw.h \
 	%D%/command/draft.c %D%/command/draft.h \
 	%D%/command/interrupt.c %D%/command/interrupt.h \
@@ -103,7 +103,7 @@ libtools_a_SOURCES = \
 	%D%/command/signing.c %D%/command/signing.h \
 	%D%/command/table.c %D%/command/table.h \
 	%D%/command/terminal.c %D%/command/terminal.h \
-	%D%/command/web_options.c %D%/command/web_options.h \
+	%D%/harvest/web_options.c %D%/harvest/web_options.h \
 	%D%/harvest/address.c %D%/harvest/address.h \
 	%D%/harvest/ask.c %D%/harvest/ask.h \
 	%D%/harvest/coding.c %D%/harvest/coding.h \

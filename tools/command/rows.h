@@ -19,7 +19,7 @@
 	 NULL},                                                                                    \
 		TOOLS_ROWS_FORCE_NEW_LOG
 
-/* Read by tools/command/web_options.c. */
+/* Read by tools/harvest/web_options.c. */
 #define TOOLS_ROWS_WEB_OPTIONS                                                                     \
 	{"private-addresses", "WHEN",                                                              \
 	 "Whether to connect to private addresses (10.0.0.1, 127.0.0.1, fe80::1 ...), too. "       \

@@ -29,7 +29,7 @@
 #include "node/peer/seen.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/dial.h"
-#include "tools/command/fetch.h"
+#include "tools/harvest/fetch.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
 

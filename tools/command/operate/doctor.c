@@ -21,7 +21,7 @@
 #include "node/home/datadir.h"
 #include "node/peer/seen.h"
 #include "tools/command/dial.h"
-#include "tools/command/fetch.h"
+#include "tools/harvest/fetch.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/running.h"

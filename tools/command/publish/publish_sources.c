@@ -7,11 +7,11 @@
 #include <unistd.h>
 
 #include "node/home/datadir.h"
-#include "tools/command/fetch.h"
+#include "tools/harvest/fetch.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/command/publish/publish_own.h"
-#include "tools/command/web_options.h"
+#include "tools/harvest/web_options.h"
 
 static void on_progress(void *arg, size_t pages, uint64_t records, uint64_t total)
 {

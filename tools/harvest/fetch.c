@@ -1,4 +1,4 @@
-#include "tools/command/fetch.h"
+#include "tools/harvest/fetch.h"
 
 #include <errno.h>
 #include <strings.h>

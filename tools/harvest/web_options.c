@@ -1,4 +1,4 @@
-#include "tools/command/web_options.h"
+#include "tools/harvest/web_options.h"
 
 #include <string.h>
 

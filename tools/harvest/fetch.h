@@ -1,9 +1,9 @@
-/* tools/command/fetch.h - what a web server has at an address, whole and bounded.
+/* tools/harvest/fetch.h - what a web server has at an address, whole and bounded.
  *
  * Limits  TOOLS_FETCH_SECONDS in all, and those of tools/harvest/web.h.
  */
-#ifndef TOOLS_COMMAND_FETCH_H
-#define TOOLS_COMMAND_FETCH_H
+#ifndef TOOLS_HARVEST_FETCH_H
+#define TOOLS_HARVEST_FETCH_H
 
 #include <stdbool.h>
 #include <stddef.h>

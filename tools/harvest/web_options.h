@@ -1,6 +1,6 @@
-/* tools/command/web_options.h - the options of commands that ask other people's web servers. */
-#ifndef TOOLS_COMMAND_WEB_OPTIONS_H
-#define TOOLS_COMMAND_WEB_OPTIONS_H
+/* tools/harvest/web_options.h - the options of commands that ask other people's web servers. */
+#ifndef TOOLS_HARVEST_WEB_OPTIONS_H
+#define TOOLS_HARVEST_WEB_OPTIONS_H
 
 #include "tools/command/call.h"
 #include "tools/harvest/web.h"
