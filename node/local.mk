@@ -17,7 +17,7 @@ libnode_a_SOURCES = \
 	%D%/home/config_tell.c %D%/home/config_tell.h \
 	%D%/home/config_value.c %D%/home/config_value.h \
 	%D%/answer/confirm.c %D%/answer/confirm.h \
-	%D%/answer/council/conflicts.c %D%/answer/council/conflicts.h \
+	%D%/answer/conflicts.c %D%/answer/conflicts.h \
 	%D%/ask/connection.c %D%/ask/connection.h \
 	%D%/answer/control.c %D%/answer/control.h \
 	%D%/daemon/check.c %D%/daemon/check.h \
@@ -39,7 +39,7 @@ libnode_a_SOURCES = \
 	%D%/daemon/routes.c %D%/daemon/routes.h \
 	%D%/daemon/files.c %D%/daemon/files.h \
 	%D%/peer/gate.c %D%/peer/gate.h \
-	%D%/answer/council/governing.c %D%/answer/council/governing.h \
+	%D%/answer/governing.c %D%/answer/governing.h \
 	%D%/answer/growth.c %D%/answer/growth.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
@@ -120,7 +120,7 @@ libnode_a_SOURCES = \
 	%D%/mcp/tell.c %D%/mcp/tell.h \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/missing.c %D%/missing.h \
-	%D%/answer/council/motions.c %D%/answer/council/motions.h \
+	%D%/answer/motions.c %D%/answer/motions.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \
 	%D%/notify.c %D%/notify.h \
 	%D%/http/api/openapi.c %D%/http/api/openapi.h \

@@ -11,7 +11,7 @@
 #include "catalog/ledger/charter/profile.h"
 #include "node/answer/answer.h"
 #include "node/answer/confirm.h"
-#include "node/answer/council/conflicts.h"
+#include "node/answer/conflicts.h"
 #include "node/build.h"
 #include "node/peer/peers.h"
 #include "node/storing.h"

@@ -6,7 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/ledger/charter/conflict.h"
-#include "node/answer/council/conflicts.h"
+#include "node/answer/conflicts.h"
 #include "node/home/datadir.h"
 #include "tools/command/call.h"
 #include "tools/command/output.h"

@@ -1,4 +1,4 @@
-#include "node/answer/council/governing.h"
+#include "node/answer/governing.h"
 
 #include <errno.h>
 #include <string.h>

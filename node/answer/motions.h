@@ -1,10 +1,10 @@
-/* node/answer/council/motions.h - what a node answers about motions and votes on its charter:
+/* node/answer/motions.h - what a node answers about motions and votes on its charter:
  * charter-motions, charter-propose, charter-vote and charter-carry of node/answer/control.h.
  *
  * Threads  node_motions_list() any; the others the writer alone, outside of any publishing run.
  */
-#ifndef NODE_ANSWER_COUNCIL_MOTIONS_H
-#define NODE_ANSWER_COUNCIL_MOTIONS_H
+#ifndef NODE_ANSWER_MOTIONS_H
+#define NODE_ANSWER_MOTIONS_H
 
 #include "catalog/base/value.h"
 #include "node/answer/control.h"

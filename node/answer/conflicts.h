@@ -1,10 +1,10 @@
-/* node/answer/council/conflicts.h - what is told of a council that signed two amendments of one
+/* node/answer/conflicts.h - what is told of a council that signed two amendments of one
  * number: their numbers, and the proof.
  *
  * Threads  any.
  */
-#ifndef NODE_ANSWER_COUNCIL_CONFLICTS_H
-#define NODE_ANSWER_COUNCIL_CONFLICTS_H
+#ifndef NODE_ANSWER_CONFLICTS_H
+#define NODE_ANSWER_CONFLICTS_H
 
 #include "catalog/ledger/charter/conflict.h"
 #include "node/answer/control.h"

@@ -1,4 +1,4 @@
-#include "node/answer/council/motions.h"
+#include "node/answer/motions.h"
 
 #include <errno.h>
 #include <stdio.h>

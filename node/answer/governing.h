@@ -1,7 +1,7 @@
-/* node/answer/council/governing.h - what a node answers about its charter: charter-line and
+/* node/answer/governing.h - what a node answers about its charter: charter-line and
  * charter-submit of node/answer/control.h. */
-#ifndef NODE_ANSWER_COUNCIL_GOVERNING_H
-#define NODE_ANSWER_COUNCIL_GOVERNING_H
+#ifndef NODE_ANSWER_GOVERNING_H
+#define NODE_ANSWER_GOVERNING_H
 
 #include "catalog/base/value.h"
 #include "node/answer/control.h"

@@ -1,4 +1,4 @@
-#include "node/answer/council/conflicts.h"
+#include "node/answer/conflicts.h"
 
 #include <errno.h>
 #include <inttypes.h>
