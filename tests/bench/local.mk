@@ -45,7 +45,7 @@ EXTRA_DIST += %D%/hypercore.js
 
 # Search engines, ours and those that are there to compare it with: each behind tests/bench/engine.h.
 BENCH_CPPFLAGS = $(AM_CPPFLAGS) -DBENCH_SRCDIR='"$(srcdir)"'
-BENCH = libbench.a
+BENCH =
 noinst_LIBRARIES += libbench.a
 libbench_a_SOURCES = \
 	%D%/corpus.c %D%/corpus.h \
@@ -69,6 +69,6 @@ noinst_LIBRARIES += libbenchxapian.a
 libbenchxapian_a_SOURCES = %D%/xapian.cc
 libbenchxapian_a_CPPFLAGS = $(AM_CPPFLAGS) $(XAPIAN_CFLAGS)
 BENCH_CPPFLAGS += -DHAVE_XAPIAN
-BENCH += libbenchxapian.a libbench.a $(XAPIAN_LIBS) -lstdc++
+BENCH += libbenchxapian.a $(XAPIAN_LIBS) -lstdc++
 endif
-BENCH += $(NODE) $(SQLITE_LIBS)
+BENCH += libbench.a $(NODE) $(SQLITE_LIBS)
