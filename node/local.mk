@@ -35,7 +35,6 @@ libnode_a_SOURCES = \
 	%D%/http/api/follow.c %D%/http/api/follow.h \
 	%D%/http/api/feed.c %D%/http/api/feed.h \
 	%D%/http/api/feeds.c %D%/http/api/feeds.h \
-	%D%/fields.c %D%/fields.h \
 	%D%/daemon/routes.c %D%/daemon/routes.h \
 	%D%/daemon/files.c %D%/daemon/files.h \
 	%D%/peer/gate.c %D%/peer/gate.h \

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/facts.h"
 #include "node/http/page/hits.h"
@@ -79,13 +79,13 @@ static void add_map(struct node_page *page, const struct row *rows, size_t count
 	struct catalog_value *values = catalog_value_new_list();
 
 	for (size_t i = 0, len; i < count; i += len) {
-		struct node_fields fields;
+		struct catalog_value *fields;
 
 		len = group_len(rows, count, i);
-		node_fields_init(&fields);
-		node_fields_text(&fields, "value", rows[i].country);
-		node_fields_count(&fields, "count", len);
-		if (values == NULL || node_fields_append(&fields, values) != 0)
+		fields = catalog_map_new();
+		catalog_map_text(&fields, "value", rows[i].country);
+		catalog_map_count(&fields, "count", len);
+		if (values == NULL || catalog_map_append(&fields, values) != 0)
 			node_view_fail(page->view);
 	}
 	node_view_flag(node_map_add_countries(page, page->view, values), "of_members", true);

@@ -3,10 +3,10 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
-#include "node/fields.h"
 #include "node/http/api/api.h"
 #include "node/http/export/item.h"
 #include "node/http/export/links.h"
@@ -53,11 +53,11 @@ static int close_page(struct node_page *page, int r, const struct node_error *er
 /* --- asking ------------------------------------------------------------------------------- */
 
 /* Ask with the fields of a request, which are taken. */
-static int ask(struct node_session *session, struct node_fields *fields,
+static int ask(struct node_session *session, struct catalog_value **fields,
 	       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct catalog_value *request = NULL;
-	int r = node_fields_close(fields, &request);
+	int r = catalog_map_close(fields, &request);
 
 	if (r != 0)
 		return node_error_set(ret_error, r, "out of memory");
@@ -67,17 +67,17 @@ static int ask(struct node_session *session, struct node_fields *fields,
 }
 
 /* What is not there does not keep a page from being shown. */
-static struct catalog_value *ask_anyway(struct node_session *session, struct node_fields *fields)
+static struct catalog_value *ask_anyway(struct node_session *session, struct catalog_value **fields)
 {
 	struct catalog_value *answer = NULL;
 
 	return ask(session, fields, &answer, NULL) == 0 ? answer : NULL;
 }
 
-static void begin_request(struct node_fields *fields, const char *op)
+static void begin_request(struct catalog_value **fields, const char *op)
 {
-	node_fields_init(fields);
-	node_fields_text(fields, "op", op);
+	*fields = catalog_map_new();
+	catalog_map_text(fields, "op", op);
 }
 
 /* --- search ------------------------------------------------------------------------------- */
@@ -143,15 +143,15 @@ static const struct catalog_value *find_member(const struct catalog_value *answe
 static int ask_newest(struct node_session *session, const char *member, const char *lang,
 		      struct catalog_value **ret_found, struct node_error *ret_error)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	begin_request(&fields, "search");
-	node_fields_text(&fields, "member", member);
-	node_fields_text(&fields, "sort", "modified");
-	node_fields_text(&fields, "facets", "theme,format,use,licence");
-	node_fields_count(&fields, "limit", NEWEST);
+	catalog_map_text(&fields, "member", member);
+	catalog_map_text(&fields, "sort", "modified");
+	catalog_map_text(&fields, "facets", "theme,format,use,licence");
+	catalog_map_count(&fields, "limit", NEWEST);
 	if (lang[0] != '\0')
-		node_fields_text(&fields, "lang", lang);
+		catalog_map_text(&fields, "lang", lang);
 	return ask(session, &fields, ret_found, ret_error);
 }
 
@@ -160,14 +160,14 @@ static struct catalog_value *show_first(struct node_session *session,
 					const struct catalog_value *found)
 {
 	const struct catalog_value *hits = catalog_value_get(found, "hits");
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	if (catalog_value_count(hits) == 0)
 		return NULL;
 	begin_request(&fields, "show");
-	node_fields_text(&fields, "member",
+	catalog_map_text(&fields, "member",
 			 catalog_value_get_text(catalog_value_first(hits), "member"));
-	node_fields_text(&fields, "id", catalog_value_get_text(catalog_value_first(hits), "id"));
+	catalog_map_text(&fields, "id", catalog_value_get_text(catalog_value_first(hits), "id"));
 	return ask_anyway(session, &fields);
 }
 
@@ -278,13 +278,13 @@ int node_pages_operator(struct node_http_context *context, struct node_http_repl
 static struct catalog_value *ask_history(struct node_session *session,
 					 const struct node_http_request *request, const char *lang)
 {
-	struct node_fields fields;
+	struct catalog_value *fields;
 
 	begin_request(&fields, "history");
-	node_fields_text(&fields, "member", request->member);
-	node_fields_text(&fields, "id", request->id);
+	catalog_map_text(&fields, "member", request->member);
+	catalog_map_text(&fields, "id", request->id);
 	if (lang[0] != '\0')
-		node_fields_text(&fields, "lang", lang);
+		catalog_map_text(&fields, "lang", lang);
 	return ask_anyway(session, &fields);
 }
 
@@ -333,7 +333,7 @@ static struct catalog_value *ask_like(struct node_session *session,
 {
 	struct catalog_value *found, *like = NULL;
 	char words[LIKE_BYTES];
-	struct node_fields fields;
+	struct catalog_value *fields;
 	size_t len = add_words(words, 0, title);
 
 	if (title == NULL && catalog_value_count(keywords) == 0)
@@ -347,10 +347,10 @@ static struct catalog_value *ask_like(struct node_session *session,
 					catalog_value_text(catalog_value_at(list, k, NULL)));
 	}
 	begin_request(&fields, "search");
-	node_fields_text(&fields, "text", words);
-	node_fields_count(&fields, "limit", 6);
+	catalog_map_text(&fields, "text", words);
+	catalog_map_count(&fields, "limit", 6);
 	if (lang[0] != '\0')
-		node_fields_text(&fields, "lang", lang);
+		catalog_map_text(&fields, "lang", lang);
 	found = ask_anyway(session, &fields);
 	if (found != NULL)
 		leave_out(found, request, &like);
