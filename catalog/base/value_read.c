@@ -224,6 +224,7 @@ int catalog_value_read_part(struct catalog_span bytes, unsigned depth_max,
 	if (r != 0)
 		return r;
 	reading.next = room->bytes;
+	assert(reading.next != NULL);
 	r = take_value(&reading, depth_max, unread, &value);
 	assert(reading.next <= room->bytes + len);
 	if (r == 0)

@@ -19,9 +19,9 @@
 #include "catalog/format/build/build.h"
 #include "catalog/vocabulary/storage.h"
 
-#define CROISSANT    "http://mlcommons.org/croissant/"
-#define SCHEMA       "http://schema.org/"
-#define NAME_BYTES   300
+#define CROISSANT  "http://mlcommons.org/croissant/"
+#define SCHEMA     "http://schema.org/"
+#define NAME_BYTES 300
 
 /* The context that the specification gives; with a type where values are no plain text. */
 static const struct {

@@ -1,5 +1,5 @@
-/* catalog/search/index/index.h - the search index, in the same store as the entries.  What it finds is
- * current; what came in a large load is in it a while later (catalog/search/index/later). */
+/* catalog/search/index/index.h - the search index, in the same store as the entries.  What it finds
+ * is current; what came in a large load is in it a while later (catalog/search/index/later). */
 #ifndef CATALOG_SEARCH_INDEX_INDEX_H
 #define CATALOG_SEARCH_INDEX_INDEX_H
 

@@ -8,15 +8,15 @@
 #include "catalog/search/index/ending.h"
 #include "catalog/search/query/spell.h"
 
-#define WORD_LEAST   4 /* of a word that is asked for */
-#define SURE         6 /* characters that are hardly by chance the beginning or end of another word */
-#define REST_LEAST   4       /* of what follows; what stands before may be one shorter */
-#define WORDS_MAX    12      /* compounds on either side, the most frequent */
-#define FEW          10      /* listings that have a compound, where its parts are not looked for */
-#define PARTS_MAX    4       /* a word and its stems */
-#define CUT_MAX      48      /* stems that are tried for a word of which compounds keep less */
-#define LONG         "tatat" /* makes a word long enough for a stemmer to take any ending off */
-#define TERMS_MAX    500     /* that are looked at in a segment */
+#define WORD_LEAST 4 /* of a word that is asked for */
+#define SURE       6 /* characters that are hardly by chance the beginning or end of another word */
+#define REST_LEAST 4 /* of what follows; what stands before may be one shorter */
+#define WORDS_MAX  12      /* compounds on either side, the most frequent */
+#define FEW        10      /* listings that have a compound, where its parts are not looked for */
+#define PARTS_MAX  4       /* a word and its stems */
+#define CUT_MAX    48      /* stems that are tried for a word of which compounds keep less */
+#define LONG       "tatat" /* makes a word long enough for a stemmer to take any ending off */
+#define TERMS_MAX  500     /* that are looked at in a segment */
 
 struct search {
 	struct catalog_cursor *cursor;

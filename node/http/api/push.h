@@ -1,5 +1,5 @@
-/* node/http/api/push.h - a member's listings, one by one, for its own systems: read by anybody, written
- * with a token (node/http/writes.h).  docs/http.md describes them.
+/* node/http/api/push.h - a member's listings, one by one, for its own systems: read by anybody,
+ * written with a token (node/http/writes.h).  docs/http.md describes them.
  *
  * A listing's entity tag is its version (node_follow_version()), the same at every node.
  */

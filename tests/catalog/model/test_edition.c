@@ -265,7 +265,8 @@ static void test_a_log_tells_what_its_node_runs(void **state)
 
 #define AN_EDITION_TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
-TEST_MAIN("catalog/model/edition", AN_EDITION_TEST(test_a_chain_of_nodes_carries_what_none_understands),
+TEST_MAIN("catalog/model/edition",
+	  AN_EDITION_TEST(test_a_chain_of_nodes_carries_what_none_understands),
 	  AN_EDITION_TEST(test_superseded_ones_go_and_the_newest_stay),
 	  AN_EDITION_TEST(test_a_log_steps_back_over_them_and_on),
 	  AN_EDITION_TEST(test_a_log_tells_what_its_node_runs))
