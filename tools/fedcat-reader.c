@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "catalog/reader/core/files.h"
+#include "catalog/reader/json/mapping.h"
 #include "tools/reader/catalogue.h"
 #include "tools/reader/channel.h"
 #include "tools/reader/confine.h"
@@ -128,6 +129,7 @@ int main(int argc, char **argv)
 	while (r == 0)
 		r = serve(&request, &buffer);
 	catalog_reader_files_free(request.files);
+	catalog_reader_mapping_free(request.compiled);
 	catalog_buffer_close(&buffer);
 	return r == -EPIPE ? 0 : 1;
 }

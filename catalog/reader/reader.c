@@ -59,12 +59,18 @@ static int read_mapped(struct catalog_reader_source *source,
 		       const struct catalog_reader_options *options, struct catalog_reader_sink *sink,
 		       struct catalog_reader_error *ret_error)
 {
-	struct catalog_reader_mapping *mapping = NULL;
-	int r = catalog_reader_mapping_new(options, &mapping, ret_error);
+	struct catalog_reader_mapping *own = NULL;
+	struct catalog_reader_mapping **mapping = options->compiled != NULL ? options->compiled : &own;
+	int r = 0;
 
+	if (*mapping == NULL || !catalog_reader_mapping_fits(*mapping, options)) {
+		catalog_reader_mapping_free(*mapping);
+		*mapping = NULL;
+		r = catalog_reader_mapping_new(options, mapping, ret_error);
+	}
 	if (r == 0)
-		r = catalog_reader_mapping_read(mapping, source, options, sink, ret_error);
-	catalog_reader_mapping_free(mapping);
+		r = catalog_reader_mapping_read(*mapping, source, options, sink, ret_error);
+	catalog_reader_mapping_free(own);
 	return r;
 }
 

@@ -198,6 +198,7 @@ int tools_catalogue_read(struct tools_request *request)
 		options.format = format_of_body(&options);
 	else
 		options.files = request->files;
+	options.compiled = &request->compiled;
 	options.noted = send_note;
 	options.progress = wants_progress ? send_progress : NULL;
 	r = catalog_reader_read("-", &options, send_record, &repairs, &request->error);

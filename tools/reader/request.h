@@ -10,7 +10,8 @@
 struct tools_request {
 	struct node_reader_in in;
 	struct catalog_span text; /* the file, mapped, if the handler's row asks for that */
-	struct catalog_reader_files *files; /* of the current run; NULL before the first */
+	struct catalog_reader_files *files;      /* of the current run; NULL before the first */
+	struct catalog_reader_mapping *compiled; /* as in struct catalog_reader_options */
 	struct catalog_reader_error error;
 };
 

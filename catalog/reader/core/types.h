@@ -61,6 +61,7 @@ struct catalog_reader_note {
 typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note *note);
 
 struct catalog_reader_files;
+struct catalog_reader_mapping;
 
 #define CATALOG_READER_MAPPING_BYTES_MAX ((size_t)64 * 1024)
 
@@ -90,6 +91,9 @@ struct catalog_reader_options {
 	const char *today;  /* as ISO 8601 has it, by which an embargo may be over; NULL: none is */
 	struct catalog_reader_files *files; /* of the run that this file belongs to
 					       (catalog/reader/core/files.h); NULL: it stands alone */
+	/* Keeps the last compiled mapping for the next file.  The caller sets it to NULL at first,
+	 * and ends it with catalog_reader_mapping_free().  NULL: each file compiles its own. */
+	struct catalog_reader_mapping **compiled;
 };
 
 struct catalog_reader_error {

@@ -21,7 +21,8 @@
 #include "catalog/reader/json/terms.h"
 
 struct catalog_reader_mapping {
-	const char *name;
+	char *name, *text;
+	bool is_built_in;
 	struct catalog_reader_filter *filter;
 	struct catalog_value *fields; /* NULL if it defines none */
 	bool has_record, has_records, has_next, has_total;
@@ -130,29 +131,48 @@ static int inspect(struct catalog_reader_mapping *mapping)
 	return -EBADMSG;
 }
 
+static const char *name_of(const struct catalog_reader_options *options)
+{
+	if (options->mapping == NULL)
+		return catalog_reader_formats_name(options->format);
+	return options->mapping_name != NULL ? options->mapping_name : "mapping";
+}
+
+static const char *text_of(const struct catalog_reader_options *options)
+{
+	return options->mapping != NULL ? options->mapping
+					: catalog_reader_formats_text(options->format);
+}
+
+bool catalog_reader_mapping_fits(const struct catalog_reader_mapping *mapping,
+				 const struct catalog_reader_options *options)
+{
+	return mapping->is_built_in == (options->mapping == NULL) &&
+	       strcmp(mapping->name, name_of(options)) == 0 &&
+	       strcmp(mapping->text, text_of(options)) == 0;
+}
+
 int catalog_reader_mapping_new(const struct catalog_reader_options *options,
 			       struct catalog_reader_mapping **ret_mapping,
 			       struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_mapping *mapping = calloc(1, sizeof *mapping);
-	struct catalog_reader_filter_options filter = {
-		.name = options->mapping_name != NULL ? options->mapping_name : "mapping",
-		.text = options->mapping,
-		.quotes_large_integers = options->mapping != NULL,
-		.convert = convert_built_in,
-		.arg = mapping};
+	struct catalog_reader_filter_options filter = {.quotes_large_integers =
+							       options->mapping != NULL,
+						       .convert = convert_built_in,
+						       .arg = mapping};
 	int r;
 
 	if (mapping == NULL)
 		return -ENOMEM;
-	if (options->mapping == NULL) {
-		filter.name = catalog_reader_formats_name(options->format);
-		filter.text = catalog_reader_formats_text(options->format);
-	}
-	mapping->name = filter.name;
+	filter.name = mapping->name = strdup(name_of(options));
+	filter.text = mapping->text = strdup(text_of(options));
+	mapping->is_built_in = options->mapping == NULL;
 	mapping->convert.base_url = options->base_url;
 	mapping->terms = (struct catalog_reader_terms){converter_exists, convert, mapping};
-	r = catalog_reader_filter_new(&filter, &mapping->filter, ret_error);
+	r = filter.name == NULL || filter.text == NULL
+		    ? -ENOMEM
+		    : catalog_reader_filter_new(&filter, &mapping->filter, ret_error);
 	if (r == 0)
 		r = inspect(mapping);
 	if (r == -EBADMSG) {
@@ -173,6 +193,8 @@ void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping)
 		return;
 	catalog_reader_filter_free(mapping->filter);
 	catalog_value_free(mapping->fields);
+	free(mapping->name);
+	free(mapping->text);
 	free(mapping);
 }
 

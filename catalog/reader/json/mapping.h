@@ -13,13 +13,17 @@
 
 struct catalog_reader_mapping;
 
-/* Compile options->mapping or, if that is NULL, the portal format options->format.  The strings of
- * options are borrowed for the life of *ret_mapping, which the caller owns.  Returns 0, -EINVAL and
- * *ret_error if the mapping is invalid, -ENOMEM. */
+/* Compile options->mapping or, if that is NULL, the portal format options->format.  The caller owns
+ * *ret_mapping; options->base_url is borrowed until it first reads a source.  Returns 0, -EINVAL
+ * and *ret_error if the mapping is invalid, -ENOMEM. */
 int catalog_reader_mapping_new(const struct catalog_reader_options *options,
 			       struct catalog_reader_mapping **ret_mapping,
 			       struct catalog_reader_error *ret_error);
 void catalog_reader_mapping_free(struct catalog_reader_mapping *mapping);
+
+/* Whether options ask for this mapping, so that it can be used again. */
+bool catalog_reader_mapping_fits(const struct catalog_reader_mapping *mapping,
+				 const struct catalog_reader_options *options);
 
 /* Read source from its beginning.  A record on which the mapping fails is rejected.  Returns as the
  * functions of catalog/reader/core/format.h. */

@@ -151,6 +151,32 @@ static void test_a_response_read_as_one_record_gets_a_hint(void **state)
 	reading_close(&reading);
 }
 
+static void test_a_compiled_mapping_serves_the_next_file(void **state)
+{
+	struct catalog_reader_mapping *compiled = NULL, *first;
+	struct catalog_reader_options options = {
+		.mapping = "def record: {identifier: .id, title: base};",
+		.base_url = "https://a.example/",
+		.compiled = &compiled};
+	struct reading reading;
+
+	(void)state;
+	reading_with(WELLS, strlen(WELLS), options, &reading);
+	reading_close(&reading);
+	first = compiled;
+	assert_non_null(first);
+	options.base_url = "https://b.example/";
+	reading_with(WELLS, strlen(WELLS), options, &reading);
+	assert_ptr_equal(compiled, first);
+	reading_has(&reading, 0, "title", "{\"und\":\"https://b.example/\"}");
+	reading_close(&reading);
+	options.mapping = SIMPLE;
+	reading_with(WELLS, strlen(WELLS), options, &reading);
+	reading_has(&reading, 0, "title", "{\"und\":\"Wells\"}");
+	reading_close(&reading);
+	catalog_reader_mapping_free(compiled);
+}
+
 static void test_a_response_that_does_not_fit_is_an_error(void **state)
 {
 	size_t len = CATALOG_READER_MAPPING_FILE_BYTES_MAX + 1;
@@ -231,6 +257,7 @@ TEST_MAIN("catalog/reader, mappings", cmocka_unit_test(test_record_makes_a_datas
 	  cmocka_unit_test(test_a_portal_format_keeps_every_number),
 	  cmocka_unit_test(test_records_next_and_total_read_the_response),
 	  cmocka_unit_test(test_a_response_read_as_one_record_gets_a_hint),
+	  cmocka_unit_test(test_a_compiled_mapping_serves_the_next_file),
 	  cmocka_unit_test(test_a_response_that_does_not_fit_is_an_error),
 	  cmocka_unit_test(test_an_invalid_mapping_is_named_with_its_line),
 	  cmocka_unit_test(test_a_failure_rejects_only_its_record),
