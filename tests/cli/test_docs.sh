@@ -31,6 +31,11 @@ expect 0 fedcat federation create "Health and Data" --out hd --member "nbs=Burea
 catalogue 2023 2024 >schools.json
 sed 's/Rice/Hospital/g; s/rice/rice-yield/g' schools.json >hospitals.json
 
+# publishing.md: the layout rules
+printf '%s\n' 'Inventory,,' 'id,title,description' 'w,Wells,Depths' >inventory.csv
+typed hd/nbs 'fedcat publish inventory.csv --dry-run --explain'
+says out 'rows-above-header'
+
 # commands.md: two sources of one member, and a receipt
 typed hd/nbs 'fedcat publish schools.json --withdraw-missing'
 typed hd/nbs 'fedcat publish hospitals.json --withdraw-missing --prefix hospital-'
