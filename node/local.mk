@@ -1,5 +1,9 @@
 noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
+	%D%/answer/expected.c %D%/answer/expected.h \
+	%D%/ask/relay.c %D%/ask/relay.h \
+	%D%/ask/restricted.c %D%/ask/restricted.h \
+	%D%/ask/signer.c %D%/ask/signer.h \
 	%D%/ask/alone.c %D%/ask/alone.h \
 	%D%/daemon/announce.c %D%/daemon/announce.h \
 	%D%/answer/answer.c %D%/answer/answer.h \

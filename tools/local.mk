@@ -2,7 +2,6 @@ bin_PROGRAMS += fedcat fedcatd
 fedcat_SOURCES = %D%/fedcat.c
 fedcat_LDADD = libtools.a $(PROGRAM) libload.a -ldl
 include $(srcdir)/tools/load/local.mk
-include $(srcdir)/node/ask/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
 fedcatd_LDADD = $(PROGRAM)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
