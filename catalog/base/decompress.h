@@ -1,4 +1,5 @@
-/* catalog/base/decompress.h - decompresses gzip, deflate, bzip2, xz and zstd, and verifies the result.
+/* catalog/base/decompress.h - decompresses gzip, deflate, bzip2, xz and zstd, and verifies the
+ * result.
  *
  * Output is delivered before its checksum is known: do not use it until
  * catalog_decompress_finish() has returned 0.  Concatenated streams are read as one.  NUL bytes and

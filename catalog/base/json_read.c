@@ -1,5 +1,5 @@
-/* catalog/base/json_read.c - text becomes values at once.  Most of what members publish is JSON, and a
- * library's own tree between the two cost more than all else that reading does.
+/* catalog/base/json_read.c - text becomes values at once.  Most of what members publish is JSON,
+ * and a library's own tree between the two cost more than all else that reading does.
  *
  * The members of objects and lists that are still open stand in one array, the innermost last, so
  * that each object and list gets the room that it needs when it ends. */

@@ -1,4 +1,5 @@
-/* catalog/base/lower.h - text as people type it, in one form for comparing and for reading numbers. */
+/* catalog/base/lower.h - text as people type it, in one form for comparing and for reading numbers.
+ */
 #ifndef CATALOG_BASE_LOWER_H
 #define CATALOG_BASE_LOWER_H
 

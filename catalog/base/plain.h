@@ -1,5 +1,5 @@
-/* catalog/base/plain.h - how far a text goes without any of a few bytes, sixteen at a time: most of what
- * is read is plain. */
+/* catalog/base/plain.h - how far a text goes without any of a few bytes, sixteen at a time: most of
+ * what is read is plain. */
 #ifndef CATALOG_BASE_PLAIN_H
 #define CATALOG_BASE_PLAIN_H
 

@@ -1,5 +1,5 @@
-/* catalog/base/value_read.h - values that are only looked at, such as the listings of an answer: read
- * into one piece of memory, which the next one may take over. */
+/* catalog/base/value_read.h - values that are only looked at, such as the listings of an answer:
+ * read into one piece of memory, which the next one may take over. */
 #ifndef CATALOG_BASE_VALUE_READ_H
 #define CATALOG_BASE_VALUE_READ_H
 

@@ -17,7 +17,7 @@
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/url.h"
 
-#define TABLES       "http://publications.europa.eu/resource/authority/"
+#define TABLES "http://publications.europa.eu/resource/authority/"
 
 /* A code, its label, and what else means the same. */
 struct row {

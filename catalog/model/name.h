@@ -1,5 +1,5 @@
-/* catalog/model/name.h - what a listing is called outside of fedcat: names that are the same at every
- * node, and never two listings'.
+/* catalog/model/name.h - what a listing is called outside of fedcat: names that are the same at
+ * every node, and never two listings'.
  *
  *   URN   urn:fedcat:FEDERATION:MEMBER:ID, the federation's id in 64 digits, the last
  * percent-encoded IRI   BASE/dataset/MEMBER/ID, where there is an address for others; else the URN

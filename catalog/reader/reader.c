@@ -21,20 +21,13 @@
 #include "catalog/vocabulary/reader_language.h"
 
 static const char *const names[] = {
-	[CATALOG_READER_AUTO] = "auto",
-	[CATALOG_READER_DATAJSON] = "datajson",
-	[CATALOG_READER_CKAN] = "ckan",
-	[CATALOG_READER_JSONLD] = "jsonld",
-	[CATALOG_READER_TURTLE] = "turtle",
-	[CATALOG_READER_NTRIPLES] = "ntriples",
-	[CATALOG_READER_RDFXML] = "rdfxml",
-	[CATALOG_READER_XML] = "xml",
-	[CATALOG_READER_CSV] = "csv",
-	[CATALOG_READER_WORKBOOK] = "workbook",
-	[CATALOG_READER_HTML] = "html",
-	[CATALOG_READER_OBJECTS] = "objects",
-	[CATALOG_READER_YAML] = "yaml",
-	[CATALOG_READER_README] = "readme",
+	[CATALOG_READER_AUTO] = "auto",     [CATALOG_READER_DATAJSON] = "datajson",
+	[CATALOG_READER_CKAN] = "ckan",     [CATALOG_READER_JSONLD] = "jsonld",
+	[CATALOG_READER_TURTLE] = "turtle", [CATALOG_READER_NTRIPLES] = "ntriples",
+	[CATALOG_READER_RDFXML] = "rdfxml", [CATALOG_READER_XML] = "xml",
+	[CATALOG_READER_CSV] = "csv",       [CATALOG_READER_WORKBOOK] = "workbook",
+	[CATALOG_READER_HTML] = "html",     [CATALOG_READER_OBJECTS] = "objects",
+	[CATALOG_READER_YAML] = "yaml",     [CATALOG_READER_README] = "readme",
 	[CATALOG_READER_NATIVE] = "native",
 };
 
@@ -56,11 +49,12 @@ int catalog_reader_format_named(const char *name, enum catalog_reader_format *re
 }
 
 static int read_mapped(struct catalog_reader_source *source,
-		       const struct catalog_reader_options *options, struct catalog_reader_sink *sink,
-		       struct catalog_reader_error *ret_error)
+		       const struct catalog_reader_options *options,
+		       struct catalog_reader_sink *sink, struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_mapping *own = NULL;
-	struct catalog_reader_mapping **mapping = options->compiled != NULL ? options->compiled : &own;
+	struct catalog_reader_mapping **mapping =
+		options->compiled != NULL ? options->compiled : &own;
 	int r = 0;
 
 	if (*mapping == NULL || !catalog_reader_mapping_fits(*mapping, options)) {

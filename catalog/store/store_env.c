@@ -1,7 +1,7 @@
-/* catalog/store/store_env.c - LMDB maps the file at a size that is fixed while any transaction is open in
- * the process, and an environment may be closed only when none is.  So every transaction holds the
- * read side of `map`, and whoever must remap or reopen takes the write side.  Whoever waits for
- * that goes before new readers: readers that overlap for ever cannot starve it.
+/* catalog/store/store_env.c - LMDB maps the file at a size that is fixed while any transaction is
+ * open in the process, and an environment may be closed only when none is.  So every transaction
+ * holds the read side of `map`, and whoever must remap or reopen takes the write side.  Whoever
+ * waits for that goes before new readers: readers that overlap for ever cannot starve it.
  *
  * When LMDB cannot write its meta page it refuses every later transaction, also those that read
  * (MDB_PANIC), until the environment is closed.  The next transaction of anybody then reopens it.

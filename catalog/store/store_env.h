@@ -1,6 +1,6 @@
-/* catalog/store/store_env.h - the LMDB environment below a store, kept usable: its map grows, and after a
- * failed write of its meta page it is closed and opened again, as LMDB asks.  For catalog/store/store
- * alone, which begins every transaction here.
+/* catalog/store/store_env.h - the LMDB environment below a store, kept usable: its map grows, and
+ * after a failed write of its meta page it is closed and opened again, as LMDB asks.  For
+ * catalog/store/store alone, which begins every transaction here.
  *
  * Threads  as catalog/store/store; one at a time writes, which the caller sees to.
  */

@@ -12,7 +12,7 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
-#define TEXT_BYTES   256 /* a longer text has more to say */
+#define TEXT_BYTES 256 /* a longer text has more to say */
 
 extern const struct catalog_wordlist catalog_list_open_access_open,
 	catalog_list_open_access_limit_prefix, catalog_list_open_access_filler,

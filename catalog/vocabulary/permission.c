@@ -16,9 +16,9 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
 
-#define TEXT_MAX     240 /* bytes; a longer text has more to say */
-#define WORDS_MAX    40
-#define WORD_BYTES   40
+#define TEXT_MAX   240 /* bytes; a longer text has more to say */
+#define WORDS_MAX  40
+#define WORD_BYTES 40
 
 extern const struct catalog_wordlist catalog_list_permissions_may, catalog_list_permissions_source,
 	catalog_list_permissions_about, catalog_list_permissions_nc, catalog_list_permissions_link,

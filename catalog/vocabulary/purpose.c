@@ -8,7 +8,7 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
-#define WORD_BYTES   24
+#define WORD_BYTES 24
 
 extern const struct catalog_wordlist catalog_list_commerce, catalog_list_purpose_nouns,
 	catalog_list_purpose_verbs;

@@ -20,7 +20,7 @@
 #include "catalog/vocabulary/purpose.h"
 #include "catalog/vocabulary/restriction.h"
 
-#define NAMES_MAX    CATALOG_USE_NAMES_MAX
+#define NAMES_MAX CATALOG_USE_NAMES_MAX
 
 /* Terms: their letters in a line, and their words for programs. */
 static const struct {

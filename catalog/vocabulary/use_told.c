@@ -9,8 +9,8 @@
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/access.h"
 
-#define QUOTED_MAX   160 /* bytes of a licence's own words in a sentence */
-#define NAMED_MAX    76  /* likewise, beside others */
+#define QUOTED_MAX 160 /* bytes of a licence's own words in a sentence */
+#define NAMED_MAX  76  /* likewise, beside others */
 
 /* How a sentence says a term. */
 struct wording {

@@ -1,7 +1,7 @@
 /* node/answer/follow.h - the answer to follow (node/answer/control.h): what has changed since a
  * place, for an engine that is to hold the same.
  *
- * Changes come in the order in which they arrived at this node (catalog/ledger/log/arrival.h).  Each
+ * Changes come in the order in which they arrived at this node (catalog/ledger/log/arrival.h). Each
  * listing is there once, as it is now; what changes meanwhile comes again, later.  Its key is its
  * URN, and its version only grows, the same at every node: so an engine keeps the larger version,
  * whatever comes twice.

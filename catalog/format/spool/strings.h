@@ -13,8 +13,8 @@
 
 struct catalog_reader_strings;
 
-/* The caller owns *ret_strings.  temporary_dir is as in catalog/reader/core/source.h, borrowed for the
- * call.  Returns 0, -ENOMEM, or what the file system says. */
+/* The caller owns *ret_strings.  temporary_dir is as in catalog/reader/core/source.h, borrowed for
+ * the call.  Returns 0, -ENOMEM, or what the file system says. */
 int catalog_reader_strings_new(const char *temporary_dir,
 			       struct catalog_reader_strings **ret_strings);
 void catalog_reader_strings_free(struct catalog_reader_strings *strings); /* NULL is allowed */

@@ -1,5 +1,5 @@
-/* catalog/ledger/charter/change_wrong.c - what a change may say: its lengths, letters and numbers, with
- * the sentence that refuses all else. */
+/* catalog/ledger/charter/change_wrong.c - what a change may say: its lengths, letters and numbers,
+ * with the sentence that refuses all else. */
 #include "catalog/ledger/charter/change.h"
 
 #include <string.h>

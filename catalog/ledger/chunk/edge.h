@@ -1,6 +1,6 @@
-/* catalog/ledger/chunk/edge.h - what a chunk's proof says of the entries behind it.  Who has taken a chunk
- * and lacks the rest of the log can prove all that it holds with this, under the checkpoint that
- * the chunk was proven under.
+/* catalog/ledger/chunk/edge.h - what a chunk's proof says of the entries behind it.  Who has taken
+ * a chunk and lacks the rest of the log can prove all that it holds with this, under the checkpoint
+ * that the chunk was proven under.
  *
  * A plain value; it stays right as long as what the log held then stays.
  */

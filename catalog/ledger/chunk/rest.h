@@ -1,4 +1,5 @@
-/* catalog/ledger/chunk/rest.h - the rest of a chunk, for whoever has its beginning from a link that broke.
+/* catalog/ledger/chunk/rest.h - the rest of a chunk, for whoever has its beginning from a link that
+ * broke.
  *
  * Behind a thin line a chunk is half a minute on its way.  The sender makes it anew, which gives
  * the same bytes as long as it holds the same and has the same zstd, and sends what follows the

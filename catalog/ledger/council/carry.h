@@ -1,5 +1,5 @@
-/* catalog/ledger/council/carry.h - a motion goes on behind an amendment that took its number, unless the
- * two contradict each other.
+/* catalog/ledger/council/carry.h - a motion goes on behind an amendment that took its number,
+ * unless the two contradict each other.
  *
  * An amendment names the one before it, and so do the signatures on it.  A motion whose number is
  * taken is therefore written anew for the next one: with the same changes and time, with the next

@@ -1,6 +1,6 @@
-/* catalog/ledger/log/arrival.c - a row of the table for each run that came in one transaction: from this
- * place on, so many entries of a log, from this index on, at this time.  A run that goes on where
- * the one before ended, within the same second, makes that longer. */
+/* catalog/ledger/log/arrival.c - a row of the table for each run that came in one transaction: from
+ * this place on, so many entries of a log, from this index on, at this time.  A run that goes on
+ * where the one before ended, within the same second, makes that longer. */
 #include "catalog/ledger/log/arrival.h"
 
 #include <assert.h>

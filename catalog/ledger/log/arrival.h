@@ -8,8 +8,8 @@
  *
  * What came to a store of an earlier version has the time at which this one first opened it.
  *
- * A log that steps back to a line of the charter's (catalog/ledger/log/back) says nothing here: what is
- * current again is so under its old stamp.
+ * A log that steps back to a line of the charter's (catalog/ledger/log/back) says nothing here:
+ * what is current again is so under its old stamp.
  */
 #ifndef CATALOG_LEDGER_LOG_ARRIVAL_H
 #define CATALOG_LEDGER_LOG_ARRIVAL_H

@@ -1,5 +1,6 @@
-/* catalog/ledger/publish/prefix.h - a member that publishes several sources gives their ids prefixes;
- * which ones its log has seen here, so that one source's run takes no other's listings for missing.
+/* catalog/ledger/publish/prefix.h - a member that publishes several sources gives their ids
+ * prefixes; which ones its log has seen here, so that one source's run takes no other's listings
+ * for missing.
  *
  * An id belongs to the longest prefix that it begins with; else to the source without one.
  */

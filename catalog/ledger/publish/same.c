@@ -5,8 +5,8 @@
  * ("/distribution/2/issued").  There places are left out, and the whole is a set of paths with
  * values.
  *
- * Texts are written in one spelling (catalog/ledger/publish/spelling.h).  What "original" keeps as the
- * source had it, and what says no more than the listing itself, is left out.
+ * Texts are written in one spelling (catalog/ledger/publish/spelling.h).  What "original" keeps as
+ * the source had it, and what says no more than the listing itself, is left out.
  *
  * Portals put into "extra" what changes by itself, as how many datasets the publisher has.
  *

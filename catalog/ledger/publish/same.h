@@ -1,4 +1,5 @@
-/* catalog/ledger/publish/same.h - whether two listings say the same, whatever the order of what has none.
+/* catalog/ledger/publish/same.h - whether two listings say the same, whatever the order of what has
+ * none.
  *
  * A listing's lists are sets (keywords, themes, distributions, ...), and so is what RDF says: many
  * sources write them in another order each day.  Only coordinates, lists of lists and JSON-LD's

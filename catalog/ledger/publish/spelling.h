@@ -1,5 +1,5 @@
-/* catalog/ledger/publish/spelling.h - one spelling for texts that say the same, so that they compare
- * equal: what exporters write in another way from one day to the next.
+/* catalog/ledger/publish/spelling.h - one spelling for texts that say the same, so that they
+ * compare equal: what exporters write in another way from one day to the next.
  *
  *   white space      "Rice  yield " and "Rice yield"; lines that end as on Windows
  *   characters       an accent of its own, as files from a Mac have, and the letter with it

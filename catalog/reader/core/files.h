@@ -1,5 +1,5 @@
-/* catalog/reader/core/files.h - what the files of one run share: each id is the first record's that has
- * it, whichever file that is in; and whether they are all pages of what they are pages of.
+/* catalog/reader/core/files.h - what the files of one run share: each id is the first record's that
+ * has it, whichever file that is in; and whether they are all pages of what they are pages of.
  *
  * Memory   16 bytes for each listing, in tables up to a quarter empty: 18 to 21.
  * Threads  none: one caller at a time.

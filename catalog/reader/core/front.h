@@ -1,4 +1,5 @@
-/* catalog/reader/core/front.h - what stands in front of XML and is no part of it, or no longer true. */
+/* catalog/reader/core/front.h - what stands in front of XML and is no part of it, or no longer
+ * true. */
 #ifndef CATALOG_READER_CORE_FRONT_H
 #define CATALOG_READER_CORE_FRONT_H
 

@@ -1,5 +1,5 @@
-/* catalog/reader/core/hosts.h - links that lack a host, "/datasets/wells", in whatever format: --base
- * says where they lie, and without it the report says how many there are. */
+/* catalog/reader/core/hosts.h - links that lack a host, "/datasets/wells", in whatever format:
+ * --base says where they lie, and without it the report says how many there are. */
 #ifndef CATALOG_READER_CORE_HOSTS_H
 #define CATALOG_READER_CORE_HOSTS_H
 

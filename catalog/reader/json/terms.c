@@ -10,7 +10,7 @@
 #include "catalog/base/count.h"
 #include "catalog/format/build/tree.h"
 
-#define NAME_BYTES   64 /* one name of a path */
+#define NAME_BYTES 64 /* one name of a path */
 
 /* What data.json has several of. */
 static const char *const lists[] = {

@@ -10,7 +10,7 @@
 #include "catalog/format/build/tree.h"
 #include "catalog/base/url.h"
 
-#define NAME_BYTES   300
+#define NAME_BYTES 300
 
 const char *const catalog_reader_eml_without[] = {"attributeList", "constraint", "unitList", NULL};
 

@@ -1,4 +1,5 @@
-/* catalog/search/index/columns_encode.c - how the bytes are laid out stands in catalog/search/index/columns. */
+/* catalog/search/index/columns_encode.c - how the bytes are laid out stands in
+ * catalog/search/index/columns. */
 #include "catalog/search/index/columns_encode.h"
 
 #include <assert.h>

@@ -7,8 +7,8 @@
  *   FACET(number on disk, ID, name, title on the page, VALUE in a command's help, choices, help)
  *
  * The order is that in which people see them.  A number is never used again for something else: 11
- * and 12 are facets without a name (catalog/search/index/facet.h).  choices are separated by spaces; NULL:
- * any text.
+ * and 12 are facets without a name (catalog/search/index/facet.h).  choices are separated by
+ * spaces; NULL: any text.
  */
 #ifndef CATALOG_SEARCH_INDEX_FACETS_H
 #define CATALOG_SEARCH_INDEX_FACETS_H

@@ -1,5 +1,5 @@
-/* catalog/search/index/lexicon.c - an edit changes at most one letter for another, so words of which many
- * letters differ, wherever these stand, are told apart by a number for each. */
+/* catalog/search/index/lexicon.c - an edit changes at most one letter for another, so words of
+ * which many letters differ, wherever these stand, are told apart by a number for each. */
 #include "catalog/search/index/lexicon.h"
 
 #include <assert.h>

@@ -1,7 +1,7 @@
-/* catalog/search/index/lexicon.h - the words of the index in memory, so that whoever looks for one that is
- * nearly another need not read the dictionary with all its terms, which takes ten times as long as
- * the search.  Parts of the index (segments) never change: the words of each are read once, when
- * first asked for.
+/* catalog/search/index/lexicon.h - the words of the index in memory, so that whoever looks for one
+ * that is nearly another need not read the dictionary with all its terms, which takes ten times as
+ * long as the search.  Parts of the index (segments) never change: the words of each are read once,
+ * when first asked for.
  *
  * Limits  the words among the first CATALOG_INDEX_LEXICON_TERMS_MAX terms, newest segments first:
  *         2 MB or so.

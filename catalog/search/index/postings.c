@@ -1,5 +1,5 @@
-/* catalog/search/index/postings.c - terms in a hash table, each with its postings so far; sorted at the
- * end.
+/* catalog/search/index/postings.c - terms in a hash table, each with its postings so far; sorted at
+ * the end.
  */
 #include "catalog/search/index/postings.h"
 

@@ -1,5 +1,5 @@
-/* catalog/search/index/postings.h - the terms of a handful of listings, and which of them have each: noted
- * listing by listing, read in the order of the terms.
+/* catalog/search/index/postings.h - the terms of a handful of listings, and which of them have
+ * each: noted listing by listing, read in the order of the terms.
  *
  * Threads  each struct one at a time.
  */

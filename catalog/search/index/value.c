@@ -1,7 +1,7 @@
-/* catalog/search/index/value.c - a value stands in a group of neighbours, by number, that fills a page:
- * how many (u16), where each ends (u16), then the values.  Its number is in a bucket, with the
- * value's hash (u32 each).  There is a bucket for every BUCKET values: one is divided whenever so
- * many have come, so that none grows and nothing is ever done at once (linear hashing). */
+/* catalog/search/index/value.c - a value stands in a group of neighbours, by number, that fills a
+ * page: how many (u16), where each ends (u16), then the values.  Its number is in a bucket, with
+ * the value's hash (u32 each).  There is a bucket for every BUCKET values: one is divided whenever
+ * so many have come, so that none grows and nothing is ever done at once (linear hashing). */
 #include "catalog/search/index/value.h"
 
 #include <assert.h>

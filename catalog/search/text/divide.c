@@ -1,6 +1,6 @@
-/* catalog/search/text/divide.c - Chinese is divided alike in both its scripts: by the words that the
- * dictionary has in the traditional one, which are more.  Else who asks in simplified characters
- * would miss half of what is written in the others. */
+/* catalog/search/text/divide.c - Chinese is divided alike in both its scripts: by the words that
+ * the dictionary has in the traditional one, which are more.  Else who asks in simplified
+ * characters would miss half of what is written in the others. */
 #include "catalog/search/text/divide.h"
 
 #include <assert.h>

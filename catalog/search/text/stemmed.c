@@ -1,5 +1,5 @@
-/* catalog/search/text/stemmed.c - no byte behind the stem is as small as one that stands for a form,
- * so that the last byte of a term tells what it is. */
+/* catalog/search/text/stemmed.c - no byte behind the stem is as small as one that stands for a
+ * form, so that the last byte of a term tells what it is. */
 #include "catalog/search/text/stemmed.h"
 
 #include <assert.h>

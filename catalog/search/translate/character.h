@@ -1,6 +1,6 @@
-/* catalog/search/translate/character.h - the characters that most Chinese translations of a word have in
- * common.  They are to Chinese what stems are to other languages: who asks for fishing (漁撈) wants
- * fisheries (漁業) and fishing ports (漁港), too.
+/* catalog/search/translate/character.h - the characters that most Chinese translations of a word
+ * have in common.  They are to Chinese what stems are to other languages: who asks for fishing
+ * (漁撈) wants fisheries (漁業) and fishing ports (漁港), too.
  *
  * Pure, but for what it reads.
  */

@@ -1,5 +1,5 @@
-/* catalog/search/translate/dictionary.h - reads dictionaries that people have: those of dictd (FreeDict's),
- * CC-CEDICT's text, and rows between tabs.
+/* catalog/search/translate/dictionary.h - reads dictionaries that people have: those of dictd
+ * (FreeDict's), CC-CEDICT's text, and rows between tabs.
  *
  * Threads  any, each with a text of its own.
  */

@@ -1,5 +1,5 @@
-/* catalog/search/translate/found.h - about how many listings have a word: what the largest parts of the search
- * index say, and of a word that they have not, the others.
+/* catalog/search/translate/found.h - about how many listings have a word: what the largest parts of
+ * the search index say, and of a word that they have not, the others.
  *
  * Threads  each struct one at a time.
  */

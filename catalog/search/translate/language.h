@@ -1,5 +1,5 @@
-/* catalog/search/translate/language.h - which language a question is in: that of who asks, unless its script
- * or its words are of another.
+/* catalog/search/translate/language.h - which language a question is in: that of who asks, unless
+ * its script or its words are of another.
  *
  * Pure, but for what it reads.
  */

@@ -1,5 +1,5 @@
-/* catalog/search/translate/lender.c - opening a table means reading where its blocks begin, and then fetching
- * its pages one by one: far more than a search needs of it. */
+/* catalog/search/translate/lender.c - opening a table means reading where its blocks begin, and
+ * then fetching its pages one by one: far more than a search needs of it. */
 #include "catalog/search/translate/lender.h"
 
 #include <assert.h>

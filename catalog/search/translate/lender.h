@@ -1,5 +1,5 @@
-/* catalog/search/translate/lender.h - lends a table of words to searches: it is opened once, and again when
- * another file has taken its place.
+/* catalog/search/translate/lender.h - lends a table of words to searches: it is opened once, and
+ * again when another file has taken its place.
  *
  * Threads  any.
  */

@@ -1,4 +1,5 @@
-/* catalog/search/translate/maker.h - makes a table of words (catalog/search/translate/table) of rows in any order.
+/* catalog/search/translate/maker.h - makes a table of words (catalog/search/translate/table) of
+ * rows in any order.
  *
  * Rows are put in order a piece at a time, and the pieces merged from a file beside the table, so
  * that memory stays below CATALOG_WORDS_MAKER_BYTES however many there are.  The table appears
@@ -31,7 +32,8 @@ int catalog_words_maker_add_source(struct catalog_words_maker *maker,
 void catalog_words_maker_set_pairs(struct catalog_words_maker *maker, uint8_t number,
 				   const struct catalog_words_source *source);
 
-/* The languages of the dictionaries that were added (catalog/search/translate/language).  Returns how many. */
+/* The languages of the dictionaries that were added (catalog/search/translate/language).  Returns
+ * how many. */
 size_t catalog_words_maker_languages(
 	const struct catalog_words_maker *maker,
 	char ret_tags[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES]);

@@ -1,5 +1,5 @@
-/* catalog/search/translate/names.h - the names of countries and languages in other languages, which the
- * product has without any dictionary: ICU's, of Unicode's CLDR.
+/* catalog/search/translate/names.h - the names of countries and languages in other languages, which
+ * the product has without any dictionary: ICU's, of Unicode's CLDR.
  *
  * Threads  any, each with a text of its own.
  */

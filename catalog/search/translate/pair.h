@@ -1,4 +1,5 @@
-/* catalog/search/translate/pair.h - a word and what it is in another language, as rows of a table of words.
+/* catalog/search/translate/pair.h - a word and what it is in another language, as rows of a table
+ * of words.
  *
  * Threads  any, each with a text of its own.
  */

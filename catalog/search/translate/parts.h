@@ -1,5 +1,5 @@
-/* catalog/search/translate/parts.h - words within words, where a dictionary lacks one by itself: the parts of
- * a German compound, and what many Chinese ones have in common.
+/* catalog/search/translate/parts.h - words within words, where a dictionary lacks one by itself:
+ * the parts of a German compound, and what many Chinese ones have in common.
  *
  * Pure, but for what it reads.
  */

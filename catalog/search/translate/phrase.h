@@ -1,5 +1,5 @@
-/* catalog/search/translate/phrase.h - a word or a phrase as it is looked up: folded, and as stems of its
- * language without the small words, so that "des déchets" finds "déchet".
+/* catalog/search/translate/phrase.h - a word or a phrase as it is looked up: folded, and as stems
+ * of its language without the small words, so that "des déchets" finds "déchet".
  *
  * What is written without spaces stays so.  Pure, but for what catalog/search/text/text keeps.
  */

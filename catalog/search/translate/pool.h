@@ -1,4 +1,5 @@
-/* catalog/search/translate/pool.h - translations that were met on the way, each once, with what speaks for it.
+/* catalog/search/translate/pool.h - translations that were met on the way, each once, with what
+ * speaks for it.
  *
  * Threads  each struct one at a time.
  */

@@ -1,5 +1,5 @@
-/* catalog/search/translate/rarity.h - how much each word of a question tells in each language: the more, the
- * fewer listings of that language have any of its translations.
+/* catalog/search/translate/rarity.h - how much each word of a question tells in each language: the
+ * more, the fewer listings of that language have any of its translations.
  *
  * "Foreign" says little in a catalogue of American securities, and "ausländisch" much among German
  * towns.  So that no language has better answers for having rarer words, or fewer listings, the

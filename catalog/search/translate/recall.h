@@ -1,6 +1,6 @@
-/* catalog/search/translate/recall.h - remembers what words and phrases of questions were found to be called
- * (catalog/search/translate/translate): questions have words in common, and to find them anew costs more than
- * the search itself.
+/* catalog/search/translate/recall.h - remembers what words and phrases of questions were found to
+ * be called (catalog/search/translate/translate): questions have words in common, and to find them
+ * anew costs more than the search itself.
  *
  * It holds for one table, and for an index whose parts are as they were; when they are others,
  * all is forgotten: a listing that has just come may have the first word of its language.

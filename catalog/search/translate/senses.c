@@ -1,5 +1,5 @@
-/* catalog/search/translate/senses.c - English is a step on the way: most dictionaries have it on one side.  Of
- * several meanings those are likelier that other languages share. */
+/* catalog/search/translate/senses.c - English is a step on the way: most dictionaries have it on
+ * one side.  Of several meanings those are likelier that other languages share. */
 #include "catalog/search/translate/senses.h"
 
 #include <ctype.h>

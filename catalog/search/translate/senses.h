@@ -1,6 +1,6 @@
-/* catalog/search/translate/senses.h - what a word or phrase may be in other languages, as dictionaries have
- * it: its English, and from there, and directly, the others.  Whether listings have any of it is
- * for who asks (catalog/search/translate/translate).
+/* catalog/search/translate/senses.h - what a word or phrase may be in other languages, as
+ * dictionaries have it: its English, and from there, and directly, the others.  Whether listings
+ * have any of it is for who asks (catalog/search/translate/translate).
  *
  * Threads  each struct one at a time.
  */

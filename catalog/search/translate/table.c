@@ -1,4 +1,5 @@
-/* catalog/search/translate/table.c - a header, blocks of rows, where each block begins, the dictionaries.
+/* catalog/search/translate/table.c - a header, blocks of rows, where each block begins, the
+ * dictionaries.
  *
  *   header   magic and a NUL, u64 rows, u64 end of the rows, u64 end of the blocks' list,
  *            u32 dictionaries, u32 origin

@@ -1,5 +1,6 @@
-/* catalog/search/translate/table.h - what words and phrases are in other languages: a file beside the store,
- * made of dictionaries (catalog/search/translate/maker), in which only what is looked up is in memory.
+/* catalog/search/translate/table.h - what words and phrases are in other languages: a file beside
+ * the store, made of dictionaries (catalog/search/translate/maker), in which only what is looked up
+ * is in memory.
  *
  * Its rows are in order: language, stems, the words as they are written, the other language, the
  * translation.  So one look finds all forms of a word with all that they mean.
@@ -49,8 +50,9 @@ struct catalog_words_table {
 	struct catalog_span sources; /* a line each */
 	size_t source_count;
 	uint64_t row_count;
-	uint32_t origin;                     /* catalog_words_table_origin() of who made it */
-	struct catalog_words_recall *recall; /* of who lends it (catalog/search/translate/lender); or NULL */
+	uint32_t origin; /* catalog_words_table_origin() of who made it */
+	struct catalog_words_recall
+		*recall; /* of who lends it (catalog/search/translate/lender); or NULL */
 };
 
 /* Check the frame of a table's bytes, which are borrowed.  Returns 0, -EBADMSG with a sentence. */
@@ -62,8 +64,8 @@ int catalog_words_table_open(const char *path, struct catalog_words_table *ret_t
 			     const char **ret_why);
 void catalog_words_table_close(struct catalog_words_table *table);
 
-/* A number that tells with which stemmers, and which ICU, words are made (catalog/search/index/origin): a
- * table of another may miss some. */
+/* A number that tells with which stemmers, and which ICU, words are made
+ * (catalog/search/index/origin): a table of another may miss some. */
 uint32_t catalog_words_table_origin(void);
 
 /* The nth dictionary; false beyond the last. */

@@ -1,5 +1,5 @@
-/* catalog/search/translate/titles.c - a long title is a sentence, and nobody asks for one as a whole: what is
- * short in one language and long in another was not translated, but explained. */
+/* catalog/search/translate/titles.c - a long title is a sentence, and nobody asks for one as a
+ * whole: what is short in one language and long in another was not translated, but explained. */
 #include "catalog/search/translate/titles.h"
 
 #include <errno.h>

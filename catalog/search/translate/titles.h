@@ -1,5 +1,5 @@
-/* catalog/search/translate/titles.h - what listings call the same thing in several languages: whoever names
- * their datasets, files and offices in two of them has a dictionary of their field.
+/* catalog/search/translate/titles.h - what listings call the same thing in several languages:
+ * whoever names their datasets, files and offices in two of them has a dictionary of their field.
  *
  * Threads  each struct one at a time.
  */

@@ -1,5 +1,5 @@
-/* catalog/search/translate/translate.c - of all that the words and phrases of a question may be in other
- * languages (catalog/search/translate/senses) the likeliest that listings have. */
+/* catalog/search/translate/translate.c - of all that the words and phrases of a question may be in
+ * other languages (catalog/search/translate/senses) the likeliest that listings have. */
 #include "catalog/search/translate/translate.h"
 
 #include <errno.h>

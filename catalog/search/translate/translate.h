@@ -1,5 +1,5 @@
-/* catalog/search/translate/translate.h - what the words of a question are called in other languages, as far as
- * listings have them.
+/* catalog/search/translate/translate.h - what the words of a question are called in other
+ * languages, as far as listings have them.
  *
  * English is a step on the way: most dictionaries have it on one side.  Phrases come before their
  * words ("first name" is no "first" and no "name"); of several translations count those that both

@@ -1,5 +1,5 @@
-/* catalog/search/translate/widen.h - lets the words of a search stand for what they are called in other
- * languages: as catalog_query.widen.
+/* catalog/search/translate/widen.h - lets the words of a search stand for what they are called in
+ * other languages: as catalog_query.widen.
  *
  * Threads  each struct one at a time.
  */

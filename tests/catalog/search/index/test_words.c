@@ -627,7 +627,8 @@ static void test_usage_filters_and_counts_listings(void **state)
 	catalog_index_found_close(&found);
 }
 
-TEST_MAIN("catalog/search/index/words", A_TEST(test_words_are_found_as_people_of_each_language_write_them),
+TEST_MAIN("catalog/search/index/words",
+	  A_TEST(test_words_are_found_as_people_of_each_language_write_them),
 	  A_TEST(test_a_question_may_be_a_sentence), A_TEST(test_a_stem_of_two_letters_is_none),
 	  A_TEST(test_a_doi_finds_its_listing), A_TEST(test_a_slip_of_the_finger_is_forgiven),
 	  A_TEST(test_words_that_are_nearly_one_are_found_as_if_all_were_compared),
