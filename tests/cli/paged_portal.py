@@ -67,7 +67,28 @@ def dataset(n: int) -> dict[str, str]:
 # JSON APIs
 
 def unmarked(path: str, query: Query) -> Response:
+    if "page" in query and "forbidden" in words("fault"):
+        return 403, "Forbidden", {}
     return ok({"dataset": [dataset(n) for n in numbered(query)[0]]})
+
+
+def drupal(path: str, query: Query) -> Response:
+    return ok([dataset(n) for n in page(int(query.get("page", 0)) * SIZE)[0]])
+
+
+def offset(path: str, query: Query) -> Response:
+    return ok([dataset(n) for n in page(int(query.get("$offset" if "$limit" in query else "offset", 0)))[0]])
+
+
+def arcgis(path: str, query: Query) -> Response:
+    start = int(query.get("start", 1))
+    found, total = page(start - 1)
+    return ok({"total": total, "nextStart": start + SIZE if start + SIZE <= total else -1,
+               "results": [dataset(n) for n in found]})
+
+
+def moved(path: str, query: Query) -> Response:
+    return 302, "", {"Location": "/unmarked/data.json"}
 
 
 def static(path: str, query: Query) -> Response:
@@ -84,7 +105,8 @@ def stuck(path: str, query: Query) -> Response:
 def header(path: str, query: Query) -> Response:
     found, _, link = numbered(query)
     rows = "".join(f"set-{n},Wells {n}\n" for n in found)
-    return 200, "identifier,title\n" + rows, {"Link": f'<?page=1>; rel="first", <{link}>; rel="next"'} if link else {}
+    links = {"Link": f'<?page=1>; rel="first", <{link}>; rel="next"'} if link else {}
+    return 200, "identifier,title\n" + rows, {"ETag": f'"{sum(found)}-{len(found)}"', **links}
 
 
 def udata(path: str, query: Query) -> Response:
@@ -196,9 +218,11 @@ def oai(formats: dict[str, tuple[str, Callable[[int], Optional[str]]]],
             return "<Identify/>"
         prefix, _, offset = (query.get("resumptionToken") or query["metadataPrefix"] + "/0").partition("/")
         start = int(offset)
-        listed = [n for n in page(start, 0)[0] + page(0, 1000)[0] if formats[prefix][1](n)]
+        page(start if prefix == list(formats)[-1] else 0)  # only the richest list shifts
+        listed = [n for n in page(0, 1000)[0] if formats[prefix][1](n)]
         # As in EPrints, the cursor is not an offset and the last page has no token.
-        token = (f'<resumptionToken cursor="{start * 9}" completeListSize="{len(listed)}">{prefix}/{start + SIZE}'
+        size = "" if "no-size" in words("fault") else f' completeListSize="{len(listed)}"'
+        token = (f'<resumptionToken cursor="{start * 9}"{size}>{prefix}/{start + SIZE}'
                  "</resumptionToken>" if start + SIZE < len(listed) else "")
         return f"<ListRecords>{''.join(record(prefix, n) for n in listed[start:start + SIZE])}{token}</ListRecords>"
 
@@ -227,7 +251,8 @@ def csw(path: str, query: Query) -> Response:
 
 
 PORTALS: dict[str, Callable[[str, Query], Optional[Response]]] = {
-    **{serve.__name__: serve for serve in (unmarked, static, stuck, header, udata, opendatasoft, alias, ckan, nada, csw)},
+    **{serve.__name__: serve for serve in (
+        unmarked, drupal, offset, arcgis, moved, static, stuck, header, udata, opendatasoft, alias, ckan, nada, csw)},
     "eprints": oai({"oai_dc": (DC, dublin)}),
     "pycsw": oai({"oai_dc": (DC, dublin)}, is_pycsw=True),
     "papers": oai({"oai_dc": (DC, lambda n: dublin(n, kind="Thesis" if 40 <= n < 110 else "Dataset"))}),
@@ -249,6 +274,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             response = PORTALS[portal](path, dict(urllib.parse.parse_qsl(url.query))) if portal in PORTALS else None
         status, body, headers = response or (404, "Not Found", {})
         data = (body if isinstance(body, str) else json.dumps(body)).encode()
+        if self.headers.get("If-None-Match", "none") == headers.get("ETag"):
+            status, data = 304, b""
         self.send_response(status)
         for name, value in {"Content-Length": str(len(data)), **headers}.items():
             self.send_header(name, value)

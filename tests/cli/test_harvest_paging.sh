@@ -43,6 +43,26 @@ for path in unmarked/data.json header/list.csv udata/api/1/datasets/ opendatasof
 		| endswith("-set-3"))'
 done
 
+# Other conventions: pages counted from 0, offsets without a total, ArcGIS, and a redirect that drops the query.
+# shellcheck disable=SC2016
+for path in drupal/export offset/items 'offset/items?$limit=50' arcgis/search moved/here; do
+	use "$path"
+	harvest 0 '.new == 125 and .read == 125 and .complete'
+done
+
+# An unchanged last page has gained a successor.
+use header/more.csv
+seq 100 124 >deleted
+harvest 0 '.new == 100'
+rm deleted
+harvest 0 '.new == 25'
+
+# A refused second page is not the end of the list.
+use unmarked/other.json
+harvest 0 '.new == 125'
+echo forbidden >fault
+harvest 4 '.withdrawn == 0 and (.complete | not)'
+
 # A protocol with lookups is asked for the missing dataset alone.  One that only the list lacks stays.
 for path in ckan/ 'csw/csw?request=GetCapabilities' 'eprints/oai?verb=Identify'; do
 	use "$path"
@@ -112,6 +132,9 @@ harvest 0 ".new == 125 and .read == 125 and $(format 'OAI-PMH (iso, oai_dc)')"
 [ "$(fedcat export --format native | grep -F "\"$prefix" | grep -c 'Water levels')" -eq 60 ] || fail "not 60 in ISO"
 echo 100 >deleted
 harvest 0 '.withdrawn == 1 and .changed == 0'
+echo no-size >fault
+touch shift
+harvest 0 '.changed == 0'
 echo iso >fault
 harvest 1 -
 says err "has no records in the format iso"

@@ -111,11 +111,15 @@ int tools_address_bare(const char *url, struct catalog_buffer *ret_url)
 int tools_address_with_number(const char *url, const char *name, uint64_t number,
 			      struct catalog_buffer *ret_url)
 {
-	char text[24];
-	int r;
+	struct catalog_buffer base = {0};
+	int r = tools_address_with(url, &(struct tools_address_parameter){name, NULL}, 1, &base);
 
-	(void)snprintf(text, sizeof text, "%" PRIu64, number); /* it fits */
-	r = tools_address_with(url, &(struct tools_address_parameter){name, text}, 1, ret_url);
+	/* Not through libcurl, which would encode the "$" of Socrata's "$offset". */
+	if (r == 0)
+		r = catalog_buffer_print(ret_url, "%s%c%s=%" PRIu64 "%c", (const char *)base.bytes,
+					 memchr(base.bytes, '?', base.len) != NULL ? '&' : '?',
+					 name, number, '\0');
+	catalog_buffer_close(&base);
 	return r == -EINVAL ? 0 : r;
 }
 

@@ -141,7 +141,8 @@ static int fetch(struct tools_ask *ask, const char *url, const char *key,
 	if (answer.status == 304 && page != NULL) {
 		tools_kept_confirm(page);
 		*ret_page = page;
-		return 0;
+		/* An unchanged last page may have gained a successor. */
+		return answer.next[0] == '\0' ? 0 : tools_kept_set_next(page, answer.next);
 	}
 	if (answer.status != 200 && !is_protocol_error(ask, &answer))
 		return refuse(url, &answer, error);
@@ -153,11 +154,12 @@ static int fetch(struct tools_ask *ask, const char *url, const char *key,
 int tools_ask_page(struct tools_ask *ask, const char *url, const struct tools_kept_page **ret_page,
 		   struct node_error *error)
 {
-	char key[TOOLS_WEB_URL_BYTES + 16];
+	char key[TOOLS_WEB_URL_BYTES + 24];
 
 	if (!ask->is_recheck)
 		return fetch(ask, url, url, ret_page, error);
-	(void)snprintf(key, sizeof key, "recheck %s", url); /* a longer URL is refused below */
+	(void)snprintf(key, sizeof key, "recheck %u %s", ask->rechecks,
+		       url); /* a longer URL is refused below */
 	tools_kept_forget(ask->kept, key);
 	return fetch(ask, url, key, ret_page, error);
 }

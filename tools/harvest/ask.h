@@ -21,8 +21,9 @@ struct tools_ask {
 	uint64_t bytes_max;          /* of an answer that is unpacked */
 	tools_ask_progress progress; /* may be NULL */
 	void *progress_arg;
-	bool is_recheck; /* bypass the cache, and store responses beside the earlier ones */
-	bool is_resumed; /* an answer of an earlier run was taken for one of this */
+	bool is_recheck;   /* bypass the cache, and store responses beside the earlier ones */
+	unsigned rechecks; /* so far; each has its own responses */
+	bool is_resumed;   /* an answer of an earlier run was taken for one of this */
 };
 
 /* Have the answer to url in a file.  *ret_page is borrowed until the next call.  Returns 0, or as

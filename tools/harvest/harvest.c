@@ -163,7 +163,7 @@ int tools_harvest_new(const char *url, const struct tools_harvest_options *optio
 		r = ask->mapping != NULL ? enter(&harvest->source, TOOLS_PAGE_FILE, url, &error)
 					 : run(&harvest->source, url, &error);
 	ask->progress = NULL;
-	if (r != 0 && r != -EINTR && ask->kept != NULL)
+	if (r != 0 && r != -EINTR && ask->kept != NULL && !harvest->source.is_resumable)
 		tools_kept_forget_run(ask->kept);
 	if (r != 0) {
 		tools_harvest_free(harvest, false);
@@ -221,26 +221,18 @@ static int look_up(struct tools_source *source, const struct tools_harvest_missi
 	return r;
 }
 
-/* Fetch a list again, and add the pages that have records which it lacked the first time. */
+/* List the source again, and add the pages that have records which it lacked the first time. */
 static int list_again(struct tools_source *source, const struct tools_pager *list)
 {
-	struct tools_pager again = {.ask = &source->ask, .kind = list->kind, .known = &list->ids};
+	struct tools_pages pages = {0};
 	struct node_error error;
-	int r;
+	int r = tools_source_fetch_again(source, list, &pages, &error);
 
-	source->ask.is_resumed = false;
-	source->ask.is_recheck = true;
-	r = tools_pager_run(&again, list->first, &error);
-	source->ask.is_recheck = false;
-	if (r == 0 && !tools_pager_is_complete(&again))
-		r = node_error_set(&error, -EAGAIN, "%s",
-				   again.broken.text[0] != '\0' ? again.broken.text
-								: again.doubt.text);
 	if (r == 0 && list->kind == TOOLS_PAGE_NADA)
-		r = tools_nada_add_studies(source, &again.pages, true, &error);
+		r = tools_nada_add_studies(source, &pages, true, &error);
 	else if (r == 0)
-		r = tools_pages_add_all(&source->pages, &again.pages, true);
-	tools_pager_close(&again);
+		r = tools_pages_add_all(&source->pages, &pages, true);
+	tools_pages_close(&pages);
 	if (r == 0 || r == -EINTR || r == -ENOMEM)
 		return r;
 	(void)node_error_set(&source->doubt, r,

@@ -143,6 +143,17 @@ void tools_kept_confirm(struct tools_kept_page *page)
 	page->is_current = true;
 }
 
+int tools_kept_set_next(struct tools_kept_page *page, const char *next)
+{
+	char *copy = strdup(next);
+
+	if (copy == NULL)
+		return -ENOMEM;
+	free(page->next);
+	page->next = copy;
+	return 0;
+}
+
 /* --- on disk --------------------------------------------------------------------------------- */
 
 static int append_line(struct catalog_value *line, struct catalog_buffer *lines)

@@ -69,6 +69,9 @@ int tools_kept_put(struct tools_kept *kept, const struct tools_kept_page *page,
 /* The server says that a page has not changed. */
 void tools_kept_confirm(struct tools_kept_page *page);
 
+/* Replace a page's link to the next one; next is copied.  Returns 0, -ENOMEM. */
+int tools_kept_set_next(struct tools_kept_page *page, const char *next);
+
 /* Forget what is kept of url, so that it is asked for again: it turned out to be no answer. */
 void tools_kept_forget(struct tools_kept *kept, const char *url);
 

@@ -72,8 +72,14 @@ static int measure(const struct repository *repository, size_t format, uint64_t 
 		r = tools_pager_run(&list, (const char *)url.bytes, error);
 	if (r == -EBADMSG && list.error == TOOLS_PAGE_ERROR_SCHEMA)
 		r = 0; /* advertised, but no record has it */
-	else if (r == 0 && list.broken.text[0] != '\0')
-		r = node_error_set(error, -EAGAIN, "%s", list.broken.text);
+	if (r == 0 && list.pages.count > 0 && list.broken.text[0] != '\0') {
+		repository->source->is_resumable = true;
+		r = node_error_set(
+			error, -EAGAIN,
+			"%.400s.  The repository's formats could not be compared; repeat "
+			"the command to resume",
+			list.broken.text);
+	}
 	*ret_size = list.total > 0 ? list.total : list.read;
 	tools_pager_close(&list);
 	catalog_buffer_close(&url);
@@ -145,6 +151,22 @@ static int fetch(const struct repository *repository, size_t format, struct node
 	return r;
 }
 
+/* Without a total, nothing shows that a list has shifted and skipped a record, which would then be
+ * published in the poorer format.  So such a list is fetched a second time. */
+static int add_skipped(struct tools_source *source, struct node_error *error)
+{
+	struct tools_pages pages = {0};
+	int r;
+
+	if (source->lists[0].total > 0)
+		return 0;
+	r = tools_source_fetch_again(source, &source->lists[0], &pages, error);
+	if (r == 0)
+		r = tools_pages_add_all(&source->pages, &pages, true);
+	tools_pages_close(&pages);
+	return r;
+}
+
 /* Add the records that the list in the main format lacks.  A failure leaves the harvest partial. */
 static int supplement(const struct repository *repository, size_t richest, struct node_error *error)
 {
@@ -162,7 +184,9 @@ static int supplement(const struct repository *repository, size_t richest, struc
 				     read, size, formats[richest].prefix);
 		return 0;
 	}
-	r = find_format(repository, richest + 1, repository->size, &format, error);
+	r = add_skipped(source, error);
+	if (r == 0)
+		r = find_format(repository, richest + 1, repository->size, &format, error);
 	if (r == 0)
 		r = fetch(repository, format, error);
 	if (r == -EINTR || r == -ENOMEM)

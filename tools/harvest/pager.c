@@ -20,6 +20,8 @@
 /* Elasticsearch stops counting here by default, so the true total may be larger. */
 #define SEARCH_WINDOW 10000
 
+#define NOTE "unlinked-pages" /* not empty once a guessed URL has had further records */
+
 /* The state of one pass over the list. */
 struct walk {
 	struct tools_pager *pager;
@@ -30,7 +32,11 @@ struct walk {
 	uint64_t page_size;         /* records on the first page */
 	bool has_links;             /* a page has named its successor */
 	bool is_guess;              /* url is a guess: no page named it */
-	bool is_limited;            /* the URL or a page shows that the server limits pages */
+	bool is_limited;            /* something shows that the server limits pages */
+	bool has_validator;         /* the first page was served like a static file */
+	bool was_paged;             /* see NOTE */
+	bool is_page_one;           /* url is page_one */
+	struct catalog_buffer by_offset, page_one; /* see tools_paging_alternatives() */
 	bool repeats_arguments; /* OAI-PMH: tokens are sent with the first request's arguments */
 	const char *open_end;   /* why more records may follow the last page; NULL: none do */
 };
@@ -86,8 +92,10 @@ static int accept_page(struct walk *walk, const struct tools_kept_page *kept,
 		r = tools_idset_add(&walk->visited, url);
 	if (r == 0 && !is_empty)
 		r = tools_idset_add(&walk->visited, digest);
-	if (walk->count++ == 0)
+	if (walk->count++ == 0) {
 		walk->page_size = page->records;
+		walk->has_validator = kept->etag[0] != '\0' || kept->modified[0] != '\0';
+	}
 	walk->records += page->records;
 	if (page->total > pager->total)
 		pager->total = page->total;
@@ -116,19 +124,23 @@ static int find_next(struct walk *walk, const struct tools_kept_page *kept,
 	if (r != 0 || ret_next->len > 0)
 		return r;
 	if (pager->kind == TOOLS_PAGE_FILE && !walk->has_links) {
-		const struct tools_paging_state state = {.url = (const char *)walk->url.bytes,
+		const struct tools_paging_state state = {.url = kept->from,
 							 .is_first = walk->count == 1,
-							 .has_validator = kept->etag[0] != '\0' ||
-									  kept->modified[0] != '\0',
+							 .has_validator = walk->has_validator &&
+									  !walk->was_paged,
 							 .records = walk->records,
 							 .page_size = walk->page_size};
 
 		r = tools_paging_guess(&state, page, ret_next);
 		walk->is_guess = ret_next->len > 0;
+		if (r == 0 && walk->is_guess && state.is_first)
+			r = tools_paging_alternatives(kept->from, page, &walk->by_offset,
+						      &walk->page_one);
 	}
 	if (page->has_more && !walk->is_guess)
 		walk->open_end = "its link to the next page cannot be followed";
-	walk->is_limited = page->has_more || tools_paging_is_limit(pager->first, page->records);
+	walk->is_limited = walk->was_paged || page->has_more ||
+			   tools_paging_is_limit(pager->first, page->records);
 	return r;
 }
 
@@ -136,7 +148,7 @@ static int find_next(struct walk *walk, const struct tools_kept_page *kept,
  * of a round length, or if the server does page and has no such page. */
 static int end_guess(struct walk *walk, bool is_absent)
 {
-	if (walk->count == 1 ? walk->is_limited : !is_absent)
+	if (!walk->is_page_one && (walk->count == 1 ? walk->is_limited : !is_absent))
 		walk->open_end = "the server limits the page size, and its next page was not found";
 	return DONE;
 }
@@ -186,7 +198,9 @@ static int handle_failure(struct walk *walk, int r)
 {
 	if (!walk->is_guess || (r != -ENOENT && r != -EACCES && r != -EBADMSG))
 		return r;
-	walk->is_limited |= r == -EBADMSG; /* an API that pages in some other way */
+	/* 400: an API that pages in some other way.  403: a rate limit, or else a signed URL of a
+	 * static file, which allows no other parameter. */
+	walk->is_limited |= r == -EBADMSG || (r == -EACCES && !walk->has_validator);
 	return end_guess(walk, r == -ENOENT);
 }
 
@@ -220,7 +234,11 @@ static int step(struct walk *walk, struct node_error *error)
 		r = break_off(walk, "the server repeats an earlier page");
 	} else {
 		r = accept_page(walk, kept, &page, digest);
-		if (r == 0)
+		if (r == 0 && walk->is_guess && page.records > 0 && !walk->was_paged) {
+			walk->was_paged = true;
+			r = tools_kept_write_note(pager->ask->kept, NOTE, "yes", error);
+		}
+		if (r == 0 && !walk->is_page_one)
 			r = find_next(walk, kept, &page, &next);
 		if (r == 0 && (next.len == 0 || (pager->stops_at_total && pager->total > 0)))
 			r = DONE;
@@ -241,7 +259,7 @@ static void judge(struct tools_pager *pager, const struct walk *walk)
 	const char *why = walk->open_end;
 
 	pager->is_paged = pager->kind != TOOLS_PAGE_FILE || walk->count > 1 || walk->has_links ||
-			  pager->total > 0;
+			  pager->total > 0 || walk->was_paged;
 	tools_output_count(pager->read, read);
 	tools_output_count(pager->total, total);
 	if (pager->read < pager->total) {
@@ -260,11 +278,36 @@ static void judge(struct tools_pager *pager, const struct walk *walk)
 				     why);
 }
 
+/* When guessing has come to an end, move walk->url to an alternative that is still untried. Returns
+ * 0, DONE if there is none, -ENOMEM. */
+static int try_alternative(struct walk *walk)
+{
+	bool is_static = walk->has_validator && !walk->is_limited;
+	struct catalog_buffer *url = walk->count == 1 ? &walk->by_offset : &walk->page_one;
+	int r;
+
+	if (url->len == 0 || (walk->count == 1 && is_static) || has_all(walk->pager) ||
+	    walk->pager->broken.text[0] != '\0')
+		return DONE;
+	if (walk->count == 1)
+		walk->open_end = NULL; /* this attempt decides */
+	walk->is_guess = true;
+	walk->is_page_one = walk->count > 1;
+	r = set_url(walk, (const char *)url->bytes);
+	walk->by_offset.len = walk->page_one.len = 0;
+	return r;
+}
+
 static int walk_list(struct tools_pager *pager, struct node_error *error)
 {
 	struct walk walk = {.pager = pager};
-	int r = set_url(&walk, pager->first);
+	struct catalog_buffer note = {0};
+	int r = tools_kept_read_note(pager->ask->kept, NOTE, &note, error);
 
+	walk.was_paged = note.len > 1;
+	catalog_buffer_close(&note);
+	if (r == 0)
+		r = set_url(&walk, pager->first);
 	while (r == 0) {
 		if (tools_idset_has(&walk.visited, (const char *)walk.url.bytes))
 			r = has_all(pager) ? DONE
@@ -273,6 +316,8 @@ static int walk_list(struct tools_pager *pager, struct node_error *error)
 			r = break_off(&walk, "the list is longer than the limit of 100,000 pages");
 		else
 			r = step(&walk, error);
+		if (r == DONE)
+			r = try_alternative(&walk);
 	}
 	if (r == DONE && walk.count == 0)
 		r = node_error_set(error, -EBADMSG, "%s", pager->broken.text);
@@ -283,6 +328,8 @@ static int walk_list(struct tools_pager *pager, struct node_error *error)
 	if (r == DONE)
 		judge(pager, &walk);
 	catalog_buffer_close(&walk.url);
+	catalog_buffer_close(&walk.by_offset);
+	catalog_buffer_close(&walk.page_one);
 	tools_idset_close(&walk.visited);
 	return r == DONE ? 0 : r;
 }

@@ -8,9 +8,9 @@
 #define PAGE_SIZE_MAX      10000 /* a longer list without paging information is a whole file */
 #define STATIC_RECORDS_MAX 50    /* so is a shorter one that is served like a static file */
 
-static const char *const limit_names[] = {"limit",     "$limit",   "rows",    "size",
-					  "page_size", "per_page", "pageSize"};
-static const char *const offset_names[] = {"offset", "$offset", "start"};
+static const char *const limit_names[] = {"limit", "$limit",    "%24limit", "rows",
+					  "size",  "page_size", "per_page", "pageSize"};
+static const char *const offset_names[] = {"offset", "$offset", "%24offset", "start"};
 
 bool tools_paging_is_limit(const char *url, uint64_t records)
 {
@@ -65,6 +65,8 @@ static const char *find_offset(const char *url, const struct tools_page *page)
 	for (size_t i = 0; i < COUNT(offset_names); i++)
 		if (tools_address_has(url, offset_names[i]))
 			return offset_names[i];
+	if (tools_address_has(url, "$limit") || tools_address_has(url, "%24limit"))
+		return "$offset"; /* Socrata's SODA */
 	return page->offset[0] != '\0' ? page->offset : NULL;
 }
 
@@ -80,4 +82,16 @@ int tools_paging_guess(const struct tools_paging_state *state, const struct tool
 	(void)tools_address_number(state->url, name, &number); /* else this is the first page */
 	return tools_address_with_number(state->url, name,
 					 number + (offset != NULL ? page->records : 1), ret_next);
+}
+
+int tools_paging_alternatives(const char *url, const struct tools_page *page,
+			      struct catalog_buffer *ret_by_offset,
+			      struct catalog_buffer *ret_page_one)
+{
+	int r;
+
+	if (find_offset(url, page) != NULL || tools_address_has(url, "page"))
+		return 0;
+	r = tools_address_with_number(url, "offset", page->records, ret_by_offset);
+	return r == 0 ? tools_address_with_number(url, "page", 1, ret_page_one) : r;
 }

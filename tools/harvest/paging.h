@@ -26,4 +26,11 @@ bool tools_paging_is_limit(const char *url, uint64_t records);
 /* Whether url asks for a page other than the first. */
 bool tools_paging_is_midway(const char *url);
 
+/* If the guess after the first page was "page=2" and url has no such parameter, append the other
+ * conventions: an offset, in case the server ignores "page"; and "page=1", in case it counts from
+ * 0, as Drupal does.  Returns 0, -ENOMEM. */
+int tools_paging_alternatives(const char *url, const struct tools_page *page,
+			      struct catalog_buffer *ret_by_offset,
+			      struct catalog_buffer *ret_page_one);
+
 #endif

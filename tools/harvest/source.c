@@ -25,6 +25,29 @@ int tools_source_fetch(struct tools_source *source, enum tools_page_kind kind, c
 	return 0;
 }
 
+int tools_source_fetch_again(struct tools_source *source, const struct tools_pager *list,
+			     struct tools_pages *ret_pages, struct node_error *ret_error)
+{
+	struct tools_pager again = {.ask = &source->ask, .kind = list->kind, .known = &list->ids};
+	int r;
+
+	source->ask.is_resumed = false;
+	source->ask.is_recheck = true;
+	source->ask.rechecks++;
+	r = tools_pager_run(&again, list->first, ret_error);
+	source->ask.is_recheck = false;
+	if (r == 0 && !tools_pager_is_complete(&again))
+		r = node_error_set(ret_error, -EAGAIN, "%s",
+				   again.broken.text[0] != '\0' ? again.broken.text
+								: again.doubt.text);
+	if (r == 0) {
+		*ret_pages = again.pages;
+		again.pages = (struct tools_pages){0};
+	}
+	tools_pager_close(&again);
+	return r;
+}
+
 bool tools_source_is_complete(const struct tools_source *source)
 {
 	return source->broken.text[0] == '\0' && source->doubt.text[0] == '\0';

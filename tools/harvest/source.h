@@ -17,6 +17,7 @@ struct tools_source {
 	struct tools_pages pages;       /* to publish */
 	struct catalog_value *retained; /* a list of ids whose listings must stay as they are */
 	char format[2 * TOOLS_SOURCE_PREFIX_BYTES + 16];
+	bool is_resumable; /* it failed, but the next run can use the responses so far */
 	struct node_error broken, doubt; /* as in struct tools_pager */
 };
 
@@ -24,6 +25,12 @@ struct tools_source {
  * not counted and its error stays readable.  Returns as tools_pager_run(). */
 int tools_source_fetch(struct tools_source *source, enum tools_page_kind kind, const char *url,
 		       struct node_error *ret_error);
+
+/* Fetch one of the source's lists again, bypassing the cache.  *ret_pages, which the caller ends,
+ * gets the pages with records that the list lacked.  Returns 0, -EAGAIN if the second list is
+ * partial, or as tools_pager_run(). */
+int tools_source_fetch_again(struct tools_source *source, const struct tools_pager *list,
+			     struct tools_pages *ret_pages, struct node_error *ret_error);
 
 /* Whether nothing so far suggests that records are missing. */
 bool tools_source_is_complete(const struct tools_source *source);

@@ -201,9 +201,14 @@ static int on_member(void *arg, const char *key, const struct catalog_reader_jso
 	r = catalog_reader_mend_read(item->text, &value, NULL);
 	if (r != 0)
 		return r == -ENOMEM ? r : 0;
+	if (strcmp(key, "nextStart") == 0 && number_of(value) > 0 &&
+	    scan->page->next.len == 0) /* ArcGIS */
+		r = tools_address_with_number(scan->url, "start", number_of(value),
+					      &scan->page->next);
 	if (catalog_among_texts(key, total_keys, COUNT(total_keys)))
 		(void)on_total(scan, number_of(value)); /* it cannot fail */
-	r = take_member(scan, key, value);
+	if (r == 0)
+		r = take_member(scan, key, value);
 	if (r == 0 && scan->page->has_rdf)
 		r = find_hydra(scan, value);
 	/* Links are often grouped: "links", "view", "pagination". */
