@@ -49,6 +49,10 @@ has said "-: fedcat-reader crashed (Killed)"
 has said "nothing was withdrawn"
 [ "$(listings)" -eq 5 ] || fail "$(listings) listings after the crash"
 
+# Standard input serves both passes of --strict.
+lines 1 3 | fedcat publish - --strict --dir "$dir" --json >out 2>&1 || fail "$(cat out)"
+jq -e '.unchanged == 3' out >/dev/null || fail "the second pass lacks standard input: $(cat out)"
+
 # post STATUS FILE FILTER
 post() {
 	status=$(curl -sS --max-time 120 -o answer -w '%{http_code}' -H "Authorization: Bearer $token" --data-binary "@$2" \

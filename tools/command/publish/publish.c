@@ -439,7 +439,8 @@ int tools_command_publish_run(const struct tools_call *call)
 	struct catalog_reader_options options = {.format = CATALOG_READER_AUTO};
 	struct tools_publish_sources sources = {0};
 	struct tools_columns columns = {0};
-	struct tools_publish_run run = {.call = call, .sources = &sources};
+	struct tools_publish_input input = {0};
+	struct tools_publish_run run = {.call = call, .sources = &sources, .input = &input};
 	const struct node_reader_options limits = {.is_interrupted = tools_interrupt_came};
 	struct node_reader *reader = NULL;
 	int status;
@@ -469,6 +470,8 @@ int tools_command_publish_run(const struct tools_call *call)
 	if (status == 0 && !is_dry)
 		tools_columns_keep(call, &columns);
 out:
+	if (input.file != NULL)
+		(void)fclose(input.file); /* it is discarded */
 	tools_publish_sources_close(&sources, has_served(&run));
 	tools_columns_close(&columns);
 	node_client_close(run.client);

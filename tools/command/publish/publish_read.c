@@ -144,6 +144,18 @@ static void explain_file(struct tools_publish_run *run, int r, const char *why)
 		(void)node_error_set(&run->error, r, "%s: %s", source->name, why);
 }
 
+/* The caller closes *ret_file unless it is input->file.  Returns as catalog_reader_input_open(). */
+static int open_file(struct tools_publish_input *input, const char *path, FILE **ret_file)
+{
+	if (strcmp(path, "-") != 0)
+		return catalog_reader_input_open(path, NULL, ret_file);
+	if (input->file == NULL && input->error == 0)
+		input->error = catalog_reader_input_open(path, NULL, &input->file);
+	if (input->error == 0)
+		*ret_file = input->file; /* the reader rewinds it */
+	return input->error;
+}
+
 static void read_file(struct tools_publish_run *run, const struct catalog_reader_options *common)
 {
 	const struct tools_publish_source *source = run->source;
@@ -158,7 +170,7 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 		options.base_url = source->name;
 	if (source->is_supplement) /* its notes would repeat those of the earlier pages */
 		options.noted = NULL;
-	r = catalog_reader_input_open(source->path, NULL, &file);
+	r = open_file(run->input, source->path, &file);
 	if (r != 0) {
 		(void)node_error_set(&error, r, "%.200s: %s", source->path,
 				     catalog_reader_input_explain(r));
@@ -167,7 +179,8 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 					  source->is_page ? NODE_READER_READ_PAGE
 							  : NODE_READER_READ_FILE,
 					  &options, each, run, &error);
-		(void)fclose(file); /* only read */
+		if (file != run->input->file)
+			(void)fclose(file); /* only read */
 	}
 	if (stat(source->path, &status) == 0)
 		run->bytes_before += (uint64_t)status.st_size;

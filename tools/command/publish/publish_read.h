@@ -21,7 +21,14 @@ enum ending {
 	ENDING_NODE, /* the node failed: the run is over */
 };
 
+/* Standard input, which is copied at its first use and then serves every pass. */
+struct tools_publish_input {
+	FILE *file; /* NULL: not copied */
+	int error;  /* of copying; what remains of standard input is then of no use */
+};
+
 struct tools_publish_run {
+	struct tools_publish_input *input;
 	const struct tools_call *call;
 	struct node_client *client;
 	struct tools_publish_options options;
