@@ -26,8 +26,8 @@ struct node_reader {
 	int landlock_errno, seccomp_errno;
 	struct node_reader_out request;
 	struct catalog_buffer received;
-	size_t consumed;                /* of received */
-	uint64_t waited_us, allowed_ms; /* of the current request */
+	size_t consumed;                            /* of received */
+	uint64_t started_us, waited_us, allowed_ms; /* of the current request */
 };
 
 int node_reader_new(const struct node_reader_options *options, struct node_reader **ret_reader)
@@ -85,7 +85,23 @@ static uint64_t now_us(void)
 
 static bool is_interrupted(const struct node_reader *reader)
 {
-	return reader->options.is_interrupted != NULL && reader->options.is_interrupted();
+	const struct node_reader_options *options = &reader->options;
+
+	return (options->is_interrupted != NULL && options->is_interrupted()) ||
+	       (options->is_stopped != NULL && atomic_load(options->is_stopped));
+}
+
+static int check_limits(struct node_reader *reader)
+{
+	uint64_t total_ms = reader->options.total_ms;
+
+	if (is_interrupted(reader))
+		return -EINTR;
+	if (total_ms != 0 && (now_us() - reader->started_us) / 1000 >= total_ms) {
+		reader->allowed_ms = total_ms; /* for the message */
+		return -ETIMEDOUT;
+	}
+	return 0;
 }
 
 static int await(struct node_reader *reader, short events)
@@ -93,9 +109,10 @@ static int await(struct node_reader *reader, short events)
 	const uint64_t slice_us = (uint64_t)POLL_MS * 1000;
 	struct pollfd socket = {.fd = reader->child.socket, .events = events};
 	uint64_t before = now_us(), waited;
+	int r = check_limits(reader);
 
-	if (is_interrupted(reader))
-		return -EINTR;
+	if (r != 0)
+		return r;
 	if (reader->waited_us / 1000 >= reader->allowed_ms)
 		return -ETIMEDOUT;
 	(void)poll(&socket, 1, POLL_MS); /* the caller tries again in any case */
@@ -129,7 +146,10 @@ static int fill(struct node_reader *reader)
 {
 	struct catalog_buffer *received = &reader->received;
 	ssize_t len;
+	int r = check_limits(reader); /* a fast process is never awaited */
 
+	if (r != 0)
+		return r;
 	if (reader->consumed > 0) {
 		received->len -= reader->consumed;
 		memmove(received->bytes, received->bytes + reader->consumed, received->len);
@@ -226,6 +246,7 @@ static int begin_call(struct node_reader *reader, int file, struct node_error *e
 	uint64_t version;
 	int r = start(reader, error);
 
+	reader->started_us = now_us();
 	reader->waited_us = 0;
 	reader->allowed_ms = reader->options.wait_ms;
 	if (file >= 0 && fstat(file, &status) == 0)

@@ -11,6 +11,8 @@
 #ifndef NODE_READER_H
 #define NODE_READER_H
 
+#include <stdatomic.h>
+
 #include "node/error.h"
 #include "node/reader_wire.h"
 
@@ -28,7 +30,10 @@ struct node_reader_options {
 	/* How long a request waits for the process in all, plus NODE_READER_WAIT_MS_PER_MB for its
 	 * file.  Time spent on the responses does not count. */
 	uint64_t wait_ms;
-	bool (*is_interrupted)(void); /* polled while waiting; may be NULL */
+	uint64_t total_ms; /* of a request, including the time spent on responses; 0: no limit */
+	/* Both are polled during a request, and may be NULL. */
+	bool (*is_interrupted)(void);
+	const atomic_bool *is_stopped; /* set by another thread */
 };
 
 /* The caller owns *ret_reader.  Returns 0, -ENOMEM. */

@@ -281,11 +281,14 @@ static int read_lines(struct lines *lines, struct catalog_span text)
 	int r;
 
 	lines->error->text[0] = '\0';
-	r = node_body_read(text, node_control_session_dir(lines->push->session), each, lines, &why);
+	r = node_body_read(text, node_control_session_dir(lines->push->session),
+			   lines->push->is_stopped, each, lines, &why);
 	if (r == 0)
 		return put_items(lines);
 	if (lines->error->text[0] != '\0')
 		return r; /* the node's, or memory */
+	if (r == -EINTR)
+		r = node_error_set(&why, -ESHUTDOWN, "this node is stopping; send the body again");
 	if (r == -ECHILD) /* the reader failed on this body */
 		r = -EBADMSG;
 	if (r == -EBADMSG && put_items(lines) != 0)

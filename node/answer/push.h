@@ -9,15 +9,18 @@
 #ifndef NODE_ANSWER_PUSH_H
 #define NODE_ANSWER_PUSH_H
 
+#include <stdatomic.h>
+
 #include "node/answer/control.h"
 
 #define NODE_PUSH_REJECTIONS_MAX 100 /* that are told */
 
 /* All borrowed. */
 struct node_push {
-	struct node_session *session; /* without a run */
-	const char *member;           /* this node's */
-	const char *prefix;           /* of all ids that may be written; "": any */
+	struct node_session *session;  /* without a run */
+	const char *member;            /* this node's */
+	const char *prefix;            /* of all ids that may be written; "": any */
+	const atomic_bool *is_stopped; /* whether the node is stopping; may be NULL */
 };
 
 /* What is under an id: as show has it, and withdrawn listings, too.  Returns 0, -ENOENT if there
@@ -35,7 +38,7 @@ int node_push_put(const struct node_push *push, const char *id, const struct cat
  * changed, unchanged, rejected, rejections: [{record: text|null, id: text|null, path, found,
  * expected}], checkpoint: {size, root}|null}.  Returns 0, -EBADMSG if they cannot be read to their
  * end (what came before is published), -ENOEXEC if fedcat-reader is needed and cannot run,
- * or as node_control_handle(). */
+ * -ESHUTDOWN, or as node_control_handle(). */
 int node_push_lines(const struct node_push *push, struct catalog_span lines,
 		    struct catalog_value **ret_answer, struct node_error *ret_error);
 

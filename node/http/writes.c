@@ -12,14 +12,16 @@
 #include <time.h>
 
 #define SCHEME "Bearer "
+#define SEND_S 1 /* how long a stop waits for the last responses to be sent */
 
 struct node_http_writes {
 	struct node_http_writes_options options;
 	pthread_mutex_t mutex; /* of all below */
 	pthread_cond_t idle;
 	size_t running; /* that are with the writer */
+	size_t unsent;  /* that were handed over, and whose response is not sent yet */
 	size_t bytes;   /* of bodies, as announced */
-	bool is_stopped;
+	atomic_bool is_stopped;
 };
 
 struct node_http_write {
@@ -68,10 +70,19 @@ int node_http_writes_new(const struct node_http_writes_options *options,
 
 void node_http_writes_stop(struct node_http_writes *writes)
 {
+	struct timespec deadline;
+
 	lock(writes);
 	writes->is_stopped = true;
 	while (writes->running > 0)
 		(void)pthread_cond_wait(&writes->idle, &writes->mutex); /* cannot fail */
+	(void)clock_gettime(CLOCK_MONOTONIC, &deadline); /* cannot fail with this clock */
+	deadline.tv_sec += SEND_S;
+	while (writes->unsent > 0 && pthread_cond_clockwait(&writes->idle, &writes->mutex,
+							    CLOCK_MONOTONIC, &deadline) == 0)
+		continue;
+	while (writes->running > 0) /* one that was refused meanwhile */
+		(void)pthread_cond_wait(&writes->idle, &writes->mutex);
 	unlock(writes);
 }
 
@@ -192,6 +203,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	write->connection = connection;
 	write->route = route;
 	write->writer = (struct node_http_writer){
+		.is_stopped = &writes->is_stopped,
 		.token = token,
 		.match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_MATCH),
 		.none_match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_NONE_MATCH)};
@@ -223,6 +235,8 @@ void node_http_writes_drop(struct node_http_write *write)
 		return;
 	lock(write->writes);
 	write->writes->bytes -= write->announced;
+	if (write->is_begun && --write->writes->unsent == 0)
+		(void)pthread_cond_signal(&write->writes->idle); /* never fails */
 	unlock(write->writes);
 	node_http_reply_close(&write->reply);
 	catalog_buffer_close(&write->body);
@@ -288,6 +302,7 @@ static void hand_over(struct node_http_write *write)
 	lock(writes);
 	is_stopped = writes->is_stopped;
 	writes->running++;
+	writes->unsent++;
 	unlock(writes);
 	r = is_stopped ? -ESHUTDOWN
 		       : node_handover_add(writes->options.handover, run, refuse, write);

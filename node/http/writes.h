@@ -11,6 +11,7 @@
 #ifndef NODE_HTTP_WRITES_H
 #define NODE_HTTP_WRITES_H
 
+#include <stdatomic.h>
 #include <microhttpd.h>
 
 #include "node/handover.h"
@@ -22,6 +23,7 @@
 
 /* Who writes, and under which condition: what the handler of such a route gets. */
 struct node_http_writer {
+	const atomic_bool *is_stopped; /* set by node_http_writes_stop() */
 	struct node_token token;
 	const char *match, *none_match; /* the headers If-Match and If-None-Match; NULL: none */
 };
@@ -44,7 +46,8 @@ struct node_http_writes_options {
 int node_http_writes_new(const struct node_http_writes_options *options,
 			 struct node_http_writes **ret_writes);
 
-/* Refuse what comes from now on, and wait until nothing is with the writer. */
+/* Refuse what comes from now on, and wait until nothing is with the writer and, for a second at
+ * most, until the responses are sent. */
 void node_http_writes_stop(struct node_http_writes *writes);
 void node_http_writes_free(struct node_http_writes *writes); /* stopped; NULL is allowed */
 

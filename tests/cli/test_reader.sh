@@ -104,3 +104,13 @@ diagnosed bad "did not start (exit status 127)"
 post 200 first.jsonl '.unchanged == 3'
 post 500 inventory.xlsx '.detail'
 stop nbs
+
+# A reader that is at work does not delay the daemon's stop, and the client may try again.
+mkfifo started
+printf '#!/bin/sh\necho >"%s"\nexec cat <&3\n' "$work/started" >bin/fedcat-reader
+start nbs
+post 503 inventory.xlsx '.detail | contains("stopping")' &
+client=$!
+read -r _ <started
+stop nbs
+wait "$client" || fail "no 503 from a node that stops"

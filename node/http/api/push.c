@@ -303,11 +303,13 @@ int node_http_push_withdraw(struct node_http_context *context, struct node_http_
 int node_http_push_lines(struct node_http_context *context, struct node_http_reply *reply,
 			 struct node_error *ret_error)
 {
-	const struct node_push push = push_of(context);
+	struct node_push push = push_of(context);
 	struct catalog_value *done = NULL;
 	uint64_t good, rejected;
-	int r = node_push_lines(&push, context->request->json, &done, ret_error);
+	int r;
 
+	push.is_stopped = context->writer->is_stopped;
+	r = node_push_lines(&push, context->request->json, &done, ret_error);
 	if (r != 0)
 		return r == -EBADMSG ? -EINVAL : r;
 	rejected = catalog_value_get_count(done, "rejected");
