@@ -212,7 +212,7 @@ static int abandon(struct node_reader *reader, int r, struct node_error *error)
 	struct node_error why = {""};
 
 	node_reader_child_kill(&reader->child, &why);
-	if (r == -EINTR || is_interrupted(reader)) /* a service manager signals both processes */
+	if (r == -EINTR || is_interrupted(reader))
 		return node_error_set(error, -EINTR, "interrupted");
 	if (r == -ENOMEM)
 		return node_error_set(error, r, "out of memory");

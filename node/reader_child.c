@@ -81,16 +81,19 @@ static int spawn(const char *program, uint64_t memory_bytes, int socket, int err
 	char *const arguments[] = {name, limit, NULL};
 	posix_spawn_file_actions_t actions;
 	posix_spawnattr_t attributes;
-	sigset_t none;
+	sigset_t blocked;
 	int r;
 
 	(void)snprintf(limit, sizeof limit, "--memory=%" PRIu64, memory_bytes); /* it fits */
 	choose_variables(variables);
 	/* None of these can fail in glibc. */
-	(void)sigemptyset(&none);
+	(void)sigemptyset(&blocked);
+	/* A service manager signals every process of a service; the parent ends this one. */
+	(void)sigaddset(&blocked, SIGTERM);
+	(void)sigaddset(&blocked, SIGINT);
 	(void)posix_spawn_file_actions_init(&actions);
 	(void)posix_spawnattr_init(&attributes);
-	(void)posix_spawnattr_setsigmask(&attributes, &none);
+	(void)posix_spawnattr_setsigmask(&attributes, &blocked);
 	(void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
 	r = arrange_descriptors(&actions, socket, errors);
 	if (r == 0)

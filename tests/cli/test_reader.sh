@@ -114,3 +114,14 @@ client=$!
 read -r _ <started
 stop nbs
 wait "$client" || fail "no 503 from a node that stops"
+
+# systemd sends SIGTERM to the reader as well; that is no crash.
+cat >bin/fedcat-reader <<END
+#!$(python3 -c 'import sys; print(sys.executable)')
+import os, signal, sys
+os.kill(os.getpid(), signal.SIGTERM)
+os.execv("$top_builddir/fedcat-reader", sys.argv)
+END
+start nbs
+post 200 inventory.xlsx '.unchanged == 1'
+stop nbs
