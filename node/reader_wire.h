@@ -15,7 +15,7 @@
 
 #include "catalog/base/buffer.h"
 
-#define NODE_READER_WIRE_VERSION      1 /* increase it when a message changes */
+#define NODE_READER_WIRE_VERSION      2 /* increase it when a message changes */
 #define NODE_READER_WIRE_FD           3 /* the reader's end of the socket pair */
 #define NODE_READER_WIRE_HEADER_BYTES 5
 #define NODE_READER_WIRE_BYTES_MAX    ((size_t)16 * 1024 * 1024) /* of a payload */
@@ -49,6 +49,7 @@ enum node_reader_type {
 	NODE_READER_STUDIES,
 	NODE_READER_FOREIGN,
 	NODE_READER_MEMBERS,
+	NODE_READER_UNPACK, /* enum catalog_decompress_format -> ITEMs of bytes */
 	NODE_READER_TYPE_COUNT
 };
 

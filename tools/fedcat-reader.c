@@ -10,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/base/decompress.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/json/mapping.h"
 #include "tools/reader/catalogue.h"
@@ -19,6 +20,30 @@
 #include "tools/reader/portal.h"
 
 #define MEMORY_OPTION "--memory="
+
+/* A catalog_decompress_output. */
+static int send_block(void *arg, const void *bytes, size_t len)
+{
+	(void)arg;
+	node_reader_wire_put_bytes(tools_channel_begin(NODE_READER_ITEM),
+				   (struct catalog_span){bytes, len});
+	return tools_channel_end();
+}
+
+static int unpack(struct tools_request *request)
+{
+	uint64_t format = node_reader_wire_number(&request->in, CATALOG_DECOMPRESS_ZSTD);
+	struct catalog_decompress *stream = NULL;
+	int r = catalog_decompress_new((enum catalog_decompress_format)format, &stream, send_block,
+				       NULL);
+
+	if (r == 0)
+		r = catalog_decompress_feed(stream, request->text);
+	if (r == 0)
+		r = catalog_decompress_finish(stream);
+	catalog_decompress_free(stream);
+	return r;
+}
 
 enum input { NO_FILE, OPEN_FILE, MAPPED_FILE };
 
@@ -38,6 +63,7 @@ static const struct handler {
 	[NODE_READER_STUDIES] = {tools_portal_studies, MAPPED_FILE},
 	[NODE_READER_FOREIGN] = {tools_portal_foreign, MAPPED_FILE},
 	[NODE_READER_MEMBERS] = {tools_members_read, OPEN_FILE},
+	[NODE_READER_UNPACK] = {unpack, MAPPED_FILE},
 };
 
 static int run_mapped(const struct handler *handler, struct tools_request *request)

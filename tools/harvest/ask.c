@@ -68,6 +68,7 @@ static int keep(struct tools_ask *ask, const char *url, const char *key,
 		struct tools_web_answer *answer, int64_t now, struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
+	struct node_error why = {""};
 	int r = tools_kept_next(ask->kept, path, error);
 
 	if (r != 0)
@@ -76,13 +77,14 @@ static int keep(struct tools_ask *ask, const char *url, const char *key,
 		return node_error_set(error, -EIO,
 				      "%s: the link to the next page is longer than %d bytes", url,
 				      TOOLS_WEB_URL_BYTES - 1);
-	r = tools_unpack_file(path, ask->bytes_max);
+	r = tools_unpack_file(ask->reader, path, ask->bytes_max, &why);
 	if (r != 0)
 		return node_error_set(error, r == -EBADMSG ? -EIO : r,
 				      "%s: is compressed, and cannot be unpacked: %s", url,
-				      r == -E2BIG     ? "it holds more than --max-mb allows"
-				      : r == -EBADMSG ? "it is damaged"
-						      : node_error_words(r));
+				      r == -E2BIG           ? "it holds more than --max-mb allows"
+				      : r == -EBADMSG       ? "it is damaged"
+				      : why.text[0] != '\0' ? why.text
+							    : node_error_words(r));
 	return tools_kept_put(ask->kept,
 			      &(struct tools_kept_page){.url = (char *)(uintptr_t)key,
 							.from = answer->url,

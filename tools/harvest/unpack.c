@@ -9,9 +9,32 @@
 
 #define LAYERS_MAX 3 /* any further ones are left to catalog/reader/packed.h */
 
+struct output {
+	FILE *file;
+	uint64_t bytes_left;
+};
+
+/* A node_reader_response. */
+static int write_block(void *arg, struct node_reader_in *in)
+{
+	struct output *output = arg;
+	struct catalog_span block;
+
+	if (in->type != NODE_READER_ITEM)
+		return 0;
+	block = node_reader_wire_bytes(in, NODE_READER_WIRE_BYTES_MAX);
+	if (!node_reader_wire_is_done(in) || block.len == 0)
+		return 0;
+	if (block.len > output->bytes_left)
+		return -E2BIG;
+	output->bytes_left -= block.len;
+	return fwrite(block.bytes, 1, block.len, output->file) == block.len ? 0 : -errno;
+}
+
 /* Replace the file at path, which is open as from, by its decompressed content. */
-static int replace(const char *path, FILE *from, enum catalog_decompress_format format,
-		   uint64_t bytes_max)
+static int replace(struct node_reader *reader, const char *path, FILE *from,
+		   enum catalog_decompress_format format, uint64_t bytes_max,
+		   struct node_error *error)
 {
 	char draft[NODE_DATADIR_PATH_BYTES];
 	FILE *file;
@@ -22,7 +45,9 @@ static int replace(const char *path, FILE *from, enum catalog_decompress_format 
 	file = fopen(draft, "we");
 	if (file == NULL)
 		return -errno;
-	r = catalog_decompress_file(format, from, bytes_max, file);
+	node_reader_wire_put_number(node_reader_request(reader, NODE_READER_UNPACK), format);
+	r = node_reader_call(reader, fileno(from), write_block, &(struct output){file, bytes_max},
+			     error);
 	if (fclose(file) != 0 && r == 0)
 		r = -EIO;
 	if (r == 0 && rename(draft, path) != 0)
@@ -32,7 +57,8 @@ static int replace(const char *path, FILE *from, enum catalog_decompress_format 
 	return r;
 }
 
-int tools_unpack_file(const char *path, uint64_t bytes_max)
+int tools_unpack_file(struct node_reader *reader, const char *path, uint64_t bytes_max,
+		      struct node_error *ret_error)
 {
 	bool is_compressed = true;
 	int r = 0;
@@ -45,7 +71,7 @@ int tools_unpack_file(const char *path, uint64_t bytes_max)
 			return -errno;
 		is_compressed = catalog_decompress_detect(from, &format);
 		if (is_compressed)
-			r = replace(path, from, format, bytes_max);
+			r = replace(reader, path, from, format, bytes_max, ret_error);
 		(void)fclose(from); /* only read */
 	}
 	return r;
