@@ -28,6 +28,7 @@ struct node_reader {
 	struct catalog_buffer received;
 	size_t consumed;                            /* of received */
 	uint64_t started_us, waited_us, allowed_ms; /* of the current request */
+	FILE *temporary;                            /* its latest one, kept to measure it */
 };
 
 int node_reader_new(const struct node_reader_options *options, struct node_reader **ret_reader)
@@ -104,6 +105,34 @@ static int check_limits(struct node_reader *reader)
 	return 0;
 }
 
+/* Raise the time limit to that of a file, of which mb_max MiB count. */
+static void allow_for(struct node_reader *reader, int file, uint64_t mb_max)
+{
+	struct stat status;
+	uint64_t mb = file >= 0 && fstat(file, &status) == 0 ? (uint64_t)status.st_size / MB : 0;
+	uint64_t allowed_ms =
+		reader->options.wait_ms + (mb < mb_max ? mb : mb_max) * NODE_READER_WAIT_MS_PER_MB;
+
+	if (reader->allowed_ms < allowed_ms)
+		reader->allowed_ms = allowed_ms;
+}
+
+static void measure_temporary(struct node_reader *reader)
+{
+	if (reader->temporary != NULL)
+		allow_for(reader, fileno(reader->temporary), NODE_READER_UNPACKED_MB_MAX);
+}
+
+/* Takes file, which may be NULL.  Only one is kept, since it keeps its disk space; a layer of
+ * compression is complete before the process requests another file. */
+static void keep_temporary(struct node_reader *reader, FILE *file)
+{
+	measure_temporary(reader);
+	if (reader->temporary != NULL)
+		(void)fclose(reader->temporary); /* nothing was written through it */
+	reader->temporary = file;
+}
+
 static int await(struct node_reader *reader, short events)
 {
 	const uint64_t slice_us = (uint64_t)POLL_MS * 1000;
@@ -113,6 +142,7 @@ static int await(struct node_reader *reader, short events)
 
 	if (r != 0)
 		return r;
+	measure_temporary(reader);
 	if (reader->waited_us / 1000 >= reader->allowed_ms)
 		return -ETIMEDOUT;
 	(void)poll(&socket, 1, POLL_MS); /* the caller tries again in any case */
@@ -200,8 +230,7 @@ static int send_temporary(struct node_reader *reader)
 	if (r == 0)
 		r = send_all(reader, catalog_buffer_span(&out.bytes),
 			     file != NULL ? fileno(file) : -1);
-	if (file != NULL)
-		(void)fclose(file); /* nothing was written */
+	keep_temporary(reader, file);
 	catalog_buffer_close(&out.bytes);
 	return r;
 }
@@ -242,15 +271,12 @@ static int abandon(struct node_reader *reader, int r, struct node_error *error)
 static int begin_call(struct node_reader *reader, int file, struct node_error *error)
 {
 	struct node_reader_in in;
-	struct stat status;
 	uint64_t version;
 	int r = start(reader, error);
 
 	reader->started_us = now_us();
-	reader->waited_us = 0;
-	reader->allowed_ms = reader->options.wait_ms;
-	if (file >= 0 && fstat(file, &status) == 0)
-		reader->allowed_ms += (uint64_t)status.st_size / MB * NODE_READER_WAIT_MS_PER_MB;
+	reader->waited_us = reader->allowed_ms = 0;
+	allow_for(reader, file, UINT64_MAX);
 	if (r != 0 || reader->is_greeted)
 		return r;
 	r = receive(reader, &in);
@@ -298,8 +324,8 @@ struct node_reader_out *node_reader_request(struct node_reader *reader, enum nod
 	return &reader->request;
 }
 
-int node_reader_call(struct node_reader *reader, int file, node_reader_response response, void *arg,
-		     struct node_error *ret_error)
+static int call(struct node_reader *reader, int file, node_reader_response response, void *arg,
+		struct node_error *ret_error)
 {
 	int r = node_reader_wire_end(&reader->request);
 
@@ -330,6 +356,15 @@ int node_reader_call(struct node_reader *reader, int file, node_reader_response 
 		}
 	}
 	return abandon(reader, r != 0 ? r : -EPROTO, ret_error);
+}
+
+int node_reader_call(struct node_reader *reader, int file, node_reader_response response, void *arg,
+		     struct node_error *ret_error)
+{
+	int r = call(reader, file, response, arg, ret_error);
+
+	keep_temporary(reader, NULL);
+	return r;
 }
 
 struct numbers {

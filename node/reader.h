@@ -16,10 +16,11 @@
 #include "node/error.h"
 #include "node/reader_wire.h"
 
-#define NODE_READER_MESSAGES_MAX   (32u * 1024 * 1024)
-#define NODE_READER_MEMORY_BYTES   ((uint64_t)2048 * 1024 * 1024)
-#define NODE_READER_WAIT_MS        120000
-#define NODE_READER_WAIT_MS_PER_MB 10000
+#define NODE_READER_MESSAGES_MAX    (32u * 1024 * 1024)
+#define NODE_READER_MEMORY_BYTES    ((uint64_t)2048 * 1024 * 1024)
+#define NODE_READER_WAIT_MS         120000
+#define NODE_READER_WAIT_MS_PER_MB  10000
+#define NODE_READER_UNPACKED_MB_MAX 4096 /* that count for the time limit */
 
 struct node_reader;
 
@@ -28,7 +29,8 @@ struct node_reader_options {
 	const char *program;   /* borrowed; see node_reader_child_start() */
 	uint64_t memory_bytes; /* of the process */
 	/* How long a request waits for the process in all, plus NODE_READER_WAIT_MS_PER_MB for its
-	 * file.  Time spent on the responses does not count. */
+	 * file or, if that is larger, its largest temporary file, which holds the unpacked content.
+	 * Time spent on the responses does not count. */
 	uint64_t wait_ms;
 	uint64_t total_ms; /* of a request, including the time spent on responses; 0: no limit */
 	/* Both are polled during a request, and may be NULL. */
