@@ -3,10 +3,12 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -58,12 +60,27 @@ void node_reader_free(struct node_reader *reader)
 
 static int start(struct node_reader *reader, struct node_error *error)
 {
+	const struct rlimit limit = {reader->options.temporary_bytes,
+				     reader->options.temporary_bytes};
+	struct rlimit own;
+	int r;
+
 	if (reader->child.pid != 0)
 		return 0;
 	reader->is_greeted = false;
 	reader->received.len = reader->consumed = 0;
-	return node_reader_child_start(reader->options.program, reader->options.memory_bytes,
-				       &reader->child, error);
+	r = node_reader_child_start(reader->options.program, reader->options.memory_bytes,
+				    &reader->child, error);
+	/* It has no file before its first request.  A lower limit is inherited. */
+	if (r != 0 || limit.rlim_cur == 0 ||
+	    (getrlimit(RLIMIT_FSIZE, &own) == 0 && own.rlim_cur < limit.rlim_cur) ||
+	    prlimit(reader->child.pid, RLIMIT_FSIZE, &limit, NULL) == 0)
+		return r;
+	r = node_error_set(error, -ENOEXEC,
+			   "cannot limit the files of " NODE_READER_CHILD_NAME ": %s",
+			   node_error_words(-errno));
+	node_reader_child_kill(&reader->child, NULL);
+	return r;
 }
 
 void node_reader_prepare(struct node_reader *reader)
@@ -239,8 +256,8 @@ static int send_temporary(struct node_reader *reader)
 static int abandon(struct node_reader *reader, int r, struct node_error *error)
 {
 	struct node_error why = {""};
+	int signal_number = node_reader_child_kill(&reader->child, &why);
 
-	node_reader_child_kill(&reader->child, &why);
 	if (r == -EINTR || is_interrupted(reader))
 		return node_error_set(error, -EINTR, "interrupted");
 	if (r == -ENOMEM)
@@ -252,6 +269,11 @@ static int abandon(struct node_reader *reader, int r, struct node_error *error)
 				      r == -EPIPE       ? why.text
 				      : r == -ETIMEDOUT ? "no response"
 							: "different protocol");
+	if (signal_number == SIGXFSZ && reader->options.temporary_bytes != 0)
+		return node_error_set(error, -ECHILD,
+				      "the file needs a temporary file over the limit of %" PRIu64
+				      " MiB; split it, or use `fedcat publish`",
+				      reader->options.temporary_bytes / MB);
 	if (r == -ETIMEDOUT)
 		return node_error_set(error, -ECHILD,
 				      NODE_READER_CHILD_NAME " exceeded its time limit of %" PRIu64

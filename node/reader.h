@@ -26,8 +26,9 @@ struct node_reader;
 
 /* {0} gives the defaults. */
 struct node_reader_options {
-	const char *program;   /* borrowed; see node_reader_child_start() */
-	uint64_t memory_bytes; /* of the process */
+	const char *program;      /* borrowed; see node_reader_child_start() */
+	uint64_t memory_bytes;    /* of the process */
+	uint64_t temporary_bytes; /* of each temporary file; 0: no limit */
 	/* How long a request waits for the process in all, plus NODE_READER_WAIT_MS_PER_MB for its
 	 * file or, if that is larger, its largest temporary file, which holds the unpacked content.
 	 * Time spent on the responses does not count. */

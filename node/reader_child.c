@@ -81,7 +81,7 @@ static int spawn(const char *program, uint64_t memory_bytes, int socket, int err
 	char *const arguments[] = {name, limit, NULL};
 	posix_spawn_file_actions_t actions;
 	posix_spawnattr_t attributes;
-	sigset_t blocked;
+	sigset_t blocked, fatal;
 	int r;
 
 	(void)snprintf(limit, sizeof limit, "--memory=%" PRIu64, memory_bytes); /* it fits */
@@ -91,10 +91,14 @@ static int spawn(const char *program, uint64_t memory_bytes, int socket, int err
 	/* A service manager signals every process of a service; the parent ends this one. */
 	(void)sigaddset(&blocked, SIGTERM);
 	(void)sigaddset(&blocked, SIGINT);
+	(void)sigemptyset(&fatal);
+	(void)sigaddset(&fatal, SIGXFSZ); /* fedcatd ignores it */
 	(void)posix_spawn_file_actions_init(&actions);
 	(void)posix_spawnattr_init(&attributes);
 	(void)posix_spawnattr_setsigmask(&attributes, &blocked);
-	(void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK);
+	(void)posix_spawnattr_setsigdefault(&attributes, &fatal);
+	(void)posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID | POSIX_SPAWN_SETSIGMASK |
+							    POSIX_SPAWN_SETSIGDEF);
 	r = arrange_descriptors(&actions, socket, errors);
 	if (r == 0)
 		r = posix_spawnp(ret_pid, program, &actions, &attributes, arguments, variables);
@@ -158,13 +162,13 @@ static int reap(struct node_reader_child *child, char *ret_line, size_t room)
 	return status;
 }
 
-void node_reader_child_kill(struct node_reader_child *child, struct node_error *ret_why)
+int node_reader_child_kill(struct node_reader_child *child, struct node_error *ret_why)
 {
 	char line[200];
 	int status;
 
 	if (child->pid == 0)
-		return;
+		return 0;
 	(void)kill(child->pid, SIGKILL); /* no effect on a process that is exiting */
 	status = reap(child, line, sizeof line);
 	if (WIFSIGNALED(status))
@@ -173,6 +177,7 @@ void node_reader_child_kill(struct node_reader_child *child, struct node_error *
 	else
 		(void)node_error_set(ret_why, -ECHILD, "exit status %d%s%s", WEXITSTATUS(status),
 				     line[0] != '\0' ? ": " : "", line);
+	return WIFSIGNALED(status) ? WTERMSIG(status) : 0;
 }
 
 void node_reader_child_close(struct node_reader_child *child)

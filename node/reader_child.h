@@ -36,8 +36,8 @@ int node_reader_child_start(const char *program, uint64_t memory_bytes,
 			    struct node_reader_child *ret_child, struct node_error *ret_error);
 
 /* Kill the process and wait for it.  ret_why (may be NULL) describes how it ended:
- * "Segmentation fault", "exit status 127: ...". */
-void node_reader_child_kill(struct node_reader_child *child, struct node_error *ret_why);
+ * "Segmentation fault", "exit status 127: ...".  Returns the signal that ended it, or 0. */
+int node_reader_child_kill(struct node_reader_child *child, struct node_error *ret_why);
 
 /* End an idle process.  In a build with a sanitizer, its findings abort the caller. */
 void node_reader_child_close(struct node_reader_child *child);

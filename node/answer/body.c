@@ -122,6 +122,7 @@ static int read_foreign(struct catalog_span body, const char *dir, const atomic_
 			node_reader_read_each each, void *arg, struct node_error *error)
 {
 	const struct node_reader_options limits = {.memory_bytes = NODE_BODY_MEMORY_BYTES,
+						   .temporary_bytes = NODE_BODY_TEMPORARY_BYTES,
 						   .total_ms = NODE_BODY_TOTAL_MS,
 						   .is_stopped = is_stopped};
 	char today[CATALOG_DATE_BYTES_MAX + 1];

@@ -10,12 +10,13 @@
 #include "node/reader_read.h"
 
 /* Half of MemoryMax in fedcatd.service, so that the kernel does not have to end the service. */
-#define NODE_BODY_MEMORY_BYTES ((uint64_t)512 * 1024 * 1024)
-#define NODE_BODY_TOTAL_MS     300000 /* other writes wait meanwhile */
+#define NODE_BODY_MEMORY_BYTES    ((uint64_t)512 * 1024 * 1024)
+#define NODE_BODY_TEMPORARY_BYTES ((uint64_t)512 * 1024 * 1024) /* /tmp may be memory */
+#define NODE_BODY_TOTAL_MS        300000                        /* other writes wait meanwhile */
 
 /* Pass each record to each, as node_reader_read_file() does.  Records that are not public are left
- * out, and the column mappings in dir (may be NULL) apply, as in `fedcat publish`.  is_stopped (may be
- * NULL) interrupts the reader.  Returns as node_reader_call(). */
+ * out, and the column mappings in dir (may be NULL) apply, as in `fedcat publish`.  is_stopped (may
+ * be NULL) interrupts the reader.  Returns as node_reader_call(). */
 int node_body_read(struct catalog_span body, const char *dir, const atomic_bool *is_stopped,
 		   node_reader_read_each each, void *arg, struct node_error *ret_error);
 

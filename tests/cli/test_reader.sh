@@ -81,6 +81,10 @@ echo '{"identifier": "bare", "title": "A line without id and listing", "descript
 post 422 bare.jsonl '.rejected == 1'
 head -c 300 inventory.xlsx >cut.xlsx
 post 400 cut.xlsx '.detail'
+# 513 MiB in gzip members, with padding that keeps the ratio below the limit for all files.
+head -c 1048576 /dev/zero | gzip >member.gz
+{ yes member.gz | head -n 513 | xargs cat && head -c 3000000 /dev/zero; } >large.gz
+post 400 large.gz '.detail | contains("temporary file over the limit of 512 MiB")'
 [ "$(listings)" -eq 6 ] || fail "$(listings) listings"
 fedcat doctor --dir "$dir" --json | jq -e '.checks[] | select(.check == "reader") | .state != "bad"' >/dev/null || fail "no working reader"
 stop nbs
