@@ -278,7 +278,7 @@ static int make_report(struct lines *lines, struct catalog_value *end,
 static int read_lines(struct lines *lines, struct catalog_span text)
 {
 	struct node_error why = {""};
-	int r;
+	int r, put_error;
 
 	lines->error->text[0] = '\0';
 	r = node_body_read(text, node_control_session_dir(lines->push->session),
@@ -291,8 +291,9 @@ static int read_lines(struct lines *lines, struct catalog_span text)
 		r = node_error_set(&why, -ESHUTDOWN, "this node is stopping; send the body again");
 	if (r == -ECHILD) /* the reader failed on this body */
 		r = -EBADMSG;
-	if (r == -EBADMSG && put_items(lines) != 0)
-		return r;
+	put_error = put_items(lines);
+	if (put_error != 0)
+		return put_error;
 	return node_error_set(lines->error, r, "%.400s; what came before that is published",
 			      why.text[0] != '\0' ? why.text : node_error_words(r));
 }

@@ -129,3 +129,58 @@ END
 start nbs
 post 200 inventory.xlsx '.unchanged == 1'
 stop nbs
+
+# Records that came before any error of the reader are published, as the response says.
+cat >bin/fedcat-reader <<END
+#!$(python3 -c 'import sys; print(sys.executable)')
+import errno, os, socket, struct, sys
+parent = socket.socket(fileno=os.dup(3))
+ours, theirs = socket.socketpair()
+if os.fork() == 0:
+    os.dup2(theirs.fileno(), 3)
+    os.execv("$top_builddir/fedcat-reader", sys.argv)
+responses = ours.makefile("rb")
+while header := responses.read(5):
+    length, kind = struct.unpack("=IB", header)
+    payload = responses.read(length)
+    if kind == 1:  # DONE
+        payload = struct.pack("=Q", errno.ENOSPC) + payload[8:]
+    parent.sendall(header + payload)
+    if kind == 1:
+        break
+    if kind in (0, 2):  # HELLO and TEMPORARY are answered
+        request, files, _, _ = socket.recv_fds(parent, 1 << 16, 1)
+        socket.send_fds(ours, [request], files)
+END
+start nbs
+before=$(listings)
+lines 4 5 | gzip >second.jsonl.gz
+post 507 second.jsonl.gz '.detail | contains("is published")'
+[ "$(listings)" -eq $((before + 2)) ] || fail "$(listings) listings, and $before before"
+stop nbs
+
+# An interruption while records that are not public are checked still ends the run in order.
+cp "$top_builddir/fedcat" bin/fedcat
+cat >bin/fedcat-reader <<END
+#!$(python3 -c 'import sys; print(sys.executable)')
+import os, select, signal, socket, sys
+parent = socket.socket(fileno=os.dup(3))
+ours, theirs = socket.socketpair()
+if os.fork() == 0:
+    os.dup2(theirs.fileno(), 3)
+    os.execv("$top_builddir/fedcat-reader", sys.argv)
+while True:
+    source = select.select([parent, ours], [], [])[0][0]
+    data, files, _, _ = socket.recv_fds(source, 1 << 16, 1)
+    if not data:
+        break
+    if source is parent and data[4] == 11:  # HAS
+        os.kill(os.getppid(), signal.SIGINT)
+    else:
+        socket.send_fds(ours if source is parent else parent, [data], files)
+END
+code=0
+bin/fedcat publish ckan.json --dir "$dir" >out 2>&1 || code=$?
+tr -s ' \n' ' ' <out >said
+[ "$code" -eq 130 ] || fail "exit status $code: $(cat out)"
+has said "interrupted: what was read before is published and signed"

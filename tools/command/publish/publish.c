@@ -81,9 +81,14 @@ static int hide_all(struct tools_publish_run *run)
 		bool is_public = false;
 
 		assert(reason < sizeof ids / sizeof *ids);
-		if (node_reader_read_has(run->sources->reader, id, &is_public, &run->error) != 0)
-			r = -ECHILD;
-		if (r != 0 || is_public)
+		run->error_code =
+			node_reader_read_has(run->sources->reader, id, &is_public, &run->error);
+		if (run->error_code != 0) { /* the node is well, so the run can be ended */
+			run->ending =
+				run->error_code == -EINTR ? ENDING_INTERRUPTED : ENDING_BAD_FILE;
+			break;
+		}
+		if (is_public)
 			continue;
 		if (ids[reason] == NULL)
 			ids[reason] = catalog_value_new_list();
