@@ -9,6 +9,7 @@
 #include "node/http/api/api.h"
 #include "node/http/route.h"
 #include "node/http/api/search.h"
+#include "node/http/state.h"
 #include "tests/fuzz/small_node.h"
 
 #define LISTINGS 60
@@ -225,7 +226,9 @@ static void look_at_answer(const struct node_http_request *request)
 /* A page, a feed or suggestions. */
 static void look_at_reply(const struct node_http_request *request)
 {
+	struct node_http_state state = {0};
 	struct node_http_context context = {.request = request,
+					    .state = &state,
 					    .form = request->route->forms[0],
 					    .lang = "",
 					    .base = "http://x",
