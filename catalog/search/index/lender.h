@@ -1,5 +1,5 @@
-/* catalog/search/index/lender.h - lends out what makes words of text, which is dear to make and
- * better with every use: a word that was stemmed for one batch is still known in the next.
+/* catalog/search/index/lender.h - lends out what makes words of text, which is dear to make and better
+ * with every use: a word that was stemmed for one batch is still known in the next.
  *
  * Threads  a lender is for all.
  */

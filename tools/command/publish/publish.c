@@ -1,5 +1,5 @@
-/* tools/command/publish/publish.c - a run of publishing: files are read record by record, listings
- * go to the node as they come, and a report says what became of each.
+/* tools/command/publish/publish.c - a run of publishing: files are read record by record, listings go to
+ * the node as they come, and a report says what became of each.
  *
  * --strict rehearses first: the same run, dry, so that the node's own judgement is in it, and the
  * real run begins only when no record was bad.  Not one run that is undone: what is in the log and
@@ -92,11 +92,10 @@ static int hide_all(struct tools_publish_run *run)
 			continue;
 		if (ids[reason] == NULL)
 			ids[reason] = catalog_value_new_list();
-		r = ids[reason] == NULL
-			    ? -ENOMEM
-			    : catalog_value_append(ids[reason],
-						   catalog_value_new_string(
-							   tools_publish_read_id(run, id, room)));
+		r = ids[reason] == NULL ? -ENOMEM
+					: catalog_value_append(ids[reason],
+							       catalog_value_new_string(
+								       tools_publish_read_id(run, id, room)));
 		if (r == 0 && catalog_value_count(ids[reason]) == HIDE_AT_ONCE) {
 			r = hide(run, reason, ids[reason]);
 			ids[reason] = NULL;
@@ -210,7 +209,7 @@ static int explain(struct tools_publish_run *run, bool was_ended)
  * Returns 0, or the node's error. */
 static int end(struct tools_publish_run *run, const char *why, struct catalog_value **ret_answer)
 {
-	bool keeps = run->options.withdraws &&
+	bool keeps = run->options.withdraws && 
 		     (run->ending != ENDING_WHOLE || why[0] != '\0' || run->is_rehearsal);
 	struct catalog_value *request = tools_call_request(
 		run->ending == ENDING_BAD_RECORD ? "publish-abort" : "publish-end");
@@ -321,20 +320,19 @@ static int close_run(struct tools_publish_run *run)
 }
 
 /* Say what is not right after a run whose report was shown.  Returns the exit status. */
-static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t missing,
-		    const char *why)
+static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t missing, const char *why)
 {
 	int status = explain(run, was_ended);
 
 	if (status != 0)
 		return status;
 	if (run->tally.broken != NULL)
-		return tools_call_fail(run->call, TOOLS_EXIT_FAILED,
-				       "%.400s.  The harvest is partial%s%.100s, and nothing was "
-				       "withdrawn; repeat "
-				       "the command to resume it",
-				       run->tally.broken, run->tally.doubt != NULL ? ": " : "",
-				       run->tally.doubt != NULL ? run->tally.doubt : "");
+		return tools_call_fail(
+			run->call, TOOLS_EXIT_FAILED,
+			"%.400s.  The harvest is partial%s%.100s, and nothing was withdrawn; repeat "
+			"the command to resume it",
+			run->tally.broken, run->tally.doubt != NULL ? ": " : "",
+			run->tally.doubt != NULL ? run->tally.doubt : "");
 	if (missing > 0)
 		return explain_missing(run, missing, why);
 	if (run->tally.doubt != NULL)
@@ -352,8 +350,7 @@ static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t miss
 }
 
 /* One run from begin to report.  Returns an exit status. */
-static int run_once(struct tools_publish_run *run, struct catalog_reader_options *options,
-		    bool shows)
+static int run_once(struct tools_publish_run *run, struct catalog_reader_options *options, bool shows)
 {
 	struct catalog_value *report = NULL;
 	char why[NODE_ERROR_BYTES];
@@ -406,16 +403,16 @@ static int confirm_missing(struct tools_publish_run *run, struct tools_publish_s
 	(void)close_run(&dry); /* it has no report file that could fail */
 	run->is_unconfirmed = !ended || dry.ending != ENDING_WHOLE || why[0] != '\0';
 	if (status == 0 && !run->is_unconfirmed && catalog_value_count(dry.missing_ids) > 0)
-		status = tools_publish_confirm_missing(
-			run, sources, catalog_value_get_text(report, "member"), dry.missing_ids);
+		status = tools_publish_confirm_missing(run, sources,
+						       catalog_value_get_text(report, "member"),
+						       dry.missing_ids);
 	catalog_value_free(dry.missing_ids);
 	catalog_value_free(report);
 	return status;
 }
 
 /* Run once, or, with --strict, twice.  Returns an exit status. */
-static int run_all(struct tools_publish_run *run, struct catalog_reader_options *options,
-		   bool is_dry)
+static int run_all(struct tools_publish_run *run, struct catalog_reader_options *options, bool is_dry)
 {
 	int status = 0;
 

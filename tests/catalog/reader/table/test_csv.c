@@ -115,7 +115,8 @@ static void test_any_cells_come_back(void **state)
 	catalog_buffer_close(&csv);
 }
 
-TEST_MAIN("catalog/reader_csv", cmocka_unit_test(test_a_header_without_title_is_refused),
+TEST_MAIN("catalog/reader_csv",
+	  cmocka_unit_test(test_a_header_without_title_is_refused),
 	  cmocka_unit_test(test_rows_across_blocks_are_read_whole),
 	  cmocka_unit_test(test_nothing_is_made_of_the_insides_of_a_long_record),
 	  cmocka_unit_test(test_any_cells_come_back))
