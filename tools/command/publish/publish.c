@@ -209,7 +209,7 @@ static int explain(struct tools_publish_run *run, bool was_ended)
  * Returns 0, or the node's error. */
 static int end(struct tools_publish_run *run, const char *why, struct catalog_value **ret_answer)
 {
-	bool keeps = run->options.withdraws && 
+	bool keeps = run->options.withdraws &&
 		     (run->ending != ENDING_WHOLE || why[0] != '\0' || run->is_rehearsal);
 	struct catalog_value *request = tools_call_request(
 		run->ending == ENDING_BAD_RECORD ? "publish-abort" : "publish-end");
