@@ -7,7 +7,6 @@
  */
 #include "tests/test.h"
 
-#include <errno.h>
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,8 +28,8 @@ static void load(const char *path, struct catalog_buffer *ret_bytes)
 	size_t len;
 
 	if (file == NULL) {
-		fail_msg("%s: %s", path, strerror(errno));
-		return;
+		perror(path);
+		abort();
 	}
 	while ((len = fread(block, 1, sizeof block, file)) > 0)
 		assert_int_equal(catalog_buffer_append(ret_bytes, block, len), 0);

@@ -189,8 +189,7 @@ static void test_json_names_its_next_page_in_many_ways(void **state)
 		"\"@odata.nextLink\": \"/api?page=2\"",
 		"\"links\": {\"prev\": null, \"next\": \"?page=2\"}",
 		"\"_links\": {\"next\": {\"href\": \"?page=2\"}}",
-		"\"links\": [{\"rel\": \"self\", \"href\": \"?page=1\"}, "
-		"{\"rel\": \"next\", \"href\": \"?page=2\"}]",
+		"\"links\": [{\"rel\": \"self\"}, {\"rel\": \"next\", \"href\": \"?page=2\"}]",
 		"\"hydra:view\": {\"hydra:next\": \"?page=2\"}"};
 	struct tools_page page;
 	char text[400];
