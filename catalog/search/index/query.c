@@ -35,7 +35,8 @@ static int new_node(struct parser *parser, enum catalog_query_kind kind, uint16_
 
 	if (tree->count == CATALOG_QUERY_NODES_MAX)
 		return refuse(parser, -E2BIG,
-			      "the query has too many parts; leave some out, at most 128 fit");
+			      "the query has too many terms and operators (limit 128); shorten the "
+			      "query");
 	tree->nodes[tree->count] = (struct catalog_query_node){.kind = kind,
 							       .field = CATALOG_INDEX_FIELD_COUNT,
 							       .facet = CATALOG_INDEX_FACET_COUNT,
@@ -374,9 +375,9 @@ static int any(struct parser *parser, uint16_t *ret_node)
 	int r;
 
 	if (parser->depth == CATALOG_QUERY_DEPTH_MAX)
-		return refuse(parser, -E2BIG,
-			      "the query has too many parentheses in one another; leave some "
-			      "out, 16 fit");
+		return refuse(
+			parser, -E2BIG,
+			"the query has too many nested parentheses (limit 16); simplify the query");
 	parser->depth++;
 	for (;;) {
 		uint16_t node = CATALOG_QUERY_NONE;
@@ -436,11 +437,12 @@ int catalog_query_parse(const char *text, size_t len, struct catalog_query_tree 
 	ret_tree->count = 0;
 	if (len > CATALOG_QUERY_BYTES_MAX)
 		r = refuse(&parser, -E2BIG,
-			   "the query is longer than 1,024 bytes; leave some words out");
+			   "the query is too long (limit 1,024 bytes); remove some words");
 	if (r == 0)
 		r = any(&parser, &root);
 	if (r == 0 && parser.star && !parser.more)
-		r = refuse(&parser, -EINVAL, "a * needs at least two letters before it, as in ri*");
+		r = refuse(&parser, -EINVAL,
+			   "the wildcard * needs at least two letters before it, as in ri*");
 	if (r == 0 && root == CATALOG_QUERY_NONE)
 		r = new_node(&parser, CATALOG_QUERY_ALL, &root);
 	if (r == 0)

@@ -19,10 +19,10 @@ static int explain_leaf(const struct catalog_index_plan *plan,
 				     (int)typed->len, (const char *)typed->bytes);
 
 	if (r == 0 && meant->len > 0)
-		r = catalog_buffer_print(buffer, ", taken for \"%.*s\"", (int)meant->len,
+		r = catalog_buffer_print(buffer, ", corrected to \"%.*s\"", (int)meant->len,
 					 (const char *)meant->bytes);
 	return r != 0 ? r
-		      : catalog_buffer_print(buffer, ": rarity %.3f, in the listing %.3f)",
+		      : catalog_buffer_print(buffer, ": rarity %.3f, weight in the listing %.3f)",
 					     (double)leaf->idf,
 					     leaf->idf > 0 ? (double)(gives / leaf->idf) : 0.0);
 }
@@ -45,9 +45,9 @@ int catalog_index_answer_explain(const struct catalog_index_plan *plan, const fl
 		plus = " +";
 	}
 	if (r == 0 && plus[0] == '\0')
-		r = catalog_buffer_print(buffer, " no words to weigh: by %s",
-					 sort == CATALOG_QUERY_BY_MODIFIED ? "time of change"
-									   : "age of the entry");
+		r = catalog_buffer_print(buffer, " no search terms: sorted by %s",
+					 sort == CATALOG_QUERY_BY_MODIFIED ? "modification time"
+									   : "entry age");
 	return r == 0 ? catalog_buffer_append(buffer, "", 1) : r;
 }
 

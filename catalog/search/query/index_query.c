@@ -514,7 +514,8 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 	*ret_why = "";
 	if (query->limit < 1 || query->limit > CATALOG_INDEX_HITS_MAX ||
 	    query->offset > CATALOG_INDEX_WINDOW_MAX - query->limit) {
-		*ret_why = "only the first 10,000 hits can be asked for by number: go on by cursor";
+		*ret_why = "only the first 10,000 results are available by offset; use a cursor "
+			   "for later results";
 		return -EINVAL;
 	}
 	if (query->cursor != NULL) {
@@ -522,7 +523,8 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 		if (r == 0 && (cursor.query != hash_of(txn, query) || query->offset != 0))
 			r = -ESTALE;
 		if (r != 0) {
-			*ret_why = "the cursor is none of this search";
+			*ret_why = "invalid cursor: it belongs to another query or node; repeat "
+				   "the search";
 			return r;
 		}
 		search.from = &cursor;

@@ -10,7 +10,7 @@
 
 int catalog_index_maker_too_much(struct catalog_index_maker *maker)
 {
-	maker->why = "the query is too long: it has more than 32 words; leave some out";
+	maker->why = "the query has too many words (limit 32); remove some words";
 	return -E2BIG;
 }
 

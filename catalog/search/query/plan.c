@@ -104,7 +104,8 @@ static int take_usage(struct catalog_index_maker *maker, const struct catalog_qu
 	int r;
 
 	if (catalog_use_question(query->usage, &text, &question) != 0) {
-		maker->why = "usage is a purpose, a country or both, as in \"research in KE\"";
+		maker->why = "invalid usage filter: expected a purpose, a country or both, as in "
+			     "\"research in KE\"";
 		return -EINVAL;
 	}
 	r = catalog_index_maker_leaf(maker, CATALOG_INDEX_LEAF_VALUE, &node, &leaf);
@@ -129,8 +130,8 @@ static int take_usage(struct catalog_index_maker *maker, const struct catalog_qu
 			    : use.answer != query->usage_answer)
 			continue; /* of unknown, the leaf has those that are answered */
 		if (count++ == CATALOG_INDEX_PLAN_LINES_MAX) {
-			maker->why = "there are too many different policies to ask each for its "
-				     "usage; search by licence instead";
+			maker->why = "too many different usage policies to evaluate; filter by "
+				     "licence instead";
 			return -E2BIG;
 		}
 		r = catalog_index_filter_add(&leaf->values, CATALOG_INDEX_FACET_POLICY, id);

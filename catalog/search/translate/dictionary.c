@@ -229,8 +229,8 @@ static int read_index(struct reading *reading, const char *path, struct place **
 		    !read_number(at + 1, (size_t)(len - at - 1), &places[count].at) ||
 		    !read_number(len + 1, strcspn(len + 1, "\t"), &places[count].len)) {
 			r = fail(reading, -EBADMSG,
-				 "%s: line %zu is none of a dictionary's index: a word, a tab, its "
-				 "place, a tab, its length",
+				 "%s: line %zu is not a valid dictionary index entry: expected a "
+				 "word, an offset and a length, separated by tabs",
 				 path, count + 1);
 			break;
 		}
@@ -314,8 +314,7 @@ static int read_dictd(struct reading *reading, const char *path)
 		return r;
 	r = catalog_words_input_open(dict, &input);
 	if (r == -ENOENT)
-		r = fail(reading, r,
-			 "%s: its words are in %s, or packed in %s.dz, which is not there", path,
+		r = fail(reading, r, "%s: cannot find the dictionary data file %s or %s.dz", path,
 			 dict, dict);
 	else if (r != 0)
 		r = fail(reading, r, "%s: %s", dict, strerror(-r));
@@ -326,9 +325,8 @@ static int read_dictd(struct reading *reading, const char *path)
 		catalog_words_input_close(input);
 		if (r == -ENODATA)
 			r = fail(reading, -EBADMSG,
-				 "%s points beyond the end of %s: one of them is cut off, or they "
-				 "do "
-				 "not belong together",
+				 "%s points beyond the end of %s: one file is truncated, or the "
+				 "files belong to different dictionaries",
 				 path, dict);
 	}
 	free(places);
@@ -424,16 +422,18 @@ static int read_text(struct reading *reading, const char *path)
 	catalog_words_input_close(input);
 	if (r == -ENOENT && number > 0 && reading->from[0] == '\0')
 		return fail(reading, -EINVAL,
-			    "%s: nothing says which languages these are; give --from and --to, or "
-			    "name the file after them, as in eng-fra.tsv",
+			    "%s: cannot determine the languages; use --from and --to, or name the "
+			    "file like eng-fra.tsv",
 			    path);
 	if (r == -ENOENT && reading->bad_rows > number / 10)
 		return fail(reading, -EBADMSG,
-			    "%s: %llu of %zu lines are no rows: a word, a tab, its translation",
+			    "%s: %llu of %zu lines are invalid: expected a word and its "
+			    "translation, separated by a tab",
 			    path, (unsigned long long)reading->bad_rows, number);
 	if (r == -EINVAL)
 		return fail(reading, -EBADMSG,
-			    "%s: line %zu begins with no language's code or name", path, number);
+			    "%s: line %zu does not begin with a language code or name", path,
+			    number);
 	return r == -ENOENT ? 0 : r;
 }
 
@@ -447,13 +447,15 @@ static int read_languages(struct reading *reading, const char *path)
 		reading->from[0] = reading->to[0] = '\0';
 	if (options->from != NULL &&
 	    catalog_words_dictionary_language(options->from, reading->from) != 0)
-		return fail(reading, -EINVAL, "--from: \"%.40s\" is no language's code or name",
+		return fail(reading, -EINVAL,
+			    "--from: \"%.40s\" is not a valid language code or name",
 			    options->from);
 	if (options->to != NULL && catalog_words_dictionary_language(options->to, reading->to) != 0)
-		return fail(reading, -EINVAL, "--to: \"%.40s\" is no language's code or name",
-			    options->to);
+		return fail(reading, -EINVAL,
+			    "--to: \"%.40s\" is not a valid language code or name", options->to);
 	if (reading->from[0] != '\0' && strcmp(reading->from, reading->to) == 0)
-		return fail(reading, -EINVAL, "%s: both languages are the same", path);
+		return fail(reading, -EINVAL, "%s: the source and target languages are the same",
+			    path);
 	if (reading->from[0] == '\0' || reading->to[0] == '\0')
 		reading->from[0] = reading->to[0] = '\0'; /* a text may tell */
 	return 0;
@@ -476,20 +478,19 @@ int catalog_words_dictionary_add(const char *path,
 			       options->licence); /* cut: for people */
 	r = read_languages(&reading, path);
 	if (r == 0 && index && reading.from[0] == '\0')
-		r = fail(
-			&reading, -EINVAL,
-			"%s: its name tells no two languages, as freedict-eng-fra.index does; give "
-			"--from and --to",
-			path);
+		r = fail(&reading, -EINVAL,
+			 "%s: cannot determine the languages; use --from and --to, or name the "
+			 "file like freedict-eng-fra.index",
+			 path);
 	if (r == 0)
 		r = index ? read_dictd(&reading, path) : read_text(&reading, path);
 	if (reading.is_begun) /* rows may have brought more languages */
 		catalog_words_maker_set_pairs(maker, reading.number, &reading.source);
 	if (r == 0 && reading.rows == 0)
-		r = fail(&reading, -EBADMSG, "%s: there is no translation in it", path);
+		r = fail(&reading, -EBADMSG, "%s: no translations found", path);
 	if (r != 0 && ret_why[0] == '\0')
 		(void)fail(&reading, r, "%s: %s", path,
-			   r == -EBADMSG ? "it cannot be unpacked: it is cut off or damaged"
+			   r == -EBADMSG ? "cannot decompress the file: it is truncated or damaged"
 					 : strerror(-r));
 	return r;
 }

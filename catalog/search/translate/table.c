@@ -59,7 +59,7 @@ int catalog_words_table_read(struct catalog_span bytes, struct catalog_words_tab
 	const uint8_t *header = bytes.bytes;
 	uint64_t list_end;
 
-	*ret_why = "it is no table of words";
+	*ret_why = "not a fedcat word table";
 	if (bytes.len < CATALOG_WORDS_TABLE_HEADER_BYTES ||
 	    memcmp(header, CATALOG_WORDS_TABLE_MAGIC, sizeof CATALOG_WORDS_TABLE_MAGIC) != 0)
 		return -EBADMSG;
@@ -68,7 +68,7 @@ int catalog_words_table_read(struct catalog_span bytes, struct catalog_words_tab
 	list_end = number_at(header + 32, 8);
 	table.source_count = (size_t)number_at(header + 40, 4);
 	table.origin = (uint32_t)number_at(header + 44, 4);
-	*ret_why = "it is cut off or damaged";
+	*ret_why = "the file is truncated or damaged";
 	if (list_end > bytes.len || table.rows_end > list_end ||
 	    table.rows_end < CATALOG_WORDS_TABLE_HEADER_BYTES ||
 	    (list_end - table.rows_end) % 4 != 0 ||
@@ -98,7 +98,7 @@ int catalog_words_table_open(const char *path, struct catalog_words_table *ret_t
 	void *mapped;
 	int r = 0, fd = open(path, O_RDONLY | O_CLOEXEC);
 
-	*ret_why = "it cannot be read";
+	*ret_why = "cannot read the file";
 	if (fd < 0)
 		return -errno;
 	if (fstat(fd, &info) != 0 || !S_ISREG(info.st_mode) || info.st_size == 0) {
