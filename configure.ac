@@ -32,7 +32,7 @@ AM_CONDITIONAL([SYSTEMD], [test "$with_systemd" != no])
 
 # Which source a program was built of, for `--version`: the commit, where this is a clone.
 AC_ARG_WITH([build-id],
-  [AS_HELP_STRING([--with-build-id=ID], [what --version says beside the version (the commit)])],
+  [AS_HELP_STRING([--with-build-id=ID], [build id that --version prints (default: the commit)])],
   [BUILD_ID=$withval],
   [BUILD_ID=`git -C "$srcdir" rev-parse --short=10 HEAD 2>/dev/null`])
 AC_SUBST([BUILD_ID])
@@ -119,7 +119,7 @@ AS_IF([test "$enable_ubsan" = yes],
       [SAN_FLAGS="$SAN_FLAGS -fsanitize=undefined -fno-sanitize-recover=all"])
 AS_IF([test "$enable_tsan" = yes], [
   AS_IF([test "$enable_asan" = yes],
-        [AC_MSG_ERROR([--enable-tsan and --enable-asan exclude each other])])
+        [AC_MSG_ERROR([--enable-tsan and --enable-asan cannot be combined])])
   SAN_FLAGS="$SAN_FLAGS -fsanitize=thread"])
 AS_IF([test "$enable_coverage" = yes], [
   AC_CHECK_PROG([GCOVR], [gcovr], [gcovr])
@@ -142,7 +142,7 @@ AS_IF([test -n "$SAN_FLAGS"], [
   save_CFLAGS=$CFLAGS; CFLAGS="$CFLAGS $SAN_FLAGS"
   AC_LINK_IFELSE([AC_LANG_PROGRAM()], [AC_MSG_RESULT([yes])],
                  [AC_MSG_RESULT([no])
-                  AC_MSG_ERROR([the compiler cannot do this (fuzzing needs CC=clang)])])
+                  AC_MSG_ERROR([the compiler does not support these options (fuzzing needs CC=clang)])])
   CFLAGS=$save_CFLAGS])
 
 # Hardening, unless a sanitizer takes its place.  _FORTIFY_SOURCE needs optimisation.

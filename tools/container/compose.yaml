@@ -1,13 +1,13 @@
-# A federation of three on one machine, to see how it is done.  Each service is what a member would run
-# on a machine of its own; the others find it by its name, which the charter has as its address.
+# An example federation of three members on one machine.  In practice, each member runs one of these services
+# on its own machine.  The charter gives each service's name as the member's address.
 #
 #   docker compose build found
 #   mkdir federation && sudo chown 10001:10001 federation
-#   docker compose run --rm found                     once: makes charter and keys in ./federation/made
+#   docker compose run --rm found                     once: creates the charter and keys in ./federation/made
 #   docker compose up -d
 #   docker compose exec bureau fedcat status
 #
-# Debian 12 has docker-compose 1.29, which does not know the next line: remove it there.
+# Debian 12 has docker-compose 1.29, which does not support the next line; remove it for that version.
 name: fedcat
 
 x-node: &node
@@ -55,9 +55,8 @@ services:
       - {source: bureau_member, target: member.key}
       - {source: bureau_node, target: node.key}
 
-  # The bureau shows its catalogue to the world: nginx has the certificate, and reaches the node's HTTP inside
-  # Docker's network.  docs/operating.md has its configuration, for ./nginx.conf; there the node is bureau:7480.
-  # When ./nginx.conf and ./tls are there: docker compose --profile public up -d
+  # Optional public access to the bureau's node: nginx terminates TLS and forwards to bureau:7480.  Write ./nginx.conf
+  # as in docs/reference/reverse-proxy.md, put the certificate in ./tls, and run: docker compose --profile public up -d
   proxy:
     image: nginx
     profiles: [public]

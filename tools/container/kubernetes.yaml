@@ -1,8 +1,8 @@
-# A member's node in Kubernetes, with a TLS ingress in front.  The charter and the keys are a secret:
+# A member's node in Kubernetes, with a TLS ingress in front.  Store the charter and the keys in a secret:
 #
 #   kubectl create secret generic fedcat --from-file=charter --from-file=member.key --from-file=node.key
 #
-# Other nodes connect to port 7420 of the service fedcat-peers.  Never run two of these with one member's key.
+# Other nodes connect to port 7420 of the service fedcat-peers.  Never run two nodes with the same member key.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: fedcat}
@@ -33,8 +33,8 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
-          # A restart does not mend a full disk, and a node whose disk is full still serves what it has: so neither
-          # probe asks /healthz, which is for whoever watches.  /metrics is answered under any load.
+          # Neither probe uses /healthz, which is meant for monitoring: it fails on a full disk, but a restart does not
+          # fix that and the node can still serve requests.  /metrics responds under any load.
           livenessProbe:
             httpGet: {path: /metrics, port: http}
             timeoutSeconds: 10
@@ -71,7 +71,7 @@ spec:
   selector: {app: fedcat}
   ports: [{name: peers, port: 7420}]
 ---
-# Only the ingress reaches HTTP, which is not encrypted.
+# Only the ingress may connect to the unencrypted HTTP port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: fedcat}

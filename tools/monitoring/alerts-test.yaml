@@ -49,18 +49,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, job: fedcat, instance: b}
             exp_annotations:
-              summary: The node b does not answer
-              description: Nobody can search or publish there. Run `fedcat doctor` on that machine.
+              summary: Node b is not responding
+              description: Search and publishing are unavailable. Run `fedcat doctor` on that machine.
       - {eval_time: 29m, alertname: FedcatCannotStore}
       - eval_time: 35m
         alertname: FedcatCannotStore
         exp_alerts:
           - exp_labels: {severity: page, instance: a}
             exp_annotations:
-              summary: The node a can store nothing
+              summary: Node a cannot write to its disk
               description: >-
-                Its disk is full, read only or failing; `fedcat health` says which. It serves what it has,
-                and goes on by itself once the disk does.
+                The disk is full, read-only or failing; see `fedcat health`. The node still serves requests and resumes automatically once the disk is writable.
 
   # 40 GB, of which 1 GB goes each hour: full in less than two days.
   - name: a disk fills up
@@ -73,8 +72,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a}
             exp_annotations:
-              summary: The disk of a is full in less than four days
-              description: Make room, or move the node's directory to a larger disk.
+              summary: The disk of a will be full within four days
+              description: Free disk space, or move the node directory to a larger disk.
 
   - name: somebody contradicts himself, or goes against the rules
     interval: 5m
@@ -92,25 +91,24 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a}
             exp_annotations:
-              summary: A member has signed two histories
-              description: "`fedcat status` at a says which. Nothing more is taken of it until the council decides."
+              summary: A member's log has forked
+              description: "Run `fedcat status` on a to identify the member. Its new entries are refused until the council decides."
       - eval_time: 30m
         alertname: FedcatCouncilConflict
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a}
             exp_annotations:
-              summary: The council has signed two amendments of one number
-              description: "`fedcat charter conflict` shows who signed both."
+              summary: The council has signed two amendments with the same number
+              description: "Run `fedcat charter conflict` to list the keys that signed both."
       - {eval_time: 70m, alertname: FedcatMemberOver}
       - eval_time: 90m
         alertname: FedcatMemberOver
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, member: moh}
             exp_annotations:
-              summary: moh lists more than the charter lets it
+              summary: moh exceeds the charter's listing limit
               description: >-
-                Its own node should have refused more. The council can ask it to withdraw some, raise the limit,
-                or suspend it.
+                The member's node should have enforced the limit. The council can ask the member to withdraw listings, raise the limit, or suspend the member.
 
   - name: a node hears nothing, or lacks something
     interval: 5m
@@ -126,24 +124,24 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a}
             exp_annotations:
-              summary: The node a hears nothing of the others
-              description: What it has is served, and gets older. Run `fedcat doctor` on that machine.
+              summary: Node a has no peers
+              description: Its catalogue is not being updated. Run `fedcat doctor` on that machine.
       - {eval_time: 25m, alertname: FedcatBehind}
       - eval_time: 40m
         alertname: FedcatBehind
         exp_alerts:
           - exp_labels: {severity: ticket, instance: b}
             exp_annotations:
-              summary: The node b knows of entries that do not come
-              description: "The linked nodes do not have them, or do not send them: see `fedcat status`."
+              summary: Replication to b has stalled
+              description: "Its peers do not have the missing entries or are not sending them. See `fedcat status`."
       - {eval_time: 50m, alertname: FedcatSearchIncomplete}
       - eval_time: 70m
         alertname: FedcatSearchIncomplete
         exp_alerts:
           - exp_labels: {severity: ticket, instance: b}
             exp_annotations:
-              summary: Searches at b do not find everything
-              description: The search index has lacked entries for an hour.
+              summary: Search results on b are incomplete
+              description: Entries have been missing from the search index for an hour.
 
   - name: a member is silent
     interval: 5m
@@ -156,9 +154,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, member: moh}
             exp_annotations:
-              summary: Nothing has been heard of moh for three days
+              summary: No update from moh for three days
               description: >-
-                Its node is down, or its news do not reach a. If it is so for all members, this node is cut off.
+                The member's node is down, or its updates do not reach a. If all members are affected, this node is isolated.
 
   - name: errors and refusals
     interval: 1m
@@ -171,12 +169,12 @@ tests:
         alertname: FedcatErrors
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a, level: error}
-            exp_annotations: {summary: The node a has logged errors, description: journalctl -u fedcatd -p err}
+            exp_annotations: {summary: Node a has logged errors, description: journalctl -u fedcatd -p err}
       - {eval_time: 50m, alertname: FedcatErrors}
       - eval_time: 25m
         alertname: FedcatHttpFull
         exp_alerts:
           - exp_labels: {severity: ticket, instance: a}
             exp_annotations:
-              summary: "a has refused requests: all HTTP connections were taken"
-              description: Limit in the reverse proxy how many connections one client may have.
+              summary: "a has refused requests because it reached its HTTP connection limit"
+              description: Limit the connections per client in the reverse proxy.
