@@ -63,9 +63,9 @@ static int find_quote(struct reading *reading, const uint8_t **ret_quote, bool *
 		if (at < reading->end && *at == '"')
 			break;
 		if (at < reading->end && *at < ' ')
-			return fail(reading, at, "found a control character in a text");
+			return fail(reading, at, "unescaped control character in a string");
 		if (reading->end - at < 2)
-			return fail(reading, reading->end, "expected '\"' after a text");
+			return fail(reading, reading->end, "expected '\"' at the end of a string");
 		*ret_has_escapes = true;
 		at += 2;
 	}
@@ -106,14 +106,14 @@ static int take_escape(struct reading *reading, const uint8_t **at, const uint8_
 		return 0;
 	}
 	if (begin[1] != 'u' || !take_hex(begin + 2, end, &unit))
-		return fail(reading, begin, "found an escape that JSON does not have");
+		return fail(reading, begin, "invalid escape sequence");
 	*at = begin + 6;
 	if (unit == 0)
-		return fail(reading, begin, "found \\u0000 in a text, which no text may hold");
+		return fail(reading, begin, "\\u0000 is not allowed in a string");
 	if (unit >= 0xd800 && unit < 0xe000) { /* characters beyond U+FFFF are two of these */
 		if (unit >= 0xdc00 || end - begin < 12 || begin[6] != '\\' || begin[7] != 'u' ||
 		    !take_hex(begin + 8, end, &low) || low < 0xdc00 || low >= 0xe000)
-			return fail(reading, begin, "found half of a character");
+			return fail(reading, begin, "unpaired UTF-16 surrogate in a string");
 		*at = begin + 12;
 		unit = 0x10000 + ((unit - 0xd800) << 10) + (low - 0xdc00);
 	}
@@ -158,7 +158,7 @@ static int refuse_bytes(struct reading *reading, const uint8_t *end)
 		at += len;
 		len = catalog_utf8_next((const char *)at, (size_t)(end - at), &character);
 	} while (len > 0);
-	return fail(reading, at, "found bytes that are not UTF-8");
+	return fail(reading, at, "invalid UTF-8");
 }
 
 /* Read the text whose first quote is at `at` into memory of its own, behind `before` bytes. */
@@ -215,7 +215,7 @@ static int read_double(struct reading *reading, const uint8_t *end,
 	number = strtod(copy != NULL ? copy : begin, NULL);
 	free(copy);
 	if (!isfinite(number))
-		return fail(reading, reading->at, "found a number that is too large");
+		return fail(reading, reading->at, "number out of range");
 	*ret_value = catalog_value_new_double(number);
 	reading->at = end;
 	return 0;
@@ -406,13 +406,13 @@ static int read_name(struct reading *reading, char **ret_name)
 	int r;
 
 	if (look(reading) != '"')
-		return fail(reading, reading->at, "expected a name in quotes");
+		return fail(reading, reading->at, "expected a key in double quotes");
 	r = read_text(reading, 0, ret_name, &len);
 	if (r != 0)
 		return r;
 	if (look(reading) != ':') {
 		free(*ret_name);
-		return fail(reading, reading->at, "expected ':' after a name");
+		return fail(reading, reading->at, "expected ':' after a key");
 	}
 	reading->at++;
 	return 0;
@@ -510,7 +510,7 @@ int catalog_json_read(struct catalog_span text, struct catalog_value **ret_value
 	if (r == 0) {
 		(void)look(&reading); /* only to go on */
 		if (reading.at < reading.end)
-			r = fail(&reading, reading.at, "expected nothing more");
+			r = fail(&reading, reading.at, "unexpected text after the JSON value");
 	}
 	if (r == 0)
 		*ret_value = value;

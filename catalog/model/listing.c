@@ -95,10 +95,10 @@ static void describe(const struct catalog_value *value, char *ret_text, size_t r
 		shorten(catalog_value_text(value), catalog_value_text_len(value), ret_text, room);
 		break;
 	case CATALOG_VALUE_LIST:
-		snprintf(ret_text, room, "a list of %zu", catalog_value_count(value));
+		snprintf(ret_text, room, "an array of length %zu", catalog_value_count(value));
 		break;
 	case CATALOG_VALUE_MAP:
-		snprintf(ret_text, room, "a map of %zu", catalog_value_count(value));
+		snprintf(ret_text, room, "an object of size %zu", catalog_value_count(value));
 		break;
 	}
 }
@@ -159,9 +159,9 @@ static int check_text(const struct check *check, const struct catalog_value *val
 		      size_t bytes_max)
 {
 	if (catalog_value_text(value) == NULL)
-		return fail(check, value, "text");
+		return fail(check, value, "a string");
 	if (catalog_value_text_len(value) == 0)
-		return fail(check, value, "text that is not empty; leave the property out");
+		return fail(check, value, "non-empty text; omit the property if it has no value");
 	if (catalog_value_text_len(value) > bytes_max)
 		return fail(check, value,
 			    bytes_max == TEXT_BYTES_MAX   ? "text of at most 65,536 bytes"
@@ -169,8 +169,8 @@ static int check_text(const struct check *check, const struct catalog_value *val
 							  : "text of at most 2,000 bytes");
 	if (!catalog_utf8_is_text(catalog_value_text(value), catalog_value_text_len(value), lines))
 		return fail(check, value,
-			    lines ? "UTF-8 without control characters"
-				  : "UTF-8 on one line, without control characters");
+			    lines ? "UTF-8 text without control characters"
+				  : "one line of UTF-8 text without control characters");
 	return 0;
 }
 
@@ -202,7 +202,7 @@ static bool tag_is_good(const char *tag)
 static int check_lang(struct check *check, const struct catalog_value *value, enum kind kind)
 {
 	if (catalog_value_type(value) != CATALOG_VALUE_MAP || catalog_value_count(value) == 0)
-		return fail(check, value, "a map from language tag to text");
+		return fail(check, value, "an object that maps language tags to strings");
 	for (size_t i = 0; i < catalog_value_count(value); i++) {
 		const char *tag;
 		const struct catalog_value *child = catalog_value_at(value, i, &tag);
@@ -211,12 +211,12 @@ static int check_lang(struct check *check, const struct catalog_value *value, en
 
 		if (!tag_is_good(tag))
 			return fail(check, child,
-				    "a BCP 47 language tag as key, such as en or pt-BR");
+				    "a BCP 47 language tag as the key, such as en or pt-BR");
 		if (kind == KIND_LANG_LIST) {
 			if (catalog_value_type(child) != CATALOG_VALUE_LIST ||
 			    catalog_value_count(child) == 0 ||
 			    catalog_value_count(child) > LIST_COUNT_MAX)
-				return fail(check, child, "a list of 1 to 5,000 texts");
+				return fail(check, child, "an array of 1 to 5,000 strings");
 			for (size_t k = 0; r == 0 && k < catalog_value_count(child); k++)
 				r = check_text(check, catalog_value_at(child, k, NULL), false,
 					       LINE_BYTES_MAX);
@@ -288,12 +288,13 @@ static int check_one(struct check *check, const struct catalog_value *value,
 	case KIND_COUNTRY:
 		return is_country(text) ? 0
 					: fail(check, value,
-					       "a country of ISO 3166-1, two capitals, such as KE");
+					       "an ISO 3166-1 country code of two upper-case "
+					       "letters, such as KE");
 	case KIND_COUNT:
 		return catalog_value_type(value) == CATALOG_VALUE_INT &&
 				       catalog_value_int(value) >= 0
 			       ? 0
-			       : fail(check, value, "a whole number from 0");
+			       : fail(check, value, "a whole number, 0 or greater");
 	case KIND_BBOX:
 		return bbox_is_good(value)
 			       ? 0
@@ -302,9 +303,10 @@ static int check_one(struct check *check, const struct catalog_value *value,
 	case KIND_MAP: return check_map(check, value, property->type);
 	case KIND_ANY_MAP:
 		if (catalog_value_type(value) != CATALOG_VALUE_MAP)
-			return fail(check, value, "a map");
+			return fail(check, value, "an object");
 		return is_utf8(value) ? 0
-				      : fail(check, value, "a map whose names and texts are UTF-8");
+				      : fail(check, value,
+					     "an object whose keys and strings are valid UTF-8");
 	}
 	return 0;
 }
@@ -315,12 +317,12 @@ static int check_list(struct check *check, const struct catalog_value *list,
 	size_t count = catalog_value_count(list);
 
 	if (catalog_value_type(list) != CATALOG_VALUE_LIST || count == 0)
-		return fail(check, list, "a list that is not empty; leave the property out");
+		return fail(check, list, "a non-empty array; omit the property if it has no value");
 	if (property->type == CATALOG_PROPERTY_DISTRIBUTION &&
 	    count > CATALOG_LISTING_DISTRIBUTIONS_MAX)
 		return fail(check, list, "at most 1,000 distributions");
 	if (count > LIST_COUNT_MAX)
-		return fail(check, list, "a list of at most 5,000");
+		return fail(check, list, "an array of at most 5,000 items");
 	for (size_t i = 0; i < count; i++) {
 		char number[24] = "";
 		size_t before;
@@ -353,7 +355,7 @@ static int check_map(struct check *check, const struct catalog_value *map,
 		     enum catalog_property_type class)
 {
 	if (catalog_value_type(map) != CATALOG_VALUE_MAP)
-		return fail(check, map, "a map of properties");
+		return fail(check, map, "an object with properties");
 	for (size_t i = 0; i < catalog_value_count(map); i++) {
 		const char *name;
 		const struct catalog_value *value = catalog_value_at(map, i, &name);
@@ -364,7 +366,7 @@ static int check_map(struct check *check, const struct catalog_value *map,
 		if (property == NULL)
 			return fail(
 				check, value,
-				"a property of the model; what it does not know goes under extra");
+				"a known listing property; put other properties under \"extra\"");
 		r = property->is_list ? check_list(check, value, property)
 				      : check_one(check, value, property);
 		if (r != 0)
@@ -391,7 +393,7 @@ static int check_whole(const struct catalog_value *listing, struct catalog_probl
 	int r;
 
 	if (catalog_value_type(listing) != CATALOG_VALUE_MAP)
-		return fail(&check, listing, "a map of properties");
+		return fail(&check, listing, "an object with properties");
 	if (catalog_value_get(listing, "title") == NULL) {
 		(void)step(&check, "title"); /* the message is the end of it */
 		return fail(&check, NULL, "a title in at least one language");
@@ -400,9 +402,9 @@ static int check_whole(const struct catalog_value *listing, struct catalog_probl
 	if (r != 0)
 		return r;
 	if (catalog_value_measure(listing, CATALOG_LISTING_DEPTH_MAX, &len) != 0)
-		return fail(&check, listing, "a listing nested at most 20 deep");
+		return fail(&check, listing, "a listing with at most 20 levels of nesting");
 	if (len > CATALOG_LISTING_BYTES_MAX) {
-		r = fail(&check, listing, "a listing of at most 255 KiB in all");
+		r = fail(&check, listing, "a listing of at most 255 KiB");
 		if (ret_problem != NULL)
 			snprintf(ret_problem->found, sizeof ret_problem->found, "%zu KiB",
 				 len / 1024);

@@ -25,8 +25,8 @@
 static int unknown(struct catalog_reader_error *ret_error, const char *what)
 {
 	snprintf(ret_error->text, sizeof ret_error->text,
-		 "%s; give data.json, CKAN's JSON, DCAT, ISO 19139, DDI Codebook, DataCite, or CSV "
-		 "with a header, or say which it is with --format",
+		 "%s (supported formats include data.json, CKAN JSON, DCAT, ISO 19139, DDI "
+		 "Codebook, DataCite and CSV with a header row; see --format)",
 		 what);
 	return -EBADMSG;
 }
@@ -123,20 +123,18 @@ static int look_at_json(struct catalog_reader_source *source,
 	if (r != 0 && r != FOUND)
 		return r;
 	if (look.stranger != NULL) {
-		snprintf(ret_error->text, sizeof ret_error->text,
-			 "this is %s, which is not read: %s", look.stranger->what,
-			 look.stranger->instead);
+		snprintf(ret_error->text, sizeof ret_error->text, "unsupported input: %s; %s",
+			 look.stranger->what, look.stranger->instead);
 		return -EBADMSG;
 	}
 	if (look.format == CATALOG_READER_AUTO && strcmp(look.path, "features") == 0)
-		return unknown(ret_error, "this is GeoJSON without a feature");
+		return unknown(ret_error, "the GeoJSON file has no features");
 	/* A catalogue without datasets is one, too. */
 	if (look.format == CATALOG_READER_AUTO && look.is_in_array)
 		look.format = catalog_reader_signs_of_path(look.path);
 	if (look.format == CATALOG_READER_AUTO)
-		return unknown(ret_error,
-			       "this JSON holds no datasets where catalogues keep them: put their "
-			       "list alone into a file");
+		return unknown(ret_error, "cannot find a list of datasets in the JSON; save the "
+					  "array of datasets as a separate file");
 	*ret_format = look.format;
 	return 0;
 }
@@ -255,7 +253,7 @@ static int look_at_text(struct catalog_reader_source *source,
 
 	if (line > 1) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "this is JSON with other text above it; delete what stands before line %d",
+			 "there is other text before the JSON; delete everything above line %d",
 			 line);
 		return -EBADMSG;
 	}
@@ -296,17 +294,15 @@ static int look_at_text(struct catalog_reader_source *source,
 		return 0;
 	}
 	if (r != 0 && *text == '#' && strstr(text, "\n#") != NULL)
-		return unknown(ret_error,
-			       "this is a text in Markdown without a table: put the datasets into "
-			       "one (| Title | Link |), or write lines such as \"Title: Wells\", "
-			       "\"Licence: CC0\", \"Contact: ...\"");
+		return unknown(ret_error, "the Markdown file has no table; list the datasets in a "
+					  "table (| Title | Link |), or write lines such as "
+					  "\"Title: Wells\", \"Licence: CC0\", \"Contact: ...\"");
 	if (r != 0)
-		return unknown(
-			ret_error,
-			prose != NULL
-				? prose
-				: "this is no catalogue in a format that we know, nor a table with "
-				  "a column called title (--map 'COLUMN=title' says which it is)");
+		return unknown(ret_error, prose != NULL
+						  ? prose
+						  : "unrecognised file format; if the file is a "
+						    "table, name one column \"title\" or select "
+						    "the title column with --map 'COLUMN=title'");
 	*ret_format = CATALOG_READER_CSV;
 	return 0;
 }
@@ -331,16 +327,18 @@ int catalog_reader_detect_format(struct catalog_reader_source *source,
 		len -= 3;
 	}
 	if (len >= 4 && memcmp(text, "PK\3\4", 4) == 0)
-		return unknown(ret_error,
-			       "this is a ZIP file or a spreadsheet: unpack or export it");
+		return unknown(ret_error, "the file is a ZIP archive or a spreadsheet; extract the "
+					  "files or export the table");
 	text += strspn(text, " \t\r\n");
 	if (*text == '\0')
-		return unknown(ret_error,
-			       strlen(block) == len ? "the file is empty" : "this is no text");
+		return unknown(ret_error, strlen(block) == len ? "the file is empty"
+							       : "unrecognised binary file");
 	if (catalog_reader_foreign_is(text, ret_error))
 		return -EBADMSG;
 	if (is_toml(text))
-		return unknown(ret_error, "this is TOML or an INI file: save it as YAML or JSON");
+		return unknown(
+			ret_error,
+			"TOML and INI files are not supported; convert the file to YAML or JSON");
 	if (*text == '{' || *text == '[')
 		return look_at_json(source, ret_format, ret_error);
 	return look_at_text(source, options, text, ret_format, ret_error);

@@ -9,33 +9,35 @@
 
 #define LINES_MIN 3 /* that show how a text is laid out */
 
-#define SHEET  "open it in a spreadsheet, and save it as .xlsx or CSV"
-#define TABLE  "list the datasets in a table, as .xlsx or CSV"
-#define CITED  "export CSV, as Zotero does, or list the datasets in a table"
-#define RESULT "export the table with the datasets as CSV or JSON"
+#define SHEET "open the file in a spreadsheet program and save it as .xlsx or CSV"
+#define TABLE "list the datasets in a table and save it as .xlsx or CSV"
+#define CITED                                                                                      \
+	"export the references as CSV (for example from Zotero), or list the datasets in a table"
+#define RESULT "export the table of datasets as CSV or JSON"
 
 static const struct {
 	const char *begin, *name, *instead;
 } formats[] = {
 	{"TY  - ", "RIS", CITED},
-	{"ID;P", "a spreadsheet in SYLK", SHEET},
-	{"TABLE\n0,1", "a spreadsheet in the Data Interchange Format (DIF)", SHEET},
-	{"TABLE\r\n0,1", "a spreadsheet in the Data Interchange Format (DIF)", SHEET},
-	{"netcdf ", "what ncdump writes of a NetCDF file",
+	{"ID;P", "a SYLK spreadsheet", SHEET},
+	{"TABLE\n0,1", "a Data Interchange Format (DIF) spreadsheet", SHEET},
+	{"TABLE\r\n0,1", "a Data Interchange Format (DIF) spreadsheet", SHEET},
+	{"netcdf ", "ncdump output of a NetCDF file",
 	 "list the datasets in a table, with their titles and links, or export ISO 19139 with "
 	 "ncISO"},
-	{"Row Type,Variable Name,Attribute Name", "what ERDDAP says of one dataset",
-	 "save the list of all, tabledap/allDatasets.csv"},
-	{"Row Type\tVariable Name\tAttribute Name", "what ERDDAP says of one dataset",
-	 "save the list of all, tabledap/allDatasets.csv"},
-	{"{|", "a table in MediaWiki's markup",
-	 "copy it from the page into a spreadsheet, and save it"},
-	{"||", "a table in Jira's markup", "copy it from the page into a spreadsheet, and save it"},
-	{"|===", "a table in AsciiDoc", TABLE},
-	{"[cols=", "a table in AsciiDoc", TABLE},
-	{"[%header", "a table in AsciiDoc", TABLE},
-	{"MIME-Version:", "a page saved as one file (.mht), or a mail", SHEET},
-	{"From: <Saved by", "a page saved as one file (.mht)", SHEET},
+	{"Row Type,Variable Name,Attribute Name", "ERDDAP metadata of a single dataset",
+	 "download the list of all datasets from tabledap/allDatasets.csv"},
+	{"Row Type\tVariable Name\tAttribute Name", "ERDDAP metadata of a single dataset",
+	 "download the list of all datasets from tabledap/allDatasets.csv"},
+	{"{|", "a table in MediaWiki markup",
+	 "copy the table from the web page into a spreadsheet and save it as .xlsx or CSV"},
+	{"||", "a table in Jira markup",
+	 "copy the table from the web page into a spreadsheet and save it as .xlsx or CSV"},
+	{"|===", "an AsciiDoc table", TABLE},
+	{"[cols=", "an AsciiDoc table", TABLE},
+	{"[%header", "an AsciiDoc table", TABLE},
+	{"MIME-Version:", "a web archive (.mht) or an email message", SHEET},
+	{"From: <Saved by", "a web archive (.mht)", SHEET},
 	{"CREATE TABLE", "SQL", RESULT},
 	{"DROP TABLE", "SQL", RESULT},
 	{"INSERT INTO", "SQL", RESULT},
@@ -45,7 +47,7 @@ static const struct {
 	{"--\n-- PostgreSQL database dump", "SQL", RESULT},
 	{"\\documentclass", "LaTeX", TABLE},
 	{"\\begin{", "LaTeX", TABLE},
-	{"google.visualization.", "an answer of Google Sheets to a program",
+	{"google.visualization.", "a Google Sheets API response",
 	 "download the sheet as .xlsx or CSV"},
 };
 
@@ -120,7 +122,7 @@ static bool is_script(const char *text)
 
 static bool tell(struct catalog_reader_error *ret_error, const char *name, const char *instead)
 {
-	snprintf(ret_error->text, sizeof ret_error->text, "this is %s, which is not read: %s", name,
+	snprintf(ret_error->text, sizeof ret_error->text, "unsupported input: %s; %s", name,
 		 instead);
 	return true;
 }
@@ -133,17 +135,18 @@ bool catalog_reader_foreign_is(const char *text, struct catalog_reader_error *re
 	if (is_bibtex(text))
 		return tell(ret_error, "BibTeX", CITED);
 	if (is_cells(text))
-		return tell(ret_error, "a table as lists of cells",
-			    "save it as .xlsx or CSV, or give each row as an object");
+		return tell(ret_error, "a table written as arrays of cells",
+			    "save the table as .xlsx or CSV, or write each row as a JSON object");
 	if (is_loose(text, is_single_quote))
-		return tell(ret_error, "what Python prints, and no JSON",
-			    "write it with json.dump()");
+		return tell(ret_error, "Python syntax instead of JSON",
+			    "write the file with json.dump()");
 	if (is_loose(text, is_letter))
-		return tell(ret_error, "JavaScript, and no JSON: its names have no quotes",
-			    "write it with JSON.stringify()");
+		return tell(ret_error, "JavaScript syntax (keys without quotes) instead of JSON",
+			    "write the file with JSON.stringify()");
 	if (is_script(text))
-		return tell(ret_error, "JavaScript",
-			    "save the list in it alone, as JSON, or list the datasets in a table");
+		return tell(
+			ret_error, "JavaScript",
+			"save only the array of datasets as JSON, or list the datasets in a table");
 	return false;
 }
 
@@ -181,9 +184,8 @@ const char *catalog_reader_foreign_prose(const char *text)
 	}
 	if (lines < LINES_MIN || parted > 0)
 		return NULL;
-	return 2 * spaced > lines ? "nothing but spaces parts the columns of this text: save it as "
-				    "CSV or .xlsx"
-				  : "this is running text, as one copies it from a page: list the "
-				    "datasets in a "
-				    "table, with a row for each, or give the address of the portal";
+	return 2 * spaced > lines
+		       ? "the columns are separated only by spaces; save the table as CSV or .xlsx"
+		       : "the file contains plain text, not a table; list the datasets in a table "
+			 "with one row per dataset, or use the URL of the portal";
 }

@@ -356,9 +356,9 @@ int catalog_reader_html_read(struct catalog_reader_source *source,
 	}
 	if (r == 0 && sink->count == 0 && !reading.was_read) {
 		snprintf(ret_error->text, sizeof ret_error->text, "%s",
-			 "this is a web page that lists no dataset: it has neither a table with a "
-			 "column called title nor a description in schema.org's JSON-LD; give the "
-			 "address of the portal, or data.json, DCAT, CSV or .xlsx");
+			 "no datasets found in the web page: it has no table with a title column "
+			 "and no schema.org JSON-LD; use the URL of the portal, or a data.json, "
+			 "DCAT, CSV or .xlsx file");
 		r = -EBADMSG;
 	}
 	catalog_reader_sheet_free(reading.sheet);

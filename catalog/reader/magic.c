@@ -4,24 +4,26 @@
 
 #define HEAD_BYTES 24
 
-#define TABLE   "list the datasets in a table, as .xlsx or CSV"
-#define DATA    "it holds data; give what describes them, as CSV, .xlsx, DDI Codebook or DCAT"
-#define ARCHIVE "unpack it, and publish what is in it"
+#define TABLE "list the datasets in a table and save it as .xlsx or CSV"
+#define DATA                                                                                       \
+	"the file contains data, so publish its metadata instead, as CSV, .xlsx, DDI Codebook or " \
+	"DCAT"
+#define ARCHIVE "extract the archive and publish the extracted files"
 
 static const struct {
 	const char *bytes;
 	unsigned char len;
 	const char *name, *instead;
 } formats[] = {
-	{"%PDF-", 5, "a PDF file", "save the table that it was made of as .xlsx or CSV"},
-	{"{\\rtf", 5, "a text document (RTF)", "save its table as .xlsx or CSV"},
-	{"\x89PNG", 4, "a picture", TABLE},
-	{"\xff\xd8\xff", 3, "a picture", TABLE},
-	{"GIF8", 4, "a picture", TABLE},
-	{"II*\0", 4, "a picture", TABLE},
-	{"$FL2", 4, "a data file of SPSS", DATA},
-	{"$FL3", 4, "a data file of SPSS", DATA},
-	{"<stata_dta>", 11, "a data file of Stata", DATA},
+	{"%PDF-", 5, "a PDF file", "save the original table as .xlsx or CSV"},
+	{"{\\rtf", 5, "an RTF document", "save the table in the document as .xlsx or CSV"},
+	{"\x89PNG", 4, "an image", TABLE},
+	{"\xff\xd8\xff", 3, "an image", TABLE},
+	{"GIF8", 4, "an image", TABLE},
+	{"II*\0", 4, "an image", TABLE},
+	{"$FL2", 4, "an SPSS file", DATA},
+	{"$FL3", 4, "an SPSS file", DATA},
+	{"<stata_dta>", 11, "a Stata file", DATA},
 	{"SQLite format 3", 15, "an SQLite database or a GeoPackage", DATA},
 	{"PAR1", 4, "a Parquet file", DATA},
 	{"\x89HDF", 4, "an HDF5 or NetCDF file", DATA},
@@ -54,14 +56,13 @@ bool catalog_reader_magic_is(FILE *file, struct catalog_reader_error *ret_error)
 	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
 		if (len >= formats[i].len && memcmp(head, formats[i].bytes, formats[i].len) == 0) {
 			snprintf(ret_error->text, sizeof ret_error->text,
-				 "this is %s, which is not read: %s", formats[i].name,
-				 formats[i].instead);
+				 "unsupported input: %s; %s", formats[i].name, formats[i].instead);
 			return true;
 		}
 	if (is_dbase(head, len)) {
 		snprintf(ret_error->text, sizeof ret_error->text, "%s",
-			 "this is a table of dBase (.dbf), which is not read: open it in a "
-			 "spreadsheet, and save it as .xlsx or CSV");
+			 "unsupported input: a dBase table (.dbf); open the file in a spreadsheet "
+			 "program and save it as .xlsx or CSV");
 		return true;
 	}
 	return false;

@@ -16,7 +16,7 @@
 #define PARTS_MAX   1000
 #define NAME_BYTES  200
 
-#define DAMAGED "this compressed file is damaged or cut off: copy it again"
+#define DAMAGED "the compressed file is damaged or truncated; copy or download it again"
 
 /* What an archive holds. */
 struct contents {
@@ -206,11 +206,11 @@ static int choose(struct catalog_reader_source *source, char ret_name[NAME_BYTES
 	if (r != 0)
 		return r == -EBADMSG ? fail(ret_error, DAMAGED) : r;
 	if (contents.count == 0)
-		return fail(ret_error, "this archive contains no file: add the catalogue to it");
+		return fail(ret_error, "the archive is empty; add the catalogue file to it");
 	if (contents.count > 1 && contents.about[0] == '\0') {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "this archive holds %s%zu files (%.60s, %.60s%s): unpack it, and publish "
-			 "those that list datasets",
+			 "the archive contains %s%zu files (%.60s, %.60s%s); extract it and "
+			 "publish the files that list datasets",
 			 contents.count == PARTS_MAX ? "at least " : "", contents.count,
 			 contents.first, contents.second, contents.count > 2 ? ", ..." : "");
 		return -EBADMSG;
@@ -222,11 +222,11 @@ static int choose(struct catalog_reader_source *source, char ret_name[NAME_BYTES
 static int explain(int r, struct catalog_reader_error *ret_error)
 {
 	if (r == -E2BIG)
-		return fail(ret_error, "this file unpacks to more than 200 times its size, as no "
-				       "catalogue does: unpack it, and publish what is in it");
+		return fail(ret_error, "the file expands to more than 200 times its size; extract "
+				       "it and publish the extracted files");
 	if (r == -ENOKEY)
-		return fail(ret_error, "this ZIP file is protected by a password: unpack it, and "
-				       "publish what is in it");
+		return fail(ret_error, "the ZIP file is password-protected; extract it and publish "
+				       "the extracted files");
 	return r == -EBADMSG ? fail(ret_error, DAMAGED) : r;
 }
 
@@ -269,7 +269,7 @@ int catalog_reader_packed_open(struct catalog_reader_source *source, const char 
 	for (int i = 0; r == 1 && i <= DEPTH_MAX; i++)
 		r = open_once(source, temporary_dir, bytes_max, ret_error);
 	if (r == 1)
-		return fail(ret_error, "this file has more than 6 layers of compression and "
-				       "archives: unpack it, and publish its content");
+		return fail(ret_error, "too many nested archives or compression layers (limit 6); "
+				       "extract the file and publish the extracted files");
 	return r;
 }

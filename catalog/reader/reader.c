@@ -116,10 +116,11 @@ static int dispatch(struct catalog_reader_source *source,
 
 static void note_encoding(const struct catalog_reader_options *options, const char *name)
 {
-	const struct catalog_reader_note note = {.kind = "encoding",
-						 .name = name,
-						 .text = "the file is not UTF-8 and was read as "
-							 "this; --encoding NAME says otherwise"};
+	const struct catalog_reader_note note = {
+		.kind = "encoding",
+		.name = name,
+		.text = "the file is not UTF-8 and was read in this encoding; use --encoding NAME "
+			"to select another encoding"};
 
 	if (options->noted != NULL)
 		options->noted(options->noted_arg, &note);
@@ -139,8 +140,8 @@ static void note_strays(const struct catalog_reader_options *options,
 		return;
 	used = (size_t)snprintf(
 		text, sizeof text,
-		"%" PRIu64 " byte%s that %s no character of it %s read as %s; "
-		"correct the source in line",
+		"%" PRIu64 " byte%s that %s not valid in this encoding %s read as %s; correct the "
+			   "file at line",
 		strays->count, strays->count == 1 ? "" : "s", strays->count == 1 ? "is" : "are",
 		strays->count == 1 ? "was" : "were",
 		source->encoding.strays[0] == '\0' ? "U+FFFD" : source->encoding.strays);
@@ -161,9 +162,8 @@ static void note_dates(const struct catalog_reader_options *options,
 	if (options->noted == NULL || dates->unclear == 0)
 		return;
 	snprintf(text, sizeof text,
-		 "%" PRIu64
-		 " date%s such as %s left out: nothing in the file shows which number is "
-		 "the day; write them as 2019-04-03",
+		 "%" PRIu64 " date%s such as %s omitted because the order of day and month is "
+			    "ambiguous; write dates as YYYY-MM-DD",
 		 dates->unclear, dates->unclear == 1 ? "" : "s", dates->example);
 	options->noted(options->noted_arg, &note);
 }
@@ -177,8 +177,8 @@ static void note_passed_over(const struct catalog_reader_options *options, uint6
 	if (count == 0 || options->noted == NULL)
 		return;
 	snprintf(text, sizeof text,
-		 "%" PRIu64
-		 " record%s no dataset but a paper, a map or the like, and %s passed over",
+		 "%" PRIu64 " record%s something other than a dataset (such as a paper or a map) "
+			    "and %s skipped",
 		 count, is_one ? " describes" : "s describe", is_one ? "was" : "were");
 	note.text = text;
 	options->noted(options->noted_arg, &note);
@@ -193,9 +193,8 @@ static void note_hosts(const struct catalog_reader_options *options,
 	if (options->noted == NULL || hosts->left_out == 0 || hosts->is_told)
 		return;
 	snprintf(text, sizeof text,
-		 "%" PRIu64
-		 " link%s without a host, such as %s, left out; --base URL says where the "
-		 "portal or the files are",
+		 "%" PRIu64 " relative link%s such as %s omitted; use --base URL to set the "
+			    "location of the portal or the files",
 		 hosts->left_out, hosts->left_out == 1 ? "" : "s", hosts->example);
 	options->noted(options->noted_arg, &note);
 }
@@ -226,11 +225,10 @@ static int settle(struct catalog_reader_source *source,
 	if (*format != CATALOG_READER_WORKBOOK || !is_binary) /* which says it itself */
 		r = catalog_reader_source_decode(source, options->encoding, language);
 	if (r == -EINVAL)
-		snprintf(
-			ret_error->text, sizeof ret_error->text,
-			"\"%.80s\" is no encoding that is known; give windows-1252, GB18030, Big5, "
-			"Shift_JIS, ...",
-			options->encoding);
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "unknown encoding \"%.80s\"; use a name such as windows-1252, GB18030, "
+			 "Big5 or Shift_JIS",
+			 options->encoding);
 	if (r == 0 && source->encoding.is_guessed)
 		note_encoding(options, source->encoding.name);
 	if (r == 0 && *format == CATALOG_READER_AUTO && options->mapping == NULL)
@@ -264,7 +262,7 @@ static int read_source(struct catalog_reader_source *source,
 	if (options->default_language != NULL &&
 	    catalog_reader_language_find(options->default_language, language) != 0) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "\"%.80s\" is no language; give a BCP 47 tag, such as en or pt-BR",
+			 "unknown language \"%.80s\"; use a BCP 47 tag, such as en or pt-BR",
 			 options->default_language);
 		return -EINVAL;
 	}
@@ -299,7 +297,7 @@ static int read_source(struct catalog_reader_source *source,
 	note_hosts(options, &sink.hosts);
 	if (r == -E2BIG && sink.count == CATALOG_READER_SINK_RECORDS_MAX) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "the file has more than %u records; split it",
+			 "too many records (limit %u); split the file",
 			 CATALOG_READER_SINK_RECORDS_MAX);
 		r = -EBADMSG;
 	}
@@ -318,10 +316,10 @@ int catalog_reader_read(const char *path, const struct catalog_reader_options *o
 		r = catalog_reader_source_open(path, options->temporary_dir, &source);
 	if (r != 0) {
 		snprintf(ret_error->text, sizeof ret_error->text, "%.200s: %s", path,
-			 r == -ESPIPE ? "it is no plain file; give \"-\" and pipe it in"
-			 : r == -EISDIR
-				 ? "it is a directory; name the files in it that list datasets"
-				 : strerror(-r));
+			 r == -ESPIPE   ? "not a regular file; pipe the data to standard input and "
+					  "use \"-\" as the file name"
+			 : r == -EISDIR ? "is a directory; specify the catalogue files in it"
+					: strerror(-r));
 		return r;
 	}
 	r = read_source(&source, options, each, arg, ret_error);

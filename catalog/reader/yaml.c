@@ -80,18 +80,15 @@ static int fail_parser(struct writing *writing)
 	const yaml_parser_t *parser = &writing->parser;
 
 	if (writing->source_error == -E2BIG)
-		return fail(writing, writing->line,
-			    "a text of more than 8 MiB begins here, as no catalogue has");
+		return fail(writing, writing->line, "a value is too long (limit 8 MiB)");
 	if (writing->source_error != 0)
 		return writing->source_error;
 	if (parser->error == YAML_MEMORY_ERROR)
 		return -ENOMEM;
-	snprintf(
-		writing->error->text, sizeof writing->error->text,
-		"this looks like YAML, but line %zu is none: %.100s; correct it there, or save the "
-		"file as JSON",
-		parser->problem_mark.line + 1,
-		parser->problem == NULL ? "it cannot be read" : parser->problem);
+	snprintf(writing->error->text, sizeof writing->error->text,
+		 "line %zu: invalid YAML: %.100s; correct this line, or save the file as JSON",
+		 parser->problem_mark.line + 1,
+		 parser->problem == NULL ? "syntax error" : parser->problem);
 	return -EBADMSG;
 }
 
@@ -180,8 +177,7 @@ static int take_key(struct writing *writing, const yaml_event_t *event)
 		char what[KEY_BYTES + 80];
 
 		snprintf(what, sizeof what,
-			 "the key \"%s\" stands in one record twice: put \"---\" between two "
-			 "records",
+			 "duplicate key \"%s\" in one record; separate records with \"---\"",
 			 first);
 		return fail(writing, event->start_mark.line, what);
 	}
@@ -221,10 +217,10 @@ static int open_bracket(struct writing *writing, const yaml_event_t *event, enum
 	int r;
 
 	if (writing->around[writing->depth] == KEY)
-		return fail(writing, event->start_mark.line, "a key has to be text");
+		return fail(writing, event->start_mark.line, "a key must be a string");
 	if (writing->depth == DEPTH_MAX)
 		return fail(writing, event->start_mark.line,
-			    "lists and maps are nested more than 24 deep, as in no catalogue");
+			    "lists and maps are nested too deeply (limit 24 levels)");
 	r = begin_value(writing, event->start_mark.line);
 	if (r != 0)
 		return r;
@@ -252,8 +248,8 @@ static int put_event(struct writing *writing, const yaml_event_t *event)
 	case YAML_MAPPING_END_EVENT: return close_bracket(writing, "}");
 	case YAML_ALIAS_EVENT:
 		return fail(writing, event->start_mark.line,
-			    "an alias (*name) is not read: write there what it stands for, or save "
-			    "the file as JSON");
+			    "YAML aliases (*name) are not supported; replace the alias with its "
+			    "value, or save the file as JSON");
 	case YAML_DOCUMENT_END_EVENT:
 		writing->documents++;
 		writing->end = ftello(writing->json);
@@ -282,7 +278,8 @@ static int end_page(struct writing *writing, const struct catalog_reader_options
 	const struct catalog_reader_note note = {
 		.kind = "rows",
 		.name = "",
-		.text = "the lines at the top of the page were read, and not the text below them"};
+		.text = "only the front matter at the top of the page was read; the text below it "
+			"was ignored"};
 
 	if (options->noted != NULL)
 		options->noted(options->noted_arg, &note);

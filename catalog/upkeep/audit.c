@@ -93,16 +93,16 @@ static int compare_node(struct audit *audit, unsigned level, uint64_t index,
 	if (r == -ENOENT) /* a kept leaf is there; what is around pruned ones need not be */
 		return level > 0 ? 0
 				 : find(audit, CATALOG_AUDIT_TREE, index,
-					"the tree of %s lacks the hash of entry %" PRIu64,
+					"the tree of %s is missing the hash of entry %" PRIu64,
 					audit->member->name, index);
 	if (r != 0 || catalog_hash_equal(&kept, hash))
 		return r;
 	if (level == 0)
 		return find(audit, CATALOG_AUDIT_ENTRY, index,
-			    "entry %" PRIu64 " of %s is not what its hash in the tree says", index,
+			    "entry %" PRIu64 " of %s does not match its hash in the tree", index,
 			    audit->member->name);
 	return find(audit, CATALOG_AUDIT_TREE, index << level,
-		    "the tree of %s has a wrong hash over entries %" PRIu64 " to %" PRIu64,
+		    "the tree of %s has a wrong hash for entries %" PRIu64 " to %" PRIu64,
 		    audit->member->name, index << level, ((index + 1) << level) - 1);
 }
 
@@ -162,8 +162,8 @@ static int read_pruned(struct audit *audit, uint64_t at, unsigned *ret_level,
 		return catalog_log_tree_read(&tree, level, at >> level, ret_hash);
 	}
 	return find(audit, CATALOG_AUDIT_TREE, at,
-		    "entry %" PRIu64 " of %s is gone, and no hash stands for it", at,
-		    audit->member->name);
+		    "entry %" PRIu64 " of %s is missing, and the tree has no hash that covers it",
+		    at, audit->member->name);
 }
 
 /* --- checkpoints ------------------------------------------------------------------------------ */
@@ -179,8 +179,8 @@ static int verify_note(struct audit *audit, uint64_t size,
 					      ret_checkpoint) != 0 ||
 		       ret_checkpoint->size != size))
 		r = find(audit, CATALOG_AUDIT_CHECKPOINT, size,
-			 "the checkpoint of %" PRIu64
-			 " entries of %s is not what its member signed",
+			 "the checkpoint at size %" PRIu64
+			 " of %s does not match the member's signature",
 			 size, audit->member->name);
 	catalog_buffer_close(&note);
 	return r;
@@ -204,7 +204,7 @@ static int check_here(struct audit *audit, uint64_t size)
 	if (catalog_hash_equal(&root, &checkpoint.root))
 		return 0;
 	return find(audit, CATALOG_AUDIT_TREE, 0,
-		    "the first %" PRIu64 " entries of %s have not the root that it signed", size,
+		    "the first %" PRIu64 " entries of %s do not match the signed root", size,
 		    audit->member->name);
 }
 
@@ -223,7 +223,7 @@ static int check_entry(struct audit *audit, uint64_t index)
 		return r;
 	if (catalog_entry_decode(catalog_buffer_span(&audit->bytes), &entry) != 0)
 		return find(audit, CATALOG_AUDIT_ENTRY, index,
-			    "entry %" PRIu64 " of %s is no entry", index, audit->member->name);
+			    "entry %" PRIu64 " of %s is malformed", index, audit->member->name);
 	audit->finding->others += !catalog_entry_is_understood(entry.kind);
 	return catalog_audit_view_add(audit->view, &entry, index);
 }
@@ -282,8 +282,8 @@ static int check_status(struct audit *audit)
 	root_of(&audit->range, &root);
 	if (!catalog_hash_equal(&root, &status->root) || audit->kept != status->kept)
 		return find(audit, CATALOG_AUDIT_STATUS, 0,
-			    "what is noted of the log of %s (%" PRIu64 " entries, %" PRIu64
-			    " of them kept) is not what it holds (%" PRIu64 " kept)",
+			    "the status record of the log of %s (%" PRIu64 " entries, %" PRIu64
+			    " stored) does not match the log (%" PRIu64 " stored)",
 			    audit->member->name, status->size, status->kept, audit->kept);
 	if (status->target_size > status->size) { /* it was not come by */
 		r = verify_note(audit, status->target_size, &checkpoint);
@@ -314,7 +314,7 @@ int catalog_audit_log(struct catalog_txn *txn, const struct catalog_charter *cha
 	r = catalog_log_status(txn, member->index, &audit->status);
 	if (r == -EIO) {
 		r = find(audit, CATALOG_AUDIT_STATUS, 0,
-			 "what is noted of the log of %s cannot be read", member->name);
+			 "the status record of the log of %s cannot be read", member->name);
 		goto out;
 	}
 	if (r == 0)

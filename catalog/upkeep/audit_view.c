@@ -110,8 +110,8 @@ static void find(struct catalog_audit_finding *finding, enum catalog_audit_class
 {
 	finding->class = class;
 	finding->index = index;
-	snprintf(finding->text, sizeof finding->text, "%s of %s (entry %" PRIu64 ")", format, name,
-		 index);
+	snprintf(finding->text, sizeof finding->text, "%s (member %s, entry %" PRIu64 ")", format,
+		 name, index);
 }
 
 static int compare_rows(struct catalog_txn *txn, const struct catalog_member *member,
@@ -131,7 +131,7 @@ static int compare_rows(struct catalog_txn *txn, const struct catalog_member *me
 		if (r != 0 || !catalog_hash_equal(&row.thing, &rows[i].thing) ||
 		    row.index != rows[i].index || row.kind != rows[i].kind) {
 			find(finding, CATALOG_AUDIT_VIEW, rows[i].index,
-			     "the view is wrong about a listing", member->name);
+			     "the view has a wrong record for a listing", member->name);
 			r = 0;
 			goto out;
 		}
@@ -139,8 +139,8 @@ static int compare_rows(struct catalog_txn *txn, const struct catalog_member *me
 	r = catalog_view_next(cursor, member->index, count == 0 ? NULL : &rows[count - 1].thing,
 			      &row);
 	if (r == 0)
-		find(finding, CATALOG_AUDIT_VIEW, row.index, "the view has a listing too many",
-		     member->name);
+		find(finding, CATALOG_AUDIT_VIEW, row.index,
+		     "the view contains a listing that is not in the log", member->name);
 	if (r == -ENOENT)
 		r = 0;
 	else if (r == -EIO) {
@@ -177,7 +177,7 @@ static int compare_roots(const struct catalog_audit_view *view, struct catalog_t
 	count_rows(view->rows, view->count, &live, &withdrawn);
 	if (live != status->live || withdrawn != status->withdrawn ||
 	    (status->view_size == status->size && !catalog_hash_equal(&root, &status->view_root)))
-		find(finding, CATALOG_AUDIT_VIEW, 0, "what is noted of the view is not so",
+		find(finding, CATALOG_AUDIT_VIEW, 0, "the status record does not match the view",
 		     member->name);
 	if (finding->class == CATALOG_AUDIT_NOTHING && status->view_size == status->size) {
 		r = catalog_view_verify(txn, member->index, &kept);
@@ -193,7 +193,7 @@ static int compare_roots(const struct catalog_audit_view *view, struct catalog_t
 	if (!view->has_state || view->state.live != live || view->state.withdrawn != withdrawn ||
 	    !catalog_hash_equal(&view->state.view_root, &root))
 		find(finding, CATALOG_AUDIT_VIEW, status->size - 1,
-		     "the view is not what the last state entry says", member->name);
+		     "the view does not match the last state entry", member->name);
 	return 0;
 }
 
@@ -246,7 +246,7 @@ static int compare_index(struct catalog_txn *txn, const struct catalog_member *m
 		expected += is;
 		if (r == 0 && is && !has) {
 			find(finding, CATALOG_AUDIT_INDEX, rows[i].index,
-			     "the search index lacks a listing", member->name);
+			     "a listing is missing from the search index", member->name);
 			return 0;
 		}
 	}
@@ -256,10 +256,10 @@ static int compare_index(struct catalog_txn *txn, const struct catalog_member *m
 		r = catalog_index_audit_check(txn, member->index, &live, &whole, &wrong);
 	if (r == 0 && !whole)
 		find(finding, CATALOG_AUDIT_INDEX, wrong,
-		     "the search index says something else of a listing", member->name);
+		     "the search index has wrong data for a listing", member->name);
 	else if (r == 0 && (total != expected || live != expected))
 		find(finding, CATALOG_AUDIT_INDEX, 0,
-		     "the search index finds another number of listings", member->name);
+		     "the search index has the wrong number of listings", member->name);
 	if (r == -EIO) {
 		find(finding, CATALOG_AUDIT_INDEX, 0, "the search index cannot be read",
 		     member->name);

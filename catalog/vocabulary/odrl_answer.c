@@ -350,10 +350,11 @@ static struct said begin_reason(struct catalog_odrl_told *told, enum catalog_odr
 		{"policy-permits-but-not", "permitted, but not"},
 		{"policy-prohibits", "prohibited"},
 		{"policy-prohibits-if", "prohibited under a condition"},
-		{"policy-void", "its rules contradict each other and are void"},
-		{"policy-silent", "no rule of its policy is about this"},
-		{"policy-unclear", "its policy has rules that cannot be judged here"},
-		{"policy-inherits", "its policy inherits rules from another that is not here"},
+		{"policy-void", "the policy is void because its rules contradict each other"},
+		{"policy-silent", "the policy has no rule for this use"},
+		{"policy-unclear", "the policy has rules that cannot be evaluated automatically"},
+		{"policy-inherits",
+		 "the policy inherits rules from another policy that is not available"},
 		{"unsaid", "there is no policy"},
 	};
 	struct said said = {told->reason, sizeof told->reason, 0};

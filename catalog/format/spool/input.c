@@ -65,7 +65,7 @@ int catalog_reader_input_open(const char *path, const char *temporary_dir, FILE 
 const char *catalog_reader_input_explain(int r)
 {
 	if (r == -ESPIPE)
-		return "it is no plain file; give \"-\" and pipe it in";
-	return r == -EISDIR ? "it is a directory; name the files in it that list datasets"
-			    : strerror(-r);
+		return "not a regular file; pipe the data to standard input and use \"-\" as the "
+		       "file name";
+	return r == -EISDIR ? "is a directory; specify the catalogue files in it" : strerror(-r);
 }

@@ -177,12 +177,12 @@ bool catalog_amendment_is_understood(const struct catalog_amendment *amendment,
 	while (is_understood && catalog_amendment_next(&changes, change, NULL) == 0) {
 		if (change->verb == CATALOG_CHANGE_OTHER)
 			(void)snprintf(ret_why, CATALOG_CHANGE_WHY_BYTES,
-				       "the change \"%s\" is not understood by this version",
+				       "this version of fedcat does not support the change \"%s\"",
 				       change->as.other.word); /* it fits */
 		else if (change->verb == CATALOG_CHANGE_EDITION &&
 			 change->as.edition > CATALOG_EDITION)
 			(void)snprintf(ret_why, CATALOG_CHANGE_WHY_BYTES,
-				       "edition %u is not understood by this version",
+				       "this version of fedcat does not support edition %u",
 				       change->as.edition); /* it fits */
 		else
 			continue;

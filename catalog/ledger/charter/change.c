@@ -504,10 +504,10 @@ int catalog_change_decode(struct catalog_span bytes, struct catalog_change *ret_
 	is_whole = catalog_unpack_array(&from, 2) == 2 &&
 		   read_verb(&from, ret_change, &is_strange) && catalog_unpack_done(&from);
 	if (is_strange)
-		wrong = "it has a field that this version does not know, or one twice";
+		wrong = "a change has a duplicate field, or a field that this version does not "
+			"support";
 	else
-		wrong = is_whole ? catalog_change_wrong(ret_change)
-				 : "it is no change of a charter";
+		wrong = is_whole ? catalog_change_wrong(ret_change) : "malformed charter change";
 	if (wrong == NULL)
 		return 0;
 	return catalog_change_refuse(ret_why, is_strange || is_whole ? -EPROTO : -EBADMSG, wrong);

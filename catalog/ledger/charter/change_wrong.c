@@ -49,57 +49,61 @@ static bool terms_are_good(const char (*terms)[CATALOG_CHARTER_TERM_BYTES_MAX + 
 static const char *wrong_with_profile(const struct catalog_profile *profile)
 {
 	if (!line_is_good(profile->name, CATALOG_CHARTER_TITLE_BYTES_MAX))
-		return "a federation's name is one line of at most 200 bytes";
+		return "the federation name must be one line of at most 200 bytes";
 	if (!terms_are_good(profile->licences, profile->licence_count))
-		return "a profile has at most 32 licences, each one line of at most 200 bytes";
+		return "the profile can have at most 32 licences, each one line of at most 200 "
+		       "bytes";
 	if (!terms_are_good(profile->vocabularies, profile->vocabulary_count))
-		return "a profile has at most 32 vocabularies, each one line of at most 200 bytes";
+		return "the profile can have at most 32 vocabularies, each one line of at most 200 "
+		       "bytes";
 	if (profile->retention_days > CATALOG_CHARTER_RETENTION_MAX)
-		return "superseded entries are kept for at most 36,500 days";
+		return "the retention period for superseded entries must be at most 36,500 days";
 	if (profile->checkpoint_seconds > CATALOG_CHARTER_CHECKPOINT_S_MAX)
-		return "a member's checkpoints are passed on at least once an hour";
+		return "the checkpoint interval must be at most one hour";
 	return NULL;
 }
 
 static const char *wrong_with_council(const struct catalog_council *council)
 {
 	if (council->count == 0 || council->count > CATALOG_CHARTER_COUNCIL_MAX)
-		return "a council has 1 to 64 keys";
+		return "the council must have 1 to 64 keys";
 	if (council->threshold == 0 || council->threshold > council->count)
-		return "the threshold is at least 1 and at most the number of the council's keys";
+		return "the threshold must be between 1 and the number of council keys";
 	for (size_t i = 0; i < council->count; i++)
 		for (size_t k = 0; k < i; k++)
 			if (memcmp(&council->keys[i], &council->keys[k], sizeof council->keys[i]) ==
 			    0)
-				return "a key is on the council twice";
+				return "duplicate council key";
 	return NULL;
 }
 
 static const char *wrong_with_admission(const struct catalog_member *member)
 {
 	if (member->index == UINT32_MAX)
-		return "a member's index is below 4,294,967,295";
+		return "the member index must be less than 4,294,967,295";
 	if (!name_is_good(member->name))
-		return "a member's name is 1 to 40 of a-z, 0-9 and -, and does not begin with -";
+		return "a member name must have 1 to 40 characters (a-z, 0-9 and -) and must not "
+		       "begin with -";
 	if (!line_is_good(member->title, CATALOG_CHARTER_TITLE_BYTES_MAX))
-		return "a member's title is one line of at most 200 bytes";
+		return "a member title must be one line of at most 200 bytes";
 	if (!country_is_good(member->country))
-		return "a member's country is two capitals of ISO 3166-1, such as KE";
+		return "a member's country must be an ISO 3166-1 code of two upper-case letters, "
+		       "such as KE";
 	if (!line_is_good(member->sector, CATALOG_CHARTER_SECTOR_BYTES_MAX))
-		return "a member's sector is one line of at most 40 bytes";
+		return "a member's sector must be one line of at most 40 bytes";
 	if (member->address_count > CATALOG_CHARTER_ADDRESSES_MAX)
-		return "a member has at most 8 addresses";
+		return "too many addresses for one member (limit 8)";
 	for (size_t i = 0; i < member->address_count; i++)
 		if (!line_is_good(member->addresses[i], CATALOG_CHARTER_ADDRESS_BYTES_MAX) ||
 		    strchr(member->addresses[i], ':') == NULL)
-			return "an address is host:port, of at most 255 bytes";
+			return "an address must have the form host:port and at most 255 bytes";
 	if (member->node_count > CATALOG_CHARTER_NODES_MAX)
-		return "a member has at most 8 nodes to begin with";
+		return "too many initial nodes for one member (limit 8)";
 	for (size_t i = 0; i < member->node_count; i++)
 		for (size_t k = 0; k < i; k++)
 			if (memcmp(&member->nodes[i], &member->nodes[k], sizeof member->nodes[i]) ==
 			    0)
-				return "a node's key is there twice";
+				return "duplicate node key";
 	return NULL;
 }
 
@@ -111,8 +115,8 @@ static const char *wrong_with_base(const char *base)
 		return NULL;
 	if ((strncmp(base, "https://", 8) != 0 && strncmp(base, "http://", 7) != 0) ||
 	    catalog_url_check(base) != 0 || base[len - 1] == '/' || strpbrk(base, "?#") != NULL)
-		return "a federation's address is http:// or https://, a host and perhaps a path, "
-		       "without a slash at its end";
+		return "the federation URL must begin with http:// or https:// and have no query, "
+		       "fragment or trailing slash";
 	return NULL;
 }
 
@@ -123,10 +127,10 @@ static const char *wrong_with_line(const struct catalog_line *line)
 	if (line->size > 0)
 		return line->note.len > 0 && line->note.len <= CATALOG_CHECKPOINT_BYTES_MAX
 			       ? NULL
-			       : "a line is drawn at a checkpoint, with its note of at most 4 KiB";
+			       : "a cut-off must include a signed checkpoint of at most 4 KiB";
 	catalog_hash_of(NULL, 0, &nothing);
 	if (line->note.len > 0 || !catalog_hash_equal(&line->root, &nothing))
-		return "a line at size 0 has the root of nothing, and no note";
+		return "a cut-off at size 0 must have the root of the empty tree and no checkpoint";
 	return NULL;
 }
 
@@ -143,12 +147,13 @@ const char *catalog_change_wrong(const struct catalog_change *change)
 	case CATALOG_CHANGE_EDITION:
 		return change->as.edition > 0 && change->as.edition <= CATALOG_EDITION_MAX
 			       ? NULL
-			       : "an edition is a number from 1 to 255";
+			       : "the edition must be a number from 1 to 255";
 	case CATALOG_CHANGE_BASE: return wrong_with_base(change->as.base);
 	case CATALOG_CHANGE_OTHER:
 		return name_is_good(change->as.other.word)
 			       ? NULL
-			       : "a verb is 1 to 40 of a-z, 0-9 and -, and does not begin with -";
+			       : "a change type must have 1 to 40 characters (a-z, 0-9 and -) and "
+				 "must not begin with -";
 	}
-	return "it is no change that there is";
+	return "unknown change type";
 }

@@ -123,11 +123,13 @@ static int follows(const struct catalog_charter_rules *state,
 		   const struct catalog_amendment *amendment, char *ret_why)
 {
 	if (amendment->number != state->step_count)
-		return catalog_change_refuse(ret_why, -EPROTO, "its number is not the next");
+		return catalog_change_refuse(ret_why, -EPROTO,
+					     "the amendment number is out of sequence");
 	if (amendment->number > 0 &&
 	    !catalog_hash_equal(&amendment->prev, &state->steps[state->step_count - 1].hash))
-		return catalog_change_refuse(ret_why, -EPROTO,
-					     "it follows another amendment than our newest");
+		return catalog_change_refuse(
+			ret_why, -EPROTO,
+			"the amendment is not based on the latest amendment of this charter");
 	return 0;
 }
 
@@ -148,8 +150,9 @@ static int apply(struct catalog_charter_rules *state, const struct catalog_amend
 	if (r != -ENOENT)
 		return r;
 	if (state->council.count == 0 || state->profile.name[0] == '\0')
-		return catalog_change_refuse(ret_why, -EPROTO,
-					     "it founds nothing: no name, or no council");
+		return catalog_change_refuse(
+			ret_why, -EPROTO,
+			"the first amendment must set the federation name and the council");
 	return 0;
 }
 
@@ -227,10 +230,12 @@ static int step(struct catalog_charter_rules *state, enum trust trust, size_t at
 	r = catalog_amendment_decode((struct catalog_span){state->bytes.bytes + at, len},
 				     amendment);
 	if (r != 0) {
-		r = catalog_change_refuse(ret_why, r,
-					  r == -E2BIG             ? "it is longer than 4 MiB"
-					  : r == -EPROTONOSUPPORT ? "a newer fedcat knows its form"
-								  : "it is no amendment");
+		r = catalog_change_refuse(
+			ret_why, r,
+			r == -E2BIG ? "the amendment is too large (limit 4 MiB)"
+			: r == -EPROTONOSUPPORT
+				? "the amendment format requires a newer version of fedcat"
+				: "not a valid amendment");
 		goto out;
 	}
 	r = follows(state, amendment, ret_why);
@@ -244,10 +249,9 @@ static int step(struct catalog_charter_rules *state, enum trust trust, size_t at
 	if (trust == UNTRUSTED && amendment->signature_count < signatures)
 		r = catalog_change_refuse(
 			ret_why, -EKEYREJECTED,
-			"a signature is false, there twice, or not of the council");
+			"a signature is invalid, duplicated or not from a council key");
 	else if (trust == UNTRUSTED && !catalog_charter_tally_is_full(&counted))
-		r = catalog_change_refuse(ret_why, -EKEYREJECTED,
-					  "fewer of the council sign than must");
+		r = catalog_change_refuse(ret_why, -EKEYREJECTED, "not enough council signatures");
 	else
 		steps[state->step_count++] =
 			(struct catalog_charter_rules_step){at, len, amendment->hash};
@@ -277,9 +281,10 @@ static int step_all(struct catalog_charter_rules *state, enum trust trust,
 	int r;
 
 	if (amendments.len > CATALOG_CHARTER_BYTES_MAX - state->bytes.len)
-		return catalog_change_refuse(ret_why, -E2BIG, "the charter is longer than 16 MiB");
+		return catalog_change_refuse(ret_why, -E2BIG,
+					     "the charter is too large (limit 16 MiB)");
 	if (amendments.len == 0)
-		return catalog_change_refuse(ret_why, -EBADMSG, "there is no amendment");
+		return catalog_change_refuse(ret_why, -EBADMSG, "no amendment found");
 	r = catalog_buffer_append(&state->bytes, amendments.bytes, amendments.len);
 	for (; r == 0 && at < state->bytes.len; at += len) {
 		uint64_t number = state->step_count;
@@ -288,7 +293,8 @@ static int step_all(struct catalog_charter_rules *state, enum trust trust,
 			(struct catalog_span){state->bytes.bytes + at, state->bytes.len - at},
 			&len);
 		if (r != 0) {
-			(void)catalog_change_refuse(ret_why, r, "it is no amendment, or cut short");
+			(void)catalog_change_refuse(ret_why, r,
+						    "the amendment is malformed or truncated");
 		} else {
 			r = step(state, trust, at, len, ret_why);
 		}

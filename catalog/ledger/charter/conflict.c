@@ -53,11 +53,13 @@ static int amended(const struct catalog_charter *charter, const struct head *hea
 	int r;
 
 	if (head->number == 0)
-		return catalog_change_refuse(ret_why, -EPROTO, "it founds another federation");
+		return catalog_change_refuse(
+			ret_why, -EPROTO,
+			"the amendment is the first amendment of another federation");
 	/* Seen at once, before all those before it are read again. */
 	if (!catalog_hash_equal(catalog_charter_hash(charter, head->number - 1), &head->prev))
 		return catalog_change_refuse(ret_why, -EPROTO,
-					     "it follows another amendment than ours");
+					     "the amendment is based on another charter branch");
 	r = catalog_charter_as_of(charter, head->number - 1, &before);
 	if (r == 0)
 		r = catalog_charter_amend(before, amendment, ret_other, ret_why);
@@ -76,7 +78,7 @@ int catalog_conflict_make(const struct catalog_charter *charter, struct catalog_
 	int r = read_head(amendment, &head);
 
 	if (r != 0)
-		return catalog_change_refuse(ret_why, r, "it is no amendment");
+		return catalog_change_refuse(ret_why, r, "not a valid amendment");
 	our_hash = catalog_charter_hash(charter, head.number);
 	if (our_hash == NULL)
 		return -ENOENT;
@@ -138,11 +140,10 @@ int catalog_conflict_verify(const struct catalog_charter *charter, struct catalo
 	int r = catalog_conflict_decode(proof, &conflict);
 
 	if (r != 0)
-		return catalog_change_refuse(ret_why, r,
-					     "it is no proof of two amendments of one number");
+		return catalog_change_refuse(ret_why, r, "not a valid proof of a charter conflict");
 	if (conflict.number > catalog_charter_number(charter) + 1)
 		return catalog_change_refuse(ret_why, -ENOENT,
-					     "the charter here does not reach so far");
+					     "the local charter is too old to check this proof");
 	for (size_t i = 0; i < 2 && r == 0; i++) {
 		struct head head = {conflict.number, conflict.hashes[i], conflict.prevs[i]};
 		struct catalog_charter *other = NULL;

@@ -61,12 +61,12 @@ static const char *wrong_with(const struct catalog_founding *founding, size_t se
 {
 	if (strnlen(founding->name, CATALOG_CHARTER_TITLE_BYTES_MAX + 1) >
 	    CATALOG_CHARTER_TITLE_BYTES_MAX)
-		return "a federation's name is one line of at most 200 bytes";
+		return "the federation name must be one line of at most 200 bytes";
 	if (founding->council_count == 0 || founding->council_count > CATALOG_CHARTER_COUNCIL_MAX ||
 	    secret_count > CATALOG_CHARTER_COUNCIL_MAX)
-		return "a council has 1 to 64 keys";
+		return "the council must have 1 to 64 keys";
 	if (founding->member_count > CATALOG_CHARTER_MEMBERS_MAX)
-		return "a charter has at most 4,096 members";
+		return "too many members (limit 4,096)";
 	return NULL;
 }
 
@@ -84,7 +84,7 @@ int catalog_founding_sign(const struct catalog_founding *founding,
 	if (wrong == NULL)
 		r = write_changes(founding, &changes, &wrong);
 	if (r == 0 && wrong == NULL && secret_count < founding->threshold)
-		wrong = "fewer keys sign than the threshold asks for";
+		wrong = "there are fewer signing keys than the threshold requires";
 	if (wrong != NULL)
 		r = catalog_change_refuse(ret_why, -EINVAL, wrong);
 	if (r == 0)
@@ -101,8 +101,8 @@ int catalog_founding_sign(const struct catalog_founding *founding,
 		(struct catalog_span){ret_amendment->bytes + before, ret_amendment->len - before},
 		&charter, ret_why);
 	if (r == -EKEYREJECTED)
-		(void)catalog_change_refuse(
-			ret_why, r, "a key that signs is not on the council, or signs twice");
+		(void)catalog_change_refuse(ret_why, r,
+					    "a signing key is duplicated or is not a council key");
 	if (r != 0 && r != -ENOMEM)
 		r = -EINVAL;
 out:

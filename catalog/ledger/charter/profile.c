@@ -61,7 +61,8 @@ static int check_licence(const struct catalog_profile *profile, const struct cat
 	quote(catalog_value_text(licence), ret_problem->found, sizeof ret_problem->found);
 	(void)snprintf(ret_problem->expected, sizeof ret_problem->expected,
 		       "a licence that the federation accepts, such as %.50s%s",
-		       profile->licences[0], profile->licence_count > 1 ? ", or others" : "");
+		       profile->licences[0],
+		       profile->licence_count > 1 ? " (among others)" : "");
 	return -EPROTO;
 }
 
@@ -97,7 +98,7 @@ static int check_themes(const struct catalog_profile *profile, const struct cata
 	quote(catalog_value_text(catalog_value_first(themes)), ret_problem->found,
 	      sizeof ret_problem->found);
 	(void)snprintf(ret_problem->expected, sizeof ret_problem->expected,
-		       "a theme of a vocabulary that the federation accepts, such as %.50s",
+		       "a theme from a vocabulary that the federation accepts, such as %.50s",
 		       profile->vocabularies[0]);
 	return -EPROTO;
 }
@@ -115,8 +116,8 @@ static int check_length(const struct catalog_profile *profile, const struct cata
 		(void)snprintf(ret_problem->found, sizeof ret_problem->found, "%zu bytes",
 			       bytes.len);
 		(void)snprintf(ret_problem->expected, sizeof ret_problem->expected,
-			       "at most %" PRIu64 " bytes a listing, as the federation's charter "
-			       "says",
+			       "at most %" PRIu64
+			       " bytes per listing (the limit in the federation's charter)",
 			       profile->listing_bytes_max);
 		r = -EPROTO;
 	}
@@ -146,9 +147,9 @@ bool catalog_profile_is_over(const struct catalog_profile *profile, uint64_t lis
 void catalog_profile_full(const struct catalog_profile *profile,
 			  struct catalog_problem *ret_problem)
 {
-	*ret_problem = (struct catalog_problem){.found = "one listing more"};
+	*ret_problem = (struct catalog_problem){.found = "too many listings"};
 	(void)snprintf(ret_problem->expected, sizeof ret_problem->expected,
-		       "at most %" PRIu64 " listings of one member, as the federation's charter "
-		       "says: withdraw others first",
+		       "at most %" PRIu64 " listings per member (the limit in the federation's "
+					  "charter); withdraw other listings first",
 		       profile->listings_max);
 }

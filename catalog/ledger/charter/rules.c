@@ -76,10 +76,10 @@ static int admit(struct catalog_charter_rules *state, const struct catalog_membe
 	struct catalog_member *members;
 
 	if (state->member_count == CATALOG_CHARTER_MEMBERS_MAX)
-		return refuse(ret_why, "a charter has at most 4,096 members");
+		return refuse(ret_why, "too many members (limit 4,096)");
 	if (clashes(state, member))
-		return refuse(ret_why, "two members have the same index, name or key, or a node in "
-				       "common");
+		return refuse(ret_why,
+			      "two members have the same index, name, member key or node key");
 	members = reallocarray(state->members, state->member_count + 1, sizeof *members);
 	if (members == NULL)
 		return -ENOMEM;
@@ -163,10 +163,10 @@ static int check_line(const struct catalog_charter_rules *state, uint32_t member
 	if (r == -ENOMEM)
 		return r;
 	if (r != 0)
-		return refuse(ret_why,
-			      "it draws a line at a checkpoint that the member did not sign");
+		return refuse(ret_why, "the checkpoint of the cut-off is not signed by the member");
 	if (checkpoint.size != line->size || !catalog_hash_equal(&checkpoint.root, &line->root))
-		return refuse(ret_why, "it draws a line at another checkpoint than its note's");
+		return refuse(ret_why,
+			      "the size or root of the cut-off does not match its checkpoint");
 	return 0;
 }
 
@@ -181,7 +181,7 @@ static int draw(struct catalog_charter_rules *state, size_t i, const struct cata
 	while (count > 0 && log->lines[count - 1].size >= line->size)
 		count--;
 	if (count == CATALOG_CHARTER_LINES_MAX)
-		return refuse(ret_why, "a member's log has at most 64 lines");
+		return refuse(ret_why, "too many cut-offs in one member's log (limit 64)");
 	lines = reallocarray(log->lines, count + 1, sizeof *lines);
 	if (lines == NULL)
 		return -ENOMEM;
@@ -209,20 +209,22 @@ static int move(struct catalog_charter_rules *state, const struct catalog_change
 	int r;
 
 	if (found == NULL)
-		return refuse(ret_why, "there is no member of that index");
+		return refuse(ret_why, "unknown member index");
 	i = (size_t)(found - state->members);
 	member = &state->members[i];
 	key = change->verb == CATALOG_CHANGE_ROTATE ? change->as.move.key : member->key;
 	end = state->logs[i].end;
 	if (member->standing == CATALOG_STANDING_EXPELLED)
-		return refuse(ret_why, "the member was expelled, which is for ever");
+		return refuse(ret_why, "the member has been expelled, and expulsion is permanent");
 	if (change->verb == CATALOG_CHANGE_READMIT &&
 	    member->standing != CATALOG_STANDING_SUSPENDED)
 		return refuse(ret_why, "only a suspended member can be readmitted");
 	if (change->verb == CATALOG_CHANGE_ROTATE && is_key_known(state, &key))
-		return refuse(ret_why, "the new key is, or was, a member's");
+		return refuse(ret_why, "the new key is a current or former member key");
 	if (change->verb != CATALOG_CHANGE_READMIT && line->size > end)
-		return refuse(ret_why, "it draws a line beyond where the member was suspended");
+		return refuse(
+			ret_why,
+			"the cut-off is later than the point at which the member was suspended");
 	r = check_line(state, member->index, line, ret_why);
 	if (r == 0)
 		r = draw(state, i, line, &key, ret_why);
@@ -246,7 +248,8 @@ static int move(struct catalog_charter_rules *state, const struct catalog_change
 static int switch_on(struct catalog_charter_rules *state, unsigned edition, char *ret_why)
 {
 	if (edition <= (state->edition > 0 ? state->edition : CATALOG_EDITION_FIRST))
-		return refuse(ret_why, "the federation uses that edition, or a later one, already");
+		return refuse(ret_why,
+			      "the federation already uses this edition or a later edition");
 	state->edition = edition;
 	return 0;
 }
@@ -255,8 +258,9 @@ static int switch_on(struct catalog_charter_rules *state, unsigned edition, char
 static int set_base(struct catalog_charter_rules *state, const char *base, char *ret_why)
 {
 	if (state->edition <= CATALOG_EDITION_FIRST)
-		return refuse(ret_why, "a federation's address came with edition 2, which the "
-				       "charter has not switched on");
+		return refuse(
+			ret_why,
+			"a federation URL requires edition 2, which the charter has not enabled");
 	memcpy(state->base, base, sizeof state->base);
 	return 0;
 }
@@ -278,5 +282,5 @@ int catalog_charter_rules_apply(struct catalog_charter_rules *state,
 	case CATALOG_CHANGE_BASE: return set_base(state, change->as.base, ret_why);
 	case CATALOG_CHANGE_OTHER: state->other_count++; return 0;
 	}
-	return refuse(ret_why, "it is no change that there is");
+	return refuse(ret_why, "unknown change type");
 }

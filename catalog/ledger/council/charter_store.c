@@ -203,9 +203,9 @@ static int take_other(struct catalog_store *store, struct catalog_charter *chart
 	catalog_charter_free(other);
 	catalog_buffer_close(&proof);
 	return r != 0 ? r
-		      : catalog_change_refuse(
-				ret_why, -ENOTUNIQ,
-				"the council signed another amendment of that number");
+		      : catalog_change_refuse(ret_why, -ENOTUNIQ,
+					      "the council has signed a different amendment with "
+					      "the same number");
 }
 
 /* *lost is the last one seen that does not count, or follows one such. */
@@ -217,17 +217,18 @@ static int take_one(struct catalog_store *store, struct catalog_charter *charter
 
 	if (r == -EPROTONOSUPPORT)
 		return catalog_change_refuse(ret_why, r,
-					     "the charter goes on in a form that this version does "
-					     "not know: install a newer fedcat");
+					     "the charter has an amendment in a format that this "
+					     "version does not support; upgrade fedcat");
 	if (r != 0)
-		return r == -ENOMEM ? r : catalog_change_refuse(ret_why, r, "it is no amendment");
+		return r == -ENOMEM ? r
+				    : catalog_change_refuse(ret_why, r, "not a valid amendment");
 	if (heading.number > 0 && catalog_hash_equal(&heading.prev, lost)) {
 		*lost = heading.hash;
 		return 0;
 	}
 	if (heading.number > catalog_charter_number(charter) + 1)
-		return catalog_change_refuse(ret_why, -EAGAIN,
-					     "amendments before it are not known here");
+		return catalog_change_refuse(
+			ret_why, -EAGAIN, "this node does not have the preceding amendments yet");
 	if (heading.number == catalog_charter_number(charter) + 1)
 		return take_next(store, charter, bytes, &heading, ret_why);
 	if (catalog_hash_equal(&heading.hash, catalog_charter_hash(charter, heading.number)))
@@ -249,7 +250,7 @@ static int take_all(struct catalog_store *store, struct catalog_charter *charter
 
 		if (r != 0)
 			return catalog_change_refuse(ret_why, r,
-						     "it is no amendment, or cut short");
+						     "the amendment is malformed or truncated");
 		r = take_one(store, charter, (struct catalog_span){amendments.bytes, len}, &lost,
 			     why);
 		if (r == -ENOTUNIQ) {
@@ -339,7 +340,7 @@ static int check_federation(const struct catalog_charter *held,
 	if (catalog_hash_equal(catalog_charter_federation(held),
 			       catalog_charter_federation(charter)))
 		return 0;
-	return catalog_change_refuse(ret_why, -EPROTO, "the store is of another federation");
+	return catalog_change_refuse(ret_why, -EPROTO, "the store belongs to another federation");
 }
 
 int catalog_charter_store_read(struct catalog_store *store, struct catalog_charter *charter,

@@ -29,8 +29,8 @@
 #define HASH_BYTES   sizeof(struct catalog_hash)
 
 #define NEWER_CHARTER                                                                              \
-	"If the charter is older than the receipt, take the newest: every member's node has it "   \
-	"at /charter."
+	"if the charter is older than the receipt, download the current charter from /charter on " \
+	"any member's node"
 
 /* Bounds of the parts, each as it is written. */
 #define EXTRA_BYTES_MAX                                                                            \
@@ -242,7 +242,7 @@ static int read_proof(struct catalog_span *rest, struct catalog_receipt *receipt
 
 	for (;;) {
 		if (catalog_note_line(rest, &line) != 0)
-			return fail(why, -EBADMSG, "The receipt is cut short.");
+			return fail(why, -EBADMSG, "the receipt is truncated");
 		if (line.len == 0)
 			return 0;
 		if (receipt->proof_count == CATALOG_MERKLE_PROOF_MAX ||
@@ -250,7 +250,7 @@ static int read_proof(struct catalog_span *rest, struct catalog_receipt *receipt
 					HASH_BYTES, &len) != 0 ||
 		    len != HASH_BYTES)
 			return fail(why, -EBADMSG,
-				    "A line of the inclusion proof is not the base64 of a hash.");
+				    "a line of the inclusion proof is not a base64-encoded hash");
 		receipt->proof_count++;
 	}
 }
@@ -271,28 +271,28 @@ static int read_lines(struct catalog_receipt *receipt, struct catalog_span rest,
 	int r;
 
 	if (catalog_note_line(&rest, &line) != 0 || !catalog_note_is(line, HEADER))
-		return fail(why, -EBADMSG, "This is no receipt: its first line is not " HEADER ".");
+		return fail(why, -EBADMSG, "not a receipt: the first line must be " HEADER);
 	if (catalog_note_line(&rest, &line) != 0 || after(line, EXTRA, &value) != 0)
 		return fail(why, -EBADMSG,
-			    "The receipt has no \"extra\" line: it does not tell which entry it is "
-			    "about.");
+			    "the receipt has no \"extra\" line, which identifies the entry");
 	r = catalog_buffer_reserve(&receipt->extra, value.len);
 	if (r != 0)
-		return fail(why, r, "There is not enough memory.");
+		return fail(why, r, "out of memory");
 	r = catalog_note_base64(value, receipt->extra.bytes, value.len, &receipt->extra.len);
 	if (r == 0)
 		r = read_extra(receipt);
 	if (r != 0)
 		return fail(why, r,
-			    "The receipt's \"extra\" line is damaged, or of a later version.");
+			    "the \"extra\" line of the receipt is damaged or requires a newer "
+			    "version of fedcat");
 	if (catalog_note_line(&rest, &line) != 0 || after(line, INDEX, &value) != 0 ||
 	    catalog_note_decimal(value, &receipt->index) != 0)
-		return fail(why, -EBADMSG, "The receipt has no \"index\" line with a number.");
+		return fail(why, -EBADMSG, "the receipt has no valid \"index\" line");
 	r = read_proof(&rest, receipt, why);
 	if (r != 0)
 		return r;
 	if (rest.len == 0)
-		return fail(why, -EBADMSG, "The receipt is cut short: its checkpoint is missing.");
+		return fail(why, -EBADMSG, "the receipt is truncated: the checkpoint is missing");
 	receipt->note = rest;
 	judge_check(receipt);
 	return 0;
@@ -305,7 +305,7 @@ int catalog_receipt_init(struct catalog_receipt *receipt, struct catalog_span by
 
 	*receipt = (struct catalog_receipt){0};
 	if (bytes.len > CATALOG_RECEIPT_BYTES_MAX)
-		return fail(ret_why, -E2BIG, "A receipt is at most %u bytes; this has %zu.",
+		return fail(ret_why, -E2BIG, "the receipt is too large (limit %u bytes, got %zu)",
 			    CATALOG_RECEIPT_BYTES_MAX, bytes.len);
 	r = read_lines(receipt, bytes, ret_why);
 	if (r != 0)
@@ -365,31 +365,28 @@ static int judge_signer(const struct catalog_receipt *receipt,
 	const struct catalog_member *member;
 
 	if (read_origin(receipt->note, ret_origin, outcome->member) != 0)
-		return fail(why, -EBADMSG,
-			    "The origin of the checkpoint is not that of a member's log.");
+		return fail(why, -EBADMSG, "the checkpoint origin is not a member's log");
 	if (trust->charter == NULL) {
 		if ((trust->federation != NULL &&
 		     !is_origin_of(ret_origin, trust->federation, outcome->member)) ||
 		    (trust->member != NULL && strcmp(trust->member, outcome->member) != 0))
-			return fail(
-				why, -EKEYREJECTED,
-				"The origin of the checkpoint, %s, is another than was asked for.",
-				ret_origin);
+			return fail(why, -EKEYREJECTED,
+				    "the checkpoint origin %s does not match the expected origin",
+				    ret_origin);
 		outcome->key = *trust->key;
 		return 0;
 	}
 	member = catalog_charter_member_named(trust->charter, outcome->member);
 	if (!is_origin_of(ret_origin, catalog_charter_federation(trust->charter), outcome->member))
-		return fail(why, -EKEYREJECTED,
-			    "The origin of the checkpoint, %s, is of another federation than the "
-			    "charter.",
-			    ret_origin);
-	if (member == NULL)
 		return fail(
 			why, -EKEYREJECTED,
-			"The origin of the checkpoint names a member, %s, that the charter does "
-			"not have. " NEWER_CHARTER,
-			outcome->member);
+			"the checkpoint origin %s and the charter belong to different federations",
+			ret_origin);
+	if (member == NULL)
+		return fail(why, -EKEYREJECTED,
+			    "the checkpoint origin names the member %s, which is not in the "
+			    "charter; " NEWER_CHARTER,
+			    outcome->member);
 	outcome->key = member->key;
 	return 0;
 }
@@ -410,23 +407,23 @@ static int judge_checkpoint(const struct catalog_receipt *receipt,
 			*catalog_charter_key(charter, member->index, outcome->checkpoint.size);
 	if (r == -EROFS)
 		return fail(why, -EKEYREJECTED,
-			    "%s was suspended before this checkpoint, which counts no more.",
+			    "the checkpoint is revoked: %s was suspended before signing it",
 			    outcome->member);
 	if (r == -EKEYREJECTED && member != NULL)
 		return fail(why, r,
-			    "No signature of %s on the checkpoint is valid by this "
-			    "charter. " NEWER_CHARTER,
+			    "the checkpoint has no signature of %s that is valid under this "
+			    "charter; " NEWER_CHARTER,
 			    outcome->member);
 	if (r == -EKEYREJECTED)
-		return fail(why, r, "The signature of %s on the checkpoint is not valid.",
+		return fail(why, r, "the signature of %s on the checkpoint is not valid",
 			    outcome->member);
 	if (r != 0)
 		return fail(why, -EBADMSG,
-			    "The checkpoint is damaged: it is no valid signed note. Whoever holds "
-			    "the log of %s can make a new receipt.",
+			    "the checkpoint is damaged (not a valid signed note); get a new "
+			    "receipt from any node that has the log of %s",
 			    outcome->member);
 	if (outcome->checkpoint.size == 0)
-		return fail(why, -EPROTO, "The checkpoint is of an empty log.");
+		return fail(why, -EPROTO, "the checkpoint describes an empty log");
 	return 0;
 }
 
@@ -442,11 +439,10 @@ static int judge_state(const struct catalog_receipt *receipt,
 	struct catalog_hash leaf;
 
 	if (absent && receipt->index != checkpoint->size - 1)
-		return fail(
-			why, -EKEYREJECTED,
-			"The receipt's index is not that of the last entry under the checkpoint.");
+		return fail(why, -EKEYREJECTED,
+			    "the index in the receipt is not the last entry of the checkpoint");
 	if (absent && receipt->state_proof_count != 0)
-		return fail(why, -EBADMSG, "The receipt proves its state entry twice.");
+		return fail(why, -EBADMSG, "the receipt has a duplicate proof of the state entry");
 	catalog_merkle_leaf(receipt->state, &leaf);
 	if (catalog_merkle_verify_inclusion(&leaf, checkpoint->size - 1, checkpoint->size,
 					    absent ? receipt->proof : receipt->state_proof,
@@ -454,12 +450,12 @@ static int judge_state(const struct catalog_receipt *receipt,
 						   : receipt->state_proof_count,
 					    &checkpoint->root) != 0)
 		return fail(why, -EKEYREJECTED,
-			    "The inclusion proof of the state entry does not lead to the "
-			    "checkpoint's root.");
+			    "the inclusion proof of the state entry does not match the checkpoint "
+			    "root");
 	if (catalog_entry_decode(receipt->state, &entry) != 0 ||
 	    entry.kind != CATALOG_ENTRY_STATE ||
 	    catalog_entry_decode_state(entry.body, &state) != 0)
-		return fail(why, -EPROTO, "The last entry under the checkpoint is no state entry.");
+		return fail(why, -EPROTO, "the last entry of the checkpoint is not a state entry");
 	outcome->state_time_s = entry.time_s;
 	outcome->live = state.live;
 	outcome->withdrawn = state.withdrawn;
@@ -477,14 +473,13 @@ static int judge_entry(const struct catalog_receipt *receipt,
 	if (catalog_merkle_verify_inclusion(&leaf, receipt->index, checkpoint->size, receipt->proof,
 					    receipt->proof_count, &checkpoint->root) != 0)
 		return fail(why, -EKEYREJECTED,
-			    "The inclusion proof of the entry does not lead to the checkpoint's "
-			    "root.");
+			    "the inclusion proof of the entry does not match the checkpoint root");
 	if (catalog_entry_decode(receipt->entry, &outcome->entry) != 0 ||
 	    !catalog_entry_is_provable(outcome->entry.kind))
-		return fail(why, -EPROTO, "The entry is not about a listing.");
+		return fail(why, -EPROTO, "the entry is not about a listing");
 	if (strcmp(outcome->entry.id, receipt->id) != 0)
 		return fail(why, -EKEYREJECTED,
-			    "The entry is about another id than the receipt says.");
+			    "the id in the entry does not match the id in the receipt");
 	outcome->index = receipt->index;
 	outcome->time_s = outcome->entry.time_s;
 	return 0;
@@ -501,15 +496,14 @@ static int judge_presence(const struct catalog_receipt *receipt,
 		return r;
 	catalog_entry_thing(outcome->entry.kind, receipt->id, &thing);
 	if (!receipt->has_leaf || !catalog_hash_equal(&receipt->leaf.key, &thing))
-		return fail(why, -EKEYREJECTED, "The trie path is that of another id.");
+		return fail(why, -EKEYREJECTED, "the trie path belongs to another id");
 	if (catalog_trie_verify(&receipt->leaf, receipt->steps, receipt->step_count, view_root) !=
 	    0)
 		return fail(why, -EKEYREJECTED,
-			    "The trie path does not lead to the view root in the state entry.");
+			    "the trie path does not match the view root in the state entry");
 	outcome->newest = receipt->leaf.index;
 	if (outcome->newest < outcome->index || outcome->newest >= outcome->checkpoint.size)
-		return fail(why, -EPROTO,
-			    "The view root names an entry as the newest that cannot be it.");
+		return fail(why, -EPROTO, "the view has an impossible index for the newest entry");
 	if (!catalog_entry_is_listing(outcome->entry.kind))
 		outcome->claim = CATALOG_RECEIPT_OTHER;
 	else if (outcome->newest > outcome->index)
@@ -531,8 +525,8 @@ static int judge_absence(const struct catalog_receipt *receipt,
 	if (catalog_trie_verify_absent(&thing, receipt->has_leaf ? &receipt->leaf : NULL,
 				       receipt->steps, receipt->step_count, view_root) != 0)
 		return fail(why, -EKEYREJECTED,
-			    "The trie path does not show, under the view root in the state entry, "
-			    "that there is no such id.");
+			    "the trie path does not prove that the id is absent from the view in "
+			    "the state entry");
 	outcome->claim = CATALOG_RECEIPT_ABSENT;
 	return 0;
 }
@@ -549,7 +543,7 @@ int catalog_receipt_verify(const struct catalog_receipt *receipt,
 
 	assert(trust->charter != NULL || trust->key != NULL);
 	if (catalog_id_check(receipt->id) != 0)
-		return fail(ret_why, -EBADMSG, "The receipt's id is none that a listing can have.");
+		return fail(ret_why, -EBADMSG, "the id in the receipt is not a valid listing id");
 	memcpy(outcome.id, receipt->id, sizeof outcome.id);
 	if ((r = judge_signer(receipt, trust, &outcome, origin, ret_why)) != 0 ||
 	    (r = judge_checkpoint(receipt, trust->charter, origin, &outcome, ret_why)) != 0 ||
@@ -561,8 +555,7 @@ int catalog_receipt_verify(const struct catalog_receipt *receipt,
 		r = judge_presence(receipt, &view_root, &outcome, ret_why);
 	if (r == 0 && receipt->is_damaged)
 		r = fail(ret_why, -EBADMSG,
-			 "The receipt is damaged: its \"extra\" line's check is not that of its "
-			 "parts.");
+			 "the receipt is damaged: checksum mismatch in the \"extra\" line");
 	if (r == 0)
 		*ret_outcome = outcome;
 	return r;

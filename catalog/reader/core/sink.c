@@ -45,7 +45,7 @@ void catalog_reader_sink_close(struct catalog_reader_sink *sink)
 {
 	char text[80];
 
-	(void)snprintf(text, sizeof text, "%" PRIu64 " more listings hold something too long",
+	(void)snprintf(text, sizeof text, "%" PRIu64 " more listings had values that were too long",
 		       sink->shortened - SHORTENED_MAX);
 	if (sink->shortened > SHORTENED_MAX)
 		note(sink, "", text);
@@ -168,14 +168,14 @@ static int take_id(struct catalog_reader_sink *sink, const struct catalog_reader
 	if (r == -EEXIST) {
 		*ret_elsewhere = first.file != NULL;
 		*ret_problem = (struct catalog_problem){.path = "/identifier"};
-		snprintf(found, sizeof found, "the id of the record %s %" PRIu32 "%s%.80s: %s",
-			 first.is_line ? "in line" : "of number", first.number,
+		snprintf(found, sizeof found, "a duplicate of the id %s %" PRIu32 "%s%.80s: %s",
+			 first.is_line ? "at line" : "in record", first.number,
 			 first.file != NULL ? " of " : "", first.file != NULL ? first.file : "",
 			 id);
 		copy_cut(found, ret_problem->found, sizeof ret_problem->found);
 		snprintf(ret_problem->expected, sizeof ret_problem->expected,
-			 "an identifier that no other record %s has",
-			 first.file != NULL ? "of the files" : "of the file");
+			 "an identifier that is unique %s",
+			 first.file != NULL ? "across all files" : "within the file");
 	}
 	return r;
 }
@@ -266,7 +266,8 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		snprintf(problem.path, sizeof problem.path, "/identifier");
 		snprintf(problem.found, sizeof problem.found, "nothing");
 		snprintf(problem.expected, sizeof problem.expected,
-			 "an identifier, landing page, distribution or title to name it by");
+			 "an identifier, landing page, distribution or title from which to derive "
+			 "an id");
 		r = -EBADMSG;
 	}
 	sink->bytes.len = 0;
@@ -278,10 +279,10 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 		return r;
 	record.is_repeat = r == 1;
 	if (r == 0 && build->cut[0] != '\0')
-		note_shortened(sink, id, build->cut, "the text was too long and is cut");
+		note_shortened(sink, id, build->cut, "the text was too long and was truncated");
 	if (r == 0 && left_out[0] != '\0')
 		note_shortened(sink, id, left_out,
-			       "left out, since a listing holds at most 255 KiB");
+			       "omitted because the listing would be too large (limit 255 KiB)");
 	if (r < 0) {
 		record.problem = &problem;
 	} else {

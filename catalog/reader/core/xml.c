@@ -13,8 +13,9 @@
 #include <libxml/parser.h>
 #include <libxml/SAX2.h>
 
-#define NO_PARAMETERS "parameter entities are not read; write the file without a DOCTYPE"
-#define NO_EXTERNAL   "an entity that lies elsewhere is never fetched; write its text into the file"
+#define NO_PARAMETERS "parameter entities are not supported; remove the DOCTYPE declaration"
+#define NO_EXTERNAL                                                                                \
+	"external entities are not supported; replace each reference with the text of the entity"
 
 /* --- parsers --------------------------------------------------------------------------------- */
 
@@ -92,11 +93,11 @@ static void on_entity(void *parser, const xmlChar *name, int type, const xmlChar
 	else if (type != XML_INTERNAL_GENERAL_ENTITY)
 		refuse(parser, NO_EXTERNAL);
 	else if (len > CATALOG_READER_XML_ENTITY_BYTES_MAX)
-		refuse(parser, "an entity of more than 256 bytes is not read; write its text where "
-			       "it is used");
+		refuse(parser, "an entity is too long (limit 256 bytes); replace each reference "
+			       "with the text of the entity");
 	else if (strpbrk(text, "&%<") != NULL)
-		refuse(parser, "an entity that holds others or elements is not read; write its "
-			       "text where it is used");
+		refuse(parser, "entities that contain elements or other entities are not "
+			       "supported; replace each reference with the text of the entity");
 	else
 		xmlSAX2EntityDecl(parser, name, type, id, system, content);
 	if (len > gate->entity_bytes)
@@ -120,7 +121,7 @@ static xmlEntity *on_parameter_reference(void *parser, const xmlChar *name)
 static void on_error(void *parser, xmlError *error)
 {
 	if (error->level == XML_ERR_FATAL)
-		refuse(parser, error->message != NULL ? error->message : "it is not XML");
+		refuse(parser, error->message != NULL ? error->message : "not valid XML");
 }
 
 static void on_root(void *parser, const xmlChar *name, const xmlChar *prefix, const xmlChar *space,
@@ -174,10 +175,9 @@ static int check(struct catalog_reader_xml_gate *gate)
 	if (r == 0 && is_whole && !gate->is_open)
 		r = parse_chunk(parser, (struct catalog_span){NULL, 0});
 	if (!gate->is_open)
-		refuse(parser, r != 0 || is_whole
-				       ? "it is not XML"
-				       : "there are more than 64 KiB before the first element; "
-					 "write the file without them");
+		refuse(parser, r != 0 || is_whole ? "not valid XML"
+						  : "too much text before the first element (limit "
+						    "64 KiB); remove this text");
 	xmlFreeDoc(parser->myDoc); /* holds the entities */
 	xmlFreeParserCtxt(parser);
 	return gate->is_open ? 0 : r == -ENOMEM ? r : -EBADMSG;

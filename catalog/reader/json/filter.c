@@ -415,7 +415,7 @@ static int next(struct catalog_reader_filter *filter, const char *function,
 		return finish(filter, function, result, ret_error);
 	r = from_jq(result, 0, ret_value);
 	if (r == -E2BIG)
-		return fail(filter, function, "the result is nested too deep", ret_error);
+		return fail(filter, function, "the result is nested too deeply", ret_error);
 	return r == -EILSEQ ? fail(filter, function, "a string contains \\u0000", ret_error) : r;
 }
 

@@ -107,7 +107,8 @@ struct scan {
 static int fail(struct scan *s, const char *what)
 {
 	snprintf(s->error->text, sizeof s->error->text,
-		 "line %llu: %s, so the rest of the file cannot be read; correct the JSON there",
+		 "line %llu: %s; the rest of the file cannot be read until this JSON error is "
+		 "corrected",
 		 (unsigned long long)s->line, what);
 	return -EBADMSG;
 }
@@ -288,7 +289,7 @@ static int begin_value(struct scan *s, uint8_t byte)
 		s->member.line = s->line;
 	}
 	if (s->depth == 0 && byte != '{' && byte != '[')
-		return fail(s, "found a plain value where an object or array should be");
+		return fail(s, "expected an object or an array");
 	return 0;
 }
 
@@ -311,7 +312,7 @@ static int open_bracket(struct scan *s, uint8_t byte)
 	if (r != 0)
 		return r;
 	if (s->depth == DEPTH_MAX)
-		return fail(s, "brackets are nested too deep");
+		return fail(s, "brackets are nested too deeply");
 	s->brackets[s->depth++] = byte == '{' ? '}' : ']';
 	s->is_key_awaited = byte == '{';
 	s->is_value_awaited = byte == '[';
@@ -325,8 +326,7 @@ static int close_bracket(struct scan *s, uint8_t byte)
 	int r = 0;
 
 	if (s->depth == 0 || s->brackets[s->depth - 1] != byte)
-		return fail(s, byte == '}' ? "found \"}\" that closes nothing"
-					   : "found \"]\" that closes nothing");
+		return fail(s, byte == '}' ? "unmatched \"}\"" : "unmatched \"]\"");
 	if (s->is_array_possible)
 		r = begin_value(s, byte);
 	if (r != 0)
@@ -559,11 +559,11 @@ static void pass_record(struct scan *s, const uint8_t *end)
 static int finish(struct scan *s)
 {
 	if (s->is_in_string)
-		return fail(s, "the file ends within a string");
+		return fail(s, "unexpected end of file inside a string");
 	if (s->depth > 0)
-		return fail(s, "the file ends before its last bracket is closed");
+		return fail(s, "unexpected end of file (a closing bracket is missing)");
 	if (s->values == 0)
-		return fail(s, "the file holds no JSON");
+		return fail(s, "no JSON value found");
 	return 0;
 }
 

@@ -312,7 +312,7 @@ static int find_next(struct catalog_reader_mapping *mapping, const struct catalo
 		return 0;
 	}
 	if (link == NULL && catalog_value_type(next) != CATALOG_VALUE_NULL)
-		r = refuse(mapping, "next", next, "expected a link, such as \"?page=2\", or null");
+		r = refuse(mapping, "next", next, "expected a URL, such as \"?page=2\", or null");
 	catalog_value_free(next);
 	return r;
 }
@@ -398,9 +398,8 @@ static void note_links(const struct catalog_reader_options *options, uint64_t co
 	if (count == 0 || options->noted == NULL)
 		return;
 	(void)snprintf(text, sizeof text,
-		       "%" PRIu64
-		       " link%s without a host left out; --base URL says where the portal "
-		       "or the files are",
+		       "%" PRIu64 " relative link%s omitted; use --base URL to set the location of "
+				  "the portal or the files",
 		       count, count == 1 ? "" : "s");
 	options->noted(options->noted_arg, &note);
 }
@@ -413,8 +412,8 @@ static void note_outer(const struct catalog_reader_mapping *mapping)
 		.kind = "rows",
 		.name = "",
 		.text = "the whole file was read as one record; if it contains a list of records, "
-			"add "
-			"its place to the mapping, as in \"def records: .response.docs[];\""};
+			"add the path of the list to the mapping, as in \"def records: "
+			".response.docs[];\""};
 
 	if (options->mapping != NULL && options->noted != NULL && mapping->has_untitled_outer &&
 	    mapping->sink->count == 1)

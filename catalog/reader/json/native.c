@@ -17,7 +17,8 @@ static int each_record(void *arg, struct catalog_value *record,
 
 	if (listing == NULL || id == NULL) {
 		catalog_value_free(listing);
-		return catalog_reader_sink_reject(sink, place, "an object without id and listing",
+		return catalog_reader_sink_reject(sink, place,
+						  "an object without \"id\" or \"listing\"",
 						  "{\"id\": ..., \"listing\": {...}}");
 	}
 	/* As it is: it was checked and repaired when it was first read. */

@@ -19,9 +19,9 @@ static int reject(struct catalog_reader_sink *sink, const struct catalog_reader_
 	char found[300];
 
 	/* The line within the file: the record's own first line is its line 1. */
-	snprintf(found, sizeof found, "line %llu, column %zu: %s",
+	snprintf(found, sizeof found, "an error at line %llu, column %zu (%s)",
 		 (unsigned long long)place->line + error->line - 1, error->column, error->text);
-	return catalog_reader_sink_reject(sink, place, found, "JSON (RFC 8259)");
+	return catalog_reader_sink_reject(sink, place, found, "valid JSON (RFC 8259)");
 }
 
 static int each_record(void *arg, const struct catalog_reader_json_item *item)
@@ -33,19 +33,22 @@ static int each_record(void *arg, const struct catalog_reader_json_item *item)
 	int r;
 
 	if (item->is_too_big)
-		return catalog_reader_sink_reject(reading->sink, &place, "a record over the limit",
+		return catalog_reader_sink_reject(reading->sink, &place,
+						  "a record that is too large",
 						  "a record of at most 8 MiB");
 	r = catalog_reader_mend_read(item->text, &record, &error);
 	if (r == -EBADMSG)
 		return reject(reading->sink, &place, &error);
 	if (r == -E2BIG)
-		return catalog_reader_sink_reject(reading->sink, &place, "JSON nested too deep",
-						  "brackets at most 24 deep");
+		return catalog_reader_sink_reject(reading->sink, &place,
+						  "JSON that is nested too deeply",
+						  "at most 24 levels of nesting");
 	if (r != 0)
 		return r;
 	if (catalog_value_type(record) != CATALOG_VALUE_MAP)
-		r = catalog_reader_sink_reject(reading->sink, &place, "no object",
-					       "an object, {...}, for each dataset");
+		r = catalog_reader_sink_reject(reading->sink, &place,
+					       "a value that is not an object",
+					       "one object, {...}, for each dataset");
 	else if (reading->records->record != NULL)
 		r = reading->records->record(reading->records->arg, record, &place);
 	catalog_value_free(record);

@@ -331,7 +331,7 @@ static const char *check_entry(const struct catalog_reader_terms *terms,
 	if (catalog_value_type(dropped) == CATALOG_VALUE_LIST && catalog_value_count(entry) == 1) {
 		for (size_t i = 0; i < catalog_value_count(dropped); i++)
 			if (!is_path(catalog_value_text(element(dropped, i))))
-				return "drop takes a list of paths";
+				return "drop requires an array of paths";
 		return NULL;
 	}
 	if (catalog_value_type(entry) != CATALOG_VALUE_LIST || catalog_value_count(entry) > 3 ||
@@ -339,12 +339,12 @@ static const char *check_entry(const struct catalog_reader_terms *terms,
 		return "expected [PATH, PROPERTY], [PATH, PROPERTY, CONVERTER] or {drop: [PATH, "
 		       "...]}";
 	if (!is_path(row.from) || !is_path(row.to))
-		return "a name in a path has more than 63 bytes";
+		return "a name in a path is too long (limit 63 bytes)";
 	if (row.converter == NULL || catalog_value_type(row.converter) == CATALOG_VALUE_LIST ||
 	    (name != NULL && terms->exists(terms->arg, name)))
 		return NULL;
-	return "unknown converter; give a table, a built-in converter, or a function whose "
-	       "\"def\" begins a line";
+	return "unknown converter; use a table, a built-in converter, or a function whose \"def\" "
+	       "begins a line";
 }
 
 const char *catalog_reader_terms_check(const struct catalog_reader_terms *terms,
@@ -353,7 +353,7 @@ const char *catalog_reader_terms_check(const struct catalog_reader_terms *terms,
 {
 	if (catalog_value_type(table) != CATALOG_VALUE_LIST) {
 		*ret_entry = table;
-		return "expected a list of rows";
+		return "expected an array of rows";
 	}
 	for (size_t i = 0; i < catalog_value_count(table); i++) {
 		const struct catalog_value *entry = element(table, i), *inner = element(entry, 2);

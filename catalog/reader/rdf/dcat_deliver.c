@@ -45,9 +45,10 @@ int catalog_reader_dcat_deliver(struct catalog_reader_graph *graph,
 		place.line = dataset.line;
 		place.name = dataset.subject;
 		if (dataset.node == NULL) {
-			r = catalog_reader_sink_reject(sink, &place, dataset.subject,
-						       "a dataset of at most 8 MiB and 50,000 "
-						       "nodes, with what it points to");
+			r = catalog_reader_sink_reject(
+				sink, &place, dataset.subject,
+				"a dataset of at most 8 MiB and 50,000 RDF nodes, including the "
+				"nodes that it refers to");
 			continue;
 		}
 		catalog_reader_dcat_build(dataset.node, language, &build, identifier);
@@ -58,9 +59,8 @@ int catalog_reader_dcat_deliver(struct catalog_reader_graph *graph,
 		r = 0;
 	if (r == 0 && sink->count == count && catalog_reader_graph_is_foreign(graph)) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "the file is RDF, but nothing in it is a dcat:Dataset or a dcat:Catalog; "
-			 "check "
-			 "that it is a DCAT catalogue");
+			 "the RDF file contains no dcat:Dataset or dcat:Catalog; check that it is "
+			 "a DCAT catalogue");
 		return -EBADMSG;
 	}
 	return r;

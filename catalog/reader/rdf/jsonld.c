@@ -75,9 +75,9 @@ static int reject(struct reading *reading, const struct catalog_reader_json_item
 	struct catalog_reader_place place = {.line = item->line};
 	char found[300];
 
-	snprintf(found, sizeof found, "line %" PRIu64 ", column %zu: %s",
+	snprintf(found, sizeof found, "an error at line %" PRIu64 ", column %zu (%s)",
 		 item->line + error->line - 1, error->column, error->text);
-	return catalog_reader_sink_reject(reading->sink, &place, found, "JSON (RFC 8259)");
+	return catalog_reader_sink_reject(reading->sink, &place, found, "valid JSON (RFC 8259)");
 }
 
 /* Read an item; one that cannot be read is told as rejected, and *ret_value is NULL: datasets may
@@ -91,14 +91,16 @@ static int read_item(struct reading *reading, const struct catalog_reader_json_i
 
 	*ret_value = NULL;
 	if (item->is_too_big)
-		return catalog_reader_sink_reject(reading->sink, &place, "a record over the limit",
+		return catalog_reader_sink_reject(reading->sink, &place,
+						  "a record that is too large",
 						  "a record of at most 8 MiB");
 	r = catalog_json_read(item->text, ret_value, &error);
 	if (r == -EBADMSG)
 		return reject(reading, item, &error);
 	if (r == -E2BIG)
-		return catalog_reader_sink_reject(reading->sink, &place, "JSON nested too deep",
-						  "brackets at most 24 deep");
+		return catalog_reader_sink_reject(reading->sink, &place,
+						  "JSON that is nested too deeply",
+						  "at most 24 levels of nesting");
 	return r;
 }
 
@@ -198,11 +200,10 @@ int catalog_reader_jsonld_read(struct catalog_reader_source *source,
 	/* Without its context a document says nothing, unless its names are DCAT's. */
 	if ((r == 0 || r == -EBADMSG) && sink->count == count &&
 	    reading->nodes.unknown[0] != '\0') {
-		snprintf(
-			ret_error->text, sizeof ret_error->text,
-			"the @context \"%.120s\" is not one that fedcat knows, and nothing is ever "
-			"fetched; write the context itself into the file",
-			reading->nodes.unknown);
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "unknown @context \"%.120s\"; remote contexts are not downloaded, so "
+			 "include the context in the file",
+			 reading->nodes.unknown);
 		r = -EBADMSG;
 	}
 	catalog_reader_graph_free(reading->graph);

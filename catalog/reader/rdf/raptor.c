@@ -118,7 +118,7 @@ static void on_statement(void *arg, raptor_statement *s)
 		if (literal->datatype != NULL)
 			statement.datatype = (const char *)raptor_uri_as_string(literal->datatype);
 		if (strlen(statement.object) != literal->string_len) {
-			fail(raptor, line_of(raptor), "found U+0000 in a text");
+			fail(raptor, line_of(raptor), "a NUL character (U+0000) in a string");
 			return;
 		}
 	} else {
@@ -131,7 +131,7 @@ static void on_statement(void *arg, raptor_statement *s)
 	if (!is_good(statement.subject) || !is_good(statement.predicate) ||
 	    !is_good(statement.object) || !is_good(statement.language) ||
 	    !is_good(statement.datatype)) {
-		fail(raptor, line_of(raptor), "found text that is not UTF-8");
+		fail(raptor, line_of(raptor), "invalid UTF-8");
 		return;
 	}
 	raptor->silent_bytes = 0;
@@ -235,7 +235,7 @@ static int parse(struct catalog_reader_raptor *raptor, struct catalog_span bytes
 {
 	if (raptor_parser_parse_chunk(raptor->parser, bytes.len > 0 ? bytes.bytes : NULL, bytes.len,
 				      is_last) != 0)
-		fail(raptor, line_of(raptor), "what follows is no RDF that can be read");
+		fail(raptor, line_of(raptor), "invalid RDF syntax");
 	return raptor->result;
 }
 
@@ -268,7 +268,7 @@ static int parse_xml(void *arg, struct catalog_span bytes)
 			raptor->silent_bytes += raptor->gate.entity_bytes;
 	if (raptor->silent_bytes <= SILENT_BYTES_MAX)
 		return parse(raptor, bytes, bytes.len == 0);
-	fail(raptor, line_of(raptor), "there are more than 16 MiB without one statement of RDF");
+	fail(raptor, line_of(raptor), "more than 16 MiB of input without an RDF statement");
 	return raptor->result;
 }
 

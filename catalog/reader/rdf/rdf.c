@@ -179,15 +179,15 @@ static int reject(struct reading *reading, uint64_t line, const char *found)
 
 	if (++reading->rejected > REJECTED_MAX) {
 		snprintf(reading->error->text, sizeof reading->error->text,
-			 "line %" PRIu64 ": more than 10,000 statements are wrong, the last: %.120s; "
-			 "check that the file is what it seems to be",
+			 "line %" PRIu64 ": too many invalid statements (limit 10,000; last error: "
+					 "%.120s); check the format of the file",
 			 line, found);
 		return -EBADMSG;
 	}
 	return catalog_reader_sink_reject(reading->sink, &place, found,
 					  reading->format == CATALOG_READER_TURTLE
-						  ? "a statement of RDF in Turtle"
-						  : "a statement of RDF in N-Triples");
+						  ? "a valid Turtle statement"
+						  : "a valid N-Triples statement");
 }
 
 /* A prefix that nobody declared stands for itself: what it names is kept under the name that the
@@ -276,8 +276,8 @@ static int take_directive(struct reading *reading)
 		goto out; /* said before */
 	if (len + reading->text.len > DIRECTIVES_BYTES_MAX) {
 		snprintf(reading->error->text, sizeof reading->error->text,
-			 "line %" PRIu64 ": there are more than 256 KiB of prefixes; give the file "
-			 "in parts or as N-Triples",
+			 "line %" PRIu64 ": too many prefix declarations (limit 256 KiB); split "
+					 "the file or convert it to N-Triples",
 			 reading->statement_line);
 		return -EBADMSG;
 	}
@@ -320,7 +320,7 @@ static int end_statement(struct reading *reading, bool is_directive)
 	} else if (reading->cut.has_brace) {
 		/* libraptor2 2.0 would take it for TriG, and reads "<>{" through NULL. */
 		reading->text.len = reading->statement_offset;
-		r = reject(reading, reading->word_line, "a brace, as TriG has around graphs");
+		r = reject(reading, reading->word_line, "a brace (TriG graph syntax)");
 	} else if (is_directive) {
 		/* The batch before it was written without it. */
 		size_t len = reading->text.len - reading->statement_offset;
@@ -425,8 +425,8 @@ static int end_text(struct reading *reading)
 	    !catalog_reader_turtle_may_end(&reading->cut)) {
 		snprintf(reading->error->text, sizeof reading->error->text,
 			 "line %" PRIu64
-			 ": the file ends within the statement that begins there, so "
-			 "nothing of it was read; give the whole file",
+			 ": the file ends inside the statement that begins on this line, so no "
+			 "records were read; check that the file is complete",
 			 reading->word_line);
 		return -EBADMSG;
 	}
@@ -450,7 +450,8 @@ static int feed_xml(struct reading *reading, struct catalog_span bytes, bool is_
 
 	if (r == -EBADMSG)
 		snprintf(reading->error->text, sizeof reading->error->text,
-			 "line %" PRIu64 ": %s; nothing of the file was read, correct it there",
+			 "line %" PRIu64
+			 ": %s; no records can be read until this error is corrected",
 			 error.line, error.text);
 	return r;
 }
@@ -515,12 +516,11 @@ static int fail_empty(const struct reading *reading)
 	if (reading->format != CATALOG_READER_RDFXML ||
 	    (len >= 3 && strcmp(root + len - 3, "RDF") == 0))
 		snprintf(reading->error->text, sizeof reading->error->text,
-			 "the file holds no statement of RDF, so it is no catalogue; check that it "
-			 "is whole");
+			 "the file contains no RDF statements; check that it is complete");
 	else
 		snprintf(reading->error->text, sizeof reading->error->text,
-			 "this is XML, but not DCAT in RDF/XML: its root element is \"%s\", and it "
-			 "holds no statement of RDF; export the catalogue as DCAT",
+			 "the XML file is not DCAT in RDF/XML: its root element is \"%s\" and it "
+			 "contains no RDF statements; export the catalogue as DCAT",
 			 root);
 	return -EBADMSG;
 }

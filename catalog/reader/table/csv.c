@@ -125,8 +125,8 @@ static void reject(struct catalog_reader_row *row, const char *found, const char
 /* The row whose quote is open is none.  What follows its first line, up to at, is doubtful. */
 static int give_up_row(struct reading *reading, bool is_stray, struct catalog_reader_row *row)
 {
-	reject(row, "a quote that is never closed",
-	       "a closing quote; quotes within a text are doubled");
+	reject(row, "an unclosed quotation mark",
+	       "a closing quotation mark; write \"\" for a quotation mark inside a cell");
 	reading->doubtful_end = reading->cells.expected == 0 ? 0
 				: is_stray                   ? reading->last_line
 							     : UINT64_MAX;
@@ -184,7 +184,7 @@ static int next_row(struct reading *reading, struct catalog_reader_row *row)
 	if (r != 0 || row->found != NULL)
 		return r;
 	if (reading->cells.is_too_long)
-		reject(row, "a record over the limit", "a record of at most 8 MiB");
+		reject(row, "a record that is too large", "a record of at most 8 MiB");
 	else if (is_cut_off(reading, has_end))
 		reading->cut_line = row->line;
 	else
@@ -387,8 +387,8 @@ int catalog_reader_csv_read(struct catalog_reader_source *source,
 	if (r == 0 && reading.cut_line > 0) {
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "line %" PRIu64
-			 ": the file ends within a row, which was not read; copy or export it "
-			 "again, or end that line if nothing is missing",
+			 ": the file ends in the middle of a row, which was not read; copy or "
+			 "export the file again, or add a final line break if the row is complete",
 			 reading.cut_line);
 		r = -EBADMSG;
 	}

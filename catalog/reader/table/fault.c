@@ -35,11 +35,12 @@ const char *catalog_reader_fault_find(const struct catalog_reader_row *row, size
 		return row->found;
 	}
 	if (catalog_reader_fault_beside(row, columns, room) != NULL) {
-		*ret_expected = "a cell for each column, in quotes if it holds the delimiter";
+		*ret_expected = "one cell per column; put quotation marks around a cell that "
+				"contains the delimiter";
 		return "more cells than the header has columns";
 	}
 	if (is_utf8(row->cells))
 		return NULL;
-	*ret_expected = "text in one encoding, best UTF-8";
-	return "bytes that are no text in the encoding of the file";
+	*ret_expected = "text in a single encoding, preferably UTF-8";
+	return "bytes that are not valid in the encoding of the file";
 }

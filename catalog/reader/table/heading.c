@@ -135,22 +135,20 @@ int catalog_reader_heading_refuse(const struct catalog_reader_heading *heading,
 {
 	if (heading->is_register)
 		snprintf(ret_error->text, sizeof ret_error->text, "%s",
-			 "this is a list of people, places, goods, papers, events or variables, by "
-			 "its columns, and not of datasets; if each row is a dataset all the same, "
-			 "say "
-			 "so with --map 'COLUMN=title'");
+			 "the columns suggest a list of people, places, goods, papers, events or "
+			 "variables, not a list of datasets; if each row is a dataset, select the "
+			 "title column with --map 'COLUMN=title'");
 	else if (heading->is_data)
-		snprintf(
-			ret_error->text, sizeof ret_error->text, "%s",
-			"these are data, names with numbers, and no list of datasets: list the "
-			"dataset in a row, with a title, a description and the link to it; if each "
-			"row is a dataset all the same, say so with --map 'COLUMN=title'");
+		snprintf(ret_error->text, sizeof ret_error->text, "%s",
+			 "the table appears to contain data (names and numbers), not a list of "
+			 "datasets; describe the dataset in one row with a title, a description "
+			 "and a link, or, if each row is a dataset, select the title column with "
+			 "--map 'COLUMN=title'");
 	else
-		snprintf(
-			ret_error->text, sizeof ret_error->text,
-			"none of the first %d lines is a header that names a column for the title; "
-			"call one \"title\", or say which it is with --map 'COLUMN=title'",
-			CATALOG_READER_HEADING_ROWS_MAX);
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "no header with a title column found in the first %d lines; name one "
+			 "column \"title\" or select the title column with --map 'COLUMN=title'",
+			 CATALOG_READER_HEADING_ROWS_MAX);
 	return -EBADMSG;
 }
 

@@ -30,7 +30,7 @@ void catalog_reader_left_out_note(const struct catalog_reader_left_out *left_out
 
 	if (options->noted == NULL || left_out->rows == 0)
 		return;
-	snprintf(sentence, sizeof sentence, "%zu row%s %s, such as line %" PRIu64 ": \"%.*s\"",
+	snprintf(sentence, sizeof sentence, "%zu row%s %s, for example line %" PRIu64 ": \"%.*s\"",
 		 left_out->rows, left_out->rows == 1 ? "" : "s", why, left_out->line,
 		 (int)catalog_reader_text_cut(text, strlen(text), TOLD_BYTES), text);
 	note.text = sentence;
@@ -45,7 +45,7 @@ void catalog_reader_left_out_row(const struct catalog_reader_options *options, u
 
 	if (options->noted == NULL)
 		return;
-	snprintf(text, sizeof text, "line %" PRIu64 " %s, and was left out", line, why);
+	snprintf(text, sizeof text, "line %" PRIu64 " was skipped because it %s", line, why);
 	note.text = text;
 	options->noted(options->noted_arg, &note);
 }
@@ -58,8 +58,8 @@ void catalog_reader_left_out_hidden(const struct catalog_reader_options *options
 	if (options->noted == NULL || rows == 0)
 		return;
 	snprintf(text, sizeof text,
-		 "%zu hidden row%s left out: show %s in the workbook, where a filter may be on, or "
-		 "add --include hidden",
+		 "%zu hidden row%s skipped; to publish %s, unhide the rows or clear the filter in "
+		 "the workbook, or use --include hidden",
 		 rows, rows == 1 ? "" : "s", rows == 1 ? "it" : "them");
 	note.text = text;
 	options->noted(options->noted_arg, &note);
@@ -73,7 +73,8 @@ void catalog_reader_left_out_all(const struct catalog_reader_options *options, u
 	if (options->noted == NULL)
 		return;
 	snprintf(text, sizeof text,
-		 "line %" PRIu64 " was read as the header, and no dataset stands below it", header);
+		 "line %" PRIu64 " was read as the header, but there are no datasets below it",
+		 header);
 	note.text = text;
 	options->noted(options->noted_arg, &note);
 }

@@ -45,15 +45,14 @@ void catalog_reader_listopad_note(const struct catalog_reader_columns *columns,
 				  const struct catalog_reader_options *options)
 {
 	struct catalog_reader_note note = {.kind = "dates", .name = column->name};
-	char text[160];
+	char text[200];
 
 	if (column->listopads == 0 || catalog_reader_listopad_month(columns) != NULL)
 		return;
-	snprintf(
-		text, sizeof text,
-		"%zu date%s in \"listopad\" left out: that is October in Croatian, and November in "
-		"Polish and Czech; write 2019-10-12",
-		column->listopads, column->listopads == 1 ? "" : "s");
+	snprintf(text, sizeof text,
+		 "%zu date%s with the month \"listopad\" omitted because it means October in "
+		 "Croatian but November in Polish and Czech; write dates as YYYY-MM-DD",
+		 column->listopads, column->listopads == 1 ? "" : "s");
 	note.text = text;
 	options->noted(options->noted_arg, &note);
 }

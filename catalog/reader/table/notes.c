@@ -23,36 +23,36 @@ static void tell_column(const struct catalog_reader_column *column,
 	if (column->is_hidden && column->has_cells &&
 	    column->release == CATALOG_READER_RELEASE_NONE)
 		tell(column, options, "column",
-		     "hidden in the workbook, and left out; show it there, or add --include "
-		     "hidden");
+		     "hidden column skipped; to publish it, unhide it in the workbook or use "
+		     "--include hidden");
 	if (column->is_left_out && !column->is_mapped && !column->is_hidden)
 		tell(column, options, "column",
-		     column->is_tally
-			     ? "it counts what people do, which changes no dataset, and was "
-			       "left out"
-			     : "it counts the rows, and was left out");
+		     column->is_tally ? "column skipped because it contains usage statistics, such "
+					"as views or downloads"
+				      : "column skipped because it contains row numbers");
 	if (column->header.property == NULL && !column->is_left_out &&
 	    (column->release == CATALOG_READER_RELEASE_NONE || column->has_other_than_answers) &&
 	    catalog_reader_hidden_named(column->name, &reason) != 0 && /* "private" */
 	    (column->has_name || column->has_cells))
 		tell(column, options, "column",
-		     "not understood, and kept under its own name; --map 'COLUMN=property' says "
-		     "what it holds");
+		     "column not recognised and kept under its own name; use --map "
+		     "'COLUMN=property' to assign a property");
 	if (column->is_release_likely && column->has_secrets)
 		tell(column, options, "column",
-		     "read as what says which rows are not for the public; --map 'COLUMN=none' "
-		     "publishes them all the same");
+		     "column used to decide which rows are not public; use --map 'COLUMN=none' to "
+		     "ignore the column and publish these rows");
 	if (column->is_guessed && column->header.property == catalog_reader_property_named("title"))
 		tell(column, options, "column",
-		     "not understood, but it stands where titles do, and was read as the title; "
-		     "--map 'COLUMN=title' says which it is");
+		     "column not recognised, but read as the title because of its position; use "
+		     "--map 'COLUMN=title' to select the title column");
 	else if (column->is_guessed && column->header.property != NULL)
 		tell(column, options, "column",
 		     column->header.property->kind == CATALOG_READER_PROPERTY_LINK
-			     ? "not understood, but it holds links, and was read as that; --map "
-			       "'COLUMN=property' says otherwise"
-			     : "not understood, but it holds e-mail addresses, and was read as the "
-			       "contact's; --map 'COLUMN=property' says otherwise");
+			     ? "column not recognised, but read as links because it contains URLs; "
+			       "use --map 'COLUMN=property' to assign another property"
+			     : "column not recognised, but read as the contact because it contains "
+			       "email addresses; use --map 'COLUMN=property' to assign another "
+			       "property");
 }
 
 /* Which of its cells were left out. */
@@ -65,8 +65,8 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 
 	if (unclear > 0) {
 		snprintf(text, sizeof text,
-			 "%zu date%s such as %s left out: no other date shows which number is the "
-			 "day; write 2019-04-03",
+			 "%zu date%s such as %s omitted because the order of day and month is "
+			 "ambiguous; write dates as YYYY-MM-DD",
 			 unclear, unclear == 1 ? "" : "s", column->unclear_date);
 		tell(column, options, "dates", text);
 	}
@@ -74,14 +74,15 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 		const char *them = column->cut_numbers == 1 ? "it" : "them";
 
 		snprintf(text, sizeof text,
-			 "%zu number%s such as 1.2E+12 left out, since a spreadsheet has cut %s: "
-			 "give the column the format \"text\" there, and enter %s again",
+			 "%zu number%s such as 1.2E+12 omitted because a spreadsheet program has "
+			 "rounded %s; format the column as text and enter %s again",
 			 column->cut_numbers, column->cut_numbers == 1 ? "" : "s", them, them);
 		tell(column, options, "column", text);
 	}
 	if (column->relative_links > 0 && columns->base_url == NULL) {
 		snprintf(text, sizeof text,
-			 "%zu link%s without a host left out; --base URL says where the files lie",
+			 "%zu relative link%s omitted; use --base URL to set the location of the "
+			 "files",
 			 column->relative_links, column->relative_links == 1 ? "" : "s");
 		tell(column, options, "links", text);
 	}

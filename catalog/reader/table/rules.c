@@ -198,7 +198,7 @@ static const struct rule rules[CATALOG_READER_RULE_COUNT] = {
 	     .names = title_by_subject),
 	RULE(DATE_IS_ISSUED, "date-is-issued", "the column \"Date\" is the publication date",
 	     .names = date_is_issued),
-	RULE(REGISTER, "register", "the columns are those of a list of people, places or goods; it is refused",
+	RULE(REGISTER, "register", "the columns suggest a list of people, places or goods; the table is rejected",
 	     .names = is_register, .position = was_register),
 	RULE(COLUMN_BY_WORDS, "column-by-words", "a column is recognised by some words of its name",
 	     .names = column_by_words),
@@ -207,42 +207,42 @@ static const struct rule rules[CATALOG_READER_RULE_COUNT] = {
 	RULE(TITLE_BY_POSITION, "title-by-position", "the first unknown column is the title",
 	     .names = title_by_position),
 
-	RULE(DOCUMENT_TEXT, "document-text", "the rows are a document with numbered headings; it is refused",
+	RULE(DOCUMENT_TEXT, "document-text", "the rows are a document with numbered headings; the table is rejected",
 	     .columns = is_document_text),
 	RULE(LINKS_BY_CONTENT, "links-by-content", "a column is recognised by the links in its cells",
 	     .columns = links_by_content),
-	RULE(DATA_TABLE, "data-table", "the rows are data rather than datasets; the table is refused",
+	RULE(DATA_TABLE, "data-table", "the rows are data rather than datasets; the table is rejected",
 	     .columns = is_data_table),
 	RULE(MERGED_CELLS, "merged-cells", "empty cells left of the title take the value above them",
 	     .columns = has_merged_cells),
 
 	RULE(NOTE_BESIDE, "note-beside", "a cell to the right of the header's columns is ignored",
-	     .summary = "with a note beside the table, which was left out"),
+	     .summary = "with an ignored note beside the table"),
 	RULE(CONTINUATION, "continuation", "a row describes another file of the dataset above it",
 	     .summary = NULL),
 	RULE(TOTAL, "total", "a row of totals is skipped",
 	     .row = is_total, .each = "is a row of totals"),
 	RULE(LITERATURE, "literature", "a book, an article or a chart is skipped",
-	     .row = is_literature, .summary = "of another type than datasets left out", .quotes_title = true),
+	     .row = is_literature, .summary = "skipped because the item type is not a dataset", .quotes_title = true),
 	RULE(FOLDER, "folder", "a row of the type \"folder\" is skipped",
-	     .row = is_folder, .summary = "with the type \"folder\" left out", .quotes_title = true),
+	     .row = is_folder, .summary = "skipped because the item type is \"folder\"", .quotes_title = true),
 	RULE(HEADING_OR_NOTE, "heading-or-note", "a section heading, a footnote or a legend is skipped",
-	     .row = is_heading_or_note, .summary = "with one cell alone left out as heading or note"),
+	     .row = is_heading_or_note, .summary = "with a single cell skipped as a heading or note"),
 	RULE(REPEATED_HEADER, "repeated-header", "a repeated or translated header is skipped",
 	     .row = catalog_reader_kind_is_header),
 	RULE(HINT, "hint", "a row of instructions, examples or units below the header is skipped",
-	     .row = catalog_reader_kind_is_hint, .each = "says what belongs into the columns"),
+	     .row = catalog_reader_kind_is_hint, .each = "explains how to fill in the columns"),
 
 	RULE(SHARED_LINK, "shared-link", "a link that several datasets share is not used as an id",
 	     .summary = NULL),
-	RULE(STRUCK_OUT, "struck-out", "a row that is struck out is not published",
-	     .summary = "struck out, and so left out (--include deleted publishes them)"),
+	RULE(STRUCK_OUT, "struck-out", "a row in strikethrough text is not published",
+	     .summary = "in strikethrough text not published (override with --include deleted)"),
 	RULE(MARKED_PRIVATE, "marked-private", "a row with a remark such as \"Do not publish\" is not published",
-	     .summary = "left out for what is written there (--include publishes them)"),
+	     .summary = "not published because of a remark in the row (override with --include)"),
 	RULE(PRIVATE_SECTION, "private-section", "a row below a heading such as \"Not for publication\" is not published",
-	     .summary = "left out for the heading above (--include publishes them)"),
-	RULE(PRIVATE_FILE, "private-file", "a private file is left out of a public dataset",
-	     .summary = "with a file that is not for the public left out of a dataset that is"),
+	     .summary = "not published because of the section heading (override with --include)"),
+	RULE(PRIVATE_FILE, "private-file", "a private file is omitted from a public dataset",
+	     .summary = "with a private file omitted from a public dataset"),
 };
 /* clang-format on */
 
@@ -319,7 +319,7 @@ void catalog_reader_rules_report(const struct table *table)
 
 		if (rules[i].summary != NULL)
 			catalog_reader_left_out_note(&table->fired[i],
-						     is_legend ? "left out as headings and notes"
+						     is_legend ? "skipped as headings or notes"
 							       : rules[i].summary,
 						     options);
 		if (options->explains && options->noted != NULL)

@@ -428,8 +428,9 @@ static int read_turned(struct table *table, struct catalog_reader_error *ret_err
 
 	if (r == -E2BIG) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "the names of the properties stand below one another, with more than %d "
-			 "rows or 8 MiB: give each dataset a row, and the names the first one",
+			 "the table has its property names in a column and is too large for this "
+			 "layout (limit %d rows or 8 MiB); put the names in the first row and each "
+			 "dataset in its own row",
 			 CATALOG_READER_ROWS_CELLS_MAX);
 		r = -EBADMSG;
 	}
@@ -437,7 +438,7 @@ static int read_turned(struct table *table, struct catalog_reader_error *ret_err
 		return r;
 	if (catalog_reader_turned_end(turned) > 0)
 		catalog_reader_left_out_row(table->options, catalog_reader_turned_end(turned),
-					    "begins a list of the columns of the data");
+					    "begins a data dictionary");
 	table->rows = catalog_reader_turned_rows(turned);
 	table->header.line = table->header.turned_column + 1;
 	r = read_table(table);
@@ -484,9 +485,9 @@ static int read_tables(const struct catalog_reader_rows *rows,
 		r = catalog_reader_heading_refuse(&table.header, ret_error);
 	if (r == -EBADMSG && ret_error->text[0] == '\0')
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "below line %" PRIu64
-			 " stands the text of a document, with numbered headings: "
-			 "list the datasets in a table, with a row for each",
+			 "the text below line %" PRIu64
+			 " is a document with numbered headings; list the datasets in a table with "
+			 "one row per dataset",
 			 table.header.line);
 	catalog_reader_dataset_free(table.open);
 	catalog_reader_columns_free(table.columns);

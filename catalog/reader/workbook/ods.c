@@ -102,7 +102,7 @@ int catalog_reader_ods_open(struct catalog_reader_workbook *workbook,
 
 	if (r == FOUND) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "this workbook is protected by a password: save it without one");
+			 "the workbook is password-protected; save it without a password");
 		return -EBADMSG;
 	}
 	if (r == 0 || r == -ENOENT)
@@ -111,7 +111,7 @@ int catalog_reader_ods_open(struct catalog_reader_workbook *workbook,
 	/* A text document (.odt) has tables, too. */
 	if (r == 0 && !listing.is_spreadsheet && workbook->tab_count == 0) {
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "this is an OpenDocument file without a table: list the datasets in one");
+			 "the OpenDocument file contains no table; list the datasets in a table");
 		r = -EBADMSG;
 	}
 	return r;

@@ -409,7 +409,7 @@ static int next(void *arg, struct catalog_reader_row *ret_row)
 					       .is_hidden = sheet->head.is_hidden};
 	if (sheet->head.is_too_wide || sheet->head.is_too_long)
 		*ret_row = (struct catalog_reader_row){
-			.found = "a record over the limit",
+			.found = "a record that is too large",
 			.expected = "a record of at most 500 cells and 8 MiB",
 			.line = sheet->head.number};
 	return 0;

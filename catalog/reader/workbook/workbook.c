@@ -19,7 +19,7 @@
 #define OLE2_MAGIC                                                                                 \
 	"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" /* [MS-CFB]: Office before 2007, and what is encrypted  \
 					    */
-#define NO_WORKBOOK "this ZIP file holds no workbook: unpack it"
+#define NO_WORKBOOK "the ZIP file is not a workbook; extract it and publish the extracted files"
 #define FOUND       1 /* what stops reading once all is known */
 
 struct opened {
@@ -120,12 +120,12 @@ static int open_ole2(struct opened *opened, struct catalog_reader_error *ret_err
 	int r;
 
 	if (has_entry(opened->workbook.zip.file, "EncryptedPackage"))
-		return fail(ret_error, "this workbook is protected by a password: open it and save "
-				       "it without one");
+		return fail(ret_error,
+			    "the workbook is password-protected; save it without a password");
 	r = catalog_reader_xls_open(&opened->workbook, &opened->xls, ret_error);
 	return r != -ENOENT ? r
-			    : fail(ret_error, "this is a file of an Office program before 2007: "
-					      "open it and save its table as .xlsx or CSV");
+			    : fail(ret_error, "unsupported input: an Office document from before "
+					      "2007; open it and save its table as .xlsx or CSV");
 }
 
 /* What a ZIP file is, by the parts that it has. */
@@ -194,7 +194,8 @@ static int open_flat(struct opened *opened, struct catalog_reader_error *ret_err
 	if (r == FOUND && strcmp(root, "document") == 0)
 		return catalog_reader_ods_open(&opened->workbook, ret_error);
 	return r == FOUND || r == -EBADMSG
-		       ? fail(ret_error, "this is no workbook: give .xlsx, .xls or .ods")
+		       ? fail(ret_error,
+			      "the file is not a workbook; use an .xlsx, .xls or .ods file")
 		       : r;
 }
 
@@ -214,22 +215,24 @@ static int open_workbook(struct opened *opened, struct catalog_reader_error *ret
 		return r;
 	switch (kind) {
 	case KIND_ENCRYPTED:
-		return fail(ret_error, "this workbook is protected by a password: open it and save "
-				       "it without one");
+		return fail(ret_error,
+			    "the workbook is password-protected; save it without a password");
 	case KIND_NUMBERS:
-		return fail(ret_error, "this is a workbook of Numbers, which is not read: export "
-				       "it as Excel (.xlsx)");
+		return fail(
+			ret_error,
+			"unsupported input: an Apple Numbers workbook; export it as Excel (.xlsx)");
 	case KIND_TEXT:
-		return fail(ret_error, "this is a presentation: save its table as .xlsx or CSV");
+		return fail(ret_error,
+			    "unsupported input: a presentation; save its table as .xlsx or CSV");
 	case KIND_XLSB:
-		return fail(ret_error, "this is a binary workbook (.xlsb), which is not read: open "
-				       "it and save it as .xlsx");
+		return fail(ret_error, "unsupported input: a binary workbook (.xlsb); open it and "
+				       "save it as .xlsx");
 	case KIND_DOCX:
 		opened->is_docx = true;
 		r = catalog_reader_docx_open(&opened->workbook, ret_error);
 		return r != -ENOENT ? r
-				    : fail(ret_error, "this is a text document without a table: "
-						      "list the datasets in one");
+				    : fail(ret_error, "the document contains no table; list the "
+						      "datasets in a table");
 	case KIND_ODS:
 		r = catalog_reader_ods_open(&opened->workbook, ret_error);
 		return r != -ENOENT ? r : fail(ret_error, NO_WORKBOOK);
@@ -238,8 +241,8 @@ static int open_workbook(struct opened *opened, struct catalog_reader_error *ret
 		return r != -ENOENT ? r : fail(ret_error, NO_WORKBOOK);
 	case KIND_UNKNOWN: break;
 	}
-	return fail(ret_error, "this is a ZIP file and no workbook: unpack it, and publish what is "
-			       "in it");
+	return fail(ret_error,
+		    "the ZIP file is not a workbook; extract it and publish the extracted files");
 }
 
 /* --- what is said ------------------------------------------------------------------------ */
@@ -263,9 +266,8 @@ static void note_gaps(const struct opened *opened, const char *name)
 	if (gaps->errors > 0)
 		note(opened, "cells", name, text);
 	snprintf(text, sizeof text,
-		 "%" PRIu64
-		 " formula%s without a result read as empty: open the workbook, and save "
-		 "it again",
+		 "%" PRIu64 " formula%s without a saved result read as empty; open the workbook "
+			    "and save it again",
 		 gaps->unsaved, gaps->unsaved == 1 ? "" : "s");
 	if (gaps->unsaved > 0)
 		note(opened, "cells", name, text);
@@ -362,8 +364,8 @@ static int read_sheet(struct opened *opened, size_t i, bool is_named,
 			   ret_error);
 
 	if (r == -E2BIG)
-		r = fail(ret_error, "a sheet holds more than 200 times the size of the file, as "
-				    "none does: save the table alone, or as CSV");
+		r = fail(ret_error, "a sheet expands to more than 200 times the size of the file; "
+				    "save the table in a separate workbook or as CSV");
 	if (r == 0)
 		r = catalog_reader_sheet_rows(sheet, &rows);
 	if (r == 0)
@@ -410,7 +412,7 @@ static int read_named(struct opened *opened, const char *name,
 		return read_sheet(opened, found, true, ret_error);
 	write_names(workbook, names, sizeof names);
 	snprintf(ret_error->text, sizeof ret_error->text,
-		 "no sheet is called \"%.60s\"; there are %s", name, names);
+		 "sheet \"%.60s\" not found; available sheets: %s", name, names);
 	return -EBADMSG;
 }
 
@@ -435,17 +437,16 @@ static int fail_sheets(const struct opened *opened, struct catalog_reader_error 
 		if (tab->is_hidden || !is_withheld(opened, tab))
 			continue;
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "the sheet \"%.60s\" is called as one that is not for the public: if it "
-			 "is, read it with --sheet '%.60s'",
+			 "the name of the sheet \"%.60s\" suggests that it is not public; to "
+			 "publish it, use --sheet '%.60s'",
 			 tab->name, tab->name);
 		return -EBADMSG;
 	}
 	write_names(workbook, names, sizeof names);
-	snprintf(
-		ret_error->text, sizeof ret_error->text,
-		"no sheet (%s) has a header that names a column for the title; call one \"title\", "
-		"or say which it is with --map 'COLUMN=title'",
-		names);
+	snprintf(ret_error->text, sizeof ret_error->text,
+		 "no sheet (%s) has a header with a title column; name one column \"title\" or "
+		 "select the title column with --map 'COLUMN=title'",
+		 names);
 	return -EBADMSG;
 }
 
@@ -462,13 +463,14 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 		size_t before = opened->read;
 
 		if (workbook->tabs[i].is_hidden) {
-			r = pass_over(opened, i, "hidden, and not read; --sheet NAME reads it");
+			r = pass_over(opened, i,
+				      "hidden sheet skipped; use --sheet NAME to read it");
 			continue;
 		}
 		if (is_withheld(opened, &workbook->tabs[i])) {
 			r = pass_over(opened, i,
-				      "not read, since its name says that it is not for the "
-				      "public; --sheet NAME reads it");
+				      "sheet skipped because its name suggests that it is not "
+				      "public; use --sheet NAME to read it");
 			continue;
 		}
 		if (wants_all || before == 0)
@@ -477,9 +479,9 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 			r = pass_over(
 				opened, i,
 				wants_all || before == 0
-					? "not read: no header names a title"
-					: "not read; --sheet NAME reads it, --sheet all reads "
-					  "every sheet that names a title");
+					? "sheet skipped because it has no title column"
+					: "sheet skipped; use --sheet NAME to read it, or --sheet "
+					  "all to read every sheet that has a title column");
 	}
 	return r != 0 || opened->read > 0 ? r : fail_sheets(opened, ret_error);
 }

@@ -12,7 +12,7 @@
 #include "catalog/reader/workbook/cell.h"
 #include "catalog/reader/workbook/compound.h"
 
-#define DAMAGED "this workbook (.xls) is damaged: open it and save it as .xlsx"
+#define DAMAGED "the workbook (.xls) is damaged; open it and save it as .xlsx"
 
 /* The records that matter. */
 enum {
@@ -145,9 +145,8 @@ static int read_globals(struct catalog_reader_xls *xls, struct catalog_reader_er
 	int r = catalog_reader_biff_next(biff);
 
 	if (r == 0 && biff->type != BEGIN)
-		return fail(ret_error,
-			    "this workbook is of Excel 4 or older: open it and save it as "
-			    ".xlsx");
+		return fail(ret_error, "unsupported input: a workbook from Excel 4 or older; open "
+				       "it and save it as .xlsx");
 	biff->is_old = r == 0 && catalog_reader_biff_number(biff, 2) < 0x600;
 	while (r == 0) {
 		r = catalog_reader_biff_next(biff);
@@ -155,9 +154,9 @@ static int read_globals(struct catalog_reader_xls *xls, struct catalog_reader_er
 			break;
 		switch (biff->type) {
 		case PASSWORD:
-			return fail(ret_error,
-				    "this workbook is protected by a password: open it and "
-				    "save it without one");
+			return fail(
+				ret_error,
+				"the workbook is password-protected; save it without a password");
 		case CODE_PAGE: take_code_page(xls); break;
 		case DATE_MODE: xls->is_from_1904 = catalog_reader_biff_number(biff, 2) == 1; break;
 		case FORMAT: r = take_format(xls); break;

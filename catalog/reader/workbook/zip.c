@@ -63,7 +63,7 @@ static la_ssize_t on_read(struct archive *archive, void *arg, const void **ret_b
 	size_t len = fread(opened->block, 1, BLOCK_BYTES, opened->zip->file);
 
 	if (len == 0 && ferror(opened->zip->file) != 0) {
-		archive_set_error(archive, EIO, "cannot be read");
+		archive_set_error(archive, EIO, "read error");
 		return -1;
 	}
 	*ret_block = opened->block;
@@ -107,8 +107,9 @@ static int open_zip(struct catalog_reader_zip *zip, struct opened **ret_opened,
 	}
 	if (archive_read_open1(opened->archive) != ARCHIVE_OK) {
 		close_zip(opened);
-		return fail(ret_error, "this ZIP file or workbook is cut off or damaged: copy or "
-				       "save it again");
+		return fail(
+			ret_error,
+			"the ZIP file or workbook is truncated or damaged; copy or save it again");
 	}
 	*ret_opened = opened;
 	return 0;
@@ -123,10 +124,10 @@ static int next_part(struct opened *opened, size_t *count, const char **ret_name
 	if (r == ARCHIVE_EOF)
 		return -ENOENT;
 	if (r != ARCHIVE_OK && r != ARCHIVE_WARN)
-		return fail(ret_error, "this ZIP file or workbook is damaged: save it again");
+		return fail(ret_error, "the ZIP file or workbook is damaged; save it again");
 	if (++*count > PARTS_MAX)
-		return fail(ret_error, "this ZIP file has more than 10,000 parts, which no "
-				       "workbook has: save the table alone");
+		return fail(ret_error, "the ZIP file or workbook has too many parts (limit "
+				       "10,000); save the table in a separate file");
 	*ret_name = archive_entry_pathname(*ret_entry);
 	if (*ret_name == NULL)
 		*ret_name = ""; /* letters that this locale has not: no part of ours */
@@ -217,13 +218,14 @@ static int feed(struct parsing *parsing, const char *block, size_t len,
 					len == 0);
 
 	if (parsing->gate.has_doctype)
-		return fail(ret_error, "this workbook declares a document type, as none does: save "
-				       "it again");
+		return fail(ret_error, "the workbook contains a DOCTYPE declaration, which is not "
+				       "allowed; open the workbook and save it again");
 	if (parsing->stopped != 0)
 		return parsing->stopped;
-	return r != -EBADMSG ? r
-			     : fail(ret_error, "this workbook is damaged: its XML cannot be "
-					       "read; open it and save it again");
+	return r != -EBADMSG
+		       ? r
+		       : fail(ret_error,
+			      "the workbook is damaged (invalid XML); open it and save it again");
 }
 
 /* Unpack the part that the archive is at into the parser, or only verify it if parsing is NULL. */
@@ -237,17 +239,15 @@ static int unpack(struct opened *opened, struct parsing *parsing,
 	do {
 		len = archive_read_data(opened->archive, block, sizeof block);
 		if (len < 0)
-			return fail(
-				ret_error,
-				archive_read_has_encrypted_entries(opened->archive) == 1
-					? "this file is protected by a password: save it "
-					  "without one"
-					: "this ZIP file or workbook is damaged: save it again");
+			return fail(ret_error,
+				    archive_read_has_encrypted_entries(opened->archive) == 1
+					    ? "the file is password-protected; save it without a "
+					      "password"
+					    : "the ZIP file or workbook is damaged; save it again");
 		opened->unpacked_bytes += (uint64_t)len;
 		if (opened->unpacked_bytes > catalog_reader_zip_bytes_max(opened->zip))
-			return fail(ret_error,
-				    "this file unpacks to more than 200 times its size, as no "
-				    "workbook does: save the table alone, or as CSV");
+			return fail(ret_error, "the file expands to more than 200 times its size; "
+					       "save the table in a separate workbook or as CSV");
 		if (parsing != NULL)
 			r = feed(parsing, block, (size_t)len, ret_error);
 	} while (len > 0 && r == 0);

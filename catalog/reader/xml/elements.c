@@ -259,11 +259,11 @@ static void tell_whole(struct reading *reading, struct catalog_value *value)
 		const char *found, *expected;
 	} faults[] = {
 		[FAULT_NONE] = {"", ""},
-		[FAULT_SIZE] = {"a record over the limit", "a record of at most 8 MiB"},
-		[FAULT_DEPTH] = {"elements nested too deep",
-				 "elements at most 100 deep in one another"},
-		[FAULT_BYTES] = {"bytes that are no character of the file's encoding",
-				 "text in one encoding"},
+		[FAULT_SIZE] = {"a record that is too large", "a record of at most 8 MiB"},
+		[FAULT_DEPTH] = {"elements that are nested too deeply",
+				 "at most 100 levels of nesting"},
+		[FAULT_BYTES] = {"bytes that are not valid in the encoding of the file",
+				 "text in a single encoding"},
 	};
 	struct catalog_problem problem = {0};
 	int r;
@@ -358,7 +358,7 @@ static void on_begin(void *parser, const xmlChar *name, const xmlChar *prefix, c
 	if (r == 0 && ++reading->outer > CATALOG_READER_ELEMENTS_DEPTH_MAX) {
 		reading->line = (int)element.line;
 		snprintf(reading->message, sizeof reading->message,
-			 "elements are more than %d deep in one another",
+			 "elements are nested too deeply (limit %d levels)",
 			 CATALOG_READER_ELEMENTS_DEPTH_MAX);
 		r = -EBADMSG;
 	}
@@ -428,13 +428,13 @@ static void on_reference(void *parser, const xmlChar *name)
 static void on_error(void *parser, xmlError *error)
 {
 	struct reading *reading = reading_of(parser);
-	const char *text = error->message == NULL ? "it is no XML" : error->message;
+	const char *text = error->message == NULL ? "not valid XML" : error->message;
 
 	/* A prefix that nobody declared is no reason to stop. */
 	if (error->level != XML_ERR_FATAL || reading->message[0] != '\0')
 		return;
 	if (error->code == XML_ERR_DOCUMENT_END && reading->depth + reading->outer > 0)
-		text = "the file ends within its elements";
+		text = "unexpected end of file (a closing tag is missing)";
 	reading->line = error->line;
 	snprintf(reading->message, sizeof reading->message, "%s", text);
 	reading->message[strcspn(reading->message, "\n")] = '\0';
@@ -570,7 +570,8 @@ int catalog_reader_elements_read(struct catalog_reader_source *source,
 			 reading->gate.refusal_line, reading->gate.refusal);
 	else if (r == -EBADMSG && reading->message[0] != '\0')
 		snprintf(ret_error->text, sizeof ret_error->text,
-			 "line %d: %s; nothing was read from there on, correct it there",
+			 "line %d: %s; the rest of the file cannot be read until this XML error is "
+			 "corrected",
 			 reading->line, reading->message);
 	close_frames(reading);
 	if (reading->parser != NULL) {

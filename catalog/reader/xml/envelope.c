@@ -223,7 +223,7 @@ static int end_csw(struct reading *reading)
 	    reading->sink->count != reading->csw.count)
 		return 0;
 	return reject_unknown(reading, reading->csw.line, &reading->csw.item,
-			      "ISO 19139 or csw:Record: ask with another outputSchema");
+			      "ISO 19139 or csw:Record; request another outputSchema");
 }
 
 /* --- OAI-PMH --------------------------------------------------------------------------------- */
@@ -272,7 +272,8 @@ static int fail_answer(const struct reading *reading, const struct catalog_value
 	if (text == NULL)
 		text = catalog_value_text(catalog_value_get(error, "ExceptionText"));
 	snprintf(reading->error->text, sizeof reading->error->text,
-		 "this is no catalogue, but a server's error: %.60s%s%.150s; ask it again",
+		 "the input is an error response from a server, not a catalogue: %.60s%s%.150s; "
+		 "repeat the request",
 		 code == NULL ? "" : code, code == NULL || text == NULL ? "" : ": ",
 		 text == NULL ? "" : text);
 	return -EBADMSG;
@@ -288,7 +289,7 @@ static int end_oai_record(struct reading *reading)
 		r = put_deleted(reading);
 	else if (!reading->oai.has_metadata)
 		r = reject_unknown(reading, reading->oai.line, &reading->oai.unknown,
-				   "oai_dc, DataCite, DDI Codebook or ISO 19139: ask with another "
+				   "oai_dc, DataCite, DDI Codebook or ISO 19139; request another "
 				   "metadataPrefix");
 	catalog_value_free(reading->oai.header);
 	memset(&reading->oai, 0, sizeof reading->oai);

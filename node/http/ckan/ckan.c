@@ -368,7 +368,7 @@ int node_ckan_answer(struct node_http_context *context, struct node_http_reply *
 	catalog_value_free(ask.result);
 	catalog_buffer_close(&ask.before);
 	catalog_buffer_close(&ask.after);
-	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+	return r == 0 ? 0 : node_error_set(ret_error, r, "write the file with json.dump()");
 }
 
 int node_ckan_version(struct node_http_context *context, struct node_http_reply *reply,
@@ -378,7 +378,7 @@ int node_ckan_version(struct node_http_context *context, struct node_http_reply 
 	reply->type = JSON_TYPE;
 	return catalog_buffer_print(&reply->body, "{\"version\":3}\n") == 0
 		       ? 0
-		       : node_error_set(ret_error, -ENOMEM, "out of memory");
+		       : node_error_set(ret_error, -ENOMEM, "write the file with json.dump()");
 }
 
 /* What status_show gives, without anything around it. */
@@ -391,7 +391,7 @@ int node_ckan_status(struct node_http_context *context, struct node_http_reply *
 	if (r == 0)
 		r = node_http_reply_json(reply, ask.result);
 	reply->type = JSON_TYPE;
-	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+	return r == 0 ? 0 : node_error_set(ret_error, r, "write the file with json.dump()");
 }
 
 /* --- addresses that clients make themselves ----------------------------------------------- */
