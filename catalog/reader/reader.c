@@ -141,7 +141,7 @@ static void note_strays(const struct catalog_reader_options *options,
 	used = (size_t)snprintf(
 		text, sizeof text,
 		"%" PRIu64 " byte%s that %s not valid in this encoding %s read as %s; correct the "
-			   "file at line",
+		"file at line",
 		strays->count, strays->count == 1 ? "" : "s", strays->count == 1 ? "is" : "are",
 		strays->count == 1 ? "was" : "were",
 		source->encoding.strays[0] == '\0' ? "U+FFFD" : source->encoding.strays);
@@ -163,7 +163,7 @@ static void note_dates(const struct catalog_reader_options *options,
 		return;
 	snprintf(text, sizeof text,
 		 "%" PRIu64 " date%s such as %s omitted because the order of day and month is "
-			    "ambiguous; write dates as YYYY-MM-DD",
+		 "ambiguous; write dates as YYYY-MM-DD",
 		 dates->unclear, dates->unclear == 1 ? "" : "s", dates->example);
 	options->noted(options->noted_arg, &note);
 }
@@ -178,7 +178,7 @@ static void note_passed_over(const struct catalog_reader_options *options, uint6
 		return;
 	snprintf(text, sizeof text,
 		 "%" PRIu64 " record%s something other than a dataset (such as a paper or a map) "
-			    "and %s skipped",
+		 "and %s skipped",
 		 count, is_one ? " describes" : "s describe", is_one ? "was" : "were");
 	note.text = text;
 	options->noted(options->noted_arg, &note);
@@ -194,7 +194,7 @@ static void note_hosts(const struct catalog_reader_options *options,
 		return;
 	snprintf(text, sizeof text,
 		 "%" PRIu64 " relative link%s such as %s omitted; use --base URL to set the "
-			    "location of the portal or the files",
+		 "location of the portal or the files",
 		 hosts->left_out, hosts->left_out == 1 ? "" : "s", hosts->example);
 	options->noted(options->noted_arg, &note);
 }

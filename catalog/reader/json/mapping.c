@@ -399,7 +399,7 @@ static void note_links(const struct catalog_reader_options *options, uint64_t co
 		return;
 	(void)snprintf(text, sizeof text,
 		       "%" PRIu64 " relative link%s omitted; use --base URL to set the location of "
-				  "the portal or the files",
+		       "the portal or the files",
 		       count, count == 1 ? "" : "s");
 	options->noted(options->noted_arg, &note);
 }

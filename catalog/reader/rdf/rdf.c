@@ -450,9 +450,7 @@ static int feed_xml(struct reading *reading, struct catalog_span bytes, bool is_
 
 	if (r == -EBADMSG)
 		snprintf(reading->error->text, sizeof reading->error->text,
-			 "line %" PRIu64
-			 ": %s; no records can be read until this error is corrected",
-			 error.line, error.text);
+			 "line %" PRIu64 ": %s (no records were read)", error.line, error.text);
 	return r;
 }
 

@@ -267,7 +267,7 @@ static void note_gaps(const struct opened *opened, const char *name)
 		note(opened, "cells", name, text);
 	snprintf(text, sizeof text,
 		 "%" PRIu64 " formula%s without a saved result read as empty; open the workbook "
-			    "and save it again",
+		 "and save it again",
 		 gaps->unsaved, gaps->unsaved == 1 ? "" : "s");
 	if (gaps->unsaved > 0)
 		note(opened, "cells", name, text);
