@@ -1,7 +1,7 @@
 #!/bin/sh
-# fedcat publish --mapping, with the examples of docs/mappings.md: files, paged URLs and [harvest] sections.
+# fedcat publish --mapping, with the examples of docs/reference/mappings.md: files, paged URLs and [harvest] sections.
 set -eu
-manual=$(realpath "${srcdir:?}/docs/mappings.md")
+manual=$(realpath "${srcdir:?}/docs/reference/mappings.md")
 # shellcheck source=tests/cli/lib.sh
 . "$srcdir/tests/cli/lib.sh"
 # shellcheck source=tests/cli/within.sh
