@@ -15,6 +15,9 @@ AM_TESTS_ENVIRONMENT = \
 
 dist_check_SCRIPTS += %D%/check_docs.py %D%/check_layers.sh %D%/check_security.sh %D%/check_words.sh
 TESTS += %D%/check_docs.py %D%/check_layers.sh %D%/check_security.sh %D%/check_words.sh
+dist_check_SCRIPTS += %D%/check_docs_tables.sh
+TESTS += %D%/check_docs_tables.sh
+EXTRA_DIST += tools/docs-tables
 
 # UNIT_TESTS need cmocka.
 UNIT_TESTS =
