@@ -5,8 +5,8 @@
 folder=$srcdir/tools/monitoring
 sed -n 's/^ *- alert: //p' "$folder/alerts.yaml" | sort >alerts
 [ "$(wc -l <alerts)" -gt 10 ] || fail "found no alerts"
-grep -o '^| `Fedcat[A-Za-z]*`' "$srcdir/docs/troubleshooting.md" | tr -d '| `' | sort >named
-cmp alerts named || fail "docs/troubleshooting.md names others: $(diff alerts named)"
+grep -o '^| `Fedcat[A-Za-z]*`' "$srcdir/docs/reference/monitoring.md" | tr -d '| `' | sort >named
+cmp alerts named || fail "docs/reference/monitoring.md names others: $(diff alerts named)"
 sed -n 's/.*alertname: \(Fedcat[A-Za-z]*\).*/\1/p' "$folder/alerts-test.yaml" | sort -u >tested
 cmp alerts tested || fail "without a test: $(diff alerts tested)"
 

@@ -360,24 +360,24 @@ static void test_the_manual_lists_each_path(void **state)
 	char path[512];
 
 	(void)state;
-	read_page("http.md", text, sizeof text);
+	read_page("reference/api.md", text, sizeof text);
 	for (size_t i = 0; i < node_routes.read_count; i++) {
 		(void)snprintf(path, sizeof path, "`GET %s`", node_routes.reads[i].path);
 		if (strstr(text, path) == NULL)
-			fail_msg("docs/http.md does not list %s", path);
+			fail_msg("docs/reference/api.md does not list %s", path);
 	}
 	for (const char *at = strstr(text, "`GET "); at != NULL; at = strstr(at + 1, "`GET ")) {
 		size_t len = strcspn(at + 5, "`");
 
 		if (!is_path(at + 5, len))
-			fail_msg("docs/http.md lists %.*s, which is no path", (int)len, at + 5);
+			fail_msg("docs/reference/api.md lists unknown path %.*s", (int)len, at + 5);
 	}
 }
 
 static void test_the_manual_lists_each_facet(void **state)
 {
 	static const char *const names[] = {CATALOG_INDEX_FACETS_NAMES};
-	static const char *const pages[] = {"http.md", "search.md"};
+	static const char *const pages[] = {"reference/api.md", "reference/search.md"};
 	static char text[64 * 1024];
 	char name[64];
 
