@@ -162,11 +162,11 @@ void gossip_amend_arrived(struct gossip_node *node, struct gossip_link *link,
 	}
 	if (amendment->at != link->amending.len) {
 		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
-				  "parts of an amendment out of their order");
+				  "amendment parts received out of order");
 		return;
 	}
 	if (!has_room(node, link, amendment)) {
-		gossip_link_close(link, GOSSIP_BOOK_CLOSED, "more amendments than wait at once");
+		gossip_link_close(link, GOSSIP_BOOK_CLOSED, "too many pending amendments");
 		return;
 	}
 	if (take_part(link, amendment) != 0) {
@@ -305,13 +305,13 @@ void gossip_amend_done(struct gossip_node *node, struct gossip_job *job, uint64_
 			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "%s", job->why);
 		break;
 	default:
-		gossip_work_trouble(node, "taking an amendment", job->outcome, now_ms);
+		gossip_work_trouble(node, "applying an amendment", job->outcome, now_ms);
 		if (link != NULL) /* it tells that but once; the next greeting brings it again */
-			gossip_link_close(link, GOSSIP_BOOK_FAILED, "an amendment is not kept");
+			gossip_link_close(link, GOSSIP_BOOK_FAILED, "cannot store an amendment");
 		break;
 	}
 	if (catalog_charter_number(node->charter) == node->amendment)
 		return;
 	if (gossip_amend_take(node, now_ms) != 0)
-		gossip_work_trouble(node, "taking an amendment", -ENOMEM, now_ms);
+		gossip_work_trouble(node, "applying an amendment", -ENOMEM, now_ms);
 }

@@ -417,7 +417,7 @@ void gossip_compare_digests(struct gossip_node *node, struct gossip_link *link,
 	size_t step = step_of(digests->span), differ;
 
 	if (!is_sound(digests)) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "digests that are none");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "invalid digests message");
 		return;
 	}
 	if (!gossip_amend_is_same(node, link))

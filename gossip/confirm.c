@@ -154,8 +154,7 @@ static void use_chance(struct gossip_node *node, size_t member)
 	if (is_given_up(log))
 		gossip_node_notice(
 			node,
-			"%s does not say where our log stands, and is not waited for any "
-			"more",
+			"%s did not report its copy of this member's log; no longer waiting for it",
 			catalog_charter_member_at(node->charter, member)->name);
 }
 
@@ -189,10 +188,10 @@ void gossip_confirm_greeted(struct gossip_node *node, struct gossip_link *link, 
 
 	link->has_told = is_equal;
 	if (node->options.self != GOSSIP_MESSAGE_MEMBER_NONE && link->member == node->options.self)
-		gossip_node_notice(node,
-				   "another node says that it is of our own member: if it has the "
-				   "member's key, too, and publishes, the log forks; let one node "
-				   "publish");
+		gossip_node_notice(
+			node,
+			"another node identifies itself as this member; if it also has the member "
+			"key and publishes, the log will fork; publish from one node only");
 	/* Until the first confirmation, the number of answers needed can still rise. */
 	if (own_log(node) < node->log_count && !node->was_confirmed)
 		gossip_link_say(link, &ping);

@@ -94,7 +94,7 @@ void gossip_course_trail(struct gossip_node *node, struct gossip_link *link,
 	uint64_t common = 0;
 
 	if (++link->trails > TRAILS_MAX) {
-		gossip_link_close(link, GOSSIP_BOOK_CLOSED, "the charter is told again and again");
+		gossip_link_close(link, GOSSIP_BOOK_CLOSED, "too many charter comparisons");
 		return;
 	}
 	link->is_astray = true;
@@ -185,8 +185,8 @@ static void tell_of_conflicts(struct gossip_node *node)
 	if (count > node->conflict_count)
 		gossip_node_notice(
 			node,
-			"THE COUNCIL HAS SIGNED TWO AMENDMENTS of one number (%llu): the "
-			"one with the smaller hash counts; `fedcat charter show` says more",
+			"CHARTER CONFLICT: the council signed two amendments numbered %llu; the "
+			"amendment with the smaller hash applies; see 'fedcat charter show'",
 			(unsigned long long)conflicts[count - 1]);
 	node->conflict_count = count;
 	for (size_t i = 0; i < node->link_count; i++)
@@ -207,7 +207,7 @@ bool gossip_course_look(struct gossip_node *node)
 	node->has_turned = true;
 	for (size_t i = 0; i < node->link_count; i++)
 		gossip_link_close(node->links[i], GOSSIP_BOOK_CLOSED,
-				  "the charter has changed course: we begin anew");
+				  "charter conflict resolved; restarting replication");
 	gossip_node_queue(node, &action);
 	return false;
 }

@@ -176,9 +176,9 @@ static void part_with_second(struct gossip_node *node, struct gossip_link *link)
 		if (other == link || !is_greeted(other) || other->incarnation != link->incarnation)
 			continue;
 		if (is_second(node, link, other))
-			gossip_link_close(link, GOSSIP_BOOK_CLOSED, "we have another link");
+			gossip_link_close(link, GOSSIP_BOOK_CLOSED, "duplicate connection");
 		else if (is_second(node, other, link))
-			gossip_link_close(other, GOSSIP_BOOK_CLOSED, "we have another link");
+			gossip_link_close(other, GOSSIP_BOOK_CLOSED, "duplicate connection");
 	}
 }
 
@@ -216,13 +216,14 @@ static void on_hello(struct gossip_node *node, struct gossip_link *link,
 	bool is_told;
 
 	if (link->state != GOSSIP_LINK_OPEN) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a second hello");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "duplicate hello message");
 		return;
 	}
 	if (hello->version != GOSSIP_PROTOCOL_VERSION) {
-		gossip_link_close(link, GOSSIP_BOOK_FAILED,
-				  "protocol version %u here, %u there: update the older fedcat",
-				  GOSSIP_PROTOCOL_VERSION, hello->version);
+		gossip_link_close(
+			link, GOSSIP_BOOK_FAILED,
+			"protocol version mismatch (local %u, remote %u); upgrade the older fedcat",
+			GOSSIP_PROTOCOL_VERSION, hello->version);
 		return;
 	}
 	if (link->is_parting) {
@@ -231,17 +232,19 @@ static void on_hello(struct gossip_node *node, struct gossip_link *link,
 	}
 	if (hello->member != GOSSIP_MESSAGE_MEMBER_NONE && hello->member != link->named_by &&
 	    !gossip_meet_is_named_by(node, link, hello->member)) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
-				  "it says that it is member %u, and has a key of member %u's",
-				  hello->member, link->named_by);
+		gossip_link_close(
+			link, GOSSIP_BOOK_MISBEHAVED,
+			"the hello message names member %u, but the node key belongs to member %u",
+			hello->member, link->named_by);
 		return;
 	}
 	if (hello->incarnation == catalog_store_incarnation(node->store)) {
-		gossip_link_close(link, GOSSIP_BOOK_SELF, "that is ourselves");
+		gossip_link_close(link, GOSSIP_BOOK_SELF, "the node connected to itself");
 		return;
 	}
 	if (!gossip_meet_has_room(node, link)) {
-		gossip_link_close(link, GOSSIP_BOOK_CLOSED, "no room for more links: dial another");
+		gossip_link_close(link, GOSSIP_BOOK_CLOSED,
+				  "no free connection slot; try another peer");
 		return;
 	}
 	/* Whoever dialled has been answered twice by now, the other once and a half. */
@@ -286,7 +289,7 @@ static bool may_compare(struct gossip_link *link, uint64_t now_ms)
 	link->comparing_ms += COMPARE_TURN_MS;
 	if (link->comparing_ms <= now_ms + COMPARE_CREDIT_MS)
 		return true;
-	gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "it compares without end");
+	gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "too many version vector comparisons");
 	return false;
 }
 
@@ -320,7 +323,7 @@ static void queue_head(struct gossip_node *node, struct gossip_link *link,
 			return;
 	/* The whole vector, and some more: nobody honest has so many. */
 	if (link->heads_pending > node->log_count + GOSSIP_MESSAGE_HEADS_MAX) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "too many checkpoints at once");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "too many pending checkpoints");
 		return;
 	}
 	if (add_head(node, queued, head->note))
@@ -390,7 +393,8 @@ static void note_repeat(struct gossip_node *node, struct gossip_link *link, size
 	if (known->sent == head->size && known->sent_s == head->attested_s &&
 	    head->size >= known->target && !is_ahead(node, (int64_t)head->attested_s) &&
 	    ++link->repeats > REPEATS_MAX)
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "it repeats itself");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
+				  "too many repeated checkpoint announcements");
 	if (head->size < known->sent ||
 	    (head->size == known->sent && head->attested_s < known->sent_s))
 		return;
@@ -411,7 +415,7 @@ static void take_head(struct gossip_node *node, struct gossip_link *link,
 	int r;
 
 	if (head.size == 0) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a checkpoint that is none");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "invalid checkpoint");
 		return;
 	}
 	if (log == node->log_count)
@@ -437,7 +441,7 @@ static void take_head(struct gossip_node *node, struct gossip_link *link,
 	} else if (r == -ENOMEM) {
 		gossip_link_close(link, GOSSIP_BOOK_FAILED, "out of memory");
 	} else {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a checkpoint that is none");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "invalid checkpoint");
 	}
 	catalog_buffer_close(&note);
 }
@@ -459,7 +463,7 @@ static void on_pull(struct gossip_node *node, struct gossip_link *link,
 	struct gossip_message none = {.kind = GOSSIP_MESSAGE_NONE, .as.none = pull->request};
 
 	if (link->want_count == GOSSIP_LINK_WANTS_MAX) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "too many requests at once");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "too many pending requests");
 		return;
 	}
 	/* What is on its way to us is waited for; what we do not know of is not.  A leaf gives what
@@ -492,7 +496,7 @@ static void on_message(struct gossip_node *node, struct gossip_link *link,
 
 	if (message->kind != GOSSIP_MESSAGE_HELLO && message->kind != GOSSIP_MESSAGE_BYE &&
 	    !is_greeted(link)) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "no hello first");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "message received before hello");
 		return;
 	}
 	switch (message->kind) {
@@ -528,7 +532,7 @@ static void on_message(struct gossip_node *node, struct gossip_link *link,
 		break;
 	case GOSSIP_MESSAGE_PONG: gossip_confirm_pong(link, message->as.ping); break;
 	case GOSSIP_MESSAGE_BYE:
-		gossip_link_close(link, GOSSIP_BOOK_FAILED, "the peer said: %.150s",
+		gossip_link_close(link, GOSSIP_BOOK_FAILED, "peer reported: %.150s",
 				  message->as.bye);
 		break;
 	case GOSSIP_MESSAGE_TRAIL: gossip_course_trail(node, link, &message->as.trail); break;
@@ -558,7 +562,7 @@ void gossip_exchange_message(struct gossip_node *node, struct gossip_link *link,
 	if (r == -EPROTONOSUPPORT && is_greeted(link))
 		return; /* the peer knows more than we do */
 	if (r != 0) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a message that cannot be read");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "malformed message");
 		return;
 	}
 	on_message(node, link, &message, now_ms);

@@ -61,8 +61,7 @@ void gossip_forks_done(struct gossip_node *node, struct gossip_job *job)
 		if ((fork->outcome == -EBADMSG || fork->outcome == -EKEYREJECTED ||
 		     fork->outcome == -E2BIG) &&
 		    gossip_amend_is_to_blame(link, fork->amendment, job->amendment))
-			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
-					  "a proof of a fork that proves nothing");
+			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "invalid fork proof");
 	}
 }
 

@@ -158,7 +158,7 @@ void gossip_link_say(struct gossip_link *link, const struct gossip_message *mess
 		return;
 	r = push(link, message);
 	if (r == -ENOSPC)
-		shut(link, GOSSIP_BOOK_FAILED, "it takes too little of what we have for it");
+		shut(link, GOSSIP_BOOK_FAILED, "send buffer full: the peer reads too slowly");
 	else if (r != 0)
 		shut(link, GOSSIP_BOOK_FAILED, "out of memory");
 }

@@ -58,7 +58,7 @@ static void make_room(struct gossip_node *node)
 			oldest = link;
 	}
 	if (count >= GOSSIP_NODE_STRANGERS_MAX)
-		gossip_link_cut(oldest, "too many that are not known yet");
+		gossip_link_cut(oldest, "too many unauthenticated connections");
 }
 
 int gossip_meet_open(struct gossip_node *node, uint64_t link_id, const char *address,
@@ -142,7 +142,7 @@ static bool make_place(struct gossip_node *node, uint32_t member)
 	if (most < places_of(node, member) + 2)
 		return false;
 	gossip_link_close(newest, GOSSIP_BOOK_CLOSED,
-			  "its place is for another member: dial another");
+			  "connection slot reassigned to another member; try another peer");
 	return true;
 }
 
@@ -194,7 +194,8 @@ static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t no
 	link->named_by = member;
 	node->is_judge_due = true; /* it may expire */
 	if (until_ms != 0) {
-		gossip_link_close(link, GOSSIP_BOOK_CLOSED, "it misbehaved: come back in %llu s",
+		gossip_link_close(link, GOSSIP_BOOK_CLOSED,
+				  "temporarily banned after a protocol violation; retry in %llu s",
 				  (unsigned long long)(until_ms - now_ms) / 1000 + 1);
 		return;
 	}
@@ -280,7 +281,7 @@ static void take_plain(struct gossip_node *node, struct gossip_link *link,
 			break;
 		}
 		if (r != 0) {
-			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a frame that is none");
+			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "invalid frame");
 			break;
 		}
 		gossip_exchange_message(node, link, message, now_ms);
@@ -296,19 +297,19 @@ void gossip_meet_break(struct gossip_link *link, int code)
 	if (code == -ENOMEM)
 		gossip_link_close(link, GOSSIP_BOOK_FAILED, "out of memory");
 	else if (code == -ETIMEDOUT)
-		gossip_link_close(link, GOSSIP_BOOK_FAILED, "no handshake in time");
+		gossip_link_close(link, GOSSIP_BOOK_FAILED, "handshake timed out");
 	else if (code == -EPROTO)
-		gossip_link_close(link, GOSSIP_BOOK_FAILED, "it keeps one key for too long");
+		gossip_link_close(link, GOSSIP_BOOK_FAILED, "session key was not renewed in time");
 	else if (is_open)
-		gossip_link_close(link, GOSSIP_BOOK_FAILED, "what came was changed on its way");
+		gossip_link_close(link, GOSSIP_BOOK_FAILED,
+				  "decryption failed: data was modified in transit");
 	else
-		gossip_link_close(
-			link, GOSSIP_BOOK_FAILED,
-			link->is_outgoing
-				? "it has not the key that was expected there, or another "
-				  "version or federation"
-				: "it knows not our key, or has another version or "
-				  "federation");
+		gossip_link_close(link, GOSSIP_BOOK_FAILED,
+				  link->is_outgoing
+					  ? "handshake failed: the peer has an unexpected node "
+					    "key, or another protocol version or federation"
+					  : "handshake failed: the peer expected another node key, "
+					    "or has another protocol version or federation");
 }
 
 void gossip_meet_received(struct gossip_node *node, struct gossip_link *link,

@@ -379,13 +379,13 @@ static void watch_link(struct gossip_node *node, struct gossip_link *link, uint6
 		if (now_ms >= gossip_channel_due_ms(link->channel))
 			gossip_meet_break(link, -ETIMEDOUT);
 		else if (now_ms >= link->since_ms + HELLO_MS_MAX)
-			gossip_link_close(link, GOSSIP_BOOK_FAILED, "no hello in time");
+			gossip_link_close(link, GOSSIP_BOOK_FAILED, "timed out waiting for hello");
 		else
 			lower(due_ms, link->since_ms + HELLO_MS_MAX);
 		break;
 	case GOSSIP_LINK_GREETED:
 		if (now_ms >= link->heard_ms + SILENCE_MS_MAX) {
-			gossip_link_close(link, GOSSIP_BOOK_FAILED, "it has fallen silent");
+			gossip_link_close(link, GOSSIP_BOOK_FAILED, "connection timed out");
 			break;
 		}
 		if (now_ms >= link->heard_ms + PING_MS && now_ms >= link->pinged_ms + PING_MS) {
@@ -454,7 +454,7 @@ static void swap(struct gossip_node *node, size_t outgoing, uint64_t now_ms, uin
 	if (greeted <= gossip_confirm_links(node) || !(node->is_swapping || node->options.is_leaf))
 		return;
 	node->is_swapping = false;
-	gossip_link_close(oldest, GOSSIP_BOOK_CLOSED, "it is another's turn");
+	gossip_link_close(oldest, GOSSIP_BOOK_CLOSED, "switching to another peer");
 }
 
 static void dial(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)

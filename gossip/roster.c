@@ -237,27 +237,24 @@ void gossip_roster_why(const struct gossip_roster *roster, uint32_t member,
 	switch (state) {
 	case CATALOG_NODE_GOOD:
 	case CATALOG_NODE_UNNAMED:
-		(void)snprintf(ret_why, room, "no member has named the node with the key %s",
-			       print);
+		(void)snprintf(ret_why, room, "node key %s is not authorised by any member", print);
 		break;
 	case CATALOG_NODE_EXPIRED:
 		(void)snprintf(ret_why, room,
-			       "the time is over for which %s named the node with the key %s: "
-			       "`fedcat key delegate` names it anew",
+			       "authorisation by %s of node key %s has expired; renew it with "
+			       "'fedcat key delegate'",
 			       name, print);
 		break;
 	case CATALOG_NODE_WITHDRAWN:
-		(void)snprintf(ret_why, room, "%s has withdrawn the node with the key %s", name,
-			       print);
+		(void)snprintf(ret_why, room, "%s has withdrawn node key %s", name, print);
 		break;
 	case CATALOG_NODE_SUSPENDED:
 		(void)snprintf(ret_why, room,
-			       "%s is suspended, and the charter does not name the node with the "
-			       "key %s",
-			       name, print);
+			       "%s is suspended, and node key %s is not in the charter", name,
+			       print);
 		break;
 	case CATALOG_NODE_EXPELLED:
-		(void)snprintf(ret_why, room, "its member was expelled: %s, key %s", name, print);
+		(void)snprintf(ret_why, room, "member %s was expelled (node key %s)", name, print);
 		break;
 	}
 }

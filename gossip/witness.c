@@ -186,9 +186,7 @@ void gossip_witness_answered(struct gossip_node *node, struct gossip_link *link,
 	case 0: break;
 	case -ENOMEM:
 	case -E2BIG: return; /* no room for it: then without */
-	default:
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a cosignature that is none");
-		return;
+	default: gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "invalid cosignature"); return;
 	}
 	line = &gathering->lines[gathering->line_count];
 	*line = (struct catalog_buffer){0};
@@ -306,7 +304,7 @@ void gossip_witness_begin(struct gossip_node *node, uint64_t now_ms, uint64_t *d
 static void after_attest(struct gossip_node *node, struct gossip_job *job, uint64_t now_ms)
 {
 	if (job->outcome == -ENOSPC || job->outcome == -EIO || job->outcome == -ENOMEM)
-		gossip_work_trouble(node, "attesting to our own log", job->outcome, now_ms);
+		gossip_work_trouble(node, "signing an attestation", job->outcome, now_ms);
 	if (job->line_count > 0) {
 		node->gathering.is_out = false;
 		if (node->gathering.is_on)

@@ -128,7 +128,7 @@ static void ask(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 	for (size_t i = 0; i < node->link_count; i++)
 		if (gossip_pull_stalls(node->pull, node->links[i]->id) >= STALLS_MAX)
 			gossip_link_close(node->links[i], GOSSIP_BOOK_MISBEHAVED,
-					  "it does not send what it has");
+					  "requested entries were not sent in time");
 }
 
 static uint64_t lacked(const struct gossip_node *node)
@@ -206,7 +206,7 @@ void gossip_work_arrived(struct gossip_node *node, struct gossip_link *link, uin
 
 	gossip_pull_heard(node->pull, link->id, now_ms);
 	if (r == -ENOENT) {
-		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "a chunk that nobody asked for");
+		gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED, "unrequested chunk");
 		return;
 	}
 	if (r != 0)
@@ -219,10 +219,10 @@ void gossip_work_arrived(struct gossip_node *node, struct gossip_link *link, uin
 
 void gossip_work_trouble(struct gossip_node *node, const char *what, int outcome, uint64_t now_ms)
 {
-	gossip_node_notice(node, "%s failed (%s); it is tried again in %u s", what,
-			   outcome == -ENOSPC   ? "the disk is full: make room"
+	gossip_node_notice(node, "%s failed (%s); retrying in %u s", what,
+			   outcome == -ENOSPC   ? "the disk is full"
 			   : outcome == -ENOMEM ? "out of memory"
-						: "the store cannot be read or written",
+						: "cannot read or write the store",
 			   TROUBLE_PAUSE_MS / 1000);
 	gossip_pull_pause(node->pull, now_ms + TROUBLE_PAUSE_MS);
 }
@@ -235,13 +235,14 @@ static void note_health(struct gossip_node *node, size_t log)
 	case CATALOG_LOG_GOOD: break;
 	case CATALOG_LOG_BROKEN:
 		gossip_node_notice(
-			node, "the log of %s breaks its own rules; nothing more is taken of it",
+			node,
+			"the log of %s is invalid; no further entries will be accepted from it",
 			member->name);
 		break;
 	case CATALOG_LOG_FORKED:
 		gossip_node_notice(node,
-				   "%s has signed two histories; nothing more is taken of its log: "
-				   "see `fedcat fork show %s`",
+				   "the log of %s is forked (two signed histories); no further "
+				   "entries will be accepted from it; see 'fedcat fork show %s'",
 				   member->name, member->name);
 		break;
 	}
@@ -288,7 +289,7 @@ static void note_place(struct gossip_node *node, struct gossip_job_place *place,
 	for (size_t i = 0; i < node->link_count; i++) /* what was compared is no longer so */
 		node->links[i]->compared[log] &= (uint8_t)~GOSSIP_LINK_OPENED;
 	if (gossip_meet_told(node, place->log, place->nodes, place->node_count) != 0)
-		gossip_work_trouble(node, "noting a member's nodes", -ENOMEM, now_ms);
+		gossip_work_trouble(node, "updating a member's node list", -ENOMEM, now_ms);
 	gossip_pull_set(node->pull, log, ours->status.size, gossip_step_target(node, log),
 			ours->status.health != CATALOG_LOG_GOOD);
 	if (ours->status.size < before.size) {
@@ -334,7 +335,7 @@ static void hear_again(struct gossip_node *node, uint32_t index, uint64_t now_ms
 static void after_heads(struct gossip_node *node, struct gossip_job *job, uint64_t now_ms)
 {
 	if (job->outcome != 0)
-		gossip_work_trouble(node, "keeping checkpoints", job->outcome, now_ms);
+		gossip_work_trouble(node, "storing checkpoints", job->outcome, now_ms);
 	for (size_t i = 0; i < job->head_count; i++) {
 		const struct gossip_job_head *head = &job->heads[i];
 		struct gossip_link *link = gossip_node_link(node, head->link);
@@ -352,7 +353,7 @@ static void after_heads(struct gossip_node *node, struct gossip_job *job, uint64
 			continue;
 		if (link != NULL && gossip_amend_is_to_blame(link, head->amendment, job->amendment))
 			gossip_link_close(link, GOSSIP_BOOK_MISBEHAVED,
-					  "a checkpoint that its member did not sign");
+					  "checkpoint not signed by its member");
 		hear_again(node, head->log, now_ms);
 	}
 }
@@ -385,7 +386,7 @@ static void after_parse(struct gossip_node *node, struct gossip_job *job, uint64
 	/* What else failed is our store's, or our memory. */
 	if (r == -EPROTO || job->outcome == -EBADMSG || job->outcome == -E2BIG ||
 	    job->outcome == -ENOENT)
-		blame(node, job->link, "a chunk that is not what was asked for", now_ms);
+		blame(node, job->link, "chunk is invalid or does not match the request", now_ms);
 }
 
 /* A log is to step back, and to be pulled from there. */
@@ -456,7 +457,7 @@ static void after_spanned(struct gossip_node *node, const struct catalog_chunk *
 static void after_unproven(struct gossip_node *node, uint64_t link_id,
 			   const struct catalog_chunk *chunk, uint64_t now_ms)
 {
-	static const char reason[] = "a chunk that does not lead to the signed root";
+	static const char reason[] = "chunk does not match the signed root hash";
 	size_t log = gossip_node_position(node, catalog_chunk_log(chunk));
 	const struct gossip_score_left *left = gossip_score_left_of(&node->score, link_id);
 	struct gossip_link *link = gossip_node_link(node, link_id);
@@ -542,22 +543,22 @@ void gossip_work_done(struct gossip_node *node, struct gossip_job *job, uint64_t
 	case GOSSIP_JOB_COMMIT: after_commit(node, job, now_ms); break;
 	case GOSSIP_JOB_BACK:
 		if (job->outcome != 0)
-			gossip_work_trouble(node, "stepping back", job->outcome, now_ms);
+			gossip_work_trouble(node, "rolling back a log", job->outcome, now_ms);
 		break;
 	case GOSSIP_JOB_AMEND: gossip_amend_done(node, job, now_ms); break;
 	case GOSSIP_JOB_READ: gossip_serve_done(node, job, now_ms); break;
 	case GOSSIP_JOB_FORKS:
 		gossip_forks_done(node, job);
 		if (job->outcome != 0)
-			gossip_work_trouble(node, "keeping the proof of a fork", job->outcome,
-					    now_ms);
+			gossip_work_trouble(node, "storing a fork proof", job->outcome, now_ms);
 		break;
 	case GOSSIP_JOB_COSIGN:
 	case GOSSIP_JOB_ATTEST: gossip_witness_done(node, job, now_ms); break;
 	case GOSSIP_JOB_STATUS:
 		node->is_status_out = false;
 		if (job->outcome != 0)
-			gossip_work_trouble(node, "reading where logs stand", job->outcome, now_ms);
+			gossip_work_trouble(node, "reading the status of the logs", job->outcome,
+					    now_ms);
 		break;
 	}
 	note_places(node, job, now_ms);
