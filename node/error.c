@@ -47,13 +47,13 @@ const char *node_error_words(int code)
 	assert(code < 0);
 	/* Those of ours that libuv does not know: it would make words up, and never free them. */
 	switch (-code) {
-	case EBADMSG: return "what was read is damaged or is something else";
-	case EKEYREJECTED: return "a key or a signature is not the right one";
-	case ENOKEY: return "a key is missing";
-	case EOVERFLOW: return "a number is too large";
-	case ESTALE: return "it is older than what is here";
-	case -UV_EAI_AGAIN: return "the name cannot be looked up just now";
-	case -UV_EAI_NONAME: return "no such name";
+	case EBADMSG: return "damaged data or wrong format";
+	case EKEYREJECTED: return "wrong key or invalid signature";
+	case ENOKEY: return "required key not available";
+	case EOVERFLOW: return "number too large";
+	case ESTALE: return "older than the stored version";
+	case -UV_EAI_AGAIN: return "temporary failure in name resolution";
+	case -UV_EAI_NONAME: return "unknown host name";
 	default: return uv_strerror(code);
 	}
 }

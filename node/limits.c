@@ -42,11 +42,10 @@ int node_limits_read_rate(const char *text, uint64_t *ret_bytes_s, struct node_e
 			return 0;
 		}
 	}
-	return node_error_set(
-		ret_error, -EINVAL,
-		"\"%.40s\" is no rate: write bytes a second, from %dk to %dM, such as "
-		"20k, or off",
-		text, GOSSIP_RATE_LEAST / 1000, NODE_LIMITS_RATE_MAX / 1000000);
+	return node_error_set(ret_error, -EINVAL,
+			      "\"%.40s\" is not a valid rate; expected off, or bytes per second "
+			      "from %dk to %dM, such as 20k",
+			      text, GOSSIP_RATE_LEAST / 1000, NODE_LIMITS_RATE_MAX / 1000000);
 }
 
 /* "22-06" at *text, which moves behind it. */
@@ -72,10 +71,11 @@ static int read_hours(const char *text, struct node_limits_hours *ret_hours,
 	int r;
 
 	if (read_range(&at, &hours) != 0 || *at != ':' || strlen(at + 1) >= sizeof rate)
-		return node_error_set(ret_error, -EINVAL,
-				      "\"%.60s\" is no limit for hours: write HH-HH:RATE or "
-				      "HH-HH:RATE/RATE, such as 22-06:off or 08-18:20k/5k",
-				      text);
+		return node_error_set(
+			ret_error, -EINVAL,
+			"\"%.60s\" is not a valid scheduled limit; expected HH-HH:RATE or "
+			"HH-HH:RATE/RATE, such as 22-06:off or 08-18:20k/5k",
+			text);
 	at++;
 	slash = strchr(at, '/');
 	hours.has_peer = slash != NULL;
@@ -101,7 +101,8 @@ int node_limits_read_hours(const char *text, struct node_limits *limits,
 	for (char *one = strtok_r(copy, ", ", &rest); one != NULL && r == 0;
 	     one = strtok_r(NULL, ", ", &rest)) {
 		if (count == NODE_LIMITS_HOURS_MAX)
-			r = node_error_set(ret_error, -EINVAL, "more than %d ranges of hours",
+			r = node_error_set(ret_error, -EINVAL,
+					   "too many ranges of hours (limit %d)",
 					   NODE_LIMITS_HOURS_MAX);
 		else
 			r = read_hours(one, &hours[count++], ret_error);
@@ -124,7 +125,8 @@ int node_limits_read_pull(const char *text, struct node_limits *limits,
 	if (is_range ? read_range(&at, &pull) != 0 || *at != '\0'
 		     : strcmp(text, "always") != 0 && strcmp(text, "asked") != 0)
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.40s\" is none of always, asked, and hours such as 22-06",
+				      "\"%.40s\" is not valid; expected always, asked or a range "
+				      "of hours, such as 22-06",
 				      text);
 	limits->is_metered = strcmp(text, "always") != 0;
 	limits->has_pull = is_range;

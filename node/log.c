@@ -316,10 +316,9 @@ void node_log_peer(struct node_log *log, enum node_log_level level, const char *
 	speak = may_say(tally, message, now_ms, &times);
 	uv_mutex_unlock(&log->mutex);
 	if (left_out > 0)
-		write_more(log, level, "%s: %u more lines about it were left out", peer, left_out);
+		write_more(log, level, "%s: %u more messages suppressed", peer, left_out);
 	if (speak && times > 0)
-		write_more(log, level, "%s (%u more times since this was last logged)", message,
-			   times);
+		write_more(log, level, "%s (repeated %u times since last logged)", message, times);
 	else if (speak)
 		write_line(log, level, message);
 }

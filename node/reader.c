@@ -77,7 +77,7 @@ static int start(struct node_reader *reader, struct node_error *error)
 	    prlimit(reader->child.pid, RLIMIT_FSIZE, &limit, NULL) == 0)
 		return r;
 	r = node_error_set(error, -ENOEXEC,
-			   "cannot limit the files of " NODE_READER_CHILD_NAME ": %s",
+			   "cannot set the file size limit of " NODE_READER_CHILD_NAME ": %s",
 			   node_error_words(-errno));
 	node_reader_child_kill(&reader->child, NULL);
 	return r;
@@ -263,17 +263,19 @@ static int abandon(struct node_reader *reader, int r, struct node_error *error)
 	if (r == -ENOMEM)
 		return node_error_set(error, r, "out of memory");
 	if (!reader->is_greeted)
-		return node_error_set(error, -ENOEXEC,
-				      NODE_READER_CHILD_NAME " did not start (%.250s); install the "
-							     "version that belongs to this program",
-				      r == -EPIPE       ? why.text
-				      : r == -ETIMEDOUT ? "no response"
-							: "different protocol");
+		return node_error_set(
+			error, -ENOEXEC,
+			NODE_READER_CHILD_NAME
+			" did not start (%.250s); install the same version as this program",
+			r == -EPIPE       ? why.text
+			: r == -ETIMEDOUT ? "no response"
+					  : "protocol mismatch");
 	if (signal_number == SIGXFSZ && reader->options.temporary_bytes != 0)
-		return node_error_set(error, -ECHILD,
-				      "the file needs a temporary file over the limit of %" PRIu64
-				      " MiB; split it, or use `fedcat publish`",
-				      reader->options.temporary_bytes / MB);
+		return node_error_set(
+			error, -ECHILD,
+			"reading the file exceeds the temporary file limit of %" PRIu64
+			" MiB; split the file, or use 'fedcat publish'",
+			reader->options.temporary_bytes / MB);
 	if (r == -ETIMEDOUT)
 		return node_error_set(error, -ECHILD,
 				      NODE_READER_CHILD_NAME " exceeded its time limit of %" PRIu64
@@ -328,9 +330,8 @@ static int end_call(struct node_reader *reader, struct node_reader_in *in, struc
 	if (code == ENOMEM) {
 		node_reader_child_kill(&reader->child, NULL);
 		return node_error_set(error, -ECHILD,
-				      NODE_READER_CHILD_NAME
-				      " ran out of memory (its limit is %" PRIu64
-				      " MiB); split the file",
+				      NODE_READER_CHILD_NAME " ran out of memory (limit %" PRIu64
+							     " MiB); split the file",
 				      reader->options.memory_bytes / MB);
 	}
 	for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
@@ -445,14 +446,16 @@ int node_reader_check(struct node_reader *reader, struct node_error *ret_error)
 	if (r != 0 || (landlock == 0 && seccomp == 0))
 		return r;
 	if (landlock != 0 && seccomp != 0)
-		return node_error_set(ret_error, -ENOTSUP,
-				      NODE_READER_CHILD_NAME " is not confined: Landlock (%s) and "
-							     "seccomp (%s) are unavailable",
-				      node_error_words(-landlock), node_error_words(-seccomp));
-	return node_error_set(ret_error, -ENOTSUP,
-			      NODE_READER_CHILD_NAME " is only partly confined: %s is unavailable "
-						     "(%s), so it could %s",
-			      landlock != 0 ? "Landlock" : "seccomp",
-			      node_error_words(-(landlock != 0 ? landlock : seccomp)),
-			      landlock != 0 ? "read the node's files" : "open sockets");
+		return node_error_set(
+			ret_error, -ENOTSUP,
+			NODE_READER_CHILD_NAME
+			" is not sandboxed: Landlock (%s) and seccomp (%s) are unavailable",
+			node_error_words(-landlock), node_error_words(-seccomp));
+	return node_error_set(
+		ret_error, -ENOTSUP,
+		NODE_READER_CHILD_NAME
+		" is only partly sandboxed: %s is unavailable (%s), so the reader could %s",
+		landlock != 0 ? "Landlock" : "seccomp",
+		node_error_words(-(landlock != 0 ? landlock : seccomp)),
+		landlock != 0 ? "read the node's files" : "open sockets");
 }

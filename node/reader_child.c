@@ -138,7 +138,7 @@ int node_reader_child_start(const char *program, uint64_t memory_bytes,
 	close_if_open(errors[0]);
 	return node_error_set(
 		ret_error, -ENOEXEC, "cannot start %.300s: %s%s", program, node_error_words(r),
-		r == -ENOENT ? "; install it in the directory of fedcat and fedcatd" : "");
+		r == -ENOENT ? "; install it in the same directory as fedcat and fedcatd" : "");
 }
 
 /* Wait for the process, and release everything.  Returns its status. */

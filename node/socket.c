@@ -153,21 +153,21 @@ int node_socket_refuse(int r, const char *what, const char *address, const char 
 	switch (-r) {
 	case EADDRINUSE:
 		return node_error_set(ret_error, r,
-				      "%s on %s: another program listens there; choose another "
-				      "with --%s, or port 0 for any free one",
+				      "cannot listen for %s on %s: address already in use; choose "
+				      "another address with --%s (port 0 selects a free port)",
 				      what, address, setting);
 	case EADDRNOTAVAIL:
 		return node_error_set(ret_error, r,
-				      "%s on %s: this machine has no such address; choose one "
-				      "that `ip address` shows with --%s",
+				      "cannot listen for %s on %s: address not available on this "
+				      "machine; set --%s to an address shown by 'ip address'",
 				      what, address, setting);
 	case EACCES:
 		return node_error_set(ret_error, r,
-				      "%s on %s: this user may not listen on a port so low; "
-				      "choose one from 1024 on with --%s",
+				      "cannot listen for %s on %s: permission denied; choose port "
+				      "1024 or higher with --%s",
 				      what, address, setting);
 	default:
-		return node_error_set(ret_error, r, "%s on %s: %s", what, address,
+		return node_error_set(ret_error, r, "cannot listen for %s on %s: %s", what, address,
 				      node_error_words(r));
 	}
 }

@@ -23,21 +23,21 @@ static const char *words_of(int code)
 	switch (-code) {
 	case 0: return NULL;
 	case ENOSPC:
-		return "nothing can be stored: the disk is full, or a quota or a limit on the size "
-		       "of files is reached; make room, and it goes on by itself";
+		return "cannot write to the store: the disk is full, or a quota or file size limit "
+		       "was reached; free some space, and writing resumes automatically";
 	case EROFS:
-		return "nothing can be stored: the disk is read only, as the kernel makes it after "
-		       "an error; see its log, check the file system and mount it again";
+		return "cannot write to the store: the file system is read-only, possibly after a "
+		       "disk error; check the kernel log and the file system, then remount it";
 	case EACCES:
 	case EPERM:
-		return "nothing can be stored: the files in store/ are not this user's to write; "
-		       "give them to the user that fedcatd runs as";
+		return "cannot write to the store: permission denied; change the owner of the "
+		       "files in store/ to the user that runs fedcatd";
 	case ENOMEM:
-		return "nothing more can be stored: the process may not have more address space "
+		return "cannot write to the store: the address space limit was reached; raise it "
 		       "(ulimit -v, LimitAS=)";
 	default:
-		return "nothing can be stored: the disk fails when it is written to; see the "
-		       "kernel's log, and replace it.  What is stored can still be read";
+		return "cannot write to the store: disk write error (stored data can still be "
+		       "read); check the kernel log and replace the disk";
 	}
 }
 
@@ -74,7 +74,7 @@ static void say(struct node_storing *storing)
 	if (trouble != NULL)
 		node_log_line(storing->log, NODE_LOG_ERROR, "%s", trouble);
 	else
-		node_log_line(storing->log, NODE_LOG_INFO, "the disk takes what is stored again");
+		node_log_line(storing->log, NODE_LOG_INFO, "the store is writable again");
 	storing->said = trouble;
 }
 

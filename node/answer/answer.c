@@ -15,13 +15,12 @@ int node_answer_failed(struct node_error *error, int r, const char *what)
 		return node_error_set(error, r, "%s: out of memory", what);
 	if (r == -ENOSPC)
 		return node_error_set(error, r,
-				      "%s: the disk is full, or a quota or a limit on the size of "
-				      "files is reached; make room and try again",
+				      "%s: the disk is full, or a quota or file size limit was "
+				      "reached; free some space and try again",
 				      what);
 	return node_error_set(error, r,
-			      "%s: cannot read the store: %s; see the kernel's log for errors of "
-			      "the disk.  `fedcat audit` tells whether the store is damaged, and "
-			      "what to do then",
+			      "%s: cannot read the store: %s; check the kernel log for disk errors "
+			      "and run 'fedcat audit'",
 			      what, node_error_words(r));
 }
 
@@ -40,9 +39,8 @@ int node_answer_member(const struct node_control_options *options, const char *n
 
 	if (member == NULL)
 		return node_error_set(error, -ENOENT,
-				      "no member of %s is called \"%.60s\"; `fedcat members` lists "
-				      "them",
-				      catalog_charter_name(options->charter), name);
+				      "member \"%.60s\" not found in %s; see 'fedcat members'",
+				      name, catalog_charter_name(options->charter));
 	*ret_member = member;
 	return 0;
 }
@@ -140,7 +138,8 @@ int node_answer_number(const struct catalog_value *request, const char *key, int
 
 	if (number < least || number > most)
 		return node_error_set(error, -EINVAL,
-				      "%s: %" PRId64 " is not allowed; it is a number from %" PRId64
+				      "%s: %" PRId64
+				      " is out of range; expected a number from %" PRId64
 				      " to %" PRId64,
 				      key, number, least, most);
 	*ret_number = (size_t)number;

@@ -256,7 +256,7 @@ static int start(struct child *child, int (*run)(struct child *), pid_t *ret_pid
 	pid_t pid;
 
 	if (pipe2(ends, O_CLOEXEC) != 0)
-		return node_error_set(error, -errno, "cannot make a pipe: %s", strerror(errno));
+		return node_error_set(error, -errno, "cannot create a pipe: %s", strerror(errno));
 	(void)fflush(NULL); /* so that nothing is written twice */
 	pid = fork();
 	if (pid < 0) {
@@ -343,10 +343,9 @@ static int run_child(struct child *child, int (*run)(struct child *), take_messa
 		continue;
 	if (last.kind != MESSAGE_END) {
 		if (last.kind != MESSAGE_PAGES && r != -ETIMEDOUT && !is_ended_by_pages(status))
-			return node_error_set(
-				error, -EINTR,
-				"the process that looked at the store was ended by signal %d",
-				WTERMSIG(status));
+			return node_error_set(error, -EINTR,
+					      "the audit process was terminated by signal %d",
+					      WTERMSIG(status));
 		last.kind = MESSAGE_PAGES;
 	}
 	*ret_last = last;
@@ -364,16 +363,17 @@ static int explain(const struct child *child, int code, struct node_error *error
 {
 	switch (code) {
 	case 0: return 0;
-	case -ENOENT: return node_error_set(error, code, "%s: there is no store", child->store);
+	case -ENOENT: return node_error_set(error, code, "%s: store not found", child->store);
 	case -EBUSY:
 		return node_error_set(error, code,
-				      "%s: somebody writes to it, and its locks are not for this "
-				      "user: run this as the user that fedcatd runs as",
+				      "%s: the store is being written to, and this user cannot "
+				      "lock it; run the command as the user that runs fedcatd",
 				      child->store);
 	case -EPROTONOSUPPORT:
-		return node_error_set(error, code,
-				      "%s: a newer fedcat wrote it; install that version",
-				      child->store);
+		return node_error_set(
+			error, code,
+			"%s: the store was written by a newer version of fedcat; upgrade fedcat",
+			child->store);
 	default: return node_error_set(error, code, "%s: %s", child->store, node_error_words(code));
 	}
 }
@@ -438,8 +438,8 @@ int node_audit_run(const char *dir, enum node_audit_lock lock,
 	if (last.kind == MESSAGE_PAGES && !audit.report.is_damaged) {
 		audit.report.is_damaged = audit.report.has_bad_pages = true;
 		(void)snprintf(audit.report.finding.text, sizeof audit.report.finding.text,
-			       "the store's pages are damaged%s%s",
-			       audit.report.member != NULL ? ", found in the log of " : "",
+			       "the store has damaged pages%s%s",
+			       audit.report.member != NULL ? " in the log of " : "",
 			       audit.report.member != NULL ? audit.report.member->name
 							   : ""); /* it fits */
 	} else if (!audit.report.is_damaged) {
@@ -474,7 +474,7 @@ int node_audit_mend(const char *dir, const struct catalog_charter *charter,
 	child.loss = loss;
 	r = run_child(&child, run_mend, take_mended, &mended, &last, ret_error);
 	if (r == 0 && last.kind == MESSAGE_PAGES)
-		r = node_error_set(ret_error, -EIO, "the store's pages are damaged");
+		r = node_error_set(ret_error, -EIO, "the store has damaged pages");
 	if (r == 0)
 		r = explain(&child, last.code, ret_error);
 	if (r != 0)
@@ -484,5 +484,7 @@ int node_audit_mend(const char *dir, const struct catalog_charter *charter,
 	ret_repair->entries_after = mended.total;
 	return mended.code == 0
 		       ? 0
-		       : node_error_set(ret_error, mended.code, "entries of our own would go");
+		       : node_error_set(
+				 ret_error, mended.code,
+				 "the repair would remove entries from this member's own log");
 }

@@ -123,7 +123,7 @@ static int read_items(struct take *take, const struct catalog_value *request,
 	size_t count = catalog_value_count(items);
 
 	if (count > NODE_BUNDLE_ITEMS_MAX)
-		return node_error_set(error, -EINVAL, "bundle-take: at most %d items",
+		return node_error_set(error, -EINVAL, "bundle-take: too many items (limit %d)",
 				      NODE_BUNDLE_ITEMS_MAX);
 	for (size_t i = 0; i < count; i++) {
 		int r = read_item(take, catalog_value_at(items, i, NULL));
@@ -143,7 +143,7 @@ static int read_items(struct take *take, const struct catalog_value *request,
 
 static int failed(int r, struct node_error *error)
 {
-	return node_error_set(error, r, "taking what the bundle brings: %s", node_error_words(r));
+	return node_error_set(error, r, "cannot import the bundle: %s", node_error_words(r));
 }
 
 static bool is_trouble(int outcome)
@@ -316,7 +316,7 @@ int node_bundle_back(const struct node_control_options *options,
 		return r;
 	if (options->member != NULL && member->index == options->member->index)
 		return node_error_set(ret_error, -EPERM,
-				      "%s is this node's own log, which does not step back",
+				      "cannot roll back the log of %s: it is this node's own log",
 				      member->name);
 	r = step_back(options, member->index, 0);
 	if (r != 0)

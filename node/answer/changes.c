@@ -90,8 +90,8 @@ static int read_since(struct changes *changes, const struct catalog_value *reque
 	}
 	if (read_instant(text, &changes->since_s) != 0)
 		return node_error_set(error, -EINVAL,
-				      "since: \"%.40s\" is no date or time, such as 2026-11-24 or "
-				      "2026-11-24T09:12:00Z",
+				      "since: \"%.40s\" is not valid; expected a date or time, "
+				      "such as 2026-11-24 or 2026-11-24T09:12:00Z",
 				      text);
 	changes->has_since = true;
 	changes->withdrawn_since_s = changes->since_s;
@@ -117,8 +117,8 @@ static int read_cursor(struct changes *changes, const struct catalog_value *requ
 			   2 ||
 		   n == 0) {
 		return node_error_set(error, -EINVAL,
-				      "cursor: \"%.40s\" is none of an answer's; begin again "
-				      "without, or take the one of the answer before",
+				      "cursor: \"%.40s\" is not a valid cursor; use the cursor "
+				      "from the previous response, or omit it to start again",
 				      text);
 	}
 	place->search = text + n;
@@ -134,9 +134,7 @@ static int read_translate(struct changes *changes, const struct catalog_value *r
 	const char *text = catalog_value_text(catalog_value_get(request, "translate"));
 
 	if (text != NULL && strcmp(text, "yes") != 0 && strcmp(text, "no") != 0)
-		return node_error_set(error, -EINVAL,
-				      "translate: \"%.40s\" is neither yes nor no; a feed has no "
-				      "second list",
+		return node_error_set(error, -EINVAL, "translate: \"%.40s\" is not one of yes, no",
 				      text);
 	return node_others_new(changes->options, request, &changes->asked.query,
 			       &changes->translating, error);

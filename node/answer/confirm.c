@@ -12,8 +12,8 @@
 #include "node/answer/verify.h"
 
 #define INSIST                                                                                     \
-	"--force-new-log signs all the same; if another node holds more of it than is here, that " \
-	"forks it for ever"
+	"--force-new-log signs anyway, but forks the log permanently if another node has newer "   \
+	"entries"
 
 static void look(const struct node_control_options *options, struct gossip_confirm *ret_confirm)
 {
@@ -102,13 +102,12 @@ static int refuse_unanswered(const struct node_control_options *options,
 	catalog_value_free(map);
 	return node_error_set(
 		error, -EINPROGRESS,
-		"cannot %s yet: %zu of %zu members have answered where the log of %s stands%s.  "
-		"%s; `fedcat doctor` checks the network.  " INSIST,
+		"cannot %s yet: %zu of %zu members have confirmed the state of the log of %s%s; "
+		"%s; check the network with 'fedcat doctor'; " INSIST,
 		verb, confirm->answered, confirm->needed, options->member->name, awaited,
-		confirm->is_recovering
-			? "The store was restored, empty or incomplete, so members without an "
-			  "address must connect to this node too"
-			: "A node asks them after each start, so that it never forks the log");
+		confirm->is_recovering ? "the store was restored, empty or incomplete, so members "
+					 "without an address must also connect to this node"
+				       : "this check runs after each start to prevent a fork");
 }
 
 static int check_lost(const struct node_control_options *options, const char *verb,
@@ -121,18 +120,17 @@ static int check_lost(const struct node_control_options *options, const char *ve
 	if (r == 0)
 		return 0;
 	if (r != -ENODATA)
-		return node_error_set(error, r, "cannot %s: reading the store: %s", verb,
+		return node_error_set(error, r, "cannot %s: error reading the store: %s", verb,
 				      node_error_words(r));
 	node_verify_number(held_count, held);
 	node_verify_number(had_count, had);
 	return node_error_set(
 		error, r,
-		"cannot %s: the log of %s has had %s entries, and the store holds %s: it was lost, "
-		"or put back from an older backup.  Bring back the rest: put the newest copy of "
-		"store/ in place with fedcatd stopped, or run `fedcat bundle export FILE` at a "
-		"mirror or another member, and `fedcat bundle import FILE` here.  Only if nobody "
-		"has it: --force-new-log signs all the same; whoever holds the old entries, or a "
-		"receipt, sees a fork",
+		"cannot %s: the log of %s had %s entries, but the store has only %s: the store was "
+		"lost or restored from an older backup; stop fedcatd and restore the newest copy "
+		"of store/, or run 'fedcat bundle export FILE' on another node and 'fedcat bundle "
+		"import FILE' on this node; if no copy exists, --force-new-log signs anyway, but "
+		"anyone with the old entries or a receipt will see a fork",
 		verb, options->member->name, had, held);
 }
 
@@ -149,10 +147,9 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 	if (options->peers == NULL)
 		return node_error_set(
 			ret_error, -EINPROGRESS,
-			"cannot %s without fedcatd: before anything is signed for %s, %zu of the "
-			"other members must be asked where its log stands, so that a lost or "
-			"restored store never forks it.  Start fedcatd in this directory, then %s "
-			"again.  " INSIST,
+			"cannot %s without fedcatd: to prevent a fork, the state of the log of %s "
+			"must first be confirmed by other members (%zu required); start fedcatd in "
+			"this node directory, then %s again; " INSIST,
 			verb, name, confirm.needed, verb);
 	if (confirm.answered < confirm.needed)
 		return refuse_unanswered(options, &confirm, verb, ret_error);
@@ -161,13 +158,13 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 	if (confirm.known > confirm.held)
 		return node_error_set(
 			ret_error, -EINPROGRESS,
-			"cannot %s yet: other nodes tell of %s entries in the log of %s, and %s "
-			"are here.  This node fetches the rest, or finds the claim false; signing "
-			"before that would fork the log",
+			"cannot %s yet: other nodes report %s entries in the log of %s, but this "
+			"node has %s; signing now would fork the log; wait until the node has "
+			"fetched the missing entries or rejected the report",
 			verb, known, name, held);
 	return node_error_set(ret_error, -EINPROGRESS,
-			      "cannot %s yet: this node looks at what another node says of the log "
-			      "of %s; try again in a moment",
+			      "cannot %s yet: still checking another node's report on the log of "
+			      "%s; try again in a moment",
 			      verb, name);
 }
 

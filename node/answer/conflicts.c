@@ -78,18 +78,15 @@ int node_conflicts_answer(const struct node_control_options *options,
 
 	r = number > 0 ? read_proof(options, (uint64_t)number, &proof, &conflict) : -ENOENT;
 	if (r == 0 && proof.len / 3 * 4 > NODE_CONTROL_REPLY_MAX - REPLY_SPARE)
-		r = node_error_set(
-			ret_error, -E2BIG,
-			"the two amendments are longer than an answer may be (%u bytes); "
-			"copy the store to show them elsewhere",
-			NODE_CONTROL_REPLY_MAX);
+		r = node_error_set(ret_error, -E2BIG,
+				   "the two amendments exceed the response size limit (%u bytes); "
+				   "copy the store to inspect them elsewhere",
+				   NODE_CONTROL_REPLY_MAX);
 	else if (r == 0)
 		r = make_answer(&proof, &conflict, ret_answer);
 	catalog_buffer_close(&proof);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, r,
-				      "this node knows of no two amendments %" PRId64
-				      " that the council signed both",
-				      number);
+				      "no conflict is known for amendment %" PRId64, number);
 	return r == 0 || r == -E2BIG ? r : node_answer_failed(ret_error, r, "charter-conflict");
 }

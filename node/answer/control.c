@@ -193,12 +193,12 @@ static int check_free(const struct node_session *session, struct node_error *err
 {
 	if (session->control->publishing == NULL)
 		return 0;
-	return node_error_set(
-		error, -EBUSY,
-		session->run != NULL ? "a publishing run is under way on this connection; end it "
-				       "with publish-end or publish-abort first"
-				     : "another command is publishing at this node; try again when "
-				       "it is done");
+	return node_error_set(error, -EBUSY,
+			      session->run != NULL
+				      ? "a publishing run is already in progress on this "
+					"connection; end it with publish-end or publish-abort first"
+				      : "another command is publishing on this node; try again "
+					"when it has finished");
 }
 
 static int check_run(const struct node_session *session, struct node_error *error)
@@ -206,8 +206,8 @@ static int check_run(const struct node_session *session, struct node_error *erro
 	if (session->run != NULL)
 		return 0;
 	return node_error_set(error, -EINVAL,
-			      "no publishing run is under way on this connection; begin one with "
-			      "publish-begin");
+			      "no publishing run is in progress on this connection; start a run "
+			      "with publish-begin");
 }
 
 static int handle_begin(struct node_session *session, const struct catalog_value *request,
@@ -303,7 +303,7 @@ static int handle_loop(struct node_session *session, const struct catalog_value 
 	(void)session;    /* not asked */
 	(void)ret_answer; /* there is none */
 	return node_error_set(ret_error, -ENOENT,
-			      "%s: no fedcatd is running in this directory; start one first",
+			      "%s: fedcatd is not running in this node directory; start it first",
 			      catalog_value_text(catalog_value_get(request, "op")));
 }
 
@@ -538,14 +538,13 @@ static int no_such_op(const struct catalog_value *request, struct node_error *er
 	const char *name = catalog_value_text(catalog_value_get(request, "op"));
 
 	if (catalog_value_type(request) != CATALOG_VALUE_MAP)
-		return node_error_set(error, -EINVAL, "a request is a map");
+		return node_error_set(error, -EINVAL, "invalid request: expected a map");
 	if (name == NULL)
-		return node_error_set(error, -EINVAL,
-				      "a request says under \"op\" what it asks for");
-	return node_error_set(error, -EINVAL,
-			      "there is no request \"%.*s\"; is the fedcatd that runs older than "
-			      "this command?",
-			      OP_MAX, name);
+		return node_error_set(error, -EINVAL, "invalid request: \"op\" is missing");
+	return node_error_set(
+		error, -EINVAL,
+		"unknown request \"%.*s\"; the running fedcatd may be older than this command",
+		OP_MAX, name);
 }
 
 int node_control_handle(struct node_session *session, const struct catalog_value *request,

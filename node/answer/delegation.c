@@ -165,11 +165,10 @@ static int open_page(const struct node_control_options *options, const char *ver
 	int r;
 
 	if (options->member == NULL || options->secret == NULL)
-		return node_error_set(
-			error, -ENOKEY,
-			"%s: this node has no member's key; do it at the node that has "
-			"it",
-			verb);
+		return node_error_set(error, -ENOKEY,
+				      "cannot %s: this node has no member key; run the command on "
+				      "the node that has the key",
+				      verb);
 	r = node_answer_begin(options, &txn, verb, error);
 	if (r != 0)
 		return r;
@@ -187,9 +186,8 @@ static int open_page(const struct node_control_options *options, const char *ver
 	}
 	if (page->member->standing != CATALOG_STANDING_MEMBER) {
 		free(page);
-		return node_error_set(error, -EPERM,
-				      "%s: %s is suspended or expelled, and its log takes nothing",
-				      verb, options->member->name);
+		return node_error_set(error, -EPERM, "cannot %s: %s is suspended or expelled", verb,
+				      options->member->name);
 	}
 	*ret_page = page;
 	return 0;
@@ -202,18 +200,17 @@ static int read_key(const struct catalog_value *request, struct catalog_node_key
 
 	if (node_nodekey_parse(hex, ret_key) == 0)
 		return 0;
-	return node_error_set(
-		error, -EINVAL,
-		"\"%.70s\" is no node's key: 64 hexadecimal digits, as `fedcat key show` "
-		"and `fedcat key make` print them",
-		hex);
+	return node_error_set(error, -EINVAL,
+			      "\"%.70s\" is not a valid node key; expected 64 hexadecimal digits, "
+			      "as printed by 'fedcat key show' or 'fedcat key make'",
+			      hex);
 }
 
 static int read_addresses(const struct catalog_value *list, struct catalog_node *node,
 			  struct node_error *error)
 {
 	if (catalog_value_count(list) > CATALOG_NODE_ADDRESSES_MAX)
-		return node_error_set(error, -EINVAL, "a node has at most %d addresses",
+		return node_error_set(error, -EINVAL, "too many addresses for one node (limit %d)",
 				      CATALOG_NODE_ADDRESSES_MAX);
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *item = catalog_value_at(list, i, NULL);
@@ -223,8 +220,8 @@ static int read_addresses(const struct catalog_value *list, struct catalog_node 
 		    !catalog_node_is_address(text))
 			return node_error_set(
 				error, -EINVAL,
-				"\"%.100s\" is no address such as node.example.org:7420, "
-				"192.0.2.1:7420 or [2001:db8::1]:7420",
+				"\"%.100s\" is not a valid address; expected HOST:PORT, such as "
+				"node.example.org:7420, 192.0.2.1:7420 or [2001:db8::1]:7420",
 				text != NULL ? text : "");
 		(void)snprintf(node->addresses[node->address_count++], sizeof node->addresses[0],
 			       "%s", text); /* it fits */
@@ -252,9 +249,9 @@ static int read_node(const struct page *page, const struct catalog_value *reques
 	if (known != NULL)
 		node = *known;
 	if (role != NULL && catalog_node_role(role, &node.role) != 0)
-		return node_error_set(error, -EINVAL,
-				      "\"%.40s\" is no role; it is one of publisher, mirror, leaf",
-				      role);
+		return node_error_set(
+			error, -EINVAL,
+			"\"%.40s\" is not a valid role; expected publisher, mirror or leaf", role);
 	if (addresses != NULL) {
 		node.address_count = 0;
 		memset(node.addresses, 0, sizeof node.addresses);
@@ -312,8 +309,8 @@ static int append(const struct node_control_options *options, const struct catal
 
 	if (r != 0)
 		return node_error_set(error, -EPERM,
-				      "%s: %s names %d nodes already, which is as many as may be; "
-				      "withdraw one first (fedcat nodes %s shows them)",
+				      "cannot %s: %s has reached the limit of %d nodes; withdraw a "
+				      "node first (see 'fedcat nodes %s')",
 				      verb, page->member->name, CATALOG_NODE_PLACES,
 				      page->member->name);
 	r = catalog_node_encode(node, &body);
@@ -352,7 +349,7 @@ int node_delegation_name(const struct node_control_options *options,
 			 struct node_error *ret_error)
 {
 	bool is_renewal = catalog_value_get_bool(request, "renew"), has_changed, is_told;
-	const char *verb = "name a node";
+	const char *verb = "authorise a node";
 	struct catalog_node *node = calloc(1, sizeof *node);
 	struct page *page = NULL;
 	int r = node == NULL ? node_error_set(ret_error, -ENOMEM, "out of memory")
@@ -361,11 +358,10 @@ int node_delegation_name(const struct node_control_options *options,
 	if (r == 0)
 		r = read_node(page, request, node, ret_error);
 	if (r == 0 && is_renewal && judge(page, &node->key) == CATALOG_NODE_WITHDRAWN)
-		r = node_error_set(
-			ret_error, -EKEYREJECTED,
-			"%s has withdrawn this node's key, and others refuse it: `fedcat "
-			"key rotate --node` makes another",
-			page->member->name);
+		r = node_error_set(ret_error, -EKEYREJECTED,
+				   "%s has withdrawn this node's key, so other nodes refuse it; "
+				   "create a new key with 'fedcat key rotate --node'",
+				   page->member->name);
 	is_told = r == 0 && !page->is_upgraded &&
 		  !(page->is_silent && catalog_value_get_bool(request, "tell"));
 	has_changed = r == 0 && !(is_renewal && is_told && is_known(page, request, node));
@@ -399,8 +395,7 @@ int node_delegation_withdraw(const struct node_control_options *options,
 	}
 	if (r == 0 && state == CATALOG_NODE_UNNAMED)
 		r = node_error_set(ret_error, -ENOENT,
-				   "%s names no node with that key; `fedcat nodes %s` shows those "
-				   "that it does",
+				   "%s has no node with this key; see 'fedcat nodes %s'",
 				   page->member->name, page->member->name);
 	if (r == 0 && state != CATALOG_NODE_WITHDRAWN)
 		r = append(options, request, verb, page, &node, ret_error);

@@ -48,8 +48,8 @@ static int read_after(struct export *export, const char *after, struct node_erro
 		}
 	}
 	return node_error_set(error, -EINVAL,
-			      "after: \"%.60s\" is no place in an export; give back the \"after\" "
-			      "of the answer before",
+			      "after: \"%.60s\" is not a valid export position; use the \"after\" "
+			      "value from the previous response",
 			      after);
 }
 

@@ -39,22 +39,21 @@ int node_follow_read_place(const struct catalog_store *store, const char *text, 
 
 	if (dash != text + 16 || strspn(text, "0123456789abcdef") != 16 || dash[1] < '0' ||
 	    dash[1] > '9')
-		return node_error_set(
-			error, -EINVAL,
-			"after: \"%.60s\" is no place; give back the \"after\" of the "
-			"answer before",
-			text);
+		return node_error_set(error, -EINVAL,
+				      "after: \"%.60s\" is not a valid position; use the \"after\" "
+				      "value from the previous response",
+				      text);
 	errno = 0;
 	of = strtoull(text, NULL, 16);
 	place = strtoull(dash + 1, &end, 10);
 	if (errno != 0 || *end != '\0')
-		return node_error_set(error, -EINVAL, "after: \"%.60s\" is no place", text);
+		return node_error_set(error, -EINVAL, "after: \"%.60s\" is not a valid position",
+				      text);
 	if (of != catalog_store_incarnation(store))
-		return node_error_set(
-			error, -ESTALE,
-			"after: this place is of another node, or of a store that this "
-			"one had before; begin anew, without after: what has not "
-			"changed has the same versions");
+		return node_error_set(error, -ESTALE,
+				      "after: the position belongs to another node or to an "
+				      "earlier store of this node; start again without \"after\" "
+				      "(unchanged listings keep their versions)");
 	*ret_place = place;
 	return 0;
 }

@@ -66,7 +66,7 @@ int node_governing_submit(const struct node_control_options *options,
 			  struct node_error *ret_error)
 {
 	uint64_t before = catalog_charter_number(options->charter);
-	char why[CATALOG_CHANGE_WHY_BYTES] = "it is no amendment";
+	char why[CATALOG_CHANGE_WHY_BYTES] = "not a valid amendment";
 	struct catalog_buffer amendment = {0};
 	struct catalog_value *fields;
 	int r = node_base64_read(catalog_value_get(request, "amendment"), &amendment);
@@ -84,13 +84,12 @@ int node_governing_submit(const struct node_control_options *options,
 	case -E2BIG:
 	case -EAGAIN:
 		return node_error_set(ret_error, r == -EKEYREJECTED ? r : -EPERM,
-				      "the amendment is refused: %s", why);
+				      "amendment rejected: %s", why);
 	case -ENOTUNIQ:
-		return node_error_set(
-			ret_error, -EPERM,
-			"the council has signed another amendment of that number: the "
-			"one with the smaller hash counts, at all nodes; `fedcat status` "
-			"tells, and `fedcat charter conflict` shows the proof");
+		return node_error_set(ret_error, -EPERM,
+				      "the council has signed another amendment with the same "
+				      "number; all nodes use the amendment with the smaller hash; "
+				      "see 'fedcat status' and 'fedcat charter conflict'");
 	default: return node_answer_failed(ret_error, r, "charter-submit");
 	}
 	fields = catalog_map_new();

@@ -64,7 +64,7 @@ static int add_source(struct catalog_value *list, const char *dir, const char *n
 	catalog_map_text(&fields, "trouble",
 			 !has_failed       ? NULL
 			 : text[0] != '\0' ? text
-					   : "it was ended");
+					   : "the harvest was terminated");
 	r = catalog_map_append(&fields, list);
 	catalog_value_free(report);
 	return r;

@@ -212,7 +212,7 @@ int node_history_answer(const struct node_control_options *options,
 	}
 	catalog_value_free(history.versions);
 	if (r == -ENOENT)
-		return node_error_set(ret_error, r, "%s (%s) lists nothing under the id \"%s\"",
+		return node_error_set(ret_error, r, "%s (%s) has no listing with id \"%s\"",
 				      member->title, member->name, id);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "history");
 }

@@ -169,12 +169,10 @@ static int check_voter(const struct node_control_options *options, struct node_e
 	const struct catalog_member *member;
 
 	if (options->member == NULL || options->secret == NULL)
-		return node_error_set(error, -ENOKEY,
-				      "this node has no member's key, so it cannot vote");
+		return node_error_set(error, -ENOKEY, "cannot vote: this node has no member key");
 	member = catalog_charter_member(options->charter, options->member->index);
 	if (member == NULL || member->standing != CATALOG_STANDING_MEMBER)
-		return node_error_set(error, -EPERM,
-				      "%s is suspended or expelled: its log takes no votes",
+		return node_error_set(error, -EPERM, "cannot vote: %s is suspended or expelled",
 				      options->member->name);
 	return 0;
 }
@@ -183,7 +181,7 @@ static int check_voter(const struct node_control_options *options, struct node_e
 static int judge(struct ballot *ballot, struct node_error *error)
 {
 	const struct node_control_options *options = ballot->options;
-	char why[CATALOG_CHANGE_WHY_BYTES] = "it is no amendment";
+	char why[CATALOG_CHANGE_WHY_BYTES] = "not a valid amendment";
 	struct catalog_txn *txn;
 	int r = node_answer_begin(options, &txn, ballot->verb, error);
 
@@ -200,7 +198,7 @@ static int judge(struct ballot *ballot, struct node_error *error)
 	if (r == -ENOMEM || r == -EIO)
 		return node_answer_failed(error, r, ballot->verb);
 	if (r != 0)
-		return node_error_set(error, -EPERM, "the charter cannot be amended so: %s", why);
+		return node_error_set(error, -EPERM, "cannot amend the charter: %s", why);
 	catalog_hash_to_hex(&ballot->amendment->hash, ballot->id);
 	return 0;
 }
@@ -218,21 +216,21 @@ static int sign(struct ballot *ballot, struct node_error *error)
 		return r;
 	if (!catalog_amendment_is_understood(ballot->amendment, why))
 		return node_error_set(error, -EPERM,
-				      "%s; install a newer fedcat here before %s votes", why,
+				      "%s; upgrade fedcat on this node before voting as %s", why,
 				      options->member->name);
 	catalog_amendment_sign(&ballot->amendment->hash, options->secret, &signature);
 	count = ballot->amendment->signature_count;
 	r = catalog_amendment_add(ballot->amendment, &signature);
 	if (r != 0)
-		return node_error_set(error, -EPERM,
-				      r == -EEXIST ? "%s has voted for it already"
-						   : "%s: it has too many votes",
-				      options->member->name);
+		return node_error_set(
+			error, -EPERM,
+			r == -EEXIST ? "%s has already voted for this motion"
+				     : "cannot add the vote of %s: the motion has too many votes",
+			options->member->name);
 	if (catalog_charter_judge(options->charter, ballot->amendment, &ballot->tally, NULL) != 0)
 		return node_answer_failed(error, -ENOMEM, ballot->verb);
 	if (ballot->amendment->signature_count == count)
-		return node_error_set(error, -EPERM,
-				      "%s is not on the council: nobody asks for its vote",
+		return node_error_set(error, -EPERM, "cannot vote: %s is not on the council",
 				      options->member->name);
 	r = catalog_motion_encode_vote(&ballot->amendment->hash, &signature, &ballot->vote);
 	return r == 0 ? 0 : node_answer_failed(error, r, ballot->verb);
@@ -292,11 +290,11 @@ static int read_new_vote(struct ballot *ballot, const struct catalog_value *requ
 	    catalog_motion_decode_vote(catalog_buffer_span(&ballot->new_vote), &hash, &signature) !=
 		    0 ||
 	    !catalog_hash_equal(&hash, &ballot->amendment->hash))
-		return node_error_set(error, -EINVAL, "new_vote is no vote for this amendment");
+		return node_error_set(error, -EINVAL, "new_vote is not a vote for this amendment");
 	(void)snprintf(ballot->new_id, sizeof ballot->new_id, "%s" CATALOG_MOTION_NEW,
 		       ballot->id); /* it fits */
 	if (catalog_amendment_add(ballot->amendment, &signature) == -EKEYREJECTED)
-		return node_error_set(error, -EINVAL, "new_vote is signed falsely");
+		return node_error_set(error, -EINVAL, "new_vote has an invalid signature");
 	return catalog_charter_judge(ballot->options->charter, ballot->amendment, &ballot->tally,
 				     NULL) == 0
 		       ? 0
@@ -318,8 +316,8 @@ static int find_place(struct ballot *ballot, struct node_error *error)
 	catalog_store_end(txn);
 	if (r == -ENOSPC)
 		return node_error_set(error, -EPERM,
-				      "%s has as many open motions as it may have: %d on the "
-				      "council, and one elsewhere",
+				      "%s has too many open motions (limit %d for council members, "
+				      "1 for other members)",
 				      options->member->name, CATALOG_MOTION_PLACES);
 	if (r == 0) {
 		(void)snprintf(ballot->place, sizeof ballot->place, "%u", place); /* it fits */
@@ -352,12 +350,12 @@ int node_motions_propose(const struct node_control_options *options,
 		r = node_answer_number(request, "days", DAYS, 1, DAYS_MAX, &days, ret_error);
 	votes = r == 0 && is_on_council(options);
 	if (r == 0 && node_base64_read(catalog_value_get(request, "amendment"), &ballot.body) != 0)
-		r = node_error_set(ret_error, -EPERM, "the amendment is refused: it is none");
+		r = node_error_set(ret_error, -EPERM, "amendment rejected: not a valid amendment");
 	if (r == 0 && !votes &&
 	    !catalog_motion_is_rotation(catalog_buffer_span(&ballot.body), options->member->index))
 		r = node_error_set(ret_error, -EPERM,
-				   "%s is not on the council: nobody heeds its motions but for "
-				   "another key of its own (fedcat key rotate --online)",
+				   "%s is not on the council and can only propose a change of its "
+				   "own key; see 'fedcat key rotate --online'",
 				   options->member->name);
 	ballot.expires_s = (int64_t)time(NULL) + (int64_t)days * DAY_S;
 	if (r == 0)
@@ -427,8 +425,8 @@ static int find(struct ballot *ballot, const char *digits, struct node_error *er
 
 	if (strlen(digits) < DIGITS_MIN || strspn(digits, "0123456789abcdef") != strlen(digits))
 		return node_error_set(error, -EINVAL,
-				      "\"%.70s\" is no id of a motion: at least %d of its "
-				      "hexadecimal digits, as fedcat charter list shows them",
+				      "\"%.70s\" is not a valid motion id; expected at least %d "
+				      "hexadecimal digits, as shown by 'fedcat charter list'",
 				      digits, DIGITS_MIN);
 	r = node_answer_begin(ballot->options, &txn, ballot->verb, error);
 	if (r != 0)
@@ -441,15 +439,13 @@ static int find(struct ballot *ballot, const char *digits, struct node_error *er
 		search.state = CATALOG_MOTION_ADOPTED;
 	else if (search.count == 0)
 		return node_error_set(error, -ENOENT,
-				      "no motion %s is known here (fedcat charter list shows those "
-				      "that are)",
-				      digits);
+				      "motion %s not found; see 'fedcat charter list'", digits);
 	if (search.count > 1)
-		return node_error_set(error, -EINVAL,
-				      "several motions begin with %s: give more digits", digits);
+		return node_error_set(error, -EINVAL, "motion id %s is ambiguous; give more digits",
+				      digits);
 	if (search.state != CATALOG_MOTION_OPEN)
-		return node_error_set(error, -EPERM, "the motion %s is %s, and takes no votes",
-				      digits, catalog_motion_state_word(search.state));
+		return node_error_set(error, -EPERM, "cannot vote: motion %s is %s", digits,
+				      catalog_motion_state_word(search.state));
 	return 0;
 }
 
@@ -567,7 +563,8 @@ static int vote_again(const struct node_control_options *options, size_t passed_
 	if (r < 0)
 		r = node_answer_failed(error, r, ballot.verb);
 	else if (r == 0 && carrying.is_waiting)
-		r = node_error_set(error, -EAGAIN, "a vote waits until another motion is in force");
+		r = node_error_set(error, -EAGAIN,
+				   "the vote is postponed until another motion takes effect");
 	if (r == 1) {
 		*ret_is_cast = false;
 		r = sign(&ballot, error);

@@ -11,8 +11,7 @@
 #include "node/answer/answer.h"
 
 #define DAMAGED                                                                                    \
-	"the table of translations is damaged; make it anew with `fedcat dictionary add`, or "     \
-	"delete it"
+	"the translation table is damaged; delete it, or rebuild it with 'fedcat dictionary add'"
 
 _Static_assert(sizeof(struct node_others) == offsetof(struct node_others, widen.meant) +
 						     sizeof((struct node_others){0}.widen.meant),
@@ -30,7 +29,8 @@ static int read_request(const struct catalog_value *request, struct node_others 
 	if (translate != NULL && strcmp(translate, "no") != 0 && strcmp(translate, "only") != 0 &&
 	    strcmp(translate, "yes") != 0)
 		return node_error_set(error, -EINVAL,
-				      "translate: \"%.40s\" is none of yes, no, only", translate);
+				      "translate: \"%.40s\" is not one of yes, no, only",
+				      translate);
 	*ret_only = translate != NULL && strcmp(translate, "only") == 0;
 	others->is_wanted = translate == NULL || strcmp(translate, "no") != 0;
 	return 0;
@@ -183,9 +183,8 @@ int node_others_find(struct node_others *others, struct catalog_txn *txn,
 	if (r == 0 && ret_found->partial) {
 		catalog_index_found_close(ret_found);
 		*ret_found = (struct catalog_found){0};
-		others->left_out =
-			"these words are so frequent in other languages that it would take "
-			"too long; another word or a filter makes it quicker";
+		others->left_out = "the search in other languages would take too long because the "
+				   "words are very common; add a word or a filter";
 	}
 	/* The first search read the same text; what this one cannot do is only left out. */
 	return r == -E2BIG || r == -EINVAL ? -ENODATA : r;

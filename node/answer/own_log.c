@@ -16,57 +16,51 @@ int node_own_log_failed(const struct node_control_options *options, struct node_
 	case -ESTALE:
 		return node_error_set(
 			error, r,
-			"cannot publish: other nodes have entries of %s that are not here, and "
-			"signing now would fork its log, which --force-new-log does not do either. "
-			" "
-			"Let fedcatd run until `fedcat status` shows %s as complete, then publish "
-			"again",
+			"cannot publish: other nodes have entries of %s that this node lacks, so "
+			"signing now would fork the log (--force-new-log does not override this); "
+			"keep fedcatd running until 'fedcat status' shows %s as complete, then "
+			"publish again",
 			name, name);
 	case -EAGAIN:
 		return node_error_set(error, r,
-				      "cannot publish: the charter was amended a moment ago.  What "
-				      "was committed before is kept; publish again");
+				      "cannot publish: the charter has just been amended; publish "
+				      "again (committed batches are kept)");
 	case -EEXIST:
 		return node_error_set(
 			error, -EPERM,
-			"cannot publish: the key of %s has signed more of its log than the charter "
-			"lets count, and what it signed now would be a second history, which "
-			"others "
-			"take for a fork.  The member needs another key: ask the council for "
-			"`fedcat charter propose --rotate %s=KEY`",
+			"cannot publish: the key of %s has signed entries after the cut-off in the "
+			"charter, so signing again would fork the log; ask the council to replace "
+			"the key with 'fedcat charter propose --rotate %s=KEY'",
 			name, name);
 	case -EPERM:
 		if (catalog_charter_member(options->charter, options->member->index)->standing ==
 		    CATALOG_STANDING_EXPELLED)
-			return node_error_set(error, r,
-					      "cannot publish: %s is expelled from the federation, "
-					      "and its log takes nothing any more",
-					      name);
+			return node_error_set(
+				error, r,
+				"cannot publish: %s has been expelled from the federation", name);
 		return node_error_set(error, r,
-				      "cannot publish: %s is suspended, and its log takes nothing "
-				      "until the council readmits it: `fedcat charter propose "
-				      "--readmit %s`",
+				      "cannot publish: %s is suspended; ask the council to readmit "
+				      "it with 'fedcat charter propose --readmit %s'",
 				      name, name);
 	case -EROFS:
 		return node_error_set(error, -EPERM,
-				      "cannot publish: the log of %s is marked as broken or forked "
-				      "and takes nothing more; ask the federation's council",
+				      "cannot publish: the log of %s is marked as broken or "
+				      "forked; contact the council",
 				      name);
 	case -EKEYREJECTED:
 		return node_error_set(error, r,
-				      "cannot publish: the key of this node is not that of %s in "
-				      "the charter",
+				      "cannot publish: the member key on this node does not match "
+				      "the key of %s in the charter",
 				      name);
 	case -ENOSPC:
-		return node_error_set(
-			error, r,
-			"cannot publish: the disk is full.  What was committed before "
-			"is kept; make room and publish again");
+		return node_error_set(error, r,
+				      "cannot publish: the disk is full; free some space and "
+				      "publish again (committed batches are kept)");
 	case -ENOMEM: return node_error_set(error, r, "cannot publish: out of memory");
 	default:
 		return node_error_set(error, r,
-				      "cannot publish: the store failed: %s.  What was committed "
-				      "before is kept; see to the disk and publish again",
+				      "cannot publish: store error: %s; check the disk and publish "
+				      "again (committed batches are kept)",
 				      node_error_words(r));
 	}
 }
@@ -76,9 +70,9 @@ int node_own_log_check_key(const struct node_control_options *options, struct no
 	if (options->member != NULL && options->secret != NULL)
 		return 0;
 	return node_error_set(error, -ENOKEY,
-			      "cannot publish: this node has no member's key (the file member.key "
-			      "in its directory), or the council has not admitted that member yet, "
-			      "which `fedcat doctor` tells; publish at a node that has a member's");
+			      "cannot publish: this node has no member key (member.key in the node "
+			      "directory), or the council has not admitted the member yet; run "
+			      "'fedcat doctor', or publish on a node that has the member key");
 }
 
 int node_own_log_status(const struct node_control_options *options,
@@ -134,7 +128,7 @@ int node_own_log_note(const struct node_control_options *options, uint64_t *sign
 		catalog_store_end(txn);
 	}
 	if (r != 0)
-		return node_error_set(error, r, "reading where our log stands: %s",
+		return node_error_set(error, r, "cannot read the status of this member's log: %s",
 				      node_error_words(r));
 	has_signed = *signed_here != UINT64_MAX && *signed_here != size;
 	*signed_here = size;

@@ -19,11 +19,11 @@ static const char *type_words(enum catalog_value_type type)
 {
 	switch (type) {
 	case CATALOG_VALUE_NULL: return "null";
-	case CATALOG_VALUE_BOOL: return "true or false";
-	case CATALOG_VALUE_INT: return "a whole number";
+	case CATALOG_VALUE_BOOL: return "a boolean";
+	case CATALOG_VALUE_INT: return "an integer";
 	case CATALOG_VALUE_DOUBLE: return "a number";
-	case CATALOG_VALUE_STRING: return "text";
-	case CATALOG_VALUE_LIST: return "a list";
+	case CATALOG_VALUE_STRING: return "a string";
+	case CATALOG_VALUE_LIST: return "an array";
 	case CATALOG_VALUE_MAP: return "a map";
 	}
 	return "?";
@@ -37,10 +37,11 @@ static int check_text(const char *op, const struct node_parameter *field,
 
 	if (len > field->bytes_max)
 		return node_error_set(ret_error, -E2BIG,
-				      "%s: %s has %zu bytes, and %zu are allowed", op, field->name,
+				      "%s: %s is too long (%zu bytes, limit %zu)", op, field->name,
 				      len, field->bytes_max);
 	if (strlen(text) != len)
-		return node_error_set(ret_error, -EINVAL, "%s: %s holds a NUL", op, field->name);
+		return node_error_set(ret_error, -EINVAL, "%s: %s contains a NUL byte", op,
+				      field->name);
 	return 0;
 }
 
@@ -51,14 +52,14 @@ static int check_several(const char *op, const struct node_parameter *field,
 	int r = 0;
 
 	if (catalog_value_count(list) == 0 || catalog_value_count(list) > NODE_SEARCH_VALUES_MAX)
-		return node_error_set(ret_error, -EINVAL, "%s: %s is 1 to %d texts", op,
+		return node_error_set(ret_error, -EINVAL, "%s: %s must have 1 to %d values", op,
 				      field->name, NODE_SEARCH_VALUES_MAX);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(list); i++) {
 		const struct catalog_value *value = catalog_value_at(list, i, NULL);
 
 		r = catalog_value_type(value) == field->type
 			    ? check_text(op, field, value, ret_error)
-			    : node_error_set(ret_error, -EINVAL, "%s: %s is %s, or a list of them",
+			    : node_error_set(ret_error, -EINVAL, "%s: each value of %s must be %s",
 					     op, field->name, type_words(field->type));
 	}
 	return r;
@@ -77,8 +78,8 @@ int node_parameters_check(const char *op,
 		if (strcmp(key, "op") == 0)
 			continue;
 		if (field == NULL)
-			return node_error_set(ret_error, -EINVAL, "%s: does not know \"%.*s\"", op,
-					      QUOTED_MAX, key);
+			return node_error_set(ret_error, -EINVAL, "%s: unknown parameter \"%.*s\"",
+					      op, QUOTED_MAX, key);
 		if (field->need == NODE_PARAMETERS_SEVERAL &&
 		    catalog_value_type(value) == CATALOG_VALUE_LIST) {
 			r = check_several(op, field, value, ret_error);
@@ -87,8 +88,8 @@ int node_parameters_check(const char *op,
 			continue;
 		}
 		if (catalog_value_type(value) != field->type)
-			return node_error_set(ret_error, -EINVAL, "%s: %s is %s, not %s", op, key,
-					      type_words(field->type),
+			return node_error_set(ret_error, -EINVAL, "%s: %s: expected %s, got %s", op,
+					      key, type_words(field->type),
 					      type_words(catalog_value_type(value)));
 		if (field->type == CATALOG_VALUE_STRING)
 			r = check_text(op, field, value, ret_error);
@@ -98,7 +99,7 @@ int node_parameters_check(const char *op,
 	for (size_t i = 0; i < NODE_PARAMETERS_MAX && parameters[i].name != NULL; i++)
 		if (parameters[i].need == NODE_PARAMETERS_NEEDED &&
 		    catalog_value_get(request, parameters[i].name) == NULL)
-			return node_error_set(ret_error, -EINVAL, "%s: needs %s", op,
-					      parameters[i].name);
+			return node_error_set(ret_error, -EINVAL, "%s: missing parameter \"%s\"",
+					      op, parameters[i].name);
 	return 0;
 }

@@ -49,15 +49,15 @@ static int read_question(const struct node_control_options *options,
 		return r;
 	question.id = catalog_value_text(catalog_value_get(request, "id"));
 	if (catalog_id_check(question.id) != 0)
-		return node_error_set(error, -EINVAL,
-				      "\"%s\" is no id: it is 1 to %d bytes of text without white "
-				      "space",
-				      question.id, CATALOG_ID_BYTES_MAX);
+		return node_error_set(
+			error, -EINVAL,
+			"\"%s\" is not a valid id; expected 1 to %d bytes without white space",
+			question.id, CATALOG_ID_BYTES_MAX);
 	if (question.has_entry && question.absent)
 		return node_error_set(error, -EINVAL,
-				      "an entry and absence cannot be proved at once");
+				      "cannot prove both an entry and an absence in one request");
 	if (question.has_entry && catalog_value_int(entry) < 0)
-		return node_error_set(error, -EINVAL, "entries are numbered from 0");
+		return node_error_set(error, -EINVAL, "the entry index must not be negative");
 	if (question.has_entry)
 		question.entry = (uint64_t)catalog_value_int(entry);
 	*ret_question = question;
@@ -103,19 +103,21 @@ static int say_why_entry(struct catalog_txn *txn, const struct question *questio
 
 	if (question->entry >= status->size) {
 		node_verify_number(status->size, size);
-		return node_error_set(error, -ENOENT, "%s (%s) has %s entries, and not that one",
+		return node_error_set(error, -ENOENT,
+				      "entry not found: the log of %s (%s) has only %s entries",
 				      member->title, member->name, size);
 	}
 	r = catalog_log_read(txn, member->index, question->entry, &bytes);
 	catalog_buffer_close(&bytes);
 	if (r == -ENOENT)
 		return node_error_set(error, r,
-				      "that entry of %s (%s) is no longer kept: it was erased, or "
-				      "a newer one took its place long ago",
+				      "the requested entry of %s (%s) is no longer stored: it was "
+				      "erased, or superseded and then pruned",
 				      member->title, member->name);
 	if (r != 0)
 		return node_answer_failed(error, r, "prove");
-	return node_error_set(error, -ENOENT, "that entry of %s (%s) is about no listing",
+	return node_error_set(error, -ENOENT,
+			      "the requested entry of %s (%s) does not refer to a listing",
 			      member->title, member->name);
 }
 
@@ -132,31 +134,30 @@ static int say_why(struct catalog_txn *txn, const struct question *question, int
 	node_verify_number(status.size, held);
 	node_verify_number(status.target_size, target);
 	if ((r == -ENOENT || r == -EAGAIN) && status.size < status.target_size)
-		return node_error_set(
-			error, -EAGAIN,
-			"%s of the %s entries of %s (%s) have arrived; nothing can be "
-			"proved of it until all have; try again later",
-			held, target, member->title, member->name);
+		return node_error_set(error, -EAGAIN,
+				      "cannot create a receipt yet: received only %s of the %s "
+				      "entries of %s (%s); try again later",
+				      held, target, member->title, member->name);
 	if (r == -EAGAIN)
 		return node_error_set(
 			error, -ENOENT,
-			"%s (%s) has signed nothing yet, so nothing can be proved of it",
+			"cannot create a receipt: %s (%s) has not signed a checkpoint yet",
 			member->title, member->name);
 	if (r == -ENOENT && question->has_entry)
 		return say_why_entry(txn, question, &status, error);
 	if (r == -ENOENT)
 		return node_error_set(error, r,
-				      "%s (%s) lists nothing under the id \"%s\"; `fedcat prove "
-				      "--absent` proves that",
+				      "%s (%s) has no listing with id \"%s\"; to prove its "
+				      "absence, use 'fedcat prove --absent'",
 				      member->title, member->name, question->id);
 	if (r == -EEXIST)
 		return node_error_set(error, -EPERM,
-				      "%s (%s) lists \"%s\", so it cannot be proved absent",
+				      "cannot prove absence: %s (%s) has a listing with id \"%s\"",
 				      member->title, member->name, question->id);
 	if (r == -EPROTO)
 		return node_error_set(error, -EKEYREJECTED,
-				      "what is held of %s (%s) contradicts what it signed; do not "
-				      "rely on it",
+				      "the stored log of %s (%s) does not match its signed "
+				      "checkpoint; do not rely on it",
 				      member->title, member->name);
 	return node_answer_failed(error, r, "prove");
 }
@@ -196,11 +197,13 @@ static int answer(const struct node_control_options *options, const struct quest
 		return node_answer_failed(error, r, "prove");
 	if (r != 0)
 		return node_error_set(error, -EKEYREJECTED,
-				      "what is held of %s (%s) does not verify: %s",
+				      "the stored log of %s (%s) failed verification: %s",
 				      question->member->title, question->member->name, why);
 	if (strcmp(outcome.id, question->id) != 0)
-		return node_error_set(error, -ENOENT, "that entry of %s (%s) is about \"%s\"",
-				      question->member->title, question->member->name, outcome.id);
+		return node_error_set(
+			error, -ENOENT,
+			"the requested entry of %s (%s) refers to another listing, \"%s\"",
+			question->member->title, question->member->name, outcome.id);
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", outcome.member);
 	catalog_map_text(&fields, "id", outcome.id);

@@ -94,8 +94,8 @@ int node_publish_begin(const struct node_control_options *options,
 		return r;
 	if (prefix[0] != '\0' && catalog_id_check(prefix) != 0)
 		return node_error_set(ret_error, -EINVAL,
-				      "publish: \"%.100s\" is no prefix of ids: text without white "
-				      "space or control characters",
+				      "publish: \"%.100s\" is not a valid id prefix; it must not "
+				      "contain white space or control characters",
 				      prefix);
 	run = calloc(1, sizeof *run);
 	if (run == NULL)
@@ -231,9 +231,9 @@ static bool is_id(const struct catalog_value *text)
 
 static int reject_id(const char *id, struct catalog_value *rejected)
 {
-	struct catalog_problem problem = {.path = "id",
-					  .expected = "1 to 200 bytes of text without white space "
-						      "or control characters"};
+	struct catalog_problem problem = {
+		.path = "id",
+		.expected = "1 to 200 bytes without white space or control characters"};
 	size_t len = 0;
 
 	while (id[len] != '\0' && len < sizeof problem.found - 4) {
@@ -300,8 +300,8 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 		r = put_listing(run, id, listing, &outcome);
 	if (r == -E2BIG) {
 		problem = (struct catalog_problem){
-			.found = "a listing that is too long or nested too deep",
-			.expected = "a listing that fits an entry of 256 KiB"};
+			.found = "a listing that is too large or too deeply nested",
+			.expected = "a listing that fits in a log entry (256 KiB)"};
 		r = -EBADMSG;
 	}
 	if (r == -EBADMSG) {
@@ -386,8 +386,8 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 		if (!is_item(item)) {
 			catalog_value_free(rejected);
 			return node_error_set(ret_error, -EINVAL,
-					      "publish-put: item %zu is not a map of \"id\" (text) "
-					      "and \"listing\"",
+					      "publish-put: item %zu must be a map with \"id\" (a "
+					      "string) and \"listing\"",
 					      i);
 		}
 		r = put_item(run, items, item, &counts, rejected);
@@ -426,7 +426,7 @@ int node_publish_reject(struct node_publish *run, const struct catalog_value *re
 
 		if (id == NULL)
 			return node_error_set(ret_error, -EINVAL,
-					      "publish-reject: id %zu is no text", i);
+					      "publish-reject: id %zu is not a string", i);
 		/* What is no id was never listed. */
 		if (node_withdrawing_looks(run->withdrawing) && is_id(text))
 			r = look_up(run, id, (struct catalog_span){NULL, 0}, NULL);
@@ -463,7 +463,7 @@ int node_publish_hide(struct node_publish *run, const struct catalog_value *requ
 	int r = 0;
 
 	if (catalog_reader_hidden_named(catalog_value_get_text(request, "reason"), &reason) != 0)
-		return node_error_set(ret_error, -EINVAL, "publish-hide: the reason is not known");
+		return node_error_set(ret_error, -EINVAL, "publish-hide: unknown reason");
 	listed = catalog_value_new_list();
 	if (listed == NULL)
 		r = -ENOMEM;
@@ -575,11 +575,10 @@ int node_publish_withdraw(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	if (catalog_id_check(id) != 0)
-		return node_error_set(
-			ret_error, -EINVAL,
-			"withdraw: \"%.80s\" is no id: 1 to 200 bytes of text without "
-			"white space or control characters",
-			id);
+		return node_error_set(ret_error, -EINVAL,
+				      "withdraw: \"%.80s\" is not a valid id; expected 1 to 200 "
+				      "bytes without white space or control characters",
+				      id);
 	r = node_own_log_check(options, request, "withdraw", &after, ret_error);
 	if (r == 0)
 		r = node_expected_check(options, id, request, ret_error);
@@ -595,8 +594,8 @@ int node_publish_withdraw(const struct node_control_options *options,
 	if (r == -ENOENT) {
 		catalog_publisher_free(publisher);
 		return node_error_set(ret_error, r,
-				      "%s lists nothing under the id \"%s\" now, so there is "
-				      "nothing to withdraw; `fedcat list` has the ids",
+				      "nothing to withdraw: %s has no current listing with id "
+				      "\"%s\"; see 'fedcat list'",
 				      options->member->name, id);
 	}
 	new_salt(salt);
@@ -644,7 +643,7 @@ int node_publish_entries(const struct node_control_options *options,
 	catalog_publisher_free(publisher);
 	if (r == -E2BIG)
 		return node_error_set(ret_error, r,
-				      "%s: it is too long for an entry of 256 KiB of our log",
+				      "cannot %s: the log entry would be too large (limit 256 KiB)",
 				      verb);
 	return r == 0 ? 0 : node_own_log_failed(options, ret_error, r);
 }

@@ -233,16 +233,16 @@ static int each(void *arg, const struct catalog_reader_record *record,
 	(void)repairs; /* the response does not list them */
 	lines->read++;
 	if (record->hidden != CATALOG_READER_SHOWN)
-		return reject(
-			lines, record->place, record->id, "",
-			catalog_reader_hidden_name(record->hidden),
-			"a public record; DELETE withdraws a listing that is no longer public");
+		return reject(lines, record->place, record->id, "",
+			      catalog_reader_hidden_name(record->hidden),
+			      "a public record; use DELETE to withdraw a listing that is no longer "
+			      "public");
 	if (record->problem != NULL)
 		return reject(lines, record->place, record->id, record->problem->path,
 			      record->problem->found, record->problem->expected);
 	if (strncmp(record->id, prefix, strlen(prefix)) != 0) {
 		(void)snprintf(expected, sizeof expected,
-			       "an id that begins with \"%s\", as the token says", prefix);
+			       "an id that begins with the token's prefix \"%s\"", prefix);
 		return reject(lines, record->place, record->id, "/identifier", record->id,
 			      expected);
 	}
@@ -288,13 +288,15 @@ static int read_lines(struct lines *lines, struct catalog_span text)
 	if (lines->error->text[0] != '\0')
 		return r; /* the node's, or memory */
 	if (r == -EINTR)
-		r = node_error_set(&why, -ESHUTDOWN, "this node is stopping; send the body again");
+		r = node_error_set(&why, -ESHUTDOWN,
+				   "this node is shutting down; send the request again");
 	if (r == -ECHILD) /* the reader failed on this body */
 		r = -EBADMSG;
 	put_error = put_items(lines);
 	if (put_error != 0)
 		return put_error;
-	return node_error_set(lines->error, r, "%.400s; what came before that is published",
+	return node_error_set(lines->error, r,
+			      "%.400s; the records before the error were published",
 			      why.text[0] != '\0' ? why.text : node_error_words(r));
 }
 
@@ -317,8 +319,9 @@ int node_push_lines(const struct node_push *push, struct catalog_span text,
 		r = node_error_set(ret_error, ended, "%s", why.text);
 	if (r == 0 && lines.read == 0)
 		r = node_error_set(ret_error, -EBADMSG,
-				   "the body has no listing: send lines as `fedcat export --format "
-				   "native` writes them, {\"id\": ..., \"listing\": {...}}");
+				   "the request body contains no listings; send one {\"id\": ..., "
+				   "\"listing\": {...}} per line, as written by 'fedcat export "
+				   "--format native'");
 	if (r == 0)
 		r = make_report(&lines, end, ret_answer);
 	catalog_value_free(end);

@@ -141,16 +141,15 @@ int node_search_failed(struct node_error *error, int r, const char *why)
 {
 	if (r == -ESTALE)
 		return node_error_set(error, -EINVAL,
-				      "cursor: it is none of this search at this node; begin again "
-				      "without, or take the one of the answer before, and change "
-				      "nothing else");
+				      "invalid cursor: it belongs to another query or node; repeat "
+				      "the search without a cursor");
 	if ((r == -E2BIG || r == -EINVAL) && why[0] != '\0')
 		return node_error_set(error, r, "search: %s", why);
 	if (r == -EPROTONOSUPPORT)
-		return node_error_set(error, r,
-				      "search: the search index was written by another version of "
-				      "fedcat; fedcatd is about to make it anew, or run fedcat "
-				      "reindex, and try again");
+		return node_error_set(
+			error, r,
+			"search: the search index was created by another version of fedcat; wait "
+			"for fedcatd to rebuild it, or run 'fedcat reindex'");
 	return node_answer_failed(error, r, "search");
 }
 

@@ -39,8 +39,8 @@ static int check_country(const char *given, struct node_error *error)
 
 	if (!is_code && catalog_reader_country_find(given, code) != 0)
 		return node_error_set(error, -EINVAL,
-				      "country: \"%.40s\" is no country's code or name; a code is "
-				      "two letters (ISO 3166-1), such as KE",
+				      "country: \"%.40s\" is not a known country; expected a name "
+				      "or a two-letter ISO 3166-1 code, such as KE",
 				      given);
 	return 0;
 }
@@ -48,7 +48,7 @@ static int check_country(const char *given, struct node_error *error)
 static int check_use(const char *given, struct node_error *error)
 {
 	if (!catalog_index_facet_may_have(CATALOG_INDEX_FACET_USE, given, strlen(given)))
-		return node_error_set(error, -EINVAL, "use: \"%.40s\" is none of these: %s", given,
+		return node_error_set(error, -EINVAL, "use: \"%.40s\" is not one of %s", given,
 				      catalog_index_facet_choices(CATALOG_INDEX_FACET_USE));
 	return 0;
 }
@@ -67,16 +67,15 @@ static int check_value(const struct node_control_options *options, enum catalog_
 	if (facet == CATALOG_INDEX_FACET_REGION && catalog_region_meant(value, 0) == NULL)
 		return node_error_set(
 			error, -EINVAL,
-			"region: \"%.40s\" is none of the United Nations' regions, such "
-			"as Africa, Eastern Africa or least developed countries",
+			"region: \"%.40s\" is not a known region; expected a United Nations "
+			"region, such as Africa, Eastern Africa or least developed countries",
 			value);
 	if (facet == CATALOG_INDEX_FACET_FREQUENCY &&
 	    catalog_frequency_find(value, strlen(value)) == NULL)
-		return node_error_set(
-			error, -EINVAL,
-			"frequency: \"%.40s\" does not say how often; take a word such as "
-			"daily, monthly, yearly or irregular",
-			value);
+		return node_error_set(error, -EINVAL,
+				      "frequency: \"%.40s\" is not a known frequency; expected a "
+				      "word such as daily, monthly, yearly or irregular",
+				      value);
 	return facet == CATALOG_INDEX_FACET_COUNTRY ? check_country(value, error) : 0;
 }
 
@@ -104,7 +103,7 @@ static int read_values(const struct node_control_options *options,
 		size_t len = strlen(value);
 
 		if (len + 2 > sizeof to->lists - to->lists_len)
-			return node_error_set(error, -E2BIG, "%s: its values are too long together",
+			return node_error_set(error, -E2BIG, "%s: the combined values are too long",
 					      name);
 		r = check_value(options, facet, value, error);
 		memcpy(to->lists + to->lists_len, value, len);
@@ -125,7 +124,7 @@ static int read_sort(const char *text, enum catalog_query_sort *ret_sort, struct
 		*ret_sort = CATALOG_QUERY_BY_ENTRY;
 	else
 		return node_error_set(error, -EINVAL,
-				      "sort: \"%.40s\" is none of relevance, modified, entry",
+				      "sort: \"%.40s\" is not one of relevance, modified, entry",
 				      text);
 	return 0;
 }
@@ -151,10 +150,11 @@ static int read_usage(const char *text, struct node_search_query *to, struct nod
 		}
 	}
 	if (strlen(text) >= sizeof to->usage || catalog_use_question(text, &parts, &question) != 0)
-		return node_error_set(error, -EINVAL,
-				      "usage: \"%.40s\" is no purpose and country, as in "
-				      "\"research in KE\", \"commercial\" or \"no:commercial\"",
-				      text);
+		return node_error_set(
+			error, -EINVAL,
+			"usage: \"%.40s\" is not valid; expected a purpose, a country or both, for "
+			"example \"research in KE\", \"commercial\" or \"no:commercial\"",
+			text);
 	memcpy(to->usage, text, strlen(text) + 1);
 	to->query.usage = to->usage;
 	return 0;
@@ -180,7 +180,8 @@ static int read_time(const char *text, struct catalog_query *query, struct node_
 			return 0;
 	}
 	return node_error_set(error, -EINVAL,
-			      "time: \"%.40s\" is no interval, such as 1990..2000 or 2020-03..",
+			      "time: \"%.40s\" is not valid; expected an interval, such as "
+			      "1990..2000 or 2020-03..",
 			      text);
 }
 
@@ -198,16 +199,17 @@ static int read_box(const char *text, const char *how, struct catalog_query *que
 		at = end + 1;
 	}
 	if (n < 4 || query->bbox[1] > query->bbox[3])
-		return node_error_set(error, -EINVAL,
-				      "bbox: \"%.60s\" is no box: west,south,east,north in "
-				      "degrees, such as 33.9,-4.7,41.9,5.0",
-				      text);
+		return node_error_set(
+			error, -EINVAL,
+			"bbox: \"%.60s\" is not a valid bounding box; expected "
+			"west,south,east,north in degrees, such as 33.9,-4.7,41.9,5.0",
+			text);
 	if (how == NULL || strcmp(how, "meets") == 0)
 		query->box = CATALOG_QUERY_BOX_MEETS;
 	else if (strcmp(how, "within") == 0)
 		query->box = CATALOG_QUERY_BOX_WITHIN;
 	else
-		return node_error_set(error, -EINVAL, "box: \"%.40s\" is none of meets, within",
+		return node_error_set(error, -EINVAL, "box: \"%.40s\" is not one of meets, within",
 				      how);
 	return 0;
 }
@@ -230,7 +232,7 @@ static int read_facets(const char *text, uint32_t *ret_facets, struct node_error
 		else
 			return node_error_set(
 				error, -EINVAL,
-				"facets: \"%.*s\" is none of " CATALOG_INDEX_FACETS_WORDS "all",
+				"facets: \"%.*s\" is not one of " CATALOG_INDEX_FACETS_WORDS "all",
 				(int)(len < 40 ? len : 40), text);
 		text += len + (text[len] == ',');
 	}
@@ -246,8 +248,8 @@ static int read_like(const char *text, struct catalog_query *query, struct node_
 	    catalog_index_whole_key_read(text, &query->title) == 0)
 		return 0;
 	return node_error_set(error, -EINVAL,
-			      "like: \"%.40s\" is neither \"all\" nor the key that a hit has for "
-			      "others with its title",
+			      "like: \"%.40s\" is not valid; expected \"all\" or the like.key "
+			      "value of a search result",
 			      text);
 }
 
@@ -272,7 +274,8 @@ static int read_filters(const struct node_control_options *options,
 
 		if (day == CATALOG_INDEX_FACET_NO_DAY)
 			return node_error_set(error, -EINVAL,
-					      "since: \"%.40s\" is no date, such as 2026-11-24",
+					      "since: \"%.40s\" is not valid; expected a date, "
+					      "such as 2026-11-24",
 					      text);
 		to->query.since = (int64_t)day * 86400;
 	}
@@ -317,8 +320,8 @@ int node_search_query_read(const struct node_control_options *options,
 				       NODE_SEARCH_HITS_MAX, &query->limit, ret_error);
 	if (r == 0 && query->offset + query->limit > CATALOG_INDEX_WINDOW_MAX)
 		r = node_error_set(ret_error, -E2BIG,
-				   "search: only the first %d hits can be paged through by number; "
-				   "go on by cursor, or add words or filters",
+				   "search: offset can only reach the first %d results; use the "
+				   "cursor, or add words or filters",
 				   CATALOG_INDEX_WINDOW_MAX);
 	return r;
 }

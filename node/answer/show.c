@@ -28,21 +28,20 @@ static int not_here(struct catalog_txn *txn, const struct catalog_member *member
 		node_verify_number(index + 1, held);
 		return node_error_set(
 			error, -ENOENT,
-			"%s (%s) lists nothing under the id \"%s\"; its entry %s is "
-			"about it, and is not understood by this version (kind %u): a "
-			"newer fedcat may show it",
+			"%s (%s) has no readable listing with id \"%s\"; its entry %s is of a kind "
+			"(%u) that this version does not support; upgrade fedcat",
 			member->title, member->name, id, held, (unsigned)kind);
 	}
 	if (status.size >= status.target_size)
-		return node_error_set(error, -ENOENT,
-				      "%s (%s) lists nothing under the id \"%s\"; `fedcat search` "
-				      "finds ids by words",
-				      member->title, member->name, id);
+		return node_error_set(
+			error, -ENOENT,
+			"%s (%s) has no listing with id \"%s\"; use 'fedcat search' to find ids",
+			member->title, member->name, id);
 	node_verify_number(status.size, held);
 	node_verify_number(status.target_size, target);
 	return node_error_set(error, -EAGAIN,
-			      "\"%s\" of %s (%s) is not here yet: %s of its %s entries have "
-			      "arrived; try again later",
+			      "listing \"%s\" of %s (%s) is not available yet: received %s of %s "
+			      "entries; try again later",
 			      id, member->title, member->name, held, target);
 }
 
@@ -59,8 +58,8 @@ static int not_erased(struct catalog_txn *txn, const struct catalog_member *memb
 	if (!is_erased)
 		return 0;
 	return node_error_set(error, -ENOENT,
-			      "%s (%s) has erased \"%s\": only its hash is left; the member's next "
-			      "publishing withdraws it again",
+			      "%s (%s) has erased listing \"%s\" and only its hash remains; it "
+			      "will be withdrawn again when the member next publishes",
 			      member->title, member->name, id);
 }
 

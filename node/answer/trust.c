@@ -114,9 +114,7 @@ int node_trust_answer_fork(const struct node_control_options *options,
 	catalog_value_free(fork);
 	catalog_buffer_close(&proof);
 	if (r == -ENOENT)
-		return node_error_set(ret_error, r,
-				      "this node knows of no fork of %s (%s): as far as it knows, "
-				      "its log is one history",
+		return node_error_set(ret_error, r, "no fork of the log of %s (%s) is known",
 				      member->title, member->name);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "fork");
 }

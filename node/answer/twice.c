@@ -97,12 +97,11 @@ int node_twice_check(struct catalog_store *store, uint32_t log, const struct cat
 
 		r = prefix != NULL ? are_under(txn, log, prefix, items) : -ENOENT;
 		if (r == 0)
-			r = node_error_set(
-				ret_error, -EPERM,
-				"these datasets are listed already, with the same titles and ids "
-				"that begin with \"%.100s\": add --prefix %.100s, or --yes to list "
-				"them a second time",
-				prefix, prefix);
+			r = node_error_set(ret_error, -EPERM,
+					   "datasets with the same titles are already listed with "
+					   "the id prefix \"%.100s\"; add --prefix %.100s to "
+					   "update them, or --yes to list them a second time",
+					   prefix, prefix);
 		else if (r == -ENOENT)
 			r = 0;
 	}

@@ -56,8 +56,8 @@ static int check_note(struct catalog_txn *txn, const struct catalog_charter *cha
 	r = catalog_log_checkpoint_held(txn, member->index, note);
 	if (r == -ENOENT)
 		return say(verify, false,
-			   "not verified yet: %s of %s entries of %s (%s) are here, and no "
-			   "checkpoint that covers only those",
+			   "not verified yet: received %s of %s entries of %s (%s), and no "
+			   "complete checkpoint covers them",
 			   held, target, member->title, member->name);
 	if (r != 0)
 		return r;
@@ -69,18 +69,18 @@ static int check_note(struct catalog_txn *txn, const struct catalog_charter *cha
 	if (r == -ENOMEM)
 		return r;
 	if (r != 0)
-		return say(verify, false,
-			   "NOT VERIFIED: the checkpoint that is held of %s (%s) is not signed "
-			   "with key %s",
-			   member->title, member->name, print);
+		return say(
+			verify, false,
+			"NOT VERIFIED: the stored checkpoint of %s (%s) is not signed with key %s",
+			member->title, member->name, print);
 	verify->has_checkpoint = true;
 	if (verify->checkpoint.size > status.size)
 		return -EIO;
 	if (index >= verify->checkpoint.size) {
 		node_verify_number(verify->checkpoint.size, target);
 		return say(verify, false,
-			   "not verified yet: the newest complete checkpoint of %s (%s) covers %s "
-			   "of the %s entries that are here, and not this one",
+			   "not verified yet: the latest complete checkpoint of %s (%s) covers %s "
+			   "of the %s stored entries and does not include this entry",
 			   member->title, member->name, target, held);
 	}
 	return 1;
@@ -108,8 +108,8 @@ int node_verify_entry(struct catalog_txn *txn, const struct catalog_charter *cha
 	if (catalog_entry_decode(bytes, &entry) != 0 || strcmp(entry.id, id) != 0 ||
 	    !catalog_entry_is_listing(entry.kind))
 		return say(ret_verify, false,
-			   "NOT VERIFIED: entry %s of %s (%s) is not about this listing, although "
-			   "this node's table says so: the store is damaged",
+			   "NOT VERIFIED: entry %s of %s (%s) does not refer to this listing; the "
+			   "store is damaged",
 			   number, member->title, member->name);
 	catalog_merkle_leaf(bytes, &leaf);
 	r = catalog_merkle_prove_inclusion(index, ret_verify->checkpoint.size,
@@ -122,12 +122,13 @@ int node_verify_entry(struct catalog_txn *txn, const struct catalog_charter *cha
 					    &ret_verify->checkpoint.root);
 	if (r != 0)
 		return say(ret_verify, false,
-			   "NOT VERIFIED: entry %s of %s is not what %s (%s) signed: its proof "
-			   "does not lead to the root of the checkpoint",
+			   "NOT VERIFIED: entry %s of %s differs from the entry signed by %s (%s); "
+			   "its proof does not match the checkpoint's root hash",
 			   number, of, member->title, member->name);
 	node_keyfile_fingerprint(
 		catalog_charter_key(charter, member->index, ret_verify->checkpoint.size), print);
-	return say(ret_verify, true,
-		   "signed by %s (%s) with key %s; entry %s of %s; checkpoint verified here",
-		   member->title, member->name, print, number, of);
+	return say(
+		ret_verify, true,
+		"signed by %s (%s) with key %s; entry %s of %s; checkpoint verified by this node",
+		member->title, member->name, print, number, of);
 }

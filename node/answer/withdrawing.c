@@ -186,13 +186,13 @@ static int refuse(const struct node_withdrawing *withdrawing, uint64_t count, ui
 	node_verify_number(count, number);
 	node_verify_number(of, live);
 	if (withdrawing->prefix[0] != '\0')
-		(void)snprintf(under, sizeof under, " under \"%s\"", withdrawing->prefix);
+		(void)snprintf(under, sizeof under, " with prefix \"%s\"", withdrawing->prefix);
 	return node_error_set(
 		error, -EPERM,
-		"%s of the %s listings of %s%s, more than %u %%, %s  Nothing was withdrawn%s; %s",
+		"%s of the %s listings of %s%s (more than %u%%) %s; nothing was withdrawn%s; %s",
 		number, live, withdrawing->options.control->member->name, under,
 		withdrawing->options.percent, what,
-		withdrawing->options.dry ? "" : ", and what is new or changed is published",
+		withdrawing->options.dry ? "" : ", but new and changed listings were published",
 		way_on);
 }
 
@@ -246,14 +246,13 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 		counts.missing = missing;
 	if (!options->yes && is_too_much(withdrawing, counts.missing, options->live - others))
 		return refuse(withdrawing, counts.missing, options->live - others,
-			      "are not in what was read: is it complete?",
+			      "are missing from the input, which may be incomplete",
 			      "add --yes to withdraw them", ret_error);
 	if (!options->yes && withdrawing->hidden_count > NODE_CONTROL_HIDDEN_FEW &&
 	    is_too_much(withdrawing, withdrawing->hidden_count, options->live))
 		return refuse(withdrawing, withdrawing->hidden_count, options->live,
-			      "are private, drafts or deleted at their source now: is that so?",
-			      "add --yes to withdraw them, or --include with the reason to publish "
-			      "them",
+			      "are now private, drafts or deleted at their source",
+			      "add --yes to withdraw them, or --include REASON to publish them",
 			      ret_error);
 	r = carry_out(withdrawing, publisher, &counts);
 	if (r != 0)

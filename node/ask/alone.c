@@ -128,8 +128,8 @@ static int renew_index(struct node_alone *alone, struct node_error *error)
 	while (r == 0 && !readable && renewal.more)
 		r = catalog_store_write(alone->store, renew_some, &renewal);
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: making the search index anew: %s", alone->dir,
-				       node_error_words(r));
+		      : node_error_set(error, r, "%s: cannot rebuild the search index: %s",
+				       alone->dir, node_error_words(r));
 }
 
 /* The store to write to, and the charter as it is there: it may know more than the file does. */
@@ -160,7 +160,7 @@ static int open_store_to_read(struct node_alone *alone, struct node_error *error
 		return r;
 	}
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: reading the charter: %s", alone->dir,
+		      : node_error_set(error, r, "%s: cannot read the charter: %s", alone->dir,
 				       why[0] != '\0' ? why : node_error_words(r));
 }
 
@@ -198,8 +198,8 @@ static int open_control(struct node_alone *alone, struct node_error *error)
 		options.secret = alone->secret;
 	} else if (r == -EKEYREJECTED && use == NODE_ALONE_SIGN && is_waiting(alone)) {
 		return node_error_set(error, r,
-				      "%s: the council has not admitted its member yet; fedcatd "
-				      "waits for that, and then publishes",
+				      "%s: the council has not admitted this member yet; fedcatd "
+				      "can publish once the member is admitted",
 				      alone->dir);
 	} else if (r != 0 && r != -ENOENT && /* without a key we can read */
 		   !(r == -EKEYREJECTED && is_waiting(alone)))

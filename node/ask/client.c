@@ -59,8 +59,8 @@ struct node_client {
 
 static int fail_to_ask(const struct node_client *client, int r, struct node_error *error)
 {
-	return node_error_set(error, r, "%s/%s: cannot ask the fedcatd that runs there: %s",
-			      client->dir, NODE_DATADIR_CONTROL, node_error_words(r));
+	return node_error_set(error, r, "cannot connect to fedcatd at %s/%s: %s", client->dir,
+			      NODE_DATADIR_CONTROL, node_error_words(r));
 }
 
 /* Find fedcatd, or take the directory.  Returns 0, -EBUSY, ... */
@@ -120,8 +120,9 @@ static int await_restricted(struct node_client *client, struct node_error *error
 		(void)nanosleep(&pause, NULL); /* a shorter one does no harm */
 	}
 	return node_error_set(error, -EBUSY,
-			      "%s/" NODE_RESTRICTED_SOCKET ": fedcatd does not answer, and this "
-			      "process cannot sign without it; start fedcatd",
+			      "%s/" NODE_RESTRICTED_SOCKET
+			      ": fedcatd is not responding, and this process cannot sign without "
+			      "it; start fedcatd",
 			      client->dir);
 }
 
@@ -155,7 +156,7 @@ static int new_client(const char *dir, struct node_client **ret_client, struct n
 	size_t len = strlen(dir);
 
 	if (len >= sizeof client->dir)
-		return node_error_set(error, -ENAMETOOLONG, "%.100s...: the path is too long", dir);
+		return node_error_set(error, -ENAMETOOLONG, "%.100s...: path too long", dir);
 	client = calloc(1, sizeof *client);
 	if (client == NULL)
 		return node_error_set(error, -ENOMEM, "%s: out of memory", dir);
@@ -267,23 +268,25 @@ static int receive(struct node_client *client, struct catalog_value **ret_answer
 			"the signer process for %s ended unexpectedly; repeat the command",
 			client->dir);
 	else if (r == -EPIPE)
-		r = node_error_set(error, r,
-				   "fedcatd in %s went away before it answered; what it had "
-				   "acknowledged is kept.  See its log, start it and try again",
-				   client->dir);
+		r = node_error_set(
+			error, r,
+			"fedcatd in %s closed the connection without responding (acknowledged "
+			"changes are kept); check its log, start it and try again",
+			client->dir);
 	else if (r == -ETIMEDOUT)
-		r = node_error_set(error, r,
-				   "fedcatd in %s has not answered for %d s: see its log.  If it "
-				   "stays so, end its process, whose number is in %s/" NODE_DATADIR_LOCK
-				   ", and start it again",
-				   client->dir, SILENCE_MS / 1000, client->dir);
+		r = node_error_set(
+			error, r,
+			"fedcatd in %s has not responded for %d s; check its log; if the problem "
+			"persists, kill the process (its id is in %s/" NODE_DATADIR_LOCK
+			") and start it again",
+			client->dir, SILENCE_MS / 1000, client->dir);
 	else if (r == -EPROTO)
 		r = node_error_set(error, r,
-				   "fedcatd in %s answered what this command does not understand; "
-				   "are they of the same version?",
+				   "invalid response from fedcatd in %s; check that fedcat and "
+				   "fedcatd are the same version",
 				   client->dir);
 	else
-		r = node_error_set(error, r, "asking fedcatd in %s: %s", client->dir,
+		r = node_error_set(error, r, "request to fedcatd in %s failed: %s", client->dir,
 				   node_error_words(r));
 	catalog_value_free(reply);
 	return r;
@@ -351,7 +354,7 @@ static int answer_ourselves(struct node_client *client, struct catalog_span requ
 	int r = catalog_value_decode(request, &value);
 
 	if (r != 0)
-		return node_error_set(error, r, "cannot put the listings together: %s",
+		return node_error_set(error, r, "cannot build the request for the listings: %s",
 				      node_error_words(r));
 	r = node_alone_ask(client->alone, value, &answer, error);
 	if (r == 0)
@@ -479,13 +482,13 @@ int node_client_put(struct node_client *client, const char *id, struct catalog_s
 
 	if (!is_id(id)) {
 		report_rejected(client, id, "id", id,
-				"1 to 200 bytes of text without white space or control characters");
+				"1 to 200 bytes without white space or control characters");
 		return 0;
 	}
 	r = append_item(&client->items, id, listing);
 	if (r == -E2BIG) {
-		report_rejected(client, id, "", "a listing that is too long",
-				"a listing of at most 255 KiB in all");
+		report_rejected(client, id, "", "a listing that is too large",
+				"a listing of at most 255 KiB");
 		return node_client_reject(client, id, ret_error);
 	}
 	if (r != 0)
@@ -546,8 +549,7 @@ static int ask(struct node_client *client, const struct catalog_value *request,
 			   is_quick(request) && node_client_running(client) ? SILENCE_MS : -1);
 	if (r == -E2BIG)
 		r = node_error_set(error, r,
-				   "the request is too long for fedcatd: %u bytes are "
-				   "allowed",
+				   "the request is too large for fedcatd (limit %u bytes)",
 				   NODE_CONTROL_REQUEST_MAX);
 	else if (r != 0 || node_channel_send(client->channel, catalog_buffer_span(&frame)) != 0)
 		r = no_memory(error);

@@ -354,12 +354,11 @@ static bool begin_witness(struct request *request)
 			return false;
 		}
 		(void)node_error_set(&error, r, "%s",
-				     r == -EBUSY ? "another command waits for witnesses at this "
-						   "node; try again when it is done"
-				     : r == -ENOKEY
-					     ? "this node has no member's key, so there is no "
-					       "checkpoint of its own to be cosigned"
-					     : "fedcatd is stopping");
+				     r == -EBUSY    ? "another command is waiting for witnesses on "
+						      "this node; try again when it has finished"
+				     : r == -ENOKEY ? "this node has no member key, so it has no "
+						      "checkpoint for witnesses to cosign"
+						    : "fedcatd is shutting down");
 	}
 	node_request_answer(&request->it, r, NULL, &error);
 	reply(connection);
@@ -376,7 +375,8 @@ static bool handle_here(struct request *request)
 	int r;
 
 	if (node_waiting_is(request->it.value, "stop")) {
-		node_log_line(shared->log, NODE_LOG_INFO, "asked to stop, over the control socket");
+		node_log_line(shared->log, NODE_LOG_INFO,
+			      "shutdown requested on the control socket");
 		node_request_answer(&request->it, 0, catalog_value_new_map(), NULL);
 		reply(connection);
 		shared->stop(shared->arg);
@@ -399,7 +399,7 @@ static bool handle_here(struct request *request)
 	if (node_waiting_is(request->it.value, "pull")) {
 		r = shared->pull(shared->arg);
 		if (r != 0)
-			(void)node_error_set(&error, r, "fedcatd is stopping");
+			(void)node_error_set(&error, r, "fedcatd is shutting down");
 		node_request_answer(&request->it, r, r == 0 ? catalog_value_new_map() : NULL,
 				    &error);
 		reply(connection);
@@ -430,11 +430,11 @@ static bool begin_first(struct node_connection *connection)
 	struct node_error error;
 
 	if (connection->shared->stopping) {
-		reply_error(request, -ESHUTDOWN, "fedcatd is stopping");
+		reply_error(request, -ESHUTDOWN, "fedcatd is shutting down");
 		return true;
 	}
 	if (request->it.bad != 0) {
-		reply_error(request, -EINVAL, "the request is no well-formed msgpack");
+		reply_error(request, -EINVAL, "the request is not valid MessagePack");
 		return true;
 	}
 	if (connection->socket == NODE_CONNECTION_RESTRICTED &&
@@ -537,8 +537,7 @@ static void advance(struct node_connection *connection)
 			continue;
 		if (r != -EAGAIN) {
 			node_log_line(connection->shared->log, NODE_LOG_WARNING,
-				      "control socket: a request that breaks the rules: %s",
-				      node_error_words(r));
+				      "control socket: invalid request: %s", node_error_words(r));
 			close_connection(connection);
 			return;
 		}
@@ -592,7 +591,8 @@ int node_connection_accept(struct node_connection_shared *shared, uv_stream_t *l
 	if (r == 0) {
 		advance(connection);
 	} else {
-		node_log_line(shared->log, NODE_LOG_WARNING, "control socket: accepting: %s",
+		node_log_line(shared->log, NODE_LOG_WARNING,
+			      "control socket: cannot accept a connection: %s",
 			      node_error_words(r));
 		close_connection(connection);
 	}
@@ -631,7 +631,7 @@ void node_connection_stop(struct node_connection *connection)
 		return;
 	if (connection->first != NULL && connection->first->state == REQUEST_WAITING) {
 		(void)uv_timer_stop(&connection->timer); /* never fails */
-		reply_error(connection->first, -ESHUTDOWN, "fedcatd is stopping");
+		reply_error(connection->first, -ESHUTDOWN, "fedcatd is shutting down");
 	}
 	advance(connection);
 }

@@ -105,6 +105,6 @@ int node_reply_outcome(struct catalog_value *reply, struct catalog_value **ret_a
 			if (strcmp(codes[i].word, word) == 0)
 				return node_error_set(ret_error, codes[i].code, "%s", text);
 	return node_error_set(ret_error, -EPROTO,
-			      "fedcatd answered what this command does not understand; are they of "
-			      "the same version?");
+			      "invalid response from fedcatd; check that fedcat and fedcatd are "
+			      "the same version");
 }

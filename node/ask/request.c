@@ -63,7 +63,8 @@ void node_request_answer(struct node_request *request, int code, struct catalog_
 		return; /* out of memory: there is no reply, and the connection ends */
 	if (node_reply_frame(value, NODE_CONTROL_REPLY_MAX, &request->reply) == -E2BIG) {
 		catalog_value_free(value);
-		(void)node_error_set(&too_big, -E2BIG, "the answer is too long; ask for less");
+		(void)node_error_set(&too_big, -E2BIG,
+				     "the response is too large; request fewer items");
 		value = node_reply_make(-E2BIG, NULL, &too_big);
 		if (value == NULL)
 			return;

@@ -81,7 +81,8 @@ static void on_connection(uv_stream_t *pipe, int status)
 	if (status == 0)
 		accept_one(listener);
 	else
-		node_log_line(server->shared.log, NODE_LOG_WARNING, "control socket: accepting: %s",
+		node_log_line(server->shared.log, NODE_LOG_WARNING,
+			      "control socket: cannot accept a connection: %s",
 			      node_error_words(status));
 }
 
@@ -121,13 +122,13 @@ static int listen_on(struct node_server *server, enum node_connection_socket soc
 	int r;
 
 	if (strlen(path) >= sizeof((struct sockaddr_un *)0)->sun_path)
-		return node_error_set(error, -ENAMETOOLONG,
-				      "%s: a socket's path has at most %zu bytes; choose a shorter "
-				      "--dir",
-				      path, sizeof((struct sockaddr_un *)0)->sun_path - 1);
+		return node_error_set(
+			error, -ENAMETOOLONG,
+			"%s: socket path too long (limit %zu bytes); choose a shorter --dir", path,
+			sizeof((struct sockaddr_un *)0)->sun_path - 1);
 	if (unlink(path) != 0 && errno != ENOENT) {
 		r = -errno;
-		return node_error_set(error, r, "%s: removing what was left there: %s", path,
+		return node_error_set(error, r, "cannot remove the old socket %s: %s", path,
 				      node_error_words(r));
 	}
 	*listener = (struct listener){.server = server, .socket = socket};
@@ -141,7 +142,8 @@ static int listen_on(struct node_server *server, enum node_connection_socket soc
 		r = uv_listen((uv_stream_t *)&listener->pipe, BACKLOG, on_connection);
 	if (r != 0) {
 		uv_close((uv_handle_t *)&listener->pipe, NULL);
-		return node_error_set(error, r, "%s: listening: %s", path, node_error_words(r));
+		return node_error_set(error, r, "cannot listen on %s: %s", path,
+				      node_error_words(r));
 	}
 	listener->is_open = true;
 	return 0;
@@ -159,7 +161,7 @@ static int listen_restricted(struct node_server *server, const char *control_pat
 	(void)snprintf(path, sizeof path, "%.*s" NODE_RESTRICTED_DIR, len, control_path);
 	if (mkdir(path, 0700) != 0 && errno != EEXIST) {
 		r = -errno;
-		return node_error_set(error, r, "%s: cannot create: %s", path, node_error_words(r));
+		return node_error_set(error, r, "cannot create %s: %s", path, node_error_words(r));
 	}
 	(void)snprintf(path, sizeof path, "%.*s" NODE_RESTRICTED_SOCKET, len, control_path);
 	return listen_on(server, NODE_CONNECTION_RESTRICTED, path, error);
@@ -184,8 +186,8 @@ int node_server_open(const struct node_server_options *options, const char *path
 	}
 	if (listen_restricted(server, path, &why) != 0) /* a node with a full disk still serves */
 		node_log_line(options->log, NODE_LOG_WARNING,
-			      "%s; the harvest service cannot publish until that is fixed and "
-			      "fedcatd is restarted",
+			      "%s; the harvest service cannot publish until you fix this and "
+			      "restart fedcatd",
 			      why.text);
 	*ret_server = server;
 	return 0;

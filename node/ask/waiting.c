@@ -37,16 +37,17 @@ int node_waiting_read_witness(const struct catalog_value *request, size_t *ret_c
 		    0 ||
 	    count == 0)
 		return node_error_set(ret_error, -EINVAL,
-				      "witness: count must be a whole number from 1 to %d",
+				      "witness: count must be an integer from 1 to %d",
 				      CATALOG_ATTEST_WITNESSES_MAX);
 	if (read_count(catalog_value_get(request, "timeout_ms"), NODE_WAITING_WITNESS_MS_MAX,
 		       ret_timeout_ms) != 0)
 		return node_error_set(ret_error, -EINVAL,
-				      "witness: timeout_ms must be a whole number from 0 to %u",
+				      "witness: timeout_ms must be an integer from 0 to %u",
 				      NODE_WAITING_WITNESS_MS_MAX);
 	if (catalog_value_count(request) != 3)
-		return node_error_set(ret_error, -EINVAL,
-				      "witness: takes count and timeout_ms, and nothing else");
+		return node_error_set(
+			ret_error, -EINVAL,
+			"witness: only the parameters count and timeout_ms are allowed");
 	*ret_count = (size_t)count;
 	return 0;
 }
@@ -82,7 +83,7 @@ static int read_key(const char *key, const struct catalog_value *value,
 	if (strcmp(key, "equal") == 0) {
 		if (read_count(value, GOSSIP_NODE_LINKS_MAX, &count) != 0)
 			return node_error_set(ret_error, -EINVAL,
-					      "wait: equal must be a whole number from 0 to %d",
+					      "wait: equal must be an integer from 0 to %d",
 					      GOSSIP_NODE_LINKS_MAX);
 		waiting->equal = (size_t)count;
 		return 0;
@@ -91,10 +92,10 @@ static int read_key(const char *key, const struct catalog_value *value,
 		if (read_count(value, NODE_WAITING_MS_MAX, &waiting->timeout_ms) == 0)
 			return 0;
 		return node_error_set(ret_error, -EINVAL,
-				      "wait: timeout_ms must be a whole number from 0 to %u",
+				      "wait: timeout_ms must be an integer from 0 to %u",
 				      NODE_WAITING_MS_MAX);
 	}
-	return node_error_set(ret_error, -EINVAL, "wait: \"%.40s\" is unknown", key);
+	return node_error_set(ret_error, -EINVAL, "wait: unknown parameter \"%.40s\"", key);
 }
 
 int node_waiting_read(const struct catalog_value *request, uint64_t now_ms,
@@ -149,12 +150,12 @@ void node_waiting_timeout(const struct node_waiting *waiting, const struct catal
 	catalog_hash_to_hex(&waiting->vector, wanted);
 	if (!waiting->any_vector && !catalog_hash_equal(&waiting->vector, vector))
 		(void)node_error_set(ret_error, -ETIMEDOUT,
-				     "after %" PRIu64 " ms this node's vector is %.16s..., not "
-				     "%.16s... yet",
+				     "timed out after %" PRIu64
+				     " ms: the version vector is %.16s..., expected %.16s...",
 				     waiting->timeout_ms, hex, wanted);
 	else
 		(void)node_error_set(ret_error, -ETIMEDOUT,
-				     "after %" PRIu64 " ms %zu peers say that they hold the same, "
-				     "not %zu yet",
+				     "timed out after %" PRIu64
+				     " ms: %zu of %zu required peers are in sync",
 				     waiting->timeout_ms, equal, waiting->equal);
 }

@@ -272,7 +272,7 @@ static void tell(struct node_announce *announce)
 	announce->told = announce->outcome;
 	if (announce->outcome != 0)
 		node_log_line(announce->options.log, is_soon ? NODE_LOG_DEBUG : NODE_LOG_WARNING,
-			      "telling the others of this node: %s", announce->error.text);
+			      "cannot announce this node: %s", announce->error.text);
 }
 
 /* A mirror cannot renew what its member says of it. */
@@ -286,8 +286,8 @@ static void tell_end(struct node_announce *announce)
 		node_nodekey_hex(&announce->key, hex);
 		node_log_line(
 			announce->options.log, NODE_LOG_WARNING,
-			"others let this node in for %lld more days: at the node that has the "
-			"member's key, `fedcat key delegate %s` makes it a year",
+			"this node's authorisation expires in %lld days; to renew it for a year, "
+			"run 'fedcat key delegate %s' on the node that has the member key",
 			(long long)(left_s / (24 * 60 * 60)), hex);
 	}
 	announce->is_end_told = is_near;
@@ -315,12 +315,14 @@ static void use_next(struct node_announce *announce)
 
 	if (node_rotation_switch(announce->options.dir, NODE_DATADIR_NODE_KEY, &error) != 0) {
 		node_log_line(announce->options.log, NODE_LOG_WARNING,
-			      "the node's new key cannot be used: %s", error.text);
+			      "cannot use the new node key: %s", error.text);
 		return;
 	}
 	node_nodekey_fingerprint(&announce->next, print);
-	node_log_line(announce->options.log, NODE_LOG_INFO,
-		      "the node's new key, %s, is named and known: beginning anew with it", print);
+	node_log_line(
+		announce->options.log, NODE_LOG_INFO,
+		"the new node key %s is authorised and replicated; restarting with the new key",
+		print);
 	announce->options.renewed(announce->options.arg);
 }
 
@@ -337,8 +339,9 @@ static void done(void *arg)
 	tell(announce);
 	tell_end(announce);
 	if (announce->has_appended) {
-		node_log_line(announce->options.log, NODE_LOG_INFO,
-			      "our log tells the others of this node, or votes again for a motion");
+		node_log_line(
+			announce->options.log, NODE_LOG_INFO,
+			"appended a node announcement or a renewed vote to this member's log");
 		announce->options.published(announce->options.arg);
 	}
 	if (announce->has_next && announce->is_next_named && is_spread(announce)) {

@@ -40,13 +40,13 @@ static void done(void *arg)
 
 	assembly->is_busy = false;
 	if (assembly->outcome != 0)
-		node_log_line(assembly->options.log, NODE_LOG_WARNING,
-			      "counting the council's votes failed (%s); it is tried again when "
-			      "a log grows",
-			      node_error_words(assembly->outcome));
+		node_log_line(
+			assembly->options.log, NODE_LOG_WARNING,
+			"cannot count the council's votes: %s; retrying when new entries arrive",
+			node_error_words(assembly->outcome));
 	if (assembly->taken > 0)
 		node_log_line(assembly->options.log, NODE_LOG_INFO,
-			      "enough of the council have voted: the charter is amended");
+			      "a motion has enough council votes; the charter is amended");
 	if (assembly->is_stopping) {
 		free(assembly);
 		return;

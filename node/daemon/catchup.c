@@ -141,7 +141,7 @@ static void fail(struct node_catchup *catchup, int outcome)
 	if (outcome != -ESTALE && outcome != -EPROTONOSUPPORT && catchup->is_on) {
 		if (outcome != catchup->failure) /* a disk may be full for long */
 			node_log_line(catchup->options.log, NODE_LOG_WARNING,
-				      "adding to the search index failed (%s); it is tried again",
+				      "cannot update the search index: %s; retrying",
 				      node_error_words(outcome));
 		catchup->failure = outcome;
 		catchup->is_waiting = true;
@@ -242,8 +242,8 @@ static void tell(struct node_catchup *catchup)
 		return;
 	catchup->told = catchup->done;
 	node_log_line(catchup->options.log, NODE_LOG_INFO,
-		      "the search index has caught up with %" PRIu64 " entries%s", catchup->done,
-		      is_finished(catchup) ? ": with all" : " so far");
+		      "added %" PRIu64 " entries to the search index%s", catchup->done,
+		      is_finished(catchup) ? "; the index is up to date" : " so far");
 	if (is_finished(catchup))
 		catchup->done = catchup->told = 0;
 }

@@ -26,7 +26,7 @@ static int open_charter(const struct node_config *config, struct catalog_charter
 	if (r == 0) {
 		r = catalog_charter_new(catalog_buffer_span(&bytes), ret_charter);
 		if (r != 0)
-			(void)node_error_set(error, r, "%s: is no federation's charter, or damaged",
+			(void)node_error_set(error, r, "%s: not a valid charter file",
 					     config->charter_file);
 	}
 	catalog_buffer_close(&bytes);
@@ -71,8 +71,8 @@ static int look_at_node_key(const struct node_config *config, const struct catal
 	named = catalog_charter_member_with_node(charter, &key);
 	if (member != NULL && named != NULL && named != member)
 		return node_error_set(error, -EKEYREJECTED,
-				      "%s: is the key of a node of %s's, and the member's key is "
-				      "%s's; use the node's key that goes with the member's",
+				      "%s: the node key belongs to %s, but the member key belongs "
+				      "to %s; use keys of the same member",
 				      file, named->name, member->name);
 	return 0;
 }
@@ -111,10 +111,9 @@ static int look_at_store(const struct node_config *config, const struct catalog_
 	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(charter); i++)
 		r = catalog_log_status(txn, catalog_charter_member_at(charter, i)->index, &status);
 	if (r != 0)
-		(void)node_error_set(error, r,
-				     "%s/" NODE_DATADIR_STORE ": cannot be read: %s; `fedcat "
-				     "audit` tells what to do",
-				     config->dir, node_error_words(r));
+		(void)node_error_set(
+			error, r, "cannot read %s/" NODE_DATADIR_STORE ": %s; run 'fedcat audit'",
+			config->dir, node_error_words(r));
 	catalog_store_end(txn);
 	catalog_store_close(store);
 	if (lock >= 0)
@@ -137,7 +136,7 @@ int node_daemon_check_run(const struct node_config *config, char ret_words[NODE_
 	if (r == 0)
 		r = look_at_store(config, charter, ret_error);
 	if (r == 0)
-		r = look_at_address(&config->listen, "listening", "listen", ret_error);
+		r = look_at_address(&config->listen, "peers", "listen", ret_error);
 	if (r == 0 && !config->http_off)
 		r = look_at_address(&config->http, "HTTP", "http", ret_error);
 	if (r == 0)

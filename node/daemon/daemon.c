@@ -45,10 +45,10 @@ static void on_too_late(uv_timer_t *timer)
 {
 	struct node_daemon *daemon = timer->data;
 
-	node_log_line(daemon->log, NODE_LOG_ERROR,
-		      "still at work %d ms after being asked to stop: leaving; nothing that was "
-		      "acknowledged is lost",
-		      NODE_DAEMON_STOP_MS_MAX);
+	node_log_line(
+		daemon->log, NODE_LOG_ERROR,
+		"shutdown did not finish within %d ms; exiting (acknowledged changes are kept)",
+		NODE_DAEMON_STOP_MS_MAX);
 	_exit(EXIT_FAILURE);
 }
 
@@ -167,7 +167,7 @@ static void on_signal(uv_signal_t *handle, int number)
 
 	if (uv_is_closing((uv_handle_t *)handle))
 		return;
-	node_log_line(daemon->log, NODE_LOG_INFO, "got %s",
+	node_log_line(daemon->log, NODE_LOG_INFO, "received %s",
 		      number == SIGINT ? "SIGINT" : "SIGTERM");
 	node_daemon_stop(daemon);
 }
@@ -195,7 +195,7 @@ static void reload(struct node_daemon *daemon)
 
 	if (read_again(daemon, &config, &error) != 0) {
 		node_log_line(daemon->log, NODE_LOG_ERROR,
-			      "SIGHUP: all settings stay as they were: %s", error.text);
+			      "SIGHUP: reload failed, settings unchanged: %s", error.text);
 		return;
 	}
 	node_reload_take(daemon->settings, &config, &changed);
@@ -203,18 +203,18 @@ static void reload(struct node_daemon *daemon)
 	node_log_set_format(daemon->log, daemon->config->log_format);
 	node_links_limited(daemon->links);
 	if (changed.names[NODE_RELOAD_RESTART][0] != '\0')
-		node_log_line(daemon->log, NODE_LOG_WARNING,
-			      "SIGHUP: changed, and used when fedcatd is stopped and started: %s",
+		node_log_line(daemon->log, NODE_LOG_WARNING, "SIGHUP: restart fedcatd to apply: %s",
 			      changed.names[NODE_RELOAD_RESTART]);
 	if (changed.names[NODE_RELOAD_AT_ONCE][0] != '\0')
-		node_log_line(daemon->log, NODE_LOG_INFO, "SIGHUP: changed: %s",
+		node_log_line(daemon->log, NODE_LOG_INFO, "SIGHUP: applied: %s",
 			      changed.names[NODE_RELOAD_AT_ONCE]);
 	if (changed.names[NODE_RELOAD_ANEW][0] != '\0') {
-		node_log_line(daemon->log, NODE_LOG_INFO, "SIGHUP: changed: %s: beginning anew",
+		node_log_line(daemon->log, NODE_LOG_INFO,
+			      "SIGHUP: restarting services to apply: %s",
 			      changed.names[NODE_RELOAD_ANEW]);
 		node_daemon_restart(daemon);
 	} else {
-		node_log_line(daemon->log, NODE_LOG_INFO, "SIGHUP: the settings were read");
+		node_log_line(daemon->log, NODE_LOG_INFO, "SIGHUP: configuration reloaded");
 	}
 }
 
@@ -228,7 +228,7 @@ static void on_hangup(uv_signal_t *handle, int number)
 	if (uv_is_closing((uv_handle_t *)handle))
 		return;
 	if (daemon->settings->is_at_terminal && !isatty(output_of(daemon->config))) {
-		node_log_line(daemon->log, NODE_LOG_INFO, "the terminal is gone");
+		node_log_line(daemon->log, NODE_LOG_INFO, "the terminal was closed");
 		node_daemon_stop(daemon);
 		return;
 	}
@@ -288,18 +288,18 @@ static int write_addresses(struct node_daemon *daemon, struct node_error *ret_er
 	if (r != 0)
 		return r;
 	node_log_line(daemon->log, NODE_LOG_INFO, "fedcatd %s", node_build_version());
-	node_log_line(daemon->log, NODE_LOG_INFO, "%s of %s: nodes connect to %s, %s%s",
+	node_log_line(daemon->log, NODE_LOG_INFO, "%s of %s: listening for peers on %s, %s%s",
 		      daemon->home.member != NULL ? daemon->home.member->name
 		      : daemon->home.is_waiting   ? "not yet a member"
 						  : "a mirror",
 		      catalog_charter_name(daemon->home.charter), gossip,
-		      daemon->http != NULL ? "the web page is at http://" : "no web page", http);
+		      daemon->http != NULL ? "web pages at http://" : "HTTP disabled", http);
 	if (daemon->home.member == NULL && !daemon->home.is_waiting &&
 	    node_seen_has_own(daemon->seen))
 		node_log_line(daemon->log, NODE_LOG_WARNING,
-			      "this node has published for its member, and member.key is not "
-			      "there any more: put it back from a backup, or have the council "
-			      "admit a new key; until then it is a mirror");
+			      "member.key is missing, although this node has published before; "
+			      "running as a mirror; restore the key from a backup, or ask the "
+			      "council to replace it");
 	return 0;
 }
 
@@ -373,7 +373,7 @@ static int run_once(struct node_reload_settings *settings, const struct node_rel
 			node_daemon_stop(&daemon);
 		else if (node_notify_send(getenv("NOTIFY_SOCKET"), "READY=1") != 0)
 			node_log_line(daemon.log, NODE_LOG_WARNING,
-				      "NOTIFY_SOCKET: cannot tell that we are ready");
+				      "cannot send the readiness notification to NOTIFY_SOCKET");
 		if (is_hung_up && !daemon.stopping) {
 			is_hung_up = 0;
 			on_hangup(&daemon.hangup, SIGHUP);

@@ -28,15 +28,17 @@ int node_files_raise(struct node_log *log, unsigned *ret_http, struct node_error
 					      node_error_words(-errno));
 	}
 	if (limit.rlim_cur < FILES_OURS + HTTP_LEAST)
-		return node_error_set(ret_error, -EMFILE,
-				      "this process may open %llu files only, and needs %d; raise "
-				      "the limit (ulimit -n, or LimitNOFILE= in a unit)",
-				      (unsigned long long)limit.rlim_cur, FILES_OURS + HTTP_LEAST);
+		return node_error_set(
+			ret_error, -EMFILE,
+			"the open file limit is %llu, but at least %d is required; raise the limit "
+			"(ulimit -n, or LimitNOFILE= in the systemd unit)",
+			(unsigned long long)limit.rlim_cur, FILES_OURS + HTTP_LEAST);
 	room = limit.rlim_cur - FILES_OURS;
 	*ret_http = room < NODE_HTTP_CONNECTIONS_MAX ? (unsigned)room : NODE_HTTP_CONNECTIONS_MAX;
 	if (*ret_http < NODE_HTTP_CONNECTIONS_MAX)
-		node_log_line(log, NODE_LOG_WARNING,
-			      "at most %u HTTP connections: the limit of open files is %llu",
-			      *ret_http, (unsigned long long)limit.rlim_cur);
+		node_log_line(
+			log, NODE_LOG_WARNING,
+			"HTTP connections are limited to %u because the open file limit is %llu",
+			*ret_http, (unsigned long long)limit.rlim_cur);
 	return 0;
 }

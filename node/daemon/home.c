@@ -64,23 +64,23 @@ static int open_node_key(const struct node_config *config, const struct gossip_n
 	gossip_noise_public(home->node_secret, &key);
 	r = gossip_roster_open(home->store, home->charter, &roster);
 	if (r != 0)
-		node_error_set(ret_error, r, "reading the members' nodes: %s", node_error_words(r));
+		node_error_set(ret_error, r, "cannot read the members' node lists: %s",
+			       node_error_words(r));
 	else if (gossip_roster_find(roster, &key, (int64_t)time(NULL), &member, &state) != 0) {
 		if (home->is_waiting)
 			goto out; /* it was said */
 		gossip_roster_why(roster, member, &key, state, why);
 		node_nodekey_hex(&key, hex);
 		node_log_line(log, NODE_LOG_WARNING,
-			      "other nodes will refuse this one, as far as is known here: %s (%s)",
-			      why, hex);
+			      "other nodes will probably refuse this node: %s (%s)", why, hex);
 	} else if (home->member != NULL && home->member->index != member &&
 		   gossip_roster_judge(roster, home->member->index, &key, (int64_t)time(NULL),
 				       NULL) != CATALOG_NODE_GOOD) {
-		r = node_error_set(
-			ret_error, -EKEYREJECTED,
-			"the key of this node is one of %s's, and the member's key is %s's; use "
-			"the node's key that goes with the member's",
-			catalog_charter_member(home->charter, member)->name, home->member->name);
+		r = node_error_set(ret_error, -EKEYREJECTED,
+				   "the node key belongs to %s, but the member key belongs to %s; "
+				   "use keys of the same member",
+				   catalog_charter_member(home->charter, member)->name,
+				   home->member->name);
 	}
 out:
 	gossip_roster_free(roster);
@@ -114,7 +114,7 @@ static int lock_directory(const struct node_config *config, struct node_log *log
 			return r;
 		}
 		if (i == 0)
-			node_log_line(log, NODE_LOG_INFO, "waiting for a moment: %s",
+			node_log_line(log, NODE_LOG_INFO, "waiting for the lock: %s",
 				      ret_error->text);
 		(void)nanosleep(&pause, NULL); /* a signal only makes it shorter */
 		r = node_datadir_lock(dir, &home->lock, ret_error);
@@ -169,16 +169,15 @@ static int open_member_key(const struct node_config *config, const struct catalo
 		return r;
 	r = node_datadir_whose_at(path, home->charter, &home->member, &why);
 	if (r == -ENOENT && !is_elsewhere) {
-		node_log_line(
-			log, NODE_LOG_INFO,
-			"there is no member's key here: this node mirrors, and cannot publish");
+		node_log_line(log, NODE_LOG_INFO,
+			      "no member key found; running as a mirror, which cannot publish");
 		return 0;
 	}
 	home->is_waiting = r == -EKEYREJECTED && may_wait(config->dir, home->charter);
 	if (home->is_waiting)
 		node_log_line(log, NODE_LOG_INFO,
-			      "waiting to be admitted: until the council has done so others refuse "
-			      "this node, and it cannot publish; then it begins by itself");
+			      "waiting for the council to admit this member; replication and "
+			      "publishing start automatically after admission");
 	else if (r != 0)
 		return node_error_set(ret_error, r, "%s", why.text);
 	r = node_keyfile_new(&home->secret);
@@ -217,10 +216,9 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 	if (r != 0)
 		return r;
 	if (has_switched)
-		node_log_line(
-			log, NODE_LOG_INFO,
-			"the charter gives our member its new key, which signs from now on; the "
-			"one before is kept as " NODE_DATADIR_KEY ".old, and is of no more use");
+		node_log_line(log, NODE_LOG_INFO,
+			      "switched to the new member key named in the charter; the previous "
+			      "key is kept as " NODE_DATADIR_KEY ".old and is no longer needed");
 	r = open_member_key(config, before->member, log, home, ret_error);
 	if (r != 0)
 		return r;
@@ -263,15 +261,15 @@ static bool has_new_key(const struct node_home *home, const struct node_config *
 	    node_keyfile_look(path, &is_encrypted, &key, &error) != 0 ||
 	    memcmp(&member->key, &key, sizeof key) != 0) {
 		node_log_line(log, NODE_LOG_WARNING,
-			      "the charter gives %s another key than the one that is here: this "
-			      "node cannot publish until it has that key and is started again",
+			      "the charter has a different member key for %s; to publish, install "
+			      "that key and restart fedcatd",
 			      member->name);
 		return false;
 	}
 	if (is_encrypted && !node_passphrase_is_in_file()) {
 		node_log_line(log, NODE_LOG_WARNING,
-			      "the charter gives %s its new key, which wants its passphrase: "
-			      "start this node again",
+			      "the charter now names the new member key of %s, which needs a "
+			      "passphrase; restart fedcatd",
 			      member->name);
 		return false;
 	}
@@ -287,8 +285,8 @@ static bool is_admitted(const struct node_home *home, struct node_log *log)
 	node_keyfile_public(home->secret, &key);
 	member = catalog_charter_member_with_key(home->charter, &key);
 	if (member != NULL)
-		node_log_line(log, NODE_LOG_INFO, "admitted as %s (%s): beginning anew",
-			      member->name, member->title);
+		node_log_line(log, NODE_LOG_INFO, "admitted as %s (%s); restarting", member->name,
+			      member->title);
 	return member != NULL;
 }
 

@@ -143,13 +143,13 @@ static void tell_other(struct node_indexer *indexer)
 	catalog_index_origin_own(own);
 	if (indexer->was[0] != '\0')
 		node_log_line(indexer->options.log, NODE_LOG_WARNING,
-			      "the search index was made with %s; some words are not found until "
-			      "it is made anew with %s, which has begun",
+			      "the search index was built with %s; rebuilding it with %s; searches "
+			      "may miss some words until this finishes",
 			      indexer->was, own);
 	else
 		node_log_line(indexer->options.log, NODE_LOG_INFO,
-			      "the search index does not say which libraries it was made with; it "
-			      "is made anew with %s while it serves",
+			      "the search index does not record its library versions; rebuilding "
+			      "it with %s in the background",
 			      own);
 }
 
@@ -159,17 +159,17 @@ static void tell(struct node_indexer *indexer)
 		tell_other(indexer);
 	if (indexer->outcome != 0 && indexer->outcome != indexer->failure)
 		node_log_line(indexer->options.log, NODE_LOG_WARNING,
-			      "work on the search index failed (%s); it is tried again",
+			      "search index maintenance failed: %s; retrying",
 			      node_error_words(indexer->outcome));
 	indexer->failure = indexer->outcome;
 	if (indexer->outcome != 0)
 		return;
 	if (indexer->rebuilding && !indexer->more)
 		node_log_line(indexer->options.log, NODE_LOG_INFO,
-			      "made the search index anew: %" PRIu64 " listings", indexer->done);
+			      "rebuilt the search index: %" PRIu64 " listings", indexer->done);
 	else if (indexer->rebuilding && indexer->done >= indexer->told + LISTINGS_A_LINE)
 		node_log_line(indexer->options.log, NODE_LOG_INFO,
-			      "making the search index anew: %" PRIu64 " listings so far",
+			      "rebuilding the search index: %" PRIu64 " listings so far",
 			      indexer->told = indexer->done);
 	if (!indexer->rebuilding)
 		indexer->told = 0;

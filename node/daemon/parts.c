@@ -23,7 +23,7 @@ static void on_witnessed(void *arg, size_t count)
 	struct node_daemon *daemon = arg;
 
 	node_log_line(daemon->log, NODE_LOG_INFO,
-		      "%zu other members cosigned our newest checkpoint", count);
+		      "%zu other members cosigned this member's latest checkpoint", count);
 	node_server_witnessed(daemon->server, count);
 }
 
@@ -181,7 +181,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 			options.public_url = daemon->config->public_url;
 		r = node_control_new(&options, &daemon->control);
 	}
-	return r == 0 ? 0 : node_error_set(ret_error, r, "starting: %s", node_error_words(r));
+	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
 }
 
 /* The loop, and what needs nothing but it. */
@@ -194,7 +194,8 @@ static int open_loop(struct node_daemon *daemon, struct node_error *ret_error)
 	if (r == 0)
 		r = node_jobs_new(&daemon->loop, &daemon->jobs);
 	if (r != 0)
-		return node_error_set(ret_error, r, "starting the loop: %s", node_error_words(r));
+		return node_error_set(ret_error, r, "cannot start the event loop: %s",
+				      node_error_words(r));
 	return 0;
 }
 
@@ -205,10 +206,10 @@ static void on_amended(void *arg)
 	struct node_error error;
 
 	if (node_datadir_keep_charter(daemon->config->dir, daemon->home.charter, &error) != 0)
-		node_log_line(
-			daemon->log, NODE_LOG_WARNING,
-			"%s; the store has the charter, and the file gets it at the next start",
-			error.text);
+		node_log_line(daemon->log, NODE_LOG_WARNING,
+			      "%s; the charter is saved in the store, and the file will be updated "
+			      "at the next start",
+			      error.text);
 	look_for_votes(daemon); /* a motion may follow this amendment */
 	look_at_keys(daemon);   /* our log may have stepped back */
 	if (!daemon->stopping && node_home_is_outdated(&daemon->home, daemon->config, daemon->log))
@@ -330,7 +331,7 @@ static int open_handover(struct node_daemon *daemon, struct node_error *ret_erro
 						      .arg = daemon};
 	int r = node_handover_new(&options, &daemon->handover);
 
-	return r == 0 ? 0 : node_error_set(ret_error, r, "starting: %s", node_error_words(r));
+	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
 }
 
 static int open_http(struct node_daemon *daemon, unsigned connections, struct node_error *ret_error)
@@ -358,10 +359,9 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 	    (node_config_is_loopback(&config->http) || config->behind_tls))
 		options.tokens_dir = config->dir;
 	if (!node_config_is_loopback(&daemon->config->http))
-		node_log_line(
-			daemon->log, NODE_LOG_WARNING,
-			"HTTP is not encrypted, and listens where other machines may reach it "
-			"(http-open): let only a reverse proxy with TLS reach it");
+		node_log_line(daemon->log, NODE_LOG_WARNING,
+			      "unencrypted HTTP may be reachable from other machines (http-open); "
+			      "allow access only from a reverse proxy with TLS");
 	return node_http_open(&options, &daemon->http, ret_error);
 }
 

@@ -65,7 +65,7 @@ static void done(void *arg)
 	pruner->is_busy = false;
 	if (pruner->outcome != 0)
 		node_log_line(pruner->log, NODE_LOG_WARNING,
-			      "letting old history go failed (%s); it is tried again in an hour",
+			      "cannot prune old entries: %s; retrying in an hour",
 			      node_error_words(pruner->outcome));
 	pruner->count += pruner->step;
 	if (pruner->is_stopping) {
@@ -78,11 +78,10 @@ static void done(void *arg)
 		return;
 	}
 	if (pruner->count > 0)
-		node_log_line(
-			pruner->log, NODE_LOG_INFO,
-			"let %zu entries go that were superseded or beyond a line for %" PRId64
-			" days",
-			pruner->count, retention_of(pruner) / DAY_S);
+		node_log_line(pruner->log, NODE_LOG_INFO,
+			      "pruned %zu entries that were superseded or revoked at least %" PRId64
+			      " days ago",
+			      pruner->count, retention_of(pruner) / DAY_S);
 	pruner->count = 0;
 }
 

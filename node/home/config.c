@@ -66,11 +66,10 @@ int node_config_address(const char *text, struct node_socket_address *ret_addres
 
 	if (!split_address(text, address.host, sizeof address.host, &port_text) ||
 	    node_config_value_digits(port_text, 0, UINT16_MAX, &port) != 0)
-		return node_error_set(
-			ret_error, -EINVAL,
-			"\"%.100s\" is no address and port, such as 127.0.0.1:7420 or "
-			"[::1]:7420",
-			text);
+		return node_error_set(ret_error, -EINVAL,
+				      "\"%.100s\" is not valid; expected ADDRESS:PORT, such as "
+				      "127.0.0.1:7420 or [::1]:7420",
+				      text);
 	if (strcmp(address.host, "localhost") == 0)
 		(void)snprintf(address.host, sizeof address.host, "127.0.0.1"); /* it fits */
 	if (inet_pton(AF_INET, address.host, &any) != 1 &&
@@ -94,16 +93,16 @@ int node_config_place(const char *text, struct node_socket_place *ret_place,
 	if (!split_address(text, place.host, sizeof place.host, &port_text) ||
 	    node_config_value_digits(port_text, 0, UINT16_MAX, &port) != 0)
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.100s\" is no name or address and port, such as "
+				      "\"%.100s\" is not valid; expected HOST:PORT, such as "
 				      "node.example.org:7420 or [2001:db8::1]:7420",
 				      text);
 	if (port == 0)
-		return node_error_set(ret_error, -EINVAL,
-				      "\"%.100s\": port 0 is nowhere to connect to", text);
+		return node_error_set(ret_error, -EINVAL, "\"%.100s\": cannot connect to port 0",
+				      text);
 	if (!catalog_node_is_address(text))
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.100s\": \"%.100s\" is neither an address nor a name of "
-				      "letters, digits, dots and hyphens",
+				      "\"%.100s\": \"%.100s\" is not a valid IP address or host "
+				      "name (letters, digits, dots and hyphens)",
 				      text, place.host);
 	place.port = (uint16_t)port;
 	*ret_place = place;
@@ -201,13 +200,12 @@ static int find_setting(const char *name, const char *source, size_t *ret_settin
 	}
 	if (nearest_distance > (strlen(name) + 1) / 2)
 		return node_error_set(ret_error, -EINVAL,
-				      "%s: there is no setting \"%.60s\"; fedcatd --help lists "
-				      "them all",
-				      source, name);
-	return node_error_set(ret_error, -EINVAL,
-			      "%s: there is no setting \"%.60s\"; did you mean \"%s\"?  fedcatd "
-			      "--help lists them all",
-			      source, name, table[nearest].name);
+				      "%s: unknown setting \"%.60s\"; see 'fedcatd --help'", source,
+				      name);
+	return node_error_set(
+		ret_error, -EINVAL,
+		"%s: unknown setting \"%.60s\" (did you mean \"%s\"?); see 'fedcatd --help'",
+		source, name, table[nearest].name);
 }
 
 /* Set the row called name, or say which source has it wrong. */
@@ -227,8 +225,8 @@ static int set_named(struct node_config *config, const char *name, const char *t
 				      why.text);
 	if (!keep_text(config, setting, text, from))
 		return node_error_set(ret_error, -E2BIG,
-				      "%s: %s: all settings together are longer than %d bytes", source,
-				      table[setting].name, NODE_CONFIG_TEXTS_BYTES);
+				      "%s: %s: the combined settings are too long (limit %d bytes)",
+				      source, table[setting].name, NODE_CONFIG_TEXTS_BYTES);
 	return 0;
 }
 
@@ -248,8 +246,8 @@ static int read_flags(struct node_config *config, size_t arg_count, const char *
 
 		if (strncmp(args[i], "--", 2) != 0)
 			return node_error_set(ret_error, -EINVAL,
-					      "\"%.100s\": fedcatd takes settings only, written "
-					      "--key=value; see fedcatd --help",
+					      "unexpected argument \"%.100s\": settings have the "
+					      "form --key=value; see 'fedcatd --help'",
 					      args[i]);
 		equals = strchr(args[i], '=');
 		len = equals != NULL ? (size_t)(equals - args[i]) - 2 : strlen(args[i] + 2);
@@ -263,15 +261,15 @@ static int read_flags(struct node_config *config, size_t arg_count, const char *
 		if (text == NULL) {
 			size_t setting;
 
-			r = find_setting(name, "flag", &setting, ret_error);
+			r = find_setting(name, "command line", &setting, ret_error);
 			return r != 0 ? r
 				      : node_error_set(ret_error, -EINVAL,
-						       "flag: --%s wants a value: --%s=%s", name,
-						       name, table[setting].value);
+						       "option --%s requires a value: --%s=%s",
+						       name, name, table[setting].value);
 		}
 		if (pass == PASS_DIR && strcmp(name, table[NODE_CONFIG_TABLE_DIR].name) != 0)
 			continue;
-		r = set_named(config, name, text, NODE_CONFIG_FROM_FLAG, "flag", ret_error);
+		r = set_named(config, name, text, NODE_CONFIG_FROM_FLAG, "command line", ret_error);
 		if (r != 0)
 			return r;
 	}
@@ -350,18 +348,19 @@ static int read_line(struct node_config *config, char *line, const char *source,
 	equals = strchr(line, '=');
 	if (*line == '[')
 		return node_error_set(ret_error, -EINVAL,
-				      "%s: \"%.60s\": the sections that there are are called "
-				      "[harvest NAME]",
+				      "%s: unknown section \"%.60s\"; expected [harvest NAME]",
 				      source, line);
 	if (equals == NULL)
-		return node_error_set(ret_error, -EINVAL, "%s: \"%.60s\" is no \"key = value\"",
+		return node_error_set(ret_error, -EINVAL,
+				      "%s: invalid line \"%.60s\"; expected \"key = value\"",
 				      source, line);
 	*equals = '\0';
 	name = trim(line);
 	if (strcmp(name, table[NODE_CONFIG_TABLE_DIR].name) == 0)
-		return node_error_set(ret_error, -EINVAL,
-				      "%s: dir cannot be set here: this file is found by it",
-				      source);
+		return node_error_set(
+			ret_error, -EINVAL,
+			"%s: dir cannot be set in the configuration file; use --dir or FEDCAT_DIR",
+			source);
 	return set_named(config, name, trim(equals + 1), NODE_CONFIG_FROM_FILE, source, ret_error);
 }
 
@@ -396,7 +395,8 @@ static int read_file(struct node_config *config, struct node_error *ret_error)
 	if (r != 0)
 		goto out;
 	if (strlen((char *)bytes.bytes) != bytes.len - 1) {
-		r = node_error_set(ret_error, -EINVAL, "%s: holds a NUL: is it a text file?", path);
+		r = node_error_set(ret_error, -EINVAL, "%s: not a text file (contains a NUL byte)",
+				   path);
 		goto out;
 	}
 	line = (char *)bytes.bytes;
@@ -422,11 +422,12 @@ static int check_http(const struct node_config *config, struct node_error *ret_e
 	if (config->http_off || config->http_open || node_config_is_loopback(&config->http))
 		return 0;
 	node_config_print(&config->http, text);
-	return node_error_set(ret_error, -EINVAL,
-			      "http: \"%s\" is not on loopback: HTTP is not encrypted; have a web "
-			      "server with TLS in front pass requests on to 127.0.0.1, or, if it runs "
-			      "in another container, say http-open = yes and let nobody else reach it",
-			      text);
+	return node_error_set(
+		ret_error, -EINVAL,
+		"http: \"%s\" is not a loopback address, and HTTP is not encrypted; listen on "
+		"127.0.0.1 behind a reverse proxy with TLS, or, if the proxy runs in another "
+		"container, set http-open = yes and allow access only from the proxy",
+		text);
 }
 
 int node_config_load(size_t arg_count, const char *const *args, const char *const *environment,

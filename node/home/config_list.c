@@ -14,7 +14,8 @@ static int parse_peer(const char *text, struct node_config_peer *ret_peer,
 
 	if (at == NULL || at == text || (size_t)(at - text) > CATALOG_MEMBER_NAME_BYTES_MAX)
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.100s\" is no peer: write MEMBER@HOST:PORT", text);
+				      "\"%.100s\" is not a valid peer; expected MEMBER@HOST:PORT",
+				      text);
 	memcpy(peer.member, text, (size_t)(at - text));
 	r = node_config_place(at + 1, &peer.place, ret_error);
 	if (r != 0)
@@ -28,7 +29,7 @@ static int add_peer(const char *text, struct node_config *config, struct node_er
 	int r;
 
 	if (config->peer_count == NODE_CONFIG_PEERS_MAX)
-		return node_error_set(ret_error, -ENOSPC, "more than %d peers",
+		return node_error_set(ret_error, -ENOSPC, "too many peers (limit %d)",
 				      NODE_CONFIG_PEERS_MAX);
 	r = parse_peer(text, &config->peers[config->peer_count], ret_error);
 	config->peer_count += r == 0;
@@ -41,7 +42,7 @@ static int add_address(const char *text, struct node_config *config, struct node
 	int r;
 
 	if (config->address_count == CATALOG_NODE_ADDRESSES_MAX)
-		return node_error_set(ret_error, -ENOSPC, "more than %d addresses",
+		return node_error_set(ret_error, -ENOSPC, "too many addresses (limit %d)",
 				      CATALOG_NODE_ADDRESSES_MAX);
 	r = node_config_place(text, &place, ret_error);
 	if (r == 0)

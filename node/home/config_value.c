@@ -37,7 +37,7 @@ int node_config_value_word(const char *text, const char *const *words, unsigned 
 		(void)snprintf(list + len, sizeof list - len, "%s%s", i > 0 ? ", " : "",
 			       words[i]); /* else the list is cut */
 	}
-	return node_error_set(ret_error, -EINVAL, "\"%.40s\" is none of %s", text, list);
+	return node_error_set(ret_error, -EINVAL, "\"%.40s\" is not one of %s", text, list);
 }
 
 int node_config_value_count(const char *text, unsigned least, unsigned most, unsigned *ret_count,
@@ -45,15 +45,15 @@ int node_config_value_count(const char *text, unsigned least, unsigned most, uns
 {
 	if (node_config_value_digits(text, least, most, ret_count) == 0)
 		return 0;
-	return node_error_set(ret_error, -EINVAL, "\"%.40s\" is no whole number from %u to %u",
-			      text, least, most);
+	return node_error_set(ret_error, -EINVAL, "\"%.40s\" is not an integer from %u to %u", text,
+			      least, most);
 }
 
 int node_config_value_path(const char *text, char ret_path[NODE_CONFIG_PATH_BYTES],
 			   struct node_error *ret_error)
 {
 	if (strlen(text) >= NODE_CONFIG_PATH_BYTES)
-		return node_error_set(ret_error, -ENAMETOOLONG, "a path has at most %d bytes",
+		return node_error_set(ret_error, -ENAMETOOLONG, "path too long (limit %d bytes)",
 				      NODE_CONFIG_PATH_BYTES - 1);
 	(void)snprintf(ret_path, NODE_CONFIG_PATH_BYTES, "%s", text); /* it fits */
 	return 0;
@@ -70,11 +70,11 @@ int node_config_value_url(const char *text, char ret_url[NODE_CONFIG_URL_BYTES],
 	    (catalog_url_check(text) != 0 || strpbrk(text, "?#@") != NULL ||
 	     (strncmp(text, "https://", 8) != 0 && strncmp(text, "http://", 7) != 0)))
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.100s\" is no URL of a web server, such as "
-				      "https://data.example.org",
+				      "\"%.100s\" is not valid; expected an HTTP or HTTPS base "
+				      "URL, such as https://data.example.org",
 				      text);
 	if (len >= NODE_CONFIG_URL_BYTES)
-		return node_error_set(ret_error, -EINVAL, "the URL has more than %d bytes",
+		return node_error_set(ret_error, -EINVAL, "URL too long (limit %d bytes)",
 				      NODE_CONFIG_URL_BYTES - 1);
 	memcpy(ret_url, text, len);
 	ret_url[len] = '\0';
@@ -84,7 +84,8 @@ int node_config_value_url(const char *text, char ret_url[NODE_CONFIG_URL_BYTES],
 int node_config_value_yes(const char *text, bool *ret_yes, struct node_error *ret_error)
 {
 	if (strcmp(text, "yes") != 0 && strcmp(text, "no") != 0)
-		return node_error_set(ret_error, -EINVAL, "\"%.40s\" is neither yes nor no", text);
+		return node_error_set(ret_error, -EINVAL,
+				      "\"%.40s\" is not valid; expected yes or no", text);
 	*ret_yes = strcmp(text, "yes") == 0;
 	return 0;
 }
@@ -101,7 +102,7 @@ int node_config_value_email(const char *text, char ret_email[NODE_CONFIG_EMAIL_B
 	    (strlen(text) >= NODE_CONFIG_EMAIL_BYTES || name == 0 || text[name] != '@' ||
 	     domain[strspn(domain, letters)] != '\0' || strchr(domain, '.') == NULL))
 		return node_error_set(ret_error, -EINVAL,
-				      "not an e-mail address such as data@example.org");
+				      "expected an email address, such as data@example.org");
 	(void)snprintf(ret_email, NODE_CONFIG_EMAIL_BYTES, "%s", text); /* it fits */
 	return 0;
 }

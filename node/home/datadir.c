@@ -43,12 +43,11 @@ int node_datadir_default(char ret_dir[NODE_DATADIR_PATH_BYTES], struct node_erro
 		below = "/.local/share/fedcat";
 	else
 		return node_error_set(ret_error, -ENOENT,
-				      "no directory for the node: name one with --dir=DIRECTORY "
-				      "(neither FEDCAT_DIR nor HOME is set)");
+				      "cannot determine the node directory: neither FEDCAT_DIR nor "
+				      "HOME is set; use --dir=DIRECTORY");
 	len = snprintf(ret_dir, NODE_DATADIR_PATH_BYTES, "%s%s", base, below);
 	if (len < 0 || len >= NODE_DATADIR_PATH_BYTES)
-		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: the path is too long",
-				      base);
+		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: path too long", base);
 	if (below[0] != '\0' && access(ret_dir, F_OK) != 0 && has_service())
 		(void)snprintf(ret_dir, NODE_DATADIR_PATH_BYTES, NODE_DATADIR_SERVICE); /* it fits */
 	return 0;
@@ -60,8 +59,7 @@ int node_datadir_path(const char *dir, const char *name, char ret_path[NODE_DATA
 	int len = snprintf(ret_path, NODE_DATADIR_PATH_BYTES, "%s/%s", dir, name);
 
 	if (len < 0 || len >= NODE_DATADIR_PATH_BYTES)
-		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: the path is too long",
-				      dir);
+		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: path too long", dir);
 	return 0;
 }
 
@@ -107,9 +105,10 @@ int node_datadir_read(const char *path, size_t len_max, struct catalog_buffer *r
 		r = catalog_buffer_append(ret_bytes, bytes.bytes, bytes.len);
 	catalog_buffer_close(&bytes);
 	if (r == -E2BIG)
-		return node_error_set(ret_error, r, "%s: longer than %zu bytes", path, len_max);
+		return node_error_set(ret_error, r, "%s: file too large (limit %zu bytes)", path,
+				      len_max);
 	return r == 0 ? 0
-		      : node_error_set(ret_error, r, "%s: cannot read: %s", path,
+		      : node_error_set(ret_error, r, "cannot read %s: %s", path,
 				       node_error_words(r));
 }
 
@@ -158,7 +157,7 @@ int node_datadir_write(const char *path, struct catalog_span bytes, unsigned mod
 	fd = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, (mode_t)mode);
 	if (fd < 0) {
 		r = -errno;
-		return node_error_set(ret_error, r, "%s: cannot make: %s", draft,
+		return node_error_set(ret_error, r, "cannot create %s: %s", draft,
 				      node_error_words(r));
 	}
 	/* Whatever the umask, or the mode of a draft that a crash has left. */
@@ -171,12 +170,12 @@ int node_datadir_write(const char *path, struct catalog_span bytes, unsigned mod
 	if (r == 0)
 		return (r = node_datadir_sync_parent(path)) == 0
 			       ? 0
-			       : node_error_set(ret_error, r, "%s: cannot synchronise: %s", path,
+			       : node_error_set(ret_error, r, "cannot sync %s to disk: %s", path,
 						node_error_words(r));
 	(void)unlink(draft); /* the old file is untouched, which is what matters */
 	if (r == -EDQUOT)
 		r = -ENOSPC;
-	return node_error_set(ret_error, r, "%s: cannot write: %s", path, node_error_words(r));
+	return node_error_set(ret_error, r, "cannot write %s: %s", path, node_error_words(r));
 }
 
 /* --- whose turn it is --------------------------------------------------------------------- */
@@ -201,11 +200,11 @@ static int take_lock(const char *dir, int fd, int how, struct node_error *error)
 		holder[strcspn(holder, "\n")] = '\0';
 	(void)close(fd); /* nothing was written */
 	if (r != -EBUSY)
-		return node_error_set(error, r, "%s/" NODE_DATADIR_LOCK ": cannot lock: %s", dir,
+		return node_error_set(error, r, "cannot lock %s/" NODE_DATADIR_LOCK ": %s", dir,
 				      node_error_words(r));
-	return node_error_set(error, r,
-			      "%s: in use by process %s; stop it, or wait until it is done", dir,
-			      holder[0] != '\0' ? holder : "(unknown)");
+	return node_error_set(
+		error, r, "%s: in use by process %s; stop that process or wait for it to finish",
+		dir, holder[0] != '\0' ? holder : "(unknown)");
 }
 
 /* Lock the directory itself, as those who read do where there is no lock file yet. */
@@ -222,7 +221,7 @@ static int lock_itself(const char *dir, int how, int *ret_fd, struct node_error 
 	if (fd >= 0)
 		(void)close(fd); /* nothing was written */
 	return node_error_set(error, r, "%s: %s", dir,
-			      r == -EBUSY ? "another command reads it; wait until it is done"
+			      r == -EBUSY ? "in use by another command; wait for it to finish"
 					  : node_error_words(r));
 }
 
@@ -239,10 +238,10 @@ int node_datadir_lock(const char *dir, int *ret_fd, struct node_error *ret_error
 		r = -errno;
 		if (r == -ENOENT)
 			return node_error_set(ret_error, r,
-					      "%s: there is no such directory; `fedcat init` or "
-					      "`fedcat federation create` makes one",
+					      "%s: no such directory; create a node directory with "
+					      "'fedcat init' or 'fedcat federation create'",
 					      dir);
-		return node_error_set(ret_error, r, "%s: cannot open the lock: %s", path,
+		return node_error_set(ret_error, r, "cannot open the lock file %s: %s", path,
 				      node_error_words(r));
 	}
 	node_owner_give(fd, path);
@@ -284,7 +283,7 @@ int node_datadir_share(const char *dir, int *ret_fd, struct node_error *ret_erro
 			return 0;
 		}
 	}
-	r = fd < 0 ? node_error_set(ret_error, -errno, "%s: cannot open the lock: %s", path,
+	r = fd < 0 ? node_error_set(ret_error, -errno, "cannot open the lock file %s: %s", path,
 				    node_error_words(-errno))
 		   : take_lock(dir, fd, LOCK_SH, ret_error);
 	if (itself >= 0)
@@ -307,17 +306,15 @@ static int parse_charter(const char *path, struct catalog_span bytes,
 	int r = catalog_charter_new(bytes, ret_charter);
 
 	if (r == -EKEYREJECTED)
-		return node_error_set(
-			ret_error, r,
-			"%s: its signatures do not verify; get the charter again from "
-			"a member that you trust",
-			path);
+		return node_error_set(ret_error, r,
+				      "%s: invalid signatures; get the charter again from a member "
+				      "that you trust",
+				      path);
 	if (r != 0)
-		return node_error_set(
-			ret_error, r,
-			"%s: is no charter that this version can read (%s); get it again "
-			"from a member, or update fedcat",
-			path, node_error_words(r));
+		return node_error_set(ret_error, r,
+				      "%s: not a charter that this version can read (%s); get the "
+				      "charter again from a member, or upgrade fedcat",
+				      path, node_error_words(r));
 	return 0;
 }
 
@@ -334,10 +331,9 @@ int node_datadir_charter(const char *dir, struct catalog_charter **ret_charter,
 	if (r == -ENOENT)
 		return node_error_set(
 			ret_error, r,
-			"%s: there is no charter; if the node is in another directory, "
-			"name that with --dir.  To make one, get the federation's "
-			"charter file from a member and run `fedcat init`, or found a "
-			"federation with `fedcat federation create`",
+			"%s: charter not found; use --dir if the node is in another directory, "
+			"join a federation with 'fedcat init' and its charter file, or create a "
+			"federation with 'fedcat federation create'",
 			path);
 	if (r == 0)
 		r = node_outer_check(dir, ret_error);
@@ -376,11 +372,10 @@ int node_datadir_adopt_bytes(const char *dir, const char *from, struct catalog_s
 		/* Which of two is newer is not decided here: ours may have grown since. */
 		if (memcmp(catalog_charter_federation(charter), catalog_charter_federation(ours),
 			   sizeof(struct catalog_hash)) != 0)
-			r = node_error_set(
-				ret_error, -EKEYREJECTED,
-				"%s: is the charter of another federation than %s, which "
-				"this node has been in; use another directory",
-				from, ours_path);
+			r = node_error_set(ret_error, -EKEYREJECTED,
+					   "the charters %s and %s belong to different "
+					   "federations; use another node directory",
+					   from, ours_path);
 		goto out;
 	}
 	if (r != -ENOENT)
@@ -388,7 +383,8 @@ int node_datadir_adopt_bytes(const char *dir, const char *from, struct catalog_s
 	node_datadir_make_parents(dir);
 	if (mkdir(dir, 0700) != 0 && errno != EEXIST) {
 		r = -errno;
-		(void)node_error_set(ret_error, r, "%s: cannot make: %s", dir, node_error_words(r));
+		(void)node_error_set(ret_error, r, "cannot create %s: %s", dir,
+				     node_error_words(r));
 		goto out;
 	}
 	r = node_datadir_write(ours_path, bytes, 0644, ret_error);
@@ -419,8 +415,8 @@ static int find_member(const char *path, const struct catalog_charter *charter,
 	if (member == NULL) {
 		node_keyfile_fingerprint(key, fingerprint);
 		return node_error_set(ret_error, -EKEYREJECTED,
-				      "%s: the key %s is no member's of %s; use the key that was "
-				      "admitted, or move the file away to run without publishing",
+				      "%s: key %s does not belong to a member of %s; use the key "
+				      "that was admitted, or move the file away to run as a mirror",
 				      path, fingerprint, catalog_charter_name(charter));
 	}
 	*ret_member = member;
@@ -453,11 +449,10 @@ int node_datadir_amended(const char *dir, struct catalog_store *store,
 
 	if (r == -EPROTO)
 		return node_error_set(ret_error, r,
-				      "%s: %s; the file and the store do not go "
-				      "together",
-				      dir, why);
+				      "%s: %s; the charter file does not match the store", dir,
+				      why);
 	if (r != 0)
-		return node_error_set(ret_error, r, "%s: bringing the charter up to date: %s", dir,
+		return node_error_set(ret_error, r, "%s: cannot update the charter: %s", dir,
 				      node_error_words(r));
 	r = node_datadir_keep_charter(dir, charter, ret_error);
 	return r == -ENOSPC ? 0 : r; /* the store has it, and counts */
@@ -533,11 +528,12 @@ int node_datadir_whose_at(const char *path, const struct catalog_charter *charte
 static int explain_store(int r, const char *path, struct node_error *error)
 {
 	if (r == -EPROTONOSUPPORT)
-		return node_error_set(error, r,
-				      "%s: was written by a newer fedcat; update fedcat to read it",
-				      path);
+		return node_error_set(
+			error, r,
+			"%s: the store was written by a newer version of fedcat; upgrade fedcat",
+			path);
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: cannot open the store: %s", path,
+		      : node_error_set(error, r, "cannot open the store %s: %s", path,
 				       node_error_words(r));
 }
 
@@ -564,7 +560,7 @@ int node_datadir_store(const char *dir, struct catalog_store **ret_store,
 		return r;
 	if (mkdir(path, 0700) != 0 && errno != EEXIST) {
 		r = -errno;
-		return node_error_set(ret_error, r, "%s: cannot make: %s", path,
+		return node_error_set(ret_error, r, "cannot create %s: %s", path,
 				      node_error_words(r));
 	}
 	r = sodium_init();

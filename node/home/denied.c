@@ -52,7 +52,6 @@ int node_denied_say(const char *path, int r, struct node_error *ret_error)
 		return node_error_set(ret_error, r, "%s: %s", path, node_error_words(r));
 	name_user(user, owner);
 	name_user(geteuid(), ours);
-	return node_error_set(ret_error, r,
-			      "%s: permission denied: it belongs to %s, and this runs as %s", path,
-			      owner, ours);
+	return node_error_set(ret_error, r, "%s: permission denied (owned by %s, running as %s)",
+			      path, owner, ours);
 }

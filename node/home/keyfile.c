@@ -76,8 +76,8 @@ static int fail_to_parse(const char *path, struct node_error *ret_error)
 {
 	return node_error_set(
 		ret_error, -EBADMSG,
-		"%s: is not a fedcat key file (a line that begins \"fedcat member key "
-		"1\", then 64 hexadecimal digits); restore it from a backup",
+		"%s: not a member key file (expected a line that begins \"fedcat member key 1\", "
+		"then 64 hexadecimal digits); restore it from a backup",
 		path);
 }
 

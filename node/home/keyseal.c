@@ -200,9 +200,10 @@ int node_keyseal_unlock(const char *path, const char *text,
 	r = node_keyseal_open(text, passphrase, ret_seed);
 	node_passphrase_free(passphrase);
 	if (r == -EKEYREJECTED)
-		return node_error_set(ret_error, r, "%s: the passphrase does not open it", path);
+		return node_error_set(ret_error, r, "%s: wrong passphrase", path);
 	if (r != 0)
-		return node_error_set(ret_error, r, "%s: there is not the memory to open it", path);
+		return node_error_set(ret_error, r, "%s: not enough memory to decrypt the key",
+				      path);
 	return 0;
 }
 
@@ -265,7 +266,8 @@ int node_keyseal_replace_file(enum node_keyseal_whose whose, const char *path,
 			path, (struct catalog_span){(uint8_t *)text, strlen(text)}, ret_error);
 	else
 		(void)node_error_set(ret_error, r,
-				     "%s: there is not the memory to encrypt it (32 MiB)", path);
+				     "%s: not enough memory to encrypt the key (32 MiB required)",
+				     path);
 	sodium_memzero(text, sizeof text);
 	return r;
 }

@@ -107,10 +107,11 @@ static int read_key(const char *path, bool opens, struct gossip_noise_secret *se
 	if (*ret_is_encrypted
 		    ? node_keyseal_key(text, &key) != 0
 		    : !node_keyseal_parse_plain(NODE_KEYSEAL_NODE, text, len, secret->bytes)) {
-		r = node_error_set(ret_error, -EBADMSG,
-				   "%s: is not a node's key file (a line that begins \"fedcat node "
-				   "key 1\", then 64 hexadecimal digits); restore it from a backup",
-				   path);
+		r = node_error_set(
+			ret_error, -EBADMSG,
+			"%s: not a node key file (expected a line that begins \"fedcat node key "
+			"1\", then 64 hexadecimal digits); restore it from a backup",
+			path);
 		goto out;
 	}
 	if (*ret_is_encrypted)

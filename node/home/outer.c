@@ -30,11 +30,10 @@ int node_outer_check(const char *dir, struct node_error *ret_error)
 		if (entry->d_name[0] != '.' &&
 		    node_datadir_path(dir, entry->d_name, inner, NULL) == 0 &&
 		    has(inner, NODE_DATADIR_CHARTER) && has(inner, NODE_DATADIR_NODE_KEY))
-			r = node_error_set(
-				ret_error, -EINVAL,
-				"%s: holds the directories of several nodes, and is none "
-				"itself; name one of them, such as --dir %s",
-				dir, inner);
+			r = node_error_set(ret_error, -EINVAL,
+					   "%s is not a node directory, but contains node "
+					   "directories; choose one, such as --dir %s",
+					   dir, inner);
 	}
 	if (entries != NULL)
 		(void)closedir(entries);

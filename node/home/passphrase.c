@@ -84,12 +84,12 @@ static int from_file(const char *file, struct node_passphrase *passphrase,
 	r = read_line(fd, passphrase);
 	(void)close(fd);
 	if (r == -ECANCELED || (r == 0 && passphrase->len == 0))
-		return node_error_set(ret_error, -EINVAL, VARIABLE ": %s: its first line is empty",
+		return node_error_set(ret_error, -EINVAL, VARIABLE ": %s: the first line is empty",
 				      file);
 	if (r == -EINVAL)
 		return node_error_set(ret_error, r,
-				      VARIABLE ": %s: its first line is longer than %d bytes", file,
-				      NODE_PASSPHRASE_BYTES_MAX);
+				      VARIABLE ": %s: the first line is too long (limit %d bytes)",
+				      file, NODE_PASSPHRASE_BYTES_MAX);
 	if (r != 0)
 		return node_error_set(ret_error, r, VARIABLE ": %s: %s", file, node_error_words(r));
 	return 0;
@@ -143,12 +143,12 @@ static int from_terminal(int fd, const char *path, const char *what,
 	(void)snprintf(question, sizeof question, "%s for %.180s: ", what, path); /* cut: fine */
 	r = ask(fd, question, passphrase);
 	if (r == -EINVAL)
-		return node_error_set(ret_error, r, "a passphrase has at most %d bytes",
+		return node_error_set(ret_error, r, "passphrase too long (limit %d bytes)",
 				      NODE_PASSPHRASE_BYTES_MAX);
 	if (r == 0 && passphrase->len == 0)
-		return node_error_set(ret_error, -EINVAL, "no passphrase was given");
+		return node_error_set(ret_error, -EINVAL, "no passphrase entered");
 	if (r != 0)
-		return node_error_set(ret_error, r, "no passphrase could be read: %s",
+		return node_error_set(ret_error, r, "cannot read the passphrase: %s",
 				      node_error_words(r));
 	return 0;
 }
@@ -160,11 +160,11 @@ static int again(int fd, const char *path, const struct node_passphrase *first,
 	int r = new_passphrase(&second, ret_error);
 
 	if (r == 0)
-		r = from_terminal(fd, path, "The same again", second, ret_error);
+		r = from_terminal(fd, path, "Repeat the passphrase", second, ret_error);
 	if (r == 0 && (second->len != first->len ||
 		       sodium_memcmp(second->bytes, first->bytes, first->len) != 0))
 		r = node_error_set(ret_error, -EINVAL,
-				   "the two passphrases are not the same; nothing was changed");
+				   "the passphrases do not match; nothing was changed");
 	node_passphrase_free(second);
 	return r;
 }
@@ -184,21 +184,19 @@ static int get(const char *path, bool is_new, struct node_passphrase **ret_passp
 	} else if ((fd = open_terminal()) >= 0) {
 		_Static_assert(NODE_PASSPHRASE_BYTES_MIN == 8, "the question says so");
 		r = from_terminal(fd, path,
-				  is_new ? "New passphrase, 8 letters or more," : "Passphrase",
+				  is_new ? "New passphrase (at least 8 characters)" : "Passphrase",
 				  passphrase, ret_error);
 	} else {
 		r = node_error_set(
 			ret_error, -ENOKEY,
-			"%s: there is no terminal to ask for its passphrase; write it to "
-			"a file that only you may read and name that in " VARIABLE,
+			"%s: cannot prompt for the passphrase without a terminal; write it to a "
+			"file that only you can read, and give the path in " VARIABLE,
 			path);
 	}
 	if (r == 0 && is_new && passphrase->len < NODE_PASSPHRASE_BYTES_MIN)
-		r = node_error_set(
-			ret_error, -EINVAL,
-			"a passphrase of fewer than %d bytes is soon guessed; nothing was "
-			"changed",
-			NODE_PASSPHRASE_BYTES_MIN);
+		r = node_error_set(ret_error, -EINVAL,
+				   "passphrase too short (minimum %d bytes); nothing was changed",
+				   NODE_PASSPHRASE_BYTES_MIN);
 	if (r == 0 && is_new && fd >= 0)
 		r = again(fd, path, passphrase, ret_error);
 	if (fd >= 0)

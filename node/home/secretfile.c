@@ -48,13 +48,12 @@ int node_secretfile_write(const char *path, struct catalog_span bytes, struct no
 	int fd, r;
 
 	if (strlen(path) >= NODE_DATADIR_PATH_BYTES)
-		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: the path is too long",
-				      path);
+		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: path too long", path);
 	(void)snprintf(draft, sizeof draft, "%s%s", path, end); /* it fits */
 	fd = mkostemp(draft, O_CLOEXEC);                        /* which makes it 0600 */
 	if (fd < 0) {
 		r = -errno;
-		return node_error_set(ret_error, r, "%s: cannot make the key file: %s", path,
+		return node_error_set(ret_error, r, "cannot create the key file %s: %s", path,
 				      node_error_words(r));
 	}
 	r = write_all(fd, bytes.bytes, bytes.len);
@@ -68,11 +67,11 @@ int node_secretfile_write(const char *path, struct catalog_span bytes, struct no
 		r = node_datadir_sync_parent(path);
 	if (r == -EEXIST)
 		return node_error_set(ret_error, r,
-				      "%s: there is a key already, and fedcat never overwrites one "
-				      "(move it away if it is not needed)",
+				      "%s: a key file already exists and will not be overwritten; "
+				      "move it away if it is not needed",
 				      path);
 	return r == 0 ? 0
-		      : node_error_set(ret_error, r, "%s: cannot write the key file: %s", path,
+		      : node_error_set(ret_error, r, "cannot write the key file %s: %s", path,
 				       node_error_words(r));
 }
 
@@ -89,12 +88,12 @@ static int refuse_owner(const char *path, uid_t owner, struct node_error *ret_er
 
 	if (user == NULL || geteuid() != 0)
 		return node_error_set(ret_error, -EPERM,
-				      "%s: belongs to user %u, not to the user that runs this "
-				      "(%u); run as that user",
+				      "%s: owned by user %u, not by the current user (%u); run the "
+				      "command as the owner",
 				      path, (unsigned)owner, (unsigned)geteuid());
 	return node_error_set(ret_error, -EPERM,
-			      "%s: belongs to user %s, who alone signs with it: run the command as "
-			      "\"runuser -u %s -- fedcat ...\", with files that %s may read",
+			      "%s: only the owner, %s, may sign with this key; run the command as "
+			      "'runuser -u %s -- fedcat ...', with input files that %s can read",
 			      path, user->pw_name, user->pw_name, user->pw_name);
 }
 
@@ -109,18 +108,17 @@ int node_secretfile_check(int fd, const char *path, enum node_secretfile_use use
 		return node_error_set(ret_error, r, "%s: %s", path, node_error_words(r));
 	}
 	if (!S_ISREG(st.st_mode))
-		return node_error_set(ret_error, -EBADMSG, "%s: is not a file", path);
+		return node_error_set(ret_error, -EBADMSG, "%s: not a regular file", path);
 	/* How secrets are mounted in a container, and systemd's credentials: root, who could read
 	 * it anyway, lets one group read it, and it is ours. */
 	if (st.st_uid == 0 && geteuid() != 0 && (st.st_mode & 037) == 0)
 		return 0;
 	if ((st.st_mode & 077) != 0)
-		return node_error_set(
-			ret_error, -EPERM,
-			"%s: others may read or write this secret (mode %04o).  If nobody has, "
-			"run: chmod 600 '%s'.  If somebody may have, ask the council to replace "
-			"the key",
-			path, (unsigned)(st.st_mode & 07777), path);
+		return node_error_set(ret_error, -EPERM,
+				      "%s: permissions %04o allow other users to access this "
+				      "secret; run \"chmod 600 '%s'\"; if the key may have been "
+				      "exposed, ask the council to replace it",
+				      path, (unsigned)(st.st_mode & 07777), path);
 	if (st.st_uid != geteuid() && !(use == NODE_SECRETFILE_TO_KEEP && geteuid() == 0))
 		return refuse_owner(path, st.st_uid, ret_error);
 	return 0;
@@ -154,7 +152,7 @@ int node_secretfile_read(const char *path, enum node_secretfile_use use, char *r
 	fd = open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
 	if (fd < 0) {
 		r = -errno;
-		return node_error_set(ret_error, r, "%s: cannot open the key file: %s", path,
+		return node_error_set(ret_error, r, "cannot open the key file %s: %s", path,
 				      node_error_words(r));
 	}
 	r = node_secretfile_check(fd, path, use, ret_error);
@@ -162,7 +160,7 @@ int node_secretfile_read(const char *path, enum node_secretfile_use use, char *r
 		goto out;
 	len = read_all(fd, ret_bytes, room);
 	if (len < 0)
-		r = node_error_set(ret_error, (int)len, "%s: cannot read the key file: %s", path,
+		r = node_error_set(ret_error, (int)len, "cannot read the key file %s: %s", path,
 				   node_error_words((int)len));
 	else
 		*ret_len = (size_t)len;
@@ -179,7 +177,7 @@ int node_secretfile_copy(const char *from, const char *to, struct node_error *re
 				     ret_error);
 
 	if (r == 0 && len > NODE_SECRETFILE_COPY_MAX)
-		r = node_error_set(ret_error, -EBADMSG, "%s: is too long for a key", from);
+		r = node_error_set(ret_error, -EBADMSG, "%s: too large for a key file", from);
 	if (r == 0)
 		r = node_secretfile_write(to, (struct catalog_span){(uint8_t *)bytes, len},
 					  ret_error);

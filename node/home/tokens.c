@@ -104,8 +104,8 @@ static int write_one(const struct node_token *token, struct catalog_value *list)
 static int damaged(const char *path, struct node_error *error)
 {
 	return node_error_set(error, -EBADMSG,
-			      "%s: is damaged; delete it, and make the tokens anew with `fedcat "
-			      "token make`",
+			      "%s: the token file is damaged; delete it and create new tokens with "
+			      "'fedcat token make'",
 			      path);
 }
 
@@ -221,13 +221,13 @@ static int add(const char *dir, struct node_token *list, size_t count,
 	       const struct node_token *token, struct node_error *error)
 {
 	if (place_of(list, count, token->name) < count)
-		return node_error_set(error, -EEXIST,
-				      "there is a token \"%s\" already; revoke it first, or give "
-				      "this one another name",
-				      token->name);
+		return node_error_set(
+			error, -EEXIST,
+			"token \"%s\" already exists; revoke it first, or choose another name",
+			token->name);
 	if (count == NODE_TOKENS_MAX)
 		return node_error_set(error, -ENOSPC,
-				      "a node has at most %d tokens; revoke those that nobody uses",
+				      "too many tokens (limit %d); revoke unused tokens",
 				      NODE_TOKENS_MAX);
 	list[count] = *token; /* there is room for one more */
 	return write_file(dir, list, count + 1, error);
@@ -241,13 +241,13 @@ int node_tokens_add(const char *dir, const struct node_token *token, struct node
 
 	if (!is_name(token->name))
 		return node_error_set(error, -EINVAL,
-				      "\"%.60s\" is no name for a token: at most %d letters, "
-				      "digits, dots, - and _",
+				      "\"%.60s\" is not a valid token name; use at most %d "
+				      "letters, digits, dots, hyphens and underscores",
 				      token->name, NODE_TOKENS_NAME_BYTES_MAX);
 	if (token->prefix[0] != '\0' && catalog_id_check(token->prefix) != 0)
 		return node_error_set(error, -EINVAL,
-				      "\"%.100s\" is no prefix of ids: text without white space or "
-				      "control characters",
+				      "\"%.100s\" is not a valid id prefix; it must not contain "
+				      "white space or control characters",
 				      token->prefix);
 	r = open_turn(dir, &fd, error);
 	if (r != 0)
@@ -274,7 +274,8 @@ int node_tokens_remove(const char *dir, const char *name, struct node_error *err
 	at = r == 0 ? place_of(list, count, name) : 0;
 	if (r == 0 && at == count)
 		r = node_error_set(error, -ENOENT,
-				   "there is no token \"%.60s\"; `fedcat token` lists them", name);
+				   "token \"%.60s\" not found; list the tokens with 'fedcat token'",
+				   name);
 	if (r == 0) {
 		memmove(&list[at], &list[at + 1], (count - at - 1) * sizeof *list);
 		r = write_file(dir, list, count - 1, error);

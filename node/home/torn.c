@@ -8,11 +8,10 @@
 /* Only what a signal handler may call. */
 static void tell(int number)
 {
-	static const char text[] = ": the store is damaged: its file data.mdb is cut short, or the "
-				   "disk cannot be read.  "
-				   "Put a whole copy of store/ in place, or move it away, and "
-				   "other nodes give it back "
-				   "(\"Damaged pages\" in docs/troubleshooting.md)\n";
+	static const char text[] =
+		": the store is damaged: data.mdb is truncated, or the disk cannot be read; "
+		"restore store/ from a backup, or move it away to replicate it again from other "
+		"nodes; see docs/reference/troubleshooting.md#damaged-store\n";
 
 	(void)number;
 	if (write(STDERR_FILENO, program_invocation_short_name,

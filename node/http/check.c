@@ -37,21 +37,21 @@ static void look_at_length(struct headers *headers, const char *value)
 	size_t len = strspn(value, "0123456789");
 
 	if (++headers->lengths > 1)
-		refuse(headers, 400, "two content lengths");
+		refuse(headers, 400, "duplicate Content-Length header");
 	else if (headers->body_max == 0 && strcmp(value, "0") != 0)
-		refuse(headers, 400, "only POST has a body here");
+		refuse(headers, 400, "a request body is not allowed with this method and path");
 	else if (len == 0 || value[len] != '\0')
-		refuse(headers, 400, "the content length is no number");
+		refuse(headers, 400, "Content-Length is not a number");
 	else if (len <= 9 && strtoul(value, NULL, 10) <= headers->body_max)
 		return;
 	else if (headers->check->may_write)
 		refuse(headers, 413,
-		       "a listing has at most 1 MiB here, and lines together 64 MiB: send them in "
-		       "parts");
+		       "request body too large (limit 1 MiB for one listing, 64 MiB for a bulk "
+		       "request); send the listings in smaller requests");
 	else
 		refuse(headers, 413,
-		       "the body of a request has at most " DIGITS_OF(
-			       NODE_HTTP_REQUEST_BODY_MAX) " bytes");
+		       "request body too large (limit " DIGITS_OF(
+			       NODE_HTTP_REQUEST_BODY_MAX) " bytes)");
 }
 
 static enum MHD_Result look_at(void *arg, enum MHD_ValueKind kind, const char *name,
@@ -65,21 +65,20 @@ static enum MHD_Result look_at(void *arg, enum MHD_ValueKind kind, const char *n
 	headers->count++;
 	headers->bytes += strlen(name) + strlen(value) + 4;
 	if (!node_http_request_token(name))
-		refuse(headers, 400, "the name of a header is no token");
+		refuse(headers, 400, "invalid header name");
 	if (strcasecmp(name, MHD_HTTP_HEADER_TRANSFER_ENCODING) == 0)
 		refuse(headers, 400,
-		       "no request here has a transfer coding: a body comes with its length");
+		       "Transfer-Encoding is not supported; send the body with Content-Length");
 	if (strcasecmp(name, MHD_HTTP_HEADER_CONTENT_LENGTH) == 0)
 		look_at_length(headers, value);
 	if (strcasecmp(name, MHD_HTTP_HEADER_HOST) == 0) {
 		if (++headers->hosts > 1)
-			refuse(headers, 400, "two hosts");
+			refuse(headers, 400, "duplicate Host header");
 		if (!node_http_request_host(value, check->listen) &&
 		    !node_http_request_is_public(value, check->public_url))
 			refuse(headers, 421,
-			       "this node answers to localhost, to the address that it listens on "
-			       "and to the host of its setting public-url, not to the one that was "
-			       "asked for");
+			       "unknown host: the Host header must be localhost, the listening "
+			       "address or the host in the public-url setting");
 	}
 	return MHD_YES;
 }
@@ -97,17 +96,17 @@ unsigned node_http_check_headers(struct MHD_Connection *connection,
 	/* First: who posts to what is only read hears that, and nothing of the body. */
 	if (check->writes != NULL && !check->may_write)
 		refuse(&headers, 405,
-		       "this node takes no listings over HTTP: it has no token for that (fedcat "
-		       "token make), is a mirror, or is not behind TLS");
+		       "writing over HTTP is disabled: this node has no tokens (see 'fedcat token "
+		       "make'), is a mirror, or is not behind TLS");
 	if (strcmp(check->method, MHD_HTTP_METHOD_GET) != 0 &&
 	    strcmp(check->method, MHD_HTTP_METHOD_HEAD) != 0 && !is_post && !check->may_write &&
 	    !(is_public && strcmp(check->method, MHD_HTTP_METHOD_OPTIONS) == 0))
 		refuse(&headers, 405,
-		       check->takes_post ? "everything here is read only: GET, HEAD and POST"
-					 : "everything here is read only: GET and HEAD");
+		       check->takes_post ? "this resource is read-only; use GET, HEAD or POST"
+					 : "this resource is read-only; use GET or HEAD");
 	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, look_at, &headers);
 	if (headers.count > NODE_HTTP_HEADERS_MAX || headers.bytes > NODE_HTTP_HEADER_BYTES_MAX)
-		refuse(&headers, 431, "the headers have at most 64 lines and 8,192 bytes");
+		refuse(&headers, 431, "request headers too large (limit 64 headers, 8,192 bytes)");
 	*ret_why = headers.why;
 	return headers.status;
 }

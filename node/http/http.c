@@ -173,7 +173,7 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 					.speaks = speaks,
 					.chosen = request->route->forms[1] !=
 						  NODE_HTTP_REQUEST_NO_FORM};
-	struct node_error error = {"this node cannot answer now"};
+	struct node_error error = {"cannot process the request; try again later"};
 	enum MHD_Result sent;
 	int r = node_control_session_new(http->options.control, &context.session);
 
@@ -202,7 +202,7 @@ static int read_body(struct node_http_exchange *exchange, struct node_http_reque
 		return node_http_request_read_body(request, &exchange->body, type, error);
 	if (node_http_multipart_unpack(exchange->connection, &exchange->body) != 0)
 		return node_error_set(error, -EBADMSG,
-				      "the body is no form of multipart/form-data");
+				      "the request body is not valid multipart/form-data");
 	return node_http_request_read_body(request, &exchange->body, NULL, error);
 }
 
@@ -213,8 +213,8 @@ static enum MHD_Result ask_for_post(const struct node_http_exchange *exchange)
 	enum MHD_Result sent = MHD_NO;
 
 	if (node_http_reply_problem(&reply, 405,
-				    "listings are published here, by POST; /api/v1/export has "
-				    "those that there are",
+				    "use POST to publish listings at this path; to read listings, "
+				    "use /api/v1/export",
 				    NULL) == 0)
 		sent = node_http_send_reply(exchange->send, exchange->connection, &reply);
 	node_http_reply_close(&reply);
@@ -558,7 +558,8 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 		r = start(http, fd);
 	if (r != 0) {
 		(void)close(fd); /* nothing was written */
-		(void)node_error_set(ret_error, r, "HTTP on %s: cannot start its threads", text);
+		(void)node_error_set(ret_error, r,
+				     "cannot start the threads of the HTTP server on %s", text);
 		goto out;
 	}
 	*ret_http = http;

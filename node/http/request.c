@@ -174,7 +174,7 @@ static int read_path(const struct node_http_routes *routes, const char *path, si
 		if (names[k].len > 0 && decode((const char *)names[k].bytes, names[k].len,
 					       PLUS_IS_PLUS, at, places[k]) != 0)
 			return node_error_set(ret_error, -EBADMSG,
-					      "the path is not percent-encoded UTF-8");
+					      "the path is not valid percent-encoded UTF-8");
 	return 0;
 }
 
@@ -198,23 +198,22 @@ static int read_parameter(const char *text, size_t len, char **at,
 	    (equals != NULL && decode(value, len - (size_t)(value - text), PLUS_IS_SPACE, at,
 				      &parameter.value) != 0))
 		return node_error_set(ret_error, -EBADMSG,
-				      "the query is not percent-encoded UTF-8");
+				      "the query string is not valid percent-encoded UTF-8");
 	if (!is_known)
-		return node_error_set(ret_error, -EINVAL,
-				      "there is no parameter \"%.60s\" here; there %s%s",
-				      parameter.name,
-				      request->route->parameters[0] != '\0' ? "are: " : "are none",
-				      request->route->parameters);
+		return node_error_set(
+			ret_error, -EINVAL, "unknown parameter \"%.60s\"; %s%s", parameter.name,
+			request->route->parameters[0] != '\0' ? "valid parameters: "
+							      : "this path takes no parameters",
+			request->route->parameters);
 	if (request->route->repeated != NULL)
 		takes_any = takes_any || is_listed(parameter.name, request->route->repeated);
 	for (size_t i = 0; i < request->parameter_count && !takes_any; i++) {
 		if (strcmp(request->parameters[i].name, parameter.name) == 0)
-			return node_error_set(ret_error, -EINVAL,
-					      "the parameter \"%s\" is given twice",
+			return node_error_set(ret_error, -EINVAL, "duplicate parameter \"%s\"",
 					      parameter.name);
 	}
 	if (request->parameter_count == NODE_HTTP_REQUEST_PARAMETERS_MAX)
-		return node_error_set(ret_error, -EINVAL, "more than %d parameters",
+		return node_error_set(ret_error, -EINVAL, "too many parameters (limit %d)",
 				      NODE_HTTP_REQUEST_PARAMETERS_MAX);
 	request->parameters[request->parameter_count++] = parameter;
 	return 0;
@@ -262,14 +261,14 @@ int node_http_request_read_body(struct node_http_request *request, struct catalo
 		return 0;
 	if (tell_json(text, content_type, &is_json) != 0)
 		return node_error_set(ret_error, -ENOTSUP,
-				      "a body is JSON (application/json) or a form "
-				      "(application/x-www-form-urlencoded)");
+				      "unsupported Content-Type; use application/json or "
+				      "application/x-www-form-urlencoded");
 	if (is_json) {
 		request->json = catalog_buffer_span(body);
 		return 0;
 	}
 	if (strlen(text) != body->len)
-		return node_error_set(ret_error, -EBADMSG, "the form has a NUL in it");
+		return node_error_set(ret_error, -EBADMSG, "the form data contains a NUL byte");
 	/* Decoded in place: nothing grows, and each "=" and "&" leaves room for a NUL. */
 	return read_parameters(text, &at, request, ret_error);
 }
@@ -283,8 +282,7 @@ static int read_target(const struct node_http_routes *routes, const char *target
 	int r;
 
 	if (strlen(target) > NODE_HTTP_REQUEST_TARGET_MAX)
-		return node_error_set(ret_error, -ENAMETOOLONG,
-				      "the target of a request has at most %d bytes",
+		return node_error_set(ret_error, -ENAMETOOLONG, "URL too long (limit %d bytes)",
 				      NODE_HTTP_REQUEST_TARGET_MAX);
 	end = path + strlen(path);
 	query = strchr(path, '?');
@@ -292,7 +290,7 @@ static int read_target(const struct node_http_routes *routes, const char *target
 	if (path[0] != '/' || strpbrk(path, "# \t") != NULL ||
 	    path + strcspn(path, "\"<>\\^`{|}") < (query != NULL ? query : end))
 		return node_error_set(ret_error, -EBADMSG,
-				      "the address has a character that must be percent-encoded, "
+				      "the URL contains a character that must be percent-encoded, "
 				      "such as %%20 for a space");
 	r = read_path(routes, path, (size_t)((query != NULL ? query : end) - path), &at, request,
 		      ret_error);

@@ -83,7 +83,7 @@ int node_http_request_read_body(struct node_http_request *request, struct catalo
 				const char *content_type, struct node_error *ret_error);
 
 /* What is said of an address that fits no row of the table. */
-#define NODE_HTTP_REQUEST_NO_PATH "there is nothing at this path"
+#define NODE_HTTP_REQUEST_NO_PATH "path not found"
 
 /* The row of the table that a target is of; NULL if there is none. */
 const struct node_http_route *node_http_request_route(const struct node_http_routes *routes,

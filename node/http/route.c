@@ -90,6 +90,5 @@ void node_http_route_refuse(const struct node_http_route *route, struct node_err
 					i > 0 ? " or " : "",
 					node_http_request_type(route->forms[i])); /* it fits */
 	(void)node_error_set(ret_error, -EINVAL,
-			     "the header Accept allows no type that there is: this comes as %s",
-			     types);
+			     "the Accept header matches no available media type; use %s", types);
 }

@@ -29,9 +29,7 @@
 #define NODE_HTTP_ROUTE_ANY          "*" /* parameters: any, and often; who answers judges them */
 
 /* The error message when is_full is set. */
-#define NODE_HTTP_ROUTE_FULL                                                                       \
-	"all HTTP connections of this node are taken; those of slow clients are ended soon: try "  \
-	"again"
+#define NODE_HTTP_ROUTE_FULL "all HTTP connections are in use; try again shortly"
 
 struct MHD_Connection;
 struct node_http_events;

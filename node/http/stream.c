@@ -105,13 +105,12 @@ enum MHD_Result node_http_stream_send_made(struct node_http_exchange *exchange)
 	if (outcome == -E2BIG)
 		return node_http_send_error(
 			exchange->send, exchange->connection, NODE_HTTP_REQUEST_JSON, 426,
-			"this answer is too large for HTTP/1.0, which cannot tell a transfer that "
-			"was cut from a whole one; ask by HTTP/1.1, which nginx in front of this "
-			"node does with: proxy_http_version 1.1;");
+			"the response is too large for HTTP/1.0, which cannot detect a truncated "
+			"transfer; use HTTP/1.1 (in nginx, set 'proxy_http_version 1.1;')");
 	if (outcome != 0)
 		return node_http_send_error(exchange->send, exchange->connection,
 					    NODE_HTTP_REQUEST_JSON, node_http_reply_status(outcome),
-					    "this node cannot make the answer now; try again");
+					    "cannot generate the response; try again later");
 	response =
 		MHD_create_response_from_callback(node_http_whole_len(exchange->made), STEP_BYTES,
 						  read_whole, exchange->made, end_whole);
@@ -130,10 +129,9 @@ enum MHD_Result node_http_stream_send(struct node_http_exchange *exchange,
 	struct MHD_Response *response;
 
 	if (!is_known && exchange->is_old && reply->stream.wait != NULL)
-		return node_http_send_error(exchange->send, exchange->connection,
-					    NODE_HTTP_REQUEST_JSON, 426,
-					    "events come by HTTP/1.1, which nginx in front of this "
-					    "node asks by with: proxy_http_version 1.1;");
+		return node_http_send_error(
+			exchange->send, exchange->connection, NODE_HTTP_REQUEST_JSON, 426,
+			"event streams require HTTP/1.1 (in nginx, set 'proxy_http_version 1.1;')");
 	if (!is_known && exchange->is_old)
 		return have_made(exchange, reply);
 	response = respond(exchange->connection, reply);

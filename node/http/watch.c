@@ -144,9 +144,9 @@ static void tell(struct node_http_watch *watch, uint64_t now)
 	watch->told_slow += slow;
 	watch->told_refused += refused;
 	node_log_line(watch->options.log, NODE_LOG_WARNING,
-		      "http: all %u connections were taken; %" PRIu64
-		      " slow or silent clients were disconnected and %" PRIu64
-		      " requests refused since the last such line",
+		      "http: all %u connections were in use; disconnected %" PRIu64
+		      " slow or idle clients and refused %" PRIu64
+		      " requests since the last report",
 		      max, slow, refused);
 }
 

@@ -120,16 +120,17 @@ static unsigned judge(const struct node_token *token, const struct node_http_rou
 	bool removes = strcmp(route->method, MHD_HTTP_METHOD_DELETE) == 0;
 
 	if (token == NULL) {
-		*ret_why = "nobody has this token here: it was revoked, or is of another node";
+		*ret_why = "unknown token: it was revoked or belongs to another node";
 		return 401;
 	}
 	if (token->expires_s <= (int64_t)time(NULL)) {
-		*ret_why = "this token has expired; `fedcat token make` at the node makes another";
+		*ret_why = "the token has expired; create a new token with 'fedcat token make' on "
+			   "the node";
 		return 401;
 	}
 	if ((token->may & (removes ? NODE_TOKENS_WITHDRAW : NODE_TOKENS_PUT)) == 0) {
-		*ret_why = removes ? "this token may not withdraw listings"
-				   : "this token may not put listings";
+		*ret_why = removes ? "the token does not permit withdrawing listings"
+				   : "the token does not permit publishing listings";
 		return 403;
 	}
 	return 0;
@@ -147,13 +148,13 @@ static unsigned admit(const struct node_http_writes *writes, struct MHD_Connecti
 	unsigned status;
 
 	if (header == NULL || strncasecmp(header, SCHEME, sizeof SCHEME - 1) != 0) {
-		*ret_why = "who writes here says who he is: Authorization: Bearer, and a token of "
-			   "`fedcat token make`";
+		*ret_why = "authentication required; send the header \"Authorization: Bearer "
+			   "TOKEN\" with a token from 'fedcat token make'";
 		return 401;
 	}
 	if (node_tokens_read(writes->options.dir, &list, &count, &error) != 0) {
 		node_log_line(writes->options.log, NODE_LOG_ERROR, "http: %s", error.text);
-		*ret_why = "this node cannot read its tokens; its log says why";
+		*ret_why = "cannot read the token file; see the fedcatd log";
 		return 503;
 	}
 	header += sizeof SCHEME - 1;
@@ -196,7 +197,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	if (status != 0)
 		return status;
 	write = calloc(1, sizeof *write);
-	*ret_why = "this node cannot take more at the moment; send it again in a while";
+	*ret_why = "this node is overloaded; try again later";
 	if (write == NULL)
 		return 503;
 	write->writes = writes;
@@ -296,8 +297,7 @@ static void hand_over(struct node_http_write *write)
 	int r;
 
 	write->is_begun = true;
-	(void)node_error_set(&write->error, -EAGAIN,
-			     "this node is stopping; send it again in a while");
+	(void)node_error_set(&write->error, -EAGAIN, "this node is shutting down; try again later");
 	MHD_suspend_connection(write->connection);
 	lock(writes);
 	is_stopped = writes->is_stopped;
@@ -357,8 +357,10 @@ static unsigned check_coding(struct node_http_write *write)
 	if (write->body.len == 0 || (write->body.len >= strlen(signature) &&
 				     memcmp(write->body.bytes, signature, strlen(signature)) == 0))
 		return 0;
-	(void)node_error_set(&write->error, -EBADMSG,
-			     "the body is damaged or is not %s data; send it again", name);
+	(void)node_error_set(
+		&write->error, -EBADMSG,
+		"the request body is not valid %s data; check Content-Encoding and send it again",
+		name);
 	return 400;
 }
 

@@ -15,13 +15,13 @@ static const char *meaning_of(enum catalog_receipt_claim claim)
 {
 	switch (claim) {
 	case CATALOG_RECEIPT_CURRENT:
-		return "the member lists this dataset, and this is its newest version";
+		return "the member lists this dataset, and this is the latest version";
 	case CATALOG_RECEIPT_WITHDRAWN: return "the member has withdrawn this dataset";
 	case CATALOG_RECEIPT_SUPERSEDED:
-		return "the member signed this version, and a newer one since";
-	case CATALOG_RECEIPT_ABSENT: return "the member never listed a dataset under this id";
+		return "the member signed this version and later replaced it";
+	case CATALOG_RECEIPT_ABSENT: return "the member has never listed a dataset with this id";
 	case CATALOG_RECEIPT_OTHER:
-		return "the member signed something that only a newer fedcat understands";
+		return "the member signed an entry that requires a newer version of fedcat";
 	}
 	return "";
 }
@@ -64,7 +64,7 @@ static int check(const struct node_mcp *mcp, const struct catalog_value *text,
 	if (r == 0)
 		r = tell_outcome(mcp, &outcome, ret_answer);
 	else if (r != -ENOMEM)
-		r = node_error_set(error, r, "this receipt proves nothing: %s", why);
+		r = node_error_set(error, r, "invalid receipt: %s", why);
 	catalog_receipt_close(&receipt);
 	return r;
 }
@@ -99,8 +99,7 @@ int node_mcp_receipt_answer(const struct node_mcp *mcp, struct catalog_value *gi
 		return check(mcp, text, ret_answer, ret_error);
 	if (member == NULL || id == NULL)
 		return node_error_set(ret_error, -EINVAL,
-				      "check_receipt needs member and id, or the text of a "
-				      "receipt");
+				      "check_receipt requires either member and id, or receipt");
 	r = prove(mcp, member, id, false, &proved, ret_error);
 	if (r == -ENOENT)
 		r = prove(mcp, member, id, true, &proved, ret_error);

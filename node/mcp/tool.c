@@ -39,7 +39,7 @@ struct node_mcp_tool {
 #define LANG_PARAMETER                                                                             \
 	{                                                                                          \
 		"lang", TEXT, OPTIONAL, NULL,                                                      \
-			"The language to prefer for titles and texts: fr, pt-BR, zh."              \
+			"Preferred language for titles and descriptions, such as fr, pt-BR or zh." \
 	}
 #define FACET_PARAMETER(number, id, name, title, value, choices, help)                             \
 	{name, TEXT, OPTIONAL, choices, help},
@@ -47,55 +47,57 @@ struct node_mcp_tool {
 static const struct node_mcp_tool tools[] = {
 	{"search_datasets",
 	 "Search datasets",
-	 "Find datasets of all members by words and filters, the best first. Each hit says whose "
-	 "it is, "
-	 "whether one may use it, and its member and id, with which get_dataset shows the rest.",
+	 "Search the datasets of all members by keywords and filters. Results are sorted by "
+	 "relevance and include the publisher and reuse terms. Pass the member and id of a result "
+	 "to get_dataset for full details.",
 	 node_mcp_search_answer,
 	 {{"q", TEXT, OPTIONAL, NULL,
-	   "A few words that the dataset's title or description may have. \"in quotes\" they stand "
-	   "together; "
-	   "-word must not be there. Without q: all, the newest first."},
+	   "Keywords to find in titles and descriptions. Use \"double quotes\" for a phrase and "
+	   "-word to exclude a word. Omit q to list all datasets, newest first."},
 	  CATALOG_INDEX_FACETS(FACET_PARAMETER){
 		  "usage", TEXT, OPTIONAL, NULL,
-		  "Only what may be used for a purpose or in a country: \"research in KE\"."},
-	  {"time", TEXT, OPTIONAL, NULL, "Only data about any of this time: 1990..2000."},
+		  "Filter by permitted purpose, country or both, such as \"research in KE\"."},
+	  {"time", TEXT, OPTIONAL, NULL,
+	   "Filter by temporal coverage that overlaps this interval, such as 1990..2000."},
 	  {"bbox", TEXT, OPTIONAL, NULL,
-	   "Only data about any of this box, in degrees: west,south,east,north."},
+	   "Filter by spatial coverage that intersects this bounding box: west,south,east,north in "
+	   "degrees."},
 	  {"since", TEXT, OPTIONAL, NULL,
-	   "Only what was modified on this day or later: 2024-01-31."},
+	   "Only datasets modified on or after this date, such as 2024-01-31."},
 	  {"sort", TEXT, OPTIONAL, "relevance modified entry",
-	   "The best first (unless given), what was modified last, or the newest entry."},
-	  {"limit", NUMBER, OPTIONAL, NULL, "How many hits, 1 to 20; 5 unless given."},
-	  {"cursor", TEXT, OPTIONAL, NULL, "That of the answer before, to go on after it."},
+	   "Sort order: relevance (default), modified (recently modified first) or entry (newest "
+	   "log entry first)."},
+	  {"limit", NUMBER, OPTIONAL, NULL, "Maximum number of results, 1 to 20 (default 5)."},
+	  {"cursor", TEXT, OPTIONAL, NULL,
+	   "Cursor from the previous response, to get the next page."},
 	  LANG_PARAMETER}},
 	{"get_dataset",
-	 "Read a dataset",
-	 "All that is known of one dataset: its description, files, licence, whom to ask, how to "
-	 "cite it, "
-	 "and whether its member's signature holds.",
+	 "Get a dataset",
+	 "Get the details of a dataset: description, files, licence, contact, citation and "
+	 "signature verification status.",
 	 node_mcp_dataset_answer,
-	 {{"member", TEXT, NEEDED, NULL, "The member's short name, as in a hit."},
-	  {"id", TEXT, NEEDED, NULL, "The dataset's id, as in a hit."},
+	 {{"member", TEXT, NEEDED, NULL, "Short name of the member, from a search result."},
+	  {"id", TEXT, NEEDED, NULL, "Dataset id, from a search result."},
 	  LANG_PARAMETER}},
 	{"list_members",
 	 "List members",
-	 "The institutions whose datasets are here, those with the most first.",
+	 "List the member institutions, sorted by number of datasets, highest first.",
 	 node_mcp_member_answer,
-	 {{"q", TEXT, OPTIONAL, NULL, "Only those with this in their name or title."},
-	  {"country", TEXT, OPTIONAL, NULL, "Only those of this country: two letters, such as KE."},
-	  {"sector", TEXT, OPTIONAL, NULL, "Only those of this sector."},
-	  {"limit", NUMBER, OPTIONAL, NULL, "How many, 1 to 200; 50 unless given."},
-	  {"offset", NUMBER, OPTIONAL, NULL, "Leave out the first so many."}}},
+	 {{"q", TEXT, OPTIONAL, NULL, "Only members whose name or title contains this text."},
+	  {"country", TEXT, OPTIONAL, NULL,
+	   "Only members in this country: a two-letter code, such as KE."},
+	  {"sector", TEXT, OPTIONAL, NULL, "Only members in this sector."},
+	  {"limit", NUMBER, OPTIONAL, NULL, "Maximum number of members, 1 to 200 (default 50)."},
+	  {"offset", NUMBER, OPTIONAL, NULL, "Number of members to skip."}}},
 	{"check_receipt",
 	 "Check a receipt",
-	 "Verify by signatures that a member lists a dataset, has changed or withdrawn it, or "
-	 "never listed it. "
-	 "Give member and id, or the text of a receipt that somebody has.",
+	 "Verify the signed proof that a member lists a dataset, has changed or withdrawn it, or "
+	 "never listed it. Pass either member and id, or the text of an existing receipt.",
 	 node_mcp_receipt_answer,
-	 {{"member", TEXT, OPTIONAL, NULL, "The member's short name."},
-	  {"id", TEXT, OPTIONAL, NULL, "The dataset's id."},
+	 {{"member", TEXT, OPTIONAL, NULL, "Short name of the member."},
+	  {"id", TEXT, OPTIONAL, NULL, "Dataset id."},
 	  {"receipt", TEXT, OPTIONAL, NULL,
-	   "The whole text of a receipt (a .tlog-proof file), in place of the two."}}},
+	   "Full text of a receipt (a .tlog-proof file), instead of member and id."}}},
 };
 
 /* clang-format on */
@@ -238,8 +240,9 @@ static int unknown(const struct node_mcp_tool *tool, const char *name, struct no
 		if (len < sizeof names)
 			len += (size_t)snprintf(names + len, sizeof names - len, "%s%s",
 						len > 0 ? ", " : "", one->name);
-	return node_error_set(error, -EINVAL, "%s has no parameter \"%.40s\"; there are: %s",
-			      tool->name, name, names);
+	return node_error_set(error, -EINVAL,
+			      "%s: unknown parameter \"%.40s\"; valid parameters: %s", tool->name,
+			      name, names);
 }
 
 /* Put one argument into given.  What is null or empty was not given. */
@@ -259,8 +262,8 @@ static int read_argument(const struct node_mcp_tool *tool, const char *name,
 		return 0;
 	read = parameter->kind == NUMBER ? read_number(value) : read_text(value);
 	if (read == NULL)
-		return node_error_set(error, -EINVAL, "%s: %s is %s", tool->name, name,
-				      parameter->kind == NUMBER ? "a whole number" : "text");
+		return node_error_set(error, -EINVAL, "%s: %s must be %s", tool->name, name,
+				      parameter->kind == NUMBER ? "an integer" : "a string");
 	return catalog_value_set(given, name, read);
 }
 
@@ -279,8 +282,8 @@ int node_mcp_tool_call(const struct node_mcp_tool *tool, const struct node_mcp *
 	}
 	for (const struct parameter *one = tool->parameters; r == 0 && one->name != NULL; one++)
 		if (one->need == NEEDED && catalog_value_get(given, one->name) == NULL)
-			r = node_error_set(ret_error, -EINVAL, "%s needs %s", tool->name,
-					   one->name);
+			r = node_error_set(ret_error, -EINVAL, "%s: missing parameter \"%s\"",
+					   tool->name, one->name);
 	if (r == 0)
 		r = tool->answer(mcp, given, ret_answer, ret_error);
 	catalog_value_free(given);

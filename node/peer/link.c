@@ -284,7 +284,7 @@ int node_link_accept(const struct node_link_options *options, uv_stream_t *liste
 		return r;
 	}
 	link->told = true;
-	(void)snprintf(link->name, sizeof link->name, "an incoming link"); /* it fits */
+	(void)snprintf(link->name, sizeof link->name, "an unknown address"); /* it fits */
 	if (uv_tcp_getpeername(&link->tcp, (struct sockaddr *)&address, &len) == 0)
 		(void)uv_ip_name((struct sockaddr *)&address, link->name,
 				 sizeof link->name); /* else it keeps the words above */

@@ -23,7 +23,7 @@
 #define LIMITS_MS      5000
 
 /* Whom the log counts what is said of hangers-on for: one may have any number of addresses. */
-#define STRANGERS "strangers"
+#define STRANGERS "unauthenticated peers"
 
 /* A link as gossip/node knows it. */
 struct peer {
@@ -130,12 +130,12 @@ static int tell(struct peer *peer)
 static const char *words_for(int code)
 {
 	switch (code) {
-	case -ENOKEY: return "neither the charter nor its log names a node of that member's";
-	case -EPERM: return "a node of that member's misbehaved: it is left alone for a while";
-	case -ENOSPC: return "too many links at once";
+	case -ENOKEY: return "the member has no node key in the charter or in its log";
+	case -EPERM: return "the member's node is temporarily banned after a protocol violation";
+	case -ENOSPC: return "too many connections";
 	case -EACCES:
-		return "a private address, which only its member's log tells of; the setting "
-		       "private-addresses = yes allows it";
+		return "private address announced only in the member's log; set private-addresses "
+		       "= yes to allow it";
 	default: return node_error_words(code);
 	}
 }
@@ -145,7 +145,7 @@ static void fail_dial(struct node_links *links, const char *address, const char 
 {
 	if (!links->stopped)
 		node_log_peer(links->options.log, NODE_LOG_INFO, address, now_ms(links),
-			      "connecting to %s: %s", address, why);
+			      "cannot connect to %s: %s", address, why);
 	gossip_node_dial_failed(links->node, address, now_ms(links));
 }
 
@@ -193,7 +193,7 @@ static void on_closed(void *arg, int status)
 
 	if (status != 0 && told)
 		node_log_peer(links->options.log, NODE_LOG_INFO, node_link_name(peer->link),
-			      now_ms(links), "the link with %s broke: %s",
+			      now_ms(links), "connection with %s lost: %s",
 			      node_link_name(peer->link), node_error_words(status));
 	remove_peer(peer);
 	if (told)
@@ -240,7 +240,7 @@ static void accept_one(struct node_links *links)
 		} else if (node_gate_pass(links->gate, node_link_name(peer->link), now_ms(links)) !=
 			   0) {
 			node_log_peer(links->options.log, NODE_LOG_INFO, STRANGERS, now_ms(links),
-				      "%s connects too often: hanging up",
+				      "connection from %s refused: rate limit exceeded",
 				      node_link_name(peer->link));
 			node_link_close(peer->link, 0);
 		} else {
@@ -250,8 +250,8 @@ static void accept_one(struct node_links *links)
 		}
 	}
 	if (r != 0)
-		node_log_peer(links->options.log, NODE_LOG_WARNING, "incoming links", now_ms(links),
-			      "accepting a link: %s", words_for(r));
+		node_log_peer(links->options.log, NODE_LOG_WARNING, "incoming connections",
+			      now_ms(links), "cannot accept a connection: %s", words_for(r));
 }
 
 static void on_connection(uv_stream_t *listener, int status)
@@ -261,8 +261,9 @@ static void on_connection(uv_stream_t *listener, int status)
 	if (uv_is_closing((uv_handle_t *)listener))
 		return;
 	if (status != 0) {
-		node_log_peer(links->options.log, NODE_LOG_WARNING, "incoming links", now_ms(links),
-			      "accepting a link: %s", node_error_words(status));
+		node_log_peer(links->options.log, NODE_LOG_WARNING, "incoming connections",
+			      now_ms(links), "cannot accept a connection: %s",
+			      node_error_words(status));
 		return;
 	}
 	accept_one(links);
@@ -323,7 +324,7 @@ static void start_job(struct node_links *links, struct gossip_job *gossip)
 
 	if (job == NULL) {
 		/* Nothing works without memory, and nothing that was acknowledged is lost. */
-		node_log_line(links->options.log, NODE_LOG_ERROR, "out of memory: giving up");
+		node_log_line(links->options.log, NODE_LOG_ERROR, "out of memory; exiting");
 		abort();
 	}
 	job->links = links;
@@ -358,7 +359,7 @@ static void carry_out(struct node_links *links, const struct gossip_action *acti
 		if (peer == NULL)
 			return;
 		node_log_peer(log, NODE_LOG_INFO, node_link_name(peer->link), now_ms(links),
-			      "closing the link with %s: %s", node_link_name(peer->link),
+			      "connection with %s closed: %s", node_link_name(peer->link),
 			      action->text);
 		if (action->is_cut)
 			node_link_close(peer->link, 0);
@@ -372,20 +373,21 @@ static void carry_out(struct node_links *links, const struct gossip_action *acti
 	case GOSSIP_ACTION_JOB: start_job(links, action->job); return;
 	case GOSSIP_ACTION_ADVANCED:
 		member = catalog_charter_member(links->options.charter, action->log);
-		node_log_line(log, NODE_LOG_DEBUG, "the catalogue of %s has grown",
+		node_log_line(log, NODE_LOG_DEBUG, "the log of %s has new entries",
 			      member != NULL ? member->name : "(unknown)");
 		if (links->options.advanced != NULL)
 			links->options.advanced(links->options.arg);
 		return;
 	case GOSSIP_ACTION_AMENDED:
-		node_log_line(log, NODE_LOG_INFO, "the charter is at amendment %llu",
+		node_log_line(log, NODE_LOG_INFO, "the charter is now at amendment %llu",
 			      (unsigned long long)catalog_charter_number(links->options.charter));
 		if (links->options.amended != NULL)
 			links->options.amended(links->options.arg);
 		return;
 	case GOSSIP_ACTION_TURNED:
 		node_log_line(log, NODE_LOG_WARNING,
-			      "the charter has changed course to amendment %llu: beginning anew",
+			      "charter conflict resolved in favour of amendment %llu; restarting "
+			      "replication",
 			      (unsigned long long)catalog_charter_number(links->options.charter));
 		if (links->options.turned != NULL)
 			links->options.turned(links->options.arg);
@@ -496,7 +498,7 @@ static int listen_on(struct node_links *links, const struct node_socket_address 
 	if (r == 0)
 		r = uv_listen((uv_stream_t *)&links->listener, BACKLOG, on_connection);
 	if (r != 0)
-		return node_socket_refuse(r, "listening", text, "listen", ret_error);
+		return node_socket_refuse(r, "peers", text, "listen", ret_error);
 	return 0;
 }
 
@@ -529,7 +531,7 @@ int node_links_open(const struct node_links_options *options, struct node_links 
 	if (r != 0) {
 		node_gate_free(links->gate);
 		free(links);
-		return node_error_set(ret_error, r, "starting to replicate: %s",
+		return node_error_set(ret_error, r, "cannot start replication: %s",
 				      node_error_words(r));
 	}
 	/* None of these three fails. */

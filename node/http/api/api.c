@@ -239,9 +239,9 @@ static int ask_prove(struct node_session *session, const struct node_http_reques
 	int r;
 
 	if (absent != NULL && strcmp(absent, "1") != 0)
-		return node_error_set(ret_error, -EINVAL,
-				      "absent: there is only absent=1, to ask that a listing be "
-				      "proved absent");
+		return node_error_set(
+			ret_error, -EINVAL,
+			"absent: the only valid value is 1, which requests a proof of absence");
 	if (absent != NULL)
 		return ask_claim(session, from, ABSENCE, ret_answer, ret_error);
 	r = ask_claim(session, from, PRESENCE, ret_answer, ret_error);
@@ -267,8 +267,8 @@ static int ask_conflict(struct node_session *session, const struct node_http_req
 
 	if (len == 0 || len > NUMBER_DIGITS_MAX || strspn(from->member, "0123456789") != len) {
 		catalog_value_free(request);
-		return node_error_set(ret_error, -ENOENT, "%.40s is no number of an amendment",
-				      from->member);
+		return node_error_set(ret_error, -ENOENT,
+				      "\"%.40s\" is not a valid amendment number", from->member);
 	}
 	if (request != NULL &&
 	    catalog_value_set(request, "number",
@@ -289,9 +289,9 @@ int node_http_api_withdrawal(const struct catalog_value *show, struct catalog_bu
 		catalog_value_text(catalog_value_get(catalog_value_get(show, "entry"), "time"));
 
 	return catalog_buffer_print(
-		sentence, "%s withdrew this listing%s%s%s%s.", title != NULL ? title : "Its member",
+		sentence, "%s withdrew this listing%s%s%s%s.", title != NULL ? title : "The member",
 		time != NULL ? " at " : "", time != NULL ? time : "",
-		reason != NULL ? ": " : " and gave no reason", reason != NULL ? reason : "");
+		reason != NULL ? ": " : " without giving a reason", reason != NULL ? reason : "");
 }
 
 /* A withdrawn listing: who, when, why.  Takes show. */

@@ -114,7 +114,7 @@ int node_http_feeds_answer(struct node_http_context *context, struct node_http_r
 	int r = node_http_search_read(context->request, &search, ret_error);
 
 	if (r == 0 && date_feed(context, reply) != 0)
-		r = node_error_set(ret_error, -EIO, "the store cannot be read");
+		r = node_error_set(ret_error, -EIO, "cannot read the store");
 	if (r == 0)
 		r = node_http_api_ask_search(context->session, context->request,
 					     NODE_HTTP_API_CHANGES, context->lang, &changes,

@@ -232,8 +232,8 @@ static int answer_events(struct node_http_context *context, struct node_http_rep
 	if (node_http_events_enter(context->events) != 0) {
 		free(follower);
 		return node_error_set(error, -EBUSY,
-				      "%d clients follow the changes already; ask for them without "
-				      "Accept: text/event-stream, from time to time",
+				      "too many event stream clients (limit %d); poll without "
+				      "\"Accept: text/event-stream\" instead",
 				      NODE_HTTP_EVENTS_MAX);
 	}
 	follower->events = context->events;

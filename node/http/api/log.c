@@ -45,15 +45,15 @@ static int show(struct catalog_txn *txn, const struct catalog_charter *charter, 
 
 	shown->member = catalog_charter_member_named(charter, name);
 	if (shown->member == NULL) {
-		(void)node_error_set(&error, -ENOENT, "no member of %s is called \"%.60s\"",
-				     catalog_charter_name(charter), name);
+		(void)node_error_set(&error, -ENOENT, "member \"%.60s\" not found in %s", name,
+				     catalog_charter_name(charter));
 		r = problem(reply, error.text);
 		return r == 0 ? 1 : r;
 	}
 	r = catalog_log_checkpoint_held(txn, shown->member->index, &shown->note);
 	if (r == -ENOENT) {
 		(void)node_error_set(&error, -ENOENT,
-				     "nothing that %s (%s) signed is whole on this node yet",
+				     "this node has no complete checkpoint of %s (%s) yet",
 				     shown->member->title, shown->member->name);
 		r = problem(reply, error.text);
 		return r == 0 ? 1 : r;
@@ -64,7 +64,8 @@ static int show(struct catalog_txn *txn, const struct catalog_charter *charter, 
 /* The outcome of an answer whose reply says what was not found. */
 static int outcome(int r, struct node_error *ret_error)
 {
-	return r >= 0 ? 0 : node_error_set(ret_error, r, "this node cannot answer now");
+	return r >= 0 ? 0
+		      : node_error_set(ret_error, r, "cannot process the request; try again later");
 }
 
 int node_http_log_checkpoint(struct node_http_context *context, struct node_http_reply *reply,
@@ -136,21 +137,20 @@ static int refuse(struct node_http_reply *reply, const struct catalog_tile *tile
 
 	if (tile->width > catalog_tile_width(tile, size))
 		(void)node_error_set(&error, r,
-				     "the log has no such tile under the checkpoint of size "
-				     "%" PRIu64,
-				     size);
+				     "no such tile in the log at checkpoint size %" PRIu64, size);
 	else if (r == -E2BIG)
 		(void)node_error_set(&error, r,
-				     "an entry of this bundle has more than 65,535 bytes, which a "
-				     "bundle cannot say; the tiles of hashes have its hash");
+				     "an entry exceeds the limit of 65,535 bytes for entry "
+				     "bundles; its hash is available in the hash tiles");
 	else if (tile->kind == CATALOG_TILE_ENTRIES)
 		(void)node_error_set(&error, r,
-				     "entries of this bundle were superseded or erased, and "
-				     "dropped; their hashes are kept");
+				     "entries in this bundle were superseded or erased and have "
+				     "been pruned; their hashes are still available");
 	else
-		(void)node_error_set(&error, r,
-				     "entries below this tile were superseded or erased, and "
-				     "dropped; the tiles above have the hash of them all");
+		(void)node_error_set(
+			&error, r,
+			"entries under this tile were superseded or erased and have been pruned; "
+			"their combined hash is available in higher-level tiles");
 	return problem(reply, error.text);
 }
 
@@ -234,8 +234,8 @@ int node_http_log_tile(struct node_http_context *context, struct node_http_reply
 	int r;
 
 	if (catalog_tile_parse(context->request->id, &tile) != 0)
-		return problem(reply, "this is no path of a tile as C2SP tlog-tiles has it, such "
-				      "as tile/0/x001/234 or tile/entries/000.p/17");
+		return problem(reply, "invalid tile path; expected a C2SP tlog-tiles path, such as "
+				      "tile/0/x001/234 or tile/entries/000.p/17");
 	r = catalog_store_begin(context->store, &txn);
 	if (r != 0)
 		return outcome(r, ret_error);

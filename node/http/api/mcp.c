@@ -46,16 +46,13 @@ int node_http_mcp_answer(struct node_http_context *context, struct node_http_rep
 	int r;
 
 	if (origin != NULL && !is_ours(origin, context->site))
-		return node_http_reply_problem(reply, 403,
-					       "a page of another site cannot ask here for its "
-					       "visitors",
+		return node_http_reply_problem(reply, 403, "cross-origin requests are not allowed",
 					       NULL);
 	if (!context->request->is_post) { /* there is no stream to listen to */
 		reply->allow = "POST";
-		return node_http_reply_problem(reply, 405,
-					       "assistants send their messages here by POST: the "
-					       "Model Context Protocol",
-					       NULL);
+		return node_http_reply_problem(
+			reply, 405,
+			"this is a Model Context Protocol endpoint; send messages with POST", NULL);
 	}
 	r = node_mcp_answer(&mcp, &headers, context->request->json, &made);
 	if (r == 0 && made.message != NULL)

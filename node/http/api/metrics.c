@@ -67,19 +67,19 @@ static const struct family {
 	const char *name, *unit, *help;
 	int64_t (*of)(const struct catalog_value *member);
 } families[] = {
-	{"member_listings", "", "Current listings of a member that are held.", listings_of},
-	{"member_entries", "", "Entries of a member's log that are held.", entries_of},
-	{"member_target_entries", "", "Entries under the newest checkpoint known of a member.",
+	{"member_listings", "", "Number of the member's current listings stored on this node.",
+	 listings_of},
+	{"member_entries", "", "Number of the member's log entries stored on this node.",
+	 entries_of},
+	{"member_target_entries", "", "Number of entries in the member's latest known checkpoint.",
 	 target_of},
 	{"member_attested_timestamp_seconds", "seconds",
-	 "When a member last said that its newest checkpoint known here is its newest; 0: never.",
-	 attested_of},
-	{"member_old", "", "Whether a member has not said so for two days.", is_old},
-	{"member_forked", "", "Whether a member is proven to have signed two histories.",
-	 is_forked},
-	{"member_over", "", "Whether a member has more listings than the charter lets it.",
-	 is_over},
-	{"member_broken", "", "Whether a member's log breaks its own rules.", is_broken},
+	 "Time of the member's latest known attestation, or 0 if there is none.", attested_of},
+	{"member_old", "",
+	 "Whether the member's latest known attestation is more than two days old.", is_old},
+	{"member_forked", "", "Whether the member's log is proven to be forked.", is_forked},
+	{"member_over", "", "Whether the member exceeds the charter's limit on listings.", is_over},
+	{"member_broken", "", "Whether the member's log is invalid.", is_broken},
 };
 
 static int print_head(struct catalog_buffer *buffer, const char *name, const char *type,
@@ -131,13 +131,14 @@ static int print_peers(struct catalog_buffer *buffer, const struct catalog_value
 		equal += catalog_value_get_bool(peer, "equal");
 		in += strcmp(catalog_value_get_text(peer, "direction"), "in") == 0;
 	}
-	r = print_gauge(buffer, "peers", "", "Nodes that are linked.", greeted);
+	r = print_gauge(buffer, "peers", "", "Number of connected peers.", greeted);
 	if (r == 0)
 		r = print_gauge(buffer, "peers_incoming", "",
-				"Those of them that called here: 0 for long may mean that this "
-				"node cannot be reached.",
+				"Number of peers with an incoming connection. A constant 0 may "
+				"mean that this node is unreachable.",
 				in);
-	return r == 0 ? print_gauge(buffer, "peers_equal", "", "Those of them that hold the same.",
+	return r == 0 ? print_gauge(buffer, "peers_equal", "",
+				    "Number of connected peers that are in sync with this node.",
 				    equal)
 		      : r;
 }
@@ -148,7 +149,8 @@ static int print_conflicts(struct catalog_buffer *buffer, const struct catalog_v
 	const struct catalog_value *numbers = catalog_value_get(federation, "conflicts");
 
 	return print_gauge(buffer, "council_conflicts", "",
-			   "Amendments of which the council is proven to have signed two.",
+			   "Number of amendment numbers for which the council signed two different "
+			   "amendments.",
 			   (int64_t)catalog_value_count(numbers));
 }
 
@@ -159,7 +161,7 @@ static int print_states(struct catalog_buffer *buffer, const struct catalog_valu
 {
 	static const char *const states[] = {"empty", "partial", "complete", "broken", "forked"};
 	int64_t oldest_s = 0;
-	int r = print_head(buffer, "members", "gauge", "", "Members, by the state of their logs.");
+	int r = print_head(buffer, "members", "gauge", "", "Number of members by log state.");
 
 	for (size_t k = 0; k < sizeof states / sizeof states[0] && r == 0; k++) {
 		unsigned count = 0;
@@ -180,8 +182,7 @@ static int print_states(struct catalog_buffer *buffer, const struct catalog_valu
 			oldest_s = now_s - attested_s;
 	}
 	return r == 0 ? print_gauge(buffer, "oldest_attestation_age_seconds", "seconds",
-				    "Since the member that was silent the longest last said that "
-				    "its newest checkpoint known here is its newest.",
+				    "Age of the oldest of the members' latest attestations.",
 				    oldest_s)
 		      : r;
 }
@@ -196,31 +197,31 @@ static const struct counted {
 	{"links",
 	 "counter",
 	 "",
-	 "Links to other nodes that were opened.",
+	 "Peer connections opened.",
 	 "direction",
 	 {{"in", "links_in"}, {"out", "links_out"}}},
 	{"link_bytes",
 	 "counter",
 	 "bytes",
-	 "What went over links to other nodes.",
+	 "Bytes transferred over peer connections.",
 	 "direction",
 	 {{"in", "bytes_in"}, {"out", "bytes_out"}}},
 	{"link_entries",
 	 "counter",
 	 "",
-	 "Log entries that went over links to other nodes.",
+	 "Log entries transferred over peer connections.",
 	 "direction",
 	 {{"in", "entries_in"}, {"out", "entries_out"}}},
 	{"jobs_waiting",
 	 "gauge",
 	 "",
-	 "Jobs that wait for a worker, or for the writer.",
+	 "Number of jobs waiting for a worker or for the writer.",
 	 "kind",
 	 {{"read", "reads_waiting"}, {"write", "writes_waiting"}}},
 	{"jobs_running",
 	 "gauge",
 	 "",
-	 "Jobs that are being done.",
+	 "Number of running jobs.",
 	 "kind",
 	 {{"read", "reads_running"}, {"write", "writes_running"}}},
 };
@@ -254,18 +255,18 @@ static int print_fetching(struct catalog_buffer *buffer, const struct catalog_va
 	if (catalog_value_type(fetching) != CATALOG_VALUE_MAP)
 		return 0; /* no fedcatd */
 	r = print_gauge(buffer, "peers_kept_out", "",
-			"Nodes that misbehaved and are not let in for a while.",
+			"Number of nodes that are temporarily banned for protocol violations.",
 			(int64_t)catalog_value_count(kept_out));
 	if (r == 0)
 		r = print_gauge(buffer, "fetch_entries", "",
-				"Entries that are known of and lacking.",
+				"Number of known entries that have not been fetched yet.",
 				catalog_value_get_int(fetching, "entries", 0));
 	if (r == 0)
 		r = print_gauge(buffer, "fetch_still_seconds", "seconds",
-				"For how long none of them has come.",
+				"Time since a missing entry was last received.",
 				catalog_value_get_int(fetching, "still", 0));
 	return r == 0 ? print_gauge(buffer, "fetch_bytes", "bytes",
-				    "What they will take on their way, about.",
+				    "Estimated transfer size of the missing entries.",
 				    catalog_value_get_int(fetching, "bytes", 0))
 		      : r;
 }
@@ -276,15 +277,14 @@ static int print_http(struct catalog_buffer *buffer, const struct catalog_value 
 	static const struct {
 		const char *name, *type, *help, *key;
 	} all[] = {
-		{"http_connections", "gauge", "HTTP connections that are open.", "connections"},
-		{"http_connections_max", "gauge", "HTTP connections that there may be.",
+		{"http_connections", "gauge", "Number of open HTTP connections.", "connections"},
+		{"http_connections_max", "gauge", "Maximum number of HTTP connections.",
 		 "connections_max"},
 		{"http_slow_clients", "counter",
-		 "Slow or silent clients that were disconnected because all connections were "
-		 "taken.",
+		 "Slow or idle clients disconnected because all HTTP connections were in use.",
 		 "slow"},
 		{"http_refused_requests", "counter",
-		 "Requests that were refused because all connections were taken.", "refused"},
+		 "Requests refused because all HTTP connections were in use.", "refused"},
 	};
 	int r = 0;
 
@@ -308,7 +308,7 @@ static int print_log(struct catalog_buffer *buffer, struct node_log *log)
 	if (log == NULL)
 		return 0;
 	r = print_head(buffer, "log_lines", "counter", "",
-		       "Errors and warnings since the start, those that were left out, too.");
+		       "Errors and warnings since start-up, including suppressed messages.");
 
 	if (r == 0)
 		r = catalog_buffer_print(buffer,
@@ -327,29 +327,33 @@ int node_metrics_print(const struct catalog_value *status, struct node_log *log,
 	static const struct {
 		const char *name, *unit, *help, *key;
 	} plain[] = {
-		{"uptime_seconds", "seconds", "Since fedcatd started.", "uptime_s"},
-		{"listings", "", "Current listings of all members.", "listings"},
-		{"withdrawn", "", "Withdrawn listings of all members.", "withdrawn"},
-		{"entries", "", "Log entries of all members.", "entries"},
-		{"disk_free_bytes", "bytes", "Free on the disk of the store.", "disk_free_bytes"},
-		{"store_bytes", "bytes", "The store, on disk.", "store_bytes"},
-		{"index_bytes", "bytes", "The search index in it.", "index_bytes"},
-		{"index_missing", "", "Entries that cannot be searched yet.", "index_missing"},
+		{"uptime_seconds", "seconds", "Time since fedcatd started.", "uptime_s"},
+		{"listings", "", "Number of current listings of all members.", "listings"},
+		{"withdrawn", "", "Number of withdrawn listings of all members.", "withdrawn"},
+		{"entries", "", "Number of log entries of all members.", "entries"},
+		{"disk_free_bytes", "bytes",
+		 "Free space on the file system that contains the store.", "disk_free_bytes"},
+		{"store_bytes", "bytes", "Size of the store on disk.", "store_bytes"},
+		{"index_bytes", "bytes", "Size of the search index within the store.",
+		 "index_bytes"},
+		{"index_missing", "", "Number of entries not yet in the search index.",
+		 "index_missing"},
 	};
 	const struct catalog_value *members = catalog_value_get(status, "members");
 	const char *commit = catalog_value_get_text(status, "build");
-	int r = catalog_buffer_print(buffer,
-				     "# TYPE fedcat_build info\n# HELP fedcat_build The program.\n"
-				     "fedcat_build_info{version=\"%s\"%s%s%s} 1\n",
-				     catalog_value_get_text(status, "version"),
-				     commit[0] != '\0' ? ",revision=\"" : "", commit,
-				     commit[0] != '\0' ? "\"" : "");
+	int r = catalog_buffer_print(
+		buffer,
+		"# TYPE fedcat_build info\n# HELP fedcat_build Version and revision of "
+		"fedcatd.\nfedcat_build_info{version=\"%s\"%s%s%s} 1\n",
+		catalog_value_get_text(status, "version"), commit[0] != '\0' ? ",revision=\"" : "",
+		commit, commit[0] != '\0' ? "\"" : "");
 
 	for (size_t i = 0; i < sizeof plain / sizeof plain[0] && r == 0; i++)
 		r = print_gauge(buffer, plain[i].name, plain[i].unit, plain[i].help,
 				catalog_value_get_int(status, plain[i].key, 0));
 	if (r == 0)
-		r = print_gauge(buffer, "store_failing", "", "Whether nothing can be stored now.",
+		r = print_gauge(buffer, "store_failing", "",
+				"Whether writes to the store are failing.",
 				catalog_value_get_text(status, "trouble")[0] != '\0');
 	if (r == 0)
 		r = print_peers(buffer, catalog_value_get(status, "peers"));

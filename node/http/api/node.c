@@ -21,7 +21,7 @@ int node_http_node_health(struct node_http_context *context, struct node_http_re
 		catalog_store_end(txn);
 	}
 	if (r != 0)
-		return node_error_set(ret_error, -EAGAIN, "the store cannot be read");
+		return node_error_set(ret_error, -EAGAIN, "cannot read the store");
 	if (trouble != NULL)
 		return node_error_set(ret_error, -EAGAIN, "%s", trouble);
 	if (context->is_full)

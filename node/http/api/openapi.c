@@ -19,48 +19,58 @@ static const struct parameter {
 	const char *name, *text;
 	const char *choices; /* separated by spaces; NULL: any text; "": a whole number */
 } parameters[] = {
-	{"q", "Words, and the rest of the search language", NULL},
+	{"q", "Search query: words, phrases and operators.", NULL},
 #define PARAMETER(number, id, name, title, value, choices, help) {name, help, choices},
 	CATALOG_INDEX_FACETS(PARAMETER)
 #undef PARAMETER
 		{"usage",
-		 "What may be used, as in \"research in KE\"; \"no:\" or \"unknown:\" may stand "
-		 "before it",
+		 "Permitted purpose, country or both, such as \"research in KE\". Prefix with "
+		 "\"no:\" for forbidden use or \"unknown:\" for unspecified use.",
 		 NULL},
-	{"may", "The answer to purpose and where", "yes no unknown"},
-	{"purpose", "Purpose of the usage", NULL},
-	{"where", "Country of the usage: two letters", NULL},
-	{"since", "Modified on this day or later; of feeds, signed at this time or later", NULL},
-	{"time", "About any of this time: 1990..2000", NULL},
-	{"from", "Where that time begins", NULL},
-	{"to", "Where that time ends", NULL},
-	{"bbox", "About any of this box: west,south,east,north in degrees", NULL},
-	{"west", "A side of that box", NULL},
-	{"south", "A side of that box", NULL},
-	{"east", "A side of that box", NULL},
-	{"north", "A side of that box", NULL},
-	{"box", "How the data lies to the box", "meets within"},
-	{"cursor", "That of the answer before: go on after it", NULL},
-	{"limit", "At most so many, 1 to 100", ""},
-	{"lang", "Preferred language of titles and texts (BCP 47)", NULL},
-	{"sort", "The order", "relevance modified entry"},
-	{"facets", "What to count by, between commas, or \"all\"", NULL},
-	{"values", "How many values of each facet, 1 to 1,000; 50 unless given", ""},
-	{"explain", "How each score came about", "1"},
-	{"bom", "Begin with a byte order mark, without which Excel misreads accents", "true"},
+	{"may",
+	 "Whether the use given by purpose and where is permitted, forbidden or unspecified.",
+	 "yes no unknown"},
+	{"purpose", "Purpose of use, such as research. An alternative to usage.", NULL},
+	{"where", "Country of use, as a two-letter code. An alternative to usage.", NULL},
+	{"since",
+	 "Only listings modified on or after this date. In feeds: signed at or after this time.",
+	 NULL},
+	{"time", "Interval that the temporal coverage must overlap, such as 1990..2000.", NULL},
+	{"from", "Start of the interval. An alternative to time.", NULL},
+	{"to", "End of the interval. An alternative to time.", NULL},
+	{"bbox", "Bounding box for the spatial coverage: west,south,east,north in degrees.", NULL},
+	{"west", "One side of the bounding box, in degrees. Give all four sides instead of bbox.",
+	 NULL},
+	{"south", "One side of the bounding box, in degrees. Give all four sides instead of bbox.",
+	 NULL},
+	{"east", "One side of the bounding box, in degrees. Give all four sides instead of bbox.",
+	 NULL},
+	{"north", "One side of the bounding box, in degrees. Give all four sides instead of bbox.",
+	 NULL},
+	{"box", "Spatial relation to the bounding box: meets (intersects) or within.",
+	 "meets within"},
+	{"cursor", "Cursor from the previous response, to get the next page.", NULL},
+	{"limit", "Maximum number of results (1 to 100 for a search).", ""},
+	{"lang", "Preferred language of titles and descriptions (BCP 47 tag).", NULL},
+	{"sort", "Sort order.", "relevance modified entry"},
+	{"facets", "Comma-separated list of facets to count, or \"all\".", NULL},
+	{"values", "Maximum number of values per facet, 1 to 1,000 (default 50).", ""},
+	{"explain", "Include an explanation of each score.", "1"},
+	{"bom", "Start with a byte order mark, which Excel needs to read UTF-8 correctly.", "true"},
 	{"like",
-	 "The key of a hit's \"like\": all with its title; \"all\": each listing is a hit, whatever "
-	 "its title",
+	 "The like.key of a result, to list all results with the same title; or \"all\", to turn "
+	 "off grouping by title.",
 	 NULL},
 	{"translate",
-	 "Whether to search for what the words are called in other languages: no, or only that "
-	 "(not in feeds)",
+	 "Whether to also search for translations of the query. \"only\" returns just the "
+	 "translated results and is not supported in feeds.",
 	 "yes no only"},
-	{"others", "How many hits of the second list, in other languages: 0 to 100", ""},
-	{"offset", "Leave out so many", ""},
-	{"after", "The place to go on from: the last \"after\" of the answer before", NULL},
-	{"reason", "Why it is withdrawn, for those who find it so", NULL},
-	{"absent", "Only what proves that there is no such listing", "1"},
+	{"others", "Maximum number of results in other languages, 0 to 100 (default 5).", ""},
+	{"offset", "Number of results to skip.", ""},
+	{"after", "Position to resume from: the last \"after\" value of the previous response.",
+	 NULL},
+	{"reason", "Reason for the withdrawal, which is shown publicly.", NULL},
+	{"absent", "Request a proof that the listing does not exist.", "1"},
 };
 #define PARAMETERS (sizeof parameters / sizeof *parameters)
 
@@ -313,7 +323,7 @@ static struct catalog_value *problem(void)
 	catalog_map_value(&content, "application/problem+json",
 			  media(pair("$ref", "#/components/schemas/problem")));
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "description", "What is wrong, and what to do");
+	catalog_map_text(&fields, "description", "Error details (RFC 9457)");
 	catalog_map_value(&fields, "content", closed(&content));
 	return closed(&fields);
 }
@@ -413,7 +423,8 @@ static struct catalog_value *schemes(void)
 	token = catalog_map_new();
 	catalog_map_text(&token, "type", "http");
 	catalog_map_text(&token, "scheme", "bearer");
-	catalog_map_text(&token, "description", "Made by `fedcat token make` at the node");
+	catalog_map_text(&token, "description",
+			 "A token created with `fedcat token make` on the node.");
 	all = catalog_map_new();
 	catalog_map_value(&all, "token", closed(&token));
 	return closed(&all);
@@ -440,8 +451,9 @@ int node_openapi_make(const struct node_http_routes *routes, struct catalog_valu
 	catalog_map_text(&info, "title", "fedcat");
 	catalog_map_text(&info, "version", PACKAGE_VERSION);
 	catalog_map_text(&info, "description",
-			 "A catalogue of datasets that nobody owns, the same at every node of the "
-			 "federation. Its members' own systems can write to it, with a token.");
+			 "API of a federated data catalogue. Every node of the federation serves "
+			 "the same catalogue. Reading is public; publishing and withdrawing "
+			 "listings require a token.");
 	schemas = catalog_map_new();
 	catalog_map_value(&schemas, "problem",
 			  schema_of("{type:text,title:text,status:int,detail:text}"));

@@ -32,8 +32,8 @@ static int read_id(const struct node_http_context *context, const char **ret_id,
 
 	if (context->member == NULL)
 		return node_error_set(error, -ENOENT,
-				      "this node is a mirror, of no member; name the member whose "
-				      "listing it is: /api/v1/listings/MEMBER/ID");
+				      "this node is a mirror and has no listings of its own; use "
+				      "/api/v1/listings/MEMBER/ID");
 	*ret_id = id;
 	if (slash == NULL || (size_t)(slash - id) >= sizeof name)
 		return 0;
@@ -42,7 +42,7 @@ static int read_id(const struct node_http_context *context, const char **ret_id,
 		*ret_id = slash + 1;
 	else if (catalog_charter_member_named(context->charter, name) != NULL)
 		return node_error_set(error, -EACCES,
-				      "this node writes listings of %s alone, and not of %s",
+				      "this node can only write listings of %s, not of %s",
 				      context->member, name);
 	return 0;
 }
@@ -84,15 +84,17 @@ static int look(const struct node_http_context *context, const char *id,
 	if (writer->match != NULL &&
 	    (!is_listed(show) || !node_http_request_matches(writer->match, now.etag)))
 		r = node_error_set(error, -ECANCELED,
-				   "\"%s\" is not what If-Match says: %s%s; read it again, and "
-				   "decide anew",
-				   id, is_listed(show) ? "its version is " : "it is not listed",
+				   "If-Match failed for \"%s\": %s%s; fetch the listing again "
+				   "before you retry",
+				   id,
+				   is_listed(show) ? "the current version is "
+						   : "the listing does not exist",
 				   now.etag);
 	else if (is_listed(show) && node_http_request_matches(writer->none_match, now.etag))
-		r = node_error_set(error, -ECANCELED,
-				   "\"%s\" is listed, with version %s, and If-None-Match says that "
-				   "it must not be",
-				   id, now.etag);
+		r = node_error_set(
+			error, -ECANCELED,
+			"If-None-Match failed for \"%s\": the listing exists with version %s", id,
+			now.etag);
 	else
 		r = 0;
 	if (r == 0)
@@ -153,11 +155,10 @@ static int answer_rejected(struct catalog_value *rejected, struct node_http_repl
 {
 	char detail[NODE_ERROR_BYTES];
 
-	(void)snprintf(detail, sizeof detail,
-		       "this is no listing: at %s there is %.150s, expected: %.200s",
-		       catalog_value_get_text(rejected, "path"),
-		       catalog_value_get_text(rejected, "found"),
-		       catalog_value_get_text(rejected, "expected"));
+	(void)snprintf(
+		detail, sizeof detail, "invalid listing at %s: found %.150s, expected %.200s",
+		catalog_value_get_text(rejected, "path"), catalog_value_get_text(rejected, "found"),
+		catalog_value_get_text(rejected, "expected"));
 	return node_http_reply_problem(reply, 422, detail, rejected) == 0
 		       ? 0
 		       : node_error_set(error, -ENOMEM, "out of memory");
@@ -182,8 +183,8 @@ int node_http_push_get(struct node_http_context *context, struct node_http_reply
 		tag(context, show, reply);
 	else
 		r = node_error_set(ret_error, -ENODATA,
-				   "%s withdrew this listing; "
-				   "/api/v1/listings/%s/ID says when and why",
+				   "%s withdrew this listing; see /api/v1/listings/%s/ID for the "
+				   "time and reason",
 				   context->member, context->member);
 	catalog_value_free(show);
 	return r;
@@ -203,8 +204,8 @@ static int read_listing(const struct node_http_context *context, struct catalog_
 	if (r != 0)
 		return node_error_set(
 			error, -EINVAL,
-			"the body is a listing, a JSON object; line %zu, column %zu: %s", why.line,
-			why.column, r == -E2BIG ? "it is nested too deep" : why.text);
+			"invalid JSON in the request body at line %zu, column %zu: %s", why.line,
+			why.column, r == -E2BIG ? "nested too deeply" : why.text);
 	return 0;
 }
 
@@ -218,7 +219,7 @@ static int check_scope(const struct node_http_context *context, const char *id,
 	prefix = context->writer->token.prefix;
 	if (strncmp(id, prefix, strlen(prefix)) == 0)
 		return 0;
-	return node_error_set(error, -EACCES, "this token is good for ids that begin with \"%s\"",
+	return node_error_set(error, -EACCES, "the token only permits ids that begin with \"%s\"",
 			      prefix);
 }
 
@@ -282,8 +283,8 @@ int node_http_push_withdraw(struct node_http_context *context, struct node_http_
 		r = look(context, id, &show, ret_error);
 	if (r == 0 && show == NULL)
 		r = node_error_set(ret_error, -ENOENT,
-				   "%s never listed anything under the id \"%s\"", context->member,
-				   id);
+				   "%s has never published a listing with id \"%s\"",
+				   context->member, id);
 	if (r == 0 && is_listed(show)) { /* who asks again gets the same */
 		outcome = "withdrawn";
 		catalog_value_free(show);
@@ -316,10 +317,11 @@ int node_http_push_lines(struct node_http_context *context, struct node_http_rep
 	good = catalog_value_get_count(done, "new") + catalog_value_get_count(done, "changed") +
 	       catalog_value_get_count(done, "unchanged");
 	node_log_line(context->log, NODE_LOG_INFO,
-		      "http: token %s: %" PRIu64 " listings, and %" PRIu64 " rejected",
+		      "http: token %s: %" PRIu64 " listings accepted, %" PRIu64 " rejected",
 		      context->writer->token.name, good, rejected);
 	r = good == 0 ? node_http_reply_problem(
-				reply, 422, "no record is a good one: rejections says why", done)
+				reply, 422,
+				"all records were rejected; see \"rejections\" for details", done)
 		      : node_http_reply_json(reply, done);
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

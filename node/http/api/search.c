@@ -46,9 +46,12 @@ static int put_whole(struct node_http_search *search, const char *name, const ch
 
 	if (search->values[field] != NULL)
 		return node_error_set(error, -EINVAL,
-				      "%s is given, and in parts, too; give one of the two", name);
+				      "%s is given both as one parameter and as separate parts; "
+				      "use only one form",
+				      name);
 	if (len < 0 || len >= NODE_HTTP_SEARCH_PART_BYTES)
-		return node_error_set(error, -EINVAL, "the parts of %s are too long", name);
+		return node_error_set(error, -EINVAL, "the parameters that make up %s are too long",
+				      name);
 	search->values[field] = whole;
 	return 0;
 }
@@ -65,8 +68,8 @@ static int read_usage(const struct node_http_request *request, struct node_http_
 	if (purpose == NULL && where == NULL)
 		return 0; /* the form says what may is even so */
 	if (may != NULL && !catalog_among_texts(may, answers, 3))
-		return node_error_set(error, -EINVAL, "may: \"%.40s\" is none of yes, no, unknown",
-				      may);
+		return node_error_set(error, -EINVAL,
+				      "may: \"%.40s\" is not one of yes, no, unknown", may);
 	len = snprintf(search->usage, sizeof search->usage, "%s%s%s%s%s", may != NULL ? may : "",
 		       may != NULL ? ":" : "", purpose != NULL ? purpose : "",
 		       where == NULL     ? ""
@@ -106,8 +109,8 @@ static int read_box(const struct node_http_request *request, struct node_http_se
 		return 0;
 	if (given < 4)
 		return node_error_set(error, -EINVAL,
-				      "a box has four sides: west, south, east and north, in "
-				      "degrees; give all of them or none");
+				      "incomplete bounding box; give all of west, south, east and "
+				      "north, in degrees");
 	len = snprintf(search->bbox, sizeof search->bbox, "%s,%s,%s,%s", values[0], values[1],
 		       values[2], values[3]);
 	return put_whole(search, "bbox", search->bbox, len, error);
@@ -231,8 +234,8 @@ static int put_number(struct catalog_value *request, const char *key, const char
 	errno = 0;
 	number = strtol(text, &end, 10);
 	if (text[strspn(text, "0123456789")] != '\0' || end == text || errno != 0)
-		return node_error_set(error, -EINVAL, "%s: \"%.40s\" is no whole number", key,
-				      text);
+		return node_error_set(error, -EINVAL, "%s: \"%.40s\" is not a non-negative integer",
+				      key, text);
 	return catalog_value_set(request, key, catalog_value_new_int(number));
 }
 

@@ -72,8 +72,8 @@ int node_ckan_ask_read(const struct node_http_request *request, struct catalog_v
 			(void)node_error_set(ret_error, r, "%s", error.text);
 		else if (r == 0 && catalog_value_type(given) != CATALOG_VALUE_MAP)
 			r = node_error_set(ret_error, -EBADMSG,
-					   "Request data JSON decoded to an unexpected type: it is "
-					   "no object");
+					   "Request data JSON decoded to an unexpected type: "
+					   "expected an object");
 		if (r == 0)
 			r = name_numbers(given);
 	} else {
@@ -88,7 +88,7 @@ int node_ckan_ask_read(const struct node_http_request *request, struct catalog_v
 		return 0;
 	}
 	catalog_value_free(given);
-	return r == -E2BIG ? node_error_set(ret_error, -EBADMSG, "it is nested too deep")
+	return r == -E2BIG ? node_error_set(ret_error, -EBADMSG, "nested too deeply")
 	       : r == 0    ? -ENOMEM
 			   : r;
 }

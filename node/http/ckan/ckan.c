@@ -101,75 +101,119 @@ static const struct action {
 	const char *help;
 } actions[] = {
 	{"package_search", node_ckan_search_packages,
-	 "Search for datasets: q, fq, sort, rows, start."},
-	{"package_show", node_ckan_search_show, "A dataset, by its id or name."},
-	{"package_list", node_ckan_search_list, "The names of all datasets."},
+	 "Search datasets. Parameters: q, fq, sort, rows, start."},
+	{"package_show", node_ckan_search_show, "Return a dataset by id or name."},
+	{"package_list", node_ckan_search_list, "List the names of all datasets."},
 	{"current_package_list_with_resources", node_ckan_search_current,
-	 "Datasets with their resources, the newest first."},
+	 "List datasets with their resources, most recently modified first."},
 	{"package_autocomplete", node_ckan_complete_package,
-	 "Datasets whose title or name has this in it."},
-	{"organization_list", node_ckan_site_organizations, "The members of the federation."},
-	{"organization_show", node_ckan_site_organization, "A member, by its id or name."},
+	 "List datasets whose title or name contains a string."},
+	{"organization_list", node_ckan_site_organizations, "List the members of the federation."},
+	{"organization_show", node_ckan_site_organization, "Return a member by id or name."},
 	{"organization_autocomplete", node_ckan_complete_organization,
-	 "Members whose name has this in it."},
-	{"group_autocomplete", node_ckan_complete_group, "Themes whose name has this in it."},
-	{"format_autocomplete", node_ckan_complete_format, "Formats that have this in them."},
-	{"group_list", node_ckan_site_groups, "The data themes of the European Union."},
-	{"group_show", node_ckan_site_group, "A theme, by its id or name."},
-	{"group_package_show", node_ckan_search_group, "The datasets of a theme."},
-	{"tag_list", node_ckan_site_tags, "Keywords, the 1,000 most frequent."},
-	{"tag_show", node_ckan_site_tag, "A keyword, by its id or name."},
-	{"tag_search", node_ckan_site_search_tags, "Keywords that have this in them."},
+	 "List members whose name contains a string."},
+	{"group_autocomplete", node_ckan_complete_group,
+	 "List themes whose name contains a string."},
+	{"format_autocomplete", node_ckan_complete_format, "List formats that contain a string."},
+	{"group_list", node_ckan_site_groups, "List the EU data themes."},
+	{"group_show", node_ckan_site_group, "Return a theme by id or name."},
+	{"group_package_show", node_ckan_search_group, "List the datasets of a theme."},
+	{"tag_list", node_ckan_site_tags, "List the 1,000 most frequent keywords."},
+	{"tag_show", node_ckan_site_tag, "Return a keyword by id or name."},
+	{"tag_search", node_ckan_site_search_tags, "List keywords that contain a string."},
 	{"tag_autocomplete", node_ckan_site_complete_tag,
-	 "Names of keywords that have this in them."},
-	{"resource_show", node_ckan_site_resource, "A resource, by its id."},
-	{"resource_search", node_ckan_site_search_resources, "Resources: query=format:csv."},
-	{"license_list", node_ckan_site_licences, "The licences that are known."},
-	{"status_show", node_ckan_site_status, "What this site is."},
-	{"site_read", answer_yes, "Whether this site can be read."},
-	{"help_show", answer_help, "What an action is for."},
-	{"user_list", answer_nothing, "There are no users."},
-	{"user_show", answer_nobody, "There are no users."},
-	{"user_autocomplete", answer_nothing, "There are no users."},
-	{"member_list", answer_nothing, "There are no users."},
-	{"package_collaborator_list", answer_nothing, "There are no users."},
-	{"package_collaborator_list_for_user", answer_nothing, "There are no users."},
-	{"member_roles_list", answer_nothing, "There are no users."},
-	{"organization_list_for_user", answer_nothing, "There are no users."},
-	{"group_list_authz", answer_nothing, "There are no users."},
-	{"vocabulary_list", answer_nothing, "There are no vocabularies."},
-	{"vocabulary_show", answer_nobody, "There are no vocabularies."},
-	{"package_relationships_list", answer_nothing, "Datasets have no relationships here."},
-	{"resource_view_list", answer_nothing, "Resources have no views here."},
-	{"resource_view_show", answer_nobody, "Resources have no views here."},
-	{"recently_changed_packages_activity_list", answer_nothing, "There are no activities."},
-	{"package_activity_list", answer_nothing, "There are no activities."},
-	{"organization_activity_list", answer_nothing, "There are no activities."},
-	{"group_activity_list", answer_nothing, "There are no activities."},
-	{"user_activity_list", answer_nothing, "There are no activities."},
-	{"dashboard_activity_list", answer_nothing, "There are no activities."},
-	{"dashboard_new_activities_count", answer_zero, "There are no activities."},
-	{"dataset_follower_count", answer_zero, "Nobody follows."},
-	{"dataset_follower_list", answer_nothing, "Nobody follows."},
-	{"organization_follower_count", answer_zero, "Nobody follows."},
-	{"organization_follower_list", answer_nothing, "Nobody follows."},
-	{"group_follower_count", answer_zero, "Nobody follows."},
-	{"group_follower_list", answer_nothing, "Nobody follows."},
-	{"user_follower_count", answer_zero, "Nobody follows."},
-	{"user_follower_list", answer_nothing, "Nobody follows."},
-	{"followee_count", answer_zero, "Nobody follows."},
-	{"followee_list", answer_nothing, "Nobody follows."},
-	{"user_followee_count", answer_zero, "Nobody follows."},
-	{"user_followee_list", answer_nothing, "Nobody follows."},
-	{"dataset_followee_count", answer_zero, "Nobody follows."},
-	{"dataset_followee_list", answer_nothing, "Nobody follows."},
-	{"group_followee_count", answer_zero, "Nobody follows."},
-	{"group_followee_list", answer_nothing, "Nobody follows."},
-	{"organization_followee_count", answer_zero, "Nobody follows."},
-	{"organization_followee_list", answer_nothing, "Nobody follows."},
-	{"am_following_dataset", answer_no, "Nobody follows."},
-	{"am_following_group", answer_no, "Nobody follows."},
-	{"am_following_user", answer_no, "Nobody follows."},
+	 "List the names of keywords that contain a string."},
+	{"resource_show", node_ckan_site_resource, "Return a resource by id."},
+	{"resource_search", node_ckan_site_search_resources,
+	 "Search resources, for example with query=format:csv."},
+	{"license_list", node_ckan_site_licences, "List the known licences."},
+	{"status_show", node_ckan_site_status, "Return information about this site."},
+	{"site_read", answer_yes, "Return true if the site is readable."},
+	{"help_show", answer_help, "Return the help text of an action."},
+	{"user_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"user_show", answer_nobody,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"user_autocomplete", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"member_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"package_collaborator_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"package_collaborator_list_for_user", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"member_roles_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"organization_list_for_user", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"group_list_authz", answer_nothing,
+	 "Provided for compatibility. This catalogue has no user accounts."},
+	{"vocabulary_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no tag vocabularies."},
+	{"vocabulary_show", answer_nobody,
+	 "Provided for compatibility. This catalogue has no tag vocabularies."},
+	{"package_relationships_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no dataset relationships."},
+	{"resource_view_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no resource views."},
+	{"resource_view_show", answer_nobody,
+	 "Provided for compatibility. This catalogue has no resource views."},
+	{"recently_changed_packages_activity_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"package_activity_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"organization_activity_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"group_activity_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"user_activity_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"dashboard_activity_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"dashboard_new_activities_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no activity streams."},
+	{"dataset_follower_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"dataset_follower_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"organization_follower_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"organization_follower_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"group_follower_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"group_follower_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"user_follower_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"user_follower_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"followee_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"followee_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"user_followee_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"user_followee_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"dataset_followee_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"dataset_followee_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"group_followee_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"group_followee_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"organization_followee_count", answer_zero,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"organization_followee_list", answer_nothing,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"am_following_dataset", answer_no,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"am_following_group", answer_no,
+	 "Provided for compatibility. This catalogue has no followers."},
+	{"am_following_user", answer_no,
+	 "Provided for compatibility. This catalogue has no followers."},
 };
 
 static const struct action *find_action(const char *name)
@@ -289,7 +333,7 @@ static void explain(struct node_ckan_ask *ask, int r)
 		{-EPERM, 403, "Authorization Error", "Access denied"},
 		{-EAGAIN, 503, "Service Unavailable", NULL},
 		{-EBUSY, 503, "Service Unavailable", NULL},
-		{-ENOMEM, 503, "Service Unavailable", "out of memory; ask again later"},
+		{-ENOMEM, 503, "Service Unavailable", "out of memory; try again later"},
 		{0, 500, "Internal Server Error", "Internal Server Error"},
 	};
 	size_t i = 0;
@@ -368,7 +412,7 @@ int node_ckan_answer(struct node_http_context *context, struct node_http_reply *
 	catalog_value_free(ask.result);
 	catalog_buffer_close(&ask.before);
 	catalog_buffer_close(&ask.after);
-	return r == 0 ? 0 : node_error_set(ret_error, r, "write the file with json.dump()");
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
 int node_ckan_version(struct node_http_context *context, struct node_http_reply *reply,
@@ -378,7 +422,7 @@ int node_ckan_version(struct node_http_context *context, struct node_http_reply 
 	reply->type = JSON_TYPE;
 	return catalog_buffer_print(&reply->body, "{\"version\":3}\n") == 0
 		       ? 0
-		       : node_error_set(ret_error, -ENOMEM, "write the file with json.dump()");
+		       : node_error_set(ret_error, -ENOMEM, "out of memory");
 }
 
 /* What status_show gives, without anything around it. */
@@ -391,7 +435,7 @@ int node_ckan_status(struct node_http_context *context, struct node_http_reply *
 	if (r == 0)
 		r = node_http_reply_json(reply, ask.result);
 	reply->type = JSON_TYPE;
-	return r == 0 ? 0 : node_error_set(ret_error, r, "write the file with json.dump()");
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
 /* --- addresses that clients make themselves ----------------------------------------------- */
@@ -405,7 +449,7 @@ static int redirect(struct node_http_context *context, const char *path, const c
 
 	if (strlen(member) > CATALOG_MEMBER_NAME_BYTES_MAX ||
 	    (id != NULL && strlen(id) > CATALOG_ID_BYTES_MAX))
-		return node_error_set(error, -ENOENT, "there is nothing of that name");
+		return node_error_set(error, -ENOENT, "not found");
 	(void)catalog_url_segment(member, segment); /* it fits */
 	r = catalog_buffer_print(&target, "%s%s%s", context->base, path, segment);
 	if (r == 0 && id != NULL) {
@@ -417,7 +461,7 @@ static int redirect(struct node_http_context *context, const char *path, const c
 	if (r == 0)
 		r = node_http_reply_redirect(reply, (const char *)target.bytes);
 	catalog_buffer_close(&target);
-	return r == 0 ? 0 : node_error_set(error, r, "the address is too long");
+	return r == 0 ? 0 : node_error_set(error, r, "URL too long");
 }
 
 /* The member and id of what CKAN calls by a name or an id. */
@@ -461,7 +505,7 @@ int node_ckan_dataset_page(struct node_http_context *context, struct node_http_r
 
 	r = find_listing(node_ckan_of(context), name, &member, id);
 	if (r != 0)
-		return node_error_set(ret_error, r, "there is no dataset \"%.100s\"", name);
+		return node_error_set(ret_error, r, "dataset \"%.100s\" not found", name);
 	return redirect(context, "/listing/", member, id, reply, ret_error);
 }
 

@@ -104,7 +104,7 @@ static bool is_over(void *arg)
 
 static int give_up(struct node_error *error)
 {
-	return node_error_set(error, -EAGAIN, "this takes too long; ask for less");
+	return node_error_set(error, -EAGAIN, "the query timed out; use a more specific query");
 }
 
 /* Ask the index about what is left.  A part of an answer would be taken for the whole. */
@@ -138,7 +138,7 @@ static int ask(const struct node_ckan_match *match, struct catalog_query *query,
 	if (r == -EPROTONOSUPPORT)
 		r = -EAGAIN;
 	if (r == -EAGAIN)
-		return node_error_set(error, r, "the search index is being made; ask again later");
+		return node_error_set(error, r, "the search index is being built; try again later");
 	return r == -E2BIG || r == -EINVAL ? node_error_set(error, -EINVAL, "%s", why) : r;
 }
 
@@ -324,7 +324,8 @@ static int read_times(const struct node_ckan_match *match, const struct node_cka
 	if (node_ckan_time_read(node->text, match->now_s, NODE_CKAN_TIME_FIRST,
 				&ret_range->from_s) != 0 ||
 	    node_ckan_time_read(to, match->now_s, NODE_CKAN_TIME_LAST, &ret_range->to_s) != 0)
-		return node_error_set(error, -EINVAL, "\"%.40s\" is no time", node->text);
+		return node_error_set(error, -EINVAL, "\"%.40s\" is not a valid date or time",
+				      node->text);
 	return 0;
 }
 
@@ -394,7 +395,7 @@ static int scan(const struct node_ckan_match *match, const struct node_ckan_quer
 
 	if (pthread_mutex_trylock(&match->ckan->scan) != 0)
 		return node_error_set(error, -EBUSY,
-				      "another request goes through all datasets; ask again later");
+				      "another request is scanning all datasets; try again later");
 	for (size_t i = 0; r == 0 && i < node_ckan_roll_count(match->ckan->roll); i++) {
 		bool is_it = false;
 

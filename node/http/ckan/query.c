@@ -40,7 +40,7 @@ static uint16_t new_node(struct reading *reading, enum node_ckan_query_kind kind
 	struct node_ckan_query *query = reading->query;
 
 	if (query->count == NODE_CKAN_QUERY_NODES_MAX)
-		return fail(reading, "the query has too many parts");
+		return fail(reading, "too many clauses in the query");
 	query->nodes[query->count] = (struct node_ckan_query_node){.kind = kind,
 								   .field = field,
 								   .text = "",
@@ -98,7 +98,7 @@ static uint16_t read_phrase(struct reading *reading, const char *field)
 	reading->at++;
 	text = take_text(reading, "\"", &has_star);
 	if (*reading->at != '"')
-		return fail(reading, "a quotation mark is not closed");
+		return fail(reading, "missing closing quotation mark");
 	reading->at++;
 	skip_weight(reading);
 	if (node != NO_NODE)
@@ -150,13 +150,13 @@ static uint16_t read_range(struct reading *reading, const char *field)
 	from = read_end(reading);
 	skip_range_blanks(reading);
 	if (strncmp(reading->at, "TO", 2) != 0)
-		return fail(reading, "a range is written [FROM TO TO]");
+		return fail(reading, "expected a range of the form [START TO END]");
 	reading->at += 2;
 	skip_range_blanks(reading);
 	to = read_end(reading);
 	skip_range_blanks(reading);
 	if (*reading->at != ']' && *reading->at != '}')
-		return fail(reading, "a range is not closed");
+		return fail(reading, "missing closing bracket of a range");
 	if (node == NO_NODE)
 		return node;
 	reading->query->nodes[node].text = from;
@@ -174,7 +174,7 @@ static uint16_t read_word(struct reading *reading, const char *field)
 	size_t front = strspn(text, "*?"), len = strcspn(text + front, "*?");
 
 	if (reading->at == before)
-		return fail(reading, "there is no value");
+		return fail(reading, "missing value");
 	skip_weight(reading);
 	if (has_star && len == 0)
 		return new_node(reading,
@@ -201,11 +201,11 @@ static uint16_t read_group(struct reading *reading, const char *field)
 
 	reading->at++;
 	if (++reading->depth > NODE_CKAN_QUERY_DEPTH_MAX)
-		return fail(reading, "the query is nested too deep");
+		return fail(reading, "the query is nested too deeply");
 	node = read_query(reading, field);
 	reading->depth--;
 	if (!reading->has_failed && *reading->at != ')')
-		return fail(reading, "a parenthesis is not closed");
+		return fail(reading, "missing closing parenthesis");
 	reading->at += *reading->at == ')';
 	skip_weight(reading);
 	return node;
@@ -305,7 +305,7 @@ static uint16_t read_query(struct reading *reading, const char *field)
 		uint16_t clause;
 
 		if (means != JOINT_NONE && (*reading->at == '\0' || *reading->at == ')'))
-			return fail(reading, "nothing follows AND or OR");
+			return fail(reading, "missing term after AND or OR");
 		clause = read_clause(reading, field);
 		if (clause == NO_NODE)
 			return NO_NODE;
@@ -331,13 +331,13 @@ int node_ckan_query_read(const char *text, struct node_ckan_query *ret_query,
 	ret_query->count = 0;
 	ret_query->at = ret_query->text;
 	if (strlen(text) > NODE_CKAN_QUERY_BYTES_MAX)
-		return node_error_set(ret_error, -EINVAL, "a query has at most %d bytes",
+		return node_error_set(ret_error, -EINVAL, "query too long (limit %d bytes)",
 				      NODE_CKAN_QUERY_BYTES_MAX);
 	if (strncmp(text, "{!", 2) == 0)
 		return node_error_set(ret_error, -EINVAL, "local parameters are not supported");
 	ret_query->root = read_query(&reading, "");
 	if (!reading.has_failed && *reading.at != '\0')
-		(void)fail(&reading, "a parenthesis closes nothing");
+		(void)fail(&reading, "unmatched closing parenthesis");
 	return reading.has_failed ? -EINVAL : 0;
 }
 

@@ -519,8 +519,8 @@ int node_ckan_site_search_resources(struct node_ckan_ask *ask)
 				  : -ENOMEM;
 	if (r == 0 && field != NULL && looking.count > NODE_CKAN_SITE_SORTED_MAX)
 		r = node_ckan_ask_refuse(ask, "order_by",
-					 "More than 10,000 resources were found, which is too many "
-					 "to sort: search for less, or without order_by");
+					 "Too many resources to sort (limit 10,000); narrow the "
+					 "query or omit order_by");
 	if (r == 0 && field != NULL)
 		r = order(&looking, field, (size_t)offset, (size_t)(offset + limit));
 	if (r == 0) {

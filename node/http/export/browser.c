@@ -45,8 +45,8 @@ int node_http_browser_describe(struct node_http_context *context, struct node_ht
 	 */
 	catalog_export_xml_element(&xml, "ShortName", NULL, NULL, name);
 	catalog_export_xml_element(&xml, "Description", NULL, NULL,
-				   "Datasets of many institutions: whose they are, whether one may "
-				   "use them, and where to get them");
+				   "Search datasets from many institutions, with their publishers, "
+				   "reuse terms and download links");
 	for (size_t i = 0; i < sizeof urls / sizeof urls[0]; i++)
 		put_url(&xml, context->base, urls[i].type, urls[i].path);
 	catalog_export_xml_element(&xml, "InputEncoding", NULL, NULL, "UTF-8");

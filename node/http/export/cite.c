@@ -99,7 +99,7 @@ int node_http_cite_unapi(struct node_http_context *context, struct node_http_rep
 			return answer_format(context, id, formats[i].form, reply, ret_error);
 	if (format != NULL)
 		return node_error_set(ret_error, -EINVAL,
-				      "a reference has an id, and the format ris or bibtex");
+				      "id is required, and format must be ris or bibtex");
 	r = list_formats(id, &reply->body);
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
@@ -119,9 +119,9 @@ int node_http_cite_croissant(struct node_http_context *context, struct node_http
 	node_http_item_close(&item);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, r,
-				      "Croissant wants a licence and, of at least one file, its "
-				      "address, media type and SHA-256 or MD5: this listing does "
-				      "not say all of them");
+				      "this listing cannot be exported as Croissant, which "
+				      "requires a licence and at least one file with a URL, a "
+				      "media type and a SHA-256 or MD5 checksum");
 	if (r == 0)
 		r = node_http_reply_json(reply, node);
 	reply->type = node_http_request_full_type(context->form); /* which is JSON, too */

@@ -104,7 +104,8 @@ static int answer(struct node_http_context *context, enum catalog_export_format 
 
 	/* Harvesters that cannot know ask for pages until there is none. */
 	if (page != NULL && strcmp(page, "1") != 0)
-		return node_error_set(ret_error, -ENOENT, "all of it is on page 1");
+		return node_error_set(ret_error, -ENOENT,
+				      "page not found: all datasets are on page 1");
 	dump = calloc(1, sizeof *dump);
 	if (dump == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
@@ -116,7 +117,7 @@ static int answer(struct node_http_context *context, enum catalog_export_format 
 	if (member != NULL) {
 		dump->only = catalog_charter_member_named(context->charter, member);
 		if (dump->only == NULL)
-			return node_error_set(ret_error, -ENOENT, "there is no member %.40s",
+			return node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found",
 					      member);
 	}
 	dump->store = context->store;

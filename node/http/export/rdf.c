@@ -181,8 +181,8 @@ static int find_start(const struct page *page, struct catalog_txn *txn, uint64_t
 	*ret_place = 0;
 	if (since != NULL && node_http_stamp_read(since, &time_s, &grain) != 0)
 		return node_error_set(page->error, -EINVAL,
-				      "modified_since: a day or a moment in UTC, as 2026-12-20 or "
-				      "2026-12-20T10:00:00Z");
+				      "modified_since: expected a date or a UTC time, such as "
+				      "2026-12-20 or 2026-12-20T10:00:00Z");
 	if (since != NULL)
 		r = catalog_arrival_since(txn, time_s, ret_place);
 	if (r != 0 || after == NULL)
@@ -336,8 +336,8 @@ static int write_search(struct page *page)
 
 	if (parameter(page, "modified_since") != NULL || parameter(page, "after") != NULL)
 		return node_error_set(page->error, -EINVAL,
-				      "modified_since and after go with member and limit alone; a "
-				      "search takes since, and goes on by cursor");
+				      "modified_since and after cannot be combined with a search, "
+				      "only with member and limit; use since and cursor instead");
 	r = node_http_search_read(page->context->request, &search, page->error);
 	if (r == 0)
 		r = node_http_api_ask_search(page->context->session, page->context->request,
@@ -348,7 +348,7 @@ static int write_search(struct page *page)
 	if (catalog_value_get_bool(answer, "partial")) {
 		catalog_value_free(answer);
 		return node_error_set(page->error, -EAGAIN,
-				      "not everything could be searched now; ask again later");
+				      "the search results are incomplete; try again later");
 	}
 	hits = catalog_value_get(answer, "hits");
 	cursor = catalog_value_text(catalog_value_get(answer, "cursor"));
@@ -397,14 +397,14 @@ static int read_parameters(struct page *page)
 
 	page->limit = limit != NULL ? strtoul(limit, NULL, 10) : NODE_HTTP_RDF_LISTINGS;
 	if (page->limit < 1 || page->limit > NODE_HTTP_RDF_LISTINGS_MAX)
-		return node_error_set(page->error, -EINVAL, "limit: a number from 1 to %d",
+		return node_error_set(page->error, -EINVAL, "limit: expected a number from 1 to %d",
 				      NODE_HTTP_RDF_LISTINGS_MAX);
 	for (size_t i = 0; i < request->parameter_count; i++) {
 		const struct node_http_request_parameter *one = &request->parameters[i];
 
 		if (strcmp(one->name, "member") == 0 && one->value[0] != '\0' &&
 		    catalog_charter_member_named(page->context->charter, one->value) == NULL)
-			return node_error_set(page->error, -ENOENT, "there is no member %.40s",
+			return node_error_set(page->error, -ENOENT, "member \"%.40s\" not found",
 					      one->value);
 	}
 	return 0;

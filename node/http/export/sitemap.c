@@ -44,7 +44,7 @@ int node_http_sitemap_index(struct node_http_context *context, struct node_http_
 		catalog_store_end(txn);
 	}
 	if (r != 0)
-		return node_error_set(ret_error, r, "the store cannot be read");
+		return node_error_set(ret_error, r, "cannot read the store");
 	catalog_export_xml_put(&xml, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
 				     "<sitemapindex xmlns=\"" NAMESPACE "\">\n");
 	for (uint64_t i = 0; i * NODE_HTTP_SITEMAP_PLACES <= end && xml.error == 0; i++) {
@@ -121,12 +121,12 @@ int node_http_sitemap_part(struct node_http_context *context, struct node_http_r
 		number = 0; /* there is none of that number */
 	r = catalog_store_begin(context->store, &txn);
 	if (r != 0)
-		return node_error_set(ret_error, r, "the store cannot be read");
+		return node_error_set(ret_error, r, "cannot read the store");
 	r = catalog_arrival_end(txn, &end, &newest_s);
 	if (r == 0 &&
 	    (*rest != '\0' || number == 0 || number - 1 > end / NODE_HTTP_SITEMAP_PLACES)) {
 		catalog_store_end(txn);
-		return node_error_set(ret_error, -ENOENT, "there is no such map; see /sitemap.xml");
+		return node_error_set(ret_error, -ENOENT, "sitemap not found; see /sitemap.xml");
 	}
 	catalog_export_xml_put(&xml, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<urlset "
 				     "xmlns=\"" NAMESPACE "\">\n<url>");
@@ -138,5 +138,5 @@ int node_http_sitemap_part(struct node_http_context *context, struct node_http_r
 	catalog_export_xml_put(&xml, "</urlset>\n");
 	if (r == 0)
 		r = xml.error;
-	return r == 0 ? 0 : node_error_set(ret_error, r, "the store cannot be read");
+	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot read the store");
 }

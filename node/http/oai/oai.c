@@ -147,7 +147,7 @@ static bool find_record(struct question *question, struct catalog_buffer *bytes,
 					   NODE_HTTP_TOKEN_ALL, 0))
 			return true;
 	}
-	fail(question, "idDoesNotExist", "there is no such record here");
+	fail(question, "idDoesNotExist", "record not found");
 	return false;
 }
 
@@ -189,7 +189,8 @@ static void list_sets(struct question *question)
 	char spec[CATALOG_MEMBER_NAME_BYTES_MAX + 16];
 
 	if (question->arguments[ARGUMENT_TOKEN] != NULL) {
-		fail(question, "badResumptionToken", "all sets are on one page");
+		fail(question, "badResumptionToken",
+		     "ListSets does not use resumption tokens: all sets are in one response");
 		return;
 	}
 	put(question, "<ListSets>\n");
@@ -218,7 +219,8 @@ static bool read_prefix(struct question *question, const char *text,
 			return true;
 		}
 	fail(question, "cannotDisseminateFormat",
-	     "there is oai_dc, dcat_ap and oai_datacite; see ListMetadataFormats");
+	     "unsupported metadataPrefix; use oai_dc, dcat_ap or oai_datacite (see "
+	     "ListMetadataFormats)");
 	return false;
 }
 
@@ -246,7 +248,7 @@ static void read_set(struct question *question, const char *text, struct node_ht
 		token->number = n;
 		return;
 	}
-	fail(question, "noRecordsMatch", "there is no such set; see ListSets");
+	fail(question, "noRecordsMatch", "unknown set; see ListSets");
 }
 
 /* The range as moments, both included: a day without a time is all of it. */
@@ -261,15 +263,15 @@ static void read_range(struct question *question, int64_t *ret_from_s, int64_t *
 	if ((from != NULL && node_http_stamp_read(from, ret_from_s, &grains[0]) != 0) ||
 	    (until != NULL && node_http_stamp_read(until, ret_until_s, &grains[1]) != 0)) {
 		fail(question, "badArgument",
-		     "from and until are 2026-12-20 or 2026-12-20T10:00:00Z");
+		     "from and until must have the form 2026-12-20 or 2026-12-20T10:00:00Z");
 		return;
 	}
 	if (from != NULL && until != NULL && grains[0] != grains[1])
-		fail(question, "badArgument", "from and until are both days, or both have a time");
+		fail(question, "badArgument", "from and until must have the same granularity");
 	if (until != NULL && grains[1] == NODE_HTTP_STAMP_DAY)
 		*ret_until_s += DAY_SECONDS - 1;
 	if (*ret_from_s > *ret_until_s)
-		fail(question, "badArgument", "from is after until");
+		fail(question, "badArgument", "from must not be later than until");
 }
 
 /* How many records the harvest will have at most; exactly, if all of a log or of all is asked for.
@@ -327,9 +329,11 @@ static void resume(struct question *question, struct node_http_token *token)
 	if (node_http_token_read(question->arguments[ARGUMENT_TOKEN], token) != 0 ||
 	    token->store != catalog_store_incarnation(question->context->store))
 		fail(question, "badResumptionToken",
-		     "this token is none of this node's; begin again");
+		     "the resumptionToken is invalid or belongs to another node; restart the "
+		     "harvest");
 	else if (prefix != NULL && strcmp(prefix, prefixes[token->prefix].name) != 0)
-		fail(question, "badArgument", "the token is of another metadataPrefix");
+		fail(question, "badArgument",
+		     "the resumptionToken belongs to another metadataPrefix");
 }
 
 /* --- lists ----------------------------------------------------------------------------------- */
@@ -402,7 +406,7 @@ static int list(struct question *question, enum node_http_record_part part)
 	if (r != 0 && r != -ENOENT)
 		return r;
 	if (token.given == cursor)
-		fail(question, "noRecordsMatch", "nothing has changed in that time");
+		fail(question, "noRecordsMatch", "no records match the request");
 	else if (r == 0 || cursor > 0) /* a single page has no token */
 		put_token(question, &token, cursor, r == 0);
 	return 0;
@@ -462,7 +466,7 @@ static enum verb read_arguments(struct question *question)
 		if (k == ARGUMENTS || (given & BIT(k)) != 0) {
 			is_bad = true;
 			if (k == ARGUMENT_VERB)
-				fail(question, "badVerb", "the verb is given twice");
+				fail(question, "badVerb", "duplicate verb argument");
 			continue;
 		}
 		given |= BIT(k);
@@ -473,7 +477,7 @@ static enum verb read_arguments(struct question *question)
 		verb++;
 	if (verb == VERBS)
 		fail(question, "badVerb",
-		     "a verb is Identify, ListMetadataFormats, ListSets, ListIdentifiers, "
+		     "verb must be Identify, ListMetadataFormats, ListSets, ListIdentifiers, "
 		     "ListRecords or GetRecord");
 	if (question->wrong != NULL)
 		return VERBS;
@@ -487,7 +491,7 @@ static enum verb read_arguments(struct question *question)
 	}
 	if (is_bad || (given & ~(must | may)) != 0)
 		fail(question, "badArgument",
-		     "there is an argument that this verb does not take, or one twice");
+		     "an argument is repeated or is not allowed with this verb");
 	else if ((given & must) != must)
 		fail(question, "badArgument",
 		     (must & BIT(ARGUMENT_PREFIX)) != 0 && (given & BIT(ARGUMENT_PREFIX)) == 0
@@ -586,5 +590,5 @@ int node_http_oai_answer(struct node_http_context *context, struct node_http_rep
 	catalog_buffer_close(&question.answer);
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r == -ENOMEM ? r : -EBUSY,
-				       "the catalogue cannot be read now");
+				       "cannot read the catalogue; try again later");
 }

@@ -178,7 +178,7 @@ int node_http_record_schema(struct node_http_context *context, struct node_http_
 {
 	static const char schema[] =
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-		"<!-- rdf:RDF with anything in it: OAI-PMH wants a schema of each record. -->\n"
+		"<!-- Allows any content in rdf:RDF. OAI-PMH requires a record schema. -->\n"
 		"<schema xmlns=\"http://www.w3.org/2001/XMLSchema\" "
 		"targetNamespace=\"http://www.w3.org/1999/02/22-rdf-syntax-ns#\">\n"
 		"<element name=\"RDF\"><complexType><sequence><any minOccurs=\"0\" "
