@@ -144,8 +144,8 @@ int main(int argc, char **argv)
 	int r;
 
 	if (argc != 2 || strncmp(argv[1], MEMORY_OPTION, strlen(MEMORY_OPTION)) != 0) {
-		(void)fputs("fedcat-reader is started by fedcat and fedcatd; to read a file, run "
-			    "`fedcat publish --dry-run FILE`\n",
+		(void)fputs("fedcat-reader is an internal program of fedcat and fedcatd; to check "
+			    "a file, run 'fedcat publish --dry-run FILE'\n",
 			    stderr);
 		return 2;
 	}

@@ -201,14 +201,16 @@ static int run(const struct tools_call *call)
 	if (call->command == NULL) {
 		if (call->json)
 			return tools_call_fail(call, TOOLS_EXIT_USAGE,
-					       "no command; `fedcat --help` lists them");
+					       "no command given; see 'fedcat --help'");
 		tools_manual_overview(&call->err, NULL);
 		return TOOLS_EXIT_USAGE;
 	}
 	for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++)
 		if (strcmp(runs[i].name, call->command->name) == 0)
 			return runs[i].run(call);
-	return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s is not built in", call->command->name);
+	return tools_call_fail(call, TOOLS_EXIT_FAILED,
+			       "the command %s is not available in this build",
+			       call->command->name);
 }
 
 /* What one record took, the next one takes again: glibc would give it back in between, and the

@@ -60,11 +60,10 @@ static int unknown_option(const struct tools_call *call, const char *name,
 		nearest = nearest_option(call->command->options, name, &best, nearest);
 	if (!is_near(name, best))
 		return node_error_set(ret_error, -EINVAL,
-				      "there is no option --%.40s; `fedcat%s%s --help` lists them",
-				      name, space, command);
+				      "unknown option --%.40s; see 'fedcat%s%s --help'", name,
+				      space, command);
 	return node_error_set(ret_error, -EINVAL,
-			      "there is no option --%.40s; did you mean --%s?  `fedcat%s%s --help` "
-			      "lists them",
+			      "unknown option --%.40s; did you mean --%s? See 'fedcat%s%s --help'",
 			      name, nearest, space, command);
 }
 
@@ -84,13 +83,12 @@ static int unknown_command(const char *name, struct node_error *ret_error)
 		}
 	}
 	if (!is_near(name, best))
-		return node_error_set(
-			ret_error, -EINVAL,
-			"there is no command \"%.60s\"; `fedcat --help` lists them, and "
-			"the node itself is fedcatd",
-			name);
+		return node_error_set(ret_error, -EINVAL,
+				      "unknown command \"%.60s\"; see 'fedcat --help' (to run a "
+				      "node, use fedcatd)",
+				      name);
 	return node_error_set(ret_error, -EINVAL,
-			      "there is no command \"%.60s\"; did you mean `fedcat %s`?", name,
+			      "unknown command \"%.60s\"; did you mean 'fedcat %s'?", name,
 			      nearest);
 }
 
@@ -108,8 +106,7 @@ static int unfinished_command(const char *first, struct node_error *ret_error)
 						 used > 0 ? ", " : "", name + len + 1);
 	}
 	return node_error_set(ret_error, -EINVAL,
-			      "`fedcat %s` goes on with one of these: %s; `fedcat %s --help` says "
-			      "what they do",
+			      "'fedcat %s' requires a subcommand: %s; see 'fedcat %s --help'",
 			      first, names, first);
 }
 
@@ -118,7 +115,7 @@ static int give(struct tools_call *call, const struct tools_option *option, cons
 		struct node_error *ret_error)
 {
 	if (option->choices != NULL && !catalog_among_words(value, option->choices))
-		return node_error_set(ret_error, -EINVAL, "--%s: \"%.40s\" is none of these: %s",
+		return node_error_set(ret_error, -EINVAL, "--%s: \"%.40s\" is not one of: %s",
 				      option->name, value, option->choices);
 	if (strcmp(option->name, "json") == 0)
 		call->json = true;
@@ -139,8 +136,8 @@ static int read_option(struct tools_call *call, size_t count, char *const *args,
 
 	if (word[1] != '-')
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.40s\": options are written in full, as in --help; "
-				      "what is none and begins with - goes after --",
+				      "unknown option \"%.40s\"; use long options such as --help, "
+				      "and put arguments that start with - after --",
 				      word);
 	(void)snprintf(name, sizeof name, "%.*s",
 		       equals != NULL ? (int)(equals - word - 2) : (int)strlen(word) - 2, word + 2);
@@ -161,8 +158,8 @@ static int read_option(struct tools_call *call, size_t count, char *const *args,
 	if (equals != NULL)
 		return give(call, option, equals + 1, ret_error);
 	if (*i + 1 == count || strncmp(args[*i + 1], "--", 2) == 0)
-		return node_error_set(ret_error, -EINVAL, "--%s wants a value: --%s %s", name, name,
-				      option->value);
+		return node_error_set(ret_error, -EINVAL, "--%s requires a value: --%s %s", name,
+				      name, option->value);
 	return give(call, option, args[++*i], ret_error);
 }
 
@@ -270,15 +267,14 @@ static int check_count(const struct tools_call *call, struct node_error *ret_err
 		return 0;
 	if (call->word_count < command->argument_least)
 		return node_error_set(ret_error, -EINVAL,
-				      "%s what?  It is written: fedcat %s %s; for example: %s",
+				      "%s: missing argument; usage: fedcat %s %s; example: %s",
 				      command->name, command->name, command->arguments,
 				      command->example);
 	if (call->word_count > command->argument_most)
-		return node_error_set(
-			ret_error, -EINVAL,
-			"\"%.60s\" is one word too many; it is written: fedcat %s%s%s",
-			call->words[command->argument_most], command->name,
-			command->arguments[0] != '\0' ? " " : "", command->arguments);
+		return node_error_set(ret_error, -EINVAL,
+				      "unexpected argument \"%.60s\"; usage: fedcat %s%s%s",
+				      call->words[command->argument_most], command->name,
+				      command->arguments[0] != '\0' ? " " : "", command->arguments);
 	return 0;
 }
 
@@ -294,7 +290,7 @@ int tools_call_parse(size_t count, char *const *args, struct tools_call *ret_cal
 	tools_terminal_init(&call->err, stderr);
 	read_lang(call->lang);
 	if (count > TOOLS_CALL_WORDS_MAX)
-		return node_error_set(ret_error, -EINVAL, "more than %d words",
+		return node_error_set(ret_error, -EINVAL, "too many arguments (limit %d)",
 				      TOOLS_CALL_WORDS_MAX);
 	call->words = calloc(count + 1, sizeof *call->words);
 	call->given = calloc(count + 1, sizeof *call->given);
@@ -347,7 +343,7 @@ int tools_call_number(const struct tools_call *call, const char *name, unsigned 
 		len = 0;
 	if (len == 0 || number < least || number > most)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--%s: \"%.40s\" is no whole number from %lu to %lu", name,
+				       "--%s: \"%.40s\" is not an integer from %lu to %lu", name,
 				       text, least, most);
 	*ret_number = number;
 	return 0;
@@ -442,7 +438,8 @@ int tools_call_dir(const struct tools_call *call, char ret_dir[NODE_DATADIR_PATH
 		return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "%s", error.text);
 	}
 	if (dir[0] == '\0' || strlen(dir) >= NODE_DATADIR_PATH_BYTES)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--dir: no usable path");
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--dir: the path is empty or too long");
 	(void)snprintf(ret_dir, NODE_DATADIR_PATH_BYTES, "%s", dir); /* it fits */
 	return 0;
 }
@@ -546,10 +543,10 @@ int tools_call_check_texts(const struct catalog_value *request, struct node_erro
 		text += taken > 0 ? taken : 1;
 	}
 	shown[len] = '\0';
-	return node_error_set(ret_error, -EINVAL,
-			      "\"%s\" is not UTF-8; set the terminal, or the script that has this "
-			      "text, to UTF-8",
-			      shown);
+	return node_error_set(
+		ret_error, -EINVAL,
+		"\"%s\" is not valid UTF-8; set the encoding of the terminal or script to UTF-8",
+		shown);
 }
 
 int tools_call_ask(const struct tools_call *call, struct node_client *client,
@@ -599,8 +596,8 @@ int tools_call_split(const struct tools_call *call, const struct catalog_charter
 	}
 	if (catalog_id_check(id) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "\"%.100s\" is no id of a listing: 1 to 200 bytes without "
-				       "white space",
+				       "\"%.100s\" is not a valid listing id; expected 1 to 200 "
+				       "bytes without white space",
 				       text);
 	(void)snprintf(ret_member, CATALOG_MEMBER_NAME_BYTES_MAX + 1, "%s", name); /* it fits */
 	*ret_id = id;
@@ -613,6 +610,6 @@ int tools_call_proof(const struct tools_call *call, const struct catalog_value *
 	if (node_base64_read(catalog_value_get(answer, "proof"), ret_proof) == 0)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_FAILED,
-			       "the node's answer has no proof; is the fedcatd that runs older "
-			       "than this command?");
+			       "the node's response contains no proof; check whether the running "
+			       "fedcatd is older than this fedcat");
 }

@@ -36,10 +36,9 @@ int tools_draft_check(const struct tools_call *call, char *path)
 	if (lstat(path, &status) != 0)
 		return 0;
 	if (!S_ISDIR(status.st_mode))
-		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-				       "%s is there already and is no directory; nothing was "
-				       "changed",
-				       path);
+		return tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"%s already exists and is not a directory; nothing was changed", path);
 	return 0;
 }
 
@@ -66,8 +65,9 @@ int tools_draft_begin(const struct tools_call *call, const char *path,
 		keep_owner(path, ret_draft);
 		return 0;
 	}
-	return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: cannot make a directory beside it: %s",
-			       path, strerror(errno));
+	return tools_call_fail(call, TOOLS_EXIT_FAILED,
+			       "cannot create a temporary directory next to %s: %s", path,
+			       strerror(errno));
 }
 
 static int give_name(const struct tools_call *call, const char *draft, const char *path)
@@ -76,10 +76,10 @@ static int give_name(const struct tools_call *call, const char *draft, const cha
 		return 0;
 	if (errno == ENOTEMPTY || errno == EEXIST)
 		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-				       "%s holds something already; nothing was changed.  Name "
-				       "another directory",
+				       "%s already exists and is not empty; nothing was changed; "
+				       "choose another directory",
 				       path);
-	return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: cannot make it: %s", path,
+	return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot create %s: %s", path,
 			       strerror(errno));
 }
 

@@ -41,12 +41,11 @@ const char *tools_nearby_words(const char *path, char ret_words[TOOLS_NEARBY_BYT
 		find_nearest(dir, name, nearest);
 	}
 	if (nearest[0] != '\0')
-		(void)snprintf(ret_words, TOOLS_NEARBY_BYTES,
-			       "there is no such file, but there is %.*s%s",
+		(void)snprintf(ret_words, TOOLS_NEARBY_BYTES, "no such file; did you mean %.*s%s?",
 			       (int)(len < sizeof dir ? len : 0), path, nearest);
 	else if (path[0] != '/' && getcwd(dir, sizeof dir) != NULL)
-		(void)snprintf(ret_words, TOOLS_NEARBY_BYTES, "there is no such file in %s", dir);
+		(void)snprintf(ret_words, TOOLS_NEARBY_BYTES, "no such file in %s", dir);
 	else
-		(void)snprintf(ret_words, TOOLS_NEARBY_BYTES, "there is no such file");
+		(void)snprintf(ret_words, TOOLS_NEARBY_BYTES, "no such file");
 	return ret_words;
 }

@@ -149,7 +149,7 @@ void tools_output_edition(const struct catalog_value *member,
 	uint64_t edition = catalog_value_get_count(member, "edition");
 
 	if (edition == 0)
-		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "not known yet"); /* it fits */
+		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "unknown"); /* it fits */
 	else if (version[0] == '\0')
 		(void)snprintf(ret_text, TOOLS_OUTPUT_TEXT_BYTES, "0.1.0 or earlier"); /* too */
 	else

@@ -46,7 +46,7 @@ int tools_sheet_open(const char *path, const char *const *titles, size_t count,
 	}
 	sheet->file = fopen(sheet->draft, "we");
 	if (sheet->file == NULL) {
-		r = node_error_set(ret_error, -errno, "%s: cannot be written: %s", sheet->draft,
+		r = node_error_set(ret_error, -errno, "cannot write %s: %s", sheet->draft,
 				   strerror(errno));
 		free(sheet);
 		return r;
@@ -70,7 +70,7 @@ int tools_sheet_close(struct tools_sheet *sheet, bool is_wanted, struct node_err
 	if (r == 0 && is_wanted && rename(sheet->draft, sheet->path) != 0)
 		r = -errno;
 	if (r != 0)
-		(void)node_error_set(ret_error, r, "%s: cannot be written: %s", sheet->path,
+		(void)node_error_set(ret_error, r, "cannot write %s: %s", sheet->path,
 				     strerror(-r));
 	if (r != 0 || !is_wanted)
 		(void)unlink(sheet->draft); /* a rest, with a name that says so */

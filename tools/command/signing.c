@@ -26,7 +26,7 @@ static void show_answers(struct node_client *client, struct tools_progress *prog
 		return; /* what is wrong the next try says better */
 	signing = catalog_value_get(answer, "signing");
 	node_confirm_awaited(signing, awaited);
-	(void)snprintf(text, sizeof text, "checking this log%s", awaited); /* it fits */
+	(void)snprintf(text, sizeof text, "confirming the log state%s", awaited); /* it fits */
 	tools_progress_update(progress, catalog_value_get_count(signing, "answered"),
 			      catalog_value_get_count(signing, "needed"), text,
 			      tools_progress_now_ms());
@@ -39,8 +39,8 @@ static void wait_for_arrival(const struct tools_call *call, const char *awaited,
 {
 	if (!*is_said && !call->json)
 		tools_terminal_print(&call->err,
-				     "The %s has not reached this node yet. Waiting for it, at "
-				     "most %" PRIu64 " seconds.\n",
+				     "The %s has not reached this node yet. Waiting up to %" PRIu64
+				     " seconds.\n",
 				     awaited, (left_ms + 999) / 1000);
 	*is_said = true;
 	uv_sleep(left_ms < POLL_ARRIVAL_MS ? (unsigned)left_ms : POLL_ARRIVAL_MS);
@@ -85,14 +85,13 @@ static void warn(const struct tools_call *call)
 	if (call->json)
 		return; /* standard error is for one object */
 	tools_terminal_text(&call->err, TOOLS_TERMINAL_BAD, "fedcat: ");
-	tools_terminal_wrap(
-		&call->err, TOOLS_TERMINAL_PLAIN,
-		"--force-new-log: signing without having learnt from the other members where this "
-		"member's log stands.  If any node holds more of it than this one, there are two "
-		"logs from now on, and that cannot be taken back: every node that sees both marks "
-		"this member as forked and takes nothing more from it until the federation's "
-		"council decides",
-		sizeof "fedcat: " - 1);
+	tools_terminal_wrap(&call->err, TOOLS_TERMINAL_PLAIN,
+			    "warning: --force-new-log signs without confirming the state of this "
+			    "member's log with the other members. If another node has more of the "
+			    "log than this node, the log will be forked. This cannot be undone: "
+			    "every node that sees both histories marks the member as forked and "
+			    "rejects its new entries until the council resolves the fork.",
+			    sizeof "fedcat: " - 1);
 }
 
 int tools_signing_ask_awaited(const struct tools_call *call, struct node_client *client,

@@ -141,7 +141,7 @@ static void print_cell(const struct tools_terminal *terminal, enum tools_table_a
 static void print_left_out(const struct tools_table *table, const struct tools_terminal *terminal,
 			   const unsigned *widths)
 {
-	const char *before = "\nA wider terminal shows, too: ";
+	const char *before = "\nColumns hidden to fit the terminal: ";
 
 	for (size_t c = 0; c < table->column_count; c++) {
 		if (widths[c] != LEFT_OUT)

@@ -22,7 +22,7 @@ static int read_template(const char *path, char name[NAME_BYTES],
 	int r = file == NULL || ferror(file) ? -EIO : 0;
 
 	if (r != 0)
-		(void)snprintf(ret_error->text, sizeof ret_error->text, "cannot read it: %s",
+		(void)snprintf(ret_error->text, sizeof ret_error->text, "cannot read the file: %s",
 			       strerror(errno));
 	if (file != NULL)
 		(void)fclose(file); /* only read */

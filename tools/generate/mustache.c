@@ -456,7 +456,7 @@ static int link_template(struct mustache_template *templates, size_t count, size
 				break;
 		ret_error->index = index;
 		if (op->number == count)
-			r = fail(&parser, "there is no template %s.html", op->text);
+			r = fail(&parser, "template %s.html not found", op->text);
 		else if (depth == MUSTACHE_DEPTH_MAX)
 			r = fail(&parser, "the partial %s includes itself or is nested too deeply",
 				 op->text);

@@ -48,19 +48,17 @@ static int refuse(const char *url, const struct tools_web_answer *answer, struct
 {
 	if (answer->retry_after_s > 0)
 		return node_error_set(error, -EAGAIN,
-				      "%s: the server answers %d, and asks to come back in %" PRIu64
-				      " s",
+				      "%s: the server returned HTTP %d; retry after %" PRIu64 " s",
 				      url, answer->status, answer->retry_after_s);
 	if (answer->status == 401 || answer->status == 403)
-		return node_error_set(
-			error, -EACCES,
-			"%s: the server answers %d: it does not show this to everybody", url,
-			answer->status);
+		return node_error_set(error, -EACCES,
+				      "%s: the server returned HTTP %d (access denied)", url,
+				      answer->status);
 	return node_error_set(error,
 			      answer->status == 404 || answer->status == 410 ? -ENOENT
 			      : is_temporary(answer->status)                 ? -EAGAIN
 									     : -EBADMSG,
-			      "%s: the server answers %d", url, answer->status);
+			      "%s: the server returned HTTP %d", url, answer->status);
 }
 
 /* Store the last response, to url, under key. */
@@ -79,10 +77,10 @@ static int keep(struct tools_ask *ask, const char *url, const char *key,
 				      TOOLS_WEB_URL_BYTES - 1);
 	r = tools_unpack_file(ask->reader, path, ask->bytes_max, &why);
 	if (r != 0)
-		return node_error_set(error, r == -EBADMSG ? -EIO : r,
-				      "%s: is compressed, and cannot be unpacked: %s", url,
-				      r == -E2BIG           ? "it holds more than --max-mb allows"
-				      : r == -EBADMSG       ? "it is damaged"
+		return node_error_set(error, r == -EBADMSG ? -EIO : r, "cannot decompress %s: %s",
+				      url,
+				      r == -E2BIG     ? "the content is larger than --max-mb allows"
+				      : r == -EBADMSG ? "the data is damaged"
 				      : why.text[0] != '\0' ? why.text
 							    : node_error_words(r));
 	return tools_kept_put(ask->kept,
@@ -133,11 +131,13 @@ static int fetch(struct tools_ask *ask, const char *url, const char *key,
 	}
 	r = tools_web_ask(ask->web, &request, &answer, error);
 	if (download.file != NULL && fclose(download.file) != 0 && r == 0)
-		r = node_error_set(error, -errno, "%s: cannot be kept: %s", url, strerror(errno));
+		r = node_error_set(error, -errno, "cannot store the response from %s: %s", url,
+				   strerror(errno));
 	if (r == -E2BIG)
-		return node_error_set(
-			error, r, "%s: more than %" PRIu64 " MB came in all; --max-mb allows more",
-			url, ask->bytes_max / 1000000);
+		return node_error_set(error, r,
+				      "%s: the total download exceeds %" PRIu64
+				      " MB; increase --max-mb",
+				      url, ask->bytes_max / 1000000);
 	if (r != 0)
 		return r;
 	if (answer.status == 304 && page != NULL) {

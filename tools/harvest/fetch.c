@@ -48,7 +48,7 @@ int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 	if (r == 0 && answer.status != 200)
 		r = node_error_set(
 			ret_error, answer.status == 404 || answer.status == 410 ? -ENOENT : -EIO,
-			"%s: the server answers %d: is it the right address?", url, answer.status);
+			"%s: the server returned HTTP %d; check the URL", url, answer.status);
 	if (r != 0)
 		ret_bytes->len = before;
 	return r;

@@ -139,13 +139,12 @@ int tools_find_catalogue(struct tools_ask *ask, const char *url, struct catalog_
 	if (last != NULL)
 		return node_error_set(
 			error, -EAGAIN,
-			"%.300s: the catalogue that was harvested here before is not "
-			"available; try again later, or give its new URL if it has moved",
+			"%.300s: the previously harvested catalogue is not available; try again "
+			"later, or give its new URL if it has moved",
 			known);
-	return node_error_set(
-		error, -ENOENT,
-		"%s: is a page for people, and no catalogue was found beside it "
-		"(CKAN, data.json, DCAT, Dataverse, NADA, OAI-PMH, CSW): give the address of the "
-		"catalogue itself, or get the file and give its path",
-		url);
+	return node_error_set(error, -ENOENT,
+			      "%s is a web page, and no catalogue was found on this site (tried "
+			      "CKAN, data.json, DCAT, Dataverse, NADA, OAI-PMH, CSW); give the URL "
+			      "of the catalogue, or download the file and give its path",
+			      url);
 }

@@ -236,7 +236,7 @@ static int list_again(struct tools_source *source, const struct tools_pager *lis
 	if (r == 0 || r == -EINTR || r == -ENOMEM)
 		return r;
 	(void)node_error_set(&source->doubt, r,
-			     "the source could not be listed again to confirm what is gone: %.500s",
+			     "cannot list the source again to confirm the removals: %.500s",
 			     error.text);
 	return 0;
 }

@@ -51,7 +51,7 @@ static int call_with(struct node_reader *reader, int file, const char *url,
 	(void)close(file); /* only read */
 	if (r == 0 && !responses->has_result)
 		r = node_error_set(&why, -ECHILD,
-				   "fedcat-reader gave no result; report this as a bug");
+				   "fedcat-reader returned no result; report this as a bug");
 	if (r == 0)
 		return 0;
 	if (r == -EINTR || r == -ENOMEM || r == -ENOEXEC)

@@ -263,7 +263,7 @@ static int make_dir(const char *path, struct node_error *error)
 {
 	if (mkdir(path, 0700) == 0 || errno == EEXIST)
 		return 0;
-	return node_error_set(error, -errno, "%s: cannot be made: %s", path, strerror(errno));
+	return node_error_set(error, -errno, "cannot create %s: %s", path, strerror(errno));
 }
 
 static int open_dir(struct tools_kept *kept, const char *dir, const char *url,
@@ -285,12 +285,13 @@ static int open_dir(struct tools_kept *kept, const char *dir, const char *url,
 		return r;
 	kept->lock = open(kept->dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 	if (kept->lock < 0)
-		return node_error_set(error, -errno, "%s: cannot be opened: %s", kept->dir,
+		return node_error_set(error, -errno, "cannot open %s: %s", kept->dir,
 				      strerror(errno));
 	if (flock(kept->lock, LOCK_EX | LOCK_NB) != 0)
-		return node_error_set(error, -EBUSY,
-				      "another fedcat is reading %s now; try again when it is done",
-				      url);
+		return node_error_set(
+			error, -EBUSY,
+			"another fedcat process is harvesting %s; try again when it has finished",
+			url);
 	return 0;
 }
 
@@ -340,7 +341,7 @@ int tools_kept_begin(struct tools_kept *kept, FILE **ret_file, struct node_error
 		return r;
 	*ret_file = fopen(path, "we");
 	if (*ret_file == NULL)
-		return node_error_set(ret_error, -errno, "%s: cannot be written: %s", path,
+		return node_error_set(ret_error, -errno, "cannot write %s: %s", path,
 				      strerror(errno));
 	return 0;
 }
@@ -361,9 +362,9 @@ static int write_lines(const struct tools_kept *kept, struct catalog_span lines,
 	is_written = file != NULL && fwrite(lines.bytes, 1, lines.len, file) == lines.len;
 	if (file != NULL && fclose(file) != 0)
 		is_written = false;
-	return is_written ? 0
-			  : node_error_set(error, -EIO, "%s: cannot be written: %s", path,
-					   strerror(errno));
+	return is_written
+		       ? 0
+		       : node_error_set(error, -EIO, "cannot write %s: %s", path, strerror(errno));
 }
 
 const char *tools_kept_entrance(const struct tools_kept *kept)

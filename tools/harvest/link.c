@@ -42,44 +42,39 @@ void tools_link_judge(int status, const char *url, const char *from,
 {
 	if (status >= 200 && status < 300 && is_front(from) && !is_front(url))
 		set(ret_outcome, TOOLS_LINK_DOUBTFUL,
-		    "leads to the front page of its server: the file may have moved");
+		    "redirects to the home page; the file may have moved");
 	else if (status >= 200 && status < 300)
 		set(ret_outcome, TOOLS_LINK_GOOD, "%s", "");
 	else if (status == 404 || status == 410)
-		set(ret_outcome, TOOLS_LINK_DEAD, "is not there any more (%d)", status);
+		set(ret_outcome, TOOLS_LINK_DEAD, "not found (HTTP %d)", status);
 	else if (status == 401 || status == 403)
 		set(ret_outcome, TOOLS_LINK_DOUBTFUL,
-		    "is refused to programs, and maybe to people (%d): try it in a browser",
-		    status);
+		    "access denied (HTTP %d); try the URL in a browser", status);
 	else if (status == 429)
-		set(ret_outcome, TOOLS_LINK_DOUBTFUL,
-		    "the server wants to be asked less often (%d)", status);
+		set(ret_outcome, TOOLS_LINK_DOUBTFUL, "too many requests (HTTP %d)", status);
 	else if (status >= 500)
-		set(ret_outcome, TOOLS_LINK_DOUBTFUL, "the server has a fault (%d)", status);
+		set(ret_outcome, TOOLS_LINK_DOUBTFUL, "server error (HTTP %d)", status);
 	else
-		set(ret_outcome, TOOLS_LINK_DEAD, "the server does not give it (%d)", status);
+		set(ret_outcome, TOOLS_LINK_DEAD, "request failed (HTTP %d)", status);
 }
 
 /* What it means that no answer came. */
 static void judge_silence(int r, const struct node_error *error, struct tools_link_outcome *outcome)
 {
 	switch (r) {
-	case -EINVAL: set(outcome, TOOLS_LINK_UNASKED, "is no http or https address"); break;
+	case -EINVAL: set(outcome, TOOLS_LINK_UNASKED, "not an HTTP or HTTPS URL"); break;
 	case -EPERM:
 		set(outcome, TOOLS_LINK_UNASKED,
-		    "leads to a private address: nobody outside reaches it; --private-addresses "
-		    "yes "
-		    "asks it");
+		    "private address, not publicly reachable; add --private-addresses yes to check "
+		    "it");
 		break;
-	case -ENXIO: set(outcome, TOOLS_LINK_DEAD, "nobody knows the name of its server"); break;
+	case -ENXIO: set(outcome, TOOLS_LINK_DEAD, "unknown host"); break;
 	case -ECONNREFUSED:
-		set(outcome, TOOLS_LINK_DOUBTFUL, "its server cannot be reached");
+		set(outcome, TOOLS_LINK_DOUBTFUL, "cannot connect to the server");
 		break;
-	case -ETIMEDOUT: set(outcome, TOOLS_LINK_DOUBTFUL, "its server does not answer"); break;
-	case -ELOOP: set(outcome, TOOLS_LINK_DEAD, "leads in a circle"); break;
-	case -EKEYREJECTED:
-		set(outcome, TOOLS_LINK_DOUBTFUL, "the server's certificate does not verify");
-		break;
+	case -ETIMEDOUT: set(outcome, TOOLS_LINK_DOUBTFUL, "timed out"); break;
+	case -ELOOP: set(outcome, TOOLS_LINK_DEAD, "redirect loop"); break;
+	case -EKEYREJECTED: set(outcome, TOOLS_LINK_DOUBTFUL, "invalid TLS certificate"); break;
 	default: set(outcome, TOOLS_LINK_DOUBTFUL, "%s", error->text); break;
 	}
 }

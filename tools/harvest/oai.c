@@ -50,11 +50,10 @@ static int fetch_formats(struct repository *repository, struct node_error *error
 		r = tools_inspect_formats(repository->source->ask.reader, page,
 					  &repository->formats, error);
 	if (r == 0 && repository->formats.count == 0)
-		r = node_error_set(
-			error, -ENOTSUP,
-			"%s: serves %s over OAI-PMH, and none of these can be read; enable "
-			"oai_dc, DataCite or ISO 19139 on the server",
-			repository->url, names[0] != '\0' ? names : "no format");
+		r = node_error_set(error, -ENOTSUP,
+				   "%s: no supported OAI-PMH metadata format (the server offers "
+				   "%s); enable oai_dc, DataCite or ISO 19139 on the server",
+				   repository->url, names[0] != '\0' ? names : "none");
 	catalog_buffer_close(&url);
 	return r;
 }
@@ -74,11 +73,10 @@ static int measure(const struct repository *repository, size_t format, uint64_t 
 		r = 0; /* advertised, but no record has it */
 	if (r == 0 && list.pages.count > 0 && list.broken.text[0] != '\0') {
 		repository->source->is_resumable = true;
-		r = node_error_set(
-			error, -EAGAIN,
-			"%.400s.  The repository's formats could not be compared; repeat "
-			"the command to resume",
-			list.broken.text);
+		r = node_error_set(error, -EAGAIN,
+				   "%.400s; cannot compare the repository's formats; repeat the "
+				   "command to resume",
+				   list.broken.text);
 	}
 	*ret_size = list.total > 0 ? list.total : list.read;
 	tools_pager_close(&list);
@@ -127,9 +125,9 @@ static int choose(const struct repository *repository, size_t *ret_format, struc
 	}
 	if (r == 0 && formats->list[format].rank < last)
 		r = node_error_set(error, -EAGAIN,
-				   "%.200s: has no records in the format%.64s, which was harvested "
-				   "before; try again later, or choose another format with a URL "
-				   "that ends in ?verb=ListRecords&metadataPrefix=%s",
+				   "%.200s has no records in the previously harvested format%.64s; "
+				   "try again later, or choose another format with a URL that ends "
+				   "in ?verb=ListRecords&metadataPrefix=%s",
 				   repository->url, prefix, formats->list[format].prefix);
 	catalog_buffer_close(&note);
 	*ret_format = format;

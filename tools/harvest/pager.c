@@ -101,7 +101,7 @@ static int accept_page(struct walk *walk, const struct tools_kept_page *kept,
 		pager->total = page->total;
 	pager->has_rdf |= page->has_rdf;
 	if (page->has_rdf && !page->is_counted && walk->count > 1)
-		walk->open_end = "one of its pages could not be read";
+		walk->open_end = "a page could not be read";
 	tools_ask_report(pager->ask, walk->count, pager->read, pager->total);
 	return r;
 }
@@ -138,7 +138,7 @@ static int find_next(struct walk *walk, const struct tools_kept_page *kept,
 						      &walk->page_one);
 	}
 	if (page->has_more && !walk->is_guess)
-		walk->open_end = "its link to the next page cannot be followed";
+		walk->open_end = "the link to the next page cannot be followed";
 	walk->is_limited = walk->was_paged || page->has_more ||
 			   tools_paging_is_limit(pager->first, page->records);
 	return r;
@@ -149,7 +149,7 @@ static int find_next(struct walk *walk, const struct tools_kept_page *kept,
 static int end_guess(struct walk *walk, bool is_absent)
 {
 	if (!walk->is_page_one && (walk->count == 1 ? walk->is_limited : !is_absent))
-		walk->open_end = "the server limits the page size, and its next page was not found";
+		walk->open_end = "the server limits the page size, and the next page was not found";
 	return DONE;
 }
 
@@ -231,7 +231,7 @@ static int step(struct walk *walk, struct node_error *error)
 		r = handle_failure(walk, -EBADMSG);
 	} else if (tools_idset_has(&walk->visited, digest)) {
 		tools_kept_forget(pager->ask->kept, kept->url);
-		r = break_off(walk, "the server repeats an earlier page");
+		r = break_off(walk, "the server returned an earlier page again");
 	} else {
 		r = accept_page(walk, kept, &page, digest);
 		if (r == 0 && walk->is_guess && page.records > 0 && !walk->was_paged) {
@@ -311,9 +311,9 @@ static int walk_list(struct tools_pager *pager, struct node_error *error)
 	while (r == 0) {
 		if (tools_idset_has(&walk.visited, (const char *)walk.url.bytes))
 			r = has_all(pager) ? DONE
-					   : break_off(&walk, "the server links back to this page");
+					   : break_off(&walk, "the next-page links form a loop");
 		else if (walk.count == TOOLS_PAGER_PAGES_MAX)
-			r = break_off(&walk, "the list is longer than the limit of 100,000 pages");
+			r = break_off(&walk, "too many pages (limit 100,000)");
 		else
 			r = step(&walk, error);
 		if (r == DONE)

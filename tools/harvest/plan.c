@@ -69,7 +69,8 @@ static int fail(const struct reading *reading, const char *what)
 static int end_section(const struct reading *reading)
 {
 	return reading->source != NULL && reading->source->url == NULL
-		       ? node_error_set(reading->error, -EINVAL, "config: [harvest %s] has no url",
+		       ? node_error_set(reading->error, -EINVAL,
+					"config: [harvest %s] has no url setting",
 					reading->source->name)
 		       : 0;
 }
@@ -87,18 +88,17 @@ static int begin_section(struct reading *reading, char *title)
 		return r;
 	if (strncmp(title, SECTION, strlen(SECTION)) != 0 ||
 	    !isspace((unsigned char)title[strlen(SECTION)]))
-		return fail(reading, "the sections that there are are called [harvest NAME]");
+		return fail(reading, "unknown section; expected [harvest NAME]");
 	name = trim(title + strlen(SECTION));
 	if (name[0] == '\0' || strlen(name) >= TOOLS_PLAN_NAME_BYTES ||
 	    strspn(name, letters) != strlen(name))
-		return fail(reading,
-			    "the name of a harvest has 1 to 40 letters, digits, hyphens or "
-			    "underscores");
+		return fail(reading, "invalid harvest name; use 1 to 40 letters, digits, hyphens "
+				     "or underscores");
 	for (size_t i = 0; i < plan->count; i++)
 		if (strcmp(plan->sources[i].name, name) == 0)
-			return fail(reading, "there is a harvest of that name already");
+			return fail(reading, "duplicate harvest name");
 	if (plan->count == TOOLS_PLAN_SOURCES_MAX)
-		return fail(reading, "there are more than 64 harvests");
+		return fail(reading, "too many harvests (limit 64)");
 	reading->source = &plan->sources[plan->count++];
 	(void)snprintf(reading->source->name, sizeof reading->source->name, "%s",
 		       name); /* it fits */
@@ -116,10 +116,11 @@ static int take_setting(struct reading *reading, const char *name, const char *v
 		source->trouble = value;
 	} else if (strcmp(name, "every") == 0) {
 		if (tools_plan_every(value, &source->every_s) != 0)
-			return fail(reading, "every is how often, from 5s to 52w: 15m, 6h, 1d");
+			return fail(reading, "invalid value for \"every\"; expected an interval "
+					     "from 5s to 52w, such as 15m, 6h or 1d");
 	} else {
 		if (source->option_count == TOOLS_PLAN_OPTIONS_MAX)
-			return fail(reading, "a harvest has at most 24 options");
+			return fail(reading, "too many options in one harvest (limit 24)");
 		source->options[source->option_count++] = (struct tools_plan_option){name, value};
 	}
 	return 0;
@@ -139,7 +140,7 @@ static int read_line(struct reading *reading, char *line)
 	if (*line == '[') {
 		end = strchr(line, ']');
 		if (end == NULL || end[1] != '\0')
-			return fail(reading, "a section's title ends with ]");
+			return fail(reading, "a section header must end with ]");
 		*end = '\0';
 		return begin_section(reading, trim(line + 1));
 	}
@@ -147,7 +148,7 @@ static int read_line(struct reading *reading, char *line)
 		return 0; /* fedcatd's own settings come before */
 	equals = strchr(line, '=');
 	if (equals == NULL)
-		return fail(reading, "is no \"key = value\"");
+		return fail(reading, "expected \"key = value\"");
 	*equals = '\0';
 	return take_setting(reading, trim(line), trim(equals + 1));
 }
@@ -175,12 +176,12 @@ static int check_prefixes(const struct reading *reading)
 		for (size_t k = 0; k < plan->count; k++)
 			if (k != i && strcmp(option_of(one, "prefix", ""),
 					     option_of(&plan->sources[k], "prefix", "")) == 0)
-				return node_error_set(
-					reading->error, -EINVAL,
-					"config: [harvest %s] would withdraw what [harvest %s] "
-					"publishes; give each a prefix of its own, as in "
-					"\"prefix = %s-\"",
-					one->name, plan->sources[k].name, plan->sources[k].name);
+				return node_error_set(reading->error, -EINVAL,
+						      "config: [harvest %s] would withdraw the "
+						      "listings of [harvest %s]; give each harvest "
+						      "its own prefix, such as \"prefix = %s-\"",
+						      one->name, plan->sources[k].name,
+						      plan->sources[k].name);
 	}
 	return 0;
 }

@@ -261,34 +261,33 @@ static int say(const struct tools_web *web, int r, CURLcode code, struct node_er
 			      : "the compressed response is damaged or truncated";
 	switch (r) {
 	case -E2BIG:
-		return node_error_set(
-			error, r, "%s: is larger than %" PRIu64 " bytes: is it the right address?",
-			url, web->limits.bytes_max);
+		return node_error_set(error, r,
+				      "%s: the response is too large (limit %" PRIu64
+				      " bytes); check the URL",
+				      url, web->limits.bytes_max);
 	case -EPERM:
 		return node_error_set(error, r,
-				      "%s: leads to a private address; if that is your own "
+				      "%s resolves to a private address; if this is your own "
 				      "server, add --private-addresses yes",
 				      url);
 	case -EINTR: return node_error_set(error, r, "interrupted");
-	case -ETIMEDOUT:
-		return node_error_set(error, r, "%s: the server took too long: %s", url, why);
+	case -ETIMEDOUT: return node_error_set(error, r, "%s: the request timed out: %s", url, why);
 	case -ENOMEM: return node_error_set(error, r, "out of memory");
 	case -EKEYREJECTED:
 		return node_error_set(
 			error, r,
-			"%s: the server's certificate does not verify: %s.  If a browser says "
-			"that it has expired, whoever runs the server must renew it.  If an "
-			"authority of your own has signed it, have this machine know "
-			"it (update-ca-certificates); `fedcat join` takes --ca FILE, too.  If "
-			"this machine's clock is wrong, set that first",
+			"cannot verify the certificate of %s: %s; if it has expired, the server's "
+			"administrator must renew it; for a private certificate authority, install "
+			"its certificate (update-ca-certificates) or use 'fedcat join --ca FILE'; "
+			"also check this machine's clock",
 			url, why);
 	default:
 		if (web->outcome != 0)
-			return node_error_set(error, r, "%s: cannot be kept: %s", url,
-					      node_error_words(r));
+			return node_error_set(error, r, "cannot store the response from %s: %s",
+					      url, node_error_words(r));
 		return node_error_set(error, r,
-				      "%s: cannot be fetched: %s; check the address, or get the "
-				      "file some other way and give its path",
+				      "cannot fetch %s: %s; check the URL, or download the file "
+				      "and give its path",
 				      url, why);
 	}
 }
@@ -358,15 +357,15 @@ static int ask_once(struct tools_web *web, const struct tools_web_request *reque
 	*ret_answer = (struct tools_web_answer){0};
 	if (left_ms(web) == 0)
 		return node_error_set(ret_error, -ETIMEDOUT,
-				      "%s: the time for all requests together, %u s, is over",
-				      request->url, web->limits.seconds_max);
+				      "%s: the total time limit of %u s was reached", request->url,
+				      web->limits.seconds_max);
 	r = make_headers(request, &headers);
 	if (r == 0 && request->begin != NULL)
 		r = request->begin(request->arg);
 	if (r != 0) {
 		curl_slist_free_all(headers);
-		return node_error_set(ret_error, r, "%s: cannot be kept: %s", request->url,
-				      node_error_words(r));
+		return node_error_set(ret_error, r, "cannot store the response from %s: %s",
+				      request->url, node_error_words(r));
 	}
 	set_up(web, headers);
 	code = curl_easy_perform(web->curl);
@@ -458,8 +457,8 @@ int tools_web_ask(struct tools_web *web, const struct tools_web_request *request
 	if ((strncasecmp(request->url, "http://", 7) != 0 &&
 	     strncasecmp(request->url, "https://", 8) != 0) ||
 	    catalog_url_check(request->url) != 0)
-		return node_error_set(ret_error, -EINVAL, "\"%.200s\" is no http or https address",
-				      request->url);
+		return node_error_set(ret_error, -EINVAL,
+				      "\"%.200s\" is not a valid HTTP or HTTPS URL", request->url);
 	for (unsigned tries = 1;; tries++) {
 		uint64_t wait_ms;
 		int r;

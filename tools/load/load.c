@@ -16,7 +16,8 @@ void *tools_load_find(struct tools_load_symbol *symbol)
 	if (library != NULL)
 		address = dlsym(library, symbol->name);
 	if (address == NULL) {
-		(void)fprintf(stderr, "fedcat: %s; install or update the package that has %s\n",
+		(void)fprintf(stderr,
+			      "fedcat: %s; install or update the package that provides %s\n",
 			      dlerror(), symbol->soname);
 		exit(EXIT_NO_LIBRARY);
 	}

@@ -320,7 +320,7 @@ int tools_page_json_mapped(struct catalog_span text, const struct catalog_reader
 {
 	struct catalog_reader_mapping *mapping = NULL;
 	struct catalog_reader_mapping_page mapped = {0};
-	struct catalog_reader_error error = {"the response cannot be read"};
+	struct catalog_reader_error error = {"cannot read the response"};
 	struct catalog_reader_source source;
 	int r = catalog_reader_source_of_bytes(text, &source);
 
@@ -356,10 +356,10 @@ static void explain(const struct search *search, const struct catalog_value *res
 	for (size_t i = 0; message == NULL && i < COUNT(paths); i++)
 		message = catalog_value_text(catalog_reader_terms_get(response, paths[i]));
 	if (message != NULL)
-		(void)snprintf(ret_problem, TOOLS_PAGE_TEXT_BYTES, "the portal says \"%.200s\"",
-			       message);
+		(void)snprintf(ret_problem, TOOLS_PAGE_TEXT_BYTES,
+			       "the portal returned the error \"%.200s\"", message);
 	else
-		(void)snprintf(ret_problem, TOOLS_PAGE_TEXT_BYTES, "not a response of %s",
+		(void)snprintf(ret_problem, TOOLS_PAGE_TEXT_BYTES, "not a valid response from %s",
 			       search->name);
 }
 

@@ -59,7 +59,7 @@ static int take_oai_error(const struct tools_tag *tag, struct tools_page *page)
 		page->error = TOOLS_PAGE_ERROR_ARGUMENT;
 	else if (strcmp(code, "cannotDisseminateFormat") == 0)
 		page->error = TOOLS_PAGE_ERROR_SCHEMA;
-	(void)snprintf(page->problem, sizeof page->problem, "the server says %s%s%s",
+	(void)snprintf(page->problem, sizeof page->problem, "the server returned %s%s%s",
 		       code[0] != '\0' ? code : "error", message[0] != '\0' ? ": " : "", message);
 	return 0;
 }
@@ -106,7 +106,7 @@ int tools_page_xml_oai(struct catalog_span text, const char *url, struct tools_p
 	if (!is_closed(text, "OAI-PMH"))
 		return refuse(page, "the response is truncated");
 	if (!is_list)
-		return refuse(page, "not a response to ListRecords");
+		return refuse(page, "not a valid ListRecords response");
 	page->has_rdf = tools_tag_find(text, "RDF", &tag);
 	r = count_headers(text, page);
 	if (r != 0 || !tools_tag_find_last(text, "resumptionToken", &tag))
@@ -142,7 +142,8 @@ static int take_exception(struct catalog_span text, struct tools_page *page)
 	if (names_schema(locator) || names_schema(message))
 		page->error = TOOLS_PAGE_ERROR_SCHEMA;
 	(void)snprintf(page->problem, sizeof page->problem, "%s%.200s",
-		       message[0] != '\0' ? "the server says " : "not a response to GetRecords",
+		       message[0] != '\0' ? "the server returned an error: "
+					  : "not a valid GetRecords response",
 		       message);
 	return 0;
 }

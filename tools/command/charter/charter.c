@@ -52,7 +52,7 @@ static int judge(const struct tools_call *call, struct draft *draft)
 
 	return r == 0 ? 0
 		      : tools_call_fail(call, r == -ENOMEM ? TOOLS_EXIT_FAILED : TOOLS_EXIT_REFUSED,
-					"the charter cannot be amended so: %s",
+					"invalid amendment: %s",
 					r == -ENOMEM ? "out of memory" : why);
 }
 
@@ -74,7 +74,7 @@ static int read_draft(const struct tools_call *call, const char *path, struct dr
 		r = catalog_amendment_decode(catalog_buffer_span(&draft->bytes), draft->amendment);
 	return r == 0 ? 0
 		      : tools_call_fail(call, TOOLS_EXIT_FAILED,
-					"%s: there is no amendment in it, or it is damaged", path);
+					"%s does not contain a valid amendment", path);
 }
 
 static int write_draft(const struct tools_call *call, const char *path, const struct draft *draft)
@@ -102,11 +102,11 @@ static void print_tally(const struct tools_terminal *t, const struct draft *draf
 	const struct catalog_charter_tally *tally = &draft->tally;
 	char print[NODE_KEYFILE_FINGERPRINT_BYTES];
 
-	tools_terminal_print(t, "Signed by %zu of the %zu that are needed", tally->signed_count,
+	tools_terminal_print(t, "Signatures: %zu of %zu required", tally->signed_count,
 			     tally->needed);
 	if (tally->is_council_changed)
-		tools_terminal_print(t, ", and by %zu of the %zu of the new council",
-				     tally->new_signed_count, tally->new_needed);
+		tools_terminal_print(t, " (new council: %zu of %zu)", tally->new_signed_count,
+				     tally->new_needed);
 	for (size_t i = 0; i < draft->amendment->signature_count; i++)
 		tools_terminal_print(t, "%s%s", i == 0 ? ": " : ", ",
 				     tools_charter_change_who(draft->charter,
@@ -174,14 +174,16 @@ static int add_signature(const struct tools_call *call, struct draft *draft,
 	catalog_amendment_sign(&draft->amendment->hash, secret, &signature);
 	r = catalog_amendment_add(draft->amendment, &signature);
 	if (r == -EEXIST && is_asked)
-		return tools_call_fail(call, TOOLS_EXIT_REFUSED, "%s has signed it already",
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+				       "%s has already signed this amendment",
 				       tools_charter_change_who(draft->charter, &key, print));
 	if (r != 0 && r != -EEXIST)
-		return tools_call_fail(call, TOOLS_EXIT_FAILED, "it has too many signatures");
+		return tools_call_fail(call, TOOLS_EXIT_FAILED,
+				       "the amendment has too many signatures");
 	status = judge(call, draft);
 	if (status == 0 && is_asked && draft->amendment->signature_count == before)
 		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-				       "%s is not on the council: nobody asks for its signature",
+				       "%s is not on the council and cannot sign this amendment",
 				       tools_charter_change_who(draft->charter, &key, print));
 	return status;
 }
@@ -314,7 +316,7 @@ static int propose(const struct tools_call *call, const struct catalog_secret *n
 	if (is_online && key != NULL)
 		return tools_call_fail(
 			call, TOOLS_EXIT_USAGE,
-			"--key signs a file, and --online sends none: leave one out");
+			"--key cannot be combined with --online; --key signs amendment files only");
 	status =
 		is_online ? tools_call_open_to_sign(call, &client) : tools_call_open(call, &client);
 	if (status == 0)
@@ -344,8 +346,8 @@ static int propose(const struct tools_call *call, const struct catalog_secret *n
 		       draft.amendment->number); /* it fits */
 	if (output == NULL && !is_full && access(path, F_OK) == 0) {
 		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
-					 "%s is there already, and may hold signatures: move it "
-					 "away, or name another file with --output",
+					 "%s already exists and may contain signatures; move the "
+					 "file, or choose another with --output",
 					 path);
 		goto out;
 	}
@@ -356,9 +358,9 @@ static int propose(const struct tools_call *call, const struct catalog_secret *n
 	if (status != 0 || call->json)
 		goto out;
 	tools_terminal_print(&call->out,
-			     is_full ? "It is in force.\n"
-				     : "Have the others of the council sign it: fedcat "
-				       "charter sign %s\nThen: fedcat charter submit %s\n",
+			     is_full ? "The amendment is in force.\n"
+				     : "Other council members can sign with: fedcat charter sign "
+				       "%s\nThen submit the amendment: fedcat charter submit %s\n",
 			     output, output);
 	tools_charter_reach_warn(call, draft.amendment->changes);
 out:
@@ -392,7 +394,9 @@ int tools_command_charter_sign(const struct tools_call *call)
 	if (status == 0)
 		status = print_draft(call, &draft, call->words[0], false);
 	if (status == 0 && !call->json && catalog_charter_tally_is_full(&draft.tally))
-		tools_terminal_print(&call->out, "That is enough: fedcat charter submit %s\n",
+		tools_terminal_print(&call->out,
+				     "The amendment has enough signatures. Submit it: fedcat "
+				     "charter submit %s\n",
 				     call->words[0]);
 	close_draft(&draft);
 	return status;
@@ -418,10 +422,11 @@ int tools_command_charter_submit(const struct tools_call *call)
 	if (status == 0 && !catalog_charter_tally_is_full(&draft.tally)) {
 		status = print_draft(call, &draft, call->words[0], false);
 		if (status == 0)
-			status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
-						 "more of the council must sign it first: fedcat "
-						 "charter sign %s",
-						 call->words[0]);
+			status =
+				tools_call_fail(call, TOOLS_EXIT_REFUSED,
+						"the amendment needs more signatures; council "
+						"members can sign it with 'fedcat charter sign %s'",
+						call->words[0]);
 	}
 	if (status == 0)
 		status = tools_call_open(call, &client);
@@ -430,7 +435,7 @@ int tools_command_charter_submit(const struct tools_call *call)
 	if (status == 0)
 		status = print_draft(call, &draft, call->words[0], true);
 	if (status == 0 && !call->json)
-		tools_terminal_print(&call->out, "It is in force.\n");
+		tools_terminal_print(&call->out, "The amendment is in force.\n");
 	close_draft(&draft);
 	node_client_close(client);
 	return status;
@@ -452,8 +457,9 @@ static int show_others(const struct tools_call *call, const struct catalog_chart
 		while (catalog_amendment_next(&changes, change, NULL) == 0)
 			if (change->verb == CATALOG_CHANGE_OTHER)
 				tools_terminal_print(&call->out,
-						     "Amendment %" PRIu64 " decided \"%s\", which "
-						     "is not understood by this version\n",
+						     "Amendment %" PRIu64
+						     " contains the change \"%s\", which this "
+						     "version does not support\n",
 						     i, change->as.other.word);
 	}
 	free(amendment);
@@ -474,10 +480,10 @@ static int show_charter(const struct tools_call *call, const struct catalog_char
 	tools_charter_profile_print(t, catalog_charter_profile(charter));
 	tools_terminal_print(t, "Edition: %u%s\n", catalog_charter_edition(charter),
 			     catalog_charter_edition(charter) > CATALOG_EDITION
-				     ? ", which is not understood by this version"
+				     ? " (not supported by this version)"
 				     : "");
 	if (catalog_charter_base(charter)[0] != '\0')
-		tools_terminal_print(t, "Address: %s\n", catalog_charter_base(charter));
+		tools_terminal_print(t, "Base URL: %s\n", catalog_charter_base(charter));
 	tools_terminal_print(t, "Council: %u of %zu must sign\n", council->threshold,
 			     council->count);
 	for (size_t i = 0; i < council->count; i++)

@@ -152,9 +152,9 @@ int tools_charter_change_member(const struct tools_call *call, const char *optio
 	if (!is_good || has_key != (key == TOOLS_CHARTER_CHANGE_KEY))
 		return tools_call_fail(
 			call, TOOLS_EXIT_USAGE,
-			"--%s \"%.80s\": a member is written NAME=TITLE%s,country=CC"
-			"[,sector=WORD][,address=HOST:PORT][,node=KEY]; keys are 64 hexadecimal "
-			"digits, as `fedcat key show` prints them",
+			"--%s \"%.80s\": expected "
+			"NAME=TITLE%s,country=CC[,sector=WORD][,address=HOST:PORT][,node=KEY]; a "
+			"key is 64 hexadecimal digits, as printed by 'fedcat key show'",
 			option, spec, key == TOOLS_CHARTER_CHANGE_KEY ? ",key=KEY" : "");
 	wrong = catalog_change_wrong(&change);
 	if (wrong != NULL)
@@ -211,7 +211,7 @@ static int read_line(struct reading *reading, const char *option, const char *na
 	int status;
 
 	if (member == NULL)
-		return refuse(reading, option, value, "the charter has no member of that name");
+		return refuse(reading, option, value, "no such member in the charter");
 	status = tools_call_number(reading->call, "after", 0, LONG_MAX, 0, &after);
 	if (status != 0)
 		return status;
@@ -229,7 +229,7 @@ static int read_line(struct reading *reading, const char *option, const char *na
 	if (catalog_value_type(size) != CATALOG_VALUE_INT || root == NULL ||
 	    catalog_value_text(note) == NULL || catalog_hash_from_hex(root, &line->root) != 0) {
 		status = tools_call_fail(reading->call, TOOLS_EXIT_FAILED,
-					 "the node's answer is no checkpoint");
+					 "the node's response is not a valid checkpoint");
 	} else {
 		line->size = (uint64_t)catalog_value_int(size);
 		line->note = (struct catalog_span){(const uint8_t *)catalog_value_text(note),
@@ -275,7 +275,7 @@ static int read_rotation(struct reading *reading, const char *value)
 	if (key == NULL || (size_t)(key - value) >= sizeof name ||
 	    read_key(key + 1, &reading->change->as.move.key) != 0)
 		return refuse(reading, "rotate", value,
-			      "a rotation is written NAME=KEY; the key is 64 hexadecimal digits");
+			      "expected NAME=KEY, where KEY is 64 hexadecimal digits");
 	(void)snprintf(name, sizeof name, "%.*s", (int)(key - value), value); /* it fits */
 	next = reading->change->as.move.key;
 	status = read_line(reading, "rotate", name, value);
@@ -306,9 +306,10 @@ static int read_council(struct reading *reading, const char *names)
 			key = member->key;
 		else if (read_key(name, &key) != 0)
 			status = refuse(reading, "council", name,
-					"is no member's name and no key of 64 hexadecimal digits");
+					"expected a member name or a key of 64 hexadecimal digits");
 		if (status == 0 && council->count == CATALOG_CHARTER_COUNCIL_MAX)
-			status = refuse(reading, "council", names, "a council has at most 64 keys");
+			status = refuse(reading, "council", names,
+					"too many council keys (limit 64)");
 		if (status == 0)
 			council->keys[council->count++] = key;
 	}
@@ -358,7 +359,7 @@ static int read_base(struct reading *reading, const char *value)
 	if (strcmp(value, "none") == 0)
 		return add(reading, "base", value);
 	if (len == 0 || len > CATALOG_CHARTER_BASE_BYTES_MAX)
-		return refuse(reading, "base", value, "an address has at most 200 bytes");
+		return refuse(reading, "base", value, "expected a URL of at most 200 bytes");
 	memcpy(base, value, len);
 	return add(reading, "base", value);
 }
@@ -432,13 +433,13 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 		memset(reading.change, 0, sizeof *reading.change);
 		reading.change->verb = CATALOG_CHANGE_COUNCIL;
 		reading.change->as.council = reading.council;
-		status = add(&reading, "council", "as it is");
+		status = add(&reading, "council", "current members");
 	}
 	free(reading.change);
 	if (status == 0 && reading.count == 0)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "propose what?  For instance: fedcat charter propose "
-					 "--suspend NAME; see fedcat charter propose --help");
+					 "no change specified; give an option such as --suspend "
+					 "NAME, or see 'fedcat charter propose --help'");
 	*ret_count = reading.count;
 	return status;
 }
@@ -462,7 +463,7 @@ int tools_charter_change_rotate(const struct tools_call *call,
 	reading.change->verb = CATALOG_CHANGE_COUNCIL;
 	reading.change->as.council = *catalog_charter_council(charter);
 	if (status == 0 && replace_key(&reading.change->as.council, &member->key, key))
-		status = add(&reading, "rotate", "the council");
+		status = add(&reading, "rotate", "council key");
 	free(reading.change);
 	*ret_count = reading.count;
 	return status;
@@ -482,7 +483,7 @@ static const char *name_of(const struct catalog_charter *charter, uint32_t index
 {
 	const struct catalog_member *member = catalog_charter_member(charter, index);
 
-	return member != NULL ? member->name : "(nobody that is known)";
+	return member != NULL ? member->name : "(unknown member)";
 }
 
 void tools_charter_change_print(const struct tools_terminal *terminal,
@@ -500,7 +501,8 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 		tools_charter_profile_print(terminal, &change->as.profile);
 		break;
 	case CATALOG_CHANGE_COUNCIL:
-		tools_terminal_print(terminal, "  a council of %zu, of whom %u must sign",
+		tools_terminal_print(terminal,
+				     "  set the council to %zu keys, of which %u must sign",
 				     change->as.council.count, change->as.council.threshold);
 		for (size_t i = 0; i < change->as.council.count; i++)
 			tools_terminal_print(terminal, "%s%s", i == 0 ? ": " : ", ",
@@ -516,31 +518,33 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 		break;
 	case CATALOG_CHANGE_ROTATE:
 		node_keyfile_fingerprint(&change->as.move.key, print);
-		tools_terminal_print(terminal, "  %s signs with key %s after entry %" PRIu64 "\n",
+		tools_terminal_print(terminal,
+				     "  rotate the key of %s to %s after entry %" PRIu64 "\n",
 				     name_of(charter, change->as.move.member), print, size);
 		break;
 	case CATALOG_CHANGE_SUSPEND:
 	case CATALOG_CHANGE_EXPEL:
-		tools_terminal_print(terminal, "  %s %s: nothing after entry %" PRIu64 " counts\n",
+		tools_terminal_print(terminal,
+				     "  %s %s, with the cut-off after entry %" PRIu64 "\n",
 				     catalog_change_word(change->verb),
 				     name_of(charter, change->as.move.member), size);
 		break;
 	case CATALOG_CHANGE_READMIT:
-		tools_terminal_print(terminal, "  readmit %s, after entry %" PRIu64 "\n",
+		tools_terminal_print(terminal, "  readmit %s after entry %" PRIu64 "\n",
 				     name_of(charter, change->as.move.member), size);
 		break;
 	case CATALOG_CHANGE_EDITION:
-		tools_terminal_print(
-			terminal, "  use what came with edition %u%s\n", change->as.edition,
-			change->as.edition > CATALOG_EDITION ? " (not understood by this version)"
-							     : "");
+		tools_terminal_print(terminal, "  enable edition %u%s\n", change->as.edition,
+				     change->as.edition > CATALOG_EDITION
+					     ? " (not supported by this version)"
+					     : "");
 		break;
 	case CATALOG_CHANGE_BASE:
-		tools_terminal_print(terminal, "  the federation's address: %s\n",
+		tools_terminal_print(terminal, "  base URL: %s\n",
 				     change->as.base[0] != '\0' ? change->as.base : "none");
 		break;
 	case CATALOG_CHANGE_OTHER:
-		tools_terminal_print(terminal, "  %s: not understood by this version\n",
+		tools_terminal_print(terminal, "  %s: not supported by this version\n",
 				     change->as.other.word);
 		break;
 	}

@@ -43,11 +43,10 @@ int tools_charter_edition_read(const struct tools_call *call, const struct catal
 	int count, status;
 
 	if (catalog_charter_edition(charter) >= CATALOG_EDITION)
-		return tools_call_fail(
-			call, TOOLS_EXIT_REFUSED,
-			"the federation uses edition %u already, and this fedcat knows "
-			"no later one than %d",
-			catalog_charter_edition(charter), CATALOG_EDITION);
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+				       "the federation already uses edition %u; the latest edition "
+				       "that this fedcat supports is %d",
+				       catalog_charter_edition(charter), CATALOG_EDITION);
 	status = tools_call_number(call, "edition", catalog_charter_edition(charter) + 1,
 				   CATALOG_EDITION, CATALOG_EDITION, &edition);
 	if (status == 0)
@@ -60,13 +59,13 @@ int tools_charter_edition_read(const struct tools_call *call, const struct catal
 	else if (count > 0 && tools_call_option(call, "yes") == NULL)
 		status = tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"edition %lu would leave behind: %s.  Nodes that do not know it take no "
-			"later amendment, and no log with entries that came with it.  Have them "
-			"install a newer fedcat first (`fedcat members` shows what runs where), or "
-			"say --yes",
+			"edition %lu may not be supported by: %s; nodes without support reject "
+			"later amendments and logs that use the new entry types; ask these members "
+			"to upgrade fedcat first (see 'fedcat members'), or add --yes",
 			edition, (const char *)names.bytes);
 	else if (count > 0 && !call->json)
-		tools_terminal_print(&call->err, "Left behind by edition %lu: %s\n", edition,
+		tools_terminal_print(&call->err,
+				     "Warning: edition %lu may not be supported by: %s\n", edition,
 				     (const char *)names.bytes);
 	*ret_edition = (unsigned)edition;
 	catalog_buffer_close(&names);

@@ -36,9 +36,10 @@ read_terms(const char *value, size_t *ret_count,
 		size_t len = strcspn(value, ",");
 
 		if (count == CATALOG_CHARTER_TERMS_MAX)
-			return "has more than 32 of them";
+			return "too many values (limit 32)";
 		if (len == 0 || len > CATALOG_CHARTER_TERM_BYTES_MAX)
-			return "is a list of 1 to 200 bytes each, separated by commas, or \"any\"";
+			return "expected a comma-separated list of values of 1 to 200 bytes each, "
+			       "or \"any\"";
 		memcpy(terms[count], value, len);
 		is_more = value[len] == ',';
 		value += len + is_more;
@@ -51,7 +52,7 @@ read_terms(const char *value, size_t *ret_count,
 static const char *read_licences(const char *value, struct catalog_profile *profile)
 {
 	struct catalog_profile *read = calloc(1, sizeof *read);
-	const char *wrong = read == NULL ? "cannot be read: out of memory"
+	const char *wrong = read == NULL ? "out of memory"
 					 : read_terms(value, &read->licence_count, read->licences);
 
 	for (size_t i = 0; wrong == NULL && i < read->licence_count; i++) {
@@ -61,7 +62,7 @@ static const char *read_licences(const char *value, struct catalog_profile *prof
 		if (strstr(text, "://") != NULL)
 			continue;
 		if (catalog_licence_read(text, strlen(text), &licence) != 0 || licence.url[0] == '\0')
-			wrong = "has a name by which no licence is known here: give its address, as in "
+			wrong = "unknown licence name; give the licence URL, such as "
 				"https://creativecommons.org/licenses/by/4.0/";
 		else
 			(void)snprintf(text, sizeof read->licences[i], "%s", licence.url); /* it fits */
@@ -105,25 +106,25 @@ const char *tools_charter_profile_set(const char *option, const char *value,
 	if (strcmp(option, "listing-bytes") == 0)
 		return read_number(value, CATALOG_ENTRY_BYTES_MAX, &profile->listing_bytes_max)
 			       ? NULL
-			       : "is no number of bytes up to 262144, nor \"any\"";
+			       : "expected a number of bytes up to 262144, or \"any\"";
 	if (strcmp(option, "listings") == 0)
 		return read_number(value, INT64_MAX, &profile->listings_max)
 			       ? NULL
-			       : "is no number of listings, nor \"any\"";
+			       : "expected a number of listings, or \"any\"";
 	if (strcmp(option, "retention") == 0) {
 		if (!read_number(value, CATALOG_CHARTER_RETENTION_MAX, &days))
-			return "is no number of days up to 36500, nor \"any\"";
+			return "expected a number of days up to 36500, or \"any\"";
 		profile->retention_days = (uint32_t)days;
 		return NULL;
 	}
 	if (strcmp(option, "checkpoint-seconds") == 0) {
 		if (!read_number(value, CATALOG_CHARTER_CHECKPOINT_S_MAX, &seconds))
-			return "is no number of seconds up to 3600, nor \"any\"";
+			return "expected a number of seconds up to 3600, or \"any\"";
 		profile->checkpoint_seconds = (uint32_t)seconds;
 		return NULL;
 	}
 	if (strlen(value) >= sizeof profile->name)
-		return "is longer than 200 bytes";
+		return "the name is too long (limit 200 bytes)";
 	(void)snprintf(profile->name, sizeof profile->name, "%s", value); /* it fits */
 	return NULL;
 }
@@ -145,17 +146,18 @@ void tools_charter_profile_print(const struct tools_terminal *terminal,
 	}
 	if (profile->listing_bytes_max > 0) {
 		tools_output_count(profile->listing_bytes_max, text);
-		tools_terminal_print(terminal, "  at most %s bytes a listing\n", text);
+		tools_terminal_print(terminal, "  at most %s bytes per listing\n", text);
 	}
 	if (profile->listings_max > 0) {
 		tools_output_count(profile->listings_max, text);
-		tools_terminal_print(terminal, "  at most %s listings of one member\n", text);
+		tools_terminal_print(terminal, "  at most %s listings per member\n", text);
 	}
 	if (profile->checkpoint_seconds > 0)
-		tools_terminal_print(terminal,
-				     "  a member's checkpoints are passed on one in %" PRIu32
-				     " s, after the first few\n",
-				     profile->checkpoint_seconds);
+		tools_terminal_print(
+			terminal,
+			"  at most one checkpoint announcement per member every %" PRIu32
+			" s, after an initial burst\n",
+			profile->checkpoint_seconds);
 	if (profile->retention_days > 0)
 		tools_terminal_print(
 			terminal, "  superseded entries are kept for at least %" PRIu32 " days\n",

@@ -51,15 +51,16 @@ static int check_name(const struct requests *requests, const char *path,
 
 	if (member != NULL && !had_key(requests->charter, member, &asking->key))
 		return tools_call_fail(requests->call, TOOLS_EXIT_REFUSED,
-				       "%s: %s is a member already, with another key; if it lost "
-				       "that, use --rotate",
+				       "%s: %s is already a member with a different key; to "
+				       "replace a lost key, use --rotate",
 				       path, asking->name);
 	for (size_t i = 0; i < requests->count; i++)
 		if (strcmp(requests->members[i].name, asking->name) == 0)
-			return tools_call_fail(requests->call, TOOLS_EXIT_REFUSED,
-					       "%s: %s has asked with another key, too; compare "
-					       "fingerprints, and take the other request out",
-					       path, asking->name);
+			return tools_call_fail(
+				requests->call, TOOLS_EXIT_REFUSED,
+				"%s: another join request for %s has a different key; compare the "
+				"fingerprints and remove the wrong request",
+				path, asking->name);
 	return 0;
 }
 
@@ -72,9 +73,10 @@ static int read_block(struct requests *requests, const char *path, struct catalo
 
 	if (requests->count == TOOLS_CHARTER_REQUEST_COUNT_MAX) {
 		catalog_buffer_close(&request);
-		return tools_call_fail(requests->call, TOOLS_EXIT_USAGE,
-				       "%s: more than %d requests; admit them in parts", path,
-				       TOOLS_CHARTER_REQUEST_COUNT_MAX);
+		return tools_call_fail(
+			requests->call, TOOLS_EXIT_USAGE,
+			"%s: too many join requests (limit %d); admit them in several amendments",
+			path, TOOLS_CHARTER_REQUEST_COUNT_MAX);
 	}
 	if (r == 0)
 		r = catalog_join_read(catalog_buffer_span(&request),
@@ -85,10 +87,10 @@ static int read_block(struct requests *requests, const char *path, struct catalo
 			requests->call,
 			r == -EKEYREJECTED ? TOOLS_EXIT_UNVERIFIED : TOOLS_EXIT_FAILED, "%s: %s",
 			path,
-			r == -EPROTO         ? "is a request to join another federation"
-			: r == -EKEYREJECTED ? "is not signed with the key that it asks for"
-					     : "there is no request to join in it, or it is "
-					       "damaged");
+			r == -EPROTO ? "the join request is for another federation"
+			: r == -EKEYREJECTED
+				? "the join request is not signed with the key that it contains"
+				: "no valid join request found");
 	requests->read++;
 	if (has_asked(requests, member))
 		return 0;
@@ -175,7 +177,7 @@ int tools_charter_request_read(const struct tools_call *call, const char *path,
 		leave_out_members(&requests);
 	if (status == 0 && requests.count == 0)
 		status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-					 "%s: nobody asks in it who is no member yet", path);
+					 "%s contains no join request from a new member", path);
 	if (status != 0) {
 		free(requests.members);
 		return status;

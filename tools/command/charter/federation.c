@@ -44,8 +44,8 @@ static int make_keys(const struct tools_call *call, struct founding *founding)
 
 	if (member->node_count == CATALOG_CHARTER_NODES_MAX)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--member: %s has more than %d nodes, with the one that is "
-				       "made here",
+				       "--member: too many nodes for %s (limit %d, including the "
+				       "node that this command creates)",
 				       member->name, CATALOG_CHARTER_NODES_MAX);
 	node_keyfile_generate(&founding->secrets[at]);
 	node_keyfile_public(&founding->secrets[at], &member->key);
@@ -64,8 +64,7 @@ static int check_room(const struct tools_call *call, const struct founding *foun
 	return founding->count < MEMBERS_MAX
 		       ? 0
 		       : tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "a federation is founded by at most %d members",
-					 MEMBERS_MAX);
+					 "too many founding members (limit %d)", MEMBERS_MAX);
 }
 
 /* Whether a list of --council has a name, as in the charter or as a table writes it. */
@@ -93,10 +92,11 @@ static int read_table(const struct tools_call *call, const char *path, struct fo
 	int status;
 
 	if (council == NULL)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "say who decides, with --council NAME,NAME,...: the keys of "
-				       "these are made here, and the others in %s are invited",
-				       path);
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"--members requires --council NAME,NAME,...; this command creates keys for "
+			"the council members and invitations for the other institutions in %s",
+			path);
 	status = tools_institutions_read(call, path, table);
 	for (size_t i = 0; i < table->count && status == 0; i++) {
 		if (!is_listed(council, table->members[i].name)) {
@@ -139,10 +139,10 @@ static int read_members(const struct tools_call *call, struct founding *founding
 			return status;
 	}
 	if (founding->count == 0 && table == NULL)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "a federation has at least one member, such as --member "
-				       "\"nbs=National Bureau of Statistics,country=KE\"; `fedcat "
-				       "federation create --help` says more");
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"at least one member is required, such as --member \"nbs=National Bureau "
+			"of Statistics,country=KE\"; see 'fedcat federation create --help'");
 	return 0;
 }
 
@@ -170,13 +170,13 @@ static int seat_named(const struct tools_call *call, const char *names, struct f
 			at++;
 		if (at == founding->count)
 			status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-						 "--council: \"%.40s\" is the name of no %s%.200s",
+						 "--council: \"%.40s\" does not match any %s%.200s",
 						 name,
 						 table != NULL ? "institution in " : "--member",
 						 table != NULL ? table : "");
 		else if (founding->council_count == COUNCIL_MAX)
 			status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-						 "--council: a council has at most %d members",
+						 "--council: too many council members (limit %d)",
 						 COUNCIL_MAX);
 		else
 			seat(founding, &founding->secrets[at]);
@@ -221,7 +221,8 @@ static int choose_out(const struct tools_call *call, char ret_out[NODE_DATADIR_P
 		return tools_draft_check(call, ret_out);
 	}
 	if (out != NULL)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--out: no usable path");
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--out: the path is empty or too long");
 	for (; *name != '\0' && len < 60; name++) {
 		char c = *name >= 'A' && *name <= 'Z' ? (char)(*name | 0x20) : *name;
 
@@ -234,8 +235,9 @@ static int choose_out(const struct tools_call *call, char ret_out[NODE_DATADIR_P
 		len--;
 	ret_out[len] = '\0';
 	if (len == 0)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "name the directory to make it in: --out DIR");
+		return tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"cannot derive a directory name from the federation name; add --out DIR");
 	return tools_draft_check(call, ret_out);
 }
 
@@ -259,13 +261,13 @@ static int write_federation(const char *draft, const struct founding *founding,
 
 	r = chmod(draft, 0755) == 0
 		    ? tools_draft_write(draft, charter, NULL, NULL, ret_error)
-		    : node_error_set(ret_error, -errno, "%s: cannot set its mode", draft);
+		    : node_error_set(ret_error, -errno, "cannot set the permissions of %s", draft);
 	if (r == 0 && founding->has_spare)
 		r = write_spare(draft, founding, ret_error);
 	for (size_t i = 0; i < founding->count && r == 0; i++) {
 		r = node_datadir_path(draft, founding->members[i].name, dir, ret_error);
 		if (r == 0 && mkdir(dir, 0700) != 0)
-			r = node_error_set(ret_error, -errno, "%s: cannot make: %s", dir,
+			r = node_error_set(ret_error, -errno, "cannot create %s: %s", dir,
 					   strerror(errno));
 		if (r == 0)
 			r = tools_draft_write(dir, charter, &founding->secrets[i],
@@ -342,39 +344,37 @@ static void show_council(const struct tools_terminal *t, const struct founding *
 	const char *first = founding->members[0].name;
 
 	if (!founding->has_spare) {
-		tools_terminal_print(t,
-				     "%zu member%s; changing the charter takes %lu of %zu keys\n",
-				     founding->count, founding->count == 1 ? "" : "s",
-				     founding->threshold, founding->council_count);
+		tools_terminal_print(
+			t, "%zu member%s; an amendment must be signed with %lu of %zu keys\n",
+			founding->count, founding->count == 1 ? "" : "s", founding->threshold,
+			founding->council_count);
 		if (founding->threshold == founding->council_count)
 			tools_terminal_wrap(
 				t, TOOLS_TERMINAL_WORSE,
-				"All of them must sign: when one key is lost, the charter "
-				"can never change again.  A lower --threshold, or a "
-				"larger council, prevents that.\n",
+				"Warning: all council keys must sign. If one key is lost, the "
+				"charter can never be amended again. To avoid this, use a lower "
+				"--threshold or a larger council.\n",
 				0);
 		return;
 	}
-	tools_terminal_print(
-		t, "%zu member%s; changing the charter takes %lu of %zu keys: ", founding->count,
-		founding->count == 1 ? "" : "s", founding->threshold, founding->council_count);
+	tools_terminal_print(t, "%zu member%s; an amendment must be signed with %lu of %zu keys: ",
+			     founding->count, founding->count == 1 ? "" : "s", founding->threshold,
+			     founding->council_count);
 	if (founding->count == 1)
-		tools_terminal_print(t, "%s's or a spare one.\n", first);
+		tools_terminal_print(t, "%s or the spare key.\n", first);
 	else
-		tools_terminal_print(t, "%s's, %s's and a spare one.\n", first,
+		tools_terminal_print(t, "%s, %s and the spare key.\n", first,
 				     founding->members[1].name);
-	tools_terminal_print(t,
-			     "So any one key may be lost, and the others replace it.  The spare is "
-			     "in\n  ");
+	tools_terminal_print(
+		t,
+		"If one key is lost, the remaining keys can replace it. The spare key is in\n  ");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, out);
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, "/" SPARE_KEY);
-	tools_terminal_print(
-		t, founding->count == 1
-			   ? "\nMove it to a medium that lies elsewhere: whoever has it can change "
-			     "the "
-			     "charter.\n"
-			   : "\nMove it to somebody whom both trust: a member who has it decides "
-			     "alone.\n");
+	tools_terminal_print(t, founding->count == 1
+					? "\nMove it to offline storage: anyone with this key can "
+					  "amend the charter.\n"
+					: "\nGive it to a trusted third party: a member with this "
+					  "key could decide alone.\n");
 }
 
 static int show_text(const struct tools_call *call, const struct catalog_charter *charter,
@@ -393,7 +393,7 @@ static int show_text(const struct tools_call *call, const struct catalog_charter
 
 	catalog_hash_to_hex(catalog_charter_federation(charter), id);
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(charter));
-	tools_terminal_print(t, " is founded: federation %.16s\n", id);
+	tools_terminal_print(t, " created (federation %.16s)\n", id);
 	show_council(t, founding, out);
 	tools_terminal_print(t, "\n");
 	r = tools_table_new(columns, 4, &table);
@@ -415,8 +415,8 @@ static int show_text(const struct tools_call *call, const struct catalog_charter
 	tools_table_free(table);
 	if (r != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	tools_terminal_print(t, "\nEach directory holds its member's secret key: only that member "
-				"may have it.\nStart a node, and publish:\n");
+	tools_terminal_print(t, "\nEach directory contains a secret member key. Give it only to "
+				"that member.\nTo start a node and publish:\n");
 	(void)snprintf(path, sizeof path, "%s/%s", out,
 		       catalog_charter_member_at(charter, 0)->name); /* it fits */
 	tools_terminal_print(t, "  fedcatd --dir ");
@@ -453,7 +453,7 @@ static int found(const struct tools_call *call, const struct founding *founding,
 		r = catalog_charter_new(catalog_buffer_span(&bytes), &charter);
 	if (r != 0) {
 		status = tools_call_fail(call, r == -EINVAL ? TOOLS_EXIT_USAGE : TOOLS_EXIT_FAILED,
-					 "no federation can be founded so: %s", why);
+					 "cannot create the federation: %s", why);
 		goto out;
 	}
 	status = tools_draft_begin(call, out, draft);

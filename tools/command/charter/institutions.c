@@ -170,14 +170,15 @@ static int read_row(struct reading *reading, uint64_t line, struct node_reader_i
 	read_address(address, member);
 	if (read_country(country, member->country) != 0) {
 		refuse(reading, line,
-		       country[0] == '\0' ? "no country" : "no country of ISO 3166-1", country);
+		       country[0] == '\0' ? "the country is missing"
+					  : "unknown country (expected an ISO 3166-1 code or name)",
+		       country);
 		return 0;
 	}
-	wrong = member->name[0] == '\0'
-			? "no short name can be made of it; write one of a-z and 0-9 into a column "
-			  "\"name\""
+	wrong = member->name[0] == '\0' ? "cannot derive a short name from the title; add a "
+					  "\"name\" column (use a-z and 0-9)"
 		: is_there(all, member->name)
-			? "another row has that name; write short names into a column \"name\""
+			? "duplicate name; add unique short names in a \"name\" column"
 			: catalog_change_wrong(&change);
 	if (wrong != NULL) {
 		refuse(reading, line, wrong, member->name[0] != '\0' ? member->name : title);
@@ -227,14 +228,14 @@ static int fail(const struct reading *reading, int r, const char *why)
 
 	if (r == -ENOENT)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED,
-				       "%s: no row names the columns title and country; save the "
-				       "table as CSV, with such a first row",
+				       "%s: no header row with the columns title and country; save "
+				       "the table as CSV with this header row",
 				       reading->path);
 	if (r == -E2BIG)
-		return tools_call_fail(call, TOOLS_EXIT_FAILED,
-				       "%s: more than %d institutions, which is as many as a "
-				       "federation has members",
-				       reading->path, TOOLS_INSTITUTIONS_MAX);
+		return tools_call_fail(
+			call, TOOLS_EXIT_FAILED,
+			"%s: too many institutions (a federation can have at most %d members)",
+			reading->path, TOOLS_INSTITUTIONS_MAX);
 	return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: %s", reading->path, why);
 }
 
@@ -255,11 +256,11 @@ int tools_institutions_read(const struct tools_call *call, const char *path,
 		status = fail(&reading, r, error.text);
 	else if (reading.wrong_count > 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED,
-					 "%s: %zu of its rows cannot be used, so nothing was made; "
-					 "mend them and run this again",
+					 "%s: invalid rows: %zu; nothing was created; correct the "
+					 "rows and repeat the command",
 					 path, reading.wrong_count);
 	else if (institutions.count == 0)
-		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: no institution is in it",
+		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "%s contains no institutions",
 					 path);
 	(void)fclose(file); /* only read */
 	if (status != 0)

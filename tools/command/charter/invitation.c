@@ -45,15 +45,14 @@ static int write_letter(const struct tools_invitation *invitation,
 	r = catalog_buffer_print(
 		letter,
 		"%s\n\n"
-		"You are invited to join %s, a catalogue of datasets that its members keep "
-		"together.\nYour institution's secret key is made on your own machine and stays "
-		"there.\n\n"
-		"Install fedcat%s, and run this as one line:\n\n"
+		"You are invited to join %s, a shared catalogue of its members' datasets.\n"
+		"Your institution's secret key is created on your machine and never leaves it.\n\n"
+		"1. Install fedcat%s and run this command on one line:\n\n"
 		"    fedcat join ",
 		member->title, catalog_charter_name(invitation->charter),
-		invitation->url != NULL ? ""
-					: ", go to the directory with the file \"charter\" that "
-					  "came with this letter");
+		invitation->url != NULL
+			? ""
+			: ", go to the directory that contains the attached file \"charter\",");
 	if (r == 0)
 		r = invitation->url != NULL ? quote(invitation->url, letter)
 					    : catalog_buffer_print(letter, "charter");
@@ -65,10 +64,11 @@ static int write_letter(const struct tools_invitation *invitation,
 		r = catalog_buffer_print(
 			letter,
 			" --dir %s\n\n"
-			"It prints a request to join. Send that back as it is, and have the "
-			"fingerprint of your\nkey at hand: we compare it by telephone. Then leave "
-			"the node running, here or with\n`fedcatd --dir %s`: it begins by itself "
-			"once you are admitted.\n",
+			"2. The command prints a join request. Send it back to us unchanged.\n\n"
+			"3. Note the key fingerprint that the command prints. We will verify it\n"
+			"   with you by telephone.\n\n"
+			"4. Leave the node running, or start it with 'fedcatd --dir %s'.\n"
+			"   It synchronises automatically once you are admitted.\n",
 			member->name, member->name);
 	return r;
 }
@@ -83,7 +83,7 @@ int tools_invitation_write(const struct tools_invitation *invitation, const char
 	int r = node_datadir_path(dir, TOOLS_INVITATION_DIR, letters, ret_error);
 
 	if (r == 0 && mkdir(letters, 0755) != 0)
-		r = node_error_set(ret_error, -errno, "%s: cannot make: %s", letters,
+		r = node_error_set(ret_error, -errno, "cannot create %s: %s", letters,
 				   strerror(errno));
 	for (size_t i = 0; i < count && r == 0; i++) {
 		letter.len = 0;
@@ -102,22 +102,21 @@ int tools_invitation_write(const struct tools_invitation *invitation, const char
 void tools_invitation_explain(const struct tools_terminal *t, const char *out, const char *node,
 			      size_t count, size_t named_count)
 {
-	tools_terminal_print(t, "\n%zu more %s invited, and make their keys where they are:\n",
+	tools_terminal_print(t, "\n%zu more %s invited. Each institution creates its own keys.\n",
 			     count, count == 1 ? "institution is" : "institutions are");
-	tools_terminal_print(t, "1. Send each its letter: ");
+	tools_terminal_print(t, "1. Send each institution its invitation: ");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, out);
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, "/" TOOLS_INVITATION_DIR "/NAME.txt");
 	tools_terminal_print(t, "\n");
-	tools_terminal_say(t,
-			   "2. Save what they send back in one directory, inbox say, and compare "
-			   "fingerprints by telephone.\n3. Admit all of them at once:");
+	tools_terminal_say(
+		t, "2. Save the join requests in one directory, such as inbox, and verify each "
+		   "fingerprint by telephone.\n3. Admit all institutions with one amendment:");
 	tools_terminal_print(t, "  fedcat charter propose --admit-request inbox --online --dir ");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, node);
 	tools_terminal_print(t, "\n");
 	if (named_count > 0)
-		tools_terminal_say(
-			t,
-			"Short names that were made of titles: %zu.  Names are for ever, "
-			"so look at them before you send anything.",
-			named_count);
+		tools_terminal_say(t,
+				   "Short names derived from titles: %zu. Names are permanent, so "
+				   "check them before you send the invitations.",
+				   named_count);
 }

@@ -63,7 +63,7 @@ static int complete_url(const char *given, char ret_url[URL_BYTES], struct node_
 							    : "";
 
 	if ((size_t)snprintf(ret_url, URL_BYTES, "%s%s", given, add) >= URL_BYTES)
-		return node_error_set(error, -EINVAL, "the address has more than %d bytes",
+		return node_error_set(error, -EINVAL, "the URL is too long (limit %d bytes)",
 				      URL_BYTES - 1);
 	return 0;
 }
@@ -90,8 +90,8 @@ static int get_charter(struct source *source, struct node_error *error)
 	return node_error_set(error, r, "%s: %s",
 			      source->url[0] != '\0' ? source->url : source->name,
 			      r == -ENOMEM         ? "out of memory"
-			      : r == -EKEYREJECTED ? "is a charter that its council did not sign"
-						   : "is no federation's charter, or damaged");
+			      : r == -EKEYREJECTED ? "the charter is not signed by its council"
+						   : "not a valid charter");
 }
 
 /* Whether the federation is the one that --federation names, by its first digits. */
@@ -105,18 +105,16 @@ static int check_federation(const struct tools_call *call, struct source *source
 	catalog_hash_to_hex(catalog_charter_federation(source->charter), id);
 	if (strlen(wanted) < ID_DIGITS_MIN || strlen(wanted) > strlen(id) ||
 	    strspn(wanted, "0123456789abcdef") != strlen(wanted))
-		return tools_call_fail(
-			call, TOOLS_EXIT_USAGE,
-			"--federation \"%.70s\": the id of a federation is 64 "
-			"hexadecimal digits, of which at least the first %d are given",
-			wanted, ID_DIGITS_MIN);
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--federation \"%.70s\": expected a federation id of 64 "
+				       "hexadecimal digits, or at least its first %d digits",
+				       wanted, ID_DIGITS_MIN);
 	if (strncmp(wanted, id, strlen(wanted)) != 0)
-		return tools_call_fail(
-			call, TOOLS_EXIT_UNVERIFIED,
-			"%s is the charter of another federation, %s (%s); nothing was "
-			"made.  Ask where you have the id from, and do not join before "
-			"the two are the same",
-			source->name, id, catalog_charter_name(source->charter));
+		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
+				       "%s is the charter of another federation, %s (%s); nothing "
+				       "was created; check the id with the person who sent it, and "
+				       "do not join until the ids match",
+				       source->name, id, catalog_charter_name(source->charter));
 	source->is_known = true;
 	return 0;
 }
@@ -220,16 +218,17 @@ static int write_request(const char *dir, const struct catalog_charter *charter,
 	int r;
 
 	if (member->node_count == CATALOG_CHARTER_NODES_MAX)
-		return node_error_set(error, -E2BIG, "a member has at most 8 nodes to begin with");
+		return node_error_set(error, -E2BIG,
+				      "too many nodes in the join request (limit 8)");
 	gossip_noise_public(node, &member->nodes[member->node_count++]);
 	r = catalog_join_write(catalog_charter_federation(charter), member, secret, &request);
 	if (r == 0)
 		r = catalog_armour_write("JOIN REQUEST", catalog_buffer_span(&request), text);
 	catalog_buffer_close(&request);
 	if (r != 0)
-		return node_error_set(error, r, "the request cannot be made: %s",
-				      r == -EINVAL ? "name, title, country or address is not as "
-						     "`fedcat join --help` says"
+		return node_error_set(error, r, "cannot create the join request: %s",
+				      r == -EINVAL ? "invalid name, title, country or address; see "
+						     "'fedcat join --help'"
 						   : node_error_words(r));
 	r = node_datadir_path(dir, NODE_DATADIR_JOINING, path, error);
 	return r == 0 ? node_datadir_write(path, catalog_buffer_span(text), 0644, error) : r;
@@ -246,9 +245,9 @@ static void show_trust(const struct tools_call *call, const struct source *sourc
 	char id[CATALOG_HASH_HEX_BYTES], print[NODE_KEYFILE_FINGERPRINT_BYTES];
 
 	catalog_hash_to_hex(catalog_charter_federation(charter), id);
-	tools_terminal_print(t, "The federation is ");
+	tools_terminal_print(t, "Federation: ");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(charter));
-	tools_terminal_print(t, ", of %zu member%s, id\n  %s\nCouncil, of whom %u must sign:\n",
+	tools_terminal_print(t, " (%zu member%s), id\n  %s\nCouncil (%u must sign):\n",
 			     catalog_charter_member_count(charter),
 			     catalog_charter_member_count(charter) == 1 ? "" : "s", id,
 			     council->threshold);
@@ -258,21 +257,22 @@ static void show_trust(const struct tools_call *call, const struct source *sourc
 
 		node_keyfile_fingerprint(&council->keys[i], print);
 		tools_terminal_print(t, "  %s  %s\n", print,
-				     member != NULL ? member->name : "(no member)");
+				     member != NULL ? member->name : "(not a member key)");
 	}
 	if (source->is_known)
-		tools_terminal_print(t, "It is the one that --federation names.\n\n");
+		tools_terminal_print(t, "The id matches --federation.\n\n");
 	else if (source->is_there)
-		tools_terminal_print(t, "This directory has been in it before.\n\n");
+		tools_terminal_print(t,
+				     "The node directory already belongs to this federation.\n\n");
 	else
-		tools_terminal_say(
-			t,
-			"It is trusted on first use, because %s has it%s.  Compare its id "
-			"with somebody who is in it.\n",
-			source->name,
-			strncasecmp(source->name, "http:", 5) == 0
-				? ", which anybody on the way could have changed"
-				: "");
+		tools_terminal_say(t,
+				   "The charter from %s is trusted on first use%s. Verify the "
+				   "federation id with an existing member.\n",
+				   source->name,
+				   strncasecmp(source->name, "http:", 5) == 0
+					   ? ", but it was fetched over plain HTTP and could have "
+					     "been modified in transit"
+					   : "");
 }
 
 /* A node that knows nobody whom it can reach would wait for ever, admitted or not. */
@@ -295,14 +295,14 @@ static void warn_of_reach(const struct tools_terminal *t, const struct source *s
 		answered += tools_dial_try(&place, TOOLS_DIAL_MS) == 0;
 	}
 	if (known == 0)
-		tools_terminal_say(t, "No node's address is known here yet.  Ask a member for "
-				      "theirs, and put it into the file config:\n"
-				      "  peers = MEMBER@HOST:PORT\n");
+		tools_terminal_say(
+			t, "No node addresses are available yet. Get an address from a member and "
+			   "add it to the configuration file:\n  peers = MEMBER@HOST:PORT\n");
 	else if (tried > 0 && answered == 0 && source->seeds == 0)
 		tools_terminal_say(t,
-				   "None of the %zu nodes that were tried answers.  See that this "
-				   "machine may connect to other machines' port 7420; `fedcat "
-				   "doctor` tries again.\n",
+				   "Cannot connect to any other node (%zu tried). Check that this "
+				   "machine may connect to port 7420 on other hosts, then run "
+				   "'fedcat doctor' to test again.\n",
 				   tried);
 }
 
@@ -319,8 +319,8 @@ static void warn_of_clock(const struct tools_terminal *t, const struct source *s
 	tools_output_duration((uint64_t)llabs((long long)ahead_s), text);
 	tools_terminal_say(
 		t,
-		"This machine's clock is %s %s that of %s.  Set it right before the node "
-		"starts (timedatectl set-ntp true): what is signed carries its time.\n",
+		"This machine's clock is %s %s the clock of %s. Correct it before you start the "
+		"node (timedatectl set-ntp true), because signed entries contain timestamps.\n",
 		text, ahead_s > 0 ? "ahead of" : "behind", source->name);
 }
 
@@ -352,23 +352,23 @@ static int show(const struct tools_call *call, const struct source *source, cons
 		return status;
 	}
 	show_trust(call, source);
-	tools_terminal_print(t, "Send this to a member of the council of ");
+	tools_terminal_print(t, "Send this join request to a council member of ");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(source->charter));
 	tools_terminal_print(t,
-			     ", who runs\n  fedcat charter propose --admit-request FILE\n\n%.*s\n",
+			     ". The council member runs:\n  fedcat charter propose --admit-request "
+			     "FILE\n\n%.*s\n",
 			     (int)text->len, (const char *)text->bytes);
-	tools_terminal_say(
-		t,
-		"The council is shown the key that this asks for.  Compare by telephone; "
-		"it is\n  %s\n",
-		print);
+	tools_terminal_say(t,
+			   "The council will see the fingerprint of your member key. Confirm it by "
+			   "telephone:\n  %s\n",
+			   print);
 	warn_of_reach(t, source);
 	warn_of_clock(t, source);
 	tools_terminal_say(
 		t, "%s",
-		waits ? "This is its node now, which waits until it is admitted, and "
-			"begins.  Ctrl-C ends it; it goes on with"
-		      : "Start the node now; it waits until it is admitted, and begins:");
+		waits ? "The node is starting and will synchronise once the member is admitted. "
+			"Press Ctrl-C to stop it. To start it again, run:"
+		      : "Start the node now. It will synchronise once the member is admitted:");
 	tools_terminal_print(t, "  ");
 	tools_running_print_start(t, dir);
 	tools_terminal_print(t, "\n");
@@ -389,7 +389,7 @@ static int wait_as_node(const struct tools_call *call, const char *dir)
 		(void)execl(path, "fedcatd", "--dir", dir, (char *)NULL);
 	}
 	(void)execlp("fedcatd", "fedcatd", "--dir", dir, (char *)NULL);
-	return tools_call_fail(call, TOOLS_EXIT_FAILED, "fedcatd cannot be started: %s",
+	return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot start fedcatd: %s",
 			       strerror(errno));
 }
 
@@ -407,7 +407,8 @@ static int read_wait(const struct tools_call *call, const char *dir, bool *ret_w
 	*ret_waits = text == NULL ? is_seen : strcmp(text, "yes") == 0;
 	if (text == NULL || *ret_waits || strcmp(text, "no") == 0)
 		return 0;
-	return tools_call_fail(call, TOOLS_EXIT_USAGE, "--wait \"%.20s\": yes or no", text);
+	return tools_call_fail(call, TOOLS_EXIT_USAGE, "--wait \"%.20s\": expected yes or no",
+			       text);
 }
 
 /* Make the keys and the request; what is there already stays. */
@@ -431,8 +432,8 @@ static int make_request(const char *dir, struct source *source, struct catalog_m
 		node_keyfile_public(secret, ret_key);
 		known = catalog_charter_member_with_key(charter, ret_key);
 		if (known != NULL)
-			r = node_error_set(error, -EPERM, "%s is a member already, as %s", dir,
-					   known->name);
+			r = node_error_set(error, -EPERM, "%s already belongs to the member %s",
+					   dir, known->name);
 	}
 	if (r == 0)
 		r = write_request(dir, charter, member, secret, node, &text, error);
@@ -518,7 +519,7 @@ int tools_command_join_run(const struct tools_call *call)
 		status = read_wait(call, dir, &waits);
 	if (status == 0 && spec == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "who joins?  --as \"NAME=TITLE,country=CC\"");
+					 "--as is required; add --as \"NAME=TITLE,country=CC\"");
 	if (status == 0)
 		status = tools_charter_change_member(call, "as", spec, TOOLS_CHARTER_CHANGE_NO_KEY,
 						     &member);

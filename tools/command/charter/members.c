@@ -174,12 +174,12 @@ static int show(const struct tools_call *call, const struct catalog_value *membe
 	static const struct tools_table_column columns[] = {
 		{"Member", TOOLS_TABLE_LEFT, 0},
 		{"Title", TOOLS_TABLE_LEFT, 8},
-		{"Where", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
+		{"Country", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
 		{"Sector", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
 		{"Datasets", TOOLS_TABLE_RIGHT, 0},
-		{"Current", TOOLS_TABLE_LEFT, 0},
-		{"Marks", TOOLS_TABLE_LEFT, 0},
-		{"Runs", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
+		{"As of", TOOLS_TABLE_LEFT, 0},
+		{"Flags", TOOLS_TABLE_LEFT, 0},
+		{"Version", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
 		{"Key", TOOLS_TABLE_LEFT, 0},
 	};
 	size_t count = catalog_value_count(members);

@@ -30,7 +30,7 @@ static void print_changes(const struct tools_terminal *t, const struct catalog_c
 	if (amendment == NULL || change == NULL ||
 	    node_base64_read(catalog_value_get(motion, "amendment"), &body) != 0 ||
 	    catalog_amendment_decode_body(catalog_buffer_span(&body), amendment) != 0) {
-		tools_terminal_print(t, "  (what it changes cannot be shown here)\n");
+		tools_terminal_print(t, "  (the changes cannot be displayed)\n");
 		goto out;
 	}
 	changes = amendment->changes;
@@ -47,15 +47,15 @@ static void print_votes(const struct tools_terminal *t, const struct catalog_val
 	const struct catalog_value *voters = catalog_value_get(motion, "voters");
 
 	if (voters == NULL) {
-		tools_terminal_print(t, "It is against the charter's rules: nobody can vote for "
-					"it\n");
+		tools_terminal_print(t,
+				     "This motion violates the charter and cannot receive votes\n");
 		return;
 	}
-	tools_terminal_print(t, "%" PRId64 " of the %" PRId64 " votes that are needed",
+	tools_terminal_print(t, "Votes: %" PRId64 " of %" PRId64 " required",
 			     catalog_value_get_int(motion, "signed", 0),
 			     catalog_value_get_int(motion, "needed", 0));
 	if (catalog_value_get_bool(motion, "council_changes"))
-		tools_terminal_print(t, ", and %" PRId64 " of the %" PRId64 " of the new council",
+		tools_terminal_print(t, " (new council: %" PRId64 " of %" PRId64 ")",
 				     catalog_value_get_int(motion, "new_signed", 0),
 				     catalog_value_get_int(motion, "new_needed", 0));
 	for (size_t i = 0; i < catalog_value_count(voters); i++) {
@@ -81,7 +81,7 @@ static void print_motion(const struct tools_terminal *t, const struct catalog_ch
 		tools_terminal_print(t, ", proposed by ");
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, member);
 	}
-	tools_terminal_print(t, ", until %.10s\n", catalog_value_get_text(motion, "expires"));
+	tools_terminal_print(t, ", expires %.10s\n", catalog_value_get_text(motion, "expires"));
 	if (state[0] != '\0' && strcmp(state, "open") != 0)
 		return;
 	print_changes(t, charter, motion);
@@ -97,12 +97,11 @@ static int print_cast(const struct tools_call *call, const struct catalog_charte
 		return tools_call_print_json(call, answer);
 	print_motion(t, charter, answer);
 	if (catalog_value_get_bool(answer, "taken"))
-		tools_terminal_print(t, "It is in force.\n");
+		tools_terminal_print(t, "The amendment is in force.\n");
 	else
-		tools_terminal_print(t,
-				     "The others of the council vote for it: fedcat charter vote "
-				     "%.16s\n",
-				     catalog_value_get_text(answer, "id"));
+		tools_terminal_print(
+			t, "Other council members can vote with: fedcat charter vote %.16s\n",
+			catalog_value_get_text(answer, "id"));
 	return 0;
 }
 
@@ -184,7 +183,7 @@ int tools_command_motion_list(const struct tools_call *call)
 	for (size_t i = 0; i < catalog_value_count(motions); i++)
 		print_motion(&call->out, charter, catalog_value_at(motions, i, NULL));
 	if (catalog_value_count(motions) == 0)
-		tools_terminal_print(&call->out, "Nobody has proposed anything.\n");
+		tools_terminal_print(&call->out, "No motions.\n");
 out:
 	catalog_value_free(answer);
 	node_client_close(client);

@@ -20,9 +20,9 @@ static void try_address(const struct tools_terminal *t, const char *name, const 
 		return;
 	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, address);
 	tools_terminal_print(t,
-			     ", where the node of %s is to be, does not answer from here: %s.\n"
-			     "Ask whether the address is right and the node runs there.\n",
-			     name, r == -ENOENT ? "no such name" : node_error_words(r));
+			     " (the node of %s) is not reachable from this machine: %s.\nAsk the "
+			     "member to check the address and that the node is running.\n",
+			     name, r == -ENOENT ? "unknown host" : node_error_words(r));
 }
 
 void tools_charter_reach_warn(const struct tools_call *call, struct catalog_span changes)

@@ -74,14 +74,15 @@ static int show_node(const struct tools_call *call, const struct catalog_node_ke
 		catalog_value_free(answer);
 		return status;
 	}
-	tools_terminal_print(t, "The node's next key is %s.\n", print);
+	tools_terminal_print(t, "The new node key is %s.\n", print);
 	if (is_mirror)
-		tools_terminal_print(t,
-				     "At the node that has the member's key:\n"
-				     "  fedcat key delegate %s\n",
-				     hex);
-	tools_terminal_print(t, is_told ? "fedcatd uses it when the others know it.\n"
-					: "Start fedcatd: it uses it when the others know it.\n");
+		tools_terminal_print(
+			t, "On the node that has the member key, run:\n  fedcat key delegate %s\n",
+			hex);
+	tools_terminal_print(t, is_told ? "fedcatd will switch to the new key once its peers have "
+					  "received the delegation.\n"
+					: "Start fedcatd. It will switch to the new key once its "
+					  "peers have received the delegation.\n");
 	return 0;
 }
 
@@ -95,11 +96,10 @@ static int rotate_node(const struct tools_call *call, const char *dir)
 
 	/* fedcatd changes to the next one by itself, and may have nobody to ask. */
 	if (r == 0 && node_nodekey_look(path, &is_encrypted, &key, &error) == 0 && is_encrypted)
-		r = node_error_set(
-			&error, -EPERM,
-			"%s is under a passphrase: run `fedcat key decrypt --node` first, "
-			"and encrypt the new one when fedcatd uses it",
-			path);
+		r = node_error_set(&error, -EPERM,
+				   "%s is encrypted; run 'fedcat key decrypt --node' first, and "
+				   "encrypt the new key after fedcatd has switched to it",
+				   path);
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_KEY, path, &error);
 	if (r == 0)
@@ -153,10 +153,9 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 	if (status == 0 && !call->json)
 		tools_terminal_say(
 			&call->out,
-			"The new key is in member.key.next: keep a copy with the backups (fedcat "
-			"key backup).\nThe present one signs until the amendment is in force; then "
-			"the new one takes its place, and what was published meanwhile is to be "
-			"published again.");
+			"The new key is in member.key.next. Back it up with 'fedcat key "
+			"backup'.\nThe current key is used until the amendment is in force. After "
+			"that, publish again any changes made since this proposal.");
 	return status;
 }
 

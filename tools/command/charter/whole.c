@@ -43,12 +43,14 @@ static int report(const struct tools_call *call, const struct catalog_charter *c
 		return status;
 	}
 	if (taken == 0)
-		tools_terminal_print(&call->out, "This node knows all that is in it.\n");
-	else
 		tools_terminal_print(&call->out,
-				     "%" PRIu64 " amendment%s taken; the charter here is now that "
-				     "of amendment %" PRIu64 ".\n",
-				     taken, taken == 1 ? "" : "s", catalog_charter_number(charter));
+				     "This node already has all amendments in the file.\n");
+	else
+		tools_terminal_print(
+			&call->out,
+			"%" PRIu64 " amendment%s applied; the charter is now at amendment %" PRIu64
+			".\n",
+			taken, taken == 1 ? "" : "s", catalog_charter_number(charter));
 	return 0;
 }
 
@@ -64,9 +66,7 @@ int tools_charter_whole_submit(const struct tools_call *call, const char *path,
 	if (!catalog_hash_equal(catalog_charter_federation(own),
 				catalog_charter_federation(charter))) {
 		status = tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-					 "%s: it is the charter of another federation than this "
-					 "node's",
-					 path);
+					 "%s is the charter of another federation", path);
 		goto out;
 	}
 	while (known <= catalog_charter_number(charter) && known <= catalog_charter_number(own) &&

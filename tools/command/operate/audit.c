@@ -35,7 +35,7 @@ static void show_progress(void *arg, const struct catalog_member *member, uint64
 	tools_output_count(done, count);
 	tools_output_count(total, of);
 	if (member == NULL)
-		(void)snprintf(words, sizeof words, "the store's tables, %s rows", count);
+		(void)snprintf(words, sizeof words, "store tables, %s rows", count);
 	else
 		(void)snprintf(words, sizeof words, "%s, %s of %s entries", member->name, count,
 			       of); /* they fit */
@@ -112,21 +112,20 @@ static void print_advice(const struct audit *audit)
 	const struct tools_terminal *t = &audit->call->out;
 
 	if (!audit->report.has_bad_pages) {
-		tools_terminal_say(t, "Stop fedcatd and run `fedcat audit --repair`: it mends "
-				      "this, and what has to be fetched again comes when fedcatd "
-				      "runs.");
+		tools_terminal_say(t, "Stop fedcatd and run 'fedcat audit --repair'. Any missing "
+				      "entries are fetched when fedcatd starts again.");
 		return;
 	}
 	tools_terminal_say(
 		t,
-		"The disk or what is below it has changed the file, so see to that "
-		"first.  Then stop fedcatd, move %s/" NODE_DATADIR_STORE
-		" away, and start fedcatd: everything comes back from the other nodes.%s",
+		"The store file was corrupted by the disk or file system. Fix that problem first. "
+		"Then stop fedcatd, move %s/" NODE_DATADIR_STORE
+		" to another location, and start fedcatd to fetch all data from other nodes.%s",
 		audit->dir,
-		audit->own != NULL ? "  This member's own log does, too, as far as others hold "
-				     "it; keep what was moved away until `fedcat status` shows "
-				     "all of it."
-				   : "");
+		audit->own != NULL
+			? " This member's log is recovered only as far as other nodes have it. "
+			  "Keep the old store until 'fedcat status' shows the complete log."
+			: "");
 }
 
 static void print_trouble(const struct audit *audit)
@@ -135,7 +134,7 @@ static void print_trouble(const struct audit *audit)
 
 	if (trouble_of(audit)[0] == '\0')
 		return;
-	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "But fedcatd says");
+	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "fedcatd reports an error");
 	tools_terminal_print(t, ": ");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, trouble_of(audit));
 	tools_terminal_print(t, ".\n");
@@ -159,23 +158,21 @@ static int report(struct audit *audit)
 	} else {
 		tools_output_count(report->log_count, logs);
 		tools_output_count(report->entry_count, entries);
-		tools_terminal_text(t, TOOLS_TERMINAL_GOOD, "Good:");
+		tools_terminal_text(t, TOOLS_TERMINAL_GOOD, "No errors:");
 		tools_terminal_print(t,
-				     " %s log%s with %s entries verif%s, and so does the search "
-				     "index.\n",
-				     logs, report->log_count == 1 ? "" : "s", entries,
-				     report->log_count == 1 ? "ies" : "y");
+				     " verified %s log%s with %s entries, and the search index.\n",
+				     logs, report->log_count == 1 ? "" : "s", entries);
 		tools_output_count(report->other_count, entries);
 		if (report->other_count > 0)
 			tools_terminal_say(t,
-					   "%s of the entries are not understood by this version; "
-					   "they are kept and passed on.",
+					   "Entries not supported by this version: %s. They are "
+					   "stored and replicated.",
 					   entries);
 		if (report->is_search_partial)
-			tools_terminal_say(t,
-					   "Searches may miss listings: the search index is from "
-					   "other versions of fedcat, ICU or Snowball, or half "
-					   "made.  fedcatd makes it anew when it runs.");
+			tools_terminal_say(
+				t, "Searches may miss listings: the search index is incomplete or "
+				   "was built with another version of fedcat, ICU or Snowball. "
+				   "fedcatd rebuilds it automatically.");
 	}
 	if (!audit->call->json)
 		print_trouble(audit);
@@ -195,16 +192,16 @@ static int note_repair(struct audit *audit, const struct node_audit_repair *repa
 	audit->repair_count++;
 	if (!audit->call->json) {
 		tools_output_count(gone, count);
-		tools_terminal_print(t, "Mended (%s): ", class_of(report));
+		tools_terminal_print(t, "Repaired (%s): ", class_of(report));
 		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, report->finding.text);
 		if (gone > 0)
 			tools_terminal_print(t,
-					     ".  Entries %" PRIu64 " to %" PRIu64
-					     " of %s are fetched again when fedcatd runs.\n",
+					     ". Entries %" PRIu64 " to %" PRIu64
+					     " of %s will be fetched again when fedcatd starts.\n",
 					     repair->entries_after, repair->entries_before - 1,
 					     report->member->name);
 		else
-			tools_terminal_print(t, ".  It was made anew from what is good.\n");
+			tools_terminal_print(t, ". Rebuilt from the intact data.\n");
 		return 0;
 	}
 	one = damage_value(report);
@@ -231,10 +228,10 @@ static int mend(struct audit *audit)
 	if (r == -EPERM)
 		return tools_call_fail(
 			audit->call, TOOLS_EXIT_REFUSED,
-			"%s.  Mending it drops the last %" PRIu64
-			" entries of this member's own log and fetches them again; those that no "
-			"other node holds would be lost.  If others hold them, or there is no "
-			"better copy of the store, say --yes",
+			"%s; the repair would remove the last %" PRIu64
+			" entries of this member's log and fetch them again, so entries that no "
+			"other node has would be lost; add --yes if other nodes have them or there "
+			"is no better copy of the store",
 			report->finding.text, repair.entries_before - repair.entries_after);
 	if (r == -EIO) {
 		audit->report.has_bad_pages = true;
@@ -252,7 +249,7 @@ static int repair_all(struct audit *audit)
 
 	if (r == -EBUSY)
 		return tools_call_fail(audit->call, TOOLS_EXIT_BUSY,
-				       "%s.  To mend the store fedcatd must not run: `fedcat stop`",
+				       "%s; run 'fedcat stop' before you repair the store",
 				       error.text);
 	if (r != 0)
 		return tools_call_fail_code(audit->call, r, &error);
@@ -279,7 +276,7 @@ int tools_command_audit_run(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	if (tools_call_option(call, "yes") != NULL && !repairs)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--yes is for --repair");
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--yes requires --repair");
 	r = node_datadir_charter(audit.dir, &audit.charter, &error);
 	if (r == 0) {
 		r = node_datadir_whose(audit.dir, audit.charter, &audit.own, &error);

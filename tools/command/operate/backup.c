@@ -31,10 +31,9 @@ static int compare(const struct tools_call *call, const char *to, const struct t
 	    (copy.has_member != keys->has_member || copy.has_node != keys->has_node ||
 	     memcmp(&copy.member_key, &keys->member_key, sizeof copy.member_key) != 0 ||
 	     memcmp(&copy.node_key, &keys->node_key, sizeof copy.node_key) != 0))
-		status = tools_call_fail(call, TOOLS_EXIT_FAILED,
-					 "%s: what was read back is not what was written; do not "
-					 "rely on this copy",
-					 to);
+		status = tools_call_fail(
+			call, TOOLS_EXIT_FAILED,
+			"%s: verification of the copied keys failed; do not use this backup", to);
 	catalog_charter_free(copy.charter);
 	return status;
 }
@@ -58,7 +57,7 @@ int tools_command_backup_keys(const struct tools_call *call)
 	if (mkdir(to, 0700) != 0) {
 		status = tools_call_fail(
 			call, errno == EEXIST ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,
-			"%s: cannot make it: %s; nothing was changed", to, strerror(errno));
+			"cannot create %s: %s; nothing was changed", to, strerror(errno));
 		goto out;
 	}
 	r = tools_keys_copy(dir, to, &keys, &error);
@@ -73,12 +72,13 @@ int tools_command_backup_keys(const struct tools_call *call)
 		goto out;
 	}
 	tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, to);
-	tools_terminal_print(&call->out, " holds the charter%s%s.%s\n",
-			     keys.has_member ? ", the member's key" : "",
-			     keys.has_node ? " and the node's key" : " and no node's key",
-			     keys.has_member && !keys.is_encrypted
-				     ? "\nThe member's key is not encrypted: keep it locked away."
-				     : "");
+	tools_terminal_print(
+		&call->out, " contains the charter%s%s.%s\n",
+		keys.has_member ? ", the member key" : "",
+		keys.has_node ? " and the node key" : " and no node key",
+		keys.has_member && !keys.is_encrypted
+			? "\nThe member key is not encrypted. Store this backup securely."
+			: "");
 out:
 	catalog_charter_free(keys.charter);
 	return status;
@@ -112,9 +112,8 @@ static int make_part(const struct tools_call *call, const char *to,
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "the path is too long");
 	if (access(to, F_OK) == 0 && !tools_copy_is_one(to))
 		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-				       "%s is there, and no backup of fedcat's; nothing was "
-				       "changed.  Name a directory that is not there yet, or one "
-				       "that an earlier backup made",
+				       "%s already exists and is not a fedcat backup; nothing was "
+				       "changed; give a new directory or an earlier backup",
 				       to);
 	(void)snprintf(ret_part, NODE_DATADIR_PATH_BYTES, "%.*s" PART, (int)len, to); /* it fits */
 	r = tools_copy_remove(ret_part, &error); /* what one that was broken off has left */
@@ -122,9 +121,9 @@ static int make_part(const struct tools_call *call, const char *to,
 		return tools_call_fail_code(call, r, &error);
 	if (mkdir(ret_part, 0700) != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED,
-				       "%s: cannot make it: %s; nothing was changed", ret_part,
-				       errno == ENOENT ? "the directory that it is to be in is not "
-							 "there: make that, or mount its disk"
+				       "cannot create %s: %s; nothing was changed", ret_part,
+				       errno == ENOENT ? "the parent directory does not exist "
+							 "(create it, or mount its disk)"
 						       : strerror(errno));
 	return 0;
 }
@@ -136,7 +135,7 @@ static int take_name(const char *part, const char *to, struct node_error *error)
 	int r = 0;
 
 	if (renameat2(AT_FDCWD, part, AT_FDCWD, to, is_there ? RENAME_EXCHANGE : 0) != 0)
-		r = node_error_set(error, -errno, "%s: cannot take this name: %s", to,
+		r = node_error_set(error, -errno, "cannot rename the backup to %s: %s", to,
 				   strerror(errno));
 	if (r == 0)
 		r = node_datadir_sync_parent(to);
@@ -187,11 +186,11 @@ static int report(const struct tools_call *call, const char *to, const char *tim
 	tools_output_bytes(store_bytes(to), bytes);
 	tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, to);
 	tools_terminal_print(
-		&call->out, " holds this node as of %s: %s entries (%s), its charter%s.%s\n", when,
-		count, bytes, keys->has_member || keys->has_node ? " and its keys" : "",
+		&call->out,
+		" contains a backup of this node as of %s: %s entries (%s), the charter%s.%s\n",
+		when, count, bytes, keys->has_member || keys->has_node ? " and the keys" : "",
 		keys->has_member && !keys->is_encrypted
-			? "\nThe member's key in it is not encrypted: keep it locked "
-			  "away."
+			? "\nThe member key is not encrypted. Store this backup securely."
 			: "");
 	return 0;
 }
@@ -266,7 +265,7 @@ static void tell(const struct restore *restore)
 	tools_output_time(restore->time, when);
 	tools_output_count(restore->entries, count);
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, restore->from);
-	tools_terminal_print(t, " is ");
+	tools_terminal_print(t, " is a backup of ");
 	if (keys->member != NULL)
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, keys->member->title);
 	else
@@ -277,12 +276,13 @@ static void tell(const struct restore *restore)
 	tools_terminal_print(t, restore->has_store ? "%s entries.\n" : "no entries.\n", count);
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, restore->dir);
 	if (restore->aside[0] == '\0') {
-		tools_terminal_print(t, " has no node yet: this one goes there.\n");
+		tools_terminal_print(t, " contains no node yet; restoring the backup into it.\n");
 		return;
 	}
-	tools_terminal_print(t, " has a node already.  What is there goes to\n  ");
+	tools_terminal_print(t,
+			     " already contains a node. Restoring moves the existing files to\n  ");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, restore->aside);
-	tools_terminal_print(t, "\nand the backup takes its place.\n");
+	tools_terminal_print(t, "\nand replaces them with the backup.\n");
 }
 
 /* Where what is in the directory goes: a name that is free. */
@@ -305,7 +305,7 @@ static int move_aside(const struct restore *restore, struct node_error *error)
 	if (restore->aside[0] == '\0')
 		return 0;
 	if (mkdir(restore->aside, 0700) != 0)
-		return node_error_set(error, -errno, "%s: cannot make: %s", restore->aside,
+		return node_error_set(error, -errno, "cannot create %s: %s", restore->aside,
 				      strerror(errno));
 	return tools_copy_move(restore->dir, restore->aside, error);
 }
@@ -323,7 +323,7 @@ static int renew_store(const char *dir, struct node_error *error)
 	r = catalog_store_renew(store, incarnation);
 	catalog_store_close(store);
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: its store cannot be written to: %s", dir,
+		      : node_error_set(error, r, "cannot write to the store in %s: %s", dir,
 				       node_error_words(r));
 }
 
@@ -392,25 +392,26 @@ static void tell_what_is_missing(const struct restore *restore)
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 
 	if (catalog_charter_member_count(restore->keys.charter) > 1) {
-		tools_terminal_say(t, "It fetches what this member has published since the "
-				      "backup, and signs only then: three other members must "
-				      "answer first, or all of them if there are fewer.  If this "
-				      "member has never published, `fedcat publish "
-				      "--force-new-log` need not wait for them.");
+		tools_terminal_say(
+			t, "Before it signs, the node fetches the entries that this member has "
+			   "published since the backup. Three other members must respond first, or "
+			   "all of them if there are fewer. If this member has never published, "
+			   "use 'fedcat publish --force-new-log' to skip the wait.");
 	} else if (restore->known > 0) {
 		tools_output_count(restore->known, count);
-		tools_terminal_say(t,
-				   "This member's log has had %s entries here, and no other "
-				   "member can give back what the backup lacks: until it is back, "
-				   "nothing is signed.  `fedcat publish` names the ways on.",
-				   count);
+		tools_terminal_say(
+			t,
+			"This member's log had %s entries on this node, and there is no other "
+			"member to fetch missing entries from. Signing is blocked until they are "
+			"recovered. Run 'fedcat publish' for recovery instructions.",
+			count);
 	} else {
-		tools_terminal_say(t, "No other member can tell what was published since the "
-				      "backup: if anything was, bring it back first, from a "
-				      "mirror: fedcat bundle import FILE");
+		tools_terminal_say(t, "There is no other member to fetch newer entries from. If "
+				      "anything was published after the backup, first import it "
+				      "from a mirror: fedcat bundle import FILE");
 	}
-	tools_terminal_say(t, "The node that the backup was taken of must not run again: two that "
-			      "sign with one key fork the member's log.");
+	tools_terminal_say(t, "Do not start the original node again: two nodes that sign with the "
+			      "same key fork the member's log.");
 }
 
 static int report_restored(const struct restore *restore)
@@ -431,7 +432,7 @@ static int report_restored(const struct restore *restore)
 		catalog_value_free(answer);
 		return status;
 	}
-	tools_terminal_print(t, "Done.  Start it with  ");
+	tools_terminal_print(t, "Backup restored. Start the node with: ");
 	tools_running_print_start(t, restore->dir);
 	tools_terminal_print(t, "\n");
 	if (restore->keys.has_member)
@@ -459,8 +460,8 @@ static int replace(struct restore *restore)
 	if (status == 0 && restore->aside[0] != '\0' &&
 	    tools_call_option(restore->call, "yes") == NULL)
 		status = tools_call_fail(restore->call, TOOLS_EXIT_REFUSED,
-					 "%s has a node already; nothing was changed.  --yes "
-					 "replaces it, and keeps what is there",
+					 "%s already contains a node; nothing was changed; add "
+					 "--yes to replace it (the existing files are kept)",
 					 restore->dir);
 	if (status == 0)
 		status = carry_out(restore);

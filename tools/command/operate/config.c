@@ -32,15 +32,14 @@ static int show(const struct tools_call *call, const struct catalog_value *answe
 {
 	static const struct tools_table_column columns[] = {{"Setting", TOOLS_TABLE_LEFT, 0},
 							    {"Value", TOOLS_TABLE_LEFT, 20},
-							    {"From", TOOLS_TABLE_LEFT, 0}};
+							    {"Source", TOOLS_TABLE_LEFT, 0}};
 	const struct catalog_value *settings = catalog_value_get(answer, "settings");
 	struct tools_table *table = NULL;
 	int r = tools_table_new(columns, sizeof columns / sizeof columns[0], &table);
 
 	if (!is_running)
-		tools_terminal_print(&call->out,
-				     "No fedcatd runs here; one started from this shell would "
-				     "have:\n");
+		tools_terminal_print(&call->out, "fedcatd is not running. If started from this "
+						 "shell, it would use these settings:\n");
 	for (size_t i = 0; r == 0 && i < catalog_value_count(settings); i++) {
 		const struct catalog_value *one = catalog_value_at(settings, i, NULL);
 		const char *source = catalog_value_get_text(one, "source");

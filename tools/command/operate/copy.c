@@ -70,7 +70,7 @@ static int synchronise(const char *path, struct node_error *error)
 	if (r == 0)
 		r = node_datadir_sync_parent(path);
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: cannot synchronise: %s", path,
+		      : node_error_set(error, r, "cannot flush %s to disk: %s", path,
 				       node_error_words(r));
 }
 
@@ -89,11 +89,11 @@ static int copy_store(const char *from, const char *to, bool *ret_has_store,
 	if (r == 0)
 		r = node_datadir_path(path, "data.mdb", file, error);
 	if (r == 0 && mkdir(path, 0700) != 0)
-		r = node_error_set(error, -errno, "%s: cannot make: %s", path, strerror(errno));
+		r = node_error_set(error, -errno, "cannot create %s: %s", path, strerror(errno));
 	if (r == 0) {
 		r = catalog_store_copy(store, path);
 		if (r != 0)
-			(void)node_error_set(error, r, "%s: cannot copy the store: %s", path,
+			(void)node_error_set(error, r, "cannot copy the store to %s: %s", path,
 					     node_error_words(r));
 	}
 	catalog_store_close(store);
@@ -182,7 +182,7 @@ int tools_copy_entries(const char *path, const struct catalog_charter *charter,
 	if (r == 0)
 		*ret_entries = entries;
 	return r == 0 ? 0
-		      : node_error_set(ret_error, r, "%s: its store cannot be read: %s", path,
+		      : node_error_set(ret_error, r, "cannot read the store in %s: %s", path,
 				       node_error_words(r));
 }
 
@@ -196,7 +196,7 @@ int tools_copy_remove(const char *path, struct node_error *ret_error)
 	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
 		r = node_datadir_path(path, names[i], one, ret_error);
 		if (r == 0 && unlink(one) != 0 && errno != ENOENT)
-			r = node_error_set(ret_error, -errno, "%s: cannot remove: %s", one,
+			r = node_error_set(ret_error, -errno, "cannot remove %s: %s", one,
 					   strerror(errno));
 	}
 	if (r == 0)
@@ -204,10 +204,11 @@ int tools_copy_remove(const char *path, struct node_error *ret_error)
 	if (r == 0)
 		(void)rmdir(one); /* else the next one says why */
 	if (r == 0 && rmdir(path) != 0 && errno != ENOENT)
-		r = node_error_set(ret_error, -errno, "%s: cannot remove: %s", path,
-				   errno == ENOTEMPTY
-					   ? "there is more in it than a backup has; move that away"
-					   : strerror(errno));
+		r = node_error_set(
+			ret_error, -errno, "cannot remove %s: %s", path,
+			errno == ENOTEMPTY
+				? "it contains files that are not part of a backup; move them first"
+				: strerror(errno));
 	return r;
 }
 
@@ -236,7 +237,7 @@ int tools_copy_move(const char *path, const char *aside, struct node_error *ret_
 		if (r == 0)
 			r = node_datadir_path(aside, name, to, ret_error);
 		if (r == 0 && rename(from, to) != 0 && errno != ENOENT)
-			r = node_error_set(ret_error, -errno, "%s: cannot move it to %s: %s", from,
+			r = node_error_set(ret_error, -errno, "cannot move %s to %s: %s", from,
 					   aside, strerror(errno));
 	}
 	return r;

@@ -97,11 +97,11 @@ static void check_clock(struct doctor *doctor)
 		return; /* nothing can be said */
 	if ((clock.status & STA_UNSYNC) != 0)
 		find(doctor, STATE_WORSE, "clock",
-		     "Have it set from the network (timedatectl set-ntp true): what is signed "
-		     "carries its time.",
-		     "nothing on this machine keeps the clock right");
+		     "Enable time synchronisation (timedatectl set-ntp true), because signed "
+		     "entries contain timestamps.",
+		     "the system clock is not synchronised");
 	else
-		find(doctor, STATE_GOOD, "clock", "", "kept right from the network");
+		find(doctor, STATE_GOOD, "clock", "", "synchronised");
 }
 
 static void check_disk(struct doctor *doctor)
@@ -112,18 +112,20 @@ static void check_disk(struct doctor *doctor)
 	uint64_t free_bytes;
 
 	if (statvfs(doctor->dir, &disk) != 0) {
-		find(doctor, STATE_BAD, "disk", "Make a node there: fedcat join --help", "%s: %s",
+		find(doctor, STATE_BAD, "disk",
+		     "Create a node in this directory; see 'fedcat join --help'.", "%s: %s",
 		     doctor->dir, strerror(errno));
 		return;
 	}
 	free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
 	tools_output_bytes(free_bytes, text);
 	if (trouble[0] != '\0')
-		find(doctor, STATE_BAD, "disk", "Meanwhile the node serves what it has.", "%s",
-		     trouble);
+		find(doctor, STATE_BAD, "disk", "The node continues to serve its existing data.",
+		     "%s", trouble);
 	else if (free_bytes < TOOLS_COMMAND_HEALTH_DISK_WORSE)
 		find(doctor, free_bytes < TOOLS_COMMAND_HEALTH_DISK_BAD ? STATE_BAD : STATE_WORSE,
-		     "disk", "Make room, or move the directory to a larger disk.", "%s free", text);
+		     "disk", "Free some disk space, or move the node directory to a larger disk.",
+		     "%s free", text);
 	else
 		find(doctor, STATE_GOOD, "disk", "", "%s free", text);
 }
@@ -152,11 +154,11 @@ static void check_limits(struct doctor *doctor)
 		return; /* nothing can be said */
 	if (files.rlim_max < FILES_WANTED)
 		find(doctor, STATE_WORSE, "limits",
-		     "Raise it: ulimit -n, or LimitNOFILE= in the unit.",
-		     "a process may open %llu files only, so fedcatd takes fewer connections",
+		     "Raise the limit with 'ulimit -n', or with LimitNOFILE= in the systemd unit.",
+		     "the open file limit is only %llu, so fedcatd accepts fewer connections",
 		     (unsigned long long)files.rlim_max);
 	else
-		find(doctor, STATE_GOOD, "limits", "", "%llu open files",
+		find(doctor, STATE_GOOD, "limits", "", "up to %llu open files",
 		     (unsigned long long)files.rlim_max);
 }
 
@@ -169,10 +171,11 @@ static void check_fedcatd(struct doctor *doctor, enum tools_running running, con
 	if (running != TOOLS_RUNNING_ANSWERS || doctor->status == NULL) {
 		find(doctor, STATE_BAD, "fedcatd",
 		     running == TOOLS_RUNNING_NOT
-			     ? "Start it (systemctl start fedcatd, or fedcatd --dir DIR); `fedcatd "
-			       "--check` tells what keeps it from starting."
-			     : "See its log.  If it stays so, end its process, whose number is in "
-			       "the file lock of the node's directory, and start it again.",
+			     ? "Start fedcatd ('systemctl start fedcatd' or 'fedcatd --dir DIR'). "
+			       "If it does not start, run 'fedcatd --check'."
+			     : "Check the fedcatd log. If the problem persists, kill the process "
+			       "and start fedcatd again. The process id is in the file \"lock\" in "
+			       "the node directory.",
 		     "%s", why);
 		return;
 	}
@@ -193,7 +196,7 @@ static void check_reader(struct doctor *doctor)
 	state = catalog_value_get_text(answer, "state");
 	problem = catalog_value_get_text(answer, "problem");
 	if (strcmp(state, "confined") == 0)
-		find(doctor, STATE_GOOD, "reader", "", "confined by Landlock and seccomp");
+		find(doctor, STATE_GOOD, "reader", "", "sandboxed with Landlock and seccomp");
 	else if (strcmp(state, "unconfined") == 0)
 		find(doctor, STATE_WORSE, "reader",
 		     "Use Linux 5.13 or later with Landlock enabled (lsm=landlock,...), and allow "
@@ -202,8 +205,8 @@ static void check_reader(struct doctor *doctor)
 		     "%s", problem);
 	else if (answer != NULL)
 		find(doctor, STATE_BAD, "reader",
-		     "Without it, only plain JSON lines and single listings can be published over "
-		     "HTTP. After an upgrade, restart fedcatd.",
+		     "Without fedcat-reader, only JSON Lines and single listings can be published "
+		     "over HTTP. After an upgrade, restart fedcatd.",
 		     "%s", problem);
 	catalog_value_free(answer);
 }
@@ -227,15 +230,17 @@ static void report_unconfirmed(struct doctor *doctor, const char *member,
 	node_confirm_awaited(signing, awaited);
 	find(doctor, STATE_WORSE, "keys",
 	     catalog_value_get_bool(signing, "recovering")
-		     ? "The store was restored, empty or incomplete. Check that those members' "
-		       "nodes run and that no firewall blocks them; a member without an address "
-		       "has to connect to this node, which can take ten minutes. If they cannot, "
-		       "ask them how many entries of this log they hold (`fedcat status`), and use "
-		       "--force-new-log only if none holds more than this node."
-		     : "Ten seconds after the start, one answer is enough. Check that those "
-		       "members' nodes run and that this machine may connect to their addresses.",
+		     ? "The store is empty, incomplete or restored from a backup. Check that those "
+		       "members' nodes are running and not blocked by a firewall. A member without "
+		       "an address must connect to this node, which can take ten minutes. If that "
+		       "is not possible, ask the members how many entries of this log they have "
+		       "('fedcat status'). Use --force-new-log only if no member has more entries "
+		       "than this node."
+		     : "One confirmation is sufficient after the first ten seconds. Check that "
+		       "those members' nodes are running and that this machine may connect to "
+		       "their addresses.",
 	     "%s cannot sign yet: %" PRIu64 " of %" PRIu64
-	     " members have answered where its log stands%s",
+	     " members have confirmed the state of its log%s",
 	     member, catalog_value_get_count(signing, "answered"),
 	     catalog_value_get_count(signing, "needed"), awaited);
 }
@@ -247,22 +252,22 @@ static void check_keys(struct doctor *doctor)
 
 	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir)) {
 		find(doctor, STATE_WORSE, "keys",
-		     "Ask the member of the council to whom you sent the request. It is in the "
-		     "file joining of the node's directory.",
-		     "this member is not admitted yet: not enough of the council have signed its "
-		     "request, or the charter has not come here");
+		     "Contact the council member who received your join request. A copy of the "
+		     "request is in the file \"joining\" in the node directory.",
+		     "this member is not admitted yet: the amendment needs more council signatures "
+		     "or has not reached this node");
 		return;
 	}
 	if (member[0] == '\0' && has_published(doctor)) {
 		find(doctor, STATE_BAD, "keys",
-		     "Put member.key back from a backup and restart fedcatd. If nobody has it, "
-		     "the council has to admit a new key. If this is to be a mirror from now "
-		     "on, remove the file seen while fedcatd is stopped.",
-		     "this node has published for its member, and the member's key is gone");
+		     "Restore member.key from a backup and restart fedcatd. If there is no backup, "
+		     "the council must approve a new key. To run this node as a mirror instead, "
+		     "stop fedcatd and remove the file \"seen\".",
+		     "the member key is missing, but this node has published before");
 		return;
 	}
 	if (member[0] == '\0') {
-		find(doctor, STATE_GOOD, "keys", "", "no member's key: this node is a mirror");
+		find(doctor, STATE_GOOD, "keys", "", "no member key; this node is a mirror");
 		return;
 	}
 	if (catalog_value_type(signing) == CATALOG_VALUE_MAP &&
@@ -291,7 +296,7 @@ static void try_address(struct dialling *dialling, const char *text)
 	dialling->answered += r == 0;
 	if (r != 0)
 		(void)snprintf(dialling->last, sizeof dialling->last, "%s: %s", text,
-			       r == -ENOENT ? "no such name"
+			       r == -ENOENT ? "unknown host"
 					    : node_error_words(r)); /* cut: for people */
 }
 
@@ -346,25 +351,28 @@ static void check_dialling(struct doctor *doctor)
 	}
 	if (dialling.tried == 0)
 		find(doctor, STATE_WORSE, "peers",
-		     "Tell this node where another one is: peers = MEMBER@HOST:PORT in the file "
-		     "config.",
-		     "no other member's address is known here");
+		     "Add the address of another node to the configuration file: peers = "
+		     "MEMBER@HOST:PORT",
+		     "no addresses of other members are available");
 	else if (dialling.answered == 0)
 		find(doctor, STATE_BAD, "peers",
-		     "Their nodes may be down. If they are not, let this machine connect to those "
-		     "ports, in its firewall and that of its network.",
-		     "none of %zu other nodes answers (%s)", dialling.tried, dialling.last);
+		     "The other nodes may be down. If they are running, allow outgoing connections "
+		     "to their ports in the host and network firewalls.",
+		     "cannot connect to any other node (%zu tried; %s)", dialling.tried,
+		     dialling.last);
 	else if (own[0] == '\0' && node_datadir_is_joining(doctor->dir))
 		find(doctor, STATE_GOOD, "peers", "",
-		     "another member's node answers, and links with this one once it is admitted");
+		     "another member's node is reachable and will accept connections once this "
+		     "member is admitted");
 	else if (catalog_value_get_count(doctor->status, "uptime_s") < LINKED_S)
 		find(doctor, STATE_GOOD, "peers", "",
-		     "none is linked yet, and another member's node answers");
+		     "no peers connected yet, but another member's node is reachable");
 	else
 		find(doctor, STATE_WORSE, "peers",
-		     "This node's log says why (journalctl -u fedcatd): another program listens "
-		     "there, or a node of another federation, or theirs does not know this one.",
-		     "something answers where other nodes are, and no link comes of it");
+		     "Check the fedcatd log ('journalctl -u fedcatd'). The address may belong to "
+		     "another program or another federation, or the peer may not recognise this "
+		     "node's key.",
+		     "a peer address is reachable, but no peer connection was established");
 }
 
 static void check_peers(struct doctor *doctor)
@@ -374,7 +382,8 @@ static void check_peers(struct doctor *doctor)
 	size_t in = 0, linked = 0;
 
 	if (is_member && catalog_value_count(catalog_value_get(doctor->status, "members")) == 1) {
-		find(doctor, STATE_GOOD, "peers", "", "a federation of one: nobody to link with");
+		find(doctor, STATE_GOOD, "peers", "",
+		     "no peers needed; the federation has only one member");
 		return;
 	}
 	for (size_t i = 0; i < catalog_value_count(peers); i++) {
@@ -388,8 +397,7 @@ static void check_peers(struct doctor *doctor)
 	if (linked == 0)
 		check_dialling(doctor);
 	else
-		find(doctor, STATE_GOOD, "peers", "", "%zu linked, %zu of them called this node",
-		     linked, in);
+		find(doctor, STATE_GOOD, "peers", "", "%zu connected (%zu incoming)", linked, in);
 }
 
 /* Whether others can call this node, as far as can be told from here. */
@@ -405,25 +413,27 @@ static void check_address(struct doctor *doctor)
 		return;
 	if (node_config_is_loopback(&address)) {
 		find(doctor, STATE_WORSE, "address",
-		     "That is enough while others can be called. To be called, say listen = "
-		     "0.0.0.0:7420 and address = NAME:7420 in the file config, and open the port.",
-		     "no other machine can call this node: it listens on %s", listen);
+		     "This is sufficient if this node can connect to other nodes. To accept "
+		     "connections, set listen = 0.0.0.0:7420 and address = NAME:7420 in the "
+		     "configuration file, and open the port in the firewall.",
+		     "not reachable from other machines: listening on %s", listen);
 		return;
 	}
 	(void)snprintf(first, sizeof first, "%.*s", (int)strcspn(named, ","), named); /* it fits */
 	if (first[0] == '\0' || node_config_place(first, &place, NULL) != 0) {
-		find(doctor, STATE_GOOD, "address", "", "it listens on %s", listen);
+		find(doctor, STATE_GOOD, "address", "", "listening on %s", listen);
 		return;
 	}
 	r = tools_dial_try(&place, TOOLS_DIAL_MS);
 	if (r == 0)
-		find(doctor, STATE_GOOD, "address", "", "%s answers", first);
+		find(doctor, STATE_GOOD, "address", "", "%s is reachable", first);
 	else
 		find(doctor, STATE_WORSE, "address",
-		     "Open the port in the firewall. Some networks let nobody inside call their "
-		     "own outer address: then ask another member to try.",
-		     "%s, which others are told, does not answer from here: %s", first,
-		     r == -ENOENT ? "no such name" : node_error_words(r));
+		     "Open the port in the firewall. Some networks block connections from inside "
+		     "to their own public address; in that case, ask another member to test the "
+		     "address.",
+		     "the advertised address %s is not reachable from this machine: %s", first,
+		     r == -ENOENT ? "unknown host" : node_error_words(r));
 }
 
 /* --- the reverse proxy ---------------------------------------------------------------------- */
@@ -456,26 +466,27 @@ static const char *proxy_advice(int code)
 {
 	switch (code) {
 	case -EKEYREJECTED:
-		return "Renew the certificate and have the proxy load it: systemctl reload nginx. "
-		       "If an authority of your own has signed it, have this machine know that: "
-		       "update-ca-certificates.";
+		return "Renew the certificate and reload the proxy ('systemctl reload nginx'). If "
+		       "you use a private certificate authority, install its certificate on this "
+		       "machine ('update-ca-certificates').";
 	case -ENXIO:
-		return "Have the DNS lead that name to the proxy, or correct public-url in the "
-		       "file config.";
+		return "Point the DNS name to the proxy, or correct public-url in the "
+		       "configuration file.";
 	case -ECONNREFUSED:
 	case -ETIMEDOUT:
-		return "Start the proxy (systemctl status nginx says why it does not run), and let "
-		       "its port through the firewall.";
+		return "Start the proxy (check 'systemctl status nginx'), and open its port in the "
+		       "firewall.";
 	default:
-		return "See docs/operating.md, \"Behind a reverse proxy\": it has to pass requests "
-		       "on to the address of http, with their Host.";
+		return "The proxy must forward requests, with their Host header, to the address in "
+		       "the http setting. See docs/reference/reverse-proxy.md.";
 	}
 }
 
 /* The sentence without what it advises whoever fetches a file. */
 static void leave_out_advice(struct node_error *error)
 {
-	static const char *const advice[] = {"; check the address", ".  If an authority"};
+	static const char *const advice[] = {"; check the URL",
+					     "; for a private certificate authority"};
 
 	for (size_t i = 0; i < sizeof advice / sizeof advice[0]; i++) {
 		char *at = strstr(error->text, advice[i]);
@@ -502,15 +513,16 @@ static void check_proxy(struct doctor *doctor)
 		return;
 	}
 	if (!is_ours(doctor, &text))
-		find(doctor, STATE_BAD, "proxy", "Correct public-url, or what the proxy passes on.",
+		find(doctor, STATE_BAD, "proxy", "Correct public-url or the proxy configuration.",
 		     "%s is not a node of this federation", url);
 	else
-		find(doctor, STATE_GOOD, "proxy", "", "%s answers", url);
+		find(doctor, STATE_GOOD, "proxy", "", "%s is reachable", url);
 	text.len = 0;
 	if (fetch(doctor, "/metrics", &text, &error) == 0)
 		find(doctor, STATE_WORSE, "proxy",
-		     "Have the proxy answer /metrics with 404; Prometheus asks the node itself.",
-		     "%s/metrics is there for everybody", url);
+		     "Configure the proxy to return 404 for /metrics, and let Prometheus connect "
+		     "to the node directly.",
+		     "%s/metrics is publicly accessible", url);
 	catalog_buffer_close(&text);
 }
 

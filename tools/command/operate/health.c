@@ -97,12 +97,12 @@ static void check_disk(const char *dir, struct finding *findings)
 	free_bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
 	tools_output_bytes(free_bytes, text);
 	if ((disk.f_flag & ST_RDONLY) != 0)
-		found(findings, CHECK_DISK, STATE_UNHEALTHY, "the disk of %s is read only", dir);
+		found(findings, CHECK_DISK, STATE_UNHEALTHY, "the file system of %s is read-only",
+		      dir);
 	else if (free_bytes < TOOLS_COMMAND_HEALTH_DISK_BAD)
 		found(findings, CHECK_DISK, STATE_UNHEALTHY,
-		      free_bytes < NOTHING_FITS
-			      ? "%s free on the disk of %s: nothing more can be stored"
-			      : "only %s free on the disk of %s: make room before it is full",
+		      free_bytes < NOTHING_FITS ? "%s free on the disk of %s: the disk is full"
+						: "only %s free on the disk of %s; free some space",
 		      text, dir);
 	else if (free_bytes < TOOLS_COMMAND_HEALTH_DISK_WORSE)
 		found(findings, CHECK_DISK, STATE_DEGRADED, "%s free on the disk of %s", text, dir);
@@ -135,13 +135,14 @@ static void check_logs(const struct catalog_value *answer, struct finding *findi
 
 		if (bad && strcmp(name, own) == 0)
 			found(findings, CHECK_LOGS, STATE_DEGRADED,
-			      "this member's own log, %s, is marked as %s: nothing can be "
-			      "published; see `fedcat fork show %s` and ask the council",
+			      "this member's log (%s) is marked as %s, so publishing is blocked; "
+			      "see 'fedcat fork show %s' and contact the council",
 			      name, state, name);
 		else if (catalog_value_get_bool(member, "old") && strcmp(name, own) == 0)
 			found(findings, CHECK_LOGS, STATE_DEGRADED,
-			      "this node has not said for two days that the log of %s is its "
-			      "newest, and others warn of it: it has no key, or waits to sign",
+			      "this node has not signed an attestation for %s in two days, so "
+			      "other nodes report the log as stale; the member key is missing, or "
+			      "the log state is not confirmed yet",
 			      name);
 		else if (bad)
 			add_name(&marked, name);
@@ -157,10 +158,10 @@ static void check_logs(const struct catalog_value *answer, struct finding *findi
 		      marked.text);
 	if (old.count > 0)
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "not heard of for two days: %s; their nodes are down, their clocks are "
-		      "behind, or their news do not come through",
+		      "no attestation for two days from %s; the node may be down or unreachable, "
+		      "or its clock may be behind",
 		      old.text);
-	found(findings, CHECK_LOGS, STATE_OK, "%zu %s complete, %zu on their way", complete,
+	found(findings, CHECK_LOGS, STATE_OK, "%zu %s complete, %zu partial", complete,
 	      complete == 1 ? "log" : "logs", partial);
 }
 
@@ -172,12 +173,12 @@ static void check_standing(const struct catalog_value *answer, struct finding *f
 
 	if (strcmp(standing, "expelled") == 0)
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%s is expelled from the federation: other nodes take nothing from this one, "
-		      "and do not let it in",
+		      "%s has been expelled from the federation; other nodes reject this node's "
+		      "entries and connections",
 		      own);
 	else if (strcmp(standing, "suspended") == 0)
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%s is suspended: it can publish nothing until the council readmits it", own);
+		      "%s is suspended and cannot publish until the council readmits it", own);
 }
 
 /* Other members' nodes may yet give back what a store has lost. */
@@ -192,8 +193,9 @@ static void check_lost(const struct catalog_value *answer, struct finding *findi
 	    (catalog_value_count(catalog_value_get(answer, "members")) == 1 ||
 	     catalog_value_get_count(answer, "uptime_s") >= TOOLS_COMMAND_HEALTH_START_S))
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%" PRIu64 " entries of this member's own log are not in the store any more, "
-		      "and nothing is signed before they are back: `fedcat publish` says how",
+		      "%" PRIu64
+		      " entries of this member's log are missing from the store, so signing is "
+		      "blocked; run 'fedcat publish' for recovery instructions",
 		      lost);
 }
 
@@ -207,9 +209,9 @@ static void check_fetching(const struct catalog_value *answer, struct finding *f
 
 	if (still_s >= TOOLS_COMMAND_HEALTH_STILL_S)
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%" PRIu64 " entries are known of and lacking, and none has come for %" PRIu64
-		      " minutes: the linked nodes do not have them, or do not send them; see "
-		      "`fedcat status`",
+		      "%" PRIu64 " entries are pending, and none has arrived for %" PRIu64
+		      " minutes; the connected peers do not have them or are not sending them; see "
+		      "'fedcat status'",
 		      catalog_value_get_count(fetching, "entries"), still_s / 60);
 }
 
@@ -224,15 +226,15 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
 	if (linked == 0 && members > 1 && !starting)
 		found(findings, CHECK_PEERS, STATE_DEGRADED,
-		      "no other node is linked: what is here is served, and gets older");
+		      "no peers connected; the catalogue is served but not updated");
 	else if (!starting && catalog_value_type(signing) == CATALOG_VALUE_MAP &&
 		 !catalog_value_get_bool(signing, "confirmed"))
 		found(findings, CHECK_PEERS, STATE_DEGRADED,
 		      "this member cannot publish yet: %" PRIu64 " of %" PRIu64
-		      " members have answered where its log stands",
+		      " members have confirmed the state of its log",
 		      catalog_value_get_count(signing, "answered"),
 		      catalog_value_get_count(signing, "needed"));
-	found(findings, CHECK_PEERS, STATE_OK, "%zu %s linked", linked,
+	found(findings, CHECK_PEERS, STATE_OK, "%zu %s connected", linked,
 	      linked == 1 ? "node" : "nodes");
 }
 
@@ -242,10 +244,10 @@ static void check_http(const struct catalog_value *answer, struct finding *findi
 
 	if (catalog_value_get_bool(http, "full"))
 		found(findings, CHECK_FEDCATD, STATE_DEGRADED,
-		      "all %" PRIu64 " HTTP connections were taken in the last ten minutes; since "
-		      "the start %" PRIu64 " requests were refused and %" PRIu64
-		      " slow clients disconnected; limit in the reverse proxy how many one client "
-		      "may have",
+		      "the limit of %" PRIu64 " HTTP connections was reached in the last ten "
+					      "minutes (since start-up: %" PRIu64
+		      " requests refused, %" PRIu64 " slow clients disconnected); limit the "
+						    "connections per client in the reverse proxy",
 		      catalog_value_get_count(http, "connections_max"),
 		      catalog_value_get_count(http, "refused"),
 		      catalog_value_get_count(http, "slow"));
@@ -269,10 +271,9 @@ static void check_clock(const struct catalog_value *answer, struct finding *find
 	end_list(&ahead);
 	if (ahead.count > 0)
 		found(findings, CHECK_CLOCK, STATE_DEGRADED,
-		      "signed in what this machine takes for the future: %s; its clock or theirs "
-		      "is wrong",
+		      "timestamps from %s are in the future; check the clocks of both machines",
 		      ahead.text);
-	found(findings, CHECK_CLOCK, STATE_OK, "nobody is ahead of it");
+	found(findings, CHECK_CLOCK, STATE_OK, "no timestamps in the future");
 }
 
 /* --- asking -------------------------------------------------------------------------------- */
@@ -285,8 +286,8 @@ static struct catalog_value *ask(const char *dir, struct finding *findings)
 
 	switch (tools_running_ask(dir, "status", &answer, &error)) {
 	case TOOLS_RUNNING_NOT:
-		found(findings, CHECK_FEDCATD, STATE_UNHEALTHY, "%s; start it, and see its log",
-		      error.text);
+		found(findings, CHECK_FEDCATD, STATE_UNHEALTHY,
+		      "%s; start fedcatd and check its log", error.text);
 		break;
 	case TOOLS_RUNNING_SILENT:
 		found(findings, CHECK_FEDCATD, STATE_UNHEALTHY, "%s", error.text);
@@ -378,10 +379,10 @@ static void on_alarm(int number)
 /* End with a sentence when fedcatd hangs, since nobody waits for a health check. */
 static void limit_time(const struct tools_call *call, unsigned long timeout_s)
 {
-	static const char plain[] = "unhealthy: fedcatd does not answer in time\n";
+	static const char plain[] = "unhealthy: fedcatd did not respond in time\n";
 	static const char json[] =
 		"{\"checks\":[{\"check\":\"fedcatd\",\"state\":\"unhealthy\",\"text\":\"fedcatd "
-		"does not answer in time\"}],\"health\":\"unhealthy\"}\n";
+		"did not respond in time\"}],\"health\":\"unhealthy\"}\n";
 
 	too_late = call->json ? json : plain;
 	(void)signal(SIGALRM, on_alarm); /* fails for no signal that there is */

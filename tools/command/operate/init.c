@@ -27,8 +27,8 @@ static int read_terms(const struct tools_call *call, struct catalog_buffer *byte
 
 	if (path == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "which federation?  Name its charter: fedcat init --charter "
-				       "FILE.  To found one: fedcat federation create --help");
+				       "--charter FILE is required; to create a new federation, "
+				       "see 'fedcat federation create --help'");
 	r = node_datadir_read(path, NODE_DATADIR_CHARTER_MAX, bytes, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
@@ -37,10 +37,9 @@ static int read_terms(const struct tools_call *call, struct catalog_buffer *byte
 		return tools_call_fail(
 			call, r == -EKEYREJECTED ? TOOLS_EXIT_UNVERIFIED : TOOLS_EXIT_FAILED,
 			"%s: %s", path,
-			r == -EKEYREJECTED ? "its council did not sign it; ask for "
-					     "the charter again"
-					   : "is no charter that this fedcat reads; "
-					     "ask for the file again");
+			r == -EKEYREJECTED
+				? "the charter is not signed by its council; get a new copy"
+				: "not a valid charter for this version of fedcat; get a new copy");
 	*ret_member = NULL;
 	if (key_path == NULL)
 		return 0;
@@ -50,8 +49,8 @@ static int read_terms(const struct tools_call *call, struct catalog_buffer *byte
 	*ret_member = catalog_charter_member_with_key(*ret_charter, &key);
 	if (*ret_member == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s: no member of \"%s\" has this key; is it for another "
-				       "federation?",
+				       "%s: no member of \"%s\" has this key; check that the key "
+				       "belongs to this federation",
 				       key_path, catalog_charter_name(*ret_charter));
 	return 0;
 }
@@ -156,29 +155,28 @@ static int show(const struct tools_call *call, const struct catalog_charter *cha
 		return status;
 	}
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, dir);
-	tools_terminal_print(t, " is a node of ");
+	tools_terminal_print(t, " is now a node of ");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(charter));
 	tools_terminal_print(t, " (federation %.16s)", id);
 	if (member != NULL)
-		tools_terminal_print(t, ", and publishes as %s.\n", member->name);
+		tools_terminal_print(t, " and publishes as %s.\n", member->name);
 	else
-		tools_terminal_print(t, ": a mirror.\n");
+		tools_terminal_print(t, " and runs as a mirror.\n");
 	if (!own->is_known)
 		tools_terminal_say(
 			t,
-			"Other nodes refuse it until its member names its key, by "
-			"`fedcat key delegate`:\n"
-			"  %s%s",
+			"Other nodes reject this node until a member authorises its node key with "
+			"'fedcat key delegate':\n  %s%s",
 			hex,
-			member != NULL ? "\nIf this is to be the member's only node, bring its "
-					 "node.key from before, or see \"Back up and restore\" in "
-					 "docs/operating.md."
+			member != NULL ? "\nIf this will be the member's only node, copy node.key "
+					 "from the previous node, or see docs/reference/backup.md."
 				       : "");
 	if (member != NULL && catalog_charter_member_count(charter) == 1)
-		tools_terminal_say(t, "No other member can tell where its log stands: if it has "
-				      "published before, bring that back first, from a mirror or a "
-				      "backup: fedcat bundle import FILE");
-	tools_terminal_print(t, "Start it: ");
+		tools_terminal_say(t,
+				   "There is no other member to confirm the state of this member's "
+				   "log. If the member has published before, first import its log "
+				   "from a mirror or a backup: fedcat bundle import FILE");
+	tools_terminal_print(t, "Start the node with: ");
 	tools_running_print_start(t, dir);
 	tools_terminal_print(t, "\n");
 	return 0;

@@ -83,19 +83,20 @@ static int show(const struct tools_call *call, const struct tools_keys *keys)
 				 (const char *[2]){member_hex, node_hex});
 	if (keys->has_member)
 		show_key(call, "Member key", member_print, member_hex, keys->member,
-			 "the charter does not name it");
+			 "not in the charter");
 	else
-		tools_terminal_print(t, "Member key  none: a mirror\n");
+		tools_terminal_print(t, "Member key  none (mirror)\n");
 	if (keys->has_member)
 		tools_terminal_print(t, "            %s\n",
-				     keys->is_encrypted ? "under a passphrase" : "not encrypted");
+				     keys->is_encrypted ? "encrypted with a passphrase"
+							: "not encrypted");
 	if (keys->has_node)
 		show_key(call, "Node key  ", node_print, node_hex, keys->node_member,
-			 "not in the charter; fedcat nodes shows whom members' logs name");
+			 "not in the charter; 'fedcat nodes' lists delegated keys");
 	else
-		tools_terminal_print(t, "Node key    none yet: fedcatd makes one\n");
+		tools_terminal_print(t, "Node key    none yet; fedcatd creates it at start-up\n");
 	if (keys->has_node && keys->is_node_encrypted)
-		tools_terminal_print(t, "            under a passphrase\n");
+		tools_terminal_print(t, "            encrypted with a passphrase\n");
 	return 0;
 }
 
@@ -174,8 +175,8 @@ int tools_command_key_make(const struct tools_call *call)
 		return status;
 	}
 	tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, path);
-	tools_terminal_print(&call->out, " is a %s's key, %s:\n%s\n", is_member ? "member" : "node",
-			     print, hex);
+	tools_terminal_print(&call->out, " contains a new %s key with fingerprint %s:\n%s\n",
+			     is_member ? "member" : "node", print, hex);
 	return 0;
 }
 
@@ -189,8 +190,9 @@ static int tell(const struct tools_call *call, const char *path, bool is_encrypt
 
 	if (!call->json) {
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, path);
-		tools_terminal_print(&call->out, is_encrypted ? " is under the passphrase now.\n"
-							      : " is in clear now.\n");
+		tools_terminal_print(&call->out,
+				     is_encrypted ? " is now encrypted with the passphrase.\n"
+						  : " is now unencrypted.\n");
 		return 0;
 	}
 	answer = catalog_value_new_map();

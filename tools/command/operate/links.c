@@ -132,7 +132,7 @@ static int gather(struct links *links, struct node_client *client)
 	if (member == NULL)
 		status = tools_call_fail(
 			links->call, TOOLS_EXIT_REFUSED,
-			"this node has no member's key, so no listings are its own");
+			"this node has no member key, so it has no listings to check");
 	while (status == 0) {
 		struct catalog_value *request = tools_call_request("export");
 		const struct catalog_value *items;
@@ -242,7 +242,7 @@ static void show_progress(void *arg, size_t done)
 	if (!showing->is_shown)
 		return;
 	tools_output_count(done, count);
-	(void)snprintf(words, sizeof words, "%s addresses", count);
+	(void)snprintf(words, sizeof words, "%s URLs", count);
 	tools_progress_update(&showing->progress, done, showing->total, words,
 			      tools_progress_now_ms());
 }
@@ -413,8 +413,8 @@ static int print_table(const struct links *links)
 	static const struct tools_table_column columns[] = {{"Listing", TOOLS_TABLE_LEFT, 12},
 							    {"Title", TOOLS_TABLE_LEFT, 12},
 							    {"Since", TOOLS_TABLE_LEFT, 0},
-							    {"What", TOOLS_TABLE_LEFT, 20},
-							    {"Address", TOOLS_TABLE_LEFT, 20}};
+							    {"Problem", TOOLS_TABLE_LEFT, 20},
+							    {"URL", TOOLS_TABLE_LEFT, 20}};
 	const struct tools_terminal *t = &links->call->out;
 	struct tools_table *table = NULL;
 	char total[TOOLS_OUTPUT_TEXT_BYTES];
@@ -429,11 +429,11 @@ static int print_table(const struct links *links)
 	if (r != 0)
 		return out_of_memory(links);
 	if (told > SHOWN_MAX)
-		tools_terminal_print(t, "... and %zu more; --output FILE.csv has them all\n",
+		tools_terminal_print(t,
+				     "... and %zu more; use --output FILE.csv for the full list\n",
 				     told - SHOWN_MAX);
 	tools_output_count(links->address_count, total);
-	tools_terminal_print(t,
-			     "%s%s address%s: %zu good, %zu dead, %zu doubtful, %zu not asked.\n",
+	tools_terminal_print(t, "%s%s URL%s: %zu good, %zu dead, %zu doubtful, %zu not checked.\n",
 			     told > 0 ? "\n" : "", total, links->address_count == 1 ? "" : "es",
 			     links->counts[TOOLS_LINK_GOOD], links->counts[TOOLS_LINK_DEAD],
 			     links->counts[TOOLS_LINK_DOUBTFUL], links->counts[TOOLS_LINK_UNASKED]);
@@ -448,12 +448,11 @@ static int tell(const struct links *links, int r)
 		status = links->call->json ? print_json(links) : print_table(links);
 	if (status != 0 || r == 0)
 		return status;
-	return r == -EINTR
-		       ? tools_call_fail(links->call, TOOLS_EXIT_INTERRUPTED,
-					 "interrupted: the rest was not asked")
-		       : tools_call_fail(links->call, TOOLS_EXIT_BUSY,
-					 "the time is over, and the rest was not asked: give more "
-					 "with --max-seconds");
+	return r == -EINTR ? tools_call_fail(links->call, TOOLS_EXIT_INTERRUPTED,
+					     "interrupted; the remaining URLs were not checked")
+			   : tools_call_fail(links->call, TOOLS_EXIT_BUSY,
+					     "time limit reached; the remaining URLs were not "
+					     "checked; increase --max-seconds");
 }
 
 /* --- in all ---------------------------------------------------------------------------------- */

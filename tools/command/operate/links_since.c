@@ -15,7 +15,7 @@ static int path_of(const struct tools_call *call, char ret_path[NODE_DATADIR_PAT
 
 	return tools_call_dir(call, dir) == 0
 		       ? node_datadir_path(dir, NODE_DATADIR_LINKS, ret_path, error)
-		       : node_error_set(error, -EINVAL, "there is no directory for it");
+		       : node_error_set(error, -EINVAL, "no node directory");
 }
 
 struct catalog_value *tools_links_since_load(const struct tools_call *call)
@@ -50,6 +50,6 @@ void tools_links_since_keep(const struct tools_call *call, const struct catalog_
 	catalog_buffer_close(&text);
 	if (r != 0)
 		tools_terminal_print(&call->err,
-				     "fedcat: since when links are dead is not kept (%s)\n",
+				     "fedcat: cannot save the dates of broken links: %s\n",
 				     error.text);
 }

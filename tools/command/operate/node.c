@@ -62,9 +62,9 @@ static int add_row(struct tools_table *table, const struct catalog_value *node)
 static int show_nodes(const struct tools_call *call, const struct catalog_value *nodes)
 {
 	static const struct tools_table_column columns[] = {
-		{"Member", TOOLS_TABLE_LEFT, 8}, {"Key", TOOLS_TABLE_LEFT, 0},
-		{"Role", TOOLS_TABLE_LEFT, 0},   {"State", TOOLS_TABLE_LEFT, 0},
-		{"Until", TOOLS_TABLE_LEFT, 0},  {"Addresses", TOOLS_TABLE_LEFT, 10}};
+		{"Member", TOOLS_TABLE_LEFT, 8},  {"Key", TOOLS_TABLE_LEFT, 0},
+		{"Role", TOOLS_TABLE_LEFT, 0},    {"State", TOOLS_TABLE_LEFT, 0},
+		{"Expires", TOOLS_TABLE_LEFT, 0}, {"Addresses", TOOLS_TABLE_LEFT, 10}};
 	struct tools_table *table = NULL;
 	int r = tools_table_new(columns, sizeof columns / sizeof *columns, &table);
 
@@ -128,15 +128,15 @@ static int show_named(const struct tools_call *call, const struct catalog_value 
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_value_get_text(node, "fingerprint"));
 	if (strcmp(catalog_value_get_text(node, "state"), "withdrawn") == 0)
 		tools_terminal_print(t,
-				     " is %swithdrawn: others refuse it when they have this "
-				     "entry.\n",
+				     " is %swithdrawn. Other nodes reject this key once they "
+				     "receive the entry.\n",
 				     catalog_value_get_bool(node, "changed") ? "" : "already ");
 	else
-		tools_terminal_print(t, " is a node (%s) of %s until %.10s, %s%s.\n",
+		tools_terminal_print(t, " is authorised as a node (%s) of %s until %.10s, %s%s.\n",
 				     catalog_value_get_text(node, "role"),
 				     catalog_value_get_text(node, "member"),
 				     catalog_value_get_text(node, "expires"),
-				     addresses.len > 1 ? "at " : "and only dials",
+				     addresses.len > 1 ? "at " : "for outgoing connections only",
 				     (const char *)addresses.bytes);
 	catalog_buffer_close(&addresses);
 	return 0;
@@ -170,7 +170,7 @@ int tools_command_node_delegate(const struct tools_call *call)
 
 	if (status == 0 && has_none && tools_call_option(call, "address") != NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "--address and --no-address: which of the two?");
+					 "--address cannot be combined with --no-address");
 	if (status != 0)
 		return status;
 	request = tools_call_request("node-name");

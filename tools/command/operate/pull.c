@@ -22,8 +22,9 @@ void tools_command_pull_estimate(const struct catalog_value *fetching,
 		return;
 	}
 	tools_output_duration(catalog_value_get_count(fetching, "seconds"), time);
-	(void)snprintf(ret_text, TOOLS_COMMAND_PULL_BYTES, "%s %s, about %s, %s at this rate",
-		       entries, count == 1 ? "entry" : "entries", bytes, time); /* likewise */
+	(void)snprintf(ret_text, TOOLS_COMMAND_PULL_BYTES,
+		       "%s %s, about %s, %s at the current rate", entries,
+		       count == 1 ? "entry" : "entries", bytes, time); /* likewise */
 }
 
 /* Ask whoever sits there.  Returns whether it is to be fetched. */
@@ -51,9 +52,9 @@ int tools_command_pull_run(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	if (!node_client_running(client)) {
-		status = tools_call_fail(call, TOOLS_EXIT_FAILED,
-					 "no fedcatd runs in this directory, and nothing else "
-					 "fetches; start it first");
+		status = tools_call_fail(
+			call, TOOLS_EXIT_FAILED,
+			"fedcatd is not running in this node directory; start fedcatd first");
 		goto out;
 	}
 	status = tools_call_ask(call, client, tools_call_request("status"), &status_answer);
@@ -67,9 +68,10 @@ int tools_command_pull_run(const struct tools_call *call)
 	if (status == 0 && call->json)
 		status = tools_call_print_json(call, fetching);
 	else if (status == 0 && catalog_value_get_count(fetching, "entries") == 0)
-		tools_terminal_print(&call->out, "Nothing is lacking.\n");
+		tools_terminal_print(&call->out, "No pending entries.\n");
 	else if (status == 0)
-		tools_terminal_print(&call->out, "Fetching %s; fedcat status shows what is left.\n",
+		tools_terminal_print(&call->out,
+				     "Fetching %s; run 'fedcat status' to see the progress.\n",
 				     estimate);
 out:
 	catalog_value_free(answer);

@@ -25,7 +25,7 @@ enum tools_running tools_running_ask(const char *dir, const char *op,
 
 	*ret_answer = NULL;
 	if (r == -ENOENT || r == -ECONNREFUSED) {
-		(void)node_error_set(ret_error, r, "no fedcatd runs in %s", dir);
+		(void)node_error_set(ret_error, r, "fedcatd is not running in %s", dir);
 		return TOOLS_RUNNING_NOT;
 	}
 	if (r == 0) {
@@ -39,7 +39,7 @@ enum tools_running tools_running_ask(const char *dir, const char *op,
 	if (r == 0)
 		r = node_channel_receive(channel, &reply);
 	if (r != 0) {
-		(void)node_error_set(ret_error, r, "the fedcatd of %s does not answer: %s", dir,
+		(void)node_error_set(ret_error, r, "fedcatd in %s is not responding: %s", dir,
 				     node_error_words(r));
 	} else {
 		running = TOOLS_RUNNING_ANSWERS;

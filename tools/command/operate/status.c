@@ -72,23 +72,24 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 		return;
 	node_confirm_awaited(signing, awaited);
 	label(t, "Signing");
-	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not yet");
+	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not ready");
 	if (catalog_value_get_count(signing, "lost") > 0 &&
 	    catalog_value_get_count(signing, "answered") >=
 		    catalog_value_get_count(signing, "needed"))
 		tools_terminal_print(t,
-				     "; %" PRIu64 " entries of this node's own log are not in its "
-				     "store any more: `fedcat publish` says how to bring them "
-				     "back\n",
+				     "; %" PRIu64
+				     " entries of this member's log are missing from the store; "
+				     "run 'fedcat publish' for recovery instructions\n",
 				     catalog_value_get_count(signing, "lost"));
 	else if (is_running)
 		tools_terminal_print(t,
 				     "; %" PRIu64 " of %" PRIu64
-				     " members have answered where this node's own log stands%s\n",
+				     " members have confirmed the state of this member's log%s\n",
 				     catalog_value_get_count(signing, "answered"),
 				     catalog_value_get_count(signing, "needed"), awaited);
 	else
-		tools_terminal_print(t, "; fedcatd asks the other members first\n");
+		tools_terminal_print(
+			t, "; fedcatd must first confirm the log state with other members\n");
 }
 
 /* Only if our member may not publish. */
@@ -98,13 +99,13 @@ static void show_standing(const struct tools_terminal *t, const struct catalog_v
 
 	if (standing[0] == '\0' || strcmp(standing, "member") == 0)
 		return;
-	label(t, "Standing");
+	label(t, "Membership");
 	tools_terminal_text(t, TOOLS_TERMINAL_BAD, standing);
 	tools_terminal_print(t, strcmp(standing, "expelled") == 0
-					? " by the council: other nodes take nothing from this "
-					  "one, and do not let it in\n"
-					: " by the council: this node reads on, and publishes "
-					  "nothing until the member is readmitted\n");
+					? " by the council; other nodes reject this node's entries "
+					  "and connections\n"
+					: " by the council; this node still replicates, but cannot "
+					  "publish until the member is readmitted\n");
 }
 
 /* Only while something is known of and lacking. */
@@ -118,12 +119,13 @@ static void show_fetching(const struct tools_call *call, const struct catalog_va
 		return;
 	tools_command_pull_estimate(fetching, text);
 	still_s = catalog_value_get_count(fetching, "still");
-	label(&call->out, "To fetch");
-	tools_terminal_print(
-		&call->out, "%s%s", text,
-		catalog_value_get_bool(fetching, "waiting") ? "; they wait: fedcat pull" : "");
+	label(&call->out, "Pending");
+	tools_terminal_print(&call->out, "%s%s", text,
+			     catalog_value_get_bool(fetching, "waiting")
+				     ? "; run 'fedcat pull' to fetch them"
+				     : "");
 	if (still_s >= TOOLS_COMMAND_HEALTH_STILL_S)
-		tools_terminal_print(&call->out, "; none has come for %" PRIu64 " minutes",
+		tools_terminal_print(&call->out, "; no progress for %" PRIu64 " minutes",
 				     still_s / 60);
 	tools_terminal_print(&call->out, "\n");
 }
@@ -139,16 +141,16 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 	label(t, "Federation");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_value_get_text(federation, "name"));
 	tools_terminal_print(t, "  %.16s\n", catalog_value_get_text(federation, "id"));
-	label(t, "Node of");
+	label(t, "Member");
 	if (member[0] != '\0') {
 		tools_terminal_print(t, "%s, ", member);
 		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, member_title(answer, member));
 		tools_terminal_print(t, "\n");
 	} else {
-		tools_terminal_print(t, node_datadir_is_joining(dir)
-						? "a member to be: the council has not admitted it "
-						  "yet (fedcat doctor)\n"
-						: "no member: a mirror\n");
+		tools_terminal_print(
+			t, node_datadir_is_joining(dir)
+				   ? "not admitted by the council yet; see 'fedcat doctor'\n"
+				   : "none (mirror)\n");
 	}
 	show_standing(t, answer);
 	label(t, "fedcatd");
@@ -159,7 +161,7 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 		tools_terminal_print(t, " for %s, version %s\n", text, version);
 	} else {
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not running");
-		tools_terminal_print(t, "; start it: ");
+		tools_terminal_print(t, "; start it with: ");
 		tools_running_print_start(t, dir);
 		tools_terminal_print(t, "\n");
 	}
@@ -173,14 +175,14 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 	tools_terminal_print(t, ", %s withdrawn", text);
 	tools_output_count(catalog_value_get_count(answer, "entries"), text);
 	tools_terminal_print(t, ", %s log entries\n", text);
-	label(t, "On disk");
+	label(t, "Disk usage");
 	tools_output_bytes(catalog_value_get_count(answer, "store_bytes"), text);
 	tools_terminal_print(t, "%s", text);
 	tools_output_bytes(catalog_value_get_count(answer, "index_bytes"), text);
-	tools_terminal_print(t, ", of which the search index %s", text);
+	tools_terminal_print(t, ", including %s for the search index", text);
 	tools_output_count(catalog_value_get_count(answer, "index_missing"), text);
 	if (catalog_value_get_count(answer, "index_missing") > 0)
-		tools_terminal_print(t, ", which lacks %s entries", text);
+		tools_terminal_print(t, " (%s entries not indexed yet)", text);
 	tools_terminal_print(t, "\n");
 	label(t, "Vector");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, catalog_value_get_text(answer, "vector"));
@@ -209,9 +211,9 @@ static enum tools_terminal_style state_style(const char *state)
 static int show_members(const struct tools_call *call, const struct catalog_value *answer)
 {
 	static const struct tools_table_column columns[] = {
-		{"Member", TOOLS_TABLE_LEFT, 0},    {"Title", TOOLS_TABLE_LEFT, 8},
-		{"Datasets", TOOLS_TABLE_RIGHT, 0}, {"State", TOOLS_TABLE_LEFT, 0},
-		{"Newest", TOOLS_TABLE_LEFT, 0},    {"Current as of", TOOLS_TABLE_LEFT, 0},
+		{"Member", TOOLS_TABLE_LEFT, 0},     {"Title", TOOLS_TABLE_LEFT, 8},
+		{"Datasets", TOOLS_TABLE_RIGHT, 0},  {"State", TOOLS_TABLE_LEFT, 0},
+		{"Last entry", TOOLS_TABLE_LEFT, 0}, {"Current as of", TOOLS_TABLE_LEFT, 0},
 	};
 	const struct catalog_value *members = catalog_value_get(answer, "members");
 	char text[2 * TOOLS_OUTPUT_TEXT_BYTES];
@@ -253,20 +255,20 @@ static void show_fork(const struct tools_terminal *t, const char *name,
 	char text[TOOLS_OUTPUT_TEXT_BYTES];
 
 	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "Forked:");
-	tools_terminal_print(t, " %s has signed two histories", name);
+	tools_terminal_print(t, " %s has signed two conflicting histories", name);
 	for (size_t i = 0; i < catalog_value_count(checkpoints); i++) {
 		const struct catalog_value *checkpoint = catalog_value_at(checkpoints, i, NULL);
 
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), text);
-		tools_terminal_print(t, "%s %s entries with the root %.16s",
-				     i == 0 ? ": a checkpoint of" : ", and one of", text,
+		tools_terminal_print(t, "%s %s entries with root %.16s",
+				     i == 0 ? ": one checkpoint has" : ", the other has", text,
 				     catalog_value_get_text(checkpoint, "root"));
 	}
-	tools_terminal_print(t,
-			     ".  Nothing more is taken of its log; what is held stays readable.\n"
-			     "        The proof, for everybody: fedcat fork show %s --output "
-			     "%s.fork\n",
-			     name, name);
+	tools_terminal_print(
+		t,
+		". New entries of this log are rejected; stored entries remain readable.\n        "
+		"To export the proof: fedcat fork show %s --output %s.fork\n",
+		name, name);
 }
 
 /* A council that contradicts itself. */
@@ -282,10 +284,10 @@ static void show_conflicts(const struct tools_call *call, const struct catalog_v
 		tools_terminal_text(t, TOOLS_TERMINAL_BAD, "Council:");
 		tools_terminal_print(
 			t,
-			" it has signed two amendments %" PRId64
-			".  The one with the smaller hash counts, everywhere.\n"
-			"         The proof, for everybody: fedcat charter conflict %" PRId64
-			" --output %" PRId64 ".conflict\n",
+			" two conflicting versions of amendment %" PRId64
+			" were signed. All nodes use the version with the smaller hash.\n         "
+			"To export the proof: fedcat charter conflict %" PRId64 " --output %" PRId64
+			".conflict\n",
 			number, number, number);
 	}
 }
@@ -300,8 +302,8 @@ static void show_later(const struct tools_call *call, const struct catalog_value
 		return;
 	tools_terminal_text(&call->out, TOOLS_TERMINAL_WORSE, "Charter:");
 	tools_terminal_print(&call->out,
-			     " some of it is not understood by this version (fedcat charter show "
-			     "names it).\n         Install a newer fedcat.\n");
+			     " some changes are not supported by this version; see 'fedcat charter "
+			     "show'.\n         Install a newer fedcat.\n");
 }
 
 /* A member that has more listings than the charter lets it. */
@@ -313,8 +315,8 @@ static void show_over(const struct tools_terminal *t, const struct catalog_value
 
 	tools_output_count(catalog_value_get_count(member, "live"), live);
 	tools_output_count(catalog_value_get_count(profile, "listings"), limit);
-	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Over:");
-	tools_terminal_print(t, " %s has %s listings, and the charter lets a member have %s.\n",
+	tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Over limit:");
+	tools_terminal_print(t, " %s has %s listings; the charter allows %s per member.\n",
 			     catalog_value_get_text(member, "name"), live, limit);
 }
 
@@ -327,9 +329,9 @@ static void show_kept_out(const struct tools_terminal *t, const struct catalog_v
 		char text[TOOLS_OUTPUT_TEXT_BYTES];
 
 		tools_output_duration(catalog_value_get_count(out, "seconds"), text);
-		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Kept out:");
-		tools_terminal_print(t, " a node of %s, for %s more (%s)\n",
-				     name[0] != '\0' ? name : "no member", text,
+		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Banned:");
+		tools_terminal_print(t, " a node of %s, for another %s (%s)\n",
+				     name[0] != '\0' ? name : "an unknown member", text,
 				     catalog_value_get_text(out, "reason"));
 	}
 }
@@ -353,34 +355,34 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 			show_over(t, member, catalog_value_get(answer, "federation"));
 		if (!catalog_value_get_bool(member, "old"))
 			continue;
-		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Old:");
+		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Stale:");
 		catalog_date_from_seconds((int64_t)time(NULL), now);
 		if (strcmp(tools_output_clock(member), now) > 0) {
 			tools_output_time(tools_output_clock(member), text);
 			tools_terminal_print(t,
-					     " %s has signed something as of %s, which is yet to "
-					     "come: its clock is wrong, or this node's.\n",
+					     " %s has signed a timestamp in the future (%s). Check "
+					     "the clocks of both machines.\n",
 					     catalog_value_get_text(member, "name"), text);
 			continue;
 		}
 		tools_output_time(catalog_value_get_text(member, "current"), text);
 		if (catalog_value_get_text(member, "current")[0] != '\0')
-			tools_terminal_print(t, " %s was current as of %s",
+			tools_terminal_print(t, " %s was last confirmed current at %s",
 					     catalog_value_get_text(member, "name"), text);
 		else
-			tools_terminal_print(t, " %s has never said that this is its newest",
+			tools_terminal_print(t, " %s has never sent an attestation",
 					     catalog_value_get_text(member, "name"));
-		tools_terminal_print(t, ", and has not said so for two days: its node is down, its "
-					"clock is behind, or its news do not come through.\n");
+		tools_terminal_print(t, " and has not been updated for two days. Its node may be "
+					"down or unreachable, or its clock may be behind.\n");
 	}
 }
 
 static int show_peers(const struct tools_call *call, const struct catalog_value *answer)
 {
 	static const struct tools_table_column columns[] = {
-		{"Peer", TOOLS_TABLE_LEFT, 0}, {"Address", TOOLS_TABLE_LEFT, 9},
-		{"Link", TOOLS_TABLE_LEFT, 0}, {"Catalogue", TOOLS_TABLE_LEFT, 0},
-		{"In", TOOLS_TABLE_RIGHT, 0},  {"Out", TOOLS_TABLE_RIGHT, 0},
+		{"Peer", TOOLS_TABLE_LEFT, 0},      {"Address", TOOLS_TABLE_LEFT, 9},
+		{"Direction", TOOLS_TABLE_LEFT, 0}, {"Catalogue", TOOLS_TABLE_LEFT, 0},
+		{"Received", TOOLS_TABLE_RIGHT, 0}, {"Sent", TOOLS_TABLE_RIGHT, 0},
 	};
 	const struct catalog_value *peers = catalog_value_get(answer, "peers");
 	char text[TOOLS_OUTPUT_TEXT_BYTES];
@@ -433,9 +435,9 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 		tools_terminal_print(&call->out, "\n");
 		r = show_peers(call, answer);
 	} else if (r == 0 && is_running) {
-		tools_terminal_print(&call->out, "\nNo links to other nodes.\n");
+		tools_terminal_print(&call->out, "\nNo peers connected.\n");
 		if (catalog_value_count(catalog_value_get(answer, "members")) > 1)
-			tools_terminal_print(&call->out, "If one runs, this one can be told where: "
+			tools_terminal_print(&call->out, "To give the address of another node: "
 							 "fedcatd --peers MEMBER@HOST:PORT\n");
 	}
 	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
@@ -456,10 +458,9 @@ static int wait_first(const struct tools_call *call, struct node_client *client)
 	if (status != 0 || (vector == NULL && tools_call_option(call, "wait-equal") == NULL))
 		return status;
 	if (!node_client_running(client))
-		return tools_call_fail(
-			call, TOOLS_EXIT_FAILED,
-			"no fedcatd runs in this directory, and nothing else can wait "
-			"for other nodes; start it first");
+		return tools_call_fail(call, TOOLS_EXIT_FAILED,
+				       "cannot wait for other nodes: fedcatd is not running in "
+				       "this node directory; start fedcatd first");
 	request = tools_call_request("wait");
 	catalog_map_optional(&request, "vector", vector);
 	catalog_map_value(&request, "equal", catalog_value_new_int((int64_t)peers));
@@ -504,7 +505,7 @@ static int show_stopped(const struct tools_call *call, bool was_running)
 	if (!call->json) {
 		tools_terminal_print(&call->out, "%s\n",
 				     was_running ? "fedcatd has stopped."
-						 : "No fedcatd runs here.");
+						 : "fedcatd is not running.");
 		return 0;
 	}
 	answer = catalog_value_new_map();
@@ -532,10 +533,10 @@ static int wait_unlocked(const struct tools_call *call, unsigned long timeout_s)
 		if (r != -EBUSY)
 			return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 		if (uv_hrtime() >= due_ns)
-			return tools_call_fail(call, TOOLS_EXIT_BUSY,
-					       "fedcatd was asked to stop and has not after %lu "
-					       "seconds; look at its log",
-					       timeout_s);
+			return tools_call_fail(
+				call, TOOLS_EXIT_BUSY,
+				"fedcatd did not stop within %lu seconds; check its log",
+				timeout_s);
 		uv_sleep(POLL_MS);
 	}
 }

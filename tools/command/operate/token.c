@@ -108,9 +108,9 @@ static int add_row(struct tools_table *table, const struct node_token *token)
 static int list_table(const struct tools_call *call, const struct node_token *list, size_t count)
 {
 	static const struct tools_table_column columns[] = {{"Token", TOOLS_TABLE_LEFT, 0},
-							    {"May", TOOLS_TABLE_LEFT, 0},
+							    {"Permissions", TOOLS_TABLE_LEFT, 0},
 							    {"Ids", TOOLS_TABLE_LEFT, 12},
-							    {"Until", TOOLS_TABLE_LEFT, 0}};
+							    {"Expires", TOOLS_TABLE_LEFT, 0}};
 	struct tools_table *table;
 	int r = tools_table_new(columns, sizeof columns / sizeof *columns, &table);
 
@@ -142,11 +142,10 @@ int tools_command_token_list(const struct tools_call *call)
 	else if (count > 0)
 		status = list_table(call, list, count);
 	else
-		tools_terminal_wrap(
-			&call->out, TOOLS_TERMINAL_PLAIN,
-			"There is no token, so nobody can write to this node over HTTP. "
-			"`fedcat token make NAME` makes one.",
-			0);
+		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
+				    "No tokens exist, so writing over HTTP is not possible. Create "
+				    "a token with 'fedcat token make NAME'.",
+				    0);
 	free(list);
 	return status;
 }
@@ -170,11 +169,12 @@ static int read_options(const struct tools_call *call, struct node_token *ret_to
 	else if (may != NULL && strcmp(may, "withdraw") == 0)
 		token.may = NODE_TOKENS_WITHDRAW;
 	if (prefix != NULL && strlen(prefix) >= sizeof token.prefix)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--prefix: at most %d bytes",
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--prefix is too long (limit %d bytes)",
 				       CATALOG_PREFIX_BYTES_MAX);
 	if (strlen(call->words[0]) > NODE_TOKENS_NAME_BYTES_MAX)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "a token's name has at most %d bytes",
+				       "the token name is too long (limit %d bytes)",
 				       NODE_TOKENS_NAME_BYTES_MAX);
 	(void)snprintf(token.prefix, sizeof token.prefix, "%s", prefix != NULL ? prefix : "");
 	(void)snprintf(token.name, sizeof token.name, "%s", call->words[0]); /* both fit */
@@ -197,8 +197,8 @@ static int show_new(const struct tools_call *call, const struct node_token *toke
 	}
 	tools_terminal_print(&call->out, "%s\n", text);
 	tools_terminal_print(&call->err,
-			     "This is shown once: the node keeps only its hash.  It is sent as\n"
-			     "  Authorization: Bearer %.12s...\n",
+			     "Save this token now: the node stores only its hash. Send it in the "
+			     "header\n  Authorization: Bearer %.12s...\n",
 			     text);
 	return 0;
 }
@@ -238,6 +238,6 @@ int tools_command_token_revoke(const struct tools_call *call)
 		return status;
 	if (call->json)
 		return tools_command_token_list(call);
-	tools_terminal_print(&call->out, "Revoked.  From now on it is refused.\n");
+	tools_terminal_print(&call->out, "Revoked with immediate effect.\n");
 	return 0;
 }

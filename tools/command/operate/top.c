@@ -68,8 +68,8 @@ static void show_head(const struct tools_terminal *t, const struct catalog_value
 	tools_output_version(status, version);
 	catalog_date_from_seconds((int64_t)time(NULL), now);
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_value_get_text(federation, "name"));
-	tools_terminal_print(t, "\nnode of %s, version %s, up %s   %.8s UTC\n",
-			     member[0] != '\0' ? member : "no member", version, uptime, now + 11);
+	tools_terminal_print(t, "\nmember: %s, version %s, up %s   %.8s UTC\n",
+			     member[0] != '\0' ? member : "none", version, uptime, now + 11);
 }
 
 static void show_totals(const struct tools_terminal *t, const struct sample *now,
@@ -87,12 +87,12 @@ static void show_totals(const struct tools_terminal *t, const struct sample *now
 	tools_output_bytes(catalog_value_get_count(status, "store_bytes"), store);
 	tools_output_bytes(rate_of(work, was, "bytes_in", ms), in);
 	tools_output_bytes(rate_of(work, was, "bytes_out", ms), out);
-	tools_terminal_print(t, "%s listings of %zu members, %s on disk\n", listings,
+	tools_terminal_print(t, "%s listings from %zu members, %s on disk\n", listings,
 			     catalog_value_count(catalog_value_get(status, "members")), store);
 	tools_terminal_print(t,
 			     "received %s/s (%" PRIu64
-			     " entries), sent %s/s\njobs waiting: %" PRIu64 " to read, %" PRIu64
-			     " to write; HTTP connections: %" PRIu64 " of %" PRIu64 "\n",
+			     " entries/s), sent %s/s\nqueued jobs: %" PRIu64 " read, %" PRIu64
+			     " write; HTTP connections: %" PRIu64 " of %" PRIu64 "\n",
 			     in, rate_of(work, was, "entries_in", ms), out,
 			     catalog_value_get_count(work, "reads_waiting"),
 			     catalog_value_get_count(work, "writes_waiting"),
@@ -115,7 +115,7 @@ static void show_trouble(const struct tools_terminal *t, const struct catalog_va
 	    catalog_value_get_count(fetching, "entries") == 0)
 		return;
 	tools_command_pull_estimate(fetching, text);
-	tools_terminal_print(t, "to fetch: %s\n", text);
+	tools_terminal_print(t, "pending: %s\n", text);
 }
 
 /* Members that are not complete, or not heard of. */
@@ -133,10 +133,10 @@ static void show_behind(const struct tools_terminal *t, const struct catalog_val
 			continue;
 		if (count++ >= BEHIND_SHOWN)
 			continue;
-		tools_terminal_print(t, count == 1 ? "\nNot level:  " : ", ");
+		tools_terminal_print(t, count == 1 ? "\nNot up to date: " : ", ");
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE,
 				    catalog_value_get_text(member, "name"));
-		tools_terminal_print(t, " (%s)", is_old ? "silent" : state);
+		tools_terminal_print(t, " (%s)", is_old ? "stale" : state);
 	}
 	if (count > BEHIND_SHOWN)
 		tools_terminal_print(t, " and %zu more", count - BEHIND_SHOWN);
@@ -156,8 +156,8 @@ static int show_peers(const struct tools_terminal *t, const struct sample *now,
 		      const struct sample *before)
 {
 	static const struct tools_table_column columns[] = {
-		{"Node of", TOOLS_TABLE_LEFT, 8},     {"Address", TOOLS_TABLE_LEFT, 12},
-		{"Link", TOOLS_TABLE_LEFT, 0},        {"Catalogue", TOOLS_TABLE_LEFT, 0},
+		{"Peer", TOOLS_TABLE_LEFT, 8},        {"Address", TOOLS_TABLE_LEFT, 12},
+		{"Direction", TOOLS_TABLE_LEFT, 0},   {"Catalogue", TOOLS_TABLE_LEFT, 0},
 		{"Received/s", TOOLS_TABLE_RIGHT, 0}, {"Sent/s", TOOLS_TABLE_RIGHT, 0}};
 	const struct catalog_value *peers = catalog_value_get(now->status, "peers");
 	const struct catalog_value *then = catalog_value_get(before->status, "peers");
@@ -191,7 +191,7 @@ static int show_peers(const struct tools_terminal *t, const struct sample *now,
 	if (r == 0 && catalog_value_count(peers) > 0)
 		tools_table_print(table, t);
 	else if (r == 0)
-		tools_terminal_print(t, "No links to other nodes.\n");
+		tools_terminal_print(t, "No peers connected.\n");
 	tools_table_free(table);
 	return r;
 }
@@ -230,7 +230,7 @@ static int show_once(struct tools_screen *screen, const struct sample *now,
 		tools_terminal_text(&page, TOOLS_TERMINAL_BAD, error->text);
 		tools_terminal_print(&page, "\n");
 	}
-	tools_terminal_print(&page, "\nq ends\n");
+	tools_terminal_print(&page, "\nPress q to quit\n");
 	tools_screen_show(screen);
 	return r;
 }

@@ -35,10 +35,10 @@ static int read_charter(const struct tools_call *call, const char *path,
 		if (r == 0)
 			r = node_datadir_read(own, CHARTER_BYTES_MAX, &bytes, &error);
 		if (r == -ENOENT)
-			return tools_call_fail(call, TOOLS_EXIT_USAGE,
-					       "whom shall this be believed of?  Give --charter "
-					       "FILE, the federation's charter, or --key KEY, the "
-					       "member's key");
+			return tools_call_fail(
+				call, TOOLS_EXIT_USAGE,
+				"no charter to verify against; give the federation's charter with "
+				"--charter FILE, or the member key with --key KEY");
 		path = own;
 	} else {
 		r = node_datadir_read(path, CHARTER_BYTES_MAX, &bytes, &error);
@@ -50,8 +50,8 @@ static int read_charter(const struct tools_call *call, const char *path,
 	if (r == -ENOMEM)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (r != 0)
-		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s: this is no charter that verifies", path);
+		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED, "%s is not a valid charter",
+				       path);
 	belief->trust.charter = belief->charter;
 	return 0;
 }
@@ -65,7 +65,7 @@ int tools_belief_read(const struct tools_call *call, struct tools_belief *belief
 
 	if (charter != NULL && key != NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--charter and --key: one of them says whom to believe");
+				       "--charter cannot be combined with --key");
 	if (federation != NULL)
 		status = read_hex(call, "federation", federation, belief->federation.bytes);
 	if (status == 0 && key != NULL)
@@ -80,9 +80,9 @@ int tools_belief_read(const struct tools_call *call, struct tools_belief *belief
 	} else if (federation != NULL &&
 		   !catalog_hash_equal(&belief->federation,
 				       catalog_charter_federation(belief->charter))) {
-		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "the charter is of another federation than --federation "
-				       "says");
+		return tools_call_fail(
+			call, TOOLS_EXIT_UNVERIFIED,
+			"the federation id of the charter does not match --federation");
 	}
 	return 0;
 }

@@ -121,12 +121,13 @@ static int read_bundle(struct export *export, const char *path, FILE *file)
 	case -ENOMEM: return out_of_memory(export->call);
 	case -EKEYREJECTED:
 		return tools_call_fail(export->call, TOOLS_EXIT_UNVERIFIED,
-				       "%s: it is of another federation", path);
+				       "%s belongs to another federation", path);
 	default:
-		return tools_call_fail(export->call, TOOLS_EXIT_DAMAGED,
-				       "%s: the bundle is not whole, so it does not tell what it "
-				       "brought; give what `fedcat bundle vector` prints there",
-				       path);
+		return tools_call_fail(
+			export->call, TOOLS_EXIT_DAMAGED,
+			"%s: the bundle is incomplete and cannot be used with --since; use the "
+			"output of 'fedcat bundle vector' from the receiving node",
+			path);
 	}
 }
 
@@ -299,7 +300,7 @@ static int write_file(struct export *export)
 				       "interrupted; nothing was written");
 	return tools_call_fail(export->call, TOOLS_EXIT_FAILED, "%s: %s", export->path,
 			       r == -EIO || r == -ENOENT
-				       ? "the store cannot be read; `fedcat audit` tells more"
+				       ? "cannot read the store; run 'fedcat audit'"
 				       : strerror(-r));
 }
 
@@ -314,7 +315,7 @@ static int report(struct export *export)
 		tools_output_count(export->log_count, logs);
 		tools_output_count(export->entries, entries);
 		tools_output_bytes(export->written, bytes);
-		tools_terminal_print(&export->call->out, "Wrote %s entries of %s log%s to ",
+		tools_terminal_print(&export->call->out, "Wrote %s entries from %s log%s to ",
 				     entries, logs, export->log_count == 1 ? "" : "s");
 		tools_terminal_text(&export->call->out, TOOLS_TERMINAL_PLAIN, export->path);
 		tools_terminal_print(&export->call->out, " (%s).\n", bytes);
@@ -344,7 +345,7 @@ static int open_store(struct export *export)
 	if (r == 0)
 		r = node_datadir_store_beside(dir, &export->lock, &export->store, &error);
 	if (r == -ENOENT && export->charter != NULL)
-		(void)node_error_set(&error, r, "%s: this node holds nothing yet", dir);
+		(void)node_error_set(&error, r, "%s: this node has no data yet", dir);
 	return r == 0 ? 0 : tools_call_fail_code(export->call, r, &error);
 }
 
@@ -411,7 +412,7 @@ static int print_vector(struct export *export, struct catalog_txn *txn)
 	}
 	if (r != 0)
 		status = tools_call_fail(export->call, TOOLS_EXIT_FAILED,
-					 "the store cannot be read; `fedcat audit` tells more");
+					 "cannot read the store; run 'fedcat audit'");
 	else if (!export->call->json)
 		tools_terminal_print(t, "\n");
 	else
@@ -428,7 +429,7 @@ int tools_command_bundle_vector(const struct tools_call *call)
 	int status = open_store(&export);
 
 	if (status == 0 && catalog_store_begin(export.store, &txn) != 0)
-		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "the store cannot be read");
+		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot read the store");
 	else if (status == 0) {
 		status = print_vector(&export, txn);
 		catalog_store_end(txn);

@@ -22,15 +22,16 @@ static void show(const struct tools_call *call, const struct catalog_conflict *c
 	const struct tools_terminal *t = &call->out;
 
 	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "Proven:");
-	tools_terminal_print(t,
-			     " the council has signed two amendments %" PRIu64
-			     " of the charter, each with as many as must sign.\n",
-			     conflict->number);
+	tools_terminal_print(
+		t,
+		" the council has signed two conflicting versions of amendment %" PRIu64
+		", each with enough signatures.\n",
+		conflict->number);
 	for (size_t i = 0; i < 2; i++) {
 		char hex[CATALOG_HASH_HEX_BYTES];
 
 		catalog_hash_to_hex(&conflict->hashes[i], hex);
-		tools_terminal_print(t, "  %s%s\n", hex, i == 0 ? "  (this one counts)" : "");
+		tools_terminal_print(t, "  %s%s\n", hex, i == 0 ? "  (takes precedence)" : "");
 	}
 }
 
@@ -61,7 +62,7 @@ static int verify(const struct tools_call *call, const char *name,
 		  const struct catalog_charter *charter, struct catalog_span bytes,
 		  struct catalog_conflict *ret_conflict)
 {
-	char why[CATALOG_CHANGE_WHY_BYTES] = "it is damaged";
+	char why[CATALOG_CHANGE_WHY_BYTES] = "the proof is damaged";
 	int r = catalog_conflict_verify(charter, bytes, ret_conflict, why);
 
 	if (r == 0)
@@ -79,9 +80,8 @@ int tools_command_conflict_verify(const struct tools_call *call, const char *nam
 
 	if (charter == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "%s is about the council, which is checked by the "
-				       "federation's charter; give --charter FILE in place of "
-				       "--key",
+				       "%s is a proof of a charter conflict and must be verified "
+				       "against the charter; use --charter FILE instead of --key",
 				       name);
 	status = verify(call, name, charter, bytes, &conflict);
 	return status == 0 ? report(call, &conflict, NULL) : status;
@@ -102,8 +102,8 @@ static int fetch(const struct tools_call *call, struct node_client *client,
 
 	if (*end != '\0' || number == 0 || number > INT64_MAX)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "%s is no number of an amendment; `fedcat status` tells "
-				       "which the council signed twice",
+				       "%s is not a valid amendment number; 'fedcat status' lists "
+				       "the conflicting amendments",
 				       call->words[0]);
 	request = tools_call_request("charter-conflict");
 	catalog_map_value(&request, "number", catalog_value_new_int((int64_t)number));

@@ -38,20 +38,22 @@ static void show(const struct tools_call *call, const struct catalog_member *mem
 	tools_terminal_text(t, TOOLS_TERMINAL_BAD, "Proven:");
 	tools_terminal_print(t, " %s (", member->name);
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, member->title);
-	tools_terminal_print(t, ") has signed two histories of its log.  Its key signed both of\n");
+	tools_terminal_print(t, ") has signed two conflicting histories of its log. Its key signed "
+				"both checkpoints:\n");
 	show_checkpoint(t, "A", &fork->checkpoints[0]);
 	show_checkpoint(t, "B", &fork->checkpoints[1]);
 	if (!fork->has_node) {
-		tools_terminal_print(t, "which have one size and two roots.\n");
+		tools_terminal_print(t,
+				     "The checkpoints have the same size but different roots.\n");
 		return;
 	}
 	tools_output_count((fork->index << fork->level) + 1, first);
 	tools_output_count((fork->index + 1) << fork->level, last);
 	if (fork->level == 0)
-		tools_terminal_print(t, "and entry %s is another under each.\n", first);
+		tools_terminal_print(t, "Entry %s differs between the two histories.\n", first);
 	else
-		tools_terminal_print(t, "and the entries %s to %s are others under each.\n", first,
-				     last);
+		tools_terminal_print(t, "The two histories differ within entries %s to %s.\n",
+				     first, last);
 }
 
 /* What a verified proof shows, on standard output. */
@@ -87,13 +89,11 @@ static int verify(const struct tools_call *call, const char *name,
 	case -ENOMEM: return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	case -ENOENT:
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s: not proven: it is of a member that the charter does "
-				       "not know",
-				       name);
+				       "%s: not proven: the member is not in the charter", name);
 	case -EKEYREJECTED:
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s: not proven: its checkpoints are not signed by one "
-				       "member of this federation, or can be of one log",
+				       "%s: not proven: the checkpoints do not conflict, or are "
+				       "not signed by the same member of this federation",
 				       name);
 	default:
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
@@ -108,11 +108,10 @@ int tools_command_fork_verify(const struct tools_call *call, const char *name,
 	int status;
 
 	if (charter == NULL)
-		return tools_call_fail(
-			call, TOOLS_EXIT_USAGE,
-			"%s is the proof of a fork, which is checked by the "
-			"federation's charter; give --charter FILE in place of --key",
-			name);
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "%s is a proof of a fork and must be verified against the "
+				       "charter; use --charter FILE instead of --key",
+				       name);
 	status = verify(call, name, charter, bytes, &fork);
 	return status == 0 ? report(call, catalog_charter_member(charter, fork.log), &fork, NULL)
 			   : status;

@@ -82,28 +82,25 @@ static size_t position_of(const struct catalog_charter *charter, const char *nam
 /* --- what the node says ----------------------------------------------------------------------- */
 
 #define MAY_BE_OLDER                                                                               \
-	"; it may be older than the bundle: bring the file charter of the other node, too, and "   \
-	"first run fedcat charter submit charter"
+	"; the local charter may be out of date: copy the file \"charter\" from the other node "   \
+	"and run 'fedcat charter submit charter' first"
 
 /* Words that say that something is wrong with what was brought. */
 static const struct {
 	const char *result, *words;
 	enum tools_exit status;
 } troubles[] = {
-	{"unnamed",
-	 "what was signed with a key that the charter here does not name" MAY_BE_OLDER,
+	{"unnamed", "the signing key is not in the charter" MAY_BE_OLDER, TOOLS_EXIT_UNVERIFIED},
+	{"unproven", "some entries do not match a signed checkpoint", TOOLS_EXIT_UNVERIFIED},
+	{"contradiction",
+	 "the entries conflict with the member's signed history; the log has been marked",
 	 TOOLS_EXIT_UNVERIFIED},
-	{"unproven", "entries that lead to no signed root", TOOLS_EXIT_UNVERIFIED},
-	{"contradiction", "what its member cannot have signed in one history; the log is marked",
-	 TOOLS_EXIT_UNVERIFIED},
-	{"withheld", "entries of which some that are current were left out", TOOLS_EXIT_UNVERIFIED},
-	{"damaged", "records that are not what was written", TOOLS_EXIT_DAMAGED},
-	{"no-member", "a log of whom the charter here does not know" MAY_BE_OLDER,
-	 TOOLS_EXIT_NOT_FOUND},
-	{"marked", "a log that is marked as forked or broken, of which nothing more is taken",
+	{"withheld", "some current entries were omitted", TOOLS_EXIT_UNVERIFIED},
+	{"damaged", "some records are damaged", TOOLS_EXIT_DAMAGED},
+	{"no-member", "the member is not in the charter" MAY_BE_OLDER, TOOLS_EXIT_NOT_FOUND},
+	{"marked", "the log is marked as forked or broken, so its new entries are rejected",
 	 TOOLS_EXIT_OK},
-	{"no-checkpoint", "entries without the checkpoint that they are proven under",
-	 TOOLS_EXIT_DAMAGED},
+	{"no-checkpoint", "the checkpoint for some entries is missing", TOOLS_EXIT_DAMAGED},
 };
 
 static const char *trouble_of(const char *result)
@@ -166,8 +163,9 @@ static int send_items(struct import *import)
 	if (!tools_interrupt_came())
 		return 0;
 	tools_progress_clear(&import->bar);
-	return tools_call_fail(import->call, TOOLS_EXIT_INTERRUPTED,
-			       "interrupted; what was taken stays, and importing again goes on");
+	return tools_call_fail(
+		import->call, TOOLS_EXIT_INTERRUPTED,
+		"interrupted; the imported entries are kept; repeat the command to resume");
 }
 
 /* --- reading ---------------------------------------------------------------------------------- */
@@ -221,8 +219,7 @@ static int read_records(struct import *import, struct tools_bundle_file *bundle)
 		if (!catalog_hash_equal(catalog_bundle_federation(bundle->reader),
 					catalog_charter_federation(import->charter)))
 			return tools_call_fail(import->call, TOOLS_EXIT_UNVERIFIED,
-					       "%s: it is of another federation than this node",
-					       of->path);
+					       "%s belongs to another federation", of->path);
 		if (record.kind != CATALOG_BUNDLE_END)
 			status = add_record(import, &record);
 	} while (status == 0 && record.kind != CATALOG_BUNDLE_END);
@@ -233,11 +230,11 @@ static int read_records(struct import *import, struct tools_bundle_file *bundle)
 	if (r == 0 && !tools_bundle_file_is_at_end(bundle))
 		r = -EBADMSG;
 	of->is_damaged = r != 0;
-	of->damage =
-		r == 0 ? NULL
-		: r == -ENODATA
-			? "it was cut off; what is whole before that was looked at"
-			: "it is damaged, or no bundle; what is whole before that was looked at";
+	of->damage = r == 0 ? NULL
+		     : r == -ENODATA
+			     ? "the bundle is truncated; only the complete records were processed"
+			     : "the file is damaged or is not a bundle; only the records before "
+			       "the error were processed";
 	return status;
 }
 
@@ -363,27 +360,27 @@ static enum tools_exit report_member(const struct import *import, const struct f
 	const struct brought *brought = &file->brought[member];
 	const char *name = member < catalog_charter_member_count(import->charter)
 				   ? catalog_charter_member_at(import->charter, member)->name
-				   : "nobody known here";
+				   : "an unknown member";
 	enum tools_exit status = TOOLS_EXIT_OK;
 
 	if (brought->lacks) {
 		warn(import, file, problems,
-		     "of %s it begins with entry %" PRIu64 ", and this node holds %" PRIu64
-		     "; import the bundle with entries %" PRIu64 " to %" PRIu64 " first",
+		     "the log of %s starts at entry %" PRIu64 ", but this node has only %" PRIu64
+		     " entries; import the bundle with entries %" PRIu64 " to %" PRIu64 " first",
 		     name, brought->from, brought->held, brought->held, brought->from - 1);
 		status = TOOLS_EXIT_NOT_FOUND;
 	}
 	if (brought->is_spanned) {
 		warn(import, file, problems,
-		     "history of %s was pruned around what this node holds; it takes a bundle with "
-		     "all of %s (without --since)",
+		     "the log of %s was pruned at the position that this node has reached; import "
+		     "a bundle with the full log of %s (exported without --since)",
 		     name, name);
 		status = TOOLS_EXIT_NOT_FOUND;
 	}
 	for (size_t i = 0; i < sizeof troubles / sizeof troubles[0]; i++) {
 		if (brought->word != troubles[i].result)
 			continue;
-		warn(import, file, problems, "it has, of %s, %s", name, troubles[i].words);
+		warn(import, file, problems, "log of %s: %s", name, troubles[i].words);
 		status = worse(status, troubles[i].status);
 	}
 	return status;
@@ -417,7 +414,7 @@ static void show_member(const struct import *import, const struct catalog_value 
 	tools_output_count(now - before, more);
 	tools_output_count(now, all);
 	tools_output_time(current, time);
-	tools_terminal_print(t, "%s: %s new entries, %s now",
+	tools_terminal_print(t, "%s: %s new entries, %s in total",
 			     catalog_value_get_text(member, "name"), more, all);
 	if (current[0] != '\0')
 		tools_terminal_print(t, ", current as of %s", time);
@@ -461,7 +458,7 @@ static int report_members(const struct import *import, const struct catalog_valu
 			return out_of_memory(import);
 	}
 	if (moved == 0 && !import->call->json)
-		tools_terminal_print(&import->call->out, "Nothing new.\n");
+		tools_terminal_print(&import->call->out, "No new entries.\n");
 	return 0;
 }
 

@@ -50,9 +50,8 @@ static int check_witnesses(const struct tools_call *call, const char *name,
 	if (charter == NULL)
 		return wanted == 0 ? 0
 				   : tools_call_fail(call, TOOLS_EXIT_USAGE,
-						     "--witnesses: whose keys count, only the "
-						     "charter tells; give --charter FILE in place "
-						     "of --key");
+						     "--witnesses requires the charter; use "
+						     "--charter FILE instead of --key");
 	count = catalog_attest_witnesses(charter, proven->member->index, proven->receipt.note,
 					 proven->witnesses, CATALOG_NOTE_SIGNATURES_MAX);
 	if (count < 0)
@@ -62,8 +61,8 @@ static int check_witnesses(const struct tools_call *call, const char *name,
 				       name);
 	if ((unsigned long)count < wanted)
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s: not proven: %d other members cosigned the checkpoint, "
-				       "and %lu are demanded",
+				       "%s: not proven: too few witnesses cosigned the checkpoint "
+				       "(%d of %lu required)",
 				       name, count, wanted);
 	proven->witness_count = (size_t)count;
 	return 0;
@@ -218,15 +217,13 @@ static int say_claim(struct catalog_buffer *words, const struct catalog_receipt_
 					    "entry %s is its newest as of",
 					    outcome->id, number, newest);
 	case CATALOG_RECEIPT_ABSENT:
-		return catalog_buffer_print(
-			words, " lists nothing under the id \"%s\", and never did, as of",
-			outcome->id);
+		return catalog_buffer_print(words, " has never listed the id \"%s\" as of",
+					    outcome->id);
 	case CATALOG_RECEIPT_OTHER:
-		return catalog_buffer_print(
-			words,
-			" signed entry %s about %s, which is not understood by this version (kind "
-			"%u), as of",
-			number, outcome->id, (unsigned)outcome->entry.kind);
+		return catalog_buffer_print(words,
+					    " signed entry %s about %s, whose kind (%u) is not "
+					    "supported by this version, as of",
+					    number, outcome->id, (unsigned)outcome->entry.kind);
 	}
 	return 0;
 }
@@ -257,17 +254,17 @@ static int say_times(struct catalog_buffer *words, const struct catalog_value *v
 	int r;
 
 	tools_output_time(text != NULL ? text : "?", time);
-	r = catalog_buffer_print(words, "By its own clock the member wrote that checkpoint at %s",
-				 time);
+	r = catalog_buffer_print(
+		words, "According to the member's clock, the checkpoint was written at %s", time);
 	text = catalog_value_text(catalog_value_get(entry, "time"));
 	if (r == 0 && text != NULL) {
 		tools_output_time(text, time);
-		r = catalog_buffer_print(words, ", and the entry at %s", time);
+		r = catalog_buffer_print(words, " and the entry at %s", time);
 	}
 	text = catalog_value_text(catalog_value_get(checkpoint, "current"));
 	if (r == 0 && text != NULL) {
 		tools_output_time(text, time);
-		r = catalog_buffer_print(words, "; at %s it said that this was still its newest",
+		r = catalog_buffer_print(words, "; the checkpoint was confirmed as current at %s",
 					 time);
 	}
 	return r == 0 ? catalog_buffer_append(words, ".", 2) : r;
@@ -329,7 +326,7 @@ static int show(const struct tools_call *call, const struct tools_terminal *term
 	catalog_buffer_close(&witnesses);
 	if (proven->member == NULL)
 		tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN,
-				    "Whose key that is, only the federation's charter tells.", 0);
+				    "To verify which member owns this key, use --charter.", 0);
 	catalog_buffer_close(&words);
 	catalog_buffer_close(&times);
 	return 0;
@@ -357,10 +354,10 @@ static int read_name(const struct tools_call *call, struct node_client *client,
 	if (own != NULL)
 		(void)snprintf(ret_member, CATALOG_MEMBER_NAME_BYTES_MAX + 1, "%s", own);
 	else
-		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "whose \"%s\"?  Write MEMBER/%s; `fedcat members` lists "
-					 "the members",
-					 *ret_id, *ret_id);
+		status = tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"no member given for \"%s\"; use MEMBER/%s (see 'fedcat members')", *ret_id,
+			*ret_id);
 	catalog_value_free(answer);
 	return status;
 }
@@ -377,7 +374,7 @@ static int make_request(const struct tools_call *call, const char *member, const
 		return status;
 	if (number != 0 && absent)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--entry and --absent cannot be proved at once");
+				       "--entry cannot be combined with --absent");
 	request = tools_call_request("prove");
 	catalog_map_optional(&request, "member", member);
 	catalog_map_optional(&request, "id", id);
@@ -445,8 +442,8 @@ static int prove(const struct tools_call *call, struct node_client *client,
 	if (catalog_value_text(text) == NULL) {
 		catalog_value_free(answer);
 		return tools_call_fail(call, TOOLS_EXIT_FAILED,
-				       "the node's answer has no receipt; is the fedcatd that runs "
-				       "older than this command?");
+				       "the node's response contains no receipt; check whether the "
+				       "running fedcatd is older than this fedcat");
 	}
 	bytes = (struct catalog_span){(const uint8_t *)catalog_value_text(text),
 				      catalog_value_text_len(text)};

@@ -19,7 +19,7 @@ static int check(const struct tools_call *call, struct node_reader *reader, cons
 
 	if (property == NULL || property == text)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--map \"%.100s\": write COLUMN=property, as in "
+				       "--map \"%.100s\": expected COLUMN=property, such as "
 				       "\"Bezugsraum=spatial\"",
 				       text);
 	property++;
@@ -31,8 +31,7 @@ static int check(const struct tools_call *call, struct node_reader *reader, cons
 	if (is_known)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_USAGE,
-			       "--map: there is no property \"%.40s\"; `fedcat publish --help` "
-			       "names them",
+			       "--map: unknown property \"%.40s\"; see 'fedcat publish --help'",
 			       property);
 }
 
@@ -97,7 +96,7 @@ static int write_in_place(const char *path, struct catalog_buffer *lines, struct
 		r = -errno;
 	(void)close(fd); /* synchronised above */
 	return r == 0 ? 0
-		      : node_error_set(error, r, "%s: cannot write: %s", path, node_error_words(r));
+		      : node_error_set(error, r, "cannot write %s: %s", path, node_error_words(r));
 }
 
 void tools_columns_keep(const struct tools_call *call, const struct tools_columns *columns)
@@ -129,8 +128,8 @@ void tools_columns_keep(const struct tools_call *call, const struct tools_column
 	catalog_buffer_close(&lines);
 	if (r != 0)
 		tools_terminal_print(&call->err,
-				     "fedcat: what --map says is not kept (%s); give it again next "
-				     "time\n",
+				     "fedcat: cannot save the column mappings (%s); give --map "
+				     "again next time\n",
 				     error.text);
 }
 

@@ -146,13 +146,13 @@ static int make_command(const struct tools_plan_source *source, const char *dir,
 		if (option == NULL || strcmp(name, "yes") == 0 || strcmp(name, "dry-run") == 0)
 			return node_error_set(
 				error, -EINVAL,
-				"config: [harvest %s] has no setting \"%.40s\"; url, every, "
-				"trouble and the options of `fedcat publish` are there",
+				"config: [harvest %s]: unknown setting \"%.40s\"; use url, every, "
+				"trouble or an option of 'fedcat publish'",
 				source->name, name);
 		if (option->value == NULL && !is_yes && strcmp(value, "no") != 0)
 			return node_error_set(error, -EINVAL,
-					      "config: [harvest %s]: %s is yes or no", source->name,
-					      name);
+					      "config: [harvest %s]: %s must be yes or no",
+					      source->name, name);
 		if (strcmp(name, "withdraw-missing") == 0) {
 			withdraws = is_yes;
 			continue;
@@ -237,7 +237,7 @@ static int publish(const struct command *command, struct outcome *ret_outcome,
 	if (err != NULL)
 		(void)fclose(err); /* likewise */
 	return r == 0 ? 0
-		      : node_error_set(error, r, "fedcat publish cannot be started: %s",
+		      : node_error_set(error, r, "cannot start 'fedcat publish': %s",
 				       node_error_words(r));
 }
 
@@ -255,7 +255,7 @@ static void sum_up(const struct outcome *outcome, char ret_text[NODE_ERROR_BYTES
 			       catalog_value_get_count(outcome->answer, "withdrawn")); /* it fits */
 	else
 		(void)snprintf(ret_text, NODE_ERROR_BYTES, "%s",
-			       text[0] != '\0' ? text : "it was ended"); /* it fits */
+			       text[0] != '\0' ? text : "terminated"); /* it fits */
 }
 
 /* What came of a run, as it was kept; borrowed. */
@@ -333,10 +333,10 @@ static void advise(const struct tools_plan_source *source, struct outcome *outco
 {
 	static const struct {
 		const char *option, *before, *after; /* the source's name */
-	} words[] = {{"add --yes", "run `fedcat harvest --once --yes ", "`"},
+	} words[] = {{"add --yes", "run 'fedcat harvest --once --yes ", "'"},
 		     {"add --private-addresses yes",
-		      "add the line private-addresses = yes to the section [harvest ",
-		      "] of the file config"}};
+		      "add private-addresses = yes to the section [harvest ",
+		      "] of the configuration file"}};
 	const struct catalog_value *error = catalog_value_get(outcome->problem, "error");
 	const char *text = catalog_value_get_text(error, "text");
 
@@ -446,8 +446,8 @@ static int check_names(const struct tools_call *call, const struct tools_plan *p
 			is = is || strcmp(call->words[i], plan->sources[k].name) == 0;
 		if (!is)
 			return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-					       "the file config has no section [harvest %.40s]; "
-					       "`fedcat harvests` lists those that it has",
+					       "the configuration file has no section [harvest "
+					       "%.40s]; see 'fedcat harvests'",
 					       call->words[i]);
 	}
 	return 0;
@@ -487,9 +487,9 @@ int tools_command_harvest_run(const struct tools_call *call)
 	char dir[NODE_DATADIR_PATH_BYTES];
 	int status = is_once || tools_call_option(call, "yes") == NULL
 			     ? tools_call_dir(call, dir)
-			     : tools_call_fail(call, TOOLS_EXIT_USAGE,
-					       "--yes is for one run that you have looked into: "
-					       "add --once");
+			     : tools_call_fail(
+				       call, TOOLS_EXIT_USAGE,
+				       "--yes requires --once, because it confirms a single run");
 	struct tools_plan plan = {0};
 	struct node_error error;
 	int64_t next_s = 0;
@@ -499,12 +499,12 @@ int tools_command_harvest_run(const struct tools_call *call)
 		if (tools_plan_open(dir, &plan, &error) != 0)
 			return tools_call_fail(call, TOOLS_EXIT_USAGE, "%s", error.text);
 		if (plan.count == 0)
-			status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-						 "the file config of %s names nothing to harvest; "
-						 "give it a section\n"
-						 "  [harvest portal]\n  url = "
-						 "https://data.example.org\n  every = 6h",
-						 dir);
+			status = tools_call_fail(
+				call, TOOLS_EXIT_NOT_FOUND,
+				"no harvests are configured in %s; add a section like this to the "
+				"configuration file:\n  [harvest portal]\n  url = "
+				"https://data.example.org\n  every = 6h",
+				dir);
 		else
 			status = check_names(call, &plan);
 		if (status == 0) {
@@ -526,7 +526,7 @@ static int add_row(struct tools_table *table, const struct tools_plan_source *so
 		   const struct catalog_value *kept)
 {
 	const struct outcome outcome = outcome_of(kept);
-	char text[NODE_ERROR_BYTES] = "not yet", began[TOOLS_OUTPUT_TEXT_BYTES] = "",
+	char text[NODE_ERROR_BYTES] = "not run yet", began[TOOLS_OUTPUT_TEXT_BYTES] = "",
 	     every[TOOLS_OUTPUT_TEXT_BYTES];
 	int r;
 
@@ -576,18 +576,17 @@ static int list_json(const struct tools_call *call, const char *dir, const struc
 static int list_table(const struct tools_call *call, const char *dir, const struct tools_plan *plan)
 {
 	static const struct tools_table_column columns[] = {{"Harvest", TOOLS_TABLE_LEFT, 0},
-							    {"Every", TOOLS_TABLE_LEFT, 0},
-							    {"Last", TOOLS_TABLE_LEFT, 0},
-							    {"Outcome", TOOLS_TABLE_LEFT, 20}};
+							    {"Interval", TOOLS_TABLE_LEFT, 0},
+							    {"Last run", TOOLS_TABLE_LEFT, 0},
+							    {"Result", TOOLS_TABLE_LEFT, 20}};
 	struct tools_table *table = NULL;
 	int r;
 
 	if (plan->count == 0) {
-		tools_terminal_wrap(
-			&call->out, TOOLS_TERMINAL_PLAIN,
-			"Nothing is published by itself: the file config has no section "
-			"[harvest NAME]. `fedcat harvest --help` shows one.",
-			0);
+		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
+				    "No harvests are scheduled. Add a [harvest NAME] section to "
+				    "the configuration file; see 'fedcat harvest --help'.",
+				    0);
 		return 0;
 	}
 	r = tools_table_new(columns, sizeof columns / sizeof columns[0], &table);

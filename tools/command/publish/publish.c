@@ -122,9 +122,9 @@ static int explain_missing(const struct tools_publish_run *run, uint64_t missing
 	tools_output_count(missing, count);
 	return tools_call_fail(
 		run->call, TOOLS_EXIT_REFUSED,
-		"%s listing%s missing from what was read, and none was withdrawn%s: %s", count,
+		"%s listing%s missing from the source, but nothing was withdrawn%s: %s", count,
 		missing == 1 ? " is" : "s are",
-		run->is_dry ? "" : " (what is new or changed is published)", why);
+		run->is_dry ? "" : " (new and changed listings were published)", why);
 }
 
 /* Whether the node ended the run before it was through; what it refuses at the end is kept. */
@@ -167,8 +167,8 @@ static int explain_node(struct tools_publish_run *run)
 	tools_output_count(node_client_counts(run->client)->kept, kept);
 	tools_output_count(run->tally.read, read);
 	(void)node_error_set(&error, run->error_code,
-			     "%.300s.  Of %s listings read, %s are acknowledged as published and "
-			     "signed%s; publishing again adds only the rest",
+			     "%.300s; of %s listings read, %s are confirmed as published and "
+			     "signed%s; repeat the command to publish the rest",
 			     run->error.text, read, kept,
 			     run->options.withdraws ? ", and nothing was withdrawn" : "");
 	return tools_call_fail_code(run->call, run->error_code, &error);
@@ -177,21 +177,21 @@ static int explain_node(struct tools_publish_run *run)
 /* Say how a run that did not come to its end went.  Returns the exit status. */
 static int explain(struct tools_publish_run *run, bool was_ended)
 {
-	const char *kept =
-		run->is_dry || run->tally.read == 0 ? "nothing was changed"
-		: !was_ended ? "of what was read before, complete batches are published; "
-			       "publish again to complete it"
-		: run->options.withdraws ? "what was read before is published and signed, and "
-					   "nothing was withdrawn; publish again to complete it"
-					 : "what was read before is published and signed; publish "
-					   "again to complete it";
+	const char *kept = run->is_dry || run->tally.read == 0 ? "nothing was changed"
+			   : !was_ended ? "the completed batches were published; repeat the "
+					  "command to publish the rest"
+			   : run->options.withdraws
+				   ? "the records read so far were published and signed, and "
+				     "nothing was withdrawn; repeat the command to publish the rest"
+				   : "the records read so far were published and signed; repeat "
+				     "the command to publish the rest";
 
 	switch (run->ending) {
 	case ENDING_WHOLE: return TOOLS_EXIT_OK;
 	case ENDING_BAD_RECORD:
 		return tools_call_fail(run->call, TOOLS_EXIT_REJECTED,
-				       "a record is not good, and --strict was given: "
-				       "nothing was published.  Mend it, or leave --strict out");
+				       "a record was rejected and --strict is set, so nothing was "
+				       "published; correct the record, or omit --strict");
 	case ENDING_INTERRUPTED:
 		return tools_call_fail(run->call, TOOLS_EXIT_INTERRUPTED, "interrupted: %s", kept);
 	case ENDING_BAD_FILE: {
@@ -248,8 +248,9 @@ static int publish(struct tools_publish_run *run, struct catalog_reader_options 
 	tools_publish_read_all(run, options);
 	tools_publish_doubt_find(&run->tally, &run->extent, run->options.yes, ret_why);
 	if (ret_why[0] == '\0' && run->is_unconfirmed)
-		(void)snprintf(ret_why, NODE_ERROR_BYTES,
-			       "the source was not checked for them; repeat the command");
+		(void)snprintf(
+			ret_why, NODE_ERROR_BYTES,
+			"their removal from the source was not confirmed; repeat the command");
 	if (run->ending == ENDING_WHOLE && run->tally.broken == NULL)
 		r = hide_all(run);
 	tools_publish_tally_note_staying(&run->tally);
@@ -327,25 +328,23 @@ static int conclude(struct tools_publish_run *run, bool was_ended, uint64_t miss
 	if (status != 0)
 		return status;
 	if (run->tally.broken != NULL)
-		return tools_call_fail(
-			run->call, TOOLS_EXIT_FAILED,
-			"%.400s.  The harvest is partial%s%.100s, and nothing was withdrawn; repeat "
-			"the command to resume it",
-			run->tally.broken, run->tally.doubt != NULL ? ": " : "",
-			run->tally.doubt != NULL ? run->tally.doubt : "");
+		return tools_call_fail(run->call, TOOLS_EXIT_FAILED,
+				       "%.400s; the harvest is partial%s%.100s, and nothing was "
+				       "withdrawn; repeat the command to resume it",
+				       run->tally.broken, run->tally.doubt != NULL ? ": " : "",
+				       run->tally.doubt != NULL ? run->tally.doubt : "");
 	if (missing > 0)
 		return explain_missing(run, missing, why);
 	if (run->tally.doubt != NULL)
 		return tools_call_fail(
 			run->call, run->options.withdraws ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,
-			"the harvest is partial: %.400s.  Repeat the command; if the result stays "
+			"the harvest is partial: %.400s; repeat the command, and if the result is "
 			"the same, use another API or an export of the portal",
 			run->tally.doubt);
 	if (tools_publish_tally_all_rejected(&run->tally))
-		return tools_call_fail(
-			run->call, TOOLS_EXIT_REJECTED,
-			"every record was rejected, so nothing of this is published: "
-			"the report says why");
+		return tools_call_fail(run->call, TOOLS_EXIT_REJECTED,
+				       "all records were rejected, so nothing was published; see "
+				       "the report for the reasons");
 	return 0;
 }
 

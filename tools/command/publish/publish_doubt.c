@@ -17,32 +17,31 @@ void tools_publish_doubt_find(const struct tools_publish_tally *tally,
 			       tally->broken != NULL ? tally->broken : tally->doubt);
 	} else if (!extent->is_whole && extent->total == 0) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
-			       "the source names a next page, which was not read: give all of its "
-			       "pages in one run");
+			       "the source has a next page that was not read; publish all pages in "
+			       "one command");
 	} else if (!extent->is_whole) {
 		tools_output_count(extent->read, count);
 		tools_output_count(extent->total, of);
-		(void)snprintf(
-			ret_why, NODE_ERROR_BYTES,
-			"the source says that it has %s records, and %s were read: give all of "
-			"its pages in one run",
-			of, count);
+		(void)snprintf(ret_why, NODE_ERROR_BYTES,
+			       "the source reports %s records, but %s were read; publish all pages "
+			       "in one command",
+			       of, count);
 	} else if (tally->bad_file != NULL) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
-			       "not one record of %.200s is good: correct it, or say with --format "
-			       "what it is",
+			       "%.200s contains no valid records; correct the file, or specify its "
+			       "format with --format",
 			       tally->bad_file);
 	} else if (nameless.count > 0 && !yes) {
 		tools_output_count(nameless.count, count);
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
-			       "%s rejected record%s no name that is known, so nobody can tell "
-			       "(%s%s): correct %s, or add --yes",
+			       "%s rejected record%s no known id and may belong to a missing "
+			       "listing (%s%s); correct %s, or add --yes",
 			       count, nameless.count == 1 ? " has" : "s have", nameless.first,
 			       nameless.count > 3 ? "; ..." : "",
 			       nameless.count == 1 ? "it" : "them");
 	} else if (tally->empty_file != NULL && !yes) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
-			       "%.200s holds no record at all: if that is right, add --yes",
+			       "%.200s contains no records; if this is intended, add --yes",
 			       tally->empty_file);
 	}
 }

@@ -329,7 +329,7 @@ void tools_publish_finds_show(const struct tools_terminal *t, const struct catal
 			continue;
 		if (shown == 0) {
 			tools_terminal_print(t, "\n");
-			tools_terminal_text(t, TOOLS_TERMINAL_BOLD, "By kind");
+			tools_terminal_text(t, TOOLS_TERMINAL_BOLD, "Findings by kind");
 			tools_terminal_print(t, "\n");
 		}
 		if (++shown <= SHOWN_MAX)
@@ -339,5 +339,6 @@ void tools_publish_finds_show(const struct tools_terminal *t, const struct catal
 	}
 	if (rest > 0)
 		tools_terminal_print(
-			t, "  ... and %zu kinds more; --report FILE.csv has them all\n", rest);
+			t, "  ... and %zu more kinds; use --report FILE.csv for the full list\n",
+			rest);
 }

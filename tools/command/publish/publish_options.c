@@ -28,11 +28,11 @@ static int read_include(const struct tools_call *call, unsigned *ret_leave_out)
 
 		(void)snprintf(name, sizeof name, "%.*s", (int)len, list); /* cut, it is none */
 		if (catalog_reader_hidden_named(name, &reason) != 0)
-			return tools_call_fail(call, TOOLS_EXIT_USAGE,
-					       "--include: \"%.40s\" is none of private, draft, "
-					       "deleted, embargoed, hidden (several with commas "
-					       "between them)",
-					       name);
+			return tools_call_fail(
+				call, TOOLS_EXIT_USAGE,
+				"--include: invalid value \"%.40s\"; expected a comma-separated "
+				"list of private, draft, deleted, embargoed, hidden",
+				name);
 		leave_out &= ~(1u << reason);
 		list += len + (list[len] == ',');
 	}
@@ -75,11 +75,10 @@ int tools_publish_options_read(const struct tools_call *call,
 		tools_call_option(call, "prefix") != NULL ? tools_call_option(call, "prefix") : "";
 	if (options.prefix[0] != '\0' && (strlen(options.prefix) > CATALOG_PREFIX_BYTES_MAX ||
 					  catalog_id_check(options.prefix) != 0))
-		return tools_call_fail(
-			call, TOOLS_EXIT_USAGE,
-			"--prefix: at most %d bytes of text without white space, as in "
-			"hospital-",
-			CATALOG_PREFIX_BYTES_MAX);
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--prefix: expected at most %d bytes without white space, "
+				       "such as hospital-",
+				       CATALOG_PREFIX_BYTES_MAX);
 	if (read_include(call, &reader.leave_out) != 0)
 		return TOOLS_EXIT_USAGE;
 	reader.format_name = tools_call_option(call, "format");

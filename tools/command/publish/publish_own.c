@@ -69,9 +69,9 @@ int tools_publish_own_refuse(const struct tools_call *call, struct node_reader *
 	if (status == 0 && first.id[0] != '\0' && is_held(client, &first))
 		status = tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"at %s is a node of this federation: what it lists is in this catalogue, "
-			"and would be listed again as this member's; nothing was changed.  To take "
-			"over the listings of one member, publish %s?member=NAME",
+			"%s is a node of this federation, so its listings would be duplicated "
+			"under this member; nothing was changed; to take over the listings of one "
+			"member, publish %s?member=NAME",
 			url, url);
 	node_client_close(client);
 	free(own);

@@ -60,8 +60,8 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 					record->id) == 0
 		       ? 0
 		       : node_error_set(&run->error, -EIO,
-					"cannot keep in mind which records are not public: is the "
-					"disk of the temporary files full?");
+					"cannot write the list of non-public records; check the "
+					"free space in the temporary directory");
 }
 
 /* A node_reader_read_each. */
@@ -136,8 +136,8 @@ static void explain_file(struct tools_publish_run *run, int r, const char *why)
 	else if (why[0] == '\0')
 		why = node_error_words(r);
 	if (source->format != NULL)
-		(void)node_error_set(&run->error, r, "%s, which is %s: %s", source->name,
-				     source->format, why);
+		(void)node_error_set(&run->error, r, "%s (%s): %s", source->name, source->format,
+				     why);
 	else if (strncmp(why, source->path, strlen(source->path)) == 0)
 		(void)node_error_set(&run->error, r, "%s", why);
 	else

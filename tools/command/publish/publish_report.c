@@ -119,12 +119,13 @@ static void show_rejections(const struct tools_terminal *t, const struct catalog
 		show_rejection(t, catalog_value_at(list, i, NULL));
 	if (left_out > 0) {
 		tools_output_count(left_out, count);
-		tools_terminal_print(t, "  ... and %s more; --rejects %" PRIu64 " shows them all\n",
+		tools_terminal_print(t,
+				     "  ... and %s more; use --rejects %" PRIu64 " to show all\n",
 				     count, catalog_value_get_count(report, "rejected"));
 	}
 	if (catalog_value_get_count(kinds, "id_of_another_file") > 0)
-		tools_terminal_print(t, "  Where files share ids, publish each by itself, with a "
-					"--prefix of its own.\n");
+		tools_terminal_print(t, "  If several files use the same ids, publish each file "
+					"separately with its own --prefix.\n");
 }
 
 /* Listings that were public, one by one. */
@@ -134,11 +135,11 @@ static void show_withdrawals(const struct tools_terminal *t, const struct catalo
 
 	if (catalog_value_count(list) == 0)
 		return;
-	show_heading(t, "Withdrawn, as they are no longer public");
+	show_heading(t, "Withdrawn (no longer public)");
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *one = catalog_value_at(list, i, NULL);
 
-		tools_terminal_print(t, "  %s: %s at its source\n",
+		tools_terminal_print(t, "  %s: %s at the source\n",
 				     catalog_value_get_text(one, "id"),
 				     catalog_value_get_text(one, "reason"));
 	}
@@ -197,17 +198,17 @@ static void show_log(const struct tools_terminal *t, const struct catalog_value 
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 
 	tools_output_count(catalog_value_get_count(report, "live"), count);
-	tools_terminal_print(t, "\n%s lists %s dataset%s.",
+	tools_terminal_print(t, "\n%s has %s published dataset%s.",
 			     catalog_value_get_text(report, "member"), count,
 			     catalog_value_get_count(report, "live") == 1 ? "" : "s");
 	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP) {
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), count);
-		tools_terminal_print(t, "  Signed: %s entries, root %.16s", count,
+		tools_terminal_print(t, " Signed checkpoint: %s entries, root %.16s", count,
 				     catalog_value_get_text(checkpoint, "root"));
 	}
 	tools_terminal_print(t, "\n");
 	if (page[0] != '\0') {
-		tools_terminal_print(t, "As others see it: ");
+		tools_terminal_print(t, "Web page: ");
 		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, page);
 		tools_terminal_print(t, "\n");
 	}
@@ -219,7 +220,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 
 	if (catalog_value_get_bool(report, "dry_run"))
-		tools_terminal_print(t, "Checked only; nothing was changed.  It would be:\n");
+		tools_terminal_print(t, "Dry run; nothing was changed. Expected result:\n");
 	show_counts(t, report);
 	tools_publish_finds_show(t, catalog_value_get(report, "findings"));
 	tools_notes_show(t, catalog_value_get(report, "notes"));
@@ -229,12 +230,10 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 		return;
 	show_log(t, report);
 	if (catalog_value_get_count(report, "wait_s") > 0)
-		tools_terminal_print(
-			t,
-			"Other nodes hear of it in %" PRIu64
-			" s: of what a member publishes faster, the newest is passed on "
-			"in its turn.\n",
-			catalog_value_get_count(report, "wait_s"));
+		tools_terminal_print(t,
+				     "Other nodes will be notified in %" PRIu64
+				     " s, because checkpoint announcements are rate-limited.\n",
+				     catalog_value_get_count(report, "wait_s"));
 	if (witnesses != NULL) {
 		tools_output_count(catalog_value_get_count(witnesses, "found"), count);
 		tools_terminal_print(t, "Cosigned by %s other members.\n", count);

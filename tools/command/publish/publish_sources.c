@@ -18,7 +18,7 @@ static void on_progress(void *arg, size_t pages, uint64_t records, uint64_t tota
 	char count[TOOLS_OUTPUT_TEXT_BYTES], words[TOOLS_OUTPUT_TEXT_BYTES + 40];
 
 	tools_output_count(pages, count);
-	(void)snprintf(words, sizeof words, "%s answer%s fetched", count, pages == 1 ? "" : "s");
+	(void)snprintf(words, sizeof words, "%s response%s fetched", count, pages == 1 ? "" : "s");
 	tools_progress_update(arg, records, total, words, tools_progress_now_ms());
 }
 
@@ -86,8 +86,8 @@ static int check_owner(const struct tools_call *call, const char *dir)
 	if (geteuid() != 0 || stat(dir, &status) != 0 || status.st_uid == 0)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-			       "%s belongs to another user, and what is fetched is kept there: run "
-			       "this as that user, with sudo -u '#%u'",
+			       "%s belongs to another user, and downloads are stored in it; run "
+			       "this command as that user, with sudo -u '#%u'",
 			       dir, (unsigned)status.st_uid);
 }
 
@@ -122,9 +122,9 @@ static int fetch(const struct tools_call *call, struct tools_publish_sources *so
 		r = tools_harvest_new(url, &options, &harvest, &error);
 	tools_progress_clear(&progress);
 	if (r == -EINTR)
-		return tools_call_fail(call, TOOLS_EXIT_INTERRUPTED,
-				       "interrupted: nothing was changed; the same command goes on "
-				       "from here");
+		return tools_call_fail(
+			call, TOOLS_EXIT_INTERRUPTED,
+			"interrupted: nothing was changed; repeat the command to resume");
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
 	sources->harvests[sources->harvest_count++] = harvest;
@@ -174,7 +174,7 @@ static void note_retained(const struct tools_harvest *harvest, struct tools_publ
 	for (size_t i = 0; i < catalog_value_count(names) && i < tally->named_max; i++) {
 		(void)snprintf(text, sizeof text,
 			       "%.200s still exists at the source, but its record was not "
-			       "delivered; its listing stays as it is",
+			       "returned; the listing is unchanged",
 			       catalog_value_text(catalog_value_at(names, i, NULL)));
 		tools_publish_tally_noted(
 			tally, tools_harvest_url(harvest),
@@ -192,7 +192,7 @@ void tools_publish_sources_note(const struct tools_publish_sources *sources,
 		char count[TOOLS_OUTPUT_TEXT_BYTES], text[sizeof(struct node_error) + 80];
 
 		tools_output_count(pages, count);
-		(void)snprintf(text, sizeof text, "read from there, in %s answer%s%s%s", count,
+		(void)snprintf(text, sizeof text, "fetched in %s response%s%s%s", count,
 			       pages == 1 ? "" : "s", doubt[0] != '\0' ? "; " : "", doubt);
 		tools_publish_tally_noted(
 			tally, tools_harvest_url(harvest),

@@ -154,12 +154,13 @@ void tools_publish_tally_note_staying(struct tools_publish_tally *tally)
 
 	if (staying->count == 0)
 		return;
-	(void)snprintf(
-		text, sizeof text,
-		"%" PRIu64 " dataset%s that %s left out %s still listed (%s%s), since the file "
-		"may mean the data alone, or a filter is on: fedcat withdraw ID withdraws %s",
-		staying->count, is_one ? "" : "s", is_one ? "was" : "were", is_one ? "is" : "are",
-		staying->first, staying->count > FIRST_MAX ? ", ..." : "", is_one ? "it" : "each");
+	(void)snprintf(text, sizeof text,
+		       "%" PRIu64 " dataset%s that %s left out %s still listed (%s%s), because the "
+		       "restriction may apply only to the data, or a filter may be "
+		       "active; use 'fedcat withdraw ID' to withdraw %s",
+		       staying->count, is_one ? "" : "s", is_one ? "was" : "were",
+		       is_one ? "is" : "are", staying->first,
+		       staying->count > FIRST_MAX ? ", ..." : "", is_one ? "it" : "each");
 	note.text = text;
 	tools_publish_tally_noted(tally, tally->file, &note);
 }

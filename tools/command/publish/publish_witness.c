@@ -23,8 +23,8 @@ int tools_publish_witness_find(const struct tools_call *call, struct node_client
 	if (found >= wanted)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-			       "published, and cosigned by %llu of the %lu members' nodes that "
-			       "were asked for within %d s; with more links (`fedcat status`) the "
-			       "same command asks again, and publishes nothing twice",
+			       "published, but only %llu of the %lu required witnesses cosigned "
+			       "within %d s; check the peers with 'fedcat status' and repeat the "
+			       "command, which publishes no duplicates",
 			       (unsigned long long)found, wanted, WITNESS_TIMEOUT_S);
 }

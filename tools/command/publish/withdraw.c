@@ -59,11 +59,11 @@ static int withdraw_id(const struct tools_call *call, const char **ret_id)
 		if (r == -ENOENT) /* the key may be elsewhere: fedcatd knows */
 			status = ask_whose(call, charter, &member);
 		if (status == 0 && member != NULL && strcmp(member->name, name) != 0)
-			status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
-						 "%s is not of this node's member, which is %s: "
-						 "only the member that published a listing can "
-						 "withdraw it",
-						 call->words[0], member->name);
+			status = tools_call_fail(
+				call, TOOLS_EXIT_REFUSED,
+				"%s does not belong to this node's member (%s); a listing can be "
+				"withdrawn only by the member that published it",
+				call->words[0], member->name);
 	}
 	catalog_charter_free(charter);
 	return status;
@@ -96,7 +96,8 @@ int tools_command_withdraw_run(const struct tools_call *call)
 
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_BOLD, id);
 		tools_output_count(size_of(checkpoint), count);
-		tools_terminal_print(&call->out, " is %s.  Signed: %s entries, root %.16s\n",
+		tools_terminal_print(&call->out,
+				     " was %s. Signed checkpoint: %s entries, root %.16s\n",
 				     erases ? "withdrawn and erased" : "withdrawn", count,
 				     catalog_value_text(catalog_value_get(checkpoint, "root")));
 	}

@@ -77,7 +77,7 @@ static int write_answer(const struct tools_call *call, const struct catalog_valu
 	if (r == 0 && fflush(call->out.file) != 0)
 		r = -EIO;
 	return r == 0 ? 0
-		      : tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot write: %s",
+		      : tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot write the output: %s",
 					r == -ENOMEM ? "out of memory" : strerror(errno));
 }
 
@@ -131,16 +131,15 @@ int tools_command_changes_run(const struct tools_call *call)
 	int status;
 
 	if (format != NULL && strcmp(format, "lines") != 0 && strcmp(format, "bulk") != 0)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--format \"%.20s\": lines or bulk",
-				       format);
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--format \"%.20s\": expected lines or bulk", format);
 	status = tools_call_open(call, &client);
 	if (status != 0)
 		return status;
 	if (tools_call_option(call, "follow") != NULL && !node_client_running(client))
 		status = tools_call_fail(
 			call, TOOLS_EXIT_FAILED,
-			"no fedcatd runs in this directory, so nothing will change; "
-			"start it first, or leave --follow out");
+			"--follow requires a running fedcatd; start fedcatd, or omit --follow");
 	tools_interrupt_catch();
 	if (status == 0)
 		status = follow(call, client,

@@ -57,8 +57,8 @@ static int open_table(const struct tools_call *call, const char *path,
 	}
 	if (r == -EBADMSG)
 		return tools_call_fail(call, TOOLS_EXIT_DAMAGED,
-				       "%s: %s; delete it and add the dictionaries again", path,
-				       why);
+				       "%s: %s; delete the file and add the dictionaries again",
+				       path, why);
 	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: %s", path, strerror(-r));
 }
 
@@ -136,7 +136,7 @@ static int print_table(const struct tools_call *call, const struct catalog_words
 		if (r == 0)
 			r = tools_table_add(shown, TOOLS_TERMINAL_PLAIN,
 					    source.licence[0] != '\0' ? source.licence
-								      : "it does not say");
+								      : "not stated");
 	}
 	if (r == 0)
 		tools_table_print(shown, &call->out);
@@ -158,17 +158,17 @@ static int show(const struct tools_call *call, const char *path)
 		status = print_table(call, &table);
 	else if (status == 0)
 		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
-				    "There is no dictionary, so searches find only what is in the "
-				    "words that were typed. `fedcat dictionary add FILE...` adds "
-				    "some; docs/operating.md says which there are.",
+				    "No dictionaries are installed, so search terms are not "
+				    "translated. Add dictionaries with 'fedcat dictionary add "
+				    "FILE...'; see docs/reference/dictionaries.md.",
 				    0);
 	if (status == 0 && !call->json && table.source_count > 0 &&
 	    table.origin != catalog_words_table_origin())
-		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_WORSE,
-				    "Another version of fedcat, or of the libraries that it makes "
-				    "words with, has made this table, so some words may be missed. "
-				    "Add the dictionaries again.",
-				    0);
+		tools_terminal_wrap(
+			&call->out, TOOLS_TERMINAL_WORSE,
+			"The dictionary table was built with another version of fedcat or its text "
+			"libraries, so searches may miss some words. Add the dictionaries again.",
+			0);
 	catalog_words_table_close(&table);
 	return status;
 }
@@ -187,12 +187,13 @@ static int fail_to_write(const struct making *making, int r)
 {
 	if (r == -EBUSY)
 		return tools_call_fail(making->call, TOOLS_EXIT_BUSY,
-				       "another `fedcat dictionary` is changing %s; try again when "
-				       "it is done",
+				       "%s is locked by another 'fedcat dictionary' command; try "
+				       "again when it has finished",
 				       making->path);
 	if (r == -E2BIG)
-		return tools_call_fail(making->call, TOOLS_EXIT_FAILED,
-				       "that is more than one table holds; leave some out");
+		return tools_call_fail(
+			making->call, TOOLS_EXIT_FAILED,
+			"the dictionaries exceed the maximum table size; add fewer dictionaries");
 	return tools_call_fail(making->call, TOOLS_EXIT_FAILED, "%s: %s", making->path,
 			       strerror(-r));
 }
@@ -379,10 +380,10 @@ int tools_command_dictionary_remove(const struct tools_call *call)
 		for (size_t k = 0; catalog_words_table_source(&table, k, &source); k++)
 			is_there = is_there || strcmp(source.name, call->words[i]) == 0;
 		if (!is_there)
-			status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-						 "there is no dictionary \"%.80s\"; `fedcat "
-						 "dictionary` lists them",
-						 call->words[i]);
+			status = tools_call_fail(
+				call, TOOLS_EXIT_NOT_FOUND,
+				"dictionary \"%.80s\" not found; see 'fedcat dictionary'",
+				call->words[i]);
 	}
 	for (size_t k = 0; catalog_words_table_source(&table, k, &source); k++) {
 		bool goes = is_ours(source.name);

@@ -49,7 +49,7 @@ static int flush(struct export *export)
 	export->text.len = 0;
 	if (!failed)
 		return 0;
-	return tools_call_fail(export->call, TOOLS_EXIT_FAILED, "cannot write: %s",
+	return tools_call_fail(export->call, TOOLS_EXIT_FAILED, "cannot write the export: %s",
 			       strerror(errno));
 }
 
@@ -69,8 +69,8 @@ static int write_items(struct export *export, const struct catalog_value *items)
 
 		if (r == -EBADMSG)
 			return tools_call_fail(export->call, TOOLS_EXIT_FAILED,
-					       "the node's answer is not what this fedcat "
-					       "understands; are both of one version?");
+					       "unexpected response from the node; check that "
+					       "fedcat and fedcatd have the same version");
 		if (r == 0)
 			r = catalog_export_listing(&export->catalogue, &item.item, &export->text);
 		tools_item_close(&item);
@@ -119,7 +119,7 @@ static int write_pages(struct export *export)
 		show_progress(export);
 		if (status == 0 && tools_interrupt_came())
 			status = tools_call_fail(export->call, TOOLS_EXIT_INTERRUPTED,
-						 "interrupted: the export is not whole");
+						 "interrupted: the export is incomplete");
 	} while (status == 0 && after != NULL);
 	free(after);
 	return status;
@@ -203,14 +203,14 @@ static int write_file(struct export *export, const char *path)
 				       "--output: the path is too long");
 	export->file = fopen(draft, "we");
 	if (export->file == NULL)
-		return tools_call_fail(export->call, TOOLS_EXIT_FAILED, "%s: cannot write: %s",
+		return tools_call_fail(export->call, TOOLS_EXIT_FAILED, "cannot write %s: %s",
 				       draft, strerror(errno));
 	status = write_all(export);
 	if (fclose(export->file) != 0 && status == 0)
-		status = tools_call_fail(export->call, TOOLS_EXIT_FAILED, "%s: cannot write: %s",
+		status = tools_call_fail(export->call, TOOLS_EXIT_FAILED, "cannot write %s: %s",
 					 draft, strerror(errno));
 	if (status == 0 && rename(draft, path) != 0)
-		status = tools_call_fail(export->call, TOOLS_EXIT_FAILED, "%s: cannot write: %s",
+		status = tools_call_fail(export->call, TOOLS_EXIT_FAILED, "cannot write %s: %s",
 					 path, strerror(errno));
 	if (status != 0)
 		(void)unlink(draft); /* a rest, with a name that says so */

@@ -41,7 +41,8 @@ static bool is_once(const struct feed *feed)
 static int open_node(struct feed *feed, struct node_error *error)
 {
 	if (!is_once(feed) && !node_client_is_there(feed->dir))
-		return node_error_set(error, -ENOTCONN, "no fedcatd runs in %.300s", feed->dir);
+		return node_error_set(error, -ENOTCONN, "fedcatd is not running in %.300s",
+				      feed->dir);
 	return node_client_open_restricted(feed->dir, NODE_RESTRICTED_READ, &feed->client, error);
 }
 
@@ -168,9 +169,9 @@ static int report(const struct feed *feed)
 
 	if (!feed->call->json) {
 		tools_output_count(feed->changes, count);
-		tools_terminal_print(&feed->call->out, "%s changes are in %s%s.\n", count,
+		tools_terminal_print(&feed->call->out, "%s changes written to %s%s.\n", count,
 				     feed->engine.name,
-				     feed->is_level ? ", which is level with this node" : "");
+				     feed->is_level ? ", which is now up to date" : "");
 		return 0;
 	}
 	answer = catalog_value_new_map();
@@ -192,12 +193,11 @@ static int choose_engine(const struct tools_call *call, const char *federation,
 	if (call->word_count == 1 &&
 	    (strncmp(url, "postgresql://", 13) == 0 || strncmp(url, "postgres://", 11) == 0))
 		return tools_feed_postgresql_new(call, url, federation, ret_engine);
-	return tools_call_fail(
-		call, TOOLS_EXIT_USAGE,
-		"\"%.60s\" is no address of a PostgreSQL database, as in "
-		"postgresql://user@host/catalogue, and not opensearch with its address; "
-		"for other engines there is `fedcat changes`",
-		url);
+	return tools_call_fail(call, TOOLS_EXIT_USAGE,
+			       "invalid target \"%.60s\"; expected a PostgreSQL URL such as "
+			       "postgresql://user@host/catalogue, or 'opensearch URL'; for other "
+			       "systems, use 'fedcat changes'",
+			       url);
 }
 
 int tools_command_feed_run(const struct tools_call *call)
@@ -219,7 +219,7 @@ int tools_command_feed_run(const struct tools_call *call)
 		return status;
 	if (open_node(&feed, &error) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "%s%s", error.text,
-					 is_once(&feed) ? "" : "; start it first, or add --once");
+					 is_once(&feed) ? "" : "; start fedcatd, or add --once");
 	if (status == 0) {
 		tools_interrupt_catch();
 		status = feed_on(&feed);

@@ -89,8 +89,8 @@ static int follow(struct tools_feed_http *http, unsigned redirects, struct node_
 		problem = "refusing a redirect to an insecure protocol";
 	else
 		return 0;
-	return node_error_set(error, -ELOOP, "%.300s: %s; use the server's final address",
-			      http->url, problem);
+	return node_error_set(error, -ELOOP, "%.300s: %s; use the server's final URL", http->url,
+			      problem);
 }
 
 /* --- one exchange --------------------------------------------------------------------------- */
@@ -190,7 +190,7 @@ static int exchange(struct tools_feed_http *http, const struct tools_feed_http_r
 			      http->why[0] != '\0' ? http->why : curl_easy_strerror(code),
 			      code == CURLE_PEER_FAILED_VERIFICATION
 				      ? "for a private certificate authority, add --ca FILE"
-				      : "check the address and the server");
+				      : "check the URL and the server");
 }
 
 /* --- the interface -------------------------------------------------------------------------- */
@@ -223,7 +223,7 @@ int tools_feed_http_send(struct tools_feed_http *http,
 	if (status == 401 && !http->is_own_origin)
 		return node_error_set(ret_error, -ELOOP,
 				      "%.300s requires credentials, which are not sent after a "
-				      "redirect to another origin; use that server's address",
+				      "redirect to another origin; use this URL directly",
 				      http->url);
 	if (catalog_json_read(catalog_buffer_span(&http->body), &json, NULL) == -ENOMEM)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");

@@ -113,11 +113,11 @@ static bool is_success(const struct tools_feed_http_response *response)
 static int fail_with(const struct engine *engine, const struct tools_feed_http_response *response,
 		     struct node_error *error)
 {
-	const char *reason = response->status < 300 ? "unexpected response; check the address"
+	const char *reason = response->status < 300 ? "unexpected response; check the URL"
 						    : error_text(response->json, "reason");
 
-	return node_error_set(error, -EIO, "%s says %d%s%.300s", engine->url, response->status,
-			      reason[0] != '\0' ? ": " : "", reason);
+	return node_error_set(error, -EIO, "%s returned HTTP %d%s%.300s", engine->url,
+			      response->status, reason[0] != '\0' ? ": " : "", reason);
 }
 
 /* Whether to repeat an attempt that failed with r.  A server that has never responded is more
@@ -348,7 +348,7 @@ static void finish(struct engine *engine, struct batch *batch, size_t i, int sta
 	batch->left--;
 	if (status >= 300 && status != 409 && ++engine->refused <= REFUSALS_SHOWN)
 		tools_terminal_print(&engine->call->err,
-				     "fedcat: %s/%s is not taken (%d): %.200s\n",
+				     "fedcat: %s/%s was rejected (HTTP %d): %.200s\n",
 				     catalog_value_get_text(change, "member"),
 				     catalog_value_get_text(change, "id"), status, reason);
 }
@@ -502,7 +502,7 @@ static void close_engine(void *arg)
 
 	if (engine->refused > REFUSALS_SHOWN)
 		tools_terminal_print(&engine->call->err,
-				     "fedcat: %" PRIu64 " listings are not taken\n",
+				     "fedcat: %" PRIu64 " listings were rejected\n",
 				     engine->refused);
 	tools_feed_http_free(engine->http);
 	free(engine);
@@ -525,18 +525,17 @@ static int check(const struct tools_call *call, const char *url, const char *ind
 	if ((strncmp(url, "http://", 7) != 0 && strncmp(url, "https://", 8) != 0) ||
 	    strlen(url) >= TOOLS_WEB_URL_BYTES - INDEX_BYTES_MAX - 1)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "\"%.60s\" is no address of an OpenSearch, as in "
-				       "https://search.example.org:9200",
+				       "\"%.60s\" is not a valid OpenSearch URL; expected a URL "
+				       "such as https://search.example.org:9200",
 				       url);
 	if (strcspn(host + 3, "@") < strcspn(host + 3, "/"))
-		return tools_call_fail(
-			call, TOOLS_EXIT_USAGE,
-			"a password in an address is seen by others on this machine: put "
-			"user and password into ~/.netrc");
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "a password in the URL is visible to other users of this "
+				       "machine; put the user name and password in ~/.netrc");
 	if (!is_index(index))
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--index: \"%.40s\" is no name of an index: small letters, "
-				       "digits, dots, - and _",
+				       "--index: \"%.40s\" is not a valid index name; use "
+				       "lower-case letters, digits, dots, - and _",
 				       index);
 	return 0;
 }

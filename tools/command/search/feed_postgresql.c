@@ -13,7 +13,7 @@
 
 static const char place_table[] =
 	"create table fedcat.place (federation text primary key, after text);\n"
-	"comment on table fedcat.place is 'Up to where the changes are in';\n";
+	"comment on table fedcat.place is 'Position in the change feed';\n";
 
 /* A new table is empty, so places that remain from a dropped one are void. */
 static const char listing_table[] =
@@ -29,19 +29,19 @@ static const char listing_table[] =
 	"create index listing_words on fedcat.listing using gin (words);\n"
 	"create index listing_area on fedcat.listing using gist (area);\n"
 	"create index listing_member on fedcat.listing (member);\n"
-	"comment on table fedcat.listing is 'All listings of the federation, kept in step by "
+	"comment on table fedcat.listing is 'All listings of the federation, updated by "
 	"fedcat feed';\n"
-	"comment on column fedcat.listing.uri is 'The same at every node';\n"
-	"comment on column fedcat.listing.member is 'Short name of the member that signed it';\n"
-	"comment on column fedcat.listing.id is 'Its id within the member''s listings';\n"
-	"comment on column fedcat.listing.version is 'Only grows';\n"
-	"comment on column fedcat.listing.signed is 'When the member signed this version';\n"
-	"comment on column fedcat.listing.withdrawn is 'Whether the member took it back';\n"
-	"comment on column fedcat.listing.listing is 'What fedcat export --format native writes';\n"
-	"comment on column fedcat.listing.title is 'In English, else in the first language';\n"
-	"comment on column fedcat.listing.words is 'All its words, for full text: words @@ "
+	"comment on column fedcat.listing.uri is 'Listing URI, identical on all nodes';\n"
+	"comment on column fedcat.listing.member is 'Short name of the publishing member';\n"
+	"comment on column fedcat.listing.id is 'Listing id, unique per member';\n"
+	"comment on column fedcat.listing.version is 'Increases with every change';\n"
+	"comment on column fedcat.listing.signed is 'Time when this version was signed';\n"
+	"comment on column fedcat.listing.withdrawn is 'True if the listing was withdrawn';\n"
+	"comment on column fedcat.listing.listing is 'Listing in the native export format';\n"
+	"comment on column fedcat.listing.title is 'English title, or else the first title';\n"
+	"comment on column fedcat.listing.words is 'Full-text search vector: words @@ "
 	"''rice''';\n"
-	"comment on column fedcat.listing.area is 'What it is about, in degrees: area && box "
+	"comment on column fedcat.listing.area is 'Bounding box in degrees: area && box "
 	"''(41,5),(33,-4)''';\n";
 
 /* A PostgreSQL box cannot cross the date line, so such a listing's area spans all longitudes, and
@@ -140,7 +140,7 @@ static int say_why(struct engine *engine, const PGresult *result, struct node_er
 	(void)snprintf(text, sizeof text, "%s",
 		       PQerrorMessage(engine->database)); /* cut: for people */
 	text[strcspn(text, "\n")] = '\0';
-	return node_error_set(error, may_pass ? -EAGAIN : -EIO, "the database says: %s", text);
+	return node_error_set(error, may_pass ? -EAGAIN : -EIO, "database error: %s", text);
 }
 
 /* Run a statement.  *ret_value (may be NULL) is the first field of the first row, NULL if there is

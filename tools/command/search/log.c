@@ -14,8 +14,8 @@
 #define WHAT_BYTES     120
 #define VALUE_COLUMNS  13 /* before a value: "  landingPage  " and the like */
 
-static const struct tools_table_column columns[] = {{"When", TOOLS_TABLE_LEFT, 0},
-						    {"What", TOOLS_TABLE_LEFT, 12},
+static const struct tools_table_column columns[] = {{"Time", TOOLS_TABLE_LEFT, 0},
+						    {"Change", TOOLS_TABLE_LEFT, 12},
 						    {"Id", TOOLS_TABLE_LEFT, 0},
 						    {"Title", TOOLS_TABLE_LEFT, 12}};
 
@@ -113,7 +113,7 @@ static int show_listing(const struct tools_call *call, struct node_client *clien
 	for (size_t i = 0; !call->json && i < count; i++)
 		show_version(call, history, i);
 	if (!call->json && catalog_value_get_bool(history, "older"))
-		tools_terminal_print(&call->out, "This node holds no older versions.\n");
+		tools_terminal_print(&call->out, "Older versions are not stored on this node.\n");
 	catalog_value_free(history);
 	return status;
 }

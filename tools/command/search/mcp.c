@@ -77,7 +77,8 @@ static int answer(const char *dir, struct catalog_span text, struct node_error *
 	}
 	if (r == 0 && json.len > 0 &&
 	    (fwrite(json.bytes, 1, json.len, stdout) != json.len || fflush(stdout) != 0))
-		r = node_error_set(error, -EIO, "cannot write: %s", strerror(errno));
+		r = node_error_set(error, -EIO, "cannot write to standard output: %s",
+				   strerror(errno));
 	catalog_charter_free(charter);
 	catalog_value_free(reply.message);
 	catalog_buffer_close(&json);
@@ -98,10 +99,9 @@ int tools_command_mcp_run(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	if (isatty(STDIN_FILENO) == 1)
-		tools_terminal_print(
-			&call->err,
-			"This speaks with an assistant's program, which is to start it; "
-			"`fedcat mcp --help` says how.  Ctrl-D ends it.\n");
+		tools_terminal_print(&call->err,
+				     "This MCP server is meant to be started by an MCP client; see "
+				     "'fedcat mcp --help'. Press Ctrl-D to quit.\n");
 	do {
 		r = read_line(&line);
 		if (r == 0 && !is_empty(&line))

@@ -35,7 +35,7 @@ static int join_words(const struct tools_call *call, char ret_query[QUERY_BYTES]
 		if (added < 0 || (size_t)added >= QUERY_BYTES - len)
 			return tools_call_fail(
 				call, TOOLS_EXIT_USAGE,
-				"the query is longer than %d bytes; leave some words out",
+				"the query is too long (limit %d bytes); use fewer words",
 				QUERY_BYTES - 1);
 		len += (size_t)added;
 	}
@@ -134,7 +134,7 @@ static void show_facts(const struct tools_terminal *t, const struct catalog_valu
 	size_t len = 0;
 
 	if (answer[0] != '\0')
-		(void)snprintf(use, sizeof use, "May I use it? %s", answer); /* it is short */
+		(void)snprintf(use, sizeof use, "Reuse: %s", answer); /* it is short */
 	for (size_t i = 0; i < sizeof parts / sizeof parts[0]; i++)
 		if (parts[i][0] != '\0')
 			len += (size_t)snprintf(facts + len, sizeof facts - len, "%s%.200s",
@@ -156,7 +156,7 @@ static void show_like(const struct tools_terminal *t, const struct catalog_value
 	if (like == NULL)
 		return;
 	tools_output_count(catalog_value_get_count(like, "count"), count);
-	(void)snprintf(line, sizeof line, "%s more like this: add --like %.20s", count,
+	(void)snprintf(line, sizeof line, "%s more with the same title: add --like %.20s", count,
 		       catalog_value_get_text(like, "key")); /* a key is short */
 	show_remark(t, line);
 }
@@ -205,10 +205,11 @@ static void show_help(const struct tools_terminal *t, const struct catalog_value
 	}
 	tools_output_count(missing, count);
 	if (missing > 0)
-		tools_terminal_print(t, "The search index lacks %s entries: there may be more.\n",
-				     count);
+		tools_terminal_print(
+			t, "Results may be incomplete: %s entries are not indexed yet.\n", count);
 	else if (catalog_value_get(answer, "partial") != NULL)
-		tools_terminal_print(t, "Not everything could be looked at: there may be more.\n");
+		tools_terminal_print(
+			t, "Results may be incomplete: only part of the catalogue was searched.\n");
 }
 
 /* label is the node's; NULL: it gave none. */
@@ -248,8 +249,8 @@ static void show_facets(const struct tools_terminal *t, const struct catalog_val
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, facet);
 		tools_output_count(catalog_value_get_count(totals, facet), count);
 		if (catalog_value_get_count(totals, facet) > catalog_value_count(values))
-			tools_terminal_print(t, ", the first %zu of %s",
-					     catalog_value_count(values), count);
+			tools_terminal_print(t, " (first %zu of %s)", catalog_value_count(values),
+					     count);
 		tools_terminal_print(t, "\n");
 		for (size_t k = 0; k < catalog_value_count(values); k++) {
 			const struct catalog_value *value = catalog_value_at(values, k, &name);
@@ -274,7 +275,7 @@ static void show_narrowing(const struct tools_terminal *t, const struct catalog_
 
 		if (catalog_value_count(values) == 0 || value[0] == '\0' || value[0] == '-')
 			continue;
-		tools_terminal_print(t, "Narrow:  add --");
+		tools_terminal_print(t, "Filter:  add --");
 		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, name);
 		tools_terminal_print(t, " ");
 		tools_terminal_argument(t, value);
@@ -304,12 +305,13 @@ static void show_summary(const struct tools_terminal *t, const struct catalog_va
 					 query, quote);
 	tools_output_count(more, count);
 	if (r == 0 && more > 0)
-		r = catalog_buffer_print(&line, "%s%s ha%s some of the words",
-					 total > 0 ? ", and " : "; ", count, more == 1 ? "s" : "ve");
+		r = catalog_buffer_print(&line, "%s%s match%s some of the words",
+					 total > 0 ? ", and " : "; ", count,
+					 more == 1 ? "es" : "");
 	if (r == 0 && hits == 1 && hits < total + more)
-		r = catalog_buffer_print(&line, "; this is number %" PRIu64, offset + 1);
+		r = catalog_buffer_print(&line, "; showing result %" PRIu64, offset + 1);
 	else if (r == 0 && hits > 0 && hits < total + more)
-		r = catalog_buffer_print(&line, "; these are %" PRIu64 " to %" PRIu64, offset + 1,
+		r = catalog_buffer_print(&line, "; showing %" PRIu64 " to %" PRIu64, offset + 1,
 					 offset + hits);
 	if (r == 0 && total + more == 0)
 		r = catalog_buffer_print(&line, ".");
@@ -325,12 +327,12 @@ static void show_way_on(const struct tools_call *call, struct node_client *clien
 	bool is_empty = tools_call_ask(call, client, tools_call_request("status"), &status) == 0 &&
 			catalog_value_get_count(status, "listings") == 0;
 
-	tools_terminal_wrap(
-		&call->out, TOOLS_TERMINAL_PLAIN,
-		is_empty ? "This node holds no datasets yet. `fedcat status` shows whether it is "
-			   "linked to others, from which it gets theirs."
-			 : "Try fewer words or filters; `fedcat status` shows what this node holds.",
-		0);
+	tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
+			    is_empty ? "This node has no datasets yet. Run 'fedcat status' to "
+				       "check whether it is connected to peers."
+				     : "Try fewer words or filters. Run 'fedcat status' to see the "
+				       "contents of this node.",
+			    0);
 	catalog_value_free(status);
 }
 
@@ -363,7 +365,7 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 
 		(void)snprintf(name, sizeof name, "%s/%s", catalog_value_get_text(first, "member"),
 			       catalog_value_get_text(first, "id")); /* it fits */
-		tools_terminal_print(t, "\nSee one: fedcat show ");
+		tools_terminal_print(t, "\nDetails: fedcat show ");
 		tools_terminal_argument(t, name);
 		tools_terminal_print(t, "\n");
 		if (last < all && catalog_value_get_text(answer, "cursor")[0] != '\0' &&
@@ -375,7 +377,7 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 		if (catalog_value_get(answer, "facets") != NULL)
 			show_narrowing(t, catalog_value_get(answer, "facets"));
 		else if (last < all)
-			tools_terminal_print(t, "Narrow:  add --facets all to see by what\n");
+			tools_terminal_print(t, "Filter:  add --facets all to list the filters\n");
 	}
 }
 
@@ -399,7 +401,7 @@ static void show_searched(const struct tools_terminal *t, const struct catalog_v
 	if (r == 0 && text.len > 0 && catalog_buffer_append(&text, "", 1) == 0)
 		tools_terminal_wrap(t, TOOLS_TERMINAL_DIM, (const char *)text.bytes, 0);
 	if (left_out[0] != '\0')
-		tools_terminal_print(t, "Not searched for in other languages: %s.\n", left_out);
+		tools_terminal_print(t, "Not searched in other languages: %s.\n", left_out);
 	catalog_buffer_close(&text);
 }
 
@@ -424,7 +426,8 @@ static void show_others(const struct tools_terminal *t, const struct catalog_val
 		show_hit(t, catalog_value_at(hits, i, NULL), i + 1);
 	}
 	if (t->columns > 0 && catalog_value_count(hits) < total)
-		tools_terminal_print(t, "\nMore of these: --others 100; none: --no-translate\n");
+		tools_terminal_print(t, "\nUse --others 100 to show more translated results, or "
+					"--no-translate to hide them.\n");
 }
 
 int tools_command_search_run(const struct tools_call *call)
@@ -516,13 +519,13 @@ int tools_command_search_reindex(const struct tools_call *call)
 		if (!more && call->json)
 			status = tools_call_print_json(call, answer);
 		else if (!more && catalog_value_get_count(answer, "done") > 0)
-			tools_terminal_print(t, "%s listings are indexed anew.\n", count);
+			tools_terminal_print(t, "%s listings reindexed.\n", count);
 		else if (!more) /* fedcatd took the last step itself */
-			tools_terminal_print(t, "All listings are indexed anew.\n");
+			tools_terminal_print(t, "All listings reindexed.\n");
 		else if (!call->json &&
 			 catalog_value_get_count(answer, "done") >= told + REINDEX_A_LINE) {
 			told = catalog_value_get_count(answer, "done");
-			tools_terminal_print(t, "%s listings so far\n", count);
+			tools_terminal_print(t, "%s listings reindexed so far\n", count);
 		}
 		catalog_value_free(answer);
 	}

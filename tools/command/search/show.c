@@ -171,7 +171,7 @@ static int show_parts(const struct page *page, const char *name, enum catalog_pr
 		r = show_rows(&inner, class, part);
 	}
 	if (count > LISTED_AT_MOST)
-		tools_terminal_print(page->terminal, "\n... and %zu more; --json has them all\n",
+		tools_terminal_print(page->terminal, "\n... and %zu more; use --json to show all\n",
 				     count - LISTED_AT_MOST);
 	return r;
 }
@@ -191,7 +191,7 @@ static void show_languages(const struct page *page, const struct catalog_value *
 						len > 0 ? ", " : "", key);
 	}
 	if (len > 0)
-		show_words(page, "Also in", words);
+		show_words(page, "Other languages", words);
 }
 
 static int show_original(const struct page *page, const struct catalog_value *original)
@@ -201,7 +201,7 @@ static int show_original(const struct page *page, const struct catalog_value *or
 
 	if (catalog_value_count(original) == 0)
 		return 0;
-	show_heading(page, "Repaired; at the source it was");
+	show_heading(page, "Original values before repair");
 	for (size_t i = 0; i < catalog_value_count(original) && r == 0; i++) {
 		const struct catalog_value *value = catalog_value_at(original, i, &key);
 
@@ -221,7 +221,7 @@ static void show_use(const struct page *page, const struct catalog_value *use)
 	(void)snprintf(words, sizeof words, "%s. %s", catalog_value_get_text(use, "answer"),
 		       catalog_value_get_text(use, "reason")); /* both are short */
 	if (catalog_value_get_text(use, "answer")[0] != '\0')
-		show_words(page, "May I use it", words);
+		show_words(page, "Reuse", words);
 }
 
 /* Make a reference of the listing in answer, in the style of the option --cite.  The caller closes
@@ -253,7 +253,7 @@ static int refer(const struct tools_call *call, struct node_client *client, cons
 	if (r == 0)
 		return 0;
 	catalog_buffer_close(ret_text);
-	return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot make the reference: %s",
+	return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot create the citation: %s",
 			       strerror(-r));
 }
 
@@ -273,7 +273,7 @@ static int show_listing(const struct page *page, const struct catalog_value *lis
 		tools_terminal_print(page->terminal, "\n");
 	}
 	show_use(page, use);
-	show_words(page, "Cite it as", reference);
+	show_words(page, "Citation", reference);
 	r = show_rows(page, CATALOG_PROPERTY_DATASET, listing);
 	show_languages(page, title);
 	if (r == 0)
@@ -300,27 +300,27 @@ static void show_proof(const struct page *page, const struct catalog_value *answ
 		       catalog_value_get_text(member, "name"),
 		       catalog_value_get_text(member, "country"));
 	show_words(page, "Signed by", words);
-	show_words(page, "With key", catalog_value_get_text(member, "fingerprint"));
+	show_words(page, "Key", catalog_value_get_text(member, "fingerprint"));
 	/* People count from 1; the index of --json is from 0. */
 	tools_output_count(catalog_value_get_count(entry, "index") + 1, count);
 	tools_output_time(catalog_value_get_text(entry, "time"), time);
-	(void)snprintf(words, sizeof words, "%s of its log, written %s", count, time);
+	(void)snprintf(words, sizeof words, "%s of the member's log, written %s", count, time);
 	show_words(page, "Entry", words);
 	if (catalog_value_type(catalog_value_get(entry, "prev")) == CATALOG_VALUE_INT) {
 		tools_output_count(catalog_value_get_count(entry, "prev") + 1, count);
 		(void)snprintf(words, sizeof words, "entry %s", count);
-		show_words(page, "In place of", words);
+		show_words(page, "Replaces", words);
 	}
 	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP) {
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), count);
-		(void)snprintf(words, sizeof words, "of %s entries, root %s", count,
+		(void)snprintf(words, sizeof words, "%s entries, root %s", count,
 			       catalog_value_get_text(checkpoint, "root"));
 		show_words(page, "Checkpoint", words);
 	}
 	tools_terminal_cell(page->terminal, TOOLS_TERMINAL_DIM, "Verified", LABEL_COLUMNS);
 	tools_terminal_text(page->terminal, good ? TOOLS_TERMINAL_GOOD : TOOLS_TERMINAL_BAD,
 			    good ? "yes" : "NO");
-	tools_terminal_print(page->terminal, good ? ", on this machine, just now\n" : ": ");
+	tools_terminal_print(page->terminal, good ? ", checked on this machine\n" : ": ");
 	if (!good)
 		tools_terminal_wrap(page->terminal, TOOLS_TERMINAL_PLAIN,
 				    catalog_value_get_text(answer, "verification"), LABEL_COLUMNS);
@@ -337,10 +337,10 @@ static void show_withdrawn(const struct page *page, const struct catalog_value *
 	tools_terminal_print(page->terminal, " was ");
 	tools_terminal_text(page->terminal, TOOLS_TERMINAL_WORSE, "withdrawn");
 	tools_output_time(catalog_value_get_text(entry, "time"), time);
-	tools_terminal_print(page->terminal, " by its member, ");
+	tools_terminal_print(page->terminal, " by its member on ");
 	tools_terminal_text(page->terminal, TOOLS_TERMINAL_PLAIN, time);
 	tools_terminal_print(page->terminal, ".\n");
-	show_words(page, "Reason", reason[0] != '\0' ? reason : "none was given");
+	show_words(page, "Reason", reason[0] != '\0' ? reason : "not stated");
 }
 
 static int show_answer(const struct tools_call *call, struct node_client *client,
@@ -411,19 +411,19 @@ static int find_anywhere(const struct tools_call *call, struct node_client *clie
 		if (first != NULL) {
 			catalog_value_free(answer);
 			catalog_value_free(other);
-			return tools_call_fail(call, TOOLS_EXIT_USAGE,
-					       "several members have a listing \"%s\"; say which: "
-					       "%s/%s or %s/%s",
-					       id, first->name, id, member->name, id);
+			return tools_call_fail(
+				call, TOOLS_EXIT_USAGE,
+				"several members have a listing \"%s\"; specify %s/%s or %s/%s", id,
+				first->name, id, member->name, id);
 		}
 		first = member;
 		answer = other;
 	}
 	if (answer == NULL)
-		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-				       "no member has a listing \"%s\" here; `fedcat search` finds "
-				       "listings by their words",
-				       id);
+		return tools_call_fail(
+			call, TOOLS_EXIT_NOT_FOUND,
+			"listing \"%s\" not found on this node; use 'fedcat search' to find ids",
+			id);
 	*ret_answer = answer;
 	return 0;
 }
@@ -473,7 +473,7 @@ static int cite(const struct tools_call *call, struct node_client *client, const
 
 	if (catalog_value_type(catalog_value_get(answer, "listing")) != CATALOG_VALUE_MAP)
 		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-				       "this listing is withdrawn; there is nothing to cite");
+				       "cannot cite this listing: it has been withdrawn");
 	status = refer(call, client, style, answer, &text);
 	if (status != 0)
 		return status;
@@ -481,7 +481,7 @@ static int cite(const struct tools_call *call, struct node_client *client, const
 	    : fwrite(text.bytes, 1, text.len, stdout) != text.len ? -EIO
 								  : 0;
 	if (r != 0)
-		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot write the reference: %s",
+		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot write the citation: %s",
 					 strerror(-r));
 	catalog_buffer_close(&text);
 	return status;
@@ -505,7 +505,7 @@ int tools_command_show_run(const struct tools_call *call)
 				    : show_answer(call, client, answer);
 	if (status == 0 && !catalog_value_get_bool(answer, "verified"))
 		status = tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-					 "this listing does not verify; do not rely on it");
+					 "verification of this listing failed; do not rely on it");
 	catalog_value_free(answer);
 	node_client_close(client);
 	return status;
