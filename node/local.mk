@@ -215,6 +215,16 @@ look-at-words: # never a file
 
 include $(srcdir)/node/http/page/templates.mk
 
+# The table of settings.  The variable keeps automake from taking the last line for the rule of the object.
+EXTRA_DIST += %D%/home/settings.txt
+BUILT_SOURCES += %D%/home/settings.h
+CLEANFILES += %D%/home/settings.h
+%D%/home/settings.h: tools/generate/help.awk %D%/home/settings.txt
+	$(AM_V_GEN)$(MKDIR_P) $(@D) && LC_ALL=C $(AWK) -v output=settings -f $(srcdir)/tools/generate/help.awk \
+		$(srcdir)/%D%/home/settings.txt >$@.tmp && mv -f $@.tmp $@
+SETTINGS_OBJECT = %D%/home/config_table.$(OBJEXT)
+$(SETTINGS_OBJECT): %D%/home/settings.h
+
 # Only node/build.c includes it, so another commit compiles no more than that.
 nodist_libnode_a_SOURCES += %D%/build_id.h
 BUILT_SOURCES += %D%/build_id.h

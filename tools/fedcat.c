@@ -11,107 +11,13 @@
 #include "node/build.h"
 #include "node/home/torn.h"
 #include "tools/command/call.h"
-#include "tools/command/operate/audit.h"
-#include "tools/command/operate/backup.h"
-#include "tools/command/prove/bundle.h"
-#include "tools/command/search/changes.h"
-#include "tools/command/charter/charter.h"
-#include "tools/command/operate/config.h"
-#include "tools/command/operate/doctor.h"
-#include "tools/command/search/export.h"
-#include "tools/command/charter/federation.h"
-#include "tools/command/prove/conflict.h"
-#include "tools/command/search/feed.h"
-#include "tools/command/prove/fork.h"
-#include "tools/command/publish/harvest.h"
-#include "tools/command/operate/health.h"
-#include "tools/command/prove/import.h"
-#include "tools/command/operate/init.h"
-#include "tools/command/charter/join.h"
-#include "tools/command/operate/key.h"
-#include "tools/command/search/dictionary.h"
-#include "tools/command/operate/links.h"
-#include "tools/command/search/list.h"
-#include "tools/command/search/log.h"
-#include "tools/command/search/mcp.h"
-#include "tools/command/charter/members.h"
-#include "tools/command/charter/motion.h"
-#include "tools/command/operate/node.h"
-#include "tools/command/prove/prove.h"
-#include "tools/command/publish/publish.h"
-#include "tools/command/charter/rotate.h"
 #include "tools/command/search/search.h"
-#include "tools/command/search/show.h"
-#include "tools/command/operate/pull.h"
-#include "tools/command/operate/status.h"
-#include "tools/command/operate/token.h"
-#include "tools/command/operate/top.h"
-#include "tools/command/publish/withdraw.h"
 #include "tools/command/manual.h"
 
-#define KEPT_BYTES (2 * 1024 * 1024) /* what most records take, read and made into listings */
+/* Defines handlers[], in the order of the command table.  Each returns an exit status. */
+#include "tools/command/handlers.h"
 
-static const struct {
-	const char *name;
-	int (*run)(const struct tools_call *call); /* returns an exit status */
-} runs[] = {
-	{"federation create", tools_command_federation_create},
-	{"init", tools_command_init_run},
-	{"charter show", tools_command_charter_show},
-	{"charter propose", tools_command_charter_propose},
-	{"charter sign", tools_command_charter_sign},
-	{"charter submit", tools_command_charter_submit},
-	{"charter vote", tools_command_motion_vote},
-	{"charter list", tools_command_motion_list},
-	{"charter conflict", tools_command_conflict_show},
-	{"join", tools_command_join_run},
-	{"key show", tools_command_key_show},
-	{"key make", tools_command_key_make},
-	{"key delegate", tools_command_node_delegate},
-	{"key withdraw", tools_command_node_withdraw},
-	{"key rotate", tools_command_rotate_run},
-	{"key encrypt", tools_command_key_encrypt},
-	{"key decrypt", tools_command_key_decrypt},
-	{"key backup", tools_command_backup_keys},
-	{"publish", tools_command_publish_run},
-	{"withdraw", tools_command_withdraw_run},
-	{"harvest", tools_command_harvest_run},
-	{"harvests", tools_command_harvest_list},
-	{"links", tools_command_links_run},
-	{"token", tools_command_token_list},
-	{"token make", tools_command_token_make},
-	{"token revoke", tools_command_token_revoke},
-	{"search", tools_command_search_run},
-	{"reindex", tools_command_search_reindex},
-	{"dictionary", tools_command_dictionary_list},
-	{"dictionary add", tools_command_dictionary_add},
-	{"dictionary remove", tools_command_dictionary_remove},
-	{"show", tools_command_show_run},
-	{"list", tools_command_list_run},
-	{"log", tools_command_log_run},
-	{"prove", tools_command_prove_run},
-	{"verify", tools_command_prove_verify},
-	{"fork show", tools_command_fork_show},
-	{"export", tools_command_export_run},
-	{"feed", tools_command_feed_run},
-	{"changes", tools_command_changes_run},
-	{"mcp", tools_command_mcp_run},
-	{"bundle export", tools_command_bundle_export},
-	{"bundle import", tools_command_import_run},
-	{"bundle vector", tools_command_bundle_vector},
-	{"pull", tools_command_pull_run},
-	{"status", tools_command_status_run},
-	{"members", tools_command_members_run},
-	{"nodes", tools_command_node_list},
-	{"health", tools_command_health_run},
-	{"audit", tools_command_audit_run},
-	{"top", tools_command_top_run},
-	{"doctor", tools_command_doctor_run},
-	{"config", tools_command_config_run},
-	{"backup", tools_command_backup_run},
-	{"restore", tools_command_backup_restore},
-	{"stop", tools_command_status_stop},
-};
+#define KEPT_BYTES (2 * 1024 * 1024) /* what most records take, read and made into listings */
 
 /* What the build and the completion ask for, which is in no help.  Returns an exit status, or -1 if
  * the command line is none of these. */
@@ -205,12 +111,7 @@ static int run(const struct tools_call *call)
 		tools_manual_overview(&call->err, NULL);
 		return TOOLS_EXIT_USAGE;
 	}
-	for (size_t i = 0; i < sizeof runs / sizeof runs[0]; i++)
-		if (strcmp(runs[i].name, call->command->name) == 0)
-			return runs[i].run(call);
-	return tools_call_fail(call, TOOLS_EXIT_FAILED,
-			       "the command %s is not available in this build",
-			       call->command->name);
+	return handlers[call->command - tools_command_at(0)](call);
 }
 
 /* What one record took, the next one takes again: glibc would give it back in between, and the

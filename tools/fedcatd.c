@@ -11,64 +11,14 @@
 #include "node/daemon/check.h"
 #include "node/daemon/daemon.h"
 #include "node/home/torn.h"
+#include "tools/command/manual.h"
 
 #define EXIT_USAGE   2
-#define HELP_COLUMNS 80
-#define HELP_INDENT  6
 #define MMAP_BYTES   (2048 * 1024)
 #define TRIM_BYTES   (2 * 1024 * 1024)
 #define ARENAS_MAX   4
 
 extern char **environ;
-
-/* Print text in lines of at most HELP_COLUMNS, each indented. */
-static void print_wrapped(const char *text)
-{
-	size_t column = 0;
-
-	while (*text != '\0') {
-		size_t word = strcspn(text, " ");
-
-		if (column == 0 || column + 1 + word > HELP_COLUMNS) {
-			printf("%s%*s", column == 0 ? "" : "\n", HELP_INDENT, "");
-			column = HELP_INDENT;
-		} else {
-			printf(" ");
-			column++;
-		}
-		printf("%.*s", (int)word, text);
-		column += word;
-		text += word;
-		text += strspn(text, " ");
-	}
-	printf("\n");
-}
-
-static void print_help(void)
-{
-	const struct node_config_setting *settings;
-	size_t count = node_config_settings(&settings);
-
-	printf("Usage: fedcatd [--SETTING=VALUE]...\n\n"
-	       "Run a node of a federated data catalogue in the foreground, until SIGTERM or\n"
-	       "SIGINT.  SIGHUP has it read its settings again, and its log says what changed.\n"
-	       "A setting comes from its flag, else from the environment (FEDCAT_ and its name,\n"
-	       "upper case, _ for -), else from the file config in the node's directory\n"
-	       "(\"key = value\" lines), else it has its default.\n"
-	       "FEDCAT_PASSPHRASE_FILE names a file whose first line opens an encrypted key.\n\n"
-	       "Settings:\n");
-	for (size_t i = 0; i < count; i++) {
-		printf("  --%s=%s\n", settings[i].name, settings[i].value);
-		print_wrapped(settings[i].sentence);
-		printf("      Default: %s\n",
-		       settings[i].standard[0] != '\0' ? settings[i].standard : "none");
-	}
-	printf("\n  --check    look at settings, charter, keys and store, and say what is wrong\n"
-	       "  --help     this text\n"
-	       "  --version  the version\n\n"
-	       "Example: fedcatd --dir=/var/lib/fedcat --http=127.0.0.1:8080\n\n"
-	       "Exit status: 0 stopped as asked, 1 could not start or go on, 2 wrong settings.\n");
-}
 
 /* Give memory back soon: a node should do with little, and what a pull has let go of is not needed
  * for the next hour.  glibc keeps more and more otherwise: each thread's arena what it had at most,
@@ -108,7 +58,7 @@ static int check(const struct node_config *config)
 		fprintf(stderr, "fedcatd: %s\n", error.text);
 		return EXIT_FAILURE;
 	}
-	printf("fedcatd: settings, charter and keys are good: %s\n", words);
+	printf("fedcatd: settings, charter and keys are valid: %s\n", words);
 	return fflush(stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
@@ -124,7 +74,10 @@ int main(int argc, char **argv)
 
 	for (int i = 1; i < argc; i++) {
 		if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {
-			print_help();
+			struct tools_terminal out;
+
+			tools_terminal_init(&out, stdout);
+			tools_manual_help(&out, &tools_command_fedcatd);
 			return fflush(stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 		}
 		if (strcmp(argv[i], "--version") == 0) {
@@ -135,7 +88,7 @@ int main(int argc, char **argv)
 	source = (struct node_reload_source){(size_t)(argc - 1), (const char *const *)(argv + 1),
 					     (const char *const *)environ};
 	if (sodium_init() < 0) {
-		fprintf(stderr, "fedcatd: libsodium does not start\n");
+		fprintf(stderr, "fedcatd: cannot initialise libsodium\n");
 		return EXIT_FAILURE;
 	}
 	if (node_config_load(source.arg_count, source.args, source.environment, &config, &error) !=

@@ -3,7 +3,7 @@ fedcat_SOURCES = %D%/fedcat.c
 fedcat_LDADD = libtools.a $(PROGRAM) libload.a -ldl
 include $(srcdir)/tools/load/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
-fedcatd_LDADD = $(PROGRAM)
+fedcatd_LDADD = libtools.a $(PROGRAM)
 EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
@@ -66,7 +66,6 @@ libtools_a_SOURCES = \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \
-	%D%/command/text.c %D%/command/text.h \
 	%D%/command/operate/token.c %D%/command/operate/token.h \
 	%D%/command/operate/top.c %D%/command/operate/top.h \
 	%D%/command/search/feed.c %D%/command/search/feed.h \
@@ -93,10 +92,6 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish_sources.c %D%/command/publish/publish_sources.h \
 	%D%/command/publish/publish_tally.c %D%/command/publish/publish_tally.h \
 	%D%/command/publish/publish_witness.c %D%/command/publish/publish_witness.h \
-	%D%/command/rows.h \
-	%D%/command/rows_govern.c %D%/command/rows_govern.h \
-	%D%/command/rows_use.c %D%/command/rows_use.h \
-	%D%/command/rows_watch.c %D%/command/rows_watch.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \
 	%D%/command/operate/screen.c %D%/command/operate/screen.h \
 	%D%/command/sheet.c %D%/command/sheet.h \
@@ -131,78 +126,46 @@ libtools_a_SOURCES = \
 
 include $(srcdir)/tools/reader/local.mk
 
-# Man pages and completion, made by the program that was built from the table that it runs by.  tests/cli
-# checks that each command has its page here.
-MAN1_PAGES = \
-	%D%/man/fedcat.1 \
-	%D%/man/fedcat-audit.1 \
-	%D%/man/fedcat-backup.1 \
-	%D%/man/fedcat-bundle-export.1 \
-	%D%/man/fedcat-bundle-import.1 \
-	%D%/man/fedcat-bundle-vector.1 \
-	%D%/man/fedcat-changes.1 \
-	%D%/man/fedcat-charter-conflict.1 \
-	%D%/man/fedcat-charter-list.1 \
-	%D%/man/fedcat-charter-propose.1 \
-	%D%/man/fedcat-charter-show.1 \
-	%D%/man/fedcat-charter-sign.1 \
-	%D%/man/fedcat-charter-submit.1 \
-	%D%/man/fedcat-charter-vote.1 \
-	%D%/man/fedcat-config.1 \
-	%D%/man/fedcat-dictionary-add.1 \
-	%D%/man/fedcat-dictionary-remove.1 \
-	%D%/man/fedcat-dictionary.1 \
-	%D%/man/fedcat-doctor.1 \
-	%D%/man/fedcat-export.1 \
-	%D%/man/fedcat-federation-create.1 \
-	%D%/man/fedcat-feed.1 \
-	%D%/man/fedcat-fork-show.1 \
-	%D%/man/fedcat-harvest.1 \
-	%D%/man/fedcat-harvests.1 \
-	%D%/man/fedcat-health.1 \
-	%D%/man/fedcat-init.1 \
-	%D%/man/fedcat-join.1 \
-	%D%/man/fedcat-key-backup.1 \
-	%D%/man/fedcat-key-decrypt.1 \
-	%D%/man/fedcat-key-delegate.1 \
-	%D%/man/fedcat-key-encrypt.1 \
-	%D%/man/fedcat-key-make.1 \
-	%D%/man/fedcat-key-rotate.1 \
-	%D%/man/fedcat-key-show.1 \
-	%D%/man/fedcat-key-withdraw.1 \
-	%D%/man/fedcat-links.1 \
-	%D%/man/fedcat-list.1 \
-	%D%/man/fedcat-log.1 \
-	%D%/man/fedcat-mcp.1 \
-	%D%/man/fedcat-members.1 \
-	%D%/man/fedcat-nodes.1 \
-	%D%/man/fedcat-prove.1 \
-	%D%/man/fedcat-publish.1 \
-	%D%/man/fedcat-pull.1 \
-	%D%/man/fedcat-reindex.1 \
-	%D%/man/fedcat-restore.1 \
-	%D%/man/fedcat-search.1 \
-	%D%/man/fedcat-show.1 \
-	%D%/man/fedcat-status.1 \
-	%D%/man/fedcat-stop.1 \
-	%D%/man/fedcat-token-make.1 \
-	%D%/man/fedcat-token-revoke.1 \
-	%D%/man/fedcat-token.1 \
-	%D%/man/fedcat-top.1 \
-	%D%/man/fedcat-verify.1 \
-	%D%/man/fedcat-withdraw.1
-MAN8_PAGES = %D%/man/fedcatd.8
-nodist_man1_MANS = $(MAN1_PAGES)
-nodist_man8_MANS = $(MAN8_PAGES)
+# The table of commands and the list of their handlers.  The headers are rewritten only if they change, so no
+# makefile names the commands.
+EXTRA_DIST += %D%/command/help %D%/generate/help.awk
+HELP_TABLES = %D%/command/commands.h %D%/command/handlers.h
+BUILT_SOURCES += $(HELP_TABLES)
+CLEANFILES += $(HELP_TABLES)
+scan-help:
+$(HELP_TABLES): scan-help
+	@$(MKDIR_P) $(@D)
+	@LC_ALL=C $(AWK) -v output=`basename $@ .h` -f $(srcdir)/%D%/generate/help.awk \
+	  $(srcdir)/%D%/command/help/*.txt >$@.$$$$ || { rm -f $@.$$$$; exit 1; }; \
+	  if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv -f $@.$$$$ $@; fi
+
+# `make fedcat` does not make BUILT_SOURCES.  The variable keeps automake from taking this line for the rule of
+# these objects.
+HELP_OBJECTS = %D%/command/command.$(OBJEXT) %D%/fedcat.$(OBJEXT)
+$(HELP_OBJECTS): $(HELP_TABLES)
+
+# fedcat prints the man pages and the completion script.  The rule of fedcat.1 also writes the page of each command,
+# such as fedcat-federation-create.1.
+nodist_man1_MANS = %D%/man/fedcat.1
+nodist_man8_MANS = %D%/man/fedcatd.8
 bashcompletiondir = $(datadir)/bash-completion/completions
 nodist_bashcompletion_DATA = %D%/completion/fedcat
-CLEANFILES += $(MAN1_PAGES) $(MAN8_PAGES) %D%/completion/fedcat
+CLEANFILES += %D%/man/*.[18] %D%/completion/fedcat
 
-# fedcat-federation-create.1 is the page of "federation create".
-$(MAN1_PAGES) $(MAN8_PAGES): fedcat$(EXEEXT)
-	$(AM_V_GEN)$(MKDIR_P) %D%/man && \
-	name=`basename $@ | sed -e 's/\.[18]$$//' -e 's/^fedcat-//' -e 's/-/ /g'` && \
-	./fedcat$(EXEEXT) --man "$$name" >$@.tmp && mv -f $@.tmp $@
+%D%/man/fedcat.1: fedcat$(EXEEXT)
+	$(AM_V_GEN)$(MKDIR_P) %D%/man && rm -f %D%/man/fedcat-*.1 && names=`./fedcat$(EXEEXT) --commands` && \
+	echo "$$names" | while read -r name; do \
+	  ./fedcat$(EXEEXT) --man "$$name" >%D%/man/fedcat-`echo "$$name" | tr ' ' -`.1 || exit 1; \
+	done && ./fedcat$(EXEEXT) --man fedcat >$@.tmp && mv -f $@.tmp $@
+%D%/man/fedcatd.8: fedcat$(EXEEXT)
+	$(AM_V_GEN)$(MKDIR_P) %D%/man && ./fedcat$(EXEEXT) --man fedcatd >$@.tmp && mv -f $@.tmp $@
+install-data-local: %D%/man/fedcat.1
+	$(MKDIR_P) '$(DESTDIR)$(man1dir)'
+	$(INSTALL_DATA) %D%/man/fedcat-*.1 '$(DESTDIR)$(man1dir)'
+uninstall-local:
+	for file in $(srcdir)/%D%/command/help/*.txt; do \
+	  rm -f '$(DESTDIR)$(man1dir)'/fedcat-`basename "$$file" .txt`.1; \
+	done
 %D%/completion/fedcat: fedcat$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) %D%/completion && \
 	./fedcat$(EXEEXT) --completion bash >$@.tmp && mv -f $@.tmp $@

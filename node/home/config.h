@@ -94,6 +94,7 @@ struct node_config_setting {
 	const char *value;    /* what it looks like: "ADDRESS:PORT" */
 	const char *standard; /* its default, as text */
 	const char *sentence; /* what it does, and its limits */
+	const char *details;  /* for the man page: one paragraph on each line, or NULL */
 };
 
 /* The table, for help and documentation.  Returns how many rows there are. */

@@ -1,10 +1,10 @@
 #!/bin/sh
-# Each command explains itself, and help, man pages, documentation and completion know the same commands.
+# Every command has a short --help, a man page and an entry in the manual.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 
 expect 2 fedcat
-says err "Set up"
+says err "Setup"
 expect 0 fedcat --help
 says out "federation create"
 expect 0 fedcat --version
@@ -23,7 +23,7 @@ expect 2 fedcat key
 says err "goes on with"
 expect 0 fedcat key --help
 says out "key encrypt"
-! grep -q "publish " out || fail "the help of key tells of other commands"
+! grep -q "publish " out || fail "the help of key lists other commands"
 expect 2 fedcat nonsense --json
 says err '{"error":{"code":"bad-request"'
 [ ! -s out ] || fail "an error in JSON left something on standard output"
@@ -38,12 +38,22 @@ while read -r command; do
 	says out "--json"
 	awk 'length($0) > 80 {exit 1}' out || fail "the help of $command is wider than 80 columns"
 	page=$top_builddir/tools/man/fedcat-$(echo "$command" | tr ' ' '-').1
-	[ -s "$page" ] || fail "there is no page $page: name it in tools/local.mk"
+	[ -s "$page" ] || fail "$page is missing"
 	says "$page" ".SH EXIT STATUS"
 	says "$srcdir/docs/commands.md" "\`fedcat $command"
 	says "$top_builddir/tools/man/fedcat.1" "fedcat\\-$(echo "$command" | sed 's/ /\\-/g')"
 done <commands
+
+# Details appear only in the man page.
+expect 0 fedcat publish --help
+says out "See 'man fedcat-publish' for details."
+for detail in "Repeat the command within 6 hours" "Receipts include the cosignatures"; do
+	says "$top_builddir/tools/man/fedcat-publish.1" "$detail"
+	! tr -s ' \n' ' ' <out | grep -qF "$detail" || fail "the help of publish contains: $detail"
+done
+
 expect 0 fedcatd --help
+says out "Default: 127.0.0.1:7420"
 awk 'length($0) > 80 {exit 1}' out || fail "the help of fedcatd is wider than 80 columns"
 sed -n 's/^\.TP$//; s/^\\fB\([0-9][0-9]*\)\\fR$/\1/p' "$top_builddir/tools/man/fedcat.1" | grep . >codes
 [ "$(wc -l <codes)" -ge 9 ] || fail "exit codes are missing in fedcat.1"

@@ -15,6 +15,6 @@ UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entrance %D%/harvest/test_
 
 dist_check_SCRIPTS += %D%/test_tables.sh
 TESTS += %D%/test_tables.sh
-dist_check_SCRIPTS += %D%/generate/test_mkwords.sh
-TESTS += %D%/generate/test_mkwords.sh
+dist_check_SCRIPTS += %D%/generate/test_help_files.sh %D%/generate/test_mkwords.sh
+TESTS += %D%/generate/test_help_files.sh %D%/generate/test_mkwords.sh
 include $(srcdir)/tests/tools/reader/local.mk

@@ -1,8 +1,7 @@
-/* tools/command/command.h - what fedcat can be asked: one table of sub-commands.
+/* tools/command/command.h - the table of fedcat's commands, generated from tools/command/help/.
  *
- * A command line is read by it (tools/command/call.h); help, man pages and completion are made of it
- * (tools/command/manual.h).  So a row (tools/rows_*.c) is all there is to say about a command but what it
- * does (tools/command_*.c).
+ * tools/command/call.h parses the command line with it, and tools/command/manual.h prints it as
+ * help, man pages and shell completion.
  */
 #ifndef TOOLS_COMMAND_COMMAND_H
 #define TOOLS_COMMAND_COMMAND_H
@@ -10,10 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define TOOLS_COMMAND_OPTIONS_MAX 48 /* of one command, with the end */
-#define TOOLS_COMMAND_EXITS_MAX   8
-
-/* How a command ends.  docs/commands.md and the man page list these. */
+/* Exit statuses.  tools/command/help/fedcat.txt describes them. */
 enum tools_exit {
 	TOOLS_EXIT_OK = 0,
 	TOOLS_EXIT_FAILED = 1,
@@ -41,6 +37,19 @@ struct tools_option {
 	const char *value; /* what it takes, in capitals: completion knows these; NULL: nothing */
 	const char *sentence; /* for help and man page */
 	const char *choices;  /* words separated by spaces, or NULL */
+	const char *details;  /* for the man page: one paragraph on each line, or NULL */
+};
+
+/* One element of a man page.  A list of them ends with a NULL text. */
+struct tools_paragraph {
+	enum tools_paragraph_kind {
+		TOOLS_PARAGRAPH_TEXT,
+		TOOLS_PARAGRAPH_LITERAL, /* lines that are not filled */
+		TOOLS_PARAGRAPH_ITEM,    /* the definition of term */
+		TOOLS_PARAGRAPH_HEADING,
+		TOOLS_PARAGRAPH_SUBHEADING,
+	} kind;
+	const char *term, *text;
 };
 
 struct tools_command {
@@ -49,13 +58,17 @@ struct tools_command {
 	const char *arguments; /* as in help, "FILE..."; "" if there are none; those of a "[QUERY]"
 				  may begin with a "-" */
 	size_t argument_least, argument_most;
-	const char *sentence;    /* what it does; no full stop */
-	const char *const *text; /* paragraphs of the man page; ends in NULL */
-	struct tools_option options[TOOLS_COMMAND_OPTIONS_MAX]; /* ends with a NULL name */
-	const char *example;                                    /* a command line */
-	const char *example_says;                               /* what it would do */
-	enum tools_exit exits[TOOLS_COMMAND_EXITS_MAX]; /* besides 0, 1 and 2; ends with 0 */
+	const char *sentence;                      /* the summary, without a full stop */
+	const struct tools_paragraph *description; /* help shows only the first paragraph */
+	const struct tools_paragraph *sections;    /* in the man page, after the options */
+	const struct tools_option *options;        /* ends with a NULL name */
+	const char *example, *example_text;        /* a command line and its explanation */
+	const enum tools_exit *exits;              /* besides 0, 1 and 2; ends with 0 */
+	const char *const *related;                /* names of commands; ends with NULL */
 };
+
+/* The help of the two programs.  They are not in the table, and have no group. */
+extern const struct tools_command tools_command_fedcat, tools_command_fedcatd;
 
 /* The table, in the order in which help lists it: how many rows, and each. */
 size_t tools_command_count(void);

@@ -11,10 +11,8 @@
 #define HELP_COLUMNS_MAX 80
 #define HELP_INDENT      4
 #define NAME_COLUMN      20 /* in the overview, with the indent */
-
-static const char purpose[] =
-	"One catalogue of the datasets of a federation's members, that nobody owns. Every member's "
-	"node holds all of it, verifies all of it, and answers by itself.";
+#define OPTION_INDENT    6
+#define BRIEF_BYTES      512 /* more than tools/generate/help.awk allows in help */
 
 /* --- help ---------------------------------------------------------------------------------- */
 
@@ -28,10 +26,16 @@ static struct tools_terminal paper(const struct tools_terminal *terminal)
 	return page;
 }
 
+/* Print text with `...` in ordinary quotation marks. */
 static void indented(const struct tools_terminal *terminal, const char *text, unsigned indent)
 {
+	char quoted[BRIEF_BYTES];
+
+	(void)snprintf(quoted, sizeof quoted, "%s", text); /* it fits */
+	for (char *at = quoted; (at = strchr(at, '`')) != NULL;)
+		*at = '\'';
 	tools_terminal_print(terminal, "%*s", (int)indent, "");
-	tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN, text, indent);
+	tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN, quoted, indent);
 }
 
 static void heading(const struct tools_terminal *terminal, const char *text)
@@ -57,7 +61,7 @@ void tools_manual_overview(const struct tools_terminal *terminal, const char *fa
 
 	terminal = &page;
 	if (family == NULL)
-		tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN, purpose, 0);
+		indented(terminal, tools_command_fedcat.description->text, 0);
 	for (size_t i = 0; i < count; i++) {
 		if (!is_of(tools_command_at(i), family))
 			continue;
@@ -71,80 +75,105 @@ void tools_manual_overview(const struct tools_terminal *terminal, const char *fa
 				    NAME_COLUMN);
 	}
 	tools_terminal_print(terminal, "\n");
-	tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN,
-			    family == NULL
-				    ? "`fedcat publish --help` explains publish, with an "
-				      "example; `man fedcat-publish` says more. The node "
-				      "itself is fedcatd."
-				    : "Each explains itself with --help, and has an example.",
-			    0);
+	indented(terminal,
+		 "Run `fedcat COMMAND --help` for the options of a command and an example.", 0);
+	if (family == NULL)
+		indented(terminal,
+			 "See `man fedcat` for the manual, and `fedcatd --help` for the server.", 0);
 }
 
-static void print_option(const struct tools_terminal *terminal, const struct tools_option *option)
+static void print_options(const struct tools_terminal *terminal, const struct tools_option *option)
 {
-	tools_terminal_print(terminal, "  ");
-	tools_terminal_print(terminal, "--%s%s%s\n", option->name, option->value != NULL ? " " : "",
-			     option->value != NULL ? option->value : "");
-	indented(terminal, option->sentence, 6);
-	if (option->choices != NULL) {
-		tools_terminal_print(terminal, "      One of: ");
-		tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN, option->choices, 14);
+	for (; option->name != NULL; option++) {
+		tools_terminal_print(terminal, "  --%s%s%s\n", option->name,
+				     option->value != NULL ? " " : "",
+				     option->value != NULL ? option->value : "");
+		indented(terminal, option->sentence, OPTION_INDENT);
+		if (option->choices != NULL) {
+			tools_terminal_print(terminal, "      One of: ");
+			tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN, option->choices, 14);
+		}
+	}
+}
+
+/* "federation create" as "fedcat-federation-create"; the name of a program is unchanged. */
+static void page_name(const struct tools_command *command, char ret_name[64])
+{
+	(void)snprintf(ret_name, 64, "%s%s", command->group != NULL ? "fedcat-" : "", command->name);
+	for (char *at = ret_name; (at = strchr(at, ' ')) != NULL;)
+		*at = '-';
+}
+
+static void print_settings(const struct tools_terminal *terminal)
+{
+	const struct node_config_setting *settings;
+	size_t count = node_config_settings(&settings);
+
+	heading(terminal, "Settings");
+	for (size_t i = 0; i < count; i++) {
+		tools_terminal_print(terminal, "  --%s=%s\n", settings[i].name, settings[i].value);
+		indented(terminal, settings[i].sentence, OPTION_INDENT);
+		tools_terminal_print(terminal, "      Default: %s\n",
+				     settings[i].standard[0] != '\0' ? settings[i].standard : "none");
 	}
 }
 
 void tools_manual_help(const struct tools_terminal *terminal, const struct tools_command *command)
 {
 	const struct tools_terminal page = paper(terminal);
+	bool is_daemon = command == &tools_command_fedcatd;
+	char name[64];
 
 	terminal = &page;
-	tools_terminal_text(terminal, TOOLS_TERMINAL_BOLD, "fedcat ");
+	tools_terminal_text(terminal, TOOLS_TERMINAL_BOLD, is_daemon ? "" : "fedcat ");
 	tools_terminal_text(terminal, TOOLS_TERMINAL_BOLD, command->name);
 	tools_terminal_print(terminal, "%s%s [OPTION...]\n",
 			     command->arguments[0] != '\0' ? " " : "", command->arguments);
 	indented(terminal, command->sentence, HELP_INDENT);
 	heading(terminal, "Example");
 	indented(terminal, command->example, HELP_INDENT);
-	indented(terminal, command->example_says, HELP_INDENT);
+	indented(terminal, command->example_text, HELP_INDENT);
 	tools_terminal_print(terminal, "\n");
-	for (const char *const *text = command->text; *text != NULL; text++) {
-		tools_terminal_wrap(terminal, TOOLS_TERMINAL_PLAIN, *text, 0);
-		tools_terminal_print(terminal, "\n");
-	}
-	tools_terminal_text(terminal, TOOLS_TERMINAL_BOLD, "Options");
-	tools_terminal_print(terminal, "\n");
-	for (const struct tools_option *o = command->options; o->name != NULL; o++)
-		print_option(terminal, o);
-	for (const struct tools_option *o = tools_command_common(); o->name != NULL; o++)
-		print_option(terminal, o);
+	indented(terminal, command->description->text, 0);
+	page_name(command, name);
+	tools_terminal_say(terminal, "See 'man %s' for details.", name);
+	if (is_daemon)
+		print_settings(terminal);
+	heading(terminal, "Options");
+	print_options(terminal, command->options);
+	if (!is_daemon)
+		print_options(terminal, tools_command_common());
 }
 
 /* --- man pages ----------------------------------------------------------------------------- */
 
-/* Print text as roff: nothing in it is a request, `...` is bold, a sentence begins a line. */
-static void roff(FILE *file, const char *text)
+/* Print text as roff: nothing in it is a request, and `...` is bold.  In filled text a sentence
+ * begins a line, and a line break begins an indented paragraph. */
+static void roff(FILE *file, const char *text, bool is_filled)
 {
 	bool is_bold = false, is_line_start = true;
 
 	for (; *text != '\0'; text++) {
-		if (is_line_start && (*text == '.' || *text == '\''))
+		if (is_line_start && *text == '.')
 			(void)fputs("\\&", file);
-		is_line_start = false;
+		is_line_start = *text == '\n';
 		switch (*text) {
 		case '\\': (void)fputs("\\e", file); break;
 		case '-': (void)fputs("\\-", file); break;
 		case '\'': (void)fputs("\\(aq", file); break;
+		case '"': (void)fputs("\\(dq", file); break;
 		case '~': (void)fputs("\\(ti", file); break;
 		case '^': (void)fputs("\\(ha", file); break;
+		case '\n': (void)fputs(is_filled ? "\n.IP\n" : "\n", file); break;
 		case '`':
 			is_bold = !is_bold;
 			(void)fputs(is_bold ? "\\fB" : "\\fR", file);
 			break;
 		case '.':
 			(void)fputc('.', file);
-			if (text[1] == ' ' && isupper((unsigned char)text[2])) {
+			if (is_filled && text[1] == ' ' && isupper((unsigned char)text[2])) {
 				(void)fputc('\n', file);
 				text++;
-				is_line_start = true;
 			}
 			break;
 		default: (void)fputc(*text, file);
@@ -152,53 +181,113 @@ static void roff(FILE *file, const char *text)
 	}
 }
 
-static void paragraph(FILE *file, const char *text)
+/* Print text between two pieces of roff source; nothing if text is NULL. */
+static void element(FILE *file, const char *before, const char *text, const char *after)
 {
-	(void)fputs(".PP\n", file);
-	roff(file, text);
-	(void)fputc('\n', file);
+	if (text == NULL)
+		return;
+	(void)fputs(before, file);
+	roff(file, text, true);
+	(void)fputs(after, file);
 }
 
-/* "federation create" as "fedcat-federation-create". */
-static void page_name(const char *command, char ret_name[64])
+static void literal(FILE *file, const char *text)
 {
-	size_t len;
-
-	(void)snprintf(ret_name, 64, "fedcat%s%s", command[0] != '\0' ? "-" : "", command);
-	len = strlen(ret_name);
-	for (size_t i = 0; i < len; i++)
-		if (ret_name[i] == ' ')
-			ret_name[i] = '-';
+	(void)fputs(".PP\n.RS 4\n.nf\n", file);
+	roff(file, text, false);
+	(void)fputs("\n.fi\n.RE\n", file);
 }
 
-static void title(FILE *file, const char *page, int section, const char *sentence)
+static void paragraphs(FILE *file, const struct tools_paragraph *at)
 {
+	for (; at->text != NULL; at++) {
+		switch (at->kind) {
+		case TOOLS_PARAGRAPH_TEXT: element(file, ".PP\n", at->text, "\n"); break;
+		case TOOLS_PARAGRAPH_LITERAL: literal(file, at->text); break;
+		case TOOLS_PARAGRAPH_HEADING: element(file, ".SH ", at->text, "\n"); break;
+		case TOOLS_PARAGRAPH_SUBHEADING: element(file, ".SS ", at->text, "\n"); break;
+		case TOOLS_PARAGRAPH_ITEM:
+			element(file, ".TP\n\\fB", at->term, "\\fR\n");
+			element(file, "", at->text, "\n");
+			break;
+		}
+	}
+}
+
+static int section_of(const struct tools_command *command)
+{
+	return command == &tools_command_fedcatd ? 8 : 1;
+}
+
+static void reference(FILE *file, const char *before, const struct tools_command *command)
+{
+	char page[64];
+
+	page_name(command, page);
+	(void)fputs(before, file);
+	element(file, "\\fB", page, "\\fR");
+	(void)fprintf(file, "(%d)", section_of(command));
+}
+
+static void title(FILE *file, const struct tools_command *command)
+{
+	char page[64];
+
+	page_name(command, page);
 	(void)fputs(".TH ", file);
 	for (const char *at = page; *at != '\0'; at++)
 		(void)fputc(toupper((unsigned char)*at), file);
-	(void)fprintf(file, " %d \"\" \"fedcat %s\" \"fedcat\"\n.SH NAME\n", section,
-		      PACKAGE_VERSION);
-	roff(file, page);
-	(void)fputs(" \\- ", file);
-	roff(file, sentence);
-	(void)fputs("\n", file);
+	(void)fprintf(file, " %d \"\" \"fedcat %s\" \"fedcat manual\"\n.nh\n.ad l\n.SH NAME\n",
+		      section_of(command), PACKAGE_VERSION);
+	element(file, "", page, " \\- ");
+	element(file, "", command->sentence, "\n.SH SYNOPSIS\n");
+	element(file, command->group != NULL ? "\\fBfedcat " : "\\fB", command->name, "\\fR ");
+	if (command->arguments[0] != '\0')
+		element(file, "\\fI", command->arguments, "\\fR ");
+	(void)fputs("[\\fIOPTION\\fR...]\n", file);
 }
 
-static void option_item(FILE *file, const struct tools_option *option)
+static void command_items(FILE *file)
 {
-	(void)fputs(".TP\n\\fB\\-\\-", file);
-	roff(file, option->name);
-	(void)fputs("\\fR", file);
-	if (option->value != NULL)
-		(void)fprintf(file, " \\fI%s\\fR", option->value);
-	(void)fputc('\n', file);
-	roff(file, option->sentence);
-	if (option->choices != NULL) {
-		(void)fputs("\nOne of: ", file);
-		roff(file, option->choices);
-		(void)fputc('.', file);
+	const char *group = "";
+
+	(void)fputs(".SH COMMANDS\n", file);
+	for (size_t i = 0; i < tools_command_count(); i++) {
+		const struct tools_command *command = tools_command_at(i);
+
+		if (strcmp(group, command->group) != 0)
+			element(file, ".SS ", command->group, "\n");
+		group = command->group;
+		reference(file, ".TP\n", command);
+		element(file, "\n", command->sentence, "\n");
 	}
-	(void)fputc('\n', file);
+}
+
+static void setting_items(FILE *file)
+{
+	const struct node_config_setting *settings;
+	size_t count = node_config_settings(&settings);
+
+	(void)fputs(".SH SETTINGS\n", file);
+	for (size_t i = 0; i < count; i++) {
+		element(file, ".TP\n\\fB\\-\\-", settings[i].name, "\\fR=");
+		element(file, "\\fI", settings[i].value, "\\fR\n");
+		element(file, "", settings[i].sentence, "\n");
+		if (settings[i].standard[0] != '\0')
+			element(file, "Default: ", settings[i].standard, ".\n");
+		element(file, ".IP\n", settings[i].details, "\n");
+	}
+}
+
+static void option_items(FILE *file, const struct tools_option *option)
+{
+	for (; option->name != NULL; option++) {
+		element(file, ".TP\n\\fB\\-\\-", option->name, "\\fR");
+		element(file, " \\fI", option->value, "\\fR");
+		element(file, "\n", option->sentence, "\n");
+		element(file, "One of: ", option->choices, ".\n");
+		element(file, ".IP\n", option->details, "\n");
+	}
 }
 
 static void exit_items(FILE *file, const enum tools_exit *only)
@@ -215,137 +304,55 @@ static void exit_items(FILE *file, const enum tools_exit *only)
 		if (!wanted)
 			continue;
 		(void)fprintf(file, ".TP\n\\fB%d\\fR\n", rows[i].code);
-		roff(file, rows[i].sentence);
-		(void)fputc('\n', file);
+		element(file, "", rows[i].sentence, "\n");
 	}
 }
 
-static void example(FILE *file, const char *line, const char *says)
+static void see_also(FILE *file, const struct tools_command *command)
 {
-	(void)fputs(".PP\n", file);
-	(void)fputs(".RS 4\n.nf\n.nh\n", file);
-	roff(file, line);
-	(void)fputs("\n.hy\n.fi\n.RE\n", file);
-	paragraph(file, says);
-}
-
-static void command_page(FILE *file, const struct tools_command *command)
-{
-	char page[64];
-
-	page_name(command->name, page);
-	title(file, page, 1, command->sentence);
-	(void)fputs(".SH SYNOPSIS\n\\fBfedcat ", file);
-	roff(file, command->name);
-	(void)fprintf(file, "\\fR %s%s[\\fIOPTION\\fR...]\n.SH DESCRIPTION\n", command->arguments,
-		      command->arguments[0] != '\0' ? " " : "");
-	for (const char *const *text = command->text; *text != NULL; text++)
-		paragraph(file, *text);
-	(void)fputs(".SH OPTIONS\n", file);
-	for (const struct tools_option *o = command->options; o->name != NULL; o++)
-		option_item(file, o);
-	for (const struct tools_option *o = tools_command_common(); o->name != NULL; o++)
-		option_item(file, o);
-	exit_items(file, command->exits);
-	(void)fputs(".SH EXAMPLE\n", file);
-	example(file, command->example, command->example_says);
-	(void)fputs(".SH SEE ALSO\n\\fBfedcat\\fR(1), \\fBfedcatd\\fR(8)\n", file);
-}
-
-static void main_page(FILE *file)
-{
-	size_t count = tools_command_count();
-	char page[64];
-
-	title(file, "fedcat", 1, "the catalogue of a federation, that nobody owns");
-	(void)fputs(".SH SYNOPSIS\n\\fBfedcat\\fR \\fICOMMAND\\fR [\\fIARGUMENT\\fR...] "
-		    "[\\fIOPTION\\fR...]\n.SH DESCRIPTION\n",
-		    file);
-	paragraph(file, purpose);
-	paragraph(file,
-		  "A command works on the node in one directory. Where fedcatd runs there, it "
-		  "is asked; where it does not, the command does the work itself, with the "
-		  "same answers.");
-	paragraph(file, "What others wrote is shown without control characters, so that no listing "
-			"can change your terminal; they show as U+FFFD, and as escapes in JSON.");
-	(void)fputs(".SH COMMANDS\n", file);
-	for (size_t i = 0; i < count; i++) {
-		page_name(tools_command_at(i)->name, page);
-		(void)fputs(".TP\n\\fB", file);
-		roff(file, page);
-		(void)fputs("\\fR(1)\n", file);
-		roff(file, tools_command_at(i)->sentence);
-		(void)fputc('\n', file);
+	(void)fputs(".SH SEE ALSO\n", file);
+	for (const char *const *name = command->related; *name != NULL; name++) {
+		reference(file, "", tools_command_named(*name));
+		(void)fputs(",\n", file);
 	}
-	(void)fputs(".SH OPTIONS\n", file);
-	for (const struct tools_option *o = tools_command_common(); o->name != NULL; o++)
-		option_item(file, o);
-	(void)fputs(".TP\n\\fB\\-\\-version\\fR\nPrint the version.\n", file);
-	exit_items(file, NULL);
-	(void)fputs(".SH ENVIRONMENT\n.TP\n\\fBFEDCAT_DIR\\fR\nThe node\\(aqs directory.\n"
-		    ".TP\n\\fBFEDCAT_PASSPHRASE_FILE\\fR\nA file whose first line opens the "
-		    "member\\(aqs key, if it is encrypted. Without, it is asked for at the "
-		    "terminal.\n"
-		    ".TP\n\\fBNO_COLOR\\fR\nIf set and not empty, nothing is coloured.\n"
-		    ".TP\n\\fBTERM\\fR\nIf \\fBdumb\\fR, there are neither colours nor progress.\n"
-		    ".TP\n\\fBLC_ALL\\fR, \\fBLC_MESSAGES\\fR, \\fBLANG\\fR\n"
-		    "The language to prefer in listings.\n",
-		    file);
-	(void)fputs(".SH SEE ALSO\n\\fBfedcatd\\fR(8)\n", file);
-}
-
-static void daemon_page(FILE *file)
-{
-	const struct node_config_setting *settings;
-	size_t count = node_config_settings(&settings);
-
-	title(file, "fedcatd", 8, "the node of a federated catalogue");
-	(void)fputs(".SH SYNOPSIS\n\\fBfedcatd\\fR [\\fB\\-\\-\\fIKEY\\fR=\\fIVALUE\\fR...]\n"
-		    ".SH DESCRIPTION\n",
-		    file);
-	paragraph(file,
-		  "Holds a federation's catalogue, keeps it equal to that of the other nodes, "
-		  "and answers fedcat and HTTP. It runs in the foreground and ends in order "
-		  "on SIGTERM: nothing that was acknowledged is lost.");
-	paragraph(file, "The directory is made by `fedcat federation create` or `fedcat init`.");
-	(void)fputs(".SH SETTINGS\n", file);
-	paragraph(file, "A setting comes from a flag, else from the environment (FEDCAT_ and its "
-			"name in capitals, with _ for -), else from the file config in the "
-			"directory (key = value; # begins a comment), else it has its default. An "
-			"unknown one is refused.");
-	paragraph(file,
-		  "A member's key that is encrypted is opened with the first line of the file "
-		  "that FEDCAT_PASSPHRASE_FILE names, or else with what is asked for at the "
-		  "terminal.");
-	for (size_t i = 0; i < count; i++) {
-		(void)fputs(".TP\n\\fB\\-\\-", file);
-		roff(file, settings[i].name);
-		(void)fputs("\\fR=\\fI", file);
-		roff(file, settings[i].value);
-		(void)fputs("\\fR\n", file);
-		roff(file, settings[i].sentence);
-		if (settings[i].standard[0] != '\0') {
-			(void)fputs("\nDefault: ", file);
-			roff(file, settings[i].standard);
-			(void)fputc('.', file);
-		}
-		(void)fputc('\n', file);
+	if (command != &tools_command_fedcat) {
+		reference(file, "", &tools_command_fedcat);
+		(void)fputs(",\n", file);
 	}
-	(void)fputs(".SH SEE ALSO\n\\fBfedcat\\fR(1)\n", file);
+	if (command != &tools_command_fedcatd)
+		reference(file, "", &tools_command_fedcatd);
+	else
+		(void)fputs("\\fBfedcat\\-reader\\fR(8)", file);
+	(void)fputc('\n', file);
 }
 
 int tools_manual_page(FILE *file, const char *name)
 {
-	const struct tools_command *command = tools_command_named(name);
+	bool is_main = strcmp(name, "fedcat") == 0, is_daemon = strcmp(name, "fedcatd") == 0;
+	const struct tools_command *command = is_main     ? &tools_command_fedcat
+					      : is_daemon ? &tools_command_fedcatd
+							  : tools_command_named(name);
 
-	if (strcmp(name, "fedcat") == 0)
-		main_page(file);
-	else if (strcmp(name, "fedcatd") == 0)
-		daemon_page(file);
-	else if (command != NULL)
-		command_page(file, command);
-	else
+	if (command == NULL)
 		return -ENOENT;
+	title(file, command);
+	(void)fputs(".SH DESCRIPTION\n", file);
+	paragraphs(file, command->description);
+	if (is_main)
+		command_items(file);
+	if (is_daemon)
+		setting_items(file);
+	(void)fputs(".SH OPTIONS\n", file);
+	option_items(file, command->options);
+	if (command->group != NULL)
+		option_items(file, tools_command_common());
+	if (!is_daemon)
+		exit_items(file, is_main ? NULL : command->exits);
+	paragraphs(file, command->sections);
+	(void)fputs(".SH EXAMPLE\n", file);
+	element(file, "", command->example_text, "\n");
+	literal(file, command->example);
+	see_also(file, command);
 	return 0;
 }
 
@@ -474,21 +481,21 @@ void tools_manual_completion(FILE *file)
 {
 	size_t count = tools_command_count();
 
-	(void)fputs("# Completion of fedcat for bash; made by `fedcat --completion bash`.\n\n"
-		    "# These see cur, dir and COMP_WORDS of _fedcat.\n"
+	(void)fputs("# Bash completion for fedcat, generated by `fedcat --completion bash`.\n\n"
+		    "# These functions use the variables cur and dir of _fedcat.\n"
 		    "_fedcat_words() { mapfile -t COMPREPLY < <(compgen -W \"$1\" -- \"$cur\"); }\n"
 		    "_fedcat_files() {\n"
 		    "\tmapfile -t COMPREPLY < <(compgen \"$1\" -- \"$cur\")\n"
 		    "\tcompopt -o filenames 2>/dev/null\n"
 		    "}\n"
-		    "# Names of members, each with $1 behind it.\n"
+		    "# Member names, each followed by $1.\n"
 		    "_fedcat_members() {\n"
 		    "\tlocal name\n"
 		    "\twhile read -r name; do printf '%s%s\\n' \"$name\" \"${1-}\"; done < <(\n"
 		    "\t\t\"${COMP_WORDS[0]/#\\~/$HOME}\" --complete members \"${dir[@]}\" "
 		    "2>/dev/null)\n"
 		    "}\n"
-		    "# Words of titles that begin as the one at the cursor.\n"
+		    "# Title words that start with the word at the cursor.\n"
 		    "_fedcat_suggest() {\n"
 		    "\t\"${COMP_WORDS[0]/#\\~/$HOME}\" --complete words \"$cur\" \"${dir[@]}\" "
 		    "2>/dev/null\n"

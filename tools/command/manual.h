@@ -10,7 +10,7 @@
 /* Print what fedcat is and its commands; or those alone whose name begins with the word family. */
 void tools_manual_overview(const struct tools_terminal *terminal, const char *family);
 
-/* Print how a command is written, what it takes and an example. */
+/* Print the usage, example and options of a command, or of tools_command_fedcatd. */
 void tools_manual_help(const struct tools_terminal *terminal, const struct tools_command *command);
 
 /* Print a man page in roff: "fedcat", a command's name for its page, or "fedcatd", whose settings

@@ -29,5 +29,5 @@ scan-formats:
 
 # `make fedcat` does not make BUILT_SOURCES.  The variable keeps automake from taking this line for
 # the rule of these objects.
-FORMAT_OBJECTS = %D%/formats.$(OBJEXT) tools/command/rows_use.$(OBJEXT)
+FORMAT_OBJECTS = %D%/formats.$(OBJEXT) tools/command/command.$(OBJEXT)
 $(FORMAT_OBJECTS): %D%/generated.h

@@ -174,8 +174,6 @@ static void test_each_option_of_a_command_has_one_meaning(void **state)
 	for (size_t i = 0; i < tools_command_count(); i++) {
 		const struct tools_command *command = tools_command_at(i);
 
-		if (command->options[TOOLS_COMMAND_OPTIONS_MAX - 1].name != NULL)
-			fail_msg("%s: more options than TOOLS_COMMAND_OPTIONS_MAX", command->name);
 		for (const struct tools_option *o = command->options; o->name != NULL; o++)
 			if (is_among(o + 1, o->name) || is_among(tools_command_common(), o->name))
 				fail_msg("%s: --%s stands twice", command->name, o->name);
