@@ -228,7 +228,7 @@ static int write_request(const char *dir, const struct catalog_charter *charter,
 	if (r != 0)
 		return node_error_set(error, r, "cannot create the join request: %s",
 				      r == -EINVAL ? "invalid name, title, country or address; see "
-						     "'fedcat join --help'"
+						     "'man fedcat-join'"
 						   : node_error_words(r));
 	r = node_datadir_path(dir, NODE_DATADIR_JOINING, path, error);
 	return r == 0 ? node_datadir_write(path, catalog_buffer_span(text), 0644, error) : r;

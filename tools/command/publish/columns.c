@@ -31,7 +31,7 @@ static int check(const struct tools_call *call, struct node_reader *reader, cons
 	if (is_known)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_USAGE,
-			       "--map: unknown property \"%.40s\"; see 'fedcat publish --help'",
+			       "--map: unknown property \"%.40s\"; see 'man fedcat-publish'",
 			       property);
 }
 

@@ -585,7 +585,7 @@ static int list_table(const struct tools_call *call, const char *dir, const stru
 	if (plan->count == 0) {
 		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
 				    "No harvests are scheduled. Add a [harvest NAME] section to "
-				    "the configuration file; see 'fedcat harvest --help'.",
+				    "the configuration file; see 'man fedcat-harvest'.",
 				    0);
 		return 0;
 	}

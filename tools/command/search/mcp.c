@@ -101,7 +101,7 @@ int tools_command_mcp_run(const struct tools_call *call)
 	if (isatty(STDIN_FILENO) == 1)
 		tools_terminal_print(&call->err,
 				     "This MCP server is meant to be started by an MCP client; see "
-				     "'fedcat mcp --help'. Press Ctrl-D to quit.\n");
+				     "'man fedcat-mcp'. Press Ctrl-D to quit.\n");
 	do {
 		r = read_line(&line);
 		if (r == 0 && !is_empty(&line))
