@@ -14,13 +14,13 @@ says out '{"version":"'
 expect 2 fedcat pubish
 says err "did you mean"
 expect 2 fedcat start
-says err "the node itself is fedcatd"
+says err "to run a node, use fedcatd"
 expect 2 fedcat search --limt 3
 says err "--limit"
 expect 2 fedcat search rice --facets --dir nowhere # not a search for "rice nowhere" elsewhere
-says err "--facets wants a value"
+says err "--facets requires a value"
 expect 2 fedcat key
-says err "goes on with"
+says err "requires a subcommand"
 expect 0 fedcat key --help
 says out "key encrypt"
 ! grep -q "publish " out || fail "the help of key lists other commands"

@@ -63,7 +63,7 @@ static void test_words_of_a_query_may_begin_with_a_minus(void **state)
 	assert_true(call.help);
 	assert_int_equal(parse("search", "--malaria", NULL), -EINVAL);
 	assert_int_equal(parse("withdraw", "-rice", NULL), -EINVAL);
-	assert_non_null(strstr(error.text, "goes after --"));
+	assert_non_null(strstr(error.text, "start with - after --"));
 	assert_int_equal(parse("withdraw", "--", "-rice", NULL), 0);
 }
 
@@ -74,7 +74,7 @@ static void test_a_name_of_two_words_is_found(void **state)
 	assert_string_equal(call.command->name, "federation create");
 	assert_string_equal(call.words[0], "Health");
 	assert_int_equal(parse("federation", NULL), -EINVAL);
-	assert_non_null(strstr(error.text, "one of these: create"));
+	assert_non_null(strstr(error.text, "requires a subcommand: create"));
 }
 
 static void test_after_two_dashes_words_are_words(void **state)
@@ -96,7 +96,7 @@ static void test_what_is_not_known_is_refused_with_the_nearest_name(void **state
 {
 	(void)state;
 	assert_int_equal(parse("serch", NULL), -EINVAL);
-	assert_non_null(strstr(error.text, "`fedcat search`"));
+	assert_non_null(strstr(error.text, "fedcat search"));
 	assert_int_equal(parse("search", "--memer", "nbs", NULL), -EINVAL);
 	assert_non_null(strstr(error.text, "--member"));
 	assert_int_equal(parse("publish", "f", "--format", "xls", NULL), -EINVAL);
@@ -110,7 +110,7 @@ static void test_arguments_are_counted(void **state)
 {
 	(void)state;
 	assert_int_equal(parse("show", NULL), -EINVAL);
-	assert_non_null(strstr(error.text, "for example"));
+	assert_non_null(strstr(error.text, "example: fedcat show"));
 	assert_int_equal(parse("show", "a", "b", NULL), -EINVAL);
 	assert_int_equal(parse("show", "--help", NULL), 0); /* help wants none */
 	assert_true(call.help);
