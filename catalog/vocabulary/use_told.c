@@ -20,13 +20,13 @@ struct wording {
 
 static const char *const kinds[][2] = {
 	{"free", "Yes"},
-	{"source", "Yes, if you name the source"},
-	{"alike", "Yes, if you share alike"},
-	{"unchanged", "Yes, but only as it is"},
-	{"noncommercial", "Yes, but not commercially"},
+	{"source", "Yes, with attribution"},
+	{"alike", "Yes, with share-alike"},
+	{"unchanged", "Yes, but no derivatives"},
+	{"noncommercial", "Yes, but no commercial use"},
 	{"no", "No"},
-	{"ask", "Ask the publisher"},
-	{"unsaid", "Not said"},
+	{"ask", "Check with the publisher"},
+	{"unsaid", "Not specified"},
 };
 
 const char *catalog_use_told_label(const char *value)
@@ -78,19 +78,19 @@ static void say_terms(char *to, size_t room, unsigned terms, const char *first, 
 	}
 }
 
-/* "Yes, if you name the source and share alike, but not commercially". */
+/* "Yes, with attribution and share-alike, but no commercial use". */
 static void say_answer(const struct catalog_use *use,
 		       char ret_answer[CATALOG_USE_TOLD_ANSWER_BYTES])
 {
 	static const struct wording asks[] = {
-		{CATALOG_LICENCES_SOURCE, "name the source"},
-		{CATALOG_LICENCES_ALIKE, "share alike"},
+		{CATALOG_LICENCES_SOURCE, "attribution"},
+		{CATALOG_LICENCES_ALIKE, "share-alike"},
 	};
 	static const struct wording limits[] = {
-		{CATALOG_LICENCES_NO_COMMERCE, "not commercially"},
-		{CATALOG_LICENCES_ASK_COMMERCE, "ask before commercial use"},
-		{CATALOG_LICENCES_NO_CHANGES, "only as it is"},
-		{CATALOG_LICENCES_NO_SHARING, "without passing it on"},
+		{CATALOG_LICENCES_NO_COMMERCE, "no commercial use"},
+		{CATALOG_LICENCES_ASK_COMMERCE, "commercial use needs permission"},
+		{CATALOG_LICENCES_NO_CHANGES, "no derivatives"},
+		{CATALOG_LICENCES_NO_SHARING, "no redistribution"},
 	};
 	const char *plain = catalog_use_told_label(catalog_use_value(use));
 
@@ -99,7 +99,7 @@ static void say_answer(const struct catalog_use *use,
 		return;
 	}
 	put(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, "Yes");
-	say_terms(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, use->terms, ", if you ", " and ", asks,
+	say_terms(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, use->terms, ", with ", " and ", asks,
 		  COUNT(asks));
 	say_terms(ret_answer, CATALOG_USE_TOLD_ANSWER_BYTES, use->terms, ", but ", " and ", limits,
 		  COUNT(limits));
@@ -157,20 +157,20 @@ static void say_named(const struct catalog_licence *licence, const struct catalo
 		      struct catalog_use_told *told)
 {
 	static const struct wording asks[] = {
-		{CATALOG_LICENCES_SOURCE, "name the source"},
-		{CATALOG_LICENCES_CHANGES, "say what you changed"},
-		{CATALOG_LICENCES_ALIKE, "share what you make of it under the same licence"},
+		{CATALOG_LICENCES_SOURCE, "credit the source"},
+		{CATALOG_LICENCES_CHANGES, "indicate changes"},
+		{CATALOG_LICENCES_ALIKE, "share derived works under the same licence"},
 	};
 	static const struct wording limits[] = {
 		{CATALOG_LICENCES_NO_COMMERCE, "commercial use"},
-		{CATALOG_LICENCES_NO_CHANGES, "changes"},
-		{CATALOG_LICENCES_NO_SHARING, "passing it on"},
+		{CATALOG_LICENCES_NO_CHANGES, "derivatives"},
+		{CATALOG_LICENCES_NO_SHARING, "redistribution"},
 	};
 
 	if (use->answer == CATALOG_USE_YES) {
 		say_why(told, "licence-permits", licence->name);
 		put(told->reason, sizeof told->reason, licence->name);
-		add(told->reason, sizeof told->reason, " permits it");
+		add(told->reason, sizeof told->reason, " permits reuse");
 		say_terms(told->reason, sizeof told->reason, use->terms, " if you ", " and ", asks,
 			  COUNT(asks));
 		say_terms(told->reason, sizeof told->reason, use->terms, ", but no ", " and no ",
@@ -181,8 +181,8 @@ static void say_named(const struct catalog_licence *licence, const struct catalo
 	say_why(told, use->answer == CATALOG_USE_NO ? "licence-prohibits" : "licence-unclear",
 		licence->name);
 	(void)snprintf(told->reason, sizeof told->reason,
-		       use->answer == CATALOG_USE_NO ? "%s does not permit it."
-						     : "%s does not say what is permitted.",
+		       use->answer == CATALOG_USE_NO ? "%s does not permit this use."
+						     : "%s does not specify the permitted uses.",
 		       licence->name);
 }
 
@@ -193,7 +193,7 @@ static void say_own(const char *text, struct catalog_use_told *told)
 
 	quote(text, QUOTED_MAX, quoted);
 	say_why(told, "own-terms", quoted);
-	put(told->reason, sizeof told->reason, "It has terms of its own: ");
+	put(told->reason, sizeof told->reason, "Custom terms apply: ");
 	add(told->reason, sizeof told->reason, quoted);
 	if (catalog_url_check(text) == 0 && strlen(text) < sizeof told->url)
 		put(told->url, sizeof told->url, text);
@@ -202,14 +202,14 @@ static void say_own(const char *text, struct catalog_use_told *told)
 /* Several licences, or one that not all files have. */
 static void say_several(const struct catalog_use_licences *all, struct catalog_use_told *told)
 {
-	const char *why = "licences-several", *words = "It has several licences: ";
+	const char *why = "licences-several", *words = "Several licences apply: ";
 
 	if (all->untold) {
 		why = "licences-missing";
-		words = "Some of its files name no licence, others have ";
+		words = "Some files have no licence; the other files use ";
 	} else if (all->files_differ) {
 		why = "licences-differ";
-		words = "Its files have different licences: ";
+		words = "The files have different licences: ";
 	}
 	say_why(told, why, told->licence);
 	put(told->reason, sizeof told->reason, words);
@@ -248,7 +248,7 @@ static void say_policy(const struct catalog_value *listing, const struct catalog
 	say_why(told, use->policy.why,
 		reason + use->policy.rule + strspn(reason + use->policy.rule, ": "));
 	if (reason[0] == 'p') /* permitted, prohibited */
-		(void)snprintf(told->reason, sizeof told->reason, "By its policy, %s.", reason);
+		(void)snprintf(told->reason, sizeof told->reason, "Usage policy: %s.", reason);
 	else
 		(void)snprintf(told->reason, sizeof told->reason, "%c%s.",
 			       toupper((unsigned char)reason[0]), reason + 1);
@@ -272,9 +272,9 @@ static void say_access(const struct catalog_value *listing, struct catalog_use_t
 	}
 	say_why(told, access == 'c' ? "not-public" : access == 'e' ? "embargo" : "restricted", "");
 	put(told->reason, sizeof told->reason,
-	    access == 'c'   ? "It is not public."
-	    : access == 'e' ? "It is under an embargo."
-			    : "Access to it is restricted.");
+	    access == 'c'   ? "The dataset is not public."
+	    : access == 'e' ? "The dataset is under embargo."
+			    : "Access to the dataset is restricted.");
 }
 
 void catalog_use_told_read(const struct catalog_value *listing,
@@ -295,7 +295,8 @@ void catalog_use_told_read(const struct catalog_value *listing,
 	case CATALOG_USE_BY_ACCESS: say_access(listing, ret_told); break;
 	case CATALOG_USE_BY_NOTHING:
 		say_why(ret_told, "unsaid", "");
-		put(ret_told->reason, sizeof ret_told->reason, "It names no licence and no terms.");
+		put(ret_told->reason, sizeof ret_told->reason,
+		    "No licence or terms of use are specified.");
 		break;
 	}
 }

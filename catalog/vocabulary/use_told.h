@@ -16,7 +16,7 @@
 struct catalog_use_told {
 	struct catalog_use use;
 	const char *value;                            /* of catalog_use_value() */
-	char answer[CATALOG_USE_TOLD_ANSWER_BYTES];   /* "Yes, if you name the source" */
+	char answer[CATALOG_USE_TOLD_ANSWER_BYTES];   /* "Yes, with attribution" */
 	char reason[CATALOG_USE_TOLD_REASON_BYTES];   /* a sentence */
 	char url[CATALOG_USE_TOLD_URL_BYTES];         /* of the deciding licence or policy, or "" */
 	char licence[CATALOG_USE_TOLD_LICENCE_BYTES]; /* names between commas, or "" */
@@ -33,7 +33,7 @@ void catalog_use_told_read(const struct catalog_value *listing,
 			   const struct catalog_odrl_question *question,
 			   struct catalog_use_told *ret_told);
 
-/* How people say a kind of answer: "Yes, if you name the source"; NULL if it is none. */
+/* How people say a kind of answer: "Yes, with attribution"; NULL if it is none. */
 const char *catalog_use_told_label(const char *value);
 
 #endif

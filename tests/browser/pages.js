@@ -106,7 +106,7 @@ const tests = {
 		await page.waitForSelector("html[lang=ar]");
 		expect(page.url().includes("lang=ar"), "the language is lost on the way");
 		await page.goto(`${base}/?facets=frequency&lang=fr`);
-		expect(/mensuel/.test(await page.textContent("aside")), "how often data is updated is not in French");
+		expect(/mensuel/i.test(await page.textContent("aside")), "how often data is updated is not in French");
 		await close(page);
 	},
 

@@ -34,7 +34,7 @@ dd if=/dev/zero of=federation/fill bs=4k 2>/dev/null && fail "it is not full"
 is_unwell() { ! curl -sfo /dev/null "http://$(address http a)/healthz"; }
 within 30 is_unwell
 get a /operator | sed "s/<[^>]*>//g" >page
-grep -q "Nothing can be stored: the disk is full" page || fail "the operator's page is content"
+grep -q "Cannot write to the store: the disk is full" page || fail "the operator's page is content"
 held=$(ask a .listings)
 [ "$held" -ge 40 ] || fail "$held listings are left of 40"
 

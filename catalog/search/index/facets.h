@@ -18,7 +18,7 @@
 	FACET(3, THEME, "theme", "Theme", "THEME", NULL,                                           \
 	      "Only listings of this theme of the EU's (heal, or Health), of this industry "       \
 	      "(finance), or with a theme of this name or URL.")                                   \
-	FACET(2, COUNTRY, "country", "Country", "COUNTRY", NULL,                                   \
+	FACET(2, COUNTRY, "country", "Country or area", "COUNTRY", NULL,                           \
 	      "Only data about this country: its code, such as KE, or its name.")               \
 	FACET(15, REGION, "region", "Region", "REGION", NULL,                                      \
 	      "Only data about countries of this region of the United Nations' (Eastern Africa), " \
@@ -30,19 +30,19 @@
 	FACET(1, SECTOR, "sector", "Sector", "WORD", NULL, "Only listings of members of this sector.") \
 	FACET(5, FORMAT, "format", "Format", "FORMAT", NULL,                                       \
 	      "Only with a file of this format or media type: csv.")                               \
-	FACET(16, USE, "use", "May I use it?", "ANSWER",                                           \
+	FACET(16, USE, "use", "Terms of use", "ANSWER",                                            \
 	      "yes free source alike unchanged noncommercial no ask unsaid",                       \
 	      "Only what may be used: yes; free (on no condition), source (if you name it), "      \
 	      "alike, unchanged or noncommercial; or no, ask (the publisher), unsaid.")            \
 	FACET(4, LICENCE, "licence", "Licence", "LICENCE", NULL,                                   \
 	      "Only under this licence: its URL or words.")                                        \
-	FACET(6, ACCESS, "access", "Access", "RIGHTS", NULL, "Only with these access rights: public.") \
+	FACET(6, ACCESS, "access", "Access rights", "RIGHTS", NULL, "Only with these access rights: public.") \
 	FACET(7, LANGUAGE, "language", "Language", "LANG", NULL,                                   \
 	      "Only data in this language: its tag, code or name, such as sw.")                    \
-	FACET(14, FREQUENCY, "frequency", "Updated", "WORD", NULL,                                 \
+	FACET(14, FREQUENCY, "frequency", "Update frequency", "WORD", NULL,                        \
 	      "Only what is updated so often: daily, weekly, monthly, quarterly, yearly, ...")      \
 	FACET(8, KEYWORD, "keyword", "Keyword", "WORD", NULL, "Only with this keyword, as a whole.") \
-	FACET(9, YEAR, "year", "Year", "YEAR", NULL, "Only issued in this year.")                  \
+	FACET(9, YEAR, "year", "Year issued", "YEAR", NULL, "Only issued in this year.")           \
 	FACET(10, DOI, "doi", "DOI", "yes|no", "yes no", "Only with, or without, a DOI.")
 /* clang-format on */
 

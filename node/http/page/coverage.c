@@ -137,7 +137,8 @@ void node_coverage_write(struct node_page *page, const struct catalog_value *cov
 		node_page_label(page, industries, NULL, catalog_theme_industry(i)->title);
 	for (size_t i = 0; i < count; i++)
 		add_row(page, list, rows[i]);
-	node_page_render(page, "coverage", node_words_text(page->words, NODE_WORDS("Coverage")));
+	node_page_render(page, "coverage",
+			 node_words_text(page->words, NODE_WORDS("Data coverage")));
 	free(rows);
 }
 

@@ -106,11 +106,11 @@ static void add_facet_filters(struct node_page *page, struct node_view *list,
 
 void node_facets_add_filters(struct node_page *page)
 {
-	static const struct facet others[] = {{"usage", NODE_WORDS("May I use it?")},
-					      {"since", NODE_WORDS("Changed since")},
-					      {"time", NODE_WORDS("Time covered")},
-					      {"bbox", NODE_WORDS("Area")},
-					      {"like", NODE_WORDS("With the same title")}};
+	static const struct facet others[] = {{"usage", NODE_WORDS("Intended use")},
+					      {"since", NODE_WORDS("Updated since")},
+					      {"time", NODE_WORDS("Time period")},
+					      {"bbox", NODE_WORDS("Location")},
+					      {"like", NODE_WORDS("Same title")}};
 	struct node_view *list = node_view_list(page->view, "filters");
 
 	for (size_t i = 0; i < FACETS; i++)

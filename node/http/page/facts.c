@@ -114,17 +114,19 @@ static void add_updates(const struct node_page *page, const struct catalog_value
 	const char *frequency = catalog_value_get_text(listing, "frequency"),
 		   *modified = catalog_value_get_text(listing, "modified");
 	const char *word = catalog_frequency_find(frequency, strlen(frequency));
-	const char *rhythm = word != NULL ? node_words_text(page->words, word) : frequency;
 	struct node_view *view;
 
 	if (modified[0] == '\0')
 		modified = catalog_value_get_text(listing, "issued");
 	if (strcasecmp(frequency, "unknown") == 0)
-		rhythm = "";
-	if (rhythm[0] == '\0' && modified[0] == '\0')
+		frequency = "";
+	if (frequency[0] == '\0' && modified[0] == '\0')
 		return;
 	view = node_view_map(page->view, "updates");
-	node_view_text(view, "rhythm", rhythm);
+	if (word != NULL)
+		node_view_text(view, "rhythm", node_names_update_phrase(page, word));
+	else
+		node_view_text(view, "frequency", frequency);
 	node_view_time(view, "ago", NODE_VIEW_AGO, modified);
 }
 

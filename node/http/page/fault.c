@@ -1,121 +1,149 @@
 #include "node/http/page/fault.h"
 
+#include <errno.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
+#include "node/answer/others.h"
+#include "node/answer/search.h"
+#include "node/answer/search_query.h"
 #include "node/http/reply.h"
 #include "node/http/request.h"
 
-#define PART_BYTES 200 /* of an English sentence; a longer one is cut */
+/* A search parameter that can be invalid, and its sentence in error.html. */
+static const struct parameter {
+	const char *name, *cause, *example;
+	int64_t least, most; /* of a number; most is 0 for any other parameter */
+} parameters[] = {
+	{.name = "member", .cause = "member"},
+	{.name = "country", .cause = "country"},
+	{.name = "since", .cause = "date"},
+	{.name = "time", .cause = "period"},
+	{.name = "bbox", .cause = "area"},
+	{.name = "usage", .cause = "usage"},
+	{.name = "region", .cause = "value", .example = "Eastern Africa"},
+	{.name = "use", .cause = "value", .example = "yes"},
+	{.name = "frequency", .cause = "value", .example = "monthly"},
+	{.name = "box", .cause = "value", .example = "within"},
+	{.name = "sort", .cause = "value", .example = "modified"},
+	{.name = "facets", .cause = "value", .example = "theme,format"},
+	{.name = "like", .cause = "value", .example = "all"},
+	{.name = "limit", .cause = "number", .least = 1, .most = NODE_SEARCH_HITS_MAX},
+	{.name = "offset", .cause = "number", .most = CATALOG_INDEX_WINDOW_MAX},
+	{.name = "values", .cause = "number", .least = 1, .most = CATALOG_INDEX_VALUES_MAX},
+	{.name = "others", .cause = "number", .most = NODE_OTHERS_HITS_MAX},
+};
 
-/* Copy what stands in text between before and the first of ends, or its end.  Returns whether there
- * is anything. */
-static bool find_part(const char *text, const char *before, const char *ends,
-		      char ret_part[PART_BYTES])
+/* Whether a search with only this value would be rejected.  No search is run. */
+static bool is_invalid(const struct node_page *page, const struct parameter *parameter,
+		       const char *value)
 {
-	const char *begin = strstr(text, before);
+	const struct node_control_options options = {0}; /* used only to look up a member */
+	struct node_search_query query;
+	struct catalog_value *request;
+	int r;
 
-	ret_part[0] = '\0';
-	if (begin == NULL)
-		return false;
-	begin += strlen(before);
-	(void)snprintf(ret_part, PART_BYTES, "%.*s", (int)strcspn(begin, ends), begin);
-	return ret_part[0] != '\0';
+	if (parameter->most > 0) {
+		int64_t number = strtoll(value, NULL, 10);
+
+		return value[strspn(value, "0123456789")] != '\0' || number < parameter->least ||
+		       number > parameter->most;
+	}
+	if (strcmp(parameter->name, "member") == 0)
+		return catalog_charter_member_named(page->reader.charter, value) == NULL;
+	request = catalog_map_new();
+	catalog_map_text(&request, "bbox", "0,0,0,0"); /* "box" is read only with it */
+	catalog_map_text(&request, parameter->name, value);
+	r = request != NULL ? node_search_query_read(&options, request, &query, NULL) : -ENOMEM;
+	catalog_map_drop(&request);
+	return r == -EINVAL;
 }
 
-/* Explain an error in a parameter: "bbox: \"1\" is no box: ..., such as ...". */
-static bool add_parameter(struct node_view *view, const char *detail)
+/* Add the first invalid value of a parameter, which has one value on each line, if there is one. */
+static bool add_invalid(struct node_page *page, const struct parameter *parameter)
 {
-	size_t len = strspn(detail, "abcdefghijklmnopqrstuvwxyz_");
-	char value[PART_BYTES], example[PART_BYTES], most[PART_BYTES];
+	const char *lines = node_page_parameter(page, parameter->name);
+	char value[NODE_HTTP_REQUEST_TARGET_MAX];
 
-	if (len == 0 || len >= PART_BYTES || strncmp(detail + len, ": ", 2) != 0)
-		return false;
-	node_view_text_n(view, "parameter", detail, len);
-	if (find_part(detail, "is a number from ", " ", value) &&
-	    find_part(detail, " to ", " ", most)) {
-		view = node_view_map(view, "bad_number");
-		node_view_number(view, "least", strtoll(value, NULL, 10));
-		node_view_number(view, "most", strtoll(most, NULL, 10));
+	for (size_t len; *lines != '\0'; lines += len + (lines[len] == '\n')) {
+		len = strcspn(lines, "\n");
+		(void)snprintf(value, sizeof value, "%.*s", (int)len, lines); /* it fits */
+		if (!is_invalid(page, parameter, value))
+			continue;
+		node_view_text(page->view, "parameter", parameter->name);
+		node_view_text(page->view, "value", value);
+		node_view_text(page->view, "example", parameter->example);
+		node_view_number(page->view, "least", parameter->least);
+		node_view_number(page->view, "most", parameter->most);
 		return true;
 	}
-	if (!find_part(detail + len, ": \"", "\"", value))
-		return false;
-	view = node_view_map(view, "bad_value");
-	node_view_text(view, "value", value);
-	if (find_part(detail, "such as ", "", example) ||
-	    find_part(detail, "is none of ", "", example)) {
-		if (strstr(example, " or ") != NULL)
-			*strstr(example, " or ") = '\0'; /* one is enough */
-		node_view_text(view, "example", example);
-	}
-	return true;
+	return false;
 }
 
-/* Explain that a member or a listing does not exist. */
-static bool add_missing(struct node_view *view, const char *detail)
+/* Add the details of a rejected search, and return its cause. */
+static const char *explain_search(struct node_page *page)
 {
-	char name[PART_BYTES];
+	static const char *const sides[] = {"west", "south", "east", "north"};
+	size_t given = 0;
 
-	if (find_part(detail, "there is no member \"", "\"", name) ||
-	    (strncmp(detail, "no member of ", 13) == 0 &&
-	     find_part(detail, " is called \"", "\"", name))) {
-		node_view_text(node_view_map(view, "no_member"), "name", name);
-		return true;
-	}
-	/* What a newer fedcat has written is there, and only cannot be shown. */
-	if (!find_part(detail, " lists nothing under the id \"", "\"", name) ||
-	    strstr(detail, "\"; its entry ") != NULL)
-		return false;
-	view = node_view_map(view, "no_listing");
-	node_view_text_n(view, "member", detail,
-			 (size_t)(strstr(detail, " lists nothing") - detail));
-	node_view_text(view, "name", name);
-	return true;
+	for (size_t i = 0; i < 4; i++)
+		given += node_http_request_parameter(page->reader.request, sides[i]) != NULL;
+	if (given > 0 && given < 4)
+		return "sides";
+	for (size_t i = 0; i < sizeof parameters / sizeof *parameters; i++)
+		if (add_invalid(page, &parameters[i]))
+			return parameters[i].cause;
+	if (node_page_is_given(page, "cursor"))
+		return "cursor";
+	if (node_page_is_given(page, "offset"))
+		return "offset";
+	return strchr(node_page_parameter(page, "q"), '*') != NULL ? "wildcard" : "search";
 }
 
-/* Explain the API's English error in the reader's language.  Returns false for an error that
- * readers do not usually meet. */
-static bool add_translated(struct node_view *view, const char *detail)
+/* Add the details of a page that does not exist, and return its cause. */
+static const char *explain_missing(struct node_page *page)
 {
-	if (strstr(detail, "percent-encoded") != NULL) {
-		node_view_flag(view, "bad_address", true);
-		return true;
+	const struct node_http_request *request = page->reader.request;
+	const struct catalog_member *member;
+
+	if (request == NULL || request->member == NULL)
+		return "path";
+	member = catalog_charter_member_named(page->reader.charter, request->member);
+	if (member == NULL) {
+		node_view_text(page->view, "value", request->member);
+		return "member";
 	}
-	return add_missing(view, detail) || add_parameter(view, detail);
-}
-
-static void add_detail(struct node_page *page, unsigned status, const char *detail)
-{
-	const char *command = strstr(detail, "; `fedcat "); /* for who sits at the node */
-	struct node_view *view;
-
-	/* In English a parameter is explained as the API does it, which says more. */
-	if (page->words != &node_words_english ? add_translated(page->view, detail)
-					       : add_missing(page->view, detail))
-		return;
-	view = node_view_map(page->view, "english");
-	node_view_text_n(view, "detail", detail,
-			 command != NULL ? (size_t)(command - detail) : strlen(detail));
-	node_view_print(view, "status", "%u %s", status, node_http_reply_words(status));
+	node_view_text(page->view, "member", member->title);
+	node_view_text(page->view, "value", request->id);
+	return "listing";
 }
 
 void node_fault_write(struct node_page *page, unsigned status, const char *detail)
 {
-	const char *words = status == 404   ? NODE_WORDS("There is no such page")
-			    : status == 414 ? NODE_WORDS("This question is too long")
-			    : status == 503 ? NODE_WORDS("Not now: try again in a minute")
-			    : status >= 500 ? NODE_WORDS("Something went wrong here")
-					    : NODE_WORDS("This question cannot be answered");
-	/* The heading says as much, in the reader's language. */
-	bool is_said = page->reader.request == NULL &&
-		       (page->words != &node_words_english
-				? status == 404 || status == 414
-				: strcmp(detail, NODE_HTTP_REQUEST_NO_PATH) == 0);
+	const char *title = NODE_WORDS("Invalid request"), *cause = "request";
 
-	if (!is_said)
-		add_detail(page, status, detail);
-	node_page_render(page, "error", node_words_text(page->words, words));
+	if (page->search != NULL && status < 500) {
+		title = NODE_WORDS("Check your filters");
+		cause = explain_search(page);
+	} else if (status == 404) {
+		title = NODE_WORDS("Page not found");
+		cause = explain_missing(page);
+	} else if (status == 400 || status == 414) {
+		title = NODE_WORDS("Invalid URL");
+		cause = status == 400 ? "url" : "length";
+	} else if (status == 503) {
+		title = NODE_WORDS("Temporarily unavailable");
+		cause = "busy";
+	} else if (status >= 500) {
+		title = NODE_WORDS("Server error");
+		cause = "server";
+	}
+	page->search = NULL; /* the search form and the feeds must not repeat the invalid values */
+	node_view_text(page->view, "cause", cause);
+	node_view_text(page->view, "detail", detail);
+	node_view_print(page->view, "status", "%u %s", status, node_http_reply_words(status));
+	node_page_render(page, "error", node_words_text(page->words, title));
 }

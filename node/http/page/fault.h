@@ -1,10 +1,14 @@
-/* node/http/page/fault.h - the page where there is none: what went wrong, and what to do next. */
+/* node/http/page/fault.h - error pages.
+ *
+ * The explanation is a translated sentence of error.html.  It is selected from the error code and
+ * the request, never from the English message, which the page shows under "Technical details".
+ */
 #ifndef NODE_HTTP_PAGE_FAULT_H
 #define NODE_HTTP_PAGE_FAULT_H
 
 #include "node/http/page/page.h"
 
-/* status is HTTP's; detail a sentence, in English, that says what is wrong with what was asked. */
+/* Write the page for an HTTP status and its English message.  Sets page->search to NULL. */
 void node_fault_write(struct node_page *page, unsigned status, const char *detail);
 
 #endif

@@ -23,12 +23,6 @@ struct room {
 
 /* --- rules -------------------------------------------------------------------------------- */
 
-static void add_limit(struct node_view *view, const char *key, uint64_t limit)
-{
-	if (limit > 0)
-		node_view_number(node_view_map(view, key), "number", (int64_t)limit);
-}
-
 /* For rules.html. */
 static void add_profile(struct node_view *view, const struct catalog_profile *profile)
 {
@@ -41,9 +35,9 @@ static void add_profile(struct node_view *view, const struct catalog_profile *pr
 		node_page_link(licences, NULL, url,
 			       catalog_concept_name(url, name) == 0 ? name : url);
 	}
-	add_limit(view, "listings_max", profile->listings_max);
-	add_limit(view, "bytes_max", profile->listing_bytes_max);
-	add_limit(view, "retention", profile->retention_days);
+	node_view_count(view, "listings_max", (int64_t)profile->listings_max);
+	node_view_count(view, "bytes_max", (int64_t)profile->listing_bytes_max);
+	node_view_count(view, "retention", (int64_t)profile->retention_days);
 }
 
 /* --- changes ------------------------------------------------------------------------------ */
@@ -201,5 +195,5 @@ void node_federation_write(struct node_page *page, const struct catalog_value *s
 	}
 	free(room);
 	node_page_render(page, "federation",
-			 node_words_text(page->words, NODE_WORDS("The federation")));
+			 node_words_text(page->words, NODE_WORDS("About the federation")));
 }

@@ -139,8 +139,8 @@ void node_listing_write_gone(struct node_page *page, const struct node_listing_a
 		title = catalog_value_get_text(catalog_value_at(versions, i, NULL), "title");
 	add_common(page, answers);
 	node_view_text(page->view, "last_title", title);
-	node_page_label(page, page->view, "reason",
-			catalog_value_get_text(answers->show, "reason"));
-	node_page_render(page, "withdrawn",
-			 node_words_text(page->words, NODE_WORDS("This dataset was withdrawn")));
+	node_past_add_reason(page, page->view, catalog_value_get_text(answers->show, "reason"));
+	node_page_render(
+		page, "withdrawn",
+		node_words_text(page->words, NODE_WORDS("This dataset has been withdrawn")));
 }

@@ -150,8 +150,8 @@ static int read_limit(const struct node_http_search *search, size_t count_max, s
 		*ret_wanted = count_max;
 	return *ret_wanted > 0 && *ret_wanted <= count_max
 		       ? 0
-		       : node_error_set(ret_error, -EINVAL, "limit: a number from 1 to %zu",
-					count_max);
+		       : node_error_set(ret_error, -EINVAL,
+					"limit: expected a number from 1 to %zu", count_max);
 }
 
 int node_lists_answer(struct node_http_context *context, struct node_http_reply *reply,
@@ -179,8 +179,8 @@ int node_lists_answer(struct node_http_context *context, struct node_http_reply 
 		/* A file does not say that something is missing in it. */
 		if (r == 0 && catalog_value_get_bool(found, "partial"))
 			r = node_error_set(ret_error, -EAGAIN,
-					   "not everything could be searched now; ask again later, "
-					   "or for less");
+					   "the search results are incomplete; try again later or "
+					   "add filters");
 		hits = catalog_value_get(found, "hits");
 		for (size_t i = 0; r == 0 && count < wanted && i < catalog_value_count(hits);
 		     i++, count++)

@@ -199,7 +199,7 @@ static void add_facets(struct node_page *page, const struct catalog_value *found
 {
 	static const char *const facets[][2] = {{"theme", NODE_WORDS("Theme")},
 						{"format", NODE_WORDS("Format")},
-						{"use", NODE_WORDS("May I use it?")},
+						{"use", NODE_WORDS("Terms of use")},
 						{"licence", NODE_WORDS("Licence")}};
 	struct node_view *list = node_view_list(page->view, "facets");
 

@@ -28,16 +28,53 @@ static const char *theme_of(const char *value)
 static const char *sector_of(const char *value)
 {
 	static const char *const sectors[] = {
-		NODE_WORDS("statistics"), NODE_WORDS("research"),    NODE_WORDS("government"),
-		NODE_WORDS("health"),     NODE_WORDS("education"),   NODE_WORDS("agriculture"),
-		NODE_WORDS("finance"),    NODE_WORDS("environment"), NODE_WORDS("energy"),
-		NODE_WORDS("transport"),  NODE_WORDS("general"),
+		NODE_WORDS("Statistics"), NODE_WORDS("Research"),    NODE_WORDS("Government"),
+		NODE_WORDS("Health"),     NODE_WORDS("Education"),   NODE_WORDS("Agriculture"),
+		NODE_WORDS("Finance"),    NODE_WORDS("Environment"), NODE_WORDS("Energy"),
+		NODE_WORDS("Transport"),  NODE_WORDS("General"),
 	};
 
 	for (size_t i = 0; i < sizeof sectors / sizeof sectors[0]; i++)
 		if (strcasecmp(sectors[i], value) == 0)
 			return sectors[i];
 	return NULL;
+}
+
+/* The label of a term in catalog/data/frequency_terms.txt; any other value is returned as it is. */
+static const char *frequency_of(const struct node_page *page, const char *value, bool is_phrase)
+{
+	static const struct {
+		const char *term, *label, *phrase;
+	} frequencies[] = {
+		{"continuous", NODE_WORDS("Continuous"), NODE_WORDS("Updated continuously")},
+		{"hourly", NODE_WORDS("Hourly"), NODE_WORDS("Updated hourly")},
+		{"daily", NODE_WORDS("Daily"), NODE_WORDS("Updated daily")},
+		{"weekly", NODE_WORDS("Weekly"), NODE_WORDS("Updated weekly")},
+		{"every two weeks", NODE_WORDS("Every two weeks"),
+		 NODE_WORDS("Updated every two weeks")},
+		{"monthly", NODE_WORDS("Monthly"), NODE_WORDS("Updated monthly")},
+		{"every two months", NODE_WORDS("Every two months"),
+		 NODE_WORDS("Updated every two months")},
+		{"quarterly", NODE_WORDS("Quarterly"), NODE_WORDS("Updated quarterly")},
+		{"half-yearly", NODE_WORDS("Every six months"),
+		 NODE_WORDS("Updated every six months")},
+		{"yearly", NODE_WORDS("Annual"), NODE_WORDS("Updated annually")},
+		{"less than yearly", NODE_WORDS("Less than once a year"),
+		 NODE_WORDS("Updated less than once a year")},
+		{"irregular", NODE_WORDS("Irregular"), NODE_WORDS("Updated irregularly")},
+		{"not updated", NODE_WORDS("Never"), NODE_WORDS("No updates planned")},
+	};
+
+	for (size_t i = 0; i < sizeof frequencies / sizeof *frequencies; i++)
+		if (strcmp(frequencies[i].term, value) == 0)
+			return node_words_text(page->words, is_phrase ? frequencies[i].phrase
+								      : frequencies[i].label);
+	return value;
+}
+
+const char *node_names_update_phrase(const struct node_page *page, const char *term)
+{
+	return frequency_of(page, term, true);
 }
 
 /* Formats are known by their endings, which people write in capitals. */
@@ -195,7 +232,7 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	if (strcmp(facet, "publisher") == 0)
 		return publisher_of(page, value, room);
 	if (strcmp(facet, "frequency") == 0)
-		return node_words_text(page->words, value);
+		return frequency_of(page, value, false);
 	if (strcmp(facet, "year") == 0)
 		return year_of(page, value, room) ? room : value;
 	if (strcmp(facet, "format") == 0)
@@ -213,7 +250,8 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	else if (strcmp(facet, "licence") == 0 || strcmp(facet, "access") == 0)
 		name = node_locale_name(&page->locale, find_concept, value, room) ? room : NULL;
 	else if (strcmp(facet, "doi") == 0)
-		name = strcmp(value, "yes") == 0 ? NODE_WORDS("has a DOI") : NODE_WORDS("has none");
+		name = strcmp(value, "yes") == 0 ? NODE_WORDS("With DOI")
+						 : NODE_WORDS("Without DOI");
 	else if (strcmp(facet, "member") == 0 &&
 		 (member = catalog_charter_member_named(page->reader.charter, value)) != NULL)
 		return member->title;

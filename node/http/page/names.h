@@ -13,4 +13,7 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 void node_names_add(struct node_page *page, struct node_view *parent, const char *key,
 		    const char *facet, const char *value);
 
+/* "Updated daily" for the term "daily" of catalog_frequency_find(), in the reader's language. */
+const char *node_names_update_phrase(const struct node_page *page, const char *term);
+
 #endif

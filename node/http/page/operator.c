@@ -161,5 +161,5 @@ void node_operator_write(struct node_page *page, const struct catalog_value *sta
 	node_view_bytes(view, "left", catalog_value_get_int(status, "disk_free_bytes", 0));
 	node_view_flag(view, "disk_low", is_disk_low(status));
 	add_log(node_view_list(view, "log"), log);
-	node_page_render(page, "operator", node_words_text(page->words, NODE_WORDS("This node")));
+	node_page_render(page, "operator", node_words_text(page->words, NODE_WORDS("Node status")));
 }

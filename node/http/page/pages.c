@@ -44,7 +44,6 @@ static int close_page(struct node_page *page, int r, const struct node_error *er
 {
 	if (r != 0) {
 		reply->status = node_http_reply_status(r);
-		page->search = NULL;
 		node_fault_write(page, reply->status, error->text);
 	}
 	return node_page_close(page);
@@ -182,7 +181,7 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 
 	open_page(context, reply, &page);
 	if (r == 0 && (member = find_member(members, name)) == NULL)
-		r = node_error_set(ret_error, -ENOENT, "there is no member \"%.40s\"", name);
+		r = node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name);
 	if (r == 0)
 		r = ask_newest(context->session, name, page.texts, &found, ret_error);
 	if (r == 0) {
@@ -254,10 +253,9 @@ int node_pages_operator(struct node_http_context *context, struct node_http_repl
 	int r = 0;
 
 	if (!context->is_near)
-		r = node_error_set(
-			ret_error, -ENOENT,
-			"this page is for requests that come from the node's own machine, "
-			"to a name such as localhost, and not through a proxy");
+		r = node_error_set(ret_error, -ENOENT,
+				   "this page is available only from the node's own machine, "
+				   "under a name such as localhost, and not through a proxy");
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "status", &status, ret_error);
 	if (r == 0)

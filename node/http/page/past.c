@@ -49,6 +49,28 @@ static void add_change(struct node_page *page, struct node_view *view,
 	node_view_number(view, "removed", removed);
 }
 
+void node_past_add_reason(const struct node_page *page, struct node_view *view, const char *reason)
+{
+	/* node/answer/withdrawing.c signs these reasons into logs, so the left column is fixed. */
+	static const char *const labels[][2] = {
+		{"no longer listed by its source",
+		 NODE_WORDS("No longer listed in the source catalogue")},
+		{"deleted at its source", NODE_WORDS("Deleted from the source catalogue")},
+		{"a draft at its source", NODE_WORDS("Marked as a draft in the source catalogue")},
+		{"private at its source", NODE_WORDS("Marked as private in the source catalogue")},
+		{"under embargo at its source",
+		 NODE_WORDS("Under embargo in the source catalogue")},
+		{"hidden at its source", NODE_WORDS("Hidden in the source catalogue")},
+	};
+
+	for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+		if (strcmp(labels[i][0], reason) == 0) {
+			node_page_label(page, view, "reason", labels[i][1]);
+			return;
+		}
+	node_view_text(view, "reason", reason);
+}
+
 static void add_version(struct node_page *page, struct node_view *view,
 			const struct catalog_value *version, bool is_first)
 {
@@ -62,7 +84,7 @@ static void add_version(struct node_page *page, struct node_view *view,
 		event = "first";
 	node_view_text(view, "event", event);
 	node_view_time(view, "date", NODE_VIEW_DATE, catalog_value_get_text(version, "time"));
-	node_page_label(page, view, "reason", catalog_value_get_text(version, "reason"));
+	node_past_add_reason(page, view, catalog_value_get_text(version, "reason"));
 	for (size_t i = 0; i < catalog_value_count(changes) && i < CHANGES_MAX; i++)
 		add_change(page, node_view_map(list, NULL), catalog_value_at(changes, i, NULL));
 }

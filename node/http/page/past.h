@@ -8,4 +8,7 @@
 /* Add the data of history.html; history is the response to "history". */
 void node_past_add(struct node_page *page, const struct catalog_value *history);
 
+/* Add "reason": the label of an automatic withdrawal reason, or else the publisher's own text. */
+void node_past_add_reason(const struct node_page *page, struct node_view *view, const char *reason);
+
 #endif

@@ -28,9 +28,9 @@ static void add_orders(const struct node_page *page)
 {
 	static const struct {
 		const char *sort, *english;
-	} orders[] = {{NULL, NODE_WORDS("best match")},
-		      {"modified", NODE_WORDS("last changed")},
-		      {"entry", NODE_WORDS("newest here")}};
+	} orders[] = {{NULL, NODE_WORDS("Relevance")},
+		      {"modified", NODE_WORDS("Last updated")},
+		      {"entry", NODE_WORDS("Recently added")}};
 	const char *sort = node_page_parameter(page, "sort");
 	struct node_view *list = node_view_list(page->view, "orders");
 
@@ -55,9 +55,9 @@ static bool is_answer(const char *usage, const char *colon, const char *answer)
 /* The same question about use, and what else may be the answer. */
 static void add_answers(const struct node_page *page)
 {
-	static const char *const answers[][2] = {{"yes", NODE_WORDS("yes")},
-						 {"no", NODE_WORDS("no")},
-						 {"unknown", NODE_WORDS("not clear")}};
+	static const char *const answers[][2] = {{"yes", NODE_WORDS("Permitted")},
+						 {"no", NODE_WORDS("Not permitted")},
+						 {"unknown", NODE_WORDS("Undetermined")}};
 	const char *usage = node_page_parameter(page, "usage"), *colon = strchr(usage, ':');
 	struct node_view *list = node_view_list(page->view, "answers");
 

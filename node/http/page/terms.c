@@ -7,14 +7,14 @@
 static const struct {
 	const char *value, *rating, *english;
 } terms[] = {
-	{"free", "good", NODE_WORDS("free to use")},
-	{"source", "good", NODE_WORDS("free to use, name the source")},
-	{"alike", "good", NODE_WORDS("free to use, name the source and share alike")},
-	{"unchanged", "warn", NODE_WORDS("only as it is")},
-	{"noncommercial", "warn", NODE_WORDS("not for commercial use")},
-	{"no", "bad", NODE_WORDS("only with permission")},
-	{"ask", "warn", NODE_WORDS("ask the publisher")},
-	{"unsaid", "warn", NODE_WORDS("terms of use not stated")},
+	{"free", "good", NODE_WORDS("Free to reuse")},
+	{"source", "good", NODE_WORDS("Attribution required")},
+	{"alike", "good", NODE_WORDS("Attribution and share-alike required")},
+	{"unchanged", "warn", NODE_WORDS("No derivatives")},
+	{"noncommercial", "warn", NODE_WORDS("Non-commercial use only")},
+	{"no", "bad", NODE_WORDS("Permission required")},
+	{"ask", "warn", NODE_WORDS("Check with the publisher")},
+	{"unsaid", "warn", NODE_WORDS("Terms not specified")},
 };
 
 const char *node_terms_english(const char *value)
@@ -25,17 +25,31 @@ const char *node_terms_english(const char *value)
 	return NULL;
 }
 
+static bool has_duty(const struct catalog_value *use, const char *duty)
+{
+	const struct catalog_value *duties =
+		catalog_value_get(catalog_value_get(use, "because"), "terms");
+
+	for (size_t i = 0; i < catalog_value_count(duties); i++)
+		if (strcmp(catalog_value_text(catalog_value_at(duties, i, NULL)), duty) == 0)
+			return true;
+	return false;
+}
+
 void node_terms_add_use(const struct node_page *page, struct node_view *view,
 			const struct catalog_value *use)
 {
 	const char *value = catalog_value_get_text(use, "value");
+	/* "unchanged" also covers terms that allow derivatives but prohibit redistribution. */
+	bool is_unshared = strcmp(value, "unchanged") == 0 && !has_duty(use, "no-changes");
 
 	for (size_t i = 0; i < sizeof terms / sizeof terms[0]; i++) {
 		if (strcmp(terms[i].value, value) != 0)
 			continue;
 		view = node_view_map(view, "use");
 		node_view_text(view, "rating", terms[i].rating);
-		node_page_label(page, view, "label", terms[i].english);
+		node_page_label(page, view, "label",
+				is_unshared ? NODE_WORDS("No redistribution") : terms[i].english);
 		return;
 	}
 	node_view_flag(view, "use", false);

@@ -13,7 +13,7 @@ function fail(why) {
 # The string of a line, still with C's escapes; "" "" and the like are one.
 function text_of(line) {
 	if (!match(line, /"([^"\\]|\\.)*"[ \t\r]*$/))
-		fail("no string in quotes")
+		fail("expected a string in double quotes")
 	line = substr(line, RSTART + 1)
 	sub(/"[ \t\r]*$/, "", line)
 	return line
@@ -29,14 +29,14 @@ function plain(text) {
 
 function take_header(text,    rest) {
 	if (!match(text, /Language: *[A-Za-z-]+/))
-		fail("the header names no Language")
+		fail("the header has no Language")
 	language = substr(text, RSTART, RLENGTH)
 	sub(/Language: */, "", language)
 	if (!match(text, /plural=[^;]+;/))
 		fail("the header has no Plural-Forms")
 	plural = substr(text, RSTART + 7, RLENGTH - 8)
 	if (plural ~ /[^n0-9 ?:%=!<>&|()+*-]/)
-		fail("a plural expression has n, numbers and operators")
+		fail("invalid plural expression: only n, numbers and operators are allowed")
 }
 
 function flush(    i, row) {
@@ -57,7 +57,7 @@ function flush(    i, row) {
 
 function write_language(    i, k, key, row, symbol) {
 	if (language == "")
-		fail("there is no header")
+		fail("the header is missing")
 	for (i = 2; i <= count; i++) {
 		key = keys[i]
 		row = rows[i]
@@ -66,19 +66,20 @@ function write_language(    i, k, key, row, symbol) {
 			rows[k + 1] = rows[k]
 		}
 		if (k > 0 && keys[k] == key)
-			fail("twice: " key)
+			fail("duplicate msgid: " key)
 		keys[k + 1] = key
 		rows[k + 1] = row
 	}
 	symbol = language
 	gsub(/-/, "_", symbol)
 	print "static unsigned plural_" symbol "(unsigned long n)\n{\n\t(void)n;\n\treturn (unsigned)(" plural ");\n}\n"
-	print "static const struct node_words_row rows_" symbol "[] = {"
-	for (i = 1; i <= count; i++)
-		print rows[i]
-	print "};\n"
-	table = table "\t{\"" language "\", plural_" symbol ", rows_" symbol ", sizeof rows_" symbol " / sizeof rows_" \
-		symbol "[0]},\n"
+	if (count > 0) { # C has no empty arrays
+		print "static const struct node_words_row rows_" symbol "[] = {"
+		for (i = 1; i <= count; i++)
+			print rows[i]
+		print "};\n"
+	}
+	table = table "\t{\"" language "\", plural_" symbol ", " (count > 0 ? "rows_" symbol ", " count : "NULL, 0") "},\n"
 	language = plural = ""
 	count = 0
 }
@@ -109,10 +110,10 @@ FNR == 1 && NR > 1 {
 	else if (state == "string")
 		strings[at] = strings[at] text_of($0)
 	else if (state != "many")
-		fail("a string that belongs to nothing")
+		fail("unexpected string: no msgid or msgstr precedes it")
 	next
 }
-{ fail("neither msgid nor msgstr nor a string") }
+{ fail("expected msgid, msgstr or a string") }
 END {
 	if (failed)
 		exit 1

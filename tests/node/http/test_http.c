@@ -181,7 +181,7 @@ static void test_what_was_withdrawn_is_gone_with_who_when_and_why(void **state)
 	expect_text("counted &lt;twice&gt;");
 	expect_text("/api/v1/listings/nbs/old/receipt");
 	get("/listing/nbs/rice");
-	expect_text("/api/v1/listings/nbs/rice/receipt\">the receipt");
+	expect_text("/api/v1/listings/nbs/rice/receipt\">receipt");
 }
 
 static void test_methods_but_get_and_head_are_refused(void **state)
@@ -267,11 +267,11 @@ static void test_a_search_is_tagged_anew_when_the_index_has_caught_up(void **sta
 	catalog_store_search_later(f.store, CATALOG_STORE_LATER_NEVER);
 	get("/?q=maize");
 	expect(200, "ETag: \"");
-	assert_non_null(strstr(f.answer, "still making its search index"));
+	assert_non_null(strstr(f.answer, "search index is being updated"));
 	get("/search.csv?q=maize"); /* a file cannot say that something is missing in it */
-	expect_problem(503, "ask again later");
+	expect_problem(503, "try again later");
 	get("/coverage");
-	expect_text("still making its search index");
+	expect_text("search index is being updated");
 	get("/?q=maize");
 	assert_int_equal(sscanf(strstr(f.answer, "ETag: "), "ETag: %63s", before), 1);
 	snprintf(header, sizeof header, "If-None-Match: %s\r\n", before);
@@ -286,7 +286,7 @@ static void test_a_search_is_tagged_anew_when_the_index_has_caught_up(void **sta
 	catalog_index_later_part_free(part);
 	ask_with("GET", "/?q=maize", header);
 	expect(200, "ETag: \"");
-	assert_null(strstr(f.answer, "still making its search index"));
+	assert_null(strstr(f.answer, "search index is being updated"));
 	do_control("{'op':'withdraw','id':'maize'}");
 }
 

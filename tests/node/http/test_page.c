@@ -295,7 +295,7 @@ static void test_of_a_whole_paragraph_the_beginning_is_asked_for(void **state)
 	for (int i = 0; i < 60; i++)
 		(void)strncat(target, "+yields", sizeof target - strlen(target) - 1);
 	doc = parse(target);
-	expect_count(doc, target, "//p[@class = 'notice'][contains(., 'very long')]", 1);
+	expect_count(doc, target, "//p[@class = 'notice'][contains(., 'too long')]", 1);
 	expect_count(doc, target, "//li/h3/a[contains(., 'ice')]", 1);
 	/* It stands in the field, and in all links. */
 	expect_count(doc, target, "//input[@type = 'search' and string-length(@value) < 300]", 1);

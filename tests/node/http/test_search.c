@@ -173,13 +173,13 @@ static void test_the_page_says_whether_it_may_be_used_and_why(void **state)
 {
 	(void)state;
 	get("/?usage=research+in+KE");
-	expect_text("<b>Yes.</b> Its policy permits this: <bdi>use for research");
+	expect_text("<b>Permitted.</b> The usage policy permits: <bdi>use for research");
 	get("/?usage=no:research");
-	expect_text("<b>No.</b> Its policy prohibits this: <bdi>use");
+	expect_text("<b>Not permitted.</b> The usage policy prohibits: <bdi>use");
 	get("/?usage=no:research+in+KE&lang=es");
 	expect_text("<bdi>investigaci\303\263n \302\267 Kenia</bdi>");
 	get("/?usage=unknown:research");
-	expect_text("<b>Not clear.</b> It names no licence and no terms.");
+	expect_text("<b>Undetermined.</b> The publisher has not specified a licence");
 }
 
 /* The index has them in small letters, without accents. */
@@ -200,7 +200,7 @@ static void test_a_hit_says_what_a_list_needs(void **state)
 	value = json();
 	assert_string_equal(scratch_text(value, "hits/0/licence"), "https://example.org/by/4.0/");
 	assert_string_equal(scratch_text(value, "hits/0/use/value"), "ask");
-	assert_string_equal(scratch_text(value, "hits/0/use/answer"), "Ask the publisher");
+	assert_string_equal(scratch_text(value, "hits/0/use/answer"), "Check with the publisher");
 	assert_string_equal(scratch_text(value, "hits/0/formats/0"), "csv");
 	assert_string_equal(scratch_text(value, "hits/0/issued"), "2019-04-01");
 	assert_string_equal(scratch_text(value, "hits/0/temporal"), "1990-01-01..2000-12-31");
@@ -471,9 +471,9 @@ static void test_links_of_the_page_keep_the_search(void **state)
 	expect_text("href=\"/?q=census&amp;country=KE&amp;doi=no&amp;limit=10&amp;lang=en&amp;"
 		    "cursor=");
 	/* Without one filter; and with another. */
-	expect_text("href=\"/?q=census&amp;doi=no&amp;limit=10&amp;lang=en\" title=\"Search "
-		    "without \342\201\250Kenya\342\201\251\"");
-	expect_no_text("Nothing in the catalogue has all of this");
+	expect_text("href=\"/?q=census&amp;doi=no&amp;limit=10&amp;lang=en\" title=\"Remove "
+		    "filter \342\201\250Kenya\342\201\251\"");
+	expect_no_text("No datasets match your search");
 	get("/?q=census&country=KE&cursor=&theme=&facets=");
 	expect_text("rel=\"next\"");
 	expect_no_text("rel=\"first\"");
@@ -487,7 +487,7 @@ static void test_links_of_the_page_keep_the_search(void **state)
 	expect_text("name=\"south\" value=\"-2\"");
 	expect_text("name=\"from\" value=\"1990\"");
 	expect_text("value=\"within\" checked");
-	expect_text("href=\"/?time=1990..\" title=\"Search without \342\201\250"
+	expect_text("href=\"/?time=1990..\" title=\"Remove filter \342\201\250"
 		    "1,-2,3,4\342\201\251\"");
 	get("/?since=2020-01-01&q=census&sort=modified");
 	expect_text("href=\"/feed.atom?q=census%20modified:2020-01-01..\"");

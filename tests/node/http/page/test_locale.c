@@ -110,8 +110,7 @@ static void test_each_language_has_its_forms_for_numbers(void **state)
 				node_words_plural(arabic, "{count} dataset", "", 3));
 	assert_string_equal(node_words_plural(&node_words_english, "one", "many", 0), "many");
 	assert_string_equal(node_words_text(arabic, "nobody says this"), "nobody says this");
-	assert_string_not_equal(node_words_text(russian, "no longer listed by its source"),
-				"no longer listed by its source");
+	assert_string_not_equal(node_words_text(russian, "Page not found"), "Page not found");
 }
 
 static void test_chinese_has_two_scripts(void **state)

@@ -16,11 +16,11 @@ static void test_pages_are_of_a_piece(void **state)
 	get("/?q=rice&member=nbs&country=&theme=");
 	expect(200, NULL);
 	expect_text("value=\"rice\"");
-	expect_text("Search without \342\201\250Bureau of Statistics\342\201\251");
+	expect_text("Remove filter \342\201\250Bureau of Statistics\342\201\251");
 	expect_text("<h1>1 dataset</h1>");
 	get("/members");
 	expect(200, NULL);
-	expect_text("has published nothing yet");
+	expect_text("No datasets yet");
 	get("/members/nbs");
 	expect(200, NULL);
 	expect_text("href=\"/listing/nbs/rice\"");
@@ -28,7 +28,7 @@ static void test_pages_are_of_a_piece(void **state)
 	expect(404, "Content-Type: text/html");
 	get("/federation");
 	expect(200, NULL);
-	expect_text("The federation is founded");
+	expect_text("Federation founded");
 	get("/coverage?region=Eastern+Africa");
 	expect(200, NULL);
 	expect_text("Kenya");
@@ -37,7 +37,7 @@ static void test_pages_are_of_a_piece(void **state)
 	expect_text("Signed by <bdi>Bureau of Statistics</bdi>");
 	expect_text("https://example.org/rice.csv");
 	expect_text("12.3 kB");
-	expect_text("First listed.");
+	expect_text("Added to the catalogue");
 	get("/nothing");
 	expect(404, "Content-Type: text/html");
 }
@@ -63,7 +63,7 @@ static void test_a_page_speaks_the_language_that_its_reader_likes_best(void **st
 		{"/", "Accept-Language: zh-CN,en;q=0.9\r\n", "<html lang=\"zh-CN\">"},
 		{"/?lang=pt", "Accept-Language: fr\r\n", "<html lang=\"pt\">"},
 		{"/?lang=de", "Accept-Language: ru\r\n", "<html lang=\"ru\">"},
-		{"/nothing", "Accept-Language: es\r\n", "Esta p\303\241gina no existe"},
+		{"/nothing", "Accept-Language: es\r\n", "<html lang=\"es\">"},
 		{"/members?lang=%22%3E%3Cb%3E", "", "<html lang=\"en\">"},
 	};
 
@@ -88,11 +88,11 @@ static void test_no_proxy_passes_the_operators_page_on(void **state)
 	(void)state;
 	get("/operator");
 	expect(200, "Cache-Control: no-store");
-	expect_text("What needs attention");
+	expect_text("<h2>Alerts</h2>");
 	for (size_t i = 0; i < sizeof headers / sizeof headers[0]; i++) {
 		ask_with("GET", "/operator", headers[i]);
 		expect(404, NULL);
-		expect_no_text("What needs attention");
+		expect_no_text("<h2>Alerts</h2>");
 	}
 }
 
@@ -137,7 +137,7 @@ static void test_what_clients_leave_unencoded_is_read(void **state)
 	catalog_value_free(value);
 	get("/listing/nbs/\"rice\"");
 	expect(400, NULL);
-	expect_text("%20 for a space");
+	expect_text("%20");
 }
 
 static void test_who_mistypes_a_page_gets_a_page(void **state)
@@ -152,32 +152,69 @@ static void test_who_mistypes_a_page_gets_a_page(void **state)
 	get("/members/nbs/");
 	expect(200, "Content-Type: text/html");
 	get("/search.csv?q=rice&purpose=research&may=maybe");
-	expect_problem(400, "none of yes, no, unknown");
+	expect_problem(400, "yes, no, unknown");
 }
 
-/* What is wrong is said in the reader's language, too, as exactly as in English. */
-static void test_who_mistypes_a_page_is_told_in_his_language(void **state)
+static void test_errors_are_explained_in_the_readers_language(void **state)
 {
-	static const char *const cases[][2] = {
-		{"/members/none", "<p>Aucun membre ne s\342\200\231appelle <bdi>none</bdi>.</p>"},
-		{"/listing/nbs/none",
-		 "n\342\200\231a rien inscrit sous le nom <bdi>none</bdi>.</p>"},
-		{"/?q=a&bbox=1,2",
-		 "Ce peut \303\252tre, par exemple, <bdi>33.9,-4.7,41.9,5.0</bdi>."},
-		{"/?q=a&sort=x", "<bdi>sort</bdi> ne peut pas \303\252tre <bdi>x</bdi>."},
-		{"/?q=a&since=x", "<bdi>since</bdi> ne peut pas \303\252tre <bdi>x</bdi>."},
-		{"/?q=a&offset=999999", "<bdi>offset</bdi> est un nombre de 0 \303\240 "},
-		{"/?q=%ff", "L\342\200\231adresse contient des caract\303\250res"},
+	/* A target, its value on the page, and part of the English sentence. */
+	static const char *const cases[][3] = {
+		{"/nothing", "", "Check the URL for typing errors."},
+		{"/members/none", "<bdi>none</bdi>", "There is no member named"},
+		{"/listing/none/rice", "<bdi>none</bdi>", "There is no member named"},
+		{"/?member=nbs&member=none", "<bdi>none</bdi>", "There is no member named"},
+		{"/listing/nbs/none", "<bdi>none</bdi>", "No dataset with the identifier"},
+		{"/?country=KE&country=%3Cb%3Ex", "<bdi>&lt;b&gt;x</bdi>",
+		 "not a known country or"},
+		{"/?q=a&bbox=1,2", "<bdi>1,2</bdi>", "South must not be greater than north."},
+		{"/?west=1&north=2", "", "Enter all four coordinates"},
+		{"/?from=2000&to=1990", "<bdi>2000..1990</bdi>", "with the earlier one first."},
+		{"/?country=KE&since=x", "<bdi>x</bdi>", "Enter a date such as"},
+		{"/?purpose=research&where=1", "<bdi>research in 1</bdi>", "Enter a purpose"},
+		{"/?q=a&sort=x", "<code><bdi>sort</bdi></code>", "is not a valid value for"},
+		{"/?bbox=1,2,3,4&box=x", "<code><bdi>box</bdi></code>", "is not a valid value for"},
+		{"/?q=a&limit=101", "<bdi>101</bdi>", "Enter a number from 1 to 100."},
+		{"/?q=a&limit=ten", "<bdi>ten</bdi>", "Enter a number from 1 to 100."},
+		{"/?q=a&offset=9999", "", "This page of results is not available."},
+		{"/?q=rice&cursor=abc", "", "This link to a page of results is no longer valid."},
+		{"/?q=rice&translate=x", "", "contains an invalid value."},
+		{"/?q=r*", "", "must follow at least two letters"},
+		{"/?q=%ff", "", "The URL contains invalid characters"},
 	};
 
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		ask_with("GET", cases[i][0], "Accept: text/html\r\n");
+		expect_text(cases[i][1]);
+		expect_text(cases[i][2]);
+	}
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		ask_with("GET", cases[i][0], "Accept-Language: fr\r\nAccept: text/html\r\n");
 		expect_text(cases[i][1]);
-		expect_no_text("<p lang=\"en\"");
+		expect_no_text(cases[i][2]);
 	}
-	get("/members/none");
-	expect_text("<p>No member is called <bdi>none</bdi>.</p>");
+}
+
+static void test_stored_values_are_shown_with_labels(void **state)
+{
+	(void)state;
+	do_control("{'op':'publish-begin'}");
+	do_control("{'op':'publish-put','items':["
+		   "{'id':'tides','listing':{'title':{'en':'Tides'},'frequency':'ANNUAL_2'}},"
+		   "{'id':'winds','listing':{'title':{'en':'Winds'}}}]}");
+	do_control("{'op':'publish-put','items':[{'id':'rain','listing':{'title':{'en':'Rain'},"
+		   "'license':'CC-BY-4.0','policy':[{'permission':[{'action':'use'}]},"
+		   "{'prohibition':[{'action':'distribute'}]}]}}]}");
+	do_control("{'op':'publish-end'}");
+	do_control("{'op':'withdraw','id':'winds','reason':'deleted at its source'}");
+	get("/listing/nbs/tides");
+	expect_text("<span>Updated every six months</span>");
+	get("/?frequency=half-yearly");
+	expect_text("<bdi>Every six months</bdi>");
+	get("/listing/nbs/rain");
+	expect_text(">No redistribution</span>");
+	get("/listing/nbs/winds");
+	expect_text("Reason: <bdi>Deleted from the source catalogue</bdi>");
 }
 
 /* Mailing programs and social networks hang something on every link. */
@@ -290,11 +327,12 @@ int main(void)
 		cmocka_unit_test(test_links_have_no_host_that_nobody_named),
 		cmocka_unit_test(test_what_clients_leave_unencoded_is_read),
 		cmocka_unit_test(test_who_mistypes_a_page_gets_a_page),
-		cmocka_unit_test(test_who_mistypes_a_page_is_told_in_his_language),
+		cmocka_unit_test(test_errors_are_explained_in_the_readers_language),
 		cmocka_unit_test(test_a_page_passes_over_parameters_that_it_does_not_know),
 		cmocka_unit_test(test_the_policy_names_style_and_script_by_their_hashes),
 		cmocka_unit_test(test_what_others_wrote_is_text),
 		cmocka_unit_test(test_no_text_turns_what_follows),
+		cmocka_unit_test(test_stored_values_are_shown_with_labels),
 	};
 
 	return cmocka_run_group_tests_name("http/pages", tests, set_up, tear_down) == 0 ? 0 : 1;
