@@ -92,7 +92,7 @@ static void put_dates(struct catalog_export_xml *xml, const struct catalog_expor
 		bool is_said = catalog_export_facts_date(item)[0] != '\0';
 
 		put(xml, "<date dateType=\"Issued\" dateInformation=\"");
-		put(xml, is_said ? "year of the last change; the publisher says no more"
+		put(xml, is_said ? "year of the last change; the publisher gives no issue date"
 				 : "year of this entry; the publisher gives no date");
 		put(xml, "\">");
 		put(xml, year); /* digits */

@@ -44,9 +44,9 @@ struct search {
 	const char *path, *short_path; /* of the array, with and without the envelope */
 };
 
-static const struct search ckan = {"CKAN's package_search", "result.results", "results"};
-static const struct search dataverse = {"Dataverse's search", "data.items", "items"};
-static const struct search nada = {"NADA's search", "result.rows", "rows"};
+static const struct search ckan = {"the CKAN package_search API", "result.results", "results"};
+static const struct search dataverse = {"the Dataverse search API", "data.items", "items"};
+static const struct search nada = {"the NADA search API", "result.rows", "rows"};
 
 struct scan {
 	const struct search *search; /* NULL: any API */

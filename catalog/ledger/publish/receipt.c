@@ -407,7 +407,8 @@ static int judge_checkpoint(const struct catalog_receipt *receipt,
 			*catalog_charter_key(charter, member->index, outcome->checkpoint.size);
 	if (r == -EROFS)
 		return fail(why, -EKEYREJECTED,
-			    "the checkpoint is revoked: %s was suspended before signing it",
+			    "the checkpoint is revoked: it is after the cut-off set when %s was "
+			    "suspended or expelled",
 			    outcome->member);
 	if (r == -EKEYREJECTED && member != NULL)
 		return fail(why, r,

@@ -58,8 +58,8 @@ void catalog_reader_left_out_hidden(const struct catalog_reader_options *options
 	if (options->noted == NULL || rows == 0)
 		return;
 	snprintf(text, sizeof text,
-		 "%zu hidden row%s skipped; to publish %s, use Unhide or clear the filter in the "
-		 "workbook, or add --include hidden",
+		 "%zu hidden row%s skipped; to publish %s, add --include hidden, or unhide rows "
+		 "and clear filters in the workbook",
 		 rows, rows == 1 ? "" : "s", rows == 1 ? "it" : "them");
 	note.text = text;
 	options->noted(options->noted_arg, &note);

@@ -25,10 +25,11 @@ static const struct parameter {
 #undef PARAMETER
 		{"usage",
 		 "Permitted purpose, country or both, such as \"research in KE\". Prefix with "
-		 "\"no:\" for forbidden use or \"unknown:\" for unspecified use.",
+		 "\"no:\" for prohibited use or \"unknown:\" for unspecified use.",
 		 NULL},
 	{"may",
-	 "Whether the use given by purpose and where is permitted, forbidden or unspecified.",
+	 "Whether the use given by the parameters \"purpose\" and \"where\" is permitted, "
+	 "prohibited or unspecified.",
 	 "yes no unknown"},
 	{"purpose", "Purpose of use, such as research. An alternative to usage.", NULL},
 	{"where", "Country of use, as a two-letter code. An alternative to usage.", NULL},

@@ -374,7 +374,7 @@ static void show_council(const struct tools_terminal *t, const struct founding *
 					? "\nMove it to offline storage: anyone with this key can "
 					  "amend the charter.\n"
 					: "\nGive it to a trusted third party: a member with this "
-					  "key could decide alone.\n");
+					  "key could amend the charter alone.\n");
 }
 
 static int show_text(const struct tools_call *call, const struct catalog_charter *charter,

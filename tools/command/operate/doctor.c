@@ -230,15 +230,15 @@ static void report_unconfirmed(struct doctor *doctor, const char *member,
 	node_confirm_awaited(signing, awaited);
 	find(doctor, STATE_WORSE, "keys",
 	     catalog_value_get_bool(signing, "recovering")
-		     ? "The store is empty, incomplete or restored from a backup. Check that those "
-		       "members' nodes are running and not blocked by a firewall. A member without "
-		       "an address must connect to this node, which can take ten minutes. If that "
-		       "is not possible, ask the members how many entries of this log they have "
-		       "('fedcat status'). Use --force-new-log only if no member has more entries "
-		       "than this node."
-		     : "One confirmation is sufficient after the first ten seconds. Check that "
-		       "those members' nodes are running and that this machine may connect to "
-		       "their addresses.",
+		     ? "The store is empty, incomplete or restored from a backup. Check that the "
+		       "other members' nodes are running and not blocked by a firewall. A member "
+		       "without an address must connect to this node, which can take ten minutes. "
+		       "If that is not possible, ask the members how many entries of this log they "
+		       "have ('fedcat status'). Use --force-new-log only if no member has more "
+		       "entries than this node."
+		     : "One confirmation is sufficient once fedcatd has run for ten seconds. Check "
+		       "that the other members' nodes are running and that this machine may "
+		       "connect to their addresses.",
 	     "%s cannot sign yet: %" PRIu64 " of %" PRIu64
 	     " members have confirmed the state of its log%s",
 	     member, catalog_value_get_count(signing, "answered"),

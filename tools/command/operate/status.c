@@ -372,8 +372,8 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 		else
 			tools_terminal_print(t, " %s has never sent an attestation",
 					     catalog_value_get_text(member, "name"));
-		tools_terminal_print(t, " and has not been updated for two days. Its node may be "
-					"down or unreachable, or its clock may be behind.\n");
+		tools_terminal_print(t, "; no attestation has arrived for two days. Its node may "
+					"be down or unreachable, or its clock may be behind.\n");
 	}
 }
 

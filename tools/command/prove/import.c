@@ -93,9 +93,10 @@ static const struct {
 	{"unnamed", "the signing key is not in the charter" MAY_BE_OLDER, TOOLS_EXIT_UNVERIFIED},
 	{"unproven", "some entries do not match a signed checkpoint", TOOLS_EXIT_UNVERIFIED},
 	{"contradiction",
-	 "the entries conflict with the member's signed history; the log has been marked",
+	 "the entries are invalid or conflict with the member's signed history; the log is now "
+	 "marked as broken or forked",
 	 TOOLS_EXIT_UNVERIFIED},
-	{"withheld", "some current entries were omitted", TOOLS_EXIT_UNVERIFIED},
+	{"withheld", "the bundle omits some current entries", TOOLS_EXIT_UNVERIFIED},
 	{"damaged", "some records are damaged", TOOLS_EXIT_DAMAGED},
 	{"no-member", "the member is not in the charter" MAY_BE_OLDER, TOOLS_EXIT_NOT_FOUND},
 	{"marked", "the log is marked as forked or broken, so its new entries are rejected",

@@ -214,7 +214,7 @@ static int say_claim(struct catalog_buffer *words, const struct catalog_receipt_
 	case CATALOG_RECEIPT_SUPERSEDED:
 		return catalog_buffer_print(words,
 					    " listed %s (entry %s); this is an OLDER version, and "
-					    "entry %s is its newest as of",
+					    "entry %s is the newest version as of",
 					    outcome->id, number, newest);
 	case CATALOG_RECEIPT_ABSENT:
 		return catalog_buffer_print(words, " has never listed the id \"%s\" as of",

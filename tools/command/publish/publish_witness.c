@@ -25,6 +25,6 @@ int tools_publish_witness_find(const struct tools_call *call, struct node_client
 	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
 			       "published, but only %llu of the %lu required witnesses cosigned "
 			       "within %d s; check the peers with 'fedcat status' and repeat the "
-			       "command, which publishes no duplicates",
+			       "command (this creates no duplicates)",
 			       (unsigned long long)found, wanted, WITNESS_TIMEOUT_S);
 }
