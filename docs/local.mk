@@ -1,2 +1,4 @@
-# Documentation that is installed or distributed.
-EXTRA_DIST += %D%/architecture.md %D%/benchmarks.md %D%/changelog.md %D%/charter.md %D%/commands.md %D%/decisions.md %D%/formats.md %D%/http.md %D%/mappings.md %D%/operating.md %D%/publishing.md %D%/search.md %D%/security.md %D%/templates.md %D%/testing.md %D%/translating.md %D%/troubleshooting.md %D%/wire.md
+# The manual.  Whole directories are distributed, so a new guide, reference page or image needs no change here.
+EXTRA_DIST += %D%/guides %D%/images %D%/reference %D%/README.md %D%/architecture.md %D%/benchmarks.md %D%/changelog.md \
+	%D%/decisions.md %D%/formats.md %D%/glossary.md %D%/security.md %D%/templates.md %D%/testing.md \
+	%D%/translating.md %D%/wire.md
