@@ -8,7 +8,7 @@ from pathlib import Path
 
 TOP = Path(os.environ.get("srcdir", "."))
 BUILD = Path(os.environ.get("top_builddir", "."))
-PAGES = [TOP / "README.md", *sorted((TOP / "docs").glob("*.md"))]
+PAGES = [*sorted(TOP.glob("*.md")), *sorted((TOP / "docs").rglob("*.md"))]
 
 
 def anchors(page: Path) -> set[str]:

@@ -16,34 +16,40 @@
 /* clang-format off */
 #define CATALOG_INDEX_FACETS(FACET)                                                                \
 	FACET(3, THEME, "theme", "Theme", "THEME", NULL,                                           \
-	      "Only listings of this theme of the EU's (heal, or Health), of this industry "       \
-	      "(finance), or with a theme of this name or URL.")                                   \
+	      "Filter by EU data theme (heal or Health), industry (finance), or the name or URL "  \
+	      "of any other theme.")                                                               \
 	FACET(2, COUNTRY, "country", "Country or area", "COUNTRY", NULL,                           \
-	      "Only data about this country: its code, such as KE, or its name.")               \
+	      "Filter by the country or area that the data covers: a code, such as KE, or a name.") \
 	FACET(15, REGION, "region", "Region", "REGION", NULL,                                      \
-	      "Only data about countries of this region of the United Nations' (Eastern Africa), " \
-	      "or about \"least developed countries\".")                                          \
+	      "Filter by United Nations region, such as Eastern Africa, or by "                    \
+	      "\"least developed countries\".")                                                    \
 	FACET(0, MEMBER, "member", "Member", "MEMBER", NULL,                                       \
-	      "Only listings of this member, by its short name.")                                  \
+	      "Filter by the short name of a member.")                                             \
 	FACET(13, PUBLISHER, "publisher", "Publisher", "NAME", NULL,                               \
-	      "Only what this institution publishes, by its name.")                                \
-	FACET(1, SECTOR, "sector", "Sector", "WORD", NULL, "Only listings of members of this sector.") \
+	      "Filter by the name of the publisher.")                                              \
+	FACET(1, SECTOR, "sector", "Sector", "WORD", NULL,                                         \
+	      "Filter by the sector of the member.")                                               \
 	FACET(5, FORMAT, "format", "Format", "FORMAT", NULL,                                       \
-	      "Only with a file of this format or media type: csv.")                               \
+	      "Filter by file format or media type, such as csv.")                                 \
 	FACET(16, USE, "use", "Terms of use", "ANSWER",                                            \
 	      "yes free source alike unchanged noncommercial no ask unsaid",                       \
-	      "Only what may be used: yes; free (on no condition), source (if you name it), "      \
-	      "alike, unchanged or noncommercial; or no, ask (the publisher), unsaid.")            \
+	      "Filter by reuse terms: yes (any permitted reuse), free (no conditions), source "    \
+	      "(attribution required), alike (share-alike), unchanged (no derivatives), "          \
+	      "noncommercial, no (not permitted), ask (ask the publisher) or unsaid (not stated).") \
 	FACET(4, LICENCE, "licence", "Licence", "LICENCE", NULL,                                   \
-	      "Only under this licence: its URL or words.")                                        \
-	FACET(6, ACCESS, "access", "Access rights", "RIGHTS", NULL, "Only with these access rights: public.") \
+	      "Filter by licence URL or name.")                                                    \
+	FACET(6, ACCESS, "access", "Access rights", "RIGHTS", NULL,                                \
+	      "Filter by access rights, such as public.")                                          \
 	FACET(7, LANGUAGE, "language", "Language", "LANG", NULL,                                   \
-	      "Only data in this language: its tag, code or name, such as sw.")                    \
+	      "Filter by the language of the data: a tag or code, such as sw, or a name.")         \
 	FACET(14, FREQUENCY, "frequency", "Update frequency", "WORD", NULL,                        \
-	      "Only what is updated so often: daily, weekly, monthly, quarterly, yearly, ...")      \
-	FACET(8, KEYWORD, "keyword", "Keyword", "WORD", NULL, "Only with this keyword, as a whole.") \
-	FACET(9, YEAR, "year", "Year issued", "YEAR", NULL, "Only issued in this year.")           \
-	FACET(10, DOI, "doi", "DOI", "yes|no", "yes no", "Only with, or without, a DOI.")
+	      "Filter by update frequency, such as daily, weekly, monthly, quarterly or yearly.")  \
+	FACET(8, KEYWORD, "keyword", "Keyword", "WORD", NULL,                                      \
+	      "Filter by a complete keyword.")                                                     \
+	FACET(9, YEAR, "year", "Year issued", "YEAR", NULL,                                        \
+	      "Filter by year of publication.")                                                    \
+	FACET(10, DOI, "doi", "DOI", "yes|no", "yes no",                                           \
+	      "Filter by whether the dataset has a DOI.")
 /* clang-format on */
 
 /* The names alone: one after another with a comma behind each, in one text with a space behind
