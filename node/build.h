@@ -1,4 +1,4 @@
-/* node/build.h - which program this is. */
+/* node/build.h - the version and build id of this program. */
 #ifndef NODE_BUILD_H
 #define NODE_BUILD_H
 

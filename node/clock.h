@@ -1,4 +1,4 @@
-/* node/clock.h - the clock that is never set: for how long something took, or may take.
+/* node/clock.h - the monotonic clock, for durations and timeouts.
  *
  * Threads  any.
  */

@@ -1,8 +1,8 @@
-/* node/handover.h - has work of other threads done in the one queue of writes (node/jobs.h), which
- * only the loop's thread can add to.
+/* node/handover.h - lets other threads submit work to the write queue (node/jobs.h), which only the
+ * loop's thread may access.
  *
- * Threads  node_handover_add(): any.  All else: the loop's.
- * Limits   whoever adds work waits for it, so there is as much of it as there are who can wait.
+ * Threads  node_handover_add(): any. All other functions: the loop's.
+ * Limits   each submitter waits for its work, so the queue is bounded by the number of submitters.
  */
 #ifndef NODE_HANDOVER_H
 #define NODE_HANDOVER_H

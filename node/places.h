@@ -1,5 +1,5 @@
-/* node/places.h - how many HTTP connections there may be, how many there are, and what became of
- * those that were too many: the server writes it, and whoever answers on other threads reads it.
+/* node/places.h - counters of HTTP connection slots: the limit, the number in use, and connections
+ * refused or evicted. The server writes them, and handlers on other threads read them.
  *
  * Threads  any.
  */

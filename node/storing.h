@@ -1,7 +1,7 @@
-/* node/storing.h - whether the disk takes what is to be stored, in words that say what to do.
+/* node/storing.h - checks whether the disk accepts writes, and describes the problem with a remedy.
  *
- * Threads  node_storing_trouble() any; the watch is the loop's alone, and its work a job of the
- *          writer's.
+ * Threads  node_storing_trouble(): any. The watcher belongs to the loop, and its probe runs as a
+ *          write job.
  */
 #ifndef NODE_STORING_H
 #define NODE_STORING_H

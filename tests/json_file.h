@@ -1,4 +1,4 @@
-/* tests/json_file.h - a file of JSON as a value. */
+/* tests/json_file.h - reads a JSON file as a value. */
 #ifndef TESTS_JSON_FILE_H
 #define TESTS_JSON_FILE_H
 

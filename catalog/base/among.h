@@ -1,4 +1,4 @@
-/* catalog/base/among.h - whether a text is one of a list. */
+/* catalog/base/among.h - tests whether a string is in a list. */
 #ifndef CATALOG_BASE_AMONG_H
 #define CATALOG_BASE_AMONG_H
 

@@ -1,5 +1,6 @@
-/* catalog/base/calendar.h - days in the calendars that members' inventories are kept in, besides
- * the Gregorian one. */
+/* catalog/base/calendar.h - converts dates of the non-Gregorian calendars that members' inventories
+ * use.
+ */
 #ifndef CATALOG_BASE_CALENDAR_H
 #define CATALOG_BASE_CALENDAR_H
 

@@ -1,4 +1,4 @@
-/* catalog/base/date_words.h - the words and calendars in which people write dates. */
+/* catalog/base/date_words.h - month names, era names and other words in written dates. */
 #ifndef CATALOG_BASE_DATE_WORDS_H
 #define CATALOG_BASE_DATE_WORDS_H
 

@@ -1,5 +1,4 @@
-/* catalog/base/lower.h - text as people type it, in one form for comparing and for reading numbers.
- */
+/* catalog/base/lower.h - normalises typed text for comparison and for parsing numbers. */
 #ifndef CATALOG_BASE_LOWER_H
 #define CATALOG_BASE_LOWER_H
 

@@ -1,5 +1,6 @@
-/* catalog/base/plain.h - how far a text goes without any of a few bytes, sixteen at a time: most of
- * what is read is plain. */
+/* catalog/base/plain.h - finds the first of a few special bytes in a text, testing 16 bytes at a
+ * time.
+ */
 #ifndef CATALOG_BASE_PLAIN_H
 #define CATALOG_BASE_PLAIN_H
 

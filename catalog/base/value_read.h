@@ -1,5 +1,6 @@
-/* catalog/base/value_read.h - values that are only looked at, such as the listings of an answer:
- * read into one piece of memory, which the next one may take over. */
+/* catalog/base/value_read.h - read-only values, such as the listings of a response, decoded into
+ * one reusable block of memory.
+ */
 #ifndef CATALOG_BASE_VALUE_READ_H
 #define CATALOG_BASE_VALUE_READ_H
 

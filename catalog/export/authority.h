@@ -1,7 +1,7 @@
-/* catalog/export/authority.h - the codes of the European Union's authority tables for what a
- * listing says in words: "monthly" is .../frequency/MONTHLY.
+/* catalog/export/authority.h - maps text in a listing to codes of the European Union's authority
+ * tables: "monthly" becomes .../frequency/MONTHLY.
  *
- * Pure functions.  A text gets a code only where it plainly means one.
+ * Pure functions. Only unambiguous text gets a code.
  */
 #ifndef CATALOG_EXPORT_AUTHORITY_H
 #define CATALOG_EXPORT_AUTHORITY_H

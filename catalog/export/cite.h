@@ -1,9 +1,9 @@
-/* catalog/export/cite.h - a listing as a reference: for a text, and for the programs that keep
- * references.
+/* catalog/export/cite.h - formats a listing as a citation, in plain text and for reference
+ * managers.
  *
- * With the DOI where there is one; else with its page, its URN, which is the same at every node,
- * and its version.  Programs are told where its receipt is, too; in a list of references that would
- * be one address more than a reader needs.
+ * A citation has the DOI if there is one. Otherwise it has the listing's page, its URN, which is
+ * the same on every node, and its version. Machine-readable formats also get the URL of the
+ * receipt, which would clutter a printed bibliography.
  */
 #ifndef CATALOG_EXPORT_CITE_H
 #define CATALOG_EXPORT_CITE_H

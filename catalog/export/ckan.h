@@ -1,5 +1,6 @@
-/* catalog/export/ckan.h - a listing as a package of CKAN's Action API, which CKAN itself, udata and
- * the usual clients take (docs/http.md has the table). */
+/* catalog/export/ckan.h - exports a listing as a package of CKAN's Action API, as read by CKAN,
+ * udata and their clients. docs/reference/ckan.md has the mapping.
+ */
 #ifndef CATALOG_EXPORT_CKAN_H
 #define CATALOG_EXPORT_CKAN_H
 

@@ -1,5 +1,6 @@
-/* catalog/export/ckan_extra.h - the "extras" of a CKAN package: what CKAN has no member for, under
- * the names of ckanext-dcat, text all of it, lists as JSON. */
+/* catalog/export/ckan_extra.h - builds the "extras" of a CKAN package: properties without a CKAN
+ * field, named as in ckanext-dcat. All values are strings; lists are encoded as JSON.
+ */
 #ifndef CATALOG_EXPORT_CKAN_EXTRA_H
 #define CATALOG_EXPORT_CKAN_EXTRA_H
 

@@ -1,7 +1,7 @@
-/* catalog/export/ckan_part.h - the parts of a CKAN package: tags, groups, resources, times.
+/* catalog/export/ckan_part.h - builds the tags, groups, resources and timestamps of a CKAN package.
  *
- * A CKAN that harvests refuses a whole package for one bad part, so what CKAN would not take is
- * made so that it does, or left out.
+ * A harvesting CKAN rejects a whole package for one invalid part, so such parts are corrected or
+ * omitted.
  */
 #ifndef CATALOG_EXPORT_CKAN_PART_H
 #define CATALOG_EXPORT_CKAN_PART_H

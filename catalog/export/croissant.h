@@ -1,5 +1,6 @@
-/* catalog/export/croissant.h - a listing by Croissant 1.1, from which programs load the data: its
- * files with their digests, and the columns of tables. */
+/* catalog/export/croissant.h - exports a listing as Croissant 1.1, with file digests and table
+ * columns, so that programs can load the data.
+ */
 #ifndef CATALOG_EXPORT_CROISSANT_H
 #define CATALOG_EXPORT_CROISSANT_H
 

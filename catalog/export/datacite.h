@@ -1,5 +1,6 @@
-/* catalog/export/datacite.h - a listing as XML of DataCite's kernel 4: for OpenAIRE, and for
- * whoever registers a DOI. */
+/* catalog/export/datacite.h - exports a listing as DataCite kernel 4 XML, for OpenAIRE and DOI
+ * registration.
+ */
 #ifndef CATALOG_EXPORT_DATACITE_H
 #define CATALOG_EXPORT_DATACITE_H
 

@@ -1,5 +1,6 @@
-/* catalog/export/datajson.h - the JSON of DCAT-US from which a listing can be read back, whatever
- * the format has no word for. */
+/* catalog/export/datajson.h - exports a listing as DCAT-US JSON that can be imported again without
+ * loss, including properties that the format does not define.
+ */
 #ifndef CATALOG_EXPORT_DATAJSON_H
 #define CATALOG_EXPORT_DATAJSON_H
 

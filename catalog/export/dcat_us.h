@@ -1,8 +1,8 @@
-/* catalog/export/dcat_us.h - what both versions of DCAT-US say alike (catalog/export/dcat_us_1.h,
- * dcat_us_3.h): each is a profile over these values.  What the schemas demand and a listing does
- * not say comes from catalog/export/facts.h.
+/* catalog/export/dcat_us.h - values common to DCAT-US 1.1 and 3.0 (catalog/export/dcat_us_1.h,
+ * dcat_us_3.h). Required fields that a listing lacks are filled from catalog/export/facts.h.
  *
- * Values are the caller's; NULL: there is none, or see maker->error.
+ * The caller owns the returned values. NULL means that there is no value, or that maker->error is
+ * set.
  */
 #ifndef CATALOG_EXPORT_DCAT_US_H
 #define CATALOG_EXPORT_DCAT_US_H

@@ -1,5 +1,6 @@
-/* catalog/export/dcat_us_1.h - a listing as a dataset of DCAT-US 1.1.  What the format has no name
- * for goes under the model's own, which our reader knows. */
+/* catalog/export/dcat_us_1.h - exports a listing as a DCAT-US 1.1 dataset. Properties that the
+ * format lacks keep their names from the listing model, which fedcat's reader accepts.
+ */
 #ifndef CATALOG_EXPORT_DCAT_US_1_H
 #define CATALOG_EXPORT_DCAT_US_1_H
 

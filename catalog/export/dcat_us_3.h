@@ -1,4 +1,4 @@
-/* catalog/export/dcat_us_3.h - a listing as a dataset of DCAT-US 3.0. */
+/* catalog/export/dcat_us_3.h - exports a listing as a DCAT-US 3.0 dataset. */
 #ifndef CATALOG_EXPORT_DCAT_US_3_H
 #define CATALOG_EXPORT_DCAT_US_3_H
 

@@ -1,5 +1,6 @@
-/* catalog/export/dublin.h - a listing as oai_dc: the fifteen elements that every harvester of
- * OAI-PMH reads. */
+/* catalog/export/dublin.h - exports a listing as oai_dc, the 15 Dublin Core elements that every
+ * OAI-PMH harvester reads.
+ */
 #ifndef CATALOG_EXPORT_DUBLIN_H
 #define CATALOG_EXPORT_DUBLIN_H
 

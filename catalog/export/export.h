@@ -1,4 +1,4 @@
-/* catalog/export/export.h - listings as other people's tools read them. */
+/* catalog/export/export.h - writes listings in the supported export formats. */
 #ifndef CATALOG_EXPORT_EXPORT_H
 #define CATALOG_EXPORT_EXPORT_H
 

@@ -1,8 +1,7 @@
-/* catalog/export/facts.h - what people ask of any dataset (whose it is, when it was made, where it
- * is, how it is cited), answered from whatever its listing says, and else from what is known of its
- * member.
+/* catalog/export/facts.h - derives the basic facts of a dataset (publisher, date, location,
+ * citation) from its listing, with the member's details as a fallback.
  *
- * Texts are borrowed from the item, or constants.
+ * Strings are borrowed from the item or are constants.
  */
 #ifndef CATALOG_EXPORT_FACTS_H
 #define CATALOG_EXPORT_FACTS_H

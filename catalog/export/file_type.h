@@ -1,4 +1,6 @@
-/* catalog/export/file_type.h - the European Union's code of a file's format, and its media type. */
+/* catalog/export/file_type.h - maps a file format to its European Union file type code and media
+ * type.
+ */
 #ifndef CATALOG_EXPORT_FILE_TYPE_H
 #define CATALOG_EXPORT_FILE_TYPE_H
 

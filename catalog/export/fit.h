@@ -1,5 +1,6 @@
-/* catalog/export/fit.h - members of a JSON object that a schema restricts, brought to what it
- * allows or left out. */
+/* catalog/export/fit.h - adjusts or removes the members of a JSON object that a schema would
+ * reject.
+ */
 #ifndef CATALOG_EXPORT_FIT_H
 #define CATALOG_EXPORT_FIT_H
 

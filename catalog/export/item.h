@@ -1,5 +1,6 @@
-/* catalog/export/item.h - what a writer is told of a listing besides what the listing says: how it
- * and its member are called here, and where its proof is. */
+/* catalog/export/item.h - the context that an exporter needs besides the listing: its identifiers,
+ * its member and the URL of its receipt.
+ */
 #ifndef CATALOG_EXPORT_ITEM_H
 #define CATALOG_EXPORT_ITEM_H
 

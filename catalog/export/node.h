@@ -1,5 +1,6 @@
-/* catalog/export/node.h - a listing as a dcat:Dataset of DCAT-AP 3 in JSON-LD, with the names of
- * catalog/base/iri.h. */
+/* catalog/export/node.h - converts a listing to a DCAT-AP 3 dcat:Dataset in JSON-LD, using the
+ * names in catalog/base/iri.h.
+ */
 #ifndef CATALOG_EXPORT_NODE_H
 #define CATALOG_EXPORT_NODE_H
 

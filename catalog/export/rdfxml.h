@@ -1,4 +1,4 @@
-/* catalog/export/rdfxml.h - nodes as RDF/XML (RDF 1.1). */
+/* catalog/export/rdfxml.h - serialises JSON-LD nodes as RDF/XML (RDF 1.1). */
 #ifndef CATALOG_EXPORT_RDFXML_H
 #define CATALOG_EXPORT_RDFXML_H
 

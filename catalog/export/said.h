@@ -1,7 +1,7 @@
-/* catalog/export/said.h - what a file has said of things that many listings point to: each is
- * described once.
+/* catalog/export/said.h - tracks the shared resources that an export has already described, so that
+ * each is written once.
  *
- * Memory  512 KiB at most; what comes when that is full is said again each time.
+ * Memory   at most 512 KiB. When that is full, further resources are described at every use.
  */
 #ifndef CATALOG_EXPORT_SAID_H
 #define CATALOG_EXPORT_SAID_H

@@ -1,4 +1,4 @@
-/* catalog/export/schema_org.h - a listing as search engines for datasets read it. */
+/* catalog/export/schema_org.h - exports a listing as schema.org, for dataset search engines. */
 #ifndef CATALOG_EXPORT_SCHEMA_ORG_H
 #define CATALOG_EXPORT_SCHEMA_ORG_H
 

@@ -1,9 +1,9 @@
-/* catalog/export/shape.h - nodes as DCAT-AP 3.0.1's shapes ask for them.
+/* catalog/export/shape.h - makes JSON-LD nodes conform to the SHACL shapes of DCAT-AP 3.0.1.
  *
- * Whoever makes a node may say in words what DCAT-AP wants a node or a code for, and may add what
- * any source said.  Here one table says for each property what it points to; words become codes of
- * the European Union's tables or nodes with a label, things get the class that they are pointed to
- * as, and what cannot be brought into shape is left out.
+ * Input nodes may have plain text where DCAT-AP requires a node or a code, and arbitrary properties
+ * from a source. One table gives the range of each property. Text becomes a code from the European
+ * Union's tables or a labelled node, nodes get the required class, and values that cannot conform
+ * are omitted.
  */
 #ifndef CATALOG_EXPORT_SHAPE_H
 #define CATALOG_EXPORT_SHAPE_H

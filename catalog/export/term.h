@@ -1,6 +1,7 @@
-/* catalog/export/term.h - single values of a listing in JSON-LD, with the names of
- * catalog/base/iri.h: for the profile of catalog/export/node.c.  Each gives NULL where value says
- * nothing of the kind. */
+/* catalog/export/term.h - converts single values of a listing to JSON-LD for catalog/export/node.c,
+ * using the names in catalog/base/iri.h. Each function returns NULL if the value is not of its
+ * type.
+ */
 #ifndef CATALOG_EXPORT_TERM_H
 #define CATALOG_EXPORT_TERM_H
 

@@ -1,4 +1,4 @@
-/* catalog/export/turtle.h - nodes as Turtle (RDF 1.1), for people to read, too. */
+/* catalog/export/turtle.h - serialises JSON-LD nodes as readable Turtle (RDF 1.1). */
 #ifndef CATALOG_EXPORT_TURTLE_H
 #define CATALOG_EXPORT_TURTLE_H
 

@@ -1,4 +1,4 @@
-/* catalog/export/xml.h - text that becomes XML: whatever it says, it stays text. */
+/* catalog/export/xml.h - writes escaped text into XML. */
 #ifndef CATALOG_EXPORT_XML_H
 #define CATALOG_EXPORT_XML_H
 

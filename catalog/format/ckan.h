@@ -1,4 +1,4 @@
-/* catalog/format/ckan.h - a package of CKAN's. */
+/* catalog/format/ckan.h - imports a CKAN package. */
 #ifndef CATALOG_FORMAT_CKAN_H
 #define CATALOG_FORMAT_CKAN_H
 

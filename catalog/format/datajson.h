@@ -1,4 +1,4 @@
-/* catalog/format/datajson.h - a dataset in the terms of DCAT-US 1.1 data.json. */
+/* catalog/format/datajson.h - imports a dataset of DCAT-US 1.1 (data.json). */
 #ifndef CATALOG_FORMAT_DATAJSON_H
 #define CATALOG_FORMAT_DATAJSON_H
 

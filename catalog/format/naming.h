@@ -1,4 +1,4 @@
-/* catalog/format/naming.h - what names a listing whose source gives it no id. */
+/* catalog/format/naming.h - derives an id for a listing whose source gives none. */
 #ifndef CATALOG_FORMAT_NAMING_H
 #define CATALOG_FORMAT_NAMING_H
 

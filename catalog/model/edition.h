@@ -1,11 +1,12 @@
-/* catalog/model/edition.h - what a node understands, as a number, and how the others learn it.
+/* catalog/model/edition.h - the edition number, which states the features that a node supports.
  *
- * An edition is what nodes agreed on at one time: kinds of entries, changes of the charter, what is
- * said on links.  1 is fedcat 0.1.0 (commit 7998aae); from 2 on a node carries what it does not
- * know.  What came with an edition is written when the charter says so (the change `edition`).
+ * An edition is a set of entry kinds, charter changes and protocol messages. Edition 1 is fedcat
+ * 0.1.0 (commit 7998aae). From edition 2, a node stores and forwards data that it does not
+ * understand. The features of an edition are used only after the charter enables it (the change
+ * `edition`).
  *
- * A member's newest state entry, which every node holds, tells what its node runs.  It stands in
- * the entry's salt: that of a state entry hides nothing, and older nodes take any.
+ * A member announces its node's edition in the salt of its newest state entry. That salt protects
+ * nothing, and older nodes accept any value.
  */
 #ifndef CATALOG_MODEL_EDITION_H
 #define CATALOG_MODEL_EDITION_H

@@ -1,13 +1,13 @@
-/* catalog/model/name.h - what a listing is called outside of fedcat: names that are the same at
- * every node, and never two listings'.
+/* catalog/model/name.h - external identifiers of a listing, which are unique and the same on every
+ * node.
  *
- *   URN   urn:fedcat:FEDERATION:MEMBER:ID, the federation's id in 64 digits, the last
- * percent-encoded IRI   BASE/dataset/MEMBER/ID, where there is an address for others; else the URN
- *   UUID  version 5 (RFC 9562), namespace URL, of the URN
- *   slug  MEMBER_ID in a-z, 0-9, _ and -, at most 100 of them; what cannot be written so ends in
- *         8 digits of the SHA-256 of the URN
- *   part  a distribution: UUID of the URN, "#", and its id, else its downloadURL, else its
- * accessURL, else its place
+ *   URN   urn:fedcat:FEDERATION:MEMBER:ID; 64 hex digits of federation id, ID percent-encoded
+ *   IRI   BASE/dataset/MEMBER/ID if there is a public base URL, otherwise the URN
+ *   UUID  version 5 (RFC 9562) of the URN, in the URL namespace
+ *   slug  MEMBER_ID, at most 100 characters of a-z, 0-9, _ and -; an id that does not fit
+ *         ends in 8 hex digits of the URN's SHA-256
+ *   part  for a distribution: the UUID of the URN, "#", and the first that exists of its id,
+ *         downloadURL, accessURL and position
  *
  * Pure functions.
  */

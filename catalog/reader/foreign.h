@@ -1,5 +1,6 @@
-/* catalog/reader/foreign.h - texts that many programs write and that are no catalogue, by how they
- * begin, so that whoever gives one is told what to save instead. */
+/* catalog/reader/foreign.h - recognises common text formats that are not catalogues, so that the
+ * error can suggest a format to export instead.
+ */
 #ifndef CATALOG_READER_FOREIGN_H
 #define CATALOG_READER_FOREIGN_H
 

@@ -1,4 +1,5 @@
-/* catalog/reader/magic.h - files that hold no text, by their first bytes, and what to give instead.
+/* catalog/reader/magic.h - recognises binary files by their magic bytes and suggests a format to
+ * use instead.
  */
 #ifndef CATALOG_READER_MAGIC_H
 #define CATALOG_READER_MAGIC_H

@@ -1,5 +1,6 @@
-/* catalog/reader/objects.h - tables in JSON, as databases and scripts write them: a list of objects
- * whose members are cells, or, as pandas does, an object whose members are columns. */
+/* catalog/reader/objects.h - reads tables in JSON: an array of row objects, or an object of columns
+ * as written by pandas.
+ */
 #ifndef CATALOG_READER_OBJECTS_H
 #define CATALOG_READER_OBJECTS_H
 

@@ -1,6 +1,6 @@
-/* catalog/reader/packed.h - a catalogue that somebody compressed, or put into an archive.
+/* catalog/reader/packed.h - unpacks a compressed or archived catalogue.
  *
- * Limits   what is unpacked may be as long as a part of a workbook (catalog/reader/workbook/zip.h).
+ * Limits   the same as for a part of a workbook (catalog/reader/workbook/zip.h).
  */
 #ifndef CATALOG_READER_PACKED_H
 #define CATALOG_READER_PACKED_H

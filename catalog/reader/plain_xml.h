@@ -1,5 +1,6 @@
-/* catalog/reader/plain_xml.h - XML of no known format, as databases write it, and offices that made
- * their own: an element for each dataset, with one in it for each of its properties. */
+/* catalog/reader/plain_xml.h - reads XML of no standard format, with one element per dataset and
+ * one child element per property.
+ */
 #ifndef CATALOG_READER_PLAIN_XML_H
 #define CATALOG_READER_PLAIN_XML_H
 

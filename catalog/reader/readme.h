@@ -1,5 +1,5 @@
-/* catalog/reader/readme.h - the README that researchers put beside their data, as the universities'
- * templates have it: lines such as "Title of Dataset: Lake survey", with headings between them.
+/* catalog/reader/readme.h - reads a dataset README that follows a university template, with
+ * headings and lines such as "Title of Dataset: Lake survey".
  */
 #ifndef CATALOG_READER_README_H
 #define CATALOG_READER_README_H

@@ -1,7 +1,7 @@
-/* catalog/reader/yaml.h - YAML as the JSON that it stands for: datapackage.yaml, CITATION.cff,
- * lists that people keep by hand, the lines at the top of a Markdown page.
+/* catalog/reader/yaml.h - converts YAML to JSON: datapackage.yaml, CITATION.cff, hand-written lists
+ * and Markdown front matter.
  *
- * Each value stays on its line, so that what is said of the JSON holds for the file.
+ * Every value stays on its line, so line numbers in errors apply to the original file.
  */
 #ifndef CATALOG_READER_YAML_H
 #define CATALOG_READER_YAML_H

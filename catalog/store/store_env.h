@@ -1,8 +1,8 @@
-/* catalog/store/store_env.h - the LMDB environment below a store, kept usable: its map grows, and
- * after a failed write of its meta page it is closed and opened again, as LMDB asks.  For
- * catalog/store/store alone, which begins every transaction here.
+/* catalog/store/store_env.h - private to store.c, which begins every transaction here: manages the
+ * LMDB environment. It grows the map, and reopens the environment after a failed write of the meta
+ * page, as LMDB requires.
  *
- * Threads  as catalog/store/store; one at a time writes, which the caller sees to.
+ * Threads  as catalog/store/store.h; the caller serialises writers.
  */
 #ifndef CATALOG_STORE_STORE_ENV_H
 #define CATALOG_STORE_STORE_ENV_H

@@ -1,5 +1,6 @@
-/* catalog/vocabulary/access.h - who has access to a dataset, by what its accessRights say: a term
- * of the European Union, COAR, OpenAIRE or INSPIRE, or words.  Pure functions. */
+/* catalog/vocabulary/access.h - classifies a dataset's accessRights, given as a term of the
+ * European Union, COAR, OpenAIRE or INSPIRE, or as text. Pure functions.
+ */
 #ifndef CATALOG_VOCABULARY_ACCESS_H
 #define CATALOG_VOCABULARY_ACCESS_H
 

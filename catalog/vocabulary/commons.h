@@ -1,5 +1,6 @@
-/* catalog/vocabulary/commons.h - which of Creative Commons' licences a text names: their names are
- * put together of few words, which their titles have in many languages. */
+/* catalog/vocabulary/commons.h - recognises Creative Commons licences by the components of their
+ * names, in many languages.
+ */
 #ifndef CATALOG_VOCABULARY_COMMONS_H
 #define CATALOG_VOCABULARY_COMMONS_H
 

@@ -1,5 +1,6 @@
-/* catalog/vocabulary/country_forms.h - the plain name within a country's formal one: "Republic of
- * Uganda", "Iran (Islamic Republic of)", "Gambia, The", "Royaume du Maroc". */
+/* catalog/vocabulary/country_forms.h - extracts the short name from a country's formal name:
+ * "Republic of Uganda", "Iran (Islamic Republic of)", "Gambia, The", "Royaume du Maroc".
+ */
 #ifndef CATALOG_VOCABULARY_COUNTRY_FORMS_H
 #define CATALOG_VOCABULARY_COUNTRY_FORMS_H
 

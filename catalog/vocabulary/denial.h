@@ -1,5 +1,6 @@
-/* catalog/vocabulary/denial.h - the words that deny what follows them, in the languages in which
- * rights, access and purposes are read.  Pure. */
+/* catalog/vocabulary/denial.h - recognises negation words in statements of rights, access and
+ * purpose. Pure functions.
+ */
 #ifndef CATALOG_VOCABULARY_DENIAL_H
 #define CATALOG_VOCABULARY_DENIAL_H
 

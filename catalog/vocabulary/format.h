@@ -1,5 +1,6 @@
-/* catalog/vocabulary/format.h - a file's format by one name, however a catalogue calls it:
- * "text/csv", ".CSV", "csv (zip)" and the European Union's file type CSV are csv. */
+/* catalog/vocabulary/format.h - normalises the name of a file format: "text/csv", ".CSV", "csv
+ * (zip)" and the European Union's file type CSV all become csv.
+ */
 #ifndef CATALOG_VOCABULARY_FORMAT_H
 #define CATALOG_VOCABULARY_FORMAT_H
 

@@ -1,5 +1,6 @@
-/* catalog/vocabulary/frequency.h - how often a dataset is updated, in one word, however a catalogue
- * says it: "R/P1Y", "ANNUAL" of the European Union's table and "Jährlich" are all yearly. */
+/* catalog/vocabulary/frequency.h - normalises an update frequency: "R/P1Y", the European Union's
+ * ANNUAL and "Jährlich" all become yearly.
+ */
 #ifndef CATALOG_VOCABULARY_FREQUENCY_H
 #define CATALOG_VOCABULARY_FREQUENCY_H
 

@@ -1,8 +1,8 @@
-/* catalog/vocabulary/licence.h - which licence a text names, and what it lets people do, however a
- * catalogue writes it: "CC BY 4.0", "cc-by-4.0", the European Union's CC_BY_4_0,
- * .../by/4.0/legalcode and the licence's own title all are creativecommons.org/licenses/by/4.0.
+/* catalog/vocabulary/licence.h - identifies a licence and its terms: "CC BY 4.0", "cc-by-4.0", the
+ * European Union's CC_BY_4_0, .../by/4.0/legalcode and the licence's title all become
+ * creativecommons.org/licenses/by/4.0.
  *
- * Pure functions over a constant table (catalog/vocabulary/licences.h), which has the terms.
+ * Pure functions over a constant table (catalog/vocabulary/licences.h).
  */
 #ifndef CATALOG_VOCABULARY_LICENCE_H
 #define CATALOG_VOCABULARY_LICENCE_H

@@ -1,4 +1,5 @@
-/* catalog/vocabulary/licence_text.h - the licence that a sentence puts all under. */
+/* catalog/vocabulary/licence_text.h - finds the licence that a sentence applies to a whole dataset.
+ */
 #ifndef CATALOG_VOCABULARY_LICENCE_TEXT_H
 #define CATALOG_VOCABULARY_LICENCE_TEXT_H
 

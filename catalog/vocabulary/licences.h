@@ -1,8 +1,8 @@
-/* catalog/vocabulary/licences.h - the one table of licences: what each is called in catalogues and
- * elsewhere, and what it asks and forbids.  It is compiled from catalog/data/tables/licences.txt.
+/* catalog/vocabulary/licences.h - the table of licences with their names and terms, compiled from
+ * catalog/data/tables/licences.txt.
  *
- * Creative Commons' are not in it: their names are put together of few words, which
- * catalog/vocabulary/licence.c reads.  Whoever wants to know a licence asks there.
+ * Creative Commons licences are not in the table; their names are parsed. Look up any licence
+ * through catalog/vocabulary/licence.h.
  */
 #ifndef CATALOG_VOCABULARY_LICENCES_H
 #define CATALOG_VOCABULARY_LICENCES_H

@@ -1,14 +1,14 @@
-/* catalog/vocabulary/odrl.h - the rules of all ODRL policies of a dataset in one short line, by the
- * W3C's ODRL Information Model 2.2.  catalog/vocabulary/odrl_answer.h answers questions by it.
+/* catalog/vocabulary/odrl.h - encodes all ODRL policies of a dataset (W3C ODRL Information Model
+ * 2.2) as one short string, which catalog/vocabulary/odrl_answer.h evaluates.
  *
- * A line is policies, each ":" and its strategy where rules conflict ("p": permissions count, "n":
- * prohibitions do, "i": neither, the policy is void; "x": nothing in it can be judged here), "^" if
- * it inherits rules that are not here, and its rules with ";" between:
+ * Each policy is ":", its conflict strategy ("p": permissions win; "n": prohibitions win; "i": the
+ * policy is void; "x": it cannot be evaluated), "^" if it inherits rules that are not available,
+ * and its rules separated by ";". A rule is:
  *
  *   "+" or "-" (permitted, prohibited), action, "?purpose,purpose", "@country,country",
- *   "&duty,duty", and "!" if it depends on anything else
+ *   "&duty,duty", and "!" if it has any other constraint
  *
- * Many datasets have the same, so a question is answered once for each line.  Pure functions.
+ * Many datasets share a string, so each distinct one is evaluated once per query. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_ODRL_H
 #define CATALOG_VOCABULARY_ODRL_H

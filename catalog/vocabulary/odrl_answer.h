@@ -1,10 +1,8 @@
-/* catalog/vocabulary/odrl_answer.h - what ODRL policies answer to "may I use it, for this purpose,
- * here?".
+/* catalog/vocabulary/odrl_answer.h - evaluates ODRL policies for a purpose and a country.
  *
- * By the W3C's ODRL Information Model 2.2: a permission counts if all that it depends on is so and
- * its duties can be kept by naming the source or sharing alike; what encompasses an action permits
- * and prohibits it, too; and where rules of a policy conflict, its strategy decides.  Pure
- * functions.
+ * It follows the W3C ODRL Information Model 2.2. A permission applies if its constraints are met
+ * and its only duties are attribution or share-alike. A rule on a broader action also covers the
+ * narrower ones. The policy's strategy resolves conflicts. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_ODRL_ANSWER_H
 #define CATALOG_VOCABULARY_ODRL_ANSWER_H

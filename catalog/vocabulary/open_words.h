@@ -1,8 +1,8 @@
-/* catalog/vocabulary/open_words.h - whether a publisher's own words plainly say that everybody has
- * access: "Open access", "Es gelten keine Zugriffsbeschränkungen".
+/* catalog/vocabulary/open_words.h - recognises statements of open access: "Open access", "Es gelten
+ * keine Zugriffsbeschränkungen".
  *
- * A wrong yes is worse than none: each word must be known, so that what nobody foresaw ("open to
- * staff", "public after 2030") says no such thing.  Pure.
+ * A false positive is worse than no answer, so every word must be known. Unforeseen text ("open to
+ * staff", "public after 2030") is therefore not open access. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_OPEN_WORDS_H
 #define CATALOG_VOCABULARY_OPEN_WORDS_H

@@ -1,9 +1,9 @@
-/* catalog/vocabulary/permission.h - terms that a publisher wrote in words of its own ("Free to use
- * with acknowledgement"), where they plainly permit use.
+/* catalog/vocabulary/permission.h - recognises explicit permissions in free-text terms of use:
+ * "Free to use with acknowledgement".
  *
- * A wrong yes is worse than none: each word must be known, so that what nobody foresaw ("for
- * members", "on request") is no permission.  Pure; knows nothing of licences that have a name
- * (catalog/vocabulary/licence.h).
+ * A false positive is worse than no answer, so every word must be known. Unforeseen text ("for
+ * members", "on request") is therefore not a permission. Pure functions. Named licences are in
+ * catalog/vocabulary/licence.h.
  */
 #ifndef CATALOG_VOCABULARY_PERMISSION_H
 #define CATALOG_VOCABULARY_PERMISSION_H

@@ -1,5 +1,6 @@
-/* catalog/vocabulary/purpose.h - what somebody wants to do who names a purpose, as far as licences
- * and policies tell purposes apart.  Purposes are in small letters.  Pure functions. */
+/* catalog/vocabulary/purpose.h - classifies a purpose of use into the categories that licences and
+ * policies distinguish. Purposes are in lower case. Pure functions.
+ */
 #ifndef CATALOG_VOCABULARY_PURPOSE_H
 #define CATALOG_VOCABULARY_PURPOSE_H
 

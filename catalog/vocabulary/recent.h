@@ -1,9 +1,10 @@
-/* catalog/vocabulary/recent.h - texts that were read of late, each with a number: who finds out
- * what a text means keeps the answer under it, since a catalogue says the same few over and over.
+/* catalog/vocabulary/recent.h - maps recently seen strings to slot numbers, so that a caller can
+ * cache a result for each. Catalogues repeat a few strings many times.
  *
- * {0} begins.
- * Limits  CATALOG_RECENT_COUNT texts; those that came first make room.
- * Threads each struct one at a time.
+ * Initialise with {0}.
+ *
+ * Limits   CATALOG_RECENT_COUNT strings; the oldest is evicted.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_VOCABULARY_RECENT_H
 #define CATALOG_VOCABULARY_RECENT_H

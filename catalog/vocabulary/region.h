@@ -1,5 +1,6 @@
-/* catalog/vocabulary/region.h - the regions that the United Nations' statisticians put a country in
- * (M49), and whether it is among the least developed. */
+/* catalog/vocabulary/region.h - the UN M49 regions of a country, and whether it is a least
+ * developed country.
+ */
 #ifndef CATALOG_VOCABULARY_REGION_H
 #define CATALOG_VOCABULARY_REGION_H
 

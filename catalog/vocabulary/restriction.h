@@ -1,7 +1,7 @@
-/* catalog/vocabulary/restriction.h - whether words that a publisher wrote of rights plainly take
- * something away: "Staff only", "Weitergabe verboten", but not "for information only".
+/* catalog/vocabulary/restriction.h - recognises explicit restrictions in free-text rights: "Staff
+ * only", "Weitergabe verboten", but not "for information only".
  *
- * It tells that somebody has to ask, never what is permitted.  Pure functions.
+ * A match means that permission is needed; it never grants anything. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_RESTRICTION_H
 #define CATALOG_VOCABULARY_RESTRICTION_H

@@ -1,6 +1,6 @@
-/* catalog/vocabulary/storage.h - addresses of object stores ("s3://bucket/path",
- * "arn:aws:s3:::bucket", "gs://..."), which no browser follows: where a browser finds the same, and
- * the command that lists it. */
+/* catalog/vocabulary/storage.h - converts object store locations ("s3://bucket/path",
+ * "arn:aws:s3:::bucket", "gs://...") to a URL for browsers and to a command that lists them.
+ */
 #ifndef CATALOG_VOCABULARY_STORAGE_H
 #define CATALOG_VOCABULARY_STORAGE_H
 

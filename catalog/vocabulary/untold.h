@@ -1,5 +1,6 @@
-/* catalog/vocabulary/untold.h - texts that stand where catalogues had nothing to say: "none",
- * "n/a", "unknown", "keine Angabe". */
+/* catalog/vocabulary/untold.h - recognises placeholders for a missing value: "none", "n/a",
+ * "unknown", "keine Angabe".
+ */
 #ifndef CATALOG_VOCABULARY_UNTOLD_H
 #define CATALOG_VOCABULARY_UNTOLD_H
 

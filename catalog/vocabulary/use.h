@@ -1,9 +1,9 @@
-/* catalog/vocabulary/use.h - "May I use it?": what a listing's licence, its access rights and its
- * ODRL policies say together.
+/* catalog/vocabulary/use.h - answers "May I use it?" from a listing's licence, access rights and
+ * ODRL policies.
  *
- * All that an answer depends on is in one short line, and many listings have the same: the search
- * index keeps lines and answers a question once for each.  What people are told, with its reason,
- * is worded in catalog/vocabulary/use_told.h.  docs/search.md has the rules.  Pure functions.
+ * The inputs are encoded in one short string that many listings share. The search index stores
+ * these strings and evaluates each once per query. catalog/vocabulary/use_told.h words the answer,
+ * and docs/reference/reuse.md has the rules. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_USE_H
 #define CATALOG_VOCABULARY_USE_H

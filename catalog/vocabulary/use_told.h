@@ -1,6 +1,7 @@
-/* catalog/vocabulary/use_told.h - the answer to "May I use it?" in English, with its reason.
+/* catalog/vocabulary/use_told.h - the English wording of the answer to "May I use it?", with its
+ * reason.
  *
- * It words what catalog/vocabulary/use.h judges, and decides nothing.  Pure functions.
+ * The decision is made by catalog/vocabulary/use.h. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_USE_TOLD_H
 #define CATALOG_VOCABULARY_USE_TOLD_H

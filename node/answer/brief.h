@@ -1,5 +1,6 @@
-/* node/answer/brief.h - what one wants to know of a dataset before opening it: whose it is, whether
- * one may use it, in which formats, of when and where. */
+/* node/answer/brief.h - a summary of a dataset for result lists: publisher, terms of use, formats,
+ * period and place.
+ */
 #ifndef NODE_ANSWER_BRIEF_H
 #define NODE_ANSWER_BRIEF_H
 

@@ -1,8 +1,8 @@
-/* node/answer/coverage.h - how many datasets there are about each country, by industry: where the
- * gaps are.
+/* node/answer/coverage.h - counts datasets by country and industry, to show gaps in coverage.
  *
- * Nodes that hold the same catalogue answer the same.
- * Threads  as node/answer/answer.h says.
+ * Nodes with the same catalogue give the same result.
+ *
+ * Threads  as node/answer/answer.h.
  */
 #ifndef NODE_ANSWER_COVERAGE_H
 #define NODE_ANSWER_COVERAGE_H

@@ -1,12 +1,12 @@
-/* node/answer/follow.h - the answer to follow (node/answer/control.h): what has changed since a
- * place, for an engine that is to hold the same.
+/* node/answer/follow.h - the `follow` request (node/answer/control.h): the changes since a cursor,
+ * for a database or search engine that mirrors the catalogue.
  *
- * Changes come in the order in which they arrived at this node (catalog/ledger/log/arrival.h). Each
- * listing is there once, as it is now; what changes meanwhile comes again, later.  Its key is its
- * URN, and its version only grows, the same at every node: so an engine keeps the larger version,
- * whatever comes twice.
+ * Changes are in order of arrival at this node (catalog/ledger/log/arrival.h). Each listing appears
+ * once, in its current version; a listing that changes meanwhile appears again later. The key is
+ * the URN. The version only increases and is the same on every node, so a consumer handles
+ * duplicates by keeping the higher version.
  *
- * Threads  any, several at once.
+ * Threads  any, concurrently.
  */
 #ifndef NODE_ANSWER_FOLLOW_H
 #define NODE_ANSWER_FOLLOW_H

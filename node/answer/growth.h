@@ -1,6 +1,6 @@
-/* node/answer/growth.h - how many listings there were over time, of all members together.
+/* node/answer/growth.h - the total number of listings over time.
  *
- * Threads  as node/answer/answer.h says.
+ * Threads  as node/answer/answer.h.
  */
 #ifndef NODE_ANSWER_GROWTH_H
 #define NODE_ANSWER_GROWTH_H

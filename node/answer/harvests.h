@@ -1,8 +1,9 @@
-/* node/answer/harvests.h - what `fedcat harvest` was told to publish by itself, and how it went.
+/* node/answer/harvests.h - reports the scheduled harvests and their last results.
  *
- * The sources are the sections [harvest NAME] of the file config, and what came of each run is in
- * harvest/NAME.json, both in the node's directory; tools/harvest/plan.h reads all of the former.
- * Threads  as node/answer/answer.h says.
+ * The sources are the [harvest NAME] sections of the configuration file, which tools/harvest/plan.h
+ * parses fully. Results are in harvest/NAME.json in the node directory.
+ *
+ * Threads  as node/answer/answer.h.
  */
 #ifndef NODE_ANSWER_HARVESTS_H
 #define NODE_ANSWER_HARVESTS_H

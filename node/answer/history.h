@@ -1,7 +1,7 @@
-/* node/answer/history.h - the versions of one listing that this node holds, newest first, and what
- * changed from each to the next.
+/* node/answer/history.h - the stored versions of a listing, newest first, with the differences
+ * between them.
  *
- * Threads  as node/answer/answer.h says.
+ * Threads  as node/answer/answer.h.
  */
 #ifndef NODE_ANSWER_HISTORY_H
 #define NODE_ANSWER_HISTORY_H

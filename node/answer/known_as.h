@@ -1,8 +1,8 @@
-/* node/answer/known_as.h - a dataset that is listed under another id than its source gives it now.
+/* node/answer/known_as.h - finds a dataset that is already listed under a different id.
  *
- * RDF gives a dataset's identifiers in no order, and many sources write them in another one each
- * time; the first makes the id.  And a source that had no identifiers may get them, or a later
- * version understands them.  So an id that is new may be that of a dataset which is listed.
+ * The id is a dataset's first identifier, but RDF does not order identifiers and many sources
+ * shuffle them. A source may also gain identifiers, or a later fedcat may start to recognise them.
+ * A new id can therefore denote an existing listing.
  */
 #ifndef NODE_ANSWER_KNOWN_AS_H
 #define NODE_ANSWER_KNOWN_AS_H

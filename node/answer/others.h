@@ -1,10 +1,10 @@
-/* node/answer/others.h - the second list of a search: what is found by what its words are called in
- * other languages, where the node has dictionaries.
+/* node/answer/others.h - the second result list of a search: matches for the query's translations,
+ * if the node has dictionaries.
  *
- * The first list knows nothing of it.  But where only one language is wanted, or only this list, it
- * is the answer.
+ * It does not affect the main list, but replaces it when the client requests one language or only
+ * translations.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef NODE_ANSWER_OTHERS_H
 #define NODE_ANSWER_OTHERS_H

@@ -1,5 +1,4 @@
-/* node/answer/parameters.h - what a request of the control socket takes, and whether it has that.
- */
+/* node/answer/parameters.h - declares and validates the parameters of control socket requests. */
 #ifndef NODE_ANSWER_PARAMETERS_H
 #define NODE_ANSWER_PARAMETERS_H
 

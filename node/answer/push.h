@@ -1,10 +1,10 @@
-/* node/answer/push.h - what a system of the member's sends over HTTP (docs/http.md): one listing,
- * many as lines, or a withdrawal, each a run of publishing from begin to end.
+/* node/answer/push.h - handles the write API (docs/reference/write-api.md). One listing, many
+ * listings as JSON lines, or a withdrawal each make a complete publishing run.
  *
- * All goes through the requests of node/answer/control.h that `fedcat publish` makes, so that what
- * holds for it holds here: limits, ids that are taken, whether our log may grow.
+ * It uses the same requests as `fedcat publish` (node/answer/control.h), so the same limits, id
+ * checks and signing conditions apply.
  *
- * Threads  the writer alone.
+ * Threads  the writer only.
  */
 #ifndef NODE_ANSWER_PUSH_H
 #define NODE_ANSWER_PUSH_H

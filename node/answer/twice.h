@@ -1,7 +1,6 @@
-/* node/answer/twice.h - a source that is listed already, under ids with a prefix.
+/* node/answer/twice.h - detects a source that is already listed under prefixed ids.
  *
- * Who forgets --prefix would list every dataset a second time, and what is signed cannot be called
- * back.
+ * Omitting --prefix would list every dataset a second time, and signed entries cannot be undone.
  */
 #ifndef NODE_ANSWER_TWICE_H
 #define NODE_ANSWER_TWICE_H

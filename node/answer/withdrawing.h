@@ -1,8 +1,7 @@
-/* node/answer/withdrawing.h - what a publishing run withdraws at its end: listings that its source
- * no longer has, if it was asked to, and those that its source has and no longer shows to the
- * public.
+/* node/answer/withdrawing.h - the withdrawals at the end of a publishing run: listings missing from
+ * the source, if requested, and listings that the source no longer shows to the public.
  *
- * Threads  the writer alone.
+ * Threads  the writer only.
  */
 #ifndef NODE_ANSWER_WITHDRAWING_H
 #define NODE_ANSWER_WITHDRAWING_H

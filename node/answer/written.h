@@ -1,9 +1,9 @@
-/* node/answer/written.h - how people write what the search index has in small letters: "NASA", not
- * "nasa".  The newest listing that has a value tells it.
+/* node/answer/written.h - restores the original capitalisation of a facet value ("NASA" for "nasa")
+ * from the newest listing that has it.
  *
  * Threads  any.
- * Limits   the last NODE_WRITTEN_MAX are kept.  One that nobody writes so any more may stay until
- * the next start.
+ * Limits   the last NODE_WRITTEN_MAX values are cached. An outdated spelling may remain until the
+ *          next start.
  */
 #ifndef NODE_ANSWER_WRITTEN_H
 #define NODE_ANSWER_WRITTEN_H

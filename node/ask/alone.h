@@ -1,8 +1,8 @@
-/* node/ask/alone.h - requests answered where no fedcatd runs: the directory is held and its store
- * open for as long as one command works.
+/* node/ask/alone.h - answers requests when fedcatd is not running, by locking the node directory
+ * and opening the store for the duration of one command.
  *
- * Who only reads makes and changes nothing in the directory, which may be read only; where there is
- * no store yet, an empty one answers.
+ * A reading command changes nothing, so the directory may be read-only. A missing store is treated
+ * as empty.
  *
  * Threads  one caller at a time.
  */

@@ -1,4 +1,5 @@
-/* node/daemon/check.h - whether a fedcatd with these settings could start: for `fedcatd --check`.
+/* node/daemon/check.h - `fedcatd --check`: tests whether fedcatd could start with the given
+ * settings.
  */
 #ifndef NODE_DAEMON_CHECK_H
 #define NODE_DAEMON_CHECK_H

@@ -1,5 +1,6 @@
-/* node/daemon/daemon.h - fedcatd from start to end: takes the directory, opens what is in it,
- * listens, runs until it is asked to stop, and leaves things tidy. */
+/* node/daemon/daemon.h - the life cycle of fedcatd: it locks and opens the node directory, listens,
+ * runs until stopped, and shuts down cleanly.
+ */
 #ifndef NODE_DAEMON_DAEMON_H
 #define NODE_DAEMON_DAEMON_H
 

@@ -1,6 +1,4 @@
-/* node/daemon/state.h - what a running node is made of, shared by daemon (from start to end) and
- * parts (opening them, and what they tell each other).  Nobody else includes this.
- */
+/* node/daemon/state.h - private to daemon.c and parts.c: the components of a running node. */
 #ifndef NODE_DAEMON_STATE_H
 #define NODE_DAEMON_STATE_H
 

@@ -1,6 +1,6 @@
-/* node/home/config_table.h - the table of settings, and the parser of their values.  A new setting
- * needs an entry in node/home/settings.txt, a case in node_config_table_set() and a field in
- * struct node_config. */
+/* node/home/config_table.h - the table of settings, with the name and parser of each. A new setting
+ * needs a row, a case and a field of struct node_config.
+ */
 #ifndef NODE_HOME_CONFIG_TABLE_H
 #define NODE_HOME_CONFIG_TABLE_H
 

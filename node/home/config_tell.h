@@ -1,4 +1,4 @@
-/* node/home/config_tell.h - the settings in force, and where each comes from, for people. */
+/* node/home/config_tell.h - describes the effective settings and the source of each. */
 #ifndef NODE_HOME_CONFIG_TELL_H
 #define NODE_HOME_CONFIG_TELL_H
 

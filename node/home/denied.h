@@ -1,4 +1,4 @@
-/* node/home/denied.h - whose a file is that this process may not read. */
+/* node/home/denied.h - explains a permission error by naming the file's owner. */
 #ifndef NODE_HOME_DENIED_H
 #define NODE_HOME_DENIED_H
 

@@ -1,6 +1,7 @@
-/* node/home/outer.h - the directory that `fedcat federation create` makes: it holds the charter
- * and, for each member, the directory of its node.  It is easily named in place of one of them, and
- * would then become an empty mirror. */
+/* node/home/outer.h - recognises the directory that `fedcat federation create` writes, with the
+ * charter and one node directory per member. If it were mistaken for a node directory, it would
+ * become an empty mirror.
+ */
 #ifndef NODE_HOME_OUTER_H
 #define NODE_HOME_OUTER_H
 

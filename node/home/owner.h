@@ -1,8 +1,8 @@
-/* node/home/owner.h - what root makes in a node's directory belongs to whom the directory belongs
- * to: the service that runs as that user could not open it else.
+/* node/home/owner.h - gives files that root creates in a node directory to the directory's owner,
+ * so that the service can open them.
  *
- * A node's directory is one with a charter.  Nothing changes hands in others, nor for who is not
- * root, nor a file that was somebody else's before.
+ * A node directory is one with a charter. Ownership is not changed in other directories, by other
+ * users, or for existing files of another owner.
  */
 #ifndef NODE_HOME_OWNER_H
 #define NODE_HOME_OWNER_H

@@ -1,7 +1,7 @@
-/* node/home/reload.h - the settings, read again while fedcatd runs: which are others now, and which
- * of those can be taken.
+/* node/home/reload.h - reloads the settings while fedcatd runs: finds those that changed and those
+ * that can be applied without a restart.
  *
- * Threads  the loop's alone.
+ * Threads  the loop's only.
  */
 #ifndef NODE_HOME_RELOAD_H
 #define NODE_HOME_RELOAD_H

@@ -1,8 +1,9 @@
-/* node/home/tokens.h - who may write over HTTP (docs/http.md): the file `tokens` of a node's
- * directory, which `fedcat token` writes and fedcatd reads for each request that writes.
+/* node/home/tokens.h - the file `tokens` in the node directory, which authorises writes over HTTP
+ * (docs/reference/write-api.md). `fedcat token` writes it, and fedcatd reads it for every write
+ * request.
  *
- * A token is a text of 256 random bits that only its holder has. The file has its hash, so whoever
- * reads the file cannot write.
+ * A token has 256 random bits. The file stores only its hash, so reading the file does not allow
+ * writing.
  *
  * Threads  any.
  * Limits   NODE_TOKENS_MAX tokens.

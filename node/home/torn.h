@@ -1,5 +1,6 @@
-/* node/home/torn.h - a store whose file is cut short, or whose disk cannot be read: LMDB maps the
- * file, so whoever touches what is missing gets SIGBUS. */
+/* node/home/torn.h - reports the SIGBUS that LMDB's memory map raises when the store is truncated
+ * or the disk is unreadable.
+ */
 #ifndef NODE_HOME_TORN_H
 #define NODE_HOME_TORN_H
 

@@ -1,5 +1,6 @@
-/* node/http/check.h - whether a request is one that is read alike everywhere, and meant for us
- * (node/http/http.h says what is refused). */
+/* node/http/check.h - rejects requests that are ambiguous or addressed to another host.
+ * node/http/http.h lists the rules.
+ */
 #ifndef NODE_HTTP_CHECK_H
 #define NODE_HTTP_CHECK_H
 

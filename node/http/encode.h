@@ -1,7 +1,7 @@
-/* node/http/encode.h - answers made smaller for clients that say they can read them (RFC 9110,
- * Accept-Encoding): gzip, and zstd, which is quicker and smaller.
+/* node/http/encode.h - compresses responses with gzip or zstd according to Accept-Encoding (RFC
+ * 9110).
  *
- * What is read little by little stays so: at most NODE_HTTP_ENCODE_MEMORY of memory for each.
+ * Streamed responses remain streamed and use at most NODE_HTTP_ENCODE_MEMORY each.
  */
 #ifndef NODE_HTTP_ENCODE_H
 #define NODE_HTTP_ENCODE_H

@@ -1,9 +1,9 @@
-/* node/http/events.h - connections that stay open for what comes: they wait without a thread, and
- * are woken once in NODE_HTTP_EVENTS_LOOK_MS to look whether there is something new.
+/* node/http/events.h - long-lived connections for server-sent events. They wait without a thread
+ * and are polled every NODE_HTTP_EVENTS_LOOK_MS.
  *
- * Threads  node_http_events_new(), _stop(), _free(): one.  All else: any.
- * Limits   NODE_HTTP_EVENTS_MAX connections, each for NODE_HTTP_EVENTS_SECONDS: then it ends, and
- * the client, which is told where it was, comes again by itself.
+ * Threads  node_http_events_new(), _stop(), _free(): one. All other functions: any.
+ * Limits   NODE_HTTP_EVENTS_MAX connections. Each is closed after NODE_HTTP_EVENTS_SECONDS, and the
+ *          client reconnects with its last event id.
  */
 #ifndef NODE_HTTP_EVENTS_H
 #define NODE_HTTP_EVENTS_H

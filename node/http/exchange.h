@@ -1,4 +1,6 @@
-/* node/http/exchange.h - one HTTP request, from its first line until it is answered. */
+/* node/http/exchange.h - the state of one HTTP request, from its request line to the end of the
+ * response.
+ */
 #ifndef NODE_HTTP_EXCHANGE_H
 #define NODE_HTTP_EXCHANGE_H
 

@@ -1,6 +1,6 @@
-/* node/http/multipart.h - forms that come as multipart/form-data, as R's crul and `curl -F` send
- * them: made what they would be as application/x-www-form-urlencoded, which is all that the rest
- * knows. */
+/* node/http/multipart.h - converts multipart/form-data, as sent by `curl -F` and R's crul, to
+ * application/x-www-form-urlencoded, the only form encoding that handlers read.
+ */
 #ifndef NODE_HTTP_MULTIPART_H
 #define NODE_HTTP_MULTIPART_H
 

@@ -1,13 +1,13 @@
 /* node/http/route.h - the route table that the server is given: each path's template, response
  * formats, parameters, handler and description.
  *
- * The table drives request parsing, dispatch and the OpenAPI document.  The table of fedcatd is
- * node/daemon/routes.c.  A new path is a row and a function.  One with a suffix ("/table.csv") is a
- * row of its own, which may name the same function: context->form tells it which is asked for.  A
- * row with several forms is answered in the one that Accept prefers.  Every path takes GET and
- * HEAD, and POST if the row says so: to ask, as everything in that table.
+ * The table drives request parsing, dispatch and the OpenAPI document. The table of fedcatd is
+ * node/daemon/routes.c. A new path is a row and a function. A path with a suffix ("/table.csv") has
+ * its own row, which may share a handler; context->form identifies the requested format. A row with
+ * several formats uses the one that Accept prefers. Every path accepts GET and HEAD, and also POST
+ * if its row allows that. No route in this table changes anything.
  *
- * What writes is in a table of its own (node/http/writes.h).
+ * Write routes have their own table (node/http/writes.h).
  */
 #ifndef NODE_HTTP_ROUTE_H
 #define NODE_HTTP_ROUTE_H

@@ -1,7 +1,6 @@
-/* node/http/stream.h - sends a reply that is read little by little, so that a cut transfer is seen
- * by the client and by every proxy between: with its length told before; or, where nobody knows it,
- * in chunks, of which the last is marked, and to HTTP/1.0, which has none, whole
- * (node/http/whole.h).
+/* node/http/stream.h - streams a response so that clients and proxies can detect a truncated
+ * transfer. It uses Content-Length if the length is known, and chunked encoding otherwise. HTTP/1.0
+ * has no chunks, so such a response is buffered (node/http/whole.h).
  */
 #ifndef NODE_HTTP_STREAM_H
 #define NODE_HTTP_STREAM_H

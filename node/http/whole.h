@@ -1,11 +1,11 @@
-/* node/http/whole.h - answers made whole before they are sent, on a thread of its own.
+/* node/http/whole.h - buffers a response of unknown length on a separate thread, for HTTP/1.0
+ * clients.
  *
- * HTTP/1.0 has no chunks: unless its length was told before, a transfer that is cut looks like one
- * that ended, to the client and to every proxy between.  So whoever speaks it gets an answer
- * whose length nobody knows in one piece, and none that is larger than a piece may be.
+ * Without Content-Length, HTTP/1.0 cannot distinguish a truncated transfer from a complete one. The
+ * response is therefore built in full first, and refused if it exceeds the buffer.
  *
- * Threads  any; an answer that is made has one caller at a time.
- * Limits   NODE_HTTP_WHOLE_...; one is made at a time.
+ * Threads  any; one caller at a time for each finished response.
+ * Limits   NODE_HTTP_WHOLE_...; one response is built at a time.
  */
 #ifndef NODE_HTTP_WHOLE_H
 #define NODE_HTTP_WHOLE_H

@@ -1,12 +1,12 @@
-/* node/http/writes.h - requests that write (node_http_routes.writes): who may, how much they may
- * send, and their turn with the writer, for which the connection waits without a thread.
+/* node/http/writes.h - write requests (node_http_routes.writes): authentication, size limits, and
+ * queueing for the writer. A queued connection holds no thread.
  *
- * Whoever has a token may (node/home/tokens.h), which is looked at before the body is taken.  While
- * there is none, nothing is written, and requests are refused as if nothing could be.
+ * The token (node/home/tokens.h) is checked before the body is read. If the node has no tokens,
+ * requests are refused as if it had no write API.
  *
- * Threads  node_http_writes_new(), _stop(), _free(): one.  All else: the server's.
- * Limits   what a row's body_max says for one, NODE_HTTP_WRITES_TOGETHER_MAX for all that come at a
- *          time.
+ * Threads  node_http_writes_new(), _stop(), _free(): one. All other functions: the server's.
+ * Limits   the row's body_max per request, NODE_HTTP_WRITES_TOGETHER_MAX for all concurrent
+ *          requests.
  */
 #ifndef NODE_HTTP_WRITES_H
 #define NODE_HTTP_WRITES_H

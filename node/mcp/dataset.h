@@ -1,5 +1,6 @@
-/* node/mcp/dataset.h - get_dataset: one listing in the reader's language, its files, its citation
- * and its proof.  Long texts and lists are cut, and say so. */
+/* node/mcp/dataset.h - the get_dataset tool: one listing in the reader's language, with its files,
+ * citation and proof. Long texts and lists are truncated and marked as such.
+ */
 #ifndef NODE_MCP_DATASET_H
 #define NODE_MCP_DATASET_H
 

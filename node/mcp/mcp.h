@@ -1,11 +1,11 @@
-/* node/mcp/mcp.h - the Model Context Protocol: how assistants ask a node.  One message in, one out,
- * whether it came over HTTP (node/http/api/mcp.h) or over standard input (`fedcat mcp`).
+/* node/mcp/mcp.h - the Model Context Protocol server. It answers one message at a time, from HTTP
+ * (node/http/api/mcp.h) or standard input (`fedcat mcp`).
  *
- * Clients of both kinds are answered: those that begin with a handshake (initialize; versions up to
- * 2025-11-25), and those whose requests each say their version (from 2026-07-28 on).  Nothing is
- * kept between messages.  What can be asked is in node/mcp/tool.h.
+ * It supports clients that begin with `initialize` (versions up to 2025-11-25) and clients that
+ * state their version in each request (from 2026-07-28). It keeps no state between messages. The
+ * tools are in node/mcp/tool.h.
  *
- * Threads  any, several at once, as far as ask allows it.
+ * Threads  any, concurrently, if the ask callback allows it.
  * Limits   NODE_MCP_...
  */
 #ifndef NODE_MCP_MCP_H

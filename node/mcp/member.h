@@ -1,4 +1,4 @@
-/* node/mcp/member.h - list_members: who takes part, in a line each. */
+/* node/mcp/member.h - the list_members tool: one line for each member. */
 #ifndef NODE_MCP_MEMBER_H
 #define NODE_MCP_MEMBER_H
 

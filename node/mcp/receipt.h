@@ -1,5 +1,6 @@
-/* node/mcp/receipt.h - check_receipt: what a receipt proves, whoever made it
- * (catalog/ledger/publish/receipt.h). */
+/* node/mcp/receipt.h - the check_receipt tool: verifies a receipt from any node
+ * (catalog/ledger/publish/receipt.h).
+ */
 #ifndef NODE_MCP_RECEIPT_H
 #define NODE_MCP_RECEIPT_H
 

@@ -1,4 +1,6 @@
-/* node/mcp/search.h - search_datasets: a few hits, each as short as it can be chosen by. */
+/* node/mcp/search.h - the search_datasets tool: a few results, with just enough detail to choose
+ * one.
+ */
 #ifndef NODE_MCP_SEARCH_H
 #define NODE_MCP_SEARCH_H
 

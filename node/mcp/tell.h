@@ -1,5 +1,6 @@
-/* node/mcp/tell.h - what answers to assistants share: short, since all of it is read by a model,
- * and each with where a person can look. */
+/* node/mcp/tell.h - common parts of tool responses. They are short, because a model reads all of
+ * the text, and link to a page for people.
+ */
 #ifndef NODE_MCP_TELL_H
 #define NODE_MCP_TELL_H
 

@@ -1,5 +1,6 @@
-/* node/mcp/tool.h - the tools that assistants are offered: one table (node/mcp/tool.c) says what
- * each is for, what it takes, and who answers. */
+/* node/mcp/tool.h - the table of MCP tools (node/mcp/tool.c), with the description, arguments and
+ * handler of each.
+ */
 #ifndef NODE_MCP_TOOL_H
 #define NODE_MCP_TOOL_H
 

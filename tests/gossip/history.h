@@ -1,5 +1,5 @@
-/* tests/gossip/history.h - what the members and the council of a federation do, at random:
- * amendments of every kind, with and without the threshold, motions, votes, listings.
+/* tests/gossip/history.h - generates random federation histories: amendments of every kind, with
+ * and without enough signatures, motions, votes and listings.
  */
 #ifndef TESTS_GOSSIP_HISTORY_H
 #define TESTS_GOSSIP_HISTORY_H

@@ -1,4 +1,4 @@
-/* tools/command/dial.h - whether something takes connections at an address. */
+/* tools/command/dial.h - tests whether an address accepts TCP connections. */
 #ifndef TOOLS_COMMAND_DIAL_H
 #define TOOLS_COMMAND_DIAL_H
 

@@ -1,4 +1,5 @@
-/* tools/command/nearby.h - what to say of a file that is not there. */
+/* tools/command/nearby.h - builds the error message for a missing file, with similar names nearby.
+ */
 #ifndef TOOLS_COMMAND_NEARBY_H
 #define TOOLS_COMMAND_NEARBY_H
 

@@ -1,7 +1,7 @@
-/* tools/command/sheet.h - a CSV file for people who open it in a spreadsheet.
+/* tools/command/sheet.h - writes a CSV file that opens correctly in a spreadsheet.
  *
- * UTF-8 with a byte order mark, every cell between quotes.  catalog/base/csv.h guards against
- * formulas.
+ * The file is UTF-8 with a byte order mark, and every cell is quoted. catalog/base/csv.h guards
+ * against formulas.
  */
 #ifndef TOOLS_COMMAND_SHEET_H
 #define TOOLS_COMMAND_SHEET_H

@@ -1,4 +1,4 @@
-/* tools/harvest/address.h - parameters in the query of a URL. */
+/* tools/harvest/address.h - reads and changes the query parameters of a URL. */
 #ifndef TOOLS_HARVEST_ADDRESS_H
 #define TOOLS_HARVEST_ADDRESS_H
 

@@ -1,5 +1,5 @@
-/* tools/harvest/ask.h - an answer of a portal in a file: that of this run, or of one that broke
- * off, or the server's.
+/* tools/harvest/ask.h - gets a portal's response as a file: from this run, from an interrupted run,
+ * or from the server.
  */
 #ifndef TOOLS_HARVEST_ASK_H
 #define TOOLS_HARVEST_ASK_H

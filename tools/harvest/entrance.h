@@ -1,7 +1,6 @@
-/* tools/harvest/entrance.h - where a portal's catalogue begins: the first address to ask for, by
- * what kind of portal it is.
+/* tools/harvest/entrance.h - derives the first URL of a portal's catalogue from the type of portal.
  *
- * Addresses and bytes in, addresses out: nothing is asked here.
+ * It works on URLs and bytes and makes no requests.
  */
 #ifndef TOOLS_HARVEST_ENTRANCE_H
 #define TOOLS_HARVEST_ENTRANCE_H

@@ -1,4 +1,4 @@
-/* tools/harvest/find.h - finds a portal's catalogue beside its page for people. */
+/* tools/harvest/find.h - discovers a portal's catalogue from its web page. */
 #ifndef TOOLS_HARVEST_FIND_H
 #define TOOLS_HARVEST_FIND_H
 

@@ -1,7 +1,8 @@
-/* tools/harvest/guard.h - which addresses a command that follows other people's links connects to.
+/* tools/harvest/guard.h - restricts the IP addresses to which a command connects when it follows
+ * untrusted links.
  *
- * libcurl asks before each connection, after redirects, too, with the address that the name has
- * resolved to: so neither a redirect nor a name that changes leads into a private network.
+ * libcurl calls the check with the resolved address before every connection, including redirects,
+ * so neither a redirect nor DNS rebinding can reach a private network.
  */
 #ifndef TOOLS_HARVEST_GUARD_H
 #define TOOLS_HARVEST_GUARD_H

@@ -1,14 +1,15 @@
-/* tools/harvest/kept.h - the answers of a portal on disk, from one run to the next.
+/* tools/harvest/kept.h - caches a portal's responses on disk between runs.
  *
- * So a run that broke off goes on where it was, and an answer that has not changed is not sent
- * again. What is in a portal's directory may be removed at any time; then all is fetched anew.
+ * An interrupted run resumes from the cache, and unchanged responses are not downloaded again. The
+ * portal's directory may be deleted at any time. It contains:
  *
- *   pages    JSON lines, the newest last: {"url", "from", "file", "bytes", "time", "etag",
- *            "modified", "next"}, or {"begun": time} where a run begins after one that came to its
- * end, or {"entrance": url} 1, 2...  the answers others   notes that outlast a run, such as the
- * record format that was harvested
+ *   pages    JSON lines, newest last: {"url", "from", "file", "bytes", "time", "etag",
+ *            "modified", "next"}; {"begun": time} when a run starts after a complete one;
+ *            or {"entrance": url}
+ *   1, 2...  the responses
+ *   others   notes that outlast a run, such as the record format that was harvested
  *
- * Threads  none: one caller at a time; a second process is kept out.
+ * Threads  none: one caller at a time; a lock excludes other processes.
  */
 #ifndef TOOLS_HARVEST_KEPT_H
 #define TOOLS_HARVEST_KEPT_H

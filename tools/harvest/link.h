@@ -1,4 +1,4 @@
-/* tools/harvest/link.h - whether there is still something at an address, without fetching it. */
+/* tools/harvest/link.h - checks whether a URL works, without downloading its content. */
 #ifndef TOOLS_HARVEST_LINK_H
 #define TOOLS_HARVEST_LINK_H
 

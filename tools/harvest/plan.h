@@ -1,13 +1,12 @@
-/* tools/harvest/plan.h - which sources are to be published by themselves, and how often: the
- * sections [harvest NAME] of the file config.
+/* tools/harvest/plan.h - parses the harvest schedule: the [harvest NAME] sections of the
+ * configuration file.
  *
  *   [harvest portal]
  *   url = https://data.example.org
  *   every = 6h
  *
- * What else stands there are options of `fedcat publish`, as in "prefix = portal-".  A mirror is
- * what is wanted, so withdraw-missing is yes unless the section says no; then no other source has
- * its prefix.
+ * Other keys are options of `fedcat publish`, such as "prefix = portal-". withdraw-missing defaults
+ * to yes; a source that withdraws must not share its prefix with another.
  *
  * Limits   TOOLS_PLAN_SOURCES_MAX sections, TOOLS_PLAN_OPTIONS_MAX options each.
  */

@@ -1,7 +1,7 @@
-/* tools/harvest/survey.h - many links, of which those of several servers are asked at once, and
- * those of one server one after the other.
+/* tools/harvest/survey.h - checks many links, in parallel across servers and sequentially for each
+ * server.
  *
- * Threads  TOOLS_SURVEY_THREADS of its own, which have ended when it returns.
+ * Threads  starts TOOLS_SURVEY_THREADS threads, which have ended when it returns.
  */
 #ifndef TOOLS_HARVEST_SURVEY_H
 #define TOOLS_HARVEST_SURVEY_H

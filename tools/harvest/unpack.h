@@ -1,4 +1,5 @@
-/* tools/harvest/unpack.h - files that servers store compressed and do not say so: catalog.ttl.gz.
+/* tools/harvest/unpack.h - decompresses files that servers send without a Content-Encoding, such as
+ * catalog.ttl.gz.
  */
 #ifndef TOOLS_HARVEST_UNPACK_H
 #define TOOLS_HARVEST_UNPACK_H

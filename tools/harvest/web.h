@@ -1,9 +1,9 @@
-/* tools/harvest/web.h - asks web servers politely: one request at a time, so many a minute for a
- * host, again after a while when it fails, and all within limits.
+/* tools/harvest/web.h - a polite HTTP client: one request at a time, a rate limit per host, retries
+ * with back-off, and limits on size and time.
  *
- * Limits   TOOLS_WEB_REDIRECTS_MAX redirects, of https to https alone; 15 s to connect, 2 minutes
- *          with nearly nothing.  What is compressed counts with its whole length.
- * Signals  Ctrl-C ends a request and a wait (tools/command/interrupt.h).
+ * Limits   TOOLS_WEB_REDIRECTS_MAX redirects, none from https to http; 15 s to connect and 2
+ *          minutes without progress. Sizes count after decompression.
+ * Signals  Ctrl-C ends a request and a pause (tools/command/interrupt.h).
  * Threads  none: one caller at a time.
  */
 #ifndef TOOLS_HARVEST_WEB_H

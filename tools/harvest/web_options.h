@@ -1,4 +1,5 @@
-/* tools/harvest/web_options.h - the options of commands that ask other people's web servers. */
+/* tools/harvest/web_options.h - parses the options of commands that contact external web servers.
+ */
 #ifndef TOOLS_HARVEST_WEB_OPTIONS_H
 #define TOOLS_HARVEST_WEB_OPTIONS_H
 

@@ -1,4 +1,4 @@
-/* tools/reader/request.h - what the handler of a request in fedcat-reader receives. */
+/* tools/reader/request.h - the arguments of a request handler in fedcat-reader. */
 #ifndef TOOLS_READER_REQUEST_H
 #define TOOLS_READER_REQUEST_H
 

@@ -1,8 +1,8 @@
-/* tools/reader/tag.h - single tags in the XML of an answer: what a protocol says of a page around
- * its records.
+/* tools/reader/tag.h - finds single tags in an XML response, for the paging information around its
+ * records.
  *
- * No parser: many servers send characters that XML forbids, which may cost a record, but not the
- * way to the next page.
+ * It does not use a parser. Many servers send characters that XML forbids; that may cost a record,
+ * but must not hide the next page.
  */
 #ifndef TOOLS_READER_TAG_H
 #define TOOLS_READER_TAG_H

@@ -1,5 +1,6 @@
-/* catalog/format/build/formats.h - distributions of a dataset whose metadata name formats, but no
- * file: the landing page is where the data are got. */
+/* catalog/format/build/formats.h - creates distributions for a dataset whose metadata names formats
+ * but no files. Their access URL is the landing page.
+ */
 #ifndef CATALOG_FORMAT_BUILD_FORMATS_H
 #define CATALOG_FORMAT_BUILD_FORMATS_H
 

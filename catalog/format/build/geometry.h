@@ -1,5 +1,6 @@
-/* catalog/format/build/geometry.h - where something is, as the forms that catalogues use say it:
- * GeoJSON, WKT, GML, envelopes, boxes, points. */
+/* catalog/format/build/geometry.h - parses the geometries found in catalogues: GeoJSON, WKT, GML,
+ * envelopes, bounding boxes and points.
+ */
 #ifndef CATALOG_FORMAT_BUILD_GEOMETRY_H
 #define CATALOG_FORMAT_BUILD_GEOMETRY_H
 

@@ -1,9 +1,8 @@
-/* catalog/format/build/hidden.h - which records a source has and does not show to the public.
+/* catalog/format/build/hidden.h - identifies records that their source does not show to the public.
  *
- * An owner's own export holds them, too: drafts, private datasets, those that were deleted and can
- * be restored, those that are to be released on a later day, hidden rows of a workbook.  A public
- * description of data that is not open is none of these: "accessLevel": "non-public" of DCAT-US,
- * dct:accessRights.
+ * An owner's export can contain drafts, private datasets, soft-deleted or embargoed records, and
+ * hidden workbook rows. A public description of restricted data ("accessLevel": "non-public" in
+ * DCAT-US, dct:accessRights) is not hidden.
  */
 #ifndef CATALOG_FORMAT_BUILD_HIDDEN_H
 #define CATALOG_FORMAT_BUILD_HIDDEN_H

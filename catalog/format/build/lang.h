@@ -1,4 +1,6 @@
-/* catalog/format/build/lang.h - loose values as text in languages: {"en": "Rice", "fr": "Riz"}. */
+/* catalog/format/build/lang.h - converts loosely structured values to multilingual text: {"en":
+ * "Rice", "fr": "Riz"}.
+ */
 #ifndef CATALOG_FORMAT_BUILD_LANG_H
 #define CATALOG_FORMAT_BUILD_LANG_H
 

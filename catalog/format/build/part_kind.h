@@ -1,5 +1,5 @@
-/* catalog/format/build/part_kind.h - how the parts of a listing are made, shared by part and
- * part_places. Nobody else includes this.
+/* catalog/format/build/part_kind.h - private to part.c and part_places.c: describes how each part
+ * of a listing is built.
  */
 #ifndef CATALOG_FORMAT_BUILD_PART_KIND_H
 #define CATALOG_FORMAT_BUILD_PART_KIND_H

@@ -1,4 +1,4 @@
-/* catalog/format/build/person.h - people whose names come in parts. */
+/* catalog/format/build/person.h - builds a person's name from its components. */
 #ifndef CATALOG_FORMAT_BUILD_PERSON_H
 #define CATALOG_FORMAT_BUILD_PERSON_H
 

@@ -1,5 +1,6 @@
-/* catalog/format/build/rights.h - what metadata says of who may use a dataset, and how: a licence,
- * who has access, or words.  Formats have one place for all three, and people use it for all. */
+/* catalog/format/build/rights.h - classifies a rights statement as a licence, an access level or
+ * free text. Many formats use one field for all three.
+ */
 #ifndef CATALOG_FORMAT_BUILD_RIGHTS_H
 #define CATALOG_FORMAT_BUILD_RIGHTS_H
 

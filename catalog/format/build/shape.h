@@ -1,5 +1,6 @@
-/* catalog/format/build/shape.h - where something is, as schema.org says it: a GeoShape or
- * GeoCoordinates, latitude first. */
+/* catalog/format/build/shape.h - parses schema.org GeoShape and GeoCoordinates values, which put
+ * latitude first.
+ */
 #ifndef CATALOG_FORMAT_BUILD_SHAPE_H
 #define CATALOG_FORMAT_BUILD_SHAPE_H
 

@@ -1,9 +1,10 @@
-/* catalog/format/build/tree.h - a record that is a tree of maps and lists, as XML has them: what
- * stands at a path becomes a property, and what is left over is kept.
+/* catalog/format/build/tree.h - maps a nested record, such as one parsed from XML, to properties by
+ * path, and keeps the unmapped remainder.
  *
- * A path is "a/b/c": the members c of b of a.  Where a list lies on the way, each of its elements
- * is followed.
- * Errors  sticky in build, as in catalog/format/build/build.h.
+ * The path "a/b/c" selects member c of member b of member a. A list on the path is followed in each
+ * element.
+ *
+ * Errors   sticky in build, as in catalog/format/build/build.h.
  */
 #ifndef CATALOG_FORMAT_BUILD_TREE_H
 #define CATALOG_FORMAT_BUILD_TREE_H

@@ -1,7 +1,7 @@
-/* catalog/format/spool/strings.h - texts by their number: those that the cells of a workbook share.
+/* catalog/format/spool/strings.h - a table of strings indexed by number, for the shared strings of
+ * a workbook.
  *
- * Memory   about 5 MB and half a byte for each text; the texts are in a temporary file without a
- *          name.
+ * Memory   about 5 MB plus half a byte per string; the strings are in an unnamed temporary file.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_FORMAT_SPOOL_STRINGS_H

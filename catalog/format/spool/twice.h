@@ -1,7 +1,7 @@
-/* catalog/format/spool/twice.h - which texts come more than once.
+/* catalog/format/spool/twice.h - detects strings that occur more than once.
  *
- * Memory   8 bytes a text, in a table up to a quarter empty at best.  Two texts that share 63 bits
- *          of their hash count as one.
+ * Memory   8 bytes per string, in a table that is at least a quarter empty. Strings whose hashes
+ *          share 63 bits count as equal.
  */
 #ifndef CATALOG_FORMAT_SPOOL_TWICE_H
 #define CATALOG_FORMAT_SPOOL_TWICE_H

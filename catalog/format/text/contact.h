@@ -1,5 +1,6 @@
-/* catalog/format/text/contact.h - whom to ask, where somebody wrote name, e-mail address and
- * telephone into one text. */
+/* catalog/format/text/contact.h - splits a contact written as one text into name, email address and
+ * telephone number.
+ */
 #ifndef CATALOG_FORMAT_TEXT_CONTACT_H
 #define CATALOG_FORMAT_TEXT_CONTACT_H
 

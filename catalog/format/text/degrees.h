@@ -1,5 +1,4 @@
-/* catalog/format/text/degrees.h - coordinates in degrees, minutes and seconds, as maps and ships
- * write them. */
+/* catalog/format/text/degrees.h - parses coordinates in degrees, minutes and seconds. */
 #ifndef CATALOG_FORMAT_TEXT_DEGREES_H
 #define CATALOG_FORMAT_TEXT_DEGREES_H
 

@@ -1,5 +1,6 @@
-/* catalog/format/text/duration.h - the other end of an interval of which one end and the length are
- * known. */
+/* catalog/format/text/duration.h - computes the missing end of an interval from the other end and a
+ * duration.
+ */
 #ifndef CATALOG_FORMAT_TEXT_DURATION_H
 #define CATALOG_FORMAT_TEXT_DURATION_H
 

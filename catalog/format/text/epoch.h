@@ -1,4 +1,4 @@
-/* catalog/format/text/epoch.h - times as programs count them since 1970. */
+/* catalog/format/text/epoch.h - parses Unix timestamps. */
 #ifndef CATALOG_FORMAT_TEXT_EPOCH_H
 #define CATALOG_FORMAT_TEXT_EPOCH_H
 

@@ -1,4 +1,4 @@
-/* catalog/format/text/interval.h - intervals of time as text says them. */
+/* catalog/format/text/interval.h - parses time intervals written as text. */
 #ifndef CATALOG_FORMAT_TEXT_INTERVAL_H
 #define CATALOG_FORMAT_TEXT_INTERVAL_H
 

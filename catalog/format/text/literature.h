@@ -1,5 +1,6 @@
-/* catalog/format/text/literature.h - words for what repositories and libraries hold beside
- * datasets: papers, theses, programs. */
+/* catalog/format/text/literature.h - recognises resource types that are not datasets, such as
+ * papers, theses and software.
+ */
 #ifndef CATALOG_FORMAT_TEXT_LITERATURE_H
 #define CATALOG_FORMAT_TEXT_LITERATURE_H
 

@@ -1,4 +1,4 @@
-/* catalog/format/text/markdown.h - Markdown (CommonMark) as plain text. */
+/* catalog/format/text/markdown.h - converts Markdown (CommonMark) to plain text. */
 #ifndef CATALOG_FORMAT_TEXT_MARKDOWN_H
 #define CATALOG_FORMAT_TEXT_MARKDOWN_H
 

@@ -1,4 +1,6 @@
-/* catalog/format/text/phone.h - a telephone number amid a name and an e-mail address. */
+/* catalog/format/text/phone.h - finds a telephone number in a text that also has a name or an email
+ * address.
+ */
 #ifndef CATALOG_FORMAT_TEXT_PHONE_H
 #define CATALOG_FORMAT_TEXT_PHONE_H
 

@@ -1,4 +1,4 @@
-/* catalog/format/text/quarter.h - quarters and halves of a year, as statistics name them. */
+/* catalog/format/text/quarter.h - parses quarters and half-years as written in statistics. */
 #ifndef CATALOG_FORMAT_TEXT_QUARTER_H
 #define CATALOG_FORMAT_TEXT_QUARTER_H
 

@@ -1,6 +1,7 @@
-/* catalog/format/text/redirect.h - where a link leads that a program has put its own address
- * before: Google's documents, Outlook, mail filters.  What they add changes each time, and people
- * outside cannot follow all of them.  And where a DOI or a handle leads that stands alone. */
+/* catalog/format/text/redirect.h - resolves DOIs and handles to URLs, and removes the redirect
+ * wrappers that Google Docs, Outlook and mail filters put around links. These wrappers change on
+ * every export, and some work only inside the organisation.
+ */
 #ifndef CATALOG_FORMAT_TEXT_REDIRECT_H
 #define CATALOG_FORMAT_TEXT_REDIRECT_H
 

@@ -1,4 +1,6 @@
-/* catalog/format/text/relative.h - links that say where something is on one machine alone. */
+/* catalog/format/text/relative.h - recognises relative and local links, which other machines cannot
+ * follow.
+ */
 #ifndef CATALOG_FORMAT_TEXT_RELATIVE_H
 #define CATALOG_FORMAT_TEXT_RELATIVE_H
 

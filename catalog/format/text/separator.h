@@ -1,5 +1,6 @@
-/* catalog/format/text/separator.h - the signs between several values in one text, as all scripts
- * write them. */
+/* catalog/format/text/separator.h - recognises the characters that separate list items, in all
+ * scripts.
+ */
 #ifndef CATALOG_FORMAT_TEXT_SEPARATOR_H
 #define CATALOG_FORMAT_TEXT_SEPARATOR_H
 

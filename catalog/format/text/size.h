@@ -1,4 +1,4 @@
-/* catalog/format/text/size.h - sizes of files as people write them. */
+/* catalog/format/text/size.h - parses file sizes written as text. */
 #ifndef CATALOG_FORMAT_TEXT_SIZE_H
 #define CATALOG_FORMAT_TEXT_SIZE_H
 

@@ -1,4 +1,6 @@
-/* catalog/format/text/unwrap.h - text without the layout of the file that it stood in. */
+/* catalog/format/text/unwrap.h - removes the line wrapping and indentation that a text had in its
+ * file.
+ */
 #ifndef CATALOG_FORMAT_TEXT_UNWRAP_H
 #define CATALOG_FORMAT_TEXT_UNWRAP_H
 

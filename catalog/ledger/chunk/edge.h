@@ -1,8 +1,8 @@
-/* catalog/ledger/chunk/edge.h - what a chunk's proof says of the entries behind it.  Who has taken
- * a chunk and lacks the rest of the log can prove all that it holds with this, under the checkpoint
- * that the chunk was proven under.
+/* catalog/ledger/chunk/edge.h - the part of a chunk's proof that covers the entries after the
+ * chunk. With it, a node that lacks the rest of the log can still prove all its entries against the
+ * chunk's checkpoint.
  *
- * A plain value; it stays right as long as what the log held then stays.
+ * A plain value. It remains valid as long as those entries remain in the log.
  */
 #ifndef CATALOG_LEDGER_CHUNK_EDGE_H
 #define CATALOG_LEDGER_CHUNK_EDGE_H

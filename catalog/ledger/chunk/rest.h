@@ -1,10 +1,9 @@
-/* catalog/ledger/chunk/rest.h - the rest of a chunk, for whoever has its beginning from a link that
- * broke.
+/* catalog/ledger/chunk/rest.h - resumes a chunk transfer that a broken connection interrupted.
  *
- * Behind a thin line a chunk is half a minute on its way.  The sender makes it anew, which gives
- * the same bytes as long as it holds the same and has the same zstd, and sends what follows the
- * beginning.  On the wire: msgpack [SHA-256 of the beginning, the rest], so that whoever has
- * another beginning sees it.
+ * On a low-bandwidth connection a chunk can take half a minute. The sender builds the chunk again,
+ * which gives the same bytes if its log and its zstd version are unchanged, and sends only the
+ * remainder. The wire format is the MessagePack array [SHA-256 of the prefix, remainder], so a
+ * receiver can detect that its prefix differs.
  */
 #ifndef CATALOG_LEDGER_CHUNK_REST_H
 #define CATALOG_LEDGER_CHUNK_REST_H

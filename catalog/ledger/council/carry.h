@@ -1,17 +1,15 @@
-/* catalog/ledger/council/carry.h - a motion goes on behind an amendment that took its number,
- * unless the two contradict each other.
+/* catalog/ledger/council/carry.h - rebases a motion whose number another amendment has taken,
+ * unless the two conflict.
  *
- * An amendment names the one before it, and so do the signatures on it.  A motion whose number is
- * taken is therefore written anew for the next one: with the same changes and time, with the next
- * free index for who is admitted, and, where it rotates keys of the council, with the keys that the
- * others on it have by now.  Every node writes the same bytes, and the node of each
- * member that has voted for the motion votes for them again, so nobody has to do anything.  For
- * nodes that know nothing of this it is an amendment like any other.
+ * An amendment and its signatures refer to the previous amendment, so the motion must be rewritten
+ * for the next number. It keeps its changes and time. Admitted members get the next free indexes,
+ * and a rotation of council keys uses the other seats' current keys. Every node produces the same
+ * bytes, and the nodes of members that voted for the motion vote again automatically. Older nodes
+ * see an ordinary amendment.
  *
- * Two contradict each other if both change the profile, the council (a rotation of its keys alone
- * does not), the edition or the same member, if one does something that this version does not
- * understand, or if the motion would put a key on the council, or leave one there, that a rotation
- * has replaced.
+ * The two conflict if both change the profile, the council (other than by rotating keys), the
+ * edition or the same member; if either has a change that this version does not understand; or if
+ * the motion would add or keep a council key that a rotation has replaced.
  */
 #ifndef CATALOG_LEDGER_COUNCIL_CARRY_H
 #define CATALOG_LEDGER_COUNCIL_CARRY_H

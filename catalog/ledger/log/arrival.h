@@ -1,15 +1,15 @@
-/* catalog/ledger/log/arrival.h - when entries came to this node, and what has changed since.
+/* catalog/ledger/log/arrival.h - records when entries arrived at this node, for incremental
+ * harvesting.
  *
- * Whoever harvests asks "what changed since I last asked you".  When a member signed something does
- * not answer that: it may arrive days later.  So this node notes when each run of entries came, in
- * the order of their arrival.  A place in that order is given once, and stamps never go back: that
- * of a transaction is the clock's (catalog_store_use_clock()) or the one before, whichever is
- * later.
+ * Harvesters request the changes since their last visit. The signing time is unsuitable, because an
+ * entry can arrive days later, so each run of entries is recorded in order of arrival. Positions
+ * are never reused and timestamps never decrease: a transaction gets the later of the clock
+ * (catalog_store_use_clock()) and the previous timestamp.
  *
- * What came to a store of an earlier version has the time at which this one first opened it.
+ * Entries in a store from an earlier version get the time at which this version first opened it.
  *
- * A log that steps back to a line of the charter's (catalog/ledger/log/back) says nothing here:
- * what is current again is so under its old stamp.
+ * Rolling a log back to a cut-off (catalog/ledger/log/back.h) records nothing: a listing that
+ * becomes current again keeps its old timestamp.
  */
 #ifndef CATALOG_LEDGER_LOG_ARRIVAL_H
 #define CATALOG_LEDGER_LOG_ARRIVAL_H

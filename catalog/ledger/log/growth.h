@@ -1,8 +1,7 @@
-/* catalog/ledger/log/growth.h - how many listings a log had over time.
+/* catalog/ledger/log/growth.h - the number of listings in a log over time.
  *
- * Each batch of a log ends with a state entry that counts its listings.  Of days on which something
- * was published, a few from all along the log are looked up: their last batches tell how many
- * there were then.
+ * Every batch ends with a state entry that has this number. The module samples days with
+ * publications across the log and reads the last batch of each.
  */
 #ifndef CATALOG_LEDGER_LOG_GROWTH_H
 #define CATALOG_LEDGER_LOG_GROWTH_H

@@ -1,8 +1,8 @@
-/* catalog/ledger/publish/prefix.h - a member that publishes several sources gives their ids
- * prefixes; which ones its log has seen here, so that one source's run takes no other's listings
- * for missing.
+/* catalog/ledger/publish/prefix.h - records the id prefixes that a member has used on this node, so
+ * that publishing one source does not treat the listings of another as missing.
  *
- * An id belongs to the longest prefix that it begins with; else to the source without one.
+ * An id belongs to the source with the longest matching prefix, or else to the source without a
+ * prefix.
  */
 #ifndef CATALOG_LEDGER_PUBLISH_PREFIX_H
 #define CATALOG_LEDGER_PUBLISH_PREFIX_H

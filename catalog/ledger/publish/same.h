@@ -1,9 +1,8 @@
-/* catalog/ledger/publish/same.h - whether two listings say the same, whatever the order of what has
- * none.
+/* catalog/ledger/publish/same.h - compares two listings, ignoring insignificant order.
  *
- * A listing's lists are sets (keywords, themes, distributions, ...), and so is what RDF says: many
- * sources write them in another order each day.  Only coordinates, lists of lists and JSON-LD's
- * "@list" are in an order that says something.
+ * The lists of a listing (keywords, themes, distributions) and RDF statements are sets, and many
+ * sources export them in a different order each time. Order matters only in coordinates, nested
+ * lists and JSON-LD's "@list".
  */
 #ifndef CATALOG_LEDGER_PUBLISH_SAME_H
 #define CATALOG_LEDGER_PUBLISH_SAME_H

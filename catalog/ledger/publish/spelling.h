@@ -1,12 +1,12 @@
-/* catalog/ledger/publish/spelling.h - one spelling for texts that say the same, so that they
- * compare equal: what exporters write in another way from one day to the next.
+/* catalog/ledger/publish/spelling.h - canonicalises text for comparison, so that trivial
+ * differences between exports do not count as changes.
  *
- *   white space      "Rice  yield " and "Rice yield"; lines that end as on Windows
- *   characters       an accent of its own, as files from a Mac have, and the letter with it
- *   moments          2024-05-01T12:00:00Z and 2024-05-01T14:00:00.000+02:00
- *   URLs             https://Example.org:443 and https://example.org/, %c3 and %C3
+ *   white space  trailing and repeated spaces; Windows line ends
+ *   characters   decomposed accents (as written by macOS) and composed ones
+ *   timestamps   2024-05-01T12:00:00Z and 2024-05-01T14:00:00.000+02:00
+ *   URLs         https://Example.org:443 and https://example.org/; %c3 and %C3
  *
- * What is written is for comparing alone and never shown.
+ * The canonical form is never displayed.
  */
 #ifndef CATALOG_LEDGER_PUBLISH_SPELLING_H
 #define CATALOG_LEDGER_PUBLISH_SPELLING_H

@@ -1,5 +1,6 @@
-/* catalog/reader/core/dates.h - dates such as 03/04/2019 where no column of a table shows which
- * number is the day: all dates of the file together do. */
+/* catalog/reader/core/dates.h - decides the order of day and month in dates such as 03/04/2019 from
+ * all dates in a file, for formats without columns.
+ */
 #ifndef CATALOG_READER_CORE_DATES_H
 #define CATALOG_READER_CORE_DATES_H
 

@@ -1,12 +1,12 @@
-/* catalog/reader/core/encoding.h - in which encoding a file is, from its bytes.
+/* catalog/reader/core/encoding.h - detects the character encoding of a file.
  *
- * A mark at the beginning says it.  Without one, a file that is valid UTF-8 is UTF-8, whatever an
- * XML declaration says; else the declaration counts; else the encoding in which a header is one, or
- * the letters are those of one language: that of its other words, where few letters speak.  One
- * byte in a hundred may be no character: somebody pasted it.
+ * A byte order mark decides. Without one, valid UTF-8 is UTF-8, whatever an XML declaration states.
+ * Otherwise the declaration applies. The last resort is the encoding in which the header is
+ * recognised or the letters belong to one language; if there are few non-ASCII letters, that must
+ * be the language of the other words. One invalid byte in a hundred is tolerated as pasted text.
  *
- * Time     a file is read once, one that is not UTF-8 at least twice.
- * Memory   bounded, whatever the file's length.
+ * Time     one pass for UTF-8, at least two for other encodings.
+ * Memory   bounded, independent of the file's size.
  */
 #ifndef CATALOG_READER_CORE_ENCODING_H
 #define CATALOG_READER_CORE_ENCODING_H

@@ -1,7 +1,7 @@
-/* catalog/reader/core/files.h - what the files of one run share: each id is the first record's that
- * has it, whichever file that is in; and whether they are all pages of what they are pages of.
+/* catalog/reader/core/files.h - state shared by the files of one run: the ids used so far (the
+ * first record with an id keeps it), and whether all pages of a paged source are present.
  *
- * Memory   16 bytes for each listing, in tables up to a quarter empty: 18 to 21.
+ * Memory   18 to 21 bytes per listing.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_CORE_FILES_H

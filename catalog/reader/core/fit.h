@@ -1,5 +1,6 @@
-/* catalog/reader/core/fit.h - listings that are over the limit for what the model does not know, or
- * of which a text was cut. */
+/* catalog/reader/core/fit.h - handles listings whose unknown properties exceed the size limit, or
+ * whose text was truncated.
+ */
 #ifndef CATALOG_READER_CORE_FIT_H
 #define CATALOG_READER_CORE_FIT_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/core/front.h - what stands in front of XML and is no part of it, or no longer
- * true. */
+/* catalog/reader/core/front.h - skips text before an XML document that is not part of it or no
+ * longer applies.
+ */
 #ifndef CATALOG_READER_CORE_FRONT_H
 #define CATALOG_READER_CORE_FRONT_H
 

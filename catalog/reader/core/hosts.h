@@ -1,5 +1,6 @@
-/* catalog/reader/core/hosts.h - links that lack a host, "/datasets/wells", in whatever format:
- * --base says where they lie, and without it the report says how many there are. */
+/* catalog/reader/core/hosts.h - resolves links without a host, such as "/datasets/wells", against
+ * --base. Without that option they are counted for the report.
+ */
 #ifndef CATALOG_READER_CORE_HOSTS_H
 #define CATALOG_READER_CORE_HOSTS_H
 

@@ -1,11 +1,10 @@
-/* catalog/reader/core/letters.h - in which encoding a few words may be, by the letters that their
- * bytes are in it.
+/* catalog/reader/core/letters.h - scores candidate encodings of a short text by the letters that
+ * each produces.
  *
- * ICU's detector compares groups of three letters, so it needs a page of text: of titles of one to
- * three words in Cyrillic, Greek, Turkish, Czech or Chinese it takes nearly all for Latin-1.  A
- * catalogue saved by a spreadsheet may have one accent in all.  So the letters decide here: decoded
- * rightly, they are those of one language, and the common ones among them; decoded wrongly, they
- * are a mixture that no language has.
+ * ICU's detector compares trigrams and needs about a page of text. It reports Latin-1 for almost
+ * all titles of one to three words in Cyrillic, Greek, Turkish, Czech or Chinese, and a spreadsheet
+ * may have a single accented letter. The right encoding produces common letters of one language; a
+ * wrong one produces a mixture that no language uses.
  */
 #ifndef CATALOG_READER_CORE_LETTERS_H
 #define CATALOG_READER_CORE_LETTERS_H

@@ -1,4 +1,5 @@
-/* catalog/reader/core/place.h - gives each place of a listing the box by which searches find it.
+/* catalog/reader/core/place.h - computes the bounding box of each place in a listing, for spatial
+ * search.
  */
 #ifndef CATALOG_READER_CORE_PLACE_H
 #define CATALOG_READER_CORE_PLACE_H

@@ -1,7 +1,7 @@
-/* catalog/reader/core/projection.h - boxes in degrees of geometries in any reference system that
- * EPSG has a number for.
+/* catalog/reader/core/projection.h - converts geometries in any EPSG reference system to bounding
+ * boxes in degrees.
  *
- * Time     0.1 s for the first geometry in a projection, then some microseconds.
+ * Time     0.1 s for the first geometry in a projection, then a few microseconds.
  * Memory   the last CATALOG_READER_PROJECTION_COUNT projections.
  * Threads  none: one caller at a time.
  */

@@ -1,4 +1,4 @@
-/* catalog/reader/json/mend.h - JSON with the mistakes that programs and people make in it. */
+/* catalog/reader/json/mend.h - repairs common syntax errors in JSON. */
 #ifndef CATALOG_READER_JSON_MEND_H
 #define CATALOG_READER_JSON_MEND_H
 

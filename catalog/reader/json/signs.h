@@ -1,5 +1,6 @@
-/* catalog/reader/json/signs.h - which of the JSON formats a record is of, by what it has; and for
- * those that are not read, what to export instead. */
+/* catalog/reader/json/signs.h - detects the JSON format of a record from its members, and suggests
+ * an alternative for unsupported formats.
+ */
 #ifndef CATALOG_READER_JSON_SIGNS_H
 #define CATALOG_READER_JSON_SIGNS_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/json/unfold.h - rows that programs wrap up: names apart from lists of cells
- * (pandas, ERDDAP, Google Sheets), answers of SPARQL and of GraphQL. */
+/* catalog/reader/json/unfold.h - unwraps rows from JSON containers: separate column names and cell
+ * arrays (pandas, ERDDAP, Google Sheets), and SPARQL and GraphQL responses.
+ */
 #ifndef CATALOG_READER_JSON_UNFOLD_H
 #define CATALOG_READER_JSON_UNFOLD_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/rdf/loose.h - text in RDF/XML where none belongs: a stray sign between two
- * elements, the colours of a terminal.  A parser would refuse the whole file for it. */
+/* catalog/reader/rdf/loose.h - removes stray text between RDF/XML elements, such as terminal colour
+ * codes, for which the parser would reject the whole file.
+ */
 #ifndef CATALOG_READER_RDF_LOOSE_H
 #define CATALOG_READER_RDF_LOOSE_H
 

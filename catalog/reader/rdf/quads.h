@@ -1,5 +1,6 @@
-/* catalog/reader/rdf/quads.h - which graph a statement is in, as N-Quads and TriG say it: of a
- * catalogue the statements alone count. */
+/* catalog/reader/rdf/quads.h - removes the graph names from N-Quads and TriG, since only the
+ * statements are used.
+ */
 #ifndef CATALOG_READER_RDF_QUADS_H
 #define CATALOG_READER_RDF_QUADS_H
 

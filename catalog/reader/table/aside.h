@@ -1,4 +1,4 @@
-/* catalog/reader/table/aside.h - what people write into a table beside its datasets. */
+/* catalog/reader/table/aside.h - recognises notes, totals and other annotations in a table. */
 #ifndef CATALOG_READER_TABLE_ASIDE_H
 #define CATALOG_READER_TABLE_ASIDE_H
 

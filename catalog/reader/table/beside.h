@@ -1,5 +1,6 @@
-/* catalog/reader/table/beside.h - tables that stand side by side in one sheet, with an empty column
- * between them and the same word for the title. */
+/* catalog/reader/table/beside.h - detects tables placed side by side in one sheet, separated by an
+ * empty column and with the same title heading.
+ */
 #ifndef CATALOG_READER_TABLE_BESIDE_H
 #define CATALOG_READER_TABLE_BESIDE_H
 

@@ -1,8 +1,7 @@
-/* catalog/reader/table/cells.h - cuts the text of a CSV file (RFC 4180, with any delimiter and line
- * end) into the cells of its rows, a byte at a time.
+/* catalog/reader/table/cells.h - splits CSV text (RFC 4180, with any delimiter and line end) into
+ * rows and cells, one byte at a time.
  *
- * Memory  a row of at most CATALOG_READER_RECORD_BYTES_MAX; a longer one is followed to its end
- *         and not kept.
+ * Memory   one row of at most CATALOG_READER_RECORD_BYTES_MAX; a longer row is skipped.
  */
 #ifndef CATALOG_READER_TABLE_CELLS_H
 #define CATALOG_READER_TABLE_CELLS_H

@@ -1,5 +1,6 @@
-/* catalog/reader/table/columns.h - the columns of a table: which property each holds, and what only
- * its cells together show, as whether 03/04/2019 is in March or April. */
+/* catalog/reader/table/columns.h - the columns of a table: the property of each, and facts that
+ * need all its cells, such as the order of day and month.
+ */
 #ifndef CATALOG_READER_TABLE_COLUMNS_H
 #define CATALOG_READER_TABLE_COLUMNS_H
 

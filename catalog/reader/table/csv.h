@@ -1,4 +1,4 @@
-/* catalog/reader/table/csv.h - the rows of a CSV file, with the delimiter that it has. */
+/* catalog/reader/table/csv.h - reads the rows of a CSV file and detects its delimiter. */
 #ifndef CATALOG_READER_TABLE_CSV_H
 #define CATALOG_READER_TABLE_CSV_H
 

@@ -1,5 +1,4 @@
-/* catalog/reader/table/dataset.h - the rows of one dataset, made into a record in the terms of
- * data.json. */
+/* catalog/reader/table/dataset.h - combines the rows of one dataset into a data.json record. */
 #ifndef CATALOG_READER_TABLE_DATASET_H
 #define CATALOG_READER_TABLE_DATASET_H
 

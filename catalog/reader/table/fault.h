@@ -1,4 +1,4 @@
-/* catalog/reader/table/fault.h - why a row of a table cannot be read. */
+/* catalog/reader/table/fault.h - the reasons why a table row cannot be read. */
 #ifndef CATALOG_READER_TABLE_FAULT_H
 #define CATALOG_READER_TABLE_FAULT_H
 

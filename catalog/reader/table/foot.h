@@ -1,6 +1,6 @@
-/* catalog/reader/table/foot.h - where the notes below the datasets of a table begin: cells that
- * stand alone behind an empty row, or a legend, which has a cell for each sign and one for its
- * meaning. */
+/* catalog/reader/table/foot.h - finds the start of the notes below a table: single cells after an
+ * empty row, or a legend of symbols and their meanings.
+ */
 #ifndef CATALOG_READER_TABLE_FOOT_H
 #define CATALOG_READER_TABLE_FOOT_H
 

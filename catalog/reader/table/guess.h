@@ -1,5 +1,6 @@
-/* catalog/reader/table/guess.h - what a column holds whose name alone does not tell: the other
- * columns do, or its cells. */
+/* catalog/reader/table/guess.h - infers the property of a column with an ambiguous heading from its
+ * cells and the other columns.
+ */
 #ifndef CATALOG_READER_TABLE_GUESS_H
 #define CATALOG_READER_TABLE_GUESS_H
 

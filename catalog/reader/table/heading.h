@@ -1,5 +1,6 @@
-/* catalog/reader/table/heading.h - where a table begins: the row, or the column, that names the
- * properties. */
+/* catalog/reader/table/heading.h - finds the header of a table: the row or column that names the
+ * properties.
+ */
 #ifndef CATALOG_READER_TABLE_HEADING_H
 #define CATALOG_READER_TABLE_HEADING_H
 

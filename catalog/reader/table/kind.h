@@ -1,5 +1,6 @@
-/* catalog/reader/table/kind.h - rows below the header that are no datasets, told by where they
- * stand and by the rest of their table. */
+/* catalog/reader/table/kind.h - classifies rows below the header that are not datasets, by their
+ * position and the rest of the table.
+ */
 #ifndef CATALOG_READER_TABLE_KIND_H
 #define CATALOG_READER_TABLE_KIND_H
 

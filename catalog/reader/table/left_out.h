@@ -1,5 +1,6 @@
-/* catalog/reader/table/left_out.h - rows of one kind that are no datasets: how many were left out,
- * and the first of them, which the report names. */
+/* catalog/reader/table/left_out.h - counts skipped rows of one kind and keeps the first ones for
+ * the report.
+ */
 #ifndef CATALOG_READER_TABLE_LEFT_OUT_H
 #define CATALOG_READER_TABLE_LEFT_OUT_H
 

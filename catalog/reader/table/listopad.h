@@ -1,5 +1,6 @@
-/* catalog/reader/table/listopad.h - the month that is October in Croatian, and November in Polish
- * and Czech: the language of the header tells which. */
+/* catalog/reader/table/listopad.h - resolves the month "listopad" by the language of the header:
+ * October in Croatian, November in Polish and Czech.
+ */
 #ifndef CATALOG_READER_TABLE_LISTOPAD_H
 #define CATALOG_READER_TABLE_LISTOPAD_H
 

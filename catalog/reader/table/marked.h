@@ -1,6 +1,7 @@
-/* catalog/reader/table/marked.h - the words with which people say that something stays in the
- * house, wherever they write them: "DO NOT PUBLISH" as a remark, "(draft)" behind a title, "Not for
- * publication" above some rows or on a sheet. */
+/* catalog/reader/table/marked.h - recognises markers that withhold content from publication: "DO
+ * NOT PUBLISH" in a remark, "(draft)" after a title, "Not for publication" above rows or as a sheet
+ * name.
+ */
 #ifndef CATALOG_READER_TABLE_MARKED_H
 #define CATALOG_READER_TABLE_MARKED_H
 

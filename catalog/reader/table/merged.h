@@ -1,5 +1,6 @@
-/* catalog/reader/table/merged.h - cells that were merged before the table was saved as CSV: the
- * theme or the office stands in the first of several rows, and holds for all of them. */
+/* catalog/reader/table/merged.h - fills in cells that were merged before the table was saved as
+ * CSV, where a theme or office appears only in the first row of a group.
+ */
 #ifndef CATALOG_READER_TABLE_MERGED_H
 #define CATALOG_READER_TABLE_MERGED_H
 

@@ -1,4 +1,4 @@
-/* catalog/reader/table/notes.h - what the report says of a column. */
+/* catalog/reader/table/notes.h - the report's notes about a column. */
 #ifndef CATALOG_READER_TABLE_NOTES_H
 #define CATALOG_READER_TABLE_NOTES_H
 

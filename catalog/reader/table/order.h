@@ -1,5 +1,6 @@
-/* catalog/reader/table/order.h - whether 03/04/2019 is in March or April: what the dates of a
- * column show together, and where they show nothing, those of the other columns. */
+/* catalog/reader/table/order.h - decides the order of day and month in dates such as 03/04/2019
+ * from the whole column or, failing that, from the other columns.
+ */
 #ifndef CATALOG_READER_TABLE_ORDER_H
 #define CATALOG_READER_TABLE_ORDER_H
 

@@ -1,8 +1,8 @@
-/* catalog/reader/table/put.h - puts what a cell says where it belongs in a dataset that is being
- * made: how several values stand in one cell, and which file each is of.  Nobody but
- * catalog/reader/table/dataset includes this.
+/* catalog/reader/table/put.h - private to dataset.c: stores the values of a cell in the dataset
+ * being built, splitting lists and assigning values to files.
  *
- * What fails is noted in the dataset's error, and nothing is put after that. */
+ * A failure is recorded in the dataset's error, and later calls do nothing.
+ */
 #ifndef CATALOG_READER_TABLE_PUT_H
 #define CATALOG_READER_TABLE_PUT_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/table/reading.h - what is known of a table while it is read, shared by table,
- * kind and rules.  Nobody else includes this. */
+/* catalog/reader/table/reading.h - private to table.c, kind.c and rules.c: the state of a table
+ * being read.
+ */
 #ifndef CATALOG_READER_TABLE_READING_H
 #define CATALOG_READER_TABLE_READING_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/table/register.h - tables that are data: lists of people, offices or places, whose
- * "name" is no title of a dataset. */
+/* catalog/reader/table/register.h - recognises data tables, such as lists of people, offices or
+ * places, whose "name" column is not a dataset title.
+ */
 #ifndef CATALOG_READER_TABLE_REGISTER_H
 #define CATALOG_READER_TABLE_REGISTER_H
 

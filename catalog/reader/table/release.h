@@ -1,5 +1,6 @@
-/* catalog/reader/table/release.h - columns in which an institution's own inventory says that a row
- * is not for the public: "Publish (yes/no)", "Vertraulich", "Estado". */
+/* catalog/reader/table/release.h - recognises columns that state whether a row may be published:
+ * "Publish (yes/no)", "Vertraulich", "Estado".
+ */
 #ifndef CATALOG_READER_TABLE_RELEASE_H
 #define CATALOG_READER_TABLE_RELEASE_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/table/resources.h - tables that list the files of many datasets, as portals export
- * them: "dataset.title" is the dataset's title, and "title" beside it the file's. */
+/* catalog/reader/table/resources.h - handles portal exports with one row per file, where
+ * "dataset.title" is the dataset's title and "title" is the file's.
+ */
 #ifndef CATALOG_READER_TABLE_RESOURCES_H
 #define CATALOG_READER_TABLE_RESOURCES_H
 

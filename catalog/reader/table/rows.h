@@ -1,5 +1,6 @@
-/* catalog/reader/table/rows.h - the seam between the files that hold tables and what a table means:
- * rows of cells, one by one. */
+/* catalog/reader/table/rows.h - the interface between table file formats and table interpretation:
+ * a sequence of rows of cells.
+ */
 #ifndef CATALOG_READER_TABLE_ROWS_H
 #define CATALOG_READER_TABLE_ROWS_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/table/section.h - headings that keep the rows below them in the house: "Not for
- * publication", alone in a row. */
+/* catalog/reader/table/section.h - recognises section headings that withhold the rows below them,
+ * such as "Not for publication" alone in a row.
+ */
 #ifndef CATALOG_READER_TABLE_SECTION_H
 #define CATALOG_READER_TABLE_SECTION_H
 

@@ -1,8 +1,7 @@
-/* catalog/reader/table/table.h - a table as people lay it out, made into listings: rows of cells
- * in, whatever file they were in.
+/* catalog/reader/table/table.h - converts the rows of a table, from any file format, into listings.
  *
- * Above the header there may be titles and notes, between the rows empty ones, and below them a row
- * of totals, or another table.  Several rows may tell the files of one dataset.
+ * There may be titles and notes above the header, empty rows in the data, and totals or another
+ * table below it. Several rows may describe the files of one dataset.
  */
 #ifndef CATALOG_READER_TABLE_TABLE_H
 #define CATALOG_READER_TABLE_TABLE_H

@@ -1,7 +1,7 @@
-/* catalog/reader/table/turned.h - a table on its side: the names of properties stand below one
- * another, and each column beside them is a dataset.  Forms for metadata look so.
+/* catalog/reader/table/turned.h - reads a transposed table, as used in metadata forms: property
+ * names in the first column and one dataset in each further column.
  *
- * Memory  the whole table, which is small: 500 rows and 8 MiB at most.
+ * Memory   the whole table, at most 500 rows and 8 MiB.
  */
 #ifndef CATALOG_READER_TABLE_TURNED_H
 #define CATALOG_READER_TABLE_TURNED_H

@@ -1,5 +1,6 @@
-/* catalog/reader/table/values.h - the values in a cell: where each ends, what the program that
- * wrote the cell put around it, and what it is. */
+/* catalog/reader/table/values.h - splits a cell into values, removes the quoting that the exporting
+ * program added, and classifies each value.
+ */
 #ifndef CATALOG_READER_TABLE_VALUES_H
 #define CATALOG_READER_TABLE_VALUES_H
 

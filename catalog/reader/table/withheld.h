@@ -1,5 +1,6 @@
-/* catalog/reader/table/withheld.h - whether a row is for the public: what it answers where a column
- * asks so, and what people write wherever there is room ("DO NOT PUBLISH"). */
+/* catalog/reader/table/withheld.h - decides whether a row is withheld from publication, by its
+ * release column and by markers such as "DO NOT PUBLISH".
+ */
 #ifndef CATALOG_READER_TABLE_WITHHELD_H
 #define CATALOG_READER_TABLE_WITHHELD_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/table/words.h - what a column holds by the words in its header, where nobody knows
- * the header as a whole: "Date of last release", "Opis zasobu". */
+/* catalog/reader/table/words.h - infers the property of an unknown heading from its words: "Date of
+ * last release", "Opis zasobu".
+ */
 #ifndef CATALOG_READER_TABLE_WORDS_H
 #define CATALOG_READER_TABLE_WORDS_H
 

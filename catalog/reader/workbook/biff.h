@@ -1,8 +1,8 @@
-/* catalog/reader/workbook/biff.h - the records of an .xls workbook, one after the other, and the
- * values in them.
+/* catalog/reader/workbook/biff.h - reads the BIFF records of an .xls workbook and the values in
+ * them.
  *
- * A value that is too long for its record goes on in the next; whoever takes it need not know. What
- * is asked for behind the last byte is 0, and is_cut says so.
+ * Values that continue in the next record are joined transparently. Reading past the end returns 0
+ * and sets is_cut.
  */
 #ifndef CATALOG_READER_WORKBOOK_BIFF_H
 #define CATALOG_READER_WORKBOOK_BIFF_H

@@ -1,5 +1,6 @@
-/* catalog/reader/workbook/cell.h - what a number in a workbook's cell means by the cell's format: a
- * date, a time, or a number with leading zeros. */
+/* catalog/reader/workbook/cell.h - interprets a numeric cell by its format: a date, a time, or a
+ * number with leading zeros.
+ */
 #ifndef CATALOG_READER_WORKBOOK_CELL_H
 #define CATALOG_READER_WORKBOOK_CELL_H
 

@@ -1,7 +1,7 @@
-/* catalog/reader/workbook/compound.h - the streams of an OLE2 file ([MS-CFB]), which is a small
- * file system in itself: Office had its documents in such until 2007.
+/* catalog/reader/workbook/compound.h - reads the streams of an OLE2 compound file ([MS-CFB]), the
+ * container of Office documents before 2007.
  *
- * Memory   4 bytes for each sector of the file, which are mostly of 512 bytes.
+ * Memory   4 bytes per sector; a sector usually has 512 bytes.
  */
 #ifndef CATALOG_READER_WORKBOOK_COMPOUND_H
 #define CATALOG_READER_WORKBOOK_COMPOUND_H

@@ -1,4 +1,4 @@
-/* catalog/reader/workbook/docx.h - the tables of a text document as Word has it: .docx. */
+/* catalog/reader/workbook/docx.h - reads the tables of a Word document (.docx). */
 #ifndef CATALOG_READER_WORKBOOK_DOCX_H
 #define CATALOG_READER_WORKBOOK_DOCX_H
 

@@ -1,4 +1,4 @@
-/* catalog/reader/workbook/ods.h - workbooks as OpenDocument has them: .ods. */
+/* catalog/reader/workbook/ods.h - reads OpenDocument spreadsheets (.ods). */
 #ifndef CATALOG_READER_WORKBOOK_ODS_H
 #define CATALOG_READER_WORKBOOK_ODS_H
 

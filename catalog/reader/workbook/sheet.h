@@ -1,11 +1,12 @@
-/* catalog/reader/workbook/sheet.h - the rows of a workbook's sheet: written once, cell by cell,
- * then read as a table.
+/* catalog/reader/workbook/sheet.h - buffers a sheet: it is written once, cell by cell, and then
+ * read as a table.
  *
- * What is only said behind the rows, as which cells are merged and where links lead, counts for
- * them all the same: a merged cell's value is that of each row that it covers.
- * Memory   one row, 16 bytes for each merged cell, and for links that of a
- * catalog/format/spool/spool; the rest is in a temporary file without a name. Threads  none: one
- * caller at a time.
+ * Merged ranges and hyperlinks, which files declare after the rows, still apply. Every row of a
+ * merged range gets its value.
+ *
+ * Memory   one row, 16 bytes per merged range, and a spool for links
+ *          (catalog/format/spool/spool.h). The rest is in an unnamed temporary file.
+ * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_WORKBOOK_SHEET_H
 #define CATALOG_READER_WORKBOOK_SHEET_H

@@ -1,8 +1,7 @@
-/* catalog/reader/workbook/workbook.h - spreadsheets: which file is one, and which of its sheets is
- * read.
+/* catalog/reader/workbook/workbook.h - detects spreadsheet files and selects the sheets to read.
  *
- * catalog/reader/workbook/xlsx.c, xls.c, ods.c and xml2003.c know what the formats say of a sheet;
- * here and in catalog/reader/workbook/sheet.c is what they have in common.
+ * The formats are parsed by xlsx.c, xls.c, ods.c and xml2003.c; this module and sheet.c have the
+ * common code.
  */
 #ifndef CATALOG_READER_WORKBOOK_WORKBOOK_H
 #define CATALOG_READER_WORKBOOK_WORKBOOK_H

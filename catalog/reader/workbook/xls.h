@@ -1,4 +1,4 @@
-/* catalog/reader/workbook/xls.h - workbooks as Excel 5 to 2003 wrote them ([MS-XLS]): .xls. */
+/* catalog/reader/workbook/xls.h - reads Excel 5 to 2003 workbooks (.xls, [MS-XLS]). */
 #ifndef CATALOG_READER_WORKBOOK_XLS_H
 #define CATALOG_READER_WORKBOOK_XLS_H
 

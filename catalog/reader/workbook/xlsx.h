@@ -1,4 +1,6 @@
-/* catalog/reader/workbook/xlsx.h - workbooks as ISO/IEC 29500 has them: .xlsx and .xlsm. */
+/* catalog/reader/workbook/xlsx.h - reads Office Open XML workbooks (.xlsx and .xlsm, ISO/IEC
+ * 29500).
+ */
 #ifndef CATALOG_READER_WORKBOOK_XLSX_H
 #define CATALOG_READER_WORKBOOK_XLSX_H
 

@@ -1,4 +1,4 @@
-/* catalog/reader/workbook/xlsx_formats.h - the formats that the cells of an .xlsx file name. */
+/* catalog/reader/workbook/xlsx_formats.h - reads the cell formats of an .xlsx file. */
 #ifndef CATALOG_READER_WORKBOOK_XLSX_FORMATS_H
 #define CATALOG_READER_WORKBOOK_XLSX_FORMATS_H
 

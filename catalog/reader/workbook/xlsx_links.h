@@ -1,5 +1,5 @@
-/* catalog/reader/workbook/xlsx_links.h - where in an .xlsx file, or outside, the parts lie that a
- * part uses.
+/* catalog/reader/workbook/xlsx_links.h - reads the relationships of an .xlsx part, which locate
+ * other parts and external links.
  */
 #ifndef CATALOG_READER_WORKBOOK_XLSX_LINKS_H
 #define CATALOG_READER_WORKBOOK_XLSX_LINKS_H

@@ -1,4 +1,4 @@
-/* catalog/reader/workbook/xlsx_strings.h - the texts that the cells of an .xlsx file share. */
+/* catalog/reader/workbook/xlsx_strings.h - reads the shared strings of an .xlsx file. */
 #ifndef CATALOG_READER_WORKBOOK_XLSX_STRINGS_H
 #define CATALOG_READER_WORKBOOK_XLSX_STRINGS_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/workbook/xml2003.h - workbooks in XML, as Excel 2002 and 2003 saved them and many
- * programs still write what they call an export to Excel. */
+/* catalog/reader/workbook/xml2003.h - reads the XML spreadsheets of Excel 2002 and 2003, which many
+ * programs still write as their Excel export.
+ */
 #ifndef CATALOG_READER_WORKBOOK_XML2003_H
 #define CATALOG_READER_WORKBOOK_XML2003_H
 

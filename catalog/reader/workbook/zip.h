@@ -1,10 +1,10 @@
-/* catalog/reader/workbook/zip.h - the parts of a ZIP file, and XML in them: what a workbook is made
- * of.
+/* catalog/reader/workbook/zip.h - reads the members of a ZIP file, and the XML in them, for
+ * workbooks.
  *
- * Limits   parts that unpack to more than CATALOG_READER_ZIP_FREE_BYTES must not be more than
- *          CATALOG_READER_ZIP_GROWTH_MAX times as long as the whole file: else it is a
- *          decompression bomb.  A DOCTYPE, which no workbook has, is refused.
- * Memory   some 200 KB while a part is read, however long it is.
+ * Limits   a member larger than CATALOG_READER_ZIP_FREE_BYTES is rejected as a decompression bomb
+ *          if it exceeds CATALOG_READER_ZIP_GROWTH_MAX times the size of the file. A DOCTYPE is
+ *          rejected; no workbook has one.
+ * Memory   about 200 KB while a member is read, whatever its size.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_WORKBOOK_ZIP_H

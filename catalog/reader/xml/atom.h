@@ -1,5 +1,6 @@
-/* catalog/reader/xml/atom.h - datasets of an INSPIRE download service, which are the entries of an
- * Atom feed.  Entries of other feeds may be anything, news among them, and are none. */
+/* catalog/reader/xml/atom.h - imports the entries of an INSPIRE download service's Atom feed.
+ * Entries of other feeds are not treated as datasets.
+ */
 #ifndef CATALOG_READER_XML_ATOM_H
 #define CATALOG_READER_XML_ATOM_H
 

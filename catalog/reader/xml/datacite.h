@@ -1,4 +1,6 @@
-/* catalog/reader/xml/datacite.h - a resource in the terms of DataCite's metadata schema 2 to 4. */
+/* catalog/reader/xml/datacite.h - imports a resource of the DataCite metadata schema, versions 2 to
+ * 4.
+ */
 #ifndef CATALOG_READER_XML_DATACITE_H
 #define CATALOG_READER_XML_DATACITE_H
 

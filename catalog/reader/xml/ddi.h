@@ -1,4 +1,4 @@
-/* catalog/reader/xml/ddi.h - a study in the terms of DDI Codebook 1 and 2. */
+/* catalog/reader/xml/ddi.h - imports a study of DDI Codebook 1 or 2. */
 #ifndef CATALOG_READER_XML_DDI_H
 #define CATALOG_READER_XML_DDI_H
 

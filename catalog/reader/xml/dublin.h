@@ -1,5 +1,6 @@
-/* catalog/reader/xml/dublin.h - a record in the terms of the Dublin Core, as OAI-PMH (oai_dc) and
- * CSW (csw:Record) have it. */
+/* catalog/reader/xml/dublin.h - imports a Dublin Core record from OAI-PMH (oai_dc) or CSW
+ * (csw:Record).
+ */
 #ifndef CATALOG_READER_XML_DUBLIN_H
 #define CATALOG_READER_XML_DUBLIN_H
 

@@ -1,13 +1,13 @@
-/* catalog/reader/xml/elements.h - the elements of an XML file: looked at one after the other, or
- * taken whole, as values.
+/* catalog/reader/xml/elements.h - iterates over the elements of an XML file, or reads a whole
+ * element as a value.
  *
- * An element that comes whole is text if it holds text alone, else a map of its attributes and
- * children by their names without prefix; children of one name are a list.  Text beside attributes
- * is "@value"; xml:lang is "@language", xlink:href "@id", other attributes with a prefix are left
- * out.  Markup within text (<p>, <emph>) becomes lines.  What is empty is left out.
+ * An element with only text becomes a string. Any other becomes a map of its attributes and
+ * children, keyed by local name, with a list for repeated children. Text next to attributes is
+ * "@value", xml:lang is "@language" and xlink:href is "@id"; other prefixed attributes are dropped.
+ * Inline markup (<p>, <emph>) becomes line breaks. Empty elements are dropped.
  *
- * Memory   one element that comes whole, at most CATALOG_READER_RECORD_BYTES_MAX with 64 bytes for
- *          each element in it.
+ * Memory   one whole element, at most CATALOG_READER_RECORD_BYTES_MAX, counting 64 bytes for each
+ *          element in it.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_XML_ELEMENTS_H

@@ -1,5 +1,6 @@
-/* catalog/reader/xml/eml.h - Ecological Metadata Language 2: observatories, marine institutes,
- * everybody who publishes to GBIF or OBIS. */
+/* catalog/reader/xml/eml.h - imports Ecological Metadata Language 2, which publishers to GBIF and
+ * OBIS use.
+ */
 #ifndef CATALOG_READER_XML_EML_H
 #define CATALOG_READER_XML_EML_H
 

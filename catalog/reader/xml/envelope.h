@@ -1,5 +1,6 @@
-/* catalog/reader/xml/envelope.h - whether an XML file is RDF or metadata of another kind, which
- * catalog_reader_envelope_read() reads (catalog/reader/core/format.h). */
+/* catalog/reader/xml/envelope.h - detects whether an XML file is RDF or other metadata.
+ * catalog_reader_envelope_read() (catalog/reader/core/format.h) reads the latter.
+ */
 #ifndef CATALOG_READER_XML_ENVELOPE_H
 #define CATALOG_READER_XML_ENVELOPE_H
 

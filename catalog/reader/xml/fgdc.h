@@ -1,5 +1,6 @@
-/* catalog/reader/xml/fgdc.h - the Content Standard for Digital Geospatial Metadata (CSDGM) of the
- * Federal Geographic Data Committee: counties, states and universities of the United States. */
+/* catalog/reader/xml/fgdc.h - imports the FGDC Content Standard for Digital Geospatial Metadata
+ * (CSDGM), which is common in the United States.
+ */
 #ifndef CATALOG_READER_XML_FGDC_H
 #define CATALOG_READER_XML_FGDC_H
 

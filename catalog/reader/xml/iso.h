@@ -1,4 +1,4 @@
-/* catalog/reader/xml/iso.h - a dataset in the terms of ISO 19139 or ISO 19115-3. */
+/* catalog/reader/xml/iso.h - imports a dataset of ISO 19139 or ISO 19115-3. */
 #ifndef CATALOG_READER_XML_ISO_H
 #define CATALOG_READER_XML_ISO_H
 

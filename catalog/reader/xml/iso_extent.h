@@ -1,4 +1,6 @@
-/* catalog/reader/xml/iso_extent.h - where and when, as ISO 19139 and 19115-3 say it. */
+/* catalog/reader/xml/iso_extent.h - imports the spatial and temporal extent of an ISO 19139 or
+ * 19115-3 record.
+ */
 #ifndef CATALOG_READER_XML_ISO_EXTENT_H
 #define CATALOG_READER_XML_ISO_EXTENT_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/xml/iso_online.h - where ISO 19139 and 19115-3 say that the data are: links with a
- * protocol and a function, formats, sizes. */
+/* catalog/reader/xml/iso_online.h - imports the online resources of an ISO 19139 or 19115-3 record:
+ * links with protocol and function, formats and sizes.
+ */
 #ifndef CATALOG_READER_XML_ISO_ONLINE_H
 #define CATALOG_READER_XML_ISO_ONLINE_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/xml/iso_party.h - who a record of ISO 19139 or 19115-3 names: publisher, creators,
- * contacts, by their roles. */
+/* catalog/reader/xml/iso_party.h - imports the publisher, creators and contacts of an ISO 19139 or
+ * 19115-3 record by their roles.
+ */
 #ifndef CATALOG_READER_XML_ISO_PARTY_H
 #define CATALOG_READER_XML_ISO_PARTY_H
 

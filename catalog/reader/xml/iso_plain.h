@@ -1,8 +1,7 @@
-/* catalog/reader/xml/iso_plain.h - a record of ISO 19139 or 19115-3 without its types.
+/* catalog/reader/xml/iso_plain.h - removes the type elements from an ISO 19139 or 19115-3 record.
  *
- * In these formats a property holds an element that is called as its type, and that holds the next
- * properties: citation, CI_Citation, title, CharacterString.  Without the types both formats are
- * nearly one, and a path is citation/title.
+ * These formats alternate properties and types: citation, CI_Citation, title, CharacterString.
+ * Without the types the two formats are almost identical, and that path is citation/title.
  */
 #ifndef CATALOG_READER_XML_ISO_PLAIN_H
 #define CATALOG_READER_XML_ISO_PLAIN_H

@@ -1,5 +1,6 @@
-/* catalog/reader/xml/layers.h - the layers of a map server, as its answer to GetCapabilities lists
- * them: WMS 1.3 and WFS.  Each is a dataset, whose link is the service. */
+/* catalog/reader/xml/layers.h - imports the layers in a GetCapabilities response of WMS 1.3 or WFS.
+ * Each layer becomes a dataset that links to the service.
+ */
 #ifndef CATALOG_READER_XML_LAYERS_H
 #define CATALOG_READER_XML_LAYERS_H
 

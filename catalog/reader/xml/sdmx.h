@@ -1,5 +1,6 @@
-/* catalog/reader/xml/sdmx.h - the dataflows of a statistics office, as SDMX-ML 2 and 3 describe
- * them: each is a dataset. */
+/* catalog/reader/xml/sdmx.h - imports the dataflows of SDMX-ML 2 and 3. Each dataflow becomes a
+ * dataset.
+ */
 #ifndef CATALOG_READER_XML_SDMX_H
 #define CATALOG_READER_XML_SDMX_H
 

@@ -1,5 +1,4 @@
-/* catalog/reader/xml/unread.h - formats in XML that are not read, by name, and what to give
- * instead. */
+/* catalog/reader/xml/unread.h - recognises unsupported XML formats and suggests an alternative. */
 #ifndef CATALOG_READER_XML_UNREAD_H
 #define CATALOG_READER_XML_UNREAD_H
 

@@ -1,4 +1,4 @@
-/* catalog/search/index/columns_encode.h - the documents of a window as the bytes of its columns. */
+/* catalog/search/index/columns_encode.h - encodes the column values of one window of documents. */
 #ifndef CATALOG_SEARCH_INDEX_COLUMNS_ENCODE_H
 #define CATALOG_SEARCH_INDEX_COLUMNS_ENCODE_H
 

@@ -1,14 +1,13 @@
-/* catalog/search/index/facets.h - the one table of what listings are filtered and counted by.
+/* catalog/search/index/facets.h - the table of facets, by which listings are filtered and counted.
  *
- * The control socket, HTTP and its description, the page, the command and its completion are made
- * of it.  A new facet is a row here, and a value for it in catalog_index_facet_values(); a node
- * indexes what it has anew by itself then.
+ * The control socket, the HTTP API and its description, the pages, the command line and its
+ * completion are all generated from it. To add a facet, add a row here and its values in
+ * catalog_index_facet_values(); nodes then rebuild their index automatically.
  *
  *   FACET(number on disk, ID, name, title on the page, VALUE in a command's help, choices, help)
  *
- * The order is that in which people see them.  A number is never used again for something else: 11
- * and 12 are facets without a name (catalog/search/index/facet.h).  choices are separated by
- * spaces; NULL: any text.
+ * Rows are in display order. Numbers are never reused: 11 and 12 are unnamed facets
+ * (catalog/search/index/facet.h). Choices are separated by spaces; NULL allows any text.
  */
 #ifndef CATALOG_SEARCH_INDEX_FACETS_H
 #define CATALOG_SEARCH_INDEX_FACETS_H

@@ -1,5 +1,7 @@
-/* catalog/search/index/index.h - the search index, in the same store as the entries.  What it finds
- * is current; what came in a large load is in it a while later (catalog/search/index/later). */
+/* catalog/search/index/index.h - the search index, kept in the same store as the entries. Results
+ * are always current listings. After a bulk load, indexing is deferred
+ * (catalog/search/index/later.h).
+ */
 #ifndef CATALOG_SEARCH_INDEX_INDEX_H
 #define CATALOG_SEARCH_INDEX_INDEX_H
 

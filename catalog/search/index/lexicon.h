@@ -1,11 +1,10 @@
-/* catalog/search/index/lexicon.h - the words of the index in memory, so that whoever looks for one
- * that is nearly another need not read the dictionary with all its terms, which takes ten times as
- * long as the search.  Parts of the index (segments) never change: the words of each are read once,
- * when first asked for.
+/* catalog/search/index/lexicon.h - an in-memory list of the indexed words, for spelling correction.
+ * Scanning the term dictionary instead would take ten times as long as the search. Segments are
+ * immutable, so each is read once, at first use.
  *
- * Limits  the words among the first CATALOG_INDEX_LEXICON_TERMS_MAX terms, newest segments first:
- *         2 MB or so.
- * Threads any: one goes through it while others wait.
+ * Limits   the words among the first CATALOG_INDEX_LEXICON_TERMS_MAX terms, newest segments first:
+ *          about 2 MB.
+ * Threads  any; callers are serialised.
  */
 #ifndef CATALOG_SEARCH_INDEX_LEXICON_H
 #define CATALOG_SEARCH_INDEX_LEXICON_H

@@ -1,9 +1,9 @@
-/* catalog/search/index/origin.h - what the words of the search index were made with.
+/* catalog/search/index/origin.h - records the library and vocabulary versions with which the index
+ * was built.
  *
- * Another version of ICU divides and folds text otherwise, another Snowball has other stems, and
- * another fedcat other names for themes and licences.  Words of one version are then not found by
- * the other, so the index says which it is of (INDEX `origin`), and is made anew when that is not
- * this process's own.
+ * Another version of ICU segments and folds text differently, another Snowball has different stems,
+ * and another fedcat has different theme and licence names. The index stores its versions under the
+ * key `origin` and is rebuilt when they differ from those of the process.
  */
 #ifndef CATALOG_SEARCH_INDEX_ORIGIN_H
 #define CATALOG_SEARCH_INDEX_ORIGIN_H

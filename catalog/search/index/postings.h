@@ -1,7 +1,7 @@
-/* catalog/search/index/postings.h - the terms of a handful of listings, and which of them have
- * each: noted listing by listing, read in the order of the terms.
+/* catalog/search/index/postings.h - collects the postings of a small set of listings: added by
+ * listing, read in term order.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_INDEX_POSTINGS_H
 #define CATALOG_SEARCH_INDEX_POSTINGS_H

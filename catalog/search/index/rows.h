@@ -1,5 +1,5 @@
-/* catalog/search/index/rows.h - what columns have of a document, copied to a window of another
- * segment. */
+/* catalog/search/index/rows.h - copies a document's column values into a window of another segment.
+ */
 #ifndef CATALOG_SEARCH_INDEX_ROWS_H
 #define CATALOG_SEARCH_INDEX_ROWS_H
 

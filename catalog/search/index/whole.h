@@ -1,6 +1,7 @@
-/* catalog/search/index/whole.h - what is typed as a whole and stands in the index as one term,
- * beside its words: titles, so that who types all of one finds that listing first, and names:
- * identifiers and addresses, in whatever form they are pasted. */
+/* catalog/search/index/whole.h - indexes whole titles, identifiers and URLs as single terms, in
+ * addition to their words. A query for a complete title then ranks that listing first, and an
+ * identifier is found in whatever form it is pasted.
+ */
 #ifndef CATALOG_SEARCH_INDEX_WHOLE_H
 #define CATALOG_SEARCH_INDEX_WHOLE_H
 

@@ -1,5 +1,6 @@
-/* catalog/search/lists/little.h - numbers in the values of the search index: the lowest byte first,
- * wherever they lie. */
+/* catalog/search/lists/little.h - reads and writes unaligned little-endian integers in the search
+ * index.
+ */
 #ifndef CATALOG_SEARCH_LISTS_LITTLE_H
 #define CATALOG_SEARCH_LISTS_LITTLE_H
 

@@ -1,6 +1,7 @@
-/* catalog/search/lists/page.h - a page of a segment's dictionary: terms in order, each with its
- * list or where that is.  An entry shares the beginning of the term before, but for one now and
- * then, at which whoever looks for a term can begin.  docs/formats.md describes the bytes. */
+/* catalog/search/lists/page.h - a page of a segment's term dictionary: sorted terms, each with its
+ * posting list or a reference to it. Terms are prefix-compressed, with restart points at which a
+ * lookup can begin. docs/formats.md has the format.
+ */
 #ifndef CATALOG_SEARCH_LISTS_PAGE_H
 #define CATALOG_SEARCH_LISTS_PAGE_H
 

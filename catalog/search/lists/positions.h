@@ -1,10 +1,9 @@
-/* catalog/search/lists/positions.h - where a word stands in each listing that has it: what phrases
- * ask for.
+/* catalog/search/lists/positions.h - word positions within listings, for phrase queries.
  *
- * Of each listing there is a byte, its head: the position itself, if it is the only one and less
- * than CATALOG_INDEX_POSITIONS_SEVERAL; that and how many there are, which follow in the tail, a
- * byte each; or CATALOG_INDEX_POSITIONS_ANY: then the tail is its own length and the gaps between
- * them, as varints.  Of a block of postings come all heads, then all tails.
+ * Each listing has one head byte. A value below CATALOG_INDEX_POSITIONS_SEVERAL is the only
+ * position. That constant plus a count means that the positions follow in the tail, one byte each.
+ * CATALOG_INDEX_POSITIONS_ANY means that the tail has its own length and then the gaps between
+ * positions, as varints. A block of postings stores all heads, then all tails.
  */
 #ifndef CATALOG_SEARCH_LISTS_POSITIONS_H
 #define CATALOG_SEARCH_LISTS_POSITIONS_H

@@ -1,5 +1,5 @@
-/* catalog/search/query/aside.h - filters that are set aside: a facet that is filtered by is counted
- * as if it were not, in the same run that finds what meets all filters.
+/* catalog/search/query/aside.h - counts a filtered facet as if its own filter were absent, in the
+ * same pass that finds the results.
  */
 #ifndef CATALOG_SEARCH_QUERY_ASIDE_H
 #define CATALOG_SEARCH_QUERY_ASIDE_H

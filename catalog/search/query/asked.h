@@ -1,5 +1,6 @@
-/* catalog/search/query/asked.h - the language that a question is in, where neither the asker nor
- * its small words say: that of the listings that have its words. */
+/* catalog/search/query/asked.h - infers the language of a query from the listings that contain its
+ * words, when neither the client nor stop words identify it.
+ */
 #ifndef CATALOG_SEARCH_QUERY_ASKED_H
 #define CATALOG_SEARCH_QUERY_ASKED_H
 

@@ -1,7 +1,7 @@
-/* catalog/search/query/best.h - the best of what a search finds.
+/* catalog/search/query/best.h - keeps the top results of a search.
  *
- * A few are a heap, the worst first.  Of many a heap would be dear: they gather until there is no
- * place, and then the worse half goes.
+ * A small number is kept in a min-heap. For a large number, results are appended to a buffer, and
+ * the worse half is discarded whenever it fills.
  */
 #ifndef CATALOG_SEARCH_QUERY_BEST_H
 #define CATALOG_SEARCH_QUERY_BEST_H

@@ -1,9 +1,9 @@
-/* catalog/search/query/choice.h - of several ways to meet a word, the best alone counts: what each
- * is worth in the documents of a window, where sums would prefer those that say the same twice.
+/* catalog/search/query/choice.h - scores alternatives for one word by their maximum in each
+ * document of a window. A sum would favour documents that repeat a term in several forms.
  *
- * Scores are kept beside a set of those that are set, as in catalog/search/query/match.
+ * Scores are stored with a bit set of the valid slots, as in catalog/search/query/match.h.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_QUERY_CHOICE_H
 #define CATALOG_SEARCH_QUERY_CHOICE_H

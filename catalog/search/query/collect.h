@@ -1,6 +1,6 @@
-/* catalog/search/query/collect.h - which of what matches in a window an answer keeps.
+/* catalog/search/query/collect.h - selects the matches of a window that enter the result.
  *
- * Windows come the newest first: of equals the newest are the best, and the others need no place.
+ * Windows are visited newest first, so a later match with an equal score can be dropped.
  */
 #ifndef CATALOG_SEARCH_QUERY_COLLECT_H
 #define CATALOG_SEARCH_QUERY_COLLECT_H

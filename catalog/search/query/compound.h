@@ -1,8 +1,8 @@
-/* catalog/search/query/compound.h - words that are written together in some languages: who asks for
- * "Feinstaub" or for "Belastung" finds "Feinstaubbelastung", and the other way round.
+/* catalog/search/query/compound.h - matches compound words: "Feinstaub" and "Belastung" both find
+ * "Feinstaubbelastung", and the reverse.
  *
- * The parts are what the index itself has.  What a long word begins with is near it in the
- * dictionary; for what it ends with its stem is in there backwards (CATALOG_INDEX_TERMS_ENDING).
+ * The components come from the index itself. A prefix is adjacent in the term dictionary; for
+ * suffixes the dictionary also has reversed stems (CATALOG_INDEX_TERMS_ENDING).
  */
 #ifndef CATALOG_SEARCH_QUERY_COMPOUND_H
 #define CATALOG_SEARCH_QUERY_COMPOUND_H

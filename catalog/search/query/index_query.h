@@ -1,4 +1,4 @@
-/* catalog/search/query/index_query.h - the search behind catalog_index_find(). */
+/* catalog/search/query/index_query.h - the implementation of catalog_index_find(). */
 #ifndef CATALOG_SEARCH_QUERY_INDEX_QUERY_H
 #define CATALOG_SEARCH_QUERY_INDEX_QUERY_H
 

@@ -1,5 +1,6 @@
-/* catalog/search/query/joined.h - words that were typed apart and that listings write as one: "open
- * street map" is OpenStreetMap; and the other way round: "landuse" is land use. */
+/* catalog/search/query/joined.h - matches words written together or apart: "open street map" finds
+ * OpenStreetMap, and "landuse" finds land use.
+ */
 #ifndef CATALOG_SEARCH_QUERY_JOINED_H
 #define CATALOG_SEARCH_QUERY_JOINED_H
 

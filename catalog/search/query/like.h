@@ -1,5 +1,6 @@
-/* catalog/search/query/like.h - listings with one title: a set of the titles of which an answer has
- * given a listing, so that the next gives no other; and how many a hit stands for. */
+/* catalog/search/query/like.h - collapses listings with the same title: tracks the titles already
+ * returned, and counts the listings that each hit represents.
+ */
 #ifndef CATALOG_SEARCH_QUERY_LIKE_H
 #define CATALOG_SEARCH_QUERY_LIKE_H
 

@@ -1,5 +1,6 @@
-/* catalog/search/query/maker.h - the pieces that a plan (catalog/search/query/plan) is made of: its
- * nodes, leaves and terms, and what is known while it is made. */
+/* catalog/search/query/maker.h - builds the nodes, leaves and terms of a query plan
+ * (catalog/search/query/plan.h).
+ */
 #ifndef CATALOG_SEARCH_QUERY_MAKER_H
 #define CATALOG_SEARCH_QUERY_MAKER_H
 

@@ -1,5 +1,4 @@
-/* catalog/search/query/phrase.h - the documents of a segment in which words stand one after the
- * other. */
+/* catalog/search/query/phrase.h - finds the documents of a segment that contain a phrase. */
 #ifndef CATALOG_SEARCH_QUERY_PHRASE_H
 #define CATALOG_SEARCH_QUERY_PHRASE_H
 

@@ -1,5 +1,6 @@
-/* catalog/search/query/question.h - a query made ready for the search: its plan, with what else its
- * words may mean in this index, the lists of its terms in every segment, and how rare each is. */
+/* catalog/search/query/question.h - a prepared query: its plan with the expansions of its words,
+ * the posting lists of its terms in every segment, and their rarity.
+ */
 #ifndef CATALOG_SEARCH_QUERY_QUESTION_H
 #define CATALOG_SEARCH_QUERY_QUESTION_H
 

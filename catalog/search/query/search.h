@@ -1,6 +1,5 @@
-/* catalog/search/query/search.h - one search while it runs, shared by index_query (which goes
- * through the segments, and makes the answer) and collect (what of a window is kept).  Nobody else
- * includes this.
+/* catalog/search/query/search.h - private to index_query.c and collect.c: the state of a running
+ * search.
  */
 #ifndef CATALOG_SEARCH_QUERY_SEARCH_H
 #define CATALOG_SEARCH_QUERY_SEARCH_H

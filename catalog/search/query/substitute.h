@@ -1,6 +1,7 @@
-/* catalog/search/query/substitute.h - the lists that a search looks at where a segment has none for
- * a term of the plan: for a stem those of its words (catalog/search/text/stemmed), for a whole
- * (catalog/search/index/whole), whose list is plain, the same one with an impact. */
+/* catalog/search/query/substitute.h - substitutes posting lists when a segment has none for a term
+ * of the plan. A stem uses the lists of its words (catalog/search/text/stemmed.h). A verbatim term
+ * (catalog/search/index/whole.h) uses its plain list with an impact.
+ */
 #ifndef CATALOG_SEARCH_QUERY_SUBSTITUTE_H
 #define CATALOG_SEARCH_QUERY_SUBSTITUTE_H
 

@@ -1,4 +1,4 @@
-/* catalog/search/query/sums.h - what the words of a leaf are worth in each slot of a window. */
+/* catalog/search/query/sums.h - sums the scores of a leaf's words for each slot of a window. */
 #ifndef CATALOG_SEARCH_QUERY_SUMS_H
 #define CATALOG_SEARCH_QUERY_SUMS_H
 

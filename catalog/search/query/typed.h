@@ -1,5 +1,6 @@
-/* catalog/search/query/typed.h - what somebody typed, as leaves of a plan: words, phrases, the
- * beginnings of words, and the names of listings. */
+/* catalog/search/query/typed.h - converts the user's input into plan leaves: words, phrases,
+ * prefixes and listing identifiers.
+ */
 #ifndef CATALOG_SEARCH_QUERY_TYPED_H
 #define CATALOG_SEARCH_QUERY_TYPED_H
 

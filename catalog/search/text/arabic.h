@@ -1,5 +1,5 @@
-/* catalog/search/text/arabic.h - stems of Arabic words: without the article and what is written
- * together with it, endings, and the inner changes of most broken plurals ("schools" and "school").
+/* catalog/search/text/arabic.h - a stemmer for Arabic. It removes the article, clitics and
+ * suffixes, and reduces most broken plurals to their singular.
  */
 #ifndef CATALOG_SEARCH_TEXT_ARABIC_H
 #define CATALOG_SEARCH_TEXT_ARABIC_H

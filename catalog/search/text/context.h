@@ -1,6 +1,6 @@
-/* catalog/search/text/context.h - what a struct catalog_index_text is made of, shared by text
- * (which finds the runs of a text) and forms (which makes words of a run).  Nobody else includes
- * this. */
+/* catalog/search/text/context.h - private to text.c and forms.c: the members of struct
+ * catalog_index_text.
+ */
 #ifndef CATALOG_SEARCH_TEXT_CONTEXT_H
 #define CATALOG_SEARCH_TEXT_CONTEXT_H
 

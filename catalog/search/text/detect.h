@@ -1,5 +1,6 @@
-/* catalog/search/text/detect.h - languages told apart, where that is plain, by script or small
- * words. */
+/* catalog/search/text/detect.h - detects the language of a text from its script or stop words, in
+ * unambiguous cases.
+ */
 #ifndef CATALOG_SEARCH_TEXT_DETECT_H
 #define CATALOG_SEARCH_TEXT_DETECT_H
 

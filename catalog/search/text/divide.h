@@ -1,7 +1,7 @@
-/* catalog/search/text/divide.h - runs of scripts that write no spaces into words, by ICU's
+/* catalog/search/text/divide.h - segments scripts written without spaces into words, using ICU's
  * dictionaries.
  *
- * Threads  each struct one at a time; making one is dear.
+ * Threads  one caller at a time for each struct; creating one is expensive.
  */
 #ifndef CATALOG_SEARCH_TEXT_DIVIDE_H
 #define CATALOG_SEARCH_TEXT_DIVIDE_H

@@ -1,7 +1,7 @@
-/* catalog/search/text/forms.h - a run of letters into words, each given in all its forms to whoever
- * asked catalog/search/text/text for them.
+/* catalog/search/text/forms.h - splits a run of letters into words and passes all forms of each to
+ * the callback of catalog/search/text/text.h.
  *
- * All return 0, -ENOMEM, or what was returned for a word.
+ * All functions return 0, -ENOMEM, or the callback's result.
  */
 #ifndef CATALOG_SEARCH_TEXT_FORMS_H
 #define CATALOG_SEARCH_TEXT_FORMS_H

@@ -1,5 +1,6 @@
-/* catalog/search/text/irregular.h - plurals, spellings and other forms that no stemmer knows:
- * "women", "Museen", "labour". */
+/* catalog/search/text/irregular.h - irregular plurals and spelling variants that stemmers miss:
+ * "women", "Museen", "labour".
+ */
 #ifndef CATALOG_SEARCH_TEXT_IRREGULAR_H
 #define CATALOG_SEARCH_TEXT_IRREGULAR_H
 

@@ -1,6 +1,7 @@
-/* catalog/search/text/known.h - words that were made, each in one of the few places that the hash
- * of its text and language tells: a batch has the same few thousand words over and over, and
- * folding and stemming take longer than all the rest. */
+/* catalog/search/text/known.h - a set-associative cache of folded and stemmed words, keyed by text
+ * and language. A batch repeats a few thousand words, and folding and stemming dominate indexing
+ * time.
+ */
 #ifndef CATALOG_SEARCH_TEXT_KNOWN_H
 #define CATALOG_SEARCH_TEXT_KNOWN_H
 

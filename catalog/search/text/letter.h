@@ -1,7 +1,7 @@
-/* catalog/search/text/letter.h - letters as people type them: without accents, vowel points and
- * strokes, in one of the ways in which some are written.
+/* catalog/search/text/letter.h - removes accents, vowel points and strokes from letters, and
+ * unifies variant letter forms.
  *
- * Text is UTF-16, as ICU has it, with case folded (NFKC_Casefold).
+ * Text is UTF-16 and already case-folded (NFKC_Casefold).
  */
 #ifndef CATALOG_SEARCH_TEXT_LETTER_H
 #define CATALOG_SEARCH_TEXT_LETTER_H

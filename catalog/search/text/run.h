@@ -1,4 +1,4 @@
-/* catalog/search/text/run.h - the runs of letters, digits and marks that a text consists of. */
+/* catalog/search/text/run.h - splits a text into runs of letters, digits and marks. */
 #ifndef CATALOG_SEARCH_TEXT_RUN_H
 #define CATALOG_SEARCH_TEXT_RUN_H
 

@@ -1,6 +1,6 @@
-/* catalog/search/text/stem.h - stems of words, by language.
+/* catalog/search/text/stem.h - stems words by language.
  *
- * Threads  one struct per thread; stemmers are made when first needed.
+ * Threads  one struct per thread; stemmers are created at first use.
  */
 #ifndef CATALOG_SEARCH_TEXT_STEM_H
 #define CATALOG_SEARCH_TEXT_STEM_H

@@ -1,9 +1,8 @@
-/* catalog/search/text/stemmed.h - the term that says that a word has a stem.
+/* catalog/search/text/stemmed.h - the index term that links a stem to one of its words.
  *
- * With it the index need not list which documents have a stem: they are those that have its words.
- * The term is the stem, CATALOG_INDEX_TEXT_STEM, what the word does not share with the stem, and a
- * byte for the language; so all words of a stem are neighbours, in the order in which the
- * dictionary has them.
+ * These terms replace posting lists for stems: the documents of a stem are those of its words. A
+ * term consists of the stem, CATALOG_INDEX_TEXT_STEM, the part of the word that differs from the
+ * stem, and a language byte, so all words of a stem are adjacent in the term dictionary.
  */
 #ifndef CATALOG_SEARCH_TEXT_STEMMED_H
 #define CATALOG_SEARCH_TEXT_STEMMED_H

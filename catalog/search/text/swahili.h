@@ -1,5 +1,6 @@
-/* catalog/search/text/swahili.h - stems of Swahili nouns: without the beginning that tells one from
- * many (mtoto, watoto) and the ending that tells where (shuleni). */
+/* catalog/search/text/swahili.h - a stemmer for Swahili nouns. It removes the class prefix (mtoto,
+ * watoto) and the locative suffix (shuleni).
+ */
 #ifndef CATALOG_SEARCH_TEXT_SWAHILI_H
 #define CATALOG_SEARCH_TEXT_SWAHILI_H
 

@@ -1,8 +1,8 @@
-/* catalog/search/translate/character.h - the characters that most Chinese translations of a word
- * have in common.  They are to Chinese what stems are to other languages: who asks for fishing
- * (漁撈) wants fisheries (漁業) and fishing ports (漁港), too.
+/* catalog/search/translate/character.h - finds the characters that most Chinese translations of a
+ * word share. They serve as stems: a query for fishing (漁撈) should also find fisheries (漁業) and
+ * fishing ports (漁港).
  *
- * Pure, but for what it reads.
+ * No side effects.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_CHARACTER_H
 #define CATALOG_SEARCH_TRANSLATE_CHARACTER_H

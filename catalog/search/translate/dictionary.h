@@ -1,7 +1,7 @@
-/* catalog/search/translate/dictionary.h - reads dictionaries that people have: those of dictd
- * (FreeDict's), CC-CEDICT's text, and rows between tabs.
+/* catalog/search/translate/dictionary.h - reads dictionary files: dictd (FreeDict), CC-CEDICT and
+ * tab-separated values.
  *
- * Threads  any, each with a text of its own.
+ * Threads  any, each with its own tokenizer.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_DICTIONARY_H
 #define CATALOG_SEARCH_TRANSLATE_DICTIONARY_H

@@ -1,5 +1,6 @@
-/* catalog/search/translate/entry.h - translations as dictionaries write them: several beside one
- * another, with remarks in brackets.  Pure functions. */
+/* catalog/search/translate/entry.h - parses a dictionary entry into translations, dropping remarks
+ * in brackets. Pure functions.
+ */
 #ifndef CATALOG_SEARCH_TRANSLATE_ENTRY_H
 #define CATALOG_SEARCH_TRANSLATE_ENTRY_H
 

@@ -1,7 +1,7 @@
-/* catalog/search/translate/found.h - about how many listings have a word: what the largest parts of
- * the search index say, and of a word that they have not, the others.
+/* catalog/search/translate/found.h - estimates the number of listings that contain a word. The
+ * largest index segments are consulted first, and the others only if the word is not in those.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_FOUND_H
 #define CATALOG_SEARCH_TRANSLATE_FOUND_H

@@ -1,7 +1,7 @@
-/* catalog/search/translate/input.h - a dictionary's file, unpacked as it is read: plain, or packed
- * by gzip or dictzip.
+/* catalog/search/translate/input.h - reads a dictionary file that is plain or compressed with gzip
+ * or dictzip.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_INPUT_H
 #define CATALOG_SEARCH_TRANSLATE_INPUT_H

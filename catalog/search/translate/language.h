@@ -1,7 +1,7 @@
-/* catalog/search/translate/language.h - which language a question is in: that of who asks, unless
- * its script or its words are of another.
+/* catalog/search/translate/language.h - determines the language of a query: the user's language,
+ * unless the script or the words indicate another.
  *
- * Pure, but for what it reads.
+ * No side effects.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_LANGUAGE_H
 #define CATALOG_SEARCH_TRANSLATE_LANGUAGE_H

@@ -1,5 +1,5 @@
-/* catalog/search/translate/lender.h - lends a table of words to searches: it is opened once, and
- * again when another file has taken its place.
+/* catalog/search/translate/lender.h - shares one open translation table among searches, and reopens
+ * it when the file is replaced.
  *
  * Threads  any.
  */

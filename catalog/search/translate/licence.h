@@ -1,5 +1,6 @@
-/* catalog/search/translate/licence.h - under whose terms a dictionary is, as it says itself, in a
- * few words. Pure. */
+/* catalog/search/translate/licence.h - extracts a short licence statement from a dictionary's own
+ * description. Pure functions.
+ */
 #ifndef CATALOG_SEARCH_TRANSLATE_LICENCE_H
 #define CATALOG_SEARCH_TRANSLATE_LICENCE_H
 

@@ -1,11 +1,10 @@
-/* catalog/search/translate/maker.h - makes a table of words (catalog/search/translate/table) of
- * rows in any order.
+/* catalog/search/translate/maker.h - builds a translation table (catalog/search/translate/table.h)
+ * from unsorted rows.
  *
- * Rows are put in order a piece at a time, and the pieces merged from a file beside the table, so
- * that memory stays below CATALOG_WORDS_MAKER_BYTES however many there are.  The table appears
- * under its name when it is whole and on disk.
+ * An external merge sort keeps memory below CATALOG_WORDS_MAKER_BYTES. The table gets its final
+ * name only when it is complete and on disk.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_MAKER_H
 #define CATALOG_SEARCH_TRANSLATE_MAKER_H

@@ -1,7 +1,7 @@
-/* catalog/search/translate/names.h - the names of countries and languages in other languages, which
- * the product has without any dictionary: ICU's, of Unicode's CLDR.
+/* catalog/search/translate/names.h - translations of country and language names from ICU (Unicode
+ * CLDR), which need no dictionary.
  *
- * Threads  any, each with a text of its own.
+ * Threads  any, each with its own tokenizer.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_NAMES_H
 #define CATALOG_SEARCH_TRANSLATE_NAMES_H

@@ -1,7 +1,7 @@
-/* catalog/search/translate/pair.h - a word and what it is in another language, as rows of a table
- * of words.
+/* catalog/search/translate/pair.h - converts a word and its translation into rows of the
+ * translation table.
  *
- * Threads  any, each with a text of its own.
+ * Threads  any, each with its own tokenizer.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_PAIR_H
 #define CATALOG_SEARCH_TRANSLATE_PAIR_H

@@ -1,7 +1,7 @@
-/* catalog/search/translate/parts.h - words within words, where a dictionary lacks one by itself:
- * the parts of a German compound, and what many Chinese ones have in common.
+/* catalog/search/translate/parts.h - finds translations for a word that the dictionary lacks as a
+ * separate entry, from German compounds and from the common part of Chinese words.
  *
- * Pure, but for what it reads.
+ * No side effects.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_PARTS_H
 #define CATALOG_SEARCH_TRANSLATE_PARTS_H

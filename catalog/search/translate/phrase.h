@@ -1,7 +1,7 @@
-/* catalog/search/translate/phrase.h - a word or a phrase as it is looked up: folded, and as stems
- * of its language without the small words, so that "des déchets" finds "déchet".
+/* catalog/search/translate/phrase.h - normalises a word or phrase for lookup: folded, stemmed and
+ * without stop words, so that "des déchets" finds "déchet".
  *
- * What is written without spaces stays so.  Pure, but for what catalog/search/text/text keeps.
+ * Text written without spaces is not segmented. No side effects except on the tokenizer's cache.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_PHRASE_H
 #define CATALOG_SEARCH_TRANSLATE_PHRASE_H

@@ -1,7 +1,6 @@
-/* catalog/search/translate/pool.h - translations that were met on the way, each once, with what
- * speaks for it.
+/* catalog/search/translate/pool.h - a set of candidate translations with the evidence for each.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_POOL_H
 #define CATALOG_SEARCH_TRANSLATE_POOL_H

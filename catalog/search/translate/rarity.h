@@ -1,11 +1,11 @@
-/* catalog/search/translate/rarity.h - how much each word of a question tells in each language: the
- * more, the fewer listings of that language have any of its translations.
+/* catalog/search/translate/rarity.h - weights each query word in each language: the fewer listings
+ * in that language contain one of its translations, the higher the weight.
  *
- * "Foreign" says little in a catalogue of American securities, and "ausländisch" much among German
- * towns.  So that no language has better answers for having rarer words, or fewer listings, the
- * words of a question tell as much together in each.
+ * "Foreign" is common in a catalogue of American securities, while "ausländisch" is rare among
+ * German towns. The weights are normalised to the same sum in every language, so that no language
+ * ranks higher for having rarer words or fewer listings.
  *
- * Pure, but for what it reads.
+ * No side effects.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_RARITY_H
 #define CATALOG_SEARCH_TRANSLATE_RARITY_H

@@ -1,13 +1,12 @@
-/* catalog/search/translate/recall.h - remembers what words and phrases of questions were found to
- * be called (catalog/search/translate/translate): questions have words in common, and to find them
- * anew costs more than the search itself.
+/* catalog/search/translate/recall.h - caches the translations of query words and phrases
+ * (catalog/search/translate/translate.h), which cost more to compute than the search itself.
  *
- * It holds for one table, and for an index whose parts are as they were; when they are others,
- * all is forgotten: a listing that has just come may have the first word of its language.
+ * The cache is valid for one table and one set of index segments. It is cleared when either
+ * changes, because a new listing may be the first in its language.
  *
- * Limits  CATALOG_WORDS_RECALL_COUNT words and phrases, of CATALOG_WORDS_RECALL_BYTES_MAX each;
- *         what was asked for longest ago makes room.
- * Threads any.
+ * Limits   CATALOG_WORDS_RECALL_COUNT entries of CATALOG_WORDS_RECALL_BYTES_MAX each; the least
+ *          recently used is evicted.
+ * Threads  any.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_RECALL_H
 #define CATALOG_SEARCH_TRANSLATE_RECALL_H

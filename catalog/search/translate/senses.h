@@ -1,8 +1,8 @@
-/* catalog/search/translate/senses.h - what a word or phrase may be in other languages, as
- * dictionaries have it: its English, and from there, and directly, the others.  Whether listings
- * have any of it is for who asks (catalog/search/translate/translate).
+/* catalog/search/translate/senses.h - looks up the translations of a word or phrase, directly and
+ * through English. The caller (catalog/search/translate/translate.h) checks whether listings
+ * contain them.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_SENSES_H
 #define CATALOG_SEARCH_TRANSLATE_SENSES_H

@@ -1,12 +1,11 @@
-/* catalog/search/translate/table.h - what words and phrases are in other languages: a file beside
- * the store, made of dictionaries (catalog/search/translate/maker), in which only what is looked up
- * is in memory.
+/* catalog/search/translate/table.h - the translation table: a file next to the store, built from
+ * dictionaries (catalog/search/translate/maker.h) and read on demand.
  *
- * Its rows are in order: language, stems, the words as they are written, the other language, the
- * translation.  So one look finds all forms of a word with all that they mean.
+ * Rows are sorted by language, stems, original words, target language and translation, so one
+ * lookup finds all forms of a word with all their translations.
  *
- * Limits  some 15 million rows, CATALOG_WORDS_TABLE_SOURCES_MAX dictionaries.
- * Threads a table may be read by several at once.
+ * Limits   about 15 million rows, CATALOG_WORDS_TABLE_SOURCES_MAX dictionaries.
+ * Threads  concurrent readers are allowed.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_TABLE_H
 #define CATALOG_SEARCH_TRANSLATE_TABLE_H

@@ -1,4 +1,6 @@
-/* catalog/search/translate/terms.h - by which words listings have a translation. */
+/* catalog/search/translate/terms.h - finds the index terms under which listings contain a
+ * translation.
+ */
 #ifndef CATALOG_SEARCH_TRANSLATE_TERMS_H
 #define CATALOG_SEARCH_TRANSLATE_TERMS_H
 

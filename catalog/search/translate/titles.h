@@ -1,7 +1,7 @@
-/* catalog/search/translate/titles.h - what listings call the same thing in several languages:
- * whoever names their datasets, files and offices in two of them has a dictionary of their field.
+/* catalog/search/translate/titles.h - learns translations from listings whose titles, file names or
+ * publishers are given in several languages.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_TITLES_H
 #define CATALOG_SEARCH_TRANSLATE_TITLES_H

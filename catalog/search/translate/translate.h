@@ -1,11 +1,11 @@
-/* catalog/search/translate/translate.h - what the words of a question are called in other
- * languages, as far as listings have them.
+/* catalog/search/translate/translate.h - translates the words of a query into terms that occur in
+ * listings.
  *
- * English is a step on the way: most dictionaries have it on one side.  Phrases come before their
- * words ("first name" is no "first" and no "name"); of several translations count those that both
- * directions of a dictionary give first, and that listings have.
+ * English is the pivot language, since most dictionaries include it. Phrases take precedence over
+ * their words ("first name"). A translation is preferred if both directions of a dictionary list it
+ * first and listings contain it.
  *
- * Pure, but for what it reads.
+ * No side effects.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_TRANSLATE_H
 #define CATALOG_SEARCH_TRANSLATE_TRANSLATE_H

@@ -1,7 +1,7 @@
-/* catalog/search/translate/widen.h - lets the words of a search stand for what they are called in
- * other languages: as catalog_query.widen.
+/* catalog/search/translate/widen.h - expands query words with their translations; implements
+ * catalog_query.widen.
  *
- * Threads  each struct one at a time.
+ * Threads  one caller at a time for each struct.
  */
 #ifndef CATALOG_SEARCH_TRANSLATE_WIDEN_H
 #define CATALOG_SEARCH_TRANSLATE_WIDEN_H

@@ -1,4 +1,5 @@
-/* node/http/api/api.h - the answers of /api: what the control protocol answers, as it is. */
+/* node/http/api/api.h - the handlers of /api, which pass on the responses of the control protocol.
+ */
 #ifndef NODE_HTTP_API_API_H
 #define NODE_HTTP_API_API_H
 

@@ -1,5 +1,6 @@
-/* node/http/api/feeds.h - who answers for the feeds in the table of routes: asks what is new, and
- * has it written. */
+/* node/http/api/feeds.h - the route handlers for feeds: they query recent listings and serialise
+ * them.
+ */
 #ifndef NODE_HTTP_API_FEEDS_H
 #define NODE_HTTP_API_FEEDS_H
 

@@ -1,5 +1,4 @@
-/* node/http/api/follow.h - what has changed since a place, for engines that follow: an answer of
- * lines, or events for as long as a client listens. */
+/* node/http/api/follow.h - the change feed over HTTP, as JSON lines or server-sent events. */
 #ifndef NODE_HTTP_API_FOLLOW_H
 #define NODE_HTTP_API_FOLLOW_H
 

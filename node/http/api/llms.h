@@ -1,5 +1,6 @@
-/* node/http/api/llms.h - /llms.txt: for programs that read a site to answer people's questions,
- * where they get what the pages say without the pages.  Made of the table of routes. */
+/* node/http/api/llms.h - /llms.txt, which points language models to the machine-readable routes. It
+ * is generated from the route table.
+ */
 #ifndef NODE_HTTP_API_LLMS_H
 #define NODE_HTTP_API_LLMS_H
 

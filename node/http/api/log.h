@@ -1,11 +1,11 @@
-/* node/http/api/log.h - each member's log as C2SP tlog-tiles, for auditors: the signed checkpoint,
- * tiles of hashes, bundles of entries (catalog/ledger/log/tile.h).
+/* node/http/api/log.h - serves each member's log to auditors as C2SP tlog-tiles: the signed
+ * checkpoint, hash tiles and entry bundles (catalog/ledger/log/tile.h).
  *
- * What is shown is the log under the largest checkpoint that covers nothing but what is held: all
- * that a tile says can be proved under it.  Every answer is from one snapshot of the store; a
- * bundle of entries, which may have megabytes, is read little by little, each time from a new one.
+ * The log is served up to the largest checkpoint whose entries are all stored, so every tile can be
+ * proved against it. Each response comes from one snapshot, except entry bundles, which can have
+ * megabytes and are streamed with a new snapshot for each piece.
  *
- * Threads  any, several at once; a bundle has one caller at a time.
+ * Threads  any, concurrently; one caller at a time for each bundle.
  */
 #ifndef NODE_HTTP_API_LOG_H
 #define NODE_HTTP_API_LOG_H

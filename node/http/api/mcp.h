@@ -1,5 +1,6 @@
-/* node/http/api/mcp.h - the Model Context Protocol over HTTP: each message is a POST, answered at
- * once as JSON (node/mcp/mcp.h). */
+/* node/http/api/mcp.h - the Model Context Protocol over HTTP: each message is a POST with an
+ * immediate JSON response (node/mcp/mcp.h).
+ */
 #ifndef NODE_HTTP_API_MCP_H
 #define NODE_HTTP_API_MCP_H
 

@@ -1,5 +1,5 @@
-/* node/http/api/metrics.h - a node's status as OpenMetrics text 1.0, or in the older text format of
- * Prometheus, for those who watch many programs.
+/* node/http/api/metrics.h - formats a node's status as OpenMetrics 1.0 or the older Prometheus text
+ * format.
  *
  * Threads  any.
  */

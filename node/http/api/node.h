@@ -1,4 +1,5 @@
-/* node/http/api/node.h - what a node tells of itself to those who watch it, or want to join. */
+/* node/http/api/node.h - the routes that describe the node itself, for monitoring and for joining.
+ */
 #ifndef NODE_HTTP_API_NODE_H
 #define NODE_HTTP_API_NODE_H
 

@@ -1,7 +1,7 @@
-/* node/http/api/push.h - a member's listings, one by one, for its own systems: read by anybody,
- * written with a token (node/http/writes.h).  docs/http.md describes them.
+/* node/http/api/push.h - the routes for a member's individual listings. Reading is public; writing
+ * needs a token (node/http/writes.h, docs/reference/write-api.md).
  *
- * A listing's entity tag is its version (node_follow_version()), the same at every node.
+ * A listing's entity tag is its version (node_follow_version()), which is the same on every node.
  */
 #ifndef NODE_HTTP_API_PUSH_H
 #define NODE_HTTP_API_PUSH_H

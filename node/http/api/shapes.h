@@ -1,6 +1,5 @@
-/* node/http/api/shapes.h - what the JSON answers of node/daemon/routes.c hold, as
- * node/http/api/openapi.c reads it. A test compares them with answers: a new field stands here,
- * too.  Nobody else includes this.
+/* node/http/api/shapes.h - private to openapi.c: the fields of the JSON responses of
+ * node/daemon/routes.c. A test compares them with real responses, so add every new field here.
  */
 #ifndef NODE_HTTP_API_SHAPES_H
 #define NODE_HTTP_API_SHAPES_H

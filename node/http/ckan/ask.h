@@ -1,5 +1,4 @@
-/* node/http/ckan/ask.h - one request to the Action API: what was given, what is wrong with it, and
- * what becomes of it. */
+/* node/http/ckan/ask.h - the state of one Action API call: its arguments, errors and result. */
 #ifndef NODE_HTTP_CKAN_ASK_H
 #define NODE_HTTP_CKAN_ASK_H
 

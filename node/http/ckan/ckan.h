@@ -1,9 +1,9 @@
-/* node/http/ckan/ckan.h - CKAN's Action API, the read side: what ckanapi, ckanr, harvesters and
- * portals ask (docs/http.md has the actions).
+/* node/http/ckan/ckan.h - the read-only part of CKAN's Action API, as used by ckanapi, ckanr and
+ * harvesters (docs/reference/ckan.md).
  *
- * A request is read by args, dispatched by action, and answered by search, dataset or site.  What
- * is found and in which order is decided on the roll (node/http/ckan/roll.h); datasets are made one
- * by one while they are sent.
+ * args.c parses a request, action.c dispatches it, and search.c, dataset.c or site.c answers it.
+ * Matching and sorting use the registry (node/http/ckan/roll.h). Datasets are serialised one at a
+ * time while the response is sent.
  */
 #ifndef NODE_HTTP_CKAN_CKAN_H
 #define NODE_HTTP_CKAN_CKAN_H

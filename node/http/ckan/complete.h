@@ -1,5 +1,6 @@
-/* node/http/ckan/complete.h - actions that complete what somebody types: the names of
- * datasets, organizations, groups and formats. */
+/* node/http/ckan/complete.h - the autocomplete actions for datasets, organizations, groups and
+ * formats.
+ */
 #ifndef NODE_HTTP_CKAN_COMPLETE_H
 #define NODE_HTTP_CKAN_COMPLETE_H
 

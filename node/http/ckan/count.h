@@ -1,5 +1,4 @@
-/* node/http/ckan/count.h - facets of a search, and organizations, groups and tags with how many
- * datasets each has. */
+/* node/http/ckan/count.h - counts datasets for search facets, organizations, groups and tags. */
 #ifndef NODE_HTTP_CKAN_COUNT_H
 #define NODE_HTTP_CKAN_COUNT_H
 

@@ -1,4 +1,4 @@
-/* node/http/ckan/dataset.h - rows of the roll as CKAN's datasets, one by one. */
+/* node/http/ckan/dataset.h - serialises registry rows as CKAN datasets, one at a time. */
 #ifndef NODE_HTTP_CKAN_DATASET_H
 #define NODE_HTTP_CKAN_DATASET_H
 

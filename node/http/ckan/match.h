@@ -1,7 +1,7 @@
-/* node/http/ckan/match.h - which rows of the roll a query finds.
+/* node/http/ckan/match.h - finds the registry rows that match a query.
  *
- * What the roll knows (names, members, times) it answers; words and values are asked of the search
- * index; and for what neither has (a file's address, an extra) the listings are gone through, one
+ * Names, members and times come from the registry, and words and facet values from the search
+ * index. Other fields (a file's URL, an extra) need a scan of the listings, which runs for one
  * request at a time.
  */
 #ifndef NODE_HTTP_CKAN_MATCH_H

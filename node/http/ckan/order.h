@@ -1,16 +1,16 @@
-/* node/http/ckan/order.h - what a search found, in its order, kept while its pages are asked for.
+/* node/http/ckan/order.h - keeps the order of a search's results stable while a client pages
+ * through them.
  *
- * CKAN's pages are numbers of places.  Were each page cut from what is there at the moment, a
- * dataset that is withdrawn would move those after it by one, and a harvest would miss one at the
- * next page.  So whoever begins (start is 0) gets an order of what is there then, and goes on in
- * it: what is withdrawn meanwhile leaves its place empty, what comes meanwhile comes with the next
- * harvest.  Who asks is known by address and User-Agent, and by where his last page ended.
+ * CKAN pages by offset. If each page were cut from the current results, a withdrawal would shift
+ * the later datasets and a harvester would miss one. A request with start=0 therefore creates a
+ * snapshot of the order. A dataset withdrawn meanwhile leaves a gap, and a new one appears in the
+ * next harvest. A client is identified by its address, its User-Agent and the end of its last page.
  *
- * Who comes from another node, or after a restart, goes on by name or id without a gap: an order by
- * these is made anew for him, in which what was withdrawn of late has its place.
+ * A client that continues on another node or after a restart misses nothing when sorting by name or
+ * id: that order is rebuilt with gaps for recent withdrawals.
  *
  * Threads  any.
- * Limits   NODE_CKAN_ORDER_...; what was not used for longest goes first.
+ * Limits   NODE_CKAN_ORDER_...; the least recently used order is evicted.
  */
 #ifndef NODE_HTTP_CKAN_ORDER_H
 #define NODE_HTTP_CKAN_ORDER_H

@@ -1,10 +1,10 @@
-/* node/http/ckan/part.h - finds a resource by its id: which dataset it is in.
+/* node/http/ckan/part.h - maps a resource id to its dataset.
  *
- * The first who asks has every listing read, which takes seconds for a hundred thousand; after that
- * only what has changed is.
+ * The first call reads every listing, which takes seconds for 100,000. Later calls read only the
+ * changes.
  *
  * Threads  any.
- * Limits   8 bytes a resource.
+ * Limits   8 bytes per resource.
  */
 #ifndef NODE_HTTP_CKAN_PART_H
 #define NODE_HTTP_CKAN_PART_H

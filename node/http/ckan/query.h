@@ -1,7 +1,7 @@
-/* node/http/ckan/query.h - the language of package_search's q and fq, as clients send it: a part of
- * Lucene's (docs/http.md has the grammar).  A blank is AND, and OR binds tighter.
+/* node/http/ckan/query.h - parses the q and fq parameters of package_search, a subset of Lucene's
+ * syntax (docs/reference/ckan.md). A space means AND, and OR binds more tightly.
  *
- * Pure functions.  The tree points into itself: it is not to be copied.
+ * Pure functions. The tree has internal pointers and must not be copied.
  */
 #ifndef NODE_HTTP_CKAN_QUERY_H
 #define NODE_HTTP_CKAN_QUERY_H

@@ -1,13 +1,12 @@
-/* node/http/ckan/roll.h - every listing in memory, as CKAN's clients ask for them: by UUID or name,
- * and by number in some order.
+/* node/http/ckan/roll.h - an in-memory table of all listings, for lookup by UUID or name and for
+ * paging by offset.
  *
- * It is made when it is first asked for, from what the store keeps of arrivals, and brought up to
- * date at each request by what has come since.  A node that no client of CKAN asks has none.  A row
- * stays what it is of: one that is withdrawn keeps its row, which is then not live.  An amendment
- * of the charter may take listings back as if they had never been, so after one all is made anew.
+ * It is built from the store's arrival records at the first CKAN request, and updated at each later
+ * one. A row always denotes the same listing; a withdrawn listing keeps its row, marked as not
+ * live. A charter amendment can revoke entries, so the table is rebuilt after each amendment.
  *
  * Threads  any.
- * Limits   some 120 bytes a listing; nothing in it is older than the process.
+ * Limits   about 120 bytes per listing; nothing is persisted.
  */
 #ifndef NODE_HTTP_CKAN_ROLL_H
 #define NODE_HTTP_CKAN_ROLL_H

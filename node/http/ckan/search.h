@@ -1,4 +1,4 @@
-/* node/http/ckan/search.h - actions that give datasets. */
+/* node/http/ckan/search.h - the actions that return datasets. */
 #ifndef NODE_HTTP_CKAN_SEARCH_H
 #define NODE_HTTP_CKAN_SEARCH_H
 

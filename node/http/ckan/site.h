@@ -1,5 +1,4 @@
-/* node/http/ckan/site.h - actions that tell of organizations, groups, tags, resources and licences.
- */
+/* node/http/ckan/site.h - the actions for organizations, groups, tags, resources and licences. */
 #ifndef NODE_HTTP_CKAN_SITE_H
 #define NODE_HTTP_CKAN_SITE_H
 

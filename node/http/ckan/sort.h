@@ -1,4 +1,4 @@
-/* node/http/ckan/sort.h - the orders of package_search: "name asc, metadata_modified desc". */
+/* node/http/ckan/sort.h - the sort orders of package_search: "name asc, metadata_modified desc". */
 #ifndef NODE_HTTP_CKAN_SORT_H
 #define NODE_HTTP_CKAN_SORT_H
 

@@ -1,4 +1,4 @@
-/* node/http/ckan/stream.h - a list of rows as JSON, made while it is sent. */
+/* node/http/ckan/stream.h - streams a list of registry rows as JSON. */
 #ifndef NODE_HTTP_CKAN_STREAM_H
 #define NODE_HTTP_CKAN_STREAM_H
 

@@ -1,5 +1,6 @@
-/* node/http/ckan/time.h - times in queries, as Solr has them: "2026-12-19T23:00:01.123456Z",
- * "2026-12-19", "NOW-7DAYS".  Pure functions. */
+/* node/http/ckan/time.h - parses Solr times in queries: "2026-12-19T23:00:01.123456Z",
+ * "2026-12-19", "NOW-7DAYS". Pure functions.
+ */
 #ifndef NODE_HTTP_CKAN_TIME_H
 #define NODE_HTTP_CKAN_TIME_H
 

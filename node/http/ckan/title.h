@@ -1,8 +1,7 @@
-/* node/http/ckan/title.h - titles of listings, for who wants them sorted so: kept once they were
- * asked for, since to read a hundred thousand takes seconds.
+/* node/http/ckan/title.h - caches listing titles for sorting, since reading 100,000 takes seconds.
  *
- * Threads  any; one at a time sorts.
- * Limits   some 70 bytes a listing.
+ * Threads  any; sorts are serialised.
+ * Limits   about 70 bytes per listing.
  */
 #ifndef NODE_HTTP_CKAN_TITLE_H
 #define NODE_HTTP_CKAN_TITLE_H

@@ -1,5 +1,6 @@
-/* node/http/export/browser.h - what lets people search this catalogue from their browser's address
- * bar: a description by OpenSearch 1.1, and completions in the form that browsers take. */
+/* node/http/export/browser.h - search from a browser's address bar: the OpenSearch 1.1 description
+ * and its suggestions.
+ */
 #ifndef NODE_HTTP_EXPORT_BROWSER_H
 #define NODE_HTTP_EXPORT_BROWSER_H
 

@@ -1,5 +1,6 @@
-/* node/http/export/cite.h - one listing for the programs that keep references, and for those that
- * load data. */
+/* node/http/export/cite.h - the routes that export one listing for reference managers and data
+ * loaders.
+ */
 #ifndef NODE_HTTP_EXPORT_CITE_H
 #define NODE_HTTP_EXPORT_CITE_H
 

@@ -1,6 +1,7 @@
-/* node/http/export/dump.h - the whole catalogue, or a member's, in one document of JSON, read
- * little by little: no snapshot is held in between, so that what changes meanwhile may come twice,
- * the newer one later. */
+/* node/http/export/dump.h - streams the whole catalogue, or one member's, as a JSON document. No
+ * snapshot is held between pieces, so a listing that changes meanwhile can appear twice, the newer
+ * version last.
+ */
 #ifndef NODE_HTTP_EXPORT_DUMP_H
 #define NODE_HTTP_EXPORT_DUMP_H
 

@@ -1,5 +1,6 @@
-/* node/http/export/item.h - listings as the writers of catalogue formats want them told
- * (catalog/export/item.h), with the addresses and stamps that they have at this node. */
+/* node/http/export/item.h - prepares a listing for the exporters (catalog/export/item.h), with its
+ * URLs and timestamps on this node.
+ */
 #ifndef NODE_HTTP_EXPORT_ITEM_H
 #define NODE_HTTP_EXPORT_ITEM_H
 

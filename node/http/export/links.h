@@ -1,5 +1,6 @@
-/* node/http/export/links.h - where a listing's page leads, told to programs: as the header Link
- * (signposting), as a link set (RFC 9264), and as what search engines read in the page. */
+/* node/http/export/links.h - machine-readable links of a listing's page: the Link header
+ * (Signposting), a link set (RFC 9264), and embedded metadata for search engines.
+ */
 #ifndef NODE_HTTP_EXPORT_LINKS_H
 #define NODE_HTTP_EXPORT_LINKS_H
 

@@ -1,5 +1,6 @@
-/* node/http/export/rdf.h - the catalogue as DCAT-AP, page by page: all of it, a member's, what a
- * search finds, and one dataset (docs/http.md). */
+/* node/http/export/rdf.h - serves paged DCAT-AP for the catalogue, a member, a search or one
+ * dataset (docs/reference/standards.md).
+ */
 #ifndef NODE_HTTP_EXPORT_RDF_H
 #define NODE_HTTP_EXPORT_RDF_H
 

@@ -1,4 +1,4 @@
-/* node/http/export/sitemap.h - what search engines ask first. */
+/* node/http/export/sitemap.h - robots.txt and the sitemaps. */
 #ifndef NODE_HTTP_EXPORT_SITEMAP_H
 #define NODE_HTTP_EXPORT_SITEMAP_H
 

@@ -1,4 +1,4 @@
-/* node/http/export/stamp.h - moments as harvesters write them. */
+/* node/http/export/stamp.h - parses and formats the timestamps that harvesters use. */
 #ifndef NODE_HTTP_EXPORT_STAMP_H
 #define NODE_HTTP_EXPORT_STAMP_H
 

@@ -1,5 +1,6 @@
-/* node/http/oai/oai.h - OAI-PMH 2.0 at /oai: six verbs over the listings in the order of their
- * arrival here.  Errors of the protocol are answers with status 200. */
+/* node/http/oai/oai.h - OAI-PMH 2.0 at /oai: the six verbs over the listings, in order of arrival
+ * at this node. Protocol errors have HTTP status 200.
+ */
 #ifndef NODE_HTTP_OAI_OAI_H
 #define NODE_HTTP_OAI_OAI_H
 

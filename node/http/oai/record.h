@@ -1,4 +1,4 @@
-/* node/http/oai/record.h - a listing, put or withdrawn, as a record of OAI-PMH. */
+/* node/http/oai/record.h - formats a current or withdrawn listing as an OAI-PMH record. */
 #ifndef NODE_HTTP_OAI_RECORD_H
 #define NODE_HTTP_OAI_RECORD_H
 

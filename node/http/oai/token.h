@@ -1,6 +1,6 @@
-/* node/http/oai/token.h - what a harvest by OAI-PMH asks for, and how far it is: all of it is in
- * the token that leads to the next page, so that a node keeps nothing, and a restart ends no
- * harvest. */
+/* node/http/oai/token.h - OAI-PMH resumption tokens. A token has the whole request and its
+ * position, so the node keeps no state and a harvest survives a restart.
+ */
 #ifndef NODE_HTTP_OAI_TOKEN_H
 #define NODE_HTTP_OAI_TOKEN_H
 

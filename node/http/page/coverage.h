@@ -1,5 +1,6 @@
-/* node/http/page/coverage.h - what there is about each country, by industry, and what is missing;
- * as a page and as a table for spreadsheets, which is the same at every node. */
+/* node/http/page/coverage.h - the coverage of countries by industry, as a page and as CSV. The CSV
+ * is the same on every node.
+ */
 #ifndef NODE_HTTP_PAGE_COVERAGE_H
 #define NODE_HTTP_PAGE_COVERAGE_H
 

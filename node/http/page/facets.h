@@ -1,4 +1,4 @@
-/* node/http/page/facets.h - what the datasets found can be narrowed down by, and what they are. */
+/* node/http/page/facets.h - the filters of the search page, with their values and counts. */
 #ifndef NODE_HTTP_PAGE_FACETS_H
 #define NODE_HTTP_PAGE_FACETS_H
 

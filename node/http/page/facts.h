@@ -1,5 +1,6 @@
-/* node/http/page/facts.h - what a listing says of a dataset besides its text and files: who, where,
- * when, under what terms, about what. */
+/* node/http/page/facts.h - the metadata section of a listing's page: publisher, place, period,
+ * terms and subjects.
+ */
 #ifndef NODE_HTTP_PAGE_FACTS_H
 #define NODE_HTTP_PAGE_FACTS_H
 

@@ -1,8 +1,4 @@
-/* node/http/page/fault.h - error pages.
- *
- * The explanation is a translated sentence of error.html.  It is selected from the error code and
- * the request, never from the English message, which the page shows under "Technical details".
- */
+/* node/http/page/fault.h - the error page, with the problem and the next step. */
 #ifndef NODE_HTTP_PAGE_FAULT_H
 #define NODE_HTTP_PAGE_FAULT_H
 

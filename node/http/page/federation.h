@@ -1,5 +1,5 @@
-/* node/http/page/federation.h - the federation as people read it: who decides, by which rules, what
- * was decided and what is open. */
+/* node/http/page/federation.h - the federation page: council, rules, amendments and open motions.
+ */
 #ifndef NODE_HTTP_PAGE_FEDERATION_H
 #define NODE_HTTP_PAGE_FEDERATION_H
 

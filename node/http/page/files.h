@@ -1,4 +1,5 @@
-/* node/http/page/files.h - the data itself: each file or service of a listing, and how to get it.
+/* node/http/page/files.h - the files and services of a listing, with their download links and
+ * commands.
  */
 #ifndef NODE_HTTP_PAGE_FILES_H
 #define NODE_HTTP_PAGE_FILES_H

@@ -1,4 +1,4 @@
-/* node/http/page/form.h - the fields by which a page is asked for a search. */
+/* node/http/page/form.h - the fields of the search form. */
 #ifndef NODE_HTTP_PAGE_FORM_H
 #define NODE_HTTP_PAGE_FORM_H
 

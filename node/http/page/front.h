@@ -1,5 +1,4 @@
-/* node/http/page/front.h - the page where nothing is asked for: what the catalogue is, and ways
- * into it. */
+/* node/http/page/front.h - the home page. */
 #ifndef NODE_HTTP_PAGE_FRONT_H
 #define NODE_HTTP_PAGE_FRONT_H
 

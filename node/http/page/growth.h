@@ -1,4 +1,4 @@
-/* node/http/page/growth.h - how the federation grew: its datasets and its members over time. */
+/* node/http/page/growth.h - the charts of datasets and members over time. */
 #ifndef NODE_HTTP_PAGE_GROWTH_H
 #define NODE_HTTP_PAGE_GROWTH_H
 

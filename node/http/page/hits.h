@@ -1,5 +1,4 @@
-/* node/http/page/hits.h - datasets of a list, as a search finds them: what each is, whose, and how
- * it can be had. */
+/* node/http/page/hits.h - the entries of a result list: title, publisher and availability. */
 #ifndef NODE_HTTP_PAGE_HITS_H
 #define NODE_HTTP_PAGE_HITS_H
 

@@ -1,5 +1,6 @@
-/* node/http/page/listing.h - the page of one dataset: its data first, then what it is, how to cite
- * it, what it was and who signed it. */
+/* node/http/page/listing.h - the page of one dataset: files, description, citation, history and
+ * provenance.
+ */
 #ifndef NODE_HTTP_PAGE_LISTING_H
 #define NODE_HTTP_PAGE_LISTING_H
 

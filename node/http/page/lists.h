@@ -1,4 +1,4 @@
-/* node/http/page/lists.h - what a search finds, as a table for spreadsheets and as BibTeX. */
+/* node/http/page/lists.h - exports search results as CSV and BibTeX. */
 #ifndef NODE_HTTP_PAGE_LISTS_H
 #define NODE_HTTP_PAGE_LISTS_H
 

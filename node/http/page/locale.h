@@ -1,8 +1,8 @@
-/* node/http/page/locale.h - numbers, sizes, dates and the names of places and languages as a reader
- * writes them (ICU).
+/* node/http/page/locale.h - formats numbers, sizes, dates, and country and language names for the
+ * reader's locale (ICU).
  *
- * A formatter is created when it is first needed, which costs far more than using it: a server
- * keeps locales in a pool (pool.h).  A function that cannot format appends what it was given.
+ * Creating a formatter costs far more than using it, so each is created at first use and the server
+ * keeps locales in a pool (pool.h). A function that cannot format appends its input unchanged.
  *
  * Threads  one struct per thread.
  */

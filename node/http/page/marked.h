@@ -1,7 +1,7 @@
-/* node/http/page/marked.h - a text with the words of a search marked in it.
+/* node/http/page/marked.h - highlights the words of a query in a text.
  *
- * For the eye alone: what a search finds is decided by its index.  Letters count without case and
- * accents, and a long word also in its other forms, by its beginning.
+ * This affects only the display; the index decides the matches. Case and accents are ignored, and a
+ * long word also matches by prefix.
  */
 #ifndef NODE_HTTP_PAGE_MARKED_H
 #define NODE_HTTP_PAGE_MARKED_H

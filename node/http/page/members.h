@@ -1,4 +1,4 @@
-/* node/http/page/members.h - who publishes: all members, and one. */
+/* node/http/page/members.h - the list of members and the page of one member. */
 #ifndef NODE_HTTP_PAGE_MEMBERS_H
 #define NODE_HTTP_PAGE_MEMBERS_H
 

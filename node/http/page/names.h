@@ -1,5 +1,4 @@
-/* node/http/page/names.h - what people call the values of facets, in the reader's language: "KE" is
- * Kenya, "heal" is Health. */
+/* node/http/page/names.h - localised names of facet values: "KE" is Kenya, "heal" is Health. */
 #ifndef NODE_HTTP_PAGE_NAMES_H
 #define NODE_HTTP_PAGE_NAMES_H
 

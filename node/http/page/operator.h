@@ -1,4 +1,4 @@
-/* node/http/page/operator.h - the page for who runs this node: what needs doing, and how it is. */
+/* node/http/page/operator.h - the status page for the node's operator. */
 #ifndef NODE_HTTP_PAGE_OPERATOR_H
 #define NODE_HTTP_PAGE_OPERATOR_H
 

@@ -1,4 +1,4 @@
-/* node/http/page/pages.h - who answers for the pages in the table of routes (node/http/route.h). */
+/* node/http/page/pages.h - the route handlers of the web pages (node/http/route.h). */
 #ifndef NODE_HTTP_PAGE_PAGES_H
 #define NODE_HTTP_PAGE_PAGES_H
 

@@ -1,5 +1,4 @@
-/* node/http/page/past.h - the versions of a dataset in words: when it was listed, what changed, why
- * it went. */
+/* node/http/page/past.h - the version history of a dataset: publication, changes and withdrawal. */
 #ifndef NODE_HTTP_PAGE_PAST_H
 #define NODE_HTTP_PAGE_PAST_H
 

@@ -1,8 +1,7 @@
-/* node/http/page/prose.h - what people write in descriptions, as paragraphs, lists, emphasis and
- * links.
+/* node/http/page/prose.h - renders a description as paragraphs, lists, emphasis and links.
  *
- * Text is read as Markdown (CommonMark), and every letter of it is written as text: no markup comes
- * from others.  HTML, images and addresses that are not safe to follow are shown as they stand.
+ * The text is parsed as Markdown (CommonMark) and all its characters are escaped. HTML, images and
+ * unsafe URLs are shown as plain text.
  */
 #ifndef NODE_HTTP_PAGE_PROSE_H
 #define NODE_HTTP_PAGE_PROSE_H

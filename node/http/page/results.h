@@ -1,5 +1,4 @@
-/* node/http/page/results.h - the page of a search, and the front page where nothing is asked for.
- */
+/* node/http/page/results.h - the search results page, or the home page if there is no query. */
 #ifndef NODE_HTTP_PAGE_RESULTS_H
 #define NODE_HTTP_PAGE_RESULTS_H
 

@@ -1,4 +1,4 @@
-/* node/http/page/terms.h - "May I use it?", in the reader's language. */
+/* node/http/page/terms.h - the localised answer to "May I use it?". */
 #ifndef NODE_HTTP_PAGE_TERMS_H
 #define NODE_HTTP_PAGE_TERMS_H
 

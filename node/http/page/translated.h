@@ -1,5 +1,6 @@
-/* node/http/page/translated.h - what a search finds by what its words are called in other
- * languages: the second list, and what was searched for. */
+/* node/http/page/translated.h - the second result list, with matches in other languages and the
+ * translations that were searched.
+ */
 #ifndef NODE_HTTP_PAGE_TRANSLATED_H
 #define NODE_HTTP_PAGE_TRANSLATED_H
 

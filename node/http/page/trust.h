@@ -1,7 +1,7 @@
-/* node/http/page/trust.h - what must be said about the trust in members: who is behind, silent or
- * suspended, and what is proven against whom.
+/* node/http/page/trust.h - warnings about members that are behind, silent or suspended, or against
+ * which there is proof of misbehaviour.
  *
- * Members and status are as in node/answer/control.h.
+ * The members and status values are those of node/answer/control.h.
  */
 #ifndef NODE_HTTP_PAGE_TRUST_H
 #define NODE_HTTP_PAGE_TRUST_H

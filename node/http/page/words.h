@@ -1,10 +1,10 @@
-/* node/http/page/words.h - the pages' sentences in the reader's language.
+/* node/http/page/words.h - translates the strings of the pages.
  *
- * English is the key.  The translations are gettext's .po files in words/, one for each language,
- * of which the build makes a table; what a file lacks is said in English.  tools/words lists what
- * is to be translated, and checks what was.
+ * The English text is the key. The build compiles the gettext .po files in words/ into a table; a
+ * missing translation falls back to English. tools/words extracts the strings and checks the
+ * translations.
  *
- * Threads  any: all is constant.
+ * Threads  any: the table is constant.
  */
 #ifndef NODE_HTTP_PAGE_WORDS_H
 #define NODE_HTTP_PAGE_WORDS_H

@@ -1,5 +1,6 @@
-/* tests/catalog/export/items.h - listings, written in each format and read back, for the tests of
- * the exports. */
+/* tests/catalog/export/items.h - exports listings in each format and imports them again, for the
+ * export tests.
+ */
 #ifndef TESTS_CATALOG_EXPORT_ITEMS_H
 #define TESTS_CATALOG_EXPORT_ITEMS_H
 

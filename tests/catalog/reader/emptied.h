@@ -1,5 +1,6 @@
-/* tests/catalog/reader/emptied.h - samples of the fuzz targets, for tests that leave things out of
- * them: whatever a source leaves empty, it is read, or refused with a reason. */
+/* tests/catalog/reader/emptied.h - removes parts from the fuzz corpus samples, for tests that a
+ * source with empty fields is either read or rejected with a reason.
+ */
 #ifndef TESTS_CATALOG_READER_EMPTIED_H
 #define TESTS_CATALOG_READER_EMPTIED_H
 

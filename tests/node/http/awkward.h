@@ -1,5 +1,6 @@
-/* tests/node/http/awkward.h - a node's HTTP server (tests/node/asking.h) with listings whose ids
- * and texts are awkward in addresses and pages. */
+/* tests/node/http/awkward.h - a test fixture: an HTTP server (tests/node/asking.h) with listings
+ * whose ids and texts need escaping in URLs and pages.
+ */
 #ifndef TESTS_NODE_HTTP_AWKWARD_H
 #define TESTS_NODE_HTTP_AWKWARD_H
 

@@ -1,5 +1,6 @@
-/* tools/command/charter/charter_edition.h - `fedcat charter propose --edition`: who could not
- * follow. */
+/* tools/command/charter/charter_edition.h - `fedcat charter propose --edition`: lists the members
+ * whose nodes do not support the edition.
+ */
 #ifndef TOOLS_COMMAND_CHARTER_CHARTER_EDITION_H
 #define TOOLS_COMMAND_CHARTER_CHARTER_EDITION_H
 

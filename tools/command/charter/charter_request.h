@@ -1,7 +1,7 @@
-/* tools/command/charter/charter_request.h - requests to be admitted, as `fedcat join` prints them:
- * one file with one or many (a mailbox, say), or all files of a directory.
+/* tools/command/charter/charter_request.h - reads the admission requests that `fedcat join` prints,
+ * from one file (such as a mailbox) or all files of a directory.
  *
- * Limits  TOOLS_CHARTER_REQUEST_BYTES_MAX of a file, TOOLS_CHARTER_REQUEST_COUNT_MAX requests.
+ * Limits   TOOLS_CHARTER_REQUEST_BYTES_MAX per file, TOOLS_CHARTER_REQUEST_COUNT_MAX requests.
  */
 #ifndef TOOLS_COMMAND_CHARTER_CHARTER_REQUEST_H
 #define TOOLS_COMMAND_CHARTER_CHARTER_REQUEST_H

@@ -1,8 +1,9 @@
-/* tools/command/charter/institutions.h - a table of who shall be in a federation, as a secretariat
- * keeps it: a CSV file with a row for each institution.
+/* tools/command/charter/institutions.h - reads a secretariat's table of prospective members: a CSV
+ * file with one row per institution.
  *
- * The header may stand below other rows.  Columns, by many names: name (short and for ever; made of
- * the title if there is none), title, country (a code or a name), sector, address (host:port).
+ * Other rows may precede the header. The columns, recognised under many headings, are name (short
+ * and permanent; derived from the title if missing), title, country (a code or a name), sector and
+ * address (host:port).
  */
 #ifndef TOOLS_COMMAND_CHARTER_INSTITUTIONS_H
 #define TOOLS_COMMAND_CHARTER_INSTITUTIONS_H

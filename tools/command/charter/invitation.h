@@ -1,5 +1,6 @@
-/* tools/command/charter/invitation.h - letters to those who shall join a federation: what it is,
- * and the one command to run. */
+/* tools/command/charter/invitation.h - writes invitation letters, which describe the federation and
+ * give the command to join it.
+ */
 #ifndef TOOLS_COMMAND_CHARTER_INVITATION_H
 #define TOOLS_COMMAND_CHARTER_INVITATION_H
 

@@ -1,4 +1,6 @@
-/* tools/command/charter/reach.h - whether the addresses that a charter is to keep are right. */
+/* tools/command/charter/reach.h - checks the node addresses that are about to be written into a
+ * charter.
+ */
 #ifndef TOOLS_COMMAND_CHARTER_REACH_H
 #define TOOLS_COMMAND_CHARTER_REACH_H
 

@@ -1,5 +1,6 @@
-/* tools/command/charter/whole.h - a file that holds a federation's whole charter: every node's
- * directory has one, and every node gives it away. */
+/* tools/command/charter/whole.h - reads a complete charter file, which every node stores and
+ * serves.
+ */
 #ifndef TOOLS_COMMAND_CHARTER_WHOLE_H
 #define TOOLS_COMMAND_CHARTER_WHOLE_H
 

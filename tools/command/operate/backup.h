@@ -1,7 +1,8 @@
-/* tools/command/operate/backup.h - a node's directory as a copy that can take its place: keys,
- * charter, settings, store.
+/* tools/command/operate/backup.h - `fedcat backup` and `fedcat restore`: copy a node's keys,
+ * charter, settings and store.
  *
- * Each returns an exit status (enum tools_exit) after saying what is wrong. */
+ * Each function reports its own errors and returns an exit status (enum tools_exit).
+ */
 #ifndef TOOLS_COMMAND_OPERATE_BACKUP_H
 #define TOOLS_COMMAND_OPERATE_BACKUP_H
 

@@ -1,5 +1,6 @@
-/* tools/command/operate/config.h - `fedcat config`: the settings of this node's fedcatd, and where
- * each comes from. */
+/* tools/command/operate/config.h - `fedcat config`: shows the settings of fedcatd and the source of
+ * each.
+ */
 #ifndef TOOLS_COMMAND_OPERATE_CONFIG_H
 #define TOOLS_COMMAND_OPERATE_CONFIG_H
 

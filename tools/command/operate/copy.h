@@ -1,8 +1,6 @@
-/* tools/command/operate/copy.h - a copy of a node's directory: which files it has, how it is made,
- * and what it says of itself.
+/* tools/command/operate/copy.h - the contents, creation and metadata of a backup.
  *
- * It is a directory as a node has one, without what only a running fedcatd needs and what can be
- * fetched again, and with the file "backup", by which it is known.
+ * A backup is a node directory without run-time files and caches. The file "backup" identifies it.
  */
 #ifndef TOOLS_COMMAND_OPERATE_COPY_H
 #define TOOLS_COMMAND_OPERATE_COPY_H

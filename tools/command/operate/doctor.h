@@ -1,5 +1,6 @@
-/* tools/command/operate/doctor.h - `fedcat doctor`: goes through what keeps a node from its work,
- * and says for each thing what to do. */
+/* tools/command/operate/doctor.h - `fedcat doctor`: diagnoses common problems of a node and
+ * suggests a fix for each.
+ */
 #ifndef TOOLS_COMMAND_OPERATE_DOCTOR_H
 #define TOOLS_COMMAND_OPERATE_DOCTOR_H
 

@@ -1,4 +1,4 @@
-/* tools/command/operate/keys.h - which keys a node's directory has, and copies of them. */
+/* tools/command/operate/keys.h - lists and copies the keys of a node directory. */
 #ifndef TOOLS_COMMAND_OPERATE_KEYS_H
 #define TOOLS_COMMAND_OPERATE_KEYS_H
 

@@ -1,8 +1,8 @@
-/* tools/command/operate/links.h - ask whether the files that this member's listings point to are
- * still there.
+/* tools/command/operate/links.h - `fedcat links`: checks the URLs in this member's listings.
  *
- * Runs a command line that was understood, and returns an exit status (enum tools_exit) after
- * saying what went wrong. */
+ * It takes a parsed command line, reports its own errors and returns an exit status (enum
+ * tools_exit).
+ */
 #ifndef TOOLS_COMMAND_OPERATE_LINKS_H
 #define TOOLS_COMMAND_OPERATE_LINKS_H
 

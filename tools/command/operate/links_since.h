@@ -1,5 +1,6 @@
-/* tools/command/operate/links_since.h - since when addresses have not been good, from one `fedcat
- * links` to the next: in the node's directory, {URL: day}. */
+/* tools/command/operate/links_since.h - remembers between runs of `fedcat links` when each URL
+ * first failed, as {URL: day} in the node directory.
+ */
 #ifndef TOOLS_COMMAND_OPERATE_LINKS_SINCE_H
 #define TOOLS_COMMAND_OPERATE_LINKS_SINCE_H
 

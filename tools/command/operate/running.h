@@ -1,5 +1,6 @@
-/* tools/command/operate/running.h - the fedcatd of a directory: ask it, and nobody else; say how it
- * is started. */
+/* tools/command/operate/running.h - sends requests only to a running fedcatd, and explains how to
+ * start one.
+ */
 #ifndef TOOLS_COMMAND_OPERATE_RUNNING_H
 #define TOOLS_COMMAND_OPERATE_RUNNING_H
 

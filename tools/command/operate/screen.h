@@ -1,8 +1,8 @@
-/* tools/command/operate/screen.h - a terminal as a page that is drawn again and again, until a key
- * ends it.
+/* tools/command/operate/screen.h - a full-screen terminal display that is redrawn until a key is
+ * pressed.
  *
- * Pictures are written to a file in memory, and shown at once, so that nothing flickers.  The
- * terminal is as before when it is closed, also after Ctrl-C.
+ * Each frame is built in memory and written at once, to avoid flicker. Closing restores the
+ * terminal, also after Ctrl-C.
  */
 #ifndef TOOLS_COMMAND_OPERATE_SCREEN_H
 #define TOOLS_COMMAND_OPERATE_SCREEN_H

@@ -1,4 +1,6 @@
-/* tools/command/operate/token.h - `fedcat token`: who may write over HTTP (node/home/tokens.h). */
+/* tools/command/operate/token.h - `fedcat token`: manages the tokens for writing over HTTP
+ * (node/home/tokens.h).
+ */
 #ifndef TOOLS_COMMAND_OPERATE_TOKEN_H
 #define TOOLS_COMMAND_OPERATE_TOKEN_H
 

@@ -1,5 +1,4 @@
-/* tools/command/operate/top.h - `fedcat top`: the federation as this node sees it, live in a
- * terminal. */
+/* tools/command/operate/top.h - `fedcat top`: a live terminal view of this node and its peers. */
 #ifndef TOOLS_COMMAND_OPERATE_TOP_H
 #define TOOLS_COMMAND_OPERATE_TOP_H
 

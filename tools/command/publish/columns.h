@@ -1,5 +1,5 @@
-/* tools/command/publish/columns.h - what `fedcat publish --map` says that columns hold, and what it
- * said before: that is kept in the node's directory, in the file "columns", a line each.
+/* tools/command/publish/columns.h - the column mappings of `fedcat publish --map`, merged with
+ * those saved from earlier runs in the file "columns" of the node directory.
  */
 #ifndef TOOLS_COMMAND_PUBLISH_COLUMNS_H
 #define TOOLS_COMMAND_PUBLISH_COLUMNS_H

@@ -1,8 +1,8 @@
-/* tools/command/publish/harvest.h - `fedcat harvest`, which publishes what the file config names
- * (tools/harvest/plan.h) by itself, and `fedcat harvests`, which shows how that went.
+/* tools/command/publish/harvest.h - `fedcat harvest`, which runs the scheduled harvests
+ * (tools/harvest/plan.h), and `fedcat harvests`, which shows their results.
  *
- * Each run is a `fedcat publish` of its own, so it does what that does: a source that was not read
- * whole withdraws nothing.  What came of it is kept in harvest/NAME.json of the node's directory.
+ * Each run is a separate `fedcat publish`, so an incomplete source withdraws nothing. The result is
+ * saved in harvest/NAME.json in the node directory.
  */
 #ifndef TOOLS_COMMAND_PUBLISH_HARVEST_H
 #define TOOLS_COMMAND_PUBLISH_HARVEST_H

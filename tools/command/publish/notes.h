@@ -1,5 +1,6 @@
-/* tools/command/publish/notes.h - what a report says of the files that were read: their encodings,
- * the columns that were not understood. */
+/* tools/command/publish/notes.h - the report's notes about input files, such as their encodings and
+ * unrecognised columns.
+ */
 #ifndef TOOLS_COMMAND_PUBLISH_NOTES_H
 #define TOOLS_COMMAND_PUBLISH_NOTES_H
 

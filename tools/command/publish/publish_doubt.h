@@ -1,5 +1,6 @@
-/* tools/command/publish/publish_doubt.h - whether listings that no file names may be at the source
- * all the same. */
+/* tools/command/publish/publish_doubt.h - decides whether listings that are missing from the input
+ * might still exist at the source.
+ */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_DOUBT_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_DOUBT_H
 

@@ -1,7 +1,7 @@
-/* tools/command/publish/publish_finds.h - what a publishing run found that its source should know:
- * each in a spreadsheet, and all by kind, with the first places of each.
+/* tools/command/publish/publish_finds.h - collects the problems that a publishing run finds in its
+ * source. It writes each to the CSV report, and summarises them by kind with their first locations.
  *
- * Memory  TOOLS_PUBLISH_FINDS_KINDS_MAX kinds, however many finds there are.
+ * Memory   TOOLS_PUBLISH_FINDS_KINDS_MAX kinds, whatever the number of findings.
  */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_FINDS_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_FINDS_H

@@ -1,4 +1,4 @@
-/* tools/command/publish/publish_options.h - what the command line of `fedcat publish` asks for. */
+/* tools/command/publish/publish_options.h - parses the options of `fedcat publish`. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_OPTIONS_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_OPTIONS_H
 

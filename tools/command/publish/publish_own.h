@@ -1,4 +1,4 @@
-/* tools/command/publish/publish_own.h - a portal that is a node of our own federation. */
+/* tools/command/publish/publish_own.h - detects a portal that is a node of this federation. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_OWN_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_OWN_H
 

@@ -1,4 +1,4 @@
-/* tools/command/publish/publish_page.h - where people read what this member lists. */
+/* tools/command/publish/publish_page.h - finds the URL of this member's public page. */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_PAGE_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_PAGE_H
 

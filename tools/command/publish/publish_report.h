@@ -1,8 +1,8 @@
-/* tools/command/publish/publish_report.h - what `fedcat publish` says of a run: the JSON that
- * --json prints, and the same for people.
+/* tools/command/publish/publish_report.h - the report of `fedcat publish`, as JSON and as text.
  *
- * Each count stands by itself, as in "withdrawn": 3, and those that have kinds once more by kind,
- * as in "withdrawn_as": {"missing": 2, "private": 1}. */
+ * Each count is a field ("withdrawn": 3). Counts with kinds have a second field ("withdrawn_as":
+ * {"missing": 2, "private": 1}).
+ */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_REPORT_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_REPORT_H
 

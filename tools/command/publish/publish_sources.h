@@ -1,5 +1,6 @@
-/* tools/command/publish/publish_sources.h - the files of a publishing run: those that the command
- * line names, and those that portals' addresses were fetched into. */
+/* tools/command/publish/publish_sources.h - the input files of a publishing run: those on the
+ * command line and those fetched from portals.
+ */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_SOURCES_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_SOURCES_H
 

@@ -1,5 +1,6 @@
-/* tools/command/publish/publish_tally.h - what became of each record of a publishing run, before it
- * reaches the node: counted by kind, the first of them named. */
+/* tools/command/publish/publish_tally.h - counts the records of a publishing run by outcome before
+ * they reach the node, and keeps the first of each kind for the report.
+ */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_TALLY_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_TALLY_H
 

@@ -1,4 +1,6 @@
-/* tools/command/publish/publish_witness.h - other members' nodes cosign what was published. */
+/* tools/command/publish/publish_witness.h - requests cosignatures on the new checkpoint from other
+ * members' nodes.
+ */
 #ifndef TOOLS_COMMAND_PUBLISH_PUBLISH_WITNESS_H
 #define TOOLS_COMMAND_PUBLISH_PUBLISH_WITNESS_H
 

@@ -1,5 +1,6 @@
-/* tools/command/search/changes.h - `fedcat changes`: what has changed since a place, a JSON object
- * a line, for engines that follow the catalogue (node/answer/follow.h). */
+/* tools/command/search/changes.h - `fedcat changes`: prints the changes since a cursor as JSON
+ * lines (node/answer/follow.h).
+ */
 #ifndef TOOLS_COMMAND_SEARCH_CHANGES_H
 #define TOOLS_COMMAND_SEARCH_CHANGES_H
 

@@ -1,5 +1,6 @@
-/* tools/command/search/dictionary.h - fedcat dictionary: the dictionaries that searches are
- * translated with. */
+/* tools/command/search/dictionary.h - `fedcat dictionary`: manages the dictionaries that translate
+ * queries.
+ */
 #ifndef TOOLS_COMMAND_SEARCH_DICTIONARY_H
 #define TOOLS_COMMAND_SEARCH_DICTIONARY_H
 

@@ -1,8 +1,9 @@
-/* tools/command/search/feed.h - `fedcat feed`: keeps a PostgreSQL database in step with this node's
- * catalogue.
+/* tools/command/search/feed.h - `fedcat feed`: keeps a PostgreSQL database or a search engine
+ * synchronised with the catalogue.
  *
- * A batch of changes and the place that it ends at are one transaction there, so whatever ends
- * when, each change is in the database exactly once. */
+ * In PostgreSQL, a batch of changes and its cursor are committed in one transaction, so each change
+ * is applied exactly once.
+ */
 #ifndef TOOLS_COMMAND_SEARCH_FEED_H
 #define TOOLS_COMMAND_SEARCH_FEED_H
 

@@ -1,4 +1,6 @@
-/* tools/command/search/feed_document.h - a listing as a document of OpenSearch or Elasticsearch. */
+/* tools/command/search/feed_document.h - converts a listing to an OpenSearch or Elasticsearch
+ * document.
+ */
 #ifndef TOOLS_COMMAND_SEARCH_FEED_DOCUMENT_H
 #define TOOLS_COMMAND_SEARCH_FEED_DOCUMENT_H
 

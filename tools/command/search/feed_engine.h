@@ -1,9 +1,8 @@
-/* tools/command/search/feed_engine.h - what `fedcat feed` needs of an engine that it keeps in step,
- * and those that there are.
+/* tools/command/search/feed_engine.h - the interface between `fedcat feed` and a database or search
+ * engine, and its implementations.
  *
- * Changes may come again, after a failure or from the beginning; an engine keeps the larger version
- * of each listing.  The place up to which they are in is the engine's to keep, so that it goes with
- * them.
+ * Changes can be delivered again, after a failure or from the start, so an engine keeps the higher
+ * version of each listing. The engine also stores the cursor, together with the data.
  *
  * -EAGAIN from any function means that the server is up and that opening the engine again may help;
  * even --once then makes a few more attempts.

@@ -1,5 +1,6 @@
-/* tools/command/search/item.h - a listing as the writers of catalogue formats want it told
- * (catalog/export/item.h), from a node's answers. */
+/* tools/command/search/item.h - prepares a listing from a node's responses for the exporters
+ * (catalog/export/item.h).
+ */
 #ifndef TOOLS_COMMAND_SEARCH_ITEM_H
 #define TOOLS_COMMAND_SEARCH_ITEM_H
 

@@ -1,7 +1,8 @@
-/* tools/command/search/list.h - what a member lists, one dataset a row.
+/* tools/command/search/list.h - `fedcat list`: prints a member's listings, one per row.
  *
- * Runs a command line that was understood, and returns an exit status (enum tools_exit) after
- * saying what went wrong. */
+ * It takes a parsed command line, reports its own errors and returns an exit status (enum
+ * tools_exit).
+ */
 #ifndef TOOLS_COMMAND_SEARCH_LIST_H
 #define TOOLS_COMMAND_SEARCH_LIST_H
 

@@ -1,8 +1,9 @@
-/* tools/command/search/log.h - what a member has published, the newest first; and of one listing
- * what changed from each version to the next.
+/* tools/command/search/log.h - `fedcat log`: prints a member's entries, newest first, or the
+ * changes between the versions of one listing.
  *
- * Runs a command line that was understood, and returns an exit status (enum tools_exit) after
- * saying what went wrong. */
+ * It takes a parsed command line, reports its own errors and returns an exit status (enum
+ * tools_exit).
+ */
 #ifndef TOOLS_COMMAND_SEARCH_LOG_H
 #define TOOLS_COMMAND_SEARCH_LOG_H
 

@@ -1,5 +1,6 @@
-/* tools/command/search/mcp.h - `fedcat mcp`: an assistant's program on this machine asks this node
- * over standard input and output (node/mcp/mcp.h), offline if need be. */
+/* tools/command/search/mcp.h - `fedcat mcp`: serves the Model Context Protocol (node/mcp/mcp.h) on
+ * standard input and output. It needs no network.
+ */
 #ifndef TOOLS_COMMAND_SEARCH_MCP_H
 #define TOOLS_COMMAND_SEARCH_MCP_H
 

@@ -1,4 +1,4 @@
-/* catalog/reader/table/cell/box.h - boxes and points as people type them into cells. */
+/* catalog/reader/table/cell/box.h - parses bounding boxes and points in cells. */
 #ifndef CATALOG_READER_TABLE_CELL_BOX_H
 #define CATALOG_READER_TABLE_CELL_BOX_H
 

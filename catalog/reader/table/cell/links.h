@@ -1,5 +1,6 @@
-/* catalog/reader/table/cell/links.h - links in cells: which of them is a file, and those that stand
- * amid other text: "CSV: https://...", "a.zip (https://...)", "[a.csv](https://...) (12 MB)". */
+/* catalog/reader/table/cell/links.h - extracts links from cells and identifies file links, also
+ * within other text: "CSV: https://...", "a.zip (https://...)", "[a.csv](https://...) (12 MB)".
+ */
 #ifndef CATALOG_READER_TABLE_CELL_LINKS_H
 #define CATALOG_READER_TABLE_CELL_LINKS_H
 

@@ -1,5 +1,5 @@
-/* catalog/reader/table/cell/literal.h - cells that hold a list as programs write it: JSON, what
- * pandas makes of it, "[{'name': 'bus'}, {'name': None}]", or an array of PostgreSQL, "{bus,rail}".
+/* catalog/reader/table/cell/literal.h - parses list literals in cells: JSON, Python ("[{'name':
+ * 'bus'}, {'name': None}]") and PostgreSQL arrays ("{bus,rail}").
  */
 #ifndef CATALOG_READER_TABLE_CELL_LITERAL_H
 #define CATALOG_READER_TABLE_CELL_LITERAL_H

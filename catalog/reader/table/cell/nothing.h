@@ -1,5 +1,4 @@
-/* catalog/reader/table/cell/nothing.h - what people and programs write into a cell that is empty.
- */
+/* catalog/reader/table/cell/nothing.h - recognises placeholders that stand for an empty cell. */
 #ifndef CATALOG_READER_TABLE_CELL_NOTHING_H
 #define CATALOG_READER_TABLE_CELL_NOTHING_H
 

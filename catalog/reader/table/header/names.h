@@ -1,5 +1,4 @@
-/* catalog/reader/table/header/names.h - what people call the columns of a catalogue, in the
- * members' languages. */
+/* catalog/reader/table/header/names.h - looks up column headings in the members' languages. */
 #ifndef CATALOG_READER_TABLE_HEADER_NAMES_H
 #define CATALOG_READER_TABLE_HEADER_NAMES_H
 

@@ -1,5 +1,6 @@
-/* catalog/reader/table/header/phrase.h - headers that are phrases: "What is the name of the
- * dataset?", "URL of the open data". */
+/* catalog/reader/table/header/phrase.h - interprets headings that are phrases: "What is the name of
+ * the dataset?", "URL of the open data".
+ */
 #ifndef CATALOG_READER_TABLE_HEADER_PHRASE_H
 #define CATALOG_READER_TABLE_HEADER_PHRASE_H
 

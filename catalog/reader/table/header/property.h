@@ -1,5 +1,6 @@
-/* catalog/reader/table/header/property.h - the properties that a column of a table may hold, and
- * which one its header means. */
+/* catalog/reader/table/header/property.h - the properties that a column can have, and the mapping
+ * from a heading to one of them.
+ */
 #ifndef CATALOG_READER_TABLE_HEADER_PROPERTY_H
 #define CATALOG_READER_TABLE_HEADER_PROPERTY_H
 

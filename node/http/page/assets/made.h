@@ -1,4 +1,6 @@
-/* node/http/page/assets/made.h - the files beside it as text, which the build makes (embed.awk). */
+/* node/http/page/assets/made.h - the files of this directory as strings, embedded by the build
+ * (embed.awk).
+ */
 #ifndef NODE_HTTP_PAGE_ASSETS_MADE_H
 #define NODE_HTTP_PAGE_ASSETS_MADE_H
 

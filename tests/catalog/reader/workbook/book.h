@@ -1,5 +1,6 @@
-/* tests/catalog/reader/workbook/book.h - workbooks made in memory, part by part, for the tests of
- * their reader. */
+/* tests/catalog/reader/workbook/book.h - builds workbooks in memory, part by part, for the reader
+ * tests.
+ */
 #ifndef TESTS_CATALOG_READER_WORKBOOK_BOOK_H
 #define TESTS_CATALOG_READER_WORKBOOK_BOOK_H
 

@@ -1,4 +1,6 @@
-/* tests/catalog/search/index/asking.h - a store with a search index, and questions to it. */
+/* tests/catalog/search/index/asking.h - a test fixture: a store with a search index, and helpers to
+ * query it.
+ */
 #ifndef TESTS_CATALOG_SEARCH_INDEX_ASKING_H
 #define TESTS_CATALOG_SEARCH_INDEX_ASKING_H
 
