@@ -9,7 +9,7 @@
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/ledger/chunk/fork.h"
-#include "catalog/ledger/chunk/rest.h"
+#include "catalog/ledger/chunk/resume.h"
 #include "catalog/ledger/proof/cosignature.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/back.h"
@@ -489,7 +489,7 @@ static int run_read(struct gossip_job *job, struct catalog_store *store)
 			      : catalog_chunk_make_as(txn, job->log, job->from, job->to_max,
 						      job->size, &form, &job->wire, &job->to);
 	catalog_store_end(txn);
-	return r == 0 ? catalog_chunk_rest_cut(&job->wire, begun_of(job, store)) : r;
+	return r == 0 ? catalog_chunk_resume_cut(&job->wire, begun_of(job, store)) : r;
 }
 
 /* Put what came behind its beginning, unless the peer has sent all of it again. */
@@ -497,7 +497,7 @@ static int join(struct gossip_job *job)
 {
 	int r = job->begun.len == 0
 			? -ENOENT
-			: catalog_chunk_rest_join(&job->begun, catalog_buffer_span(&job->wire));
+			: catalog_chunk_resume_join(&job->begun, catalog_buffer_span(&job->wire));
 
 	if (r == 0) {
 		struct catalog_buffer whole = job->begun;

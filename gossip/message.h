@@ -123,7 +123,7 @@ struct gossip_pull_ask {
 	bool is_hasty;    /* with that dictionary: more bytes will do, if they are there sooner */
 };
 
-/* REST + n: as ZSTD, but for the first n bytes, which the asker has (catalog/ledger/chunk/rest).  Version
+/* REST + n: as ZSTD, but for the first n bytes, which the asker has (catalog/ledger/chunk/resume).  Version
  * 0.1 takes it for a dictionary that it does not have, and sends all. */
 enum { GOSSIP_MESSAGE_PLAIN = 0, GOSSIP_MESSAGE_ZSTD = 1, GOSSIP_MESSAGE_REST = 2 };
 

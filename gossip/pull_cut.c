@@ -3,7 +3,7 @@
  * at once. */
 #include <errno.h>
 
-#include "catalog/ledger/chunk/rest.h"
+#include "catalog/ledger/chunk/resume.h"
 #include "gossip/pull_state.h"
 
 /* Keep what came, behind what had come before.  Returns whether more is there than was. */
@@ -12,11 +12,11 @@ static bool keep(struct gossip_pull_slot *slot, struct catalog_span came)
 	int r;
 
 	if (slot->begun.len == 0)
-		return catalog_chunk_rest_is_of(came) &&
+		return catalog_chunk_resume_is_of(came) &&
 		       catalog_buffer_append(&slot->begun, came.bytes, came.len) == 0;
 	if (came.len == 0)
 		return false;
-	r = catalog_chunk_rest_join(&slot->begun, came);
+	r = catalog_chunk_resume_join(&slot->begun, came);
 	if (r != 0 && r != -EBADMSG && r != -ENOMEM) /* it sends no rests, or of something else */
 		catalog_buffer_close(&slot->begun);
 	return r == 0;

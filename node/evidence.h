@@ -1,5 +1,5 @@
 /* node/evidence.h - where the proof of a listing can be had over HTTP: its receipt, and the log
- * that it is in (docs/http.md).
+ * that it is in (docs/reference/api.md).
  *
  * base is the URL that a node's HTTP has for others, without a slash at its end; "" makes
  * references that are relative to it; NULL is unknown, and then nothing is told.

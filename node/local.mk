@@ -4,7 +4,7 @@ libnode_a_SOURCES = \
 	%D%/ask/relay.c %D%/ask/relay.h \
 	%D%/ask/restricted.c %D%/ask/restricted.h \
 	%D%/ask/signer.c %D%/ask/signer.h \
-	%D%/ask/alone.c %D%/ask/alone.h \
+	%D%/ask/standalone.c %D%/ask/standalone.h \
 	%D%/daemon/announce.c %D%/daemon/announce.h \
 	%D%/answer/answer.c %D%/answer/answer.h \
 	%D%/daemon/assembly.c %D%/daemon/assembly.h \
@@ -18,7 +18,7 @@ libnode_a_SOURCES = \
 	%D%/home/config.c %D%/home/config.h \
 	%D%/home/config_list.c %D%/home/config_list.h \
 	%D%/home/config_table.c %D%/home/config_table.h \
-	%D%/home/config_tell.c %D%/home/config_tell.h \
+	%D%/home/config_report.c %D%/home/config_report.h \
 	%D%/home/config_value.c %D%/home/config_value.h \
 	%D%/answer/confirm.c %D%/answer/confirm.h \
 	%D%/answer/conflicts.c %D%/answer/conflicts.h \
@@ -48,15 +48,15 @@ libnode_a_SOURCES = \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \
 	%D%/handover.c %D%/handover.h \
-	%D%/home/outer.c %D%/home/outer.h \
+	%D%/home/federation_dir.c %D%/home/federation_dir.h \
 	%D%/home/tokens.c %D%/home/tokens.h \
-	%D%/home/torn.c %D%/home/torn.h \
+	%D%/home/sigbus.c %D%/home/sigbus.h \
 	%D%/http/events.c %D%/http/events.h \
 	%D%/http/api/push.c %D%/http/api/push.h \
 	%D%/http/writes.c %D%/http/writes.h \
 	%D%/http/http.c %D%/http/http.h \
 	%D%/http/api/api.c %D%/http/api/api.h \
-	%D%/http/ckan/ask.c %D%/http/ckan/ask.h \
+	%D%/http/ckan/call.c %D%/http/ckan/call.h \
 	%D%/http/ckan/ckan.c %D%/http/ckan/ckan.h \
 	%D%/http/ckan/complete.c %D%/http/ckan/complete.h \
 	%D%/http/ckan/count.c %D%/http/ckan/count.h \
@@ -65,12 +65,12 @@ libnode_a_SOURCES = \
 	%D%/http/ckan/order.c %D%/http/ckan/order.h \
 	%D%/http/ckan/part.c %D%/http/ckan/part.h \
 	%D%/http/ckan/query.c %D%/http/ckan/query.h \
-	%D%/http/ckan/roll.c %D%/http/ckan/roll.h \
+	%D%/http/ckan/registry.c %D%/http/ckan/registry.h \
 	%D%/http/ckan/search.c %D%/http/ckan/search.h \
 	%D%/http/ckan/site.c %D%/http/ckan/site.h \
 	%D%/http/ckan/sort.c %D%/http/ckan/sort.h \
 	%D%/http/ckan/stream.c %D%/http/ckan/stream.h \
-	%D%/answer/written.c %D%/answer/written.h \
+	%D%/answer/display_case.c %D%/answer/display_case.h \
 	%D%/http/ckan/title.c %D%/http/ckan/title.h \
 	%D%/http/ckan/time.c %D%/http/ckan/time.h \
 	%D%/http/changed.c %D%/http/changed.h \
@@ -102,14 +102,14 @@ libnode_a_SOURCES = \
 	%D%/http/send.c %D%/http/send.h \
 	%D%/http/stream.c %D%/http/stream.h \
 	%D%/http/watch.c %D%/http/watch.h \
-	%D%/http/whole.c %D%/http/whole.h \
+	%D%/http/buffered.c %D%/http/buffered.h \
 	%D%/daemon/indexer.c %D%/daemon/indexer.h \
 	%D%/jobs.c %D%/jobs.h \
 	%D%/answer/history.c %D%/answer/history.h \
 	%D%/home/keyfile.c %D%/home/keyfile.h \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
-	%D%/answer/known_as.c %D%/answer/known_as.h \
-	%D%/answer/twice.c %D%/answer/twice.h \
+	%D%/answer/alias.c %D%/answer/alias.h \
+	%D%/answer/prefix_check.c %D%/answer/prefix_check.h \
 	%D%/limits.c %D%/limits.h \
 	%D%/peer/link.c %D%/peer/link.h \
 	%D%/peer/links.c %D%/peer/links.h \
@@ -120,7 +120,7 @@ libnode_a_SOURCES = \
 	%D%/mcp/member.c %D%/mcp/member.h \
 	%D%/mcp/receipt.c %D%/mcp/receipt.h \
 	%D%/mcp/search.c %D%/mcp/search.h \
-	%D%/mcp/tell.c %D%/mcp/tell.h \
+	%D%/mcp/response.c %D%/mcp/response.h \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/missing.c %D%/missing.h \
 	%D%/answer/motions.c %D%/answer/motions.h \
@@ -132,7 +132,7 @@ libnode_a_SOURCES = \
 	%D%/answer/parameters.c %D%/answer/parameters.h \
 	%D%/home/passphrase.c %D%/home/passphrase.h \
 	%D%/peer/peers.c %D%/peer/peers.h \
-	%D%/places.c %D%/places.h \
+	%D%/slots.c %D%/slots.h \
 	%D%/answer/prove.c %D%/answer/prove.h \
 	%D%/answer/publish.c %D%/answer/publish.h \
 	%D%/answer/push.c %D%/answer/push.h \
@@ -144,7 +144,7 @@ libnode_a_SOURCES = \
 	%D%/home/rotation.c %D%/home/rotation.h \
 	%D%/answer/brief.c %D%/answer/brief.h \
 	%D%/answer/search.c %D%/answer/search.h \
-	%D%/answer/others.c %D%/answer/others.h \
+	%D%/answer/translations.c %D%/answer/translations.h \
 	%D%/answer/search_query.c %D%/answer/search_query.h \
 	%D%/home/secretfile.c %D%/home/secretfile.h \
 	%D%/daemon/parts.c \
@@ -157,14 +157,14 @@ libnode_a_SOURCES = \
 	%D%/socket.c %D%/socket.h \
 	%D%/spelling.c %D%/spelling.h \
 	%D%/answer/status.c %D%/answer/status.h \
-	%D%/storing.c %D%/storing.h \
+	%D%/disk_health.c %D%/disk_health.h \
 	%D%/answer/trust.c %D%/answer/trust.h \
 	%D%/answer/verify.c %D%/answer/verify.h \
 	%D%/ask/waiting.c %D%/ask/waiting.h \
 	%D%/answer/withdrawing.c %D%/answer/withdrawing.h \
 	%D%/http/page/facets.c %D%/http/page/facets.h \
 	%D%/http/page/facts.c %D%/http/page/facts.h \
-	%D%/http/page/fault.c %D%/http/page/fault.h \
+	%D%/http/page/error_page.c %D%/http/page/error_page.h \
 	%D%/http/page/federation.c %D%/http/page/federation.h \
 	%D%/http/page/growth.c %D%/http/page/growth.h \
 	%D%/http/page/files.c %D%/http/page/files.h \
@@ -174,12 +174,12 @@ libnode_a_SOURCES = \
 	%D%/http/page/listing.c %D%/http/page/listing.h \
 	%D%/http/page/locale.c %D%/http/page/locale.h \
 	%D%/http/page/map.c %D%/http/page/map.h \
-	%D%/http/page/marked.c %D%/http/page/marked.h \
+	%D%/http/page/highlight.c %D%/http/page/highlight.h \
 	%D%/http/page/members.c %D%/http/page/members.h \
 	%D%/http/page/names.c %D%/http/page/names.h \
 	%D%/http/page/page.c %D%/http/page/page.h \
 	%D%/http/page/pages.c %D%/http/page/pages.h \
-	%D%/http/page/past.c %D%/http/page/past.h \
+	%D%/http/page/versions.c %D%/http/page/versions.h \
 	%D%/http/page/prose.c %D%/http/page/prose.h \
 	%D%/http/page/results.c %D%/http/page/results.h \
 	%D%/http/page/pool.c %D%/http/page/pool.h %D%/http/state.h \
@@ -192,19 +192,19 @@ libnode_a_SOURCES = \
 	%D%/http/page/operator.c %D%/http/page/operator.h \
 	%D%/http/page/translated.c %D%/http/page/translated.h \
 	%D%/http/page/terms.c %D%/http/page/terms.h \
-	%D%/http/page/assets/made.h
+	%D%/http/page/assets/embedded.h
 
 # What the pages say, and look like, stands in files of its own, which become C.
 EXTRA_DIST += %D%/http/page/assets/embed.awk %D%/http/page/assets/style.css %D%/http/page/assets/script.js \
 	%D%/http/page/assets/world.svg %D%/http/page/places.inc %D%/http/page/words.awk %D%/http/page/words
-nodist_libnode_a_SOURCES = %D%/http/page/assets/made.c %D%/http/page/words_made.c
-CLEANFILES += %D%/http/page/assets/made.c %D%/http/page/words_made.c
+nodist_libnode_a_SOURCES = %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
+CLEANFILES += %D%/http/page/assets/embedded.c %D%/http/page/words_made.c
 
-%D%/http/page/assets/made.c: %D%/http/page/assets/embed.awk %D%/http/page/assets/style.css \
+%D%/http/page/assets/embedded.c: %D%/http/page/assets/embed.awk %D%/http/page/assets/style.css \
 		%D%/http/page/assets/script.js %D%/http/page/assets/world.svg
 	$(AM_V_GEN)$(MKDIR_P) $(@D) && cd $(srcdir)/%D%/http/page/assets && \
-		LC_ALL=C $(AWK) -f embed.awk NAME=node_made_style style.css NAME=node_made_script script.js \
-		NAME=node_made_world world.svg >$(abs_top_builddir)/$@
+		LC_ALL=C $(AWK) -f embed.awk NAME=node_embedded_style style.css NAME=node_embedded_script script.js \
+		NAME=node_embedded_world world.svg >$(abs_top_builddir)/$@
 
 # Looked at each time, so that a new language is a file and nothing else.
 %D%/http/page/words_made.c: look-at-words

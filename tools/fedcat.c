@@ -9,7 +9,7 @@
 #include "node/ask/relay.h"
 #include "node/ask/signer.h"
 #include "node/build.h"
-#include "node/home/torn.h"
+#include "node/home/sigbus.h"
 #include "tools/command/call.h"
 #include "tools/command/search/search.h"
 #include "tools/command/manual.h"
@@ -131,7 +131,7 @@ int main(int argc, char **argv)
 	int r, status;
 
 	keep_some_memory();
-	node_torn_tell();
+	node_sigbus_install();
 	if (argc >= 2 && strcmp(argv[1], NODE_SIGNER_OPTION) == 0)
 		return node_relay_main(argc - 2, argv + 2);
 	if (argc >= 3 && strcmp(argv[1], "--complete") == 0 && strcmp(argv[2], "members") == 0)

@@ -10,7 +10,7 @@
 #include "node/build.h"
 #include "node/daemon/check.h"
 #include "node/daemon/daemon.h"
-#include "node/home/torn.h"
+#include "node/home/sigbus.h"
 #include "tools/command/manual.h"
 
 #define EXIT_USAGE   2
@@ -70,7 +70,7 @@ int main(int argc, char **argv)
 	bool checks = take_check(&argc, argv);
 
 	keep_little_memory();
-	node_torn_tell();
+	node_sigbus_install();
 
 	for (int i = 1; i < argc; i++) {
 		if (strcmp(argv[i], "--help") == 0 || strcmp(argv[i], "-h") == 0) {

@@ -26,7 +26,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/config.c %D%/command/operate/config.h \
 	%D%/command/publish/columns.c %D%/command/publish/columns.h \
 	%D%/command/command.c %D%/command/command.h \
-	%D%/command/nearby.c %D%/command/nearby.h \
+	%D%/command/missing_file.c %D%/command/missing_file.h \
 	%D%/command/operate/audit.c %D%/command/operate/audit.h \
 	%D%/command/operate/backup.c %D%/command/operate/backup.h \
 	%D%/command/operate/copy.c %D%/command/operate/copy.h \
@@ -55,7 +55,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish.c %D%/command/publish/publish.h \
 	%D%/command/publish/publish_page.c %D%/command/publish/publish_page.h \
 	%D%/command/charter/rotate.c %D%/command/charter/rotate.h \
-	%D%/command/charter/whole.c %D%/command/charter/whole.h \
+	%D%/command/charter/charter_file.c %D%/command/charter/charter_file.h \
 	%D%/command/search/search.c %D%/command/search/search.h \
 	%D%/command/search/item.c %D%/command/search/item.h \
 	%D%/command/search/list.c %D%/command/search/list.h \
@@ -85,7 +85,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish_confirm.c %D%/command/publish/publish_confirm.h \
 	%D%/command/publish/publish_read.c %D%/command/publish/publish_read.h \
 	%D%/command/publish/publish_doubt.c %D%/command/publish/publish_doubt.h \
-	%D%/command/publish/publish_finds.c %D%/command/publish/publish_finds.h \
+	%D%/command/publish/publish_findings.c %D%/command/publish/publish_findings.h \
 	%D%/command/publish/publish_options.c %D%/command/publish/publish_options.h \
 	%D%/command/publish/publish_own.c %D%/command/publish/publish_own.h \
 	%D%/command/publish/publish_report.c %D%/command/publish/publish_report.h \
@@ -100,9 +100,9 @@ libtools_a_SOURCES = \
 	%D%/command/terminal.c %D%/command/terminal.h \
 	%D%/harvest/web_options.c %D%/harvest/web_options.h \
 	%D%/harvest/address.c %D%/harvest/address.h \
-	%D%/harvest/ask.c %D%/harvest/ask.h \
+	%D%/harvest/response.c %D%/harvest/response.h \
 	%D%/harvest/coding.c %D%/harvest/coding.h \
-	%D%/harvest/entrance.c %D%/harvest/entrance.h \
+	%D%/harvest/entry_point.c %D%/harvest/entry_point.h \
 	%D%/harvest/find.c %D%/harvest/find.h \
 	%D%/harvest/guard.c %D%/harvest/guard.h \
 	%D%/harvest/harvest.c %D%/harvest/harvest.h \
@@ -115,7 +115,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/pages.c %D%/harvest/pages.h \
 	%D%/harvest/paging.c %D%/harvest/paging.h \
 	%D%/harvest/source.c %D%/harvest/source.h \
-	%D%/harvest/kept.c %D%/harvest/kept.h \
+	%D%/harvest/cache.c %D%/harvest/cache.h \
 	%D%/harvest/link.c %D%/harvest/link.h \
 	%D%/harvest/link_header.c %D%/harvest/link_header.h \
 	%D%/harvest/survey.c %D%/harvest/survey.h \

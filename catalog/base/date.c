@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "catalog/base/date_words.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 
 #define LOWER_BYTES 80
 
@@ -150,7 +150,7 @@ static const char *skip_fillers(const char *text, enum catalog_calendar *calenda
 	return end + strspn(end, ".");
 }
 
-/* text is as catalog_lower_write() leaves it. */
+/* text is as catalog_casefold_write() leaves it. */
 static bool split(const char *text, struct parts *ret_parts)
 {
 	struct parts parts = {.separator = '\0'};
@@ -411,7 +411,7 @@ static size_t to_lower(const char *text, char ret_lower[LOWER_BYTES])
 	char lower[LOWER_BYTES];
 
 	text += strspn(text, " ");
-	len = catalog_lower_write(text, lower, sizeof lower);
+	len = catalog_casefold_write(text, lower, sizeof lower);
 	for (size_t i = 0; i < len;) {
 		size_t taken = 0;
 		const char *sign = catalog_date_words_sign(lower + i, &taken);

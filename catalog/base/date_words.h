@@ -8,8 +8,8 @@
 #include "catalog/base/calendar.h"
 
 /* The month, from 1, that a word names in whole or by its beginning; 0 if none.  The word is as
- * catalog_lower_write() leaves it.  *ret_calendar is set if the month is of another calendar than
- * the Gregorian one. */
+ * catalog_casefold_write() leaves it.  *ret_calendar is set if the month is of another calendar
+ * than the Gregorian one. */
 int catalog_date_words_month(const char *word, size_t len, enum catalog_calendar *ret_calendar);
 
 /* Whether a word behind a date tells its calendar: "هـ", "AH". */

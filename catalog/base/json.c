@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 
 #define INDENT_SPACES 2
 #define NUMBER_BYTES  40
@@ -50,9 +50,9 @@ static const char *escape_of(unsigned char byte, char room[8])
 /* How many bytes stand for themselves before the first that does not. */
 static size_t plain_len(const char *text, size_t len)
 {
-	static const struct catalog_plain plain = {{'"', '\\', 0x7f, 0x7f}, .below = ' '};
+	static const struct catalog_scan plain = {{'"', '\\', 0x7f, 0x7f}, .below = ' '};
 
-	return catalog_plain_len(text, len, &plain);
+	return catalog_scan_len(text, len, &plain);
 }
 
 static int write_string(const char *text, size_t len, struct catalog_buffer *buffer)

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_parts.h"
 
@@ -54,12 +54,12 @@ static uint8_t look(struct reading *reading)
 /* Find the quote that ends the text which begins at `at`, behind its first quote. */
 static int find_quote(struct reading *reading, const uint8_t **ret_quote, bool *ret_has_escapes)
 {
-	static const struct catalog_plain plain = {.stops = {'"', '\\', '"', '"'}, .below = ' '};
+	static const struct catalog_scan plain = {.stops = {'"', '\\', '"', '"'}, .below = ' '};
 	const uint8_t *at = reading->at;
 
 	*ret_has_escapes = false;
 	for (;;) {
-		at += catalog_plain_len(at, (size_t)(reading->end - at), &plain);
+		at += catalog_scan_len(at, (size_t)(reading->end - at), &plain);
 		if (at < reading->end && *at == '"')
 			break;
 		if (at < reading->end && *at < ' ')

@@ -1,5 +1,5 @@
 libbase_a_SOURCES += \
-	%D%/among.c %D%/among.h \
+	%D%/one_of.c %D%/one_of.h \
 	%D%/buffer.c %D%/buffer.h \
 	%D%/calendar.c %D%/calendar.h \
 	%D%/count.h \
@@ -12,11 +12,11 @@ libbase_a_SOURCES += \
 	%D%/iri.c %D%/iri.h \
 	%D%/json.c %D%/json.h \
 	%D%/json_read.c \
-	%D%/lower.c %D%/lower.h \
+	%D%/casefold.c %D%/casefold.h \
 	%D%/map.c %D%/map.h \
 	%D%/number.c %D%/number.h \
 	%D%/pack.c %D%/pack.h \
-	%D%/plain.h \
+	%D%/scan.h \
 	%D%/unpack.c %D%/unpack.h %D%/unpack_head.h \
 	%D%/url.c %D%/url.h \
 	%D%/utf8.c %D%/utf8.h \

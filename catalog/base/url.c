@@ -5,7 +5,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 
 static bool is_alpha(char c)
 {
@@ -66,9 +66,9 @@ static bool authority_is_good(const char *text)
 /* How many of sixteen bytes, from the first on, may stand anywhere in a URL. */
 static size_t usual_len(const char *text)
 {
-	catalog_plain_sixteen held = catalog_plain_load(text);
+	catalog_scan_sixteen held = catalog_scan_load(text);
 
-	return catalog_plain_first((catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) &
+	return catalog_scan_first((catalog_scan_sixteen)(((held | 0x20) - 'a' >= 26) &
 							   (held - '&' > ';' - '&') &
 							   (held != '_') & (held != '=')));
 }
@@ -82,8 +82,8 @@ int catalog_url_check(const char *text)
 	if (scheme == 0 || len > CATALOG_URL_BYTES_MAX || *rest == '\0')
 		return -EBADMSG;
 	for (size_t i = 0; i < len; i++) {
-		while (len - i > CATALOG_PLAIN_BYTES && usual_len(text + i) == CATALOG_PLAIN_BYTES)
-			i += CATALOG_PLAIN_BYTES;
+		while (len - i > CATALOG_SCAN_BYTES && usual_len(text + i) == CATALOG_SCAN_BYTES)
+			i += CATALOG_SCAN_BYTES;
 		if (!is_url_character(text[i]))
 			return -EBADMSG;
 		if (text[i] == '%' && (!is_hex(text[i + 1]) || !is_hex(text[i + 2])))
@@ -199,7 +199,7 @@ struct catalog_span catalog_url_tail(const char *text, size_t len)
 {
 	const char *part, *end;
 
-	if (len < 4 || catalog_plain_find(text, len, "://") == NULL)
+	if (len < 4 || catalog_scan_find(text, len, "://") == NULL)
 		return (struct catalog_span){(const uint8_t *)text, len};
 	while (len > 0 && (text[len - 1] == '/' || text[len - 1] == '#'))
 		len--;

@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 
 int catalog_utf8_next(const char *text, size_t len, uint32_t *ret_character)
 {
@@ -114,7 +114,7 @@ int catalog_utf8_check(const char *text, size_t len)
 		uint32_t character;
 		int count;
 
-		step = bytes[i] < 0x80 ? catalog_plain_ascii(bytes + i, len - i)
+		step = bytes[i] < 0x80 ? catalog_scan_ascii(bytes + i, len - i)
 				       : usual_len(bytes + i, len - i);
 		if (step > 0)
 			continue;
@@ -131,11 +131,11 @@ static size_t printable_len(const uint8_t *bytes, size_t len)
 {
 	size_t i = 0;
 
-	for (; len - i >= CATALOG_PLAIN_BYTES; i += CATALOG_PLAIN_BYTES) {
-		size_t first = catalog_plain_first(
-			(catalog_plain_sixteen)(catalog_plain_load(bytes + i) - ' ' >= 0x7f - ' '));
+	for (; len - i >= CATALOG_SCAN_BYTES; i += CATALOG_SCAN_BYTES) {
+		size_t first = catalog_scan_first(
+			(catalog_scan_sixteen)(catalog_scan_load(bytes + i) - ' ' >= 0x7f - ' '));
 
-		if (first < CATALOG_PLAIN_BYTES)
+		if (first < CATALOG_SCAN_BYTES)
 			return i + first;
 	}
 	while (i < len && bytes[i] >= ' ' && bytes[i] < 0x7f)

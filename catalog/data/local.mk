@@ -10,7 +10,7 @@ tools_mkwords_SOURCES = \
 	tools/generate/normalisers.c tools/generate/normalisers.h \
 	tools/generate/wordfile.c tools/generate/wordfile.h \
 	catalog/base/heading.c \
-	catalog/base/lower.c \
+	catalog/base/casefold.c \
 	catalog/base/utf8.c \
 	catalog/base/wordlist.c \
 	catalog/search/text/letter.c \

@@ -12,7 +12,7 @@
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/storage.h"
 #include "catalog/base/json.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/utf8.h"
 
@@ -159,7 +159,8 @@ void catalog_export_ckan_part_licence(const char *said,
 		return;
 	}
 	(void)snprintf(begin, sizeof begin, "%.*s", (int)core.len, (const char *)core.bytes);
-	(void)catalog_lower_write(begin, ret_id, CATALOG_EXPORT_CKAN_PART_TAG_BYTES); /* it fits */
+	(void)catalog_casefold_write(begin, ret_id,
+				     CATALOG_EXPORT_CKAN_PART_TAG_BYTES); /* it fits */
 }
 
 const char *catalog_export_ckan_part_licence_title(const char *url)

@@ -8,7 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/facts.h"
-#include "catalog/export/fit.h"
+#include "catalog/export/conform.h"
 #include "catalog/model/listing.h"
 
 struct catalog_value *catalog_export_dcat_us_text(struct catalog_export_make *maker,
@@ -75,10 +75,10 @@ struct catalog_value *catalog_export_dcat_us_node(struct catalog_export_make *ma
 }
 
 void catalog_export_dcat_us_fit(struct catalog_export_make *maker, struct catalog_value *node,
-				const struct catalog_export_fit_row *rows, size_t count)
+				const struct catalog_export_conform_row *rows, size_t count)
 {
 	if (node != NULL && maker->error == 0)
-		maker->error = catalog_export_fit_members(node, rows, count);
+		maker->error = catalog_export_conform_members(node, rows, count);
 }
 
 struct catalog_value *catalog_export_dcat_us_interval(struct catalog_export_make *maker,

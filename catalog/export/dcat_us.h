@@ -7,7 +7,7 @@
 #ifndef CATALOG_EXPORT_DCAT_US_H
 #define CATALOG_EXPORT_DCAT_US_H
 
-#include "catalog/export/fit.h"
+#include "catalog/export/conform.h"
 #include "catalog/export/make.h"
 
 /* A node of one type with the properties of part, which is of the given class. */
@@ -19,7 +19,7 @@ struct catalog_value *catalog_export_dcat_us_node(struct catalog_export_make *ma
 
 /* Bring the members of node to what the schema allows; NULL is allowed. */
 void catalog_export_dcat_us_fit(struct catalog_export_make *maker, struct catalog_value *node,
-				const struct catalog_export_fit_row *rows, size_t count);
+				const struct catalog_export_conform_row *rows, size_t count);
 
 /* Text (may be NULL); a list of value alone, which is taken. */
 struct catalog_value *catalog_export_dcat_us_text(struct catalog_export_make *maker,

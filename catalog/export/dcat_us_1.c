@@ -9,7 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
-#include "catalog/export/fit.h"
+#include "catalog/export/conform.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/url.h"
 
@@ -50,8 +50,8 @@ static void add_extra(struct catalog_export_make *maker, const struct catalog_va
 static struct catalog_value *publisher(struct catalog_export_make *maker,
 				       const struct catalog_value *part)
 {
-	static const struct catalog_export_fit_row fits[] = {
-		{"subOrganizationOf", CATALOG_EXPORT_FIT_NEVER},
+	static const struct catalog_export_conform_row fits[] = {
+		{"subOrganizationOf", CATALOG_EXPORT_CONFORM_NEVER},
 	};
 	struct catalog_value *node = catalog_export_dcat_us_node(maker, part, "org:Organization",
 								 &profile, CATALOG_PROPERTY_AGENT);
@@ -108,11 +108,11 @@ static struct catalog_value *period(struct catalog_export_make *maker,
 static struct catalog_value *distribution(struct catalog_export_make *maker,
 					  const struct catalog_value *part)
 {
-	static const struct catalog_export_fit_row fits[] = {
-		{"conformsTo", CATALOG_EXPORT_FIT_URL},
-		{"describedBy", CATALOG_EXPORT_FIT_URL},
-		{"describedByType", CATALOG_EXPORT_FIT_MEDIA_TYPE},
-		{"mediaType", CATALOG_EXPORT_FIT_MEDIA_TYPE},
+	static const struct catalog_export_conform_row fits[] = {
+		{"conformsTo", CATALOG_EXPORT_CONFORM_URL},
+		{"describedBy", CATALOG_EXPORT_CONFORM_URL},
+		{"describedByType", CATALOG_EXPORT_CONFORM_MEDIA_TYPE},
+		{"mediaType", CATALOG_EXPORT_CONFORM_MEDIA_TYPE},
 	};
 	struct catalog_value *node = catalog_export_dcat_us_node(
 		maker, part, "dcat:Distribution", &profile, CATALOG_PROPERTY_DISTRIBUTION);
@@ -152,27 +152,27 @@ static const struct catalog_export_make_profile profile = {
 	.exceptions = exceptions,
 };
 
-static const struct catalog_export_fit_row fits[] = {
-	{"accrualPeriodicity", CATALOG_EXPORT_FIT_TEXT},
-	{"bureauCode", CATALOG_EXPORT_FIT_CODES},
-	{"conformsTo", CATALOG_EXPORT_FIT_URL},
-	{"dataQuality", CATALOG_EXPORT_FIT_TRUTH},
-	{"describedBy", CATALOG_EXPORT_FIT_URL},
-	{"describedByType", CATALOG_EXPORT_FIT_MEDIA_TYPE},
-	{"isPartOf", CATALOG_EXPORT_FIT_TEXT},
-	{"issued", CATALOG_EXPORT_FIT_DATE},
-	{"keyword", CATALOG_EXPORT_FIT_TEXTS},
-	{"landingPage", CATALOG_EXPORT_FIT_URL},
-	{"license", CATALOG_EXPORT_FIT_URL},
-	{"modified", CATALOG_EXPORT_FIT_TIME},
-	{"primaryITInvestmentUII", CATALOG_EXPORT_FIT_NEVER},
-	{"programCode", CATALOG_EXPORT_FIT_CODES},
-	{"references", CATALOG_EXPORT_FIT_URLS},
-	{"rights", CATALOG_EXPORT_FIT_SHORT_TEXT},
-	{"spatial", CATALOG_EXPORT_FIT_TEXT},
-	{"systemOfRecords", CATALOG_EXPORT_FIT_TEXT},
-	{"temporal", CATALOG_EXPORT_FIT_TEXT},
-	{"theme", CATALOG_EXPORT_FIT_TEXTS},
+static const struct catalog_export_conform_row fits[] = {
+	{"accrualPeriodicity", CATALOG_EXPORT_CONFORM_TEXT},
+	{"bureauCode", CATALOG_EXPORT_CONFORM_CODES},
+	{"conformsTo", CATALOG_EXPORT_CONFORM_URL},
+	{"dataQuality", CATALOG_EXPORT_CONFORM_TRUTH},
+	{"describedBy", CATALOG_EXPORT_CONFORM_URL},
+	{"describedByType", CATALOG_EXPORT_CONFORM_MEDIA_TYPE},
+	{"isPartOf", CATALOG_EXPORT_CONFORM_TEXT},
+	{"issued", CATALOG_EXPORT_CONFORM_DATE},
+	{"keyword", CATALOG_EXPORT_CONFORM_TEXTS},
+	{"landingPage", CATALOG_EXPORT_CONFORM_URL},
+	{"license", CATALOG_EXPORT_CONFORM_URL},
+	{"modified", CATALOG_EXPORT_CONFORM_TIME},
+	{"primaryITInvestmentUII", CATALOG_EXPORT_CONFORM_NEVER},
+	{"programCode", CATALOG_EXPORT_CONFORM_CODES},
+	{"references", CATALOG_EXPORT_CONFORM_URLS},
+	{"rights", CATALOG_EXPORT_CONFORM_SHORT_TEXT},
+	{"spatial", CATALOG_EXPORT_CONFORM_TEXT},
+	{"systemOfRecords", CATALOG_EXPORT_CONFORM_TEXT},
+	{"temporal", CATALOG_EXPORT_CONFORM_TEXT},
+	{"theme", CATALOG_EXPORT_CONFORM_TEXTS},
 };
 
 struct catalog_value *

@@ -9,7 +9,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
-#include "catalog/export/fit.h"
+#include "catalog/export/conform.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/url.h"
 
@@ -121,10 +121,13 @@ static struct catalog_value *checksum(struct catalog_export_make *maker,
 		       : NULL;
 }
 
-static const struct catalog_export_fit_row fits[] = {
-	{"isReferencedBy", CATALOG_EXPORT_FIT_URLS}, {"issued", CATALOG_EXPORT_FIT_MOMENT},
-	{"keyword", CATALOG_EXPORT_FIT_TEXTS},       {"language", CATALOG_EXPORT_FIT_SHORT_TAGS},
-	{"modified", CATALOG_EXPORT_FIT_MOMENT},     {"relation", CATALOG_EXPORT_FIT_URLS},
+static const struct catalog_export_conform_row fits[] = {
+	{"isReferencedBy", CATALOG_EXPORT_CONFORM_URLS},
+	{"issued", CATALOG_EXPORT_CONFORM_MOMENT},
+	{"keyword", CATALOG_EXPORT_CONFORM_TEXTS},
+	{"language", CATALOG_EXPORT_CONFORM_SHORT_TAGS},
+	{"modified", CATALOG_EXPORT_CONFORM_MOMENT},
+	{"relation", CATALOG_EXPORT_CONFORM_URLS},
 };
 
 static struct catalog_value *file(struct catalog_export_make *maker,

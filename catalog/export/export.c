@@ -112,7 +112,7 @@ static int write_rdf(struct catalog_export *export, const struct catalog_export_
 	if (r == 0)
 		r = catalog_export_dcat_make(&export->catalogue, &named, &graph);
 	if (r == 0)
-		r = catalog_export_said_prune(&export->said, graph);
+		r = catalog_export_described_prune(&export->said, graph);
 	if (r == 0)
 		r = write_graph(export, named.uri, graph,
 				export->catalogue.uri == NULL && !export->has_listing, buffer);
@@ -256,7 +256,7 @@ int catalog_export_end(struct catalog_export *export, struct catalog_buffer *buf
 			? end_rdf(export, buffer)
 			: 0;
 
-	catalog_export_said_close(&export->said);
+	catalog_export_described_close(&export->said);
 	if (r < 0)
 		return r;
 	switch (export->format) {

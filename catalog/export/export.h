@@ -6,7 +6,7 @@
 
 #include "catalog/base/buffer.h"
 #include "catalog/export/item.h"
-#include "catalog/export/said.h"
+#include "catalog/export/described.h"
 
 enum catalog_export_format {
 	CATALOG_EXPORT_JSONLD,    /* one object with @context and @graph (DCAT-AP 3) */
@@ -25,7 +25,7 @@ struct catalog_export {
 	enum catalog_export_format format;
 	struct catalog_export_catalogue catalogue;
 	bool has_listing; /* one is written */
-	struct catalog_export_said said;
+	struct catalog_export_described said;
 };
 
 /* Append what comes before the first, one listing, and what comes after the last; whoever stops

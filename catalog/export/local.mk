@@ -16,13 +16,13 @@ libformat_a_SOURCES += \
 	%D%/extra.c %D%/extra.h \
 	%D%/facts.c %D%/facts.h \
 	%D%/file_type.c %D%/file_type.h \
-	%D%/fit.c %D%/fit.h \
+	%D%/conform.c %D%/conform.h \
 	%D%/item.h \
 	%D%/make.c %D%/make.h \
 	%D%/node.c %D%/node.h \
 	%D%/ntriples.c %D%/ntriples.h \
 	%D%/rdfxml.c %D%/rdfxml.h \
-	%D%/said.c %D%/said.h \
+	%D%/described.c %D%/described.h \
 	%D%/schema_org.c %D%/schema_org.h \
 	%D%/shape.c %D%/shape.h \
 	%D%/term.c %D%/term.h \

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/concept.h"
@@ -509,7 +509,7 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 
 		if (strcmp(name, "@id") == 0)
 			catalog_map_put(&maker->error, made, name, catalog_value_clone(value));
-		if (name[0] == '@' || catalog_among_texts(name, left_out, COUNT(left_out)))
+		if (name[0] == '@' || catalog_one_of_texts(name, left_out, COUNT(left_out)))
 			continue;
 		one = make_property(maker, name, value);
 		if (one != NULL)

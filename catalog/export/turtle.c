@@ -84,7 +84,7 @@ static void put_literal(struct writer *writer, const struct catalog_value *value
 	if (content == NULL)
 		content = value;
 	if (catalog_value_type(content) == CATALOG_VALUE_DOUBLE) {
-		/* As catalog/reader/jsonld_node.c says it. */
+		/* As catalog/format/jsonld_node.c says it. */
 		snprintf(room, sizeof room, "%.17g", catalog_value_double(content));
 		text = room;
 		type = type != NULL ? type : "xsd:double";

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/iri.h"
 #include "catalog/format/build/build.h"
 #include "catalog/format/spool/queue.h"
@@ -128,7 +128,7 @@ static int says_dataset(struct catalog_reader_graph *graph, const char *predicat
 		return r;
 	if (strcmp((const char *)graph->value.bytes, "dcat:Catalog") == 0)
 		graph->has_catalog = true;
-	return catalog_among_texts((const char *)graph->value.bytes, dataset_types,
+	return catalog_one_of_texts((const char *)graph->value.bytes, dataset_types,
 			sizeof dataset_types / sizeof *dataset_types);
 }
 
@@ -422,9 +422,9 @@ static int is_own(const struct catalog_buffer *statements, size_t depth, bool *r
 			continue;
 		name.len = 0;
 		r = catalog_iri_compact(s.object, &name);
-		if (r == 0 && (catalog_among_texts((const char *)name.bytes, own_types,
+		if (r == 0 && (catalog_one_of_texts((const char *)name.bytes, own_types,
 					sizeof own_types / sizeof *own_types) ||
-			       (depth > 1 && catalog_among_texts((const char *)name.bytes, file_types,
+			       (depth > 1 && catalog_one_of_texts((const char *)name.bytes, file_types,
 						      sizeof file_types / sizeof *file_types))))
 			*ret_own = true;
 	}

@@ -1,5 +1,5 @@
 /* The first bytes tell JSON, XML, Turtle and CSV apart.  The JSON formats are told apart by where
- * their records are and by what the first one has (catalog/reader/json/signs.h); the name of the
+ * their records are and by what the first one has (catalog/reader/json/recognise.h); the name of the
  * file is never asked.
  */
 #include "catalog/reader/detect.h"
@@ -12,8 +12,8 @@
 
 #include "catalog/reader/foreign.h"
 #include "catalog/reader/json/json.h"
-#include "catalog/reader/json/mend.h"
-#include "catalog/reader/json/signs.h"
+#include "catalog/reader/json/repair.h"
+#include "catalog/reader/json/recognise.h"
 #include "catalog/reader/objects.h"
 #include "catalog/reader/readme.h"
 #include "catalog/reader/table/csv.h"
@@ -38,7 +38,7 @@ struct json_look {
 	char path[64]; /* of the array of records */
 	bool is_in_array;
 	bool has_inline_context;
-	const struct catalog_reader_signs_stranger *stranger; /* what the first record is of */
+	const struct catalog_reader_recognise_unsupported *stranger; /* what the first record is of */
 };
 
 /* Whether a record may be a row of a table, by what it was taken for: nothing, or data.json for its
@@ -71,13 +71,13 @@ static int each_record(void *arg, const struct catalog_reader_json_item *item)
 {
 	struct json_look *look = arg;
 	struct catalog_value *record = NULL;
-	int r = item->is_too_big ? -EBADMSG : catalog_reader_mend_read(item->text, &record, NULL);
+	int r = item->is_too_big ? -EBADMSG : catalog_reader_repair_read(item->text, &record, NULL);
 
 	if (r == -ENOMEM)
 		return r;
 	/* A bad record says nothing, nor one without names; the next one may. */
 	if (r == 0 && catalog_value_type(record) == CATALOG_VALUE_MAP)
-		look->format = catalog_reader_signs_find(record, look->path,
+		look->format = catalog_reader_recognise_find(record, look->path,
 							 look->has_inline_context, &look->stranger);
 	if (r == 0 && catalog_value_type(record) == CATALOG_VALUE_MAP && may_be_row(look, record) &&
 	    catalog_reader_objects_is(record)) {
@@ -131,7 +131,7 @@ static int look_at_json(struct catalog_reader_source *source,
 		return unknown(ret_error, "the GeoJSON file has no features");
 	/* A catalogue without datasets is one, too. */
 	if (look.format == CATALOG_READER_AUTO && look.is_in_array)
-		look.format = catalog_reader_signs_of_path(look.path);
+		look.format = catalog_reader_recognise_of_path(look.path);
 	if (look.format == CATALOG_READER_AUTO)
 		return unknown(ret_error, "cannot find a list of datasets in the JSON; save the "
 					  "array of datasets as a separate file");

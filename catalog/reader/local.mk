@@ -4,7 +4,7 @@ libreader_a_SOURCES += \
 	%D%/html.c \
 	%D%/magic.c %D%/magic.h \
 	%D%/objects.c %D%/objects.h \
-	%D%/packed.c %D%/packed.h \
+	%D%/archive.c %D%/archive.h \
 	%D%/plain_xml.c %D%/plain_xml.h \
 	%D%/reader.c %D%/reader.h \
 	%D%/readme.c %D%/readme.h \

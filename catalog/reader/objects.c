@@ -8,7 +8,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
 #include "catalog/reader/core/format.h"
@@ -100,9 +100,9 @@ static int walk(const struct catalog_value *record, const char *front, int level
 		const struct catalog_value *value = unwrap(catalog_value_at(record, i, &name));
 		bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP && levels > 0;
 
-		if (catalog_among_texts(name, own, COUNT(own)))
+		if (catalog_one_of_texts(name, own, COUNT(own)))
 			continue;
-		if (is_map && catalog_among_texts(name, wrappers, COUNT(wrappers)))
+		if (is_map && catalog_one_of_texts(name, wrappers, COUNT(wrappers)))
 			name = front;
 		else if (front[0] != '\0' &&
 			 snprintf(room, sizeof room, "%s.%s", front, name) < (int)sizeof room)

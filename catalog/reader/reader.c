@@ -13,7 +13,7 @@
 #include "catalog/reader/json/formats.h"
 #include "catalog/reader/json/mapping.h"
 #include "catalog/reader/magic.h"
-#include "catalog/reader/packed.h"
+#include "catalog/reader/archive.h"
 #include "catalog/reader/plain_xml.h"
 #include "catalog/reader/readme.h"
 #include "catalog/reader/workbook/workbook.h"
@@ -213,7 +213,7 @@ static int settle(struct catalog_reader_source *source,
 		  enum catalog_reader_format *format, struct catalog_reader_error *ret_error)
 {
 	bool is_binary;
-	int r = catalog_reader_packed_open(source, options->temporary_dir, ret_error);
+	int r = catalog_reader_archive_open(source, options->temporary_dir, ret_error);
 
 	if (r != 0)
 		return r;

@@ -23,7 +23,7 @@ int catalog_reader_read_bytes(struct catalog_span bytes,
 			      catalog_reader_each each, void *arg,
 			      struct catalog_reader_error *ret_error);
 
-/* "datajson", "ckan", ..., "auto" <-> format: the names in docs/publishing.md.  Returns 0, -EINVAL.
+/* "datajson", "ckan", ..., "auto" <-> format: the names in docs/reference/input-formats.md.  Returns 0, -EINVAL.
  * The name is NULL for the values after the last format. */
 int catalog_reader_format_named(const char *name, enum catalog_reader_format *ret_format);
 const char *catalog_reader_format_name(enum catalog_reader_format format);

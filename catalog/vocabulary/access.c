@@ -10,7 +10,7 @@
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/open_words.h"
 #include "catalog/vocabulary/restriction.h"
-#include "catalog/vocabulary/untold.h"
+#include "catalog/vocabulary/placeholder.h"
 
 #define EU_PUBLIC "http://publications.europa.eu/resource/authority/access-right/PUBLIC"
 
@@ -43,7 +43,7 @@ static bool is_beside(const char *text, size_t len)
 
 	if (is_value(text, len, "use"))
 		return true;
-	return (catalog_untold_is(text, len) && strcasestr(text, "available") == NULL) ||
+	return (catalog_placeholder_is(text, len) && strcasestr(text, "available") == NULL) ||
 	       (catalog_licence_text_read(text, len, &licence) == 0 &&
 		catalog_licence_is_open(licence.terms));
 }

@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
 
@@ -158,7 +158,7 @@ static bool read_commons(const char *name, size_t name_len, struct commons *ret_
 
 	memcpy(plain, name, name_len);
 	plain[name_len] = '\0';
-	len = catalog_lower_write(plain, text, sizeof text);
+	len = catalog_casefold_write(plain, text, sizeof text);
 	for (size_t i = 0; i <= len; i++) {
 		unsigned char c = i < len ? (unsigned char)text[i] : ' ';
 		size_t sign =

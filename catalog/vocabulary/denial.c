@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 
 #define WORD_BYTES 16 /* of the longest, and more */
@@ -17,7 +17,7 @@ enum catalog_denial catalog_denial_of(const char *word, size_t len)
 	if (len >= sizeof copy)
 		return CATALOG_DENIAL_NONE;
 	memcpy(copy, word, len);
-	if (catalog_lower_write(copy, lower, sizeof lower) == 0)
+	if (catalog_casefold_write(copy, lower, sizeof lower) == 0)
 		return CATALOG_DENIAL_NONE;
 	kind = catalog_wordlist_concept(&catalog_list_denials, lower);
 	if (kind == NULL)

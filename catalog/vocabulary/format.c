@@ -7,7 +7,7 @@
 
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/fold.h"
-#include "catalog/vocabulary/untold.h"
+#include "catalog/vocabulary/placeholder.h"
 #include "catalog/base/url.h"
 
 extern const struct catalog_wordlist catalog_list_formats, catalog_list_format_fillers;
@@ -37,7 +37,7 @@ static bool is_none(struct catalog_span text)
 	while (digits < text.len && (isdigit(text.bytes[digits]) || text.bytes[digits] == '.'))
 		digits++;
 	return digits == text.len || is_filler(text, "none") ||
-	       catalog_untold_is((const char *)text.bytes, text.len);
+	       catalog_placeholder_is((const char *)text.bytes, text.len);
 }
 
 /* Whether a text is a piece of an address, of a portal that took the end of a link for a format:

@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/url.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/fold.h"
@@ -68,7 +68,7 @@ static const char *of_phrase(const char *text, size_t len)
 		return NULL;
 	memcpy(plain, text, len);
 	plain[len] = '\0';
-	(void)catalog_lower_write(plain, lower, sizeof lower); /* "" is in no list */
+	(void)catalog_casefold_write(plain, lower, sizeof lower); /* "" is in no list */
 	return catalog_wordlist_concept(&catalog_list_frequencies, lower);
 }
 

@@ -15,7 +15,7 @@
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/commons.h"
 #include "catalog/vocabulary/permission.h"
-#include "catalog/vocabulary/untold.h"
+#include "catalog/vocabulary/placeholder.h"
 
 #define TEXT_MAX    200 /* a longer text is more than a name */
 #define NAMES_MAX   2048
@@ -385,7 +385,7 @@ int catalog_licence_read(const char *text, size_t len, struct catalog_licence *r
 		if (is_same(catalog_list_licence_placeholders.entries[i].word,
 			    catalog_list_licence_placeholders.entries[i].len, text, len))
 			return -ENODATA;
-	return catalog_untold_is(text, len) ? -ENODATA : -ENOENT;
+	return catalog_placeholder_is(text, len) ? -ENODATA : -ENOENT;
 }
 
 static void read_name_or_terms(const char *text, size_t len,
@@ -402,10 +402,10 @@ int catalog_licence_recall(struct catalog_licence_memory *memory, const char *te
 			   struct catalog_licence *ret_licence)
 {
 	struct catalog_licence_known unkept = {.found = 0}, *known = &unkept;
-	size_t number = CATALOG_RECENT_COUNT;
-	bool is_known = memory != NULL && catalog_recent_find(&memory->recent, text, len, &number);
+	size_t number = CATALOG_MEMO_COUNT;
+	bool is_known = memory != NULL && catalog_memo_find(&memory->recent, text, len, &number);
 
-	if (number < CATALOG_RECENT_COUNT)
+	if (number < CATALOG_MEMO_COUNT)
 		known = &memory->known[number];
 	if (!is_known)
 		read_name_or_terms(text, len, known);

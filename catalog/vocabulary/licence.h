@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "catalog/base/buffer.h"
-#include "catalog/vocabulary/recent.h"
+#include "catalog/vocabulary/memo.h"
 #include "catalog/vocabulary/licences.h"
 
 #define CATALOG_LICENCE_BYTES      168 /* of an address, with the NUL */
@@ -38,11 +38,11 @@ int catalog_licence_read(const char *text, size_t len, struct catalog_licence *r
 
 /* The last texts that were read, and what they name.  {0} begins. */
 struct catalog_licence_memory {
-	struct catalog_recent recent;
+	struct catalog_memo recent;
 	struct catalog_licence_known {
 		int found; /* as catalog_licence_text_read() returned it */
 		struct catalog_licence licence;
-	} known[CATALOG_RECENT_COUNT];
+	} known[CATALOG_MEMO_COUNT];
 };
 
 /* As catalog_licence_text_read(), which is dear, for who reads many; memory may be NULL.  But

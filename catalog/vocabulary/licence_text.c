@@ -10,7 +10,7 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
 
@@ -186,7 +186,7 @@ static int read_answer(const char *text, size_t len, struct catalog_licence *ret
 	       sign_len(text + at) == 0)
 		at++;
 	(void)snprintf(first, sizeof first, "%.*s", (int)at, text);
-	if (catalog_lower_write(first, lower, sizeof lower) == 0 ||
+	if (catalog_casefold_write(first, lower, sizeof lower) == 0 ||
 	    !catalog_wordlist_has(&catalog_list_licence_sentences_yes, lower))
 		return -ENOENT;
 	while (at < len && (strchr(" ,;:.(-", text[at]) != NULL || sign_len(text + at) > 0))
@@ -245,7 +245,7 @@ static bool next_word(const char **at, char ret_word[WORD_BYTES], char ret_lower
 	while (is_letter((unsigned char)(*at)[len]) && sign_len(*at + len) == 0)
 		len++;
 	(void)snprintf(ret_word, WORD_BYTES, "%.*s", len < WORD_BYTES ? (int)len : 0, *at);
-	(void)catalog_lower_write(ret_word, ret_lower, WORD_BYTES); /* "" then, too */
+	(void)catalog_casefold_write(ret_word, ret_lower, WORD_BYTES); /* "" then, too */
 	*at += len;
 	return len > 0;
 }

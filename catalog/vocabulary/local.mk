@@ -17,15 +17,15 @@ libvocab_a_SOURCES += \
 	%D%/purpose.c %D%/purpose.h \
 	%D%/reader_country.c %D%/reader_country.h \
 	%D%/reader_language.c %D%/reader_language.h \
-	%D%/recent.c %D%/recent.h \
+	%D%/memo.c %D%/memo.h \
 	%D%/region.c %D%/region.h \
 	%D%/restriction.c %D%/restriction.h \
 	%D%/storage.c %D%/storage.h \
 	%D%/tables.h \
 	%D%/theme.c %D%/theme.h \
-	%D%/untold.c %D%/untold.h \
+	%D%/placeholder.c %D%/placeholder.h \
 	%D%/use.c %D%/use.h \
-	%D%/use_told.c %D%/use_told.h
+	%D%/use_wording.c %D%/use_wording.h
 
 VOCABULARY_LISTS = \
 	catalog/list/access.c \

@@ -39,7 +39,7 @@ struct catalog_odrl_told {
 	/* Rules permit and prohibit just what is asked, or want a duty done first that is more than
 	 * terms can tell: so not even a licence beside them is a yes. */
 	bool is_disputed;
-	const char *why; /* in a word, as docs/http.md lists them: "policy-permits" */
+	const char *why; /* in a word, as docs/reference/api.md lists them: "policy-permits" */
 	char reason[CATALOG_ODRL_REASON_BYTES]; /* "permitted: use for research in KE" */
 	size_t rule; /* where in it the rule begins, with a colon, or its end */
 };

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 
@@ -93,7 +93,7 @@ static bool write_plain(const char *text, size_t len, char ret_lower[TEXT_BYTES]
 	if (len >= sizeof copy)
 		return false;
 	(void)snprintf(copy, sizeof copy, "%.*s", (int)len, text); /* it fits */
-	if (catalog_lower_write(copy, ret_lower, TEXT_BYTES) == 0)
+	if (catalog_casefold_write(copy, ret_lower, TEXT_BYTES) == 0)
 		return false;
 	for (size_t i = 0; i < COUNT(phrases); i++)
 		for (char *at = ret_lower; (at = strstr(at, phrases[i].phrase)) != NULL; at++) {
@@ -127,9 +127,9 @@ static enum clause after_word(enum clause clause, const char *word, bool *is_sai
 		return clause == DENYING ? OTHER : DENYING; /* "no access without login" */
 	if (catalog_wordlist_has(&catalog_list_open_access_filler, word))
 		return after_filler(clause, word);
-	if (clause == DENIED && catalog_among_words(word, "apply restrictions constraints"))
+	if (clause == DENIED && catalog_one_of_words(word, "apply restrictions constraints"))
 		return DENIED; /* but not "apply online" */
-	if (clause == DENIED && catalog_among_words(word, "free frei"))
+	if (clause == DENIED && catalog_one_of_words(word, "free frei"))
 		return OTHER; /* "not fee-free" */
 	*is_said = true;
 	if (catalog_wordlist_has(&catalog_list_open_access_open, word))

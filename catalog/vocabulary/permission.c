@@ -9,9 +9,9 @@
 #include <stdint.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
@@ -80,7 +80,7 @@ static int add_word(struct words *words, const char *text, size_t len, bool afte
 		return -ENOENT;
 	memcpy(plain, text, len);
 	plain[len] = '\0';
-	if (catalog_lower_write(plain, word->text, sizeof word->text) == 0)
+	if (catalog_casefold_write(plain, word->text, sizeof word->text) == 0)
 		return -ENOENT;
 	word->is_name = strcmp(plain, word->text) != 0;
 	word->after_sign = after_sign;
@@ -175,7 +175,7 @@ static bool may_be_name(const struct word *word)
 	static const char limits[] = "no non not noncommercial only except unless cc nc nd "
 				     "não nicht pas nur solo sólo apenas seulement uniquement";
 
-	return word->is_name && !word->after_sign && !catalog_among_words(word->text, limits);
+	return word->is_name && !word->after_sign && !catalog_one_of_words(word->text, limits);
 }
 
 /* Past the names of whose source it is.  Where a word that asks for it is in capitals too, as in a

@@ -7,7 +7,7 @@
 
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/country_forms.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/vocabulary/fold.h"
 #include "catalog/vocabulary/tables.h"
 
@@ -57,7 +57,7 @@ int catalog_reader_country_find(const char *text, char ret_country[3])
 	if (find_code(text, ret_country) == 0)
 		return 0;
 	/* "" is the name of none. */
-	(void)catalog_lower_write(text, lower, sizeof lower);
+	(void)catalog_casefold_write(text, lower, sizeof lower);
 	if (find_name(text, lower, ret_country) == 0)
 		return 0;
 	return catalog_country_forms_strip(lower, plain, sizeof plain)

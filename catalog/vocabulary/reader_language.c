@@ -9,7 +9,7 @@
 
 #include <unicode/uloc.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 
 extern const struct catalog_wordlist catalog_list_languages, catalog_list_language_codes;
@@ -116,7 +116,7 @@ int catalog_reader_language_find(const char *text, char ret_tag[CATALOG_READER_L
 	for (size_t i = 0; i < sizeof authorities / sizeof *authorities; i++)
 		if (len > 3 && strncmp(trimmed, authorities[i], strlen(authorities[i])) == 0)
 			return find_tag(trimmed + strlen(authorities[i]), ret_tag);
-	(void)catalog_lower_write(trimmed, lower, sizeof lower); /* "" names nothing */
+	(void)catalog_casefold_write(trimmed, lower, sizeof lower); /* "" names nothing */
 	tag = is_code(lower) ? NULL : catalog_wordlist_concept(&catalog_list_languages, lower);
 	if (tag != NULL) {
 		snprintf(ret_tag, CATALOG_READER_LANGUAGE_BYTES, "%s", tag);

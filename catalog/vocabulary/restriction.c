@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <string.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/denial.h"
 #include "catalog/vocabulary/fold.h"
@@ -347,7 +347,7 @@ static bool write_plain(const char *text, char ret_plain[CATALOG_RESTRICTION_TEX
 {
 	char *to = ret_plain;
 
-	if (catalog_lower_write(text, ret_plain, CATALOG_RESTRICTION_TEXT_BYTES) == 0)
+	if (catalog_casefold_write(text, ret_plain, CATALOG_RESTRICTION_TEXT_BYTES) == 0)
 		return text[0] == '\0';
 	for (const char *from = ret_plain; *from != '\0'; from++) {
 		char c = *from;

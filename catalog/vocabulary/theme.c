@@ -80,14 +80,14 @@ size_t catalog_theme_recall(struct catalog_theme_memory *memory, const char *tex
 	struct catalog_theme_known *known;
 	size_t number, count;
 
-	if (catalog_recent_find(&memory->recent, text, len, &number) &&
+	if (catalog_memo_find(&memory->recent, text, len, &number) &&
 	    memory->known[number].count <= CATALOG_THEME_KNOWN_MAX) {
 		known = &memory->known[number];
 		memcpy(ret_themes, known->themes, known->count * sizeof *ret_themes);
 		return known->count;
 	}
 	count = catalog_theme_find_all(text, len, ret_themes);
-	if (number == CATALOG_RECENT_COUNT)
+	if (number == CATALOG_MEMO_COUNT)
 		return count;
 	known = &memory->known[number];
 	known->count = count;

@@ -3,14 +3,14 @@
  *
  * Catalogues name a theme by its URL, its code ("HEAL"), its label in some language ("Gesundheit")
  * or a word of their own ("medicine").  Those that have one plain meaning get it here; the others
- * stay what they are.  docs/search.md lists the industries.  Pure functions over constant tables.
+ * stay what they are.  docs/reference/search.md lists the industries.  Pure functions over constant tables.
  */
 #ifndef CATALOG_VOCABULARY_THEME_H
 #define CATALOG_VOCABULARY_THEME_H
 
 #include <stddef.h>
 
-#include "catalog/vocabulary/recent.h"
+#include "catalog/vocabulary/memo.h"
 
 #define CATALOG_THEME_CODES      13
 #define CATALOG_THEME_INDUSTRIES 14
@@ -34,11 +34,11 @@ size_t catalog_theme_find_all(const char *text, size_t len,
 
 /* The last texts that were read, and what they stand for.  {0} begins. */
 struct catalog_theme_memory {
-	struct catalog_recent recent;
+	struct catalog_memo recent;
 	struct catalog_theme_known {
 		size_t count;
 		struct catalog_theme themes[CATALOG_THEME_KNOWN_MAX];
-	} known[CATALOG_RECENT_COUNT];
+	} known[CATALOG_MEMO_COUNT];
 };
 
 /* As catalog_theme_find_all(), for who reads many. */

@@ -2,8 +2,8 @@
  * ODRL policies.
  *
  * The inputs are encoded in one short string that many listings share. The search index stores
- * these strings and evaluates each once per query. catalog/vocabulary/use_told.h words the answer,
- * and docs/reference/reuse.md has the rules. Pure functions.
+ * these strings and evaluates each once per query. catalog/vocabulary/use_wording.h words the
+ * answer, and docs/reference/reuse.md has the rules. Pure functions.
  */
 #ifndef CATALOG_VOCABULARY_USE_H
 #define CATALOG_VOCABULARY_USE_H

@@ -9,7 +9,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
-#include "catalog/format/spool/twice.h"
+#include "catalog/format/spool/duplicates.h"
 #include "catalog/model/id.h"
 #include "node/home/columns.h"
 #include "node/reader_records.h"
@@ -39,7 +39,7 @@ static bool is_plain(const struct catalog_value *line)
 
 struct lines {
 	struct node_reader_out records; /* as the reader would send them */
-	struct catalog_reader_twice ids;
+	struct catalog_reader_duplicates ids;
 	struct catalog_buffer encoded; /* of the current listing */
 	uint64_t count, number;        /* of records; of the current line */
 };
@@ -54,14 +54,14 @@ static int add_line(struct lines *lines, struct catalog_span text)
 	const char *name = catalog_value_text(catalog_value_get(line, "id"));
 
 	if (r == 0 && (name == NULL || !is_plain(line) || catalog_id_make(name, id) != 0 ||
-		       catalog_reader_twice_has_any(&lines->ids, id)))
+		       catalog_reader_duplicates_has_any(&lines->ids, id)))
 		r = -EBADMSG;
 	lines->encoded.len = 0;
 	if (r == 0)
 		r = catalog_value_encode(catalog_value_get(line, "listing"), &lines->encoded);
 	catalog_value_free(line);
 	if (r == 0)
-		r = catalog_reader_twice_add(&lines->ids, id);
+		r = catalog_reader_duplicates_add(&lines->ids, id);
 	if (r != 0)
 		return r;
 	(void)snprintf(place, sizeof place, "record %" PRIu64 " (line %" PRIu64 ")", ++lines->count,
@@ -86,7 +86,7 @@ static bool convert(struct catalog_span body, struct catalog_buffer *ret_records
 			r = add_line(&lines, (struct catalog_span){body.bytes, len});
 		body = (struct catalog_span){body.bytes + len, body.len - len};
 	}
-	catalog_reader_twice_close(&lines.ids);
+	catalog_reader_duplicates_close(&lines.ids);
 	catalog_buffer_close(&lines.encoded);
 	if (r == 0)
 		*ret_records = lines.records.bytes;

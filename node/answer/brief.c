@@ -6,7 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/model/listing.h"
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
 
 #define FORMATS_MAX   8
@@ -28,46 +28,46 @@ static struct catalog_value *terms_of(const struct catalog_use *use)
 	return list;
 }
 
-struct catalog_value *node_brief_because(const struct catalog_use_told *told)
+struct catalog_value *node_brief_because(const struct catalog_use_wording *wording)
 {
 	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "why", told->why);
-	catalog_map_text(&fields, "by", told->by[0] != '\0' ? told->by : NULL);
-	catalog_map_value(&fields, "terms", terms_of(&told->use));
+	catalog_map_text(&fields, "why", wording->why);
+	catalog_map_text(&fields, "by", wording->by[0] != '\0' ? wording->by : NULL);
+	catalog_map_value(&fields, "terms", terms_of(&wording->use));
 	return catalog_map_close(&fields, &map) == 0 ? map : NULL;
 }
 
-static struct catalog_value *use_of(const struct catalog_use_told *told)
+static struct catalog_value *use_of(const struct catalog_use_wording *wording)
 {
 	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "value", told->value);
-	catalog_map_text(&fields, "answer", told->answer);
-	catalog_map_text(&fields, "reason", told->reason);
-	catalog_map_text(&fields, "url", told->url[0] != '\0' ? told->url : NULL);
-	catalog_map_value(&fields, "because", node_brief_because(told));
+	catalog_map_text(&fields, "value", wording->value);
+	catalog_map_text(&fields, "answer", wording->answer);
+	catalog_map_text(&fields, "reason", wording->reason);
+	catalog_map_text(&fields, "url", wording->url[0] != '\0' ? wording->url : NULL);
+	catalog_map_value(&fields, "because", node_brief_because(wording));
 	return catalog_map_close(&fields, &map) == 0 ? map : NULL;
 }
 
 static void read_use(const struct catalog_value *listing, struct catalog_licence_memory *memory,
-		     struct catalog_use_told *ret_told)
+		     struct catalog_use_wording *ret_told)
 {
 	static const struct catalog_odrl_question any = {NULL, NULL};
 
-	catalog_use_told_read(listing, memory, &any, ret_told);
+	catalog_use_wording_read(listing, memory, &any, ret_told);
 }
 
 struct catalog_value *node_brief_use(const struct catalog_value *listing)
 {
-	struct catalog_use_told told;
+	struct catalog_use_wording wording;
 
-	read_use(listing, NULL, &told);
-	return use_of(&told);
+	read_use(listing, NULL, &wording);
+	return use_of(&wording);
 }
 
 /* Append a text to a list unless it is there.  Returns 0, -ENOMEM. */
@@ -157,13 +157,13 @@ void node_brief_add(struct catalog_value **fields, const struct catalog_value *l
 {
 	const struct catalog_value *publisher = catalog_value_get(listing, "publisher"),
 				   *periods = catalog_value_get(listing, "temporal");
-	struct catalog_use_told told;
+	struct catalog_use_wording wording;
 
-	read_use(listing, memory, &told);
+	read_use(listing, memory, &wording);
 	catalog_map_text(fields, "publisher",
 			 catalog_listing_text(catalog_value_get(publisher, "name"), lang, NULL));
-	catalog_map_text(fields, "licence", told.licence[0] != '\0' ? told.licence : NULL);
-	catalog_map_value(fields, "use", use_of(&told));
+	catalog_map_text(fields, "licence", wording.licence[0] != '\0' ? wording.licence : NULL);
+	catalog_map_value(fields, "use", use_of(&wording));
 	catalog_map_value(fields, "formats", formats_of(listing));
 	catalog_map_text(fields, "issued",
 			 catalog_value_text(catalog_value_get(listing, "issued")));

@@ -5,7 +5,7 @@
 #define NODE_ANSWER_BRIEF_H
 
 #include "catalog/base/map.h"
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value.h"
 #include "catalog/vocabulary/licence.h"
 
@@ -22,6 +22,6 @@ struct catalog_value *node_brief_use(const struct catalog_value *listing);
 
 /* "because" of it, or of another question about use: the reason for programs, and for pages in
  * other languages than English: {why, by|null, terms}.  Likewise. */
-struct catalog_value *node_brief_because(const struct catalog_use_told *told);
+struct catalog_value *node_brief_because(const struct catalog_use_wording *wording);
 
 #endif

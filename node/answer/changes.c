@@ -17,7 +17,7 @@
 #include "catalog/search/index/later.h"
 #include "node/answer/answer.h"
 #include "node/evidence.h"
-#include "node/answer/others.h"
+#include "node/answer/translations.h"
 #include "node/answer/search.h"
 #include "node/answer/search_query.h"
 #include "node/snippet.h"
@@ -40,7 +40,7 @@ struct changes {
 	const struct node_control_options *options;
 	struct catalog_txn *txn;
 	struct node_search_query asked;
-	struct node_others *translating; /* of the question, where languages are filtered by */
+	struct node_translations *translating; /* of the question, where languages are filtered by */
 	struct node_snippet *snippet;
 	const char *lang;
 	bool has_since;
@@ -136,7 +136,7 @@ static int read_translate(struct changes *changes, const struct catalog_value *r
 	if (text != NULL && strcmp(text, "yes") != 0 && strcmp(text, "no") != 0)
 		return node_error_set(error, -EINVAL, "translate: \"%.40s\" is not one of yes, no",
 				      text);
-	return node_others_new(changes->options, request, &changes->asked.query,
+	return node_translations_new(changes->options, request, &changes->asked.query,
 			       &changes->translating, error);
 }
 
@@ -590,7 +590,7 @@ out:
 	catalog_value_free(changes->items);
 	catalog_value_free(changes->withdrawn);
 	catalog_value_free(changes->others);
-	node_others_free(changes->translating);
+	node_translations_free(changes->translating);
 	node_snippet_free(changes->snippet);
 	catalog_buffer_close(&changes->bytes);
 	catalog_buffer_close(&changes->line);

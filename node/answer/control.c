@@ -11,7 +11,7 @@
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
 #include "catalog/ledger/publish/prefix.h"
-#include "catalog/search/translate/lender.h"
+#include "catalog/search/translate/shared_table.h"
 #include "node/answer/body.h"
 #include "node/answer/bundle.h"
 #include "node/answer/changes.h"
@@ -32,7 +32,7 @@
 #include "node/answer/search.h"
 #include "node/answer/show.h"
 #include "node/answer/status.h"
-#include "node/answer/written.h"
+#include "node/answer/display_case.h"
 #include "node/answer/trust.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
@@ -74,13 +74,13 @@ int node_control_new(const struct node_control_options *options, struct node_con
 	if (control == NULL)
 		return -ENOMEM;
 	control->options = *options;
-	control->options.lender = NULL;
-	control->options.written = NULL;
-	r = node_written_new(&control->options.written);
+	control->options.shared_table = NULL;
+	control->options.display_case = NULL;
+	r = node_display_case_new(&control->options.display_case);
 	if (r == 0 && options->words != NULL)
-		r = catalog_words_lender_new(options->words, &control->options.lender);
+		r = catalog_words_shared_table_new(options->words, &control->options.shared_table);
 	if (r != 0) {
-		node_written_free(control->options.written);
+		node_display_case_free(control->options.display_case);
 		free(control);
 		return r;
 	}
@@ -97,14 +97,14 @@ void node_control_free(struct node_control *control)
 		return;
 	assert(control->publishing == NULL);
 	note_own_log(control); /* others may have given it back to us */
-	catalog_words_lender_free(control->options.lender);
-	node_written_free(control->options.written);
+	catalog_words_shared_table_free(control->options.shared_table);
+	node_display_case_free(control->options.display_case);
 	free(control);
 }
 
-struct node_written *node_control_written(const struct node_control *control)
+struct node_display_case *node_control_display_case(const struct node_control *control)
 {
-	return control->options.written;
+	return control->options.display_case;
 }
 
 int node_control_session_new(struct node_control *control, struct node_session **ret_session)
@@ -135,9 +135,9 @@ const char *node_control_session_dir(const struct node_session *session)
 
 uint64_t node_control_words_stamp(const struct node_session *session)
 {
-	const struct catalog_words_lender *lender = session->control->options.lender;
+	const struct catalog_words_shared_table *shared_table = session->control->options.shared_table;
 
-	return lender != NULL ? catalog_words_lender_stamp(lender) : 0;
+	return shared_table != NULL ? catalog_words_shared_table_stamp(shared_table) : 0;
 }
 
 void node_control_session_free(struct node_session *session)

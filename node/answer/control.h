@@ -64,7 +64,7 @@
  *          where both are lists.  older: there were more
  * coverage {} -> {countries: [{country, least_developed, datasets, industries: {name: count}}],
  *          partial}.  How many listings are about each country there is, by the industries of
- *          docs/search.md
+ *          docs/reference/search.md
  * growth   {} -> {points: [{time, listings}]}.  How many listings there were, at most 200 points, the
  *          last as of now
  * harvests {} -> {harvests: [{name, began: time|null (it has not run), late (it should have run
@@ -132,9 +132,9 @@
  *          people write it]}], ..., [usage: {yes, no, unknown}]},
  *          facet_totals: {theme: how many values there are, ...}], [searched], [others: {total,
  *          hits, searched: [{word, language, translations: [text]}], [left_out: a sentence]}]}.
- *          others is what translations find, on the first page (node/answer/others.h); searched,
+ *          others is what translations find, on the first page (node/answer/translations.h); searched,
  *          where that is the answer itself: with a filter by language, and with translate "only".
- *          docs/search.md says what they mean.  All but offset, limit, values and others are text;
+ *          docs/reference/search.md says what they mean.  All but offset, limit, values and others are text;
  *          what can be counted by may be a list of texts, of which a listing has any
  * changes  {as search, but facets, values, sort, offset, explain, like, others and translate
  *          "only"; [since: date or time]} -> {updated:
@@ -195,7 +195,7 @@
  * publish-put     {items: [{id, listing, [expected_entry]}, ...]} -> {new, changed, unchanged, kept,
  *                 rejected: [{id, path, found, expected}], [known_as: [{id, as}]]}.  A listing that
  *                 is not valid is counted as seen; one whose dataset is listed under another of its
- *                 identifiers stays there, as known_as tells (node/answer/known_as.h).  kept is how
+ *                 identifiers stays there, as known_as tells (node/answer/alias.h).  kept is how
  *                 many of the whole run are on disk and signed, or were before.  code conflict, and
  *                 no item is put, if an expected_entry is not current (node/answer/expected.h)
  * publish-reject  {ids: [...]} -> {kept}.  Records that could be named but not shown: they are at
@@ -228,7 +228,7 @@
 #include "catalog/store/store.h"
 #include "catalog/base/value.h"
 #include "node/error.h"
-#include "node/places.h"
+#include "node/slots.h"
 
 #define NODE_CONTROL_REQUEST_MAX     (1024u * 1024)
 #define NODE_CONTROL_REPLY_MAX       (4u * 1024 * 1024)
@@ -240,7 +240,7 @@
 struct node_peers;
 struct node_control;
 struct node_seen;
-struct catalog_words_lender;
+struct catalog_words_shared_table;
 struct node_session; /* what one client has under way: its publishing run */
 
 enum node_control_kind {
@@ -251,7 +251,7 @@ enum node_control_kind {
 };
 
 /* What requests are answered from.  All borrowed for the life of the control. */
-struct node_written;
+struct node_display_case;
 
 struct node_control_options {
 	struct catalog_store *store;
@@ -259,7 +259,7 @@ struct node_control_options {
 	const struct catalog_member *member; /* whose node this is; NULL: of none */
 	const struct catalog_secret *secret; /* NULL: cannot publish */
 	struct node_peers *peers;            /* NULL: no fedcatd */
-	const struct node_places *places;    /* of HTTP; NULL: no fedcatd */
+	const struct node_slots *places;    /* of HTTP; NULL: no fedcatd */
 	const char *public_url; /* of our HTTP, for others (node/evidence.h); NULL: none */
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed
@@ -267,8 +267,8 @@ struct node_control_options {
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
 	const char *words; /* path of the table of translations (catalog/search/translate/table); NULL: none */
 	const char *dir;   /* of the node, for what is told of it; NULL: not known */
-	struct catalog_words_lender *lender; /* of that table, which node_control_new() makes */
-	struct node_written *written;        /* which it makes, too */
+	struct catalog_words_shared_table *shared_table; /* of that table, which node_control_new() makes */
+	struct node_display_case *display_case;        /* which it makes, too */
 };
 
 /* The caller owns *ret_control.  Returns 0, -ENOMEM. */
@@ -276,7 +276,7 @@ int node_control_new(const struct node_control_options *options, struct node_con
 void node_control_free(struct node_control *control); /* after its sessions */
 
 /* How listings write the values of facets; borrowed. */
-struct node_written *node_control_written(const struct node_control *control);
+struct node_display_case *node_control_display_case(const struct node_control *control);
 
 /* Returns 0, -ENOMEM.  Ending a session ends its publishing run: on the writer. */
 int node_control_session_new(struct node_control *control, struct node_session **ret_session);

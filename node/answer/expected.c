@@ -5,7 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
-#include "node/answer/known_as.h"
+#include "node/answer/alias.h"
 #include "node/answer/own_log.h"
 
 #define NEXT_STEP "; review the current version and repeat the request"
@@ -80,8 +80,8 @@ int node_expected_check_items(const struct node_control_options *options, const 
 
 		if (listing == NULL || catalog_id_check(id) != 0)
 			continue; /* publish-put rejects it */
-		r = node_known_as_find(options->store, options->member->index, prefix, id, listing,
-				       items, &aliases, alias);
+		r = node_alias_find(options->store, options->member->index, prefix, id, listing,
+				    items, &aliases, alias);
 		if (r == 0 || r == -ENOENT)
 			r = node_expected_check(options, r == 0 ? alias : id, item, ret_error);
 		else

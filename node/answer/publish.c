@@ -14,15 +14,15 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/publisher.h"
-#include "catalog/ledger/publish/same.h"
+#include "catalog/ledger/publish/equivalent.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "node/peer/peers.h"
-#include "node/answer/known_as.h"
+#include "node/answer/alias.h"
 #include "node/answer/answer.h"
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
-#include "node/answer/twice.h"
+#include "node/answer/prefix_check.h"
 #include "node/answer/withdrawing.h"
 
 #define SALTS 16 /* that are asked of the system at once */
@@ -154,7 +154,7 @@ static int compare(struct node_publish *run, struct catalog_txn *txn, uint64_t i
 	}
 	if (r != 0 || catalog_entry_decode(catalog_buffer_span(&run->entry), &entry) != 0)
 		return r == -ENOMEM ? r : -EIO;
-	r = catalog_same_listing(entry.body, body, &same);
+	r = catalog_equivalent_listing(entry.body, body, &same);
 	if (r == 0)
 		*ret_outcome = same ? CATALOG_PUBLISHER_UNCHANGED : CATALOG_PUBLISHER_CHANGED;
 	return r;
@@ -284,7 +284,7 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 	}
 	r = run->before.live == 0
 		    ? -ENOENT
-		    : node_known_as_find(run->options->store, run->options->member->index,
+		    : node_alias_find(run->options->store, run->options->member->index,
 					 node_withdrawing_prefix(run->withdrawing), id, listing,
 					 items, &run->known_as, known_as);
 	if (r != 0 && r != -ENOENT)
@@ -373,7 +373,7 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 	r = rejected == NULL ? -ENOMEM : 0;
 	if (r == 0 && run->looks) {
 		run->looks = false; /* the first request tells */
-		r = node_twice_check(run->options->store, run->options->member->index, items,
+		r = node_prefix_check_check(run->options->store, run->options->member->index, items,
 				     ret_error);
 		if (r == -EPERM) {
 			catalog_value_free(rejected);

@@ -6,7 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/later.h"
-#include "catalog/search/index/whole.h"
+#include "catalog/search/index/verbatim.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
@@ -14,9 +14,9 @@
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
 #include "node/evidence.h"
-#include "node/answer/others.h"
+#include "node/answer/translations.h"
 #include "node/answer/search_query.h"
-#include "node/answer/written.h"
+#include "node/answer/display_case.h"
 #include "node/snippet.h"
 
 #define HIT_FIELDS 24 /* enough for most hits */
@@ -65,12 +65,12 @@ static void add_usage(struct search *search, const struct catalog_value *listing
 {
 	struct catalog_odrl_question question;
 	struct catalog_use_text text;
-	struct catalog_use_told told;
+	struct catalog_use_wording told;
 
 	if (search->query->usage == NULL ||
 	    catalog_use_question(search->query->usage, &text, &question) != 0)
 		return;
-	catalog_use_told_read(listing, node_snippet_licences(search->snippet), &question, &told);
+	catalog_use_wording_read(listing, node_snippet_licences(search->snippet), &question, &told);
 	catalog_map_text(fields, "usage", catalog_use_word(told.use.answer));
 	catalog_map_text(fields, "usage_reason", told.reason);
 	catalog_map_value(fields, "usage_because", node_brief_because(&told));
@@ -79,11 +79,11 @@ static void add_usage(struct search *search, const struct catalog_value *listing
 /* How many others with its title match, and the key by which they are asked for. */
 static struct catalog_value *like_of(const struct catalog_hit *hit)
 {
-	char key[CATALOG_INDEX_WHOLE_KEY_BYTES];
+	char key[CATALOG_INDEX_VERBATIM_KEY_BYTES];
 	struct catalog_value *like = NULL;
 	struct catalog_value *fields;
 
-	catalog_index_whole_key(hit->title, key);
+	catalog_index_verbatim_key(hit->title, key);
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "count", hit->like);
 	catalog_map_text(&fields, "key", key);
@@ -159,12 +159,12 @@ int node_search_failed(struct node_error *error, int r, const char *why)
 static void add_label(const struct search *search, int facet, const char *value,
 		      struct catalog_value **fields)
 {
-	char label[NODE_WRITTEN_BYTES];
+	char label[NODE_DISPLAY_CASE_BYTES];
 
 	_Static_assert(CATALOG_CONCEPT_NAME_BYTES <= sizeof label, "either fits");
 	if ((facet == CATALOG_INDEX_FACET_LICENCE && catalog_concept_name(value, label) == 0) ||
 	    (facet == CATALOG_INDEX_FACET_PUBLISHER &&
-	     node_written_find(search->options->written, search->txn, CATALOG_INDEX_FACET_PUBLISHER,
+	     node_display_case_find(search->options->display_case, search->txn, CATALOG_INDEX_FACET_PUBLISHER,
 			       value, label)))
 		catalog_map_text(fields, "label", label);
 }
@@ -260,17 +260,17 @@ static void add_remarks(const struct catalog_found *found, uint64_t unindexed,
 }
 
 /* Add the second list: what translations find, of the question or of what was meant by it. */
-static int add_others(struct search *search, struct node_others *others,
+static int add_others(struct search *search, struct node_translations *others,
 		      const struct catalog_found *first, struct catalog_value **fields)
 {
 	struct catalog_value *list = catalog_value_new_list(), *value = NULL;
 	struct catalog_found found = {0};
 	struct catalog_buffer text = {0};
 	struct catalog_value *own;
-	int r = list == NULL ? -ENOMEM : node_others_find(others, search->txn, first, &found);
+	int r = list == NULL ? -ENOMEM : node_translations_find(others, search->txn, first, &found);
 
 	if (r == 0)
-		r = node_others_text(others, &text);
+		r = node_translations_text(others, &text);
 	if (r == 0) {
 		node_snippet_free(search->snippet);
 		search->snippet = NULL;
@@ -284,7 +284,7 @@ static int add_others(struct search *search, struct node_others *others,
 		catalog_map_count(&own, "total", found.total);
 		catalog_map_value(&own, "hits", list);
 		list = NULL; /* taken */
-		node_others_searched(others, &own);
+		node_translations_searched(others, &own);
 		if (others->meant != NULL)
 			catalog_map_text(&own, "did_you_mean", others->meant);
 		if (others->left_out != NULL)
@@ -307,7 +307,7 @@ int node_search_answer(const struct node_control_options *options,
 				.lang = catalog_value_text(catalog_value_get(request, "lang"))};
 	struct catalog_value *list = NULL;
 	struct catalog_found found = {0};
-	struct node_others *others = NULL;
+	struct node_translations *others = NULL;
 	struct node_search_query asked;
 	struct catalog_value *fields;
 	const char *why = "";
@@ -316,16 +316,16 @@ int node_search_answer(const struct node_control_options *options,
 
 	r = node_search_query_read(options, request, &asked, ret_error);
 	if (r == 0)
-		r = node_others_new(options, request, &asked.query, &others, ret_error);
+		r = node_translations_new(options, request, &asked.query, &others, ret_error);
 	if (r == 0)
 		r = node_answer_begin(options, &search.txn, "search", ret_error);
 	if (r != 0) {
-		node_others_free(others);
+		node_translations_free(others);
 		return r;
 	}
 	search.query = &asked.query;
 	list = catalog_value_new_list();
-	r = list == NULL ? -ENOMEM : node_others_begin(others, search.txn, &asked.query, &why);
+	r = list == NULL ? -ENOMEM : node_translations_begin(others, search.txn, &asked.query, &why);
 	if (r == 0)
 		r = catalog_index_find(search.txn, &asked.query, &found, &why);
 	r = r == -ENODATA ? 0 : r; /* nothing to translate, and nothing else was asked for */
@@ -347,7 +347,7 @@ int node_search_answer(const struct node_control_options *options,
 		if (asked.query.facets != 0)
 			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)
-			node_others_searched(others, &fields);
+			node_translations_searched(others, &fields);
 		else
 			r = add_others(&search, others, &found, &fields);
 		if (r == 0)
@@ -356,7 +356,7 @@ int node_search_answer(const struct node_control_options *options,
 			catalog_map_drop(&fields);
 	}
 	catalog_store_end(search.txn);
-	node_others_free(others);
+	node_translations_free(others);
 	catalog_value_free(list);
 	catalog_index_found_close(&found);
 	node_snippet_free(search.snippet);

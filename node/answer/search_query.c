@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "catalog/search/text/text.h"
-#include "catalog/search/index/whole.h"
+#include "catalog/search/index/verbatim.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/vocabulary/region.h"
@@ -245,7 +245,7 @@ static int read_like(const char *text, struct catalog_query *query, struct node_
 {
 	query->gather = text == NULL;
 	if (text == NULL || strcmp(text, "all") == 0 ||
-	    catalog_index_whole_key_read(text, &query->title) == 0)
+	    catalog_index_verbatim_key_read(text, &query->title) == 0)
 		return 0;
 	return node_error_set(error, -EINVAL,
 			      "like: \"%.40s\" is not valid; expected \"all\" or the like.key "

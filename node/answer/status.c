@@ -14,7 +14,7 @@
 #include "node/answer/conflicts.h"
 #include "node/build.h"
 #include "node/peer/peers.h"
-#include "node/storing.h"
+#include "node/disk_health.h"
 #include "node/answer/trust.h"
 
 #define FULL_SECONDS 600 /* for which it is told that all HTTP connections were taken */
@@ -180,7 +180,7 @@ static struct catalog_value *work_of(const struct node_control_options *options)
 	return map;
 }
 
-static struct catalog_value *http_of(const struct node_places *places)
+static struct catalog_value *http_of(const struct node_slots *places)
 {
 	struct catalog_value *map = NULL;
 	struct catalog_value *fields;
@@ -192,7 +192,7 @@ static struct catalog_value *http_of(const struct node_places *places)
 	catalog_map_count(&fields, "connections_max", atomic_load(&places->max));
 	catalog_map_count(&fields, "slow", atomic_load(&places->slow));
 	catalog_map_count(&fields, "refused", atomic_load(&places->refused));
-	catalog_map_bool(&fields, "full", node_places_were_full(places, FULL_SECONDS));
+	catalog_map_bool(&fields, "full", node_slots_were_full(places, FULL_SECONDS));
 	(void)catalog_map_close(&fields, &map); /* NULL says it */
 	return map;
 }
@@ -324,7 +324,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 
 	/* These before the snapshot: a thread has one transaction at a time. */
 	if (options->peers != NULL) /* else nobody is here to store anything */
-		trouble = node_storing_trouble(options->store);
+		trouble = node_disk_health_trouble(options->store);
 	r = catalog_store_bytes(options->store, &store_bytes, &index_bytes);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "status");

@@ -20,7 +20,7 @@
 #include "catalog/base/pack.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "node/ask/alone.h"
+#include "node/ask/standalone.h"
 #include "node/ask/channel.h"
 #include "node/answer/control.h"
 #include "node/ask/reply.h"
@@ -44,7 +44,7 @@ struct gathered {
 struct node_client {
 	char dir[NODE_DATADIR_PATH_BYTES];
 	struct node_channel *channel; /* to fedcatd or to a signer, or */
-	struct node_alone *alone;     /* we answer ourselves */
+	struct node_standalone *alone;     /* we answer ourselves */
 	pid_t signer;                 /* 0: none */
 	bool is_signer_alone;         /* no fedcatd is behind it */
 	/* Publishing. */
@@ -64,7 +64,7 @@ static int fail_to_ask(const struct node_client *client, int r, struct node_erro
 }
 
 /* Find fedcatd, or take the directory.  Returns 0, -EBUSY, ... */
-static int find_way(struct node_client *client, enum node_alone_use use, struct node_error *error)
+static int find_way(struct node_client *client, enum node_standalone_use use, struct node_error *error)
 {
 	const struct timespec pause = {.tv_nsec = OPEN_WAIT_MS * 1000000L};
 	bool is_denied;
@@ -79,19 +79,19 @@ static int find_way(struct node_client *client, enum node_alone_use use, struct 
 		if (r == 0)
 			break;
 		/* In a snapshot lies the socket of another user, and nobody listens. */
-		is_denied = r == -EACCES && use == NODE_ALONE_READ;
+		is_denied = r == -EACCES && use == NODE_STANDALONE_READ;
 		if (r != -ENOENT && r != -ECONNREFUSED && !is_denied)
 			return fail_to_ask(client, r, error);
 		/* Before the lock, so that it is not made where there is no node. */
-		r = client->alone == NULL ? node_alone_new(client->dir, use, &client->alone, error)
+		r = client->alone == NULL ? node_standalone_new(client->dir, use, &client->alone, error)
 					  : 0;
 		if (r == 0)
-			r = node_alone_begin(client->alone, error);
+			r = node_standalone_begin(client->alone, error);
 		if (r == -EBUSY && is_denied)
 			return fail_to_ask(client, -EACCES, error);
 	}
 	if (r == 0 && client->channel != NULL) {
-		node_alone_free(client->alone);
+		node_standalone_free(client->alone);
 		client->alone = NULL;
 	}
 	return r;
@@ -177,7 +177,7 @@ static int hand_over(int r, struct node_client *client, struct node_client **ret
 	return r;
 }
 
-static int open_for(const char *dir, enum node_alone_use use, struct node_client **ret_client,
+static int open_for(const char *dir, enum node_standalone_use use, struct node_client **ret_client,
 		    struct node_error *ret_error)
 {
 	struct node_client *client = NULL;
@@ -188,13 +188,13 @@ static int open_for(const char *dir, enum node_alone_use use, struct node_client
 
 int node_client_open(const char *dir, struct node_client **ret_client, struct node_error *ret_error)
 {
-	return open_for(dir, NODE_ALONE_SIGN, ret_client, ret_error);
+	return open_for(dir, NODE_STANDALONE_SIGN, ret_client, ret_error);
 }
 
 int node_client_open_to_read(const char *dir, struct node_client **ret_client,
 			     struct node_error *ret_error)
 {
-	return open_for(dir, NODE_ALONE_READ, ret_client, ret_error);
+	return open_for(dir, NODE_STANDALONE_READ, ret_client, ret_error);
 }
 
 int node_client_open_restricted(const char *dir, enum node_restricted_access access,
@@ -214,7 +214,7 @@ void node_client_close(struct node_client *client)
 	node_channel_free(client->channel);
 	if (client->signer != 0)
 		node_signer_wait(client->signer);
-	node_alone_free(client->alone);
+	node_standalone_free(client->alone);
 	catalog_buffer_close(&client->items.frame);
 	catalog_buffer_close(&client->ids.frame);
 	free(client);
@@ -356,7 +356,7 @@ static int answer_ourselves(struct node_client *client, struct catalog_span requ
 	if (r != 0)
 		return node_error_set(error, r, "cannot build the request for the listings: %s",
 				      node_error_words(r));
-	r = node_alone_ask(client->alone, value, &answer, error);
+	r = node_standalone_ask(client->alone, value, &answer, error);
 	if (r == 0)
 		take_counts(client, answer);
 	catalog_value_free(value);
@@ -565,16 +565,16 @@ static int ask_alone(struct node_client *client, const struct catalog_value *req
 		     struct catalog_value **ret_answer, struct node_error *error)
 {
 	struct node_error why = {0};
-	int r = node_alone_ask(client->alone, request, ret_answer, error);
+	int r = node_standalone_ask(client->alone, request, ret_answer, error);
 
-	if (r != -EPROTONOSUPPORT || !node_alone_reads(client->alone))
+	if (r != -EPROTONOSUPPORT || !node_standalone_reads(client->alone))
 		return r;
-	node_alone_free(client->alone);
+	node_standalone_free(client->alone);
 	client->alone = NULL;
-	if (find_way(client, NODE_ALONE_TAKE, &why) != 0)
+	if (find_way(client, NODE_STANDALONE_TAKE, &why) != 0)
 		return r;
 	return client->channel != NULL ? ask(client, request, ret_answer, error)
-				       : node_alone_ask(client->alone, request, ret_answer, error);
+				       : node_standalone_ask(client->alone, request, ret_answer, error);
 }
 
 int node_client_call(struct node_client *client, struct catalog_value *request,
@@ -590,10 +590,10 @@ int node_client_call(struct node_client *client, struct catalog_value *request,
 		r = send_gathered(client, &client->ids, ret_error);
 	if (r == 0)
 		r = settle(client, 0, ret_error);
-	if (r == 0 && client->alone != NULL && !node_alone_may(client->alone, request)) {
-		node_alone_free(client->alone);
+	if (r == 0 && client->alone != NULL && !node_standalone_may(client->alone, request)) {
+		node_standalone_free(client->alone);
 		client->alone = NULL;
-		r = find_way(client, NODE_ALONE_TAKE, ret_error);
+		r = find_way(client, NODE_STANDALONE_TAKE, ret_error);
 	}
 	if (r != 0) {
 		drop_gathered(client);

@@ -38,7 +38,7 @@ struct node_server_options {
 	 * -EBUSY, -ENOKEY, -ESHUTDOWN. */
 	int (*witness)(void *arg, size_t count, uint64_t timeout_ms);
 	int (*pull)(void *arg); /* fetch what is lacking: 0, -ESHUTDOWN */
-	struct catalog_value *(*settings)(void *arg); /* in force, as node_config_tell_all() has it */
+	struct catalog_value *(*settings)(void *arg); /* in force, as node_config_report_all() has it */
 	void *arg;
 };
 

@@ -12,7 +12,7 @@
 #include <unistd.h>
 
 #include "node/home/datadir.h"
-#include "node/home/torn.h"
+#include "node/home/sigbus.h"
 
 #define SELF         "/proc/self/exe"
 #define NUMBER_BYTES 16
@@ -76,6 +76,6 @@ void node_signer_wait(pid_t pid)
 
 	while (waitpid(pid, &status, 0) < 0 && errno == EINTR)
 		;
-	if (WIFEXITED(status) && WEXITSTATUS(status) == NODE_TORN_EXIT)
-		_exit(NODE_TORN_EXIT);
+	if (WIFEXITED(status) && WEXITSTATUS(status) == NODE_SIGBUS_EXIT)
+		_exit(NODE_SIGBUS_EXIT);
 }

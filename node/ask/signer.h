@@ -23,7 +23,7 @@ int node_signer_start(const char *dir, enum node_restricted_access access,
 		      struct node_error *ret_error);
 
 /* Wait until the signer has released the directory.  If it met a damaged store and reported that
- * (node/home/torn.h), this process exits with the same status. */
+ * (node/home/sigbus.h), this process exits with the same status. */
 void node_signer_wait(pid_t pid);
 
 #endif

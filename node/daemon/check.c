@@ -94,7 +94,7 @@ static int look_at_address(const struct node_socket_address *address, const char
 }
 
 /* Whether what is held can be read.  Of a file that is cut short the process ends
- * (node/home/torn.h): what each log's state is stands all over it. */
+ * (node/home/sigbus.h): what each log's state is stands all over it. */
 static int look_at_store(const struct node_config *config, const struct catalog_charter *charter,
 			 struct node_error *error)
 {

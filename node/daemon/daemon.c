@@ -122,7 +122,7 @@ static void stop(void *arg)
 	uv_close((uv_handle_t *)&daemon->seen_due, NULL);
 	node_links_show(daemon->links);
 	save_progress(daemon);
-	node_storing_stop(daemon->storing);
+	node_disk_health_stop(daemon->storing);
 	daemon->storing = NULL; /* it frees itself */
 	node_pruner_stop(daemon->pruner);
 	daemon->pruner = NULL; /* likewise */
@@ -308,7 +308,7 @@ static void finish(struct node_daemon *daemon)
 {
 	node_handover_stop(daemon->handover);
 	node_http_close(daemon->http);
-	node_storing_stop(daemon->storing);
+	node_disk_health_stop(daemon->storing);
 	node_indexer_stop(daemon->indexer);
 	node_pruner_stop(daemon->pruner);
 	node_assembly_stop(daemon->assembly);

@@ -10,7 +10,7 @@
 
 #include "node/daemon/files.h"
 #include "node/daemon/routes.h"
-#include "node/home/config_tell.h"
+#include "node/home/config_report.h"
 #include "node/home/datadir.h"
 #include "node/home/rotation.h"
 #include "node/peer/reach.h"
@@ -150,7 +150,7 @@ static struct catalog_value *on_settings(void *arg)
 {
 	struct node_daemon *daemon = arg;
 
-	return node_config_tell_all(daemon->config);
+	return node_config_report_all(daemon->config);
 }
 
 static void on_vector(void *arg, struct catalog_hash *ret_vector, size_t *ret_equal)
@@ -367,7 +367,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 
 static int open_storing(struct node_daemon *daemon, struct node_error *ret_error)
 {
-	int r = node_storing_new(&daemon->loop, daemon->jobs, daemon->home.store, daemon->log,
+	int r = node_disk_health_new(&daemon->loop, daemon->jobs, daemon->home.store, daemon->log,
 				 &daemon->storing);
 
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");

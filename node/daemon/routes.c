@@ -22,7 +22,7 @@
 #include "node/http/export/sitemap.h"
 #include "node/http/oai/oai.h"
 #include "node/http/oai/record.h"
-#include "node/http/page/fault.h"
+#include "node/http/page/error_page.h"
 #include "node/http/page/lists.h"
 #include "node/http/page/page.h"
 #include "node/http/page/pages.h"
@@ -483,7 +483,7 @@ static int write_error_page(const struct catalog_charter *charter, const char *a
 	struct node_page page;
 
 	node_page_open(&page, &reader, body);
-	node_fault_write(&page, status, detail);
+	node_error_page_write(&page, status, detail);
 	return node_page_close(&page);
 }
 

@@ -21,7 +21,7 @@
 #include "node/peer/links.h"
 #include "node/peer/peers.h"
 #include "node/peer/seen.h"
-#include "node/storing.h"
+#include "node/disk_health.h"
 
 struct node_daemon {
 	const struct node_config *config; /* settings->now */
@@ -35,7 +35,7 @@ struct node_daemon {
 	bool loop_made;
 	struct node_jobs *jobs;
 	struct node_indexer *indexer;
-	struct node_storing *storing;
+	struct node_disk_health *storing;
 	struct node_pruner *pruner;     /* NULL: history is kept for ever */
 	struct node_assembly *assembly; /* NULL: it has ended */
 	struct node_announce *announce; /* likewise */
@@ -43,7 +43,7 @@ struct node_daemon {
 	struct node_server *server;
 	struct node_handover *handover; /* of http, to the writer */
 	struct node_http *http;
-	struct node_places places; /* of http */
+	struct node_slots places; /* of http */
 	uv_signal_t terminate, interrupt, hangup;
 	uv_timer_t deadline;
 	struct node_seen *seen;

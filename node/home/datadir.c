@@ -18,7 +18,7 @@
 #include "catalog/search/index/subscriber.h"
 #include "node/home/denied.h"
 #include "node/home/keyfile.h"
-#include "node/home/outer.h"
+#include "node/home/federation_dir.h"
 #include "node/home/owner.h"
 
 /* Whether this machine has a service, whose node we may see to. */
@@ -336,7 +336,7 @@ int node_datadir_charter(const char *dir, struct catalog_charter **ret_charter,
 			"federation with 'fedcat federation create'",
 			path);
 	if (r == 0)
-		r = node_outer_check(dir, ret_error);
+		r = node_federation_dir_check(dir, ret_error);
 	if (r == 0)
 		r = parse_charter(path, catalog_buffer_span(&bytes), ret_charter, ret_error);
 	catalog_buffer_close(&bytes);

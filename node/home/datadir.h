@@ -13,7 +13,7 @@
  *   new           the member has never signed, so an empty store is no loss (node/peer/recovery.h)
  *   recovering    the store was restored or lost, and other members have not confirmed it yet
  *   columns       what columns of tables hold, as `fedcat publish --map` said (tools/columns)
- *   harvest/      what `fedcat publish` fetched from portals (tools/harvest/kept.h)
+ *   harvest/      what `fedcat publish` fetched from portals (tools/harvest/cache.h)
  *   links         since when files that listings point to are gone, as `fedcat links` found it
  *   words         what words are in other languages, as `fedcat dictionary` made it
  *   tokens        who may write over HTTP (node/home/tokens.h)
@@ -101,7 +101,7 @@ int node_datadir_adopt_bytes(const char *dir, const char *from, struct catalog_s
 
 /* Read and verify the charter.  The caller owns *ret_charter.
  * Returns 0, -ENOENT if there is none (the sentence says how to get one), -EINVAL if dir is that of
- * several nodes (node/home/outer.h), -EBADMSG,
+ * several nodes (node/home/federation_dir.h), -EBADMSG,
  * -EKEYREJECTED, ... as catalog_charter_new(). */
 int node_datadir_charter(const char *dir, struct catalog_charter **ret_charter,
 			 struct node_error *ret_error);

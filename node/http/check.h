@@ -26,7 +26,8 @@ unsigned node_http_check_headers(struct MHD_Connection *connection,
 				 const struct node_http_check *check, const char **ret_why);
 
 /* Whether a request comes from this machine itself, and no proxy has passed it on: from a loopback
- * address, to a loopback name, without a header that proxies add (docs/operating.md tells them to).
+ * address, to a loopback name, without a header that proxies add (docs/reference/reverse-proxy.md
+ * tells them to).
  */
 bool node_http_check_is_near(struct MHD_Connection *connection);
 

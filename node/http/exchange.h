@@ -8,7 +8,7 @@
 
 #include "node/http/request.h"
 #include "node/http/send.h"
-#include "node/http/whole.h"
+#include "node/http/buffered.h"
 #include "node/http/writes.h"
 
 struct node_http_exchange {
@@ -24,8 +24,8 @@ struct node_http_exchange {
 	struct catalog_buffer body;    /* of the request, with a NUL after it */
 	struct node_http_write *write; /* NULL: it only asks */
 	bool is_old;                   /* HTTP/1.0 */
-	struct node_http_whole *whole;
-	struct node_http_whole_answer *made;           /* NULL: nothing has to be made whole */
+	struct node_http_buffered *whole;
+	struct node_http_buffered_answer *made;        /* NULL: nothing has to be made whole */
 	struct node_http_reply reply;                  /* of which made will be the body */
 	char target[NODE_HTTP_REQUEST_TARGET_MAX + 2]; /* one byte more than is allowed, if it is
 							  too long */

@@ -38,7 +38,7 @@ struct node_http {
 	struct MHD_Daemon *daemon;
 	struct node_http_watch *watch;
 	struct node_http_changed *changed;
-	struct node_http_whole *whole;
+	struct node_http_buffered *whole;
 	void *state; /* of the handlers */
 	struct node_http_events *events;
 	struct node_http_writes *writes; /* NULL: nothing is written */
@@ -162,7 +162,7 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 		.log = http->options.log,
 		.changed = http->changed,
 		.state = http->state,
-		.written = node_control_written(http->options.control),
+		.display_case = node_control_display_case(http->options.control),
 		.events = http->events,
 		.event = node_http_send_header(exchange->connection, "Last-Event-ID"),
 		.member = http->options.member,
@@ -449,7 +449,7 @@ static void on_completed(void *arg, struct MHD_Connection *connection, void **co
 	(void)code;
 	node_http_watch_answered(watched(connection));
 	if (exchange != NULL) {
-		node_http_whole_drop(exchange->made);
+		node_http_buffered_drop(exchange->made);
 		node_http_writes_drop(exchange->write);
 		catalog_buffer_close(&exchange->body);
 	}
@@ -547,7 +547,7 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 	if (r == 0)
 		r = node_http_changed_new(&http->changed);
 	if (r == 0)
-		r = node_http_whole_new(options->whole_bytes, &http->whole);
+		r = node_http_buffered_new(options->whole_bytes, &http->whole);
 	if (r == 0)
 		r = options->routes->new_state(options->store, options->charter, &http->state);
 	if (r == 0)
@@ -575,14 +575,14 @@ void node_http_close(struct node_http *http)
 		return;
 	/* First: connections that wait for these cannot be ended. */
 	if (http->whole != NULL)
-		node_http_whole_stop(http->whole);
+		node_http_buffered_stop(http->whole);
 	if (http->events != NULL)
 		node_http_events_stop(http->events);
 	if (http->writes != NULL)
 		node_http_writes_stop(http->writes);
 	if (http->daemon != NULL)
 		MHD_stop_daemon(http->daemon);
-	node_http_whole_free(http->whole);
+	node_http_buffered_free(http->whole);
 	node_http_events_free(http->events);
 	node_http_writes_free(http->writes);
 	node_http_watch_free(http->watch);

@@ -2,7 +2,7 @@
  *
  * Each request is answered from a snapshot of the store by node_control_handle(), so that HTTP says
  * what the control socket says, and never waits for the writer.  What the paths are is in
- * docs/http.md.
+ * docs/reference/api.md.
  *
  * Requests are refused that a proxy in front might read otherwise than we do (a body with GET, two
  * lengths, a transfer coding, white space in a header's name), and those whose Host is neither a loopback
@@ -19,7 +19,7 @@
 #include "node/answer/control.h"
 #include "node/handover.h"
 #include "node/log.h"
-#include "node/places.h"
+#include "node/slots.h"
 
 #define NODE_HTTP_CONNECTIONS_MAX  256               /* and NODE_HTTP_WATCH_SPARE */
 #define NODE_HTTP_IDLE_SECONDS     15                /* a connection on which nothing happens */
@@ -40,9 +40,9 @@ struct node_http_options {
 	const char *contact;    /* e-mail address for questions; NULL or "": none */
 	unsigned threads;
 	unsigned connections; /* at most */
-	struct node_places *places;
+	struct node_slots *places;
 	uint64_t request_ms; /* 0: NODE_HTTP_REQUEST_MS */
-	size_t whole_bytes;  /* of an export to HTTP/1.0; 0: NODE_HTTP_WHOLE_BYTES_MAX */
+	size_t whole_bytes;  /* of an export to HTTP/1.0; 0: NODE_HTTP_BUFFERED_BYTES_MAX */
 	struct node_control *control;
 	struct catalog_store *store;
 	const struct catalog_charter *charter;

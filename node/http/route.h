@@ -54,12 +54,12 @@ struct node_http_context {
 	const struct catalog_charter *charter;
 	struct node_log *log;
 	struct node_http_changed *changed;
-	void *state;                           /* from routes->new_state() */
-	struct node_written *written;          /* node/answer/written.h */
-	struct node_http_events *events;       /* node/http/events.h */
-	const char *event;                     /* the header Last-Event-ID; NULL: none */
-	const char *member;                    /* whose node this is; NULL: a mirror */
-	const struct node_http_writer *writer; /* of a row that writes (node/http/writes.h) */
+	void *state;                            /* from routes->new_state() */
+	struct node_display_case *display_case; /* node/answer/display_case.h */
+	struct node_http_events *events;        /* node/http/events.h */
+	const char *event;                      /* the header Last-Event-ID; NULL: none */
+	const char *member;                     /* whose node this is; NULL: a mirror */
+	const struct node_http_writer *writer;  /* of a row that writes (node/http/writes.h) */
 	uint64_t client; /* a number that tells clients apart, by address and program */
 	struct MHD_Connection *connection; /* for headers (node/http/send.h) */
 };

@@ -72,7 +72,7 @@ static struct MHD_Response *respond(struct MHD_Connection *connection,
 
 static ssize_t read_whole(void *arg, uint64_t position, char *bytes, size_t len_max)
 {
-	ssize_t n = node_http_whole_read(arg, bytes, len_max);
+	ssize_t n = node_http_buffered_read(arg, bytes, len_max);
 
 	(void)position;
 	return n > 0 ? n : MHD_CONTENT_READER_END_WITH_ERROR; /* the length was promised */
@@ -80,7 +80,7 @@ static ssize_t read_whole(void *arg, uint64_t position, char *bytes, size_t len_
 
 static void end_whole(void *arg)
 {
-	node_http_whole_drop(arg);
+	node_http_buffered_drop(arg);
 }
 
 static enum MHD_Result have_made(struct node_http_exchange *exchange, struct node_http_reply *reply)
@@ -90,8 +90,8 @@ static enum MHD_Result have_made(struct node_http_exchange *exchange, struct nod
 	reply->stream.arg = NULL; /* taken */
 	exchange->reply = *reply;
 	MHD_suspend_connection(exchange->connection);
-	if (node_http_whole_make(exchange->whole, &stream, resume, exchange->connection,
-				 &exchange->made) == 0)
+	if (node_http_buffered_make(exchange->whole, &stream, resume, exchange->connection,
+				    &exchange->made) == 0)
 		return MHD_YES; /* asked again when it is made */
 	MHD_resume_connection(exchange->connection);
 	return MHD_NO;
@@ -99,7 +99,7 @@ static enum MHD_Result have_made(struct node_http_exchange *exchange, struct nod
 
 enum MHD_Result node_http_stream_send_made(struct node_http_exchange *exchange)
 {
-	int outcome = node_http_whole_outcome(exchange->made);
+	int outcome = node_http_buffered_outcome(exchange->made);
 	struct MHD_Response *response;
 
 	if (outcome == -E2BIG)
@@ -111,9 +111,9 @@ enum MHD_Result node_http_stream_send_made(struct node_http_exchange *exchange)
 		return node_http_send_error(exchange->send, exchange->connection,
 					    NODE_HTTP_REQUEST_JSON, node_http_reply_status(outcome),
 					    "cannot generate the response; try again later");
-	response =
-		MHD_create_response_from_callback(node_http_whole_len(exchange->made), STEP_BYTES,
-						  read_whole, exchange->made, end_whole);
+	response = MHD_create_response_from_callback(node_http_buffered_len(exchange->made),
+						     STEP_BYTES, read_whole, exchange->made,
+						     end_whole);
 	if (response != NULL)
 		exchange->made = NULL; /* the response's now */
 	return node_http_send_response(exchange->send, exchange->connection, &exchange->reply,

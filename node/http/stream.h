@@ -1,6 +1,6 @@
 /* node/http/stream.h - streams a response so that clients and proxies can detect a truncated
  * transfer. It uses Content-Length if the length is known, and chunked encoding otherwise. HTTP/1.0
- * has no chunks, so such a response is buffered (node/http/whole.h).
+ * has no chunks, so such a response is buffered (node/http/buffered.h).
  */
 #ifndef NODE_HTTP_STREAM_H
 #define NODE_HTTP_STREAM_H

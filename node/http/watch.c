@@ -63,7 +63,7 @@ static void unlock(struct node_http_watch *watch)
 static void shut(struct node_http_watched *one)
 {
 	if (one->has_place)
-		node_places_leave(one->watch->options.places);
+		node_slots_leave(one->watch->options.places);
 	one->has_place = false;
 	one->is_shut = true;
 	(void)shutdown(one->fd, SHUT_RDWR); /* it may have gone */
@@ -104,7 +104,7 @@ static struct node_http_watched *slowest(const struct node_http_watch *watch)
 /* If all places are taken, make some free, as long as somebody is slow. */
 static void make_room(struct node_http_watch *watch)
 {
-	struct node_places *places = watch->options.places;
+	struct node_slots *places = watch->options.places;
 	unsigned max = atomic_load(&places->max), wanted = max / ROOM + 1;
 
 	if (atomic_load(&places->taken) < max)
@@ -132,7 +132,7 @@ static void make_way(struct node_http_watch *watch)
 /* Say in the log that places were lacking: at once, and then once a minute. */
 static void tell(struct node_http_watch *watch, uint64_t now)
 {
-	const struct node_places *places = watch->options.places;
+	const struct node_slots *places = watch->options.places;
 	uint64_t slow = atomic_load(&places->slow) - watch->told_slow,
 		 refused = atomic_load(&places->refused) - watch->told_refused;
 	unsigned taken = atomic_load(&places->taken), max = atomic_load(&places->max);
@@ -224,7 +224,7 @@ static void allow(struct node_http_watched *one, uint64_t ms)
 	uint64_t now = node_clock_ms(), short_ms = one->watch->options.request_ms / MEASURES;
 
 	if (!one->has_place && !one->is_shut)
-		one->has_place = node_places_take(one->watch->options.places);
+		one->has_place = node_slots_take(one->watch->options.places);
 	one->due_ms = now + (one->has_place ? ms : short_ms);
 	one->taken = node_socket_sent(one->fd).arrived;
 	one->since_ms = now;
@@ -263,7 +263,7 @@ void node_http_watch_remove(struct node_http_watched *watched)
 	watch = watched->watch;
 	lock(watch);
 	if (watched->has_place)
-		node_places_leave(watch->options.places);
+		node_slots_leave(watch->options.places);
 	if (watched->previous != NULL)
 		watched->previous->next = watched->next;
 	else

@@ -18,7 +18,7 @@
 #include <stdint.h>
 
 #include "node/log.h"
-#include "node/places.h"
+#include "node/slots.h"
 
 #define NODE_HTTP_WATCH_SLOW_BYTES_S (16u * 1024)
 #define NODE_HTTP_WATCH_SPARE        16 /* connections that there may be beyond the places */
@@ -29,7 +29,7 @@ struct node_http_watched;
 struct node_http_watch_options {
 	uint64_t request_ms;        /* for a request, from the connection or the answer before on */
 	uint64_t answer_ms;         /* for its answer */
-	struct node_places *places; /* borrowed, as the next */
+	struct node_slots *places; /* borrowed, as the next */
 	struct node_log *log;
 };
 

@@ -9,7 +9,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/model/name.h"
 #include "catalog/base/value_get.h"
-#include "node/mcp/tell.h"
+#include "node/mcp/response.h"
 
 /* Texts in several languages, of which one is told. */
 static const char *const worded[] = {"title",  "description",  "name",
@@ -66,7 +66,7 @@ static struct catalog_value *tell_map(const struct catalog_value *value, const c
 		if (is_among(key, left_out, sizeof left_out / sizeof *left_out))
 			continue;
 		if (catalog_value_set(map, key,
-				      text != NULL ? node_mcp_tell_cut(text, characters_max)
+				      text != NULL ? node_mcp_response_cut(text, characters_max)
 						   : tell(child, lang, characters_max)) == 0)
 			continue;
 		catalog_value_free(map);
@@ -82,7 +82,7 @@ static struct catalog_value *tell(const struct catalog_value *value, const char 
 	enum catalog_value_type type = catalog_value_type(value);
 
 	if (type == CATALOG_VALUE_STRING)
-		return node_mcp_tell_cut(catalog_value_text(value), characters_max);
+		return node_mcp_response_cut(catalog_value_text(value), characters_max);
 	if (type == CATALOG_VALUE_LIST)
 		return tell_list(value, lang);
 	return type == CATALOG_VALUE_MAP ? tell_map(value, lang, characters_max)
@@ -99,7 +99,7 @@ static int add_citation(const struct node_mcp *mcp, const struct catalog_value *
 	struct catalog_buffer site = {0}, iri = {0}, text = {0};
 	struct catalog_name names;
 	bool has_site = false;
-	int r = node_mcp_tell_site(mcp, show, &site);
+	int r = node_mcp_response_site(mcp, show, &site);
 
 	catalog_name_of(catalog_charter_federation(mcp->charter), name, id, &names);
 	if (r == 0) {
@@ -164,9 +164,9 @@ int node_mcp_dataset_answer(const struct node_mcp *mcp, struct catalog_value *gi
 	catalog_map_text(&fields, "member", catalog_value_get_text(member, "name"));
 	catalog_map_text(&fields, "member_title", catalog_value_get_text(member, "title"));
 	for (size_t i = 0; i < sizeof kept / sizeof *kept; i++)
-		node_mcp_tell_copy(&fields, show, kept[i]);
-	node_mcp_tell_links(&fields, mcp, show, catalog_value_get_text(member, "name"),
-			    catalog_value_get_text(show, "id"));
+		node_mcp_response_copy(&fields, show, kept[i]);
+	node_mcp_response_links(&fields, mcp, show, catalog_value_get_text(member, "name"),
+				catalog_value_get_text(show, "id"));
 	if (catalog_value_type(listing) == CATALOG_VALUE_MAP) {
 		catalog_map_value(&fields, "listing",
 				  tell(listing, lang, NODE_MCP_DATASET_CHARACTERS));

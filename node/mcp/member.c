@@ -8,7 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/mcp/tell.h"
+#include "node/mcp/response.h"
 
 /* Whether a member is one of those that were asked for. */
 static bool is_wanted(const struct catalog_value *given, const struct catalog_value *member)
@@ -47,10 +47,10 @@ static struct catalog_value *tell_members(const struct catalog_value *const *mem
 
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
-			node_mcp_tell_copy(&fields, members[i], kept[k]);
+			node_mcp_response_copy(&fields, members[i], kept[k]);
 		catalog_map_count(&fields, "datasets", catalog_value_get_count(members[i], "live"));
 		if (strcmp(catalog_value_get_text(members[i], "standing"), "member") != 0)
-			node_mcp_tell_copy(&fields, members[i], "standing");
+			node_mcp_response_copy(&fields, members[i], "standing");
 		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
@@ -90,7 +90,7 @@ int node_mcp_member_answer(const struct node_mcp *mcp, struct catalog_value *giv
 {
 	struct catalog_value *answer = NULL;
 	struct catalog_value *fields;
-	int r = mcp->ask(mcp->arg, node_mcp_tell_request("members"), &answer, ret_error);
+	int r = mcp->ask(mcp->arg, node_mcp_response_request("members"), &answer, ret_error);
 
 	if (r != 0)
 		return r;

@@ -8,7 +8,7 @@
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/prove.h"
-#include "node/mcp/tell.h"
+#include "node/mcp/response.h"
 
 /* What each claim means, for a model that has to explain it. */
 static const char *meaning_of(enum catalog_receipt_claim claim)
@@ -73,7 +73,7 @@ static int check(const struct node_mcp *mcp, const struct catalog_value *text,
 static int prove(const struct node_mcp *mcp, const char *member, const char *id, bool is_absent,
 		 struct catalog_value **ret_proved, struct node_error *error)
 {
-	struct catalog_value *request = node_mcp_tell_request("prove");
+	struct catalog_value *request = node_mcp_response_request("prove");
 
 	if (request != NULL &&
 	    (catalog_value_set(request, "member", catalog_value_new_string(member)) != 0 ||

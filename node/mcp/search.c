@@ -4,13 +4,13 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/mcp/tell.h"
+#include "node/mcp/response.h"
 
 /* Make the request of what was given, which is taken apart.  Returns 0, -ENOMEM. */
 static int make_request(struct catalog_value *given, struct catalog_value **ret_request)
 {
 	int64_t limit = catalog_value_get_int(given, "limit", NODE_MCP_SEARCH_HITS);
-	struct catalog_value *request = node_mcp_tell_request("search");
+	struct catalog_value *request = node_mcp_response_request("search");
 	struct catalog_value *words = catalog_value_take(given, "q");
 	int r = request == NULL ? -ENOMEM : 0;
 
@@ -46,8 +46,8 @@ static struct catalog_value *tell_use(const struct catalog_value *use)
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
-	node_mcp_tell_copy(&fields, use, "answer");
-	node_mcp_tell_copy(&fields, use, "reason");
+	node_mcp_response_copy(&fields, use, "answer");
+	node_mcp_response_copy(&fields, use, "reason");
 	(void)catalog_map_close(&fields, &value); /* NULL says it */
 	return value;
 }
@@ -67,13 +67,14 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
-			node_mcp_tell_copy(&fields, hit, kept[k]);
+			node_mcp_response_copy(&fields, hit, kept[k]);
 		if (snippet[0] != '\0')
-			catalog_map_value(&fields, "description",
-					  node_mcp_tell_cut(snippet, NODE_MCP_SEARCH_CHARACTERS));
+			catalog_map_value(
+				&fields, "description",
+				node_mcp_response_cut(snippet, NODE_MCP_SEARCH_CHARACTERS));
 		catalog_map_value(&fields, "use", tell_use(catalog_value_get(hit, "use")));
-		node_mcp_tell_links(&fields, mcp, hit, catalog_value_get_text(hit, "member"),
-				    catalog_value_get_text(hit, "id"));
+		node_mcp_response_links(&fields, mcp, hit, catalog_value_get_text(hit, "member"),
+					catalog_value_get_text(hit, "id"));
 		if (catalog_map_append(&fields, list) != 0) {
 			catalog_value_free(list);
 			list = NULL;
@@ -96,14 +97,14 @@ int node_mcp_search_answer(const struct node_mcp *mcp, struct catalog_value *giv
 		return r;
 	others = catalog_value_get(catalog_value_get(found, "others"), "hits");
 	fields = catalog_map_new();
-	node_mcp_tell_copy(&fields, found, "total");
-	node_mcp_tell_copy(&fields, found, "more");
+	node_mcp_response_copy(&fields, found, "total");
+	node_mcp_response_copy(&fields, found, "more");
 	catalog_map_value(&fields, "hits", tell_hits(mcp, catalog_value_get(found, "hits")));
 	if (catalog_value_count(others) > 0)
 		catalog_map_value(&fields, "in_other_languages", tell_hits(mcp, others));
-	node_mcp_tell_copy(&fields, found, "did_you_mean");
-	node_mcp_tell_copy(&fields, found, "partial");
-	node_mcp_tell_copy(&fields, found, "cursor");
+	node_mcp_response_copy(&fields, found, "did_you_mean");
+	node_mcp_response_copy(&fields, found, "partial");
+	node_mcp_response_copy(&fields, found, "cursor");
 	catalog_value_free(found);
 	return catalog_map_close(&fields, ret_answer);
 }

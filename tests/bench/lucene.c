@@ -14,7 +14,7 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "catalog/search/index/whole.h"
+#include "catalog/search/index/verbatim.h"
 #include "tests/bench/corpus.h"
 #include "tests/bench/terms.h"
 
@@ -213,20 +213,20 @@ static int put_wholes(struct tools_bench_store *store, const struct catalog_valu
 	const struct catalog_value *keywords =
 		catalog_value_first(catalog_value_get(listing, "keyword"));
 	const struct catalog_value *publisher = catalog_value_get(listing, "publisher");
-	uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
+	uint8_t term[CATALOG_INDEX_VERBATIM_TITLE_BYTES];
 	uint32_t title;
-	int r = catalog_index_whole_title(
+	int r = catalog_index_verbatim_title(
 		store->text, span_of(catalog_value_first(catalog_value_get(listing, "title"))),
 		&title);
 
 	if (r != 0)
 		return r;
-	catalog_index_whole_title_term(title, term);
+	catalog_index_verbatim_title_term(title, term);
 	put_whole(store, 'n', (struct catalog_span){term, sizeof term});
 	for (size_t i = 0; i < catalog_value_count(keywords); i++)
 		put_whole(store, 'k', span_of(catalog_value_at(keywords, i, NULL)));
 	put_whole(store, 'p', span_of(catalog_value_first(catalog_value_get(publisher, "name"))));
-	return catalog_index_whole_names(store->text, listing, each_name, store);
+	return catalog_index_verbatim_names(store->text, listing, each_name, store);
 }
 
 static int add(struct tools_bench_store *store, const struct tools_bench_doc *docs, size_t count)

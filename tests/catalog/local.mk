@@ -51,8 +51,8 @@ UNIT_TESTS += %D%/store/test_store
 UNIT_TESTS += %D%/store/test_store_disk
 %C%_store_test_store_disk_SOURCES = %D%/store/test_store_disk.c %D%/bad_disk.c
 %C%_store_test_store_disk_LDADD = $(CATALOG) $(CMOCKA_LIBS) -lpthread
-UNIT_TESTS += %D%/ledger/publish/test_same
-%C%_ledger_publish_test_same_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/publish/test_equivalent
+%C%_ledger_publish_test_equivalent_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/ledger/log/test_runs
 %C%_ledger_log_test_runs_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -169,8 +169,8 @@ UNIT_TESTS += %D%/base/test_url
 UNIT_TESTS += %D%/ledger/log/test_log
 %C%_ledger_log_test_log_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/ledger/council/test_carry
-%C%_ledger_council_test_carry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/council/test_rebase
+%C%_ledger_council_test_rebase_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/ledger/council/test_motion
 %C%_ledger_council_test_motion_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -215,18 +215,18 @@ UNIT_TESTS += %D%/ledger/chunk/test_kept
 %C%_ledger_chunk_test_kept_SOURCES = %D%/ledger/chunk/test_kept.c %D%/pair.c %D%/pair.h
 %C%_ledger_chunk_test_kept_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/ledger/chunk/test_rest
-%C%_ledger_chunk_test_rest_SOURCES = %D%/ledger/chunk/test_rest.c %D%/pair.c %D%/pair.h
-%C%_ledger_chunk_test_rest_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/ledger/chunk/test_resume
+%C%_ledger_chunk_test_resume_SOURCES = %D%/ledger/chunk/test_resume.c %D%/pair.c %D%/pair.h
+%C%_ledger_chunk_test_resume_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/ledger/chunk/test_chunk
 %C%_ledger_chunk_test_chunk_SOURCES = %D%/ledger/chunk/test_chunk.c %D%/pair.c %D%/pair.h
 %C%_ledger_chunk_test_chunk_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/base/test_plain
-%C%_base_test_plain_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/base/test_scan
+%C%_base_test_scan_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/vocabulary/test_recent
-%C%_vocabulary_test_recent_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/vocabulary/test_memo
+%C%_vocabulary_test_memo_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/vocabulary/test_theme
 %C%_vocabulary_test_theme_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -331,8 +331,8 @@ UNIT_TESTS += %D%/ledger/publish/test_prefix
 UNIT_TESTS += %D%/reader/test_emptied
 %C%_reader_test_emptied_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/reader/test_packed
-%C%_reader_test_packed_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/reader/test_archive
+%C%_reader_test_archive_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_files
 %C%_reader_test_files_LDADD = $(CATALOG) $(CMOCKA_LIBS)
@@ -371,11 +371,11 @@ UNIT_TESTS += %D%/reader/test_yaml
 UNIT_TESTS += %D%/format/text/test_text
 %C%_format_text_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/search/translate/test_found
-%C%_search_translate_test_found_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/translate/test_frequency
+%C%_search_translate_test_frequency_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
-UNIT_TESTS += %D%/search/translate/test_recall
-%C%_search_translate_test_recall_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/search/translate/test_cache
+%C%_search_translate_test_cache_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/search/translate/test_table
 %C%_search_translate_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)

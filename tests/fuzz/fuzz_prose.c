@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "node/http/page/marked.h"
+#include "node/http/page/highlight.h"
 #include "node/http/page/prose.h"
 #include "tests/fuzz/target.h"
 
@@ -70,7 +70,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	struct catalog_buffer body = {0};
 	struct node_html html = {.buffer = &body};
-	struct node_marked marked;
+	struct node_highlight highlight;
 	char *text = malloc(size + 1), *rest;
 
 	require(text != NULL);
@@ -80,8 +80,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	rest = strchr(text, '\n');
 	if (rest != NULL) {
 		*rest = '\0';
-		node_marked_read(&marked, text);
-		node_marked_write(&html, &marked, rest + 1);
+		node_highlight_read(&highlight, text);
+		node_highlight_write(&html, &highlight, rest + 1);
 		node_prose_write(&html, rest + 1);
 		look_at_markup(&body);
 	}

@@ -10,7 +10,7 @@
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/restriction.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/utf8.h"
 #include "tests/fuzz/target.h"
 
@@ -70,20 +70,20 @@ static void ask(const struct catalog_value *listing, const struct catalog_odrl_q
 {
 	static struct catalog_licence_memory memory;
 	char line[CATALOG_USE_LINE_BYTES];
-	struct catalog_use_told told;
+	struct catalog_use_wording wording;
 	struct catalog_use use;
 
 	memset(&memory.recent, 0, sizeof memory.recent); /* what one text leaves helps no other */
 	catalog_use_write(listing, &memory, line);
 	require(strlen(line) < sizeof line && strchr(line, '\n') == NULL);
 	catalog_use_ask((struct catalog_span){(const uint8_t *)line, strlen(line)}, question, &use);
-	catalog_use_told_read(listing, &memory, question, &told);
-	require(told.use.answer == use.answer && told.use.terms == use.terms);
-	require(strcmp(told.value, catalog_use_value(&use)) == 0);
-	require(told.answer[0] != '\0' && told.reason[0] != '\0');
-	require_text(told.reason);
-	require_text(told.url);
-	require_text(told.licence);
+	catalog_use_wording_read(listing, &memory, question, &wording);
+	require(wording.use.answer == use.answer && wording.use.terms == use.terms);
+	require(strcmp(wording.value, catalog_use_value(&use)) == 0);
+	require(wording.answer[0] != '\0' && wording.reason[0] != '\0');
+	require_text(wording.reason);
+	require_text(wording.url);
+	require_text(wording.licence);
 }
 
 /* Whatever stands before it, a sentence that restricts does so. */

@@ -26,7 +26,7 @@ struct fixture {
 	struct node_session *session;
 	struct node_log *log;
 	struct node_http *http;
-	struct node_places places;
+	struct node_slots places;
 	uint64_t request_ms;    /* how long one may take; 0: as long as usual */
 	unsigned connections;   /* that there may be; 0: 16 */
 	const char *public_url; /* NULL: none */

@@ -3,12 +3,12 @@ UNIT_TESTS += %D%/command/test_call %D%/command/test_health %D%/command/test_ter
 %C%_command_test_call_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
 %C%_command_test_health_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
 %C%_command_test_terminal_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
-UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entrance %D%/harvest/test_guard %D%/harvest/test_kept \
+UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entry_point %D%/harvest/test_guard %D%/harvest/test_cache \
 	%D%/harvest/test_link %D%/harvest/test_page %D%/harvest/test_web
 %C%_command_test_sheet_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
-%C%_harvest_test_entrance_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
+%C%_harvest_test_entry_point_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 %C%_harvest_test_guard_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
-%C%_harvest_test_kept_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
+%C%_harvest_test_cache_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
 %C%_harvest_test_link_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 %C%_harvest_test_page_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)
 %C%_harvest_test_web_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(CMOCKA_LIBS)

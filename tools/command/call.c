@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/map.h"
 #include "catalog/model/id.h"
 #include "catalog/base/utf8.h"
@@ -114,7 +114,7 @@ static int unfinished_command(const char *first, struct node_error *ret_error)
 static int give(struct tools_call *call, const struct tools_option *option, const char *value,
 		struct node_error *ret_error)
 {
-	if (option->choices != NULL && !catalog_among_words(value, option->choices))
+	if (option->choices != NULL && !catalog_one_of_words(value, option->choices))
 		return node_error_set(ret_error, -EINVAL, "--%s: \"%.40s\" is not one of: %s",
 				      option->name, value, option->choices);
 	if (strcmp(option->name, "json") == 0)

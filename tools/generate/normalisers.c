@@ -9,7 +9,7 @@
 #include <unicode/ustring.h>
 
 #include "catalog/base/heading.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/search/text/irregular.h"
 #include "catalog/search/text/letter.h"
 #include "catalog/vocabulary/fold.h"
@@ -23,7 +23,7 @@ static void write_exact(const char *spelling, char ret_word[WORD_BYTES])
 
 static void write_lower(const char *spelling, char ret_word[WORD_BYTES])
 {
-	(void)catalog_lower_write(spelling, ret_word, WORD_BYTES); /* "" if too long */
+	(void)catalog_casefold_write(spelling, ret_word, WORD_BYTES); /* "" if too long */
 }
 
 static void write_heading(const char *spelling, char ret_word[WORD_BYTES])
@@ -89,7 +89,8 @@ static void write_inflection(const char *spelling, char ret_word[WORD_BYTES])
 	len = strlen(ret_word);
 	if (arrow != NULL && len >= 2 && len < WORD_BYTES - 1) {
 		ret_word[len] = '>';
-		base_len = catalog_lower_write(arrow + 3, ret_word + len + 1, WORD_BYTES - len - 1);
+		base_len =
+			catalog_casefold_write(arrow + 3, ret_word + len + 1, WORD_BYTES - len - 1);
 	}
 	if (base_len == 0 || base_len > len + CATALOG_INDEX_IRREGULAR_MORE)
 		ret_word[0] = '\0';

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/iri.h"
-#include "tools/harvest/entrance.h"
+#include "tools/harvest/entry_point.h"
 #include "tools/harvest/inspect.h"
 
 #define HEAD_BYTES ((size_t)64 * 1024)
@@ -23,17 +23,18 @@ static bool is_absent(int r)
 }
 
 /* Fetch url, and set *ret_is_there if it has the catalogue that guess describes. */
-static int probe(struct tools_ask *ask, const char *url, const struct tools_entrance_guess *guess,
-		 bool *ret_is_there, struct node_error *error)
+static int probe(struct tools_response *ask, const char *url,
+		 const struct tools_entry_point_guess *guess, bool *ret_is_there,
+		 struct node_error *error)
 {
-	const struct tools_kept_page *page = NULL;
+	const struct tools_cache_page *page = NULL;
 	struct catalog_buffer head = {0};
 	struct tools_inspect_class class;
 	bool is_all;
-	int r = tools_ask_page(ask, url, &page, error);
+	int r = tools_response_page(ask, url, &page, error);
 
 	if (r == 0)
-		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, error);
+		r = tools_response_read(page, HEAD_BYTES, &head, &is_all, error);
 	if (r == 0)
 		r = tools_inspect_classify(ask->reader, page->path, url, HEAD_BYTES, &class, error);
 	*ret_is_there = r == 0 && head.bytes != NULL && class.kind == guess->kind &&
@@ -43,11 +44,11 @@ static int probe(struct tools_ask *ask, const char *url, const struct tools_entr
 }
 
 /* Try a guess below root, which is relative to url.  *ret_found stays empty if it is wrong. */
-static int try_guess(struct tools_ask *ask, const char *url, const char *root,
-		     const struct tools_entrance_guess *guess, struct catalog_buffer *ret_found,
+static int try_guess(struct tools_response *ask, const char *url, const char *root,
+		     const struct tools_entry_point_guess *guess, struct catalog_buffer *ret_found,
 		     struct node_error *error)
 {
-	char reference[100 + TOOLS_ENTRANCE_FOLDER_BYTES];
+	char reference[100 + TOOLS_ENTRY_POINT_FOLDER_BYTES];
 	struct node_error why;
 	bool is_there = false;
 	int r;
@@ -70,12 +71,12 @@ static int try_guess(struct tools_ask *ask, const char *url, const char *root,
 }
 
 /* The guess that led to the catalogue at url; NULL if none did. */
-static const struct tools_entrance_guess *guess_of(const char *url)
+static const struct tools_entry_point_guess *guess_of(const char *url)
 {
-	const struct tools_entrance_guess *guess;
+	const struct tools_entry_point_guess *guess;
 	size_t len = strlen(url);
 
-	for (size_t i = 0; (guess = tools_entrance_guess_at(i)) != NULL; i++)
+	for (size_t i = 0; (guess = tools_entry_point_guess_at(i)) != NULL; i++)
 		if (len > strlen(guess->path) &&
 		    strcmp(url + len - strlen(guess->path), guess->path) == 0)
 			return guess;
@@ -85,44 +86,45 @@ static const struct tools_entrance_guess *guess_of(const char *url)
 /* Whether a catalogue may take the place of the one harvested before.  Another protocol describes
  * the same datasets with other content and other ids, so only a move of the same one is followed.
  */
-static bool may_replace(const struct tools_entrance_guess *guess,
-			const struct tools_entrance_guess *last)
+static bool may_replace(const struct tools_entry_point_guess *guess,
+			const struct tools_entry_point_guess *last)
 {
 	return last == NULL || guess == last ||
 	       (guess->kind == last->kind && guess->kind != TOOLS_PAGE_FILE);
 }
 
 /* Try each guess that may replace last.  *ret_found stays empty if all are wrong. */
-static int try_guesses(struct tools_ask *ask, const char *url,
-		       const struct tools_entrance_guess *last, struct catalog_buffer *ret_found,
+static int try_guesses(struct tools_response *ask, const char *url,
+		       const struct tools_entry_point_guess *last, struct catalog_buffer *ret_found,
 		       enum tools_page_kind *ret_kind, struct node_error *error)
 {
-	const struct tools_entrance_guess *guess;
-	char folder[TOOLS_ENTRANCE_FOLDER_BYTES];
+	const struct tools_entry_point_guess *guess;
+	char folder[TOOLS_ENTRY_POINT_FOLDER_BYTES];
 	int r = 0;
 
-	tools_entrance_as_folder(url, folder);
-	for (size_t i = 0; r == 0 && (guess = tools_entrance_guess_at(i)) != NULL; i++) {
+	tools_entry_point_as_folder(url, folder);
+	for (size_t i = 0; r == 0 && (guess = tools_entry_point_guess_at(i)) != NULL; i++) {
 		if (!may_replace(guess, last))
 			continue;
 		r = try_guess(ask, url, folder, guess, ret_found, error);
 		if (r == 0 && ret_found->len == 0 && folder[0] != '\0')
 			r = try_guess(ask, url, "", guess, ret_found, error);
-		if (r == 0 && ret_found->len == 0 && tools_entrance_has_folder(url))
+		if (r == 0 && ret_found->len == 0 && tools_entry_point_has_folder(url))
 			r = try_guess(ask, url, "/", guess, ret_found, error);
 		*ret_kind = guess->kind;
 		if (r == 0 && ret_found->len > 0)
-			return tools_kept_note_entrance(ask->kept, (const char *)ret_found->bytes,
-							error);
+			return tools_cache_note_entrance(ask->kept, (const char *)ret_found->bytes,
+							 error);
 	}
 	return r;
 }
 
-int tools_find_catalogue(struct tools_ask *ask, const char *url, struct catalog_buffer *ret_found,
-			 enum tools_page_kind *ret_kind, struct node_error *error)
+int tools_find_catalogue(struct tools_response *ask, const char *url,
+			 struct catalog_buffer *ret_found, enum tools_page_kind *ret_kind,
+			 struct node_error *error)
 {
-	const char *known = tools_kept_entrance(ask->kept);
-	const struct tools_entrance_guess *last = guess_of(known);
+	const char *known = tools_cache_entrance(ask->kept);
+	const struct tools_entry_point_guess *last = guess_of(known);
 	bool is_there = false;
 	int r = last == NULL ? 0 : probe(ask, known, last, &is_there, error);
 

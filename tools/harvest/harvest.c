@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "tools/harvest/entrance.h"
+#include "tools/harvest/entry_point.h"
 #include "tools/harvest/find.h"
 #include "tools/harvest/inspect.h"
 #include "tools/harvest/lookup.h"
@@ -31,7 +31,7 @@ static int fetch_csw(struct tools_source *source, const char *url, bool is_plain
 		     struct node_error *error)
 {
 	struct catalog_buffer first = {0};
-	int r = tools_entrance_csw(url, is_plain, &first);
+	int r = tools_entry_point_csw(url, is_plain, &first);
 
 	if (r == 0)
 		r = tools_source_fetch(source, TOOLS_PAGE_CSW, (const char *)first.bytes, error);
@@ -46,13 +46,13 @@ static int harvest_csw(struct tools_source *source, const char *url, struct node
 	struct catalog_buffer note = {0};
 	int r;
 
-	if (tools_entrance_is_first(TOOLS_PAGE_CSW, url))
+	if (tools_entry_point_is_first(TOOLS_PAGE_CSW, url))
 		return tools_source_fetch(source, TOOLS_PAGE_CSW, url, error);
-	r = tools_kept_read_note(source->ask.kept, CSW_NOTE, &note, error);
+	r = tools_cache_read_note(source->ask.kept, CSW_NOTE, &note, error);
 	if (r == 0)
 		r = fetch_csw(source, url, false, error);
 	if (r == 0)
-		r = tools_kept_write_note(source->ask.kept, CSW_NOTE, "ISO 19139", error);
+		r = tools_cache_write_note(source->ask.kept, CSW_NOTE, "ISO 19139", error);
 	else if (source->lists[0].error == TOOLS_PAGE_ERROR_SCHEMA && note.len == 1)
 		r = fetch_csw(source, url, true, error);
 	catalog_buffer_close(&note);
@@ -73,7 +73,7 @@ static int harvest_ckan(struct tools_source *source, const char *url, bool is_ap
 			struct node_error *error)
 {
 	struct catalog_buffer first = {0};
-	int r = tools_entrance_ckan(url, is_api, &first);
+	int r = tools_entry_point_ckan(url, is_api, &first);
 
 	if (r == 0)
 		r = tools_source_fetch(source, TOOLS_PAGE_CKAN, (const char *)first.bytes, error);
@@ -110,11 +110,11 @@ static int enter(struct tools_source *source, enum tools_page_kind kind, const c
 static int run(struct tools_source *source, const char *url, struct node_error *error)
 {
 	struct catalog_buffer found = {0};
-	const struct tools_kept_page *page = NULL;
+	const struct tools_cache_page *page = NULL;
 	enum tools_page_kind kind;
 	struct tools_inspect_class class;
 	char *from;
-	int r = tools_ask_page(&source->ask, url, &page, error);
+	int r = tools_response_page(&source->ask, url, &page, error);
 
 	if (r == 0)
 		r = tools_inspect_classify(source->ask.reader, page->path, url, TOOLS_INSPECT_WHOLE,
@@ -142,29 +142,29 @@ int tools_harvest_new(const char *url, const struct tools_harvest_options *optio
 {
 	struct tools_harvest *harvest = calloc(1, sizeof *harvest);
 	struct node_error error = {"out of memory"};
-	struct tools_ask *ask;
+	struct tools_response *ask;
 	int r;
 
 	if (harvest == NULL)
 		return out_of_memory(ret_error);
 	harvest->url = url;
 	ask = &harvest->source.ask;
-	*ask = (struct tools_ask){.reader = options->reader,
-				  .mapping = options->mapping,
-				  .mapping_name = options->mapping_name,
-				  .bytes_max = options->limits.bytes_max,
-				  .progress = options->progress,
-				  .progress_arg = options->progress_arg};
+	*ask = (struct tools_response){.reader = options->reader,
+				       .mapping = options->mapping,
+				       .mapping_name = options->mapping_name,
+				       .bytes_max = options->limits.bytes_max,
+				       .progress = options->progress,
+				       .progress_arg = options->progress_arg};
 	harvest->source.retained = catalog_value_new_list();
 	r = harvest->source.retained == NULL ? -ENOMEM : tools_web_new(&options->limits, &ask->web);
 	if (r == 0)
-		r = tools_kept_open(options->dir, url, &ask->kept, &error);
+		r = tools_cache_open(options->dir, url, &ask->kept, &error);
 	if (r == 0)
 		r = ask->mapping != NULL ? enter(&harvest->source, TOOLS_PAGE_FILE, url, &error)
 					 : run(&harvest->source, url, &error);
 	ask->progress = NULL;
 	if (r != 0 && r != -EINTR && ask->kept != NULL && !harvest->source.is_resumable)
-		tools_kept_forget_run(ask->kept);
+		tools_cache_forget_run(ask->kept);
 	if (r != 0) {
 		tools_harvest_free(harvest, false);
 		return node_error_set(ret_error, r, "%s", error.text);
@@ -180,7 +180,7 @@ void tools_harvest_free(struct tools_harvest *harvest, bool is_done)
 	if (harvest == NULL)
 		return;
 	source = &harvest->source;
-	tools_kept_close(source->ask.kept, is_done && source->broken.text[0] == '\0');
+	tools_cache_close(source->ask.kept, is_done && source->broken.text[0] == '\0');
 	tools_web_free(source->ask.web);
 	for (size_t i = 0; i < TOOLS_SOURCE_LISTS_MAX; i++)
 		tools_pager_close(&source->lists[i]);

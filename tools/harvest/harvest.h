@@ -3,7 +3,7 @@
  *
  * A partial harvest is not an error: the pages that arrived are available, with the reason why
  * they are not all.  The next harvest of the same URL resumes an interrupted one
- * (tools/harvest/kept.h).  This module alone decides whether a paged source was read completely.
+ * (tools/harvest/cache.h).  This module alone decides whether a paged source was read completely.
  *
  * Limits   those of tools/harvest/web.h and tools/harvest/pager.h.
  * Threads  none: one caller at a time.
@@ -12,7 +12,7 @@
 #define TOOLS_HARVEST_HARVEST_H
 
 #include "catalog/base/value.h"
-#include "tools/harvest/ask.h"
+#include "tools/harvest/response.h"
 #include "tools/harvest/pages.h"
 
 #define TOOLS_HARVEST_LOOKUPS_MAX 100 /* more missing listings are checked by listing again */
@@ -26,14 +26,14 @@ struct tools_harvest_options {
 	 * mapping, the URL is read as it is, and no protocol is looked for. */
 	const char *mapping, *mapping_name;
 	struct tools_web_limits limits;
-	tools_ask_progress
+	tools_response_progress
 		progress; /* may be NULL; called only until tools_harvest_new() returns */
 	void *progress_arg;
 };
 
 /* Fetch what url serves; url is borrowed for the harvest's life.  The caller owns *ret_harvest.
  * Returns 0 if at least one page arrived, -EINTR at Ctrl-C, -ENOENT if nothing is there, -ENOTSUP
- * if nothing there can be read, or as tools_ask_page(), tools_kept_open() and
+ * if nothing there can be read, or as tools_response_page(), tools_cache_open() and
  * tools/harvest/inspect.h. */
 int tools_harvest_new(const char *url, const struct tools_harvest_options *options,
 		      struct tools_harvest **ret_harvest, struct node_error *ret_error);

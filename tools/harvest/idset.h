@@ -8,11 +8,11 @@
 
 #include <stdbool.h>
 
-#include "catalog/format/spool/twice.h"
+#include "catalog/format/spool/duplicates.h"
 
 /* {0} is the empty set. */
 struct tools_idset {
-	struct catalog_reader_twice table;
+	struct catalog_reader_duplicates table;
 };
 
 /* Free the set's memory and leave it empty. */

@@ -113,7 +113,7 @@ static int take_page(struct node_reader_in *in, void *result)
 	return next[0] == '\0' ? 0 : catalog_buffer_append(&page->next, next, strlen(next) + 1);
 }
 
-int tools_inspect_page(const struct tools_ask *ask, const struct tools_kept_page *kept,
+int tools_inspect_page(const struct tools_response *ask, const struct tools_cache_page *kept,
 		       enum tools_page_kind kind, uint64_t before, struct tools_page *ret_page,
 		       struct node_error *ret_error)
 {
@@ -176,7 +176,7 @@ static int take_formats(struct node_reader_in *in, void *result)
 	return 0;
 }
 
-int tools_inspect_formats(struct node_reader *reader, const struct tools_kept_page *kept,
+int tools_inspect_formats(struct node_reader *reader, const struct tools_cache_page *kept,
 			  struct tools_oai_formats *ret_formats, struct node_error *ret_error)
 {
 	struct responses responses = {.take_result = take_formats, .result = ret_formats};

@@ -10,7 +10,7 @@
 #define TOOLS_HARVEST_INSPECT_H
 
 #include "node/reader.h"
-#include "tools/harvest/ask.h"
+#include "tools/harvest/response.h"
 #include "tools/harvest/oai.h"
 
 #define TOOLS_INSPECT_WHOLE          0
@@ -29,7 +29,7 @@ int tools_inspect_classify(struct node_reader *reader, const char *path, const c
 
 /* Inspect a page of a list of that kind, which follows `before` records on earlier pages.  The
  * caller ends *ret_page with tools_page_close(). */
-int tools_inspect_page(const struct tools_ask *ask, const struct tools_kept_page *kept,
+int tools_inspect_page(const struct tools_response *ask, const struct tools_cache_page *kept,
 		       enum tools_page_kind kind, uint64_t before, struct tools_page *ret_page,
 		       struct node_error *ret_error);
 
@@ -38,7 +38,7 @@ int tools_inspect_lookup(struct node_reader *reader, enum tools_page_kind kind,
 			 struct catalog_span text, enum tools_lookup_result *ret_result);
 
 /* Extract the formats from a response to ListMetadataFormats. */
-int tools_inspect_formats(struct node_reader *reader, const struct tools_kept_page *kept,
+int tools_inspect_formats(struct node_reader *reader, const struct tools_cache_page *kept,
 			  struct tools_oai_formats *ret_formats, struct node_error *ret_error);
 
 /* Append two NUL-terminated texts for each study on a page of NADA's search: its name, and its row

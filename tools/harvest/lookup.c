@@ -5,7 +5,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/iri.h"
-#include "tools/harvest/entrance.h"
+#include "tools/harvest/entry_point.h"
 #include "tools/harvest/inspect.h"
 
 #define RESPONSE_BYTES_MAX ((size_t)8 * 1024 * 1024)

@@ -28,7 +28,7 @@ struct archive {
 
 static int read_note(struct archive *archive, struct node_error *error)
 {
-	int r = tools_kept_read_note(archive->source->ask.kept, NOTE, &archive->note, error);
+	int r = tools_cache_read_note(archive->source->ask.kept, NOTE, &archive->note, error);
 	char *line = (char *)archive->note.bytes, *end;
 
 	if (r != 0)
@@ -51,12 +51,12 @@ static int remember(struct archive *archive, const char *name)
 		       : -ENOMEM;
 }
 
-/* Returns 0, -EBADMSG if the response is not a study, or as tools_ask_page(). */
+/* Returns 0, -EBADMSG if the response is not a study, or as tools_response_page(). */
 static int fetch_study(struct archive *archive, const char *search, const char *name,
 		       struct node_error *error)
 {
 	struct tools_source *source = archive->source;
-	const struct tools_kept_page *page = NULL;
+	const struct tools_cache_page *page = NULL;
 	struct catalog_buffer url = {0}, head = {0};
 	char segment[3 * CATALOG_ID_BYTES_MAX + 1];
 	bool is_all;
@@ -65,9 +65,9 @@ static int fetch_study(struct archive *archive, const char *search, const char *
 	(void)catalog_url_segment(name, segment); /* it fits */
 	r = catalog_iri_resolve(search, segment, &url);
 	if (r == 0)
-		r = tools_ask_page(&source->ask, (const char *)url.bytes, &page, error);
+		r = tools_response_page(&source->ask, (const char *)url.bytes, &page, error);
 	if (r == 0)
-		r = tools_ask_read(page, HEAD_BYTES, &head, &is_all, error);
+		r = tools_response_read(page, HEAD_BYTES, &head, &is_all, error);
 	if (r == 0 && (head.len == 0 || memmem(head.bytes, head.len, "\"dataset\"", 9) == NULL))
 		r = -EBADMSG;
 	if (r == 0)
@@ -109,7 +109,7 @@ static int add_rows(struct archive *archive, const char *search, struct node_err
 {
 	struct tools_source *source = archive->source;
 	struct catalog_buffer key = {0}, *json = &archive->rows;
-	struct tools_kept_page page = {.etag = (char[]){""}, .modified = (char[]){""}};
+	struct tools_cache_page page = {.etag = (char[]){""}, .modified = (char[]){""}};
 	FILE *file = NULL;
 	int r = catalog_buffer_print(&key, "%s#%s%c", search,
 				     archive->is_supplement ? "more-rows" : "rows", '\0');
@@ -117,7 +117,7 @@ static int add_rows(struct archive *archive, const char *search, struct node_err
 	if (r == 0)
 		r = catalog_buffer_append(json, "]", 1);
 	if (r == 0)
-		r = tools_kept_begin(source->ask.kept, &file, error);
+		r = tools_cache_begin(source->ask.kept, &file, error);
 	if (r == 0) {
 		bool is_written = fwrite(json->bytes, 1, json->len, file) == json->len;
 
@@ -127,10 +127,10 @@ static int add_rows(struct archive *archive, const char *search, struct node_err
 	}
 	page.url = page.from = (char *)key.bytes;
 	if (r == 0)
-		r = tools_kept_put(source->ask.kept, &page, error);
+		r = tools_cache_put(source->ask.kept, &page, error);
 	if (r == 0)
 		r = tools_pages_add(&source->pages,
-				    tools_kept_find(source->ask.kept, page.url)->path, search,
+				    tools_cache_find(source->ask.kept, page.url)->path, search,
 				    archive->is_supplement);
 	catalog_buffer_close(&key);
 	return r;
@@ -148,8 +148,8 @@ static int add_page(struct archive *archive, const struct tools_pages_item *page
 
 		at += strlen(name) + strlen(row) + 2;
 		r = add_study(archive, page->url, name, row, error);
-		tools_ask_report(&source->ask, source->pages.count, source->pages.count,
-				 source->lists[0].total);
+		tools_response_report(&source->ask, source->pages.count, source->pages.count,
+				      source->lists[0].total);
 	}
 	if (r == 0 && archive->rows.len > 0)
 		r = add_rows(archive, page->url, error);
@@ -173,8 +173,8 @@ int tools_nada_add_studies(struct tools_source *source, const struct tools_pages
 	if (r == 0 && noted == 0)
 		r = catalog_buffer_append(&archive.note, "", 1);
 	if (r == 0 && noted == 0)
-		r = tools_kept_write_note(source->ask.kept, NOTE, (const char *)archive.note.bytes,
-					  ret_error);
+		r = tools_cache_write_note(source->ask.kept, NOTE, (const char *)archive.note.bytes,
+					   ret_error);
 	catalog_buffer_close(&archive.note);
 	tools_idset_close(&archive.described);
 	return r == -ENOMEM ? node_error_set(ret_error, r, "out of memory") : r;

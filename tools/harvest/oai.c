@@ -14,7 +14,7 @@
 #include <string.h>
 
 #include "tools/command/output.h"
-#include "tools/harvest/entrance.h"
+#include "tools/harvest/entry_point.h"
 #include "tools/harvest/inspect.h"
 
 #define NOTE "oai-format" /* "RANK PREFIX" of the richest format harvested before */
@@ -29,8 +29,8 @@ struct repository {
 static int first_page(const struct repository *repository, size_t format,
 		      struct catalog_buffer *ret_url, struct node_error *error)
 {
-	int r = tools_entrance_oai(repository->url, repository->formats.list[format].prefix,
-				   ret_url);
+	int r = tools_entry_point_oai(repository->url, repository->formats.list[format].prefix,
+				      ret_url);
 
 	return r == 0 ? 0
 		      : node_error_set(error, r, "%s: %s", repository->url, node_error_words(r));
@@ -40,12 +40,13 @@ static int fetch_formats(struct repository *repository, struct node_error *error
 {
 	const struct tools_address_parameter verb = {"verb", "ListMetadataFormats"};
 	struct catalog_buffer url = {0};
-	const struct tools_kept_page *page = NULL;
+	const struct tools_cache_page *page = NULL;
 	const char *names = repository->formats.names;
-	int r = tools_entrance_oai_request(repository->url, &verb, 1, &url);
+	int r = tools_entry_point_oai_request(repository->url, &verb, 1, &url);
 
 	if (r == 0)
-		r = tools_ask_page(&repository->source->ask, (const char *)url.bytes, &page, error);
+		r = tools_response_page(&repository->source->ask, (const char *)url.bytes, &page,
+					error);
 	if (r == 0)
 		r = tools_inspect_formats(repository->source->ask.reader, page,
 					  &repository->formats, error);
@@ -112,7 +113,7 @@ static int choose(const struct repository *repository, size_t *ret_format, struc
 	char *prefix = NULL;
 	unsigned long last = 0;
 	size_t format = 0;
-	int r = tools_kept_read_note(repository->source->ask.kept, NOTE, &note, error);
+	int r = tools_cache_read_note(repository->source->ask.kept, NOTE, &note, error);
 
 	if (r == 0)
 		last = strtoul((const char *)note.bytes, &prefix, 10);
@@ -142,7 +143,7 @@ static int fetch(const struct repository *repository, size_t format, struct node
 
 	/* The cached first page may hold a token that expired while the main list was fetched. */
 	if (r == 0 && source->list_count > 0)
-		tools_kept_forget(source->ask.kept, (const char *)url.bytes);
+		tools_cache_forget(source->ask.kept, (const char *)url.bytes);
 	if (r == 0)
 		r = tools_source_fetch(source, TOOLS_PAGE_OAI, (const char *)url.bytes, error);
 	catalog_buffer_close(&url);
@@ -208,7 +209,7 @@ int tools_oai_harvest(struct tools_source *source, const char *url, struct node_
 	int r;
 
 	(void)snprintf(source->format, sizeof source->format, "OAI-PMH");
-	if (tools_entrance_is_first(TOOLS_PAGE_OAI, url))
+	if (tools_entry_point_is_first(TOOLS_PAGE_OAI, url))
 		return tools_source_fetch(source, TOOLS_PAGE_OAI, url, ret_error);
 	r = fetch_formats(&repository, ret_error);
 	if (r == 0 && formats->count > 1)
@@ -223,7 +224,7 @@ int tools_oai_harvest(struct tools_source *source, const char *url, struct node_
 		       formats->list[richest].prefix);
 	(void)snprintf(note, sizeof note, "%u %s", formats->list[richest].rank,
 		       formats->list[richest].prefix);
-	r = tools_kept_write_note(source->ask.kept, NOTE, note, ret_error);
+	r = tools_cache_write_note(source->ask.kept, NOTE, note, ret_error);
 	if (r == 0 && richest + 1 < formats->count && tools_source_is_complete(source) &&
 	    source->lists[0].read < repository.size)
 		r = supplement(&repository, richest, ret_error);

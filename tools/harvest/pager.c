@@ -75,7 +75,7 @@ static uint64_t count_in(const struct tools_page *page, const struct tools_idset
 
 /* Add a page to the list.  A record that an earlier page had counts once: it has moved, and may
  * have displaced another.  Equal ids within one page are separate records of the source. */
-static int accept_page(struct walk *walk, const struct tools_kept_page *kept,
+static int accept_page(struct walk *walk, const struct tools_cache_page *kept,
 		       const struct tools_page *page, const char *digest)
 {
 	struct tools_pager *pager = walk->pager;
@@ -102,12 +102,12 @@ static int accept_page(struct walk *walk, const struct tools_kept_page *kept,
 	pager->has_rdf |= page->has_rdf;
 	if (page->has_rdf && !page->is_counted && walk->count > 1)
 		walk->open_end = "a page could not be read";
-	tools_ask_report(pager->ask, walk->count, pager->read, pager->total);
+	tools_response_report(pager->ask, walk->count, pager->read, pager->total);
 	return r;
 }
 
 /* Put the URL of the page that follows into ret_next; nothing if the list ends here. */
-static int find_next(struct walk *walk, const struct tools_kept_page *kept,
+static int find_next(struct walk *walk, const struct tools_cache_page *kept,
 		     const struct tools_page *page, struct catalog_buffer *ret_next)
 {
 	struct tools_pager *pager = walk->pager;
@@ -176,20 +176,20 @@ static int handle_problem(struct walk *walk, const struct tools_page *page)
 	return break_off(walk, page->problem);
 }
 
-static int inspect(const struct walk *walk, const struct tools_kept_page *kept,
+static int inspect(const struct walk *walk, const struct tools_cache_page *kept,
 		   struct tools_page *ret_page, char ret_digest[CATALOG_HASH_HEX_BYTES],
 		   struct node_error *error)
 {
 	const struct tools_pager *pager = walk->pager;
 	struct catalog_span text;
 	struct catalog_hash hash;
-	int r = tools_ask_map(kept->path, &text, error);
+	int r = tools_response_map(kept->path, &text, error);
 
 	if (r != 0)
 		return r;
 	catalog_hash_of(text.bytes, text.len, &hash);
 	catalog_hash_to_hex(&hash, ret_digest);
-	tools_ask_unmap(text);
+	tools_response_unmap(text);
 	return tools_inspect_page(pager->ask, kept, pager->kind, walk->records, ret_page, error);
 }
 
@@ -204,16 +204,16 @@ static int handle_failure(struct walk *walk, int r)
 	return end_guess(walk, r == -ENOENT);
 }
 
-/* Fetch walk->url and move it on.  Returns 0, DONE, or as tools_ask_page(). */
+/* Fetch walk->url and move it on.  Returns 0, DONE, or as tools_response_page(). */
 static int step(struct walk *walk, struct node_error *error)
 {
 	struct tools_pager *pager = walk->pager;
 	const char *url = (const char *)walk->url.bytes;
-	const struct tools_kept_page *kept = NULL;
+	const struct tools_cache_page *kept = NULL;
 	char digest[CATALOG_HASH_HEX_BYTES];
 	struct catalog_buffer next = {0};
 	struct tools_page page = {0};
-	int r = tools_ask_page(pager->ask, url, &kept, error);
+	int r = tools_response_page(pager->ask, url, &kept, error);
 
 	if (r != 0)
 		return handle_failure(walk, r);
@@ -221,7 +221,7 @@ static int step(struct walk *walk, struct node_error *error)
 	if (r != 0)
 		return r;
 	if (page.problem[0] != '\0') {
-		tools_kept_forget(pager->ask->kept, kept->url);
+		tools_cache_forget(pager->ask->kept, kept->url);
 		r = handle_problem(walk, &page);
 	} else if (walk->is_guess && page.records > 0 &&
 		   (tools_idset_has(&walk->visited, digest) ||
@@ -230,13 +230,13 @@ static int step(struct walk *walk, struct node_error *error)
 	} else if (walk->is_guess && !page.is_counted) {
 		r = handle_failure(walk, -EBADMSG);
 	} else if (tools_idset_has(&walk->visited, digest)) {
-		tools_kept_forget(pager->ask->kept, kept->url);
+		tools_cache_forget(pager->ask->kept, kept->url);
 		r = break_off(walk, "the server returned an earlier page again");
 	} else {
 		r = accept_page(walk, kept, &page, digest);
 		if (r == 0 && walk->is_guess && page.records > 0 && !walk->was_paged) {
 			walk->was_paged = true;
-			r = tools_kept_write_note(pager->ask->kept, NOTE, "yes", error);
+			r = tools_cache_write_note(pager->ask->kept, NOTE, "yes", error);
 		}
 		if (r == 0 && !walk->is_page_one)
 			r = find_next(walk, kept, &page, &next);
@@ -302,7 +302,7 @@ static int walk_list(struct tools_pager *pager, struct node_error *error)
 {
 	struct walk walk = {.pager = pager};
 	struct catalog_buffer note = {0};
-	int r = tools_kept_read_note(pager->ask->kept, NOTE, &note, error);
+	int r = tools_cache_read_note(pager->ask->kept, NOTE, &note, error);
 
 	walk.was_paged = note.len > 1;
 	catalog_buffer_close(&note);
@@ -352,7 +352,7 @@ int tools_pager_run(struct tools_pager *pager, const char *url, struct node_erro
 		return r;
 	/* The token came from the cache of an interrupted run. */
 	pager->ask->is_resumed = false;
-	tools_kept_doubt(pager->ask->kept);
+	tools_cache_doubt(pager->ask->kept);
 	return start(pager, url, ret_error);
 }
 

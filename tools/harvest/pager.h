@@ -10,7 +10,7 @@
 #ifndef TOOLS_HARVEST_PAGER_H
 #define TOOLS_HARVEST_PAGER_H
 
-#include "tools/harvest/ask.h"
+#include "tools/harvest/response.h"
 #include "tools/harvest/idset.h"
 #include "tools/harvest/page.h"
 #include "tools/harvest/pages.h"
@@ -19,7 +19,7 @@
 
 /* The caller zeroes it, sets the first group of members and calls tools_pager_run(). */
 struct tools_pager {
-	struct tools_ask *ask;
+	struct tools_response *ask;
 	enum tools_page_kind kind;
 	const struct tools_idset *known; /* omit pages that have only these records; may be NULL */
 	bool stops_at_total;             /* the caller only needs the size of the list */
@@ -37,7 +37,7 @@ struct tools_pager {
 
 /* Fetch the list that starts at url (copied).  A failure after the first page is not an error: it
  * is reported in pager->broken.  Returns 0, -EBADMSG and pager->error if the first response is not
- * a page of the list, -EINTR, -ENOMEM, or as tools_ask_page(). */
+ * a page of the list, -EINTR, -ENOMEM, or as tools_response_page(). */
 int tools_pager_run(struct tools_pager *pager, const char *url, struct node_error *ret_error);
 
 bool tools_pager_is_complete(const struct tools_pager *pager);

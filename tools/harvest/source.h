@@ -9,7 +9,7 @@
 #define TOOLS_SOURCE_PREFIX_BYTES 64
 
 struct tools_source {
-	struct tools_ask ask;
+	struct tools_response ask;
 	/* The lists that were fetched.  The second has the records that the first lacks, in a
 	 * poorer format; the last one in use covers the whole source. */
 	struct tools_pager lists[TOOLS_SOURCE_LISTS_MAX];

@@ -7,7 +7,7 @@
 #include "catalog/base/decompress.h"
 #include "node/home/datadir.h"
 
-#define LAYERS_MAX 3 /* any further ones are left to catalog/reader/packed.h */
+#define LAYERS_MAX 3 /* any further ones are left to catalog/reader/archive.h */
 
 struct output {
 	FILE *file;

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
-#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/repair.h"
 #include "tools/reader/tag.h"
 
 /* CKAN refuses a deleted or private dataset, and does not find a purged one. */
@@ -14,7 +14,7 @@ static enum tools_lookup_result judge_ckan(struct catalog_span text)
 	const struct catalog_value *dataset;
 	const char *error, *state;
 
-	if (catalog_reader_mend_read(text, &response, NULL) != 0)
+	if (catalog_reader_repair_read(text, &response, NULL) != 0)
 		return result;
 	error = catalog_value_get_text(catalog_value_get(response, "error"), "__type");
 	dataset = catalog_value_get(response, "result");

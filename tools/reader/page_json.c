@@ -5,13 +5,13 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/iri.h"
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/json/mapping.h"
-#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/repair.h"
 #include "catalog/reader/json/terms.h"
 #include "catalog/base/value_get.h"
 #include "tools/harvest/address.h"
@@ -105,7 +105,7 @@ static int take_member(struct scan *scan, const char *key, const struct catalog_
 	for (const char *at = key; *at != '\0'; at++)
 		if (*at == ':' || *at == '#')
 			name = at + 1;
-	if (catalog_among_texts(name, next_keys, COUNT(next_keys)))
+	if (catalog_one_of_texts(name, next_keys, COUNT(next_keys)))
 		return take_next(scan, value);
 	if (strcmp(catalog_value_get_text(value, "rel"), "next") == 0) /* OGC API, STAC */
 		return take_next(scan, value);
@@ -159,7 +159,7 @@ static int on_record(void *arg, const struct catalog_reader_json_item *item)
 
 	if (!scan->wants_ids || !scan->page->is_json_list || item->is_too_big)
 		return tools_page_count(scan->page, NULL);
-	if (catalog_reader_mend_read(item->text, &record, NULL) == -ENOMEM)
+	if (catalog_reader_repair_read(item->text, &record, NULL) == -ENOMEM)
 		return -ENOMEM;
 	r = count_record(scan->page, record, item->text);
 	if (r == 0 && scan->page->has_rdf)
@@ -198,14 +198,14 @@ static int on_member(void *arg, const char *key, const struct catalog_reader_jso
 				       offsets[i].parameter); /* it fits */
 	if (item->is_too_big || strcmp(key, "@context") == 0)
 		return 0;
-	r = catalog_reader_mend_read(item->text, &value, NULL);
+	r = catalog_reader_repair_read(item->text, &value, NULL);
 	if (r != 0)
 		return r == -ENOMEM ? r : 0;
 	if (strcmp(key, "nextStart") == 0 && number_of(value) > 0 &&
 	    scan->page->next.len == 0) /* ArcGIS */
 		r = tools_address_with_number(scan->url, "start", number_of(value),
 					      &scan->page->next);
-	if (catalog_among_texts(key, total_keys, COUNT(total_keys)))
+	if (catalog_one_of_texts(key, total_keys, COUNT(total_keys)))
 		(void)on_total(scan, number_of(value)); /* it cannot fail */
 	if (r == 0)
 		r = take_member(scan, key, value);
@@ -382,7 +382,7 @@ int tools_page_json_search(enum tools_page_kind kind, struct catalog_span text, 
 		return 0;
 	}
 	if (r == 0 && (!page->is_counted || kind == TOOLS_PAGE_NADA) &&
-	    catalog_reader_mend_read(text, &response, NULL) == -ENOMEM)
+	    catalog_reader_repair_read(text, &response, NULL) == -ENOMEM)
 		r = -ENOMEM;
 	if (r == 0 && !page->is_counted)
 		explain(scan.search, response, page->problem);

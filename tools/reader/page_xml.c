@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "tools/harvest/address.h"
-#include "tools/harvest/entrance.h"
+#include "tools/harvest/entry_point.h"
 #include "tools/reader/tag.h"
 
 #define TOKEN_BYTES 2048
@@ -116,7 +116,7 @@ int tools_page_xml_oai(struct catalog_span text, const char *url, struct tools_p
 		page->has_more = is_too_long(&tag);
 		return 0;
 	}
-	r = tools_entrance_oai_request(url, parameters, 2, &page->next);
+	r = tools_entry_point_oai_request(url, parameters, 2, &page->next);
 	return r == -EINVAL ? 0 : r; /* it was a URL a moment ago */
 }
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
-#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/repair.h"
 #include "tools/harvest/inspect.h"
 #include "tools/reader/channel.h"
 #include "tools/reader/lookup.h"
@@ -136,7 +136,7 @@ int tools_portal_studies(struct tools_request *request)
 {
 	struct catalog_value *response = NULL;
 	const struct catalog_value *rows;
-	int r = catalog_reader_mend_read(request->text, &response, NULL);
+	int r = catalog_reader_repair_read(request->text, &response, NULL);
 
 	if (r != 0) {
 		(void)snprintf(request->error.text, sizeof request->error.text,

@@ -16,7 +16,7 @@
 #include "catalog/vocabulary/restriction.h"
 
 #define WORDS_BYTES_MAX 200  /* a longer text speaks about rights and names none */
-#define LINE_BYTES_MAX  4096 /* of license and accessRights, see docs/listing.md */
+#define LINE_BYTES_MAX  4096 /* of license and accessRights, see docs/reference/listing.md */
 #define URL_BYTES_MAX   1000
 #define LANGUAGES_MAX   100 /* texts whose languages are compared */
 

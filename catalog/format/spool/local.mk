@@ -5,4 +5,4 @@ libformat_a_SOURCES += \
 	%D%/strings.c %D%/strings.h \
 	%D%/tape.c %D%/tape.h \
 	%D%/temporary.c %D%/temporary.h \
-	%D%/twice.c %D%/twice.h
+	%D%/duplicates.c %D%/duplicates.h

@@ -7,7 +7,7 @@
 #include <strings.h>
 
 #include "catalog/base/calendar.h"
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/format/text/duration.h"
 #include "catalog/format/text/quarter.h"
@@ -238,7 +238,7 @@ static bool read_phrase(const char *text, char start[CATALOG_DATE_BYTES_MAX + 1]
 	const char *at = lower;
 	bool is_since, changed;
 
-	if (catalog_lower_write(text, lower, sizeof lower) == 0)
+	if (catalog_casefold_write(text, lower, sizeof lower) == 0)
 		return false;
 	if (read_years(lower, start, end))
 		return true;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 
 extern const struct catalog_wordlist catalog_list_quarters;
@@ -28,7 +28,7 @@ int catalog_reader_quarter_read(const char *text, char ret_start[CATALOG_DATE_BY
 	size_t used = 0;
 	int year = 0, part = 0, parts, months;
 
-	if (catalog_lower_write(text, lower, sizeof lower) == 0)
+	if (catalog_casefold_write(text, lower, sizeof lower) == 0)
 		return -EBADMSG;
 	for (const char *at = lower; *at != '\0';) {
 		size_t digits = strspn(at, DIGITS);

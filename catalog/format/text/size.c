@@ -6,7 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 
 extern const struct catalog_wordlist catalog_list_sizes;
@@ -109,7 +109,7 @@ int catalog_reader_size_read(const char *text, int64_t *ret_bytes, bool *ret_cha
 	bool is_plain;
 	size_t len;
 
-	if (catalog_lower_write(text, lower, sizeof lower) == 0)
+	if (catalog_casefold_write(text, lower, sizeof lower) == 0)
 		return -EBADMSG;
 	text = lower + strspn(lower, " ~"); /* "~3 MB" is no less exact than "3 MB" */
 	bytes = strtod(text, &end);

@@ -11,7 +11,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 
@@ -303,12 +303,12 @@ static int unwrap(const char *text, size_t len, struct catalog_buffer *html)
  * reference, or one of U+0080 to U+009F. */
 static size_t plain_bytes(const char *text, size_t len)
 {
-	static const struct catalog_plain plain = {{'<', '&', 0x7f, 0xc2}, .below = ' '};
-	size_t i = catalog_plain_len(text, len, &plain);
+	static const struct catalog_scan plain = {{'<', '&', 0x7f, 0xc2}, .below = ' '};
+	size_t i = catalog_scan_len(text, len, &plain);
 
 	while (i < len && (text[i] == '\n' || text[i] == '\t')) {
 		i++;
-		i += catalog_plain_len(text + i, len - i, &plain);
+		i += catalog_scan_len(text + i, len - i, &plain);
 	}
 	return i;
 }
@@ -396,8 +396,8 @@ static int append_spaces(struct catalog_buffer *line, size_t count)
  * between words. */
 static size_t solid_bytes(const char *text, size_t len)
 {
-	static const struct catalog_plain plain = {{0x7f, 0xc2, 0x7f, 0xc2}, .below = ' '};
-	size_t i = text[0] == ' ' ? 0 : catalog_plain_len(text, len, &plain);
+	static const struct catalog_scan plain = {{0x7f, 0xc2, 0x7f, 0xc2}, .below = ' '};
+	size_t i = text[0] == ' ' ? 0 : catalog_scan_len(text, len, &plain);
 
 	while (i > 0 && text[i - 1] == ' ')
 		i--;
@@ -569,7 +569,7 @@ static bool may_be_one(const char *text, size_t len)
 
 int catalog_reader_text_mend(const char *text, size_t len, struct catalog_buffer *buffer)
 {
-	size_t start = buffer->len, ascii = catalog_plain_ascii(text, len);
+	size_t start = buffer->len, ascii = catalog_scan_ascii(text, len);
 	int r;
 
 	r = ascii == len || !may_be_one(text + ascii, len - ascii) ? -ENOENT

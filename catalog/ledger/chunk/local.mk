@@ -7,5 +7,5 @@ libledger_a_SOURCES += \
 	%D%/fork.c %D%/fork.h \
 	%D%/hash.c %D%/hash.h \
 	%D%/items.c %D%/items.h \
-	%D%/rest.c %D%/rest.h \
+	%D%/resume.c %D%/resume.h \
 	%D%/walk.c %D%/walk.h

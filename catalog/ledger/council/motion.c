@@ -12,7 +12,7 @@
 #include <msgpack.h>
 
 #include "catalog/base/unpack.h"
-#include "catalog/ledger/council/carry.h"
+#include "catalog/ledger/council/rebase.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/log.h"
@@ -124,7 +124,7 @@ static int carry(const struct catalog_charter *charter, int64_t now_s, struct ca
 	if (motion->number > catalog_charter_number(charter) || motion->expires_s < now_s)
 		return 0;
 	amendment = malloc(sizeof *amendment);
-	r = amendment == NULL ? -ENOMEM : catalog_carry_on(charter, motion->body, &body);
+	r = amendment == NULL ? -ENOMEM : catalog_rebase_on(charter, motion->body, &body);
 	if (r == 0)
 		r = catalog_amendment_decode_body(catalog_buffer_span(&body), amendment);
 	if (r == 0) {
@@ -421,7 +421,7 @@ int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_chart
 		hash = motion->id;
 		if (number > motion->first_number) {
 			body.len = 0;
-			r = catalog_carry_write(charter, amendment, number, &body);
+			r = catalog_rebase_write(charter, amendment, number, &body);
 			if (r != 0)
 				break;
 			catalog_hash_of(body.bytes, body.len, &hash);

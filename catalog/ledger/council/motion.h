@@ -8,7 +8,7 @@
  * CATALOG_MOTION_NEW after it.  Neither is believed: what counts is the signatures, by the charter,
  * so any node may put the amendment together.
  *
- * A motion goes on behind amendments that do not contradict it (catalog/ledger/council/carry.h).  A member
+ * A motion goes on behind amendments that do not contradict it (catalog/ledger/council/rebase.h).  A member
  * outside the council has one place, for a motion that gives it another key and does nothing else.
  *
  * Time     informs: a node that is late with its clock may yet assemble what has expired.

@@ -4,5 +4,5 @@ libledger_a_SOURCES += \
 	%D%/publisher.c %D%/publisher.h \
 	%D%/publisher_batch.c %D%/publisher_batch.h \
 	%D%/receipt.c %D%/receipt.h \
-	%D%/same.c %D%/same.h \
-	%D%/spelling.c %D%/spelling.h
+	%D%/equivalent.c %D%/equivalent.h \
+	%D%/canonical.c %D%/canonical.h

@@ -18,7 +18,7 @@
 #include "catalog/model/edition.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/publish/publisher_batch.h"
-#include "catalog/ledger/publish/same.h"
+#include "catalog/ledger/publish/equivalent.h"
 #include "catalog/ledger/log/signed.h"
 #include "catalog/ledger/log/view.h"
 
@@ -338,7 +338,7 @@ static int newest(struct catalog_publisher *publisher, const struct catalog_hash
 		    catalog_entry_decode(catalog_buffer_span(&publisher->entry), &entry) != 0)
 			r = -EIO;
 		if (r == 0 && row.kind == CATALOG_ENTRY_PUT)
-			r = catalog_same_listing(entry.body, body, &same);
+			r = catalog_equivalent_listing(entry.body, body, &same);
 		else if (r == 0)
 			same = entry.body.len == body.len &&
 			       memcmp(entry.body.bytes, body.bytes, body.len) == 0;

@@ -1,7 +1,7 @@
 /* catalog/ledger/publish/publisher.h - how a member writes its own log: gathers entries, closes each batch with a
  * state entry, signs the checkpoint, commits.
  *
- * Publishing mirrors: a listing that says what the log holds already (catalog/ledger/publish/same.h) appends
+ * Publishing mirrors: a listing that says what the log holds already (catalog/ledger/publish/equivalent.h) appends
  * nothing.
  * Threads  one caller at a time, and one publisher per store.  Threads of the publisher's own may
  *          commit full batches meanwhile; they have ended when flush has returned.

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "catalog/model/exact.h"
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 
 static bool is_digit(char c)
 {
@@ -58,15 +58,15 @@ static bool take(struct text *text, char byte)
  * an escape, opens in them. */
 static size_t idle_bytes(const struct text *text, const char *bytes, size_t len)
 {
-	size_t i = 0, first = CATALOG_PLAIN_BYTES;
+	size_t i = 0, first = CATALOG_SCAN_BYTES;
 
-	while (!text->is_open && first == CATALOG_PLAIN_BYTES && len - i > CATALOG_PLAIN_BYTES) {
-		catalog_plain_sixteen held = catalog_plain_load(bytes + i);
-		catalog_plain_sixteen next = catalog_plain_load(bytes + i + 1);
+	while (!text->is_open && first == CATALOG_SCAN_BYTES && len - i > CATALOG_SCAN_BYTES) {
+		catalog_scan_sixteen held = catalog_scan_load(bytes + i);
+		catalog_scan_sixteen next = catalog_scan_load(bytes + i + 1);
 
-		first = catalog_plain_first(
-			(catalog_plain_sixteen)(((held == '"') | (held == '\'') | (held == '>')) &
-						((next - '0' < 10) | (next == '\\'))));
+		first = catalog_scan_first(
+			(catalog_scan_sixteen)(((held == '"') | (held == '\'') | (held == '>')) &
+					       ((next - '0' < 10) | (next == '\\'))));
 		i += first;
 	}
 	return i;

@@ -14,7 +14,7 @@
 #include <unicode/ucnv.h>
 #include <unicode/ucsdet.h>
 
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 #include "catalog/reader/core/letters.h"
 #include "catalog/base/utf8.h"
 
@@ -101,12 +101,11 @@ static void sample_byte(struct look *look, uint8_t byte)
  * word. Nothing is sampled of them. */
 static size_t skip_plain(const char *bytes, size_t len)
 {
-	size_t i = 0, first = CATALOG_PLAIN_BYTES;
+	size_t i = 0, first = CATALOG_SCAN_BYTES;
 
-	while (first == CATALOG_PLAIN_BYTES && len - i >= CATALOG_PLAIN_BYTES) {
-		first = catalog_plain_first(
-			(catalog_plain_sixteen)(catalog_plain_load(bytes + i) - '\t' >=
-						0x80 - '\t'));
+	while (first == CATALOG_SCAN_BYTES && len - i >= CATALOG_SCAN_BYTES) {
+		first = catalog_scan_first(
+			(catalog_scan_sixteen)(catalog_scan_load(bytes + i) - '\t' >= 0x80 - '\t'));
 		i += first;
 	}
 	while (i > 0 && bytes[i - 1] >= '0')

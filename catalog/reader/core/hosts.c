@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/model/exact.h"
 #include "catalog/base/iri.h"
 #include "catalog/format/text/relative.h"
@@ -35,7 +35,7 @@ int catalog_reader_hosts_settle(struct catalog_reader_hosts *hosts,
 		const char *name = strrchr(path, '/');
 
 		if (text == NULL || name == NULL ||
-		    !catalog_among_texts(name, links, sizeof links / sizeof *links) ||
+		    !catalog_one_of_texts(name, links, sizeof links / sizeof *links) ||
 		    !catalog_reader_relative_is(text) ||
 		    catalog_exact_find(build->listing, path) != NULL)
 			continue;

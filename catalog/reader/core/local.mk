@@ -2,9 +2,9 @@ libreader_a_SOURCES += \
 	%D%/dates.c %D%/dates.h \
 	%D%/encoding.c %D%/encoding.h \
 	%D%/files.c %D%/files.h \
-	%D%/fit.c %D%/fit.h \
+	%D%/oversize.c %D%/oversize.h \
 	%D%/format.h \
-	%D%/front.c %D%/front.h \
+	%D%/preamble.c %D%/preamble.h \
 	%D%/hosts.c %D%/hosts.h \
 	%D%/letters.c %D%/letters.h \
 	%D%/place.c %D%/place.h \

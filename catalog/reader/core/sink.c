@@ -10,7 +10,7 @@
 #include <string.h>
 
 #include "catalog/model/id.h"
-#include "catalog/reader/core/fit.h"
+#include "catalog/reader/core/oversize.h"
 #include "catalog/format/naming.h"
 
 #define PLACE_BYTES   400
@@ -225,7 +225,7 @@ int catalog_reader_sink_next(struct catalog_reader_sink *sink, const char *link)
 	return r == 0 ? catalog_reader_files_next(sink->files, link) : r;
 }
 
-/* Check a listing.  It is not rejected for what can be left out, as catalog_reader_fit_listing()
+/* Check a listing.  It is not rejected for what can be left out, as catalog_reader_oversize_listing()
  * tells, nor one that we made for a character that we cut. */
 static int check(const struct catalog_reader_build *build, char *ret_left_out,
 		 struct catalog_problem *ret_problem)
@@ -235,13 +235,13 @@ static int check(const struct catalog_reader_build *build, char *ret_left_out,
 	ret_left_out[0] = '\0';
 	if (catalog_listing_check(build->listing, NULL) == 0)
 		return 0;
-	r = catalog_reader_fit_listing(build->listing, ret_left_out);
+	r = catalog_reader_oversize_listing(build->listing, ret_left_out);
 	if (r != 0)
 		return r;
 	r = catalog_listing_check(build->listing, ret_problem);
 	if (r == 0 || build->is_exact)
 		return r;
-	r = catalog_reader_fit_characters(build->listing);
+	r = catalog_reader_oversize_characters(build->listing);
 	return r != 0 ? r : catalog_listing_check(build->listing, ret_problem);
 }
 
@@ -250,7 +250,7 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 {
 	struct catalog_reader_record record = {.repairs = build->repairs};
 	struct catalog_problem problem = {0};
-	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_FIT_NAME_BYTES];
+	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_OVERSIZE_NAME_BYTES];
 	int r;
 
 	if (find_id(build->listing, identifier, id, &record.has_identifier))

@@ -57,7 +57,7 @@ int catalog_reader_sink_next(struct catalog_reader_sink *sink, const char *link)
 
 /* Deliver a finished listing, which moves out of build (build is closed whatever is returned).
  * identifier (borrowed) is the best name that the source gives the dataset, of which the local id
- * is made; NULL or "": one is looked for in the listing, see docs/publishing.md.  What
+ * is made; NULL or "": one is looked for in the listing, see docs/reference/publishing.md.  What
  * catalog_listing_check() refuses, or an id that another listing has, is told as rejected; what
  * build->hidden says is not public, as left out.  Of a listing over the limit the longest members
  * of "extra" and "original" are left out, if that is enough, and noted as texts that were cut are.

@@ -11,7 +11,7 @@
 #include <unicode/utf16.h>
 
 #include "catalog/format/spool/input.h"
-#include "catalog/reader/core/front.h"
+#include "catalog/reader/core/preamble.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/base/utf8.h"
 
@@ -254,7 +254,7 @@ int catalog_reader_source_read(struct catalog_reader_source *source, void *block
 	if (len == 0 && ferror(source->file) != 0)
 		return -EIO;
 	if (!source->is_begun)
-		catalog_reader_front_blank(block, len);
+		catalog_reader_preamble_blank(block, len);
 	source->is_begun = true;
 	if (source->encoding.has_strays)
 		count_lines(source, block, len);

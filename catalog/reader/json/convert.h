@@ -1,5 +1,5 @@
 /* catalog/reader/json/convert.h - the built-in converters of mappings: "markdown", "doi", ...
- * docs/mappings.md lists them. */
+ * docs/reference/mappings.md lists them. */
 #ifndef CATALOG_READER_JSON_CONVERT_H
 #define CATALOG_READER_JSON_CONVERT_H
 

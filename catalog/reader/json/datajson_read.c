@@ -4,7 +4,7 @@
 
 #include "catalog/reader/json/datajson_put.h"
 #include "catalog/reader/json/json.h"
-#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/repair.h"
 #include "catalog/reader/json/records.h"
 #include "catalog/vocabulary/reader_language.h"
 
@@ -47,7 +47,7 @@ static int look_for_language(void *arg, const char *key,
 
 	if (strcmp(key, "language") != 0 || item->is_too_big)
 		return 0;
-	r = catalog_reader_mend_read(item->text, &value, NULL);
+	r = catalog_reader_repair_read(item->text, &value, NULL);
 	if (r == 0)
 		r = each_member(arg, key, value);
 	catalog_value_free(value);

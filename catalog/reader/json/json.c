@@ -15,10 +15,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 #include "catalog/reader/json/formats.h"
 
 #define DEPTH_MAX     512  /* brackets within brackets */
@@ -120,7 +120,7 @@ static size_t find_catalogue(const struct scan *s, size_t depth)
 
 	while (s->found->has_parts && base + 2 < depth && base + 2 < KEY_LEVELS &&
 	       s->brackets[base] == '}' && s->brackets[base + 1] == ']' &&
-	       catalog_among_texts(s->keys[base], part_keys, COUNT(part_keys)))
+	       catalog_one_of_texts(s->keys[base], part_keys, COUNT(part_keys)))
 		base += 2;
 	return base;
 }
@@ -152,7 +152,7 @@ static bool is_record_path(const struct scan *s)
 		return false;
 	if (is_part || s->is_container)
 		return strcmp(path, record_paths[0]) == 0;
-	return catalog_among_texts(path, record_paths, COUNT(record_paths)) ||
+	return catalog_one_of_texts(path, record_paths, COUNT(record_paths)) ||
 	       catalog_reader_formats_of_path(path) != CATALOG_READER_AUTO;
 }
 
@@ -397,9 +397,9 @@ static bool is_total(const struct scan *s)
 	if (s->array_depth > 0 || s->brackets[0] != '}' ||
 	    (s->depth == 2 &&
 	     (s->brackets[1] != '}' ||
-	      !catalog_among_texts(s->keys[0], total_holders, COUNT(total_holders)))))
+	      !catalog_one_of_texts(s->keys[0], total_holders, COUNT(total_holders)))))
 		return false;
-	return catalog_among_texts(key, total_keys, COUNT(total_keys));
+	return catalog_one_of_texts(key, total_keys, COUNT(total_keys));
 }
 
 /* Of all records, and of those on this page: the larger one.  But what a search found is less than
@@ -498,10 +498,10 @@ static int step(struct scan *s)
  * most of a file. */
 static void pass_plain(struct scan *s, const uint8_t *end)
 {
-	static const struct catalog_plain plain = {.stops = {'"', '\\', '\n', '"'}};
+	static const struct catalog_scan plain = {.stops = {'"', '\\', '\n', '"'}};
 
 	if (s->is_in_string && !s->is_escaped && !s->is_named && !s->is_line_start)
-		s->next += catalog_plain_len(s->next, (size_t)(end - s->next), &plain);
+		s->next += catalog_scan_len(s->next, (size_t)(end - s->next), &plain);
 }
 
 /* A bit for each of 64 bytes, the lowest for the first. */
@@ -514,17 +514,17 @@ static struct marks marks_of(const uint8_t *bytes)
 	struct marks marks = {0};
 
 #pragma GCC unroll 4
-	for (unsigned i = 0; i < 64; i += CATALOG_PLAIN_BYTES) {
-		catalog_plain_sixteen held = catalog_plain_load(bytes + i), small = held | 0x20;
+	for (unsigned i = 0; i < 64; i += CATALOG_SCAN_BYTES) {
+		catalog_scan_sixteen held = catalog_scan_load(bytes + i), small = held | 0x20;
 
-		marks.quotes |= (uint64_t)catalog_plain_bits((catalog_plain_sixteen)(held == '"'))
+		marks.quotes |= (uint64_t)catalog_scan_bits((catalog_scan_sixteen)(held == '"'))
 				<< i;
-		marks.escapes |= (uint64_t)catalog_plain_bits((catalog_plain_sixteen)(held == '\\'))
+		marks.escapes |= (uint64_t)catalog_scan_bits((catalog_scan_sixteen)(held == '\\'))
 				 << i;
-		marks.lines |= (uint64_t)catalog_plain_bits((catalog_plain_sixteen)(held == '\n'))
+		marks.lines |= (uint64_t)catalog_scan_bits((catalog_scan_sixteen)(held == '\n'))
 			       << i;
-		marks.brackets |= (uint64_t)catalog_plain_bits(
-					  (catalog_plain_sixteen)((small == '{') | (small == '}')))
+		marks.brackets |= (uint64_t)catalog_scan_bits(
+					  (catalog_scan_sixteen)((small == '{') | (small == '}')))
 				  << i;
 	}
 	return marks;

@@ -7,10 +7,10 @@ libreader_a_SOURCES += \
 	%D%/formats.c %D%/formats.h \
 	%D%/json.c %D%/json.h \
 	%D%/mapping.c %D%/mapping.h \
-	%D%/mend.c %D%/mend.h \
+	%D%/repair.c %D%/repair.h \
 	%D%/native.c \
 	%D%/records.c %D%/records.h \
-	%D%/signs.c %D%/signs.h \
+	%D%/recognise.c %D%/recognise.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/unfold.c %D%/unfold.h
 

@@ -16,7 +16,7 @@
 #include "catalog/reader/json/datajson_put.h"
 #include "catalog/reader/json/filter.h"
 #include "catalog/reader/json/formats.h"
-#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/repair.h"
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/json/terms.h"
 
@@ -277,8 +277,8 @@ static int parse_whole(struct catalog_reader_mapping *mapping, struct catalog_re
 	}
 	if (r == 0)
 		r = len > 0 ? -EFBIG
-			    : catalog_reader_mend_read(catalog_buffer_span(&text), ret_value,
-						       &error);
+			    : catalog_reader_repair_read(catalog_buffer_span(&text), ret_value,
+							 &error);
 	catalog_buffer_close(&text);
 	if (r == -EFBIG)
 		(void)snprintf(

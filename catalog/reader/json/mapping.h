@@ -1,5 +1,6 @@
 /* catalog/reader/json/mapping.h - reads JSON with a mapping in jq: a portal format
- * (catalog/reader/json/formats.h) or a user's own.  docs/mappings.md describes the language.
+ * (catalog/reader/json/formats.h) or a user's own.  docs/reference/mappings.md describes the
+ * language.
  *
  * Memory   one record; but the whole file if the mapping defines `records`.
  * Threads  none: one caller at a time.

@@ -1,4 +1,4 @@
-# The functions that precede every mapping.  docs/mappings.md describes them.  Those that read a
+# The functions that precede every mapping.  docs/reference/mappings.md describes them.  Those that read a
 # record accept values of any type, since portals do not keep to their schemas.
 
 # libjq cannot call a function of its host.  `debug` passes it a request and `input` returns the

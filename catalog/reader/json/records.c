@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/reader/json/json.h"
-#include "catalog/reader/json/mend.h"
+#include "catalog/reader/json/repair.h"
 
 struct reading {
 	const struct catalog_reader_records *records;
@@ -36,7 +36,7 @@ static int each_record(void *arg, const struct catalog_reader_json_item *item)
 		return catalog_reader_sink_reject(reading->sink, &place,
 						  "a record that is too large",
 						  "a record of at most 8 MiB");
-	r = catalog_reader_mend_read(item->text, &record, &error);
+	r = catalog_reader_repair_read(item->text, &record, &error);
 	if (r == -EBADMSG)
 		return reject(reading->sink, &place, &error);
 	if (r == -E2BIG)
@@ -92,7 +92,7 @@ static int each_member(void *arg, const char *key, const struct catalog_reader_j
 
 	if (item->is_too_big || (reading->records->member == NULL && !is_about_pages(key)))
 		return 0;
-	r = catalog_reader_mend_read(item->text, &value, NULL);
+	r = catalog_reader_repair_read(item->text, &value, NULL);
 	if (r == -EBADMSG || r == -E2BIG)
 		return 0; /* it only helps with the records, and they speak for themselves */
 	if (r != 0)

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/format/build/build.h"
 
@@ -122,7 +122,7 @@ static const char *column_of(const char *variable, const struct catalog_value *b
 	const char *type = catalog_value_text(catalog_value_get(binding, "type"));
 
 	return type != NULL && strcmp(type, "uri") == 0 &&
-			       catalog_among_texts(variable, subjects, COUNT(subjects))
+			       catalog_one_of_texts(variable, subjects, COUNT(subjects))
 		       ? "uri"
 		       : variable;
 }
@@ -170,7 +170,7 @@ static bool is_graphql(const struct catalog_value *record)
 		const char *name;
 
 		(void)catalog_value_at(record, i, &name); /* only for the name */
-		if (!catalog_among_texts(name, members, COUNT(members)))
+		if (!catalog_one_of_texts(name, members, COUNT(members)))
 			return false;
 	}
 	return catalog_value_type(catalog_value_get(record, "data")) == CATALOG_VALUE_MAP &&

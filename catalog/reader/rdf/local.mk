@@ -1,7 +1,7 @@
 libreader_a_SOURCES += \
 	%D%/dcat_deliver.c %D%/dcat_deliver.h \
 	%D%/jsonld.c \
-	%D%/loose.c %D%/loose.h \
+	%D%/stray_text.c %D%/stray_text.h \
 	%D%/quads.c %D%/quads.h \
 	%D%/raptor.c %D%/raptor.h \
 	%D%/rdf.c \

@@ -20,7 +20,7 @@
 #include "catalog/base/iri.h"
 #include "catalog/reader/rdf/dcat_deliver.h"
 #include "catalog/format/graph.h"
-#include "catalog/reader/rdf/loose.h"
+#include "catalog/reader/rdf/stray_text.h"
 #include "catalog/reader/rdf/quads.h"
 #include "catalog/reader/rdf/raptor.h"
 #include "catalog/reader/rdf/turtle.h"
@@ -56,7 +56,7 @@ struct reading {
 	uint64_t word_line;      /* where its first word is */
 	bool is_too_big;         /* the open statement */
 	bool is_in_graph;        /* of TriG */
-	struct catalog_reader_loose loose; /* text of XML that says nothing */
+	struct catalog_reader_stray_text loose; /* text of XML that says nothing */
 };
 
 /* --- what was parsed ---------------------------------------------------------------- */
@@ -471,7 +471,7 @@ static int gather(struct reading *reading, struct catalog_reader_source *source)
 		begin = is_first && len >= 3 && memcmp(block, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
 		is_first = false;
 		if (is_xml)
-			catalog_reader_loose_blank(&reading->loose, (char *)block + begin,
+			catalog_reader_stray_text_blank(&reading->loose, (char *)block + begin,
 						   len - begin);
 		if (is_xml)
 			r = feed_xml(reading, (struct catalog_span){block + begin, len - begin},

@@ -6,15 +6,15 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/format/build/hidden.h"
-#include "catalog/reader/table/aside.h"
+#include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/notes.h"
-#include "catalog/reader/table/cell/nothing.h"
+#include "catalog/reader/table/cell/placeholder.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/resources.h"
@@ -422,13 +422,13 @@ const char *catalog_reader_columns_value(const struct catalog_reader_columns *co
 	if (catalog_reader_columns_is_struck(cells, i) && !is_title(&columns->columns[i]))
 		return NULL;
 	if (text != NULL && property != NULL && strcmp(property->name, "temporal.end") == 0 &&
-	    catalog_reader_nothing_is_to_come(text))
+	    catalog_reader_placeholder_is_to_come(text))
 		return NULL;
 	/* In a column of places NA is Namibia. */
 	if (text != NULL && property != NULL && strcmp(property->name, "spatial") != 0 &&
-	    (catalog_reader_nothing_is(text) ||
-	     (strcmp(property->name, "identifier") == 0 &&
-	      (catalog_reader_nothing_is_awaited(text) || catalog_reader_nothing_is_cut(text)))))
+	    (catalog_reader_placeholder_is(text) || (strcmp(property->name, "identifier") == 0 &&
+						     (catalog_reader_placeholder_is_awaited(text) ||
+						      catalog_reader_placeholder_is_cut(text)))))
 		text = NULL;
 	return link != NULL && property != NULL && property->kind == CATALOG_READER_PROPERTY_LINK &&
 			       (text == NULL || strncasecmp(text, "http", 4) != 0)
@@ -514,7 +514,7 @@ static void look_at_count(struct catalog_reader_column *column, const char *text
 	char digits[24], *end;
 	unsigned long number;
 
-	if (catalog_lower_write(text, digits, sizeof digits) > 0)
+	if (catalog_casefold_write(text, digits, sizeof digits) > 0)
 		text = digits; /* "١", too */
 	number = strtoul(text, &end, 10);
 	if (strcmp(end, ".0") == 0)
@@ -548,11 +548,11 @@ void catalog_reader_columns_look(struct catalog_reader_columns *columns,
 		if (text == NULL) {
 			text = catalog_reader_columns_cell(cells, i, room);
 			column->cut_numbers += text != NULL && column->header.property != NULL &&
-					       catalog_reader_nothing_is_cut(text);
+					       catalog_reader_placeholder_is_cut(text);
 			continue;
 		}
 		column->has_cells = true;
-		catalog_reader_aside_look(column, text);
+		catalog_reader_annotation_look(column, text);
 		if (strchr("0123456789", *text) == NULL)
 			column->has_other_than_digits = true;
 		if (text[strspn(text, "0123456789.,-+% \u00a0")] != '\0')
@@ -609,6 +609,6 @@ void catalog_reader_columns_settle(struct catalog_reader_columns *columns,
 		if (column->header.property == NULL && column->has_cells && counts_rows(column))
 			column->is_left_out = true;
 		if (options->noted != NULL)
-			catalog_reader_notes_tell(columns, column, options);
+			catalog_reader_notes_report(columns, column, options);
 	}
 }

@@ -5,9 +5,9 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/reader/table/aside.h"
+#include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/columns.h"
-#include "catalog/reader/table/turned.h"
+#include "catalog/reader/table/transposed.h"
 
 bool catalog_reader_heading_has_data(const struct catalog_value *cells)
 {
@@ -30,7 +30,7 @@ static bool is_below_groups(const struct catalog_value *cells, const struct cata
 			    const struct catalog_reader_columns *columns)
 {
 	char room[32];
-	size_t last = 0, count = catalog_reader_aside_count(cells, &last), known = 0;
+	size_t last = 0, count = catalog_reader_annotation_count(cells, &last), known = 0;
 	bool has_gap = false;
 
 	for (size_t i = 0; above != NULL && i < catalog_value_count(cells); i++) {
@@ -68,7 +68,7 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 				struct catalog_reader_heading *ret_heading)
 {
 	struct catalog_reader_heading best = {0};
-	struct catalog_reader_turned_signs signs = {0};
+	struct catalog_reader_transposed_signs signs = {0};
 	struct catalog_reader_row row;
 	struct catalog_value *above = NULL; /* the cells of the best one */
 	size_t turned_column, names;
@@ -80,11 +80,11 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 		r = rows->next(rows->arg, &row);
 		if (r != 0 || row.cells == NULL)
 			continue;
-		if (catalog_reader_aside_is_empty(row.cells)) {
+		if (catalog_reader_annotation_is_empty(row.cells)) {
 			i--; /* however many there are */
 			continue;
 		}
-		catalog_reader_turned_look(&signs, row.cells);
+		catalog_reader_transposed_look(&signs, row.cells);
 		if (catalog_reader_heading_has_data(row.cells))
 			continue;
 		r = catalog_reader_columns_new(row.cells, NULL, options, &columns);
@@ -99,7 +99,7 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 		      row.line == best.line + 1))) {
 			size_t last;
 			bool has_two_rows = best.known > 0 && row.line == best.line + 1 &&
-					    catalog_reader_aside_count(above, &last) >= 2;
+					    catalog_reader_annotation_count(above, &last) >= 2;
 
 			best = (struct catalog_reader_heading){.line = row.line,
 							       .has_two_rows = has_two_rows,
@@ -119,7 +119,7 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 	catalog_value_free(above);
 	if (r != 0 && r != -ENODATA)
 		return r;
-	names = catalog_reader_turned_names(&signs, &turned_column);
+	names = catalog_reader_transposed_names(&signs, &turned_column);
 	/* A header of several names is one, whatever the datasets are called. */
 	if (names > 2 * best.known)
 		best = (struct catalog_reader_heading){.known = names,
@@ -170,7 +170,7 @@ static bool has_names(const struct catalog_value *above)
 {
 	size_t last;
 
-	return above != NULL && catalog_reader_aside_count(above, &last) >= 2;
+	return above != NULL && catalog_reader_annotation_count(above, &last) >= 2;
 }
 
 /* The cell i of the header; where it is empty, the one above it, if that has names: the two were

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/reader/table/aside.h"
+#include "catalog/reader/table/annotation.h"
 
 #define HEADERS_MAX 3 /* below one another */
 
@@ -12,7 +12,7 @@ bool catalog_reader_kind_is_alone(const struct table *table, const struct catalo
 	size_t at = 0;
 
 	if (table->rows->is_of_records || table->columns->count < FULL_CELLS_MIN ||
-	    catalog_reader_aside_count(cells, &at) != 1 || at >= table->columns->count)
+	    catalog_reader_annotation_count(cells, &at) != 1 || at >= table->columns->count)
 		return false;
 	property = table->columns->columns[at].header.property;
 	return property == NULL || property->part != CATALOG_READER_PROPERTY_DISTRIBUTION;
@@ -67,7 +67,7 @@ bool catalog_reader_kind_begins_table(const struct table *table,
 	    catalog_reader_kind_is_header(table, row) ||
 	    catalog_reader_columns_new(row->cells, NULL, table->options, &columns) != 0)
 		return false;
-	cells = catalog_reader_aside_count(row->cells, &last);
+	cells = catalog_reader_annotation_count(row->cells, &last);
 	is_begin = columns->known >= 2 && 2 * columns->known >= cells;
 	catalog_reader_columns_free(columns);
 	return is_begin;
@@ -77,7 +77,7 @@ bool catalog_reader_kind_is_hint(const struct table *table, const struct catalog
 {
 	if (row->line > table->header.line + HEADERS_MAX)
 		return false;
-	if (catalog_reader_aside_is_hint(row->cells))
+	if (catalog_reader_annotation_is_hint(row->cells))
 		return true;
 	for (size_t i = 0; i < table->columns->count; i++) {
 		const struct catalog_reader_property *property =
@@ -102,9 +102,9 @@ static bool is_numbered(const struct table *table, const struct catalog_value *c
 	size_t at = 0;
 
 	return !table->rows->is_of_records && table->pairs > 0 && table->numbered_pairs == 0 &&
-	       catalog_reader_aside_count(cells, &at) == 1 && at < table->columns->count &&
+	       catalog_reader_annotation_count(cells, &at) == 1 && at < table->columns->count &&
 	       table->columns->columns[at].header.property == table->title &&
-	       catalog_reader_aside_is_numbered(catalog_reader_columns_cell(cells, at, room));
+	       catalog_reader_annotation_is_numbered(catalog_reader_columns_cell(cells, at, room));
 }
 
 bool catalog_reader_kind_is_text(const struct table *table, const struct catalog_value *cells)
@@ -119,7 +119,7 @@ bool catalog_reader_kind_is_text(const struct table *table, const struct catalog
 		return false;
 	if (catalog_reader_section_is(cells))
 		return true;
-	(void)catalog_reader_aside_count(cells, &at); /* one: for the place alone */
+	(void)catalog_reader_annotation_count(cells, &at); /* one: for the place alone */
 	property = table->columns->columns[at].header.property;
 	/* Without a name it is no dataset: "2 datasets" in the last column. */
 	if (property == NULL || (property != table->title && property != table->identifier &&
@@ -127,5 +127,5 @@ bool catalog_reader_kind_is_text(const struct table *table, const struct catalog
 		return true;
 	return (table->has_sections && table->full_rows > 1 &&
 		table->lone_rows <= 2 * table->full_rows) ||
-	       catalog_reader_aside_is_note(catalog_reader_columns_cell(cells, at, room));
+	       catalog_reader_annotation_is_note(catalog_reader_columns_cell(cells, at, room));
 }

@@ -1,18 +1,18 @@
 libreader_a_SOURCES += \
-	%D%/aside.c %D%/aside.h \
-	%D%/beside.c %D%/beside.h \
+	%D%/annotation.c %D%/annotation.h \
+	%D%/adjacent.c %D%/adjacent.h \
 	%D%/cells.c %D%/cells.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/csv.c %D%/csv.h \
 	%D%/dataset.c %D%/dataset.h \
 	%D%/fault.c %D%/fault.h \
-	%D%/foot.c %D%/foot.h \
+	%D%/footer.c %D%/footer.h \
 	%D%/guess.c %D%/guess.h \
 	%D%/heading.c %D%/heading.h \
 	%D%/kind.c %D%/kind.h \
 	%D%/left_out.c %D%/left_out.h \
 	%D%/listopad.c %D%/listopad.h \
-	%D%/marked.c %D%/marked.h \
+	%D%/withhold_marker.c %D%/withhold_marker.h \
 	%D%/merged.c %D%/merged.h \
 	%D%/notes.c %D%/notes.h \
 	%D%/order.c %D%/order.h \
@@ -25,7 +25,7 @@ libreader_a_SOURCES += \
 	%D%/rules.c %D%/rules.h \
 	%D%/section.c %D%/section.h \
 	%D%/table.c %D%/table.h \
-	%D%/turned.c %D%/turned.h \
+	%D%/transposed.c %D%/transposed.h \
 	%D%/values.c %D%/values.h \
 	%D%/withheld.c %D%/withheld.h \
 	%D%/words.c %D%/words.h

@@ -88,9 +88,9 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 	}
 }
 
-void catalog_reader_notes_tell(const struct catalog_reader_columns *columns,
-			       const struct catalog_reader_column *column,
-			       const struct catalog_reader_options *options)
+void catalog_reader_notes_report(const struct catalog_reader_columns *columns,
+				 const struct catalog_reader_column *column,
+				 const struct catalog_reader_options *options)
 {
 	tell_column(column, options);
 	tell_cells(columns, column, options);

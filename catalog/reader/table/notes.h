@@ -6,8 +6,8 @@
 
 /* Tell options->noted, which is there, that a column was not understood, guessed or left out, and
  * which of its values were. */
-void catalog_reader_notes_tell(const struct catalog_reader_columns *columns,
-			       const struct catalog_reader_column *column,
-			       const struct catalog_reader_options *options);
+void catalog_reader_notes_report(const struct catalog_reader_columns *columns,
+				 const struct catalog_reader_column *column,
+				 const struct catalog_reader_options *options);
 
 #endif

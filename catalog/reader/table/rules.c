@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-#include "catalog/reader/table/aside.h"
+#include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/kind.h"
 #include "catalog/reader/table/merged.h"
@@ -155,20 +155,20 @@ static bool is_total(const struct table *table, const struct catalog_reader_row 
 {
 	char room[32];
 
-	return catalog_reader_aside_is_total(row->cells) ||
+	return catalog_reader_annotation_is_total(row->cells) ||
 	       (catalog_reader_columns_text(table->columns, row->cells, table->title, room) ==
 			NULL &&
-		catalog_reader_aside_is_subtotal(row->cells));
+		catalog_reader_annotation_is_subtotal(row->cells));
 }
 
 static bool is_literature(const struct table *table, const struct catalog_reader_row *row)
 {
-	return catalog_reader_aside_is_literature(table->columns, row->cells);
+	return catalog_reader_annotation_is_literature(table->columns, row->cells);
 }
 
 static bool is_folder(const struct table *table, const struct catalog_reader_row *row)
 {
-	return catalog_reader_aside_is_folder(table->columns, row->cells);
+	return catalog_reader_annotation_is_folder(table->columns, row->cells);
 }
 
 static bool is_heading_or_note(const struct table *table, const struct catalog_reader_row *row)

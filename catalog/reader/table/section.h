@@ -17,7 +17,7 @@ struct catalog_reader_section {         /* begins as {0} */
 bool catalog_reader_section_is(const struct catalog_value *cells);
 
 /* Heed a row with one cell alone: another heading ends the section, but for one just below it. */
-void catalog_reader_section_heed(struct catalog_reader_section *section,
-				 const struct catalog_value *cells);
+void catalog_reader_section_apply(struct catalog_reader_section *section,
+				  const struct catalog_value *cells);
 
 #endif

@@ -19,20 +19,20 @@
 #include <string.h>
 
 #include "catalog/format/datajson.h"
-#include "catalog/format/spool/twice.h"
-#include "catalog/reader/table/aside.h"
-#include "catalog/reader/table/beside.h"
+#include "catalog/format/spool/duplicates.h"
+#include "catalog/reader/table/annotation.h"
+#include "catalog/reader/table/adjacent.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/dataset.h"
 #include "catalog/reader/table/fault.h"
-#include "catalog/reader/table/foot.h"
+#include "catalog/reader/table/footer.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/kind.h"
 #include "catalog/reader/table/left_out.h"
 #include "catalog/reader/table/merged.h"
 #include "catalog/reader/table/reading.h"
 #include "catalog/reader/table/section.h"
-#include "catalog/reader/table/turned.h"
+#include "catalog/reader/table/transposed.h"
 #include "catalog/reader/table/withheld.h"
 
 #define TABLES_MAX 20 /* with headers of their own, below one another */
@@ -55,7 +55,7 @@ static int begin(struct table *table)
 	table->section = (struct catalog_reader_section){0};
 	while (r == 0 && row.line < table->header.line) {
 		if (row.cells != NULL && !table->rows->is_of_records)
-			catalog_reader_section_heed(&table->section, row.cells);
+			catalog_reader_section_apply(&table->section, row.cells);
 		catalog_value_free(above);
 		above = row.cells == NULL ? NULL : catalog_value_clone(row.cells);
 		r = table->rows->next(table->rows->arg, &row);
@@ -98,7 +98,7 @@ static int look_at_links(struct table *table, const struct catalog_value *cells)
 		const char *text = text_of(table, cells, table->links[i], room);
 
 		if (text != NULL)
-			r = catalog_reader_twice_add(&table->shared, text);
+			r = catalog_reader_duplicates_add(&table->shared, text);
 	}
 	return r;
 }
@@ -118,7 +118,7 @@ static int find_name(struct table *table, const struct catalog_value *cells)
 		text = text_of(table, cells, table->links[i], room);
 		if (text == NULL)
 			continue;
-		if (!catalog_reader_twice_has(&table->shared, text))
+		if (!catalog_reader_duplicates_has(&table->shared, text))
 			return is_shared
 				       ? catalog_buffer_append(&table->name, text, strlen(text) + 1)
 				       : 0;
@@ -253,7 +253,7 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 		return r;
 	rule = catalog_reader_rules_skip(table, row);
 	if (rule == CATALOG_READER_RULE_HEADING_OR_NOTE) {
-		catalog_reader_section_heed(&table->section, row->cells);
+		catalog_reader_section_apply(&table->section, row->cells);
 		if (table->has_merged)
 			r = catalog_reader_merged_fill(table->columns, row->cells, &table->above);
 	}
@@ -286,11 +286,12 @@ static void look_for_numbers(struct table *table, const struct catalog_value *ce
 
 	if (title == NULL)
 		return;
-	if (catalog_reader_aside_count(cells, &last) > 1) {
+	if (catalog_reader_annotation_count(cells, &last) > 1) {
 		table->pairs++;
-		table->numbered_pairs += catalog_reader_aside_is_numbered(title);
+		table->numbered_pairs += catalog_reader_annotation_is_numbered(title);
 	} else {
-		table->has_chapters = table->has_chapters || catalog_reader_aside_is_chapter(title);
+		table->has_chapters =
+			table->has_chapters || catalog_reader_annotation_is_chapter(title);
 	}
 }
 
@@ -303,24 +304,24 @@ static int look(struct table *table)
 
 	while (r == 0) {
 		r = table->rows->next(table->rows->arg, &row);
-		table->has_rows =
-			table->has_rows || (r == 0 && (row.cells == NULL ||
-						       !catalog_reader_aside_is_empty(row.cells)));
+		table->has_rows = table->has_rows ||
+				  (r == 0 && (row.cells == NULL ||
+					      !catalog_reader_annotation_is_empty(row.cells)));
 		if (r != 0 || row.cells == NULL)
 			continue;
-		if (!catalog_reader_foot_explains(&table->foot, row.cells) &&
+		if (!catalog_reader_footer_explains(&table->foot, row.cells) &&
 		    catalog_reader_kind_begins_table(table, &row)) {
 			table->next_line = row.line;
 			break;
 		}
-		if (!catalog_reader_aside_is_empty(row.cells))
-			catalog_reader_foot_look(&table->foot, &row,
-						 catalog_reader_kind_is_alone(table, row.cells),
-						 is_empty);
-		is_empty = catalog_reader_aside_is_empty(row.cells);
+		if (!catalog_reader_annotation_is_empty(row.cells))
+			catalog_reader_footer_look(&table->foot, &row,
+						   catalog_reader_kind_is_alone(table, row.cells),
+						   is_empty);
+		is_empty = catalog_reader_annotation_is_empty(row.cells);
 		table->is_apart = is_empty || catalog_reader_kind_is_alone(table, row.cells);
 		if (is_empty || table->foot.has_legend ||
-		    catalog_reader_aside_is_total(row.cells) ||
+		    catalog_reader_annotation_is_total(row.cells) ||
 		    catalog_reader_kind_is_hint(table, &row))
 			continue;
 		if (!table->rows->is_of_records)
@@ -331,7 +332,8 @@ static int look(struct table *table)
 			table->lone_rows++;
 			continue;
 		}
-		table->full_rows += catalog_reader_aside_count(row.cells, &last) >= FULL_CELLS_MIN;
+		table->full_rows +=
+			catalog_reader_annotation_count(row.cells, &last) >= FULL_CELLS_MIN;
 		table->foot.has_datasets = true;
 		catalog_reader_columns_look(table->columns, row.cells);
 		r = look_at_links(table, row.cells);
@@ -365,7 +367,7 @@ static int make(struct table *table)
 		r = table->rows->next(table->rows->arg, &row);
 		if (r == 0 && table->next_line > 0 && row.line >= table->next_line)
 			r = -ENODATA;
-		if (r == 0 && (row.cells == NULL || !catalog_reader_aside_is_empty(row.cells)))
+		if (r == 0 && (row.cells == NULL || !catalog_reader_annotation_is_empty(row.cells)))
 			r = take_row(table, &row);
 	}
 	return r == -ENODATA ? put_open(table) : r;
@@ -402,7 +404,7 @@ static int read_table(struct table *table)
 	table->pairs = table->numbered_pairs = 0;
 	memset(table->fired, 0, sizeof table->fired);
 	table->has_sections = table->is_apart = table->has_rows = table->has_chapters = false;
-	table->foot = (struct catalog_reader_foot){0};
+	table->foot = (struct catalog_reader_footer){0};
 	catalog_value_free(table->above);
 	table->above = NULL;
 	r = look(table);
@@ -423,8 +425,8 @@ static int read_table(struct table *table)
 /* Read a table on its side. */
 static int read_turned(struct table *table, struct catalog_reader_error *ret_error)
 {
-	struct catalog_reader_turned *turned;
-	int r = catalog_reader_turned_new(table->rows, table->header.turned_column, &turned);
+	struct catalog_reader_transposed *turned;
+	int r = catalog_reader_transposed_new(table->rows, table->header.turned_column, &turned);
 
 	if (r == -E2BIG) {
 		snprintf(ret_error->text, sizeof ret_error->text,
@@ -436,21 +438,21 @@ static int read_turned(struct table *table, struct catalog_reader_error *ret_err
 	}
 	if (r != 0)
 		return r;
-	if (catalog_reader_turned_end(turned) > 0)
-		catalog_reader_left_out_row(table->options, catalog_reader_turned_end(turned),
+	if (catalog_reader_transposed_end(turned) > 0)
+		catalog_reader_left_out_row(table->options, catalog_reader_transposed_end(turned),
 					    "begins a data dictionary");
-	table->rows = catalog_reader_turned_rows(turned);
+	table->rows = catalog_reader_transposed_rows(turned);
 	table->header.line = table->header.turned_column + 1;
 	r = read_table(table);
 	catalog_reader_dataset_free(table->open);
 	table->open = NULL;
-	catalog_reader_turned_free(turned);
+	catalog_reader_transposed_free(turned);
 	return r;
 }
 
 /* Read a table, and those below it. */
 static int read_tables(const struct catalog_reader_rows *rows,
-		       const struct catalog_reader_beside *beside,
+		       const struct catalog_reader_adjacent *beside,
 		       const struct catalog_reader_options *options,
 		       struct catalog_reader_sink *sink, struct catalog_reader_error *ret_error)
 {
@@ -492,7 +494,7 @@ static int read_tables(const struct catalog_reader_rows *rows,
 	catalog_reader_dataset_free(table.open);
 	catalog_reader_columns_free(table.columns);
 	catalog_value_free(table.above);
-	catalog_reader_twice_close(&table.shared);
+	catalog_reader_duplicates_close(&table.shared);
 	catalog_buffer_close(&table.name);
 	return r;
 }
@@ -502,14 +504,14 @@ int catalog_reader_table_read(const struct catalog_reader_rows *rows,
 			      struct catalog_reader_sink *sink,
 			      struct catalog_reader_error *ret_error)
 {
-	struct catalog_reader_beside *beside;
-	int r = catalog_reader_beside_new(rows, options, &beside);
+	struct catalog_reader_adjacent *beside;
+	int r = catalog_reader_adjacent_new(rows, options, &beside);
 
 	sink->hosts.is_told = true;
 	if (r != 0 || beside == NULL)
 		return r != 0 ? r : read_tables(rows, NULL, options, sink, ret_error);
-	while (r == 0 && (rows = catalog_reader_beside_next(beside)) != NULL)
+	while (r == 0 && (rows = catalog_reader_adjacent_next(beside)) != NULL)
 		r = read_tables(rows, beside, options, sink, ret_error);
-	catalog_reader_beside_free(beside);
+	catalog_reader_adjacent_free(beside);
 	return r;
 }

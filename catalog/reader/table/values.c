@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/iri.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/cell/links.h"
@@ -94,7 +94,7 @@ static bool is_of_notion(const struct catalog_reader_property *property, const c
 	const char *link = strstr(text, NOTION);
 	struct catalog_licence licence;
 
-	if (link == NULL || catalog_among_words(property->name, prose))
+	if (link == NULL || catalog_one_of_words(property->name, prose))
 		return false;
 	return strcmp(property->name, "license") != 0 ||
 	       catalog_licence_read(text, (size_t)(link - text), &licence) == 0;

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "catalog/reader/table/marked.h"
+#include "catalog/reader/table/withhold_marker.h"
 
 /* Whether a cell says what its column did not ask for. */
 static bool is_marked(const struct catalog_reader_column *column, const char *text,
@@ -10,19 +10,19 @@ static bool is_marked(const struct catalog_reader_column *column, const char *te
 {
 	static const char *const others[] = {"accessRights", "rights"};
 	const struct catalog_reader_property *property = column->header.property;
-	enum catalog_reader_marked_place place = CATALOG_READER_MARKED_CELL;
+	enum catalog_reader_withhold_marker_place place = CATALOG_READER_WITHHOLD_MARKER_CELL;
 
 	/* "Secret" is no licence, and stands for one as a remark does. */
 	if (property != NULL && strcmp(property->name, "license") != 0) {
-		place = strcmp(property->name, "title") == 0 ? CATALOG_READER_MARKED_TITLE
-							     : CATALOG_READER_MARKED_TEXT;
+		place = strcmp(property->name, "title") == 0 ? CATALOG_READER_WITHHOLD_MARKER_TITLE
+							     : CATALOG_READER_WITHHOLD_MARKER_TEXT;
 		if (property->kind != CATALOG_READER_PROPERTY_TEXT)
 			return false;
 		for (size_t i = 0; i < sizeof others / sizeof *others; i++)
 			if (strcmp(property->name, others[i]) == 0)
 				return false; /* it is said of the data */
 	}
-	return catalog_reader_marked_is(text, place, ret_hidden);
+	return catalog_reader_withhold_marker_is(text, place, ret_hidden);
 }
 
 bool catalog_reader_withheld_cell(const struct catalog_reader_column *column, const char *text,
@@ -82,7 +82,8 @@ catalog_reader_withheld_row(const struct catalog_reader_columns *columns,
 		enum catalog_reader_hidden hidden;
 
 		if (text != NULL && text != room &&
-		    catalog_reader_marked_is(text, CATALOG_READER_MARKED_CELL, &hidden)) {
+		    catalog_reader_withhold_marker_is(text, CATALOG_READER_WITHHOLD_MARKER_CELL,
+						      &hidden)) {
 			catalog_reader_hidden_add(&withheld.flags, hidden, true);
 			withheld.mark = text;
 		}

@@ -8,7 +8,7 @@
 
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/heading.h"
-#include "catalog/reader/table/marked.h"
+#include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/table.h"
 #include "catalog/reader/workbook/docx.h"
 #include "catalog/reader/workbook/ods.h"
@@ -421,7 +421,8 @@ static bool is_withheld(const struct opened *opened, const struct catalog_reader
 {
 	enum catalog_reader_hidden why;
 
-	return catalog_reader_marked_is(tab->name, CATALOG_READER_MARKED_HEADING, &why) &&
+	return catalog_reader_withhold_marker_is(tab->name, CATALOG_READER_WITHHOLD_MARKER_HEADING,
+						 &why) &&
 	       (opened->options->leave_out & 1u << why) != 0;
 }
 

@@ -24,7 +24,7 @@
 #include "catalog/reader/xml/iso.h"
 #include "catalog/reader/xml/layers.h"
 #include "catalog/reader/xml/sdmx.h"
-#include "catalog/reader/xml/unread.h"
+#include "catalog/reader/xml/unsupported.h"
 #include "catalog/format/text/literature.h"
 
 #define NAME_BYTES  80
@@ -311,10 +311,10 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 		copy_named(element, &reading->root);
 		reading->sink->is_repository = is_oai(reading);
 		if (reading->format == NULL &&
-		    catalog_reader_unread_is(element, NULL, reading->error))
+		    catalog_reader_unsupported_is(element, NULL, reading->error))
 			return -EBADMSG;
 	} else if (reading->depth == 1 && reading->format == NULL && reading->sink->count == 0 &&
-		   catalog_reader_unread_is(&root, element->name, reading->error)) {
+		   catalog_reader_unsupported_is(&root, element->name, reading->error)) {
 		return -EBADMSG;
 	}
 	if (reading->format != NULL) {
@@ -413,8 +413,9 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 							    0};
 
 		r = -EBADMSG;
-		if (!catalog_reader_unread_is(&root, CATALOG_READER_UNREAD_EMPTY, ret_error)) {
-			catalog_reader_unread_tell(&root, ret_error);
+		if (!catalog_reader_unsupported_is(&root, CATALOG_READER_UNSUPPORTED_EMPTY,
+						   ret_error)) {
+			catalog_reader_unsupported_explain(&root, ret_error);
 			r = -ENOENT;
 		}
 	}

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/count.h"
 #include "catalog/format/build/hidden.h"
 #include "catalog/format/build/part.h"
@@ -142,7 +142,7 @@ static void heed_class(struct catalog_reader_build *build, const struct catalog_
 	for (size_t i = 0; i < catalog_reader_build_count(class); i++) {
 		const char *text = catalog_value_text(catalog_reader_build_at(class, i));
 
-		if (text != NULL && catalog_among_texts(text, secrets, 3))
+		if (text != NULL && catalog_one_of_texts(text, secrets, 3))
 			catalog_reader_hidden_add(&build->hidden, CATALOG_READER_PRIVATE, false);
 	}
 }

@@ -9,7 +9,7 @@
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
 
-#define WKT_BYTES_MAX  ((size_t)64 * 1024) /* of a geometry, see docs/listing.md */
+#define WKT_BYTES_MAX  ((size_t)64 * 1024) /* of a geometry, see docs/reference/listing.md */
 #define RING_POINT_MIN 4
 
 /* --- polygons -------------------------------------------------------------------------------- */

@@ -14,4 +14,4 @@ libreader_a_SOURCES += \
 	%D%/iso_plain.c %D%/iso_plain.h \
 	%D%/layers.c %D%/layers.h \
 	%D%/sdmx.c %D%/sdmx.h \
-	%D%/unread.c %D%/unread.h
+	%D%/unsupported.c %D%/unsupported.h

@@ -12,7 +12,7 @@
 #include <string.h>
 
 #include "catalog/search/index/columns_encode.h"
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 
 #define WINDOW    CATALOG_INDEX_LIST_WINDOW
 #define KEY_BYTES 9
@@ -201,7 +201,7 @@ static bool open_values(struct catalog_index_column *column)
 	/* Each start is judged where it is used; what is beyond the last is judged here. */
 	if (column->count > 0) {
 		uint32_t block = (column->count - 1) / 64;
-		size_t last = catalog_index_little_u32(column->starts + 4 * (size_t)block);
+		size_t last = catalog_index_little_endian_u32(column->starts + 4 * (size_t)block);
 
 		for (uint32_t i = block * 64; i < column->count; i++)
 			last += column->counts[i];
@@ -372,8 +372,8 @@ uint32_t catalog_index_columns_u32(const struct catalog_index_column *column, ui
 	if (column->none)
 		return 0;
 	if (column->width != 0) /* neighbours */
-		return catalog_index_little_u32(column->bytes.bytes) + slot;
-	return catalog_index_little_u32(column->bytes.bytes + 4 * (size_t)slot);
+		return catalog_index_little_endian_u32(column->bytes.bytes) + slot;
+	return catalog_index_little_endian_u32(column->bytes.bytes + 4 * (size_t)slot);
 }
 
 int catalog_index_columns_gather(const struct catalog_index_column *column, const uint16_t *slots,
@@ -403,7 +403,7 @@ uint32_t catalog_index_columns_languages(const struct catalog_index_column *colu
 	nth = column->none ? 0 : column->ids[slot];
 	return nth == 0 || nth > column->bytes.bytes[0]
 		       ? 0
-		       : catalog_index_little_u32(column->bytes.bytes + 1 + 4 * (size_t)(nth - 1));
+		       : catalog_index_little_endian_u32(column->bytes.bytes + 1 + 4 * (size_t)(nth - 1));
 }
 
 bool catalog_index_columns_kinds(const struct catalog_index_column *column, uint32_t languages,
@@ -415,7 +415,7 @@ bool catalog_index_columns_kinds(const struct catalog_index_column *column, uint
 	ret_kinds[0] = unsaid;
 	*ret_count = 1 + (size_t)column->bytes.bytes[0];
 	for (size_t i = 1; i < *ret_count; i++) {
-		uint32_t set = catalog_index_little_u32(column->bytes.bytes + 4 * i - 3);
+		uint32_t set = catalog_index_little_endian_u32(column->bytes.bytes + 4 * i - 3);
 
 		ret_kinds[i] = (set & languages) != 0;
 		all = all && ret_kinds[i];
@@ -435,10 +435,10 @@ void catalog_index_columns_entry(const struct catalog_index_column *column, uint
 	else if (column->width == 2)
 		more = bytes[12 + 2 * (size_t)slot] | (uint64_t)bytes[13 + 2 * (size_t)slot] << 8;
 	else
-		more = catalog_index_little_u32(bytes + 12 + 4 * (size_t)slot);
-	*ret_log = catalog_index_little_u32(bytes);
-	*ret_index = (catalog_index_little_u32(bytes + 4) |
-		      (uint64_t)catalog_index_little_u32(bytes + 8) << 32) +
+		more = catalog_index_little_endian_u32(bytes + 12 + 4 * (size_t)slot);
+	*ret_log = catalog_index_little_endian_u32(bytes);
+	*ret_index = (catalog_index_little_endian_u32(bytes + 4) |
+		      (uint64_t)catalog_index_little_endian_u32(bytes + 8) << 32) +
 		     more;
 }
 
@@ -449,9 +449,9 @@ void catalog_index_columns_time(const struct catalog_index_column *column, uint3
 
 	assert(slot < column->count);
 	*ret_start = column->none ? CATALOG_INDEX_FACET_NO_DAY
-				  : (int32_t)catalog_index_little_u32(bytes);
+				  : (int32_t)catalog_index_little_endian_u32(bytes);
 	*ret_end = column->none ? CATALOG_INDEX_FACET_NO_DAY
-				: (int32_t)catalog_index_little_u32(bytes + 4);
+				: (int32_t)catalog_index_little_endian_u32(bytes + 4);
 }
 
 void catalog_index_columns_bbox(const struct catalog_index_column *column, uint32_t slot,
@@ -460,7 +460,7 @@ void catalog_index_columns_bbox(const struct catalog_index_column *column, uint3
 	assert(slot < column->count);
 	for (size_t i = 0; i < 4; i++) {
 		uint32_t bits = column->none ? 0
-					     : catalog_index_little_u32(column->bytes.bytes +
+					     : catalog_index_little_endian_u32(column->bytes.bytes +
 									16 * (size_t)slot + 4 * i);
 
 		memcpy(&ret_bbox[i], &bits, sizeof bits);
@@ -477,7 +477,7 @@ static uint32_t get_id(const struct catalog_index_column *column, const uint8_t 
 		return bytes[0] | (uint32_t)bytes[1] << 8;
 	if (column->width == 3)
 		return bytes[0] | (uint32_t)bytes[1] << 8 | (uint32_t)bytes[2] << 16;
-	return catalog_index_little_u32(bytes);
+	return catalog_index_little_endian_u32(bytes);
 }
 
 /* How many ids there are in a column that says how many each slot has. */
@@ -504,7 +504,7 @@ uint32_t catalog_index_columns_ids(const struct catalog_index_column *column, ui
 	}
 	if (column->each > 0)
 		return n;
-	at = catalog_index_little_u32(column->starts + 4 * (size_t)(slot / 64));
+	at = catalog_index_little_endian_u32(column->starts + 4 * (size_t)(slot / 64));
 	for (uint32_t i = slot / 64 * 64; i < slot; i++)
 		at += column->counts[i];
 	n = column->counts[slot];
@@ -562,7 +562,7 @@ static bool tally_any(const struct catalog_index_column *column, const uint16_t 
 
 		if (i == 0 || slot / 64 != next / 64) {
 			next = slot / 64 * 64;
-			at = catalog_index_little_u32(column->starts + 4 * (size_t)(slot / 64));
+			at = catalog_index_little_endian_u32(column->starts + 4 * (size_t)(slot / 64));
 		}
 		at += sum_bytes(column->counts + next, slot - next);
 		if (at + column->counts[slot] > total)

@@ -7,7 +7,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 
 #define HEADER  CATALOG_INDEX_COLUMNS_ENCODE_HEADER
 #define ROW_IDS CATALOG_INDEX_COLUMNS_ROW_IDS
@@ -61,7 +61,7 @@ size_t catalog_index_columns_encode_values(const struct catalog_index_values *va
 	}
 	for (uint32_t i = 0; i < count; i++) {
 		if (i % 64 == 0)
-			catalog_index_little_put_u32(to + at + 4 * (i / 64), (uint32_t)next);
+			catalog_index_little_endian_put_u32(to + at + 4 * (i / 64), (uint32_t)next);
 		next += values->counts[i];
 	}
 	assert(next == values->id_count);
@@ -113,15 +113,15 @@ static size_t encode_docs(const struct catalog_index_window *window, uint8_t *to
 	for (uint32_t i = 1; i < window->count && neighbours; i++)
 		neighbours = window->docs[i] == window->docs[0] + i;
 	for (uint32_t i = 0; i < (neighbours ? 1 : window->count); i++)
-		catalog_index_little_put_u32(to + 4 * (size_t)i, window->docs[i]);
+		catalog_index_little_endian_put_u32(to + 4 * (size_t)i, window->docs[i]);
 	return 4 * (size_t)(neighbours ? 1 : window->count);
 }
 
 static void put_entry(uint8_t *to, const struct catalog_index_window *window, uint32_t slot)
 {
-	catalog_index_little_put_u32(to, window->logs[slot]);
-	catalog_index_little_put_u32(to + 4, (uint32_t)window->indexes[slot]);
-	catalog_index_little_put_u32(to + 8, (uint32_t)(window->indexes[slot] >> 32));
+	catalog_index_little_endian_put_u32(to, window->logs[slot]);
+	catalog_index_little_endian_put_u32(to + 4, (uint32_t)window->indexes[slot]);
+	catalog_index_little_endian_put_u32(to + 8, (uint32_t)(window->indexes[slot] >> 32));
 }
 
 /* Most windows have entries of one log, not far from one another. */
@@ -178,7 +178,7 @@ static size_t encode_languages(const struct catalog_index_window *window, uint8_
 		return 0;
 	to[0] = (uint8_t)count;
 	for (uint32_t k = 0; k < count; k++)
-		catalog_index_little_put_u32(to + 1 + 4 * (size_t)k, sets[k]);
+		catalog_index_little_endian_put_u32(to + 1 + 4 * (size_t)k, sets[k]);
 	slots = to + 1 + 4 * (size_t)count;
 	for (uint32_t i = 0; i < window->count; i++) {
 		at = set_of(sets, count, at, window->numbers[i].languages);
@@ -202,23 +202,23 @@ size_t catalog_index_columns_encode_numbers(const struct catalog_index_window *w
 		case CATALOG_INDEX_COLUMNS_LANGUAGES: return encode_languages(window, to);
 		case CATALOG_INDEX_COLUMNS_TITLE:
 			any = any || numbers->title != 0;
-			catalog_index_little_put_u32(to, numbers->title);
+			catalog_index_little_endian_put_u32(to, numbers->title);
 			to += 4;
 			break;
 		case CATALOG_INDEX_COLUMNS_MODIFIED:
 			any = true;
-			catalog_index_little_put_u32(to, numbers->modified);
+			catalog_index_little_endian_put_u32(to, numbers->modified);
 			to += 4;
 			break;
 		case CATALOG_INDEX_COLUMNS_ISSUED:
 			any = any || numbers->issued != CATALOG_INDEX_FACET_NO_DAY;
-			catalog_index_little_put_u32(to, (uint32_t)numbers->issued);
+			catalog_index_little_endian_put_u32(to, (uint32_t)numbers->issued);
 			to += 4;
 			break;
 		case CATALOG_INDEX_COLUMNS_TIME:
 			any = any || numbers->start != CATALOG_INDEX_FACET_NO_DAY;
-			catalog_index_little_put_u32(to, (uint32_t)numbers->start);
-			catalog_index_little_put_u32(to + 4, (uint32_t)numbers->end);
+			catalog_index_little_endian_put_u32(to, (uint32_t)numbers->start);
+			catalog_index_little_endian_put_u32(to + 4, (uint32_t)numbers->end);
 			to += 8;
 			break;
 		case CATALOG_INDEX_COLUMNS_BBOX:
@@ -227,7 +227,7 @@ size_t catalog_index_columns_encode_numbers(const struct catalog_index_window *w
 				uint32_t bits;
 
 				memcpy(&bits, &numbers->bbox[k], sizeof bits);
-				catalog_index_little_put_u32(to, bits);
+				catalog_index_little_endian_put_u32(to, bits);
 			}
 			break;
 		case CATALOG_INDEX_COLUMNS_ROWS:

@@ -8,17 +8,17 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/date.h"
-#include "catalog/base/lower.h"
-#include "catalog/base/plain.h"
+#include "catalog/base/casefold.h"
+#include "catalog/base/scan.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/search/text/detect.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/vocabulary/untold.h"
+#include "catalog/vocabulary/placeholder.h"
 #include "catalog/base/url.h"
 #include "catalog/vocabulary/use.h"
 
@@ -56,8 +56,8 @@ bool catalog_index_facet_may_have(enum catalog_index_facet facet, const char *te
 	if (choices == NULL || len >= sizeof given)
 		return choices == NULL;
 	memcpy(given, text, len);
-	return catalog_lower_write(given, lower, sizeof lower) > 0 &&
-	       catalog_among_words(lower, choices);
+	return catalog_casefold_write(given, lower, sizeof lower) > 0 &&
+	       catalog_one_of_words(lower, choices);
 }
 
 enum catalog_index_facet catalog_index_facet_of(const char *name, size_t len)
@@ -211,7 +211,7 @@ static int give(const struct values *values, enum catalog_index_facet facet, con
 /* What people write, who may have had nothing to say.  (Of a code, NA is Namibia's.) */
 static int give_words(const struct values *values, enum catalog_index_facet facet, const char *text)
 {
-	return text == NULL || catalog_untold_is(text, strlen(text)) ? 0
+	return text == NULL || catalog_placeholder_is(text, strlen(text)) ? 0
 								     : give(values, facet, text);
 }
 
@@ -269,10 +269,10 @@ static int give_licence(const struct values *values, const char *text)
 
 const char *catalog_index_facet_doi(const char *text, size_t len)
 {
-	const char *doi = catalog_plain_find(text, len, "10."), *end = text + len, *at;
+	const char *doi = catalog_scan_find(text, len, "10."), *end = text + len, *at;
 
-	if (doi == NULL || (doi != text && catalog_plain_find(text, len, "doi") == NULL &&
-			    catalog_plain_find(text, len, "DOI") == NULL))
+	if (doi == NULL || (doi != text && catalog_scan_find(text, len, "doi") == NULL &&
+			    catalog_scan_find(text, len, "DOI") == NULL))
 		return NULL;
 	for (at = doi + 3; at < end && ((*at >= '0' && *at <= '9') || *at == '.'); at++)
 		;
@@ -366,7 +366,7 @@ static struct catalog_span without_count(struct catalog_span theme)
 		theme.len--;
 	for (at = 0; at < theme.len && strchr("0123456789. ", text[at]) != NULL;)
 		at++;
-	if (at == theme.len || catalog_untold_is(text, theme.len))
+	if (at == theme.len || catalog_placeholder_is(text, theme.len))
 		theme.len = 0;
 	return theme;
 }

@@ -56,7 +56,7 @@ struct catalog_index_numbers {
 	int32_t issued;     /* days since 1970-01-01 */
 	int32_t start, end; /* days of the time that the data is about, first and last */
 	float bbox[4];      /* west, south, east, north; west is NAN if there is none */
-	uint32_t title;     /* catalog/search/index/whole; 0: none */
+	uint32_t title;     /* catalog/search/index/verbatim; 0: none */
 	uint32_t languages; /* of its texts, a set (catalog/search/text/text); 0: not known */
 };
 

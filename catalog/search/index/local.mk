@@ -23,5 +23,5 @@ libsearch_a_SOURCES += \
 	%D%/segment.c %D%/segment.h \
 	%D%/subscriber.c %D%/subscriber.h \
 	%D%/value.c %D%/value.h \
-	%D%/whole.c %D%/whole.h \
+	%D%/verbatim.c %D%/verbatim.h \
 	%D%/words.c %D%/words.h

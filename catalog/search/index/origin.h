@@ -15,7 +15,7 @@
 #define CATALOG_INDEX_ORIGIN_BYTES 120 /* with the NUL */
 
 /* What this process makes words with, for people.  It reads the stemmers' code, which tells no
- * version: half a millisecond, so the store's lender (catalog/index_lender) keeps it. */
+ * version: half a millisecond, so the store's lender (catalog/search/index/lender.h) keeps it. */
 void catalog_index_origin_own(char ret_origin[CATALOG_INDEX_ORIGIN_BYTES]);
 
 /* Inside catalog_store_write(): from now on the index is of this process's origin.  Returns 0,

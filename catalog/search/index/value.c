@@ -11,7 +11,7 @@
 
 #include <sodium.h>
 
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 #include "catalog/search/lists/terms.h"
 
 #define GROUP_BYTES 4080 /* a page of LMDB, without what it begins with */
@@ -55,7 +55,7 @@ static int find_group(struct catalog_txn *txn, enum catalog_index_facet facet, u
 	if (r != 0)
 		return r;
 	memcpy(&first, found.bytes + 2, sizeof first);
-	count = value.len >= 2 ? catalog_index_little_u16(value.bytes) : 0;
+	count = value.len >= 2 ? catalog_index_little_endian_u16(value.bytes) : 0;
 	if (count == 0 || value.len < 2 + 2 * count)
 		return -EIO;
 	*ret_group = (struct catalog_index_value_group){
@@ -109,8 +109,8 @@ int catalog_index_value_get(struct catalog_txn *txn, enum catalog_index_facet fa
 	at = id - group->first;
 	if (r != 0 || at >= group->count)
 		return r == 0 || r == -ENOENT ? -EIO : r;
-	start = at > 0 ? catalog_index_little_u16(group->ends.bytes + 2 * (at - 1)) : 0;
-	end = catalog_index_little_u16(group->ends.bytes + 2 * at);
+	start = at > 0 ? catalog_index_little_endian_u16(group->ends.bytes + 2 * (at - 1)) : 0;
+	end = catalog_index_little_endian_u16(group->ends.bytes + 2 * at);
 	if (start > end || end > group->values.len)
 		return -EIO;
 	*ret_value = (struct catalog_span){group->values.bytes + start, end - start};
@@ -172,7 +172,8 @@ static int divide(struct catalog_txn *txn, enum catalog_index_facet facet, uint3
 	int r = get_bucket(txn, facet, from, &entries);
 
 	for (size_t at = 0; r == 0 && at < entries.len; at += ENTRY_BYTES) {
-		bool stays = bucket_of(catalog_index_little_u32(entries.bytes + at), count) == from;
+		bool stays = bucket_of(catalog_index_little_endian_u32(entries.bytes + at),
+				       count) == from;
 
 		r = catalog_buffer_append(stays ? &kept : &moved, entries.bytes + at, ENTRY_BYTES);
 	}
@@ -211,9 +212,9 @@ static int find(struct catalog_txn *txn, enum catalog_index_facet facet, uint32_
 	for (size_t at = 0; r == 0 && at < entries.len; at += ENTRY_BYTES) {
 		struct catalog_index_value_group group = {0};
 
-		if (catalog_index_little_u32(entries.bytes + at) != hash)
+		if (catalog_index_little_endian_u32(entries.bytes + at) != hash)
 			continue;
-		*ret_id = catalog_index_little_u32(entries.bytes + at + 4);
+		*ret_id = catalog_index_little_endian_u32(entries.bytes + at + 4);
 		r = catalog_index_value_get(txn, facet, *ret_id, &group, &known);
 		if (r == 0 && known.len == value.len &&
 		    memcmp(known.bytes, value.bytes, value.len) == 0)

@@ -16,7 +16,7 @@
 #include "catalog/search/text/letter.h"
 #include "catalog/search/text/stemmed.h"
 #include "catalog/search/text/text.h"
-#include "catalog/search/index/whole.h"
+#include "catalog/search/index/verbatim.h"
 #include "catalog/vocabulary/region.h"
 
 #define GAP 1 /* position between two texts, so that no phrase spans them */
@@ -37,7 +37,7 @@ struct catalog_index_words {
 	uint32_t position;
 	enum catalog_index_field field; /* while a text is added */
 	uint32_t language;              /* likewise; 0: not known */
-	uint64_t title;                 /* likewise: its sum (catalog/search/index/whole) */
+	uint64_t title;                 /* likewise: its sum (catalog/search/index/verbatim) */
 	struct catalog_span word;       /* whose stems come next; borrowed from text */
 	uint32_t likely;                /* of texts that do not say; 0: not known */
 	const uint8_t *told;            /* the text that it was found of, if any */
@@ -166,7 +166,7 @@ static int add_word(struct catalog_index_words *words, enum catalog_index_text_f
 	if (form == CATALOG_INDEX_TEXT_WORD) {
 		words->word = word;
 		if (words->field == CATALOG_INDEX_FIELD_TITLE)
-			words->title = catalog_index_whole_add(words->title, word);
+			words->title = catalog_index_verbatim_add(words->title, word);
 		if (words->counts[words->field] < UINT16_MAX)
 			words->counts[words->field]++;
 		words->position++;
@@ -246,7 +246,7 @@ static int add_text(struct catalog_index_words *words, const struct catalog_valu
 	struct catalog_span bytes;
 	bool is_plain;
 
-	words->title = CATALOG_INDEX_WHOLE_BEGIN;
+	words->title = CATALOG_INDEX_VERBATIM_BEGIN;
 	if (catalog_value_type(text) != CATALOG_VALUE_STRING)
 		return 0;
 	bytes = span_of(text);
@@ -271,15 +271,15 @@ static int add_text(struct catalog_index_words *words, const struct catalog_valu
 /* Note the title that was just added, as a whole. */
 static int add_title(struct catalog_index_words *words)
 {
-	uint32_t number = catalog_index_whole_end(words->title);
+	uint32_t number = catalog_index_verbatim_end(words->title);
 	uint32_t *first = &words->numbers[words->count - 1].title;
-	uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
+	uint8_t term[CATALOG_INDEX_VERBATIM_TITLE_BYTES];
 	struct catalog_index_occurrence *occurrence;
 
 	if (number == 0)
 		return 0;
 	*first = *first == 0 ? number : *first;
-	catalog_index_whole_title_term(number, term);
+	catalog_index_verbatim_title_term(number, term);
 	return catalog_index_postings_note(
 		words->postings, (struct catalog_span){term, sizeof term}, 0, &occurrence);
 }
@@ -289,7 +289,7 @@ static int each_name(void *arg, enum catalog_index_text_form form, struct catalo
 	struct catalog_index_words *words = arg;
 	struct catalog_index_occurrence *occurrence;
 
-	return catalog_index_whole_is(name)
+	return catalog_index_verbatim_is(name)
 		       ? catalog_index_postings_note(words->postings, name, 0, &occurrence)
 		       : add_word(words, form, name);
 }
@@ -387,7 +387,7 @@ static int add_words(struct catalog_index_words *words, const struct catalog_val
 	    (r = add_lang(words, catalog_value_get(listing, "keyword"),
 			  CATALOG_INDEX_FIELD_KEYWORD)) != 0 ||
 	    (r = catalog_index_facet_dois(listing, each_doi, words)) != 0 ||
-	    (r = catalog_index_whole_names(words->text, listing, each_name, words)) != 0 ||
+	    (r = catalog_index_verbatim_names(words->text, listing, each_name, words)) != 0 ||
 	    (r = add_lang(words, catalog_value_get(listing, "description"),
 			  CATALOG_INDEX_FIELD_DESCRIPTION)) != 0 ||
 	    (r = add_lang(words, catalog_value_get(catalog_value_get(listing, "publisher"), "name"),

@@ -9,7 +9,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 
 #define BLOCK     CATALOG_INDEX_LIST_BLOCK
 #define WINDOW    CATALOG_INDEX_LIST_WINDOW
@@ -315,14 +315,14 @@ int catalog_index_list_put_container(struct catalog_buffer *buffer, const uint16
 		for (size_t i = 0, next; i < count; i = next, at += 4) {
 			for (next = i + 1; next < count && slots[next] == slots[next - 1] + 1;)
 				next++;
-			catalog_index_little_put_u16(to + 1 + at, slots[i]);
-			catalog_index_little_put_u16(to + 3 + at, slots[next - 1]);
+			catalog_index_little_endian_put_u16(to + 1 + at, slots[i]);
+			catalog_index_little_endian_put_u16(to + 3 + at, slots[next - 1]);
 		}
 		buffer->len += 1 + runs_len;
 	} else if (array_len < WINDOW / 8) {
 		*to = ARRAY;
 		for (size_t i = 0; i < count; i++)
-			catalog_index_little_put_u16(to + 1 + 2 * i, slots[i]);
+			catalog_index_little_endian_put_u16(to + 1 + 2 * i, slots[i]);
 		buffer->len += 1 + array_len;
 	} else {
 		*to = BITMAP;
@@ -365,7 +365,7 @@ int catalog_index_list_put_plain(struct catalog_buffer *buffer, const uint32_t *
 	r = catalog_buffer_reserve(buffer, header);
 	if (r != 0)
 		return r;
-	catalog_index_little_put_u32(buffer->bytes + start, (uint32_t)windows);
+	catalog_index_little_endian_put_u32(buffer->bytes + start, (uint32_t)windows);
 	buffer->len += header;
 	data = buffer->len;
 	for (size_t i = 0; i < count; nth++) {
@@ -377,8 +377,8 @@ int catalog_index_list_put_plain(struct catalog_buffer *buffer, const uint32_t *
 		r = catalog_index_list_put_container(buffer, in, n);
 		if (r != 0)
 			return r;
-		catalog_index_little_put_u32(buffer->bytes + start + 4 + 8 * nth, window);
-		catalog_index_little_put_u32(buffer->bytes + start + 8 + 8 * nth,
+		catalog_index_little_endian_put_u32(buffer->bytes + start + 4 + 8 * nth, window);
+		catalog_index_little_endian_put_u32(buffer->bytes + start + 8 + 8 * nth,
 					     (uint32_t)(buffer->len - data));
 	}
 	return 0;
@@ -398,7 +398,7 @@ static bool next_of_few(struct catalog_span *few, uint32_t *base, uint32_t *ret_
 
 static size_t plain_windows(struct catalog_span plain)
 {
-	size_t count = plain.len >= 4 ? catalog_index_little_u32(plain.bytes) : 0;
+	size_t count = plain.len >= 4 ? catalog_index_little_endian_u32(plain.bytes) : 0;
 
 	return count <= (plain.len - 4) / 8 ? count : 0;
 }
@@ -411,7 +411,7 @@ static size_t plain_find(struct catalog_span plain, size_t count, uint32_t from)
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
 
-		if (catalog_index_little_u32(plain.bytes + 4 + 8 * middle) < from)
+		if (catalog_index_little_endian_u32(plain.bytes + 4 + 8 * middle) < from)
 			low = middle + 1;
 		else
 			high = middle;
@@ -441,7 +441,7 @@ static bool container_bits(struct catalog_span container, uint64_t *bits)
 	switch (container.len > 0 ? container.bytes[0] : 255) {
 	case ARRAY:
 		for (size_t i = 0; i + 2 <= len; i += 2) {
-			uint16_t slot = catalog_index_little_u16(data + i);
+			uint16_t slot = catalog_index_little_endian_u16(data + i);
 
 			if (slot >= WINDOW)
 				return false;
@@ -450,8 +450,8 @@ static bool container_bits(struct catalog_span container, uint64_t *bits)
 		return true;
 	case RUNS:
 		for (size_t i = 0; i + 4 <= len; i += 4) {
-			uint16_t first = catalog_index_little_u16(data + i),
-				 last = catalog_index_little_u16(data + i + 2);
+			uint16_t first = catalog_index_little_endian_u16(data + i),
+				 last = catalog_index_little_endian_u16(data + i + 2);
 
 			if (last >= WINDOW || first > last)
 				return false;
@@ -500,10 +500,10 @@ bool catalog_index_list_plain_bits(const struct catalog_index_plain *list, uint3
 	count = plain_windows(plain);
 	at = plain_find(plain, count, window);
 	data = 4 + 8 * count;
-	if (at == count || catalog_index_little_u32(plain.bytes + 4 + 8 * at) != window)
+	if (at == count || catalog_index_little_endian_u32(plain.bytes + 4 + 8 * at) != window)
 		return plain.len >= 4;
-	start = at > 0 ? catalog_index_little_u32(plain.bytes + 8 * at) : 0;
-	end = catalog_index_little_u32(plain.bytes + 8 + 8 * at);
+	start = at > 0 ? catalog_index_little_endian_u32(plain.bytes + 8 * at) : 0;
+	end = catalog_index_little_endian_u32(plain.bytes + 8 + 8 * at);
 	if (start >= end || end > plain.len - data)
 		return false;
 	return container_bits((struct catalog_span){plain.bytes + data + start, end - start}, bits);
@@ -523,5 +523,5 @@ uint32_t catalog_index_list_plain_window(const struct catalog_index_plain *list,
 	}
 	count = plain_windows(plain);
 	at = plain_find(plain, count, from);
-	return at < count ? catalog_index_little_u32(plain.bytes + 4 + 8 * at) : UINT32_MAX;
+	return at < count ? catalog_index_little_endian_u32(plain.bytes + 4 + 8 * at) : UINT32_MAX;
 }

@@ -1,6 +1,6 @@
 libsearch_a_SOURCES += \
 	%D%/list.c %D%/list.h \
-	%D%/little.h \
+	%D%/little_endian.h \
 	%D%/page.c %D%/page.h \
 	%D%/positions.c %D%/positions.h \
 	%D%/terms.c %D%/terms.h \

@@ -5,7 +5,7 @@
 #include <endian.h>
 #include <string.h>
 
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 
 #define SHORT CATALOG_INDEX_TERMS_SHORT
 
@@ -262,7 +262,7 @@ bool catalog_index_page_enter(struct catalog_span page, struct catalog_span targ
 	places = page.bytes + page.len;
 	while (low < high) {
 		size_t middle = low + (high - low) / 2;
-		size_t at = catalog_index_little_u16(places + 2 * middle);
+		size_t at = catalog_index_little_endian_u16(places + 2 * middle);
 		struct catalog_span entry = {page.bytes + at, page.len - at}, term;
 		uint32_t shared, len;
 

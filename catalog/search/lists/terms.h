@@ -5,7 +5,7 @@
  * so the forms of one word are neighbours and one look finds them all.  A stem has no list: it is a
  * term for each of its words (catalog/search/text/stemmed), which have lists.  The terms of filters
  * begin with byte 1, those by which compounds are found (catalog/search/query/compound) with byte
- * 2; these and wholes (catalog/search/index/whole) have no form, and plain lists.  docs/formats.md
+ * 2; these and wholes (catalog/search/index/verbatim) have no form, and plain lists.  docs/formats.md
  * describes the bytes.
  */
 #ifndef CATALOG_SEARCH_LISTS_TERMS_H

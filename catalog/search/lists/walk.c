@@ -5,7 +5,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 
 #define BLOCK CATALOG_INDEX_LIST_BLOCK
 
@@ -103,9 +103,9 @@ static bool seek_chunk(struct catalog_index_walk *walk, uint32_t slot)
 	walk->chunk = chunk;
 	walk->next = walk->chunk_blocks = 0;
 	if (chunk.len >= CATALOG_INDEX_WALK_HEADER) {
-		walk->chunk_blocks = catalog_index_little_u32(chunk.bytes) >> 8;
+		walk->chunk_blocks = catalog_index_little_endian_u32(chunk.bytes) >> 8;
 		walk->chunk_last_count = chunk.bytes[0];
-		walk->chunk_base = catalog_index_little_u32(chunk.bytes + 4);
+		walk->chunk_base = catalog_index_little_endian_u32(chunk.bytes + 4);
 	}
 	if (walk->chunk_blocks == 0 || walk->chunk_blocks > CATALOG_INDEX_LIST_CHUNK_BLOCKS ||
 	    walk->chunk_last_count == 0 || walk->chunk_last_count > BLOCK ||

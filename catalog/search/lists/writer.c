@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/search/lists/little.h"
+#include "catalog/search/lists/little_endian.h"
 #include "catalog/search/lists/page.h"
 
 #define PAGE            4096
@@ -81,7 +81,7 @@ static int put(struct catalog_index_writer *writer, uint32_t last, struct catalo
  * positions. */
 static uint32_t entry(const struct catalog_index_writer *writer, uint32_t i, size_t at)
 {
-	return catalog_index_little_u32(writer->directory + DIRECTORY * (size_t)i + at);
+	return catalog_index_little_endian_u32(writer->directory + DIRECTORY * (size_t)i + at);
 }
 
 /* Bytes of a chunk of the first blocks. */
@@ -121,8 +121,8 @@ static void forget(struct catalog_index_writer *writer, uint32_t blocks)
 	for (uint32_t i = 0; i < writer->blocks; i++) {
 		uint8_t *at = writer->directory + DIRECTORY * (size_t)i;
 
-		catalog_index_little_put_u32(at + 4, catalog_index_little_u32(at + 4) - body);
-		catalog_index_little_put_u32(at + 8, catalog_index_little_u32(at + 8) - positions);
+		catalog_index_little_endian_put_u32(at + 4, catalog_index_little_endian_u32(at + 4) - body);
+		catalog_index_little_endian_put_u32(at + 8, catalog_index_little_endian_u32(at + 8) - positions);
 	}
 	writer->body.len -= body;
 	memmove(writer->body.bytes, writer->body.bytes + body, writer->body.len);
@@ -140,8 +140,8 @@ static int put_chunk(struct catalog_index_writer *writer, uint32_t blocks, uint3
 	uint8_t header[HEADER];
 	int r;
 
-	catalog_index_little_put_u32(header, blocks << 8 | last_count);
-	catalog_index_little_put_u32(header + 4, writer->chunk_base);
+	catalog_index_little_endian_put_u32(header, blocks << 8 | last_count);
+	catalog_index_little_endian_put_u32(header + 4, writer->chunk_base);
 	scratch->len = 0;
 	if ((r = catalog_buffer_append(scratch, header, sizeof header)) != 0 ||
 	    (r = catalog_buffer_append(scratch, writer->directory, DIRECTORY * (size_t)blocks)) !=
@@ -178,9 +178,9 @@ static int pack_block(struct catalog_index_writer *writer)
 	for (size_t i = 0; i < block->count; i++)
 		writer->fields |= block->fields[i];
 	writer->base = block->slots[block->count - 1] + 1;
-	catalog_index_little_put_u32(at, writer->base - 1);
-	catalog_index_little_put_u32(at + 4, (uint32_t)writer->body.len);
-	catalog_index_little_put_u32(at + 8, (uint32_t)writer->positions.len);
+	catalog_index_little_endian_put_u32(at, writer->base - 1);
+	catalog_index_little_endian_put_u32(at + 4, (uint32_t)writer->body.len);
+	catalog_index_little_endian_put_u32(at + 8, (uint32_t)writer->positions.len);
 	writer->blocks++;
 	return 0;
 }
@@ -247,7 +247,7 @@ static int put_places(struct catalog_index_writer *writer)
 	uint8_t bytes[2 * CATALOG_INDEX_WRITER_PLACES + 1];
 
 	for (size_t i = 0; i < writer->place_count; i++)
-		catalog_index_little_put_u16(bytes + 2 * i, writer->places[i]);
+		catalog_index_little_endian_put_u16(bytes + 2 * i, writer->places[i]);
 	bytes[2 * writer->place_count] = (uint8_t)writer->place_count;
 	return catalog_buffer_append(&writer->entries, bytes, 2 * writer->place_count + 1);
 }

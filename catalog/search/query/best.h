@@ -16,7 +16,7 @@ struct catalog_index_hit {
 	bool is_foreign;  /* is in none of the asker's languages */
 	uint32_t segment; /* place in the state */
 	uint32_t slot;
-	uint32_t title; /* its number (catalog/search/index/whole); 0: not known */
+	uint32_t title; /* its number (catalog/search/index/verbatim); 0: not known */
 };
 
 struct catalog_index_best {

@@ -116,10 +116,10 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		}
 		given = search->from != NULL && was_given(search->from, segment, &hit);
 		if (search->doing == CATALOG_INDEX_SEARCH_NOTE_GIVEN) {
-			r = given ? catalog_index_like_add(&search->given, hit.title) : 0;
+			r = given ? catalog_index_same_title_add(&search->given, hit.title) : 0;
 			continue;
 		}
-		if (given || catalog_index_like_has(&search->given, hit.title))
+		if (given || catalog_index_same_title_has(&search->given, hit.title))
 			continue;
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);

@@ -8,7 +8,7 @@
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/query.h"
 #include "catalog/search/index/segment.h"
-#include "catalog/search/query/aside.h"
+#include "catalog/search/query/facet_filter.h"
 #include "catalog/search/query/index_query.h"
 #include "catalog/search/query/spell.h"
 #include "catalog/search/text/text.h"
@@ -62,7 +62,7 @@ int catalog_index_find(struct catalog_txn *txn, const struct catalog_query *quer
 
 	if (r != 0)
 		return r;
-	left = catalog_index_aside_of(query) & ~free_facets;
+	left = catalog_index_facet_filter_of(query) & ~free_facets;
 	for (int f = 0; r == 0 && f < CATALOG_INDEX_FACET_COUNTED; f++)
 		if ((left >> f & 1) != 0)
 			r = count_freely(txn, query, (enum catalog_index_facet)f, &found);

@@ -19,7 +19,7 @@
 #define CATALOG_INDEX_SUGGEST_MAX     20
 #define CATALOG_INDEX_ENOUGH          10 /* with all words: where there are fewer, some do */
 
-struct catalog_index_question;
+struct catalog_index_prepared;
 
 enum catalog_query_sort {
 	CATALOG_QUERY_RELEVANCE,   /* the best first, and of equals the newest entry */
@@ -67,9 +67,9 @@ struct catalog_query {
 	void *wants_arg;
 	bool (*is_over)(void *arg); /* asked now and then; NULL: never */
 	void *over_arg;
-	/* Lets words stand for more than they do (catalog/search/translate/widen); NULL: nothing
+	/* Lets words stand for more than they do (catalog/search/translate/expand); NULL: nothing
 	 * does.  What it returns, if not 0, is returned. */
-	int (*widen)(void *arg, struct catalog_index_question *question);
+	int (*widen)(void *arg, struct catalog_index_prepared *question);
 	void *widen_arg;
 	/* What scores less than this part of the best is left out.  Then total counts what is left,
 	 * CATALOG_INDEX_HITS_MAX at most.  0: nothing is. */

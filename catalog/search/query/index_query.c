@@ -41,7 +41,7 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 	search->question->query = search->query;
 	search->question->text = search->text;
 	search->question->state = &search->state;
-	r = catalog_index_question_open(search->question, search->from, ret_why);
+	r = catalog_index_prepared_open(search->question, search->from, ret_why);
 	if (r != 0)
 		return r;
 	search->found->did_you_mean = search->question->meant;
@@ -177,7 +177,7 @@ static int take_few(struct catalog_index_search *search, const struct catalog_in
 static int search_segment(struct catalog_index_search *search, uint32_t at)
 {
 	const struct catalog_index_segment *segment = &search->state.segments[at];
-	const struct catalog_index_list *lists = catalog_index_question_lists(search->question, at);
+	const struct catalog_index_list *lists = catalog_index_prepared_lists(search->question, at);
 	struct catalog_index_part own = {.at = at};
 	bool few;
 	int r = 0;
@@ -209,7 +209,7 @@ static int search_segment(struct catalog_index_search *search, uint32_t at)
 					      catalog_index_segment_window_slots(own.slots, w));
 		r = drop_unwanted(search, segment, w, bits);
 		if (r == 0 && search->aside.now != 0)
-			r = catalog_index_aside_window(search, &own, w, bits);
+			r = catalog_index_facet_filter_window(search, &own, w, bits);
 		if (r != 0)
 			return r;
 		if (!catalog_index_bits_are_none(bits) &&
@@ -275,7 +275,7 @@ static int run(struct catalog_index_search *search)
 	search->best.is_full = false;
 	search->met.len = 0;
 	search->found->total = search->all = 0;
-	catalog_index_aside_begin(search);
+	catalog_index_facet_filter_begin(search);
 	catalog_index_tally_reset(&search->tally, ~search->aside.settled);
 	catalog_index_match_free(search->match);
 	search->match = NULL;
@@ -313,7 +313,7 @@ static int explain(struct catalog_index_search *search, const struct catalog_ind
 {
 	const struct catalog_index_plan *plan = search->plan;
 	const struct catalog_index_list *lists =
-		catalog_index_question_lists(search->question, hit->segment);
+		catalog_index_prepared_lists(search->question, hit->segment);
 	float gives[CATALOG_INDEX_PLAN_LEAVES_MAX];
 	int r = catalog_index_match_explain(search->match, &search->state.segments[hit->segment],
 					    lists, hit->slot, gives);
@@ -458,7 +458,7 @@ static bool wants_more(struct catalog_index_search *search)
 	if (!search->query->lenient || search->from != NULL || search->found->partial ||
 	    (ranked ? search->good : search->found->total) >= enough)
 		return false;
-	catalog_index_aside_settle(&search->aside, ranked, enough);
+	catalog_index_facet_filter_settle(&search->aside, ranked, enough);
 	return true;
 }
 
@@ -494,7 +494,7 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 	if (r == 0)
 		r = answer(search);
 	if (r == 0 && search->best.titles != NULL)
-		r = catalog_index_like_count(catalog_buffer_span(&search->met), search->found);
+		r = catalog_index_same_title_count(catalog_buffer_span(&search->met), search->found);
 	return r;
 }
 
@@ -529,7 +529,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 		}
 		search.from = &cursor;
 	} else { /* what came since the first answer counts, too, where no filter is */
-		search.aside.facets = catalog_index_aside_of(query) &
+		search.aside.facets = catalog_index_facet_filter_of(query) &
 				      ~(UINT32_C(1) << CATALOG_INDEX_FACET_POLICY);
 	}
 	search.best.room =
@@ -551,7 +551,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 	r = search.best.hits == NULL || search.question == NULL ? -ENOMEM : find(&search, ret_why);
 	catalog_index_match_free(search.match);
 	if (search.question != NULL)
-		catalog_index_question_close(search.question);
+		catalog_index_prepared_close(search.question);
 	catalog_index_lender_give_back(search.lender, search.text);
 	catalog_index_segment_state_close(&search.state);
 	catalog_index_tally_close(&search.tally);
@@ -560,7 +560,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 	free(search.best.hits);
 	free(search.best.titles);
 	catalog_buffer_close(&search.met);
-	catalog_index_like_close(&search.given);
+	catalog_index_same_title_close(&search.given);
 	if (r != 0) {
 		catalog_index_found_close(&found);
 		return r;

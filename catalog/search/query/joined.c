@@ -42,7 +42,7 @@ static bool is_chinese(uint8_t first)
 }
 
 /* Whether a listing has a word as it was typed; of Chinese also in the other script. */
-static int is_there(const struct catalog_index_question *question, struct catalog_span word,
+static int is_there(const struct catalog_index_prepared *question, struct catalog_span word,
 		    bool *ret_is)
 {
 	struct catalog_index_list lists[CATALOG_INDEX_TERMS_FORMS];
@@ -75,7 +75,7 @@ static bool is_code(const uint8_t *bytes, size_t len)
 }
 
 /* Join the words of a node and its neighbours, one after the other. */
-static int join(struct catalog_index_question *question, uint16_t first, bool *changed)
+static int join(struct catalog_index_prepared *question, uint16_t first, bool *changed)
 {
 	struct catalog_index_plan *plan = &question->plan;
 	struct catalog_index_leaf *leaves[MOST];
@@ -108,7 +108,7 @@ static int join(struct catalog_index_question *question, uint16_t first, bool *c
 	return r;
 }
 
-int catalog_index_joined_add(struct catalog_index_question *question, bool *ret_changed)
+int catalog_index_joined_add(struct catalog_index_prepared *question, bool *ret_changed)
 {
 	const struct catalog_index_plan *plan = &question->plan;
 	int r = 0;
@@ -130,7 +130,7 @@ static bool is_between(const struct catalog_index_term *word, size_t at)
 /* Where a word can be divided so that listings have both parts as words, the nearest to its middle
  * first.  Of one that is nowhere the parts may be shorter, and several ways are kept, as only a
  * search tells which stand together: "danang" is Da Nang, though "dan" and "ang" are words. */
-static int find_parts(const struct catalog_index_question *question,
+static int find_parts(const struct catalog_index_prepared *question,
 		      const struct catalog_index_term *word, uint64_t found, size_t ret_ats[WAYS],
 		      size_t *ret_count)
 {
@@ -174,7 +174,7 @@ static bool may_be_two(const struct catalog_index_term *word, uint64_t found)
 
 /* Let a word be met by two: one after the other, but for Chinese, where others may stand between:
  * 營養午餐. */
-static int divide(struct catalog_index_question *question, uint16_t node, size_t at)
+static int divide(struct catalog_index_prepared *question, uint16_t node, size_t at)
 {
 	struct catalog_index_plan *plan = &question->plan;
 	struct catalog_index_term word = plan->terms[plan->leaves[plan->nodes[node].leaf].first];
@@ -190,7 +190,7 @@ static int divide(struct catalog_index_question *question, uint16_t node, size_t
 	return r;
 }
 
-int catalog_index_joined_divide(struct catalog_index_question *question, bool *ret_changed)
+int catalog_index_joined_divide(struct catalog_index_prepared *question, bool *ret_changed)
 {
 	struct catalog_index_plan *plan = &question->plan;
 	int r = 0;

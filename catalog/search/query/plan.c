@@ -7,9 +7,9 @@
 #include "catalog/search/text/detect.h"
 #include "catalog/search/query/filter.h"
 #include "catalog/search/query/relax.h"
-#include "catalog/search/query/typed.h"
+#include "catalog/search/query/user_terms.h"
 #include "catalog/search/index/value.h"
-#include "catalog/search/index/whole.h"
+#include "catalog/search/index/verbatim.h"
 
 #define NONE CATALOG_INDEX_PLAN_NONE
 
@@ -29,35 +29,35 @@ int catalog_index_plan_add_term_of(struct catalog_index_plan *plan, struct catal
 	int r;
 
 	if (leaf->first + leaf->count != plan->term_count) {
-		if ((r = catalog_index_maker_room(plan, leaf->count)) != 0)
+		if ((r = catalog_index_plan_builder_room(plan, leaf->count)) != 0)
 			return r;
 		memcpy(&plan->terms[plan->term_count], &plan->terms[leaf->first],
 		       leaf->count * sizeof *plan->terms);
 		leaf->first = plan->term_count;
 		plan->term_count += leaf->count;
 	}
-	r = catalog_index_maker_term(plan, leaf, word, &term);
+	r = catalog_index_plan_builder_term(plan, leaf, word, &term);
 	if (r != 0)
 		return r;
 	for (size_t i = 0; i < CATALOG_INDEX_TERMS_FORMS; i++)
-		catalog_index_maker_allow(term, i, weight, languages);
+		catalog_index_plan_builder_allow(term, i, weight, languages);
 	return 0;
 }
 
 int catalog_index_plan_add_title(struct catalog_index_plan *plan, struct catalog_span term,
 				 const char *question)
 {
-	struct catalog_index_maker maker = {.plan = plan};
+	struct catalog_index_plan_builder maker = {.plan = plan};
 	struct catalog_index_leaf *leaf;
 	struct catalog_index_term *word;
 	uint16_t node, last = plan->nodes[plan->root].child;
-	int r = catalog_index_maker_leaf(&maker, CATALOG_INDEX_LEAF_WORD, &node, &leaf);
+	int r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_WORD, &node, &leaf);
 
 	if (r == 0)
-		r = catalog_index_maker_term(plan, leaf, term, &word);
+		r = catalog_index_plan_builder_term(plan, leaf, term, &word);
 	if (r != 0)
 		return r;
-	catalog_index_maker_allow(word, CATALOG_INDEX_TERMS_FORMS - 1, 1.0f,
+	catalog_index_plan_builder_allow(word, CATALOG_INDEX_TERMS_FORMS - 1, 1.0f,
 				  CATALOG_INDEX_PLAN_ANYWHERE); /* a part */
 	leaf->scored = leaf->title = leaf->quoted = true;
 	leaf->text = question;
@@ -71,11 +71,11 @@ int catalog_index_plan_add_title(struct catalog_index_plan *plan, struct catalog
 
 /* --- leaves ------------------------------------------------------------------------------ */
 
-static int take_value(struct catalog_index_maker *maker, enum catalog_index_facet facet,
+static int take_value(struct catalog_index_plan_builder *maker, enum catalog_index_facet facet,
 		      const char *text, size_t len, uint16_t *ret_node)
 {
 	struct catalog_index_leaf *leaf;
-	int r = catalog_index_maker_leaf(maker, CATALOG_INDEX_LEAF_VALUE, ret_node, &leaf);
+	int r = catalog_index_plan_builder_leaf(maker, CATALOG_INDEX_LEAF_VALUE, ret_node, &leaf);
 
 	if (r != 0)
 		return r;
@@ -90,7 +90,7 @@ static int take_value(struct catalog_index_maker *maker, enum catalog_index_face
 }
 
 /* The lines (catalog/vocabulary/use) that answer a question as is wanted. */
-static int take_usage(struct catalog_index_maker *maker, const struct catalog_query *query,
+static int take_usage(struct catalog_index_plan_builder *maker, const struct catalog_query *query,
 		      uint16_t *ret_node)
 {
 	struct catalog_odrl_question question;
@@ -108,13 +108,13 @@ static int take_usage(struct catalog_index_maker *maker, const struct catalog_qu
 			     "\"research in KE\"";
 		return -EINVAL;
 	}
-	r = catalog_index_maker_leaf(maker, CATALOG_INDEX_LEAF_VALUE, &node, &leaf);
+	r = catalog_index_plan_builder_leaf(maker, CATALOG_INDEX_LEAF_VALUE, &node, &leaf);
 	if (r != 0)
 		return r;
 	leaf->facet = CATALOG_INDEX_FACET_POLICY;
 	*ret_node = node;
 	if (unknown) { /* also those without a line: all but those that are answered */
-		r = catalog_index_maker_node(maker, CATALOG_INDEX_NODE_NOT, ret_node);
+		r = catalog_index_plan_builder_node(maker, CATALOG_INDEX_NODE_NOT, ret_node);
 		if (r == 0)
 			maker->plan->nodes[*ret_node].child = node;
 	}
@@ -139,11 +139,11 @@ static int take_usage(struct catalog_index_maker *maker, const struct catalog_qu
 	return r;
 }
 
-static int take_range(struct catalog_index_maker *maker, enum catalog_index_leaf_kind kind,
+static int take_range(struct catalog_index_plan_builder *maker, enum catalog_index_leaf_kind kind,
 		      int64_t from, int64_t to, uint16_t *ret_node)
 {
 	struct catalog_index_leaf *leaf;
-	int r = catalog_index_maker_leaf(maker, kind, ret_node, &leaf);
+	int r = catalog_index_plan_builder_leaf(maker, kind, ret_node, &leaf);
 
 	if (r == 0) {
 		leaf->from = from;
@@ -154,9 +154,9 @@ static int take_range(struct catalog_index_maker *maker, enum catalog_index_leaf
 
 /* --- the tree ---------------------------------------------------------------------------- */
 
-static int take(struct catalog_index_maker *maker, uint16_t at, uint16_t *ret_node);
+static int take(struct catalog_index_plan_builder *maker, uint16_t at, uint16_t *ret_node);
 
-static int take_children(struct catalog_index_maker *maker, const struct catalog_query_node *from,
+static int take_children(struct catalog_index_plan_builder *maker, const struct catalog_query_node *from,
 			 enum catalog_index_node_kind kind, uint16_t *ret_node)
 {
 	uint16_t first = NONE, last = NONE;
@@ -172,36 +172,36 @@ static int take_children(struct catalog_index_maker *maker, const struct catalog
 		/* Words that must all be there stand side by side, however they came. */
 		if (kind == CATALOG_INDEX_NODE_AND &&
 		    maker->plan->nodes[node].kind == CATALOG_INDEX_NODE_AND) {
-			catalog_index_maker_append(maker, &first, &last,
+			catalog_index_plan_builder_append(maker, &first, &last,
 						   maker->plan->nodes[node].child);
 			while (maker->plan->nodes[last].next != NONE)
 				last = maker->plan->nodes[last].next;
 			continue;
 		}
-		catalog_index_maker_append(maker, &first, &last, node);
+		catalog_index_plan_builder_append(maker, &first, &last, node);
 	}
 	if (r != 0)
 		return r;
 	*ret_node = first;
 	if (first == NONE || (first == last && kind != CATALOG_INDEX_NODE_NOT))
 		return 0;
-	r = catalog_index_maker_node(maker, kind, ret_node);
+	r = catalog_index_plan_builder_node(maker, kind, ret_node);
 	if (r == 0)
 		maker->plan->nodes[*ret_node].child = first;
 	return r;
 }
 
-static int take(struct catalog_index_maker *maker, uint16_t at, uint16_t *ret_node)
+static int take(struct catalog_index_plan_builder *maker, uint16_t at, uint16_t *ret_node)
 {
 	const struct catalog_query_node *from = &maker->tree->nodes[at];
 
 	*ret_node = NONE;
 	switch (from->kind) {
 	case CATALOG_QUERY_ALL:
-		return catalog_index_maker_node(maker, CATALOG_INDEX_NODE_ALL, ret_node);
-	case CATALOG_QUERY_TEXT: return catalog_index_typed_text(maker, from, ret_node);
-	case CATALOG_QUERY_PHRASE: return catalog_index_typed_phrase(maker, from, ret_node);
-	case CATALOG_QUERY_PREFIX: return catalog_index_typed_prefix(maker, from, ret_node);
+		return catalog_index_plan_builder_node(maker, CATALOG_INDEX_NODE_ALL, ret_node);
+	case CATALOG_QUERY_TEXT: return catalog_index_user_terms_text(maker, from, ret_node);
+	case CATALOG_QUERY_PHRASE: return catalog_index_user_terms_phrase(maker, from, ret_node);
+	case CATALOG_QUERY_PREFIX: return catalog_index_user_terms_prefix(maker, from, ret_node);
 	case CATALOG_QUERY_VALUE:
 		return take_value(maker, from->facet, from->text, from->len, ret_node);
 	case CATALOG_QUERY_ISSUED:
@@ -226,27 +226,27 @@ static int take(struct catalog_index_maker *maker, uint16_t at, uint16_t *ret_no
 }
 
 /* A title, by its number. */
-static int take_title(struct catalog_index_maker *maker, uint32_t title, uint16_t *ret_node)
+static int take_title(struct catalog_index_plan_builder *maker, uint32_t title, uint16_t *ret_node)
 {
-	uint8_t term[CATALOG_INDEX_WHOLE_TITLE_BYTES];
+	uint8_t term[CATALOG_INDEX_VERBATIM_TITLE_BYTES];
 	struct catalog_index_leaf *leaf;
 	struct catalog_index_term *word;
-	int r = catalog_index_maker_leaf(maker, CATALOG_INDEX_LEAF_WORD, ret_node, &leaf);
+	int r = catalog_index_plan_builder_leaf(maker, CATALOG_INDEX_LEAF_WORD, ret_node, &leaf);
 
 	if (r != 0)
 		return r;
 	leaf->quoted = true;
-	catalog_index_whole_title_term(title, term);
-	r = catalog_index_maker_term(maker->plan, leaf, (struct catalog_span){term, sizeof term},
+	catalog_index_verbatim_title_term(title, term);
+	r = catalog_index_plan_builder_term(maker->plan, leaf, (struct catalog_span){term, sizeof term},
 				     &word);
 	if (r == 0)
-		catalog_index_maker_allow(word, CATALOG_INDEX_TERMS_FORMS - 1, 1.0f,
+		catalog_index_plan_builder_allow(word, CATALOG_INDEX_TERMS_FORMS - 1, 1.0f,
 					  CATALOG_INDEX_PLAN_ANYWHERE);
 	return r;
 }
 
 /* What the query asks for besides its text. */
-static int take_filters(struct catalog_index_maker *maker, const struct catalog_query *query,
+static int take_filters(struct catalog_index_plan_builder *maker, const struct catalog_query *query,
 			uint16_t *first, uint16_t *last)
 {
 	const char *values[CATALOG_INDEX_FACET_COUNTED];
@@ -269,40 +269,40 @@ static int take_filters(struct catalog_index_maker *maker, const struct catalog_
 		if (r != 0)
 			return r;
 		maker->plan->nodes[node].filter = (uint8_t)(1 + f);
-		catalog_index_maker_append(maker, first, last, node);
+		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	if (query->usage != NULL) {
 		if ((r = take_usage(maker, query, &node)) != 0)
 			return r;
-		catalog_index_maker_append(maker, first, last, node);
+		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	if (query->title != 0) {
 		r = take_title(maker, query->title, &node);
 		if (r != 0)
 			return r;
-		catalog_index_maker_append(maker, first, last, node);
+		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	if (query->since > 0) {
 		r = take_range(maker, CATALOG_INDEX_LEAF_MODIFIED, query->since, INT64_MAX, &node);
 		if (r != 0)
 			return r;
-		catalog_index_maker_append(maker, first, last, node);
+		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	if (query->time_from != 0 || query->time_to != 0) {
 		r = take_range(maker, CATALOG_INDEX_LEAF_TIME, query->time_from, query->time_to,
 			       &node);
 		if (r != 0)
 			return r;
-		catalog_index_maker_append(maker, first, last, node);
+		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	if (query->box != CATALOG_QUERY_BOX_NONE) {
-		r = catalog_index_maker_leaf(maker, CATALOG_INDEX_LEAF_BBOX, &node, &leaf);
+		r = catalog_index_plan_builder_leaf(maker, CATALOG_INDEX_LEAF_BBOX, &node, &leaf);
 		if (r != 0)
 			return r;
 		for (size_t i = 0; i < 4; i++)
 			leaf->bbox[i] = (float)query->bbox[i];
 		leaf->within = query->box == CATALOG_QUERY_BOX_WITHIN;
-		catalog_index_maker_append(maker, first, last, node);
+		catalog_index_plan_builder_append(maker, first, last, node);
 	}
 	return 0;
 }
@@ -312,7 +312,7 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 			    struct catalog_index_plan *plan, const char **ret_why)
 {
 	struct catalog_query_tree tree;
-	struct catalog_index_maker maker = {.txn = txn,
+	struct catalog_index_plan_builder maker = {.txn = txn,
 					    .state = state,
 					    .text = text,
 					    .languages = languages,
@@ -332,13 +332,13 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 		query->languages | catalog_index_detect_language((struct catalog_span){
 					   (const uint8_t *)query->text, strlen(query->text)});
 	plan->own = query->languages != 0 && query->widen == NULL ? plan->asked : 0;
-	r = catalog_index_maker_room(plan, 1); /* a leaf without words points at the first, too */
+	r = catalog_index_plan_builder_room(plan, 1); /* a leaf without words points at the first, too */
 	if (r == 0)
 		r = catalog_query_parse(query->text, strlen(query->text), &tree, &maker.why);
 	if (r == 0)
 		r = take(&maker, tree.root, &node);
 	if (r == 0 && node == NONE)
-		r = catalog_index_maker_node(&maker, CATALOG_INDEX_NODE_ALL, &node);
+		r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_ALL, &node);
 	if (r == 0) {
 		/* The filters join the words that must all be there. */
 		if (plan->nodes[node].kind == CATALOG_INDEX_NODE_AND) {
@@ -351,7 +351,7 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 		r = take_filters(&maker, query, &first, &last);
 	}
 	if (r == 0) {
-		r = catalog_index_maker_node(&maker, CATALOG_INDEX_NODE_AND, &plan->root);
+		r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_AND, &plan->root);
 		if (r == 0)
 			plan->nodes[plan->root].child = first;
 	}
@@ -419,16 +419,16 @@ int catalog_index_plan_add_parts(struct catalog_index_plan *plan, struct catalog
 	const struct catalog_index_leaf *whole = &plan->leaves[plan->nodes[node].leaf];
 	const struct catalog_query_node from = {
 		.field = CATALOG_INDEX_FIELD_COUNT, .text = whole->text, .len = whole->text_len};
-	struct catalog_index_maker maker = {
+	struct catalog_index_plan_builder maker = {
 		.text = text, .plan = plan, .from = &from, .first = NONE, .last = NONE};
 	size_t leaf = plan->leaf_count, term = plan->term_count;
 	uint16_t both, itself;
-	int r = catalog_index_typed_words(&maker, first, languages);
+	int r = catalog_index_user_terms_words(&maker, first, languages);
 
 	if (r == 0)
-		r = catalog_index_typed_words(&maker, second, languages);
-	if (r != 0 || (r = catalog_index_maker_node(&maker, CATALOG_INDEX_NODE_AND, &both)) != 0 ||
-	    (r = catalog_index_maker_node(&maker, CATALOG_INDEX_NODE_LEAF, &itself)) != 0)
+		r = catalog_index_user_terms_words(&maker, second, languages);
+	if (r != 0 || (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_AND, &both)) != 0 ||
+	    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_LEAF, &itself)) != 0)
 		return r;
 	for (; leaf < plan->leaf_count; leaf++)
 		plan->leaves[leaf].divided = true;
@@ -442,16 +442,16 @@ int catalog_index_plan_add_parts(struct catalog_index_plan *plan, struct catalog
 
 int catalog_index_plan_add_apart(struct catalog_index_plan *plan, uint16_t node, size_t at)
 {
-	struct catalog_index_maker maker = {.plan = plan};
+	struct catalog_index_plan_builder maker = {.plan = plan};
 	const struct catalog_index_leaf *whole = &plan->leaves[plan->nodes[node].leaf];
 	struct catalog_index_term word = plan->terms[whole->first];
 	struct catalog_index_leaf *phrase;
 	uint16_t itself, apart;
-	int r = catalog_index_maker_room(plan, 2);
+	int r = catalog_index_plan_builder_room(plan, 2);
 
 	if (r != 0 ||
-	    (r = catalog_index_maker_node(&maker, CATALOG_INDEX_NODE_LEAF, &itself)) != 0 ||
-	    (r = catalog_index_maker_leaf(&maker, CATALOG_INDEX_LEAF_PHRASE, &apart, &phrase)) != 0)
+	    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_LEAF, &itself)) != 0 ||
+	    (r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_PHRASE, &apart, &phrase)) != 0)
 		return r;
 	phrase->scored = true;
 	phrase->fields = whole->fields;

@@ -127,7 +127,7 @@ void catalog_index_plan_close(struct catalog_index_plan *plan);
 void catalog_index_plan_take_small(struct catalog_index_plan *plan,
 				   const struct catalog_query *query);
 
-/* Let listings count most that have the term of a whole title (catalog/search/index/whole).  The leaf is
+/* Let listings count most that have the term of a whole title (catalog/search/index/verbatim).  The leaf is
  * the last.  Returns 0, -E2BIG, -ENOMEM. */
 int catalog_index_plan_add_title(struct catalog_index_plan *plan, struct catalog_span term,
 				 const char *question);

@@ -9,12 +9,12 @@
 #include <stdint.h>
 
 #include "catalog/search/query/index.h"
-#include "catalog/search/query/aside.h"
+#include "catalog/search/query/facet_filter.h"
 #include "catalog/search/query/best.h"
 #include "catalog/search/query/cursor.h"
-#include "catalog/search/query/like.h"
+#include "catalog/search/query/same_title.h"
 #include "catalog/search/query/match.h"
-#include "catalog/search/query/question.h"
+#include "catalog/search/query/prepared.h"
 #include "catalog/search/query/tally.h"
 
 /* What of a segment is looked at. */
@@ -30,7 +30,7 @@ struct catalog_index_search {
 	struct catalog_index_lender *lender;
 	struct catalog_index_text *text;
 	struct catalog_index_state state;
-	struct catalog_index_question *question;
+	struct catalog_index_prepared *question;
 	struct catalog_index_plan *plan; /* the question's */
 	struct catalog_index_match *match;
 	struct catalog_index_cursor *from; /* NULL: the first answer */
@@ -41,7 +41,7 @@ struct catalog_index_search {
 	uint64_t good; /* that have all words, and not thinly */
 	struct catalog_index_best best;
 	struct catalog_index_tally tally;
-	struct catalog_index_aside aside;
+	struct catalog_index_facet_filter aside;
 	struct catalog_cursor *columns; /* of documents, for who looks at one after the other */
 	uint64_t all;                   /* that match, those with some of the words included */
 	/* What a run through all segments is for. */
@@ -49,8 +49,9 @@ struct catalog_index_search {
 		CATALOG_INDEX_SEARCH_RANK,
 		CATALOG_INDEX_SEARCH_NOTE_GIVEN,
 	} doing;
-	struct catalog_index_like given; /* titles that answers before gave, if they are gathered */
-	struct catalog_buffer met;       /* then also the title of each that matches, as uint32_t */
+	struct catalog_index_same_title
+		given;             /* titles that answers before gave, if they are gathered */
+	struct catalog_buffer met; /* then also the title of each that matches, as uint32_t */
 	struct catalog_found *found;
 };
 

@@ -1,6 +1,6 @@
 /* catalog/search/query/substitute.h - substitutes posting lists when a segment has none for a term
  * of the plan. A stem uses the lists of its words (catalog/search/text/stemmed.h). A verbatim term
- * (catalog/search/index/whole.h) uses its plain list with an impact.
+ * (catalog/search/index/verbatim.h) uses its plain list with an impact.
  */
 #ifndef CATALOG_SEARCH_QUERY_SUBSTITUTE_H
 #define CATALOG_SEARCH_QUERY_SUBSTITUTE_H

@@ -9,7 +9,7 @@
 #include <unicode/unorm2.h>
 
 #include "catalog/search/text/divide.h"
-#include "catalog/search/text/known.h"
+#include "catalog/search/text/word_cache.h"
 #include "catalog/search/text/run.h"
 #include "catalog/search/text/stem.h"
 #include "catalog/search/text/text.h"
@@ -44,7 +44,7 @@ struct catalog_index_text {
 	struct catalog_index_stem *stem;
 	UChar *run;            /* UNITS_MAX units each */
 	UChar *folded, *spare; /* likewise */
-	struct catalog_index_known *known;
+	struct catalog_index_word_cache *known;
 	struct catalog_licence_memory licences;
 	struct catalog_theme_memory themes;
 	struct forms forms;

@@ -16,7 +16,7 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/search/text/letter.h"
 #include "catalog/search/text/text.h"
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 
 #define DETECT_BYTES 600
 #define WORDS_LEAST  2
@@ -328,13 +328,13 @@ static const char *by_words(const unsigned counts[COUNT])
 static size_t count_plain(const uint8_t *bytes, size_t i, size_t len, unsigned counts[COUNT],
 			  unsigned *latin)
 {
-	while (len - i > CATALOG_PLAIN_BYTES) {
-		catalog_plain_sixteen held = catalog_plain_load(bytes + i);
+	while (len - i > CATALOG_SCAN_BYTES) {
+		catalog_scan_sixteen held = catalog_scan_load(bytes + i);
 		uint64_t eight;
 		size_t own;
 
-		own = catalog_plain_first((catalog_plain_sixteen)((held | 0x20) - 'a' >= 26));
-		if (bytes[i + own] >= 0x80 || own == CATALOG_PLAIN_BYTES)
+		own = catalog_scan_first((catalog_scan_sixteen)((held | 0x20) - 'a' >= 26));
+		if (bytes[i + own] >= 0x80 || own == CATALOG_SCAN_BYTES)
 			break;
 		memcpy(&eight, bytes + i, sizeof eight);
 		if (own > 0 && own < WORD_BYTES)

@@ -12,8 +12,8 @@
 /* The language of a text, as two letters; NULL if it is not plain. */
 const char *catalog_index_detect_tag(struct catalog_span bytes);
 
-/* The language of a text whose tag is missing, as a set of catalog/index_text with one member; 0 if
- * it is not plain. */
+/* The language of a text whose tag is missing, as a set of catalog/search/text/text.h with one
+ * member; 0 if it is not plain. */
 uint32_t catalog_index_detect_language(struct catalog_span bytes);
 
 /* Whether a folded word is one of the small words that say little by themselves, of a language of

@@ -13,7 +13,7 @@
 
 #include "catalog/search/text/letter.h"
 #include "catalog/search/text/run.h"
-#include "catalog/vocabulary/recent.h"
+#include "catalog/vocabulary/memo.h"
 
 #define KANA_FIRST 0x3041
 #define KANA_END   0x3100
@@ -25,8 +25,8 @@ struct catalog_index_divide {
 	uint16_t usual[CATALOG_INDEX_LETTER_CHINESE]; /* see catalog_index_letter_fill() */
 	/* Names of offices and of columns come over and over.  Of each short run, a bit for the
 	 * last unit of each word. */
-	struct catalog_recent recent;
-	uint64_t ends[CATALOG_RECENT_COUNT];
+	struct catalog_memo recent;
+	uint64_t ends[CATALOG_MEMO_COUNT];
 	bool is_short; /* the one at hand */
 	uint64_t left; /* of its ends */
 };
@@ -86,8 +86,8 @@ int catalog_index_divide_begin(struct catalog_index_divide *divide, const uint16
 	divide->is_short = count > 0 && count <= SHORT_MAX;
 	if (!divide->is_short)
 		return give_to_icu(divide, units, count);
-	if (!catalog_recent_find(&divide->recent, (const char *)units,
-				 (size_t)count * sizeof *units, &number))
+	if (!catalog_memo_find(&divide->recent, (const char *)units, (size_t)count * sizeof *units,
+			       &number))
 		divide->ends[number] = 0;
 	if (divide->ends[number] == 0 && (r = give_to_icu(divide, units, count)) == 0)
 		for (int32_t end; (end = ubrk_next(divide->breaker)) != UBRK_DONE;)

@@ -141,11 +141,11 @@ static int find_stem(struct catalog_index_text *text, size_t language, struct ca
 		     struct catalog_span written, struct catalog_span word,
 		     char ret_stem[WORD_BYTES], size_t *ret_len)
 {
-	struct catalog_index_known_key key;
-	bool is_kept = text->only == SEVERAL && catalog_index_known_write(bytes, &key);
+	struct catalog_index_word_cache_key key;
+	bool is_kept = text->only == SEVERAL && catalog_index_word_cache_write(bytes, &key);
 	uint8_t number = (uint8_t)(1 + language);
-	const struct catalog_index_known_word *known =
-		is_kept ? catalog_index_known_find(text->known, number, &key) : NULL;
+	const struct catalog_index_word_cache_word *known =
+		is_kept ? catalog_index_word_cache_find(text->known, number, &key) : NULL;
 	int r;
 
 	if (known != NULL) {
@@ -155,20 +155,20 @@ static int find_stem(struct catalog_index_text *text, size_t language, struct ca
 	}
 	r = catalog_index_stem_find(text->stem, language, written, word, ret_stem, ret_len);
 	if (r == 0 && is_kept)
-		(void)catalog_index_known_keep(text->known, number, &key, word,
-					       span_of(ret_stem, *ret_len));
+		(void)catalog_index_word_cache_keep(text->known, number, &key, word,
+						    span_of(ret_stem, *ret_len));
 	return r;
 }
 
 /* Have the known stems of a word in all languages fetched together. */
 static void expect_stems(struct catalog_index_text *text, struct catalog_span bytes)
 {
-	struct catalog_index_known_key key;
+	struct catalog_index_word_cache_key key;
 
-	for (uint32_t left = catalog_index_known_write(bytes, &key) ? text->set : 0; left != 0;
+	for (uint32_t left = catalog_index_word_cache_write(bytes, &key) ? text->set : 0; left != 0;
 	     left &= left - 1)
-		(void)catalog_index_known_expect(text->known, (uint8_t)(1 + __builtin_ctz(left)),
-						 &key);
+		(void)catalog_index_word_cache_expect(text->known,
+						      (uint8_t)(1 + __builtin_ctz(left)), &key);
 }
 
 /* Fold a word as it was written, and find its stems in all languages of the set.  Its length is 0
@@ -219,7 +219,7 @@ static int make_forms(struct catalog_index_text *text, struct catalog_span bytes
 }
 
 /* Give a word that is known, with its stem, and the marks that go with them. */
-static int give_known(struct catalog_index_text *text, struct catalog_index_known_word *known)
+static int give_known(struct catalog_index_text *text, struct catalog_index_word_cache_word *known)
 {
 	int r;
 
@@ -228,7 +228,7 @@ static int give_known(struct catalog_index_text *text, struct catalog_index_know
 		known->marks[0] = known->marks[1] = 0;
 	}
 	text->mark = &known->marks[0];
-	r = give(text, catalog_index_known_made(text->known, known),
+	r = give(text, catalog_index_word_cache_made(text->known, known),
 		 known->stem_len == 0 ? text->set : 0);
 	text->mark = &known->marks[1];
 	if (r == 0 && known->stem_len > 0)
@@ -240,11 +240,11 @@ static int give_known(struct catalog_index_text *text, struct catalog_index_know
 /* Give the forms of a word; in ASCII its letters are small.  key is NULL if it is too long for one.
  */
 static int give_word(struct catalog_index_text *text, struct catalog_span bytes, bool ascii,
-		     const struct catalog_index_known_key *key)
+		     const struct catalog_index_word_cache_key *key)
 {
 	bool may_be_known = key != NULL && text->only != SEVERAL;
-	struct catalog_index_known_word *known =
-		may_be_known ? catalog_index_known_find(text->known, text->only, key) : NULL;
+	struct catalog_index_word_cache_word *known =
+		may_be_known ? catalog_index_word_cache_find(text->known, text->only, key) : NULL;
 	const struct forms *forms = &text->forms;
 	int r;
 
@@ -254,7 +254,7 @@ static int give_word(struct catalog_index_text *text, struct catalog_span bytes,
 	if (r != 0 || forms->len == 0)
 		return r;
 	if (may_be_known)
-		known = catalog_index_known_keep(
+		known = catalog_index_word_cache_keep(
 			text->known, text->only, key, span_of(forms->word, forms->len),
 			span_of(forms->stems[0].bytes, forms->count > 0 ? forms->stems[0].len : 0));
 	return known != NULL ? give_known(text, known) : give_forms(text, forms);
@@ -262,9 +262,10 @@ static int give_word(struct catalog_index_text *text, struct catalog_span bytes,
 
 static int give_other(struct catalog_index_text *text, struct catalog_span bytes)
 {
-	struct catalog_index_known_key key;
+	struct catalog_index_word_cache_key key;
 
-	return give_word(text, bytes, false, catalog_index_known_write(bytes, &key) ? &key : NULL);
+	return give_word(text, bytes, false,
+			 catalog_index_word_cache_write(bytes, &key) ? &key : NULL);
 }
 
 /* A word of ASCII that is too long for a key. */
@@ -366,7 +367,7 @@ static int divide(struct catalog_index_text *text, struct catalog_span bytes)
 /* --- runs --------------------------------------------------------------------------------- */
 
 int catalog_index_forms_give(struct catalog_index_text *text, const struct catalog_index_run *run,
-			     const struct catalog_index_known_key *key)
+			     const struct catalog_index_word_cache_key *key)
 {
 	int r;
 
@@ -395,7 +396,7 @@ static bool fold_ascii(struct catalog_span bytes, struct catalog_buffer *folded)
 			     : CATALOG_INDEX_TEXT_FOLD_BYTES_MAX;
 	uint8_t *to = folded->bytes + folded->len;
 
-	if (catalog_plain_ascii(bytes.bytes, bytes.len) < bytes.len)
+	if (catalog_scan_ascii(bytes.bytes, bytes.len) < bytes.len)
 		return false;
 	for (size_t i = 0; i < len; i++)
 		to[i] = (uint8_t)(bytes.bytes[i] |

@@ -11,7 +11,7 @@
 /* Give the words of a run.  key is the run in small letters if it is ASCII and short enough for
  * one, else NULL. */
 int catalog_index_forms_give(struct catalog_index_text *text, const struct catalog_index_run *run,
-			     const struct catalog_index_known_key *key);
+			     const struct catalog_index_word_cache_key *key);
 
 /* As catalog_index_text_fold(). */
 int catalog_index_forms_fold(struct catalog_index_text *text, struct catalog_span bytes,

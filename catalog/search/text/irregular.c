@@ -3,7 +3,7 @@
 #include <stdbool.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/wordlist.h"
 
 #define WORD_BYTES_MAX 40
@@ -32,7 +32,7 @@ static uint32_t tail_of(const char *end)
 static bool is_of(const struct catalog_wordlist_entry *entry, const char *language)
 {
 	return strchr(entry->concept, language[0]) != NULL && /* rules out most at little cost */
-	       catalog_among_words(language, entry->concept);
+	       catalog_one_of_words(language, entry->concept);
 }
 
 static void set_bit(uint64_t *bits, uint32_t number)

@@ -5,7 +5,7 @@ libsearch_a_SOURCES += \
 	%D%/divide.c %D%/divide.h \
 	%D%/forms.c %D%/forms.h \
 	%D%/irregular.c %D%/irregular.h \
-	%D%/known.c %D%/known.h \
+	%D%/word_cache.c %D%/word_cache.h \
 	%D%/letter.c %D%/letter.h \
 	%D%/run.c %D%/run.h \
 	%D%/stem.c %D%/stem.h \

@@ -86,7 +86,7 @@ static size_t find_end(struct catalog_span text, size_t start, struct catalog_in
 	size_t stop = text.len - start < most ? text.len : start + most;
 
 	*run = (struct catalog_index_run){.ascii = true};
-	if (stop - start >= CATALOG_PLAIN_BYTES) /* most are no more than that */
+	if (stop - start >= CATALOG_SCAN_BYTES) /* most are no more than that */
 		end += catalog_index_run_plain(text.bytes + start);
 	while (end < stop && plain[text.bytes[end]])
 		end++;

@@ -6,7 +6,7 @@
 #include <stddef.h>
 
 #include "catalog/base/buffer.h"
-#include "catalog/base/plain.h"
+#include "catalog/base/scan.h"
 
 #define CATALOG_INDEX_RUN_BYTES_MAX 4096 /* a longer run is divided here, whatever its words */
 
@@ -22,10 +22,10 @@ struct catalog_index_run {
 /* How many of sixteen bytes are letters and digits of ASCII, from the first on. */
 static inline size_t catalog_index_run_plain(const uint8_t *bytes)
 {
-	catalog_plain_sixteen held = catalog_plain_load(bytes);
+	catalog_scan_sixteen held = catalog_scan_load(bytes);
 
-	return catalog_plain_first(
-		(catalog_plain_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
+	return catalog_scan_first(
+		(catalog_scan_sixteen)(((held | 0x20) - 'a' >= 26) & (held - '0' >= 10)));
 }
 
 /* Find the run that begins at `at` or follows; it is empty if there is none.  Returns where it
@@ -38,11 +38,11 @@ size_t catalog_index_run_find(struct catalog_span text, size_t at,
 static inline bool catalog_index_run_next(struct catalog_span text, size_t *at,
 					  struct catalog_index_run *ret_run)
 {
-	while (text.len - *at > CATALOG_PLAIN_BYTES) {
+	while (text.len - *at > CATALOG_SCAN_BYTES) {
 		const uint8_t *word = text.bytes + *at;
 		size_t len = catalog_index_run_plain(word);
 
-		if (len == CATALOG_PLAIN_BYTES || word[len] >= 0x80 || word[len] == '-' ||
+		if (len == CATALOG_SCAN_BYTES || word[len] >= 0x80 || word[len] == '-' ||
 		    (len == 1 && word[1] == '.'))
 			break;
 		*at += len + 1;

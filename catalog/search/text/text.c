@@ -27,7 +27,7 @@ int catalog_index_text_new(struct catalog_index_text **ret_text)
 	text->folded = malloc(UNITS_MAX * sizeof *text->folded);
 	text->spare = malloc(UNITS_MAX * sizeof *text->spare);
 	if (U_FAILURE(status) || text->run == NULL || text->folded == NULL || text->spare == NULL ||
-	    catalog_index_known_new(&text->known) != 0 ||
+	    catalog_index_word_cache_new(&text->known) != 0 ||
 	    catalog_index_stem_new(&text->stem) != 0) {
 		catalog_index_text_free(text);
 		return -ENOMEM; /* ICU's data is linked in: nothing else can fail */
@@ -45,7 +45,7 @@ void catalog_index_text_free(struct catalog_index_text *text)
 	free(text->run);
 	free(text->folded);
 	free(text->spare);
-	catalog_index_known_free(text->known);
+	catalog_index_word_cache_free(text->known);
 	free(text);
 }
 
@@ -110,8 +110,8 @@ int catalog_index_text_fold(struct catalog_index_text *text, struct catalog_span
 /* A run whose words are given soon. */
 struct coming {
 	struct catalog_index_run run;
-	const struct catalog_index_known_word *likely; /* its place; NULL: it has no key */
-	struct catalog_index_known_key key;
+	const struct catalog_index_word_cache_word *likely; /* its place; NULL: it has no key */
+	struct catalog_index_word_cache_key key;
 };
 
 /* The number under which words are known with their stems in a set of languages. */
@@ -132,11 +132,11 @@ static uint64_t lower_eight(uint64_t eight)
 /* Write a short word of ASCII, in small letters, as a key.  So many bytes may be read from its
  * start on; where they are enough, all are copied and those behind the word are masked. */
 static void write_key(struct catalog_span word, size_t readable,
-		      struct catalog_index_known_key *ret_key)
+		      struct catalog_index_word_cache_key *ret_key)
 {
-	static const uint8_t masks[2 * CATALOG_INDEX_KNOWN_BYTES] = {
-		[0 ... CATALOG_INDEX_KNOWN_BYTES - 1] = 0xff};
-	uint8_t padded[CATALOG_INDEX_KNOWN_BYTES];
+	static const uint8_t masks[2 * CATALOG_INDEX_WORD_CACHE_BYTES] = {
+		[0 ... CATALOG_INDEX_WORD_CACHE_BYTES - 1] = 0xff};
+	uint8_t padded[CATALOG_INDEX_WORD_CACHE_BYTES];
 
 	assert(word.len <= sizeof padded);
 	if (readable < sizeof padded) {
@@ -171,8 +171,8 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 		next->likely = NULL;
 		if (next->run.ascii && word.len <= sizeof next->key) {
 			write_key(word, (size_t)(bytes.bytes + bytes.len - word.bytes), &next->key);
-			next->likely =
-				catalog_index_known_expect(text->known, text->only, &next->key);
+			next->likely = catalog_index_word_cache_expect(text->known, text->only,
+								       &next->key);
 		}
 		next++;
 	}
@@ -183,9 +183,9 @@ static size_t look_ahead(struct catalog_index_text *text, struct catalog_span by
 /* Whether a run is a word that stands alone, and has a mark for each of its forms. */
 static bool is_marked(const struct catalog_index_text *text, const struct coming *coming)
 {
-	const struct catalog_index_known_word *word = coming->likely;
+	const struct catalog_index_word_cache_word *word = coming->likely;
 
-	return word != NULL && catalog_index_known_is(word, text->only, &coming->key) &&
+	return word != NULL && catalog_index_word_cache_is(word, text->only, &coming->key) &&
 	       word->round == text->round && word->marks[0] != 0 &&
 	       (word->marks[1] == 0) == (word->stem_len == 0) && !coming->run.joins;
 }

@@ -56,7 +56,7 @@ static void add(struct shares *shares, const struct catalog_words_candidate *ite
 }
 
 /* Count the listings that have a character, alone or within a word. */
-static int count_listings(struct catalog_words_found *found, struct catalog_span character,
+static int count_listings(struct catalog_words_frequency *found, struct catalog_span character,
 			  uint64_t *ret_count)
 {
 	int r = 0;
@@ -74,7 +74,7 @@ static int count_listings(struct catalog_words_found *found, struct catalog_span
 }
 
 int catalog_words_character_find(
-	struct catalog_index_text *text, struct catalog_words_found *found,
+	struct catalog_index_text *text, struct catalog_words_frequency *found,
 	const struct catalog_words_candidate *items, size_t count, uint64_t most,
 	struct catalog_words_character ret_characters[CATALOG_WORDS_CHARACTER_MAX],
 	size_t *ret_count)

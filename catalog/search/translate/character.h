@@ -7,7 +7,7 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_CHARACTER_H
 #define CATALOG_SEARCH_TRANSLATE_CHARACTER_H
 
-#include "catalog/search/translate/found.h"
+#include "catalog/search/translate/frequency.h"
 #include "catalog/search/translate/pool.h"
 
 #define CATALOG_WORDS_CHARACTER_MAX 8
@@ -21,7 +21,7 @@ struct catalog_words_character {
 /* Find them among items[0..count), the weightiest first.  What more than `most` listings have tells
  * too little.  Returns 0, -ENOMEM, -EIO. */
 int catalog_words_character_find(
-	struct catalog_index_text *text, struct catalog_words_found *found,
+	struct catalog_index_text *text, struct catalog_words_frequency *found,
 	const struct catalog_words_candidate *items, size_t count, uint64_t most,
 	struct catalog_words_character ret_characters[CATALOG_WORDS_CHARACTER_MAX],
 	size_t *ret_count);

@@ -25,7 +25,7 @@
 struct reading {
 	const struct catalog_words_dictionary_options *options;
 	struct catalog_index_text *text;
-	struct catalog_words_maker *maker;
+	struct catalog_words_builder *maker;
 	char from[CATALOG_WORDS_TABLE_TAG_BYTES], to[CATALOG_WORDS_TABLE_TAG_BYTES];
 	struct catalog_words_source source;
 	bool is_begun; /* the source has a number */
@@ -257,7 +257,7 @@ static int begin(struct reading *reading)
 		return 0;
 	reading->is_begun = true;
 	note_pair(reading);
-	return catalog_words_maker_add_source(reading->maker, &reading->source, &reading->number);
+	return catalog_words_builder_add_source(reading->maker, &reading->source, &reading->number);
 }
 
 static int take_entry(struct reading *reading, struct catalog_span entry, bool is_about)
@@ -463,7 +463,8 @@ static int read_languages(struct reading *reading, const char *path)
 
 int catalog_words_dictionary_add(const char *path,
 				 const struct catalog_words_dictionary_options *options,
-				 struct catalog_index_text *text, struct catalog_words_maker *maker,
+				 struct catalog_index_text *text,
+				 struct catalog_words_builder *maker,
 				 char ret_why[CATALOG_WORDS_DICTIONARY_WHY_BYTES])
 {
 	struct reading reading = {.options = options, .text = text, .maker = maker, .why = ret_why};
@@ -485,7 +486,7 @@ int catalog_words_dictionary_add(const char *path,
 	if (r == 0)
 		r = index ? read_dictd(&reading, path) : read_text(&reading, path);
 	if (reading.is_begun) /* rows may have brought more languages */
-		catalog_words_maker_set_pairs(maker, reading.number, &reading.source);
+		catalog_words_builder_set_pairs(maker, reading.number, &reading.source);
 	if (r == 0 && reading.rows == 0)
 		r = fail(&reading, -EBADMSG, "%s: no translations found", path);
 	if (r != 0 && ret_why[0] == '\0')

@@ -7,7 +7,7 @@
 #define CATALOG_SEARCH_TRANSLATE_DICTIONARY_H
 
 #include "catalog/search/text/text.h"
-#include "catalog/search/translate/maker.h"
+#include "catalog/search/translate/builder.h"
 
 #define CATALOG_WORDS_DICTIONARY_WHY_BYTES 400
 
@@ -23,7 +23,8 @@ struct catalog_words_dictionary_options {
  * sentence. */
 int catalog_words_dictionary_add(const char *path,
 				 const struct catalog_words_dictionary_options *options,
-				 struct catalog_index_text *text, struct catalog_words_maker *maker,
+				 struct catalog_index_text *text,
+				 struct catalog_words_builder *maker,
 				 char ret_why[CATALOG_WORDS_DICTIONARY_WHY_BYTES]);
 
 /* What a dictionary at path is called in a table. */

@@ -8,7 +8,7 @@
 #include <unicode/uscript.h>
 #include <unicode/utf8.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/search/translate/phrase.h"
 
 /* Languages that share a script: the first is the likeliest. */
@@ -60,7 +60,7 @@ static const char *tags_of(struct catalog_span question)
 static bool is_of_script(const char *tag)
 {
 	for (size_t i = 0; i < SCRIPTS; i++)
-		if (catalog_among_words(tag, scripts[i].tags))
+		if (catalog_one_of_words(tag, scripts[i].tags))
 			return true;
 	return false;
 }
@@ -196,7 +196,7 @@ int catalog_words_language_find(const struct catalog_words_table *table,
 	if (len < sizeof tag)
 		(void)snprintf(tag, sizeof tag, "%.*s", (int)len, given); /* it fits */
 	if (tags != NULL) {
-		if (!catalog_among_words(tag, tags))
+		if (!catalog_one_of_words(tag, tags))
 			(void)snprintf(tag, sizeof tag, "%.*s", (int)strcspn(tags, " "), tags);
 		memcpy(ret_tag, tag, sizeof tag);
 		return 0;

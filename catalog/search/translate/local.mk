@@ -2,22 +2,22 @@ libsearch_a_SOURCES += \
 	%D%/character.c %D%/character.h \
 	%D%/dictionary.c %D%/dictionary.h \
 	%D%/entry.c %D%/entry.h \
-	%D%/found.c %D%/found.h \
+	%D%/frequency.c %D%/frequency.h \
 	%D%/input.c %D%/input.h \
 	%D%/language.c %D%/language.h \
-	%D%/lender.c %D%/lender.h \
+	%D%/shared_table.c %D%/shared_table.h \
 	%D%/licence.c %D%/licence.h \
-	%D%/maker.c %D%/maker.h \
+	%D%/builder.c %D%/builder.h \
 	%D%/names.c %D%/names.h \
 	%D%/pair.c %D%/pair.h \
 	%D%/parts.c %D%/parts.h \
 	%D%/phrase.c %D%/phrase.h \
 	%D%/pool.c %D%/pool.h \
 	%D%/rarity.c %D%/rarity.h \
-	%D%/recall.c %D%/recall.h \
+	%D%/cache.c %D%/cache.h \
 	%D%/senses.c %D%/senses.h \
 	%D%/table.c %D%/table.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/titles.c %D%/titles.h \
 	%D%/translate.c %D%/translate.h \
-	%D%/widen.c %D%/widen.h
+	%D%/expand.c %D%/expand.h

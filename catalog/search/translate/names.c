@@ -17,7 +17,7 @@ typedef int32_t (*name_of)(const char *locale, const char *in, UChar *name, int3
 
 struct names {
 	struct catalog_index_text *text;
-	struct catalog_words_maker *maker;
+	struct catalog_words_builder *maker;
 	uint8_t source;
 };
 
@@ -47,7 +47,7 @@ static int add_names(const struct names *names, name_of of, const char *locale, 
 }
 
 int catalog_words_names_add(char (*tags)[CATALOG_WORDS_TABLE_TAG_BYTES], size_t count,
-			    struct catalog_index_text *text, struct catalog_words_maker *maker)
+			    struct catalog_index_text *text, struct catalog_words_builder *maker)
 {
 	struct catalog_words_source source = {.name = CATALOG_WORDS_NAMES_SOURCE,
 					      .licence = "Unicode-DFS-2016"};
@@ -59,7 +59,7 @@ int catalog_words_names_add(char (*tags)[CATALOG_WORDS_TABLE_TAG_BYTES], size_t 
 		if (strcmp(tags[i], ENGLISH) != 0 && len + 8 < sizeof source.pairs)
 			len += (size_t)snprintf(source.pairs + len, sizeof source.pairs - len,
 						"%s%s-" ENGLISH, len > 0 ? " " : "", tags[i]);
-	r = catalog_words_maker_add_source(maker, &source, &names.source);
+	r = catalog_words_builder_add_source(maker, &source, &names.source);
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		if (strcmp(tags[i], ENGLISH) == 0)
 			continue;

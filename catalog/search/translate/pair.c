@@ -4,7 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/search/translate/phrase.h"
 
 #define GREAT_MAX    3          /* words of a phrase that is ever looked up */
@@ -20,7 +20,7 @@ static int read_plural(struct catalog_index_text *text, const char *language,
 	size_t len = strlen(word->form);
 	int r;
 
-	if (word->count != 1 || len < PLURAL_LEAST || !catalog_among_words(language, PLURALS))
+	if (word->count != 1 || len < PLURAL_LEAST || !catalog_one_of_words(language, PLURALS))
 		return -ENOENT;
 	(void)snprintf(form, sizeof form, "%s%s", word->form, /* it fits */
 		       strcmp(language, "fr") == 0 || strchr("aeiou", word->form[len - 1]) != NULL
@@ -32,7 +32,7 @@ static int read_plural(struct catalog_index_text *text, const char *language,
 	return r == 0 && strcmp(ret_plural->stems, word->stems) == 0 ? -ENOENT : r;
 }
 
-int catalog_words_pair_add_row(struct catalog_words_maker *maker, struct catalog_index_text *text,
+int catalog_words_pair_add_row(struct catalog_words_builder *maker, struct catalog_index_text *text,
 			       const char *word, const struct catalog_words_row *row)
 {
 	struct catalog_words_row own = *row;
@@ -45,17 +45,17 @@ int catalog_words_pair_add_row(struct catalog_words_maker *maker, struct catalog
 		return r == -ENOMEM ? r : 0;
 	own.stems = phrase.stems;
 	own.form = phrase.form;
-	r = catalog_words_maker_add(maker, &own);
+	r = catalog_words_builder_add(maker, &own);
 	if (r != 0)
 		return r;
 	r = read_plural(text, row->from, &phrase, &plural);
 	if (r != 0)
 		return r == -ENOMEM ? r : 0;
 	own.stems = plural.stems;
-	return catalog_words_maker_add(maker, &own);
+	return catalog_words_builder_add(maker, &own);
 }
 
-int catalog_words_pair_add(struct catalog_words_maker *maker, uint8_t dictionary,
+int catalog_words_pair_add(struct catalog_words_builder *maker, uint8_t dictionary,
 			   struct catalog_index_text *text, const char *language, const char *word,
 			   const char *other_language, const char *other)
 {

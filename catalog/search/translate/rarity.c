@@ -10,7 +10,7 @@
 #define LEAST 0.3f /* of the average in a language */
 
 /* Count the listings that are in a language. */
-static int count_spoken(struct catalog_index_question *question, const char *language,
+static int count_spoken(struct catalog_index_prepared *question, const char *language,
 			uint64_t *ret_count)
 {
 	struct catalog_buffer values = {0};
@@ -75,7 +75,7 @@ static void level(struct catalog_words_rarity *rarity, size_t words)
 		}
 }
 
-int catalog_words_rarity_weigh(struct catalog_index_question *question, size_t words,
+int catalog_words_rarity_weigh(struct catalog_index_prepared *question, size_t words,
 			       const struct catalog_words_meant *meant, size_t count,
 			       struct catalog_words_rarity *ret_rarity)
 {

@@ -10,7 +10,7 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_RARITY_H
 #define CATALOG_SEARCH_TRANSLATE_RARITY_H
 
-#include "catalog/search/query/question.h"
+#include "catalog/search/query/prepared.h"
 #include "catalog/search/translate/language.h"
 #include "catalog/search/translate/translate.h"
 
@@ -24,7 +24,7 @@ struct catalog_words_rarity {
 
 /* Weigh the words of a question of so many, which mean meant[0..count).
  * Returns 0, -ENOMEM, -EIO. */
-int catalog_words_rarity_weigh(struct catalog_index_question *question, size_t words,
+int catalog_words_rarity_weigh(struct catalog_index_prepared *question, size_t words,
 			       const struct catalog_words_meant *meant, size_t count,
 			       struct catalog_words_rarity *ret_rarity);
 

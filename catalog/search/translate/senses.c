@@ -295,7 +295,7 @@ static int likeliest(struct catalog_words_senses *senses,
 			continue;
 		r = catalog_words_senses_read(senses, items[i].language, items[i].text, &phrase);
 		if (r == 0 && phrase.count == 1)
-			r = catalog_words_found_count(senses->found, &phrase.words[0], &found);
+			r = catalog_words_frequency_count(senses->found, &phrase.words[0], &found);
 		if (r != 0 && r != -ENOENT && r != -E2BIG)
 			return r;
 		weight = items[i].weight * log1pf((float)found);

@@ -7,7 +7,7 @@
 #ifndef CATALOG_SEARCH_TRANSLATE_SENSES_H
 #define CATALOG_SEARCH_TRANSLATE_SENSES_H
 
-#include "catalog/search/translate/found.h"
+#include "catalog/search/translate/frequency.h"
 #include "catalog/search/translate/phrase.h"
 #include "catalog/search/translate/pool.h"
 #include "catalog/search/translate/table.h"
@@ -24,7 +24,7 @@ struct catalog_words_step {
 struct catalog_words_senses {
 	const struct catalog_words_table *table;
 	struct catalog_index_text *text;
-	struct catalog_words_found *found;
+	struct catalog_words_frequency *found;
 	const char *language, *only;    /* of the question; the one to translate into, "": all */
 	struct catalog_words_pool from; /* what dictionaries of the question's language say */
 	struct catalog_words_pool to;   /* all that the phrase at hand may be */

@@ -1,5 +1,5 @@
 /* catalog/search/translate/table.h - the translation table: a file next to the store, built from
- * dictionaries (catalog/search/translate/maker.h) and read on demand.
+ * dictionaries (catalog/search/translate/builder.h) and read on demand.
  *
  * Rows are sorted by language, stems, original words, target language and translation, so one
  * lookup finds all forms of a word with all their translations.
@@ -39,7 +39,7 @@ struct catalog_words_source {
 	uint64_t rows;
 };
 
-struct catalog_words_recall;
+struct catalog_words_cache;
 
 struct catalog_words_table {
 	struct catalog_span mapped;
@@ -50,8 +50,8 @@ struct catalog_words_table {
 	size_t source_count;
 	uint64_t row_count;
 	uint32_t origin; /* catalog_words_table_origin() of who made it */
-	struct catalog_words_recall
-		*recall; /* of who lends it (catalog/search/translate/lender); or NULL */
+	struct catalog_words_cache
+		*cache; /* of who lends it (catalog/search/translate/shared_table); or NULL */
 };
 
 /* Check the frame of a table's bytes, which are borrowed.  Returns 0, -EBADMSG with a sentence. */

@@ -72,11 +72,11 @@ int catalog_words_terms_find(struct catalog_words_senses *senses,
 			continue;
 		if (phrase.count == 1 && word->is_dense && strlen(word->form) < 3 * DENSE_LEAST)
 			return 0;
-		r = catalog_words_found_count(senses->found, word, &found);
+		r = catalog_words_frequency_count(senses->found, word, &found);
 		meant->begins = alike && strlen(word->stem) >= BEGIN_LEAST;
 		if (r == 0 && found == 0 && phrase.great == 1 &&
 		    (meant->begins || is_compounding(item->language))) {
-			r = catalog_words_found_compounds(senses->found, word, &found);
+			r = catalog_words_frequency_compounds(senses->found, word, &found);
 			within = true;
 		}
 		if (r != 0 || found == 0)

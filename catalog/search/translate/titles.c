@@ -50,11 +50,12 @@ static int note_pair(struct catalog_words_titles *titles, const char *language, 
 	if (!titles->is_begun) {
 		(void)snprintf(titles->source.name, sizeof titles->source.name, "%s",
 			       CATALOG_WORDS_TITLES_SOURCE); /* it fits */
-		r = catalog_words_maker_add_source(titles->maker, &titles->source, &titles->number);
+		r = catalog_words_builder_add_source(titles->maker, &titles->source,
+						     &titles->number);
 		titles->is_begun = r == 0;
 	}
 	if (r == 0)
-		catalog_words_maker_set_pairs(titles->maker, titles->number, &titles->source);
+		catalog_words_builder_set_pairs(titles->maker, titles->number, &titles->source);
 	return r;
 }
 

@@ -10,13 +10,13 @@
 
 #include "catalog/search/text/text.h"
 #include "catalog/base/value.h"
-#include "catalog/search/translate/maker.h"
+#include "catalog/search/translate/builder.h"
 
 #define CATALOG_WORDS_TITLES_SOURCE "listings"
 
 /* {.maker, .text} begins; both are borrowed. */
 struct catalog_words_titles {
-	struct catalog_words_maker *maker;
+	struct catalog_words_builder *maker;
 	struct catalog_index_text *text;
 	bool is_begun; /* the dictionary; without pairs there is none */
 	uint8_t number;
@@ -24,7 +24,7 @@ struct catalog_words_titles {
 };
 
 /* Add the short names that a listing gives in several languages.  Returns 0, or what
- * catalog_words_maker_add() does. */
+ * catalog_words_builder_add() does. */
 int catalog_words_titles_add(struct catalog_words_titles *titles,
 			     const struct catalog_value *listing);
 

@@ -10,7 +10,7 @@
 
 #include "catalog/search/translate/character.h"
 #include "catalog/search/translate/parts.h"
-#include "catalog/search/translate/recall.h"
+#include "catalog/search/translate/cache.h"
 #include "catalog/search/translate/senses.h"
 #include "catalog/search/translate/terms.h"
 
@@ -41,7 +41,7 @@
 
 struct translating {
 	const struct catalog_words_question *question;
-	struct catalog_words_found found;
+	struct catalog_words_frequency found;
 	struct catalog_words_senses senses;
 	/* What words are in English, for who puts phrases together: of those that were asked. */
 	struct catalog_words_step steps[WORDS_MAX][CATALOG_WORDS_SENSES_STEPS];
@@ -311,7 +311,7 @@ static int is_unheard(struct translating *t, size_t first, size_t count, bool *r
 	bool asks = t->question->only[0] == '\0' &&
 		    (word->is_dense || (t->question->is_missed && count == 1));
 	uint64_t found = 0;
-	int r = asks && count == 1 ? catalog_words_found_count(&t->found, word, &found) : 0;
+	int r = asks && count == 1 ? catalog_words_frequency_count(&t->found, word, &found) : 0;
 
 	*ret_is = asks && found == 0;
 	return r;
@@ -476,7 +476,7 @@ static void cover(struct translating *t)
 
 static int translate_span(struct translating *t, size_t first, size_t count)
 {
-	struct catalog_words_recall *recall = t->senses.table->recall;
+	struct catalog_words_cache *cache = t->senses.table->cache;
 	struct catalog_words_meant *own = &t->known[t->known_count];
 	struct catalog_words_phrase phrase;
 	struct catalog_span key;
@@ -496,10 +496,9 @@ static int translate_span(struct translating *t, size_t first, size_t count)
 		return r;
 	t->span_first = t->known_count;
 	key = (struct catalog_span){(const uint8_t *)bytes,
-				    recall == NULL ? 0
-						   : make_key(t->question, first, count, bytes)};
+				    cache == NULL ? 0 : make_key(t->question, first, count, bytes)};
 	if (key.len > 0 &&
-	    catalog_words_recall_get(recall, &t->found, key, own, SPAN_KNOWN, &own_count)) {
+	    catalog_words_cache_get(cache, &t->found, key, own, SPAN_KNOWN, &own_count)) {
 		t->known_count += own_count;
 		for (size_t i = 0; i < own_count; i++) {
 			own[i].first = first;
@@ -510,8 +509,8 @@ static int translate_span(struct translating *t, size_t first, size_t count)
 		if (r != 0)
 			return r;
 		if (key.len > 0)
-			catalog_words_recall_put(recall, &t->found, key, own,
-						 t->known_count - t->span_first);
+			catalog_words_cache_put(cache, &t->found, key, own,
+						t->known_count - t->span_first);
 	}
 	cover(t);
 	return 0;
@@ -562,7 +561,7 @@ int catalog_words_translate_find(const struct catalog_words_table *table,
 	for (size_t i = 0; i < state->count; i++)
 		t->rare += state->segments[i].slots;
 	t->rare = t->rare < RARE * FEW ? FEW : t->rare / RARE;
-	r = catalog_words_found_open(txn, state, &t->found);
+	r = catalog_words_frequency_open(txn, state, &t->found);
 	for (size_t count = SPAN_MAX; r == 0 && count > 0; count--)
 		for (size_t i = 0; r == 0 && i + count <= question->count; i++)
 			r = translate_span(t, i, count);
@@ -573,7 +572,7 @@ int catalog_words_translate_find(const struct catalog_words_table *table,
 				     : CATALOG_WORDS_TRANSLATE_MAX;
 		memcpy(ret_meant, t->known, *ret_count * sizeof *ret_meant);
 	}
-	catalog_words_found_close(&t->found);
+	catalog_words_frequency_close(&t->found);
 	free(t);
 	return r;
 }

@@ -6,12 +6,12 @@
 #include "catalog/ledger/log/log.h"
 #include "node/http/api/api.h"
 #include "node/http/api/metrics.h"
-#include "node/storing.h"
+#include "node/disk_health.h"
 
 int node_http_node_health(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
 {
-	const char *trouble = node_storing_trouble(context->store);
+	const char *trouble = node_disk_health_trouble(context->store);
 	struct catalog_hash vector;
 	struct catalog_txn *txn;
 	int r = catalog_store_begin(context->store, &txn);

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 
 /* In the order in which URLs have them. */
@@ -67,7 +67,7 @@ static int read_usage(const struct node_http_request *request, struct node_http_
 
 	if (purpose == NULL && where == NULL)
 		return 0; /* the form says what may is even so */
-	if (may != NULL && !catalog_among_texts(may, answers, 3))
+	if (may != NULL && !catalog_one_of_texts(may, answers, 3))
 		return node_error_set(error, -EINVAL,
 				      "may: \"%.40s\" is not one of yes, no, unknown", may);
 	len = snprintf(search->usage, sizeof search->usage, "%s%s%s%s%s", may != NULL ? may : "",
@@ -180,7 +180,7 @@ bool node_http_search_asks(const struct node_http_search *search)
 {
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS; i++)
 		if (search->values[i] != NULL &&
-		    !catalog_among_texts(names[i], shaping, sizeof shaping / sizeof shaping[0]))
+		    !catalog_one_of_texts(names[i], shaping, sizeof shaping / sizeof shaping[0]))
 			return true;
 	return search->values[field_of("cursor")] != NULL ||
 	       search->values[field_of("offset")] != NULL;
@@ -266,7 +266,7 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS && r == 0; i++) {
 		const char *name = names[i], *value = search->values[i];
 
-		if (value == NULL || (changes && catalog_among_texts(name, not_of_changes, 7)))
+		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 7)))
 			continue;
 		if (strcmp(name, "offset") == 0 || strcmp(name, "limit") == 0 ||
 		    strcmp(name, "values") == 0 || strcmp(name, "others") == 0)
@@ -331,7 +331,7 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS && r == 0; i++) {
 		const char *value = search->values[i];
 
-		if (value != NULL && catalog_among_texts(names[i], places, 3))
+		if (value != NULL && catalog_one_of_texts(names[i], places, 3))
 			value = NULL;
 		for (size_t k = 0; k < count; k++)
 			if (names[i][0] == changes[k].name[0] &&

@@ -3,7 +3,7 @@
  * of a search and every link keeps what it does not change.
  *
  * What a form without scripts cannot put into one parameter may come as several: usage as may,
- * purpose and where, bbox as west, south, east and north, time as from and to.  docs/http.md lists
+ * purpose and where, bbox as west, south, east and north, time as from and to.  docs/reference/api.md lists
  * all.
  */
 #ifndef NODE_HTTP_API_SEARCH_H

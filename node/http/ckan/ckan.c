@@ -9,7 +9,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/url.h"
 #include "node/answer/answer.h"
-#include "node/http/ckan/ask.h"
+#include "node/http/ckan/call.h"
 #include "node/http/ckan/complete.h"
 #include "node/http/ckan/part.h"
 #include "node/http/ckan/search.h"
@@ -33,7 +33,7 @@ int node_ckan_new(struct catalog_store *store, const struct catalog_charter *cha
 		(void)pthread_mutex_init(&ckan->scan, NULL); /* cannot fail so */
 		if (catalog_amendment_decode(catalog_charter_amendment(charter, 0), founding) == 0)
 			ckan->founded_s = founding->time_s;
-		r = node_ckan_roll_new(&ckan->roll);
+		r = node_ckan_registry_new(&ckan->registry);
 	}
 	if (r == 0)
 		r = node_ckan_order_new(&ckan->orders);
@@ -53,7 +53,7 @@ void node_ckan_free(struct node_ckan *ckan)
 {
 	if (ckan == NULL)
 		return;
-	node_ckan_roll_free(ckan->roll);
+	node_ckan_registry_free(ckan->registry);
 	node_ckan_order_free(ckan->orders);
 	node_ckan_part_free(ckan->parts);
 	node_ckan_title_free(ckan->titles);
@@ -63,41 +63,41 @@ void node_ckan_free(struct node_ckan *ckan)
 
 /* --- actions ------------------------------------------------------------------------------ */
 
-static int answer_yes(struct node_ckan_ask *ask)
+static int answer_yes(struct node_ckan_call *ask)
 {
 	ask->result = catalog_value_new_bool(true);
 	return ask->result != NULL ? 0 : -ENOMEM;
 }
 
-static int answer_no(struct node_ckan_ask *ask)
+static int answer_no(struct node_ckan_call *ask)
 {
 	ask->result = catalog_value_new_bool(false);
 	return ask->result != NULL ? 0 : -ENOMEM;
 }
 
-static int answer_zero(struct node_ckan_ask *ask)
+static int answer_zero(struct node_ckan_call *ask)
 {
 	ask->result = catalog_value_new_int(0);
 	return ask->result != NULL ? 0 : -ENOMEM;
 }
 
 /* Nobody has an account here, nobody follows, nothing is told of activities. */
-static int answer_nothing(struct node_ckan_ask *ask)
+static int answer_nothing(struct node_ckan_call *ask)
 {
 	ask->result = catalog_value_new_list();
 	return ask->result != NULL ? 0 : -ENOMEM;
 }
 
-static int answer_nobody(struct node_ckan_ask *ask)
+static int answer_nobody(struct node_ckan_call *ask)
 {
-	return node_ckan_ask_id(ask, "id") != NULL ? -ENOENT : -EINVAL;
+	return node_ckan_call_id(ask, "id") != NULL ? -ENOENT : -EINVAL;
 }
 
-static node_ckan_ask_action answer_help;
+static node_ckan_call_action answer_help;
 
 static const struct action {
 	const char *name;
-	node_ckan_ask_action *answer;
+	node_ckan_call_action *answer;
 	const char *help;
 } actions[] = {
 	{"package_search", node_ckan_search_packages,
@@ -224,13 +224,13 @@ static const struct action *find_action(const char *name)
 	return NULL;
 }
 
-static int answer_help(struct node_ckan_ask *ask)
+static int answer_help(struct node_ckan_call *ask)
 {
-	const char *name = node_ckan_ask_text(ask, "name");
+	const char *name = node_ckan_call_text(ask, "name");
 	const struct action *action = name != NULL ? find_action(name) : NULL;
 
 	if (name == NULL)
-		return node_ckan_ask_refuse(ask, "name", "Missing value");
+		return node_ckan_call_refuse(ask, "name", "Missing value");
 	if (action == NULL)
 		return -ENOENT;
 	ask->result = catalog_value_new_string(action->help);
@@ -256,9 +256,9 @@ static bool is_writing(const char *name)
 /* --- the envelope ------------------------------------------------------------------------- */
 
 /* The function that a script wants the answer to be given to; NULL: none. */
-static const char *callback_of(const struct node_ckan_ask *ask)
+static const char *callback_of(const struct node_ckan_call *ask)
 {
-	const char *name = node_ckan_ask_text(ask, "callback");
+	const char *name = node_ckan_call_text(ask, "callback");
 	size_t len = name != NULL ? strspn(name, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 						 "abcdefghijklmnopqrstuvwxyz0123456789_.$")
 				  : 0;
@@ -278,7 +278,8 @@ static int put_text(struct catalog_buffer *buffer, const char *text)
 }
 
 /* Begin with {"help": ..., "success": ... */
-static int begin(const struct node_ckan_ask *ask, bool has_succeeded, struct catalog_buffer *buffer)
+static int begin(const struct node_ckan_call *ask, bool has_succeeded,
+		 struct catalog_buffer *buffer)
 {
 	struct catalog_buffer help = {0};
 	int r = catalog_buffer_print(&help, "%s/api/3/action/help_show?name=%s%c", ask->http->base,
@@ -296,7 +297,7 @@ static int begin(const struct node_ckan_ask *ask, bool has_succeeded, struct cat
 }
 
 /* Write what goes around the result. */
-static int frame(struct node_ckan_ask *ask)
+static int frame(struct node_ckan_call *ask)
 {
 	const char *callback = callback_of(ask);
 	int r = callback != NULL ? catalog_buffer_print(&ask->before, "%s(", callback) : 0;
@@ -311,7 +312,7 @@ static int frame(struct node_ckan_ask *ask)
 	return r;
 }
 
-static int send_result(struct node_ckan_ask *ask)
+static int send_result(struct node_ckan_call *ask)
 {
 	struct catalog_buffer *body = &ask->reply->body;
 	int r = catalog_buffer_append(body, ask->before.bytes, ask->before.len);
@@ -322,7 +323,7 @@ static int send_result(struct node_ckan_ask *ask)
 }
 
 /* What a code of an action's is in CKAN. */
-static void explain(struct node_ckan_ask *ask, int r)
+static void explain(struct node_ckan_call *ask, int r)
 {
 	static const struct {
 		int code;
@@ -349,7 +350,7 @@ static void explain(struct node_ckan_ask *ask, int r)
 }
 
 /* {"__type": ..., "message": ...}, or {"__type": ..., KEY: [...]}. */
-static int send_error(struct node_ckan_ask *ask, int code)
+static int send_error(struct node_ckan_call *ask, int code)
 {
 	struct catalog_buffer *body = &ask->reply->body;
 	bool has_key = ask->key[0] != '\0';
@@ -392,12 +393,12 @@ int node_ckan_answer(struct node_http_context *context, struct node_http_reply *
 {
 	const char *name = context->request->member;
 	const struct action *action = find_action(name);
-	struct node_ckan_ask ask = {.http = context, .action = name, .reply = reply};
+	struct node_ckan_call ask = {.http = context, .action = name, .reply = reply};
 	int r;
 
 	if (action == NULL && !is_writing(name))
 		return send_bad_request(reply, "Action name not known: ", name);
-	r = node_ckan_ask_read(context->request, &ask.given, &ask.error);
+	r = node_ckan_call_read(context->request, &ask.given, &ask.error);
 	if (r == -EBADMSG)
 		return send_bad_request(reply, "JSON Error: ", ask.error.text);
 	if (r == 0)
@@ -429,7 +430,7 @@ int node_ckan_version(struct node_http_context *context, struct node_http_reply 
 int node_ckan_status(struct node_http_context *context, struct node_http_reply *reply,
 		     struct node_error *ret_error)
 {
-	struct node_ckan_ask ask = {.http = context, .action = "status_show", .reply = reply};
+	struct node_ckan_call ask = {.http = context, .action = "status_show", .reply = reply};
 	int r = node_ckan_site_status(&ask);
 
 	if (r == 0)
@@ -474,22 +475,24 @@ static int find_listing(struct node_ckan *ckan, const char *name, const char **r
 	struct catalog_entry entry;
 	struct catalog_txn *txn;
 	uint32_t i;
-	int r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	int r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 
 	if (r != 0)
 		return r;
-	i = catalog_name_uuid_read(name, &uuid) == 0 ? node_ckan_roll_find(ckan->roll, &uuid)
-						     : node_ckan_roll_find_name(ckan->roll, name);
-	r = i == NODE_CKAN_ROLL_NONE ? -ENOENT : 0;
+	i = catalog_name_uuid_read(name, &uuid) == 0
+		    ? node_ckan_registry_find(ckan->registry, &uuid)
+		    : node_ckan_registry_find_name(ckan->registry, name);
+	r = i == NODE_CKAN_REGISTRY_NONE ? -ENOENT : 0;
 	if (r == 0) {
-		const struct node_ckan_roll_row *row = node_ckan_roll_row(ckan->roll, i);
+		const struct node_ckan_registry_row *row =
+			node_ckan_registry_row(ckan->registry, i);
 
 		*ret_member = catalog_charter_member(ckan->charter, row->log)->name;
 		r = node_answer_entry(txn, row->log, row->index, &bytes, &entry, &listing);
 	}
 	if (r == 0)
 		memcpy(ret_id, entry.id, sizeof entry.id);
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	catalog_value_free(listing);
 	catalog_buffer_close(&bytes);
 	return r;

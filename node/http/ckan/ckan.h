@@ -2,8 +2,8 @@
  * harvesters (docs/reference/ckan.md).
  *
  * args.c parses a request, action.c dispatches it, and search.c, dataset.c or site.c answers it.
- * Matching and sorting use the registry (node/http/ckan/roll.h). Datasets are serialised one at a
- * time while the response is sent.
+ * Matching and sorting use the registry (node/http/ckan/registry.h). Datasets are serialised one at
+ * a time while the response is sent.
  */
 #ifndef NODE_HTTP_CKAN_CKAN_H
 #define NODE_HTTP_CKAN_CKAN_H
@@ -11,7 +11,7 @@
 #include <pthread.h>
 
 #include "node/http/ckan/order.h"
-#include "node/http/ckan/roll.h"
+#include "node/http/ckan/registry.h"
 #include "node/http/route.h"
 #include "node/http/state.h"
 
@@ -19,7 +19,7 @@
 struct node_ckan {
 	struct catalog_store *store;
 	const struct catalog_charter *charter;
-	struct node_ckan_roll *roll;
+	struct node_ckan_registry *registry;
 	struct node_ckan_orders *orders;
 	struct node_ckan_parts *parts;
 	struct node_ckan_titles *titles;

@@ -3,7 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
-#include "catalog/base/lower.h"
+#include "catalog/base/casefold.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/http/ckan/count.h"
@@ -14,18 +14,18 @@
 #define FORMATS 5
 
 /* What was typed, and how many are wanted.  Returns 0, -EINVAL. */
-static int read_typed(struct node_ckan_ask *ask, int64_t standard, const char **ret_typed,
+static int read_typed(struct node_ckan_call *ask, int64_t standard, const char **ret_typed,
 		      int64_t *ret_limit)
 {
-	*ret_typed = node_ckan_ask_text(ask, "q");
+	*ret_typed = node_ckan_call_text(ask, "q");
 	if (*ret_typed == NULL)
-		return node_ckan_ask_refuse(ask, "q", "Missing value");
-	return node_ckan_ask_number(ask, "limit", standard, 0, NODE_CKAN_SITE_OBJECTS_MAX,
-				    ret_limit);
+		return node_ckan_call_refuse(ask, "q", "Missing value");
+	return node_ckan_call_number(ask, "limit", standard, 0, NODE_CKAN_SITE_OBJECTS_MAX,
+				     ret_limit);
 }
 
 /* {id, name, title} of each that a list finds with the same q. */
-static int complete(struct node_ckan_ask *ask, node_ckan_ask_action *list)
+static int complete(struct node_ckan_call *ask, node_ckan_call_action *list)
 {
 	struct catalog_value *found, *names = catalog_value_new_list();
 	const char *typed;
@@ -58,18 +58,18 @@ static int complete(struct node_ckan_ask *ask, node_ckan_ask_action *list)
 	return r;
 }
 
-int node_ckan_complete_organization(struct node_ckan_ask *ask)
+int node_ckan_complete_organization(struct node_ckan_call *ask)
 {
 	return complete(ask, node_ckan_site_organizations);
 }
 
-int node_ckan_complete_group(struct node_ckan_ask *ask)
+int node_ckan_complete_group(struct node_ckan_call *ask)
 {
 	return complete(ask, node_ckan_site_groups);
 }
 
 /* The most frequent formats that have it in them, in small letters as CKAN has them. */
-int node_ckan_complete_format(struct node_ckan_ask *ask)
+int node_ckan_complete_format(struct node_ckan_call *ask)
 {
 	struct catalog_value *items = NULL;
 	const char *typed;
@@ -87,7 +87,7 @@ int node_ckan_complete_format(struct node_ckan_ask *ask)
 		char small[100];
 
 		if (strcasestr(name, typed) == NULL ||
-		    catalog_lower_write(name, small, sizeof small) == 0)
+		    catalog_casefold_write(name, small, sizeof small) == 0)
 			continue;
 		r = catalog_value_append(ask->result, catalog_value_new_string(small));
 	}
@@ -137,24 +137,24 @@ static int write_typed(const char *q, struct catalog_buffer *filter_text)
 	return r;
 }
 
-int node_ckan_complete_package(struct node_ckan_ask *ask)
+int node_ckan_complete_package(struct node_ckan_call *ask)
 {
-	const char *q = node_ckan_ask_text(ask, "q");
+	const char *q = node_ckan_call_text(ask, "q");
 	struct catalog_value *datasets = NULL, *list;
 	struct catalog_buffer words = {0};
 	int64_t limit;
 	int r;
 
 	if (q == NULL)
-		return node_ckan_ask_refuse(ask, "q", "Missing value");
-	if ((r = node_ckan_ask_number(ask, "limit", 10, 0, 100, &limit)) != 0)
+		return node_ckan_call_refuse(ask, "q", "Missing value");
+	if ((r = node_ckan_call_number(ask, "limit", 10, 0, 100, &limit)) != 0)
 		return r;
 	r = write_typed(q, &words);
 	if (r == 0)
 		r = node_ckan_search_first(ask, (const char *)words.bytes, (size_t)limit,
 					   &datasets);
 	if (r == -EINVAL)
-		r = node_ckan_ask_refuse_query(ask, 409, "Search Error", "Search error: ");
+		r = node_ckan_call_refuse_query(ask, 409, "Search Error", "Search error: ");
 	list = r == 0 ? catalog_value_new_list() : NULL;
 	for (size_t i = 0; r == 0 && list != NULL && i < catalog_value_count(datasets); i++)
 		r = append_match(list, catalog_value_at(datasets, i, NULL), q);

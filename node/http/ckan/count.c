@@ -9,7 +9,7 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
-#include "node/answer/written.h"
+#include "node/answer/display_case.h"
 #include "node/http/ckan/match.h"
 
 #define ITEMS_STANDARD 50
@@ -54,13 +54,14 @@ static bool name_item(const struct node_ckan_match *match, enum catalog_index_fa
 {
 	const struct catalog_member *member;
 	struct catalog_licence licence;
-	char written[NODE_WRITTEN_BYTES];
+	char written[NODE_DISPLAY_CASE_BYTES];
 
 	copy(ret_item->name, value);
 	copy(ret_item->title, value);
 	switch ((int)facet) {
 	case CATALOG_INDEX_FACET_KEYWORD:
-		if (node_written_find(match->http->written, match->txn, facet, value, written))
+		if (node_display_case_find(match->http->display_case, match->txn, facet, value,
+					   written))
 			value = written;
 		if (catalog_export_ckan_part_tag(value, ret_item->name) != 0)
 			return false;
@@ -192,7 +193,7 @@ static struct catalog_value *make_facet(const struct catalog_value *items)
 }
 
 /* Count the asked fields of what a match has left. */
-static int count(struct node_ckan_ask *ask, struct node_ckan_match *match,
+static int count(struct node_ckan_call *ask, struct node_ckan_match *match,
 		 const struct catalog_value *fields, struct catalog_value *plain,
 		 struct catalog_value *search)
 {
@@ -201,9 +202,9 @@ static int count(struct node_ckan_ask *ask, struct node_ckan_match *match,
 	int64_t most, least;
 	int r;
 
-	if ((r = node_ckan_ask_number(ask, "facet.limit", ITEMS_STANDARD, INT64_MIN,
-				      CATALOG_INDEX_VALUES_MAX, &most)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "facet.mincount", 1, 0, INT64_MAX, &least)) != 0)
+	if ((r = node_ckan_call_number(ask, "facet.limit", ITEMS_STANDARD, INT64_MIN,
+				       CATALOG_INDEX_VALUES_MAX, &most)) != 0 ||
+	    (r = node_ckan_call_number(ask, "facet.mincount", 1, 0, INT64_MAX, &least)) != 0)
 		return r;
 	if (most < 0)
 		most = CATALOG_INDEX_VALUES_MAX;
@@ -246,17 +247,17 @@ static void keep_order(const struct node_ckan_order *order, struct node_ckan_mat
 	match->rows = rows;
 }
 
-int node_ckan_count_facets(struct node_ckan_ask *ask, struct catalog_txn *txn,
+int node_ckan_count_facets(struct node_ckan_call *ask, struct catalog_txn *txn,
 			   const struct node_ckan_order *order, struct catalog_value **ret_facets,
 			   struct catalog_value **ret_search_facets)
 {
-	struct catalog_value *fields = node_ckan_ask_list(ask, "facet.field");
+	struct catalog_value *fields = node_ckan_call_list(ask, "facet.field");
 	struct catalog_value *plain = catalog_value_new_map(), *search = catalog_value_new_map();
 	struct node_ckan_match match = {0};
 	uint64_t *rows;
 	int r = fields != NULL && plain != NULL && search != NULL ? 0 : -ENOMEM;
 
-	if (r == 0 && catalog_value_count(fields) > 0 && node_ckan_ask_bool(ask, "facet", true)) {
+	if (r == 0 && catalog_value_count(fields) > 0 && node_ckan_call_bool(ask, "facet", true)) {
 		r = node_ckan_match_open(ask->http, txn, 0, &match);
 		rows = r == 0 ? calloc(match.words + 1, sizeof *rows) : NULL;
 		r = r == 0 && rows == NULL ? -ENOMEM : r;
@@ -277,7 +278,7 @@ int node_ckan_count_facets(struct node_ckan_ask *ask, struct catalog_txn *txn,
 	return 0;
 }
 
-int node_ckan_count_all(struct node_ckan_ask *ask, const char *field,
+int node_ckan_count_all(struct node_ckan_call *ask, const char *field,
 			struct catalog_value **ret_items)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
@@ -285,7 +286,7 @@ int node_ckan_count_all(struct node_ckan_ask *ask, const char *field,
 	struct node_ckan_match match = {0};
 	struct catalog_found found = {0};
 	struct catalog_txn *txn;
-	int r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	int r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 
 	if (r != 0)
 		return r;
@@ -297,7 +298,7 @@ int node_ckan_count_all(struct node_ckan_ask *ask, const char *field,
 		r = make_items(&match, facet, &found, CATALOG_INDEX_VALUES_MAX, 1, ret_items);
 	catalog_index_found_close(&found);
 	node_ckan_match_close(&match);
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	return r;
 }
 

@@ -10,7 +10,7 @@
 #include "node/http/ckan/query.h"
 #include "node/http/export/item.h"
 
-#define SLICE_ROWS 500 /* for which the roll is held at a time, by who goes through all */
+#define SLICE_ROWS 500 /* for which the registry is held at a time, by who goes through all */
 
 int node_ckan_dataset_organization(const struct node_ckan *ckan,
 				   const struct catalog_member *member,
@@ -52,7 +52,7 @@ typedef int (*make_function)(const struct catalog_export_item *item,
 			     const struct catalog_export_ckan_since *since,
 			     struct catalog_value **ret_package);
 
-static int make(const struct node_ckan *ckan, const struct node_ckan_roll_row *row,
+static int make(const struct node_ckan *ckan, const struct node_ckan_registry_row *row,
 		const struct catalog_entry *entry, const char *site, const char *base,
 		make_function function, struct catalog_value **ret_dataset)
 {
@@ -84,7 +84,7 @@ static int read_row(const struct node_ckan *ckan, struct catalog_txn *txn, uint3
 		    const char *site, const char *base, make_function function,
 		    struct catalog_value **ret_dataset)
 {
-	const struct node_ckan_roll_row *row = node_ckan_roll_row(ckan->roll, i);
+	const struct node_ckan_registry_row *row = node_ckan_registry_row(ckan->registry, i);
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
 	int r = row->is_live ? catalog_log_read(txn, row->log, row->index, &bytes) : -ENOENT;
@@ -170,17 +170,17 @@ static int slice(struct node_ckan *ckan, size_t *next, for_row each, void *arg, 
 {
 	struct catalog_txn *txn;
 	size_t count;
-	int r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	int r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 
 	if (r != 0)
 		return r;
-	count = node_ckan_roll_count(ckan->roll);
+	count = node_ckan_registry_count(ckan->registry);
 	for (size_t end = *next + SLICE_ROWS; r == 0 && *next < count && *next < end; (*next)++) {
 		r = each(arg, txn, (uint32_t)*next);
 		r = r == -ENOENT ? 0 : r;
 	}
 	*ret_is_done = *next >= count;
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	return r;
 }
 
@@ -233,7 +233,7 @@ int node_ckan_dataset_resources(const struct node_http_context *http, node_ckan_
 struct parts {
 	struct node_ckan *ckan;
 	struct node_ckan_dataset_since since;
-	uint64_t place; /* of the roll at the beginning; 0: not begun */
+	uint64_t place; /* of the registry at the beginning; 0: not begun */
 	node_ckan_dataset_ids each;
 	void *arg;
 };
@@ -241,8 +241,8 @@ struct parts {
 static int each_part(void *arg, struct catalog_txn *txn, uint32_t i)
 {
 	struct parts *parts = arg;
-	const struct node_ckan_roll *roll = parts->ckan->roll;
-	const struct node_ckan_roll_row *row = node_ckan_roll_row(roll, i);
+	const struct node_ckan_registry *registry = parts->ckan->registry;
+	const struct node_ckan_registry_row *row = node_ckan_registry_row(registry, i);
 	const struct node_http_item_place place = {parts->ckan->charter, ""};
 	struct catalog_arrival arrival = {.log = row->log, .index = row->index};
 	struct catalog_buffer bytes = {0};
@@ -252,9 +252,10 @@ static int each_part(void *arg, struct catalog_txn *txn, uint32_t i)
 	int r;
 
 	if (parts->place == 0)
-		parts->place = node_ckan_roll_place(roll); /* what changes later is told again */
-	if (parts->since.generation != node_ckan_roll_generation(roll)) {
-		parts->since.generation = node_ckan_roll_generation(roll);
+		parts->place =
+			node_ckan_registry_place(registry); /* what changes later is told again */
+	if (parts->since.generation != node_ckan_registry_generation(registry)) {
+		parts->since.generation = node_ckan_registry_generation(registry);
 		return -ESTALE;
 	}
 	if (!row->is_live || row->place < parts->since.place)

@@ -6,8 +6,8 @@
 #include "node/http/ckan/ckan.h"
 #include "node/http/ckan/query.h"
 
-/* Make the dataset of a row, between node_ckan_roll_begin() and _end(); site and base are those of
- * a request (node/http/route.h).  The caller owns *ret_dataset.  Returns 0, -ENOENT if it is
+/* Make the dataset of a row, between node_ckan_registry_begin() and _end(); site and base are those
+ * of a request (node/http/route.h).  The caller owns *ret_dataset.  Returns 0, -ENOENT if it is
  * withdrawn or was never a listing, -ENOMEM, -EIO. */
 int node_ckan_dataset_make(const struct node_ckan *ckan, struct catalog_txn *txn, uint32_t row,
 			   const char *site, const char *base, struct catalog_value **ret_dataset);
@@ -28,7 +28,7 @@ int node_ckan_dataset_organization(const struct node_ckan *ckan,
 int node_ckan_dataset_says(const struct node_http_context *http, struct catalog_txn *txn,
 			   uint32_t row, const struct node_ckan_query_node *node, bool *ret_is_so);
 
-/* The two below go through all datasets, and hold the roll for a moment at a time. */
+/* The two below go through all datasets, and hold the registry for a moment at a time. */
 
 /* Call each for every resource until it returns non-zero, which is then returned.  Returns 0,
  * -EBUSY if another request does so, -ENOMEM, -EIO. */
@@ -37,9 +37,9 @@ int node_ckan_dataset_resources(const struct node_http_context *http, node_ckan_
 				void *arg);
 
 /* Call each with the ids of the resources of every row that has changed since, which is moved on.
- * Returns likewise, or -ESTALE if the roll is of another generation, which since then has. */
+ * Returns likewise, or -ESTALE if the registry is of another generation, which since then has. */
 struct node_ckan_dataset_since {
-	uint64_t generation, place; /* of the roll */
+	uint64_t generation, place; /* of the registry */
 };
 typedef int (*node_ckan_dataset_ids)(void *arg, uint32_t row, const struct catalog_name_uuid *ids,
 				     size_t count);

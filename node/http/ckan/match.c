@@ -45,7 +45,7 @@ int node_ckan_match_open(const struct node_http_context *http, struct catalog_tx
 			 int64_t now_s, struct node_ckan_match *ret_match)
 {
 	struct node_ckan *ckan = node_ckan_of(http);
-	size_t count = node_ckan_roll_count(ckan->roll);
+	size_t count = node_ckan_registry_count(ckan->registry);
 
 	*ret_match = (struct node_ckan_match){.http = http,
 					      .ckan = ckan,
@@ -57,16 +57,16 @@ int node_ckan_match_open(const struct node_http_context *http, struct catalog_tx
 	if (ret_match->rows == NULL)
 		return -ENOMEM;
 	for (size_t i = 0; i < count; i++)
-		if (node_ckan_roll_row(ckan->roll, i)->is_live)
+		if (node_ckan_registry_row(ckan->registry, i)->is_live)
 			add(ret_match->rows, i);
 	return 0;
 }
 
 void node_ckan_match_add_gone(struct node_ckan_match *match)
 {
-	for (size_t i = 0; i < node_ckan_roll_count(match->ckan->roll); i++)
-		if (node_ckan_roll_row(match->ckan->roll, i)->modified_s >=
-		    match->now_s - NODE_CKAN_ROLL_GONE_S)
+	for (size_t i = 0; i < node_ckan_registry_count(match->ckan->registry); i++)
+		if (node_ckan_registry_row(match->ckan->registry, i)->modified_s >=
+		    match->now_s - NODE_CKAN_REGISTRY_GONE_S)
 			add(match->rows, i);
 }
 
@@ -86,9 +86,9 @@ struct gathering {
 static bool gather(void *arg, uint32_t log, uint64_t index)
 {
 	const struct gathering *gathering = arg;
-	uint32_t row = node_ckan_roll_find_entry(gathering->match->ckan->roll, log, index);
+	uint32_t row = node_ckan_registry_find_entry(gathering->match->ckan->registry, log, index);
 
-	if (row == NODE_CKAN_ROLL_NONE || !has(gathering->match->rows, row))
+	if (row == NODE_CKAN_REGISTRY_NONE || !has(gathering->match->rows, row))
 		return false;
 	if (gathering->found != NULL)
 		add(gathering->found, row);
@@ -305,7 +305,7 @@ static int find_value(const struct node_ckan_match *match, enum catalog_index_fa
 		       : r;
 }
 
-/* --- what the roll knows ------------------------------------------------------------------ */
+/* --- what the registry knows ------------------------------------------------------------------ */
 
 struct range {
 	int64_t from_s, to_s;
@@ -334,7 +334,7 @@ enum known { KNOWN_ID, KNOWN_NAME, KNOWN_MEMBER, KNOWN_MEMBER_ID, KNOWN_CREATED,
 static bool is_known(const struct node_ckan_match *match, size_t i, enum known known,
 		     const struct node_ckan_query_node *node, const struct range *range)
 {
-	const struct node_ckan_roll_row *row = node_ckan_roll_row(match->ckan->roll, i);
+	const struct node_ckan_registry_row *row = node_ckan_registry_row(match->ckan->registry, i);
 	const struct catalog_member *member;
 	char urn[CATALOG_NAME_URN_BYTES], text[CATALOG_NAME_UUID_BYTES];
 	struct catalog_name_uuid uuid;
@@ -344,7 +344,8 @@ static bool is_known(const struct node_ckan_match *match, size_t i, enum known k
 		catalog_name_uuid_write(&row->uuid, text);
 		return node_ckan_query_has_text(node, text);
 	case KNOWN_NAME:
-		return node_ckan_query_has_text(node, node_ckan_roll_name(match->ckan->roll, i));
+		return node_ckan_query_has_text(node,
+						node_ckan_registry_name(match->ckan->registry, i));
 	case KNOWN_CREATED: return row->created_s >= range->from_s && row->created_s <= range->to_s;
 	case KNOWN_MODIFIED:
 		return row->modified_s >= range->from_s && row->modified_s <= range->to_s;
@@ -371,7 +372,7 @@ static int find_known(const struct node_ckan_match *match, enum known known,
 			? read_times(match, node, &range, error)
 			: 0;
 
-	for (size_t i = 0; r == 0 && i < node_ckan_roll_count(match->ckan->roll); i++)
+	for (size_t i = 0; r == 0 && i < node_ckan_registry_count(match->ckan->registry); i++)
 		if (has(match->rows, i) && is_known(match, i, known, node, &range))
 			add(found, i);
 	return r;
@@ -396,7 +397,7 @@ static int scan(const struct node_ckan_match *match, const struct node_ckan_quer
 	if (pthread_mutex_trylock(&match->ckan->scan) != 0)
 		return node_error_set(error, -EBUSY,
 				      "another request is scanning all datasets; try again later");
-	for (size_t i = 0; r == 0 && i < node_ckan_roll_count(match->ckan->roll); i++) {
+	for (size_t i = 0; r == 0 && i < node_ckan_registry_count(match->ckan->registry); i++) {
 		bool is_it = false;
 
 		if (!has(match->rows, i))

@@ -27,7 +27,7 @@
 
 struct node_ckan_orders;
 
-/* An order: rows of the roll. */
+/* An order: rows of the registry. */
 struct node_ckan_order {
 	const uint32_t *rows;
 	size_t count;
@@ -38,7 +38,7 @@ struct node_ckan_order_question {
 	uint64_t client;
 	size_t start;
 	bool is_by_name;            /* an order that is made anew goes on where another was left */
-	uint64_t generation, place; /* of the roll */
+	uint64_t generation, place; /* of the registry */
 	uint64_t now_ms;            /* of a clock that is never set */
 };
 

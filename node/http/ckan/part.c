@@ -13,8 +13,8 @@ struct place {
 
 struct node_ckan_parts {
 	pthread_mutex_t mutex;
-	uint64_t generation, roll_place; /* of the roll; what came before is here */
-	struct place *places;            /* sorted; some of what a dataset has no more */
+	uint64_t generation, registry_place; /* of the registry; what came before is here */
+	struct place *places;                /* sorted; some of what a dataset has no more */
 	size_t count, room;
 };
 
@@ -86,7 +86,7 @@ static void leave_one_of_each(struct node_ckan_parts *parts)
 /* Take what has changed since. */
 static int catch_up(struct node_ckan_parts *parts, struct node_ckan *ckan)
 {
-	struct node_ckan_dataset_since since = {parts->generation, parts->roll_place};
+	struct node_ckan_dataset_since since = {parts->generation, parts->registry_place};
 	size_t before = parts->count;
 	int r = node_ckan_dataset_parts(ckan, &since, add, parts);
 
@@ -104,7 +104,7 @@ static int catch_up(struct node_ckan_parts *parts, struct node_ckan *ckan)
 		leave_one_of_each(parts);
 	}
 	parts->generation = since.generation;
-	parts->roll_place = since.place;
+	parts->registry_place = since.place;
 	return 0;
 }
 
@@ -134,14 +134,14 @@ static int look(const struct node_http_context *http, const struct catalog_name_
 {
 	struct node_ckan *ckan = node_ckan_of(http);
 	struct catalog_txn *txn;
-	int r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	int r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 
 	if (r != 0)
 		return r;
 	r = -ENOENT;
 	for (size_t i = from;
 	     r == -ENOENT && i < parts->count && parts->places[i].id == first_bytes(id) &&
-	     parts->places[i].row < node_ckan_roll_count(ckan->roll);
+	     parts->places[i].row < node_ckan_registry_count(ckan->registry);
 	     i++) {
 		struct catalog_value *dataset = NULL;
 
@@ -151,7 +151,7 @@ static int look(const struct node_http_context *http, const struct catalog_name_
 			r = take(dataset, id, ret_resource);
 		catalog_value_free(dataset);
 	}
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	return r;
 }
 

@@ -24,7 +24,7 @@
 /* --- what is found ------------------------------------------------------------------------ */
 
 /* Leave what a filter lets through. */
-static int filter(struct node_ckan_ask *ask, struct node_ckan_match *match, const char *text)
+static int filter(struct node_ckan_call *ask, struct node_ckan_match *match, const char *text)
 {
 	struct node_ckan_query *query = malloc(sizeof *query);
 	int r = query == NULL ? -ENOMEM : node_ckan_query_read(text, query, &ask->error);
@@ -35,13 +35,13 @@ static int filter(struct node_ckan_ask *ask, struct node_ckan_match *match, cons
 	return r;
 }
 
-static int filter_all(struct node_ckan_ask *ask, struct node_ckan_match *match)
+static int filter_all(struct node_ckan_call *ask, struct node_ckan_match *match)
 {
 	static const char *const names[] = {"fq", "fq_list"};
 	int r = 0;
 
 	for (size_t k = 0; k < 2; k++) {
-		struct catalog_value *list = node_ckan_ask_list(ask, names[k]);
+		struct catalog_value *list = node_ckan_call_list(ask, names[k]);
 
 		if (list == NULL)
 			return -ENOMEM;
@@ -90,7 +90,7 @@ static bool write_words(const struct node_ckan_query *query, uint16_t node,
 }
 
 /* Split q: what is words goes to *words, the rest lets through at once. */
-static int split(struct node_ckan_ask *ask, struct node_ckan_match *match, const char *q,
+static int split(struct node_ckan_call *ask, struct node_ckan_match *match, const char *q,
 		 struct catalog_buffer *words)
 {
 	struct node_ckan_query *query = malloc(sizeof *query);
@@ -121,7 +121,7 @@ static size_t count_words(const char *text)
 }
 
 /* Leave what has the words, and rank it. */
-static int rank(struct node_ckan_ask *ask, struct node_ckan_match *match, const char *words,
+static int rank(struct node_ckan_call *ask, struct node_ckan_match *match, const char *words,
 		bool is_plain, struct catalog_found *ret_ranked)
 {
 	struct catalog_query query = {.text = words, .limit = RANKED_MAX};
@@ -137,10 +137,10 @@ static int rank(struct node_ckan_ask *ask, struct node_ckan_match *match, const 
 }
 
 /* Find all, and put it in order; with what is gone, in an order that somebody else began. */
-static int find(struct node_ckan_ask *ask, struct catalog_txn *txn, bool with_gone,
+static int find(struct node_ckan_call *ask, struct catalog_txn *txn, bool with_gone,
 		uint32_t **ret_rows, size_t *ret_count)
 {
-	const char *q = node_ckan_ask_text(ask, "q");
+	const char *q = node_ckan_call_text(ask, "q");
 	bool is_plain = q != NULL && node_ckan_query_is_plain(q) && strcmp(q, "*") != 0;
 	struct catalog_buffer words = {0};
 	struct catalog_found ranked = {0};
@@ -158,9 +158,9 @@ static int find(struct node_ckan_ask *ask, struct catalog_txn *txn, bool with_go
 	if (r == 0 && words.len > 1)
 		r = rank(ask, &match, (const char *)words.bytes, is_plain, &ranked);
 	if (r == -EINVAL)
-		r = node_ckan_ask_refuse_query(ask, 409, "Search Error", "Search error: ");
+		r = node_ckan_call_refuse_query(ask, 409, "Search Error", "Search error: ");
 	if (r == 0)
-		r = node_ckan_sort_rows(&match, node_ckan_ask_text(ask, "sort"), &ranked, ret_rows,
+		r = node_ckan_sort_rows(&match, node_ckan_call_text(ask, "sort"), &ranked, ret_rows,
 					ret_count);
 	catalog_index_found_close(&ranked);
 	node_ckan_match_close(&match);
@@ -171,7 +171,7 @@ static int find(struct node_ckan_ask *ask, struct catalog_txn *txn, bool with_go
 /* --- pages -------------------------------------------------------------------------------- */
 
 /* What decides what is found, and its order. */
-static int make_key(const struct node_ckan_ask *ask, struct catalog_hash *ret_key)
+static int make_key(const struct node_ckan_call *ask, struct catalog_hash *ret_key)
 {
 	static const char *const names[] = {"q", "fq", "fq_list", "sort"};
 	struct catalog_buffer text = {0};
@@ -192,7 +192,7 @@ static int make_key(const struct node_ckan_ask *ask, struct catalog_hash *ret_ke
 }
 
 /* The order that a request's page is of, found or made. */
-static int get_order(struct node_ckan_ask *ask, struct catalog_txn *txn, int64_t start,
+static int get_order(struct node_ckan_call *ask, struct catalog_txn *txn, int64_t start,
 		     struct node_ckan_order_question *question,
 		     const struct node_ckan_order **ret_order)
 {
@@ -204,9 +204,9 @@ static int get_order(struct node_ckan_ask *ask, struct catalog_txn *txn, int64_t
 	*question = (struct node_ckan_order_question){
 		.client = ask->http->client,
 		.start = (size_t)start,
-		.is_by_name = node_ckan_sort_is_by_name(node_ckan_ask_text(ask, "sort")),
-		.generation = node_ckan_roll_generation(ckan->roll),
-		.place = node_ckan_roll_place(ckan->roll),
+		.is_by_name = node_ckan_sort_is_by_name(node_ckan_call_text(ask, "sort")),
+		.generation = node_ckan_registry_generation(ckan->registry),
+		.place = node_ckan_registry_place(ckan->registry),
 		.now_ms = node_clock_ms()};
 	r = make_key(ask, &question->key);
 	if (r != 0)
@@ -234,7 +234,7 @@ static int cut(const struct node_ckan *ckan, const struct node_ckan_order *order
 	for (size_t i = start; i < order->count && count < most; i++) {
 		if (i >= start + most && count > 0)
 			break;
-		if (node_ckan_roll_row(ckan->roll, order->rows[i])->is_live)
+		if (node_ckan_registry_row(ckan->registry, order->rows[i])->is_live)
 			rows[count++] = order->rows[i];
 	}
 	*ret_rows = rows;
@@ -271,7 +271,7 @@ static void close_page(struct page *page)
 }
 
 /* Send a page, whose rows are taken. */
-static int send_page(struct node_ckan_ask *ask, enum node_ckan_stream_what what, struct page *page)
+static int send_page(struct node_ckan_call *ask, enum node_ckan_stream_what what, struct page *page)
 {
 	struct node_ckan_stream_question question = {.what = what,
 						     .fields = page->fields,
@@ -291,7 +291,7 @@ static int send_page(struct node_ckan_ask *ask, enum node_ckan_stream_what what,
 /* --- package_search ----------------------------------------------------------------------- */
 
 /* Names that nobody knows are most likely mistakes. */
-static int check_names(struct node_ckan_ask *ask)
+static int check_names(struct node_ckan_call *ask)
 {
 	static const char known[] =
 		" q fq fq_list sort rows start facet facet.field facet.limit facet.mincount fl "
@@ -308,17 +308,17 @@ static int check_names(struct node_ckan_ask *ask)
 			continue;
 		(void)node_error_set(&ask->error, -EINVAL,
 				     "\"Invalid search parameters: ['%.60s']\"", name);
-		return node_ckan_ask_refuse_query(ask, 400, "Search Query Error",
-						  "Search Query is invalid: ");
+		return node_ckan_call_refuse_query(ask, 400, "Search Query Error",
+						   "Search Query is invalid: ");
 	}
 	return 0;
 }
 
 /* The fields that are asked for ("fl"): a list, or a text with commas or blanks between them, as
  * Solr has it.  Empty: all.  NULL when out of memory. */
-static struct catalog_value *read_fields(const struct node_ckan_ask *ask)
+static struct catalog_value *read_fields(const struct node_ckan_call *ask)
 {
-	struct catalog_value *given = node_ckan_ask_list(ask, "fl");
+	struct catalog_value *given = node_ckan_call_list(ask, "fl");
 	struct catalog_value *fields = catalog_value_new_list();
 	int r = given != NULL && fields != NULL ? 0 : -ENOMEM;
 
@@ -341,10 +341,10 @@ static struct catalog_value *read_fields(const struct node_ckan_ask *ask)
 }
 
 /* Write what comes before the datasets, and after them. */
-static int write_frame(struct node_ckan_ask *ask, struct catalog_txn *txn,
+static int write_frame(struct node_ckan_call *ask, struct catalog_txn *txn,
 		       const struct node_ckan_order *order, struct page *page)
 {
-	const char *sort = node_ckan_ask_text(ask, "sort");
+	const char *sort = node_ckan_call_text(ask, "sort");
 	struct catalog_value *facets = NULL, *search_facets = NULL;
 	int r = node_ckan_count_facets(ask, txn, order, &facets, &search_facets);
 
@@ -371,7 +371,7 @@ static int write_frame(struct node_ckan_ask *ask, struct catalog_txn *txn,
 	return r == 0 ? catalog_buffer_print(&page->after, "]}") : r;
 }
 
-int node_ckan_search_packages(struct node_ckan_ask *ask)
+int node_ckan_search_packages(struct node_ckan_call *ask)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
 	const struct node_ckan_order *order = NULL;
@@ -382,9 +382,10 @@ int node_ckan_search_packages(struct node_ckan_ask *ask)
 	int r;
 
 	if ((r = check_names(ask)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "start", 0, 0, UINT32_MAX, &start)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "rows", 10, 0, NODE_CKAN_SEARCH_ROWS_MAX, &rows)) != 0 ||
-	    (r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn)) != 0)
+	    (r = node_ckan_call_number(ask, "start", 0, 0, UINT32_MAX, &start)) != 0 ||
+	    (r = node_ckan_call_number(ask, "rows", 10, 0, NODE_CKAN_SEARCH_ROWS_MAX, &rows)) !=
+		    0 ||
+	    (r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn)) != 0)
 		return r;
 	r = get_order(ask, txn, start, &question, &order);
 	if (r == 0)
@@ -394,8 +395,8 @@ int node_ckan_search_packages(struct node_ckan_ask *ask)
 	if (r == 0)
 		node_ckan_order_told(ckan->orders, &question, order, (size_t)(start + rows));
 	node_ckan_order_drop(ckan->orders, order);
-	page.generation = node_ckan_roll_generation(ckan->roll);
-	node_ckan_roll_end(ckan->roll, txn);
+	page.generation = node_ckan_registry_generation(ckan->registry);
+	node_ckan_registry_end(ckan->registry, txn);
 	if (r == 0) {
 		page.fields = read_fields(ask);
 		r = page.fields != NULL ? send_page(ask, NODE_CKAN_STREAM_DATASETS, &page)
@@ -408,13 +409,13 @@ int node_ckan_search_packages(struct node_ckan_ask *ask)
 /* --- lists -------------------------------------------------------------------------------- */
 
 /* Set what the search takes from what a list does. */
-static int set_text(struct node_ckan_ask *ask, const char *name, const char *text)
+static int set_text(struct node_ckan_call *ask, const char *name, const char *text)
 {
 	return catalog_value_set(ask->given, name, catalog_value_new_string(text));
 }
 
 /* A list of all in an order, from a place on. */
-static int send_list(struct node_ckan_ask *ask, enum node_ckan_stream_what what, int64_t start,
+static int send_list(struct node_ckan_call *ask, enum node_ckan_stream_what what, int64_t start,
 		     int64_t most)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
@@ -422,7 +423,7 @@ static int send_list(struct node_ckan_ask *ask, enum node_ckan_stream_what what,
 	struct node_ckan_order_question question;
 	struct page page = {0};
 	struct catalog_txn *txn;
-	int r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	int r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 
 	if (r != 0)
 		return r;
@@ -434,8 +435,8 @@ static int send_list(struct node_ckan_ask *ask, enum node_ckan_stream_what what,
 	if (r == 0)
 		node_ckan_order_told(ckan->orders, &question, order, (size_t)(start + most));
 	node_ckan_order_drop(ckan->orders, order);
-	page.generation = node_ckan_roll_generation(ckan->roll);
-	node_ckan_roll_end(ckan->roll, txn);
+	page.generation = node_ckan_registry_generation(ckan->registry);
+	node_ckan_registry_end(ckan->registry, txn);
 	if (r == 0)
 		r = catalog_buffer_append(&page.before, ask->before.bytes, ask->before.len);
 	if (r == 0)
@@ -448,28 +449,28 @@ static int send_list(struct node_ckan_ask *ask, enum node_ckan_stream_what what,
 	return r;
 }
 
-int node_ckan_search_list(struct node_ckan_ask *ask)
+int node_ckan_search_list(struct node_ckan_call *ask)
 {
 	int64_t limit, offset;
 	int r;
 
-	if ((r = node_ckan_ask_number(ask, "limit", UINT32_MAX, 0, UINT32_MAX, &limit)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
+	if ((r = node_ckan_call_number(ask, "limit", UINT32_MAX, 0, UINT32_MAX, &limit)) != 0 ||
+	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
 	    (r = set_text(ask, "q", "")) != 0 || (r = set_text(ask, "fq", "")) != 0 ||
 	    (r = set_text(ask, "sort", "name asc")) != 0)
 		return r;
 	return send_list(ask, NODE_CKAN_STREAM_NAMES, offset, limit);
 }
 
-int node_ckan_search_current(struct node_ckan_ask *ask)
+int node_ckan_search_current(struct node_ckan_call *ask)
 {
 	int64_t limit, offset, page;
 	int r;
 
-	if ((r = node_ckan_ask_number(ask, "limit", 10, 0, NODE_CKAN_SEARCH_ROWS_MAX, &limit)) !=
+	if ((r = node_ckan_call_number(ask, "limit", 10, 0, NODE_CKAN_SEARCH_ROWS_MAX, &limit)) !=
 		    0 ||
-	    (r = node_ckan_ask_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "page", 1, 1, UINT32_MAX, &page)) != 0 ||
+	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
+	    (r = node_ckan_call_number(ask, "page", 1, 1, UINT32_MAX, &page)) != 0 ||
 	    (r = set_text(ask, "q", "")) != 0 || (r = set_text(ask, "fq", "")) != 0 ||
 	    (r = set_text(ask, "sort", "metadata_modified desc")) != 0)
 		return r;
@@ -478,9 +479,9 @@ int node_ckan_search_current(struct node_ckan_ask *ask)
 	return send_list(ask, NODE_CKAN_STREAM_DATASETS, offset, limit);
 }
 
-int node_ckan_search_group(struct node_ckan_ask *ask)
+int node_ckan_search_group(struct node_ckan_call *ask)
 {
-	const char *id = node_ckan_ask_id(ask, "id");
+	const char *id = node_ckan_call_id(ask, "id");
 	char group[80];
 	int64_t limit;
 	int r;
@@ -490,14 +491,14 @@ int node_ckan_search_group(struct node_ckan_ask *ask)
 	if (node_ckan_count_group(id) == NULL)
 		return -ENOENT;
 	(void)snprintf(group, sizeof group, "groups:%.8s", node_ckan_count_group(id));
-	if ((r = node_ckan_ask_number(ask, "limit", NODE_CKAN_SEARCH_ROWS_MAX, 0,
-				      NODE_CKAN_SEARCH_ROWS_MAX, &limit)) != 0 ||
+	if ((r = node_ckan_call_number(ask, "limit", NODE_CKAN_SEARCH_ROWS_MAX, 0,
+				       NODE_CKAN_SEARCH_ROWS_MAX, &limit)) != 0 ||
 	    (r = set_text(ask, "q", "")) != 0 || (r = set_text(ask, "fq", group)) != 0)
 		return r;
 	return send_list(ask, NODE_CKAN_STREAM_DATASETS, 0, limit);
 }
 
-int node_ckan_search_first(struct node_ckan_ask *ask, const char *filter_text, size_t most,
+int node_ckan_search_first(struct node_ckan_call *ask, const char *filter_text, size_t most,
 			   struct catalog_value **ret_datasets)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
@@ -510,7 +511,7 @@ int node_ckan_search_first(struct node_ckan_ask *ask, const char *filter_text, s
 
 	if (list == NULL)
 		return -ENOMEM;
-	r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 	if (r != 0) {
 		catalog_value_free(list);
 		return r;
@@ -530,7 +531,7 @@ int node_ckan_search_first(struct node_ckan_ask *ask, const char *filter_text, s
 		r = r == -ENOENT ? 0 : r;
 	}
 	node_ckan_match_close(&match);
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	free(rows);
 	if (r == 0)
 		*ret_datasets = list;
@@ -541,10 +542,10 @@ int node_ckan_search_first(struct node_ckan_ask *ask, const char *filter_text, s
 
 /* --- one dataset -------------------------------------------------------------------------- */
 
-int node_ckan_search_show(struct node_ckan_ask *ask)
+int node_ckan_search_show(struct node_ckan_call *ask)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
-	const char *id = node_ckan_ask_id(ask, "name_or_id");
+	const char *id = node_ckan_call_id(ask, "name_or_id");
 	struct catalog_name_uuid uuid;
 	struct catalog_txn *txn;
 	uint32_t row;
@@ -552,15 +553,16 @@ int node_ckan_search_show(struct node_ckan_ask *ask)
 
 	if (id == NULL)
 		return -EINVAL;
-	r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 	if (r != 0)
 		return r;
-	row = catalog_name_uuid_read(id, &uuid) == 0 ? node_ckan_roll_find(ckan->roll, &uuid)
-						     : node_ckan_roll_find_name(ckan->roll, id);
-	r = row == NODE_CKAN_ROLL_NONE
+	row = catalog_name_uuid_read(id, &uuid) == 0
+		      ? node_ckan_registry_find(ckan->registry, &uuid)
+		      : node_ckan_registry_find_name(ckan->registry, id);
+	r = row == NODE_CKAN_REGISTRY_NONE
 		    ? -ENOENT
 		    : node_ckan_dataset_make_exact(ckan, txn, row, ask->http->site, ask->http->base,
 						   &ask->result);
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	return r;
 }

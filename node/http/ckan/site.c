@@ -49,7 +49,7 @@ static int append(struct catalog_value *list, struct catalog_value *object, uint
 }
 
 /* Members that list something, or still may. */
-static int list_organizations(struct node_ckan_ask *ask, struct catalog_value *list)
+static int list_organizations(struct node_ckan_call *ask, struct catalog_value *list)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
 	size_t members = catalog_charter_member_count(ckan->charter), logs = 0;
@@ -65,18 +65,19 @@ static int list_organizations(struct node_ckan_ask *ask, struct catalog_value *l
 	counts = calloc(logs + 1, sizeof *counts);
 	if (counts == NULL)
 		return -ENOMEM;
-	r = node_ckan_roll_begin(ckan->roll, ckan->store, ckan->charter, &txn);
+	r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 	if (r != 0) {
 		free(counts);
 		return r;
 	}
-	for (size_t i = 0; i < node_ckan_roll_count(ckan->roll); i++) {
-		const struct node_ckan_roll_row *row = node_ckan_roll_row(ckan->roll, i);
+	for (size_t i = 0; i < node_ckan_registry_count(ckan->registry); i++) {
+		const struct node_ckan_registry_row *row =
+			node_ckan_registry_row(ckan->registry, i);
 
 		if (row->log < logs)
 			counts[row->log] += row->is_live;
 	}
-	node_ckan_roll_end(ckan->roll, txn);
+	node_ckan_registry_end(ckan->registry, txn);
 	for (size_t i = 0; i < members && r == 0; i++) {
 		const struct catalog_member *member = catalog_charter_member_at(ckan->charter, i);
 		struct catalog_value *one = NULL;
@@ -91,7 +92,7 @@ static int list_organizations(struct node_ckan_ask *ask, struct catalog_value *l
 }
 
 /* The themes of the European Union's, with or without datasets. */
-static int list_groups(struct node_ckan_ask *ask, struct catalog_value *list)
+static int list_groups(struct node_ckan_call *ask, struct catalog_value *list)
 {
 	struct catalog_export_make make = {.error = 0};
 	struct catalog_value *items = NULL;
@@ -125,9 +126,9 @@ static int list_groups(struct node_ckan_ask *ask, struct catalog_value *list)
 	return r;
 }
 
-typedef int list_function(struct node_ckan_ask *ask, struct catalog_value *list);
+typedef int list_function(struct node_ckan_call *ask, struct catalog_value *list);
 
-static int make_list(struct node_ckan_ask *ask, list_function *fill,
+static int make_list(struct node_ckan_call *ask, list_function *fill,
 		     struct catalog_value **ret_list)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -185,12 +186,13 @@ static int compare(const void *a, const void *b, void *arg)
 }
 
 /* Give a part of a list, in order: objects, or their names. */
-static int give_list(struct node_ckan_ask *ask, const struct catalog_value *all, const char *filter)
+static int give_list(struct node_ckan_call *ask, const struct catalog_value *all,
+		     const char *filter)
 {
-	bool is_whole = node_ckan_ask_bool(ask, "all_fields", false);
+	bool is_whole = node_ckan_call_bool(ask, "all_fields", false);
 	int64_t most = is_whole ? NODE_CKAN_SITE_OBJECTS_MAX : NODE_CKAN_SITE_NAMES_MAX;
-	const char *sort = node_ckan_ask_text(ask, "sort"), *q = node_ckan_ask_text(ask, "q");
-	struct catalog_value *names = node_ckan_ask_list(ask, filter);
+	const char *sort = node_ckan_call_text(ask, "sort"), *q = node_ckan_call_text(ask, "q");
+	struct catalog_value *names = node_ckan_call_list(ask, filter);
 	const struct catalog_value **found = NULL;
 	union {
 		const char *in;
@@ -201,9 +203,9 @@ static int give_list(struct node_ckan_ask *ask, const struct catalog_value *all,
 	int r = names != NULL ? 0 : -ENOMEM;
 
 	if (r == 0)
-		r = node_ckan_ask_number(ask, "limit", most, 0, most, &limit);
+		r = node_ckan_call_number(ask, "limit", most, 0, most, &limit);
 	if (r == 0)
-		r = node_ckan_ask_number(ask, "offset", 0, 0, UINT32_MAX, &offset);
+		r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset);
 	if (r == 0)
 		found = calloc(catalog_value_count(all) + 1, sizeof *found);
 	ask->result = found != NULL ? catalog_value_new_list() : NULL;
@@ -224,7 +226,7 @@ static int give_list(struct node_ckan_ask *ask, const struct catalog_value *all,
 	return r;
 }
 
-static int answer_list(struct node_ckan_ask *ask, list_function *fill, const char *filter)
+static int answer_list(struct node_ckan_call *ask, list_function *fill, const char *filter)
 {
 	struct catalog_value *all = NULL;
 	int r = make_list(ask, fill, &all);
@@ -235,20 +237,20 @@ static int answer_list(struct node_ckan_ask *ask, list_function *fill, const cha
 	return r;
 }
 
-int node_ckan_site_organizations(struct node_ckan_ask *ask)
+int node_ckan_site_organizations(struct node_ckan_call *ask)
 {
 	return answer_list(ask, list_organizations, "organizations");
 }
 
-int node_ckan_site_groups(struct node_ckan_ask *ask)
+int node_ckan_site_groups(struct node_ckan_call *ask)
 {
 	return answer_list(ask, list_groups, "groups");
 }
 
 /* Take the one with this name or id. */
-static int show(struct node_ckan_ask *ask, list_function *fill, const char *field, size_t datasets)
+static int show(struct node_ckan_call *ask, list_function *fill, const char *field, size_t datasets)
 {
-	const char *id = node_ckan_ask_id(ask, "id");
+	const char *id = node_ckan_call_id(ask, "id");
 	struct catalog_value *all = NULL, *packages = NULL;
 	char filter[80];
 	int r = id == NULL ? -EINVAL : make_list(ask, fill, &all);
@@ -266,7 +268,7 @@ static int show(struct node_ckan_ask *ask, list_function *fill, const char *fiel
 		r = ask->result != NULL ? 0 : -ENOMEM;
 	}
 	catalog_value_free(all);
-	if (r != 0 || !node_ckan_ask_bool(ask, "include_datasets", false))
+	if (r != 0 || !node_ckan_call_bool(ask, "include_datasets", false))
 		return r;
 	(void)snprintf(filter, sizeof filter, "%s:%.40s", field,
 		       catalog_value_get_text(ask->result, "name")); /* it fits */
@@ -274,12 +276,12 @@ static int show(struct node_ckan_ask *ask, list_function *fill, const char *fiel
 	return r == 0 ? catalog_value_set(ask->result, "packages", packages) : r;
 }
 
-int node_ckan_site_organization(struct node_ckan_ask *ask)
+int node_ckan_site_organization(struct node_ckan_call *ask)
 {
 	return show(ask, list_organizations, "organization", 10);
 }
 
-int node_ckan_site_group(struct node_ckan_ask *ask)
+int node_ckan_site_group(struct node_ckan_call *ask)
 {
 	return show(ask, list_groups, "groups", NODE_CKAN_SEARCH_ROWS_MAX);
 }
@@ -294,7 +296,7 @@ static int by_name(const void *a, const void *b)
 }
 
 /* The most frequent tags that have a text in them, by name: objects, or names. */
-static int find_tags(struct node_ckan_ask *ask, const char *part, bool is_whole, int64_t offset,
+static int find_tags(struct node_ckan_call *ask, const char *part, bool is_whole, int64_t offset,
 		     int64_t limit, struct catalog_value **ret_tags, size_t *ret_count)
 {
 	struct catalog_export_make make = {.error = 0};
@@ -331,36 +333,36 @@ static int find_tags(struct node_ckan_ask *ask, const char *part, bool is_whole,
 	return 0;
 }
 
-int node_ckan_site_tags(struct node_ckan_ask *ask)
+int node_ckan_site_tags(struct node_ckan_call *ask)
 {
 	size_t count;
 
-	if (node_ckan_ask_text(ask, "vocabulary_id") != NULL)
+	if (node_ckan_call_text(ask, "vocabulary_id") != NULL)
 		return -ENOENT;
-	return find_tags(ask, node_ckan_ask_text(ask, "query"),
-			 node_ckan_ask_bool(ask, "all_fields", false), 0, NODE_CKAN_SITE_NAMES_MAX,
+	return find_tags(ask, node_ckan_call_text(ask, "query"),
+			 node_ckan_call_bool(ask, "all_fields", false), 0, NODE_CKAN_SITE_NAMES_MAX,
 			 &ask->result, &count);
 }
 
-int node_ckan_site_complete_tag(struct node_ckan_ask *ask)
+int node_ckan_site_complete_tag(struct node_ckan_call *ask)
 {
-	const char *part = node_ckan_ask_text(ask, "query");
+	const char *part = node_ckan_call_text(ask, "query");
 	int64_t limit, offset;
 	size_t count;
 	int r;
 
 	if (part == NULL)
-		part = node_ckan_ask_text(ask, "q");
+		part = node_ckan_call_text(ask, "q");
 	if (part == NULL)
-		return node_ckan_ask_refuse(ask, "query", "Missing value");
-	if ((r = node_ckan_ask_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
-				      NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0)
+		return node_ckan_call_refuse(ask, "query", "Missing value");
+	if ((r = node_ckan_call_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
+				       NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
+	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0)
 		return r;
 	return find_tags(ask, part, false, offset, limit, &ask->result, &count);
 }
 
-int node_ckan_site_search_tags(struct node_ckan_ask *ask)
+int node_ckan_site_search_tags(struct node_ckan_call *ask)
 {
 	struct catalog_value *tags = NULL;
 	struct catalog_value *fields;
@@ -368,10 +370,10 @@ int node_ckan_site_search_tags(struct node_ckan_ask *ask)
 	size_t count;
 	int r;
 
-	if ((r = node_ckan_ask_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
-				      NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
-	    (r = find_tags(ask, node_ckan_ask_text(ask, "query"), true, offset, limit, &tags,
+	if ((r = node_ckan_call_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
+				       NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
+	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
+	    (r = find_tags(ask, node_ckan_call_text(ask, "query"), true, offset, limit, &tags,
 			   &count)) != 0)
 		return r;
 	fields = catalog_map_new();
@@ -380,9 +382,9 @@ int node_ckan_site_search_tags(struct node_ckan_ask *ask)
 	return catalog_map_close(&fields, &ask->result);
 }
 
-int node_ckan_site_tag(struct node_ckan_ask *ask)
+int node_ckan_site_tag(struct node_ckan_call *ask)
 {
-	const char *id = node_ckan_ask_id(ask, "id");
+	const char *id = node_ckan_call_id(ask, "id");
 	struct catalog_value *tags = NULL;
 	size_t count;
 	int r = id == NULL ? -EINVAL
@@ -406,9 +408,9 @@ int node_ckan_site_tag(struct node_ckan_ask *ask)
 
 /* --- resources ---------------------------------------------------------------------------- */
 
-int node_ckan_site_resource(struct node_ckan_ask *ask)
+int node_ckan_site_resource(struct node_ckan_call *ask)
 {
-	const char *id = node_ckan_ask_id(ask, "id");
+	const char *id = node_ckan_call_id(ask, "id");
 	struct catalog_name_uuid uuid;
 
 	if (id == NULL)
@@ -444,25 +446,25 @@ static int look_at(void *arg, const struct catalog_value *resource)
 	return catalog_value_append(looking->found, catalog_value_clone(resource));
 }
 
-static int check_terms(struct node_ckan_ask *ask, const struct catalog_value *terms)
+static int check_terms(struct node_ckan_call *ask, const struct catalog_value *terms)
 {
 	static const char known[] = " id package_id url format description hash name resource_type "
 				    "mimetype size created last_modified state position ";
 
 	if (catalog_value_count(terms) == 0)
-		return node_ckan_ask_refuse(ask, "query", "Missing value");
+		return node_ckan_call_refuse(ask, "query", "Missing value");
 	for (size_t i = 0; i < catalog_value_count(terms); i++) {
 		const char *term = catalog_value_text(catalog_value_at(terms, i, NULL));
 		const char *colon = strchr(term, ':');
 		char word[44];
 
 		if (colon == NULL)
-			return node_ckan_ask_refuse(ask, "query",
-						    "Must be <field>:<value> pair(s)");
+			return node_ckan_call_refuse(ask, "query",
+						     "Must be <field>:<value> pair(s)");
 		(void)snprintf(word, sizeof word, " %.*s ",
 			       colon - term < 40 ? (int)(colon - term) : 40, term);
 		if (strstr(known, word) == NULL)
-			return node_ckan_ask_refuse(ask, "query", "Field not recognised");
+			return node_ckan_call_refuse(ask, "query", "Field not recognised");
 	}
 	return 0;
 }
@@ -498,19 +500,19 @@ static int order(struct looking *looking, const char *field, size_t from, size_t
 	return r;
 }
 
-int node_ckan_site_search_resources(struct node_ckan_ask *ask)
+int node_ckan_site_search_resources(struct node_ckan_call *ask)
 {
-	struct catalog_value *terms = node_ckan_ask_list(ask, "query");
-	const char *field = node_ckan_ask_text(ask, "order_by");
+	struct catalog_value *terms = node_ckan_call_list(ask, "query");
+	const char *field = node_ckan_call_text(ask, "order_by");
 	struct looking looking = {.terms = terms};
 	int64_t limit, offset;
 	struct catalog_value *fields;
 	int r;
 
 	if ((r = terms != NULL ? check_terms(ask, terms) : -ENOMEM) != 0 ||
-	    (r = node_ckan_ask_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
-				      NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
-	    (r = node_ckan_ask_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0)
+	    (r = node_ckan_call_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
+				       NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
+	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0)
 		goto out;
 	looking.from = field != NULL ? 0 : (size_t)offset;
 	looking.to = field != NULL ? NODE_CKAN_SITE_SORTED_MAX : (size_t)(offset + limit);
@@ -518,9 +520,9 @@ int node_ckan_site_search_resources(struct node_ckan_ask *ask)
 	r = looking.found != NULL ? node_ckan_dataset_resources(ask->http, look_at, &looking)
 				  : -ENOMEM;
 	if (r == 0 && field != NULL && looking.count > NODE_CKAN_SITE_SORTED_MAX)
-		r = node_ckan_ask_refuse(ask, "order_by",
-					 "Too many resources to sort (limit 10,000); narrow the "
-					 "query or omit order_by");
+		r = node_ckan_call_refuse(ask, "order_by",
+					  "Too many resources to sort (limit 10,000); narrow the "
+					  "query or omit order_by");
 	if (r == 0 && field != NULL)
 		r = order(&looking, field, (size_t)offset, (size_t)(offset + limit));
 	if (r == 0) {
@@ -569,7 +571,7 @@ static int add_licence(struct catalog_value *list, const char *name)
 	return catalog_map_append(&fields, list);
 }
 
-int node_ckan_site_licences(struct node_ckan_ask *ask)
+int node_ckan_site_licences(struct node_ckan_call *ask)
 {
 	static const char *const commons[] = {"CC BY 4.0", "CC BY-SA 4.0", "CC0 1.0",
 					      "CC BY-NC 4.0"};
@@ -597,7 +599,7 @@ int node_ckan_site_licences(struct node_ckan_ask *ask)
 	return r;
 }
 
-int node_ckan_site_status(struct node_ckan_ask *ask)
+int node_ckan_site_status(struct node_ckan_call *ask)
 {
 	struct catalog_value *extensions = catalog_value_new_list();
 	struct catalog_value *fields;

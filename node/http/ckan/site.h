@@ -2,13 +2,13 @@
 #ifndef NODE_HTTP_CKAN_SITE_H
 #define NODE_HTTP_CKAN_SITE_H
 
-#include "node/http/ckan/ask.h"
+#include "node/http/ckan/call.h"
 
 #define NODE_CKAN_SITE_NAMES_MAX   1000  /* of a list of names */
 #define NODE_CKAN_SITE_OBJECTS_MAX 25    /* of organizations or groups with all their fields */
 #define NODE_CKAN_SITE_SORTED_MAX  10000 /* resources that can be put into an order */
 
-node_ckan_ask_action node_ckan_site_organizations, node_ckan_site_groups,
+node_ckan_call_action node_ckan_site_organizations, node_ckan_site_groups,
 	node_ckan_site_organization, node_ckan_site_group, node_ckan_site_tags, node_ckan_site_tag,
 	node_ckan_site_search_tags, node_ckan_site_complete_tag, node_ckan_site_resource,
 	node_ckan_site_search_resources, node_ckan_site_licences, node_ckan_site_status;

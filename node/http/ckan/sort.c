@@ -83,13 +83,15 @@ bool node_ckan_sort_is_by_name(const char *sort)
 
 static int compare_by(const struct sorting *sorting, enum field field, uint32_t a, uint32_t b)
 {
-	const struct node_ckan_roll *roll = sorting->match->ckan->roll;
-	const struct node_ckan_roll_row *x = node_ckan_roll_row(roll, a),
-					*y = node_ckan_roll_row(roll, b);
+	const struct node_ckan_registry *registry = sorting->match->ckan->registry;
+	const struct node_ckan_registry_row *x = node_ckan_registry_row(registry, a),
+					    *y = node_ckan_registry_row(registry, b);
 
 	switch (field) {
 	case BY_ID: return memcmp(&x->uuid, &y->uuid, sizeof x->uuid);
-	case BY_NAME: return strcmp(node_ckan_roll_name(roll, a), node_ckan_roll_name(roll, b));
+	case BY_NAME:
+		return strcmp(node_ckan_registry_name(registry, a),
+			      node_ckan_registry_name(registry, b));
 	case BY_TITLE:
 		return strcasecmp(node_ckan_title_of(sorting->match->ckan->titles, a),
 				  node_ckan_title_of(sorting->match->ckan->titles, b));
@@ -124,10 +126,10 @@ static size_t list(const struct node_ckan_match *match, const struct catalog_fou
 	size_t count = 0, ranked_count;
 
 	for (size_t i = 0; ranked != NULL && i < ranked->count; i++) {
-		uint32_t row = node_ckan_roll_find_entry(match->ckan->roll, ranked->hits[i].log,
-							 ranked->hits[i].index);
+		uint32_t row = node_ckan_registry_find_entry(
+			match->ckan->registry, ranked->hits[i].log, ranked->hits[i].index);
 
-		if (row == NODE_CKAN_ROLL_NONE || !node_ckan_match_has(match, row))
+		if (row == NODE_CKAN_REGISTRY_NONE || !node_ckan_match_has(match, row))
 			continue;
 		match->rows[row / 64] &= ~(UINT64_C(1) << row % 64); /* not once more below */
 		rows[count++] = row;

@@ -71,8 +71,9 @@ static int write_row(struct stream *stream, struct catalog_txn *txn, uint32_t ro
 							   stream->base, &value);
 		if (r == 0)
 			r = pick(stream->fields, &value);
-	} else if (node_ckan_roll_row(stream->ckan->roll, row)->is_live) {
-		value = catalog_value_new_string(node_ckan_roll_name(stream->ckan->roll, row));
+	} else if (node_ckan_registry_row(stream->ckan->registry, row)->is_live) {
+		value = catalog_value_new_string(
+			node_ckan_registry_name(stream->ckan->registry, row));
 		r = value != NULL ? 0 : -ENOMEM;
 	} else {
 		r = -ENOENT;
@@ -97,15 +98,15 @@ static int make(struct stream *stream)
 		stream->has_ended = true;
 		return catalog_buffer_append(&stream->text, stream->after.bytes, stream->after.len);
 	}
-	r = node_ckan_roll_begin(stream->ckan->roll, stream->ckan->store, stream->ckan->charter,
-				 &txn);
+	r = node_ckan_registry_begin(stream->ckan->registry, stream->ckan->store,
+				     stream->ckan->charter, &txn);
 	if (r != 0)
 		return r;
-	if (node_ckan_roll_generation(stream->ckan->roll) != stream->generation)
+	if (node_ckan_registry_generation(stream->ckan->registry) != stream->generation)
 		r = -EIO; /* rows have other numbers: the client sees that it is cut */
 	while (r == 0 && stream->next < stream->count && stream->text.len < STEP_BYTES)
 		r = write_row(stream, txn, stream->rows[stream->next++]);
-	node_ckan_roll_end(stream->ckan->roll, txn);
+	node_ckan_registry_end(stream->ckan->registry, txn);
 	return r;
 }
 

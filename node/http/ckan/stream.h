@@ -11,7 +11,7 @@ struct node_ckan_stream_question {
 	const struct catalog_value *fields; /* the only ones of a dataset; NULL or empty: all */
 	uint32_t *rows;                     /* taken */
 	size_t count;
-	uint64_t generation;                         /* of the roll */
+	uint64_t generation;                         /* of the registry */
 	const struct catalog_buffer *before, *after; /* text around the list, copied */
 };
 

@@ -15,7 +15,7 @@ struct title {
 
 struct node_ckan_titles {
 	pthread_mutex_t mutex; /* held while they are borrowed */
-	uint64_t generation;   /* of the roll */
+	uint64_t generation;   /* of the registry */
 	struct title *titles;  /* by row */
 	size_t count;
 };
@@ -50,14 +50,14 @@ void node_ckan_title_free(struct node_ckan_titles *titles)
 }
 
 /* Make room for all rows. */
-static int grow(struct node_ckan_titles *titles, const struct node_ckan_roll *roll)
+static int grow(struct node_ckan_titles *titles, const struct node_ckan_registry *registry)
 {
-	size_t count = node_ckan_roll_count(roll);
+	size_t count = node_ckan_registry_count(registry);
 	struct title *grown;
 
-	if (titles->generation != node_ckan_roll_generation(roll))
+	if (titles->generation != node_ckan_registry_generation(registry))
 		empty(titles);
-	titles->generation = node_ckan_roll_generation(roll);
+	titles->generation = node_ckan_registry_generation(registry);
 	if (count <= titles->count)
 		return 0;
 	grown = reallocarray(titles->titles, count, sizeof *grown);
@@ -69,7 +69,7 @@ static int grow(struct node_ckan_titles *titles, const struct node_ckan_roll *ro
 	return 0;
 }
 
-static int read_title(struct catalog_txn *txn, const struct node_ckan_roll_row *row,
+static int read_title(struct catalog_txn *txn, const struct node_ckan_registry_row *row,
 		      struct title *title)
 {
 	struct catalog_value *listing = NULL;
@@ -98,9 +98,10 @@ int node_ckan_title_borrow(struct node_ckan *ckan, struct catalog_txn *txn, cons
 	int r;
 
 	(void)pthread_mutex_lock(&titles->mutex); /* not held by this thread */
-	r = grow(titles, ckan->roll);
+	r = grow(titles, ckan->registry);
 	for (size_t i = 0; i < count && r == 0; i++) {
-		const struct node_ckan_roll_row *row = node_ckan_roll_row(ckan->roll, rows[i]);
+		const struct node_ckan_registry_row *row =
+			node_ckan_registry_row(ckan->registry, rows[i]);
 
 		assert(titles->titles != NULL && rows[i] < titles->count);
 		if (titles->titles[rows[i]].place != row->place + 1)

@@ -13,7 +13,7 @@ struct node_ckan_titles;
 int node_ckan_title_new(struct node_ckan_titles **ret_titles); /* Returns 0, -ENOMEM. */
 void node_ckan_title_free(struct node_ckan_titles *titles);    /* NULL is allowed */
 
-/* Have the titles of these rows, between node_ckan_roll_begin() and _end(), until
+/* Have the titles of these rows, between node_ckan_registry_begin() and _end(), until
  * node_ckan_title_give_back(), which is called whatever this returns: 0, -ENOMEM, -EIO. */
 int node_ckan_title_borrow(struct node_ckan *ckan, struct catalog_txn *txn, const uint32_t *rows,
 			   size_t count);

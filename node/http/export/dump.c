@@ -86,7 +86,7 @@ static void end_dump(void *arg)
 {
 	struct dump *dump = arg;
 
-	catalog_export_said_close(&dump->export.said);
+	catalog_export_described_close(&dump->export.said);
 	catalog_buffer_close(&dump->text);
 	free(dump->site);
 	free(dump->uri);

@@ -63,7 +63,7 @@ static int begin(struct page *page)
 
 static void close_page(struct page *page)
 {
-	catalog_export_said_close(&page->export.said);
+	catalog_export_described_close(&page->export.said);
 	catalog_buffer_close(&page->uri);
 	catalog_buffer_close(&page->self);
 	catalog_buffer_close(&page->first);

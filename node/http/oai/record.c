@@ -122,7 +122,7 @@ static int write_dcat(const struct catalog_export_item *item, struct catalog_buf
 	if (r == 0)
 		r = catalog_export_end(&export, &text);
 	else
-		catalog_export_said_close(&export.said);
+		catalog_export_described_close(&export.said);
 	if (r == 0)
 		r = catalog_buffer_append(&text, "", 1);
 	root = r == 0 ? strstr((const char *)text.bytes, "<rdf:RDF") : NULL;

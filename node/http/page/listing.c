@@ -10,7 +10,7 @@
 #include "node/http/page/facts.h"
 #include "node/http/page/files.h"
 #include "node/http/page/hits.h"
-#include "node/http/page/past.h"
+#include "node/http/page/versions.h"
 #include "node/http/page/terms.h"
 
 #define LIKE       5   /* other datasets like it */
@@ -101,7 +101,7 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	if (catalog_value_get_bool(member, "old"))
 		node_view_time(node_view_map(view, "silent"), "date", NODE_VIEW_DATE,
 			       catalog_value_get_text(member, "current"));
-	node_past_add(page, answers->history);
+	node_versions_add(page, answers->history);
 	node_hits_add_titles(page, view, catalog_value_get(answers->like, "hits"), LIKE);
 }
 
@@ -139,7 +139,7 @@ void node_listing_write_gone(struct node_page *page, const struct node_listing_a
 		title = catalog_value_get_text(catalog_value_at(versions, i, NULL), "title");
 	add_common(page, answers);
 	node_view_text(page->view, "last_title", title);
-	node_past_add_reason(page, page->view, catalog_value_get_text(answers->show, "reason"));
+	node_versions_add_reason(page, page->view, catalog_value_get_text(answers->show, "reason"));
 	node_page_render(
 		page, "withdrawn",
 		node_words_text(page->words, NODE_WORDS("This dataset has been withdrawn")));

@@ -8,7 +8,7 @@
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
-#include "node/answer/written.h"
+#include "node/answer/display_case.h"
 #include "node/http/page/terms.h"
 #include "node/http/page/words.h"
 
@@ -94,14 +94,14 @@ static bool is_written(const struct node_page *page, enum catalog_index_facet fa
 		       const char *value, char room[NODE_LOCALE_NAME_BYTES])
 {
 	static const char ellipsis[] = "\u2026";
-	char text[NODE_WRITTEN_BYTES];
+	char text[NODE_DISPLAY_CASE_BYTES];
 	struct catalog_txn *txn;
 	bool is_known;
 	size_t len;
 
-	if (page->reader.written == NULL || catalog_store_begin(page->reader.store, &txn) != 0)
+	if (page->reader.display_case == NULL || catalog_store_begin(page->reader.store, &txn) != 0)
 		return false;
-	is_known = node_written_find(page->reader.written, txn, facet, value, text);
+	is_known = node_display_case_find(page->reader.display_case, txn, facet, value, text);
 	catalog_store_end(txn);
 	if (!is_known)
 		return false;

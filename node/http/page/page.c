@@ -9,7 +9,7 @@
 
 #include "catalog/model/listing.h"
 #include "node/http/page/form.h"
-#include "node/http/page/assets/made.h"
+#include "node/http/page/assets/embedded.h"
 #include "node/http/page/template.h"
 
 /* --- policy ------------------------------------------------------------------------------- */
@@ -31,8 +31,8 @@ void node_page_policy(char ret_policy[NODE_PAGE_POLICY_BYTES])
 	char style[HASH_BYTES], script[HASH_BYTES];
 	int n;
 
-	hash_text(node_made_style, style);
-	hash_text(node_made_script, script);
+	hash_text(node_embedded_style, style);
+	hash_text(node_embedded_script, script);
 	n = snprintf(ret_policy, NODE_PAGE_POLICY_BYTES,
 		     "default-src 'none'; style-src 'sha256-%s'; script-src 'sha256-%s'; "
 		     "connect-src 'self'; img-src 'self' data:; form-action 'self'; "

@@ -15,7 +15,7 @@
 #include "catalog/base/value.h"
 #include "node/html.h"
 #include "node/http/page/locale.h"
-#include "node/http/page/marked.h"
+#include "node/http/page/highlight.h"
 #include "node/http/page/pool.h"
 #include "node/http/page/view.h"
 #include "node/http/page/words.h"
@@ -30,8 +30,8 @@ struct node_page_reader {
 	const char *target;                      /* as it came, path and query */
 	const char *accept_language;             /* the header; NULL: none */
 	struct catalog_store *store;
-	struct node_written *written; /* NULL: names are as the index has them */
-	struct node_pool *locales;    /* NULL: the page creates its own */
+	struct node_display_case *display_case; /* NULL: names are as the index has them */
+	struct node_pool *locales;              /* NULL: the page creates its own */
 };
 
 struct node_page {
@@ -43,7 +43,7 @@ struct node_page {
 	char texts[NODE_WORDS_TAG_BYTES]; /* the language of titles that the reader likes best; "":
 					     none */
 	const struct node_http_search *search; /* NULL: the page is of none */
-	struct node_marked marked;             /* the words that the helper "highlight" marks */
+	struct node_highlight highlight;       /* the words that the helper "highlight" marks */
 	struct node_view_arena arena;
 	struct node_view *view; /* the root of the template's data */
 	int64_t now_s;

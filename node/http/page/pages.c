@@ -11,10 +11,10 @@
 #include "node/http/export/item.h"
 #include "node/http/export/links.h"
 #include "node/http/page/coverage.h"
-#include "node/http/page/fault.h"
+#include "node/http/page/error_page.h"
 #include "node/http/page/federation.h"
 #include "node/http/page/listing.h"
-#include "node/http/page/assets/made.h"
+#include "node/http/page/assets/embedded.h"
 #include "node/http/page/members.h"
 #include "node/http/page/operator.h"
 #include "node/http/page/results.h"
@@ -32,7 +32,7 @@ static void open_page(const struct node_http_context *context, struct node_http_
 						.target = context->target,
 						.accept_language = context->accept_language,
 						.store = context->store,
-						.written = context->written,
+						.display_case = context->display_case,
 						.locales = state->locales};
 
 	node_page_open(ret_page, &reader, &reply->body);
@@ -44,7 +44,7 @@ static int close_page(struct node_page *page, int r, const struct node_error *er
 {
 	if (r != 0) {
 		reply->status = node_http_reply_status(r);
-		node_fault_write(page, reply->status, error->text);
+		node_error_page_write(page, reply->status, error->text);
 	}
 	return node_page_close(page);
 }
@@ -431,7 +431,8 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 int node_pages_world(struct node_http_context *context, struct node_http_reply *reply,
 		     struct node_error *ret_error)
 {
-	int r = catalog_buffer_append(&reply->body, node_made_world, strlen(node_made_world));
+	int r = catalog_buffer_append(&reply->body, node_embedded_world,
+				      strlen(node_embedded_world));
 
 	(void)context;
 	reply->lasting = true; /* its address has the version in it */

@@ -172,8 +172,8 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	node_facets_add_filters(page);
 	node_facets_add(page, found);
 	node_form_add_refine(page, node_view_map(view, "refine"));
-	node_marked_read(&page->marked, query);
-	node_marked_pass_over(&page->marked, query, page->texts);
+	node_highlight_read(&page->highlight, query);
+	node_highlight_skip(&page->highlight, query, page->texts);
 	node_hits_add(page, view, hits);
 	if (catalog_value_count(hits) > 0)
 		add_downloads(page);

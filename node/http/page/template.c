@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
-#include "node/http/page/assets/made.h"
-#include "node/http/page/marked.h"
+#include "node/http/page/assets/embedded.h"
+#include "node/http/page/highlight.h"
 #include "node/http/page/page.h"
 #include "node/http/page/prose.h"
 #include "node/http/page/view.h"
@@ -253,16 +253,18 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 
 	switch ((enum node_template_helper)op->number) {
 	case NODE_TEMPLATE_MARKDOWN: node_prose_write(html, text); break;
-	case NODE_TEMPLATE_HIGHLIGHT: node_marked_write(html, &renderer->page->marked, text); break;
+	case NODE_TEMPLATE_HIGHLIGHT:
+		node_highlight_write(html, &renderer->page->highlight, text);
+		break;
 	case NODE_TEMPLATE_JSONLD: write_jsonld(html, text); break;
 	case NODE_TEMPLATE_STYLESHEET:
 		node_html_raw(html, "<style>");
-		node_html_raw(html, node_made_style);
+		node_html_raw(html, node_embedded_style);
 		node_html_raw(html, "</style>");
 		break;
 	case NODE_TEMPLATE_SCRIPT:
 		node_html_raw(html, "<script>");
-		node_html_raw(html, node_made_script);
+		node_html_raw(html, node_embedded_script);
 		node_html_raw(html, "</script>");
 		break;
 	}

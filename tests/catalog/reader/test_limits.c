@@ -1,7 +1,7 @@
 /* Several values of access or rights, of which a listing has room for one. */
 #include "tests/catalog/reading.h"
 
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 
 #define STATEMENT(id) "<http://rightsstatements.org/vocab/" id "/1.0/>"
 
@@ -9,7 +9,7 @@
 static void expect(const char *properties, const char *value)
 {
 	static const struct catalog_odrl_question any = {NULL, NULL};
-	struct catalog_use_told told;
+	struct catalog_use_wording wording;
 	struct reading reading;
 	char text[1000];
 
@@ -18,8 +18,8 @@ static void expect(const char *properties, const char *value)
 		 properties);
 	reading_of_bytes(text, strlen(text), CATALOG_READER_TURTLE, &reading);
 	assert_int_equal(reading.accepted, 1);
-	catalog_use_told_read(catalog_value_first(reading.listings), NULL, &any, &told);
-	assert_string_equal(told.value, value);
+	catalog_use_wording_read(catalog_value_first(reading.listings), NULL, &any, &wording);
+	assert_string_equal(wording.value, value);
 	reading_close(&reading);
 }
 

@@ -405,7 +405,7 @@ static void test_what_is_recalled_is_what_was_read(void **state)
 					    "cc by 4.0", "odc-by",  "Free to read", "CC BY-NC 4.0",
 					    "cc-zero",   "ODbL 1.0"};
 	static struct catalog_licence_memory memory;
-	char text[2 * CATALOG_RECENT_BYTES_MAX];
+	char text[2 * CATALOG_MEMO_BYTES_MAX];
 
 	(void)state;
 	memset(text, 'a', sizeof text);

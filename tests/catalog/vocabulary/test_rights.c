@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 
 #define BESIDE(licence)    "{'license':'" licence "','rights':{'und':'%s'}}"
 #define OF_A_FILE(licence) "{'license':'" licence "','distribution':[{'rights':{'und':'%s'}}]}"
@@ -21,7 +21,7 @@ static void expect(const char *form, const char *value, const char *const *texts
 
 	for (; *texts != NULL; texts++) {
 		struct catalog_value *listing;
-		struct catalog_use_told told;
+		struct catalog_use_wording wording;
 		char json[600];
 
 		snprintf(json, sizeof json, "%.*s%s%s", (int)(place - form), form, *texts,
@@ -32,9 +32,9 @@ static void expect(const char *form, const char *value, const char *const *texts
 					 (struct catalog_span){(const uint8_t *)json, strlen(json)},
 					 &listing, NULL),
 				 0);
-		catalog_use_told_read(listing, NULL, &any, &told);
-		if (strcmp(told.value, value) != 0) {
-			print_error("%s: %s, not %s\n", json, told.value, value);
+		catalog_use_wording_read(listing, NULL, &any, &wording);
+		if (strcmp(wording.value, value) != 0) {
+			print_error("%s: %s, not %s\n", json, wording.value, value);
 			wrong++;
 		}
 		catalog_value_free(listing);

@@ -5,7 +5,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/utf8.h"
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 
 /* Read a listing, in which ' stands for ". */
 static struct catalog_value *read_listing(const char *text)
@@ -329,15 +329,15 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		struct catalog_odrl_question question = {cases[i].purpose, NULL};
 		struct catalog_value *listing = read_listing(cases[i].listing);
 		static struct catalog_licence_memory memory;
-		struct catalog_use_told told;
+		struct catalog_use_wording wording;
 
-		catalog_use_told_read(listing, &memory, &question, &told);
-		if (strcmp(told.value, cases[i].value) != 0 ||
-		    (cases[i].answer != NULL && strcmp(told.answer, cases[i].answer) != 0) ||
-		    (cases[i].reason != NULL && strcmp(told.reason, cases[i].reason) != 0) ||
-		    (cases[i].url != NULL && strcmp(told.url, cases[i].url) != 0))
-			fail_msg("%s: %s, \"%s\", \"%s\", %s", cases[i].listing, told.value,
-				 told.answer, told.reason, told.url);
+		catalog_use_wording_read(listing, &memory, &question, &wording);
+		if (strcmp(wording.value, cases[i].value) != 0 ||
+		    (cases[i].answer != NULL && strcmp(wording.answer, cases[i].answer) != 0) ||
+		    (cases[i].reason != NULL && strcmp(wording.reason, cases[i].reason) != 0) ||
+		    (cases[i].url != NULL && strcmp(wording.url, cases[i].url) != 0))
+			fail_msg("%s: %s, \"%s\", \"%s\", %s", cases[i].listing, wording.value,
+				 wording.answer, wording.reason, wording.url);
 		catalog_value_free(listing);
 	}
 }
@@ -348,14 +348,14 @@ static void expect(const char *form, const char *text, const char *purpose, cons
 	struct catalog_odrl_question question = {purpose, NULL};
 	const char *place = strstr(form, "%s");
 	struct catalog_value *listing;
-	struct catalog_use_told told;
+	struct catalog_use_wording wording;
 	char json[600];
 
 	snprintf(json, sizeof json, "%.*s%s%s", (int)(place - form), form, text, place + 2);
 	listing = read_listing(json);
-	catalog_use_told_read(listing, NULL, &question, &told);
-	if (strcmp(told.value, value) != 0)
-		fail_msg("%s: %s, not %s: %s", json, told.value, value, told.reason);
+	catalog_use_wording_read(listing, NULL, &question, &wording);
+	if (strcmp(wording.value, value) != 0)
+		fail_msg("%s: %s, not %s: %s", json, wording.value, value, wording.reason);
 	catalog_value_free(listing);
 }
 
@@ -514,11 +514,11 @@ static void test_each_value_has_a_label(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
-		assert_non_null(catalog_use_told_label(values[i]));
+		assert_non_null(catalog_use_wording_label(values[i]));
 	for (; catalog_use_yes(yes) != NULL; yes++)
 		assert_string_equal(catalog_use_yes(yes), values[yes]);
 	assert_int_equal(yes, 5);
-	assert_null(catalog_use_told_label("perhaps"));
+	assert_null(catalog_use_wording_label("perhaps"));
 }
 
 static void test_long_texts_are_cut_between_letters(void **state)
@@ -527,16 +527,16 @@ static void test_long_texts_are_cut_between_letters(void **state)
 	struct catalog_value *listing = catalog_value_new_map();
 	struct catalog_odrl_question question = {NULL, NULL};
 	static struct catalog_licence_memory memory;
-	struct catalog_use_told told;
+	struct catalog_use_wording wording;
 	char text[1200] = "x";
 
 	(void)state;
 	for (size_t i = 1; i + 3 < sizeof text; i += 3)
 		memcpy(text + i, letter, sizeof letter);
 	assert_int_equal(catalog_value_set(listing, "license", catalog_value_new_string(text)), 0);
-	catalog_use_told_read(listing, &memory, &question, &told);
-	assert_string_equal(told.value, "ask");
-	assert_string_equal(told.reason + strlen(told.reason) - 6, "\xe6\xb3\xa2...");
+	catalog_use_wording_read(listing, &memory, &question, &wording);
+	assert_string_equal(wording.value, "ask");
+	assert_string_equal(wording.reason + strlen(wording.reason) - 6, "\xe6\xb3\xa2...");
 	catalog_value_free(listing);
 }
 
@@ -549,7 +549,7 @@ static void test_a_long_rule_is_cut_between_letters(void **state)
 	for (int front = 0; front < 4; front++) {
 		struct catalog_buffer text = {0};
 		struct catalog_value *listing;
-		struct catalog_use_told told;
+		struct catalog_use_wording wording;
 
 		assert_int_equal(
 			catalog_buffer_print(&text,
@@ -561,9 +561,9 @@ static void test_a_long_rule_is_cut_between_letters(void **state)
 			assert_int_equal(catalog_buffer_print(&text, ",'я'"), 0);
 		assert_int_equal(catalog_buffer_print(&text, "]}}}}"), 0);
 		listing = read_listing((const char *)text.bytes);
-		catalog_use_told_read(listing, &memory, &question, &told);
-		assert_true(strlen(told.reason) > CATALOG_ODRL_REASON_BYTES - 4);
-		assert_int_equal(catalog_utf8_check(told.reason, strlen(told.reason)), 0);
+		catalog_use_wording_read(listing, &memory, &question, &wording);
+		assert_true(strlen(wording.reason) > CATALOG_ODRL_REASON_BYTES - 4);
+		assert_int_equal(catalog_utf8_check(wording.reason, strlen(wording.reason)), 0);
 		catalog_value_free(listing);
 		catalog_buffer_close(&text);
 	}

@@ -76,7 +76,7 @@ static bool is_shut(int fd, int ms)
 
 static void test_an_answer_has_longer_than_a_request(void **state)
 {
-	struct node_places places = {.max = 4};
+	struct node_slots places = {.max = 4};
 	const struct node_http_watch_options options = {
 		.request_ms = 50, .answer_ms = 1000u * 1000, .places = &places, .log = f.log};
 	struct node_http_watched *slow, *answered, *gone;
@@ -131,7 +131,7 @@ static void connect_pair(int pair[2])
 static void test_the_slowest_reader_goes_when_all_places_are_taken(void **state)
 {
 	static const char bytes[64 * 1024];
-	struct node_places places = {.max = 2};
+	struct node_slots places = {.max = 2};
 	const struct node_http_watch_options options = {
 		.request_ms = 400, .answer_ms = 1000u * 1000, .places = &places, .log = f.log};
 	struct node_http_watched *watched[2];

@@ -22,7 +22,7 @@
 #include "tools/command/charter/charter_profile.h"
 #include "tools/command/charter/motion.h"
 #include "tools/command/charter/reach.h"
-#include "tools/command/charter/whole.h"
+#include "tools/command/charter/charter_file.h"
 
 #define ARMOUR         "AMENDMENT"
 #define FILE_BYTES_MAX (CATALOG_AMENDMENT_BYTES_MAX * 2)
@@ -407,10 +407,10 @@ int tools_command_charter_submit(const struct tools_call *call)
 	struct node_client *client = NULL;
 	struct draft draft = {0};
 	struct catalog_charter *whole;
-	int status = tools_charter_whole_read(call, call->words[0], &draft.text, &whole);
+	int status = tools_charter_charter_file_read(call, call->words[0], &draft.text, &whole);
 
 	if (status == 0 && whole != NULL)
-		status = tools_charter_whole_submit(call, call->words[0], whole);
+		status = tools_charter_charter_file_submit(call, call->words[0], whole);
 	if (status != 0 || whole != NULL) {
 		catalog_charter_free(whole);
 		close_draft(&draft);
@@ -552,7 +552,7 @@ int tools_command_charter_show(const struct tools_call *call)
 {
 	struct draft draft = {0};
 	int status = call->word_count == 0 ? tools_call_charter(call, &draft.charter)
-					   : tools_charter_whole_read(call, call->words[0],
+					   : tools_charter_charter_file_read(call, call->words[0],
 								      &draft.text, &draft.charter);
 
 	if (status == 0 && draft.charter == NULL) {

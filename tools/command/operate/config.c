@@ -6,7 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/home/config_tell.h"
+#include "node/home/config_report.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/table.h"
 
@@ -24,7 +24,7 @@ static int read_settings(const struct tools_call *call, const char *dir,
 	r = node_config_load(1, flags, (const char *const *)environ, &config, &error);
 	if (r != 0)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "%s", error.text);
-	*ret_answer = node_config_tell_all(&config);
+	*ret_answer = node_config_report_all(&config);
 	return *ret_answer != NULL ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 }
 

@@ -2,7 +2,7 @@
  * whoever is woken at night.
  *
  * Unhealthy is what keeps the node from answering or from storing; degraded what somebody should
- * look at by daylight.  docs/operating.md lists which is which.
+ * look at by daylight.  docs/reference/monitoring.md lists which is which.
  */
 #ifndef TOOLS_COMMAND_OPERATE_HEALTH_H
 #define TOOLS_COMMAND_OPERATE_HEALTH_H

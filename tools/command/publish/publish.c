@@ -293,7 +293,7 @@ static int open_run(struct tools_publish_run *run)
 	int r = 0;
 
 	if (run->options.report != NULL)
-		r = tools_publish_finds_sheet(run->options.report, &run->sheet, &run->error);
+		r = tools_publish_findings_sheet(run->options.report, &run->sheet, &run->error);
 	if (r != 0)
 		return r;
 	run->error = (struct node_error){"out of memory"};

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <time.h>
 
-#include "catalog/base/among.h"
+#include "catalog/base/one_of.h"
 #include "catalog/model/id.h"
 #include "catalog/ledger/log/attest.h"
 #include "catalog/ledger/publish/prefix.h"
@@ -84,7 +84,7 @@ int tools_publish_options_read(const struct tools_call *call,
 	reader.format_name = tools_call_option(call, "format");
 	reader.mapping_name = tools_call_option(call, "mapping");
 	if (reader.mapping_name != NULL && reader.format_name != NULL &&
-	    !catalog_among_words(reader.format_name, "auto yaml"))
+	    !catalog_one_of_words(reader.format_name, "auto yaml"))
 		return tools_call_fail(
 			call, TOOLS_EXIT_USAGE,
 			"--mapping cannot be combined with --format %s; remove one of them",

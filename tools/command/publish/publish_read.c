@@ -11,7 +11,7 @@
 #include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
 #include "tools/command/interrupt.h"
-#include "tools/command/nearby.h"
+#include "tools/command/missing_file.h"
 #include "tools/command/output.h"
 
 /* A node_client_rejected: the node did not like what the reader took. */
@@ -127,12 +127,12 @@ static uint64_t understood(const struct tools_publish_tally *tally)
 static void explain_file(struct tools_publish_run *run, int r, const char *why)
 {
 	const struct tools_publish_source *source = run->source;
-	char nearby[TOOLS_NEARBY_BYTES];
+	char nearby[TOOLS_MISSING_FILE_BYTES];
 
 	run->ending = r == -EINTR ? ENDING_INTERRUPTED : ENDING_BAD_FILE;
 	run->error_code = r;
 	if (r == -ENOENT && access(source->path, F_OK) != 0)
-		why = tools_nearby_words(source->path, nearby);
+		why = tools_missing_file_words(source->path, nearby);
 	else if (why[0] == '\0')
 		why = node_error_words(r);
 	if (source->format != NULL)

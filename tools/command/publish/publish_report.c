@@ -72,7 +72,7 @@ struct catalog_value *tools_publish_report_make(const struct tools_publish_repor
 	}
 	catalog_map_value(&report, "withdrawals", catalog_value_clone(tally->withdrawals));
 	catalog_map_value(&report, "notes", catalog_value_clone(tally->notes));
-	catalog_map_value(&report, "findings", tools_publish_finds_list(tally->finds));
+	catalog_map_value(&report, "findings", tools_publish_findings_list(tally->finds));
 	catalog_map_value(&report, "rejections", catalog_value_clone(tally->rejections));
 	catalog_map_count(&report, "rejections_left_out",
 			  tally->rejected > named ? tally->rejected - named : 0);
@@ -222,7 +222,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	if (catalog_value_get_bool(report, "dry_run"))
 		tools_terminal_print(t, "Dry run; nothing was changed. Expected result:\n");
 	show_counts(t, report);
-	tools_publish_finds_show(t, catalog_value_get(report, "findings"));
+	tools_publish_findings_show(t, catalog_value_get(report, "findings"));
 	tools_notes_show(t, catalog_value_get(report, "notes"));
 	show_withdrawals(t, report);
 	show_rejections(t, report);

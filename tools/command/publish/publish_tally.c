@@ -19,7 +19,7 @@ int tools_publish_tally_init(struct tools_publish_tally *tally, unsigned long na
 					      .withdrawals = catalog_value_new_list(),
 					      .notes = catalog_value_new_list()};
 	if (tally->rejections != NULL && tally->withdrawals != NULL && tally->notes != NULL &&
-	    tools_publish_finds_new(sheet, &tally->finds) == 0)
+	    tools_publish_findings_new(sheet, &tally->finds) == 0)
 		return 0;
 	tools_publish_tally_close(tally);
 	return -ENOMEM;
@@ -30,7 +30,7 @@ void tools_publish_tally_close(struct tools_publish_tally *tally)
 	catalog_value_free(tally->rejections);
 	catalog_value_free(tally->withdrawals);
 	catalog_value_free(tally->notes);
-	tools_publish_finds_free(tally->finds);
+	tools_publish_findings_free(tally->finds);
 	*tally = (struct tools_publish_tally){0};
 }
 
@@ -40,13 +40,13 @@ static void note_rejection(struct tools_publish_tally *tally, const char *place,
 	struct catalog_value *one;
 
 	tally->rejected++;
-	tools_publish_finds_rejected(tally->finds,
-				     &(struct tools_publish_find){.file = tally->file,
-								  .place = place,
-								  .id = id,
-								  .path = path,
-								  .found = found,
-								  .expected = expected});
+	tools_publish_findings_rejected(tally->finds,
+					&(struct tools_publish_find){.file = tally->file,
+								     .place = place,
+								     .id = id,
+								     .path = path,
+								     .found = found,
+								     .expected = expected});
 	if (catalog_value_count(tally->rejections) >= tally->named_max)
 		return;
 	one = catalog_value_new_map();
@@ -77,13 +77,13 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 	tally->read++;
 	if (record->hidden != CATALOG_READER_SHOWN) {
 		tally->left_out[record->hidden]++;
-		tools_publish_finds_add(tally->finds,
-					&(struct tools_publish_find){
-						.what = "left out",
-						.kind = catalog_reader_hidden_name(record->hidden),
-						.file = tally->file,
-						.place = record->place,
-						.id = record->id});
+		tools_publish_findings_add(
+			tally->finds, &(struct tools_publish_find){
+					      .what = "left out",
+					      .kind = catalog_reader_hidden_name(record->hidden),
+					      .file = tally->file,
+					      .place = record->place,
+					      .id = record->id});
 		return;
 	}
 	tally->has_identifiers |= record->has_identifier;
@@ -92,8 +92,9 @@ void tools_publish_tally_add(struct tools_publish_tally *tally,
 		if (record->repairs > 0) {
 			bool repaired, dropped;
 
-			tools_publish_finds_repairs(tally->finds, repairs, tally->file,
-						    record->place, record->id, &repaired, &dropped);
+			tools_publish_findings_repairs(tally->finds, repairs, tally->file,
+						       record->place, record->id, &repaired,
+						       &dropped);
 			tally->repaired += repaired;
 			tally->dropped += dropped;
 		}
@@ -119,7 +120,7 @@ void tools_publish_tally_withdrawn(struct tools_publish_tally *tally, const char
 {
 	struct catalog_value *one;
 
-	tools_publish_finds_add(
+	tools_publish_findings_add(
 		tally->finds,
 		&(struct tools_publish_find){.what = "withdrawn", .kind = reason, .id = id});
 	if (catalog_value_count(tally->withdrawals) >= tally->named_max)
@@ -140,7 +141,7 @@ void tools_publish_tally_stays(struct tools_publish_tally *tally, const char *id
 	if (staying->count++ < FIRST_MAX)
 		(void)snprintf(staying->first + len, sizeof staying->first - len, "%s%.100s",
 			       len > 0 ? ", " : "", id); /* three fit */
-	tools_publish_finds_add(
+	tools_publish_findings_add(
 		tally->finds,
 		&(struct tools_publish_find){.what = "still listed", .kind = reason, .id = id});
 }
@@ -168,7 +169,7 @@ void tools_publish_tally_note_staying(struct tools_publish_tally *tally)
 void tools_publish_tally_missing(struct tools_publish_tally *tally, const char *id,
 				 bool is_withdrawn)
 {
-	tools_publish_finds_add(
+	tools_publish_findings_add(
 		tally->finds,
 		&(struct tools_publish_find){.what = is_withdrawn ? "withdrawn" : "missing",
 					     .kind = is_withdrawn ? "missing" : "not withdrawn",
@@ -180,11 +181,12 @@ void tools_publish_tally_noted(struct tools_publish_tally *tally, const char *na
 {
 	if (!tools_notes_add(tally->notes, name, note))
 		return;
-	tools_publish_finds_add(tally->finds, &(struct tools_publish_find){.what = "note",
-									   .kind = note->kind,
-									   .file = name,
-									   .found = note->name,
-									   .expected = note->text});
+	tools_publish_findings_add(tally->finds,
+				   &(struct tools_publish_find){.what = "note",
+								.kind = note->kind,
+								.file = name,
+								.found = note->name,
+								.expected = note->text});
 }
 
 bool tools_publish_tally_all_rejected(const struct tools_publish_tally *tally)

@@ -9,7 +9,7 @@
 
 #include "catalog/reader/core/types.h"
 #include "catalog/base/value.h"
-#include "tools/command/publish/publish_finds.h"
+#include "tools/command/publish/publish_findings.h"
 
 #define TOOLS_PUBLISH_TALLY_TEXT_BYTES 400
 
@@ -30,7 +30,7 @@ struct tools_publish_tally {
 	struct catalog_value *rejections;           /* a list of what is reported one by one */
 	struct catalog_value *withdrawals;          /* likewise: listed, and not public any more */
 	struct catalog_value *notes;                /* a list of what is said of whole files */
-	struct tools_publish_finds *finds;          /* all of these, by kind */
+	struct tools_publish_findings *finds;       /* all of these, by kind */
 	bool has_identifiers;                       /* some record has */
 	struct tools_publish_tally_unnamed unnamed; /* without any name */
 	struct tools_publish_tally_unnamed unsure;  /* without identifier */

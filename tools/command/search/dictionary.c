@@ -21,7 +21,7 @@ struct making {
 	const struct tools_call *call;
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_words_table old; /* empty if there is none */
-	struct catalog_words_maker *maker;
+	struct catalog_words_builder *maker;
 	struct node_client *client; /* whose listings it is for */
 };
 
@@ -233,7 +233,7 @@ static int copy_old(struct making *making)
 	for (size_t i = 0; r == 0 && catalog_words_table_source(&making->old, i, &source); i++) {
 		stays[i] = !is_to_go(making, source.name);
 		if (stays[i])
-			r = catalog_words_maker_add_source(making->maker, &source, &numbers[i]);
+			r = catalog_words_builder_add_source(making->maker, &source, &numbers[i]);
 	}
 	if (r == 0)
 		r = catalog_words_table_seek(&making->old, (struct catalog_span){0}, &reader);
@@ -242,7 +242,7 @@ static int copy_old(struct making *making)
 		if (!stays[row.source])
 			continue;
 		row.source = numbers[row.source];
-		r = catalog_words_maker_add(making->maker, &row);
+		r = catalog_words_builder_add(making->maker, &row);
 	}
 	if (r == -EBADMSG)
 		return damaged(making->call, making->path);
@@ -316,7 +316,7 @@ static int add_files(struct making *making, size_t count)
 		status = add_titles(making, text);
 	if (status == 0) {
 		r = catalog_words_names_add(tags,
-					    catalog_words_maker_languages(making->maker, tags),
+					    catalog_words_builder_languages(making->maker, tags),
 					    text, making->maker);
 		status = r == 0 ? 0 : fail_to_write(making, r);
 	}
@@ -335,19 +335,19 @@ static int make_anew(const struct tools_call *call, const char *path, bool is_ad
 	(void)snprintf(making.path, sizeof making.path, "%s", path); /* it fits */
 	status = tools_call_open_restricted(call, &making.client);
 	if (status == 0) {
-		r = catalog_words_maker_new(path, &making.maker);
+		r = catalog_words_builder_new(path, &making.maker);
 		status = r == 0 ? copy_old(&making) : fail_to_write(&making, r);
 	}
 	if (status == 0)
 		status = add_files(&making, is_adding ? call->word_count : 0);
 	if (status == 0) {
-		r = catalog_words_maker_finish(making.maker);
+		r = catalog_words_builder_finish(making.maker);
 		if (r == 0)
 			r = node_datadir_sync_parent(path);
 		status = r == 0 ? 0 : fail_to_write(&making, r);
 	}
 	node_client_close(making.client);
-	catalog_words_maker_free(making.maker);
+	catalog_words_builder_free(making.maker);
 	catalog_words_table_close(&making.old);
 	return status;
 }

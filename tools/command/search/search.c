@@ -10,7 +10,7 @@
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/query.h"
 #include "catalog/vocabulary/theme.h"
-#include "catalog/vocabulary/use_told.h"
+#include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
 
@@ -19,7 +19,7 @@
 #define LIMIT_STANDARD 10
 #define OFFSET_MAX     100000000
 #define LICENCE_BYTES  40 /* a longer one is no name, but words of its own: `fedcat show` has them */
-#define OTHERS_STANDARD 5 /* as node/answer/others.h has it */
+#define OTHERS_STANDARD 5 /* as node/answer/translations.h has it */
 #define QUERY_BYTES    (CATALOG_QUERY_BYTES_MAX + 1)
 
 /* The arguments as one query. */
@@ -219,7 +219,7 @@ static void show_value(const struct tools_terminal *t, const char *facet, const 
 	if (strcmp(facet, "theme") == 0) {
 		label = catalog_theme_label(value);
 	} else if (strcmp(facet, "use") == 0) {
-		label = catalog_use_told_label(value);
+		label = catalog_use_wording_label(value);
 	} else if (strcmp(facet, "publisher") == 0 && label != NULL) {
 		value = label; /* --publisher takes either */
 		label = NULL;

@@ -1,7 +1,7 @@
 # Make a C string of a style sheet, a script or a drawing: without indentation, empty lines and the comments
 # that have lines of their own.
-# Usage: awk -f embed.awk NAME=node_made_style style.css >>made.c
-BEGIN { print "/* Made by node/http/page/assets/embed.awk. */\n#include \"node/http/page/assets/made.h\"\n" }
+# Usage: awk -f embed.awk NAME=node_embedded_style style.css >>embedded.c
+BEGIN { print "/* Made by node/http/page/assets/embed.awk. */\n#include \"node/http/page/assets/embedded.h\"\n" }
 FNR == 1 {
 	if (open)
 		print ";"

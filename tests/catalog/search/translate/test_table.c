@@ -8,11 +8,11 @@
 
 #include "catalog/search/translate/dictionary.h"
 #include "catalog/search/translate/entry.h"
-#include "catalog/search/translate/lender.h"
-#include "catalog/search/translate/maker.h"
+#include "catalog/search/translate/shared_table.h"
+#include "catalog/search/translate/builder.h"
 #include "catalog/search/translate/pair.h"
 #include "catalog/search/translate/pool.h"
-#include "catalog/search/translate/recall.h"
+#include "catalog/search/translate/cache.h"
 #include "tests/scratch.h"
 #include "tests/test.h"
 
@@ -23,12 +23,12 @@ static void make(const char *dir, char path[SCRATCH_BYTES + 8], unsigned seed)
 {
 	const struct catalog_words_source source = {
 		.name = "ours", .licence = "none", .pairs = "en-de"};
-	struct catalog_words_maker *maker;
+	struct catalog_words_builder *maker;
 	uint8_t number;
 
 	(void)snprintf(path, SCRATCH_BYTES + 8, "%s/words", dir);
-	assert_int_equal(catalog_words_maker_new(path, &maker), 0);
-	assert_int_equal(catalog_words_maker_add_source(maker, &source, &number), 0);
+	assert_int_equal(catalog_words_builder_new(path, &maker), 0);
+	assert_int_equal(catalog_words_builder_add_source(maker, &source, &number), 0);
 	for (unsigned i = 0; i < WORDS; i++) {
 		unsigned nth = (i * 1231 + seed) % WORDS; /* each once, in some order */
 		char form[16], text[16];
@@ -42,12 +42,12 @@ static void make(const char *dir, char path[SCRATCH_BYTES + 8], unsigned seed)
 
 		(void)snprintf(form, sizeof form, "w%u", nth);
 		(void)snprintf(text, sizeof text, "W%u", nth * 7);
-		assert_int_equal(catalog_words_maker_add(maker, &row), 0);
+		assert_int_equal(catalog_words_builder_add(maker, &row), 0);
 		if (i % 5 == 0) /* twice is once */
-			assert_int_equal(catalog_words_maker_add(maker, &row), 0);
+			assert_int_equal(catalog_words_builder_add(maker, &row), 0);
 	}
-	assert_int_equal(catalog_words_maker_finish(maker), 0);
-	catalog_words_maker_free(maker);
+	assert_int_equal(catalog_words_builder_finish(maker), 0);
+	catalog_words_builder_free(maker);
 }
 
 static void test_each_word_is_found_with_its_translation(void **state)
@@ -91,36 +91,36 @@ static void test_a_table_is_lent_until_another_takes_its_place(void **state)
 {
 	char dir[SCRATCH_BYTES], path[SCRATCH_BYTES + 8];
 	struct catalog_words_table *first, *same, *next;
-	struct catalog_words_lender *lender;
+	struct catalog_words_shared_table *shared_table;
 	struct catalog_words_source source;
 
 	(void)state;
 	scratch_make(dir);
 	(void)snprintf(path, sizeof path, "%s/words", dir);
-	assert_int_equal(catalog_words_lender_new(path, &lender), 0);
-	assert_int_equal(catalog_words_lender_borrow(lender, &first), -ENOENT);
+	assert_int_equal(catalog_words_shared_table_new(path, &shared_table), 0);
+	assert_int_equal(catalog_words_shared_table_acquire(shared_table, &first), -ENOENT);
 	make(dir, path, SEED);
-	assert_int_equal(catalog_words_lender_borrow(lender, &first), 0);
-	assert_int_equal(catalog_words_lender_borrow(lender, &same), 0);
+	assert_int_equal(catalog_words_shared_table_acquire(shared_table, &first), 0);
+	assert_int_equal(catalog_words_shared_table_acquire(shared_table, &same), 0);
 	assert_ptr_equal(first, same);
 	make(dir, path, SEED + 1);
-	assert_int_equal(catalog_words_lender_borrow(lender, &next), 0);
+	assert_int_equal(catalog_words_shared_table_acquire(shared_table, &next), 0);
 	assert_ptr_not_equal(first, next);
 	/* Who still has the old one reads it to the end. */
-	catalog_words_lender_give_back(lender, same);
+	catalog_words_shared_table_release(shared_table, same);
 	assert_true(catalog_words_table_source(first, 0, &source));
 	assert_string_equal(source.name, "ours");
-	catalog_words_lender_give_back(lender, first);
-	catalog_words_lender_give_back(lender, next);
+	catalog_words_shared_table_release(shared_table, first);
+	catalog_words_shared_table_release(shared_table, next);
 	assert_int_equal(unlink(path), 0);
-	assert_int_equal(catalog_words_lender_borrow(lender, &next), -ENOENT);
-	catalog_words_lender_free(lender);
+	assert_int_equal(catalog_words_shared_table_acquire(shared_table, &next), -ENOENT);
+	catalog_words_shared_table_free(shared_table);
 	scratch_remove(dir);
 }
 
 static void test_what_was_found_is_remembered_while_the_index_is_as_it_was(void **state)
 {
-	struct catalog_words_found found = {.segments = {3, 1}, .count = 2};
+	struct catalog_words_frequency found = {.segments = {3, 1}, .count = 2};
 	struct catalog_words_meant meant[2] = {
 		{.language = "de",
 		 .text = "öffentliche Gärten",
@@ -132,31 +132,30 @@ static void test_what_was_found_is_remembered_while_the_index_is_as_it_was(void 
 		 .place = 7},
 		{.language = "zh", .text = "園", .terms = {{.is_dense = true}}, .term_count = 1}};
 	struct catalog_words_meant got[2] = {{.first = 0}, {.first = 0}};
-	struct catalog_words_recall *recall;
+	struct catalog_words_cache *cache;
 	size_t count = 0;
 	char key[16];
 
 	(void)state;
-	assert_int_equal(catalog_words_recall_new(&recall), 0);
-	for (unsigned i = 0; i < 2 * CATALOG_WORDS_RECALL_COUNT;
+	assert_int_equal(catalog_words_cache_new(&cache), 0);
+	for (unsigned i = 0; i < 2 * CATALOG_WORDS_CACHE_COUNT;
 	     i++) { /* more than there is room for */
 		struct catalog_span bytes = {(uint8_t *)key,
 					     (size_t)snprintf(key, sizeof key, "%u", i)};
 
-		assert_false(catalog_words_recall_get(recall, &found, bytes, got, 2, &count));
+		assert_false(catalog_words_cache_get(cache, &found, bytes, got, 2, &count));
 		meant[0].place = i;
-		catalog_words_recall_put(recall, &found, bytes, meant, i % 3);
+		catalog_words_cache_put(cache, &found, bytes, meant, i % 3);
 		assert_false(i % 3 == 2 &&
-			     catalog_words_recall_get(recall, &found, bytes, got, 1, &count));
-		assert_true(catalog_words_recall_get(recall, &found, bytes, got, 2, &count));
+			     catalog_words_cache_get(cache, &found, bytes, got, 1, &count));
+		assert_true(catalog_words_cache_get(cache, &found, bytes, got, 2, &count));
 		assert_int_equal(count, i % 3);
 		assert_memory_equal(got, meant, count * sizeof *got);
 	}
 	found.segments[0] = 4;
-	assert_false(catalog_words_recall_get(recall, &found,
-					      (struct catalog_span){(uint8_t *)key, strlen(key)},
-					      got, 2, &count));
-	catalog_words_recall_free(recall);
+	assert_false(catalog_words_cache_get(
+		cache, &found, (struct catalog_span){(uint8_t *)key, strlen(key)}, got, 2, &count));
+	catalog_words_cache_free(cache);
 }
 
 /* Read all rows; 0 at the end, or why not. */
@@ -276,7 +275,7 @@ static void test_a_word_is_found_in_the_plural(void **state)
 	const struct catalog_words_source source = {.name = "ours", .licence = "", .pairs = ""};
 	char dir[SCRATCH_BYTES], path[SCRATCH_BYTES + 8];
 	struct catalog_words_pool *pool = calloc(1, sizeof *pool);
-	struct catalog_words_maker *maker;
+	struct catalog_words_builder *maker;
 	struct catalog_words_table table;
 	struct catalog_index_text *text;
 	const char *why;
@@ -287,14 +286,14 @@ static void test_a_word_is_found_in_the_plural(void **state)
 	scratch_make(dir);
 	(void)snprintf(path, sizeof path, "%s/words", dir);
 	assert_int_equal(catalog_index_text_new(&text), 0);
-	assert_int_equal(catalog_words_maker_new(path, &maker), 0);
-	assert_int_equal(catalog_words_maker_add_source(maker, &source, &number), 0);
+	assert_int_equal(catalog_words_builder_new(path, &maker), 0);
+	assert_int_equal(catalog_words_builder_add_source(maker, &source, &number), 0);
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
 		assert_int_equal(catalog_words_pair_add(maker, number, text, words[i].language,
 							words[i].word, "de", "Wort"),
 				 0);
-	assert_int_equal(catalog_words_maker_finish(maker), 0);
-	catalog_words_maker_free(maker);
+	assert_int_equal(catalog_words_builder_finish(maker), 0);
+	catalog_words_builder_free(maker);
 	assert_int_equal(catalog_words_table_open(path, &table, &why), 0);
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++) {
 		struct catalog_span asked = {(const uint8_t *)words[i].asked,

@@ -1,7 +1,7 @@
 /* What the pages say, in which language, and that what others wrote is text in them. */
 #include "tests/node/http/awkward.h"
 
-#include "node/http/page/assets/made.h"
+#include "node/http/page/assets/embedded.h"
 
 static void test_pages_are_of_a_piece(void **state)
 {
@@ -249,8 +249,8 @@ static void expect_no_script_but_ours(void)
 	if (at == NULL)
 		return;
 	if (strncmp(at, "<script>", 8) != 0 ||
-	    strncmp(at + 8, node_made_script, strlen(node_made_script)) != 0 ||
-	    strncmp(at + 8 + strlen(node_made_script), "</script>", 9) != 0 ||
+	    strncmp(at + 8, node_embedded_script, strlen(node_embedded_script)) != 0 ||
+	    strncmp(at + 8 + strlen(node_embedded_script), "</script>", 9) != 0 ||
 	    strstr(at + 8, "<script") != NULL)
 		fail_msg("a script that is not ours: %.2000s", at);
 }
@@ -267,7 +267,7 @@ static void test_no_text_turns_what_follows(void **state)
 
 static void test_the_policy_names_style_and_script_by_their_hashes(void **state)
 {
-	const char *const texts[] = {node_made_script, node_made_style};
+	const char *const texts[] = {node_embedded_script, node_embedded_style};
 	const char *const names[] = {"script-src", "style-src"};
 
 	(void)state;
@@ -283,8 +283,8 @@ static void test_the_policy_names_style_and_script_by_their_hashes(void **state)
 		if (strstr(f.answer, directive) == NULL)
 			fail_msg("no %s in %.600s", directive, f.answer);
 	}
-	assert_null(strstr(node_made_script, "</"));
-	assert_null(strstr(node_made_style, "</"));
+	assert_null(strstr(node_embedded_script, "</"));
+	assert_null(strstr(node_embedded_style, "</"));
 	assert_null(strstr(f.answer, "unsafe"));
 }
 

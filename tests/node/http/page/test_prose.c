@@ -1,7 +1,7 @@
 /* What people write is shown as they mean it, and none of it is markup of theirs. */
 #include "tests/test.h"
 
-#include "node/http/page/marked.h"
+#include "node/http/page/highlight.h"
 #include "node/http/page/prose.h"
 
 static struct catalog_buffer written;
@@ -72,12 +72,12 @@ static void test_words_of_the_search_are_marked(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
 		struct node_html html = {.buffer = &written};
-		struct node_marked marked;
+		struct node_highlight highlight;
 
 		written.len = 0;
-		node_marked_read(&marked, cases[i][0]);
-		node_marked_pass_over(&marked, cases[i][0], "es-AR");
-		node_marked_write(&html, &marked, cases[i][1]);
+		node_highlight_read(&highlight, cases[i][0]);
+		node_highlight_skip(&highlight, cases[i][0], "es-AR");
+		node_highlight_write(&html, &highlight, cases[i][1]);
 		assert_string_equal(finish(&html), cases[i][2]);
 	}
 	catalog_buffer_close(&written);

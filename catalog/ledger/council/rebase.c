@@ -1,0 +1,376 @@
+#include "catalog/ledger/council/rebase.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* --- writing a motion anew ------------------------------------------------------------------- */
+
+/* What is read while a motion is compared with the amendments that took its place: too much for the
+ * stack. */
+struct reading {
+	const struct catalog_charter *charter;
+	struct catalog_amendment motion, other;
+	struct catalog_change change;
+	struct catalog_council council;
+};
+
+/* --- keys on the council --------------------------------------------------------------------- */
+
+/* The council as it was before the amendment of a number, with the new keys of those whom the
+ * changes rotate, in reading->council.  Returns 0, -EBADMSG, -ENOMEM. */
+static int rotate_council(struct reading *reading, uint64_t number, struct catalog_span changes)
+{
+	struct catalog_council *council = &reading->council;
+	struct catalog_change *change = malloc(sizeof *change);
+	struct catalog_charter *before = NULL;
+	int r = change == NULL ? -ENOMEM
+			       : catalog_charter_as_of(reading->charter, number - 1, &before);
+
+	if (r == 0)
+		*council = *catalog_charter_council(before);
+	while (r == 0 && (r = catalog_amendment_next(&changes, change, NULL)) == 0) {
+		const struct catalog_member *member =
+			change->verb == CATALOG_CHANGE_ROTATE
+				? catalog_charter_member(before, change->as.move.member)
+				: NULL;
+
+		for (size_t i = 0; member != NULL && i < council->count; i++)
+			if (memcmp(&council->keys[i], &member->key, sizeof member->key) == 0)
+				council->keys[i] = change->as.move.key;
+	}
+	catalog_charter_free(before);
+	free(change);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Whether a council that the amendment of a number names is the one before, but for the keys that
+ * the same amendment rotates: then it decides nothing about who is on it.  Returns 1 if so, 0,
+ * -EBADMSG, -ENOMEM. */
+static int is_only_rotated(struct reading *reading, uint64_t number, struct catalog_span changes,
+			   const struct catalog_council *council)
+{
+	int r = rotate_council(reading, number, changes);
+
+	return r != 0 ? r
+		      : reading->council.count == council->count &&
+				reading->council.threshold == council->threshold &&
+				memcmp(reading->council.keys, council->keys,
+				       council->count * sizeof *council->keys) == 0;
+}
+
+/* How many members an amendment admits. */
+static int count_admitted(struct catalog_span changes, struct catalog_change *change,
+			  size_t *ret_count)
+{
+	size_t count = 0;
+	int r;
+
+	while ((r = catalog_amendment_next(&changes, change, NULL)) == 0)
+		count += change->verb == CATALOG_CHANGE_ADMIT;
+	*ret_count = count;
+	return r == -ENOENT ? 0 : r;
+}
+
+/* The index for who is admitted by the amendment of a number, as `fedcat charter propose` gives
+ * it: one more than the largest that there was. */
+static int next_index(struct reading *reading, uint64_t number, uint32_t *ret_index)
+{
+	const struct catalog_charter *charter = reading->charter;
+	size_t members = catalog_charter_member_count(charter), later = 0, count;
+	uint32_t index = 0;
+	int r = 0;
+
+	for (uint64_t i = number; r == 0 && i <= catalog_charter_number(charter); i++) {
+		r = catalog_amendment_decode(catalog_charter_amendment(charter, i),
+					     &reading->other);
+		if (r == 0)
+			r = count_admitted(reading->other.changes, &reading->change, &count);
+		later += r == 0 ? count : 0;
+	}
+	for (size_t i = 0; r == 0 && i + later < members; i++)
+		if (catalog_charter_member_at(charter, i)->index >= index)
+			index = catalog_charter_member_at(charter, i)->index + 1;
+	if (r == 0)
+		*ret_index = index;
+	return r;
+}
+
+/* Append an amendment's changes as they are for a number: with another index for who is admitted,
+ * and with the council as it is by then, if they only rotate keys of it. */
+static int rewrite(struct reading *reading, const struct catalog_amendment *amendment,
+		   uint64_t number, uint32_t index, struct catalog_buffer *buffer)
+{
+	struct catalog_span changes = amendment->changes;
+	int r;
+
+	for (;;) {
+		struct catalog_span before = changes;
+
+		r = catalog_amendment_next(&changes, &reading->change, NULL);
+		if (r != 0)
+			return r == -ENOENT ? 0 : r;
+		if (reading->change.verb == CATALOG_CHANGE_ADMIT) {
+			reading->change.as.admit.index = index++;
+			r = catalog_change_encode(&reading->change, buffer);
+		} else if (reading->change.verb == CATALOG_CHANGE_COUNCIL &&
+			   (r = is_only_rotated(reading, amendment->number, amendment->changes,
+						&reading->change.as.council)) != 0) {
+			if (r == 1)
+				r = rotate_council(reading, number, amendment->changes);
+			reading->change.as.council = reading->council;
+			if (r == 0)
+				r = catalog_change_encode(&reading->change, buffer);
+		} else {
+			r = catalog_buffer_append(buffer, before.bytes, before.len - changes.len);
+		}
+		if (r != 0)
+			return r;
+	}
+}
+
+static int write_for(struct reading *reading, const struct catalog_amendment *amendment,
+		     uint64_t number, struct catalog_buffer *body)
+{
+	const struct catalog_hash *prev = catalog_charter_hash(reading->charter, number - 1);
+	struct catalog_buffer changes = {0};
+	uint32_t index = 0;
+	size_t admitted;
+	int r;
+
+	assert(number > 0 && prev != NULL);
+	r = count_admitted(amendment->changes, &reading->change, &admitted);
+	if (r == 0 && admitted > 0)
+		r = next_index(reading, number, &index);
+	if (r == 0)
+		r = rewrite(reading, amendment, number, index, &changes);
+	if (r == 0)
+		r = catalog_amendment_write(number, prev, amendment->time_s,
+					    catalog_buffer_span(&changes), amendment->change_count,
+					    body);
+	catalog_buffer_close(&changes);
+	return r == 0 || r == -ENOMEM ? r : -EBADMSG;
+}
+
+int catalog_rebase_write(const struct catalog_charter *charter,
+			 const struct catalog_amendment *amendment, uint64_t number,
+			 struct catalog_buffer *body)
+{
+	struct reading *reading = malloc(sizeof *reading);
+	int r = -ENOMEM;
+
+	if (reading != NULL) {
+		reading->charter = charter;
+		r = write_for(reading, amendment, number, body);
+	}
+	free(reading);
+	return r;
+}
+
+/* --- contradictions -------------------------------------------------------------------------- */
+
+/* What amendments have changed. */
+struct touched {
+	bool profile, council, edition, base, other, has_rotated;
+	struct catalog_buffer members; /* their indexes */
+};
+
+static int touch(struct touched *touched, const struct catalog_change *change)
+{
+	uint32_t index = 0;
+
+	switch (change->verb) {
+	case CATALOG_CHANGE_PROFILE: touched->profile = true; return 0;
+	case CATALOG_CHANGE_COUNCIL: touched->council = true; return 0;
+	case CATALOG_CHANGE_EDITION: touched->edition = true; return 0;
+	case CATALOG_CHANGE_BASE: touched->base = true; return 0;
+	case CATALOG_CHANGE_OTHER: touched->other = true; return 0;
+	case CATALOG_CHANGE_ADMIT: index = change->as.admit.index; break;
+	case CATALOG_CHANGE_ROTATE:
+	case CATALOG_CHANGE_SUSPEND:
+	case CATALOG_CHANGE_READMIT:
+	case CATALOG_CHANGE_EXPEL: index = change->as.move.member; break;
+	}
+	touched->has_rotated |= change->verb == CATALOG_CHANGE_ROTATE;
+	return catalog_buffer_append(&touched->members, &index, sizeof index);
+}
+
+static bool has_touched(const struct touched *touched, uint32_t member)
+{
+	for (size_t at = 0; at < touched->members.len; at += sizeof member)
+		if (memcmp(touched->members.bytes + at, &member, sizeof member) == 0)
+			return true;
+	return false;
+}
+
+static bool has_key(const struct catalog_council *council, const struct catalog_key *key)
+{
+	for (size_t i = 0; i < council->count; i++)
+		if (memcmp(&council->keys[i], key, sizeof *key) == 0)
+			return true;
+	return false;
+}
+
+/* Whether a council would have a key that was a member's before the amendment of a number, and is
+ * no longer.  Returns 1 if so, 0, -ENOMEM. */
+static int has_replaced_key(const struct catalog_charter *charter, uint64_t number,
+			    const struct catalog_council *council)
+{
+	struct catalog_charter *before;
+	int r = catalog_charter_as_of(charter, number - 1, &before);
+
+	for (size_t i = 0; r == 0 && i < council->count; i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_with_key(before, &council->keys[i]);
+
+		r = member != NULL &&
+		    catalog_charter_member_with_key(charter, &council->keys[i]) == NULL;
+	}
+	if (r != -ENOMEM)
+		catalog_charter_free(before);
+	return r;
+}
+
+/* Whether a change of the motion contradicts what was touched.  Returns 1 if so, 0, -EBADMSG,
+ * -ENOMEM. */
+static int contradicts(struct reading *reading, const struct touched *touched,
+		       bool is_council_named)
+{
+	const struct catalog_charter *charter = reading->charter;
+	const struct catalog_change *change = &reading->change;
+	const struct catalog_member *member;
+	int r;
+
+	switch (change->verb) {
+	case CATALOG_CHANGE_PROFILE: return touched->profile;
+	case CATALOG_CHANGE_COUNCIL:
+		if (touched->council || !touched->has_rotated)
+			return touched->council;
+		r = is_only_rotated(reading, reading->motion.number, reading->motion.changes,
+				    &change->as.council);
+		if (r != 0) /* it is written with the keys that others have by now */
+			return r == 1 ? 0 : r;
+		return has_replaced_key(charter, reading->motion.number, &change->as.council);
+	case CATALOG_CHANGE_EDITION: return touched->edition;
+	case CATALOG_CHANGE_BASE: return touched->base;
+	case CATALOG_CHANGE_OTHER: return 1;
+	case CATALOG_CHANGE_ADMIT:
+		return catalog_charter_member_named(charter, change->as.admit.name) != NULL ||
+		       catalog_charter_member_with_key(charter, &change->as.admit.key) != NULL;
+	case CATALOG_CHANGE_ROTATE:
+		member = catalog_charter_member(charter, change->as.move.member);
+		if (touched->council && !is_council_named && member != NULL &&
+		    has_key(catalog_charter_council(charter), &member->key))
+			return 1; /* the key that it replaces would stay on the council */
+		return has_touched(touched, change->as.move.member);
+	case CATALOG_CHANGE_SUSPEND:
+	case CATALOG_CHANGE_READMIT:
+	case CATALOG_CHANGE_EXPEL: return has_touched(touched, change->as.move.member);
+	}
+	return 1;
+}
+
+/* Returns 0 if no change of the motion contradicts what was touched, -ESTALE, -EBADMSG, -ENOMEM. */
+static int compare(struct reading *reading, const struct touched *touched)
+{
+	struct catalog_span changes = reading->motion.changes;
+	bool is_council_named = false;
+	int r = touched->other ? -ESTALE : 0;
+
+	while (r == 0 && (r = catalog_amendment_next(&changes, &reading->change, NULL)) == 0)
+		is_council_named |= reading->change.verb == CATALOG_CHANGE_COUNCIL;
+	changes = reading->motion.changes;
+	r = r == -ENOENT ? 0 : r;
+	while (r == 0 && (r = catalog_amendment_next(&changes, &reading->change, NULL)) == 0) {
+		r = contradicts(reading, touched, is_council_named);
+		if (r == 1)
+			r = -ESTALE;
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Whether the amendment of a number, which is in reading->other, is the motion.  Then its body is
+ * appended.  Returns 1 if so, 0, -EBADMSG, -ENOMEM. */
+static int is_in_force(struct reading *reading, struct catalog_buffer *ret_body)
+{
+	struct catalog_hash hash = reading->other.hash, ours = reading->motion.hash;
+	uint64_t number = reading->other.number;
+	struct catalog_buffer body = {0};
+	int r = 0;
+
+	if (reading->other.time_s != reading->motion.time_s ||
+	    reading->other.change_count != reading->motion.change_count)
+		return 0;
+	if (number > reading->motion.number) {
+		r = write_for(reading, &reading->motion, number, &body);
+		catalog_hash_of(body.bytes, body.len, &ours);
+	} else {
+		r = catalog_buffer_append(&body, reading->motion.body.bytes,
+					  reading->motion.body.len);
+	}
+	if (r == 0 && catalog_hash_equal(&ours, &hash)) {
+		r = catalog_buffer_append(ret_body, body.bytes, body.len);
+		r = r == 0 ? 1 : r;
+	}
+	catalog_buffer_close(&body);
+	return r;
+}
+
+/* Read the amendments that took the motion's place.  Returns 1 if it is one of them, whose body is
+ * appended then, 0, -EBADMSG, -ENOMEM. */
+static int read_others(struct reading *reading, uint64_t newest, struct touched *touched,
+		       struct catalog_buffer *ret_body)
+{
+	int r = 0;
+
+	for (uint64_t i = reading->motion.number; r == 0 && i <= newest; i++) {
+		struct catalog_span amendment = catalog_charter_amendment(reading->charter, i);
+		struct catalog_span changes;
+
+		r = catalog_amendment_decode(amendment, &reading->other);
+		changes = r == 0 ? reading->other.changes : (struct catalog_span){NULL, 0};
+		while (r == 0 &&
+		       (r = catalog_amendment_next(&changes, &reading->change, NULL)) == 0) {
+			if (reading->change.verb == CATALOG_CHANGE_COUNCIL)
+				r = is_only_rotated(reading, i, reading->other.changes,
+						    &reading->change.as.council);
+			r = r == 0 ? touch(touched, &reading->change) : r == 1 ? 0 : r;
+		}
+		if (r == -ENOENT)
+			r = is_in_force(reading, ret_body);
+	}
+	return r;
+}
+
+int catalog_rebase_on(const struct catalog_charter *charter, struct catalog_span body,
+		      struct catalog_buffer *ret_body)
+{
+	uint64_t newest = catalog_charter_number(charter);
+	struct reading *reading = malloc(sizeof *reading);
+	struct touched touched = {.profile = false};
+	int r;
+
+	if (reading == NULL)
+		return -ENOMEM;
+	reading->charter = charter;
+	r = catalog_amendment_decode_body(body, &reading->motion);
+	if (r == 0 &&
+	    (reading->motion.number == 0 || reading->motion.number > newest ||
+	     newest - reading->motion.number >= CATALOG_REBASE_AMENDMENTS_MAX ||
+	     !catalog_hash_equal(&reading->motion.prev,
+				 catalog_charter_hash(charter, reading->motion.number - 1))))
+		r = -ESTALE;
+	if (r == 0)
+		r = read_others(reading, newest, &touched, ret_body);
+	if (r == 0) {
+		r = compare(reading, &touched);
+		if (r == 0)
+			r = write_for(reading, &reading->motion, newest + 1, ret_body);
+	} else if (r == 1) {
+		r = 0;
+	}
+	catalog_buffer_close(&touched.members);
+	free(reading);
+	return r == 0 || r == -ESTALE || r == -ENOMEM ? r : -EBADMSG;
+}

@@ -1,0 +1,348 @@
+/* Each listing is written once more with its sets sorted, and the bytes are compared.  What is
+ * written is read by nobody, so a list is just its elements between marks.
+ *
+ * "original" names by path what was repaired, and a path holds the place of an element in its list
+ * ("/distribution/2/issued").  There places are left out, and the whole is a set of paths with
+ * values.
+ *
+ * Texts are written in one spelling (catalog/ledger/publish/canonical.h).  What "original" keeps as
+ * the source had it, and what says no more than the listing itself, is left out.
+ *
+ * Portals put into "extra" what changes by itself, as how many datasets the publisher has.
+ *
+ * Where a source gives several values for what a listing has one of, the first was taken and all of
+ * them are under "original".  Then those are compared and not which came first.
+ */
+#include "catalog/ledger/publish/equivalent.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/model/exact.h"
+#include "catalog/ledger/publish/canonical.h"
+#include "catalog/base/value.h"
+
+#define PATH_BYTES 256 /* longer than any that "original" has */
+
+struct writing {
+	const struct catalog_value *original; /* by path; NULL: nothing was repaired */
+	struct catalog_buffer out;
+	char path[PATH_BYTES]; /* of the value that is written */
+};
+
+static int write_value(struct writing *w, const struct catalog_value *value, bool is_ordered);
+
+/* Step into a child; *ret_len is for step_out(). */
+static void step_into(struct writing *w, const char *name, size_t *ret_len)
+{
+	*ret_len = strlen(w->path);
+	(void)snprintf(w->path + *ret_len, sizeof w->path - *ret_len, "/%s",
+		       name); /* cut: in no map */
+}
+
+static void step_out(struct writing *w, size_t len)
+{
+	w->path[len] = '\0';
+}
+
+static int compare_spans(const void *a, const void *b)
+{
+	const struct catalog_span *x = a, *y = b;
+	int r = memcmp(x->bytes, y->bytes, x->len < y->len ? x->len : y->len);
+
+	return r != 0 ? r : (x->len > y->len) - (x->len < y->len);
+}
+
+/* Sort what out holds from begin on: count pieces, the last byte of which stands at ends[i]. */
+static int sort_pieces(struct catalog_buffer *out, size_t begin, const size_t *ends, size_t count)
+{
+	struct catalog_span *pieces = calloc(count, sizeof *pieces);
+	struct catalog_buffer sorted = {0};
+	int r = pieces == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		size_t from = i == 0 ? begin : ends[i - 1];
+
+		pieces[i] = (struct catalog_span){out->bytes + from, ends[i] - from};
+	}
+	if (r == 0)
+		qsort(pieces, count, sizeof *pieces, compare_spans);
+	for (size_t i = 0; r == 0 && i < count; i++)
+		r = catalog_buffer_append(&sorted, pieces[i].bytes, pieces[i].len);
+	if (r == 0 && sorted.bytes != NULL && out->bytes != NULL) /* else all are empty */
+		memcpy(out->bytes + begin, sorted.bytes, sorted.len);
+	catalog_buffer_close(&sorted);
+	free(pieces);
+	return r;
+}
+
+/* Coordinates, and lists of them. */
+static bool is_in_order(const struct catalog_value *list)
+{
+	enum catalog_value_type type = catalog_value_type(catalog_value_first(list));
+
+	return type == CATALOG_VALUE_INT || type == CATALOG_VALUE_DOUBLE ||
+	       type == CATALOG_VALUE_LIST;
+}
+
+static int write_list(struct writing *w, const struct catalog_value *list, bool is_ordered)
+{
+	size_t count = catalog_value_count(list), begin = w->out.len, len, *ends;
+	char place[24];
+	int r = 0;
+
+	if (count == 0)
+		return 0;
+	ends = calloc(count, sizeof *ends);
+	if (ends == NULL)
+		return -ENOMEM;
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		(void)snprintf(place, sizeof place, "%zu", i); /* it fits */
+		step_into(w, place, &len);
+		r = write_value(w, catalog_value_at(list, i, NULL), false);
+		step_out(w, len);
+		ends[i] = w->out.len;
+	}
+	if (r == 0 && !is_ordered && !is_in_order(list))
+		r = sort_pieces(&w->out, begin, ends, count);
+	free(ends);
+	return r;
+}
+
+/* A path without the places in lists. */
+static int write_path(const char *path, struct catalog_buffer *out)
+{
+	int r = 0;
+
+	while (r == 0 && *path != '\0') {
+		size_t len = strcspn(path + 1, "/") + 1,
+		       digits = strspn(path + 1, "0123456789") + 1;
+
+		if (len > 1 && digits == len)
+			r = catalog_buffer_append(out, "/", 1);
+		else
+			r = catalog_buffer_append(out, path, len);
+		path += len;
+	}
+	return r == 0 ? catalog_buffer_append(out, "", 1) : r;
+}
+
+/* Text that was taken apart, as "rice, maize" is for keywords, is a set of its parts. */
+static int write_parts(struct writing *w, const char *text)
+{
+	struct catalog_value *parts = catalog_value_new_list();
+	int r = parts == NULL ? -ENOMEM : 0;
+
+	while (r == 0 && *text != '\0') {
+		size_t len = strcspn(text, ",;|\n"), begin = 0, end = len;
+
+		while (begin < end && isspace((unsigned char)text[begin]))
+			begin++;
+		while (end > begin && isspace((unsigned char)text[end - 1]))
+			end--;
+		r = catalog_value_append(parts,
+					 catalog_value_new_string_n(text + begin, end - begin));
+		text += len + (text[len] != '\0');
+	}
+	if (r == 0)
+		r = write_list(w, parts, false);
+	catalog_value_free(parts);
+	return r;
+}
+
+static bool is_taken_apart(const char *path)
+{
+	static const char *const lists[] = {"/keyword", "/theme", "/language"};
+
+	for (size_t i = 0; i < sizeof lists / sizeof *lists; i++)
+		if (strncmp(path, lists[i], strlen(lists[i])) == 0)
+			return true;
+	return false;
+}
+
+/* What is empty may have no bytes. */
+static bool are_equal(const struct catalog_buffer *a, const struct catalog_buffer *b)
+{
+	return a->len == b->len &&
+	       (a->bytes == NULL || b->bytes == NULL || memcmp(a->bytes, b->bytes, a->len) == 0);
+}
+
+/* Find out whether what was repaired says no more than listing does: it is another spelling of the
+ * same, or was empty. */
+static int is_idle(const struct catalog_value *listing, const char *path,
+		   const struct catalog_value *was, bool *ret_idle)
+{
+	const char *text = catalog_value_text(was);
+	const char *now = catalog_value_text(catalog_exact_find(listing, path));
+	struct catalog_buffer a = {0}, b = {0};
+	int r = 0;
+
+	if (text != NULL && now != NULL)
+		r = catalog_canonical_write(text, &a);
+	if (r == 0 && text != NULL && now != NULL)
+		r = catalog_canonical_write(now, &b);
+	*ret_idle = text != NULL && (*text == '\0' || (now != NULL && are_equal(&a, &b)));
+	catalog_buffer_close(&a);
+	catalog_buffer_close(&b);
+	return r;
+}
+
+static int write_original(struct writing *w, const struct catalog_value *original,
+			  const struct catalog_value *listing)
+{
+	size_t count = catalog_value_count(original), begin = w->out.len, *ends;
+	const char *path = NULL;
+	bool idle = false;
+	int r = 0;
+
+	if (original == NULL || (catalog_value_type(original) == CATALOG_VALUE_MAP && count == 0))
+		return 0;
+	if (catalog_value_type(original) != CATALOG_VALUE_MAP)
+		return write_value(w, original, false);
+	ends = calloc(count, sizeof *ends);
+	if (ends == NULL)
+		return -ENOMEM;
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		const struct catalog_value *was = catalog_value_at(original, i, &path);
+
+		r = is_idle(listing, path, was, &idle);
+		if (r == 0 && !idle)
+			r = write_path(path, &w->out);
+		if (r == 0 && !idle)
+			r = is_taken_apart(path) && catalog_value_text(was) != NULL
+				    ? write_parts(w, catalog_value_text(was))
+				    : write_value(w, was, false);
+		ends[i] = w->out.len;
+	}
+	if (r == 0)
+		r = sort_pieces(&w->out, begin, ends, count);
+	free(ends);
+	return r;
+}
+
+/* Whether a property is one of several values that the source gave. */
+static bool is_chosen(const struct writing *w, const struct catalog_value *value)
+{
+	const struct catalog_value *all = catalog_value_get(w->original, w->path);
+
+	/* A list holds them all, and so does a map from languages to lists. */
+	return catalog_value_type(all) == CATALOG_VALUE_LIST && catalog_value_count(all) > 1 &&
+	       catalog_value_type(value) != CATALOG_VALUE_LIST &&
+	       (catalog_value_count(value) == 0 ||
+		catalog_value_type(catalog_value_first(value)) != CATALOG_VALUE_LIST);
+}
+
+/* Whether a member of "extra" says nothing of the dataset: it is empty, or tells of the portal, as
+ * CKAN's counters and revisions do, those of its extensions (harvest, archiver, qa), and those of
+ * udata. */
+static bool says_nothing(const struct writing *w, const char *key,
+			 const struct catalog_value *value)
+{
+	static const char *const names[] = {"revision_id", "revision_timestamp",
+					    "cache_last_updated", "harvest_object_id"};
+	/* As text somebody wrote them: the position of a contact, the quality of the data. */
+	static const char *const counters[] = {
+		"position", "package_count", "num_followers", "tracking_summary", "metrics",
+		"quality",  "internal",      "harvest",       "archiver",         "qa"};
+
+	if (strstr(w->path, "/extra") == NULL)
+		return false;
+	if (catalog_value_count(value) == 0 && (catalog_value_type(value) == CATALOG_VALUE_LIST ||
+						catalog_value_type(value) == CATALOG_VALUE_MAP))
+		return true;
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (strcmp(key, names[i]) == 0)
+			return true;
+	for (size_t i = 0; i < sizeof counters / sizeof *counters; i++)
+		if (strcmp(key, counters[i]) == 0)
+			return catalog_value_type(value) != CATALOG_VALUE_STRING;
+	return strncmp(key, "check:", 6) == 0 || strncmp(key, "analysis:", 9) == 0;
+}
+
+static int write_map(struct writing *w, const struct catalog_value *map)
+{
+	const char *key = NULL;
+	size_t len;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(map); i++) {
+		const struct catalog_value *child = catalog_value_at(map, i, &key);
+
+		if (says_nothing(w, key, child))
+			continue;
+		step_into(w, key, &len);
+		r = catalog_buffer_append(&w->out, key, strlen(key) + 1);
+		if (r == 0 && !is_chosen(w, child))
+			r = write_value(w, child, strcmp(key, "@list") == 0);
+		step_out(w, len);
+	}
+	return r;
+}
+
+static int write_value(struct writing *w, const struct catalog_value *value, bool is_ordered)
+{
+	bool is_list = catalog_value_type(value) == CATALOG_VALUE_LIST;
+	int r;
+
+	if (catalog_value_type(value) == CATALOG_VALUE_STRING) {
+		/* Bytes that begin no msgpack of ours, and end no text. */
+		r = catalog_buffer_append(&w->out, "\xc1\"", 2);
+		if (r == 0)
+			r = catalog_canonical_write(catalog_value_text(value), &w->out);
+		return r == 0 ? catalog_buffer_append(&w->out, "", 1) : r;
+	}
+	if (!is_list && catalog_value_type(value) != CATALOG_VALUE_MAP)
+		return catalog_value_encode(value, &w->out);
+	r = catalog_buffer_append(&w->out, is_list ? "\xc1[" : "\xc1{", 2);
+	if (r == 0)
+		r = is_list ? write_list(w, value, is_ordered) : write_map(w, value);
+	return r == 0 ? catalog_buffer_append(&w->out, "\xc1]", 2) : r;
+}
+
+/* Write a listing with its sets sorted; the caller ends ret_out.  Returns 0, -EBADMSG if it is
+ * none, -ENOMEM. */
+static int write_sorted(struct catalog_span bytes, struct catalog_buffer *ret_out)
+{
+	struct catalog_value *listing = NULL, *original = NULL;
+	struct writing w = {0};
+	int r = catalog_value_decode(bytes, &listing);
+
+	if (r == 0 && catalog_value_type(listing) != CATALOG_VALUE_MAP)
+		r = -EBADMSG;
+	if (r == 0) {
+		original = catalog_value_take(listing, "original");
+		w.original = original;
+		r = write_map(&w, listing);
+		w.original = NULL;
+	}
+	if (r == 0)
+		r = write_original(&w, original, listing);
+	catalog_value_free(original);
+	catalog_value_free(listing);
+	*ret_out = w.out;
+	return r == 0 || r == -ENOMEM ? r : -EBADMSG;
+}
+
+int catalog_equivalent_listing(struct catalog_span a, struct catalog_span b, bool *ret_same)
+{
+	struct catalog_buffer x = {0}, y = {0};
+	int r;
+
+	if (a.len == b.len && (a.len == 0 || memcmp(a.bytes, b.bytes, a.len) == 0)) {
+		*ret_same = true;
+		return 0;
+	}
+	r = write_sorted(a, &x);
+	if (r == 0)
+		r = write_sorted(b, &y);
+	if (r == 0)
+		*ret_same = are_equal(&x, &y);
+	else if (r == -EBADMSG)
+		*ret_same = false;
+	catalog_buffer_close(&x);
+	catalog_buffer_close(&y);
+	return r == -EBADMSG ? 0 : r;
+}

@@ -1,0 +1,96 @@
+/* An element of RDF/XML holds either text or elements, but for those whose rdf:parseType is
+ * "Literal".  So what stands behind the end of an element, up to the next tag, says nothing.
+ */
+#include "catalog/reader/rdf/stray_text.h"
+
+#include <string.h>
+
+#define LITERAL "Literal"
+
+static bool is_space(char c)
+{
+	return c == ' ' || c == '\t' || c == '\r' || c == '\n';
+}
+
+/* The tag that ends with this ">" was whole. */
+static void end_tag(struct catalog_reader_stray_text *loose)
+{
+	bool is_end = loose->tag[0] == '/', is_empty = loose->last[1] == '/' && !is_end;
+
+	loose->state = CATALOG_READER_STRAY_TEXT_TEXT;
+	if (loose->tag[0] == '!' || loose->tag[0] == '?')
+		return;
+	loose->is_behind_end = is_end || is_empty;
+	if (is_end && loose->literals > 0)
+		loose->literals--;
+	else if (!is_end && !is_empty && (loose->literals > 0 || loose->is_literal))
+		loose->literals++;
+}
+
+static void take_quoted(struct catalog_reader_stray_text *loose, char c)
+{
+	if (c != loose->quote) {
+		bool goes_on = loose->same < strlen(LITERAL) && c == LITERAL[loose->same];
+
+		loose->same = goes_on ? loose->same + 1 : sizeof LITERAL;
+		return;
+	}
+	loose->is_literal = loose->is_literal || loose->same == strlen(LITERAL);
+	loose->quote = '\0';
+}
+
+static void take_tag(struct catalog_reader_stray_text *loose, char c)
+{
+	if (loose->tag_len < sizeof loose->tag - 1) {
+		loose->tag[loose->tag_len++] = c;
+		loose->tag[loose->tag_len] = '\0';
+		if (strcmp(loose->tag, "!--") == 0 || strcmp(loose->tag, "![CDATA[") == 0) {
+			loose->state = loose->tag[1] == '-' ? CATALOG_READER_STRAY_TEXT_COMMENT
+							    : CATALOG_READER_STRAY_TEXT_CDATA;
+			loose->last[0] = loose->last[1] = '\0';
+			return;
+		}
+	}
+	if (loose->quote != '\0') {
+		take_quoted(loose, c);
+	} else if ((c == '"' || c == '\'') && loose->tag[0] != '?') {
+		loose->quote = c;
+		loose->same = 0;
+	} else if (c == '>' || (c == '[' && loose->tag[0] == '!' && loose->tag[1] != '[')) {
+		end_tag(loose); /* what a DOCTYPE declares are tags by themselves */
+	}
+}
+
+void catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, char *text,
+				     size_t len)
+{
+	for (size_t i = 0; i < len; i++) {
+		const char c = text[i];
+
+		if (c >= '\0' && c < ' ' && !is_space(c))
+			text[i] = ' '; /* XML has no such characters */
+		switch (loose->state) {
+		case CATALOG_READER_STRAY_TEXT_TEXT:
+			if (c == '<') {
+				loose->state = CATALOG_READER_STRAY_TEXT_TAG;
+				loose->tag_len = 0;
+				loose->is_literal = false;
+				loose->quote = loose->tag[0] = '\0';
+			} else if (loose->is_behind_end && loose->literals == 0 && !is_space(c)) {
+				text[i] = ' ';
+			}
+			break;
+		case CATALOG_READER_STRAY_TEXT_TAG: take_tag(loose, c); break;
+		case CATALOG_READER_STRAY_TEXT_COMMENT:
+		case CATALOG_READER_STRAY_TEXT_CDATA: {
+			char sign = loose->state == CATALOG_READER_STRAY_TEXT_CDATA ? ']' : '-';
+
+			if (c == '>' && loose->last[0] == sign && loose->last[1] == sign)
+				loose->state = CATALOG_READER_STRAY_TEXT_TEXT;
+			break;
+		}
+		}
+		loose->last[0] = loose->last[1];
+		loose->last[1] = c;
+	}
+}

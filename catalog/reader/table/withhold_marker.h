@@ -1,0 +1,24 @@
+/* catalog/reader/table/withhold_marker.h - recognises markers that withhold content from
+ * publication: "DO NOT PUBLISH" in a remark, "(draft)" after a title, "Not for publication" above
+ * rows or as a sheet name.
+ */
+#ifndef CATALOG_READER_TABLE_WITHHOLD_MARKER_H
+#define CATALOG_READER_TABLE_WITHHOLD_MARKER_H
+
+#include "catalog/format/build/hidden.h"
+
+enum catalog_reader_withhold_marker_place {
+	CATALOG_READER_WITHHOLD_MARKER_TEXT,    /* about something: sentences count alone */
+	CATALOG_READER_WITHHOLD_MARKER_CELL,    /* of which nobody knows what it is: and "draft", if
+						 * that is all
+						 */
+	CATALOG_READER_WITHHOLD_MARKER_TITLE,   /* and "draft" or "confidential", in brackets */
+	CATALOG_READER_WITHHOLD_MARKER_HEADING, /* of rows, or a sheet: such words count, too */
+};
+
+/* Whether text says it, in any of the members' languages; then *ret_hidden is why. */
+bool catalog_reader_withhold_marker_is(const char *text,
+				       enum catalog_reader_withhold_marker_place place,
+				       enum catalog_reader_hidden *ret_hidden);
+
+#endif

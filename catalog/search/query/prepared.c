@@ -1,0 +1,292 @@
+#include "catalog/search/query/prepared.h"
+
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/search/index/ending.h"
+#include "catalog/search/query/compound.h"
+#include "catalog/search/query/guess_language.h"
+#include "catalog/search/query/joined.h"
+#include "catalog/search/query/match.h"
+#include "catalog/search/query/typo.h"
+#include "catalog/search/index/verbatim.h"
+
+#define FORMS CATALOG_INDEX_TERMS_FORMS
+
+int catalog_index_prepared_look_up(struct catalog_index_prepared *question)
+{
+	const struct catalog_index_state *state = question->state;
+	size_t each = question->plan.term_count * FORMS;
+	int r = 0;
+
+	free(question->lists);
+	question->lists = calloc(state->count * each + 1, sizeof *question->lists);
+	if (question->lists == NULL)
+		return -ENOMEM;
+	for (size_t s = 0; r == 0 && each > 0 && s < state->count; s++)
+		r = catalog_index_match_look_up(question->cursor, &question->plan,
+						state->segments[s].id, question->lists + s * each);
+	return r;
+}
+
+/* Whether any listing has a title, by its term. */
+static int has_title(const struct catalog_index_prepared *question, struct catalog_span term,
+		     bool *ret_has)
+{
+	struct catalog_index_list lists[FORMS];
+	int r = 0;
+
+	*ret_has = false;
+	for (size_t s = 0; r == 0 && !*ret_has && s < question->state->count; s++) {
+		r = catalog_index_terms_find_forms(question->cursor,
+						   question->state->segments[s].id, term, lists);
+		*ret_has = r == 0 && lists[FORMS - 1].count > 0;
+	}
+	return r;
+}
+
+const struct catalog_index_list *
+catalog_index_prepared_lists(const struct catalog_index_prepared *question, size_t segment)
+{
+	return question->lists + segment * question->plan.term_count * FORMS;
+}
+
+/* --- how rare words are ------------------------------------------------------------------- */
+
+/* How many documents have a form of a term. */
+static uint64_t form_of(const struct catalog_index_prepared *question, size_t term, size_t form)
+{
+	uint64_t found = 0;
+
+	for (size_t s = 0; s < question->state->count; s++)
+		found += catalog_index_prepared_lists(question, s)[term * FORMS + form].count;
+	return found;
+}
+
+/* The same of all forms that count. */
+static uint64_t found_of(const struct catalog_index_prepared *question, size_t term)
+{
+	uint64_t found = 0;
+
+	for (size_t f = 0; f < FORMS; f++)
+		found += form_of(question, term, f);
+	return found;
+}
+
+/* About how many documents have a word.  Those that have it as it is typed also have what others
+ * write for it, where that is another word. */
+static uint64_t found_of_word(const struct catalog_index_prepared *question,
+			      const struct catalog_index_leaf *leaf)
+{
+	uint64_t found = 0, twice = 0, typed = form_of(question, leaf->first, 0);
+
+	for (size_t i = leaf->first; i < leaf->first + leaf->count; i++) {
+		const struct catalog_index_term *term = &question->plan.terms[i];
+		uint64_t same;
+
+		if (term->is_compound)
+			continue;
+		found += found_of(question, i);
+		if (i == leaf->first || term->languages[1] != CATALOG_INDEX_PLAN_ANYWHERE)
+			continue;
+		same = form_of(question, i, 1);
+		twice += same < typed ? same : typed;
+	}
+	return found - twice;
+}
+
+static float idf_of(uint64_t docs, uint64_t found)
+{
+	double n = (double)(found < docs ? found : docs);
+
+	return (float)log(1 + ((double)docs - n + 0.5) / (n + 0.5));
+}
+
+static void weigh(struct catalog_index_prepared *question)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	uint64_t docs = 0;
+
+	for (size_t s = 0; s < question->state->count; s++)
+		docs += question->state->segments[s].slots;
+	for (size_t l = 0; l < plan->leaf_count; l++) {
+		struct catalog_index_leaf *leaf = &plan->leaves[l];
+
+		leaf->found = leaf->typed = 0;
+		leaf->idf = 0;
+		if (leaf->kind != CATALOG_INDEX_LEAF_WORD &&
+		    leaf->kind != CATALOG_INDEX_LEAF_PHRASE)
+			continue;
+		for (size_t i = leaf->first; i < leaf->first + leaf->count; i++) {
+			uint64_t found = found_of(question, i);
+			float idf =
+				leaf->kind == CATALOG_INDEX_LEAF_PHRASE ? idf_of(docs, found) : 0;
+
+			leaf->found += found;
+			/* What one word was taken apart into is worth one. */
+			leaf->idf = leaf->divided ? fmaxf(leaf->idf, idf) : leaf->idf + idf;
+		}
+		if (leaf->kind == CATALOG_INDEX_LEAF_PHRASE)
+			continue;
+		leaf->typed = leaf->count > 0 ? form_of(question, leaf->first, 0) : 0;
+		leaf->idf = leaf->rarity > 0 ? leaf->rarity
+					     : idf_of(docs, found_of_word(question, leaf));
+		if (leaf->small)
+			leaf->idf *= CATALOG_INDEX_PLAN_SMALL;
+		if (leaf->meant > 0)
+			leaf->idf *= CATALOG_INDEX_PLAN_GUESS;
+		if (leaf->title)
+			leaf->idf = CATALOG_INDEX_PLAN_TITLE;
+	}
+}
+
+/* --- what else is meant ------------------------------------------------------------------- */
+
+static int look_again(struct catalog_index_prepared *question)
+{
+	int r = catalog_index_prepared_look_up(question);
+
+	if (r == 0)
+		weigh(question);
+	return r;
+}
+
+/* What some listing has as it was typed is a word of the languages that are asked in: stems of
+ * others are other words ("silver" is no Silvester). */
+static void take_asked(struct catalog_index_prepared *question)
+{
+	struct catalog_index_plan *plan = &question->plan;
+
+	for (size_t l = 0; l < plan->leaf_count; l++) {
+		const struct catalog_index_leaf *leaf = &plan->leaves[l];
+
+		if (leaf->kind != CATALOG_INDEX_LEAF_WORD || leaf->count == 0 ||
+		    form_of(question, leaf->first, 0) == 0)
+			continue;
+		for (size_t i = leaf->first; i < leaf->first + leaf->count; i++)
+			for (size_t f = 0; f < FORMS; f++) {
+				struct catalog_index_term *term = &plan->terms[i];
+
+				if (term->languages[f] == CATALOG_INDEX_PLAN_ANYWHERE)
+					continue;
+				term->languages[f] &= plan->asked;
+				if (term->languages[f] == 0)
+					term->weights[f] = 0;
+			}
+	}
+}
+
+/* Words that are nowhere are taken for others, and compounds are found by their parts. */
+static int help(struct catalog_index_prepared *question)
+{
+	uint32_t compounding =
+		catalog_index_ending_languages() &
+		(question->plan.asked != 0 ? question->plan.asked : question->state->languages);
+	uint32_t others = catalog_index_ending_languages() & question->state->languages;
+	bool changed = false;
+	int r = catalog_index_joined_add(question, &changed);
+
+	if (r == 0 && changed)
+		r = look_again(question);
+	if (r == 0 && compounding != 0)
+		r = catalog_index_compound_add(question->txn, question->text, question->state,
+					       &question->plan, compounding, &changed);
+	if (r == 0 && changed)
+		r = look_again(question);
+	if (r == 0)
+		r = catalog_index_joined_divide(question, &changed);
+	if (r == 0 && changed)
+		r = look_again(question);
+	if (r == 0)
+		r = catalog_index_typo_correct(question->txn, question->state, &question->plan,
+					       question->query->text, &changed, &question->meant);
+	if (r == 0 && changed)
+		r = look_again(question);
+	/* What is still nowhere may be a compound of another language than the asker's. */
+	if (r != 0 || compounding != 0 || others == 0)
+		return r;
+	r = catalog_index_compound_add(question->txn, question->text, question->state,
+				       &question->plan, others, &changed);
+	return r == 0 && changed ? look_again(question) : r;
+}
+
+/* Few questions are a title, so only those pay for it. */
+static int look_for_title(struct catalog_index_prepared *question,
+			  const struct catalog_index_cursor *from)
+{
+	struct catalog_span asked = {(const uint8_t *)question->query->text,
+				     strlen(question->query->text)};
+	uint8_t term[CATALOG_INDEX_VERBATIM_TITLE_BYTES];
+	uint32_t title;
+	int r;
+
+	if (question->query->sort != CATALOG_QUERY_RELEVANCE || !question->query->lenient)
+		return 0;
+	r = catalog_index_verbatim_title(question->text, asked, &title);
+	if (r != 0)
+		return r == -ENOENT ? 0 : r;
+	catalog_index_verbatim_title_term(title, term);
+	if (from != NULL) /* as it was for the first answer, whatever came since */
+		question->titled = from->titled;
+	else
+		r = has_title(question, (struct catalog_span){term, sizeof term},
+			      &question->titled);
+	if (r != 0 || !question->titled)
+		return r;
+	r = catalog_index_plan_add_title(&question->plan, (struct catalog_span){term, sizeof term},
+					 question->query->text);
+	if (r == -E2BIG) { /* so long a question does without */
+		question->titled = false;
+		return 0;
+	}
+	return r == 0 ? look_again(question) : r;
+}
+
+/* --- all ---------------------------------------------------------------------------------- */
+
+int catalog_index_prepared_open(struct catalog_index_prepared *question,
+				const struct catalog_index_cursor *from, const char **ret_why)
+{
+	/* Texts that do not say their language have English stems. */
+	uint32_t languages = question->state->languages | catalog_index_text_language("en");
+	int r = catalog_index_plan_make(question->txn, question->state, question->text, languages,
+					question->query, &question->plan, ret_why);
+
+	if (r == 0)
+		r = catalog_store_cursor_open(question->txn, CATALOG_TABLE_POSTINGS,
+					      &question->cursor);
+	if (r == 0)
+		r = catalog_index_prepared_look_up(question);
+	if (r == 0 && question->query->lenient)
+		r = catalog_index_guess_language_guess(question);
+	if (r != 0)
+		return r;
+	if (question->query->lenient && question->plan.asked != 0)
+		take_asked(question);
+	catalog_index_plan_take_small(&question->plan, question->query);
+	weigh(question);
+	if (question->query->widen != NULL) {
+		r = question->query->widen(question->query->widen_arg, question);
+		if (r == 0)
+			r = look_again(question);
+		if (r != 0)
+			return r;
+	}
+	if (question->query->lenient)
+		r = help(question);
+	return r == 0 ? look_for_title(question, from) : r;
+}
+
+void catalog_index_prepared_close(struct catalog_index_prepared *question)
+{
+	if (question->cursor != NULL)
+		catalog_store_cursor_close(question->cursor);
+	question->cursor = NULL;
+	catalog_index_plan_close(&question->plan);
+	free(question->lists);
+	free(question->meant);
+	question->lists = NULL;
+	question->meant = NULL;
+}

@@ -1,0 +1,39 @@
+/* catalog/search/query/prepared.h - a prepared query: its plan with the expansions of its words,
+ * the posting lists of its terms in every segment, and their rarity.
+ */
+#ifndef CATALOG_SEARCH_QUERY_PREPARED_H
+#define CATALOG_SEARCH_QUERY_PREPARED_H
+
+#include "catalog/search/query/cursor.h"
+#include "catalog/search/query/index.h"
+#include "catalog/search/query/plan.h"
+#include "catalog/search/index/segment.h"
+#include "catalog/search/text/text.h"
+
+struct catalog_index_prepared {
+	struct catalog_txn *txn; /* these four are borrowed */
+	const struct catalog_query *query;
+	struct catalog_index_text *text;
+	const struct catalog_index_state *state;
+	struct catalog_index_plan plan;
+	struct catalog_index_list *lists; /* [segment][term][form] */
+	struct catalog_cursor *cursor;    /* of postings */
+	char *meant;                      /* the text with words that are known; or NULL */
+	bool titled;                      /* the question is a title; its leaf is the last */
+};
+
+/* What is borrowed is set; from is the place where the answer begins, or NULL.  End it with _close,
+ * also after a failure.  Returns 0, -E2BIG, -EINVAL, each with a sentence in *ret_why, -ENOMEM,
+ * -EIO. */
+int catalog_index_prepared_open(struct catalog_index_prepared *question,
+				const struct catalog_index_cursor *from, const char **ret_why);
+void catalog_index_prepared_close(struct catalog_index_prepared *question);
+
+/* Find the lists of the plan's terms anew, after it got others.  Returns 0, -ENOMEM, -EIO. */
+int catalog_index_prepared_look_up(struct catalog_index_prepared *question);
+
+/* Those of a segment, by its place in the state. */
+const struct catalog_index_list *
+catalog_index_prepared_lists(const struct catalog_index_prepared *question, size_t segment);
+
+#endif

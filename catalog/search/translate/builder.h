@@ -1,0 +1,51 @@
+/* catalog/search/translate/builder.h - builds a translation table
+ * (catalog/search/translate/table.h) from unsorted rows.
+ *
+ * An external merge sort keeps memory below CATALOG_WORDS_BUILDER_BYTES. The table gets its final
+ * name only when it is complete and on disk.
+ *
+ * Threads  one caller at a time for each struct.
+ */
+#ifndef CATALOG_SEARCH_TRANSLATE_BUILDER_H
+#define CATALOG_SEARCH_TRANSLATE_BUILDER_H
+
+#include "catalog/search/translate/language.h"
+#include "catalog/search/translate/table.h"
+
+#define CATALOG_WORDS_BUILDER_BYTES ((size_t)24 * 1024 * 1024)
+
+struct catalog_words_builder;
+
+/* Begin the table that will be at path.  The caller owns *ret_maker.  Returns 0, -EBUSY if another
+ * process makes one there, -EACCES, -ENOSPC, ..., -ENOMEM. */
+int catalog_words_builder_new(const char *path, struct catalog_words_builder **ret_maker);
+/* Also drops a table that was not finished.  NULL is allowed. */
+void catalog_words_builder_free(struct catalog_words_builder *maker);
+
+/* Add a dictionary, whose number its rows bear; how many rows it has is counted.
+ * Returns 0, -ENOSPC if there are too many. */
+int catalog_words_builder_add_source(struct catalog_words_builder *maker,
+				     const struct catalog_words_source *source,
+				     uint8_t *ret_number);
+
+/* Say anew which pairs of languages a dictionary that was added has. */
+void catalog_words_builder_set_pairs(struct catalog_words_builder *maker, uint8_t number,
+				     const struct catalog_words_source *source);
+
+/* The languages of the dictionaries that were added (catalog/search/translate/language).  Returns
+ * how many. */
+size_t catalog_words_builder_languages(
+	const struct catalog_words_builder *maker,
+	char ret_tags[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES]);
+
+/* Add a row, copied; one whose texts are too long is left out.  Returns 0, -E2BIG, -ENOSPC, -EIO,
+ * ... */
+int catalog_words_builder_add(struct catalog_words_builder *maker,
+			      const struct catalog_words_row *row);
+
+/* Put the table in the place of the one before.  Returns 0, -E2BIG if it has too much, -ENOSPC,
+ * -EIO, ...
+ */
+int catalog_words_builder_finish(struct catalog_words_builder *maker);
+
+#endif

@@ -1,0 +1,539 @@
+#include "catalog/search/translate/expand.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include <unicode/utf8.h>
+
+#include "catalog/search/index/ending.h"
+#include "catalog/search/query/compound.h"
+#include "catalog/search/query/filter.h"
+#include "catalog/search/query/relax.h"
+#include "catalog/search/text/detect.h"
+#include "catalog/search/translate/language.h"
+#include "catalog/search/translate/rarity.h"
+#include "catalog/search/translate/senses.h"
+
+#define NONE CATALOG_INDEX_PLAN_NONE
+#define STEM 0.8f /* another form of a translation */
+
+/* The nodes of the words of a question that stand beside one another at the top. */
+struct words {
+	uint16_t nodes[CATALOG_WORDS_TRANSLATE_WORDS_MAX];
+	size_t count;
+};
+
+/* --- what is asked ------------------------------------------------------------------------ */
+
+static struct catalog_index_leaf *word_of(struct catalog_index_plan *plan, uint16_t node)
+{
+	struct catalog_index_leaf *leaf = NULL;
+
+	if (plan->nodes[node].kind == CATALOG_INDEX_NODE_LEAF)
+		leaf = &plan->leaves[plan->nodes[node].leaf];
+	return leaf != NULL && leaf->kind == CATALOG_INDEX_LEAF_WORD && leaf->scored &&
+			       !leaf->quoted && leaf->fields == 0 && leaf->count > 0
+		       ? leaf
+		       : NULL;
+}
+
+static const struct catalog_index_leaf *leaf_of(const struct catalog_index_plan *plan,
+						const struct words *words, size_t nth)
+{
+	return &plan->leaves[plan->nodes[words->nodes[nth]].leaf];
+}
+
+/* All that is typed, from the first of the words to the last. */
+static struct catalog_span text_of(const struct catalog_index_plan *plan, const struct words *words)
+{
+	const struct catalog_index_leaf *first = leaf_of(plan, words, 0);
+	const struct catalog_index_leaf *last = leaf_of(plan, words, words->count - 1);
+
+	return (struct catalog_span){(const uint8_t *)first->text,
+				     (size_t)(last->text + last->text_len - first->text)};
+}
+
+/* Read a word in the language of the question: its first term is the word as it was typed, folded;
+ * the stem is that of what was typed. */
+static int read_word(struct catalog_index_text *text, const struct catalog_index_plan *plan,
+		     const struct catalog_index_leaf *leaf, const char *language,
+		     struct catalog_words_word *ret_word, struct catalog_span *ret_typed)
+{
+	const struct catalog_index_term *term = &plan->terms[leaf->first];
+	struct catalog_words_phrase phrase;
+	int r = catalog_words_phrase_read(
+		text, language, (struct catalog_span){(const uint8_t *)leaf->text, leaf->text_len},
+		&phrase);
+
+	for (size_t i = 0; r == 0 && i < phrase.count; i++)
+		if (strlen(phrase.words[i].form) == term->len &&
+		    memcmp(phrase.words[i].form, term->bytes, term->len) == 0) {
+			*ret_word = phrase.words[i];
+			*ret_typed = phrase.count == 1
+					     ? (struct catalog_span){(const uint8_t *)leaf->text,
+								     leaf->text_len}
+					     : (struct catalog_span){(uint8_t *)ret_word->form,
+								     term->len};
+			return 0;
+		}
+	r = catalog_words_phrase_read(text, language, (struct catalog_span){term->bytes, term->len},
+				      &phrase);
+	if (r == 0) {
+		*ret_word = phrase.words[0];
+		*ret_typed =
+			(struct catalog_span){(uint8_t *)ret_word->form, strlen(ret_word->form)};
+	}
+	return r;
+}
+
+/* Whether nothing but a hyphen was typed between two words, which may be parts of one text. */
+static bool are_joined(const struct catalog_index_leaf *first,
+		       const struct catalog_index_leaf *next)
+{
+	const char *end = first->text + first->text_len;
+
+	return next->text == first->text ||
+	       ((uintptr_t)next->text == (uintptr_t)end + 1 && *end == '-');
+}
+
+/* Find the words, and the language that they are in. */
+static int read_question(struct catalog_words_expand *widen, struct catalog_index_text *text,
+			 struct catalog_index_plan *plan, struct words *words)
+{
+	struct catalog_words_question *question = &widen->question;
+	int r;
+
+	words->count = question->count = 0;
+	question->typed = widen->typed;
+	for (uint16_t at = plan->nodes[plan->root].child;
+	     at != NONE && words->count < CATALOG_WORDS_TRANSLATE_WORDS_MAX;
+	     at = plan->nodes[at].next)
+		if (word_of(plan, at) != NULL)
+			words->nodes[words->count++] = at;
+	if (words->count == 0)
+		return -ENOENT;
+	r = catalog_words_language_find(widen->table, text, text_of(plan, words), widen->given,
+					question->language);
+	for (size_t i = 0; r == 0 && i < words->count; i++) {
+		r = read_word(text, plan, leaf_of(plan, words, i), question->language,
+			      &question->words[i], &widen->typed[i]);
+		question->words[i].is_joined =
+			i > 0 && are_joined(leaf_of(plan, words, i - 1), leaf_of(plan, words, i));
+		if (r == 0 && leaf_of(plan, words, i)->small)
+			question->words[i].is_small =
+				question->words[i].is_small ||
+				catalog_index_detect_is_asking(
+					(struct catalog_span){
+						(const uint8_t *)question->words[i].form,
+						strlen(question->words[i].form)},
+					0, question->language);
+		question->count++;
+	}
+	return r;
+}
+
+/* --- what the plan becomes ---------------------------------------------------------------- */
+
+static uint16_t new_node(struct catalog_index_plan *plan, enum catalog_index_node_kind kind,
+			 uint16_t child)
+{
+	if (plan->node_count == CATALOG_INDEX_PLAN_NODES_MAX)
+		return NONE;
+	plan->nodes[plan->node_count] = (struct catalog_index_node){
+		.kind = kind, .leaf = NONE, .child = child, .next = NONE};
+	return plan->node_count++;
+}
+
+static uint16_t new_leaf(struct catalog_index_plan *plan, const struct catalog_index_leaf *leaf)
+{
+	uint16_t node;
+
+	if (plan->leaf_count == CATALOG_INDEX_PLAN_LEAVES_MAX)
+		return NONE;
+	node = new_node(plan, CATALOG_INDEX_NODE_LEAF, NONE);
+	if (node == NONE)
+		return NONE;
+	plan->leaves[plan->leaf_count] = *leaf;
+	plan->nodes[node].leaf = plan->leaf_count++;
+	return node;
+}
+
+/* Leave out what meets a node, and its neighbours if it has any. */
+static bool leave_out(struct catalog_index_plan *plan, uint16_t node)
+{
+	uint16_t last = plan->nodes[plan->root].child;
+	bool several = node != NONE && plan->nodes[node].next != NONE;
+
+	if (several)
+		node = new_node(plan, CATALOG_INDEX_NODE_AND, node);
+	if (node != NONE)
+		node = new_node(plan, CATALOG_INDEX_NODE_NOT, node);
+	if (node == NONE)
+		return false;
+	while (plan->nodes[last].next != NONE)
+		last = plan->nodes[last].next;
+	plan->nodes[last].next = node;
+	return true;
+}
+
+/* Leave out what has all the words as they were typed: the first list has it. */
+static bool leave_out_whole(struct catalog_index_plan *plan, const struct words *words)
+{
+	uint16_t first = NONE;
+
+	for (size_t i = words->count; i > 0; i--) {
+		struct catalog_index_leaf copy = *leaf_of(plan, words, i - 1);
+		uint16_t node;
+
+		if (copy.small)
+			continue;
+		copy.scored = false;
+		copy.quoted = true;
+		node = new_leaf(plan, &copy);
+		if (node == NONE)
+			return false;
+		plan->nodes[node].next = first;
+		first = node;
+	}
+	return first == NONE || leave_out(plan, first);
+}
+
+static int leave_out_language(struct catalog_index_prepared *question,
+			      struct catalog_index_text *text, const char *language)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	struct catalog_index_leaf leaf = {.kind = CATALOG_INDEX_LEAF_VALUE,
+					  .facet = CATALOG_INDEX_FACET_LANGUAGE,
+					  .first = plan->term_count};
+	uint16_t node = new_leaf(plan, &leaf);
+
+	if (node == NONE || !leave_out(plan, node))
+		return -E2BIG;
+	return catalog_index_filter_read(question->txn, question->state, text,
+					 CATALOG_INDEX_FACET_LANGUAGE, language, strlen(language),
+					 &plan->leaves[plan->nodes[node].leaf].values);
+}
+
+/* Whether a translation is of the nth word of the question. */
+static bool is_of(const struct catalog_words_meant *meant, size_t nth)
+{
+	return nth >= meant->first && nth < meant->first + meant->count;
+}
+
+/* The listings in which a word of a language counts: those in that language, if it is one that the
+ * index tells apart. */
+static uint32_t spoken_in(const char *language)
+{
+	uint32_t languages = catalog_index_text_language(language);
+
+	return languages != 0 ? languages : CATALOG_INDEX_PLAN_ANYWHERE;
+}
+
+/* The same of a translation of the nth word: English may also stand in languages into which there
+ * is none, as malaria does in Swahili. */
+static uint32_t heard_in(const struct catalog_words_expand *widen, size_t nth, const char *language)
+{
+	uint32_t languages = spoken_in(language), others = 0;
+
+	if (strcmp(language, CATALOG_WORDS_SENSES_ENGLISH) != 0)
+		return languages;
+	for (size_t i = 0; i < widen->count; i++)
+		if (is_of(&widen->meant[i], nth))
+			others |= catalog_index_text_language(widen->meant[i].language);
+	return languages | ~others;
+}
+
+static int add_word(struct catalog_index_plan *plan, struct catalog_index_leaf *leaf,
+		    const struct catalog_words_word *word, float weight, uint32_t languages)
+{
+	size_t own = leaf->count;
+	int r = catalog_index_plan_add_term_of(
+		plan, leaf, (struct catalog_span){(const uint8_t *)word->form, strlen(word->form)},
+		weight, languages);
+
+	if (r == 0 && strcmp(word->form, word->stem) != 0)
+		r = catalog_index_plan_add_term_of(
+			plan, leaf,
+			(struct catalog_span){(const uint8_t *)word->stem, strlen(word->stem)},
+			STEM * weight, languages);
+	/* What is only a part of a longer word is a little less likely it: land prices, and the tax
+	 * on them. */
+	for (size_t i = leaf->first + own;
+	     word->is_dense && strlen(word->form) > U8_MAX_LENGTH && i < leaf->first + leaf->count;
+	     i++)
+		plan->terms[i].weights[CATALOG_INDEX_TERMS_FORMS - 1] *= CATALOG_INDEX_PLAN_PART;
+	return r;
+}
+
+/* The compounds that a translation is in: what is sought in Unfall is also in Verkehrsunfall. */
+static int add_compounds(struct catalog_index_prepared *question, struct catalog_index_leaf *leaf,
+			 const struct catalog_words_meant *meant)
+{
+	uint32_t languages = catalog_index_text_language(meant->language) &
+			     (meant->begins ? UINT32_MAX : catalog_index_ending_languages());
+	const char *word = meant->terms[0].stem;
+	int r;
+
+	if (languages == 0 || !meant->is_word)
+		return 0;
+	leaf->found = 1; /* somewhere, so that compounds count in their language alone */
+	r = catalog_index_compound_add_of(
+		question->txn, question->text, question->state, &question->plan, leaf,
+		(struct catalog_span){(const uint8_t *)word, strlen(word)}, languages);
+	/* Those of a short word are many, and then tell little. */
+	for (size_t i = leaf->first; i < leaf->first + leaf->count; i++)
+		question->plan.terms[i].is_compound = false;
+	return r;
+}
+
+/* Add a leaf that is met by one word, or by all of them one after the other; its node, or NONE. */
+static uint16_t add_leaf(struct catalog_index_plan *plan, const struct catalog_index_leaf *like,
+			 enum catalog_index_leaf_kind kind)
+{
+	struct catalog_index_leaf leaf = *like;
+
+	leaf.kind = kind;
+	leaf.first = plan->term_count;
+	leaf.count = 0;
+	leaf.quoted = true;
+	leaf.scored = false;
+	return new_leaf(plan, &leaf);
+}
+
+/* The words of a translation one after the other, as they stand. */
+static int add_phrase(struct catalog_index_plan *plan, const struct catalog_index_leaf *like,
+		      const struct catalog_words_meant *meant, uint16_t *ret_node)
+{
+	uint16_t node = add_leaf(plan, like, CATALOG_INDEX_LEAF_PHRASE);
+	struct catalog_index_leaf *leaf;
+	int r = 0;
+
+	if (node == NONE)
+		return -E2BIG;
+	leaf = &plan->leaves[plan->nodes[node].leaf];
+	for (size_t i = 0; r == 0 && i < meant->term_count; i++)
+		r = catalog_index_plan_add_term(
+			plan, leaf,
+			(struct catalog_span){(const uint8_t *)meant->terms[i].form,
+					      strlen(meant->terms[i].form)},
+			CATALOG_INDEX_PLAN_WORD);
+	for (size_t i = leaf->first; i < leaf->first + leaf->count; i++)
+		for (size_t f = 1; f < CATALOG_INDEX_TERMS_FORMS; f++)
+			plan->terms[i].weights[f] = 0;
+	*ret_node = node;
+	return r;
+}
+
+/* Put a way to meet a word before the others: the node of the word becomes a choice, of which the
+ * best counts. */
+static int add_way(struct catalog_index_plan *plan, uint16_t word, uint16_t way)
+{
+	uint16_t own;
+
+	if (plan->nodes[word].kind != CATALOG_INDEX_NODE_OR) {
+		own = new_node(plan, CATALOG_INDEX_NODE_LEAF, NONE);
+		if (own == NONE)
+			return -E2BIG;
+		plan->nodes[own].leaf = plan->nodes[word].leaf;
+		plan->nodes[word].kind = CATALOG_INDEX_NODE_OR;
+		plan->nodes[word].is_word = true;
+		plan->nodes[word].by_best = true;
+		plan->nodes[word].child = own;
+	}
+	plan->nodes[way].next = plan->nodes[word].child;
+	plan->nodes[word].child = way;
+	return 0;
+}
+
+/* Let a word be met by what it is called in a language in one word. */
+static int add_words(const struct catalog_words_expand *widen, size_t nth, const char *language,
+		     struct catalog_index_prepared *question, uint16_t word, float rarity)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	const struct catalog_index_leaf like = plan->leaves[plan->nodes[word].leaf];
+	uint16_t node = add_leaf(plan, &like, CATALOG_INDEX_LEAF_WORD);
+	struct catalog_index_leaf *leaf;
+	int r = node != NONE ? add_way(plan, word, node) : -E2BIG;
+
+	if (r != 0)
+		return r;
+	leaf = &plan->leaves[plan->nodes[node].leaf];
+	leaf->scored = true;
+	leaf->rarity = rarity;
+	for (size_t i = 0; r == 0 && i < widen->count; i++) {
+		const struct catalog_words_meant *meant = &widen->meant[i];
+
+		if (!is_of(meant, nth) || meant->term_count != 1 ||
+		    strcmp(meant->language, language) != 0)
+			continue;
+		r = add_word(plan, leaf, &meant->terms[0], meant->weight,
+			     heard_in(widen, nth, language));
+		if (r == 0)
+			r = add_compounds(question, leaf, meant);
+	}
+	return r;
+}
+
+/* The same by a translation of several words, which must all be there. */
+static int add_group(struct catalog_index_plan *plan, const struct catalog_words_meant *meant,
+		     uint16_t word, float rarity)
+{
+	const struct catalog_index_leaf like = plan->leaves[plan->nodes[word].leaf];
+	uint16_t first = NONE, group;
+	int r = meant->is_phrase ? add_phrase(plan, &like, meant, &first) : 0;
+
+	for (size_t i = 0; r == 0 && i < meant->term_count; i++) {
+		struct catalog_index_leaf *leaf;
+		uint16_t node;
+
+		if (meant->is_phrase && i != meant->rarest)
+			continue;
+		node = add_leaf(plan, &like, CATALOG_INDEX_LEAF_WORD);
+		if (node == NONE)
+			return -E2BIG;
+		leaf = &plan->leaves[plan->nodes[node].leaf];
+		leaf->scored = true;
+		leaf->rarity = meant->is_phrase ? rarity : rarity / (float)meant->term_count;
+		r = add_word(plan, leaf, &meant->terms[i], meant->weight,
+			     spoken_in(meant->language));
+		for (size_t k = leaf->first; meant->is_phrase && k < leaf->first + leaf->count; k++)
+			plan->terms[k].weights[CATALOG_INDEX_TERMS_FORMS - 1] = 0;
+		plan->nodes[node].next = first;
+		first = node;
+	}
+	group = r == 0 ? new_node(plan, CATALOG_INDEX_NODE_AND, first) : NONE;
+	if (group == NONE)
+		return r != 0 ? r : -E2BIG;
+	return add_way(plan, word, group);
+}
+
+/* Whether an earlier translation of a word into the same language is one word, too. */
+static bool is_added(const struct catalog_words_expand *widen, size_t nth, size_t place)
+{
+	const struct catalog_words_meant *meant = widen->meant;
+
+	for (size_t i = 0; i < place; i++)
+		if (is_of(&meant[i], nth) && meant[i].term_count == 1 &&
+		    strcmp(meant[i].language, meant[place].language) == 0)
+			return true;
+	return false;
+}
+
+/* Let a word stand for its translations, and those of phrases that it is in. */
+static int widen_word(const struct catalog_words_expand *widen, size_t nth,
+		      const struct catalog_words_rarity *rarity,
+		      struct catalog_index_prepared *question, uint16_t word)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	struct catalog_index_leaf *leaf = &plan->leaves[plan->nodes[word].leaf];
+	bool any = false, others = widen->how == CATALOG_WORDS_EXPAND_OTHERS;
+	int r = 0;
+
+	/* What is small in another language alone says something: "bei" is a price in Swahili. */
+	if (leaf->small && !widen->question.words[nth].is_small)
+		leaf->small = plan->nodes[word].optional = false;
+	for (size_t i = 0; !leaf->small && i < widen->count; i++)
+		any = any || is_of(&widen->meant[i], nth);
+	if (others) {
+		leaf->first = plan->term_count;
+		leaf->count = 0;
+		leaf->scored = !leaf->small;
+	}
+	if (others && !any) /* a name, most likely */
+		r = catalog_index_plan_add_term(
+			plan, leaf,
+			(struct catalog_span){(const uint8_t *)widen->question.words[nth].form,
+					      strlen(widen->question.words[nth].form)},
+			CATALOG_INDEX_PLAN_WORD);
+	leaf->quoted = others || any; /* nobody mistyped it */
+	for (size_t i = 0; r == 0 && any && i < widen->count; i++) {
+		const struct catalog_words_meant *meant = &widen->meant[i];
+		float own = catalog_words_rarity_of(rarity, meant->language, nth);
+
+		if (!is_of(meant, nth))
+			continue;
+		if (meant->term_count > 1)
+			r = add_group(plan, meant, word, own);
+		else if (!is_added(widen, nth, i))
+			r = add_words(widen, nth, meant->language, question, word, own);
+	}
+	return r;
+}
+
+/* Let what has some of the words do: a translation is only likely, and the scores tell. */
+static void need_any(struct catalog_index_plan *plan, const struct words *words)
+{
+	uint16_t first = NONE, last = NONE, rest = NONE, end = NONE, next, either;
+
+	for (uint16_t at = plan->nodes[plan->root].child; at != NONE; at = next) {
+		bool is_word = false;
+
+		next = plan->nodes[at].next;
+		plan->nodes[at].next = NONE;
+		for (size_t i = 0; i < words->count; i++)
+			is_word = is_word || (words->nodes[i] == at && !plan->nodes[at].optional);
+		if ((is_word ? first : rest) == NONE)
+			*(is_word ? &first : &rest) = at;
+		else
+			plan->nodes[is_word ? last : end].next = at;
+		*(is_word ? &last : &end) = at;
+	}
+	either = first != NONE && plan->nodes[first].next != NONE
+			 ? new_node(plan, CATALOG_INDEX_NODE_OR, first)
+			 : first;
+	if (either == NONE) { /* no room, or no word: as it was */
+		either = first != NONE ? first : rest;
+		if (first != NONE)
+			plan->nodes[last].next = rest;
+	} else {
+		plan->nodes[either].next = rest;
+	}
+	plan->nodes[plan->root].child = either;
+}
+
+/* Whether a word has others for the same in the question's own language. */
+static bool has_own(const struct catalog_words_expand *widen)
+{
+	for (size_t i = 0; i < widen->count; i++)
+		if (strcmp(widen->meant[i].language, widen->question.language) == 0)
+			return true;
+	return false;
+}
+
+int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question)
+{
+	struct catalog_words_expand *widen = arg;
+	struct catalog_index_plan *plan = &question->plan;
+	struct catalog_index_text *text = question->text;
+	bool others = widen->how == CATALOG_WORDS_EXPAND_OTHERS;
+	struct catalog_words_rarity rarity;
+	struct words words;
+	int r;
+
+	widen->count = 0;
+	r = read_question(widen, text, plan, &words);
+	if (r == 0 && strcmp(widen->question.only, widen->question.language) == 0)
+		r = -ENOENT; /* there is nothing to translate */
+	if (r == 0)
+		r = catalog_words_translate_find(widen->table, text, question->txn, question->state,
+						 &widen->question, widen->meant, &widen->count);
+	widen->is_damaged = r == -EBADMSG;
+	if (r == -ENOENT || r == -E2BIG || r == -EBADMSG || (r == 0 && widen->count == 0))
+		return others ? -ENODATA : 0;
+	/* Listings in other languages lack the question's small words, however strict it is. */
+	if (r == 0 && !question->query->lenient)
+		catalog_index_relax_small(plan, plan->root);
+	if (r == 0 && others && !leave_out_whole(plan, &words))
+		return -ENODATA;
+	if (r == 0 && others && !has_own(widen))
+		r = leave_out_language(question, text, widen->question.language);
+	if (r == 0)
+		r = catalog_words_rarity_weigh(question, words.count, widen->meant, widen->count,
+					       &rarity);
+	for (size_t i = 0; r == 0 && i < words.count; i++)
+		r = widen_word(widen, i, &rarity, question, words.nodes[i]);
+	plan->guessed = true;
+	if (others && (r == 0 || r == -E2BIG))
+		need_any(plan, &words);
+	return r == -E2BIG ? 0 : r; /* so long a question does with fewer */
+}

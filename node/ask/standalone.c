@@ -1,0 +1,300 @@
+/* node/ask/standalone.c - what fedcatd opens when it starts, for as long as one command needs it.
+ */
+#include "node/ask/standalone.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "catalog/ledger/council/charter_store.h"
+#include "catalog/search/index/index.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/search/index/subscriber.h"
+#include "catalog/upkeep/index_rebuild.h"
+#include "gossip/confirm.h"
+#include "node/home/config.h"
+#include "node/answer/control.h"
+#include "node/home/datadir.h"
+#include "node/home/keyfile.h"
+#include "node/peer/reach.h"
+#include "node/peer/recovery.h"
+#include "node/home/rotation.h"
+#include "node/peer/seen.h"
+
+struct node_standalone {
+	char dir[NODE_DATADIR_PATH_BYTES], words[NODE_DATADIR_PATH_BYTES];
+	enum node_standalone_use use;
+	int lock;
+	struct catalog_charter *charter;
+	struct catalog_secret *secret;
+	struct catalog_store *store;
+	struct node_seen *seen;
+	bool is_recovering;
+	char public_url[NODE_CONFIG_URL_BYTES];
+	struct node_control *control;
+	struct node_session *session;
+};
+
+/* How many entries our own log has here; 0 if there is none. */
+static uint64_t own_entries(const struct node_standalone *alone,
+			    const struct catalog_member *member)
+{
+	struct catalog_log_status status = {0};
+	struct catalog_txn *txn;
+
+	if (member == NULL || catalog_store_begin(alone->store, &txn) != 0)
+		return 0;
+	if (catalog_log_status(txn, member->index, &status) != 0)
+		status.size = 0;
+	catalog_store_end(txn);
+	return status.size;
+}
+
+/* How many members must be asked before anything is signed, which we cannot do: as many as fedcatd
+ * would, which knows where others answered though the store may be lost; and what our HTTP is for
+ * others.  Settings that do not read are no reason not to show what is in the store: then it is all
+ * the other members. */
+static size_t count_others(const struct node_standalone *alone, const struct catalog_member *member,
+			   char ret_public_url[NODE_CONFIG_URL_BYTES])
+{
+	size_t count = catalog_charter_member_count(alone->charter) - (member != NULL);
+	struct gossip_roster *roster = NULL;
+	struct node_reach_places places;
+	struct gossip_node_options options = {.self = member != NULL ? member->index : UINT32_MAX,
+					      .addresses = places.addresses,
+					      .is_recovering = alone->is_recovering,
+					      .now_s = (int64_t)time(NULL)};
+	char flag[NODE_DATADIR_PATH_BYTES + 8], peers[NODE_CONFIG_VALUE_MAX + 16] = "";
+	const char *flags[] = {flag}, *environment[] = {peers, NULL};
+	struct node_config config;
+
+	(void)snprintf(flag, sizeof flag, "--dir=%s", alone->dir); /* it fits */
+	if (getenv("FEDCAT_PEERS") != NULL)
+		(void)snprintf(peers, sizeof peers, "FEDCAT_PEERS=%s", getenv("FEDCAT_PEERS"));
+	else
+		environment[0] = NULL;
+	if (node_config_load(1, flags, environment, &config, NULL) != 0)
+		return count;
+	memcpy(ret_public_url, config.public_url, sizeof config.public_url);
+	if (node_reach_gather(&config, alone->charter, alone->seen, &places, NULL) == 0 &&
+	    gossip_roster_open(alone->store, alone->charter, &roster) == 0) {
+		options.address_count = places.count;
+		if (member != NULL)
+			options.held_before = node_seen_own(alone->seen, &member->key);
+		count = gossip_confirm_needed(alone->charter, &options, roster,
+					      own_entries(alone, member));
+	}
+	gossip_roster_free(roster);
+	return count;
+}
+
+/* Whether the directory is that of a member that asked to be admitted, and is not yet: what does
+ * not open its key says the same. */
+static bool is_waiting(const struct node_standalone *alone)
+{
+	const struct catalog_member *member;
+
+	return node_datadir_is_joining(alone->dir) &&
+	       node_datadir_whose(alone->dir, alone->charter, &member, NULL) == -EKEYREJECTED;
+}
+
+struct renewal {
+	const struct catalog_charter *charter;
+	bool more;
+};
+
+static int renew_some(struct catalog_txn *txn, void *arg)
+{
+	struct renewal *renewal = arg;
+	uint64_t done;
+
+	return catalog_index_rebuild_step(txn, renewal->charter, &done, &renewal->more);
+}
+
+/* Make a search index anew that an earlier fedcat wrote in a form of its own, as fedcatd does:
+ * nobody could search or publish before.  One of our form is left as it is. */
+static int renew_index(struct node_standalone *alone, struct node_error *error)
+{
+	struct renewal renewal = {.charter = alone->charter, .more = true};
+	struct catalog_txn *txn;
+	bool readable;
+	int r = catalog_store_begin(alone->store, &txn);
+
+	if (r == 0) {
+		r = catalog_index_is_readable(txn, &readable);
+		catalog_store_end(txn);
+	}
+	while (r == 0 && !readable && renewal.more)
+		r = catalog_store_write(alone->store, renew_some, &renewal);
+	return r == 0 ? 0
+		      : node_error_set(error, r, "%s: cannot rebuild the search index: %s",
+				       alone->dir, node_error_words(r));
+}
+
+/* The store to write to, and the charter as it is there: it may know more than the file does. */
+static int open_store(struct node_standalone *alone, struct node_error *error)
+{
+	int r = node_datadir_store(alone->dir, &alone->store, error);
+
+	if (r == 0)
+		r = node_datadir_amended(alone->dir, alone->store, alone->charter, error);
+	if (r == 0)
+		r = renew_index(alone, error);
+	return r == 0 ? node_rotation_settle(alone->dir, alone->charter, NULL, error) : r;
+}
+
+/* The same to read.  Where there is no store yet an empty one answers. */
+static int open_store_to_read(struct node_standalone *alone, struct node_error *error)
+{
+	char why[CATALOG_CHANGE_WHY_BYTES] = "";
+	int r = node_datadir_store_shared(alone->dir, &alone->store, error);
+
+	if (r == -ENOENT) {
+		r = catalog_store_open_empty(&catalog_index_subscriber, &alone->store);
+		if (r == 0)
+			r = catalog_charter_store_open(alone->store, alone->charter, why);
+	} else if (r == 0) {
+		r = catalog_charter_store_read(alone->store, alone->charter, why);
+	} else {
+		return r;
+	}
+	return r == 0 ? 0
+		      : node_error_set(error, r, "%s: cannot read the charter: %s", alone->dir,
+				       why[0] != '\0' ? why : node_error_words(r));
+}
+
+/* Whose node it is, also while the charter names a new key that fedcatd has not taken yet.  Who
+ * only reads needs no key, and may not be allowed to read it: then it is a mirror that answers. */
+static int find_whose(const struct node_standalone *alone, const struct catalog_member **ret_member,
+		      struct node_error *error)
+{
+	char next[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_whose(alone->dir, alone->charter, ret_member, error);
+
+	if (r == -EKEYREJECTED && node_rotation_is_on(alone->dir, NODE_DATADIR_KEY) &&
+	    node_rotation_next(alone->dir, NODE_DATADIR_KEY, next, NULL) == 0 &&
+	    node_datadir_whose_at(next, alone->charter, ret_member, NULL) == 0)
+		return 0;
+	return alone->use == NODE_STANDALONE_READ && (r == -EACCES || r == -EPERM) ? -ENOENT : r;
+}
+
+static int open_control(struct node_standalone *alone, struct node_error *error)
+{
+	struct node_control_options options = {.charter = alone->charter};
+	enum node_standalone_use use = alone->use;
+	int r;
+
+	r = node_keyfile_new(&alone->secret);
+	if (r != 0)
+		return node_error_set(error, r, "out of memory");
+	r = use == NODE_STANDALONE_READ ? open_store_to_read(alone, error)
+					: open_store(alone, error);
+	if (r != 0)
+		return r;
+	r = use == NODE_STANDALONE_SIGN ? node_datadir_member(alone->dir, alone->charter,
+							      alone->secret, &options.member, error)
+					: find_whose(alone, &options.member, error);
+	if (r == 0 && use == NODE_STANDALONE_SIGN) {
+		options.secret = alone->secret;
+	} else if (r == -EKEYREJECTED && use == NODE_STANDALONE_SIGN && is_waiting(alone)) {
+		return node_error_set(error, r,
+				      "%s: the council has not admitted this member yet; fedcatd "
+				      "can publish once the member is admitted",
+				      alone->dir);
+	} else if (r != 0 && r != -ENOENT && /* without a key we can read */
+		   !(r == -EKEYREJECTED && is_waiting(alone)))
+		return r;
+	r = node_seen_open(alone->dir, (int64_t)time(NULL), &alone->seen, error);
+	if (r != 0)
+		return r;
+	r = node_datadir_path(alone->dir, NODE_DATADIR_WORDS, alone->words, error);
+	if (r != 0)
+		return r;
+	alone->is_recovering = node_recovery_is_needed(alone->dir, alone->store, alone->charter,
+						       options.member, alone->seen);
+	if (alone->is_recovering && use != NODE_STANDALONE_READ)
+		r = node_recovery_begin(alone->dir, error);
+	if (r != 0)
+		return r;
+	options.is_recovering = alone->is_recovering;
+	options.words = alone->words;
+	options.dir = alone->dir;
+	options.store = alone->store;
+	options.seen = alone->seen;
+	options.others = count_others(alone, options.member, alone->public_url);
+	if (alone->public_url[0] != '\0')
+		options.public_url = alone->public_url;
+	r = node_control_new(&options, &alone->control);
+	if (r == 0)
+		r = node_control_session_new(alone->control, &alone->session);
+	return r == 0 ? 0 : node_error_set(error, r, "%s: out of memory", alone->dir);
+}
+
+int node_standalone_new(const char *dir, enum node_standalone_use use,
+			struct node_standalone **ret_alone, struct node_error *ret_error)
+{
+	struct node_standalone *alone = calloc(1, sizeof *alone);
+	int r;
+
+	assert(strlen(dir) < sizeof alone->dir);
+	if (alone == NULL)
+		return node_error_set(ret_error, -ENOMEM, "%s: out of memory", dir);
+	memcpy(alone->dir, dir, strlen(dir) + 1);
+	alone->use = use;
+	alone->lock = -1;
+	r = node_datadir_charter(dir, &alone->charter, ret_error);
+	if (r != 0) {
+		node_standalone_free(alone);
+		return r;
+	}
+	*ret_alone = alone;
+	return 0;
+}
+
+int node_standalone_begin(struct node_standalone *alone, struct node_error *ret_error)
+{
+	int r = alone->use == NODE_STANDALONE_READ
+			? node_datadir_share(alone->dir, &alone->lock, ret_error)
+			: node_datadir_lock(alone->dir, &alone->lock, ret_error);
+
+	return r == 0 ? open_control(alone, ret_error) : r;
+}
+
+void node_standalone_free(struct node_standalone *alone)
+{
+	if (alone == NULL)
+		return;
+	node_control_session_free(alone->session);
+	node_control_free(alone->control);
+	node_seen_free(alone->seen);
+	/* It may have been amended just now.  If that fails the next one to open it sees to it. */
+	if (alone->use != NODE_STANDALONE_READ && alone->store != NULL)
+		(void)node_datadir_keep_charter(alone->dir, alone->charter, NULL);
+	catalog_store_close(alone->store);
+	catalog_charter_free(alone->charter);
+	node_keyfile_free(alone->secret);
+	if (alone->lock >= 0)
+		node_datadir_unlock(alone->lock);
+	free(alone);
+}
+
+bool node_standalone_may(const struct node_standalone *alone, const struct catalog_value *request)
+{
+	return alone->use != NODE_STANDALONE_READ ||
+	       node_control_kind(request) != NODE_CONTROL_WRITE;
+}
+
+bool node_standalone_reads(const struct node_standalone *alone)
+{
+	return alone->use == NODE_STANDALONE_READ;
+}
+
+int node_standalone_ask(struct node_standalone *alone, const struct catalog_value *request,
+			struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	assert(node_standalone_may(alone, request));
+	return node_control_handle(alone->session, request, ret_answer, ret_error);
+}

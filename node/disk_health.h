@@ -1,0 +1,29 @@
+/* node/disk_health.h - checks whether the disk accepts writes, and describes the problem with a
+ * remedy.
+ *
+ * Threads  node_disk_health_trouble(): any. The watcher belongs to the loop, and its probe runs as
+ * a write job.
+ */
+#ifndef NODE_DISK_HEALTH_H
+#define NODE_DISK_HEALTH_H
+
+#include <uv.h>
+
+#include "catalog/store/store.h"
+#include "node/jobs.h"
+#include "node/log.h"
+
+/* Look whether something can be stored, by storing it.  Returns NULL, or why not: a constant.  Not
+ * within a transaction. */
+const char *node_disk_health_trouble(struct catalog_store *store);
+
+/* Log when nothing can be stored any more, and when that is over.  All borrowed.  The caller ends
+ * *ret_storing with node_disk_health_stop().  Returns 0, -ENOMEM. */
+struct node_disk_health;
+int node_disk_health_new(uv_loop_t *loop, struct node_jobs *jobs, struct catalog_store *store,
+			 struct node_log *log, struct node_disk_health **ret_storing);
+
+/* Stop; it frees itself, on the loop.  NULL is allowed. */
+void node_disk_health_stop(struct node_disk_health *storing);
+
+#endif

@@ -1,0 +1,11 @@
+/* node/http/page/assets/embedded.h - the files of this directory as strings, embedded by the build
+ * (embed.awk).
+ */
+#ifndef NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
+#define NODE_HTTP_PAGE_ASSETS_EMBEDDED_H
+
+extern const char node_embedded_style[];  /* style.css */
+extern const char node_embedded_script[]; /* script.js */
+extern const char node_embedded_world[];  /* world.svg */
+
+#endif

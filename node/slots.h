@@ -1,0 +1,28 @@
+/* node/slots.h - counters of HTTP connection slots: the limit, the number in use, and connections
+ * refused or evicted. The server writes them, and handlers on other threads read them.
+ *
+ * Threads  any.
+ */
+#ifndef NODE_SLOTS_H
+#define NODE_SLOTS_H
+
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <stdint.h>
+
+/* All zero: there is no server. */
+struct node_slots {
+	atomic_uint max, taken;
+	atomic_uint_least64_t slow;    /* clients that were disconnected for others */
+	atomic_uint_least64_t refused; /* requests that were answered with 503 */
+	atomic_uint_least64_t full_s; /* when all were taken last, on a monotonic clock; 0: never */
+};
+
+/* Take a place.  Returns false if all are taken. */
+bool node_slots_take(struct node_slots *places);
+void node_slots_leave(struct node_slots *places);
+
+/* Whether all were taken within the last so many seconds. */
+bool node_slots_were_full(const struct node_slots *places, uint64_t seconds);
+
+#endif

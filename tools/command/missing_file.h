@@ -1,0 +1,13 @@
+/* tools/command/missing_file.h - builds the error message for a missing file, with similar names
+ * nearby.
+ */
+#ifndef TOOLS_COMMAND_MISSING_FILE_H
+#define TOOLS_COMMAND_MISSING_FILE_H
+
+#define TOOLS_MISSING_FILE_BYTES 500
+
+/* That there is no such file, and which one beside it may have been meant, or where a relative path
+ * was looked for.  Returns ret_words. */
+const char *tools_missing_file_words(const char *path, char ret_words[TOOLS_MISSING_FILE_BYTES]);
+
+#endif

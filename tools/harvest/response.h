@@ -1,0 +1,50 @@
+/* tools/harvest/response.h - gets a portal's response as a file: from this run, from an interrupted
+ * run, or from the server.
+ */
+#ifndef TOOLS_HARVEST_RESPONSE_H
+#define TOOLS_HARVEST_RESPONSE_H
+
+#include "node/reader.h"
+#include "tools/harvest/cache.h"
+#include "tools/harvest/web.h"
+
+/* Called after each page with the pages so far, their records, and the total (0 if unknown). */
+typedef void (*tools_response_progress)(void *arg, size_t pages, uint64_t records, uint64_t total);
+
+/* Whom to ask; its owner opens and closes what it has. */
+struct tools_response {
+	struct tools_web *web;
+	struct tools_cache *kept;
+	struct node_reader *reader; /* parses the responses; borrowed */
+	const char *mapping;        /* as in struct tools_harvest_options */
+	const char *mapping_name;
+	uint64_t bytes_max;               /* of an answer that is unpacked */
+	tools_response_progress progress; /* may be NULL */
+	void *progress_arg;
+	bool is_recheck;   /* bypass the cache, and store responses beside the earlier ones */
+	unsigned rechecks; /* so far; each has its own responses */
+	bool is_resumed;   /* an answer of an earlier run was taken for one of this */
+};
+
+/* Have the answer to url in a file.  *ret_page is borrowed until the next call.  Returns 0, or as
+ * tools_web_ask(); -ENOENT if the server has no such page; -EACCES if it is not public; -EAGAIN
+ * for a temporary error; -EBADMSG if the server rejects the request in another way. */
+int tools_response_page(struct tools_response *ask, const char *url,
+			const struct tools_cache_page **ret_page, struct node_error *error);
+
+void tools_response_report(const struct tools_response *ask, size_t pages, uint64_t records,
+			   uint64_t total);
+
+/* Map the file of a page into memory, until tools_response_unmap().  Returns 0, or the file
+ * system's error. */
+int tools_response_map(const char *path, struct catalog_span *ret_text,
+		       struct node_error *ret_error);
+void tools_response_unmap(struct catalog_span text);
+
+/* Append at most len_max bytes of a page; *ret_is_all is whether that is all.  Returns 0, -ENOMEM,
+ * or what the file system says. */
+int tools_response_read(const struct tools_cache_page *page, size_t len_max,
+			struct catalog_buffer *ret_bytes, bool *ret_is_all,
+			struct node_error *error);
+
+#endif
