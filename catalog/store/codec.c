@@ -14,7 +14,7 @@
 #include "catalog/base/hash.h"
 
 #define ID_BYTES 4
-#define LEVEL    3 /* what it costs is told in docs/architecture.md */
+#define LEVEL    3 /* what it costs is told in docs/decisions.md */
 #define IDLE_MAX 8 /* contexts of each kind kept for the next caller */
 
 #define LINE_BYTES  64   /* that a processor fetches at once */
