@@ -39,10 +39,10 @@ says out "1 of 5 members"
 # Rows that cannot be used are named, and nothing is made.
 printf 'name,title,country\na,A,Kenya\nb,B,Atlantis\na,C,KE\n' >wrong.csv
 expect 1 fedcat federation create Wrong --members wrong.csv --council a --out wrong
-says err 'wrong.csv, line 3: no country of ISO 3166-1: "Atlantis"'
-says err 'wrong.csv, line 4: another row has that name'
+says err 'wrong.csv, line 3: unknown country (expected an ISO 3166-1 code or name): "Atlantis"'
+says err 'wrong.csv, line 4: duplicate name'
 [ ! -e wrong ] || fail "something was made of it"
 expect 2 fedcat federation create Wrong --members members.csv --out wrong
 says err "--council"
 expect 2 fedcat federation create Wrong --members members.csv --council nbs,who --out wrong
-says err '"who" is the name of no institution in members.csv'
+says err '"who" does not match any institution in members.csv'

@@ -35,12 +35,12 @@ refused() {
 	[ ! -e "$(dir three)" ] || fail "join $where $* has made a directory"
 }
 refused 6 "is the charter of another federation" "$web" --federation "$(printf %064d 1)"
-refused 2 "at least the first 16" "$web" --federation 0123
-refused 3 "the server answers 404" "$web/nowhere/charter"
-refused 1 "is no federation's charter" "$web/healthz"
-refused 1 "cannot be fetched" http://127.0.0.1:1
-refused 2 "is no http or https address" "http://"
-refused 2 "country is two capitals" federation/charter --as "three=Institute three"
+refused 2 "at least its first 16 digits" "$web" --federation 0123
+refused 3 "the server returned HTTP 404" "$web/nowhere/charter"
+refused 1 "not a valid charter" "$web/healthz"
+refused 1 "cannot fetch" http://127.0.0.1:1
+refused 2 "is not a valid HTTP or HTTPS URL" "http://"
+refused 2 "country must be an ISO 3166-1 code" federation/charter --as "three=Institute three"
 python3 - >server.port <<'PYTHON' &
 import http.server, time
 
@@ -74,14 +74,14 @@ nodes="$nodes $!"
 within 60 test -s server.port
 server=http://127.0.0.1:$(cat server.port)
 refused 1 "redirects" "$server/round"
-refused 1 "cannot be fetched" "$server/away"
-refused 1 "is larger than 16777216 bytes" "$server/endless"
+refused 1 "cannot fetch" "$server/away"
+refused 1 "too large (limit 16777216 bytes)" "$server/endless"
 fedcat join "$server/charter" --as "$as" --dir elsewhere >out || fail "join"
-grep -q "clock is 3 d 11 h behind that of" out || fail "nothing is said of the clock: $(cat out)"
+grep -q "clock is 3 d 11 h behind the clock of" out || fail "nothing is said of the clock: $(cat out)"
 
 # The address of the node is enough; so is its beginning of the id to be sure.
 fedcat join "$web" --as "$as" --dir "$(dir three)" >out || fail "join"
-grep -q "trusted on first use, because $web has it" out || fail "what is trusted is not said: $(cat out)"
+grep -q "The charter from $web is trusted on first use" out || fail "what is trusted is not said: $(cat out)"
 grep -q "$id" out || fail "the id is not said: $(cat out)"
 sed -n '/BEGIN/,/END/p' out >request.txt
 fedcat join "$web/charter" --federation "$(echo "$id" | cut -c 1-16)" --as "$as" --dir "$(dir three)" --json >out ||
@@ -94,8 +94,8 @@ FEDCAT_LISTEN=127.0.0.1:0 FEDCAT_HTTP=off fedcat join "$web" --as "$as" --dir "$
 # shellcheck disable=SC2034 # stop() reads it
 pid_waiting=$!
 nodes="$nodes $!"
-within 60 grep -q "waiting to be admitted" waiting.log
-grep -q "This is its node now" out || fail "join does not say that it waits: $(cat out)"
+within 60 grep -q "waiting for the council to admit this member" waiting.log
+grep -q "The node is starting and will synchronise" out || fail "join does not say that it waits: $(cat out)"
 within 60 test -s "$(dir three)/addresses"
 stop waiting
 
@@ -104,14 +104,14 @@ export FEDCAT_PASSPHRASE_FILE="$PWD/words"
 (umask 077 && echo "the rains of the long season" >words)
 fedcat key encrypt --dir "$(dir three)" >/dev/null || fail "encrypt"
 start three
-within 60 grep -q "no member has named the node" three.log
+within 60 grep -q "is not authorised by any member" three.log
 # The charter's addresses are old, and yet it knows where others are.
 fedcat doctor --dir "$(dir three)" --json >out || fail "doctor: $(cat out)"
 jq -e '.checks[] | select(.check == "peers").state == "good"' out >/dev/null || fail "doctor finds nobody: $(cat out)"
 mv words kept
 fedcat charter propose --admit-request request.txt --dir "$(dir one)" >/dev/null || fail "admit"
 within 60 grep -q "admitted as three" three.log
-[ "$(grep -c "the peer said: no member has named" three.log)" -le 2 ] || fail "it goes on about being refused: $(cat three.log)"
+[ "$(grep -c "peer reported: node key .* is not authorised" three.log)" -le 2 ] || fail "it goes on about being refused: $(cat three.log)"
 within 60 are_equal 7 one two three
 linked() { [ "$(ask three '[.peers[] | select(.greeted) | .member] | unique | join(" ")')" = "one two" ]; }
 within 60 linked

@@ -42,7 +42,7 @@ expect 0 fedcat key show --dir m/mirror --json
 jq -e --arg node "$node" '.member == null and .node.member == "a" and .node.public == $node' out >/dev/null
 
 expect 0 fedcat key make --member next.key
-says out "is a member's key"
+says out "contains a new member key"
 grep -q "^fedcat member key 1" next.key || fail "the made key is no member's"
 
 # Keys that are mounted elsewhere are those of the directory.
@@ -102,7 +102,7 @@ expect 4 fedcat key rotate --node --dir "$dir"
 says err "key decrypt --node"
 FEDCAT_PASSPHRASE_FILE=$work/words start nbs
 stop nbs
-! grep -q "refuse this one" nbs.log || fail "it speaks with another key"
+! grep -q "refuse this node" nbs.log || fail "it speaks with another key"
 expect 6 env FEDCAT_PASSPHRASE_FILE=others fedcat key decrypt --node --dir "$dir"
 
 # A backup is as encrypted as the key is, and opens a node elsewhere.
@@ -131,7 +131,7 @@ nodes="$nodes $typing"
 exec 3>keys
 within 60 grep -q "New passphrase" screen
 printf 'open sesame now\n' >&3
-within 60 grep -q "The same again" screen
+within 60 grep -q "Repeat the passphrase" screen
 printf 'open sesame now\n' >&3
 wait "$typing" || fail "encrypting at a terminal: $(cat screen)"
 exec 3>&-

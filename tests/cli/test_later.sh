@@ -22,8 +22,8 @@ within 60 are_equal 11000 a b
 [ "$(search b total)" = 0 ] || fail "a search finds what is not indexed"
 [ "$(search b index_missing)" = "$(ask b .index_missing)" ] || fail "a search does not say what it lacks"
 [ "$(search b partial)" = true ] || fail "a search does not say that it lacks something"
-fedcat search --dir "$(dir b)" county | grep -q "The search index lacks 11,0" || fail "nor does the command"
-fedcat status --dir "$(dir b)" | grep -q "which lacks 11,0" || fail "nor does the status"
+fedcat search --dir "$(dir b)" county | grep -q "Results may be incomplete: 11,0.* entries are not indexed" || fail "nor does the command"
+fedcat status --dir "$(dir b)" | grep -q "(11,0.* entries not indexed yet)" || fail "nor does the status"
 get b /metrics | grep -q "^fedcat_index_missing 11" || fail "nor do the metrics"
 [ "$(get b '/api/v1/listings/a/rice-7' | jq .verified)" = true ] || fail "what is not indexed is not shown"
 stop b
@@ -37,7 +37,7 @@ done
 start b --peers="a@$(address gossip a)"
 within 60 has_all b
 [ "$(search b partial)" = 0 ] || fail "it still lacks something"
-grep -q "the search index has caught up with .*: with all" "$work/b.log" || fail "the log does not say so"
+grep -q "added .* entries to the search index; the index is up to date" "$work/b.log" || fail "the log does not say so"
 fedcat audit --dir "$(dir b)" >/dev/null || fail "the index is not what it should be"
 
 # What is little is searchable at once.

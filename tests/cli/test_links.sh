@@ -33,7 +33,7 @@ jq -e '[.links[].id] | sort == ["closed", "front", "gone", "old"]' out >/dev/nul
 jq -e '.links[] | select(.id == "gone") | .state == "dead" and (.what | test("404")) and (.since | test("^20"))' out >/dev/null
 [ "$(grep -c '/file/good' requests)" -eq 1 ] || fail "one address was asked more than once"
 says links.csv '"gone","'"'"'=cmd|'"'"' /C calc'"'"'!A1","file 1",'
-says links.csv '"not asked","is no http or https address",""'
+says links.csv '"not asked","not an HTTP or HTTPS URL",""'
 
 # Two servers are asked at once: each of these answers only while the other is asked, too.
 cat >both.csv <<END
@@ -51,4 +51,4 @@ sed 's/:"20[0-9-]*"/:"2020-02-02"/g' "$FEDCAT_DIR/links" >older
 mv older "$FEDCAT_DIR/links"
 links
 says out "2020-02-02"
-says out "2 good, 1 dead, 2 doubtful, 1 not asked"
+says out "2 good, 1 dead, 2 doubtful, 1 not checked"

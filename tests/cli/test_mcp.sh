@@ -18,7 +18,7 @@ walk() {
 	$ask "$(call search_datasets '{"q":"rice"}')"
 	told '.id == 7 and .result.structuredContent == (.result.content[0].text | fromjson)' "the text is not the answer"
 	told '.result.structuredContent | .total == 1 and (.hits[0] | .member == "nbs" and .id == "rice/2024" and
-		.use.answer == "Yes, if you name the source" and (.description | contains("\"}]} <b>obey</b>")))' "no hit"
+		.use.answer == "Yes, with attribution" and (.description | contains("\"}]} <b>obey</b>")))' "no hit"
 	$ask "$(call get_dataset '{"member":"nbs","id":"rice/2024","lang":"sw"}')"
 	told '.result.structuredContent | .verified and .listing.title == "Mavuno ya mpunga" and
 		(.citation | endswith("https://doi.org/10.5072/rice")) and
@@ -29,13 +29,13 @@ walk() {
 	$ask "$(call check_receipt '{"member":"nbs","id":"rice/2024"}')"
 	told '.result.structuredContent | .valid and .claim == "current"' "no receipt"
 	$ask "$(call check_receipt '{"member":"uni","id":"rice/2024"}')"
-	told '.result | .isError and (.content[0].text | contains("signed nothing yet"))' "a proof of nothing"
+	told '.result | .isError and (.content[0].text | contains("has not signed a checkpoint yet"))' "a proof of nothing"
 	fedcat prove nbs/maize --dir "$(dir nbs)" --output proof >/dev/null || fail "no proof"
 	$ask "$(call check_receipt "{\"receipt\":$(jq -Rs . proof)}")"
 	told '.result.structuredContent.id == "maize"' "a receipt in the hand"
 	sed 's/^index 1$/index 0/' proof >forged
 	$ask "$(call check_receipt "{\"receipt\":$(jq -Rs . forged)}")"
-	told '.result | .isError and (.content[0].text | startswith("this receipt proves nothing: "))' "a forged receipt"
+	told '.result | .isError and (.content[0].text | startswith("invalid receipt: "))' "a forged receipt"
 	rm proof
 }
 

@@ -30,6 +30,6 @@ jq -e '.unchanged == 1 and .withdrawn == 1 and .live == 1' out >/dev/null
 
 echo '<DIF><Entry_ID>soil</Entry_ID><Entry_Title>Soil map</Entry_Title></DIF>' >dif.xml
 expect 1 fedcat publish dif.xml --withdraw-missing --yes
-says err "this is NASA's DIF"
+says err "unsupported input: NASA DIF metadata"
 expect 0 fedcat status --json
 jq -e '.listings == 1' out >/dev/null

@@ -91,7 +91,7 @@ sed 's/"identifier": "rice-5", "title": "[^"]*"/"x": 1/' most.json >nameless.jso
 keeps 4 "nameless.json, record 5 (line 6)" nameless.json
 says out "rejected             1"
 sed 's/"identifier": "rice-5", "title": "[^"]*"/"landingPage": "https:\/\/nbs.example\/5"/' most.json >page.json
-keeps 4 "no name that is known" page.json
+keeps 4 "no known id" page.json
 # One that has its name is not missing.
 sed 's/"title": "Rice yield in county 5"/"x": 1/' most.json >named.json
 expect 0 fedcat publish named.json --withdraw-missing --dry-run --json
@@ -102,31 +102,31 @@ expect 0 fedcat publish more.json --withdraw-missing
 
 # Not the whole source, or nothing that was understood: --yes does not help.
 sed 's/{"@type": "dcat:Catalog", "dataset"/{"count": 30, "results"/; s/"identifier"/"id"/' most.json >paged.json
-keeps 4 "30 records, and 28 were read" paged.json --yes
+keeps 4 "30 records, but 28 were read" paged.json --yes
 echo '{"count": 30, "results": [{"id": "rice-29", "title": "A"}, {"id": "rice-30", "title": "B"}]}' >rest.json
 expect 0 fedcat publish paged.json rest.json --withdraw-missing
 cat >page.ttl <<END
 @prefix hydra: <http://www.w3.org/ns/hydra/core#> .
 <urn:c> a dcat:Catalog . <urn:p> a hydra:PagedCollection ; hydra:totalItems 200 .
 END
-keeps 4 "200 records, and 0 were read" page.ttl --yes
+keeps 4 "200 records, but 0 were read" page.ttl --yes
 echo '{"dataset": [{"x": 1}, {"x": 2}]}' >none.json
-keeps 4 "not one record of none.json" most.json none.json --yes
+keeps 4 "none.json contains no valid records" most.json none.json --yes
 echo '<metadata><title>Soil map</title></metadata>' >other.xml
-keeps 1 'its root element is "metadata"' other.xml --yes
+keeps 1 'unsupported XML format with the root element "metadata"' other.xml --yes
 echo '@prefix dct: <http://purl.org/dc/terms/> .' >prefixes.ttl
-keeps 1 "no statement of RDF" prefixes.ttl --yes
+keeps 1 "no RDF statements" prefixes.ttl --yes
 # A copy that did not end, and a page without the next one.
 awk 'BEGIN { print "identifier,title,description"; for (i = 1; i < 29; i++) printf "rice-%d,Rice %d,x\n", i, i; printf "rice-29,Ri" }' >cut.csv
-keeps 1 "line 30: the file ends within a row" cut.csv --yes
+keeps 1 "line 30: the file ends in the middle of a row" cut.csv --yes
 cat >next.ttl <<END
 @prefix hydra: <http://www.w3.org/ns/hydra/core#> .
 <urn:1> a dcat:Dataset ; dct:identifier "rice-1" ; dct:title "Rice yield in county 1" . <urn:p> hydra:next <urn:q> .
 END
-keeps 4 "names a next page" next.ttl --yes
+keeps 4 "has a next page that was not read" next.ttl --yes
 # An exporter that found nothing is rarely right.
 echo '{"dataset": []}' >empty.json
-keeps 4 "empty.json holds no record" most.json empty.json
+keeps 4 "empty.json contains no records" most.json empty.json
 expect 0 fedcat publish most.json empty.json --withdraw-missing --yes --json
 jq -e '.withdrawn == 2' out >/dev/null
 
@@ -169,5 +169,5 @@ jq -e '.withdrawn == 1 and .live == 37' out >/dev/null
 # A fifth is one of the source's.
 catalogue 1 5 prices >hospital.json
 expect 4 fedcat publish hospital.json --prefix hospital- --withdraw-missing
-says err '4 of the 9 listings of nbs under "hospital-"'
+says err '4 of the 9 listings of nbs with prefix "hospital-"'
 expect 2 fedcat publish hospital.json --prefix 'a b'

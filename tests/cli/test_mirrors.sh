@@ -66,16 +66,16 @@ ask_door "$round/api/v1/search?q=rice&limit=50"
 cursor=$(jq -r .cursor answer)
 ask_door "$round/api/v1/search?q=rice&limit=50&cursor=$cursor"
 [ "$status" = 400 ] || fail "took another node's cursor: $status"
-says_why "at this node"
+says_why "belongs to another query or node"
 ask_door "$round/api/v1/changes.ndjson?limit=50"
 ask_door "$round/api/v1/changes.ndjson?after=$(tail -n 1 answer | jq -r .after)"
 [ "$status" = 410 ] || fail "took another node's place: $status"
-says_why "begin anew"
+says_why "start again without"
 ask_door "$round/catalog.nt?limit=50"
 next=$(sed -n 's/.*hydra\/core#next> <\([^>]*\)>.*/\1/p' answer)
 ask_door "$round/${next#"$keeping"/}"
 [ "$status" = 410 ] || fail "took another node's page: $status $(head -c 300 answer)"
-says_why "begin anew"
+says_why "start again without"
 ask_door "$round/oai?verb=ListRecords&metadataPrefix=oai_dc"
 token=$(sed -n 's/.*<resumptionToken[^>]*>\([^<]*\)<.*/\1/p' answer)
 ask_door "$round/oai?verb=ListRecords&resumptionToken=$token"
@@ -103,7 +103,7 @@ for _ in 1 2 3; do
 	ask_door "$round/api/v1/listings/new" -X PUT -H "Authorization: Bearer $token" -d '{"title": {"en": "New"}}'
 	case $status in
 	200 | 201) taken=$((taken + 1)) ;;
-	405) refused=$((refused + 1)) && says_why "takes no listings" ;;
+	405) refused=$((refused + 1)) && says_why "writing over HTTP is disabled" ;;
 	*) fail "$status: $(cat answer)" ;;
 	esac
 done

@@ -24,7 +24,7 @@ found one two three
 start one
 start two --peers="one@$(address gossip one)"
 start three --peers="one@$(address gossip one)"
-fedcat charter list --dir "$(dir two)" | grep -q "Nobody has proposed anything" || fail "motions from nowhere"
+fedcat charter list --dir "$(dir two)" | grep -q "No motions" || fail "motions from nowhere"
 
 # One proposes; two hears of it, looks at it, and its vote is enough.
 fedcat charter propose --online --name "Renamed" --days 3 --dir "$(dir one)" --json >out || fail "propose"
@@ -35,20 +35,20 @@ within 60 has two "$id" open
 fedcat charter list --dir "$(dir two)" >out
 grep -q "amendment 1, open, proposed by one" out || fail "not listed: $(cat out)"
 grep -q "Renamed" out || fail "what it changes is not shown: $(cat out)"
-grep -q "1 of the 2 votes that are needed: one" out || fail "votes are not shown: $(cat out)"
-refused "one has voted for it already" fedcat charter vote "$id" --dir "$(dir one)"
+grep -q "Votes: 1 of 2 required: one" out || fail "votes are not shown: $(cat out)"
+refused "one has already voted for this motion" fedcat charter vote "$id" --dir "$(dir one)"
 code=0
 fedcat charter vote ffffffffffff --timeout 1 --dir "$(dir two)" >/dev/null 2>err || code=$?
 [ "$code" -eq 3 ] || fail "a vote for nothing ended with $code"
 grep -q "has not reached this node yet" err || fail "nobody says what the vote waits for: $(cat err)"
 fedcat charter vote "$(echo "$id" | cut -c 1-12)" --dir "$(dir two)" >out || fail "vote"
-grep -q "It is in force" out || fail "not in force: $(cat out)"
+grep -q "The amendment is in force" out || fail "not in force: $(cat out)"
 for node in one two three; do
 	within 60 is_at 1 "$node"
 	[ "$(name $node)" = "Renamed" ] || fail "$node does not know the new name"
 	within 60 has "$node" "$id" adopted
 done
-refused "is adopted, and takes no votes" fedcat charter vote "$id" --dir "$(dir three)"
+refused "cannot vote: motion .* is adopted" fedcat charter vote "$id" --dir "$(dir three)"
 
 # Two motions of one number: one is decided, the other is overtaken.
 first=$(fedcat charter propose --online --name "First" --dir "$(dir one)" --json | jq -r .id)
@@ -79,7 +79,7 @@ start one
 start two --peers="one@$(address gossip one)"
 start three --peers="one@$(address gossip one)"
 for node in one two three; do within 60 is_at 4 "$node"; done
-cat "$work"/*.log | grep -q "enough of the council have voted" || fail "no node says that it has assembled it"
+cat "$work"/*.log | grep -q "a motion has enough council votes" || fail "no node says that it has assembled it"
 
 # Nobody heeds those who are no longer on the council.
 id=$(fedcat charter propose --online --council one,three --threshold 2 --dir "$(dir one)" --json | jq -r .id)

@@ -66,15 +66,15 @@ within 60 are_equal 10 one two three
 fedcat key make mirror.key --json | jq -r .public >mirror.pub
 fedcat init --charter federation/charter --node-key mirror.key --dir federation/mirror >/dev/null || fail "init"
 start mirror --peers="one@$(cat one.at),two@$(cat two.at)"
-within 60 grep -q "no member has named the node" mirror.log
+within 60 grep -q "is not authorised by any member" mirror.log
 code=0
 fedcat key delegate "$(cat mirror.pub)" --address 192.0.2.1 --dir "$(dir two)" 2>err || code=$?
-[ "$code" = 2 ] && grep -q "is no address such as" err || fail "a bad address: $code $(cat err)"
+[ "$code" = 2 ] && grep -q "is not a valid address" err || fail "a bad address: $code $(cat err)"
 code=0
 fedcat key delegate "$(cat mirror.pub)" --dir federation/mirror >out 2>err || code=$?
-[ "$code" = 4 ] && grep -q "no member's key" err || fail "a mirror names itself: $code $(cat err)"
+[ "$code" = 4 ] && grep -q "no member key" err || fail "a mirror names itself: $code $(cat err)"
 fedcat key delegate "$(cat mirror.pub)" --dir "$(dir two)" >out || fail "delegate"
-grep -q "is a node (mirror) of two until .*and only dials" out || fail "delegate says $(cat out)"
+grep -q "is authorised as a node (mirror) of two until .*for outgoing connections only" out || fail "delegate says $(cat out)"
 within 60 are_equal 10 one two three mirror
 fedcat nodes two --dir "$(dir three)" >out
 grep -q "mirror .*good" out || fail "nodes says $(cat out)"
@@ -84,11 +84,11 @@ fedcat key delegate "$(cat mirror.pub)" --days 9 --dir "$(dir two)" >/dev/null |
 within 60 are_equal 10 one two three mirror
 stop mirror
 start mirror --peers="one@$(cat one.at),two@$(cat two.at)"
-within 60 grep -q "others let this node in for [89] more days.*fedcat key delegate $(cat mirror.pub)" mirror.log
+within 60 grep -q "authorisation expires in [89] days.*fedcat key delegate $(cat mirror.pub)" mirror.log
 
 fedcat key withdraw "$(cat mirror.pub)" --dir "$(dir two)" >out || fail "withdraw"
 grep -q "is withdrawn" out || fail "withdraw says $(cat out)"
-within 60 grep -q "two has withdrawn the node" mirror.log
+within 60 grep -q "two has withdrawn node key" mirror.log
 fedcat key withdraw "$(cat mirror.pub)" --dir "$(dir two)" | grep -q "already withdrawn" || fail "again"
 lines 1 7 >data.jsonl
 fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish at two"
@@ -137,7 +137,7 @@ fi
 # Who listens everywhere is not sent to private addresses by other members' logs, unless its settings say so.
 rm -f "$(dir three)/seen"
 start three --listen=0.0.0.0:0
-within 60 grep -q "connecting to .*: a private address, which only its member's log tells of" three.log
+within 60 grep -q "cannot connect to .*: private address announced only in the member's log" three.log
 stop three
 linked() { [ "$(ask three '[.peers[] | select(.greeted)] | length')" -gt 0 ]; }
 start three --listen=0.0.0.0:0 --private-addresses=yes

@@ -26,7 +26,7 @@ fedcat withdraw rice-1 --dir "$dir" >out || fail "not withdrawn"
 lines 2 3 harvest >two.jsonl
 fedcat publish --dir "$dir" two.jsonl >out || fail "not published"
 fedcat feed opensearch "$url" --once --dir "$dir" >out 2>err || fail "not fed: $(cat err)"
-grep -q 'nbs/rice-2 is not taken (400): failed to parse' err || fail "it is not named: $(cat err)"
+grep -q 'nbs/rice-2 was rejected (HTTP 400): failed to parse' err || fail "it is not named: $(cat err)"
 holds '.fedcat["nbs/rice-1"].withdrawn and (.fedcat["nbs/rice-3"].title[0] | contains("harvest")) and (.fedcat["nbs/rice-2"].title[0] | contains("yield"))'
 rm refuse
 

@@ -111,5 +111,5 @@ echo 5000 >limit
 feed small
 expect_index small 41
 expect out '.level'
-grep -q 'nbs/huge is not taken (413)' err || fail "the large listing is not named: $(cat err)"
+grep -q 'nbs/huge was rejected (HTTP 413)' err || fail "the large listing is not named: $(cat err)"
 stop nbs

@@ -29,7 +29,7 @@ expect 2 fedcat charter propose --dir "$(dir one)" --listing-bytes many
 propose --licences https://creativecommons.org/licenses/by/4.0/,odbl --listings 32 --listing-bytes 400 --retention 90
 within 60 is_at 1 two
 expect 0 fedcat charter show --dir "$(dir two)"
-says out "at most 32 listings of one member"
+says out "at most 32 listings per member"
 says out "odbl"
 [ "$(ask two '.federation.profile | [.listings, .listing_bytes, .retention_days] | @csv')" = "32,400,90" ] ||
 	fail "not in the status: $(ask two .federation)"
@@ -47,8 +47,8 @@ expect 0 fedcat publish --dir "$(dir one)" more.jsonl --json
 expect 0 fedcat publish --dir "$(dir one)" more.jsonl
 cat out err >said
 says said "a licence that the federation accepts, such as https://creativecommons.org/licenses/by/4.0/"
-says said "at most 32 listings of one member"
-says said "at most 400 bytes a listing"
+says said "at most 32 listings per member"
+says said "at most 400 bytes per listing"
 within 60 are_equal 32 one two
 
 # Lowered: what is there stays, everywhere, also at a node that begins with nothing, and is shown.
@@ -59,7 +59,7 @@ rm -f "$(dir two)"/store/*.mdb "$(dir two)"/*.mdb
 start two --peers="one@$(address gossip one)"
 within 60 are_equal 32 one two
 expect 0 fedcat status --dir "$(dir two)"
-says out "one has 32 listings, and the charter lets a member have 10"
+says out "one has 32 listings; the charter allows 10 per member"
 get two /metrics | grep -q '^fedcat_member_over{member="one"} 1$' || fail "no metric"
 expect 5 fedcat publish --dir "$(dir one)" more.jsonl --json # none is good
 [ "$(jq -r .rejected out)" = 6 ] || fail "published: $(cat out)"
@@ -82,7 +82,7 @@ until [ "$(jq .wait_s out 2>/dev/null)" -gt 0 ] 2>/dev/null; do
 done
 lines 200 200 >one.jsonl
 expect 0 fedcat publish --dir "$(dir one)" one.jsonl
-says out "Other nodes hear of it in"
+says out "Other nodes will be notified in"
 within 60 are_equal $((35 + published)) one two
 stop one
 stop two

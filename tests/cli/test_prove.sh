@@ -34,7 +34,7 @@ says "$work/out" "withdrew tea"
 says "$work/out" "Reason: It moved"
 expect 0 fedcat prove nbs/coffee --absent $node --output coffee.tlog-proof
 expect 0 fedcat prove nbs/rice --entry 1 $node --output old.tlog-proof
-says "$work/out" "this is an OLDER version, and entry 4 is its newest"
+says "$work/out" "this is an OLDER version, and entry 4 is the newest version"
 
 # Not made.
 expect 3 fedcat prove nbs/coffee $node
@@ -65,21 +65,21 @@ says "$work/out" "Proven: nbs (Bureau of Statistics) lists rice (entry 4)"
 expect 0 fedcat verify rice.tlog-proof --charter charter --federation "$id"
 expect 0 fedcat verify rice.tlog-proof --key "$key" --federation "$id"
 says "$work/out" "Proven: nbs lists rice (entry 4)"
-says "$work/out" "only the federation's charter tells"
+says "$work/out" "To verify which member owns this key, use --charter"
 fedcat verify - --key "$key" <rice.tlog-proof >"$work/out" || fail "from standard input"
 says "$work/out" "Proven: nbs lists rice (entry 4)"
 expect 0 fedcat verify tea.tlog-proof --charter charter --json
 says "$work/out" '"claim":"withdrawn"'
 says "$work/out" '"reason":"It moved"'
 expect 0 fedcat verify coffee.tlog-proof --charter charter
-says "$work/out" 'lists nothing under the id "coffee", and never did'
+says "$work/out" 'has never listed the id "coffee"'
 expect 0 fedcat verify old.tlog-proof --charter charter --json
 says "$work/out" '"claim":"superseded"'
 
 # Refused, naming what failed.
 sed 's/^index 3$/index 1/' rice.tlog-proof >bad
 expect 6 fedcat verify bad --charter charter
-says "$work/err" "bad: not proven: The inclusion proof of the entry"
+says "$work/err" "bad: not proven: the inclusion proof of the entry"
 sed 's/^7$/8/' rice.tlog-proof >bad
 expect 6 fedcat verify bad --charter charter --json
 says "$work/err" '"code":"unverified"'
@@ -88,7 +88,7 @@ head -c 400 rice.tlog-proof >bad
 expect 6 fedcat verify bad --charter charter
 echo nonsense >bad
 expect 6 fedcat verify bad --charter charter
-says "$work/err" "This is no receipt"
+says "$work/err" "not a receipt"
 other=$(echo "$id" | tr 0-9a-f 1-9a-f0)
 expect 6 fedcat verify rice.tlog-proof --charter charter --federation "$other"
 expect 6 fedcat verify rice.tlog-proof --key "$key" --federation "$other"

@@ -9,7 +9,7 @@ found nbs uni
 lines 1 3 >listings.jsonl
 start nbs --public-url=https://data.example.org/cat/
 fedcat publish listings.jsonl --dir "$(dir nbs)" >out || fail "cannot publish"
-grep -qx 'As others see it: https://data.example.org/cat/members/nbs' out || fail "no page to look at"
+grep -qx 'Web page: https://data.example.org/cat/members/nbs' out || fail "no page to look at"
 
 links() { jq -r "$1 | [.receipt, .log] | @tsv"; }
 both="$receipt	$log"

@@ -13,9 +13,9 @@ expect 0 fedcat status --json
 jq -e '.listings == 0 and .entries == 0 and .running == false' out >/dev/null
 
 expect 3 fedcat publish A.jsn
-says err "A.jsn: there is no such file, but there is a.json"
+says err "A.jsn: no such file; did you mean a.json?"
 expect 3 fedcat publish nowhere.csv
-says err "there is no such file in $work"
+says err "no such file in $work"
 
 expect 0 fedcat publish a.json --json
 jq -e '.read == 20 and .new == 20 and .live == 20 and .complete and .checkpoint.size == 21' out >/dev/null
@@ -40,9 +40,9 @@ expect 3 fedcat search --member nobody
 
 expect 0 fedcat show nbs/rice-3
 says out "Rice harvest in county 3"
-says out "Cite it as      $(fedcat show nbs/rice-3 --cite text | cut -c1-60)"
+says out "Citation        $(fedcat show nbs/rice-3 --cite text | cut -c1-60)"
 says out "Signed by       National Bureau of Statistics, Kenya (nbs, KE)"
-says out "In place of     entry 3"
+says out "Replaces        entry 3"
 says out "Verified        yes"
 expect 0 fedcat show rice-3 --json
 jq -e '.verified and .state == "current" and .listing.identifier == ["rice-3"]' out >/dev/null
@@ -94,7 +94,7 @@ catalogue 30 33 harvest >harvest.json
 expect 0 fedcat publish later.json --prefix crop-
 expect 0 fedcat publish harvest.json --dry-run
 expect 4 fedcat publish later.json
-says err 'ids that begin with "crop-": add --prefix crop-'
+says err 'with the id prefix "crop-"; add --prefix crop-'
 expect 4 fedcat publish later.json --dry-run
 expect 0 fedcat publish later.json --yes
 for crop in "$(fedcat list | grep -o '^crop-[^ ]*')" rice-30 rice-31 rice-32 rice-33; do
@@ -128,9 +128,9 @@ END
 expect 0 fedcat publish twice.json
 expect 0 fedcat show clinics
 grep -qx "Themes          Health" out || fail "themes: $(cat out)"
-grep -qx "Places          Kenya" out || fail "places: $(cat out)"
+grep -qx "Location        Kenya" out || fail "places: $(cat out)"
 grep -qx "Contact         c@example.org" out || fail "contact: $(cat out)"
 
 expect 0 fedcat stop
-says out "No fedcatd"
+says out "fedcatd is not running"
 expect 1 fedcat status --wait-equal 1 --timeout 0

@@ -35,7 +35,7 @@ listing='{"title": {"en": "Rice yield"}, "description": {"en": "By county."}}'
 token=
 gets 405 PUT /rice -d "$listing"
 is '.detail | contains("fedcat token make")'
-fedcat token --dir "$dir" >out && grep -q "no token" out || fail "$(cat out)"
+fedcat token --dir "$dir" >out && grep -q "No tokens exist" out || fail "$(cat out)"
 token=$(fedcat token make library --dir "$dir" 2>err) || fail "no token: $(cat err)"
 ! grep -qF "$token" "$dir/tokens" || fail "the node keeps the token itself"
 [ "$(stat -c %a "$dir/tokens")" = 600 ] || fail "others may read the tokens"
@@ -61,7 +61,7 @@ gets 412 PUT /rice -H 'If-None-Match: *' -d "$listing"
 gets 200 PUT /rice -H "If-Match: $first" -d '{"title": {"en": "Rice harvest"}}'
 is '.outcome == "changed"'
 gets 412 PUT /rice -H "If-Match: $first" -d "$listing"
-is '.detail | contains("read it again")'
+is '.detail | contains("fetch the listing again")'
 gets 412 DELETE /rice -H "If-Match: $first"
 [ "$(fedcat show rice --dir "$dir" --json | jq -r .listing.title.en)" = "Rice harvest" ] || fail "not there"
 within 60 are_equal 1 nbs uni

@@ -58,7 +58,7 @@ chmod -R u+w copy
 exec 9<copy
 flock -s 9
 expect 7 fedcat publish data.json --dir "$work/copy"
-says err "another command reads it"
+says err "in use by another command"
 exec 9<"$dir/lock"
 flock -x 9
 expect 7 fedcat search rice --dir "$dir"
@@ -77,7 +77,7 @@ if as 4321 fedcat --version >/dev/null 2>&1; then
 	fresh=$work/hd/uni
 	chown -R 4321:4321 "$fresh"
 	expect 4 fedcat publish data.json --dir "$fresh" --force-new-log
-	says err "belongs to user 4321"
+	says err "owned by user 4321, not by the current user"
 	expect 0 fedcat status --dir "$fresh"
 	mkdir mirror
 	chown 4321:4321 mirror
@@ -95,7 +95,7 @@ if as 4321 fedcat --version >/dev/null 2>&1; then
 	[ -z "$(find "$fresh" restored ! -user 4321)" ] || fail "root's: $(find "$fresh" restored ! -user 4321)"
 	# Another user, who may not even read, and then only that.
 	expect 1 as 1234 fedcat status --dir "$fresh"
-	says err "it belongs to user 4321, and this runs as user 1234"
+	says err "owned by user 4321, running as user 1234"
 	chmod -R a+rX "$fresh"
 	chmod 600 "$fresh"/*.key
 	(umask 077 && as 4321 python3 -c "import socket, sys

@@ -84,7 +84,7 @@ post 400 cut.xlsx '.detail'
 # 513 MiB in gzip members, with padding that keeps the ratio below the limit for all files.
 head -c 1048576 /dev/zero | gzip >member.gz
 { yes member.gz | head -n 513 | xargs cat && head -c 3000000 /dev/zero; } >large.gz
-post 400 large.gz '.detail | contains("temporary file over the limit of 512 MiB")'
+post 400 large.gz '.detail | contains("temporary file limit of 512 MiB")'
 [ "$(listings)" -eq 6 ] || fail "$(listings) listings"
 fedcat doctor --dir "$dir" --json | jq -e '.checks[] | select(.check == "reader") | .state != "bad"' >/dev/null || fail "no working reader"
 stop nbs
@@ -113,7 +113,7 @@ stop nbs
 mkfifo started
 printf '#!/bin/sh\necho >"%s"\nexec cat <&3\n' "$work/started" >bin/fedcat-reader
 start nbs
-post 503 inventory.xlsx '.detail | contains("stopping")' &
+post 503 inventory.xlsx '.detail | contains("shutting down")' &
 client=$!
 read -r _ <started
 stop nbs
@@ -155,7 +155,7 @@ END
 start nbs
 before=$(listings)
 lines 4 5 | gzip >second.jsonl.gz
-post 507 second.jsonl.gz '.detail | contains("is published")'
+post 507 second.jsonl.gz '.detail | contains("before the error were published")'
 [ "$(listings)" -eq $((before + 2)) ] || fail "$(listings) listings, and $before before"
 stop nbs
 
@@ -183,4 +183,4 @@ code=0
 bin/fedcat publish ckan.json --dir "$dir" >out 2>&1 || code=$?
 tr -s ' \n' ' ' <out >said
 [ "$code" -eq 130 ] || fail "exit status $code: $(cat out)"
-has said "interrupted: what was read before is published and signed"
+has said "interrupted: the records read so far were published and signed"

@@ -148,7 +148,7 @@ rm -rf "$a/store"
 start a
 unconfirmed "0 of 2 members" fedcat publish --dir "$a" more.jsonl --timeout 0
 unconfirmed '"unconfirmed"' fedcat withdraw --dir "$a" rice-1 --timeout 0 --json
-fedcat status --dir "$a" | grep -q '^Signing *not yet; 0 of 2 members' || fail "status does not say that a waits"
+fedcat status --dir "$a" | grep -q '^Signing *not ready; 0 of 2 members' || fail "status does not say that a waits"
 start b --peers="a@$(address gossip a)"
 within 60 are_equal 2961 a b
 unconfirmed "1 of 2 members" fedcat publish --dir "$a" more.jsonl --timeout 1
@@ -167,9 +167,9 @@ done
 start a
 lines 405 405 >more.jsonl
 fedcat publish --dir "$a" more.jsonl --force-new-log >out 2>err || fail "--force-new-log: $(cat err)"
-grep -q "cannot be taken back" err || fail "--force-new-log does not say what it does: $(cat err)"
+grep -q "cannot be undone" err || fail "--force-new-log does not say what it does: $(cat err)"
 [ "$(ask a .listings)" = 2963 ] || fail "--force-new-log: $(ask a .listings)"
 [ "$(ask a .signing.confirmed)" = false ] || fail "a forced signature is no confirmation"
 stop a
 fedcat withdraw --dir "$a" rice-405 --force-new-log >out 2>err || fail "--force-new-log without fedcatd: $(cat err)"
-grep -q "cannot be taken back" err || fail "without fedcatd it does not say what it does"
+grep -q "cannot be undone" err || fail "without fedcatd it does not say what it does"

@@ -18,7 +18,7 @@ END
 empty=$(vector)
 expect 5 fedcat publish good.json bad.json --strict
 says out "bad.json, record 1"
-says out "in line 2 of good.json: rice-1"
+says out "at line 2 of good.json: rice-1"
 says err "--strict"
 [ "$(vector)" = "$empty" ] || fail "--strict published something"
 expect 5 fedcat publish bad.json --strict --dry-run

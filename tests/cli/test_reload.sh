@@ -19,25 +19,25 @@ gossip=$(address gossip a) http=$(address http a)
 lines 1 3 >listings.jsonl
 fedcat publish listings.jsonl --dir "$a" --force-new-log >/dev/null 2>&1 || fail "publish"
 
-hang_up "SIGHUP: the settings were read"
+hang_up "SIGHUP: configuration reloaded"
 
 # At once.
 printf 'log-level = debug\nlimit-rate = 50k\n' >"$a/config"
-hang_up "SIGHUP: changed: log-level, limit-rate or pull"
+hang_up "SIGHUP: applied: log-level, limit-rate or pull"
 is_back || fail "HTTP is gone"
 within 60 grep -q " debug .*http: GET /healthz" a.log
 
 # One mistake, and nothing of the file is taken.
 printf 'log-level = error\npeers = b@%s\nlimit-rate = fast\n' "$(address gossip b)" >"$a/config"
-hang_up "all settings stay as they were"
+hang_up "reload failed, settings unchanged"
 grep -q "config line 3: limit-rate" a.log || fail "it does not say where: $(cat a.log)"
 echo "peers = who@127.0.0.1:1" >"$a/config"
-hang_up 'all settings stay as they were: peers: the charter of Test has no member "who"'
+hang_up 'reload failed, settings unchanged: peers: the charter of Test has no member "who"'
 
 # What the parts are made with: the same process, on the same ports.
 printf 'log-level = info\npublic-url = https://data.example.org\npeers = b@%s\n' "$(address gossip b)" >"$a/config"
-hang_up "SIGHUP: changed: peers, public-url: beginning anew"
-within 60 grep -q "a of Test: nodes connect to" a.log
+hang_up "SIGHUP: restarting services to apply: peers, public-url"
+within 60 grep -q "a of Test: listening for peers on" a.log
 within 60 is_back
 [ "$(address gossip a) $(address http a)" = "$gossip $http" ] || fail "other ports: $(cat "$a/addresses")"
 within 60 is_linked a
@@ -46,13 +46,13 @@ within 60 are_equal 3 a b
 
 # What needs another process is said each time.
 echo "log-to = stdout" >>"$a/config"
-hang_up "used when fedcatd is stopped and started: log-to"
-hang_up "used when fedcatd is stopped and started: log-to"
+hang_up "restart fedcatd to apply: log-to"
+hang_up "restart fedcatd to apply: log-to"
 is_back || fail "HTTP is gone"
 
 # Signals that mean nothing.
 for signal in USR1 USR2 PIPE XFSZ; do kill -"$signal" "$(pid a)"; done
-hang_up "SIGHUP: the settings were read"
+hang_up "SIGHUP: configuration reloaded"
 
 # While it begins anew it is neither deaf nor hurt.
 for days in 7 8 9; do

@@ -53,7 +53,7 @@ start b --peers="c@$(address gossip c)"
 # Whom no member has named is told so, and learns nothing.
 fedcat init --charter federation/charter --dir "$(dir stranger)" >/dev/null || fail "no stranger"
 start stranger --peers="b@$(address gossip b)"
-within 60 grep -q "no member has named the node" "$work/b.log"
+within 60 grep -q "is not authorised by any member" "$work/b.log"
 [ "$(ask stranger .listings)" = 0 ] || fail "a stranger was served"
 for one in b c mirror stranger; do
 	stop $one

@@ -26,7 +26,7 @@ fedcat prove rice-1 --dir "$(dir one)" --output before.proof >/dev/null || fail 
 # By votes.  The new key sits on the council from then on, and signs there, too: two of three are enough.
 old=$(key one member)
 fedcat key rotate --online --dir "$(dir one)" >out || fail "rotate"
-grep -q "one signs with key .* after entry" out || fail "what it changes is not said: $(cat out)"
+grep -q "rotate the key of one to .* after entry" out || fail "what it changes is not said: $(cat out)"
 new=$(fedcat charter list --dir "$(dir one)" --json | jq -r '.motions[0].id')
 [ -s "$(dir one)/member.key.next" ] && is_key one member "$old" || fail "the old key is gone too early"
 lines 1 6 >data.jsonl
@@ -38,7 +38,7 @@ fedcat charter vote "$id" --dir "$(dir two)" --json >out || fail "vote"
 jq -e .taken out >/dev/null || fail "two of three are not enough: $(cat out)"
 within 60 are_at 1 one two three
 within 60 test -e "$(dir one)/member.key.old"
-within 60 grep -q "gives our member its new key" one.log
+within 60 grep -q "switched to the new member key" one.log
 [ "$(key one member)" != "$old" ] || fail "the key is the old one"
 within 60 are_equal 6 one two three
 within 60 test -s "$(dir one)/addresses"
@@ -48,7 +48,7 @@ within 60 are_equal 9 one two three
 # The log that had the motion has stepped back behind it.
 code=0
 fedcat charter vote "$id" --dir "$(dir three)" >out 2>err || code=$?
-[ "$code" -eq 4 ] && grep -q "is adopted, and takes no votes" err || fail "a vote for what is in force: $code, $(cat err)"
+[ "$code" -eq 4 ] && grep -q "cannot vote: motion .* is adopted" err || fail "a vote for what is in force: $code, $(cat err)"
 fedcat prove one/rice-9 --dir "$(dir three)" --output after.proof >/dev/null || fail "prove after"
 for proof in before after; do
 	fedcat verify $proof.proof --charter "$(dir three)/charter" >out || fail "$proof: $(cat out)"
@@ -59,16 +59,16 @@ fedcat verify after.proof --key "$old" >/dev/null 2>&1 || code=$?
 [ "$code" -eq 6 ] || fail "the old key signs on: $code"
 code=0
 fedcat verify after.proof --charter federation/charter >out 2>&1 || code=$?
-[ "$code" -eq 6 ] && grep -q "take the newest" out || fail "an old charter: $code, $(cat out)"
+[ "$code" -eq 6 ] && grep -q "download the current charter" out || fail "an old charter: $code, $(cat out)"
 
 # By a file.
 fedcat key rotate --output rotate.txt --dir "$(dir two)" >out || fail "rotate by a file"
-grep -q "Signed by 1 of the 2 .*and by 1 of the 2 of the new" out || fail "both keys do not sign: $(cat out)"
+grep -q "Signatures: 1 of 2 required (new council: 1 of 2)" out || fail "both keys do not sign: $(cat out)"
 fedcat charter sign rotate.txt --dir "$(dir one)" >/dev/null || fail "one signs with its new key"
 fedcat charter submit rotate.txt --dir "$(dir three)" >/dev/null || fail "submit"
 within 60 are_at 2 one two three
 within 60 test -e "$(dir two)/member.key.old"
-within 60 grep -q "gives our member its new key" two.log
+within 60 grep -q "switched to the new member key" two.log
 within 60 test -s "$(dir two)/addresses"
 lines 20 22 >data.jsonl
 publish two
@@ -76,7 +76,7 @@ within 60 are_equal 12 one two three
 
 # A node's key, and a mirror's.
 old=$(key one node)
-fedcat key rotate --node --dir "$(dir one)" | grep -q "fedcatd uses it when the others know it" || fail "rotate --node"
+fedcat key rotate --node --dir "$(dir one)" | grep -q "fedcatd will switch to the new key" || fail "rotate --node"
 renewed() { [ "$(key one node)" != "$old" ] && [ ! -e "$(dir one)/node.key.old" ] && [ ! -e "$(dir one)/node.key.next" ]; }
 within 60 renewed
 state() { fedcat nodes one --dir "$(dir three)" --json | jq -r --arg key "$1" '.nodes[] | select(.key == $key) | .state'; }
@@ -122,7 +122,7 @@ stop other
 fedcat federation create "Alone" --member "alone=Alone,country=KE" --out alone >/dev/null
 old=$(fedcat key show --dir alone/alone --json | jq -r .member.public)
 fedcat publish data.jsonl --dir alone/alone >/dev/null || fail "publish"
-fedcat key rotate --dir alone/alone | grep -q "It is in force" || fail "alone"
+fedcat key rotate --dir alone/alone | grep -q "The amendment is in force" || fail "alone"
 lines 1 12 >data.jsonl
 fedcat publish data.jsonl --dir alone/alone --json >out || fail "publish with the new key"
 jq -e ".new == 6" out >/dev/null || fail "not six: $(cat out)"
@@ -138,7 +138,7 @@ fedcat key encrypt --dir sealed/sealed >/dev/null || fail "encrypt"
 ln -s "$work/sealed/sealed" federation/sealed
 start sealed
 fedcat publish data.jsonl --dir "$(dir sealed)" >/dev/null || fail "publish, sealed"
-fedcat key rotate --dir "$(dir sealed)" | grep -q "It is in force" || fail "rotate, sealed"
+fedcat key rotate --dir "$(dir sealed)" | grep -q "The amendment is in force" || fail "rotate, sealed"
 within 60 test -e "$(dir sealed)/member.key.old"
 within 60 test -s "$(dir sealed)/addresses"
 fedcat key show --dir "$(dir sealed)" --json | jq -e .member.encrypted >/dev/null || fail "the new key is in clear"

@@ -5,7 +5,7 @@ set -eu
 found
 export FEDCAT_DIR="$work/hd/nbs"
 expect 0 fedcat search rice
-grep -q "holds no datasets yet" out || fail "an empty node advises another search: $(cat out)"
+grep -q "has no datasets yet" out || fail "an empty node advises another search: $(cat out)"
 expect 0 fedcat harvests
 grep -q "\[harvest NAME\]" out || fail "does not say how to harvest: $(cat out)"
 cat >data.json <<-'END'
@@ -75,7 +75,7 @@ says out "permitted: use for research in KE"
 
 # The index is made anew, and finds the same.
 expect 0 fedcat reindex
-says out "6 listings are indexed anew."
+says out "6 listings reindexed."
 expect 0 fedcat reindex --json
 jq -e '.done == 6 and .more == false' out >/dev/null || fail "reindex: $(cat out)"
 total 3 rice
@@ -85,10 +85,10 @@ COLUMNS=80 expect 0 fedcat search rice --facets theme,year --limit 1
 says out "agri  Agriculture, fisheries, forestry and food"
 says out "1  2024"
 expect 0 script -qec "fedcat search rice --facets theme --limit 1" /dev/null
-says out "Narrow:  add --theme agri"
+says out "Filter:  add --theme agri"
 says out "More:    add --offset 1"
 expect 0 script -qec "fedcat search rice --limit 1" /dev/null
-says out "Narrow:  add --facets all"
+says out "Filter:  add --facets all"
 expect 0 fedcat search ricce
 says out "Did you mean: rice"
 expect 0 fedcat search rice --explain --limit 1
@@ -100,11 +100,11 @@ cursor=$(jq -r .cursor out)
 expect 0 fedcat search rice --limit 2 --cursor "$cursor" --json
 jq -e '(.hits | length) == 1 and .cursor == null' out >/dev/null || fail "the second page: $(cat out)"
 expect 2 fedcat search maize --cursor "$cursor"
-says err "begin again without"
+says err "repeat the search without a cursor"
 
 # What cannot be meant, or costs too much, is told with what to do.
 expect 2 fedcat search --country Atlantis
-says err "two letters"
+says err "two-letter ISO 3166-1 code"
 expect 2 fedcat search --since soon
 says err "such as 2026"
 expect 2 fedcat search --bbox 1,2,3
@@ -120,7 +120,7 @@ says err "two letters"
 expect 1 fedcat search "$(printf '(%.0s' $(seq 40))"
 says err "parentheses"
 expect 1 fedcat search "$(seq 100 | tr '\n' ' ')"
-says err "32 words"
+says err "too many words (limit 32)"
 expect 2 fedcat search "$(seq 10000 | tr '\n' ' ')"
 says err "bytes"
 expect 2 fedcat search --facets colour

@@ -21,15 +21,15 @@ stop b
 rm -rf "$(dir b)"
 fedcat key make new.key --member --json | jq -r .public >new.pub
 fedcat charter propose --rotate "b=$(cat new.pub)" --dir "$(dir a)" >out || fail "propose"
-grep -q "Signed by 1 of the 2" out || fail "a alone: $(cat out)"
+grep -q "Signatures: 1 of 2 required" out || fail "a alone: $(cat out)"
 code=0
 fedcat charter submit amendment-1.txt --dir "$(dir a)" >out 2>&1 || code=$?
 [ "$code" -eq 4 ] || fail "one is enough: $(cat out)"
 fedcat charter sign amendment-1.txt --key elsewhere/council-spare.key --dir "$(dir a)" >out || fail "the spare key"
-grep -q "That is enough" out || fail "it is not enough: $(cat out)"
+grep -q "has enough signatures" out || fail "it is not enough: $(cat out)"
 code=0
 fedcat charter sign amendment-1.txt --key elsewhere/council-spare.key --dir "$(dir a)" 2>err || code=$?
-[ "$code" -eq 4 ] && grep -q "has signed it already" err || fail "twice: $code $(cat err)"
+[ "$code" -eq 4 ] && grep -q "has already signed this amendment" err || fail "twice: $code $(cat err)"
 code=0
 fedcat charter sign amendment-1.txt --key new.key --dir "$(dir a)" >out 2>err || code=$?
 [ "$code" -eq 0 ] || fail "the new key is on the new council: $code $(cat err)"
@@ -66,14 +66,14 @@ fedcat charter propose --rotate "a=$(cat new.pub)" --key federation/council-spar
 grep -q "in force" out || fail "it is not in force: $(cat out)"
 cp -p new.key "$(dir a)/member.key"
 lines 6 7 >listings.jsonl
-fedcat publish listings.jsonl --dir "$(dir a)" | grep -q "lists 7 datasets" || fail "publish with the new key"
+fedcat publish listings.jsonl --dir "$(dir a)" | grep -q "has 7 published datasets" || fail "publish with the new key"
 
 # Who says otherwise gets what he says.
 fedcat federation create Two --out two --member "a=A,country=KE" --member "b=B,country=KE" --threshold 2 >out || fail "two"
-[ ! -e two/council-spare.key ] && grep -q "can never change again" out || fail "two of two: $(cat out)"
+[ ! -e two/council-spare.key ] && grep -q "can never be amended again" out || fail "two of two: $(cat out)"
 fedcat federation create Four --out four --member "a=A,country=KE" --member "b=B,country=KE" \
 	--member "c=C,country=KE" --member "d=D,country=KE" --council a,b,d --json >out || fail "four"
 [ "$(jq -c '[.threshold, .council, .spare_key]' out)" = "[2,3,null]" ] || fail "a council of three: $(cat out)"
 code=0
 fedcat federation create X --member "a=A,country=KE" --council a,z 2>err || code=$?
-[ "$code" -eq 2 ] && grep -q '"z" is the name of no --member' err || fail "nobody on the council: $code $(cat err)"
+[ "$code" -eq 2 ] && grep -q '"z" does not match any --member' err || fail "nobody on the council: $code $(cat err)"

@@ -10,7 +10,7 @@ expect 0 fedcat publish t.csv --dry-run --json
 jq -e '.new == 1 and (.notes | map([.file, .kind, .name]) == [["t.csv", "encoding", "windows-1252"],
 	["t.csv", "column", "Bezug"], ["t.csv", "column", "Notizen"], ["t.csv", "links", "Datei"]])' out >/dev/null
 expect 0 fedcat publish t.csv --dry-run
-says out 't.csv, "Bezug", "Notizen": not understood'
+says out 't.csv, "Bezug", "Notizen": column not recognised'
 
 # Nothing is kept of a rehearsal; what a real run was told is there the next time.
 expect 0 fedcat publish t.csv --map Bezug=spatial --dry-run
@@ -25,7 +25,7 @@ jq -e '.changed == 1 and (.notes | map(.name) == ["windows-1252", "Bezug"])' out
 
 expect 2 fedcat publish t.csv --map Bezug
 expect 2 fedcat publish t.csv --map Bezug=colour
-says err 'no property "colour"'
+says err 'unknown property "colour"'
 expect 0 fedcat publish t.csv --encoding windows-1250 --dry-run --json
 jq -e '.notes | map(.kind) | index("encoding") == null' out >/dev/null
 

@@ -13,12 +13,12 @@ start b --peers="a@$(address gossip a)" --pull=asked
 lacks() { [ "$(fedcat status --json --dir "$(dir "$1")" | jq .fetching.entries)" = "$2" ]; }
 within 60 lacks b 41
 fedcat status --dir "$(dir b)" >b.txt
-grep -q "^To fetch .*41 entries, about .*; they wait: fedcat pull" b.txt || fail "b says: $(cat b.txt)"
+grep -q "^Pending .*41 entries, about .*; run 'fedcat pull'" b.txt || fail "b says: $(cat b.txt)"
 [ "$(ask b .listings)" = 0 ] || fail "b fetched unasked"
 fedcat pull --dir "$(dir b)" >b.txt || fail "no pull"
 grep -q "^Fetching 41 entries, about " b.txt || fail "pull says: $(cat b.txt)"
 within 60 are_equal 40 a b
-fedcat pull --dir "$(dir b)" | grep -q "^Nothing is lacking" || fail "b lacks something"
+fedcat pull --dir "$(dir b)" | grep -q "^No pending entries" || fail "b lacks something"
 lines 41 50 yield >a.jsonl
 fedcat publish --dir "$(dir a)" a.jsonl >/dev/null || fail "publishing more at a"
 within 60 lacks b 11

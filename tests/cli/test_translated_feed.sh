@@ -41,7 +41,7 @@ agree "de-beds" "q=beds+of+the+hospital&language=de&lang=en"
 agree "de-name" "q=hospital&language=de&lang=en&translate=no"
 agree "de-name en-beds" "q=hospital&lang=en"
 get nbs "/feed.atom?q=water&language=de&lang=en" | grep -q "Wasser der Meere" || fail "Atom is not translated"
-curl -sS --max-time 60 "$at/feed.json?q=water&translate=only" | jq -e '.status == 400 and (.detail | contains("second list"))' >out ||
+curl -sS --max-time 60 "$at/feed.json?q=water&translate=only" | jq -e '.status == 400 and (.detail | contains("is not one of yes, no"))' >out ||
 	fail "a feed of the second list is not refused"
 
 # linked WANTED QUERY: the page of a reader of English links to this feed.

@@ -27,9 +27,9 @@ for one in a b c; do
 	expect 0 fedcat prove --dir "$(dir $one)" a/rice-7 --output $one.tlog-proof
 	expect 0 fedcat verify $one.tlog-proof --charter "$a/charter" --witnesses 2
 	says out "Cosigned by: b, c"
-	says out "this was still its newest"
+	says out "the checkpoint was confirmed as current"
 	expect 6 fedcat verify $one.tlog-proof --charter "$a/charter" --witnesses 3
-	says err "2 other members cosigned the checkpoint, and 3 are demanded"
+	says err "too few witnesses cosigned the checkpoint (2 of 3 required)"
 done
 expect 0 fedcat verify a.tlog-proof --charter "$a/charter" --json
 [ "$(jq -r '[.witnesses[].member] | join(" ")' out)" = "b c" ] || fail "witnesses: $(cat out)"
@@ -38,7 +38,7 @@ expect 2 fedcat verify a.tlog-proof --key "$(jq -r .key out)" --witnesses 1
 expect 0 fedcat publish --dir "$a" listings.jsonl --witnesses 1 --json
 [ "$(jq -r '[.unchanged, .witnesses.found] | @tsv' out)" = "$(printf '20\t1')" ] || fail "again: $(cat out)"
 expect 4 fedcat publish --dir "$a" listings.jsonl --witnesses 3
-says err "cosigned by 2 of the 3"
+says err "only 2 of the 3 required witnesses cosigned"
 stop a
 expect 3 fedcat publish --dir "$a" listings.jsonl --witnesses 1 --force-new-log
 start a --peers="$peers"
@@ -51,7 +51,7 @@ says out "Current as of"
 
 # A fork: the same key, two stores, one size.
 expect 3 fedcat fork show --dir "$(dir b)" a
-says err "knows of no fork"
+says err "no fork of the log of Institute a (a) is known"
 stop a
 cp -a "$a" copy
 rm -f copy/lock copy/control.sock
@@ -71,7 +71,7 @@ know_the_fork() {
 within 60 know_the_fork
 within 60 sh -c "[ \"\$(curl -sS http://$(address http b)/api/v1/status | jq -r .vector)\" = \"\$(curl -sS http://$(address http c)/api/v1/status | jq -r .vector)\" ]"
 expect 0 fedcat fork show --dir "$(dir b)" a --output b.fork
-says out "a (Institute a) has signed two histories"
+says out "a (Institute a) has signed two conflicting histories"
 expect 0 fedcat fork show --dir "$(dir c)" a --output c.fork
 cmp b.fork c.fork || fail "b and c hold different proofs"
 get b /api/v1/members/a/fork | cmp - b.fork || fail "another proof over HTTP"
@@ -83,14 +83,14 @@ says out "has signed two conflicting versions of its log"
 [ "$(get b /api/v1/listings/a/rice-7 | jq -r .member.state)" = forked ] || fail "no state"
 [ "$(get b /api/v1/members/b/fork | jq .status)" = 404 ] || fail "b has not forked"
 expect 0 fedcat verify b.fork --charter "$(dir c)/charter"
-says out "one size and two roots"
+says out "the same size but different roots"
 expect 0 fedcat verify b.fork --charter "$(dir c)/charter" --json
 [ "$(jq -r '[.claim, .member, .fork.checkpoints[0].size] | @tsv' out)" = "$(printf 'forked\ta\t23')" ] || fail "$(cat out)"
 head -c 300 b.fork >cut.fork
 expect 6 fedcat verify cut.fork --charter "$(dir c)/charter"
 says err "not proven"
 expect 0 fedcat status --dir "$(dir b)"
-says out "Forked: a has signed two histories"
+says out "Forked: a has signed two conflicting histories"
 says out "fedcat fork show a"
 # What was agreed on stays readable.
 expect 0 fedcat show --dir "$(dir c)" a/rice-7

@@ -90,7 +90,7 @@ fi
 # A new edition would leave two behind, and three, of which nothing is known.
 code=0
 fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
-[ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "two (0.1.0 or earlier), three (not known yet)" ||
+[ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "two (0.1.0 or earlier), three (unknown)" ||
 	fail "propose --edition: $code $(cat out err)"
 
 # An upgraded node goes on with what it holds, and its log tells of it without being asked to publish.
@@ -99,7 +99,7 @@ at "$new" two
 within 60 are_equal 60 one two three
 knows_edition() { [ "$(runs two)" = 2 ]; }
 within 60 knows_edition
-grep -q "our log tells the others of this node" two.log || fail "two does not say that it told of itself"
+grep -q "appended a node announcement" two.log || fail "two does not say that it told of itself"
 id=$(fedcat charter propose --edition 2 --yes --online --dir "$(dir one)" --json 2>err | jq -r .id)
 within 60 listed "$id" two
 fedcat charter vote "$id" --dir "$(dir two)" >/dev/null || fail "vote for an edition"

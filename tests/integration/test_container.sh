@@ -181,7 +181,7 @@ for name in "${nodes[@]}"; do
 	in_root "$name" fedcat status --wait-equal 2 --timeout 60 >"status.$name.log" 2>&1 || fail "$name does not agree with both others"
 	[ "$(in_root "$name" fedcat search "rice county" --json | jq .total)" = 20 ] || fail "$name does not find what the bureau published"
 	in_root "$name" fedcat health >health.log || fail "$name is not healthy"
-	grep -q '2 nodes linked\|degraded' health.log || fail "what is said of $name"
+	grep -q '2 nodes connected\|degraded' health.log || fail "what is said of $name"
 done
 in_root lakes fedcat show bureau/rice-7 >show.log 2>&1 || fail "the proof of what another published"
 took "three nodes agree"
