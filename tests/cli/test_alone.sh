@@ -26,13 +26,13 @@ crash a # nothing is written in peace
 cp -a "$a/store" old
 rm -rf "$a/store"
 
-lost "has had 25 entries, and the store holds 0" fedcat publish --dir "$a" second.jsonl
+lost "had 25 entries, but the store has only 0" fedcat publish --dir "$a" second.jsonl
 start a --address=127.0.0.1:7420
-lost "has had 25 entries, and the store holds 0" fedcat publish --dir "$a" second.jsonl
+lost "had 25 entries, but the store has only 0" fedcat publish --dir "$a" second.jsonl
 lost "cannot withdraw" fedcat withdraw --dir "$a" rice-1
 fedcat publish --dir "$a" second.jsonl --json 2>err || :
 [ "$(jq -r .error.code err)" = lost ] || fail "the code: $(cat err)"
-fedcat status --dir "$a" | grep -q "^Signing *not yet; 25 entries" || fail "status says $(fedcat status --dir "$a")"
+fedcat status --dir "$a" | grep -q "^Signing *not ready; 25 entries" || fail "status says $(fedcat status --dir "$a")"
 fedcat health --dir "$a" | grep -q "^degraded: 25 entries" || fail "health says $(fedcat health --dir "$a")"
 [ "$(ask a .entries)" = 0 ] || fail "something was signed"
 fedcat bundle import all --dir "$a" >/dev/null || fail "bundle import"
@@ -46,9 +46,9 @@ lines 34 34 >third.jsonl
 publish third.jsonl
 rm -rf "$a/store"
 mv old "$a/store"
-lost "and the store holds 25" fedcat publish --dir "$a" second.jsonl
+lost "but the store has only 25" fedcat publish --dir "$a" second.jsonl
 start a
-lost "and the store holds 25" fedcat publish --dir "$a" second.jsonl
+lost "but the store has only 25" fedcat publish --dir "$a" second.jsonl
 publish second.jsonl --force-new-log
 lines 35 35 >fourth.jsonl
 publish fourth.jsonl
@@ -60,13 +60,13 @@ fedcat backup "$PWD/backup" --dir "$a" >/dev/null || fail "backup"
 lines 36 36 >fifth.jsonl
 publish fifth.jsonl
 fedcat restore "$PWD/backup" --dir "$a" --yes >out || fail "restore"
-grep -q "no other member can give back" out || fail "restore does not tell what is missing: $(cat out)"
+grep -q "no other member to fetch missing entries from" out || fail "restore does not tell what is missing: $(cat out)"
 lines 37 37 >sixth.jsonl
-lost "and the store holds" fedcat publish --dir "$a" sixth.jsonl
+lost "but the store has only" fedcat publish --dir "$a" sixth.jsonl
 truncate -s 20000 "$a/store/data.mdb"
 code=0
 fedcat publish --dir "$a" sixth.jsonl 2>err || code=$?
-[ "$code" -eq 8 ] && grep -q "cut short" err || fail "a torn store: $code $(cat err)"
+[ "$code" -eq 8 ] && grep -q "data.mdb is truncated" err || fail "a torn store: $code $(cat err)"
 
 # Only the member's key is left, and the charter, which others have.
 found_with() { rm -rf federation && found "$@"; }
@@ -78,9 +78,9 @@ within 60 are_equal 24 a b
 stop a
 mv "$a/member.key" saved.key
 start a # a member's key that is lost is no mirror's quiet beginning
-grep -q "member.key is not there any more" a.log || fail "nobody is told of the lost key"
+grep -q "member.key is missing" a.log || fail "nobody is told of the lost key"
 fedcat doctor --dir "$a" >out && fail "all is well without the key: $(cat out)"
-grep -q "^bad *keys .*key is gone" out || fail "no word of the lost key: $(cat out)"
+grep -q "^bad *keys .*key is missing" out || fail "no word of the lost key: $(cat out)"
 stop a
 rm -rf "$a"
 fedcat init --charter federation/charter --key saved.key --dir "$a" --json >out || fail "init"

@@ -26,7 +26,7 @@ within 60 are_equal 400 nbs uni
 
 # Beside a fedcatd that runs; mending does not go beside it.
 audit 0
-grep -q '^Good: 2 logs with 44[0-9] entries' out || fail "says: $(cat out)"
+grep -q '^No errors: verified 2 logs with 44[0-9] entries' out || fail "says: $(cat out)"
 audit 0 --json
 jq -e '.damage == null and .logs == 2 and .entries > 440' out >/dev/null || fail "says: $(cat out)"
 audit 7 --repair
@@ -47,7 +47,7 @@ for one in 'entries 17 entry' 'entries 333 entry' 'checkpoints 0 checkpoint' 'ch
 	audit 8
 	grep -q "^Damaged ($3): .*nbs" out && grep -q -e '--repair' out || fail "$one says: $(cat out)"
 	audit 0 --repair
-	grep -q "^Mended ($3): " out && grep -q '^Good: ' out || fail "$one says: $(cat out)"
+	grep -q "^Repaired ($3): " out && grep -q '^No errors: ' out || fail "$one says: $(cat out)"
 	audit 0
 done
 # The last of them was mended without anybody's help; an entry is fetched again.
@@ -79,7 +79,7 @@ while [ "$seed" -lt "$last" ]; do
 	8)
 		bad=$((bad + 1))
 		grep -q '^Damaged (' out || fail "seed $seed: $(cat out err)"
-		grep -q '^Damaged (pages)' out && { grep -q 'move .*/store away' out || fail "no advice: $(cat out)"; }
+		grep -q '^Damaged (pages)' out && { grep -q 'move .*/store to another location' out || fail "no advice: $(cat out)"; }
 		;;
 	*) fail "seed $seed: the audit ended with $code: $(cat out err)" ;;
 	esac
@@ -119,8 +119,8 @@ audit 0
 grep -q '^Searches may miss listings' out || fail "says: $(cat out)"
 fedcat search rice --dir "$dir" --json | jq -e .partial >/dev/null || fail "a search does not say that it is partial"
 start nbs
-within 60 grep -q 'made the search index anew' nbs.log
-grep -q 'the search index was made with ICU 1.0' nbs.log || fail "the log does not say why"
+within 60 grep -q 'rebuilt the search index' nbs.log
+grep -q 'the search index was built with ICU 1.0' nbs.log || fail "the log does not say why"
 audit 0 --json
 jq -e '.search_partial == false' out >/dev/null || fail "says: $(cat out)"
 stop nbs

@@ -48,7 +48,7 @@ stop nbs
 # A node that is there stays unless told otherwise, and then is kept.
 code=0
 fedcat restore kept --dir "$dir" >out 2>err || code=$?
-[ "$code" -eq 4 ] && grep -q "has a node already" out || fail "replaced a node: $code $(cat out err)"
+[ "$code" -eq 4 ] && grep -q "already contains a node" out || fail "replaced a node: $code $(cat out err)"
 fedcat restore kept --dir "$dir" --yes --json >out || fail "not replaced"
 aside=$(jq -r .replaced out)
 [ -s "$aside/store/data.mdb" ] && [ -s "$aside/member.key" ] || fail "what was there is gone: $(cat out)"

@@ -32,17 +32,17 @@ echo "any 0 1000000 5 0" >order
 ! fedcat publish --dir "$dir" more.jsonl >out 2>err || fail "stored on a disk that fails"
 ! grep -q "move" err || fail "advises to move a sound store away: $(cat err)"
 unwell || fail "healthy on a disk that fails"
-grep -q "nothing can be stored" out || fail "health says $(cat out)"
+grep -q "cannot write to the store" out || fail "health says $(cat out)"
 [ "$(curl -s -o out -w '%{http_code}' "$web/healthz")" = 503 ] || fail "healthz: $(cat out)"
-grep -q "nothing can be stored" out || fail "healthz says $(cat out)"
+grep -q "cannot write to the store" out || fail "healthz says $(cat out)"
 fedcat audit --dir "$dir" >out || fail "the store is sound: $(cat out)"
-grep -q "nothing can be stored" out || fail "audit says $(cat out)"
-within 60 grep -q "nothing can be stored" a.log
+grep -q "cannot write to the store" out || fail "audit says $(cat out)"
+within 60 grep -q "cannot write to the store" a.log
 [ "$(ask a .listings)" -eq 20 ] || fail "$(ask a .listings) listings of 20"
 rm order
 within 60 health
 [ "$(curl -s "$web/healthz")" = ok ] || fail "it is over"
-within 60 grep -q "takes what is stored again" a.log
+within 60 grep -q "the store is writable again" a.log
 
 # Any write, as a seed chooses; whatever was acknowledged is there.
 seed=${SEED:-$$}
@@ -53,7 +53,7 @@ for i in 1 2 3 4 5 6 7 8 9 10 11 12; do
 	echo "any $((seed / 65536 % 12)) $((seed / 7 % 3 + 1)) 5 $((seed / 1024 % 2))" >order
 	lines $((i * 100)) $((i * 100 + 9)) >round.jsonl
 	until fedcat publish --dir "$dir" round.jsonl >out 2>err; do
-		grep -q "stop\|went away" err && fail "it ended: $(cat err)"
+		grep -q "stop\|shutting down\|closed the connection without responding" err && fail "it ended: $(cat err)"
 	done
 	held=$((held + 10))
 	[ "$(ask a .listings)" -eq $held ] || fail "$(ask a .listings) listings of $held"

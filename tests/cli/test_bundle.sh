@@ -28,7 +28,7 @@ bundle 3 export none --dir "$(dir uni)"
 start nbs
 publish 1 300
 bundle 0 export monday --dir "$(dir nbs)" # beside a fedcatd that runs
-says out "Wrote 301 entries of 1 log to monday"
+says out "Wrote 301 entries from 1 log to monday"
 publish 1 50 crop
 bundle 0 export tuesday --dir "$(dir nbs)" --since monday
 says out "Wrote 51 entries"
@@ -42,10 +42,10 @@ listings "$(dir nbs)" >whole.jsonl
 # In order, each again, and found.
 mirror
 bundle 0 import monday --dir mirror
-says out "nbs: 301 new entries, 301 now"
+says out "nbs: 301 new entries, 301 in total"
 fedcat search yield --dir mirror >out && grep -q "Rice yield" out || fail "does not find: $(cat out)"
 bundle 0 import monday --dir mirror
-says out "Nothing new"
+says out "No new entries"
 bundle 0 vector --dir mirror
 mv out vector
 bundle 0 export rest --dir "$(dir nbs)" --since vector
@@ -63,7 +63,7 @@ bundle 3 import tuesday --dir mirror
 bundle 0 import monday --dir mirror # proven under a checkpoint older than the newest that is known
 says out "301 new entries"
 bundle 0 import wednesday tuesday --dir mirror
-says out "72 new entries, 373 now"
+says out "72 new entries, 373 in total"
 listings mirror | cmp - whole.jsonl || fail "in another order it lists other things"
 mirror
 bundle 0 import wednesday tuesday monday --dir mirror
@@ -75,7 +75,7 @@ for len in 0 10 82 100 400 $((size / 2)) $((size - 46)) $((size - 1)); do
 	mirror
 	head -c "$len" monday >cut
 	bundle 8 import cut --dir mirror
-	says out "cut off"
+	says out "the bundle is truncated"
 	bundle 0 import monday --dir mirror
 done
 { cat monday && echo more; } >longer
@@ -125,18 +125,18 @@ says err "another federation"
 # A mirror that never has a network learns from a file what the council has decided since.
 fedcat federation create Alone --out alone --member "one=One,country=KE" >/dev/null || fail "no federation of one"
 cp alone/one/charter first
-fedcat key rotate --dir alone/one | grep -q "It is in force" || fail "alone"
+fedcat key rotate --dir alone/one | grep -q "The amendment is in force" || fail "alone"
 lines 1 5 >some.jsonl
 fedcat publish some.jsonl --dir alone/one >out 2>&1 || fail "publishing alone: $(cat out)"
 bundle 0 export rotated --dir alone/one
 rm -rf mirror
 fedcat init --charter first --dir mirror >/dev/null || fail "no mirror"
 bundle 6 import rotated --dir mirror
-says out "a key that the charter here does not name"
+says out "the signing key is not in the charter"
 fedcat charter submit alone/one/charter --dir mirror >out || fail "the newer charter: $(cat out)"
-says out "1 amendment taken"
+says out "1 amendment applied"
 fedcat charter submit first --dir mirror >out || fail "the older charter: $(cat out)"
-says out "knows all"
+says out "already has all amendments"
 bundle 0 import rotated --dir mirror
 says out "6 new entries"
 fedcat charter submit federation/charter --dir mirror >out 2>err && fail "takes another federation's charter"

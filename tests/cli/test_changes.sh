@@ -32,7 +32,7 @@ fedcat changes --dir "$(dir uni)" >other || fail "no changes there"
 [ "$(keep first second)" = "$(keep other)" ] || fail "another node has others: $(keep first second; keep other)"
 code=0
 fedcat changes --dir "$(dir uni)" --after "$(after second)" >out 2>err || code=$?
-[ "$code" -ne 0 ] && grep -q "begin anew" err || fail "took another store's place: $code"
+[ "$code" -ne 0 ] && grep -q 'start again without "after"' err || fail "took another store's place: $code"
 [ "$(curl -s -o out -w '%{http_code}' "http://$(address http uni)/api/v1/changes.ndjson?after=$(after second)")" = 410 ] || fail "not 410: $(cat out)"
 
 # What comes is written while it comes.

@@ -24,7 +24,7 @@ fedcat charter propose --dir "$(dir one)" --admit-request request.txt --output d
 sed 's/a/b/' request.txt >damaged.txt
 if fedcat charter propose --dir "$(dir one)" --admit-request damaged.txt >/dev/null 2>&1; then fail "a damaged request"; fi
 start two --peers="one@$(address gossip one)"
-grep -q "waiting to be admitted" two.log || fail "it does not wait"
+grep -q "waiting for the council to admit this member" two.log || fail "it does not wait"
 fedcat charter propose --dir "$(dir one)" --admit-request request.txt --json >out || fail "no admission"
 jq -e '.taken and .number == 1 and .signed == 1' out >/dev/null || fail "not taken: $(cat out)"
 [ "$(fedcat charter show --dir "$(dir one)" --json | jq -c '[.amendment, .members[].name]')" = '[1,"one","two"]' ] ||
@@ -48,8 +48,8 @@ within 60 is_at 2 one
 fedcat charter propose --dir "$(dir one)" --suspend two --output suspend.txt >/dev/null || fail "propose to suspend"
 head -c 99999 suspend.txt | fedcat charter show /dev/stdin --dir "$(dir one)" >/dev/null || fail "show what a pipe holds"
 fedcat charter show suspend.txt --dir "$(dir one)" >out
-grep -q "suspend two: nothing after entry" out || fail "not shown: $(cat out)"
-grep -q "Signed by 1 of the 2" out || fail "not counted: $(cat out)"
+grep -q "suspend two, with the cut-off after entry" out || fail "not shown: $(cat out)"
+grep -q "Signatures: 1 of 2 required" out || fail "not counted: $(cat out)"
 code=0
 fedcat charter submit suspend.txt --dir "$(dir one)" >/dev/null 2>&1 || code=$?
 [ "$code" -eq 4 ] || fail "one of two is not enough, and it ended with $code"
@@ -82,10 +82,10 @@ fedcat charter show --dir "$(dir one)" >out
 ! grep -q "two (Institute two), .* suspended" out || fail "it is suspended still: $(cat out)"
 
 # Who is to be on a council is said to those who sign.
-fedcat charter propose --dir "$(dir one)" --council one --output council.txt | grep -q "of whom 1 must sign: one$" ||
+fedcat charter propose --dir "$(dir one)" --council one --output council.txt | grep -q "of which 1 must sign: one$" ||
 	fail "the new council is not named"
 fedcat charter propose --dir "$(dir one)" --threshold 1 --output threshold.txt >out || fail "a threshold alone"
-grep -q "of whom 1 must sign: one, two" out || fail "the council does not stay: $(cat out)"
+grep -q "of which 1 must sign: one, two" out || fail "the council does not stay: $(cat out)"
 
 # The file that others sign is not replaced by the next.
 fedcat charter propose --dir "$(dir one)" --council one >/dev/null || fail "propose into a file"

@@ -17,12 +17,12 @@ fedcatd --dir="$dir" --http=off --check 2>err || code=$?
 chmod 600 "$dir/member.key"
 code=0
 fedcatd --dir="$dir" --http=off --listen=192.0.2.1:7420 --check 2>err || code=$? # an address of no machine
-[ "$code" -eq 1 ] && grep -q "no such address" err || fail "another machine's address: $code $(cat err)"
+[ "$code" -eq 1 ] && grep -q "address not available on this machine" err || fail "another machine's address: $code $(cat err)"
 mv "$dir/node.key" kept
 cp "$(dir uni)/node.key" "$dir/"
 code=0
 fedcatd --dir="$dir" --http=off --check 2>err || code=$?
-[ "$code" -eq 1 ] && grep -q "a node of uni's" err || fail "another member's node key: $code $(cat err)"
+[ "$code" -eq 1 ] && grep -q "the node key belongs to uni" err || fail "another member's node key: $code $(cat err)"
 mv kept "$dir/node.key"
 
 fedcat config --dir "$dir" --json 2>err && fail "settings that are wrong"
@@ -36,7 +36,7 @@ pid_nbs=$! nodes="$nodes $!"
 within 60 test -s "$dir/addresses"
 port=$(awk '$1 == "http" {sub(/.*:/, "", $2); print $2}' "$dir/addresses")
 [ "$(curl -sS --max-time 30 -H "Host: bureau:7480" "http://127.0.0.1:$port/healthz")" != "" ] || fail "a proxy's name for it is refused"
-jq -s -e 'all(.[]; has("time") and has("level") and has("message")) and any(.[]; .level == "warning" and (.message | test("not encrypted")))' nbs.log >/dev/null ||
+jq -s -e 'all(.[]; has("time") and has("level") and has("message")) and any(.[]; .level == "warning" and (.message | test("unencrypted HTTP")))' nbs.log >/dev/null ||
 	fail "the log: $(cat nbs.log)"
 fedcat config --dir "$dir" --json >out || fail "not told: $(cat out)"
 jq -e '.running and ([.settings[] | select(.source != "default") | .name + " " + .source] | sort) ==
@@ -54,4 +54,4 @@ fedcatd --dir="$dir" --listen=127.0.0.1:0 --check >out || fail "cannot start aga
 truncate -s 9000 "$dir/store/data.mdb" # its first two pages, and a bit
 code=0
 fedcatd --dir="$dir" --listen=127.0.0.1:0 --check 2>err || code=$?
-[ "$code" -eq 8 ] && grep -q "cut short" err || fail "a store that is cut short: $code $(cat err)"
+[ "$code" -eq 8 ] && grep -q "data.mdb is truncated" err || fail "a store that is cut short: $code $(cat err)"

@@ -46,16 +46,16 @@ start one --listen="$at_one" --peers="two@$at_two"
 start two --listen="$at_two" --peers="one@$at_one"
 within 60 has_proof one
 within 60 has_proof two
-[ "$(cat one.log two.log | grep -c "changed course to")" = 1 ] || fail "one of the two changes course, and one alone"
+[ "$(cat one.log two.log | grep -c "charter conflict resolved in favour of")" = 1 ] || fail "one of the two changes course, and one alone"
 within 60 is_at 3 one
 [ "$(members one)" = "$(members two)" ] || fail "they still go two ways: $(members one), $(members two)"
-cat one.log two.log | grep -q "TWO AMENDMENTS" || fail "nobody says so"
+cat one.log two.log | grep -q "CHARTER CONFLICT" || fail "nobody says so"
 expect 0 fedcat status --dir "$(dir one)"
-says out "it has signed two amendments 3"
+says out "two conflicting versions of amendment 3 were signed"
 
 # The proof, from the command and over HTTP, and who verifies it.
 expect 0 fedcat charter conflict 3 --dir "$(dir one)" --output 3.conflict
-says out "(this one counts)"
+says out "(takes precedence)"
 get two /api/v1/charter/3/conflict >http.conflict
 cmp 3.conflict http.conflict || fail "another proof over HTTP"
 expect 0 fedcat verify 3.conflict --charter "$(dir one)/charter"
@@ -64,7 +64,7 @@ expect 0 fedcat verify http.conflict --charter "$(dir two)/charter" --json
 sed 's/KE/UG/' 3.conflict >damaged.conflict
 expect 6 fedcat verify damaged.conflict --charter "$(dir two)/charter"
 expect 6 fedcat verify 3.conflict --charter federation/charter # which is of the founding
-says err "does not reach so far"
+says err "the local charter is too old"
 expect 3 fedcat charter conflict 2 --dir "$(dir one)"
 get one /metrics | grep -q '^fedcat_council_conflicts 1$' || fail "no metric"
 get one /members | grep -q 'api/v1/charter/3/conflict' || fail "not on the members page"

@@ -21,8 +21,8 @@ within 60 holds a 1000
 crash a
 exec 3>&-
 ! wait $publishing || fail "publishing ended well without a node"
-grep -q "publishing again adds only the rest" err || fail "$(cat err)"
-told=$(sed -n 's/.* read, \([0-9,]*\) are acknowledged .*/\1/p' err | tr -d ,)
+grep -q "repeat the command to publish the rest" err || fail "$(cat err)"
+told=$(sed -n 's/.* read, \([0-9,]*\) are confirmed .*/\1/p' err | tr -d ,)
 [ -n "$told" ] || fail "it does not say how many were acknowledged: $(cat err)"
 start a --peers="b@$(address gossip b)"
 kept=$(ask a .listings)

@@ -13,14 +13,14 @@ refused() {
 	grep -qF -e "$words" err || fail "fedcatd $*: does not say \"$words\": $(cat err)"
 }
 
-refused 1 "listening on 192.0.2.1:7420" --dir="$dir" --listen=192.0.2.1:7420 # of no machine
-refused 2 "is not on loopback" --dir="$dir" --listen=127.0.0.1:0 --http='[::]:7480'
+refused 1 "cannot listen for peers on 192.0.2.1:7420" --dir="$dir" --listen=192.0.2.1:7420 # of no machine
+refused 2 "is not a loopback address" --dir="$dir" --listen=127.0.0.1:0 --http='[::]:7480'
 refused 2 'did you mean "listen"' --dir="$dir" --lissten=127.0.0.1:0
 refused 1 "no such directory" --dir="$work/nowhere" --listen=127.0.0.1:0
 refused 1 'no member "who"' --dir="$dir" --listen=127.0.0.1:0 --peers=who@127.0.0.1:1
-(ulimit -n 64 && refused 1 "may open 64 files only" --dir="$dir" --listen=127.0.0.1:0)
+(ulimit -n 64 && refused 1 "the open file limit is 64," --dir="$dir" --listen=127.0.0.1:0)
 mkdir mixed && cp "$dir/charter" "$dir/member.key" "$(dir uni)/node.key" mixed
-refused 1 "use the node's key that goes with the member's" --dir="$work/mixed" --listen=127.0.0.1:0
+refused 1 "the node key belongs to uni, but the member key belongs to nbs" --dir="$work/mixed" --listen=127.0.0.1:0
 fedcatd --version | grep -q '^fedcatd [0-9]' || fail "no version"
 fedcatd --help | grep -q -e '--outgoing-links=COUNT' || fail "no help"
 
@@ -36,23 +36,23 @@ refused 1 "in use by process $(pid nbs)" --dir="$dir" --listen=127.0.0.1:0
 
 # A second node on the ports of the first says which is taken.
 mkdir mirror && cp "$dir/charter" mirror
-refused 1 "another program" --dir="$work/mirror" --listen="$(address gossip nbs)"
-refused 1 "another program" --dir="$work/mirror" --listen=127.0.0.1:0 --http="$(address http nbs)"
+refused 1 "address already in use" --dir="$work/mirror" --listen="$(address gossip nbs)"
+refused 1 "address already in use" --dir="$work/mirror" --listen=127.0.0.1:0 --http="$(address http nbs)"
 
-grep -q "other nodes will refuse this one, as far as is known here: no member has named" err || fail "no word of a key that nobody knows: $(cat err)"
+grep -q "other nodes will probably refuse this node: node key .* is not authorised by any member" err || fail "no word of a key that nobody knows: $(cat err)"
 [ "$(stat -c %a mirror/node.key)" = 600 ] || fail "the node's key was not made, or is open to others"
 
 # Who connects and says nothing is hung up on; meanwhile others are served.
 gossip=$(address gossip nbs)
 exec 3<>"/dev/tcp/${gossip%:*}/${gossip##*:}"
 [ "$(get nbs /healthz)" = ok ] || fail "a silent connection hurt it"
-within 60 grep -q "closing the link with 127.0.0.1: no handshake in time" nbs.log
+within 60 grep -q "connection with 127.0.0.1 closed: handshake timed out" nbs.log
 [ "$(wc -c <&3)" = 0 ] || fail "a silent one was told something"
 exec 3>&-
 
 # What is no node is hung up on, and said so.
 ! curl -sS --max-time 30 "http://$(address gossip nbs)/" >out 2>&1 || fail "the nodes' port speaks HTTP"
-within 60 grep -q "closing the link with 127.0.0.1" nbs.log
+within 60 grep -q "connection with 127.0.0.1 closed" nbs.log
 [ "$(get nbs /healthz)" = ok ] || fail "nonsense on the nodes' port hurt it"
 
 # Who connects all the time is not let in for a while: it is hung up on at once, where others have 5 s to say something.
@@ -98,7 +98,7 @@ flock -x 7 || fail "cannot take the lock"
 fedcatd --dir="$dir" --listen=127.0.0.1:0 --http=off 2>>nbs.log 7>&- &
 pid_nbs=$!
 nodes="$nodes $pid_nbs"
-within 60 grep -q "waiting for a moment" nbs.log
+within 60 grep -q "waiting for the lock" nbs.log
 [ ! -e "$dir/addresses" ] || fail "it started beside another process"
 exec 7>&-
 within 60 test -s "$dir/addresses"

@@ -36,7 +36,7 @@ says 'health/bed-net-use'
 says 'university/shuidao-shiyan'
 says '^Signed by +Universidad de los Tres Vientos'
 says '^Verified +yes'
-says '^Places +Peru$'
+says '^Location +Peru$'
 ! grep -q $'\e' "$work/out" || fail "escape codes although this is no terminal"
 url=$(sed -n 's/^   a search: //p' "$work/out")
 [ "$(curl -sS --max-time 30 -o /dev/null -w '%{http_code}' "$url")" = 200 ] || fail "$url does not open"

@@ -58,7 +58,7 @@ first() {
 }
 first hospital beds >without
 expect 0 fedcat dictionary
-says out "There is no dictionary"
+says out "No dictionaries are installed"
 expect 0 fedcat dictionary add our-eng-deu.index cedict.u8 our-fra-eng.tsv
 says out "GPL-2.0-or-later"
 says out "CC-BY-SA-4.0"
@@ -128,7 +128,7 @@ expect 8 fedcat dictionary add bad-eng-deu.index
 cmp good hd/nbs/words || fail "a dictionary that was refused has changed the table"
 head -c 900 good >hd/nbs/words
 expect 8 fedcat dictionary
-says err "delete it"
+says err "delete the file"
 first hospital beds >broken
 cmp without broken || fail "the first list is another with a broken table"
 expect 0 fedcat search hospital beds --lang en

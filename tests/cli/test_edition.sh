@@ -18,7 +18,7 @@ grep -q "not permitted" err || fail "later says $(cat err)"
 start one --listen="$place"
 code=0
 fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
-[ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "leave behind: two (not known yet), three (not known yet)" || fail "propose: $code $(cat out err)"
+[ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "may not be supported by: two (unknown), three (unknown)" || fail "propose: $code $(cat out err)"
 code=0
 fedcat charter propose --edition 3 --yes --dir "$(dir one)" >out 2>err || code=$?
 [ "$code" = 2 ] || fail "an edition that is not there yet: $code $(cat out err)"
@@ -27,8 +27,8 @@ within 60 are_equal 10 one two
 fedcat members --dir "$(dir one)" >out
 [ "$(grep -c ", edition 2" out)" = 2 ] || fail "members says $(cat out)"
 fedcat charter propose --edition 2 --yes --dir "$(dir one)" >out 2>err || fail "propose: $(cat err)"
-grep -q "^Left behind by edition 2: three (not known yet)" err || fail "propose says $(cat err)"
-grep -q "use what came with edition 2" out || fail "propose says $(cat out)"
+grep -q "^Warning: edition 2 may not be supported by: three (unknown)" err || fail "propose says $(cat err)"
+grep -q "enable edition 2" out || fail "propose says $(cat out)"
 fedcat charter sign amendment-1.txt --dir "$(dir two)" >/dev/null || fail "sign"
 fedcat charter submit amendment-1.txt --dir "$(dir two)" >/dev/null || fail "submit"
 uses() { [ "$(ask "$1" .federation.edition)" = 2 ]; }
@@ -42,16 +42,16 @@ start one --listen="$place"
 start two --peers="one@$place"
 within 60 are_equal 10 one two
 fedcat audit --dir "$(dir two)" >out || fail "audit: $(cat out)"
-grep -q "^1 of the entries are not understood by this version" out || fail "audit says $(cat out)"
+grep -q "^Entries not supported by this version: 1\." out || fail "audit says $(cat out)"
 code=0
 fedcat show one/model-1 --dir "$(dir two)" >out 2>err || code=$?
-[ "$code" = 3 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "not understood by this version (kind 7)" ||
+[ "$code" = 3 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "of a kind (7) that this version does not support" ||
 	fail "show: $code $(cat out err)"
 entry=$(sed 's/.*its entry \([0-9]*\).*/\1/;t;d' err)
-get two /api/v1/listings/one/model-1 | grep -q "not understood by this version" || fail "http: $(get two /api/v1/listings/one/model-1)"
-get two /listing/one/model-1 | grep -q "not understood by this version" || fail "the page: $(get two /listing/one/model-1)"
+get two /api/v1/listings/one/model-1 | grep -q "that this version does not support" || fail "http: $(get two /api/v1/listings/one/model-1)"
+get two /listing/one/model-1 | grep -q "that this version does not support" || fail "the page: $(get two /listing/one/model-1)"
 fedcat prove one/model-1 --entry "$entry" --dir "$(dir two)" --output proof >out || fail "prove"
-tr '\n' ' ' <out | tr -s ' ' | grep -q "not understood by this version (kind 7)" || fail "prove says $(cat out)"
+tr '\n' ' ' <out | tr -s ' ' | grep -q "whose kind (7) is not supported by this version" || fail "prove says $(cat out)"
 fedcat verify proof --charter federation/charter >out || fail "verify: $(cat out)"
 [ "$(fedcat verify proof --charter federation/charter --json | jq -r .claim)" = "not understood" ] || fail "the claim"
 [ "$(get two "/feed.json?since=2000-01-01" | jq '._fedcat.not_understood[0].kind')" = 7 ] ||
@@ -60,12 +60,12 @@ fedcat verify proof --charter federation/charter >out || fail "verify: $(cat out
 # A change of the charter that only a later version has: it is voted for there, and counts here.
 "$later" "$(dir one)" amendment weights "$(dir two)" >later.txt || fail "later amendment"
 fedcat charter show later.txt --dir "$(dir one)" >out || fail "show an amendment"
-grep -q "weights: not understood by this version" out || fail "charter show FILE says $(cat out)"
+grep -q "weights: not supported by this version" out || fail "charter show FILE says $(cat out)"
 code=0
 fedcat charter sign later.txt --dir "$(dir two)" 2>err || code=$?
 [ "$code" = 4 ] && grep -q "install a newer fedcat" err || fail "sign: $code $(cat err)"
 fedcat charter submit later.txt --dir "$(dir one)" >/dev/null || fail "submit what is not understood"
 counts() { [ "$(ask "$1" .federation.not_understood)" = 1 ]; }
 within 60 counts two
-fedcat charter show --dir "$(dir two)" | grep -q 'Amendment 2 decided "weights", which is not understood' || fail "charter show"
-fedcat status --dir "$(dir two)" | grep -q "not understood by this version" || fail "status"
+fedcat charter show --dir "$(dir two)" | grep -q 'Amendment 2 contains the change "weights", which this version does not support' || fail "charter show"
+fedcat status --dir "$(dir two)" | grep -q "not supported by this version" || fail "status"

@@ -9,7 +9,7 @@ latin=$(printf 'K\366ln')
 refused() {
 	code=0
 	fedcat "$@" >out 2>err || code=$?
-	[ "$code" = 2 ] && grep -q 'K�ln.*is not UTF-8' err || fail "$1 ended with $code: $(cat err)"
+	[ "$code" = 2 ] && grep -q 'K�ln.*is not valid UTF-8' err || fail "$1 ended with $code: $(cat err)"
 }
 # check ID: with a listing of that id.
 check() {

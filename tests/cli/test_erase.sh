@@ -36,13 +36,13 @@ for one in a b c; do
 done
 
 expect 0 fedcat withdraw rice-5 --erase --reason "It named a person" --dir "$(dir a)"
-says out "rice-5 is withdrawn and erased"
+says out "rice-5 was withdrawn and erased"
 within 60 are_equal 39 a b c
 for one in a b c; do
 	dir=$(dir $one)
 	for entry in 5 46 83; do
 		expect 3 fedcat prove a/rice-5 --entry $entry --dir "$dir"
-		says err "no longer kept"
+		says err "no longer stored"
 	done
 	expect 0 fedcat show a/rice-5 --dir "$dir"
 	! grep -qF "$secret" out || fail "$one still shows it"

@@ -10,7 +10,7 @@ found
 cmp -s hd/charter hd/uni/charter || fail "members have different charters"
 says out "National Bureau of Statistics, Kenya"
 expect 2 fedcat status --dir hd # easily named in place of hd/nbs
-says err "name one of them, such as --dir hd/"
+says err "choose one, such as --dir hd/"
 before=$(cat hd/nbs/member.key)
 expect 4 fedcat federation create "Other" --out hd --member "a=A,country=KE"
 [ "$(cat hd/nbs/member.key)" = "$before" ] || fail "a key was overwritten"
@@ -28,9 +28,9 @@ says err "--member"
 expect 2 fedcat federation create "X" --member "a=A"
 expect 2 fedcat federation create "X" --member "A B=C,country=KE"
 expect 2 fedcat federation create "X" --member "a=A,country=Atlantis"
-says err "Atlantis\": a member's country is two capitals"
+says err "Atlantis\": a member's country must be an ISO 3166-1 code"
 expect 2 fedcat federation create "X" --member "a=$(printf %0201d 0),country=KE"
-says err "title is one line of at most 200 bytes"
+says err "title must be one line of at most 200 bytes"
 expect 2 fedcat federation create "X" --member "a=A,country=KE" --member "a=B,country=KE"
 expect 2 fedcat federation create "X" --member "a=A,country=KE" --threshold 2
 expect 2 fedcat federation create "X" --member "a=A,country=KE,node=12ab"
@@ -38,7 +38,7 @@ says err "64 hexadecimal digits"
 [ ! -e x ] || fail "a refused federation left a directory"
 
 expect 0 fedcat init --charter hd/charter --dir deep/er/mirror
-says out "refuse it until its member names its key"
+says out "reject this node until a member authorises its node key"
 [ "$(stat -c %a deep/er/mirror/node.key)" = 600 ] || fail "the mirror's key is open to others"
 expect 4 fedcat publish hd/charter --dir deep/er/mirror
 says err "key"

@@ -42,11 +42,11 @@ stop a
 dd if=/dev/zero of=federation/rest bs=4k 2>/dev/null && fail "what it let go of is free"
 fedcatd --dir="$(dir a)" --listen=127.0.0.1:0 --http=127.0.0.1:0 2>>a.log &
 pid_a=$! nodes="$nodes $!"
-within 60 grep -q "addresses: cannot write: no space left" a.log
+within 60 grep -q "cannot write .*/addresses: no space left" a.log
 fedcat show a/rice-7 --dir "$(dir a)" >out || fail "what is there is not shown"
 fedcat search "county 33" --dir "$(dir a)" | grep -q "county 33" || fail "nothing is found"
 ! fedcat health --dir "$(dir a)" >out || fail "it is well"
-grep -q "nothing more can be stored" out || fail "health says $(cat out)"
+grep -q "free on the disk of .*: the disk is full" out || fail "health says $(cat out)"
 
 stop a
 rm federation/fill federation/rest

@@ -28,11 +28,11 @@ asked() { [ "$(wc -l <requests)" -eq "$1" ] || fail "asked $(wc -l <requests) ti
 # A redirect leads to no other private address, even where the portal's own may be private.
 : >requests
 expect 4 fedcat publish "$web/file/away" --private-addresses given --tries 1
-says err "leads to a private address"
+says err "resolves to a private address"
 asked 1
 expect 0 fedcat publish "$web/file/data.json" --private-addresses given --tries 1 --dry-run
 expect 4 fedcat publish "$web/file/data.json" --tries 1
-says err "leads to a private address"
+says err "resolves to a private address"
 
 # A file; not sent again when it has not changed.
 publish 0 file/data.json
@@ -71,7 +71,7 @@ jq -e '.unchanged == 250' out >/dev/null
 publish 0 two/ --prefix ckan-
 touch broken
 publish 1 two/ --prefix ckan-
-says err "answers 500"
+says err "returned HTTP 500"
 rm broken
 publish 0 two/ --prefix ckan-
 jq -e '.unchanged == 250' out >/dev/null
@@ -100,8 +100,8 @@ says out "Household survey 2"
 touch broken
 publish 4 surveys/ --prefix survey- --withdraw-missing
 jq -e '.unchanged == 4 and .withdrawn == 0 and .missing == 1' out >/dev/null
-says err "KEN_3: the server answers 500"
-jq -e '.notes[] | select(.kind == "source") | .text | test("KEN_3: the server answers 500")' out >/dev/null
+says err "KEN_3: the server returned HTTP 500"
+jq -e '.notes[] | select(.kind == "source") | .text | test("KEN_3: the server returned HTTP 500")' out >/dev/null
 rm broken
 publish 0 oldsurveys/ --prefix old-
 jq -e '.new == 5' out >/dev/null
@@ -116,7 +116,7 @@ publish 0 archive/ --prefix oai- --withdraw-missing
 jq -e '.new == 2 and .unchanged == 4 and .withdrawn == 0
 	and ([.notes[] | select(.kind == "source")][0].name == "OAI-PMH (oai_dc)")' out >/dev/null
 publish 1 library/
-says err "serves marc21 over OAI-PMH"
+says err "no supported OAI-PMH metadata format (the server offers marc21)"
 
 # "Not now" is waited for.
 publish 0 busy/api/3/action/package_search --prefix ckan- --tries 2
@@ -153,14 +153,14 @@ publish 1 refuse/api/3/action/package_search
 says err "Access denied"
 for _ in 1 2; do # a portal may be down for maintenance: it is asked again
 	publish 3 nothing/
-	says err "no catalogue was found beside it"
+	says err "no catalogue was found on this site"
 	grep -q "GET /nothing/$" requests || fail "not asked again"
 done
 publish 1 file/round
 says err "redirects"
 publish 3 file/missing
 publish 7 file/slow --max-seconds 1
-says err "took too long"
+says err "the request timed out"
 
 # Root writes nothing into what another user can fill with links.
 if [ "$(id -u)" -eq 0 ]; then

@@ -108,17 +108,17 @@ harvest 0 '.changed == 0 and .withdrawn == 0'
 use 'ckan/?first'
 echo busy >fault
 harvest 1 -
-says err "answers 503"
+says err "returned HTTP 503"
 rm fault
 harvest 0 ".new == 125 and $(format CKAN)"
 echo maintenance >fault
 harvest 1 -
-says err "harvested here before is not available"
+says err "previously harvested catalogue is not available"
 
 use 'csw/other?request=GetCapabilities'
 echo constraint >fault
 harvest 1 -
-says err "the server says Invalid"
+says err "the server returned an error: Invalid"
 echo outputschema >fault
 harvest 0 '.new == 125'
 rm fault
@@ -137,7 +137,7 @@ touch shift
 harvest 0 '.changed == 0'
 echo iso >fault
 harvest 1 -
-says err "has no records in the format iso"
+says err "has no records in the previously harvested format iso"
 use 'some-dcat/oai?verb=Identify'
 harvest 0 ".new == 125 and $(format 'OAI-PMH (oai_dc)')"
 

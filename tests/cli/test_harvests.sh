@@ -18,7 +18,7 @@ trouble = echo "\$FEDCAT_HARVEST: \$FEDCAT_PROBLEM" >>$work/told
 EOF
 start nbs
 fedcat harvests --dir "$dir" >out || fail "no list"
-[ "$(grep -c "not yet" out)" -eq 2 ] || fail "not two that have not run: $(cat out)"
+[ "$(grep -c "not run yet" out)" -eq 2 ] || fail "not two that have not run: $(cat out)"
 code=0
 fedcat harvest --once --dir "$dir" >out 2>err || code=$?
 [ "$code" -ne 0 ] || fail "ends with 0 although one source is not there: $(cat out)"
@@ -53,7 +53,7 @@ fedcat harvest --once --yes portal --dir "$dir" >out || fail "not withdrawn: $(c
 printf '[harvest x]\nurl = a\nevrey = 5s\n' >"$dir/config"
 code=0
 fedcat harvest --once --dir "$dir" 2>err || code=$?
-[ "$code" -ne 0 ] && grep -q 'no setting "evrey"' err || fail "a setting that there is not: $(cat err)"
+[ "$code" -ne 0 ] && grep -q 'unknown setting "evrey"' err || fail "a setting that there is not: $(cat err)"
 
 lines 1 23 >portal.jsonl
 # A section that is wrong keeps no other from its turn, and is told of once.
@@ -80,5 +80,5 @@ fedcat harvest --once protal --dir "$dir" 2>err || code=$?
 printf '[harvest a]\nurl = a\n[harvest b]\nurl = b\n' >"$dir/config"
 code=0
 fedcat harvest --once --dir "$dir" 2>err || code=$?
-[ "$code" -eq 2 ] && grep -q 'would withdraw what' err || fail "two without a prefix: $code $(cat err)"
+[ "$code" -eq 2 ] && grep -q 'would withdraw the listings of' err || fail "two without a prefix: $code $(cat err)"
 stop nbs

@@ -5,7 +5,7 @@ found nbs uni
 dir=$(dir nbs)
 
 ! fedcat health --dir "$dir" >out || fail "healthy without fedcatd"
-grep -q "unhealthy: no fedcatd runs in $dir" out || fail "does not say so: $(cat out)"
+grep -q "unhealthy: fedcatd is not running in $dir" out || fail "does not say so: $(cat out)"
 [ ! -e "$dir/store" ] || fail "it opened the store"
 
 # Charter and keys from elsewhere, by the environment; the directory is made.
@@ -28,13 +28,13 @@ kill -STOP "$(pid nbs)"
 code=0
 fedcat health --timeout 1 --dir "$dir" >out || code=$?
 kill -CONT "$(pid nbs)"
-[ "$code" -eq 1 ] && grep -q "does not answer in time" out || fail "a hung fedcatd: $code $(cat out)"
+[ "$code" -eq 1 ] && grep -q "did not respond in time" out || fail "a hung fedcatd: $code $(cat out)"
 stop nbs
 
 # Another federation's charter, for this directory; and a key that is not there.
 unset FEDCAT_MEMBER_KEY_FILE
 fedcat federation create Other --out other --member "who=Who,country=KE" >/dev/null || fail "no other federation"
 ! fedcatd --dir="$dir" --listen=127.0.0.1:0 --http=off --charter-file=other/charter 2>err || fail "took another charter"
-grep -q "of another federation" err || fail "$(cat err)"
+grep -q "belong to different federations" err || fail "$(cat err)"
 ! fedcatd --dir="$dir" --listen=127.0.0.1:0 --http=off --member-key-file=nowhere 2>err || fail "ran without its key"
 grep -q "nowhere" err || fail "$(cat err)"
