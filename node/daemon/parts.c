@@ -23,7 +23,8 @@ static void on_witnessed(void *arg, size_t count)
 	struct node_daemon *daemon = arg;
 
 	node_log_line(daemon->log, NODE_LOG_INFO,
-		      "%zu other members cosigned this member's latest checkpoint", count);
+		      "%zu other member%s cosigned this member's latest checkpoint", count,
+		      count == 1 ? "" : "s");
 	node_server_witnessed(daemon->server, count);
 }
 
