@@ -236,7 +236,7 @@ static void test_a_line_before_it_takes_a_node_away(void **state)
 	memset(change.as.move.key.bytes, 0x5a, sizeof change.as.move.key.bytes);
 	amend(world, 0);
 	world_pass(world, 60000);
-	assert_non_null(strstr(world_counts(world)->reasons, "no member has named the node"));
+	assert_non_null(strstr(world_counts(world)->reasons, "is not authorised by any member"));
 	world_publish(world, 0, 10, 1);
 	world_pass(world, 60 * 60 * 1000);
 	assert_int_equal(world_status(world, 2, 0).live, 3);
@@ -297,7 +297,7 @@ static void test_an_expelled_member_hears_of_it(void **state)
 			 CATALOG_STANDING_EXPELLED);
 	assert_int_equal(catalog_charter_member(world_charter_of(world, 4), 4)->standing,
 			 CATALOG_STANDING_EXPELLED);
-	assert_non_null(strstr(world_counts(world)->reasons, "its member was expelled: node-4"));
+	assert_non_null(strstr(world_counts(world)->reasons, "member node-4 was expelled"));
 	catalog_buffer_close(&note);
 	world_free(world);
 }
@@ -475,8 +475,7 @@ static void test_what_was_said_before_an_amendment_is_held_against_nobody(void *
 	/* Now it ought to know better. */
 	tell_of(stranger, checkpoint.size, &note);
 	world_pass(world, 1000);
-	assert_string_equal(world_counts(world)->reason,
-			    "a checkpoint that its member did not sign");
+	assert_string_equal(world_counts(world)->reason, "checkpoint not signed by its member");
 	catalog_buffer_close(&line);
 	catalog_buffer_close(&note);
 	world_free(world);
@@ -506,7 +505,7 @@ static void test_a_newcomer_may_greet_before_the_node_has_taken_the_amendment(vo
 	speak(stranger, &hello);
 	world_pass(world, 1000);
 	assert_true(world_stranger_is_closed(stranger));
-	assert_string_equal(world_counts(world)->reason, "a second hello");
+	assert_string_equal(world_counts(world)->reason, "duplicate hello message");
 	world_free(world);
 }
 

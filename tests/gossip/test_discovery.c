@@ -147,7 +147,7 @@ static void test_a_key_that_the_log_names_is_let_in_until_it_expires(void **stat
 	key = world_rekey(world, 2, 7);
 	world_start(world, 2);
 	world_pass(world, 5 * 60 * 1000);
-	assert_non_null(strstr(world_counts(world)->reasons, "no member has named the node"));
+	assert_non_null(strstr(world_counts(world)->reasons, "is not authorised by any member"));
 	assert_false(is_linked(world, 0, 2));
 	/* Its member's log comes to the others some other way: from a file, say. */
 	world_kill(world, 2);
@@ -168,7 +168,9 @@ static void test_a_key_that_the_log_names_is_let_in_until_it_expires(void **stat
 	world_pass(world, 3 * HOUR_MS);
 	assert_false(is_linked(world, 0, 2));
 	assert_false(is_linked(world, 1, 2));
-	assert_non_null(strstr(world_counts(world)->reasons, "the time is over for which node-2"));
+	assert_non_null(
+		strstr(world_counts(world)->reasons, "authorisation by node-2 of node key"));
+	assert_non_null(strstr(world_counts(world)->reasons, "has expired"));
 	world_publish(world, 0, 50, 1);
 	world_pass(world, HOUR_MS);
 	assert_int_equal(world_status(world, 2, 0).live, 6); /* and it is not let in again */
@@ -190,7 +192,7 @@ static void test_a_key_that_is_withdrawn_is_refused_though_the_charter_names_it(
 		assert_false(is_linked(world, i, 2));
 		assert_true(is_linked(world, i, 1 - (uint32_t)i));
 	}
-	assert_non_null(strstr(world_counts(world)->reasons, "node-2 has withdrawn the node"));
+	assert_non_null(strstr(world_counts(world)->reasons, "node-2 has withdrawn node key"));
 	world_publish(world, 0, 0, 4);
 	world_pass(world, HOUR_MS);
 	assert_int_equal(world_status(world, 2, 0).size, 0);

@@ -75,7 +75,7 @@ static void test_a_flood_of_requests_ends_the_link(void **state)
 	(void)state;
 	/* Of what is on its way, it believes, so that they wait. */
 	pull.as.pull = (struct gossip_pull_ask){.request = 1, .to = 1, .size = 20};
-	assert_flood_ends(&pull, 1, 2000, "too many requests at once");
+	assert_flood_ends(&pull, 1, 2000, "too many pending requests");
 }
 
 static void test_a_flood_of_trails_ends_the_link(void **state)
@@ -85,7 +85,7 @@ static void test_a_flood_of_trails_ends_the_link(void **state)
 	(void)state;
 	trail.as.trail.count = 1;
 	trail.as.trail.steps[0].number = 5;
-	assert_flood_ends(&trail, 1, 200, "the charter is told again and again");
+	assert_flood_ends(&trail, 1, 200, "too many charter comparisons");
 }
 
 static void test_digests_of_no_logs_end_the_link(void **state)
@@ -96,7 +96,7 @@ static void test_digests_of_no_logs_end_the_link(void **state)
 	(void)state;
 	for (uint32_t span = 0; span < 4; span += 3) {
 		digests.as.digests = (struct gossip_digests){1, span, 1, &range};
-		assert_flood_ends(&digests, 1, 1, "digests that are none");
+		assert_flood_ends(&digests, 1, 1, "invalid digests message");
 	}
 }
 
@@ -109,10 +109,10 @@ static void test_a_flood_of_amendments_ends_the_link(void **state)
 	/* Begun again and again; none is ever whole. */
 	part.as.amendment =
 		(struct gossip_amendment){1, CATALOG_AMENDMENT_BYTES_MAX, 0, {bytes, sizeof bytes}};
-	assert_flood_ends(&part, 1, 200, "parts of an amendment out of their order");
+	assert_flood_ends(&part, 1, 200, "amendment parts received out of order");
 	/* Whole, and nothing. */
 	part.as.amendment = (struct gossip_amendment){1, 100, 0, {bytes, 100}};
-	assert_flood_ends(&part, 1, 200, "it is no amendment");
+	assert_flood_ends(&part, 1, 200, "not a valid amendment");
 }
 
 static const uint8_t long_chunk[CATALOG_CHUNK_BYTES_MAX];
@@ -124,10 +124,10 @@ static void test_a_flood_of_entries_nobody_asked_for_ends_the_link(void **state)
 	(void)state;
 	chunk.as.chunk.request = 7;
 	chunk.as.chunk.wire = (struct catalog_span){(const uint8_t *)"entries", 7};
-	assert_flood_ends(&chunk, 1, 200, "a chunk that nobody asked for");
+	assert_flood_ends(&chunk, 1, 200, "unrequested chunk");
 	/* As long as one can be. */
 	chunk.as.chunk.wire = (struct catalog_span){long_chunk, sizeof long_chunk};
-	assert_flood_ends(&chunk, 1, 20, "a chunk that nobody asked for");
+	assert_flood_ends(&chunk, 1, 20, "unrequested chunk");
 }
 
 /* 30 MB of a member's log, as quickly as they come. */

@@ -249,7 +249,7 @@ static void test_who_lies_and_takes_its_leave_is_remembered(void **state)
 		gossip_score_look(world_node(world, NEWCOMER), world_now_ms(world), out, NODES), 1);
 	assert_int_equal(out[0].member, LIAR);
 	assert_int_equal(out[0].offences, 1);
-	assert_string_equal(out[0].reason, "a chunk that does not lead to the signed root");
+	assert_string_equal(out[0].reason, "chunk does not match the signed root hash");
 	world_part(world, PUBLISHER, NEWCOMER, false);
 	world_pass(world, 700000);
 	assert_int_equal(world_status(world, NEWCOMER, PUBLISHER).size, SIZE);

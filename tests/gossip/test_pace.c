@@ -132,7 +132,7 @@ static void test_what_was_gathered_while_apart_comes_at_once(void **state)
 		for (uint32_t log = 0; log < 6; log++)
 			assert_int_equal(world_status(world, node, log).live, 30);
 	assert_null(strstr(world_counts(world)->reasons, "too many"));
-	assert_null(strstr(world_counts(world)->reasons, "repeats"));
+	assert_null(strstr(world_counts(world)->reasons, "repeated"));
 	world_free(world);
 }
 

@@ -92,7 +92,7 @@ static bool offend(struct world *world, uint64_t incarnation)
 	speak(stranger, &chunk);
 	world_pass(world, 8000);
 	assert_true(world_stranger_is_closed(stranger));
-	return strstr(world_counts(world)->reasons + before, "nobody asked for") != NULL;
+	return strstr(world_counts(world)->reasons + before, "unrequested chunk") != NULL;
 }
 
 static void test_who_misbehaved_is_kept_out_for_longer_each_time(void **state)
@@ -109,7 +109,7 @@ static void test_who_misbehaved_is_kept_out_for_longer_each_time(void **state)
 			gossip_score_look(world_node(world, 0), world_now_ms(world), out, 4), 1);
 		assert_int_equal(out[0].member, 1);
 		assert_int_equal(out[0].offences, i + 1);
-		assert_string_equal(out[0].reason, "a chunk that nobody asked for");
+		assert_string_equal(out[0].reason, "unrequested chunk");
 		assert_false(offend(world, 200 + i)); /* it is not let in */
 		world_pass(world, pause_ms - 30000);
 		assert_false(offend(world, 300 + i));
@@ -154,7 +154,8 @@ static void test_who_repeats_itself_is_hung_up_on(void **state)
 		speak(stranger, &heads);
 	world_pass(world, 5000);
 	assert_true(world_stranger_is_closed(stranger));
-	assert_non_null(strstr(world_counts(world)->reasons, "it repeats itself"));
+	assert_non_null(
+		strstr(world_counts(world)->reasons, "too many repeated checkpoint announcements"));
 	catalog_buffer_close(&note);
 	world_free(world);
 }
@@ -186,7 +187,7 @@ static bool come_and_stall(struct world *world, uint64_t incarnation, struct gos
 	speak(stranger, &first);
 	speak(stranger, &heads);
 	took_ms = stall(world, stranger, (uint64_t)6 * GOSSIP_PULL_GIVE_UP_MS);
-	if (strstr(world_counts(world)->reasons + before, "does not send what it has") == NULL)
+	if (strstr(world_counts(world)->reasons + before, "entries were not sent in time") == NULL)
 		return false;
 	assert_true(world_stranger_is_closed(stranger));
 	/* It had its time; and no more than a slow one is given twice. */
@@ -260,7 +261,8 @@ static void test_who_compares_without_end_is_hung_up_on(void **state)
 		speak(stranger, &vector);
 	world_pass(world, 1000);
 	assert_true(world_stranger_is_closed(stranger));
-	assert_non_null(strstr(world_counts(world)->reasons, "it compares without end"));
+	assert_non_null(
+		strstr(world_counts(world)->reasons, "too many version vector comparisons"));
 	world_free(world);
 }
 
@@ -292,9 +294,9 @@ static void test_the_last_places_are_for_members_never_seen(void **state)
 	assert_false(come(world, 3, 203));
 	assert_true(come(world, 7, 204));
 	assert_true(come(world, 8, 205)); /* it is full, and one member has two places */
-	assert_non_null(strstr(world_counts(world)->reasons, "its place is for another member"));
+	assert_non_null(strstr(world_counts(world)->reasons, "slot reassigned to another member"));
 	assert_false(come(world, 9, 206));
-	assert_non_null(strstr(world_counts(world)->reasons, "no room for more links"));
+	assert_non_null(strstr(world_counts(world)->reasons, "no free connection slot"));
 	world_free(world);
 }
 

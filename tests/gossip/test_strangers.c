@@ -76,7 +76,7 @@ static void test_a_node_that_nobody_has_named_is_refused(void **state)
 	assert_int_equal(used, world_stranger_heard(stranger)->len);
 	assert_int_equal(gossip_message_decode(message, &bye), 0);
 	assert_int_equal(bye.kind, GOSSIP_MESSAGE_BYE);
-	assert_non_null(strstr(world_counts(world)->reason, "no member has named the node"));
+	assert_non_null(strstr(world_counts(world)->reason, "is not authorised by any member"));
 	gossip_message_close(&bye);
 	gossip_frame_reader_free(reader);
 	world_free(world);
@@ -93,7 +93,7 @@ static void test_a_node_that_claims_to_be_another_members_is_refused(void **stat
 	world_free(world);
 	hello.as.hello.member = 5;
 	assert_refused(&hello, 1, false,
-		       "it says that it is member 5, and has a key of member 0's");
+		       "the hello message names member 5, but the node key belongs to member 0");
 }
 
 static void test_who_makes_no_handshake_has_five_seconds_and_no_answer(void **state)
@@ -113,7 +113,7 @@ static void test_who_makes_no_handshake_has_five_seconds_and_no_answer(void **st
 	world_pass(world, 1);
 	assert_true(world_stranger_is_closed(silent));
 	assert_int_equal(world_stranger_heard(silent)->len, 0);
-	assert_string_equal(world_counts(world)->reason, "no handshake in time");
+	assert_string_equal(world_counts(world)->reason, "handshake timed out");
 	world_free(world);
 }
 
@@ -191,7 +191,7 @@ static void test_another_version_is_refused(void **state)
 	world_free(world);
 	hello.as.hello.version = 2;
 	assert_refused(&hello, 1, false,
-		       "protocol version 1 here, 2 there: update the older fedcat");
+		       "protocol version mismatch (local 1, remote 2); upgrade the older fedcat");
 }
 
 static void test_who_breaks_the_rules_is_refused(void **state)
@@ -203,15 +203,15 @@ static void test_who_breaks_the_rules_is_refused(void **state)
 	struct gossip_message pulls[200];
 
 	(void)state;
-	assert_refused(&ping, 1, false, "no hello first");
+	assert_refused(&ping, 1, false, "message received before hello");
 	chunk.as.chunk.request = 77;
 	chunk.as.chunk.wire = (struct catalog_span){(const uint8_t *)"x", 1};
-	assert_refused(&chunk, 1, true, "a chunk that nobody asked for");
-	assert_refused(&bye, 1, true, "the peer said: so long?[2J");
+	assert_refused(&chunk, 1, true, "unrequested chunk");
+	assert_refused(&bye, 1, true, "peer reported: so long?[2J");
 	pull.as.pull = (struct gossip_pull_ask){1, 0, 0, 300, 300, 1024 * 1024, 1, false};
 	for (size_t i = 0; i < 200; i++)
 		pulls[i] = pull;
-	assert_refused(pulls, 200, true, "too many requests at once");
+	assert_refused(pulls, 200, true, "too many pending requests");
 }
 
 static void test_a_false_checkpoint_is_refused(void **state)
@@ -225,9 +225,9 @@ static void test_a_false_checkpoint_is_refused(void **state)
 	(void)state;
 	head.note = (struct catalog_span){(const uint8_t *)note, sizeof note - 1};
 	heads.as.heads = (struct gossip_heads){1, &head};
-	assert_refused(&heads, 1, true, "a checkpoint that its member did not sign");
+	assert_refused(&heads, 1, true, "checkpoint not signed by its member");
 	head.note.len = 0;
-	assert_refused(&heads, 1, true, "a checkpoint that is none");
+	assert_refused(&heads, 1, true, "invalid checkpoint");
 }
 
 static void test_bytes_that_are_no_frames_are_refused(void **state)

@@ -366,9 +366,9 @@ static void test_a_slow_and_distant_peer_is_never_blamed(void **state)
 	/* A link may be swapped, or be the second of two; nothing else. */
 	for (const char *line = world_counts(world)->reasons; *line != '\0';
 	     line = strchr(line, '\n') + 1)
-		assert_true(strncmp(line, "we have another link", 20) == 0 ||
-			    strncmp(line, "the peer said: we have another link", 35) == 0 ||
-			    strncmp(line, "it is another's turn", 20) == 0);
+		assert_true(strncmp(line, "duplicate connection", 20) == 0 ||
+			    strncmp(line, "peer reported: duplicate connection", 35) == 0 ||
+			    strncmp(line, "switching to another peer", 25) == 0);
 	world_free(world);
 }
 

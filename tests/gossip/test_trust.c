@@ -79,7 +79,7 @@ static void test_a_fork_is_known_to_all_and_proven(void **state)
 		assert_true(world_settle(world, STEPS));
 		assert_all_know_the_fork(world, 5);
 		assert_int_equal(world_counts(world)->notices, 5); /* each says it once */
-		assert_non_null(strstr(world_counts(world)->notice, "two histories"));
+		assert_non_null(strstr(world_counts(world)->notice, "two signed histories"));
 		/* Nothing more is taken of that log; of the others it is. */
 		before = world_status(world, 2, 0);
 		world_publish(world, 2, 0, 5);
@@ -210,8 +210,7 @@ static void test_a_false_proof_ends_the_link(void **state)
 		speak(stranger, &message);
 		assert_true(world_settle(world, STEPS));
 		assert_int_equal(world_counts(world)->closes, 1);
-		assert_string_equal(world_counts(world)->reason,
-				    "a proof of a fork that proves nothing");
+		assert_string_equal(world_counts(world)->reason, "invalid fork proof");
 		assert_int_equal(world_status(world, 0, 0).health, CATALOG_LOG_GOOD);
 		proof.bytes[at] ^= 1;
 		world_free(world);
@@ -567,7 +566,7 @@ static void test_a_flood_of_checkpoints_ends_the_link(void **state)
 		held_print(&held, "checkpoints");
 		assert_true(held.waiting > 0);
 		assert_true(world_stranger_is_closed(stranger));
-		assert_string_equal(world_counts(world)->reason, "too many checkpoints at once");
+		assert_string_equal(world_counts(world)->reason, "too many pending checkpoints");
 		/* What it had said by then is all that was ever held. */
 		gossip_node_totals(world_node(world, 0), &totals);
 		assert_in_range(totals.heads_in, GOSSIP_MESSAGE_HEADS_MAX,

@@ -107,7 +107,7 @@ static void test_a_peer_that_errs_for_ever_is_said_to_a_few_times_a_minute(void 
 	now_ms += NODE_LOG_MINUTE_MS;
 	node_log_peer(log, NODE_LOG_INFO, "10.0.0.1", now_ms, "nonsense");
 	(void)logged();
-	assert_int_equal(count_of(text, "96 more lines"), 1);
+	assert_int_equal(count_of(text, "96 more messages"), 1);
 	assert_int_equal(count_of(text, "nonsense"), 1);
 	close_log(log);
 }
@@ -125,9 +125,9 @@ static void test_the_same_about_a_peer_is_said_ever_more_seldom(void **state)
 	(void)logged(); /* at once, and after 1, 3, 7 and 15 hours */
 	assert_int_equal(count_of(text, "refused"), 5);
 	assert_int_equal(count_of(text, "no answer"), 5);
-	assert_int_equal(count_of(text, "refused (179 more times since this was last logged)"), 1);
+	assert_int_equal(count_of(text, "refused (repeated 179 times since last logged)"), 1);
 	assert_int_equal(node_log_count(log, NODE_LOG_INFO), 2 * 24 * 180); /* as they came */
-	assert_int_equal(count_of(text, "left out"), 0);
+	assert_int_equal(count_of(text, "suppressed"), 0);
 	close_log(log);
 }
 

@@ -145,7 +145,7 @@ static void test_the_reader_cannot_claim_an_interruption(void **state)
 	expect(run(*state, &out, WAITS), -EIO, 0, "");
 	out = hello(NODE_READER_WIRE_VERSION, 0);
 	add_done(&out, ENOMEM);
-	expect(run(*state, &out, WAITS), -ECHILD, 0, "out of memory (its limit is 2048 MiB)");
+	expect(run(*state, &out, WAITS), -ECHILD, 0, "out of memory (limit 2048 MiB)");
 }
 
 static bool always(void)
@@ -177,7 +177,7 @@ static void test_a_missing_or_foreign_program_is_named(void **state)
 	struct node_reader_out out = hello(NODE_READER_WIRE_VERSION + 1, 0);
 	char path[PATH_BYTES];
 
-	expect(run(*state, &out, WAITS), -ENOEXEC, 0, "different protocol");
+	expect(run(*state, &out, WAITS), -ENOEXEC, 0, "protocol mismatch");
 	(void)snprintf(path, sizeof path, "%s/missing", (const char *)*state);
 	expect(read_with(&(struct node_reader_options){.program = path}), -ENOEXEC, 0, path);
 }

@@ -160,15 +160,26 @@ static void on_noticed(void *arg, size_t node, const char *text)
 /* Links that end in good order, or because they broke, say less. */
 static void on_closed(void *arg, size_t node, size_t peer, const char *reason)
 {
-	static const char *const caught[] = {
-		"withheld",     "a chunk that",    "a checkpoint that", "too many checkpoints",
-		"too many req", "a proof that",    "a proof of",        "a frame that",
-		"a message",    "no hello f",      "a second hello",    "digests that",
-		"out of their", "cosignature that"};
+	static const char *const caught[] = {"withheld",
+					     "unrequested chunk",
+					     "chunk is invalid",
+					     "chunk does not match",
+					     "invalid checkpoint",
+					     "checkpoint not signed",
+					     "too many pending checkpoints",
+					     "too many pending requests",
+					     "invalid fork proof",
+					     "invalid frame",
+					     "malformed message",
+					     "received before hello",
+					     "duplicate hello",
+					     "invalid digests",
+					     "out of order",
+					     "invalid cosignature"};
 	struct chaos *chaos = arg;
 
 	for (size_t i = 0; i < sizeof caught / sizeof caught[0]; i++) {
-		if (strncmp(reason, "the peer said", 13) == 0 || strstr(reason, caught[i]) == NULL)
+		if (strncmp(reason, "peer reported", 13) == 0 || strstr(reason, caught[i]) == NULL)
 			continue;
 		if (!is_liar(chaos, node) && !is_liar(chaos, peer))
 			chaos_fail(chaos, "node %zu blames node %zu, which is honest: %.200s", node,
@@ -261,7 +272,7 @@ static void check_blame(struct chaos *chaos, size_t node)
 
 	for (size_t i = 0; i < count; i++)
 		if (!is_liar(chaos, node) && !is_liar(chaos, out[i].member) &&
-		    strcmp(out[i].reason, "it does not send what it has") != 0)
+		    strcmp(out[i].reason, "requested entries were not sent in time") != 0)
 			chaos_fail(chaos, "node %zu keeps node %u out, which is honest: %.200s",
 				   node, out[i].member, out[i].reason);
 }

@@ -62,7 +62,7 @@ static void test_a_listing_may_be_so_deep_and_no_deeper(void **state)
 	assert_int_equal(catalog_value_set(listing, "extra", inner), 0);
 	assert_int_equal(catalog_listing_check_depth(listing), -E2BIG);
 	assert_int_equal(catalog_listing_check(listing, &problem), -EBADMSG);
-	assert_non_null(strstr(problem.expected, "20 deep"));
+	assert_non_null(strstr(problem.expected, "20 levels"));
 	catalog_value_free(listing);
 }
 
@@ -71,9 +71,9 @@ static void test_a_problem_is_told_with_its_place(void **state)
 	static const struct {
 		const char *json, *path, *found;
 	} cases[] = {
-		{"[]", "", "a list of 0"},
+		{"[]", "", "an array of length 0"},
 		{"{}", "/title", "nothing"},
-		{"{\"title\": {}}", "/title", "a map of 0"},
+		{"{\"title\": {}}", "/title", "an object of size 0"},
 		{"{\"title\": \"Rice\"}", "/title", "Rice"},
 		{"{\"title\": {\"en\": \"\"}}", "/title/en", ""},
 		{"{\"title\": {\"en\": \"two\\nlines\"}}", "/title/en", "two lines"},
@@ -90,7 +90,7 @@ static void test_a_problem_is_told_with_its_place(void **state)
 		{"{\"title\": {\"en\": \"a\"}, \"spatial\": [{\"country\": \"ke\"}]}",
 		 "/spatial/0/country", "ke"},
 		{"{\"title\": {\"en\": \"a\"}, \"spatial\": [{\"bbox\": [1, 2, 3, 91]}]}",
-		 "/spatial/0/bbox", "a list of 4"},
+		 "/spatial/0/bbox", "an array of length 4"},
 	};
 
 	(void)state;

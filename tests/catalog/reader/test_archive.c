@@ -91,7 +91,7 @@ static void test_compressed_files_are_read(void **state)
 	reading_close(&reading);
 	reading_of_bytes(bytes, len / 2, CATALOG_READER_AUTO, &reading);
 	assert_int_equal(reading.result, -EBADMSG);
-	assert_non_null(strstr(reading.error.text, "damaged or cut off"));
+	assert_non_null(strstr(reading.error.text, "damaged or truncated"));
 	reading_close(&reading);
 	free(bytes);
 }

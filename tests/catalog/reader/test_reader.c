@@ -91,9 +91,9 @@ static void test_what_is_no_catalogue_is_refused_with_a_reason(void **state)
 	refuses("just words", 10, "--format");
 	refuses("a,b,c\n1,2,3\n", 12, "--format");
 	refuses("title: A\nurl: 'b\n", 17, "YAML");
-	refuses("{\"a\": 1}", 8, "no datasets");
+	refuses("{\"a\": 1}", 8, "cannot find a list of datasets");
 	refuses("[[dataset]]\ntitle = 1\n", 22, "TOML");
-	refuses(gzip, 4, "damaged or cut off");
+	refuses(gzip, 4, "damaged or truncated");
 	refuses("PK\3\4....", 8, "ZIP");
 	refuses("%PDF-1.4\n", 9, "PDF file");
 	refuses("$FL2@(#)", 8, "SPSS");
@@ -119,9 +119,9 @@ static void test_what_other_programs_write_is_named(void **state)
 		{"CREATE TABLE `datasets` (`title` text);\n", "SQL"},
 		{"[{'title': 'Rain', 'open': True}]", "Python"},
 		{"var datasets = [\n {title: \"Rain\"}];\n", "JavaScript"},
-		{"[\n [\n  \"Title\"],\n [\n  \"Rain\"]]", "lists of cells"},
-		{"[[\"Title\",\"Link\"],[\"Rain\",\"https://x.example/r\"]]", "lists of cells"},
-		{"Home\nDatasets\n\nRain\nDaily, in all counties.\n", "running text"},
+		{"[\n [\n  \"Title\"],\n [\n  \"Rain\"]]", "arrays of cells"},
+		{"[[\"Title\",\"Link\"],[\"Rain\",\"https://x.example/r\"]]", "arrays of cells"},
+		{"Home\nDatasets\n\nRain\nDaily, in all counties.\n", "plain text, not a table"},
 		{"Title      Owner\nRain       City\nWells      Water board\n", "spaces"},
 	};
 
@@ -364,7 +364,7 @@ static void test_a_file_is_read_from_disk_and_tells_its_progress(void **state)
 	assert_non_null(strstr(reading.error.text, path));
 	assert_int_equal(catalog_reader_read("/", &options, reading_each, &reading, &reading.error),
 			 -EISDIR);
-	assert_non_null(strstr(reading.error.text, "name the files in it"));
+	assert_non_null(strstr(reading.error.text, "specify the catalogue files in it"));
 	reading_close(&reading);
 }
 

@@ -62,8 +62,8 @@ static void test_ids_are_remembered_while_the_table_grows(void **state)
 	}
 	assert_int_equal(seen.rejected, 5000);
 	assert_string_equal(seen.problem,
-			    "record 15000 (a <name>): the id of the record of number 5000: "
-			    "id-4999: an identifier that no other record of the file has");
+			    "record 15000 (a <name>): a duplicate of the id in record 5000: "
+			    "id-4999: an identifier that is unique within the file");
 	catalog_reader_sink_close(&sink);
 }
 
@@ -89,7 +89,7 @@ static void test_a_listing_that_is_nested_too_deep_is_rejected(void **state)
 	assert_int_equal(catalog_value_set(build.listing, "extra", inner), 0);
 	assert_int_equal(catalog_reader_sink_put(&sink, &place, "deep", &build), 0);
 	assert_int_equal(seen.rejected, 1);
-	assert_non_null(strstr(seen.problem, "nested at most 20 deep"));
+	assert_non_null(strstr(seen.problem, "at most 20 levels of nesting"));
 	catalog_reader_sink_close(&sink);
 }
 

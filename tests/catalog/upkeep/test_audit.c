@@ -252,7 +252,7 @@ static void test_a_log_is_mended_before_an_erasure(void **state)
 	pair_publish(pair, 200, 5, "late", 301);
 	assert_int_equal(pair_pull(pair, 0, DAMAGED, 0, NULL), 0);
 	finding = (struct catalog_audit_finding){
-		.class = CATALOG_AUDIT_ENTRY, .index = size + 1, .text = "it is damaged"};
+		.class = CATALOG_AUDIT_ENTRY, .index = size + 1, .text = "the data is damaged"};
 	assert_int_equal(mend(pair, &finding), size);
 }
 

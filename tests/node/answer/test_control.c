@@ -11,15 +11,15 @@ static void test_what_is_no_request_is_refused_in_words(void **state)
 	refuse("{}", -EINVAL, "op");
 	refuse("{'op':7}", -EINVAL, "op");
 	refuse("{'op':'statuss'}", -EINVAL, "\"statuss\"");
-	refuse("{'op':'status','more':1}", -EINVAL, "does not know \"more\"");
-	refuse("{'op':'search','limit':'20'}", -EINVAL, "limit is a whole number, not text");
-	refuse("{'op':'search','limit':20.0}", -EINVAL, "not a number");
-	refuse("{'op':'search','text':null}", -EINVAL, "text is text, not null");
-	refuse("{'op':'show','member':'nbs'}", -EINVAL, "needs id");
-	refuse("{'op':'publish-begin','dry':'yes'}", -EINVAL, "true or false");
-	refuse("{'op':'publish-put','items':{}}", -EINVAL, "a list, not a map");
-	refuse("{'op':'stop'}", -ENOENT, "no fedcatd is running");
-	refuse("{'op':'wait','timeout_ms':5}", -ENOENT, "no fedcatd is running");
+	refuse("{'op':'status','more':1}", -EINVAL, "unknown parameter \"more\"");
+	refuse("{'op':'search','limit':'20'}", -EINVAL, "limit: expected an integer, got a string");
+	refuse("{'op':'search','limit':20.0}", -EINVAL, "got a number");
+	refuse("{'op':'search','text':null}", -EINVAL, "text: expected a string, got null");
+	refuse("{'op':'show','member':'nbs'}", -EINVAL, "missing parameter \"id\"");
+	refuse("{'op':'publish-begin','dry':'yes'}", -EINVAL, "expected a boolean");
+	refuse("{'op':'publish-put','items':{}}", -EINVAL, "expected an array, got a map");
+	refuse("{'op':'stop'}", -ENOENT, "fedcatd is not running");
+	refuse("{'op':'wait','timeout_ms':5}", -ENOENT, "fedcatd is not running");
 }
 
 static void test_a_text_that_is_too_long_is_refused(void **state)
@@ -29,13 +29,13 @@ static void test_a_text_that_is_too_long_is_refused(void **state)
 	(void)state;
 	memset(text, 'x', sizeof text);
 	snprintf(json, sizeof json, "{'op':'search','text':'%.1025s'}", text);
-	refuse(json, -E2BIG, "1024 are allowed");
+	refuse(json, -E2BIG, "limit 1024)");
 	snprintf(json, sizeof json, "{'op':'search','text':'%.1024s'}", text);
 	assert_int_equal(try(json), 0);
 	snprintf(json, sizeof json, "{'op':'show','member':'nbs','id':'%.201s'}", text);
-	refuse(json, -E2BIG, "200 are allowed");
+	refuse(json, -E2BIG, "limit 200)");
 	snprintf(json, sizeof json, "{'op':'withdraw','id':'a','reason':'%.1001s'}", text);
-	refuse(json, -E2BIG, "1000 are allowed");
+	refuse(json, -E2BIG, "limit 1000)");
 }
 
 static void test_a_nul_hides_nothing(void **state)

@@ -57,7 +57,7 @@ static void test_a_node_is_named_and_withdrawn(void **state)
 	assert_node("withdrawn", "leaf", NULL);
 	refuse("{'op':'node-name','key':" KEY ",'renew':true}", -EKEYREJECTED, "has withdrawn");
 	assert_true(name("{'op':'node-name','key':" KEY "}")); /* by a person, it may be again */
-	refuse("{'op':'node-withdraw','key':" OTHER "}", -ENOENT, "names no node with that key");
+	refuse("{'op':'node-withdraw','key':" OTHER "}", -ENOENT, "has no node with this key");
 }
 
 /* What a node runs stands in its member's log: an empty one is begun for that when asked. */
@@ -103,14 +103,16 @@ static void test_a_renewal_writes_what_is_new_or_will_soon_be_over(void **state)
 static void test_what_cannot_be_named_is_refused_in_words(void **state)
 {
 	(void)state;
-	refuse("{'op':'node-name','key':'12'}", -EINVAL, "is no node's key");
-	refuse("{'op':'node-name','key':" KEY ",'role':'king'}", -EINVAL, "is no role");
+	refuse("{'op':'node-name','key':'12'}", -EINVAL, "is not a valid node key");
+	refuse("{'op':'node-name','key':" KEY ",'role':'king'}", -EINVAL, "is not a valid role");
 	refuse("{'op':'node-name','key':" KEY ",'days':0}", -EINVAL, "days");
 	refuse("{'op':'node-name','key':" KEY ",'days':4000}", -EINVAL, "days");
-	refuse("{'op':'node-name','key':" KEY ",'addresses':['a']}", -EINVAL, "is no address");
-	refuse("{'op':'node-name','key':" KEY ",'addresses':[7]}", -EINVAL, "is no address");
+	refuse("{'op':'node-name','key':" KEY ",'addresses':['a']}", -EINVAL,
+	       "is not a valid address");
+	refuse("{'op':'node-name','key':" KEY ",'addresses':[7]}", -EINVAL,
+	       "is not a valid address");
 	refuse("{'op':'node-name','key':" KEY ",'addresses':['a:1','a:2','a:3','a:4','a:5']}",
-	       -EINVAL, "at most 4 addresses");
+	       -EINVAL, "too many addresses for one node (limit 4)");
 	refuse("{'op':'nodes','member':'nobody'}", -ENOENT, "nobody");
 	assert_int_equal(entries(), 0);
 	publish("", crops, 1); /* a run is under way */
@@ -126,11 +128,11 @@ static void test_sixteen_are_as_many_as_may_be(void **state)
 		snprintf(json, sizeof json, "{'op':'node-name','key':'%064x'}", i + 1);
 		assert_true(name(json));
 	}
-	refuse("{'op':'node-name','key':" KEY "}", -EPERM, "as many as may be");
+	refuse("{'op':'node-name','key':" KEY "}", -EPERM, "has reached the limit");
 	snprintf(json, sizeof json, "{'op':'node-withdraw','key':'%064x'}", 5);
 	tell(json);
 	assert_true(name("{'op':'node-name','key':" KEY "}"));
-	refuse("{'op':'node-name','key':" OTHER "}", -EPERM, "as many as may be");
+	refuse("{'op':'node-name','key':" OTHER "}", -EPERM, "has reached the limit");
 }
 
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)

@@ -131,14 +131,15 @@ static void test_an_export_goes_on_after_each_page(void **state)
 	assert_int_equal(pages, 3);
 	assert_int_equal(export_all(1000, &pages), 5);
 	assert_int_equal(pages, 1);
-	refuse("{'op':'export','after':'nbs'}", -EINVAL, "no place");
-	refuse("{'op':'export','after':'nbs/'}", -EINVAL, "no place");
-	refuse("{'op':'export','after':'nbs/-1'}", -EINVAL, "no place");
-	refuse("{'op':'export','after':'nbs/1x'}", -EINVAL, "no place");
-	refuse("{'op':'export','after':'moh/1'}", -EINVAL, "no place");
-	refuse("{'op':'export','after':'nbs/99999999999999999999'}", -EINVAL, "no place");
+	refuse("{'op':'export','after':'nbs'}", -EINVAL, "not a valid export position");
+	refuse("{'op':'export','after':'nbs/'}", -EINVAL, "not a valid export position");
+	refuse("{'op':'export','after':'nbs/-1'}", -EINVAL, "not a valid export position");
+	refuse("{'op':'export','after':'nbs/1x'}", -EINVAL, "not a valid export position");
+	refuse("{'op':'export','after':'moh/1'}", -EINVAL, "not a valid export position");
+	refuse("{'op':'export','after':'nbs/99999999999999999999'}", -EINVAL,
+	       "not a valid export position");
 	refuse("{'op':'export','limit':0}", -EINVAL, "limit");
-	refuse("{'op':'export','member':'moh'}", -ENOENT, "no member");
+	refuse("{'op':'export','member':'moh'}", -ENOENT, "member \"moh\" not found");
 	assert_int_equal(try("{'op':'export','after':'nbs/18446744073709551615'}"), 0);
 }
 

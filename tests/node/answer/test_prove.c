@@ -77,7 +77,8 @@ static void test_absence_is_that_or_a_withdrawal(void **state)
 	answer = ask("{'op':'prove','member':'nbs','id':'tea','absent':true}");
 	assert_string_equal(scratch_text(answer, "claim"), "withdrawn");
 	catalog_value_free(answer);
-	refuse("{'op':'prove','member':'nbs','id':'rice','absent':true}", -EPERM, "lists \"rice\"");
+	refuse("{'op':'prove','member':'nbs','id':'rice','absent':true}", -EPERM,
+	       "has a listing with id \"rice\"");
 }
 
 static void test_what_cannot_be_proved_says_why(void **state)
@@ -85,16 +86,19 @@ static void test_what_cannot_be_proved_says_why(void **state)
 	(void)state;
 	publish_versions();
 	refuse("{'op':'prove','member':'nbs','id':'coffee'}", -ENOENT, "--absent");
-	refuse("{'op':'prove','member':'xyz','id':'rice'}", -ENOENT, "no member");
+	refuse("{'op':'prove','member':'xyz','id':'rice'}", -ENOENT, "member \"xyz\" not found");
 	refuse("{'op':'prove','member':'uni','id':'rice','absent':true}", -ENOENT,
-	       "signed nothing yet");
-	refuse("{'op':'prove','member':'nbs','id':'a b','absent':true}", -EINVAL, "no id");
-	refuse("{'op':'prove','member':'nbs','id':'rice','entry':1}", -ENOENT, "about \"tea\"");
-	refuse("{'op':'prove','member':'nbs','id':'rice','entry':2}", -ENOENT, "about no listing");
-	refuse("{'op':'prove','member':'nbs','id':'rice','entry':99}", -ENOENT, "and not that one");
-	refuse("{'op':'prove','member':'nbs','id':'rice','entry':-1}", -EINVAL, "from 0");
+	       "has not signed a checkpoint yet");
+	refuse("{'op':'prove','member':'nbs','id':'a b','absent':true}", -EINVAL, "not a valid id");
+	refuse("{'op':'prove','member':'nbs','id':'rice','entry':1}", -ENOENT,
+	       "another listing, \"tea\"");
+	refuse("{'op':'prove','member':'nbs','id':'rice','entry':2}", -ENOENT,
+	       "does not refer to a listing");
+	refuse("{'op':'prove','member':'nbs','id':'rice','entry':99}", -ENOENT, "entry not found");
+	refuse("{'op':'prove','member':'nbs','id':'rice','entry':-1}", -EINVAL,
+	       "must not be negative");
 	refuse("{'op':'prove','member':'nbs','id':'rice','entry':0,'absent':true}", -EINVAL,
-	       "at once");
+	       "both an entry and an absence");
 }
 
 #define NODE_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)

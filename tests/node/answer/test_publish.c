@@ -84,8 +84,8 @@ static void test_without_fedcatd_nothing_is_signed_where_others_are(void **state
 	options.others = 2;
 	assert_int_equal(node_control_new(&options, &control), 0);
 	assert_int_equal(node_control_session_new(control, &session), 0);
-	assert_unconfirmed(session, "{'op':'publish-begin'}", "Start fedcatd");
-	assert_unconfirmed(session, "{'op':'withdraw','id':'a'}", "2 of the other members");
+	assert_unconfirmed(session, "{'op':'publish-begin'}", "start fedcatd");
+	assert_unconfirmed(session, "{'op':'withdraw','id':'a'}", "other members (2 required)");
 	assert_int_equal(try_with(session, "{'op':'publish-begin','force_new_log':true}", &answer),
 			 0);
 	catalog_value_free(answer);
@@ -391,7 +391,7 @@ static void test_what_is_no_item_ends_the_run(void **state)
 		refuse("{'op':'publish-end'}", -EINVAL, "no publishing run");
 	}
 	assert_int_equal(try("{'op':'publish-begin'}"), 0);
-	refuse("{'op':'publish-reject','ids':['a',2]}", -EINVAL, "id 1 is no text");
+	refuse("{'op':'publish-reject','ids':['a',2]}", -EINVAL, "id 1 is not a string");
 }
 
 static void test_without_a_key_nothing_is_published(void **state)
@@ -437,7 +437,7 @@ static void test_a_withdrawal_says_when_there_is_nothing(void **state)
 	catalog_value_free(answer);
 	refuse("{'op':'withdraw','id':'tea'}", -ENOENT, "nothing to withdraw");
 	refuse("{'op':'withdraw','id':'never'}", -ENOENT, "\"never\"");
-	refuse("{'op':'withdraw','id':'white space'}", -EINVAL, "no id");
+	refuse("{'op':'withdraw','id':'white space'}", -EINVAL, "not a valid id");
 	answer = ask("{'op':'show','member':'nbs','id':'tea'}");
 	assert_string_equal(scratch_text(answer, "reason"), "Superseded by tea-2");
 	assert_true(scratch_null(answer, "listing"));

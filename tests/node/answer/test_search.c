@@ -81,10 +81,10 @@ static void test_filters_and_pages(void **state)
 	answer = ask("{'op':'search','text':'yield','member':'uni'}");
 	assert_int_equal(scratch_int(answer, "total"), 0);
 	catalog_value_free(answer);
-	refuse("{'op':'search','member':'moh'}", -ENOENT, "no member");
+	refuse("{'op':'search','member':'moh'}", -ENOENT, "member \"moh\" not found");
 	refuse("{'op':'search','country':'Atlantis'}", -EINVAL, "ISO 3166");
 	refuse("{'op':'search','country':''}", -EINVAL, "ISO 3166");
-	refuse("{'op':'search','use':'bogus'}", -EINVAL, "\"bogus\" is none of these: yes free");
+	refuse("{'op':'search','use':'bogus'}", -EINVAL, "\"bogus\" is not one of yes free");
 	answer = ask("{'op':'search','use':['Unsaid','YES'],'doi':'bogus'}");
 	assert_int_equal(scratch_int(answer, "total"), 0);
 	catalog_value_free(answer);
@@ -94,7 +94,7 @@ static void test_filters_and_pages(void **state)
 	refuse("{'op':'search','offset':9999,'limit':2}", -E2BIG, "first 10000");
 	refuse("{'op':'search','text':'a b c d e f g h i j k l m n o p q r s t u v w x y z a b c d "
 	       "e f g'}",
-	       -E2BIG, "too long");
+	       -E2BIG, "too many words");
 }
 
 /* Asks until it is told to stop; returns NULL if all went well. */

@@ -23,7 +23,7 @@ static void test_a_listing_is_shown_with_its_proof(void **state)
 	assert_non_null(strstr(scratch_text(answer, "verification"),
 			       "signed by Bureau of Statistics (nbs) with key "));
 	assert_non_null(strstr(scratch_text(answer, "verification"),
-			       "; entry 2 of 6; checkpoint verified here"));
+			       "; entry 2 of 6; checkpoint verified by this node"));
 	/* Anybody can check the note. */
 	note = (struct catalog_span){(const uint8_t *)scratch_text(answer, "checkpoint/note"),
 				     strlen(scratch_text(answer, "checkpoint/note"))};
@@ -40,10 +40,10 @@ static void test_what_is_not_there_is_told_from_what_is_not_here(void **state)
 
 	(void)state;
 	publish_crops();
-	refuse("{'op':'show','member':'moh','id':'a'}", -ENOENT, "no member");
-	refuse("{'op':'show','member':'nbs','id':'a'}", -ENOENT, "lists nothing");
+	refuse("{'op':'show','member':'moh','id':'a'}", -ENOENT, "member \"moh\" not found");
+	refuse("{'op':'show','member':'nbs','id':'a'}", -ENOENT, "has no listing with id");
 	assert_int_equal(catalog_store_write(f.store, longer_elsewhere, NULL), 0);
-	refuse("{'op':'show','member':'nbs','id':'a'}", -EAGAIN, "6 of its 100 entries");
+	refuse("{'op':'show','member':'nbs','id':'a'}", -EAGAIN, "6 of 100 entries");
 	/* What is here is still proven by the checkpoint that covers it. */
 	answer = ask("{'op':'show','member':'nbs','id':'rice'}");
 	assert_true(catalog_value_bool(scratch_at(answer, "verified")));
@@ -80,7 +80,8 @@ static void test_what_was_erased_and_came_back_is_told(void **state)
 	(void)state;
 	publish_crops();
 	assert_int_equal(catalog_store_write(f.store, erase_alone, id), 0);
-	refuse("{'op':'show','member':'nbs','id':'maize'}", -ENOENT, "has erased \"maize\"");
+	refuse("{'op':'show','member':'nbs','id':'maize'}", -ENOENT,
+	       "has erased listing \"maize\"");
 	catalog_value_free(ask("{'op':'show','member':'nbs','id':'rice'}"));
 }
 
@@ -134,7 +135,8 @@ static void check_unverified(const struct damage *damage, const char *words)
 static void test_a_damaged_tree_does_not_verify(void **state)
 {
 	(void)state;
-	check_unverified(&(struct damage){CATALOG_TABLE_TREE, 1, 0}, "does not lead to the root");
+	check_unverified(&(struct damage){CATALOG_TABLE_TREE, 1, 0},
+			 "does not match the checkpoint's root");
 }
 
 static void test_a_damaged_checkpoint_does_not_verify(void **state)

@@ -45,7 +45,7 @@ static void test_a_member_is_current_as_of_its_publishing(void **state)
 	assert_false(catalog_value_bool(scratch_at(answer, "members/1/old")));
 	catalog_value_free(answer);
 	assert_int_equal(try_with(f.session, "{'op':'fork','member':'nbs'}", &answer), -ENOENT);
-	assert_non_null(strstr(f.error.text, "knows of no fork of Bureau of Statistics (nbs)"));
+	assert_non_null(strstr(f.error.text, "no fork of the log of Bureau of Statistics (nbs)"));
 	assert_int_equal(try_with(f.session, "{'op':'fork','member':'moh'}", &answer), -ENOENT);
 }
 

@@ -400,7 +400,7 @@ static void test_a_server_that_dies_is_told(void **state)
 	open_client();
 	assert_int_equal(call("{'op':'publish-begin'}"), 0);
 	assert_int_equal(put_until_it_fails(), -EPIPE);
-	assert_non_null(strstr(f.error.text, "went away"));
+	assert_non_null(strstr(f.error.text, "closed the connection without responding"));
 	assert_int_equal(call("{'op':'publish-end'}"), -EPIPE);
 	stop(&server);
 }

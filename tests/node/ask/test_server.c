@@ -299,9 +299,9 @@ static void test_a_frame_that_breaks_the_rules_ends_the_connection(void **state)
 	close(fd);
 	fd = dial();
 	say_bytes(fd, "\0\0\0\3\xc1\xc1\xc1", 7); /* a whole frame, of what is no msgpack */
-	expect_error(fd, "bad-request", "msgpack");
+	expect_error(fd, "bad-request", "MessagePack");
 	say_bytes(fd, "\0\0\0\0", 4);
-	expect_error(fd, "bad-request", "msgpack");
+	expect_error(fd, "bad-request", "MessagePack");
 	say(fd, "{'op':'dance'}");
 	expect_error(fd, "bad-request", "dance");
 	say(fd, "{'op':'status'}");
@@ -454,7 +454,7 @@ static void test_who_waits_is_answered_when_it_comes_true_or_too_late(void **sta
 	say(fd, "{'op':'wait','timeout_ms':0}");
 	expect_ok(fd, "ok/waited_ms");
 	say(fd, "{'op':'wait','equal':1,'timeout_ms':10}");
-	expect_error(fd, "timeout", "0 peers");
+	expect_error(fd, "timeout", "0 of 1 required peers");
 	say(fd, "{'op':'wait','vector':'0000000000000000000000000000000000000000000000000000000000"
 		"000000','timeout_ms':10}");
 	expect_error(fd, "timeout", "abababababababab");

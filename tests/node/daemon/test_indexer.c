@@ -109,7 +109,8 @@ static void test_an_index_of_an_older_version_is_made_anew(void **state)
 	(void)state;
 	assert_int_equal(catalog_store_write(f.store, make_old, NULL), 0);
 	assert_true(is_due());
-	refuse("{'op':'search','text':'census'}", -EPROTONOSUPPORT, "try again");
+	refuse("{'op':'search','text':'census'}", -EPROTONOSUPPORT,
+	       "wait for fedcatd to rebuild it");
 	/* What needs no index is there. */
 	assert_int_equal(try("{'op':'show','member':'nbs','id':'t7'}"), 0);
 	indexer = start();

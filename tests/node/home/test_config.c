@@ -133,7 +133,7 @@ static void test_addresses_for_others_are_at_most_four(void **state)
 	assert_int_equal(config.private_addresses, NODE_CONFIG_NO);
 	assert_int_equal(load("--private-addresses=maybe", no_environment, &config, &error),
 			 -EINVAL);
-	assert_non_null(strstr(error.text, "none of auto, yes, no"));
+	assert_non_null(strstr(error.text, "not one of auto, yes, no"));
 }
 
 static void test_a_flag_takes_its_value_either_way(void **state)
@@ -147,7 +147,7 @@ static void test_a_flag_takes_its_value_either_way(void **state)
 	assert_string_equal(config.http.host, "::1");
 	assert_int_equal(config.http.port, 0);
 	assert_int_equal(node_config_load(3, args, no_environment, &config, &error), -EINVAL);
-	assert_non_null(strstr(error.text, "--http wants a value"));
+	assert_non_null(strstr(error.text, "--http requires a value"));
 }
 
 static void test_an_unknown_setting_is_refused_with_the_nearest_name(void **state)
@@ -162,7 +162,7 @@ static void test_an_unknown_setting_is_refused_with_the_nearest_name(void **stat
 	assert_int_equal(load(NULL, environment, &config, &error), -EINVAL);
 	assert_non_null(strstr(error.text, "did you mean \"listen\""));
 	assert_int_equal(load("--bogus=1", no_environment, &config, &error), -EINVAL);
-	assert_non_null(strstr(error.text, "no setting \"bogus\"; fedcatd --help"));
+	assert_non_null(strstr(error.text, "unknown setting \"bogus\"; see 'fedcatd --help'"));
 	environment[0] = "FEDCAT_PASSPHRASE_FILE=/run/secrets/words"; /* another's */
 	assert_int_equal(load(NULL, environment, &config, &error), 0);
 	write_file("\nlog-levle = info\n");
@@ -187,7 +187,7 @@ static void test_nodes_may_be_anywhere_and_http_on_loopback_only(void **state)
 		assert_int_equal(load(allowed[i], no_environment, &config, &error), 0);
 	for (size_t i = 0; i < sizeof refused / sizeof refused[0]; i++) {
 		assert_int_equal(load(refused[i], no_environment, &config, &error), -EINVAL);
-		assert_non_null(strstr(error.text, "is not on loopback"));
+		assert_non_null(strstr(error.text, "is not a loopback address"));
 	}
 	assert_int_equal(load(NULL, no_environment, &config, &error), 0);
 	assert_true(node_config_is_loopback(&config.listen)); /* unless told otherwise */
@@ -270,7 +270,7 @@ static void test_peers_are_a_list_with_a_limit(void **state)
 	for (size_t i = 0; i <= NODE_CONFIG_PEERS_MAX; i++)
 		(void)strncat(flag, "nbs@127.0.0.1:1,", sizeof flag - strlen(flag) - 1);
 	assert_int_equal(load(flag, no_environment, &config, &error), -EINVAL);
-	assert_non_null(strstr(error.text, "more than 64 peers"));
+	assert_non_null(strstr(error.text, "too many peers (limit 64)"));
 }
 
 static void test_the_file_cannot_move_the_directory(void **state)

@@ -105,7 +105,7 @@ static void test_a_file_comes_back_as_it_was_written(void **state)
 	assert_int_equal(bytes.len, 12);
 	assert_memory_equal(bytes.bytes, "<two, longer", 12); /* appended */
 	assert_int_equal(node_datadir_read(path, 10, &bytes, &error), -E2BIG);
-	assert_non_null(strstr(error.text, "longer than 10 bytes"));
+	assert_non_null(strstr(error.text, "too large (limit 10 bytes)"));
 	assert_int_equal(bytes.len, 12); /* nothing was added */
 	catalog_buffer_close(&bytes);
 }
@@ -232,10 +232,10 @@ static void test_the_charter_is_read_and_verified(void **state)
 	bytes.bytes[bytes.len - 1] ^= 1; /* in the signature */
 	assert_int_equal(node_datadir_write(path, catalog_buffer_span(&bytes), 0644, &error), 0);
 	assert_int_equal(node_datadir_charter(scratch.dir, &charter, &error), -EKEYREJECTED);
-	assert_non_null(strstr(error.text, "do not verify"));
-	assert_int_equal(node_datadir_write(path, span_of("no charter"), 0644, &error), 0);
+	assert_non_null(strstr(error.text, "invalid signatures"));
+	assert_int_equal(node_datadir_write(path, span_of("not a charter"), 0644, &error), 0);
 	assert_true(node_datadir_charter(scratch.dir, &charter, &error) < 0);
-	assert_non_null(strstr(error.text, "is no charter"));
+	assert_non_null(strstr(error.text, "not a charter"));
 	assert_int_equal(unlink(path), 0);
 	assert_int_equal(node_datadir_charter(scratch.dir, &charter, &error), -ENOENT);
 	assert_non_null(strstr(error.text, "fedcat init"));
@@ -263,7 +263,7 @@ static void test_the_key_says_whose_node_it_is(void **state)
 	assert_int_equal(
 		node_datadir_member(scratch.dir, scratch.charter, &secret, &member, &error),
 		-EKEYREJECTED);
-	assert_non_null(strstr(error.text, "no member's of East African Data"));
+	assert_non_null(strstr(error.text, "does not belong to a member of East African Data"));
 	assert_int_equal(chmod(path, 0644), 0);
 	assert_int_equal(
 		node_datadir_member(scratch.dir, scratch.charter, &secret, &member, &error),

@@ -115,7 +115,7 @@ static void test_each_description_has_its_type(void **state)
 		expect_text(cases[i].text);
 	}
 	get("/listing/nbs/n001.croissant.json");
-	expect_problem(404, "Croissant wants");
+	expect_problem(404, "Croissant, which requires");
 	get("/unapi?id=nbs/rice&format=mods");
 	expect_problem(400, "ris or bibtex");
 	get("/unapi?id=rice&format=ris");
@@ -140,7 +140,7 @@ static void test_a_dataset_is_answered_as_the_client_accepts(void **state)
 	ask_with("GET", "/catalog", "Accept: application/json\r\n");
 	expect(200, "Content-Type: application/ld+json");
 	ask_with("GET", "/catalog", "Accept: image/png\r\n");
-	expect_problem(406, "this comes as text/turtle or application/rdf+xml");
+	expect_problem(406, "use text/turtle or application/rdf+xml");
 	ask_with("HEAD", "/catalog.ttl", "");
 	expect(200, "Content-Type: text/turtle\r");
 }
@@ -197,15 +197,15 @@ static void test_pages_of_rdf_hold_every_listing_once(void **state)
 	assert_int_equal(follow("/catalog.ttl?modified_since=2100-01-01"), 0);
 	assert_int_equal(follow("/catalog.ttl?member=uni&member=nbs&limit=90"), PUBLISHED + 2);
 	get("/catalog.ttl?q=number&modified_since=2100-01-01");
-	expect_problem(400, "a search takes since");
+	expect_problem(400, "use since and cursor instead");
 	get("/catalog.ttl?limit=232");
 	expect_no_text("core#next>"); /* to a page without anything */
 	get("/catalog.ttl?limit=1");
 	expect_text("core#totalItems> 232");
 	get("/catalog.ttl?modified_since=soon");
-	expect_problem(400, "a day or a moment");
+	expect_problem(400, "a date or a UTC time");
 	get("/catalog.ttl?after=x");
-	expect_problem(400, "give back");
+	expect_problem(400, "from the previous response");
 	get("/catalog.ttl?limit=5000");
 	expect_problem(400, "from 1 to 1000");
 }

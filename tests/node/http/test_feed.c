@@ -290,21 +290,21 @@ static void test_mistakes_in_a_feed_are_problem_details(void **state)
 {
 	(void)state;
 	get("/feed.atom?cursor=xyz");
-	expect_problem(400, "begin again without");
+	expect_problem(400, "is not a valid cursor");
 	get("/feed.atom?cursor=1.2:xyz");
-	expect_problem(400, "begin again without");
+	expect_problem(400, "repeat the search without a cursor");
 	get("/feed.atom?cursor=-:00");
-	expect_problem(400, "begin again without");
+	expect_problem(400, "repeat the search without a cursor");
 	get("/feed.atom?cursor=99999999999.2:-");
-	expect_problem(400, "begin again without");
+	expect_problem(400, "is not a valid cursor");
 	get("/feed.atom?sort=modified");
-	expect_problem(400, "no parameter \"sort\"");
+	expect_problem(400, "unknown parameter \"sort\"");
 	get("/feed.json?limit=1000");
 	expect_problem(400, "limit");
 	get("/feed.json?q=*");
 	expect_problem(400, "two letters");
 	get("/feed.rss");
-	expect_problem(404, "nothing at this path");
+	expect_problem(404, "path not found");
 	/* As readers ask that call all feeds RSS. */
 	ask_with("GET", "/feed.atom", "Accept: application/rss+xml\r\n");
 	expect(200, "Content-Type: application/atom+xml");

@@ -45,7 +45,8 @@ static void test_metrics_are_text_for_who_prefers_it(void **state)
 		ask_with("GET", "/metrics", header);
 		expect(200, "Content-Type: text/plain; version=0.0.4; charset=utf-8");
 	}
-	expect_text("# TYPE fedcat_build_info gauge\n# HELP fedcat_build_info The program.\n");
+	expect_text("# TYPE fedcat_build_info gauge\n# HELP fedcat_build_info Version and revision "
+		    "of fedcatd.\n");
 	expect_text("\n# TYPE fedcat_log_lines_total counter\n# HELP fedcat_log_lines_total Err");
 	expect_text("\nfedcat_log_lines_total{level=\"error\"} 0\n");
 	expect_text("\n# TYPE fedcat_members gauge\n");
@@ -139,13 +140,13 @@ static void test_errors_are_problem_details(void **state)
 	get("/api/v1/listings/nobody/rice");
 	expect_problem(404, "nobody");
 	get("/api/v1/nothing");
-	expect_problem(404, "nothing at this path");
+	expect_problem(404, "path not found");
 	get("/api/v1/search?query=rice");
 	expect_problem(400, "\"query\"");
 	get("/api/v1/search?q=rice&q=maize");
-	expect_problem(400, "twice");
+	expect_problem(400, "duplicate parameter");
 	get("/api/v1/search?limit=many");
-	expect_problem(400, "whole number");
+	expect_problem(400, "integer");
 	get("/api/v1/search?limit=101");
 	expect_problem(400, "limit");
 	get("/api/v1/search?q=%zz");
@@ -155,7 +156,7 @@ static void test_errors_are_problem_details(void **state)
 	get("/api/v1/search?q=%ff%fe");
 	expect_problem(400, "UTF-8");
 	get("/api/v1/status?x");
-	expect_problem(400, "none");
+	expect_problem(400, "takes no parameters");
 	/* What comes in one form only is for everybody. */
 	ask_with("GET", "/api/v1/status", "Accept: text/html, application/*;q=0\r\n");
 	expect(200, "Content-Type: application/json");
@@ -191,11 +192,11 @@ static void test_methods_but_get_and_head_are_refused(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof methods / sizeof methods[0]; i++) {
 		ask_with(methods[i], "/api/v1/status", "");
-		expect_problem(405, "GET and HEAD");
+		expect_problem(405, "GET or HEAD");
 		expect(405, "Allow: GET, HEAD");
 	}
 	send_raw("POST /api/v1/search HTTP/1.1\r\nHost: localhost\r\nContent-Length: 3\r\n\r\nq=a");
-	expect_problem(405, "GET and HEAD");
+	expect_problem(405, "GET or HEAD");
 	ask_with("HEAD", "/api/v1/listings/nbs/rice", "");
 	expect(200, "Content-Length: ");
 	assert_string_equal(f.body, "");
@@ -406,7 +407,7 @@ static void test_headers_have_limits(void **state)
 	for (size_t i = 0; i < 70; i++)
 		len += (size_t)snprintf(headers + len, sizeof headers - len, "X-%zu: y\r\n", i);
 	ask_with("GET", "/api/v1/status", headers);
-	expect_problem(431, "64 lines");
+	expect_problem(431, "64 headers");
 	memset(headers, 'x', 9000);
 	memcpy(headers, "X: ", 3);
 	memcpy(headers + 9000, "\r\n", 3);

@@ -192,7 +192,7 @@ static void test_what_is_no_tile_is_not_found(void **state)
 		expect_problem(404, "");
 	}
 	get("/log/nbs/tile/0/000?x=1");
-	expect_problem(400, "none");
+	expect_problem(400, "takes no parameters");
 	get("/log/n%zz/checkpoint");
 	expect_problem(400, "percent");
 }
@@ -231,7 +231,7 @@ static void test_receipts_are_downloaded_and_prove(void **state)
 	verify_receipt(CATALOG_RECEIPT_ABSENT, "rice-7000");
 	/* Names that a path or a file's name cannot have as they are. */
 	get("/api/v1/listings/nbs/%E7%A8%BB%2F..%22%0D/receipt");
-	expect_problem(400, "no id");
+	expect_problem(400, "not a valid id");
 	get("/api/v1/listings/nbs/%E7%A8%BB%2F..%22/receipt");
 	verify_receipt(CATALOG_RECEIPT_ABSENT, "\347\250\273/..\"");
 	expect(200, "Content-Disposition: attachment; filename=\"nbs---..-.tlog-proof\"; "
@@ -244,15 +244,15 @@ static void test_receipts_that_cannot_be_are_problems(void **state)
 {
 	(void)state;
 	get("/api/v1/listings/nbs/rice-7/receipt?absent=1");
-	expect_problem(409, "cannot be proved absent");
+	expect_problem(409, "cannot prove absence");
 	get("/api/v1/listings/nbs/rice-7/receipt?absent=yes");
-	expect_problem(400, "absent=1");
+	expect_problem(400, "the only valid value is 1");
 	get("/api/v1/listings/nobody/rice-7/receipt");
 	expect_problem(404, "nobody");
 	get("/api/v1/members/nbs/fork");
 	expect_problem(404, "no fork");
 	get("/api/v1/listings/uni/rice-7/receipt");
-	expect_problem(404, "nothing can be proved");
+	expect_problem(404, "cannot create a receipt");
 }
 
 /* These two change the log. */
@@ -294,7 +294,7 @@ static void test_what_was_pruned_is_not_found_and_proofs_of_the_rest_hold(void *
 	assert_int_equal(catalog_prune_step(f.store, INT64_MAX, &count), 0);
 	assert_true(count > 0);
 	get("/log/nbs/tile/entries/000");
-	expect_problem(404, "dropped");
+	expect_problem(404, "pruned");
 	get("/log/nbs/tile/1/000.p/1");
 	expect(200, NULL);
 	get("/api/v1/listings/nbs/rice-7/receipt");

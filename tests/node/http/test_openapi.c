@@ -261,7 +261,7 @@ static void test_each_path_takes_the_parameters_that_are_told(void **state)
 			continue; /* it is only written to */
 		fill(path, target, sizeof target);
 		get(target);
-		if (strstr(f.body, "there is nothing at this path") != NULL)
+		if (strstr(f.body, "path not found") != NULL)
 			fail_msg("%s does not answer", path);
 		for (size_t k = 0; k < catalog_value_count(all); k++) {
 			bool takes = false;
@@ -277,7 +277,7 @@ static void test_each_path_takes_the_parameters_that_are_told(void **state)
 			}
 			(void)snprintf(with, sizeof with, "%s?%s=", target, name);
 			get(with);
-			if ((strstr(f.body, "there is no parameter") == NULL) != takes)
+			if ((strstr(f.body, "unknown parameter") == NULL) != takes)
 				fail_msg("%s: is told to %s: %.200s", with,
 					 takes ? "be taken" : "be refused", f.body);
 		}

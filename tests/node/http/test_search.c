@@ -232,10 +232,10 @@ static void test_several_values_of_a_facet_are_alternatives(void **state)
 	catalog_value_free(value);
 	get("/api/v1/search?country=KE&country=K");
 	expect(400, NULL);
-	expect_text("no country's code");
+	expect_text("not a known country");
 	get("/api/v1/search?sort=entry&sort=entry");
 	expect(400, NULL);
-	expect_text("given twice");
+	expect_text("duplicate parameter");
 	get("/api/v1/search?values=1001");
 	expect(400, NULL);
 	expect_text("values");
@@ -276,42 +276,42 @@ static void test_each_mistake_is_told_with_what_to_do(void **state)
 		unsigned status;
 	} cases[] = {
 		{"member=nobody", "nobody", 404},
-		{"country=Atlantis", "two letters", 400},
-		{"country=K1", "two letters", 400},
+		{"country=Atlantis", "two-letter", 400},
+		{"country=K1", "two-letter", 400},
 		{"use=bogus", "yes free source alike unchanged noncommercial no ask unsaid", 400},
 		{"region=Atlantis", "such as Africa", 400},
 		{"frequency=sometimes", "such as daily", 400},
-		{"use=free&use=yes+free", "is none of", 400},
+		{"use=free&use=yes+free", "is not one of", 400},
 		{"usage=for+fun+and+more+in+K", "research in KE", 400},
-		{"usage=research&purpose=research", "give one of the two", 400},
-		{"where=KE&usage=research", "give one of the two", 400},
+		{"usage=research&purpose=research", "use only one form", 400},
+		{"where=KE&usage=research", "use only one form", 400},
 		{"since=yesterday", "such as 2026", 400},
 		{"since=2024-13-01", "such as 2026", 400},
 		{"time=then", "1990..2000", 400},
 		{"time=2000..1990", "1990..2000", 400},
 		{"time=..", "1990..2000", 400},
-		{"time=1990&from=1990", "give one of the two", 400},
+		{"time=1990&from=1990", "use only one form", 400},
 		{"bbox=1,2,3", "west,south,east,north", 400},
 		{"bbox=1,2,3,4,5", "west,south,east,north", 400},
 		{"bbox=1,2,nan,4", "west,south,east,north", 400},
 		{"bbox=1,9,3,4", "west,south,east,north", 400}, /* south of its north */
-		{"west=1&south=2&east=3", "all of them or none", 400},
-		{"bbox=1,2,3,4&west=1&south=2&east=3&north=4", "give one of the two", 400},
+		{"west=1&south=2&east=3", "incomplete bounding box", 400},
+		{"bbox=1,2,3,4&west=1&south=2&east=3&north=4", "use only one form", 400},
 		{"bbox=1,2,3,4&box=around", "meets, within", 400},
 		{"sort=best", "relevance, modified, entry", 400},
 		{"facets=themes", "theme", 400},
 		{"limit=0", "limit", 400},
 		{"limit=101", "limit", 400},
-		{"limit=1.5", "whole number", 400},
-		{"limit=99999999999999999999", "whole number", 400},
-		{"offset=-1", "whole number", 400},
+		{"limit=1.5", "integer", 400},
+		{"limit=99999999999999999999", "integer", 400},
+		{"offset=-1", "integer", 400},
 		{"offset=9999", "cursor", 400},
-		{"cursor=00", "begin again without", 400},
-		{"cursor=zz", "begin again without", 400},
+		{"cursor=00", "repeat the search without a cursor", 400},
+		{"cursor=zz", "repeat the search without a cursor", 400},
 		{"q=*", "*", 400},
 		{"q=a*", "*", 400},
 		{"q=title:*", "*", 400},
-		{"q=a&q=b", "twice", 400},
+		{"q=a&q=b", "duplicate parameter", 400},
 	};
 
 	(void)state;
@@ -326,11 +326,11 @@ static void test_each_mistake_is_told_with_what_to_do(void **state)
 		snprintf(target, sizeof target, "/?%s", cases[i].query);
 		get(target);
 		/* A link to a page may have had parameters added on its way (utm_source=...). */
-		expect(strcmp(cases[i].words, "no parameter") != 0 ? cases[i].status : 200,
+		expect(strcmp(cases[i].words, "unknown parameter") != 0 ? cases[i].status : 200,
 		       "Content-Type: text/html");
 	}
 	get("/api/v1/search?nothing=1"); /* the page passes over it */
-	expect_problem(400, "no parameter");
+	expect_problem(400, "unknown parameter");
 }
 
 /* Repeat what into target after a start. */
@@ -352,10 +352,14 @@ static void test_hostile_queries_get_a_sentence(void **state)
 		size_t count;
 		unsigned status;
 	} cases[] = {
-		{"a+", "4096", 10000, 414},       {"w+", "1024", 600, 400},
-		{"rice+", "32 words", 33, 400},   {"(", "parenthes", 17, 400},
-		{"-(", "parenthes", 40, 400},     {"ab*+", "128", 140, 400},
-		{"(a+OR+", "parenthes", 30, 400}, {"-ab+", "32", 60, 400},
+		{"a+", "4096", 10000, 414},
+		{"w+", "1024", 600, 400},
+		{"rice+", "too many words (limit 32)", 33, 400},
+		{"(", "parenthes", 17, 400},
+		{"-(", "parenthes", 40, 400},
+		{"ab*+", "128", 140, 400},
+		{"(a+OR+", "parenthes", 30, 400},
+		{"-ab+", "32", 60, 400},
 	};
 	static char target[24 * 1024];
 

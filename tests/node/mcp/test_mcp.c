@@ -236,13 +236,13 @@ static void test_an_assistant_is_told_how_to_do_better(void **state)
 	static const struct {
 		const char *tool, *arguments, *sentence;
 	} cases[] = {
-		{"get_dataset", "{'member':'nbs'}", "get_dataset needs id"},
+		{"get_dataset", "{'member':'nbs'}", "get_dataset: missing parameter \"id\""},
 		{"get_dataset", "{'member':'nbs','id':'x'}", "there is no such"},
 		{"get_dataset", "{'name':'x'}",
-		 "get_dataset has no parameter \"name\"; there are: member, id, lang"},
-		{"search_datasets", "{'limit':'many'}", "search_datasets: limit is a whole number"},
-		{"check_receipt", "{}",
-		 "check_receipt needs member and id, or the text of a receipt"},
+		 "get_dataset: unknown parameter \"name\"; valid parameters: member, id, lang"},
+		{"search_datasets", "{'limit':'many'}",
+		 "search_datasets: limit must be an integer"},
+		{"check_receipt", "{}", "check_receipt requires either member and id, or receipt"},
 	};
 
 	(void)state;

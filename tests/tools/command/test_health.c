@@ -156,7 +156,7 @@ static void test_without_fedcatd_it_is_unhealthy(void **state)
 {
 	(void)state;
 	assert_int_equal(health(NULL), 1);
-	assert_non_null(strstr(out, "unhealthy: no fedcatd runs"));
+	assert_non_null(strstr(out, "unhealthy: fedcatd is not running"));
 	assert_int_equal(health("--json"), 1);
 	assert_non_null(strstr(out, "\"health\":\"unhealthy\""));
 }
@@ -166,7 +166,7 @@ static void test_a_fedcatd_that_hangs_is_unhealthy(void **state)
 	(void)state;
 	pretend(NULL);
 	assert_int_equal(health("--timeout=1"), 1);
-	assert_string_equal(out, "unhealthy: fedcatd does not answer in time\n");
+	assert_string_equal(out, "unhealthy: fedcatd did not respond in time\n");
 }
 
 static void test_all_well_is_one_line(void **state)
@@ -178,7 +178,7 @@ static void test_all_well_is_one_line(void **state)
 	assert_int_equal(health("--strict"), 0);
 	assert_int_equal(strncmp(out, "ok: ", 4), 0);
 	assert_non_null(strstr(out, "2 logs complete"));
-	assert_non_null(strstr(out, "1 node linked"));
+	assert_non_null(strstr(out, "1 node connected"));
 	assert_ptr_equal(strchr(out, '\n'), out + strlen(out) - 1);
 }
 
@@ -188,31 +188,30 @@ static void test_what_wants_daylight_is_degraded(void **state)
 	static const struct {
 		const char *status, *words;
 	} rows[] = {
-		{STATUS("500", NBS "," UNI, ""), "no other node is linked"},
+		{STATUS("500", NBS "," UNI, ""), "no peers connected"},
 		{STATUS("500",
 			NBS "," MEMBER("uni", "complete", "\"2025-01-01T00:00:00Z\"", "true"),
 			PEER),
-		 "not heard of for two days: uni"},
+		 "no attestation for two days from uni"},
 		{STATUS("500", NBS "," MEMBER("uni", "forked", "null", "false"), PEER),
 		 "marked as forked or broken: uni"},
 		{STATUS("500", MEMBER("nbs", "forked", "null", "false") "," UNI, PEER),
-		 "this member's own log"},
+		 "this member's log (nbs) is marked as forked"},
 		{STATUS("500",
 			NBS "," MEMBER("uni", "complete", "\"9000-01-01T00:00:00Z\"", "false"),
 			PEER),
-		 "in what this machine takes for the future: uni"},
+		 "timestamps from uni are in the future"},
 		{STATUS("500",
 			NBS ",{\"name\":\"uni\",\"state\":\"complete\",\"current\":null,\"newest\":"
 			    "\"9000-01-01T00:00:00Z\",\"old\":true}",
 			PEER),
-		 "in what this machine takes for the future: uni"},
+		 "timestamps from uni are in the future"},
 		{"{\"member\":\"nbs\",\"uptime_s\":500,\"members\":[" NBS "," UNI
 		 "],\"peers\":[" PEER "],\"signing\":{\"confirmed\":false,\"answered\":1,"
 		 "\"needed\":3}}",
-		 "1 of 3 members have answered"},
+		 "1 of 3 members have confirmed"},
 		{FETCHING("12", "300"),
-		 "12 entries are known of and lacking, and none has come for "
-		 "5 minutes"},
+		 "12 entries are pending, and none has arrived for 5 minutes"},
 	};
 
 	(void)state;

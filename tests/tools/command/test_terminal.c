@@ -208,10 +208,10 @@ static void test_a_table_leaves_out_spare_columns_where_it_must(void **state)
 		const char *text;
 	} wanted[] = {
 		{27, "Name  Country  Title  Runs\nnbs   KE       Bure\xe2\x80\xa6  0.2.0\n"},
-		{20, "Name  Country  Title\nnbs   KE       Bure\xe2\x80\xa6\n"
-		     "\nA wider terminal shows, too: Runs\n"},
-		{19, "Name  Title\nnbs   Bureau of St\xe2\x80\xa6\n"
-		     "\nA wider terminal shows, too: Country, Runs\n"},
+		{20, "Name  Country  Title\nnbs   KE       Bure\xe2\x80\xa6\n\nColumns hidden to "
+		     "fit the terminal: Runs\n"},
+		{19, "Name  Title\nnbs   Bureau of St\xe2\x80\xa6\n\nColumns hidden to fit the "
+		     "terminal: Country, Runs\n"},
 	};
 
 	(void)state;

@@ -79,7 +79,7 @@ static void test_nada_goes_on_by_the_numbers_of_its_pages(void **state)
 	(void)look(TOOLS_PAGE_NADA, text, url, 3, "");
 	page = look(TOOLS_PAGE_NADA, "{\"status\": \"failed\", \"errors\": \"no database\"}", url,
 		    0, "");
-	assert_string_equal(page.problem, "the portal says \"no database\"");
+	assert_string_equal(page.problem, "the portal returned the error \"no database\"");
 }
 
 static void test_what_is_no_page_of_ckan_says_why(void **state)
@@ -90,7 +90,7 @@ static void test_what_is_no_page_of_ckan_says_why(void **state)
 	page = look(TOOLS_PAGE_CKAN,
 		    "{\"success\": false, \"error\": {\"message\": \"Access denied\"}}",
 		    "http://a/", 0, "");
-	assert_string_equal(page.problem, "the portal says \"Access denied\"");
+	assert_string_equal(page.problem, "the portal returned the error \"Access denied\"");
 	page = look(TOOLS_PAGE_CKAN, "{\"success\": true, \"result\": {\"results\": [{\"id\": 1},",
 		    "http://a/", 0, "");
 	assert_non_null(strstr(page.problem, "truncated"));
@@ -121,7 +121,7 @@ static void test_oai_goes_on_with_the_token(void **state)
 		    "<OAI-PMH><error code=\"badResumptionToken\">Expired</error></OAI-PMH>", url, 0,
 		    "");
 	assert_int_equal(page.error, TOOLS_PAGE_ERROR_EXPIRED);
-	assert_string_equal(page.problem, "the server says badResumptionToken: Expired");
+	assert_string_equal(page.problem, "the server returned badResumptionToken: Expired");
 	page = look(TOOLS_PAGE_OAI, "<OAI-PMH><error code=\"noRecordsMatch\"/></OAI-PMH>", url, 0,
 		    "");
 	assert_string_equal(page.problem, "");
@@ -143,7 +143,7 @@ static void test_csw_goes_on_at_the_next_record(void **state)
 		    "<ows:ExceptionReport><ows:Exception><ows:ExceptionText>No gmd"
 		    "</ows:ExceptionText></ows:Exception></ows:ExceptionReport>",
 		    "http://a.example/csw", 0, "");
-	assert_string_equal(page.problem, "the server says No gmd");
+	assert_string_equal(page.problem, "the server returned an error: No gmd");
 }
 
 static void test_dcat_goes_on_however_it_writes_the_link(void **state)

@@ -132,7 +132,7 @@ static void test_characters_across_blocks_are_whole(void **state)
 		reading_of_bytes(csv.bytes, csv.len, CATALOG_READER_CSV, &reading);
 		reading_has(&reading, catalog_value_count(reading.listings) - 1, "title",
 			    "{\"und\":\"的\"}");
-		assert_null(strstr(reading.problems, "no text in the encoding"));
+		assert_null(strstr(reading.problems, "not valid in the encoding"));
 		reading_close(&reading);
 	}
 	catalog_buffer_close(&csv);

@@ -54,9 +54,9 @@ static void test_a_member_is_admitted_by_enough_of_the_council(void **state)
 
 	(void)state;
 	council_admit(&c, 7, 20);
-	refused(1 << 0, "fewer of the council sign");
+	refused(1 << 0, "not enough council signatures");
 	council_admit(&c, 7, 20);
-	refused(1 << 0 | 1 << 5, "not of the council");
+	refused(1 << 0 | 1 << 5, "not from a council key");
 	council_admit(&c, 7, 20);
 	assert_int_equal(council_amend(&c, 1 << 0 | 1 << 2), 0);
 	assert_int_equal(catalog_charter_number(c.charter), 1);
@@ -78,28 +78,28 @@ static void test_an_index_name_or_key_is_never_used_again(void **state)
 	council_admit(&c, 1, 20);
 	refused(3, "amendment 2: two members have the same index");
 	council_admit(&c, 5, FIRST + 1);
-	refused(3, "same index, name or key");
+	refused(3, "same index, name, member key");
 	council_move(&c, CATALOG_CHANGE_ROTATE, 0, FIRST, 10, 30);
 	assert_int_equal(council_amend(&c, 3), 0);
 	council_admit(&c, 5, FIRST); /* which member 0 signed with */
-	refused(3, "same index, name or key");
+	refused(3, "same index, name, member key");
 	council_move(&c, CATALOG_CHANGE_ROTATE, 0, 30, 20, FIRST);
-	refused(3, "the new key is, or was, a member's");
+	refused(3, "the new key is a current or former member key");
 }
 
 static void test_a_new_council_agrees_to_be_one(void **state)
 {
 	(void)state;
 	council_change(&c, 2, 4, 3); /* keys 2 to 5, three of them */
-	refused(1 << 0 | 1 << 1, "fewer of the council sign");
+	refused(1 << 0 | 1 << 1, "not enough council signatures");
 	council_change(&c, 2, 4, 3);
-	refused(1 << 2 | 1 << 3 | 1 << 4, "fewer of the council sign"); /* one of the old */
+	refused(1 << 2 | 1 << 3 | 1 << 4, "not enough council signatures"); /* one of the old */
 	council_change(&c, 2, 4, 3);
 	assert_int_equal(council_amend(&c, 1 << 0 | 1 << 2 | 1 << 3 | 1 << 4), 0);
 	assert_int_equal(catalog_charter_council(c.charter)->count, 4);
 	assert_int_equal(catalog_charter_council(c.charter)->threshold, 3);
 	council_admit(&c, 7, 20);
-	refused(1 << 0 | 1 << 1, "not of the council");
+	refused(1 << 0 | 1 << 1, "not from a council key");
 	council_admit(&c, 7, 20);
 	assert_int_equal(council_amend(&c, 1 << 3 | 1 << 4 | 1 << 5), 0);
 }
@@ -110,7 +110,7 @@ static void test_five_of_nine_is_as_easy_as_one(void **state)
 	council_change(&c, 0, 9, 5);
 	assert_int_equal(council_amend(&c, 0x1f), 0);
 	council_admit(&c, 7, 20);
-	refused(0x0f0, "fewer of the council sign");
+	refused(0x0f0, "not enough council signatures");
 	council_admit(&c, 7, 20);
 	assert_int_equal(council_amend(&c, 0x1f0), 0);
 	council_change(&c, 0, 1, 1);
@@ -208,7 +208,7 @@ static void test_a_suspended_log_ends_where_it_was_suspended(void **state)
 	assert_int_equal(verify(0, FIRST, 100, 0), 0);
 	assert_int_equal(verify(0, FIRST, 101, 0), -EROFS);
 	council_move(&c, CATALOG_CHANGE_ROTATE, 0, FIRST, 101, 30);
-	refused(3, "beyond where the member was suspended");
+	refused(3, "later than the point at which the member was suspended");
 	council_move(&c, CATALOG_CHANGE_READMIT, 1, FIRST + 1, 10, 0);
 	refused(3, "only a suspended member");
 	/* It may come back where it was, or with what it went on to. */
@@ -228,7 +228,7 @@ static void test_an_expelled_member_never_comes_back(void **state)
 	assert_int_equal(catalog_charter_end(c.charter, 0), 100);
 	assert_int_equal(verify(0, FIRST, 101, 0), -EROFS);
 	council_move(&c, CATALOG_CHANGE_READMIT, 0, FIRST, 100, 0);
-	refused(3, "for ever");
+	refused(3, "expulsion is permanent");
 }
 
 static void test_a_line_is_drawn_at_what_the_member_signed(void **state)
@@ -238,22 +238,22 @@ static void test_a_line_is_drawn_at_what_the_member_signed(void **state)
 
 	(void)state;
 	council_move(&c, CATALOG_CHANGE_SUSPEND, 0, FIRST + 1, 100, 0); /* another's key */
-	refused(3, "did not sign");
+	refused(3, "not signed by the member");
 	council_note(&c, 1, FIRST + 1, 100, 0, &note, &line.root); /* another's checkpoint */
 	line.note = catalog_buffer_span(&note);
 	council_move_at(&c, CATALOG_CHANGE_SUSPEND, 0, line, 0);
-	refused(3, "did not sign");
+	refused(3, "not signed by the member");
 	council_note(&c, 0, FIRST, 100, 0, &note, &line.root);
 	line.size = 101;
 	line.note = catalog_buffer_span(&note);
 	council_move_at(&c, CATALOG_CHANGE_SUSPEND, 0, line, 0);
-	refused(3, "another checkpoint than its note's");
+	refused(3, "does not match its checkpoint");
 	line.size = 100;
 	line.root.bytes[0] ^= 1;
 	council_move_at(&c, CATALOG_CHANGE_SUSPEND, 0, line, 0);
-	refused(3, "another checkpoint than its note's");
+	refused(3, "does not match its checkpoint");
 	council_move(&c, CATALOG_CHANGE_SUSPEND, 9, FIRST, 0, 0);
-	refused(3, "no member of that index");
+	refused(3, "unknown member index");
 	catalog_buffer_close(&note);
 }
 
@@ -305,7 +305,7 @@ static void test_changes_of_a_later_version_are_carried(void **state)
 	assert_non_null(amendment);
 	/* Votes are counted as ever, and what stands beside it is done. */
 	add_raw(weights, sizeof weights - 1);
-	refused(1 << 0, "fewer of the council sign");
+	refused(1 << 0, "not enough council signatures");
 	add_raw(weights, sizeof weights - 1);
 	council_admit(&c, 7, 20);
 	assert_int_equal(council_amend(&c, 3), 0);
@@ -313,7 +313,7 @@ static void test_changes_of_a_later_version_are_carried(void **state)
 	assert_int_equal(catalog_charter_member_count(c.charter), 3);
 	assert_int_equal(catalog_amendment_decode(catalog_buffer_span(&c.amendment), amendment), 0);
 	assert_false(catalog_amendment_is_understood(amendment, why));
-	assert_non_null(strstr(why, "\"weights\" is not understood by this version"));
+	assert_non_null(strstr(why, "does not support the change \"weights\""));
 	/* The chain goes on, and is read again as it is. */
 	council_admit(&c, 8, 21);
 	assert_int_equal(council_amend(&c, 3), 0);
@@ -323,9 +323,9 @@ static void test_changes_of_a_later_version_are_carried(void **state)
 	catalog_charter_free(read);
 	/* It is a word and a map, whatever the version. */
 	add_raw(list, sizeof list - 1);
-	refused(3, "it is no change of a charter");
+	refused(3, "malformed charter change");
 	add_raw(word, sizeof word - 1);
-	refused(3, "a verb is 1 to 40 of a-z");
+	refused(3, "a change type must have 1 to 40 characters");
 	free(amendment);
 }
 
@@ -342,7 +342,7 @@ static void test_a_federation_has_an_address_from_edition_2_on(void **state)
 	(void)state;
 	assert_string_equal(catalog_charter_base(c.charter), "");
 	add_base("https://data.example.org");
-	refused(3, "came with edition 2");
+	refused(3, "requires edition 2");
 	add_edition(CATALOG_EDITION);
 	add_base("https://data.example.org");
 	assert_int_equal(council_amend(&c, 3), 0);
@@ -377,12 +377,12 @@ static void test_an_edition_is_switched_on_for_good(void **state)
 	assert_non_null(amendment);
 	assert_int_equal(catalog_charter_edition(c.charter), CATALOG_EDITION_FIRST);
 	add_edition(CATALOG_EDITION_FIRST);
-	refused(3, "uses that edition, or a later one, already");
+	refused(3, "already uses this edition or a later edition");
 	add_edition(CATALOG_EDITION);
 	assert_int_equal(council_amend(&c, 3), 0);
 	assert_int_equal(catalog_charter_edition(c.charter), CATALOG_EDITION);
 	add_edition(CATALOG_EDITION);
-	refused(3, "uses that edition, or a later one, already");
+	refused(3, "already uses this edition or a later edition");
 	/* One of a later version's is followed, and not signed without understanding it. */
 	add_edition(CATALOG_EDITION + 7);
 	assert_int_equal(council_amend(&c, 3), 0);
@@ -408,7 +408,7 @@ static void test_a_field_that_a_reader_does_not_know_is_refused(void **state)
 	(void)state;
 	for (size_t i = 0; i < 2; i++) {
 		add_raw(changes[i].bytes, changes[i].len);
-		refused(3, "does not know");
+		refused(3, "a field that this version does not support");
 	}
 }
 

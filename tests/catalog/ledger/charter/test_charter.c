@@ -138,11 +138,10 @@ static void test_a_node_that_is_there_twice_is_refused(void **state)
 	(void)state;
 	f.members[0].node_count = 2; /* the same two: zeros */
 	assert_int_equal(found(2), -EINVAL);
-	assert_string_equal(f.why, "a node's key is there twice");
+	assert_string_equal(f.why, "duplicate node key");
 	f.members[0].node_count = f.members[1].node_count = 1;
 	assert_int_equal(found(2), -EINVAL);
-	assert_string_equal(f.why,
-			    "two members have the same index, name or key, or a node in common");
+	assert_string_equal(f.why, "two members have the same index, name, member key or node key");
 	f.members[0].node_count = CATALOG_CHARTER_NODES_MAX + 1;
 	assert_int_equal(found(2), -EINVAL);
 	f.members[0].node_count = 0;
@@ -187,7 +186,7 @@ static void test_too_few_or_strange_signatures_are_refused(void **state)
 	assert_int_equal(found(1), 0); /* a council of one may begin today */
 	f.founding.threshold = 2;
 	assert_int_equal(found(4), -EINVAL); /* the fourth is not on the council */
-	assert_non_null(strstr(f.why, "not on the council"));
+	assert_non_null(strstr(f.why, "not a council key"));
 	f.secrets[1] = f.secrets[0]; /* the same key twice is one signature */
 	assert_int_equal(found(2), -EINVAL);
 	assert_int_equal(f.bytes.len, 0);
@@ -208,10 +207,10 @@ static void test_a_founding_against_the_rules_is_refused_with_the_reason(void **
 	refuse("same index");
 	f.members[1].index = 11;
 	f.members[1].key = f.keys[0];
-	refuse("same index, name or key");
+	refuse("same index, name, member key");
 	f.members[1].key = f.keys[1];
 	memcpy(f.members[1].name, "nbs", 4);
-	refuse("same index, name or key");
+	refuse("same index, name, member key");
 	memcpy(f.members[1].name, "Nbs", 4);
 	refuse("a-z");
 	memcpy(f.members[1].name, "-bs", 4);
@@ -230,7 +229,7 @@ static void test_a_founding_against_the_rules_is_refused_with_the_reason(void **
 	refuse("threshold");
 	f.founding.threshold = 2;
 	f.keys[1] = f.keys[0];
-	refuse("twice");
+	refuse("duplicate council key");
 }
 
 static void test_what_follows_the_founding_is_refused(void **state)

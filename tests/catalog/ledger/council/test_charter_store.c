@@ -630,7 +630,7 @@ static void test_a_form_of_a_later_version_ends_what_is_followed(void **state)
 	assert_int_equal(catalog_charter_store_take(node->store, node->charter,
 						    catalog_buffer_span(&c.amendment), c.why),
 			 -EPROTONOSUPPORT);
-	assert_non_null(strstr(c.why, "install a newer fedcat"));
+	assert_non_null(strstr(c.why, "upgrade fedcat"));
 	/* Without enough of our council it says nothing; nobody is to blame, since the council may
 	 * be another by now. */
 	write_later(0, 1);

@@ -193,17 +193,17 @@ static void test_a_failed_part_is_named(void **state)
 	assert_int_equal(prove(f, "rice"), 0);
 	receipt = take(f, &bytes);
 	receipt.steps[0].sibling.bytes[3] ^= 1;
-	refuse(f, &receipt, -EKEYREJECTED, "trie path does not lead to the view root");
+	refuse(f, &receipt, -EKEYREJECTED, "trie path does not match the view root");
 
 	assert_int_equal(prove(f, "rice"), 0);
 	receipt = take(f, &bytes);
 	memcpy(receipt.id, "wheat", sizeof "wheat");
-	refuse(f, &receipt, -EKEYREJECTED, "about another id");
+	refuse(f, &receipt, -EKEYREJECTED, "does not match the id in the receipt");
 
 	assert_int_equal(prove(f, "rice"), 0);
 	receipt = take(f, &bytes);
 	memcpy(receipt.id, "a b", sizeof "a b");
-	refuse(f, &receipt, -EBADMSG, "id is none");
+	refuse(f, &receipt, -EBADMSG, "not a valid listing id");
 
 	catalog_buffer_close(&bytes);
 }
@@ -220,7 +220,7 @@ static void test_parts_of_several_receipts_do_not_make_another(void **state)
 	assert_int_equal(prove_entry(f, 0), 0);
 	receipt = take(f, &bytes);
 	receipt.leaf.index = 0;
-	refuse(f, &receipt, -EKEYREJECTED, "trie path does not lead to the view root");
+	refuse(f, &receipt, -EKEYREJECTED, "trie path does not match the view root");
 
 	/* The path of another listing. */
 	assert_int_equal(prove(f, "rice"), 0);
@@ -231,7 +231,7 @@ static void test_parts_of_several_receipts_do_not_make_another(void **state)
 	receipt.step_count = other.step_count;
 	memcpy(receipt.steps, other.steps, sizeof other.steps);
 	catalog_receipt_close(&other);
-	refuse(f, &receipt, -EKEYREJECTED, "trie path is that of another id");
+	refuse(f, &receipt, -EKEYREJECTED, "trie path belongs to another id");
 
 	/* An absence proof from what shows a presence. */
 	assert_int_equal(prove(f, "rice"), 0);
@@ -241,25 +241,25 @@ static void test_parts_of_several_receipts_do_not_make_another(void **state)
 	receipt.proof_count = receipt.state_proof_count;
 	memcpy(receipt.proof, receipt.state_proof, sizeof receipt.proof);
 	receipt.state_proof_count = 0;
-	refuse(f, &receipt, -EKEYREJECTED, "that there is no such id");
+	refuse(f, &receipt, -EKEYREJECTED, "does not prove that the id is absent");
 
 	/* The neighbour of one absent id for another: only where a walk ends there too. */
 	assert_int_equal(prove_absent(f, "millet"), 0);
 	receipt = take(f, &bytes);
 	memcpy(receipt.id, "rice", sizeof "rice");
-	refuse(f, &receipt, -EKEYREJECTED, "that there is no such id");
+	refuse(f, &receipt, -EKEYREJECTED, "does not prove that the id is absent");
 
 	assert_int_equal(prove_absent(f, "millet"), 0);
 	receipt = take(f, &bytes);
 	receipt.has_leaf = false;
 	receipt.step_count = 0;
-	refuse(f, &receipt, -EKEYREJECTED, "that there is no such id");
+	refuse(f, &receipt, -EKEYREJECTED, "does not prove that the id is absent");
 
 	/* An earlier state entry shows an earlier view. */
 	assert_int_equal(prove_absent(f, "millet"), 0);
 	receipt = take(f, &bytes);
 	receipt.index = 3;
-	refuse(f, &receipt, -EKEYREJECTED, "last entry under the checkpoint");
+	refuse(f, &receipt, -EKEYREJECTED, "is not the last entry of the checkpoint");
 
 	catalog_buffer_close(&bytes);
 	catalog_buffer_close(&other_bytes);
@@ -283,7 +283,7 @@ static void test_an_entry_that_is_no_state_entry_closes_nothing(void **state)
 	receipt.state = receipt.entry;
 	receipt.index = 0;
 	receipt.proof_count = receipt.state_proof_count = 0;
-	refuse(f, &receipt, -EPROTO, "no state entry");
+	refuse(f, &receipt, -EPROTO, "not a state entry");
 	catalog_buffer_close(&note);
 	catalog_buffer_close(&bytes);
 }
@@ -301,7 +301,7 @@ static void test_a_malformed_line_in_the_checkpoint_is_refused(void **state)
 	assert_int_equal(catalog_buffer_append(&note, receipt.note.bytes, receipt.note.len), 0);
 	assert_int_equal(catalog_buffer_append(&note, line, strlen(line)), 0);
 	receipt.note = catalog_buffer_span(&note);
-	refuse(f, &receipt, -EBADMSG, "no valid signed note");
+	refuse(f, &receipt, -EBADMSG, "not a valid signed note");
 	catalog_buffer_close(&note);
 	catalog_buffer_close(&bytes);
 }
@@ -323,7 +323,7 @@ static void test_another_federation_member_or_key_is_refused(void **state)
 	other = found("Other", &f->secret);
 	f->trust.charter = other;
 	assert_int_equal(verify(f, &outcome), -EKEYREJECTED);
-	assert_non_null(strstr(f->why, "another federation"));
+	assert_non_null(strstr(f->why, "different federations"));
 	catalog_charter_free(other);
 
 	f->trust = (struct catalog_receipt_trust){.key = &key};

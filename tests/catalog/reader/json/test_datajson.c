@@ -220,7 +220,7 @@ static void test_what_nobody_knows_gives_way_to_the_rest(void **state)
 	reading_of_bytes(json.bytes, json.len, CATALOG_READER_AUTO, &reading);
 	assert_string_equal(reading.problems, "");
 	reading_has(&reading, 0, "extra", "{\"a\":1}");
-	assert_non_null(strstr(reading.notes, "length T /cells: left out"));
+	assert_non_null(strstr(reading.notes, "length T /cells: omitted"));
 	reading_close(&reading);
 	catalog_buffer_close(&json);
 }

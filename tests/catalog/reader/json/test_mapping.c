@@ -60,7 +60,7 @@ static void test_record_makes_a_dataset_or_skips_one(void **state)
 	reading_has(&reading, 0, "title", "{\"und\":\"Wells\"}");
 	reading_has(&reading, 0, "landingPage", "\"https://a.example/d/7\"");
 	reading_has(&reading, 0, "extra", "{\"shelf\":2}");
-	contains(reading.notes, "1 record describes no dataset");
+	contains(reading.notes, "1 record describes something other than a dataset");
 	reading_close(&reading);
 }
 
@@ -187,7 +187,7 @@ static void test_a_response_that_does_not_fit_is_an_error(void **state)
 	      "m.jq: records: Cannot iterate over null");
 	fails("def records: .[];" SIMPLE, "[\n{]", -EBADMSG, "line 2");
 	fails("def records: .[]; def next: 2;" SIMPLE, WELLS, -EBADMSG,
-	      "m.jq: next: 2: expected a link");
+	      "m.jq: next: 2: expected a URL");
 	fails("def records: .[]; def total: \"a\";" SIMPLE, WELLS, -EBADMSG,
 	      "m.jq: total: \"a\": expected a whole number");
 	assert_non_null(large);
@@ -205,8 +205,8 @@ static void test_an_invalid_mapping_is_named_with_its_line(void **state)
 	fails("def recrod: .;", WELLS, -EINVAL, "m.jq: the mapping defines neither");
 	fails("def next: .n;" SIMPLE, WELLS, -EINVAL, "need a definition of records");
 	fails("def fields: [[\"id\"]];", WELLS, -EINVAL, "m.jq: fields: [\"id\"]: expected [PATH");
-	fails("def fields: {id: \"a\"};", WELLS, -EINVAL, "expected a list of rows");
-	fails("def fields: [{drop: [1]}];", WELLS, -EINVAL, "drop takes a list of paths");
+	fails("def fields: {id: \"a\"};", WELLS, -EINVAL, "expected an array of rows");
+	fails("def fields: [{drop: [1]}];", WELLS, -EINVAL, "drop requires an array of paths");
 	fails("def fields: [[\"a\", \"b\", [[\"c\", \"d\", \"e\"]]]];", WELLS, -EINVAL,
 	      "[\"c\",\"d\",\"e\"]: unknown converter");
 }
@@ -226,7 +226,7 @@ static void test_a_failure_rejects_only_its_record(void **state)
 	rejects("def record: {title: (1, 2)};", "more than one result");
 	rejects("def record: .name;", "\"Wells\": expected an object");
 	rejects("def record: {title: \"a\\u0000\"};", "contains \\u0000");
-	rejects("def record: reduce range(100) as $i ({}; {a: .});", "nested too deep");
+	rejects("def record: reduce range(100) as $i ({}; {a: .});", "nested too deeply");
 	rejects("def f: error({a: 1});\ndef fields: [[\"name\", \"title\", \"f\"]];",
 		"f: {\"a\":1}");
 }

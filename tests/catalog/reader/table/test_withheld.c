@@ -64,8 +64,8 @@ static void test_a_remark_keeps_a_row(void **state)
 	}
 	read_table("Title,Owner,Remarks\nA,W,DO NOT PUBLISH\nB,W,\n", &reading);
 	assert_non_null(strstr(reading.notes,
-			       "1 row left out for what is written there (--include "
-			       "publishes them), such as line 2: \"DO NOT PUBLISH\""));
+			       "1 row not published because of a remark in the row (override with "
+			       "--include), for example line 2: \"DO NOT PUBLISH\""));
 	reading_close(&reading);
 }
 

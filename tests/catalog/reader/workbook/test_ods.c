@@ -78,7 +78,7 @@ static void test_merged_cells_and_links_are_read(void **state)
 		&reading, 0, "distribution",
 		"[{\"downloadURL\":\"https://x.org/1\"},{\"downloadURL\":\"https://x.org/2\"}]");
 	assert_string_equal(reading.notes,
-			    "sheet Old: hidden, and not read; --sheet NAME reads it\n");
+			    "sheet Old: hidden sheet skipped; use --sheet NAME to read it\n");
 	reading_close(&reading);
 }
 

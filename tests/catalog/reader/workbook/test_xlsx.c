@@ -41,7 +41,7 @@ static void test_cells_of_all_types_are_read(void **state)
 	reading_has(&reading, 1, "title", "{\"und\":\"a b_x\"}");
 	reading_has(&reading, 1, "extra", NULL);
 	assert_non_null(strstr(reading.notes, "cells Data: 1 cell with an error"));
-	assert_non_null(strstr(reading.notes, "cells Data: 1 formula without a result"));
+	assert_non_null(strstr(reading.notes, "cells Data: 1 formula without a saved result"));
 	reading_close(&reading);
 }
 
@@ -141,7 +141,7 @@ static void test_notes_stand_below_a_row_that_is_not_there(void **state)
 	/* clang-format on */
 	book_read(&book, &reading);
 	assert_string_equal(reading.ids, "Rain ");
-	assert_non_null(strstr(reading.notes, "such as line 4: \"Last checked by Ann\""));
+	assert_non_null(strstr(reading.notes, "for example line 4: \"Last checked by Ann\""));
 	reading_close(&reading);
 }
 
@@ -207,9 +207,9 @@ static void test_the_first_sheet_with_a_title_is_read(void **state)
 	read_three(NULL, &reading);
 	assert_string_equal(reading.ids, "a ");
 	assert_string_equal(reading.notes,
-			    "sheet Read me: not read: no header names a title\n"
-			    "sheet Snow & ice: not read; --sheet NAME reads it, --sheet all reads "
-			    "every sheet that names a title\n");
+			    "sheet Read me: sheet skipped because it has no title column\nsheet "
+			    "Snow & ice: sheet skipped; use --sheet NAME to read it, or --sheet "
+			    "all to read every sheet that has a title column\n");
 	reading_close(&reading);
 }
 
@@ -252,9 +252,8 @@ static void test_a_sheet_is_read_by_its_name(void **state)
 	reading_close(&reading);
 	read_three("Hail", &reading);
 	assert_int_equal(reading.result, -EBADMSG);
-	assert_string_equal(reading.error.text,
-			    "no sheet is called \"Hail\"; there are \"Read me\", "
-			    "\"Rain\", \"Snow & ice\"");
+	assert_string_equal(reading.error.text, "sheet \"Hail\" not found; available sheets: "
+						"\"Read me\", \"Rain\", \"Snow & ice\"");
 	reading_close(&reading);
 }
 
@@ -322,7 +321,7 @@ static void test_notes_beside_the_table_are_left_out(void **state)
 		       &reading);
 	assert_int_equal(catalog_value_count(reading.listings), 1);
 	reading_has(&reading, 0, "extra", NULL);
-	assert_non_null(strstr(reading.notes, "2 rows with a note beside the table"));
+	assert_non_null(strstr(reading.notes, "2 rows with an ignored note beside the table"));
 	reading_close(&reading);
 }
 
@@ -337,8 +336,8 @@ static void test_hidden_rows_and_columns_stay_in_the_house(void **state)
 	assert_string_equal(left_out.hidden, "b ");
 	assert_null(catalog_value_get(left_out.first, "description"));
 	assert_null(catalog_value_get(left_out.first, "contact"));
-	assert_non_null(strstr(notes.notes, "column Notes: hidden in the workbook"));
-	assert_non_null(strstr(notes.notes, "1 hidden row left out"));
+	assert_non_null(strstr(notes.notes, "column Notes: hidden column skipped"));
+	assert_non_null(strstr(notes.notes, "1 hidden row skipped"));
 	catalog_value_free(left_out.first);
 
 	read_hidden(~(1u << CATALOG_READER_ROW_HIDDEN), &left_out, &notes);
@@ -370,7 +369,7 @@ static void test_rows_that_are_struck_out_are_left_out(void **state)
 	book_read_with(&book, (struct catalog_reader_options){.leave_out = ~0u}, &reading);
 	assert_string_equal(reading.ids, "a ");
 	reading_has(&reading, 0, "publisher", NULL);
-	assert_non_null(strstr(reading.notes, "1 row struck out, and so left out"));
+	assert_non_null(strstr(reading.notes, "1 row in strikethrough text not published"));
 	reading_close(&reading);
 }
 
@@ -392,12 +391,13 @@ static void test_a_sheet_may_be_called_not_for_the_public(void **state)
 	read_sheets("<sheet name='Not for publication' r:id='s1'/><sheet name='Open' r:id='s2'/>",
 		    &reading);
 	assert_string_equal(reading.ids, "b ");
-	assert_non_null(strstr(reading.notes, "sheet Not for publication: not read, since its "
-					      "name says"));
+	assert_non_null(
+		strstr(reading.notes,
+		       "sheet Not for publication: sheet skipped because its name suggests"));
 	reading_close(&reading);
 	read_sheets("<sheet name='Internal' r:id='s1'/>", &reading);
 	assert_int_equal(reading.result, -EBADMSG);
-	assert_non_null(strstr(reading.error.text, "read it with --sheet 'Internal'"));
+	assert_non_null(strstr(reading.error.text, "to publish it, use --sheet 'Internal'"));
 	reading_close(&reading);
 }
 
@@ -517,7 +517,7 @@ static void test_a_damaged_workbook_is_refused(void **state)
 	book_begin_xlsx(&book, "", ONE_SHEET);
 	book_text(&book, "xl/worksheets/1.xml", "<!DOCTYPE a [<!ENTITY b 'c'>]><worksheet/>");
 	book_end(&book);
-	refuses(book.bytes, book.len, "document type");
+	refuses(book.bytes, book.len, "DOCTYPE declaration");
 	book_close(&book);
 }
 

@@ -137,14 +137,14 @@ static void test_entities_of_the_file_are_read(void **state)
 	tells("<!DOCTYPE r SYSTEM \"http://example.org/ddi.dtd\"><r>caf&eacute;</r>",
 	      "\"caf&eacute;\" ");
 	assert_int_equal(read_bytes(bomb, strlen(bomb), &told, &error), -EBADMSG);
-	assert_non_null(strstr(error.text, "holds others"));
+	assert_non_null(strstr(error.text, "contain elements or other entities"));
 }
 
 static void test_a_bad_byte_costs_its_record_alone(void **state)
 {
 	(void)state;
 	tells("<a><r>1</r><r>caf\xe9</r><r>caf\xc3\xa9</r></a>",
-	      "<a \"1\" bytes that are no character of the file's encoding \"caf\xc3\xa9\" a> ");
+	      "<a \"1\" bytes that are not valid in the encoding of the file \"caf\xc3\xa9\" a> ");
 	tells("<r>a\x0b"
 	      "b\x01</r>",
 	      "\"a b\" ");
@@ -165,14 +165,14 @@ static void test_limits(void **state)
 		at += (size_t)snprintf(text + at, room - at, "%0100000d<x>y</x>", 1);
 	at += (size_t)snprintf(text + at, room - at, "</r><r>1</r></a>");
 	assert_int_equal(read_bytes(text, at, &told, &error), 0);
-	assert_string_equal(told.text, "<a a record over the limit \"1\" a> ");
+	assert_string_equal(told.text, "<a a record that is too large \"1\" a> ");
 	/* One that is too deep. */
 	at = (size_t)snprintf(text, room, "<a><r>");
 	for (int i = 0; i < 240; i++)
 		at += (size_t)snprintf(text + at, room - at, i < 120 ? "<x>" : "</x>");
 	at += (size_t)snprintf(text + at, room - at, "</r><r>1</r></a>");
 	assert_int_equal(read_bytes(text, at, &told, &error), 0);
-	assert_string_equal(told.text, "<a elements nested too deep \"1\" a> ");
+	assert_string_equal(told.text, "<a elements that are nested too deeply \"1\" a> ");
 	free(text);
 }
 
@@ -187,7 +187,7 @@ static void test_a_file_that_breaks_off_tells_what_came_before(void **state)
 	assert_string_equal(told.text, "<a \"1\" ");
 	assert_non_null(strstr(error.text, "line 3"));
 	assert_int_equal(read_bytes(text, 13, &told, &error), -EBADMSG);
-	assert_non_null(strstr(error.text, "the file ends"));
+	assert_non_null(strstr(error.text, "unexpected end of file"));
 	assert_string_equal(told.text, "<a \"1\" ");
 }
 

@@ -184,7 +184,7 @@ static void test_formats_that_are_not_read_are_named(void **state)
 	refused("<OAI-PMH xmlns=\"http://www.openarchives.org/OAI/2.0/\"><request/><Identify/>"
 		"</OAI-PMH>",
 		"ListRecords");
-	refused("<a:b xmlns:a=\"urn:a\"/>", "\"b\" of \"urn:a\"");
+	refused("<a:b xmlns:a=\"urn:a\"/>", "\"b\" in the namespace \"urn:a\"");
 	refused("<OAI-PMH xmlns=\"http://www.openarchives.org/OAI/2.0/\"><error "
 		"code=\"badArgument\">no such set</error></OAI-PMH>",
 		"badArgument: no such set");

@@ -178,7 +178,7 @@ static void test_a_slip_of_the_finger_is_forgiven(void **state)
 	assert_int_equal(found.total, 1);
 	assert_string_equal(found.did_you_mean, "population");
 	assert_non_null(
-		strstr(found.hits[0].explanation, "\"popluation\", taken for \"population\""));
+		strstr(found.hits[0].explanation, "\"popluation\", corrected to \"population\""));
 	catalog_index_found_close(&found);
 	found = ask(fixture,
 		    (struct catalog_query){.text = "rainfall -popluaton", .lenient = true});

@@ -169,7 +169,7 @@ static void test_an_error_names_its_line(void **state)
 		{"{{#a}}\n\n", "not closed"},
 		{"{{#a}}{{/b}}", "does not close"},
 		{"{{/a}}", "closes no section"},
-		{"{{>other}}", "no template other.html"},
+		{"{{>other}}", "template other.html not found"},
 		{"<p {{v}}>", "quoted attribute"},
 		{"<p a={{v}}>", "quoted attribute"},
 		{"<p a='b'>", "double quotes"},
