@@ -41,8 +41,8 @@ def help_of(words: tuple[str, ...]) -> str | None:
 
 def examples(page: Path) -> list[str]:
     """Command lines that begin with fedcat: in indented blocks and between backquotes."""
-    text = page.read_text().replace("\\\n", " ")
-    lines = re.findall(r"^    (fedcat .*)$", text, re.MULTILINE)
+    text = re.sub(r" \\\n +", " ", page.read_text())
+    lines = re.findall(r"^    (?:\$ )?(?:sudo )?(fedcat .*)$", text, re.MULTILINE)
     return lines + re.findall(r"`(fedcat [^`]+)`", re.sub(r"\s*\n\s*", " ", text))
 
 

@@ -1,19 +1,22 @@
 #!/bin/bash
-# The commands that stand in the manual's blocks, as they are printed there.  A page whose command is not run here,
-# or does not do what the page says, fails.
+# Run every command that docs/reference prints in a code block.  A command that is neither run here nor listed at the
+# end fails the test.  test_guides.sh covers docs/guides.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 # shellcheck source=tests/cli/lib.sh
 . "$srcdir/tests/cli/lib.sh"
+# shellcheck source=tests/cli/within.sh
+. "$srcdir/tests/cli/within.sh"
+reference=$srcdir/docs/reference
 
-# Each line of a block that begins with fedcat, without the remark behind it.
-for page in charter commands operating troubleshooting publishing search http; do
-	sed -nE 's/^    (    )?(   )?(fedcat [^|#&;]*).*/\3/p' "$srcdir/docs/$page.md" | sed -E 's/  +.*//; s/ +$//'
-done | sort -u >printed
+# Block lines that start with a prompt or with a program, without their comments.
+programs='fedcatd?|curl|jq|echo|sudo|systemctl|apt-get|buildah|docker|lt-print'
+sed -nE "s/^    \\$ (.*)/\1/p; s/^    ((($programs) |[A-Z]+=\\$\().*)/\1/p" "$reference"/*.md |
+	sed -E 's/  +# .*//' | sort -u >printed
 : >run
 
-# typed DIR COMMAND [PLACEHOLDER VALUE]...: run a printed command in a node's directory.  What a reader puts in for
-# himself (KEY, a path of his machine) is replaced.
+# typed DIR COMMAND [PLACEHOLDER VALUE]...: run a printed command on the node in DIR, after replacing placeholders
+# such as KEY or an absolute path.
 typed() {
 	local dir=$1 line=$2
 	grep -qxF -e "$line" printed || fail "no page has the command: $line"
@@ -26,31 +29,48 @@ typed() {
 	FEDCAT_DIR=$dir bash -c "$line" >out 2>err || fail "$line: $(cat err)"
 }
 
+# block PAGE NUMBER: print that code block of a page.
+block() {
+	awk -v wanted="$2" '/^    / { if (!inside++) n++; if (n == wanted) print substr($0, 5); next } { inside = 0 }' \
+		"$reference/$1"
+}
+
 expect 0 fedcat federation create "Health and Data" --out hd --member "nbs=Bureau,country=KE" \
 	--member "uni=University,country=TZ" --member "moh=Ministry of Health,country=UG"
 catalogue 2023 2024 >schools.json
 sed 's/Rice/Hospital/g; s/rice/rice-yield/g' schools.json >hospitals.json
 
-# publishing.md: the layout rules
-printf '%s\n' 'Inventory,,' 'id,title,description' 'w,Wells,Depths' >inventory.csv
+# tables.md, input-formats.md and mappings.md: dry runs
+block tables.md 1 >inventory.csv
 typed hd/nbs 'fedcat publish inventory.csv --dry-run --explain'
 says out 'rows-above-header'
+gzip -k schools.json
+typed hd/nbs 'fedcat publish schools.json.gz --dry-run'
+grep -qE '^ +new +2$' out || fail "$(cat out)"
+block mappings.md 1 >page.json
+block mappings.md 2 >museum.jq
+typed '' "jq -L . 'include \"museum\"; records | record' page.json"
+says out '"title": "Coins"'
+typed hd/nbs 'fedcat publish page.json --mapping museum.jq --dry-run'
+grep -qE '^ +new +1$' out || fail "$(cat out)"
 
-# commands.md: two sources of one member, and a receipt
+# publishing.md and receipts.md: two sources of one member, and a receipt
 typed hd/nbs 'fedcat publish schools.json --withdraw-missing'
 typed hd/nbs 'fedcat publish hospitals.json --withdraw-missing --prefix hospital-'
-says out 'new'
+grep -qE '^ +new +2$' out || fail "$(cat out)"
+typed hd/nbs 'fedcat links --output links.csv' # these listings have no links
+says links.csv since
 typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof' nbs/ nbs/hospital-
 typed hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
 says out 'newest version'
 
-# charter.md: founded from a table
+# charter.md: create a federation from a table
 printf 'name,title,country\nnbs,Bureau,KE\nuni,University,TZ\nmoh,Health,UG\nmet,Weather,KE\nfao,Food,IT\nsea,Sea,KE\n' >members.csv
 typed . 'fedcat federation create "Health and Data" --members members.csv --council nbs,uni,moh,met,fao --threshold 3 --out hd' \
 	'--out hd' '--out table'
 says table/to_send/sea.txt "fedcat join charter"
 
-# charter.md: decided with files, by two of three
+# charter.md: two of three members sign an amendment file
 typed hd/nbs 'fedcat charter propose --suspend moh' moh 'moh --output amendment-7.txt'
 typed hd/nbs 'fedcat charter show amendment-7.txt'
 says out moh
@@ -58,7 +78,7 @@ typed hd/uni 'fedcat charter sign amendment-7.txt'
 typed hd/uni 'fedcat charter submit amendment-7.txt'
 expect 0 fedcat charter submit amendment-7.txt --dir hd/nbs
 
-# operating.md: a stick goes round
+# networking.md, installation.md and troubleshooting.md: bundles, a snapshot and an audit
 typed hd/nbs 'fedcat bundle export /media/usb/monday' /media/usb/ "$work/"
 cp hd/charter charter
 typed hd/nbs 'fedcat init --charter charter --dir mirror'
@@ -69,7 +89,7 @@ typed hd/uni 'fedcat search rice --dir /mnt/snapshot/fedcat' /mnt/snapshot/fedca
 says out 'Rice yield'
 typed hd/nbs 'fedcat audit --dir /var/lib/fedcat' /var/lib/fedcat hd/nbs
 
-# operating.md: a copy of a node; its settings
+# backup.md and configuration.md: backups and settings
 typed hd/nbs 'fedcat backup /var/backups/nbs' /var/backups/nbs "$work/backup-of-nbs"
 typed hd/nbs 'fedcat restore /var/backups/nbs --dir /var/lib/fedcat' /var/backups/nbs "$work/backup-of-nbs" \
 	/var/lib/fedcat brought-back
@@ -79,8 +99,9 @@ expect 4 fedcat publish schools.json --dir snapshot
 typed hd/nbs 'fedcat config'
 says out retention-days
 typed hd/nbs 'fedcat harvests'
+typed hd/nbs 'fedcatd --dir /var/lib/fedcat --check' /var/lib/fedcat hd/nbs
 
-# charter.md: who asks to join is admitted; rules change; a key is replaced with a file that goes round
+# charter.md and keys.md: admission, rules and key rotation
 typed '' 'fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health" --dir moh' \
 	https://data.example.org "hd/charter --wait no" '"moh=' '"who=' '--dir moh' '--dir who'
 cp out request.txt
@@ -92,7 +113,7 @@ typed hd/nbs 'fedcat charter list'
 typed hd/nbs 'fedcat members'
 says out Bureau
 
-# operating.md: who has only the member's key left, and another node's key, is named anew by a file
+# backup.md: register a node key through another member
 expect 0 fedcat publish schools.json --dir hd/uni
 expect 0 fedcat bundle export first --dir hd/uni
 expect 0 fedcat bundle import first --dir hd/nbs
@@ -104,7 +125,7 @@ typed again 'fedcat key delegate KEY --role publisher --force-new-log' KEY "$(gr
 typed again 'fedcat bundle export named'
 typed hd/nbs 'fedcat bundle import named'
 
-# charter.md: of two members one has lost its key, and the spare one helps
+# keys.md: the spare council key replaces a lost member key
 mv hd before
 typed '' 'fedcat federation create "Health and Data" --out hd --member "nbs=National Bureau of Statistics,country=KE" ...' \
 	... '--member "uni=University,country=TZ"'
@@ -115,25 +136,92 @@ mv hd/council-spare.key .
 typed hd/nbs 'fedcat charter sign amendment-1.txt --key council-spare.key'
 typed hd/nbs 'fedcat charter submit amendment-1.txt'
 
-# What needs several running nodes is run by other tests, which are named here.
+# The examples that read rice-yield-2024, on a running node of a federation of one.
+expect 0 fedcat federation create One --out one --member "nbs=Bureau,country=KE"
+expect 0 fedcat publish inventory.csv --dir one/nbs
+fedcatd --dir one/nbs --listen 127.0.0.1:0 --http 127.0.0.1:0 2>fedcatd.log &
+trap 'fedcat stop --dir "$work/one/nbs" >/dev/null || :; rm -rf "$work"' EXIT
+within 60 test -s one/nbs/addresses
+http=$(awk '$1 == "http" {print $2}' one/nbs/addresses)
+
+# shown COMMAND TEXT [PLACEHOLDER VALUE]...: the command's output contains the text.
+shown() {
+	typed one/nbs "$1" localhost:7480 "$http" "${@:3}"
+	says out "$2"
+}
+
+# as_printed PAGE COMMAND: the output matches the lines below the command on the page.  "...", numbers, times and
+# cursors may differ.
+as_printed() {
+	local pattern
+	typed one/nbs "$2" localhost:7480 "$http"
+	pattern=$(block "$1" 1 | sed -E '1d; s/[][(){}.*+?^$|\\]/\\&/g; s/(\\\.){3}/.*/g; s/[0-9]+ GB/.*B/' |
+		sed -E 's/"(signed|after)":"[^"]*"/"\1":"[^"]*"/' | tr '\n' ' ')
+	[[ "$(cat out) " =~ ^${pattern// /[[:space:]]}$ ]] || fail "$1 shows another output than: $(cat out)"
+}
+
+as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
+as_printed monitoring.md 'fedcat health'
+shown 'fedcat status --json' '"listings":1'
+shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
+shown 'fedcat search rice --use yes' nbs/rice-yield-2024
+shown 'fedcat show nbs/rice-yield-2024 --cite bibtex' 'title = {Rice yield 2024}'
+shown 'curl -s localhost:7480/listing/nbs/rice-yield-2024.bib' 'title = {Rice yield 2024}'
+shown "curl -s 'localhost:7480/catalog.ttl?modified_since=2026-12-20'" 'Rice yield 2024' 2026 2020
+shown "curl -s 'localhost:7480/oai?verb=ListRecords&metadataPrefix=oai_dc&from=2026-12-01'" 'Rice yield 2024' 2026 2020
+shown "curl -s 'localhost:7480/feed.atom?theme=HEAL&since=2026-11-01'" '</feed>'
+shown "curl -s 'localhost:7480/api/3/action/package_search?q=rice&fq=res_format:CSV&rows=5'" '"success":true'
+typed one/nbs 'fedcat export --member nbs --output nbs.jsonld'
+says nbs.jsonld 'Rice yield 2024'
+typed '' 'curl -OJ localhost:7480/api/v1/listings/nbs/rice-yield-2024/receipt' localhost:7480 "$http"
+shown 'fedcat verify nbs-rice-yield-2024.tlog-proof --charter charter' 'newest version' '--charter ' '--charter one/'
+as_printed feeds.md 'curl -s localhost:7480/api/v1/changes.ndjson'
+
+# write-api.md
+shown 'TOKEN=$(fedcat token make library --prefix library-)' library ')' '); echo "$TOKEN" >token; fedcat token'
+TOKEN=$(cat token)
+export TOKEN
+typed '' "echo '{\"title\": {\"en\": \"Rice yield\"}}' >rice.json"
+shown 'curl -T rice.json -H "Authorization: Bearer $TOKEN" localhost:7480/api/v1/listings/library-rice' '"outcome":"new"'
+printf 'ID,Title,Licence\nlibrary-maps,Maps,CC0\n' >maps.csv
+shown 'curl -H "Authorization: Bearer $TOKEN" --data-binary @inventory.xlsx localhost:7480/api/v1/listings' '"new":1' \
+	inventory.xlsx maps.csv
+
+# Commands that need several nodes, a portal, a terminal, root or systemd.  Each follows the test that comes closest;
+# "-" marks commands of other software, which no test runs.
 while read -r test line; do
-	[ -x "$srcdir/tests/cli/$test" ] || fail "there is no $test"
+	[ "$test" = - ] || [ -x "$srcdir/tests/$test" ] || fail "tests/$test does not exist"
 	grep -qxF -e "$line" printed || fail "no page has the command: $line"
 	echo "$line" >>run
-done <<'EOF'
-test_admit.sh fedcat charter propose --admit-request inbox/ --online
-test_feed.sh fedcat feed postgresql://analyst@localhost/catalogue
-test_opensearch.sh fedcat feed opensearch https://search.example.org:9200
-test_harvests.sh fedcat harvest --once
-test_motions.sh fedcat charter vote ID
-test_motions.sh fedcat charter propose --online --suspend moh
-test_motions.sh fedcat charter vote 3f9a07c1
-test_edition.sh fedcat charter propose --edition 2 --online
-test_base.sh fedcat charter propose --base https://data.example.org --online
-test_rotate.sh fedcat key rotate --online
-test_dictionary.sh fedcat dictionary add /usr/share/dictd/freedict-*.index
-EOF
+done <<'COMMANDS'
+cli/test_admit.sh fedcat charter propose --admit-request inbox/ --online
+cli/test_feed.sh fedcat feed postgresql://analyst@localhost/catalogue
+cli/test_opensearch.sh fedcat feed opensearch https://search.example.org:9200
+cli/test_harvests.sh fedcat harvest --once
+cli/test_harvest.sh fedcat publish https://data.example.org --withdraw-missing
+cli/test_mapping.sh fedcat publish https://museum.example/api/search --mapping museum.jq
+cli/test_motions.sh fedcat charter vote ID
+cli/test_motions.sh fedcat charter propose --online --suspend moh
+cli/test_motions.sh fedcat charter vote 3f9a07c1
+cli/test_edition.sh fedcat charter propose --edition 2 --online
+cli/test_base.sh fedcat charter propose --base https://data.example.org --online
+cli/test_rotate.sh fedcat key rotate --online
+cli/test_key.sh fedcat key encrypt
+cli/test_dictionary.sh fedcat dictionary add /usr/share/dictd/freedict-*.index
+cli/test_join.sh sudo fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health"
+cli/test_backup.sh echo '0 2 * * * root fedcat backup /var/backups/nbs' >/etc/cron.d/fedcat-backup
+cli/test_reload.sh systemctl reload fedcatd
+integration/test_service.sh systemctl start fedcatd
+integration/test_service.sh sudo systemctl start fedcatd
+integration/test_package.sh sudo apt install ./build-package/fedcat_0.2.0_amd64.deb
+integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
+integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
+- apt-get install dict-freedict-{eng-deu,deu-eng,eng-fra,fra-eng,eng-spa,spa-eng,eng-por,por-eng}
+- apt-get install dict-freedict-{eng-ara,ara-eng,eng-swh,swh-eng,eng-hin,fra-deu,deu-fra,fra-spa,deu-spa}
+- apt-get install dict-freedict-{eng-rus,deu-rus,fra-rus,por-deu,deu-por,por-fra,fra-por,por-spa}
+- lt-print /usr/share/apertium/apertium-fr-es/fr-es.autobil.bin | awk -F'\t' '
+COMMANDS
 
 comm -23 printed <(sort -u run) >left
 [ ! -s left ] || fail "the manual has commands that no test runs: $(cat left)"
-echo "$(wc -l <printed) commands of the manual do what they say"
+echo "$(wc -l <printed) commands of the reference are run or listed"
