@@ -1,7 +1,7 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
-	%D%/bad_input.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
+	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 CLI_TESTS = \
 	%D%/test_admit.sh \
 	%D%/test_alerts.sh \
@@ -40,6 +40,7 @@ CLI_TESTS = \
 	%D%/test_federation.sh \
 	%D%/test_feed.sh \
 	%D%/test_full_disk.sh \
+	%D%/test_guides.sh \
 	%D%/test_harvest.sh \
 	%D%/test_harvest_paging.sh \
 	%D%/test_harvests.sh \
@@ -66,7 +67,6 @@ CLI_TESTS = \
 	%D%/test_publish.sh \
 	%D%/test_push.sh \
 	%D%/test_read_only.sh \
-	%D%/test_readme.sh \
 	%D%/test_recovery.sh \
 	%D%/test_rejects.sh \
 	%D%/test_reload.sh \

@@ -1,0 +1,77 @@
+#!/bin/bash
+# Follow each guide of docs/guides with guide.py: run its commands as printed, compare their output, and check the web
+# pages that its images show.  The guides use fixed ports, so the test runs in its own network namespace.
+# tools/screenshots passes a command that guide.py runs for each image.
+set -euo pipefail
+: "${srcdir:?}" "${top_builddir:?}"
+if [ -z "${OWN_NETWORK:-}" ]; then
+	unshare --user --map-root-user --net true 2>/dev/null || {
+		echo "skipped: cannot create a network namespace"
+		exit 77
+	}
+	OWN_NETWORK=yes exec unshare --user --map-root-user --net "$0" "$@"
+fi
+ip link set lo up
+unset "${!FEDCAT_@}" http_proxy HTTP_PROXY all_proxy ALL_PROXY
+path=$PATH
+# shellcheck source=tests/cli/lib.sh
+. "$srcdir/tests/cli/lib.sh"
+
+stop_nodes() {
+	find "$work" -name control.sock -printf '%h\n' | while read -r dir; do
+		fedcat stop --dir "$dir" >/dev/null 2>&1 || :
+	done
+}
+trap 'stop_nodes; rm -rf "$work"' EXIT
+
+# Steps that need root, systemd, a public host name or a full build.  Each follows the test that comes closest:
+# test_package.sh and test_service.sh check the package's and the unit's definitions without installing them, and
+# test_container.sh builds the programs from source.  "-" marks steps of other software, which no test runs.
+while read -r test step; do
+	[ "$test" = - ] || [ -x "$srcdir/tests/$test" ] || fail "tests/$test does not exist"
+	echo "$step"
+done >not-run <<'STEPS'
+integration/test_package.sh   tools/package
+integration/test_package.sh   sudo apt install ./build-package/fedcat_*.deb
+integration/test_container.sh tools/install-packages build
+integration/test_container.sh autoreconf -fi && mkdir build && cd build && ../configure --with-systemd && make
+integration/test_container.sh sudo make install && sudo systemd-sysusers && sudo systemd-tmpfiles --create
+cli/test_join.sh              sudo fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health"
+cli/test_public_url.sh        /var/lib/fedcat/config
+cli/test_read_only.sh         sudo fedcatd --dir /var/lib/fedcat --check
+integration/test_service.sh   sudo systemctl enable --now fedcatd
+cli/test_read_only.sh         sudo fedcat backup /var/backups/fedcat
+cli/test_backup.sh            echo "0 2 * * * root $(command -v fedcat) backup /var/backups/fedcat" | sudo tee /etc/cron.d/fedcat-backup
+-                             sudo apt install caddy
+-                             /etc/caddy/Caddyfile
+-                             sudo systemctl reload caddy
+-                             sudo apt install curl dict-freedict-fra-eng
+STEPS
+
+# Name, size in pixels, URL with the port that the guide prints, and texts of the page on which the guide relies.
+cat >images <<'IMAGES'
+published  | 1100,570 | http://127.0.0.1:38949/listing/health/blood-stocks | Attribution required | Cite this dataset
+withdrawn  | 1100,440 | http://127.0.0.1:38949/listing/health/clinic-hours | Reason: Replaced by the register
+translated | 1100,828 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
+search     | 1200,758 | http://127.0.0.1:38461/?q=water | 3 datasets | Country or area | Kenya | français | Filter by location, time period or intended use | Export results CSV BibTeX | Subscribe Atom
+dataset    | 1100,892 | http://127.0.0.1:38461/listing/health/cholera-water-points | Terms of use | Share derived works | Licence | Contact | BibTeX RIS CSL-JSON | Verification | The signature is valid
+operator   | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | In sync
+federation | 1100,790 | http://127.0.0.1:7481/federation | Open motions | CC BY 4.0 | Admission of Ministry of Health
+IMAGES
+
+# A clone in which tools/demo uses the existing programs instead of building them.
+mkdir -p clone/tools clone/build-demo
+ln -s "$top_builddir"/{fedcat,fedcatd,fedcat-reader} clone/build-demo
+printf '#!/bin/bash\nFEDCAT_DEMO_BUILD=%q exec %q "$@"\n' "$work/clone/build-demo" "$srcdir/tools/demo" >clone/tools/demo
+chmod +x clone/tools/demo
+
+for guide in publisher researcher operator secretariat; do
+	(cd clone && PATH=$path TMPDIR=$work python3 "$srcdir/tests/cli/guide.py" "$srcdir/docs/guides/$guide.md" \
+		"$work/not-run" "$work/images" "$@") | tee -a followed || fail "docs/guides/$guide.md"
+	[ -z "$(find "$work" -name control.sock)" ] || fail "docs/guides/$guide.md leaves a node running"
+done
+
+sed -n 's/^skipped: //p' followed | sort -u | diff - <(sort not-run) || fail "a listed step is in no guide"
+sed -n 's/^image: \(.*\)/\1.png/p' followed | sort -u | diff - <(ls "$srcdir/docs/images") ||
+	fail "docs/images does not contain exactly the images of the guides"
+echo "ran $(grep -c '^command: ' followed) commands of the guides"
