@@ -102,8 +102,8 @@ for crop in "$(fedcat list | grep -o '^crop-[^ ]*')" rice-30 rice-31 rice-32 ric
 done
 catalogue 19 20 | sed '2s/2024-05-01/2024-02-31/' >bad.json
 expect 0 fedcat publish bad.json --withdraw-missing --yes --dry-run
-says out 'dropped, modified: 1 time, record 1 (line 2) ("2024-02-31")'
-says out "missing: 1 time, rice-18"
+says out 'dropped (modified): 1 time, record 1 (line 2) ("2024-02-31")'
+says out "withdrawn (missing): 1 time, rice-18"
 
 expect 0 fedcat export --format native --output native.jsonl
 says out "3 datasets"

@@ -353,7 +353,7 @@ static void show_council(const struct tools_terminal *t, const struct founding *
 				t, TOOLS_TERMINAL_WORSE,
 				"Warning: all council keys must sign. If one key is lost, the "
 				"charter can never be amended again. To avoid this, use a lower "
-				"--threshold or a larger council.\n",
+				"--threshold or a larger council, or add a spare key.\n",
 				0);
 		return;
 	}

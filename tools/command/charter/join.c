@@ -257,7 +257,7 @@ static void show_trust(const struct tools_call *call, const struct source *sourc
 
 		node_keyfile_fingerprint(&council->keys[i], print);
 		tools_terminal_print(t, "  %s  %s\n", print,
-				     member != NULL ? member->name : "(not a member key)");
+				     member != NULL ? member->name : "(belongs to no member)");
 	}
 	if (source->is_known)
 		tools_terminal_print(t, "The id matches --federation.\n\n");

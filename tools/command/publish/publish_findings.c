@@ -277,7 +277,7 @@ static void show_one(const struct tools_terminal *t, const struct catalog_value 
 	int r;
 
 	tools_output_count(count, number);
-	r = catalog_buffer_print(&line, "%s, %s: %s time%s", catalog_value_get_text(one, "what"),
+	r = catalog_buffer_print(&line, "%s (%s): %s time%s", catalog_value_get_text(one, "what"),
 				 catalog_value_get_text(one, "kind"), number,
 				 count == 1 ? "" : "s");
 	for (size_t i = 0; r == 0 && i < catalog_value_count(first); i++) {

@@ -201,7 +201,8 @@ static void show_log(const struct tools_terminal *t, const struct catalog_value 
 	tools_terminal_print(t, "\n%s has %s published dataset%s.",
 			     catalog_value_get_text(report, "member"), count,
 			     catalog_value_get_count(report, "live") == 1 ? "" : "s");
-	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP) {
+	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP &&
+	    !catalog_value_get_bool(report, "dry_run")) {
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), count);
 		tools_terminal_print(t, " Signed checkpoint: %s entries, root %.16s", count,
 				     catalog_value_get_text(checkpoint, "root"));
