@@ -44,6 +44,8 @@ libnode_a_SOURCES = \
 	%D%/peer/gate.c %D%/peer/gate.h \
 	%D%/answer/governing.c %D%/answer/governing.h \
 	%D%/answer/growth.c %D%/answer/growth.h \
+	%D%/answer/dead_links.c %D%/answer/dead_links.h \
+	%D%/home/link_report.c %D%/home/link_report.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \

@@ -19,6 +19,7 @@
 #include "node/answer/governing.h"
 #include "node/answer/motions.h"
 #include "node/answer/coverage.h"
+#include "node/answer/dead_links.h"
 #include "node/answer/delegation.h"
 #include "node/answer/export.h"
 #include "node/answer/follow.h"
@@ -364,6 +365,10 @@ static const struct op {
 	{"coverage", NODE_CONTROL_READ, NODE(node_coverage_answer), {{0}}},
 	{"growth", NODE_CONTROL_READ, NODE(node_growth_answer), {{0}}},
 	{"harvests", NODE_CONTROL_READ, NODE(node_harvests_answer), {{0}}},
+	{"dead-links",
+	 NODE_CONTROL_READ,
+	 NODE(node_dead_links_answer),
+	 {{"after", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"prove",
 	 NODE_CONTROL_READ,
 	 NODE(node_prove_answer),

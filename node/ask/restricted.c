@@ -21,6 +21,7 @@ static const struct {
 	{"export", NODE_RESTRICTED_READ},
 	{"follow", NODE_RESTRICTED_READ},
 	{"harvests", NODE_RESTRICTED_READ},
+	{"dead-links", NODE_RESTRICTED_READ},
 	{"publish-begin", NODE_RESTRICTED_PUBLISH},
 	{"publish-put", NODE_RESTRICTED_PUBLISH},
 	{"publish-reject", NODE_RESTRICTED_PUBLISH},

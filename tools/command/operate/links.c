@@ -14,6 +14,7 @@
 #include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
+#include "node/home/link_report.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/operate/links_since.h"
 #include "tools/command/output.h"
@@ -306,6 +307,45 @@ static int find_since(struct links *links)
 	return r;
 }
 
+/* Save the dead URLs for `fedcat quality` and the editor.  Returns 0, -ENOMEM. */
+static int save_report(const struct links *links)
+{
+	struct catalog_value *summary = catalog_map_new(), *dead = catalog_value_new_list();
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct timespec now = {0};
+	struct node_error error;
+	int r = dead == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; r == 0 && i < links->address_count; i++) {
+		const struct address *address = &links->addresses[i];
+		struct catalog_value *one;
+
+		if (!address->link.is_asked || address->link.outcome.state != TOOLS_LINK_DEAD)
+			continue;
+		one = catalog_map_new();
+		catalog_map_text(&one, "url", address->link.url);
+		catalog_map_text(&one, "since", address->since);
+		catalog_map_text(&one, "what", address->link.outcome.what);
+		r = catalog_map_append(&one, dead);
+	}
+	(void)clock_gettime(CLOCK_REALTIME, &now); /* cannot fail with this clock */
+	catalog_map_count(&summary, "run",
+			  (uint64_t)now.tv_sec * 1000000 + (uint64_t)now.tv_nsec / 1000);
+	catalog_map_time(&summary, "checked", now.tv_sec);
+	catalog_map_bool(&summary, "complete", !links->is_cut_short);
+	catalog_map_count(&summary, "addresses", links->address_count);
+	catalog_map_count(&summary, "dead", catalog_value_count(dead));
+	if (summary == NULL)
+		r = -ENOMEM;
+	if (r == 0 && tools_call_dir(links->call, dir) == 0 &&
+	    node_link_report_write(dir, summary, dead, &error) != 0)
+		tools_terminal_print(&links->call->err, "fedcat: cannot save the link report: %s\n",
+				     error.text);
+	catalog_value_free(summary);
+	catalog_value_free(dead);
+	return r;
+}
+
 /* --- what is said ---------------------------------------------------------------------------- */
 
 static bool is_told(const struct link *link)
@@ -434,7 +474,7 @@ static int print_table(const struct links *links)
 				     told - SHOWN_MAX);
 	tools_output_count(links->address_count, total);
 	tools_terminal_print(t, "%s%s URL%s: %zu good, %zu dead, %zu doubtful, %zu not checked.\n",
-			     told > 0 ? "\n" : "", total, links->address_count == 1 ? "" : "es",
+			     told > 0 ? "\n" : "", total, links->address_count == 1 ? "" : "s",
 			     links->counts[TOOLS_LINK_GOOD], links->counts[TOOLS_LINK_DEAD],
 			     links->counts[TOOLS_LINK_DOUBTFUL], links->counts[TOOLS_LINK_UNASKED]);
 	return 0;
@@ -484,7 +524,7 @@ int tools_command_links_run(const struct tools_call *call)
 		if (r == 0)
 			r = ask_all(&links, &limits);
 		links.is_cut_short = r != 0;
-		if (r == -ENOMEM || find_since(&links) != 0)
+		if (r == -ENOMEM || find_since(&links) != 0 || save_report(&links) != 0)
 			status = out_of_memory(&links);
 	}
 	if (status == 0)

@@ -1,0 +1,98 @@
+#include "node/home/link_report.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "node/home/datadir.h"
+
+static int append_line(struct catalog_buffer *text, const struct catalog_value *value)
+{
+	int r = catalog_json_write(value, CATALOG_JSON_COMPACT, text);
+
+	return r == 0 ? catalog_buffer_append(text, "\n", 1) : r;
+}
+
+int node_link_report_write(const char *dir, const struct catalog_value *summary,
+			   const struct catalog_value *dead, struct node_error *ret_error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer text = {0};
+	int r = append_line(&text, summary);
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(dead); i++)
+		r = append_line(&text, catalog_value_at(dead, i, NULL));
+	if (r != 0)
+		r = node_error_set(ret_error, r, "out of memory");
+	if (r == 0)
+		r = node_datadir_path(dir, NODE_LINK_REPORT_FILE, path, ret_error);
+	if (r == 0)
+		r = node_datadir_write(path, catalog_buffer_span(&text), 0644, ret_error);
+	catalog_buffer_close(&text);
+	return r;
+}
+
+/* Returns 0, -ENODATA at the end of the file, -EBADMSG, -ENOMEM. */
+static int read_line(FILE *file, struct catalog_value **ret_map)
+{
+	char line[NODE_LINK_REPORT_LINE_MAX];
+	struct catalog_value *value = NULL;
+	int r;
+
+	if (fgets(line, sizeof line, file) == NULL)
+		return -ENODATA;
+	r = catalog_json_read((struct catalog_span){(const uint8_t *)line, strlen(line)}, &value,
+			      NULL);
+	if (r == 0 && catalog_value_type(value) == CATALOG_VALUE_MAP) {
+		*ret_map = value;
+		return 0;
+	}
+	catalog_value_free(value);
+	return r == -ENOMEM ? r : -EBADMSG;
+}
+
+/* Returns 0 if the page is full, -ENODATA at the end of the file, -ENOMEM. */
+static int read_links(FILE *file, int64_t after, struct catalog_value *links)
+{
+	int r = fseeko(file, after, SEEK_SET) == 0 ? 0 : -ENODATA;
+
+	while (r == 0 && ftello(file) - after < NODE_LINK_REPORT_PAGE_BYTES) {
+		struct catalog_value *link = NULL;
+
+		r = read_line(file, &link);
+		if (r == 0)
+			r = catalog_value_append(links, link);
+		if (r == -EBADMSG)
+			r = 0;
+	}
+	return r;
+}
+
+int node_link_report_read(const char *dir, int64_t after, struct catalog_value **ret_page)
+{
+	struct catalog_value *page = catalog_map_new(), *links = catalog_value_new_list();
+	struct catalog_value *summary = NULL;
+	char path[NODE_DATADIR_PATH_BYTES];
+	FILE *file = NULL;
+	int r = -ENODATA;
+
+	if (dir != NULL && node_datadir_path(dir, NODE_LINK_REPORT_FILE, path, NULL) == 0)
+		file = fopen(path, "re");
+	if (file != NULL && links != NULL)
+		r = read_line(file, &summary);
+	if (r == 0 && after > 0)
+		r = read_links(file, after, links);
+	catalog_map_value(&page, "summary", summary != NULL ? summary : catalog_value_new_null());
+	catalog_map_value(&page, "links", links);
+	if (r == 0)
+		catalog_map_count(&page, "after", (uint64_t)ftello(file));
+	else
+		catalog_map_null(&page, "after");
+	if (file != NULL)
+		(void)fclose(file); /* only read */
+	if (r == -ENOMEM)
+		catalog_map_drop(&page);
+	return catalog_map_close(&page, ret_page);
+}

@@ -1,0 +1,30 @@
+/* node/home/link_report.h - stores the result of the last run of `fedcat links`.
+ *
+ * The file has one JSON object per line: the summary, then one line for each dead URL. It is
+ * replaced atomically, and a reader takes one page at a time.
+ *
+ *   summary   {run, checked: time, complete, addresses, dead}; run differs between runs
+ *   dead URL  {url, since: day, what}
+ */
+#ifndef NODE_HOME_LINK_REPORT_H
+#define NODE_HOME_LINK_REPORT_H
+
+#include <stdint.h>
+
+#include "catalog/base/value.h"
+#include "node/error.h"
+
+#define NODE_LINK_REPORT_FILE       "link-report"
+#define NODE_LINK_REPORT_LINE_MAX   16384
+#define NODE_LINK_REPORT_PAGE_BYTES (1024L * 1024)
+
+/* Replace the report of a node directory. dead is a list. Returns as node_datadir_write(). */
+int node_link_report_write(const char *dir, const struct catalog_value *summary,
+			   const struct catalog_value *dead, struct node_error *ret_error);
+
+/* Read {summary|null, links: [dead URL], after|null}. With after 0 there are no links, only the
+ * position of the first page. A missing or damaged file has no summary, and damaged lines are
+ * skipped. The caller owns *ret_page. Returns 0, -ENOMEM. */
+int node_link_report_read(const char *dir, int64_t after, struct catalog_value **ret_page);
+
+#endif
