@@ -50,6 +50,7 @@ enum node_reader_type {
 	NODE_READER_FOREIGN,
 	NODE_READER_MEMBERS,
 	NODE_READER_UNPACK, /* enum catalog_decompress_format -> ITEMs of bytes */
+	NODE_READER_CELLS,  /* see node/reader_cells.h */
 	NODE_READER_TYPE_COUNT
 };
 

@@ -14,6 +14,7 @@
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/json/mapping.h"
 #include "tools/reader/catalogue.h"
+#include "tools/reader/cells.h"
 #include "tools/reader/channel.h"
 #include "tools/reader/confine.h"
 #include "tools/reader/members.h"
@@ -64,6 +65,7 @@ static const struct handler {
 	[NODE_READER_FOREIGN] = {tools_portal_foreign, MAPPED_FILE},
 	[NODE_READER_MEMBERS] = {tools_members_read, OPEN_FILE},
 	[NODE_READER_UNPACK] = {unpack, MAPPED_FILE},
+	[NODE_READER_CELLS] = {tools_cells_read, OPEN_FILE},
 };
 
 static int run_mapped(const struct handler *handler, struct tools_request *request)

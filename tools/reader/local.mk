@@ -2,7 +2,8 @@
 # directory, so building either builds it.
 bin_PROGRAMS += fedcat-reader
 fedcat_reader_SOURCES = tools/fedcat-reader.c %D%/channel.c %D%/channel.h %D%/request.h \
-	%D%/catalogue.c %D%/catalogue.h %D%/members.c %D%/members.h %D%/portal.c %D%/portal.h
+	%D%/catalogue.c %D%/catalogue.h %D%/members.c %D%/members.h %D%/portal.c %D%/portal.h \
+	%D%/cells.c %D%/cells.h
 fedcat_reader_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(SECCOMP_LIBS)
 EXTRA_fedcat_DEPENDENCIES = fedcat-reader$(EXEEXT)
 EXTRA_fedcatd_DEPENDENCIES = fedcat-reader$(EXEEXT)
@@ -20,6 +21,7 @@ libtools_a_SOURCES += \
 # The side of the process that starts it.
 libnode_a_SOURCES += \
 	node/reader.c node/reader.h \
+	node/reader_cells.c node/reader_cells.h \
 	node/reader_child.c node/reader_child.h \
 	node/reader_read.c node/reader_read.h \
 	node/reader_records.c node/reader_records.h \

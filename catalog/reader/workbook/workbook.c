@@ -245,6 +245,14 @@ static int open_workbook(struct opened *opened, struct catalog_reader_error *ret
 		    "the ZIP file is not a workbook; extract it and publish the extracted files");
 }
 
+static void close_workbook(struct opened *opened)
+{
+	catalog_reader_xlsx_close(opened->xlsx);
+	catalog_reader_xls_close(opened->xls);
+	catalog_reader_xml2003_close(opened->xml2003);
+	free(opened->workbook.tabs);
+}
+
 /* --- what is said ------------------------------------------------------------------------ */
 
 static void note(const struct opened *opened, const char *kind, const char *name, const char *text)
@@ -507,9 +515,50 @@ int catalog_reader_workbook_read(struct catalog_reader_source *source,
 	r = open_workbook(&opened, ret_error);
 	if (r == 0)
 		r = read_sheets(&opened, ret_error);
-	catalog_reader_xlsx_close(opened.xlsx);
-	catalog_reader_xls_close(opened.xls);
-	catalog_reader_xml2003_close(opened.xml2003);
-	free(opened.workbook.tabs);
+	close_workbook(&opened);
+	return r;
+}
+
+/* --- raw sheets -------------------------------------------------------------------------- */
+
+static int pass_sheet(struct opened *opened, size_t i, catalog_reader_workbook_sheet each,
+		      void *arg, struct catalog_reader_error *ret_error)
+{
+	struct catalog_reader_sheet *sheet = NULL;
+	struct catalog_reader_rows rows;
+	int r = open_sheet(opened, i, catalog_reader_zip_bytes_max(&opened->workbook.zip), &sheet,
+			   ret_error);
+
+	if (r == 0)
+		r = catalog_reader_sheet_rows(sheet, &rows);
+	if (r == 0)
+		r = each(arg, &rows, &opened->gaps);
+	catalog_reader_sheet_free(sheet);
+	return r;
+}
+
+int catalog_reader_workbook_each_sheet(struct catalog_reader_source *source, const char *marker,
+				       catalog_reader_workbook_sheet each, void *arg,
+				       struct catalog_reader_error *ret_error)
+{
+	struct opened opened = {.workbook = {.zip = {source->file, source->total_bytes}}};
+	struct catalog_reader_workbook *workbook = &opened.workbook;
+	size_t first = 0;
+	int r;
+
+	if (!catalog_reader_workbook_is(source->file))
+		return -ENOENT;
+	workbook->tabs = calloc(CATALOG_READER_WORKBOOK_SHEETS_MAX, sizeof *workbook->tabs);
+	r = workbook->tabs == NULL ? -ENOMEM : open_workbook(&opened, ret_error);
+	while (first < workbook->tab_count && strcmp(workbook->tabs[first].name, marker) != 0)
+		first++;
+	if (r == -EBADMSG || (r == 0 && first == workbook->tab_count))
+		r = -ENOENT;
+	if (r == 0)
+		r = pass_sheet(&opened, first, each, arg, ret_error);
+	for (size_t i = 0; r == 0 && i < workbook->tab_count; i++)
+		if (i != first && !workbook->tabs[i].is_hidden)
+			r = pass_sheet(&opened, i, each, arg, ret_error);
+	close_workbook(&opened);
 	return r;
 }

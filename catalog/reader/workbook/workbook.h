@@ -53,4 +53,15 @@ bool catalog_reader_workbook_is_error(const char *text);
 /* The link of a formula such as HYPERLINK("https://...";"text"), {NULL, 0} if there is none. */
 struct catalog_span catalog_reader_workbook_link(const char *formula);
 
+/* Receives the rows of a sheet, which are borrowed.  Non-zero stops reading and is returned. */
+typedef int (*catalog_reader_workbook_sheet)(void *arg, const struct catalog_reader_rows *rows,
+					     const struct catalog_reader_workbook_gaps *gaps);
+
+/* Pass the sheets of a workbook to each without interpreting them: first the sheet named `marker`,
+ * then the other visible ones.  Returns 0; -ENOENT if source is not a readable workbook with that
+ * sheet; -EBADMSG and *ret_error if a sheet is damaged; -E2BIG, -EIO, -ENOSPC, -ENOMEM. */
+int catalog_reader_workbook_each_sheet(struct catalog_reader_source *source, const char *marker,
+				       catalog_reader_workbook_sheet each, void *arg,
+				       struct catalog_reader_error *ret_error);
+
 #endif
