@@ -2,13 +2,14 @@
 
 #include <errno.h>
 
+#include "node/reader_facts.h"
 #include "node/reader_records.h"
 
 struct reading {
 	const struct catalog_reader_options *options;
 	node_reader_read_each each;
 	void *arg;
-	size_t note_count;
+	size_t note_count, fact_count;
 	struct node_error *error;
 };
 
@@ -45,6 +46,16 @@ static void take_note(struct reading *reading, struct node_reader_in *in)
 		options->noted(options->noted_arg, &note);
 }
 
+static void take_fact(struct reading *reading, struct node_reader_in *in)
+{
+	const struct catalog_reader_options *options = reading->options;
+	struct catalog_reader_fact fact;
+
+	if (node_reader_facts_take(in, &fact) == 0 &&
+	    reading->fact_count++ < NODE_READER_READ_FACTS_MAX)
+		options->described(options->described_arg, &fact);
+}
+
 static void take_progress(const struct catalog_reader_options *options, struct node_reader_in *in)
 {
 	uint64_t done_bytes = node_reader_wire_number(in, INT64_MAX);
@@ -65,6 +76,8 @@ static int take(void *arg, struct node_reader_in *in)
 		take_note(reading, in);
 	else if (in->type == NODE_READER_PROGRESS)
 		take_progress(reading->options, in);
+	else if (in->type == NODE_READER_ITEM && reading->options->described != NULL)
+		take_fact(reading, in);
 	return 0;
 }
 
@@ -82,7 +95,9 @@ int node_reader_read_file(struct node_reader *reader, int file, enum node_reader
 	struct node_reader_out *request = node_reader_request(reader, NODE_READER_READ);
 
 	node_reader_wire_put_number(request, role);
-	node_reader_wire_put_number(request, options->progress != NULL);
+	node_reader_wire_put_number(
+		request, (options->progress != NULL ? NODE_READER_READ_WANTS_PROGRESS : 0) |
+				 (options->described != NULL ? NODE_READER_READ_WANTS_FACTS : 0));
 	node_reader_records_put_options(request, options);
 	return node_reader_call(reader, file, take, &reading, ret_error);
 }

@@ -18,6 +18,15 @@ enum node_reader_read_role {
 	NODE_READER_READ_BODY, /* of an HTTP request; it stands alone, and may be JSON lines */
 };
 
+#define NODE_READER_READ_FACTS_MAX 20000 /* of a file; further ones are dropped */
+
+/* The optional responses to a request to read, as bits. */
+enum node_reader_read_wants {
+	NODE_READER_READ_WANTS_PROGRESS = 1 << 0,
+	NODE_READER_READ_WANTS_FACTS = 1 << 1, /* as ITEMs; see node/reader_facts.h */
+	NODE_READER_READ_WANTS_ALL = (1 << 2) - 1,
+};
+
 /* As catalog_reader_each, but an accepted record has only `encoded`, and no `listing`.  repairs is
  * borrowed: that of struct node_reader_record, decoded, or NULL. */
 typedef int (*node_reader_read_each)(void *arg, const struct catalog_reader_record *record,

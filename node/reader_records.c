@@ -29,7 +29,7 @@ static const struct option {
 	{OPTION(format_name)}, {OPTION(mapping)},  {OPTION(mapping_name)},
 	{OPTION(name)},        {OPTION(encoding)}, {OPTION(default_language)},
 	{OPTION(base_url)},    {OPTION(sheet)},    {OPTION(leave_out)},
-	{OPTION(today)},       {OPTION(explains)},
+	{OPTION(today)},       {OPTION(explains)}, {OPTION(date_order)},
 };
 
 void node_reader_records_put_options(struct node_reader_out *out,

@@ -15,7 +15,7 @@
 
 #include "catalog/base/buffer.h"
 
-#define NODE_READER_WIRE_VERSION      2 /* increase it when a message changes */
+#define NODE_READER_WIRE_VERSION      3 /* increase it when a message changes */
 #define NODE_READER_WIRE_FD           3 /* the reader's end of the socket pair */
 #define NODE_READER_WIRE_HEADER_BYTES 5
 #define NODE_READER_WIRE_BYTES_MAX    ((size_t)16 * 1024 * 1024) /* of a payload */
@@ -36,7 +36,7 @@ enum node_reader_type {
 	/* Requests of node/reader_read.h. */
 	NODE_READER_FILE, /* errno; file, unless that is set */
 	NODE_READER_BEGIN,
-	NODE_READER_READ,     /* file, enum node_reader_read_role, wants PROGRESS, options */
+	NODE_READER_READ,     /* file, enum node_reader_read_role, node_reader_read_wants, options */
 	NODE_READER_HAS,      /* id -> RESULT whether a listing has it */
 	NODE_READER_WHOLE,    /* -> RESULT whether all pages were read, records read, announced */
 	NODE_READER_PROPERTY, /* name -> RESULT whether a column can hold it */

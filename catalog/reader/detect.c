@@ -297,6 +297,8 @@ static int look_at_text(struct catalog_reader_source *source,
 		return unknown(ret_error, "the Markdown file has no table; list the datasets in a "
 					  "table (| Title | Link |), or write lines such as "
 					  "\"Title: Wells\", \"Licence: CC0\", \"Contact: ...\"");
+	if (r != 0 && prose == NULL)
+		catalog_reader_csv_describe(source, options);
 	if (r != 0)
 		return unknown(ret_error, prose != NULL
 						  ? prose

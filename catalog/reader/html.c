@@ -13,6 +13,7 @@
 
 #include <libxml/HTMLparser.h>
 
+#include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/table.h"
 #include "catalog/reader/workbook/sheet.h"
@@ -28,6 +29,7 @@ struct reading {
 	struct catalog_reader_error *error;
 	htmlParserCtxtPtr parser;
 	bool wants_tables;
+	bool is_refused; /* no table has a title column, so the first is only described */
 	int result; /* 0, or what stopped the reading */
 
 	struct catalog_buffer text; /* of the open script or cell */
@@ -126,7 +128,10 @@ static void end_table(struct reading *reading)
 	r = catalog_reader_sheet_rows(reading->sheet, &rows);
 	if (r == 0)
 		r = catalog_reader_heading_find(&rows, reading->options, &header);
-	if (r == 0 && header.known > 0) {
+	if (r == 0 && reading->is_refused)
+		reading->was_read = catalog_reader_describe_score(&rows) > 0 &&
+				    catalog_reader_describe_refused(&rows, NULL, reading->options);
+	else if (r == 0 && header.known > 0) {
 		reading->was_read = true;
 		r = catalog_reader_table_read(&rows, reading->options, reading->sink,
 					      reading->error);
@@ -355,6 +360,9 @@ int catalog_reader_html_read(struct catalog_reader_source *source,
 		r = parse(&reading, source);
 	}
 	if (r == 0 && sink->count == 0 && !reading.was_read) {
+		reading.is_refused = true;
+		if (options->described != NULL)
+			(void)parse(&reading, source); /* the description is optional */
 		snprintf(ret_error->text, sizeof ret_error->text, "%s",
 			 "no datasets found in the web page: it has no table with a title column "
 			 "and no schema.org JSON-LD; use the URL of the portal, or a data.json, "

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/reader/core/dates.h"
+#include "catalog/reader/core/fact.h"
 #include "catalog/reader/detect.h"
 #include "catalog/reader/core/files.h"
 #include "catalog/reader/core/format.h"
@@ -112,6 +113,34 @@ static int dispatch(struct catalog_reader_source *source,
 	}
 	assert(options->format != CATALOG_READER_AUTO);
 	return -EINVAL;
+}
+
+static void describe(const struct catalog_reader_options *options, struct catalog_reader_fact fact)
+{
+	if (options->described != NULL)
+		options->described(options->described_arg, &fact);
+}
+
+static void describe_encoding(const struct catalog_reader_options *options,
+			      const struct catalog_reader_encoding *encoding)
+{
+	describe(options, (struct catalog_reader_fact){
+				  .kind = CATALOG_READER_FACT_ENCODING,
+				  .name = encoding->name[0] == '\0' ? "UTF-8" : encoding->name,
+				  .is_guessed = encoding->is_guessed});
+}
+
+static void describe_result(const struct catalog_reader_options *options,
+			    const struct catalog_reader_dates *dates)
+{
+	describe(options,
+		 (struct catalog_reader_fact){.kind = CATALOG_READER_FACT_FORMAT,
+					      .name = catalog_reader_format_name(options->format)});
+	if (dates->order != CATALOG_DATE_ORDER_NONE)
+		describe(options, (struct catalog_reader_fact){.kind = CATALOG_READER_FACT_DATES,
+							       .order = dates->order,
+							       .unclear = dates->unclear,
+							       .samples = {dates->example}});
 }
 
 static void note_encoding(const struct catalog_reader_options *options, const char *name)
@@ -229,6 +258,8 @@ static int settle(struct catalog_reader_source *source,
 			 "unknown encoding \"%.80s\"; use a name such as windows-1252, GB18030, "
 			 "Big5 or Shift_JIS",
 			 options->encoding);
+	if (r == 0 && (*format != CATALOG_READER_WORKBOOK || !is_binary))
+		describe_encoding(options, &source->encoding);
 	if (r == 0 && source->encoding.is_guessed)
 		note_encoding(options, source->encoding.name);
 	if (r == 0 && *format == CATALOG_READER_AUTO && options->mapping == NULL)
@@ -272,6 +303,12 @@ static int read_source(struct catalog_reader_source *source,
 			 options->format_name);
 		return -EINVAL;
 	}
+	if (catalog_reader_dates_order(options->date_order) == CATALOG_DATE_ORDER_NONE) {
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "unknown date order \"%.40s\"; use day-first or month-first",
+			 options->date_order);
+		return -EINVAL;
+	}
 	settled.default_language = language;
 	r = settle(source, options, language, &settled.format, ret_error);
 	if (r != 0)
@@ -289,8 +326,11 @@ static int read_source(struct catalog_reader_source *source,
 		sink.dates.order = CATALOG_DATE_ORDER_NONE;
 	else
 		r = catalog_reader_dates_look(source, &sink.dates);
+	if (sink.dates.order == CATALOG_DATE_ORDER_UNCLEAR)
+		sink.dates.order = catalog_reader_dates_order(options->date_order);
 	if (r == 0)
 		r = dispatch(source, &settled, &sink, ret_error);
+	describe_result(&settled, &sink.dates);
 	note_strays(options, source);
 	note_dates(options, &sink.dates);
 	note_passed_over(options, sink.passed_over);

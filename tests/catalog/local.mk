@@ -284,6 +284,9 @@ UNIT_TESTS += %D%/reader/table/test_csv
 UNIT_TESTS += %D%/reader/table/test_cells
 %C%_reader_table_test_cells_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/reader/table/test_describe
+%C%_reader_table_test_describe_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/reader/table/test_columns
 %C%_reader_table_test_columns_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

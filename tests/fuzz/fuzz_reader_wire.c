@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "catalog/model/id.h"
+#include "node/reader_facts.h"
 #include "node/reader_records.h"
 #include "tests/fuzz/target.h"
 
@@ -26,6 +27,21 @@ static void check_record(struct node_reader_in in, struct catalog_span message)
 	catalog_buffer_close(&out.bytes);
 }
 
+static void check_fact(struct node_reader_in in, struct catalog_span message)
+{
+	struct catalog_reader_fact fact;
+	struct node_reader_out out = {0};
+
+	if (node_reader_facts_take(&in, &fact) != 0)
+		return;
+	require(fact.kind < CATALOG_READER_FACT_KIND_COUNT);
+	require(fact.use < CATALOG_READER_FACT_USE_COUNT);
+	if (node_reader_facts_put(&out, &fact) == 0)
+		require(out.bytes.len == message.len &&
+			memcmp(out.bytes.bytes, message.bytes, message.len) == 0);
+	catalog_buffer_close(&out.bytes);
+}
+
 static void check_options(struct node_reader_in in)
 {
 	struct catalog_reader_options options;
@@ -33,7 +49,7 @@ static void check_options(struct node_reader_in in)
 	const char **maps = NULL;
 
 	(void)node_reader_wire_number(&in, UINT64_MAX); /* the role */
-	(void)node_reader_wire_flag(&in);
+	(void)node_reader_wire_number(&in, UINT64_MAX); /* the wanted responses */
 	if (node_reader_records_take_options(&in, &options, &maps) != 0)
 		return;
 	require(node_reader_wire_is_done(&in));
@@ -52,6 +68,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		require(len <= rest.len);
 		if (in.type == NODE_READER_RECORD)
 			check_record(in, (struct catalog_span){rest.bytes, len});
+		else if (in.type == NODE_READER_ITEM)
+			check_fact(in, (struct catalog_span){rest.bytes, len});
 		else if (in.type == NODE_READER_READ)
 			check_options(in);
 		rest = (struct catalog_span){rest.bytes + len, rest.len - len};

@@ -10,6 +10,7 @@
 #include "catalog/reader/json/json.h"
 #include "catalog/reader/reader.h"
 #include "catalog/reader/table/header/property.h"
+#include "node/reader_facts.h"
 #include "node/reader_read.h"
 #include "node/reader_records.h"
 #include "tools/reader/channel.h"
@@ -94,6 +95,14 @@ static void send_note(void *arg, const struct catalog_reader_note *note)
 	put_cut(out, note->name);
 	put_cut(out, note->text);
 	(void)tools_channel_end(); /* a lasting failure shows at the next record */
+}
+
+/* A catalog_reader_described. */
+static void send_fact(void *arg, const struct catalog_reader_fact *fact)
+{
+	(void)arg;
+	if (node_reader_facts_put(tools_channel_out(), fact) == 0)
+		(void)tools_channel_drain(); /* as above */
 }
 
 /* A catalog_reader_progress. */
@@ -184,7 +193,7 @@ int tools_catalogue_begin(struct tools_request *request)
 int tools_catalogue_read(struct tools_request *request)
 {
 	uint64_t role = node_reader_wire_number(&request->in, NODE_READER_READ_BODY);
-	bool wants_progress = node_reader_wire_flag(&request->in);
+	uint64_t wants = node_reader_wire_number(&request->in, NODE_READER_READ_WANTS_ALL);
 	struct catalog_reader_options options;
 	struct catalog_buffer repairs = {0};
 	const char **maps = NULL;
@@ -200,7 +209,8 @@ int tools_catalogue_read(struct tools_request *request)
 		options.files = request->files;
 	options.compiled = &request->compiled;
 	options.noted = send_note;
-	options.progress = wants_progress ? send_progress : NULL;
+	options.progress = (wants & NODE_READER_READ_WANTS_PROGRESS) != 0 ? send_progress : NULL;
+	options.described = (wants & NODE_READER_READ_WANTS_FACTS) != 0 ? send_fact : NULL;
 	r = catalog_reader_read("-", &options, send_record, &repairs, &request->error);
 	if (r == 0 && role == NODE_READER_READ_PAGE)
 		catalog_reader_files_exempt(request->files);
@@ -231,6 +241,8 @@ int tools_catalogue_whole(struct tools_request *request)
 int tools_catalogue_property(struct tools_request *request)
 {
 	const char *name = node_reader_wire_text(&request->in, SIZE_MAX);
+	struct catalog_reader_header header;
 
-	return tools_channel_numbers(&(uint64_t){catalog_reader_property_named(name) != NULL}, 1);
+	catalog_reader_property_read_mapped(name, &header);
+	return tools_channel_numbers(&(uint64_t){header.property != NULL}, 1);
 }

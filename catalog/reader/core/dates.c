@@ -8,6 +8,14 @@
 #include "catalog/model/exact.h"
 #include "catalog/base/scan.h"
 
+enum catalog_date_order catalog_reader_dates_order(const char *name)
+{
+	return name == NULL                       ? CATALOG_DATE_ORDER_UNCLEAR
+	       : strcmp(name, "day-first") == 0   ? CATALOG_DATE_ORDER_DAY
+	       : strcmp(name, "month-first") == 0 ? CATALOG_DATE_ORDER_MONTH
+						  : CATALOG_DATE_ORDER_NONE;
+}
+
 static bool is_digit(char c)
 {
 	return c >= '0' && c <= '9';

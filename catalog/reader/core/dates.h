@@ -17,6 +17,10 @@ struct catalog_reader_dates {
 	char example[CATALOG_READER_DATES_BYTES];
 };
 
+/* The order that catalog_reader_options.date_order names: CATALOG_DATE_ORDER_UNCLEAR for NULL, and
+ * CATALOG_DATE_ORDER_NONE for an unknown name. */
+enum catalog_date_order catalog_reader_dates_order(const char *name);
+
 /* Read source from its beginning, where texts stand between quotes or elements.  order is _DAY or
  * _MONTH if a date shows that and none shows the other.  Returns 0, -EIO. */
 int catalog_reader_dates_look(struct catalog_reader_source *source,

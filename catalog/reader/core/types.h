@@ -60,6 +60,10 @@ struct catalog_reader_note {
 };
 typedef void (*catalog_reader_noted)(void *arg, const struct catalog_reader_note *note);
 
+/* Receives the description of a file (catalog/reader/core/fact.h). */
+struct catalog_reader_fact;
+typedef void (*catalog_reader_described)(void *arg, const struct catalog_reader_fact *fact);
+
 struct catalog_reader_files;
 struct catalog_reader_mapping;
 
@@ -81,6 +85,11 @@ struct catalog_reader_options {
 		*maps; /* "COLUMN=property": what columns of tables hold, by the names
 			  of catalog/reader/table/header/property.h; "none" leaves one out */
 	size_t map_count;
+	/* "day-first" or "month-first", for dates whose column, or file without columns, does not
+	 * show the order; NULL: such dates follow the other columns, or are omitted. */
+	const char *date_order;
+	catalog_reader_described described; /* may be NULL */
+	void *described_arg;
 	bool explains; /* also note which layout rules fired (catalog/reader/table/rules.h) */
 	catalog_reader_noted noted; /* may be NULL */
 	void *noted_arg;

@@ -9,6 +9,7 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/format/build/hidden.h"
+#include "catalog/reader/core/dates.h"
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/listopad.h"
@@ -100,9 +101,9 @@ static bool read_map(struct catalog_reader_column *column,
 		catalog_heading_normalise(map, (size_t)(equals - map), name);
 		if (strcmp(normal, name) != 0)
 			continue;
-		column->header = (struct catalog_reader_header){
-			.property = catalog_reader_property_named(equals + 1)};
-		column->is_left_out = strcmp(equals + 1, "none") == 0;
+		catalog_reader_property_read_mapped(equals + 1, &column->header);
+		column->is_omitted = strcmp(equals + 1, "omit") == 0;
+		column->is_left_out = column->is_omitted || strcmp(equals + 1, "none") == 0;
 		return true;
 	}
 	return false;
@@ -230,8 +231,8 @@ static void find_releases(struct catalog_reader_columns *columns)
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
 
-		if (column->header.property != NULL || column->is_mapped || !column->has_name ||
-		    column->release != CATALOG_READER_RELEASE_NONE)
+		if (column->header.property != NULL || (column->is_mapped && !column->is_omitted) ||
+		    !column->has_name || column->release != CATALOG_READER_RELEASE_NONE)
 			continue;
 		column->release = catalog_reader_release_guess(column->name);
 		column->is_release_likely = column->release != CATALOG_READER_RELEASE_NONE;
@@ -252,10 +253,10 @@ static int read_header(struct catalog_reader_column *column, const struct catalo
 	/* Google Sheets writes the number of each row into a page, that of the header too. */
 	if (column->has_name && strspn(column->name, "0123456789") == strlen(column->name))
 		column->counted = strtoul(column->name, NULL, 10);
-	if (!column->is_mapped && column->has_name) {
+	if (!column->is_mapped && column->has_name)
 		catalog_reader_property_read(column->name, &column->header);
+	if ((!column->is_mapped || column->is_omitted) && column->has_name)
 		column->release = catalog_reader_release_column(column->name);
-	}
 	return 0;
 }
 
@@ -601,7 +602,7 @@ void catalog_reader_columns_settle(struct catalog_reader_columns *columns,
 				   const struct catalog_reader_options *options)
 {
 	rank(columns); /* cells have told what some hold */
-	catalog_reader_order_settle(columns);
+	catalog_reader_order_settle(columns, catalog_reader_dates_order(options->date_order));
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
 

@@ -40,6 +40,7 @@ struct catalog_reader_column {
 	bool has_name, has_cells;
 	bool is_mapped; /* the caller says what it holds */
 	bool is_left_out;
+	bool is_omitted; /* mapped to "omit": left out, but it can still withhold rows */
 	bool is_guessed;                     /* its cells told what it holds, and not its name */
 	unsigned contents;                   /* a bit for each content */
 	bool is_hidden;                      /* in the workbook, and left out for that */
@@ -64,6 +65,7 @@ struct catalog_reader_column {
 	uint64_t firsts[2], lasts[2];
 	size_t short_dates;                   /* how many such there are */
 	enum catalog_date_order others_order; /* what all columns show together */
+	enum catalog_date_order given_order;  /* by the user; UNCLEAR: none */
 	size_t relative_links;
 	size_t cut_numbers;         /* identifiers that a spreadsheet has cut */
 	bool has_other_than_digits; /* cells that do not begin with one */

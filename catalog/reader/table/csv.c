@@ -17,6 +17,7 @@
 
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/cells.h"
+#include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/heading.h"
 
 #define HEADER_OFFSET_MAX ((uint64_t)256 * 1024) /* the delimiter is looked for before it */
@@ -349,11 +350,12 @@ static bool is_better(const struct catalog_reader_heading *header,
 					       header->columns > best->columns);
 }
 
+static const char delimiters[] = ",;\t|^~";
+
 int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      const struct catalog_reader_options *options,
 				      char *ret_delimiter)
 {
-	static const char delimiters[] = ",;\t|^~";
 	struct reading reading = {.source = source, .offset_max = HEADER_OFFSET_MAX};
 	const struct catalog_reader_rows rows = {
 		.next = next, .rewind = rewind_rows, .expect = expect, .arg = &reading};
@@ -370,6 +372,31 @@ int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 	}
 	close_reading(&reading);
 	return r != 0 ? r : best.known == 0 && !best.is_register ? -ENOENT : 0;
+}
+
+void catalog_reader_csv_describe(struct catalog_reader_source *source,
+				 const struct catalog_reader_options *options)
+{
+	struct reading reading = {.source = source, .offset_max = HEADER_OFFSET_MAX};
+	const struct catalog_reader_rows rows = {
+		.next = next, .rewind = rewind_rows, .expect = expect, .arg = &reading};
+	size_t best_score = 0;
+	char best = '\0';
+
+	for (size_t i = 0; options->described != NULL && delimiters[i] != '\0'; i++) {
+		size_t score;
+
+		reading.cells.delimiter = delimiters[i];
+		score = catalog_reader_describe_score(&rows);
+		if (score > best_score) {
+			best_score = score;
+			best = delimiters[i];
+		}
+	}
+	reading.cells.delimiter = best;
+	if (best != '\0')
+		(void)catalog_reader_describe_refused(&rows, NULL, options); /* optional */
+	close_reading(&reading);
 }
 
 int catalog_reader_csv_read(struct catalog_reader_source *source,

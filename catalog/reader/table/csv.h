@@ -13,6 +13,11 @@ int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      const struct catalog_reader_options *options,
 				      char *ret_delimiter);
 
+/* Describe a file in which no delimiter gives a title column, if options->described is set and the
+ * file looks like a table. */
+void catalog_reader_csv_describe(struct catalog_reader_source *source,
+				 const struct catalog_reader_options *options);
+
 /* The rows of a file with this delimiter, for who has another use for a table than listings.  The
  * source is borrowed until the close.  The caller owns *ret_csv.  Returns 0, -ENOMEM. */
 struct catalog_reader_csv;

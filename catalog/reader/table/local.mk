@@ -5,6 +5,7 @@ libreader_a_SOURCES += \
 	%D%/columns.c %D%/columns.h \
 	%D%/csv.c %D%/csv.h \
 	%D%/dataset.c %D%/dataset.h \
+	%D%/describe.c %D%/describe.h \
 	%D%/fault.c %D%/fault.h \
 	%D%/footer.c %D%/footer.h \
 	%D%/guess.c %D%/guess.h \

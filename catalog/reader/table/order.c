@@ -54,9 +54,9 @@ enum catalog_date_order catalog_reader_order_find(const struct catalog_reader_co
 	if (!has_months && column->dates[CATALOG_DATE_ORDER_YEAR] > 0)
 		return CATALOG_DATE_ORDER_YEAR;
 	if (!has_months && order != CATALOG_DATE_ORDER_NONE)
-		return order;
+		return order == CATALOG_DATE_ORDER_UNCLEAR ? column->given_order : order;
 	if (has_days == has_months)
-		return has_days || column->short_dates > 0 ? CATALOG_DATE_ORDER_UNCLEAR
+		return has_days || column->short_dates > 0 ? column->given_order
 							   : column->others_order;
 	return has_days ? CATALOG_DATE_ORDER_DAY : CATALOG_DATE_ORDER_MONTH;
 }
@@ -70,17 +70,20 @@ size_t catalog_reader_order_unclear(const struct catalog_reader_column *column)
 		       : column->dates[CATALOG_DATE_ORDER_UNCLEAR];
 }
 
-void catalog_reader_order_settle(struct catalog_reader_columns *columns)
+void catalog_reader_order_settle(struct catalog_reader_columns *columns,
+				 enum catalog_date_order given)
 {
 	size_t days = 0, months = 0;
-	enum catalog_date_order order = CATALOG_DATE_ORDER_UNCLEAR;
+	enum catalog_date_order order = given;
 
 	for (size_t i = 0; i < columns->count; i++) {
 		days += columns->columns[i].dates[CATALOG_DATE_ORDER_DAY];
 		months += columns->columns[i].dates[CATALOG_DATE_ORDER_MONTH];
 	}
-	if ((days > 0) != (months > 0))
+	if (given == CATALOG_DATE_ORDER_UNCLEAR && (days > 0) != (months > 0))
 		order = days > 0 ? CATALOG_DATE_ORDER_DAY : CATALOG_DATE_ORDER_MONTH;
-	for (size_t i = 0; i < columns->count; i++)
+	for (size_t i = 0; i < columns->count; i++) {
 		columns->columns[i].others_order = order;
+		columns->columns[i].given_order = given;
+	}
 }

@@ -9,8 +9,10 @@
 /* Take notice of the text of a cell, in the first reading. */
 void catalog_reader_order_look(struct catalog_reader_column *column, const char *text);
 
-/* After the first reading: let columns that show nothing follow the others, if these agree. */
-void catalog_reader_order_settle(struct catalog_reader_columns *columns);
+/* After the first reading: let columns that show nothing follow the others, if these agree.  If
+ * given is not CATALOG_DATE_ORDER_UNCLEAR, they follow that instead, as do contradictory ones. */
+void catalog_reader_order_settle(struct catalog_reader_columns *columns,
+				 enum catalog_date_order given);
 
 /* What the first number is in the dates of a column: day, month, year, or unclear. */
 enum catalog_date_order catalog_reader_order_find(const struct catalog_reader_column *column);

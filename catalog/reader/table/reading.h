@@ -39,6 +39,7 @@ struct table {
 	bool has_sections;                 /* the first row has one */
 	bool is_beside;                    /* the sheet has other tables next to it */
 	struct catalog_reader_left_out fired[CATALOG_READER_RULE_COUNT]; /* the rows of each rule */
+	struct catalog_reader_describe *samples; /* NULL unless a description is wanted */
 	struct catalog_reader_section section;
 	size_t hidden_rows; /* in the workbook: left out */
 	struct catalog_reader_dataset *open;

@@ -16,6 +16,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/format/datajson.h"
@@ -24,6 +25,7 @@
 #include "catalog/reader/table/adjacent.h"
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/dataset.h"
+#include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/fault.h"
 #include "catalog/reader/table/footer.h"
 #include "catalog/reader/table/heading.h"
@@ -216,6 +218,7 @@ static int go_on(struct table *table, const struct catalog_reader_row *row,
 		 const struct catalog_reader_withheld *withheld)
 {
 	catalog_reader_rules_record(table, CATALOG_READER_RULE_CONTINUATION, row, NULL);
+	catalog_reader_describe_row(table->samples, row->cells);
 	if (is_withheld(table, &table->open_flags))
 		return 0;
 	if (!is_withheld(table, &withheld->flags))
@@ -259,6 +262,7 @@ static int take_row(struct table *table, const struct catalog_reader_row *row)
 	}
 	if (rule != CATALOG_READER_RULE_NONE)
 		return r;
+	catalog_reader_describe_row(table->samples, row->cells);
 	r = find_name(table, row->cells);
 	if (table->name.len > 0)
 		catalog_reader_rules_record(table, CATALOG_READER_RULE_SHARED_LINK, row, NULL);
@@ -363,6 +367,9 @@ static int make(struct table *table)
 	struct catalog_reader_row row;
 	int r = begin(table);
 
+	if (r == 0)
+		r = catalog_reader_describe_new(table->options, table->columns->count,
+						&table->samples);
 	while (r == 0) {
 		r = table->rows->next(table->rows->arg, &row);
 		if (r == 0 && table->next_line > 0 && row.line >= table->next_line)
@@ -370,6 +377,12 @@ static int make(struct table *table)
 		if (r == 0 && (row.cells == NULL || !catalog_reader_annotation_is_empty(row.cells)))
 			r = take_row(table, &row);
 	}
+	/* Without rows the header may be none; read_tables() decides that. */
+	if (table->has_rows || table->header.known > 1 || table->header.line == 1)
+		catalog_reader_describe_table(table->samples, table->columns, table->sink->sheet,
+					      table->options);
+	free(table->samples);
+	table->samples = NULL;
 	return r == -ENODATA ? put_open(table) : r;
 }
 
@@ -491,6 +504,8 @@ static int read_tables(const struct catalog_reader_rows *rows,
 			 " is a document with numbered headings; list the datasets in a table with "
 			 "one row per dataset",
 			 table.header.line);
+	if (r == -EBADMSG && !table.is_below && (table.header.known == 0 || !table.has_rows))
+		(void)catalog_reader_describe_refused(rows, sink->sheet, options); /* optional */
 	catalog_reader_dataset_free(table.open);
 	catalog_reader_columns_free(table.columns);
 	catalog_value_free(table.above);

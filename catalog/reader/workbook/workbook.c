@@ -6,7 +6,9 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/format.h"
+#include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/table.h"
@@ -459,6 +461,39 @@ static int fail_sheets(const struct opened *opened, struct catalog_reader_error 
 	return -EBADMSG;
 }
 
+static void describe_sheets(const struct opened *opened)
+{
+	const struct catalog_reader_options *options = opened->options;
+
+	for (size_t i = 0; options->described != NULL && i < opened->workbook.tab_count; i++)
+		options->described(options->described_arg,
+				   &(struct catalog_reader_fact){
+					   .kind = CATALOG_READER_FACT_SHEET,
+					   .name = opened->workbook.tabs[i].name,
+					   .is_hidden = opened->workbook.tabs[i].is_hidden});
+}
+
+/* Describe the first public sheet with several columns, after none had a title column. */
+static void describe_refused(struct opened *opened)
+{
+	bool is_done = opened->options->described == NULL;
+
+	for (size_t i = 0; !is_done && i < opened->workbook.tab_count; i++) {
+		const struct catalog_reader_workbook_tab *tab = &opened->workbook.tabs[i];
+		struct catalog_reader_sheet *sheet = NULL;
+		struct catalog_reader_error error;
+		struct catalog_reader_rows rows;
+
+		is_done = !tab->is_hidden && !is_withheld(opened, tab) &&
+			  open_sheet(opened, i, catalog_reader_zip_bytes_max(&opened->workbook.zip),
+				     &sheet, &error) == 0 &&
+			  catalog_reader_sheet_rows(sheet, &rows) == 0 &&
+			  catalog_reader_describe_score(&rows) > 0 &&
+			  catalog_reader_describe_refused(&rows, tab->name, opened->options);
+		catalog_reader_sheet_free(sheet);
+	}
+}
+
 static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_error)
 {
 	const struct catalog_reader_workbook *workbook = &opened->workbook;
@@ -466,6 +501,7 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 	bool wants_all = wanted != NULL && strcmp(wanted, "all") == 0;
 	int r = 0;
 
+	describe_sheets(opened);
 	if (wanted != NULL && !wants_all)
 		return read_named(opened, wanted, ret_error);
 	for (size_t i = 0; r == 0 && i < workbook->tab_count; i++) {
@@ -492,7 +528,10 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 					: "sheet skipped; use --sheet NAME to read it, or --sheet "
 					  "all to read every sheet that has a title column");
 	}
-	return r != 0 || opened->read > 0 ? r : fail_sheets(opened, ret_error);
+	if (r != 0 || opened->read > 0)
+		return r;
+	describe_refused(opened);
+	return fail_sheets(opened, ret_error);
 }
 
 int catalog_reader_workbook_read(struct catalog_reader_source *source,

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/base/one_of.h"
 #include "node/reader_read.h"
 
 /* Whether text is COLUMN=property; "" for the property forgets what was kept. */
@@ -23,7 +24,7 @@ static int check(const struct tools_call *call, struct node_reader *reader, cons
 				       "\"Bezugsraum=spatial\"",
 				       text);
 	property++;
-	if (*property == '\0' || strcmp(property, "none") == 0)
+	if (*property == '\0' || catalog_one_of_words(property, "none omit extra"))
 		return 0;
 	r = node_reader_read_knows(reader, property, &is_known, &error);
 	if (r != 0)

@@ -91,6 +91,7 @@ int tools_publish_options_read(const struct tools_call *call,
 			reader.format_name);
 	reader.default_language = tools_call_option(call, "lang");
 	reader.encoding = tools_call_option(call, "encoding");
+	reader.date_order = tools_call_option(call, "date-order");
 	reader.base_url = tools_call_option(call, "base");
 	reader.explains = tools_call_option(call, "explain") != NULL;
 	reader.sheet = tools_call_option(call, "sheet");

@@ -98,6 +98,20 @@ const struct catalog_reader_property *catalog_reader_property_named(const char *
 						  : NULL;
 }
 
+void catalog_reader_property_read_mapped(const char *text, struct catalog_reader_header *ret_header)
+{
+	struct catalog_reader_header header;
+	size_t len = strcspn(text, "@");
+	char name[40];
+
+	(void)snprintf(name, sizeof name, "%.*s", (int)len, text); /* a cut name is unknown */
+	header = (struct catalog_reader_header){.property = catalog_reader_property_named(name)};
+	if (text[len] == '@' && (header.property == NULL || header.property->kind != TEXT ||
+				 catalog_reader_language_find(text + len + 1, header.language) != 0))
+		header = (struct catalog_reader_header){.property = NULL};
+	*ret_header = header;
+}
+
 bool catalog_reader_property_is_day(const struct catalog_reader_property *property)
 {
 	return property != NULL &&

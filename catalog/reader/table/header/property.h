@@ -61,6 +61,11 @@ const struct catalog_reader_property *catalog_reader_property_named(const char *
  * "title_fr". */
 void catalog_reader_property_read(const char *text, struct catalog_reader_header *ret_header);
 
+/* Read the target of a mapping: the name of a property or, for text, also "title@fr".  The property
+ * is NULL for anything else. */
+void catalog_reader_property_read_mapped(const char *text,
+					 struct catalog_reader_header *ret_header);
+
 /* What a property of a dataset is called of one of its files; NULL if files have none such. */
 const struct catalog_reader_property *
 catalog_reader_property_of_file(const struct catalog_reader_property *property);

@@ -1,0 +1,52 @@
+/* catalog/reader/core/fact.h - the description of how a file is read, as a sequence of facts.
+ *
+ * A reader reports facts to options->described, if that is set.  They do not affect the records.  A
+ * table that is refused for lack of a title column is described too, so that the user can select
+ * one.
+ */
+#ifndef CATALOG_READER_CORE_FACT_H
+#define CATALOG_READER_CORE_FACT_H
+
+#include <stdbool.h>
+
+#include "catalog/base/date.h"
+
+#define CATALOG_READER_FACT_SAMPLES      3
+#define CATALOG_READER_FACT_SAMPLE_BYTES 120 /* including the NUL; a longer value ends in "…" */
+
+enum catalog_reader_fact_kind {
+	CATALOG_READER_FACT_FORMAT,   /* name: as for --format */
+	CATALOG_READER_FACT_ENCODING, /* name, is_guessed; binary workbooks have none */
+	CATALOG_READER_FACT_DATES,    /* order, unclear, samples[0]; of a format without columns */
+	CATALOG_READER_FACT_SHEET,    /* name, is_hidden; for each sheet of a workbook */
+	CATALOG_READER_FACT_TABLE,    /* name: its sheet, or ""; its columns follow */
+	CATALOG_READER_FACT_COLUMN,   /* name: its heading; all members */
+	CATALOG_READER_FACT_KIND_COUNT
+};
+
+/* What becomes of a column's cells. */
+enum catalog_reader_fact_use {
+	CATALOG_READER_FACT_EXTRA,    /* they are kept in "extra" */
+	CATALOG_READER_FACT_PROPERTY, /* they fill `property` */
+	CATALOG_READER_FACT_IGNORED,
+	CATALOG_READER_FACT_USE_COUNT
+};
+
+/* Strings are borrowed.  NULL is allowed, and means the same as "". */
+struct catalog_reader_fact {
+	enum catalog_reader_fact_kind kind;
+	const char *name;
+	enum catalog_reader_fact_use use;
+	const char *property; /* as for --map */
+	const char *language; /* of the column's text, if its heading or mapping gives one */
+	bool is_mapped;       /* by options->maps */
+	bool is_guessed;      /* from the content, the position or a part of the heading */
+	bool is_hidden;       /* in the workbook */
+	bool is_release;      /* it states whether a row may be published */
+	/* The order of day and month; CATALOG_DATE_ORDER_NONE if no date depends on it. */
+	enum catalog_date_order order;
+	uint64_t unclear; /* dates that are omitted because the order is unknown */
+	const char *samples[CATALOG_READER_FACT_SAMPLES]; /* the first distinct values */
+};
+
+#endif

@@ -1,0 +1,213 @@
+#include "catalog/reader/table/describe.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/utf8.h"
+#include "catalog/reader/core/fact.h"
+#include "catalog/reader/table/annotation.h"
+#include "catalog/reader/table/heading.h"
+#include "catalog/reader/table/order.h"
+
+#define SAMPLES          CATALOG_READER_FACT_SAMPLES
+#define SAMPLE_BYTES     CATALOG_READER_FACT_SAMPLE_BYTES
+#define ELLIPSIS         "…"
+#define DISTINCT_ROWS    100  /* after these, only columns without any sample are looked at */
+#define REFUSED_ROWS_MAX 1000 /* that are read for the samples of a refused table */
+
+struct catalog_reader_describe {
+	size_t column_count, row_count;
+	struct samples {
+		size_t count;
+		char texts[SAMPLES][SAMPLE_BYTES];
+	} columns[];
+};
+
+int catalog_reader_describe_new(const struct catalog_reader_options *options, size_t column_count,
+				struct catalog_reader_describe **ret_samples)
+{
+	struct catalog_reader_describe *samples = NULL;
+
+	if (options->described != NULL) {
+		samples = calloc(1, sizeof *samples + column_count * sizeof *samples->columns);
+		if (samples == NULL)
+			return -ENOMEM;
+		samples->column_count = column_count;
+	}
+	*ret_samples = samples;
+	return 0;
+}
+
+/* Copy the start of a cell as one line of valid UTF-8. */
+static void shorten(const char *text, char ret_sample[SAMPLE_BYTES])
+{
+	size_t len = strnlen(text, SAMPLE_BYTES + 4), used = 0, i = 0;
+
+	while (i < len && used + 4 + sizeof ELLIPSIS <= SAMPLE_BYTES) {
+		uint32_t character = 0xfffd;
+		int size = catalog_utf8_next(text + i, len - i, &character);
+
+		if (size < 0)
+			character = 0xfffd;
+		used += catalog_utf8_write(character < ' ' ? ' ' : character, ret_sample + used);
+		i += size < 0 ? 1 : (size_t)size;
+	}
+	ret_sample[used] = '\0';
+	if (i < len)
+		memcpy(ret_sample + used, ELLIPSIS, sizeof ELLIPSIS);
+}
+
+void catalog_reader_describe_row(struct catalog_reader_describe *samples,
+				 const struct catalog_value *cells)
+{
+	size_t wanted;
+
+	if (samples == NULL)
+		return;
+	wanted = samples->row_count++ < DISTINCT_ROWS ? SAMPLES : 1;
+	for (size_t i = 0; i < samples->column_count; i++) {
+		struct samples *column = &samples->columns[i];
+		char room[32];
+		const char *text =
+			column->count < wanted ? catalog_reader_columns_cell(cells, i, room) : NULL;
+		size_t same = 0;
+
+		if (text == NULL)
+			continue;
+		shorten(text, column->texts[column->count]);
+		while (strcmp(column->texts[same], column->texts[column->count]) != 0)
+			same++;
+		column->count += same == column->count;
+	}
+}
+
+/* Whether the reading of any date in a column depends on the order of day and month. */
+static bool needs_order(const struct catalog_reader_column *column)
+{
+	const struct catalog_reader_property *property = column->header.property;
+
+	return property != NULL && property->kind == CATALOG_READER_PROPERTY_DATE &&
+	       column->unclear_date[0] != '\0';
+}
+
+static void describe_column(const struct catalog_reader_column *column,
+			    const struct samples *samples,
+			    const struct catalog_reader_options *options)
+{
+	const struct catalog_reader_property *property = column->header.property;
+	struct catalog_reader_fact fact = {
+		.kind = CATALOG_READER_FACT_COLUMN,
+		.name = column->name,
+		.use = column->is_left_out ? CATALOG_READER_FACT_IGNORED
+		       : property != NULL  ? CATALOG_READER_FACT_PROPERTY
+					   : CATALOG_READER_FACT_EXTRA,
+		.property = property != NULL ? property->name : NULL,
+		.language = column->header.language,
+		.is_mapped = column->is_mapped,
+		.is_guessed = property != NULL && (column->is_guessed || column->header.is_likely),
+		.is_hidden = column->is_hidden,
+		.is_release = column->release != CATALOG_READER_RELEASE_NONE &&
+			      column->release != CATALOG_READER_RELEASE_OPEN &&
+			      (column->has_secrets || !column->has_other_than_answers),
+		.order = CATALOG_DATE_ORDER_NONE};
+
+	if (needs_order(column)) {
+		fact.order = catalog_reader_order_find(column);
+		fact.unclear = catalog_reader_order_unclear(column);
+	}
+	for (size_t i = 0; i < samples->count; i++)
+		fact.samples[i] = samples->texts[i];
+	options->described(options->described_arg, &fact);
+}
+
+void catalog_reader_describe_table(const struct catalog_reader_describe *samples,
+				   const struct catalog_reader_columns *columns, const char *sheet,
+				   const struct catalog_reader_options *options)
+{
+	if (samples == NULL)
+		return;
+	options->described(
+		options->described_arg,
+		&(struct catalog_reader_fact){.kind = CATALOG_READER_FACT_TABLE, .name = sheet});
+	for (size_t i = 0; i < columns->count; i++)
+		if (columns->columns[i].has_name || samples->columns[i].count > 0)
+			describe_column(&columns->columns[i], &samples->columns[i], options);
+}
+
+/* --- tables without a title column ----------------------------------------------------------- */
+
+/* The rows that catalog_reader_heading_find() considers. */
+struct top {
+	size_t count;
+	struct {
+		uint64_t line;
+		size_t cells, filled; /* filled is 0 if it cannot be a header */
+	} rows[CATALOG_READER_HEADING_ROWS_MAX];
+};
+
+/* Find the first row that fills more than half as many cells as the fullest one.  Returns its
+ * position, or ret_top->count if there is none. */
+static size_t find_header(const struct catalog_reader_rows *rows, struct top *ret_top)
+{
+	struct catalog_reader_row row;
+	size_t fullest = 0, header = 0, last;
+	int r = rows->rewind(rows->arg);
+
+	ret_top->count = 0;
+	while (r == 0 && ret_top->count < CATALOG_READER_HEADING_ROWS_MAX &&
+	       (r = rows->next(rows->arg, &row)) == 0) {
+		size_t filled = catalog_reader_annotation_count(row.cells, &last);
+
+		if (row.cells != NULL && filled == 0)
+			continue;
+		if (catalog_reader_heading_has_data(row.cells))
+			filled = 0;
+		fullest = filled > fullest ? filled : fullest;
+		ret_top->rows[ret_top->count].line = row.line;
+		ret_top->rows[ret_top->count].cells = catalog_value_count(row.cells);
+		ret_top->rows[ret_top->count++].filled = filled;
+	}
+	while (header < ret_top->count && 2 * ret_top->rows[header].filled <= fullest)
+		header++;
+	return header;
+}
+
+size_t catalog_reader_describe_score(const struct catalog_reader_rows *rows)
+{
+	struct top top;
+	size_t header = find_header(rows, &top), alike = 0;
+
+	if (header == top.count || top.rows[header].filled < 2)
+		return 0;
+	for (size_t i = header + 1; i < top.count; i++)
+		alike += top.rows[i].cells == top.rows[header].cells;
+	return alike * CATALOG_READER_ROWS_CELLS_MAX + top.rows[header].filled;
+}
+
+bool catalog_reader_describe_refused(const struct catalog_reader_rows *rows, const char *sheet,
+				     const struct catalog_reader_options *options)
+{
+	struct catalog_reader_describe *samples = NULL;
+	struct catalog_reader_columns *columns = NULL;
+	struct catalog_reader_row row = {.line = 0};
+	struct top top;
+	size_t header;
+	int r;
+
+	if (options->described == NULL || (header = find_header(rows, &top)) == top.count)
+		return false;
+	r = rows->rewind(rows->arg);
+	while (r == 0 && row.line < top.rows[header].line)
+		r = rows->next(rows->arg, &row);
+	if (r == 0)
+		r = catalog_reader_columns_new(row.cells, NULL, options, &columns);
+	if (r == 0)
+		r = catalog_reader_describe_new(options, columns->count, &samples);
+	for (size_t i = 0; r == 0 && i < REFUSED_ROWS_MAX && rows->next(rows->arg, &row) == 0; i++)
+		catalog_reader_describe_row(samples, row.cells);
+	catalog_reader_describe_table(samples, columns, sheet, options);
+	catalog_reader_columns_free(columns);
+	free(samples);
+	return r == 0;
+}
