@@ -105,12 +105,10 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	node_hits_add_titles(page, view, catalog_value_get(answers->like, "hits"), LIKE);
 }
 
-void node_listing_write(struct node_page *page, const struct node_listing_answers *answers)
+void node_listing_add(struct node_page *page, const struct node_listing_answers *answers)
 {
 	const struct catalog_value *show = answers->show;
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
-	const char *title =
-		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
 	struct node_view *view = page->view;
 
 	add_common(page, answers);
@@ -126,6 +124,15 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 	node_facts_add(page, show);
 	add_json(view, listing, "extra");
 	add_json(view, listing, "original");
+}
+
+void node_listing_write(struct node_page *page, const struct node_listing_answers *answers)
+{
+	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
+	const char *title =
+		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
+
+	node_listing_add(page, answers);
 	node_page_render(page, "listing", title != NULL ? title : "");
 }
 

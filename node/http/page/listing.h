@@ -15,6 +15,9 @@ struct node_listing_answers {
 
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers);
 
+/* Only add the data of listing.html, for a page that includes it as a preview. */
+void node_listing_add(struct node_page *page, const struct node_listing_answers *answers);
+
 /* One that was withdrawn: who, when and why. */
 void node_listing_write_gone(struct node_page *page, const struct node_listing_answers *answers);
 
