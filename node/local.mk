@@ -1,5 +1,6 @@
 noinst_LIBRARIES += libnode.a
 libnode_a_SOURCES = \
+	%D%/answer/compare.c %D%/answer/compare.h \
 	%D%/answer/expected.c %D%/answer/expected.h \
 	%D%/ask/relay.c %D%/ask/relay.h \
 	%D%/ask/restricted.c %D%/ask/restricted.h \

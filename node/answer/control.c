@@ -15,6 +15,7 @@
 #include "node/answer/body.h"
 #include "node/answer/bundle.h"
 #include "node/answer/changes.h"
+#include "node/answer/compare.h"
 #include "node/answer/conflicts.h"
 #include "node/answer/governing.h"
 #include "node/answer/motions.h"
@@ -263,6 +264,19 @@ static int handle_hide(struct node_session *session, const struct catalog_value 
 	return r;
 }
 
+static int handle_withdrawals(struct node_session *session, const struct catalog_value *request,
+			      struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	int r = check_run(session, ret_error);
+
+	if (r != 0)
+		return r;
+	r = node_publish_withdrawals(session->run, request, ret_answer, ret_error);
+	if (r != 0)
+		end_run(session);
+	return r;
+}
+
 static int handle_end(struct node_session *session, const struct catalog_value *request,
 		      struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -480,6 +494,18 @@ static const struct op {
 	 NODE_CONTROL_WRITE,
 	 NODE(node_bundle_back),
 	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"compare",
+	 NODE_CONTROL_READ,
+	 NODE(node_compare_answer),
+	 {{"items", CATALOG_VALUE_LIST, OPTIONAL, 0},
+	  {"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
+	  {"created", CATALOG_VALUE_INT, OPTIONAL, 0},
+	  {"check_prefix", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"old", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"version",
+	 NODE_CONTROL_READ,
+	 NODE(node_compare_version),
+	 {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX}, {"entry", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"publish-begin",
 	 NODE_CONTROL_WRITE,
 	 SESSION(handle_begin),
@@ -487,6 +513,7 @@ static const struct op {
 	  {"withdraw_percent", CATALOG_VALUE_INT, OPTIONAL, 0},
 	  {"yes", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"dry", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
 	  {"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"publish-put",
@@ -503,6 +530,10 @@ static const struct op {
 	 {{"ids", CATALOG_VALUE_LIST, NEEDED, 0},
 	  {"reason", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 	  {"keep", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"publish-withdraw",
+	 NODE_CONTROL_WRITE,
+	 SESSION(handle_withdrawals),
+	 {{"items", CATALOG_VALUE_LIST, NEEDED, 0}}},
 	{"publish-end",
 	 NODE_CONTROL_WRITE,
 	 SESSION(handle_end),

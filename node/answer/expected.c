@@ -80,8 +80,9 @@ int node_expected_check_items(const struct node_control_options *options, const 
 
 		if (listing == NULL || catalog_id_check(id) != 0)
 			continue; /* publish-put rejects it */
-		r = node_alias_find(options->store, options->member->index, prefix, id, listing,
-				    items, &aliases, alias);
+		r = prefix == NULL ? -ENOENT
+				   : node_alias_find(options->store, options->member->index, prefix,
+						     id, listing, items, &aliases, alias);
 		if (r == 0 || r == -ENOENT)
 			r = node_expected_check(options, r == 0 ? alias : id, item, ret_error);
 		else

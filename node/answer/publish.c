@@ -20,6 +20,7 @@
 #include "node/peer/peers.h"
 #include "node/answer/alias.h"
 #include "node/answer/answer.h"
+#include "node/answer/compare.h"
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
 #include "node/answer/prefix_check.h"
@@ -35,6 +36,7 @@ struct node_publish {
 	const struct node_control_options *options;
 	struct catalog_publisher *publisher;
 	bool dry;
+	bool exact; /* ids are used as given, without aliases */
 	bool looks; /* whether the source may be listed under a prefix that was forgotten */
 	struct catalog_log_status before;
 	struct node_withdrawing *withdrawing;
@@ -107,7 +109,8 @@ int node_publish_begin(const struct node_control_options *options,
 		node_publish_free(run);
 		return r;
 	}
-	run->looks = prefix[0] == '\0' && !catalog_value_get_bool(request, "yes");
+	run->exact = catalog_value_get_bool(request, "exact");
+	run->looks = prefix[0] == '\0' && !run->exact && !catalog_value_get_bool(request, "yes");
 	r = catalog_publisher_new(options->store, options->charter, options->member->index,
 				  options->secret, &run->publisher);
 	if (r == 0)
@@ -255,7 +258,7 @@ static int check_profile(struct node_publish *run, const char *id,
 	const struct catalog_profile *profile = catalog_charter_profile(run->options->charter);
 	uint64_t live = run->before.live + run->counts.created + counts->created;
 	enum catalog_publisher_outcome outcome;
-	int r = catalog_profile_check(profile, listing, ret_problem);
+	int r = node_compare_admit(run->options->charter, listing, ret_problem);
 
 	if (r != 0 || !catalog_profile_is_over(profile, live + 1))
 		return r;
@@ -263,7 +266,7 @@ static int check_profile(struct node_publish *run, const char *id,
 	if (r != 0 || outcome != CATALOG_PUBLISHER_NEW)
 		return r;
 	catalog_profile_full(profile, ret_problem);
-	return -EPROTO;
+	return -EBADMSG;
 }
 
 /* Put one of the items of a request.  What is wrong with it alone is told in rejected. */
@@ -282,7 +285,7 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 		counts->rejected++;
 		return reject_id(id, rejected);
 	}
-	r = run->before.live == 0
+	r = run->before.live == 0 || run->exact
 		    ? -ENOENT
 		    : node_alias_find(run->options->store, run->options->member->index,
 					 node_withdrawing_prefix(run->withdrawing), id, listing,
@@ -291,17 +294,11 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 		return r;
 	if (r == 0)
 		id = known_as;
-	r = catalog_listing_check(listing, &problem);
-	if (r == 0)
-		r = check_profile(run, id, listing, counts, &problem);
-	if (r == -EPROTO)
-		r = -EBADMSG;
+	r = check_profile(run, id, listing, counts, &problem);
 	if (r == 0)
 		r = put_listing(run, id, listing, &outcome);
 	if (r == -E2BIG) {
-		problem = (struct catalog_problem){
-			.found = "a listing that is too large or too deeply nested",
-			.expected = "a listing that fits in a log entry (256 KiB)"};
+		node_compare_too_large(&problem);
 		r = -EBADMSG;
 	}
 	if (r == -EBADMSG) {
@@ -354,8 +351,9 @@ static int check_expected(struct node_publish *run, const struct catalog_value *
 	r = flush(run); /* earlier puts of this run count, too */
 	if (r != 0)
 		return node_own_log_failed(run->options, error, r);
-	return node_expected_check_items(run->options, node_withdrawing_prefix(run->withdrawing),
-					 items, error);
+	return node_expected_check_items(
+		run->options, run->exact ? NULL : node_withdrawing_prefix(run->withdrawing), items,
+		error);
 }
 
 int node_publish_put(struct node_publish *run, const struct catalog_value *request,
@@ -481,6 +479,24 @@ int node_publish_hide(struct node_publish *run, const struct catalog_value *requ
 	fields = catalog_map_new();
 	kept_field(&fields, run);
 	catalog_map_value(&fields, "listed", listed);
+	r = catalog_map_close(&fields, ret_answer);
+	return r == 0 ? 0 : node_own_log_failed(run->options, ret_error, r);
+}
+
+int node_publish_withdrawals(struct node_publish *run, const struct catalog_value *request,
+			     struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	struct catalog_value *fields;
+	int r = flush(run); /* expected entries refer to earlier puts of this run, too */
+
+	if (r != 0)
+		return node_own_log_failed(run->options, ret_error, r);
+	r = node_withdrawing_items(run->withdrawing, run->publisher,
+				   catalog_value_get(request, "items"), ret_error);
+	if (r != 0)
+		return r;
+	fields = catalog_map_new();
+	kept_field(&fields, run);
 	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_own_log_failed(run->options, ret_error, r);
 }

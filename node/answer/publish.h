@@ -34,6 +34,10 @@ int node_publish_reject(struct node_publish *run, const struct catalog_value *re
 int node_publish_hide(struct node_publish *run, const struct catalog_value *request,
 		      struct catalog_value **ret_answer, struct node_error *ret_error);
 
+/* Returns as node_publish_put(), or -ENOENT. */
+int node_publish_withdrawals(struct node_publish *run, const struct catalog_value *request,
+			     struct catalog_value **ret_answer, struct node_error *ret_error);
+
 /* Returns 0, -EPERM (also when too much would be withdrawn), -ESTALE, -ENOSPC, -ENOMEM, -EIO. */
 int node_publish_end(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);

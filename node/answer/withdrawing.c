@@ -9,10 +9,12 @@
 
 #include <sodium.h>
 
+#include "catalog/base/value_get.h"
 #include "catalog/model/id.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/queue.h"
 #include "node/missing.h"
+#include "node/answer/expected.h"
 #include "node/answer/own_log.h"
 #include "node/answer/verify.h"
 
@@ -107,6 +109,78 @@ int node_withdrawing_hide(struct node_withdrawing *withdrawing, const char *id,
 
 	withdrawing->hidden_count += r == 0;
 	return r;
+}
+
+const char *node_withdrawing_reason(enum catalog_reader_hidden hidden)
+{
+	return hidden == CATALOG_READER_SHOWN ? REASON_MISSING : reasons[hidden];
+}
+
+/* --- withdrawals by id ------------------------------------------------------------------------ */
+
+/* Whether a value is absent, or a string without NULs of at most len_max bytes. */
+static bool is_text(const struct catalog_value *value, size_t len_max)
+{
+	const char *text = catalog_value_text(value);
+
+	return value == NULL || (text != NULL && strlen(text) == catalog_value_text_len(value) &&
+				 strlen(text) <= len_max);
+}
+
+static int check_item(const struct node_control_options *control, const struct catalog_value *item,
+		      struct node_error *error)
+{
+	const struct catalog_value *erase = catalog_value_get(item, "erase"),
+				   *reason = catalog_value_get(item, "reason");
+	const char *id = catalog_value_get_text(item, "id");
+	size_t count = 1U + (erase != NULL) + (reason != NULL) +
+		       (catalog_value_get(item, NODE_EXPECTED_KEY) != NULL);
+
+	if (catalog_value_count(item) != count || catalog_id_check(id) != 0 ||
+	    !is_text(catalog_value_get(item, "id"), CATALOG_ID_BYTES_MAX) ||
+	    !is_text(reason, NODE_WITHDRAWING_REASON_MAX) ||
+	    (erase != NULL && catalog_value_type(erase) != CATALOG_VALUE_BOOL))
+		return node_error_set(error, -EINVAL,
+				      "publish-withdraw: each item must be a map with a valid \"id\", "
+				      "and optionally \"reason\" (at most %d bytes), \"erase\" and "
+				      "\"" NODE_EXPECTED_KEY "\"",
+				      NODE_WITHDRAWING_REASON_MAX);
+	return node_expected_check(control, id, item, error);
+}
+
+int node_withdrawing_items(const struct node_withdrawing *withdrawing,
+			   struct catalog_publisher *publisher, const struct catalog_value *items,
+			   struct node_error *ret_error)
+{
+	const struct node_control_options *control = withdrawing->options.control;
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++)
+		r = check_item(control, catalog_value_at(items, i, NULL), ret_error);
+	if (r != 0 || withdrawing->options.dry)
+		return r;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
+		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+		const char *id = catalog_value_get_text(item, "id");
+
+		randombytes_buf(salt, sizeof salt);
+		r = catalog_publisher_withdraw(
+			publisher, id,
+			catalog_value_get_bool(item, "erase") ? CATALOG_PUBLISHER_ERASE
+							      : CATALOG_PUBLISHER_WITHDRAW,
+			catalog_value_text(catalog_value_get(item, "reason")), (int64_t)time(NULL),
+			salt);
+		if (r == -ENOENT)
+			return node_error_set(ret_error, r,
+					      "nothing to withdraw: %s has no current listing with "
+					      "id \"%s\"",
+					      control->member->name, id);
+	}
+	randombytes_buf(salt, sizeof salt);
+	if (r == 0)
+		r = catalog_publisher_flush(publisher, (int64_t)time(NULL), salt);
+	return r == 0 ? 0 : node_own_log_failed(control, ret_error, r);
 }
 
 /* --- the end ---------------------------------------------------------------------------------- */

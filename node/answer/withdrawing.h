@@ -13,7 +13,8 @@
 #include "catalog/format/build/hidden.h"
 #include "node/answer/control.h"
 
-#define NODE_WITHDRAWING_NAMED_MAX 1000
+#define NODE_WITHDRAWING_NAMED_MAX  1000
+#define NODE_WITHDRAWING_REASON_MAX 1000 /* bytes */
 
 struct node_withdrawing;
 
@@ -62,5 +63,16 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 			    struct catalog_publisher *publisher, bool keep_missing,
 			    struct node_withdrawing_counts *ret_counts,
 			    struct node_error *ret_error);
+
+/* The reason that is signed for a listing that its source hides; for CATALOG_READER_SHOWN, for one
+ * that is missing. */
+const char *node_withdrawing_reason(enum catalog_reader_hidden hidden);
+
+/* Check the items of a publish-withdraw, then withdraw them and commit; publisher has nothing
+ * pending.  Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ENOENT if there is nothing to
+ * withdraw under an id, or as node_withdrawing_settle(). */
+int node_withdrawing_items(const struct node_withdrawing *withdrawing,
+			   struct catalog_publisher *publisher, const struct catalog_value *items,
+			   struct node_error *ret_error);
 
 #endif

@@ -2,6 +2,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/number.h"
@@ -74,6 +75,20 @@ int catalog_prefix_note(struct catalog_txn *txn, uint32_t log, const char *prefi
 int catalog_prefix_forget(struct catalog_txn *txn, uint32_t log, const char *prefix)
 {
 	return write(txn, log, prefix, false);
+}
+
+const char *catalog_prefix_apply(const char *prefix, const char *id,
+				 char room[CATALOG_ID_BYTES_MAX + 1])
+{
+	char text[CATALOG_PREFIX_BYTES_MAX + CATALOG_ID_BYTES_MAX + 1];
+	int r;
+
+	if (prefix[0] == '\0')
+		return id;
+	(void)snprintf(text, sizeof text, "%s%s", prefix, id); /* both fit */
+	r = catalog_id_make(text, room);
+	assert(r == 0); /* it is not empty */
+	return room;
 }
 
 bool catalog_prefix_owns(const struct catalog_value *prefixes, const char *prefix, const char *id)

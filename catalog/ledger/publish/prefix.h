@@ -10,6 +10,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "catalog/model/id.h"
 #include "catalog/store/store.h"
 #include "catalog/base/value.h"
 
@@ -26,5 +27,9 @@ int catalog_prefix_forget(struct catalog_txn *txn, uint32_t log, const char *pre
 
 /* Whether id belongs to prefix ("": to none of them). */
 bool catalog_prefix_owns(const struct catalog_value *prefixes, const char *prefix, const char *id);
+
+/* The id of a source's record in the member's log: id itself without a prefix, else room. */
+const char *catalog_prefix_apply(const char *prefix, const char *id,
+				 char room[CATALOG_ID_BYTES_MAX + 1]);
 
 #endif

@@ -1,14 +1,28 @@
 #include "tools/command/publish/publish_doubt.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "tools/command/output.h"
+
+const char *tools_publish_doubt_kind(const struct tools_publish_tally *tally,
+				     const struct node_reader_read_extent *extent, bool yes)
+{
+	if (tally->broken != NULL || tally->doubt != NULL || !extent->is_whole)
+		return "partial";
+	if (tally->bad_file != NULL)
+		return "no-valid-records";
+	if (tools_publish_tally_nameless(tally).count > 0 && !yes)
+		return "unnamed";
+	return tally->empty_file != NULL && !yes ? "empty" : "";
+}
 
 void tools_publish_doubt_find(const struct tools_publish_tally *tally,
 			      const struct node_reader_read_extent *extent, bool yes,
 			      char ret_why[NODE_ERROR_BYTES])
 {
 	struct tools_publish_tally_unnamed nameless = tools_publish_tally_nameless(tally);
+	const char *kind = tools_publish_doubt_kind(tally, extent, yes);
 	char count[TOOLS_OUTPUT_TEXT_BYTES], of[TOOLS_OUTPUT_TEXT_BYTES];
 
 	ret_why[0] = '\0';
@@ -26,12 +40,12 @@ void tools_publish_doubt_find(const struct tools_publish_tally *tally,
 			       "the source reports %s records, but %s were read; publish all pages "
 			       "in one command",
 			       of, count);
-	} else if (tally->bad_file != NULL) {
+	} else if (strcmp(kind, "no-valid-records") == 0) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
 			       "%.200s contains no valid records; correct the file, or specify its "
 			       "format with --format",
 			       tally->bad_file);
-	} else if (nameless.count > 0 && !yes) {
+	} else if (strcmp(kind, "unnamed") == 0) {
 		tools_output_count(nameless.count, count);
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
 			       "%s rejected record%s no known id and may belong to a missing "
@@ -39,7 +53,7 @@ void tools_publish_doubt_find(const struct tools_publish_tally *tally,
 			       count, nameless.count == 1 ? " has" : "s have", nameless.first,
 			       nameless.count > 3 ? "; ..." : "",
 			       nameless.count == 1 ? "it" : "them");
-	} else if (tally->empty_file != NULL && !yes) {
+	} else if (strcmp(kind, "empty") == 0) {
 		(void)snprintf(ret_why, NODE_ERROR_BYTES,
 			       "%.200s contains no records; if this is intended, add --yes",
 			       tally->empty_file);

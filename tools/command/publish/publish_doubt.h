@@ -17,4 +17,8 @@ void tools_publish_doubt_find(const struct tools_publish_tally *tally,
 			      const struct node_reader_read_extent *extent, bool yes,
 			      char ret_why[NODE_ERROR_BYTES]);
 
+/* The same doubt as a word: "partial", "no-valid-records", "unnamed", "empty", or "" for none. */
+const char *tools_publish_doubt_kind(const struct tools_publish_tally *tally,
+				     const struct node_reader_read_extent *extent, bool yes);
+
 #endif

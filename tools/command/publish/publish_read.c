@@ -1,6 +1,5 @@
 #include "tools/command/publish/publish_read.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -28,15 +27,7 @@ static void on_rejected(void *arg, const char *id, const char *path, const char 
 const char *tools_publish_read_id(const struct tools_publish_run *run, const char *id,
 				  char room[CATALOG_ID_BYTES_MAX + 1])
 {
-	char text[CATALOG_PREFIX_BYTES_MAX + CATALOG_ID_BYTES_MAX + 1];
-	int r;
-
-	if (run->options.prefix[0] == '\0')
-		return id;
-	(void)snprintf(text, sizeof text, "%s%s", run->options.prefix, id); /* both fit */
-	r = catalog_id_make(text, room);
-	assert(r == 0); /* it is not empty */
-	return room;
+	return catalog_prefix_apply(run->options.prefix, id, room);
 }
 
 /* Tell the node of a record, if there is something to tell.  Returns 0, or as node_client_put(). */

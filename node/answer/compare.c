@@ -1,0 +1,341 @@
+#include "node/answer/compare.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/profile.h"
+#include "catalog/ledger/publish/equivalent.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "node/answer/alias.h"
+#include "node/answer/answer.h"
+#include "node/answer/prefix_check.h"
+
+struct comparison {
+	const struct node_control_options *options;
+	const struct catalog_value *items;
+	const char *prefix;
+	bool wants_old;
+	uint64_t live, created;
+	size_t old_len;
+	struct catalog_value *known_as;
+	struct catalog_buffer bytes, body;
+};
+
+/* The newest entry about an id. */
+struct newest {
+	const char *state;
+	bool is_listed;
+	uint64_t index, prev;     /* CATALOG_ENTRY_PREV_NONE: there is none */
+	struct catalog_span body; /* of a listing, unless it was erased */
+};
+
+void node_compare_too_large(struct catalog_problem *ret_problem)
+{
+	*ret_problem = (struct catalog_problem){
+		.found = "a listing that is too large or too deeply nested",
+		.expected = "a listing that fits in a log entry (256 KiB)"};
+}
+
+int node_compare_admit(const struct catalog_charter *charter, const struct catalog_value *listing,
+		       struct catalog_problem *ret_problem)
+{
+	int r = catalog_listing_check(listing, ret_problem);
+
+	if (r == 0)
+		r = catalog_profile_check(catalog_charter_profile(charter), listing, ret_problem);
+	if (r == -E2BIG)
+		node_compare_too_large(ret_problem);
+	return r == -EPROTO || r == -E2BIG ? -EBADMSG : r;
+}
+
+static int check_member(const struct node_control_options *options, struct node_error *error)
+{
+	if (options->member != NULL)
+		return 0;
+	return node_error_set(error, -ENOKEY,
+			      "this node has no member key, so it has no listings of its own; use "
+			      "the member's publishing node");
+}
+
+static int read_newest(struct comparison *comparison, struct catalog_txn *txn, const char *id,
+		       struct newest *newest)
+{
+	uint32_t log = comparison->options->member->index;
+	enum catalog_entry_kind kind;
+	struct catalog_entry entry;
+	bool erases = false;
+	int r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, &newest->index, &kind);
+
+	if (r != 0)
+		return r;
+	newest->is_listed = kind == CATALOG_ENTRY_PUT;
+	newest->state = newest->is_listed ? "listed" : "withdrawn";
+	comparison->bytes.len = 0;
+	r = catalog_log_read(txn, log, newest->index, &comparison->bytes);
+	if (r != 0) /* -ENOENT: it was erased, and the charter has revoked the erasure */
+		return r;
+	if (catalog_entry_decode(catalog_buffer_span(&comparison->bytes), &entry) != 0)
+		return -EIO;
+	newest->prev = entry.prev;
+	if (newest->is_listed)
+		newest->body = entry.body;
+	else
+		r = catalog_entry_erases(kind, entry.body, &erases);
+	if (erases)
+		newest->state = "erased";
+	return r;
+}
+
+static int find_newest(struct comparison *comparison, const char *id, struct newest *ret_newest)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(comparison->options->store, &txn);
+
+	*ret_newest = (struct newest){.state = "absent",
+				      .index = CATALOG_ENTRY_PREV_NONE,
+				      .prev = CATALOG_ENTRY_PREV_NONE};
+	if (r != 0)
+		return r;
+	r = read_newest(comparison, txn, id, ret_newest);
+	catalog_store_end(txn);
+	return r == -ENOENT ? 0 : r;
+}
+
+/* Add the outcome of putting a listing. */
+static int add_outcome(struct comparison *comparison, const struct catalog_value *listing,
+		       const struct newest *newest, struct catalog_value **fields, bool *ret_same)
+{
+	const struct catalog_charter *charter = comparison->options->charter;
+	const struct catalog_profile *profile = catalog_charter_profile(charter);
+	struct catalog_problem problem;
+	int r = node_compare_admit(charter, listing, &problem);
+
+	if (r == 0 && !newest->is_listed &&
+	    catalog_profile_is_over(profile, comparison->live + comparison->created + 1)) {
+		catalog_profile_full(profile, &problem);
+		r = -EBADMSG;
+	}
+	if (r == -EBADMSG) {
+		struct catalog_value *details = catalog_map_new();
+
+		catalog_map_text(&details, "path", problem.path);
+		catalog_map_text(&details, "found", problem.found);
+		catalog_map_text(&details, "expected", problem.expected);
+		catalog_map_value(fields, "problem", details);
+		catalog_map_text(fields, "outcome", "rejected");
+		return 0;
+	}
+	comparison->body.len = 0;
+	if (r == 0 && newest->body.len > 0)
+		r = catalog_value_encode(listing, &comparison->body);
+	if (r == 0 && newest->body.len > 0)
+		r = catalog_equivalent_listing(newest->body, catalog_buffer_span(&comparison->body),
+					       ret_same);
+	comparison->created += !newest->is_listed;
+	catalog_map_text(fields, "outcome",
+			 !newest->is_listed ? "new"
+			 : *ret_same        ? "unchanged"
+					    : "changed");
+	return r;
+}
+
+/* Returns 0, -ENOENT if the body is no valid listing, -ENOMEM. */
+static int decode_listing(struct catalog_span body, struct catalog_value **ret_listing)
+{
+	struct catalog_value *listing = NULL;
+	int r = catalog_value_decode(body, &listing);
+
+	if (r == 0)
+		r = catalog_listing_check(listing, NULL);
+	if (r != 0) {
+		catalog_value_free(listing);
+		return r == -ENOMEM ? r : -ENOENT;
+	}
+	*ret_listing = listing;
+	return 0;
+}
+
+static int compare_item(struct comparison *comparison, const struct catalog_value *item,
+			struct catalog_value *results)
+{
+	const struct node_control_options *options = comparison->options;
+	const struct catalog_value *listing = catalog_value_get(item, "listing");
+	const char *id = catalog_value_get_text(item, "id");
+	struct catalog_value *fields, *old = NULL;
+	char alias[CATALOG_ID_BYTES_MAX + 1];
+	struct newest newest;
+	bool is_same = false;
+	int r = -ENOENT;
+
+	if (listing != NULL && comparison->live > 0 && !catalog_value_get_bool(item, "exact"))
+		r = node_alias_find(options->store, options->member->index, comparison->prefix, id,
+				    listing, comparison->items, &comparison->known_as, alias);
+	if (r == 0)
+		id = alias;
+	if (r == 0 || r == -ENOENT)
+		r = find_newest(comparison, id, &newest);
+	if (r != 0)
+		return r;
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "id", id);
+	catalog_map_text(&fields, "state", newest.state);
+	if (newest.index != CATALOG_ENTRY_PREV_NONE)
+		catalog_map_count(&fields, "entry", newest.index);
+	if (newest.prev != CATALOG_ENTRY_PREV_NONE)
+		catalog_map_count(&fields, "prev", newest.prev);
+	if (listing != NULL)
+		r = add_outcome(comparison, listing, &newest, &fields, &is_same);
+	if (r == 0 && comparison->wants_old && !is_same && newest.body.len > 0)
+		r = decode_listing(newest.body, &old);
+	if (old != NULL) {
+		comparison->old_len += newest.body.len;
+		catalog_map_value(&fields, "old", old);
+	}
+	if (r == 0 || r == -ENOENT)
+		return catalog_map_append(&fields, results);
+	catalog_map_drop(&fields);
+	return r;
+}
+
+static int check_items(const struct catalog_value *items, struct node_error *error)
+{
+	if (catalog_value_count(items) > NODE_COMPARE_ITEMS_MAX)
+		return node_error_set(error, -EINVAL, "compare: too many items (limit %d)",
+				      NODE_COMPARE_ITEMS_MAX);
+	for (size_t i = 0; i < catalog_value_count(items); i++) {
+		const struct catalog_value *id =
+			catalog_value_get(catalog_value_at(items, i, NULL), "id");
+		const char *text = catalog_value_text(id);
+
+		if (text == NULL || strlen(text) != catalog_value_text_len(id) ||
+		    catalog_id_check(text) != 0)
+			return node_error_set(error, -EINVAL,
+					      "compare: item %zu must be a map with a valid \"id\"",
+					      i);
+	}
+	return 0;
+}
+
+/* Add the fields about the log as a whole. */
+static int add_log(struct comparison *comparison, bool checks_prefix, struct catalog_value **fields)
+{
+	const struct node_control_options *options = comparison->options;
+	struct catalog_value *prefixes = NULL;
+	struct catalog_log_status status;
+	struct node_error warning;
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(options->store, &txn);
+
+	if (r != 0)
+		return r;
+	r = catalog_log_status(txn, options->member->index, &status);
+	if (r == 0)
+		r = catalog_prefix_load(txn, options->member->index, &prefixes);
+	catalog_store_end(txn);
+	if (r != 0)
+		return r;
+	comparison->live = status.live;
+	catalog_map_text(fields, "member", options->member->name);
+	catalog_map_count(fields, "live", status.live);
+	catalog_map_value(fields, "prefixes", prefixes);
+	if (checks_prefix)
+		r = node_prefix_check_check(options->store, options->member->index,
+					    comparison->items, &warning);
+	if (r == -EPERM)
+		catalog_map_text(fields, "prefix_warning", warning.text);
+	return r == -EPERM || r == -ENOENT ? 0 : r;
+}
+
+int node_compare_answer(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error)
+{
+	struct comparison comparison = {.options = options,
+					.items = catalog_value_get(request, "items"),
+					.prefix = catalog_value_get_text(request, "prefix"),
+					.wants_old = catalog_value_get(request, "old") == NULL ||
+						     catalog_value_get_bool(request, "old"),
+					.created = catalog_value_get_count(request, "created")};
+	struct catalog_value *fields, *results;
+	int r = check_member(options, ret_error);
+
+	if (r == 0)
+		r = check_items(comparison.items, ret_error);
+	if (r != 0)
+		return r;
+	fields = catalog_map_new();
+	results = catalog_value_new_list();
+	r = results == NULL ? -ENOMEM
+			    : add_log(&comparison, catalog_value_get_bool(request, "check_prefix"),
+				      &fields);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(comparison.items) &&
+			   comparison.old_len < NODE_COMPARE_OLD_BYTES;
+	     i++)
+		r = compare_item(&comparison, catalog_value_at(comparison.items, i, NULL), results);
+	catalog_map_value(&fields, "results", results);
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
+	catalog_value_free(comparison.known_as);
+	catalog_buffer_close(&comparison.bytes);
+	catalog_buffer_close(&comparison.body);
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "compare");
+}
+
+/* Read the listing at *index, or the newest one if that is UINT64_MAX. */
+static int read_version(struct catalog_txn *txn, uint32_t log, const char *id, uint64_t *index,
+			struct catalog_value **ret_listing)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	int r = 0;
+
+	if (*index == UINT64_MAX)
+		r = catalog_log_find(txn, log, CATALOG_ENTRY_PUT, id, index, NULL);
+	if (r == 0)
+		r = catalog_log_read(txn, log, *index, &bytes);
+	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
+		r = -EIO;
+	if (r == 0)
+		r = entry.kind == CATALOG_ENTRY_PUT && strcmp(entry.id, id) == 0
+			    ? decode_listing(entry.body, ret_listing)
+			    : -ENOENT;
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+int node_compare_version(const struct node_control_options *options,
+			 const struct catalog_value *request, struct catalog_value **ret_answer,
+			 struct node_error *ret_error)
+{
+	const char *id = catalog_value_get_text(request, "id");
+	int64_t entry = catalog_value_get_int(request, "entry", -1);
+	uint64_t index = entry < 0 ? UINT64_MAX : (uint64_t)entry;
+	struct catalog_value *listing = NULL, *fields;
+	struct catalog_txn *txn;
+	int r = check_member(options, ret_error);
+
+	if (r == 0 && entry < 0 && catalog_value_get(request, "entry") != NULL)
+		r = node_error_set(ret_error, -EINVAL, "version: entry must not be negative");
+	if (r == 0)
+		r = node_answer_begin(options, &txn, "version", ret_error);
+	if (r != 0)
+		return r;
+	r = catalog_id_check(id) == 0
+		    ? read_version(txn, options->member->index, id, &index, &listing)
+		    : -ENOENT;
+	catalog_store_end(txn);
+	if (r == -ENOENT)
+		return node_error_set(ret_error, r,
+				      "%s has no such version of listing \"%s\"; it may have been "
+				      "withdrawn, erased or pruned",
+				      options->member->name, id);
+	if (r == 0) {
+		fields = catalog_map_new();
+		catalog_map_value(&fields, "listing", listing);
+		catalog_map_count(&fields, "entry", index);
+		r = catalog_map_close(&fields, ret_answer);
+	}
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "version");
+}

@@ -1,0 +1,45 @@
+/* node/answer/compare.h - compares listings with the member's log without publishing them, and
+ * reads earlier versions.  Both requests only read, so they do not wait for a publishing run.
+ *
+ * compare  {[items: [{id, [listing], [exact]}]], [prefix], [created], [check_prefix]} -> {member,
+ *          live, prefixes: [text], [prefix_warning], results: [{id, state: "absent"|"listed"|
+ *          "withdrawn"|"erased", [entry], [prev], [outcome: "new"|"changed"|"unchanged"|
+ *          "rejected"], [problem: {path, found, expected}], [old]}]}.
+ *          What publish-put would do with each item; without a listing, only the state of its id.
+ *          The id of a result is the one that it would be stored under (node/answer/alias.h),
+ * unless exact.  entry is the newest entry about that id, and prev the one before.  old is the
+ *          current listing, unless the item is unchanged; "old": false in the request omits it.
+ *          created is the number of new listings in earlier requests, which count towards the
+ *          charter's limit.  If the response would be too large, there are fewer results than
+ * items. prefix_warning is the error of node/answer/prefix_check.h version  {id, [entry]} ->
+ * {listing, entry}.  The member's listing at that entry, or the current one; not-found if it is no
+ * version of that id, or has been erased or pruned
+ *
+ * Threads  any, several at once.
+ */
+#ifndef NODE_ANSWER_COMPARE_H
+#define NODE_ANSWER_COMPARE_H
+
+#include "catalog/model/listing.h"
+#include "node/answer/control.h"
+
+#define NODE_COMPARE_ITEMS_MAX 1000
+#define NODE_COMPARE_OLD_BYTES ((size_t)1024 * 1024) /* of a response; the last may go beyond */
+
+/* Whether a listing may be published under a charter, apart from the limit on their number.
+ * Returns 0, -EBADMSG with the problem, -ENOMEM. */
+int node_compare_admit(const struct catalog_charter *charter, const struct catalog_value *listing,
+		       struct catalog_problem *ret_problem);
+
+/* The problem of a listing that does not fit in an entry. */
+void node_compare_too_large(struct catalog_problem *ret_problem);
+
+/* The caller owns *ret_answer.  Return 0, -ENOKEY, -EINVAL, -ENOENT (version), -ENOMEM, -EIO. */
+int node_compare_answer(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error);
+int node_compare_version(const struct node_control_options *options,
+			 const struct catalog_value *request, struct catalog_value **ret_answer,
+			 struct node_error *ret_error);
+
+#endif
