@@ -207,6 +207,23 @@ int node_client_open_restricted(const char *dir, enum node_restricted_access acc
 		      : hand_over(find_restricted(client, access, ret_error), client, ret_client);
 }
 
+int node_client_open_socket(const char *dir, struct node_client **ret_client,
+			    struct node_error *ret_error)
+{
+	struct node_client *client = NULL;
+	int r = new_client(dir, &client, ret_error);
+
+	if (r != 0)
+		return r;
+	r = node_channel_open_restricted(dir, &client->channel);
+	if (r != 0)
+		r = node_error_set(ret_error, -ENOTCONN,
+				   "cannot connect to " NODE_RESTRICTED_SOCKET
+				   ": %s; check that fedcatd is running",
+				   node_error_words(r));
+	return hand_over(r, client, ret_client);
+}
+
 void node_client_close(struct node_client *client)
 {
 	if (client == NULL)

@@ -40,6 +40,11 @@ int node_client_open(const char *dir, struct node_client **ret_client,
  * -EBUSY also if fedcatd is not running and this process cannot see the rest of the directory. */
 int node_client_open_restricted(const char *dir, enum node_restricted_access access,
 				struct node_client **ret_client, struct node_error *ret_error);
+
+/* Connect to fedcatd's restricted socket, without waiting for it or starting a signer.  Returns 0,
+ * -ENOTCONN, -ENAMETOOLONG, -ENOMEM. */
+int node_client_open_socket(const char *dir, struct node_client **ret_client,
+			    struct node_error *ret_error);
 void node_client_close(struct node_client *client); /* NULL is allowed */
 
 /* Whether a fedcatd runs in directory dir.  Unlike opening it, this holds up none that starts. */
