@@ -85,6 +85,12 @@ int main(int argc, char **argv)
 	for (size_t i = 0; i < count && r == 0; i++) {
 		error.index = i;
 		r = read_template(argv[1 + i], names[i], &templates[i], &error);
+		for (size_t k = 0; k < i && r == 0; k++)
+			if (strcmp(names[k], names[i]) == 0) {
+				(void)snprintf(error.text, sizeof error.text,
+					       "another template has the same name; rename one");
+				r = -EEXIST;
+			}
 	}
 	if (r == 0)
 		r = mustache_link(templates, count, &error);

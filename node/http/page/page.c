@@ -28,11 +28,17 @@ static void hash_text(const char *text, char ret_base64[HASH_BYTES])
 
 void node_page_policy(char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
+	node_page_policy_for(node_embedded_style, node_embedded_script, ret_policy);
+}
+
+void node_page_policy_for(const char *style_text, const char *script_text,
+			  char ret_policy[NODE_PAGE_POLICY_BYTES])
+{
 	char style[HASH_BYTES], script[HASH_BYTES];
 	int n;
 
-	hash_text(node_embedded_style, style);
-	hash_text(node_embedded_script, script);
+	hash_text(style_text, style);
+	hash_text(script_text, script);
 	n = snprintf(ret_policy, NODE_PAGE_POLICY_BYTES,
 		     "default-src 'none'; style-src 'sha256-%s'; script-src 'sha256-%s'; "
 		     "connect-src 'self'; img-src 'self' data:; form-action 'self'; "
@@ -260,7 +266,7 @@ static bool is_endless(const struct node_page *page)
 	return filters > 1 || filters > members;
 }
 
-void node_page_render(struct node_page *page, const char *template, const char *title)
+void node_page_add_frame(struct node_page *page, const char *title)
 {
 	struct node_view *frame = node_view_map(page->view, "page");
 	const char *target = page->reader.target;
@@ -281,5 +287,10 @@ void node_page_render(struct node_page *page, const char *template, const char *
 	}
 	add_languages(page, frame);
 	node_form_add_search(page, frame);
+}
+
+void node_page_render(struct node_page *page, const char *template, const char *title)
+{
+	node_page_add_frame(page, title);
 	node_template_render(page, node_template_table, template, page->view);
 }

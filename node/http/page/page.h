@@ -47,11 +47,16 @@ struct node_page {
 	struct node_view_arena arena;
 	struct node_view *view; /* the root of the template's data */
 	int64_t now_s;
+	const char *style, *script; /* inserted by the helpers; NULL: those of the portal */
 };
 
 /* The Content-Security-Policy of every page: our own style sheet and script, named by their hashes,
  * our drawings, and questions to this node. */
 void node_page_policy(char ret_policy[NODE_PAGE_POLICY_BYTES]);
+
+/* The same for pages with another style sheet and script. */
+void node_page_policy_for(const char *style_text, const char *script_text,
+			  char ret_policy[NODE_PAGE_POLICY_BYTES]);
 
 /* Begin writing to buffer; node_page_close() returns 0, or the first failure. */
 void node_page_open(struct node_page *page, const struct node_page_reader *reader,
@@ -61,6 +66,9 @@ int node_page_close(struct node_page *page);
 /* Write a template with page->view, and the data of the header and footer under "page".  title is
  * for the window, in the reader's language; "": the federation's name alone. */
 void node_page_render(struct node_page *page, const char *template, const char *title);
+
+/* Only add the data under "page", for a template of another table. */
+void node_page_add_frame(struct node_page *page, const char *title);
 
 /* The value of a search parameter, "" if it has none; and whether it has one. */
 const char *node_page_parameter(const struct node_page *page, const char *name);

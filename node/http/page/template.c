@@ -249,6 +249,7 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 {
 	const struct node_view *argument = op->text != NULL ? find(scope, op->text) : NULL;
 	const char *text = argument != NULL ? argument->text : "";
+	const struct node_page *page = renderer->page;
 	struct node_html *html = renderer->html;
 
 	switch ((enum node_template_helper)op->number) {
@@ -259,12 +260,12 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 	case NODE_TEMPLATE_JSONLD: write_jsonld(html, text); break;
 	case NODE_TEMPLATE_STYLESHEET:
 		node_html_raw(html, "<style>");
-		node_html_raw(html, node_embedded_style);
+		node_html_raw(html, page->style != NULL ? page->style : node_embedded_style);
 		node_html_raw(html, "</style>");
 		break;
 	case NODE_TEMPLATE_SCRIPT:
 		node_html_raw(html, "<script>");
-		node_html_raw(html, node_embedded_script);
+		node_html_raw(html, page->script != NULL ? page->script : node_embedded_script);
 		node_html_raw(html, "</script>");
 		break;
 	}

@@ -79,7 +79,7 @@ function write_language(    i, k, key, row, symbol) {
 			print rows[i]
 		print "};\n"
 	}
-	table = table "\t{\"" language "\", plural_" symbol ", " (count > 0 ? "rows_" symbol ", " count : "NULL, 0") "},\n"
+	table = table "\t{\"" language "\", plural_" symbol ", " (count > 0 ? "rows_" symbol ", " count : "NULL, 0") ", NULL},\n"
 	language = plural = ""
 	count = 0
 }

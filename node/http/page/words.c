@@ -116,9 +116,13 @@ static int compare(const void *english, const void *row)
 
 static const struct node_words_row *find_row(const struct node_words *words, const char *english)
 {
-	return words->count == 0 ? NULL
-				 : bsearch(english, words->rows, words->count,
-					   sizeof words->rows[0], compare);
+	const struct node_words_row *row = NULL;
+
+	for (; words != NULL && row == NULL; words = words->fallback)
+		if (words->count > 0)
+			row = bsearch(english, words->rows, words->count, sizeof words->rows[0],
+				      compare);
+	return row;
 }
 
 const char *node_words_text(const struct node_words *words, const char *english)

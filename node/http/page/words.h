@@ -27,6 +27,7 @@ struct node_words {
 	unsigned (*plural)(unsigned long n);
 	const struct node_words_row *rows; /* in the order of their English */
 	size_t count;
+	const struct node_words *fallback; /* has the texts that rows lack; NULL: none */
 };
 
 /* All languages but English. */
