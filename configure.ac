@@ -77,6 +77,8 @@ FC_PACKAGE([ZLIB],     [zlib >= 1.2.11], [zlib1g-dev])
 FC_PACKAGE([PQ],       [libpq >= 13], [libpq-dev])
 FC_PACKAGE([MHD],      [libmicrohttpd >= 0.9.73], [libmicrohttpd-dev])
 FC_PACKAGE([SECCOMP],  [libseccomp >= 2.5], [libseccomp-dev])
+FC_PACKAGE([GNUTLS],   [gnutls >= 3.7], [libgnutls28-dev])
+FC_PACKAGE([XLSXWRITER], [xlsxwriter], [libxlsxwriter-dev])
 # Debian ships an lmdb.pc; upstream LMDB does not.
 PKG_CHECK_MODULES([LMDB], [lmdb >= 0.9.24], [], [
   AC_CHECK_HEADER([lmdb.h], [], [AC_MSG_ERROR([lmdb.h not found: apt-get install liblmdb-dev])])

@@ -1,6 +1,6 @@
 bin_PROGRAMS += fedcat fedcatd
 fedcat_SOURCES = %D%/fedcat.c
-fedcat_LDADD = libtools.a $(PROGRAM) libload.a -ldl
+fedcat_LDADD = libeditor.a libtools.a $(PROGRAM) libload.a -ldl
 include $(srcdir)/tools/load/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
 fedcatd_LDADD = libtools.a $(PROGRAM)
@@ -125,6 +125,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/web.c %D%/harvest/web.h
 
 include $(srcdir)/tools/reader/local.mk
+include $(srcdir)/tools/editor/local.mk
 
 # The table of commands and the list of their handlers.  The headers are rewritten only if they change, so no
 # makefile names the commands.

@@ -1,0 +1,1 @@
+# Tests of drafts, plans and publishing.

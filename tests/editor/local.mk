@@ -1,0 +1,11 @@
+# Tests of the web editor.  Scripts use client.py; unit tests link $(EDITOR).
+EXTRA_DIST += %D%/client.py
+include $(srcdir)/tests/editor/server.mk
+include $(srcdir)/tests/editor/account.mk
+include $(srcdir)/tests/editor/engine.mk
+include $(srcdir)/tests/editor/review.mk
+include $(srcdir)/tests/editor/upload.mk
+include $(srcdir)/tests/editor/form.mk
+include $(srcdir)/tests/editor/book.mk
+include $(srcdir)/tests/editor/advice.mk
+include $(srcdir)/tests/editor/browser.mk

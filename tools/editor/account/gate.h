@@ -1,0 +1,28 @@
+/* tools/editor/account/gate.h - identifies the user of a request, and records audit events.
+ *
+ * Threads  any.
+ */
+#ifndef TOOLS_EDITOR_ACCOUNT_GATE_H
+#define TOOLS_EDITOR_ACCOUNT_GATE_H
+
+#include "tools/editor/http/request.h"
+
+/* The header in which a sign-on proxy sends the shared secret. */
+#define TOOLS_EDITOR_GATE_SECRET_HEADER "Fedcat-Proxy-Secret"
+
+/* Set and release editor->accounts.  Returns 0 or a negative errno. */
+int tools_editor_gate_open(struct tools_editor *editor, struct node_error *ret_error);
+void tools_editor_gate_close(struct tools_editor *editor);
+
+/* Fill in request->user from the headers and cookies; it may set cookies.  The server calls this
+ * before it reads the body.  A visitor who is not signed in gets no name and no role, but needs a
+ * token to post the sign-in form.  The server redirects such a visitor from other pages to
+ * /sign-in?next=TARGET.  Returns 0, or a negative errno with request->error. */
+int tools_editor_gate_identify(struct tools_editor_request *request);
+
+/* Append an event to the audit log.  action is a word such as "upload", "approve" or "publish";
+ * draft and detail may be NULL.  Returns 0 or a negative errno, which it has logged. */
+int tools_editor_gate_audit(struct tools_editor *editor, const char *user, const char *action,
+			    const char *draft, const char *detail);
+
+#endif

@@ -1,0 +1,224 @@
+#include "tools/editor/http/editor.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/value_get.h"
+#include "node/http/page/pool.h"
+#include "tools/command/call.h"
+
+#define LOCK_FILE "serve.lock"
+
+/* --- the charter -------------------------------------------------------------------------- */
+
+static void stat_charter(const struct tools_editor *editor, struct stat *ret_file)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (node_datadir_path(editor->node_dir, NODE_DATADIR_CHARTER, path, NULL) != 0 ||
+	    stat(path, ret_file) != 0)
+		*ret_file = (struct stat){0};
+}
+
+static void release_charter(struct tools_editor_charter *charter)
+{
+	if (charter != NULL && --charter->references == 0) {
+		catalog_charter_free(charter->charter);
+		free(charter);
+	}
+}
+
+static int load_charter(struct tools_editor *editor, struct node_error *error)
+{
+	struct tools_editor_charter *charter = calloc(1, sizeof *charter);
+	int r;
+
+	if (charter == NULL)
+		return node_error_set(error, -ENOMEM, "out of memory");
+	charter->references = 1;
+	stat_charter(editor, &charter->file);
+	r = node_datadir_charter(editor->node_dir, &charter->charter, error);
+	release_charter(r == 0 ? editor->charter : charter);
+	if (r == 0)
+		editor->charter = charter;
+	return r;
+}
+
+struct tools_editor_charter *tools_editor_take_charter(struct tools_editor *editor)
+{
+	struct tools_editor_charter *charter;
+	struct node_error error;
+	struct stat file;
+
+	stat_charter(editor, &file);
+	pthread_mutex_lock(&editor->mutex);
+	if ((file.st_ino != editor->charter->file.st_ino ||
+	     file.st_size != editor->charter->file.st_size) &&
+	    load_charter(editor, &error) != 0) {
+		node_log_line(editor->log, NODE_LOG_WARNING, "%s", error.text);
+		editor->charter->file = file; /* keep the old charter, and warn only once */
+	}
+	charter = editor->charter;
+	charter->references++;
+	pthread_mutex_unlock(&editor->mutex);
+	return charter;
+}
+
+void tools_editor_return_charter(struct tools_editor *editor, struct tools_editor_charter *charter)
+{
+	pthread_mutex_lock(&editor->mutex);
+	release_charter(charter);
+	pthread_mutex_unlock(&editor->mutex);
+}
+
+/* --- the node ----------------------------------------------------------------------------- */
+
+int tools_editor_connect(const struct tools_editor *editor, struct node_client **ret_client,
+			 struct node_error *ret_error)
+{
+	return node_client_open_socket(editor->node_dir, ret_client, ret_error);
+}
+
+int tools_editor_member(struct tools_editor *editor, char ret_member[TOOLS_EDITOR_MEMBER_BYTES],
+			struct node_error *ret_error)
+{
+	struct catalog_value *status = NULL;
+	struct node_client *client = NULL;
+	int r;
+
+	pthread_mutex_lock(&editor->mutex);
+	memcpy(ret_member, editor->member, sizeof editor->member);
+	pthread_mutex_unlock(&editor->mutex);
+	if (ret_member[0] != '\0')
+		return 0;
+	r = tools_editor_connect(editor, &client, ret_error);
+	if (r == 0)
+		r = node_client_call(client, tools_call_request("status"), &status, ret_error);
+	(void)snprintf(ret_member, TOOLS_EDITOR_MEMBER_BYTES, "%s",
+		       catalog_value_get_text(status, "member")); /* a member's name fits */
+	catalog_value_free(status);
+	node_client_close(client);
+	if (r != 0)
+		return r;
+	if (ret_member[0] == '\0')
+		return node_error_set(ret_error, -ENOKEY,
+				      "this node has no member key and cannot publish; run the "
+				      "editor on a member's node");
+	pthread_mutex_lock(&editor->mutex);
+	memcpy(editor->member, ret_member, sizeof editor->member);
+	pthread_mutex_unlock(&editor->mutex);
+	return 0;
+}
+
+/* --- the directory ------------------------------------------------------------------------ */
+
+static int make_directory(const char *path, struct node_error *error)
+{
+	int r = mkdir(path, 0700) == 0 ? node_datadir_sync_parent(path)
+		: errno == EEXIST      ? 0
+				       : -errno;
+
+	return r == 0 ? 0
+		      : node_error_set(error, r, "cannot create %s: %s", path, node_error_words(r));
+}
+
+static int lock_directory(struct tools_editor *editor, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct stat dir;
+	int r = node_datadir_path(editor->dir, LOCK_FILE, path, error);
+
+	if (r != 0)
+		return r;
+	if (stat(editor->dir, &dir) == 0 && (dir.st_mode & 077) != 0)
+		(void)chmod(editor->dir, 0700); /* a mounted volume may have another owner */
+	editor->lock_fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
+	if (editor->lock_fd >= 0 && flock(editor->lock_fd, LOCK_EX | LOCK_NB) == 0)
+		return 0;
+	r = -errno;
+	if (r == -EWOULDBLOCK)
+		return node_error_set(error, -EBUSY,
+				      "%s: another editor is using this directory; stop it first",
+				      editor->dir);
+	return node_error_set(error, r, "cannot lock %s: %s", path, node_error_words(r));
+}
+
+/* Remove the incomplete uploads of a process that was killed. */
+static int clear_uploads(const struct tools_editor *editor, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	const struct dirent *entry;
+	DIR *dir;
+	int fd, r = node_datadir_path(editor->dir, TOOLS_EDITOR_UPLOADS_DIR, path, error);
+
+	if (r == 0)
+		r = make_directory(path, error);
+	if (r != 0)
+		return r;
+	fd = open(path, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	dir = fd >= 0 ? fdopendir(fd) : NULL;
+	if (dir == NULL) {
+		r = -errno;
+		if (fd >= 0)
+			(void)close(fd); /* nothing was written */
+		return node_error_set(error, r, "cannot open %s: %s", path, node_error_words(r));
+	}
+	while ((entry = readdir(dir)) != NULL)
+		(void)unlinkat(fd, entry->d_name, 0); /* fails for "." and ".." */
+	(void)closedir(dir);                          /* only read */
+	return 0;
+}
+
+int tools_editor_open(const struct tools_editor_settings *settings,
+		      struct tools_editor **ret_editor, struct node_error *ret_error)
+{
+	struct tools_editor *editor = malloc(sizeof *editor);
+	int r = 0;
+
+	if (editor == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	*editor = (struct tools_editor){.settings = *settings,
+					.node_dir = editor->settings.node_dir,
+					.dir = editor->settings.dir,
+					.is_secure = strncmp(settings->url, "https:", 6) == 0,
+					.lock_fd = -1,
+					.mutex = PTHREAD_MUTEX_INITIALIZER};
+	memcpy(editor->url, settings->url, sizeof editor->url);
+	randombytes_buf(editor->notice_key, sizeof editor->notice_key);
+	if (node_log_new(STDERR_FILENO, NODE_LOG_INFO, &editor->log) != 0 ||
+	    node_pool_new(&editor->locales) != 0)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	if (r == 0)
+		r = load_charter(editor, ret_error);
+	if (r == 0)
+		r = make_directory(editor->dir, ret_error);
+	if (r == 0)
+		r = lock_directory(editor, ret_error);
+	if (r == 0)
+		r = clear_uploads(editor, ret_error);
+	if (r == 0)
+		*ret_editor = editor;
+	else
+		tools_editor_close(editor);
+	return r;
+}
+
+void tools_editor_close(struct tools_editor *editor)
+{
+	if (editor == NULL)
+		return;
+	if (editor->lock_fd >= 0)
+		(void)close(editor->lock_fd); /* nothing was written */
+	release_charter(editor->charter);
+	node_pool_free(editor->locales);
+	node_log_free(editor->log);
+	free(editor);
+}

@@ -1,0 +1,62 @@
+/* tools/editor/http/editor.h - the state that all requests share, and the connection to the node.
+ *
+ * Threads  any: every HTTP connection has a thread, so handlers run concurrently and may block.
+ */
+#ifndef TOOLS_EDITOR_HTTP_EDITOR_H
+#define TOOLS_EDITOR_HTTP_EDITOR_H
+
+#include <pthread.h>
+#include <sys/stat.h>
+
+#include "node/ask/client.h"
+#include "node/log.h"
+#include "tools/editor/http/settings.h"
+
+#define TOOLS_EDITOR_MEMBER_BYTES (CATALOG_MEMBER_NAME_BYTES_MAX + 1)
+#define TOOLS_EDITOR_UPLOADS_DIR  "tmp" /* in the editor's directory; emptied at the start */
+
+/* A charter that stays valid while a request uses it. */
+struct tools_editor_charter {
+	struct catalog_charter *charter;
+	struct stat file;
+	unsigned references;
+};
+
+struct tools_editor {
+	struct tools_editor_settings settings;
+	const char *node_dir, *dir;      /* of the settings; dir exists and has mode 0700 */
+	char url[NODE_CONFIG_URL_BYTES]; /* the setting, else that of the listening socket */
+	bool is_secure;                  /* url is https */
+	struct node_log *log;
+	void *accounts, *drafts; /* set by the open() of account/ and draft/ (routes.h) */
+
+	/* Private to this folder. */
+	struct node_pool *locales;
+	unsigned char notice_key[32];
+	int lock_fd;
+	pthread_mutex_t mutex; /* guards the fields below */
+	struct tools_editor_charter *charter;
+	char member[TOOLS_EDITOR_MEMBER_BYTES];
+};
+
+/* Create and lock the editor's directory, and read the charter.  The caller owns *ret_editor.
+ * Returns 0, -EBUSY if another editor has the directory, or an error of the file system. */
+int tools_editor_open(const struct tools_editor_settings *settings,
+		      struct tools_editor **ret_editor, struct node_error *ret_error);
+void tools_editor_close(struct tools_editor *editor); /* NULL is allowed */
+
+/* Connect to the restricted socket, for work outside a request.  The caller owns *ret_client.  No
+ * signer is ever started.  Returns 0, -ENOTCONN if fedcatd is not running, -ENOMEM. */
+int tools_editor_connect(const struct tools_editor *editor, struct node_client **ret_client,
+			 struct node_error *ret_error);
+
+/* The name of the node's member.  Only the first successful call asks the node.  Returns 0,
+ * -ENOKEY on a mirror, or as tools_editor_connect() and node_client_call(). */
+int tools_editor_member(struct tools_editor *editor, char ret_member[TOOLS_EDITOR_MEMBER_BYTES],
+			struct node_error *ret_error);
+
+/* Borrow the current charter, and return it. */
+struct tools_editor_charter *tools_editor_take_charter(struct tools_editor *editor);
+void tools_editor_return_charter(struct tools_editor *editor, struct tools_editor_charter *charter);
+
+#endif

@@ -1,0 +1,18 @@
+/* tools/editor/http/embedded.h - the files that the build compiles into the editor. */
+#ifndef TOOLS_EDITOR_HTTP_EMBEDDED_H
+#define TOOLS_EDITOR_HTTP_EMBEDDED_H
+
+#include "node/http/page/template.h"
+#include "node/http/page/words.h"
+
+/* The portal's style sheet followed by those in assets/, and the scripts in assets/. */
+extern const char tools_editor_style[], tools_editor_script[];
+
+/* The portal's templates, and those in templates/. */
+extern const struct node_template tools_editor_template_table[];
+
+/* The catalogues in words/. */
+extern const struct node_words tools_editor_words_table[];
+extern const size_t tools_editor_words_count;
+
+#endif

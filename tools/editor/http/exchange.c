@@ -1,0 +1,338 @@
+#include "tools/editor/http/exchange.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "tools/editor/http/response.h"
+
+#define READ_BODY      1 /* a result: there is no response yet */
+#define LANGUAGE_AGE_S ((int64_t)365 * 24 * 3600)
+#define HEALTH_PATH    "/healthz"
+
+_Static_assert(TOOLS_EDITOR_FILE_NAME_BYTES == TOOLS_EDITOR_MULTIPART_NAME_BYTES, "is copied");
+
+static int answer_text(struct tools_editor_request *request, unsigned status, const char *text)
+{
+	request->status = status;
+	request->body.len = 0;
+	return tools_editor_response_bytes(
+		request, "text/plain; charset=utf-8", NULL,
+		(struct catalog_span){(const uint8_t *)text, strlen(text)});
+}
+
+/* Make the result of a check or a handler the response. */
+static void conclude(struct tools_editor_exchange *exchange, int r)
+{
+	struct tools_editor_request *request = &exchange->request;
+
+	exchange->is_answered = true;
+	if (r >= 0)
+		r = request->page.html.failed;
+	if (r < 0 && tools_editor_response_failure(request, r) != 0)
+		(void)answer_text(request, 500, "out of memory\n"); /* or an empty body */
+}
+
+/* --- checks ------------------------------------------------------------------------------- */
+
+static bool is_loopback_host(const char *host)
+{
+	static const struct node_socket_address loopback = {.host = "127.0.0.1"};
+
+	return node_http_request_host(host, &loopback);
+}
+
+/* This check defeats DNS rebinding. */
+static bool has_own_host(const struct tools_editor_request *request)
+{
+	const char *host = tools_editor_request_header(request, "Host");
+
+	return host != NULL &&
+	       (is_loopback_host(host) || node_http_request_is_public(host, request->editor->url));
+}
+
+/* Whether url is origin, or a URL below it if has_path. */
+static bool is_at(const char *url, const char *origin, bool has_path)
+{
+	size_t len = strlen(origin);
+
+	return strncmp(url, origin, len) == 0 && url[len] == (has_path ? '/' : '\0');
+}
+
+/* Without TLS, the editor may be opened under any loopback name, or through an SSH tunnel. */
+static bool is_own_url(const struct tools_editor_request *request, const char *url, bool has_path)
+{
+	const char *host = tools_editor_request_header(request, "Host");
+
+	return is_at(url, request->editor->url, has_path) ||
+	       (!request->editor->is_secure && is_loopback_host(host) &&
+		strncmp(url, "http://", 7) == 0 && is_at(url + 7, host, has_path));
+}
+
+static bool has_own_origin(const struct tools_editor_request *request)
+{
+	const char *origin = tools_editor_request_header(request, "Origin");
+	const char *site = tools_editor_request_header(request, "Sec-Fetch-Site");
+	const char *referrer = tools_editor_request_header(request, "Referer");
+
+	if (origin != NULL)
+		return is_own_url(request, origin, false);
+	if (site != NULL)
+		return strcmp(site, "same-origin") == 0;
+	return referrer != NULL && is_own_url(request, referrer, true);
+}
+
+static bool has_token(const struct tools_editor_request *request)
+{
+	const char *given = tools_editor_request_field(request, TOOLS_EDITOR_TOKEN_FIELD);
+	size_t len = strlen(request->user.token);
+
+	return len > 0 && strlen(given) == len &&
+	       sodium_memcmp(given, request->user.token, len) == 0;
+}
+
+static int refuse_origin(struct tools_editor_request *request)
+{
+	(void)node_error_set(&request->error, -EPERM,
+			     "the request does not come from %s; if this editor has another "
+			     "address, start it with --url",
+			     request->editor->url);
+	return tools_editor_response_error(
+		request, 403, NODE_WORDS("The form was refused"),
+		NODE_WORDS("It seems to come from another website. Nothing was changed."));
+}
+
+static int refuse_method(struct tools_editor_request *request, const struct tools_editor_site *site,
+			 const char *path)
+{
+	const struct tools_editor_route *route;
+	char segment[TOOLS_EDITOR_SEGMENT_BYTES];
+	bool gets = tools_editor_routes_find(site->modules, "GET", path, &route, segment) == 0;
+	bool posts = tools_editor_routes_find(site->modules, "POST", path, &route, segment) == 0;
+	int r = tools_editor_response_header(request, "Allow",
+					     !gets   ? "POST"
+					     : posts ? "GET, HEAD, POST"
+						     : "GET, HEAD");
+
+	return r != 0 ? r
+		      : tools_editor_response_error(
+				request, 405, NODE_WORDS("This page cannot be opened directly"),
+				NODE_WORDS("Go back, reload the page and try again."));
+}
+
+/* --- the body ----------------------------------------------------------------------------- */
+
+static int create_upload(struct tools_editor_request *request)
+{
+	struct tools_editor_upload *upload = &request->upload;
+	int r = node_datadir_path(request->editor->dir, TOOLS_EDITOR_UPLOADS_DIR "/XXXXXX",
+				  upload->path, NULL);
+
+	if (r == 0 && (upload->fd = mkostemp(upload->path, O_CLOEXEC)) < 0)
+		r = errno == ENOSPC || errno == EDQUOT ? -ENOSPC : -EIO;
+	if (r != 0)
+		upload->path[0] = '\0';
+	return r;
+}
+
+static int write_upload(void *arg, struct catalog_span bytes)
+{
+	struct tools_editor_request *request = arg;
+	struct tools_editor_upload *upload = &request->upload;
+	int r = upload->fd < 0 ? create_upload(request) : 0;
+
+	if (r == 0 && upload->len + bytes.len > request->route->body_max)
+		return -E2BIG;
+	while (r == 0 && bytes.len > 0) {
+		ssize_t n = pwrite(upload->fd, bytes.bytes, bytes.len, (off_t)upload->len);
+
+		if (n <= 0)
+			return n < 0 ? -errno : -EIO;
+		bytes = (struct catalog_span){bytes.bytes + n, bytes.len - (size_t)n};
+		upload->len += (size_t)n;
+	}
+	return r;
+}
+
+static int refuse_file(void *arg, struct catalog_span bytes)
+{
+	(void)bytes;
+	return node_error_set(&((struct tools_editor_request *)arg)->error, -EBADMSG,
+			      "this form does not accept a file");
+}
+
+static bool has_type(const char *content_type, const char *type)
+{
+	return content_type != NULL && strcspn(content_type, "; ") == strlen(type) &&
+	       strncasecmp(content_type, type, strlen(type)) == 0;
+}
+
+static bool takes_file(const struct tools_editor_request *request)
+{
+	return request->route->body_max == TOOLS_EDITOR_BODY_UPLOAD &&
+	       request->user.role != TOOLS_EDITOR_ROLE_NONE;
+}
+
+static int begin_body(struct tools_editor_exchange *exchange, uint64_t len)
+{
+	struct tools_editor_request *request = &exchange->request;
+	const char *type = tools_editor_request_header(request, "Content-Type");
+	size_t text_max = request->route->body_max;
+
+	exchange->is_multipart = has_type(type, "multipart/form-data");
+	if (text_max == TOOLS_EDITOR_BODY_UPLOAD)
+		text_max = TOOLS_EDITOR_BODY_FORM;
+	if (request->user.role == TOOLS_EDITOR_ROLE_NONE &&
+	    text_max > TOOLS_EDITOR_EXCHANGE_ANONYMOUS_MAX)
+		text_max = TOOLS_EDITOR_EXCHANGE_ANONYMOUS_MAX;
+	exchange->received_max =
+		text_max +
+		(exchange->is_multipart && takes_file(request) ? request->route->body_max : 0);
+	if (request->user.role < request->route->role &&
+	    (exchange->is_multipart || len > exchange->received_max))
+		return tools_editor_response_expired(request);
+	if (len > exchange->received_max)
+		return tools_editor_response_too_large(request, len);
+	if (!exchange->is_multipart)
+		return !exchange->has_body || has_type(type, "application/x-www-form-urlencoded")
+			       ? READ_BODY
+			       : node_error_set(&request->error, -EBADMSG,
+						"unsupported Content-Type; send a form");
+	exchange->multipart = (struct tools_editor_multipart){
+		.fields = &request->form,
+		.text_max = text_max,
+		.write = takes_file(request) ? write_upload : refuse_file,
+		.arg = request};
+	return tools_editor_multipart_init(&exchange->multipart, type) == 0 ? READ_BODY : -EBADMSG;
+}
+
+bool tools_editor_exchange_receive(struct tools_editor_exchange *exchange,
+				   struct catalog_span bytes)
+{
+	exchange->received_len += bytes.len;
+	if (exchange->received_len > exchange->received_max)
+		exchange->body_error = -E2BIG;
+	if (exchange->body_error == 0)
+		exchange->body_error =
+			exchange->is_multipart
+				? tools_editor_multipart_feed(&exchange->multipart, bytes)
+				: catalog_buffer_append(&exchange->text, bytes.bytes, bytes.len);
+	/* libmicrohttpd cannot respond in the middle of a body, so the rest is discarded. */
+	return exchange->received_len <= exchange->received_max + TOOLS_EDITOR_BODY_UPLOAD;
+}
+
+static int finish_body(struct tools_editor_exchange *exchange)
+{
+	struct tools_editor_request *request = &exchange->request;
+	int r = exchange->body_error;
+
+	if (r == 0 && !exchange->is_multipart)
+		r = tools_editor_fields_parse(&request->form, catalog_buffer_span(&exchange->text));
+	else if (r == 0 && exchange->multipart.state != TOOLS_EDITOR_MULTIPART_END)
+		r = -EBADMSG;
+	catalog_buffer_close(&exchange->text);
+	if (r == 0 && exchange->multipart.file_name[0] != '\0' && request->upload.fd < 0)
+		r = takes_file(request) ? create_upload(request) : -EBADMSG; /* an empty file */
+	memcpy(request->upload.name, exchange->multipart.file_name, sizeof request->upload.name);
+	return r != 0 ? r : tools_editor_fields_finish(&request->form);
+}
+
+/* --- the request -------------------------------------------------------------------------- */
+
+static int admit(struct tools_editor_exchange *exchange, const struct tools_editor_site *site,
+		 const char *method, uint64_t len)
+{
+	struct tools_editor_request *request = &exchange->request;
+	char path[sizeof exchange->target];
+	int r;
+
+	(void)snprintf(path, sizeof path, "%.*s", (int)strcspn(exchange->target, "?"),
+		       exchange->target); /* it fits */
+	/* Container probes send an address as Host. */
+	if (strcmp(path, HEALTH_PATH) == 0 && strcmp(method, "GET") == 0)
+		return answer_text(request, 200, "ok\n");
+	if (!has_own_host(request))
+		return answer_text(request, 421,
+				   "unknown host name; start the editor with --url set to the "
+				   "address that browsers use\n");
+	if (strlen(exchange->target) > TOOLS_EDITOR_EXCHANGE_TARGET_MAX)
+		return answer_text(request, 414, "the address is too long\n");
+	r = site->identify(request);
+	if (r == 0 && request->chosen_language != NULL)
+		r = tools_editor_response_cookie(request, "lang", request->chosen_language,
+						 LANGUAGE_AGE_S);
+	if (r != 0)
+		return r;
+	if (request->user.role != TOOLS_EDITOR_ROLE_NONE) /* finish() reports a failure */
+		(void)tools_editor_member(request->editor, request->member, NULL);
+	r = tools_editor_routes_find(site->modules, method, path, &request->route,
+				     request->segment);
+	if (r != 0)
+		return r == -ENOTSUP ? refuse_method(request, site, path) : r;
+	if (request->is_post && !has_own_origin(request))
+		return refuse_origin(request);
+	if (request->user.role < request->route->role) {
+		if (request->user.role != TOOLS_EDITOR_ROLE_NONE)
+			return -EPERM;
+		if (!request->is_post)
+			return tools_editor_response_redirect(request, NULL, "/sign-in?next=%s",
+							      exchange->target);
+	}
+	if (request->is_post)
+		return begin_body(exchange, len);
+	return exchange->has_body ? -EBADMSG : READ_BODY;
+}
+
+void tools_editor_exchange_begin(struct tools_editor_exchange *exchange,
+				 const struct tools_editor_site *site,
+				 struct MHD_Connection *connection, const char *method)
+{
+	struct tools_editor_request *request = &exchange->request;
+	int r = tools_editor_request_init(request, site->editor, connection, exchange->target);
+	const char *length = tools_editor_request_header(request, "Content-Length");
+	uint64_t len = length != NULL ? strtoull(length, NULL, 10) : 0;
+
+	exchange->is_begun = true;
+	exchange->has_body =
+		len > 0 || tools_editor_request_header(request, "Transfer-Encoding") != NULL;
+	request->is_post = strcmp(method, "POST") == 0;
+	if (r == 0)
+		r = admit(exchange, site, strcmp(method, "HEAD") == 0 ? "GET" : method, len);
+	if (r != READ_BODY)
+		conclude(exchange, r);
+}
+
+static int handle(struct tools_editor_exchange *exchange)
+{
+	struct tools_editor_request *request = &exchange->request;
+	int r = request->is_post ? finish_body(exchange) : 0;
+
+	if (request->user.role < request->route->role)
+		return tools_editor_response_expired(request);
+	if (r != 0)
+		return r == -E2BIG ? tools_editor_response_too_large(request, 0) : r;
+	if (request->is_post && !has_token(request))
+		return tools_editor_response_expired(request);
+	if (request->route->role != TOOLS_EDITOR_ROLE_NONE && request->member[0] == '\0')
+		r = tools_editor_member(request->editor, request->member, &request->error);
+	return r != 0 ? r : request->route->handle(request);
+}
+
+void tools_editor_exchange_finish(struct tools_editor_exchange *exchange)
+{
+	conclude(exchange, handle(exchange));
+}
+
+void tools_editor_exchange_close(struct tools_editor_exchange *exchange)
+{
+	if (exchange->is_begun)
+		tools_editor_request_close(&exchange->request);
+	tools_editor_multipart_close(&exchange->multipart);
+	catalog_buffer_close(&exchange->text);
+}

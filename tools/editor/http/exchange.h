@@ -1,0 +1,48 @@
+/* tools/editor/http/exchange.h - takes one request through the checks of routes.h, reads its body
+ * and calls its handler.  The response is left in the request.
+ *
+ * A body is read only after the Host, the Origin and its announced size have been checked.  Only
+ * signed-in users can cause a write to disk.
+ */
+#ifndef TOOLS_EDITOR_HTTP_EXCHANGE_H
+#define TOOLS_EDITOR_HTTP_EXCHANGE_H
+
+#include "tools/editor/http/multipart.h"
+#include "tools/editor/http/request.h"
+
+#define TOOLS_EDITOR_EXCHANGE_TARGET_MAX 8192 /* bytes */
+/* A form from an ended session is returned to the browser if it has at most so many bytes. */
+#define TOOLS_EDITOR_EXCHANGE_ANONYMOUS_MAX ((size_t)512 * 1000)
+
+/* The pages that the server is given. */
+struct tools_editor_site {
+	struct tools_editor *editor;
+	const struct tools_editor_module *const *modules;      /* ends with NULL */
+	int (*identify)(struct tools_editor_request *request); /* tools/editor/account/gate.h */
+};
+
+/* Starts as zero, with the target. */
+struct tools_editor_exchange {
+	char target[TOOLS_EDITOR_EXCHANGE_TARGET_MAX + 2]; /* a byte more shows that it is cut */
+	struct tools_editor_request request;
+	bool is_begun, has_body, is_multipart;
+	bool is_answered; /* the response is ready */
+	int body_error;
+	uint64_t received_len, received_max;
+	struct catalog_buffer text; /* of a body that is not multipart */
+	struct tools_editor_multipart multipart;
+};
+
+/* Check the headers.  Unless that sets is_answered, pass the body and then finish. */
+void tools_editor_exchange_begin(struct tools_editor_exchange *exchange,
+				 const struct tools_editor_site *site,
+				 struct MHD_Connection *connection, const char *method);
+
+/* Returns false if so much was sent that the connection should be closed without a response. */
+bool tools_editor_exchange_receive(struct tools_editor_exchange *exchange,
+				   struct catalog_span bytes);
+
+void tools_editor_exchange_finish(struct tools_editor_exchange *exchange);
+void tools_editor_exchange_close(struct tools_editor_exchange *exchange);
+
+#endif

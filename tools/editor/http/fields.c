@@ -1,0 +1,156 @@
+#include "tools/editor/http/fields.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/utf8.h"
+
+static int hex_digit(uint8_t c)
+{
+	return isdigit(c) ? c - '0' : tolower(c) - 'a' + 10;
+}
+
+/* Append a name or value, and a NUL.  As in browsers, an incomplete escape is literal text. */
+static int append_text(struct catalog_buffer *text, struct catalog_span from, bool is_encoded)
+{
+	const uint8_t *in = from.bytes;
+	size_t len = 0;
+	char *out;
+
+	if (catalog_buffer_reserve(text, from.len + 1) != 0)
+		return -ENOMEM;
+	out = (char *)text->bytes + text->len;
+	for (size_t i = 0; i < from.len; i++) {
+		int c = is_encoded && in[i] == '+' ? ' ' : in[i];
+
+		if (is_encoded && c == '%' && i + 2 < from.len && isxdigit(in[i + 1]) &&
+		    isxdigit(in[i + 2])) {
+			c = hex_digit(in[i + 1]) * 16 + hex_digit(in[i + 2]);
+			i += 2;
+		}
+		if (c == 0)
+			return -EBADMSG;
+		out[len++] = (char)c;
+	}
+	out[len] = '\0';
+	text->len += len + 1;
+	return catalog_utf8_check(out, len);
+}
+
+static int add(struct tools_editor_fields *fields, struct catalog_span name,
+	       struct catalog_span value, bool is_encoded)
+{
+	size_t len = fields->text.len;
+	int r = fields->count < TOOLS_EDITOR_FIELDS_MAX
+			? append_text(&fields->text, name, is_encoded)
+			: -E2BIG;
+
+	if (r == 0)
+		r = append_text(&fields->text, value, is_encoded);
+	if (r == 0)
+		fields->count++;
+	else
+		fields->text.len = len;
+	return r;
+}
+
+int tools_editor_fields_add(struct tools_editor_fields *fields, struct catalog_span name,
+			    struct catalog_span value)
+{
+	return add(fields, name, value, false);
+}
+
+/* Take the bytes before a separator from text, and skip the separator. */
+static struct catalog_span take_until(struct catalog_span *text, char separator)
+{
+	const uint8_t *end = memchr(text->bytes, separator, text->len);
+	struct catalog_span part = {text->bytes,
+				    end != NULL ? (size_t)(end - text->bytes) : text->len};
+
+	text->bytes += part.len + (end != NULL);
+	text->len -= part.len + (end != NULL);
+	return part;
+}
+
+int tools_editor_fields_parse(struct tools_editor_fields *fields, struct catalog_span text)
+{
+	int r = 0;
+
+	while (r == 0 && text.len > 0) {
+		struct catalog_span value = take_until(&text, '&');
+
+		if (value.len > 0) {
+			struct catalog_span name = take_until(&value, '=');
+
+			r = add(fields, name, value, true);
+		}
+	}
+	return r;
+}
+
+/* By name, then in the order of arrival. */
+static int compare(const void *a, const void *b)
+{
+	const struct tools_editor_field *one = a, *other = b;
+	int order = strcmp(one->name, other->name);
+
+	return order != 0 ? order : (one->name > other->name) - (one->name < other->name);
+}
+
+int tools_editor_fields_finish(struct tools_editor_fields *fields)
+{
+	const char *at = (const char *)fields->text.bytes;
+
+	if (fields->count == 0)
+		return 0;
+	fields->items = calloc(2 * fields->count, sizeof *fields->items);
+	if (fields->items == NULL) {
+		tools_editor_fields_close(fields);
+		return -ENOMEM;
+	}
+	for (size_t i = 0; i < fields->count; i++) {
+		fields->items[i] = (struct tools_editor_field){at, at + strlen(at) + 1};
+		fields->items[fields->count + i] = fields->items[i];
+		at = fields->items[i].value + strlen(fields->items[i].value) + 1;
+	}
+	qsort(fields->items + fields->count, fields->count, sizeof *fields->items, compare);
+	return 0;
+}
+
+void tools_editor_fields_close(struct tools_editor_fields *fields)
+{
+	free(fields->items);
+	catalog_buffer_close(&fields->text);
+	*fields = (struct tools_editor_fields){0};
+}
+
+const char *tools_editor_fields_at(const struct tools_editor_fields *fields, const char *name,
+				   size_t i)
+{
+	const struct tools_editor_field *sorted;
+	size_t low = 0, high = fields->count;
+
+	if (fields->items == NULL)
+		return NULL;
+	sorted = fields->items + fields->count;
+	while (low < high) {
+		size_t middle = low + (high - low) / 2;
+
+		if (strcmp(sorted[middle].name, name) < 0)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return i < fields->count - low && strcmp(sorted[low + i].name, name) == 0
+		       ? sorted[low + i].value
+		       : NULL;
+}
+
+const char *tools_editor_fields_text(const struct tools_editor_fields *fields, const char *name)
+{
+	const char *value = tools_editor_fields_at(fields, name, 0);
+
+	return value != NULL ? value : "";
+}

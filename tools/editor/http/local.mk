@@ -1,0 +1,39 @@
+libeditor_a_SOURCES += \
+	%D%/editor.c %D%/editor.h \
+	%D%/embedded.h \
+	%D%/exchange.c %D%/exchange.h \
+	%D%/fields.c %D%/fields.h \
+	%D%/multipart.c %D%/multipart.h \
+	%D%/paging.c %D%/paging.h \
+	%D%/request.c %D%/request.h \
+	%D%/response.c %D%/response.h \
+	%D%/routes.c %D%/routes.h \
+	%D%/server.c %D%/server.h \
+	%D%/settings.c %D%/settings.h
+
+# The tables of embedded.h.  Their rules run on every build, so that a new file needs no change here.
+EDITOR_MADE = %D%/assets_made.c %D%/templates_made.c %D%/words_made.c
+nodist_libeditor_a_SOURCES = $(EDITOR_MADE)
+CLEANFILES += $(EDITOR_MADE)
+EDITOR_RENAME = sed -e 's/^\(const [a-z_ ]*\) node_\([a-z]*_table\[\]\)/\1 tools_editor_\2/' \
+	-e '/^const size_t node_words_count/s/node_words/tools_editor_words/g' $@.new >$@.tmp && rm -f $@.new && \
+	if cmp -s $@.tmp $@; then rm -f $@.tmp; else mv $@.tmp $@; fi
+scan-editor: # never a file
+
+# base.css comes first, so that the other style sheets can override it.
+%D%/assets_made.c: scan-editor
+	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && \
+	cat $(srcdir)/node/http/page/assets/style.css $$assets/base.css \
+		`LC_ALL=C ls $$assets/*.css | grep -v '/base\.css$$'` >$@.css && \
+	{ echo && cat /dev/null `LC_ALL=C ls $$assets/* | grep '\.js$$'`; } >$@.js && \
+	LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/assets/embed.awk NAME=tools_editor_style $@.css \
+		NAME=tools_editor_script $@.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \
+	rm -f $@.css $@.js && $(EDITOR_RENAME)
+
+%D%/templates_made.c: tools/mktemplates$(EXEEXT) scan-editor
+	$(AM_V_at)$(MKDIR_P) $(@D) && tools/mktemplates$(EXEEXT) $(srcdir)/node/http/page/templates/*.html \
+		$(srcdir)/tools/editor/templates/*.html >$@.new && $(EDITOR_RENAME)
+
+%D%/words_made.c: scan-editor
+	$(AM_V_at)$(MKDIR_P) $(@D) && LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/words.awk \
+		$(srcdir)/tools/editor/words/*.po >$@.new && $(EDITOR_RENAME)

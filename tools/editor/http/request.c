@@ -1,0 +1,202 @@
+#include "tools/editor/http/request.h"
+
+#include <errno.h>
+#include <netdb.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <microhttpd.h>
+
+#include "tools/editor/http/embedded.h"
+
+const char *tools_editor_request_query(const struct tools_editor_request *request, const char *name)
+{
+	return tools_editor_fields_text(&request->query, name);
+}
+
+const char *tools_editor_request_field(const struct tools_editor_request *request, const char *name)
+{
+	return tools_editor_fields_text(&request->form, name);
+}
+
+const char *tools_editor_request_header(const struct tools_editor_request *request,
+					const char *name)
+{
+	return MHD_lookup_connection_value(request->connection, MHD_HEADER_KIND, name);
+}
+
+/* Browsers share cookies between the ports of a host, so the name includes the port.  "__Host-"
+ * prevents other subdomains from setting the cookie. */
+void tools_editor_request_cookie_name(const struct tools_editor_request *request, const char *name,
+				      char ret_name[TOOLS_EDITOR_COOKIE_BYTES])
+{
+	const char *port = strrchr(request->editor->url, ':') + 1;
+	bool has_port = port[strspn(port, "0123456789")] == '\0';
+
+	(void)snprintf(ret_name, TOOLS_EDITOR_COOKIE_BYTES, "%sfedcat-%.30s%s%.5s",
+		       request->editor->is_secure ? "__Host-" : "", name, has_port ? "-" : "",
+		       has_port ? port : ""); /* it fits */
+}
+
+const char *tools_editor_request_cookie(const struct tools_editor_request *request,
+					const char *name)
+{
+	char stored[TOOLS_EDITOR_COOKIE_BYTES];
+
+	tools_editor_request_cookie_name(request, name, stored);
+	return MHD_lookup_connection_value(request->connection, MHD_COOKIE_KIND, stored);
+}
+
+const char *tools_editor_request_words(const struct tools_editor_request *request,
+				       const char *english)
+{
+	return node_words_text(request->page.words, english);
+}
+
+int tools_editor_request_node(struct tools_editor_request *request, struct node_client **ret_client)
+{
+	int r = request->client != NULL
+			? 0
+			: tools_editor_connect(request->editor, &request->client, &request->error);
+
+	*ret_client = request->client;
+	return r;
+}
+
+int tools_editor_request_ask(struct tools_editor_request *request, struct catalog_value *message,
+			     struct catalog_value **ret_answer)
+{
+	struct node_client *client;
+	int r = tools_editor_request_node(request, &client);
+
+	if (r == 0)
+		return node_client_call(client, message, ret_answer, &request->error);
+	catalog_value_free(message);
+	return r;
+}
+
+int tools_editor_request_keep_upload(struct tools_editor_request *request, const char *path)
+{
+	struct tools_editor_upload *upload = &request->upload;
+	int r = fsync(upload->fd) == 0 && rename(upload->path, path) == 0 ? 0 : -errno;
+
+	if (r == 0) {
+		upload->path[0] = '\0';
+		r = node_datadir_sync_parent(path);
+	}
+	return r == 0 ? 0
+		      : node_error_set(&request->error, r, "cannot save the uploaded file: %s",
+				       node_error_words(r));
+}
+
+/* --- setting up --------------------------------------------------------------------------- */
+
+static bool is_language(const char *tag)
+{
+	char known[NODE_WORDS_TAG_BYTES];
+
+	if (tag == NULL)
+		return false;
+	(void)node_words_choose(tag, NULL, known); /* "en" if it is not known */
+	return strcmp(known, tag) == 0;
+}
+
+/* The user's languages, as an Accept-Language header. */
+static const char *choose_language(struct tools_editor_request *request)
+{
+	const char *tag = tools_editor_request_query(request, "lang");
+
+	if (is_language(tag)) {
+		request->chosen_language = tag;
+		return tag;
+	}
+	tag = tools_editor_request_cookie(request, "lang");
+	return is_language(tag) ? tag : tools_editor_request_header(request, "Accept-Language");
+}
+
+static void open_page(struct tools_editor_request *request)
+{
+	struct node_http_request *address = &request->address;
+	struct node_page *page = &request->page;
+
+	/* A cookie keeps the language, so that links need no "lang". */
+	for (size_t i = 0; i < request->query.count && i < NODE_HTTP_REQUEST_PARAMETERS_MAX; i++)
+		if (strcmp(request->query.items[i].name, "lang") != 0)
+			address->parameters[address->parameter_count++] =
+				(struct node_http_request_parameter){request->query.items[i].name,
+								     request->query.items[i].value};
+	node_page_open(page,
+		       &(struct node_page_reader){.charter = request->charter,
+						  .request = address,
+						  .target = request->target,
+						  .accept_language = choose_language(request),
+						  .locales = request->editor->locales},
+		       &request->body);
+	page->style = tools_editor_style;
+	page->script = tools_editor_script;
+	request->view = page->view;
+	for (size_t i = 0; i < tools_editor_words_count; i++)
+		if (strcmp(tools_editor_words_table[i].tag, page->words->tag) == 0) {
+			request->words = tools_editor_words_table[i];
+			request->words.fallback = page->words;
+			page->words = &request->words;
+			break;
+		}
+}
+
+static void find_peer(struct tools_editor_request *request)
+{
+	const union MHD_ConnectionInfo *info =
+		MHD_get_connection_info(request->connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+
+	if (info == NULL ||
+	    getnameinfo(info->client_addr,
+			info->client_addr->sa_family == AF_INET ? sizeof(struct sockaddr_in)
+								: sizeof(struct sockaddr_in6),
+			request->peer, sizeof request->peer, NULL, 0, NI_NUMERICHOST) != 0)
+		request->peer[0] = '\0';
+}
+
+int tools_editor_request_init(struct tools_editor_request *request, struct tools_editor *editor,
+			      struct MHD_Connection *connection, const char *target)
+{
+	const char *query = strchr(target, '?');
+	int r = 0;
+
+	request->editor = editor;
+	request->connection = connection;
+	request->target = target;
+	request->status = MHD_HTTP_OK;
+	request->type = "text/html; charset=utf-8";
+	request->file_fd = request->upload.fd = -1;
+	request->held_charter = tools_editor_take_charter(editor);
+	request->charter = request->held_charter->charter;
+	find_peer(request);
+	if (query != NULL)
+		r = tools_editor_fields_parse(
+			&request->query,
+			(struct catalog_span){(const uint8_t *)query + 1, strlen(query + 1)});
+	if (tools_editor_fields_finish(&request->query) != 0)
+		r = -ENOMEM;
+	open_page(request);
+	return r;
+}
+
+void tools_editor_request_close(struct tools_editor_request *request)
+{
+	/* Failures here cannot change the response, and the next start removes stray uploads. */
+	if (request->upload.path[0] != '\0')
+		(void)unlink(request->upload.path);
+	if (request->upload.fd >= 0)
+		(void)close(request->upload.fd);
+	if (request->file_fd >= 0)
+		(void)close(request->file_fd);
+	(void)node_page_close(&request->page);
+	node_client_close(request->client);
+	tools_editor_return_charter(request->editor, request->held_charter);
+	tools_editor_fields_close(&request->query);
+	tools_editor_fields_close(&request->form);
+	catalog_buffer_close(&request->body);
+	catalog_buffer_close(&request->headers);
+}

@@ -1,0 +1,384 @@
+#include "tools/editor/http/response.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "tools/editor/http/embedded.h"
+
+#define NOTICE_BYTES_MAX 512
+#define NOTICE_AGE_S     120
+#define NOTICE_BASE64    sodium_base64_VARIANT_URLSAFE_NO_PADDING
+
+/* --- headers ------------------------------------------------------------------------------ */
+
+int tools_editor_response_header(struct tools_editor_request *request, const char *name,
+				 const char *value)
+{
+	for (const char *c = value; *c != '\0'; c++)
+		if (iscntrl((unsigned char)*c))
+			return -EINVAL;
+	return catalog_buffer_print(&request->headers, "%s%c%s%c", name, 0, value, 0);
+}
+
+/* Add a header whose value was written through html, and close its buffer. */
+static int take_header(struct tools_editor_request *request, const char *name,
+		       struct node_html *html)
+{
+	int r;
+
+	node_html_raw_n(html, "", 1);
+	r = html->failed != 0
+		    ? html->failed
+		    : tools_editor_response_header(request, name, (char *)html->buffer->bytes);
+	catalog_buffer_close(html->buffer);
+	return r;
+}
+
+int tools_editor_response_cookie(struct tools_editor_request *request, const char *name,
+				 const char *value, int64_t max_age_s)
+{
+	struct catalog_buffer text = {0};
+	struct node_html cookie = {.buffer = &text};
+	char stored[TOOLS_EDITOR_COOKIE_BYTES];
+
+	tools_editor_request_cookie_name(request, name, stored);
+	node_html_print(&cookie, "%s=", stored);
+	node_html_segment(&cookie, value);
+	node_html_raw(&cookie, "; Path=/; HttpOnly; SameSite=Lax");
+	if (request->editor->is_secure)
+		node_html_raw(&cookie, "; Secure");
+	if (max_age_s >= 0)
+		node_html_print(&cookie, "; Max-Age=%" PRId64, max_age_s);
+	return take_header(request, "Set-Cookie", &cookie);
+}
+
+/* --- notices ------------------------------------------------------------------------------ */
+
+/* A cookie carries the English text.  It is authenticated, so that no other site on the same host
+ * can put text on a page. */
+struct notice {
+	unsigned char tag[crypto_auth_BYTES];
+	char text[NOTICE_BYTES_MAX + 1];
+};
+
+static int set_notice(struct tools_editor_request *request, const char *english)
+{
+	struct notice notice;
+	char cookie[sodium_base64_ENCODED_LEN(sizeof notice, NOTICE_BASE64)];
+	size_t len = strnlen(english, NOTICE_BYTES_MAX);
+
+	memcpy(notice.text, english, len);
+	(void)crypto_auth(notice.tag, (const unsigned char *)english, len,
+			  request->editor->notice_key); /* cannot fail */
+	return tools_editor_response_cookie(
+		request, "notice",
+		sodium_bin2base64(cookie, sizeof cookie, (const unsigned char *)&notice,
+				  sizeof notice.tag + len, NOTICE_BASE64),
+		NOTICE_AGE_S);
+}
+
+static int add_notice(struct tools_editor_request *request, struct node_view *frame)
+{
+	const char *cookie = tools_editor_request_cookie(request, "notice");
+	struct notice notice = {0};
+	size_t len;
+
+	if (cookie == NULL)
+		return 0;
+	if (sodium_base642bin((unsigned char *)&notice, sizeof notice - 1, cookie, strlen(cookie),
+			      NULL, &len, NULL, NOTICE_BASE64) == 0 &&
+	    len > sizeof notice.tag &&
+	    crypto_auth_verify(notice.tag, (const unsigned char *)notice.text,
+			       len - sizeof notice.tag, request->editor->notice_key) == 0)
+		node_page_label(&request->page, frame, "notice", notice.text);
+	return tools_editor_response_cookie(request, "notice", "", 0);
+}
+
+/* --- pages and redirects ------------------------------------------------------------------ */
+
+int tools_editor_response_page(struct tools_editor_request *request, const char *template,
+			       const char *title)
+{
+	struct node_view *frame = node_view_map(request->view, "editor");
+	struct node_page *page = &request->page;
+	int r = add_notice(request, frame);
+
+	node_view_text(frame, "user", request->user.name);
+	node_view_text(frame, "token", request->user.token);
+	node_view_flag(frame, "approver", request->user.role == TOOLS_EDITOR_ROLE_APPROVER);
+	node_view_flag(frame, "two_people", request->editor->settings.needs_two_people);
+	node_view_flag(frame, "posted", request->is_post);
+	node_view_flag(frame, "invalid", request->status == 422);
+	node_page_member(page, frame, "member", request->member);
+	node_page_add_frame(page, tools_editor_request_words(request, title));
+	node_template_render(page, tools_editor_template_table, template, request->view);
+	if (page->html.failed == -ENOENT)
+		return node_error_set(&request->error, -EIO, "template %s is missing", template);
+	return r != 0 ? r : page->html.failed;
+}
+
+/* Browsers read "//host", "/\host" and "/<tab>/host" as another server. */
+static bool is_local(const char *target)
+{
+	for (const char *c = target; *c != '\0'; c++)
+		if ((unsigned char)*c <= ' ' || (unsigned char)*c > '~' || *c == '\\')
+			return false;
+	return target[0] == '/' && target[1] != '/';
+}
+
+int tools_editor_response_return(struct tools_editor_request *request, const char *notice,
+				 const char *target)
+{
+	int r = tools_editor_response_header(request, "Location", is_local(target) ? target : "/");
+
+	request->status = 303;
+	return r == 0 && notice != NULL ? set_notice(request, notice) : r;
+}
+
+int tools_editor_response_redirect(struct tools_editor_request *request, const char *notice,
+				   const char *format, ...)
+{
+	struct catalog_buffer text = {0};
+	struct node_html target = {.buffer = &text};
+	va_list arguments;
+	int r;
+
+	va_start(arguments, format);
+	for (const char *at; (at = strchr(format, '%')) != NULL; format = at + 2) {
+		assert(at[1] == 's');
+		node_html_raw_n(&target, format, (size_t)(at - format));
+		node_html_segment(&target, va_arg(arguments, const char *));
+	}
+	va_end(arguments);
+	node_html_raw_n(&target, format, strlen(format) + 1);
+	r = target.failed != 0 ? target.failed
+			       : tools_editor_response_return(request, notice, (char *)text.bytes);
+	catalog_buffer_close(&text);
+	return r;
+}
+
+/* --- files -------------------------------------------------------------------------------- */
+
+/* RFC 6266: the name in ASCII, then in UTF-8. */
+static int name_download(struct tools_editor_request *request, const char *name)
+{
+	struct catalog_buffer text = {0};
+	struct node_html value = {.buffer = &text};
+
+	if (name == NULL)
+		return 0;
+	node_html_raw(&value, "attachment; filename=\"");
+	for (const char *c = name; *c != '\0'; c++)
+		node_html_raw_n(&value,
+				isalnum((unsigned char)*c) || *c == '.' || *c == '-' ? c : "_", 1);
+	node_html_raw(&value, "\"; filename*=UTF-8''");
+	node_html_segment(&value, name);
+	return take_header(request, "Content-Disposition", &value);
+}
+
+int tools_editor_response_bytes(struct tools_editor_request *request, const char *type,
+				const char *name, struct catalog_span bytes)
+{
+	int r = catalog_buffer_append(&request->body, bytes.bytes, bytes.len);
+
+	request->type = type;
+	return r != 0 ? r : name_download(request, name);
+}
+
+int tools_editor_response_file(struct tools_editor_request *request, const char *type,
+			       const char *name, int fd)
+{
+	assert(request->file_fd < 0);
+	request->type = type;
+	request->file_fd = fd;
+	return name_download(request, name);
+}
+
+/* --- errors ------------------------------------------------------------------------------- */
+
+static void remove_header(struct catalog_buffer *headers, const char *name)
+{
+	for (size_t at = 0; at < headers->len;) {
+		char *header = (char *)headers->bytes + at;
+		size_t len = strlen(header) + 1;
+
+		len += strlen(header + len) + 1;
+		if (strcmp(header, name) == 0) {
+			headers->len -= len;
+			memmove(header, header + len, headers->len - at);
+		} else {
+			at += len;
+		}
+	}
+}
+
+/* Discard the response that a handler has begun. */
+static void begin_error(struct tools_editor_request *request, unsigned status)
+{
+	if (request->file_fd >= 0)
+		(void)close(request->file_fd); /* only read */
+	request->file_fd = -1;
+	request->status = status;
+	request->type = "text/html; charset=utf-8";
+	request->body.len = 0;
+	remove_header(&request->headers, "Location");
+	remove_header(&request->headers, "Content-Disposition");
+	request->page.html.failed = 0;
+	request->view = request->page.view = node_view_root(&request->page.arena);
+	node_view_text(request->view, "detail", request->error.text);
+}
+
+static int finish_error(struct tools_editor_request *request, const char *title, const char *text)
+{
+	node_page_label(&request->page, request->view, "title", title);
+	node_page_label(&request->page, request->view, "text", text);
+	return tools_editor_response_page(request, "editor-error", title);
+}
+
+/* Put the posted fields into a new form, so that nothing has to be typed again.  The server reads a
+ * form only after it has checked the Origin, so another site cannot supply these fields. */
+static void offer_again(struct tools_editor_request *request)
+{
+	struct node_view *again, *fields;
+
+	if (request->form.items == NULL || request->upload.fd >= 0)
+		return;
+	again = node_view_map(request->view, "again");
+	node_view_text(again, "action", request->target);
+	fields = node_view_list(again, "fields");
+	for (size_t i = 0; i < request->form.count; i++) {
+		const struct tools_editor_field *field = &request->form.items[i];
+		struct node_view *view;
+
+		if (strcmp(field->name, TOOLS_EDITOR_TOKEN_FIELD) == 0 ||
+		    strstr(field->name, "password") != NULL)
+			continue;
+		view = node_view_map(fields, NULL);
+		node_view_text(view, "name", field->name);
+		node_view_text(view, "value", field->value);
+	}
+}
+
+int tools_editor_response_error(struct tools_editor_request *request, unsigned status,
+				const char *title, const char *text)
+{
+	begin_error(request, status);
+	if (status >= 500)
+		offer_again(request);
+	return finish_error(request, title, text);
+}
+
+int tools_editor_response_expired(struct tools_editor_request *request)
+{
+	bool needs_sign_in = request->user.role < request->route->role;
+
+	begin_error(request, 403);
+	offer_again(request);
+	node_view_flag(request->view, "sign_in", needs_sign_in);
+	if (needs_sign_in)
+		return finish_error(request, NODE_WORDS("Your session has ended"),
+				    NODE_WORDS("Sign in again in a new tab, then return to this "
+					       "tab to continue."));
+	return finish_error(request, NODE_WORDS("The form has not been sent yet"),
+			    NODE_WORDS("It was opened in an earlier session. Send it again to "
+				       "continue."));
+}
+
+int tools_editor_response_too_large(struct tools_editor_request *request, uint64_t len)
+{
+	bool is_upload = request->route->body_max == TOOLS_EDITOR_BODY_UPLOAD;
+	struct node_view *sizes;
+
+	begin_error(request, 413);
+	sizes = node_view_map(request->view, "sizes");
+	node_view_bytes(sizes, "size", len <= INT64_MAX ? (int64_t)len : 0);
+	node_view_bytes(sizes, "limit", (int64_t)request->route->body_max);
+	node_view_flag(request->view, "upload", is_upload);
+	if (is_upload)
+		return finish_error(request, NODE_WORDS("The file is too large"),
+				    NODE_WORDS("Upload a list of your datasets, not the data "
+					       "itself. If the list is this large, split it into "
+					       "several files."));
+	return finish_error(request, NODE_WORDS("The form is too large"),
+			    NODE_WORDS("Go back to the form and shorten the longest texts."));
+}
+
+static const struct failure {
+	int codes[5];
+	unsigned status;
+	const char *title, *text;
+} failures[] = {
+	{{ENOENT},
+	 404,
+	 NODE_WORDS("Page not found"),
+	 NODE_WORDS("Check the address. The draft or dataset may have been removed.")},
+	{{EPERM},
+	 403,
+	 NODE_WORDS("You do not have permission"),
+	 NODE_WORDS("Ask an approver or your administrator for help.")},
+	{{EINVAL, EBADMSG},
+	 400,
+	 NODE_WORDS("The request is not valid"),
+	 NODE_WORDS("Go back, reload the page and try again.")},
+	{{E2BIG},
+	 413,
+	 NODE_WORDS("A limit was exceeded"),
+	 NODE_WORDS("Go back and try again with less data.")},
+	{{ESTALE},
+	 409,
+	 NODE_WORDS("This page is out of date"),
+	 NODE_WORDS("Go back, reload the page and try again.")},
+	{{ENOSPC, EDQUOT, EFBIG},
+	 507,
+	 NODE_WORDS("The server's disk is full"),
+	 NODE_WORDS("Saved drafts are safe. Tell your administrator, then try again.")},
+	{{EBUSY},
+	 503,
+	 NODE_WORDS("The catalogue is busy"),
+	 NODE_WORDS("Saved drafts are safe. Try again in a minute.")},
+	{{ENOTCONN, EPIPE, ESHUTDOWN, ETIMEDOUT, ECONNREFUSED},
+	 503,
+	 NODE_WORDS("The catalogue is not available"),
+	 NODE_WORDS("It may be restarting. Saved drafts are safe. Try again in a minute, and tell "
+		    "your administrator if the problem continues.")},
+	{{0},
+	 500,
+	 NODE_WORDS("Something went wrong"),
+	 NODE_WORDS("Saved drafts are safe. Tell your administrator, then try again.")},
+};
+
+static const struct failure *find_failure(int code)
+{
+	const struct failure *failure = failures;
+
+	for (; failure->codes[0] != 0; failure++)
+		for (size_t i = 0; i < sizeof failure->codes / sizeof *failure->codes; i++)
+			if (failure->codes[i] == -code)
+				return failure;
+	return failure;
+}
+
+int tools_editor_response_failure(struct tools_editor_request *request, int code)
+{
+	const struct failure *failure = find_failure(code);
+
+	if (failure->status >= 500) {
+		if (request->error.text[0] == '\0')
+			(void)node_error_set(&request->error, code, "%s", node_error_words(code));
+		/* The route's template is logged, because a path can contain a secret. */
+		node_log_line(request->editor->log, NODE_LOG_WARNING, "%s: %s",
+			      request->route != NULL ? request->route->path : "request",
+			      request->error.text);
+		if (request->user.role == TOOLS_EDITOR_ROLE_NONE)
+			request->error.text[0] = '\0';
+	}
+	return tools_editor_response_error(request, failure->status, failure->title, failure->text);
+}

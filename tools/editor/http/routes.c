@@ -1,0 +1,48 @@
+#include "tools/editor/http/routes.h"
+
+#include <errno.h>
+#include <stdbool.h>
+#include <string.h>
+
+#define SEGMENT_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
+
+/* Whether path matches a template.  *ret_len is the length of the segment for "{name}", or 0. */
+static bool matches(const char *template, const char *path, size_t *ret_len)
+{
+	size_t start = strcspn(template, "{");
+
+	*ret_len = 0;
+	if (template[start] == '\0')
+		return strcmp(template, path) == 0;
+	if (strncmp(template, path, start) != 0)
+		return false;
+	*ret_len = strspn(path + start, SEGMENT_CHARACTERS);
+	template += strcspn(template, "}") + 1;
+	return *ret_len > 0 && *ret_len < TOOLS_EDITOR_SEGMENT_BYTES &&
+	       strcmp(template, path + start + *ret_len) == 0;
+}
+
+int tools_editor_routes_find(const struct tools_editor_module *const *modules, const char *method,
+			     const char *path, const struct tools_editor_route **ret_route,
+			     char ret_segment[TOOLS_EDITOR_SEGMENT_BYTES])
+{
+	int r = -ENOENT;
+
+	for (; *modules != NULL; modules++)
+		for (const struct tools_editor_route *route = (*modules)->routes;
+		     route != NULL && route->path != NULL; route++) {
+			size_t len;
+
+			if (!matches(route->path, path, &len))
+				continue;
+			if (strcmp(route->method, method) != 0) {
+				r = r == 0 ? 0 : -ENOTSUP;
+			} else if (r != 0 || len == 0) {
+				memcpy(ret_segment, path + strcspn(route->path, "{"), len);
+				ret_segment[len] = '\0';
+				*ret_route = route;
+				r = 0;
+			}
+		}
+	return r;
+}

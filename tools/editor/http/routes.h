@@ -1,0 +1,61 @@
+/* tools/editor/http/routes.h - the routes that a folder of the editor exports.
+ *
+ *   static const struct tools_editor_route routes[] = {
+ *           {"GET", "/drafts/{draft}", TOOLS_EDITOR_ROLE_EDITOR, 0, show_draft},
+ *           {"POST", "/upload", TOOLS_EDITOR_ROLE_EDITOR, TOOLS_EDITOR_BODY_UPLOAD, take_file},
+ *           {0},
+ *   };
+ *
+ * Before it calls a handler, the server checks the Host, the user's role and the size of the body,
+ * and for a POST also the Origin and the form token (the partial "token" writes its field).
+ */
+#ifndef TOOLS_EDITOR_HTTP_ROUTES_H
+#define TOOLS_EDITOR_HTTP_ROUTES_H
+
+#include <stddef.h>
+
+#include "node/error.h"
+
+/* Body limits, in bytes.  Only a route with TOOLS_EDITOR_BODY_UPLOAD accepts a file. */
+#define TOOLS_EDITOR_BODY_FORM      ((size_t)64 * 1000)
+#define TOOLS_EDITOR_BODY_LONG_FORM ((size_t)4 * 1000 * 1000)
+#define TOOLS_EDITOR_BODY_UPLOAD    ((size_t)50 * 1000 * 1000)
+
+#define TOOLS_EDITOR_SEGMENT_BYTES 129 /* with the NUL */
+
+struct tools_editor;
+struct tools_editor_request;
+
+/* Each role includes those before it. */
+enum tools_editor_role {
+	TOOLS_EDITOR_ROLE_NONE, /* not signed in */
+	TOOLS_EDITOR_ROLE_EDITOR,
+	TOOLS_EDITOR_ROLE_APPROVER,
+};
+
+struct tools_editor_route {
+	const char *method; /* "GET", which also answers HEAD, or "POST" */
+	/* At most one "{name}", which matches a segment of letters, digits, "-" and "_".  A row
+	 * without a name has priority. */
+	const char *path;
+	enum tools_editor_role role;
+	size_t body_max;
+	/* Returns the result of a function of response.h, or a negative errno with details in
+	 * request->error; see tools_editor_response_failure(). */
+	int (*handle)(struct tools_editor_request *request);
+};
+
+struct tools_editor_module {
+	const struct tools_editor_route *routes; /* ends with {0}; NULL: none */
+	/* Optional: called before the first request, and after the last in reverse order. */
+	int (*open)(struct tools_editor *editor, struct node_error *ret_error);
+	void (*close)(struct tools_editor *editor);
+};
+
+/* Find the route of a path in modules, which end with NULL.  ret_segment gets the text that matched
+ * "{name}", or "".  Returns 0, -ENOENT, -ENOTSUP if the path exists only for another method. */
+int tools_editor_routes_find(const struct tools_editor_module *const *modules, const char *method,
+			     const char *path, const struct tools_editor_route **ret_route,
+			     char ret_segment[TOOLS_EDITOR_SEGMENT_BYTES]);
+
+#endif

@@ -1,0 +1,275 @@
+#include "tools/editor/http/server.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <microhttpd.h>
+
+#include "node/clock.h"
+#include "node/http/encode.h"
+#include "tools/editor/http/embedded.h"
+
+#define CONNECTION_BYTES ((size_t)128 * 1024) /* for headers and the read buffer */
+#define LINGER_IDLE_MS   5000
+#define NO_DEADLINE      UINT64_MAX
+
+struct slot {
+	bool is_used;
+	int fd;
+	_Atomic uint64_t deadline_ms;
+	uint64_t body_start_ms;
+};
+
+struct tools_editor_server {
+	const struct tools_editor_site *site;
+	struct MHD_Daemon *daemon;
+	char policy[NODE_PAGE_POLICY_BYTES];
+	pthread_mutex_t mutex; /* guards is_used and fd of the slots */
+	struct slot slots[TOOLS_EDITOR_SERVER_CONNECTIONS_MAX];
+};
+
+/* --- time limits -------------------------------------------------------------------------- */
+
+/* libmicrohttpd limits only silence, so a client could hold a thread with a byte a minute. */
+static void on_connection(void *arg, struct MHD_Connection *connection, void **context,
+			  enum MHD_ConnectionNotificationCode code)
+{
+	struct tools_editor_server *server = arg;
+	struct slot *slot = *context;
+
+	pthread_mutex_lock(&server->mutex);
+	if (code == MHD_CONNECTION_NOTIFY_CLOSED && slot != NULL)
+		slot->is_used = false;
+	for (size_t i = 0;
+	     code == MHD_CONNECTION_NOTIFY_STARTED && i < TOOLS_EDITOR_SERVER_CONNECTIONS_MAX;
+	     i++) {
+		slot = &server->slots[i];
+		if (slot->is_used)
+			continue;
+		slot->is_used = true;
+		slot->fd = MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CONNECTION_FD)
+				   ->connect_fd;
+		slot->deadline_ms = node_clock_ms() + TOOLS_EDITOR_SERVER_HEADERS_MS;
+		*context = slot;
+		break;
+	}
+	pthread_mutex_unlock(&server->mutex);
+}
+
+static struct slot *slot_of(struct MHD_Connection *connection)
+{
+	return MHD_get_connection_info(connection, MHD_CONNECTION_INFO_SOCKET_CONTEXT)
+		->socket_context;
+}
+
+static uint64_t transfer_deadline(uint64_t start_ms, uint64_t len)
+{
+	return start_ms +
+	       1000 * (TOOLS_EDITOR_SERVER_SILENCE_S + len / TOOLS_EDITOR_SERVER_BYTES_PER_S_MIN);
+}
+
+void tools_editor_server_tick(struct tools_editor_server *server, uint64_t now_ms)
+{
+	pthread_mutex_lock(&server->mutex);
+	for (size_t i = 0; i < TOOLS_EDITOR_SERVER_CONNECTIONS_MAX; i++)
+		if (server->slots[i].is_used && server->slots[i].deadline_ms < now_ms)
+			(void)shutdown(server->slots[i].fd, SHUT_RDWR); /* may be down already */
+	pthread_mutex_unlock(&server->mutex);
+}
+
+/* Browsers read a response only after they have sent the body.  Closing a socket with unread data
+ * resets the connection, and some systems then discard the response. */
+static void linger(int fd)
+{
+	uint64_t end_ms = node_clock_ms() + TOOLS_EDITOR_SERVER_LINGER_MS;
+	struct pollfd readable = {.fd = fd, .events = POLLIN};
+	char bytes[64 * 1024];
+
+	(void)shutdown(fd, SHUT_WR); /* may be down already */
+	while (node_clock_ms() < end_ms && poll(&readable, 1, LINGER_IDLE_MS) > 0)
+		if (recv(fd, bytes, sizeof bytes, MSG_DONTWAIT) <= 0)
+			break;
+}
+
+/* --- responses ---------------------------------------------------------------------------- */
+
+static bool add_headers(const struct tools_editor_server *server,
+			const struct tools_editor_request *request, const char *coding,
+			struct MHD_Response *response)
+{
+	const char *const headers[][2] = {
+		{"Content-Type", request->type},
+		{"Content-Encoding", coding},
+		{"Content-Security-Policy", server->policy},
+		{"Cache-Control", "no-store"},
+		{"X-Content-Type-Options", "nosniff"},
+		{"X-Robots-Tag", "noindex"},
+		/* With "no-referrer", browsers would send "Origin: null". */
+		{"Referrer-Policy", "same-origin"},
+		{"Cross-Origin-Opener-Policy", "same-origin"},
+		{"Cross-Origin-Resource-Policy", "same-origin"},
+	};
+	bool is_added = true;
+
+	for (size_t i = 0; is_added && i < sizeof headers / sizeof *headers; i++)
+		is_added =
+			headers[i][1] == NULL ||
+			MHD_add_response_header(response, headers[i][0], headers[i][1]) == MHD_YES;
+	for (size_t at = 0; is_added && at < request->headers.len;) {
+		const char *name = (const char *)request->headers.bytes + at;
+		const char *value = name + strlen(name) + 1;
+
+		is_added = MHD_add_response_header(response, name, value) == MHD_YES;
+		at += strlen(name) + strlen(value) + 2;
+	}
+	return is_added;
+}
+
+/* Returns the name of the coding, or NULL. */
+static const char *compress_body(struct tools_editor_request *request)
+{
+	enum node_http_encode_coding coding =
+		node_http_encode_choose(tools_editor_request_header(request, "Accept-Encoding"));
+
+	if (request->body.len < NODE_HTTP_ENCODE_LEAST || coding == NODE_HTTP_ENCODE_AS_IT_IS ||
+	    !node_http_encode_is_worth(request->type) ||
+	    node_http_encode_body(coding, &request->body) != 0)
+		return NULL;
+	return node_http_encode_name(coding);
+}
+
+static enum MHD_Result respond(const struct tools_editor_server *server,
+			       struct tools_editor_request *request, struct slot *slot)
+{
+	struct MHD_Response *response = NULL;
+	enum MHD_Result result = MHD_NO;
+	const char *coding = NULL;
+	struct stat file = {0};
+
+	node_client_close(request->client); /* a slow client must not hold a place at the node */
+	request->client = NULL;
+	if (request->file_fd < 0) {
+		coding = compress_body(request);
+		response = MHD_create_response_from_buffer(request->body.len, request->body.bytes,
+							   MHD_RESPMEM_MUST_COPY);
+	} else if (fstat(request->file_fd, &file) == 0) {
+		response = MHD_create_response_from_fd64((uint64_t)file.st_size, request->file_fd);
+	}
+	if (response == NULL)
+		return MHD_NO;
+	request->file_fd = -1;
+	slot->deadline_ms =
+		transfer_deadline(node_clock_ms(), request->body.len + (uint64_t)file.st_size);
+	if (add_headers(server, request, coding, response))
+		result = MHD_queue_response(request->connection, request->status, response);
+	MHD_destroy_response(response);
+	return result;
+}
+
+/* --- requests ----------------------------------------------------------------------------- */
+
+static void *on_target(void *arg, const char *target, struct MHD_Connection *connection)
+{
+	struct tools_editor_exchange *exchange = calloc(1, sizeof *exchange);
+
+	(void)arg;
+	(void)connection;
+	if (exchange != NULL && target != NULL) /* a cut target is refused */
+		(void)snprintf(exchange->target, sizeof exchange->target, "%s", target);
+	return exchange;
+}
+
+static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
+				  const char *method, const char *version, const char *bytes,
+				  size_t *len, void **context)
+{
+	const struct tools_editor_server *server = arg;
+	struct tools_editor_exchange *exchange = *context;
+	struct slot *slot = slot_of(connection);
+
+	(void)url;
+	(void)version;
+	if (exchange == NULL || slot == NULL)
+		return MHD_NO;
+	slot->deadline_ms = NO_DEADLINE;
+	if (!exchange->is_begun) {
+		tools_editor_exchange_begin(exchange, server->site, connection, method);
+		/* A response at this point closes the connection, without reading the body. */
+		if (exchange->is_answered && exchange->has_body)
+			return respond(server, &exchange->request, slot);
+		slot->body_start_ms = node_clock_ms();
+	} else if (*len > 0) {
+		if (!tools_editor_exchange_receive(
+			    exchange, (struct catalog_span){(const uint8_t *)bytes, *len}))
+			return MHD_NO;
+		*len = 0;
+	} else {
+		if (!exchange->is_answered)
+			tools_editor_exchange_finish(exchange);
+		exchange->has_body = false; /* nothing is left to discard */
+		return respond(server, &exchange->request, slot);
+	}
+	slot->deadline_ms = transfer_deadline(slot->body_start_ms, exchange->received_len);
+	return MHD_YES;
+}
+
+static void on_completed(void *arg, struct MHD_Connection *connection, void **context,
+			 enum MHD_RequestTerminationCode code)
+{
+	struct tools_editor_exchange *exchange = *context;
+	struct slot *slot = slot_of(connection);
+	bool has_unread_body;
+
+	(void)arg;
+	if (exchange == NULL)
+		return;
+	has_unread_body = exchange->is_answered && exchange->has_body;
+	tools_editor_exchange_close(exchange);
+	free(exchange);
+	*context = NULL;
+	if (slot == NULL)
+		return;
+	if (has_unread_body && code == MHD_REQUEST_TERMINATED_COMPLETED_OK)
+		linger(slot->fd);
+	slot->deadline_ms = node_clock_ms() + TOOLS_EDITOR_SERVER_HEADERS_MS;
+}
+
+int tools_editor_server_open(const struct tools_editor_site *site, int listen_fd,
+			     struct tools_editor_server **ret_server)
+{
+	struct tools_editor_server *server = malloc(sizeof *server);
+
+	if (server == NULL) {
+		(void)close(listen_fd); /* nothing was written */
+		return -ENOMEM;
+	}
+	*server = (struct tools_editor_server){.site = site, .mutex = PTHREAD_MUTEX_INITIALIZER};
+	node_page_policy_for(tools_editor_style, tools_editor_script, server->policy);
+	server->daemon = MHD_start_daemon(
+		MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC, 0, NULL,
+		NULL, on_request, server, MHD_OPTION_LISTEN_SOCKET, listen_fd,
+		MHD_OPTION_CONNECTION_LIMIT, (unsigned)TOOLS_EDITOR_SERVER_CONNECTIONS_MAX,
+		MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)TOOLS_EDITOR_SERVER_SILENCE_S,
+		MHD_OPTION_CONNECTION_MEMORY_LIMIT, CONNECTION_BYTES, MHD_OPTION_URI_LOG_CALLBACK,
+		on_target, server, MHD_OPTION_NOTIFY_COMPLETED, on_completed, server,
+		MHD_OPTION_NOTIFY_CONNECTION, on_connection, server, MHD_OPTION_END);
+	if (server->daemon == NULL) {
+		free(server);
+		return -EIO;
+	}
+	*ret_server = server;
+	return 0;
+}
+
+void tools_editor_server_close(struct tools_editor_server *server)
+{
+	if (server == NULL)
+		return;
+	MHD_stop_daemon(server->daemon);
+	free(server);
+}

@@ -1,0 +1,28 @@
+/* tools/editor/http/server.h - the editor's HTTP server: connections, time limits and response
+ * headers.  Each connection has a thread.
+ */
+#ifndef TOOLS_EDITOR_HTTP_SERVER_H
+#define TOOLS_EDITOR_HTTP_SERVER_H
+
+#include "tools/editor/http/exchange.h"
+
+#define TOOLS_EDITOR_SERVER_CONNECTIONS_MAX 256
+#define TOOLS_EDITOR_SERVER_HEADERS_MS      20000 /* to wait for a request's headers */
+#define TOOLS_EDITOR_SERVER_SILENCE_S       120
+#define TOOLS_EDITOR_SERVER_BYTES_PER_S_MIN 500   /* of a body or response, after the silence */
+#define TOOLS_EDITOR_SERVER_LINGER_MS       30000 /* to discard a body that was refused */
+
+struct tools_editor_server;
+
+/* Serve site, which is borrowed, on a listening socket, which is taken.  The caller owns
+ * *ret_server.  Returns 0, -ENOMEM, -EIO. */
+int tools_editor_server_open(const struct tools_editor_site *site, int listen_fd,
+			     struct tools_editor_server **ret_server);
+
+/* Close the connections that have exceeded their time.  Call it about once a second. */
+void tools_editor_server_tick(struct tools_editor_server *server, uint64_t now_ms);
+
+/* Wait for running handlers, and close all connections.  NULL is allowed. */
+void tools_editor_server_close(struct tools_editor_server *server);
+
+#endif

@@ -1,0 +1,225 @@
+#include "tools/editor/http/settings.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "node/home/config_value.h"
+#include "tools/command/call.h"
+
+#define PREFIX          "FEDCAT_EDITOR_"
+#define BYTE_ORDER_MARK "\xef\xbb\xbf"
+#define DEFAULT_PORT    7490
+
+static int set_listen(struct tools_editor_settings *settings, const char *text,
+		      struct node_error *error)
+{
+	return node_config_address(text, &settings->listen, error);
+}
+
+/* Keep the URL as browsers write an Origin: in lower case, without the default port. */
+static int set_url(struct tools_editor_settings *settings, const char *text,
+		   struct node_error *error)
+{
+	char *url = settings->url, *port;
+	int r = node_config_value_url(text, url, error);
+
+	if (r != 0 || url[0] == '\0')
+		return r;
+	if (strchr(strstr(url, "//") + 2, '/') != NULL)
+		return node_error_set(error, -EINVAL,
+				      "\"%.100s\" has a path; the editor needs a host name of its "
+				      "own, such as https://edit.example.org",
+				      text);
+	for (char *c = url; *c != '\0'; c++)
+		*c = (char)tolower((unsigned char)*c);
+	port = strrchr(url, ':');
+	if (strcmp(port, url[4] == 's' ? ":443" : ":80") == 0)
+		*port = '\0';
+	return 0;
+}
+
+static int set_two_people(struct tools_editor_settings *settings, const char *text,
+			  struct node_error *error)
+{
+	return node_config_value_yes(text, &settings->needs_two_people, error);
+}
+
+static int set_header(struct tools_editor_settings *settings, const char *text,
+		      struct node_error *error)
+{
+	if (strlen(text) >= sizeof settings->proxy_header ||
+	    text[strspn(text,
+			"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_")] !=
+		    '\0')
+		return node_error_set(error, -EINVAL,
+				      "\"%.100s\" is not valid; expected a header name, such as "
+				      "Remote-User",
+				      text);
+	memcpy(settings->proxy_header, text, strlen(text) + 1);
+	return 0;
+}
+
+static int set_secret_file(struct tools_editor_settings *settings, const char *text,
+			   struct node_error *error)
+{
+	return node_config_value_path(text, settings->proxy_secret_file, error);
+}
+
+static const struct {
+	const char *name;
+	int (*set)(struct tools_editor_settings *, const char *, struct node_error *);
+} table[] = {
+	{"listen", set_listen},
+	{"url", set_url},
+	{"two-people", set_two_people},
+	{"proxy-header", set_header},
+	{"proxy-secret-file", set_secret_file},
+};
+#define TABLE_COUNT (sizeof table / sizeof *table)
+
+static int set_named(struct tools_editor_settings *settings, const char *name, const char *text,
+		     const char *source, struct node_error *error)
+{
+	struct node_error why;
+
+	for (size_t i = 0; i < TABLE_COUNT; i++)
+		if (strcmp(table[i].name, name) == 0)
+			return table[i].set(settings, text, &why) == 0
+				       ? 0
+				       : node_error_set(error, -EINVAL, "%s: %s: %s", source, name,
+							why.text);
+	return node_error_set(error, -EINVAL,
+			      "%s: unknown setting \"%.60s\"; see 'fedcat editor serve --help'",
+			      source, name);
+}
+
+static char *trim(char *text)
+{
+	size_t len = strlen(text);
+
+	while (len > 0 && isspace((unsigned char)text[len - 1]))
+		text[--len] = '\0';
+	return text + strspn(text, " \t");
+}
+
+static int read_lines(struct tools_editor_settings *settings, const char *path, char *text,
+		      struct node_error *error)
+{
+	char source[NODE_ERROR_BYTES], *line;
+	int r = 0;
+
+	if (strncmp(text, BYTE_ORDER_MARK, strlen(BYTE_ORDER_MARK)) == 0)
+		text += strlen(BYTE_ORDER_MARK);
+	for (unsigned number = 1; r == 0 && (line = strsep(&text, "\n")) != NULL; number++) {
+		char *name;
+
+		line[strcspn(line, "#")] = '\0';
+		name = trim(strsep(&line, "="));
+		(void)snprintf(source, sizeof source, "%.200s line %u", path, number);
+		if (line != NULL)
+			r = set_named(settings, name, trim(line), source, error);
+		else if (name[0] != '\0')
+			r = node_error_set(error, -EINVAL,
+					   "%s: invalid line \"%.60s\"; expected \"key = value\"",
+					   source, name);
+	}
+	return r;
+}
+
+static int read_file(struct tools_editor_settings *settings, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer text = {0};
+	int r = node_datadir_path(settings->dir, NODE_DATADIR_CONFIG, path, error);
+
+	if (r == 0)
+		r = node_datadir_read(path, NODE_CONFIG_FILE_MAX, &text, error);
+	if (r == 0 && catalog_buffer_append(&text, "", 1) != 0)
+		r = node_error_set(error, -ENOMEM, "%s: out of memory", path);
+	if (r == 0 && strlen((char *)text.bytes) != text.len - 1)
+		r = node_error_set(error, -EINVAL, "%s: not a text file (contains a NUL byte)",
+				   path);
+	if (r == 0)
+		r = read_lines(settings, path, (char *)text.bytes, error);
+	catalog_buffer_close(&text);
+	return r == -ENOENT ? 0 : r;
+}
+
+static int read_environment(struct tools_editor_settings *settings, struct node_error *error)
+{
+	int r = 0;
+
+	for (char **variable = environ; r == 0 && *variable != NULL; variable++) {
+		const char *at = *variable, *equals = strchr(at, '=');
+		char name[41];
+		size_t len = 0;
+
+		if (equals == NULL || strncmp(at, PREFIX, strlen(PREFIX)) != 0)
+			continue;
+		for (at += strlen(PREFIX); at < equals && len < sizeof name - 1; at++)
+			name[len++] = (char)(*at == '_' ? '-' : tolower((unsigned char)*at));
+		name[len] = '\0';
+		/* Kubernetes sets such variables for a service called fedcat-editor. */
+		if (strncmp(name, "service-", strlen("service-")) != 0 &&
+		    strncmp(name, "port", strlen("port")) != 0)
+			r = set_named(settings, name, equals + 1, "environment (" PREFIX "...)",
+				      error);
+	}
+	return r;
+}
+
+int tools_editor_settings_load(const struct tools_call *call,
+			       struct tools_editor_settings *ret_settings,
+			       struct node_error *ret_error)
+{
+	const char *dir = tools_call_option(call, "dir");
+	struct tools_editor_settings *settings = ret_settings;
+	int r = 0;
+
+	*settings = (struct tools_editor_settings){.listen = {"127.0.0.1", DEFAULT_PORT}};
+	if (dir == NULL)
+		r = node_datadir_default(settings->node_dir, ret_error);
+	else /* If this cuts the path, the next step fails. */
+		(void)snprintf(settings->node_dir, sizeof settings->node_dir, "%s", dir);
+	if (r == 0)
+		r = node_datadir_path(settings->node_dir, TOOLS_EDITOR_DIR, settings->dir,
+				      ret_error);
+	if (r == 0)
+		r = read_file(settings, ret_error);
+	if (r == 0)
+		r = read_environment(settings, ret_error);
+	for (size_t i = 0; r == 0 && i < TABLE_COUNT; i++) {
+		const char *text = tools_call_option(call, table[i].name);
+
+		if (text != NULL)
+			r = set_named(settings, table[i].name, text, "command line", ret_error);
+	}
+	if (r == 0 &&
+	    (settings->proxy_header[0] == '\0') != (settings->proxy_secret_file[0] == '\0'))
+		r = node_error_set(ret_error, -EINVAL,
+				   "proxy sign-on needs both proxy-header and proxy-secret-file; "
+				   "set both or neither");
+	return r;
+}
+
+void tools_editor_settings_url(const struct tools_editor_settings *settings,
+			       char ret_url[NODE_CONFIG_URL_BYTES])
+{
+	char path[NODE_DATADIR_PATH_BYTES], address[NODE_CONFIG_ADDRESS_BYTES];
+	struct catalog_buffer text = {0};
+
+	memcpy(ret_url, settings->url, sizeof settings->url);
+	if (ret_url[0] == '\0' &&
+	    node_datadir_path(settings->dir, TOOLS_EDITOR_ADDRESS_FILE, path, NULL) == 0 &&
+	    node_datadir_read(path, NODE_CONFIG_URL_BYTES, &text, NULL) == 0 &&
+	    catalog_buffer_append(&text, "", 1) == 0) /* an invalid URL is not copied */
+		(void)node_config_value_url(trim((char *)text.bytes), ret_url, NULL);
+	catalog_buffer_close(&text);
+	node_config_print(&settings->listen, address);
+	if (ret_url[0] == '\0')
+		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "http://%s", address); /* it fits */
+}

@@ -1,0 +1,40 @@
+/* tools/editor/http/settings.h - the settings of the web editor.
+ *
+ * A setting comes from an option of `fedcat editor serve`, else from the environment
+ * (FEDCAT_EDITOR_NAME), else from NODE-DIR/editor/config.  The editor has a file of its own because
+ * released versions of fedcatd refuse unknown keys and sections in theirs.
+ */
+#ifndef TOOLS_EDITOR_HTTP_SETTINGS_H
+#define TOOLS_EDITOR_HTTP_SETTINGS_H
+
+#include <stdbool.h>
+
+#include "node/home/config.h"
+
+#define TOOLS_EDITOR_DIR          "editor"  /* in the node directory */
+#define TOOLS_EDITOR_ADDRESS_FILE "address" /* in TOOLS_EDITOR_DIR: the URL of the last start */
+#define TOOLS_EDITOR_HEADER_BYTES 64
+
+struct tools_call;
+
+struct tools_editor_settings {
+	char node_dir[NODE_DATADIR_PATH_BYTES];
+	char dir[NODE_DATADIR_PATH_BYTES]; /* NODE-DIR/editor */
+	struct node_socket_address listen;
+	char url[NODE_CONFIG_URL_BYTES]; /* an origin, as browsers send it; "": none */
+	bool needs_two_people;
+	char proxy_header[TOOLS_EDITOR_HEADER_BYTES]; /* has the user name; "": no proxy sign-on */
+	char proxy_secret_file[NODE_CONFIG_PATH_BYTES];
+};
+
+/* Read the settings for a command line.  Returns 0, -EINVAL, or an error of reading the file. */
+int tools_editor_settings_load(const struct tools_call *call,
+			       struct tools_editor_settings *ret_settings,
+			       struct node_error *ret_error);
+
+/* The base of links that a command prints: the setting "url", else the URL at which the editor was
+ * last started, else the setting "listen". */
+void tools_editor_settings_url(const struct tools_editor_settings *settings,
+			       char ret_url[NODE_CONFIG_URL_BYTES]);
+
+#endif

@@ -1,0 +1,22 @@
+# The web editor.  `fedcat editor serve` executes fedcat-editor, so building fedcat builds it.
+bin_PROGRAMS += fedcat-editor
+fedcat_editor_SOURCES = tools/fedcat-editor.c
+fedcat_editor_LDADD = $(EDITOR)
+EXTRA_fedcat_DEPENDENCIES += fedcat-editor$(EXEEXT)
+dist_man8_MANS += %D%/fedcat-editor.8
+EXTRA_DIST += %D%/assets %D%/templates %D%/words
+
+# The link line of the program and of unit tests.
+EDITOR = libeditor.a libtools.a $(PROGRAM) libload.a -ldl $(XLSXWRITER_LIBS) $(GNUTLS_LIBS)
+
+noinst_LIBRARIES += libeditor.a
+libeditor_a_SOURCES = %D%/modules.c %D%/modules.h %D%/serve.c %D%/serve.h
+
+include $(srcdir)/tools/editor/http/local.mk
+include $(srcdir)/tools/editor/account/local.mk
+include $(srcdir)/tools/editor/draft/local.mk
+include $(srcdir)/tools/editor/review/local.mk
+include $(srcdir)/tools/editor/upload/local.mk
+include $(srcdir)/tools/editor/form/local.mk
+include $(srcdir)/tools/editor/workbook/local.mk
+include $(srcdir)/tools/editor/home/local.mk

@@ -1,0 +1,196 @@
+/* fedcat-editor serves the web editor.  It takes the options of `fedcat editor serve`, which
+ * executes it. */
+#include <errno.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/map.h"
+#include "node/build.h"
+#include "node/clock.h"
+#include "node/notify.h"
+#include "tools/command/call.h"
+#include "tools/command/manual.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/http/server.h"
+#include "tools/editor/modules.h"
+
+#define BACKLOG 128
+
+/* For the test that checks the guards of every route. */
+static int print_routes(void)
+{
+	static const char *const roles[] = {"none", "editor", "approver"};
+
+	for (size_t i = 0; tools_editor_modules[i] != NULL; i++)
+		for (const struct tools_editor_route *route = tools_editor_modules[i]->routes;
+		     route != NULL && route->path != NULL; route++)
+			printf("%s %s %s %zu\n", route->method, route->path, roles[route->role],
+			       route->body_max);
+	return fflush(stdout) == 0 ? TOOLS_EXIT_OK : TOOLS_EXIT_FAILED;
+}
+
+static int listen_on(struct tools_editor *editor, int *ret_fd, struct node_error *error)
+{
+	struct node_socket_address *address = &editor->settings.listen;
+	char text[NODE_CONFIG_ADDRESS_BYTES];
+	int r;
+
+	node_config_print(address, text);
+	if (!node_config_is_loopback(address) && editor->url[0] == '\0')
+		return node_error_set(error, -EINVAL,
+				      "%s is not a loopback address; set --url to the address at "
+				      "which browsers reach the editor through a proxy with TLS",
+				      text);
+	r = node_socket_listen(address, BACKLOG, ret_fd, &address->port);
+	if (r != 0)
+		return node_error_set(
+			error, r, "cannot listen on %s: %s; choose another address with --listen",
+			text, node_error_words(r));
+	if (!node_config_is_loopback(address) && !editor->is_secure)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "%s does not use https, so passwords and sessions are not encrypted",
+			      editor->url);
+	node_config_print(address, text);
+	if (address->port == 80) /* an Origin has no default port */
+		*strrchr(text, ':') = '\0';
+	if (editor->url[0] == '\0')
+		(void)snprintf(editor->url, sizeof editor->url, "http://%s", text); /* it fits */
+	return 0;
+}
+
+/* For the links that `fedcat editor invite` prints. */
+static int save_url(const struct tools_editor *editor, struct node_error *error)
+{
+	char path[NODE_DATADIR_PATH_BYTES], line[NODE_CONFIG_URL_BYTES + 1];
+	int r = node_datadir_path(editor->dir, TOOLS_EDITOR_ADDRESS_FILE, path, error);
+
+	(void)snprintf(line, sizeof line, "%s\n", editor->url); /* it fits */
+	return r != 0 ? r
+		      : node_datadir_write(path,
+					   (struct catalog_span){(uint8_t *)line, strlen(line)},
+					   0600, error);
+}
+
+static void notify(const struct tools_editor *editor, const char *state)
+{
+	int r = node_notify_send(getenv("NOTIFY_SOCKET"), state);
+
+	if (r != 0)
+		node_log_line(editor->log, NODE_LOG_WARNING,
+			      "cannot notify the service manager: %s", node_error_words(r));
+}
+
+static void announce(const struct tools_call *call, const struct tools_editor *editor)
+{
+	char address[NODE_CONFIG_ADDRESS_BYTES];
+
+	node_config_print(&editor->settings.listen, address);
+	if (call->json) {
+		struct catalog_value *value = catalog_value_new_map();
+
+		catalog_map_optional(&value, "listen", address);
+		catalog_map_optional(&value, "url", editor->url);
+		(void)tools_call_print_json(call, value); /* it reports its failure */
+		catalog_value_free(value);
+	} else if (editor->settings.url[0] != '\0') {
+		printf("The editor listens on http://%s for %s\n", address, editor->url);
+	} else {
+		printf("The editor listens on http://%s\n", address);
+	}
+	(void)fflush(stdout); /* serving does not need the output */
+	notify(editor, "READY=1");
+}
+
+static int serve(const struct tools_call *call, struct tools_editor *editor, const sigset_t *stop,
+		 struct node_error *error)
+{
+	const struct tools_editor_site site = {editor, tools_editor_modules,
+					       tools_editor_gate_identify};
+	struct tools_editor_server *server = NULL;
+	size_t opened = 0;
+	int fd = -1, r = listen_on(editor, &fd, error);
+
+	if (r == 0 && save_url(editor, error) != 0) /* a full disk must not prevent the start */
+		node_log_line(editor->log, NODE_LOG_WARNING, "%s", error->text);
+	while (r == 0 && site.modules[opened] != NULL) {
+		r = site.modules[opened]->open != NULL ? site.modules[opened]->open(editor, error)
+						       : 0;
+		opened += r == 0;
+	}
+	if (r == 0 && (r = tools_editor_server_open(&site, fd, &server)) != 0)
+		r = node_error_set(error, r, "cannot start the HTTP server: %s",
+				   node_error_words(r));
+	if (r == 0) {
+		announce(call, editor);
+		while (sigtimedwait(stop, NULL, &(struct timespec){.tv_sec = 1}) < 0)
+			tools_editor_server_tick(server, node_clock_ms());
+		notify(editor, "STOPPING=1");
+	}
+	tools_editor_server_close(server);
+	while (opened-- > 0)
+		if (site.modules[opened]->close != NULL)
+			site.modules[opened]->close(editor);
+	return r;
+}
+
+static int run(const struct tools_call *call, struct node_error *error)
+{
+	struct tools_editor_settings settings;
+	struct tools_editor *editor = NULL;
+	sigset_t stop;
+	int r;
+
+	/* None of these calls can fail.  All threads inherit the mask. */
+	(void)sigemptyset(&stop);
+	(void)sigaddset(&stop, SIGTERM);
+	(void)sigaddset(&stop, SIGINT);
+	(void)pthread_sigmask(SIG_BLOCK, &stop, NULL);
+	(void)signal(SIGPIPE, SIG_IGN);
+	(void)signal(SIGXFSZ, SIG_IGN);
+	(void)umask(077);
+	if (sodium_init() < 0)
+		return node_error_set(error, -EIO, "cannot initialise libsodium");
+	r = tools_editor_settings_load(call, &settings, error);
+	if (r == 0)
+		r = tools_editor_open(&settings, &editor, error);
+	if (r == 0 && getenv("JOURNAL_STREAM") != NULL && !isatty(STDERR_FILENO))
+		node_log_set_format(editor->log, NODE_LOG_JOURNAL);
+	if (r == 0)
+		r = serve(call, editor, &stop, error);
+	tools_editor_close(editor);
+	return r;
+}
+
+int main(int argc, char **argv)
+{
+	char family[] = "editor", command[] = "serve", **words;
+	struct node_error error = {0};
+	struct tools_call call = {0};
+	int r, status = TOOLS_EXIT_OK;
+
+	if (argc == 2 && strcmp(argv[1], "--routes") == 0)
+		return print_routes();
+	words = argc > 0 ? calloc((size_t)argc + 2, sizeof *words) : NULL;
+	if (words == NULL)
+		return TOOLS_EXIT_FAILED;
+	words[0] = family;
+	words[1] = command;
+	memcpy(words + 2, argv + 1, ((size_t)argc - 1) * sizeof *words);
+	r = tools_call_parse((size_t)argc + 1, words, &call, &error);
+	if (r == 0 && call.version)
+		printf("fedcat-editor %s\n", node_build_version());
+	else if (r == 0 && call.help)
+		tools_manual_help(&call.out, call.command);
+	else if (r == 0)
+		r = run(&call, &error);
+	if (r != 0)
+		status = tools_call_fail_code(&call, r, &error);
+	tools_call_close(&call);
+	free(words);
+	return status;
+}
