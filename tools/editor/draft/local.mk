@@ -1,1 +1,13 @@
-libeditor_a_SOURCES += %D%/module.c %D%/module.h
+libeditor_a_SOURCES += \
+	%D%/attempt.c %D%/attempt.h \
+	%D%/builder.c %D%/builder.h \
+	%D%/classify.c %D%/classify.h \
+	%D%/comparer.c %D%/comparer.h \
+	%D%/drafts.c %D%/drafts.h \
+	%D%/listings.c %D%/listings.h \
+	%D%/module.c %D%/module.h \
+	%D%/plan.c %D%/plan.h \
+	%D%/plan_file.c %D%/plan_file.h \
+	%D%/publisher.c %D%/publisher.h \
+	%D%/retention.c %D%/retention.h \
+	%D%/storage.c %D%/storage.h

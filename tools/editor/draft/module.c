@@ -1,7 +1,22 @@
 #include "tools/editor/draft/module.h"
 
-static const struct tools_editor_route routes[] = {
-	{0},
-};
+#include "tools/editor/draft/drafts.h"
+#include "tools/editor/http/editor.h"
 
-const struct tools_editor_module tools_editor_draft_module = {.routes = routes};
+static int open_drafts(struct tools_editor *editor, struct node_error *ret_error)
+{
+	struct editor_drafts *drafts = NULL;
+	int r = editor_drafts_open(editor->node_dir, &drafts, ret_error);
+
+	editor->drafts = drafts;
+	return r;
+}
+
+static void close_drafts(struct tools_editor *editor)
+{
+	editor_drafts_close(editor->drafts);
+	editor->drafts = NULL;
+}
+
+const struct tools_editor_module tools_editor_draft_module = {.open = open_drafts,
+							      .close = close_drafts};

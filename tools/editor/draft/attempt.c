@@ -1,0 +1,306 @@
+#include "tools/editor/draft/attempt.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/answer/compare.h"
+#include "node/answer/expected.h"
+#include "tools/editor/draft/comparer.h"
+#include "tools/editor/draft/plan_file.h"
+#include "tools/harvest/idset.h"
+
+#define ITEM_OVERHEAD_BYTES 64 /* keys and lengths */
+
+struct run {
+	struct editor_attempt *attempt;
+	const struct editor_plan_summary *summary;
+	struct editor_plan_writer *writer; /* of the result */
+	struct tools_idset signed_ids;     /* by earlier attempts */
+	bool is_after;                     /* the survey follows the signing */
+	uint64_t stale;                    /* items whose compared version is not current */
+	uint64_t done, total;              /* of the step */
+	struct catalog_value *items;       /* of the next request */
+	size_t items_len;
+	struct node_error *error;
+};
+
+static bool is_put(const struct editor_item *item)
+{
+	return item->outcome == EDITOR_OUTCOME_NEW || item->outcome == EDITOR_OUTCOME_CHANGED;
+}
+
+static bool is_removal(const struct editor_item *item)
+{
+	return item->outcome == EDITOR_OUTCOME_WITHDRAW || item->outcome == EDITOR_OUTCOME_ERASE ||
+	       item->outcome == EDITOR_OUTCOME_MISSING;
+}
+
+static int report(const struct run *run, const char *step)
+{
+	return run->attempt->report(run->attempt->arg, step, run->done, run->total);
+}
+
+/* --- the survey: which items are current, done or stale -----------------------------------------
+ */
+
+static enum editor_question question_for(const struct run *run, const struct editor_item *item)
+{
+	if (is_put(item))
+		return run->is_after ? EDITOR_QUESTION_STATE : EDITOR_QUESTION_LISTING;
+	if (is_removal(item))
+		return EDITOR_QUESTION_STATE;
+	if (run->is_after || item->action == EDITOR_ACTION_FIXED ||
+	    item->action == EDITOR_ACTION_STAY || item->outcome == EDITOR_OUTCOME_REJECTED ||
+	    item->outcome == EDITOR_OUTCOME_CONFLICT)
+		return EDITOR_QUESTION_NONE; /* no version could make it a change */
+	return EDITOR_QUESTION_STATE;
+}
+
+static bool is_done(const struct run *run, const struct editor_item *item,
+		    const struct editor_compared *compared)
+{
+	if ((!run->is_after && !run->attempt->is_resumed) || compared->entry == item->entry ||
+	    compared->prev != item->entry)
+		return false;
+	if (is_put(item))
+		return run->is_after ? compared->is_listed : compared->is_same;
+	if (item->outcome == EDITOR_OUTCOME_ERASE)
+		return compared->is_erased;
+	return is_removal(item) && !compared->is_listed;
+}
+
+static bool is_current(const struct run *run, const struct editor_item *item,
+		       const struct editor_compared *compared)
+{
+	if (item->outcome == EDITOR_OUTCOME_LEFT_OUT)
+		return !compared->is_listed;
+	if (compared->entry != item->entry || compared->problem != NULL)
+		return false;
+	/* A harvest may have been scheduled since the comparison. */
+	return item->outcome == EDITOR_OUTCOME_UNCHANGED ||
+	       editor_listings_owner(run->attempt->listings, run->summary->prefix, item->id,
+				     compared->is_listed) == NULL;
+}
+
+static int add_to_result(struct run *run, const struct editor_item *item, int64_t entry)
+{
+	struct editor_item done = *item;
+	int r = tools_idset_add(&run->signed_ids, item->id);
+
+	done.listing = done.old = done.repairs = (struct catalog_span){0};
+	done.seen = item->entry;
+	done.entry = entry;
+	if (item->outcome == EDITOR_OUTCOME_ERASE)
+		done.title = "";
+	if (item->outcome == EDITOR_OUTCOME_MISSING) {
+		done.outcome = EDITOR_OUTCOME_WITHDRAW;
+		done.kind = "missing";
+	}
+	return r == 0 ? editor_plan_writer_add(run->writer, &done) : r;
+}
+
+static int on_compared(void *arg, const struct editor_item *item,
+		       const struct editor_compared *compared)
+{
+	struct run *run = arg;
+	int r = 0;
+
+	if (compared != NULL && is_done(run, item, compared))
+		r = editor_storage_fail(add_to_result(run, item, compared->entry), run->error);
+	else if (compared != NULL && !is_current(run, item, compared))
+		run->stale++;
+	if (r == 0 && run->done++ % NODE_COMPARE_ITEMS_MAX == 0)
+		r = report(run, run->is_after ? "finishing" : "checking");
+	return r;
+}
+
+/* Begin a new result, and compare all items. */
+static int survey(struct run *run)
+{
+	struct editor_attempt *attempt = run->attempt;
+	struct editor_comparer comparer = {.listings = attempt->listings,
+					   .prefix = run->summary->prefix,
+					   .each = on_compared,
+					   .arg = run,
+					   .error = run->error};
+	struct editor_item item;
+	size_t cursor = 0;
+	int r, read = 0;
+
+	run->done = run->total = 0;
+	for (size_t i = 0; i < EDITOR_OUTCOME_COUNT; i++)
+		run->total += run->summary->counts[i];
+	editor_plan_writer_free(run->writer);
+	run->writer = NULL;
+	editor_storage_end(&attempt->result_file);
+	r = editor_storage_begin(attempt->drafts, &attempt->result_file);
+	if (r == 0)
+		r = editor_plan_writer_new(attempt->result_file.file, &run->writer);
+	r = editor_storage_fail(r, run->error);
+	while (r == 0 && (read = editor_plan_next(attempt->plan, &cursor, &item)) == 0)
+		r = editor_comparer_add(&comparer, &item, question_for(run, &item));
+	if (r == 0)
+		r = read == -ENOENT ? editor_comparer_flush(&comparer)
+				    : editor_storage_fail(read, run->error);
+	editor_comparer_close(&comparer);
+	return r;
+}
+
+/* --- signing ---------------------------------------------------------------------------------- */
+
+/* Make a request with the fields of a map, which is taken.  ret_answer may be NULL. */
+static int call(const struct run *run, const char *op, struct catalog_value *request,
+		struct catalog_value **ret_answer)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *rejected;
+	int r;
+
+	catalog_map_text(&request, "op", op);
+	r = editor_listings_call(run->attempt->listings, request, &answer, run->error);
+	rejected = catalog_value_first(catalog_value_get(answer, "rejected"));
+	if (r == 0 && rejected != NULL) /* the charter was amended during the run */
+		r = node_error_set(run->error, -EPERM, "the node rejected %s: expected %s",
+				   catalog_value_get_text(rejected, "id"),
+				   catalog_value_get_text(rejected, "expected"));
+	if (r == 0 && ret_answer != NULL)
+		*ret_answer = answer;
+	else
+		catalog_value_free(answer);
+	return r;
+}
+
+static int send_items(struct run *run, const char *op)
+{
+	struct catalog_value *items = run->items != NULL ? run->items : catalog_value_new_list();
+	int r;
+
+	run->items = NULL;
+	run->items_len = 0;
+	r = call(run, op, catalog_map_of("items", items), NULL);
+	return r == 0 ? report(run, "signing") : r;
+}
+
+static int add_item(struct run *run, const struct editor_item *item)
+{
+	struct catalog_value *fields = catalog_map_new(), *listing = NULL;
+	int r = 0;
+
+	catalog_map_text(&fields, "id", item->id);
+	if (item->entry >= 0)
+		catalog_map_count(&fields, NODE_EXPECTED_KEY, (uint64_t)item->entry);
+	else
+		catalog_map_null(&fields, NODE_EXPECTED_KEY);
+	if (is_put(item)) {
+		r = catalog_value_decode(item->listing, &listing);
+		catalog_map_value(&fields, "listing", listing);
+	} else {
+		catalog_map_optional(&fields, "reason",
+				     item->reason[0] != '\0' ? item->reason : NULL);
+		catalog_map_bool(&fields, "erase", item->outcome == EDITOR_OUTCOME_ERASE);
+	}
+	if (run->items == NULL)
+		run->items = catalog_value_new_list();
+	catalog_map_push(&r, run->items, fields);
+	run->items_len +=
+		ITEM_OVERHEAD_BYTES + strlen(item->id) + strlen(item->reason) + item->listing.len;
+	return r;
+}
+
+/* Send the puts, or the withdrawals.  The last request is sent even if it is empty, because a
+ * publish-withdraw commits everything before it. */
+static int sign(struct run *run, bool puts)
+{
+	const char *op = puts ? "publish-put" : "publish-withdraw";
+	struct editor_item item;
+	size_t cursor = 0;
+	int r = 0, read = 0;
+
+	while (r == 0 && (read = editor_plan_next(run->attempt->plan, &cursor, &item)) == 0) {
+		if (!(puts ? is_put(&item) : is_removal(&item)) ||
+		    (item.outcome == EDITOR_OUTCOME_MISSING && !run->attempt->withdraws_missing))
+			continue;
+		run->done++;
+		if (!tools_idset_has(&run->signed_ids, item.id))
+			r = editor_storage_fail(add_item(run, &item), run->error);
+		if (r == 0 && (run->items_len >= EDITOR_COMPARER_REQUEST_BYTES ||
+			       catalog_value_count(run->items) == NODE_COMPARE_ITEMS_MAX))
+			r = send_items(run, op);
+	}
+	if (r != 0)
+		return r;
+	return read == -ENOENT ? send_items(run, op) : editor_storage_fail(read, run->error);
+}
+
+/* Sign all items, and survey them again for their new entries. */
+static int sign_all(struct run *run, uint64_t count)
+{
+	int r;
+
+	run->done = 0;
+	run->total = count;
+	r = report(run, "signing");
+	if (r == 0)
+		r = sign(run, true);
+	if (r == 0)
+		r = sign(run, false);
+	run->is_after = true;
+	/* Only another node with the same key can cause a conflict now; the next attempt sees it.
+	 */
+	return r == 0 ? survey(run) : r == -EBADE ? -EIO : r;
+}
+
+static int finish_result(struct run *run, const struct catalog_value *checkpoint)
+{
+	const struct editor_plan_summary summary = {
+		.member = run->summary->member,
+		.prefix = run->summary->prefix,
+		.checkpoint_size = catalog_value_get_count(checkpoint, "size"),
+		.checkpoint_root = catalog_value_get_text(checkpoint, "root")};
+	int r = editor_plan_writer_finish(run->writer, &summary);
+
+	if (r == 0)
+		r = editor_plan_open(run->attempt->result_file.path, &run->attempt->result);
+	return editor_storage_fail(r, run->error);
+}
+
+static int begin(const struct run *run)
+{
+	struct catalog_value *request = catalog_map_new();
+
+	catalog_map_bool(&request, "exact", true);
+	catalog_map_text(&request, "prefix", run->summary->prefix);
+	return call(run, "publish-begin", request, NULL);
+}
+
+int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_error)
+{
+	struct run run = {.attempt = attempt,
+			  .summary = editor_plan_summary(attempt->plan),
+			  .error = ret_error};
+	uint64_t count = editor_plan_changes(run.summary, attempt->withdraws_missing);
+	bool has_run = count > 0 || attempt->is_resumed, is_stale;
+	struct catalog_value *ending = NULL;
+	int r = has_run ? begin(&run) : 0;
+
+	if (r == 0)
+		r = survey(&run);
+	is_stale = run.stale > 0;
+	if (r == 0 && count > 0 && !is_stale)
+		r = sign_all(&run, count);
+	if (r == 0 && has_run)
+		r = call(&run, "publish-end", catalog_map_new(), &ending);
+	if (r == 0)
+		r = finish_result(&run, catalog_value_get(ending, "checkpoint"));
+	if (r == 0 && is_stale)
+		r = node_error_set(ret_error, -EBADE,
+				   "listings have changed since the draft was compared with them; "
+				   "review the draft again");
+	catalog_value_free(ending);
+	catalog_value_free(run.items);
+	editor_plan_writer_free(run.writer);
+	tools_idset_close(&run.signed_ids);
+	return r;
+}

@@ -1,0 +1,35 @@
+/* tools/editor/draft/attempt.h - one attempt to publish a plan.  Private to this folder.
+ *
+ * The attempt opens a publishing run, which keeps other publishers out, and only then checks that
+ * every compared version is still current.  An item counts as done if the newest entry about its id
+ * directly follows the compared one and has the item's effect; this is how a repeated attempt
+ * recognises its own earlier work.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_ATTEMPT_H
+#define TOOLS_EDITOR_DRAFT_ATTEMPT_H
+
+#include "tools/editor/draft/listings.h"
+#include "tools/editor/draft/storage.h"
+
+struct editor_attempt {
+	struct editor_drafts *drafts;
+	struct editor_listings *listings;
+	const struct editor_plan *plan;
+	bool withdraws_missing;
+	bool is_resumed; /* an earlier attempt may have signed a part */
+	/* Reports a step of struct editor_progress.  It is called with "signing" and done 0 before
+	 * anything is signed.  An error, for which it sets the message, ends the attempt. */
+	int (*report)(void *arg, const char *step, uint64_t done, uint64_t total);
+	void *arg;
+
+	/* Results, which the caller ends in any case: the items that are signed, and their file. */
+	struct editor_plan *result;
+	struct editor_temporary result_file;
+};
+
+/* Returns 0; -EBADE if a version is no longer current, with the result of earlier attempts; or as
+ * editor_listings_call(), the error of report, or a file's.  After an error, the run ends with the
+ * connection. */
+int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_error);
+
+#endif

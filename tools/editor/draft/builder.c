@@ -1,0 +1,412 @@
+/* tools/editor/draft/builder.c - collects a producer's items in a temporary plan, which classify.c
+ * then compares with the log. */
+#include "tools/editor/draft/builder.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "node/answer/compare.h"
+#include "node/answer/withdrawing.h"
+#include "tools/command/publish/publish_doubt.h"
+#include "tools/editor/draft/classify.h"
+#include "tools/editor/draft/plan_file.h"
+#include "tools/harvest/idset.h"
+
+#define SOURCE_BYTES 256
+#define USER_BYTES   1024
+
+struct editor_builder {
+	struct editor_drafts *drafts;
+	char id[EDITOR_DRAFT_ID_BYTES], prefix[CATALOG_PREFIX_BYTES_MAX + 1];
+	char user[USER_BYTES], source[SOURCE_BYTES];
+	bool is_inventory, is_all_sources;
+	uint64_t revision; /* of the draft at the start */
+	struct editor_temporary temporary;
+	struct editor_plan_writer *writer;
+	struct tools_idset ids; /* of the items that may change a listing */
+	struct tools_publish_tally tally;
+	struct node_reader_read_extent extent;
+	struct catalog_buffer repairs;
+	int error; /* the first */
+};
+
+int editor_builder_new(struct editor_drafts *drafts, const char *id,
+		       const struct editor_builder_options *options,
+		       struct editor_builder **ret_builder, struct node_error *ret_error)
+{
+	const char *prefix = options->prefix != NULL ? options->prefix : "";
+	struct editor_builder *builder;
+	struct editor_draft draft;
+	int r;
+
+	if (prefix[0] != '\0' &&
+	    (strlen(prefix) > CATALOG_PREFIX_BYTES_MAX || catalog_id_check(prefix) != 0))
+		return node_error_set(ret_error, -EINVAL,
+				      "invalid id prefix: expected at most %d bytes without white "
+				      "space or control characters",
+				      CATALOG_PREFIX_BYTES_MAX);
+	r = editor_storage_load_open(drafts, id, &draft, ret_error);
+	if (r != 0)
+		return r;
+	builder = calloc(1, sizeof *builder);
+	if (builder != NULL)
+		builder->revision = draft.revision;
+	editor_draft_close(&draft);
+	if (builder == NULL)
+		return editor_storage_fail(-ENOMEM, ret_error);
+	builder->drafts = drafts;
+	builder->is_inventory = options->is_inventory;
+	builder->is_all_sources = options->is_all_sources;
+	builder->extent.is_whole = true;
+	memcpy(builder->id, id, sizeof builder->id);
+	memcpy(builder->prefix, prefix, strlen(prefix) + 1);
+	editor_storage_shorten(options->user, builder->user, sizeof builder->user);
+	editor_storage_shorten(options->source != NULL ? options->source : "the file",
+			       builder->source, sizeof builder->source);
+	r = tools_publish_tally_init(&builder->tally, 0, NULL);
+	builder->tally.file = builder->source;
+	if (r == 0)
+		r = editor_storage_begin(drafts, &builder->temporary);
+	if (r == 0)
+		r = editor_plan_writer_new(builder->temporary.file, &builder->writer);
+	if (r != 0) {
+		editor_builder_free(builder);
+		return editor_storage_fail(r, ret_error);
+	}
+	*ret_builder = builder;
+	return 0;
+}
+
+void editor_builder_free(struct editor_builder *builder)
+{
+	if (builder == NULL)
+		return;
+	editor_plan_writer_free(builder->writer);
+	editor_storage_end(&builder->temporary);
+	tools_idset_close(&builder->ids);
+	tools_publish_tally_close(&builder->tally);
+	catalog_buffer_close(&builder->repairs);
+	free(builder);
+}
+
+static int remember(struct editor_builder *builder, int r)
+{
+	if (builder->error == 0)
+		builder->error = r;
+	return builder->error;
+}
+
+static void set_rejected(struct editor_item *item, const char *kind,
+			 const struct catalog_problem *problem)
+{
+	item->action = EDITOR_ACTION_FIXED;
+	item->outcome = EDITOR_OUTCOME_REJECTED;
+	item->kind = kind;
+	item->listing = (struct catalog_span){0};
+	if (problem == NULL)
+		return;
+	item->path = problem->path;
+	item->found = problem->found;
+	item->expected = problem->expected;
+}
+
+/* Find the title of a listing.  Returns 0, -E2BIG if it cannot be sent to the node, -ENOMEM. */
+static int inspect(struct catalog_span bytes, char ret_title[EDITOR_CLASSIFY_TITLE_BYTES])
+{
+	struct catalog_value *listing = NULL;
+	int r = catalog_value_decode(bytes, &listing);
+
+	editor_classify_title(listing, ret_title);
+	if (r == 0)
+		r = bytes.len > CATALOG_ENTRY_BYTES_MAX ? -E2BIG
+							: catalog_listing_check_depth(listing);
+	catalog_value_free(listing);
+	return r == 0 || r == -ENOMEM ? r : -E2BIG;
+}
+
+/* Write an item, or reject it if the node cannot be asked about it. */
+static int add(struct editor_builder *builder, struct editor_item item)
+{
+	struct catalog_problem problem = {
+		.path = "id",
+		.expected = "1 to 200 bytes without white space or control characters"};
+	bool is_put = item.action == EDITOR_ACTION_PUT || item.action == EDITOR_ACTION_RECORD,
+	     is_hidden = item.action == EDITOR_ACTION_HIDE || item.action == EDITOR_ACTION_STAY;
+	char title[EDITOR_CLASSIFY_TITLE_BYTES] = "";
+	int r = is_put || item.listing.len > 0 ? inspect(item.listing, title) : 0;
+
+	if (builder->error != 0 || r == -ENOMEM)
+		return remember(builder, -ENOMEM);
+	item.id = item.given_id = item.id != NULL ? item.id : "";
+	item.title = title;
+	item.entry = EDITOR_ENTRY_NONE;
+	if (item.action != EDITOR_ACTION_FIXED && catalog_id_check(item.id) != 0) {
+		editor_storage_shorten(item.id, problem.found, sizeof problem.found);
+		item.id = item.given_id = "";
+		set_rejected(&item, "node", &problem);
+	} else if (r != 0) {
+		node_compare_too_large(&problem);
+		set_rejected(&item, "node", &problem);
+	} else if (item.action != EDITOR_ACTION_FIXED && !is_hidden) {
+		if (tools_idset_has(&builder->ids, item.id))
+			set_rejected(&item, "duplicate", NULL);
+		else if (tools_idset_add(&builder->ids, item.id) != 0)
+			return remember(builder, -ENOMEM);
+	}
+	return remember(builder, editor_plan_writer_add(builder->writer, &item));
+}
+
+int editor_builder_record(void *arg, const struct catalog_reader_record *record,
+			  const struct catalog_value *repairs)
+{
+	struct editor_builder *builder = arg;
+	struct editor_item item = {.place = record->place, .seen = EDITOR_ENTRY_ANY};
+	char room[CATALOG_ID_BYTES_MAX + 1];
+
+	tools_publish_tally_add(&builder->tally, record, repairs);
+	if (record->id != NULL)
+		item.id = catalog_prefix_apply(builder->prefix, record->id, room);
+	builder->repairs.len = 0;
+	if (repairs != NULL &&
+	    remember(builder, catalog_value_encode(repairs, &builder->repairs)) != 0)
+		return builder->error;
+	item.repairs = catalog_buffer_span(&builder->repairs);
+	if (record->encoded.len > 0) {
+		item.listing = record->encoded;
+		item.outcome = EDITOR_OUTCOME_UNCHANGED;
+		item.action = record->is_repeat ? EDITOR_ACTION_FIXED : EDITOR_ACTION_RECORD;
+	} else if (record->hidden != CATALOG_READER_SHOWN) {
+		item.outcome = EDITOR_OUTCOME_LEFT_OUT;
+		item.hidden = record->hidden;
+		item.kind = catalog_reader_hidden_name(record->hidden);
+		item.reason = node_withdrawing_reason(record->hidden);
+		if (item.id != NULL)
+			item.action = record->is_doubtful ? EDITOR_ACTION_STAY : EDITOR_ACTION_HIDE;
+	} else {
+		set_rejected(&item, "record", record->problem);
+	}
+	return add(builder, item);
+}
+
+void editor_builder_note(void *arg, const struct catalog_reader_note *note)
+{
+	struct editor_builder *builder = arg;
+
+	tools_publish_tally_noted(&builder->tally, builder->source, note);
+}
+
+void editor_builder_extent(struct editor_builder *builder,
+			   const struct node_reader_read_extent *extent)
+{
+	builder->extent = *extent;
+}
+
+/* Add an item that does not come from a reader, and count it as a valid record. */
+static int add_valid(struct editor_builder *builder, struct editor_item item)
+{
+	builder->tally.read++;
+	builder->tally.good++;
+	return add(builder, item);
+}
+
+int editor_builder_put(struct editor_builder *builder, const char *id, struct catalog_span listing,
+		       int64_t seen, const char *place)
+{
+	return add_valid(builder, (struct editor_item){.action = EDITOR_ACTION_PUT,
+						       .id = id,
+						       .listing = listing,
+						       .seen = seen,
+						       .place = place});
+}
+
+int editor_builder_keep(struct editor_builder *builder, const char *id, const char *place)
+{
+	return add_valid(builder, (struct editor_item){.action = EDITOR_ACTION_KEEP,
+						       .id = id,
+						       .seen = EDITOR_ENTRY_ANY,
+						       .place = place});
+}
+
+int editor_builder_reject(struct editor_builder *builder, const char *id, const char *place,
+			  const struct catalog_problem *problem)
+{
+	const struct catalog_reader_record record = {.place = place != NULL ? place : "",
+						     .id = id != NULL && id[0] != '\0' ? id : NULL,
+						     .problem = problem,
+						     .has_identifier = id != NULL && id[0] != '\0'};
+	struct editor_item item = {.id = id, .place = place, .seen = EDITOR_ENTRY_ANY};
+
+	tools_publish_tally_add(&builder->tally, &record, NULL);
+	set_rejected(&item, "record", problem);
+	return add(builder, item);
+}
+
+int editor_builder_withdraw(struct editor_builder *builder, const char *id, bool erases,
+			    const char *reason, int64_t seen, const char *place)
+{
+	if (reason != NULL && strlen(reason) > NODE_WITHDRAWING_REASON_MAX)
+		return remember(builder, -E2BIG);
+	if (reason != NULL && catalog_utf8_check(reason, strlen(reason)) != 0)
+		return remember(builder, -EILSEQ);
+	return add_valid(builder, (struct editor_item){.action = erases ? EDITOR_ACTION_ERASE
+									: EDITOR_ACTION_WITHDRAW,
+						       .id = id,
+						       .reason = reason,
+						       .seen = seen,
+						       .place = place});
+}
+
+/* A copy of a value in which all texts are valid UTF-8: messages are cut at a number of bytes. */
+static struct catalog_value *copy_valid(const struct catalog_value *value)
+{
+	const char *text = catalog_value_text(value), *key = NULL;
+	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
+	struct catalog_value *copy;
+	int r = 0;
+
+	if (text != NULL && catalog_utf8_check(text, strlen(text)) != 0) {
+		char room[NODE_ERROR_BYTES];
+
+		editor_storage_shorten(text, room, sizeof room);
+		return catalog_value_new_string(room);
+	}
+	if (catalog_value_count(value) == 0)
+		return value != NULL ? catalog_value_clone(value) : NULL;
+	copy = is_map ? catalog_value_new_map() : catalog_value_new_list();
+	for (size_t i = 0; i < catalog_value_count(value); i++) {
+		struct catalog_value *child =
+			copy_valid(catalog_value_at(value, i, is_map ? &key : NULL));
+
+		if (is_map)
+			catalog_map_put(&r, copy, key, child);
+		else
+			catalog_map_push(&r, copy, child);
+	}
+	if (r == 0)
+		return copy;
+	catalog_value_free(copy);
+	return NULL;
+}
+
+/* Complete the list of items, with the facts about its source, and open it. */
+static int finish_input(struct editor_builder *builder, struct editor_plan **ret_input)
+{
+	struct tools_publish_tally *tally = &builder->tally;
+	struct catalog_value *found = tools_publish_findings_list(tally->finds),
+			     *findings = copy_valid(found), *notes = copy_valid(tally->notes);
+	char why[NODE_ERROR_BYTES], doubt_text[NODE_ERROR_BYTES] = "";
+	struct editor_plan_summary summary = {.prefix = builder->prefix,
+					      .is_inventory = builder->is_inventory,
+					      .is_all_sources = builder->is_all_sources,
+					      .doubt_text = doubt_text,
+					      .notes = notes,
+					      .findings = findings,
+					      .revision = builder->revision + 1};
+	int r = findings == NULL || notes == NULL ? -ENOMEM : builder->error;
+
+	if (tally->read == 0)
+		tally->empty_file = builder->source;
+	else if (tally->good + tally->taken + tools_publish_tally_left_out(tally) == 0)
+		tally->bad_file = builder->source;
+	if (builder->is_inventory) {
+		summary.doubt = tools_publish_doubt_kind(tally, &builder->extent, false);
+		tools_publish_doubt_find(tally, &builder->extent, false, why);
+		editor_storage_shorten(why, doubt_text, sizeof doubt_text);
+	}
+	if (r == 0)
+		r = editor_plan_writer_finish(builder->writer, &summary);
+	if (r == 0)
+		r = editor_plan_open(builder->temporary.path, ret_input);
+	catalog_value_free(found);
+	catalog_value_free(findings);
+	catalog_value_free(notes);
+	return r;
+}
+
+static int classify(struct editor_drafts *drafts, const struct editor_plan *input,
+		    struct editor_temporary *ret_temporary, struct editor_plan **ret_plan,
+		    struct node_error *error)
+{
+	struct editor_listings *listings = NULL;
+	int r = editor_listings_open(drafts->node_dir, &listings, error);
+
+	if (r == 0)
+		r = editor_classify(drafts, listings, input, ret_temporary, ret_plan, error);
+	editor_listings_close(listings);
+	return r;
+}
+
+static bool has_digest(const struct editor_draft *draft, const struct editor_plan *plan)
+{
+	return strcmp(draft->digest, editor_plan_summary(plan)->digest) == 0;
+}
+
+static int fail_stale(struct node_error *error)
+{
+	return node_error_set(error, -ESTALE,
+			      "somebody changed the draft at the same time; review it again");
+}
+
+int editor_builder_commit(struct editor_builder *builder, struct node_error *ret_error)
+{
+	struct editor_drafts *drafts = builder->drafts;
+	struct editor_plan *input = NULL, *plan = NULL;
+	struct editor_temporary temporary = {0};
+	struct editor_draft draft = {0};
+	int r = editor_storage_fail(finish_input(builder, &input), ret_error);
+
+	if (r == 0)
+		r = classify(drafts, input, &temporary, &plan, ret_error);
+	editor_plan_close(input);
+	editor_storage_end(&builder->temporary);
+	editor_storage_lock(drafts);
+	if (r == 0)
+		r = editor_storage_load_open(drafts, builder->id, &draft, ret_error);
+	if (r == 0 && !has_digest(&draft, plan) && draft.revision != builder->revision)
+		r = fail_stale(ret_error);
+	if (r == 0 && !has_digest(&draft, plan)) { /* the same plan again is no change */
+		editor_storage_set_author(&draft, builder->user[0] != '\0' ? builder->user : NULL);
+		editor_storage_set_state(&draft, EDITOR_DRAFT_READY);
+		r = editor_classify_install(drafts, builder->id, &draft, &temporary, plan,
+					    ret_error);
+	}
+	editor_storage_unlock(drafts);
+	editor_draft_close(&draft);
+	editor_plan_close(plan);
+	editor_storage_end(&temporary);
+	return r;
+}
+
+int editor_builder_recompare(struct editor_drafts *drafts, const char *id,
+			     struct node_error *ret_error)
+{
+	struct editor_plan *input = NULL, *plan = NULL;
+	struct editor_temporary temporary = {0};
+	struct editor_draft draft = {0};
+	int r = editor_drafts_plan(drafts, id, &input, ret_error);
+
+	if (r == 0)
+		r = classify(drafts, input, &temporary, &plan, ret_error);
+	editor_storage_lock(drafts);
+	if (r == 0)
+		r = editor_storage_load_open(drafts, id, &draft, ret_error);
+	if (r == 0 && !draft.is_partial && !has_digest(&draft, plan)) {
+		bool is_current = has_digest(&draft, input);
+
+		if (draft.state == EDITOR_DRAFT_FAILED)
+			editor_storage_set_state(&draft, editor_storage_waiting_state(&draft));
+		r = is_current ? editor_classify_install(drafts, id, &draft, &temporary, plan,
+							 ret_error)
+			       : fail_stale(ret_error);
+	}
+	editor_storage_unlock(drafts);
+	editor_draft_close(&draft);
+	editor_plan_close(input);
+	editor_plan_close(plan);
+	editor_storage_end(&temporary);
+	return r;
+}

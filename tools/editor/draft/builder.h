@@ -1,0 +1,79 @@
+/* tools/editor/draft/builder.h - makes the plan of a draft.
+ *
+ * A producer adds items and commits.  The node classifies them with the code that `fedcat publish`
+ * uses.  Nothing is signed, and other publishers are not held up.
+ *
+ *	r = editor_builder_new(drafts, id, &(struct editor_builder_options){.user = name}, &builder,
+ *&error); editor_builder_put(builder, "census-2020", bytes, seen_entry, NULL); r =
+ *editor_builder_commit(builder, &error); editor_builder_free(builder);
+ *
+ * Errors   after an item could not be added (-ENOSPC, -EIO, -ENOMEM, -E2BIG for too many), further
+ *          calls return the same error and the commit fails, so checking the commit is enough.
+ * Memory   about 60 bytes for each item.
+ * Threads  one caller at a time for each builder.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_BUILDER_H
+#define TOOLS_EDITOR_DRAFT_BUILDER_H
+
+#include "node/reader_read.h"
+#include "tools/editor/draft/drafts.h"
+
+struct editor_builder_options {
+	const char *user;    /* is added to the draft's people; NULL: nobody */
+	const char *prefix;  /* as --prefix: it is put before the ids of records; NULL: none */
+	const char *source;  /* name of the file, for messages; may be NULL */
+	bool is_inventory;   /* the items are all listings of their source: find the missing ones */
+	bool is_all_sources; /* with is_inventory: of all prefixes, except those of harvests */
+};
+
+struct editor_builder;
+
+/* The options are copied.  The caller owns *ret_builder.  Returns as in drafts.h, or -EINVAL for an
+ * invalid prefix. */
+int editor_builder_new(struct editor_drafts *drafts, const char *id,
+		       const struct editor_builder_options *options,
+		       struct editor_builder **ret_builder, struct node_error *ret_error);
+void editor_builder_free(struct editor_builder *builder); /* NULL is allowed */
+
+/* Add a record of a reader, whether it is good, rejected or left out, as `fedcat publish` does.
+ * These are a node_reader_read_each and a catalog_reader_noted whose argument is the builder. */
+int editor_builder_record(void *builder, const struct catalog_reader_record *record,
+			  const struct catalog_value *repairs);
+void editor_builder_note(void *builder, const struct catalog_reader_note *note);
+
+/* After the records: what node_reader_read_extent() said.  By default the source is whole. */
+void editor_builder_extent(struct editor_builder *builder,
+			   const struct node_reader_read_extent *extent);
+
+/* Add a listing, as catalog_value_encode() writes it, under exactly this id: no prefix, no alias.
+ * seen is the entry that the user edited, EDITOR_ENTRY_NONE if the id must be free, or
+ * EDITOR_ENTRY_ANY.  If that is no longer so, the outcome is a conflict, unless the current listing
+ * is equivalent.  place may be NULL. */
+int editor_builder_put(struct editor_builder *builder, const char *id, struct catalog_span listing,
+		       int64_t seen, const char *place);
+
+/* Add a listing that the user left as it was: it is unchanged whatever its current version is, and
+ * not missing. */
+int editor_builder_keep(struct editor_builder *builder, const char *id, const char *place);
+
+/* Add a record that the producer rejects; id may be NULL.  Its listing is not missing. */
+int editor_builder_reject(struct editor_builder *builder, const char *id, const char *place,
+			  const struct catalog_problem *problem);
+
+/* Withdraw a listing, or erase all its versions, also if it is withdrawn.  seen is as above.
+ * reason (at most 1000 bytes, else -E2BIG) and place may be NULL. */
+int editor_builder_withdraw(struct editor_builder *builder, const char *id, bool erases,
+			    const char *reason, int64_t seen, const char *place);
+
+/* Compare the items with the member's listings and replace the draft's plan; the draft is then
+ * ready.  Call it once.  Returns as in drafts.h and listings.h, or -ESTALE if somebody changed the
+ * draft after editor_builder_new(). */
+int editor_builder_commit(struct editor_builder *builder, struct node_error *ret_error);
+
+/* Compare the items of a draft's plan again, with the same bytes.  Its people stay as they are, and
+ * so does its state, except that a failed draft with a new digest is submitted or ready again.
+ * A draft that is partly published keeps its plan.  Returns as editor_builder_commit(). */
+int editor_builder_recompare(struct editor_drafts *drafts, const char *id,
+			     struct node_error *ret_error);
+
+#endif

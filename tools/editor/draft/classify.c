@@ -1,0 +1,349 @@
+#include "tools/editor/draft/classify.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/listing.h"
+#include "node/answer/withdrawing.h"
+#include "tools/editor/draft/comparer.h"
+#include "tools/editor/draft/plan_file.h"
+#include "tools/editor/draft/retention.h"
+#include "tools/harvest/idset.h"
+
+struct classifier {
+	struct editor_listings *listings;
+	struct editor_plan_summary summary;
+	struct editor_plan_writer *writer;
+	struct editor_comparer comparer;
+	struct tools_idset claimed; /* ids whose fate an item decides; there is one item for each */
+	struct tools_idset named;   /* ids that are not missing */
+	struct catalog_buffer old;
+	uint64_t others; /* listings of other sources */
+	struct node_error *error;
+};
+
+void editor_classify_title(const struct catalog_value *listing,
+			   char ret_title[EDITOR_CLASSIFY_TITLE_BYTES])
+{
+	editor_storage_shorten(
+		catalog_listing_text(catalog_value_get(listing, "title"), NULL, NULL), ret_title,
+		EDITOR_CLASSIFY_TITLE_BYTES);
+}
+
+/* Write an item with the current listing, which may be NULL. */
+static int write_item(struct classifier *classifier, struct editor_item item,
+		      const struct catalog_value *old)
+{
+	char title[EDITOR_CLASSIFY_TITLE_BYTES];
+	int r = tools_idset_add(&classifier->named, item.id);
+
+	classifier->old.len = 0;
+	if (r == 0 && old != NULL && item.outcome != EDITOR_OUTCOME_UNCHANGED)
+		r = catalog_value_encode(old, &classifier->old);
+	item.old = catalog_buffer_span(&classifier->old);
+	if (item.listing.len == 0 && item.action != EDITOR_ACTION_FIXED) {
+		editor_classify_title(old, title);
+		item.title = title;
+	}
+	return r == 0 ? editor_plan_writer_add(classifier->writer, &item) : r;
+}
+
+static bool is_conflict(const struct editor_item *item, const struct editor_compared *compared)
+{
+	if (item->seen == EDITOR_ENTRY_NONE)
+		return compared->is_listed;
+	return item->seen != EDITOR_ENTRY_ANY && item->seen != compared->entry;
+}
+
+static void decide_put(struct editor_item *item, const struct editor_compared *compared)
+{
+	if (compared->problem != NULL) {
+		item->outcome = EDITOR_OUTCOME_REJECTED;
+		item->kind = "node";
+		item->path = catalog_value_get_text(compared->problem, "path");
+		item->found = catalog_value_get_text(compared->problem, "found");
+		item->expected = catalog_value_get_text(compared->problem, "expected");
+	} else if (compared->is_same) {
+		item->outcome = EDITOR_OUTCOME_UNCHANGED;
+	} else if (is_conflict(item, compared)) {
+		item->outcome = EDITOR_OUTCOME_CONFLICT;
+	} else {
+		item->outcome = compared->is_listed ? EDITOR_OUTCOME_CHANGED : EDITOR_OUTCOME_NEW;
+	}
+}
+
+static void decide(struct editor_item *item, const struct editor_compared *compared)
+{
+	bool erases = item->action == EDITOR_ACTION_ERASE;
+
+	switch (item->action) {
+	case EDITOR_ACTION_PUT:
+	case EDITOR_ACTION_RECORD: decide_put(item, compared); break;
+	case EDITOR_ACTION_HIDE:
+	case EDITOR_ACTION_STAY:
+		item->kind = catalog_reader_hidden_name(item->hidden);
+		item->outcome = compared->is_listed && item->action == EDITOR_ACTION_HIDE
+					? EDITOR_OUTCOME_WITHDRAW
+					: EDITOR_OUTCOME_LEFT_OUT;
+		if (!compared->is_listed)
+			item->entry = EDITOR_ENTRY_NONE;
+		break;
+	case EDITOR_ACTION_WITHDRAW:
+	case EDITOR_ACTION_ERASE:
+		if (compared->is_listed ||
+		    (erases && compared->entry != EDITOR_ENTRY_NONE && !compared->is_erased)) {
+			item->outcome = is_conflict(item, compared) ? EDITOR_OUTCOME_CONFLICT
+					: erases                    ? EDITOR_OUTCOME_ERASE
+								    : EDITOR_OUTCOME_WITHDRAW;
+			break;
+		}
+		/* fall through */
+	default:
+		item->outcome = EDITOR_OUTCOME_UNCHANGED;
+		item->kind = compared->is_listed ? "" : "withdrawn";
+	}
+}
+
+static void refuse_harvested(const struct classifier *classifier, struct editor_item *item,
+			     bool is_listed)
+{
+	const struct editor_harvest *harvest = editor_listings_owner(
+		classifier->listings, classifier->summary.prefix, item->id, is_listed);
+
+	if (harvest == NULL || item->outcome == EDITOR_OUTCOME_UNCHANGED ||
+	    item->outcome == EDITOR_OUTCOME_LEFT_OUT)
+		return;
+	item->outcome = EDITOR_OUTCOME_REJECTED;
+	item->kind = "harvested";
+	item->path = "";
+	item->found = harvest->name;
+	item->expected = harvest->url;
+}
+
+/* Compare a record under its own id, because another item has its alias. */
+static int compare_exactly(struct classifier *classifier, const struct editor_item *item)
+{
+	struct editor_comparer comparer = classifier->comparer;
+	int r;
+
+	comparer.waiting = (struct catalog_buffer){0};
+	comparer.bytes = 0;
+	r = editor_comparer_add(&comparer, item, EDITOR_QUESTION_LISTING);
+	if (r == 0)
+		r = editor_comparer_flush(&comparer);
+	classifier->comparer.created = comparer.created;
+	editor_comparer_close(&comparer);
+	return r;
+}
+
+static int on_compared(void *arg, const struct editor_item *given,
+		       const struct editor_compared *compared)
+{
+	struct classifier *classifier = arg;
+	struct editor_item item = *given;
+	int r = 0;
+
+	if (compared == NULL)
+		return editor_storage_fail(write_item(classifier, item, NULL), classifier->error);
+	if (strcmp(compared->id, item.id) != 0) {
+		if (tools_idset_has(&classifier->claimed, compared->id))
+			return compare_exactly(classifier, given);
+		item.id = compared->id;
+		r = tools_idset_add(&classifier->claimed, item.id);
+	}
+	item.entry = compared->entry;
+	item.kind = item.path = item.found = item.expected = "";
+	decide(&item, compared);
+	refuse_harvested(classifier, &item, compared->is_listed);
+	if (r == 0)
+		r = write_item(classifier, item, compared->old);
+	return editor_storage_fail(r, classifier->error);
+}
+
+static bool is_hidden(const struct editor_item *item)
+{
+	return item->action == EDITOR_ACTION_HIDE || item->action == EDITOR_ACTION_STAY;
+}
+
+/* Claim the ids that producers gave, so that no alias or hidden record takes one. */
+static int claim_ids(struct classifier *classifier, const struct editor_plan *input)
+{
+	struct editor_item item;
+	size_t cursor = 0;
+	int r;
+
+	while ((r = editor_plan_next(input, &cursor, &item)) == 0)
+		if (item.action != EDITOR_ACTION_FIXED && item.action != EDITOR_ACTION_MISSING &&
+		    !is_hidden(&item) &&
+		    (r = tools_idset_add(&classifier->claimed, item.given_id)) != 0)
+			break;
+	return editor_storage_fail(r == -ENOENT ? 0 : r, classifier->error);
+}
+
+static int add_item(struct classifier *classifier, struct editor_item item)
+{
+	enum editor_question question = EDITOR_QUESTION_STATE;
+
+	item.id = item.given_id;
+	if (is_hidden(&item) && tools_idset_has(&classifier->claimed, item.id)) {
+		/* A public record has the same id, or the record is repeated. */
+		item.action = EDITOR_ACTION_FIXED;
+		item.outcome = EDITOR_OUTCOME_LEFT_OUT;
+		item.kind = catalog_reader_hidden_name(item.hidden);
+		item.entry = EDITOR_ENTRY_NONE;
+	} else if (item.action == EDITOR_ACTION_HIDE &&
+		   tools_idset_add(&classifier->claimed, item.id) != 0) {
+		return editor_storage_fail(-ENOMEM, classifier->error);
+	}
+	if (item.action == EDITOR_ACTION_FIXED)
+		question = EDITOR_QUESTION_NONE;
+	else if (item.action == EDITOR_ACTION_PUT)
+		question = EDITOR_QUESTION_LISTING;
+	else if (item.action == EDITOR_ACTION_RECORD)
+		question = EDITOR_QUESTION_ALIAS;
+	return editor_comparer_add(&classifier->comparer, &item, question);
+}
+
+static int add_items(struct classifier *classifier, const struct editor_plan *input)
+{
+	struct editor_item item;
+	size_t cursor = 0;
+	int r = claim_ids(classifier, input), read = 0;
+
+	while (r == 0 && (read = editor_plan_next(input, &cursor, &item)) == 0)
+		if (item.action != EDITOR_ACTION_MISSING)
+			r = add_item(classifier, item);
+	if (r == 0 && read != -ENOENT)
+		r = editor_storage_fail(read, classifier->error);
+	return r == 0 ? editor_comparer_flush(&classifier->comparer) : r;
+}
+
+static int add_missing(void *arg, const char *id, int64_t entry,
+		       const struct catalog_value *listing)
+{
+	struct classifier *classifier = arg;
+
+	if (tools_idset_has(&classifier->named, id))
+		return 0;
+	if (classifier->summary.is_all_sources
+		    ? editor_listings_harvest(classifier->listings, id) != NULL
+		    : !editor_listings_belongs(classifier->listings, classifier->summary.prefix,
+					       id)) {
+		classifier->others++;
+		return 0;
+	}
+	return write_item(
+		classifier,
+		(struct editor_item){.outcome = EDITOR_OUTCOME_MISSING,
+				     .action = EDITOR_ACTION_MISSING,
+				     .id = id,
+				     .given_id = id,
+				     .reason = node_withdrawing_reason(CATALOG_READER_SHOWN),
+				     .entry = entry,
+				     .seen = EDITOR_ENTRY_ANY},
+		listing);
+}
+
+/* The input's notes, with the node's current warning about a prefix.  NULL when out of memory. */
+static struct catalog_value *merge_notes(const struct catalog_value *given, const char *warning)
+{
+	struct catalog_value *notes = catalog_value_new_list(), *note;
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(given); i++) {
+		const struct catalog_value *one = catalog_value_at(given, i, NULL);
+
+		if (strcmp(catalog_value_get_text(one, "kind"), "prefix") != 0)
+			catalog_map_push(&r, notes, catalog_value_clone(one));
+	}
+	if (warning[0] != '\0') {
+		note = catalog_map_new();
+		catalog_map_text(&note, "kind", "prefix");
+		catalog_map_text(&note, "name", "");
+		catalog_map_text(&note, "text", warning);
+		catalog_map_push(&r, notes, note);
+	}
+	if (r == 0)
+		return notes;
+	catalog_value_free(notes);
+	return NULL;
+}
+
+static int finish(struct classifier *classifier)
+{
+	struct editor_plan_summary *summary = &classifier->summary;
+	struct catalog_value *notes =
+		merge_notes(summary->notes, classifier->comparer.prefix_warning);
+	int r;
+
+	summary->notes = notes;
+	summary->member = editor_listings_member(classifier->listings);
+	summary->live = editor_listings_count(classifier->listings);
+	summary->own = summary->live > classifier->others ? summary->live - classifier->others : 0;
+	if (strcmp(summary->doubt, "harvest") == 0)
+		summary->doubt = summary->doubt_text = "";
+	if (summary->is_inventory && summary->doubt[0] == '\0' && summary->prefix[0] == '\0' &&
+	    editor_listings_is_shared(classifier->listings)) {
+		summary->doubt = "harvest";
+		summary->doubt_text =
+			"a scheduled harvest has no prefix, so its listings cannot be "
+			"told from those of this file; give the harvest a prefix";
+	}
+	r = notes == NULL ? -ENOMEM : editor_plan_writer_finish(classifier->writer, summary);
+	catalog_value_free(notes);
+	return r;
+}
+
+int editor_classify(struct editor_drafts *drafts, struct editor_listings *listings,
+		    const struct editor_plan *input, struct editor_temporary *ret_temporary,
+		    struct editor_plan **ret_plan, struct node_error *ret_error)
+{
+	struct classifier classifier = {
+		.listings = listings, .summary = *editor_plan_summary(input), .error = ret_error};
+	int r = editor_storage_begin(drafts, ret_temporary);
+
+	classifier.comparer =
+		(struct editor_comparer){.listings = listings,
+					 .prefix = classifier.summary.prefix,
+					 .wants_old = true,
+					 .checks_prefix = classifier.summary.prefix[0] == '\0',
+					 .each = on_compared,
+					 .arg = &classifier,
+					 .error = ret_error};
+	if (r == 0)
+		r = editor_plan_writer_new(ret_temporary->file, &classifier.writer);
+	r = r == 0 ? add_items(&classifier, input) : editor_storage_fail(r, ret_error);
+	if (r == 0 && classifier.summary.is_inventory)
+		r = editor_listings_each(listings, add_missing, &classifier, ret_error);
+	if (r == 0) {
+		r = finish(&classifier);
+		if (r == 0 && fsync(ret_temporary->file) != 0) /* the slow part, without the lock */
+			r = -errno;
+		if (r == 0)
+			r = editor_plan_open(ret_temporary->path, ret_plan);
+		r = editor_storage_fail(r, ret_error);
+	}
+	editor_plan_writer_free(classifier.writer);
+	editor_comparer_close(&classifier.comparer);
+	tools_idset_close(&classifier.claimed);
+	tools_idset_close(&classifier.named);
+	catalog_buffer_close(&classifier.old);
+	return r;
+}
+
+int editor_classify_install(struct editor_drafts *drafts, const char *id,
+			    struct editor_draft *draft, struct editor_temporary *temporary,
+			    const struct editor_plan *plan, struct node_error *ret_error)
+{
+	int r = editor_retention_fit(drafts, EDITOR_DRAFTS_BYTES_MAX);
+
+	if (r == 0)
+		r = editor_storage_install(drafts, temporary, id, EDITOR_STORAGE_PLAN);
+	if (r != 0)
+		return editor_storage_fail(r, ret_error);
+	editor_storage_set_plan(draft, editor_plan_summary(plan));
+	return editor_storage_save(drafts, id, draft, ret_error);
+}

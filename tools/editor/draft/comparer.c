@@ -1,0 +1,135 @@
+#include "tools/editor/draft/comparer.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/answer/compare.h"
+#include "tools/editor/draft/storage.h"
+
+#define ITEM_OVERHEAD_BYTES 40 /* keys and lengths */
+
+struct waiting {
+	struct editor_item item;
+	enum editor_question question;
+};
+
+static int add_question(struct catalog_value *items, const struct waiting *waiting)
+{
+	struct catalog_value *fields, *listing = NULL;
+
+	if (waiting->question == EDITOR_QUESTION_NONE)
+		return 0;
+	if (waiting->question != EDITOR_QUESTION_STATE) {
+		int r = catalog_value_decode(waiting->item.listing, &listing);
+
+		if (r != 0)
+			return r;
+	}
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "id", waiting->item.id);
+	if (listing != NULL)
+		catalog_map_value(&fields, "listing", listing);
+	if (waiting->question == EDITOR_QUESTION_LISTING)
+		catalog_map_bool(&fields, "exact", true);
+	return catalog_map_append(&fields, items);
+}
+
+static int ask(struct editor_comparer *comparer, const struct waiting *list, size_t count,
+	       struct catalog_value **ret_answer)
+{
+	struct catalog_value *items = catalog_value_new_list(), *request;
+	int r = items == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++)
+		r = add_question(items, &list[i]);
+	if (r != 0 || catalog_value_count(items) == 0) {
+		catalog_value_free(items);
+		return editor_storage_fail(r, comparer->error);
+	}
+	request = catalog_map_of("items", items);
+	catalog_map_text(&request, "op", "compare");
+	catalog_map_text(&request, "prefix", comparer->prefix);
+	catalog_map_count(&request, "created", comparer->created);
+	catalog_map_bool(&request, "check_prefix", comparer->checks_prefix);
+	catalog_map_bool(&request, "old", comparer->wants_old);
+	r = editor_listings_call(comparer->listings, request, ret_answer, comparer->error);
+	if (r != 0)
+		return r;
+	if (comparer->checks_prefix) /* as in `fedcat publish`, the first request decides */
+		editor_storage_shorten(catalog_value_get_text(*ret_answer, "prefix_warning"),
+				       comparer->prefix_warning, sizeof comparer->prefix_warning);
+	comparer->checks_prefix = false;
+	if (catalog_value_count(catalog_value_get(*ret_answer, "results")) == 0)
+		return node_error_set(comparer->error, -EPROTO, "invalid response from fedcatd");
+	return 0;
+}
+
+static int pass_on(struct editor_comparer *comparer, const struct editor_item *item,
+		   const struct catalog_value *result)
+{
+	const char *state = catalog_value_get_text(result, "state"),
+		   *outcome = catalog_value_get_text(result, "outcome");
+	const struct editor_compared compared = {
+		.id = catalog_value_get_text(result, "id"),
+		.entry = catalog_value_get_int(result, "entry", EDITOR_ENTRY_NONE),
+		.prev = catalog_value_get_int(result, "prev", EDITOR_ENTRY_NONE),
+		.is_listed = strcmp(state, "listed") == 0,
+		.is_erased = strcmp(state, "erased") == 0,
+		.is_same = strcmp(outcome, "unchanged") == 0,
+		.problem = catalog_value_get(result, "problem"),
+		.old = catalog_value_get(result, "old")};
+
+	comparer->created += strcmp(outcome, "new") == 0;
+	return comparer->each(comparer->arg, item, &compared);
+}
+
+int editor_comparer_flush(struct editor_comparer *comparer)
+{
+	const struct waiting *list = (const void *)comparer->waiting.bytes;
+	size_t count = comparer->waiting.len / sizeof *list, done = 0;
+	int r = 0;
+
+	while (r == 0 && done < count) { /* the node may answer only for the first items */
+		struct catalog_value *answer = NULL;
+		const struct catalog_value *results;
+		size_t used = 0;
+
+		r = ask(comparer, list + done, count - done, &answer);
+		results = catalog_value_get(answer, "results");
+		for (; r == 0 && done < count; done++) {
+			if (list[done].question == EDITOR_QUESTION_NONE)
+				r = comparer->each(comparer->arg, &list[done].item, NULL);
+			else if (used < catalog_value_count(results))
+				r = pass_on(comparer, &list[done].item,
+					    catalog_value_at(results, used++, NULL));
+			else
+				break;
+		}
+		catalog_value_free(answer);
+	}
+	comparer->waiting.len = comparer->bytes = 0;
+	return r;
+}
+
+int editor_comparer_add(struct editor_comparer *comparer, const struct editor_item *item,
+			enum editor_question question)
+{
+	const struct waiting waiting = {*item, question};
+
+	if (catalog_buffer_append(&comparer->waiting, &waiting, sizeof waiting) != 0)
+		return editor_storage_fail(-ENOMEM, comparer->error);
+	comparer->bytes += ITEM_OVERHEAD_BYTES + strlen(item->id) +
+			   (question > EDITOR_QUESTION_STATE ? item->listing.len : 0);
+	if (comparer->bytes < EDITOR_COMPARER_REQUEST_BYTES &&
+	    comparer->waiting.len / sizeof waiting < NODE_COMPARE_ITEMS_MAX)
+		return 0;
+	return editor_comparer_flush(comparer);
+}
+
+void editor_comparer_close(struct editor_comparer *comparer)
+{
+	catalog_buffer_close(&comparer->waiting);
+}

@@ -1,0 +1,148 @@
+/* tools/editor/draft/drafts.h - the drafts in NODE-DIR/editor/drafts/.
+ *
+ * A draft is a directory with draft.json, its plan, the result of publishing it and attached
+ * files.  Every file is written under a name that begins with ".tmp-", synchronised and renamed, so
+ * the directory can be copied at any time.
+ *
+ * A change by a user (options, an attached file) makes the plan out of date: the state becomes
+ * "preparing" until a builder (builder.h) commits a new plan.  So attach first, then build.
+ *
+ * Errors   -ENOENT no such draft, also for a malformed id; -EBUSY it is being published; -EROFS it
+ *          is published; -EDQUOT a limit below is reached; -ENOSPC, -EIO, -ENOMEM.
+ * Threads  any, several at once.  One process.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_DRAFTS_H
+#define TOOLS_EDITOR_DRAFT_DRAFTS_H
+
+#include "node/error.h"
+#include "tools/editor/draft/plan.h"
+
+#define EDITOR_DRAFT_ID_BYTES      33   /* 32 hexadecimal digits and the NUL */
+#define EDITOR_DRAFT_TEXT_MAX      4000 /* bytes of a title or comment; the rest is cut off */
+#define EDITOR_DRAFT_META_MAX      ((size_t)1024 * 1024) /* draft.json, with the options */
+#define EDITOR_DRAFTS_OPEN_MAX     500                   /* drafts that are not published */
+#define EDITOR_DRAFTS_DONE_MAX     1000 /* published drafts; the oldest are removed */
+#define EDITOR_DRAFTS_BYTES_MAX    ((uint64_t)4 * 1024 * 1024 * 1024)
+#define EDITOR_DRAFTS_KEEP_FILES_S ((int64_t)30 * 86400) /* plan and files of a published draft */
+
+enum editor_draft_kind {
+	EDITOR_DRAFT_UPLOAD,
+	EDITOR_DRAFT_FORM,
+	EDITOR_DRAFT_WORKBOOK,
+	EDITOR_DRAFT_WITHDRAWAL,
+	EDITOR_DRAFT_ERASURE,
+	EDITOR_DRAFT_RESTORE,
+	EDITOR_DRAFT_KIND_COUNT
+};
+
+enum editor_draft_state {
+	EDITOR_DRAFT_PREPARING, /* there is no current plan */
+	EDITOR_DRAFT_READY,
+	EDITOR_DRAFT_SUBMITTED,
+	EDITOR_DRAFT_RETURNED,
+	EDITOR_DRAFT_PUBLISHING,
+	EDITOR_DRAFT_PUBLISHED,
+	EDITOR_DRAFT_FAILED, /* it can be published again */
+	EDITOR_DRAFT_STATE_COUNT
+};
+
+/* A copy of a draft's metadata.  Texts are never NULL; "" means none.  All are borrowed from meta.
+ */
+struct editor_draft {
+	const char *id, *title;
+	enum editor_draft_kind kind;
+	enum editor_draft_state state;
+	const char *creator, *submitter, *approver;
+	const struct catalog_value *people;  /* names of the creator and all who changed it */
+	const struct catalog_value *options; /* the producer's map */
+	const char *comment, *commenter;     /* of the last return */
+	/* Why the last attempt to publish did not complete: "changed" (listings changed meanwhile;
+	 * the plan was compared again and needs a new approval), "interrupted" (the editor
+	 * stopped), "unreachable", "busy", "disk-full" or "node"; and the English detail. */
+	const char *problem, *problem_text;
+	bool is_partial; /* an attempt that did not complete may have signed a part */
+	int64_t created_s, changed_s, submitted_s, published_s; /* 0: never */
+	uint64_t revision;                                      /* counts changes by users */
+	const char *digest;                    /* of the plan; "" while preparing */
+	uint64_t counts[EDITOR_OUTCOME_COUNT]; /* likewise */
+	struct catalog_value *meta;
+};
+
+struct editor_drafts;
+
+/* Open the drafts of a node directory, creating editor/drafts/ if needed.  Removes temporary files,
+ * and marks drafts that were being published as failed.  The caller owns *ret_drafts. */
+int editor_drafts_open(const char *node_dir, struct editor_drafts **ret_drafts,
+		       struct node_error *ret_error);
+void editor_drafts_close(struct editor_drafts *drafts); /* NULL is allowed */
+const char *editor_drafts_node_dir(const struct editor_drafts *drafts);
+
+/* Create a draft.  options is a map, which is copied, or NULL.  Removes old published drafts. */
+int editor_drafts_create(struct editor_drafts *drafts, enum editor_draft_kind kind,
+			 const char *title, const char *user, const struct catalog_value *options,
+			 char ret_id[EDITOR_DRAFT_ID_BYTES], struct node_error *ret_error);
+
+/* Read a draft.  The caller ends *ret_draft with editor_draft_close(), which accepts {0}. */
+int editor_drafts_get(struct editor_drafts *drafts, const char *id, struct editor_draft *ret_draft,
+		      struct node_error *ret_error);
+void editor_draft_close(struct editor_draft *draft);
+
+/* The drafts whose state has its bit, 1 << state, in states; the most recently changed first.  The
+ * caller ends the array with editor_drafts_list_free(). */
+#define EDITOR_DRAFTS_ALL         (~0U)
+#define EDITOR_DRAFTS_UNPUBLISHED (~(1U << EDITOR_DRAFT_PUBLISHED))
+int editor_drafts_list(struct editor_drafts *drafts, unsigned states,
+		       struct editor_draft **ret_list, size_t *ret_count,
+		       struct node_error *ret_error);
+void editor_drafts_list_free(struct editor_draft *list, size_t count);
+
+/* Change the title, unless it is NULL, and set the options that the map has; a null removes one.
+ * With user NULL, here and below, the data is derived (a cache): state and people stay as they are.
+ * Also returns -E2BIG. */
+int editor_drafts_update(struct editor_drafts *drafts, const char *id, const char *user,
+			 const char *title, const struct catalog_value *options,
+			 struct node_error *ret_error);
+
+/* Attach a file or replace it: bytes, or a copy of all of a regular file, whose descriptor is
+ * borrowed.  name has 1 to 40 of a-z, 0-9, "-" and "."; else -EINVAL. */
+int editor_drafts_attach(struct editor_drafts *drafts, const char *id, const char *user,
+			 const char *name, struct catalog_span bytes, struct node_error *ret_error);
+int editor_drafts_attach_file(struct editor_drafts *drafts, const char *id, const char *user,
+			      const char *name, int file, struct node_error *ret_error);
+
+/* Open an attached file to read (the caller closes *ret_file), or append it to a buffer. */
+int editor_drafts_open_file(struct editor_drafts *drafts, const char *id, const char *name,
+			    int *ret_file, struct node_error *ret_error);
+int editor_drafts_read_file(struct editor_drafts *drafts, const char *id, const char *name,
+			    struct catalog_buffer *buffer, struct node_error *ret_error);
+
+/* Open a draft's last plan, which is out of date while it is preparing, or the result of publishing
+ * it.  A result has only the signed items, without listings; entry is the new entry, seen the one
+ * it replaced, and withdrawn missing listings have the outcome "withdraw" and the kind "missing".
+ * -ENOENT also if there is none, or none any more.  The caller owns *ret_plan. */
+int editor_drafts_plan(struct editor_drafts *drafts, const char *id, struct editor_plan **ret_plan,
+		       struct node_error *ret_error);
+int editor_drafts_result(struct editor_drafts *drafts, const char *id,
+			 struct editor_plan **ret_plan, struct node_error *ret_error);
+
+/* Submit a draft for approval; -ESTALE if digest is not that of its current plan. */
+int editor_drafts_submit(struct editor_drafts *drafts, const char *id, const char *user,
+			 const char *digest, struct node_error *ret_error);
+
+/* Return a draft to its authors; -ESTALE unless it is submitted.  The caller checks the role. */
+int editor_drafts_return(struct editor_drafts *drafts, const char *id, const char *user,
+			 const char *comment, struct node_error *ret_error);
+
+/* Remove a draft that is not published, with all its files. */
+int editor_drafts_discard(struct editor_drafts *drafts, const char *id,
+			  struct node_error *ret_error);
+
+/* Whether the user created or changed the draft. */
+bool editor_draft_is_author(const struct editor_draft *draft, const char *user);
+
+/* "upload", "form", "workbook", "withdrawal", "erasure", "restore"; and "preparing", "ready",
+ * "submitted", "returned", "publishing", "published", "failed". */
+const char *editor_draft_kind_name(enum editor_draft_kind kind);
+const char *editor_draft_state_name(enum editor_draft_state state);
+
+#endif

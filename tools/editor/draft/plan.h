@@ -1,0 +1,135 @@
+/* tools/editor/draft/plan.h - reads a plan: the items of a draft, each with its outcome.
+ *
+ * A plan is an immutable file that is mapped into memory.  An open plan stays the same when the
+ * draft gets a new one or is discarded.
+ *
+ * Threads  any, several at once.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_PLAN_H
+#define TOOLS_EDITOR_DRAFT_PLAN_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/base/value.h"
+
+#define EDITOR_PLAN_ITEMS_MAX    1000000
+#define EDITOR_PLAN_DIGEST_BYTES 65 /* hexadecimal, with the NUL */
+
+/* Values of an entry that are not an index in the member's log. */
+#define EDITOR_ENTRY_NONE (-1) /* the id is not listed */
+#define EDITOR_ENTRY_ANY  (-2) /* the user saw no particular version */
+
+/* The numbers are stored in plans. */
+enum editor_outcome {
+	EDITOR_OUTCOME_NEW,
+	EDITOR_OUTCOME_CHANGED,
+	EDITOR_OUTCOME_UNCHANGED,
+	EDITOR_OUTCOME_REJECTED,
+	EDITOR_OUTCOME_LEFT_OUT,
+	EDITOR_OUTCOME_MISSING, /* withdrawn only if the approver asks for it */
+	EDITOR_OUTCOME_WITHDRAW,
+	EDITOR_OUTCOME_ERASE,
+	EDITOR_OUTCOME_CONFLICT, /* the version that the user saw is no longer current; not signed
+				  */
+	EDITOR_OUTCOME_COUNT
+};
+
+/* Texts are never NULL; "" and an empty span mean none.  Spans are MessagePack.
+ *
+ * outcome    kind                                      details
+ * rejected   "record" (by the producer or reader)      path, found, expected
+ *            "node" (the charter's profile, the size)  path, found, expected
+ *            "duplicate" (an earlier item has the id)
+ *            "harvested"                               found: the harvest's name; expected: its URL
+ * left out   "private", "draft", "deleted",            entry >= 0: it stays listed
+ *            "embargoed", "hidden"
+ * withdraw   as for left out; "" if a user asked       reason
+ * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
+ */
+struct editor_item {
+	enum editor_outcome outcome;
+	const char *id;       /* in the member's log; "" for a record without one */
+	const char *given_id; /* as the producer gave it; differs for an alias */
+	const char *title;    /* of listing, or else of old; shortened */
+	const char *place;    /* in the source, in English: "row 17" */
+	const char *kind, *path, *found, *expected;
+	const char *reason;          /* of a withdrawal; it becomes public */
+	struct catalog_span listing; /* the bytes to sign; also of unchanged items and conflicts */
+	struct catalog_span old;     /* the current listing, unless the item is unchanged */
+	struct catalog_span repairs; /* as a node_reader_read_each receives them */
+	int64_t entry; /* the newest entry about id when it was compared, or EDITOR_ENTRY_NONE */
+	int64_t seen;  /* the entry that the user saw, EDITOR_ENTRY_NONE or EDITOR_ENTRY_ANY */
+	unsigned action, hidden; /* private to this folder; see plan_file.h */
+};
+
+struct editor_plan_summary {
+	uint64_t counts[EDITOR_OUTCOME_COUNT];
+	char digest[EDITOR_PLAN_DIGEST_BYTES];
+	const char *member, *prefix;
+	uint64_t live;     /* the member's listings when the plan was compared */
+	uint64_t own;      /* of these, the number that the 20 % rule refers to */
+	bool is_inventory; /* missing listings were looked for */
+	bool is_all_sources;
+	/* Why missing listings cannot be withdrawn; "" if they can.  "partial" (the file is one
+	 * page of several), "no-valid-records", "unnamed" (a rejected record has no id), "empty",
+	 * "harvest" (a scheduled harvest shares the ids without a prefix). */
+	const char *doubt;
+	const char *doubt_text; /* the English sentence of `fedcat publish` */
+	/* [{kind, name, text}] about the source as a whole.  Kind "prefix": the same datasets seem
+	 * to be listed under an id prefix already. */
+	const struct catalog_value *notes;
+	/* Repairs and other findings by kind, as tools_publish_findings_list() gives them. */
+	const struct catalog_value *findings;
+	/* Only in a result: the checkpoint after publishing; size 0 if nothing was signed. */
+	uint64_t checkpoint_size;
+	const char *checkpoint_root;
+	uint64_t revision; /* of the draft that the plan belongs to */
+};
+
+struct editor_plan;
+
+/* Open the plan in a file, or in borrowed bytes.  Pages use editor_drafts_plan() instead.  The
+ * caller owns *ret_plan.  Return 0, -EBADMSG, -ENOMEM, or the error of open(). */
+int editor_plan_open(const char *path, struct editor_plan **ret_plan);
+int editor_plan_parse(struct catalog_span bytes, struct editor_plan **ret_plan);
+void editor_plan_close(struct editor_plan *plan); /* NULL is allowed */
+
+/* The summary, and all texts and spans of items, are borrowed until the plan is closed. */
+const struct editor_plan_summary *editor_plan_summary(const struct editor_plan *plan);
+
+/* The item at a position among those with an outcome, in source order; constant time.  Returns 0,
+ * -ENOENT past the end, -EBADMSG. */
+int editor_plan_at(const struct editor_plan *plan, enum editor_outcome outcome, uint64_t position,
+		   struct editor_item *ret_item);
+
+/* The next item of any outcome, in source order.  *cursor is 0 at first.  Returns as above. */
+int editor_plan_next(const struct editor_plan *plan, size_t *cursor, struct editor_item *ret_item);
+
+/* Check that the contents match the digest.  Returns 0, -EBADMSG. */
+int editor_plan_verify(const struct editor_plan *plan);
+
+/* The item with an id; one that is neither rejected nor left out is preferred.  Logarithmic time.
+ * Returns 0, -ENOENT, -EBADMSG. */
+int editor_plan_find(const struct editor_plan *plan, const char *id, struct editor_item *ret_item);
+
+/* The first item of an outcome, from *position on, whose id or title contains text, ignoring ASCII
+ * case.  *position becomes the position after it.  Returns as editor_plan_at(). */
+int editor_plan_search(const struct editor_plan *plan, enum editor_outcome outcome,
+		       const char *text, uint64_t *position, struct editor_item *ret_item);
+
+/* How many listings publishing would withdraw or erase, and how many entries it would sign. */
+uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing);
+uint64_t editor_plan_changes(const struct editor_plan_summary *summary, bool withdraws_missing);
+
+/* Whether the approver must type the number of editor_plan_withdrawals(): it is above 20 %. */
+bool editor_plan_needs_number(const struct editor_plan_summary *summary, bool withdraws_missing);
+
+/* "new", "changed", "unchanged", "rejected", "left-out", "missing", "withdraw", "erase" or
+ * "conflict", and the reverse, which returns 0 or -EINVAL. */
+const char *editor_outcome_name(enum editor_outcome outcome);
+int editor_outcome_named(const char *name, enum editor_outcome *ret_outcome);
+
+#endif

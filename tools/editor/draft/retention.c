@@ -1,0 +1,208 @@
+#include "tools/editor/draft/retention.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define PUBLISHED (1U << EDITOR_DRAFT_PUBLISHED)
+
+enum sweep { SWEEP_NONE, SWEEP_BULKY, SWEEP_ALL };
+
+static bool begins(const char *name, const char *prefix)
+{
+	return strncmp(name, prefix, strlen(prefix)) == 0;
+}
+
+/* Remove files directly in a directory.  Returns the size of those removed, or with SWEEP_NONE of
+ * all.  A file that cannot be removed is tried again the next time. */
+static uint64_t sweep(const char *path, enum sweep which)
+{
+	DIR *dir = opendir(path);
+	const struct dirent *entry;
+	uint64_t bytes = 0;
+
+	if (dir == NULL)
+		return 0;
+	while ((entry = readdir(dir)) != NULL) {
+		const char *name = entry->d_name;
+		struct stat status;
+
+		if (which == SWEEP_BULKY && strcmp(name, EDITOR_STORAGE_PLAN) != 0 &&
+		    !begins(name, EDITOR_STORAGE_ATTACHED))
+			continue;
+		if (fstatat(dirfd(dir), name, &status, AT_SYMLINK_NOFOLLOW) == 0 &&
+		    S_ISREG(status.st_mode) &&
+		    (which == SWEEP_NONE || unlinkat(dirfd(dir), name, 0) == 0))
+			bytes += (uint64_t)status.st_size;
+	}
+	(void)closedir(dir); /* only read */
+	return bytes;
+}
+
+static uint64_t sweep_draft(const struct editor_drafts *drafts, const char *id, enum sweep which)
+{
+	char path[EDITOR_STORAGE_PATH_BYTES];
+
+	editor_storage_path(drafts, id, "", path);
+	return sweep(path, which);
+}
+
+int editor_retention_remove(struct editor_drafts *drafts, const char *id)
+{
+	char path[EDITOR_STORAGE_PATH_BYTES];
+
+	/* Without its metadata the draft is gone, even if the rest stays until the next start. */
+	editor_storage_path(drafts, id, EDITOR_STORAGE_META, path);
+	if (unlink(path) != 0 && errno != ENOENT)
+		return -errno;
+	(void)sweep_draft(drafts, id, SWEEP_ALL); /* the size does not matter */
+	editor_storage_path(drafts, id, "", path);
+	return rmdir(path) == 0 ? node_datadir_sync_parent(path) : -errno;
+}
+
+int editor_retention_expire(struct editor_drafts *drafts, int64_t now_s)
+{
+	struct editor_draft *list = NULL;
+	size_t count = 0, published = 0;
+	int r = editor_drafts_list(drafts, EDITOR_DRAFTS_ALL, &list, &count, NULL);
+
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		if (list[i].state != EDITOR_DRAFT_PUBLISHED)
+			continue;
+		if (++published > EDITOR_DRAFTS_DONE_MAX)
+			r = editor_retention_remove(drafts, list[i].id);
+		else if (list[i].published_s < now_s - EDITOR_DRAFTS_KEEP_FILES_S)
+			(void)sweep_draft(drafts, list[i].id, SWEEP_BULKY); /* as above */
+	}
+	editor_drafts_list_free(list, count);
+	return r == 0 && count - published >= EDITOR_DRAFTS_OPEN_MAX ? -EDQUOT : r;
+}
+
+static uint64_t measure(const struct editor_drafts *drafts)
+{
+	uint64_t bytes = sweep(drafts->dir, SWEEP_NONE);
+	DIR *dir = opendir(drafts->dir);
+	const struct dirent *entry;
+
+	if (dir == NULL)
+		return bytes;
+	while ((entry = readdir(dir)) != NULL)
+		if (editor_storage_is_id(entry->d_name))
+			bytes += sweep_draft(drafts, entry->d_name, SWEEP_NONE);
+	(void)closedir(dir); /* only read */
+	return bytes;
+}
+
+int editor_retention_fit(struct editor_drafts *drafts, uint64_t bytes_max)
+{
+	uint64_t bytes = measure(drafts), freed = 0;
+	struct editor_draft *list = NULL;
+	size_t count = 0;
+	int r;
+
+	if (bytes <= bytes_max)
+		return 0;
+	r = editor_drafts_list(drafts, PUBLISHED, &list, &count, NULL);
+	for (size_t i = count; r == 0 && i > 0 && freed < bytes - bytes_max; i--)
+		freed += sweep_draft(drafts, list[i - 1].id, SWEEP_BULKY);
+	editor_drafts_list_free(list, count);
+	return r == 0 && freed < bytes - bytes_max ? -EDQUOT : r;
+}
+
+/* Whether a draft's plan or result has one of the listings that result has erased. */
+static bool has_erased(const char *path, const struct editor_plan *result, bool needs_title)
+{
+	struct editor_item erased, item;
+	struct editor_plan *plan;
+	bool has = false;
+
+	if (editor_plan_open(path, &plan) != 0)
+		return false;
+	for (uint64_t i = 0; !has && editor_plan_at(result, EDITOR_OUTCOME_ERASE, i, &erased) == 0;
+	     i++)
+		has = editor_plan_find(plan, erased.id, &item) == 0 &&
+		      (!needs_title || item.title[0] != '\0');
+	editor_plan_close(plan);
+	return has;
+}
+
+void editor_retention_erase(struct editor_drafts *drafts, const struct editor_plan *result)
+{
+	char path[EDITOR_STORAGE_PATH_BYTES];
+	struct editor_draft *list = NULL;
+	size_t count = 0;
+
+	if (editor_plan_summary(result)->counts[EDITOR_OUTCOME_ERASE] == 0 ||
+	    editor_drafts_list(drafts, PUBLISHED, &list, &count, NULL) != 0)
+		return;
+	for (size_t i = 0; i < count; i++) {
+		editor_storage_path(drafts, list[i].id, EDITOR_STORAGE_PLAN, path);
+		if (has_erased(path, result, false))
+			(void)sweep_draft(drafts, list[i].id, SWEEP_BULKY); /* as above */
+		editor_storage_path(drafts, list[i].id, EDITOR_STORAGE_RESULT, path);
+		if (has_erased(path, result, true))
+			(void)unlink(path); /* nothing more can be done */
+	}
+	editor_drafts_list_free(list, count);
+}
+
+/* A crash, or a copy of the directory, can fall between replacing a plan and saving the metadata.
+ */
+static void recover_draft(struct editor_drafts *drafts, const char *id)
+{
+	struct editor_plan *plan = NULL;
+	struct editor_draft draft;
+	bool is_stale;
+	int r = editor_drafts_get(drafts, id, &draft, NULL);
+
+	if (r == -ENOENT)
+		(void)editor_retention_remove(drafts, id); /* else at the next start */
+	if (r != 0 || draft.state == EDITOR_DRAFT_PUBLISHED ||
+	    draft.state == EDITOR_DRAFT_PREPARING)
+		goto out;
+	r = editor_drafts_plan(drafts, id, &plan, NULL);
+	is_stale = r == -ENOENT || r == -EBADMSG ||
+		   (r == 0 && strcmp(editor_plan_summary(plan)->digest, draft.digest) != 0);
+	if (is_stale && r == 0 && editor_plan_summary(plan)->revision == draft.revision) {
+		editor_storage_set_state(&draft, editor_storage_waiting_state(&draft));
+		editor_storage_set_plan(&draft, editor_plan_summary(plan));
+	} else if (is_stale) {
+		editor_storage_set_state(&draft, EDITOR_DRAFT_PREPARING);
+		editor_storage_set_plan(&draft, NULL);
+	} else if (draft.state == EDITOR_DRAFT_PUBLISHING) {
+		editor_storage_set_state(&draft, EDITOR_DRAFT_FAILED);
+		editor_storage_set_problem(&draft, "interrupted",
+					   "the editor stopped while publishing; publish the draft "
+					   "again to complete it");
+	} else {
+		goto out;
+	}
+	(void)editor_storage_save(drafts, id, &draft,
+				  NULL); /* a full disk must not stop the start */
+out:
+	editor_plan_close(plan);
+	editor_draft_close(&draft);
+}
+
+int editor_retention_recover(struct editor_drafts *drafts, struct node_error *ret_error)
+{
+	DIR *dir = opendir(drafts->dir);
+	const struct dirent *entry;
+
+	if (dir == NULL)
+		return node_error_set(ret_error, -errno, "%s: %s", drafts->dir,
+				      node_error_words(-errno));
+	while ((entry = readdir(dir)) != NULL)
+		if (begins(entry->d_name, EDITOR_STORAGE_TEMPORARY))
+			(void)unlinkat(dirfd(dir), entry->d_name, 0); /* else at the next start */
+	rewinddir(dir);
+	while ((entry = readdir(dir)) != NULL)
+		if (editor_storage_is_id(entry->d_name))
+			recover_draft(drafts, entry->d_name);
+	(void)closedir(dir); /* only read */
+	return 0;
+}

@@ -1,0 +1,30 @@
+/* tools/editor/draft/retention.h - enforces the limits of drafts.h, and repairs drafts after a
+ * crash. Private to this folder.  The caller holds the lock.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_RETENTION_H
+#define TOOLS_EDITOR_DRAFT_RETENTION_H
+
+#include "tools/editor/draft/storage.h"
+
+/* Remove a draft.  Returns 0 or a negative errno. */
+int editor_retention_remove(struct editor_drafts *drafts, const char *id);
+
+/* Remove published drafts beyond the limit, and the plans and attached files of those that are old
+ * at now_s.  Returns 0, -EDQUOT if there is no room for another open draft, or as
+ * editor_drafts_list(). */
+int editor_retention_expire(struct editor_drafts *drafts, int64_t now_s);
+
+/* Check that the drafts, with their temporary files, use at most bytes_max; to that end remove the
+ * plans and attached files of published drafts, the oldest first.  Returns 0, -EDQUOT, or as
+ * editor_drafts_list(). */
+int editor_retention_fit(struct editor_drafts *drafts, uint64_t bytes_max);
+
+/* Remove the plans and files of published drafts that contain a listing that a result has erased.
+ */
+void editor_retention_erase(struct editor_drafts *drafts, const struct editor_plan *result);
+
+/* At start: remove temporary files, mark interrupted drafts as failed, and make each draft agree
+ * with its plan. */
+int editor_retention_recover(struct editor_drafts *drafts, struct node_error *ret_error);
+
+#endif
