@@ -1,0 +1,361 @@
+#include "tools/editor/review/changes.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/model/listing.h"
+#include "catalog/vocabulary/concept.h"
+#include "catalog/vocabulary/frequency.h"
+#include "node/http/page/names.h"
+#include "tools/editor/review/marks.h"
+
+#define BRIEF_BYTES   3000 /* of text, for one listing */
+#define ENTRY_BYTES   60   /* counted for the markup of each label and value */
+#define CONTEXT_BYTES 80   /* of unchanged text on each side of a change, in a brief view */
+#define NAME_BYTES    80   /* of a part's name or a key, in a label */
+#define MARKED_BYTES  24   /* shorter texts are read at a glance and get no marks */
+
+struct writer {
+	struct node_page *page;
+	struct node_view *list;
+	size_t room_bytes; /* SIZE_MAX: no limit */
+	bool is_abridged;
+};
+
+/* Labels of the properties that have none in the table, because the portal shows none. */
+static const char *const labels[][2] = {
+	{"extra", NODE_WORDS("Other metadata from the source")},
+	{"original", NODE_WORDS("Original values before automatic correction")},
+	{"name", NODE_WORDS("Name")},
+	{"id", NODE_WORDS("Identifier")},
+	{"type", NODE_WORDS("Type")},
+	{"email", NODE_WORDS("Email address")},
+	{"phone", NODE_WORDS("Telephone number")},
+	{"url", NODE_WORDS("Website")},
+	{"country", NODE_WORDS("Country or area")},
+	{"bbox", NODE_WORDS("Bounding box")},
+	{"geometry", NODE_WORDS("Geometry")},
+	{"start", NODE_WORDS("From")},
+	{"end", NODE_WORDS("To")},
+	{"text", NODE_WORDS("Description")},
+	{"algorithm", NODE_WORDS("Algorithm")},
+	{"value", NODE_WORDS("Value")},
+	{"byteSize", NODE_WORDS("Size in bytes")},
+};
+
+const char *editor_changes_label(const struct node_page *page,
+				 const struct catalog_property *property)
+{
+	for (size_t i = 0; i < sizeof labels / sizeof *labels; i++)
+		if (strcmp(labels[i][0], property->name) == 0)
+			return node_words_text(page->words, labels[i][1]);
+	return property->label != NULL ? node_words_text(page->words, property->label)
+				       : property->name;
+}
+
+/* The start of the character that contains text[at]. */
+static size_t character_start(const char *text, size_t at)
+{
+	while (at > 0 && (text[at] & 0xc0) == 0x80)
+		at--;
+	return at;
+}
+
+/* Count len bytes against the limit.  Returns how many fit. */
+static size_t spend(struct writer *writer, size_t len)
+{
+	if (len > writer->room_bytes) {
+		len = writer->room_bytes;
+		writer->is_abridged = true;
+	}
+	if (writer->room_bytes != SIZE_MAX)
+		writer->room_bytes -= len;
+	return len;
+}
+
+/* --- labels ------------------------------------------------------------------------------- */
+
+static bool is_in_languages(const struct catalog_property *property)
+{
+	return property != NULL && property->type >= CATALOG_PROPERTY_TITLE &&
+	       property->type <= CATALOG_PROPERTY_KEYWORDS;
+}
+
+static const char *name_of_part(const struct node_page *page, const struct catalog_value *part)
+{
+	static const char *const keys[] = {"title",     "name", "email", "downloadURL",
+					   "accessURL", "key",  "id"};
+	const char *name = NULL;
+
+	for (size_t i = 0; name == NULL && i < sizeof keys / sizeof *keys; i++) {
+		const struct catalog_value *value = catalog_value_get(part, keys[i]);
+
+		name = catalog_value_type(value) == CATALOG_VALUE_MAP
+			       ? catalog_listing_text(value, page->texts, NULL)
+			       : catalog_value_text(value);
+	}
+	return name;
+}
+
+/* Add one step to a label such as "Files > Budget > Title > French". */
+static void add_step(struct writer *writer, struct node_view *path,
+		     const struct catalog_property *parent, const struct editor_diff_step *step)
+{
+	char room[NODE_LOCALE_NAME_BYTES];
+	const char *name = step->key;
+	size_t len;
+
+	if (step->property != NULL) {
+		node_view_text(path, NULL, editor_changes_label(writer->page, step->property));
+		return;
+	}
+	if (name == NULL)
+		name = name_of_part(writer->page, step->element);
+	else if (is_in_languages(parent) && strcmp(name, "und") == 0)
+		return;
+	else if (is_in_languages(parent))
+		name = node_names_of(writer->page, "language", name, room);
+	if (name == NULL) {
+		node_view_number(path, NULL, (int64_t)step->index + 1);
+		return;
+	}
+	/* A name is repeated for each value below it.  Keys differ at their end, as URLs do. */
+	len = strlen(name);
+	if (len <= NAME_BYTES)
+		node_view_text(path, NULL, name);
+	else if (step->key != NULL)
+		node_view_print(path, NULL, "…%s", name + character_start(name, len - NAME_BYTES));
+	else
+		node_view_print(path, NULL, "%.*s…", (int)character_start(name, NAME_BYTES), name);
+}
+
+/* Add "path".  Returns the property that gives the values at its end their type, or NULL. */
+static const struct catalog_property *add_path(struct writer *writer, struct node_view *view,
+					       const struct editor_diff_step *steps, size_t depth)
+{
+	struct node_view *path = node_view_list(view, "path");
+	const struct catalog_property *property = NULL;
+
+	for (size_t i = 0; i < depth; i++) {
+		add_step(writer, path, property, &steps[i]);
+		(void)spend(writer, ENTRY_BYTES); /* a label is never cut */
+		if (steps[i].key != NULL)
+			property = steps[i].property;
+	}
+	return property;
+}
+
+/* --- values ------------------------------------------------------------------------------- */
+
+static void add_run(struct writer *writer, struct node_view *runs, const char *text, size_t len,
+		    bool is_marked)
+{
+	size_t fitting = spend(writer, len);
+	struct node_view *run;
+
+	if (fitting == 0)
+		return;
+	run = node_view_map(runs, NULL);
+	node_view_text_n(run, "text", text, fitting < len ? character_start(text, fitting) : len);
+	node_view_flag(run, "marked", is_marked);
+	node_view_flag(run, "cut", fitting < len);
+}
+
+/* Add unchanged text.  A brief view keeps only the parts that are next to a change. */
+static void add_context(struct writer *writer, struct node_view *runs, const char *text, size_t len,
+			bool is_first, bool is_last)
+{
+	size_t tail;
+
+	if (writer->room_bytes == SIZE_MAX || len <= (size_t)3 * CONTEXT_BYTES) {
+		add_run(writer, runs, text, len, false);
+		return;
+	}
+	tail = character_start(text, len - CONTEXT_BYTES);
+	if (!is_first || is_last)
+		add_run(writer, runs, text, character_start(text, CONTEXT_BYTES), false);
+	add_run(writer, runs, " … ", strlen(" … "), false);
+	if (!is_last)
+		add_run(writer, runs, text + tail, len - tail, false);
+}
+
+static void add_marked(struct writer *writer, struct node_view *runs, struct catalog_span span,
+		       const struct editor_marks *marks)
+{
+	const char *text = (const char *)span.bytes;
+	size_t at = 0;
+
+	for (size_t i = 0; i < marks->count; i++) {
+		size_t begin = marks->ranges[i].begin, end = marks->ranges[i].end;
+
+		add_context(writer, runs, text + at, begin - at, i == 0, false);
+		add_run(writer, runs, text + begin, end - begin, true);
+		at = end;
+	}
+	add_context(writer, runs, text + at, span.len - at, marks->count == 0, true);
+}
+
+/* The name of a code or URL from a vocabulary; "" if it has none. */
+static const char *name_of_code(struct node_page *page, const struct catalog_property *property,
+				const char *text, char room[NODE_LOCALE_NAME_BYTES])
+{
+	static const char *const facets[CATALOG_PROPERTY_TYPES] = {
+		[CATALOG_PROPERTY_LICENCE] = "licence",
+		[CATALOG_PROPERTY_ACCESS] = "access",
+		[CATALOG_PROPERTY_LANGUAGE] = "language",
+		[CATALOG_PROPERTY_COUNTRY] = "country",
+	};
+	const char *name = text, *term;
+
+	_Static_assert(CATALOG_CONCEPT_NAME_BYTES <= NODE_LOCALE_NAME_BYTES, "room holds both");
+	if (property == NULL)
+		return "";
+	if (property->type == CATALOG_PROPERTY_FREQUENCY &&
+	    (term = catalog_frequency_find(text, strlen(text))) != NULL)
+		name = node_names_update_phrase(page, term);
+	else if (facets[property->type] != NULL)
+		name = node_names_of(page, facets[property->type], text, room);
+	else if (property->type == CATALOG_PROPERTY_THEME && catalog_concept_name(text, room) == 0)
+		name = node_words_text(page->words, room);
+	return name == NULL || strcmp(name, text) == 0 ? "" : name;
+}
+
+/* Add a line for a value.  Anything but text is written as JSON. */
+static void add_value(struct writer *writer, struct node_view *line,
+		      const struct catalog_property *property, const struct catalog_value *value,
+		      const struct editor_marks *marks)
+{
+	struct catalog_span text = {(const uint8_t *)catalog_value_text(value), 0};
+	struct node_view *runs = node_view_list(line, "runs");
+	struct catalog_buffer json = {0};
+	char room[NODE_LOCALE_NAME_BYTES];
+
+	if (text.bytes != NULL)
+		text.len = strlen((const char *)text.bytes);
+	node_view_text(
+		line, "meaning",
+		text.len > 0 ? name_of_code(writer->page, property, catalog_value_text(value), room)
+			     : "");
+	if (text.len == 0) {
+		if (catalog_json_write(value, CATALOG_JSON_COMPACT, &json) != 0)
+			node_view_fail(line);
+		text = catalog_buffer_span(&json);
+	}
+	if (marks != NULL)
+		add_marked(writer, runs, text, marks);
+	else
+		add_run(writer, runs, (const char *)text.bytes, text.len, false);
+	catalog_buffer_close(&json);
+}
+
+/* Add a line for each text in a value, with its path within the value as a label. */
+static void add_lines(struct writer *writer, struct node_view *lines,
+		      const struct catalog_property *property, const struct catalog_value *value,
+		      struct editor_diff_step *steps, size_t depth)
+{
+	bool is_map = catalog_value_type(value) == CATALOG_VALUE_MAP;
+	bool is_class = is_map && property != NULL && property->type < CATALOG_PROPERTY_CLASSES;
+	enum catalog_value_type first = catalog_value_type(catalog_value_first(value));
+	struct node_view *line;
+
+	if (catalog_value_count(value) == 0 ||
+	    (!is_map && first != CATALOG_VALUE_STRING && first != CATALOG_VALUE_MAP)) {
+		if (spend(writer, ENTRY_BYTES) == 0)
+			return;
+		line = node_view_map(lines, NULL);
+		(void)add_path(writer, line, steps, depth); /* the property is known */
+		add_value(writer, line, property, value, NULL);
+		return;
+	}
+	if (is_class)
+		for (const struct catalog_property *field =
+			     catalog_property_table[property->type].properties;
+		     field->name != NULL; field++) {
+			steps[depth] =
+				(struct editor_diff_step){.key = field->name, .property = field};
+			if (catalog_value_get(value, field->name) != NULL)
+				add_lines(writer, lines, field,
+					  catalog_value_get(value, field->name), steps, depth + 1);
+		}
+	for (size_t i = 0; i < catalog_value_count(value); i++) {
+		const char *key = NULL;
+		const struct catalog_value *child =
+			catalog_value_at(value, i, is_map ? &key : NULL);
+
+		steps[depth] = (struct editor_diff_step){.key = key};
+		if (!is_class || catalog_property_find(property->type, key) == NULL)
+			add_lines(writer, lines, is_map ? NULL : property, child, steps,
+				  depth + is_map);
+	}
+}
+
+/* Find the changed words if one long text replaces another.  Returns 0, -ENOENT, -ENOMEM. */
+static int find_marks(const struct editor_diff_change *change, struct editor_marks ret_marks[2])
+{
+	const char *old, *new;
+
+	if (change->removed.count != 1 || change->added.count != 1)
+		return -ENOENT;
+	old = catalog_value_text(change->removed.values[0]);
+	new = catalog_value_text(change->added.values[0]);
+	if (old == NULL || new == NULL || *old == '\0' || *new == '\0' ||
+	    (strlen(old) < MARKED_BYTES && strlen(new) < MARKED_BYTES))
+		return -ENOENT;
+	return editor_marks_find((struct catalog_span[]){{(const uint8_t *)old, strlen(old)},
+							 {(const uint8_t *)new, strlen(new)}},
+				 ret_marks);
+}
+
+static int add_change(void *context, const struct editor_diff_change *change)
+{
+	const struct editor_diff_values sides[] = {change->removed, change->added};
+	struct editor_diff_step steps[CATALOG_VALUE_DEPTH_MAX + 1];
+	const struct catalog_property *property;
+	struct writer *writer = context;
+	struct editor_marks marks[2];
+	struct node_view *view;
+	int r;
+
+	if (spend(writer, ENTRY_BYTES) < ENTRY_BYTES)
+		return -ECANCELED;
+	view = node_view_map(writer->list, NULL);
+	property = add_path(writer, view, change->steps, change->depth);
+	r = find_marks(change, marks);
+	for (size_t side = 0; side < 2; side++) {
+		struct node_view *values = node_view_list(view, side == 0 ? "removed" : "added");
+		/* The old value leaves room for the new one. */
+		size_t reserve = side == 0 && sides[1].count > 0 && writer->room_bytes != SIZE_MAX
+					 ? writer->room_bytes / 2
+					 : 0;
+
+		writer->room_bytes -= reserve;
+		for (size_t i = 0; i < sides[side].count && spend(writer, 1) > 0; i++) {
+			struct node_view *lines =
+				node_view_list(node_view_map(values, NULL), "lines");
+			struct node_view *line = r == 0 ? node_view_map(lines, NULL) : NULL;
+
+			node_view_flag(line, "path", false);
+			if (r == 0)
+				add_value(writer, line, property, sides[side].values[i],
+					  &marks[side]);
+			else
+				add_lines(writer, lines, property, sides[side].values[i], steps, 0);
+		}
+		writer->room_bytes += reserve;
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
+void editor_changes_add(struct node_page *page, struct node_view *view,
+			const struct catalog_value *before, const struct catalog_value *after,
+			enum editor_changes_detail detail)
+{
+	struct writer writer = {page, node_view_list(view, "changes"),
+				detail == EDITOR_CHANGES_BRIEF ? BRIEF_BYTES : SIZE_MAX, false};
+	int r = editor_diff(before, after, add_change, &writer);
+
+	if (r != 0 && r != -ECANCELED)
+		node_view_fail(view);
+	node_view_flag(view, "abridged", writer.is_abridged);
+}
