@@ -1,1 +1,11 @@
 # Tests of accounts and signing in.
+UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_webauthn
+%C%_account_test_audit_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+%C%_account_test_password_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+%C%_account_test_webauthn_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+dist_check_SCRIPTS += %D%/account/test_accounts.py
+TESTS += %D%/account/test_accounts.py
+
+FUZZ_TARGETS += tests/fuzz/fuzz_webauthn
+tests_fuzz_fuzz_webauthn_SOURCES = tests/fuzz/fuzz_webauthn.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_webauthn_LDADD = $(EDITOR) $(FUZZ_ENGINE)

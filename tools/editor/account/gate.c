@@ -1,90 +1,220 @@
 #include "tools/editor/account/gate.h"
 
+#include <arpa/inet.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <strings.h>
+#include <time.h>
 
+#include <microhttpd.h>
 #include <sodium.h>
 
 #include "node/home/secretfile.h"
+#include "tools/editor/account/session.h"
+#include "tools/editor/http/response.h"
 
+#define VISITOR_COOKIE   "visitor"
 #define SECRET_BYTES_MIN 16
-#define SECRET_BYTES_MAX 512
+#define SECRET_BYTES_MAX 1000
+
+static int read_secret(const char *path, struct catalog_hash *ret_hash, struct node_error *error)
+{
+	char text[SECRET_BYTES_MAX + 3];
+	size_t len = 0;
+	int r = node_secretfile_read(path, NODE_SECRETFILE_TO_USE, text, sizeof text, &len, error);
+
+	while (r == 0 && len > 0 && (text[len - 1] == '\n' || text[len - 1] == '\r'))
+		len--;
+	if (r == 0 && (len < SECRET_BYTES_MIN || len > SECRET_BYTES_MAX))
+		r = node_error_set(error, -EINVAL,
+				   "%s: the proxy secret must have %d to %d characters; create one "
+				   "with 'openssl rand -hex 32'",
+				   path, SECRET_BYTES_MIN, SECRET_BYTES_MAX);
+	if (r == 0)
+		catalog_hash_of(text, len, ret_hash);
+	sodium_memzero(text, sizeof text);
+	return r;
+}
 
 int tools_editor_gate_open(struct tools_editor *editor, struct node_error *ret_error)
 {
-	const char *path = editor->settings.proxy_secret_file;
-	char *secret;
-	size_t len;
-	int r;
+	struct editor_session_state *state = calloc(1, sizeof *state);
+	int r = 0;
 
-	if (path[0] == '\0')
-		return 0;
-	secret = calloc(1, SECRET_BYTES_MAX + 1);
-	if (secret == NULL)
+	if (state == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
-	r = node_secretfile_read(path, NODE_SECRETFILE_TO_USE, secret, SECRET_BYTES_MAX, &len,
-				 ret_error);
-	secret[strcspn(secret, "\r\n")] = '\0';
-	if (r == 0 && strlen(secret) < SECRET_BYTES_MIN)
-		r = node_error_set(ret_error, -EINVAL,
-				   "%s: the secret needs at least %d characters", path,
-				   SECRET_BYTES_MIN);
-	if (r == 0)
-		editor->accounts = secret;
-	else
-		free(secret);
+	editor_throttle_init(&state->throttle);
+	editor_challenge_init(&state->challenges);
+	editor->accounts = state;
+	if (editor->settings.proxy_header[0] != '\0')
+		r = read_secret(editor->settings.proxy_secret_file, &state->proxy_secret,
+				ret_error);
+	if (r != 0)
+		tools_editor_gate_close(editor);
 	return r;
 }
 
 void tools_editor_gate_close(struct tools_editor *editor)
 {
-	free(editor->accounts);
+	struct editor_session_state *state = editor->accounts;
+
+	editor_throttle_close(&state->throttle);
+	editor_challenge_close(&state->challenges);
+	free(state);
+	editor->accounts = NULL;
 }
 
-/* An account is a file called ROLE-NAME in the editor's directory. */
-static bool has_account(const struct tools_editor *editor, const char *role, const char *name)
+int tools_editor_gate_record(struct tools_editor *editor, const struct editor_audit_event *event)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
+	int r = editor_audit_write(editor->dir, event);
 
-	return snprintf(path, sizeof path, "%s/%s-%s", editor->dir, role, name) <
-		       (int)sizeof path &&
-	       strchr(name, '/') == NULL && access(path, F_OK) == 0;
+	if (r != 0)
+		node_log_line(editor->log, NODE_LOG_ERROR, "cannot record '%s' in %s/%s: %s",
+			      event->action, editor->dir, EDITOR_AUDIT_FILE, node_error_words(r));
+	return r;
+}
+
+/* --- proxies -------------------------------------------------------------------------------- */
+
+static enum MHD_Result keep_last(void *arg, enum MHD_ValueKind kind, const char *name,
+				 const char *value)
+{
+	struct tools_editor_field *header = arg;
+
+	(void)kind;
+	if (strcasecmp(name, header->name) == 0)
+		header->value = value;
+	return MHD_YES;
+}
+
+/* A proxy may keep a header from the client and add its own after it. */
+static const char *last_header(const struct tools_editor_request *request, const char *name)
+{
+	struct tools_editor_field header = {name, NULL};
+
+	MHD_get_connection_values(request->connection, MHD_HEADER_KIND, keep_last, &header);
+	return header.value;
+}
+
+static bool has_proxy_secret(const struct tools_editor_request *request)
+{
+	const char *given = tools_editor_request_header(request, TOOLS_EDITOR_GATE_SECRET_HEADER);
+	struct catalog_hash hash;
+
+	if (request->editor->settings.proxy_header[0] == '\0' || given == NULL)
+		return false;
+	catalog_hash_of(given, strlen(given), &hash);
+	return sodium_memcmp(&hash, &editor_session_state(request)->proxy_secret, sizeof hash) == 0;
+}
+
+const char *tools_editor_gate_proxy_user(const struct tools_editor_request *request)
+{
+	const char *name = has_proxy_secret(request)
+				   ? last_header(request, request->editor->settings.proxy_header)
+				   : NULL;
+
+	return name != NULL && editor_store_is_name(name) ? name : NULL;
+}
+
+/* Parse an address, with IPv4 mapped into IPv6. */
+static bool parse_address(const char *text, struct in6_addr *ret_ip)
+{
+	*ret_ip = (struct in6_addr){.s6_addr = {[10] = 0xff, [11] = 0xff}};
+	return inet_pton(AF_INET, text, &ret_ip->s6_addr[12]) == 1 ||
+	       inet_pton(AF_INET6, text, ret_ip) == 1;
+}
+
+/* The editor has no TLS.  If its URL does, a peer on a private network is its reverse proxy. */
+static bool is_from_proxy(const struct tools_editor_request *request)
+{
+	struct in6_addr ip;
+	const uint8_t *v4 = &ip.s6_addr[12];
+	bool is_v4, is_private;
+
+	if (!parse_address(request->peer, &ip))
+		return false;
+	is_v4 = IN6_IS_ADDR_V4MAPPED(&ip);
+	is_private = is_v4 ? v4[0] == 10 || (v4[0] == 172 && v4[1] >> 4 == 1) ||
+				     (v4[0] == 192 && v4[1] == 168) ||
+				     (v4[0] == 100 && v4[1] >> 6 == 1)
+			   : ip.s6_addr[0] >> 1 == 0x7e;
+	return (is_v4 ? v4[0] == 127 : IN6_IS_ADDR_LOOPBACK(&ip)) ||
+	       (is_private && request->editor->is_secure) || has_proxy_secret(request);
+}
+
+/* Only the last address is the proxy's own observation; the client can send any others. */
+static void find_client(struct tools_editor_request *request)
+{
+	const char *list = last_header(request, "X-Forwarded-For"), *last;
+	struct in6_addr ip;
+
+	if (list == NULL || !is_from_proxy(request))
+		return;
+	last = strrchr(list, ',') != NULL ? strrchr(list, ',') + 1 : list;
+	if (!parse_address(last + strspn(last, " \t"), &ip))
+		return;
+	if (IN6_IS_ADDR_V4MAPPED(&ip))
+		inet_ntop(AF_INET, &ip.s6_addr[12], request->peer, sizeof request->peer);
+	else
+		inet_ntop(AF_INET6, &ip, request->peer, sizeof request->peer);
+}
+
+/* --- users ---------------------------------------------------------------------------------- */
+
+/* Derive the form token from a secret.  Pages show the token, so it must not reveal the secret or
+ * equal the stored hash of a session. */
+static void set_token(struct tools_editor_request *request, const void *secret, size_t len,
+		      const char *scope)
+{
+	const struct catalog_span parts[] = {{(const uint8_t *)scope, strlen(scope) + 1},
+					     {secret, len}};
+	struct catalog_hash hash;
+
+	catalog_hash_of_parts(parts, 2, &hash);
+	catalog_hash_to_hex(&hash, request->user.token);
+}
+
+static int identify_visitor(struct tools_editor_request *request)
+{
+	const char *cookie = tools_editor_request_cookie(request, VISITOR_COOKIE);
+	char fresh[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash random;
+	int r = 0;
+
+	if (cookie == NULL || catalog_hash_from_hex(cookie, &random) != 0) {
+		randombytes_buf(&random, sizeof random);
+		catalog_hash_to_hex(&random, fresh);
+		r = tools_editor_response_cookie(request, VISITOR_COOKIE, fresh, -1);
+	}
+	set_token(request, &random, sizeof random, "visitor");
+	return r;
 }
 
 int tools_editor_gate_identify(struct tools_editor_request *request)
 {
-	const struct tools_editor *editor = request->editor;
-	const char *given = tools_editor_request_header(request, TOOLS_EDITOR_GATE_SECRET_HEADER);
-	const char *name = tools_editor_request_header(request, editor->settings.proxy_header);
-	const char *secret = editor->accounts;
-	struct tools_editor_user *user = &request->user;
-	unsigned char token[crypto_auth_hmacsha256_BYTES];
-	crypto_auth_hmacsha256_state state;
+	const char *dir = request->editor->dir, *token = editor_session_token(request);
+	const char *name = tools_editor_gate_proxy_user(request);
+	struct editor_account account;
+	int r = name != NULL ? editor_store_read(dir, name, &account) : -ENOENT;
 
-	if (secret == NULL || given == NULL || name == NULL || strlen(name) >= sizeof user->name ||
-	    strlen(given) != strlen(secret) || sodium_memcmp(given, secret, strlen(secret)) != 0)
-		return 0;
-	user->role = has_account(editor, "approver", name) ? TOOLS_EDITOR_ROLE_APPROVER
-		     : has_account(editor, "editor", name) ? TOOLS_EDITOR_ROLE_EDITOR
-							   : TOOLS_EDITOR_ROLE_NONE;
-	if (user->role == TOOLS_EDITOR_ROLE_NONE)
-		return -EPERM;
-	memcpy(user->name, name, strlen(name) + 1);
-	/* None of these calls can fail. */
-	(void)crypto_auth_hmacsha256_init(&state, (const unsigned char *)secret, strlen(secret));
-	(void)crypto_auth_hmacsha256_update(&state, (const unsigned char *)name, strlen(name));
-	(void)crypto_auth_hmacsha256_final(&state, token);
-	(void)sodium_bin2hex(user->token, sizeof user->token, token, sizeof token);
-	return 0;
-}
-
-int tools_editor_gate_audit(struct tools_editor *editor, const char *user, const char *action,
-			    const char *draft, const char *detail)
-{
-	node_log_line(editor->log, NODE_LOG_INFO, "%s: %s %s %s", user, action,
-		      draft != NULL ? draft : "", detail != NULL ? detail : "");
+	find_client(request);
+	if (r == 0 && account.is_proxy) {
+		set_token(request, &editor_session_state(request)->proxy_secret,
+			  sizeof(struct catalog_hash), account.handle);
+	} else if (r == 0 || r == -ENOENT) {
+		r = editor_store_find_session(dir, token, (int64_t)time(NULL), &account);
+		if (r == 0)
+			set_token(request, token, strlen(token), "session");
+	}
+	if (r == -ENOENT || r == -EBADMSG)
+		return identify_visitor(request);
+	if (r != 0)
+		return node_error_set(&request->error, -EIO, "cannot read the accounts: %s",
+				      node_error_words(r));
+	snprintf(request->user.name, sizeof request->user.name, "%s", account.name);
+	request->user.role =
+		account.is_approver ? TOOLS_EDITOR_ROLE_APPROVER : TOOLS_EDITOR_ROLE_EDITOR;
 	return 0;
 }

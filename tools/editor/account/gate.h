@@ -5,6 +5,7 @@
 #ifndef TOOLS_EDITOR_ACCOUNT_GATE_H
 #define TOOLS_EDITOR_ACCOUNT_GATE_H
 
+#include "tools/editor/account/audit.h"
 #include "tools/editor/http/request.h"
 
 /* The header in which a sign-on proxy sends the shared secret. */
@@ -17,12 +18,14 @@ void tools_editor_gate_close(struct tools_editor *editor);
 /* Fill in request->user from the headers and cookies; it may set cookies.  The server calls this
  * before it reads the body.  A visitor who is not signed in gets no name and no role, but needs a
  * token to post the sign-in form.  The server redirects such a visitor from other pages to
- * /sign-in?next=TARGET.  Returns 0, or a negative errno with request->error. */
+ * /sign-in?next=TARGET.  Behind a reverse proxy, request->peer becomes the address of its client.
+ * Returns 0, or a negative errno with request->error. */
 int tools_editor_gate_identify(struct tools_editor_request *request);
 
-/* Append an event to the audit log.  action is a word such as "upload", "approve" or "publish";
- * draft and detail may be NULL.  Returns 0 or a negative errno, which it has logged. */
-int tools_editor_gate_audit(struct tools_editor *editor, const char *user, const char *action,
-			    const char *draft, const char *detail);
+/* The user name from the sign-on proxy, borrowed; NULL unless the request has the shared secret. */
+const char *tools_editor_gate_proxy_user(const struct tools_editor_request *request);
+
+/* editor_audit_write() that also logs a failure. */
+int tools_editor_gate_record(struct tools_editor *editor, const struct editor_audit_event *event);
 
 #endif

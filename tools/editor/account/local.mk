@@ -1,1 +1,19 @@
-libeditor_a_SOURCES += %D%/gate.c %D%/gate.h %D%/module.c %D%/module.h
+libeditor_a_SOURCES += \
+	%D%/audit.c %D%/audit.h \
+	%D%/audit_page.c \
+	%D%/challenge.c %D%/challenge.h \
+	%D%/commands.c %D%/commands.h \
+	%D%/credentials.c \
+	%D%/directory.c %D%/directory.h \
+	%D%/gate.c %D%/gate.h \
+	%D%/invitation.c \
+	%D%/module.c %D%/module.h \
+	%D%/passkey.c %D%/passkey.h \
+	%D%/password.c %D%/password.h \
+	%D%/record.c %D%/record.h \
+	%D%/session.c %D%/session.h \
+	%D%/sign_in.c \
+	%D%/store.c %D%/store.h \
+	%D%/throttle.c %D%/throttle.h \
+	%D%/webauthn.c %D%/webauthn.h \
+	%D%/pages.h

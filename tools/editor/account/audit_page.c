@@ -1,0 +1,99 @@
+/* The audit log as a page.  Pages are found by byte offset, so new events do not shift them. */
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/account/pages.h"
+#include "tools/editor/http/response.h"
+
+#define EVENTS_PER_PAGE 50
+#define IDS_SHOWN       3
+
+static const char *label_of(const char *action)
+{
+	static const struct {
+		const char *action, *label;
+	} labels[] = {
+		{"upload", NODE_WORDS("Uploaded a file")},
+		{"edit", NODE_WORDS("Edited a draft")},
+		{"submit", NODE_WORDS("Submitted for approval")},
+		{"return", NODE_WORDS("Returned for changes")},
+		{"discard", NODE_WORDS("Discarded a draft")},
+		{"approve", NODE_WORDS("Approved")},
+		{"publish", NODE_WORDS("Published")},
+		{"publish-failed", NODE_WORDS("Publishing failed")},
+		{"withdraw", NODE_WORDS("Prepared a withdrawal")},
+		{"erase", NODE_WORDS("Prepared an erasure")},
+		{"restore", NODE_WORDS("Prepared to restore a version")},
+		{"download", NODE_WORDS("Downloaded a workbook")},
+		{"invite-editor", NODE_WORDS("Invited an editor")},
+		{"invite-approver", NODE_WORDS("Invited an approver")},
+		{"remove-account", NODE_WORDS("Removed an account")},
+		{"accept-invitation", NODE_WORDS("Accepted an invitation")},
+		{"sign-in", NODE_WORDS("Signed in")},
+		{"sign-in-failed", NODE_WORDS("Sign-in failed")},
+		{"failures-omitted", NODE_WORDS("Failed sign-ins that were not recorded")},
+		{"sign-out", NODE_WORDS("Signed out")},
+		{"end-sessions", NODE_WORDS("Signed out everywhere else")},
+		{"set-password", NODE_WORDS("Set a password")},
+		{"add-passkey", NODE_WORDS("Added a passkey")},
+		{"remove-passkey", NODE_WORDS("Removed a passkey")},
+	};
+
+	for (size_t i = 0; i < COUNT(labels); i++)
+		if (strcmp(labels[i].action, action) == 0)
+			return labels[i].label;
+	return action;
+}
+
+static void add_event(const struct node_page *page, struct node_view *events,
+		      const struct catalog_value *event, const char *match)
+{
+	const struct catalog_value *ids = catalog_value_get(event, "ids");
+	struct node_view *item = node_view_map(events, NULL), *shown = node_view_list(item, "ids");
+	size_t count = 0;
+
+	node_page_label(page, item, "label", label_of(catalog_value_get_text(event, "action")));
+	node_view_copy(item, event, "user client draft digest detail");
+	node_view_time(item, "time", NODE_VIEW_MOMENT, catalog_value_get_text(event, "time"));
+	for (size_t i = 0; i < catalog_value_count(ids); i++) {
+		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL));
+
+		if (id != NULL && (i < IDS_SHOWN || strcmp(id, match) == 0) && count++ <= IDS_SHOWN)
+			node_view_text(shown, NULL, id);
+	}
+	node_view_count(item, "more",
+			catalog_value_get_int(event, "count", 0) -
+				(shown != NULL ? shown->number : 0));
+}
+
+int editor_audit_page_show(struct tools_editor_request *request)
+{
+	const char *match = tools_editor_request_query(request, "q");
+	const char *cursor = tools_editor_request_query(request, "before");
+	struct node_view *list = node_view_list(request->view, "events");
+	struct catalog_value *events = NULL;
+	char *end = NULL;
+	int64_t next = 0, before = cursor[0] != '\0' ? strtoll(cursor, &end, 10) : -1;
+	int r;
+
+	if (end != NULL && (*end != '\0' || before < 0))
+		return node_error_set(&request->error, -EINVAL,
+				      "invalid parameter: before must be a number");
+	r = editor_audit_read(request->editor->dir, before, match, EVENTS_PER_PAGE, &events, &next);
+	if (r != 0)
+		return node_error_set(&request->error, -EIO,
+				      "cannot read " EDITOR_AUDIT_FILE ": %s", node_error_words(r));
+	for (size_t i = 0; i < catalog_value_count(events); i++)
+		add_event(&request->page, list, catalog_value_at(events, i, NULL), match);
+	catalog_value_free(events);
+	node_view_text(request->view, "match", match);
+	node_view_flag(request->view, "has_newer", before >= 0);
+	if (next > 0)
+		node_view_print(request->view, "older", "%" PRId64, next);
+	return tools_editor_response_page(request, "account-audit", NODE_WORDS("Audit log"));
+}

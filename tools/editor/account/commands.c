@@ -1,0 +1,305 @@
+#include "tools/editor/account/commands.h"
+
+#include <errno.h>
+#include <pwd.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/command/output.h"
+#include "tools/command/table.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/account/store.h"
+#include "tools/editor/http/settings.h"
+
+static int fail(const struct tools_call *call, const char *dir, int r)
+{
+	return tools_call_fail(call, r == -EBADMSG ? TOOLS_EXIT_DAMAGED : TOOLS_EXIT_FAILED,
+			       "cannot use the accounts in %s: %s%s", dir, node_error_words(r),
+			       r == -EACCES ? "; run the command as the editor's user or as root"
+					    : "");
+}
+
+/* Find the editor's directory.  Returns 0 or an exit status. */
+static int find_editor(const struct tools_call *call, bool may_create,
+		       char ret_dir[NODE_DATADIR_PATH_BYTES])
+{
+	struct catalog_charter *charter = NULL;
+	char node[NODE_DATADIR_PATH_BYTES];
+	int r, status = tools_call_charter(call, &charter);
+
+	catalog_charter_free(charter);
+	if (status == 0)
+		status = tools_call_dir(call, node);
+	if (status != 0)
+		return status;
+	r = may_create ? editor_directory_make(node, ret_dir)
+		       : node_datadir_path(node, TOOLS_EDITOR_DIR, ret_dir, NULL);
+	return r == 0 ? 0 : fail(call, node, r);
+}
+
+/* A failure is only reported: a full disk must not prevent the removal of an account. */
+static void audit(const struct tools_call *call, const char *dir, const char *action,
+		  const char *name)
+{
+	const struct passwd *user = getpwuid(geteuid());
+	char client[128];
+	int r;
+
+	snprintf(client, sizeof client, "shell:%s", user != NULL ? user->pw_name : "");
+	r = editor_audit_write(dir, &(struct editor_audit_event){
+					    .action = action, .client = client, .detail = name});
+	if (r != 0)
+		tools_terminal_print(&call->err, "Warning: cannot write to %s/%s: %s.\n", dir,
+				     EDITOR_AUDIT_FILE, node_error_words(r));
+}
+
+static const char *state_of(const struct editor_account *account)
+{
+	if (account->invitation.hash[0] == '\0')
+		return "active";
+	return account->invitation.expires_s > (int64_t)time(NULL) ? "invited" : "expired";
+}
+
+static void add_time(struct catalog_value **map, const char *key, int64_t time_s)
+{
+	if (time_s > 0)
+		catalog_map_time(map, key, time_s);
+	else
+		catalog_map_null(map, key);
+}
+
+static struct catalog_value *describe(const struct editor_account *account)
+{
+	struct catalog_value *map = catalog_map_new();
+
+	catalog_map_text(&map, "name", account->name);
+	catalog_map_text(&map, "role", editor_store_role(account));
+	catalog_map_text(&map, "state", state_of(account));
+	catalog_map_bool(&map, "password", account->password[0] != '\0');
+	catalog_map_count(&map, "passkeys", account->passkey_count);
+	catalog_map_bool(&map, "proxy", account->is_proxy);
+	add_time(&map, "created", account->created_s);
+	add_time(&map, "signed_in", account->signed_in_s);
+	add_time(&map, "expires", account->invitation.expires_s);
+	return map;
+}
+
+/* Print and free a value. */
+static int print_json(const struct tools_call *call, struct catalog_value *value)
+{
+	int status = tools_call_print_json(call, value);
+
+	catalog_value_free(value);
+	return status;
+}
+
+/* --- invite --------------------------------------------------------------------------------- */
+
+struct invitation {
+	const char *role; /* NULL: unchanged */
+	bool is_proxy, was_reset;
+	char token[EDITOR_STORE_TOKEN_BYTES];
+	struct editor_account result;
+};
+
+static int invite(struct editor_account *account, void *context)
+{
+	struct invitation *invitation = context;
+
+	invitation->was_reset = account->password[0] != '\0' || account->passkey_count > 0;
+	account->password[0] = '\0';
+	account->passkey_count = 0;
+	memset(account->sessions, 0, sizeof account->sessions);
+	memset(&account->invitation, 0, sizeof account->invitation);
+	account->is_proxy = invitation->is_proxy;
+	if (invitation->role != NULL)
+		account->is_approver = strcmp(invitation->role, "approver") == 0;
+	if (!account->is_proxy)
+		editor_store_invite(account, (int64_t)time(NULL), invitation->token);
+	invitation->result = *account;
+	return 0;
+}
+
+/* The link alone goes to standard output, for LINK=$(fedcat editor invite NAME). */
+static int show_invitation(const struct tools_call *call,
+			   const struct tools_editor_settings *settings,
+			   const struct invitation *invitation)
+{
+	const struct editor_account *account = &invitation->result;
+	char url[NODE_CONFIG_URL_BYTES], link[2 * sizeof url];
+	struct catalog_value *map;
+
+	tools_editor_settings_url(settings, url);
+	snprintf(link, sizeof link, "%s/invitation/%s", url, invitation->token);
+	if (call->json) {
+		map = describe(account);
+		catalog_map_text(&map, "link", account->is_proxy ? NULL : link);
+		catalog_map_bool(&map, "reset", invitation->was_reset);
+		return print_json(call, map);
+	}
+	if (account->is_proxy) {
+		tools_terminal_print(&call->out, "%s can now sign in through the proxy as an %s.\n",
+				     account->name, editor_store_role(account));
+	} else {
+		tools_terminal_print(&call->out, "%s\n", link);
+		fflush(stdout);
+		tools_terminal_print(&call->err,
+				     "Send this link to %s (%s). It works once, for three days.\n",
+				     account->name, editor_store_role(account));
+	}
+	if (invitation->was_reset)
+		tools_terminal_print(&call->err, "The account's previous password, passkeys and "
+						 "sessions no longer work.\n");
+	return 0;
+}
+
+int tools_command_editor_invite(const struct tools_call *call)
+{
+	struct invitation invitation = {.role = tools_call_option(call, "role"),
+					.is_proxy = tools_call_option(call, "proxy") != NULL};
+	const char *name = call->words[0];
+	struct tools_editor_settings settings;
+	struct node_error error;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int r, status;
+
+	if (!editor_store_is_name(name))
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "invalid user name: use 1 to %d bytes of visible text, such "
+				       "as a login name or an e-mail address",
+				       EDITOR_STORE_NAME_BYTES_MAX);
+	status = find_editor(call, true, dir);
+	if (status != 0)
+		return status;
+	r = tools_editor_settings_load(call, &settings, &error);
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	r = editor_store_change(dir, name, true, invite, &invitation);
+	if (r == -E2BIG)
+		return tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"the editor already has %d accounts; delete one with 'fedcat "
+			"editor remove'",
+			EDITOR_STORE_ACCOUNTS_MAX);
+	if (r != 0)
+		return fail(call, dir, r);
+	audit(call, dir, invitation.result.is_approver ? "invite-approver" : "invite-editor",
+	      invitation.result.name);
+	return show_invitation(call, &settings, &invitation);
+}
+
+/* --- users ---------------------------------------------------------------------------------- */
+
+/* A map sorts the accounts by name. */
+static int collect(const struct editor_account *account, void *by_name)
+{
+	return catalog_value_set(by_name, account->name, describe(account));
+}
+
+static int add_row(struct tools_table *table, const struct catalog_value *user)
+{
+	static const char *const methods[] = {"none", "password", "passkey", "password, passkey"};
+	const char *state = catalog_value_get_text(user, "state");
+	char expires[TOOLS_OUTPUT_TEXT_BYTES], last[TOOLS_OUTPUT_TEXT_BYTES], until[64];
+	const char *cells[] = {catalog_value_get_text(user, "name"),
+			       catalog_value_get_text(user, "role"), until, last};
+	int r = 0;
+
+	tools_output_time(catalog_value_get_text(user, "expires"), expires);
+	tools_output_day(catalog_value_get_text(user, "signed_in"), last);
+	snprintf(until, sizeof until, "invited until %s", expires);
+	if (catalog_value_get_bool(user, "proxy"))
+		cells[2] = "proxy";
+	else if (strcmp(state, "expired") == 0)
+		cells[2] = "invitation expired";
+	else if (strcmp(state, "active") == 0)
+		cells[2] = methods[catalog_value_get_bool(user, "password") +
+				   2 * (catalog_value_get_count(user, "passkeys") > 0)];
+	for (size_t i = 0; r == 0 && i < COUNT(cells); i++)
+		r = tools_table_add(table, i == 0 ? TOOLS_TERMINAL_BOLD : TOOLS_TERMINAL_PLAIN,
+				    cells[i]);
+	return r;
+}
+
+static int print_table(const struct tools_call *call, const struct catalog_value *users)
+{
+	static const struct tools_table_column columns[] = {
+		{"Name", TOOLS_TABLE_LEFT, 0},
+		{"Role", TOOLS_TABLE_LEFT, 0},
+		{"Sign-in", TOOLS_TABLE_LEFT, 0},
+		{"Last sign-in", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE}};
+	struct tools_table *table = NULL;
+	int r = tools_table_new(columns, COUNT(columns), &table);
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(users); i++)
+		r = add_row(table, catalog_value_at(users, i, NULL));
+	if (r == 0 && catalog_value_count(users) > 0)
+		tools_table_print(table, &call->out);
+	else if (r == 0)
+		tools_terminal_print(&call->out,
+				     "The editor has no accounts. Create one with 'fedcat "
+				     "editor invite NAME'.\n");
+	tools_table_free(table);
+	return r;
+}
+
+int tools_command_editor_users(const struct tools_call *call)
+{
+	struct catalog_value *by_name, *users;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	size_t damaged = 0;
+	int r, status = find_editor(call, false, dir);
+
+	if (status != 0)
+		return status;
+	by_name = catalog_value_new_map();
+	r = by_name != NULL ? editor_store_each(dir, collect, by_name, &damaged) : -ENOMEM;
+	users = catalog_map_check(&r, catalog_value_new_list());
+	for (size_t i = 0; r == 0 && i < catalog_value_count(by_name); i++)
+		r = catalog_value_append(users,
+					 catalog_value_clone(catalog_value_at(by_name, i, NULL)));
+	catalog_value_free(by_name);
+	if (r == 0 && call->json) {
+		status = print_json(call, catalog_map_of("users", users));
+	} else {
+		r = r == 0 ? print_table(call, users) : r;
+		catalog_value_free(users);
+	}
+	if (r == 0 && damaged > 0)
+		return tools_call_fail(
+			call, TOOLS_EXIT_DAMAGED,
+			"damaged files in %s/accounts: %zu; invite the missing users again", dir,
+			damaged);
+	return r == 0 ? status : fail(call, dir, r);
+}
+
+/* --- remove --------------------------------------------------------------------------------- */
+
+int tools_command_editor_remove(const struct tools_call *call)
+{
+	const char *name = call->words[0];
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int r, status = find_editor(call, false, dir);
+
+	if (status != 0)
+		return status;
+	r = editor_store_remove(dir, name);
+	if (r == -ENOENT)
+		return tools_call_fail(
+			call, TOOLS_EXIT_NOT_FOUND,
+			"no account or invitation is named '%s'; see 'fedcat editor users'",
+			editor_store_is_name(name) ? name : "?");
+	if (r != 0)
+		return fail(call, dir, r);
+	audit(call, dir, "remove-account", name);
+	if (call->json)
+		return print_json(call, catalog_map_of("removed", catalog_value_new_string(name)));
+	tools_terminal_print(&call->out, "Removed %s with immediate effect.\n", name);
+	return 0;
+}

@@ -1,0 +1,140 @@
+#include "tools/editor/account/directory.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "node/home/owner.h"
+#include "tools/editor/http/settings.h"
+
+#define DIRECTORY_FLAGS (O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC)
+#define TEMPORARY_FILE  ".new"
+
+/* Give a file that root has just created to the owner of its directory. */
+static int inherit_owner(int dir_fd, int fd)
+{
+	struct stat directory;
+
+	if (geteuid() != 0)
+		return 0;
+	if (fstat(dir_fd, &directory) != 0)
+		return -errno;
+	return directory.st_uid == 0 || fchown(fd, directory.st_uid, directory.st_gid) == 0
+		       ? 0
+		       : -errno;
+}
+
+int editor_directory_make(const char *node_dir, char ret_dir[NODE_DATADIR_PATH_BYTES])
+{
+	int fd, r = node_datadir_path(node_dir, TOOLS_EDITOR_DIR, ret_dir, NULL);
+
+	if (r != 0)
+		return r;
+	if (mkdir(ret_dir, 0700) != 0)
+		return errno == EEXIST ? 0 : -errno;
+	fd = open(ret_dir, DIRECTORY_FLAGS);
+	if (fd < 0)
+		return -errno;
+	node_owner_give(fd, ret_dir);
+	close(fd);
+	return node_datadir_sync_parent(ret_dir);
+}
+
+int editor_directory_open(const char *dir, const char *subdirectory, bool may_create)
+{
+	int fd, r = 0, parent = open(dir, DIRECTORY_FLAGS);
+	bool is_new;
+
+	if (parent < 0)
+		return -errno;
+	if (subdirectory == NULL)
+		return parent;
+	is_new = may_create && mkdirat(parent, subdirectory, 0700) == 0;
+	if (may_create && !is_new && errno != EEXIST)
+		r = -errno;
+	fd = r == 0 ? openat(parent, subdirectory, DIRECTORY_FLAGS) : -1;
+	if (r == 0 && fd < 0)
+		r = -errno;
+	if (r == 0 && is_new)
+		r = fsync(parent) == 0 ? inherit_owner(parent, fd) : -errno;
+	if (r != 0 && fd >= 0)
+		close(fd);
+	close(parent);
+	return r == 0 ? fd : r;
+}
+
+int editor_directory_open_file(int dir_fd, const char *name, int flags)
+{
+	int always = O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, r = 0;
+	int fd = flags & O_CREAT ? openat(dir_fd, name, flags | always | O_EXCL, 0600) : -1;
+	struct stat file;
+
+	if (fd >= 0)
+		r = inherit_owner(dir_fd, fd);
+	else if (!(flags & O_CREAT) || (errno == EEXIST && !(flags & O_EXCL)))
+		fd = openat(dir_fd, name, (flags & ~O_CREAT) | always);
+	if (fd < 0)
+		return -errno;
+	if (r == 0 && (fstat(fd, &file) != 0 || !S_ISREG(file.st_mode)))
+		r = -EBADMSG;
+	if (r != 0)
+		close(fd);
+	return r == 0 ? fd : r;
+}
+
+int editor_directory_read(int dir_fd, const char *name, size_t len_max,
+			  struct catalog_buffer *ret_bytes)
+{
+	int r = 0, fd = editor_directory_open_file(dir_fd, name, O_RDONLY);
+	size_t start = ret_bytes->len;
+	char block[4096];
+
+	if (fd < 0)
+		return fd;
+	while (r == 0) {
+		ssize_t len = read(fd, block, sizeof block);
+
+		if (len == 0)
+			break;
+		if (len < 0)
+			r = errno == EINTR ? 0 : -errno;
+		else if (ret_bytes->len - start + (size_t)len > len_max)
+			r = -E2BIG;
+		else
+			r = catalog_buffer_append(ret_bytes, block, (size_t)len);
+	}
+	close(fd);
+	return r;
+}
+
+int editor_directory_flush(int fd, struct catalog_span bytes)
+{
+	for (size_t done = 0; done < bytes.len;) {
+		ssize_t len = write(fd, bytes.bytes + done, bytes.len - done);
+
+		if (len < 0 && errno != EINTR)
+			return -errno;
+		done += len > 0 ? (size_t)len : 0;
+	}
+	return fsync(fd) == 0 ? 0 : -errno;
+}
+
+int editor_directory_replace(int dir_fd, const char *name, struct catalog_span bytes)
+{
+	int fd, r;
+
+	(void)unlinkat(dir_fd, TEMPORARY_FILE, 0); /* it exists only after a crash */
+	fd = editor_directory_open_file(dir_fd, TEMPORARY_FILE, O_WRONLY | O_CREAT | O_EXCL);
+	if (fd < 0)
+		return fd;
+	r = editor_directory_flush(fd, bytes);
+	close(fd);
+	if (r == 0 && (renameat(dir_fd, TEMPORARY_FILE, dir_fd, name) != 0 || fsync(dir_fd) != 0))
+		r = -errno;
+	if (r != 0)
+		(void)unlinkat(dir_fd, TEMPORARY_FILE, 0); /* the first error is reported */
+	return r;
+}

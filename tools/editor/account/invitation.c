@@ -1,0 +1,86 @@
+/* The page behind an invitation link.  Only setting a credential uses up the invitation. */
+#include <errno.h>
+#include <string.h>
+#include <time.h>
+
+#include "tools/editor/account/pages.h"
+#include "tools/editor/account/passkey.h"
+#include "tools/editor/account/session.h"
+#include "tools/editor/http/response.h"
+
+struct acceptance {
+	const char *token;
+	char password[EDITOR_STORE_PASSWORD_BYTES]; /* "": the passkey is set instead */
+	struct editor_passkey passkey;
+};
+
+static int fail(struct tools_editor_request *request, int r)
+{
+	if (r != -ENOENT)
+		return r;
+	request->status = 404;
+	return tools_editor_response_page(request, "account-invitation-invalid",
+					  NODE_WORDS("This invitation is no longer valid"));
+}
+
+static int find(const struct tools_editor_request *request, struct editor_account *ret_account)
+{
+	return editor_store_find_invitation(request->editor->dir, request->segment,
+					    (int64_t)time(NULL), ret_account);
+}
+
+static int render(struct tools_editor_request *request, const struct editor_account *account)
+{
+	editor_passkey_add_view(request, account);
+	node_view_text(request->view, "name", account->name);
+	node_view_flag(request->view, "approver", account->is_approver);
+	node_view_text(request->view, "invitation", request->segment);
+	return tools_editor_response_page(request, "account-invitation",
+					  NODE_WORDS("Set up your account"));
+}
+
+int editor_invitation_show(struct tools_editor_request *request)
+{
+	struct editor_account account;
+	int r = find(request, &account);
+
+	return r == 0 ? render(request, &account) : fail(request, r);
+}
+
+static int admit(struct editor_account *account, void *context)
+{
+	const struct acceptance *acceptance = context;
+
+	if (!editor_store_matches(&account->invitation, acceptance->token, (int64_t)time(NULL)))
+		return -ENOENT;
+	account->invitation = (struct editor_token){0};
+	memcpy(account->password, acceptance->password, sizeof account->password);
+	account->passkeys[0] = acceptance->passkey;
+	account->passkey_count = acceptance->password[0] == '\0';
+	return 0;
+}
+
+int editor_invitation_accept(struct tools_editor_request *request)
+{
+	struct acceptance acceptance = {.token = request->segment};
+	bool is_passkey = editor_passkey_is_posted(request);
+	const char *method = is_passkey ? "passkey" : "password", *problem = NULL;
+	struct editor_account account;
+	int r = find(request, &account);
+
+	if (r == 0 && is_passkey)
+		r = editor_passkey_read_new(request, &acceptance.passkey, &problem);
+	else if (r == 0)
+		r = editor_session_new_password(request, account.name, acceptance.password,
+						&problem);
+	if (r == 0 && problem != NULL) {
+		editor_session_add_problem(request, method, problem);
+		return render(request, &account);
+	}
+	if (r == 0)
+		r = editor_session_start(request, account.name, admit, &acceptance,
+					 "accept-invitation", method);
+	return r == 0 ? tools_editor_response_redirect(request,
+						       NODE_WORDS("Your account is ready."), "/")
+		      : fail(request, r);
+}

@@ -1,0 +1,16 @@
+/* tools/editor/account/record.h - the JSON form of an account on disk. */
+#ifndef TOOLS_EDITOR_ACCOUNT_RECORD_H
+#define TOOLS_EDITOR_ACCOUNT_RECORD_H
+
+#include "catalog/base/buffer.h"
+#include "tools/editor/account/store.h"
+
+#define EDITOR_RECORD_BYTES_MAX 65536
+
+/* Append an account.  Returns 0, -ENOMEM. */
+int editor_record_write(const struct editor_account *account, struct catalog_buffer *ret_text);
+
+/* Parse an account.  Returns 0, -EBADMSG, -ENOMEM. */
+int editor_record_read(struct catalog_span text, struct editor_account *ret_account);
+
+#endif

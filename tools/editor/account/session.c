@@ -1,0 +1,171 @@
+#include "tools/editor/account/session.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+
+#include "node/clock.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/account/password.h"
+#include "tools/editor/http/response.h"
+
+struct editor_session_state *editor_session_state(const struct tools_editor_request *request)
+{
+	return request->editor->accounts;
+}
+
+const char *editor_session_token(const struct tools_editor_request *request)
+{
+	return tools_editor_request_cookie(request, EDITOR_SESSION_COOKIE);
+}
+
+void editor_session_audit(struct tools_editor_request *request, const char *user,
+			  const char *action, const char *detail)
+{
+	struct editor_audit_event event = {
+		.action = action, .user = user, .client = request->peer, .detail = detail};
+
+	(void)tools_editor_gate_record(request->editor, &event); /* a full disk locks nobody out */
+}
+
+void editor_session_audit_failure(struct tools_editor_request *request, const char *user,
+				  const char *detail)
+{
+	uint64_t unrecorded;
+	char count[24];
+
+	if (!editor_throttle_may_audit(&editor_session_state(request)->throttle, node_clock_ms(),
+				       &unrecorded))
+		return;
+	snprintf(count, sizeof count, "%" PRIu64, unrecorded);
+	if (unrecorded > 0)
+		editor_session_audit(request, "", "failures-omitted", count);
+	editor_session_audit(request, user, "sign-in-failed", detail);
+}
+
+static int drop_session(struct editor_account *account, void *request)
+{
+	struct editor_token *session =
+		editor_store_session(account, editor_session_token(request), 0);
+
+	if (session == NULL)
+		return -ENOENT;
+	*session = (struct editor_token){0};
+	return 0;
+}
+
+int editor_session_end(struct tools_editor_request *request)
+{
+	int r = request->user.name[0] == '\0'
+			? 0
+			: editor_store_change(request->editor->dir, request->user.name, false,
+					      drop_session, request);
+
+	return r == -ENOENT ? 0 : r;
+}
+
+struct admission {
+	int (*admit)(struct editor_account *, void *);
+	void *context;
+	char token[EDITOR_STORE_TOKEN_BYTES];
+};
+
+static int add_session(struct editor_account *account, void *context)
+{
+	struct admission *admission = context;
+	int r = admission->admit(account, admission->context);
+
+	if (r == 0)
+		editor_store_start_session(account, (int64_t)time(NULL), admission->token);
+	return r;
+}
+
+int editor_session_start(struct tools_editor_request *request, const char *name,
+			 int (*admit)(struct editor_account *, void *), void *context,
+			 const char *action, const char *detail)
+{
+	struct admission admission = {.admit = admit, .context = context};
+	int r = editor_store_change(request->editor->dir, name, false, add_session, &admission);
+
+	if (r != 0)
+		return r;
+	(void)editor_session_end(request); /* otherwise it expires */
+	editor_session_audit(request, name, action, detail);
+	return tools_editor_response_cookie(request, EDITOR_SESSION_COOKIE, admission.token,
+					    EDITOR_STORE_SESSION_S);
+}
+
+/* Spellings of a name share a limit.  A new password starts a new one. */
+static void limit_key(const struct editor_account *account, char *ret_key, size_t room)
+{
+	snprintf(ret_key, room, "%s\n%s", account->name, account->password);
+	for (char *c = ret_key; *c != '\0'; c++)
+		if (*c >= 'A' && *c <= 'Z')
+			*c += 'a' - 'A';
+}
+
+void editor_session_check_password(struct tools_editor_request *request,
+				   const struct editor_account *account, const char *password,
+				   const char *wrong, const char **ret_problem)
+{
+	struct editor_throttle *throttle = &editor_session_state(request)->throttle;
+	char key[sizeof account->name + sizeof account->password], wait[16];
+	unsigned wait_s;
+	int r;
+
+	limit_key(account, key, sizeof key);
+	wait_s = editor_throttle_take(throttle, key, request->peer, node_clock_ms());
+	r = wait_s > 0 ? -EBUSY : editor_password_verify(password, account->password);
+	if (wait_s == 0 && r != -EKEYREJECTED)
+		editor_throttle_refund(throttle, key, request->peer);
+	*ret_problem = NULL;
+	if (r == -EKEYREJECTED) {
+		/* An unknown name is not recorded: it may be a password in the wrong field. */
+		editor_session_audit_failure(request, account->created_s > 0 ? account->name : "",
+					     "password");
+		request->status = 422;
+		*ret_problem = wrong;
+	} else if (r != 0) {
+		snprintf(wait, sizeof wait, "%u", wait_s > 0 ? wait_s : 5);
+		(void)tools_editor_response_header(request, "Retry-After", wait); /* only a hint */
+		request->status = 429;
+		*ret_problem = NODE_WORDS("Too many attempts. Wait two minutes, then try again.");
+	}
+}
+
+int editor_session_new_password(struct tools_editor_request *request, const char *name,
+				char ret_hash[EDITOR_STORE_PASSWORD_BYTES],
+				const char **ret_problem)
+{
+	static const char *const problems[] = {
+		[EDITOR_PASSWORD_SHORT] =
+			NODE_WORDS("The password must have at least 12 characters."),
+		[EDITOR_PASSWORD_LONG] =
+			NODE_WORDS("The password must have at most 256 characters."),
+		[EDITOR_PASSWORD_GUESSABLE] = NODE_WORDS("This password is too easy to guess."),
+	};
+	const char *password = tools_editor_request_field(request, "password");
+
+	*ret_problem = problems[editor_password_judge(password, name)];
+	if (*ret_problem == NULL &&
+	    strcmp(password, tools_editor_request_field(request, "repeat")) != 0)
+		*ret_problem = NODE_WORDS("The two passwords are different.");
+	return *ret_problem == NULL ? editor_password_hash(password, ret_hash) : 0;
+}
+
+void editor_session_add_problem(struct tools_editor_request *request, const char *field,
+				const char *problem)
+{
+	struct node_view *view;
+
+	if (problem == NULL)
+		return;
+	if (request->status == 200)
+		request->status = 422;
+	view = node_view_map(request->view, "problem");
+	node_view_text(view, "field", field);
+	node_view_text(view, "text", tools_editor_request_words(request, problem));
+}

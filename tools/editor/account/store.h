@@ -1,0 +1,105 @@
+/* tools/editor/account/store.h - the editor's accounts, with their credentials, invitations and
+ * sessions.
+ *
+ * Each account is one file in NODE-DIR/editor/accounts/, replaced atomically.  Nothing is cached,
+ * so a change made by a command applies to a running editor's next request.  Only hashes of tokens
+ * are stored.  In every function, dir is the editor's directory (see directory.h).
+ *
+ * Threads  any, and several processes: changes hold a lock on the directory.
+ */
+#ifndef TOOLS_EDITOR_ACCOUNT_STORE_H
+#define TOOLS_EDITOR_ACCOUNT_STORE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/base/hash.h"
+
+#define EDITOR_STORE_ACCOUNTS_MAX   2000
+#define EDITOR_STORE_NAME_BYTES_MAX 128
+#define EDITOR_STORE_PASSKEYS_MAX   10
+#define EDITOR_STORE_SESSIONS_MAX   16 /* per account; a new session replaces the oldest */
+#define EDITOR_STORE_LABEL_BYTES    128
+#define EDITOR_STORE_PASSWORD_BYTES 128
+#define EDITOR_STORE_BASE64_BYTES   1536 /* enough for a credential id or an 8192-bit RSA key */
+#define EDITOR_STORE_HANDLE_BYTES   33
+#define EDITOR_STORE_TOKEN_BYTES    65 /* 64 characters of base64url and the NUL */
+
+#define EDITOR_STORE_INVITATION_S (3 * 24 * 3600)
+#define EDITOR_STORE_SESSION_S    (7 * 24 * 3600)
+
+struct editor_passkey {
+	char id[EDITOR_STORE_BASE64_BYTES];  /* base64url */
+	char key[EDITOR_STORE_BASE64_BYTES]; /* DER SubjectPublicKeyInfo in base64url */
+	char label[EDITOR_STORE_LABEL_BYTES];
+	int64_t algorithm; /* a COSE algorithm identifier */
+	int64_t counter, created_s, used_s;
+};
+
+/* An invitation or a session.  All zero: none. */
+struct editor_token {
+	char hash[CATALOG_HASH_HEX_BYTES];
+	int64_t created_s, expires_s;
+};
+
+struct editor_account {
+	char name[EDITOR_STORE_NAME_BYTES_MAX + 1];
+	char handle[EDITOR_STORE_HANDLE_BYTES];     /* the random WebAuthn user handle */
+	char password[EDITOR_STORE_PASSWORD_BYTES]; /* an Argon2id hash string; "": none */
+	bool is_approver;
+	bool is_proxy; /* signs in through the sign-on proxy only */
+	int64_t created_s, signed_in_s;
+	struct editor_token invitation, sessions[EDITOR_STORE_SESSIONS_MAX];
+	struct editor_passkey passkeys[EDITOR_STORE_PASSKEYS_MAX];
+	size_t passkey_count;
+};
+
+/* Whether name is acceptable: UTF-8 without control or invisible formatting characters, and without
+ * white space at either end.  Names are compared without regard to ASCII case. */
+bool editor_store_is_name(const char *name);
+
+/* "editor" or "approver". */
+const char *editor_store_role(const struct editor_account *account);
+
+/* Read an account.  Returns 0, -ENOENT, -EBADMSG if its file is damaged, or another errno. */
+int editor_store_read(const char *dir, const char *name, struct editor_account *ret_account);
+
+/* Call visit for each account, in no particular order, until it returns non-zero.  Damaged files
+ * are skipped and counted in *ret_damaged, which may be NULL.  Returns visit's result or an errno.
+ */
+int editor_store_each(const char *dir, int (*visit)(const struct editor_account *, void *),
+		      void *context, size_t *ret_damaged);
+
+/* Read, change and write an account under the lock.  Nothing is written unless change returns 0.
+ * With may_create, a missing or damaged account starts empty.  Returns change's result, -EINVAL for
+ * an invalid name, -E2BIG if there are too many accounts, or as editor_store_read(). */
+int editor_store_change(const char *dir, const char *name, bool may_create,
+			int (*change)(struct editor_account *, void *), void *context);
+
+/* Delete an account with its sessions and invitation.  Returns 0, -ENOENT, or another errno. */
+int editor_store_remove(const char *dir, const char *name);
+
+/* --- tokens --------------------------------------------------------------------------------- */
+
+/* Give account a new invitation, which replaces the old one, or a new session. */
+void editor_store_invite(struct editor_account *account, int64_t now_s,
+			 char ret_token[EDITOR_STORE_TOKEN_BYTES]);
+void editor_store_start_session(struct editor_account *account, int64_t now_s,
+				char ret_token[EDITOR_STORE_TOKEN_BYTES]);
+
+/* Whether token is the stored one and has not expired. */
+bool editor_store_matches(const struct editor_token *stored, const char *token, int64_t now_s);
+
+/* The session of account that token identifies, or NULL. */
+struct editor_token *editor_store_session(struct editor_account *account, const char *token,
+					  int64_t now_s);
+
+/* Read the account with this valid invitation or session.  token is untrusted and may be NULL.
+ * Returns 0, -ENOENT, or as editor_store_read(). */
+int editor_store_find_invitation(const char *dir, const char *token, int64_t now_s,
+				 struct editor_account *ret_account);
+int editor_store_find_session(const char *dir, const char *token, int64_t now_s,
+			      struct editor_account *ret_account);
+
+#endif
