@@ -5,3 +5,5 @@ UNIT_TESTS += %D%/review/test_addresses %D%/review/test_diff
 FUZZ_TARGETS += tests/fuzz/fuzz_review
 tests_fuzz_fuzz_review_SOURCES = tests/fuzz/fuzz_review.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_review_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+dist_check_SCRIPTS += %D%/test_review.py
+TESTS += %D%/test_review.py

@@ -1,9 +1,16 @@
 libeditor_a_SOURCES += \
 	%D%/addresses.c %D%/addresses.h \
 	%D%/changes.c %D%/changes.h \
+	%D%/contacts.c %D%/contacts.h \
 	%D%/diff.c %D%/diff.h \
+	%D%/item.c %D%/item.h \
 	%D%/marks.c %D%/marks.h \
-	%D%/module.c %D%/module.h
+	%D%/module.c %D%/module.h \
+	%D%/overview.c %D%/overview.h \
+	%D%/result.c %D%/result.h \
+	%D%/session.c %D%/session.h \
+	%D%/tabs.c %D%/tabs.h \
+	%D%/trail.c %D%/trail.h
 
 WORD_LISTS += catalog/list/contact_hints.c
 nodist_libeditor_a_SOURCES += catalog/list/contact_hints.c

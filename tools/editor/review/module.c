@@ -1,7 +1,254 @@
 #include "tools/editor/review/module.h"
 
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/casefold.h"
+#include "node/http/page/assets/embedded.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/review/item.h"
+#include "tools/editor/review/overview.h"
+#include "tools/editor/review/result.h"
+#include "tools/editor/review/trail.h"
+
+#define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
+#define REFRESH_S "2"
+
+static struct editor_publisher *publisher;
+
+static int go_to_draft(const struct editor_review *review)
+{
+	return tools_editor_response_redirect(review->request, NULL, "/drafts/%s",
+					      review->draft.id);
+}
+
+/* --- pages -------------------------------------------------------------------------------- */
+
+static int show_progress(struct editor_review *review)
+{
+	struct node_view *view = review->request->view;
+	struct editor_progress progress;
+	int r;
+
+	if (review->draft.state != EDITOR_DRAFT_PUBLISHING)
+		return go_to_draft(review);
+	if (!editor_publisher_progress(publisher, review->draft.id, 0, &progress))
+		progress = (struct editor_progress){.step = "finishing"};
+	node_view_text(view, "step", progress.step);
+	node_view_number(view, "done", (int64_t)progress.done);
+	node_view_number(view, "total", (int64_t)progress.total);
+	node_view_print(view, "percent", "%u",
+			progress.total > 0 ? (unsigned)(100 * progress.done / progress.total) : 0);
+	r = tools_editor_response_header(review->request, "Refresh", REFRESH_S);
+	return r != 0 ? r
+		      : tools_editor_response_page(review->request, "review-progress",
+						   NODE_WORDS("Publishing"));
+}
+
+static int show_unfinished(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+
+	if (review->draft.kind == EDITOR_DRAFT_UPLOAD)
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s/columns",
+						      review->draft.id);
+	if (review->draft.kind == EDITOR_DRAFT_FORM)
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s/form",
+						      review->draft.id);
+	return tools_editor_response_page(request, "review-unfinished", NODE_WORDS("Draft"));
+}
+
+static int show_draft(struct editor_review *review)
+{
+	if (review->draft.state == EDITOR_DRAFT_PREPARING)
+		return show_unfinished(review);
+	if (review->draft.state == EDITOR_DRAFT_PUBLISHING)
+		return tools_editor_response_redirect(review->request, NULL, "/drafts/%s/progress",
+						      review->draft.id);
+	if (review->draft.state == EDITOR_DRAFT_PUBLISHED)
+		return editor_result_write(review);
+	return editor_overview_write(review, "");
+}
+
+/* The outline of the map in a preview. */
+static int get_world(struct tools_editor_request *request)
+{
+	return tools_editor_response_bytes(
+		request, "image/svg+xml", NULL,
+		(struct catalog_span){(const uint8_t *)node_embedded_world,
+				      strlen(node_embedded_world)});
+}
+
+/* --- actions ------------------------------------------------------------------------------ */
+
+/* Show the review again, with the form as it was typed. */
+static int show_mistake(struct editor_review *review, const char *mistake)
+{
+	if (review->plan == NULL || review->draft.state == EDITOR_DRAFT_PUBLISHED)
+		return go_to_draft(review);
+	review->request->status = 422;
+	return editor_overview_write(review, mistake);
+}
+
+/* After a double click, or if somebody else was faster, the draft's page explains its state. */
+static int show_refusal(struct editor_review *review, int code)
+{
+	if (code == -ESTALE)
+		return tools_editor_response_redirect(review->request, NULL,
+						      "/drafts/%s?seen=older", review->draft.id);
+	return code == -EBUSY || code == -EROFS ? go_to_draft(review) : code;
+}
+
+/* A number as the page shows it, in any script and with any group separator; 0 if it is none. */
+static uint64_t read_number(const char *typed)
+{
+	uint64_t number = 0;
+	char text[32];
+
+	(void)catalog_casefold_write(typed, text, sizeof text); /* "" if it is too long */
+	for (const char *at = text; *at != '\0' && number <= EDITOR_PLAN_ITEMS_MAX; at++)
+		if (*at >= '0' && *at <= '9')
+			number = 10 * number + (uint64_t)(*at - '0');
+		else if (strchr(" ,.'", *at) == NULL && (unsigned char)*at < 0x80)
+			return 0;
+	return number;
+}
+
+static int publish(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+	const struct editor_approval approval = {
+		.user = request->user.name,
+		.is_approver = request->user.role == TOOLS_EDITOR_ROLE_APPROVER,
+		.needs_two_people = request->editor->settings.needs_two_people,
+		.digest = tools_editor_request_field(request, "digest"),
+		.withdraws_missing =
+			strcmp(tools_editor_request_field(request, "withdraw_missing"), "yes") == 0,
+		.typed_number = read_number(tools_editor_request_field(request, "number")),
+	};
+	struct editor_progress progress;
+	int r;
+
+	/* The form is also shown if only missing listings could be withdrawn. */
+	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) == 0 &&
+	    review->draft.state != EDITOR_DRAFT_PUBLISHED &&
+	    editor_plan_changes(review->summary, approval.withdraws_missing) == 0)
+		return show_mistake(review, "nothing");
+	r = editor_publisher_start(publisher, review->draft.id, &approval, &request->error);
+	if (r == -ERANGE)
+		return show_mistake(review, "number");
+	if (r == -EPERM)
+		return tools_editor_response_error(
+			request, 403, NODE_WORDS("You cannot publish this draft"),
+			NODE_WORDS(
+				"Two different people are required. You worked on this draft, so "
+				"another approver must publish it."));
+	if (r == -ENOTSUP)
+		return tools_editor_response_error(
+			request, 409, NODE_WORDS("You cannot publish this draft"),
+			NODE_WORDS("The missing listings cannot be withdrawn, because the file may "
+				   "be incomplete."));
+	if (r != 0)
+		return show_refusal(review, r);
+	(void)editor_publisher_progress(publisher, review->draft.id, WAIT_MS,
+					&progress); /* waits */
+	return go_to_draft(review);
+}
+
+static int submit(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+	int r = editor_drafts_submit(request->editor->drafts, review->draft.id, request->user.name,
+				     tools_editor_request_field(request, "digest"),
+				     &request->error);
+
+	if (r != 0)
+		return show_refusal(review, r);
+	editor_trail_note(review, "submit", review->draft.title);
+	return go_to_draft(review);
+}
+
+static int send_back(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+	const char *comment = tools_editor_request_field(request, "comment");
+	int r;
+
+	if (comment[strspn(comment, " \t\r\n")] == '\0')
+		return show_mistake(review, "comment");
+	r = editor_drafts_return(request->editor->drafts, review->draft.id, request->user.name,
+				 comment, &request->error);
+	if (r != 0)
+		return show_refusal(review, r);
+	editor_trail_note(review, "return", comment);
+	return go_to_draft(review);
+}
+
+static int discard(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+	int r;
+
+	if (!editor_overview_may_discard(review))
+		return tools_editor_response_error(
+			request, 403, NODE_WORDS("You cannot discard this draft"),
+			NODE_WORDS("Only its authors and approvers can discard a draft."));
+	r = editor_drafts_discard(request->editor->drafts, review->draft.id, &request->error);
+	if (r != 0)
+		return show_refusal(review, r);
+	editor_trail_note(review, "discard", review->draft.title);
+	return tools_editor_response_redirect(request, NODE_WORDS("The draft was discarded."), "/");
+}
+
+/* --- the table ---------------------------------------------------------------------------- */
+
+#define HANDLER(name, function)                                                                    \
+	static int name(struct tools_editor_request *request)                                      \
+	{                                                                                          \
+		return editor_review_run(request, function);                                       \
+	}
+HANDLER(get_draft, show_draft)
+HANDLER(get_changes, editor_item_write_changes)
+HANDLER(get_preview, editor_item_write_preview)
+HANDLER(get_progress, show_progress)
+HANDLER(get_receipt, editor_result_send_receipt)
+HANDLER(post_submit, submit)
+HANDLER(post_discard, discard)
+HANDLER(post_return, send_back)
+HANDLER(post_publish, publish)
+
+#define EDITOR   TOOLS_EDITOR_ROLE_EDITOR
+#define APPROVER TOOLS_EDITOR_ROLE_APPROVER
+
 static const struct tools_editor_route routes[] = {
+	{"GET", "/drafts/{draft}", EDITOR, 0, get_draft},
+	{"GET", "/drafts/{draft}/changes", EDITOR, 0, get_changes},
+	{"GET", "/drafts/{draft}/preview", EDITOR, 0, get_preview},
+	{"GET", "/drafts/{draft}/progress", EDITOR, 0, get_progress},
+	{"GET", "/drafts/{draft}/receipt", EDITOR, 0, get_receipt},
+	{"GET", "/world.svg", EDITOR, 0, get_world},
+	{"POST", "/drafts/{draft}/submit", EDITOR, TOOLS_EDITOR_BODY_FORM, post_submit},
+	{"POST", "/drafts/{draft}/discard", EDITOR, TOOLS_EDITOR_BODY_FORM, post_discard},
+	{"POST", "/drafts/{draft}/return", APPROVER, TOOLS_EDITOR_BODY_FORM, post_return},
+	{"POST", "/drafts/{draft}/publish", APPROVER, TOOLS_EDITOR_BODY_FORM, post_publish},
 	{0},
 };
 
-const struct tools_editor_module tools_editor_review_module = {.routes = routes};
+static int open_module(struct tools_editor *editor, struct node_error *ret_error)
+{
+	int r = editor_publisher_new(editor->drafts, editor_trail_note_publishing, editor,
+				     &publisher);
+
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r, "cannot start the publisher: %s",
+				       strerror(-r));
+}
+
+static void close_module(struct tools_editor *editor)
+{
+	(void)editor;
+	editor_publisher_free(publisher);
+	publisher = NULL;
+}
+
+const struct tools_editor_module tools_editor_review_module = {routes, open_module, close_module};

@@ -1,9 +1,11 @@
-/* tools/editor/review/module.h - the routes and the shared state of this folder. */
+/* tools/editor/review/module.h - the routes that review, submit, return, publish and discard a
+ * draft. */
 #ifndef TOOLS_EDITOR_REVIEW_MODULE_H
 #define TOOLS_EDITOR_REVIEW_MODULE_H
 
 #include "tools/editor/http/routes.h"
 
+/* Owns the publisher, so it is opened after the drafts. */
 extern const struct tools_editor_module tools_editor_review_module;
 
 #endif

@@ -1,0 +1,132 @@
+#!/usr/bin/env python3
+"""Review, approve and publish drafts: steps 3 and 4 of the steward's path."""
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Sequence
+
+from client import Browser, Page, Site
+
+HEADER = "Identifier,Title,Description,Keywords,Contact email\n"
+LONG = "Rainfall in each county, as measured by the stations of the national network. " * 8
+
+
+def upload(browser: Browser, rows: Sequence[str]) -> Page:
+    """Upload a table and return its review page."""
+    content = (HEADER + "".join(row + "\n" for row in rows)).encode()
+    page = browser.get("/upload").submit("Upload", files={"file": ("list.csv", content)})
+    draft = re.match(r"/drafts/\w+", page.path)
+    assert draft, page
+    page = browser.wait(page.url, lambda now: now.headers["Refresh"] is None)
+    if page.path != draft[0]:
+        page.submit("Continue to review")
+    return browser.wait(draft[0], lambda now: now.path == draft[0])
+
+
+def finish(page: Page) -> Page:
+    if page.path.endswith("/progress"):
+        assert page.headers["Refresh"] and page.link("Check now"), page
+    return page.browser.wait(page.url, lambda now: not now.path.endswith("/progress"))
+
+
+def counts(page: Page) -> dict[str, int]:
+    return {tab.attrs["class"][4:]: int(tab.all("b")[0].text.replace(",", "")) for tab in page.all(".counts")[0].all("a")}
+
+
+def has_button(page: Page, label: str) -> bool:
+    return any(button.text == label for button in page.all("button"))
+
+
+def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
+    page = upload(eve, [f'rain,Rain <b>,"{LONG}in 2020.",a;b,desk@example.org',
+                        "a/b ?c,Maize,Call +254 20 123456,,desk@example.org", "bad,,No title,,",
+                        "soil,Soil,,,", "roads,Roads,,,"])
+    assert counts(page).items() >= {"new": 4, "rejected": 1, "contacts": 2}.items(), page
+    assert "Only an approver can publish" in page.text and not has_button(page, "Publish"), page
+    assert eve.post(page.path + "/publish", page.form("/submit").fields).status == 403
+    assert re.search(r"(Row|Line) 4.*Title", page.click("Rejected").text), page.click("Rejected")
+    contacts = page.click("Contact details")
+    assert contacts.text.count("desk@example.org") == 1 and contacts.text.count("Not yet public") == 2, contacts
+
+    preview = page.click("Preview Rain")
+    assert preview.all("h1")[0].text == "Rain <b>" and "This draft is not published" in preview.text, preview
+    assert "signature" not in preview.text and preview.all("cite")[0].text, preview
+    for link in preview.all("main")[0].all("a"):
+        if link.attrs.get("href", "").startswith("/"):
+            assert eve.get(link.attrs["href"]).status == 200, link
+    assert eve.get(page.path + "/preview", {"id": "unknown"}).status == 404
+
+    assert "Waiting for approval" in page.submit("Submit for approval").text
+    assert ann.get(page.path).submit("Return the draft", {"comment": " "}).status == 422
+    ann.get(page.path).submit("Return the draft", {"comment": "Check <i>row 4"})
+    assert "Check <i>row 4" in eve.get(page.path).text
+    form = ann.get(page.path).form("Publish")
+    assert "has changed since you opened it" in form.submit({"digest": "0" * 64}).text
+    assert site.fedcat("show", "nbs", "rain", status=None).returncode != 0
+
+    result = finish(form.submit())
+    assert "4 new listings" in result.text, result
+    assert result.link("Public page Maize") == "https://data.example.org/listing/nbs/a%2Fb%20%3Fc"
+    assert "Changes published" in form.submit().text  # a double click
+    events = [json.loads(line) for line in (site.dir / "editor" / "audit.jsonl").read_text().splitlines()]
+    assert [(e["action"], e["user"]) for e in events if e.get("draft") == page.path.split("/")[2]][-4:] == [
+        ("submit", "eve"), ("return", "ann"), ("approve", "ann"), ("publish", "ann")], events
+    return result
+
+
+def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
+    draft = upload(eve, [f'rain,Rain <b>,"{LONG}in 2021.",c;b,desk@example.org', "soil,Soil,,,"]).path
+    page = ann.get(draft)
+    assert counts(page).items() >= {"changed": 1, "unchanged": 1, "missing": 2}.items(), page
+    assert [mark.text for mark in page.all("mark")] == ["2020", "2021"] and LONG not in page.text, page
+    assert "Keywords Removed a Added c" in page.text, page
+    assert LONG in ann.get(draft + "/changes", {"id": "rain"}).text
+    assert "Already public" in page.click("Contact details").text
+    assert "withdraw_missing" not in page.form("Publish").fields
+
+    refused = page.submit("Publish", {"withdraw_missing": "yes", "number": "3"})
+    assert refused.status == 422, refused
+    assert refused.form("Publish").fields.items() >= {"withdraw_missing": "yes", "number": "3"}.items()
+
+    site.publish([{"id": "rain", "title": {"en": "Changed meanwhile"}}])
+    again = finish(refused.submit("Publish", {"number": "2"}))
+    assert "Review it again" in again.text and "Changed meanwhile" in again.text, again
+    assert "has changed since you opened it" in page.click("Unchanged").text
+    result = finish(again.submit("Publish", {"withdraw_missing": "yes", "number": "٢"}))
+    assert "1 changed listing" in result.text and "2 withdrawals" in result.text, result
+
+
+def test_receipt(site: Site, first: Page) -> None:
+    """The receipt is for the version that the draft signed, which has since been replaced."""
+    (site.work / "receipt").write_bytes(first.click("Receipt Rain").body)
+    assert "superseded" in site.fedcat("verify", site.work / "receipt", "--json", status=None).stdout
+
+
+def test_long_draft(site: Site, ann: Browser) -> None:
+    page = upload(ann, [f"n{i},Survey {i},,,p{i % 70}@example.org" for i in range(300)])
+    assert "another approver must publish" in page.text and not has_button(page, "Publish"), page
+    assert ann.post(page.path + "/publish", page.form("/submit").fields).status == 403
+    assert page.size < 40000 and "Survey 50" not in page.text and "Survey 50" in page.click("Next").text
+    assert [h.text for h in page.submit("Search", {"q": "survey 299"}).all("h3")] == ["Survey 299"]
+    last = page.click("Contact details").click("Next")
+    assert len(last.all("h3")) == 20 and "Survey 260" in last.click("Show all 4 listings").text, last
+    other = site.sign_in("omar", "editor").get(page.path)
+    assert other.browser.post(page.path + "/discard", other.form("/submit").fields).status == 403
+    page.submit("Discard the draft")
+    assert ann.get(page.path).status == 404
+
+
+def main() -> None:
+    with Site("--two-people", "yes", start=False) as site:
+        site.start_node("--public-url=https://data.example.org")
+        site.start_editor()
+        eve, ann = site.sign_in("eve", "editor"), site.sign_in("ann", "approver")
+        first = test_first_upload(site, eve, ann)
+        test_changes(site, eve, ann)
+        test_receipt(site, first)
+        test_long_draft(site, ann)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,112 @@
+#include "tools/editor/review/item.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "catalog/base/map.h"
+#include "catalog/export/cite.h"
+#include "node/answer/brief.h"
+#include "node/http/export/item.h"
+#include "node/http/page/listing.h"
+#include "tools/editor/http/response.h"
+
+/* Find the item, which must have a listing, and add "item". */
+static int find_item(struct editor_review *review, struct editor_item *ret_item)
+{
+	const char *id = tools_editor_request_query(review->request, "id");
+	int r = -ENOENT;
+
+	if (review->plan != NULL)
+		r = editor_plan_find(review->plan, id, ret_item);
+	if (r == 0 && ret_item->listing.len == 0 && ret_item->old.len == 0)
+		r = -ENOENT;
+	if (r != 0) {
+		(void)node_error_set(&review->request->error, r, /* returns r */
+				     "this draft has no listing with id \"%.200s\"", id);
+		return r;
+	}
+	editor_review_add_item(review, node_view_map(review->request->view, "item"), ret_item);
+	return 0;
+}
+
+int editor_item_write_changes(struct editor_review *review)
+{
+	struct editor_item item;
+	int r = find_item(review, &item);
+
+	if (r == 0)
+		r = editor_review_add_changes(review, review->request->view, &item, false);
+	return r != 0 ? r
+		      : tools_editor_response_page(review->request, "review-changes",
+						   NODE_WORDS("All changes"));
+}
+
+/* Append the citation, with a NUL, as the portal will write it if the listing is signed now. */
+static int write_citation(struct editor_review *review, const struct catalog_member *member,
+			  const char *id, struct catalog_span listing, struct catalog_buffer *out)
+{
+	char site[NODE_CONFIG_URL_BYTES];
+	const struct node_http_item_place place = {review->request->charter, site};
+	struct catalog_arrival arrival = {.time_s = review->request->page.now_s,
+					  .log = member->index,
+					  .entry = {.kind = CATALOG_ENTRY_PUT, .body = listing}};
+	struct node_http_item item;
+	int r;
+
+	editor_review_site(review, site);
+	(void)snprintf(arrival.entry.id, sizeof arrival.entry.id, "%s", id); /* it fits */
+	r = node_http_item_read(&place, &arrival, &item);
+	if (r == 0) {
+		r = catalog_export_cite_write(CATALOG_EXPORT_CITE_TEXT, &item.item, out);
+		node_http_item_close(&item);
+	}
+	return r == 0 || r == -ENOENT ? catalog_buffer_append(out, "", 1) : r;
+}
+
+/* The parts of an answer to "show" that do not depend on the log. */
+static int make_show(const struct catalog_member *member, const char *id, struct catalog_span bytes,
+		     struct catalog_value **ret_show)
+{
+	struct catalog_value *show, *signer, *listing;
+	int r = catalog_value_decode(bytes, &listing);
+
+	if (r != 0)
+		return r;
+	signer = catalog_map_new();
+	catalog_map_text(&signer, "name", member->name);
+	catalog_map_text(&signer, "title", member->title);
+	show = catalog_map_of("member", signer);
+	catalog_map_text(&show, "id", id);
+	catalog_map_value(&show, "use", node_brief_use(listing));
+	catalog_map_value(&show, "listing", listing);
+	return catalog_map_close(&show, ret_show);
+}
+
+int editor_item_write_preview(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+	const struct catalog_member *member =
+		catalog_charter_member_named(request->charter, request->member);
+	struct catalog_buffer citation = {0};
+	struct catalog_value *show = NULL;
+	struct catalog_span listing;
+	struct editor_item item;
+	int r = member != NULL ? find_item(review, &item) : -ENOKEY;
+
+	if (r != 0)
+		return r;
+	listing = item.listing.len > 0 ? item.listing : item.old;
+	r = make_show(member, item.id, listing, &show);
+	if (r == 0)
+		r = write_citation(review, member, item.id, listing, &citation);
+	if (r == 0) {
+		node_view_flag(request->view, "preview", true);
+		node_listing_add(&request->page,
+				 &(struct node_listing_answers){
+					 .show = show, .cite = (const char *)citation.bytes});
+		r = tools_editor_response_page(request, "review-preview", NODE_WORDS("Preview"));
+	}
+	catalog_value_free(show);
+	catalog_buffer_close(&citation);
+	return r;
+}

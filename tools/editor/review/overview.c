@@ -1,0 +1,92 @@
+#include "tools/editor/review/overview.h"
+
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/review/tabs.h"
+
+bool editor_overview_may_discard(const struct editor_review *review)
+{
+	const struct tools_editor_user *user = &review->request->user;
+
+	return user->role == TOOLS_EDITOR_ROLE_APPROVER ||
+	       editor_draft_is_author(&review->draft, user->name);
+}
+
+static bool may_withdraw_missing(const struct editor_plan_summary *summary)
+{
+	return summary->counts[EDITOR_OUTCOME_MISSING] > 0 && summary->doubt[0] == '\0';
+}
+
+/* Why the user cannot publish, or "none".  editor_publisher_start() enforces these rules. */
+static const char *find_obstacle(const struct editor_review *review)
+{
+	const struct tools_editor_request *request = review->request;
+
+	if (editor_plan_changes(review->summary, may_withdraw_missing(review->summary)) == 0)
+		return "nothing";
+	if (request->user.role != TOOLS_EDITOR_ROLE_APPROVER)
+		return "role";
+	if (request->editor->settings.needs_two_people &&
+	    editor_draft_is_author(&review->draft, request->user.name))
+		return "author";
+	return "none";
+}
+
+/* The number to type, without and with the missing listings; false where none is needed. */
+static void add_numbers(struct node_view *view, const struct editor_plan_summary *summary)
+{
+	bool without = editor_plan_needs_number(summary, false);
+	bool with = may_withdraw_missing(summary) && editor_plan_needs_number(summary, true);
+
+	node_view_flag(view, "needs_number", without || with);
+	node_view_count(view, "number_without",
+			without ? (int64_t)editor_plan_withdrawals(summary, false) : 0);
+	node_view_count(view, "number_with",
+			with ? (int64_t)editor_plan_withdrawals(summary, true) : 0);
+}
+
+static void add_decision(struct editor_review *review, struct node_view *view)
+{
+	const struct editor_plan_summary *summary = review->summary;
+	const struct tools_editor_request *request = review->request;
+	bool is_submitted = review->draft.state == EDITOR_DRAFT_SUBMITTED;
+	const char *obstacle = find_obstacle(review);
+
+	node_view_text(view, "obstacle", obstacle);
+	node_view_flag(view, "may_submit", !is_submitted && strcmp(obstacle, "nothing") != 0);
+	node_view_flag(view, "may_return",
+		       is_submitted && request->user.role == TOOLS_EDITOR_ROLE_APPROVER);
+	node_view_flag(view, "may_discard", editor_overview_may_discard(review));
+	node_view_flag(view, "may_withdraw_missing", may_withdraw_missing(summary));
+	add_numbers(view, summary);
+	node_view_flag(view, "withdraws_missing",
+		       tools_editor_request_field(request, "withdraw_missing")[0] != '\0');
+	node_view_text(view, "typed_number", tools_editor_request_field(request, "number"));
+	node_view_text(view, "typed_comment", tools_editor_request_field(request, "comment"));
+}
+
+int editor_overview_write(struct editor_review *review, const char *mistake)
+{
+	const struct editor_plan_summary *summary = review->summary;
+	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
+	int r;
+
+	for (enum editor_outcome outcome = 0; outcome < EDITOR_OUTCOME_COUNT; outcome++)
+		node_view_count(counts, editor_outcome_name(outcome),
+				(int64_t)summary->counts[outcome]);
+	node_view_text(view, "doubt", summary->doubt);
+	node_view_text(view, "doubt_text", summary->doubt_text);
+	for (size_t i = 0; i < catalog_value_count(summary->notes); i++)
+		if (strcmp(catalog_value_get_text(catalog_value_at(summary->notes, i, NULL),
+						  "kind"),
+			   "prefix") == 0)
+			node_view_flag(view, "has_duplicates", true);
+	node_view_text(view, "mistake", mistake);
+	add_decision(review, view);
+	r = editor_tabs_add(review);
+	return r != 0 ? r
+		      : tools_editor_response_page(review->request, "review",
+						   NODE_WORDS("Review changes"));
+}

@@ -1,0 +1,15 @@
+/* tools/editor/review/overview.h - the review page of a draft that is not published. */
+#ifndef TOOLS_EDITOR_REVIEW_OVERVIEW_H
+#define TOOLS_EDITOR_REVIEW_OVERVIEW_H
+
+#include "tools/editor/review/session.h"
+
+/* Write the page of a draft that has a plan.  The forms keep the values of a POST.  mistake is "",
+ * the form field that is wrong ("number", "comment"), or "nothing" to publish.  Returns as a
+ * handler does. */
+int editor_overview_write(struct editor_review *review, const char *mistake);
+
+/* Whether the user may discard the draft: its authors and approvers may. */
+bool editor_overview_may_discard(const struct editor_review *review);
+
+#endif

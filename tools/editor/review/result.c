@@ -1,0 +1,107 @@
+#include "tools/editor/review/result.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/http/paging.h"
+#include "tools/editor/http/response.h"
+
+#define ITEMS_PER_PAGE 50
+
+static const enum editor_outcome outcomes[] = {EDITOR_OUTCOME_NEW, EDITOR_OUTCOME_CHANGED,
+					       EDITOR_OUTCOME_WITHDRAW, EDITOR_OUTCOME_ERASE};
+
+static void add_public_url(struct node_view *view, const char *site, const char *member,
+			   const char *id)
+{
+	struct catalog_buffer text = {0};
+	struct node_html url = {.buffer = &text};
+
+	if (site[0] == '\0')
+		return;
+	node_html_raw(&url, site);
+	node_html_raw(&url, "/listing/");
+	node_html_segment(&url, member);
+	node_html_raw(&url, "/");
+	node_html_segment(&url, id);
+	node_page_take(view, "public_url", &text, url.failed);
+}
+
+static int add_items(struct editor_review *review, const char *site)
+{
+	struct node_view *view = review->request->view, *counts = node_view_map(view, "counts");
+	struct node_view *list = node_view_list(view, "items");
+	struct tools_editor_paging paging = tools_editor_paging_add(
+		review->request, editor_plan_changes(review->summary, false), ITEMS_PER_PAGE);
+	size_t index = paging.first, start = 0;
+	struct editor_item item;
+
+	for (size_t k = 0; k < sizeof outcomes / sizeof *outcomes; k++) {
+		uint64_t count = review->summary->counts[outcomes[k]];
+
+		node_view_count(counts, editor_outcome_name(outcomes[k]), (int64_t)count);
+		for (; index < paging.end && index - start < count; index++) {
+			int r = editor_plan_at(review->plan, outcomes[k], index - start, &item);
+
+			if (r != 0)
+				return r;
+			view = node_view_map(list, NULL);
+			editor_review_add_item(review, view, &item);
+			add_public_url(view, site, review->request->member, item.id);
+		}
+		start += count;
+	}
+	return 0;
+}
+
+int editor_result_write(struct editor_review *review)
+{
+	struct node_view *view = review->request->view;
+	char site[NODE_CONFIG_URL_BYTES];
+	int r;
+
+	editor_review_site(review, site);
+	if (site[0] != '\0')
+		node_view_print(view, "charter_url", "%s/charter", site);
+	node_view_flag(view, "expired", review->plan == NULL);
+	r = review->plan != NULL ? add_items(review, site) : 0;
+	return r != 0 ? r
+		      : tools_editor_response_page(review->request, "review-result",
+						   NODE_WORDS("Changes published"));
+}
+
+int editor_result_send_receipt(struct editor_review *review)
+{
+	struct tools_editor_request *request = review->request;
+	const char *id = tools_editor_request_query(request, "id"), *receipt;
+	char name[TOOLS_EDITOR_MEMBER_BYTES + sizeof "-18446744073709551615.tlog-proof"];
+	struct catalog_value *message, *answer = NULL;
+	struct editor_item item;
+	int r;
+
+	if (review->draft.state != EDITOR_DRAFT_PUBLISHED || review->plan == NULL ||
+	    editor_plan_find(review->plan, id, &item) != 0 || item.entry < 0)
+		return node_error_set(&request->error, -ENOENT,
+				      "this draft has not published a listing with id \"%.200s\"",
+				      id);
+	message = catalog_map_new();
+	catalog_map_text(&message, "op", "prove");
+	catalog_map_text(&message, "member", request->member);
+	catalog_map_text(&message, "id", id);
+	catalog_map_count(&message, "entry", (uint64_t)item.entry);
+	r = tools_editor_request_ask(request, message, &answer);
+	if (r != 0)
+		return r;
+	receipt = catalog_value_get_text(answer, "receipt");
+	(void)snprintf(name, sizeof name, "%s-%" PRId64 ".tlog-proof", request->member,
+		       item.entry); /* it fits */
+	r = tools_editor_response_bytes(
+		request, "text/plain; charset=utf-8", name,
+		(struct catalog_span){(const uint8_t *)receipt, strlen(receipt)});
+	catalog_value_free(answer);
+	return r;
+}

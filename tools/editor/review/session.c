@@ -1,0 +1,192 @@
+#include "tools/editor/review/session.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/date.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/review/changes.h"
+
+#define EXCERPT_BYTES 400
+
+static void add_moment(struct node_view *view, const char *key, int64_t time_s)
+{
+	char date[CATALOG_DATE_BYTES_MAX + 1] = "";
+
+	if (time_s > 0)
+		catalog_date_from_seconds(time_s, date);
+	node_view_time(view, key, NODE_VIEW_MOMENT, date);
+}
+
+static void add_draft(struct editor_review *review, struct node_view *view)
+{
+	const char *seen = tools_editor_request_query(review->request, "seen");
+	const char *digest = review->summary != NULL ? review->summary->digest : "";
+	const struct editor_draft *draft = &review->draft;
+
+	node_view_text(view, "key", draft->id);
+	editor_review_add_excerpt(view, "name", draft->title);
+	node_view_text(view, "source", editor_draft_kind_name(draft->kind));
+	node_view_text(view, "state", editor_draft_state_name(draft->state));
+	node_view_text(view, "creator", draft->creator);
+	node_view_text(view, "submitter", draft->submitter);
+	node_view_text(view, "approver", draft->approver);
+	node_view_text(view, "comment", draft->comment);
+	node_view_text(view, "commenter", draft->commenter);
+	node_view_text(view, "problem", draft->problem);
+	node_view_text(view, "problem_text", draft->problem_text);
+	node_view_flag(view, "partial", draft->is_partial);
+	add_moment(view, "created", draft->created_s);
+	add_moment(view, "submitted", draft->submitted_s);
+	add_moment(view, "published", draft->published_s);
+	node_view_text(view, "digest", digest);
+	node_view_print(view, "seen", "%.*s", EDITOR_REVIEW_SEEN_LEN, digest);
+	node_view_flag(view, "replaced", strncmp(seen, digest, strlen(seen)) != 0);
+}
+
+int editor_review_run(struct tools_editor_request *request,
+		      int (*handle)(struct editor_review *review))
+{
+	struct editor_drafts *drafts = request->editor->drafts;
+	struct editor_review review = {.request = request};
+	int r = editor_drafts_get(drafts, request->segment, &review.draft, &request->error);
+
+	if (r != 0)
+		return r;
+	if (review.draft.state == EDITOR_DRAFT_PUBLISHED) {
+		r = editor_drafts_result(drafts, review.draft.id, &review.plan, &request->error);
+		r = r == -ENOENT ? 0 : r;
+	} else if (review.draft.state != EDITOR_DRAFT_PREPARING) {
+		r = editor_drafts_plan(drafts, review.draft.id, &review.plan, &request->error);
+	}
+	if (r == 0) {
+		review.summary = review.plan != NULL ? editor_plan_summary(review.plan) : NULL;
+		add_draft(&review, node_view_map(request->view, "draft"));
+		r = handle(&review);
+	}
+	editor_plan_close(review.plan);
+	editor_draft_close(&review.draft);
+	return r;
+}
+
+void editor_review_add_excerpt(struct node_view *view, const char *key, const char *text)
+{
+	size_t len = strnlen(text, EXCERPT_BYTES);
+
+	while (len > 0 && (text[len] & 0xc0) == 0x80)
+		len--;
+	node_view_print(view, key, "%.*s%s", (int)len, text, text[len] != '\0' ? "…" : "");
+}
+
+void editor_review_add_field(struct editor_review *review, struct node_view *view, const char *path)
+{
+	enum catalog_property_type class = CATALOG_PROPERTY_DATASET;
+	struct node_view *list = node_view_list(view, "field");
+
+	for (size_t len; *(path += strspn(path, "/.")) != '\0'; path += len) {
+		const struct catalog_property *property = NULL;
+		char name[64];
+
+		len = strcspn(path, "/.");
+		(void)snprintf(name, sizeof name, "%.*s", (int)len, path); /* cut: not a property */
+		if (strspn(path, "0123456789") == len && len < 9) {
+			node_view_number(list, NULL, strtol(name, NULL, 10) + 1);
+			continue;
+		}
+		if (class < CATALOG_PROPERTY_CLASSES)
+			property = catalog_property_find(class, name);
+		if (property == NULL) {
+			editor_review_add_excerpt(list, NULL, path);
+			return;
+		}
+		node_view_text(list, NULL, editor_changes_label(&review->request->page, property));
+		class = property->type;
+	}
+}
+
+void editor_review_add_place(struct node_view *view, const char *place)
+{
+	static const char *const units[] = {"row", "line", "record"};
+	size_t len = strcspn(place, " ");
+	const char *number = place + len + (place[len] == ' ');
+
+	view = node_view_map(view, "place");
+	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
+		if (len == strlen(units[i]) && memcmp(place, units[i], len) == 0 &&
+		    number[0] != '\0' && number[strspn(number, "0123456789")] == '\0') {
+			node_view_text(view, "unit", units[i]);
+			node_view_text(view, "number", number);
+			return;
+		}
+	editor_review_add_excerpt(view, "other", place);
+}
+
+void editor_review_add_item(struct editor_review *review, struct node_view *view,
+			    const struct editor_item *item)
+{
+	node_view_text(view, "id", item->id);
+	editor_review_add_excerpt(view, "title", item->title[0] != '\0' ? item->title : item->id);
+	node_view_text(view, "outcome", editor_outcome_name(item->outcome));
+	node_view_text(view, "kind", item->kind);
+	editor_review_add_place(view, item->place);
+	editor_review_add_field(review, view, item->path);
+	editor_review_add_excerpt(view, "found", item->found);
+	editor_review_add_excerpt(view, "expected", item->expected);
+	node_view_text(view, "reason", item->reason);
+	node_view_flag(view, "listed", item->entry >= 0);
+	node_view_flag(view, "has_listing", item->listing.len > 0);
+	node_view_flag(view, "has_old", item->old.len > 0);
+}
+
+int editor_review_add_changes(struct editor_review *review, struct node_view *view,
+			      const struct editor_item *item, bool is_brief)
+{
+	struct catalog_value *old = NULL, *new = NULL;
+	int r = item->old.len > 0 ? catalog_value_decode(item->old, &old) : 0;
+
+	if (r == 0 && item->listing.len > 0)
+		r = catalog_value_decode(item->listing, &new);
+	if (r == 0)
+		editor_changes_add(&review->request->page, view, old, new,
+				   is_brief ? EDITOR_CHANGES_BRIEF : EDITOR_CHANGES_FULL);
+	catalog_value_free(old);
+	catalog_value_free(new);
+	return r;
+}
+
+static const char *setting_of(const struct catalog_value *config, const char *name)
+{
+	const struct catalog_value *settings = catalog_value_get(config, "settings");
+
+	for (size_t i = 0; i < catalog_value_count(settings); i++) {
+		const struct catalog_value *setting = catalog_value_at(settings, i, NULL);
+
+		if (strcmp(catalog_value_get_text(setting, "name"), name) == 0)
+			return catalog_value_get_text(setting, "value");
+	}
+	return "";
+}
+
+void editor_review_site(struct editor_review *review, char ret_url[NODE_CONFIG_URL_BYTES])
+{
+	static const char loopback[] = "http://127.0.0.1:";
+	struct catalog_value *config = NULL;
+	const char *url, *port;
+
+	/* Without an answer, the pages have no public links. */
+	(void)tools_editor_request_ask(
+		review->request, catalog_map_of("op", catalog_value_new_string("config")), &config);
+	url = setting_of(config, "public-url");
+	port = strrchr(setting_of(config, "http"), ':');
+	/* A browser that reaches the editor on this computer also reaches the node there. */
+	if (!node_html_is_safe(url) && port != NULL && strcmp(port, ":0") != 0 &&
+	    strncmp(review->request->editor->url, loopback, strlen(loopback)) == 0)
+		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s%s", loopback, port + 1);
+	else
+		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s",
+			       node_html_is_safe(url) ? url : "");
+	catalog_value_free(config);
+}

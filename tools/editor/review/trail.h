@@ -1,0 +1,14 @@
+/* tools/editor/review/trail.h - records the decisions about a draft in the audit log. */
+#ifndef TOOLS_EDITOR_REVIEW_TRAIL_H
+#define TOOLS_EDITOR_REVIEW_TRAIL_H
+
+#include "tools/editor/draft/publisher.h"
+#include "tools/editor/review/session.h"
+
+/* Record an action that the user has completed.  A failure is logged. */
+void editor_trail_note(const struct editor_review *review, const char *action, const char *detail);
+
+/* An editor_publish_audit whose argument is the struct tools_editor. */
+int editor_trail_note_publishing(void *editor, const struct editor_publish_event *event);
+
+#endif
