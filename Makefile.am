@@ -31,6 +31,7 @@ include $(srcdir)/catalog/local.mk
 include $(srcdir)/gossip/local.mk
 include $(srcdir)/node/local.mk
 include $(srcdir)/tools/local.mk
+include $(srcdir)/tools/quality/local.mk
 include $(srcdir)/tests/local.mk
 include $(srcdir)/docs/local.mk
 

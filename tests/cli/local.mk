@@ -51,6 +51,7 @@ CLI_TESTS = \
 	%D%/test_key.sh \
 	%D%/test_later.sh \
 	%D%/test_links.sh \
+	%D%/test_quality.sh \
 	%D%/test_mapping.sh \
 	%D%/test_mcp.sh \
 	%D%/test_metrics.sh \

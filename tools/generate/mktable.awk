@@ -36,6 +36,8 @@ function add(field, text,    key) {
 	if ((field, "sorted") in option && text <= previous[field] "")
 		fail(FNR, "\"" text "\" is out of order; sort the records by the code points of " field)
 	previous[field] = text
+	if (type[field] == "number" && text !~ /^(0|[1-9][0-9]*)$/)
+		fail(FNR, field " must be a whole number")
 	if (type[field] == "flags" && !(text in flag))
 		fail(FNR, "unknown value \"" text "\" of " field "; use one of:" flag_names)
 	text = type[field] == "flags" ? flag[text] : type[field] == "array" ? quote(text) : text
@@ -61,7 +63,7 @@ function literal(field,    text) {
 		return "(const char *const[]){" text ", NULL}"
 	if (type[field] == "character")
 		return "u'" text "'"
-	return type[field] == "flags" ? text : quote(text)
+	return type[field] == "flags" || type[field] == "number" ? text : quote(text)
 }
 
 function end_record(    i, field, row) {
@@ -98,7 +100,7 @@ $1 == "@c" && NF == 4 {
 	printf "const struct %s %s_table[] = {\n", $3, name
 	next
 }
-$1 == "@field" && $3 ~ /^(text|character|list|array|flags)$/ {
+$1 == "@field" && $3 ~ /^(text|number|character|list|array|flags)$/ {
 	fields[++field_count] = $2
 	field_names = field_names " " $2
 	type[$2] = $3

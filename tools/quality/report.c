@@ -1,0 +1,249 @@
+#include "tools/quality/report.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+
+struct scan {
+	struct node_client *client;
+	const char *member;
+	struct tools_quality_context context;
+	struct tools_quality_report *report;
+	size_t room;
+	struct node_error *error;
+};
+
+static int out_of_memory(struct node_error *error)
+{
+	return node_error_set(error, -ENOMEM, "out of memory");
+}
+
+static struct catalog_value *new_request(const char *op)
+{
+	return catalog_map_of("op", catalog_value_new_string(op));
+}
+
+/* The URLs arrive in ascending order, so each is appended to the map. */
+static int add_dead_links(struct tools_quality_report *report, const struct catalog_value *links)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(links); i++) {
+		const struct catalog_value *link = catalog_value_at(links, i, NULL);
+		const char *url = catalog_value_get_text(link, "url");
+
+		if (url[0] != '\0')
+			r = catalog_value_set(report->dead, url, catalog_value_clone(link));
+	}
+	return r;
+}
+
+static int read_dead_links(struct scan *scan)
+{
+	struct tools_quality_report *report = scan->report;
+	uint64_t after = 0;
+	int r;
+
+	do {
+		struct catalog_value *request = new_request("dead-links"), *page = NULL;
+
+		catalog_map_count(&request, "after", after);
+		r = node_client_call(scan->client, request, &page, scan->error);
+		if (r == -EINVAL || r == -EPERM)
+			return 0; /* an older fedcatd does not have this request */
+		if (r != 0)
+			return r;
+		if (after == 0 && catalog_value_count(catalog_value_get(page, "summary")) > 0)
+			report->link_check = catalog_value_take(page, "summary");
+		r = add_dead_links(report, catalog_value_get(page, "links"));
+		after = catalog_value_get_count(page, "after");
+		catalog_value_free(page);
+	} while (r == 0 && after > 0);
+	return r == 0 ? 0 : out_of_memory(scan->error);
+}
+
+static void close_listing(struct tools_quality_listing *listing)
+{
+	free(listing->id);
+	catalog_value_free(listing->title);
+	free((char *)(uintptr_t)listing->assessment.dead_url);
+}
+
+/* item has an id and a listing. */
+static int add_listing(struct scan *scan, const struct catalog_value *item)
+{
+	const struct catalog_value *listing = catalog_value_get(item, "listing");
+	const struct catalog_value *title = catalog_value_get(listing, "title");
+	struct tools_quality_report *report = scan->report;
+	struct tools_quality_listing one = {.sequence = report->count};
+
+	if (report->count == scan->room) {
+		size_t room = scan->room == 0 ? 64 : 2 * scan->room;
+		struct tools_quality_listing *more = realloc(report->listings, room * sizeof *more);
+
+		if (more == NULL)
+			return out_of_memory(scan->error);
+		report->listings = more;
+		scan->room = room;
+	}
+	one.id = strdup(catalog_value_get_text(item, "id"));
+	one.title = title != NULL ? catalog_value_clone(title) : catalog_value_new_map();
+	one.assessment = tools_quality_assess(&scan->context, listing);
+	if (one.assessment.dead_url != NULL)
+		one.assessment.dead_url = strdup(one.assessment.dead_url);
+	report->listings[report->count++] = one;
+	if (one.id == NULL || one.title == NULL ||
+	    (one.assessment.dead_url == NULL &&
+	     tools_quality_assess_has(&one.assessment, TOOLS_QUALITY_DEAD_LINK)))
+		return out_of_memory(scan->error);
+	return 0;
+}
+
+static int read_one(struct scan *scan, const char *id)
+{
+	struct catalog_value *request = new_request("show"), *answer = NULL;
+	int r;
+
+	catalog_map_text(&request, "member", scan->member);
+	catalog_map_text(&request, "id", id);
+	r = node_client_call(scan->client, request, &answer, scan->error);
+	if (r == 0 && catalog_value_count(catalog_value_get(answer, "listing")) == 0)
+		r = node_error_set(scan->error, -ENOENT,
+				   "the listing \"%.200s\" is withdrawn, so it is not assessed",
+				   id);
+	if (r == 0)
+		r = add_listing(scan, answer);
+	catalog_value_free(answer);
+	return r;
+}
+
+static int read_all(struct scan *scan)
+{
+	struct catalog_value *page = NULL;
+	const char *after = NULL;
+	int r;
+
+	do {
+		struct catalog_value *request = new_request("export");
+		const struct catalog_value *items;
+
+		catalog_map_text(&request, "member", scan->member);
+		catalog_map_optional(&request, "after", after);
+		catalog_value_free(page);
+		page = NULL;
+		r = node_client_call(scan->client, request, &page, scan->error);
+		items = catalog_value_get(page, "items");
+		for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++)
+			r = add_listing(scan, catalog_value_at(items, i, NULL));
+		after = catalog_value_text(catalog_value_get(page, "after"));
+	} while (r == 0 && after != NULL);
+	catalog_value_free(page);
+	return r;
+}
+
+static int by_id_newest_first(const void *a, const void *b)
+{
+	const struct tools_quality_listing *left = a, *right = b;
+	int order = strcmp(left->id, right->id);
+
+	return order != 0 ? order
+			  : (left->sequence < right->sequence) - (left->sequence > right->sequence);
+}
+
+static int by_points(const void *a, const void *b)
+{
+	const struct tools_quality_listing *left = a, *right = b;
+
+	if (left->assessment.points != right->assessment.points)
+		return left->assessment.points > right->assessment.points ? -1 : 1;
+	return strcmp(left->id, right->id);
+}
+
+/* A listing that changes during the export is read twice; only the newer version is kept. */
+static void sort_listings(struct tools_quality_report *report)
+{
+	struct tools_quality_listing *listings = report->listings;
+	size_t kept = 1;
+
+	if (report->count == 0)
+		return;
+	qsort(listings, report->count, sizeof *listings, by_id_newest_first);
+	for (size_t i = 1; i < report->count; i++) {
+		if (strcmp(listings[kept - 1].id, listings[i].id) == 0)
+			close_listing(&listings[i]);
+		else
+			listings[kept++] = listings[i];
+	}
+	report->count = kept;
+	qsort(listings, report->count, sizeof *listings, by_points);
+}
+
+static size_t benefit(const struct tools_quality_report *report, size_t indicator)
+{
+	return report->affected[indicator] * tools_quality_indicators_table[indicator].weight;
+}
+
+static void rank_indicators(struct tools_quality_report *report)
+{
+	for (size_t i = 0; i < report->count; i++) {
+		const struct tools_quality_assessment *assessment = &report->listings[i].assessment;
+
+		report->advised_count += assessment->problems != 0;
+		for (size_t k = 0; k < TOOLS_QUALITY_INDICATORS; k++)
+			report->affected[k] += tools_quality_assess_has(assessment, k);
+	}
+	for (size_t k = 0; k < TOOLS_QUALITY_INDICATORS; k++) {
+		size_t at = report->ranking_count;
+
+		if (report->affected[k] == 0)
+			continue;
+		for (; at > 0 && benefit(report, report->ranking[at - 1]) < benefit(report, k);
+		     at--)
+			report->ranking[at] = report->ranking[at - 1];
+		report->ranking[at] = k;
+		report->ranking_count++;
+	}
+}
+
+int tools_quality_report_new(struct node_client *client, const char *member, const char *id,
+			     int64_t now_s, struct tools_quality_report **ret_report,
+			     struct node_error *ret_error)
+{
+	struct tools_quality_report *report = calloc(1, sizeof *report);
+	struct scan scan = {.client = client,
+			    .member = member,
+			    .context.now_s = now_s,
+			    .report = report,
+			    .error = ret_error};
+	int r;
+
+	if (report == NULL)
+		return out_of_memory(ret_error);
+	scan.context.dead = report->dead = catalog_value_new_map();
+	r = report->dead != NULL ? read_dead_links(&scan) : out_of_memory(ret_error);
+	if (r == 0)
+		r = id != NULL ? read_one(&scan, id) : read_all(&scan);
+	if (r != 0) {
+		tools_quality_report_free(report);
+		return r;
+	}
+	sort_listings(report);
+	rank_indicators(report);
+	*ret_report = report;
+	return 0;
+}
+
+void tools_quality_report_free(struct tools_quality_report *report)
+{
+	if (report == NULL)
+		return;
+	for (size_t i = 0; i < report->count; i++)
+		close_listing(&report->listings[i]);
+	free(report->listings);
+	catalog_value_free(report->dead);
+	catalog_value_free(report->link_check);
+	free(report);
+}
