@@ -1,7 +1,91 @@
+/* tools/editor/home/module.c - the home page, which shows everything that needs attention. */
 #include "tools/editor/home/module.h"
 
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/home/advice.h"
+#include "tools/editor/home/cache.h"
+#include "tools/editor/home/draft_lists.h"
+#include "tools/editor/http/response.h"
+
+#define ITEMS_SHOWN        5
+#define IMPROVEMENTS_SHOWN 3
+
+static int add_harvest_problems(struct tools_editor_request *request)
+{
+	struct node_view *list = node_view_list(request->view, "harvests");
+	struct catalog_value *answer = NULL;
+	int r = tools_editor_request_ask(
+		request, catalog_map_of("op", catalog_value_new_string("harvests")), &answer);
+	const struct catalog_value *harvests = catalog_value_get(answer, "harvests");
+
+	for (size_t i = 0; i < catalog_value_count(harvests); i++) {
+		const struct catalog_value *harvest = catalog_value_at(harvests, i, NULL);
+		struct node_view *view;
+
+		if (catalog_value_get_text(harvest, "trouble")[0] == '\0' &&
+		    !catalog_value_get_bool(harvest, "late"))
+			continue;
+		view = node_view_map(list, NULL);
+		node_view_copy(view, harvest, "name late trouble");
+		node_view_time(view, "ago", NODE_VIEW_AGO,
+			       catalog_value_get_text(harvest, "began"));
+	}
+	catalog_value_free(answer);
+	return r;
+}
+
+static void add_problem(struct tools_editor_request *request, const char *key,
+			const struct tools_quality_report *report, int indicator)
+{
+	struct node_view *view;
+
+	if (report->affected[indicator] == 0)
+		return;
+	view = node_view_map(request->view, key);
+	node_view_number(view, "count", (int64_t)report->affected[indicator]);
+	node_view_flag(view, "more", report->affected[indicator] > ITEMS_SHOWN);
+	tools_editor_advice_add_listings(request, node_view_list(view, "listings"), report,
+					 indicator, 0, ITEMS_SHOWN);
+}
+
+static int add_catalogue(struct tools_editor_request *request)
+{
+	struct tools_editor_cached cached;
+	int r = tools_editor_cache_take(request, &cached);
+
+	if (r != 0)
+		return r;
+	node_view_count(request->view, "total", (int64_t)cached.listing_count);
+	node_view_flag(request->view, "empty", cached.listing_count == 0);
+	node_view_flag(request->view, "updating", cached.is_updating);
+	if (cached.report != NULL && cached.listing_count > 0) {
+		tools_editor_advice_add_summary(request, cached.report, IMPROVEMENTS_SHOWN);
+		add_problem(request, "dead_links", cached.report, TOOLS_QUALITY_DEAD_LINK);
+		add_problem(request, "overdue_updates", cached.report, TOOLS_QUALITY_OVERDUE);
+	}
+	tools_editor_cache_return(&cached);
+	return add_harvest_problems(request);
+}
+
+static int show_home(struct tools_editor_request *request)
+{
+	int r = tools_editor_draft_lists_add(request, ITEMS_SHOWN);
+
+	if (r != 0)
+		return r;
+	/* Drafts remain available while the node is down. */
+	if (add_catalogue(request) != 0)
+		node_view_text(request->view, "node_problem", request->error.text);
+	return tools_editor_response_page(request, "home", NODE_WORDS("Home"));
+}
+
 static const struct tools_editor_route routes[] = {
+	{"GET", "/", TOOLS_EDITOR_ROLE_EDITOR, 0, show_home},
+	{"GET", "/advice", TOOLS_EDITOR_ROLE_EDITOR, 0, tools_editor_advice_show},
+	{"GET", "/drafts", TOOLS_EDITOR_ROLE_EDITOR, 0, tools_editor_draft_lists_show},
 	{0},
 };
 
-const struct tools_editor_module tools_editor_home_module = {.routes = routes};
+const struct tools_editor_module tools_editor_home_module = {routes, NULL,
+							     tools_editor_cache_close};

@@ -1,0 +1,115 @@
+#!/usr/bin/env python3
+"""The editor's home page and its advice."""
+import http.server
+import json
+import threading
+from typing import Any
+
+from client import Browser, Page, Site
+
+ODD_ID, ODD_TITLE = "a/b?c=d&e#f", 'Rain <station> & "snow"'
+
+
+class Files(http.server.BaseHTTPRequestHandler):
+    status = 404
+
+    def do_GET(self) -> None:
+        self.send_response(Files.status)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+    do_HEAD = do_GET
+
+    def log_message(self, *_: Any) -> None:
+        pass
+
+
+def publish(site: Site, datasets: list[dict[str, Any]]) -> None:
+    (site.work / "data.json").write_text(json.dumps({"@type": "dcat:Catalog", "dataset": datasets}))
+    site.fedcat("publish", site.work / "data.json")
+
+
+def current(browser: Browser, url: str) -> Page:
+    page = browser.wait(url, lambda page: not page.all("#updating"))
+    assert page.status == 200, page
+    return page
+
+
+def section(page: Page, name: str) -> str:
+    return " ".join(element.text for element in page.all(f"section#{name}"))
+
+
+def check_empty(site: Site, amina: Browser) -> None:
+    for url in ("/", "/advice", "/advice?id=a", "/drafts"):
+        assert site.visitor().get(url, follow=False).headers["Location"].startswith("/sign-in"), url
+    home = current(amina, "/")
+    assert "Publish your first dataset" in home.text and not home.all("section"), home
+    assert "after you publish" in current(amina, "/advice").text
+    for url in ("/advice?indicator=unknown", "/advice?id=unknown", "/drafts?show=unknown"):
+        assert amina.get(url).status == 404, url
+
+
+def check_advice(site: Site, amina: Browser) -> None:
+    publish(site, [{"identifier": f"rain-{i:02}", "title": f"Rain {i:02}", "keyword": ["rain"],
+                    "accrualPeriodicity": "R/P1M" if i < 30 else "irregular", "modified": "2020-01-01"}
+                   for i in range(32)] + [{"identifier": ODD_ID, "title": ODD_TITLE}])
+    home = current(amina, "/")
+    assert "33 published listings" in home.text, home
+    assert section(home, "overdue").count("was due on February 1, 2020") == 5, home
+    assert "have not been checked" in section(home, "dead-links") and "No dead links" not in home.text, home
+
+    first = home.click("Show all (30)")
+    assert first.link("Rain 00") == "/listing?id=rain-00#field-modified", first
+    second = first.click("Next")
+    assert "Rain 25" in second.text and "Rain 24" not in second.text and "Rain 30" not in second.text, second
+
+    advice = current(amina, "/advice")
+    expected = [one["problem"] for one in site.json("quality")["improvements"]]
+    assert [link.text for link in advice.all("#improvements")[0].all("a")] == expected, advice
+    odd = advice.click(ODD_TITLE)
+    assert odd.all("h1")[0].text == ODD_TITLE and not odd.all("station"), odd
+    assert odd.link("No keywords") == "/listing?id=a%2Fb%3Fc%3Dd%26e%23f#field-keyword", odd.link("No keywords")
+
+    site.fedcat("withdraw", "rain-00")
+    assert "Show all (29)" in current(amina, "/").text
+    assert amina.get("/advice?id=rain-00").status == 404
+
+
+def check_links(site: Site, amina: Browser, origin: str) -> None:
+    publish(site, [{"identifier": "gone", "title": "Gone", "distribution": [{"downloadURL": f"{origin}/a.csv"}]}])
+    assert origin not in current(amina, "/").text
+    for Files.status, expected in ((404, f"Gone {origin}/a.csv Not working since"), (200, "No dead links")):
+        site.fedcat("links", "--private-addresses", "yes", "--rate", "60000", "--tries", "1")
+        home = current(amina, "/")
+        assert expected in section(home, "dead-links"), home
+
+
+def check_harvests(site: Site, amina: Browser, origin: str) -> None:
+    with open(site.dir / "config", "a", encoding="utf-8") as config:
+        for name in ("broken", "working"):
+            config.write(f"\n[harvest {name}]\nurl = {origin}/{name}.json\nprefix = {name}-\n")
+    (site.dir / "harvest").mkdir(exist_ok=True)
+    (site.dir / "harvest/broken.json").write_text(json.dumps(
+        {"began": "2020-01-01T00:00:00Z", "status": 1, "problem": {"error": {"text": "HTTP status 500"}}}))
+    text = section(current(amina, "/"), "harvests")
+    assert "broken" in text and "HTTP status 500" in text and "working" not in text, text
+
+
+def main() -> None:
+    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Files) as server, Site() as site:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        origin = f"http://127.0.0.1:{server.server_port}"
+        amina = site.sign_in("amina", "editor")
+        check_empty(site, amina)
+        check_advice(site, amina)
+        check_links(site, amina, origin)
+        check_harvests(site, amina, origin)
+        site.stop_node()
+        home = amina.get("/")
+        assert home.status == 200 and "cannot be read now" in home.text, home
+        assert amina.get("/advice").status == 503
+        server.shutdown()
+
+
+if __name__ == "__main__":
+    main()

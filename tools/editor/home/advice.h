@@ -1,0 +1,21 @@
+/* tools/editor/home/advice.h - the page /advice: overall, for one indicator (?indicator=NAME) or
+ * for one listing (?id=ID). */
+#ifndef TOOLS_EDITOR_HOME_ADVICE_H
+#define TOOLS_EDITOR_HOME_ADVICE_H
+
+#include "tools/editor/http/request.h"
+#include "tools/quality/report.h"
+
+int tools_editor_advice_show(struct tools_editor_request *request);
+
+/* Add "improvements", at most count_max of them, and "link_check" to the page. */
+void tools_editor_advice_add_summary(struct tools_editor_request *request,
+				     const struct tools_quality_report *report, size_t count_max);
+
+/* Add to a list the listings from number first to before end, among those with a problem. A
+ * negative indicator stands for any problem. */
+void tools_editor_advice_add_listings(struct tools_editor_request *request, struct node_view *list,
+				      const struct tools_quality_report *report, int indicator,
+				      size_t first, size_t end);
+
+#endif
