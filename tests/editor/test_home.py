@@ -55,7 +55,7 @@ def check_advice(site: Site, amina: Browser) -> None:
                    for i in range(32)] + [{"identifier": ODD_ID, "title": ODD_TITLE}])
     home = current(amina, "/")
     assert "33 published listings" in home.text, home
-    assert section(home, "overdue").count("was due on February 1, 2020") == 5, home
+    assert section(home, "overdue").count("was due on 1 February 2020") == 5, home
     assert "have not been checked" in section(home, "dead-links") and "No dead links" not in home.text, home
 
     first = home.click("Show all (30)")
