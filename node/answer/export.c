@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
@@ -18,6 +19,7 @@ struct export
 	const struct node_control_options *options;
 	struct catalog_txn *txn;
 	const struct catalog_member *only; /* NULL: all members */
+	bool wants_withdrawn;              /* instead of the current listings */
 	size_t place;
 	uint64_t index;
 	size_t limit, scanned, bytes_len;
@@ -60,6 +62,30 @@ static bool is_full(const struct export *export)
 	       export->scanned >= NODE_EXPORT_SCANNED_MAX;
 }
 
+/* Add a withdrawal, with the title of the version before it if that is still stored. */
+static int export_withdrawal(struct export *export, const struct catalog_member *member,
+			     const struct catalog_entry *entry)
+{
+	struct catalog_value *fields = catalog_map_new(), *listing = NULL;
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry before;
+
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "id", entry->id);
+	catalog_map_count(&fields, "entry", export->index);
+	catalog_map_time(&fields, "time", entry->time_s);
+	if (entry->prev != CATALOG_ENTRY_PREV_NONE &&
+	    catalog_log_read(export->txn, member->index, entry->prev, &bytes) == 0 &&
+	    catalog_entry_decode(catalog_buffer_span(&bytes), &before) == 0 &&
+	    catalog_value_decode(before.body, &listing) == 0 &&
+	    catalog_value_get(listing, "title") != NULL)
+		catalog_map_value(&fields, "title", catalog_value_take(listing, "title"));
+	export->bytes_len += bytes.len;
+	catalog_value_free(listing);
+	catalog_buffer_close(&bytes);
+	return catalog_map_append(&fields, export->items);
+}
+
 /* Add the entry at hand if it is a current listing. */
 static int export_entry(struct export *export, const struct catalog_member *member)
 {
@@ -76,12 +102,14 @@ static int export_entry(struct export *export, const struct catalog_member *memb
 		return r == -ENOENT ? -EIO : r;
 	if (catalog_entry_decode(catalog_buffer_span(&export->bytes), &entry) != 0)
 		return -EIO;
-	if (entry.kind != CATALOG_ENTRY_PUT)
+	if (entry.kind != (export->wants_withdrawn ? CATALOG_ENTRY_WITHDRAW : CATALOG_ENTRY_PUT))
 		return 0;
 	r = catalog_log_find(export->txn, member->index, CATALOG_ENTRY_PUT, entry.id, &newest,
 			     NULL);
 	if (r != 0 || newest != export->index)
 		return r == -ENOENT ? -EIO : r;
+	if (export->wants_withdrawn)
+		return export_withdrawal(export, member, &entry);
 	r = catalog_value_decode(entry.body, &listing);
 	if (r == 0)
 		r = catalog_listing_check(listing, NULL);
@@ -149,7 +177,8 @@ int node_export_answer(const struct node_control_options *options,
 {
 	const char *name = catalog_value_text(catalog_value_get(request, "member"));
 	const char *after = catalog_value_text(catalog_value_get(request, "after"));
-	struct export export = {.options = options};
+	struct export export = {.options = options,
+				.wants_withdrawn = catalog_value_get_bool(request, "withdrawn")};
 	struct catalog_value *fields;
 	int more, r;
 

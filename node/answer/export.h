@@ -3,6 +3,7 @@
  * A page walks the logs in the charter's order, each from its first entry, and takes the entries
  * that are the newest about their listing; "after" is where the next begins.  It reads a bounded
  * number of entries, so that a page of a log that is mostly history may hold nothing.
+ * With {withdrawn: true}, the items are the withdrawn listings: {member, id, entry, time, [title]}.
  * Threads  any, several at once.
  */
 #ifndef NODE_ANSWER_EXPORT_H
