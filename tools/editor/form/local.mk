@@ -1,1 +1,14 @@
-libeditor_a_SOURCES += %D%/module.c %D%/module.h
+libeditor_a_SOURCES += \
+	%D%/choices.c %D%/choices.h \
+	%D%/edit.c %D%/edit.h \
+	%D%/history.c %D%/history.h \
+	%D%/list.c %D%/list.h \
+	%D%/merge.c %D%/merge.h \
+	%D%/model.c %D%/model.h \
+	%D%/model_apply.c \
+	%D%/module.c %D%/module.h \
+	%D%/rows.c %D%/rows.h \
+	%D%/state.c %D%/state.h \
+	%D%/text.c %D%/text.h \
+	%D%/tree.c %D%/tree.h \
+	%D%/wording.c %D%/wording.h

@@ -1,0 +1,175 @@
+#!/usr/bin/env python3
+"""Editing one listing: the form, conflicts, history, withdrawal and erasure."""
+from __future__ import annotations
+
+import json
+import os
+import pathlib
+import sys
+from typing import Any
+
+sys.dont_write_bytecode = True
+from client import Browser, Page, Site  # noqa: E402
+
+REVIEW, SAVE = "Review changes", "Save draft"
+SHARED = pathlib.Path(os.environ.get("FEDCAT_SHARED", pathlib.Path(__file__).resolve().parents[3] / "shared"))
+
+
+def dataset(name: str, **more: Any) -> dict[str, Any]:
+    return {"identifier": name, "title": name.title(), **more}
+
+
+def stored(site: Site, name: str) -> Any:
+    return site.json("show", f"{site.member}/{name}")["listing"]
+
+
+def publish(review: Page) -> None:
+    assert review.path.startswith("/drafts/") and review.path.count("/") == 2, review
+    form = review.form("/publish")
+    form.submit({"number": "1"} if "number" in form.fields else {})
+    meta = review.browser.site.dir / "editor" / review.path.lstrip("/") / "draft.json"
+    review.browser.wait(review.path, lambda _: json.loads(meta.read_text())["state"] == "published")
+
+
+def edit(user: Browser, name: str) -> Page:
+    page = user.get("/listing", {"id": name})
+    assert page.status == 200, page
+    return page
+
+
+def test_errors_keep_the_input(site: Site, user: Browser) -> None:
+    site.publish([dataset("rice", issued="9 March 2020", colour="<b>red</b>")])
+    page = edit(user, "rice")
+    ids = [e.attrs["id"] for e in page.root.walk() if "id" in e.attrs]
+    assert len(ids) == len(set(ids)) and {"field-theme", "field-description", "field-contact"} <= set(ids)
+    assert "<b>red</b>" in page.text and "9 March 2020" in page.text, page
+    page = page.submit(REVIEW, {"/issued": "03/04/2021", "/description/und": "One\nTwo"})
+    assert "day and month" in page.all(".error-summary")[0].text, page
+    assert page.all(".error-summary")[0].all("a")[0].attrs["href"] == "#field-issued"
+    site.stop_editor(kill=True)
+    site.start_editor()
+    page = user.get(page.url)
+    assert page.form(SAVE).fields["/issued"] == "03/04/2021"
+    page = page.form(SAVE).submit({"/issued": "4 March 2021", "language": "fr"})  # Enter
+    page = page.submit("Add a contact", {"/title/fr": "Riz"}).submit("Delete colour", {"/contact/0/name": "Desk"})
+    publish(page.submit(REVIEW))
+    assert stored(site, "rice") == {
+        "identifier": ["rice"], "title": {"und": "Rice", "fr": "Riz"}, "description": {"und": "One\nTwo"},
+        "issued": "2021-03-04", "contact": [{"name": "Desk"}]}, stored(site, "rice")
+    page = page.submit(SAVE, {"/version": "2"})  # the tab of a published draft continues in a new one
+    assert not page.all("#conflict"), page
+    publish(page.submit(REVIEW))
+    assert stored(site, "rice")["version"] == "2"
+
+
+def test_new_listing(site: Site, user: Browser) -> None:
+    page = user.get("/listing/new").submit(REVIEW, {"/version": "1"})
+    assert "Enter a title" in page.text, page
+    page = page.submit(REVIEW, {"/title/en": "Rice!", "id": "rice"})
+    assert "Another listing has this id" in page.text, page
+    page = page.submit(SAVE, {"id": "", "/license": "https://creativecommons.org/licenses/by/4.0/"})
+    assert page.form(SAVE).fields["id"] == "rice-2", page
+    publish(page.submit(REVIEW))
+    assert stored(site, "rice-2")["title"] == {"en": "Rice!"}
+    assert [li.text for li in user.get("/listings?q=RIZ").all(".rows")[0].all("a")] == ["Rice"]
+
+
+def test_two_people(site: Site, user: Browser) -> None:
+    site.publish([dataset("maize")])
+    other = site.sign_in("baraka")
+    opened, saved = edit(user, "maize"), edit(user, "maize").submit(SAVE, {"/type": "Survey"})
+    publish(edit(other, "maize").submit(REVIEW, {"/version": "theirs", "/issued": "2020"}))
+    page = opened.submit(REVIEW, {"/version": "mine"})
+    assert "theirs" in page.all("#conflict")[0].text and "Both of you" in page.text, page
+    assert (page.form(SAVE).fields["/version"], page.form(SAVE).fields["/issued"]) == ("mine", "2020")
+    publish(page.submit(REVIEW))
+    page = saved.submit(REVIEW)
+    assert page.all("#conflict") and "Both of you" not in page.text, page
+    publish(page.submit(REVIEW))
+    assert [stored(site, "maize")[key] for key in ("version", "issued", "type")] == ["mine", "2020", "Survey"]
+
+
+def test_two_tabs(site: Site, user: Browser) -> None:
+    site.publish([dataset("tea", distribution=[{"accessURL": f"https://example.org/{n}"} for n in "ab"])])
+    tab = edit(user, "tea").submit(SAVE, {"/version": "1"})
+    tab.submit(SAVE, {"/type": "Census"})
+    assert not tab.submit(SAVE, {"/type": "Census"}).all("#conflict")  # a double click
+    page = tab.submit(REVIEW, {"/distribution/1/format": "CSV"})
+    assert "Census" in page.all("#conflict")[0].text, page
+    publish(page.submit(REVIEW))
+    assert (stored(site, "tea")["type"], stored(site, "tea")["distribution"][1]["format"]) == ("Census", "CSV")
+
+
+def test_many_files(site: Site, user: Browser) -> None:
+    site.publish([dataset("many", distribution=[{"accessURL": f"https://example.org/{n}"} for n in range(1000)])])
+    page = edit(user, "many").submit("show:/distribution/990")
+    assert page.size < 40_000, page.size
+    page = page.submit("Add a file", {"/distribution/999/format": "CSV"})
+    assert "This list is full" in page.text, page
+    publish(page.submit("remove:/distribution/0").submit(REVIEW))
+    files = stored(site, "many")["distribution"]
+    assert len(files) == 999 and files[-1] == {"accessURL": "https://example.org/999", "format": "CSV"}
+
+
+def test_withdraw_restore_erase(site: Site, user: Browser) -> None:
+    site.publish([dataset("a/b?c", version="1")])
+    site.publish([dataset("a/b?c", version="2")])
+    opened = edit(user, "a/b?c")
+    page = opened.click("Withdraw").submit(REVIEW)
+    assert page.status == 422 and "Enter a reason" in page.text, page
+    publish(page.submit(REVIEW, {"reason": "Replaced"}))
+    assert "was withdrawn while" in opened.submit(REVIEW, {"/version": "3"}).text
+    page = user.get("/listings").click("Withdrawn").click("A/B?C")
+    assert "Replaced" in page.text, page
+    publish(page.forms[-1].submit())
+    assert stored(site, "a/b?c")["version"] == "1"
+    assert "A/B?C" not in user.get("/listings?show=withdrawn").text
+    page = edit(user, "a/b?c").click("Version history").click("Erase all").submit(REVIEW)
+    assert page.status == 422, page
+    publish(page.submit(REVIEW, {"confirm": "on"}))
+    assert "Restore this version" not in edit(user, "a/b?c").text
+    assert user.get("/listing?id=unknown").status == 404
+
+
+def test_untouched_forms_make_no_draft(site: Site, user: Browser) -> None:
+    records = [dataset("odd", description="a\u202eb\n\n\tc &amp; d", license="Own terms", theme=["x"], keyword=["a, b"])]
+    for path in sorted(SHARED.glob("data/*/data.json")):
+        content = json.loads(path.read_text())
+        if isinstance(content, dict):
+            records += [{**one, "identifier": f"{path.parent.name}-{n}"}
+                        for n, one in enumerate(content.get("dataset", [])[:3])]
+    site.publish(records)
+    before = set((site.dir / "editor" / "drafts").iterdir())
+    for record in records:
+        page = edit(user, record["identifier"])
+        assert page.size < 40_000, (page.url, page.size)
+        assert "no changes to save" in page.submit(REVIEW).text, page
+    assert set((site.dir / "editor" / "drafts").iterdir()) == before
+
+
+def test_harvested_is_read_only(site: Site, user: Browser) -> None:
+    site.publish([dataset("wheat")], "--prefix", "portal-")
+    opened = edit(user, "portal-wheat")
+    withdrawal = opened.click("Withdraw")
+    site.stop_node()
+    with open(site.dir / "config", "a", encoding="utf-8") as config:
+        config.write("\n[harvest portal]\nurl = https://example.org/data.json\nprefix = portal-\n")
+    site.start_node()
+    page = edit(user, "portal-wheat")
+    assert not page.forms and page.link("example.org") == "https://example.org/data.json", page
+    assert opened.submit(SAVE, {"/version": "2"}).status == 403
+    assert withdrawal.submit(REVIEW, {"reason": "Old"}).status == 403
+    assert "harvested source" in user.get("/listing/new").submit(SAVE, {"/title/en": "X", "id": "portal-x"}).text
+
+
+def main() -> None:
+    with Site() as site:
+        user = site.sign_in("amina")
+        for name, test in list(globals().items()):
+            if name.startswith("test_"):
+                print(name, flush=True)
+                test(site, user)
+
+
+if __name__ == "__main__":
+    main()

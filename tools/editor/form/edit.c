@@ -1,0 +1,530 @@
+#include "tools/editor/form/edit.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/casefold.h"
+#include "catalog/base/value_get.h"
+#include "catalog/format/text/text.h"
+#include "catalog/vocabulary/reader_language.h"
+#include "tools/editor/form/choices.h"
+#include "tools/editor/form/history.h"
+#include "tools/editor/form/rows.h"
+#include "tools/editor/form/state.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/review/changes.h"
+
+#define PROPOSAL_BYTES_MAX 60 /* of an id that is made from a title */
+#define PROPOSALS_MAX      100
+
+/* Makes reading the newest revision of a draft and adding the next one atomic. */
+static pthread_mutex_t saving = PTHREAD_MUTEX_INITIALIZER;
+
+struct edit {
+	struct tools_editor_request *request;
+	struct editor_drafts *drafts;
+	struct editor_listings *listings;
+	struct editor_form_state state;
+	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
+	char at[EDITOR_FORM_PATH_BYTES];   /* the place that the next page shows */
+	const char *notice;
+	bool is_planned; /* the draft has a plan for its newest revision */
+};
+
+/* The result of check(). */
+struct verdict {
+	struct catalog_value *listing; /* owned */
+	const char *id_error;          /* English; NULL: none */
+	struct catalog_problem problem;
+	bool has_problem, is_valid;
+};
+
+static const char *id_of(const struct edit *edit)
+{
+	return catalog_value_text(edit->state.id);
+}
+
+static const char *field(const struct edit *edit, const char *name)
+{
+	return tools_editor_request_field(edit->request, name);
+}
+
+static int set_id(struct edit *edit, const char *id)
+{
+	catalog_value_free(edit->state.id);
+	edit->state.id = catalog_value_new_string(id);
+	return edit->state.id == NULL ? -ENOMEM : 0;
+}
+
+static int open_edit(struct tools_editor_request *request, struct edit *ret_edit)
+{
+	*ret_edit = (struct edit){.request = request, .drafts = request->editor->drafts};
+	if (strlen(request->segment) >= sizeof ret_edit->draft)
+		return -ENOENT;
+	memcpy(ret_edit->draft, request->segment, strlen(request->segment) + 1);
+	return editor_listings_open(request->editor->node_dir, &ret_edit->listings,
+				    &request->error);
+}
+
+static void close_edit(struct edit *edit)
+{
+	editor_form_state_close(&edit->state);
+	editor_listings_close(edit->listings);
+}
+
+/* Begin with the version of the query's listing at entry, or with a new listing. */
+static int start(struct edit *edit, int64_t entry)
+{
+	struct tools_editor_request *request = edit->request;
+	struct editor_form_state *state = &edit->state;
+	const char *language = field(edit, "main-language");
+	char tag[CATALOG_READER_LANGUAGE_BYTES];
+	int r;
+
+	state->is_new = strcmp(request->route->path, "/listing/new") == 0;
+	state->entry = EDITOR_ENTRY_NONE;
+	r = set_id(edit, state->is_new ? "" : tools_editor_request_query(request, "id"));
+	if (r == 0 && !state->is_new)
+		r = catalog_id_check(id_of(edit)) != 0
+			    ? -ENOENT
+			    : editor_listings_version(edit->listings, id_of(edit), entry,
+						      &state->base, &state->entry, &request->error);
+	if (r != 0)
+		return r;
+	if (state->base != NULL && catalog_listing_check(state->base, NULL) != 0)
+		return -ENOENT;
+	state->work = editor_form_model_new(
+		state->base,
+		catalog_reader_language_find(language, tag) == 0 ? tag : request->page.words->tag);
+	return state->work == NULL ? -ENOMEM : 0;
+}
+
+/* Read the newest revision of the draft.  *ret_is_closed: it is being or has been published. */
+static int load_newest(struct edit *edit, struct editor_form_state *ret_state, bool *ret_is_closed)
+{
+	struct node_error *error = &edit->request->error;
+	struct editor_draft draft = {0};
+	int r = editor_drafts_get(edit->drafts, edit->draft, &draft, error);
+
+	if (r == 0 && draft.kind != EDITOR_DRAFT_FORM)
+		r = -ENOENT;
+	if (r == 0) {
+		*ret_is_closed = draft.state == EDITOR_DRAFT_PUBLISHING ||
+				 draft.state == EDITOR_DRAFT_PUBLISHED;
+		edit->is_planned = draft.state != EDITOR_DRAFT_PREPARING &&
+				   draft.counts[EDITOR_OUTCOME_CONFLICT] == 0;
+		r = editor_form_state_load(edit->drafts, edit->draft,
+					   catalog_value_get_count(draft.options, "revision"),
+					   ret_state, error);
+	}
+	editor_draft_close(&draft);
+	return r;
+}
+
+/* --- checks ----------------------------------------------------------------------------- */
+
+/* Returns 1 if the member has ever used the id, 0, or an error. */
+static int is_used(struct edit *edit, const char *id)
+{
+	struct catalog_value *history = NULL;
+	int r = editor_form_history_ask(edit->request, edit->listings, id, &history);
+
+	catalog_value_free(history);
+	if (r == -ENOENT)
+		edit->request->error = (struct node_error){0};
+	return r == 0 ? 1 : r == -ENOENT ? 0 : r;
+}
+
+static int check_id(struct edit *edit, const char **ret_error)
+{
+	int r = 0;
+
+	if (id_of(edit)[0] == '\0')
+		*ret_error = catalog_value_get(edit->state.work, "title") != NULL
+				     ? NODE_WORDS("Enter an id.")
+				     : NULL;
+	else if (catalog_id_check(id_of(edit)) != 0)
+		*ret_error = NODE_WORDS("Enter a short id without spaces.");
+	else if (editor_listings_harvest(edit->listings, id_of(edit)) != NULL)
+		*ret_error = NODE_WORDS("This id belongs to a harvested source, whose next harvest "
+					"would overwrite or withdraw the listing.");
+	else if (edit->state.is_new && (r = is_used(edit, id_of(edit))) == 1)
+		*ret_error = NODE_WORDS(
+			"Another listing has this id, or had it before. Enter a different one.");
+	return r < 0 ? r : 0;
+}
+
+static int check(struct edit *edit, struct verdict *ret_verdict)
+{
+	int r = check_id(edit, &ret_verdict->id_error);
+	bool is_complete =
+		catalog_value_get(edit->state.work, "title") != NULL &&
+		!editor_form_model_has_errors(CATALOG_PROPERTY_DATASET, edit->state.work);
+
+	ret_verdict->listing = editor_form_model_finish(edit->state.work);
+	if (r != 0 || ret_verdict->listing == NULL)
+		return r != 0 ? r : -ENOMEM;
+	ret_verdict->has_problem = is_complete && catalog_listing_check(ret_verdict->listing,
+									&ret_verdict->problem) != 0;
+	ret_verdict->is_valid =
+		is_complete && !ret_verdict->has_problem && ret_verdict->id_error == NULL;
+	return 0;
+}
+
+/* --- the page --------------------------------------------------------------------------- */
+
+static void add_conflict(struct tools_editor_request *request, const struct catalog_value *conflict)
+{
+	const struct catalog_value *clashes = catalog_value_get(conflict, "clashes");
+	struct node_view *view = node_view_map(request->view, "conflict");
+	struct node_view *labels = node_view_list(view, "clashes");
+
+	node_view_text(view, "kind", catalog_value_get_text(conflict, "kind"));
+	editor_changes_add(&request->page, view, catalog_value_get(conflict, "before"),
+			   catalog_value_get(conflict, "after"), EDITOR_CHANGES_FULL);
+	for (size_t i = 0; i < catalog_value_count(clashes); i++) {
+		const struct catalog_property *property = catalog_property_find(
+			CATALOG_PROPERTY_DATASET,
+			catalog_value_text(catalog_value_at(clashes, i, NULL)));
+
+		if (property != NULL)
+			node_view_text(labels, NULL,
+				       editor_changes_label(&request->page, property));
+	}
+}
+
+static int render(struct edit *edit)
+{
+	struct tools_editor_request *request = edit->request;
+	const struct editor_form_state *state = &edit->state;
+	struct node_view *view = request->view, *errors = node_view_list(view, "errors");
+	struct verdict verdict = {0};
+	int r = state->revision > 0 ? check(edit, &verdict) : 0;
+
+	catalog_value_free(verdict.listing);
+	if (r != 0)
+		return r;
+	node_view_text(view, "id", id_of(edit));
+	node_view_text(view, "draft", edit->draft);
+	node_view_flag(view, "new", state->is_new);
+	node_view_print(view, "entry", "%" PRId64, state->entry);
+	node_view_print(view, "revision", "%" PRIu64, state->revision);
+	node_view_text(view, "main_language", catalog_value_get_text(state->work, "@language"));
+	node_view_text(view, "at", tools_editor_request_query(request, "at"));
+	node_view_text(view, "heading",
+		       catalog_listing_text(catalog_value_get(state->work, "title"),
+					    request->page.texts, NULL));
+	if (verdict.id_error != NULL)
+		node_page_label(&request->page, view, "id_error", verdict.id_error);
+	if (verdict.has_problem)
+		node_view_print(view, "problem", "%s: found %s, expected %s", verdict.problem.path,
+				verdict.problem.found, verdict.problem.expected);
+	node_view_flag(view, "invalid", state->revision > 0 && !verdict.is_valid);
+	if (state->conflict != NULL)
+		add_conflict(request, state->conflict);
+	editor_form_choices_add(&request->page, node_view_map(view, "more_languages"),
+				CATALOG_PROPERTY_LANGUAGE, NULL);
+	editor_form_rows_add(&request->page, view, errors, state->work,
+			     tools_editor_request_query(request, "at"), state->revision > 0);
+	return tools_editor_response_page(request, "form",
+					  state->is_new ? NODE_WORDS("New listing")
+							: NODE_WORDS("Edit listing"));
+}
+
+int editor_form_edit_show(struct tools_editor_request *request)
+{
+	bool is_closed = false, is_read_only = false;
+	struct edit edit;
+	int r = open_edit(request, &edit);
+
+	if (r == 0 && edit.draft[0] != '\0') {
+		r = load_newest(&edit, &edit.state, &is_closed);
+	} else if (r == 0) {
+		r = start(&edit, EDITOR_ENTRY_ANY);
+		is_read_only = r == -ENOENT ||
+			       (r == 0 && !edit.state.is_new &&
+				editor_listings_harvest(edit.listings, id_of(&edit)) != NULL);
+	}
+	if (r == 0 && is_closed)
+		r = tools_editor_response_redirect(request, NULL, "/drafts/%s", edit.draft);
+	else if (r == 0 && !is_read_only)
+		r = render(&edit);
+	close_edit(&edit);
+	return is_read_only ? editor_form_history_show(request) : r;
+}
+
+/* --- submitting ------------------------------------------------------------------------- */
+
+static int apply_fields(struct edit *edit)
+{
+	const struct tools_editor_fields *form = &edit->request->form;
+	struct catalog_value *fields = catalog_value_new_map();
+	int r = fields == NULL ? -ENOMEM : 0;
+
+	/* The sorted copy, because a map is filled fastest in the order of its keys. */
+	for (size_t i = form->count; r == 0 && i < 2 * form->count; i++)
+		r = catalog_value_set(fields, form->items[i].name,
+				      catalog_value_new_string(form->items[i].value));
+	if (r == 0)
+		r = editor_form_model_apply(edit->state.work, fields);
+	catalog_value_free(fields);
+	return r == 0 && edit->state.is_new ? set_id(edit, field(edit, "id")) : r;
+}
+
+/* A language that was chosen is added whichever button was pressed, so that Enter adds it too. */
+static int add_language(struct edit *edit)
+{
+	const char *other = field(edit, "language-other");
+	const char *language = other[0] != '\0' ? other : field(edit, "language");
+	int r = language[0] != '\0' ? editor_form_model_add_language(edit->state.work, language)
+				    : 0;
+
+	if (r == -EINVAL)
+		edit->notice = NODE_WORDS("Enter a language code, such as sw or pt-BR.");
+	else if (r == -E2BIG)
+		edit->notice = NODE_WORDS("This list is full. Nothing was added.");
+	else if (r == 0 && language[0] != '\0')
+		snprintf(edit->at, sizeof edit->at, "/title");
+	return r == -ENOMEM ? r : 0;
+}
+
+/* The button: "save", "review", "add:PATH", "remove:PATH", "delete:PATH PLACE" or "show:PATH". */
+static int apply_button(struct edit *edit, const char *action)
+{
+	const char *colon = strchr(action, ':');
+	char path[EDITOR_FORM_PATH_BYTES], *place;
+	int r = 0;
+
+	if (colon == NULL)
+		return 0;
+	snprintf(path, sizeof path, "%s", colon + 1);
+	place = strchr(path, ' ');
+	if (place != NULL)
+		*place++ = '\0';
+	snprintf(edit->at, sizeof edit->at, "%s", place != NULL ? place : path);
+	if (strncmp(action, "add:", 4) == 0) {
+		r = editor_form_model_add(edit->state.work, path);
+		if (r >= 0)
+			snprintf(edit->at, sizeof edit->at, "%.200s/%d", path, r);
+		if (r == -E2BIG)
+			edit->notice = NODE_WORDS("This list is full. Nothing was added.");
+	} else if (strncmp(action, "show:", 5) != 0) {
+		r = editor_form_model_remove(edit->state.work, path);
+	}
+	return r == -ENOMEM ? r
+			    : 0; /* -ENOENT: editing a field has dropped this original already */
+}
+
+/* The words of a title in lower case, joined by hyphens. */
+static void make_slug(const char *title, char ret_slug[PROPOSAL_BYTES_MAX + 1])
+{
+	char start[4 * PROPOSAL_BYTES_MAX], lower[4 * sizeof start];
+	size_t len = 0;
+
+	snprintf(start, sizeof start, "%s", title);
+	catalog_casefold_write(start, lower, sizeof lower);
+	for (const char *c = lower; *c != '\0'; c++) {
+		if ((unsigned char)*c >= 0x80 || (*c >= 'a' && *c <= 'z') ||
+		    (*c >= '0' && *c <= '9'))
+			lower[len++] = *c;
+		else if (len > 0 && lower[len - 1] != ' ')
+			lower[len++] = ' ';
+	}
+	lower[len] = '\0';
+	len = catalog_reader_text_cut(lower, len, PROPOSAL_BYTES_MAX);
+	memcpy(ret_slug, lower, len);
+	ret_slug[len] = '\0';
+}
+
+static int propose_id(struct edit *edit)
+{
+	const char *title =
+		catalog_listing_text(catalog_value_get(edit->state.work, "title"), "en", NULL);
+	char slug[PROPOSAL_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
+
+	if (title == NULL || id_of(edit)[0] != '\0')
+		return 0;
+	make_slug(title, slug);
+	for (unsigned number = 1; number <= PROPOSALS_MAX; number++) {
+		char text[sizeof slug + 16];
+		int r;
+
+		snprintf(text, sizeof text, "%s %.0u", slug, number > 1 ? number : 0);
+		if (catalog_id_make(text, id) != 0)
+			return 0;
+		r = is_used(edit, id);
+		if (r != 1)
+			return r == 0 ? set_id(edit, id) : r;
+	}
+	return 0;
+}
+
+/* Continue from the newest revision of the draft, which another tab may have saved.  If the draft
+ * is closed, the edit continues in a new one.  shown is the working copy that the form showed. */
+static int join_newest(struct edit *edit, const struct catalog_value *shown)
+{
+	struct editor_form_state *state = &edit->state, newest = {0};
+	bool is_closed = false;
+	int r = load_newest(edit, &newest, &is_closed);
+
+	if (r == 0 && newest.revision != state->revision)
+		r = editor_form_state_merge(state, "draft", shown, newest.work);
+	if (r == 0 && state->conflict == NULL && newest.revision != state->revision) {
+		state->conflict = newest.conflict; /* this tab has not shown it */
+		newest.conflict = NULL;
+	}
+	if (r == 0) {
+		edit->is_planned = edit->is_planned && !is_closed &&
+				   catalog_value_equal(state->work, newest.work) &&
+				   catalog_value_equal(state->id, newest.id);
+		catalog_value_free(state->base);
+		state->base = is_closed ? editor_form_model_finish(newest.work) : newest.base;
+		newest.base = is_closed ? newest.base : NULL;
+		state->entry = newest.entry;
+		state->revision = is_closed ? 0 : newest.revision;
+	}
+	if (r == 0 && is_closed) {
+		edit->draft[0] = '\0';
+		state->is_new = false;
+		r = state->base == NULL ? -ENOMEM : set_id(edit, catalog_value_text(newest.id));
+	}
+	editor_form_state_close(&newest);
+	return r;
+}
+
+static int join_published(struct edit *edit)
+{
+	struct catalog_value *current = NULL;
+	int64_t entry = EDITOR_ENTRY_NONE;
+	int r = editor_listings_version(edit->listings, id_of(edit), EDITOR_ENTRY_ANY, &current,
+					&entry, &edit->request->error);
+
+	if (r == -ENOENT) {
+		entry = EDITOR_ENTRY_NONE;
+		edit->request->error = (struct node_error){0};
+		r = 0;
+	}
+	if (r == 0 && entry != edit->state.entry) {
+		edit->is_planned = false;
+		r = editor_form_state_rebase(&edit->state, current, entry);
+	}
+	catalog_value_free(current);
+	return r;
+}
+
+/* Recreate the state that the submitted form showed. */
+static int load_shown(struct edit *edit)
+{
+	int64_t entry = strtoll(field(edit, "entry"), NULL, 10);
+	int r;
+
+	if (edit->draft[0] != '\0')
+		return editor_form_state_load(edit->drafts, edit->draft,
+					      strtoull(field(edit, "revision"), NULL, 10),
+					      &edit->state, &edit->request->error);
+	r = start(edit, entry);
+	if (r == -ENOENT)
+		return node_error_set(&edit->request->error, -ESTALE,
+				      "the edited version is no longer stored; go back, copy your "
+				      "changes and open the listing again");
+	if (r == 0 && !edit->state.is_new &&
+	    editor_listings_harvest(edit->listings, id_of(edit)) != NULL)
+		return node_error_set(&edit->request->error, -EPERM,
+				      "the listing is harvested; change it at its source");
+	return r;
+}
+
+/* Returns 1 if the form changed the working copy, 0, or an error. */
+static int take_form(struct edit *edit)
+{
+	struct catalog_value *shown;
+	int r = load_shown(edit), is_changed;
+
+	if (r != 0)
+		return r;
+	catalog_value_free(edit->state.conflict); /* the form showed it */
+	edit->state.conflict = NULL;
+	shown = catalog_value_clone(edit->state.work);
+	r = shown == NULL ? -ENOMEM : apply_fields(edit);
+	if (r == 0)
+		r = add_language(edit);
+	if (r == 0)
+		r = apply_button(edit, field(edit, "action"));
+	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
+	if (r == 0 && edit->draft[0] != '\0')
+		r = join_newest(edit, shown);
+	if (r == 0)
+		r = edit->state.is_new ? propose_id(edit) : join_published(edit);
+	catalog_value_free(shown);
+	return r != 0 ? r : is_changed;
+}
+
+static int redirect(struct edit *edit, bool is_ready)
+{
+	struct tools_editor_request *request = edit->request;
+	const char *at = edit->at[0] != '\0' ? edit->at : field(edit, "at");
+	const char *notice = edit->notice;
+	bool jumps = edit->at[0] != '\0' && edit->state.conflict == NULL && notice == NULL;
+	char anchor[EDITOR_FORM_PATH_BYTES];
+
+	editor_form_rows_anchor(at, anchor);
+	if (edit->draft[0] == '\0' && jumps)
+		return tools_editor_response_redirect(request, NULL, "/listing?id=%s&at=%s#%s",
+						      id_of(edit), at, anchor);
+	if (edit->draft[0] == '\0')
+		return tools_editor_response_redirect(
+			request,
+			notice != NULL ? notice : NODE_WORDS("There are no changes to save."),
+			"/listing?id=%s", id_of(edit));
+	if (is_ready && notice == NULL && strcmp(field(edit, "action"), "review") == 0)
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s", edit->draft);
+	if (jumps)
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s/form?at=%s#%s",
+						      edit->draft, at, anchor);
+	if (notice == NULL && is_ready)
+		notice = NODE_WORDS("Your draft is saved. It is not published yet.");
+	return tools_editor_response_redirect(request, notice, "/drafts/%s/form?at=%s", edit->draft,
+					      at);
+}
+
+static int submit(struct edit *edit)
+{
+	struct tools_editor_request *request = edit->request;
+	struct verdict verdict = {0};
+	int r = take_form(edit);
+	bool is_ready;
+
+	if (r < 0)
+		return r;
+	if (r == 0 && edit->draft[0] == '\0' && !edit->state.is_new)
+		return redirect(edit, false);
+	r = check(edit, &verdict);
+	is_ready = verdict.is_valid && edit->state.conflict == NULL;
+	/* A form without changes leaves the draft, and so its approval and authors, as they are. */
+	if (r == 0 && !(is_ready && edit->is_planned)) {
+		r = editor_form_state_save(edit->drafts, edit->draft, request->user.name,
+					   &edit->state, &request->error);
+		if (r == 0 && is_ready)
+			r = editor_form_history_plan(request, edit->draft, id_of(edit),
+						     verdict.listing, edit->state.entry);
+	}
+	catalog_value_free(verdict.listing);
+	return r != 0 ? r : redirect(edit, is_ready);
+}
+
+int editor_form_edit_submit(struct tools_editor_request *request)
+{
+	struct edit edit;
+	int r = open_edit(request, &edit);
+
+	if (r == 0) {
+		pthread_mutex_lock(&saving);
+		r = submit(&edit);
+		pthread_mutex_unlock(&saving);
+	}
+	close_edit(&edit);
+	return r;
+}

@@ -1,0 +1,287 @@
+#include "tools/editor/form/history.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/draft/builder.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/review/changes.h"
+
+#define REASON_BYTES_MAX 1000 /* see editor_builder_withdraw() */
+
+/* The listing that the query names. */
+struct subject {
+	struct editor_listings *listings;
+	struct catalog_value *history;
+	const struct catalog_value *versions;
+	const struct editor_harvest *harvest;
+	const char *id, *title;
+	int64_t entry; /* of the current version; EDITOR_ENTRY_NONE if it is withdrawn */
+};
+
+int editor_form_history_ask(struct tools_editor_request *request, struct editor_listings *listings,
+			    const char *id, struct catalog_value **ret_history)
+{
+	struct catalog_value *message = catalog_map_new();
+
+	catalog_map_text(&message, "op", "history");
+	catalog_map_text(&message, "member", editor_listings_member(listings));
+	catalog_map_text(&message, "id", id);
+	catalog_map_text(&message, "lang", request->page.locale.tag);
+	return message == NULL
+		       ? -ENOMEM
+		       : editor_listings_call(listings, message, ret_history, &request->error);
+}
+
+static int new_builder(struct tools_editor_request *request, const char *draft,
+		       struct editor_builder **ret_builder)
+{
+	return editor_builder_new(request->editor->drafts, draft,
+				  &(struct editor_builder_options){.user = request->user.name},
+				  ret_builder, &request->error);
+}
+
+int editor_form_history_plan(struct tools_editor_request *request, const char *draft,
+			     const char *id, const struct catalog_value *listing, int64_t seen)
+{
+	struct editor_builder *builder = NULL;
+	struct catalog_buffer bytes = {0};
+	int r = catalog_value_encode(listing, &bytes);
+
+	if (r == 0)
+		r = new_builder(request, draft, &builder);
+	if (r == 0)
+		r = editor_builder_put(builder, id, catalog_buffer_span(&bytes), seen, NULL);
+	if (r == 0)
+		r = editor_builder_commit(builder, &request->error);
+	editor_builder_free(builder);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+static bool is_listed(const struct catalog_value *version)
+{
+	return strcmp(catalog_value_get_text(version, "state"), "listed") == 0;
+}
+
+/* Also adds the data that the pages of this file share.  The caller closes *ret_subject, also after
+ * an error. */
+static int open_subject(struct tools_editor_request *request, struct subject *ret_subject)
+{
+	struct subject subject = {.id = tools_editor_request_query(request, "id"), .title = ""};
+	const struct catalog_value *newest;
+	int r = catalog_id_check(subject.id) != 0
+			? -ENOENT
+			: editor_listings_open(request->editor->node_dir, &subject.listings,
+					       &request->error);
+
+	if (r == 0) {
+		subject.harvest = editor_listings_harvest(subject.listings, subject.id);
+		r = editor_form_history_ask(request, subject.listings, subject.id,
+					    &subject.history);
+	}
+	subject.versions = catalog_value_get(subject.history, "versions");
+	newest = catalog_value_first(subject.versions);
+	subject.entry = is_listed(newest)
+				? catalog_value_get_int(newest, "entry", EDITOR_ENTRY_NONE)
+				: EDITOR_ENTRY_NONE;
+	for (size_t i = 0; subject.title[0] == '\0' && i < catalog_value_count(subject.versions);
+	     i++)
+		subject.title = catalog_value_get_text(catalog_value_at(subject.versions, i, NULL),
+						       "title");
+	if (subject.title[0] == '\0')
+		subject.title = subject.id;
+	node_view_text(request->view, "id", subject.id);
+	node_view_text(request->view, "heading", subject.title);
+	node_view_print(request->view, "entry", "%" PRId64, subject.entry);
+	node_view_flag(request->view, "withdrawn", subject.entry == EDITOR_ENTRY_NONE);
+	*ret_subject = subject;
+	return r;
+}
+
+static void close_subject(struct subject *subject)
+{
+	catalog_value_free(subject->history);
+	editor_listings_close(subject->listings);
+}
+
+static int refuse_harvested(struct tools_editor_request *request)
+{
+	return node_error_set(&request->error, -EPERM,
+			      "the listing is harvested; change it at its source");
+}
+
+/* --- versions --------------------------------------------------------------------------- */
+
+static void add_version(struct tools_editor_request *request, struct node_view *list,
+			const struct catalog_value *version, bool is_restorable)
+{
+	const struct catalog_value *changes = catalog_value_get(version, "changes");
+	struct node_view *view = node_view_map(list, NULL),
+			 *fields = node_view_list(view, "fields");
+
+	node_view_time(view, "date", NODE_VIEW_MOMENT, catalog_value_get_text(version, "time"));
+	node_view_copy(view, version, "state reason title");
+	node_view_print(view, "version", "%" PRId64, catalog_value_get_int(version, "entry", 0));
+	node_view_flag(view, "restorable", is_restorable && is_listed(version));
+	for (size_t i = 0; i < catalog_value_count(changes); i++) {
+		const char *name =
+			catalog_value_get_text(catalog_value_at(changes, i, NULL), "field");
+		const struct catalog_property *property =
+			catalog_property_find(CATALOG_PROPERTY_DATASET, name);
+
+		node_view_text(fields, NULL,
+			       property != NULL ? editor_changes_label(&request->page, property)
+						: name);
+	}
+}
+
+static int add_harvest(struct tools_editor_request *request, const struct subject *subject)
+{
+	struct node_view *view = node_view_map(request->view, "harvest");
+	struct catalog_value *listing = NULL;
+	const char *page;
+	int r = subject->entry == EDITOR_ENTRY_NONE
+			? 0
+			: editor_listings_version(subject->listings, subject->id, subject->entry,
+						  &listing, NULL, &request->error);
+
+	node_view_text(view, "source", subject->harvest->name);
+	node_page_link(view, "address", subject->harvest->url, subject->harvest->url);
+	page = catalog_value_text(catalog_value_get(listing, "landingPage"));
+	if (page != NULL)
+		node_page_link(view, "landing", page, page);
+	catalog_value_free(listing);
+	return r;
+}
+
+int editor_form_history_show(struct tools_editor_request *request)
+{
+	struct node_view *list = node_view_list(request->view, "versions");
+	struct subject subject;
+	int r = open_subject(request, &subject);
+
+	for (size_t i = 0; i < catalog_value_count(subject.versions); i++)
+		add_version(request, list, catalog_value_at(subject.versions, i, NULL),
+			    i > 0 && subject.harvest == NULL);
+	node_view_flag(request->view, "older", catalog_value_get_bool(subject.history, "older"));
+	if (r == 0 && subject.harvest != NULL)
+		r = add_harvest(request, &subject);
+	if (r == 0)
+		r = tools_editor_response_page(request, "form-history",
+					       NODE_WORDS("Version history"));
+	close_subject(&subject);
+	return r;
+}
+
+/* --- drafts ----------------------------------------------------------------------------- */
+
+/* An entry that the page showed. */
+static int64_t entry_field(const struct tools_editor_request *request, const char *name)
+{
+	int64_t entry = strtoll(tools_editor_request_field(request, name), NULL, 10);
+
+	return entry >= 0 ? entry : EDITOR_ENTRY_NONE;
+}
+
+static int plan_removal(struct tools_editor_request *request, const char *draft, const char *id,
+			bool erases)
+{
+	const char *reason = tools_editor_request_field(request, "reason");
+	struct editor_builder *builder = NULL;
+	int r = new_builder(request, draft, &builder);
+
+	if (r == 0)
+		r = editor_builder_withdraw(builder, id, erases, reason[0] != '\0' ? reason : NULL,
+					    entry_field(request, "entry"), NULL);
+	if (r == 0)
+		r = editor_builder_commit(builder, &request->error);
+	editor_builder_free(builder);
+	return r;
+}
+
+/* listing is the version to restore, or NULL. */
+static int make_draft(struct tools_editor_request *request, const struct subject *subject,
+		      enum editor_draft_kind kind, const struct catalog_value *listing)
+{
+	char draft[EDITOR_DRAFT_ID_BYTES];
+	int r = editor_drafts_create(request->editor->drafts, kind, subject->title,
+				     request->user.name, NULL, draft, &request->error);
+
+	if (r != 0)
+		return r;
+	r = listing != NULL
+		    ? editor_form_history_plan(request, draft, subject->id, listing,
+					       entry_field(request, "entry"))
+		    : plan_removal(request, draft, subject->id, kind == EDITOR_DRAFT_ERASURE);
+	if (r == 0)
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s", draft);
+	/* The first error is the one to report. */
+	(void)editor_drafts_discard(request->editor->drafts, draft, &(struct node_error){0});
+	return r;
+}
+
+int editor_form_history_restore(struct tools_editor_request *request)
+{
+	struct catalog_value *listing = NULL;
+	struct subject subject;
+	int r = open_subject(request, &subject);
+
+	if (r == 0 && subject.harvest != NULL)
+		r = refuse_harvested(request);
+	if (r == 0)
+		r = editor_listings_version(subject.listings, subject.id,
+					    entry_field(request, "version"), &listing, NULL,
+					    &request->error);
+	if (r == 0)
+		r = make_draft(request, &subject, EDITOR_DRAFT_RESTORE, listing);
+	catalog_value_free(listing);
+	close_subject(&subject);
+	return r;
+}
+
+/* The English error of a submitted reason, or NULL. */
+static const char *check_reason(const char *reason, bool is_required)
+{
+	if (strlen(reason) > REASON_BYTES_MAX)
+		return NODE_WORDS("This text is too long. Shorten it.");
+	if (!catalog_utf8_is_text(reason, strlen(reason), false))
+		return NODE_WORDS("Enter plain text, without markup.");
+	return is_required && reason[strspn(reason, " ")] == '\0' ? NODE_WORDS("Enter a reason.")
+								  : NULL;
+}
+
+int editor_form_history_remove(struct tools_editor_request *request)
+{
+	bool erases = strcmp(request->route->path, "/listing/erase") == 0;
+	const char *reason = tools_editor_request_field(request, "reason");
+	const char *error = request->is_post ? check_reason(reason, !erases) : NULL;
+	bool is_unconfirmed = request->is_post && erases &&
+			      tools_editor_request_field(request, "confirm")[0] == '\0';
+	struct subject subject;
+	int r = open_subject(request, &subject);
+
+	if (r == 0 && subject.harvest != NULL)
+		r = refuse_harvested(request);
+	if (r == 0 && request->is_post && error == NULL && !is_unconfirmed) {
+		r = make_draft(request, &subject,
+			       erases ? EDITOR_DRAFT_ERASURE : EDITOR_DRAFT_WITHDRAWAL, NULL);
+	} else if (r == 0) {
+		request->status = request->is_post ? 422 : 200;
+		node_view_flag(request->view, "erases", erases);
+		node_view_flag(request->view, "unconfirmed", is_unconfirmed);
+		node_view_text(request->view, "reason", reason);
+		if (error != NULL)
+			node_page_label(&request->page, request->view, "error", error);
+		r = tools_editor_response_page(request, "form-remove",
+					       erases ? NODE_WORDS("Erase listing")
+						      : NODE_WORDS("Withdraw listing"));
+	}
+	close_subject(&subject);
+	return r;
+}

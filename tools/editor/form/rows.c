@@ -1,0 +1,435 @@
+/* The form is a flat list of rows, some of which open or close a group, so that the template needs
+ * no recursion. */
+#include "tools/editor/form/rows.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/value_get.h"
+#include "catalog/format/text/text.h"
+#include "tools/editor/form/choices.h"
+#include "tools/editor/form/wording.h"
+
+#define MEMBER_BYTES_MAX 600 /* shown of a member of "extra" or "original" */
+#define LINES_MAX        12  /* height of a textarea */
+
+struct rows {
+	struct node_page *page;
+	struct node_view *list, *errors;
+	const struct catalog_value *work;
+	const char *at;
+	bool lacks_title;
+	size_t attention; /* counts rows that must be visible: errors, and the one that `at` names
+			   */
+	struct catalog_buffer text;
+};
+
+/* A property of one part. */
+struct field {
+	const struct catalog_value *part;
+	const struct catalog_property *property;
+	struct editor_form_wording wording;
+	const char *context; /* the heading of the part; "" for the listing */
+	char path[EDITOR_FORM_PATH_BYTES];
+};
+
+struct fold {
+	struct node_view *row;
+	size_t attention;
+};
+
+void editor_form_rows_anchor(const char *path, char ret_anchor[EDITOR_FORM_PATH_BYTES])
+{
+	snprintf(ret_anchor, EDITOR_FORM_PATH_BYTES, "field%.240s", path);
+	for (char *slash = ret_anchor; (slash = strchr(slash, '/')) != NULL;)
+		*slash = '-';
+}
+
+static const char *translate(const struct rows *rows, const char *english)
+{
+	return english[0] != '\0' ? node_words_text(rows->page->words, english) : "";
+}
+
+/* path may be NULL. */
+static struct node_view *add_row(struct rows *rows, const char *kind, const char *path,
+				 const char *label)
+{
+	struct node_view *row = node_view_map(rows->list, NULL);
+	char anchor[EDITOR_FORM_PATH_BYTES] = "";
+
+	if (path != NULL)
+		editor_form_rows_anchor(path, anchor);
+	rows->attention += path != NULL && strcmp(path, rows->at) == 0;
+	node_view_text(row, "row", kind);
+	node_view_text(row, "name", path);
+	node_view_text(row, "anchor", anchor);
+	node_view_text(row, "label", label);
+	return row;
+}
+
+static struct node_view *add_group(struct rows *rows, const struct field *field)
+{
+	struct node_view *row =
+		add_row(rows, "group", field->path, translate(rows, field->wording.label));
+
+	node_view_text(row, "hint", translate(rows, field->wording.hint));
+	return row;
+}
+
+static void end_group(struct rows *rows)
+{
+	add_row(rows, "end", NULL, "");
+}
+
+static struct fold add_fold(struct rows *rows, const char *path, const char *label)
+{
+	size_t attention = rows->attention;
+
+	return (struct fold){add_row(rows, "fold", path, translate(rows, label)), attention};
+}
+
+static void end_fold(struct rows *rows, struct fold fold)
+{
+	node_view_flag(fold.row, "open", rows->attention > fold.attention);
+	add_row(rows, "unfold", NULL, "");
+}
+
+/* --- values ----------------------------------------------------------------------------- */
+
+static void add_error(struct rows *rows, struct node_view *row, const struct field *field,
+		      const char *path, const char *message)
+{
+	struct node_view *error = node_view_map(rows->errors, NULL);
+	char anchor[EDITOR_FORM_PATH_BYTES];
+
+	rows->attention++;
+	editor_form_rows_anchor(path, anchor);
+	node_view_text(row, "error", translate(rows, message));
+	node_view_text(error, "anchor", anchor);
+	node_view_text(error, "context", field->context);
+	node_view_text(error, "label", translate(rows, field->wording.label));
+	node_view_text(error, "message", translate(rows, message));
+}
+
+/* Report the invalid input of a field, and return its text; NULL if there is none. */
+static const char *add_invalid(struct rows *rows, struct node_view *row, const struct field *field,
+			       const char *path)
+{
+	const char *key = path + strlen(field->path) - strlen(field->property->name);
+	const struct catalog_value *typed =
+		catalog_value_get(catalog_value_get(field->part, "@typed"), key);
+
+	if (typed == NULL)
+		return NULL;
+	add_error(rows, row, field, path,
+		  editor_form_wording_error(
+			  field->property,
+			  (enum editor_form_error)catalog_value_get_count(typed, "error")));
+	return catalog_value_get_text(typed, "text");
+}
+
+/* The height of a field; 0 for a single line. */
+static size_t count_lines(const struct catalog_property *property, const char *text)
+{
+	enum catalog_property_type type = property->type;
+	size_t lines = (type == CATALOG_PROPERTY_DESCRIPTION ? 4 : 2) + strlen(text) / 80;
+
+	if (!property->is_list && type != CATALOG_PROPERTY_GEOMETRY &&
+	    (type == CATALOG_PROPERTY_TITLE || !editor_form_text_is_multilingual(property)))
+		return 0;
+	for (; (text = strchr(text, '\n')) != NULL; text++)
+		lines++;
+	return lines < LINES_MAX ? lines : LINES_MAX;
+}
+
+static struct node_view *add_text(struct rows *rows, const struct field *field, const char *path,
+				  const struct catalog_value *slot)
+{
+	enum catalog_property_type type = field->property->type;
+	struct node_view *row = add_row(rows, "text", path, translate(rows, field->wording.label));
+	const char *text = add_invalid(rows, row, field, path);
+	size_t lines;
+
+	if (text == NULL && rows->lacks_title && strcmp(field->path, "/title") == 0) {
+		add_error(rows, row, field, path, NODE_WORDS("Enter a title."));
+		rows->lacks_title = false;
+	}
+	if (text == NULL && editor_form_text_show(field->property, slot, &rows->text) != 0) {
+		node_view_fail(row);
+		return row;
+	}
+	text = text != NULL ? text : (const char *)rows->text.bytes;
+	lines = count_lines(field->property, text);
+	node_view_text(row, "value", text);
+	if (lines > 0)
+		node_view_print(row, "lines", "%zu", lines);
+	node_view_text(row, "mode",
+		       type == CATALOG_PROPERTY_URL     ? "url"
+		       : type == CATALOG_PROPERTY_EMAIL ? "email"
+							: "");
+	node_view_flag(row, "short",
+		       type >= CATALOG_PROPERTY_DATE && type <= CATALOG_PROPERTY_BYTES);
+	return row;
+}
+
+/* Only the first language of a field has the hint. */
+static void add_translation(struct rows *rows, const struct field *field, const char *tag,
+			    const struct catalog_value *slot, size_t *count)
+{
+	char path[EDITOR_FORM_PATH_BYTES], room[NODE_LOCALE_NAME_BYTES];
+	struct node_view *row;
+
+	snprintf(path, sizeof path, "%.210s/%.40s", field->path, tag);
+	row = add_text(rows, field, path, slot);
+	node_page_lang(row, tag);
+	if (strcmp(tag, "und") != 0)
+		node_view_text(
+			row, "language",
+			editor_form_choices_name(rows->page, CATALOG_PROPERTY_LANGUAGE, tag, room));
+	if ((*count)++ == 0)
+		node_view_text(row, "hint", translate(rows, field->wording.hint));
+}
+
+/* The languages that the text has, and empty fields for those that it is likely to get. */
+static void add_multilingual(struct rows *rows, const struct field *field)
+{
+	const struct catalog_value *texts = catalog_value_get(field->part, field->property->name);
+	const struct catalog_value *languages = catalog_value_get(rows->work, "@languages");
+	const char *main_tag = catalog_value_get_text(rows->work, "@language"), *tag;
+	bool is_main_field = field->part == rows->work && field->wording.is_common;
+	size_t count = 0;
+
+	add_row(rows, "texts", field->path, "");
+	for (size_t i = 0; i < catalog_value_count(texts); i++) {
+		const struct catalog_value *slot = catalog_value_at(texts, i, &tag);
+
+		add_translation(rows, field, tag, slot, &count);
+	}
+	for (size_t i = 0; i < catalog_value_count(languages); i++) {
+		bool is_added = catalog_value_bool(catalog_value_at(languages, i, &tag));
+		char key[EDITOR_FORM_PATH_BYTES];
+
+		snprintf(key, sizeof key, "%s/%s", field->property->name, tag);
+		if (catalog_value_get(texts, tag) == NULL &&
+		    (is_added || (is_main_field && strcmp(tag, "und") != 0) ||
+		     (texts == NULL && strcmp(tag, main_tag) == 0) ||
+		     catalog_value_get(catalog_value_get(field->part, "@typed"), key) != NULL))
+			add_translation(rows, field, tag, NULL, &count);
+	}
+	add_row(rows, "untexts", NULL, "");
+}
+
+static void add_picker(struct rows *rows, const struct field *field)
+{
+	const struct catalog_property *property = field->property;
+	struct node_view *row = add_row(rows, property->is_list ? "checks" : "select", field->path,
+					translate(rows, field->wording.label));
+
+	node_view_text(row, "hint", translate(rows, field->wording.hint));
+	node_view_text(row, "other", add_invalid(rows, row, field, field->path));
+	node_view_flag(row, "menu", property->type != CATALOG_PROPERTY_THEME);
+	editor_form_choices_add(rows->page, row, property->type,
+				catalog_value_get(field->part, property->name));
+}
+
+static void add_value(struct rows *rows, const struct field *field)
+{
+	struct catalog_property_value found = {0};
+
+	if (catalog_property_get(field->property, field->part, &found) != 0)
+		node_view_fail(rows->list);
+	node_view_text(add_text(rows, field, field->path, found.value), "hint",
+		       translate(rows, field->wording.hint));
+	catalog_value_free(found.owned);
+}
+
+/* --- long lists ------------------------------------------------------------------------- */
+
+/* The index that `at` names in a list of count items, or else 0. */
+static size_t index_at(const struct rows *rows, const char *path, size_t count)
+{
+	size_t len = strlen(path), index;
+
+	if (count == 0 || strncmp(rows->at, path, len) != 0 || rows->at[len] != '/')
+		return 0;
+	index = strtoul(rows->at + len + 1, NULL, 10);
+	return index < count ? index : count - 1;
+}
+
+/* Add the page buttons of a list.  Returns the end of the page that starts at first. */
+static size_t add_pager(struct rows *rows, const char *path, size_t first, size_t per_page,
+			size_t count)
+{
+	size_t end = first + per_page < count ? first + per_page : count;
+	struct node_view *row, *pages;
+
+	if (count <= per_page)
+		return end;
+	row = add_row(rows, "pager", NULL, "");
+	node_view_text(row, "list", path);
+	pages = node_view_list(row, "pages");
+	for (size_t start = 0; start < count; start += per_page) {
+		struct node_view *button = node_view_map(pages, NULL);
+
+		node_view_print(button, "index", "%zu", start);
+		node_view_number(button, "first", (int64_t)start + 1);
+		node_view_number(button, "last",
+				 (int64_t)(start + per_page < count ? start + per_page : count));
+		node_view_flag(button, "current", start == first);
+	}
+	return end;
+}
+
+static void add_excerpt(struct node_view *row, const char *key, const char *text, size_t len)
+{
+	size_t kept = catalog_reader_text_cut(text, len, MEMBER_BYTES_MAX);
+
+	node_view_print(row, key, "%.*s%s", (int)kept, text, kept < len ? "\u2026" : "");
+}
+
+static void add_members(struct rows *rows, const struct field *field)
+{
+	const struct catalog_value *map = catalog_value_get(field->part, field->property->name);
+	bool is_extra = strcmp(field->property->name, "extra") == 0;
+	size_t count = catalog_value_count(map), first = index_at(rows, field->path, count), end;
+	struct fold fold;
+
+	if (count == 0)
+		return;
+	fold = add_fold(rows, field->path,
+			is_extra ? NODE_WORDS("Other fields from the source")
+				 : NODE_WORDS("Original values before correction"));
+	node_view_number(fold.row, "total", (int64_t)count);
+	node_view_text(
+		fold.row, "hint",
+		translate(
+			rows,
+			NODE_WORDS("These are public too. They are kept unless you delete them.")));
+	rows->attention += strncmp(rows->at, field->path, strlen(field->path)) == 0;
+	first -= first % EDITOR_FORM_MEMBERS_PER_PAGE;
+	end = add_pager(rows, field->path, first, EDITOR_FORM_MEMBERS_PER_PAGE, count);
+	for (size_t i = first; i < end; i++) {
+		const char *key;
+		const struct catalog_value *value = catalog_value_at(map, i, &key);
+		struct node_view *row = add_row(rows, "member", NULL, "");
+		char name[EDITOR_FORM_KEY_BYTES];
+
+		editor_form_model_key(key, name);
+		node_view_print(row, "path", "%s/%s", field->path, name);
+		node_view_print(row, "place", "%s/%zu", field->path, i);
+		add_excerpt(row, "key", key, strlen(key));
+		rows->text.len = 0;
+		if (catalog_value_text(value) != NULL)
+			add_excerpt(row, "value", catalog_value_text(value),
+				    catalog_value_text_len(value));
+		else if (catalog_json_write(value, CATALOG_JSON_COMPACT, &rows->text) == 0)
+			add_excerpt(row, "value", (const char *)rows->text.bytes, rows->text.len);
+		else
+			node_view_fail(row);
+	}
+	end_fold(rows, fold);
+}
+
+/* --- parts ------------------------------------------------------------------------------ */
+
+static void add_part(struct rows *rows, enum catalog_property_type class,
+		     const struct catalog_value *part, const char *path, const char *context);
+
+static void add_parts(struct rows *rows, const struct field *field)
+{
+	const struct catalog_value *list = catalog_value_get(field->part, field->property->name);
+	const char *label = translate(rows, field->wording.label);
+	size_t count = catalog_value_count(list), first = 0, end;
+
+	while (first < count && !editor_form_model_has_errors(field->property->type,
+							      catalog_value_at(list, first, NULL)))
+		first++;
+	if (first == count)
+		first = index_at(rows, field->path, count);
+	first -= first % EDITOR_FORM_PARTS_PER_PAGE;
+	end = add_pager(rows, field->path, first, EDITOR_FORM_PARTS_PER_PAGE, count);
+	for (size_t i = first; i < end; i++) {
+		char path[EDITOR_FORM_PATH_BYTES], heading[NODE_LOCALE_NAME_BYTES];
+
+		snprintf(path, sizeof path, "%.200s/%zu", field->path, i);
+		snprintf(heading, sizeof heading, "%s (%zu/%zu)", label, i + 1, count);
+		node_view_flag(add_row(rows, "group", path, heading), "item", true);
+		add_part(rows, field->property->type, catalog_value_at(list, i, NULL), path,
+			 heading);
+		node_view_text(add_row(rows, "remove", NULL, heading), "path", path);
+		end_group(rows);
+	}
+	node_view_text(add_row(rows, "add", NULL, translate(rows, field->wording.add)), "path",
+		       field->path);
+}
+
+static void add_field(struct rows *rows, const struct field *field)
+{
+	const struct catalog_property *property = field->property;
+
+	if (editor_form_model_is_part(property)) {
+		add_group(rows, field);
+		if (property->is_list)
+			add_parts(rows, field);
+		else
+			add_part(rows, property->type,
+				 catalog_value_get(field->part, property->name), field->path,
+				 field->context[0] != '\0' ? field->context
+							   : translate(rows, field->wording.label));
+		end_group(rows);
+	} else if (property->type == CATALOG_PROPERTY_MAP) {
+		add_members(rows, field);
+	} else if (editor_form_text_is_multilingual(property)) {
+		add_multilingual(rows, field);
+	} else if (editor_form_model_has_picker(property)) {
+		add_picker(rows, field);
+	} else {
+		add_value(rows, field);
+	}
+}
+
+enum section { SECTION_COMMON, SECTION_RARE, SECTION_SOURCE, SECTION_COUNT };
+
+static void add_part(struct rows *rows, enum catalog_property_type class,
+		     const struct catalog_value *part, const char *path, const char *context)
+{
+	for (enum section section = SECTION_COMMON; section < SECTION_COUNT; section++) {
+		struct field field = {.part = part, .context = context};
+		struct fold fold = {0};
+		bool is_folded = false;
+
+		for (field.property = catalog_property_table[class].properties;
+		     field.property->name != NULL; field.property++) {
+			field.wording = editor_form_wording_of(class, field.property);
+			if (section != (field.property->type == CATALOG_PROPERTY_MAP
+						? SECTION_SOURCE
+					: field.wording.is_common ? SECTION_COMMON
+								  : SECTION_RARE))
+				continue;
+			if (section == SECTION_RARE && !is_folded)
+				fold = add_fold(rows, NULL, NODE_WORDS("More fields"));
+			is_folded = section == SECTION_RARE;
+			snprintf(field.path, sizeof field.path, "%.140s/%.60s", path,
+				 field.property->name);
+			add_field(rows, &field);
+		}
+		if (is_folded)
+			end_fold(rows, fold);
+	}
+}
+
+void editor_form_rows_add(struct node_page *page, struct node_view *view, struct node_view *errors,
+			  const struct catalog_value *work, const char *at, bool needs_title)
+{
+	struct rows rows = {.page = page,
+			    .list = node_view_list(view, "rows"),
+			    .errors = errors,
+			    .work = work,
+			    .at = at,
+			    .lacks_title = needs_title && catalog_value_get(work, "title") == NULL};
+
+	add_part(&rows, CATALOG_PROPERTY_DATASET, work, "", "");
+	catalog_buffer_close(&rows.text);
+}

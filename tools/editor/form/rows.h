@@ -1,0 +1,24 @@
+/* tools/editor/form/rows.h - the fields of a working copy (model.h), as data for form-rows.html.
+ *
+ * Each property of the listing has the anchor "field-NAME", and each part or field the anchor of
+ * editor_form_rows_anchor().
+ */
+#ifndef TOOLS_EDITOR_FORM_ROWS_H
+#define TOOLS_EDITOR_FORM_ROWS_H
+
+#include "node/http/page/page.h"
+#include "tools/editor/form/model.h"
+
+#define EDITOR_FORM_PARTS_PER_PAGE   10
+#define EDITOR_FORM_MEMBERS_PER_PAGE 30 /* of "extra" or "original" */
+
+/* Add "rows" to view, and append {anchor, label, message} to the list errors for each invalid
+ * field. A long list shows the page with its first error, else the page with the path `at`
+ * ("/distribution/25"), else its first page.  With needs_title, a missing title is an error. */
+void editor_form_rows_add(struct node_page *page, struct node_view *view, struct node_view *errors,
+			  const struct catalog_value *work, const char *at, bool needs_title);
+
+/* "field-distribution-3" for "/distribution/3". */
+void editor_form_rows_anchor(const char *path, char ret_anchor[EDITOR_FORM_PATH_BYTES]);
+
+#endif
