@@ -1,1 +1,7 @@
 # Tests of workbooks.
+UNIT_TESTS += %D%/test_workbook_row
+%C%_test_workbook_row_LDADD = $(EDITOR) $(CATALOG) $(CMOCKA_LIBS)
+
+FUZZ_TARGETS += tests/fuzz/fuzz_editor_workbook
+tests_fuzz_fuzz_editor_workbook_SOURCES = tests/fuzz/fuzz_editor_workbook.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_editor_workbook_LDADD = $(EDITOR) $(FUZZ_ENGINE)

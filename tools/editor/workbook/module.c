@@ -1,6 +1,74 @@
 #include "tools/editor/workbook/module.h"
 
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/date.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/workbook/write.h"
+
+#define XLSX_TYPE "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+
+static int show_page(struct tools_editor_request *request)
+{
+	struct editor_listings *listings;
+	int r = editor_listings_open(request->editor->node_dir, &listings, &request->error);
+
+	if (r != 0)
+		return r;
+	node_view_count(request->view, "listings", (int64_t)editor_listings_count(listings));
+	editor_listings_close(listings);
+	return tools_editor_response_page(request, "workbook", NODE_WORDS("Edit in a spreadsheet"));
+}
+
+static int send_workbook(struct tools_editor_request *request, bool is_template)
+{
+	char temporary_dir[PATH_MAX], federation[CATALOG_HASH_HEX_BYTES];
+	char today[CATALOG_DATE_BYTES_MAX + 1], name[TOOLS_EDITOR_FILE_NAME_BYTES];
+	struct editor_workbook_content content = {.page = &request->page,
+						  .language = request->page.words->tag,
+						  .federation = federation,
+						  .member = request->member,
+						  .temporary_dir = temporary_dir};
+	struct editor_listings *listings = NULL;
+	int file = -1, r = 0;
+
+	(void)snprintf(temporary_dir, sizeof temporary_dir, /* it fits */
+		       "%s/" TOOLS_EDITOR_UPLOADS_DIR, request->editor->dir);
+	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
+	if (!is_template)
+		r = editor_listings_open(request->editor->node_dir, &listings, &request->error);
+	if (!is_template && r == 0)
+		r = editor_workbook_snapshot_new(listings, temporary_dir, &content.snapshot,
+						 &request->error);
+	content.listings = listings;
+	if (r == 0)
+		r = editor_workbook_write(&content, &file, &request->error);
+	editor_workbook_snapshot_free(content.snapshot);
+	editor_listings_close(listings);
+	if (r != 0)
+		return r;
+	catalog_date_from_seconds(request->page.now_s, today);
+	(void)snprintf(name, sizeof name, "%s-%.10s.xlsx", request->member, /* it fits */
+		       is_template ? "template" : today);
+	return tools_editor_response_file(request, XLSX_TYPE, name, file);
+}
+
+static int send_listings(struct tools_editor_request *request)
+{
+	return send_workbook(request, false);
+}
+
+static int send_template(struct tools_editor_request *request)
+{
+	return send_workbook(request, true);
+}
+
 static const struct tools_editor_route routes[] = {
+	{"GET", "/workbook", TOOLS_EDITOR_ROLE_EDITOR, 0, show_page},
+	{"GET", "/workbook/listings", TOOLS_EDITOR_ROLE_EDITOR, 0, send_listings},
+	{"GET", "/workbook/template", TOOLS_EDITOR_ROLE_EDITOR, 0, send_template},
 	{0},
 };
 

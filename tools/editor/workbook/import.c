@@ -1,0 +1,333 @@
+#include "tools/editor/workbook/import.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "tools/editor/draft/builder.h"
+#include "tools/editor/workbook/marker.h"
+#include "tools/editor/workbook/row.h"
+#include "tools/editor/workbook/snapshot.h"
+#include "tools/editor/workbook/table.h"
+
+struct import {
+	struct tools_editor_request *request;
+	struct editor_workbook_table table;
+	struct editor_listings *listings;
+	struct editor_workbook_snapshot *snapshot;
+	struct editor_builder *builder;
+	struct catalog_value *nothing; /* an empty map, the base of new listings */
+	struct catalog_value *named;   /* keys: listed ids of rows without a version */
+	struct catalog_buffer encoded;
+	char temporary_dir[PATH_MAX], federation[CATALOG_HASH_HEX_BYTES];
+};
+
+/* The row at hand.  The listings are owned, and NULL if there are none. */
+struct item {
+	struct editor_workbook_table_row source;
+	struct editor_workbook_row row;
+	char place[32];
+	struct catalog_value *base, *current, *result;
+	int64_t version, entry; /* of base and current */
+	struct catalog_problem problem;
+};
+
+static const char *id_or_null(const struct item *item)
+{
+	return item->source.id[0] != '\0' ? item->source.id : NULL;
+}
+
+static int reject(struct import *import, struct item *item)
+{
+	return editor_builder_reject(import->builder, id_or_null(item), item->place,
+				     &item->problem);
+}
+
+/* Reject the row for its id or version, which are not properties of the listing. */
+static int reject_for(struct import *import, struct item *item, const char *found,
+		      const char *advice)
+{
+	editor_workbook_row_problem(NULL, found, advice, &item->problem);
+	return reject(import, item);
+}
+
+static int put(struct import *import, struct item *item, int64_t seen)
+{
+	int r;
+
+	import->encoded.len = 0;
+	r = catalog_value_encode(item->result, &import->encoded);
+	return r != 0 ? r
+		      : editor_builder_put(import->builder, item->source.id,
+					   catalog_buffer_span(&import->encoded), seen,
+					   item->place);
+}
+
+/* Also returns 0 if the id is not listed. */
+static int find_current(struct import *import, struct item *item)
+{
+	int r = editor_workbook_snapshot_get(import->snapshot, item->source.id, &item->current,
+					     &item->entry);
+
+	return r == -ENOENT ? 0 : r;
+}
+
+static int apply(struct item *item, const struct catalog_value *base,
+		 const struct catalog_value *current)
+{
+	catalog_value_free(item->result);
+	item->result = NULL;
+	return editor_workbook_row_apply(&item->row, base, current, &item->result, &item->problem);
+}
+
+/* A row without an id is named after its title, so a second upload does not list it twice. */
+static int add_new(struct import *import, struct item *item)
+{
+	char *id = item->source.id;
+	int r = apply(item, import->nothing, import->nothing), uses = 0;
+
+	if (r < 0 || r == EDITOR_WORKBOOK_INVALID)
+		return r < 0 ? r : reject(import, item);
+	if (id[0] == '\0') {
+		const char *title =
+			catalog_listing_text(catalog_value_get(item->result, "title"), NULL, NULL);
+
+		uses = catalog_id_make(title, id) == 0
+			       ? editor_workbook_table_uses(&import->table, id)
+			       : 1;
+		if (uses > 0) {
+			id[0] = '\0';
+			return reject_for(import, item, title,
+					  NODE_WORDS("The title does not give a unique id. Enter "
+						     "an id for this dataset."));
+		}
+	}
+	r = uses < 0 ? uses : find_current(import, item);
+	if (r != 0 || item->current == NULL)
+		return r != 0 ? r : put(import, item, EDITOR_ENTRY_NONE);
+	r = catalog_value_set(import->named, id, catalog_value_new_null());
+	if (r == 0)
+		r = apply(item, import->nothing, item->current);
+	if (r == EDITOR_WORKBOOK_UNCHANGED)
+		return editor_builder_keep(import->builder, id, item->place);
+	return r < 0 ? r
+		     : reject_for(import, item, id,
+				  NODE_WORDS("This id is already in use. Enter another id, or "
+					     "download the workbook to edit that dataset."));
+}
+
+/* If the row's version has been erased or pruned, the user's changes cannot be told from those of
+ * others, so any difference is a conflict. */
+static int add_existing(struct import *import, struct item *item)
+{
+	const struct catalog_value *base, *current;
+	bool is_current;
+	int r = find_current(import, item);
+
+	is_current = item->current != NULL && item->entry == item->version;
+	if (r == 0 && !is_current)
+		r = editor_listings_version(import->listings, item->source.id, item->version,
+					    &item->base, NULL, &import->request->error);
+	if (r != 0 && r != -ENOENT)
+		return r;
+	import->request->error.text[0] = '\0';
+	base = item->base != NULL ? item->base : item->current;
+	current = item->current != NULL ? item->current : item->base;
+	if (base == NULL)
+		return reject_for(import, item, item->source.id,
+				  NODE_WORDS("No dataset has this id. To add it as a new dataset, "
+					     "empty its version."));
+	r = apply(item, base, current);
+	switch (r) {
+	case EDITOR_WORKBOOK_UNCHANGED:
+		return editor_builder_keep(import->builder, item->source.id, item->place);
+	case EDITOR_WORKBOOK_CHANGED:
+		return put(import, item,
+			   item->base != NULL && item->current != NULL ? item->entry
+								       : item->version);
+	case EDITOR_WORKBOOK_CONFLICT: return put(import, item, item->version);
+	case EDITOR_WORKBOOK_INVALID: return reject(import, item);
+	default: return r;
+	}
+}
+
+/* All rows of a duplicated id are rejected: the first may be a copy that was to become another
+ * dataset. */
+static int add_item(struct import *import, struct item *item)
+{
+	const char *id = item->source.id;
+	const char *version = editor_workbook_row_cell(
+		&item->row,
+		editor_workbook_columns_find(&import->table.columns, EDITOR_WORKBOOK_VERSION));
+	int r = id[0] != '\0' ? editor_workbook_table_uses(&import->table, id) : 0;
+
+	if (r < 0)
+		return r;
+	if (r > 1)
+		return reject_for(import, item, id,
+				  NODE_WORDS("Several rows have this id. Empty the id and version "
+					     "of each row that is a new dataset."));
+	if (catalog_value_count(item->source.cells) == 0)
+		return reject_for(import, item, "",
+				  NODE_WORDS("This row cannot be read. It may be too long."));
+	r = id[0] != '\0' ? editor_workbook_table_version(version, &item->version) : -ENOENT;
+	if (r == -EBADMSG)
+		return reject_for(import, item, version,
+				  NODE_WORDS("Do not change the version. Leave it empty for a new "
+					     "dataset."));
+	return r == 0 ? add_existing(import, item) : add_new(import, item);
+}
+
+static int add_row(struct import *import, uint64_t i)
+{
+	struct item item = {.row = {&import->table.columns, import->table.choices}};
+	int r = editor_workbook_table_get(&import->table, i, &item.source);
+
+	if (r != 0)
+		return r;
+	item.row.cells = item.source.cells;
+	(void)snprintf(item.place, sizeof item.place, "row %" PRIu64,
+		       item.source.number); /* fits */
+	r = add_item(import, &item);
+	catalog_value_free(item.source.cells);
+	catalog_value_free(item.base);
+	catalog_value_free(item.current);
+	catalog_value_free(item.result);
+	return r;
+}
+
+/* An editor_listings_visit.  A listing that was added or changed after the download is not missing:
+ * withdrawing it would discard work that the user has not seen. */
+static int keep_later(void *arg, const char *id, int64_t entry, const struct catalog_value *listing)
+{
+	struct import *import = arg;
+	int r = editor_workbook_table_uses(&import->table, id);
+
+	(void)entry;
+	(void)listing;
+	if (r == 0 && catalog_value_get(import->named, id) == NULL)
+		return editor_builder_keep(import->builder, id, NULL);
+	return r < 0 ? r : 0;
+}
+
+static int build(struct import *import, const char *draft)
+{
+	struct tools_editor_request *request = import->request;
+	const struct editor_builder_options options = {.user = request->user.name,
+						       .source = request->upload.name,
+						       .is_inventory = import->table.newest >= 0,
+						       .is_all_sources = true};
+	int r = editor_listings_open(request->editor->node_dir, &import->listings, &request->error);
+
+	if (r == 0)
+		r = editor_workbook_snapshot_new(import->listings, import->temporary_dir,
+						 &import->snapshot, &request->error);
+	if (r == 0)
+		r = editor_builder_new(request->editor->drafts, draft, &options, &import->builder,
+				       &request->error);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(import->table.ignored); i++)
+		editor_builder_note(
+			import->builder,
+			&(struct catalog_reader_note){.kind = "column",
+						      .name = catalog_value_text(catalog_value_at(
+							      import->table.ignored, i, NULL)),
+						      .text = "ignored, because its heading has no "
+							      "key in square brackets"});
+	for (uint64_t i = 0; r == 0 && i < import->table.count; i++)
+		r = add_row(import, i);
+	if (r == 0 && options.is_inventory)
+		r = editor_workbook_snapshot_each(import->snapshot, import->table.newest,
+						  keep_later, import);
+	return r != 0 ? r : editor_builder_commit(import->builder, &request->error);
+}
+
+/* A failure before the marker is left to the general upload, which explains it. */
+static int read_cells(struct import *import, const struct node_reader_cells_handler *handler)
+{
+	static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* limits the readers' memory */
+	struct tools_editor_request *request = import->request;
+	struct node_reader *reader = NULL;
+	int r = node_reader_new(&(struct node_reader_options){0}, &reader);
+
+	(void)pthread_mutex_lock(&mutex); /* a default mutex cannot fail */
+	if (r == 0)
+		r = node_reader_cells_read(reader, request->upload.fd, EDITOR_WORKBOOK_MARKER_SHEET,
+					   handler, &request->error);
+	node_reader_free(reader);
+	(void)pthread_mutex_unlock(&mutex);
+	(void)lseek(request->upload.fd, 0, SEEK_SET); /* a regular file; the reader moved it */
+	if (r == 0 || import->table.is_ours)
+		return r == -ENOENT ? -EIO : r;
+	request->error.text[0] = '\0';
+	return -ENOENT;
+}
+
+static int read_table(struct import *import)
+{
+	struct tools_editor_request *request = import->request;
+	struct editor_workbook_table *table = &import->table;
+	struct node_reader_cells_handler handler;
+	int r;
+
+	(void)snprintf(import->temporary_dir, sizeof import->temporary_dir, /* it fits */
+		       "%s/" TOOLS_EDITOR_UPLOADS_DIR, request->editor->dir);
+	catalog_hash_to_hex(catalog_charter_federation(request->charter), import->federation);
+	table->federation = import->federation;
+	table->member = request->member;
+	table->temporary_dir = import->temporary_dir;
+	table->error = &request->error;
+	r = editor_workbook_table_init(table, &handler);
+	if (r == 0)
+		r = read_cells(import, &handler);
+	return r != 0 ? r : editor_workbook_table_finish(table);
+}
+
+static int make_draft(struct import *import, char ret_draft[EDITOR_DRAFT_ID_BYTES])
+{
+	struct tools_editor_request *request = import->request;
+	int r = editor_drafts_create(request->editor->drafts, EDITOR_DRAFT_WORKBOOK,
+				     request->upload.name, request->user.name, NULL, ret_draft,
+				     &request->error);
+
+	if (r != 0)
+		return r;
+	import->nothing = catalog_value_new_map();
+	import->named = catalog_value_new_map();
+	r = import->nothing == NULL || import->named == NULL ? -ENOMEM : build(import, ret_draft);
+	if (r != 0) /* if this fails too, the user can discard it */
+		(void)editor_drafts_discard(request->editor->drafts, ret_draft, NULL);
+	return r == -ENOENT ? -ESTALE : r; /* somebody discarded the draft */
+}
+
+int editor_workbook_import(struct tools_editor_request *request,
+			   char ret_draft[EDITOR_DRAFT_ID_BYTES], const char **ret_refusal)
+{
+	struct import *import = calloc(1, sizeof *import);
+	int r;
+
+	*ret_refusal = NULL;
+	if (import == NULL)
+		return node_error_set(&request->error, -ENOMEM, "out of memory");
+	import->request = request;
+	r = read_table(import);
+	if (r == 0)
+		r = make_draft(import, ret_draft);
+	if (r != 0 && r != -ENOENT && request->error.text[0] == '\0')
+		r = node_error_set(&request->error, r, "cannot import the workbook: %s",
+				   node_error_words(r));
+	*ret_refusal = import->table.refusal;
+	editor_builder_free(import->builder);
+	editor_workbook_snapshot_free(import->snapshot);
+	editor_listings_close(import->listings);
+	editor_workbook_table_close(&import->table);
+	catalog_value_free(import->nothing);
+	catalog_value_free(import->named);
+	catalog_buffer_close(&import->encoded);
+	free(import);
+	return r;
+}
