@@ -39,8 +39,8 @@ def has_button(page: Page, label: str) -> bool:
 
 
 def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
-    page = upload(eve, [f'rain,Rain <b>,"{LONG}in 2020.",a;b,desk@example.org',
-                        "a/b ?c,Maize,Call +254 20 123456,,desk@example.org", "bad,,No title,,",
+    page = upload(eve, [f'rain,Rain < 5,"{LONG}in 2020.",a;b,desk@example.org',
+                        "a/b?c,Maize,Call +254 20 123456,,desk@example.org", "bad,,No title,,",
                         "soil,Soil,,,", "roads,Roads,,,"])
     assert counts(page).items() >= {"new": 4, "rejected": 1, "contacts": 2}.items(), page
     assert "Only an approver can publish" in page.text and not has_button(page, "Publish"), page
@@ -50,7 +50,7 @@ def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
     assert contacts.text.count("desk@example.org") == 1 and contacts.text.count("Not yet public") == 2, contacts
 
     preview = page.click("Preview Rain")
-    assert preview.all("h1")[0].text == "Rain <b>" and "This draft is not published" in preview.text, preview
+    assert preview.all("h1")[0].text == "Rain < 5" and "This draft is not published" in preview.text, preview
     assert "signature" not in preview.text and preview.all("cite")[0].text, preview
     for link in preview.all("main")[0].all("a"):
         if link.attrs.get("href", "").startswith("/"):
@@ -63,11 +63,11 @@ def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
     assert "Check <i>row 4" in eve.get(page.path).text
     form = ann.get(page.path).form("Publish")
     assert "has changed since you opened it" in form.submit({"digest": "0" * 64}).text
-    assert site.fedcat("show", "nbs", "rain", status=None).returncode != 0
+    assert site.fedcat("export", "--format", "native").stdout == ""
 
     result = finish(form.submit())
     assert "4 new listings" in result.text, result
-    assert result.link("Public page Maize") == "https://data.example.org/listing/nbs/a%2Fb%20%3Fc"
+    assert result.link("Public page Maize") == "https://data.example.org/listing/nbs/a%2Fb%3Fc"
     assert "Changes published" in form.submit().text  # a double click
     events = [json.loads(line) for line in (site.dir / "editor" / "audit.jsonl").read_text().splitlines()]
     assert [(e["action"], e["user"]) for e in events if e.get("draft") == page.path.split("/")[2]][-4:] == [
@@ -76,7 +76,7 @@ def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
 
 
 def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
-    draft = upload(eve, [f'rain,Rain <b>,"{LONG}in 2021.",c;b,desk@example.org', "soil,Soil,,,"]).path
+    draft = upload(eve, [f'rain,Rain < 5,"{LONG}in 2021.",c;b,desk@example.org', "soil,Soil,,,"]).path
     page = ann.get(draft)
     assert counts(page).items() >= {"changed": 1, "unchanged": 1, "missing": 2}.items(), page
     assert [mark.text for mark in page.all("mark")] == ["2020", "2021"] and LONG not in page.text, page
@@ -89,7 +89,7 @@ def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
     assert refused.status == 422, refused
     assert refused.form("Publish").fields.items() >= {"withdraw_missing": "yes", "number": "3"}.items()
 
-    site.publish([{"id": "rain", "title": {"en": "Changed meanwhile"}}])
+    site.publish([{"identifier": "rain", "title": "Changed meanwhile"}])
     again = finish(refused.submit("Publish", {"number": "2"}))
     assert "Review it again" in again.text and "Changed meanwhile" in again.text, again
     assert "has changed since you opened it" in page.click("Unchanged").text

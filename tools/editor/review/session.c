@@ -110,15 +110,20 @@ void editor_review_add_field(struct editor_review *review, struct node_view *vie
 void editor_review_add_place(struct node_view *view, const char *place)
 {
 	static const char *const units[] = {"row", "line", "record"};
-	size_t len = strcspn(place, " ");
-	const char *number = place + len + (place[len] == ' ');
+	/* Of "record 3 (line 4)", the line is the one that an editor or spreadsheet shows. */
+	const char *inner =
+		strncmp(place, "record ", strlen("record ")) == 0 ? strchr(place, '(') : NULL;
+	const char *unit = inner != NULL ? inner + 1 : place;
+	size_t len = strcspn(unit, " ");
+	const char *number = unit + len + (unit[len] == ' ');
+	size_t digits = strspn(number, "0123456789");
 
 	view = node_view_map(view, "place");
 	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-		if (len == strlen(units[i]) && memcmp(place, units[i], len) == 0 &&
-		    number[0] != '\0' && number[strspn(number, "0123456789")] == '\0') {
+		if (len == strlen(units[i]) && memcmp(unit, units[i], len) == 0 && digits > 0 &&
+		    strcmp(number + digits, inner != NULL ? ")" : "") == 0) {
 			node_view_text(view, "unit", units[i]);
-			node_view_text(view, "number", number);
+			node_view_text_n(view, "number", number, digits);
 			return;
 		}
 	editor_review_add_excerpt(view, "other", place);
