@@ -175,8 +175,7 @@
  *          [{result, member|null, from, to, held}, ...]}.  At most 64 items, which are taken as
  *          those of a peer are, the heads first (node/answer/bundle.h).  from and to are the
  *          entries of a chunk, held how many are held of its log now.  result is "taken", "held"
- *          (already),
- *          "gap" (what comes before from is not held), "spanned" (begin anew: bundle-back),
+ *          (already), "gap" (what comes before from is not held), "spanned" (begin anew: bundle-back),
  *          "no-checkpoint" (its head is not known), "no-member", "marked" (the log is forked or
  *          broken), "unproven", "contradiction" (the log is marked now), "withheld" (what was
  *          pruned hid something current; the log has stepped back), "damaged"
@@ -184,8 +183,8 @@
  *
  * Publishing, for a node with its member's key.  One run at a time; a run ends with its connection
  * or with an error (what was not acknowledged as kept may or may not be there: publish again).
- * publish-begin   {[withdraw_missing], [withdraw_percent], [yes], [dry], [prefix], [force_new_log]}
- *                 -> {member, live}.
+ * publish-begin   {[withdraw_missing], [withdraw_percent], [yes], [dry], [prefix], [exact],
+ *                 [force_new_log]} -> {member, live}.  exact: ids are used as given, without aliases.
  *                 prefix is what the ids of this source begin with (the requests give them with
  *                 it): only such can be missing (catalog/ledger/publish/prefix.h).  dry counts and changes
  *                 nothing; all else is refused with unconfirmed until enough members have told,
@@ -212,6 +211,7 @@
  *                 refused, the puts kept, when more than withdraw_percent of the listings before
  *                 it would go (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes
  * publish-abort   {} -> {}
+ * publish-withdraw is described in node/answer/withdrawing.h, compare and version in compare.h
  * withdraw        {id, [reason], [erase], [expected_entry], [force_new_log]} -> {checkpoint: {size,
  *                 root}, wait_s}.  Likewise.  With erase the bodies of all its versions go from every
  *                 node that this reaches; one that is withdrawn already can be erased, too

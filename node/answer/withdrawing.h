@@ -68,9 +68,11 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
  * that is missing. */
 const char *node_withdrawing_reason(enum catalog_reader_hidden hidden);
 
-/* Check the items of a publish-withdraw, then withdraw them and commit; publisher has nothing
- * pending.  Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ENOENT if there is nothing to
- * withdraw under an id, or as node_withdrawing_settle(). */
+/* publish-withdraw {items: [{id, [reason], [erase], [expected_entry]}]} -> {kept}.  Commits the
+ * run's earlier puts, checks all items, and withdraws them in common batches.
+ *
+ * publisher has nothing pending.  Returns 0, -EINVAL, -EBADE (node/answer/expected.h), -ENOENT if
+ * there is nothing to withdraw under an id, or as node_withdrawing_settle(). */
 int node_withdrawing_items(const struct node_withdrawing *withdrawing,
 			   struct catalog_publisher *publisher, const struct catalog_value *items,
 			   struct node_error *ret_error);
