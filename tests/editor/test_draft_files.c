@@ -1,0 +1,280 @@
+/* The files of drafts and plans, without a node. */
+#include <errno.h>
+#include <ftw.h>
+#include <inttypes.h>
+#include <signal.h>
+#include <sys/resource.h>
+#include <time.h>
+
+#include "catalog/base/map.h"
+#include "tests/scratch.h"
+#include "tools/editor/draft/plan_file.h"
+#include "tools/editor/draft/retention.h"
+
+#define SEED    20261226
+#define THREADS 4
+#define CHANGES 10
+
+static char dir[SCRATCH_BYTES], id[EDITOR_DRAFT_ID_BYTES];
+static struct editor_drafts *drafts;
+static struct editor_draft draft;
+static uint64_t seed;
+
+static uint64_t below(uint64_t limit)
+{
+	seed = seed * 6364136223846793005U + 1442695040888963407U;
+	return (seed >> 33) % limit;
+}
+
+static int set_up(void **state)
+{
+	(void)state;
+	scratch_make(dir);
+	assert_int_equal(editor_drafts_open(dir, &drafts, NULL), 0);
+	return editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "Caf\xc3", "amina", NULL, id, NULL);
+}
+
+static int remove_one(const char *path, const struct stat *status, int type, struct FTW *walk)
+{
+	(void)status, (void)type, (void)walk;
+	return remove(path);
+}
+
+static int tear_down(void **state)
+{
+	(void)state;
+	editor_draft_close(&draft);
+	editor_drafts_close(drafts);
+	return nftw(dir, remove_one, 8, FTW_DEPTH | FTW_PHYS);
+}
+
+static void reload(void)
+{
+	editor_draft_close(&draft);
+	assert_int_equal(editor_drafts_get(drafts, id, &draft, NULL), 0);
+}
+
+static void force_state(enum editor_draft_state state)
+{
+	reload();
+	editor_storage_set_state(&draft, state);
+	catalog_map_text(&draft.meta, "digest", "d");
+	catalog_map_count(&draft.meta, "published_s", (uint64_t)time(NULL));
+	assert_int_equal(editor_storage_save(drafts, id, &draft, NULL), 0);
+}
+
+static int attach(const char *user, const char *name, const char *text)
+{
+	return editor_drafts_attach(drafts, id, user, name,
+				    (struct catalog_span){(const uint8_t *)text, strlen(text)},
+				    NULL);
+}
+
+static bool has_file(const char *name, const char *text)
+{
+	struct catalog_buffer bytes = {0};
+	bool has = editor_drafts_read_file(drafts, id, name, &bytes, NULL) == 0 &&
+		   bytes.len == strlen(text) && memcmp(bytes.bytes, text, bytes.len) == 0;
+
+	catalog_buffer_close(&bytes);
+	return has;
+}
+
+static void a_change_withdraws_the_submission(void **state)
+{
+	(void)state;
+	assert_int_equal(editor_drafts_submit(drafts, id, "amina", "", NULL), -ESTALE);
+	force_state(EDITOR_DRAFT_READY);
+	assert_int_equal(editor_drafts_return(drafts, id, "ben", "No", NULL), -ESTALE);
+	assert_int_equal(editor_drafts_submit(drafts, id, "amina", "e", NULL), -ESTALE);
+	assert_int_equal(editor_drafts_submit(drafts, id, "amina", "d", NULL), 0);
+	assert_int_equal(editor_drafts_return(drafts, id, "ben", "Add a licence", NULL), 0);
+	assert_int_equal(editor_drafts_submit(drafts, id, "amina", "d", NULL), 0);
+	assert_int_equal(attach(NULL, "cache", "derived"), 0);
+	reload();
+	assert_int_equal(draft.state, EDITOR_DRAFT_SUBMITTED);
+	assert_string_equal(draft.comment, "Add a licence");
+	assert_string_equal(draft.title, "Caf?");
+	assert_false(editor_draft_is_author(&draft, "ben"));
+	assert_int_equal(attach("ben", "plan", "fields"), 0);
+	reload();
+	assert_int_equal(draft.state, EDITOR_DRAFT_PREPARING);
+	assert_string_equal(draft.digest, "");
+	assert_true(editor_draft_is_author(&draft, "ben") && has_file("plan", "fields"));
+	assert_int_equal(editor_drafts_discard(drafts, id, NULL), 0);
+	assert_int_equal(attach("ben", "plan", "fields"), -ENOENT);
+}
+
+static void names_cannot_leave_the_directory(void **state)
+{
+	char other[100];
+
+	(void)state;
+	(void)snprintf(other, sizeof other, "../drafts/%s", id);
+	assert_int_equal(editor_drafts_get(drafts, other, &draft, NULL), -ENOENT);
+	assert_int_equal(editor_drafts_discard(drafts, "", NULL), -ENOENT);
+	assert_int_equal(attach("amina", "../x", ""), -EINVAL);
+}
+
+static void a_failed_write_keeps_the_saved_draft(void **state)
+{
+	struct rlimit before;
+	int attached, updated;
+
+	(void)state;
+	assert_int_equal(attach("amina", "fields", "old"), 0);
+	assert_true(signal(SIGXFSZ, SIG_IGN) != SIG_ERR && getrlimit(RLIMIT_FSIZE, &before) == 0);
+	assert_int_equal(setrlimit(RLIMIT_FSIZE, &(struct rlimit){4, before.rlim_max}), 0);
+	attached = attach("amina", "fields", "new and longer");
+	updated = editor_drafts_update(drafts, id, "amina", "New", NULL, NULL);
+	assert_int_equal(setrlimit(RLIMIT_FSIZE, &before), 0);
+	assert_int_equal(attached, -ENOSPC);
+	assert_int_equal(updated, -ENOSPC);
+	reload();
+	assert_true(strcmp(draft.title, "Caf?") == 0 && has_file("fields", "old"));
+}
+
+static void *change_options(void *arg)
+{
+	for (int i = 0; i < CHANGES; i++) {
+		struct catalog_value *options = catalog_value_new_map();
+		char key[20];
+
+		(void)snprintf(key, sizeof key, "%s%d", (const char *)arg, i);
+		catalog_map_named(&options, key, catalog_value_new_int(i));
+		(void)editor_drafts_update(drafts, id, arg, NULL, options,
+					   NULL); /* counted below */
+		catalog_value_free(options);
+	}
+	return NULL;
+}
+
+static void concurrent_changes_are_all_kept(void **state)
+{
+	static char names[THREADS][2] = {"a", "b", "c", "d"};
+	pthread_t threads[THREADS];
+
+	(void)state;
+	for (size_t i = 0; i < THREADS; i++)
+		assert_int_equal(pthread_create(&threads[i], NULL, change_options, names[i]), 0);
+	for (size_t i = 0; i < THREADS; i++)
+		assert_int_equal(pthread_join(threads[i], NULL), 0);
+	reload();
+	assert_int_equal(catalog_value_count(draft.options), THREADS * CHANGES);
+	assert_int_equal(catalog_value_count(draft.people), THREADS + 1);
+}
+
+static void only_published_drafts_lose_their_files(void **state)
+{
+	int64_t later_s = (int64_t)time(NULL) + 2 * EDITOR_DRAFTS_KEEP_FILES_S;
+	char large[3000] = "";
+
+	(void)state;
+	memset(large, 'x', sizeof large - 1);
+	for (int is_old = 0; is_old < 2; is_old++) {
+		force_state(EDITOR_DRAFT_READY);
+		assert_int_equal(attach(NULL, "upload", large), 0);
+		assert_int_equal(editor_retention_fit(drafts, 2000), -EDQUOT);
+		assert_int_equal(editor_retention_expire(drafts, later_s), 0);
+		force_state(EDITOR_DRAFT_PUBLISHED);
+		assert_int_equal(editor_retention_expire(drafts, (int64_t)time(NULL)), 0);
+		assert_true(has_file("upload", large));
+		assert_int_equal(is_old ? editor_retention_expire(drafts, later_s)
+					: editor_retention_fit(drafts, 2000),
+				 0);
+		assert_false(has_file("upload", large));
+	}
+}
+
+/* Write a plan whose item i has the id "id-i", and read its bytes. */
+static void write_plan(const enum editor_outcome *outcomes, size_t count,
+		       struct catalog_buffer *bytes)
+{
+	struct editor_temporary file = {0};
+	struct editor_plan_writer *writer;
+
+	assert_int_equal(editor_storage_begin(drafts, &file), 0);
+	assert_int_equal(editor_plan_writer_new(file.file, &writer), 0);
+	for (size_t i = 0; i < count; i++) {
+		char name[30];
+		const struct editor_item item = {.outcome = outcomes[i],
+						 .id = name,
+						 .entry = (int64_t)i - 1,
+						 .listing = {(const uint8_t *)"listing", i % 8}};
+
+		(void)snprintf(name, sizeof name, "id-%zu", i);
+		assert_int_equal(editor_plan_writer_add(writer, &item), 0);
+	}
+	assert_int_equal(editor_plan_writer_finish(writer, &(struct editor_plan_summary){0}), 0);
+	assert_int_equal(node_datadir_read(file.path, 1 << 20, bytes, NULL), 0);
+	editor_plan_writer_free(writer);
+	editor_storage_end(&file);
+}
+
+static void check_plan(const struct editor_plan *plan, const enum editor_outcome *outcomes,
+		       size_t count)
+{
+	uint64_t positions[EDITOR_OUTCOME_COUNT] = {0};
+	struct editor_item item, found;
+
+	assert_int_equal(editor_plan_verify(plan), 0);
+	for (size_t i = 0; i < count; i++) {
+		uint64_t at = positions[outcomes[i]]++;
+		char text[30];
+
+		assert_int_equal(editor_plan_at(plan, outcomes[i], at, &item), 0);
+		assert_true(item.entry == (int64_t)i - 1 && item.listing.len == i % 8);
+		assert_int_equal(editor_plan_find(plan, item.id, &found), 0);
+		assert_ptr_equal(found.id, item.id);
+		(void)snprintf(text, sizeof text, "D-%zu", i);
+		at = 0;
+		assert_int_equal(editor_plan_search(plan, outcomes[i], text, &at, &found), 0);
+		assert_true(found.id == item.id && at == positions[outcomes[i]]);
+	}
+	assert_memory_equal(positions, editor_plan_summary(plan)->counts, sizeof positions);
+	assert_int_equal(editor_plan_find(plan, "id-", &found), -ENOENT);
+}
+
+static void plans_read_back_and_damage_is_detected(void **state)
+{
+	const char *given = getenv("TEST_SEED");
+
+	(void)state;
+	seed = given != NULL ? strtoull(given, NULL, 10) : SEED;
+	print_message("TEST_SEED=%" PRIu64 "\n", seed);
+	for (size_t count = 0; count < 60; count++) {
+		struct catalog_buffer bytes = {0};
+		enum editor_outcome outcomes[60];
+		struct editor_plan *plan;
+		struct editor_item item;
+
+		for (size_t i = 0; i < count; i++)
+			outcomes[i] = (enum editor_outcome)below(EDITOR_OUTCOME_COUNT);
+		write_plan(outcomes, count, &bytes);
+		assert_int_equal(editor_plan_parse(catalog_buffer_span(&bytes), &plan), 0);
+		check_plan(plan, outcomes, count);
+		for (int round = 0; round < 20; round++) {
+			size_t at = below(count * 90 + 14), cursor = 0; /* before the summary */
+			uint8_t flipped = (uint8_t)(1U << below(8));
+
+			bytes.bytes[at] ^= flipped;
+			assert_int_equal(editor_plan_verify(plan), -EBADMSG);
+			while (editor_plan_next(plan, &cursor, &item) == 0)
+				(void)editor_plan_find(plan, item.id, &item); /* must not crash */
+			bytes.bytes[at] ^= flipped;
+		}
+		editor_plan_close(plan);
+		bytes.len = below(bytes.len);
+		assert_int_equal(editor_plan_parse(catalog_buffer_span(&bytes), &plan), -EBADMSG);
+		catalog_buffer_close(&bytes);
+	}
+}
+
+#define WITH_DRAFT(test) cmocka_unit_test_setup_teardown(test, set_up, tear_down)
+
+TEST_MAIN("editor/draft_files", WITH_DRAFT(a_change_withdraws_the_submission),
+	  WITH_DRAFT(names_cannot_leave_the_directory),
+	  WITH_DRAFT(a_failed_write_keeps_the_saved_draft),
+	  WITH_DRAFT(concurrent_changes_are_all_kept),
+	  WITH_DRAFT(only_published_drafts_lose_their_files),
+	  WITH_DRAFT(plans_read_back_and_damage_is_detected))
