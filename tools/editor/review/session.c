@@ -1,5 +1,6 @@
 #include "tools/editor/review/session.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -140,6 +141,11 @@ void editor_review_add_item(struct editor_review *review, struct node_view *view
 	editor_review_add_field(review, view, item->path);
 	editor_review_add_excerpt(view, "found", item->found);
 	editor_review_add_excerpt(view, "expected", item->expected);
+	/* A workbook gives a translatable sentence in place of the expected value. */
+	if (review->draft.kind == EDITOR_DRAFT_WORKBOOK &&
+	    isupper((unsigned char)item->expected[0]))
+		node_view_text(view, "advice",
+			       tools_editor_request_words(review->request, item->expected));
 	node_view_text(view, "reason", item->reason);
 	node_view_flag(view, "listed", item->entry >= 0);
 	node_view_flag(view, "has_listing", item->listing.len > 0);
