@@ -1,7 +1,7 @@
 # Tests of the listing form.
 UNIT_TESTS += %D%/form/test_model %D%/form/test_untouched
 %C%_form_test_model_LDADD = $(EDITOR) $(CMOCKA_LIBS)
-%C%_form_test_untouched_LDADD = libeditor.a libreader.a $(EDITOR) $(CATALOG) $(CMOCKA_LIBS)
+%C%_form_test_untouched_LDADD = libeditor.a libnode.a libgossip.a $(CATALOG) $(UV_LIBS) $(MHD_LIBS) $(CMOCKA_LIBS)
 dist_check_SCRIPTS += %D%/test_form.py
 TESTS += %D%/test_form.py
 

@@ -74,6 +74,13 @@ def test_new_listing(site: Site, user: Browser) -> None:
     assert [li.text for li in user.get("/listings?q=RIZ").all(".rows")[0].all("a")] == ["Rice"]
 
 
+def test_pickers_have_names(_: Site, user: Browser) -> None:
+    page = user.get("/listing/new", headers={"Accept-Language": "fr"})
+    names = [e.text for e in page.all("option") + page.all("label.choice")]
+    assert {"Santé", "Quotidienne", "CC BY 4.0", "swahili"} <= {*names, *map(str.lower, names)}, names
+    assert not [name for name in names if "://" in name], names
+
+
 def test_two_people(site: Site, user: Browser) -> None:
     site.publish([dataset("maize")])
     other = site.sign_in("baraka")

@@ -1,4 +1,5 @@
-/* Submitting the rendered form of each real listing, on each page of its files, changes nothing. */
+/* Submitting the rendered form of each real listing, on each page of its files, changes nothing.
+ * Checks every 50th listing, or all if FEDCAT_TEST_ALL is set, which takes minutes. */
 #include "tests/catalog/reading.h"
 
 #include <glob.h>
@@ -11,7 +12,7 @@
 struct run {
 	struct node_page page;
 	struct catalog_buffer html;
-	size_t listings, fields;
+	size_t listings, fields, stride;
 };
 
 /* The text up to `end`, as a browser submits it.  The caller frees it. */
@@ -103,8 +104,9 @@ static int check_listing(void *arg, const struct catalog_reader_record *record)
 	size_t files = catalog_value_count(catalog_value_get(record->listing, "distribution"));
 	struct run *run = arg;
 
-	for (size_t i = 0; record->listing != NULL && (i == 0 || i < files);
-	     i += EDITOR_FORM_PARTS_PER_PAGE) {
+	if (record->listing == NULL || run->listings++ % run->stride != 0)
+		return 0;
+	for (size_t i = 0; i == 0 || i < files; i += EDITOR_FORM_PARTS_PER_PAGE) {
 		struct catalog_value *work = editor_form_model_new(record->listing, "en"), *fields,
 				     *saved;
 		char at[EDITOR_FORM_PATH_BYTES];
@@ -122,7 +124,6 @@ static int check_listing(void *arg, const struct catalog_reader_record *record)
 		catalog_value_free(fields);
 		catalog_value_free(work);
 	}
-	run->listings += record->listing != NULL;
 	return 0;
 }
 
@@ -143,6 +144,7 @@ static void test_real_listings_stay_the_same(void **state)
 		print_message("skipped: no catalogues match %s\n", pattern);
 		skip();
 	}
+	run.stride = getenv("FEDCAT_TEST_ALL") != NULL ? 1 : 50;
 	node_locale_init(&run.page.locale, "en");
 	for (size_t i = 0; i < files.gl_pathc; i++) {
 		struct catalog_reader_error error = {{0}};

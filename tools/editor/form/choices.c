@@ -60,11 +60,11 @@ const char *editor_form_choices_name(struct node_page *page, enum catalog_proper
 		term = catalog_frequency_find(value, strlen(value));
 		return term != NULL ? node_names_of(page, "frequency", term, room) : value;
 	case CATALOG_PROPERTY_THEME:
-		return strstr(value, "/data-theme/") != NULL &&
-				       catalog_theme_find(value, strlen(value), &theme) == 0 &&
-				       theme.code != NULL
-			       ? node_names_of(page, "theme", theme.code, room)
-			       : value;
+		term = strstr(value, "/data-theme/") != NULL ? strrchr(value, '/') + 1 : NULL;
+		if (term == NULL || catalog_theme_find(term, strlen(term), &theme) != 0 ||
+		    theme.code == NULL)
+			return value;
+		return node_names_of(page, "theme", theme.code, room);
 	case CATALOG_PROPERTY_LICENCE:
 		if (catalog_licence_read(value, strlen(value), &licence) != 0)
 			return value;
