@@ -3,6 +3,7 @@
 import http.server
 import json
 import threading
+import time
 from typing import Any
 
 from client import Browser, Page, Site
@@ -95,6 +96,28 @@ def check_harvests(site: Site, amina: Browser, origin: str) -> None:
     assert "broken" in text and "HTTP status 500" in text and "working" not in text, text
 
 
+def check_drafts(site: Site, amina: Browser) -> None:
+    drafts = [("submitted", "bo", f"Inventory {i:02}") for i in range(26)] + [
+        ("failed", "bo", "Failed"), ("returned", "amina", "Returned"), ("preparing", "amina", "Unfinished"),
+        ("ready", "bo", "Not mine"), ("published", "amina", "Finished")]
+    for i, (state, user, title) in enumerate(drafts):
+        folder, time_s = site.dir / f"editor/drafts/{i:032x}", int(time.time()) - 3600 + i
+        folder.mkdir()
+        (folder / "draft.json").write_text(json.dumps({
+            "id": folder.name, "kind": "upload", "state": state, "title": title, "creator": user, "people": [user],
+            "approver": "chen", "commenter": "chen", "comment": "Add the licence.", "options": {},
+            "created_s": time_s, "changed_s": time_s, "published_s": time_s if state == "published" else 0}))
+    home = current(amina, "/")
+    waiting, mine = section(home, "waiting"), section(home, "mine")
+    assert waiting.count("Inventory") == 4 and "Failed Publishing did not finish" in waiting, home
+    assert "Unfinished" in mine and "Returned by chen" in mine and mine.count("Add the licence.") == 1, mine
+    assert "Finished" in section(home, "published") and "Not mine" not in home.text, home
+    assert home.link("Finished") == f"/drafts/{len(drafts) - 1:032x}"
+    assert "Not mine" in home.click("Colleagues' drafts").text
+    last = home.click("Show all (27)").click("Next")
+    assert "Inventory 00" in last.text and "Inventory 02" not in last.text, last
+
+
 def main() -> None:
     with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Files) as server, Site() as site:
         threading.Thread(target=server.serve_forever, daemon=True).start()
@@ -104,9 +127,10 @@ def main() -> None:
         check_advice(site, amina)
         check_links(site, amina, origin)
         check_harvests(site, amina, origin)
+        check_drafts(site, amina)
         site.stop_node()
         home = amina.get("/")
-        assert home.status == 200 and "cannot be read now" in home.text, home
+        assert home.status == 200 and "cannot be read now" in home.text and "Unfinished" in home.text, home
         assert amina.get("/advice").status == 503
         server.shutdown()
 
