@@ -378,6 +378,5 @@ class Site:
 
     def sign_in(self, name: str, role: str = "approver") -> Browser:
         """Create an account, and return a browser that the sign-on proxy has signed in to it."""
-        if self.fedcat("editor", "invite", name, "--role", role, "--proxy", status=None).returncode != 0:
-            (self.dir / "editor" / f"{role}-{name}").touch()
+        self.fedcat("editor", "invite", name, "--role", role, "--proxy")
         return Browser(self, {USER_HEADER: name, SECRET_HEADER: self.secret})

@@ -1,1 +1,10 @@
 # Tests of the HTTP server.
+UNIT_TESTS += %D%/http/test_forms
+%C%_http_test_forms_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+
+FUZZ_TARGETS += tests/fuzz/fuzz_editor_http
+tests_fuzz_fuzz_editor_http_SOURCES = tests/fuzz/fuzz_editor_http.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_editor_http_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+
+dist_check_SCRIPTS += %D%/test_server.py
+TESTS += %D%/test_server.py

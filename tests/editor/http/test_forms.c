@@ -1,0 +1,193 @@
+/* The parsers of forms, and the matching of routes. */
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/test.h"
+#include "tools/editor/http/multipart.h"
+#include "tools/editor/http/routes.h"
+
+#define SEED      20240917U
+#define PART      "--B\r\nContent-Disposition: form-data; "
+#define TEXT_MAX  1000
+#define LAST_PART "\r\n--B--\r\n"
+
+struct result {
+	struct tools_editor_fields fields;
+	struct catalog_buffer file;
+	char file_name[TOOLS_EDITOR_MULTIPART_NAME_BYTES];
+};
+
+static struct catalog_span span_of(const char *text)
+{
+	return (struct catalog_span){(const uint8_t *)text, strlen(text)};
+}
+
+static int collect(void *arg, struct catalog_span bytes)
+{
+	return catalog_buffer_append(arg, bytes.bytes, bytes.len);
+}
+
+static int parse(struct catalog_span body, size_t step, struct result *result)
+{
+	struct tools_editor_multipart parser = {.fields = &result->fields,
+						.text_max = TEXT_MAX,
+						.write = collect,
+						.arg = &result->file};
+	int r = tools_editor_multipart_init(&parser, "multipart/form-data; a=b; Boundary=\"B\"");
+
+	for (size_t at = 0; r == 0 && at < body.len; at += step)
+		r = tools_editor_multipart_feed(
+			&parser,
+			(struct catalog_span){body.bytes + at,
+					      step < body.len - at ? step : body.len - at});
+	assert_int_equal(tools_editor_fields_finish(&result->fields), 0);
+	memcpy(result->file_name, parser.file_name, sizeof result->file_name);
+	tools_editor_multipart_close(&parser);
+	return r == 0 && parser.state != TOOLS_EDITOR_MULTIPART_END ? -EAGAIN : r;
+}
+
+static void close_result(struct result *result)
+{
+	tools_editor_fields_close(&result->fields);
+	catalog_buffer_close(&result->file);
+}
+
+static void repeated_fields_keep_their_order(void **state)
+{
+	struct tools_editor_fields fields = {0};
+
+	(void)state;
+	assert_int_equal(
+		tools_editor_fields_parse(&fields, span_of("k=z+1&b&&k=%C3%a9%26&a=5%&k=a=%41")),
+		0);
+	assert_int_equal(tools_editor_fields_finish(&fields), 0);
+	assert_int_equal(fields.count, 5);
+	assert_string_equal(tools_editor_fields_text(&fields, "k"), "z 1");
+	assert_string_equal(tools_editor_fields_at(&fields, "k", 1), "\xc3\xa9&");
+	assert_string_equal(tools_editor_fields_at(&fields, "k", 2), "a=A");
+	assert_null(tools_editor_fields_at(&fields, "k", 3));
+	assert_string_equal(tools_editor_fields_at(&fields, "b", 0), "");
+	assert_string_equal(tools_editor_fields_text(&fields, "a"), "5%");
+	assert_null(tools_editor_fields_at(&fields, "c", 0));
+	tools_editor_fields_close(&fields);
+}
+
+static void invalid_fields_are_refused(void **state)
+{
+	struct tools_editor_fields fields = {0};
+
+	(void)state;
+	assert_int_equal(tools_editor_fields_parse(&fields, span_of("a=%00")), -EBADMSG);
+	assert_int_equal(tools_editor_fields_parse(&fields, span_of("%ff=a")), -EBADMSG);
+	for (size_t i = 0; i < TOOLS_EDITOR_FIELDS_MAX; i++)
+		assert_int_equal(tools_editor_fields_parse(&fields, span_of("a")), 0);
+	assert_int_equal(tools_editor_fields_parse(&fields, span_of("a")), -E2BIG);
+	tools_editor_fields_close(&fields);
+}
+
+/* Random content that resembles the delimiter arrives unchanged, in pieces of any size. */
+static void content_survives_any_split(void **state)
+{
+	static const char *const pieces[] = {"\r", "\n", "\r\n", "-", "\r\n--", "xB", "\r\n\r\n"};
+	unsigned seed = SEED;
+
+	(void)state;
+	printf("seed %u\n", seed);
+	for (int round = 0; round < 2000; round++) {
+		struct catalog_buffer text = {0}, body = {0};
+		struct result result = {0};
+		const char *content;
+
+		for (int n = rand_r(&seed) % 40; n > 0; n--)
+			assert_int_equal(collect(&text, span_of(pieces[rand_r(&seed) % 7])), 0);
+		assert_int_equal(catalog_buffer_append(&text, "", 1), 0);
+		content = (const char *)text.bytes;
+		assert_int_equal(
+			catalog_buffer_print(&body,
+					     PART "filename=\"a;b\"; name=\"f\"\r\n\r\n%s\r\n" PART
+						  "name=t\r\n\r\n%s" LAST_PART,
+					     content, content),
+			0);
+		assert_int_equal(
+			parse(catalog_buffer_span(&body), 1 + (size_t)rand_r(&seed) % 90, &result),
+			0);
+		assert_string_equal(tools_editor_fields_at(&result.fields, "t", 0), content);
+		assert_string_equal(result.file_name, "a;b");
+		assert_int_equal(catalog_buffer_append(&result.file, "", 1), 0);
+		assert_string_equal((const char *)result.file.bytes, content);
+		close_result(&result);
+		catalog_buffer_close(&text);
+		catalog_buffer_close(&body);
+	}
+}
+
+static void parts_are_checked(void **state)
+{
+	static const struct {
+		const char *before, *after, *file_name;
+		int padding, code;
+	} cases[] = {
+		{"name=f; filename=\"C:\\d/e\\a\t\xff.csv\"\r\n\r\n", LAST_PART, "a__.csv", 1, 0},
+		{"name=f; filename=\"\"\r\n\r\n", LAST_PART, "", 1, 0},
+		{"name=f; filename=a\r\n\r\n", "\r\n" PART "name=f; filename=b\r\n\r\n", "a", 1,
+		 -EBADMSG},
+		{"filename=a\r\n\r\n", LAST_PART, "", 1, -EBADMSG},
+		{"name=t\r\n\r\n", "\r\n--B", "", 1, -EAGAIN},
+		{"name=t\r\n\r\n", LAST_PART, "", TEXT_MAX + 1, -E2BIG},
+		{"name=t", "\r\n\r\n" LAST_PART, "", TOOLS_EDITOR_MULTIPART_HEADERS_MAX, -EBADMSG},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_buffer body = {0};
+		struct result result = {0};
+
+		assert_int_equal(catalog_buffer_print(&body, PART "%s%*s%s", cases[i].before,
+						      cases[i].padding, "", cases[i].after),
+				 0);
+		assert_int_equal(parse(catalog_buffer_span(&body), 50, &result), cases[i].code);
+		assert_string_equal(result.file_name, cases[i].file_name);
+		close_result(&result);
+		catalog_buffer_close(&body);
+	}
+}
+
+static void routes_match_one_safe_segment(void **state)
+{
+	static const struct tools_editor_route routes[] = {
+		{.method = "GET", .path = "/drafts/{draft}"},
+		{.method = "GET", .path = "/drafts/new"},
+		{.method = "POST", .path = "/drafts/{draft}/form"},
+		{0},
+	};
+	static const struct tools_editor_module module = {.routes = routes};
+	const struct tools_editor_module *const modules[] = {&module, NULL};
+	static const char *const unknown[] = {"/drafts/", "/drafts/..", "/drafts/a%2f",
+					      "/drafts/a/b"};
+	char segment[TOOLS_EDITOR_SEGMENT_BYTES], path[200];
+	const struct tools_editor_route *route;
+
+	(void)state;
+	assert_int_equal(
+		tools_editor_routes_find(modules, "POST", "/drafts/a-1/form", &route, segment), 0);
+	assert_string_equal(segment, "a-1");
+	assert_int_equal(tools_editor_routes_find(modules, "GET", "/drafts/new", &route, segment),
+			 0);
+	assert_ptr_equal(route, &routes[1]);
+	assert_int_equal(tools_editor_routes_find(modules, "POST", "/drafts/a", &route, segment),
+			 -ENOTSUP);
+	for (size_t i = 0; i < sizeof unknown / sizeof *unknown; i++)
+		assert_int_equal(
+			tools_editor_routes_find(modules, "GET", unknown[i], &route, segment),
+			-ENOENT);
+	(void)snprintf(path, sizeof path, "/drafts/%0*d", TOOLS_EDITOR_SEGMENT_BYTES,
+		       1); /* it fits */
+	assert_int_equal(tools_editor_routes_find(modules, "GET", path, &route, segment), -ENOENT);
+}
+
+TEST_MAIN("editor forms", cmocka_unit_test(repeated_fields_keep_their_order),
+	  cmocka_unit_test(invalid_fields_are_refused),
+	  cmocka_unit_test(content_survives_any_split), cmocka_unit_test(parts_are_checked),
+	  cmocka_unit_test(routes_match_one_safe_segment))
