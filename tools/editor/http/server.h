@@ -10,7 +10,7 @@
 #define TOOLS_EDITOR_SERVER_HEADERS_MS      20000 /* to wait for a request's headers */
 #define TOOLS_EDITOR_SERVER_SILENCE_S       120
 #define TOOLS_EDITOR_SERVER_BYTES_PER_S_MIN 500   /* of a body or response, after the silence */
-#define TOOLS_EDITOR_SERVER_LINGER_MS       30000 /* to discard a body that was refused */
+#define TOOLS_EDITOR_SERVER_LINGER_MS       10000 /* to discard a body that was refused */
 
 struct tools_editor_server;
 
