@@ -1,1 +1,8 @@
-libeditor_a_SOURCES += %D%/module.c %D%/module.h
+libeditor_a_SOURCES += \
+	%D%/choices.c %D%/choices.h \
+	%D%/columns.c %D%/columns.h \
+	%D%/description.c %D%/description.h \
+	%D%/menus.c %D%/menus.h \
+	%D%/module.c %D%/module.h \
+	%D%/queue.c %D%/queue.h \
+	%D%/reading.c %D%/reading.h

@@ -1,7 +1,305 @@
 #include "tools/editor/upload/module.h"
 
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/upload/choices.h"
+#include "tools/editor/upload/columns.h"
+#include "tools/editor/upload/description.h"
+#include "tools/editor/upload/queue.h"
+#include "tools/editor/upload/reading.h"
+
+#define WAIT_MS   2000 /* for a reading to end, before its progress is shown */
+#define REFRESH_S "1"
+
+/* A process has one editor. */
+static struct editor_queue *queue;
+
+static struct editor_drafts *drafts_of(const struct tools_editor_request *request)
+{
+	return request->editor->drafts;
+}
+
+static void audit(const struct tools_editor_request *request, const char *action, const char *id,
+		  const char *file)
+{
+	int r = editor_audit_write(request->editor->dir,
+				   &(struct editor_audit_event){.action = action,
+								.user = request->user.name,
+								.client = request->peer,
+								.draft = id,
+								.detail = file});
+
+	if (r != 0)
+		node_log_line(request->editor->log, NODE_LOG_ERROR,
+			      "cannot write the audit log: %s", node_error_words(r));
+}
+
+/* --- /upload --------------------------------------------------------------------------------- */
+
+static int show_upload(struct tools_editor_request *request)
+{
+	node_view_bytes(request->view, "limit", (int64_t)TOOLS_EDITOR_BODY_UPLOAD);
+	return tools_editor_response_page(request, "upload", NODE_WORDS("Upload a file"));
+}
+
+/* Show the form again; refusal is a NODE_WORDS() text. */
+static int refuse_upload(struct tools_editor_request *request, const char *refusal)
+{
+	request->status = 422;
+	node_view_text(request->view, "refusal", tools_editor_request_words(request, refusal));
+	node_view_text(request->view, "detail", request->error.text);
+	return show_upload(request);
+}
+
+static int save_upload(struct tools_editor_request *request, char ret_id[EDITOR_DRAFT_ID_BYTES])
+{
+	struct catalog_value *options = editor_choices_recall(request->editor->dir);
+	struct node_error ignored;
+	int r = options == NULL ? -ENOMEM
+				: editor_drafts_create(drafts_of(request), EDITOR_DRAFT_UPLOAD,
+						       request->upload.name, request->user.name,
+						       options, ret_id, &request->error);
+
+	catalog_value_free(options);
+	if (r != 0)
+		return r;
+	r = editor_drafts_attach_file(drafts_of(request), ret_id, request->user.name,
+				      EDITOR_READING_ATTACHMENT, request->upload.fd,
+				      &request->error);
+	if (r != 0) /* the first error is the one to report */
+		(void)editor_drafts_discard(drafts_of(request), ret_id, &ignored);
+	return r;
+}
+
+static int take_upload(struct tools_editor_request *request)
+{
+	char id[EDITOR_DRAFT_ID_BYTES];
+	int r;
+
+	if (request->upload.fd < 0)
+		return refuse_upload(request, NODE_WORDS("Select a file to upload."));
+	if (request->upload.len == 0)
+		return refuse_upload(request,
+				     NODE_WORDS("The file is empty. Select another file."));
+	r = save_upload(request, id);
+	if (r != 0)
+		return r;
+	audit(request, "upload", id, request->upload.name);
+	r = editor_queue_add(queue, id);
+	return r != 0 ? r : tools_editor_response_redirect(request, NULL, "/drafts/%s/reading", id);
+}
+
+/* --- /drafts/ID/reading and /drafts/ID/columns ----------------------------------------------- */
+
+struct upload {
+	struct editor_draft draft;
+	const struct catalog_value *choices;
+	struct catalog_value *description; /* the latest; NULL: none */
+	bool is_described; /* the latest reading ended, and used the current choices */
+};
+
+/* The caller closes the upload in every case.  Returns 0, or as editor_drafts_get(). */
+static int open_upload(struct tools_editor_request *request, struct upload *upload)
+{
+	int r;
+
+	*upload = (struct upload){0};
+	r = editor_drafts_get(drafts_of(request), request->segment, &upload->draft,
+			      &request->error);
+	if (r != 0)
+		return r;
+	if (upload->draft.kind != EDITOR_DRAFT_UPLOAD)
+		return node_error_set(&request->error, -ENOENT, "the draft has no uploaded file");
+	upload->choices = catalog_value_get(upload->draft.options, "choices");
+	upload->description = editor_description_load(drafts_of(request), upload->draft.id);
+	upload->is_described =
+		upload->description != NULL && upload->choices != NULL &&
+		catalog_value_equal(catalog_value_get(upload->description, "choices"),
+				    upload->choices) &&
+		(upload->draft.state != EDITOR_DRAFT_PREPARING ||
+		 catalog_value_get(upload->description, "problem") != NULL);
+	node_view_text(node_view_map(request->view, "draft"), "key", upload->draft.id);
+	node_view_text(request->view, "title", upload->draft.title);
+	return 0;
+}
+
+static void close_upload(struct upload *upload)
+{
+	catalog_value_free(upload->description);
+	editor_draft_close(&upload->draft);
+}
+
+static bool is_editable(const struct upload *upload)
+{
+	return upload->draft.state != EDITOR_DRAFT_PUBLISHING &&
+	       upload->draft.state != EDITOR_DRAFT_PUBLISHED;
+}
+
+static bool has_columns(const struct upload *upload)
+{
+	return catalog_value_count(catalog_value_get(upload->description, "columns")) > 0;
+}
+
+/* Go to the page that follows a reading.  next is "review", "columns", or "" after an upload. */
+static int go_on(struct tools_editor_request *request, const struct upload *upload,
+		 const char *next)
+{
+	bool needs_check =
+		has_columns(upload) || catalog_value_get_count(upload->description, "unclear") > 0;
+
+	if (upload->draft.state == EDITOR_DRAFT_PREPARING || strcmp(next, "columns") == 0 ||
+	    (needs_check && strcmp(next, "review") != 0))
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s/columns",
+						      upload->draft.id);
+	return tools_editor_response_redirect(request, NULL, "/drafts/%s", upload->draft.id);
+}
+
+static int show_progress(struct tools_editor_request *request,
+			 const struct editor_queue_progress *progress)
+{
+	int r = tools_editor_response_header(request, "Refresh", REFRESH_S);
+
+	node_view_flag(request->view, "waiting", progress->is_waiting);
+	node_view_print(request->view, "percent", "%u", progress->percent);
+	node_view_count(request->view, "records", progress->records);
+	node_view_text(request->view, "next", tools_editor_request_query(request, "next"));
+	return r != 0 ? r
+		      : tools_editor_response_page(request, "upload-reading",
+						   NODE_WORDS("Reading the file"));
+}
+
+static int show_reading(struct tools_editor_request *request)
+{
+	struct editor_queue_progress progress;
+	bool is_queued = editor_queue_has(queue, request->segment, WAIT_MS, &progress);
+	struct upload upload;
+	int r = open_upload(request, &upload);
+
+	if (r == 0)
+		r = is_queued
+			    ? show_progress(request, &progress)
+			    : go_on(request, &upload, tools_editor_request_query(request, "next"));
+	close_upload(&upload);
+	return r;
+}
+
+static int show_columns(struct tools_editor_request *request)
+{
+	struct upload upload;
+	int r;
+
+	if (editor_queue_has(queue, request->segment, 0, NULL))
+		return tools_editor_response_redirect(
+			request, NULL, "/drafts/%s/reading?next=columns", request->segment);
+	r = open_upload(request, &upload);
+	if (r == 0 && !is_editable(&upload)) {
+		r = go_on(request, &upload, "review");
+	} else if (r == 0) {
+		node_view_flag(request->view, "interrupted", !upload.is_described);
+		editor_columns_add(&request->page, upload.is_described ? upload.description : NULL,
+				   upload.choices);
+		r = tools_editor_response_page(request, "upload-columns",
+					       has_columns(&upload)
+						       ? NODE_WORDS("Check the columns")
+						       : NODE_WORDS("File settings"));
+	}
+	close_upload(&upload);
+	return r;
+}
+
+/* Save changes with the draft and for the next upload, and have the file read again. */
+static int apply(struct tools_editor_request *request, const struct upload *upload,
+		 const struct catalog_value *changes)
+{
+	struct catalog_value *options =
+		catalog_map_of("choices", editor_choices_merge(upload->choices, changes));
+	struct node_error error;
+	int r;
+
+	/* Hints that the user has not seen yet remain for the first complete reading. */
+	if (upload->is_described || catalog_value_count(changes) > 0)
+		catalog_map_null(&options, "hints");
+	r = options == NULL
+		    ? -ENOMEM
+		    : editor_drafts_update(drafts_of(request), upload->draft.id, request->user.name,
+					   NULL, options, &request->error);
+	catalog_value_free(options);
+	if (r != 0)
+		return r;
+	audit(request, "edit", upload->draft.id, upload->draft.title);
+	if (catalog_value_count(changes) > 0 &&
+	    editor_choices_remember(request->editor->dir, changes,
+				    catalog_value_get_text(upload->description, "detected"),
+				    &error) != 0)
+		node_log_line(request->editor->log, NODE_LOG_WARNING,
+			      "cannot remember the choices for the next upload: %s", error.text);
+	return editor_queue_add(queue, upload->draft.id);
+}
+
+static int take_columns(struct tools_editor_request *request)
+{
+	/* Two requests for one draft must not overwrite each other's changes. */
+	static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+	bool stays = strcmp(tools_editor_request_field(request, "next"), "columns") == 0;
+	struct catalog_value *changes = NULL;
+	struct upload upload;
+	int r;
+
+	pthread_mutex_lock(&mutex);
+	r = open_upload(request, &upload);
+	if (r == 0)
+		r = editor_columns_read(&request->form, &changes, &request->error);
+	/* Without a change, the plan stays, and the user does not become an author. */
+	if (r == 0 && is_editable(&upload) &&
+	    (catalog_value_count(changes) > 0 || !upload.is_described ||
+	     upload.draft.state == EDITOR_DRAFT_PREPARING))
+		r = apply(request, &upload, changes);
+	pthread_mutex_unlock(&mutex);
+	/* Another sheet or encoding gives columns that the user has not seen. */
+	stays = stays || catalog_value_get(changes, "sheet") != NULL ||
+		catalog_value_get(changes, "encoding") != NULL;
+	if (r == 0)
+		r = tools_editor_response_redirect(request, NULL, "/drafts/%s/reading?next=%s",
+						   upload.draft.id,
+						   stays                 ? "columns"
+						   : upload.is_described ? "review"
+									 : "");
+	catalog_value_free(changes);
+	close_upload(&upload);
+	return r;
+}
+
+/* --- the module ------------------------------------------------------------------------------ */
+
+static int open_module(struct tools_editor *editor, struct node_error *ret_error)
+{
+	int r = editor_queue_new(editor->drafts, editor->log, &queue);
+
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r, "cannot start the threads that read files: %s",
+				       node_error_words(r));
+}
+
+static void close_module(struct tools_editor *editor)
+{
+	(void)editor;
+	editor_queue_free(queue);
+	queue = NULL;
+}
+
 static const struct tools_editor_route routes[] = {
+	{"GET", "/upload", TOOLS_EDITOR_ROLE_EDITOR, 0, show_upload},
+	{"POST", "/upload", TOOLS_EDITOR_ROLE_EDITOR, TOOLS_EDITOR_BODY_UPLOAD, take_upload},
+	{"GET", "/drafts/{draft}/reading", TOOLS_EDITOR_ROLE_EDITOR, 0, show_reading},
+	{"GET", "/drafts/{draft}/columns", TOOLS_EDITOR_ROLE_EDITOR, 0, show_columns},
+	{"POST", "/drafts/{draft}/columns", TOOLS_EDITOR_ROLE_EDITOR, TOOLS_EDITOR_BODY_LONG_FORM,
+	 take_columns},
 	{0},
 };
 
-const struct tools_editor_module tools_editor_upload_module = {.routes = routes};
+const struct tools_editor_module tools_editor_upload_module = {routes, open_module, close_module};

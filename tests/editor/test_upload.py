@@ -1,0 +1,208 @@
+#!/usr/bin/env python3
+"""Uploading a file, and correcting how it is read."""
+import gzip
+import io
+import json
+import os
+import pathlib
+import signal
+import zipfile
+from xml.sax.saxutils import escape
+
+from client import Browser, Page, Site, wait_for
+from uploading import listings, publish, review, settle, upload
+
+TABLE = ("Identifier;Title;Issued;Regal;Bemerkung X;Publish\n"
+         "wells;Wells <b>;03/04/2019;Kisumu;ask Omar;yes\n"
+         "lakes;Lakes;05/06/2019;Nakuru;old;yes\n"
+         "staff;Staff;05/06/2019;Nairobi;secret;no\n").encode()
+
+
+def field(page: Page, heading: str, name: str = "use") -> str:
+    """The name of a field of the column with this heading."""
+    label = next(label for label in page.all("label") if label.text == heading)
+    return label.attrs["for"].replace("use", name)
+
+
+def use(page: Page, heading: str) -> str:
+    return page.form("review").fields[field(page, heading)]
+
+
+def doubtful(page: Page) -> list[str]:
+    return [row.all("label")[0].text for row in page.all("tr.doubtful")]
+
+
+def forget(site: Site) -> None:
+    (site.dir / "editor" / "upload.json").unlink(missing_ok=True)
+
+
+def workbook(sheets: dict[str, list[list[str]]]) -> bytes:
+    """An OpenDocument spreadsheet."""
+    tables = "".join(
+        f'<table:table table:name="{name}">' + "".join(
+            "<table:table-row>" + "".join(f"<table:table-cell><text:p>{escape(cell)}</text:p></table:table-cell>"
+                                          for cell in row) + "</table:table-row>" for row in rows) + "</table:table>"
+        for name, rows in sheets.items())
+    spaces = " ".join(f'xmlns:{name}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+                      for name in ("office", "table", "text"))
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as book:
+        book.writestr("mimetype", "application/vnd.oasis.opendocument.spreadsheet")
+        book.writestr("content.xml", f"<office:document-content {spaces}><office:body><office:spreadsheet>{tables}"
+                      "</office:spreadsheet></office:body></office:document-content>")
+    return content.getvalue()
+
+
+def test_form(site: Site, amina: Browser) -> None:
+    page = amina.get("/upload")
+    assert "50 MB" in page.text.replace("\xa0", " "), page
+    assert (refused := page.submit("Upload")).status == 422 and "Select a file" in refused.text, refused
+    assert (refused := page.submit("Upload", files={"file": ("a.csv", b"")})).status == 422, refused
+    assert site.visitor().get("/upload").path != "/upload"
+    assert amina.get(f"/drafts/{'0' * 32}/columns").status == 404
+
+
+def test_columns(site: Site, amina: Browser) -> None:
+    page = upload(amina, "<i>list.csv.gz", gzip.compress(TABLE))
+    assert "<i>list.csv.gz" in page.text and "Wells <b>" in page.text, page
+    assert [use(page, name) for name in ("Title", "Issued", "Regal")] == ["title", "issued", "extra"]
+    assert doubtful(page) == ["Issued", "Regal", "Bemerkung X"], page
+    assert "3 dates will be left out" in page.text and "decides which rows are public" in page.text, page
+    for values in ({field(page, "Regal"): "nothing"}, {"encoding": "x"}, {"date_order": "x"}, {"prefix": "a b"}):
+        assert page.submit("review", values).status == 400, values
+
+    page = settle(page.submit("columns", {
+        field(page, "Regal"): "spatial", field(page, "Bemerkung X"): "omit", field(page, "Publish"): "omit",
+        field(page, "Title", "language"): "fr", "date_order": "day-first", "language": "en"}))
+    assert doubtful(page) == [] and "day first" in page.text, page
+    publish(review(page))
+    found = listings(site)
+    assert sorted(found) == ["lakes", "wells"], found  # the marker works although it is not published
+    assert found["wells"]["issued"] == "2019-04-03" and list(found["wells"]["title"]) == ["fr"], found
+    assert "Kisumu" in json.dumps(found["wells"]["spatial"]) and "Omar" not in json.dumps(found), found
+
+    page = upload(amina, "next year.csv", TABLE)
+    assert use(page, "Regal") == "spatial" and page.form("review").fields["date_order"] == "day-first", page
+    page = settle(page.submit("columns", {field(page, "Regal"): "auto"}))
+    assert use(page, "Regal") == "extra" and use(upload(amina, "again.csv", TABLE), "Regal") == "extra"
+
+
+def test_looking_changes_nothing(site: Site, amina: Browser) -> None:
+    page = upload(amina, "list.csv", TABLE)
+    meta = site.dir / "editor" / review(page).path.lstrip("/") / "draft.json"
+    before = meta.read_bytes()
+    review(site.sign_in("brian").get(page.url))
+    assert meta.read_bytes() == before
+
+
+def test_saved_mapping(site: Site, amina: Browser) -> None:
+    path = site.work / "mapped.csv"
+    path.write_text("Title,Kram\nRoads,asphalt\n")
+    site.fedcat("publish", path, "--map", "Kram=keyword")
+    page = upload(amina, path.name, path.read_bytes())
+    assert use(page, "Kram") == "keyword", page
+    assert use(settle(page.submit("columns", {field(page, "Kram"): "description"})), "Kram") == "description"
+
+
+def test_no_title(_: Site, amina: Browser) -> None:
+    rows = [["Foo", "Bar"], ["Wells", "deep"]]
+    for name, content in (("a.csv", b"Our stock\nFoo;Bar\nWells;deep\n"), ("a.ods", workbook({"One": rows}))):
+        page = upload(amina, name, content)
+        assert "Select the title column" in page.text and "Wells" in page.text, page
+        page = settle(page.submit("columns", {field(page, "Foo"): "title"}))
+        assert not page.all(".error-summary"), page
+        settle(page.submit("columns", {field(page, "Foo"): "auto"}))
+    # A list of people is refused until the user confirms its title column.
+    page = upload(amina, "people.csv", b"Name,Phone,Address,Age\nAda,123,Road 1,30\n")
+    assert "Select the title column" in page.text, page
+    review(page, {field(page, "Name"): "title"})
+
+
+def test_sheets(_: Site, amina: Browser) -> None:
+    first, second = [["Title", "Description"], ["Old", "x"]], [["Title", "Description"], ["Current", "y"]]
+    page = upload(amina, "a.ods", workbook({"2019": first, "Now": second}))
+    assert "Automatic (2019)" in page.text and "encoding" not in page.form("review").fields, page
+    assert "Current" in settle(page.submit("review", {"sheet": "Now"})).text
+    assert "Current" in upload(amina, "b.ods", workbook({"2019": first, "Now": second})).text
+    assert "Old" in upload(amina, "c.ods", workbook({"2019": first})).text
+
+
+def test_encoding(_: Site, amina: Browser) -> None:
+    text = "Title,Description\nCafé,Les données sur les cafés\n"
+    page = upload(amina, "a.csv", text.encode("cp1252"))
+    assert "Café" in page.text, page
+    assert "Cafй" in settle(page.submit("review", {"encoding": "windows-1251"})).text
+    assert "Cafй" in upload(amina, "b.csv", text.encode("cp1252")).text
+    assert "Café" in upload(amina, "c.csv", text.encode()).text
+
+
+def test_without_columns(_: Site, amina: Browser) -> None:
+    dataset = {"identifier": "rice", "title": "Rice"}
+    page = upload(amina, "data.json", json.dumps({"dataset": [dataset]}).encode())
+    assert page.path.count("/") == 2, page
+    review(page.click("Columns and settings"), {"language": "en"})
+    page = upload(amina, "data.json", json.dumps({"dataset": [{**dataset, "issued": "03/04/2019"}]}).encode())
+    assert "1 date will be left out" in page.text, page
+
+
+def test_bad_files(_: Site, amina: Browser) -> None:
+    for content, sentence in ((b"%PDF-1.7\n\xff\xfe", "No list of datasets"), (b"PK\3\4\xff", "No list of datasets"),
+                              (b'{"dataset": [{"identifier": "a", "title": "A"}, {"ti', "damaged or incomplete")):
+        page = upload(amina, "bad", content)
+        assert sentence in page.text, page
+        assert amina.get(page.path.removesuffix("/columns")).path == page.path
+        assert page.submit("Discard").status == 200 and amina.get(page.url).status == 404
+
+
+def test_node_down(site: Site, amina: Browser) -> None:
+    form = amina.get("/upload")
+    site.stop_node()
+    page = settle(form.submit("Upload", files={"file": ("list.csv", TABLE)}))
+    assert "node is not available" in page.text, page
+    site.start_node()
+    review(settle(page.submit("Try again")))
+
+
+def readers(site: Site) -> list[int]:
+    assert site.editor is not None
+    tasks = pathlib.Path(f"/proc/{site.editor.pid}/task")
+    children = []
+    for path in tasks.glob("*/children"):
+        try:
+            children += path.read_text().split()
+        except OSError:  # the thread has ended
+            pass
+    return [int(pid) for pid in children]
+
+
+def test_slow_files(site: Site, amina: Browser) -> None:
+    """Two suspended readers stand in for slow files."""
+    content = gzip.compress(b"Title,Description\n" + b"".join(b"Set %d,x\n" % i for i in range(100000)))
+    stopped: list[int] = []
+    for _ in range(2):
+        amina.get("/upload").submit("Upload", files={"file": ("big.csv", content)}, follow=False)
+        stopped += wait_for(lambda: [pid for pid in readers(site) if pid not in stopped], "a reader")
+        wait_for(lambda: "fedcat-reader" in os.readlink(f"/proc/{stopped[-1]}/exe"), "the program of the reader")
+        os.kill(stopped[-1], signal.SIGSTOP)
+    page = amina.get("/upload").submit("Upload", files={"file": ("list.csv", TABLE)})
+    assert "waiting for its turn" in page.text and page.headers["Refresh"], page
+    assert sorted(readers(site)) == sorted(stopped)
+    site.stop_editor(kill=True)
+    site.start_editor()
+    page = amina.get(page.url)
+    assert "interrupted" in page.text, page
+    assert use(settle(page.submit("Read the file again")), "Title") == "title"
+
+
+def main() -> None:
+    with Site() as site:
+        amina = site.sign_in("amina")
+        for name, test in list(globals().items()):
+            if name.startswith("test_"):
+                print(name, flush=True)
+                forget(site)
+                test(site, amina)
+
+
+if __name__ == "__main__":
+    main()

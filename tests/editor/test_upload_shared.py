@@ -1,0 +1,49 @@
+#!/usr/bin/env python3
+"""The editor and `fedcat publish` give identical listings for every file in ../shared/data or $FEDCAT_SHARED/data."""
+import json
+import os
+import pathlib
+import sys
+
+from client import Site
+from uploading import listings, publish, review, upload
+
+SKIP = 77
+
+
+def compare(path: pathlib.Path) -> int:
+    """Publish a file in both ways, each on a new node. Returns the number of listings."""
+    with Site(start=False) as command, Site() as site:
+        result = command.fedcat("publish", path, "--json", status=None)
+        expected = listings(command)
+        page = upload(site.sign_in("amina"), path.name, path.read_bytes())
+        if not expected:
+            assert result.returncode != 0, result
+            assert page.all(".error-summary") or not [f for f in review(page).forms if f.action.endswith("/publish")], page
+            return 0
+        assert result.returncode == 0, result
+        publish(review(page))
+        found = listings(site)
+    assert found.keys() == expected.keys(), sorted(found.keys() ^ expected.keys())[:10]
+    for name, listing in expected.items():
+        assert json.dumps(found[name]) == json.dumps(listing), name  # as text, because 1 == 1.0
+    return len(found)
+
+
+def main() -> int:
+    shared = os.environ.get("FEDCAT_SHARED", pathlib.Path(os.environ.get("srcdir", ".")) / ".." / "shared")
+    paths = sorted(path for path in (pathlib.Path(shared) / "data").rglob("*") if path.is_file())
+    if not paths:
+        print(f"skipped: no files in {shared}/data")
+        return SKIP
+    total = 0
+    for path in paths:
+        print(path, end=": ", flush=True)
+        print(count := compare(path))
+        total += count
+    assert total > 0
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

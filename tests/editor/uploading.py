@@ -1,0 +1,41 @@
+"""The steps from a file to published listings, for the tests and the benchmark of uploads."""
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from client import Browser, Page, Site
+
+
+def settle(page: Page) -> Page:
+    """Follow the progress page until the file has been read."""
+    if page.path.endswith("/reading"):
+        page = page.browser.wait(page.url, lambda now: not now.path.endswith("/reading"))
+    assert page.status == 200, page
+    return page
+
+
+def upload(browser: Browser, name: str, content: bytes) -> Page:
+    return settle(browser.get("/upload").submit("Upload and continue", files={"file": (name, content)}))
+
+
+def review(page: Page, values: dict[str, str] | None = None) -> Page:
+    """Go on to the review, unless page is that already."""
+    if page.path.endswith("/columns"):
+        page = settle(page.submit("review", values))
+    assert page.path.count("/") == 2, page
+    return page
+
+
+def publish(page: Page) -> None:
+    """Publish the draft on a review page, and wait for the end."""
+    done = page.form("/publish").submit()
+    assert done.status == 200, done
+    meta = page.browser.site.dir / "editor" / page.path.lstrip("/") / "draft.json"
+    page.browser.wait(page.url, lambda _: json.loads(meta.read_bytes())["state"] != "publishing")
+    assert json.loads(meta.read_bytes())["state"] == "published", meta.read_text()
+
+
+def listings(site: Site) -> dict[str, Any]:
+    lines = site.fedcat("export", "--format", "native").stdout.split("\n")
+    return {record["id"]: record["listing"] for record in map(json.loads, filter(None, lines))}

@@ -1,0 +1,259 @@
+#include "tools/editor/upload/columns.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/heading.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "catalog/model/id.h"
+#include "catalog/vocabulary/reader_language.h"
+#include "tools/editor/form/choices.h"
+#include "tools/editor/upload/description.h"
+#include "tools/editor/upload/menus.h"
+
+#define KEY_BYTES       (CATALOG_HEADING_BYTES_MAX + 1)
+#define SHEET_BYTES_MAX 255
+
+static void key_of(const char *heading, char ret_key[KEY_BYTES])
+{
+	catalog_heading_normalise(heading, strlen(heading), ret_key);
+}
+
+/* --- the page -------------------------------------------------------------------------------- */
+
+struct table {
+	struct node_page *page;
+	const struct catalog_value *chosen; /* the columns of the choices */
+	struct catalog_value *counts;       /* of the columns with each key */
+	bool is_refused;                    /* for lack of a title column */
+	struct node_view *list, *doubts;
+};
+
+static void add_languages(struct node_page *page, struct node_view *parent,
+			  const struct catalog_value *current)
+{
+	struct node_view *view = node_view_map(parent, "languages");
+
+	node_view_text(view, "current", catalog_value_text(current));
+	editor_form_choices_add(page, view, CATALOG_PROPERTY_LANGUAGE,
+				catalog_value_text_len(current) > 0 ? current : NULL);
+}
+
+/* Why the user should look at a column; "" if there is no reason. */
+static const char *doubt_of(const struct catalog_value *column)
+{
+	if (catalog_value_get_count(column, "unclear") > 0)
+		return "dates";
+	if (catalog_value_get_bool(column, "mapped") ||
+	    catalog_value_count(catalog_value_get(column, "samples")) == 0)
+		return "";
+	if (catalog_value_get_bool(column, "guessed"))
+		return "guessed";
+	return strcmp(catalog_value_get_text(column, "target"), "extra") == 0 &&
+			       !catalog_value_get_bool(column, "release")
+		       ? "unknown"
+		       : "";
+}
+
+static void add_column(const struct table *table, const struct catalog_value *column, size_t i)
+{
+	const struct catalog_value *samples = catalog_value_get(column, "samples");
+	const char *target = catalog_value_get_text(column, "target"), *doubt = doubt_of(column);
+	struct node_view *view = node_view_map(table->list, NULL), *list;
+	char key[KEY_BYTES];
+
+	key_of(catalog_value_get_text(column, "name"), key);
+	if (strcmp(catalog_value_get_text(table->chosen, key), "none") == 0)
+		target = "none";
+	node_view_copy(view, column, "name sheet order hidden release mapped");
+	node_view_print(view, "index", "%zu", i);
+	node_view_text(view, "key", key);
+	node_view_text(view, "target", target);
+	/* The reader accepts a doubtful title column once the user has confirmed it. */
+	node_view_text(view, "was",
+		       table->is_refused && strcmp(target, "title") == 0 ? "" : target);
+	node_view_text(view, "doubt", doubt);
+	node_view_count(view, "omitted", (int64_t)catalog_value_get_count(column, "unclear"));
+	node_view_flag(view, "chosen", catalog_value_get(table->chosen, key) != NULL);
+	node_view_flag(view, "offers_none",
+		       catalog_value_get_bool(column, "release") || strcmp(target, "none") == 0);
+	node_view_flag(view, "shared", catalog_value_get_count(table->counts, key) > 1);
+	list = node_view_list(view, "samples");
+	for (size_t k = 0; k < catalog_value_count(samples); k++)
+		node_view_text(list, NULL, catalog_value_text(catalog_value_at(samples, k, NULL)));
+	editor_menus_add_properties(table->page, view, target);
+	if (editor_menus_is_text(target))
+		add_languages(table->page, view, catalog_value_get(column, "language"));
+	if (doubt[0] != '\0') {
+		view = node_view_map(table->doubts, NULL);
+		node_view_copy(view, column, "name");
+		node_view_print(view, "index", "%zu", i);
+	}
+}
+
+static void add_columns(struct node_page *page, const struct catalog_value *description,
+			const struct catalog_value *choices)
+{
+	const struct catalog_value *columns = catalog_value_get(description, "columns");
+	struct table table = {
+		.page = page,
+		.chosen = catalog_value_get(choices, "columns"),
+		.counts = catalog_value_new_map(),
+		.is_refused = strcmp(catalog_value_get_text(description, "problem"), "title") == 0,
+		.list = node_view_list(page->view, "columns"),
+		.doubts = node_view_list(page->view, "doubts")};
+	char key[KEY_BYTES];
+
+	for (size_t i = 0; i < catalog_value_count(columns); i++) {
+		key_of(catalog_value_get_text(catalog_value_at(columns, i, NULL), "name"), key);
+		catalog_map_named(
+			&table.counts, key,
+			catalog_value_new_int(catalog_value_get_int(table.counts, key, 0) + 1));
+	}
+	for (size_t i = 0; i < catalog_value_count(columns); i++)
+		add_column(&table, catalog_value_at(columns, i, NULL), i);
+	if (table.counts == NULL)
+		node_view_fail(page->view);
+	catalog_value_free(table.counts);
+}
+
+void editor_columns_add(struct node_page *page, const struct catalog_value *description,
+			const struct catalog_value *choices)
+{
+	const struct catalog_value *sheets = catalog_value_get(description, "sheets");
+	const char *problem = catalog_value_get_text(description, "problem");
+	struct node_view *file = node_view_map(page->view, "file");
+	struct node_view *settings = node_view_map(page->view, "settings"), *list;
+
+	node_view_copy(file, description, "format encoding detected sheet problem detail");
+	node_view_count(file, "more", (int64_t)catalog_value_get_count(description, "more"));
+	node_view_count(file, "unclear", (int64_t)catalog_value_get_count(description, "unclear"));
+	node_view_copy(settings, choices, "sheet encoding date_order prefix");
+	node_view_flag(settings, "has_encoding",
+		       catalog_value_get(description, "encoding") != NULL ||
+			       catalog_value_get(choices, "encoding") != NULL);
+	node_view_flag(page->view, "retries", problem[0] != '\0' && strcmp(problem, "title") != 0);
+	add_languages(page, settings, catalog_value_get(choices, "language"));
+	editor_menus_add_encodings(page, settings, catalog_value_get_text(choices, "encoding"));
+	list = node_view_list(settings, "sheets");
+	for (size_t i = 0; i < catalog_value_count(sheets); i++) {
+		const struct catalog_value *sheet = catalog_value_at(sheets, i, NULL);
+		struct node_view *view = node_view_map(list, NULL);
+
+		node_view_copy(view, sheet, "name hidden");
+		node_view_flag(view, "selected",
+			       strcmp(catalog_value_get_text(sheet, "name"),
+				      catalog_value_get_text(choices, "sheet")) == 0);
+	}
+	add_columns(page, description, choices);
+}
+
+/* --- the posted form ------------------------------------------------------------------------- */
+
+static bool is_sheet(const char *text)
+{
+	return strlen(text) <= SHEET_BYTES_MAX;
+}
+
+static bool is_date_order(const char *text)
+{
+	return strcmp(text, "day-first") == 0 || strcmp(text, "month-first") == 0;
+}
+
+static bool is_language(const char *text)
+{
+	char tag[CATALOG_READER_LANGUAGE_BYTES];
+
+	return strlen(text) < sizeof tag && catalog_reader_language_find(text, tag) == 0;
+}
+
+static bool is_prefix(const char *text)
+{
+	return strlen(text) <= CATALOG_PREFIX_BYTES_MAX && catalog_id_check(text) == 0;
+}
+
+static int refuse(const char *field, struct node_error *error)
+{
+	return node_error_set(error, -EINVAL,
+			      "invalid value in the field \"%s\"; go back and correct it", field);
+}
+
+static int read_settings(const struct tools_editor_fields *form, struct catalog_value **changes,
+			 struct node_error *error)
+{
+	static const struct {
+		const char *name, *was;
+		bool (*is_valid)(const char *text);
+	} settings[] = {{"sheet", "was-sheet", is_sheet},
+			{"encoding", "was-encoding", editor_menus_is_encoding},
+			{"date_order", "was-date_order", is_date_order},
+			{"language", "was-language", is_language},
+			{"prefix", "was-prefix", is_prefix}};
+
+	for (size_t i = 0; i < sizeof settings / sizeof *settings; i++) {
+		const char *value = tools_editor_fields_text(form, settings[i].name);
+
+		if (strcmp(value, tools_editor_fields_text(form, settings[i].was)) == 0)
+			continue;
+		if (value[0] != '\0' && !settings[i].is_valid(value))
+			return refuse(settings[i].name, error);
+		catalog_map_text(changes, settings[i].name, value);
+	}
+	return 0;
+}
+
+/* A field of column i, or `absent`. */
+static const char *field(const struct tools_editor_fields *form, const char *name, size_t i,
+			 const char *absent)
+{
+	char full[40];
+	const char *value;
+
+	(void)snprintf(full, sizeof full, "%s-%zu", name, i); /* it fits */
+	value = tools_editor_fields_at(form, full, 0);
+	return value != NULL ? value : absent;
+}
+
+static int read_column(const struct tools_editor_fields *form, size_t i,
+		       struct catalog_value **columns, struct node_error *error)
+{
+	const char *was = field(form, "was", i, ""), *use = field(form, "use", i, was);
+	const char *language = field(form, "language", i, "");
+	char key[KEY_BYTES], target[80];
+
+	if (strcmp(use, was) == 0 && strcmp(language, field(form, "was-language", i, "")) == 0)
+		return 0;
+	if (!editor_menus_is_property(use) && strcmp(use, "auto") != 0 &&
+	    strcmp(use, "extra") != 0 && strcmp(use, "omit") != 0 && strcmp(use, "none") != 0)
+		return refuse("use", error);
+	if (!editor_menus_is_text(use))
+		language = "";
+	if (language[0] != '\0' && !is_language(language))
+		return refuse("language", error);
+	(void)snprintf(target, sizeof target, "%s%s%s", strcmp(use, "auto") == 0 ? "" : use,
+		       language[0] != '\0' ? "@" : "", language); /* it fits */
+	key_of(field(form, "key", i, ""), key);
+	catalog_map_named(columns, key, catalog_value_new_string(target));
+	return 0;
+}
+
+int editor_columns_read(const struct tools_editor_fields *form, struct catalog_value **ret_changes,
+			struct node_error *ret_error)
+{
+	struct catalog_value *changes = catalog_map_new(), *columns = catalog_map_new();
+	int r = read_settings(form, &changes, ret_error);
+
+	for (size_t i = 0; r == 0 && i < EDITOR_DESCRIPTION_COLUMNS_MAX; i++)
+		if (field(form, "key", i, NULL) != NULL)
+			r = read_column(form, i, &columns, ret_error);
+	if (columns == NULL || catalog_value_count(columns) > 0)
+		catalog_map_value(&changes, "columns", columns);
+	else
+		catalog_map_drop(&columns);
+	if (r != 0)
+		catalog_map_drop(&changes);
+	return r != 0 ? r : catalog_map_close(&changes, ret_changes);
+}

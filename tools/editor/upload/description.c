@@ -1,0 +1,127 @@
+#include "tools/editor/upload/description.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "catalog/base/map.h"
+
+#define ATTACHMENT "description"
+
+static struct catalog_value *make_column(const struct catalog_reader_fact *fact, const char *sheet)
+{
+	static const char *const orders[CATALOG_DATE_ORDER_NONE + 1] = {
+		[CATALOG_DATE_ORDER_UNCLEAR] = "unclear",
+		[CATALOG_DATE_ORDER_DAY] = "day",
+		[CATALOG_DATE_ORDER_MONTH] = "month",
+		[CATALOG_DATE_ORDER_YEAR] = "year"};
+	struct catalog_value *column = catalog_map_new(), *samples = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < CATALOG_READER_FACT_SAMPLES && fact->samples[i][0] != '\0'; i++)
+		catalog_map_push(&r, samples, catalog_value_new_string(fact->samples[i]));
+	catalog_map_value(&column, "samples", samples);
+	catalog_map_text(&column, "name", fact->name);
+	catalog_map_text(&column, "sheet", sheet);
+	catalog_map_text(&column, "target",
+			 fact->use == CATALOG_READER_FACT_PROPERTY  ? fact->property
+			 : fact->use == CATALOG_READER_FACT_IGNORED ? "omit"
+								    : "extra");
+	catalog_map_text(&column, "language", fact->language);
+	catalog_map_bool(&column, "mapped", fact->is_mapped);
+	catalog_map_bool(&column, "guessed", fact->is_guessed);
+	catalog_map_bool(&column, "hidden", fact->is_hidden);
+	catalog_map_bool(&column, "release", fact->is_release);
+	catalog_map_optional(&column, "order", orders[fact->order]);
+	catalog_map_count(&column, "unclear", fact->unclear);
+	if (r != 0)
+		catalog_map_drop(&column);
+	return column;
+}
+
+static void begin(struct editor_description *description)
+{
+	if (description->map != NULL || description->error != 0)
+		return;
+	description->map = catalog_map_check(&description->error, catalog_value_new_map());
+	description->sheets = catalog_map_check(&description->error, catalog_value_new_list());
+	description->columns = catalog_map_check(&description->error, catalog_value_new_list());
+}
+
+static void set(struct editor_description *description, const char *key, const char *text)
+{
+	if (catalog_value_get(description->map, key) == NULL)
+		catalog_map_put(&description->error, description->map, key,
+				catalog_value_new_string(text));
+}
+
+void editor_description_add(void *description, const struct catalog_reader_fact *fact)
+{
+	struct editor_description *to = description;
+	struct catalog_value *sheet;
+
+	begin(to);
+	to->unclear += fact->unclear;
+	switch (fact->kind) {
+	case CATALOG_READER_FACT_FORMAT: set(to, "format", fact->name); break;
+	case CATALOG_READER_FACT_ENCODING: set(to, "encoding", fact->name); break;
+	case CATALOG_READER_FACT_SHEET:
+		sheet = catalog_map_of("name", catalog_value_new_string(fact->name));
+		catalog_map_bool(&sheet, "hidden", fact->is_hidden);
+		catalog_map_push(&to->error, to->sheets, sheet);
+		break;
+	case CATALOG_READER_FACT_TABLE:
+		set(to, "sheet", fact->name);
+		(void)snprintf(to->sheet, sizeof to->sheet, "%s", fact->name); /* it fits */
+		break;
+	case CATALOG_READER_FACT_COLUMN:
+		if (catalog_value_count(to->columns) == EDITOR_DESCRIPTION_COLUMNS_MAX)
+			to->more++;
+		else
+			catalog_map_push(&to->error, to->columns, make_column(fact, to->sheet));
+		break;
+	case CATALOG_READER_FACT_DATES:
+	case CATALOG_READER_FACT_KIND_COUNT: break;
+	}
+}
+
+struct catalog_value *editor_description_take(struct editor_description *description)
+{
+	struct catalog_value *map;
+
+	begin(description);
+	map = description->map;
+	catalog_map_value(&map, "sheets", description->sheets);
+	catalog_map_value(&map, "columns", description->columns);
+	catalog_map_count(&map, "more", description->more);
+	catalog_map_count(&map, "unclear", description->unclear & INT64_MAX);
+	if (description->error != 0)
+		catalog_map_drop(&map);
+	*description = (struct editor_description){0};
+	return map;
+}
+
+int editor_description_save(struct editor_drafts *drafts, const char *id,
+			    const struct catalog_value *description, struct node_error *ret_error)
+{
+	struct catalog_buffer bytes = {0};
+	int r = description == NULL || catalog_value_encode(description, &bytes) != 0
+			? node_error_set(ret_error, -ENOMEM, "out of memory")
+			: editor_drafts_attach(drafts, id, NULL, ATTACHMENT,
+					       catalog_buffer_span(&bytes), ret_error);
+
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+struct catalog_value *editor_description_load(struct editor_drafts *drafts, const char *id)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_value *description = NULL;
+	struct node_error error;
+
+	/* Without it, the page offers to read the file again. */
+	if (editor_drafts_read_file(drafts, id, ATTACHMENT, &bytes, &error) == 0)
+		(void)catalog_value_decode(catalog_buffer_span(&bytes), &description);
+	catalog_buffer_close(&bytes);
+	return description;
+}

@@ -1,0 +1,21 @@
+/* tools/editor/upload/menus.h - the values that the menus of the columns page offer. */
+#ifndef TOOLS_EDITOR_UPLOAD_MENUS_H
+#define TOOLS_EDITOR_UPLOAD_MENUS_H
+
+#include "node/http/page/page.h"
+
+/* Add "groups", a list of {label, options: [{value, label, selected}]}, with every property that a
+ * column can have. */
+void editor_menus_add_properties(const struct node_page *page, struct node_view *view,
+				 const char *current);
+
+/* Add "encodings", a list of {value, label, selected}. */
+void editor_menus_add_encodings(const struct node_page *page, struct node_view *view,
+				const char *current);
+
+/* Whether a menu offers a value, and whether a property is text in some language. */
+bool editor_menus_is_property(const char *name);
+bool editor_menus_is_text(const char *name);
+bool editor_menus_is_encoding(const char *name);
+
+#endif
