@@ -145,6 +145,12 @@ def test_without_columns(_: Site, amina: Browser) -> None:
     assert "1 date will be left out" in page.text, page
 
 
+def test_own_workbook(site: Site, amina: Browser) -> None:
+    page = upload(amina, "listings.xlsx", amina.get(amina.get("/workbook").link("Download")).body)
+    meta = json.loads((site.dir / "editor" / page.path.lstrip("/") / "draft.json").read_bytes())
+    assert meta["kind"] == "workbook" and amina.get(page.path + "/columns").status == 404, meta
+
+
 def test_bad_files(_: Site, amina: Browser) -> None:
     for content, sentence in ((b"%PDF-1.7\n\xff\xfe", "No list of datasets"), (b"PK\3\4\xff", "No list of datasets"),
                               (b'{"dataset": [{"identifier": "a", "title": "A"}, {"ti', "damaged or incomplete")):

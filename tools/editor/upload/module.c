@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -12,6 +13,7 @@
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/queue.h"
 #include "tools/editor/upload/reading.h"
+#include "tools/editor/workbook/import.h"
 
 #define WAIT_MS   2000 /* for a reading to end, before its progress is shown */
 #define REFRESH_S "1"
@@ -76,9 +78,20 @@ static int save_upload(struct tools_editor_request *request, char ret_id[EDITOR_
 	return r;
 }
 
+/* Whether a file begins as .xlsx and .ods files do, or as .xls files. */
+static bool may_be_workbook(int file)
+{
+	char head[4];
+
+	return pread(file, head, sizeof head, 0) == sizeof head &&
+	       (memcmp(head, "PK\3\4", sizeof head) == 0 ||
+		memcmp(head, "\xd0\xcf\x11\xe0", sizeof head) == 0);
+}
+
 static int take_upload(struct tools_editor_request *request)
 {
 	char id[EDITOR_DRAFT_ID_BYTES];
+	const char *refusal = NULL;
 	int r;
 
 	if (request->upload.fd < 0)
@@ -86,6 +99,16 @@ static int take_upload(struct tools_editor_request *request)
 	if (request->upload.len == 0)
 		return refuse_upload(request,
 				     NODE_WORDS("The file is empty. Select another file."));
+	/* The editor's own workbooks become drafts of another kind. */
+	r = may_be_workbook(request->upload.fd) ? editor_workbook_import(request, id, &refusal)
+						: -ENOENT;
+	if (r == 0) {
+		audit(request, "upload", id, request->upload.name);
+		return tools_editor_response_redirect(request, NULL, "/drafts/%s", id);
+	}
+	if (r != -ENOENT)
+		return refusal != NULL ? refuse_upload(request, refusal) : r;
+	request->error.text[0] = '\0';
 	r = save_upload(request, id);
 	if (r != 0)
 		return r;

@@ -204,7 +204,8 @@ static int describe(struct reading *reading, int r, const char *detected, struct
 	/* The reader's message may quote a damaged file. */
 	if (catalog_utf8_check(detail, strlen(detail)) != 0)
 		for (char *at = detail; *at != '\0'; at++)
-			*at = (*at & 0x80) != 0 ? '?' : *at;
+			if ((*at & 0x80) != 0)
+				*at = '?';
 	catalog_map_optional(&description, "detail", r != 0 ? detail : NULL);
 	r = editor_description_save(reading->drafts, reading->draft.id, description, error);
 	catalog_value_free(description);
