@@ -298,6 +298,7 @@ void tools_editor_exchange_begin(struct tools_editor_exchange *exchange,
 	const char *length = tools_editor_request_header(request, "Content-Length");
 	uint64_t len = length != NULL ? strtoull(length, NULL, 10) : 0;
 
+	exchange->site = site;
 	exchange->is_begun = true;
 	exchange->has_body =
 		len > 0 || tools_editor_request_header(request, "Transfer-Encoding") != NULL;
@@ -313,6 +314,13 @@ static int handle(struct tools_editor_exchange *exchange)
 	struct tools_editor_request *request = &exchange->request;
 	int r = request->is_post ? finish_body(exchange) : 0;
 
+	/* A body can take hours to arrive, and the account may have been removed meanwhile. */
+	if (r == 0 && request->is_post && request->user.role != TOOLS_EDITOR_ROLE_NONE) {
+		request->user = (struct tools_editor_user){0};
+		r = exchange->site->identify(request);
+		if (r != 0)
+			return r;
+	}
 	if (request->user.role < request->route->role)
 		return tools_editor_response_expired(request);
 	if (r != 0)

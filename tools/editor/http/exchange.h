@@ -24,6 +24,7 @@ struct tools_editor_site {
 /* Starts as zero, with the target. */
 struct tools_editor_exchange {
 	char target[TOOLS_EDITOR_EXCHANGE_TARGET_MAX + 2]; /* a byte more shows that it is cut */
+	const struct tools_editor_site *site;
 	struct tools_editor_request request;
 	bool is_begun, has_body, is_multipart;
 	bool is_answered; /* the response is ready */

@@ -243,13 +243,19 @@ static int finish_error(struct tools_editor_request *request, const char *title,
 	return tools_editor_response_page(request, "editor-error", title);
 }
 
+/* Such a form can repeat the password, or hold the old one, under other names. */
+static bool has_password(const struct tools_editor_request *request)
+{
+	return tools_editor_fields_at(&request->form, "password", 0) != NULL;
+}
+
 /* Put the posted fields into a new form, so that nothing has to be typed again.  The server reads a
  * form only after it has checked the Origin, so another site cannot supply these fields. */
 static void offer_again(struct tools_editor_request *request)
 {
 	struct node_view *again, *fields;
 
-	if (request->form.items == NULL || request->upload.fd >= 0)
+	if (request->form.items == NULL || request->upload.fd >= 0 || has_password(request))
 		return;
 	again = node_view_map(request->view, "again");
 	node_view_text(again, "action", request->target);
@@ -288,8 +294,10 @@ int tools_editor_response_expired(struct tools_editor_request *request)
 				    NODE_WORDS("Sign in again in a new tab, then return to this "
 					       "tab to continue."));
 	return finish_error(request, NODE_WORDS("The form has not been sent yet"),
-			    NODE_WORDS("It was opened in an earlier session. Send it again to "
-				       "continue."));
+			    has_password(request)
+				    ? NODE_WORDS("Go back, reload the page and try again.")
+				    : NODE_WORDS("It was opened in an earlier session. Send it "
+						 "again to continue."));
 }
 
 int tools_editor_response_too_large(struct tools_editor_request *request, uint64_t len)
