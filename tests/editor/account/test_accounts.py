@@ -8,13 +8,14 @@ import hashlib
 import json
 import os
 import pathlib
+import socket
 import subprocess
 import sys
 from collections.abc import Callable
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
-from client import SECRET_HEADER, USER_HEADER, Browser, Page, Site
+from client import SECRET_HEADER, TIMEOUT_S, USER_HEADER, Browser, Page, Site
 
 PASSWORD, OTHER = "correct horse battery", "a different long phrase"
 WRONG = "The user name or password is incorrect."
@@ -150,6 +151,60 @@ def test_rate_limit(site: Site) -> None:
     assert failures == ["dora"] * 5 + [None] * 5, failures
 
 
+def test_known_browser(site: Site) -> None:
+    """Other people's failures do not lock out a browser that has signed in before."""
+    own, stranger = enrol(site, "dan"), enrol(site, "mallory")
+    assert choose(own.get("/account"), OTHER, current=PASSWORD).status == 303
+    own.get("/account").submit("Sign out")
+    own.headers = stranger.headers = {"X-Forwarded-For": "192.0.2.20"}
+    assert [sign_in(stranger, "dan").status for _ in range(6)] == [422] * 5 + [429]
+    assert sign_in(own, "dan", OTHER).status == 303
+    assert [sign_in(own, "dan").status for _ in range(6)] == [422] * 5 + [429]
+
+
+def test_forwarded_port(site: Site) -> None:
+    for header, client in [("192.0.2.9:50123", "192.0.2.9"), ("x, [2001:db8::9]:50123", "2001:db8::9"),
+                           ("2001:db8::1:9", "2001:db8::1:9"), ("[" + "1" * 99, "127.0.0.1")]:
+        sign_in(Browser(site, {"X-Forwarded-For": header}), "port")
+        assert events(site)[-1]["client"] == client, header
+
+
+def test_error_pages_have_no_passwords(site: Site) -> None:
+    browser = enrol(site, "elif")
+    account = browser.get("/account")
+    site.fedcat("editor", "remove", "elif")
+    invitation = site.visitor().get(invite(site, "elif"))
+    invitation.browser.cookies.clear()
+    for page in choose(account, OTHER, current=PASSWORD), choose(invitation):
+        assert page.status == 403 and PASSWORD not in page.html and OTHER not in page.html, page
+
+
+def test_removal_during_request(site: Site) -> None:
+    """The server sends "100 Continue" after it has checked the headers."""
+    browser = site.sign_in("femi")
+    body = "_token=" + next(f.fields["_token"] for f in browser.get("/listing/new").forms if "_token" in f.fields)
+    headers = {**browser.headers, "Host": site.address, "Origin": site.url, "Expect": "100-continue",
+               "Content-Type": "application/x-www-form-urlencoded", "Content-Length": str(len(body))}
+    head = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
+    host, _, port = site.address.rpartition(":")
+    for is_removed in False, True:
+        with socket.create_connection((host, int(port)), TIMEOUT_S) as client, client.makefile("rb") as reply:
+            client.sendall(f"POST /listing/new HTTP/1.1\r\n{head}\r\n".encode())
+            assert b" 100 " in reply.readline() + reply.readline()
+            if is_removed:
+                site.fedcat("editor", "remove", "femi")
+            client.sendall(body.encode())
+            assert (b" 403 " in reply.readline()) == is_removed
+
+
+def test_sign_out_without_storage(site: Site) -> None:
+    browser, obstacle = enrol(site, "gita"), site.dir / "editor/accounts/.new"
+    obstacle.mkdir()
+    page = browser.get("/account").submit("Sign out")
+    obstacle.rmdir()
+    assert page.status == 500 and not is_signed_in(browser), page
+
+
 def encode(data: bytes) -> str:
     return base64.urlsafe_b64encode(data).decode().rstrip("=")
 
@@ -267,7 +322,8 @@ def test_root_and_https() -> None:
 def main() -> None:
     tests: list[Callable[[Site], None]] = [
         test_invitation, test_simultaneous_acceptance, test_commands, test_sessions, test_password_change,
-        test_rate_limit, test_passkeys, test_proxy, test_audit_page]
+        test_rate_limit, test_known_browser, test_forwarded_port, test_error_pages_have_no_passwords,
+        test_removal_during_request, test_sign_out_without_storage, test_passkeys, test_proxy, test_audit_page]
     with Site() as site:
         for test in tests:
             print(test.__name__, flush=True)

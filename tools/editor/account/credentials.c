@@ -179,5 +179,8 @@ int editor_credentials_post(struct tools_editor_request *request)
 		return r;
 	editor_session_audit(request, account.name, outcomes[change.kind].action,
 			     change.passkey.label);
-	return tools_editor_response_redirect(request, outcomes[change.kind].notice, "/account");
+	r = editor_session_mark_browser(request, change.password);
+	return r != 0 ? r
+		      : tools_editor_response_redirect(request, outcomes[change.kind].notice,
+						       "/account");
 }

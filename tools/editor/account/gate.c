@@ -144,6 +144,19 @@ static bool is_from_proxy(const struct tools_editor_request *request)
 	       (is_private && request->editor->is_secure) || has_proxy_secret(request);
 }
 
+/* IIS and Azure add the client's port: "192.0.2.1:5000" or "[2001:db8::1]:5000". */
+static bool parse_forwarded(const char *text, struct in6_addr *ret_ip)
+{
+	bool has_brackets = text[0] == '[';
+	char host[INET6_ADDRSTRLEN + 1];
+
+	if (parse_address(text, ret_ip))
+		return true;
+	text += has_brackets;
+	snprintf(host, sizeof host, "%.*s", (int)strcspn(text, has_brackets ? "]" : ":"), text);
+	return parse_address(host, ret_ip);
+}
+
 /* Only the last address is the proxy's own observation; the client can send any others. */
 static void find_client(struct tools_editor_request *request)
 {
@@ -153,7 +166,7 @@ static void find_client(struct tools_editor_request *request)
 	if (list == NULL || !is_from_proxy(request))
 		return;
 	last = strrchr(list, ',') != NULL ? strrchr(list, ',') + 1 : list;
-	if (!parse_address(last + strspn(last, " \t"), &ip))
+	if (!parse_forwarded(last + strspn(last, " \t"), &ip))
 		return;
 	if (IN6_IS_ADDR_V4MAPPED(&ip))
 		inet_ntop(AF_INET, &ip.s6_addr[12], request->peer, sizeof request->peer);

@@ -16,7 +16,8 @@ int tools_editor_gate_open(struct tools_editor *editor, struct node_error *ret_e
 void tools_editor_gate_close(struct tools_editor *editor);
 
 /* Fill in request->user from the headers and cookies; it may set cookies.  The server calls this
- * before it reads the body.  A visitor who is not signed in gets no name and no role, but needs a
+ * before it reads the body, and again after a signed-in user's body.
+ * A visitor who is not signed in gets no name and no role, but needs a
  * token to post the sign-in form.  The server redirects such a visitor from other pages to
  * /sign-in?next=TARGET.  Behind a reverse proxy, request->peer becomes the address of its client.
  * Returns 0, or a negative errno with request->error. */

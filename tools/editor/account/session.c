@@ -6,11 +6,16 @@
 #include <string.h>
 #include <time.h>
 
+#include <sodium.h>
+
 #include "node/clock.h"
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/password.h"
 #include "tools/editor/http/response.h"
+
+#define BROWSER_COOKIE "browser"
+#define BROWSER_AGE_S  ((int64_t)365 * 24 * 3600)
 
 struct editor_session_state *editor_session_state(const struct tools_editor_request *request)
 {
@@ -67,10 +72,44 @@ int editor_session_end(struct tools_editor_request *request)
 	return r == -ENOENT ? 0 : r;
 }
 
+/* The stored hash contains a secret random salt, so a mark does not help to guess the password. */
+static void browser_mark(const char *password_hash, char ret_mark[CATALOG_HASH_HEX_BYTES])
+{
+	const struct catalog_span parts[] = {
+		{(const uint8_t *)BROWSER_COOKIE, sizeof BROWSER_COOKIE},
+		{(const uint8_t *)password_hash, strlen(password_hash)}};
+	struct catalog_hash hash;
+
+	catalog_hash_of_parts(parts, 2, &hash);
+	catalog_hash_to_hex(&hash, ret_mark);
+}
+
+int editor_session_mark_browser(struct tools_editor_request *request, const char *password_hash)
+{
+	char mark[CATALOG_HASH_HEX_BYTES];
+
+	if (password_hash[0] == '\0')
+		return 0;
+	browser_mark(password_hash, mark);
+	return tools_editor_response_cookie(request, BROWSER_COOKIE, mark, BROWSER_AGE_S);
+}
+
+static bool is_known_browser(const struct tools_editor_request *request,
+			     const struct editor_account *account)
+{
+	const char *cookie = tools_editor_request_cookie(request, BROWSER_COOKIE);
+	char mark[CATALOG_HASH_HEX_BYTES];
+
+	if (account->password[0] == '\0' || cookie == NULL || strlen(cookie) != sizeof mark - 1)
+		return false;
+	browser_mark(account->password, mark);
+	return sodium_memcmp(cookie, mark, sizeof mark) == 0;
+}
+
 struct admission {
 	int (*admit)(struct editor_account *, void *);
 	void *context;
-	char token[EDITOR_STORE_TOKEN_BYTES];
+	char token[EDITOR_STORE_TOKEN_BYTES], password[EDITOR_STORE_PASSWORD_BYTES];
 };
 
 static int add_session(struct editor_account *account, void *context)
@@ -78,9 +117,11 @@ static int add_session(struct editor_account *account, void *context)
 	struct admission *admission = context;
 	int r = admission->admit(account, admission->context);
 
-	if (r == 0)
-		editor_store_start_session(account, (int64_t)time(NULL), admission->token);
-	return r;
+	if (r != 0)
+		return r;
+	editor_store_start_session(account, (int64_t)time(NULL), admission->token);
+	memcpy(admission->password, account->password, sizeof admission->password);
+	return 0;
 }
 
 int editor_session_start(struct tools_editor_request *request, const char *name,
@@ -94,8 +135,9 @@ int editor_session_start(struct tools_editor_request *request, const char *name,
 		return r;
 	(void)editor_session_end(request); /* otherwise it expires */
 	editor_session_audit(request, name, action, detail);
-	return tools_editor_response_cookie(request, EDITOR_SESSION_COOKIE, admission.token,
-					    EDITOR_STORE_SESSION_S);
+	r = tools_editor_response_cookie(request, EDITOR_SESSION_COOKIE, admission.token,
+					 EDITOR_STORE_SESSION_S);
+	return r != 0 ? r : editor_session_mark_browser(request, admission.password);
 }
 
 /* Spellings of a name share a limit.  A new password starts a new one. */
@@ -113,14 +155,20 @@ void editor_session_check_password(struct tools_editor_request *request,
 {
 	struct editor_throttle *throttle = &editor_session_state(request)->throttle;
 	char key[sizeof account->name + sizeof account->password], wait[16];
+	const char *address = request->peer;
 	unsigned wait_s;
 	int r;
 
-	limit_key(account, key, sizeof key);
-	wait_s = editor_throttle_take(throttle, key, request->peer, node_clock_ms());
+	if (is_known_browser(request, account)) {
+		browser_mark(account->password, key);
+		address = key;
+	} else {
+		limit_key(account, key, sizeof key);
+	}
+	wait_s = editor_throttle_take(throttle, key, address, node_clock_ms());
 	r = wait_s > 0 ? -EBUSY : editor_password_verify(password, account->password);
 	if (wait_s == 0 && r != -EKEYREJECTED)
-		editor_throttle_refund(throttle, key, request->peer);
+		editor_throttle_refund(throttle, key, address);
 	*ret_problem = NULL;
 	if (r == -EKEYREJECTED) {
 		/* An unknown name is not recorded: it may be a password in the wrong field. */

@@ -32,6 +32,11 @@ int editor_session_start(struct tools_editor_request *request, const char *name,
 /* End the request's session, if it has one. */
 int editor_session_end(struct tools_editor_request *request);
 
+/* Set a cookie that shows that this browser has signed in to the account with this password hash,
+ * which may be "".  Such browsers have their own rate limit, so that failures of other people, who
+ * may share their address, cannot lock them out. */
+int editor_session_mark_browser(struct tools_editor_request *request, const char *password_hash);
+
 /* Check a password within the rate limits.  For an unknown name, account has only that name.
  * *ret_problem is NULL if the password is right.  Otherwise it is a NODE_WORDS() text, which is
  * wrong unless a limit applied, and the response's status is set. */

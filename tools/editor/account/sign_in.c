@@ -99,10 +99,11 @@ int editor_sign_in_post(struct tools_editor_request *request)
 
 int editor_sign_in_leave(struct tools_editor_request *request)
 {
-	int r = editor_session_end(request);
+	/* The browser loses its cookie even if a full disk prevents the change to the account. */
+	int r = tools_editor_response_cookie(request, EDITOR_SESSION_COOKIE, "", 0);
 
 	if (r == 0)
-		r = tools_editor_response_cookie(request, EDITOR_SESSION_COOKIE, "", 0);
+		r = editor_session_end(request);
 	if (r != 0)
 		return r;
 	if (request->user.name[0] != '\0')
