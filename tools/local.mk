@@ -67,6 +67,7 @@ libtools_a_SOURCES = \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \
 	%D%/command/operate/token.c %D%/command/operate/token.h \
+	%D%/command/operate/tree.c %D%/command/operate/tree.h \
 	%D%/command/operate/top.c %D%/command/operate/top.h \
 	%D%/command/search/feed.c %D%/command/search/feed.h \
 	%D%/command/search/feed_document.c %D%/command/search/feed_document.h \

@@ -1,5 +1,7 @@
 # Tests of the web editor.  Scripts use client.py; unit tests link $(EDITOR).
 EXTRA_DIST += %D%/client.py
+dist_check_SCRIPTS += %D%/test_backup.py
+TESTS += %D%/test_backup.py
 include $(srcdir)/tests/editor/server.mk
 include $(srcdir)/tests/editor/account.mk
 include $(srcdir)/tests/editor/engine.mk

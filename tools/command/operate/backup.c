@@ -451,6 +451,10 @@ static int replace(struct restore *restore)
 		node_datadir_make_parents(restore->dir);
 		(void)mkdir(restore->dir, 0700); /* the lock says why not */
 	}
+	if (tools_copy_has_running_editor(restore->dir))
+		return tools_call_fail(restore->call, TOOLS_EXIT_BUSY,
+				       "the web editor is running in %s; stop it first",
+				       restore->dir);
 	r = node_datadir_lock(restore->dir, &lock, &error);
 	if (r != 0)
 		return tools_call_fail_code(restore->call, r, &error);

@@ -4,14 +4,18 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "catalog/ledger/log/log.h"
 #include "node/home/owner.h"
 #include "node/peer/seen.h"
+#include "tools/command/operate/tree.h"
 
 #define FILE_BYTES_MAX (16u * 1024 * 1024)
+#define EDITOR_DIR     "editor"
+#define EDITOR_LOCK    EDITOR_DIR "/serve.lock"
 
 /* What is neither a key nor the charter (tools/command/operate/keys.h) nor the store. */
 static const struct {
@@ -115,6 +119,9 @@ int tools_copy_make(const char *from, const char *to, const struct tools_keys *k
 
 	for (size_t i = 0; r == 0 && i < sizeof files / sizeof files[0]; i++)
 		r = copy_file(from, to, files[i].name, files[i].mode, ret_error);
+	/* Before the store: every draft that the copy shows as published is then in its log. */
+	if (r == 0)
+		r = tools_tree_copy(from, to, EDITOR_DIR, ret_error);
 	return r == 0 ? copy_store(from, to, ret_has_store, ret_error) : r;
 }
 
@@ -191,7 +198,7 @@ int tools_copy_entries(const char *path, const struct catalog_charter *charter,
 int tools_copy_remove(const char *path, struct node_error *ret_error)
 {
 	char one[NODE_DATADIR_PATH_BYTES];
-	int r = 0;
+	int r = tools_tree_remove(path, EDITOR_DIR, ret_error);
 
 	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
 		r = node_datadir_path(path, names[i], one, ret_error);
@@ -216,7 +223,8 @@ bool tools_copy_is_taken(const char *path)
 {
 	char one[NODE_DATADIR_PATH_BYTES];
 	struct node_error ignored;
-	bool is_taken = false;
+	bool is_taken = node_datadir_path(path, EDITOR_DIR, one, &ignored) == 0 &&
+			tools_tree_has_entries(one);
 
 	for (size_t i = 0; !is_taken && i < sizeof names / sizeof names[0]; i++)
 		is_taken = node_datadir_path(path, names[i], one, &ignored) == 0 &&
@@ -224,21 +232,45 @@ bool tools_copy_is_taken(const char *path)
 	return is_taken;
 }
 
-int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error)
+static int move(const char *path, const char *aside, const char *name, struct node_error *error)
 {
 	char from[NODE_DATADIR_PATH_BYTES], to[NODE_DATADIR_PATH_BYTES];
-	int r = 0;
+	int r = node_datadir_path(path, name, from, error);
+
+	if (r == 0)
+		r = node_datadir_path(aside, name, to, error);
+	if (r == 0 && rename(from, to) != 0 && errno != ENOENT)
+		r = node_error_set(error, -errno, "cannot move %s to %s: %s", from, aside,
+				   strerror(errno));
+	return r;
+}
+
+int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error)
+{
+	int r = move(path, aside, EDITOR_DIR, ret_error);
 
 	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
-		/* The store goes as one. */
+		/* The store moves as a whole. */
 		const char *name = strchr(names[i], '/') == NULL ? names[i] : NODE_DATADIR_STORE;
 
-		r = node_datadir_path(path, name, from, ret_error);
-		if (r == 0)
-			r = node_datadir_path(aside, name, to, ret_error);
-		if (r == 0 && rename(from, to) != 0 && errno != ENOENT)
-			r = node_error_set(ret_error, -errno, "cannot move %s to %s: %s", from,
-					   aside, strerror(errno));
+		r = move(path, aside, name, ret_error);
 	}
 	return r;
+}
+
+bool tools_copy_has_running_editor(const char *path)
+{
+	char file[NODE_DATADIR_PATH_BYTES];
+	struct node_error ignored;
+	bool is_locked;
+	int fd;
+
+	if (node_datadir_path(path, EDITOR_LOCK, file, &ignored) != 0)
+		return false;
+	fd = open(file, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+	if (fd < 0)
+		return false;
+	is_locked = flock(fd, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK;
+	(void)close(fd); /* nothing was written */
+	return is_locked;
 }

@@ -33,6 +33,9 @@ int tools_copy_remove(const char *path, struct node_error *ret_error);
 /* Move what a copy has at path, if it is there, into the directory aside. */
 int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error);
 
+/* Whether the web editor is running in the node directory at path. */
+bool tools_copy_has_running_editor(const char *path);
+
 /* Whether the directory holds a file that a copy would write. */
 bool tools_copy_is_taken(const char *path);
 

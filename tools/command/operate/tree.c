@@ -1,0 +1,165 @@
+#include "tools/command/operate/tree.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/sendfile.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* O_NONBLOCK: opening a named pipe must not wait for a writer. */
+#define OPEN_ENTRY (O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
+
+/* Handles the entry `name` of the directory `from`.  `to` is the target of a copy. */
+typedef int visit_entry(int from, int to, const char *name, unsigned depth);
+
+/* Visit each entry of the open directory `from`, which is closed afterwards. */
+static int visit_all(int from, int to, unsigned depth, visit_entry *visit)
+{
+	DIR *listing = depth < TOOLS_TREE_DEPTH_MAX ? fdopendir(from) : NULL;
+	int r = 0;
+
+	if (listing == NULL) {
+		r = depth < TOOLS_TREE_DEPTH_MAX ? -errno : -ELOOP;
+		(void)close(from); /* only read */
+		return r;
+	}
+	while (r == 0) {
+		const struct dirent *entry;
+
+		errno = 0;
+		entry = readdir(listing);
+		if (entry == NULL) {
+			r = -errno;
+			break;
+		}
+		if (strcmp(entry->d_name, ".") != 0 && strcmp(entry->d_name, "..") != 0)
+			r = visit(from, to, entry->d_name, depth + 1);
+	}
+	(void)closedir(listing); /* only read */
+	return r;
+}
+
+/* Copy at most len bytes, so that a file that keeps growing cannot prolong the copy. */
+static int copy_bytes(int source, int target, off_t len)
+{
+	while (len > 0) {
+		ssize_t sent = sendfile(target, source, NULL, (size_t)len);
+
+		if (sent == 0)
+			break;
+		if (sent < 0 && errno != EINTR)
+			return -errno;
+		len -= sent > 0 ? sent : 0;
+	}
+	return 0;
+}
+
+/* Create a file or directory that belongs to the owner of `to`.  Returns its descriptor. */
+static int create_entry(int to, const char *name, mode_t type)
+{
+	struct stat parent;
+	int fd, r;
+
+	if (fstat(to, &parent) != 0 ||
+	    (S_ISDIR(type) && mkdirat(to, name, 0700) != 0 && errno != EEXIST))
+		return -errno;
+	fd = S_ISDIR(type) ? openat(to, name, OPEN_ENTRY | O_DIRECTORY)
+			   : openat(to, name, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0)
+		return -errno;
+	if (geteuid() != 0 || parent.st_uid == 0 || fchown(fd, parent.st_uid, parent.st_gid) == 0)
+		return fd;
+	r = -errno;
+	(void)close(fd); /* nothing was written */
+	return r;
+}
+
+static int copy_entry(int from, int to, const char *name, unsigned depth)
+{
+	int source = openat(from, name, OPEN_ENTRY), target = -1, r;
+	struct stat status;
+
+	if (source < 0) /* gone, a symbolic link, or a socket */
+		return errno == ENOENT || errno == ELOOP || errno == ENXIO ? 0 : -errno;
+	r = fstat(source, &status) == 0 ? 0 : -errno;
+	if (r != 0 || !(S_ISDIR(status.st_mode) || S_ISREG(status.st_mode)))
+		goto out;
+	target = create_entry(to, name, status.st_mode);
+	if (target < 0) {
+		r = target;
+	} else if (S_ISDIR(status.st_mode)) {
+		r = visit_all(source, target, depth, copy_entry);
+		source = -1;
+	} else {
+		r = copy_bytes(source, target, status.st_size);
+	}
+	if (r == 0 && fsync(target) != 0)
+		r = -errno;
+out:
+	if (source >= 0)
+		(void)close(source); /* only read */
+	if (target >= 0)
+		(void)close(target); /* flushed above */
+	return r;
+}
+
+static int remove_entry(int from, int to, const char *name, unsigned depth)
+{
+	int directory, r;
+
+	if (unlinkat(from, name, 0) == 0 || errno == ENOENT)
+		return 0;
+	if (errno != EISDIR)
+		return -errno;
+	directory = openat(from, name, OPEN_ENTRY | O_DIRECTORY);
+	r = directory < 0 ? -errno : visit_all(directory, to, depth, remove_entry);
+	return r == 0 && unlinkat(from, name, AT_REMOVEDIR) != 0 ? -errno : r;
+}
+
+int tools_tree_copy(const char *from, const char *to, const char *name,
+		    struct node_error *ret_error)
+{
+	int source = open(from, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int target = source < 0 ? -1 : open(to, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int r = target < 0 ? -errno : copy_entry(source, target, name, 0);
+
+	if (r == 0 && fsync(target) != 0)
+		r = -errno;
+	if (source >= 0)
+		(void)close(source); /* only read */
+	if (target >= 0)
+		(void)close(target); /* flushed above */
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r, "cannot copy %s/%s to %s: %s", from, name, to,
+				       node_error_words(r));
+}
+
+int tools_tree_remove(const char *dir, const char *name, struct node_error *ret_error)
+{
+	int parent = open(dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	int r = parent >= 0 ? remove_entry(parent, -1, name, 0) : errno == ENOENT ? 0 : -errno;
+
+	if (parent >= 0)
+		(void)close(parent); /* only read */
+	return r == 0 ? 0
+		      : node_error_set(ret_error, r, "cannot remove %s/%s: %s", dir, name,
+				       node_error_words(r));
+}
+
+static int stop_at_entry(int from, int to, const char *name, unsigned depth)
+{
+	(void)from;
+	(void)to;
+	(void)name;
+	(void)depth;
+	return -ENOTEMPTY;
+}
+
+bool tools_tree_has_entries(const char *path)
+{
+	int directory = open(path, OPEN_ENTRY | O_DIRECTORY);
+
+	return directory >= 0 && visit_all(directory, -1, 0, stop_at_entry) == -ENOTEMPTY;
+}

@@ -1,0 +1,30 @@
+/* tools/command/operate/tree.h - copies and removes a directory tree that a less privileged process
+ * writes, such as the editor's.
+ *
+ * Symbolic links are never followed, so that process cannot make root read or delete other files.
+ *
+ * Limits   TOOLS_TREE_DEPTH_MAX levels of directories.
+ */
+#ifndef TOOLS_COMMAND_OPERATE_TREE_H
+#define TOOLS_COMMAND_OPERATE_TREE_H
+
+#include <stdbool.h>
+
+#include "node/error.h"
+
+#define TOOLS_TREE_DEPTH_MAX 8
+
+/* Copy the directory `name` from the directory `from` into the directory `to`, and flush it to
+ * disk. Only directories and regular files are copied; a missing tree, or a file that disappears
+ * meanwhile, is not an error.  No file is replaced.  The copy is private to the owner of `to`.
+ * Returns 0, -ELOOP if the tree is too deep, or an error of the file system. */
+int tools_tree_copy(const char *from, const char *to, const char *name,
+		    struct node_error *ret_error);
+
+/* Remove the directory `name` in `dir` with its contents, if it exists.  Returns likewise. */
+int tools_tree_remove(const char *dir, const char *name, struct node_error *ret_error);
+
+/* Whether the directory at path exists and has any entry. */
+bool tools_tree_has_entries(const char *path);
+
+#endif
