@@ -40,8 +40,10 @@ says '^Location +Peru$'
 ! grep -q $'\e' "$work/out" || fail "escape codes although this is no terminal"
 url=$(sed -n 's/^   a search: //p' "$work/out")
 [ "$(curl -sS --max-time 30 -o /dev/null -w '%{http_code}' "$url")" = 200 ] || fail "$url does not open"
+url=$(sed -n 's/^   editor: //p' "$work/out")
+[ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
 started=$(pids)
-[ "$(wc -w <<<"$started")" -eq 3 ] || fail "not three nodes: $started"
+[ "$(wc -w <<<"$started")" -eq 4 ] || fail "not three nodes and an editor: $started"
 kill -0 $started || fail "not all nodes run on"
 
 code=0
