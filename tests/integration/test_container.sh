@@ -98,7 +98,7 @@ took "a root of it"
 
 compose=$srcdir/tools/container/compose.yaml
 # The words of the service that founds; the settings of those that run.
-mapfile -t founding < <(sed -n '/entrypoint:/,/^$/s/^      - //p' "$compose")
+mapfile -t founding < <(sed -n '/entrypoint:$/,/^$/s/^      - //p' "$compose")
 mapfile -t settings < <(sed -n '/&environment/,/^$/s/^    \(FEDCAT_[A-Z_]*\): /\1=/p' "$compose")
 [ ${#founding[@]} -eq 8 ] && [ ${#settings[@]} -ge 3 ] || fail "compose.yaml is not read as it was meant"
 
@@ -185,6 +185,28 @@ for name in "${nodes[@]}"; do
 done
 in_root lakes fedcat show bureau/rice-7 >show.log 2>&1 || fail "the proof of what another published"
 took "three nodes agree"
+
+# The editor's container: the image, with the mounts and settings of compose.yaml.
+prepare=$(sed -n 's/.*entrypoint: \[sh, -c, "\(.*\)"\]$/\1/p' "$compose")
+in_root bureau sh -c "cd /var/lib/fedcat && $prepare" || fail "preparing the editor's mounts"
+a_root editor
+cp secrets/bureau/charter volumes/editor/
+while read -r path; do
+	if [ -d "volumes/bureau/$path" ]; then mkdir "volumes/editor/$path"; else touch "volumes/editor/$path"; fi
+	mount --bind "volumes/bureau/$path" "roots/editor/var/lib/fedcat/$path"
+done < <(sed -n 's/.*subpath: \([a-z]*\).*/\1/p' "$compose")
+mapfile -t editing < <(sed -n 's/^ *\(FEDCAT_EDITOR_[A-Z_]*\): /\1=/p' "$compose")
+line=(ip netns exec bureau env -i "${environment[@]}" "${editing[@]}" chroot --userspec=10001:10001 roots/editor)
+"${line[@]}" fedcat editor serve >editor.log 2>&1 &
+pid[editor]=$!
+within 60 test -s volumes/bureau/editor/address
+link=$("${line[@]}" fedcat editor invite steward --role approver | grep -o 'http://[^ ]*') || fail "no invitation"
+ip netns exec bureau curl -fsS --noproxy '*' --max-time 30 "$link" | grep 'type="password"' >/dev/null ||
+	fail "the editor does not show the invitation"
+kill "${pid[editor]}"
+wait "${pid[editor]}" || fail "the editor did not stop cleanly"
+unset 'pid[editor]'
+took "the editor"
 
 # A wire between two others that breaks is survived by who is not on it.
 ip -n switch link set dev clinic down

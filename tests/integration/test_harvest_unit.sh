@@ -7,6 +7,7 @@ if [ "$(id -u)" -ne 0 ] || ! unshare --mount --propagation private true 2>/dev/n
 	exit 77
 fi
 . "$srcdir/tests/cli/nodes.sh"
+. "$srcdir/tests/integration/unit_mounts.sh"
 
 sed "s|@bindir@|$top_builddir|" "$srcdir/tools/systemd/fedcat-harvest.service.in" >fedcat-harvest.service
 systemd-analyze verify --man=no "$work/fedcat-harvest.service" >out 2>&1 && [ ! -s out ] || fail "$(cat out)"
@@ -19,30 +20,7 @@ start nbs
 # The commands that fedcatd.service runs after the start.
 sed -n "s|^ExecStartPost=-\(.*\)%S/fedcat|\1$dir|p" "$srcdir/tools/systemd/fedcatd.service.in" | sh -e
 
-# paths SETTING: its paths within the node's directory, relative to that.
-paths() {
-	sed -n "s/^$1=//p" fedcat-harvest.service | tr ' ' '\n' |
-		sed -n -E 's#^(-?/var/lib/)?fedcat(/([^:]*))?(:ro)?$#./\3#p'
-}
-mkfifo hold
-unshare --mount --propagation private sh -c 'touch unshared && read -r _ <hold' &
-service=$! nodes="$nodes $!"
-within 60 test -e unshared
-inside() { nsenter --target "$service" --mount -- "$@"; }
-
-# bind OPTION PATH
-bind() {
-	if [ -d "$dir/$2" ]; then inside mkdir -p "$dir/$2"; else inside touch "$dir/$2"; fi
-	inside mount --bind -o "$1" "$work/host/$2" "$dir/$2"
-}
-mkdir host
-inside mount --bind "$dir" "$work/host"
-for path in $(paths TemporaryFileSystem); do inside mount -t tmpfs none "$dir/$path"; done
-for path in $(paths StateDirectory); do mkdir -p "$dir/$path" && bind rw "$path"; done
-for path in $(paths BindPaths); do bind rw "$path"; done
-for path in $(paths BindReadOnlyPaths); do bind ro "$path"; done
-for path in $(paths TemporaryFileSystem); do inside mount -o remount,bind,ro "$dir/$path"; done
-inside umount "$work/host"
+confine fedcat-harvest.service
 
 is_confined() {
 	[ -s "$dir/member.key" ] && [ -s "$dir/node.key" ] && [ -S "$dir/control.sock" ] || fail "nothing to hide"

@@ -6,8 +6,9 @@
 #   docker compose run --rm found                     once: creates the charter and keys in ./federation/made
 #   docker compose up -d
 #   docker compose exec bureau fedcat status
+#   docker compose exec editor fedcat editor invite NAME --role approver
 #
-# Debian 12 has docker-compose 1.29, which does not support the next line; remove it for that version.
+# This file needs Docker 26 and Compose 2.26.  For Debian 12's docker-compose 1.29, remove the next line and both editor services.
 name: fedcat
 
 x-node: &node
@@ -54,6 +55,32 @@ services:
       - {source: charter, target: charter}
       - {source: bureau_member, target: member.key}
       - {source: bureau_node, target: node.key}
+
+  # The bureau's web editor, at http://localhost:7490.  It mounts only its own directory, the node's restricted
+  # socket and its settings, and gets no key.  For other machines, put it behind the proxy and change FEDCAT_EDITOR_URL.
+  editor:
+    <<: *node
+    entrypoint: [/usr/bin/fedcat, editor, serve]
+    environment:
+      FEDCAT_EDITOR_LISTEN: 0.0.0.0:7490
+      FEDCAT_EDITOR_URL: http://localhost:7490
+    ports: ["127.0.0.1:7490:7490"]
+    depends_on: {bureau: {condition: service_started}, editor-files: {condition: service_completed_successfully}}
+    healthcheck: {disable: true} # the image's check is for fedcatd
+    volumes:
+      - {type: volume, source: bureau, target: /var/lib/fedcat/editor, volume: {subpath: editor}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/config, read_only: true, volume: {subpath: config}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/columns, read_only: true, volume: {subpath: columns}}
+    secrets:
+      - {source: charter, target: /var/lib/fedcat/charter}
+
+  # Creates the paths that the editor mounts.
+  editor-files:
+    image: fedcat
+    network_mode: none
+    volumes: ["bureau:/var/lib/fedcat"]
+    entrypoint: [sh, -c, "mkdir -p -m 700 editor publish && touch -a config columns"]
 
   # Optional public access to the bureau's node: nginx terminates TLS and forwards to bureau:7480.  Write ./nginx.conf
   # as in docs/reference/reverse-proxy.md, put the certificate in ./tls, and run: docker compose --profile public up -d

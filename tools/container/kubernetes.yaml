@@ -2,6 +2,10 @@
 #
 #   kubectl create secret generic fedcat --from-file=charter --from-file=member.key --from-file=node.key
 #
+# To invite the first user of the web editor:
+#
+#   kubectl exec fedcat-0 -c editor -- fedcat editor invite NAME --role approver
+#
 # Other nodes connect to port 7420 of the service fedcat-peers.  Never run two nodes with the same member key.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -14,6 +18,12 @@ spec:
     metadata: {labels: {app: fedcat}}
     spec:
       securityContext: {runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, runAsNonRoot: true}
+      initContainers:
+        # Creates the paths that the editor mounts; Kubernetes would create them as directories of root.
+        - name: editor-files
+          image: fedcat
+          command: [sh, -c, "mkdir -p -m 700 editor publish && touch -a config columns"]
+          volumeMounts: [{name: data, mountPath: /var/lib/fedcat}]
       containers:
         - name: fedcatd
           image: fedcat
@@ -49,7 +59,34 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat}
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
             - {name: tmp, mountPath: /tmp}
+        # The editor mounts only its own directory, the node's restricted socket and settings, and the charter.
+        - name: editor
+          image: fedcat
+          command: [fedcat, editor, serve]
+          env:
+            - {name: FEDCAT_EDITOR_LISTEN, value: "0.0.0.0:7490"}
+            - {name: FEDCAT_EDITOR_URL, value: "https://edit.example.org"}
+          ports:
+            - {name: editor, containerPort: 7490}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          livenessProbe:
+            httpGet: {path: /healthz, port: editor}
+            timeoutSeconds: 10
+          resources:
+            requests: {cpu: 50m, memory: 128Mi}
+            limits: {memory: 2Gi}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/fedcat/editor, subPath: editor}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/columns, subPath: columns, readOnly: true}
+            - {name: secrets, mountPath: /var/lib/fedcat/charter, subPath: charter, readOnly: true}
+            - {name: editor-tmp, mountPath: /tmp}
       volumes:
+        - {name: editor-tmp, emptyDir: {}}
         - {name: secrets, secret: {secretName: fedcat, defaultMode: 0440}}
         - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
@@ -61,7 +98,7 @@ kind: Service
 metadata: {name: fedcat}
 spec:
   selector: {app: fedcat}
-  ports: [{name: http, port: 7480}]
+  ports: [{name: http, port: 7480}, {name: editor, port: 7490}]
 ---
 apiVersion: v1
 kind: Service
@@ -71,7 +108,7 @@ spec:
   selector: {app: fedcat}
   ports: [{name: peers, port: 7420}]
 ---
-# Only the ingress may connect to the unencrypted HTTP port.
+# Only the ingress may connect to the unencrypted HTTP ports.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: fedcat}
@@ -81,14 +118,20 @@ spec:
   ingress:
     - ports: [{port: 7420}]
     - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress-nginx}}}]
-      ports: [{port: 7480}]
+      ports: [{port: 7480}, {port: 7490}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: fedcat}
+metadata:
+  name: fedcat
+  annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 52m} # uploads of up to 50 MB
 spec:
-  tls: [{hosts: [data.example.org], secretName: data-example-org-tls}]
+  tls: [{hosts: [data.example.org, edit.example.org], secretName: data-example-org-tls}]
   rules:
+    - host: edit.example.org
+      http:
+        paths:
+          - {path: /, pathType: Prefix, backend: {service: {name: fedcat, port: {name: editor}}}}
     - host: data.example.org
       http:
         paths:
