@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <signal.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
 #include <time.h>
 
 #include "catalog/base/map.h"
@@ -186,6 +187,53 @@ static void only_published_drafts_lose_their_files(void **state)
 	}
 }
 
+/* Add drafts with the numbers from first on; a higher number is newer.  Nothing is synchronised. */
+static void add_drafts(unsigned first, unsigned count, enum editor_draft_state state)
+{
+	for (unsigned i = first; i < first + count; i++) {
+		char name[EDITOR_DRAFT_ID_BYTES], path[EDITOR_STORAGE_PATH_BYTES];
+		FILE *file;
+
+		(void)snprintf(name, sizeof name, "%032x", i);
+		editor_storage_path(drafts, name, "", path);
+		assert_int_equal(mkdir(path, 0700), 0);
+		editor_storage_path(drafts, name, EDITOR_STORAGE_META, path);
+		file = fopen(path, "w");
+		assert_non_null(file);
+		assert_true(fprintf(file,
+				    "{\"id\":\"%s\",\"kind\":\"form\",\"state\":\"%s\","
+				    "\"changed_s\":%u,\"people\":[],\"options\":{}}",
+				    name, editor_draft_state_name(state), i) > 0);
+		assert_int_equal(fclose(file), 0);
+	}
+}
+
+static int create(void)
+{
+	return editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "", "amina", NULL, id, NULL);
+}
+
+static int get_numbered(unsigned number)
+{
+	(void)snprintf(id, sizeof id, "%032x", number);
+	editor_draft_close(&draft);
+	return editor_drafts_get(drafts, id, &draft, NULL);
+}
+
+static void the_number_of_drafts_is_limited(void **state)
+{
+	(void)state;
+	add_drafts(1, EDITOR_DRAFTS_OPEN_MAX - 2, EDITOR_DRAFT_READY); /* set_up() made one */
+	add_drafts(10000, EDITOR_DRAFTS_DONE_MAX + 1, EDITOR_DRAFT_PUBLISHED);
+	assert_int_equal(create(), 0);
+	assert_int_equal(create(), -EDQUOT);
+	assert_int_equal(get_numbered(10000), -ENOENT);
+	assert_int_equal(get_numbered(10001), 0);
+	assert_int_equal(get_numbered(1), 0); /* an open draft never expires */
+	assert_int_equal(editor_drafts_discard(drafts, id, NULL), 0);
+	assert_int_equal(create(), 0);
+}
+
 /* Write a plan whose item i has the id "id-i", and read its bytes. */
 static void write_plan(const enum editor_outcome *outcomes, size_t count,
 		       struct catalog_buffer *bytes)
@@ -277,4 +325,5 @@ TEST_MAIN("editor/draft_files", WITH_DRAFT(a_change_withdraws_the_submission),
 	  WITH_DRAFT(a_failed_write_keeps_the_saved_draft),
 	  WITH_DRAFT(concurrent_changes_are_all_kept),
 	  WITH_DRAFT(only_published_drafts_lose_their_files),
+	  WITH_DRAFT(the_number_of_drafts_is_limited),
 	  WITH_DRAFT(plans_read_back_and_damage_is_detected))

@@ -19,7 +19,7 @@ from collections.abc import Callable
 from typing import Any
 
 sys.dont_write_bytecode = True
-from client import BUILD, TIMEOUT_S, Site  # noqa: E402
+from client import BUILD, TIMEOUT_S, Site, wait_for  # noqa: E402
 
 Json = dict[str, Any]
 Hook = Callable[[bytes], bool]  # receives a request; True cuts the connection
@@ -225,6 +225,7 @@ def test_harvested_listings_are_read_only(e: Engine) -> None:
     assert (item["kind"], item["found"], item["expected"]) == ("harvested", "portal", "https://portal.invalid/data")
     assert e.publish(earlier) == ("ready", "changed") and e.outcomes(earlier) == {"h-a": "rejected"}
     (e.dir / "config").write_text(section)
+    assert e.items(e.draft([put("new", "N")]))["new"]["kind"] == "unprefixed"
     assert e.outcomes(e.draft([put("own", "X"), put("new", "N")])) == {"own": "rejected", "new": "rejected"}
     assert e.outcomes(e.upload(plain("a", "z"), prefix="h-")) == {"h-a": "rejected", "h-z": "new"}
     (e.dir / "config").write_text(section + "withdraw-missing = no\n")
@@ -334,6 +335,53 @@ def test_a_conflict_after_a_partial_attempt_reports_the_signed_part(e: Engine) -
     assert e.publish(draft) == ("ready", "changed")
     assert e.outcomes(draft) == {"a": "unchanged", "b": "changed"}
     assert [v["signed"] for v in e.call("events") if v["what"] == "changed"] == [1]
+
+
+def test_the_signed_part_of_an_abandoned_draft_is_reported(e: Engine) -> None:
+    def reported() -> list[tuple[str, int]]:
+        return [(v["approver"], v["signed"]) for v in e.call("events") if v["what"] == "partial"]
+
+    draft = e.draft([put("a", "A"), put("b", "B")])
+    e.after = once(b"publish-end", lambda: None, cuts=True)
+    assert e.publish(draft) == ("failed", "unreachable") and reported() == [("ben", 2)]
+    e.call("discard", draft=draft)
+    assert reported() == []
+    for op in ("discard", "build"):
+        draft = e.draft([put(op, "A")])
+        e.after = once(b"publish-end", e.site.stop_node, cuts=True)
+        assert e.publish(draft) == ("failed", "unreachable")
+        e.call("discard", errno.EPIPE, draft=draft)  # only the node knows what was signed
+        assert reported() == []
+        e.site.start_node()
+        e.call(op, draft=draft, user="amina", items=[put("other", "B")])
+        assert reported() == [("ben", 1)]
+    draft = e.draft([put("killed", "A")])
+    e.after = once(b"publish-end", e.driver.kill, cuts=True)
+    with contextlib.suppress(ValueError):  # the driver may be killed before it responds
+        e.approve(draft)
+    e.driver.wait(TIMEOUT_S)
+    e.start()
+    wait_for(lambda: e.call("get", draft=draft)["recorded"], "the report after a restart")
+    assert reported() == [("ben", 1)]
+
+
+def test_a_withdrawal_by_somebody_else_is_not_reported_as_signed(e: Engine) -> None:
+    e.site.publish([put("missing", "M")])
+    draft = e.draft([put("a", "A")], inventory=True)
+    e.after = once(b"publish-end", lambda: None, cuts=True)
+    assert e.publish(draft) == ("failed", "unreachable")
+    e.site.fedcat("withdraw", "missing")
+    assert e.publish(draft) == ("ready", "changed")
+    assert {v["signed"] for v in e.call("events") if "signed" in v} == {1}
+
+
+def test_a_kept_listing_may_change_but_not_go(e: Engine) -> None:
+    e.site.publish([put("kept", "First")])
+    drafts = [e.draft([{"id": "kept", "action": "keep"}, put(name, name)]) for name in "ab"]
+    e.site.publish([put("kept", "Second")])
+    assert e.publish(drafts[0]) == PUBLISHED
+    e.site.fedcat("withdraw", "kept")
+    assert e.publish(drafts[1]) == ("ready", "changed")
 
 
 def test_another_run_delays_publishing_but_not_comparing(e: Engine) -> None:

@@ -136,6 +136,20 @@ def test_withdraw_restore_erase(site: Site, user: Browser) -> None:
     publish(page.submit(REVIEW, {"confirm": "on"}))
     assert "Restore this version" not in edit(user, "a/b?c").text
     assert user.get("/listing?id=unknown").status == 404
+    events = [json.loads(line) for line in (site.dir / "editor/audit.jsonl").read_text().splitlines()]
+    assert [event["action"] for event in events if "a/b?c" in event.get("ids", [])] == [
+        "edit", "withdraw", "restore", "publish", "edit", "erase"], events
+
+
+def test_erasure_leaves_no_title(site: Site, user: Browser) -> None:
+    def copies() -> list[object]:
+        return [path for path in (site.dir / "editor").rglob("*") if path.is_file() and b"Wanjiru" in path.read_bytes()]
+
+    publish(user.get("/listing/new").submit(REVIEW, {"/title/en": "Case of Wanjiru", "id": "case"}))
+    assert copies()
+    page = edit(user, "case").click("Version history").click("Erase all")
+    publish(page.submit(REVIEW, {"confirm": "on"}))
+    assert not copies(), copies()
 
 
 def test_untouched_forms_make_no_draft(site: Site, user: Browser) -> None:
@@ -167,6 +181,17 @@ def test_harvested_is_read_only(site: Site, user: Browser) -> None:
     assert opened.submit(SAVE, {"/version": "2"}).status == 403
     assert withdrawal.submit(REVIEW, {"reason": "Old"}).status == 403
     assert "harvested source" in user.get("/listing/new").submit(SAVE, {"/title/en": "X", "id": "portal-x"}).text
+
+
+def test_a_harvest_without_a_prefix_names_the_remedy(site: Site, user: Browser) -> None:
+    config = site.dir / "config"
+    before = config.read_text()
+    config.write_text(before + "\n[harvest all]\nurl = https://example.org/all.json\n")
+    page = user.get("/listing/new").submit(SAVE, {"/title/en": "X", "id": "unused"})
+    assert "give the harvest a prefix" in page.text, page
+    config.write_text(config.read_text() + "withdraw-missing = no\n")
+    publish(page.submit(REVIEW))
+    config.write_text(before)
 
 
 def main() -> None:

@@ -117,6 +117,13 @@ def test_long_draft(site: Site, ann: Browser) -> None:
     assert ann.get(page.path).status == 404
 
 
+def test_harvest_without_a_prefix(site: Site, eve: Browser) -> None:
+    with open(site.dir / "config", "a", encoding="utf-8") as config:
+        config.write("\n[harvest all]\nurl = https://example.org/all.json\n")
+    page = upload(eve, ["unused,Unused,,,"])
+    assert "give the harvest a prefix" in page.text and "Expected" not in page.text, page
+
+
 def main() -> None:
     with Site("--two-people", "yes", start=False) as site:
         site.start_node("--public-url=https://data.example.org")
@@ -126,6 +133,7 @@ def main() -> None:
         test_changes(site, eve, ann)
         test_receipt(site, first)
         test_long_draft(site, ann)
+        test_harvest_without_a_prefix(site, eve)
 
 
 if __name__ == "__main__":

@@ -39,6 +39,8 @@ static bool is_removal(const struct editor_item *item)
 
 static int report(const struct run *run, const char *step)
 {
+	if (run->attempt->report == NULL)
+		return 0;
 	return run->attempt->report(run->attempt->arg, step, run->done, run->total);
 }
 
@@ -68,6 +70,8 @@ static bool is_done(const struct run *run, const struct editor_item *item,
 		return run->is_after ? compared->is_listed : compared->is_same;
 	if (item->outcome == EDITOR_OUTCOME_ERASE)
 		return compared->is_erased;
+	if (item->outcome == EDITOR_OUTCOME_MISSING && !run->attempt->withdrew_missing)
+		return false; /* somebody else withdrew it */
 	return is_removal(item) && !compared->is_listed;
 }
 
@@ -76,6 +80,8 @@ static bool is_current(const struct run *run, const struct editor_item *item,
 {
 	if (item->outcome == EDITOR_OUTCOME_LEFT_OUT)
 		return !compared->is_listed;
+	if (item->action == EDITOR_ACTION_KEEP) /* any version is kept */
+		return compared->is_listed == (strcmp(item->kind, "withdrawn") != 0);
 	if (compared->entry != item->entry || compared->problem != NULL)
 		return false;
 	/* A harvest may have been scheduled since the comparison. */
@@ -300,6 +306,20 @@ int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_er
 				   "review the draft again");
 	catalog_value_free(ending);
 	catalog_value_free(run.items);
+	editor_plan_writer_free(run.writer);
+	tools_idset_close(&run.signed_ids);
+	return r;
+}
+
+int editor_attempt_survey(struct editor_attempt *attempt, struct node_error *ret_error)
+{
+	struct run run = {.attempt = attempt,
+			  .summary = editor_plan_summary(attempt->plan),
+			  .error = ret_error};
+	int r = survey(&run);
+
+	if (r == 0)
+		r = finish_result(&run, NULL);
 	editor_plan_writer_free(run.writer);
 	tools_idset_close(&run.signed_ids);
 	return r;

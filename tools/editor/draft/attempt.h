@@ -16,9 +16,11 @@ struct editor_attempt {
 	struct editor_listings *listings;
 	const struct editor_plan *plan;
 	bool withdraws_missing;
-	bool is_resumed; /* an earlier attempt may have signed a part */
+	bool is_resumed;       /* an earlier attempt may have signed a part */
+	bool withdrew_missing; /* this or an earlier approval included the missing listings */
 	/* Reports a step of struct editor_progress.  It is called with "signing" and done 0 before
-	 * anything is signed.  An error, for which it sets the message, ends the attempt. */
+	 * anything is signed.  An error, for which it sets the message, ends the attempt.  May be
+	 * NULL. */
 	int (*report)(void *arg, const char *step, uint64_t done, uint64_t total);
 	void *arg;
 
@@ -31,5 +33,8 @@ struct editor_attempt {
  * editor_listings_call(), the error of report, or a file's.  After an error, the run ends with the
  * connection. */
 int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_error);
+
+/* Only find the result of earlier attempts; nothing is signed.  Returns as above, except -EBADE. */
+int editor_attempt_survey(struct editor_attempt *attempt, struct node_error *ret_error);
 
 #endif

@@ -13,6 +13,7 @@
 #include "node/answer/withdrawing.h"
 #include "tools/command/publish/publish_doubt.h"
 #include "tools/editor/draft/classify.h"
+#include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/harvest/idset.h"
 
@@ -363,6 +364,8 @@ int editor_builder_commit(struct editor_builder *builder, struct node_error *ret
 		r = classify(drafts, input, &temporary, &plan, ret_error);
 	editor_plan_close(input);
 	editor_storage_end(&builder->temporary);
+	if (r == 0)
+		r = editor_partial_record(drafts, builder->id, ret_error);
 	editor_storage_lock(drafts);
 	if (r == 0)
 		r = editor_storage_load_open(drafts, builder->id, &draft, ret_error);

@@ -117,7 +117,7 @@ static void refuse_harvested(const struct classifier *classifier, struct editor_
 	    item->outcome == EDITOR_OUTCOME_LEFT_OUT)
 		return;
 	item->outcome = EDITOR_OUTCOME_REJECTED;
-	item->kind = "harvested";
+	item->kind = is_listed || harvest->prefix[0] != '\0' ? "harvested" : "unprefixed";
 	item->path = "";
 	item->found = harvest->name;
 	item->expected = harvest->url;

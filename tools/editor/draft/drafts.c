@@ -14,6 +14,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
+#include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/plan_file.h"
 #include "tools/editor/draft/retention.h"
 #include "tools/editor/draft/storage.h"
@@ -201,8 +202,10 @@ int editor_drafts_update(struct editor_drafts *drafts, const char *id, const cha
 			 struct node_error *ret_error)
 {
 	struct editor_draft draft;
-	int r;
+	int r = user != NULL ? editor_partial_record(drafts, id, ret_error) : 0;
 
+	if (r != 0)
+		return r;
 	editor_storage_lock(drafts);
 	r = editor_storage_load_open(drafts, id, &draft, ret_error);
 	if (r == 0)
@@ -257,8 +260,11 @@ static int attach(struct editor_drafts *drafts, const char *id, const char *user
 	struct editor_temporary temporary = {0};
 	struct editor_draft draft = {0};
 	char stored[NAME_BYTES];
-	int r = name_attached(name, stored);
+	int r = user != NULL ? editor_partial_record(drafts, id, error) : 0;
 
+	if (r != 0)
+		return r;
+	r = name_attached(name, stored);
 	if (r == 0)
 		r = editor_storage_begin(drafts, &temporary);
 	if (r == 0)
@@ -403,8 +409,10 @@ int editor_drafts_discard(struct editor_drafts *drafts, const char *id,
 			  struct node_error *ret_error)
 {
 	struct editor_draft draft;
-	int r;
+	int r = editor_partial_record(drafts, id, ret_error);
 
+	if (r != 0)
+		return r;
 	editor_storage_lock(drafts);
 	r = editor_storage_load_open(drafts, id, &draft, ret_error);
 	if (r == 0 || r == -EBADMSG)

@@ -7,6 +7,9 @@
  * A change by a user (options, an attached file) makes the plan out of date: the state becomes
  * "preparing" until a builder (builder.h) commits a new plan.  So attach first, then build.
  *
+ * Changing or discarding a partly published draft first records its signed part in the audit log.
+ * That needs the node, and can also fail as in listings.h.
+ *
  * Errors   -ENOENT no such draft, also for a malformed id; -EBUSY it is being published; -EROFS it
  *          is published; -EDQUOT a limit below is reached; -ENOSPC, -EIO, -ENOMEM.
  * Threads  any, several at once.  One process.
@@ -136,6 +139,10 @@ int editor_drafts_return(struct editor_drafts *drafts, const char *id, const cha
 /* Remove a draft that is not published, with all its files. */
 int editor_drafts_discard(struct editor_drafts *drafts, const char *id,
 			  struct node_error *ret_error);
+
+/* Whether the draft comes from a file, whose name is its title.  Other drafts have the title of
+ * their listing, which must not be kept where an erasure cannot remove it. */
+bool editor_draft_is_file(const struct editor_draft *draft);
 
 /* Whether the user created or changed the draft. */
 bool editor_draft_is_author(const struct editor_draft *draft, const char *user);

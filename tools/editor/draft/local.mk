@@ -6,6 +6,7 @@ libeditor_a_SOURCES += \
 	%D%/drafts.c %D%/drafts.h \
 	%D%/listings.c %D%/listings.h \
 	%D%/module.c %D%/module.h \
+	%D%/partial.c %D%/partial.h \
 	%D%/plan.c %D%/plan.h \
 	%D%/plan_file.c %D%/plan_file.h \
 	%D%/publisher.c %D%/publisher.h \

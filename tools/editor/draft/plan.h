@@ -44,6 +44,7 @@ enum editor_outcome {
  *            "node" (the charter's profile, the size)  path, found, expected
  *            "duplicate" (an earlier item has the id)
  *            "harvested"                               found: the harvest's name; expected: its URL
+ *            "unprefixed"                              likewise; it owns even the unused ids
  * left out   "private", "draft", "deleted",            entry >= 0: it stays listed
  *            "embargoed", "hidden"
  * withdraw   as for left out; "" if a user asked       reason

@@ -8,8 +8,10 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "tools/editor/draft/attempt.h"
 #include "tools/editor/draft/classify.h"
+#include "tools/editor/draft/partial.h"
 #include "tools/editor/draft/retention.h"
 
 /* While the node is busy with another publisher, or has not heard from its peers yet. */
@@ -21,15 +23,13 @@ struct job {
 	struct editor_publisher *publisher;
 	char id[EDITOR_DRAFT_ID_BYTES];
 	struct editor_plan *plan;
-	bool withdraws_missing, is_partial;
+	bool withdraws_missing, withdrew_missing, is_partial;
 	struct editor_progress progress; /* under the publisher's mutex */
 	struct node_error error;
 };
 
 struct editor_publisher {
 	struct editor_drafts *drafts;
-	editor_publish_audit audit;
-	void *audit_arg;
 	pthread_t thread;
 	pthread_mutex_t mutex;
 	pthread_cond_t changed;
@@ -70,7 +70,7 @@ static struct timespec deadline_after(unsigned wait_ms)
 static int audit(const struct job *job, const char *what, const struct editor_draft *draft,
 		 const struct editor_plan *result)
 {
-	const struct editor_publisher *publisher = job->publisher;
+	const struct editor_drafts *drafts = job->publisher->drafts;
 	const struct editor_publish_event event = {.what = what,
 						   .draft = draft,
 						   .result = result,
@@ -78,7 +78,7 @@ static int audit(const struct job *job, const char *what, const struct editor_dr
 											 : NULL,
 						   .withdraws_missing = job->withdraws_missing};
 
-	return publisher->audit != NULL ? publisher->audit(publisher->audit_arg, &event) : 0;
+	return drafts->audit != NULL ? drafts->audit(drafts->audit_arg, &event) : 0;
 }
 
 /* Record on disk that entries may be signed from now on. */
@@ -135,6 +135,7 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 		editor_listings_close(attempt->listings);
 		attempt->listings = NULL;
 		attempt->is_resumed = job->is_partial;
+		attempt->withdrew_missing = job->withdrew_missing;
 		if (r == 0)
 			r = editor_listings_open(attempt->drafts->node_dir, &attempt->listings,
 						 &job->error);
@@ -163,6 +164,9 @@ static int end_published(struct job *job, struct editor_attempt *attempt)
 				   "publish the draft again to complete the log");
 	editor_storage_lock(drafts);
 	if (r == 0) {
+		/* The other drafts first; after a kill, this draft's plan shows that work remains.
+		 */
+		editor_retention_erase(drafts, attempt->result);
 		editor_storage_set_state(&draft, EDITOR_DRAFT_PUBLISHED);
 		catalog_map_count(&draft.meta, "published_s", (uint64_t)time(NULL));
 		catalog_map_bool(&draft.meta, "partial", false);
@@ -189,10 +193,13 @@ static int end_changed(struct job *job, struct editor_attempt *attempt)
 
 	if (r == 0)
 		r = editor_drafts_get(drafts, job->id, &draft, &job->error);
+	draft.problem = "changed"; /* for the audit log; both are saved below */
+	draft.problem_text = why.text;
 	if (r == 0 && audit(job, "changed", &draft, has_signed ? attempt->result : NULL) != 0)
 		r = node_error_set(&job->error, -EIO, "cannot write the audit log");
 	editor_storage_lock(drafts);
 	if (r == 0) {
+		editor_retention_erase(drafts, attempt->result);
 		editor_storage_set_state(&draft, editor_storage_waiting_state(&draft));
 		editor_storage_set_problem(&draft, "changed", why.text);
 		editor_storage_set_text(&draft, "approver", "");
@@ -273,6 +280,24 @@ static void publish(struct job *job)
 	/* On a full disk, wait for space: the draft could not leave "publishing" otherwise. */
 	while (r != 0 && !end_failed(job, r) && !is_stopping(job->publisher))
 		pause_before_retry(job->publisher);
+	/* A node that is silent would hold up the queue.  If this fails, it is repeated later. */
+	if (r != 0 && r != -ETIMEDOUT && !is_stopping(job->publisher))
+		(void)editor_partial_record(job->publisher->drafts, job->id, &job->error);
+}
+
+/* Record what was signed before the editor last stopped. */
+static void record_interrupted(struct editor_publisher *publisher)
+{
+	struct editor_draft *list = NULL;
+	struct node_error error;
+	size_t count = 0;
+	int r = editor_drafts_list(publisher->drafts, EDITOR_DRAFTS_UNPUBLISHED, &list, &count,
+				   &error);
+
+	for (size_t i = 0; r == 0 && i < count && !is_stopping(publisher); i++)
+		if (list[i].is_partial)
+			r = editor_partial_record(publisher->drafts, list[i].id, &error);
+	editor_drafts_list_free(list, count);
 }
 
 static void free_job(struct job *job)
@@ -287,6 +312,7 @@ static void *work(void *arg)
 {
 	struct editor_publisher *publisher = arg;
 
+	record_interrupted(publisher);
 	for (;;) {
 		struct job *job;
 
@@ -323,8 +349,8 @@ int editor_publisher_new(struct editor_drafts *drafts, editor_publish_audit audi
 	if (publisher == NULL)
 		return -ENOMEM;
 	publisher->drafts = drafts;
-	publisher->audit = audit_log;
-	publisher->audit_arg = audit_arg;
+	drafts->audit = audit_log;
+	drafts->audit_arg = audit_arg;
 	(void)pthread_mutex_init(&publisher->mutex, NULL);
 	(void)pthread_condattr_init(&attributes);
 	(void)pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC);
@@ -410,6 +436,9 @@ static int approve(struct job *job, const struct editor_approval *approval,
 		return node_error_set(error, -EIO,
 				      "cannot write the audit log, so nothing was published; check "
 				      "the free disk space");
+	job->withdrew_missing = job->withdraws_missing ||
+				catalog_value_get_bool(draft->meta, EDITOR_STORAGE_MISSING);
+	catalog_map_bool(&draft->meta, EDITOR_STORAGE_MISSING, job->withdrew_missing);
 	editor_storage_set_text(draft, "approver", approval->user);
 	editor_storage_set_problem(draft, "", "");
 	editor_storage_set_state(draft, EDITOR_DRAFT_PUBLISHING);

@@ -25,12 +25,14 @@ struct editor_approval {
 
 /* A fact for the audit log.  Everything is borrowed for the call. */
 struct editor_publish_event {
-	/* "approved" before anything is signed; then "published", "changed" or "failed". */
+	/* "approved" before anything is signed; then "published", "changed" or "failed".
+	 * "partial" follows a failure or a kill, once the node has told what was signed. */
 	const char *what;
 	const struct editor_draft
 		*draft; /* creator, people, submitter, approver, digest, problem */
 	/* The signed items and the checkpoint, as editor_drafts_result() gives them: for
-	 * "published", and for "changed" if an interrupted attempt had signed a part.  Else NULL.
+	 * "published" and "partial", and for "changed" if an interrupted attempt had signed a part.
+	 * Else NULL.
 	 */
 	const struct editor_plan *result;
 	const struct editor_plan *plan; /* that was approved; only for "approved" */
@@ -38,7 +40,8 @@ struct editor_publish_event {
 };
 
 /* Called from any thread.  If it fails for "approved", nothing is signed.  After a kill,
- * "published" may be reported a second time. */
+ * "published" may be reported a second time.  A result includes those of earlier "partial" events.
+ */
 typedef int (*editor_publish_audit)(void *arg, const struct editor_publish_event *event);
 
 struct editor_publisher;

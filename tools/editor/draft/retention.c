@@ -130,6 +130,15 @@ static bool has_erased(const char *path, const struct editor_plan *result, bool 
 	return has;
 }
 
+/* The title of a draft for one listing is that listing's, and a comment may quote it. */
+static void remove_texts(struct editor_drafts *drafts, const char *id, struct editor_draft *draft)
+{
+	if (!editor_draft_is_file(draft))
+		editor_storage_set_text(draft, "title", "");
+	editor_storage_set_text(draft, "comment", "");
+	(void)editor_storage_save(drafts, id, draft, NULL); /* nothing more can be done */
+}
+
 void editor_retention_erase(struct editor_drafts *drafts, const struct editor_plan *result)
 {
 	char path[EDITOR_STORAGE_PATH_BYTES];
@@ -140,14 +149,34 @@ void editor_retention_erase(struct editor_drafts *drafts, const struct editor_pl
 	    editor_drafts_list(drafts, PUBLISHED, &list, &count, NULL) != 0)
 		return;
 	for (size_t i = 0; i < count; i++) {
-		editor_storage_path(drafts, list[i].id, EDITOR_STORAGE_PLAN, path);
-		if (has_erased(path, result, false))
-			(void)sweep_draft(drafts, list[i].id, SWEEP_BULKY); /* as above */
-		editor_storage_path(drafts, list[i].id, EDITOR_STORAGE_RESULT, path);
-		if (has_erased(path, result, true))
+		char id[EDITOR_DRAFT_ID_BYTES];
+		bool is_in_plan, is_in_result;
+
+		memcpy(id, list[i].id, sizeof id);
+		editor_storage_path(drafts, id, EDITOR_STORAGE_PLAN, path);
+		is_in_plan = has_erased(path, result, false);
+		editor_storage_path(drafts, id, EDITOR_STORAGE_RESULT, path);
+		is_in_result = has_erased(path, result, true);
+		if (!is_in_plan && !is_in_result)
+			continue;
+		remove_texts(drafts, id, &list[i]);
+		(void)sweep_draft(drafts, id, SWEEP_BULKY); /* as above */
+		if (is_in_result)
 			(void)unlink(path); /* nothing more can be done */
 	}
 	editor_drafts_list_free(list, count);
+}
+
+/* A published erasure that still has its plan was interrupted before it removed its own texts. */
+static void finish_erasure(struct editor_drafts *drafts, const char *id)
+{
+	char path[EDITOR_STORAGE_PATH_BYTES];
+	struct editor_plan *result = NULL;
+
+	editor_storage_path(drafts, id, EDITOR_STORAGE_PLAN, path);
+	if (access(path, F_OK) == 0 && editor_drafts_result(drafts, id, &result, NULL) == 0)
+		editor_retention_erase(drafts, result);
+	editor_plan_close(result);
 }
 
 /* A crash, or a copy of the directory, can fall between replacing a plan and saving the metadata.
@@ -161,6 +190,9 @@ static void recover_draft(struct editor_drafts *drafts, const char *id)
 
 	if (r == -ENOENT)
 		(void)editor_retention_remove(drafts, id); /* else at the next start */
+	if (r == 0 && draft.state == EDITOR_DRAFT_PUBLISHED &&
+	    draft.counts[EDITOR_OUTCOME_ERASE] > 0)
+		finish_erasure(drafts, id);
 	if (r != 0 || draft.state == EDITOR_DRAFT_PUBLISHED ||
 	    draft.state == EDITOR_DRAFT_PREPARING)
 		goto out;

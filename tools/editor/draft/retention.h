@@ -19,7 +19,8 @@ int editor_retention_expire(struct editor_drafts *drafts, int64_t now_s);
  * editor_drafts_list(). */
 int editor_retention_fit(struct editor_drafts *drafts, uint64_t bytes_max);
 
-/* Remove the plans and files of published drafts that contain a listing that a result has erased.
+/* Remove the plans, files, listing titles and comments of published drafts that contain a listing
+ * that a result has erased.
  */
 void editor_retention_erase(struct editor_drafts *drafts, const struct editor_plan *result);
 

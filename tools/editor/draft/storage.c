@@ -283,6 +283,13 @@ void editor_storage_set_plan(struct editor_draft *draft, const struct editor_pla
 	catalog_map_value(&draft->meta, "counts", counts);
 	catalog_map_text(&draft->meta, "digest", summary != NULL ? summary->digest : "");
 	catalog_map_bool(&draft->meta, "partial", false);
+	catalog_map_count(&draft->meta, EDITOR_STORAGE_RECORDED, 0);
+	catalog_map_bool(&draft->meta, EDITOR_STORAGE_MISSING, false);
+}
+
+bool editor_draft_is_file(const struct editor_draft *draft)
+{
+	return draft->kind == EDITOR_DRAFT_UPLOAD || draft->kind == EDITOR_DRAFT_WORKBOOK;
 }
 
 bool editor_draft_is_author(const struct editor_draft *draft, const char *user)

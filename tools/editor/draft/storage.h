@@ -8,7 +8,7 @@
 #include <pthread.h>
 
 #include "node/home/datadir.h"
-#include "tools/editor/draft/drafts.h"
+#include "tools/editor/draft/publisher.h"
 
 #define EDITOR_STORAGE_META      "draft.json"
 #define EDITOR_STORAGE_PLAN      "plan"
@@ -16,12 +16,18 @@
 #define EDITOR_STORAGE_ATTACHED  "file-" /* before the name of an attached file */
 #define EDITOR_STORAGE_TEMPORARY ".tmp-"
 
+/* Keys of draft.json that last as long as the plan. */
+#define EDITOR_STORAGE_RECORDED "recorded"         /* signed items that are in the audit log */
+#define EDITOR_STORAGE_MISSING  "withdrew_missing" /* an approval included the missing listings */
+
 #define EDITOR_STORAGE_PATH_BYTES NODE_DATADIR_PATH_BYTES
 #define EDITOR_STORAGE_DIR_BYTES  (EDITOR_STORAGE_PATH_BYTES - 400) /* leaves room for any name */
 
 struct editor_drafts {
 	char node_dir[EDITOR_STORAGE_DIR_BYTES], dir[EDITOR_STORAGE_DIR_BYTES];
 	pthread_mutex_t mutex;
+	editor_publish_audit audit; /* the publisher's; may be NULL */
+	void *audit_arg;
 };
 
 /* A file that is being written.  {0} is none. */

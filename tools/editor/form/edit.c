@@ -140,6 +140,7 @@ static int is_used(struct edit *edit, const char *id)
 
 static int check_id(struct edit *edit, const char **ret_error)
 {
+	const struct editor_harvest *harvest = editor_listings_harvest(edit->listings, id_of(edit));
 	int r = 0;
 
 	if (id_of(edit)[0] == '\0')
@@ -148,7 +149,12 @@ static int check_id(struct edit *edit, const char **ret_error)
 				     : NULL;
 	else if (catalog_id_check(id_of(edit)) != 0)
 		*ret_error = NODE_WORDS("Enter a short id without spaces.");
-	else if (editor_listings_harvest(edit->listings, id_of(edit)) != NULL)
+	else if (harvest != NULL && harvest->prefix[0] == '\0')
+		*ret_error = NODE_WORDS(
+			"A harvest without an id prefix would withdraw every new listing. Ask the "
+			"operator of this node to give the harvest a prefix, or to set "
+			"withdraw-missing = no for it.");
+	else if (harvest != NULL)
 		*ret_error = NODE_WORDS("This id belongs to a harvested source, whose next harvest "
 					"would overwrite or withdraw the listing.");
 	else if (edit->state.is_new && (r = is_used(edit, id_of(edit))) == 1)

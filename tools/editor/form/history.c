@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/account/audit.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
@@ -46,6 +47,28 @@ static int new_builder(struct tools_editor_request *request, const char *draft,
 				  ret_builder, &request->error);
 }
 
+/* Commit the plan, and record who prepared it. */
+static int commit(struct tools_editor_request *request, struct editor_builder *builder,
+		  const char *draft, const char *id)
+{
+	bool restores = strcmp(request->route->path, "/listing/restore") == 0;
+	const struct editor_audit_event event = {.action = restores ? "restore" : "edit",
+						 .user = request->user.name,
+						 .client = request->peer,
+						 .draft = draft,
+						 .ids = &id,
+						 .id_count = 1};
+	int r = editor_builder_commit(builder, &request->error);
+
+	if (r != 0)
+		return r;
+	r = editor_audit_write(request->editor->dir, &event);
+	if (r != 0) /* the draft is saved, and cannot be approved without the log */
+		node_log_line(request->editor->log, NODE_LOG_ERROR,
+			      "cannot write the audit log: %s", node_error_words(r));
+	return 0;
+}
+
 int editor_form_history_plan(struct tools_editor_request *request, const char *draft,
 			     const char *id, const struct catalog_value *listing, int64_t seen)
 {
@@ -58,7 +81,7 @@ int editor_form_history_plan(struct tools_editor_request *request, const char *d
 	if (r == 0)
 		r = editor_builder_put(builder, id, catalog_buffer_span(&bytes), seen, NULL);
 	if (r == 0)
-		r = editor_builder_commit(builder, &request->error);
+		r = commit(request, builder, draft, id);
 	editor_builder_free(builder);
 	catalog_buffer_close(&bytes);
 	return r;
@@ -200,7 +223,7 @@ static int plan_removal(struct tools_editor_request *request, const char *draft,
 		r = editor_builder_withdraw(builder, id, erases, reason[0] != '\0' ? reason : NULL,
 					    entry_field(request, "entry"), NULL);
 	if (r == 0)
-		r = editor_builder_commit(builder, &request->error);
+		r = commit(request, builder, draft, id);
 	editor_builder_free(builder);
 	return r;
 }

@@ -164,7 +164,7 @@ static int submit(struct editor_review *review)
 
 	if (r != 0)
 		return show_refusal(review, r);
-	editor_trail_note(review, "submit", review->draft.title);
+	editor_trail_note(review, "submit", editor_trail_file_name(&review->draft));
 	return go_to_draft(review);
 }
 
@@ -196,7 +196,7 @@ static int discard(struct editor_review *review)
 	r = editor_drafts_discard(request->editor->drafts, review->draft.id, &request->error);
 	if (r != 0)
 		return show_refusal(review, r);
-	editor_trail_note(review, "discard", review->draft.title);
+	editor_trail_note(review, "discard", editor_trail_file_name(&review->draft));
 	return tools_editor_response_redirect(request, NODE_WORDS("The draft was discarded."), "/");
 }
 

@@ -17,6 +17,11 @@ static int write_event(const struct tools_editor *editor, const struct editor_au
 	return r;
 }
 
+const char *editor_trail_file_name(const struct editor_draft *draft)
+{
+	return editor_draft_is_file(draft) ? draft->title : NULL;
+}
+
 void editor_trail_note(const struct editor_review *review, const char *action, const char *detail)
 {
 	const struct tools_editor_request *request = review->request;
@@ -68,7 +73,7 @@ int editor_trail_note_publishing(void *editor, const struct editor_publish_event
 	struct editor_audit_event entry = {.user = draft->approver,
 					   .draft = draft->id,
 					   .digest = draft->digest,
-					   .detail = draft->title};
+					   .detail = editor_trail_file_name(draft)};
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && event->result != NULL && i < sizeof groups / sizeof *groups;
@@ -76,7 +81,7 @@ int editor_trail_note_publishing(void *editor, const struct editor_publish_event
 		entry.action = groups[i].action;
 		r = note_signed(editor, entry, event->result, groups[i].first, groups[i].last);
 	}
-	if (r != 0 || strcmp(event->what, "published") == 0)
+	if (r != 0 || strcmp(event->what, "published") == 0 || strcmp(event->what, "partial") == 0)
 		return r;
 	entry.action = "approve";
 	if (strcmp(event->what, "approved") != 0) {

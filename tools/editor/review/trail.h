@@ -5,6 +5,10 @@
 #include "tools/editor/draft/publisher.h"
 #include "tools/editor/review/session.h"
 
+/* The detail that names a draft: its file, or NULL.  The log is never purged, so it must not have
+ * the title of a listing, which may be erased. */
+const char *editor_trail_file_name(const struct editor_draft *draft);
+
 /* Record an action that the user has completed.  A failure is logged. */
 void editor_trail_note(const struct editor_review *review, const char *action, const char *detail);
 
