@@ -2,6 +2,9 @@
 UNIT_TESTS += %D%/test_workbook_row
 %C%_test_workbook_row_LDADD = $(EDITOR) $(CATALOG) $(CMOCKA_LIBS)
 
+dist_check_SCRIPTS += %D%/test_workbook.py
+TESTS += %D%/test_workbook.py
+
 FUZZ_TARGETS += tests/fuzz/fuzz_editor_workbook
 tests_fuzz_fuzz_editor_workbook_SOURCES = tests/fuzz/fuzz_editor_workbook.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_workbook_LDADD = $(EDITOR) $(FUZZ_ENGINE)

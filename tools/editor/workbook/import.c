@@ -15,6 +15,9 @@
 #include "tools/editor/workbook/snapshot.h"
 #include "tools/editor/workbook/table.h"
 
+#define TEMPORARY_BYTES_MAX ((uint64_t)1024 * 1024 * 1024) /* of each file of the reader */
+#define READING_MS_MAX      120000
+
 struct import {
 	struct tools_editor_request *request;
 	struct editor_workbook_table table;
@@ -252,7 +255,9 @@ static int read_cells(struct import *import, const struct node_reader_cells_hand
 	static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER; /* limits the readers' memory */
 	struct tools_editor_request *request = import->request;
 	struct node_reader *reader = NULL;
-	int r = node_reader_new(&(struct node_reader_options){0}, &reader);
+	const struct node_reader_options limits = {.temporary_bytes = TEMPORARY_BYTES_MAX,
+						   .total_ms = READING_MS_MAX};
+	int r = node_reader_new(&limits, &reader);
 
 	(void)pthread_mutex_lock(&mutex); /* a default mutex cannot fail */
 	if (r == 0)

@@ -1,0 +1,237 @@
+#!/usr/bin/python3
+"""Download the workbook, edit it with openpyxl, and upload it."""
+from __future__ import annotations
+
+import datetime
+import io
+import json
+import os
+import pathlib
+import re
+import sys
+import zipfile
+from typing import Any
+
+from client import Browser, Page, Site
+
+try:
+    import openpyxl
+except ImportError:
+    print("skipped: python3-openpyxl is not installed")
+    sys.exit(77)
+
+SHARED = pathlib.Path(os.environ.get("FEDCAT_SHARED", pathlib.Path(os.environ.get("srcdir", ".")) / "../shared"))
+TABS = ("new", "changed", "rejected", "missing", "conflict")
+HOSTILE = ["=1+1", "@SUM(A1)", "+1", "-1", "007", "1E5", "TRUE", "#N/A", "2020-03-04", "'a", "a_x000D_b_x005F_x0041_",
+           "<r><t>a</t></r>", "]]> &amp; \uffff 🌾", '=HYPERLINK("https://example.org")']
+
+
+class Book:
+    def __init__(self, browser: Browser, url: str = "/workbook/listings") -> None:
+        self.browser, self.download = browser, browser.get(url)
+        assert self.download.status == 200, self.download
+        browser.cookies.pop("lang", None)  # pages stay in English
+        self.book = openpyxl.load_workbook(io.BytesIO(self.download.body))
+        self.sheet = self.book.worksheets[0]
+
+    def column(self, key: str) -> int:
+        return next(cell.column for cell in self.sheet[1] if f"[{key}]" in (cell.value or ""))
+
+    def cell(self, id: str | int, key: str) -> Any:
+        ids = self.column("id") - 1
+        return self.sheet.cell(next(row[0].row for row in self.sheet.rows if row[ids].value == id), self.column(key))
+
+    def add(self, cells: dict[str, Any]) -> None:
+        self.sheet.append({self.column(key): value for key, value in cells.items()})
+
+    def content(self) -> bytes:
+        self.book.save(content := io.BytesIO())
+        return content.getvalue()
+
+    def upload(self, content: bytes | None = None) -> Page:
+        form = self.browser.get("/upload").form("/upload")
+        return form.submit(files={"file": ("book.xlsx", content or self.content())})
+
+
+def outcomes(review: Page) -> dict[str, list[str]]:
+    """The ids on each tab that has items, except the unchanged ones."""
+    assert review.status == 200 and re.fullmatch(r"/drafts/\w+", review.path), review
+    links = " ".join(a.attrs["href"] for a in review.all("a"))
+    pages = {tab: review.browser.get(review.path, {"tab": tab}) for tab in TABS if f"tab={tab}" in links}
+    found = {tab: sorted("".join(code.text for code in item.all(".below")[0].all("code"))
+                         for items in page.all("ol.items") for item in items.children
+                         if not isinstance(item, str)) for tab, page in pages.items()}
+    return {tab: ids for tab, ids in found.items() if ids}
+
+
+def publish(review: Page) -> None:
+    review.submit("Publish")
+    review.browser.wait(review.path, lambda page: "Changes published" in page.text)
+
+
+def listings(site: Site) -> dict[str, Any]:
+    lines = site.fedcat("export", "--format", "native").stdout.split("\n")
+    return {item["id"]: item["listing"] for item in map(json.loads, filter(None, lines))}
+
+
+def put(site: Site, items: dict[str, Any], *options: str) -> None:
+    site.publish([{"id": id, "listing": listing} for id, listing in items.items()], *options)
+
+
+def assert_signs_nothing(review: Page) -> None:
+    assert outcomes(review) == {} and "nothing to publish" in review.text, (outcomes(review), review)
+
+
+def test_template(site: Site, browser: Browser) -> None:
+    assert "Download the workbook" not in browser.get("/workbook").text
+    assert site.visitor().get("/workbook/listings", follow=False).status == 303
+    book = Book(browser, "/workbook/template?lang=fr")
+    assert "nbs-template.xlsx" in book.download.headers["Content-Disposition"]
+    assert book.sheet.max_row == 1 and book.sheet.freeze_panes == "C2"
+    assert book.sheet.cell(1, book.column("title@fr")).value.startswith("Titre")
+    assert len([v for v in book.sheet.data_validations.dataValidation if v.type == "list"]) == 5
+    assert "no datasets" in book.upload().text
+    book.add({"title@fr": "Riz 2024", "spatial.country": "Tanzanie; KE", "frequency": "Mensuelle",
+              "issued": datetime.date(2024, 3, 4), "temporal.start": 2020, "files": "https://example.org/riz.csv"})
+    book.add({"id": 7, "title@fr": 1984})
+    book.add({"id": "untitled", "description@fr": "Sans titre"})
+    review = book.upload()
+    assert outcomes(review) == {"new": ["7", "Riz-2024"], "rejected": ["untitled"]}, outcomes(review)
+    publish(review)
+    assert listings(site) == {"7": {"title": {"fr": "1984"}}, "Riz-2024": {
+        "title": {"fr": "Riz 2024"}, "spatial": [{"country": "TZ"}, {"country": "KE"}], "issued": "2024-03-04",
+        "frequency": "http://publications.europa.eu/resource/authority/frequency/MONTHLY",
+        "temporal": [{"start": "2020"}], "distribution": [{"downloadURL": "https://example.org/riz.csv"}]}}
+    assert outcomes(book.upload()) == {"rejected": ["untitled"]}
+    book.cell(7, "title@fr").value = "Another dataset"
+    assert outcomes(book.upload()) == {"rejected": ["7", "untitled"]}
+
+
+def test_template_on_command_line(site: Site, browser: Browser) -> None:
+    book = Book(browser, browser.get("/workbook").link("template"))
+    book.add({"id": "maize", "title@en": "Maize", "keyword@en": "a; b", "temporal.end": "2020",
+              "contact.email": "ada@example.org", "files": "https://example.org/a\nhttps://example.org/b"})
+    (site.work / "template.xlsx").write_bytes(book.content())
+    site.fedcat("publish", site.work / "template.xlsx")
+    assert listings(site)["maize"] == {
+        "identifier": ["maize"], "title": {"en": "Maize"}, "keyword": {"en": ["a", "b"]}, "temporal": [{"end": "2020"}],
+        "contact": [{"email": "ada@example.org"}],
+        "distribution": [{"downloadURL": f"https://example.org/{name}"} for name in "ab"]}, listings(site)["maize"]
+
+
+def test_changed_cells(site: Site, browser: Browser) -> None:
+    rice = {"title": {"en": "Rice"}, "issued": "2020-03-09", "modified": "2021", "extra": {"a": [1]},
+            "original": {"/issued": "9 March 2020", "/modified": "in 2021"}}
+    plain = {name: {"title": {"en": name}} for name in ("merged", "clash", "twice", "gone", "later", "withdrawn")}
+    put(site, {"rice": rice, **plain})
+    put(site, {"gone": plain["gone"]}, "--prefix", "old/")
+    book = Book(browser)
+    put(site, {"merged": {"title": {"en": "Theirs"}}, "clash": {"title": {"en": "Theirs"}},
+               "later": {"title": {"en": "Theirs"}}, "added": {"title": {"en": "Theirs"}}})
+    site.fedcat("withdraw", "withdrawn")
+    book.cell("rice", "issued").value = datetime.datetime(2022, 1, 2)
+    book.cell("rice", "version").value = float(book.cell("rice", "version").value)
+    book.cell("merged", "keyword@en").value = "a; b"
+    book.cell("clash", "title@en").value = book.cell("withdrawn", "title@en").value = "Ours"
+    book.add({"id": "twice", "version": book.cell("twice", "version").value, "title@en": "Copy"})
+    for id in ("gone", "old/gone", "later"):
+        book.sheet.delete_rows(book.cell(id, "id").row)
+    book.sheet.delete_cols(book.column("modified"))
+    rows = [[cell.value for cell in reversed(row)] for row in book.sheet.rows]
+    book.sheet.delete_rows(1, len(rows))
+    for row in [["My inventory"], rows[0] + ["Remarks"], *reversed(rows[1:])]:
+        book.sheet.append(row)
+    review = book.upload()
+    assert outcomes(review) == {"changed": ["merged", "rice"], "conflict": ["clash", "withdrawn"],
+                                "missing": ["gone", "old/gone"], "rejected": ["twice", "twice"]}, outcomes(review)
+    assert "Remarks" in browser.get(review.path, {"tab": "notes"}).text
+    before = listings(site)
+    publish(review)
+    assert listings(site) == {**before, "merged": {"title": {"en": "Theirs"}, "keyword": {"en": ["a", "b"]}},
+                              "rice": {**rice, "issued": "2022-01-02", "original": {"/modified": "in 2021"}}}
+    assert "changed" not in outcomes(book.upload())
+
+
+def test_refusals(site: Site, browser: Browser) -> None:
+    def refusal(book: Book) -> str:
+        page = book.upload()
+        assert page.status == 422, page
+        return page.text
+
+    drafts = set((site.dir / "editor/drafts").iterdir())
+    for cell in ("B2", "B3"):
+        book = Book(browser)
+        book.book["fedcat"][cell] = "other"
+        assert "belongs to another member" in refusal(book)
+    for key, heading, message in (("id", None, "missing or damaged"), ("issued", "[isued]", "missing or damaged"),
+                                  ("issued", "[modified]", "Two columns")):
+        book = Book(browser)
+        book.sheet.cell(1, book.column(key)).value = heading
+        assert message in refusal(book)
+    book = Book(browser)
+    book.cell("rice", "issued").value = "#N/A"
+    assert "formulas" in refusal(book)
+    book = Book(browser)
+    book.book.copy_worksheet(book.sheet)
+    assert "more than one sheet" in refusal(book)
+    assert set((site.dir / "editor/drafts").iterdir()) == drafts
+
+
+def test_text_stays_text(site: Site, browser: Browser) -> None:
+    texts = {f"={i}": {"title": {"en": text}, "keyword": {"en": [text]}} for i, text in enumerate(HOSTILE)}
+    put(site, {**texts, "long": {"title": {"en": "Long"}, "description": {"en": "word " * 8000 + "end"}}})
+    assert texts.items() <= listings(site).items()
+    book = Book(browser)
+    for id, listing in texts.items():
+        cell = book.cell(id, "title@en")
+        assert (cell.data_type, cell.number_format) == ("s", "@")
+        assert re.sub("_x([0-9A-F]{4})_", lambda match: chr(int(match[1], 16)), cell.value) == listing["title"]["en"]
+    assert b"<f>" not in zipfile.ZipFile(io.BytesIO(book.download.body)).read("xl/worksheets/sheet1.xml")
+    assert "too long" in book.cell("long", "note").value
+    assert_signs_nothing(book.upload(book.download.body))
+    book.cell("long", "title@en").value = "Longer"
+    publish(book.upload())
+    assert listings(site)["long"]["description"]["en"].endswith("end")
+    book.cell("long", "description@en").value += "!"
+    assert outcomes(book.upload()) == {"rejected": ["long"]}
+
+
+def test_harvested(site: Site, browser: Browser) -> None:
+    put(site, {name: {"title": {"en": name}} for name in ("a", "b", "c")}, "--prefix", "portal/")
+    site.stop_node()
+    with open(site.dir / "config", "a") as config:  # nothing runs this harvest
+        config.write(f"\n[harvest portal]\nurl = {site.url}/data.json\nprefix = portal/\n")
+    site.start_node()
+    book = Book(browser)
+    assert "harvested" in book.cell("portal/a", "note").value
+    book.cell("portal/a", "title@en").value = "Ours"
+    book.sheet.delete_rows(book.cell("portal/b", "id").row)
+    assert outcomes(book.upload()) == {"rejected": ["portal/a"]}
+
+
+def test_shared_data(site: Site, browser: Browser) -> None:
+    files = sorted(path for path in (SHARED / "data").glob("*/*") if path.is_file())
+    if not files:
+        print(f"{SHARED}/data is missing: its round trip is skipped")
+        return
+    before = len(listings(site))
+    for i, path in enumerate(files):
+        site.fedcat("publish", path, "--prefix", f"s{i}/", status=None)
+    count = len(listings(site))
+    book = Book(browser, "/workbook/listings?lang=ar")
+    print(f"{count} listings, {len(book.download.body)} bytes")
+    assert book.sheet.max_row - 1 == count > before + len(files) and book.sheet.sheet_view.rightToLeft
+    assert_signs_nothing(book.upload(book.download.body))
+
+
+def main() -> None:
+    with Site() as site:
+        browser = site.sign_in("amina")
+        for test in (test_template, test_template_on_command_line, test_changed_cells, test_refusals,
+                     test_text_stays_text, test_harvested, test_shared_data):
+            print(test.__name__, flush=True)
+            test(site, browser)
+
+
+if __name__ == "__main__":
+    main()
