@@ -64,6 +64,14 @@ typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof' nbs/ nb
 typed hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
 says out 'newest version'
 
+# editor.md
+typed hd/nbs 'fedcat quality'
+says out 'Rice yield'
+mkdir -p hd/nbs/editor
+block editor.md 1 >hd/nbs/editor/config
+typed hd/nbs 'sudo fedcat editor invite amina@example.org --role approver' 'sudo ' ''
+says out https://edit.example.org/invitation/
+
 # charter.md: create a federation from a table
 printf 'name,title,country\nnbs,Bureau,KE\nuni,University,TZ\nmoh,Health,UG\nmet,Weather,KE\nfao,Food,IT\nsea,Sea,KE\n' >members.csv
 typed . 'fedcat federation create "Health and Data" --members members.csv --council nbs,uni,moh,met,fao --threshold 3 --out hd' \
@@ -213,6 +221,7 @@ cli/test_backup.sh echo '0 2 * * * root fedcat backup /var/backups/nbs' >/etc/cr
 cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd
 integration/test_service.sh sudo systemctl start fedcatd
+integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
 integration/test_package.sh sudo apt install ./build-package/fedcat_0.2.0_amd64.deb
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
