@@ -3,23 +3,8 @@
 # field tries to become markup.  Needs Debian's chromium, and node with npm, which brings what package.json names.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
-skip() {
-	echo "skipped: $*"
-	exit 77
-}
-browser=$(command -v chromium) || {
-	echo "FAILED: chromium is not installed; run tools/install-packages test" >&2
-	exit 1
-}
-npm --version # a missing program is a failure; only an unreachable registry is a reason to skip
-modules=$top_builddir/tests/browser/node_modules
-if [ ! -d "$modules/playwright-core" ] || [ ! -d "$modules/axe-core" ]; then
-	mkdir -p "$top_builddir/tests/browser"
-	[ "$srcdir/tests/browser/package.json" -ef "$top_builddir/tests/browser/package.json" ] ||
-		cp "$srcdir/tests/browser/package.json" "$top_builddir/tests/browser/"
-	(cd "$top_builddir/tests/browser" && npm install --no-audit --no-fund --no-package-lock --ignore-scripts) \
-		>"$top_builddir/tests/browser/npm.log" 2>&1 || skip "npm could not bring playwright-core and axe-core"
-fi
+# shellcheck source=tests/browser/modules.sh
+. "$srcdir/tests/browser/modules.sh"
 # shellcheck source=tests/cli/nodes.sh
 . "$srcdir/tests/cli/nodes.sh"
 
@@ -39,4 +24,4 @@ for member in university health; do
 	fedcat bundle import "$work/$member.bundle" --dir "$(dir statistics)" >/dev/null
 done
 start statistics
-NODE_PATH=$modules node "$srcdir/tests/browser/pages.js" "http://$(address http statistics)" "$browser"
+node "$srcdir/tests/browser/pages.js" "http://$(address http statistics)" "$CHROMIUM"
