@@ -12,7 +12,8 @@ Ports, ids and keys differ between runs.  The first output that shows such a val
 then replaces it in all later commands, files and output.
 
 NOT-RUN lists the commands and files to skip.  IMAGES describes each image; when the guide shows one, its web page must
-contain the given texts, and SCREENSHOT-COMMAND is run with the image's name, size and URL.
+contain the given texts, and SCREENSHOT-COMMAND is run with the image's name, size and URL.  Images named editor-* are
+not in IMAGES; tests/browser covers their pages.
 """
 import os
 import re
@@ -137,7 +138,7 @@ def check_page(url: str, texts: list[str]) -> None:
 def follow(reader: Reader, page: Path, not_run: list[str], images: dict[str, list[str]], screenshot: list[str]) -> None:
     for kind, name, body in steps(page):
         print(f"{'skipped' if name in not_run else kind}: {name}", flush=True)
-        if name in not_run:
+        if name in not_run or (kind == "image" and name.startswith("editor-")):
             continue
         if kind == "image":
             size, url, *texts = images[name]
