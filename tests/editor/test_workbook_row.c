@@ -107,7 +107,7 @@ static void test_values(void **state)
 	check(base, "[landingPage]", "ask us", "/landingPage");
 	check("{" TITLE "}", "[title@fr]", "Riz", "{'title':{'en':'Rice','fr':'Riz'}}");
 	/* An untouched cell is not converted, which would remove the markup. */
-	check("{" TITLE ",'description':{'en':'<b>a</b>\\tb \\nc'}}", "[description@en]",
+	check("{" TITLE ",'description':{'en':'<b>a</b>\\tb \\n  c'}}", "[description@en]",
 	      "<b>a</b> b\r\nc\n", NULL);
 }
 

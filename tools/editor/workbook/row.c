@@ -68,21 +68,24 @@ static const char *advice_for(const struct editor_workbook_column *column, int e
 /* Spreadsheet programs change line ends, trim lines and turn tabs into spaces when they save. */
 static bool is_untouched(const char *shown, const char *text)
 {
+	bool is_line_start = true;
+
 	for (;;) {
 		size_t a = strspn(shown, " \t\r"), b = strspn(text, " \t\r");
 
-		if (strchr("\n", shown[a]) != NULL && strchr("\n", text[b]) != NULL) {
+		if (is_line_start || memchr(shown, '\t', a) != NULL ||
+		    (strchr("\n", shown[a]) != NULL && strchr("\n", text[b]) != NULL)) {
 			shown += a;
 			text += b;
+			a = b = 0;
 		}
 		if (*shown == '\0' || *text == '\0')
 			return shown[strspn(shown, " \t\r\n")] == text[strspn(text, " \t\r\n")];
-		if (*shown == '\t' && *text != '\t') {
-			shown += a;
-			text += b;
-		} else if (*shown++ != *text++) {
+		if (a != b || shown[a] != text[b])
 			return false;
-		}
+		is_line_start = shown[a] == '\n';
+		shown += a + 1;
+		text += b + 1;
 	}
 }
 
