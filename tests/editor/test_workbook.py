@@ -27,10 +27,9 @@ HOSTILE = ["=1+1", "@SUM(A1)", "+1", "-1", "007", "1E5", "TRUE", "#N/A", "2020-0
 
 
 class Book:
-    def __init__(self, browser: Browser, url: str = "/workbook/listings") -> None:
-        self.browser, self.download = browser, browser.get(url)
+    def __init__(self, browser: Browser, url: str = "/workbook/listings", language: str = "en") -> None:
+        self.browser, self.download = browser, browser.get(url, headers={"Accept-Language": language})
         assert self.download.status == 200, self.download
-        browser.cookies.pop("lang", None)  # pages stay in English
         self.book = openpyxl.load_workbook(io.BytesIO(self.download.body))
         self.sheet = self.book.worksheets[0]
 
@@ -85,7 +84,7 @@ def assert_signs_nothing(review: Page) -> None:
 def test_template(site: Site, browser: Browser) -> None:
     assert "Download the workbook" not in browser.get("/workbook").text
     assert site.visitor().get("/workbook/listings", follow=False).status == 303
-    book = Book(browser, "/workbook/template?lang=fr")
+    book = Book(browser, "/workbook/template", "fr")
     assert "nbs-template.xlsx" in book.download.headers["Content-Disposition"]
     assert book.sheet.max_row == 1 and book.sheet.freeze_panes == "C2"
     assert book.sheet.cell(1, book.column("title@fr")).value.startswith("Titre")
@@ -218,7 +217,7 @@ def test_shared_data(site: Site, browser: Browser) -> None:
     for i, path in enumerate(files):
         site.fedcat("publish", path, "--prefix", f"s{i}/", status=None)
     count = len(listings(site))
-    book = Book(browser, "/workbook/listings?lang=ar")
+    book = Book(browser, language="ar")
     print(f"{count} listings, {len(book.download.body)} bytes")
     assert book.sheet.max_row - 1 == count > before + len(files) and book.sheet.sheet_view.rightToLeft
     assert_signs_nothing(book.upload(book.download.body))
