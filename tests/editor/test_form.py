@@ -66,7 +66,7 @@ def test_new_listing(site: Site, user: Browser) -> None:
     page = user.get("/listing/new").submit(REVIEW, {"/version": "1"})
     assert "Enter a title" in page.text, page
     page = page.submit(REVIEW, {"/title/en": "Rice!", "id": "rice"})
-    assert "Another listing has this id" in page.text, page
+    assert "Another dataset has this ID" in page.text, page
     page = page.submit(SAVE, {"id": "", "/license": "https://creativecommons.org/licenses/by/4.0/"})
     assert page.form(SAVE).fields["id"] == "rice-2", page
     publish(page.submit(REVIEW))
@@ -188,7 +188,7 @@ def test_a_harvest_without_a_prefix_names_the_remedy(site: Site, user: Browser) 
     before = config.read_text()
     config.write_text(before + "\n[harvest all]\nurl = https://example.org/all.json\n")
     page = user.get("/listing/new").submit(SAVE, {"/title/en": "X", "id": "unused"})
-    assert "give the harvest a prefix" in page.text, page
+    assert "give the harvest an ID prefix" in page.text, page
     config.write_text(config.read_text() + "withdraw-missing = no\n")
     publish(page.submit(REVIEW))
     config.write_text(before)

@@ -55,7 +55,7 @@ def check_advice(site: Site, amina: Browser) -> None:
                     "accrualPeriodicity": "R/P1M" if i < 30 else "irregular", "modified": "2020-01-01"}
                    for i in range(32)] + [{"identifier": ODD_ID, "title": ODD_TITLE}])
     home = current(amina, "/")
-    assert "33 published listings" in home.text, home
+    assert "33 published datasets" in home.text, home
     assert section(home, "overdue").count("was due on 1 February 2020") == 5, home
     assert "have not been checked" in section(home, "dead-links") and "No dead links" not in home.text, home
 

@@ -26,7 +26,7 @@ def upload(browser: Browser, rows: Sequence[str]) -> Page:
 
 def finish(page: Page) -> Page:
     if page.path.endswith("/progress"):
-        assert page.headers["Refresh"] and page.link("Check now"), page
+        assert page.headers["Refresh"] and page.link("Reload this page"), page
     return page.browser.wait(page.url, lambda now: not now.path.endswith("/progress"))
 
 
@@ -66,7 +66,7 @@ def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
     assert site.fedcat("export", "--format", "native").stdout == ""
 
     result = finish(form.submit())
-    assert "4 new listings" in result.text, result
+    assert "4 new datasets" in result.text, result
     assert result.link("Public page Maize") == "https://data.example.org/listing/nbs/a%2Fb%3Fc"
     assert "Changes published" in form.submit().text  # a double click
     events = [json.loads(line) for line in (site.dir / "editor" / "audit.jsonl").read_text().splitlines()]
@@ -94,7 +94,7 @@ def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
     assert "Review it again" in again.text and "Changed meanwhile" in again.text, again
     assert "has changed since you opened it" in page.click("Unchanged").text
     result = finish(again.submit("Publish", {"withdraw_missing": "yes", "number": "٢"}))
-    assert "1 changed listing" in result.text and "2 withdrawals" in result.text, result
+    assert "1 changed dataset" in result.text and "2 withdrawals" in result.text, result
 
 
 def test_receipt(site: Site, first: Page) -> None:
@@ -110,7 +110,7 @@ def test_long_draft(site: Site, ann: Browser) -> None:
     assert page.size < 40000 and "Survey 50" not in page.text and "Survey 50" in page.click("Next").text
     assert [h.text for h in page.submit("Search", {"q": "survey 299"}).all("h3")] == ["Survey 299"]
     last = page.click("Contact details").click("Next")
-    assert len(last.all("h3")) == 20 and "Survey 260" in last.click("Show all 4 listings").text, last
+    assert len(last.all("h3")) == 20 and "Survey 260" in last.click("Show all 4 datasets").text, last
     other = site.sign_in("omar", "editor").get(page.path)
     assert other.browser.post(page.path + "/discard", other.form("/submit").fields).status == 403
     page.submit("Discard the draft")
@@ -121,7 +121,7 @@ def test_harvest_without_a_prefix(site: Site, eve: Browser) -> None:
     with open(site.dir / "config", "a", encoding="utf-8") as config:
         config.write("\n[harvest all]\nurl = https://example.org/all.json\n")
     page = upload(eve, ["unused,Unused,,,"])
-    assert "give the harvest a prefix" in page.text and "Expected" not in page.text, page
+    assert "give the harvest an ID prefix" in page.text and "Expected" not in page.text, page
 
 
 def main() -> None:

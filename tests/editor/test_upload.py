@@ -164,7 +164,7 @@ def test_node_down(site: Site, amina: Browser) -> None:
     form = amina.get("/upload")
     site.stop_node()
     page = settle(form.submit("Upload", files={"file": ("list.csv", TABLE)}))
-    assert "node is not available" in page.text, page
+    assert "catalogue is not available" in page.text, page
     site.start_node()
     review(settle(page.submit("Try again")))
 

@@ -297,7 +297,7 @@ def test_audit_page(site: Site) -> None:
     rows = [row.text for row in page.all("tbody")[0].all("tr")]
     assert len(rows) == 50 and "Invited an approver" in rows[0] and "<i>u59." in rows[1] and "2 more" in rows[1], rows
     assert "<i>u10." in page.click("Older events").all("tbody")[0].all("tr")[0].text
-    found = page.submit("Filter", {"q": "id7"}).all("tbody")[0].all("tr")
+    found = page.submit("Search", {"q": "id7"}).all("tbody")[0].all("tr")
     assert len(found) == 1 and "id7" in found[0].text
     assert page.browser.get("/audit?before=x").status == 400
 

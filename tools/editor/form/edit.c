@@ -145,21 +145,20 @@ static int check_id(struct edit *edit, const char **ret_error)
 
 	if (id_of(edit)[0] == '\0')
 		*ret_error = catalog_value_get(edit->state.work, "title") != NULL
-				     ? NODE_WORDS("Enter an id.")
+				     ? NODE_WORDS("Enter an ID.")
 				     : NULL;
 	else if (catalog_id_check(id_of(edit)) != 0)
-		*ret_error = NODE_WORDS("Enter a short id without spaces.");
+		*ret_error = NODE_WORDS("Enter a short ID without spaces.");
 	else if (harvest != NULL && harvest->prefix[0] == '\0')
 		*ret_error = NODE_WORDS(
-			"A harvest without an id prefix would withdraw every new listing. Ask the "
-			"operator of this node to give the harvest a prefix, or to set "
-			"withdraw-missing = no for it.");
+			"A harvest manages all your datasets, so you cannot add one here. Ask your "
+			"administrator to give the harvest an ID prefix.");
 	else if (harvest != NULL)
-		*ret_error = NODE_WORDS("This id belongs to a harvested source, whose next harvest "
-					"would overwrite or withdraw the listing.");
+		*ret_error = NODE_WORDS(
+			"This ID is reserved for a harvested source. Enter a different one.");
 	else if (edit->state.is_new && (r = is_used(edit, id_of(edit))) == 1)
 		*ret_error = NODE_WORDS(
-			"Another listing has this id, or had it before. Enter a different one.");
+			"Another dataset has this ID, or had it before. Enter a different one.");
 	return r < 0 ? r : 0;
 }
 
@@ -236,8 +235,8 @@ static int render(struct edit *edit)
 	editor_form_rows_add(&request->page, view, errors, state->work,
 			     tools_editor_request_query(request, "at"), state->revision > 0);
 	return tools_editor_response_page(request, "form",
-					  state->is_new ? NODE_WORDS("New listing")
-							: NODE_WORDS("Edit listing"));
+					  state->is_new ? NODE_WORDS("Add a dataset")
+							: NODE_WORDS("Edit dataset"));
 }
 
 int editor_form_edit_show(struct tools_editor_request *request)

@@ -302,8 +302,8 @@ int editor_form_history_remove(struct tools_editor_request *request)
 		if (error != NULL)
 			node_page_label(&request->page, request->view, "error", error);
 		r = tools_editor_response_page(request, "form-remove",
-					       erases ? NODE_WORDS("Erase listing")
-						      : NODE_WORDS("Withdraw listing"));
+					       erases ? NODE_WORDS("Erase dataset")
+						      : NODE_WORDS("Withdraw dataset"));
 	}
 	close_subject(&subject);
 	return r;

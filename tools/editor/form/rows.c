@@ -299,8 +299,8 @@ static void add_members(struct rows *rows, const struct field *field)
 	if (count == 0)
 		return;
 	fold = add_fold(rows, field->path,
-			is_extra ? NODE_WORDS("Other fields from the source")
-				 : NODE_WORDS("Original values before correction"));
+			is_extra ? NODE_WORDS("Other metadata from the source")
+				 : NODE_WORDS("Original values before automatic correction"));
 	node_view_number(fold.row, "total", (int64_t)count);
 	node_view_text(
 		fold.row, "hint",

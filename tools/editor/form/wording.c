@@ -56,14 +56,14 @@ static const struct {
 	{CATALOG_PROPERTY_SERVICE, RARE, "endpointDescription", NODE_WORDS("Documentation"), NULL},
 	{CATALOG_PROPERTY_AGENT, COMMON, "name", NODE_WORDS("Name"), NULL},
 	{CATALOG_PROPERTY_AGENT, RARE, "type", NODE_WORDS("Type"), NULL},
-	{CATALOG_PROPERTY_AGENT, RARE, "email", NODE_WORDS("E-mail address"), NULL},
+	{CATALOG_PROPERTY_AGENT, RARE, "email", NODE_WORDS("Email address"), NULL},
 	{CATALOG_PROPERTY_AGENT, RARE, "url", NODE_WORDS("Website"), NULL},
 	{CATALOG_PROPERTY_CONTACT, COMMON, "name", NODE_WORDS("Name"), NULL},
-	{CATALOG_PROPERTY_CONTACT, COMMON, "email", NODE_WORDS("E-mail address"), NULL},
+	{CATALOG_PROPERTY_CONTACT, COMMON, "email", NODE_WORDS("Email address"), NULL},
 	{CATALOG_PROPERTY_CONTACT, RARE, "url", NODE_WORDS("Website"), NULL},
 	{CATALOG_PROPERTY_CONTACT, RARE, "phone", NODE_WORDS("Telephone number"), NULL},
 	{CATALOG_PROPERTY_PLACE, COMMON, "name", NODE_WORDS("Name"), NULL},
-	{CATALOG_PROPERTY_PLACE, COMMON, "country", NODE_WORDS("Country"), NULL},
+	{CATALOG_PROPERTY_PLACE, COMMON, "country", NODE_WORDS("Country or area"), NULL},
 	{CATALOG_PROPERTY_PLACE, RARE, "bbox", NODE_WORDS("Bounding box"), NULL},
 	{CATALOG_PROPERTY_PLACE, RARE, "geometry", NODE_WORDS("Geometry"), NULL},
 	{CATALOG_PROPERTY_PERIOD, COMMON, "start", NODE_WORDS("Start"), NULL},
@@ -83,8 +83,8 @@ static const struct {
 	[CATALOG_PROPERTY_PLACE] = {.add = NODE_WORDS("Add a location")},
 	[CATALOG_PROPERTY_PERIOD] = {.add = NODE_WORDS("Add a time period")},
 	[CATALOG_PROPERTY_EMAIL] = {.error = NODE_WORDS(
-					    "Enter one e-mail address, such as data@example.org.")},
-	[CATALOG_PROPERTY_KEYWORDS] = {.hint = NODE_WORDS("Enter one on each line.")},
+					    "Enter one email address, such as data@example.org.")},
+	[CATALOG_PROPERTY_KEYWORDS] = {.hint = NODE_WORDS("Enter one per line.")},
 	[CATALOG_PROPERTY_URL] =
 		{.error = NODE_WORDS("Enter a web address, such as https://example.org/data.")},
 	[CATALOG_PROPERTY_DATE] = {.hint = NODE_WORDS("For example, 2024-03-27, 2024-03 or 2024."),
@@ -121,7 +121,7 @@ struct editor_form_wording editor_form_wording_of(enum catalog_property_type cla
 	struct editor_form_wording wording = {
 		.label = first_of(property->label, property->name),
 		.hint = first_of(types[property->type].hint,
-				 has_lines ? NODE_WORDS("Enter one on each line.") : ""),
+				 has_lines ? NODE_WORDS("Enter one per line.") : ""),
 		.add = first_of(types[property->type].add, NODE_WORDS("Add another")),
 	};
 

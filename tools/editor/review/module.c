@@ -146,7 +146,7 @@ static int publish(struct editor_review *review)
 	if (r == -ENOTSUP)
 		return tools_editor_response_error(
 			request, 409, NODE_WORDS("You cannot publish this draft"),
-			NODE_WORDS("The missing listings cannot be withdrawn, because the file may "
+			NODE_WORDS("The missing datasets cannot be withdrawn, because the file may "
 				   "be incomplete."));
 	if (r != 0)
 		return show_refusal(review, r);

@@ -15,8 +15,8 @@
 
 /* Saved workbooks contain the keys: never change one. */
 static const struct editor_workbook_field fields[] = {
-	{"id", NODE_WORDS("Id"),
-	 NODE_WORDS("Do not change an existing id. For a new dataset, the id is optional."), NULL,
+	{"id", NODE_WORDS("ID"),
+	 NODE_WORDS("Do not change an existing ID. For a new dataset, the ID is optional."), NULL,
 	 NULL, EDITOR_WORKBOOK_ID, 24},
 	{"title", NODE_WORDS("Title"), NULL, NULL, "title", VALUE, 42},
 	{"description", NODE_WORDS("Description"), NULL, NULL, "description", VALUE, 64},
@@ -35,7 +35,7 @@ static const struct editor_workbook_field fields[] = {
 	{"contact.name", NODE_WORDS("Contact name"), NULL, "contact", "name", VALUE, 26},
 	{"contact.email", NODE_WORDS("Contact email"), NULL, "contact", "email", VALUE, 30},
 	{"landingPage", NODE_WORDS("Landing page"), NULL, NULL, "landingPage", VALUE, 40},
-	{"files", NODE_WORDS("Download URL"),
+	{"files", NODE_WORDS("Download link"),
 	 NODE_WORDS("Write one link on each line. Press Alt+Enter to start a new line."),
 	 "distribution", "downloadURL", EDITOR_WORKBOOK_FILES, 60},
 	{"version", NODE_WORDS("Version"),

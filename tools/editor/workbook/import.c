@@ -106,8 +106,8 @@ static int add_new(struct import *import, struct item *item)
 		if (uses > 0) {
 			id[0] = '\0';
 			return reject_for(import, item, title,
-					  NODE_WORDS("The title does not give a unique id. Enter "
-						     "an id for this dataset."));
+					  NODE_WORDS("The title does not give a unique ID. Enter "
+						     "an ID for this dataset."));
 		}
 	}
 	r = uses < 0 ? uses : find_current(import, item);
@@ -120,7 +120,7 @@ static int add_new(struct import *import, struct item *item)
 		return editor_builder_keep(import->builder, id, item->place);
 	return r < 0 ? r
 		     : reject_for(import, item, id,
-				  NODE_WORDS("This id is already in use. Enter another id, or "
+				  NODE_WORDS("This ID is already in use. Enter another ID, or "
 					     "download the workbook to edit that dataset."));
 }
 
@@ -143,7 +143,7 @@ static int add_existing(struct import *import, struct item *item)
 	current = item->current != NULL ? item->current : item->base;
 	if (base == NULL)
 		return reject_for(import, item, item->source.id,
-				  NODE_WORDS("No dataset has this id. To add it as a new dataset, "
+				  NODE_WORDS("No dataset has this ID. To add it as a new dataset, "
 					     "empty its version."));
 	r = apply(item, base, current);
 	switch (r) {
@@ -173,7 +173,7 @@ static int add_item(struct import *import, struct item *item)
 		return r;
 	if (r > 1)
 		return reject_for(import, item, id,
-				  NODE_WORDS("Several rows have this id. Empty the id and version "
+				  NODE_WORDS("Several rows have this ID. Empty the ID and version "
 					     "of each row that is a new dataset."));
 	if (catalog_value_count(item->source.cells) == 0)
 		return reject_for(import, item, "",
