@@ -1,6 +1,6 @@
 # Tests of workbooks.
 UNIT_TESTS += %D%/test_workbook_row
-%C%_test_workbook_row_LDADD = $(EDITOR) $(CATALOG) $(CMOCKA_LIBS)
+%C%_test_workbook_row_LDADD = libeditor.a libnode.a libgossip.a $(CATALOG) $(UV_LIBS) $(MHD_LIBS) $(CMOCKA_LIBS)
 
 dist_check_SCRIPTS += %D%/test_workbook.py
 TESTS += %D%/test_workbook.py

@@ -246,16 +246,18 @@ static void write_validation(struct writer *writer, lxw_col_t i)
 /* `fedcat publish` reads the label and the language in parentheses, and ignores the key. */
 static void write_header(struct writer *writer)
 {
+	const lxw_col_t count = (lxw_col_t)writer->columns.count;
+
 	worksheet_set_default_row(writer->data, ROW_POINTS, LXW_FALSE);
 	worksheet_freeze_panes(writer->data, 1, 2);
 	check(writer, worksheet_ignore_errors(writer->data, LXW_IGNORE_NUMBER_STORED_AS_TEXT,
 					      "A1:XFD1048576"));
-	for (lxw_col_t i = 0; i < writer->columns.count; i++)
+	for (lxw_col_t i = 0; i < count; i++)
 		check(writer,
 		      worksheet_set_column(writer->data, i, i, writer->columns.list[i].field->width,
 					   writer->text));
 	check(writer, worksheet_set_row(writer->data, 0, HEADER_POINTS, NULL));
-	for (lxw_col_t i = 0; i < writer->columns.count; i++) {
+	for (lxw_col_t i = 0; i < count; i++) {
 		const struct editor_workbook_column *column = &writer->columns.list[i];
 		bool has_tag = column->language[0] != '\0' && strcmp(column->language, "und") != 0;
 		char key[EDITOR_WORKBOOK_KEY_BYTES];
