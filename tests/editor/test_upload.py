@@ -191,7 +191,7 @@ def test_slow_files(site: Site, amina: Browser) -> None:
         wait_for(lambda: "fedcat-reader" in os.readlink(f"/proc/{stopped[-1]}/exe"), "the program of the reader")
         os.kill(stopped[-1], signal.SIGSTOP)
     page = amina.get("/upload").submit("Upload", files={"file": ("list.csv", TABLE)})
-    assert "waiting for its turn" in page.text and page.headers["Refresh"], page
+    assert "Waiting for other files" in page.text and page.headers["Refresh"], page
     assert sorted(readers(site)) == sorted(stopped)
     site.stop_editor(kill=True)
     site.start_editor()
