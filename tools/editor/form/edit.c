@@ -30,8 +30,8 @@ struct edit {
 	struct editor_form_state state;
 	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
 	char at[EDITOR_FORM_PATH_BYTES];   /* the place that the next page shows */
-	const char *notice;
-	bool is_planned; /* the draft has a plan for its newest revision */
+	const char *refusal;               /* "language" or "full": why the button had no effect */
+	bool is_planned;                   /* the draft has a plan for its newest revision */
 };
 
 /* The result of check(). */
@@ -206,6 +206,7 @@ static int render(struct edit *edit)
 	struct tools_editor_request *request = edit->request;
 	const struct editor_form_state *state = &edit->state;
 	struct node_view *view = request->view, *errors = node_view_list(view, "errors");
+	const char *refusal = tools_editor_request_query(request, "refused");
 	struct verdict verdict = {0};
 	int r = state->revision > 0 ? check(edit, &verdict) : 0;
 
@@ -227,7 +228,10 @@ static int render(struct edit *edit)
 	if (verdict.has_problem)
 		node_view_print(view, "problem", "%s: found %s, expected %s", verdict.problem.path,
 				verdict.problem.found, verdict.problem.expected);
-	node_view_flag(view, "invalid", state->revision > 0 && !verdict.is_valid);
+	node_view_text(view, "refused", refusal);
+	node_view_flag(view, "invalid",
+		       (state->revision > 0 && !verdict.is_valid) ||
+			       strcmp(refusal, "language") == 0 || strcmp(refusal, "full") == 0);
 	if (state->conflict != NULL)
 		add_conflict(request, state->conflict);
 	editor_form_choices_add(&request->page, node_view_map(view, "more_languages"),
@@ -288,9 +292,9 @@ static int add_language(struct edit *edit)
 				    : 0;
 
 	if (r == -EINVAL)
-		edit->notice = NODE_WORDS("Enter a language code, such as sw or pt-BR.");
+		edit->refusal = "language";
 	else if (r == -E2BIG)
-		edit->notice = NODE_WORDS("This list is full. Nothing was added.");
+		edit->refusal = "full";
 	else if (r == 0 && language[0] != '\0')
 		snprintf(edit->at, sizeof edit->at, "/title");
 	return r == -ENOMEM ? r : 0;
@@ -315,7 +319,7 @@ static int apply_button(struct edit *edit, const char *action)
 		if (r >= 0)
 			snprintf(edit->at, sizeof edit->at, "%.200s/%d", path, r);
 		if (r == -E2BIG)
-			edit->notice = NODE_WORDS("This list is full. Nothing was added.");
+			edit->refusal = "full";
 	} else if (strncmp(action, "show:", 5) != 0) {
 		r = editor_form_model_remove(edit->state.work, path);
 	}
@@ -471,25 +475,32 @@ static int redirect(struct edit *edit, bool is_ready)
 {
 	struct tools_editor_request *request = edit->request;
 	const char *at = edit->at[0] != '\0' ? edit->at : field(edit, "at");
-	const char *notice = edit->notice;
-	bool jumps = edit->at[0] != '\0' && edit->state.conflict == NULL && notice == NULL;
+	const char *notice = NULL;
+	bool jumps = edit->at[0] != '\0' && edit->state.conflict == NULL;
 	char anchor[EDITOR_FORM_PATH_BYTES];
 
+	if (edit->refusal != NULL && edit->draft[0] == '\0')
+		return tools_editor_response_redirect(request, NULL,
+						      "/listing?id=%s&at=%s&refused=%s",
+						      id_of(edit), at, edit->refusal);
+	if (edit->refusal != NULL)
+		return tools_editor_response_redirect(request, NULL,
+						      "/drafts/%s/form?at=%s&refused=%s",
+						      edit->draft, at, edit->refusal);
 	editor_form_rows_anchor(at, anchor);
 	if (edit->draft[0] == '\0' && jumps)
 		return tools_editor_response_redirect(request, NULL, "/listing?id=%s&at=%s#%s",
 						      id_of(edit), at, anchor);
 	if (edit->draft[0] == '\0')
-		return tools_editor_response_redirect(
-			request,
-			notice != NULL ? notice : NODE_WORDS("There are no changes to save."),
-			"/listing?id=%s", id_of(edit));
-	if (is_ready && notice == NULL && strcmp(field(edit, "action"), "review") == 0)
+		return tools_editor_response_redirect(request,
+						      NODE_WORDS("There are no changes to save."),
+						      "/listing?id=%s", id_of(edit));
+	if (is_ready && strcmp(field(edit, "action"), "review") == 0)
 		return tools_editor_response_redirect(request, NULL, "/drafts/%s", edit->draft);
 	if (jumps)
 		return tools_editor_response_redirect(request, NULL, "/drafts/%s/form?at=%s#%s",
 						      edit->draft, at, anchor);
-	if (notice == NULL && is_ready)
+	if (is_ready)
 		notice = NODE_WORDS("Your draft is saved. It is not published yet.");
 	return tools_editor_response_redirect(request, notice, "/drafts/%s/form?at=%s", edit->draft,
 					      at);
