@@ -54,14 +54,13 @@ static const char *advice_for(const struct editor_workbook_column *column, int e
 	switch (column->property->type) {
 	case CATALOG_PROPERTY_DATE: return column->field->hint;
 	case CATALOG_PROPERTY_URL:
-		return NODE_WORDS(
-			"Enter a complete web address, such as https://example.org/data.");
+		return NODE_WORDS("Enter a web address, such as https://example.org/data.");
 	case CATALOG_PROPERTY_EMAIL:
-		return NODE_WORDS("Enter an email address, such as name@example.org.");
+		return NODE_WORDS("Enter one email address, such as data@example.org.");
 	case CATALOG_PROPERTY_COUNTRY:
 		return NODE_WORDS(
 			"Use the countries in the list, and separate them with semicolons (;).");
-	default: return NODE_WORDS("Enter plain text.");
+	default: return NODE_WORDS("Enter plain text, without markup.");
 	}
 }
 

@@ -54,7 +54,7 @@ static const struct {
 	{NODE_WORDS(
 		 "Only the cells that you change are applied. Empty a cell to delete its value."),
 	 false, true},
-	{NODE_WORDS("To add a dataset, add a row and leave its id and version empty."), false,
+	{NODE_WORDS("To add a dataset, add a row and leave its ID and version empty."), false,
 	 true},
 	{NODE_WORDS("If you delete a row, the review shows its dataset as missing, and you can "
 		    "withdraw it."),
@@ -65,7 +65,7 @@ static const struct {
 	 false, true},
 	{NODE_WORDS("Columns"), true, false},
 	{NODE_WORDS(
-		 "You can sort rows, and move or delete columns, but keep the id and version. Do "
+		 "You can sort rows, and move or delete columns, but keep the ID and version. Do "
 		 "not change the text in square brackets in the headings."),
 	 false, false},
 	{NODE_WORDS("To add a language, add a column with a heading such as [title@fr], "
