@@ -2,7 +2,6 @@
 
 #include <errno.h>
 #include <stdio.h>
-#include <string.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
@@ -39,12 +38,17 @@ static int read_line(FILE *file, struct catalog_value **ret_map)
 {
 	char line[NODE_LINK_REPORT_LINE_MAX];
 	struct catalog_value *value = NULL;
-	int r;
+	size_t len = 0;
+	int byte, r;
 
-	if (fgets(line, sizeof line, file) == NULL)
+	for (; (byte = getc_unlocked(file)) != EOF && byte != '\n'; len++)
+		if (len < sizeof line)
+			line[len] = (char)byte;
+	if (byte == EOF && len == 0)
 		return -ENODATA;
-	r = catalog_json_read((struct catalog_span){(const uint8_t *)line, strlen(line)}, &value,
-			      NULL);
+	if (len > sizeof line)
+		return -EBADMSG;
+	r = catalog_json_read((struct catalog_span){(const uint8_t *)line, len}, &value, NULL);
 	if (r == 0 && catalog_value_type(value) == CATALOG_VALUE_MAP) {
 		*ret_map = value;
 		return 0;

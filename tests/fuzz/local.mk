@@ -61,6 +61,10 @@ FUZZ_TARGETS += %D%/fuzz_json
 %C%_fuzz_json_SOURCES = %D%/fuzz_json.c $(FUZZ_MAIN)
 %C%_fuzz_json_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_link_report
+%C%_fuzz_link_report_SOURCES = %D%/fuzz_link_report.c $(FUZZ_MAIN)
+%C%_fuzz_link_report_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_mcp
 %C%_fuzz_mcp_SOURCES = %D%/fuzz_mcp.c $(FUZZ_MAIN)
 %C%_fuzz_mcp_LDADD = $(NODE) $(FUZZ_ENGINE)

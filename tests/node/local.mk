@@ -102,3 +102,5 @@ UNIT_TESTS += %D%/test_socket
 %C%_test_socket_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/answer/test_trust
 %C%_answer_test_trust_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/home/test_link_report
+%C%_home_test_link_report_LDADD = $(NODE) $(CMOCKA_LIBS)
