@@ -201,6 +201,17 @@ def test_node_down(site: Site, amina: Browser) -> None:
     assert amina.get("/listings").status == 200
 
 
+def test_charter_rewritten_in_place(site: Site, amina: Browser) -> None:
+    """The inode and the size stay the same. The editor notices, and keeps the charter that it has."""
+    path, log = site.dir / "charter", site.work / "editor.log"
+    content, before = path.read_bytes(), log.read_text()
+    path.write_bytes(bytes(len(content)))
+    status = amina.get("/account").status
+    path.write_bytes(content)
+    assert status == 200
+    wait_for(lambda: "charter" in log.read_text().removeprefix(before), "a warning")
+
+
 def test_process(site: Site) -> None:
     serve = ("editor", "serve", "--listen", "127.0.0.1:0")
     assert "another editor" in site.fedcat(*serve, status=7).stderr
@@ -259,6 +270,7 @@ def main() -> None:
             test_slow_headers(slow)
         test_bodies(site, amina)
         test_node_down(site, amina)
+        test_charter_rewritten_in_place(site, amina)
         test_process(site)
         test_settings(site, amina)
 

@@ -28,6 +28,12 @@ static void stat_charter(const struct tools_editor *editor, struct stat *ret_fil
 		*ret_file = (struct stat){0};
 }
 
+static bool is_same_file(const struct stat *a, const struct stat *b)
+{
+	return a->st_ino == b->st_ino && a->st_size == b->st_size &&
+	       a->st_mtim.tv_sec == b->st_mtim.tv_sec && a->st_mtim.tv_nsec == b->st_mtim.tv_nsec;
+}
+
 static void release_charter(struct tools_editor_charter *charter)
 {
 	if (charter != NULL && --charter->references == 0) {
@@ -60,9 +66,7 @@ struct tools_editor_charter *tools_editor_take_charter(struct tools_editor *edit
 
 	stat_charter(editor, &file);
 	pthread_mutex_lock(&editor->mutex);
-	if ((file.st_ino != editor->charter->file.st_ino ||
-	     file.st_size != editor->charter->file.st_size) &&
-	    load_charter(editor, &error) != 0) {
+	if (!is_same_file(&file, &editor->charter->file) && load_charter(editor, &error) != 0) {
 		node_log_line(editor->log, NODE_LOG_WARNING, "%s", error.text);
 		editor->charter->file = file; /* keep the old charter, and warn only once */
 	}
