@@ -86,6 +86,8 @@ def test_template(site: Site, browser: Browser) -> None:
     assert site.visitor().get("/workbook/listings", follow=False).status == 303
     book = Book(browser, "/workbook/template", "fr")
     assert "nbs-template.xlsx" in book.download.headers["Content-Disposition"]
+    event = json.loads((site.dir / "editor/audit.jsonl").read_text().splitlines()[-1])
+    assert (event["action"], event["detail"]) == ("download", "nbs-template.xlsx"), event
     assert book.sheet.max_row == 1 and book.sheet.freeze_panes == "C2"
     assert book.sheet.cell(1, book.column("title@fr")).value.startswith("Titre")
     assert len([v for v in book.sheet.data_validations.dataValidation if v.type == "list"]) == 5

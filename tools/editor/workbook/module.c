@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/workbook/write.h"
 
@@ -52,6 +53,11 @@ static int send_workbook(struct tools_editor_request *request, bool is_template)
 	catalog_date_from_seconds(request->page.now_s, today);
 	(void)snprintf(name, sizeof name, "%s-%.10s.xlsx", request->member, /* it fits */
 		       is_template ? "template" : today);
+	(void)tools_editor_gate_record(request->editor, /* it logs a failure */
+				       &(struct editor_audit_event){.action = "download",
+								    .user = request->user.name,
+								    .client = request->peer,
+								    .detail = name});
 	return tools_editor_response_file(request, XLSX_TYPE, name, file);
 }
 
