@@ -71,6 +71,7 @@ struct catalog_value *editor_choices_recall(const char *dir)
 	move(&hints, choices, "sheet");
 	move(&hints, choices, "encoding");
 	move(&hints, choices, "detected");
+	move(&hints, choices, "layouts");
 	options = catalog_map_of("choices", choices);
 	catalog_map_value(&options, "hints", hints);
 	return options;
@@ -91,8 +92,30 @@ static int save(const char *dir, const struct catalog_value *memory, struct node
 	return r;
 }
 
+/* Record the changes that suit only files of one layout. */
+static void remember_layout(struct catalog_value **memory, const struct catalog_value *changes,
+			    const char *layout)
+{
+	struct catalog_value *own = catalog_map_new(), *layouts = catalog_map_new(), *outer,
+			     *merged;
+	const char *sheet = catalog_value_text(catalog_value_get(changes, "sheet"));
+
+	if (catalog_value_get(changes, "date_order") != NULL)
+		catalog_map_text(&own, "date_order", catalog_value_get_text(changes, "date_order"));
+	if (catalog_value_get(changes, "language") != NULL)
+		catalog_map_text(&own, "language", catalog_value_get_text(changes, "language"));
+	if (sheet != NULL)
+		catalog_map_text(&own, "sheet", strcmp(sheet, "all") == 0 ? sheet : "");
+	catalog_map_named(&layouts, layout, own);
+	outer = catalog_map_of("layouts", layouts);
+	merged = outer != NULL && *memory != NULL ? editor_choices_merge(*memory, outer) : NULL;
+	catalog_value_free(outer);
+	catalog_value_free(*memory);
+	*memory = merged;
+}
+
 int editor_choices_remember(const char *dir, const struct catalog_value *changes,
-			    const char *detected, struct node_error *ret_error)
+			    const struct catalog_value *description, struct node_error *ret_error)
 {
 	struct catalog_value *old, *memory;
 	int r;
@@ -101,9 +124,13 @@ int editor_choices_remember(const char *dir, const struct catalog_value *changes
 	old = load(dir);
 	if (catalog_value_count(catalog_value_get(old, "columns")) > EDITOR_CHOICES_COLUMNS_MAX)
 		catalog_value_free(catalog_value_take(old, "columns"));
+	if (catalog_value_count(catalog_value_get(old, "layouts")) > EDITOR_CHOICES_LAYOUTS_MAX)
+		catalog_value_free(catalog_value_take(old, "layouts"));
 	memory = editor_choices_merge(old, changes);
+	remember_layout(&memory, changes, catalog_value_get_text(description, "layout"));
 	if (catalog_value_get(changes, "encoding") != NULL)
-		catalog_map_text(&memory, "detected", detected);
+		catalog_map_text(&memory, "detected",
+				 catalog_value_get_text(description, "detected"));
 	if (memory != NULL)
 		catalog_value_free(catalog_value_take(memory, "prefix"));
 	r = save(dir, memory, ret_error);

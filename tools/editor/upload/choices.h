@@ -8,7 +8,9 @@
  * A draft keeps its own under the option "choices".  NODE-DIR/editor/upload.json keeps the latest
  * for the next upload.  A sheet or an encoding does not suit every file, so these two are
  * remembered as "hints", which apply only if the file has that sheet, or the same encoding is
- * detected again. A prefix identifies one source, and is not remembered.
+ * detected again.  The date order, the language and the choice of all sheets would misread a file
+ * from another source without any sign of it, so they are remembered under "layouts", for each
+ * layout (description.h).  A prefix identifies one source, and is not remembered.
  *
  * Threads  any.
  */
@@ -22,16 +24,16 @@
 
 #define EDITOR_CHOICES_FILE        "upload.json"
 #define EDITOR_CHOICES_COLUMNS_MAX 1000 /* remembered; beyond that, the memory starts again */
+#define EDITOR_CHOICES_LAYOUTS_MAX 200  /* likewise */
 
 /* The options of a new draft, {choices, hints}, from the memory in the editor's directory.  A
  * missing or damaged memory is empty.  The caller owns the map; NULL when out of memory. */
 struct catalog_value *editor_choices_recall(const char *dir);
 
 /* Remember the members of changes, which are choices in which "" removes a member or a column.
- * detected is the encoding that the reader detects without a choice, or "".  Returns 0, or as
- * node_datadir_write(). */
+ * description is that of the file, or NULL.  Returns 0, or as node_datadir_write(). */
 int editor_choices_remember(const char *dir, const struct catalog_value *changes,
-			    const char *detected, struct node_error *ret_error);
+			    const struct catalog_value *description, struct node_error *ret_error);
 
 /* A copy of choices, which may be NULL, with such changes.  The caller owns it; NULL when out of
  * memory. */

@@ -2,8 +2,11 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
 
+#include "catalog/base/hash.h"
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 
 #define ATTACHMENT "description"
 
@@ -65,6 +68,8 @@ void editor_description_add(void *description, const struct catalog_reader_fact 
 	case CATALOG_READER_FACT_FORMAT: set(to, "format", fact->name); break;
 	case CATALOG_READER_FACT_ENCODING: set(to, "encoding", fact->name); break;
 	case CATALOG_READER_FACT_SHEET:
+		if (catalog_value_count(to->sheets) == EDITOR_DESCRIPTION_SHEETS_MAX)
+			break;
 		sheet = catalog_map_of("name", catalog_value_new_string(fact->name));
 		catalog_map_bool(&sheet, "hidden", fact->is_hidden);
 		catalog_map_push(&to->error, to->sheets, sheet);
@@ -82,6 +87,28 @@ void editor_description_add(void *description, const struct catalog_reader_fact 
 	case CATALOG_READER_FACT_DATES:
 	case CATALOG_READER_FACT_KIND_COUNT: break;
 	}
+}
+
+void editor_description_layout(const struct editor_description *description, const char *name,
+			       char ret_layout[EDITOR_DESCRIPTION_LAYOUT_BYTES])
+{
+	const char *format = catalog_value_get_text(description->map, "format");
+	size_t count = catalog_value_count(description->columns);
+	struct catalog_span parts[EDITOR_DESCRIPTION_COLUMNS_MAX + 1];
+	char hex[CATALOG_HASH_HEX_BYTES];
+	struct catalog_hash hash;
+
+	parts[0] = (struct catalog_span){(const uint8_t *)format, strlen(format) + 1};
+	parts[1] = (struct catalog_span){(const uint8_t *)name, strlen(name)};
+	for (size_t i = 0; i < count; i++) {
+		name = catalog_value_get_text(catalog_value_at(description->columns, i, NULL),
+					      "name");
+		parts[i + 1] = (struct catalog_span){(const uint8_t *)name, strlen(name) + 1};
+	}
+	catalog_hash_of_parts(parts, count > 0 ? count + 1 : 2, &hash);
+	catalog_hash_to_hex(&hash, hex);
+	(void)snprintf(ret_layout, EDITOR_DESCRIPTION_LAYOUT_BYTES, "%.16s",
+		       format[0] != '\0' ? hex : "");
 }
 
 struct catalog_value *editor_description_take(struct editor_description *description)

@@ -11,6 +11,7 @@
  *                      "day", "month", "year" or "unclear", or absent
  *   more               the number of columns beyond EDITOR_DESCRIPTION_COLUMNS_MAX
  *   unclear            the number of dates that were omitted because their order is unknown
+ *   layout             a digest of the format and the headings, or without columns the file name
  *   choices            those with which the file was read (choices.h)
  *   problem, detail    if no plan was made: a kind (see reading.c), and the English message
  */
@@ -20,7 +21,9 @@
 #include "catalog/reader/core/fact.h"
 #include "tools/editor/draft/drafts.h"
 
-#define EDITOR_DESCRIPTION_COLUMNS_MAX 500
+#define EDITOR_DESCRIPTION_COLUMNS_MAX  500
+#define EDITOR_DESCRIPTION_SHEETS_MAX   1000
+#define EDITOR_DESCRIPTION_LAYOUT_BYTES 17
 
 /* Collects facts; {0} is empty. */
 struct editor_description {
@@ -32,6 +35,10 @@ struct editor_description {
 
 /* A catalog_reader_described whose argument is a struct editor_description. */
 void editor_description_add(void *description, const struct catalog_reader_fact *fact);
+
+/* The layout of the file with this name; "" if its format is not known. */
+void editor_description_layout(const struct editor_description *description, const char *name,
+			       char ret_layout[EDITOR_DESCRIPTION_LAYOUT_BYTES]);
 
 /* Take the collected facts as a map, and empty the collector.  The caller owns the map; NULL when
  * out of memory. */

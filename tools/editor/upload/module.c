@@ -6,7 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "tools/editor/account/audit.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/columns.h"
@@ -29,16 +29,13 @@ static struct editor_drafts *drafts_of(const struct tools_editor_request *reques
 static void audit(const struct tools_editor_request *request, const char *action, const char *id,
 		  const char *file)
 {
-	int r = editor_audit_write(request->editor->dir,
-				   &(struct editor_audit_event){.action = action,
-								.user = request->user.name,
-								.client = request->peer,
-								.draft = id,
-								.detail = file});
+	const struct editor_audit_event event = {.action = action,
+						 .user = request->user.name,
+						 .client = request->peer,
+						 .draft = id,
+						 .detail = file};
 
-	if (r != 0)
-		node_log_line(request->editor->log, NODE_LOG_ERROR,
-			      "cannot write the audit log: %s", node_error_words(r));
+	(void)tools_editor_gate_record(request->editor, &event); /* it logs a failure */
 }
 
 /* --- /upload --------------------------------------------------------------------------------- */
@@ -245,7 +242,8 @@ static int apply(struct tools_editor_request *request, const struct upload *uplo
 	int r;
 
 	/* Hints that the user has not seen yet remain for the first complete reading. */
-	if (upload->is_described || catalog_value_count(changes) > 0)
+	if ((upload->is_described && catalog_value_get(upload->description, "format") != NULL) ||
+	    catalog_value_count(changes) > 0)
 		catalog_map_null(&options, "hints");
 	r = options == NULL
 		    ? -ENOMEM
@@ -256,9 +254,8 @@ static int apply(struct tools_editor_request *request, const struct upload *uplo
 		return r;
 	audit(request, "edit", upload->draft.id, upload->draft.title);
 	if (catalog_value_count(changes) > 0 &&
-	    editor_choices_remember(request->editor->dir, changes,
-				    catalog_value_get_text(upload->description, "detected"),
-				    &error) != 0)
+	    editor_choices_remember(request->editor->dir, changes, upload->description, &error) !=
+		    0)
 		node_log_line(request->editor->log, NODE_LOG_WARNING,
 			      "cannot remember the choices for the next upload: %s", error.text);
 	return editor_queue_add(queue, upload->draft.id);

@@ -20,6 +20,7 @@ struct reading {
 	struct editor_reading_state *state;
 	struct editor_builder *builder;
 	struct editor_description facts;
+	char layout[EDITOR_DESCRIPTION_LAYOUT_BYTES];
 	bool is_file_bad; /* the reader failed, rather than the builder or the node */
 	struct node_error error;
 };
@@ -31,6 +32,25 @@ static const struct catalog_value *option(const struct reading *reading, const c
 
 /* --- hints ----------------------------------------------------------------------------------- */
 
+/* What is remembered for files with the layout that was read; NULL if there is nothing. */
+static const struct catalog_value *layout_hints(const struct reading *reading)
+{
+	return catalog_value_get(catalog_value_get(option(reading, "hints"), "layouts"),
+				 reading->layout);
+}
+
+/* A new draft begins with the latest date order and language, which usually saves a second pass.
+ * Returns the value that suits the layout if it differs ("" for none); otherwise NULL. */
+static const char *corrected(const struct reading *reading, const char *name)
+{
+	const char *suits = catalog_value_get_text(layout_hints(reading), name);
+
+	if (option(reading, "hints") == NULL || reading->layout[0] == '\0')
+		return NULL;
+	return strcmp(suits, catalog_value_get_text(option(reading, "choices"), name)) != 0 ? suits
+											    : NULL;
+}
+
 /* The remembered sheet, if the workbook has it and another one was read; otherwise NULL. */
 static const char *hinted_sheet(const struct reading *reading)
 {
@@ -38,7 +58,7 @@ static const char *hinted_sheet(const struct reading *reading)
 	const char *hint = catalog_value_get_text(option(reading, "hints"), "sheet");
 
 	if (strcmp(hint, "all") == 0)
-		return catalog_value_count(sheets) > 1 ? hint : NULL;
+		return catalog_value_get(layout_hints(reading), "sheet") != NULL ? hint : NULL;
 	if (hint[0] == '\0' || strcmp(hint, reading->facts.sheet) == 0)
 		return NULL;
 	for (size_t i = 0; i < catalog_value_count(sheets); i++)
@@ -61,18 +81,29 @@ static const char *hinted_encoding(const struct reading *reading)
 	return catalog_value_text(catalog_value_get(hints, "encoding"));
 }
 
-/* Make the hints that apply choices of the draft, and remove all hints.  Returns AGAIN, or as
+/* Make the hints that apply choices of the draft, and remove them.  Another sheet or encoding gives
+ * another layout, so the hints for layouts wait for the next pass.  Returns AGAIN, or as
  * editor_drafts_update(). */
 static int apply_hints(struct reading *reading)
 {
+	static const char *const names[] = {"date_order", "language"};
+	const struct catalog_value *layouts =
+		catalog_value_get(option(reading, "hints"), "layouts");
 	struct catalog_value *changes = catalog_map_new(), *options;
+	bool waits;
 	int r;
 
 	catalog_map_optional(&changes, "sheet", hinted_sheet(reading));
 	catalog_map_optional(&changes, "encoding", hinted_encoding(reading));
+	waits = catalog_value_count(changes) > 0 && layouts != NULL;
+	for (size_t i = 0; !waits && i < sizeof names / sizeof *names; i++)
+		if (corrected(reading, names[i]) != NULL)
+			catalog_map_text(&changes, names[i], corrected(reading, names[i]));
 	options = catalog_map_of("choices",
 				 editor_choices_merge(option(reading, "choices"), changes));
-	catalog_map_null(&options, "hints");
+	catalog_map_value(&options, "hints",
+			  waits ? catalog_map_of("layouts", catalog_value_clone(layouts))
+				: catalog_value_new_null());
 	r = changes == NULL || options == NULL
 		    ? node_error_set(&reading->error, -ENOMEM, "out of memory")
 		    : editor_drafts_update(reading->drafts, reading->draft.id, NULL, NULL, options,
@@ -167,7 +198,9 @@ static int make_plan(struct reading *reading)
 	editor_choices_options_close(&options);
 	if (atomic_load(&reading->state->is_stopped))
 		return -EINTR;
-	if (hinted_sheet(reading) != NULL || hinted_encoding(reading) != NULL)
+	editor_description_layout(&reading->facts, reading->draft.title, reading->layout);
+	if (hinted_sheet(reading) != NULL || hinted_encoding(reading) != NULL ||
+	    corrected(reading, "date_order") != NULL || corrected(reading, "language") != NULL)
 		return apply_hints(reading);
 	return r == 0 ? editor_builder_commit(reading->builder, &reading->error) : r;
 }
@@ -200,6 +233,7 @@ static int describe(struct reading *reading, int r, const char *detected, struct
 	catalog_map_value(&description, "choices",
 			  editor_choices_merge(option(reading, "choices"), NULL));
 	catalog_map_text(&description, "detected", detected);
+	catalog_map_text(&description, "layout", reading->layout);
 	catalog_map_optional(&description, "problem", problem);
 	/* The reader's message may quote a damaged file. */
 	if (catalog_utf8_check(detail, strlen(detail)) != 0)
