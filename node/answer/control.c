@@ -466,6 +466,7 @@ static const struct op {
 	 {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES},
 	  {"after", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 	  {"limit", CATALOG_VALUE_INT, OPTIONAL, 0},
+	  {"titles", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"withdrawn", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"follow",
 	 NODE_CONTROL_READ,

@@ -20,6 +20,7 @@ struct export
 	struct catalog_txn *txn;
 	const struct catalog_member *only; /* NULL: all members */
 	bool wants_withdrawn;              /* instead of the current listings */
+	bool wants_titles;                 /* of each listing only the title */
 	size_t place;
 	uint64_t index;
 	size_t limit, scanned, bytes_len;
@@ -121,6 +122,11 @@ static int export_entry(struct export *export, const struct catalog_member *memb
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", member->name);
 	catalog_map_text(&fields, "id", entry.id);
+	if (export->wants_titles) {
+		catalog_map_value(&fields, "title", catalog_value_take(listing, "title"));
+		catalog_value_free(listing);
+		return catalog_map_append(&fields, export->items);
+	}
 	catalog_map_value(&fields, "listing", listing);
 	catalog_map_count(&fields, "entry", export->index);
 	catalog_map_time(&fields, "time", entry.time_s);
@@ -178,6 +184,7 @@ int node_export_answer(const struct node_control_options *options,
 	const char *name = catalog_value_text(catalog_value_get(request, "member"));
 	const char *after = catalog_value_text(catalog_value_get(request, "after"));
 	struct export export = {.options = options,
+				.wants_titles = catalog_value_get_bool(request, "titles"),
 				.wants_withdrawn = catalog_value_get_bool(request, "withdrawn")};
 	struct catalog_value *fields;
 	int more, r;

@@ -4,6 +4,7 @@
  * that are the newest about their listing; "after" is where the next begins.  It reads a bounded
  * number of entries, so that a page of a log that is mostly history may hold nothing.
  * With {withdrawn: true}, the items are the withdrawn listings: {member, id, entry, time, [title]}.
+ * With {titles: true}, the current listings are reduced to {member, id, title}.
  * Threads  any, several at once.
  */
 #ifndef NODE_ANSWER_EXPORT_H

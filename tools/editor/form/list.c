@@ -37,15 +37,13 @@ static bool has_all_words(const char *text, const char *words)
 	return true;
 }
 
-/* listing needs only "title". */
-static int visit(void *arg, const char *id, int64_t entry, const struct catalog_value *listing)
+static int visit(struct search *search, const struct catalog_value *item)
 {
-	struct search *search = arg;
-	const struct catalog_value *titles = catalog_value_get(listing, "title");
+	const char *id = catalog_value_get_text(item, "id");
+	const struct catalog_value *titles = catalog_value_get(item, "title");
 	const char *title = catalog_listing_text(titles, search->request->page.locale.tag, NULL);
 	bool is_match = has_all_words(id, search->words);
 
-	(void)entry;
 	for (size_t i = 0; !is_match && i < catalog_value_count(titles); i++) {
 		const char *text = catalog_value_text(catalog_value_at(titles, i, NULL));
 
@@ -59,7 +57,7 @@ static int visit(void *arg, const char *id, int64_t entry, const struct catalog_
 				    catalog_value_new_string(title != NULL ? title : id));
 }
 
-static int visit_withdrawn(struct search *search)
+static int visit_all(struct search *search, bool is_withdrawn)
 {
 	struct catalog_value *answer = NULL;
 	int r;
@@ -70,7 +68,7 @@ static int visit_withdrawn(struct search *search)
 
 		catalog_map_text(&message, "op", "export");
 		catalog_map_text(&message, "member", editor_listings_member(search->listings));
-		catalog_map_bool(&message, "withdrawn", true);
+		catalog_map_bool(&message, is_withdrawn ? "withdrawn" : "titles", true);
 		catalog_map_optional(&message, "after",
 				     catalog_value_text(catalog_value_get(answer, "after")));
 		catalog_value_free(answer);
@@ -79,11 +77,8 @@ static int visit_withdrawn(struct search *search)
 				    : editor_listings_call(search->listings, message, &answer,
 							   &search->request->error);
 		items = catalog_value_get(answer, "items");
-		for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
-			const struct catalog_value *item = catalog_value_at(items, i, NULL);
-
-			r = visit(search, catalog_value_get_text(item, "id"), 0, item);
-		}
+		for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++)
+			r = visit(search, catalog_value_at(items, i, NULL));
 	} while (r == 0 && catalog_value_text(catalog_value_get(answer, "after")) != NULL);
 	catalog_value_free(answer);
 	return r;
@@ -124,9 +119,7 @@ int editor_form_list_show(struct tools_editor_request *request)
 	snprintf(start, sizeof start, "%s", query);
 	catalog_casefold_write(start, search.words, sizeof search.words);
 	if (r == 0)
-		r = is_withdrawn ? visit_withdrawn(&search)
-				 : editor_listings_each(search.listings, visit, &search,
-							&request->error);
+		r = visit_all(&search, is_withdrawn);
 	if (r == 0) {
 		node_view_text(request->view, "query", query);
 		node_view_text(request->view, "language", request->page.lang);
