@@ -107,6 +107,40 @@ def test_two_tabs(site: Site, user: Browser) -> None:
     assert (stored(site, "tea")["type"], stored(site, "tea")["distribution"][1]["format"]) == ("Census", "CSV")
 
 
+def test_a_second_conflict_does_not_hide_the_first(site: Site, user: Browser) -> None:
+    site.publish([dataset("millet")])
+    tab = edit(user, "millet").submit(SAVE, {"/version": "1"})
+    tab.submit(SAVE, {"/version": "2"})
+    site.publish([dataset("millet", issued="2020")])
+    assert tab.submit(SAVE, {"/version": "3"}).all("#conflict")[0].all("ul.bullets")[-1].text == "Version"
+
+
+def test_a_discarded_draft_keeps_the_input(site: Site, user: Browser) -> None:
+    def discard(form: Page) -> Page:
+        user.post(form.path.replace("/form", "/discard"), {"_token": form.form(SAVE).fields["_token"], "confirm": "yes"})
+        assert user.get(form.path).status == 404
+        return form
+
+    files = [{"accessURL": f"https://example.org/{n}"} for n in "ab"]
+    site.publish([dataset("beans", colour="red", distribution=files)])
+    page = edit(user, "beans").submit("Add a contact", {"language": "fr", "/language/add/0": "sw"})
+    page = discard(page).submit(REVIEW, {"/title/fr": "Haricots", "/contact/0/name": "Desk", "/issued": "soon"})
+    assert "discarded" in page.text and page.form(SAVE).fields["/issued"] == "soon", page
+    event = json.loads((site.dir / "editor/audit.jsonl").read_text().splitlines()[-1])
+    assert (event["action"], event["ids"]) == ("edit", ["beans"]) and event["draft"] in page.path, event
+    publish(page.submit(REVIEW, {"/issued": ""}))
+    beans = stored(site, "beans")
+    assert [beans[key] for key in ("title", "contact", "language", "extra", "distribution")] == [
+        {"und": "Beans", "fr": "Haricots"}, [{"name": "Desk"}], ["sw"], {"colour": "red"}, files], beans
+
+    page = discard(edit(user, "beans").submit("remove:/distribution/0"))
+    publish(page.submit(SAVE, {"/distribution/0/format": "CSV"}).submit(REVIEW))
+    assert stored(site, "beans")["distribution"] == [*files, {**files[1], "format": "CSV"}]
+
+    page = discard(user.get("/listing/new").submit(SAVE, {"/title/en": "Peas"})).submit(SAVE, {"/version": "1"})
+    assert [page.form(SAVE).fields[name] for name in ("id", "/title/en", "/version")] == ["peas", "Peas", "1"]
+
+
 def test_many_files(site: Site, user: Browser) -> None:
     site.publish([dataset("many", distribution=[{"accessURL": f"https://example.org/{n}"} for n in range(1000)])])
     page = edit(user, "many").submit("show:/distribution/990")
@@ -138,7 +172,8 @@ def test_withdraw_restore_erase(site: Site, user: Browser) -> None:
     assert user.get("/listing?id=unknown").status == 404
     events = [json.loads(line) for line in (site.dir / "editor/audit.jsonl").read_text().splitlines()]
     assert [event["action"] for event in events if "a/b?c" in event.get("ids", [])] == [
-        "edit", "withdraw", "restore", "publish", "edit", "erase"], events
+        "edit", "withdraw", "edit", "restore", "publish", "edit", "erase"], events
+    assert {"withdrawal", "erasure"} <= {event.get("detail") for event in events if event["action"] == "edit"}
 
 
 def test_erasure_leaves_no_title(site: Site, user: Browser) -> None:

@@ -12,6 +12,7 @@
 #include "catalog/vocabulary/reader_language.h"
 #include "tools/editor/form/choices.h"
 #include "tools/editor/form/history.h"
+#include "tools/editor/form/recover.h"
 #include "tools/editor/form/rows.h"
 #include "tools/editor/form/state.h"
 #include "tools/editor/http/response.h"
@@ -31,7 +32,8 @@ struct edit {
 	char draft[EDITOR_DRAFT_ID_BYTES]; /* "": none yet */
 	char at[EDITOR_FORM_PATH_BYTES];   /* the place that the next page shows */
 	const char *refusal;               /* "language" or "full": why the button had no effect */
-	bool is_planned;                   /* the draft has a plan for its newest revision */
+	bool is_recovered; /* the form's draft was discarded, so a new one is made */
+	bool is_planned;   /* the draft has a plan for its newest revision */
 };
 
 /* The result of check(). */
@@ -75,8 +77,16 @@ static void close_edit(struct edit *edit)
 	editor_listings_close(edit->listings);
 }
 
-/* Begin with the version of the query's listing at entry, or with a new listing. */
-static int start(struct edit *edit, int64_t entry)
+/* The listing that the address names; NULL for a new one. */
+static const char *requested_id(const struct tools_editor_request *request)
+{
+	return strcmp(request->route->path, "/listing/new") == 0
+		       ? NULL
+		       : tools_editor_request_query(request, "id");
+}
+
+/* Begin with the version of a listing at entry, or with a new listing if id is NULL. */
+static int start(struct edit *edit, const char *id, int64_t entry)
 {
 	struct tools_editor_request *request = edit->request;
 	struct editor_form_state *state = &edit->state;
@@ -84,9 +94,9 @@ static int start(struct edit *edit, int64_t entry)
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
 	int r;
 
-	state->is_new = strcmp(request->route->path, "/listing/new") == 0;
+	state->is_new = id == NULL;
 	state->entry = EDITOR_ENTRY_NONE;
-	r = set_id(edit, state->is_new ? "" : tools_editor_request_query(request, "id"));
+	r = set_id(edit, id != NULL ? id : "");
 	if (r == 0 && !state->is_new)
 		r = catalog_id_check(id_of(edit)) != 0
 			    ? -ENOENT
@@ -216,6 +226,7 @@ static int render(struct edit *edit)
 	node_view_text(view, "id", id_of(edit));
 	node_view_text(view, "draft", edit->draft);
 	node_view_flag(view, "new", state->is_new);
+	node_view_flag(view, "shifted", state->is_shifted);
 	node_view_print(view, "entry", "%" PRId64, state->entry);
 	node_view_print(view, "revision", "%" PRIu64, state->revision);
 	node_view_text(view, "main_language", catalog_value_get_text(state->work, "@language"));
@@ -252,7 +263,7 @@ int editor_form_edit_show(struct tools_editor_request *request)
 	if (r == 0 && edit.draft[0] != '\0') {
 		r = load_newest(&edit, &edit.state, &is_closed);
 	} else if (r == 0) {
-		r = start(&edit, EDITOR_ENTRY_ANY);
+		r = start(&edit, requested_id(request), EDITOR_ENTRY_ANY);
 		is_read_only = r == -ENOENT ||
 			       (r == 0 && !edit.state.is_new &&
 				editor_listings_harvest(edit.listings, id_of(&edit)) != NULL);
@@ -278,7 +289,9 @@ static int apply_fields(struct edit *edit)
 		r = catalog_value_set(fields, form->items[i].name,
 				      catalog_value_new_string(form->items[i].value));
 	if (r == 0)
-		r = editor_form_model_apply(edit->state.work, fields);
+		r = edit->is_recovered ? editor_form_recover(edit->state.work, fields,
+							     field(edit, "shifted")[0] != '\0')
+				       : editor_form_model_apply(edit->state.work, fields);
 	catalog_value_free(fields);
 	return r == 0 && edit->state.is_new ? set_id(edit, field(edit, "id")) : r;
 }
@@ -322,6 +335,7 @@ static int apply_button(struct edit *edit, const char *action)
 			edit->refusal = "full";
 	} else if (strncmp(action, "show:", 5) != 0) {
 		r = editor_form_model_remove(edit->state.work, path);
+		edit->state.is_shifted |= strncmp(action, "remove:", 7) == 0;
 	}
 	return r == -ENOMEM ? r
 			    : 0; /* -ENOENT: editing a field has dropped this original already */
@@ -393,6 +407,7 @@ static int join_newest(struct edit *edit, const struct catalog_value *shown)
 		state->base = is_closed ? editor_form_model_finish(newest.work) : newest.base;
 		newest.base = is_closed ? newest.base : NULL;
 		state->entry = newest.entry;
+		state->is_shifted |= newest.is_shifted;
 		state->revision = is_closed ? 0 : newest.revision;
 	}
 	if (r == 0 && is_closed) {
@@ -424,17 +439,39 @@ static int join_published(struct edit *edit)
 	return r;
 }
 
+/* Continue a form whose draft has been discarded, from the version that it was based on. */
+static int start_again(struct edit *edit, int64_t entry)
+{
+	const char *id = field(edit, "listing");
+	struct editor_draft draft = {0};
+	int r = editor_drafts_get(edit->drafts, edit->draft, &draft, &edit->request->error);
+
+	editor_draft_close(&draft);
+	if (r != -ENOENT)
+		return r != 0 ? r : -ENOENT;
+	editor_form_state_close(&edit->state);
+	edit->request->error = (struct node_error){0};
+	edit->draft[0] = '\0';
+	edit->is_recovered = true;
+	return start(edit, id[0] != '\0' ? id : NULL, entry);
+}
+
 /* Recreate the state that the submitted form showed. */
 static int load_shown(struct edit *edit)
 {
 	int64_t entry = strtoll(field(edit, "entry"), NULL, 10);
 	int r;
 
-	if (edit->draft[0] != '\0')
-		return editor_form_state_load(edit->drafts, edit->draft,
-					      strtoull(field(edit, "revision"), NULL, 10),
-					      &edit->state, &edit->request->error);
-	r = start(edit, entry);
+	if (edit->draft[0] != '\0') {
+		r = editor_form_state_load(edit->drafts, edit->draft,
+					   strtoull(field(edit, "revision"), NULL, 10),
+					   &edit->state, &edit->request->error);
+		if (r != -ENOENT || field(edit, "entry")[0] == '\0')
+			return r;
+		r = start_again(edit, entry);
+	} else {
+		r = start(edit, requested_id(edit->request), entry);
+	}
 	if (r == -ENOENT)
 		return node_error_set(&edit->request->error, -ESTALE,
 				      "the edited version is no longer stored; go back, copy your "
@@ -460,7 +497,7 @@ static int take_form(struct edit *edit)
 	r = shown == NULL ? -ENOMEM : apply_fields(edit);
 	if (r == 0)
 		r = add_language(edit);
-	if (r == 0)
+	if (r == 0 && !edit->is_recovered) /* its path may name another part now */
 		r = apply_button(edit, field(edit, "action"));
 	is_changed = r == 0 && !catalog_value_equal(shown, edit->state.work);
 	if (r == 0 && edit->draft[0] != '\0')
@@ -479,6 +516,12 @@ static int redirect(struct edit *edit, bool is_ready)
 	bool jumps = edit->at[0] != '\0' && edit->state.conflict == NULL;
 	char anchor[EDITOR_FORM_PATH_BYTES];
 
+	if (edit->is_recovered && edit->draft[0] != '\0')
+		return tools_editor_response_redirect(
+			request,
+			NODE_WORDS("The draft was discarded. Your entries on this page are saved "
+				   "in a new draft."),
+			"/drafts/%s/form", edit->draft);
 	if (edit->refusal != NULL && edit->draft[0] == '\0')
 		return tools_editor_response_redirect(request, NULL,
 						      "/listing?id=%s&at=%s&refused=%s",
@@ -523,6 +566,9 @@ static int submit(struct edit *edit)
 	if (r == 0 && !(is_ready && edit->is_planned)) {
 		r = editor_form_state_save(edit->drafts, edit->draft, request->user.name,
 					   &edit->state, &request->error);
+		if (r == 0)
+			editor_form_history_record(request, EDITOR_DRAFT_FORM, edit->draft,
+						   id_of(edit));
 		if (r == 0 && is_ready)
 			r = editor_form_history_plan(request, edit->draft, id_of(edit),
 						     verdict.listing, edit->state.entry);

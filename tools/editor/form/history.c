@@ -8,7 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "tools/editor/account/audit.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/draft/builder.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
@@ -47,26 +47,21 @@ static int new_builder(struct tools_editor_request *request, const char *draft,
 				  ret_builder, &request->error);
 }
 
-/* Commit the plan, and record who prepared it. */
-static int commit(struct tools_editor_request *request, struct editor_builder *builder,
-		  const char *draft, const char *id)
+void editor_form_history_record(struct tools_editor_request *request, enum editor_draft_kind kind,
+				const char *draft, const char *id)
 {
-	bool restores = strcmp(request->route->path, "/listing/restore") == 0;
-	const struct editor_audit_event event = {.action = restores ? "restore" : "edit",
-						 .user = request->user.name,
-						 .client = request->peer,
-						 .draft = draft,
-						 .ids = &id,
-						 .id_count = 1};
-	int r = editor_builder_commit(builder, &request->error);
+	bool removes = kind == EDITOR_DRAFT_WITHDRAWAL || kind == EDITOR_DRAFT_ERASURE;
+	const struct editor_audit_event event = {
+		.action = kind == EDITOR_DRAFT_RESTORE ? "restore" : "edit",
+		.user = request->user.name,
+		.client = request->peer,
+		.draft = draft,
+		.detail = removes ? editor_draft_kind_name(kind) : NULL,
+		.ids = &id,
+		.id_count = catalog_id_check(id) == 0};
 
-	if (r != 0)
-		return r;
-	r = editor_audit_write(request->editor->dir, &event);
-	if (r != 0) /* the draft is saved, and cannot be approved without the log */
-		node_log_line(request->editor->log, NODE_LOG_ERROR,
-			      "cannot write the audit log: %s", node_error_words(r));
-	return 0;
+	/* It logs a failure.  The draft is saved, and cannot be approved without the log. */
+	(void)tools_editor_gate_record(request->editor, &event);
 }
 
 int editor_form_history_plan(struct tools_editor_request *request, const char *draft,
@@ -81,7 +76,7 @@ int editor_form_history_plan(struct tools_editor_request *request, const char *d
 	if (r == 0)
 		r = editor_builder_put(builder, id, catalog_buffer_span(&bytes), seen, NULL);
 	if (r == 0)
-		r = commit(request, builder, draft, id);
+		r = editor_builder_commit(builder, &request->error);
 	editor_builder_free(builder);
 	catalog_buffer_close(&bytes);
 	return r;
@@ -223,7 +218,7 @@ static int plan_removal(struct tools_editor_request *request, const char *draft,
 		r = editor_builder_withdraw(builder, id, erases, reason[0] != '\0' ? reason : NULL,
 					    entry_field(request, "entry"), NULL);
 	if (r == 0)
-		r = commit(request, builder, draft, id);
+		r = editor_builder_commit(builder, &request->error);
 	editor_builder_free(builder);
 	return r;
 }
@@ -242,8 +237,10 @@ static int make_draft(struct tools_editor_request *request, const struct subject
 		    ? editor_form_history_plan(request, draft, subject->id, listing,
 					       entry_field(request, "entry"))
 		    : plan_removal(request, draft, subject->id, kind == EDITOR_DRAFT_ERASURE);
-	if (r == 0)
+	if (r == 0) {
+		editor_form_history_record(request, kind, draft, subject->id);
 		return tools_editor_response_redirect(request, NULL, "/drafts/%s", draft);
+	}
 	/* The first error is the one to report. */
 	(void)editor_drafts_discard(request->editor->drafts, draft, &(struct node_error){0});
 	return r;

@@ -3,6 +3,7 @@
 #ifndef TOOLS_EDITOR_FORM_HISTORY_H
 #define TOOLS_EDITOR_FORM_HISTORY_H
 
+#include "tools/editor/draft/drafts.h"
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/http/request.h"
 
@@ -21,5 +22,9 @@ int editor_form_history_ask(struct tools_editor_request *request, struct editor_
  * editor_builder_commit(). */
 int editor_form_history_plan(struct tools_editor_request *request, const char *draft,
 			     const char *id, const struct catalog_value *listing, int64_t seen);
+
+/* Record in the audit log that the user has created or changed a draft of one listing. */
+void editor_form_history_record(struct tools_editor_request *request, enum editor_draft_kind kind,
+				const char *draft, const char *id);
 
 #endif

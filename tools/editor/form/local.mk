@@ -3,7 +3,7 @@ libeditor_a_SOURCES += \
 	%D%/edit.c %D%/edit.h \
 	%D%/history.c %D%/history.h \
 	%D%/list.c %D%/list.h \
-	%D%/merge.c %D%/merge.h \
+	%D%/merge.c %D%/merge.h %D%/recover.c %D%/recover.h \
 	%D%/model.c %D%/model.h \
 	%D%/model_apply.c \
 	%D%/module.c %D%/module.h \

@@ -40,6 +40,7 @@ int editor_form_state_load(struct editor_drafts *drafts, const char *draft, uint
 		.conflict = catalog_value_take(map, "conflict"),
 		.entry = catalog_value_get_int(map, "entry", EDITOR_ENTRY_NONE),
 		.is_new = catalog_value_get_bool(map, "new"),
+		.is_shifted = catalog_value_get_bool(map, "shifted"),
 		.revision = revision,
 	};
 	if (r == 0 && (catalog_value_text(ret_state->id) == NULL ||
@@ -67,6 +68,7 @@ static int encode(const struct editor_form_state *state, struct catalog_buffer *
 	put_copy(&map, "conflict", state->conflict);
 	catalog_map_value(&map, "entry", catalog_value_new_int(state->entry));
 	catalog_map_bool(&map, "new", state->is_new);
+	catalog_map_bool(&map, "shifted", state->is_shifted);
 	r = map == NULL ? -ENOMEM : catalog_value_encode(map, bytes);
 	catalog_value_free(map);
 	return r;
@@ -105,18 +107,33 @@ int editor_form_state_save(struct editor_drafts *drafts, char draft[EDITOR_DRAFT
 	return r;
 }
 
-/* Takes clashes. */
+static bool has_item(const struct catalog_value *list, const struct catalog_value *item)
+{
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (catalog_value_equal(catalog_value_at(list, i, NULL), item))
+			return true;
+	return false;
+}
+
+/* Takes clashes.  Those of an earlier conflict that the user has not seen are kept. */
 static int note_conflict(struct editor_form_state *state, const char *kind,
 			 const struct catalog_value *before, const struct catalog_value *after,
 			 struct catalog_value *clashes)
 {
+	const struct catalog_value *earlier = catalog_value_get(state->conflict, "clashes");
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(earlier); i++)
+		if (!has_item(clashes, catalog_value_at(earlier, i, NULL)))
+			catalog_map_push(&r, clashes,
+					 catalog_value_clone(catalog_value_at(earlier, i, NULL)));
 	catalog_value_free(state->conflict);
 	state->conflict = catalog_map_new();
 	catalog_map_text(&state->conflict, "kind", kind);
 	put_copy(&state->conflict, "before", before);
 	put_copy(&state->conflict, "after", after);
 	catalog_map_value(&state->conflict, "clashes", clashes);
-	return state->conflict == NULL ? -ENOMEM : 0;
+	return state->conflict == NULL ? -ENOMEM : r;
 }
 
 int editor_form_state_merge(struct editor_form_state *state, const char *kind,
@@ -138,6 +155,7 @@ int editor_form_state_merge(struct editor_form_state *state, const char *kind,
 	if (merged != NULL) {
 		catalog_value_free(state->work);
 		state->work = merged;
+		state->is_shifted = true;
 	}
 	catalog_value_free(clashes);
 	catalog_value_free(from);

@@ -15,6 +15,7 @@ struct editor_form_state {
 	struct catalog_value *base; /* the published version that was edited; NULL: none */
 	int64_t entry;              /* of base, or EDITOR_ENTRY_NONE */
 	bool is_new;                /* the user chooses the id */
+	bool is_shifted;            /* parts may have other positions than in base */
 	uint64_t revision;          /* 0: not saved */
 	/* A concurrent change that the user has not seen: {kind: "published", "withdrawn" or
 	 * "draft", [before], [after], clashes}; NULL: none. */
