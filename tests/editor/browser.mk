@@ -1,2 +1,5 @@
 # Tests of the whole path in Chromium.
-EXTRA_DIST += tests/browser/editor/screens.js tests/browser/editor/site.js tests/browser/editor/user.js
+EXTRA_DIST += tests/browser/editor/inspector.js tests/browser/editor/path.js tests/browser/editor/screens.js \
+	tests/browser/editor/site.js tests/browser/editor/steps.js tests/browser/editor/user.js
+dist_check_SCRIPTS += tests/browser/test_editor.sh
+TESTS += tests/browser/test_editor.sh

@@ -68,6 +68,8 @@ class User {
 
 	/** Press a link or a button, and wait for the next page. @param {string} selector */
 	async follow(selector) {
+		await this.find(selector).waitFor();
+		await this.page.waitForLoadState(); // the next "load" event must be that of the next page
 		await Promise.all([this.page.waitForEvent("load"), this.press(selector)]);
 	}
 

@@ -1,0 +1,354 @@
+/* What an editor and an approver do, in order.  Results are checked on the pages and with the fedcat command. */
+"use strict";
+const assert = require("assert/strict");
+const { execFileSync } = require("child_process");
+const fs = require("fs");
+const { waitFor } = require("./site");
+const { User } = require("./user");
+
+/**
+ * @typedef {object} Scene
+ * @property {import("./site").Site} site
+ * @property {{approver: string, editor: string}} links the invitations
+ * @property {User} approver
+ * @property {User} editor
+ * @property {boolean} hasScripts
+ * @property {(user: User, screen: string, selector: string) => Promise<void>} see waits for an element, then inspects
+ *     the screen
+ */
+
+const PASSWORD = "maize lantern river 42";
+const PUBLISHED = `Identifier,Title,Description
+rain,Rainfall,Measured at 40 stations.
+soil,Soil samples,Acidity by county.
+roads,Roads,Paved and unpaved.
+`;
+const INVENTORY = `Identifier,Title,Description,Issued,Contact email,Zeta
+rain,Rainfall,Measured at 55 stations.,03/04/2020,desk@example.org,weather
+maize,Maize prices,Call +254 20 123456 for older years.,05/06/2021,desk@example.org,markets
+`;
+const UNTITLED_ROW = "untitled,,Nobody named this dataset.,07/08/2022,,other\n";
+const EDIT_WORKBOOK = `
+import sys, openpyxl
+book = openpyxl.load_workbook(sys.argv[1])
+[cell] = [cell for row in book.worksheets[0].rows for cell in row if cell.value == "Maize prices"]
+cell.value = "Maize prices by week"
+book.save(sys.argv[1])`;
+
+const COLUMNS = "#date_order";
+const REVIEW = "#decision";
+const RESULT = "a[href*='/receipt?']";
+const PUBLISH = "form[action$='/publish'] button";
+const TO_REVIEW = "button[value=review]";
+const TITLE = "[name^='/title/']";
+const DESCRIPTION = "[name^='/description/']";
+
+/** @param {User} user @param {string} href an entry of the main menu */
+const menu = (user, href) => user.follow(`header a[href='${href}']`);
+
+/** @param {User} user @param {string} name a tab of the review */
+const tab = (user, name) => user.follow(`a[href*='?tab=${name}&']`);
+
+/** @param {User} user @param {string} expected text that the page must show @param {string} selector */
+async function shows(user, expected, selector = "main") {
+	const text = await user.text(selector);
+	assert(text.includes(expected), `${selector} does not show "${expected}": ${text.slice(0, 1000)}`);
+}
+
+/** @param {User} user @param {string} id */
+async function openListing(user, id) {
+	await menu(user, "/listings");
+	await user.follow(`main a[href='/listing?id=${id}']`);
+}
+
+/** Publish the draft under review. @param {User} user @param {string} [number] of withdrawals, to confirm them */
+async function publish(user, number) {
+	if (number) await user.type("#number", number);
+	await user.follow(PUBLISH);
+	await user.find(RESULT).waitFor();
+}
+
+/** Hand the editor's draft to the approver, who finds it on the home page. @param {Scene} scene */
+async function submit({ approver, editor, see }) {
+	assert.equal(await editor.count(PUBLISH), 0, "an editor is offered the button that publishes");
+	await editor.follow("form[action$='/submit'] button");
+	await see(editor, "review-submitted", REVIEW);
+	const link = `#waiting a[href='${new URL(editor.page.url()).pathname}']`;
+	await menu(approver, "/");
+	await see(approver, "home-waiting", link);
+	await approver.follow(link);
+}
+
+/**
+ * Inspect a page that reloads itself, in a second tab that does not.
+ * @param {Scene} scene
+ * @param {User} user
+ * @param {string} screen
+ */
+async function seeProgress({ see }, user, screen) {
+	await user.find("progress").waitFor();
+	const still = new User(await user.page.context().newPage());
+	await still.page.route("**", async (route) => {
+		const response = await route.fetch();
+		const { refresh: _, ...headers } = response.headers();
+		await route.fulfill({ response, headers });
+	});
+	await still.page.goto(user.page.url());
+	await see(still, screen, "progress");
+	await still.page.close();
+}
+
+/** @type {Record<string, (scene: Scene) => Promise<void>>} */
+const steps = {
+	async "the approver accepts an invitation and signs in again"({ approver, links, hasScripts, see }) {
+		await approver.addAuthenticator();
+		await approver.page.goto(links.approver);
+		await see(approver, "invitation", "#password");
+		assert.equal(await approver.find("#passkey button").isVisible(), hasScripts);
+		assert.equal(await approver.find("#passkey-unsupported").isVisible(), !hasScripts);
+		if (!hasScripts) return approver.setPassword(PASSWORD);
+
+		await approver.type("#label", "Office laptop");
+		await approver.follow("#passkey button");
+		await menu(approver, "/account");
+		await approver.follow("form[action='/sign-out'] button");
+		await see(approver, "sign-in", "#passkey button");
+		await approver.follow("#passkey button");
+		await menu(approver, "/account");
+		await see(approver, "account-passkey", "form[action='/sign-out']");
+		await shows(approver, "Office laptop");
+	},
+
+	async "the editor sets a password and signs in again"({ editor, links, see }) {
+		await editor.page.goto(links.editor);
+		await editor.setPassword("short");
+		await see(editor, "invitation-error", "#password-error");
+		await editor.setPassword(PASSWORD);
+		await see(editor, "home-empty", "main a[href='/upload']");
+		await menu(editor, "/account");
+		await see(editor, "account-password", "#current");
+		await editor.follow("form[action='/sign-out'] button");
+		await editor.type("#name", "eli");
+		await editor.type("#password", "not the password");
+		await editor.submit("#password");
+		await see(editor, "sign-in-error", "[role=alert]:visible");
+		await editor.type("#password", PASSWORD);
+		await editor.submit("#password");
+		await shows(editor, "eli", "header a[href='/account']");
+	},
+
+	async "a file above 50 MB is refused"({ site, editor, see }) {
+		const large = site.file("large.csv", "");
+		fs.truncateSync(large, 60e6);
+		await menu(editor, "/upload");
+		await see(editor, "upload", "#file");
+		await editor.upload(large);
+		await see(editor, "upload-too-large", "main a[href='/upload']");
+		assert.match(await editor.text(), /(60|٦٠)[^]*(50|٥٠)/, "the size and the limit");
+		await editor.follow("main a[href='/upload']");
+	},
+
+	async "the editor corrects an unknown column and ambiguous dates"(scene) {
+		const { site, editor, see } = scene;
+		site.fedcat("publish", site.file("published.csv", PUBLISHED));
+		await site.whileNodeIsSuspended(async () => {
+			await editor.upload(site.file("inventory.csv", INVENTORY + UNTITLED_ROW));
+			await seeProgress(scene, editor, "reading");
+		});
+		await see(editor, "columns", COLUMNS);
+		await shows(editor, "Zeta", "a[href='#use-5']");
+		await shows(editor, "weather", "tr:has(#use-5)");
+		assert(await editor.count("a[href='#date_order']") > 0, "no warning about the dates");
+		await editor.select("#use-5", "keyword");
+		await editor.select("#date_order", "day-first");
+		await editor.follow("button[value=columns]");
+		await see(editor, "columns-corrected", COLUMNS);
+		assert.equal(await editor.count("a[href='#date_order'], a[href^='#use-']"), 0, "a warning remains");
+		await editor.follow(TO_REVIEW);
+	},
+
+	async "the editor reviews and submits"(scene) {
+		const { editor, see } = scene;
+		await see(editor, "review", REVIEW);
+		await tab(editor, "changed");
+		await see(editor, "review-changed", "mark");
+		assert.deepEqual((await editor.page.locator("mark").allInnerTexts()).map(Number), [40, 55]);
+		await tab(editor, "rejected");
+		await see(editor, "review-rejected", "main h3");
+		await shows(editor, "untitled");
+		await tab(editor, "missing");
+		await see(editor, "review-missing", "main h3");
+		await shows(editor, "Soil samples");
+		await tab(editor, "contacts");
+		await see(editor, "review-contacts", "main h3");
+		await shows(editor, "desk@example.org");
+		await shows(editor, "+254 20 123456");
+		await editor.follow("a[href*='/preview?id=maize']");
+		await see(editor, "preview", "cite");
+		await shows(editor, "Maize prices", "h1");
+		await editor.follow("a[href*='/changes?id=maize']");
+		await see(editor, "all-changes", ".added");
+		await shows(editor, "2021-06-05");
+		await tab(editor, "new");
+		await submit(scene);
+	},
+
+	async "the approver publishes and verifies a receipt"(scene) {
+		const { site, approver, see } = scene;
+		await see(approver, "review-approver", PUBLISH);
+		assert.equal(site.listings().maize, undefined);
+		await site.whileNodeIsSuspended(async () => {
+			await approver.follow(PUBLISH);
+			await seeProgress(scene, approver, "publishing");
+		});
+		await see(approver, "result", RESULT);
+		const { rain, maize, ...others } = site.listings();
+		assert.deepEqual([rain.issued, maize.issued, maize.keyword], ["2020-04-03", "2021-06-05", { und: ["markets"] }]);
+		assert.deepEqual(Object.keys(others).sort(), ["roads", "soil"]);
+
+		const url = await approver.find("a[href^='https://data.example.org/'][href$='/maize']").getAttribute("href");
+		assert.match(await (await site.publicPage(url)).text(), /<h1.*Maize prices/);
+		const receipt = await approver.download("a[href$='/receipt?id=maize']", site.work);
+		assert.match(site.run("verify", receipt, "--charter", `${site.dir}/charter`), /maize/);
+	},
+
+	async "withdrawing more than 20% needs the number"({ site, approver, see }) {
+		await menu(approver, "/upload");
+		await approver.upload(site.file("inventory.csv", INVENTORY));
+		assert.equal(await approver.find("#use-5").inputValue(), "keyword", "the choice was not remembered");
+		await approver.follow(TO_REVIEW);
+		await approver.press("[name=withdraw_missing]");
+		await approver.follow(PUBLISH);
+		await see(approver, "review-number-error", "#number[aria-invalid=true]");
+		assert.equal(Object.keys(site.listings()).length, 4);
+		await publish(approver, "2");
+		assert.deepEqual(Object.keys(site.listings()).sort(), ["maize", "rain"]);
+	},
+
+	async "two people edit the same listing"(scene) {
+		const { site, approver, editor, see } = scene;
+		await menu(editor, "/listings");
+		await see(editor, "listings", "#query");
+		await editor.follow("main a[href='/listing?id=rain']");
+		await see(editor, "form", TITLE);
+		await editor.type(TITLE, "Rainfall by county");
+		await editor.select("[name='/license']", "https://creativecommons.org/licenses/by/4.0/");
+		await editor.type("[name='/issued']", "03/04/2019");
+		await editor.follow(TO_REVIEW);
+		await see(editor, "form-error", "[role=alert] a[href='#field-issued']");
+		await editor.type("[name='/issued']", "2019-04-03");
+
+		await openListing(approver, "rain");
+		await approver.type(TITLE, "Daily rainfall");
+		await approver.type(DESCRIPTION, "Measured every morning.");
+		await approver.follow(TO_REVIEW);
+		await publish(approver);
+
+		await editor.follow(TO_REVIEW);
+		await see(editor, "form-conflict", "#conflict");
+		await shows(editor, "Daily rainfall", "#conflict");
+		await editor.follow(TO_REVIEW);
+		await submit(scene);
+		await publish(approver);
+		const { title, description, issued, license } = site.listings().rain;
+		assert.deepEqual([title.und, description.und, issued, license], ["Rainfall by county", "Measured every morning.",
+			"2019-04-03", "https://creativecommons.org/licenses/by/4.0/"]);
+	},
+
+	async "a listing is withdrawn, restored and erased"({ site, approver, see }) {
+		await openListing(approver, "rain");
+		await approver.follow("a[href^='/listing/withdraw']");
+		await see(approver, "withdraw", "#reason");
+		await approver.type("#reason", "Replaced by the weather register");
+		await approver.submit("#reason");
+		await see(approver, "review-withdrawal", PUBLISH);
+		await publish(approver, "1");
+		assert.equal(site.listings().rain, undefined);
+
+		await approver.follow("a[href='/listing?id=rain']");
+		await see(approver, "history", "button[name=version]");
+		await approver.follow("button[name=version] >> nth=-1");
+		await publish(approver);
+		assert.equal(site.listings().rain.description.und, "Measured at 40 stations.");
+
+		await approver.follow("a[href='/listing?id=rain']");
+		await approver.follow("a[href^='/listing/history']");
+		await approver.follow("a[href^='/listing/erase']");
+		await see(approver, "erase", "[name=confirm]");
+		await approver.press("[name=confirm]");
+		await approver.submit("[name=confirm]");
+		await see(approver, "review-erasure", PUBLISH);
+		await publish(approver, "1");
+		await approver.follow("a[href='/listing?id=rain']");
+		assert.equal(await approver.count("button[name=version]"), 0, "an erased version can be restored");
+		assert.equal(site.listings().rain, undefined);
+	},
+
+	async "the workbook is downloaded, edited and uploaded"({ site, approver, see }) {
+		const before = site.listings();
+		await menu(approver, "/workbook");
+		await see(approver, "workbook", "a[href='/workbook/listings']");
+		const workbook = await approver.download("a[href='/workbook/listings']", site.work);
+		execFileSync("/usr/bin/python3", ["-c", EDIT_WORKBOOK, workbook]);
+		await approver.follow("main a[href='/upload']");
+		await approver.upload(workbook);
+		await see(approver, "review-workbook", PUBLISH);
+		await publish(approver);
+		assert.deepEqual(site.listings(), { maize: { ...before.maize, title: { und: "Maize prices by week" } } });
+	},
+
+	async "advice leads to the field that it is about"({ editor, see }) {
+		await waitFor(async () => { // the page shows the previous report while the next one is being made
+			await menu(editor, "/advice");
+			return (await editor.text()).includes("Maize prices by week");
+		}, "the advice");
+		await see(editor, "advice", "#improvements");
+		await editor.follow("a[href='/advice?id=maize']");
+		await see(editor, "advice-listing", "a[href$='#field-license']");
+		await editor.follow("a[href$='#field-license']");
+		await editor.find("#field-license:target").waitFor();
+	},
+};
+
+/** @type {typeof steps} further screens, which need no new kind of input */
+const displaySteps = {
+	async "hostile text stays text"({ site, approver, see }) {
+		const markup = "<img src=x onerror=";
+		/** @param {string} screen @param {string} selector */
+		const seeMarkup = async (screen, selector) => {
+			await see(approver, `hostile-${screen}`, selector);
+			await shows(approver, markup);
+		};
+		await menu(approver, "/upload");
+		await approver.upload(site.file(`${markup}hacked=1>.jsonl`, fs.readFileSync(`${__dirname}/../hostile.jsonl`)));
+		await seeMarkup("review", PUBLISH);
+		await approver.follow("a[href*='/preview?id=hostile']");
+		await seeMarkup("preview", "cite");
+		await approver.follow("a[href*='/changes?id=hostile']");
+		await seeMarkup("changes", ".added");
+		await tab(approver, "new");
+		await publish(approver);
+		await seeMarkup("result", RESULT);
+		await approver.follow("a[href^='/listing?id=hostile']");
+		await seeMarkup("form", TITLE);
+		await menu(approver, "/listings");
+		await seeMarkup("listings", "#query");
+		await menu(approver, "/");
+		await seeMarkup("home", "#published");
+		await approver.follow("a[href='/audit']");
+		await seeMarkup("audit", "h1");
+	},
+
+	async "the remaining screens"({ approver, editor, links, see }) {
+		await menu(editor, "/listings");
+		await editor.follow("a[href='/listing/new']");
+		await see(editor, "form-new", "#field-id");
+		await approver.page.goto(new URL("/drafts?show=published", links.approver).href);
+		await see(approver, "drafts", "main a[href^='/drafts/']");
+		await editor.page.goto(links.editor);
+		await see(editor, "invitation-used", "h1");
+		assert.equal(await editor.count("#password"), 0, "an invitation works twice");
+	},
+};
+
+module.exports = { displaySteps, steps };
