@@ -155,8 +155,11 @@ void editor_form_choices_add(struct node_page *page, struct node_view *view,
 		const char *value =
 			catalog_value_text(is_list ? catalog_value_at(current, i, NULL) : current);
 		const char *name = editor_form_choices_name(page, type, value, room);
+		/* Quotation marks tell the text "Health" from the standard theme of that name. */
+		bool is_quoted = type == CATALOG_PROPERTY_THEME && name == value &&
+				 snprintf(room, sizeof room, "“%s”", value) < (int)sizeof room;
 
-		add_option(is_list ? kept : options, value, name, i, true);
+		add_option(is_list ? kept : options, value, is_quoted ? room : name, i, true);
 		for (size_t k = 0; k < count; k++)
 			if (strcmp(offers[k].name, name) == 0)
 				offers[k].value[0] = '\0';
