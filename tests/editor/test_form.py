@@ -160,7 +160,7 @@ def test_withdraw_restore_erase(site: Site, user: Browser) -> None:
     assert page.status == 422 and "Enter a reason" in page.text, page
     publish(page.submit(REVIEW, {"reason": "Replaced"}))
     assert "was withdrawn while" in opened.submit(REVIEW, {"/version": "3"}).text
-    page = user.get("/listings").click("Withdrawn").click("A/B?C")
+    page = user.get("/listings").click("Withdrawn datasets").click("A/B?C")
     assert "Replaced" in page.text, page
     publish(page.forms[-1].submit())
     assert stored(site, "a/b?c")["version"] == "1"

@@ -7,7 +7,7 @@ static const struct property {
 	const char *name, *label;
 	bool is_text;
 } properties[] = {
-	{NULL, NODE_WORDS("General"), false},
+	{NULL, NODE_WORDS("Basic information"), false},
 	{"title", NODE_WORDS("Title"), true},
 	{"description", NODE_WORDS("Description"), true},
 	{"identifier", NODE_WORDS("Identifier"), false},
