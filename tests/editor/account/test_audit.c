@@ -70,7 +70,7 @@ static struct catalog_value *read_one(const char *dir, const char *match)
 
 static void keeps_every_id_and_any_text(void **state)
 {
-	static char texts[250][8];
+	static char texts[250][16];
 	const char *ids[250], *matches[] = {"", "id0", "id100", "id249", "d1"};
 	char detail[3000] = "";
 
