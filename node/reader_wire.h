@@ -36,9 +36,9 @@ enum node_reader_type {
 	/* Requests of node/reader_read.h. */
 	NODE_READER_FILE, /* errno; file, unless that is set */
 	NODE_READER_BEGIN,
-	NODE_READER_READ,     /* file, enum node_reader_read_role, node_reader_read_wants, options */
-	NODE_READER_HAS,      /* id -> RESULT whether a listing has it */
-	NODE_READER_WHOLE,    /* -> RESULT whether all pages were read, records read, announced */
+	NODE_READER_READ,  /* file, enum node_reader_read_role, node_reader_read_wants, options */
+	NODE_READER_HAS,   /* id -> RESULT whether a listing has it */
+	NODE_READER_WHOLE, /* -> RESULT whether all pages were read, records read, announced */
 	NODE_READER_PROPERTY, /* name -> RESULT whether a column can hold it */
 
 	/* Requests of the commands, with a file each; see tools/reader/portal.h and members.h. */

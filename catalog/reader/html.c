@@ -30,7 +30,7 @@ struct reading {
 	htmlParserCtxtPtr parser;
 	bool wants_tables;
 	bool is_refused; /* no table has a title column, so the first is only described */
-	int result; /* 0, or what stopped the reading */
+	int result;      /* 0, or what stopped the reading */
 
 	struct catalog_buffer text; /* of the open script or cell */
 	bool is_open;               /* there is one */

@@ -140,11 +140,12 @@ static int check_item(const struct node_control_options *control, const struct c
 	    !is_text(catalog_value_get(item, "id"), CATALOG_ID_BYTES_MAX) ||
 	    !is_text(reason, NODE_WITHDRAWING_REASON_MAX) ||
 	    (erase != NULL && catalog_value_type(erase) != CATALOG_VALUE_BOOL))
-		return node_error_set(error, -EINVAL,
-				      "publish-withdraw: each item must be a map with a valid \"id\", "
-				      "and optionally \"reason\" (at most %d bytes), \"erase\" and "
-				      "\"" NODE_EXPECTED_KEY "\"",
-				      NODE_WITHDRAWING_REASON_MAX);
+		return node_error_set(
+			error, -EINVAL,
+			"publish-withdraw: each item must be a map with a valid \"id\", "
+			"and optionally \"reason\" (at most %d bytes), \"erase\" and "
+			"\"" NODE_EXPECTED_KEY "\"",
+			NODE_WITHDRAWING_REASON_MAX);
 	return node_expected_check(control, id, item, error);
 }
 

@@ -25,9 +25,9 @@ enum catalog_reader_format {
 	CATALOG_READER_OBJECTS,  /* tables in JSON: objects whose members are cells */
 	CATALOG_READER_YAML,     /* any format in JSON, written so */
 	CATALOG_READER_README,   /* of one dataset or several, with a label in each line */
-	CATALOG_READER_NATIVE, /* our own JSON lines: {"id": ..., "listing": {...}}, as `fedcat
-				  export --format native` writes */
-	CATALOG_READER_PORTAL, /* this and the values after it: catalog/reader/json/formats.h */
+	CATALOG_READER_NATIVE,   /* our own JSON lines: {"id": ..., "listing": {...}}, as `fedcat
+				    export --format native` writes */
+	CATALOG_READER_PORTAL,   /* this and the values after it: catalog/reader/json/formats.h */
 };
 
 /* One record of the source: good, rejected, or left out. */
@@ -98,8 +98,9 @@ struct catalog_reader_options {
 	unsigned leave_out; /* a bit, 1 << CATALOG_READER_PRIVATE, ..., for each reason to leave
 			       records out; 0: all are read */
 	const char *today;  /* as ISO 8601 has it, by which an embargo may be over; NULL: none is */
-	struct catalog_reader_files *files; /* of the run that this file belongs to
-					       (catalog/reader/core/files.h); NULL: it stands alone */
+	struct catalog_reader_files
+		*files; /* of the run that this file belongs to
+			   (catalog/reader/core/files.h); NULL: it stands alone */
 	/* Keeps the last compiled mapping for the next file.  The caller sets it to NULL at first,
 	 * and ends it with catalog_reader_mapping_free().  NULL: each file compiles its own. */
 	struct catalog_reader_mapping **compiled;

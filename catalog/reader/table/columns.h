@@ -40,10 +40,10 @@ struct catalog_reader_column {
 	bool has_name, has_cells;
 	bool is_mapped; /* the caller says what it holds */
 	bool is_left_out;
-	bool is_omitted; /* mapped to "omit": left out, but it can still withhold rows */
-	bool is_guessed;                     /* its cells told what it holds, and not its name */
-	unsigned contents;                   /* a bit for each content */
-	bool is_hidden;                      /* in the workbook, and left out for that */
+	bool is_omitted;   /* mapped to "omit": left out, but it can still withhold rows */
+	bool is_guessed;   /* its cells told what it holds, and not its name */
+	unsigned contents; /* a bit for each content */
+	bool is_hidden;    /* in the workbook, and left out for that */
 	enum catalog_reader_release release; /* whether it says what is not for the public */
 	bool is_release_likely;              /* by its words; see release.h */
 	bool has_datasets;                   /* cells that say that their row is one */

@@ -106,8 +106,9 @@ void catalog_reader_property_read_mapped(const char *text, struct catalog_reader
 
 	(void)snprintf(name, sizeof name, "%.*s", (int)len, text); /* a cut name is unknown */
 	header = (struct catalog_reader_header){.property = catalog_reader_property_named(name)};
-	if (text[len] == '@' && (header.property == NULL || header.property->kind != TEXT ||
-				 catalog_reader_language_find(text + len + 1, header.language) != 0))
+	if (text[len] == '@' &&
+	    (header.property == NULL || header.property->kind != TEXT ||
+	     catalog_reader_language_find(text + len + 1, header.language) != 0))
 		header = (struct catalog_reader_header){.property = NULL};
 	*ret_header = header;
 }
