@@ -124,6 +124,13 @@ def test_harvest_without_a_prefix(site: Site, eve: Browser) -> None:
     assert "give the harvest an ID prefix" in page.text and "Expected" not in page.text, page
 
 
+def test_links_to_an_assigned_port(site: Site, ann: Browser, result: Page) -> None:
+    site.stop_node()
+    site.start_node()
+    address = (site.dir / "addresses").read_text().split()[-1]
+    assert ann.get(result.url).link("Public page").startswith(f"http://{address}/listing/nbs/")
+
+
 def main() -> None:
     with Site("--two-people", "yes", start=False) as site:
         site.start_node("--public-url=https://data.example.org")
@@ -134,6 +141,7 @@ def main() -> None:
         test_receipt(site, first)
         test_long_draft(site, ann)
         test_harvest_without_a_prefix(site, eve)
+        test_links_to_an_assigned_port(site, ann, first)
 
 
 if __name__ == "__main__":
