@@ -50,8 +50,6 @@ STEPS
 
 # Name, size in pixels, URL with the port that the guide prints, and texts of the page on which the guide relies.
 cat >images <<'IMAGES'
-published  | 1100,570 | http://127.0.0.1:38949/listing/health/blood-stocks | Attribution required | Cite this dataset
-withdrawn  | 1100,440 | http://127.0.0.1:38949/listing/health/clinic-hours | Reason: Replaced by the register
 translated | 1100,828 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms des nouveau-nés | Heat and premature births
 search     | 1200,758 | http://127.0.0.1:38461/?q=water | 3 datasets | Country or area | Kenya | français | Filter by location, time period or intended use | Export results CSV BibTeX | Subscribe Atom
 dataset    | 1100,892 | http://127.0.0.1:38461/listing/health/cholera-water-points | Terms of use | Share derived works | Licence | Contact | BibTeX RIS CSL-JSON | Verification | The signature is valid
@@ -59,11 +57,20 @@ operator   | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | 
 federation | 1100,790 | http://127.0.0.1:7481/federation | Open motions | CC BY 4.0 | Admission of Ministry of Health
 IMAGES
 
+# The publisher's guide has the editor's labels in bold, and any translation lists them all.  Bold warnings end in a
+# full stop.
+tr '\n' ' ' <"$srcdir/docs/guides/publisher.md" | grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
+while read -r label; do
+	grep -qE "^msgid \"$label(\"| \(| \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
+		fail "the editor has no label '$label'"
+done <labels
+
 # A clone in which tools/demo uses the existing programs instead of building them.
 mkdir -p clone/tools clone/build-demo
-ln -s "$top_builddir"/{fedcat,fedcatd,fedcat-reader} clone/build-demo
+ln -s "$top_builddir"/{fedcat,fedcatd,fedcat-reader,fedcat-editor} clone/build-demo
 printf '#!/bin/bash\nFEDCAT_DEMO_BUILD=%q exec %q "$@"\n' "$work/clone/build-demo" "$srcdir/tools/demo" >clone/tools/demo
 chmod +x clone/tools/demo
+ln -s "$(realpath "$srcdir/tools/demo-data")" clone/tools
 
 for guide in publisher researcher operator secretariat; do
 	(cd clone && PATH=$path TMPDIR=$work python3 "$srcdir/tests/cli/guide.py" "$srcdir/docs/guides/$guide.md" \
