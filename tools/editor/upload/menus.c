@@ -13,7 +13,8 @@ static const struct property {
 	{"identifier", NODE_WORDS("Identifier"), false},
 	{"keyword", NODE_WORDS("Keywords"), true},
 	{"theme", NODE_WORDS("Themes"), false},
-	{"landingPage", NODE_WORDS("Landing page"), false},
+	/* The reader turns a landing page that is a data file into a download link. */
+	{"landingPage", NODE_WORDS("Landing page or file link"), false},
 	{"page", NODE_WORDS("Documentation"), false},
 	{"language", NODE_WORDS("Languages"), false},
 	{"type", NODE_WORDS("Type"), false},
