@@ -2,6 +2,7 @@
  * is a cache in the processor's byte order, and is rebuilt if the header does not match. */
 #include "tools/editor/review/contacts.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <search.h>
 #include <stdlib.h>
@@ -208,6 +209,7 @@ static int write_rows(struct collector *collector, const char *digest, struct ca
 
 static int read_at(const struct editor_contacts *contacts, uint64_t offset, size_t len, void *ret)
 {
+	assert(ret != NULL);
 	if (contacts->file >= 0)
 		return pread(contacts->file, ret, len, (off_t)offset) == (ssize_t)len ? 0
 										      : -EBADMSG;
