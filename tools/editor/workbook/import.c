@@ -188,7 +188,8 @@ static int add_item(struct import *import, struct item *item)
 
 static int add_row(struct import *import, uint64_t i)
 {
-	struct item item = {.row = {&import->table.columns, import->table.choices}};
+	struct item item = {
+		.row = {.columns = &import->table.columns, .choices = import->table.choices}};
 	int r = editor_workbook_table_get(&import->table, i, &item.source);
 
 	if (r != 0)
