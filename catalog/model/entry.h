@@ -35,7 +35,8 @@
 	X(NODE,     3,     3,     1,      false, false) /* a delegated key */ \
 	X(MOTION,   4,     4,     1,      false, false)                 \
 	X(VOTE,     5,     5,     1,      false, false)                 \
-	X(STATE,    6,     6,     1,      false, false) /* ends each batch; has no id */
+	X(STATE,    6,     6,     1,      false, false) /* ends each batch; has no id */ \
+	X(MEMBER,   7,     7,     3,      true,  true)  /* the member's profile */
 
 #define CATALOG_ENTRY_ENUMERATOR(name, number, ...) CATALOG_ENTRY_##name = (number),
 enum catalog_entry_kind {
