@@ -343,6 +343,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.listen = &daemon->config->http,
 		.public_url = daemon->config->public_url,
 		.contact = daemon->config->contact,
+		.operator_contact = daemon->config->operator_contact,
 		.threads = daemon->config->http_threads,
 		.connections = connections,
 		.places = &daemon->places,

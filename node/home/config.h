@@ -24,7 +24,7 @@
 #define NODE_CONFIG_PEERS_MAX  64
 #define NODE_CONFIG_FILE_MAX   (64u * 1024)
 #define NODE_CONFIG_VALUE_MAX  4096 /* bytes of one value */
-#define NODE_CONFIG_TABLE_MAX  32
+#define NODE_CONFIG_TABLE_MAX  48
 #define NODE_CONFIG_PATH_BYTES 1024 /* with the NUL */
 #define NODE_CONFIG_URL_BYTES  256  /* likewise */
 #define NODE_CONFIG_EMAIL_BYTES 200
@@ -53,6 +53,13 @@ enum node_config_source {
 	NODE_CONFIG_FROM_FLAG,
 };
 
+/* The settings for the web pages, as they were given; "": not set. */
+struct node_config_site {
+	char title[NODE_CONFIG_URL_BYTES], colour[8], filter[NODE_CONFIG_URL_BYTES];
+	char logo[NODE_CONFIG_PATH_BYTES], place_names[NODE_CONFIG_PATH_BYTES];
+	char imprint[NODE_CONFIG_PATH_BYTES], privacy[NODE_CONFIG_PATH_BYTES]; /* or a URL */
+};
+
 struct node_config {
 	char dir[NODE_DATADIR_PATH_BYTES];
 	struct node_socket_address listen;
@@ -62,6 +69,8 @@ struct node_config {
 	bool behind_tls; /* and nobody reaches it but through TLS */
 	char public_url[NODE_CONFIG_URL_BYTES]; /* no slash at its end; "": none */
 	char contact[NODE_CONFIG_EMAIL_BYTES];  /* "": nobody */
+	char operator_contact[NODE_CONFIG_EMAIL_BYTES]; /* for legal complaints; "": nobody */
+	struct node_config_site site;
 	enum node_log_level log_level;
 	enum node_log_format log_format;
 	bool logs_to_stdout; /* else to standard error */

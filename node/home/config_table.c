@@ -128,6 +128,8 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 		return node_config_value_path(text, config->node_key_file, ret_error);
 	case SETTING_PUBLIC_URL: return node_config_value_url(text, config->public_url, ret_error);
 	case SETTING_CONTACT: return node_config_value_email(text, config->contact, ret_error);
+	case SETTING_OPERATOR_CONTACT:
+		return node_config_value_email(text, config->operator_contact, ret_error);
 	case SETTING_BEHIND_TLS: return node_config_value_yes(text, &config->behind_tls, ret_error);
 	case SETTING_COUNT: break;
 	}

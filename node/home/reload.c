@@ -34,6 +34,7 @@ static const struct {
 	FIELD("retention-days", retention_days, NODE_RELOAD_ANEW),
 	FIELD("public-url", public_url, NODE_RELOAD_ANEW),
 	FIELD("contact", contact, NODE_RELOAD_ANEW),
+	FIELD("operator-contact", operator_contact, NODE_RELOAD_ANEW),
 	FIELD("behind-tls", behind_tls, NODE_RELOAD_ANEW),
 	FIELD("listen", listen, NODE_RELOAD_RESTART),
 	FIELD("http", http, NODE_RELOAD_RESTART),

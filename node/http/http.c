@@ -155,6 +155,8 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 		.base = base,
 		.site = site_of(http),
 		.contact = http->options.contact,
+		.operator_contact = http->options.operator_contact,
+		.branding = http->options.branding,
 		.is_full = !exchange->has_place,
 		.is_near = !exchange->is_old && node_http_check_is_near(exchange->connection),
 		.store = http->options.store,
@@ -528,7 +530,8 @@ int node_http_open(const struct node_http_options *options, struct node_http **r
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	http->options = *options;
 	http->address = *options->listen;
-	node_http_send_init(&http->send, options->routes, options->charter, options->public_url);
+	node_http_send_init(&http->send, options->routes, options->charter, options->branding,
+			    options->public_url);
 	node_config_print(options->listen, text);
 	r = node_socket_listen(options->listen, BACKLOG, &fd, &http->address.port);
 	if (r != 0)

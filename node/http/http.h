@@ -29,6 +29,7 @@
 #define NODE_HTTP_HEADER_BYTES_MAX 8192              /* all lines together */
 #define NODE_HTTP_MEMORY_BYTES     (48u * 1024)      /* of one connection */
 
+struct node_branding;
 struct node_http;
 struct node_http_routes;
 
@@ -38,6 +39,8 @@ struct node_http_options {
 	const struct node_socket_address *listen;
 	const char *public_url; /* whose host is ours, too; NULL or "": none */
 	const char *contact;    /* e-mail address for questions; NULL or "": none */
+	const char *operator_contact;         /* for legal complaints; NULL or "": none */
+	const struct node_branding *branding; /* NULL: none */
 	unsigned threads;
 	unsigned connections; /* at most */
 	struct node_slots *places;

@@ -32,6 +32,7 @@
 #define NODE_HTTP_ROUTE_FULL "all HTTP connections are in use; try again shortly"
 
 struct MHD_Connection;
+struct node_branding;
 struct node_http_events;
 struct node_http_writer;
 
@@ -47,6 +48,8 @@ struct node_http_context {
 	const char *site; /* the address in names (catalog/model/name.h), the same in all answers:
 			     the federation's own, else that of this node for others; "": none */
 	const char *contact;          /* e-mail address for questions; NULL or "": none */
+	const char *operator_contact; /* e-mail address for legal complaints; NULL or "": none */
+	const struct node_branding *branding; /* the operator's title, logo and pages; NULL: none */
 	bool is_full;                 /* all connections are taken */
 	bool is_near;                 /* asked on this machine, and not through a proxy */
 	struct node_session *session; /* NULL it to take it */
@@ -98,10 +101,11 @@ struct node_http_routes {
 			 void **ret_state);
 	void (*free_state)(void *state); /* NULL is allowed */
 	/* Append the HTML page for an error.  accept_language may be NULL.  Returns 0, -ENOMEM. */
-	int (*write_error_page)(const struct catalog_charter *charter, const char *accept_language,
+	int (*write_error_page)(const struct catalog_charter *charter,
+				const struct node_branding *branding, const char *accept_language,
 				unsigned status, const char *detail, struct catalog_buffer *body);
 	/* The Content-Security-Policy of HTML responses, in NODE_HTTP_ROUTE_POLICY_BYTES. */
-	void (*write_policy)(char *ret_policy);
+	void (*write_policy)(const struct node_branding *branding, char *ret_policy);
 };
 
 /* Whether a path of len bytes is one of this template, the path of a row.  ret_names, written only

@@ -10,12 +10,14 @@
 #define METHODS_AND_POST "GET, HEAD, POST"
 
 void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
-			 const struct catalog_charter *charter, const char *public_url)
+			 const struct catalog_charter *charter,
+			 const struct node_branding *branding, const char *public_url)
 {
 	send->is_public = public_url != NULL && public_url[0] != '\0';
 	send->charter = charter;
 	send->routes = routes;
-	routes->write_policy(send->policy);
+	send->branding = branding;
+	routes->write_policy(branding, send->policy);
 }
 
 const char *node_http_send_header(struct MHD_Connection *connection, const char *name)
@@ -166,8 +168,8 @@ enum MHD_Result node_http_send_error(const struct node_http_send *send,
 	int r;
 
 	if (form == NODE_HTTP_REQUEST_HTML) {
-		r = send->routes->write_error_page(send->charter, languages, status, detail,
-						   &reply.body);
+		r = send->routes->write_error_page(send->charter, send->branding, languages, status,
+						   detail, &reply.body);
 	} else {
 		r = node_http_reply_problem(&reply, status, detail, NULL);
 	}

@@ -12,6 +12,7 @@
 struct node_http_send {
 	const struct node_http_routes *routes;
 	const struct catalog_charter *charter;
+	const struct node_branding *branding; /* NULL: none */
 	bool is_public; /* pages from anywhere may read us */
 	char policy[NODE_HTTP_ROUTE_POLICY_BYTES];
 };
@@ -19,7 +20,8 @@ struct node_http_send {
 /* routes and charter are borrowed.  public_url (NULL or "": none) is that of this node: without
  * one, what it says is for this machine, and a browser must not let others' pages read it. */
 void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
-			 const struct catalog_charter *charter, const char *public_url);
+			 const struct catalog_charter *charter,
+			 const struct node_branding *branding, const char *public_url);
 
 /* The value of a request's header; NULL if it has none. */
 const char *node_http_send_header(struct MHD_Connection *connection, const char *name);

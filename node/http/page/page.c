@@ -26,8 +26,9 @@ static void hash_text(const char *text, char ret_base64[HASH_BYTES])
 				sodium_base64_VARIANT_ORIGINAL);
 }
 
-void node_page_policy(char ret_policy[NODE_PAGE_POLICY_BYTES])
+void node_page_policy(const struct node_branding *branding, char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
+	(void)branding;
 	node_page_policy_for(node_embedded_style, node_embedded_script, ret_policy);
 }
 
@@ -273,6 +274,7 @@ void node_page_add_frame(struct node_page *page, const char *title)
 
 	node_view_text(frame, "title", title);
 	node_view_text(frame, "federation", catalog_charter_name(page->reader.charter));
+	node_view_text(frame, "operator_contact", page->reader.operator_contact);
 	node_view_text(frame, "version", PACKAGE_VERSION);
 	node_view_text(frame, "lang", page->locale.tag);
 	node_view_flag(frame, "rtl", node_locale_is_rtl(&page->locale));

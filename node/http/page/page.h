@@ -23,6 +23,8 @@
 
 #define NODE_PAGE_POLICY_BYTES 384
 
+struct node_branding;
+
 /* Who asks for what; all is borrowed. */
 struct node_page_reader {
 	const struct catalog_charter *charter;
@@ -32,6 +34,8 @@ struct node_page_reader {
 	struct catalog_store *store;
 	struct node_display_case *display_case; /* NULL: names are as the index has them */
 	struct node_pool *locales;              /* NULL: the page creates its own */
+	const char *operator_contact;           /* for legal complaints; NULL or "": none */
+	const struct node_branding *branding;   /* NULL: none */
 };
 
 struct node_page {
@@ -52,7 +56,8 @@ struct node_page {
 
 /* The Content-Security-Policy of every page: our own style sheet and script, named by their hashes,
  * our drawings, and questions to this node. */
-void node_page_policy(char ret_policy[NODE_PAGE_POLICY_BYTES]);
+void node_page_policy(const struct node_branding *branding,
+		      char ret_policy[NODE_PAGE_POLICY_BYTES]);
 
 /* The same for pages with another style sheet and script. */
 void node_page_policy_for(const char *style_text, const char *script_text,

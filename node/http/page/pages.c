@@ -33,7 +33,9 @@ static void open_page(const struct node_http_context *context, struct node_http_
 						.accept_language = context->accept_language,
 						.store = context->store,
 						.display_case = context->display_case,
-						.locales = state->locales};
+						.locales = state->locales,
+						.operator_contact = context->operator_contact,
+						.branding = context->branding};
 
 	node_page_open(ret_page, &reader, &reply->body);
 }
