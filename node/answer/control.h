@@ -166,8 +166,9 @@
  * pull     {} -> {}.  What is known of and lacking is fetched now, although the setting pull says
  *          that it waits; status tells how much.  Only fedcatd does
  * follow   {[after], [limit]} -> {items: [{uri, member, id, version, signed: time, listing or withdrawn:
- *          true}], after, level: whether there is nothing more now}.  What has changed since a place
+ *          true, [hidden]}], after, level: whether there is nothing more now}.  What has changed since a place
  *          (node/answer/follow.h); stale: the place is of another store
+ * hide, unhide and hidden are described in node/answer/hide.h
  * config   {} -> {settings: [{name, value, source: "default"|"file"|"environment"|"flag"}]}.  What is
  *          in force; without fedcatd nobody answers
  * stop     {} -> {}.  fedcatd finishes what it is writing and exits
@@ -237,6 +238,7 @@
 #define NODE_CONTROL_HIDDEN_FEW      10 /* so many may go whatever part of the listings they are */
 #define NODE_CONTROL_HEADER_BYTES    4
 
+struct node_log;
 struct node_peers;
 struct node_control;
 struct node_seen;
@@ -259,6 +261,7 @@ struct node_control_options {
 	const struct catalog_member *member; /* whose node this is; NULL: of none */
 	const struct catalog_secret *secret; /* NULL: cannot publish */
 	struct node_peers *peers;            /* NULL: no fedcatd */
+	struct node_log *log;                /* NULL: no fedcatd */
 	const struct node_slots *places;    /* of HTTP; NULL: no fedcatd */
 	const char *public_url; /* of our HTTP, for others (node/evidence.h); NULL: none */
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */

@@ -175,6 +175,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		options.seen = daemon->seen;
 		options.secret = daemon->home.member != NULL ? daemon->home.secret : NULL;
 		options.peers = daemon->peers;
+		options.log = daemon->log;
 		options.words = daemon->words;
 		options.dir = daemon->config->dir;
 		options.places = &daemon->places;
