@@ -23,6 +23,7 @@ include $(srcdir)/catalog/format/text/local.mk
 include $(srcdir)/catalog/ledger/charter/local.mk
 include $(srcdir)/catalog/ledger/chunk/local.mk
 include $(srcdir)/catalog/ledger/council/local.mk
+include $(srcdir)/catalog/ledger/hiding/local.mk
 include $(srcdir)/catalog/ledger/log/local.mk
 include $(srcdir)/catalog/ledger/proof/local.mk
 include $(srcdir)/catalog/ledger/publish/local.mk

@@ -1,6 +1,9 @@
 /* catalog/ledger/log/arrival.c - a row of the table for each run that came in one transaction: from
  * this place on, so many entries of a log, from this index on, at this time.  A run that goes on
- * where the one before ended, within the same second, makes that longer. */
+ * where the one before ended, within the same second, makes that longer.
+ *
+ * A listing that moves uses up a place of the table of entries and gets a row like any other
+ * arrival.  Older versions skip that row, because the entry is not stored at its place. */
 #include "catalog/ledger/log/arrival.h"
 
 #include <assert.h>
@@ -8,6 +11,7 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
+#include "catalog/ledger/log/hidden_row.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/log/runs.h"
@@ -152,6 +156,20 @@ int catalog_arrival_catch_up(struct catalog_txn *txn)
 	return catalog_runs_each(txn, CATALOG_TABLE_ENTRIES, take_run, &catching_up);
 }
 
+int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			 const struct catalog_hash *record)
+{
+	struct catalog_arrival_run run = {.log = log, .index = index, .count = 1};
+	int r;
+
+	if ((r = catalog_arrival_catch_up(txn)) != 0 ||
+	    (r = catalog_runs_skip(txn, CATALOG_TABLE_ENTRIES, &run.place)) != 0 ||
+	    (r = catalog_arrival_put(txn, &run, 1)) != 0)
+		return r;
+	return catalog_hidden_row_put_place(txn, log, record,
+					    &(struct catalog_hidden_place){index, run.place});
+}
+
 /* --- reading ------------------------------------------------------------------------------ */
 
 int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *ret_time_s)
@@ -166,6 +184,42 @@ int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *r
 	return 0;
 }
 
+/* Replace *place, where an entry is stored, with the place that it was moved to.  A move to an
+ * earlier place was that of another entry, which had this index before a roll-back. */
+static int follow_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
+		       const struct catalog_hash *record, uint64_t *place)
+{
+	struct catalog_hidden_place moved;
+	int r = catalog_hidden_row_get_place(txn, log, record, &moved);
+
+	if (r == 0 && moved.index == index && moved.place > *place)
+		*place = moved.place;
+	return r == -ENOENT ? 0 : r;
+}
+
+/* The same for an entry whose record key is not known. */
+static int read_and_follow_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
+				uint64_t *place)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	struct catalog_hash record;
+	uint64_t generation;
+	int r = catalog_hidden_generation(txn, &generation);
+
+	if (r != 0 || generation == 0)
+		return r;
+	r = catalog_log_read(txn, log, index, &bytes);
+	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
+		r = -EIO;
+	if (r == 0 && catalog_entry_is_listing(entry.kind)) {
+		catalog_entry_thing(entry.kind, entry.id, &record);
+		r = follow_move(txn, log, index, &record, place);
+	}
+	catalog_buffer_close(&bytes);
+	return r == -ENOENT ? 0 : r;
+}
+
 int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
 		       int64_t *ret_time_s)
 {
@@ -174,6 +228,8 @@ int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, ui
 	uint64_t place;
 	int r = catalog_runs_find(txn, &entries, index, &place);
 
+	if (r == 0)
+		r = read_and_follow_move(txn, log, index, &place);
 	if (r == 0)
 		r = find_row(txn, place, &row);
 	if (r != 0)
@@ -216,6 +272,7 @@ struct catalog_arrival_walk {
 	bool has_row;
 	uint64_t place; /* the next to look at */
 	struct catalog_buffer bytes;
+	uint64_t generation; /* 0: nothing was ever hidden or moved */
 };
 
 int catalog_arrival_walk_open(struct catalog_txn *txn, uint64_t from,
@@ -231,6 +288,8 @@ int catalog_arrival_walk_open(struct catalog_txn *txn, uint64_t from,
 		walk->place = from;
 		r = catalog_store_cursor_open(txn, CATALOG_TABLE_ARRIVALS, &walk->cursor);
 	}
+	if (r == 0)
+		r = catalog_hidden_generation(txn, &walk->generation);
 	if (r == 0) {
 		r = catalog_store_cursor_seek_back(walk->cursor, key_of(bytes, from), &key, &value);
 		if (r == -ENOENT)
@@ -297,13 +356,12 @@ static int pass_over(struct catalog_arrival_walk *walk, uint64_t index)
 /* Read the entry at the walk's place.  Returns 0, -ENOENT if it is not there any more (its index
  * may be another entry's by now, which came later), -ENOMEM, -EIO. */
 static int read_entry(struct catalog_arrival_walk *walk, uint64_t index,
-		      struct catalog_entry *ret_entry)
+		      struct catalog_entry *ret_entry, uint64_t *ret_stored_at)
 {
 	struct catalog_runs_sequence entries = catalog_log_row_entries(walk->row.run.log);
-	uint64_t place;
-	int r = catalog_runs_find(walk->txn, &entries, index, &place);
+	int r = catalog_runs_find(walk->txn, &entries, index, ret_stored_at);
 
-	if (r == 0 && place != walk->place)
+	if (r == 0 && *ret_stored_at > walk->place)
 		r = -ENOENT;
 	walk->bytes.len = 0;
 	if (r == 0)
@@ -327,11 +385,36 @@ static int is_newest(struct catalog_arrival_walk *walk, const struct catalog_ent
 	return r == 0 && newest != index ? -ENOENT : r;
 }
 
+/* Set the hidden state of a listing's newest entry, which is stored at place.  Returns 0, -ENOENT
+ * if the listing has moved on, -EIO. */
+static int apply_hiding(const struct catalog_arrival_walk *walk, uint64_t place,
+			struct catalog_arrival *arrival)
+{
+	struct catalog_hash record;
+	int r;
+
+	if (walk->generation == 0)
+		return place == arrival->place ? 0 : -ENOENT;
+	catalog_entry_thing(CATALOG_ENTRY_PUT, arrival->entry.id, &record);
+	arrival->is_moved = place != arrival->place;
+	r = follow_move(walk->txn, arrival->log, arrival->index, &record, &place);
+	if (r == 0 && place != arrival->place)
+		r = -ENOENT;
+	if (r == 0)
+		r = catalog_hidden_check_record(walk->txn, arrival->log, &record, &arrival->hidden);
+	if (r != CATALOG_HIDDEN_ERROR)
+		return r;
+	arrival->is_hidden = true;
+	arrival->entry.body.len = 0;
+	return 0;
+}
+
 int catalog_arrival_walk_next(struct catalog_arrival_walk *walk, size_t entries_max,
 			      struct catalog_arrival *ret_arrival)
 {
 	for (size_t i = 0; i < entries_max; i++) {
-		struct catalog_arrival arrival;
+		struct catalog_arrival arrival = {.is_hidden = false};
+		uint64_t stored_at;
 		int r = find_next(walk);
 
 		if (r != 0)
@@ -340,7 +423,7 @@ int catalog_arrival_walk_next(struct catalog_arrival_walk *walk, size_t entries_
 		arrival.time_s = walk->row.time_s;
 		arrival.log = walk->row.run.log;
 		arrival.index = walk->row.run.index + (walk->place - walk->row.run.place);
-		r = read_entry(walk, arrival.index, &arrival.entry);
+		r = read_entry(walk, arrival.index, &arrival.entry, &stored_at);
 		if (r == -ENOENT) {
 			if ((r = pass_over(walk, arrival.index)) != 0)
 				return r;
@@ -348,6 +431,8 @@ int catalog_arrival_walk_next(struct catalog_arrival_walk *walk, size_t entries_
 		}
 		if (r == 0)
 			r = is_newest(walk, &arrival.entry, arrival.index);
+		if (r == 0)
+			r = apply_hiding(walk, stored_at, &arrival);
 		if (r != 0 && r != -ENOENT)
 			return r;
 		walk->place++;

@@ -8,15 +8,20 @@
  *
  * Entries in a store from an earlier version get the time at which this version first opened it.
  *
+ * A current listing that is hidden or unhidden (catalog/ledger/log/hidden.h) moves to a new
+ * position with a new timestamp, although its entry is the same.
+ *
  * Rolling a log back to a cut-off (catalog/ledger/log/back.h) records nothing: a listing that
- * becomes current again keeps its old timestamp.
+ * becomes current again keeps its old timestamp, unless it was ever hidden.
  */
 #ifndef CATALOG_LEDGER_LOG_ARRIVAL_H
 #define CATALOG_LEDGER_LOG_ARRIVAL_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/model/entry.h"
 #include "catalog/store/store.h"
 
@@ -27,6 +32,9 @@ struct catalog_arrival {
 	uint32_t log;
 	uint64_t index;
 	struct catalog_entry entry; /* its body is borrowed until the walk's next step or end */
+	bool is_moved;              /* it got this place by being hidden or unhidden */
+	bool is_hidden;             /* then entry.body is empty; a withdrawal can be hidden too */
+	struct catalog_hidden hidden; /* valid if is_hidden */
 };
 
 /* Go through what is current and what is withdrawn, in the order of arrival, from a place on (0:
@@ -54,7 +62,8 @@ int catalog_arrival_since(struct catalog_txn *txn, int64_t time_s, uint64_t *ret
  * asks for all from that stamp on misses nothing that comes later.  Returns 0, -ENOMEM, -EIO. */
 int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *ret_time_s);
 
-/* Where an entry that is held came, and when.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
+/* Where an entry that is held came, or was last moved to, and when.  Returns 0, -ENOENT, -ENOMEM,
+ * -EIO. */
 int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
 		       int64_t *ret_time_s);
 
@@ -69,6 +78,10 @@ struct catalog_arrival_run {
 /* Entries have come, at the end.  Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_arrival_put(struct catalog_txn *txn, const struct catalog_arrival_run *runs,
 			size_t count);
+
+/* Move a listing, whose newest entry is at index, to the end.  Returns likewise. */
+int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			 const struct catalog_hash *record);
 
 /* Note what came while a version wrote that notes nothing: once after the store was opened. Returns
  * likewise. */

@@ -9,6 +9,8 @@ libledger_a_SOURCES += \
 	%D%/erased.c %D%/erased.h \
 	%D%/fork.c %D%/fork.h \
 	%D%/growth.c %D%/growth.h \
+	%D%/hidden.c %D%/hidden.h \
+	%D%/hidden_row.c %D%/hidden_row.h \
 	%D%/log.c %D%/log.h \
 	%D%/log_view.c %D%/log_view.h \
 	%D%/node.c %D%/node.h \

@@ -100,6 +100,13 @@ static int put_end(struct catalog_txn *txn, enum catalog_table table, uint64_t p
 				 (struct catalog_span){value, sizeof value});
 }
 
+int catalog_runs_skip(struct catalog_txn *txn, enum catalog_table table, uint64_t *ret_place)
+{
+	int r = catalog_runs_end(txn, table, ret_place);
+
+	return r != 0 ? r : put_end(txn, table, *ret_place + 1);
+}
+
 int catalog_runs_extend(struct catalog_txn *txn, const struct catalog_runs_sequence *sequence,
 			uint64_t index, uint64_t count, uint64_t *ret_place)
 {

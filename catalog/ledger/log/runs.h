@@ -33,6 +33,9 @@ int catalog_runs_append(struct catalog_txn *txn, enum catalog_table table, uint6
 /* The place that the next item of a table gets.  Returns 0, -EIO. */
 int catalog_runs_end(struct catalog_txn *txn, enum catalog_table table, uint64_t *ret_place);
 
+/* Use up the next place of a table without storing an item there.  Returns 0, -ENOSPC, -EIO. */
+int catalog_runs_skip(struct catalog_txn *txn, enum catalog_table table, uint64_t *ret_place);
+
 /* Call each for every run of a table's sequences: items number first and on are at place and on;
  * until it returns non-zero, which is then returned.  Returns 0, -ENOMEM, -EIO. */
 typedef int (*catalog_runs_run)(void *arg, const struct catalog_runs_sequence *sequence,

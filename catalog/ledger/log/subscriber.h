@@ -35,6 +35,13 @@ struct catalog_subscriber_change {
 	const struct catalog_log_entry *entry; /* the record's newest entry; NULL in roll_back() */
 };
 
+/* A current listing that was hidden or unhidden (catalog/ledger/log/hidden.h). */
+struct catalog_subscriber_visibility {
+	uint64_t index; /* of its put entry */
+	struct catalog_hash record;
+	bool is_hidden;
+};
+
 /* The result of prepare().  A zeroed struct is empty. */
 struct catalog_subscriber_prepared {
 	void *data;
@@ -65,6 +72,13 @@ struct catalog_subscriber {
 	int (*roll_back)(struct catalog_txn *txn, const struct catalog_member *member,
 			 uint64_t size, const struct catalog_subscriber_change *changes,
 			 size_t count);
+
+	/* Current listings of a log were hidden or unhidden.  They are in log order, their number
+	 * has no limit, and catalog_hidden_check() already gives the new state.  A listing that
+	 * becomes current in append() or roll_back() is not reported: look it up.  The count
+	 * is 0 if a new rule hides only withdrawn listings.  May be NULL. */
+	int (*hide)(struct catalog_txn *txn, const struct catalog_member *member,
+		    const struct catalog_subscriber_visibility *listings, size_t count);
 };
 
 /* Free prepared data and leave the struct empty. */

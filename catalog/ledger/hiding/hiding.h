@@ -1,0 +1,47 @@
+/* catalog/ledger/hiding/hiding.h - changes which listings this node hides.
+ *
+ * Each change is part of the caller's write transaction.  Every current listing that it hides or
+ * unhides is reported to the store's subscriber and moves to the end of the arrival order.  The
+ * time and memory are proportional to the number of listings that the changed rules name.
+ *
+ * Threads  the writer, inside catalog_store_write() and outside any log batch.  After an error the
+ *          transaction must be abandoned.
+ */
+#ifndef CATALOG_LEDGER_HIDING_HIDING_H
+#define CATALOG_LEDGER_HIDING_HIDING_H
+
+#include <stdint.h>
+
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/hiding/rule.h"
+#include "catalog/ledger/log/hidden.h"
+#include "catalog/store/store.h"
+
+/* Add a rule, or replace the rule with the same member and id.  *ret_changed is the number of
+ * current listings that were shown before.  Returns 0, -ENOENT if the charter has no such member,
+ * -EINVAL for an invalid id, reason or expiry, -E2BIG beyond CATALOG_HIDING_RULES_MAX, -ENOMEM,
+ * -ENOSPC, -EIO. */
+int catalog_hiding_add(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       const struct catalog_hiding_rule *rule, uint64_t *ret_changed);
+
+/* Remove the rule for exactly this member and id ("" for the whole member).  *ret_changed is the
+ * number of current listings that are shown again; other rules and delistings still apply.
+ * Returns 0, -ENOENT if there is no such rule, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_hiding_remove(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  const char *member, const char *id, uint64_t *ret_changed);
+
+/* Remove the rules whose until_s is at or before now_s; *ret_count is their number.
+ * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_hiding_expire(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  int64_t now_s, uint64_t *ret_count);
+
+/* Hide exactly what the stored rules and the charter's delistings name.  Call it whenever the
+ * stored charter changes.  It writes nothing if nothing differs.
+ * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
+int catalog_hiding_reconcile(struct catalog_txn *txn, const struct catalog_charter *charter);
+
+/* Check that catalog_hiding_reconcile() would change nothing.  Any transaction will do.
+ * Returns 0, -ESTALE, -ENOMEM, -EIO. */
+int catalog_hiding_verify(struct catalog_txn *txn, const struct catalog_charter *charter);
+
+#endif

@@ -1,0 +1,4 @@
+libledger_a_SOURCES += \
+	%D%/display.c %D%/display.h \
+	%D%/hiding.c %D%/hiding.h \
+	%D%/rule.c %D%/rule.h
