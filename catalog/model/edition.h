@@ -17,8 +17,11 @@
 #include "catalog/model/entry.h"
 
 #define CATALOG_EDITION_FIRST 1 /* says nothing of itself */
-#define CATALOG_EDITION       2 /* ours */
+#define CATALOG_EDITION       3 /* ours */
 #define CATALOG_EDITION_MAX   255
+
+#define CATALOG_EDITION_OPEN    2 /* the first whose nodes carry what they do not understand */
+#define CATALOG_EDITION_DISPLAY 3 /* adds the changes delist, relist and rename */
 
 #define CATALOG_EDITION_VERSION_BYTES 12 /* "255.255.255", with the NUL */
 

@@ -175,7 +175,11 @@ bool catalog_amendment_is_understood(const struct catalog_amendment *amendment,
 
 	(void)snprintf(ret_why, CATALOG_CHANGE_WHY_BYTES, "out of memory"); /* it fits */
 	while (is_understood && catalog_amendment_next(&changes, change, NULL) == 0) {
-		if (change->verb == CATALOG_CHANGE_OTHER)
+		if (change->verb == CATALOG_CHANGE_OTHER && change->as.other.is_malformed)
+			(void)snprintf(ret_why, CATALOG_CHANGE_WHY_BYTES,
+				       "this version of fedcat cannot read the change \"%s\"",
+				       change->as.other.word); /* it fits */
+		else if (change->verb == CATALOG_CHANGE_OTHER)
 			(void)snprintf(ret_why, CATALOG_CHANGE_WHY_BYTES,
 				       "this version of fedcat does not support the change \"%s\"",
 				       change->as.other.word); /* it fits */

@@ -11,7 +11,8 @@
 #include "catalog/base/unpack.h"
 
 static const char *const words[] = {"profile", "council", "admit", "rotate",
-				    "suspend", "readmit", "expel", "edition", "base"};
+				    "suspend", "readmit", "expel", "edition", "base",
+				    "delist",  "relist",  "rename"};
 #define WORD_COUNT (sizeof words / sizeof *words)
 
 const char *catalog_change_word(enum catalog_change_verb verb)
@@ -187,6 +188,20 @@ static int pack_base(struct catalog_buffer *buffer, const char *base)
 	return r != 0 || base[0] == '\0' ? r : pack_pair(buffer, "url", base);
 }
 
+/* The member, and those of the two text fields that are not empty. */
+static int pack_display(struct catalog_buffer *buffer, uint32_t member, const char *name,
+			const char *text, const char *other_name, const char *other)
+{
+	int r;
+
+	if ((r = catalog_pack_map(buffer, 1 + (text[0] != '\0') + (other[0] != '\0'))) != 0 ||
+	    (r = catalog_pack_text(buffer, "member")) != 0 ||
+	    (r = catalog_pack_number(buffer, member)) != 0 ||
+	    (text[0] != '\0' && (r = pack_pair(buffer, name, text)) != 0))
+		return r;
+	return other[0] != '\0' ? pack_pair(buffer, other_name, other) : 0;
+}
+
 int catalog_change_encode(const struct catalog_change *change, struct catalog_buffer *buffer)
 {
 	const struct catalog_span *other = &change->as.other.fields;
@@ -209,6 +224,16 @@ int catalog_change_encode(const struct catalog_change *change, struct catalog_bu
 		case CATALOG_CHANGE_EXPEL: r = pack_move(buffer, change); break;
 		case CATALOG_CHANGE_EDITION: r = pack_edition(buffer, change->as.edition); break;
 		case CATALOG_CHANGE_BASE: r = pack_base(buffer, change->as.base); break;
+		case CATALOG_CHANGE_DELIST:
+		case CATALOG_CHANGE_RELIST:
+			r = pack_display(buffer, change->as.delist.member, "id", change->as.delist.id,
+					 "reason", change->as.delist.reason);
+			break;
+		case CATALOG_CHANGE_RENAME:
+			r = pack_display(buffer, change->as.rename.member, "title",
+					 change->as.rename.title, "country",
+					 change->as.rename.country);
+			break;
 		case CATALOG_CHANGE_OTHER:
 			r = catalog_buffer_append(buffer, other->bytes, other->len);
 			break;
@@ -466,6 +491,44 @@ static bool read_other(struct catalog_unpack *from, const char *word, struct cat
 	return !map.is_bad;
 }
 
+/* Read a delist, relist or rename.  It is refused only where read_other() refuses it. */
+static bool read_display(struct catalog_unpack *from, struct catalog_change *change)
+{
+	static const char *const delist[] = {"member", "id", "reason", NULL};
+	static const char *const rename[] = {"member", "title", "country", NULL};
+	bool is_rename = change->verb == CATALOG_CHANGE_RENAME;
+	uint32_t *member = is_rename ? &change->as.rename.member : &change->as.delist.member;
+	const char *word = catalog_change_word(change->verb);
+	struct catalog_unpack map = *from;
+	struct fields fields = {.from = &map, .names = is_rename ? rename : delist};
+	size_t count = catalog_unpack_map(&map, 3);
+
+	for (size_t i = 0; i < count && !map.is_bad; i++) {
+		int field = next_field(&fields);
+
+		if (field == 0)
+			*member = (uint32_t)catalog_unpack_number(&map, UINT32_MAX);
+		else if (field == 1 && is_rename)
+			catalog_unpack_text(&map, change->as.rename.title,
+					    sizeof change->as.rename.title);
+		else if (field == 2 && is_rename)
+			catalog_unpack_text(&map, change->as.rename.country,
+					    sizeof change->as.rename.country);
+		else if (field == 1)
+			catalog_unpack_text(&map, change->as.delist.id, sizeof change->as.delist.id);
+		else if (field == 2)
+			catalog_unpack_text(&map, change->as.delist.reason,
+					    sizeof change->as.delist.reason);
+	}
+	if (!map.is_bad && has_first(&fields, 1) && catalog_change_wrong(change) == NULL) {
+		*from = map;
+		return true;
+	}
+	memset(change, 0, sizeof *change);
+	change->as.other.is_malformed = true;
+	return read_other(from, word, change);
+}
+
 static bool read_verb(struct catalog_unpack *from, struct catalog_change *change,
 		      bool *ret_is_strange)
 {
@@ -488,6 +551,9 @@ static bool read_verb(struct catalog_unpack *from, struct catalog_change *change
 	case CATALOG_CHANGE_EXPEL: return read_move(from, change, ret_is_strange);
 	case CATALOG_CHANGE_EDITION: return read_edition(from, &change->as.edition, ret_is_strange);
 	case CATALOG_CHANGE_BASE: return read_base(from, change->as.base, ret_is_strange);
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST:
+	case CATALOG_CHANGE_RENAME: return read_display(from, change);
 	case CATALOG_CHANGE_OTHER: break; /* it has no word */
 	}
 	return false;

@@ -13,6 +13,13 @@
  *   edition {number}              what came with it may be used from now on (catalog/model/edition.h)
  *   base    {url}                 the federation's own address, in names for others; url may be
  *                                 missing: then it has none
+ *   delist  {member, id, reason}  nodes hide the listing, or without id all of the member's
+ *   relist  {member, id}          removes the delisting with the same member and id
+ *   rename  {member, title, country}
+ *                                 without country, the member keeps its country
+ *
+ * The last three belong to edition 3.  Older nodes accept them unread, so a malformed one is decoded
+ * as CATALOG_CHANGE_OTHER instead of being refused.
  *
  * `member` is an index.  A line (`after`, `at`) is {size, root, note}: a checkpoint that the member
  * signed, with its note, so that whoever knows the charter holds what it draws lines at.  The line
@@ -33,6 +40,7 @@
 #include "catalog/base/buffer.h"
 #include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/base/hash.h"
+#include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 
 #define CATALOG_CHARTER_COUNCIL_MAX       64
@@ -109,6 +117,9 @@ enum catalog_change_verb {
 	CATALOG_CHANGE_EXPEL,
 	CATALOG_CHANGE_EDITION,
 	CATALOG_CHANGE_BASE,
+	CATALOG_CHANGE_DELIST,
+	CATALOG_CHANGE_RELIST,
+	CATALOG_CHANGE_RENAME,
 	CATALOG_CHANGE_OTHER, /* not understood by this version */
 };
 
@@ -126,6 +137,17 @@ struct catalog_change {
 		unsigned edition;
 		char base[CATALOG_CHARTER_BASE_BYTES_MAX + 1]; /* no slash at its end */
 		struct {
+			uint32_t member;
+			char id[CATALOG_ID_BYTES_MAX + 1];      /* "": the whole member */
+			char reason[CATALOG_CHANGE_WORD_BYTES]; /* "" in a RELIST */
+		} delist; /* DELIST and RELIST */
+		struct {
+			uint32_t member;
+			char title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1];
+			char country[3]; /* "": unchanged */
+		} rename;
+		struct {
+			bool is_malformed; /* the word is known, but the fields are invalid */
 			char word[CATALOG_CHANGE_WORD_BYTES];
 			struct catalog_span fields; /* a map; borrowed */
 		} other;

@@ -4,9 +4,14 @@
 
 #include <string.h>
 
+#include "catalog/ledger/charter/delisting.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+
+static const char wrong_title[] = "a member title must be one line of at most 200 bytes";
+static const char wrong_country[] =
+	"a member's country must be an ISO 3166-1 code of two upper-case letters, such as KE";
 
 static bool name_is_good(const char *name)
 {
@@ -85,10 +90,9 @@ static const char *wrong_with_admission(const struct catalog_member *member)
 		return "a member name must have 1 to 40 characters (a-z, 0-9 and -) and must not "
 		       "begin with -";
 	if (!line_is_good(member->title, CATALOG_CHARTER_TITLE_BYTES_MAX))
-		return "a member title must be one line of at most 200 bytes";
+		return wrong_title;
 	if (!country_is_good(member->country))
-		return "a member's country must be an ISO 3166-1 code of two upper-case letters, "
-		       "such as KE";
+		return wrong_country;
 	if (!line_is_good(member->sector, CATALOG_CHARTER_SECTOR_BYTES_MAX))
 		return "a member's sector must be one line of at most 40 bytes";
 	if (member->address_count > CATALOG_CHARTER_ADDRESSES_MAX)
@@ -134,6 +138,26 @@ static const char *wrong_with_line(const struct catalog_line *line)
 	return NULL;
 }
 
+static const char *wrong_with_delisting(const struct catalog_change *change)
+{
+	const char *id = change->as.delist.id, *reason = change->as.delist.reason;
+
+	if (id[0] != '\0' && catalog_id_check(id) != 0)
+		return "a listing id must have 1 to 200 bytes and no spaces or control characters";
+	if (change->verb == CATALOG_CHANGE_RELIST)
+		return reason[0] == '\0' ? NULL : "a relisting has no reason";
+	return catalog_delisting_reason(reason) != NULL
+		       ? NULL
+		       : "the reason must be personal-data, legal, copyright or other";
+}
+
+static const char *wrong_with_rename(const char *title, const char *country)
+{
+	if (!line_is_good(title, CATALOG_CHARTER_TITLE_BYTES_MAX))
+		return wrong_title;
+	return country[0] == '\0' || country_is_good(country) ? NULL : wrong_country;
+}
+
 const char *catalog_change_wrong(const struct catalog_change *change)
 {
 	switch (change->verb) {
@@ -149,6 +173,10 @@ const char *catalog_change_wrong(const struct catalog_change *change)
 			       ? NULL
 			       : "the edition must be a number from 1 to 255";
 	case CATALOG_CHANGE_BASE: return wrong_with_base(change->as.base);
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST: return wrong_with_delisting(change);
+	case CATALOG_CHANGE_RENAME:
+		return wrong_with_rename(change->as.rename.title, change->as.rename.country);
 	case CATALOG_CHANGE_OTHER:
 		return name_is_good(change->as.other.word)
 			       ? NULL

@@ -39,6 +39,8 @@ static void free_state(struct catalog_charter_rules *state)
 	free(state->logs);
 	free(state->members);
 	free(state->steps);
+	catalog_delisting_close(&state->delistings);
+	catalog_buffer_close(&state->ignored);
 	catalog_buffer_close(&state->bytes);
 	free(state);
 }
@@ -52,6 +54,7 @@ static int copy(const struct catalog_charter_rules *from, struct catalog_charter
 		return -ENOMEM;
 	state->profile = from->profile;
 	state->council = from->council;
+	memcpy(state->base, from->base, sizeof state->base);
 	state->edition = from->edition;
 	state->other_count = from->other_count;
 	state->conflict_count = from->conflict_count;
@@ -60,6 +63,8 @@ static int copy(const struct catalog_charter_rules *from, struct catalog_charter
 	state->members = copy_of(from->members, from->member_count, sizeof *from->members);
 	state->logs = copy_of(from->logs, from->member_count, sizeof *from->logs);
 	if (state->steps == NULL || state->members == NULL || state->logs == NULL ||
+	    catalog_delisting_copy(&from->delistings, &state->delistings) != 0 ||
+	    catalog_buffer_append(&state->ignored, from->ignored.bytes, from->ignored.len) != 0 ||
 	    catalog_buffer_append(&state->bytes, from->bytes.bytes, from->bytes.len) != 0)
 		goto failed;
 	state->step_count = from->step_count;
@@ -141,7 +146,7 @@ static int apply(struct catalog_charter_rules *state, const struct catalog_amend
 	struct catalog_span changes = amendment->changes;
 	int r = change == NULL ? -ENOMEM : 0;
 
-	while (r == 0) {
+	for (state->position = 0; r == 0; state->position++) {
 		r = catalog_amendment_next(&changes, change, ret_why);
 		if (r == 0)
 			r = catalog_charter_rules_apply(state, change, ret_why);
@@ -346,6 +351,9 @@ int catalog_charter_judge(const struct catalog_charter *charter,
 		tally(&state->council, &amended->council, amendment, ret_tally);
 	else if (r != -ENOMEM)
 		name_it(amendment->number, ret_why);
+	if (r == 0 && amended->ignored.len > state->ignored.len)
+		memcpy(&ret_tally->ignored, amended->ignored.bytes + state->ignored.len,
+		       sizeof ret_tally->ignored);
 out:
 	free_state(amended);
 	free(ours);

@@ -22,6 +22,7 @@
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/base/buffer.h"
 #include "catalog/ledger/charter/change.h"
+#include "catalog/ledger/charter/delisting.h"
 #include "catalog/ledger/proof/checkpoint.h"
 #include "catalog/base/hash.h"
 
@@ -54,11 +55,19 @@ int catalog_charter_amend(const struct catalog_charter *charter, struct catalog_
 void catalog_charter_replace(struct catalog_charter *charter, struct catalog_charter *with);
 void catalog_charter_free(struct catalog_charter *charter); /* NULL is allowed */
 
+/* A change of edition 3 that has no effect.  Its amendment is valid all the same. */
+struct catalog_charter_ignored {
+	uint64_t amendment;
+	size_t position;   /* among the amendment's changes, from 0 */
+	const char *cause; /* a static sentence; NULL if there is no such change */
+};
+
 /* How many of those who must sign an amendment have. */
 struct catalog_charter_tally {
 	size_t signed_count, needed; /* of the council as it is */
 	bool is_council_changed;     /* then the new one is asked, too */
 	size_t new_signed_count, new_needed;
+	struct catalog_charter_ignored ignored; /* the first change that would have no effect */
 };
 
 /* Judge what an amendment that comes next decides, and count its signatures; those that nobody asks
@@ -93,6 +102,16 @@ const struct catalog_council *catalog_charter_council(const struct catalog_chart
  * not understand. */
 unsigned catalog_charter_edition(const struct catalog_charter *charter);
 size_t catalog_charter_other_count(const struct catalog_charter *charter);
+
+/* The delistings in force.  The set does not change when the charter is amended; ask again. */
+const struct catalog_delisting_set *
+catalog_charter_delistings(const struct catalog_charter *charter);
+
+/* The changes that had no effect, in order; and the cause for one change, or NULL if it had one. */
+const struct catalog_charter_ignored *catalog_charter_ignored(const struct catalog_charter *charter,
+							      size_t *ret_count);
+const char *catalog_charter_ignored_cause(const struct catalog_charter *charter, uint64_t amendment,
+					  size_t position);
 
 /* Of the newest amendment: its number and hash. */
 uint64_t catalog_charter_number(const struct catalog_charter *charter);

@@ -5,7 +5,9 @@ libledger_a_SOURCES += \
 	%D%/change_wrong.c \
 	%D%/charter.c %D%/charter.h \
 	%D%/conflict.c %D%/conflict.h \
+	%D%/delisting.c %D%/delisting.h \
 	%D%/founding.c %D%/founding.h \
 	%D%/join.c %D%/join.h \
 	%D%/profile.c %D%/profile.h \
-	%D%/rules.c %D%/rules.h
+	%D%/rules.c %D%/rules.h \
+	%D%/rules_display.c

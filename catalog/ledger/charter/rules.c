@@ -280,7 +280,14 @@ int catalog_charter_rules_apply(struct catalog_charter_rules *state,
 	case CATALOG_CHANGE_EXPEL: return move(state, change, ret_why);
 	case CATALOG_CHANGE_EDITION: return switch_on(state, change->as.edition, ret_why);
 	case CATALOG_CHANGE_BASE: return set_base(state, change->as.base, ret_why);
-	case CATALOG_CHANGE_OTHER: state->other_count++; return 0;
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST:
+	case CATALOG_CHANGE_RENAME: return catalog_charter_rules_display(state, change);
+	case CATALOG_CHANGE_OTHER:
+		if (change->as.other.is_malformed)
+			return catalog_charter_rules_ignore(state, "it is malformed");
+		state->other_count++;
+		return 0;
 	}
 	return refuse(ret_why, "unknown change type");
 }

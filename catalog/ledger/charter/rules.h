@@ -41,6 +41,9 @@ struct catalog_charter_rules {
 	char base[CATALOG_CHARTER_BASE_BYTES_MAX + 1]; /* "": none */
 	unsigned edition;   /* 0: nobody has said so */
 	size_t other_count; /* of changes that this version does not understand */
+	struct catalog_delisting_set delistings;
+	struct catalog_buffer ignored; /* of struct catalog_charter_ignored */
+	size_t position;               /* in its amendment, of the change that is being applied */
 	size_t member_count;
 	struct catalog_member *members;
 	struct catalog_charter_rules_log *logs; /* in their order */
@@ -55,6 +58,13 @@ struct catalog_charter {
 int catalog_charter_rules_apply(struct catalog_charter_rules *state,
 				const struct catalog_change *change,
 				char ret_why[CATALOG_CHANGE_WHY_BYTES]);
+
+/* Apply a delist, relist or rename, or record why it has no effect.  Returns 0, -ENOMEM. */
+int catalog_charter_rules_display(struct catalog_charter_rules *state,
+				  const struct catalog_change *change);
+
+/* Record that the change being applied has no effect; cause is static.  Returns 0, -ENOMEM. */
+int catalog_charter_rules_ignore(struct catalog_charter_rules *state, const char *cause);
 
 /* NULL if there is no such member. */
 const struct catalog_member *catalog_charter_rules_member(const struct catalog_charter_rules *state,

@@ -174,7 +174,18 @@ int catalog_rebase_write(const struct catalog_charter *charter,
 struct touched {
 	bool profile, council, edition, base, other, has_rotated;
 	struct catalog_buffer members; /* their indexes */
+	struct catalog_delisting_set delisted, renamed, admitted; /* sets of members and ids */
 };
+
+/* If the set is full, the amendments conflict with every motion. */
+static int touch_display(struct touched *touched, struct catalog_delisting_set *set,
+			 uint32_t member, const char *id)
+{
+	int r = catalog_delisting_add(set, &(struct catalog_delisting){member, id, "other", 0});
+
+	touched->other |= r == -E2BIG;
+	return r == -ENOMEM ? r : 0;
+}
 
 static int touch(struct touched *touched, const struct catalog_change *change)
 {
@@ -185,8 +196,19 @@ static int touch(struct touched *touched, const struct catalog_change *change)
 	case CATALOG_CHANGE_COUNCIL: touched->council = true; return 0;
 	case CATALOG_CHANGE_EDITION: touched->edition = true; return 0;
 	case CATALOG_CHANGE_BASE: touched->base = true; return 0;
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST:
+		return touch_display(touched, &touched->delisted, change->as.delist.member,
+				     change->as.delist.id);
+	case CATALOG_CHANGE_RENAME:
+		return touch_display(touched, &touched->renamed, change->as.rename.member, "");
 	case CATALOG_CHANGE_OTHER: touched->other = true; return 0;
-	case CATALOG_CHANGE_ADMIT: index = change->as.admit.index; break;
+	case CATALOG_CHANGE_ADMIT:
+		index = change->as.admit.index;
+		/* A motion that names this index was not written about this member. */
+		if (touch_display(touched, &touched->admitted, index, "") != 0)
+			return -ENOMEM;
+		break;
 	case CATALOG_CHANGE_ROTATE:
 	case CATALOG_CHANGE_SUSPEND:
 	case CATALOG_CHANGE_READMIT:
@@ -232,6 +254,16 @@ static int has_replaced_key(const struct catalog_charter *charter, uint64_t numb
 	return r;
 }
 
+/* Whether a delist, relist or rename conflicts with what was touched.  After a new edition, it might
+ * have an effect that it did not have when it was signed. */
+static bool contradicts_display(const struct touched *touched,
+				const struct catalog_delisting_set *set, uint32_t member,
+				const char *id)
+{
+	return touched->edition || catalog_delisting_find(set, member, id, NULL) ||
+	       catalog_delisting_find(&touched->admitted, member, "", NULL);
+}
+
 /* Whether a change of the motion contradicts what was touched.  Returns 1 if so, 0, -EBADMSG,
  * -ENOMEM. */
 static int contradicts(struct reading *reading, const struct touched *touched,
@@ -254,6 +286,12 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 		return has_replaced_key(charter, reading->motion.number, &change->as.council);
 	case CATALOG_CHANGE_EDITION: return touched->edition;
 	case CATALOG_CHANGE_BASE: return touched->base;
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST:
+		return contradicts_display(touched, &touched->delisted, change->as.delist.member,
+					   change->as.delist.id);
+	case CATALOG_CHANGE_RENAME:
+		return contradicts_display(touched, &touched->renamed, change->as.rename.member, "");
 	case CATALOG_CHANGE_OTHER: return 1;
 	case CATALOG_CHANGE_ADMIT:
 		return catalog_charter_member_named(charter, change->as.admit.name) != NULL ||
@@ -371,6 +409,9 @@ int catalog_rebase_on(const struct catalog_charter *charter, struct catalog_span
 		r = 0;
 	}
 	catalog_buffer_close(&touched.members);
+	catalog_delisting_close(&touched.delisted);
+	catalog_delisting_close(&touched.renamed);
+	catalog_delisting_close(&touched.admitted);
 	free(reading);
 	return r == 0 || r == -ESTALE || r == -ENOMEM ? r : -EBADMSG;
 }

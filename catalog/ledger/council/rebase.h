@@ -8,8 +8,9 @@
  * see an ordinary amendment.
  *
  * The two conflict if both change the profile, the council (other than by rotating keys), the
- * edition or the same member; if either has a change that this version does not understand; or if
- * the motion would add or keep a council key that a rotation has replaced.
+ * edition, the same member's key or standing, its title, or the same delisting; if either has a
+ * change that this version does not understand; or if the motion would add or keep a council key
+ * that a rotation has replaced.
  */
 #ifndef CATALOG_LEDGER_COUNCIL_REBASE_H
 #define CATALOG_LEDGER_COUNCIL_REBASE_H

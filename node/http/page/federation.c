@@ -66,6 +66,9 @@ static const char *add_details(const struct node_page *page, struct node_view *v
 		node_view_number(view, "number", change->as.edition);
 		return "edition";
 	case CATALOG_CHANGE_BASE: node_view_text(view, "address", change->as.base); return "base";
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST:
+	case CATALOG_CHANGE_RENAME:
 	case CATALOG_CHANGE_OTHER: return verb;
 	case CATALOG_CHANGE_ROTATE: verb = "rotate"; break;
 	case CATALOG_CHANGE_SUSPEND: verb = "suspend"; break;

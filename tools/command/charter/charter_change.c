@@ -486,6 +486,30 @@ static const char *name_of(const struct catalog_charter *charter, uint32_t index
 	return member != NULL ? member->name : "(unknown member)";
 }
 
+static void print_display(const struct tools_terminal *terminal,
+					const struct catalog_charter *charter,
+					const struct catalog_change *change)
+{
+	const char *id = change->as.delist.id;
+
+	if (change->verb == CATALOG_CHANGE_RENAME) {
+		tools_terminal_print(terminal, "  rename %s to ",
+				     name_of(charter, change->as.rename.member));
+		tools_terminal_text(terminal, TOOLS_TERMINAL_PLAIN, change->as.rename.title);
+		if (change->as.rename.country[0] != '\0')
+			tools_terminal_print(terminal, ", country %s", change->as.rename.country);
+	} else {
+		tools_terminal_print(terminal, "  %s %s%s%s", catalog_change_word(change->verb),
+				     id[0] == '\0' ? "all listings of " : "",
+				     name_of(charter, change->as.delist.member),
+				     id[0] == '\0' ? "" : "/");
+		tools_terminal_text(terminal, TOOLS_TERMINAL_PLAIN, id);
+		if (change->verb == CATALOG_CHANGE_DELIST)
+			tools_terminal_print(terminal, " (reason: %s)", change->as.delist.reason);
+	}
+	tools_terminal_print(terminal, "\n");
+}
+
 void tools_charter_change_print(const struct tools_terminal *terminal,
 				const struct catalog_charter *charter,
 				const struct catalog_change *change)
@@ -543,9 +567,14 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 		tools_terminal_print(terminal, "  base URL: %s\n",
 				     change->as.base[0] != '\0' ? change->as.base : "none");
 		break;
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST:
+	case CATALOG_CHANGE_RENAME: print_display(terminal, charter, change); break;
 	case CATALOG_CHANGE_OTHER:
-		tools_terminal_print(terminal, "  %s: not supported by this version\n",
-				     change->as.other.word);
+		tools_terminal_print(terminal, "  %s: %s\n", change->as.other.word,
+				     change->as.other.is_malformed
+					     ? "malformed, and has no effect"
+					     : "not supported by this version");
 		break;
 	}
 }

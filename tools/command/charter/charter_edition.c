@@ -72,3 +72,15 @@ int tools_charter_edition_read(const struct tools_call *call, const struct catal
 	catalog_value_free(answer);
 	return status;
 }
+
+int tools_charter_edition_require(const struct tools_call *call,
+				  const struct catalog_charter *charter, unsigned edition,
+				  const char *what)
+{
+	if (catalog_charter_edition(charter) >= edition)
+		return 0;
+	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+			       "%s requires edition %u, but the federation uses edition %u; the "
+			       "council can enable it with 'fedcat charter propose --edition %u'",
+			       what, edition, catalog_charter_edition(charter), edition);
+}

@@ -13,4 +13,11 @@
 int tools_charter_edition_read(const struct tools_call *call, const struct catalog_charter *charter,
 			       struct node_client *client, unsigned *ret_edition);
 
+/* Check that the federation uses at least this edition.  If not, fail with a message that says how
+ * to enable it; `what` names the command or option, as in "fedcat member set".  Returns 0 or an exit
+ * status. */
+int tools_charter_edition_require(const struct tools_call *call,
+				  const struct catalog_charter *charter, unsigned edition,
+				  const char *what);
+
 #endif

@@ -1,0 +1,118 @@
+/* catalog/ledger/charter/rules_display.c - the changes that decide what nodes display: delist,
+ * relist and rename.
+ *
+ * Edition 2 nodes accept these changes without reading them, so none may make an amendment invalid.
+ * A change that cannot be applied is recorded with the cause and has no effect.
+ */
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/ledger/charter/rules.h"
+#include "catalog/model/edition.h"
+
+static int delist(struct catalog_charter_rules *state, const struct catalog_change *change,
+		  const char **ret_cause)
+{
+	struct catalog_delisting delisting = {change->as.delist.member, change->as.delist.id,
+					      catalog_delisting_reason(change->as.delist.reason),
+					      state->step_count};
+	int r = catalog_delisting_add(&state->delistings, &delisting);
+
+	if (r == -EEXIST)
+		*ret_cause = "it is already delisted";
+	else if (r == -E2BIG)
+		*ret_cause = "too many delistings (limit 10,000); relist some, or delist a whole "
+			     "member instead of its listings";
+	return r == -ENOMEM ? r : 0;
+}
+
+/* This and the next function return why the change has no effect, or NULL. */
+static const char *relist(struct catalog_charter_rules *state, const struct catalog_change *change)
+{
+	uint32_t member = change->as.delist.member;
+
+	if (catalog_delisting_remove(&state->delistings, member, change->as.delist.id))
+		return NULL;
+	return catalog_delisting_find(&state->delistings, member, "", NULL)
+		       ? "the whole member is delisted; relist the member instead"
+		       : "it is not delisted";
+}
+
+static const char *rename_member(struct catalog_member *member, const struct catalog_change *change)
+{
+	const char *title = change->as.rename.title, *country = change->as.rename.country;
+
+	if (strcmp(member->title, title) == 0 &&
+	    (country[0] == '\0' || strcmp(member->country, country) == 0))
+		return "the member already has this title and country";
+	memcpy(member->title, title, sizeof member->title);
+	if (country[0] != '\0')
+		memcpy(member->country, country, sizeof member->country);
+	return NULL;
+}
+
+int catalog_charter_rules_ignore(struct catalog_charter_rules *state, const char *cause)
+{
+	struct catalog_charter_ignored ignored = {state->step_count, state->position, cause};
+
+	return catalog_buffer_append(&state->ignored, &ignored, sizeof ignored);
+}
+
+int catalog_charter_rules_display(struct catalog_charter_rules *state,
+				  const struct catalog_change *change)
+{
+	bool is_rename = change->verb == CATALOG_CHANGE_RENAME;
+	const struct catalog_member *member = catalog_charter_rules_member(
+		state, is_rename ? change->as.rename.member : change->as.delist.member);
+	const char *cause = NULL;
+	int r = 0;
+
+	if (state->edition < CATALOG_EDITION_DISPLAY)
+		cause = "it requires edition 3, which the charter has not enabled";
+	else if (member == NULL)
+		cause = "unknown member index";
+	else if (is_rename)
+		cause = rename_member(&state->members[member - state->members], change);
+	else if (change->verb == CATALOG_CHANGE_RELIST)
+		cause = relist(state, change);
+	else
+		r = delist(state, change, &cause);
+	return cause != NULL ? catalog_charter_rules_ignore(state, cause) : r;
+}
+
+const struct catalog_delisting_set *
+catalog_charter_delistings(const struct catalog_charter *charter)
+{
+	return &atomic_load(&charter->state)->delistings;
+}
+
+const struct catalog_charter_ignored *catalog_charter_ignored(const struct catalog_charter *charter,
+							      size_t *ret_count)
+{
+	const struct catalog_buffer *ignored = &atomic_load(&charter->state)->ignored;
+
+	*ret_count = ignored->len / sizeof(struct catalog_charter_ignored);
+	return (const void *)ignored->bytes;
+}
+
+static int compare_places(const void *a, const void *b)
+{
+	const struct catalog_charter_ignored *x = a, *y = b;
+
+	if (x->amendment != y->amendment)
+		return x->amendment < y->amendment ? -1 : 1;
+	return (x->position > y->position) - (x->position < y->position);
+}
+
+const char *catalog_charter_ignored_cause(const struct catalog_charter *charter, uint64_t amendment,
+					  size_t position)
+{
+	struct catalog_charter_ignored key = {amendment, position, NULL};
+	size_t count;
+	const struct catalog_charter_ignored *all = catalog_charter_ignored(charter, &count);
+	const struct catalog_charter_ignored *found =
+		count == 0 ? NULL : bsearch(&key, all, count, sizeof *all, compare_places);
+
+	return found != NULL ? found->cause : NULL;
+}
