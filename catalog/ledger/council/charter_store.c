@@ -11,6 +11,7 @@
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/council/beyond.h"
 #include "catalog/ledger/council/beyond_return.h"
+#include "catalog/ledger/hiding/hiding.h"
 #include "catalog/ledger/log/charter_lines.h"
 #include "catalog/ledger/charter/conflict.h"
 #include "catalog/base/number.h"
@@ -41,7 +42,9 @@ static int keep_body(struct catalog_txn *txn, void *arg)
 		r = catalog_store_put(txn, CATALOG_TABLE_CHARTER, key_of(i, key),
 				      catalog_charter_amendment(keep->charter, i));
 	}
-	return r != 0 ? r : catalog_charter_lines_apply(txn, keep->charter);
+	if (r == 0)
+		r = catalog_charter_lines_apply(txn, keep->charter);
+	return r != 0 ? r : catalog_hiding_reconcile(txn, keep->charter);
 }
 
 int catalog_charter_store_is_whole(struct catalog_txn *txn, const struct catalog_charter *charter)
@@ -86,7 +89,9 @@ static int course_body(struct catalog_txn *txn, void *arg)
 	if (r == 0)
 		r = catalog_store_put(txn, CATALOG_TABLE_CHARTER, key_of(course->number, key),
 				      catalog_charter_amendment(course->to, course->number));
-	return r != 0 ? r : catalog_charter_lines_turn(txn, course->from, course->to);
+	if (r == 0)
+		r = catalog_charter_lines_turn(txn, course->from, course->to);
+	return r != 0 ? r : catalog_hiding_reconcile(txn, course->to);
 }
 
 /* --- taking ---------------------------------------------------------------------------------- */
@@ -364,6 +369,12 @@ int catalog_charter_store_read(struct catalog_store *store, struct catalog_chart
 	return r;
 }
 
+/* An older version stores delistings without applying them. */
+static int apply_delistings(struct catalog_txn *txn, void *charter)
+{
+	return catalog_hiding_reconcile(txn, charter);
+}
+
 int catalog_charter_store_open(struct catalog_store *store, struct catalog_charter *charter,
 			       char ret_why[CATALOG_CHANGE_WHY_BYTES])
 {
@@ -375,6 +386,10 @@ int catalog_charter_store_open(struct catalog_store *store, struct catalog_chart
 		return catalog_store_write(store, keep_body, &all);
 	if (r == 0)
 		r = check_federation(held, charter, ret_why);
+	if (r == 0)
+		r = catalog_hiding_check_store(store, held);
+	if (r == -ESTALE)
+		r = catalog_store_write(store, apply_delistings, held);
 	if (r != 0)
 		goto out;
 	r = catalog_charter_store_take(store, held, catalog_charter_bytes(charter), ret_why);

@@ -5,6 +5,8 @@
  * target of a log that knows none as large.  So the members' logs are always what the charter in
  * the store allows, in whatever order amendments and entries arrive.
  *
+ * Delistings take effect in the same transaction (catalog/ledger/hiding/hiding.h).
+ *
  * Of two amendments of one number that the council signed both, the one with the smaller hash
  * counts, at every node, whichever it heard of first; the proof (catalog/conflict) is kept.  A node
  * that followed the other changes course: in one transaction it forgets what it decided and all

@@ -165,8 +165,10 @@ static int apply(struct catalog_txn *txn, const struct catalog_charter *charter,
 static struct catalog_hidden_mark mark_of(uint32_t log, const char *id,
 					  enum catalog_hidden_reason reason, int64_t until_s)
 {
-	struct catalog_hidden_mark mark = {.log = log, .hidden = {reason, id[0] == '\0', until_s}};
+	struct catalog_hidden_mark mark = {.log = log,
+					   .hidden = {.reason = reason, .until_s = until_s}};
 
+	mark.hidden.is_whole_member = id[0] == '\0';
 	if (!mark.hidden.is_whole_member)
 		catalog_entry_thing(CATALOG_ENTRY_PUT, id, &mark.record);
 	return mark;
@@ -221,6 +223,24 @@ static int want_rule(void *arg, const struct catalog_hiding_rule *rule)
 	return catalog_buffer_append(&comparison->wanted, &mark, sizeof mark);
 }
 
+static int want_delistings(struct comparison *comparison)
+{
+	const struct catalog_delisting_set *set = catalog_charter_delistings(comparison->charter);
+	int r = 0;
+
+	for (size_t i = 0; i < set->count && r == 0; i++) {
+		struct catalog_delisting delisting = catalog_delisting_at(set, i);
+		struct catalog_hidden_mark mark =
+			mark_of(delisting.member, delisting.id, CATALOG_HIDDEN_OTHER, 0);
+
+		mark.hidden.is_delisted = true;
+		/* Any other word counts as "other". */
+		(void)catalog_hidden_reason_parse(delisting.reason, &mark.hidden.reason);
+		r = catalog_buffer_append(&comparison->wanted, &mark, sizeof mark);
+	}
+	return r;
+}
+
 static int add_edit(struct comparison *comparison, const struct catalog_hidden_mark *mark,
 		    bool is_deletion)
 {
@@ -261,6 +281,8 @@ static int find_edits(struct catalog_txn *txn, const struct catalog_charter *cha
 	struct comparison comparison = {.charter = charter};
 	int r = catalog_hiding_rule_each(txn, NULL, want_rule, &comparison);
 
+	if (r == 0)
+		r = want_delistings(&comparison);
 	if (r == 0 && comparison.wanted.len > 0)
 		qsort(comparison.wanted.bytes,
 		      comparison.wanted.len / sizeof(struct catalog_hidden_mark),
@@ -288,15 +310,35 @@ int catalog_hiding_reconcile(struct catalog_txn *txn, const struct catalog_chart
 	return r;
 }
 
-int catalog_hiding_verify(struct catalog_txn *txn, const struct catalog_charter *charter)
+static int check(struct catalog_txn *txn, const struct catalog_charter *charter,
+		 bool with_delistings)
 {
-	struct catalog_buffer edits;
-	int r = find_edits(txn, charter, &edits);
+	struct catalog_buffer buffer;
+	int r = find_edits(txn, charter, &buffer);
+	const struct edit *edits = (const void *)buffer.bytes;
 
-	if (r == 0 && edits.len > 0)
-		r = -ESTALE;
-	catalog_buffer_close(&edits);
+	for (size_t i = 0; i < buffer.len / sizeof *edits && r == 0; i++)
+		if (with_delistings || !edits[i].mark.hidden.is_delisted)
+			r = -ESTALE;
+	catalog_buffer_close(&buffer);
 	return r;
+}
+
+int catalog_hiding_check_store(struct catalog_store *store, const struct catalog_charter *charter)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r != 0)
+		return r;
+	r = check(txn, charter, true);
+	catalog_store_end(txn);
+	return r;
+}
+
+int catalog_hiding_check_rules(struct catalog_txn *txn, const struct catalog_charter *charter)
+{
+	return check(txn, charter, false);
 }
 
 /* --- expiry ---------------------------------------------------------------------------------- */

@@ -40,8 +40,11 @@ int catalog_hiding_expire(struct catalog_txn *txn, const struct catalog_charter 
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_hiding_reconcile(struct catalog_txn *txn, const struct catalog_charter *charter);
 
-/* Check that catalog_hiding_reconcile() would change nothing.  Any transaction will do.
- * Returns 0, -ESTALE, -ENOMEM, -EIO. */
-int catalog_hiding_verify(struct catalog_txn *txn, const struct catalog_charter *charter);
+/* Check that catalog_hiding_reconcile() would change nothing.  Call it outside any transaction; the
+ * store may be read-only.  Returns 0, -ESTALE, -ENOMEM, -EIO. */
+int catalog_hiding_check_store(struct catalog_store *store, const struct catalog_charter *charter);
+
+/* The same for the operator's rules alone, in any transaction. */
+int catalog_hiding_check_rules(struct catalog_txn *txn, const struct catalog_charter *charter);
 
 #endif

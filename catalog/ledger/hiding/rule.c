@@ -45,7 +45,7 @@ static int decode(struct catalog_span key, struct catalog_span value,
 	const uint8_t *separator = memchr(key.bytes, '\0', key.len);
 
 	if (separator == NULL || value.len < HEAD_BYTES ||
-	    value.bytes[0] >= CATALOG_HIDDEN_DELISTED ||
+	    value.bytes[0] >= CATALOG_HIDDEN_REASON_COUNT ||
 	    !copy_text(key.bytes + 1, separator, ret_rule->member, sizeof ret_rule->member) ||
 	    !copy_text(separator + 1, key.bytes + key.len, ret_rule->id, sizeof ret_rule->id) ||
 	    !copy_text(value.bytes + HEAD_BYTES, value.bytes + value.len, ret_rule->note,
@@ -133,7 +133,7 @@ int catalog_hiding_rule_put(struct catalog_txn *txn, const struct catalog_hiding
 	uint8_t *at;
 	int r;
 
-	if (rule->reason >= CATALOG_HIDDEN_DELISTED || rule->until_s < 0 ||
+	if (rule->reason >= CATALOG_HIDDEN_REASON_COUNT || rule->until_s < 0 ||
 	    (rule->id[0] != '\0' && catalog_id_check(rule->id) != 0) ||
 	    make_key(rule->member, rule->id, bytes, &key) != 0)
 		return -EINVAL;

@@ -18,8 +18,8 @@
 
 struct catalog_hiding_rule {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
-	char id[CATALOG_ID_BYTES_MAX + 1];            /* "": all listings of the member */
-	enum catalog_hidden_reason reason;            /* never CATALOG_HIDDEN_DELISTED */
+	char id[CATALOG_ID_BYTES_MAX + 1]; /* "": all listings of the member */
+	enum catalog_hidden_reason reason;
 	char note[CATALOG_HIDING_NOTE_BYTES_MAX + 1]; /* private to the operator; may be "" */
 	int64_t time_s;                               /* when the rule was made */
 	int64_t until_s;                              /* when it expires; 0: never */

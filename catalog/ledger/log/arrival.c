@@ -170,6 +170,19 @@ int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
 					    &(struct catalog_hidden_place){index, run.place});
 }
 
+int catalog_arrival_restore(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			    const struct catalog_hash *record)
+{
+	struct catalog_hidden_place moved;
+	int r = catalog_hidden_check_record(txn, log, record, NULL);
+
+	if (r == 0)
+		r = catalog_hidden_row_get_place(txn, log, record, &moved);
+	if (r == 0 || r == CATALOG_HIDDEN_ERROR)
+		return catalog_arrival_move(txn, log, index, record);
+	return r == -ENOENT ? 0 : r;
+}
+
 /* --- reading ------------------------------------------------------------------------------ */
 
 int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *ret_time_s)

@@ -83,6 +83,11 @@ int catalog_arrival_put(struct catalog_txn *txn, const struct catalog_arrival_ru
 int catalog_arrival_move(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			 const struct catalog_hash *record);
 
+/* A roll-back has made the put at index current again.  If the listing is hidden or was ever moved,
+ * move it, because the position that reported its state may be gone.  Returns likewise. */
+int catalog_arrival_restore(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			    const struct catalog_hash *record);
+
 /* Note what came while a version wrote that notes nothing: once after the store was opened. Returns
  * likewise. */
 int catalog_arrival_catch_up(struct catalog_txn *txn);

@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/subscriber.h"
 #include "catalog/model/entry.h"
 #include "catalog/ledger/log/erased.h"
@@ -353,6 +354,10 @@ int catalog_log_back_to(struct catalog_txn *txn, const struct catalog_member *me
 		r = check_view(&back);
 	if (r == 0)
 		r = move_log(&back);
+	for (size_t i = 0; i < back.count && r == 0; i++)
+		if (back.changes[i].index != NONE && back.changes[i].kind == CATALOG_ENTRY_PUT)
+			r = catalog_arrival_restore(txn, member->index, back.changes[i].index,
+						    &back.changes[i].row.thing);
 	free(back.changes);
 	return r;
 }

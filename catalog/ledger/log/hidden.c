@@ -9,9 +9,10 @@
 #include "catalog/ledger/log/view.h"
 
 static const char *const reason_names[CATALOG_HIDDEN_REASON_COUNT] = {
-	[CATALOG_HIDDEN_PERSONAL_DATA] = "personal-data", [CATALOG_HIDDEN_LEGAL] = "legal",
-	[CATALOG_HIDDEN_COPYRIGHT] = "copyright",         [CATALOG_HIDDEN_OTHER] = "other",
-	[CATALOG_HIDDEN_DELISTED] = "delisted",
+	[CATALOG_HIDDEN_PERSONAL_DATA] = "personal-data",
+	[CATALOG_HIDDEN_LEGAL] = "legal",
+	[CATALOG_HIDDEN_COPYRIGHT] = "copyright",
+	[CATALOG_HIDDEN_OTHER] = "other",
 };
 
 const char *catalog_hidden_reason_name(enum catalog_hidden_reason reason)
@@ -22,7 +23,7 @@ const char *catalog_hidden_reason_name(enum catalog_hidden_reason reason)
 
 int catalog_hidden_reason_parse(const char *name, enum catalog_hidden_reason *ret_reason)
 {
-	for (unsigned i = 0; i < CATALOG_HIDDEN_DELISTED; i++) {
+	for (unsigned i = 0; i < CATALOG_HIDDEN_REASON_COUNT; i++) {
 		if (strcmp(name, reason_names[i]) == 0) {
 			*ret_reason = (enum catalog_hidden_reason)i;
 			return 0;
@@ -41,7 +42,7 @@ struct verdict {
 
 static uint64_t strength(const struct catalog_hidden *hidden)
 {
-	if (hidden->reason == CATALOG_HIDDEN_DELISTED)
+	if (hidden->is_delisted)
 		return UINT64_MAX;
 	return hidden->until_s == 0 ? UINT64_MAX - 1 : (uint64_t)hidden->until_s;
 }
@@ -60,9 +61,9 @@ static int look_up(struct catalog_txn *txn, struct catalog_hidden_mark mark,
 	struct catalog_hidden hidden;
 	int r;
 
-	mark.hidden.reason = CATALOG_HIDDEN_DELISTED;
+	mark.hidden.is_delisted = true;
 	r = catalog_hidden_row_get(txn, &mark, &hidden);
-	mark.hidden.reason = CATALOG_HIDDEN_OTHER;
+	mark.hidden.is_delisted = false;
 	if (r == -ENOENT)
 		r = catalog_hidden_row_get(txn, &mark, &hidden);
 	if (r == 0)
@@ -135,6 +136,17 @@ struct counting {
 	struct verdict member, listing; /* of the last mark's log and record */
 };
 
+static void tally(struct catalog_hidden_counts *counts, const struct verdict *verdict,
+		  int64_t change)
+{
+	if (!verdict->is_hidden)
+		return;
+	counts->total += (uint64_t)change;
+	counts->by_reason[verdict->hidden.reason] += (uint64_t)change;
+	if (verdict->hidden.is_delisted)
+		counts->delisted[verdict->hidden.reason] += (uint64_t)change;
+}
+
 /* Each mark moves the listings that it names from their previous reason to the new one. */
 static int count_mark(void *arg, const struct catalog_hidden_mark *mark)
 {
@@ -158,12 +170,9 @@ static int count_mark(void *arg, const struct catalog_hidden_mark *mark)
 	}
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
-	if (verdict->is_hidden)
-		counting->counts.by_reason[verdict->hidden.reason] -= status.live;
-	else
-		counting->counts.total += status.live;
+	tally(&counting->counts, verdict, -(int64_t)status.live);
 	consider(verdict, &mark->hidden);
-	counting->counts.by_reason[verdict->hidden.reason] += status.live;
+	tally(&counting->counts, verdict, (int64_t)status.live);
 	return 0;
 }
 

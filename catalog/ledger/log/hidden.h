@@ -21,21 +21,21 @@ enum catalog_hidden_reason {
 	CATALOG_HIDDEN_LEGAL,
 	CATALOG_HIDDEN_COPYRIGHT,
 	CATALOG_HIDDEN_OTHER,
-	CATALOG_HIDDEN_DELISTED, /* by the council; the others are an operator's reasons */
 	CATALOG_HIDDEN_REASON_COUNT
 };
 
 /* What readers may be told about a hidden listing.  The operator's note is not part of it. */
 struct catalog_hidden {
 	enum catalog_hidden_reason reason;
+	bool is_delisted;     /* by the council; otherwise by this node's operator */
 	bool is_whole_member; /* the rule names the member, not the id */
 	int64_t until_s;      /* when the rule expires, in seconds since 1970; 0: never */
 };
 
-/* "personal-data", "legal", "copyright", "other" or "delisted". */
+/* "personal-data", "legal", "copyright" or "other". */
 const char *catalog_hidden_reason_name(enum catalog_hidden_reason reason);
 
-/* Parse the name of an operator's reason.  Returns 0, or -EINVAL (also for "delisted"). */
+/* Parse the name of a reason.  Returns 0, -EINVAL. */
 int catalog_hidden_reason_parse(const char *name, enum catalog_hidden_reason *ret_reason);
 
 /* The error of everything that refuses to show a hidden listing.  Needs <errno.h>. */
@@ -66,7 +66,8 @@ int catalog_hidden_generation(struct catalog_txn *txn, uint64_t *ret_generation)
  * catalog_hidden_check() reports. */
 struct catalog_hidden_counts {
 	uint64_t total;
-	uint64_t by_reason[CATALOG_HIDDEN_REASON_COUNT];
+	uint64_t by_reason[CATALOG_HIDDEN_REASON_COUNT]; /* by the operator or the council */
+	uint64_t delisted[CATALOG_HIDDEN_REASON_COUNT];  /* those of them by the council */
 };
 
 /* Count in one log or in CATALOG_HIDDEN_ALL_LOGS.  The time is proportional to the number of

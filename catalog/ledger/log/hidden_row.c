@@ -25,7 +25,7 @@ static struct catalog_span mark_key(uint8_t key[MARK_KEY_BYTES],
 				    const struct catalog_hidden_mark *mark)
 {
 	record_key(key, CATALOG_HIDDEN_ROW_MARK, mark->log, &mark->record);
-	key[RECORD_KEY_BYTES] = mark->hidden.reason == CATALOG_HIDDEN_DELISTED;
+	key[RECORD_KEY_BYTES] = mark->hidden.is_delisted;
 	return (struct catalog_span){key, MARK_KEY_BYTES};
 }
 
@@ -35,13 +35,13 @@ static int decode_mark(struct catalog_span key, struct catalog_span value,
 	static const struct catalog_hash whole_member;
 
 	if (key.len != MARK_KEY_BYTES || value.len != MARK_BYTES ||
-	    value.bytes[0] >= CATALOG_HIDDEN_REASON_COUNT ||
-	    key.bytes[RECORD_KEY_BYTES] != (value.bytes[0] == CATALOG_HIDDEN_DELISTED))
+	    value.bytes[0] >= CATALOG_HIDDEN_REASON_COUNT || key.bytes[RECORD_KEY_BYTES] > 1)
 		return -EIO;
 	ret_mark->log = (uint32_t)catalog_number_get(key.bytes + 1, 4);
 	memcpy(ret_mark->record.bytes, key.bytes + LOG_KEY_BYTES, sizeof ret_mark->record.bytes);
 	ret_mark->hidden = (struct catalog_hidden){
 		.reason = (enum catalog_hidden_reason)value.bytes[0],
+		.is_delisted = key.bytes[RECORD_KEY_BYTES] != 0,
 		.is_whole_member = catalog_hash_equal(&ret_mark->record, &whole_member),
 		.until_s = (int64_t)catalog_number_get(value.bytes + 1, 8)};
 	return 0;
