@@ -6,7 +6,7 @@
 
 #include "catalog/upkeep/audit_view.h"
 #include "catalog/search/index/index.h"
-#include "catalog/model/listing.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/proof/merkle.h"
@@ -226,31 +226,18 @@ static int finish_batch(struct reindex *reindex)
 static int add(void *arg, uint64_t index, const struct catalog_hash *thing)
 {
 	struct reindex *reindex = arg;
-	struct catalog_value *listing = NULL;
-	struct catalog_buffer bytes = {0};
-	struct catalog_entry entry;
 	int r = 0;
 
-	(void)thing; /* the entry says which it is */
+	(void)thing;
 	if (reindex->count == CATALOG_INDEX_BATCH_DOCS_MAX)
 		r = finish_batch(reindex);
 	if (r == 0 && reindex->batch == NULL)
 		r = catalog_index_batch_new(reindex->txn, &reindex->batch);
-	if (r == 0)
-		r = catalog_log_read(reindex->txn, reindex->member->index, index, &bytes);
-	if (r == 0 && (catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0))
-		r = -EIO;
-	if (r == 0)
-		r = catalog_value_decode(entry.body, &listing);
-	if (r == 0 && catalog_listing_check(listing, NULL) == 0) {
-		r = catalog_index_batch_add(reindex->batch, reindex->member, index, listing,
-					    entry.time_s);
-		reindex->count++;
-	}
-	catalog_value_free(listing);
-	catalog_buffer_close(&bytes);
-	/* No listing of our model, or one that was erased: not searched for. */
-	return r == -EBADMSG || r == -E2BIG || r == -ENOENT ? 0 : r;
+	if (r != 0)
+		return r;
+	reindex->count++;
+	return catalog_index_subscriber_add_stored(reindex->txn, reindex->batch, reindex->member,
+						   index);
 }
 
 int catalog_audit_repair_index(struct catalog_txn *txn, const struct catalog_charter *charter)

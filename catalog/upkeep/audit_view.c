@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "catalog/ledger/log/erased.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/search/query/index.h"
 #include "catalog/upkeep/index_audit.h"
 #include "catalog/search/index/later.h"
@@ -240,7 +241,13 @@ static int compare_index(struct catalog_txn *txn, const struct catalog_member *m
 
 		if (rows[i].kind != CATALOG_ENTRY_PUT)
 			continue;
-		r = is_listing(txn, member->index, rows[i].index, &is);
+		r = catalog_hidden_check_record(txn, member->index, &rows[i].thing, NULL);
+		if (r == CATALOG_HIDDEN_ERROR) { /* if it is indexed, the totals below differ */
+			r = 0;
+			continue;
+		}
+		if (r == 0)
+			r = is_listing(txn, member->index, rows[i].index, &is);
 		if (r == 0 && is)
 			r = catalog_index_has(txn, member->index, rows[i].index, &has);
 		expected += is;

@@ -10,6 +10,7 @@
 #include "catalog/search/index/words.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/entry.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/view.h"
 
 _Static_assert(CATALOG_INDEX_LATER_PART_ENTRIES *CATALOG_INDEX_LATER_PARTS_MAX <=
@@ -150,15 +151,35 @@ int catalog_index_later_part_gather(struct catalog_index_later_part *part,
 
 /* --- writing ---------------------------------------------------------------------------------- */
 
+/* Whether a part has any version of a hidden listing.  Its gathered words cannot be used then,
+ * because their stem counts and languages include that version. */
+static int has_hidden(struct catalog_txn *txn, const struct catalog_index_later_part *part,
+		      bool *ret_has)
+{
+	bool has_rules = false;
+	int r = catalog_hidden_any(txn, part->log, &has_rules);
+
+	for (size_t i = 0; has_rules && i < part->count && r == 0; i++)
+		if (part->entries[i].kind == CATALOG_ENTRY_PUT)
+			r = catalog_hidden_check_record(txn, part->log, &part->entries[i].thing,
+							NULL);
+	*ret_has = r == CATALOG_HIDDEN_ERROR;
+	return *ret_has ? 0 : r;
+}
+
 /* What is superseded by now left the index, or never came to it. */
 static int add_current(struct catalog_txn *txn, struct catalog_index_batch *batch,
 		       const struct catalog_member *member,
 		       const struct catalog_index_later_part *part)
 {
+	bool reads_again;
+	int r = has_hidden(txn, part, &reads_again);
+
+	if (r != 0)
+		return r;
 	for (size_t i = 0; i < part->count; i++) {
 		const struct catalog_log_entry *entry = &part->entries[i];
 		struct catalog_view_row row;
-		int r;
 
 		if (entry->kind != CATALOG_ENTRY_PUT ||
 		    entry->prepared_slot == CATALOG_INDEX_SUBSCRIBER_NO_WORDS)
@@ -168,8 +189,11 @@ static int add_current(struct catalog_txn *txn, struct catalog_index_batch *batc
 			return r;
 		if (r == -ENOENT || row.index != part->puts[i].index)
 			continue;
-		r = catalog_index_batch_add_words(batch, member, row.index, part->words,
-						  entry->prepared_slot);
+		if (reads_again)
+			r = catalog_index_subscriber_add_stored(txn, batch, member, row.index);
+		else
+			r = catalog_index_batch_add_words(batch, member, row.index, part->words,
+							  entry->prepared_slot);
 		if (r != 0 && r != -EEXIST)
 			return r;
 	}

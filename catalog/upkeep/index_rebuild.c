@@ -7,10 +7,12 @@
 #include "catalog/model/entry.h"
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/later.h"
+#include "catalog/search/index/mask.h"
 #include "catalog/search/index/origin.h"
 #include "catalog/search/index/segment.h"
-#include "catalog/model/listing.h"
+#include "catalog/search/index/subscriber.h"
 #include "catalog/ledger/log/arrival.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/view.h"
 
@@ -157,23 +159,25 @@ int catalog_index_rebuild_is_due(struct catalog_txn *txn, bool *ret_due)
 static int redo(struct catalog_txn *txn, struct catalog_index_batch *batch,
 		const struct catalog_member *member, uint64_t index)
 {
-	struct catalog_value *listing = NULL;
-	struct catalog_buffer bytes = {0};
-	struct catalog_entry entry;
 	int r = catalog_index_batch_remove(batch, member->index, index);
 
-	if (r == 0)
-		r = catalog_log_read(txn, member->index, index, &bytes);
-	if (r == 0)
-		r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry);
-	if (r == 0)
-		r = catalog_value_decode(entry.body, &listing);
-	if (r == 0 && catalog_listing_check(listing, NULL) == 0)
-		r = catalog_index_batch_add(batch, member, index, listing, entry.time_s);
-	catalog_value_free(listing);
-	catalog_buffer_close(&bytes);
-	/* No listing of our model is found, nor one that was erased. */
-	return r == -EBADMSG || r == -E2BIG || r == -ENOENT ? 0 : r;
+	return r == 0 ? catalog_index_subscriber_add_stored(txn, batch, member, index) : r;
+}
+
+/* A release without hiding may have indexed hidden listings, which the rebuild has only deleted. */
+static int purge_hidden(struct catalog_txn *txn, const struct catalog_charter *charter)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(charter); i++) {
+		uint32_t log = catalog_charter_member_at(charter, i)->index;
+		bool has_rules = false;
+
+		r = catalog_hidden_any(txn, log, &has_rules);
+		if (r == 0 && has_rules)
+			r = catalog_index_mask_purge(txn, log);
+	}
+	return r;
 }
 
 /* Do the next that came: looked up first, since what is read does not outlast a write. */
@@ -245,6 +249,12 @@ static int redo_missing(struct catalog_txn *txn, const struct catalog_member *me
 		if (row.kind == CATALOG_ENTRY_PUT && row.index < mark.indexed)
 			r = catalog_index_has(txn, member->index, row.index, &has);
 		if (r == 0 && !has)
+			r = catalog_hidden_check_record(txn, member->index, &row.thing, NULL);
+		if (r == CATALOG_HIDDEN_ERROR) {
+			r = 0;
+			continue;
+		}
+		if (r == 0 && !has)
 			r = redo(txn, batch, member, row.index);
 		marker->done += !has;
 	}
@@ -270,7 +280,7 @@ int catalog_index_rebuild_step(struct catalog_txn *txn, const struct catalog_cha
 	}
 	if (r == 0 && marker.place == ALL_CAME &&
 	    marker.member >= catalog_charter_member_count(charter)) {
-		if ((r = set_rebuild(txn, 0)) == 0)
+		if ((r = purge_hidden(txn, charter)) == 0 && (r = set_rebuild(txn, 0)) == 0)
 			r = catalog_store_del(txn, CATALOG_TABLE_INDEX, marker_key);
 		if (r == 0) {
 			*ret_more = false;

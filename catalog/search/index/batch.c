@@ -503,9 +503,8 @@ static int write_segment(struct catalog_index_batch *batch)
 		      : r;
 }
 
-int catalog_index_batch_finish(struct catalog_index_batch *batch)
+static int write_changes(struct catalog_index_batch *batch)
 {
-	uint64_t spent;
 	int r = catalog_index_words_count(batch->own) > 0 ? write_segment(batch) : 0;
 
 	if (r == 0 && batch->kill_count > 0) {
@@ -515,6 +514,21 @@ int catalog_index_batch_finish(struct catalog_index_batch *batch)
 	}
 	if (r == 0 && batch->doc_first == 0 && batch->state.doc_next > 0)
 		r = catalog_index_origin_put(batch->txn);
+	return r;
+}
+
+int catalog_index_batch_finish_unmerged(struct catalog_index_batch *batch)
+{
+	int r = write_changes(batch);
+
+	return r == 0 ? catalog_index_segment_state_save(batch->txn, &batch->state) : r;
+}
+
+int catalog_index_batch_finish(struct catalog_index_batch *batch)
+{
+	uint64_t spent;
+	int r = write_changes(batch);
+
 	/* As much as keeps up with what is added, so that a transaction's work is bounded: what is
 	 * written now is written again once per tier. */
 	if (r == 0)

@@ -38,6 +38,8 @@ int catalog_index_batch_remove(struct catalog_index_batch *batch, uint32_t log, 
 
 /* Write; nothing may be added or removed afterwards.  Returns 0, -ENOSPC, -ENOMEM, -EIO. */
 int catalog_index_batch_finish(struct catalog_index_batch *batch);
+/* The same, without beginning or continuing any merge. */
+int catalog_index_batch_finish_unmerged(struct catalog_index_batch *batch);
 void catalog_index_batch_free(struct catalog_index_batch *batch); /* NULL is allowed */
 
 #endif

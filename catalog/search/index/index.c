@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "catalog/search/index/entry.h"
+#include "catalog/search/index/mask.h"
 #include "catalog/search/index/merge.h"
 #include "catalog/search/index/segment.h"
 
@@ -30,12 +31,17 @@ int catalog_index_is_readable(struct catalog_txn *txn, bool *ret_is)
 
 int catalog_index_clear(struct catalog_txn *txn)
 {
-	int r = 0;
+	uint64_t generation;
+	int r = catalog_index_mask_generation(txn, &generation);
 
+	if (r == -EIO) { /* damaged: no dictionary will have this generation */
+		generation = catalog_store_snapshot(txn) << 32;
+		r = 0;
+	}
 	for (enum catalog_table table = CATALOG_TABLE_DOCS; r == 0 && table < CATALOG_TABLE_COUNT;
 	     table++)
 		r = catalog_store_clear(txn, table);
-	return r;
+	return r == 0 && generation > 0 ? catalog_index_mask_set_generation(txn, generation) : r;
 }
 
 int catalog_index_tidy(struct catalog_txn *txn, bool *ret_more)

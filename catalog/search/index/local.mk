@@ -3,6 +3,7 @@ libsearch_a_SOURCES += \
 	%D%/bits.c %D%/bits.h \
 	%D%/columns.c %D%/columns.h \
 	%D%/columns_encode.c %D%/columns_encode.h \
+	%D%/counts.c %D%/counts.h \
 	%D%/due.c %D%/due.h \
 	%D%/ending.c %D%/ending.h \
 	%D%/entry.c %D%/entry.h \
@@ -14,6 +15,7 @@ libsearch_a_SOURCES += \
 	%D%/later.c %D%/later.h \
 	%D%/lender.c %D%/lender.h \
 	%D%/lexicon.c %D%/lexicon.h \
+	%D%/mask.c %D%/mask.h \
 	%D%/merge.c %D%/merge.h \
 	%D%/order.c %D%/order.h \
 	%D%/origin.c %D%/origin.h \

@@ -44,34 +44,41 @@ static int leave_out(struct catalog_txn *txn, const struct catalog_index_segment
 	return 0;
 }
 
+/* Begin to merge n segments, from the one at `at` on. */
+static int begin_run(struct catalog_txn *txn, struct catalog_index_state *state, size_t at, size_t n)
+{
+	struct catalog_index_merging *merging = &state->merges[state->merge_count];
+	const struct catalog_index_segment *run = &state->segments[at];
+	uint32_t tier = 0;
+
+	*merging = (struct catalog_index_merging){.part_count = (uint32_t)n};
+	for (size_t i = 0; i < n; i++) {
+		int r = leave_out(txn, &run[i]);
+
+		if (r != 0)
+			return r;
+		merging->parts[i] = run[i].id;
+		merging->result.slots += (uint32_t)catalog_index_due_live(&run[i]);
+		tier = run[i].tier > tier ? run[i].tier : tier;
+	}
+	merging->result.tier = tier + (n > 1 ? 1 : 0);
+	merging->result.id = catalog_index_segment_new_id(state, merging->result.tier);
+	merging->result.doc_first = run[0].doc_first;
+	merging->result.doc_last = run[n - 1].doc_last;
+	state->merge_count++;
+	return 0;
+}
+
 int catalog_index_merge_begin(struct catalog_txn *txn, struct catalog_index_state *state,
 			      enum catalog_index_due_when when)
 {
 	size_t at, n;
+	int r = 0;
 
-	while (state->merge_count < CATALOG_INDEX_SEGMENT_MERGES_MAX &&
-	       (n = catalog_index_due_run(state, when, &at)) > 0) {
-		struct catalog_index_merging *merging = &state->merges[state->merge_count];
-		const struct catalog_index_segment *run = &state->segments[at];
-		uint32_t tier = 0;
-
-		*merging = (struct catalog_index_merging){.part_count = (uint32_t)n};
-		for (size_t i = 0; i < n; i++) {
-			int r = leave_out(txn, &run[i]);
-
-			if (r != 0)
-				return r;
-			merging->parts[i] = run[i].id;
-			merging->result.slots += (uint32_t)catalog_index_due_live(&run[i]);
-			tier = run[i].tier > tier ? run[i].tier : tier;
-		}
-		merging->result.tier = tier + (n > 1 ? 1 : 0);
-		merging->result.id = catalog_index_segment_new_id(state, merging->result.tier);
-		merging->result.doc_first = run[0].doc_first;
-		merging->result.doc_last = run[n - 1].doc_last;
-		state->merge_count++;
-	}
-	return 0;
+	while (r == 0 && state->merge_count < CATALOG_INDEX_SEGMENT_MERGES_MAX &&
+	       (n = catalog_index_due_run(state, when, &at)) > 0)
+		r = begin_run(txn, state, at, n);
+	return r;
 }
 
 /* --- the parts --------------------------------------------------------------------------- */
@@ -97,6 +104,7 @@ struct merge {
 	struct catalog_index_walk walk;
 	struct catalog_buffer copy;
 	struct catalog_index_writer writer;
+	const struct catalog_index_counts *removed; /* of some dead documents; or NULL */
 	uint64_t budget, spent;
 	bool paused; /* in the middle of a list */
 };
@@ -327,7 +335,7 @@ static int count_stem(struct merge *merge, const struct part *part, uint32_t *re
 {
 	struct catalog_span term = term_of(part);
 	uint8_t bytes[CATALOG_INDEX_TEXT_WORD_BYTES_MAX + 1];
-	uint32_t count = part->reader.list.count, living;
+	uint32_t count = part->reader.list.count, living, listed, gone;
 	struct catalog_index_stemmed word;
 	struct catalog_index_list list;
 	int r;
@@ -345,8 +353,18 @@ static int count_stem(struct merge *merge, const struct part *part, uint32_t *re
 	if (r != 0 || list.plain || list.count == 0)
 		return r == -ENOENT ? 0 : r == 0 ? -EIO : r;
 	r = count_living(merge, part, &list, &living);
-	if (count < list.count) {
-		count = (uint32_t)((uint64_t)count * living / list.count);
+	listed = list.count;
+	if (count < listed) {
+		gone = catalog_index_counts_get(merge->removed, term);
+		if (gone >= count)
+			return r;
+		count -= gone;
+		gone = catalog_index_counts_get(merge->removed,
+						(struct catalog_span){bytes, word.len + 1});
+		listed -= gone < listed ? gone : listed;
+	}
+	if (count < listed) {
+		count = (uint32_t)((uint64_t)count * living / listed);
 		living = living > 0 && count == 0 ? 1 : count;
 	}
 	*ret_count = living;
@@ -584,7 +602,7 @@ static int run(struct merge *merge)
 }
 
 static int work_on(struct catalog_txn *txn, struct catalog_index_state *state, size_t nth,
-		   uint64_t budget, uint64_t *spent)
+		   const struct catalog_index_counts *removed, uint64_t budget, uint64_t *spent)
 {
 	struct merge *merge = calloc(1, sizeof *merge);
 	int r;
@@ -594,6 +612,7 @@ static int work_on(struct catalog_txn *txn, struct catalog_index_state *state, s
 	merge->txn = txn;
 	merge->state = state;
 	merge->merging = &state->merges[nth];
+	merge->removed = removed;
 	merge->budget = budget;
 	r = run(merge);
 	*spent += merge->spent;
@@ -623,7 +642,7 @@ int catalog_index_merge_work(struct catalog_txn *txn, struct catalog_index_state
 		for (size_t i = 1; i < state->merge_count; i++)
 			if (state->merges[i].result.tier < state->merges[least].result.tier)
 				least = i;
-		r = work_on(txn, state, least, budget - spent, &spent);
+		r = work_on(txn, state, least, NULL, budget - spent, &spent);
 		if (r != 0)
 			return r;
 	}
@@ -631,6 +650,43 @@ int catalog_index_merge_work(struct catalog_txn *txn, struct catalog_index_state
 	if (r == 0)
 		*ret_spent = spent;
 	return r;
+}
+
+/* Discard what a merge has written.  Its LEFT_OUT bitmaps are subsets of the dead documents, and
+ * the next merge of its parts overwrites them. */
+static int cancel(struct catalog_index_state *state, size_t nth)
+{
+	struct catalog_index_merging *merging = &state->merges[nth];
+	int r = 0;
+
+	if (merging->result.slots > 0) {
+		r = catalog_index_segment_insert(state, state->count, &merging->result);
+		if (r == 0)
+			r = catalog_index_segment_retire(state, state->count - 1);
+	}
+	state->merge_count--;
+	memmove(merging, merging + 1, (state->merge_count - nth) * sizeof *merging);
+	return r;
+}
+
+int catalog_index_merge_rewrite(struct catalog_txn *txn, struct catalog_index_state *state,
+				size_t at, const struct catalog_index_counts *removed)
+{
+	size_t running = SIZE_MAX;
+	uint64_t spent = 0;
+	int r = 0;
+
+	if (state->merge_count == CATALOG_INDEX_SEGMENT_MERGES_MAX)
+		running = state->merge_count - 1; /* one must make room */
+	for (size_t i = 0; i < state->merge_count; i++)
+		for (size_t k = 0; k < state->merges[i].part_count; k++)
+			if (state->merges[i].parts[k] == state->segments[at].id)
+				running = i;
+	if (running != SIZE_MAX)
+		r = cancel(state, running);
+	if (r == 0)
+		r = begin_run(txn, state, at, 1);
+	return r == 0 ? work_on(txn, state, state->merge_count - 1, removed, UINT64_MAX, &spent) : r;
 }
 
 bool catalog_index_merge_is_due(const struct catalog_index_state *state,

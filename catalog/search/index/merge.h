@@ -8,6 +8,7 @@
 
 #include <stdbool.h>
 
+#include "catalog/search/index/counts.h"
 #include "catalog/search/index/due.h"
 #include "catalog/search/index/segment.h"
 
@@ -27,6 +28,12 @@ int catalog_index_merge_work(struct catalog_txn *txn, struct catalog_index_state
 /* Begin the merges that are due.  Returns 0, -ENOSPC, -EIO, -ENOMEM. */
 int catalog_index_merge_begin(struct catalog_txn *txn, struct catalog_index_state *state,
 			      enum catalog_index_due_when when);
+
+/* Rewrite one segment completely, without its dead documents.  removed has the words of some of
+ * them, which are subtracted exactly.  A running merge of the segment is cancelled.  The caller saves
+ * the state.  Returns 0, -ENOSPC, -EIO, -ENOMEM. */
+int catalog_index_merge_rewrite(struct catalog_txn *txn, struct catalog_index_state *state,
+				size_t at, const struct catalog_index_counts *removed);
 
 /* Whether there is something to begin, to go on with or to delete. */
 bool catalog_index_merge_is_due(const struct catalog_index_state *state,

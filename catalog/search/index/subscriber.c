@@ -5,11 +5,14 @@
 
 #include "catalog/base/value_read.h"
 #include "catalog/ledger/log/batch.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/listing.h"
 #include "catalog/search/index/batch.h"
+#include "catalog/search/index/index.h"
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/lender.h"
+#include "catalog/search/index/mask.h"
 #include "catalog/search/index/words.h"
 
 #define NO_PUT CATALOG_SUBSCRIBER_NO_PUT
@@ -68,11 +71,13 @@ int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
 static int wants_prepared(struct catalog_txn *txn, uint32_t log,
 			  const struct catalog_subscriber_load *load, bool *ret_wants)
 {
-	bool is_deferred = false;
+	bool is_deferred = false, has_rules = false;
 	int r = catalog_index_later_expect(txn, log, load, &is_deferred);
 
 	if (r == 0)
-		*ret_wants = !is_deferred;
+		r = catalog_hidden_any(txn, log, &has_rules);
+	if (r == 0)
+		*ret_wants = !is_deferred && !has_rules;
 	return r;
 }
 
@@ -120,6 +125,19 @@ static int add_entry(struct catalog_index_batch *batch, const struct catalog_mem
 					     entry->prepared_slot);
 }
 
+/* For a log with hiding rules.  Prepared words are not used, because their stem counts and
+ * languages include every entry that was prepared with this one. */
+static int add_if_shown(struct catalog_txn *txn, struct catalog_index_batch *batch,
+			const struct catalog_member *member, uint64_t index,
+			const struct catalog_log_entry *entry)
+{
+	int r = catalog_hidden_check_record(txn, member->index, &entry->thing, NULL);
+
+	if (r != 0)
+		return r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	return add_body(batch, member, index, entry->body, entry->time_s);
+}
+
 /* Entries from the log's mark on are not in the index yet, and are left to the catch-up. */
 static int append(struct catalog_txn *txn, void **update, const struct catalog_member *member,
 		  const struct catalog_subscriber_load *load,
@@ -127,8 +145,11 @@ static int append(struct catalog_txn *txn, void **update, const struct catalog_m
 {
 	struct catalog_index_batch *batch = *update;
 	struct catalog_index_later_mark mark;
+	bool has_rules = false;
 	int r = catalog_index_later_begin(txn, member->index, load, &mark);
 
+	if (r == 0)
+		r = catalog_hidden_any(txn, member->index, &has_rules);
 	for (size_t i = 0; i < count && r == 0; i++) {
 		const struct catalog_subscriber_change *change = &changes[i];
 		bool adds = change->new_index != NO_PUT && mark.indexed == CATALOG_INDEX_LATER_ALL;
@@ -138,7 +159,9 @@ static int append(struct catalog_txn *txn, void **update, const struct catalog_m
 			r = catalog_index_batch_new(txn, &batch);
 		if (r == 0 && removes)
 			r = catalog_index_batch_remove(batch, member->index, change->old_index);
-		if (r == 0 && adds)
+		if (r == 0 && adds && has_rules)
+			r = add_if_shown(txn, batch, member, change->new_index, change->entry);
+		else if (r == 0 && adds)
 			r = add_entry(batch, member, change->new_index, change->entry);
 	}
 	*update = batch;
@@ -157,9 +180,8 @@ static void free_update(void *update)
 
 /* --- rolling back ----------------------------------------------------------------------------- */
 
-/* Index a put that becomes current again, unless it was erased. */
-static int restore(struct catalog_txn *txn, struct catalog_index_batch *batch,
-		   const struct catalog_member *member, uint64_t index)
+int catalog_index_subscriber_add_stored(struct catalog_txn *txn, struct catalog_index_batch *batch,
+					const struct catalog_member *member, uint64_t index)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
@@ -168,9 +190,11 @@ static int restore(struct catalog_txn *txn, struct catalog_index_batch *batch,
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
 		r = -EIO; /* it was valid when it was appended */
 	if (r == 0)
+		r = catalog_hidden_check(txn, member->index, entry.id, NULL);
+	if (r == 0)
 		r = add_body(batch, member, index, entry.body, entry.time_s);
 	catalog_buffer_close(&bytes);
-	return r == -EBADMSG || r == -E2BIG || r == -ENOENT ? 0 : r;
+	return r == -EBADMSG || r == -E2BIG || r == -ENOENT || r == CATALOG_HIDDEN_ERROR ? 0 : r;
 }
 
 static int roll_back(struct catalog_txn *txn, const struct catalog_member *member, uint64_t size,
@@ -192,13 +216,66 @@ static int roll_back(struct catalog_txn *txn, const struct catalog_member *membe
 							       change->old_index);
 			if (r == 0 && change->new_index != NO_PUT &&
 			    change->new_index < mark.indexed)
-				r = restore(txn, batch, member, change->new_index);
+				r = catalog_index_subscriber_add_stored(txn, batch, member,
+									change->new_index);
 		}
 		if (r == 0)
 			r = catalog_index_batch_finish(batch);
 		catalog_index_batch_free(batch);
 	}
 	return r == 0 ? catalog_index_later_back(txn, member->index, size) : r;
+}
+
+/* --- hiding ----------------------------------------------------------------------------------- */
+
+/* Remove or add at most CATALOG_INDEX_BATCH_DOCS_MAX listings.  No merge may run before a purge: it
+ * would drop the hidden documents, but only estimate what they added to the counts of stems. */
+static int change_visibility(struct catalog_txn *txn, const struct catalog_member *member,
+			     const struct catalog_subscriber_visibility *listings, size_t count,
+			     bool is_purged)
+{
+	struct catalog_index_batch *batch = NULL;
+	struct catalog_index_later_mark mark;
+	int r = catalog_index_later_get(txn, member->index, &mark);
+
+	if (r == 0)
+		r = catalog_index_batch_new(txn, &batch);
+	for (size_t i = 0; i < count && r == 0; i++) {
+		if (listings[i].is_hidden)
+			r = catalog_index_batch_remove(batch, member->index, listings[i].index);
+		else if (listings[i].index < mark.indexed)
+			r = catalog_index_subscriber_add_stored(txn, batch, member,
+								listings[i].index);
+		r = r == -EEXIST ? 0 : r;
+	}
+	if (r == 0)
+		r = is_purged ? catalog_index_batch_finish_unmerged(batch)
+			      : catalog_index_batch_finish(batch);
+	catalog_index_batch_free(batch);
+	return r;
+}
+
+static int hide(struct catalog_txn *txn, const struct catalog_member *member,
+		const struct catalog_subscriber_visibility *listings, size_t count)
+{
+	bool hides = count == 0, is_readable = false; /* without listings: a withdrawn one */
+	uint64_t generation;
+	int r = catalog_index_mask_generation(txn, &generation);
+
+	for (size_t i = 0; i < count; i++)
+		hides = hides || listings[i].is_hidden;
+	if (r == 0 && hides)
+		r = catalog_index_mask_set_generation(txn, generation + 1);
+	if (r == 0)
+		r = catalog_index_is_readable(txn, &is_readable);
+	if (r != 0 || !is_readable) /* it is not searched, and will be emptied and rebuilt */
+		return r;
+	for (size_t at = 0, n; at < count && r == 0; at += n) {
+		n = count - at < CATALOG_INDEX_BATCH_DOCS_MAX ? count - at
+							      : CATALOG_INDEX_BATCH_DOCS_MAX;
+		r = change_visibility(txn, member, listings + at, n, hides);
+	}
+	return r == 0 && hides ? catalog_index_mask_purge(txn, member->index) : r;
 }
 
 const struct catalog_subscriber catalog_index_subscriber = {
@@ -208,4 +285,5 @@ const struct catalog_subscriber catalog_index_subscriber = {
 	.finish = finish,
 	.free_update = free_update,
 	.roll_back = roll_back,
+	.hide = hide,
 };

@@ -10,6 +10,7 @@
 /* The prepared_slot of an entry that is not searchable. */
 #define CATALOG_INDEX_SUBSCRIBER_NO_WORDS UINT32_MAX
 
+struct catalog_index_batch;
 struct catalog_index_lender;
 struct catalog_index_words;
 
@@ -22,5 +23,10 @@ extern const struct catalog_subscriber catalog_index_subscriber;
 int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
 				    struct catalog_log_entry *entries, size_t count,
 				    struct catalog_index_words **ret_words);
+
+/* Read a current put entry from its log and add it to a batch, unless it is hidden, erased or not a
+ * valid listing.  Returns as catalog_index_batch_add(). */
+int catalog_index_subscriber_add_stored(struct catalog_txn *txn, struct catalog_index_batch *batch,
+					const struct catalog_member *member, uint64_t index);
 
 #endif

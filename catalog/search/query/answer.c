@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/search/index/mask.h"
 #include "catalog/search/index/value.h"
 
 static int explain_leaf(const struct catalog_index_plan *plan,
@@ -53,15 +54,18 @@ int catalog_index_answer_explain(const struct catalog_index_plan *plan, const fl
 
 struct counted {
 	uint32_t id, count;
+	struct catalog_span value; /* empty unless it breaks ties */
 };
 
-static int compare_counted(const void *a, const void *b)
+static bool is_before(const struct counted *a, const struct counted *b)
 {
-	const struct counted *x = a, *y = b;
+	size_t len = a->value.len < b->value.len ? a->value.len : b->value.len;
+	int order;
 
-	if (x->count != y->count)
-		return x->count > y->count ? -1 : 1;
-	return (x->id > y->id) - (x->id < y->id);
+	if (a->count != b->count)
+		return a->count > b->count;
+	order = len > 0 ? memcmp(a->value.bytes, b->value.bytes, len) : 0;
+	return order != 0 ? order < 0 : a->value.len < b->value.len;
 }
 
 int catalog_index_answer_facet(struct catalog_txn *txn, enum catalog_index_facet facet,
@@ -70,27 +74,31 @@ int catalog_index_answer_facet(struct catalog_txn *txn, enum catalog_index_facet
 {
 	struct counted *best = calloc(most, sizeof *best);
 	struct catalog_index_value_group group = {0};
+	uint64_t generation;
 	size_t count = 0;
-	int r = 0;
+	int r = catalog_index_mask_generation(txn, &generation);
 
 	given->values = calloc(most, sizeof *given->values);
 	if (best == NULL || given->values == NULL) {
 		free(best);
 		return -ENOMEM;
 	}
-	for (uint32_t id = 0; id < value_count; id++) {
-		struct counted one = {id, counts[id]};
+	for (uint32_t id = 0; r == 0 && id < value_count; id++) {
+		struct counted one = {.id = id, .count = counts[id]};
 		size_t at;
 
 		given->distinct += one.count > 0;
-		if (one.count == 0 || (count == most && one.count <= best[most - 1].count))
+		if (one.count == 0 || (count == most && one.count < best[most - 1].count))
 			continue;
-		for (at = count < most ? count++ : most - 1;
-		     at > 0 && best[at - 1].count < one.count; at--)
+		if (generation > 0)
+			r = catalog_index_value_get(txn, facet, id, &group, &one.value);
+		if (count == most && !is_before(&one, &best[most - 1]))
+			continue;
+		for (at = count < most ? count++ : most - 1; at > 0 && is_before(&one, &best[at - 1]);
+		     at--)
 			best[at] = best[at - 1];
 		best[at] = one;
 	}
-	qsort(best, count, sizeof *best, compare_counted);
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		struct catalog_span value;
 

@@ -17,7 +17,8 @@ int catalog_index_answer_explain(const struct catalog_index_plan *plan, const fl
 				 struct catalog_buffer *buffer);
 
 /* The most frequent values of a facet, at most so many, of equals those that the store has known
- * longest: counts[0..value_count) are by their numbers.  *given is to be closed also after a
+ * longest, or in byte order once a listing has been hidden, because that one may have introduced
+ * a value.  counts[0..value_count) are by their numbers.  *given is to be closed also after a
  * failure.  Returns 0, -ENOMEM, -EIO. */
 int catalog_index_answer_facet(struct catalog_txn *txn, enum catalog_index_facet facet,
 			       const uint32_t *counts, uint32_t value_count, size_t most,
