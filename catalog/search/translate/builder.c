@@ -399,10 +399,10 @@ static int put_sources(struct catalog_words_builder *maker)
 
 	for (size_t i = 0; r == 0 && i < maker->source_count; i++) {
 		const struct catalog_words_source *source = &maker->sources[i];
-		char line[sizeof *source + 32];
-		int len =
-			snprintf(line, sizeof line, "%s\t%s\t%s\t%llu\n", source->name,
-				 source->licence, source->pairs, (unsigned long long)source->rows);
+		char line[sizeof *source + 48];
+		int len = snprintf(line, sizeof line, "%s\t%s\t%s\t%llu\t%llu\n", source->name,
+				   source->licence, source->pairs, (unsigned long long)source->rows,
+				   (unsigned long long)source->generation);
 
 		assert(len > 0);
 		assert((size_t)len < sizeof line);

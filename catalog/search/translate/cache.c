@@ -145,6 +145,7 @@ static void heed(struct catalog_words_cache *cache, const struct catalog_words_f
 	const struct catalog_words_frequency *own = &cache->found;
 
 	if (own->store == found->store && own->count == found->count &&
+	    own->skipped == found->skipped &&
 	    memcmp(own->segments, found->segments, sizeof own->segments) == 0)
 		return;
 	forget_all(cache);

@@ -12,6 +12,7 @@
 #include "catalog/search/text/detect.h"
 #include "catalog/search/translate/language.h"
 #include "catalog/search/translate/rarity.h"
+#include "catalog/search/translate/titles.h"
 #include "catalog/search/translate/senses.h"
 
 #define NONE CATALOG_INDEX_PLAN_NONE
@@ -97,7 +98,8 @@ static bool are_joined(const struct catalog_index_leaf *first,
 }
 
 /* Find the words, and the language that they are in. */
-static int read_question(struct catalog_words_expand *widen, struct catalog_index_text *text,
+static int read_question(struct catalog_words_expand *widen,
+			 const struct catalog_words_table *table, struct catalog_index_text *text,
 			 struct catalog_index_plan *plan, struct words *words)
 {
 	struct catalog_words_question *question = &widen->question;
@@ -112,7 +114,7 @@ static int read_question(struct catalog_words_expand *widen, struct catalog_inde
 			words->nodes[words->count++] = at;
 	if (words->count == 0)
 		return -ENOENT;
-	r = catalog_words_language_find(widen->table, text, text_of(plan, words), widen->given,
+	r = catalog_words_language_find(table, text, text_of(plan, words), widen->given,
 					question->language);
 	for (size_t i = 0; r == 0 && i < words->count; i++) {
 		r = read_word(text, plan, leaf_of(plan, words, i), question->language,
@@ -506,16 +508,20 @@ int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question
 	struct catalog_index_plan *plan = &question->plan;
 	struct catalog_index_text *text = question->text;
 	bool others = widen->how == CATALOG_WORDS_EXPAND_OTHERS;
+	struct catalog_words_table table = *widen->table;
 	struct catalog_words_rarity rarity;
 	struct words words;
 	int r;
 
 	widen->count = 0;
-	r = read_question(widen, text, plan, &words);
+	r = catalog_words_titles_skip_outdated(question->txn, &table);
+	if (r != 0)
+		return r;
+	r = read_question(widen, &table, text, plan, &words);
 	if (r == 0 && strcmp(widen->question.only, widen->question.language) == 0)
 		r = -ENOENT; /* there is nothing to translate */
 	if (r == 0)
-		r = catalog_words_translate_find(widen->table, text, question->txn, question->state,
+		r = catalog_words_translate_find(&table, text, question->txn, question->state,
 						 &widen->question, widen->meant, &widen->count);
 	widen->is_damaged = r == -EBADMSG;
 	if (r == -ENOENT || r == -E2BIG || r == -EBADMSG || (r == 0 && widen->count == 0))

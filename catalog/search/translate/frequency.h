@@ -16,6 +16,7 @@ struct catalog_words_frequency {
 	struct catalog_cursor *cursor;
 	uint32_t segments[CATALOG_WORDS_FREQUENCY_SEGMENTS_MAX]; /* the largest first */
 	size_t count;
+	size_t skipped; /* of the table in use; part of the key of cached translations */
 };
 
 /* The state is borrowed for the call.  Ended by _close.  Returns 0, -ENOMEM, -EIO. */

@@ -101,7 +101,8 @@ catalog_words_language_all(const struct catalog_words_table *table,
 	size_t count = 0;
 
 	for (size_t i = 0; catalog_words_table_source(table, i, &source); i++)
-		catalog_words_language_add(&source, ret_tags, &count);
+		if (i + 1 != table->skipped)
+			catalog_words_language_add(&source, ret_tags, &count);
 	return count;
 }
 

@@ -164,8 +164,10 @@ bool catalog_words_table_source(const struct catalog_words_table *table, size_t 
 	at = take_field(at, end, ret_source->name, sizeof ret_source->name);
 	at = take_field(at, end, ret_source->licence, sizeof ret_source->licence);
 	at = take_field(at, end, ret_source->pairs, sizeof ret_source->pairs);
-	(void)take_field(at, end, rows, sizeof rows);
+	at = take_field(at, end, rows, sizeof rows);
 	ret_source->rows = strtoull(rows, NULL, 10);
+	(void)take_field(at, end, rows, sizeof rows); /* empty in older tables */
+	ret_source->generation = strtoull(rows, NULL, 10);
 	return true;
 }
 
@@ -246,7 +248,7 @@ static int take_texts(struct catalog_words_reader *reader)
 	return 0;
 }
 
-int catalog_words_table_next(struct catalog_words_reader *reader, struct catalog_words_row *ret_row)
+static int next_row(struct catalog_words_reader *reader, struct catalog_words_row *ret_row)
 {
 	const struct catalog_words_table *table = reader->table;
 	const char *texts[TEXTS], *at = reader->texts, *end;
@@ -285,6 +287,16 @@ int catalog_words_table_next(struct catalog_words_reader *reader, struct catalog
 	    strlen(ret_row->to) >= CATALOG_WORDS_TABLE_TAG_BYTES)
 		return -EBADMSG;
 	return 0;
+}
+
+int catalog_words_table_next(struct catalog_words_reader *reader, struct catalog_words_row *ret_row)
+{
+	int r;
+
+	do
+		r = next_row(reader, ret_row);
+	while (r == 0 && ret_row->source + 1u == reader->table->skipped);
+	return r;
 }
 
 /* The last block whose first row is before some texts, or the first. */

@@ -37,6 +37,7 @@ struct catalog_words_source {
 	char name[80], licence[120];
 	char pairs[160]; /* "de-en fr-en": from which language to which */
 	uint64_t rows;
+	uint64_t generation; /* catalog/search/index/mask.h, if it was learnt from listings */
 };
 
 struct catalog_words_cache;
@@ -49,6 +50,7 @@ struct catalog_words_table {
 	struct catalog_span sources; /* a line each */
 	size_t source_count;
 	uint64_t row_count;
+	size_t skipped;  /* 1 + the number of a dictionary whose rows are not read; 0: none */
 	uint32_t origin; /* catalog_words_table_origin() of who made it */
 	struct catalog_words_cache
 		*cache; /* of who lends it (catalog/search/translate/shared_table); or NULL */

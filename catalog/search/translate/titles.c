@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/search/index/mask.h"
 #include "catalog/search/translate/pair.h"
 #include "catalog/search/translate/phrase.h"
 
@@ -101,4 +102,23 @@ int catalog_words_titles_add(struct catalog_words_titles *titles,
 	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++)
 		r = add_names(titles, catalog_value_get(catalog_value_at(files, i, NULL), "title"));
 	return r;
+}
+
+int catalog_words_titles_skip_outdated(struct catalog_txn *txn, struct catalog_words_table *table)
+{
+	struct catalog_words_source source;
+	uint64_t generation;
+	int r = catalog_index_mask_generation(txn, &generation);
+
+	if (r != 0 || generation == 0)
+		return r;
+	/* It is added after the others. */
+	for (size_t i = table->source_count; i > 0; i--) {
+		if (!catalog_words_table_source(table, i - 1, &source) ||
+		    strcmp(source.name, CATALOG_WORDS_TITLES_SOURCE) != 0)
+			continue;
+		table->skipped = source.generation != generation ? i : 0;
+		break;
+	}
+	return 0;
 }

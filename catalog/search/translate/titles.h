@@ -11,10 +11,11 @@
 #include "catalog/search/text/text.h"
 #include "catalog/base/value.h"
 #include "catalog/search/translate/builder.h"
+#include "catalog/store/store.h"
 
 #define CATALOG_WORDS_TITLES_SOURCE "listings"
 
-/* {.maker, .text} begins; both are borrowed. */
+/* {.maker, .text} begins; both are borrowed.  Set .source.generation before the first listing. */
 struct catalog_words_titles {
 	struct catalog_words_builder *maker;
 	struct catalog_index_text *text;
@@ -27,5 +28,9 @@ struct catalog_words_titles {
  * catalog_words_builder_add() does. */
 int catalog_words_titles_add(struct catalog_words_titles *titles,
 			     const struct catalog_value *listing);
+
+/* Make a private copy of a table skip the learnt dictionary if listings were hidden after it was
+ * learnt: its rows do not record which listings they came from.  Returns 0, -EIO. */
+int catalog_words_titles_skip_outdated(struct catalog_txn *txn, struct catalog_words_table *table);
 
 #endif

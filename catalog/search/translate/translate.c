@@ -562,6 +562,7 @@ int catalog_words_translate_find(const struct catalog_words_table *table,
 		t->rare += state->segments[i].slots;
 	t->rare = t->rare < RARE * FEW ? FEW : t->rare / RARE;
 	r = catalog_words_frequency_open(txn, state, &t->found);
+	t->found.skipped = table->skipped;
 	for (size_t count = SPAN_MAX; r == 0 && count > 0; count--)
 		for (size_t i = 0; r == 0 && i + count <= question->count; i++)
 			r = translate_span(t, i, count);
