@@ -108,4 +108,8 @@ extern const struct tools_bench_engine tools_bench_lucene;
 extern const struct tools_bench_engine tools_bench_lucene_flat; /* all texts in one field */
 extern const struct tools_bench_engine tools_bench_xapian;
 
+/* Hide the listings with these numbers in a store of tools_bench_fedcat, with one rule each and in
+ * one transaction.  Returns 0 or a negative errno. */
+int tools_bench_fedcat_hide(struct tools_bench_store *store, uint32_t first, uint32_t count);
+
 #endif

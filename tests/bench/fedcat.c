@@ -11,6 +11,7 @@
 
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/later.h"
+#include "catalog/ledger/hiding/hiding.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "catalog/search/index/subscriber.h"
@@ -151,6 +152,32 @@ static int optimize(struct tools_bench_store *store)
 	while (more && r == 0)
 		r = catalog_store_write(store->store, tidy_piece, &more);
 	return r;
+}
+
+struct rules {
+	const struct catalog_charter *charter;
+	uint32_t first, count;
+};
+
+static int put_rules(struct catalog_txn *txn, void *arg)
+{
+	const struct rules *rules = arg;
+	struct catalog_hiding_rule rule = {.reason = CATALOG_HIDDEN_OTHER};
+	int r = 0;
+
+	snprintf(rule.member, sizeof rule.member, "%s",
+		 catalog_charter_member(rules->charter, OURS)->name);
+	for (uint32_t i = 0; i < rules->count && r == 0; i++) {
+		snprintf(rule.id, sizeof rule.id, "%u", rules->first + i);
+		r = catalog_hiding_rule_put(txn, &rule);
+	}
+	return r == 0 ? catalog_hiding_reconcile(txn, rules->charter) : r;
+}
+
+int tools_bench_fedcat_hide(struct tools_bench_store *store, uint32_t first, uint32_t count)
+{
+	return catalog_store_write(store->store, put_rules,
+				   &(struct rules){store->charter, first, count});
 }
 
 /* Another member publishes them, in a store of its own, and its node serves that.  What an earlier

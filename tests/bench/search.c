@@ -1,7 +1,7 @@
 /* tests/bench/search.c - our search index beside SQLite's FTS5, Xapian and Lucene, in one run:
  *
  *   bench_search [-n LISTINGS] [-q QUERIES] [-p PASSES] [-w LISTINGS] [-s SEED] [-e ENGINES]
- *                [-c CLASS] [-d DIRECTORY [-l THOUSANDS]]
+ *                [-c CLASS] [-d DIRECTORY [-l THOUSANDS]] [-r RULES]
  *
  * A corpus that is made up (tests/bench/corpus.h) is loaded into all three, a thousand listings into
  * each in turn, so that what else the machine does meets all alike; only adding is timed.  Ours is
@@ -15,6 +15,9 @@
  *
  * With -d the files stay in DIRECTORY, and a run finds there what one before has loaded.  -l is how
  * many thousand listings a run loads at most: one that leaves some to the next asks nothing.
+ *
+ * With -r (not with -d), RULES more listings are finally added to fedcat and hidden, with one rule
+ * each.  The same queries are timed before and after, and so is hiding one of the first listings.
  *
  * All answers hold the exact total and the best ten.  Totals, and the counts of facets, are
  * compared before anything is measured.  Latencies are told by the clock and by what the thread
@@ -32,6 +35,7 @@
 
 #include <sodium.h>
 
+#include "catalog/ledger/hiding/rule.h"
 #include "tests/bench/corpus.h"
 #include "tests/bench/engine.h"
 #include "tests/bench/kept.h"
@@ -487,6 +491,44 @@ static void measure(struct tools_bench_all *bench)
 	free(docs);
 }
 
+/* --- with hidden listings --------------------------------------------------------------------- */
+
+/* The mean processor time of a query in the fastest pass, in microseconds. */
+static double mean_query_us(const struct tools_bench_all *bench, const struct tools_bench_run *run)
+{
+	double least = 0;
+
+	for (unsigned pass = 0; pass < bench->passes; pass++) {
+		struct asker asker = {.bench = bench, .run = run};
+		double mean;
+
+		(void)ask_all(&asker); /* always NULL */
+		mean = asker.cpu_s * 1e6 / (double)asker.count;
+		least = pass == 0 || mean < least ? mean : least;
+	}
+	return least;
+}
+
+static void measure_rules(const struct tools_bench_all *bench, struct tools_bench_run *run,
+			  uint32_t rules)
+{
+	struct tools_bench_doc *docs = calloc(rules, sizeof *docs);
+	double without = mean_query_us(bench, run), start, one_s;
+
+	must(docs == NULL ? -ENOMEM : 0, "memory");
+	start = clock_s(CLOCK_PROCESS_CPUTIME_ID);
+	must(tools_bench_fedcat_hide(run->store, 0, 1), "hide");
+	one_s = clock_s(CLOCK_PROCESS_CPUTIME_ID) - start;
+	make_docs(bench, run->loaded, rules - 1, docs);
+	must(run->engine->add(run->store, docs, rules - 1), "add");
+	close_docs(docs, rules - 1);
+	free(docs);
+	must(tools_bench_fedcat_hide(run->store, run->loaded, rules - 1), "hide");
+	must(run->engine->optimize(run->store), "optimize");
+	printf("CPU per query: %.1f us without rules, %.1f us with %u; hiding one listing: %.2f s\n",
+	       without, mean_query_us(bench, run), rules, one_s);
+}
+
 /* --- from start to end ------------------------------------------------------------------------
  */
 
@@ -582,7 +624,8 @@ static void end(struct tools_bench_all *bench)
 static void usage(void)
 {
 	fprintf(stderr, "usage: bench_search [-n LISTINGS] [-q QUERIES] [-p PASSES] [-w LISTINGS] "
-			"[-s SEED] [-e ENGINES] [-c CLASS] [-d DIRECTORY [-l THOUSANDS]]\n");
+			"[-s SEED] [-e ENGINES] [-c CLASS] [-d DIRECTORY [-l THOUSANDS]] "
+			"[-r RULES]\n");
 	exit(2);
 }
 
@@ -613,11 +656,11 @@ int main(int argc, char **argv)
 					       .seed = 7,
 					       .only = TOOLS_BENCH_CLASSES};
 	const char *letters = "fsxl", *kept = NULL;
-	uint32_t most = COUNT_MAX;
+	uint32_t most = COUNT_MAX, rules = 0;
 	char base[BASE_BYTES];
 	int option;
 
-	while ((option = getopt(argc, argv, "n:q:p:w:s:e:c:d:l:")) != -1) {
+	while ((option = getopt(argc, argv, "n:q:p:w:s:e:c:d:l:r:")) != -1) {
 		switch (option) {
 		case 'n': bench.count = number(optarg, 1000, COUNT_MAX); break;
 		case 'q': bench.queries = number(optarg, 2, QUERIES_MAX); break;
@@ -628,9 +671,12 @@ int main(int argc, char **argv)
 		case 'c': bench.only = class_of(optarg); break;
 		case 'd': kept = optarg; break;
 		case 'l': most = number(optarg, 1, COUNT_MAX / BLOCK) * BLOCK; break;
+		case 'r': rules = number(optarg, 2, CATALOG_HIDING_RULES_MAX); break;
 		default: usage();
 		}
 	}
+	if (rules > 0 && (kept != NULL || strchr(letters, 'f') == NULL))
+		usage();
 	if (sodium_init() < 0)
 		return 1;
 	choose_base(kept, base);
@@ -647,6 +693,8 @@ int main(int argc, char **argv)
 		compare_all(&bench);
 		measure(&bench);
 		tools_bench_report_print(&bench);
+		if (rules > 0)
+			measure_rules(&bench, &bench.runs[0], rules);
 	} else {
 		printf("%u listings are loaded: the next run goes on\n", least_loaded(&bench));
 	}
