@@ -12,6 +12,7 @@ libbase_a_SOURCES += \
 	%D%/iri.c %D%/iri.h \
 	%D%/json.c %D%/json.h \
 	%D%/json_read.c \
+	%D%/language_tag.c %D%/language_tag.h \
 	%D%/casefold.c %D%/casefold.h \
 	%D%/map.c %D%/map.h \
 	%D%/number.c %D%/number.h \

@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
+#include "catalog/base/language_tag.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/model/property.h"
@@ -174,30 +175,6 @@ static int check_text(const struct check *check, const struct catalog_value *val
 	return 0;
 }
 
-/* RFC 5646: subtags of 1 to 8 letters and digits, the first of 2 or more letters (or x, i). */
-static bool tag_is_good(const char *tag)
-{
-	size_t len = strlen(tag), sub = 0;
-
-	if (len < 2 || len > 35)
-		return false;
-	for (size_t i = 0; i <= len; i++) {
-		char c = tag[i];
-		bool letter = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
-
-		if (c == '-' || c == '\0') {
-			if (sub == 0 || sub > 8 || (i == 1 && strchr("xXiI", tag[0]) == NULL))
-				return false;
-			sub = 0;
-			continue;
-		}
-		if (!letter && !(c >= '0' && c <= '9' && memchr(tag, '-', i) != NULL))
-			return false;
-		sub++;
-	}
-	return true;
-}
-
 /* A map from language tag to text, or to lists of lines. */
 static int check_lang(struct check *check, const struct catalog_value *value, enum kind kind)
 {
@@ -209,7 +186,7 @@ static int check_lang(struct check *check, const struct catalog_value *value, en
 		size_t before = step(check, tag);
 		int r = 0;
 
-		if (!tag_is_good(tag))
+		if (!catalog_language_tag_is_valid(tag))
 			return fail(check, child,
 				    "a BCP 47 language tag as the key, such as en or pt-BR");
 		if (kind == KIND_LANG_LIST) {
@@ -282,7 +259,7 @@ static int check_one(struct check *check, const struct catalog_value *value,
 			       ? 0
 			       : fail(check, value, "a date (ISO 8601), such as 2026-11-24");
 	case KIND_TAG:
-		return text != NULL && tag_is_good(text)
+		return text != NULL && catalog_language_tag_is_valid(text)
 			       ? 0
 			       : fail(check, value, "a BCP 47 language tag, such as en or pt-BR");
 	case KIND_COUNTRY:

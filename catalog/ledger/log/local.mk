@@ -6,6 +6,7 @@ libledger_a_SOURCES += \
 	%D%/beyond_row.c %D%/beyond_row.h \
 	%D%/charter_lines.c %D%/charter_lines.h \
 	%D%/entry.c %D%/entry.h \
+	%D%/details.c %D%/details.h \
 	%D%/erased.c %D%/erased.h \
 	%D%/fork.c %D%/fork.h \
 	%D%/growth.c %D%/growth.h \

@@ -1,0 +1,60 @@
+/* catalog/ledger/log/details.h - a member's details: what it publishes about itself.
+ *
+ * They are the body of the member's newest `member` entry with the id CATALOG_DETAILS_ID, a map:
+ *
+ *   contact       an e-mail address
+ *   homepage      an http or https URL
+ *   description   a map from language tags to plain text
+ *   url           the public http or https URL of the member's node, without query or fragment
+ *
+ * Other keys belong to later versions.  They are ignored when read and copied when rewritten.
+ */
+#ifndef CATALOG_LEDGER_LOG_DETAILS_H
+#define CATALOG_LEDGER_LOG_DETAILS_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/base/value.h"
+#include "catalog/store/store.h"
+
+#define CATALOG_DETAILS_ID            "details"
+#define CATALOG_DETAILS_ALL_LANGUAGES "*"
+
+/* These limits are part of the format: all nodes must ignore the same values. */
+#define CATALOG_DETAILS_BYTES_MAX         65536 /* of a body */
+#define CATALOG_DETAILS_CONTACT_BYTES_MAX 254
+#define CATALOG_DETAILS_URL_BYTES_MAX     255
+#define CATALOG_DETAILS_TEXT_BYTES_MAX    2000 /* of one description */
+#define CATALOG_DETAILS_LANGUAGES_MAX     24
+
+/* Why a change was refused. */
+struct catalog_details_problem {
+	const char *key;      /* a constant */
+	const char *found;    /* borrowed from the changes */
+	const char *expected; /* a constant, in English */
+};
+
+/* Read a body, which may come from a peer.  The caller owns *ret_details, a map with the valid
+ * known fields.  It is empty if the body is malformed.  If a key is repeated, the first counts.
+ * Returns 0, -ENOMEM. */
+int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_details);
+
+/* Append a body with changes applied; a malformed or empty span counts as an empty map.  changes
+ * is a map with any of the known keys, and its other keys are ignored.  "" removes a field.  The
+ * languages of a description are changed one by one, after CATALOG_DETAILS_ALL_LANGUAGES has
+ * removed all.  Fields that keep their value keep their bytes and their order.
+ * Returns 0, -EINVAL with *ret_problem, -E2BIG if the body would be too large, -ENOMEM. */
+int catalog_details_update(struct catalog_span body, const struct catalog_value *changes,
+			   struct catalog_buffer *buffer,
+			   struct catalog_details_problem *ret_problem);
+
+/* Find a member's body, which borrows from bytes; it is an empty span if there is none.  This takes
+ * one lookup in the view, and does not apply the hiding rules.  Returns 0, -ENOMEM, -EIO. */
+int catalog_details_find(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *bytes,
+			 struct catalog_span *ret_body);
+
+/* Find and decode it.  The caller owns *ret_details.  Returns 0, -ENOMEM, -EIO. */
+int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_value **ret_details);
+
+#endif
