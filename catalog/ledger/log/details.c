@@ -36,7 +36,8 @@ static bool is_contact(const struct catalog_value *value)
 	const char *text = text_of(value, CATALOG_DETAILS_CONTACT_BYTES_MAX);
 	const char *at = text + strspn(text, ALPHANUMERIC ".!#$%&'*+-/=?^_`{|}~");
 
-	if (at == text || *at != '@' || at[1 + strspn(at + 1, ALPHANUMERIC ".-")] != '\0')
+	if (at == text || at != strchr(text, '@') ||
+	    strspn(at + 1, ALPHANUMERIC ".-") != strlen(at + 1))
 		return false;
 	return strchr(at, '.') != NULL && text[0] != '.' && at[-1] != '.' && at[1] != '.' &&
 	       text[strlen(text) - 1] != '.' && strstr(text, "..") == NULL;
