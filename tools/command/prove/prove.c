@@ -220,6 +220,9 @@ static int say_claim(struct catalog_buffer *words, const struct catalog_receipt_
 		return catalog_buffer_print(words, " has never listed the id \"%s\" as of",
 					    outcome->id);
 	case CATALOG_RECEIPT_OTHER:
+		if (outcome->entry.kind == CATALOG_ENTRY_MEMBER)
+			return catalog_buffer_print(
+				words, " signed entry %s with its member details, as of", number);
 		return catalog_buffer_print(words,
 					    " signed entry %s about %s, whose kind (%u) is not "
 					    "supported by this version, as of",
