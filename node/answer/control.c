@@ -36,6 +36,7 @@
 #include "node/answer/status.h"
 #include "node/answer/display_case.h"
 #include "node/answer/trust.h"
+#include "node/answer/withdrawing.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
 
@@ -543,7 +544,7 @@ static const struct op {
 	{"publish-abort", NODE_CONTROL_WRITE, SESSION(handle_abort), {{0}}},
 	{"withdraw",
 	 NODE_CONTROL_WRITE,
-	 ALONE(node_publish_withdraw),
+	 ALONE(node_withdrawing_one),
 	 {{"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 	  {"reason", CATALOG_VALUE_STRING, OPTIONAL, REASON_MAX},
 	  {"erase", CATALOG_VALUE_BOOL, OPTIONAL, 0},

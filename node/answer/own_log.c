@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "catalog/ledger/log/signed.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
 #include "node/peer/recovery.h"
@@ -140,4 +141,21 @@ int node_own_log_note(const struct node_control_options *options, uint64_t *sign
 	    status.target_size <= node_seen_own(options->seen, &options->member->key))
 		return 0;
 	return node_seen_note_own(options->seen, &options->member->key, status.target_size, error);
+}
+
+void node_own_log_add_checkpoint(struct catalog_value **fields,
+				 const struct catalog_log_status *status)
+{
+	struct catalog_value *map = NULL;
+	struct catalog_value *inner;
+
+	if (status->target_size == 0) {
+		catalog_map_null(fields, "checkpoint");
+		return;
+	}
+	inner = catalog_map_new();
+	catalog_map_count(&inner, "size", status->target_size);
+	catalog_map_hash(&inner, "root", &status->target_root);
+	(void)catalog_map_close(&inner, &map); /* NULL says it */
+	catalog_map_value(fields, "checkpoint", map);
 }

@@ -36,4 +36,8 @@ int node_own_log_note(const struct node_control_options *options, uint64_t *sign
 int node_own_log_failed(const struct node_control_options *options, struct node_error *ret_error,
 			int r);
 
+/* Add "checkpoint": {size, root}, or null for an empty log, to a map of catalog/base/map.h. */
+void node_own_log_add_checkpoint(struct catalog_value **fields,
+				 const struct catalog_log_status *status);
+
 #endif

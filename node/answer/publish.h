@@ -42,12 +42,6 @@ int node_publish_withdrawals(struct node_publish *run, const struct catalog_valu
 int node_publish_end(struct node_publish *run, const struct catalog_value *request,
 		     struct catalog_value **ret_answer, struct node_error *ret_error);
 
-/* Outside of any run.  Returns 0, -ENOENT (nothing current under that id), -EINVAL, -EBADE, and as
- * node_publish_begin(). */
-int node_publish_withdraw(const struct node_control_options *options,
-			  const struct catalog_value *request, struct catalog_value **ret_answer,
-			  struct node_error *ret_error);
-
 /* Entries about no listing, in one batch, outside of any run. */
 struct node_publish_entry {
 	enum catalog_entry_kind kind; /* as catalog_publisher_append() takes */

@@ -9,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/id.h"
 #include "catalog/ledger/publish/prefix.h"
@@ -17,6 +18,7 @@
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
 #include "node/answer/verify.h"
+#include "node/peer/peers.h"
 
 #define REASON_MISSING "no longer listed by its source"
 
@@ -334,4 +336,80 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 		return node_own_log_failed(options->control, ret_error, r);
 	*ret_counts = counts;
 	return 0;
+}
+
+void node_withdrawing_add_counts(struct catalog_value **fields,
+				 const struct node_withdrawing_counts *counts)
+{
+	uint64_t total = counts->missing;
+	struct catalog_value *map = NULL;
+	struct catalog_value *inner;
+
+	inner = catalog_map_new();
+	catalog_map_count(&inner, "missing", counts->missing);
+	for (size_t i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++) {
+		catalog_map_count(&inner, catalog_reader_hidden_name((enum catalog_reader_hidden)i),
+				  counts->hidden[i]);
+		total += counts->hidden[i];
+	}
+	(void)catalog_map_close(&inner, &map); /* NULL says it */
+	catalog_map_count(fields, "withdrawn", total);
+	catalog_map_value(fields, "withdrawn_as", map);
+	catalog_map_count(fields, "missing", counts->kept);
+}
+
+int node_withdrawing_one(const struct node_control_options *options,
+			 const struct catalog_value *request, struct catalog_value **ret_answer,
+			 struct node_error *ret_error)
+{
+	const char *id = catalog_value_text(catalog_value_get(request, "id"));
+	const char *reason = catalog_value_text(catalog_value_get(request, "reason"));
+	enum catalog_publisher_withdrawal withdrawal = catalog_value_get_bool(request, "erase")
+							       ? CATALOG_PUBLISHER_ERASE
+							       : CATALOG_PUBLISHER_WITHDRAW;
+	struct catalog_publisher *publisher = NULL;
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	struct catalog_log_status after;
+	struct catalog_value *fields;
+	int r = node_own_log_check_key(options, ret_error);
+
+	if (r != 0)
+		return r;
+	if (catalog_id_check(id) != 0)
+		return node_error_set(ret_error, -EINVAL,
+				      "withdraw: \"%.80s\" is not a valid id; expected 1 to 200 "
+				      "bytes without white space or control characters",
+				      id);
+	r = node_own_log_check(options, request, "withdraw", &after, ret_error);
+	if (r == 0)
+		r = node_expected_check(options, id, request, ret_error);
+	if (r != 0)
+		return r;
+	r = catalog_publisher_new(options->store, options->charter, options->member->index,
+				  options->secret, &publisher);
+	if (r != 0)
+		return node_own_log_failed(options, ret_error, r);
+	randombytes_buf(salt, sizeof salt);
+	r = catalog_publisher_withdraw(publisher, id, withdrawal, reason, (int64_t)time(NULL),
+				       salt);
+	if (r == -ENOENT) {
+		catalog_publisher_free(publisher);
+		return node_error_set(ret_error, r,
+				      "nothing to withdraw: %s has no current listing with id "
+				      "\"%s\"; see 'fedcat list'",
+				      options->member->name, id);
+	}
+	randombytes_buf(salt, sizeof salt);
+	if (r == 0)
+		r = catalog_publisher_flush(publisher, (int64_t)time(NULL), salt);
+	catalog_publisher_free(publisher);
+	if (r == 0)
+		r = node_own_log_status(options, &after);
+	if (r == 0) {
+		fields = catalog_map_new();
+		node_own_log_add_checkpoint(&fields, &after);
+		catalog_map_count(&fields, "wait_s", node_peers_wait_s(options->peers));
+		r = catalog_map_close(&fields, ret_answer);
+	}
+	return r == 0 ? 0 : node_own_log_failed(options, ret_error, r);
 }

@@ -1,5 +1,5 @@
-/* node/answer/withdrawing.h - the withdrawals at the end of a publishing run: listings missing from
- * the source, if requested, and listings that the source no longer shows to the public.
+/* node/answer/withdrawing.h - withdrawals: those that a request names and, at the end of a
+ * publishing run, listings that are missing from the source or are no longer public there.
  *
  * Threads  the writer only.
  */
@@ -76,5 +76,16 @@ const char *node_withdrawing_reason(enum catalog_reader_hidden hidden);
 int node_withdrawing_items(const struct node_withdrawing *withdrawing,
 			   struct catalog_publisher *publisher, const struct catalog_value *items,
 			   struct node_error *ret_error);
+
+/* Add "withdrawn", "withdrawn_as" and "missing" to a map of catalog/base/map.h. */
+void node_withdrawing_add_counts(struct catalog_value **fields,
+				 const struct node_withdrawing_counts *counts);
+
+/* The request "withdraw" of node/answer/control.h, outside a run.  The caller owns *ret_answer.
+ * Returns 0, -ENOENT if the id has no current listing, -EINVAL, -EBADE, or as node_publish_begin().
+ */
+int node_withdrawing_one(const struct node_control_options *options,
+			 const struct catalog_value *request, struct catalog_value **ret_answer,
+			 struct node_error *ret_error);
 
 #endif
