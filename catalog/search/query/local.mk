@@ -6,6 +6,7 @@ libsearch_a_SOURCES += \
 	%D%/choice.c %D%/choice.h \
 	%D%/collect.c %D%/collect.h \
 	%D%/compound.c %D%/compound.h \
+	%D%/current_word.c %D%/current_word.h \
 	%D%/cursor.c %D%/cursor.h \
 	%D%/few.c %D%/few.h \
 	%D%/filter.c %D%/filter.h \

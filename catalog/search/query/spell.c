@@ -11,6 +11,7 @@
 
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/lexicon.h"
+#include "catalog/search/query/current_word.h"
 
 #define CHARACTERS_MAX CATALOG_INDEX_TEXT_WORD_BYTES_MAX
 #define TERMS_MAX      200000u /* looked at in the dictionary, in all segments */
@@ -250,24 +251,61 @@ static int find_near(struct near *near, struct catalog_index_lexicon *lexicon, s
 	return r;
 }
 
+static bool has_dead(const struct catalog_index_state *state)
+{
+	for (size_t i = 0; i < state->count; i++)
+		if (state->segments[i].dead > 0)
+			return true;
+	return false;
+}
+
+/* How many candidates to collect for room results: some may be in no current listing. */
+static size_t candidates_for(const struct catalog_index_state *state, size_t room)
+{
+	assert(room > 0 && room <= CATALOG_INDEX_SPELL_MAX);
+	return has_dead(state) ? CATALOG_INDEX_SPELL_MAX : room;
+}
+
+/* Copy the first candidates that a current listing contains. */
+static int take_current(struct catalog_txn *txn, const struct catalog_index_state *state,
+			const struct scan *scan, struct catalog_index_spelled *ret_words,
+			size_t room, size_t *ret_count)
+{
+	bool checks = has_dead(state);
+	size_t count = 0;
+
+	for (size_t i = 0; i < *scan->count && count < room; i++) {
+		const struct catalog_span word = {scan->words[i].bytes, scan->words[i].len};
+		bool exists = true;
+		int r = checks ? catalog_index_current_word_exists(txn, state, word, &exists) : 0;
+
+		if (r != 0)
+			return r;
+		if (exists)
+			ret_words[count++] = scan->words[i];
+	}
+	*ret_count = count;
+	return 0;
+}
+
 int catalog_index_spell_near(struct catalog_txn *txn, const struct catalog_index_state *state,
 			     struct catalog_span word, struct catalog_index_spelled *ret_words,
 			     size_t room, size_t *ret_count)
 {
 	struct catalog_index_lender *lender = catalog_index_lender_of(catalog_store_of(txn));
 	struct catalog_index_lexicon *lexicon = catalog_index_lender_lexicon(lender);
+	struct catalog_index_spelled words[CATALOG_INDEX_SPELL_MAX];
 	struct distance distance = {.other_len = 0};
 	size_t count = 0, first = 0;
 	struct scan scan = {.distance = &distance,
 			    .left = TERMS_MAX,
-			    .words = ret_words,
-			    .room = room,
+			    .words = words,
+			    .room = candidates_for(state, room),
 			    .count = &count};
 	struct near near = {
-		.distance = &distance, .words = ret_words, .room = room, .count = &count};
+		.distance = &distance, .words = words, .room = scan.room, .count = &count};
 	int r = 0;
 
-	assert(room > 0 && room <= CATALOG_INDEX_SPELL_MAX);
 	distance.word_len = characters_of(word, distance.word);
 	for (size_t k = 0; k <= distance.word_len; k++)
 		distance.rows[0][k] = (unsigned char)k;
@@ -283,9 +321,7 @@ int catalog_index_spell_near(struct catalog_txn *txn, const struct catalog_index
 		if (scan.cursor != NULL)
 			catalog_store_cursor_close(scan.cursor);
 	}
-	if (r == 0)
-		*ret_count = count;
-	return r;
+	return r == 0 ? take_current(txn, state, &scan, ret_words, room, ret_count) : r;
 }
 
 int catalog_index_spell_begin(struct catalog_txn *txn, const struct catalog_index_state *state,
@@ -293,11 +329,12 @@ int catalog_index_spell_begin(struct catalog_txn *txn, const struct catalog_inde
 			      struct catalog_index_spelled *ret_words, size_t room,
 			      size_t *ret_count)
 {
+	struct catalog_index_spelled words[CATALOG_INDEX_SPELL_MAX];
 	size_t count = 0;
 	struct scan scan = {.fields = fields,
 			    .left = TERMS_MAX / 10,
-			    .words = ret_words,
-			    .room = room,
+			    .words = words,
+			    .room = candidates_for(state, room),
 			    .count = &count};
 	int r = catalog_store_cursor_open(txn, CATALOG_TABLE_POSTINGS, &scan.cursor);
 
@@ -305,7 +342,5 @@ int catalog_index_spell_begin(struct catalog_txn *txn, const struct catalog_inde
 		return r;
 	r = scan_all(&scan, state, prefix);
 	catalog_store_cursor_close(scan.cursor);
-	if (r == 0)
-		*ret_count = count;
-	return r;
+	return r == 0 ? take_current(txn, state, &scan, ret_words, room, ret_count) : r;
 }

@@ -1,5 +1,5 @@
 /* catalog/search/query/spell.h - the words of the index that are nearly a word that is not in it,
- * and those that begin as it does. */
+ * and those that begin as it does.  Only words of current listings are returned. */
 #ifndef CATALOG_SEARCH_QUERY_SPELL_H
 #define CATALOG_SEARCH_QUERY_SPELL_H
 
