@@ -6,6 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/equivalent.h"
+#include "catalog/ledger/publish/newest.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/answer/alias.h"
 #include "node/answer/answer.h"
@@ -28,6 +29,8 @@ struct newest {
 	bool is_listed;
 	uint64_t index, prev;     /* CATALOG_ENTRY_PREV_NONE: there is none */
 	struct catalog_span body; /* of a listing, unless it was erased */
+	uint64_t before_erasure;  /* if prev is an erasing withdrawal, what that superseded */
+	bool is_erased;
 };
 
 void node_compare_too_large(struct catalog_problem *ret_problem)
@@ -84,7 +87,10 @@ static int read_newest(struct comparison *comparison, struct catalog_txn *txn, c
 		r = catalog_entry_erases(kind, entry.body, &erases);
 	if (erases)
 		newest->state = "erased";
-	return r;
+	newest->is_erased = erases;
+	if (r != 0 || !newest->is_listed)
+		return r;
+	return catalog_newest_before_erasure(txn, log, entry.prev, &newest->before_erasure);
 }
 
 static int find_newest(struct comparison *comparison, const char *id, struct newest *ret_newest)
@@ -94,7 +100,8 @@ static int find_newest(struct comparison *comparison, const char *id, struct new
 
 	*ret_newest = (struct newest){.state = "absent",
 				      .index = CATALOG_ENTRY_PREV_NONE,
-				      .prev = CATALOG_ENTRY_PREV_NONE};
+				      .prev = CATALOG_ENTRY_PREV_NONE,
+				      .before_erasure = CATALOG_ENTRY_PREV_NONE};
 	if (r != 0)
 		return r;
 	r = read_newest(comparison, txn, id, ret_newest);
@@ -156,6 +163,15 @@ static int decode_listing(struct catalog_span body, struct catalog_value **ret_l
 	return 0;
 }
 
+/* As catalog_newest_leaves_older(), from the entries that are already read. */
+static bool leaves_older(const struct newest *newest, bool is_same)
+{
+	if (is_same)
+		return newest->prev != CATALOG_ENTRY_PREV_NONE &&
+		       newest->before_erasure == CATALOG_ENTRY_PREV_NONE;
+	return newest->index != CATALOG_ENTRY_PREV_NONE && !newest->is_erased;
+}
+
 static int compare_item(struct comparison *comparison, const struct catalog_value *item,
 			struct catalog_value *results)
 {
@@ -184,8 +200,12 @@ static int compare_item(struct comparison *comparison, const struct catalog_valu
 		catalog_map_count(&fields, "entry", newest.index);
 	if (newest.prev != CATALOG_ENTRY_PREV_NONE)
 		catalog_map_count(&fields, "prev", newest.prev);
+	if (newest.before_erasure != CATALOG_ENTRY_PREV_NONE)
+		catalog_map_count(&fields, "before_erasure", newest.before_erasure);
 	if (listing != NULL)
 		r = add_outcome(comparison, listing, &newest, &fields, &is_same);
+	if (leaves_older(&newest, listing != NULL ? is_same : newest.is_listed))
+		catalog_map_bool(&fields, "older", true);
 	if (r == 0 && comparison->wants_old && !is_same && newest.body.len > 0)
 		r = decode_listing(newest.body, &old);
 	if (old != NULL) {

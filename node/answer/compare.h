@@ -3,17 +3,20 @@
  *
  * compare  {[items: [{id, [listing], [exact]}]], [prefix], [created], [check_prefix]} -> {member,
  *          live, prefixes: [text], [prefix_warning], results: [{id, state: "absent"|"listed"|
- *          "withdrawn"|"erased", [entry], [prev], [outcome: "new"|"changed"|"unchanged"|
- *          "rejected"], [problem: {path, found, expected}], [old]}]}.
+ *          "withdrawn"|"erased", [entry], [prev], [before_erasure], [older], [outcome: "new"|
+ *          "changed"|"unchanged"|"rejected"], [problem: {path, found, expected}], [old]}]}.
  *          What publish-put would do with each item; without a listing, only the state of its id.
  *          The id of a result is the one that it would be stored under (node/answer/alias.h),
- * unless exact.  entry is the newest entry about that id, and prev the one before.  old is the
- *          current listing, unless the item is unchanged; "old": false in the request omits it.
- *          created is the number of new listings in earlier requests, which count towards the
- *          charter's limit.  If the response would be too large, there are fewer results than
- * items. prefix_warning is the error of node/answer/prefix_check.h version  {id, [entry]} ->
- * {listing, entry}.  The member's listing at that entry, or the current one; not-found if it is no
- * version of that id, or has been erased or pruned
+ *          unless exact.  entry is the newest entry about that id, and prev the one before.  If
+ *          entry is a put and prev an erasing withdrawal, before_erasure is the one before that.
+ *          older is true if erase_older would erase anything.  old is the current listing, unless
+ *          the item is unchanged; "old": false in the request omits it.  created is the number of
+ *          new listings in earlier requests, which count towards the charter's limit.  If the
+ *          response would be too large, there are fewer results than items.  prefix_warning is the
+ *          error of node/answer/prefix_check.h.
+ *
+ * version  {id, [entry]} -> {listing, entry}.  The member's listing at that entry, or the current
+ *          one; not-found if it is no version of that id, or has been erased or pruned.
  *
  * Threads  any, several at once.
  */

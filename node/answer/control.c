@@ -517,6 +517,7 @@ static const struct op {
 	  {"yes", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"dry", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"erase_older", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
 	  {"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"publish-put",

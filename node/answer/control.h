@@ -185,7 +185,9 @@
  * Publishing, for a node with its member's key.  One run at a time; a run ends with its connection
  * or with an error (what was not acknowledged as kept may or may not be there: publish again).
  * publish-begin   {[withdraw_missing], [withdraw_percent], [yes], [dry], [prefix], [exact],
- *                 [force_new_log]} -> {member, live}.  exact: ids are used as given, without aliases.
+ *                 [erase_older], [force_new_log]} -> {member, live}.  exact: ids are used as given,
+ *                 without aliases.  erase_older: the older versions of each listing that is put are
+ *                 erased; answers count such listings in erased_older, unless there are none.
  *                 prefix is what the ids of this source begin with (the requests give them with
  *                 it): only such can be missing (catalog/ledger/publish/prefix.h).  dry counts and changes
  *                 nothing; all else is refused with unconfirmed until enough members have told,

@@ -14,7 +14,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/charter/profile.h"
 #include "catalog/ledger/publish/publisher.h"
-#include "catalog/ledger/publish/equivalent.h"
+#include "catalog/ledger/publish/newest.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "node/peer/peers.h"
@@ -30,17 +30,19 @@
 
 struct counts {
 	uint64_t created, changed, unchanged, rejected;
+	uint64_t erased_older; /* also counted as created, changed or unchanged */
 };
 
 struct node_publish {
 	const struct node_control_options *options;
 	struct catalog_publisher *publisher;
-	bool dry;
+	bool dry, erases_older;
 	bool exact; /* ids are used as given, without aliases */
 	bool looks; /* whether the source may be listed under a prefix that was forgotten */
 	struct catalog_log_status before;
 	struct node_withdrawing *withdrawing;
 	struct counts counts;
+	uint64_t skipped; /* unchanged listings for which nothing is signed */
 	struct catalog_value *known_as;    /* of the request under way; NULL: none */
 	struct catalog_buffer body, entry; /* kept for their room */
 	uint8_t salts[SALTS][CATALOG_ENTRY_SALT_BYTES];
@@ -104,6 +106,7 @@ int node_publish_begin(const struct node_control_options *options,
 		return node_own_log_failed(options, ret_error, -ENOMEM);
 	run->options = options;
 	run->dry = catalog_value_get_bool(request, "dry");
+	run->erases_older = catalog_value_get_bool(request, "erase_older");
 	r = node_own_log_check(options, request, "publish", &run->before, ret_error);
 	if (r != 0) {
 		node_publish_free(run);
@@ -141,74 +144,62 @@ void node_publish_free(struct node_publish *run)
 	free(run);
 }
 
-/* What a put of this body would do to what the store holds. */
-static int compare(struct node_publish *run, struct catalog_txn *txn, uint64_t index,
-		   struct catalog_span body, enum catalog_publisher_outcome *ret_outcome)
-{
-	struct catalog_entry entry;
-	bool same = false;
-	int r;
-
-	run->entry.len = 0;
-	r = catalog_log_read(txn, run->options->member->index, index, &run->entry);
-	if (r == -ENOENT) { /* it was erased, and the charter has drawn a line before that */
-		*ret_outcome = CATALOG_PUBLISHER_CHANGED;
-		return 0;
-	}
-	if (r != 0 || catalog_entry_decode(catalog_buffer_span(&run->entry), &entry) != 0)
-		return r == -ENOMEM ? r : -EIO;
-	r = catalog_equivalent_listing(entry.body, body, &same);
-	if (r == 0)
-		*ret_outcome = same ? CATALOG_PUBLISHER_UNCHANGED : CATALOG_PUBLISHER_CHANGED;
-	return r;
-}
-
 /* Note that the source lists id; and, if ret_outcome is not NULL, what a put of body would do. */
 static int look_up(struct node_publish *run, const char *id, struct catalog_span body,
-		   enum catalog_publisher_outcome *ret_outcome)
+		   enum catalog_publisher_outcome *ret_outcome, bool *ret_erased)
 {
-	enum catalog_entry_kind kind = CATALOG_ENTRY_WITHDRAW;
+	uint32_t log = run->options->member->index;
+	struct catalog_newest newest;
+	struct catalog_hash thing;
 	struct catalog_txn *txn;
-	uint64_t index = UINT64_MAX;
 	int r = catalog_store_begin(run->options->store, &txn);
 
 	if (r != 0)
 		return r;
-	r = catalog_log_find(txn, run->options->member->index, CATALOG_ENTRY_PUT, id, &index,
-			     &kind);
-	if (r == -ENOENT)
-		r = 0;
-	if (r == 0 && ret_outcome != NULL) {
-		*ret_outcome = CATALOG_PUBLISHER_NEW;
-		if (kind == CATALOG_ENTRY_PUT)
-			r = compare(run, txn, index, body, ret_outcome);
-	}
+	catalog_entry_thing(CATALOG_ENTRY_PUT, id, &thing);
+	r = catalog_newest_find(txn, log, &thing, body, &run->entry, &newest);
+	if (r == 0 && ret_erased != NULL)
+		r = catalog_newest_leaves_older(txn, log, &newest, ret_erased);
 	catalog_store_end(txn);
-	if (r == 0)
-		node_withdrawing_seen(run->withdrawing, index);
-	return r;
+	if (r != 0)
+		return r;
+	if (ret_outcome != NULL)
+		*ret_outcome = catalog_newest_outcome(&newest);
+	node_withdrawing_seen(run->withdrawing,
+			      newest.index == CATALOG_ENTRY_PREV_NONE ? UINT64_MAX : newest.index);
+	return 0;
 }
 
+/* The same without a body: the outcome only tells whether the id is listed. */
+static int note_listed(struct node_publish *run, const char *id,
+		       enum catalog_publisher_outcome *ret_outcome)
+{
+	return look_up(run, id, (struct catalog_span){NULL, 0}, ret_outcome, NULL);
+}
+
+/* With ret_erased, older versions are erased. */
 static int put_listing(struct node_publish *run, const char *id,
 		       const struct catalog_value *listing,
-		       enum catalog_publisher_outcome *ret_outcome)
+		       enum catalog_publisher_outcome *ret_outcome, bool *ret_erased)
 {
 	int r = 0;
 
-	run->body.len = 0;
-	if (run->dry)
+	if (run->dry) {
+		run->body.len = 0;
 		r = catalog_value_encode(listing, &run->body);
-	if (r == 0 && (run->dry || node_withdrawing_looks(run->withdrawing)))
-		r = look_up(run, id, catalog_buffer_span(&run->body),
-			    run->dry ? ret_outcome : NULL);
-	if (r != 0 || run->dry)
+		return r != 0 ? r
+			      : look_up(run, id, catalog_buffer_span(&run->body), ret_outcome,
+					ret_erased);
+	}
+	if (node_withdrawing_looks(run->withdrawing) && (r = note_listed(run, id, NULL)) != 0)
 		return r;
 	if (run->salts_left == 0) {
 		randombytes_buf(run->salts, sizeof run->salts);
 		run->salts_left = SALTS;
 	}
-	return catalog_publisher_put(run->publisher, id, listing, (int64_t)time(NULL),
-				     run->salts[--run->salts_left], ret_outcome);
+	return catalog_publisher_put_erasing(run->publisher, id, listing, (int64_t)time(NULL),
+					     run->salts[--run->salts_left], ret_outcome,
+					     ret_erased);
 }
 
 static int add_rejected(struct catalog_value *rejected, const char *id,
@@ -262,7 +253,7 @@ static int check_profile(struct node_publish *run, const char *id,
 
 	if (r != 0 || !catalog_profile_is_over(profile, live + 1))
 		return r;
-	r = look_up(run, id, (struct catalog_span){NULL, 0}, &outcome);
+	r = note_listed(run, id, &outcome);
 	if (r != 0 || outcome != CATALOG_PUBLISHER_NEW)
 		return r;
 	catalog_profile_full(profile, ret_problem);
@@ -279,6 +270,7 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 	char known_as[CATALOG_ID_BYTES_MAX + 1];
 	enum catalog_publisher_outcome outcome;
 	struct catalog_problem problem;
+	bool erased = false;
 	int r;
 
 	if (!is_id(catalog_value_get(item, "id"))) {
@@ -296,16 +288,14 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 		id = known_as;
 	r = check_profile(run, id, listing, counts, &problem);
 	if (r == 0)
-		r = put_listing(run, id, listing, &outcome);
+		r = put_listing(run, id, listing, &outcome, run->erases_older ? &erased : NULL);
 	if (r == -E2BIG) {
 		node_compare_too_large(&problem);
 		r = -EBADMSG;
 	}
 	if (r == -EBADMSG) {
 		counts->rejected++;
-		r = node_withdrawing_looks(run->withdrawing)
-			    ? look_up(run, id, (struct catalog_span){NULL, 0}, NULL)
-			    : 0;
+		r = node_withdrawing_looks(run->withdrawing) ? note_listed(run, id, NULL) : 0;
 		return r == 0 ? add_rejected(rejected, id, &problem) : r;
 	}
 	if (r != 0)
@@ -313,6 +303,8 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 	counts->created += outcome == CATALOG_PUBLISHER_NEW;
 	counts->changed += outcome == CATALOG_PUBLISHER_CHANGED;
 	counts->unchanged += outcome == CATALOG_PUBLISHER_UNCHANGED;
+	counts->erased_older += erased;
+	run->skipped += outcome == CATALOG_PUBLISHER_UNCHANGED && !erased;
 	return 0;
 }
 
@@ -321,6 +313,8 @@ static void count_fields(struct catalog_value **fields, const struct counts *cou
 	catalog_map_count(fields, "new", counts->created);
 	catalog_map_count(fields, "changed", counts->changed);
 	catalog_map_count(fields, "unchanged", counts->unchanged);
+	if (counts->erased_older > 0)
+		catalog_map_count(fields, "erased_older", counts->erased_older);
 }
 
 /* What the run has brought that is on disk and signed, or was there. */
@@ -328,7 +322,7 @@ static void kept_field(struct catalog_value **fields, const struct node_publish 
 {
 	catalog_map_count(
 		fields, "kept",
-		run->dry ? 0 : catalog_publisher_kept(run->publisher) + run->counts.unchanged);
+		run->dry ? 0 : catalog_publisher_kept(run->publisher) + run->skipped);
 }
 
 static bool is_item(const struct catalog_value *item)
@@ -393,6 +387,7 @@ int node_publish_put(struct node_publish *run, const struct catalog_value *reque
 	run->counts.created += counts.created;
 	run->counts.changed += counts.changed;
 	run->counts.unchanged += counts.unchanged;
+	run->counts.erased_older += counts.erased_older;
 	run->counts.rejected += counts.rejected;
 	if (r == 0 && run->known_as != NULL)
 		r = flush(run); /* so that the next request finds what these ids stand for now */
@@ -427,7 +422,7 @@ int node_publish_reject(struct node_publish *run, const struct catalog_value *re
 					      "publish-reject: id %zu is not a string", i);
 		/* What is no id was never listed. */
 		if (node_withdrawing_looks(run->withdrawing) && is_id(text))
-			r = look_up(run, id, (struct catalog_span){NULL, 0}, NULL);
+			r = note_listed(run, id, NULL);
 	}
 	if (r == 0) {
 		fields = catalog_map_new();
@@ -442,7 +437,7 @@ static int hide(struct node_publish *run, const char *id, enum catalog_reader_hi
 		bool keeps, struct catalog_value *listed)
 {
 	enum catalog_publisher_outcome outcome;
-	int r = look_up(run, id, (struct catalog_span){NULL, 0}, &outcome);
+	int r = note_listed(run, id, &outcome);
 
 	if (r != 0 || outcome == CATALOG_PUBLISHER_NEW)
 		return r;

@@ -328,6 +328,7 @@ static void take_counts(struct node_client *client, const struct catalog_value *
 	client->counts.created += catalog_value_get_count(answer, "new");
 	client->counts.changed += catalog_value_get_count(answer, "changed");
 	client->counts.unchanged += catalog_value_get_count(answer, "unchanged");
+	client->counts.erased_older += catalog_value_get_count(answer, "erased_older");
 	client->counts.kept = catalog_value_get_count(answer, "kept");
 	if (catalog_value_type(rejected) != CATALOG_VALUE_LIST)
 		return;

@@ -18,11 +18,12 @@
 #include "catalog/model/edition.h"
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/publish/publisher_batch.h"
-#include "catalog/ledger/publish/equivalent.h"
+#include "catalog/ledger/publish/newest.h"
 #include "catalog/ledger/log/signed.h"
-#include "catalog/ledger/log/view.h"
 
 #define FLIGHTS 4 /* the one that takes entries is one of them */
+/* More than a pair needs besides the listing: two ids, salts, times and indices. */
+#define PAIR_OVERHEAD_BYTES 1024
 
 struct flight {
 	struct catalog_publisher *publisher;
@@ -241,7 +242,7 @@ static int land_all_but(struct catalog_publisher *publisher, uint64_t count)
 		int r = wait_for(publisher, i);
 
 		if (r == 0 && failure == 0) {
-			publisher->kept += batch->count;
+			publisher->kept += batch->count - batch->pairs;
 		} else if (failure == 0) {
 			failure = r;
 			publisher->size = batch->size;
@@ -302,51 +303,21 @@ static int fly_between(struct catalog_publisher *publisher, int64_t now_s,
 
 /* --- entries -------------------------------------------------------------------------------- */
 
-/* The newest entry about a thing in the store.  *ret_kind is 0 if there is none; ret_same, if not
- * NULL, tells whether it is no withdrawal and says what body does. */
-static int newest(struct catalog_publisher *publisher, const struct catalog_hash *thing,
-		  struct catalog_span body, uint64_t *ret_prev, int *ret_kind, bool *ret_same)
+/* As catalog_newest_find() and, unless ret_leaves_older is NULL, catalog_newest_leaves_older(). */
+static int find_newest(struct catalog_publisher *publisher, const struct catalog_hash *thing,
+		       struct catalog_span body, struct catalog_newest *ret_newest,
+		       bool *ret_leaves_older)
 {
-	struct catalog_view_row row;
-	struct catalog_entry entry;
+	uint32_t log = publisher->signer.member->index;
 	struct catalog_txn *txn;
-	bool same = false;
 	int r = catalog_store_begin(publisher->signer.store, &txn);
 
 	if (r != 0)
 		return r;
-	r = catalog_view_get(txn, publisher->signer.member->index, thing, &row);
-	if (r == -ENOENT) {
-		*ret_prev = CATALOG_ENTRY_PREV_NONE;
-		*ret_kind = 0;
-		r = 0;
-		goto out;
-	}
-	if (r != 0)
-		goto out;
-	*ret_prev = row.index;
-	*ret_kind = (int)row.kind;
-	if (ret_same != NULL && row.kind != CATALOG_ENTRY_WITHDRAW) {
-		publisher->entry.len = 0;
-		r = catalog_log_read(txn, publisher->signer.member->index, row.index,
-				     &publisher->entry);
-		if (r == -ENOENT) { /* it was erased, and a line was drawn before that */
-			r = 0;
-			goto out;
-		}
-		if (r == 0 &&
-		    catalog_entry_decode(catalog_buffer_span(&publisher->entry), &entry) != 0)
-			r = -EIO;
-		if (r == 0 && row.kind == CATALOG_ENTRY_PUT)
-			r = catalog_equivalent_listing(entry.body, body, &same);
-		else if (r == 0)
-			same = entry.body.len == body.len &&
-			       memcmp(entry.body.bytes, body.bytes, body.len) == 0;
-	}
-out:
+	r = catalog_newest_find(txn, log, thing, body, &publisher->entry, ret_newest);
+	if (r == 0 && ret_leaves_older != NULL)
+		r = catalog_newest_leaves_older(txn, log, ret_newest, ret_leaves_older);
 	catalog_store_end(txn);
-	if (r == 0 && ret_same != NULL)
-		*ret_same = same;
 	return r;
 }
 
@@ -357,7 +328,8 @@ static int add(struct catalog_publisher *publisher, const struct catalog_entry *
 
 	publisher->entry.len = 0;
 	r = catalog_entry_encode(entry, &publisher->entry);
-	if (r == 0 && !catalog_publisher_batch_has_room(pending(publisher), publisher->entry.len))
+	if (r == 0 &&
+	    !catalog_publisher_batch_has_room(pending(publisher), 1, publisher->entry.len))
 		r = fly_between(publisher, entry->time_s, entry->salt);
 	return r != 0 ? r
 		      : catalog_publisher_batch_add(pending(publisher),
@@ -393,30 +365,63 @@ static int begin(struct catalog_publisher *publisher, enum catalog_entry_kind ki
 	return flies(publisher, ret_thing) ? land(publisher) : 0;
 }
 
-/* Append an entry of this body, unless it is what the log holds. */
+/* Add an erasing withdrawal and the put to the same batch, or neither. */
+static int add_pair(struct catalog_publisher *publisher, struct catalog_entry *put,
+		    const struct catalog_hash *thing)
+{
+	/* {"erase": true} in MessagePack */
+	static const uint8_t erase[] = {0x81, 0xa5, 'e', 'r', 'a', 's', 'e', 0xc3};
+	struct catalog_entry erasure = *put;
+	struct catalog_publisher_batch *batch;
+	struct catalog_hash derived;
+	size_t len;
+	int r = 0;
+
+	catalog_hash_of(put->salt, sizeof put->salt, &derived); /* does not reveal the put's salt */
+	memcpy(erasure.salt, derived.bytes, sizeof erasure.salt);
+	erasure.kind = CATALOG_ENTRY_WITHDRAW;
+	erasure.body = (struct catalog_span){erase, sizeof erase};
+	if (!catalog_publisher_batch_has_room(pending(publisher), 2,
+					      put->body.len + PAIR_OVERHEAD_BYTES))
+		r = fly_between(publisher, put->time_s, erasure.salt);
+	batch = pending(publisher);
+	put->prev = publisher->size + batch->count;
+	publisher->entry.len = 0;
+	if (r == 0)
+		r = catalog_entry_encode(&erasure, &publisher->entry);
+	len = publisher->entry.len;
+	if (r != 0 || (r = catalog_entry_encode(put, &publisher->entry)) != 0)
+		return r;
+	return catalog_publisher_batch_add_pair(batch, catalog_buffer_span(&publisher->entry), len,
+						thing);
+}
+
+/* Append an entry of this body, unless it is what the log holds.  With ret_erased, older versions
+ * are erased. */
 static int append(struct catalog_publisher *publisher, struct catalog_entry *entry,
 		  const struct catalog_hash *thing, struct catalog_span body,
-		  enum catalog_publisher_outcome *ret_outcome)
+		  enum catalog_publisher_outcome *ret_outcome, bool *ret_erased)
 {
-	bool same = false;
-	int kind = 0, r;
+	struct catalog_newest newest;
+	int r = find_newest(publisher, thing, body, &newest, ret_erased);
 
+	if (r != 0)
+		return r;
 	entry->body = body;
-	r = newest(publisher, thing, body, &entry->prev, &kind, &same);
-	if (r == 0 && !same)
+	entry->prev = newest.index;
+	if (ret_erased != NULL && *ret_erased)
+		r = add_pair(publisher, entry, thing);
+	else if (!newest.is_same)
 		r = add(publisher, entry, thing);
 	if (r == 0)
-		*ret_outcome = same ? CATALOG_PUBLISHER_UNCHANGED
-			       : kind == 0 || kind == CATALOG_ENTRY_WITHDRAW
-				       ? CATALOG_PUBLISHER_NEW
-				       : CATALOG_PUBLISHER_CHANGED;
+		*ret_outcome = catalog_newest_outcome(&newest);
 	return r;
 }
 
-int catalog_publisher_put(struct catalog_publisher *publisher, const char *id,
-			  const struct catalog_value *listing, int64_t now_s,
-			  const uint8_t salt[CATALOG_ENTRY_SALT_BYTES],
-			  enum catalog_publisher_outcome *ret_outcome)
+int catalog_publisher_put_erasing(struct catalog_publisher *publisher, const char *id,
+				  const struct catalog_value *listing, int64_t now_s,
+				  const uint8_t salt[CATALOG_ENTRY_SALT_BYTES],
+				  enum catalog_publisher_outcome *ret_outcome, bool *ret_erased)
 {
 	struct catalog_entry entry;
 	struct catalog_hash thing;
@@ -429,8 +434,16 @@ int catalog_publisher_put(struct catalog_publisher *publisher, const char *id,
 	r = catalog_value_encode(listing, &publisher->body);
 	if (r != 0)
 		return r;
-	return append(publisher, &entry, &thing, catalog_buffer_span(&publisher->body),
-		      ret_outcome);
+	return append(publisher, &entry, &thing, catalog_buffer_span(&publisher->body), ret_outcome,
+		      ret_erased);
+}
+
+int catalog_publisher_put(struct catalog_publisher *publisher, const char *id,
+			  const struct catalog_value *listing, int64_t now_s,
+			  const uint8_t salt[CATALOG_ENTRY_SALT_BYTES],
+			  enum catalog_publisher_outcome *ret_outcome)
+{
+	return catalog_publisher_put_erasing(publisher, id, listing, now_s, salt, ret_outcome, NULL);
 }
 
 int catalog_publisher_append(struct catalog_publisher *publisher, enum catalog_entry_kind kind,
@@ -449,7 +462,7 @@ int catalog_publisher_append(struct catalog_publisher *publisher, enum catalog_e
 	if (catalog_charter_edition(publisher->signer.charter) < catalog_entry_edition(kind))
 		return -EPERM; /* there are nodes that would refuse the log */
 	r = begin(publisher, kind, id, now_s, salt, &entry, &thing);
-	return r != 0 ? r : append(publisher, &entry, &thing, body, ret_outcome);
+	return r != 0 ? r : append(publisher, &entry, &thing, body, ret_outcome, NULL);
 }
 
 int catalog_publisher_withdraw(struct catalog_publisher *publisher, const char *id,
@@ -459,16 +472,18 @@ int catalog_publisher_withdraw(struct catalog_publisher *publisher, const char *
 	struct catalog_value *body = NULL;
 	struct catalog_entry entry;
 	struct catalog_hash thing;
-	int kind = 0, r;
+	struct catalog_newest newest;
+	int r;
 
 	r = begin(publisher, CATALOG_ENTRY_WITHDRAW, id, now_s, salt, &entry, &thing);
 	if (r != 0)
 		return r;
-	r = newest(publisher, &thing, (struct catalog_span){NULL, 0}, &entry.prev, &kind, NULL);
+	r = find_newest(publisher, &thing, (struct catalog_span){NULL, 0}, &newest, NULL);
 	if (r != 0)
 		return r;
-	if (kind != CATALOG_ENTRY_PUT &&
-	    (kind != CATALOG_ENTRY_WITHDRAW || withdrawal != CATALOG_PUBLISHER_ERASE))
+	entry.prev = newest.index;
+	if (newest.kind != CATALOG_ENTRY_PUT &&
+	    (newest.kind != CATALOG_ENTRY_WITHDRAW || withdrawal != CATALOG_PUBLISHER_ERASE))
 		return -ENOENT;
 	body = catalog_value_new_map();
 	if (body == NULL)

@@ -46,6 +46,14 @@ int catalog_publisher_put(struct catalog_publisher *publisher, const char *id,
 			  const uint8_t salt[CATALOG_ENTRY_SALT_BYTES],
 			  enum catalog_publisher_outcome *ret_outcome);
 
+/* The same, but if the listing would be left with older versions, append an erasing withdrawal and
+ * a put in one batch, even if it is unchanged.  *ret_erased reports that, and the pair counts once
+ * in catalog_publisher_kept().  With ret_erased NULL, nothing is erased. */
+int catalog_publisher_put_erasing(struct catalog_publisher *publisher, const char *id,
+				  const struct catalog_value *listing, int64_t now_s,
+				  const uint8_t salt[CATALOG_ENTRY_SALT_BYTES],
+				  enum catalog_publisher_outcome *ret_outcome, bool *ret_erased);
+
 enum catalog_publisher_withdrawal {
 	CATALOG_PUBLISHER_WITHDRAW,
 	CATALOG_PUBLISHER_ERASE, /* and the bodies of all its versions go from every node that this

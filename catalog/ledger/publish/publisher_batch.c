@@ -20,6 +20,7 @@ void catalog_publisher_batch_empty(struct catalog_publisher_batch *batch)
 {
 	catalog_subscriber_prepared_close(&batch->prepared);
 	batch->count = 0;
+	batch->pairs = 0;
 	batch->bytes.len = 0;
 	batch->packed.len = 0;
 	memset(batch->table, 0, sizeof batch->table);
@@ -56,9 +57,10 @@ bool catalog_publisher_batch_has(const struct catalog_publisher_batch *batch,
 	return batch->table[place_of(batch, thing)] != 0;
 }
 
-bool catalog_publisher_batch_has_room(const struct catalog_publisher_batch *batch, size_t len)
+bool catalog_publisher_batch_has_room(const struct catalog_publisher_batch *batch, size_t count,
+				      size_t len)
 {
-	return batch->count == 0 || (batch->count < CATALOG_PUBLISHER_BATCH_MAX &&
+	return batch->count == 0 || (batch->count + count <= CATALOG_PUBLISHER_BATCH_MAX &&
 				     batch->bytes.len + len <= CATALOG_PUBLISHER_BATCH_BYTES);
 }
 
@@ -72,6 +74,22 @@ int catalog_publisher_batch_add(struct catalog_publisher_batch *batch, struct ca
 	batch->things[batch->count] = *thing;
 	batch->ends[batch->count++] = batch->bytes.len;
 	batch->table[place_of(batch, thing)] = (uint16_t)batch->count;
+	return 0;
+}
+
+int catalog_publisher_batch_add_pair(struct catalog_publisher_batch *batch,
+				     struct catalog_span entries, size_t len,
+				     const struct catalog_hash *thing)
+{
+	size_t start = batch->bytes.len;
+	int r = catalog_publisher_batch_add(batch, entries, thing);
+
+	if (r != 0)
+		return r;
+	batch->ends[batch->count - 1] = start + len;
+	batch->things[batch->count] = *thing;
+	batch->ends[batch->count++] = batch->bytes.len;
+	batch->pairs++;
 	return 0;
 }
 

@@ -41,6 +41,7 @@ struct catalog_publisher_batch {
 	struct catalog_hash things[CATALOG_PUBLISHER_BATCH_MAX]; /* what each is about */
 	uint16_t table[CATALOG_PUBLISHER_BATCH_PLACES];          /* 1 + place in things; 0: free */
 	size_t count;
+	size_t pairs; /* erasing withdrawals that are directly followed by a put of the same id */
 	/* Once it is prepared: */
 	struct catalog_log_entry entries[CATALOG_PUBLISHER_BATCH_MAX];
 	struct catalog_buffer packed;
@@ -54,15 +55,21 @@ struct catalog_publisher_batch {
 void catalog_publisher_batch_empty(struct catalog_publisher_batch *batch); /* room is kept */
 void catalog_publisher_batch_free(struct catalog_publisher_batch *batch);  /* NULL is allowed */
 
-/* Whether it has an entry about a thing; whether another of so many bytes may follow. */
+/* Whether it has an entry about a thing; whether count more, of len bytes in all, may follow. */
 bool catalog_publisher_batch_has(const struct catalog_publisher_batch *batch,
 				 const struct catalog_hash *thing);
-bool catalog_publisher_batch_has_room(const struct catalog_publisher_batch *batch, size_t len);
+bool catalog_publisher_batch_has_room(const struct catalog_publisher_batch *batch, size_t count,
+				      size_t len);
 
 /* Add an entry about a thing that the batch does not have, if there is room.
  * Returns 0, -ENOMEM. */
 int catalog_publisher_batch_add(struct catalog_publisher_batch *batch, struct catalog_span entry,
 				const struct catalog_hash *thing);
+
+/* Likewise add an erasing withdrawal, which is the first len bytes, and a put: both or neither. */
+int catalog_publisher_batch_add_pair(struct catalog_publisher_batch *batch,
+				     struct catalog_span entries, size_t len,
+				     const struct catalog_hash *thing);
 
 /* Read and pack the entries, and gather their words: before the transaction, which nobody else can
  * write beside.  Returns 0, -ENOMEM. */

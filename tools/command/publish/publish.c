@@ -143,6 +143,8 @@ static int begin(struct tools_publish_run *run, char ret_member[CATALOG_MEMBER_N
 	catalog_map_bool(&request, "withdraw_missing", run->options.withdraws);
 	if (run->options.withdraw_most != NODE_CONTROL_MISSING_PERCENT) /* older nodes have that */
 		catalog_map_count(&request, "withdraw_percent", run->options.withdraw_most);
+	if (run->options.erases_older) /* older nodes refuse the parameter */
+		catalog_map_bool(&request, "erase_older", true);
 	catalog_map_bool(&request, "yes", run->options.yes);
 	catalog_map_bool(&request, "dry", run->is_dry);
 	if (run->options.prefix[0] != '\0')
@@ -267,6 +269,7 @@ static int publish(struct tools_publish_run *run, struct catalog_reader_options 
 	*ret_report = tools_publish_report_make(&(struct tools_publish_report){
 		.member = member,
 		.is_dry = run->is_dry,
+		.erases_older = run->options.erases_older,
 		.is_complete = *ret_ended && run->ending == ENDING_WHOLE &&
 			       run->tally.broken == NULL && run->tally.doubt == NULL,
 		.is_cut_short = is_cut_short(run),

@@ -70,6 +70,7 @@ int tools_publish_options_read(const struct tools_call *call,
 
 	options.is_strict = tools_call_option(call, "strict") != NULL;
 	options.withdraws = tools_call_option(call, "withdraw-missing") != NULL;
+	options.erases_older = tools_call_option(call, "erase-older") != NULL;
 	options.yes = tools_call_option(call, "yes") != NULL;
 	options.prefix =
 		tools_call_option(call, "prefix") != NULL ? tools_call_option(call, "prefix") : "";

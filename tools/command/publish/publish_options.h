@@ -10,7 +10,7 @@
 
 /* Strings are borrowed from the call. */
 struct tools_publish_options {
-	bool is_strict, withdraws, yes;
+	bool is_strict, withdraws, erases_older, yes;
 	const char *prefix; /* "": none */
 	const char *report; /* the path of a spreadsheet; NULL: none */
 	unsigned long rejections_max;

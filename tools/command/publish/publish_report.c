@@ -53,6 +53,8 @@ struct catalog_value *tools_publish_report_make(const struct tools_publish_repor
 		catalog_map_count(&report, "new", run->counts->created);
 		catalog_map_count(&report, "changed", run->counts->changed);
 		catalog_map_count(&report, "unchanged", run->counts->unchanged);
+		if (run->erases_older)
+			catalog_map_count(&report, "erased_older", run->counts->erased_older);
 	}
 	catalog_map_count(&report, "repaired", tally->repaired);
 	catalog_map_count(&report, "dropped", tally->dropped);
@@ -191,6 +193,19 @@ static void show_counts(const struct tools_terminal *t, const struct catalog_val
 	}
 }
 
+static void show_erased(const struct tools_terminal *t, const struct catalog_value *report)
+{
+	uint64_t erased = catalog_value_get_count(report, "erased_older");
+	char count[TOOLS_OUTPUT_TEXT_BYTES];
+
+	if (catalog_value_get(report, "erased_older") == NULL)
+		return;
+	tools_output_count(erased, count);
+	tools_terminal_print(t, "\nThe older versions of %s listing%s %s erased.\n", count,
+			     erased == 1 ? "" : "s",
+			     catalog_value_get_bool(report, "dry_run") ? "would be" : "were");
+}
+
 static void show_log(const struct tools_terminal *t, const struct catalog_value *report)
 {
 	const struct catalog_value *checkpoint = catalog_value_get(report, "checkpoint");
@@ -223,6 +238,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	if (catalog_value_get_bool(report, "dry_run"))
 		tools_terminal_print(t, "Dry run; nothing was changed. Expected result:\n");
 	show_counts(t, report);
+	show_erased(t, report);
 	tools_publish_findings_show(t, catalog_value_get(report, "findings"));
 	tools_notes_show(t, catalog_value_get(report, "notes"));
 	show_withdrawals(t, report);

@@ -18,6 +18,7 @@ struct tools_publish_report {
 	bool is_dry;
 	bool is_complete;  /* all files were read, and the run was ended */
 	bool is_cut_short; /* the node ended it */
+	bool erases_older;
 	const struct tools_publish_tally *tally;
 	const struct node_client_counts *counts;
 	const struct catalog_value *answer; /* of publish-end; NULL if there is none */

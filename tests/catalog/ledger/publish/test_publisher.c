@@ -277,6 +277,94 @@ static void test_a_publisher_may_end_while_a_batch_is_being_committed(void **sta
 	assert_int_equal(status_of(f).target_size, 1000);
 }
 
+/* Returns whether older versions were erased. */
+static bool put_erasing(struct fixture *f, const char *id, const char *title)
+{
+	struct catalog_value *listing = catalog_value_new_map(), *titles = catalog_value_new_map();
+	enum catalog_publisher_outcome outcome;
+	bool erased = false;
+
+	f->salt[0]++;
+	assert_int_equal(catalog_value_set(titles, "en", catalog_value_new_string(title)), 0);
+	assert_int_equal(catalog_value_set(listing, "title", titles), 0);
+	assert_int_equal(catalog_publisher_put_erasing(f->publisher, id, listing, 1795511520,
+						       f->salt, &outcome, &erased),
+			 0);
+	catalog_value_free(listing);
+	return erased;
+}
+
+static void test_older_versions_are_erased_once(void **state)
+{
+	struct fixture *f = *state;
+
+	assert_false(put_erasing(f, "rice", "Rice"));
+	assert_false(put_erasing(f, "rice", "Rice"));
+	assert_true(put_erasing(f, "rice", "Rice, revised"));
+	assert_false(put_erasing(f, "rice", "Rice, revised"));
+	assert_int_equal(status_of(f).size, 5);
+	assert_int_equal(catalog_publisher_kept(f->publisher), 2);
+	assert_int_equal(catalog_publisher_withdraw(f->publisher, "rice", CATALOG_PUBLISHER_ERASE,
+						    NULL, 1795511520, f->salt),
+			 0);
+	assert_false(put_erasing(f, "rice", "Rice"));
+}
+
+/* Stop without a flush, as a kill does: the full batch is committed, and the pending one lost. */
+static void assert_only_full_batch_is_kept(struct fixture *f, uint64_t size, uint64_t live)
+{
+	catalog_publisher_free(f->publisher);
+	f->publisher = NULL;
+	assert_int_equal(status_of(f).size, size);
+	assert_int_equal(status_of(f).live, live);
+	assert_int_equal(status_of(f).withdrawn, 0);
+}
+
+static void test_a_pair_is_not_split_at_the_entry_limit(void **state)
+{
+	struct fixture *f = *state;
+
+	put(f, "rice", "Rice");
+	flush(f);
+	put_many(f, 998); /* one place is left */
+	assert_true(put_erasing(f, "rice", "Rice, revised"));
+	assert_only_full_batch_is_kept(f, 2 + 998 + 1, 999);
+}
+
+static void test_a_pair_is_not_split_at_the_size_limit(void **state)
+{
+	struct fixture *f = *state;
+	static char title[200 * 1024];
+	char id[32];
+
+	memset(title, 'a', sizeof title - 1);
+	put(f, "rice", "Rice");
+	flush(f);
+	for (unsigned i = 0; i < 20; i++) { /* then only the withdrawal fits */
+		snprintf(id, sizeof id, "dataset-%u", i);
+		put(f, id, title);
+	}
+	assert_true(put_erasing(f, "rice", title));
+	assert_only_full_batch_is_kept(f, 2 + 20 + 1, 21);
+}
+
+static void test_pairs_continue_across_batches(void **state)
+{
+	struct fixture *f = *state;
+	char id[32];
+
+	put_many(f, 600);
+	flush(f);
+	for (unsigned i = 0; i < 600; i++) {
+		snprintf(id, sizeof id, "dataset-%u", i);
+		assert_true(put_erasing(f, id, "Revised"));
+	}
+	flush(f);
+	assert_int_equal(status_of(f).size, 601 + 1200 + 2);
+	assert_int_equal(status_of(f).live, 600);
+	assert_int_equal(catalog_publisher_kept(f->publisher), 1200);
+}
+
 #define PUBLISHER_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
@@ -288,4 +376,8 @@ TEST_MAIN("catalog/publisher", PUBLISHER_TEST(test_what_is_flushed_is_signed),
 	  PUBLISHER_TEST(test_what_was_put_after_a_batch_that_failed_is_dropped),
 	  PUBLISHER_TEST(test_a_publisher_may_end_while_a_batch_is_being_committed),
 	  PUBLISHER_TEST(test_nothing_is_signed_over_a_checkpoint_that_another_showed),
+	  PUBLISHER_TEST(test_older_versions_are_erased_once),
+	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_entry_limit),
+	  PUBLISHER_TEST(test_a_pair_is_not_split_at_the_size_limit),
+	  PUBLISHER_TEST(test_pairs_continue_across_batches),
 	  PUBLISHER_TEST(test_another_key_may_not_publish))
