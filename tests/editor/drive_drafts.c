@@ -155,6 +155,7 @@ static int approve(const char *id, const struct catalog_value *request)
 		.needs_two_people = catalog_value_get_bool(request, "two_people"),
 		.digest = TEXT(request, "digest"),
 		.withdraws_missing = catalog_value_get_bool(request, "missing"),
+		.erases_older = catalog_value_get_bool(request, "erase_older"),
 		.typed_number = catalog_value_get_count(request, "number")};
 
 	(void)snprintf(failing_event, sizeof failing_event, "%s",

@@ -327,6 +327,31 @@ def test_publishing_resumes_after_kills(e: Engine) -> None:
     assert len(e.outcomes(draft, "result")) == count - 1
 
 
+def test_erasing_older_versions_resumes_as_approved(e: Engine) -> None:
+    names = ["changed", "same", "kept", "withdrawn", "h-harvested"]
+    e.site.publish([put(name, "First") for name in names])
+    e.site.publish([put(name, "Second") for name in names] + [put("single", "Second")])
+    e.site.fedcat("withdraw", "withdrawn")
+    (e.dir / "config").write_text("[harvest portal]\nurl = https://portal.invalid/data\nevery = 1d\nprefix = h-\n")
+    draft = e.draft([put("changed", "Third"), {"id": "kept", "action": "keep"},
+                     *(put(name, "Second") for name in ("same", "withdrawn", "h-harvested", "single", "new"))])
+    e.call("recompare", draft=draft)
+    assert {name for name, item in e.items(draft).items() if item["kind"] == "older"} == set(names[:4])
+    entries = e.entries()
+    e.after = once(b"publish-end", lambda: None, cuts=True)
+    assert e.publish(draft, erase_older=True) == ("failed", "unreachable")
+    e.approve(draft, errno.ESTALE)
+    assert e.publish(draft, erase_older=True) == PUBLISHED
+    assert e.entries() == entries + 4 * 2 + 1 + 1
+    assert {name for name, item in e.items(draft, "result").items() if item["kind"] == "older"} == set(names[:4])
+    assert e.site.json("show", "nbs/kept")["listing"]["title"] == {"en": "Second"}
+
+    e.site.publish([put("same", "Third")])
+    draft = e.draft([{"id": "same", "action": "keep"}])
+    e.site.publish([put("same", "Fourth")])  # erasing must not bring back the third version
+    assert e.publish(draft, erase_older=True) == ("ready", "changed")
+
+
 def test_a_conflict_after_a_partial_attempt_reports_the_signed_part(e: Engine) -> None:
     draft = e.draft([put("a", "A"), put("b", "B")])
     e.after = once(b"publish-end", lambda: None, cuts=True)

@@ -117,6 +117,31 @@ def test_long_draft(site: Site, ann: Browser) -> None:
     assert ann.get(page.path).status == 404
 
 
+def test_erase_older(site: Site, eve: Browser, ann: Browser) -> None:
+    def traces() -> list[str]:
+        files = [str(path) for path in (site.dir / "editor").rglob("*") if path.is_file() and b"Wanjiru" in path.read_bytes()]
+        return files + [name for name in ("e1", "e2") if "Wanjiru" in ann.get("/listing/history", {"id": name}).text]
+
+    first = ann.get(upload(eve, ["e1,By Wanjiru,,,", "e2,By Wanjiru,,,", "e3,Three,,,"]).path)
+    assert "Also erase" not in first.text, first
+    finish(first.submit("Publish"))
+    finish(ann.get(upload(eve, ["e1,One,,,"]).path).submit("Publish"))  # the box is not ticked
+    assert {"e1", "e2"} < set(traces()), traces()
+
+    rows = ["e1,One,,,", "e2,Two,,,", "e3,Three,,,"]
+    page = upload(eve, rows)
+    assert eve.post(page.path + "/publish", {**page.form("/submit").fields, "erase_older": "yes"}).status == 403
+    page = ann.get(page.path)
+    assert "Also erase the older versions of 2 datasets" in page.text, page
+    result = finish(page.submit("Publish", {"erase_older": "yes"}))
+    assert "Older versions of 2 datasets erased" in result.text and result.click("Receipt One").status == 200, result
+    assert traces() == [], traces()
+    events = [json.loads(line) for line in (site.dir / "editor" / "audit.jsonl").read_text().splitlines()]
+    assert [(e["action"], e["user"], e.get("ids")) for e in events[-3:]] == [
+        ("approve-erase-older", "ann", None), ("publish", "ann", ["e1", "e2"]), ("erase-older", "ann", ["e1", "e2"])], events
+    assert "Also erase" not in ann.get(upload(eve, rows).path).text
+
+
 def test_harvest_without_a_prefix(site: Site, eve: Browser) -> None:
     with open(site.dir / "config", "a", encoding="utf-8") as config:
         config.write("\n[harvest all]\nurl = https://example.org/all.json\n")
@@ -140,6 +165,7 @@ def main() -> None:
         test_changes(site, eve, ann)
         test_receipt(site, first)
         test_long_draft(site, ann)
+        test_erase_older(site, eve, ann)
         test_harvest_without_a_prefix(site, eve)
         test_links_to_an_assigned_port(site, ann, first)
 

@@ -21,8 +21,9 @@
 /* All is borrowed.  Texts other than action may be NULL or "", and need not be valid UTF-8. */
 struct editor_audit_event {
 	/* For drafts: "upload", "edit", "submit", "return", "discard", "approve", "publish",
-	 * "publish-failed", "withdraw", "erase", "restore", "download".  audit_page.c has the
-	 * label of each action; it shows any other word unchanged. */
+	 * "publish-failed", "withdraw", "erase", "approve-erase-older", "erase-older", "restore",
+	 * "download".  audit_page.c has the label of each action; it shows any other word
+	 * unchanged. */
 	const char *action;
 	const char *user, *client; /* the account name and the client's IP address */
 	const char *draft, *digest;

@@ -26,9 +26,15 @@ struct run {
 	struct node_error *error;
 };
 
-static bool is_put(const struct editor_item *item)
+static bool erases_older(const struct run *run, const struct editor_item *item)
 {
-	return item->outcome == EDITOR_OUTCOME_NEW || item->outcome == EDITOR_OUTCOME_CHANGED;
+	return run->attempt->erases_older && editor_item_has_older(item);
+}
+
+static bool is_put(const struct run *run, const struct editor_item *item)
+{
+	return item->outcome == EDITOR_OUTCOME_NEW || item->outcome == EDITOR_OUTCOME_CHANGED ||
+	       erases_older(run, item);
 }
 
 static bool is_removal(const struct editor_item *item)
@@ -49,7 +55,7 @@ static int report(const struct run *run, const char *step)
 
 static enum editor_question question_for(const struct run *run, const struct editor_item *item)
 {
-	if (is_put(item))
+	if (is_put(run, item))
 		return run->is_after ? EDITOR_QUESTION_STATE : EDITOR_QUESTION_LISTING;
 	if (is_removal(item))
 		return EDITOR_QUESTION_STATE;
@@ -64,9 +70,9 @@ static bool is_done(const struct run *run, const struct editor_item *item,
 		    const struct editor_compared *compared)
 {
 	if ((!run->is_after && !run->attempt->is_resumed) || compared->entry == item->entry ||
-	    compared->prev != item->entry)
+	    (erases_older(run, item) ? compared->before_erasure : compared->prev) != item->entry)
 		return false;
-	if (is_put(item))
+	if (is_put(run, item))
 		return run->is_after ? compared->is_listed : compared->is_same;
 	if (item->outcome == EDITOR_OUTCOME_ERASE)
 		return compared->is_erased;
@@ -80,12 +86,12 @@ static bool is_current(const struct run *run, const struct editor_item *item,
 {
 	if (item->outcome == EDITOR_OUTCOME_LEFT_OUT)
 		return !compared->is_listed;
-	if (item->action == EDITOR_ACTION_KEEP) /* any version is kept */
+	if (item->action == EDITOR_ACTION_KEEP && !is_put(run, item)) /* any version is kept */
 		return compared->is_listed == (strcmp(item->kind, "withdrawn") != 0);
 	if (compared->entry != item->entry || compared->problem != NULL)
 		return false;
 	/* A harvest may have been scheduled since the comparison. */
-	return item->outcome == EDITOR_OUTCOME_UNCHANGED ||
+	return (item->outcome == EDITOR_OUTCOME_UNCHANGED && !is_put(run, item)) ||
 	       editor_listings_owner(run->attempt->listings, run->summary->prefix, item->id,
 				     compared->is_listed) == NULL;
 }
@@ -98,6 +104,10 @@ static int add_to_result(struct run *run, const struct editor_item *item, int64_
 	done.listing = done.old = done.repairs = (struct catalog_span){0};
 	done.seen = item->entry;
 	done.entry = entry;
+	if (item->outcome == EDITOR_OUTCOME_UNCHANGED) /* it has a new entry */
+		done.outcome = EDITOR_OUTCOME_CHANGED;
+	if (editor_item_has_older(item) && !erases_older(run, item))
+		done.kind = "";
 	if (item->outcome == EDITOR_OUTCOME_ERASE)
 		done.title = "";
 	if (item->outcome == EDITOR_OUTCOME_MISSING) {
@@ -199,7 +209,7 @@ static int add_item(struct run *run, const struct editor_item *item)
 		catalog_map_count(&fields, NODE_EXPECTED_KEY, (uint64_t)item->entry);
 	else
 		catalog_map_null(&fields, NODE_EXPECTED_KEY);
-	if (is_put(item)) {
+	if (is_put(run, item)) {
 		r = catalog_value_decode(item->listing, &listing);
 		catalog_map_value(&fields, "listing", listing);
 	} else {
@@ -225,7 +235,7 @@ static int sign(struct run *run, bool puts)
 	int r = 0, read = 0;
 
 	while (r == 0 && (read = editor_plan_next(run->attempt->plan, &cursor, &item)) == 0) {
-		if (!(puts ? is_put(&item) : is_removal(&item)) ||
+		if (!(puts ? is_put(run, &item) : is_removal(&item)) ||
 		    (item.outcome == EDITOR_OUTCOME_MISSING && !run->attempt->withdraws_missing))
 			continue;
 		run->done++;
@@ -277,6 +287,8 @@ static int begin(const struct run *run)
 	struct catalog_value *request = catalog_map_new();
 
 	catalog_map_bool(&request, "exact", true);
+	if (run->attempt->erases_older)
+		catalog_map_bool(&request, "erase_older", true);
 	catalog_map_text(&request, "prefix", run->summary->prefix);
 	return call(run, "publish-begin", request, NULL);
 }
@@ -286,7 +298,8 @@ int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_er
 	struct run run = {.attempt = attempt,
 			  .summary = editor_plan_summary(attempt->plan),
 			  .error = ret_error};
-	uint64_t count = editor_plan_changes(run.summary, attempt->withdraws_missing);
+	uint64_t count =
+		editor_plan_signed(run.summary, attempt->withdraws_missing, attempt->erases_older);
 	bool has_run = count > 0 || attempt->is_resumed, is_stale;
 	struct catalog_value *ending = NULL;
 	int r = has_run ? begin(&run) : 0;

@@ -2,8 +2,8 @@
  *
  * The attempt opens a publishing run, which keeps other publishers out, and only then checks that
  * every compared version is still current.  An item counts as done if the newest entry about its id
- * directly follows the compared one and has the item's effect; this is how a repeated attempt
- * recognises its own earlier work.
+ * directly follows the compared one, or the erasure of that, and has the item's effect; this is how
+ * a repeated attempt recognises its own earlier work.
  */
 #ifndef TOOLS_EDITOR_DRAFT_ATTEMPT_H
 #define TOOLS_EDITOR_DRAFT_ATTEMPT_H
@@ -15,7 +15,7 @@ struct editor_attempt {
 	struct editor_drafts *drafts;
 	struct editor_listings *listings;
 	const struct editor_plan *plan;
-	bool withdraws_missing;
+	bool withdraws_missing, erases_older;
 	bool is_resumed;       /* an earlier attempt may have signed a part */
 	bool withdrew_missing; /* this or an earlier approval included the missing listings */
 	/* Reports a step of struct editor_progress.  It is called with "signing" and done 0 before

@@ -41,12 +41,17 @@ static int write_item(struct classifier *classifier, struct editor_item item,
 	int r = tools_idset_add(&classifier->named, item.id);
 
 	classifier->old.len = 0;
-	if (r == 0 && old != NULL && item.outcome != EDITOR_OUTCOME_UNCHANGED)
+	if (r == 0 && old != NULL &&
+	    (item.outcome != EDITOR_OUTCOME_UNCHANGED || editor_item_has_older(&item)))
 		r = catalog_value_encode(old, &classifier->old);
 	item.old = catalog_buffer_span(&classifier->old);
 	if (item.listing.len == 0 && item.action != EDITOR_ACTION_FIXED) {
 		editor_classify_title(old, title);
 		item.title = title;
+	}
+	if (item.action == EDITOR_ACTION_KEEP) { /* erasing signs the current listing again */
+		item.listing = item.old;
+		item.old = (struct catalog_span){0};
 	}
 	return r == 0 ? editor_plan_writer_add(classifier->writer, &item) : r;
 }
@@ -123,6 +128,20 @@ static void refuse_harvested(const struct classifier *classifier, struct editor_
 	item->expected = harvest->url;
 }
 
+/* Whether the approver may have the item's older versions erased. */
+static bool offers_erasing(const struct classifier *classifier, const struct editor_item *item,
+			   const struct editor_compared *compared)
+{
+	if (!compared->has_older ||
+	    editor_listings_owner(classifier->listings, classifier->summary.prefix, item->id,
+				  compared->is_listed) != NULL)
+		return false;
+	if (item->action == EDITOR_ACTION_KEEP)
+		return compared->old != NULL;
+	return item->outcome == EDITOR_OUTCOME_NEW || item->outcome == EDITOR_OUTCOME_CHANGED ||
+	       compared->is_same;
+}
+
 /* Compare a record under its own id, because another item has its alias. */
 static int compare_exactly(struct classifier *classifier, const struct editor_item *item)
 {
@@ -156,8 +175,12 @@ static int on_compared(void *arg, const struct editor_item *given,
 	}
 	item.entry = compared->entry;
 	item.kind = item.path = item.found = item.expected = "";
+	if (item.action == EDITOR_ACTION_KEEP)
+		item.listing = (struct catalog_span){0}; /* of an earlier comparison */
 	decide(&item, compared);
 	refuse_harvested(classifier, &item, compared->is_listed);
+	if (offers_erasing(classifier, &item, compared))
+		item.kind = EDITOR_KIND_OLDER;
 	if (r == 0)
 		r = write_item(classifier, item, compared->old);
 	return editor_storage_fail(r, classifier->error);

@@ -76,6 +76,9 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *i
 		.id = catalog_value_get_text(result, "id"),
 		.entry = catalog_value_get_int(result, "entry", EDITOR_ENTRY_NONE),
 		.prev = catalog_value_get_int(result, "prev", EDITOR_ENTRY_NONE),
+		.before_erasure =
+			catalog_value_get_int(result, "before_erasure", EDITOR_ENTRY_NONE),
+		.has_older = catalog_value_get_bool(result, "older"),
 		.is_listed = strcmp(state, "listed") == 0,
 		.is_erased = strcmp(state, "erased") == 0,
 		.is_same = strcmp(outcome, "unchanged") == 0,

@@ -13,7 +13,8 @@
 struct editor_compared {
 	const char *id; /* the item's, or an alias */
 	int64_t entry, prev;
-	bool is_listed, is_erased;
+	int64_t before_erasure; /* as in node/answer/compare.h, or EDITOR_ENTRY_NONE */
+	bool is_listed, is_erased, has_older;
 	bool is_same; /* the item's listing is equivalent to the current one */
 	const struct catalog_value *problem; /* {path, found, expected} if it is rejected */
 	const struct catalog_value *old;

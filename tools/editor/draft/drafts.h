@@ -63,7 +63,8 @@ struct editor_draft {
 	 * the plan was compared again and needs a new approval), "interrupted" (the editor
 	 * stopped), "unreachable", "busy", "disk-full" or "node"; and the English detail. */
 	const char *problem, *problem_text;
-	bool is_partial; /* an attempt that did not complete may have signed a part */
+	bool is_partial;   /* an attempt that did not complete may have signed a part */
+	bool erases_older; /* as last approved; it cannot be changed while is_partial */
 	int64_t created_s, changed_s, submitted_s, published_s; /* 0: never */
 	uint64_t revision;                                      /* counts changes by users */
 	const char *digest;                    /* of the plan; "" while preparing */

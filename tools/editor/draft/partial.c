@@ -49,6 +49,7 @@ int editor_partial_record(struct editor_drafts *drafts, const char *id,
 	bool is_partial = r == 0 && draft.is_partial;
 
 	attempt.withdrew_missing = catalog_value_get_bool(draft.meta, EDITOR_STORAGE_MISSING);
+	attempt.erases_older = r == 0 && draft.erases_older;
 	editor_draft_close(&draft);
 	if (!is_partial)
 		return r == -ENOMEM ? editor_storage_fail(r, ret_error) : 0;

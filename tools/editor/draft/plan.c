@@ -52,6 +52,8 @@ static int read_summary(struct editor_plan *plan)
 	plan->summary = (struct editor_plan_summary){
 		.member = catalog_value_get_text(map, "member"),
 		.prefix = catalog_value_get_text(map, "prefix"),
+		.older = catalog_value_get_count(map, "older"),
+		.older_unchanged = catalog_value_get_count(map, "older_unchanged"),
 		.live = catalog_value_get_count(map, "live"),
 		.own = catalog_value_get_count(map, "own"),
 		.is_inventory = catalog_value_get_bool(map, "inventory"),
@@ -282,6 +284,11 @@ int editor_plan_search(const struct editor_plan *plan, enum editor_outcome outco
 	return r;
 }
 
+bool editor_item_has_older(const struct editor_item *item)
+{
+	return item->kind != NULL && strcmp(item->kind, EDITOR_KIND_OLDER) == 0;
+}
+
 uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing)
 {
 	return summary->counts[EDITOR_OUTCOME_WITHDRAW] + summary->counts[EDITOR_OUTCOME_ERASE] +
@@ -292,6 +299,13 @@ uint64_t editor_plan_changes(const struct editor_plan_summary *summary, bool wit
 {
 	return summary->counts[EDITOR_OUTCOME_NEW] + summary->counts[EDITOR_OUTCOME_CHANGED] +
 	       editor_plan_withdrawals(summary, withdraws_missing);
+}
+
+uint64_t editor_plan_signed(const struct editor_plan_summary *summary, bool withdraws_missing,
+			    bool erases_older)
+{
+	return editor_plan_changes(summary, withdraws_missing) +
+	       (erases_older ? summary->older_unchanged : 0);
 }
 
 bool editor_plan_needs_number(const struct editor_plan_summary *summary, bool withdraws_missing)

@@ -22,6 +22,8 @@
 #define EDITOR_ENTRY_NONE (-1) /* the id is not listed */
 #define EDITOR_ENTRY_ANY  (-2) /* the user saw no particular version */
 
+#define EDITOR_KIND_OLDER "older"
+
 /* The numbers are stored in plans. */
 enum editor_outcome {
 	EDITOR_OUTCOME_NEW,
@@ -49,6 +51,9 @@ enum editor_outcome {
  *            "embargoed", "hidden"
  * withdraw   as for left out; "" if a user asked       reason
  * unchanged  "withdrawn" if there is nothing to withdraw or erase; else ""
+ *
+ * A new, changed or unchanged item has the kind EDITOR_KIND_OLDER if the approver can have its
+ * older versions erased, or in a result if they were erased.  Such an item has a listing in a plan.
  */
 struct editor_item {
 	enum editor_outcome outcome;
@@ -68,6 +73,8 @@ struct editor_item {
 
 struct editor_plan_summary {
 	uint64_t counts[EDITOR_OUTCOME_COUNT];
+	uint64_t older,
+		older_unchanged; /* items of EDITOR_KIND_OLDER; the unchanged ones of these */
 	char digest[EDITOR_PLAN_DIGEST_BYTES];
 	const char *member, *prefix;
 	uint64_t live;     /* the member's listings when the plan was compared */
@@ -121,9 +128,16 @@ int editor_plan_find(const struct editor_plan *plan, const char *id, struct edit
 int editor_plan_search(const struct editor_plan *plan, enum editor_outcome outcome,
 		       const char *text, uint64_t *position, struct editor_item *ret_item);
 
-/* How many listings publishing would withdraw or erase, and how many entries it would sign. */
+/* Whether an item has the kind EDITOR_KIND_OLDER. */
+bool editor_item_has_older(const struct editor_item *item);
+
+/* How many listings publishing would withdraw or erase, and how many it would change at all. */
 uint64_t editor_plan_withdrawals(const struct editor_plan_summary *summary, bool withdraws_missing);
 uint64_t editor_plan_changes(const struct editor_plan_summary *summary, bool withdraws_missing);
+
+/* The same as editor_plan_changes(), with the unchanged listings that erasing signs again. */
+uint64_t editor_plan_signed(const struct editor_plan_summary *summary, bool withdraws_missing,
+			    bool erases_older);
 
 /* Whether the approver must type the number of editor_plan_withdrawals(): it is above 20 %. */
 bool editor_plan_needs_number(const struct editor_plan_summary *summary, bool withdraws_missing);

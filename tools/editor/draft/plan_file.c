@@ -24,6 +24,7 @@ struct editor_plan_writer {
 	struct slot *slots;
 	size_t count, room;
 	uint64_t counts[EDITOR_OUTCOME_COUNT];
+	uint64_t older, older_unchanged;
 };
 
 uint64_t editor_plan_file_key(const char *id)
@@ -135,6 +136,10 @@ static int add_slot(struct editor_plan_writer *writer, const struct editor_item 
 	writer->slots[writer->count++] =
 		(struct slot){editor_plan_file_key(or_empty(item->id)), offset, item->outcome};
 	writer->counts[item->outcome]++;
+	if (editor_item_has_older(item)) {
+		writer->older++;
+		writer->older_unchanged += item->outcome == EDITOR_OUTCOME_UNCHANGED;
+	}
 	return 0;
 }
 
@@ -202,6 +207,8 @@ static struct catalog_value *summary_value(const struct editor_plan_writer *writ
 	for (size_t i = 0; i < EDITOR_OUTCOME_COUNT; i++)
 		catalog_map_push(&r, counts, catalog_value_new_int((int64_t)writer->counts[i]));
 	catalog_map_value(&map, "counts", counts);
+	catalog_map_count(&map, "older", writer->older);
+	catalog_map_count(&map, "older_unchanged", writer->older_unchanged);
 	catalog_map_text(&map, "digest", digest);
 	catalog_map_optional(&map, "member", summary->member);
 	catalog_map_optional(&map, "prefix", summary->prefix);

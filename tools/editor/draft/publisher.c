@@ -23,7 +23,7 @@ struct job {
 	struct editor_publisher *publisher;
 	char id[EDITOR_DRAFT_ID_BYTES];
 	struct editor_plan *plan;
-	bool withdraws_missing, withdrew_missing, is_partial;
+	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
 	struct editor_progress progress; /* under the publisher's mutex */
 	struct node_error error;
 };
@@ -76,7 +76,8 @@ static int audit(const struct job *job, const char *what, const struct editor_dr
 						   .result = result,
 						   .plan = strcmp(what, "approved") == 0 ? job->plan
 											 : NULL,
-						   .withdraws_missing = job->withdraws_missing};
+						   .withdraws_missing = job->withdraws_missing,
+						   .erases_older = job->erases_older};
 
 	return drafts->audit != NULL ? drafts->audit(drafts->audit_arg, &event) : 0;
 }
@@ -264,6 +265,7 @@ static void publish(struct job *job)
 	struct editor_attempt attempt = {.drafts = job->publisher->drafts,
 					 .plan = job->plan,
 					 .withdraws_missing = job->withdraws_missing,
+					 .erases_older = job->erases_older,
 					 .report = on_report,
 					 .arg = job};
 	int r = editor_storage_fail(editor_plan_verify(job->plan), &job->error);
@@ -399,7 +401,7 @@ static int check_approval(const struct editor_draft *draft,
 				      "the draft withdraws %" PRIu64 " of %" PRIu64
 				      " listings; type the number of withdrawals to confirm",
 				      withdrawals, summary->own);
-	if (editor_plan_changes(summary, withdraws_missing) == 0 &&
+	if (editor_plan_signed(summary, withdraws_missing, approval->erases_older) == 0 &&
 	    (counts[EDITOR_OUTCOME_CONFLICT] > 0 || counts[EDITOR_OUTCOME_REJECTED] > 0))
 		return node_error_set(error, -EBADE,
 				      "there is nothing to publish; resolve the conflicts and "
@@ -428,6 +430,11 @@ static int approve(struct job *job, const struct editor_approval *approval,
 	job->is_partial = draft->is_partial;
 	job->withdraws_missing =
 		approval->withdraws_missing && summary->counts[EDITOR_OUTCOME_MISSING] > 0;
+	job->erases_older = approval->erases_older && summary->older > 0;
+	if (draft->is_partial && job->erases_older != draft->erases_older)
+		return node_error_set(error, -ESTALE,
+				      "the draft is partly published, so the choice to erase older "
+				      "versions cannot be changed");
 	r = check_approval(draft, summary, approval, job->withdraws_missing, error);
 	if (r != 0)
 		return r;
@@ -439,6 +446,7 @@ static int approve(struct job *job, const struct editor_approval *approval,
 	job->withdrew_missing = job->withdraws_missing ||
 				catalog_value_get_bool(draft->meta, EDITOR_STORAGE_MISSING);
 	catalog_map_bool(&draft->meta, EDITOR_STORAGE_MISSING, job->withdrew_missing);
+	catalog_map_bool(&draft->meta, EDITOR_STORAGE_OLDER, job->erases_older);
 	editor_storage_set_text(draft, "approver", approval->user);
 	editor_storage_set_problem(draft, "", "");
 	editor_storage_set_state(draft, EDITOR_DRAFT_PUBLISHING);

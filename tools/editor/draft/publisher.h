@@ -20,6 +20,7 @@ struct editor_approval {
 	bool needs_two_people;  /* the setting: no author of a draft may publish it */
 	const char *digest;     /* of the plan that the user saw */
 	bool withdraws_missing; /* ignored if nothing is missing */
+	bool erases_older;      /* ignored if no item has older versions */
 	uint64_t typed_number;  /* see editor_plan_needs_number(); 0: none */
 };
 
@@ -36,7 +37,7 @@ struct editor_publish_event {
 	 */
 	const struct editor_plan *result;
 	const struct editor_plan *plan; /* that was approved; only for "approved" */
-	bool withdraws_missing;
+	bool withdraws_missing, erases_older;
 };
 
 /* Called from any thread.  If it fails for "approved", nothing is signed.  After a kill,
@@ -57,10 +58,10 @@ void editor_publisher_free(struct editor_publisher *publisher);
 
 /* Check an approval and queue the draft.  Returns 0, as in drafts.h (-EBUSY or -EROFS after a
  * double click), or -EACCES   the user is not an approver; -EPERM    two people are required, and
- * the user is an author; -ESTALE   the digest is not that of the current plan; -ENOTSUP  missing
- * listings cannot be withdrawn, because the plan has a doubt; -ERANGE   the number is required, and
- * absent or wrong; -EBADE    there is nothing to sign but conflicts or rejected items, so the draft
- * stays open. */
+ * the user is an author; -ESTALE   the digest is not that of the current plan, or erases_older
+ * differs from that of a partial attempt; -ENOTSUP  missing listings cannot be withdrawn, because
+ * the plan has a doubt; -ERANGE   the number is required, and absent or wrong; -EBADE    there is
+ * nothing to sign but conflicts or rejected items, so the draft stays open. */
 int editor_publisher_start(struct editor_publisher *publisher, const char *id,
 			   const struct editor_approval *approval, struct node_error *ret_error);
 

@@ -113,19 +113,32 @@ int editor_retention_fit(struct editor_drafts *drafts, uint64_t bytes_max)
 	return r == 0 && freed < bytes - bytes_max ? -EDQUOT : r;
 }
 
-/* Whether a draft's plan or result has one of the listings that result has erased. */
-static bool has_erased(const char *path, const struct editor_plan *result, bool needs_title)
+/* Whether a plan or result has text that the signed item has erased. */
+static bool has_text(const struct editor_plan *plan, bool is_result, const struct editor_item *done)
 {
-	struct editor_item erased, item;
+	struct editor_item item;
+
+	if (done->outcome != EDITOR_OUTCOME_ERASE && !editor_item_has_older(done))
+		return false;
+	if (editor_plan_find(plan, done->id, &item) != 0)
+		return false;
+	/* A result has only titles, and that of the version after the erasure may stay. */
+	return !is_result || (item.title[0] != '\0' &&
+			      (done->outcome == EDITOR_OUTCOME_ERASE || item.entry < done->entry));
+}
+
+/* Whether a draft's plan or result has text that result has erased. */
+static bool has_erased(const char *path, const struct editor_plan *result, bool is_result)
+{
 	struct editor_plan *plan;
+	struct editor_item done;
+	size_t cursor = 0;
 	bool has = false;
 
 	if (editor_plan_open(path, &plan) != 0)
 		return false;
-	for (uint64_t i = 0; !has && editor_plan_at(result, EDITOR_OUTCOME_ERASE, i, &erased) == 0;
-	     i++)
-		has = editor_plan_find(plan, erased.id, &item) == 0 &&
-		      (!needs_title || item.title[0] != '\0');
+	while (!has && editor_plan_next(result, &cursor, &done) == 0)
+		has = has_text(plan, is_result, &done);
 	editor_plan_close(plan);
 	return has;
 }
@@ -141,11 +154,12 @@ static void remove_texts(struct editor_drafts *drafts, const char *id, struct ed
 
 void editor_retention_erase(struct editor_drafts *drafts, const struct editor_plan *result)
 {
+	const struct editor_plan_summary *summary = editor_plan_summary(result);
 	char path[EDITOR_STORAGE_PATH_BYTES];
 	struct editor_draft *list = NULL;
 	size_t count = 0;
 
-	if (editor_plan_summary(result)->counts[EDITOR_OUTCOME_ERASE] == 0 ||
+	if (summary->counts[EDITOR_OUTCOME_ERASE] + summary->older == 0 ||
 	    editor_drafts_list(drafts, PUBLISHED, &list, &count, NULL) != 0)
 		return;
 	for (size_t i = 0; i < count; i++) {
@@ -191,7 +205,7 @@ static void recover_draft(struct editor_drafts *drafts, const char *id)
 	if (r == -ENOENT)
 		(void)editor_retention_remove(drafts, id); /* else at the next start */
 	if (r == 0 && draft.state == EDITOR_DRAFT_PUBLISHED &&
-	    draft.counts[EDITOR_OUTCOME_ERASE] > 0)
+	    (draft.counts[EDITOR_OUTCOME_ERASE] > 0 || draft.erases_older))
 		finish_erasure(drafts, id);
 	if (r != 0 || draft.state == EDITOR_DRAFT_PUBLISHED ||
 	    draft.state == EDITOR_DRAFT_PREPARING)

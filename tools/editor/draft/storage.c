@@ -148,6 +148,8 @@ static int unpack(struct editor_draft *draft)
 				       .problem = catalog_value_get_text(meta, "problem"),
 				       .problem_text = catalog_value_get_text(meta, "problem_text"),
 				       .is_partial = catalog_value_get_bool(meta, "partial"),
+				       .erases_older =
+					       catalog_value_get_bool(meta, EDITOR_STORAGE_OLDER),
 				       .created_s = catalog_value_get_int(meta, "created_s", 0),
 				       .changed_s = catalog_value_get_int(meta, "changed_s", 0),
 				       .submitted_s = catalog_value_get_int(meta, "submitted_s", 0),

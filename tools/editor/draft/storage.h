@@ -17,7 +17,8 @@
 #define EDITOR_STORAGE_TEMPORARY ".tmp-"
 
 /* Keys of draft.json that last as long as the plan. */
-#define EDITOR_STORAGE_RECORDED "recorded"         /* signed items that are in the audit log */
+#define EDITOR_STORAGE_RECORDED "recorded"     /* signed items that are in the audit log */
+#define EDITOR_STORAGE_OLDER    "erases_older" /* the last approval included the older versions */
 #define EDITOR_STORAGE_MISSING  "withdrew_missing" /* an approval included the missing listings */
 
 #define EDITOR_STORAGE_PATH_BYTES NODE_DATADIR_PATH_BYTES

@@ -124,15 +124,18 @@ static int publish(struct editor_review *review)
 		.digest = tools_editor_request_field(request, "digest"),
 		.withdraws_missing =
 			strcmp(tools_editor_request_field(request, "withdraw_missing"), "yes") == 0,
+		.erases_older =
+			strcmp(tools_editor_request_field(request, "erase_older"), "yes") == 0,
 		.typed_number = read_number(tools_editor_request_field(request, "number")),
 	};
 	struct editor_progress progress;
 	int r;
 
-	/* The form is also shown if only missing listings could be withdrawn. */
+	/* The form is also shown if only its checkboxes could change something. */
 	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) == 0 &&
 	    review->draft.state != EDITOR_DRAFT_PUBLISHED &&
-	    editor_plan_changes(review->summary, approval.withdraws_missing) == 0)
+	    editor_plan_signed(review->summary, approval.withdraws_missing,
+			       approval.erases_older) == 0)
 		return show_mistake(review, "nothing");
 	r = editor_publisher_start(publisher, review->draft.id, &approval, &request->error);
 	if (r == -ERANGE)

@@ -24,7 +24,7 @@ static const char *find_obstacle(const struct editor_review *review)
 {
 	const struct tools_editor_request *request = review->request;
 
-	if (editor_plan_changes(review->summary, may_withdraw_missing(review->summary)) == 0)
+	if (editor_plan_signed(review->summary, may_withdraw_missing(review->summary), true) == 0)
 		return "nothing";
 	if (request->user.role != TOOLS_EDITOR_ROLE_APPROVER)
 		return "role";
@@ -63,6 +63,12 @@ static void add_decision(struct editor_review *review, struct node_view *view)
 	add_numbers(view, summary);
 	node_view_flag(view, "withdraws_missing",
 		       tools_editor_request_field(request, "withdraw_missing")[0] != '\0');
+	node_view_count(view, "older", (int64_t)summary->older);
+	node_view_flag(view, "erases_older",
+		       review->draft.is_partial
+			       ? review->draft.erases_older
+			       : tools_editor_request_field(request, "erase_older")[0] != '\0');
+	node_view_flag(view, "may_erase_older", !review->draft.is_partial);
 	node_view_text(view, "typed_number", tools_editor_request_field(request, "number"));
 	node_view_text(view, "typed_comment", tools_editor_request_field(request, "comment"));
 }

@@ -40,6 +40,7 @@ static int add_items(struct editor_review *review, const char *site)
 	size_t index = paging.first, start = 0;
 	struct editor_item item;
 
+	node_view_count(counts, "older", (int64_t)review->summary->older);
 	for (size_t k = 0; k < sizeof outcomes / sizeof *outcomes; k++) {
 		uint64_t count = review->summary->counts[outcomes[k]];
 

@@ -59,6 +59,28 @@ static int note_signed(const struct tools_editor *editor, struct editor_audit_ev
 	return r;
 }
 
+/* Write one event with the ids whose older versions were erased, if there are any. */
+static int note_older(const struct tools_editor *editor, struct editor_audit_event event,
+		      const struct editor_plan *result)
+{
+	uint64_t count = editor_plan_summary(result)->older;
+	const char **ids = calloc(count + 1, sizeof *ids);
+	struct editor_item item;
+	size_t cursor = 0;
+	int r = ids == NULL ? -ENOMEM : 0;
+
+	while (r == 0 && event.id_count < count &&
+	       (r = editor_plan_next(result, &cursor, &item)) == 0)
+		if (editor_item_has_older(&item))
+			ids[event.id_count++] = item.id;
+	event.action = "erase-older";
+	event.ids = ids;
+	if (r == 0 && event.id_count > 0)
+		r = write_event(editor, &event);
+	free(ids);
+	return r;
+}
+
 int editor_trail_note_publishing(void *editor, const struct editor_publish_event *event)
 {
 	static const struct {
@@ -81,9 +103,11 @@ int editor_trail_note_publishing(void *editor, const struct editor_publish_event
 		entry.action = groups[i].action;
 		r = note_signed(editor, entry, event->result, groups[i].first, groups[i].last);
 	}
+	if (r == 0 && event->result != NULL)
+		r = note_older(editor, entry, event->result);
 	if (r != 0 || strcmp(event->what, "published") == 0 || strcmp(event->what, "partial") == 0)
 		return r;
-	entry.action = "approve";
+	entry.action = event->erases_older ? "approve-erase-older" : "approve";
 	if (strcmp(event->what, "approved") != 0) {
 		entry.action = "publish-failed";
 		entry.detail =
