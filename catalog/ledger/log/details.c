@@ -36,7 +36,7 @@ static bool is_contact(const struct catalog_value *value)
 	const char *text = text_of(value, CATALOG_DETAILS_CONTACT_BYTES_MAX);
 	const char *at = text + strspn(text, ALPHANUMERIC ".!#$%&'*+-/=?^_`{|}~");
 
-	if (at == text || at != strchr(text, '@') ||
+	if (text[0] == '\0' || at == text || *at != '@' ||
 	    strspn(at + 1, ALPHANUMERIC ".-") != strlen(at + 1))
 		return false;
 	return strchr(at, '.') != NULL && text[0] != '.' && at[-1] != '.' && at[1] != '.' &&
