@@ -37,6 +37,10 @@ FUZZ_TARGETS += %D%/fuzz_control
 %C%_fuzz_control_SOURCES = %D%/fuzz_control.c $(FUZZ_MAIN)
 %C%_fuzz_control_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_details
+%C%_fuzz_details_SOURCES = %D%/fuzz_details.c $(FUZZ_MAIN)
+%C%_fuzz_details_LDADD = $(CATALOG) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_entry
 %C%_fuzz_entry_SOURCES = %D%/fuzz_entry.c $(FUZZ_MAIN)
 %C%_fuzz_entry_LDADD = $(CATALOG) $(FUZZ_ENGINE)
