@@ -51,6 +51,7 @@ const char *catalog_audit_class_name(enum catalog_audit_class class)
 	case CATALOG_AUDIT_TREE: return "tree";
 	case CATALOG_AUDIT_VIEW: return "view";
 	case CATALOG_AUDIT_INDEX: return "index";
+	case CATALOG_AUDIT_HIDING: return "hiding";
 	}
 	return "";
 }

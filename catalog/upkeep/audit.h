@@ -26,6 +26,7 @@ enum catalog_audit_class {
 	CATALOG_AUDIT_TREE,
 	CATALOG_AUDIT_VIEW,
 	CATALOG_AUDIT_INDEX,
+	CATALOG_AUDIT_HIDING, /* of the whole store, and looked at before the logs */
 };
 
 struct catalog_audit_finding {

@@ -17,6 +17,7 @@
 #include "catalog/search/index/subscriber.h"
 #include "catalog/upkeep/audit_repair.h"
 #include "catalog/ledger/council/charter_store.h"
+#include "catalog/ledger/hiding/integrity.h"
 #include "catalog/search/query/index.h"
 #include "catalog/ledger/log/log.h"
 #include "node/home/datadir.h"
@@ -144,6 +145,23 @@ static int audit_log(struct child *child, struct catalog_txn *txn,
 	return 0;
 }
 
+static int audit_hiding(struct child *child, struct catalog_txn *txn, bool *found)
+{
+	struct message message = {.kind = MESSAGE_FINDING, .member = UINT32_MAX};
+	/* The charter file may lack amendments that the store has. */
+	bool is_current = catalog_charter_store_is_whole(txn, child->charter) == 0;
+	const char *problem;
+	int r = catalog_hiding_integrity_check(txn, is_current ? child->charter : NULL, &problem);
+
+	if (r != 0 || problem == NULL)
+		return r;
+	message.finding.class = CATALOG_AUDIT_HIDING;
+	(void)snprintf(message.finding.text, sizeof message.finding.text, "%s", problem);
+	say(child, &message);
+	*found = true;
+	return 0;
+}
+
 /* Tell if searches say that they may lack something. */
 static int audit_search(struct child *child, struct catalog_txn *txn)
 {
@@ -170,6 +188,8 @@ static int audit_all(struct child *child, struct catalog_txn *txn)
 		r = sweep_table(child, txn, (enum catalog_table)i, &rows);
 	if (r == 0)
 		r = catalog_charter_store_check(txn);
+	if (r == 0)
+		r = audit_hiding(child, txn, &found);
 	for (size_t i = 0; i < catalog_charter_member_count(child->charter) && r == 0 && !found;
 	     i++)
 		r = audit_log(child, txn, catalog_charter_member_at(child->charter, i), &found);
@@ -204,6 +224,10 @@ static int mend_body(struct catalog_txn *txn, void *arg)
 	int r = 0;
 
 	mended->done = mended->total = 0;
+	if (child->report->finding.class == CATALOG_AUDIT_HIDING) {
+		r = catalog_hiding_integrity_repair(txn, child->charter);
+		return r == 0 ? catalog_audit_repair_index(txn, child->charter) : r;
+	}
 	if (catalog_log_status(txn, member->index, &status) == 0) /* else nothing is known of it */
 		mended->done = status.size;
 	if (child->report->finding.class == CATALOG_AUDIT_INDEX)
@@ -466,7 +490,7 @@ int node_audit_mend(const char *dir, const struct catalog_charter *charter,
 
 	assert(report->is_damaged);
 	assert(!report->has_bad_pages);
-	assert(report->member != NULL);
+	assert(report->member != NULL || report->finding.class == CATALOG_AUDIT_HIDING);
 	if (r != 0)
 		return r;
 	child.report = report;

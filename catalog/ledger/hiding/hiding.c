@@ -81,13 +81,6 @@ static int collect_affected(struct affected *affected, const struct edit *edits,
 	return r;
 }
 
-static int by_index(const void *a, const void *b)
-{
-	const struct catalog_subscriber_visibility *x = a, *y = b;
-
-	return (x->index > y->index) - (x->index < y->index);
-}
-
 /* Report the affected listings whose state has changed, and add their number to *changed. */
 static int announce(struct affected *affected, uint64_t *changed)
 {
@@ -108,7 +101,7 @@ static int announce(struct affected *affected, uint64_t *changed)
 	if (r != 0 || (count == 0 && !affected->hides_withdrawn))
 		return r;
 	if (count > 0)
-		qsort(listings, count, sizeof *listings, by_index);
+		qsort(listings, count, sizeof *listings, catalog_subscriber_visibility_compare);
 	if (subscriber != NULL && subscriber->hide != NULL && affected->member != NULL)
 		r = subscriber->hide(txn, affected->member, listings, count);
 	for (size_t i = 0; i < count && r == 0; i++)

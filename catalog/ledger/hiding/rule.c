@@ -39,15 +39,22 @@ static bool copy_text(const uint8_t *from, const uint8_t *end, char *text, size_
 	return true;
 }
 
-static int decode(struct catalog_span key, struct catalog_span value,
-		  struct catalog_hiding_rule *ret_rule)
+int catalog_hiding_rule_decode_key(struct catalog_span key, struct catalog_hiding_rule *ret_rule)
 {
 	const uint8_t *separator = memchr(key.bytes, '\0', key.len);
 
-	if (separator == NULL || value.len < HEAD_BYTES ||
-	    value.bytes[0] >= CATALOG_HIDDEN_REASON_COUNT ||
+	if (separator == NULL || key.bytes[0] != CATALOG_HIDDEN_ROW_RULE ||
 	    !copy_text(key.bytes + 1, separator, ret_rule->member, sizeof ret_rule->member) ||
-	    !copy_text(separator + 1, key.bytes + key.len, ret_rule->id, sizeof ret_rule->id) ||
+	    !copy_text(separator + 1, key.bytes + key.len, ret_rule->id, sizeof ret_rule->id))
+		return -EBADMSG;
+	return 0;
+}
+
+int catalog_hiding_rule_decode(struct catalog_span key, struct catalog_span value,
+			       struct catalog_hiding_rule *ret_rule)
+{
+	if (catalog_hiding_rule_decode_key(key, ret_rule) != 0 || value.len < HEAD_BYTES ||
+	    value.bytes[0] >= CATALOG_HIDDEN_REASON_COUNT ||
 	    !copy_text(value.bytes + HEAD_BYTES, value.bytes + value.len, ret_rule->note,
 		       sizeof ret_rule->note))
 		return -EIO;
@@ -66,7 +73,7 @@ int catalog_hiding_rule_get(struct catalog_txn *txn, const char *member, const c
 
 	if (r == 0)
 		r = catalog_store_get(txn, CATALOG_TABLE_HIDDEN, key, &value);
-	return r != 0 ? r : decode(key, value, ret_rule);
+	return r != 0 ? r : catalog_hiding_rule_decode(key, value, ret_rule);
 }
 
 int catalog_hiding_rule_each(struct catalog_txn *txn, const struct catalog_hiding_rule *after,
@@ -86,7 +93,8 @@ int catalog_hiding_rule_each(struct catalog_txn *txn, const struct catalog_hidin
 	     r = catalog_store_cursor_next(cursor, &key, &value)) {
 		struct catalog_hiding_rule rule;
 
-		if ((stop = decode(key, value, &rule)) != 0 || (stop = each(arg, &rule)) != 0)
+		if ((stop = catalog_hiding_rule_decode(key, value, &rule)) != 0 ||
+		    (stop = each(arg, &rule)) != 0)
 			break;
 	}
 	catalog_store_cursor_close(cursor);

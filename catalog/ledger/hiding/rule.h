@@ -43,6 +43,13 @@ int catalog_hiding_rule_count(struct catalog_txn *txn, uint64_t *ret_count);
 /* The earliest until_s of all rules, or 0 if none expires.  Returns 0, -ENOMEM, -EIO. */
 int catalog_hiding_rule_next_expiry(struct catalog_txn *txn, int64_t *ret_until_s);
 
+/* Decode a row of the table.  Returns 0, or -EIO if it is not an intact rule. */
+int catalog_hiding_rule_decode(struct catalog_span key, struct catalog_span value,
+			       struct catalog_hiding_rule *ret_rule);
+
+/* Set the member and id alone, from a row's key.  Returns 0, -EBADMSG. */
+int catalog_hiding_rule_decode_key(struct catalog_span key, struct catalog_hiding_rule *ret_rule);
+
 /* Write or delete the row alone; use catalog/ledger/hiding/hiding.h to change a rule.  Return as
  * catalog_hiding_add() and catalog_hiding_remove(). */
 int catalog_hiding_rule_put(struct catalog_txn *txn, const struct catalog_hiding_rule *rule);

@@ -47,6 +47,20 @@ static int decode_mark(struct catalog_span key, struct catalog_span value,
 	return 0;
 }
 
+bool catalog_hidden_row_is_valid(struct catalog_span key, struct catalog_span value)
+{
+	struct catalog_hidden_mark mark;
+
+	switch (key.len > 0 ? key.bytes[0] : 0) {
+	case CATALOG_HIDDEN_ROW_GENERATION:
+	case CATALOG_HIDDEN_ROW_RULE_COUNT: return key.len == 1 && value.len == 8;
+	case CATALOG_HIDDEN_ROW_MARK: return decode_mark(key, value, &mark) == 0;
+	case CATALOG_HIDDEN_ROW_PLACE:
+		return key.len == RECORD_KEY_BYTES && value.len == PLACE_BYTES;
+	default: return false;
+	}
+}
+
 int catalog_hidden_row_compare(const void *a, const void *b)
 {
 	uint8_t first[MARK_KEY_BYTES], second[MARK_KEY_BYTES];

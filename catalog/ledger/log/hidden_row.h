@@ -28,6 +28,9 @@ struct catalog_hidden_mark {
 	struct catalog_hidden hidden;
 };
 
+/* Whether a row is well-formed and of any kind except a rule. */
+bool catalog_hidden_row_is_valid(struct catalog_span key, struct catalog_span value);
+
 /* Compare marks in the order of their keys, for qsort(). */
 int catalog_hidden_row_compare(const void *a, const void *b);
 

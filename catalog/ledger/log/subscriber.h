@@ -81,6 +81,14 @@ struct catalog_subscriber {
 		    const struct catalog_subscriber_visibility *listings, size_t count);
 };
 
+/* Compare two struct catalog_subscriber_visibility by log order, for qsort(). */
+static inline int catalog_subscriber_visibility_compare(const void *a, const void *b)
+{
+	const struct catalog_subscriber_visibility *x = a, *y = b;
+
+	return (x->index > y->index) - (x->index < y->index);
+}
+
 /* Free prepared data and leave the struct empty. */
 static inline void catalog_subscriber_prepared_close(struct catalog_subscriber_prepared *prepared)
 {

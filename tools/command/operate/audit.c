@@ -70,7 +70,7 @@ static struct catalog_value *damage_value(const struct node_audit_report *report
 	catalog_map_optional(&value, "class", class_of(report));
 	if (report->member != NULL)
 		catalog_map_optional(&value, "member", report->member->name);
-	if (!report->has_bad_pages)
+	if (!report->has_bad_pages && report->member != NULL)
 		catalog_map_value(&value, "entry",
 				  catalog_value_new_int((int64_t)report->finding.index));
 	catalog_map_optional(&value, "text", report->finding.text);
