@@ -184,6 +184,9 @@ UNIT_TESTS += %D%/ledger/proof/test_note
 UNIT_TESTS += %D%/ledger/proof/test_note_pack
 %C%_ledger_proof_test_note_pack_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/log/test_details
+%C%_ledger_log_test_details_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/log/test_node
 %C%_ledger_log_test_node_SOURCES = %D%/ledger/log/test_node.c %D%/pair.c %D%/pair.h
 %C%_ledger_log_test_node_LDADD = $(GOSSIP) $(CMOCKA_LIBS)

@@ -1,0 +1,191 @@
+/* A member's details: validation, limits, and the fields of later versions. */
+#include "tests/test.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/language_tag.h"
+#include "catalog/base/map.h"
+#include "catalog/base/pack.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+
+#define SPAN(text) ((struct catalog_span){(const uint8_t *)(text), sizeof(text) - 1})
+
+/* Two pairs that a catalog_value cannot hold: "inbox" with a bin, and 5 with an ext. */
+#define LATER "\245inbox\304\002\000\377\005\324\001\002"
+
+/* Change one field of body; tag is the language of a description, or NULL. */
+static int change(struct catalog_buffer *body, const char *key, const char *tag, const char *text)
+{
+	struct catalog_value *value = catalog_value_new_string(text);
+	struct catalog_value *changes =
+		catalog_map_of(key, tag != NULL ? catalog_map_of(tag, value) : value);
+	struct catalog_details_problem problem;
+	struct catalog_buffer changed = {0};
+	int r = catalog_details_update(catalog_buffer_span(body), changes, &changed, &problem);
+
+	if (r == -EINVAL)
+		assert_string_equal(problem.key, key);
+	catalog_value_free(changes);
+	catalog_buffer_close(r == 0 ? body : &changed);
+	if (r == 0)
+		*body = changed;
+	return r;
+}
+
+static void assert_field(struct catalog_span body, const char *key, const char *tag,
+			 const char *expected)
+{
+	struct catalog_value *details = NULL;
+
+	assert_int_equal(catalog_details_decode(body, &details), 0);
+	assert_string_equal(tag != NULL
+				    ? catalog_value_get_text(catalog_value_get(details, key), tag)
+				    : catalog_value_get_text(details, key),
+			    expected);
+	catalog_value_free(details);
+}
+
+static void test_reading_and_writing_accept_the_same_values(void **state)
+{
+	static const struct {
+		const char *key, *text;
+		bool is_valid;
+	} cases[] = {
+		{"contact", "o'brien+data@stats.example.org", true},
+		{"contact", "data", false},
+		{"contact", "data@", false},
+		{"contact", "@example.org", false},
+		{"contact", "data@example", false},
+		{"contact", "data@example..org", false},
+		{"contact", "a@example.org,b@example.org", false},
+		{"contact", "a@example.org?bcc=b", false},
+		{"contact", "a@example.org\r\nBcc: b", false},
+		{"homepage", "HTTP://example.org/@us?a=b#c", true},
+		{"homepage", "javascript:alert(1)", false},
+		{"homepage", "ftp://example.org/", false},
+		{"homepage", "https://", false},
+		{"homepage", "https://example.org@example.net/", false},
+		{"homepage", "https://example.org/\"", false},
+		{"url", "https://[2001:db8::1]:8443/catalogue", true},
+		{"url", "https://example.org/?a", false},
+		{"url", "https://example.org/#a", false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_buffer body = {0};
+
+		assert_int_equal(catalog_pack_map(&body, 1), 0);
+		assert_int_equal(catalog_pack_text(&body, cases[i].key), 0);
+		assert_int_equal(catalog_pack_text(&body, cases[i].text), 0);
+		assert_field(catalog_buffer_span(&body), cases[i].key, NULL,
+			     cases[i].is_valid ? cases[i].text : "");
+		assert_int_equal(change(&body, cases[i].key, NULL, cases[i].text),
+				 cases[i].is_valid ? 0 : -EINVAL);
+		catalog_buffer_close(&body);
+	}
+}
+
+static void test_malformed_parts_have_no_effect(void **state)
+{
+	(void)state;
+	assert_field(SPAN("\202\243url\005\247contact\245a@b.c"), "contact", NULL, "a@b.c");
+	assert_field(SPAN("\202\247contact\245a@b.c\247contact\245x@b.c"), "contact", NULL,
+		     "a@b.c");
+	assert_field(SPAN("\202\247contact\245a@b.c"), "contact", NULL, "");
+	assert_field(SPAN("\222\247contact\245a@b.c"), "contact", NULL, "");
+	assert_field(SPAN("\201\247contact\247a@b.c\000x"), "contact", NULL, "");
+	assert_field(SPAN("\201\253description\201\242en\241x"), "description", "en", "x");
+	assert_field(SPAN("\201\253description\201\242en\241\033"), "description", "en", "");
+}
+
+static void test_limits(void **state)
+{
+	static char text[CATALOG_DETAILS_BYTES_MAX];
+	struct catalog_buffer body = {0};
+
+	(void)state;
+	memset(text, 'a', CATALOG_DETAILS_TEXT_BYTES_MAX + 1);
+	assert_int_equal(change(&body, "description", "en", text), -EINVAL);
+	assert_int_equal(change(&body, "description", "e n", "text"), -EINVAL);
+	for (int i = 0; i <= CATALOG_DETAILS_LANGUAGES_MAX; i++) {
+		char tag[] = {'a', (char)('a' + i), '\0'};
+
+		assert_int_equal(change(&body, "description", tag, text + 1),
+				 i < CATALOG_DETAILS_LANGUAGES_MAX ? 0 : -EINVAL);
+	}
+	assert_int_equal(change(&body, "description", CATALOG_DETAILS_ALL_LANGUAGES, ""), 0);
+	assert_int_equal(body.len, 1);
+
+	body.len = 0;
+	assert_int_equal(catalog_pack_map(&body, 1), 0);
+	assert_int_equal(catalog_pack_text(&body, "later"), 0);
+	assert_int_equal(catalog_pack_bin(&body, text, sizeof text - 20), 0);
+	assert_int_equal(change(&body, "contact", NULL, "data@example.org"), -E2BIG);
+	catalog_buffer_close(&body);
+}
+
+static void test_language_tags_get_their_conventional_case(void **state)
+{
+	static const char *const cases[][2] = {{"EN", "en"},
+					       {"ZH-hANT-tw", "zh-Hant-TW"},
+					       {"es-419", "es-419"},
+					       {"en-ca-X-CA", "en-CA-x-ca"}};
+	char tag[CATALOG_LANGUAGE_TAG_BYTES];
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		catalog_language_tag_normalise(cases[i][0], tag);
+		assert_string_equal(tag, cases[i][1]);
+	}
+}
+
+/* After any sequence of changes, each field has its last value and unknown fields are intact.
+ * Setting a field to its value changes no byte. */
+static void test_random_changes(void **state)
+{
+	static const struct {
+		const char *key, *tag, *texts[3];
+	} slots[] = {
+		{"contact", NULL, {"", "a@example.org", "b@example.org"}},
+		{"homepage", NULL, {"", "https://example.org/", "http://example.net/?a"}},
+		{"url", NULL, {"", "https://a.example.org", "https://b.example.org"}},
+		{"description", "en", {"", "Statistics", "Two\nlines"}},
+		{"description", "pt-BR", {"", "Estat\303\255stica", "Dados"}},
+	};
+	size_t values[COUNT(slots)] = {0};
+	struct catalog_buffer body = {0}, before = {0};
+	unsigned seed = 7;
+
+	(void)state;
+	print_message("seed %u\n", seed);
+	assert_int_equal(catalog_buffer_append(&body, "\202" LATER, sizeof LATER), 0);
+	for (int round = 0; round < 2000; round++) {
+		size_t i = (size_t)rand_r(&seed) % COUNT(slots), value = (size_t)rand_r(&seed) % 3;
+
+		before.len = 0;
+		assert_int_equal(catalog_buffer_append(&before, body.bytes, body.len), 0);
+		assert_int_equal(change(&body, slots[i].key, slots[i].tag, slots[i].texts[value]),
+				 0);
+		assert_int_equal(body.len == before.len &&
+					 memcmp(body.bytes, before.bytes, body.len) == 0,
+				 value == values[i]);
+		values[i] = value;
+		assert_memory_equal(body.bytes + 1, LATER, sizeof LATER - 1);
+		for (size_t k = 0; k < COUNT(slots); k++)
+			assert_field(catalog_buffer_span(&body), slots[k].key, slots[k].tag,
+				     slots[k].texts[values[k]]);
+	}
+	catalog_buffer_close(&body);
+	catalog_buffer_close(&before);
+}
+
+TEST_MAIN("details", cmocka_unit_test(test_reading_and_writing_accept_the_same_values),
+	  cmocka_unit_test(test_malformed_parts_have_no_effect), cmocka_unit_test(test_limits),
+	  cmocka_unit_test(test_language_tags_get_their_conventional_case),
+	  cmocka_unit_test(test_random_changes))
