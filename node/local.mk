@@ -44,6 +44,7 @@ libnode_a_SOURCES = \
 	%D%/daemon/files.c %D%/daemon/files.h \
 	%D%/peer/gate.c %D%/peer/gate.h \
 	%D%/answer/governing.c %D%/answer/governing.h \
+	%D%/answer/display.c %D%/answer/display.h \
 	%D%/answer/growth.c %D%/answer/growth.h \
 	%D%/answer/dead_links.c %D%/answer/dead_links.h \
 	%D%/home/link_report.c %D%/home/link_report.h \

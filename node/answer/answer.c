@@ -7,12 +7,15 @@
 #include "catalog/base/map.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
+#include "node/answer/display.h"
 #include "node/home/keyfile.h"
 
 int node_answer_failed(struct node_error *error, int r, const char *what)
 {
 	if (r == -ENOMEM)
 		return node_error_set(error, r, "%s: out of memory", what);
+	if (r == CATALOG_HIDDEN_ERROR)
+		return node_error_set(error, r, "%s: the listing is hidden on this node", what);
 	if (r == -ENOSPC)
 		return node_error_set(error, r,
 				      "%s: the disk is full, or a quota or file size limit was "
@@ -77,13 +80,13 @@ const char *node_answer_state(const struct catalog_log_status *status)
 	return status->size < status->target_size ? "partial" : "complete";
 }
 
-static int read_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
+static int read_entry(struct catalog_txn *txn, uint32_t log, uint64_t index, bool is_own,
 		      struct catalog_buffer *bytes, struct catalog_entry *ret_entry)
 {
 	int r;
 
 	bytes->len = 0;
-	r = catalog_log_read(txn, log, index, bytes);
+	r = node_display_read(txn, log, index, is_own, bytes);
 	if (r == -ENOENT)
 		return -EIO; /* the view or the index named it */
 	if (r != 0)
@@ -95,8 +98,15 @@ int node_answer_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		      struct catalog_buffer *bytes, struct catalog_entry *ret_entry,
 		      struct catalog_value **ret_body)
 {
+	return node_answer_entry_as(txn, log, index, false, bytes, ret_entry, ret_body);
+}
+
+int node_answer_entry_as(struct catalog_txn *txn, uint32_t log, uint64_t index, bool is_own,
+			 struct catalog_buffer *bytes, struct catalog_entry *ret_entry,
+			 struct catalog_value **ret_body)
+{
 	struct catalog_value *body = NULL;
-	int r = read_entry(txn, log, index, bytes, ret_entry);
+	int r = read_entry(txn, log, index, is_own, bytes, ret_entry);
 
 	if (r != 0)
 		return r;
@@ -115,7 +125,7 @@ int node_answer_look(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		     const struct catalog_value_unread *unread, struct node_answer_room *room,
 		     struct catalog_entry *ret_entry, const struct catalog_value **ret_body)
 {
-	int r = read_entry(txn, log, index, &room->bytes, ret_entry);
+	int r = read_entry(txn, log, index, false, &room->bytes, ret_entry);
 
 	if (r != 0)
 		return r;

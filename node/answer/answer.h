@@ -35,10 +35,16 @@ const char *node_answer_state(const struct catalog_log_status *status);
 
 /* Read an entry that the view or the index names.  Its bytes take the place of those in bytes and
  * *ret_entry borrows from them; the caller owns *ret_body.
- * Returns 0, -EBADMSG if the body is no value that we can read and tell, -ENOMEM, -EIO. */
+ * Returns 0, -EBADMSG if the body is no value that we can read and tell, CATALOG_HIDDEN_ERROR,
+ * -ENOMEM, -EIO. */
 int node_answer_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
 		      struct catalog_buffer *bytes, struct catalog_entry *ret_entry,
 		      struct catalog_value **ret_body);
+
+/* The same, but with is_own also of a hidden listing (node_display_is_own()). */
+int node_answer_entry_as(struct catalog_txn *txn, uint32_t log, uint64_t index, bool is_own,
+			 struct catalog_buffer *bytes, struct catalog_entry *ret_entry,
+			 struct catalog_value **ret_body);
 
 /* The same of an entry that is only looked at, without what is unread: all of it lies in room,
  * until the next one does.  {0} is an empty room. */

@@ -10,6 +10,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/model/edition.h"
 #include "catalog/search/query/index.h"
 #include "catalog/model/listing.h"
@@ -345,9 +346,12 @@ static int add_withdrawal(struct changes *changes, const struct catalog_member *
 	struct catalog_value *body = NULL;
 	struct catalog_value *fields;
 	uint64_t newest;
-	int r = catalog_log_find(changes->txn, member->index, CATALOG_ENTRY_PUT, entry->id, &newest,
-				 NULL);
+	int r = catalog_hidden_check(changes->txn, member->index, entry->id, NULL);
 
+	if (r != 0)
+		return r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	r = catalog_log_find(changes->txn, member->index, CATALOG_ENTRY_PUT, entry->id, &newest,
+			     NULL);
 	if (r != 0 || newest != index || entry->time_s < changes->withdrawn_since_s)
 		return r == -ENOENT ? -EIO : r;
 	r = catalog_value_decode(entry->body, &body);
@@ -369,9 +373,10 @@ static int add_other(struct changes *changes, const struct catalog_member *membe
 		     const struct catalog_entry *entry)
 {
 	struct catalog_value *fields;
+	int r = catalog_hidden_check(changes->txn, member->index, entry->id, NULL);
 
-	if (entry->time_s < changes->withdrawn_since_s)
-		return 0;
+	if (r != 0 || entry->time_s < changes->withdrawn_since_s)
+		return r == CATALOG_HIDDEN_ERROR ? 0 : r;
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", member->name);
 	catalog_map_text(&fields, "id", entry->id);

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/base/value_get.h"
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
 #include "catalog/ledger/publish/prefix.h"
@@ -22,6 +23,7 @@
 #include "node/answer/coverage.h"
 #include "node/answer/dead_links.h"
 #include "node/answer/delegation.h"
+#include "node/answer/display.h"
 #include "node/answer/export.h"
 #include "node/answer/follow.h"
 #include "node/answer/growth.h"
@@ -185,10 +187,11 @@ static int handle_status(struct node_session *session, const struct catalog_valu
 	const struct node_control *control = session->control;
 	uint64_t uptime_s = UINT64_MAX;
 
-	(void)request; /* takes nothing */
 	if (control->options.peers != NULL)
 		uptime_s = (uint64_t)(monotonic_s() - control->started_s);
-	return node_status_answer(&control->options, uptime_s, ret_answer, ret_error);
+	return node_status_answer(&control->options, uptime_s,
+				  !catalog_value_get_bool(request, "skip_hidden"), ret_answer,
+				  ret_error);
 }
 
 /* Whether nobody publishes, so that this session may.  Returns 0, -EBUSY. */
@@ -363,21 +366,27 @@ static const struct op {
 	struct who who;
 	struct node_parameter parameters[NODE_PARAMETERS_MAX];
 } ops[] = {
-	{"status", NODE_CONTROL_READ, SESSION(handle_status), {{0}}},
+	{"status",
+	 NODE_CONTROL_READ,
+	 SESSION(handle_status),
+	 {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"members", NODE_CONTROL_READ, NODE(node_status_members), {{0}}},
 	{"show",
 	 NODE_CONTROL_READ,
 	 NODE(node_show_answer),
 	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 	  {"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
-	  {"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX}}},
+	  {"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+	  {"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"history",
 	 NODE_CONTROL_READ,
 	 NODE(node_history_answer),
 	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 	  {"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
-	  {"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX}}},
+	  {"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+	  {"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"coverage", NODE_CONTROL_READ, NODE(node_coverage_answer), {{0}}},
+	{"hidden-counts", NODE_CONTROL_READ, NODE(node_display_counts), {{0}}},
 	{"growth", NODE_CONTROL_READ, NODE(node_growth_answer), {{0}}},
 	{"harvests", NODE_CONTROL_READ, NODE(node_harvests_answer), {{0}}},
 	{"dead-links",
@@ -390,7 +399,8 @@ static const struct op {
 	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
 	  {"id", CATALOG_VALUE_STRING, NEEDED, ID_MAX},
 	  {"absent", CATALOG_VALUE_BOOL, OPTIONAL, 0},
-	  {"entry", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	  {"entry", CATALOG_VALUE_INT, OPTIONAL, 0},
+	  {"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"fork",
 	 NODE_CONTROL_READ,
 	 NODE(node_trust_answer_fork),
@@ -468,7 +478,8 @@ static const struct op {
 	  {"after", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 	  {"limit", CATALOG_VALUE_INT, OPTIONAL, 0},
 	  {"titles", CATALOG_VALUE_BOOL, OPTIONAL, 0},
-	  {"withdrawn", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	  {"withdrawn", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"own", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"follow",
 	 NODE_CONTROL_READ,
 	 NODE(node_follow_answer),

@@ -9,7 +9,7 @@
  *   request   {"op": name, ...}
  *   reply     {"ok": {...}}  or  {"error": {"code": word, "text": sentence for people}}
  *   codes     bad-request, not-found, busy, refused, no-key, key-rejected, partial, stale,
- *             unconfirmed, lost, too-big, disk-full, timeout, failed, stopping, conflict
+ *             unconfirmed, lost, too-big, disk-full, timeout, failed, stopping, conflict, hidden
  *
  * Unknown keys and ops are refused.  [x] is optional, x|null may be null.  Times are text,
  * "2026-11-24T09:12:00Z"; hashes and keys are 64 hexadecimal digits.
@@ -65,6 +65,12 @@
  * coverage {} -> {countries: [{country, least_developed, datasets, industries: {name: count}}],
  *          partial}.  How many listings are about each country there is, by the industries of
  *          docs/reference/search.md
+ * hidden-counts {} -> {listings, reasons: [{reason, by: "operator"|"council", listings}]}.  The
+ *          current listings that this node hides.  show, history and prove refuse them with code
+ *          hidden and export omits them, unless the request has [own] and names this node's member.
+ *          status has hiding (whether any rule applies) and, unless the request has [skip_hidden],
+ *          hidden (how many of listings), and of each member hidden and, if all of it is hidden,
+ *          hidden_reason|null and hidden_by|null
  * growth   {} -> {points: [{time, listings}]}.  How many listings there were, at most 200 points, the
  *          last as of now
  * harvests {} -> {harvests: [{name, began: time|null (it has not run), late (it should have run

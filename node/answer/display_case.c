@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/hash.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/search/index/lender.h"
 #include "catalog/search/text/text.h"
 #include "catalog/base/casefold.h"
@@ -15,6 +16,7 @@
 struct known {
 	char *value, *text; /* both or neither */
 	enum catalog_index_facet facet;
+	uint64_t generation; /* of the hiding rules: the text may be from a listing hidden since */
 };
 
 struct node_display_case {
@@ -58,14 +60,14 @@ static struct known *place_of(struct node_display_case *cache, const char *value
 }
 
 static bool recall(struct node_display_case *cache, enum catalog_index_facet facet,
-		   const char *value, char text[NODE_DISPLAY_CASE_BYTES])
+		   const char *value, uint64_t generation, char text[NODE_DISPLAY_CASE_BYTES])
 {
 	const struct known *known = place_of(cache, value);
 	bool is_known;
 
 	(void)pthread_mutex_lock(&cache->mutex); /* not held by this thread */
-	is_known =
-		known->value != NULL && known->facet == facet && strcmp(known->value, value) == 0;
+	is_known = known->value != NULL && known->facet == facet &&
+		   known->generation == generation && strcmp(known->value, value) == 0;
 	if (is_known)
 		(void)snprintf(text, NODE_DISPLAY_CASE_BYTES, "%s", known->text);
 	(void)pthread_mutex_unlock(&cache->mutex);
@@ -74,10 +76,10 @@ static bool recall(struct node_display_case *cache, enum catalog_index_facet fac
 
 /* Keep it in the place of another; out of memory, it is looked for again. */
 static void keep(struct node_display_case *cache, enum catalog_index_facet facet, const char *value,
-		 const char *text)
+		 uint64_t generation, const char *text)
 {
 	struct known *known = place_of(cache, value);
-	struct known kept = {strdup(value), strdup(text), facet}, before = kept;
+	struct known kept = {strdup(value), strdup(text), facet, generation}, before = kept;
 
 	if (kept.value != NULL && kept.text != NULL) {
 		(void)pthread_mutex_lock(&cache->mutex); /* not held by this thread */
@@ -186,10 +188,14 @@ bool node_display_case_find(struct node_display_case *cache, struct catalog_txn 
 			    enum catalog_index_facet facet, const char *value,
 			    char ret_text[NODE_DISPLAY_CASE_BYTES])
 {
-	if (recall(cache, facet, value, ret_text))
+	uint64_t generation;
+
+	if (catalog_hidden_generation(txn, &generation) != 0)
+		return false;
+	if (recall(cache, facet, value, generation, ret_text))
 		return true;
 	if (!look(txn, facet, value, ret_text))
 		return false;
-	keep(cache, facet, value, ret_text);
+	keep(cache, facet, value, generation, ret_text);
 	return true;
 }

@@ -11,6 +11,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
+#include "node/answer/display.h"
 #include "node/evidence.h"
 
 /* Where an export is: the next entry to look at, of the member at place in the charter. */
@@ -21,6 +22,7 @@ struct export
 	const struct catalog_member *only; /* NULL: all members */
 	bool wants_withdrawn;              /* instead of the current listings */
 	bool wants_titles;                 /* of each listing only the title */
+	bool is_own;                       /* hidden listings are included */
 	size_t place;
 	uint64_t index;
 	size_t limit, scanned, bytes_len;
@@ -76,7 +78,8 @@ static int export_withdrawal(struct export *export, const struct catalog_member 
 	catalog_map_count(&fields, "entry", export->index);
 	catalog_map_time(&fields, "time", entry->time_s);
 	if (entry->prev != CATALOG_ENTRY_PREV_NONE &&
-	    catalog_log_read(export->txn, member->index, entry->prev, &bytes) == 0 &&
+	    node_display_read(export->txn, member->index, entry->prev, export->is_own,
+			      &bytes) == 0 &&
 	    catalog_entry_decode(catalog_buffer_span(&bytes), &before) == 0 &&
 	    catalog_value_decode(before.body, &listing) == 0 &&
 	    catalog_value_get(listing, "title") != NULL)
@@ -98,7 +101,10 @@ static int export_entry(struct export *export, const struct catalog_member *memb
 
 	export->scanned++;
 	export->bytes.len = 0;
-	r = catalog_log_read(export->txn, member->index, export->index, &export->bytes);
+	r = node_display_read(export->txn, member->index, export->index, export->is_own,
+			      &export->bytes);
+	if (r == CATALOG_HIDDEN_ERROR)
+		return 0;
 	if (r != 0)
 		return r == -ENOENT ? -EIO : r;
 	if (catalog_entry_decode(catalog_buffer_span(&export->bytes), &entry) != 0)
@@ -199,6 +205,7 @@ int node_export_answer(const struct node_control_options *options,
 		r = node_answer_begin(options, &export.txn, "export", ret_error);
 	if (r != 0)
 		return r;
+	export.is_own = node_display_is_own(options, request, export.only);
 	export.items = catalog_value_new_list();
 	more = export.items == NULL ? -ENOMEM : export_logs(&export);
 	catalog_store_end(export.txn);

@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
+#include "node/answer/display.h"
 
 #define COMPARISONS_MAX 250000 /* of two lists; of longer ones only the name is told */
 
@@ -91,6 +92,7 @@ static struct catalog_value *compare(const struct catalog_value *before,
 struct history {
 	struct catalog_txn *txn;
 	uint32_t log;
+	bool is_own;
 	const char *lang;
 	struct catalog_buffer bytes;
 	struct catalog_value *versions;
@@ -103,7 +105,7 @@ static int read_version(struct history *history, uint64_t index, struct catalog_
 	int r;
 
 	history->bytes.len = 0;
-	r = catalog_log_read(history->txn, history->log, index, &history->bytes);
+	r = node_display_read(history->txn, history->log, index, history->is_own, &history->bytes);
 	if (r != 0)
 		return r;
 	if (catalog_entry_decode(catalog_buffer_span(&history->bytes), ret_entry) != 0)
@@ -193,6 +195,12 @@ int node_history_answer(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	history.log = member->index;
+	history.is_own = node_display_is_own(options, request, member);
+	r = history.is_own ? 0 : node_display_check(history.txn, member->index, id, ret_error);
+	if (r != 0) {
+		catalog_store_end(history.txn);
+		return r;
+	}
 	history.versions = catalog_value_new_list();
 	r = history.versions == NULL ? -ENOMEM
 				     : catalog_log_find(history.txn, member->index,

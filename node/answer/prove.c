@@ -11,6 +11,7 @@
 #include "catalog/ledger/publish/receipt.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
+#include "node/answer/display.h"
 #include "node/answer/verify.h"
 
 const char *node_prove_claim(enum catalog_receipt_claim claim)
@@ -90,6 +91,17 @@ static int prove(struct catalog_txn *txn, const struct question *question,
 		return catalog_prover_entry(txn, question->member->index, question->entry,
 					    ret_receipt);
 	return catalog_prover_newest(txn, question->member->index, question->id, ret_receipt);
+}
+
+/* A receipt contains its entry, which may belong to another listing than the id. */
+static int check_shown(struct catalog_txn *txn, const struct question *question,
+		       struct node_error *error)
+{
+	int r = node_display_check(txn, question->member->index, question->id, error);
+
+	if (r == 0 && question->has_entry)
+		r = node_display_check_entry(txn, question->member->index, question->entry, error);
+	return r;
 }
 
 /* Why there is none of the entry that was asked for. */
@@ -229,8 +241,9 @@ int node_prove_answer(const struct node_control_options *options,
 		r = node_answer_begin(options, &txn, "prove", ret_error);
 	if (r != 0)
 		return r;
-	r = prove(txn, &question, &bytes);
-	if (r != 0)
+	if (!node_display_is_own(options, request, question.member))
+		r = check_shown(txn, &question, ret_error);
+	if (r == 0 && (r = prove(txn, &question, &bytes)) != 0)
 		r = say_why(txn, &question, r, ret_error);
 	catalog_store_end(txn);
 	if (r == 0)

@@ -87,11 +87,8 @@ int node_push_look(const struct node_push *push, const char *id, struct catalog_
 {
 	struct catalog_value *request = request_with("show", "id", id);
 
-	if (request != NULL &&
-	    catalog_value_set(request, "member", catalog_value_new_string(push->member)) != 0) {
-		catalog_value_free(request);
-		request = NULL;
-	}
+	catalog_map_text(&request, "member", push->member);
+	catalog_map_bool(&request, "own", push->is_owner);
 	return ask(push, request, ret_show, ret_error);
 }
 

@@ -21,6 +21,7 @@ struct node_push {
 	const char *member;            /* this node's */
 	const char *prefix;            /* of all ids that may be written; "": any */
 	const atomic_bool *is_stopped; /* whether the node is stopping; may be NULL */
+	bool is_owner;                 /* the client has a token, so it sees hidden listings */
 };
 
 /* What is under an id: as show has it, and withdrawn listings, too.  Returns 0, -ENOENT if there

@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
+#include "node/answer/display.h"
 #include "node/evidence.h"
 #include "node/answer/trust.h"
 #include "node/answer/verify.h"
@@ -160,6 +161,7 @@ int node_show_answer(const struct node_control_options *options,
 	struct node_verify verify;
 	struct catalog_txn *txn;
 	uint64_t index;
+	bool is_own;
 	int r;
 
 	r = node_answer_member(options, catalog_value_text(catalog_value_get(request, "member")),
@@ -168,6 +170,10 @@ int node_show_answer(const struct node_control_options *options,
 		r = node_answer_begin(options, &txn, "show", ret_error);
 	if (r != 0)
 		return r;
+	is_own = node_display_is_own(options, request, member);
+	r = is_own ? 0 : node_display_check(txn, member->index, id, ret_error);
+	if (r != 0)
+		goto out;
 	r = catalog_log_find(txn, member->index, CATALOG_ENTRY_PUT, id, &index, NULL);
 	if (r == -ENOENT) {
 		r = not_here(txn, member, id, ret_error);
@@ -177,7 +183,7 @@ int node_show_answer(const struct node_control_options *options,
 		r = not_erased(txn, member, id, index, ret_error);
 		if (r != 0)
 			goto out;
-		r = node_answer_entry(txn, member->index, index, &bytes, &entry, &body);
+		r = node_answer_entry_as(txn, member->index, index, is_own, &bytes, &entry, &body);
 	}
 	if (r == -EBADMSG)
 		r = 0; /* signed all the same: body stays NULL */

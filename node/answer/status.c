@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/model/edition.h"
 #include "catalog/search/index/later.h"
 #include "catalog/ledger/log/log.h"
@@ -12,6 +13,7 @@
 #include "node/answer/answer.h"
 #include "node/answer/confirm.h"
 #include "node/answer/conflicts.h"
+#include "node/answer/display.h"
 #include "node/build.h"
 #include "node/peer/peers.h"
 #include "node/disk_health.h"
@@ -52,7 +54,28 @@ static int edition_fields(struct catalog_value **fields, struct catalog_txn *txn
 	return 0;
 }
 
-enum detail { WITHOUT_KEYS, WITH_KEYS };
+enum detail { WITHOUT_HIDDEN, WITHOUT_KEYS, WITH_KEYS };
+
+/* Add what is hidden of a member, and add the number of its hidden listings to *sum. */
+static int hidden_fields(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log,
+			 uint64_t *sum)
+{
+	struct catalog_hidden_counts counts;
+	struct catalog_hidden hidden = {0};
+	int r = catalog_hidden_check(txn, log, NULL, &hidden);
+
+	if (r != 0 && r != CATALOG_HIDDEN_ERROR)
+		return r;
+	catalog_map_text(fields, "hidden_reason",
+			 r != 0 ? catalog_hidden_reason_name(hidden.reason) : NULL);
+	catalog_map_text(fields, "hidden_by", r != 0 ? node_display_decider(&hidden) : NULL);
+	r = catalog_hidden_count(txn, log, &counts);
+	if (r != 0)
+		return r;
+	catalog_map_count(fields, "hidden", counts.total);
+	*sum += counts.total;
+	return 0;
+}
 
 static bool is_on_council(const struct catalog_charter *charter,
 			  const struct catalog_member *member)
@@ -65,9 +88,9 @@ static bool is_on_council(const struct catalog_charter *charter,
 	return false;
 }
 
-/* The list of members and, in *ret_sum, all their logs together. */
+/* The list of members and, in *ret_sum, all their logs together.  Adds to *hidden. */
 static int list_members(const struct node_control_options *options, struct catalog_txn *txn,
-			enum detail detail, struct catalog_log_status *ret_sum,
+			enum detail detail, struct catalog_log_status *ret_sum, uint64_t *hidden,
 			struct catalog_value **ret_list)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -93,6 +116,8 @@ static int list_members(const struct node_control_options *options, struct catal
 				 catalog_profile_is_over(catalog_charter_profile(options->charter),
 							 status.live));
 		r = node_trust_fields(&fields, options, txn, member, &status, now_s);
+		if (r == 0 && detail != WITHOUT_HIDDEN)
+			r = hidden_fields(&fields, txn, member->index, hidden);
 		if (r == 0 && detail == WITH_KEYS)
 			r = edition_fields(&fields, txn, member->index);
 		if (r != 0) {
@@ -311,9 +336,11 @@ static const char *standing_of(const struct node_control_options *options)
 }
 
 int node_status_answer(const struct node_control_options *options, uint64_t uptime_s,
-		       struct catalog_value **ret_answer, struct node_error *ret_error)
+		       bool counts_hidden, struct catalog_value **ret_answer,
+		       struct node_error *ret_error)
 {
-	uint64_t disk_free_bytes = 0, store_bytes = 0, index_bytes = 0, missing = 0;
+	uint64_t disk_free_bytes = 0, store_bytes = 0, index_bytes = 0, missing = 0, hidden = 0;
+	bool is_hiding = false;
 	const char *trouble = NULL;
 	struct catalog_value *members = NULL;
 	struct catalog_log_status sum;
@@ -335,7 +362,10 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	if (r == 0)
 		r = catalog_index_later_count(txn, &missing);
 	if (r == 0)
-		r = list_members(options, txn, WITHOUT_KEYS, &sum, &members);
+		r = catalog_hidden_any(txn, CATALOG_HIDDEN_ALL_LOGS, &is_hiding);
+	if (r == 0)
+		r = list_members(options, txn, counts_hidden ? WITHOUT_KEYS : WITHOUT_HIDDEN, &sum,
+				 &hidden, &members);
 	catalog_store_end(txn);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "status");
@@ -347,6 +377,9 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_text(&fields, "standing", standing_of(options));
 	catalog_map_hash(&fields, "vector", &vector);
 	catalog_map_count(&fields, "listings", sum.live);
+	catalog_map_bool(&fields, "hiding", is_hiding);
+	if (counts_hidden)
+		catalog_map_count(&fields, "hidden", hidden);
 	catalog_map_count(&fields, "withdrawn", sum.withdrawn);
 	catalog_map_count(&fields, "entries", sum.size);
 	(void)catalog_store_free_bytes(options->store, &disk_free_bytes); /* 0: it cannot be told */
@@ -378,13 +411,14 @@ int node_status_members(const struct node_control_options *options,
 	struct catalog_log_status sum;
 	struct catalog_value *fields;
 	struct catalog_txn *txn;
+	uint64_t hidden = 0;
 	int r;
 
 	(void)request; /* takes nothing */
 	r = node_answer_begin(options, &txn, "members", ret_error);
 	if (r != 0)
 		return r;
-	r = list_members(options, txn, WITH_KEYS, &sum, &members);
+	r = list_members(options, txn, WITH_KEYS, &sum, &hidden, &members);
 	catalog_store_end(txn);
 	if (r == 0) {
 		fields = catalog_map_new();

@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/number.h"
 #include "catalog/base/utf8.h"
+#include "catalog/ledger/log/hidden.h"
 #include "node/answer/control.h"
 
 int node_reply_frame(const struct catalog_value *message, size_t len_max,
@@ -42,6 +43,7 @@ static const struct {
 	{-ETIMEDOUT, "timeout"},  {-EIO, "failed"},
 	{-ESHUTDOWN, "stopping"}, {-EINPROGRESS, "unconfirmed"},
 	{-ENODATA, "lost"},       {-EBADE, "conflict"},
+	{CATALOG_HIDDEN_ERROR, "hidden"},
 };
 
 static const char *word_of(int code)

@@ -8,6 +8,8 @@
 
 #include "catalog/base/hash.h"
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "node/answer/display.h"
 
 #define NODE_HTTP_REPLY_NAME_BYTES 230 /* of a proposed file's name, with the NUL */
 #define JSON_BYTES                 16384 /* that most answers fit into, and are then not moved as they grow */
@@ -52,6 +54,7 @@ const char *node_http_reply_words(unsigned status)
 	case 422: return "Unprocessable Content";
 	case 426: return "Upgrade Required";
 	case 431: return "Request Header Fields Too Large";
+	case 451: return "Unavailable For Legal Reasons";
 	case 503: return "Service Unavailable";
 	case 507: return "Insufficient Storage";
 	default: return "Internal Server Error";
@@ -70,6 +73,7 @@ unsigned node_http_reply_status(int code)
 	case -ENODATA: /* withdrawn */
 	case -ESTALE: return 410; /* a place in another store */
 	case -ECANCELED: return 412; /* what was to be there is not */
+	case CATALOG_HIDDEN_ERROR: return 451;
 	case -ENOSPC: return 507;
 	case -EAGAIN: /* not here yet */
 	case -EINPROGRESS:
@@ -103,8 +107,14 @@ int node_http_reply_problem(struct node_http_reply *reply, unsigned status, cons
 			    struct catalog_value *extra)
 {
 	struct catalog_value *problem = extra != NULL ? extra : catalog_value_new_map();
+	struct catalog_hidden hidden;
 	int r = -ENOMEM;
 
+	if (status == 451 && node_display_cause_in(detail, &hidden)) {
+		catalog_map_text(&problem, "code", "hidden");
+		catalog_map_text(&problem, "reason", catalog_hidden_reason_name(hidden.reason));
+		catalog_map_text(&problem, "by", node_display_decider(&hidden));
+	}
 	/* about:blank: the title says what the status means, and no more is to be known. */
 	if (problem != NULL &&
 	    catalog_value_set(problem, "type", catalog_value_new_string("about:blank")) == 0 &&

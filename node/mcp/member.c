@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/display.h"
 #include "node/mcp/response.h"
 
 /* Whether a member is one of those that were asked for. */
@@ -29,8 +30,7 @@ static bool is_wanted(const struct catalog_value *given, const struct catalog_va
 static int compare(const void *a, const void *b)
 {
 	const struct catalog_value *const *one = a, *const *other = b;
-	uint64_t x = catalog_value_get_count(*one, "live"),
-		 y = catalog_value_get_count(*other, "live");
+	uint64_t x = node_display_shown(*one, "live"), y = node_display_shown(*other, "live");
 
 	if (x != y)
 		return x > y ? -1 : 1;
@@ -48,7 +48,9 @@ static struct catalog_value *tell_members(const struct catalog_value *const *mem
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_response_copy(&fields, members[i], kept[k]);
-		catalog_map_count(&fields, "datasets", catalog_value_get_count(members[i], "live"));
+		catalog_map_count(&fields, "datasets", node_display_shown(members[i], "live"));
+		if (catalog_value_get_count(members[i], "hidden") > 0)
+			node_mcp_response_copy(&fields, members[i], "hidden");
 		if (strcmp(catalog_value_get_text(members[i], "standing"), "member") != 0)
 			node_mcp_response_copy(&fields, members[i], "standing");
 		if (catalog_map_append(&fields, list) != 0) {

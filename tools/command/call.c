@@ -8,6 +8,7 @@
 
 #include "catalog/base/one_of.h"
 #include "catalog/base/map.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/model/id.h"
 #include "catalog/base/utf8.h"
 #include "node/base64.h"
@@ -361,6 +362,7 @@ static const struct {
 	{-ENOENT, "not-found", TOOLS_EXIT_NOT_FOUND},
 	{-EBUSY, "busy", TOOLS_EXIT_BUSY},
 	{-EPERM, "refused", TOOLS_EXIT_REFUSED},
+	{CATALOG_HIDDEN_ERROR, "hidden", TOOLS_EXIT_REFUSED},
 	{-EEXIST, "exists", TOOLS_EXIT_REFUSED},
 	{-ENOKEY, "no-key", TOOLS_EXIT_REFUSED},
 	{-EKEYREJECTED, "key-rejected", TOOLS_EXIT_UNVERIFIED},

@@ -108,6 +108,7 @@ static int read_one(struct scan *scan, const char *id)
 	int r;
 
 	catalog_map_text(&request, "member", scan->member);
+	catalog_map_bool(&request, "own", true);
 	catalog_map_text(&request, "id", id);
 	r = node_client_call(scan->client, request, &answer, scan->error);
 	if (r == 0 && catalog_value_count(catalog_value_get(answer, "listing")) == 0)
@@ -131,6 +132,7 @@ static int read_all(struct scan *scan)
 		const struct catalog_value *items;
 
 		catalog_map_text(&request, "member", scan->member);
+		catalog_map_bool(&request, "own", true);
 		catalog_map_optional(&request, "after", after);
 		catalog_value_free(page);
 		page = NULL;

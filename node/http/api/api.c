@@ -463,6 +463,12 @@ int node_http_api_coverage(struct node_http_context *context, struct node_http_r
 	return answer_op(context, "coverage", reply, ret_error);
 }
 
+int node_http_api_hidden(struct node_http_context *context, struct node_http_reply *reply,
+			 struct node_error *ret_error)
+{
+	return answer_op(context, "hidden-counts", reply, ret_error);
+}
+
 int node_http_api_receipt(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
 {

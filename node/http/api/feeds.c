@@ -4,6 +4,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
 #include "catalog/search/index/later.h"
@@ -75,16 +76,17 @@ static int write_feed(const struct node_http_context *context,
 }
 
 /* Say since when there has been nothing else to tell: the catalogue, what the search index lacks of
- * it, the charter and the dictionaries are as they were, and it is the same day, with whose end old
- * withdrawals are told no longer. */
+ * it, the charter, the hiding rules and the dictionaries are as they were, and it is the same day,
+ * with whose end old withdrawals are told no longer. */
 static int date_feed(const struct node_http_context *context, struct node_http_reply *reply)
 {
 	int64_t now_s = (int64_t)time(NULL), today_s = now_s - now_s % DAY_SECONDS, since_s;
-	uint64_t missing = 0, words = node_control_words_stamp(context->session);
+	uint64_t missing = 0, hiding = 0, words = node_control_words_stamp(context->session);
 	struct catalog_hash vector, all;
 	const struct catalog_span parts[] = {
 		{vector.bytes, sizeof vector.bytes},
 		{(const uint8_t *)&missing, sizeof missing},
+		{(const uint8_t *)&hiding, sizeof hiding},
 		{(const uint8_t *)&words, sizeof words},
 		{catalog_charter_head(context->charter)->bytes, sizeof vector.bytes}};
 	struct catalog_txn *txn;
@@ -96,6 +98,8 @@ static int date_feed(const struct node_http_context *context, struct node_http_r
 	r = catalog_log_vector_hash(txn, &vector);
 	if (r == 0)
 		r = catalog_index_later_count(txn, &missing);
+	if (r == 0)
+		r = catalog_hidden_generation(txn, &hiding);
 	catalog_store_end(txn);
 	if (r != 0)
 		return r;

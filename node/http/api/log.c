@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/ledger/log/tile.h"
+#include "node/answer/display.h"
 #include "node/error.h"
 
 /* A log as it is shown: under one checkpoint. */
@@ -98,11 +99,31 @@ struct bundle {
 	uint64_t len;                /* of all */
 	struct catalog_buffer piece; /* read, and not copied out yet from `copied` on */
 	size_t copied;
+	struct node_error refusal; /* after CATALOG_HIDDEN_ERROR */
 };
 
-/* Read the next entries in place of the last.  Returns 0, -ENOENT, -E2BIG, -ENOMEM, -EIO. */
+/* Check the entries from first up to bundle->at.  All entries of a hidden member are refused,
+ * because its other kinds of entries contain text too. */
+static int check_shown(struct catalog_txn *txn, struct bundle *bundle, unsigned first)
+{
+	bool has_rules = false;
+	int r = catalog_hidden_any(txn, bundle->log, &has_rules);
+
+	if (r != 0 || !has_rules)
+		return r;
+	r = node_display_check(txn, bundle->log, NULL, &bundle->refusal);
+	for (unsigned i = first; r == 0 && i < bundle->at; i++)
+		r = node_display_check_entry(txn, bundle->log,
+					     bundle->tile.index * CATALOG_TILE_WIDTH + i,
+					     &bundle->refusal);
+	return r;
+}
+
+/* Read the next entries in place of the last.  Returns 0, -ENOENT, -E2BIG, CATALOG_HIDDEN_ERROR,
+ * -ENOMEM, -EIO. */
 static int step(struct bundle *bundle)
 {
+	unsigned first = bundle->at;
 	struct catalog_txn *txn;
 	int r = catalog_store_begin(bundle->store, &txn);
 
@@ -111,6 +132,10 @@ static int step(struct bundle *bundle)
 	bundle->piece.len = bundle->copied = 0;
 	r = catalog_tile_entries(txn, bundle->log, bundle->size, &bundle->tile,
 				 NODE_HTTP_LOG_STEP_BYTES, &bundle->at, &bundle->piece);
+	if (r == 0)
+		r = check_shown(txn, bundle, first);
+	if (r != 0)
+		bundle->piece.len = 0;
 	catalog_store_end(txn);
 	return r;
 }
@@ -202,6 +227,18 @@ static void end_bundle(void *arg)
 	free(bundle);
 }
 
+static int refuse_hidden(struct node_http_reply *reply, const struct node_error *refusal)
+{
+	struct node_error error;
+
+	(void)node_error_set(
+		&error, CATALOG_HIDDEN_ERROR,
+		"this bundle contains a hidden entry: %.200s; its hash is available in "
+		"the hash tiles",
+		refusal->text); /* only the message is needed */
+	return node_http_reply_problem(reply, 451, error.text, NULL);
+}
+
 /* Let the reply be a bundle of entries, all of which are here. */
 static int open_bundle(struct catalog_store *store, const struct shown *shown,
 		       const struct catalog_tile *tile, struct node_http_reply *reply)
@@ -217,6 +254,8 @@ static int open_bundle(struct catalog_store *store, const struct shown *shown,
 	bundle->tile = *tile;
 	r = measure(bundle);
 	if (r != 0) {
+		if (r == CATALOG_HIDDEN_ERROR)
+			r = refuse_hidden(reply, &bundle->refusal);
 		end_bundle(bundle);
 		return r;
 	}

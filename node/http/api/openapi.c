@@ -457,7 +457,8 @@ int node_openapi_make(const struct node_http_routes *routes, struct catalog_valu
 			 "listings require a token.");
 	schemas = catalog_map_new();
 	catalog_map_value(&schemas, "problem",
-			  schema_of("{type:text,title:text,status:int,detail:text}"));
+			  schema_of("{type:text,title:text,status:int,detail:text,code?:text,"
+				    "reason?:text|null,by?:text}"));
 	components = catalog_map_new();
 	catalog_map_value(&components, "parameters", all_parameters());
 	catalog_map_value(&components, "schemas", closed(&schemas));

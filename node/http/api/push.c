@@ -18,6 +18,7 @@ static struct node_push push_of(const struct node_http_context *context)
 {
 	return (struct node_push){.session = context->session,
 				  .member = context->member,
+				  .is_owner = context->writer != NULL,
 				  .prefix = context->writer != NULL ? context->writer->token.prefix
 								    : ""};
 }

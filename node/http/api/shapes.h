@@ -8,7 +8,7 @@
 #define MEMBER                                                                                     \
 	"index:int,name:text,title:text,country:text,sector:text,entries:int,target:int,live:int," \
 	"over:bool,withdrawn:int,state:text,standing:text,newest:text|null,current:text|null,"     \
-	"old:bool,fork:" FORK
+	"hidden:int,hidden_reason:text|null,hidden_by:text|null,old:bool,fork:" FORK
 #define PROOF   "receipt:text,log:text"
 #define BECAUSE "{why:text,by:text|null,terms:[text]}"
 #define USE     "{value:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
@@ -29,7 +29,7 @@
 	"{licences:[text],vocabularies:[text],listing_bytes:int|null,listings:int|null,"           \
 	"retention_days:int|null,checkpoint_seconds:int|null}},member:text|null,standing:text|"    \
 	"null,"                                                                                    \
-	"vector:text,listings:int,withdrawn:int,"                                                  \
+	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"trouble:text|null,uptime_s:int|null,"                                                     \
 	"members:[{" MEMBER "}],peers:[{member:text|null,address:text|null,direction:text,"        \
@@ -77,6 +77,8 @@
 #define COVERAGE_SHAPE                                                                             \
 	"{countries:[{country:text,least_developed:bool,datasets:int,industries:map}],partial:"    \
 	"bool}"
+
+#define HIDDEN_SHAPE "{listings:int,reasons:[{reason:text,by:text,listings:int}]}"
 
 #define SIGNED        "{size:int,root:text}|null"
 #define WRITTEN_SHAPE "{member:text,id:text,outcome:text,entry:int,checkpoint:" SIGNED "," PROOF "}"

@@ -8,6 +8,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/base/url.h"
+#include "catalog/ledger/log/hidden.h"
 #include "node/answer/answer.h"
 #include "node/http/ckan/call.h"
 #include "node/http/ckan/complete.h"
@@ -332,6 +333,7 @@ static void explain(struct node_ckan_call *ask, int r)
 	} rows[] = {
 		{-ENOENT, 404, "Not Found Error", "Not found"},
 		{-EPERM, 403, "Authorization Error", "Access denied"},
+		{CATALOG_HIDDEN_ERROR, 451, "Unavailable For Legal Reasons", NULL},
 		{-EAGAIN, 503, "Service Unavailable", NULL},
 		{-EBUSY, 503, "Service Unavailable", NULL},
 		{-ENOMEM, 503, "Service Unavailable", "out of memory; try again later"},
@@ -467,11 +469,10 @@ static int redirect(struct node_http_context *context, const char *path, const c
 
 /* The member and id of what CKAN calls by a name or an id. */
 static int find_listing(struct node_ckan *ckan, const char *name, const char **ret_member,
-			char ret_id[CATALOG_ID_BYTES_MAX + 1])
+			char ret_id[CATALOG_ID_BYTES_MAX + 1], struct node_error *error)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_value *listing = NULL;
-	struct catalog_name_uuid uuid;
 	struct catalog_entry entry;
 	struct catalog_txn *txn;
 	uint32_t i;
@@ -479,10 +480,7 @@ static int find_listing(struct node_ckan *ckan, const char *name, const char **r
 
 	if (r != 0)
 		return r;
-	i = catalog_name_uuid_read(name, &uuid) == 0
-		    ? node_ckan_registry_find(ckan->registry, &uuid)
-		    : node_ckan_registry_find_name(ckan->registry, name);
-	r = i == NODE_CKAN_REGISTRY_NONE ? -ENOENT : 0;
+	r = node_ckan_registry_find(ckan->registry, txn, name, &i, error);
 	if (r == 0) {
 		const struct node_ckan_registry_row *row =
 			node_ckan_registry_row(ckan->registry, i);
@@ -506,7 +504,9 @@ int node_ckan_dataset_page(struct node_http_context *context, struct node_http_r
 	const char *member = NULL;
 	int r;
 
-	r = find_listing(node_ckan_of(context), name, &member, id);
+	r = find_listing(node_ckan_of(context), name, &member, id, ret_error);
+	if (r == CATALOG_HIDDEN_ERROR)
+		return r;
 	if (r != 0)
 		return node_error_set(ret_error, r, "dataset \"%.100s\" not found", name);
 	return redirect(context, "/listing/", member, id, reply, ret_error);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
-#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/hiding/display.h"
 #include "catalog/base/value_get.h"
 #include "node/http/ckan/query.h"
 #include "node/http/export/item.h"
@@ -87,7 +87,8 @@ static int read_row(const struct node_ckan *ckan, struct catalog_txn *txn, uint3
 	const struct node_ckan_registry_row *row = node_ckan_registry_row(ckan->registry, i);
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
-	int r = row->is_live ? catalog_log_read(txn, row->log, row->index, &bytes) : -ENOENT;
+	int r = row->is_live ? catalog_display_read(txn, row->log, row->index, &bytes, NULL)
+			     : -ENOENT;
 
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0)
 		r = -EIO; /* it was judged */
@@ -260,7 +261,7 @@ static int each_part(void *arg, struct catalog_txn *txn, uint32_t i)
 	}
 	if (!row->is_live || row->place < parts->since.place)
 		return 0;
-	r = catalog_log_read(txn, row->log, row->index, &bytes);
+	r = catalog_display_read(txn, row->log, row->index, &bytes, NULL);
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &arrival.entry) != 0)
 		r = -EIO; /* it was judged */
 	if (r == 0 && (r = node_http_item_read(&place, &arrival, &item)) == 0) {

@@ -12,6 +12,7 @@
 
 #include "catalog/ledger/log/arrival.h"
 #include "catalog/ledger/log/log.h"
+#include "node/answer/display.h"
 
 #define STEP_ENTRIES ((size_t)1 << 20) /* looked at in one step of the walk */
 #define VERSIONS_MAX 64                /* of one listing, to find its first */
@@ -246,7 +247,8 @@ static int take(struct node_ckan_registry *registry, struct catalog_txn *txn,
 	row->index = arrival->index;
 	row->created_s = (uint32_t)created_s;
 	row->modified_s = (uint32_t)arrival->time_s;
-	row->is_live = is_put;
+	row->is_live = is_put && !arrival->is_hidden;
+	row->is_hidden = is_put && arrival->is_hidden;
 	put(registry, &registry->tables[BY_ENTRY], i);
 	return 0;
 }
@@ -362,13 +364,7 @@ static uint32_t if_live(const struct node_ckan_registry *registry, uint32_t i)
 									 : NODE_CKAN_REGISTRY_NONE;
 }
 
-uint32_t node_ckan_registry_find(const struct node_ckan_registry *registry,
-				 const struct catalog_name_uuid *uuid)
-{
-	return if_live(registry, find_uuid(registry, uuid));
-}
-
-uint32_t node_ckan_registry_find_name(const struct node_ckan_registry *registry, const char *name)
+static uint32_t find_name(const struct node_ckan_registry *registry, const char *name)
 {
 	size_t at = 0;
 	uint32_t i;
@@ -376,8 +372,25 @@ uint32_t node_ckan_registry_find_name(const struct node_ckan_registry *registry,
 	while ((i = look(&registry->tables[BY_NAME], hash_name(name), &at)) !=
 	       NODE_CKAN_REGISTRY_NONE)
 		if (strcmp(node_ckan_registry_name(registry, i), name) == 0)
-			return if_live(registry, i);
+			return i;
 	return NODE_CKAN_REGISTRY_NONE;
+}
+
+int node_ckan_registry_find(const struct node_ckan_registry *registry, struct catalog_txn *txn,
+			    const char *name, uint32_t *ret_row, struct node_error *ret_error)
+{
+	struct catalog_name_uuid uuid;
+	uint32_t i = catalog_name_uuid_read(name, &uuid) == 0 ? find_uuid(registry, &uuid)
+							      : find_name(registry, name);
+	int r = 0;
+
+	if (i != NODE_CKAN_REGISTRY_NONE && registry->rows[i].is_hidden)
+		r = node_display_check_entry(txn, registry->rows[i].log, registry->rows[i].index,
+					     ret_error);
+	if (r != 0)
+		return r;
+	*ret_row = if_live(registry, i);
+	return *ret_row != NODE_CKAN_REGISTRY_NONE ? 0 : -ENOENT;
 }
 
 uint32_t node_ckan_registry_find_entry(const struct node_ckan_registry *registry, uint32_t log,

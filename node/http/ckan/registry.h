@@ -2,8 +2,8 @@
  * for paging by offset.
  *
  * It is built from the store's arrival records at the first CKAN request, and updated at each later
- * one. A row always denotes the same listing; a withdrawn listing keeps its row, marked as not
- * live. A charter amendment can revoke entries, so the table is rebuilt after each amendment.
+ * one. A row always denotes the same listing; a withdrawn or hidden listing keeps its row, marked
+ * as not live. A charter amendment can revoke entries, so the table is rebuilt after each one.
  *
  * Threads  any.
  * Limits   about 120 bytes per listing; nothing is persisted.
@@ -18,6 +18,7 @@
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/model/name.h"
 #include "catalog/store/store.h"
+#include "node/error.h"
 
 #define NODE_CKAN_REGISTRY_NONE UINT32_MAX
 #define NODE_CKAN_REGISTRY_GONE_S                                                                  \
@@ -32,6 +33,7 @@ struct node_ckan_registry_row {
 					   since 1970 */
 	uint32_t name;                  /* where its slug begins */
 	bool is_live;
+	bool is_hidden; /* current, but not live */
 };
 
 struct node_ckan_registry;
@@ -58,11 +60,13 @@ const char *node_ckan_registry_name(const struct node_ckan_registry *registry, s
 /* The place of the next arrival: another one when anything has changed. */
 uint64_t node_ckan_registry_place(const struct node_ckan_registry *registry);
 
-/* The row of that UUID, slug, entry; NODE_CKAN_REGISTRY_NONE if there is none that is live. */
-uint32_t node_ckan_registry_find(const struct node_ckan_registry *registry,
-				 const struct catalog_name_uuid *uuid);
-uint32_t node_ckan_registry_find_name(const struct node_ckan_registry *registry, const char *name);
+/* The row of that entry; NODE_CKAN_REGISTRY_NONE if there is none that is live. */
 uint32_t node_ckan_registry_find_entry(const struct node_ckan_registry *registry, uint32_t log,
 				       uint64_t index);
+
+/* Find the live row of a UUID or slug.  Returns 0, -ENOENT, or CATALOG_HIDDEN_ERROR, -ENOMEM or
+ * -EIO with a message. */
+int node_ckan_registry_find(const struct node_ckan_registry *registry, struct catalog_txn *txn,
+			    const char *name, uint32_t *ret_row, struct node_error *ret_error);
 
 #endif

@@ -546,7 +546,6 @@ int node_ckan_search_show(struct node_ckan_call *ask)
 {
 	struct node_ckan *ckan = node_ckan_of(ask->http);
 	const char *id = node_ckan_call_id(ask, "name_or_id");
-	struct catalog_name_uuid uuid;
 	struct catalog_txn *txn;
 	uint32_t row;
 	int r;
@@ -556,13 +555,10 @@ int node_ckan_search_show(struct node_ckan_call *ask)
 	r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
 	if (r != 0)
 		return r;
-	row = catalog_name_uuid_read(id, &uuid) == 0
-		      ? node_ckan_registry_find(ckan->registry, &uuid)
-		      : node_ckan_registry_find_name(ckan->registry, id);
-	r = row == NODE_CKAN_REGISTRY_NONE
-		    ? -ENOENT
-		    : node_ckan_dataset_make_exact(ckan, txn, row, ask->http->site, ask->http->base,
-						   &ask->result);
+	r = node_ckan_registry_find(ckan->registry, txn, id, &row, &ask->error);
+	if (r == 0)
+		r = node_ckan_dataset_make_exact(ckan, txn, row, ask->http->site, ask->http->base,
+						 &ask->result);
 	node_ckan_registry_end(ckan->registry, txn);
 	return r;
 }

@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/export/ckan_part.h"
+#include "catalog/ledger/log/hidden.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
@@ -408,16 +409,38 @@ int node_ckan_site_tag(struct node_ckan_call *ask)
 
 /* --- resources ---------------------------------------------------------------------------- */
 
+/* A resource's id is a hash of its URL, so status 451 would confirm a guess of hidden text.  All
+ * unknown ids get the same message instead. */
+static int explain_missing_resource(struct node_ckan_call *ask)
+{
+	struct catalog_txn *txn;
+	bool has_rules = false;
+	int r = catalog_store_begin(ask->http->store, &txn);
+
+	if (r != 0)
+		return r;
+	r = catalog_hidden_any(txn, CATALOG_HIDDEN_ALL_LOGS, &has_rules);
+	catalog_store_end(txn);
+	if (r != 0 || !has_rules)
+		return r != 0 ? r : -ENOENT;
+	ask->status = 404;
+	ask->type = "Not Found Error";
+	return node_error_set(&ask->error, -ENOENT,
+			      "Not found, or part of a dataset that this node hides; see /hidden");
+}
+
 int node_ckan_site_resource(struct node_ckan_call *ask)
 {
 	const char *id = node_ckan_call_id(ask, "id");
 	struct catalog_name_uuid uuid;
+	int r;
 
 	if (id == NULL)
 		return -EINVAL;
 	if (catalog_name_uuid_read(id, &uuid) != 0)
 		return -ENOENT;
-	return node_ckan_part_find(ask->http, &uuid, &ask->result);
+	r = node_ckan_part_find(ask->http, &uuid, &ask->result);
+	return r == -ENOENT ? explain_missing_resource(ask) : r;
 }
 
 struct looking {

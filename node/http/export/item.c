@@ -54,7 +54,7 @@ int node_http_item_read(const struct node_http_item_place *place,
 	int r;
 
 	*ret_item = (struct node_http_item){.taken_s = arrival->time_s};
-	if (member == NULL || arrival->entry.kind != CATALOG_ENTRY_PUT)
+	if (member == NULL || arrival->is_hidden || arrival->entry.kind != CATALOG_ENTRY_PUT)
 		return -ENOENT;
 	r = catalog_value_decode(arrival->entry.body, &ret_item->listing);
 	if (r == 0 && catalog_listing_check(ret_item->listing, NULL) != 0)
@@ -136,8 +136,14 @@ int node_http_item_find(struct node_http_context *context, struct node_http_item
 	struct node_error other;
 	int r = node_http_api_ask_show(context->session, context->request, "", &show, ret_error);
 
-	if (r == -ENOENT && ask_longer(context, &show, &other) == 0)
-		r = 0;
+	if (r == -ENOENT) {
+		int longer = ask_longer(context, &show, &other);
+
+		if (longer == 0)
+			r = 0;
+		else if (longer == CATALOG_HIDDEN_ERROR)
+			r = node_error_set(ret_error, longer, "%s", other.text);
+	}
 	if (r != 0)
 		return r;
 	r = node_http_item_of(context, show, ret_item);

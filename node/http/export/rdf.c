@@ -154,6 +154,7 @@ static int print_target(const struct page *page, const char *after, struct catal
 static int count_all(const struct page *page, struct catalog_txn *txn, uint64_t *ret_total)
 {
 	const struct catalog_charter *charter = page->context->charter;
+	struct catalog_hidden_counts hidden;
 	struct catalog_log_status status;
 	int r = 0;
 
@@ -164,7 +165,9 @@ static int count_all(const struct page *page, struct catalog_txn *txn, uint64_t 
 		if (!is_asked_for(page, member))
 			continue;
 		r = catalog_log_status(txn, member->index, &status);
-		*ret_total += r == 0 ? status.live : 0;
+		if (r == 0)
+			r = catalog_hidden_count(txn, member->index, &hidden);
+		*ret_total += r == 0 ? status.live - hidden.total : 0;
 	}
 	return r;
 }
@@ -319,8 +322,8 @@ static int write_hit(struct page *page, const struct catalog_value *hit)
 	if (r == 0) {
 		r = catalog_export_listing(&page->export, &item.item, page->body);
 		node_http_item_close(&item);
-	} else if (r == -ENOENT || r == -ENODATA) {
-		r = 0; /* withdrawn a moment ago */
+	} else if (r == -ENOENT || r == -ENODATA || r == CATALOG_HIDDEN_ERROR) {
+		r = 0; /* withdrawn or hidden a moment ago */
 	}
 	free(request);
 	return r;

@@ -72,7 +72,7 @@ static int write_address(struct node_http_context *context, const struct catalog
 	char segment[3 * CATALOG_ID_BYTES_MAX + 1], date[CATALOG_DATE_BYTES_MAX + 1];
 	struct catalog_buffer url = {0};
 
-	if (member == NULL || arrival->entry.kind != CATALOG_ENTRY_PUT)
+	if (member == NULL || arrival->is_hidden || arrival->entry.kind != CATALOG_ENTRY_PUT)
 		return 0;
 	(void)catalog_url_segment(arrival->entry.id, segment); /* it fits */
 	catalog_date_from_seconds(arrival->time_s, date);

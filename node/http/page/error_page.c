@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "node/answer/display.h"
 #include "node/answer/translations.h"
 #include "node/answer/search.h"
 #include "node/answer/search_query.h"
@@ -124,8 +125,14 @@ static const char *explain_missing(struct node_page *page)
 void node_error_page_write(struct node_page *page, unsigned status, const char *detail)
 {
 	const char *title = NODE_WORDS("Invalid request"), *cause = "request";
+	struct catalog_hidden hidden;
 
-	if (page->search != NULL && status < 500) {
+	if (status == 451 && node_display_cause_in(detail, &hidden)) {
+		title = NODE_WORDS("This dataset is hidden");
+		cause = "hidden";
+		node_view_text(page->view, "reason", catalog_hidden_reason_name(hidden.reason));
+		node_view_text(page->view, "by", node_display_decider(&hidden));
+	} else if (page->search != NULL && status < 500) {
 		title = NODE_WORDS("Check your filters");
 		cause = explain_search(page);
 	} else if (status == 404) {

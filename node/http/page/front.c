@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/answer/display.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/hits.h"
 #include "node/http/page/map.h"
@@ -33,7 +34,7 @@ void node_front_add_figures(struct node_page *page, const struct catalog_value *
 	struct node_view *figures = node_view_map(page->view, "figures");
 
 	node_view_number(node_view_map(figures, "datasets"), "count",
-			 catalog_value_get_int(status, "listings", 0));
+			 (int64_t)node_display_shown(status, "listings"));
 	node_view_number(node_view_map(figures, "members"), "count",
 			 (int64_t)catalog_charter_member_count(page->reader.charter));
 	node_view_number(node_view_map(figures, "countries"), "count",

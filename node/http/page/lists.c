@@ -111,7 +111,7 @@ static int ask(const struct node_http_context *context, const struct node_http_s
 	return r;
 }
 
-/* Append a hit as BibTeX.  One that was withdrawn meanwhile is left out. */
+/* Append a hit as BibTeX.  One that was withdrawn or hidden meanwhile is left out. */
 static int put_reference(struct node_http_context *context, const struct catalog_value *hit,
 			 struct catalog_buffer *bibtex)
 {
@@ -135,7 +135,7 @@ static int put_reference(struct node_http_context *context, const struct catalog
 		node_http_item_close(&item);
 	}
 	catalog_value_free(show);
-	return r == -ENOENT || r == -ENODATA ? 0 : r;
+	return r == -ENOENT || r == -ENODATA || r == CATALOG_HIDDEN_ERROR ? 0 : r;
 }
 
 /* How many are wanted: all that there may be, unless limit says fewer.  Returns 0, -EINVAL. */

@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/display.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/facts.h"
 #include "node/http/page/hits.h"
@@ -101,7 +102,7 @@ static void add_row(struct node_page *page, struct node_view *list,
 
 	node_page_member(page, view, "member", catalog_value_get_text(member, "name"));
 	node_names_add(page, view, "sector", "sector", catalog_value_get_text(member, "sector"));
-	node_view_number(view, "live", catalog_value_get_int(member, "live", 0));
+	node_view_number(view, "live", (int64_t)node_display_shown(member, "live"));
 	node_view_time(view, "newest", NODE_VIEW_DATE, catalog_value_get_text(member, "newest"));
 	node_trust_add_state(view, member);
 }
@@ -223,7 +224,10 @@ void node_members_write_one(struct node_page *page, const struct catalog_value *
 	node_names_add(page, view, "country", "country", catalog_value_get_text(member, "country"));
 	node_names_add(page, view, "sector", "sector", catalog_value_get_text(member, "sector"));
 	node_view_time(view, "ago", NODE_VIEW_AGO, catalog_value_get_text(member, "newest"));
-	node_view_number(view, "count", catalog_value_get_int(member, "live", 0));
+	node_view_number(view, "count", (int64_t)node_display_shown(member, "live"));
+	node_view_count(view, "hidden", catalog_value_get_int(member, "hidden", 0));
+	node_view_text(view, "reason", catalog_value_get_text(member, "hidden_reason"));
+	node_view_text(view, "by", catalog_value_get_text(member, "hidden_by"));
 	node_trust_add_state(view, member);
 	node_hits_add(page, view, catalog_value_get(found, "hits"));
 	node_view_flag(view, "has_more", catalog_value_get_text(found, "cursor")[0] != '\0');

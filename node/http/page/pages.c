@@ -83,6 +83,17 @@ static void begin_request(struct catalog_value **fields, const char *op)
 
 /* --- search ------------------------------------------------------------------------------- */
 
+/* Only the home page shows the number of hidden listings, so a search does not wait for it. */
+static int ask_status(struct node_session *session, const struct node_http_search *search,
+		      struct catalog_value **ret_status, struct node_error *ret_error)
+{
+	struct catalog_value *fields;
+
+	begin_request(&fields, "status");
+	catalog_map_bool(&fields, "skip_hidden", node_http_search_asks(search));
+	return ask(session, &fields, ret_status, ret_error);
+}
+
 int node_pages_search(struct node_http_context *context, struct node_http_reply *reply,
 		      struct node_error *ret_error)
 {
@@ -94,7 +105,7 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 	open_page(context, reply, &page);
 	page.search = &search;
 	if (r == 0)
-		r = node_http_api_ask_op(context->session, "status", &status, ret_error);
+		r = ask_status(context->session, &search, &status, ret_error);
 	if (r == 0)
 		r = node_http_api_ask_search(context->session, context->request, NODE_HTTP_API_PAGE,
 					     page.texts, &found, ret_error);
@@ -244,6 +255,30 @@ int node_pages_coverage_csv(struct node_http_context *context, struct node_http_
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	node_http_reply_name(reply, "federation", "coverage", "csv");
 	catalog_value_free(coverage);
+	return r;
+}
+
+int node_pages_hidden(struct node_http_context *context, struct node_http_reply *reply,
+		      struct node_error *ret_error)
+{
+	struct catalog_value *counts = NULL;
+	struct node_page page;
+	int r = node_http_api_ask_op(context->session, "hidden-counts", &counts, ret_error);
+
+	open_page(context, reply, &page);
+	if (r == 0) {
+		const struct catalog_value *reasons = catalog_value_get(counts, "reasons");
+		struct node_view *list = node_view_list(page.view, "reasons");
+
+		node_view_number(page.view, "count", catalog_value_get_int(counts, "listings", 0));
+		for (size_t i = 0; i < catalog_value_count(reasons); i++)
+			node_view_copy(node_view_map(list, NULL), catalog_value_at(reasons, i, NULL),
+				       "reason by listings");
+		node_page_render(&page, "hidden",
+				 node_words_text(page.words, NODE_WORDS("Hidden datasets")));
+	}
+	r = close_page(&page, r, ret_error, reply);
+	catalog_value_free(counts);
 	return r;
 }
 

@@ -30,6 +30,7 @@ void node_trust_add_warnings(struct node_view *view, const struct catalog_value 
 		node_view_copy(fork, member, "name");
 		node_view_text(fork, "member", catalog_value_get_text(member, "title"));
 	}
+	node_view_flag(view, "hiding", catalog_value_get_bool(status, "hiding"));
 	/* Without fedcatd there is nobody who could be linked, and no page either. */
 	node_view_flag(view, "cut_off",
 		       catalog_value_type(catalog_value_get(status, "work")) == CATALOG_VALUE_MAP &&

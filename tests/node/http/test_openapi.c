@@ -177,6 +177,7 @@ static void test_answers_hold_the_fields_that_are_told(void **state)
 		{"/api/v1/listings/{member}/{id}", "/api/v1/listings/nbs/rice"},
 		{"/api/v1/listings/{member}/{id}/history", "/api/v1/listings/nbs/rice/history"},
 		{"/api/v1/listings/{member}/{id}/history", "/api/v1/listings/nbs/tea/history"},
+		{"/api/v1/hidden", "/api/v1/hidden"},
 		{"/api/v1/coverage", "/api/v1/coverage"},
 		{"/api/v1/search", "/api/v1/search?q=rice+yield+coast"},
 		{"/api/v1/search", "/api/v1/search?limit=1"},

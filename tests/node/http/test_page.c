@@ -48,6 +48,7 @@ static const char *const targets[] = {
 	"/federation",
 	"/coverage",
 	"/coverage?region=%3Cb%3E",
+	"/hidden",
 	"/operator",
 	"/listing/nbs/rice",
 	"/listing/nbs/ar?lang=ar",

@@ -58,6 +58,7 @@ int tools_publish_confirm_missing(const struct tools_publish_run *run,
 
 		catalog_map_optional(&request, "member", member);
 		catalog_map_optional(&request, "id", id);
+		catalog_map_bool(&request, "own", true);
 		/* Without the listing its name is unknown, and the source is listed again. */
 		(void)node_client_call(run->client, request, &shown[i], NULL);
 		missing[i].listing = catalog_value_get(shown[i], "listing");

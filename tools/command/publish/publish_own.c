@@ -38,6 +38,7 @@ static bool is_held(struct node_client *client, const struct tools_inspect_line 
 
 	catalog_map_optional(&request, "member", first->member);
 	catalog_map_optional(&request, "id", first->id);
+	catalog_map_bool(&request, "own", true);
 	if (node_client_call(client, request, &answer, &ignored) != 0)
 		return false;
 	entry = catalog_value_get(answer, "entry");

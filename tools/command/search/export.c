@@ -14,6 +14,7 @@
 #include "catalog/export/export.h"
 #include "catalog/base/hash.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/display.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
@@ -142,13 +143,13 @@ static int ask_status(struct export *export)
 		       catalog_value_get_text(federation, "name"));
 	export->catalogue.catalogue.uri = export->uri;
 	export->catalogue.catalogue.title = export->title;
-	export->total = catalog_value_get_count(export->status, "listings");
+	export->total = node_display_shown(export->status, "listings");
 	members = catalog_value_get(export->status, "members");
 	for (size_t i = 0; only != NULL && i < catalog_value_count(members); i++) {
 		const struct catalog_value *one = catalog_value_at(members, i, NULL);
 
 		if (strcmp(catalog_value_get_text(one, "name"), only) == 0)
-			export->total = catalog_value_get_count(one, "live");
+			export->total = node_display_shown(one, "live");
 	}
 	return 0;
 }

@@ -183,6 +183,7 @@ int editor_listings_each(struct editor_listings *listings, editor_listings_visit
 		const struct catalog_value *items;
 
 		catalog_map_text(&request, "member", editor_listings_member(listings));
+		catalog_map_bool(&request, "own", true);
 		catalog_map_optional(&request, "after", after);
 		catalog_value_free(page);
 		page = NULL;

@@ -31,6 +31,7 @@ int editor_form_history_ask(struct tools_editor_request *request, struct editor_
 	struct catalog_value *message = catalog_map_new();
 
 	catalog_map_text(&message, "op", "history");
+	catalog_map_bool(&message, "own", true);
 	catalog_map_text(&message, "member", editor_listings_member(listings));
 	catalog_map_text(&message, "id", id);
 	catalog_map_text(&message, "lang", request->page.locale.tag);

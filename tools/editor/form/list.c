@@ -67,6 +67,7 @@ static int visit_all(struct search *search, bool is_withdrawn)
 		const struct catalog_value *items;
 
 		catalog_map_text(&message, "op", "export");
+		catalog_map_bool(&message, "own", true);
 		catalog_map_text(&message, "member", editor_listings_member(search->listings));
 		catalog_map_bool(&message, is_withdrawn ? "withdrawn" : "titles", true);
 		catalog_map_optional(&message, "after",

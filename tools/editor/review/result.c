@@ -91,6 +91,7 @@ int editor_result_send_receipt(struct editor_review *review)
 				      id);
 	message = catalog_map_new();
 	catalog_map_text(&message, "op", "prove");
+	catalog_map_bool(&message, "own", true);
 	catalog_map_text(&message, "member", request->member);
 	catalog_map_text(&message, "id", id);
 	catalog_map_count(&message, "entry", (uint64_t)item.entry);

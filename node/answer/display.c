@@ -1,0 +1,148 @@
+#include "node/answer/display.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/answer/answer.h"
+
+#define CAUSE_BYTES 80
+#define CAUSE_COUNT (2 * CATALOG_HIDDEN_REASON_COUNT) /* by the operator or the council */
+
+bool node_display_is_own(const struct node_control_options *options,
+			 const struct catalog_value *request, const struct catalog_member *member)
+{
+	return catalog_value_get_bool(request, "own") && member != NULL &&
+	       options->member != NULL && options->member->index == member->index;
+}
+
+int node_display_read(struct catalog_txn *txn, uint32_t log, uint64_t index, bool is_own,
+		      struct catalog_buffer *buffer)
+{
+	return is_own ? catalog_log_read(txn, log, index, buffer)
+		      : catalog_display_read(txn, log, index, buffer, NULL);
+}
+
+static void write_cause(const struct catalog_hidden *hidden, char ret_cause[CAUSE_BYTES])
+{
+	(void)snprintf(ret_cause, CAUSE_BYTES, "hidden by %s (reason: %s)",
+		       hidden->is_delisted ? "the federation's council"
+					   : "the operator of this node",
+		       catalog_hidden_reason_name(hidden->reason)); /* it fits */
+}
+
+static int explain(int r, const struct catalog_hidden *hidden, struct node_error *error)
+{
+	char cause[CAUSE_BYTES];
+
+	if (r != CATALOG_HIDDEN_ERROR)
+		return r == 0 ? 0 : node_answer_failed(error, r, "hiding rules");
+	write_cause(hidden, cause);
+	return node_error_set(error, r, "%s %s",
+			      hidden->is_whole_member ? "all listings of this member are"
+						      : "the listing is",
+			      cause);
+}
+
+int node_display_check(struct catalog_txn *txn, uint32_t log, const char *id,
+		       struct node_error *ret_error)
+{
+	struct catalog_hidden hidden = {0};
+
+	return explain(catalog_hidden_check(txn, log, id, &hidden), &hidden, ret_error);
+}
+
+int node_display_check_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			     struct node_error *ret_error)
+{
+	struct catalog_hidden hidden = {0};
+	struct catalog_buffer bytes = {0};
+	int r = catalog_display_read(txn, log, index, &bytes, &hidden);
+
+	catalog_buffer_close(&bytes);
+	return explain(r == -ENOENT ? 0 : r, &hidden, ret_error);
+}
+
+/* The causes are numbered from 0 to CAUSE_COUNT - 1. */
+static struct catalog_hidden cause_at(int i)
+{
+	return (struct catalog_hidden){
+		.reason = (enum catalog_hidden_reason)(i % CATALOG_HIDDEN_REASON_COUNT),
+		.is_delisted = i >= CATALOG_HIDDEN_REASON_COUNT};
+}
+
+bool node_display_cause_in(const char *message, struct catalog_hidden *ret_hidden)
+{
+	for (int i = 0; i < CAUSE_COUNT; i++) {
+		const struct catalog_hidden hidden = cause_at(i);
+		char cause[CAUSE_BYTES];
+
+		write_cause(&hidden, cause);
+		if (strstr(message, cause) != NULL) {
+			*ret_hidden = hidden;
+			return true;
+		}
+	}
+	return false;
+}
+
+const char *node_display_decider(const struct catalog_hidden *hidden)
+{
+	return hidden->is_delisted ? "council" : "operator";
+}
+
+/* NULL when out of memory. */
+static struct catalog_value *list_reasons(const struct catalog_hidden_counts *counts)
+{
+	struct catalog_value *list = catalog_value_new_list();
+
+	for (int i = 0; i < CAUSE_COUNT && list != NULL; i++) {
+		const struct catalog_hidden hidden = cause_at(i);
+		uint64_t delisted = counts->delisted[hidden.reason];
+		struct catalog_value *fields = catalog_map_new();
+
+		catalog_map_text(&fields, "reason", catalog_hidden_reason_name(hidden.reason));
+		catalog_map_text(&fields, "by", node_display_decider(&hidden));
+		catalog_map_count(&fields, "listings",
+				  hidden.is_delisted ? delisted
+						     : counts->by_reason[hidden.reason] - delisted);
+		if (catalog_map_append(&fields, list) != 0) {
+			catalog_value_free(list);
+			list = NULL;
+		}
+	}
+	return list;
+}
+
+int node_display_counts(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error)
+{
+	struct catalog_hidden_counts counts;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, "hidden listings", ret_error);
+
+	(void)request; /* it has no parameters */
+	if (r != 0)
+		return r;
+	r = catalog_hidden_count(txn, CATALOG_HIDDEN_ALL_LOGS, &counts);
+	catalog_store_end(txn);
+	if (r == 0) {
+		struct catalog_value *fields = catalog_map_new();
+
+		catalog_map_count(&fields, "listings", counts.total);
+		catalog_map_value(&fields, "reasons", list_reasons(&counts));
+		r = catalog_map_close(&fields, ret_answer);
+	}
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, "hidden listings");
+}
+
+uint64_t node_display_shown(const struct catalog_value *map, const char *key)
+{
+	uint64_t all = catalog_value_get_count(map, key);
+	uint64_t hidden = catalog_value_get_count(map, "hidden");
+
+	return all > hidden ? all - hidden : 0;
+}

@@ -1,0 +1,46 @@
+/* node/answer/display.h - tells readers that a listing is hidden, and how many listings are.
+ *
+ * Threads  any.
+ */
+#ifndef NODE_ANSWER_DISPLAY_H
+#define NODE_ANSWER_DISPLAY_H
+
+#include <stdbool.h>
+
+#include "catalog/ledger/hiding/display.h"
+#include "node/answer/control.h"
+
+/* Whether a request has "own" and is about this node's member.  Such a request ignores the hiding
+ * rules.  No HTTP route sets "own" without a token. */
+bool node_display_is_own(const struct node_control_options *options,
+			 const struct catalog_value *request, const struct catalog_member *member);
+
+/* catalog_display_read(), or catalog_log_read() if is_own. */
+int node_display_read(struct catalog_txn *txn, uint32_t log, uint64_t index, bool is_own,
+		      struct catalog_buffer *buffer);
+
+/* Check that a listing may be shown, whether or not it has arrived; with id NULL, that the member
+ * is not hidden.  Returns 0, or CATALOG_HIDDEN_ERROR or -EIO with a message. */
+int node_display_check(struct catalog_txn *txn, uint32_t log, const char *id,
+		       struct node_error *ret_error);
+
+/* The same for the listing of an entry.  An entry that is not stored passes. */
+int node_display_check_entry(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			     struct node_error *ret_error);
+
+/* Recover reason and is_delisted from a message of the two checks; false if it is another message.
+ * An error carries only its message to the code that formats the response. */
+bool node_display_cause_in(const char *message, struct catalog_hidden *ret_hidden);
+
+/* "council" or "operator". */
+const char *node_display_decider(const struct catalog_hidden *hidden);
+
+/* Answer the request "hidden-counts". */
+int node_display_counts(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error);
+
+/* The number of listings shown, of a status ("listings") or one of its members ("live"). */
+uint64_t node_display_shown(const struct catalog_value *map, const char *key);
+
+#endif
