@@ -74,6 +74,7 @@ CLI_TESTS = \
 	%D%/test_replication.sh \
 	%D%/test_resolution.sh \
 	%D%/test_rotate.sh \
+	%D%/test_route_walk.sh \
 	%D%/test_search.sh \
 	%D%/test_soak.sh \
 	%D%/test_spare.sh \
@@ -93,6 +94,11 @@ check_PROGRAMS += %D%/flip
 check_PROGRAMS += %D%/later
 %C%_later_SOURCES = %D%/later.c
 %C%_later_LDADD = $(NODE)
+# Prints the route table for test_route_walk.sh.
+check_PROGRAMS += %D%/route_table
+%C%_route_table_SOURCES = %D%/route_table.c
+%C%_route_table_LDADD = $(NODE)
+EXTRA_DIST += %D%/route_walk.py
 # What test_bad_disk.sh preloads.
 check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c
