@@ -30,6 +30,7 @@ libnode_a_SOURCES = \
 	%D%/daemon/daemon.c %D%/daemon/daemon.h \
 	%D%/answer/coverage.c %D%/answer/coverage.h \
 	%D%/answer/delegation.c %D%/answer/delegation.h \
+	%D%/answer/details.c %D%/answer/details.h \
 	%D%/home/datadir.c %D%/home/datadir.h \
 	%D%/home/denied.c %D%/home/denied.h \
 	%D%/build.c %D%/build.h \

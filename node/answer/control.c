@@ -23,6 +23,7 @@
 #include "node/answer/coverage.h"
 #include "node/answer/dead_links.h"
 #include "node/answer/delegation.h"
+#include "node/answer/details.h"
 #include "node/answer/display.h"
 #include "node/answer/export.h"
 #include "node/answer/follow.h"
@@ -371,6 +372,18 @@ static const struct op {
 	 SESSION(handle_status),
 	 {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"members", NODE_CONTROL_READ, NODE(node_status_members), {{0}}},
+	{"member",
+	 NODE_CONTROL_READ,
+	 NODE(node_details_answer),
+	 {{"member", CATALOG_VALUE_STRING, OPTIONAL, NAME_BYTES}}},
+	{"member-set",
+	 NODE_CONTROL_WRITE,
+	 ALONE(node_details_set),
+	 {{"contact", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+	  {"homepage", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+	  {"url", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+	  {"description", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	  {"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"show",
 	 NODE_CONTROL_READ,
 	 NODE(node_show_answer),

@@ -48,6 +48,11 @@
  *          one log can have, and, when their sizes differ, the entries that are others under each
  * members  {} -> {members: [as in status, with key, fingerprint, council (whether it is
  *          on it), addresses]}
+ * member   {[member]} -> {name, title, country, sector, details: {contact|null, homepage|null,
+ *          url|null, description: {language: text}}|null}.  details, which `members` also has, is
+ *          null if the member is hidden.  Without member: this node's own, even if it is hidden
+ * member-set  {[contact], [homepage], [url], [description], [force_new_log]} -> likewise, with
+ *          changed.  The fields are those of catalog_details_update()
  * show     {member, id, [lang]} -> {member: {name, title, country, sector, key, fingerprint, state,
  *          current: time|null, old (all three as in status)}, id, state: "current"|"withdrawn",
  *          use|null (as in search), listing|null, reason|null, entry: {index, time, prev|null}, checkpoint: {size, root,

@@ -24,6 +24,8 @@ static const struct {
 	{"dead-links", NODE_RESTRICTED_READ},
 	{"compare", NODE_RESTRICTED_READ},
 	{"version", NODE_RESTRICTED_READ},
+	{"member", NODE_RESTRICTED_READ},
+	{"member-set", NODE_RESTRICTED_PUBLISH},
 	{"publish-begin", NODE_RESTRICTED_PUBLISH},
 	{"publish-put", NODE_RESTRICTED_PUBLISH},
 	{"publish-reject", NODE_RESTRICTED_PUBLISH},
@@ -45,6 +47,11 @@ int node_restricted_check(enum node_restricted_access access, const struct catal
 			ret_error, -EPERM,
 			"--force-new-log is not allowed on the restricted socket; run "
 			"the command with access to " NODE_DATADIR_CONTROL);
+	/* Other nodes connect to this URL. */
+	if (strcmp(op, "member-set") == 0 && catalog_value_get(request, "url") != NULL)
+		return node_error_set(ret_error, -EPERM,
+				      "changing the node URL is not allowed on the restricted "
+				      "socket; run 'fedcat member set --url'");
 	for (size_t i = 0; i < sizeof allowed / sizeof allowed[0]; i++)
 		if (strcmp(allowed[i].op, op) == 0 && allowed[i].access <= access)
 			return 0;

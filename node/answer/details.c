@@ -1,0 +1,162 @@
+#include "node/answer/details.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/hidden.h"
+#include "node/answer/answer.h"
+#include "node/answer/own_log.h"
+#include "node/answer/publish.h"
+
+#define VERB         "change the member's details"
+#define QUOTED_BYTES 60 /* of a refused value */
+
+/* All fields are present: a missing text is null, and a missing description is empty. */
+static int add_details(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
+{
+	static const char *const keys[] = {"contact", "homepage", "url"};
+	struct catalog_value *details = NULL;
+	int r = catalog_details_read(txn, log, &details);
+
+	if (r != 0)
+		return r;
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (catalog_value_get(details, keys[i]) == NULL)
+			catalog_map_null(&details, keys[i]);
+	if (catalog_value_get(details, "description") == NULL)
+		catalog_map_value(&details, "description", catalog_value_new_map());
+	catalog_map_value(fields, "details", details);
+	return 0;
+}
+
+int node_details_field(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
+{
+	int r = catalog_hidden_check(txn, log, NULL, NULL);
+
+	if (r != CATALOG_HIDDEN_ERROR)
+		return r != 0 ? r : add_details(fields, txn, log);
+	catalog_map_null(fields, "details");
+	return 0;
+}
+
+/* Without a member, answer for this node's own, whether or not it is hidden. */
+static int answer(const struct node_control_options *options, const struct catalog_member *member,
+		  struct catalog_value **ret_answer, struct node_error *error)
+{
+	const struct catalog_member *shown =
+		member != NULL ? member
+			       : catalog_charter_member(options->charter, options->member->index);
+	struct catalog_value *fields;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, "member", error);
+
+	if (r != 0)
+		return r;
+	fields = catalog_map_new();
+	node_answer_member_fields(&fields, shown);
+	r = member != NULL ? node_details_field(&fields, txn, shown->index)
+			   : add_details(&fields, txn, shown->index);
+	catalog_store_end(txn);
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
+	return r == 0 ? 0 : node_answer_failed(error, r, "member");
+}
+
+int node_details_answer(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error)
+{
+	const char *name = catalog_value_text(catalog_value_get(request, "member"));
+	const struct catalog_member *member = NULL;
+	int r = name != NULL ? node_answer_member(options, name, &member, ret_error) : 0;
+
+	if (name == NULL && options->member == NULL)
+		return node_error_set(
+			ret_error, -EINVAL,
+			"this node has no member of its own; name one from 'fedcat members'");
+	return r != 0 ? r : answer(options, member, ret_answer, ret_error);
+}
+
+static int refuse(const struct catalog_details_problem *problem, struct node_error *error)
+{
+	int len = (int)strnlen(problem->found, QUOTED_BYTES);
+
+	while (len > 0 && ((unsigned char)problem->found[len] & 0xc0) == 0x80)
+		len--;
+	return node_error_set(error, -EINVAL, "invalid %s \"%.*s%s\"; expected %s", problem->key,
+			      len, problem->found, problem->found[len] != '\0' ? "..." : "",
+			      problem->expected);
+}
+
+/* Write the changed body.  It is left empty if nothing changes. */
+static int make_body(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_buffer *body,
+		     struct node_error *error)
+{
+	static const uint8_t empty_map[] = {0x80};
+	struct catalog_details_problem problem = {0};
+	struct catalog_buffer bytes = {0};
+	struct catalog_span old;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, VERB, error);
+
+	if (r != 0)
+		return r;
+	r = catalog_details_find(txn, options->member->index, &bytes, &old);
+	catalog_store_end(txn);
+	if (old.len == 0)
+		old = (struct catalog_span){empty_map, sizeof empty_map};
+	if (r == 0)
+		r = catalog_details_update(old, request, body, &problem);
+	if (r == 0 && body->len == old.len && memcmp(body->bytes, old.bytes, old.len) == 0)
+		body->len = 0;
+	if (problem.key != NULL)
+		r = refuse(&problem, error);
+	else if (r == -E2BIG)
+		r = node_error_set(error, r,
+				   "cannot " VERB ": they would exceed %d KiB; shorten or remove a "
+				   "description",
+				   CATALOG_DETAILS_BYTES_MAX / 1024);
+	else if (r != 0)
+		r = node_answer_failed(error, r, VERB);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+int node_details_set(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *ret_error)
+{
+	struct node_publish_entry entry = {.kind = CATALOG_ENTRY_MEMBER, .id = CATALOG_DETAILS_ID};
+	unsigned edition = catalog_entry_edition(entry.kind);
+	struct catalog_value *fields = NULL;
+	struct catalog_log_status status;
+	struct catalog_buffer body = {0};
+	int r = node_own_log_check_key(options, ret_error);
+
+	if (r == 0 && catalog_charter_edition(options->charter) < edition)
+		r = node_error_set(ret_error, -EPERM,
+				   "cannot " VERB ": this needs edition %u; ask the council to run "
+				   "'fedcat charter propose --edition %u'",
+				   edition, edition);
+	if (r == 0)
+		r = make_body(options, request, &body, ret_error);
+	entry.body = catalog_buffer_span(&body);
+	/* "Unchanged" is only true if this node has the member's newest entries. */
+	if (r == 0)
+		r = body.len > 0
+			    ? node_publish_entries(options, request, VERB, &entry, 1, ret_error)
+			    : node_own_log_check(options, request, VERB, &status, ret_error);
+	if (r == 0)
+		r = answer(options, NULL, &fields, ret_error);
+	if (r == 0) {
+		catalog_map_bool(&fields, "changed", body.len > 0);
+		if (catalog_map_close(&fields, ret_answer) != 0)
+			r = node_answer_failed(ret_error, -ENOMEM, VERB);
+	}
+	catalog_buffer_close(&body);
+	return r;
+}
