@@ -47,6 +47,31 @@ static void add_member_title(struct node_view *view, const struct catalog_member
 	node_view_text(view, "member", member != NULL ? member->title : "?");
 }
 
+/* The id is left out: the page must not advertise what the council has taken down. */
+static const char *add_delisting(const struct node_page *page, struct node_view *view,
+				 const struct catalog_change *change)
+{
+	bool is_whole = change->as.delist.id[0] == '\0';
+
+	add_member_title(view,
+			 catalog_charter_member(page->reader.charter, change->as.delist.member));
+	if (change->verb == CATALOG_CHANGE_DELIST)
+		return is_whole ? "delist_all" : "delist";
+	return is_whole ? "relist_all" : "relist";
+}
+
+static const char *add_rename(const struct node_page *page, struct node_view *view,
+			      const struct catalog_change *change)
+{
+	const struct catalog_member *member =
+		catalog_charter_member(page->reader.charter, change->as.rename.member);
+
+	node_view_text(view, "member", member != NULL ? member->name : "?");
+	node_view_text(view, "title", change->as.rename.title);
+	node_view_text(view, "country", change->as.rename.country);
+	return change->as.rename.country[0] != '\0' ? "rename_country" : "rename";
+}
+
 /* Add the details of a change, and return its verb in amendment.html. */
 static const char *add_details(const struct node_page *page, struct node_view *view,
 			       const struct catalog_change *change)
@@ -67,9 +92,9 @@ static const char *add_details(const struct node_page *page, struct node_view *v
 		return "edition";
 	case CATALOG_CHANGE_BASE: node_view_text(view, "address", change->as.base); return "base";
 	case CATALOG_CHANGE_DELIST:
-	case CATALOG_CHANGE_RELIST:
-	case CATALOG_CHANGE_RENAME:
-	case CATALOG_CHANGE_OTHER: return verb;
+	case CATALOG_CHANGE_RELIST: return add_delisting(page, view, change);
+	case CATALOG_CHANGE_RENAME: return add_rename(page, view, change);
+	case CATALOG_CHANGE_OTHER: return change->as.other.is_malformed ? "malformed" : verb;
 	case CATALOG_CHANGE_ROTATE: verb = "rotate"; break;
 	case CATALOG_CHANGE_SUSPEND: verb = "suspend"; break;
 	case CATALOG_CHANGE_READMIT: verb = "readmit"; break;
@@ -92,6 +117,9 @@ static void add_changes(const struct node_page *page, struct node_view *view, st
 		struct node_view *change = node_view_map(list, NULL);
 
 		node_view_text(change, "verb", add_details(page, change, &room->change));
+		if (catalog_charter_ignored_cause(page->reader.charter, room->amendment.number,
+						  (size_t)added) != NULL)
+			node_view_count(change, "ignored", 1);
 	}
 	node_view_count(view, "more", (int64_t)room->amendment.change_count - added);
 }
