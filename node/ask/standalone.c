@@ -13,6 +13,7 @@
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/subscriber.h"
+#include "catalog/upkeep/index_countries.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
 #include "node/home/config.h"
@@ -115,19 +116,22 @@ static int renew_some(struct catalog_txn *txn, void *arg)
 }
 
 /* Make a search index anew that an earlier fedcat wrote in a form of its own, as fedcatd does:
- * nobody could search or publish before.  One of our form is left as it is. */
+ * nobody could search or publish before.  One of our form is rebuilt only if a member's country
+ * has changed. */
 static int renew_index(struct node_standalone *alone, struct node_error *error)
 {
 	struct renewal renewal = {.charter = alone->charter, .more = true};
 	struct catalog_txn *txn;
-	bool readable;
+	bool readable, has_moved = false;
 	int r = catalog_store_begin(alone->store, &txn);
 
 	if (r == 0) {
 		r = catalog_index_is_readable(txn, &readable);
 		catalog_store_end(txn);
 	}
-	while (r == 0 && !readable && renewal.more)
+	if (r == 0)
+		r = catalog_index_countries_check(alone->store, alone->charter, &has_moved);
+	while (r == 0 && (!readable || has_moved) && renewal.more)
 		r = catalog_store_write(alone->store, renew_some, &renewal);
 	return r == 0 ? 0
 		      : node_error_set(error, r, "%s: cannot rebuild the search index: %s",
@@ -273,6 +277,8 @@ void node_standalone_free(struct node_standalone *alone)
 	/* It may have been amended just now.  If that fails the next one to open it sees to it. */
 	if (alone->use != NODE_STANDALONE_READ && alone->store != NULL)
 		(void)node_datadir_keep_charter(alone->dir, alone->charter, NULL);
+	if (alone->use != NODE_STANDALONE_READ && alone->session != NULL)
+		(void)renew_index(alone, NULL); /* likewise */
 	catalog_store_close(alone->store);
 	catalog_charter_free(alone->charter);
 	node_keyfile_free(alone->secret);

@@ -5,6 +5,7 @@ libledger_a_SOURCES += \
 	%D%/change_wrong.c \
 	%D%/charter.c %D%/charter.h \
 	%D%/conflict.c %D%/conflict.h \
+	%D%/countries.h \
 	%D%/delisting.c %D%/delisting.h \
 	%D%/founding.c %D%/founding.h \
 	%D%/join.c %D%/join.h \

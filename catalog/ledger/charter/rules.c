@@ -96,7 +96,8 @@ static int admit(struct catalog_charter_rules *state, const struct catalog_membe
 	members[state->member_count] = *member;
 	members[state->member_count].standing = CATALOG_STANDING_MEMBER;
 	logs[state->member_count++] =
-		(struct catalog_charter_rules_log){CATALOG_CHARTER_OPEN, 1, line};
+		(struct catalog_charter_rules_log){CATALOG_CHARTER_OPEN, 1, line,
+						   {member->country[0], member->country[1]}};
 	return 0;
 }
 

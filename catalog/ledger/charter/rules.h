@@ -21,6 +21,7 @@ struct catalog_charter_rules_log {
 	uint64_t end; /* the largest size that counts */
 	size_t count; /* at least 1 */
 	struct catalog_charter_rules_line *lines;
+	char admitted_country[3];
 };
 
 /* An amendment: where it is in the charter's bytes, and its hash. */
@@ -41,6 +42,7 @@ struct catalog_charter_rules {
 	char base[CATALOG_CHARTER_BASE_BYTES_MAX + 1]; /* "": none */
 	unsigned edition;   /* 0: nobody has said so */
 	size_t other_count; /* of changes that this version does not understand */
+	struct catalog_hash countries; /* catalog_charter_countries_digest() */
 	struct catalog_delisting_set delistings;
 	struct catalog_buffer ignored; /* of struct catalog_charter_ignored */
 	size_t position;               /* in its amendment, of the change that is being applied */

@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/number.h"
+#include "catalog/ledger/charter/countries.h"
 #include "catalog/ledger/charter/rules.h"
 #include "catalog/model/edition.h"
 
@@ -39,7 +41,8 @@ static const char *relist(struct catalog_charter_rules *state, const struct cata
 		       : "it is not delisted";
 }
 
-static const char *rename_member(struct catalog_member *member, const struct catalog_change *change)
+static const char *rename_member(struct catalog_charter_rules *state, struct catalog_member *member,
+				 const struct catalog_change *change)
 {
 	const char *title = change->as.rename.title, *country = change->as.rename.country;
 
@@ -47,8 +50,17 @@ static const char *rename_member(struct catalog_member *member, const struct cat
 	    (country[0] == '\0' || strcmp(member->country, country) == 0))
 		return "the member already has this title and country";
 	memcpy(member->title, title, sizeof member->title);
-	if (country[0] != '\0')
+	if (country[0] != '\0' && strcmp(member->country, country) != 0) {
+		struct catalog_hash before = state->countries;
+		uint8_t index[4];
+		const struct catalog_span parts[] = {{before.bytes, sizeof before.bytes},
+						     {index, sizeof index},
+						     {(const uint8_t *)country, 2}};
+
+		catalog_number_put(index, member->index, sizeof index);
+		catalog_hash_of_parts(parts, 3, &state->countries);
 		memcpy(member->country, country, sizeof member->country);
+	}
 	return NULL;
 }
 
@@ -73,7 +85,7 @@ int catalog_charter_rules_display(struct catalog_charter_rules *state,
 	else if (member == NULL)
 		cause = "unknown member index";
 	else if (is_rename)
-		cause = rename_member(&state->members[member - state->members], change);
+		cause = rename_member(state, &state->members[member - state->members], change);
 	else if (change->verb == CATALOG_CHANGE_RELIST)
 		cause = relist(state, change);
 	else
@@ -94,6 +106,19 @@ const struct catalog_charter_ignored *catalog_charter_ignored(const struct catal
 
 	*ret_count = ignored->len / sizeof(struct catalog_charter_ignored);
 	return (const void *)ignored->bytes;
+}
+
+const char *catalog_charter_admitted_country(const struct catalog_charter *charter, uint32_t member)
+{
+	const struct catalog_charter_rules *state = atomic_load(&charter->state);
+	const struct catalog_member *found = catalog_charter_rules_member(state, member);
+
+	return found != NULL ? state->logs[found - state->members].admitted_country : "";
+}
+
+const struct catalog_hash *catalog_charter_countries_digest(const struct catalog_charter *charter)
+{
+	return &atomic_load(&charter->state)->countries;
 }
 
 static int compare_places(const void *a, const void *b)

@@ -8,6 +8,7 @@
 #include <stdbool.h>
 #include <string.h>
 
+#include "catalog/ledger/charter/countries.h"
 #include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/log/back.h"
@@ -342,7 +343,7 @@ int catalog_charter_lines_apply(struct catalog_txn *txn, const struct catalog_ch
 /* --- another course --------------------------------------------------------------------------- */
 
 /* Whether a log is the same member's by both: its origin and its first key, and what the search
- * index says of its member. */
+ * index says of its member.  A rename does not make it another member; the index follows that. */
 static bool is_same_member(const struct catalog_charter *from, const struct catalog_charter *to,
 			   const struct catalog_member *member)
 {
@@ -350,7 +351,8 @@ static bool is_same_member(const struct catalog_charter *from, const struct cata
 	struct catalog_charter_line ours, theirs;
 
 	return other != NULL && strcmp(member->name, other->name) == 0 &&
-	       strcmp(member->country, other->country) == 0 &&
+	       strcmp(catalog_charter_admitted_country(from, member->index),
+		      catalog_charter_admitted_country(to, member->index)) == 0 &&
 	       strcmp(member->sector, other->sector) == 0 &&
 	       catalog_charter_line(from, member->index, 0, &ours) == 0 &&
 	       catalog_charter_line(to, member->index, 0, &theirs) == 0 &&

@@ -467,6 +467,28 @@ static void test_who_changes_course_forgets_what_the_other_decided(void **state)
 	catalog_buffer_close(&note);
 }
 
+static void test_a_superseded_rename_keeps_the_members_log(void **state)
+{
+	(void)state;
+	publish(charter, 0, MEMBER_KEY, 3);
+	write_courses();
+	step_back();
+	follow(&amendments[HIGH]);
+	c.change = (struct catalog_change){.verb = CATALOG_CHANGE_EDITION, .as.edition = 3};
+	council_add(&c);
+	c.change = (struct catalog_change){.verb = CATALOG_CHANGE_RENAME,
+					   .as.rename = {0, "Ministry", "UG"}};
+	council_add(&c);
+	council_write(&c, 3);
+	keep(AFTER_HIGH);
+	assert_int_equal(take(HIGH), 0);
+	assert_int_equal(take(AFTER_HIGH), 0);
+	assert_string_equal(catalog_charter_member(charter, 0)->country, "UG");
+	assert_int_equal(take(LOW), -ENOTUNIQ);
+	assert_string_equal(catalog_charter_member(charter, 0)->country, "KE");
+	assert_int_equal(status_of(0).live, 3);
+}
+
 /* The line at what is held of member 0's log now; its note goes into an empty buffer. */
 static struct catalog_line line_here(struct catalog_buffer *note)
 {
@@ -574,6 +596,7 @@ TEST_MAIN("catalog/conflict", A_TEST(test_two_amendments_of_one_number_are_a_pro
 	  A_TEST(test_what_follows_another_does_not_hide_what_is_behind_it),
 	  A_TEST(test_a_charter_file_of_the_other_course_is_no_obstacle),
 	  A_TEST(test_who_changes_course_forgets_what_the_other_decided),
+	  A_TEST(test_a_superseded_rename_keeps_the_members_log),
 	  A_TEST(test_a_line_further_on_brings_back_what_lies_before_it),
 	  A_TEST(test_a_key_that_signed_more_than_counts_signs_no_more),
 	  A_TEST(test_so_many_proofs_are_kept_and_all_are_judged))
