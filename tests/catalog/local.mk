@@ -2,6 +2,10 @@ UNIT_TESTS += %D%/ledger/charter/test_amendment
 %C%_ledger_charter_test_amendment_SOURCES = %D%/ledger/charter/test_amendment.c %D%/council.h
 %C%_ledger_charter_test_amendment_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/charter/test_display
+%C%_ledger_charter_test_display_SOURCES = %D%/ledger/charter/test_display.c %D%/council.h
+%C%_ledger_charter_test_display_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/council/test_charter_store
 %C%_ledger_council_test_charter_store_SOURCES = %D%/ledger/council/test_charter_store.c %D%/council.h
 %C%_ledger_council_test_charter_store_LDADD = $(CATALOG) $(CMOCKA_LIBS)

@@ -59,9 +59,22 @@ static struct catalog_charter *amend(const struct catalog_charter *charter,
 	return amended;
 }
 
+/* Whether the founder's signature is still enough. */
+static bool may_amend(const struct catalog_charter *charter, const struct catalog_secret *secret)
+{
+	static const uint8_t unknown[] = "\x92\xa1x\x80";
+	struct catalog_charter *amended =
+		amend(charter, secret, (struct catalog_span){unknown, sizeof unknown - 1}, 1);
+	bool may = amended != NULL;
+
+	catalog_charter_free(amended);
+	return may;
+}
+
 /* What was made of a charter is read from its bytes. */
 static void check(const struct catalog_charter *charter)
 {
+	const struct catalog_delisting_set *delistings = catalog_charter_delistings(charter);
 	struct catalog_charter *read = NULL;
 
 	require(catalog_charter_new(catalog_charter_bytes(charter), &read) == 0);
@@ -70,6 +83,17 @@ static void check(const struct catalog_charter *charter)
 	for (size_t i = 0; i < catalog_charter_member_count(read); i++)
 		require(catalog_charter_member_at(read, i)->standing ==
 			catalog_charter_member_at(charter, i)->standing);
+	for (size_t i = 0; i < catalog_charter_member_count(read); i++)
+		require(strcmp(catalog_charter_member_at(read, i)->title,
+			       catalog_charter_member_at(charter, i)->title) == 0);
+	require(strcmp(catalog_charter_base(read), catalog_charter_base(charter)) == 0);
+	require(catalog_charter_delistings(read)->count == delistings->count);
+	for (size_t i = 0; i < delistings->count; i++) {
+		struct catalog_delisting one = catalog_delisting_at(delistings, i);
+
+		require(catalog_delisting_find(catalog_charter_delistings(read), one.member, one.id,
+					       NULL));
+	}
 	catalog_charter_free(read);
 }
 
@@ -84,6 +108,9 @@ static void try_each(const struct catalog_charter *founded, const struct catalog
 	while (catalog_amendment_next(&rest, change, NULL) == 0) {
 		changes.len -= rest.len;
 		amended = amend(charter, secret, changes, 1);
+		/* Edition 2 nodes accept these unread, so they must never be refused. */
+		if (change->verb >= CATALOG_CHANGE_DELIST)
+			require(amended != NULL || !may_amend(charter, secret));
 		if (amended != NULL) {
 			catalog_charter_free(charter);
 			charter = amended;
@@ -101,7 +128,8 @@ static void add_signed(const struct catalog_charter *charter, const struct catal
 	struct catalog_line *line = &change->as.move.line;
 	struct catalog_checkpoint checkpoint = {.size = line->size, .root = line->root};
 	struct catalog_buffer note = {0};
-	bool has_line = change->verb >= CATALOG_CHANGE_ROTATE && line->size > 0;
+	bool has_line = change->verb >= CATALOG_CHANGE_ROTATE &&
+			change->verb <= CATALOG_CHANGE_EXPEL && line->size > 0;
 
 	if (has_line) {
 		catalog_checkpoint_origin(catalog_charter_federation(charter), "nbs",

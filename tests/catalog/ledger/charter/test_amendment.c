@@ -347,6 +347,9 @@ static void test_a_federation_has_an_address_from_edition_2_on(void **state)
 	add_base("https://data.example.org");
 	assert_int_equal(council_amend(&c, 3), 0);
 	assert_string_equal(catalog_charter_base(c.charter), "https://data.example.org");
+	council_admit(&c, 7, 20);
+	assert_int_equal(council_amend(&c, 3), 0);
+	assert_string_equal(catalog_charter_base(c.charter), "https://data.example.org");
 	add_base("");
 	assert_int_equal(council_amend(&c, 3), 0);
 	assert_string_equal(catalog_charter_base(c.charter), "");

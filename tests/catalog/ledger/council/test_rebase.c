@@ -85,7 +85,8 @@ static int tear_down(void **state)
 
 /* What an amendment does, in a word: p (profile), e (edition), aN (admit), rN (rotate), sN
  * (suspend), xN (expel), cN (a council of members 0 and N), kN (the council as it is, with member
- * N's rotated key in the place of its old one); several one after the other. */
+ * N's rotated key in the place of its old one), dN (delist), lN (relist), nN (rename);
+ * several one after the other. */
 static void change_by(struct fixture *f, const char *word)
 {
 	uint8_t n = word[0] == 'p' || word[0] == 'e' ? 0 : (uint8_t)(word[1] - '0');
@@ -111,6 +112,20 @@ static void change_by(struct fixture *f, const char *word)
 	case 'r':
 		change->verb = CATALOG_CHANGE_ROTATE;
 		change->as.move.key = key_of((uint8_t)(n + 100), NULL);
+		break;
+	case 'd':
+	case 'l':
+		memset(change, 0, sizeof *change);
+		change->verb = word[0] == 'd' ? CATALOG_CHANGE_DELIST : CATALOG_CHANGE_RELIST;
+		change->as.delist.member = n;
+		if (word[0] == 'd')
+			memcpy(change->as.delist.reason, "legal", sizeof "legal");
+		break;
+	case 'n':
+		memset(change, 0, sizeof *change);
+		change->verb = CATALOG_CHANGE_RENAME;
+		change->as.rename.member = n;
+		change->as.rename.title[0] = 'T';
 		break;
 	case 's': change->verb = CATALOG_CHANGE_SUSPEND; break;
 	case 'x': change->verb = CATALOG_CHANGE_EXPEL; break;
@@ -199,6 +214,10 @@ static void test_a_motion_goes_on_unless_it_contradicts_what_is_in_force(void **
 		{"r0k0", "p", 0},      {"r0k0", "r3", 0},
 		{"r3", "r1k1", 0},     {"r0k0", "c3", -ESTALE},
 		{"c3", "r1k1", 0},     {"r1k1", "r1k1x3", -ESTALE},
+		{"d3", "x3", 0},       {"x3", "d3", 0},
+		{"d3", "d2", 0},       {"d3", "l3", -ESTALE},
+		{"n3", "d3", 0},       {"n3", "n3", -ESTALE},
+		{"d3", "e", -ESTALE},  {"p", "n3", 0},
 	};
 
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
