@@ -442,6 +442,12 @@ unsigned catalog_charter_edition(const struct catalog_charter *charter)
 	return state->edition > 0 ? state->edition : CATALOG_EDITION_FIRST;
 }
 
+const struct catalog_delisting_set *
+catalog_charter_delistings(const struct catalog_charter *charter)
+{
+	return &state_of(charter)->delistings;
+}
+
 size_t catalog_charter_other_count(const struct catalog_charter *charter)
 {
 	return state_of(charter)->other_count;

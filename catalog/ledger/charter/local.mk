@@ -5,9 +5,10 @@ libledger_a_SOURCES += \
 	%D%/change_wrong.c \
 	%D%/charter.c %D%/charter.h \
 	%D%/conflict.c %D%/conflict.h \
-	%D%/countries.h \
+	%D%/countries.c %D%/countries.h \
 	%D%/delisting.c %D%/delisting.h \
 	%D%/founding.c %D%/founding.h \
+	%D%/ignored.c \
 	%D%/join.c %D%/join.h \
 	%D%/profile.c %D%/profile.h \
 	%D%/rules.c %D%/rules.h \

@@ -266,6 +266,13 @@ static int set_base(struct catalog_charter_rules *state, const char *base, char 
 	return 0;
 }
 
+int catalog_charter_rules_ignore(struct catalog_charter_rules *state, const char *cause)
+{
+	struct catalog_charter_ignored ignored = {state->step_count, state->position, cause};
+
+	return catalog_buffer_append(&state->ignored, &ignored, sizeof ignored);
+}
+
 int catalog_charter_rules_apply(struct catalog_charter_rules *state,
 				const struct catalog_change *change,
 				char ret_why[CATALOG_CHANGE_WHY_BYTES])

@@ -5,11 +5,9 @@
  * A change that cannot be applied is recorded with the cause and has no effect.
  */
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/number.h"
-#include "catalog/ledger/charter/countries.h"
 #include "catalog/ledger/charter/rules.h"
 #include "catalog/model/edition.h"
 
@@ -64,13 +62,6 @@ static const char *rename_member(struct catalog_charter_rules *state, struct cat
 	return NULL;
 }
 
-int catalog_charter_rules_ignore(struct catalog_charter_rules *state, const char *cause)
-{
-	struct catalog_charter_ignored ignored = {state->step_count, state->position, cause};
-
-	return catalog_buffer_append(&state->ignored, &ignored, sizeof ignored);
-}
-
 int catalog_charter_rules_display(struct catalog_charter_rules *state,
 				  const struct catalog_change *change)
 {
@@ -91,53 +82,4 @@ int catalog_charter_rules_display(struct catalog_charter_rules *state,
 	else
 		r = delist(state, change, &cause);
 	return cause != NULL ? catalog_charter_rules_ignore(state, cause) : r;
-}
-
-const struct catalog_delisting_set *
-catalog_charter_delistings(const struct catalog_charter *charter)
-{
-	return &atomic_load(&charter->state)->delistings;
-}
-
-const struct catalog_charter_ignored *catalog_charter_ignored(const struct catalog_charter *charter,
-							      size_t *ret_count)
-{
-	const struct catalog_buffer *ignored = &atomic_load(&charter->state)->ignored;
-
-	*ret_count = ignored->len / sizeof(struct catalog_charter_ignored);
-	return (const void *)ignored->bytes;
-}
-
-const char *catalog_charter_admitted_country(const struct catalog_charter *charter, uint32_t member)
-{
-	const struct catalog_charter_rules *state = atomic_load(&charter->state);
-	const struct catalog_member *found = catalog_charter_rules_member(state, member);
-
-	return found != NULL ? state->logs[found - state->members].admitted_country : "";
-}
-
-const struct catalog_hash *catalog_charter_countries_digest(const struct catalog_charter *charter)
-{
-	return &atomic_load(&charter->state)->countries;
-}
-
-static int compare_places(const void *a, const void *b)
-{
-	const struct catalog_charter_ignored *x = a, *y = b;
-
-	if (x->amendment != y->amendment)
-		return x->amendment < y->amendment ? -1 : 1;
-	return (x->position > y->position) - (x->position < y->position);
-}
-
-const char *catalog_charter_ignored_cause(const struct catalog_charter *charter, uint64_t amendment,
-					  size_t position)
-{
-	struct catalog_charter_ignored key = {amendment, position, NULL};
-	size_t count;
-	const struct catalog_charter_ignored *all = catalog_charter_ignored(charter, &count);
-	const struct catalog_charter_ignored *found =
-		count == 0 ? NULL : bsearch(&key, all, count, sizeof *all, compare_places);
-
-	return found != NULL ? found->cause : NULL;
 }

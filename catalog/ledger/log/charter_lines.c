@@ -351,8 +351,8 @@ static bool is_same_member(const struct catalog_charter *from, const struct cata
 	struct catalog_charter_line ours, theirs;
 
 	return other != NULL && strcmp(member->name, other->name) == 0 &&
-	       strcmp(catalog_charter_admitted_country(from, member->index),
-		      catalog_charter_admitted_country(to, member->index)) == 0 &&
+	       strcmp(catalog_charter_countries_admitted(from, member->index),
+		      catalog_charter_countries_admitted(to, member->index)) == 0 &&
 	       strcmp(member->sector, other->sector) == 0 &&
 	       catalog_charter_line(from, member->index, 0, &ours) == 0 &&
 	       catalog_charter_line(to, member->index, 0, &theirs) == 0 &&

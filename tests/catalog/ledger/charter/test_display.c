@@ -131,7 +131,7 @@ static void test_a_rename_keeps_the_name_and_records_the_country(void **state)
 	member = catalog_charter_member_named(c.charter, "member-1");
 	assert_string_equal(member->title, "Ministry");
 	assert_string_equal(member->country, "UG");
-	assert_string_equal(catalog_charter_admitted_country(c.charter, 1), "KE");
+	assert_string_equal(catalog_charter_countries_admitted(c.charter, 1), "KE");
 	/* Listings may have been indexed under UG in between. */
 	add_rename(1, "Ministry", "KE");
 	adopt();
