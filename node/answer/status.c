@@ -14,6 +14,7 @@
 #include "node/answer/confirm.h"
 #include "node/answer/conflicts.h"
 #include "node/answer/display.h"
+#include "node/answer/details.h"
 #include "node/build.h"
 #include "node/peer/peers.h"
 #include "node/disk_health.h"
@@ -120,6 +121,8 @@ static int list_members(const struct node_control_options *options, struct catal
 			r = hidden_fields(&fields, txn, member->index, hidden);
 		if (r == 0 && detail == WITH_KEYS)
 			r = edition_fields(&fields, txn, member->index);
+		if (r == 0 && detail == WITH_KEYS)
+			r = node_details_field(&fields, txn, member->index);
 		if (r != 0) {
 			catalog_map_drop(&fields);
 			break;

@@ -9,7 +9,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/display.h"
+#include "catalog/model/listing.h"
 #include "node/mcp/response.h"
+
+#define DESCRIPTION_CHARACTERS 300
 
 /* Whether a member is one of those that were asked for. */
 static bool is_wanted(const struct catalog_value *given, const struct catalog_value *member)
@@ -37,6 +40,18 @@ static int compare(const void *a, const void *b)
 	return strcmp(catalog_value_get_text(*one, "name"), catalog_value_get_text(*other, "name"));
 }
 
+static void add_details(struct catalog_value **fields, const struct catalog_value *details)
+{
+	const char *text =
+		catalog_listing_text(catalog_value_get(details, "description"), NULL, NULL);
+
+	node_mcp_response_copy(fields, details, "contact");
+	node_mcp_response_copy(fields, details, "homepage");
+	if (text != NULL)
+		catalog_map_value(fields, "description",
+				  node_mcp_response_cut(text, DESCRIPTION_CHARACTERS));
+}
+
 static struct catalog_value *tell_members(const struct catalog_value *const *members, size_t count)
 {
 	static const char *const kept[] = {"name", "title", "country", "sector"};
@@ -48,6 +63,7 @@ static struct catalog_value *tell_members(const struct catalog_value *const *mem
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_response_copy(&fields, members[i], kept[k]);
+		add_details(&fields, catalog_value_get(members[i], "details"));
 		catalog_map_count(&fields, "datasets", node_display_shown(members[i], "live"));
 		if (catalog_value_get_count(members[i], "hidden") > 0)
 			node_mcp_response_copy(&fields, members[i], "hidden");

@@ -81,7 +81,8 @@ static const struct node_mcp_tool tools[] = {
 	  LANG_PARAMETER}},
 	{"list_members",
 	 "List members",
-	 "List the member institutions, sorted by number of datasets, highest first.",
+	 "List the member institutions and their contact details, sorted by number of datasets, "
+	 "highest first.",
 	 node_mcp_member_answer,
 	 {{"q", TEXT, OPTIONAL, NULL, "Only members whose name or title contains this text."},
 	  {"country", TEXT, OPTIONAL, NULL,

@@ -46,7 +46,8 @@
 	"unanswered:int,waiting_for:[{member:text,address:text|null}]}|null}"
 #define MEMBERS_SHAPE                                                                              \
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
-	"fingerprint:text,council:bool,addresses:[text]}]}"
+	"fingerprint:text,council:bool,addresses:[text],"                                          \
+	"details:{contact:text|null,homepage:text|null,url:text|null,description:map}|null}]}"
 #define NODES_SHAPE                                                                                \
 	"{nodes:[{member:text,key:text,fingerprint:text,charter:bool,state:text,"                  \
 	"role:text|null,expires:text|null,addresses:[text]}]}"
