@@ -186,6 +186,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/pages.c %D%/http/page/pages.h \
 	%D%/http/page/versions.c %D%/http/page/versions.h \
 	%D%/http/page/prose.c %D%/http/page/prose.h \
+	%D%/http/page/report.c %D%/http/page/report.h \
 	%D%/http/page/results.c %D%/http/page/results.h \
 	%D%/http/page/pool.c %D%/http/page/pool.h %D%/http/state.h \
 	%D%/http/page/template.c %D%/http/page/template.h \

@@ -14,6 +14,7 @@
 #include "catalog/base/value_get.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
+#include "node/http/page/report.h"
 #include "node/http/page/terms.h"
 
 #define TERMS_MAX    40 /* keywords, themes: of each */
@@ -99,8 +100,10 @@ void node_facts_add_contacts(struct node_view *view, const struct catalog_value 
 
 		view = node_view_map(list, NULL);
 		node_view_copy(view, contact, "name phone");
-		node_view_text(view, "email",
-			       strncasecmp(email, "mailto:", 7) == 0 ? email + 7 : email);
+		if (strncasecmp(email, "mailto:", 7) == 0)
+			email += 7;
+		node_view_text(view, "email", email);
+		node_report_add_mailto(view, email);
 		if (url[0] != '\0')
 			node_page_link(view, "site", url, url);
 	}

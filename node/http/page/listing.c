@@ -10,6 +10,7 @@
 #include "node/http/page/facts.h"
 #include "node/http/page/files.h"
 #include "node/http/page/hits.h"
+#include "node/http/page/report.h"
 #include "node/http/page/versions.h"
 #include "node/http/page/terms.h"
 
@@ -133,6 +134,7 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
 
 	node_listing_add(page, answers);
+	node_report_add(page, answers, title);
 	node_page_render(page, "listing", title != NULL ? title : "");
 }
 
@@ -146,6 +148,7 @@ void node_listing_write_gone(struct node_page *page, const struct node_listing_a
 		title = catalog_value_get_text(catalog_value_at(versions, i, NULL), "title");
 	add_common(page, answers);
 	node_view_text(page->view, "last_title", title);
+	node_report_add(page, answers, title);
 	node_versions_add_reason(page, page->view, catalog_value_get_text(answers->show, "reason"));
 	node_page_render(
 		page, "withdrawn",

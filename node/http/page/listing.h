@@ -11,6 +11,8 @@
 struct node_listing_answers {
 	const struct catalog_value *show, *history, *like; /* like: of a search for such datasets */
 	const char *cite;
+	const struct catalog_value *member; /* the answer to `member` */
+	const char *base;                   /* the URL of this node; "" or NULL: not known */
 };
 
 void node_listing_write(struct node_page *page, const struct node_listing_answers *answers);

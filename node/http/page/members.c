@@ -8,11 +8,13 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/display.h"
+#include "catalog/model/listing.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/facts.h"
 #include "node/http/page/hits.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
+#include "node/http/page/report.h"
 #include "node/http/page/trust.h"
 
 #define TOGETHER_MAX 150 /* members in one table; of more, countries come first */
@@ -214,6 +216,27 @@ static void add_facets(struct node_page *page, const struct catalog_value *found
 	}
 }
 
+/* The description is plain text, with a paragraph for each line. */
+static void add_details(struct node_page *page, const struct catalog_value *details)
+{
+	const char *tag = NULL, *contact = catalog_value_get_text(details, "contact");
+	const char *text =
+		catalog_listing_text(catalog_value_get(details, "description"), page->texts, &tag);
+	struct node_view *view = node_view_map(page->view, "details");
+	struct node_view *paragraphs = node_view_list(view, "paragraphs");
+
+	node_view_copy(view, details, "contact homepage url");
+	node_report_add_mailto(view, contact);
+	node_page_lang(view, tag);
+	while (text != NULL && *text != '\0') {
+		size_t len = strcspn(text, "\n");
+
+		if (len > 0)
+			node_view_text_n(paragraphs, NULL, text, len);
+		text += len + (text[len] != '\0');
+	}
+}
+
 void node_members_write_one(struct node_page *page, const struct catalog_value *member,
 			    const struct catalog_value *found, const struct catalog_value *newest)
 {
@@ -232,6 +255,7 @@ void node_members_write_one(struct node_page *page, const struct catalog_value *
 	node_hits_add(page, view, catalog_value_get(found, "hits"));
 	node_view_flag(view, "has_more", catalog_value_get_text(found, "cursor")[0] != '\0');
 	add_facets(page, found);
+	add_details(page, catalog_value_get(member, "details"));
 	node_facts_add_contacts(view,
 				catalog_value_get(catalog_value_get(newest, "listing"), "contact"));
 	node_page_render(page, "member", catalog_value_get_text(member, "title"));

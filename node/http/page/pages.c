@@ -425,10 +425,20 @@ static void write_current(struct node_http_context *context, struct node_page *p
 	catalog_buffer_close(&cite);
 }
 
+/* A member with its details; NULL if they cannot be read. */
+static struct catalog_value *ask_member(struct node_session *session, const char *name)
+{
+	struct catalog_value *fields;
+
+	begin_request(&fields, "member");
+	catalog_map_text(&fields, "member", name);
+	return ask_anyway(session, &fields);
+}
+
 int node_pages_listing(struct node_http_context *context, struct node_http_reply *reply,
 		       struct node_error *ret_error)
 {
-	struct catalog_value *show = NULL, *history = NULL, *like = NULL;
+	struct catalog_value *show = NULL, *history = NULL, *like = NULL, *member = NULL;
 	struct catalog_buffer canonical = {0}, schema = {0};
 	struct node_page page;
 	int r;
@@ -439,8 +449,9 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 	if (r == 0) {
 		bool is_gone = strcmp(catalog_value_get_text(show, "state"), "withdrawn") == 0;
 		const struct catalog_value *listing = catalog_value_get(show, "listing");
-		struct node_listing_answers answers = {.show = show};
+		struct node_listing_answers answers = {.show = show, .base = context->base};
 
+		answers.member = member = ask_member(context->session, context->request->member);
 		answers.history = history =
 			ask_history(context->session, context->request, page.texts);
 		answers.like = like =
@@ -462,6 +473,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 	catalog_value_free(show);
 	catalog_value_free(history);
 	catalog_value_free(like);
+	catalog_value_free(member);
 	return r;
 }
 
