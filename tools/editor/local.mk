@@ -20,3 +20,4 @@ include $(srcdir)/tools/editor/upload/local.mk
 include $(srcdir)/tools/editor/form/local.mk
 include $(srcdir)/tools/editor/workbook/local.mk
 include $(srcdir)/tools/editor/home/local.mk
+include $(srcdir)/tools/editor/member/local.mk

@@ -32,6 +32,7 @@ static const char *label_of(const char *action)
 		{"erase-older", NODE_WORDS("Erased older versions")},
 		{"restore", NODE_WORDS("Prepared to restore a version")},
 		{"download", NODE_WORDS("Downloaded a workbook")},
+		{"member-details", NODE_WORDS("Changed the member details")},
 		{"invite-editor", NODE_WORDS("Invited an editor")},
 		{"invite-approver", NODE_WORDS("Invited an approver")},
 		{"remove-account", NODE_WORDS("Removed an account")},

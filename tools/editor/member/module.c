@@ -1,0 +1,337 @@
+/* tools/editor/member/module.c - the form repeats the values that it was loaded with, and only the
+ * fields that differ from them are sent.  Saving therefore keeps what others changed meanwhile. */
+#include "tools/editor/member/module.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/language_tag.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/model/entry.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/form/choices.h"
+#include "tools/editor/http/response.h"
+
+#define TEXTS_MAX (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
+
+/* An input of the form.  All texts are borrowed. */
+struct input {
+	const char *key, *tag; /* tag is NULL except for a description */
+	const char *value, *old;
+	const char *error; /* a NODE_WORDS() text, or NULL */
+};
+
+/* The last description is the one that can be added. */
+struct form {
+	struct input contact, homepage, texts[TEXTS_MAX];
+	size_t text_count;
+};
+
+/* --- showing ---------------------------------------------------------------------------------- */
+
+static void add_input(struct tools_editor_request *request, struct node_view *view,
+		      struct node_view *errors, const struct input *input, const char *anchor)
+{
+	const char *message =
+		input->error != NULL ? tools_editor_request_words(request, input->error) : "";
+
+	node_view_text(view, "anchor", anchor);
+	node_view_text(view, "value", input->value);
+	node_view_text(view, "old", input->old);
+	node_view_text(view, "error", message);
+	if (input->error == NULL)
+		return;
+	view = node_view_map(errors, NULL);
+	node_view_text(view, "anchor", anchor);
+	node_view_text(view, "message", message);
+}
+
+static void add_text(struct tools_editor_request *request, struct node_view *view,
+		     struct node_view *errors, const struct input *input, size_t position)
+{
+	bool has_language =
+		catalog_language_tag_is_valid(input->tag) && strcmp(input->tag, "und") != 0;
+	char anchor[32], room[NODE_LOCALE_NAME_BYTES];
+
+	(void)snprintf(anchor, sizeof anchor, "description-%zu", position); /* it fits */
+	add_input(request, view, errors, input, anchor);
+	node_view_text(view, "tag", input->tag);
+	node_page_lang(view, has_language ? input->tag : NULL);
+	node_view_text(view, "language",
+		       has_language
+			       ? editor_form_choices_name(&request->page, CATALOG_PROPERTY_LANGUAGE,
+							  input->tag, room)
+			       : "");
+}
+
+static int show_form(struct tools_editor_request *request, const struct form *form)
+{
+	struct node_view *root = request->view, *errors = node_view_list(root, "errors");
+	struct node_view *texts = node_view_list(root, "texts");
+	struct node_view *added = node_view_map(root, "added");
+	size_t last = form->text_count - 1;
+	struct catalog_value *language = catalog_value_new_string(form->texts[last].tag);
+
+	if (language == NULL)
+		return -ENOMEM;
+	node_view_flag(root, "unavailable",
+		       catalog_charter_edition(request->charter) <
+			       catalog_entry_edition(CATALOG_ENTRY_MEMBER));
+	add_input(request, node_view_map(root, "contact"), errors, &form->contact, "contact");
+	add_input(request, node_view_map(root, "homepage"), errors, &form->homepage, "homepage");
+	for (size_t i = 0; i <= last; i++)
+		add_text(request, i < last ? node_view_map(texts, NULL) : added, errors,
+			 &form->texts[i], i);
+	editor_form_choices_add(&request->page, added, CATALOG_PROPERTY_LANGUAGE,
+				form->texts[last].tag[0] != '\0' ? language : NULL);
+	catalog_value_free(language);
+	return tools_editor_response_page(request, "member-details", NODE_WORDS("Member details"));
+}
+
+static struct input stored(const char *key, const char *tag, const struct catalog_value *map)
+{
+	const char *text = catalog_value_get_text(map, tag != NULL ? tag : key);
+
+	return (struct input){.key = key, .tag = tag, .value = text, .old = text};
+}
+
+static int show_details(struct tools_editor_request *request)
+{
+	struct catalog_value *answer = NULL;
+	int r = tools_editor_request_ask(
+		request, catalog_map_of("op", catalog_value_new_string("member")), &answer);
+	const struct catalog_value *details = catalog_value_get(answer, "details");
+	const struct catalog_value *texts = catalog_value_get(details, "description");
+	struct form form = {.contact = stored("contact", NULL, details),
+			    .homepage = stored("homepage", NULL, details)};
+
+	if (r != 0)
+		return r;
+	for (size_t i = 0; i < catalog_value_count(texts) && i < TEXTS_MAX - 1; i++) {
+		const char *tag;
+
+		(void)catalog_value_at(texts, i, &tag); /* for the tag */
+		form.texts[form.text_count++] = stored("description", tag, texts);
+	}
+	form.texts[form.text_count++] = stored("description", "", NULL);
+	node_view_text(request->view, "node_url", catalog_value_get_text(details, "url"));
+	r = show_form(request, &form);
+	catalog_value_free(answer);
+	return r;
+}
+
+/* --- saving ----------------------------------------------------------------------------------- */
+
+static const char *posted(const struct tools_editor_request *request, const char *name, size_t i)
+{
+	const char *text = tools_editor_fields_at(&request->form, name, i);
+
+	return text != NULL ? text : "";
+}
+
+static void read_form(const struct tools_editor_request *request, struct form *ret_form)
+{
+	*ret_form = (struct form){
+		.contact = {.key = "contact",
+			    .value = posted(request, "contact", 0),
+			    .old = posted(request, "old-contact", 0)},
+		.homepage = {.key = "homepage",
+			     .value = posted(request, "homepage", 0),
+			     .old = posted(request, "old-homepage", 0)},
+	};
+	for (size_t i = 0; i < TEXTS_MAX; i++) {
+		bool is_added = i == TEXTS_MAX - 1 ||
+				tools_editor_fields_at(&request->form, "tag", i) == NULL;
+
+		ret_form->texts[ret_form->text_count++] = (struct input){
+			.key = "description",
+			.tag = is_added ? posted(request, "new-tag", 0) : posted(request, "tag", i),
+			.value = is_added ? posted(request, "new-description", 0)
+					  : posted(request, "description", i),
+			.old = is_added ? "" : posted(request, "old-description", i)};
+		if (is_added)
+			break;
+	}
+}
+
+/* A text without surrounding white space and carriage returns.  The caller owns it; NULL when out
+ * of memory. */
+static struct catalog_value *tidy(const char *text)
+{
+	char *kept = malloc(strlen(text) + 1);
+	struct catalog_value *value;
+	size_t len = 0;
+
+	if (kept == NULL)
+		return NULL;
+	for (text += strspn(text, " \t\r\n"); *text != '\0'; text++)
+		if (*text != '\r')
+			kept[len++] = *text;
+	while (len > 0 && strchr(" \t\n", kept[len - 1]) != NULL)
+		len--;
+	value = catalog_value_new_string_n(kept, len);
+	free(kept);
+	return value;
+}
+
+/* Check one value as the node will.  Returns 0, -EINVAL, -ENOMEM. */
+static int check_value(const char *key, const char *tag, const struct catalog_value *value)
+{
+	struct catalog_value *change = catalog_value_clone(value);
+	struct catalog_details_problem problem;
+	struct catalog_buffer body = {0};
+	int r = -ENOMEM;
+
+	if (tag != NULL)
+		change = catalog_map_of(tag, change);
+	change = catalog_map_of(key, change);
+	if (change != NULL)
+		r = catalog_details_update((struct catalog_span){NULL, 0}, change, &body, &problem);
+	catalog_buffer_close(&body);
+	catalog_value_free(change);
+	return r;
+}
+
+/* If an input has changed, put its value into changes, or else set its error.  Returns 0,
+ * -ENOMEM. */
+static int collect(struct input *input, const char *error, struct catalog_value *changes)
+{
+	struct catalog_value *value = tidy(input->value), *old = tidy(input->old);
+	const char *tag = input->tag != NULL && input->tag[0] == '\0' ? "und" : input->tag;
+	int r = value == NULL || old == NULL ? -ENOMEM : 0;
+
+	if (r == 0 && !catalog_value_equal(value, old)) {
+		r = check_value(input->key, tag, value);
+		if (r == 0)
+			r = catalog_value_set(changes, tag != NULL ? tag : input->key,
+					      catalog_value_clone(value));
+		else if (r == -EINVAL)
+			input->error = error;
+	}
+	catalog_value_free(value);
+	catalog_value_free(old);
+	return r == -EINVAL ? 0 : r;
+}
+
+/* An added description must not replace another in the form. */
+static void check_added(struct form *form)
+{
+	struct input *added = &form->texts[form->text_count - 1];
+	const char *tag = added->tag[0] != '\0' ? added->tag : "und";
+
+	if (added->value[strspn(added->value, " \t\r\n")] == '\0')
+		return;
+	for (size_t i = 0; i + 1 < form->text_count; i++)
+		if (strcmp(form->texts[i].tag, tag) == 0 && form->texts[i].value[0] != '\0')
+			added->error = NODE_WORDS("There is already a description in this "
+						  "language. Choose another language.");
+}
+
+/* Fill changes with the fields of a `member-set` request.  Returns 0, -EINVAL if an input has an
+ * error, -ENOMEM. */
+static int collect_all(struct form *form, struct catalog_value *changes)
+{
+	struct catalog_value *texts = catalog_value_new_map();
+	int r = texts == NULL ? -ENOMEM : 0;
+	bool has_error;
+
+	if (r == 0)
+		r = collect(&form->contact,
+			    NODE_WORDS("Enter one email address, such as data@example.org."),
+			    changes);
+	if (r == 0)
+		r = collect(&form->homepage,
+			    NODE_WORDS("Enter a web address, such as https://example.org/data."),
+			    changes);
+	has_error = form->contact.error != NULL || form->homepage.error != NULL;
+	check_added(form);
+	for (size_t i = 0; i < form->text_count && r == 0; i++) {
+		r = collect(
+			&form->texts[i],
+			NODE_WORDS("Shorten the description, and remove any control characters."),
+			texts);
+		has_error = has_error || form->texts[i].error != NULL;
+	}
+	if (r == 0 && catalog_value_count(texts) > 0)
+		r = catalog_value_set(changes, "description", texts);
+	else
+		catalog_value_free(texts);
+	return r == 0 && has_error ? -EINVAL : r;
+}
+
+static int audit(const struct tools_editor_request *request, const char *action, const char *detail)
+{
+	const struct editor_audit_event event = {.action = action,
+						 .user = request->user.name,
+						 .client = request->peer,
+						 .detail = detail};
+
+	return editor_audit_write(request->editor->dir, &event);
+}
+
+/* Record which fields change, and then have the node sign them.  Nothing is signed unrecorded. */
+static int publish(struct tools_editor_request *request, const struct catalog_value *changes)
+{
+	struct catalog_value *message, *answer = NULL;
+	char keys[64] = "";
+	int r;
+
+	for (size_t i = 0, len = 0; i < catalog_value_count(changes); i++, len = strlen(keys)) {
+		const char *key;
+
+		(void)catalog_value_at(changes, i, &key); /* for the key */
+		(void)snprintf(keys + len, sizeof keys - len, "%s%s", i > 0 ? ", " : "",
+			       key); /* three keys fit */
+	}
+	r = audit(request, "member-details", keys);
+	if (r != 0)
+		return node_error_set(&request->error, r, "cannot write the audit log: %s",
+				      node_error_words(r));
+	message = catalog_value_clone(changes);
+	catalog_map_text(&message, "op", "member-set");
+	r = tools_editor_request_ask(request, message, &answer);
+	catalog_value_free(answer);
+	if (r != 0) /* The user is told about the first failure. */
+		(void)audit(request, "publish-failed", request->error.text);
+	return r;
+}
+
+static int save_details(struct tools_editor_request *request)
+{
+	struct catalog_value *changes = catalog_value_new_map();
+	struct form form;
+	bool has_changes;
+	int r;
+
+	read_form(request, &form);
+	r = changes == NULL ? -ENOMEM : collect_all(&form, changes);
+	has_changes = catalog_value_count(changes) > 0;
+	if (r == 0 && has_changes) {
+		r = publish(request, changes);
+		node_view_text(request->view, "node_problem", r != 0 ? request->error.text : "");
+	}
+	catalog_value_free(changes);
+	if (r == 0)
+		return tools_editor_response_redirect(
+			request,
+			has_changes ? NODE_WORDS("The details are published.")
+				    : NODE_WORDS("There were no changes to publish."),
+			"/member");
+	if (r == -ENOMEM)
+		return r;
+	request->status = r == -EINVAL || r == -E2BIG ? 422 : r == -EPERM ? 409 : 503;
+	node_view_flag(request->view, "invalid", true);
+	return show_form(request, &form);
+}
+
+static const struct tools_editor_route routes[] = {
+	{"GET", "/member", TOOLS_EDITOR_ROLE_EDITOR, 0, show_details},
+	{"POST", "/member", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_LONG_FORM, save_details},
+	{0},
+};
+
+const struct tools_editor_module tools_editor_member_module = {routes, NULL, NULL};
