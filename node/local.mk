@@ -110,6 +110,7 @@ libnode_a_SOURCES = \
 	%D%/http/buffered.c %D%/http/buffered.h \
 	%D%/daemon/indexer.c %D%/daemon/indexer.h \
 	%D%/jobs.c %D%/jobs.h \
+	%D%/answer/hide.c %D%/answer/hide.h \
 	%D%/answer/history.c %D%/answer/history.h \
 	%D%/home/keyfile.c %D%/home/keyfile.h \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
@@ -153,6 +154,7 @@ libnode_a_SOURCES = \
 	%D%/answer/search_query.c %D%/answer/search_query.h \
 	%D%/home/secretfile.c %D%/home/secretfile.h \
 	%D%/daemon/parts.c \
+	%D%/daemon/expiry.c %D%/daemon/expiry.h \
 	%D%/daemon/pruner.c %D%/daemon/pruner.h %D%/daemon/state.h \
 	%D%/peer/recovery.c %D%/peer/recovery.h \
 	%D%/peer/seen.c %D%/peer/seen.h \

@@ -67,6 +67,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \
+	%D%/command/operate/hide.c %D%/command/operate/hide.h \
 	%D%/command/operate/token.c %D%/command/operate/token.h \
 	%D%/command/operate/tree.c %D%/command/operate/tree.h \
 	%D%/command/operate/top.c %D%/command/operate/top.h \

@@ -11,6 +11,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/id.h"
 #include "catalog/search/index/facets.h"
+#include "catalog/ledger/hiding/rule.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/search/translate/shared_table.h"
 #include "node/answer/body.h"
@@ -29,6 +30,7 @@
 #include "node/answer/follow.h"
 #include "node/answer/growth.h"
 #include "node/answer/harvests.h"
+#include "node/answer/hide.h"
 #include "node/answer/history.h"
 #include "node/answer/own_log.h"
 #include "node/answer/parameters.h"
@@ -498,6 +500,23 @@ static const struct op {
 	 NODE(node_follow_answer),
 	 {{"after", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 	  {"limit", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"hide",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_hide_add),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"id", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX},
+	  {"reason", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"note", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HIDING_NOTE_BYTES_MAX},
+	  {"until", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"unhide",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_hide_remove),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"id", CATALOG_VALUE_STRING, OPTIONAL, ID_MAX}}},
+	{"hidden",
+	 NODE_CONTROL_READ,
+	 NODE(node_hide_list),
+	 {{"after", CATALOG_VALUE_STRING, OPTIONAL, NODE_HIDE_AFTER_BYTES_MAX}}},
 	{"wait",
 	 NODE_CONTROL_LOOP,
 	 SESSION(handle_loop),

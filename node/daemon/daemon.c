@@ -126,6 +126,8 @@ static void stop(void *arg)
 	daemon->storing = NULL; /* it frees itself */
 	node_pruner_stop(daemon->pruner);
 	daemon->pruner = NULL; /* likewise */
+	node_expiry_stop(daemon->expiry);
+	daemon->expiry = NULL; /* likewise */
 	node_indexer_stop(daemon->indexer);
 	daemon->indexer = NULL; /* likewise */
 	node_assembly_stop(daemon->assembly);
@@ -311,6 +313,7 @@ static void finish(struct node_daemon *daemon)
 	node_disk_health_stop(daemon->storing);
 	node_indexer_stop(daemon->indexer);
 	node_pruner_stop(daemon->pruner);
+	node_expiry_stop(daemon->expiry);
 	node_assembly_stop(daemon->assembly);
 	node_announce_stop(daemon->announce);
 	if (daemon->server != NULL)

@@ -394,6 +394,20 @@ static int open_pruner(struct node_daemon *daemon, struct node_error *ret_error)
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
+static int open_expiry(struct node_daemon *daemon, struct node_error *ret_error)
+{
+	struct node_expiry_options options = {
+		.loop = &daemon->loop,
+		.jobs = daemon->jobs,
+		.store = daemon->home.store,
+		.charter = daemon->home.charter,
+		.log = daemon->log,
+	};
+	int r = node_expiry_new(&options, &daemon->expiry);
+
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+}
+
 static int open_indexer(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	struct node_indexer_options options = {
@@ -464,8 +478,8 @@ static int open_announce(struct node_daemon *daemon, struct node_error *ret_erro
 int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	static int (*const parts[])(struct node_daemon *, struct node_error *) = {
-		open_storing,  open_pruner, open_indexer, open_assembly,
-		open_announce, open_server, open_handover};
+		open_expiry,   open_storing,  open_pruner, open_indexer,
+		open_assembly, open_announce, open_server, open_handover};
 	unsigned http_connections = NODE_HTTP_CONNECTIONS_MAX;
 	int r;
 

@@ -12,6 +12,7 @@
 #include "node/daemon/assembly.h"
 #include "node/daemon/daemon.h"
 #include "node/daemon/home.h"
+#include "node/daemon/expiry.h"
 #include "node/daemon/indexer.h"
 #include "node/daemon/pruner.h"
 #include "node/handover.h"
@@ -36,6 +37,7 @@ struct node_daemon {
 	struct node_jobs *jobs;
 	struct node_indexer *indexer;
 	struct node_disk_health *storing;
+	struct node_expiry *expiry;
 	struct node_pruner *pruner;     /* NULL: history is kept for ever */
 	struct node_assembly *assembly; /* NULL: it has ended */
 	struct node_announce *announce; /* likewise */
