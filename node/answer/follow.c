@@ -81,7 +81,7 @@ static int add(struct follow *follow, const struct catalog_arrival *arrival)
 
 	if (member == NULL)
 		return 0;
-	if (entry->kind == CATALOG_ENTRY_PUT) {
+	if (entry->kind == CATALOG_ENTRY_PUT && !arrival->is_hidden) {
 		r = catalog_value_decode(entry->body, &listing);
 		if (r == 0)
 			r = catalog_listing_check(listing, NULL);
@@ -103,6 +103,11 @@ static int add(struct follow *follow, const struct catalog_arrival *arrival)
 		catalog_map_value(&fields, "listing", listing);
 	else
 		catalog_map_bool(&fields, "withdrawn", true);
+	if (arrival->is_hidden || arrival->is_moved)
+		catalog_map_bool(&fields, "hidden", arrival->is_hidden);
+	if (arrival->is_hidden)
+		catalog_map_text(&fields, "hidden_reason",
+				 catalog_hidden_reason_name(arrival->hidden.reason));
 	return catalog_map_append(&fields, follow->items);
 }
 

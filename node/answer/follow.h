@@ -6,6 +6,10 @@
  * the URN. The version only increases and is the same on every node, so a consumer handles
  * duplicates by keeping the higher version.
  *
+ * Hiding and unhiding do not change the version, because they apply to this node only. A hidden
+ * listing has `withdrawn: true`, so that any consumer takes it for removed, with `hidden: true` and
+ * `hidden_reason`. One that is shown again has `hidden: false`. Other changes have no such field.
+ *
  * Threads  any, concurrently.
  */
 #ifndef NODE_ANSWER_FOLLOW_H

@@ -56,6 +56,16 @@ lines 61 70 >last.jsonl
 fedcat publish --dir "$dir" last.jsonl >out || fail "not published"
 fedcat feed "$url" --once --dir "$dir" --json | jq -e '.changes == 10' >/dev/null || fail "not where it was"
 
+# Hiding removes a listing's text and unhiding restores it, although the version is the same.
+row() { sql "select version, withdrawn, title, length(words) > 0 from fedcat.listing where id = 'rice-9'"; }
+shown=$(row)
+fedcat hide nbs/rice-9 --reason legal --dir "$dir" >out || fail "not hidden"
+fedcat feed "$url" --once --dir "$dir" >out || fail "not fed"
+[ "$(row)" = "${shown%%|*}|t||f" ] || fail "still shown: $(row)"
+fedcat unhide nbs/rice-9 --dir "$dir" >out || fail "not unhidden"
+fedcat feed "$url" --once --dir "$dir" >out || fail "not fed"
+[ "$(row)" = "$shown" ] || fail "still hidden: $(row)"
+
 # A role that has its own schema, but may not create one.
 sql 'create role guest login' >out
 sql 'create database hosted' >out

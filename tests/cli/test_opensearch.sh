@@ -30,6 +30,15 @@ grep -q 'nbs/rice-2 was rejected (HTTP 400): failed to parse' err || fail "it is
 holds '.fedcat["nbs/rice-1"].withdrawn and (.fedcat["nbs/rice-3"].title[0] | contains("harvest")) and (.fedcat["nbs/rice-2"].title[0] | contains("yield"))'
 rm refuse
 
+# Hiding removes a listing's text and unhiding restores it, although the version is the same.
+shown=$(jq -c '.fedcat["nbs/odd"]' documents)
+fedcat hide nbs/odd --reason legal --dir "$dir" >out || fail "not hidden"
+fedcat feed opensearch "$url" --once --dir "$dir" >out 2>err || fail "not fed: $(cat err)"
+holds '.fedcat["nbs/odd"] | .withdrawn and (tostring | test("potable|area|hidden") | not)'
+fedcat unhide nbs/odd --dir "$dir" >out || fail "not unhidden"
+fedcat feed opensearch "$url" --once --dir "$dir" >out 2>err || fail "not fed: $(cat err)"
+holds ".fedcat[\"nbs/odd\"] == $shown"
+
 # It runs on while the engine is away, and fills a new one from the beginning.
 fedcat feed opensearch "$url" --index second --dir "$dir" >out 2>feed.err &
 feeder=$! nodes="$nodes $!"

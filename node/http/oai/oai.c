@@ -140,6 +140,9 @@ static bool find_record(struct question *question, struct catalog_buffer *bytes,
 	    catalog_log_find(question->txn, member->index, CATALOG_ENTRY_PUT, id,
 			     &ret_arrival->index, NULL) == 0) {
 		ret_arrival->log = member->index;
+		/* If the rules cannot be read, nothing is shown. */
+		ret_arrival->is_hidden = catalog_hidden_check(question->txn, member->index, id,
+							      &ret_arrival->hidden) != 0;
 		if (catalog_arrival_of(question->txn, member->index, ret_arrival->index, &place,
 				       &ret_arrival->time_s) != 0)
 			ret_arrival->time_s = ret_arrival->entry.time_s;

@@ -35,7 +35,8 @@ static unsigned themes_of(const struct catalog_value *listing)
 }
 
 /* Those of the listing that an entry puts; of a withdrawal, of the one before it, if that is still
- * known. */
+ * known.  A hidden listing is deleted from every theme's set: its own themes must not show, and a
+ * harvester of one set still has to learn of the deletion. */
 static unsigned themes_at(struct catalog_txn *txn, const struct catalog_arrival *arrival)
 {
 	struct catalog_buffer bytes = {0};
@@ -43,6 +44,8 @@ static unsigned themes_at(struct catalog_txn *txn, const struct catalog_arrival 
 	struct catalog_entry entry = arrival->entry;
 	unsigned themes = 0;
 
+	if (arrival->is_hidden)
+		return (1u << CATALOG_THEME_CODES) - 1;
 	if (entry.kind != CATALOG_ENTRY_PUT && entry.prev != CATALOG_ENTRY_PREV_NONE &&
 	    (catalog_log_read(txn, arrival->log, entry.prev, &bytes) != 0 ||
 	     catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0))
@@ -54,6 +57,11 @@ static unsigned themes_at(struct catalog_txn *txn, const struct catalog_arrival 
 	return themes;
 }
 
+static bool is_deleted(const struct catalog_arrival *arrival)
+{
+	return arrival->is_hidden || arrival->entry.kind != CATALOG_ENTRY_PUT;
+}
+
 /* Whether an entry is a listing that all can read, or a withdrawal of one. */
 static bool is_record(const struct node_http_item_place *place,
 		      const struct catalog_arrival *arrival)
@@ -62,7 +70,7 @@ static bool is_record(const struct node_http_item_place *place,
 
 	if (catalog_charter_member(place->charter, arrival->log) == NULL)
 		return false;
-	if (arrival->entry.kind == CATALOG_ENTRY_WITHDRAW)
+	if (is_deleted(arrival))
 		return true;
 	if (node_http_item_read(place, arrival, &item) != 0)
 		return false;
@@ -93,9 +101,8 @@ static void write_header(const struct node_http_item_place *place, struct catalo
 	catalog_name_of(catalog_charter_federation(place->charter), member->name, arrival->entry.id,
 			&name);
 	catalog_date_from_seconds(arrival->time_s, date);
-	catalog_export_xml_put(xml, arrival->entry.kind == CATALOG_ENTRY_PUT
-					    ? "<header>\n"
-					    : "<header status=\"deleted\">\n");
+	catalog_export_xml_put(xml,
+			       is_deleted(arrival) ? "<header status=\"deleted\">\n" : "<header>\n");
 	catalog_export_xml_element(xml, "identifier", NULL, NULL, name.urn);
 	catalog_export_xml_element(xml, "datestamp", NULL, NULL, date);
 	(void)snprintf(spec, sizeof spec, "member:%s", member->name); /* it fits */
@@ -138,7 +145,7 @@ static void write_metadata(const struct node_http_item_place *place,
 {
 	struct node_http_item item;
 
-	if (arrival->entry.kind != CATALOG_ENTRY_PUT || xml->error != 0)
+	if (is_deleted(arrival) || xml->error != 0)
 		return;
 	xml->error = node_http_item_read(place, arrival, &item);
 	if (xml->error != 0)

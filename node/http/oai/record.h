@@ -1,4 +1,4 @@
-/* node/http/oai/record.h - formats a current or withdrawn listing as an OAI-PMH record. */
+/* node/http/oai/record.h - formats a current, withdrawn or hidden listing as an OAI-PMH record. */
 #ifndef NODE_HTTP_OAI_RECORD_H
 #define NODE_HTTP_OAI_RECORD_H
 

@@ -34,7 +34,9 @@ struct catalog_value *tools_command_changes_action(const struct catalog_value *c
 	catalog_map_value(
 		&index, "version",
 		catalog_value_new_int((int64_t)catalog_value_get_count(change, "version")));
-	catalog_map_text(&index, "version_type", "external");
+	/* Hiding and unhiding replace a document of the same version. */
+	catalog_map_text(&index, "version_type",
+			 catalog_value_get(change, "hidden") != NULL ? "external_gte" : "external");
 	return catalog_map_of("index", index);
 }
 

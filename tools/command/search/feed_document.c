@@ -115,6 +115,11 @@ static struct catalog_value *document_of(const struct catalog_value *change)
 	struct catalog_value *document = NULL;
 	struct box box;
 
+	/* A strict mapping would reject these fields, and the hidden text would stay. */
+	if (catalog_value_get(fields, "hidden") != NULL) {
+		catalog_value_free(catalog_value_take(fields, "hidden"));
+		catalog_value_free(catalog_value_take(fields, "hidden_reason"));
+	}
 	if (listing != NULL) {
 		catalog_map_bool(&fields, "withdrawn", false);
 		catalog_map_value(&fields, "title", texts_of(catalog_value_get(listing, "title")));
@@ -126,16 +131,15 @@ static struct catalog_value *document_of(const struct catalog_value *change)
 	return document;
 }
 
-/* Earlier releases did not split boxes, so a document with a split box also replaces one of the
- * same version.  NULL when out of memory. */
+/* A document always replaces one of the same version: the listing may have been hidden or unhidden
+ * in a store that the node no longer has, and earlier releases did not split boxes.  NULL when out
+ * of memory. */
 static struct catalog_value *action_of(const struct catalog_value *change)
 {
 	struct catalog_value *action = tools_command_changes_action(change, NULL), *index;
-	struct box box;
 
-	if (action == NULL || !find_box(catalog_value_get(change, "listing"), &box) ||
-	    box.west <= box.east)
-		return action;
+	if (action == NULL)
+		return NULL;
 	index = catalog_value_take(action, "index");
 	catalog_map_text(&index, "version_type", "external_gte");
 	catalog_map_value(&action, "index", index);

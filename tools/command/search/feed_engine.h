@@ -2,7 +2,8 @@
  * engine, and its implementations.
  *
  * Changes can be delivered again, after a failure or from the start, so an engine keeps the higher
- * version of each listing. The engine also stores the cursor, together with the data.
+ * version of each listing, or the later of two equal ones: hiding and unhiding leave the version
+ * unchanged. The engine also stores the cursor, together with the data.
  *
  * -EAGAIN from any function means that the server is up and that opening the engine again may help;
  * even --once then makes a few more attempts.

@@ -1,8 +1,8 @@
 /* tools/command/search/feed_opensearch.c - keeps an index of OpenSearch or Elasticsearch up to date
  * with bulk requests.
  *
- * A document has the listing's version (version_type external), so the engine keeps the newer one
- * and responds with 409 to a duplicate.  A withdrawn listing remains as a document, because the
+ * A document has the listing's version (version_type external_gte), so the engine responds with 409
+ * to an older one.  A withdrawn or hidden listing remains as a document without text, because the
  * engine forgets the version of a deleted one.
  *
  * The place is a document too, so it disappears with the index.  It is written before the first
@@ -338,7 +338,7 @@ static int open_engine(void *arg, struct catalog_value **ret_after, struct node_
 /* --- bulk requests -------------------------------------------------------------------------- */
 
 /* Record the final status of a change.  A rejected one is reported and does not hold up the rest;
- * 409 means that the index already has this version or a newer one. */
+ * 409 means that the index already has a newer version. */
 static void finish(struct engine *engine, struct batch *batch, size_t i, int status,
 		   const char *reason)
 {

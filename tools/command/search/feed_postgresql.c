@@ -36,7 +36,7 @@ static const char listing_table[] =
 	"comment on column fedcat.listing.id is 'Listing id, unique per member';\n"
 	"comment on column fedcat.listing.version is 'Increases with every change';\n"
 	"comment on column fedcat.listing.signed is 'Time when this version was signed';\n"
-	"comment on column fedcat.listing.withdrawn is 'True if the listing was withdrawn';\n"
+	"comment on column fedcat.listing.withdrawn is 'True if withdrawn or hidden';\n"
 	"comment on column fedcat.listing.listing is 'Listing in the native export format';\n"
 	"comment on column fedcat.listing.title is 'English title, or else the first title';\n"
 	"comment on column fedcat.listing.words is 'Full-text search vector: words @@ "
@@ -87,6 +87,7 @@ static const struct {
 	 area_trigger},
 };
 
+/* Hiding and unhiding change "withdrawn" but not the version. */
 static const char upsert[] =
 	"insert into fedcat.listing as l (uri, member, id, version, signed, withdrawn, listing)\n"
 	"select i->>'uri', i->>'member', i->>'id', (i->>'version')::bigint, "
@@ -94,8 +95,9 @@ static const char upsert[] =
 	"  coalesce((i->>'withdrawn')::boolean, false), i->'listing'\n"
 	"from jsonb_array_elements($1::jsonb) i\n"
 	"on conflict (uri) do update set version = excluded.version, signed = excluded.signed,\n"
-	"  withdrawn = excluded.withdrawn, listing = excluded.listing where l.version < "
-	"excluded.version";
+	"  withdrawn = excluded.withdrawn, listing = excluded.listing\n"
+	"where l.version < excluded.version\n"
+	"  or (l.version = excluded.version and l.withdrawn <> excluded.withdrawn)";
 
 static const char keep_place[] = "insert into fedcat.place (federation, after) values ($1, $2)\n"
 				 "on conflict (federation) do update set after = excluded.after";
