@@ -22,6 +22,8 @@ CLI_TESTS = \
 	%D%/test_bundle.sh \
 	%D%/test_carried.sh \
 	%D%/test_changes.sh \
+	%D%/test_hide.sh \
+	%D%/test_hide_feeds.sh \
 	%D%/test_charter.sh \
 	%D%/test_completion.sh \
 	%D%/test_config.sh \
