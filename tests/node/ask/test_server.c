@@ -538,6 +538,8 @@ static void test_the_restricted_socket_refuses_what_is_not_on_its_list(void **st
 		"{'op':'charter-submit','amendment':'AA=='}",
 		"{'op':'node-name','key':'00'}",
 		"{'op':'node-withdraw','key':'00'}",
+		"{'op':'member-set','url':'https://example.org'}",
+		"{'op':'member-set','url':''}",
 		"{'op':'keys'}",
 		"{'op':'stop'}",
 		"{'op':'pull'}",
