@@ -3,6 +3,7 @@ libupkeep_a_SOURCES = \
 	%D%/audit.c %D%/audit.h \
 	%D%/audit_repair.c %D%/audit_repair.h \
 	%D%/audit_view.c %D%/audit_view.h \
+	%D%/hiding_upkeep.c %D%/hiding_upkeep.h \
 	%D%/index_audit.c %D%/index_audit.h \
 	%D%/index_countries.c %D%/index_countries.h \
 	%D%/index_later_part.c %D%/index_later_part.h \

@@ -13,6 +13,7 @@
 #include "catalog/search/index/index.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/subscriber.h"
+#include "catalog/upkeep/hiding_upkeep.h"
 #include "catalog/upkeep/index_countries.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
@@ -194,10 +195,6 @@ static int open_control(struct node_standalone *alone, struct node_error *error)
 	r = node_keyfile_new(&alone->secret);
 	if (r != 0)
 		return node_error_set(error, r, "out of memory");
-	r = use == NODE_STANDALONE_READ ? open_store_to_read(alone, error)
-					: open_store(alone, error);
-	if (r != 0)
-		return r;
 	r = use == NODE_STANDALONE_SIGN ? node_datadir_member(alone->dir, alone->charter,
 							      alone->secret, &options.member, error)
 					: find_whose(alone, &options.member, error);
@@ -258,12 +255,57 @@ int node_standalone_new(const char *dir, enum node_standalone_use use,
 	return 0;
 }
 
+static int acquire(struct node_standalone *alone, enum node_standalone_use use,
+		   struct node_error *error)
+{
+	int r = use == NODE_STANDALONE_READ ? node_datadir_share(alone->dir, &alone->lock, error)
+					    : node_datadir_lock(alone->dir, &alone->lock, error);
+
+	if (r != 0)
+		return r;
+	return use == NODE_STANDALONE_READ ? open_store_to_read(alone, error)
+					   : open_store(alone, error);
+}
+
+static void release(struct node_standalone *alone)
+{
+	catalog_store_close(alone->store);
+	alone->store = NULL;
+	if (alone->lock >= 0)
+		node_datadir_unlock(alone->lock);
+	alone->lock = -1;
+}
+
+/* If the hidden listings are out of date, open the store for writing once, which updates them.  If
+ * that fails, expired rules stay in force, but a store that would show too much is refused. */
+static int update_hiding(struct node_standalone *alone, struct node_error *error)
+{
+	int r, due = catalog_hiding_upkeep_check(alone->store, alone->charter, (int64_t)time(NULL));
+	struct node_error why = {0};
+
+	if (due == 0)
+		return 0;
+	if (due != -ESTALE && due != -ETIME)
+		return node_error_set(error, due,
+				      "%s: cannot read the hidden listings: %s; run 'fedcat audit'",
+				      alone->dir, node_error_words(due));
+	release(alone);
+	r = acquire(alone, NODE_STANDALONE_TAKE, &why);
+	release(alone);
+	if (r != 0 && due == -ESTALE)
+		return node_error_set(error, r,
+				      "%s; an older version of fedcat has used this store, so start "
+				      "fedcatd once to update the hidden listings",
+				      why.text);
+	return acquire(alone, NODE_STANDALONE_READ, error);
+}
+
 int node_standalone_begin(struct node_standalone *alone, struct node_error *ret_error)
 {
-	int r = alone->use == NODE_STANDALONE_READ
-			? node_datadir_share(alone->dir, &alone->lock, ret_error)
-			: node_datadir_lock(alone->dir, &alone->lock, ret_error);
+	int r = acquire(alone, alone->use, ret_error);
 
+	if (r == 0 && alone->use == NODE_STANDALONE_READ)
+		r = update_hiding(alone, ret_error);
 	return r == 0 ? open_control(alone, ret_error) : r;
 }
 

@@ -2,7 +2,8 @@
  * directory and opening the store for the duration of one command.
  *
  * A reading command changes nothing, so the directory may be read-only. A missing store is treated
- * as empty.
+ * as empty. The exception is a store whose hidden listings are out of date
+ * (catalog/upkeep/hiding_upkeep.h), which is updated first.
  *
  * Threads  one caller at a time.
  */

@@ -15,6 +15,7 @@
 
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/log/arrival.h"
+#include "catalog/upkeep/hiding_upkeep.h"
 #include "catalog/search/index/subscriber.h"
 #include "node/home/denied.h"
 #include "node/home/keyfile.h"
@@ -454,6 +455,10 @@ int node_datadir_amended(const char *dir, struct catalog_store *store,
 	if (r != 0)
 		return node_error_set(ret_error, r, "%s: cannot update the charter: %s", dir,
 				      node_error_words(r));
+	r = catalog_hiding_upkeep_run(store, charter, catalog_store_now(store));
+	if (r != 0)
+		return node_error_set(ret_error, r, "%s: cannot update the hidden listings: %s",
+				      dir, node_error_words(r));
 	r = node_datadir_keep_charter(dir, charter, ret_error);
 	return r == -ENOSPC ? 0 : r; /* the store has it, and counts */
 }
