@@ -83,6 +83,14 @@ UNIT_TESTS += %D%/model/test_entry
 UNIT_TESTS += %D%/ledger/proof/test_checkpoint
 %C%_ledger_proof_test_checkpoint_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/ledger/hiding/test_hiding
+%C%_ledger_hiding_test_hiding_SOURCES = %D%/ledger/hiding/test_hiding.c %D%/ledger/hiding/fixture.h
+%C%_ledger_hiding_test_hiding_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
+UNIT_TESTS += %D%/ledger/hiding/test_history
+%C%_ledger_hiding_test_history_SOURCES = %D%/ledger/hiding/test_history.c %D%/ledger/hiding/fixture.h
+%C%_ledger_hiding_test_history_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/ledger/log/test_arrival
 %C%_ledger_log_test_arrival_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
