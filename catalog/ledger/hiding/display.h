@@ -13,9 +13,9 @@
 #include "catalog/store/store.h"
 
 /* Append the bytes of an entry like catalog_log_read(), unless it puts or withdraws a hidden
- * listing.  Entries of other kinds are never hidden.  ret_hidden may be NULL.  Returns 0,
- * CATALOG_HIDDEN_ERROR with *ret_hidden and the buffer's content unchanged, -ENOENT if the entry is
- * not held, -ENOMEM, -EIO. */
+ * listing or has a hidden member's details.  Other entries are never hidden.  ret_hidden may be
+ * NULL.  Returns 0, CATALOG_HIDDEN_ERROR with *ret_hidden and the buffer's content unchanged,
+ * -ENOENT if the entry is not held, -ENOMEM, -EIO. */
 int catalog_display_read(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			 struct catalog_buffer *buffer, struct catalog_hidden *ret_hidden);
 
