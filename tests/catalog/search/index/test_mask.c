@@ -14,6 +14,7 @@
 #include "catalog/search/index/lender.h"
 #include "catalog/search/index/merge.h"
 #include "catalog/search/query/index.h"
+#include "catalog/search/text/text.h"
 #include "catalog/upkeep/audit.h"
 #include "catalog/upkeep/audit_repair.h"
 #include "catalog/upkeep/index_later_part.h"
@@ -340,10 +341,15 @@ static void assert_same(struct world *worlds, size_t store, uint64_t shown)
 	for (size_t i = 0; i < 2; i++) {
 		struct pair *pair = worlds[i].pair;
 		struct catalog_audit_finding finding;
+		struct catalog_index_state index;
 		struct catalog_txn *txn;
 
 		assert_int_equal(pair_find(pair, store, ""), shown);
 		assert_int_equal(catalog_store_begin(pair->stores[store], &txn), 0);
+		assert_int_equal(catalog_index_segment_state_open(txn, &index), 0);
+		for (size_t k = PUBLIC_TAGS; k < COUNT(tags); k++)
+			assert_int_equal(index.languages & catalog_index_text_language(tags[k]), 0);
+		catalog_index_segment_state_close(&index);
 		assert_int_equal(catalog_audit_log(txn, pair->charter,
 						   catalog_charter_member(pair->charter, PAIR_SELF),
 						   NULL, NULL, &finding),
