@@ -525,7 +525,8 @@ static void measure_rules(const struct tools_bench_all *bench, struct tools_benc
 	free(docs);
 	must(tools_bench_fedcat_hide(run->store, run->loaded, rules - 1), "hide");
 	must(run->engine->optimize(run->store), "optimize");
-	printf("CPU per query: %.1f us without rules, %.1f us with %u; hiding one listing: %.2f s\n",
+	printf("CPU per query: %.1f us without rules, %.1f us with %u; "
+	       "hiding one listing: %.2f s\n",
 	       without, mean_query_us(bench, run), rules, one_s);
 }
 

@@ -45,7 +45,8 @@ static int leave_out(struct catalog_txn *txn, const struct catalog_index_segment
 }
 
 /* Begin to merge n segments, from the one at `at` on. */
-static int begin_run(struct catalog_txn *txn, struct catalog_index_state *state, size_t at, size_t n)
+static int begin_run(struct catalog_txn *txn, struct catalog_index_state *state, size_t at,
+		     size_t n)
 {
 	struct catalog_index_merging *merging = &state->merges[state->merge_count];
 	const struct catalog_index_segment *run = &state->segments[at];
@@ -686,7 +687,9 @@ int catalog_index_merge_rewrite(struct catalog_txn *txn, struct catalog_index_st
 		r = cancel(state, running);
 	if (r == 0)
 		r = begin_run(txn, state, at, 1);
-	return r == 0 ? work_on(txn, state, state->merge_count - 1, removed, UINT64_MAX, &spent) : r;
+	if (r != 0)
+		return r;
+	return work_on(txn, state, state->merge_count - 1, removed, UINT64_MAX, &spent);
 }
 
 bool catalog_index_merge_is_due(const struct catalog_index_state *state,

@@ -30,8 +30,8 @@ int catalog_index_merge_begin(struct catalog_txn *txn, struct catalog_index_stat
 			      enum catalog_index_due_when when);
 
 /* Rewrite one segment completely, without its dead documents.  removed has the words of some of
- * them, which are subtracted exactly.  A running merge of the segment is cancelled.  The caller saves
- * the state.  Returns 0, -ENOSPC, -EIO, -ENOMEM. */
+ * them, which are subtracted exactly.  A running merge of the segment is cancelled.  The caller
+ * saves the state.  Returns 0, -ENOSPC, -EIO, -ENOMEM. */
 int catalog_index_merge_rewrite(struct catalog_txn *txn, struct catalog_index_state *state,
 				size_t at, const struct catalog_index_counts *removed);
 

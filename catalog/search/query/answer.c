@@ -94,8 +94,8 @@ int catalog_index_answer_facet(struct catalog_txn *txn, enum catalog_index_facet
 			r = catalog_index_value_get(txn, facet, id, &group, &one.value);
 		if (count == most && !is_before(&one, &best[most - 1]))
 			continue;
-		for (at = count < most ? count++ : most - 1; at > 0 && is_before(&one, &best[at - 1]);
-		     at--)
+		for (at = count < most ? count++ : most - 1;
+		     at > 0 && is_before(&one, &best[at - 1]); at--)
 			best[at] = best[at - 1];
 		best[at] = one;
 	}
