@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/model/listing.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/search/index/mask.h"
 #include "node/answer/answer.h"
 #include "node/answer/display.h"
 #include "node/evidence.h"
@@ -193,6 +194,7 @@ int node_export_answer(const struct node_control_options *options,
 				.wants_titles = catalog_value_get_bool(request, "titles"),
 				.wants_withdrawn = catalog_value_get_bool(request, "withdrawn")};
 	struct catalog_value *fields;
+	uint64_t generation = 0;
 	int more, r;
 
 	r = node_answer_number(request, "limit", NODE_EXPORT_ITEMS_MAX, 1, NODE_EXPORT_ITEMS_MAX,
@@ -208,6 +210,8 @@ int node_export_answer(const struct node_control_options *options,
 	export.is_own = node_display_is_own(options, request, export.only);
 	export.items = catalog_value_new_list();
 	more = export.items == NULL ? -ENOMEM : export_logs(&export);
+	if (more >= 0 && (r = catalog_index_mask_generation(export.txn, &generation)) != 0)
+		more = r;
 	catalog_store_end(export.txn);
 	catalog_buffer_close(&export.bytes);
 	if (more < 0) {
@@ -216,6 +220,8 @@ int node_export_answer(const struct node_control_options *options,
 	}
 	fields = catalog_map_new();
 	catalog_map_value(&fields, "items", export.items);
+	if (generation > 0)
+		catalog_map_count(&fields, "generation", generation);
 	if (more == 1)
 		after_field(&fields, &export);
 	else

@@ -5,6 +5,7 @@
  * number of entries, so that a page of a log that is mostly history may hold nothing.
  * With {withdrawn: true}, the items are the withdrawn listings: {member, id, entry, time, [title]}.
  * With {titles: true}, the current listings are reduced to {member, id, title}.
+ * Once a listing has been hidden, the answer has "generation" (catalog/search/index/mask.h).
  * Threads  any, several at once.
  */
 #ifndef NODE_ANSWER_EXPORT_H

@@ -448,3 +448,22 @@ printf '%s\t%s\n' 'المكتبة' library 'المكتب' desk >library-ara-eng.
 expect 0 fedcat dictionary add library-ara-eng.tsv
 others "fr-library" مكتبات --lang ar
 others "fr-library" مكتبة --lang ar
+
+# What was learnt from a listing is not used once the listing is hidden, although other listings have the same words.
+cat >learnt.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "secret", "title": {"en": "Zanzibarite", "de": "Meere"}},
+	{"identifier": "open", "title": {"en": "Garbology", "de": "Müllabfuhr"}}
+	]}
+END
+expect 0 fedcat publish learnt.json --rejects 0
+expect 0 fedcat dictionary add library-ara-eng.tsv
+others "de-sea" zanzibarite --lang en
+expect 0 fedcat hide nbs/secret --reason legal
+others "" zanzibarite --lang en
+others "" garbology --lang en
+others "fr-library" مكتبة --lang ar
+expect 0 fedcat dictionary add library-ara-eng.tsv
+others "" zanzibarite --lang en
+others "de-rubbish" garbology --lang en
+! grep -qi zanzibarite "$FEDCAT_DIR/words" || fail "a hidden title was learnt"

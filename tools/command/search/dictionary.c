@@ -258,6 +258,8 @@ static int add_page(struct making *making, struct catalog_words_titles *titles, 
 
 	catalog_map_optional(&request, "after", *after);
 	status = tools_call_ask(making->call, making->client, request, &answer);
+	if (*after == NULL) /* a listing that is hidden from now on makes the result outdated */
+		titles->source.generation = catalog_value_get_count(answer, "generation");
 	free(*after);
 	*after = NULL;
 	items = catalog_value_get(answer, "items");
