@@ -1,4 +1,5 @@
-// Usage: client.mjs URL COMMAND...: asks a node over HTTP and over standard input, in both ways in which clients open.
+// Usage: client.mjs shown|hidden URL COMMAND...: asks a node over HTTP and over standard input, in both ways in which
+// clients open.  The first argument says whether the node shows or hides the listing nbs/rice-4.
 import { createRequire } from 'node:module'
 import { pathToFileURL } from 'node:url'
 import assert from 'node:assert/strict'
@@ -7,10 +8,34 @@ const from = createRequire(`${process.env.MODULES}/x.js`)
 const load = name => import(pathToFileURL(from.resolve(name)))
 const { Client, StreamableHTTPClientTransport } = await load('@modelcontextprotocol/client')
 const { StdioClientTransport } = await load('@modelcontextprotocol/client/stdio')
-const [url, command, ...args] = process.argv.slice(2)
+const [state, url, command, ...args] = process.argv.slice(2)
 const ways = {
 	http: () => new StreamableHTTPClientTransport(new URL(url)),
 	stdio: () => new StdioClientTransport({ command, args, env: process.env }),
+}
+
+/**
+ * Check that the tools return the text of nbs/rice-4 only while it is shown.  check_receipt never returns it.
+ * @param {Client} client
+ */
+async function checkTraces(client) {
+	const listing = { member: 'nbs', id: 'rice-4' }
+	const calls = [
+		['search_datasets', { q: 'rice' }],
+		['search_datasets', { q: 'wanjiro' }], // a misspelling, because the query may be repeated
+		['get_dataset', listing],
+		['check_receipt', listing],
+	]
+
+	for (const [name, input] of calls) {
+		const result = await client.callTool({ name, arguments: input })
+		const text = JSON.stringify(result)
+
+		assert.equal(/wanjiru/i.test(text), state === 'shown' && name !== 'check_receipt', `${name}: ${text}`)
+		assert.equal(result.isError ?? false, state === 'hidden' && input === listing, `${name}: ${text}`)
+		if (result.isError)
+			assert.match(text, /personal.data/)
+	}
 }
 
 for (const [way, open] of Object.entries(ways)) {
@@ -29,6 +54,7 @@ for (const [way, open] of Object.entries(ways)) {
 		assert.equal(read.structuredContent.verified, true)
 		const wrong = await client.callTool({ name: 'get_dataset', arguments: { member, id: 'nothing' } })
 		assert.equal(wrong.isError, true)
+		await checkTraces(client)
 		await client.close()
 		console.log(`${way}: version ${version} understands it`)
 	}

@@ -20,8 +20,13 @@ fi
 . "$srcdir/tests/cli/nodes.sh"
 
 found nbs
-lines 1 3 >nbs.jsonl
+{ lines 1 3 && lines 4 4 Wanjiru; } >nbs.jsonl
 fedcat publish nbs.jsonl --format native --dir "$(dir nbs)" --force-new-log >/dev/null || fail "cannot publish"
 start nbs
-node "$srcdir/tests/assistant/client.mjs" "http://$(address http nbs)/mcp" "$(command -v fedcat)" mcp --dir "$(dir nbs)" ||
-	fail "the client is not content"
+run_client() {
+	node "$srcdir/tests/assistant/client.mjs" "$1" "http://$(address http nbs)/mcp" "$(command -v fedcat)" mcp --dir "$(dir nbs)" ||
+		fail "the client fails while the listing is $1"
+}
+run_client shown
+fedcat hide nbs/rice-4 --reason personal-data --dir "$(dir nbs)" >/dev/null || fail "cannot hide"
+run_client hidden
