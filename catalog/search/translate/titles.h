@@ -11,9 +11,10 @@
 #include "catalog/search/text/text.h"
 #include "catalog/base/value.h"
 #include "catalog/search/translate/builder.h"
-#include "catalog/store/store.h"
 
 #define CATALOG_WORDS_TITLES_SOURCE "listings"
+
+struct catalog_txn;
 
 /* {.maker, .text} begins; both are borrowed.  Set .source.generation before the first listing. */
 struct catalog_words_titles {
