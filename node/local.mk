@@ -199,6 +199,11 @@ libnode_a_SOURCES = \
 	%D%/http/page/lists.c %D%/http/page/lists.h \
 	%D%/http/page/operator.c %D%/http/page/operator.h \
 	%D%/http/page/translated.c %D%/http/page/translated.h \
+	%D%/http/page/site/site.c %D%/http/page/site/site.h \
+	%D%/branding/branding.c %D%/branding/branding.h \
+	%D%/branding/colour.c %D%/branding/colour.h \
+	%D%/branding/filter.c %D%/branding/filter.h \
+	%D%/branding/places.c %D%/branding/places.h \
 	%D%/http/page/terms.c %D%/http/page/terms.h \
 	%D%/http/page/assets/embedded.h
 

@@ -69,6 +69,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/status.c %D%/command/operate/status.h \
 	%D%/command/operate/hide.c %D%/command/operate/hide.h \
 	%D%/command/operate/token.c %D%/command/operate/token.h \
+	%D%/command/operate/site.c %D%/command/operate/site.h \
 	%D%/command/operate/tree.c %D%/command/operate/tree.h \
 	%D%/command/operate/top.c %D%/command/operate/top.h \
 	%D%/command/search/feed.c %D%/command/search/feed.h \

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/log/log.h"
+#include "node/branding/branding.h"
 #include "node/home/datadir.h"
 #include "node/home/nodekey.h"
 #include "node/socket.h"
@@ -135,6 +136,8 @@ int node_daemon_check_run(const struct node_config *config, char ret_words[NODE_
 		r = look_at_node_key(config, charter, member, ret_error);
 	if (r == 0)
 		r = look_at_store(config, charter, ret_error);
+	if (r == 0)
+		r = node_branding_check(config, charter, ret_error);
 	if (r == 0)
 		r = look_at_address(&config->listen, "peers", "listen", ret_error);
 	if (r == 0 && !config->http_off)

@@ -18,6 +18,7 @@
 
 #include <uv.h>
 
+#include "node/branding/branding.h"
 #include "node/build.h"
 #include "node/daemon/state.h"
 #include "node/home/datadir.h"
@@ -189,18 +190,33 @@ static int read_again(struct node_daemon *daemon, struct node_config *ret_config
 					  error);
 }
 
+/* Keep a branding that was loaded again, which is taken, for the restart that it needs. */
+static void take_branding(struct node_reload_settings *settings, struct node_branding *branding,
+			  struct node_reload *changed)
+{
+	char *names = changed->names[NODE_RELOAD_ANEW];
+
+	if (names[0] == '\0' && !catalog_hash_equal(&branding->digest, &settings->branding->digest))
+		(void)snprintf(names, NODE_RELOAD_NAMES_BYTES, "site files"); /* it fits */
+	node_branding_free(settings->next_branding);
+	settings->next_branding = branding;
+}
+
 static void reload(struct node_daemon *daemon)
 {
+	struct node_branding *branding = NULL;
 	struct node_config config;
 	struct node_reload changed;
 	struct node_error error;
 
-	if (read_again(daemon, &config, &error) != 0) {
+	if (read_again(daemon, &config, &error) != 0 ||
+	    node_branding_load(&config, daemon->home.charter, &branding, &error) != 0) {
 		node_log_line(daemon->log, NODE_LOG_ERROR,
 			      "SIGHUP: reload failed, settings unchanged: %s", error.text);
 		return;
 	}
 	node_reload_take(daemon->settings, &config, &changed);
+	take_branding(daemon->settings, branding, &changed);
 	node_log_set_level(daemon->log, daemon->config->log_level);
 	node_log_set_format(daemon->log, daemon->config->log_format);
 	node_links_limited(daemon->links);
@@ -417,6 +433,7 @@ int node_daemon_run(const struct node_config *config, const struct node_reload_s
 	if (settings == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	settings->loaded = settings->anew = *config;
+	settings->branding = settings->next_branding = NULL;
 	settings->is_at_terminal = isatty(output_of(config));
 	ignore_signals();
 	(void)signal(SIGHUP, note_hangup); /* as above */
@@ -424,9 +441,16 @@ int node_daemon_run(const struct node_config *config, const struct node_reload_s
 		note_signals();
 	while (r == 0 && again) {
 		settings->now = settings->anew;
+		if (settings->next_branding != NULL) {
+			node_branding_free(settings->branding);
+			settings->branding = settings->next_branding;
+			settings->next_branding = NULL;
+		}
 		r = run_once(settings, source, &secrets, &again, ret_error);
 	}
 	free_secrets(&secrets);
+	node_branding_free(settings->branding);
+	node_branding_free(settings->next_branding);
 	free(settings);
 	return r;
 }

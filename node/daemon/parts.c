@@ -8,6 +8,7 @@
 
 #include <sodium.h>
 
+#include "node/branding/branding.h"
 #include "node/daemon/files.h"
 #include "node/daemon/routes.h"
 #include "node/home/config_report.h"
@@ -356,6 +357,15 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.handover = daemon->handover,
 	};
 
+	/* Only the first start reads the files here, so an internal restart cannot fail over them. */
+	if (daemon->settings->branding == NULL) {
+		int r = node_branding_load(config, daemon->home.charter, &daemon->settings->branding,
+					   ret_error);
+
+		if (r != 0)
+			return r;
+	}
+	options.branding = daemon->settings->branding;
 	if (daemon->config->http_off)
 		return 0;
 	if (daemon->home.member != NULL &&

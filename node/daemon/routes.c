@@ -26,6 +26,7 @@
 #include "node/http/page/lists.h"
 #include "node/http/page/page.h"
 #include "node/http/page/pages.h"
+#include "node/http/page/site/site.h"
 #include "node/http/state.h"
 
 static const struct node_http_route reads[] = {
@@ -87,6 +88,18 @@ static const struct node_http_route reads[] = {
 	 .forms = {NODE_HTTP_REQUEST_SVG},
 	 .parameters = "v",
 	 .answer = node_pages_world},
+	{.path = "/logo",
+	 .forms = {NODE_HTTP_REQUEST_BYTES},
+	 .parameters = "v",
+	 .answer = node_site_logo},
+	{.path = "/imprint",
+	 .forms = {NODE_HTTP_REQUEST_HTML},
+	 .parameters = "lang",
+	 .answer = node_site_imprint},
+	{.path = "/privacy",
+	 .forms = {NODE_HTTP_REQUEST_HTML},
+	 .parameters = "lang",
+	 .answer = node_site_privacy},
 
 	/* Tables */
 	{.path = "/search.csv",

@@ -336,11 +336,20 @@ static char *trim(char *text)
 	return text;
 }
 
+/* Where the comment of a line starts; NULL if it has none.  The "#" of a colour starts none. */
+static char *find_comment(char *line)
+{
+	int colour = 0;
+
+	(void)sscanf(line, " site-colour = #%n", &colour); /* sets colour only if all matches */
+	return strchr(line + (isalnum((unsigned char)line[colour]) ? colour : 0), '#');
+}
+
 /* One line of the file. */
 static int read_line(struct node_config *config, char *line, const char *source,
 		     struct node_error *ret_error)
 {
-	char *comment = strchr(line, '#'), *equals, *name;
+	char *comment = find_comment(line), *equals, *name;
 
 	if (comment != NULL)
 		*comment = '\0';

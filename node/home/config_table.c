@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/base/utf8.h"
 #include "node/home/config_list.h"
 #include "node/home/config_value.h"
 
@@ -40,6 +41,33 @@ static int set_links(const char *text, unsigned most, unsigned *ret_links,
 	if (strcmp(text, "auto") != 0)
 		return node_config_value_count(text, 1, most, ret_links, ret_error);
 	*ret_links = 0;
+	return 0;
+}
+
+static int set_line(const char *text, char ret_line[NODE_CONFIG_URL_BYTES],
+		    struct node_error *ret_error)
+{
+	size_t len = strlen(text);
+
+	if (len >= NODE_CONFIG_URL_BYTES || !catalog_utf8_is_text(text, len, false))
+		return node_error_set(ret_error, -EINVAL,
+				      "expected one line of text in UTF-8 (limit %d bytes)",
+				      NODE_CONFIG_URL_BYTES - 1);
+	memcpy(ret_line, text, len + 1);
+	return 0;
+}
+
+/* The "#" is optional and is not kept. */
+static int set_colour(const char *text, struct node_config_site *site, struct node_error *ret_error)
+{
+	const char *digits = text + (text[0] == '#');
+
+	if (text[0] != '\0' && (strlen(digits) != 6 || strspn(digits, "0123456789abcdefABCDEF") != 6))
+		return node_error_set(ret_error, -EINVAL,
+				      "\"%.40s\" is not valid; expected six hexadecimal digits, "
+				      "such as #bb0000",
+				      text);
+	memcpy(site->colour, digits, strlen(digits) + 1);
 	return 0;
 }
 
@@ -130,6 +158,16 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_CONTACT: return node_config_value_email(text, config->contact, ret_error);
 	case SETTING_OPERATOR_CONTACT:
 		return node_config_value_email(text, config->operator_contact, ret_error);
+	case SETTING_SITE_TITLE: return set_line(text, config->site.title, ret_error);
+	case SETTING_SITE_LOGO: return node_config_value_path(text, config->site.logo, ret_error);
+	case SETTING_SITE_COLOUR: return set_colour(text, &config->site, ret_error);
+	case SETTING_SITE_IMPRINT:
+		return node_config_value_path(text, config->site.imprint, ret_error);
+	case SETTING_SITE_PRIVACY:
+		return node_config_value_path(text, config->site.privacy, ret_error);
+	case SETTING_SITE_FILTER: return set_line(text, config->site.filter, ret_error);
+	case SETTING_SITE_PLACE_NAMES:
+		return node_config_value_path(text, config->site.place_names, ret_error);
 	case SETTING_BEHIND_TLS: return node_config_value_yes(text, &config->behind_tls, ret_error);
 	case SETTING_COUNT: break;
 	}

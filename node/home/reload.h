@@ -34,12 +34,16 @@ struct node_reload {
 	char names[NODE_RELOAD_WAYS][NODE_RELOAD_NAMES_BYTES];
 };
 
+struct node_branding;
+
 /* The settings of a fedcatd, which differ where a port was to be any free one. */
 struct node_reload_settings {
 	struct node_config loaded; /* as they were read last, but for what needs another process */
 	struct node_config now;    /* as they are in use */
 	struct node_config anew;   /* as they are when the process begins anew */
 	bool is_at_terminal;       /* where the log began */
+	/* Loaded from the settings "site-*": in use, and for the next restart (NULL: the same). */
+	struct node_branding *branding, *next_branding;
 };
 
 /* Take what can be taken of settings that were read again. */

@@ -9,6 +9,9 @@
 #define METHODS          "GET, HEAD"
 #define METHODS_AND_POST "GET, HEAD, POST"
 
+/* An SVG file that is opened as a document could run script, and a logo comes from elsewhere. */
+#define SVG_POLICY "default-src 'none'; style-src 'unsafe-inline'; img-src data:; sandbox"
+
 void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
 			 const struct catalog_charter *charter,
 			 const struct node_branding *branding, const char *public_url)
@@ -77,6 +80,8 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 		add(response, MHD_HTTP_HEADER_CONTENT_DISPOSITION, reply->disposition);
 	if (strncmp(reply->type, "text/html", 9) == 0)
 		add(response, "Content-Security-Policy", send->policy);
+	if (strncmp(reply->type, "image/svg+xml", 13) == 0)
+		add(response, "Content-Security-Policy", SVG_POLICY);
 	add_variants(response, reply);
 	if (reply->location[0] != '\0')
 		add(response, MHD_HTTP_HEADER_LOCATION, reply->location);

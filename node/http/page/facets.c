@@ -31,18 +31,17 @@ static const struct facet {
 static const char *question_of(struct node_page *page, const char *usage,
 			       char room[NODE_LOCALE_NAME_BYTES])
 {
-	const char *colon = strchr(usage, ':'), *purpose;
+	const char *colon = strchr(usage, ':'), *purpose, *country;
 	struct catalog_odrl_question question;
 	struct catalog_use_text text = {0};
-	char country[NODE_LOCALE_NAME_BYTES];
+	char name[NODE_LOCALE_NAME_BYTES];
 	int len;
 
 	usage = colon != NULL ? colon + 1 : usage;
 	if (catalog_use_question(usage, &text, &question) != 0)
 		return usage;
 	purpose = node_words_text(page->words, text.purpose);
-	if (text.country[0] == '\0' || !node_locale_country(&page->locale, text.country, country))
-		(void)snprintf(country, sizeof country, "%s", text.country); /* it fits */
+	country = node_names_of(page, "country", text.country, name);
 	len = snprintf(room, NODE_LOCALE_NAME_BYTES, "%s%s%s", purpose,
 		       purpose[0] != '\0' && country[0] != '\0' ? " \302\267 " : "", country);
 	return len < NODE_LOCALE_NAME_BYTES ? room : usage;
@@ -153,8 +152,14 @@ void node_facets_add_values(struct node_page *page, struct node_view *list,
 	const struct catalog_value *values =
 		catalog_value_get(catalog_value_get(found, "facets"), name);
 
-	for (size_t i = 0; i < catalog_value_count(values) && i < max_count; i++)
-		add_value(page, list, name, catalog_value_at(values, i, NULL));
+	for (size_t i = 0; i < catalog_value_count(values) && i < max_count; i++) {
+		const struct catalog_value *one = catalog_value_at(values, i, NULL);
+		const struct node_http_search_change with = {name, catalog_value_get_text(one, "value")};
+		struct node_view *view = add_value(page, list, name, one);
+
+		if (page->search != NULL) /* keep the filters of the home page */
+			node_page_target(page, view, "search_url", "/", &with, 1);
+	}
 }
 
 /* --- years -------------------------------------------------------------------------------- */

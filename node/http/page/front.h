@@ -11,4 +11,10 @@ void node_front_add_figures(struct node_page *page, const struct catalog_value *
 void node_front_write(struct node_page *page, const struct catalog_value *status,
 		      const struct catalog_value *found);
 
+/* Whether the request is for the home page with the operator's filter (the setting site-filter). */
+bool node_front_is_filtered(const struct node_page *page);
+
+/* Copy the page's request, with that filter if it applies.  The copy borrows from both. */
+void node_front_request(const struct node_page *page, struct node_http_request *ret_request);
+
 #endif

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/http/page/names.h"
 
 #define LEFT      (-144.0) /* of the drawing, as its x and y */
 #define TOP       (-84.0)
@@ -63,9 +64,10 @@ static void add_dot(struct node_page *page, struct node_view *dots, const struct
 	node_view_print(dot, "x", "%.4g", place->longitude * NODE_MAP_STRETCH);
 	node_view_print(dot, "y", "%d", -place->latitude);
 	node_view_print(dot, "radius", "%.2g", 1.3 + 6 * sqrt((double)count / largest));
-	node_view_text(dot, "name",
-		       node_locale_name(&page->locale, node_locale_country, upper, name) ? name
-											 : upper);
+	node_view_text(dot, "name", node_names_of(page, "country", upper, name));
+	if (page->search != NULL) /* keep the filters of the home page */
+		node_page_target(page, dot, "search_url", "/",
+				 &(const struct node_http_search_change){"country", upper}, 1);
 	node_view_number(dot, "count", count);
 }
 

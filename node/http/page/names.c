@@ -9,6 +9,7 @@
 #include "catalog/vocabulary/region.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/answer/display_case.h"
+#include "node/branding/branding.h"
 #include "node/http/page/terms.h"
 #include "node/http/page/words.h"
 
@@ -217,6 +218,22 @@ static const char *own_of(const struct node_page *page, const char *facet, const
 	return room;
 }
 
+/* The operator's name for a country or area, else ICU's. */
+static const char *country_of(struct node_page *page, const char *code,
+			      char room[NODE_LOCALE_NAME_BYTES])
+{
+	const char *const tags[] = {page->locale.tag, page->words->tag, ""};
+	const struct node_branding *branding = page->reader.branding;
+
+	for (size_t i = 0; branding != NULL && i < sizeof tags / sizeof *tags; i++) {
+		const char *name = node_branding_places_find(&branding->places, code, tags[i]);
+
+		if (name != NULL)
+			return name;
+	}
+	return node_locale_name(&page->locale, node_locale_country, code, room) ? room : code;
+}
+
 const char *node_names_of(struct node_page *page, const char *facet, const char *value,
 			  char room[NODE_LOCALE_NAME_BYTES])
 {
@@ -224,8 +241,7 @@ const char *node_names_of(struct node_page *page, const char *facet, const char 
 	const char *name = NULL;
 
 	if (strcmp(facet, "country") == 0)
-		return node_locale_name(&page->locale, node_locale_country, value, room) ? room
-											 : value;
+		return country_of(page, value, room);
 	if (strcmp(facet, "language") == 0)
 		return node_locale_name(&page->locale, node_locale_language, value, room) ? room
 											  : value;

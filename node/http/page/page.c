@@ -8,38 +8,37 @@
 #include <sodium.h>
 
 #include "catalog/model/listing.h"
+#include "node/branding/branding.h"
 #include "node/http/page/form.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/template.h"
 
 /* --- policy ------------------------------------------------------------------------------- */
 
-/* The base64 of a text's SHA-256, as a policy has it. */
+/* The base64 of the SHA-256 of a text and its continuation, as a policy has it. */
 #define HASH_BYTES                                                                                 \
 	sodium_base64_ENCODED_LEN(crypto_hash_sha256_BYTES, sodium_base64_VARIANT_ORIGINAL)
-static void hash_text(const char *text, char ret_base64[HASH_BYTES])
+static void hash_text(const char *text, const char *more, char ret_base64[HASH_BYTES])
 {
 	unsigned char hash[crypto_hash_sha256_BYTES];
+	crypto_hash_sha256_state state;
 
-	(void)crypto_hash_sha256(hash, (const unsigned char *)text, strlen(text)); /* cannot */
+	(void)crypto_hash_sha256_init(&state); /* none of these can fail */
+	(void)crypto_hash_sha256_update(&state, (const unsigned char *)text, strlen(text));
+	(void)crypto_hash_sha256_update(&state, (const unsigned char *)more, strlen(more));
+	(void)crypto_hash_sha256_final(&state, hash);
 	(void)sodium_bin2base64(ret_base64, HASH_BYTES, hash, sizeof hash,
 				sodium_base64_VARIANT_ORIGINAL);
 }
 
-void node_page_policy(const struct node_branding *branding, char ret_policy[NODE_PAGE_POLICY_BYTES])
-{
-	(void)branding;
-	node_page_policy_for(node_embedded_style, node_embedded_script, ret_policy);
-}
-
-void node_page_policy_for(const char *style_text, const char *script_text,
-			  char ret_policy[NODE_PAGE_POLICY_BYTES])
+static void write_policy(const char *style_text, const char *more_style, const char *script_text,
+			 char ret_policy[NODE_PAGE_POLICY_BYTES])
 {
 	char style[HASH_BYTES], script[HASH_BYTES];
 	int n;
 
-	hash_text(style_text, style);
-	hash_text(script_text, script);
+	hash_text(style_text, more_style, style);
+	hash_text(script_text, "", script);
 	n = snprintf(ret_policy, NODE_PAGE_POLICY_BYTES,
 		     "default-src 'none'; style-src 'sha256-%s'; script-src 'sha256-%s'; "
 		     "connect-src 'self'; img-src 'self' data:; form-action 'self'; "
@@ -47,6 +46,18 @@ void node_page_policy_for(const char *style_text, const char *script_text,
 		     style, script);
 	assert(n > 0 && n < NODE_PAGE_POLICY_BYTES);
 	(void)n;
+}
+
+void node_page_policy(const struct node_branding *branding, char ret_policy[NODE_PAGE_POLICY_BYTES])
+{
+	write_policy(node_embedded_style, branding != NULL ? branding->style : "",
+		     node_embedded_script, ret_policy);
+}
+
+void node_page_policy_for(const char *style_text, const char *script_text,
+			  char ret_policy[NODE_PAGE_POLICY_BYTES])
+{
+	write_policy(style_text, "", script_text, ret_policy);
 }
 
 /* --- opening ------------------------------------------------------------------------------ */
@@ -137,13 +148,34 @@ void node_page_member(const struct node_page *page, struct node_view *parent, co
 	node_view_text(view, "title", member != NULL ? member->title : name);
 }
 
+static bool has_home_filter(const struct node_page *page)
+{
+	return page->reader.branding != NULL && page->reader.branding->filter.count > 0;
+}
+
+/* The home page applies the operator's filter unless its URL has a parameter besides "lang".  An
+ * empty query therefore keeps a search without filters unfiltered. */
+static int keep_unfiltered(struct catalog_buffer *target)
+{
+	static const char lang[] = "/?lang=";
+
+	if (target->len == 1)
+		return catalog_buffer_print(target, "?q=");
+	if (target->len >= strlen(lang) && memcmp(target->bytes, lang, strlen(lang)) == 0 &&
+	    memchr(target->bytes, '&', target->len) == NULL)
+		return catalog_buffer_print(target, "&q=");
+	return 0;
+}
+
 void node_page_target(const struct node_page *page, struct node_view *parent, const char *key,
 		      const char *path, const struct node_http_search_change *changes, size_t count)
 {
 	struct catalog_buffer target = {0};
+	int r = node_http_search_target(page->search, path, changes, count, &target);
 
-	node_page_take(parent, key, &target,
-		       node_http_search_target(page->search, path, changes, count, &target));
+	if (r == 0 && has_home_filter(page) && strcmp(path, "/") == 0)
+		r = keep_unfiltered(&target);
+	node_page_take(parent, key, &target, r);
 }
 
 void node_page_reference(struct node_view *parent, const char *member, const char *id)
@@ -190,7 +222,8 @@ static void add_language_url(const struct node_page *page, struct node_view *vie
 		const struct node_http_request_parameter *one = &request->parameters[i];
 
 		if (strcmp(one->name, "lang") == 0 || strcmp(one->name, "cursor") == 0 ||
-		    strcmp(one->name, "offset") == 0 || one->value[0] == '\0')
+		    strcmp(one->name, "offset") == 0 ||
+		    (one->value[0] == '\0' && !(has_home_filter(page) && strcmp(one->name, "q") == 0)))
 			continue;
 		node_html_segment(&url, one->name);
 		node_html_raw(&url, "=");
@@ -267,6 +300,36 @@ static bool is_endless(const struct node_page *page)
 	return filters > 1 || filters > members;
 }
 
+/* Returns whether the document is set. */
+static bool add_document(struct node_view *site, const char *key,
+			 const struct node_branding_document *document)
+{
+	bool is_set = document->url[0] != '\0' || document->count > 0;
+
+	if (is_set)
+		node_view_text(node_view_map(site, key), "external", document->url);
+	return is_set;
+}
+
+static void add_branding(const struct node_page *page, struct node_view *frame)
+{
+	const struct node_branding *branding = page->reader.branding;
+	const char *federation = catalog_charter_name(page->reader.charter);
+	bool has_title = branding != NULL && branding->title[0] != '\0' &&
+			 strcmp(branding->title, federation) != 0;
+	struct node_view *site = node_view_map(frame, "site");
+	bool has_imprint, has_privacy;
+
+	node_view_text(site, "name", has_title ? branding->title : federation);
+	node_view_flag(site, "has_title", has_title);
+	if (branding == NULL)
+		return;
+	node_view_text(site, "logo", branding->logo_version);
+	has_imprint = add_document(site, "imprint", &branding->imprint);
+	has_privacy = add_document(site, "privacy", &branding->privacy);
+	node_view_flag(site, "has_legal", has_imprint || has_privacy);
+}
+
 void node_page_add_frame(struct node_page *page, const char *title)
 {
 	struct node_view *frame = node_view_map(page->view, "page");
@@ -287,6 +350,7 @@ void node_page_add_frame(struct node_page *page, const char *title)
 		add_feed(page, feeds, "atom", "/feed.atom");
 		add_feed(page, feeds, "json", "/feed.json");
 	}
+	add_branding(page, frame);
 	add_languages(page, frame);
 	node_form_add_search(page, frame);
 }

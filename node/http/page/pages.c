@@ -13,6 +13,7 @@
 #include "node/http/page/coverage.h"
 #include "node/http/page/error_page.h"
 #include "node/http/page/federation.h"
+#include "node/http/page/front.h"
 #include "node/http/page/listing.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/members.h"
@@ -38,6 +39,12 @@ static void open_page(const struct node_http_context *context, struct node_http_
 						.branding = context->branding};
 
 	node_page_open(ret_page, &reader, &reply->body);
+}
+
+void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
+		     struct node_page *ret_page)
+{
+	open_page(context, reply, ret_page);
 }
 
 /* End a page that was written if r is 0; else write why there is none. */
@@ -99,15 +106,18 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 {
 	struct catalog_value *status = NULL, *found = NULL;
 	struct node_http_search search;
+	struct node_http_request request;
 	struct node_page page;
-	int r = node_http_search_read(context->request, &search, ret_error);
+	int r;
 
 	open_page(context, reply, &page);
+	node_front_request(&page, &request);
+	r = node_http_search_read(&request, &search, ret_error);
 	page.search = &search;
 	if (r == 0)
 		r = ask_status(context->session, &search, &status, ret_error);
 	if (r == 0)
-		r = node_http_api_ask_search(context->session, context->request, NODE_HTTP_API_PAGE,
+		r = node_http_api_ask_search(context->session, &request, NODE_HTTP_API_PAGE,
 					     page.texts, &found, ret_error);
 	if (r == 0 && catalog_value_get(found, "shortened") != NULL) /* links lead on from there */
 		node_http_search_reword(&search, catalog_value_get_text(found, "shortened"));

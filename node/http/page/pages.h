@@ -2,7 +2,12 @@
 #ifndef NODE_HTTP_PAGE_PAGES_H
 #define NODE_HTTP_PAGE_PAGES_H
 
+#include "node/http/page/page.h"
 #include "node/http/route.h"
+
+/* Begin the page that answers a request, for handlers in other files. */
+void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
+		     struct node_page *ret_page);
 
 node_http_route_answer node_pages_search, node_pages_members, node_pages_member,
 	node_pages_federation, node_pages_listing, node_pages_coverage, node_pages_operator;

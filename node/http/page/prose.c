@@ -152,10 +152,17 @@ static void enter(struct node_html *html, cmark_node *node, bool in_link)
 	}
 }
 
-void node_prose_write(struct node_html *html, const char *text)
+static void write_heading(struct node_html *html, cmark_node *node, bool is_begin)
+{
+	node_html_raw(html, is_begin ? "<h" : "</h");
+	node_html_print(html, "%d", cmark_node_get_heading_level(node));
+	node_html_raw(html, ">");
+}
+
+static void write_prose(struct node_html *html, const char *text, bool is_document)
 {
 	size_t len = strlen(text), links = 0;
-	cmark_node *document = len <= NODE_PROSE_BYTES_MAX
+	cmark_node *document = is_document || len <= NODE_PROSE_BYTES_MAX
 				       ? cmark_parse_document(text, len, CMARK_OPT_VALIDATE_UTF8)
 				       : NULL;
 	cmark_iter *iter;
@@ -173,6 +180,8 @@ void node_prose_write(struct node_html *html, const char *text)
 		if (cmark_node_get_type(node) == CMARK_NODE_LINK) {
 			write_link(html, node, is_begin);
 			links = is_begin ? links + 1 : links - 1;
+		} else if (is_document && cmark_node_get_type(node) == CMARK_NODE_HEADING) {
+			write_heading(html, node, is_begin);
 		} else if (is_begin) {
 			enter(html, node, links > 0);
 		} else {
@@ -183,4 +192,14 @@ void node_prose_write(struct node_html *html, const char *text)
 		cmark_iter_free(iter);
 	if (document != NULL)
 		cmark_node_free(document);
+}
+
+void node_prose_write(struct node_html *html, const char *text)
+{
+	write_prose(html, text, false);
+}
+
+void node_prose_write_document(struct node_html *html, const char *text)
+{
+	write_prose(html, text, true);
 }

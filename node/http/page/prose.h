@@ -12,4 +12,7 @@
 
 void node_prose_write(struct node_html *html, const char *text);
 
+/* The same for the operator's own text, of any length, in which headings stay headings. */
+void node_prose_write_document(struct node_html *html, const char *text);
+
 #endif

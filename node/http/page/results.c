@@ -188,8 +188,8 @@ void node_results_write(struct node_page *page, const struct catalog_value *stat
 			const struct catalog_value *found)
 {
 	node_trust_add_warnings(page->view, status);
-	if (node_http_search_asks(page->search) || node_page_is_given(page, "facets") ||
-	    node_page_is_given(page, "sort"))
+	if ((node_http_search_asks(page->search) && !node_front_is_filtered(page)) ||
+	    node_page_is_given(page, "facets") || node_page_is_given(page, "sort"))
 		write_found(page, found);
 	else
 		node_front_write(page, status, found);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
+#include "node/branding/branding.h"
 #include "node/http/page/assets/embedded.h"
 #include "node/http/page/highlight.h"
 #include "node/http/page/page.h"
@@ -254,6 +255,7 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 
 	switch ((enum node_template_helper)op->number) {
 	case NODE_TEMPLATE_MARKDOWN: node_prose_write(html, text); break;
+	case NODE_TEMPLATE_DOCUMENT: node_prose_write_document(html, text); break;
 	case NODE_TEMPLATE_HIGHLIGHT:
 		node_highlight_write(html, &renderer->page->highlight, text);
 		break;
@@ -261,6 +263,8 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 	case NODE_TEMPLATE_STYLESHEET:
 		node_html_raw(html, "<style>");
 		node_html_raw(html, page->style != NULL ? page->style : node_embedded_style);
+		if (page->style == NULL && page->reader.branding != NULL)
+			node_html_raw(html, page->reader.branding->style);
 		node_html_raw(html, "</style>");
 		break;
 	case NODE_TEMPLATE_SCRIPT:

@@ -41,6 +41,7 @@ enum node_template_helper {
 	NODE_TEMPLATE_JSONLD,
 	NODE_TEMPLATE_STYLESHEET,
 	NODE_TEMPLATE_SCRIPT,
+	NODE_TEMPLATE_DOCUMENT,
 };
 
 struct node_template_op {

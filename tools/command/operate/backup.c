@@ -17,6 +17,7 @@
 #include "node/peer/seen.h"
 #include "tools/command/operate/copy.h"
 #include "tools/command/operate/running.h"
+#include "tools/command/operate/site.h"
 #include "tools/command/output.h"
 
 #define PART ".part"
@@ -162,8 +163,22 @@ static int copy(const struct tools_call *call, const char *dir, const char *part
 	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 }
 
-static int report(const struct tools_call *call, const char *to, const char *time, uint64_t entries,
-		  const struct tools_keys *keys)
+static void report_omitted(const struct tools_call *call, const char *dir)
+{
+	struct catalog_value *files = tools_site_omitted(dir);
+
+	for (size_t i = 0; i < catalog_value_count(files); i++) {
+		tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN,
+				    catalog_value_text(catalog_value_at(files, i, NULL)));
+		tools_terminal_print(&call->out, " is not in the backup. To include it, copy it to "
+						 "\"site\" in the node directory and change the "
+						 "setting.\n");
+	}
+	catalog_value_free(files);
+}
+
+static int report(const struct tools_call *call, const char *dir, const char *to, const char *time,
+		  uint64_t entries, const struct tools_keys *keys)
 {
 	char when[TOOLS_OUTPUT_TEXT_BYTES], count[TOOLS_OUTPUT_TEXT_BYTES],
 		bytes[TOOLS_OUTPUT_TEXT_BYTES];
@@ -177,6 +192,7 @@ static int report(const struct tools_call *call, const char *to, const char *tim
 		catalog_map_value(&answer, "entries", catalog_value_new_int((int64_t)entries));
 		catalog_map_value(&answer, "bytes",
 				  catalog_value_new_int((int64_t)store_bytes(to)));
+		catalog_map_value(&answer, "omitted", tools_site_omitted(dir));
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;
@@ -192,6 +208,7 @@ static int report(const struct tools_call *call, const char *to, const char *tim
 		keys->has_member && !keys->is_encrypted
 			? "\nThe member key is not encrypted. Store this backup securely."
 			: "");
+	report_omitted(call, dir);
 	return 0;
 }
 
@@ -217,7 +234,7 @@ int tools_command_backup_run(const struct tools_call *call)
 	}
 	if (status == 0) {
 		r = take_name(part, to, &error);
-		status = r == 0 ? report(call, to, now, entries, &keys)
+		status = r == 0 ? report(call, dir, to, now, entries, &keys)
 				: tools_call_fail_code(call, r, &error);
 	}
 	catalog_charter_free(keys.charter);

@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "node/home/config_report.h"
 #include "tools/command/operate/running.h"
+#include "tools/command/operate/site.h"
 #include "tools/command/table.h"
 
 /* What a fedcatd would have that was started from here. */
@@ -22,6 +23,8 @@ static int read_settings(const struct tools_call *call, const char *dir,
 
 	(void)snprintf(flag, sizeof flag, "--dir=%s", dir); /* it fits */
 	r = node_config_load(1, flags, (const char *const *)environ, &config, &error);
+	if (r == 0)
+		r = tools_site_check(&config, &error);
 	if (r != 0)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE, "%s", error.text);
 	*ret_answer = node_config_report_all(&config);

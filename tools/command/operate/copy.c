@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "catalog/ledger/log/log.h"
+#include "node/branding/branding.h"
 #include "node/home/owner.h"
 #include "node/peer/seen.h"
 #include "tools/command/operate/tree.h"
@@ -119,6 +120,8 @@ int tools_copy_make(const char *from, const char *to, const struct tools_keys *k
 
 	for (size_t i = 0; r == 0 && i < sizeof files / sizeof files[0]; i++)
 		r = copy_file(from, to, files[i].name, files[i].mode, ret_error);
+	if (r == 0)
+		r = tools_tree_copy(from, to, NODE_BRANDING_DIR, ret_error);
 	/* Before the store: every draft that the copy shows as published is then in its log. */
 	if (r == 0)
 		r = tools_tree_copy(from, to, EDITOR_DIR, ret_error);
@@ -200,6 +203,8 @@ int tools_copy_remove(const char *path, struct node_error *ret_error)
 	char one[NODE_DATADIR_PATH_BYTES];
 	int r = tools_tree_remove(path, EDITOR_DIR, ret_error);
 
+	if (r == 0)
+		r = tools_tree_remove(path, NODE_BRANDING_DIR, ret_error);
 	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
 		r = node_datadir_path(path, names[i], one, ret_error);
 		if (r == 0 && unlink(one) != 0 && errno != ENOENT)
@@ -226,6 +231,8 @@ bool tools_copy_is_taken(const char *path)
 	bool is_taken = node_datadir_path(path, EDITOR_DIR, one, &ignored) == 0 &&
 			tools_tree_has_entries(one);
 
+	if (!is_taken && node_datadir_path(path, NODE_BRANDING_DIR, one, &ignored) == 0)
+		is_taken = tools_tree_has_entries(one);
 	for (size_t i = 0; !is_taken && i < sizeof names / sizeof names[0]; i++)
 		is_taken = node_datadir_path(path, names[i], one, &ignored) == 0 &&
 			   access(one, F_OK) == 0;
@@ -249,6 +256,8 @@ int tools_copy_move(const char *path, const char *aside, struct node_error *ret_
 {
 	int r = move(path, aside, EDITOR_DIR, ret_error);
 
+	if (r == 0)
+		r = move(path, aside, NODE_BRANDING_DIR, ret_error);
 	for (size_t i = 0; r == 0 && i < sizeof names / sizeof names[0]; i++) {
 		/* The store moves as a whole. */
 		const char *name = strchr(names[i], '/') == NULL ? names[i] : NODE_DATADIR_STORE;

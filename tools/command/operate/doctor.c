@@ -25,6 +25,7 @@
 #include "tools/command/operate/health.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/running.h"
+#include "tools/command/operate/site.h"
 
 #define FINDINGS_MAX   24
 #define DIALLED_MAX    5
@@ -526,6 +527,25 @@ static void check_proxy(struct doctor *doctor)
 	catalog_buffer_close(&text);
 }
 
+/* --- the web pages -------------------------------------------------------------------------- */
+
+static void check_site(struct doctor *doctor)
+{
+	struct node_config config;
+	struct node_error error;
+
+	if (tools_site_settings(doctor->dir, &config, &error) == 0 &&
+	    tools_site_check(&config, &error) != 0)
+		find(doctor, STATE_BAD, "site",
+		     "Correct the file or the setting. Until then, fedcatd cannot start or reload "
+		     "its settings.",
+		     "%s", error.text);
+	if (setting(doctor, "public-url")[0] != '\0' && setting(doctor, "operator-contact")[0] == '\0')
+		find(doctor, STATE_WORSE, "contact",
+		     "Add operator-contact = EMAIL to the configuration file.",
+		     "this node is public, but readers have no address for legal complaints");
+}
+
 /* --- what is said --------------------------------------------------------------------------- */
 
 static int print_json(const struct doctor *doctor, enum state worst)
@@ -616,6 +636,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_address(&doctor);
 		check_proxy(&doctor);
 	}
+	check_site(&doctor);
 	worst = worst_of(&doctor);
 	if (call->json)
 		status = print_json(&doctor, worst);

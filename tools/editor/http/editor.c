@@ -12,6 +12,7 @@
 #include <sodium.h>
 
 #include "catalog/base/value_get.h"
+#include "node/branding/branding.h"
 #include "node/http/page/pool.h"
 #include "tools/command/call.h"
 
@@ -122,6 +123,24 @@ int tools_editor_member(struct tools_editor *editor, char ret_member[TOOLS_EDITO
 	return 0;
 }
 
+/* Use the node's names for countries and areas.  The editor also works without them. */
+static void load_place_names(struct tools_editor *editor)
+{
+	char flag[NODE_DATADIR_PATH_BYTES + 8];
+	const char *flags[] = {flag};
+	struct node_config_site site = {0};
+	struct node_config config;
+	struct node_error error;
+
+	(void)snprintf(flag, sizeof flag, "--dir=%s", editor->node_dir); /* it fits */
+	if (node_config_load(1, flags, (const char *const *)environ, &config, &error) != 0)
+		return; /* fedcatd reports this */
+	memcpy(site.place_names, config.site.place_names, sizeof site.place_names);
+	config.site = site;
+	if (node_branding_load(&config, NULL, &editor->branding, &error) != 0)
+		node_log_line(editor->log, NODE_LOG_WARNING, "%s", error.text);
+}
+
 /* --- the directory ------------------------------------------------------------------------ */
 
 static int make_directory(const char *path, struct node_error *error)
@@ -209,6 +228,8 @@ int tools_editor_open(const struct tools_editor_settings *settings,
 	if (r == 0)
 		r = clear_uploads(editor, ret_error);
 	if (r == 0)
+		load_place_names(editor);
+	if (r == 0)
 		*ret_editor = editor;
 	else
 		tools_editor_close(editor);
@@ -222,6 +243,7 @@ void tools_editor_close(struct tools_editor *editor)
 	if (editor->lock_fd >= 0)
 		(void)close(editor->lock_fd); /* nothing was written */
 	release_charter(editor->charter);
+	node_branding_free(editor->branding);
 	node_pool_free(editor->locales);
 	node_log_free(editor->log);
 	free(editor);

@@ -32,6 +32,7 @@ struct tools_editor {
 
 	/* Private to this folder. */
 	struct node_pool *locales;
+	struct node_branding *branding; /* only the place names; NULL: none */
 	unsigned char notice_key[32];
 	int lock_fd;
 	pthread_mutex_t mutex; /* guards the fields below */

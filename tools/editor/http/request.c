@@ -131,7 +131,8 @@ static void open_page(struct tools_editor_request *request)
 						  .request = address,
 						  .target = request->target,
 						  .accept_language = choose_language(request),
-						  .locales = request->editor->locales},
+						  .locales = request->editor->locales,
+						  .branding = request->editor->branding},
 		       &request->body);
 	page->style = tools_editor_style;
 	page->script = tools_editor_script;

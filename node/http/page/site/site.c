@@ -1,0 +1,88 @@
+#include "node/http/page/site/site.h"
+
+#include <errno.h>
+#include <string.h>
+#include <strings.h>
+
+#include "node/branding/branding.h"
+#include "node/http/page/pages.h"
+
+int node_site_logo(struct node_http_context *context, struct node_http_reply *reply,
+		   struct node_error *ret_error)
+{
+	const char *version = node_http_request_parameter(context->request, "v");
+	const struct node_branding *branding = context->branding;
+
+	if (branding == NULL || branding->logo_type == NULL)
+		return node_error_set(ret_error, -ENOENT, "this node has no logo");
+	if (catalog_buffer_append(&reply->body, branding->logo.bytes, branding->logo.len) != 0)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	reply->type = branding->logo_type;
+	reply->lasting = version != NULL && strcmp(version, branding->logo_version) == 0;
+	return 0;
+}
+
+/* The version for the first len bytes of a language tag; NULL if there is none. */
+static const struct node_branding_version *
+find_version(const struct node_branding_document *document, const char *tag, size_t len)
+{
+	for (size_t i = 1; i < document->count; i++)
+		if (strlen(document->versions[i].lang) == len &&
+		    strncasecmp(document->versions[i].lang, tag, len) == 0)
+			return &document->versions[i];
+	return NULL;
+}
+
+/* Prefer the reader's first language, even if the pages are not translated into it. */
+static const struct node_branding_version *
+choose_version(const struct node_page *page, const struct node_branding_document *document)
+{
+	const char *wanted = page->texts, *shown = page->words->tag;
+	const struct node_branding_version *version =
+		find_version(document, wanted, strlen(wanted));
+	size_t primary = strcspn(wanted, "-");
+
+	if (version == NULL && strncasecmp(wanted, shown, primary) == 0) /* zh-TW is zh-Hant */
+		version = find_version(document, shown, strlen(shown));
+	if (version == NULL)
+		version = find_version(document, wanted, primary);
+	if (version == NULL)
+		version = find_version(document, shown, strlen(shown));
+	return version != NULL ? version : &document->versions[0];
+}
+
+static int answer(struct node_http_context *context, const struct node_branding_document *document,
+		  const char *title, struct node_http_reply *reply, struct node_error *error)
+{
+	const struct node_branding_version *version;
+	struct node_page page;
+	const char *text;
+
+	if (document == NULL || (document->url[0] == '\0' && document->count == 0))
+		return node_error_set(error, -ENOENT, "this node has no such page");
+	if (document->url[0] != '\0')
+		return node_http_reply_redirect(reply, document->url);
+	node_pages_open(context, reply, &page);
+	version = choose_version(&page, document);
+	text = (const char *)version->text.bytes;
+	node_page_lang(page.view, version->lang);
+	node_view_text(page.view, document->is_markdown ? "formatted" : "plain", text);
+	node_view_flag(page.view, "has_heading",
+		       document->is_markdown && strncmp(text + strspn(text, "\n"), "# ", 2) == 0);
+	node_page_render(&page, "document", node_words_text(page.words, title));
+	return node_page_close(&page);
+}
+
+int node_site_imprint(struct node_http_context *context, struct node_http_reply *reply,
+		      struct node_error *ret_error)
+{
+	return answer(context, context->branding != NULL ? &context->branding->imprint : NULL,
+		      NODE_WORDS("Imprint"), reply, ret_error);
+}
+
+int node_site_privacy(struct node_http_context *context, struct node_http_reply *reply,
+		      struct node_error *ret_error)
+{
+	return answer(context, context->branding != NULL ? &context->branding->privacy : NULL,
+		      NODE_WORDS("Privacy"), reply, ret_error);
+}
