@@ -78,6 +78,7 @@ CLI_TESTS = \
 	%D%/test_rotate.sh \
 	%D%/test_route_walk.sh \
 	%D%/test_search.sh \
+	%D%/test_site.sh \
 	%D%/test_soak.sh \
 	%D%/test_spare.sh \
 	%D%/test_tables.sh \

@@ -97,6 +97,10 @@ FUZZ_TARGETS += %D%/fuzz_peer
 %C%_fuzz_peer_SOURCES = %D%/fuzz_peer.c tests/sim/twist.c tests/sim/twist.h $(GOSSIP_WORLD) $(FUZZ_MAIN)
 %C%_fuzz_peer_LDADD = $(GOSSIP) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_branding
+%C%_fuzz_branding_SOURCES = %D%/fuzz_branding.c $(FUZZ_MAIN)
+%C%_fuzz_branding_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_prose
 %C%_fuzz_prose_SOURCES = %D%/fuzz_prose.c $(FUZZ_MAIN)
 %C%_fuzz_prose_LDADD = $(NODE) $(FUZZ_ENGINE)

@@ -11,7 +11,7 @@
 
 #define COUNTRIES 14
 #define THEMES    14
-#define NEWEST    10
+#define NEWEST    6 /* as many as the home page without a filter asks for */
 
 /* How many countries the members are of. */
 static int64_t count_countries(const struct catalog_charter *charter)
