@@ -1,4 +1,5 @@
-/* The parsers of the home page filter and of place names accept only what is within their limits. */
+/* The parsers of the home page filter and of place names accept only what is within their limits.
+ */
 #include <stdlib.h>
 #include <string.h>
 
