@@ -50,7 +50,7 @@ static uint32_t legible(uint32_t colour, uint32_t background, uint32_t level)
 void node_branding_colour_style(uint32_t accent, char ret_style[NODE_BRANDING_COLOUR_STYLE_BYTES])
 {
 	(void)snprintf(ret_style, NODE_BRANDING_COLOUR_STYLE_BYTES,
-		       "@media screen{:root{--accent:#%06x;--lead:#%06x}}"
+		       "@media screen{:root{--accent:#%06x;--lead:#%06x}mark{color:var(--ink)}}"
 		       "@media screen and (prefers-color-scheme:dark){:root{--lead:#%06x}}",
 		       accent, legible(accent, LIGHT_SHADE, 0),
 		       legible(accent, DARK_SHADE, 255)); /* it fits */
