@@ -24,8 +24,8 @@
 #define NEWEST     10  /* datasets on a member's page */
 #define LIKE_BYTES 300 /* of the words that others like a dataset are looked for by */
 
-static void open_page(const struct node_http_context *context, struct node_http_reply *reply,
-		      struct node_page *ret_page)
+void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
+		     struct node_page *ret_page)
 {
 	const struct node_http_state *state = context->state;
 	const struct node_page_reader reader = {.charter = context->charter,
@@ -39,12 +39,6 @@ static void open_page(const struct node_http_context *context, struct node_http_
 						.branding = context->branding};
 
 	node_page_open(ret_page, &reader, &reply->body);
-}
-
-void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
-		     struct node_page *ret_page)
-{
-	open_page(context, reply, ret_page);
 }
 
 /* End a page that was written if r is 0; else write why there is none. */
@@ -110,7 +104,7 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 	struct node_page page;
 	int r;
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	node_front_request(&page, &request);
 	r = node_http_search_read(&request, &search, ret_error);
 	page.search = &search;
@@ -138,7 +132,7 @@ int node_pages_members(struct node_http_context *context, struct node_http_reply
 	struct node_page page;
 	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	if (r == 0)
 		node_members_write(&page, status,
 				   node_http_request_parameter(context->request, "country"),
@@ -202,7 +196,7 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 	struct node_page page;
 	int r = node_http_api_ask_op(context->session, "members", &members, ret_error);
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	if (r == 0 && (member = find_member(members, name)) == NULL)
 		r = node_error_set(ret_error, -ENOENT, "member \"%.40s\" not found", name);
 	if (r == 0)
@@ -225,7 +219,7 @@ int node_pages_federation(struct node_http_context *context, struct node_http_re
 	struct node_page page;
 	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "charter-motions", &motions, ret_error);
 	if (r == 0)
@@ -246,7 +240,7 @@ int node_pages_coverage(struct node_http_context *context, struct node_http_repl
 	struct node_page page;
 	int r = node_http_api_ask_op(context->session, "coverage", &coverage, ret_error);
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	if (r == 0)
 		node_coverage_write(&page, coverage,
 				    node_http_request_parameter(context->request, "region"));
@@ -275,7 +269,7 @@ int node_pages_hidden(struct node_http_context *context, struct node_http_reply 
 	struct node_page page;
 	int r = node_http_api_ask_op(context->session, "hidden-counts", &counts, ret_error);
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	if (r == 0) {
 		const struct catalog_value *reasons = catalog_value_get(counts, "reasons");
 		struct node_view *list = node_view_list(page.view, "reasons");
@@ -307,7 +301,7 @@ int node_pages_operator(struct node_http_context *context, struct node_http_repl
 		r = node_http_api_ask_op(context->session, "status", &status, ret_error);
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "harvests", &harvests, ret_error);
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	reply->fresh = reply->is_private = true;
 	if (r == 0)
 		node_operator_write(&page, status, catalog_value_get(harvests, "harvests"),
@@ -453,7 +447,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 	struct node_page page;
 	int r;
 
-	open_page(context, reply, &page);
+	node_pages_open(context, reply, &page);
 	r = node_http_api_ask_show(context->session, context->request, page.texts, &show,
 				   ret_error);
 	if (r == 0) {
