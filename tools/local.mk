@@ -36,6 +36,7 @@ libtools_a_SOURCES = \
 	%D%/command/dial.c %D%/command/dial.h \
 	%D%/command/operate/doctor.c %D%/command/operate/doctor.h \
 	%D%/command/search/export.c %D%/command/search/export.h \
+	%D%/command/charter/details.c %D%/command/charter/details.h \
 	%D%/command/charter/federation.c %D%/command/charter/federation.h \
 	%D%/command/charter/institutions.c %D%/command/charter/institutions.h \
 	%D%/command/charter/invitation.c %D%/command/charter/invitation.h \

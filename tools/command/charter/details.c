@@ -1,0 +1,161 @@
+#include "tools/command/charter/details.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/language_tag.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/model/entry.h"
+#include "tools/command/charter/charter_edition.h"
+#include "tools/command/signing.h"
+
+#define LABEL_COLUMNS 20
+
+static void print_line(const struct tools_terminal *out, const char *label, const char *text)
+{
+	tools_terminal_cell(out, TOOLS_TERMINAL_DIM, label, LABEL_COLUMNS - 1);
+	tools_terminal_print(out, " ");
+	tools_terminal_wrap(out, TOOLS_TERMINAL_PLAIN, text[0] != '\0' ? text : "(not set)",
+			    LABEL_COLUMNS);
+}
+
+static int print_member(const struct tools_call *call, const struct catalog_value *member)
+{
+	const struct catalog_value *details = catalog_value_get(member, "details");
+	const struct catalog_value *texts = catalog_value_get(details, "description");
+	const struct tools_terminal *out = &call->out;
+
+	if (call->json)
+		return tools_call_print_json(call, member);
+	print_line(out, "Member", catalog_value_get_text(member, "name"));
+	print_line(out, "Title", catalog_value_get_text(member, "title"));
+	if (catalog_value_type(details) == CATALOG_VALUE_NULL) {
+		tools_terminal_say(out, "This node hides the member; see 'fedcat hidden'.");
+		return 0;
+	}
+	print_line(out, "Contact", catalog_value_get_text(details, "contact"));
+	print_line(out, "Home page", catalog_value_get_text(details, "homepage"));
+	print_line(out, "Node URL", catalog_value_get_text(details, "url"));
+	if (catalog_value_count(texts) == 0)
+		print_line(out, "Description", "");
+	for (size_t i = 0; i < catalog_value_count(texts); i++) {
+		char label[sizeof "Description ()" + CATALOG_LANGUAGE_TAG_BYTES] = "Description";
+		const char *tag, *text = catalog_value_text(catalog_value_at(texts, i, &tag));
+
+		if (strcmp(tag, "und") != 0)
+			(void)snprintf(label, sizeof label, "Description (%s)", tag); /* it fits */
+		print_line(out, label, text != NULL ? text : "");
+	}
+	return 0;
+}
+
+int tools_command_details_show(const struct tools_call *call)
+{
+	struct catalog_value *answer = NULL, *request;
+	struct node_client *client = NULL;
+	int status = tools_call_open(call, &client);
+
+	if (status != 0)
+		return status;
+	request = tools_call_request("member");
+	catalog_map_optional(&request, "member", call->words[0]);
+	status = tools_call_ask(call, client, request, &answer);
+	if (status == 0)
+		status = print_member(call, answer);
+	catalog_value_free(answer);
+	node_client_close(client);
+	return status;
+}
+
+/* Split "[LANG=]TEXT" and return the text.  A longer first subtag than a language has is taken as
+ * the start of the text. */
+static const char *split_description(const char *value, char ret_tag[CATALOG_LANGUAGE_TAG_BYTES])
+{
+	size_t len = strcspn(value, "=");
+	char tag[CATALOG_LANGUAGE_TAG_BYTES] = "";
+
+	if (value[len] == '=' && len < sizeof tag && strcspn(value, "-=") <= 3)
+		memcpy(tag, value, len);
+	if (catalog_language_tag_is_valid(tag)) {
+		catalog_language_tag_normalise(tag, ret_tag);
+		return value + len + 1;
+	}
+	(void)snprintf(ret_tag, CATALOG_LANGUAGE_TAG_BYTES, "%s",
+		       value[0] == '\0' ? CATALOG_DETAILS_ALL_LANGUAGES : "und"); /* it fits */
+	return value;
+}
+
+/* Add the values of --description to the request.  Returns 0 or an exit status. */
+static int add_descriptions(const struct tools_call *call, struct catalog_value **request)
+{
+	struct catalog_value *texts = catalog_value_new_map();
+
+	for (size_t i = 0; i < call->given_count; i++) {
+		char tag[CATALOG_LANGUAGE_TAG_BYTES];
+		const char *text;
+
+		if (strcmp(call->given[i].option->name, "description") != 0)
+			continue;
+		text = split_description(call->given[i].value, tag);
+		if (catalog_value_get(texts, tag) != NULL) {
+			catalog_value_free(texts);
+			return tools_call_fail(
+				call, TOOLS_EXIT_USAGE,
+				"--description is given twice for one language; start "
+				"each text with its language, as in fr=TEXT");
+		}
+		catalog_map_named(&texts, tag, catalog_value_new_string(text));
+	}
+	catalog_map_value(request, "description", texts);
+	return 0;
+}
+
+/* The caller owns *ret_request, also after a failure.  Returns 0 or an exit status. */
+static int make_request(const struct tools_call *call, struct catalog_value **ret_request)
+{
+	*ret_request = tools_call_request("member-set");
+	catalog_map_optional(ret_request, "contact", tools_call_option(call, "contact"));
+	catalog_map_optional(ret_request, "homepage", tools_call_option(call, "homepage"));
+	catalog_map_optional(ret_request, "url", tools_call_option(call, "url"));
+	if (tools_call_option(call, "description") != NULL)
+		return add_descriptions(call, ret_request);
+	if (catalog_value_count(*ret_request) == 1)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "nothing to set; give --contact, --homepage, --description "
+				       "or --url");
+	return 0;
+}
+
+int tools_command_details_set(const struct tools_call *call)
+{
+	struct catalog_value *answer = NULL, *request = NULL;
+	struct catalog_charter *charter = NULL;
+	struct node_client *client = NULL;
+	int status = make_request(call, &request);
+
+	if (status == 0)
+		status = tools_call_charter(call, &charter);
+	if (status == 0)
+		status = tools_charter_edition_require(call, charter,
+						       catalog_entry_edition(CATALOG_ENTRY_MEMBER),
+						       "fedcat member set");
+	if (status == 0)
+		status = tools_call_open_to_sign(call, &client);
+	if (status == 0)
+		status = tools_signing_ask(call, client, request, &answer);
+	else
+		catalog_value_free(request);
+	if (status == 0)
+		status = print_member(call, answer);
+	if (status == 0 && !call->json)
+		tools_terminal_say(&call->out, "%s",
+				   catalog_value_get_bool(answer, "changed")
+					   ? "The details are published."
+					   : "The details are unchanged; nothing was signed.");
+	catalog_value_free(answer);
+	node_client_close(client);
+	catalog_charter_free(charter);
+	return status;
+}
