@@ -37,6 +37,7 @@ CLI_TESTS = \
 	%D%/test_edition.sh \
 	%D%/test_encoding.sh \
 	%D%/test_erase.sh \
+	%D%/test_erase_older.sh \
 	%D%/test_escapes.sh \
 	%D%/test_faces.sh \
 	%D%/test_federation.sh \
