@@ -24,6 +24,7 @@ CLI_TESTS = \
 	%D%/test_changes.sh \
 	%D%/test_hide.sh \
 	%D%/test_hide_feeds.sh \
+	%D%/test_hide_nodes.sh \
 	%D%/test_charter.sh \
 	%D%/test_completion.sh \
 	%D%/test_config.sh \
