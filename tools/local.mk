@@ -22,6 +22,9 @@ libtools_a_SOURCES = \
 	%D%/command/charter/charter_change.c %D%/command/charter/charter_change.h \
 	%D%/command/charter/charter_request.c %D%/command/charter/charter_request.h \
 	%D%/command/charter/reach.c %D%/command/charter/reach.h \
+	%D%/command/charter/charter_change_print.c \
+	%D%/command/charter/charter_display.c %D%/command/charter/charter_display.h \
+	%D%/command/charter/consequences.c %D%/command/charter/consequences.h \
 	%D%/command/charter/charter_edition.c %D%/command/charter/charter_edition.h \
 	%D%/command/charter/charter_profile.c %D%/command/charter/charter_profile.h \
 	%D%/command/operate/config.c %D%/command/operate/config.h \

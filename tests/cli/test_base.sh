@@ -1,7 +1,7 @@
 #!/bin/sh
 # A federation's own address: once decided, every node calls listings by it.
 . "${srcdir:?}/tests/cli/nodes.sh"
-found nbs
+FOUND_EDITION=1 found nbs
 start nbs --public-url=https://node.example.org
 dir=$(dir nbs)
 lines 1 1 >one.jsonl

@@ -211,7 +211,8 @@ cli/test_mapping.sh fedcat publish https://museum.example/api/search --mapping m
 cli/test_motions.sh fedcat charter vote ID
 cli/test_motions.sh fedcat charter propose --online --suspend moh
 cli/test_motions.sh fedcat charter vote 3f9a07c1
-cli/test_edition.sh fedcat charter propose --edition 2 --online
+cli/test_delist.sh fedcat charter propose --edition 3 --online
+cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason personal-data --online
 cli/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online
 cli/test_key.sh fedcat key encrypt

@@ -3,7 +3,7 @@
 . "${srcdir:?}/tests/cli/nodes.sh"
 later=$top_builddir/tests/cli/later
 
-found one two three
+FOUND_EDITION=1 found one two three
 start one
 place=$(address gossip one)
 start two --peers="one@$place"
@@ -13,19 +13,19 @@ within 60 are_equal 5 one two
 
 # Nobody writes new kinds before the charter says so; that takes nodes that know of them, or --yes.
 stop one
-"$later" "$(dir one)" entry 7 model-1 "a model" 2>err && fail "a new kind without a new edition"
+"$later" "$(dir one)" entry 200 model-1 "a model" 2>err && fail "a new kind without a new edition"
 grep -q "not permitted" err || fail "later says $(cat err)"
 start one --listen="$place"
 code=0
 fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
 [ "$code" = 4 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "may not be supported by: two (unknown), three (unknown)" || fail "propose: $code $(cat out err)"
 code=0
-fedcat charter propose --edition 3 --yes --dir "$(dir one)" >out 2>err || code=$?
+fedcat charter propose --edition 4 --yes --dir "$(dir one)" >out 2>err || code=$?
 [ "$code" = 2 ] || fail "an edition that is not there yet: $code $(cat out err)"
 fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish at two"
 within 60 are_equal 10 one two
 fedcat members --dir "$(dir one)" >out
-[ "$(grep -c ", edition 2" out)" = 2 ] || fail "members says $(cat out)"
+[ "$(grep -c ", edition 3" out)" = 2 ] || fail "members says $(cat out)"
 fedcat charter propose --edition 2 --yes --dir "$(dir one)" >out 2>err || fail "propose: $(cat err)"
 grep -q "^Warning: edition 2 may not be supported by: three (unknown)" err || fail "propose says $(cat err)"
 grep -q "enable edition 2" out || fail "propose says $(cat out)"
@@ -37,7 +37,7 @@ within 60 uses one
 # An entry of a kind that only a later version has.
 stop one
 stop two
-"$later" "$(dir one)" entry 7 model-1 "a model" || fail "later"
+"$later" "$(dir one)" entry 200 model-1 "a model" || fail "later"
 start one --listen="$place"
 start two --peers="one@$place"
 within 60 are_equal 10 one two
@@ -45,16 +45,16 @@ fedcat audit --dir "$(dir two)" >out || fail "audit: $(cat out)"
 grep -q "^Entries not supported by this version: 1\." out || fail "audit says $(cat out)"
 code=0
 fedcat show one/model-1 --dir "$(dir two)" >out 2>err || code=$?
-[ "$code" = 3 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "of a kind (7) that this version does not support" ||
+[ "$code" = 3 ] && tr '\n' ' ' <err | tr -s ' ' | grep -q "of a kind (200) that this version does not support" ||
 	fail "show: $code $(cat out err)"
 entry=$(sed 's/.*its entry \([0-9]*\).*/\1/;t;d' err)
 get two /api/v1/listings/one/model-1 | grep -q "that this version does not support" || fail "http: $(get two /api/v1/listings/one/model-1)"
 get two /listing/one/model-1 | grep -q "that this version does not support" || fail "the page: $(get two /listing/one/model-1)"
 fedcat prove one/model-1 --entry "$entry" --dir "$(dir two)" --output proof >out || fail "prove"
-tr '\n' ' ' <out | tr -s ' ' | grep -q "whose kind (7) is not supported by this version" || fail "prove says $(cat out)"
+tr '\n' ' ' <out | tr -s ' ' | grep -q "whose kind (200) is not supported by this version" || fail "prove says $(cat out)"
 fedcat verify proof --charter federation/charter >out || fail "verify: $(cat out)"
 [ "$(fedcat verify proof --charter federation/charter --json | jq -r .claim)" = "not understood" ] || fail "the claim"
-[ "$(get two "/feed.json?since=2000-01-01" | jq '._fedcat.not_understood[0].kind')" = 7 ] ||
+[ "$(get two "/feed.json?since=2000-01-01" | jq '._fedcat.not_understood[0].kind')" = 200 ] ||
 	fail "the feed: $(get two "/feed.json?since=2000-01-01")"
 
 # A change of the charter that only a later version has: it is voted for there, and counts here.

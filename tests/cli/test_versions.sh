@@ -43,7 +43,7 @@ fedcat publish data.jsonl --dir "$(dir one)" >/dev/null || fail "publish with th
 within 60 are_equal 30 one two three
 PATH=$old fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "publish with the released one"
 within 60 are_equal 60 one two three
-[ "$(runs one) $(runs two) $(runs three)" = "2 $edition null" ] || fail "members runs $(runs one) $(runs two) $(runs three)"
+[ "$(runs one) $(runs two) $(runs three)" = "3 $edition null" ] || fail "members runs $(runs one) $(runs two) $(runs three)"
 fedcat members --dir "$(dir one)" | grep "^two " | grep -qF "$described" || fail "members does not say what two runs"
 
 # They amend the charter by what both know: proposed here, voted for there, and the other way round.
@@ -75,6 +75,14 @@ if [ "$edition" = 2 ]; then
 	fedcat withdraw rice-1 --dir "$(dir one)" >/dev/null || fail "withdraw with this version"
 	within 60 are_equal 59 one two three
 
+	# Edition 3 needs no --yes, but the release cannot vote for it.
+	fedcat charter propose --edition 3 --output three.txt --dir "$(dir one)" >out 2>err || fail "edition 3: $(cat err)"
+	grep -q "two (0.2.0, edition 2)" err || fail "propose does not name the older node: $(cat err)"
+	PATH=$old fedcat charter sign three.txt --dir "$(dir two)" >out 2>&1 && fail "the release signed edition 3"
+	fedcat charter sign three.txt --dir "$(dir two)" >/dev/null || fail "sign edition 3"
+	fedcat charter submit three.txt --dir "$(dir two)" >/dev/null || fail "submit edition 3 to the released daemon"
+	for name in one two three; do within 60 is_at 4 "$name"; done
+
 	# During an upgrade, the command and the daemon of one node have different versions.
 	fedcat publish data.jsonl --dir "$(dir three)" >/dev/null || fail "publish through the released daemon"
 	within 60 are_equal 89 one two three
@@ -97,7 +105,7 @@ fedcat charter propose --edition 2 --dir "$(dir one)" >out 2>err || code=$?
 stop two
 at "$new" two
 within 60 are_equal 60 one two three
-knows_edition() { [ "$(runs two)" = 2 ]; }
+knows_edition() { [ "$(runs two)" = 3 ]; }
 within 60 knows_edition
 grep -q "appended a node announcement" two.log || fail "two does not say that it told of itself"
 id=$(fedcat charter propose --edition 2 --yes --online --dir "$(dir one)" --json 2>err | jq -r .id)

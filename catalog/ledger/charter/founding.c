@@ -7,6 +7,13 @@
 
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/charter.h"
+#include "catalog/model/edition.h"
+
+/* The profile, the council, the members and, last, the edition. */
+static size_t count_changes(const struct catalog_founding *founding)
+{
+	return 2 + founding->member_count + (founding->edition > CATALOG_EDITION_FIRST);
+}
 
 /* Append the changes that found; what is wrong with one is in *ret_wrong. */
 static int write_changes(const struct catalog_founding *founding, struct catalog_buffer *changes,
@@ -15,7 +22,7 @@ static int write_changes(const struct catalog_founding *founding, struct catalog
 	struct catalog_change *change = calloc(1, sizeof *change);
 	int r = change == NULL ? -ENOMEM : 0;
 
-	for (size_t i = 0; r == 0 && i < founding->member_count + 2; i++) {
+	for (size_t i = 0; r == 0 && i < count_changes(founding); i++) {
 		if (i == 0) {
 			change->verb = CATALOG_CHANGE_PROFILE;
 			(void)snprintf(change->as.profile.name, sizeof change->as.profile.name,
@@ -27,6 +34,9 @@ static int write_changes(const struct catalog_founding *founding, struct catalog
 			change->as.council.threshold = founding->threshold;
 			memcpy(change->as.council.keys, founding->council,
 			       founding->council_count * sizeof *founding->council);
+		} else if (i == founding->member_count + 2) {
+			change->verb = CATALOG_CHANGE_EDITION;
+			change->as.edition = founding->edition;
 		} else {
 			change->verb = CATALOG_CHANGE_ADMIT;
 			change->as.admit = founding->members[i - 2];
@@ -90,7 +100,7 @@ int catalog_founding_sign(const struct catalog_founding *founding,
 	if (r == 0)
 		r = catalog_amendment_write(0, NULL, founding->time_s,
 					    catalog_buffer_span(&changes),
-					    founding->member_count + 2, &body);
+					    count_changes(founding), &body);
 	if (r == 0)
 		r = sign_body(catalog_buffer_span(&body), secrets, secret_count, ret_amendment);
 	if (r != 0)

@@ -19,7 +19,10 @@
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "tools/command/charter/charter_change.h"
+#include "tools/command/charter/charter_display.h"
+#include "tools/command/charter/charter_edition.h"
 #include "tools/command/charter/charter_profile.h"
+#include "tools/command/charter/consequences.h"
 #include "tools/command/charter/motion.h"
 #include "tools/command/charter/reach.h"
 #include "tools/command/charter/charter_file.h"
@@ -34,6 +37,7 @@ struct draft {
 	struct catalog_buffer bytes;
 	struct catalog_amendment *amendment; /* borrows from bytes */
 	struct catalog_charter_tally tally;
+	struct catalog_value *consequences; /* of a proposal; may be NULL */
 };
 
 static void close_draft(struct draft *draft)
@@ -42,6 +46,7 @@ static void close_draft(struct draft *draft)
 	catalog_buffer_close(&draft->text);
 	catalog_buffer_close(&draft->bytes);
 	free(draft->amendment);
+	catalog_value_free(draft->consequences);
 }
 
 /* Judge the draft, whose amendment was decoded. */
@@ -137,6 +142,9 @@ static int print_draft(const struct tools_call *call, const struct draft *draft,
 				  catalog_value_new_int((int64_t)draft->tally.needed));
 		catalog_map_bool(&answer, "taken", is_taken);
 		catalog_map_optional(&answer, "file", path);
+		if (draft->consequences != NULL)
+			catalog_map_value(&answer, "consequences",
+					  catalog_value_clone(draft->consequences));
 		status = tools_call_print_json(call, answer);
 		catalog_value_free(answer);
 		return status;
@@ -150,6 +158,7 @@ static int print_draft(const struct tools_call *call, const struct draft *draft,
 	while (catalog_amendment_next(&changes, change, NULL) == 0)
 		tools_charter_change_print(t, draft->charter, change);
 	free(change);
+	tools_charter_display_print_ignored(t, &draft->tally);
 	print_tally(t, draft);
 	return 0;
 }
@@ -272,6 +281,7 @@ static int read_rotation(const struct tools_call *call, struct node_client *clie
 					   ret_count);
 }
 
+/* draft->amendment stays NULL if there is nothing to change. */
 static int write_body(const struct tools_call *call, struct node_client *client,
 		      struct draft *draft, const struct catalog_secret *next)
 {
@@ -283,7 +293,7 @@ static int write_body(const struct tools_call *call, struct node_client *client,
 	status = next != NULL ? read_rotation(call, client, draft, next, &changes, &count)
 			      : tools_charter_change_read(call, draft->charter, client, &changes,
 							  &count);
-	if (status != 0)
+	if (status != 0 || count == 0)
 		goto out;
 	r = uv_gettimeofday(&now);
 	draft->amendment = calloc(1, sizeof *draft->amendment);
@@ -296,24 +306,64 @@ static int write_body(const struct tools_call *call, struct node_client *client,
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	else
 		status = judge(call, draft);
+	if (status == 0)
+		status = tools_charter_display_check(call, draft->charter, draft->amendment,
+						     &draft->tally);
+	if (status == 0)
+		status = tools_charter_consequences_find(call, draft->charter, client,
+							 draft->amendment->changes,
+							 &draft->consequences);
 out:
 	catalog_buffer_close(&changes);
+	return status;
+}
+
+/* Sign the draft, and submit it or write it to a file. */
+static int propose_offline(const struct tools_call *call, struct node_client *client,
+			   struct draft *draft)
+{
+	const char *output = tools_call_option(call, "output"),
+		   *key = tools_call_option(call, "key");
+	char path[64];
+	bool is_full;
+	int status = sign(call, draft, false);
+
+	if (status == 0 && key != NULL)
+		status = sign_with(call, key, draft);
+	if (status != 0)
+		return status;
+	is_full = catalog_charter_tally_is_full(&draft->tally) && output == NULL;
+	(void)snprintf(path, sizeof path, "amendment-%" PRIu64 ".txt",
+		       draft->amendment->number); /* it fits */
+	if (output == NULL && !is_full && access(path, F_OK) == 0)
+		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
+				       "%s already exists and may contain signatures; move the "
+				       "file, or choose another with --output",
+				       path);
+	output = output != NULL ? output : path;
+	status = is_full ? submit(call, client, draft) : write_draft(call, output, draft);
+	if (status == 0)
+		status = print_draft(call, draft, is_full ? NULL : output, is_full);
+	if (status == 0 && !call->json)
+		tools_terminal_print(&call->out,
+				     is_full ? "The amendment is in force.\n"
+					     : "Other council members can sign with: fedcat charter "
+					       "sign %s\nThen submit the amendment: fedcat charter "
+					       "submit %s\n",
+				     output, output);
 	return status;
 }
 
 /* next: the key that our member is to have, which signs, too; NULL: what the options say. */
 static int propose(const struct tools_call *call, const struct catalog_secret *next)
 {
-	const char *output = tools_call_option(call, "output"),
-		   *key = tools_call_option(call, "key");
 	struct node_client *client = NULL;
 	struct draft draft = {0};
 	struct catalog_signature signature;
-	char path[64];
-	bool is_full = false, is_online = tools_call_option(call, "online") != NULL;
+	bool is_online = tools_call_option(call, "online") != NULL;
 	int status;
 
-	if (is_online && key != NULL)
+	if (is_online && tools_call_option(call, "key") != NULL)
 		return tools_call_fail(
 			call, TOOLS_EXIT_USAGE,
 			"--key cannot be combined with --online; --key signs amendment files only");
@@ -323,46 +373,22 @@ static int propose(const struct tools_call *call, const struct catalog_secret *n
 		status = tools_call_charter(call, &draft.charter);
 	if (status == 0)
 		status = write_body(call, client, &draft, next);
-	if (status == 0 && next != NULL)
+	if (status == 0 && draft.amendment == NULL)
+		status = tools_charter_edition_print_unchanged(call, draft.charter);
+	if (status != 0 || draft.amendment == NULL)
+		goto out;
+	if (next != NULL)
 		catalog_amendment_sign(&draft.amendment->hash, next, &signature);
-	if (status == 0 && is_online) {
-		status = tools_command_motion_propose(call, client, draft.charter,
-						      draft.amendment->body,
-						      next != NULL ? &signature : NULL);
-		if (status == 0 && !call->json)
-			tools_charter_reach_warn(call, draft.amendment->changes);
-		goto out;
-	}
-	if (status == 0 && next != NULL) /* one that nobody asks for is taken off again */
+	if (next != NULL && !is_online) /* one that nobody asks for is taken off again */
 		(void)catalog_amendment_add(draft.amendment, &signature);
-	if (status == 0)
-		status = sign(call, &draft, false);
-	if (status == 0 && key != NULL)
-		status = sign_with(call, key, &draft);
-	if (status != 0)
-		goto out;
-	is_full = catalog_charter_tally_is_full(&draft.tally) && output == NULL;
-	(void)snprintf(path, sizeof path, "amendment-%" PRIu64 ".txt",
-		       draft.amendment->number); /* it fits */
-	if (output == NULL && !is_full && access(path, F_OK) == 0) {
-		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
-					 "%s already exists and may contain signatures; move the "
-					 "file, or choose another with --output",
-					 path);
-		goto out;
+	status = is_online ? tools_command_motion_propose(
+				     call, client, draft.charter, draft.amendment->body,
+				     next != NULL ? &signature : NULL, draft.consequences)
+			   : propose_offline(call, client, &draft);
+	if (status == 0 && !call->json) {
+		tools_charter_consequences_print(call, draft.consequences);
+		tools_charter_reach_warn(call, draft.amendment->changes);
 	}
-	output = output != NULL ? output : path;
-	status = is_full ? submit(call, client, &draft) : write_draft(call, output, &draft);
-	if (status == 0)
-		status = print_draft(call, &draft, is_full ? NULL : output, is_full);
-	if (status != 0 || call->json)
-		goto out;
-	tools_terminal_print(&call->out,
-			     is_full ? "The amendment is in force.\n"
-				     : "Other council members can sign with: fedcat charter sign "
-				       "%s\nThen submit the amendment: fedcat charter submit %s\n",
-			     output, output);
-	tools_charter_reach_warn(call, draft.amendment->changes);
 out:
 	close_draft(&draft);
 	node_client_close(client);
@@ -502,6 +528,7 @@ static int show_charter(const struct tools_call *call, const struct catalog_char
 					     ? ""
 					     : catalog_change_standing_word(member->standing));
 	}
+	tools_charter_display_show(t, charter);
 	return catalog_charter_other_count(charter) > 0 ? show_others(call, charter) : 0;
 }
 
@@ -521,6 +548,7 @@ static int show_charter_json(const struct tools_call *call, const struct catalog
 		one = catalog_value_new_map();
 		catalog_map_optional(&one, "name", member->name);
 		catalog_map_optional(&one, "title", member->title);
+		catalog_map_optional(&one, "country", member->country);
 		catalog_map_optional(&one, "fingerprint", print);
 		catalog_map_optional(&one, "standing",
 				     catalog_change_standing_word(member->standing));
@@ -543,6 +571,7 @@ static int show_charter_json(const struct tools_call *call, const struct catalog
 	catalog_map_value(&answer, "council", catalog_value_new_int((int64_t)council->count));
 	catalog_map_value(&answer, "threshold", catalog_value_new_int((int64_t)council->threshold));
 	catalog_map_value(&answer, "members", members);
+	tools_charter_display_fields(&answer, charter);
 	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;

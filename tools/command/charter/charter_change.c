@@ -1,7 +1,6 @@
 #include "tools/command/charter/charter_change.h"
 
 #include <errno.h>
-#include <inttypes.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,6 +14,7 @@
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
+#include "tools/command/charter/charter_display.h"
 #include "tools/command/charter/charter_edition.h"
 #include "tools/command/charter/charter_profile.h"
 #include "tools/command/charter/charter_request.h"
@@ -27,6 +27,7 @@ struct reading {
 	struct catalog_change *change;
 	struct catalog_buffer *changes;
 	size_t count;
+	unsigned edition;    /* after the amendment */
 	uint32_t next_index; /* of who is admitted next */
 	struct catalog_profile profile;
 	bool is_profile_new;
@@ -58,6 +59,8 @@ static int add(struct reading *reading, const char *option, const char *value)
 
 	if (wrong != NULL)
 		return refuse(reading, option, value, wrong);
+	if (reading->count == CATALOG_AMENDMENT_CHANGES_MAX)
+		return refuse(reading, option, value, "too many changes in one amendment (limit 8,192)");
 	if (catalog_change_encode(reading->change, reading->changes) != 0)
 		return tools_call_fail(reading->call, TOOLS_EXIT_FAILED, "out of memory");
 	reading->count++;
@@ -338,13 +341,75 @@ static int read_threshold(struct reading *reading)
 	return 0;
 }
 
-static int read_edition(struct reading *reading, const char *value)
+/* The edition comes first in the amendment, because the other changes may need it. */
+static int read_edition(struct reading *reading)
 {
-	int status = tools_charter_edition_read(reading->call, reading->charter, reading->client,
-						&reading->change->as.edition);
+	const char *value = tools_call_option(reading->call, "edition");
+	int status;
 
+	reading->edition = catalog_charter_edition(reading->charter);
+	if (value == NULL)
+		return 0;
+	status = tools_charter_edition_read(reading->call, reading->charter, reading->client,
+					    &reading->edition);
+	if (status != 0 || reading->edition == catalog_charter_edition(reading->charter))
+		return status;
 	reading->change->verb = CATALOG_CHANGE_EDITION;
-	return status != 0 ? status : add(reading, "edition", value);
+	reading->change->as.edition = reading->edition;
+	return add(reading, "edition", value);
+}
+
+/* NAME=TITLE[,country=CC] */
+static int read_rename(struct reading *reading, const char *spec)
+{
+	char *text = strdup(spec), *title, *field;
+	const struct catalog_member *member;
+	struct catalog_member given = {0};
+	const char *wrong = NULL;
+
+	if (text == NULL)
+		return tools_call_fail(reading->call, TOOLS_EXIT_FAILED, "out of memory");
+	field = next_field(text);
+	if (field != NULL)
+		*field++ = '\0';
+	title = strchr(text, '=');
+	if (title != NULL)
+		*title++ = '\0';
+	member = catalog_charter_member_named(reading->charter, text);
+	if (title == NULL ||
+	    (field != NULL && (strncmp(field, "country=", 8) != 0 || next_field(field) != NULL)))
+		wrong = "expected NAME=TITLE[,country=CC]";
+	else if (member == NULL)
+		wrong = "no such member in the charter";
+	else if (field != NULL && read_field("country", field + 8, &given) &&
+		 given.country[0] == '\0')
+		wrong = "unknown country; expected an ISO 3166-1 code such as KE";
+	if (wrong == NULL) {
+		reading->change->as.rename.member = member->index;
+		copy(title, reading->change->as.rename.title, sizeof given.title);
+		memcpy(reading->change->as.rename.country, given.country, sizeof given.country);
+	}
+	free(text);
+	return wrong == NULL ? 0 : refuse(reading, "rename", spec, wrong);
+}
+
+/* --delist, --relist or --rename. */
+static int read_display(struct reading *reading, enum catalog_change_verb verb, const char *value)
+{
+	const char *option = catalog_change_word(verb);
+	char what[CATALOG_CHANGE_WORD_BYTES + 2];
+	int status;
+
+	reading->change->verb = verb;
+	status = verb == CATALOG_CHANGE_RENAME
+			 ? read_rename(reading, value)
+			 : tools_charter_display_read(reading->call, reading->charter, value,
+						      reading->change);
+	(void)snprintf(what, sizeof what, "--%s", option); /* it fits */
+	if (status == 0 && reading->edition < CATALOG_EDITION_DISPLAY)
+		status = tools_charter_edition_require(reading->call, reading->charter,
+						       CATALOG_EDITION_DISPLAY, what);
+	return status != 0 ? status : add(reading, option, value);
 }
 
 /* "none", or where the federation is for others; a slash at its end is left out. */
@@ -386,8 +451,11 @@ static int read_option(struct reading *reading, const char *option, const char *
 		return read_council(reading, value);
 	if (strcmp(option, "threshold") == 0)
 		return read_threshold(reading);
-	if (strcmp(option, "edition") == 0)
-		return read_edition(reading, value);
+	for (unsigned verb = CATALOG_CHANGE_DELIST; verb <= CATALOG_CHANGE_RENAME; verb++)
+		if (strcmp(option, catalog_change_word(verb)) == 0)
+			return read_display(reading, verb, value);
+	if (strcmp(option, "reason") == 0 && tools_call_option(reading->call, "delist") == NULL)
+		return refuse(reading, option, value, "this option requires --delist");
 	if (strcmp(option, "base") == 0)
 		return read_base(reading, value);
 	if (tools_charter_profile_is(option)) {
@@ -421,6 +489,7 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 			reading.next_index = catalog_charter_member_at(charter, i)->index + 1;
 	reading.profile = *catalog_charter_profile(charter);
 	reading.council = *catalog_charter_council(charter);
+	status = read_edition(&reading);
 	for (size_t i = 0; i < call->given_count && status == 0; i++)
 		status = read_option(&reading, call->given[i].option->name, call->given[i].value);
 	if (status == 0 && reading.is_profile_new) {
@@ -436,7 +505,7 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 		status = add(&reading, "council", "current members");
 	}
 	free(reading.change);
-	if (status == 0 && reading.count == 0)
+	if (status == 0 && reading.count == 0 && tools_call_option(call, "edition") == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
 					 "no change specified; give an option such as --suspend "
 					 "NAME, or see 'fedcat charter propose --help'");
@@ -477,104 +546,4 @@ const char *tools_charter_change_who(const struct catalog_charter *charter,
 
 	node_keyfile_fingerprint(key, ret_print);
 	return member != NULL ? member->name : ret_print;
-}
-
-static const char *name_of(const struct catalog_charter *charter, uint32_t index)
-{
-	const struct catalog_member *member = catalog_charter_member(charter, index);
-
-	return member != NULL ? member->name : "(unknown member)";
-}
-
-static void print_display(const struct tools_terminal *terminal,
-					const struct catalog_charter *charter,
-					const struct catalog_change *change)
-{
-	const char *id = change->as.delist.id;
-
-	if (change->verb == CATALOG_CHANGE_RENAME) {
-		tools_terminal_print(terminal, "  rename %s to ",
-				     name_of(charter, change->as.rename.member));
-		tools_terminal_text(terminal, TOOLS_TERMINAL_PLAIN, change->as.rename.title);
-		if (change->as.rename.country[0] != '\0')
-			tools_terminal_print(terminal, ", country %s", change->as.rename.country);
-	} else {
-		tools_terminal_print(terminal, "  %s %s%s%s", catalog_change_word(change->verb),
-				     id[0] == '\0' ? "all listings of " : "",
-				     name_of(charter, change->as.delist.member),
-				     id[0] == '\0' ? "" : "/");
-		tools_terminal_text(terminal, TOOLS_TERMINAL_PLAIN, id);
-		if (change->verb == CATALOG_CHANGE_DELIST)
-			tools_terminal_print(terminal, " (reason: %s)", change->as.delist.reason);
-	}
-	tools_terminal_print(terminal, "\n");
-}
-
-void tools_charter_change_print(const struct tools_terminal *terminal,
-				const struct catalog_charter *charter,
-				const struct catalog_change *change)
-{
-	char print[NODE_KEYFILE_FINGERPRINT_BYTES];
-	uint64_t size = change->as.move.line.size;
-
-	switch (change->verb) {
-	case CATALOG_CHANGE_PROFILE:
-		tools_terminal_print(terminal, "  name: ");
-		tools_terminal_text(terminal, TOOLS_TERMINAL_PLAIN, change->as.profile.name);
-		tools_terminal_print(terminal, "\n");
-		tools_charter_profile_print(terminal, &change->as.profile);
-		break;
-	case CATALOG_CHANGE_COUNCIL:
-		tools_terminal_print(terminal,
-				     "  set the council to %zu keys, of which %u must sign",
-				     change->as.council.count, change->as.council.threshold);
-		for (size_t i = 0; i < change->as.council.count; i++)
-			tools_terminal_print(terminal, "%s%s", i == 0 ? ": " : ", ",
-					     tools_charter_change_who(
-						     charter, &change->as.council.keys[i], print));
-		tools_terminal_print(terminal, "\n");
-		break;
-	case CATALOG_CHANGE_ADMIT:
-		node_keyfile_fingerprint(&change->as.admit.key, print);
-		tools_terminal_print(terminal, "  admit %s (", change->as.admit.name);
-		tools_terminal_text(terminal, TOOLS_TERMINAL_PLAIN, change->as.admit.title);
-		tools_terminal_print(terminal, "), %s, key %s\n", change->as.admit.country, print);
-		break;
-	case CATALOG_CHANGE_ROTATE:
-		node_keyfile_fingerprint(&change->as.move.key, print);
-		tools_terminal_print(terminal,
-				     "  rotate the key of %s to %s after entry %" PRIu64 "\n",
-				     name_of(charter, change->as.move.member), print, size);
-		break;
-	case CATALOG_CHANGE_SUSPEND:
-	case CATALOG_CHANGE_EXPEL:
-		tools_terminal_print(terminal,
-				     "  %s %s, with the cut-off after entry %" PRIu64 "\n",
-				     catalog_change_word(change->verb),
-				     name_of(charter, change->as.move.member), size);
-		break;
-	case CATALOG_CHANGE_READMIT:
-		tools_terminal_print(terminal, "  readmit %s after entry %" PRIu64 "\n",
-				     name_of(charter, change->as.move.member), size);
-		break;
-	case CATALOG_CHANGE_EDITION:
-		tools_terminal_print(terminal, "  enable edition %u%s\n", change->as.edition,
-				     change->as.edition > CATALOG_EDITION
-					     ? " (not supported by this version)"
-					     : "");
-		break;
-	case CATALOG_CHANGE_BASE:
-		tools_terminal_print(terminal, "  base URL: %s\n",
-				     change->as.base[0] != '\0' ? change->as.base : "none");
-		break;
-	case CATALOG_CHANGE_DELIST:
-	case CATALOG_CHANGE_RELIST:
-	case CATALOG_CHANGE_RENAME: print_display(terminal, charter, change); break;
-	case CATALOG_CHANGE_OTHER:
-		tools_terminal_print(terminal, "  %s: %s\n", change->as.other.word,
-				     change->as.other.is_malformed
-					     ? "malformed, and has no effect"
-					     : "not supported by this version");
-		break;
-	}
 }

@@ -8,7 +8,8 @@
 #include "tools/command/call.h"
 
 /* Append the changes that the options name, encoded.  client is asked for the checkpoints that
- * lines are drawn at.  Returns 0 or an exit status. */
+ * lines are drawn at.  The count is 0 if the only option is an edition that is enabled already.
+ * Returns 0 or an exit status. */
 int tools_charter_change_read(const struct tools_call *call, const struct catalog_charter *charter,
 			      struct node_client *client, struct catalog_buffer *changes,
 			      size_t *ret_count);

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
@@ -34,41 +35,84 @@ static int name_late(const struct catalog_value *members, unsigned edition,
 	return r != 0 ? r : count;
 }
 
+/* Warn about the members whose nodes would store the new changes and entries without applying them.
+ * Returns 0, -ENOMEM. */
+static int warn_older(const struct tools_call *call, const struct catalog_value *members,
+		      unsigned edition)
+{
+	struct catalog_buffer names = {0};
+	int count = name_late(members, edition, &names);
+
+	if (count > 0)
+		tools_terminal_print(&call->err,
+				     "Warning: edition %u may not be supported by: %s\n", edition,
+				     (const char *)names.bytes);
+	if (count > 0 && edition > CATALOG_EDITION_OPEN)
+		tools_terminal_print(
+			&call->err,
+			"Edition 2 nodes stay synchronised, but ignore the new features "
+			"and cannot vote for this amendment.\n");
+	catalog_buffer_close(&names);
+	return count < 0 ? count : 0;
+}
+
 int tools_charter_edition_read(const struct tools_call *call, const struct catalog_charter *charter,
 			       struct node_client *client, unsigned *ret_edition)
 {
+	unsigned current = catalog_charter_edition(charter);
+	const struct catalog_value *members;
 	struct catalog_value *answer = NULL;
 	struct catalog_buffer names = {0};
 	unsigned long edition = 0;
-	int count, status;
+	int count = 0;
+	int status = tools_call_number(call, "edition", CATALOG_EDITION_FIRST,
+				       current > CATALOG_EDITION ? current : CATALOG_EDITION,
+				       CATALOG_EDITION, &edition);
 
-	if (catalog_charter_edition(charter) >= CATALOG_EDITION)
-		return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-				       "the federation already uses edition %u; the latest edition "
-				       "that this fedcat supports is %d",
-				       catalog_charter_edition(charter), CATALOG_EDITION);
-	status = tools_call_number(call, "edition", catalog_charter_edition(charter) + 1,
-				   CATALOG_EDITION, CATALOG_EDITION, &edition);
-	if (status == 0)
-		status = tools_call_ask(call, client, tools_call_request("members"), &answer);
+	*ret_edition = edition > current ? (unsigned)edition : current;
+	if (status != 0 || edition <= current)
+		return status;
+	status = tools_call_ask(call, client, tools_call_request("members"), &answer);
 	if (status != 0)
 		return status;
-	count = name_late(catalog_value_get(answer, "members"), (unsigned)edition, &names);
+	members = catalog_value_get(answer, "members");
+	/* Only edition 1 nodes are left behind, and only when the federation leaves edition 1. */
+	if (current < CATALOG_EDITION_OPEN && tools_call_option(call, "yes") == NULL)
+		count = name_late(members, CATALOG_EDITION_OPEN, &names);
+	if (count == 0 && !call->json)
+		count = warn_older(call, members, (unsigned)edition);
 	if (count < 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	else if (count > 0 && tools_call_option(call, "yes") == NULL)
+	else if (count > 0)
 		status = tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"edition %lu may not be supported by: %s; nodes without support reject "
+			"edition %lu may not be supported by: %s; nodes of fedcat 0.1.0 reject "
 			"later amendments and logs that use the new entry types; ask these members "
 			"to upgrade fedcat first (see 'fedcat members'), or add --yes",
 			edition, (const char *)names.bytes);
-	else if (count > 0 && !call->json)
-		tools_terminal_print(&call->err,
-				     "Warning: edition %lu may not be supported by: %s\n", edition,
-				     (const char *)names.bytes);
-	*ret_edition = (unsigned)edition;
 	catalog_buffer_close(&names);
+	catalog_value_free(answer);
+	return status;
+}
+
+int tools_charter_edition_print_unchanged(const struct tools_call *call,
+					  const struct catalog_charter *charter)
+{
+	struct catalog_value *answer;
+	int status;
+
+	if (!call->json) {
+		tools_terminal_print(&call->out,
+				     "The federation already uses edition %u; no amendment is "
+				     "needed.\n",
+				     catalog_charter_edition(charter));
+		return 0;
+	}
+	answer = catalog_map_new();
+	catalog_map_null(&answer, "amendment");
+	catalog_map_bool(&answer, "unchanged", true);
+	catalog_map_count(&answer, "edition", catalog_charter_edition(charter));
+	status = tools_call_print_json(call, answer);
 	catalog_value_free(answer);
 	return status;
 }

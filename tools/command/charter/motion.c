@@ -11,6 +11,7 @@
 #include "node/base64.h"
 #include "node/home/datadir.h"
 #include "tools/command/charter/charter_change.h"
+#include "tools/command/charter/charter_display.h"
 #include "tools/command/signing.h"
 
 #define DAYS     14
@@ -25,6 +26,7 @@ static void print_changes(const struct tools_terminal *t, const struct catalog_c
 	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	struct catalog_change *change = malloc(sizeof *change);
 	struct catalog_buffer body = {0};
+	struct catalog_charter_tally tally;
 	struct catalog_span changes;
 
 	if (amendment == NULL || change == NULL ||
@@ -36,6 +38,8 @@ static void print_changes(const struct tools_terminal *t, const struct catalog_c
 	changes = amendment->changes;
 	while (catalog_amendment_next(&changes, change, NULL) == 0)
 		tools_charter_change_print(t, charter, change);
+	if (catalog_charter_judge(charter, amendment, &tally, NULL) == 0)
+		tools_charter_display_print_ignored(t, &tally);
 out:
 	catalog_buffer_close(&body);
 	free(amendment);
@@ -109,7 +113,8 @@ static int print_cast(const struct tools_call *call, const struct catalog_charte
 
 int tools_command_motion_propose(const struct tools_call *call, struct node_client *client,
 				 const struct catalog_charter *charter, struct catalog_span body,
-				 const struct catalog_signature *signature)
+				 const struct catalog_signature *signature,
+				 const struct catalog_value *consequences)
 {
 	struct catalog_value *answer = NULL, *request = tools_call_request("charter-propose");
 	struct catalog_buffer vote = {0};
@@ -132,6 +137,8 @@ int tools_command_motion_propose(const struct tools_call *call, struct node_clie
 		return status;
 	}
 	status = tools_signing_ask(call, client, request, &answer);
+	if (status == 0 && consequences != NULL)
+		catalog_map_value(&answer, "consequences", catalog_value_clone(consequences));
 	if (status == 0)
 		status = print_cast(call, charter, answer);
 	catalog_value_free(answer);

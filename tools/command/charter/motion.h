@@ -12,7 +12,8 @@
  * Returns 0 or an exit status. */
 int tools_command_motion_propose(const struct tools_call *call, struct node_client *client,
 				 const struct catalog_charter *charter, struct catalog_span body,
-				 const struct catalog_signature *signature);
+				 const struct catalog_signature *signature,
+				 const struct catalog_value *consequences /* for --json; may be NULL */);
 
 int tools_command_motion_vote(const struct tools_call *call);
 int tools_command_motion_list(const struct tools_call *call);

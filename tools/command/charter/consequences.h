@@ -1,0 +1,29 @@
+/* tools/command/charter/consequences.h - reports what an expulsion or a delisting leaves visible.
+ */
+#ifndef TOOLS_COMMAND_CHARTER_CONSEQUENCES_H
+#define TOOLS_COMMAND_CHARTER_CONSEQUENCES_H
+
+#include "catalog/ledger/charter/charter.h"
+#include "node/ask/client.h"
+#include "tools/command/call.h"
+
+/* Find the consequences of an amendment's changes before it is adopted.  *ret_consequences, which
+ * the caller frees, is NULL if it neither expels nor delists, and otherwise a map:
+ *
+ *   remaining    [{member, listings}]: expelled members whose listings stay visible
+ *   shown_by     [{member, version}]: members whose nodes may not apply a delisting; null if the
+ *                amendment delists nothing
+ *   not_found    [{member, id}]: delisted ids that have no current listing on this node
+ *   edition      the federation's edition after the amendment
+ *
+ * Returns 0 or an exit status. */
+int tools_charter_consequences_find(const struct tools_call *call,
+				    const struct catalog_charter *charter,
+				    struct node_client *client, struct catalog_span changes,
+				    struct catalog_value **ret_consequences);
+
+/* Print them as text.  NULL prints nothing. */
+void tools_charter_consequences_print(const struct tools_call *call,
+				      const struct catalog_value *consequences);
+
+#endif
