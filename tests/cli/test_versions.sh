@@ -70,7 +70,7 @@ if [ "$edition" = 2 ]; then
 	PATH=$old fedcat charter vote "$id" --dir "$(dir two)" >/dev/null || fail "vote for edition 2 with the release"
 	for name in one two three; do within 60 is_at 3 "$name"; done
 	stop one
-	"$top_builddir/tests/cli/later" "$(dir one)" entry 7 model-1 "a model" || fail "later"
+	"$top_builddir/tests/cli/later" "$(dir one)" entry 200 model-1 "a model" || fail "later"
 	at "$new" one
 	fedcat withdraw rice-1 --dir "$(dir one)" >/dev/null || fail "withdraw with this version"
 	within 60 are_equal 59 one two three
@@ -116,7 +116,7 @@ for name in one two; do within 60 is_at 3 "$name"; done
 # Three is left behind: it keeps the charter that it knows, and what it publishes still reaches the others.  An entry of
 # a new kind ends the log of one for it.
 stop one
-"$top_builddir/tests/cli/later" "$(dir one)" entry 7 model-1 "a model" || fail "later"
+"$top_builddir/tests/cli/later" "$(dir one)" entry 200 model-1 "a model" || fail "later"
 at "$new" one
 PATH=$old fedcat publish data.jsonl --dir "$(dir three)" >/dev/null || fail "publish at three"
 within 60 are_equal 90 one two
