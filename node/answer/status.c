@@ -320,6 +320,7 @@ static struct catalog_value *federation_of(const struct catalog_charter *charter
 	catalog_map_hash(&fields, "id", catalog_charter_federation(charter));
 	catalog_map_count(&fields, "amendment", catalog_charter_number(charter));
 	catalog_map_count(&fields, "edition", catalog_charter_edition(charter));
+	catalog_map_count(&fields, "delistings", catalog_charter_delistings(charter)->count);
 	catalog_map_count(&fields, "not_understood", catalog_charter_other_count(charter));
 	catalog_map_value(&fields, "conflicts", node_conflicts_value(charter));
 	catalog_map_value(&fields, "profile", profile_of(catalog_charter_profile(charter)));

@@ -24,7 +24,7 @@
 	"not_understood?:[{member:text,id:text,kind:int,time:text,entry:int}]}}"
 #define STATUS_SHAPE                                                                               \
 	"{version:text,build:text|null,federation:{name:text,id:text,amendment:int,edition:int,"   \
-	"not_understood:int,conflicts:[int],"                                                      \
+	"delistings:int,not_understood:int,conflicts:[int],"                                       \
 	"profile:"                                                                                 \
 	"{licences:[text],vocabularies:[text],listing_bytes:int|null,listings:int|null,"           \
 	"retention_days:int|null,checkpoint_seconds:int|null}},member:text|null,standing:text|"    \
