@@ -31,6 +31,7 @@ CLI_TESTS = \
 	%D%/test_council.sh \
 	%D%/test_crash.sh \
 	%D%/test_daemon.sh \
+	%D%/test_delist.sh \
 	%D%/test_demo.sh \
 	%D%/test_dictionary.sh \
 	%D%/test_translated_feed.sh \
