@@ -60,7 +60,7 @@ static int flip_value(const char *dir, const char *table, const char *row)
 		{"logs", CATALOG_TABLE_LOGS},   {"entries", CATALOG_TABLE_ENTRIES},
 		{"tree", CATALOG_TABLE_TREE},   {"checkpoints", CATALOG_TABLE_CHECKPOINTS},
 		{"tiles", CATALOG_TABLE_TILES}, {"view", CATALOG_TABLE_VIEW},
-		{"docs", CATALOG_TABLE_DOCS},
+		{"docs", CATALOG_TABLE_DOCS},   {"hidden", CATALOG_TABLE_HIDDEN},
 	};
 	struct catalog_store *store = NULL;
 	struct flip flip = {CATALOG_TABLE_COUNT, strtoul(row, NULL, 10)};

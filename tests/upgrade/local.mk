@@ -8,3 +8,5 @@ dist_check_SCRIPTS += %D%/test_erase_older_release.sh
 TESTS += %D%/test_erase_older_release.sh
 dist_check_SCRIPTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_store.sh
 TESTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_store.sh
+dist_check_SCRIPTS += %D%/test_hidden_store.sh
+TESTS += %D%/test_hidden_store.sh
