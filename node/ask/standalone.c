@@ -19,6 +19,7 @@
 #include "gossip/confirm.h"
 #include "node/home/config.h"
 #include "node/answer/control.h"
+#include "node/answer/hide.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/peer/reach.h"
@@ -148,6 +149,8 @@ static int open_store(struct node_standalone *alone, struct node_error *error)
 		r = node_datadir_amended(alone->dir, alone->store, alone->charter, error);
 	if (r == 0)
 		r = renew_index(alone, error);
+	if (r == 0) /* on a full disk, for example, the listings only stay hidden for longer */
+		(void)node_hide_expire(alone->store, alone->charter, NULL, (int64_t)time(NULL));
 	return r == 0 ? node_rotation_settle(alone->dir, alone->charter, NULL, error) : r;
 }
 

@@ -455,7 +455,8 @@ int node_datadir_amended(const char *dir, struct catalog_store *store,
 	if (r != 0)
 		return node_error_set(ret_error, r, "%s: cannot update the charter: %s", dir,
 				      node_error_words(r));
-	r = catalog_hiding_upkeep_run(store, charter, catalog_store_now(store));
+	/* The callers remove expired rules, because fedcatd logs each of them. */
+	r = catalog_hiding_upkeep_run(store, charter, 0);
 	if (r != 0)
 		return node_error_set(ret_error, r, "%s: cannot update the hidden listings: %s",
 				      dir, node_error_words(r));

@@ -107,8 +107,9 @@ int node_datadir_charter(const char *dir, struct catalog_charter **ret_charter,
 			 struct node_error *ret_error);
 
 /* Bring the charter, the store and the file together: all say what the longer of them says.  Then
- * update the hidden listings.  Returns 0, or what catalog_charter_store_open(),
- * catalog_hiding_upkeep_run() and node_datadir_write() return. */
+ * update the hidden listings, without removing expired rules (see node_hide_expire()).  Returns 0,
+ * or what catalog_charter_store_open(), catalog_hiding_upkeep_run() and node_datadir_write()
+ * return. */
 int node_datadir_amended(const char *dir, struct catalog_store *store,
 			 struct catalog_charter *charter, struct node_error *ret_error);
 
