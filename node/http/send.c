@@ -87,6 +87,8 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 		add(response, MHD_HTTP_HEADER_LOCATION, reply->location);
 	if (reply->links.len > 0)
 		add(response, MHD_HTTP_HEADER_LINK, (const char *)reply->links.bytes);
+	if (status == 451) /* RFC 7725 */
+		add(response, MHD_HTTP_HEADER_LINK, "</hidden>; rel=\"blocked-by\"");
 	if (reply->modified[0] != '\0')
 		add(response, MHD_HTTP_HEADER_LAST_MODIFIED, reply->modified);
 	if (strcmp(reply->type, "text/event-stream") == 0)
