@@ -23,6 +23,7 @@ from urllib.parse import quote, urlencode
 MARKER = "zorblatt"
 UNUSED = "qwixnarp"  # as long as the marker, and in no listing
 NOTE = "privatenote"
+DETAILS = "vexmoor"  # in the member's details
 CURRENT, WITHDRAWN = "case-17", "case-18"
 
 # No value contains the marker, because responses repeat their request.
@@ -91,6 +92,17 @@ class Node:
 
     def run(self, *arguments: str) -> None:
         subprocess.run(["fedcat", *arguments, "--dir", self.directory], check=True, stdout=subprocess.DEVNULL)
+
+    def set_hidden(self, by: str, name: str, reason: Optional[str]) -> None:
+        """Hide as the operator or the council, or undo that if reason is None."""
+        if by == "operator":
+            self.run(*(["hide", name, "--reason", reason, "--note", NOTE] if reason else ["unhide", name]))
+            return
+        change = ["--delist", name, "--reason", reason] if reason else ["--relist", name]
+        Path("amendment.txt").unlink(missing_ok=True)
+        self.run("charter", "propose", *change, "--output", "amendment.txt")
+        Node("", str(Path(self.directory).with_name("uni"))).run("charter", "sign", "amendment.txt")
+        self.run("charter", "submit", "amendment.txt")
 
     def send(self, request: Request, more: Optional[dict[str, str]] = None) -> Response:
         headers = {"Accept": request.accept, "Accept-Encoding": "gzip", **(more or {})}
@@ -205,23 +217,24 @@ def showing(responses: dict[Request, Response]) -> set[Request]:
     return {request for request, response in responses.items() if response.has(MARKER)}
 
 
-def check_hidden(node: Node, before: dict[Request, Response], reason: str) -> None:
+def check_hidden(node: Node, before: dict[Request, Response], reason: str, is_whole: bool) -> None:
     shown, problems = showing(before), []
     for request, response in walk(node, list(before)).items():
         asked = request.target + (request.body or "")
-        if response.has(MARKER) or response.has(NOTE):
+        if response.has(MARKER) or response.has(NOTE) or (is_whole and response.has(DETAILS)):
             problems.append(f"hidden text: {request}")
         if "case-1" not in asked and request.route not in REPORTS_DELETIONS and response.has("case-1"):
             problems.append(f"hidden id: {request}")
         if request not in shown:
             continue
         is_tool = request.route == "/mcp"
-        is_direct = "case-1" in asked or "/tile/entries/" in asked or response.status != 200
+        is_named = "case-1" in asked and ("{action}" not in request.route or "/package_show" in asked)
+        is_direct = is_named or "/tile/entries/" in asked or response.status != 200
         if "resource_show" in asked:  # 451 would confirm a guess of the file's URL
             assert response.status == 404 and response.has("/hidden"), response
         elif is_direct and request.route != "/oai":
             is_refused = response.has('"iserror":true') if is_tool else response.status == 451
-            if not is_refused or not response.has(reason):
+            if not is_refused or not (response.has(reason) or response.has(reason.replace("-", " "))):
                 problems.append(f"{response.status} without the reason: {request}")
         for validator, condition in (("ETag", "If-None-Match"), ("Last-Modified", "If-Modified-Since")):
             value = before[request].headers[validator]
@@ -243,22 +256,23 @@ def check_independent(node: Node, requests: list[Request]) -> None:
             assert len(bodies) == 1, f"depends on hidden text: {request}: {bodies}"
 
 
-def check_notices(node: Node, reason: str, count: int) -> None:
+def check_notices(node: Node, reason: str, by: str, count: int) -> None:
     for target in ("/", "/?q=glacier", f"/?q={UNUSED}", "/members/nbs"):
         assert node.get(target).has('href="/hidden"') == (count > 0), target
     counts = node.json("/api/v1/hidden")
     assert counts["listings"] == count, counts
     assert [(one["reason"], one["by"], one["listings"]) for one in counts["reasons"] if one["listings"]] == (
-        [(reason, "operator", count)] if count else []), counts
+        [(reason, by, count)] if count else []), counts
     assert node.get("/hidden").has(f'"num">{count}<' if count else "hides no current datasets")
     assert node.get("/members/nbs").has(f">{2 - count} dataset")
     assert node.get("/catalog.nt").has(f'#totalitems> "{5 - count}"')
     assert node.json("/api/3/action/package_search")["result"]["count"] == 5 - count
     if count > 0:
         page = node.get(f"/listing/nbs/{CURRENT}")
-        assert page.has('href="/hidden"') and page.has("operator of this node"), page.body
+        assert page.has('href="/hidden"') and page.has(f"{by} " + ("made" if by == "council" else "of")), page.body
+        assert page.headers["Link"] == '</hidden>; rel="blocked-by"'
         problem = node.json(f"/api/v1/listings/nbs/{CURRENT}")
-        assert (problem["code"], problem["reason"], problem["by"]) == ("hidden", reason, "operator"), problem
+        assert (problem["code"], problem["reason"], problem["by"]) == ("hidden", reason, by), problem
         assert node.get("/log/nbs/checkpoint").status == node.get("/log/nbs/tile/0/000.p/1").status == 200
 
 
@@ -275,19 +289,22 @@ def main(table: str, address: str, directory: str, srcdir: str) -> None:
     assert len(routes) >= 40 and needed <= routes, f"the walk misses the marker on {needed - routes}"
     assert before[Request("/api/v1/listings/{member}/{id}/history", f"/api/v1/listings/nbs/{CURRENT}/history",
                           "application/json")].has("zorblatt old")
-    check_notices(node, "", 0)
-    for names, reason, count in (([f"nbs/{CURRENT}", f"nbs/{WITHDRAWN}"], "legal", 1), (["nbs"], "copyright", 2)):
+    assert any(response.has(DETAILS) for response in before.values())
+    check_notices(node, "", "", 0)
+    for by, is_whole, reason in (("operator", False, "personal-data"), ("operator", True, "copyright"),
+                                 ("council", True, "legal")):
+        names = ["nbs"] if is_whole else [f"nbs/{CURRENT}", f"nbs/{WITHDRAWN}"]
         for name in names:
-            node.run("hide", name, "--reason", reason, "--note", NOTE)
-        check_hidden(node, before, reason)
+            node.set_hidden(by, name, reason)
+        check_hidden(node, before, reason, is_whole)
         check_independent(node, requests)
-        check_notices(node, reason, count)
-        assert node.get("/members/nbs").has("all datasets of this member") == (names == ["nbs"])
+        check_notices(node, reason, by, 2 if is_whole else 1)
+        assert node.get("/members/nbs").has("all datasets of this member") == is_whole
         for name in names:
-            node.run("unhide", name)
-        missing = shown - showing(walk(node, list(shown)))
-        assert not missing, f"still hidden: {missing}"
-        check_notices(node, reason, 0)
+            node.set_hidden(by, name, None)
+        before.update(walk(node, list(shown)))
+        assert shown <= showing(before), f"still hidden: {shown - showing(before)}"
+        check_notices(node, reason, by, 0)
 
 
 if __name__ == "__main__":

@@ -10,6 +10,8 @@ for version in old new; do
 	fedcat publish $version.jsonl --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 done
 fedcat withdraw case-18 --reason "Named Zorblatt" --dir "$nbs" >out 2>&1 || fail "$(cat out)"
+fedcat member set --description Vexmoor --contact vexmoor@example.org --homepage https://example.org/vexmoor \
+	--dir "$nbs" >out 2>&1 || fail "$(cat out)"
 lines 1 3 glacier >uni.jsonl
 fedcat publish uni.jsonl --dir "$(dir uni)" >out 2>&1 || fail "$(cat out)"
 start nbs
@@ -22,7 +24,7 @@ python3 "$walk" walk routes.tsv "$(address http nbs)" "$nbs" "$srcdir" || fail "
 # Commands that show a listing give the reason.
 fedcat hide nbs/case-17 --reason copyright --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 for command in "show nbs/case-17" "log nbs/case-17" "prove nbs/case-17" "prove nbs/case-17 --absent" \
-	"prove nbs/case-17 --entry 0" "prove nbs/open-1 --entry 0"; do
+	"prove nbs/case-17 --entry 1" "prove nbs/open-1 --entry 1"; do
 	# shellcheck disable=SC2086 # several arguments
 	! fedcat $command --dir "$nbs" >out 2>&1 || fail "fedcat $command succeeds"
 	grep -q "hidden by .* (reason: copyright)" out || fail "fedcat $command: $(cat out)"
