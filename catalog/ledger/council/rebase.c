@@ -173,7 +173,7 @@ int catalog_rebase_write(const struct catalog_charter *charter,
 /* What amendments have changed. */
 struct touched {
 	bool profile, council, edition, base, other, has_rotated;
-	struct catalog_buffer members; /* their indexes */
+	struct catalog_buffer members;                            /* their indexes */
 	struct catalog_delisting_set delisted, renamed, admitted; /* sets of members and ids */
 };
 
@@ -254,8 +254,8 @@ static int has_replaced_key(const struct catalog_charter *charter, uint64_t numb
 	return r;
 }
 
-/* Whether a delist, relist or rename conflicts with what was touched.  After a new edition, it might
- * have an effect that it did not have when it was signed. */
+/* Whether a delist, relist or rename conflicts with what was touched.  After a new edition, it
+ * might have an effect that it did not have when it was signed. */
 static bool contradicts_display(const struct touched *touched,
 				const struct catalog_delisting_set *set, uint32_t member,
 				const char *id)
@@ -291,7 +291,8 @@ static int contradicts(struct reading *reading, const struct touched *touched,
 		return contradicts_display(touched, &touched->delisted, change->as.delist.member,
 					   change->as.delist.id);
 	case CATALOG_CHANGE_RENAME:
-		return contradicts_display(touched, &touched->renamed, change->as.rename.member, "");
+		return contradicts_display(touched, &touched->renamed, change->as.rename.member,
+					   "");
 	case CATALOG_CHANGE_OTHER: return 1;
 	case CATALOG_CHANGE_ADMIT:
 		return catalog_charter_member_named(charter, change->as.admit.name) != NULL ||
