@@ -72,6 +72,21 @@ block editor.md 1 >hd/nbs/editor/config
 typed hd/nbs 'sudo fedcat editor invite amina@example.org --role approver' 'sudo ' ''
 says out https://edit.example.org/invitation/
 
+# takedown.md
+expect 0 fedcat federation create Surveys --out surveys --member "nbs=Bureau,country=KE"
+printf 'ID,Title,Licence\nsurvey-2019,Household survey,CC0\n' >datasets.csv
+expect 0 fedcat publish datasets.csv --dir surveys/nbs
+typed surveys/nbs 'fedcat hide nbs/survey-2019 --reason personal-data --note "case 2031/17"'
+typed surveys/nbs 'fedcat hidden'
+says out 'case 2031/17'
+typed surveys/nbs 'fedcat unhide nbs/survey-2019'
+typed surveys/nbs 'fedcat charter propose --delist nbs/survey-2019 --reason copyright'
+typed surveys/nbs 'fedcat hidden'
+says out copyright
+sed -i 's/Household/Farm/' datasets.csv
+typed surveys/nbs 'fedcat publish datasets.csv --erase-older'
+typed surveys/nbs 'fedcat withdraw survey-2019 --erase'
+
 # charter.md: create a federation from a table
 printf 'name,title,country\nnbs,Bureau,KE\nuni,University,TZ\nmoh,Health,UG\nmet,Weather,KE\nfao,Food,IT\nsea,Sea,KE\n' >members.csv
 typed . 'fedcat federation create "Health and Data" --members members.csv --council nbs,uni,moh,met,fao --threshold 3 --out hd' \
