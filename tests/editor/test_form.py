@@ -152,6 +152,16 @@ def test_many_files(site: Site, user: Browser) -> None:
     assert len(files) == 999 and files[-1] == {"accessURL": "https://example.org/999", "format": "CSV"}
 
 
+def test_a_hidden_listing_can_be_corrected(site: Site, user: Browser) -> None:
+    site.publish([dataset("census", version="1")])
+    site.fedcat("hide", f"{site.member}/census", "--reason", "personal-data")
+    assert "Census" in user.get("/listings?q=census").all(".rows")[0].text
+    publish(edit(user, "census").submit(REVIEW, {"/version": "2"}))
+    assert "Restore this version" in edit(user, "census").click("Version history").text
+    site.fedcat("unhide", f"{site.member}/census")
+    assert stored(site, "census")["version"] == "2"
+
+
 def test_withdraw_restore_erase(site: Site, user: Browser) -> None:
     site.publish([dataset("a/b?c", version="1")])
     site.publish([dataset("a/b?c", version="2")])
