@@ -276,8 +276,8 @@ int node_pages_hidden(struct node_http_context *context, struct node_http_reply 
 
 		node_view_number(page.view, "count", catalog_value_get_int(counts, "listings", 0));
 		for (size_t i = 0; i < catalog_value_count(reasons); i++)
-			node_view_copy(node_view_map(list, NULL), catalog_value_at(reasons, i, NULL),
-				       "reason by listings");
+			node_view_copy(node_view_map(list, NULL),
+				       catalog_value_at(reasons, i, NULL), "reason by listings");
 		node_page_render(&page, "hidden",
 				 node_words_text(page.words, NODE_WORDS("Hidden datasets")));
 	}

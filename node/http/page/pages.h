@@ -13,7 +13,6 @@ node_http_route_answer node_pages_search, node_pages_members, node_pages_member,
 	node_pages_federation, node_pages_listing, node_pages_coverage, node_pages_operator;
 
 /* The table of the page on coverage as CSV, and the outline of the world. */
-node_http_route_answer node_pages_coverage_csv, node_pages_world,
-	node_pages_hidden;
+node_http_route_answer node_pages_coverage_csv, node_pages_world, node_pages_hidden;
 
 #endif
