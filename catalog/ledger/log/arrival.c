@@ -252,6 +252,21 @@ int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, ui
 	return 0;
 }
 
+int catalog_arrival_stored(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			   int64_t *ret_time_s)
+{
+	struct catalog_runs_sequence entries = catalog_log_row_entries(log);
+	struct row row = {0};
+	uint64_t place;
+	int r = catalog_runs_find(txn, &entries, index, &place);
+
+	if (r == 0)
+		r = find_row(txn, place, &row);
+	if (r == 0)
+		*ret_time_s = row.time_s;
+	return r;
+}
+
 int catalog_arrival_since(struct catalog_txn *txn, int64_t time_s, uint64_t *ret_place)
 {
 	uint64_t low = 0, high; /* places: all before low are older, high is not */

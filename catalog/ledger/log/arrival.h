@@ -67,6 +67,11 @@ int catalog_arrival_end(struct catalog_txn *txn, uint64_t *ret_place, int64_t *r
 int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
 		       int64_t *ret_time_s);
 
+/* The time when an entry was stored here, even if its listing has moved since.  Returns as
+ * catalog_arrival_of(). */
+int catalog_arrival_stored(struct catalog_txn *txn, uint32_t log, uint64_t index,
+			   int64_t *ret_time_s);
+
 /* --- inside catalog_store_write() ----------------------------------------------------------- */
 
 struct catalog_arrival_run {

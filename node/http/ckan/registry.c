@@ -160,13 +160,15 @@ static int find_created(struct catalog_txn *txn, const struct catalog_arrival *a
 			int64_t *ret_time_s)
 {
 	struct catalog_buffer bytes = {0};
-	uint64_t prev = arrival->entry.prev, place;
+	uint64_t prev = arrival->entry.prev;
 	struct catalog_entry entry;
 	int r = 0;
 
 	*ret_time_s = arrival->time_s;
+	if (arrival->is_moved)
+		r = catalog_arrival_stored(txn, arrival->log, arrival->index, ret_time_s);
 	for (size_t i = 0; i < VERSIONS_MAX && r == 0 && prev != CATALOG_ENTRY_PREV_NONE; i++) {
-		r = catalog_arrival_of(txn, arrival->log, prev, &place, ret_time_s);
+		r = catalog_arrival_stored(txn, arrival->log, prev, ret_time_s);
 		bytes.len = 0;
 		if (r == 0)
 			r = catalog_log_read(txn, arrival->log, prev, &bytes);
