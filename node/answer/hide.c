@@ -16,17 +16,24 @@
 #define TARGET_BYTES (CATALOG_MEMBER_NAME_BYTES_MAX + 1 + CATALOG_ID_BYTES_MAX + 1)
 #define UNTIL_MAX_S  INT64_C(253402300799) /* the end of the year 9999 */
 
-/* A rule that is being added or removed. */
-struct edit {
-	const struct catalog_charter *charter;
+/* What a change does to one of its rules. */
+struct outcome {
 	const struct catalog_member *member;
-	struct catalog_hiding_rule rule;
-	char target[TARGET_BYTES];
 	bool existed;
-	uint64_t changed, listings;
+	uint64_t listings, still_hidden;
 	const char *state;
 	bool is_covered; /* after the removal; then by cover */
 	struct catalog_hidden cover;
+};
+
+/* Distinct rules that are added or removed in one transaction. */
+struct change {
+	const struct catalog_charter *charter;
+	struct catalog_hiding_rule *rules;
+	struct outcome *outcomes; /* one for each rule */
+	size_t count;
+	size_t missing; /* the first rule to remove that does not exist, or count */
+	uint64_t changed;
 };
 
 /* --- rules ----------------------------------------------------------------------------------- */
@@ -88,14 +95,19 @@ static struct catalog_value *describe_rule(const struct catalog_hiding_rule *rul
 	return fields;
 }
 
-static int read_target(const struct node_control_options *options,
-		       const struct catalog_value *request, struct edit *edit,
-		       struct node_error *error)
+/* Add the rule for MEMBER[/ID] to a change, unless it is there already. */
+static int read_target(const struct node_control_options *options, const char *target,
+		       struct change *change, struct node_error *error)
 {
-	const char *id = catalog_value_text(catalog_value_get(request, "id"));
-	int r = node_answer_member(options, catalog_value_get_text(request, "member"),
-				   &edit->member, error);
+	struct catalog_hiding_rule *rule = &change->rules[change->count];
+	const struct catalog_member **member = &change->outcomes[change->count].member;
+	size_t len = strcspn(target, "/");
+	const char *id = target[len] == '/' ? target + len + 1 : NULL;
+	char name[TARGET_BYTES];
+	int r;
 
+	(void)snprintf(name, sizeof name, "%.*s", (int)len, target); /* no member is that long */
+	r = node_answer_member(options, name, member, error);
 	if (r != 0)
 		return r;
 	if (id != NULL && catalog_id_check(id) != 0)
@@ -103,13 +115,56 @@ static int read_target(const struct node_control_options *options,
 				      "\"%.100s\" is not a valid listing id; expected 1 to %d "
 				      "bytes without white space",
 				      id, CATALOG_ID_BYTES_MAX);
-	edit->charter = options->charter;
 	/* Both were checked, so they fit. */
-	(void)snprintf(edit->rule.member, sizeof edit->rule.member, "%s", edit->member->name);
-	(void)snprintf(edit->rule.id, sizeof edit->rule.id, "%s", id != NULL ? id : "");
-	print_target(&edit->rule, edit->target);
+	(void)snprintf(rule->member, sizeof rule->member, "%s", (*member)->name);
+	(void)snprintf(rule->id, sizeof rule->id, "%s", id != NULL ? id : "");
+	for (size_t i = 0; i < change->count; i++)
+		if (change->outcomes[i].member == *member &&
+		    strcmp(change->rules[i].id, rule->id) == 0)
+			return 0;
+	change->count++;
 	return 0;
 }
+
+/* The caller closes the change, also after an error. */
+static int open_change(const struct node_control_options *options,
+		       const struct catalog_value *request, struct change *change,
+		       struct node_error *error)
+{
+	const struct catalog_value *targets = catalog_value_get(request, "targets");
+	size_t count = catalog_value_count(targets);
+	int r = 0;
+
+	*change = (struct change){.charter = options->charter};
+	if (count == 0 || count > NODE_HIDE_TARGETS_MAX)
+		return node_error_set(error, -EINVAL, "expected 1 to %d members or listings",
+				      NODE_HIDE_TARGETS_MAX);
+	change->rules = calloc(count, sizeof *change->rules);
+	change->outcomes = calloc(count, sizeof *change->outcomes);
+	if (change->rules == NULL || change->outcomes == NULL)
+		return node_error_set(error, -ENOMEM, "out of memory");
+	for (size_t i = 0; i < count && r == 0; i++) {
+		const struct catalog_value *value = catalog_value_at(targets, i, NULL);
+		const char *target = catalog_value_text(value);
+
+		if (target == NULL || strlen(target) != catalog_value_text_len(value))
+			return node_error_set(error, -EINVAL,
+					      "targets: expected strings without NUL bytes");
+		r = read_target(options, target, change, error);
+	}
+	return r;
+}
+
+static void close_change(struct change *change)
+{
+	free(change->rules);
+	free(change->outcomes);
+}
+
+/* Log and describe one rule of a change that was made.  NULL when out of memory. */
+typedef struct catalog_value *(*report_rule)(struct node_log *log,
+					     const struct catalog_hiding_rule *rule,
+					     const struct outcome *outcome);
 
 static int close_answer(struct catalog_value **fields, struct catalog_value **ret_answer,
 			struct node_error *error)
@@ -117,6 +172,21 @@ static int close_answer(struct catalog_value **fields, struct catalog_value **re
 	int r = catalog_map_close(fields, ret_answer);
 
 	return r == 0 ? 0 : node_error_set(error, r, "out of memory");
+}
+
+static int report_change(struct node_log *log, const struct change *change, report_rule report,
+			 struct catalog_value **ret_answer, struct node_error *error)
+{
+	struct catalog_value *rules = catalog_value_new_list(), *fields = catalog_map_new();
+	int r = 0;
+
+	for (size_t i = 0; i < change->count; i++)
+		catalog_map_push(&r, rules, report(log, &change->rules[i], &change->outcomes[i]));
+	catalog_map_value(&fields, "rules", rules);
+	if (r != 0)
+		catalog_map_drop(&fields);
+	catalog_map_count(&fields, "changed", change->changed);
+	return close_answer(&fields, ret_answer, error);
 }
 
 /* --- hide ------------------------------------------------------------------------------------ */
@@ -153,123 +223,178 @@ static int read_terms(const struct catalog_value *request, struct catalog_hiding
 
 static int add(struct catalog_txn *txn, void *arg)
 {
-	struct edit *edit = arg;
-	struct catalog_hiding_rule old;
-	int r = catalog_hiding_rule_get(txn, edit->rule.member, edit->rule.id, &old);
+	struct change *change = arg;
+	int r;
 
-	edit->existed = r == 0;
-	if (edit->existed)
-		edit->rule.time_s = old.time_s;
-	if (r == 0 || r == -ENOENT)
-		r = catalog_hiding_add(txn, edit->charter, &edit->rule, &edit->changed);
-	return r != 0 ? r
-		      : count_covered(txn, edit->member, edit->rule.id, &edit->listings,
-				      &edit->state);
+	for (size_t i = 0; i < change->count; i++) {
+		struct catalog_hiding_rule *rule = &change->rules[i], old;
+		struct outcome *outcome = &change->outcomes[i];
+
+		r = catalog_hiding_rule_get(txn, rule->member, rule->id, &old);
+		outcome->existed = r == 0;
+		if (outcome->existed)
+			rule->time_s = old.time_s;
+		if (r == 0 || r == -ENOENT)
+			r = count_covered(txn, outcome->member, rule->id, &outcome->listings,
+					  &outcome->state);
+		if (r != 0)
+			return r;
+	}
+	return catalog_hiding_change(txn, change->charter, change->rules, change->count, false,
+				     &change->changed);
+}
+
+static struct catalog_value *report_added(struct node_log *log,
+					  const struct catalog_hiding_rule *rule,
+					  const struct outcome *outcome)
+{
+	char target[TARGET_BYTES], until[CATALOG_DATE_BYTES_MAX + 1] = "further notice";
+	struct catalog_value *fields = describe_rule(rule, outcome->listings);
+
+	print_target(rule, target);
+	if (rule->until_s != 0)
+		catalog_date_from_seconds(rule->until_s, until);
+	if (log != NULL)
+		node_log_line(log, NODE_LOG_INFO,
+			      "%s the hiding rule for %s (%s, until %s); listings hidden: %" PRIu64,
+			      outcome->existed ? "replaced" : "added", target,
+			      catalog_hidden_reason_name(rule->reason), until, outcome->listings);
+	catalog_map_bool(&fields, "replaced", outcome->existed);
+	catalog_map_text(&fields, "state", outcome->state);
+	return fields;
+}
+
+static int write_added(struct catalog_store *store, struct change *change, struct node_error *error)
+{
+	int r = catalog_store_write(store, add, change);
+
+	if (r == -E2BIG)
+		return node_error_set(error, r,
+				      "no rule was added, because a node can have only %d; remove "
+				      "some with 'fedcat unhide', or hide a whole member instead",
+				      CATALOG_HIDING_RULES_MAX);
+	return r == 0 ? 0 : node_error_set(error, r, "no rule was added: %s", node_error_words(r));
 }
 
 int node_hide_add(const struct node_control_options *options, const struct catalog_value *request,
 		  struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	char until[CATALOG_DATE_BYTES_MAX + 1] = "further notice";
-	struct catalog_value *fields;
-	struct edit edit = {0};
-	int r = read_target(options, request, &edit, ret_error);
+	struct change change;
+	int r = open_change(options, request, &change, ret_error);
 
+	for (size_t i = 0; i < change.count && r == 0; i++)
+		r = read_terms(request, &change.rules[i], ret_error);
 	if (r == 0)
-		r = read_terms(request, &edit.rule, ret_error);
-	if (r != 0)
-		return r;
-	r = catalog_store_write(options->store, add, &edit);
-	if (r == -E2BIG)
-		return node_error_set(ret_error, r,
-				      "cannot hide %s: this node already has %d rules; remove some "
-				      "with 'fedcat unhide', or hide a whole member instead",
-				      edit.target, CATALOG_HIDING_RULES_MAX);
-	if (r != 0)
-		return node_error_set(ret_error, r, "cannot hide %s: %s", edit.target,
-				      node_error_words(r));
-	if (edit.rule.until_s != 0)
-		catalog_date_from_seconds(edit.rule.until_s, until);
-	if (options->log != NULL)
-		node_log_line(options->log, NODE_LOG_INFO,
-			      "%s the hiding rule for %s (%s, until %s); listings hidden: %" PRIu64,
-			      edit.existed ? "replaced" : "added", edit.target,
-			      catalog_hidden_reason_name(edit.rule.reason), until, edit.listings);
-	fields = describe_rule(&edit.rule, edit.listings);
-	catalog_map_count(&fields, "changed", edit.changed);
-	catalog_map_bool(&fields, "replaced", edit.existed);
-	catalog_map_text(&fields, "state", edit.state);
-	return close_answer(&fields, ret_answer, ret_error);
+		r = write_added(options->store, &change, ret_error);
+	if (r == 0)
+		r = report_change(options->log, &change, report_added, ret_answer, ret_error);
+	close_change(&change);
+	return r;
 }
 
 /* --- unhide ---------------------------------------------------------------------------------- */
 
-/* Remove the rule if it exists, and find what still hides its listings. */
-static int remove_rule(struct catalog_txn *txn, void *arg)
+/* Find what hides the listings of a rule that is not stored. */
+static int find_cover(struct catalog_txn *txn, const char *id, struct outcome *outcome)
 {
-	struct edit *edit = arg;
-	const char *id = edit->rule.id;
-	int r = catalog_hiding_remove(txn, edit->charter, edit->rule.member, id, &edit->changed);
+	uint32_t log = outcome->member->index;
+	struct catalog_hidden_counts counts;
+	int r = catalog_hidden_check(txn, log, id[0] != '\0' ? id : NULL, &outcome->cover);
 
-	edit->existed = r == 0;
-	if (r != 0 && r != -ENOENT)
+	outcome->is_covered = r == CATALOG_HIDDEN_ERROR;
+	if (r != 0 && !outcome->is_covered)
 		return r;
-	r = catalog_hidden_check(txn, edit->member->index, id[0] != '\0' ? id : NULL, &edit->cover);
-	edit->is_covered = r == CATALOG_HIDDEN_ERROR;
-	if (r != 0 && !edit->is_covered)
-		return r;
-	return count_covered(txn, edit->member, id, &edit->listings, &edit->state);
+	r = count_covered(txn, outcome->member, id, &outcome->listings, &outcome->state);
+	outcome->still_hidden = outcome->is_covered ? outcome->listings : 0;
+	if (r == 0 && id[0] == '\0' && (r = catalog_hidden_count(txn, log, &counts)) == 0)
+		outcome->still_hidden = counts.total;
+	return r;
 }
 
-static int fail_without_rule(const struct edit *edit, struct node_error *error)
+/* Remove all the rules, or none if one does not exist. */
+static int remove_rules(struct catalog_txn *txn, void *arg)
 {
-	if (!edit->is_covered)
+	struct change *change = arg;
+	int r;
+
+	for (change->missing = 0; change->missing < change->count; change->missing++) {
+		struct catalog_hiding_rule *rule = &change->rules[change->missing], old;
+
+		r = catalog_hiding_rule_get(txn, rule->member, rule->id, &old);
+		if (r == -ENOENT)
+			return find_cover(txn, rule->id, &change->outcomes[change->missing]);
+		/* A rule that is damaged can still be removed. */
+	}
+	r = catalog_hiding_change(txn, change->charter, change->rules, change->count, true,
+				  &change->changed);
+	for (size_t i = 0; i < change->count && r == 0; i++)
+		r = find_cover(txn, change->rules[i].id, &change->outcomes[i]);
+	return r;
+}
+
+static int fail_without_rule(const struct catalog_hiding_rule *rule, const struct outcome *outcome,
+			     struct node_error *error)
+{
+	char target[TARGET_BYTES];
+
+	print_target(rule, target);
+	if (!outcome->is_covered)
 		return node_error_set(error, -ENOENT,
 				      "there is no hiding rule for %s; see 'fedcat hidden'",
-				      edit->target);
-	if (edit->cover.is_delisted)
+				      target);
+	if (outcome->cover.is_delisted)
 		return node_error_set(
 			error, -EPERM,
 			"%s was delisted by the council, so an operator cannot unhide "
 			"it; see 'fedcat charter propose --relist'",
-			edit->cover.is_whole_member ? edit->rule.member : edit->target);
+			outcome->cover.is_whole_member ? rule->member : target);
 	return node_error_set(error, -EPERM,
 			      "%s is hidden by the rule for its whole member; remove that rule "
 			      "with 'fedcat unhide %s'",
-			      edit->target, edit->rule.member);
+			      target, rule->member);
+}
+
+static struct catalog_value *report_removed(struct node_log *log,
+					    const struct catalog_hiding_rule *rule,
+					    const struct outcome *outcome)
+{
+	struct catalog_value *fields = describe_target(rule->member, rule->id), *cover;
+	uint64_t shown = outcome->listings - outcome->still_hidden;
+	char target[TARGET_BYTES];
+
+	print_target(rule, target);
+	if (log != NULL)
+		node_log_line(log, NODE_LOG_INFO,
+			      "removed the hiding rule for %s; listings shown again: %" PRIu64,
+			      target, shown);
+	catalog_map_count(&fields, "shown", shown);
+	catalog_map_count(&fields, "still_hidden", outcome->still_hidden);
+	catalog_map_null(&fields, "hidden_by");
+	if (outcome->is_covered) {
+		cover = catalog_map_new();
+		catalog_map_text(&cover, "by", outcome->cover.is_delisted ? "council" : "operator");
+		catalog_map_bool(&cover, "whole_member", outcome->cover.is_whole_member);
+		catalog_map_value(&fields, "hidden_by", cover);
+	}
+	return fields;
 }
 
 int node_hide_remove(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error)
 {
-	struct catalog_value *fields, *cover;
-	struct edit edit = {0};
-	int r = read_target(options, request, &edit, ret_error);
+	struct change change;
+	int r = open_change(options, request, &change, ret_error);
 
-	if (r != 0)
-		return r;
-	r = catalog_store_write(options->store, remove_rule, &edit);
-	if (r != 0)
-		return node_error_set(ret_error, r, "cannot unhide %s: %s", edit.target,
-				      node_error_words(r));
-	if (!edit.existed)
-		return fail_without_rule(&edit, ret_error);
-	if (options->log != NULL)
-		node_log_line(options->log, NODE_LOG_INFO,
-			      "removed the hiding rule for %s; listings shown again: %" PRIu64,
-			      edit.target, edit.changed);
-	fields = describe_target(edit.rule.member, edit.rule.id);
-	catalog_map_count(&fields, "changed", edit.changed);
-	catalog_map_count(&fields, "still_hidden", edit.listings - edit.changed);
-	catalog_map_null(&fields, "hidden_by");
-	if (edit.is_covered) {
-		cover = catalog_map_new();
-		catalog_map_text(&cover, "by", edit.cover.is_delisted ? "council" : "operator");
-		catalog_map_bool(&cover, "whole_member", edit.cover.is_whole_member);
-		catalog_map_value(&fields, "hidden_by", cover);
-	}
-	return close_answer(&fields, ret_answer, ret_error);
+	if (r == 0 && (r = catalog_store_write(options->store, remove_rules, &change)) != 0)
+		r = node_error_set(ret_error, r, "no rule was removed: %s", node_error_words(r));
+	if (r == 0 && change.missing < change.count)
+		r = fail_without_rule(&change.rules[change.missing],
+				      &change.outcomes[change.missing], ret_error);
+	if (r == 0)
+		r = report_change(options->log, &change, report_removed, ret_answer, ret_error);
+	close_change(&change);
+	return r;
 }
 
 /* --- hidden ---------------------------------------------------------------------------------- */

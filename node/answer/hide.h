@@ -5,13 +5,15 @@
  * rule     {member, id|null (null: the whole member), by: "operator"|"council", reason, note|null,
  *          since: time|null, until: time|null, amendment|null, listings (the current ones that it
  *          covers)}
- * hide     {member, [id], reason, [note], [until: seconds since 1970]} -> as rule, and {changed
- *          (listings that were shown before), replaced (whether the rule existed), state:
- *          "current"|"withdrawn"|"absent"|null (of the id)}
- * unhide   {member, [id]} -> {member, id|null, changed (listings that are shown again),
- *          still_hidden (those that are not), hidden_by: {by, whole_member}|null}.  hidden_by is
- *          what still covers the id or the whole member.  Without such a rule the code is
- *          not-found, or refused if something else covers it
+ * hide     {targets: ["MEMBER[/ID]"], reason, [note], [until: seconds since 1970]} -> {rules: [as
+ *          rule, and {replaced (whether the rule existed), state: "current"|"withdrawn"|"absent"|
+ *          null (of the id)}], changed (listings that were shown before)}.  All rules are added,
+ *          or none
+ * unhide   {targets} -> {rules: [{member, id|null, shown (its listings that are shown again),
+ *          still_hidden (those that are not), hidden_by: {by, whole_member}|null}], changed
+ *          (listings that are shown again)}.  hidden_by is what still covers the id or the whole
+ *          member.  If a target has no rule, nothing changes and the code is not-found, or refused
+ *          if something else covers it
  * hidden   {[after]} -> {rules: [rule], listings (hidden in total), after|null}.  The operator's
  *          rules, then the council's delistings, in pages; repeat with after until it is null
  *
@@ -25,6 +27,7 @@
 
 #include "node/answer/control.h"
 
+#define NODE_HIDE_TARGETS_MAX     1000 /* in one request */
 #define NODE_HIDE_PAGE_MAX        1000 /* rules in one answer */
 #define NODE_HIDE_AFTER_BYTES_MAX 300
 

@@ -45,8 +45,24 @@ run 2 'not the URL or URN' hide "https://data.example.org/listing/nbs/$(printf '
 run 3 'no hiding rule' unhide nbs/rice-2
 rules '.rules | length == 2'
 
+# Several targets change together or not at all.
+run 3 'not found' hide nbs/rice-2 nobody/rice-3 --reason legal
+run 3 'no hiding rule for nbs/rice-2' unhide nbs/rice-1 nbs/rice-2
+# shellcheck disable=SC2046
+run 2 '1000' hide $(seq -f nbs/x%g 1001) --reason legal
+rules '.rules | length == 2'
+run 0 changed hide nbs/rice-3 uni nbs/rice-2 nbs/rice-3 https://data.example.org/listing/nbs/rice-4 --reason legal --json
+jq -e '.changed == 3 and (.rules | map(.id)) == ["rice-3", null, "rice-2", "rice-4"]' out >/dev/null || fail "$(cat out)"
+run 0 rice-5 search rice --json
+! grep -q 'rice-[1-4]' out || fail "a hidden listing is found: $(cat out)"
+run 0 'Removed the rule for uni' unhide nbs/rice-4 nbs/rice-2 uni nbs/rice-3 nbs/rice-2
+run 0 rice-3 search rice --json
+rules '.listings == 1 and (.rules | length) == 2'
+
 # With fedcatd: pages' URLs, overlapping rules and the log.
 start nbs
+created() { get nbs /api/3/action/package_search?q=variety | jq -r '.result.results[].metadata_created'; }
+published=$(created | sort -u)
 run 0 'nbs/a/b?c:d' hide 'https://data.example.org/x/listing/nbs/a%2Fb%3Fc%3Ad?lang=fr#top' --reason legal
 run 0 '1 listing is shown again' unhide 'nbs/a/b?c:d'
 run 0 '6 listings are hidden' hide nbs --reason personal-data --note Confidential
@@ -74,6 +90,13 @@ run 0 until hide nbs/rice-4 --reason legal --until "$end"
 within 60 has_passed "$end"
 run 0 'county 4' show nbs/rice-4
 rules '.listings == 1'
+
+# Hiding and unhiding do not change when CKAN says that a listing was created.
+lines 2 2 harvest >two.jsonl
+run 0 '' publish two.jsonl
+start nbs
+[ "$(created | grep -cxF "$published")" -eq 4 ] || fail "created at $(created), not at $published"
+stop nbs
 
 # The council's delistings are listed, and an operator cannot remove them.
 fedcat charter propose --delist nbs/rice-1 --reason copyright --dir "$dir" --output delist.txt >out 2>&1 &&

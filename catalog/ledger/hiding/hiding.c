@@ -153,7 +153,7 @@ static int apply(struct catalog_txn *txn, const struct catalog_charter *charter,
 	return r;
 }
 
-/* --- single rules ---------------------------------------------------------------------------- */
+/* --- changing rules -------------------------------------------------------------------------- */
 
 static struct catalog_hidden_mark mark_of(uint32_t log, const char *id,
 					  enum catalog_hidden_reason reason, int64_t until_s)
@@ -167,17 +167,46 @@ static struct catalog_hidden_mark mark_of(uint32_t log, const char *id,
 	return mark;
 }
 
-int catalog_hiding_add(struct catalog_txn *txn, const struct catalog_charter *charter,
-		       const struct catalog_hiding_rule *rule, uint64_t *ret_changed)
+/* Write or delete one rule, and append its edit. */
+static int change_rule(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       const struct catalog_hiding_rule *rule, bool is_deletion,
+		       struct catalog_buffer *edits)
 {
 	const struct catalog_member *member = catalog_charter_member_named(charter, rule->member);
-	struct edit edit = {.is_deletion = false};
-	int r = member == NULL ? -ENOENT : catalog_hiding_rule_put(txn, rule);
+	struct edit edit = {.is_deletion = is_deletion};
+	int r;
 
+	if (member == NULL)
+		return -ENOENT;
+	r = is_deletion ? catalog_hiding_rule_delete(txn, rule->member, rule->id)
+			: catalog_hiding_rule_put(txn, rule);
 	if (r != 0)
 		return r;
 	edit.mark = mark_of(member->index, rule->id, rule->reason, rule->until_s);
-	return apply(txn, charter, &edit, 1, ret_changed);
+	return catalog_buffer_append(edits, &edit, sizeof edit);
+}
+
+int catalog_hiding_change(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  const struct catalog_hiding_rule *rules, size_t count, bool is_deletion,
+			  uint64_t *ret_changed)
+{
+	struct catalog_buffer edits = {0};
+	int r = 0;
+
+	for (size_t i = 0; i < count && r == 0; i++)
+		r = change_rule(txn, charter, &rules[i], is_deletion, &edits);
+	if (r == 0 && count > 0)
+		qsort(edits.bytes, count, sizeof(struct edit), catalog_hidden_row_compare);
+	if (r == 0)
+		r = apply(txn, charter, (const void *)edits.bytes, count, ret_changed);
+	catalog_buffer_close(&edits);
+	return r;
+}
+
+int catalog_hiding_add(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       const struct catalog_hiding_rule *rule, uint64_t *ret_changed)
+{
+	return catalog_hiding_change(txn, charter, rule, 1, false, ret_changed);
 }
 
 int catalog_hiding_remove(struct catalog_txn *txn, const struct catalog_charter *charter,

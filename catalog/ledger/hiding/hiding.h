@@ -30,6 +30,12 @@ int catalog_hiding_add(struct catalog_txn *txn, const struct catalog_charter *ch
 int catalog_hiding_remove(struct catalog_txn *txn, const struct catalog_charter *charter,
 			  const char *member, const char *id, uint64_t *ret_changed);
 
+/* Add or remove several distinct rules of members in the charter.  This updates the search index
+ * once per member instead of once per rule.  Returns as the two functions above. */
+int catalog_hiding_change(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  const struct catalog_hiding_rule *rules, size_t count, bool is_deletion,
+			  uint64_t *ret_changed);
+
 /* Remove the rules whose until_s is at or before now_s; *ret_count is their number.
  * Returns 0, -ENOMEM, -ENOSPC, -EIO. */
 int catalog_hiding_expire(struct catalog_txn *txn, const struct catalog_charter *charter,

@@ -39,46 +39,50 @@ static bool url_to_urn(const struct catalog_hash *federation, const char *url,
 	return added > 0 && (size_t)added < CATALOG_NAME_URN_BYTES - len;
 }
 
-/* Add the member and id of a URN or a page's URL. */
-static int add_named_target(const struct tools_call *call, const char *text,
-			    struct catalog_value **request)
+/* Convert a URN or a page's URL to MEMBER/ID. */
+static int read_named_target(const struct tools_call *call, const struct catalog_charter *charter,
+			     const char *text, char ret_target[TARGET_BYTES])
 {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
+	const struct catalog_hash *federation = catalog_charter_federation(charter);
 	char urn[CATALOG_NAME_URN_BYTES];
-	const struct catalog_hash *federation;
-	struct catalog_charter *charter = NULL;
-	int status = tools_call_charter(call, &charter);
 
-	if (status != 0)
-		return status;
-	federation = catalog_charter_federation(charter);
-	if (catalog_name_read_urn(federation, text, member, id) == 0 ||
-	    (url_to_urn(federation, text, urn) &&
-	     catalog_name_read_urn(federation, urn, member, id) == 0)) {
-		catalog_map_text(request, "member", member);
-		catalog_map_text(request, "id", id);
-	} else {
-		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "\"%.100s\" is not the URL or URN of a listing in this "
-					 "federation; use MEMBER/ID",
-					 text);
-	}
-	catalog_charter_free(charter);
-	return status;
+	if (catalog_name_read_urn(federation, text, member, id) != 0 &&
+	    (!url_to_urn(federation, text, urn) ||
+	     catalog_name_read_urn(federation, urn, member, id) != 0))
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "\"%.100s\" is not the URL or URN of a listing in this "
+				       "federation; use MEMBER/ID",
+				       text);
+	(void)snprintf(ret_target, TARGET_BYTES, "%s/%s", member, id); /* it fits */
+	return 0;
 }
 
-/* The id may contain slashes and colons; a member's name contains neither. */
-static int add_target(const struct tools_call *call, struct catalog_value **request)
+/* An id may contain slashes and colons; a member's name contains neither. */
+static int add_targets(const struct tools_call *call, struct catalog_value **request)
 {
-	const char *text = call->words[0];
-	size_t len = strcspn(text, "/:");
+	struct catalog_value *targets = catalog_value_new_list();
+	struct catalog_charter *charter = NULL;
+	int status = 0, r = 0;
 
-	if (text[len] == ':')
-		return add_named_target(call, text, request);
-	catalog_map_text_n(request, "member", text, len);
-	if (text[len] == '/')
-		catalog_map_text(request, "id", text + len + 1);
-	return 0;
+	for (size_t i = 0; i < call->word_count && status == 0; i++) {
+		const char *text = call->words[i];
+		bool is_named = text[strcspn(text, "/:")] == ':';
+		char target[TARGET_BYTES];
+
+		if (is_named && charter == NULL)
+			status = tools_call_charter(call, &charter);
+		if (is_named && status == 0)
+			status = read_named_target(call, charter, text, target);
+		if (status == 0)
+			catalog_map_push(&r, targets,
+					 catalog_value_new_string(is_named ? target : text));
+	}
+	catalog_charter_free(charter);
+	catalog_map_value(request, "targets", targets);
+	if (status == 0 && r != 0)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	return status;
 }
 
 /* A day is included, so the rule ends when the next day begins. */
@@ -102,12 +106,13 @@ static int add_until(const struct tools_call *call, struct catalog_value **reque
 }
 
 /* Complete a request, which is taken, from the command line, send it and print the answer. */
-static int change_rule(const struct tools_call *call, struct catalog_value *request,
-		       void (*print)(const struct tools_terminal *, const struct catalog_value *))
+static int change_rules(const struct tools_call *call, struct catalog_value *request,
+			void (*print)(const struct tools_terminal *, const struct catalog_value *))
 {
 	struct catalog_value *answer = NULL;
+	const struct catalog_value *rules;
 	struct node_client *client = NULL;
-	int status = add_target(call, &request);
+	int status = add_targets(call, &request);
 
 	if (status == 0)
 		status = add_until(call, &request);
@@ -118,10 +123,12 @@ static int change_rule(const struct tools_call *call, struct catalog_value *requ
 		return status;
 	}
 	status = tools_call_ask(call, client, request, &answer);
+	rules = catalog_value_get(answer, "rules");
 	if (status == 0 && call->json)
 		status = tools_call_print_json(call, answer);
 	else if (status == 0)
-		print(&call->out, answer);
+		for (size_t i = 0; i < catalog_value_count(rules); i++)
+			print(&call->out, catalog_value_at(rules, i, NULL));
 	catalog_value_free(answer);
 	node_client_close(client);
 	return status;
@@ -198,7 +205,7 @@ static void print_unhidden(const struct tools_terminal *out, const struct catalo
 		tools_terminal_say(out, "It is still hidden by the rule for all listings of %s.",
 				   catalog_value_get_text(answer, "member"));
 	} else {
-		print_count(out, catalog_value_get_count(answer, "changed"), "shown again.");
+		print_count(out, catalog_value_get_count(answer, "shown"), "shown again.");
 		if (still_hidden > 0)
 			print_count(out, still_hidden,
 				    "still hidden by other rules or by the council; see 'fedcat "
@@ -218,12 +225,12 @@ int tools_command_hide_run(const struct tools_call *call)
 	request = tools_call_request("hide");
 	catalog_map_text(&request, "reason", reason);
 	catalog_map_optional(&request, "note", tools_call_option(call, "note"));
-	return change_rule(call, request, print_hidden);
+	return change_rules(call, request, print_hidden);
 }
 
 int tools_command_hide_unhide(const struct tools_call *call)
 {
-	return change_rule(call, tools_call_request("unhide"), print_unhidden);
+	return change_rules(call, tools_call_request("unhide"), print_unhidden);
 }
 
 /* --- hidden ---------------------------------------------------------------------------------- */
