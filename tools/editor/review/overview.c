@@ -68,6 +68,8 @@ static void add_decision(struct editor_review *review, struct node_view *view)
 		       review->draft.is_partial
 			       ? review->draft.erases_older
 			       : tools_editor_request_field(request, "erase_older")[0] != '\0');
+	node_view_flag(view, "changes_nothing",
+		       editor_plan_changes(summary, may_withdraw_missing(summary)) == 0);
 	node_view_flag(view, "may_erase_older", !review->draft.is_partial);
 	node_view_text(view, "typed_number", tools_editor_request_field(request, "number"));
 	node_view_text(view, "typed_comment", tools_editor_request_field(request, "comment"));
