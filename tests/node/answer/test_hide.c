@@ -27,7 +27,7 @@ static void test_all_rules_are_listed_once_and_no_more_are_accepted(void **state
 
 	(void)state;
 	assert_int_equal(catalog_store_write(f.store, fill, NULL), 0);
-	assert_int_equal(try("{'op':'hide','member':'uni','reason':'legal'}"), -E2BIG);
+	assert_int_equal(try("{'op':'hide','targets':['uni'],'reason':'legal'}"), -E2BIG);
 	for (bool has_more = true; has_more;) {
 		struct catalog_value *answer = ask(json);
 		const struct catalog_value *rules = scratch_at(answer, "rules");
@@ -56,12 +56,12 @@ static void test_a_rule_ends_exactly_at_its_time(void **state)
 	const int64_t until_s = INT64_C(32503680000);
 
 	(void)state;
-	assert_int_equal(try("{'op':'hide','member':'nbs','reason':'legal','until':32503680000}"),
-			 0);
+	assert_int_equal(
+		try("{'op':'hide','targets':['nbs'],'reason':'legal','until':32503680000}"), 0);
 	assert_int_equal(node_hide_expire(f.store, f.scratch.charter, NULL, until_s - 1), 0);
 	assert_true(node_hide_is_due(f.store, until_s));
 	assert_int_equal(node_hide_expire(f.store, f.scratch.charter, NULL, until_s), 0);
-	assert_int_equal(try("{'op':'unhide','member':'nbs'}"), -ENOENT);
+	assert_int_equal(try("{'op':'unhide','targets':['nbs']}"), -ENOENT);
 }
 
 static void test_a_rule_can_be_added_during_a_publishing_run(void **state)
@@ -71,7 +71,7 @@ static void test_a_rule_can_be_added_during_a_publishing_run(void **state)
 
 	(void)state;
 	publish("", listings, 1);
-	assert_int_equal(try("{'op':'hide','member':'nbs','id':'rice','reason':'legal'}"), 0);
+	assert_int_equal(try("{'op':'hide','targets':['nbs/rice'],'reason':'legal'}"), 0);
 	assert_int_equal(try("{'op':'publish-end'}"), 0);
 	answer = ask("{'op':'follow'}");
 	assert_int_equal(catalog_value_count(scratch_at(answer, "items")), 1);
@@ -79,8 +79,16 @@ static void test_a_rule_can_be_added_during_a_publishing_run(void **state)
 	catalog_value_free(answer);
 }
 
+static void test_invalid_targets_add_no_rule(void **state)
+{
+	(void)state;
+	assert_int_equal(try("{'op':'hide','targets':[],'reason':'legal'}"), -EINVAL);
+	assert_int_equal(try("{'op':'hide','targets':['nbs',1],'reason':'legal'}"), -EINVAL);
+	assert_int_equal(try("{'op':'unhide','targets':['nbs']}"), -ENOENT);
+}
+
 #define TEST(f) cmocka_unit_test_setup_teardown(f, set_up, tear_down)
 
 TEST_MAIN("node/hide", TEST(test_all_rules_are_listed_once_and_no_more_are_accepted),
-	  TEST(test_a_rule_ends_exactly_at_its_time),
+	  TEST(test_invalid_targets_add_no_rule), TEST(test_a_rule_ends_exactly_at_its_time),
 	  TEST(test_a_rule_can_be_added_during_a_publishing_run))
