@@ -14,14 +14,16 @@
 #include "node/answer/display.h"
 #include "node/answer/verify.h"
 
-const char *node_prove_claim(enum catalog_receipt_claim claim)
+const char *node_prove_claim(const struct catalog_receipt_outcome *outcome)
 {
-	switch (claim) {
+	switch (outcome->claim) {
 	case CATALOG_RECEIPT_CURRENT: return "current";
 	case CATALOG_RECEIPT_WITHDRAWN: return "withdrawn";
 	case CATALOG_RECEIPT_SUPERSEDED: return "superseded";
 	case CATALOG_RECEIPT_ABSENT: return "absent";
-	case CATALOG_RECEIPT_OTHER: return "not understood";
+	case CATALOG_RECEIPT_OTHER:
+		return outcome->entry.kind == CATALOG_ENTRY_MEMBER ? "member details"
+								   : "not understood";
 	}
 	return "?";
 }
@@ -219,7 +221,7 @@ static int answer(const struct node_control_options *options, const struct quest
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", outcome.member);
 	catalog_map_text(&fields, "id", outcome.id);
-	catalog_map_text(&fields, "claim", node_prove_claim(outcome.claim));
+	catalog_map_text(&fields, "claim", node_prove_claim(&outcome));
 	catalog_map_value(&fields, "entry", node_prove_entry(&outcome));
 	catalog_map_count(&fields, "size", outcome.checkpoint.size);
 	catalog_map_value(&fields, "receipt",

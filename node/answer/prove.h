@@ -18,9 +18,9 @@ int node_prove_answer(const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
 		      struct node_error *ret_error);
 
-/* What a claim is called in answers and in --json: "current", "withdrawn", "superseded", "absent".
- */
-const char *node_prove_claim(enum catalog_receipt_claim claim);
+/* What a receipt's claim is called in answers and in --json: "current", "withdrawn", "superseded",
+ * "absent", "member details" or "not understood". */
+const char *node_prove_claim(const struct catalog_receipt_outcome *outcome);
 
 /* The entry that was proven, likewise; null if it is absence.  The caller owns it; NULL when out of
  * memory. */

@@ -11,9 +11,9 @@
 #include "node/mcp/response.h"
 
 /* What each claim means, for a model that has to explain it. */
-static const char *meaning_of(enum catalog_receipt_claim claim)
+static const char *meaning_of(const struct catalog_receipt_outcome *outcome)
 {
-	switch (claim) {
+	switch (outcome->claim) {
 	case CATALOG_RECEIPT_CURRENT:
 		return "the member lists this dataset, and this is the latest version";
 	case CATALOG_RECEIPT_WITHDRAWN: return "the member has withdrawn this dataset";
@@ -21,6 +21,8 @@ static const char *meaning_of(enum catalog_receipt_claim claim)
 		return "the member signed this version and later replaced it";
 	case CATALOG_RECEIPT_ABSENT: return "the member has never listed a dataset with this id";
 	case CATALOG_RECEIPT_OTHER:
+		if (outcome->entry.kind == CATALOG_ENTRY_MEMBER)
+			return "the member signed these details about itself";
 		return "the member signed an entry that requires a newer version of fedcat";
 	}
 	return "";
@@ -39,8 +41,8 @@ static int tell_outcome(const struct node_mcp *mcp, const struct catalog_receipt
 	if (member != NULL)
 		catalog_map_text(&fields, "member_title", member->title);
 	catalog_map_text(&fields, "id", outcome->id);
-	catalog_map_text(&fields, "claim", node_prove_claim(outcome->claim));
-	catalog_map_text(&fields, "meaning", meaning_of(outcome->claim));
+	catalog_map_text(&fields, "claim", node_prove_claim(outcome));
+	catalog_map_text(&fields, "meaning", meaning_of(outcome));
 	if (outcome->claim != CATALOG_RECEIPT_ABSENT)
 		catalog_map_time(&fields, "signed", outcome->time_s);
 	catalog_map_time(&fields, "as_of", outcome->state_time_s);

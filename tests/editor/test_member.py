@@ -75,6 +75,13 @@ def check_command(site: Site) -> None:
                              "description": {"en": "Official <b>statistics", "fr": "Statistiques\nofficielles"}}
 
 
+def check_receipt(site: Site) -> None:
+    receipt = str(site.work / "details.tlog-proof")
+    site.fedcat("member", "set", "--contact", "first@example.org")
+    site.fedcat("prove", "details", "--entry", str(entries(site) - 1), "--output", receipt)
+    assert site.json("verify", receipt)["claim"] == "member details"
+
+
 def check_public(site: Site) -> None:
     reader = portal(site)
     assert json.loads(reader.get("/api/v1/members").body)["members"][0]["details"] == details(site)
@@ -164,7 +171,8 @@ def main() -> None:
         check_no_address(site)
         site.stop_node()
         site.start_node("--operator-contact=legal@example.org")
-        for check in (check_command, check_public, check_report, check_editor, check_hidden, check_edition):
+        for check in (check_command, check_public, check_report, check_editor, check_hidden, check_receipt,
+                      check_edition):
             check(site)
 
 

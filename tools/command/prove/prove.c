@@ -163,7 +163,7 @@ static int to_value(const struct tools_call *call, const struct proven *proven,
 	memcpy(key.bytes, outcome->key.bytes, sizeof key.bytes);
 	node_keyfile_fingerprint(&outcome->key, print);
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "claim", node_prove_claim(outcome->claim));
+	catalog_map_text(&fields, "claim", node_prove_claim(outcome));
 	catalog_map_text(&fields, "member", outcome->member);
 	catalog_map_text(&fields, "title", proven->member != NULL ? proven->member->title : NULL);
 	catalog_map_hash(&fields, "key", &key);
