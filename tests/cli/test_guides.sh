@@ -61,7 +61,7 @@ IMAGES
 # full stop.
 tr '\n' ' ' <"$srcdir/docs/guides/publisher.md" | grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
 while read -r label; do
-	grep -qE "^msgid \"$label(\"| \(| \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
+	grep -qE "^msgid \"$label(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
 		fail "the editor has no label '$label'"
 done <labels
 

@@ -16,9 +16,10 @@ grep -qx PrivateUsers=yes fedcat-editor.service || fail "/proc/PID/root of fedca
 found nbs
 dir=$(dir nbs)
 touch "$dir/config" "$dir/columns"
+mkdir "$dir/site"
 start nbs
 confine fedcat-editor.service
-[ "$(inside ls -A "$dir" | xargs)" = "charter columns config editor publish" ] || fail "it sees $(inside ls -A "$dir")"
+[ "$(inside ls -A "$dir" | xargs)" = "charter columns config editor publish site" ] || fail "it sees $(inside ls -A "$dir")"
 inside fedcat stop --dir "$dir" >out 2>&1 || :
 fedcat status --json --dir "$dir" | jq -e '.uptime_s != null' >out || fail "it stopped fedcatd"
 
