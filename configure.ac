@@ -87,11 +87,13 @@ PKG_CHECK_MODULES([LMDB], [lmdb >= 0.9.24], [], [
 # The C library is msgpack.pc / -lmsgpackc up to 5.x, msgpack-c.pc after.
 PKG_CHECK_MODULES([MSGPACK], [msgpack-c >= 4], [],
                   [FC_PACKAGE([MSGPACK], [msgpack >= 4], [libmsgpack-dev])])
-# Snowball, jq and CRoaring come without a .pc file in Debian 12.
+# Snowball, jq, wslay and CRoaring come without a .pc file in Debian 12.
 AC_CHECK_HEADER([libstemmer.h], [], [AC_MSG_ERROR([libstemmer.h not found: apt-get install libstemmer-dev])])
 AC_SUBST([STEMMER_LIBS], [-lstemmer])
 AC_CHECK_HEADER([jq.h], [], [AC_MSG_ERROR([jq.h not found: apt-get install libjq-dev])])
 AC_SUBST([JQ_LIBS], [-ljq])
+AC_CHECK_HEADER([wslay/wslay.h], [], [AC_MSG_ERROR([wslay/wslay.h not found: apt-get install libwslay-dev])])
+AC_SUBST([WSLAY_LIBS], [-lwslay])
 AC_CHECK_HEADER([bzlib.h], [], [AC_MSG_ERROR([bzlib.h not found: apt-get install libbz2-dev])])
 AC_CHECK_HEADER([lzma.h], [], [AC_MSG_ERROR([lzma.h not found: apt-get install liblzma-dev])])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
