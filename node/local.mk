@@ -118,6 +118,9 @@ libnode_a_SOURCES = \
 	%D%/answer/prefix_check.c %D%/answer/prefix_check.h \
 	%D%/limits.c %D%/limits.h \
 	%D%/peer/link.c %D%/peer/link.h \
+	%D%/transport/head.c %D%/transport/head.h \
+	%D%/transport/layer.h \
+	%D%/transport/step.c %D%/transport/step.h \
 	%D%/peer/links.c %D%/peer/links.h \
 	%D%/log.c %D%/log.h \
 	%D%/http/api/metrics.c %D%/http/api/metrics.h \
