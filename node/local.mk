@@ -97,6 +97,7 @@ libnode_a_SOURCES = \
 	%D%/http/api/llms.c %D%/http/api/llms.h \
 	%D%/http/api/log.c %D%/http/api/log.h \
 	%D%/http/api/mcp.c %D%/http/api/mcp.h \
+	%D%/http/client.c %D%/http/client.h \
 	%D%/http/multipart.c %D%/http/multipart.h \
 	%D%/http/api/node.c %D%/http/api/node.h \
 	%D%/http/reply.c %D%/http/reply.h \

@@ -1,0 +1,109 @@
+#include "node/http/client.h"
+
+#include <arpa/inet.h>
+#include <string.h>
+#include <strings.h>
+
+#include <microhttpd.h>
+
+#include "node/socket.h"
+
+#define V4_OFFSET 12 /* in an IPv4-mapped address */
+
+static void map_v4(const struct in_addr *v4, struct in6_addr *ret_ip)
+{
+	*ret_ip = (struct in6_addr){.s6_addr = {[10] = 0xff, [11] = 0xff}};
+	memcpy(&ret_ip->s6_addr[V4_OFFSET], v4, sizeof *v4);
+}
+
+static void print_ip(const struct in6_addr *ip, char ret_text[INET6_ADDRSTRLEN])
+{
+	bool is_v4 = IN6_IS_ADDR_V4MAPPED(ip);
+
+	(void)inet_ntop(is_v4 ? AF_INET : AF_INET6, &ip->s6_addr[is_v4 ? V4_OFFSET : 0], ret_text,
+			INET6_ADDRSTRLEN); /* it fits */
+}
+
+static bool parse_ip(const char *text, size_t len, struct in6_addr *ret_ip)
+{
+	char host[INET6_ADDRSTRLEN];
+	struct in_addr v4;
+
+	if (len >= sizeof host)
+		return false;
+	memcpy(host, text, len);
+	host[len] = '\0';
+	if (inet_pton(AF_INET, host, &v4) != 1)
+		return inet_pton(AF_INET6, host, ret_ip) == 1;
+	map_v4(&v4, ret_ip);
+	return true;
+}
+
+/* IIS and Azure add the client's port: "192.0.2.1:5000" or "[2001:db8::1]:5000". */
+static bool parse_last(const char *list, struct in6_addr *ret_ip)
+{
+	const char *comma = strrchr(list, ','), *last = comma != NULL ? comma + 1 : list;
+
+	last += strspn(last, " \t");
+	if (last[0] == '[')
+		return parse_ip(last + 1, strcspn(last + 1, "]"), ret_ip);
+	return parse_ip(last, strcspn(last, " \t"), ret_ip) ||
+	       parse_ip(last, strcspn(last, ":"), ret_ip);
+}
+
+static bool is_proxy(const struct in6_addr *ip, bool is_declared)
+{
+	struct node_socket_address address = {.port = 0};
+	struct sockaddr_storage socket;
+	socklen_t len;
+
+	if (IN6_IS_ADDR_V4MAPPED(ip) ? ip->s6_addr[V4_OFFSET] == 127 : IN6_IS_ADDR_LOOPBACK(ip))
+		return true;
+	print_ip(ip, address.host);
+	return is_declared && node_socket_address(&address, &socket, &len) == 0 &&
+	       node_socket_is_private(&socket);
+}
+
+void node_http_client_choose(const struct sockaddr *peer, const char *forwarded,
+			     bool is_proxy_declared, struct node_http_client *ret_client)
+{
+	struct in6_addr ip, client;
+
+	*ret_client = (struct node_http_client){.address = "unknown"};
+	if (peer != NULL && peer->sa_family == AF_INET)
+		map_v4(&((const struct sockaddr_in *)(const void *)peer)->sin_addr, &ip);
+	else if (peer != NULL && peer->sa_family == AF_INET6)
+		ip = ((const struct sockaddr_in6 *)(const void *)peer)->sin6_addr;
+	else
+		return;
+	if (forwarded != NULL && is_proxy(&ip, is_proxy_declared) &&
+	    parse_last(forwarded, &client)) {
+		print_ip(&ip, ret_client->proxy);
+		ip = client;
+	}
+	print_ip(&ip, ret_client->address);
+}
+
+static enum MHD_Result keep_last(void *arg, enum MHD_ValueKind kind, const char *name,
+				 const char *value)
+{
+	const char **last = arg;
+
+	(void)kind; /* only headers are visited */
+	if (strcasecmp(name, "X-Forwarded-For") == 0)
+		*last = value;
+	return MHD_YES;
+}
+
+void node_http_client_find(struct MHD_Connection *connection, bool is_proxy_declared,
+			   struct node_http_client *ret_client)
+{
+	const union MHD_ConnectionInfo *info =
+		MHD_get_connection_info(connection, MHD_CONNECTION_INFO_CLIENT_ADDRESS);
+	const char *forwarded = NULL;
+
+	(void)MHD_get_connection_values(connection, MHD_HEADER_KIND, keep_last,
+					(void *)&forwarded); /* the count is not needed */
+	node_http_client_choose(info != NULL ? info->client_addr : NULL, forwarded,
+				is_proxy_declared, ret_client);
+}
