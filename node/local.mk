@@ -18,6 +18,9 @@ libnode_a_SOURCES = \
 	%D%/ask/client.c %D%/ask/client.h \
 	%D%/home/config.c %D%/home/config.h \
 	%D%/home/config_list.c %D%/home/config_list.h \
+	%D%/home/config_proxy.c %D%/home/config_proxy.h \
+	%D%/transport/proxy.c %D%/transport/proxy.h \
+	%D%/transport/url.c %D%/transport/url.h \
 	%D%/home/config_table.c %D%/home/config_table.h \
 	%D%/home/config_report.c %D%/home/config_report.h \
 	%D%/home/config_value.c %D%/home/config_value.h \

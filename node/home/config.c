@@ -12,6 +12,7 @@
 #include <arpa/inet.h>
 
 #include "catalog/ledger/log/node.h"
+#include "node/home/config_proxy.h"
 #include "node/home/config_table.h"
 #include "node/home/config_value.h"
 #include "node/spelling.h"
@@ -441,6 +442,51 @@ static int check_http(const struct node_config *config, struct node_error *ret_e
 		text);
 }
 
+/* A relative path starts in the node directory, so that every program finds the same file. */
+static int anchor_path(const char *dir, char path[NODE_CONFIG_PATH_BYTES],
+		       struct node_error *ret_error)
+{
+	char full[NODE_DATADIR_PATH_BYTES + NODE_CONFIG_PATH_BYTES];
+
+	if (path[0] == '\0' || path[0] == '/')
+		return 0;
+	(void)snprintf(full, sizeof full, "%s/%s", dir, path); /* it fits */
+	return node_config_value_path(full, path, ret_error);
+}
+
+/* Whether a path setting came from the configuration file. */
+static bool is_from_file(const struct node_config *config, const char *name)
+{
+	size_t row;
+
+	return find_setting(name, "", &row, NULL) == 0 &&
+	       config->sources[row] == NODE_CONFIG_FROM_FILE;
+}
+
+/* Complete the settings for outgoing connections, and show inherited values without credentials. */
+static int finish_outgoing(struct node_config *config, const char *const *environment,
+			   struct node_error *ret_error)
+{
+	char url[sizeof "http://" + NODE_CONFIG_PLACE_BYTES] = "http://";
+	struct node_proxy *proxy = &config->proxy;
+	size_t row;
+	int r = 0;
+
+	node_config_proxy_inherit(config, environment);
+	node_config_print_place(&proxy->place, url + strlen(url));
+	if (!config->is_proxy_set && proxy->place.host[0] != '\0' &&
+	    find_setting("proxy", "", &row, NULL) == 0)
+		(void)keep_text(config, row, url, NODE_CONFIG_FROM_ENVIRONMENT); /* only shown */
+	if (!config->is_no_proxy_set && proxy->bypass[0] != '\0' &&
+	    find_setting("no-proxy", "", &row, NULL) == 0)
+		(void)keep_text(config, row, proxy->bypass, NODE_CONFIG_FROM_ENVIRONMENT);
+	if (is_from_file(config, "ca-file"))
+		r = anchor_path(config->dir, config->ca_file, ret_error);
+	if (r == 0 && is_from_file(config, "proxy-credentials-file"))
+		r = anchor_path(config->dir, proxy->credentials_file, ret_error);
+	return r;
+}
+
 int node_config_load(size_t arg_count, const char *const *args, const char *const *environment,
 		     struct node_config *ret_config, struct node_error *ret_error)
 {
@@ -469,6 +515,8 @@ int node_config_load(size_t arg_count, const char *const *args, const char *cons
 		r = read_flags(&config, arg_count, args, PASS_ALL, ret_error);
 	if (r == 0)
 		r = check_http(&config, ret_error);
+	if (r == 0)
+		r = finish_outgoing(&config, environment, ret_error);
 	if (r == 0 && node_config_text(&config, NODE_CONFIG_TABLE_DIR)[0] == '\0')
 		(void)keep_text(&config, NODE_CONFIG_TABLE_DIR, config.dir, NODE_CONFIG_FROM_DEFAULT); /* shown */
 	if (r == 0)

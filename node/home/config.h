@@ -20,6 +20,8 @@
 #include "node/limits.h"
 #include "node/log.h"
 #include "node/socket.h"
+#include "node/transport/proxy.h"
+#include "node/transport/url.h"
 
 #define NODE_CONFIG_PEERS_MAX  64
 #define NODE_CONFIG_FILE_MAX   (64u * 1024)
@@ -33,7 +35,8 @@
 /* Where to find a member, instead of where its charter says. */
 struct node_config_peer {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
-	struct node_socket_place place;
+	struct node_socket_place place; /* of the URL, if there is one */
+	char url[NODE_URL_BYTES];       /* normalised; "": the peer was given as HOST:PORT */
 };
 
 enum node_config_when { NODE_CONFIG_AUTO, NODE_CONFIG_YES, NODE_CONFIG_NO };
@@ -79,6 +82,10 @@ struct node_config {
 	char addresses[CATALOG_NODE_ADDRESSES_MAX][CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1];
 	size_t address_count;
 	enum node_config_when private_addresses;
+	struct node_proxy proxy;                   /* from the settings or the environment */
+	bool is_proxy_set, is_no_proxy_set;        /* by a setting, not by https_proxy or no_proxy */
+	char proxy_problem[NODE_CONFIG_URL_BYTES]; /* why a variable is ignored; "": none is */
+	char ca_file[NODE_CONFIG_PATH_BYTES];      /* additional authorities; "": none */
 	unsigned outgoing_links; /* 0: as many as a node of its kind keeps */
 	unsigned incoming_links; /* 0: as many as one takes */
 	struct node_limits limits;

@@ -10,16 +10,28 @@ static int parse_peer(const char *text, struct node_config_peer *ret_peer,
 {
 	struct node_config_peer peer = {0};
 	const char *at = strchr(text, '@');
+	bool is_url = node_url_is_url(text);
+	struct node_url url;
 	int r;
 
+	if (is_url && (at == NULL || at > strstr(text, "://")))
+		return node_error_set(ret_error, -EINVAL,
+				      "a URL needs the name of its member, as in "
+				      "nbs@https://data.example.org");
 	if (at == NULL || at == text || (size_t)(at - text) > CATALOG_MEMBER_NAME_BYTES_MAX)
 		return node_error_set(ret_error, -EINVAL,
-				      "\"%.100s\" is not a valid peer; expected MEMBER@HOST:PORT",
+				      "\"%.100s\" is not a valid peer; expected MEMBER@HOST:PORT or "
+				      "MEMBER@URL",
 				      text);
 	memcpy(peer.member, text, (size_t)(at - text));
-	r = node_config_place(at + 1, &peer.place, ret_error);
+	r = is_url ? node_url_parse(at + 1, &url, ret_error)
+		   : node_config_place(at + 1, &peer.place, ret_error);
 	if (r != 0)
 		return r;
+	if (is_url) {
+		peer.place = url.place;
+		memcpy(peer.url, url.text, sizeof peer.url);
+	}
 	*ret_peer = peer;
 	return 0;
 }
@@ -44,6 +56,9 @@ static int add_address(const char *text, struct node_config *config, struct node
 	if (config->address_count == CATALOG_NODE_ADDRESSES_MAX)
 		return node_error_set(ret_error, -ENOSPC, "too many addresses (limit %d)",
 				      CATALOG_NODE_ADDRESSES_MAX);
+	if (node_url_is_url(text))
+		return node_error_set(ret_error, -EINVAL,
+				      "expected HOST:PORT; to announce a URL, set public-url");
 	r = node_config_place(text, &place, ret_error);
 	if (r == 0)
 		(void)snprintf(config->addresses[config->address_count++],

@@ -7,6 +7,7 @@
 
 #include "catalog/base/utf8.h"
 #include "node/home/config_list.h"
+#include "node/home/config_proxy.h"
 #include "node/home/config_value.h"
 
 /* Defines enum setting and node_config_table_rows[]. */
@@ -15,6 +16,8 @@
 const size_t node_config_table_count = SETTING_COUNT;
 
 _Static_assert(SETTING_COUNT <= NODE_CONFIG_TABLE_MAX, "raise NODE_CONFIG_TABLE_MAX");
+_Static_assert(NODE_PROXY_BYPASS_BYTES > NODE_CONFIG_VALUE_MAX, "no-proxy must fit");
+_Static_assert(NODE_PROXY_PATH_BYTES == NODE_CONFIG_PATH_BYTES, "a path must fit");
 _Static_assert(SETTING_DIR == NODE_CONFIG_TABLE_DIR, "dir must be the first setting");
 
 static int set_http(const char *text, struct node_config *config, struct node_error *ret_error)
@@ -128,6 +131,14 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 	case SETTING_SEARCH: return set_word(config, setting, text, ret_error);
 	case SETTING_PEERS: return node_config_list_peers(text, config, ret_error);
 	case SETTING_ADDRESS: return node_config_list_addresses(text, config, ret_error);
+	case SETTING_PROXY: return node_config_proxy_set(text, config, ret_error);
+	case SETTING_NO_PROXY:
+		config->is_no_proxy_set = text[0] != '\0';
+		(void)strncpy(config->proxy.bypass, text, NODE_CONFIG_VALUE_MAX); /* it fits */
+		return 0;
+	case SETTING_PROXY_CREDENTIALS_FILE:
+		return node_config_value_path(text, config->proxy.credentials_file, ret_error);
+	case SETTING_CA_FILE: return node_config_value_path(text, config->ca_file, ret_error);
 	case SETTING_OUTGOING_LINKS: return set_links(text, 32, &config->outgoing_links, ret_error);
 	case SETTING_INCOMING_LINKS: return set_links(text, 56, &config->incoming_links, ret_error);
 	case SETTING_LIMIT_RATE:

@@ -24,6 +24,8 @@ static const struct {
 	FIELD("address", addresses, NODE_RELOAD_ANEW),
 	FIELD("address", address_count, NODE_RELOAD_ANEW),
 	FIELD("private-addresses", private_addresses, NODE_RELOAD_ANEW),
+	FIELD("proxy", proxy, NODE_RELOAD_ANEW),
+	FIELD("ca-file", ca_file, NODE_RELOAD_ANEW),
 	FIELD("outgoing-links", outgoing_links, NODE_RELOAD_ANEW),
 	FIELD("incoming-links", incoming_links, NODE_RELOAD_ANEW),
 	FIELD("leaf", is_leaf, NODE_RELOAD_ANEW),

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include "node/socket.h"
@@ -71,7 +72,10 @@ int node_reach_gather(const struct node_config *config, const struct catalog_cha
 			return node_error_set(
 				ret_error, -ENOENT, "peers: the charter of %s has no member \"%s\"",
 				catalog_charter_name(charter), config->peers[i].member);
-		node_config_print_place(&config->peers[i].place, ret_places->texts[i]);
+		if (config->peers[i].url[0] != '\0')
+			memcpy(ret_places->texts[i], config->peers[i].url, NODE_URL_BYTES);
+		else
+			node_config_print_place(&config->peers[i].place, ret_places->texts[i]);
 		ret_places->addresses[ret_places->count++] =
 			(struct gossip_node_address){member->index, ret_places->texts[i], false};
 	}
