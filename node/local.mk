@@ -124,7 +124,10 @@ libnode_a_SOURCES = \
 	%D%/peer/link.c %D%/peer/link.h \
 	%D%/transport/head.c %D%/transport/head.h \
 	%D%/transport/layer.h \
+	%D%/transport/frames.c %D%/transport/frames.h \
 	%D%/transport/step.c %D%/transport/step.h \
+	%D%/transport/upgrade.c %D%/transport/upgrade.h \
+	%D%/transport/websocket.c %D%/transport/websocket.h \
 	%D%/peer/links.c %D%/peer/links.h \
 	%D%/log.c %D%/log.h \
 	%D%/http/api/metrics.c %D%/http/api/metrics.h \
