@@ -148,6 +148,7 @@ libnode_a_SOURCES = \
 	%D%/answer/parameters.c %D%/answer/parameters.h \
 	%D%/home/passphrase.c %D%/home/passphrase.h \
 	%D%/peer/peers.c %D%/peer/peers.h \
+	%D%/security.c %D%/security.h \
 	%D%/slots.c %D%/slots.h \
 	%D%/answer/prove.c %D%/answer/prove.h \
 	%D%/answer/publish.c %D%/answer/publish.h \

@@ -184,6 +184,13 @@ static size_t make_line(enum node_log_format format, enum node_log_level level, 
 	return put_message(format, message, line, len, NODE_LOG_LINE_BYTES - sizeof "\"}\n");
 }
 
+static void write_bytes(const struct node_log *log, const char *line, size_t len)
+{
+	/* Nobody can be told that the log cannot be written. */
+	while (write(log->fd, line, len) < 0 && errno == EINTR)
+		;
+}
+
 static void write_line(struct node_log *log, enum node_log_level level, const char *message)
 {
 	enum node_log_format form = log->format;
@@ -197,10 +204,49 @@ static void write_line(struct node_log *log, enum node_log_level level, const ch
 	}
 	len = make_line(form, level, message, line);
 	memcpy(line + len, end, strlen(end));
-	len += strlen(end);
-	/* Nobody can be told that the log cannot be written. */
-	while (write(log->fd, line, len) < 0 && errno == EINTR)
-		;
+	write_bytes(log, line, len + strlen(end));
+}
+
+/* Append each key=value as a member of a JSON object, while it is sure to fit.  fields is changed.
+ * Returns the new length. */
+static size_t put_members(char *fields, char *line, size_t len, size_t room)
+{
+	const char *comma = "";
+	char *rest = NULL;
+
+	for (char *key = strtok_r(fields, " ", &rest); key != NULL;
+	     key = strtok_r(NULL, " ", &rest)) {
+		char *value = strchr(key, '=');
+
+		if (value == NULL || len + 2 * strlen(key) + 4 * CHARACTER_BYTES > room)
+			continue;
+		*value++ = '\0';
+		len = (size_t)(stpcpy(stpcpy(line + len, comma), "\"") - line);
+		len = put_message(NODE_LOG_JSON, key, line, len, room);
+		len = (size_t)(stpcpy(line + len, "\":\"") - line);
+		len = put_message(NODE_LOG_JSON, value, line, len, room);
+		line[len++] = '"';
+		comma = ",";
+	}
+	return len;
+}
+
+void node_log_fields(struct node_log *log, enum node_log_level level, const char *name,
+		     const char *fields)
+{
+	char message[MESSAGE_BYTES], line[3 * NODE_LOG_LINE_BYTES];
+	size_t len;
+
+	if (log->format != NODE_LOG_JSON || level > log->level) {
+		node_log_line(log, level, "%s %s", name, fields);
+		return;
+	}
+	atomic_fetch_add(&log->counts[level], 1);
+	(void)snprintf(message, sizeof message, "%s %s", name, fields); /* cut like any line */
+	len = make_line(NODE_LOG_JSON, level, message, line);
+	len = (size_t)(stpcpy(stpcpy(stpcpy(line + len, "\",\""), name), "\":{") - line);
+	len = put_members(message + strlen(name), line, len, sizeof line - sizeof "}}\n");
+	write_bytes(log, line, (size_t)(stpcpy(line + len, "}}\n") - line));
 }
 
 void node_log_line(struct node_log *log, enum node_log_level level, const char *format, ...)
