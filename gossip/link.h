@@ -146,6 +146,7 @@ struct gossip_link {
 	uint64_t bytes_in, bytes_out, entries_in, entries_out;
 
 	char reason[GOSSIP_NODE_TEXT_BYTES]; /* why it closes */
+	const char *auth_failure;            /* see struct gossip_action */
 	bool is_cut;                         /* it does so at once */
 	enum gossip_book_end end;
 };

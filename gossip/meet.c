@@ -182,6 +182,9 @@ static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t no
 
 	if (gossip_roster_find(node->roster, gossip_channel_remote(link->channel), node->now_s,
 			       &member, &state) != 0) {
+		link->auth_failure = state == CATALOG_NODE_UNNAMED   ? "unknown"
+				     : state == CATALOG_NODE_EXPIRED ? "expired"
+								     : "revoked";
 		if (state == CATALOG_NODE_EXPELLED) { /* it may not know */
 			link->named_by = member;
 			link->is_parting = true;
@@ -324,6 +327,8 @@ void gossip_meet_received(struct gossip_node *node, struct gossip_link *link,
 		if (r == -EAGAIN)
 			break;
 		if (r != 0) {
+			if (was_stranger && r != -ENOMEM)
+				link->auth_failure = "handshake";
 			gossip_meet_break(link, r);
 			break;
 		}

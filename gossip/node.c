@@ -558,6 +558,9 @@ static bool close_now(struct gossip_link *link, uint64_t now_ms, uint64_t *due_m
 	*ret_action = (struct gossip_action){
 		.kind = GOSSIP_ACTION_CLOSE, .link = link->id, .is_cut = link->is_cut};
 	memcpy(ret_action->text, link->reason, sizeof ret_action->text);
+	ret_action->auth_failure = link->auth_failure;
+	if (link->auth_failure != NULL && gossip_channel_is_open(link->channel))
+		ret_action->key = *gossip_channel_remote(link->channel);
 	return true;
 }
 

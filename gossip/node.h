@@ -103,6 +103,10 @@ struct gossip_action {
 	bool is_told;           /* DIAL: only the member's log tells of the address, and no node of
 				   it has answered there: it may be anybody's */
 	bool is_cut;            /* CLOSE: at once, whatever was sent and whoever is there */
+	/* CLOSE: a constant word if an incoming peer failed to authenticate, else NULL; and the key
+	 * that it proved to have, or zeros. */
+	const char *auth_failure;
+	struct catalog_node_key key;
 	size_t count;           /* WITNESSED */
 	struct gossip_job *job; /* JOB: the caller's until given back */
 };

@@ -17,6 +17,7 @@
 #include "node/peer/gate.h"
 #include "node/peer/link.h"
 #include "node/socket.h"
+#include "node/security.h"
 
 #define BACKLOG        64
 #define ACTIONS_A_TURN 256 /* then the loop sees to others */
@@ -361,6 +362,9 @@ static void carry_out(struct node_links *links, const struct gossip_action *acti
 		node_log_peer(log, NODE_LOG_INFO, node_link_name(peer->link), now_ms(links),
 			      "connection with %s closed: %s", node_link_name(peer->link),
 			      action->text);
+		if (action->auth_failure != NULL)
+			node_security_peer_failure(log, node_link_name(peer->link),
+						   action->auth_failure, action->key.bytes);
 		if (action->is_cut)
 			node_link_close(peer->link, 0);
 		else
