@@ -78,7 +78,10 @@ FC_PACKAGE([PQ],       [libpq >= 13], [libpq-dev])
 FC_PACKAGE([MHD],      [libmicrohttpd >= 0.9.73], [libmicrohttpd-dev])
 FC_PACKAGE([SECCOMP],  [libseccomp >= 2.5], [libseccomp-dev])
 FC_PACKAGE([GNUTLS],   [gnutls >= 3.7], [libgnutls28-dev])
-FC_PACKAGE([XLSXWRITER], [xlsxwriter], [libxlsxwriter-dev])
+# In Debian 13, xlsxwriter.pc requires minizip.pc, which libxlsxwriter-dev does not depend on.
+PKG_CHECK_MODULES([XLSXWRITER], [xlsxwriter], [], [
+  AC_CHECK_HEADER([xlsxwriter.h], [XLSXWRITER_LIBS=-lxlsxwriter],
+                  [AC_MSG_ERROR([xlsxwriter.h not found: apt-get install libxlsxwriter-dev])])])
 # Debian ships an lmdb.pc; upstream LMDB does not.
 PKG_CHECK_MODULES([LMDB], [lmdb >= 0.9.24], [], [
   AC_CHECK_HEADER([lmdb.h], [], [AC_MSG_ERROR([lmdb.h not found: apt-get install liblmdb-dev])])
