@@ -19,6 +19,7 @@ enum source {
 	SOURCE_SEEN = 1 << 1,
 	SOURCE_GIVEN = 1 << 2,
 	SOURCE_CHARTER = 1 << 3,
+	SOURCE_URL = 1 << 4, /* the member's details; a direct connection is cheaper */
 };
 
 struct entry {
@@ -243,11 +244,28 @@ int gossip_book_told(struct gossip_book *book, uint32_t member, const struct cat
 	return r;
 }
 
+int gossip_book_told_url(struct gossip_book *book, uint32_t member, const char *url)
+{
+	struct page *page = page_of(book, member);
+	struct entry *entry;
+	int r = 0;
+
+	if (page == NULL || member == book->self)
+		return 0;
+	for (size_t i = 0; i < page->count; i++)
+		page->entries[i].sources &= ~(unsigned)SOURCE_URL;
+	if (url[0] != '\0')
+		r = add(page, SOURCE_URL, 0, url, &entry);
+	strike(page);
+	return r;
+}
+
 /* --- choosing --------------------------------------------------------------------------------- */
 
 static bool is_told_only(const struct entry *entry)
 {
-	return entry->sources == SOURCE_LOG && !entry->has_answered;
+	return (entry->sources == SOURCE_LOG || entry->sources == SOURCE_URL) &&
+	       !entry->has_answered;
 }
 
 static uint64_t due_of(const struct page *page, const struct entry *entry)

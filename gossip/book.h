@@ -49,6 +49,10 @@ int gossip_book_grow(struct gossip_book *book, const struct catalog_charter *cha
 int gossip_book_told(struct gossip_book *book, uint32_t member, const struct catalog_node *nodes,
 		     size_t count, int64_t now_s);
 
+/* A member's details have this URL now ("": none).  It is treated like the addresses in the
+ * member's log, but is tried after all others.  Returns 0, -ENOMEM. */
+int gossip_book_told_url(struct gossip_book *book, uint32_t member, const char *url);
+
 void gossip_book_free(struct gossip_book *book);
 
 /* Whether an address of the member is known. */

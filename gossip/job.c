@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/log/details.h"
 #include "catalog/ledger/council/beyond_return.h"
 #include "catalog/ledger/council/charter_store.h"
 #include "catalog/ledger/proof/checkpoint.h"
@@ -114,6 +115,8 @@ int gossip_job_look(struct catalog_txn *txn, uint32_t log, struct gossip_job_pla
 	}
 	if (r == 0 && place.status.size > 0)
 		r = look_at_nodes(txn, log, &place);
+	if (r == 0 && place.status.size > 0)
+		r = catalog_details_url(txn, log, place.url);
 	if (r != 0) {
 		place_close(&place);
 		return r == -ENOENT ? -EIO : r;

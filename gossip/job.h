@@ -47,6 +47,7 @@ struct gossip_job_place {
 	struct catalog_buffer fork;
 	size_t node_count; /* that its log names; malloc()ed, NULL if there is none */
 	struct catalog_node *nodes;
+	char url[CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1]; /* from the member's details; "": none */
 };
 
 struct gossip_job_head {

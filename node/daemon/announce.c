@@ -9,7 +9,9 @@
 #include <unistd.h>
 
 #include "catalog/base/map.h"
+#include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/entry.h"
 #include "gossip/roster.h"
 #include "node/error.h"
 #include "node/home/nodekey.h"
@@ -111,6 +113,56 @@ static int carry_votes(struct node_announce *announce)
 	(void)catalog_map_close(&fields, &request); /* NULL says it */
 	r = ask(announce, request);
 	return r == -EPERM ? 0 : r; /* one that is suspended votes for nothing */
+}
+
+/* The URL that this node last put into the member's details; "" if there is none. */
+static void read_announced(const char *path, char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1])
+{
+	struct catalog_buffer bytes = {0};
+
+	ret_url[0] = '\0';
+	if (node_datadir_read(path, CATALOG_DETAILS_URL_BYTES_MAX, &bytes, NULL) == 0 &&
+	    bytes.len > 0)
+		(void)snprintf(ret_url, CATALOG_DETAILS_URL_BYTES_MAX + 1, "%.*s", (int)bytes.len,
+			       (const char *)bytes.bytes); /* it fits */
+	catalog_buffer_close(&bytes);
+}
+
+/* Keep the url in the member's details equal to public-url, unless the operator has changed it. */
+static int announce_url(struct node_announce *announce)
+{
+	const struct node_announce_options *options = &announce->options;
+	char current[CATALOG_DETAILS_URL_BYTES_MAX + 1], last[sizeof current];
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *request = NULL, *fields;
+	struct catalog_txn *txn;
+	int r = node_datadir_path(options->dir, NODE_ANNOUNCE_URL_FILE, path, &announce->error);
+
+	if (r != 0 ||
+	    catalog_charter_edition(options->charter) < catalog_entry_edition(CATALOG_ENTRY_MEMBER))
+		return r;
+	read_announced(path, last);
+	if (strcmp(last, options->url) == 0)
+		return 0;
+	r = catalog_store_begin(options->store, &txn);
+	if (r == 0) {
+		r = catalog_details_url(txn, options->log_index, current);
+		catalog_store_end(txn);
+	}
+	if (r != 0)
+		return node_error_set(&announce->error, r, "%s", node_error_words(r));
+	if (current[0] != '\0' && strcmp(current, last) != 0 && strcmp(current, options->url) != 0)
+		return 0;
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "member-set");
+	catalog_map_text(&fields, "url", options->url);
+	(void)catalog_map_close(&fields, &request); /* ask() reports NULL */
+	r = ask(announce, request);
+	if (r != 0)
+		return r == -EPERM ? 0 : r; /* a suspended member publishes nothing */
+	return node_datadir_write(
+		path, (struct catalog_span){(const uint8_t *)options->url, strlen(options->url)},
+		0644, &announce->error);
 }
 
 static int read_key(const char *path, struct catalog_node_key *ret_key, struct node_error *error)
@@ -220,6 +272,8 @@ static void run(void *arg)
 		r = look_at_old(announce);
 	if (r == 0 && announce->options.is_member)
 		r = carry_votes(announce);
+	if (r == 0 && announce->options.is_member)
+		r = announce_url(announce);
 	announce->outcome = r;
 }
 

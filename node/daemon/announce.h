@@ -17,11 +17,13 @@
 #include "node/answer/control.h"
 #include "node/jobs.h"
 #include "node/log.h"
+#include "node/transport/url.h"
 
 #define NODE_ANNOUNCE_RETRY_MS  1000 /* doubled up to NODE_ANNOUNCE_PERIOD_MS */
 #define NODE_ANNOUNCE_PERIOD_MS (60u * 60 * 1000)
 #define NODE_ANNOUNCE_WARN_DAYS 30        /* before a mirror is let in no longer */
 #define NODE_ANNOUNCE_PATIENT_S (10 * 60) /* then one node that knows the new key is enough */
+#define NODE_ANNOUNCE_URL_FILE  "announced-url" /* in the node directory */
 
 struct node_announce;
 
@@ -39,6 +41,8 @@ struct node_announce_options {
 	const struct catalog_node_key *key; /* the node's; for the call alone */
 	const char *addresses[CATALOG_NODE_ADDRESSES_MAX];
 	size_t address_count; /* 0: as the charter or the log say */
+	char url[NODE_URL_BYTES]; /* for the member's details; "": none */
+	uint32_t log_index;       /* of the member */
 	/* On the loop: */
 	void (*published)(void *arg); /* our log has grown */
 	/* How many nodes are linked, and how many of them hold what has this vector hash. */

@@ -472,8 +472,13 @@ static int open_announce(struct node_daemon *daemon, struct node_error *ret_erro
 		.renewed = on_renewed,
 		.arg = daemon,
 	};
+	struct node_url url;
 	int r;
 
+	if (options.is_member)
+		options.log_index = daemon->home.member->index;
+	if (!config->http_off && node_url_parse(config->public_url, &url, NULL) == 0)
+		memcpy(options.url, url.text, sizeof options.url);
 	gossip_noise_public(daemon->home.node_secret, &key);
 	for (; options.address_count < config->address_count; options.address_count++)
 		options.addresses[options.address_count] = config->addresses[options.address_count];

@@ -191,6 +191,19 @@ int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_v
 	return r;
 }
 
+int catalog_details_url(struct catalog_txn *txn, uint32_t log,
+			char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1])
+{
+	struct catalog_value *details = NULL;
+	int r = catalog_details_read(txn, log, &details);
+	const char *url =
+		text_of(catalog_value_get(details, fields[URL].key), CATALOG_DETAILS_URL_BYTES_MAX);
+
+	memcpy(ret_url, url, strlen(url) + 1);
+	catalog_value_free(details);
+	return r;
+}
+
 /* --- changing --------------------------------------------------------------------------------- */
 
 static bool is_removal(const struct catalog_value *change)

@@ -57,4 +57,8 @@ int catalog_details_find(struct catalog_txn *txn, uint32_t log, struct catalog_b
 /* Find and decode it.  The caller owns *ret_details.  Returns 0, -ENOMEM, -EIO. */
 int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_value **ret_details);
 
+/* Get only the url, or "".  Returns 0, -ENOMEM, -EIO. */
+int catalog_details_url(struct catalog_txn *txn, uint32_t log,
+			char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1]);
+
 #endif
