@@ -126,6 +126,9 @@ libnode_a_SOURCES = \
 	%D%/transport/layer.h \
 	%D%/transport/frames.c %D%/transport/frames.h \
 	%D%/transport/step.c %D%/transport/step.h \
+	%D%/transport/stack.c %D%/transport/stack.h \
+	%D%/transport/tls.c %D%/transport/tls.h \
+	%D%/transport/tunnel.c %D%/transport/tunnel.h \
 	%D%/transport/upgrade.c %D%/transport/upgrade.h \
 	%D%/transport/websocket.c %D%/transport/websocket.h \
 	%D%/peer/links.c %D%/peer/links.h \

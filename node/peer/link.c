@@ -1,14 +1,19 @@
 /* node/peer/link.c - a link ends in steps, so that the goodbye arrives: what was sent is written, our
  * half is shut, what still comes is read and dropped until the other shuts its own; a timer cuts
  * this short.  A plain close with bytes unread would have the kernel send a reset, and that throws
- * away what the other has not read yet. */
+ * away what the other has not read yet.
+ *
+ * A link with layers sends their closing message instead, and shuts its half only after the reply:
+ * proxies treat a half-closed connection as closed. */
 #include "node/peer/link.h"
 
 #include <assert.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
@@ -20,6 +25,7 @@
 
 enum state {
 	STATE_DIALLING,
+	STATE_NEGOTIATING, /* the layers' handshakes are under way */
 	STATE_OPEN,
 	STATE_ENDING, /* what was sent is written, what comes is dropped */
 	STATE_CLOSED, /* its handles are being closed */
@@ -39,34 +45,61 @@ struct node_link {
 	int status; /* what closed it */
 	unsigned handles;
 	char name[NODE_LINK_NAME_BYTES];
+	struct node_socket_place place; /* where the socket connects */
+	bool is_proxied;
+	bool is_shut;     /* our half */
+	struct node_step_failure failure; /* the step under way, and any specific reason */
+	struct node_stack stack;
+	size_t control_bytes; /* of queued writes without payload */
+	struct {
+		uv_work_t work;
+		int status;
+		struct node_step_failure failure;
+	} preparation; /* the worker's until on_prepared() */
+	struct catalog_buffer early; /* as in struct node_link_adoption */
 };
 
 struct write {
 	uv_write_t req;
 	struct node_link *link;
-	size_t len;
+	size_t len; /* of the payload */
+	size_t control_bytes;
 	uint8_t bytes[];
 };
 
 /* --- the end ---------------------------------------------------------------------------- */
 
-static void on_closed(uv_handle_t *handle)
+static void free_link(struct node_link *link)
 {
-	struct node_link *link = handle->data;
+	node_stack_close(&link->stack);
+	catalog_buffer_close(&link->early);
+	free(link);
+}
 
+static void release(struct node_link *link)
+{
 	if (--link->handles > 0)
 		return;
 	if (!link->told) /* closed while a name was looked up, or between two addresses */
 		link->options.events->connected(link->options.arg,
 						link->status != 0 ? link->status : UV_ECANCELED);
 	link->options.events->closed(link->options.arg, link->status);
-	free(link);
+	free_link(link);
+}
+
+static void on_closed(uv_handle_t *handle)
+{
+	release(handle->data);
 }
 
 void node_link_close(struct node_link *link, int status)
 {
 	if (link->state == STATE_CLOSED)
 		return;
+	if (link->state == STATE_NEGOTIATING && node_stack_opening(&link->stack) != NULL) {
+		link->failure.step = node_stack_opening(&link->stack)->step;
+		link->failure.error = link->stack.error;
+	}
 	link->state = STATE_CLOSED;
 	link->status = status;
 	node_resolve_cancel(link->resolve);
@@ -78,6 +111,8 @@ void node_link_close(struct node_link *link, int status)
 }
 
 static void try_next(uv_handle_t *handle);
+static void flush(struct node_link *link, int status, struct catalog_buffer *wire);
+static void on_negotiated(struct node_link *link);
 
 static void on_too_long(uv_timer_t *timer)
 {
@@ -88,7 +123,7 @@ static void on_too_long(uv_timer_t *timer)
 			uv_close((uv_handle_t *)&link->tcp, try_next);
 		return;
 	}
-	node_link_close(link, link->state == STATE_DIALLING ? -ETIMEDOUT : 0);
+	node_link_close(link, link->state == STATE_ENDING ? 0 : -ETIMEDOUT);
 }
 
 static void on_shutdown(uv_shutdown_t *req, int status)
@@ -100,22 +135,37 @@ static void on_shutdown(uv_shutdown_t *req, int status)
 		node_link_close(link, 0);
 }
 
-void node_link_end(struct node_link *link)
+/* Take the next step of ending, if it is due. */
+static void continue_ending(struct node_link *link)
 {
-	if (link->state == STATE_ENDING || link->state == STATE_CLOSED)
+	if (link->is_shut)
 		return;
-	if (link->state == STATE_DIALLING) {
-		node_link_close(link, 0);
-		return;
+	if (link->stack.count > 0) {
+		struct catalog_buffer wire = {0};
+
+		flush(link, node_stack_end(&link->stack, &wire), &wire);
+		if (link->state == STATE_CLOSED || !node_stack_has_ended(&link->stack))
+			return;
 	}
-	link->state = STATE_ENDING;
+	link->is_shut = true;
 	link->shutdown.data = link;
 	/* It waits for the writes that are under way. */
 	if (uv_shutdown(&link->shutdown, (uv_stream_t *)&link->tcp, on_shutdown) != 0)
 		node_link_close(link, 0);
-	else
-		(void)uv_timer_start(&link->timer, on_too_long, NODE_LINK_CLOSE_MS,
-				     0); /* fails for a closing one, only */
+}
+
+void node_link_end(struct node_link *link)
+{
+	if (link->state == STATE_ENDING || link->state == STATE_CLOSED)
+		return;
+	if (link->state != STATE_OPEN) {
+		node_link_close(link, 0);
+		return;
+	}
+	link->state = STATE_ENDING;
+	(void)uv_timer_start(&link->timer, on_too_long, NODE_LINK_CLOSE_MS,
+			     0); /* fails for a closing one, only */
+	continue_ending(link);
 }
 
 /* --- bytes ------------------------------------------------------------------------------ */
@@ -129,14 +179,48 @@ static void on_alloc(uv_handle_t *handle, size_t suggested, uv_buf_t *ret_buf)
 	*ret_buf = link->options.read;
 }
 
+static void receive_layers(struct node_link *link, struct catalog_span bytes)
+{
+	struct catalog_buffer payload = {0}, wire = {0};
+
+	if (link->state == STATE_CLOSED || link->is_shut)
+		return;
+	flush(link, node_stack_receive(&link->stack, bytes, &payload, &wire), &wire);
+	if (link->state == STATE_NEGOTIATING && node_stack_opening(&link->stack) == NULL)
+		on_negotiated(link);
+	if (link->state == STATE_OPEN && payload.len > 0)
+		link->options.events->received(link->options.arg, catalog_buffer_span(&payload));
+	catalog_buffer_close(&payload);
+	if (!node_stack_has_ended(&link->stack))
+		return;
+	if (link->state == STATE_NEGOTIATING)
+		node_link_close(link, -ECONNRESET);
+	else if (link->state == STATE_ENDING)
+		continue_ending(link);
+	else
+		node_link_end(link);
+}
+
+static void receive_early(struct node_link *link)
+{
+	if (link->early.len > 0)
+		receive_layers(link, catalog_buffer_span(&link->early));
+	catalog_buffer_close(&link->early);
+}
+
 static void on_read(uv_stream_t *stream, ssize_t n, const uv_buf_t *buf)
 {
 	struct node_link *link = stream->data;
 
 	if (uv_is_closing((uv_handle_t *)stream) || n == 0)
 		return;
-	if (n < 0)
+	receive_early(link);
+	if (n == UV_EOF && link->state == STATE_NEGOTIATING)
+		node_link_close(link, -ECONNRESET);
+	else if (n < 0)
 		node_link_close(link, n == UV_EOF || link->state == STATE_ENDING ? 0 : (int)n);
+	else if (link->stack.count > 0)
+		receive_layers(link, (struct catalog_span){(const uint8_t *)buf->base, (size_t)n});
 	else if (link->state == STATE_OPEN)
 		link->options.events->received(
 			link->options.arg,
@@ -149,55 +233,93 @@ static void on_written(uv_write_t *req, int status)
 	struct node_link *link = write->link;
 	size_t len = write->len;
 
+	link->control_bytes -= write->control_bytes;
 	free(write);
 	/* The link is there: it is closed after its writes are called back. */
 	if (uv_is_closing((uv_handle_t *)&link->tcp))
 		return;
 	if (status != 0)
 		node_link_close(link, link->state == STATE_ENDING ? 0 : status);
-	else if (link->state == STATE_OPEN)
+	else if (link->state == STATE_OPEN && len > 0)
 		link->options.events->sent(link->options.arg, len);
 }
 
-/* Write a copy of bytes when the socket takes them. */
-static int write_later(struct node_link *link, struct catalog_span bytes)
+/* Write a copy of bytes when the socket takes them; they carry payload_len bytes of payload. */
+static int write_later(struct node_link *link, struct catalog_span bytes, size_t payload_len)
 {
-	struct write *write = malloc(sizeof *write + bytes.len);
+	size_t control_bytes = payload_len == 0 ? sizeof(struct write) + bytes.len : 0;
+	struct write *write;
 	uv_buf_t buf;
 	int r;
 
+	/* A peer could send pings without reading the replies. */
+	if (link->control_bytes + control_bytes > NODE_LINK_CONTROL_BYTES_MAX)
+		return -ENOBUFS;
+	write = malloc(sizeof *write + bytes.len);
 	if (write == NULL)
 		return -ENOMEM;
 	write->link = link;
-	write->len = bytes.len;
+	write->len = payload_len;
+	write->control_bytes = control_bytes;
 	memcpy(write->bytes, bytes.bytes, bytes.len);
 	buf = uv_buf_init((char *)write->bytes, (unsigned)bytes.len);
 	r = uv_write(&write->req, (uv_stream_t *)&link->tcp, &buf, 1, on_written);
 	if (r != 0)
 		free(write);
+	else
+		link->control_bytes += control_bytes;
 	return r;
+}
+
+/* Write what the socket takes at once, and return the rest. */
+static struct catalog_span write_now(struct node_link *link, struct catalog_span bytes)
+{
+	uv_buf_t buf = uv_buf_init((char *)(uintptr_t)bytes.bytes, (unsigned)bytes.len);
+	int n;
+
+	assert(bytes.len <= UINT32_MAX);
+	/* Not before what waits already: then this is UV_EAGAIN.  Errors come up again later. */
+	n = bytes.len > 0 ? uv_try_write((uv_stream_t *)&link->tcp, &buf, 1) : 0;
+	return n > 0 ? (struct catalog_span){bytes.bytes + n, bytes.len - (size_t)n} : bytes;
+}
+
+/* Write and free the layers' own messages.  status is the result of producing them. */
+static void flush(struct node_link *link, int status, struct catalog_buffer *wire)
+{
+	struct catalog_span rest = write_now(link, catalog_buffer_span(wire));
+
+	if (status == 0 && rest.len > 0)
+		status = write_later(link, rest, 0);
+	catalog_buffer_close(wire);
+	if (status != 0)
+		node_link_close(link, link->state == STATE_ENDING ? 0 : status);
 }
 
 void node_link_send(struct node_link *link, struct catalog_span bytes, size_t *ret_taken)
 {
-	uv_buf_t buf = uv_buf_init((char *)(uintptr_t)bytes.bytes, (unsigned)bytes.len);
-	size_t taken;
-	int n, r = 0;
+	struct catalog_buffer wire = {0};
+	struct catalog_span rest = bytes;
+	size_t waiting = 0;
+	int r = 0;
 
-	assert(bytes.len <= UINT32_MAX);
 	*ret_taken = 0;
 	if (link->state != STATE_OPEN)
 		return;
-	/* Not before what waits already: then this is UV_EAGAIN.  Errors come up again below. */
-	n = uv_try_write((uv_stream_t *)&link->tcp, &buf, 1);
-	taken = n > 0 ? (size_t)n : 0;
-	if (taken < bytes.len)
-		r = write_later(link,
-				(struct catalog_span){bytes.bytes + taken, bytes.len - taken});
+	if (link->stack.count > 0) {
+		r = node_stack_send(&link->stack, bytes, &wire);
+		rest = catalog_buffer_span(&wire);
+	}
+	if (r == 0) {
+		rest = write_now(link, rest);
+		/* The layers' overhead counts as written first, so payload is never reported early. */
+		waiting = rest.len < bytes.len ? rest.len : bytes.len;
+		r = waiting > 0 ? write_later(link, rest, waiting) : 0;
+	}
+	catalog_buffer_close(&wire);
 	if (r != 0)
 		node_link_close(link, r);
 	else
-		*ret_taken = taken;
+		*ret_taken = bytes.len - waiting;
 }
 
 uint64_t node_link_line_bytes_s(const struct node_link *link)
@@ -205,7 +327,8 @@ uint64_t node_link_line_bytes_s(const struct node_link *link)
 	struct node_socket_sent sent;
 	int fd;
 
-	if (link->state != STATE_OPEN || uv_fileno((const uv_handle_t *)&link->tcp, &fd) != 0)
+	if (link->state != STATE_OPEN || link->stack.count > 0 ||
+	    uv_fileno((const uv_handle_t *)&link->tcp, &fd) != 0)
 		return 0;
 	sent = node_socket_sent(fd);
 	return sent.some_wait ? 0 : sent.rate_s;
@@ -234,7 +357,7 @@ static void on_dropped(uv_handle_t *handle)
 	struct node_link *link = handle->data;
 
 	if (--link->handles == 0)
-		free(link);
+		free_link(link);
 }
 
 /* End one that never became a link: nobody hears of it. */
@@ -292,6 +415,81 @@ int node_link_accept(const struct node_link_options *options, uv_stream_t *liste
 	return 0;
 }
 
+static void on_tick(uv_timer_t *timer)
+{
+	struct node_link *link = timer->data;
+	struct catalog_buffer wire = {0};
+
+	if (link->early.len > 0)
+		receive_early(link);
+	else if (uv_stream_get_write_queue_size((uv_stream_t *)&link->tcp) == 0)
+		flush(link, node_stack_tick(&link->stack, &wire), &wire);
+}
+
+static void start_ticking(struct node_link *link)
+{
+	(void)uv_timer_start(&link->timer, on_tick, link->early.len > 0 ? 0 : NODE_LAYER_TICK_MS,
+			     NODE_LAYER_TICK_MS); /* fails only for a closing timer */
+}
+
+static int open_duplicate(struct node_link *link, int fd)
+{
+	int copy = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+	int r = copy < 0 ? -errno : uv_tcp_open(&link->tcp, copy);
+
+	if (r != 0 && copy >= 0)
+		(void)close(copy); /* nothing was written */
+	return r != 0 ? r : open_up(link);
+}
+
+int node_link_adopt(const struct node_link_options *options,
+		    const struct node_link_adoption *adoption, struct node_link **ret_link)
+{
+	struct node_link *link;
+	int r = make(options, &link);
+
+	if (r != 0) {
+		adoption->layer->type->free(adoption->layer);
+		return r;
+	}
+	assert(adoption->layer->is_open);
+	node_stack_push(&link->stack, adoption->layer);
+	r = node_stack_start(&link->stack, NULL); /* an open layer sends nothing */
+	if (r == 0)
+		r = catalog_buffer_append(&link->early, adoption->early.bytes, adoption->early.len);
+	if (r == 0)
+		r = open_duplicate(link, adoption->fd);
+	if (r != 0) {
+		drop(link);
+		return r;
+	}
+	link->told = true;
+	(void)snprintf(link->name, sizeof link->name, "%s", adoption->name); /* an address fits */
+	start_ticking(link);
+	*ret_link = link;
+	return 0;
+}
+
+static void on_negotiated(struct node_link *link)
+{
+	link->state = STATE_OPEN;
+	link->failure.step = NODE_STEP_HANDSHAKE;
+	if (link->stack.count > 0)
+		start_ticking(link);
+	link->told = true;
+	link->options.events->connected(link->options.arg, 0);
+}
+
+static void negotiate(struct node_link *link)
+{
+	struct catalog_buffer wire = {0};
+
+	link->state = STATE_NEGOTIATING;
+	(void)uv_timer_start(&link->timer, on_too_long, NODE_LINK_DIAL_MS,
+			     0); /* fails only for a closing timer */
+	flush(link, node_stack_start(&link->stack, &wire), &wire);
+}
+
 static void dial_failed(struct node_link *link, int status)
 {
 	link->told = true;
@@ -301,14 +499,19 @@ static void dial_failed(struct node_link *link, int status)
 
 static void on_connected(uv_connect_t *req, int status);
 
+static uint64_t patience_ms(const struct node_link *link)
+{
+	return link->options.has_fallback ? NODE_LINK_TRY_MS : NODE_LINK_DIAL_MS;
+}
+
 /* Connect to the next address.  A socket that failed is of no use for another. */
 static int connect_next(struct node_link *link)
 {
 	const struct sockaddr_storage *to = &link->addresses[link->tried++];
 
+	link->failure.step = link->is_proxied ? NODE_STEP_PROXY : NODE_STEP_CONNECT;
 	(void)uv_timer_start(&link->timer, on_too_long,
-			     link->tried < link->address_count ? NODE_LINK_TRY_MS
-							       : NODE_LINK_DIAL_MS,
+			     link->tried < link->address_count ? NODE_LINK_TRY_MS : patience_ms(link),
 			     0); /* fails for a closing one, only */
 	return uv_tcp_connect(&link->connect, &link->tcp, (const struct sockaddr *)to,
 			      on_connected);
@@ -348,13 +551,15 @@ static void on_connected(uv_connect_t *req, int status)
 		dial_failed(link, status);
 		return;
 	}
-	link->told = true;
-	link->options.events->connected(link->options.arg, 0);
+	if (link->stack.count > 0)
+		negotiate(link);
+	else
+		on_negotiated(link);
 }
 
 static bool may_dial(const struct node_link *link, const struct sockaddr_storage *address)
 {
-	return !link->options.is_public_only || !node_socket_is_private(address);
+	return !link->options.is_public_only || link->is_proxied || !node_socket_is_private(address);
 }
 
 static void on_resolved(void *arg, int status, const struct sockaddr_storage *addresses,
@@ -372,24 +577,111 @@ static void on_resolved(void *arg, int status, const struct sockaddr_storage *ad
 		dial_failed(link, status);
 }
 
-int node_link_dial(const struct node_link_options *options, const struct node_socket_place *place,
-		   struct node_link **ret_link)
+static int find_addresses(struct node_link *link)
+{
+	if (node_socket_numeric(&link->place, &link->addresses[0]) == 0) {
+		link->address_count = 1;
+		return may_dial(link, &link->addresses[0]) ? connect_next(link) : -EACCES;
+	}
+	link->failure.step = link->is_proxied ? NODE_STEP_PROXY : NODE_STEP_DNS;
+	(void)uv_timer_start(&link->timer, on_too_long, patience_ms(link), 0); /* as above */
+	return node_resolve_start(link->options.loop, &link->place, on_resolved, link,
+				  &link->resolve);
+}
+
+static void run_preparation(uv_work_t *work)
+{
+	struct node_link *link = work->data;
+
+	link->preparation.status = node_stack_prepare(&link->stack, &link->preparation.failure);
+}
+
+static void on_prepared(uv_work_t *work, int status)
+{
+	struct node_link *link = work->data;
+
+	if (link->state == STATE_DIALLING) {
+		if (link->preparation.status != 0)
+			link->failure = link->preparation.failure;
+		if (status == 0)
+			status = link->preparation.status;
+		if (status == 0)
+			status = find_addresses(link);
+		if (status != 0)
+			dial_failed(link, status);
+	}
+	release(link);
+}
+
+static int prepare(struct node_link *link)
+{
+	if (!node_stack_needs_preparing(&link->stack))
+		return find_addresses(link);
+	link->handles++;
+	link->preparation.work.data = link;
+	return uv_queue_work(link->options.loop, &link->preparation.work, run_preparation,
+			     on_prepared); /* fails only without a function */
+}
+
+/* The proxy could choose any of its target's addresses, so none may be private.  A name that does
+ * not resolve here is left to the proxy: many such networks have no public DNS. */
+static void on_target_resolved(void *arg, int status, const struct sockaddr_storage *addresses,
+			       size_t count)
+{
+	struct node_link *link = arg;
+
+	link->resolve = NULL;
+	(void)uv_timer_stop(&link->timer); /* never fails */
+	status = 0;
+	for (size_t i = 0; i < count; i++)
+		if (node_socket_is_private(&addresses[i]))
+			status = -EACCES;
+	if (status == 0)
+		status = prepare(link);
+	if (status != 0)
+		dial_failed(link, status);
+}
+
+static void on_target_too_long(uv_timer_t *timer)
+{
+	struct node_link *link = timer->data;
+
+	node_resolve_cancel(link->resolve);
+	on_target_resolved(link, -ETIMEDOUT, NULL, 0);
+}
+
+static int check_target(struct node_link *link, const struct node_socket_place *target)
+{
+	struct sockaddr_storage address;
+
+	if (node_socket_numeric(target, &address) == 0)
+		return node_socket_is_private(&address) ? -EACCES : prepare(link);
+	if (node_url_is_private_host(target->host))
+		return -EACCES;
+	(void)uv_timer_start(&link->timer, on_target_too_long, NODE_LINK_TRY_MS, 0); /* as above */
+	return node_resolve_start(link->options.loop, target, on_target_resolved, link,
+				  &link->resolve);
+}
+
+int node_link_dial_layers(const struct node_link_options *options,
+			  const struct node_socket_place *place,
+			  const struct node_socket_place *proxy, struct node_stack *stack,
+			  struct node_link **ret_link)
 {
 	struct node_link *link;
 	int r;
 
 	r = make(options, &link);
-	if (r != 0)
+	if (r != 0) {
+		node_stack_close(stack);
 		return r;
-	link->connect.data = link;
-	if (node_socket_numeric(place, &link->addresses[0]) == 0) {
-		link->address_count = 1;
-		r = may_dial(link, &link->addresses[0]) ? connect_next(link) : -EACCES;
-	} else {
-		r = node_resolve_start(options->loop, place, on_resolved, link, &link->resolve);
-		(void)uv_timer_start(&link->timer, on_too_long, NODE_LINK_DIAL_MS,
-				     0); /* as above */
 	}
+	link->stack = *stack;
+	link->connect.data = link;
+	link->is_proxied = proxy != NULL;
+	link->place = proxy != NULL ? *proxy : *place;
+	link->failure.step = NODE_STEP_CONNECT;
+	r = proxy != NULL && options->is_public_only ? check_target(link, place) : prepare(link);
 	if (r != 0) {
 		drop(link);
 		return r;
@@ -397,6 +689,31 @@ int node_link_dial(const struct node_link_options *options, const struct node_so
 	node_config_print_place(place, link->name);
 	*ret_link = link;
 	return 0;
+}
+
+int node_link_dial(const struct node_link_options *options, const struct node_socket_place *place,
+		   struct node_link **ret_link)
+{
+	struct node_stack none = {0};
+
+	return node_link_dial_layers(options, place, NULL, &none, ret_link);
+}
+
+void node_link_failure(const struct node_link *link, int status,
+		       struct node_step_failure *ret_failure)
+{
+	char proxy[NODE_CONFIG_PLACE_BYTES];
+
+	*ret_failure = link->failure;
+	if (ret_failure->error.text[0] != '\0')
+		return;
+	node_config_print_place(&link->place, proxy);
+	if (link->failure.step == NODE_STEP_PROXY)
+		(void)node_error_set(&ret_failure->error, status, "proxy %s: %s", proxy,
+				     node_error_words(status)); /* returns status */
+	else
+		(void)node_error_set(&ret_failure->error, status, "%s",
+				     node_error_words(status)); /* likewise */
 }
 
 const char *node_link_name(const struct node_link *link)

@@ -1,6 +1,9 @@
 /* node/peer/link.h - one TCP link to another node: bytes in, bytes out, and an end that lets the goodbye
  * arrive.
  *
+ * A link may have layers (node/transport/stack).  Its caller sends, receives and counts only the
+ * payload.
+ *
  * Threads  the loop's alone.
  * Limits   what waits to be written is the caller's to bound: it is told what the socket took.
  */
@@ -11,6 +14,7 @@
 
 #include "catalog/base/buffer.h"
 #include "node/home/config.h"
+#include "node/transport/stack.h"
 
 #define NODE_LINK_NAME_BYTES NODE_CONFIG_PLACE_BYTES
 #define NODE_LINK_CLOSE_MS                                                                         \
@@ -19,6 +23,7 @@
 #define NODE_LINK_UNSENT_BYTES (128 * 1024) /* that wait in the system to be sent */
 #define NODE_LINK_DIAL_MS      10000        /* to look a name up; to connect */
 #define NODE_LINK_TRY_MS       3000         /* to connect, while there is another address to try */
+#define NODE_LINK_CONTROL_BYTES_MAX (256 * 1024) /* of unsent handshakes and keep-alives */
 
 struct node_link;
 
@@ -40,6 +45,15 @@ struct node_link_options {
 	const struct node_link_events *events; /* borrowed likewise */
 	void *arg;
 	bool is_public_only; /* a dial does not connect to private addresses (node/socket) */
+	bool has_fallback;   /* a dial waits only NODE_LINK_TRY_MS for DNS and for each address */
+};
+
+/* A connection that the HTTP server has upgraded. */
+struct node_link_adoption {
+	int fd;                    /* remains the caller's: the link uses a duplicate */
+	struct node_layer *layer;  /* open; the link takes it, even on failure */
+	struct catalog_span early; /* already read from fd; copied */
+	const char *name;          /* the client's address; copied */
 };
 
 /* Take the connection that waits at listener, and read.  It ends itself, with closed.
@@ -53,13 +67,30 @@ int node_link_accept(const struct node_link_options *options, uv_stream_t *liste
 int node_link_dial(const struct node_link_options *options, const struct node_socket_place *place,
 		   struct node_link **ret_link);
 
+/* Like node_link_dial(), but through the layers of stack, which the link takes even on failure.
+ * Their handshakes may take NODE_LINK_DIAL_MS together.  Unless proxy is NULL, the socket connects
+ * to it.  is_public_only then checks place as far as local DNS can resolve it. */
+int node_link_dial_layers(const struct node_link_options *options,
+			  const struct node_socket_place *place,
+			  const struct node_socket_place *proxy, struct node_stack *stack,
+			  struct node_link **ret_link);
+
+/* Like node_link_accept(), for an upgraded connection. */
+int node_link_adopt(const struct node_link_options *options,
+		    const struct node_link_adoption *adoption, struct node_link **ret_link);
+
+/* Describe the failure of a dial, given the status that was passed to connected. */
+void node_link_failure(const struct node_link *link, int status,
+		       struct node_step_failure *ret_failure);
+
 /* Write bytes (copied as far as the socket does not take them at once).  *ret_taken is how many it
  * took at once: sent is not called for those.  A link that cannot is closed, for -ENOMEM or what
  * the socket says. */
 void node_link_send(struct node_link *link, struct catalog_span bytes, size_t *ret_taken);
 
 /* How many bytes a second the line to the other end carries, as the system saw it, which does not
- * depend on how busy the programs at its ends are.  0 if nothing was sent, or some still waits. */
+ * depend on how busy the programs at its ends are.  0 if nothing was sent, or some still waits.
+ * Also 0 for a link with layers: its socket may only reach a nearby proxy. */
 uint64_t node_link_line_bytes_s(const struct node_link *link);
 
 /* Write what was sent, and close when the other has taken it, or after NODE_LINK_CLOSE_MS.  Nothing

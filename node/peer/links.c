@@ -271,6 +271,32 @@ static void on_connection(uv_stream_t *listener, int status)
 	drain(links);
 }
 
+int node_links_adopt(struct node_links *links, const struct node_link_adoption *adoption)
+{
+	struct node_link_options options;
+	struct peer *peer;
+	int r = links->stopped ? -ESHUTDOWN : add_peer(links, &peer);
+
+	if (r != 0) {
+		adoption->layer->type->free(adoption->layer);
+		return r;
+	}
+	set_options(peer, &options);
+	r = node_link_adopt(&options, adoption, &peer->link);
+	if (r != 0) {
+		remove_peer(peer);
+		return r;
+	}
+	r = tell(peer);
+	if (r != 0) {
+		node_log_peer(links->options.log, NODE_LOG_WARNING, "incoming connections",
+			      now_ms(links), "cannot accept a connection: %s", words_for(r));
+		node_link_close(peer->link, 0);
+	}
+	drain(links);
+	return 0;
+}
+
 static void dial(struct node_links *links, const char *text, bool is_told)
 {
 	struct node_socket_place place;

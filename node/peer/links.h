@@ -19,6 +19,7 @@
 #include "node/home/config.h"
 #include "node/jobs.h"
 #include "node/log.h"
+#include "node/peer/link.h"
 #include "node/peer/peers.h"
 
 #define NODE_LINKS_MAX        (2 * GOSSIP_NODE_LINKS_MAX) /* those being opened or closed, too */
@@ -62,6 +63,10 @@ void node_links_stop(struct node_links *links);
 /* End it; its handles have ended with node_links_stop() and the loop has run dry.  NULL is
  * allowed. */
 void node_links_close(struct node_links *links);
+
+/* Take over a connection that was rate-limited and upgraded.  Returns 0, -ENOSPC, -ESHUTDOWN, or as
+ * node_link_adopt(). */
+int node_links_adopt(struct node_links *links, const struct node_link_adoption *adoption);
 
 /* Where it listens, with the port it got. */
 const struct node_socket_address *node_links_address(const struct node_links *links);

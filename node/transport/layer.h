@@ -16,7 +16,7 @@
 #include "node/error.h"
 #include "node/transport/step.h"
 
-#define NODE_LAYER_TICK_MS 20000
+#define NODE_LAYER_TICK_MS 15000
 
 struct node_layer;
 
@@ -28,6 +28,8 @@ struct node_layer_output {
 
 /* Each function returns 0 or a negative errno.  After an error, only free is called. */
 struct node_layer_type {
+	/* Load what the layer needs.  Called on a worker thread before dialling.  May be NULL. */
+	int (*prepare)(struct node_layer *layer, struct node_error *ret_error);
 	/* The layers below are open: begin the handshake.  Not called for a layer that is created
 	 * open.  May be NULL. */
 	int (*start)(struct node_layer *layer, const struct node_layer_output *output);
