@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#define VERSION   "HTTP/1."
+#define PROTOCOL  "HTTP/1."
 #define STATUS_AT (sizeof "HTTP/1.1 " - 1)
 
 static bool is_digit(uint8_t c)
@@ -21,7 +21,7 @@ static int read_status(struct catalog_span line, unsigned *ret_status)
 {
 	const uint8_t *code = line.bytes + STATUS_AT;
 
-	if (line.len < STATUS_AT + 3 || memcmp(line.bytes, VERSION, strlen(VERSION)) != 0 ||
+	if (line.len < STATUS_AT + 3 || memcmp(line.bytes, PROTOCOL, strlen(VERSION)) != 0 ||
 	    !is_digit(code[-2]) || code[-1] != ' ' || code[0] < '1' || code[0] > '5' ||
 	    !is_digit(code[1]) || !is_digit(code[2]) ||
 	    (line.len > STATUS_AT + 3 && code[3] != ' '))
