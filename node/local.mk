@@ -104,6 +104,7 @@ libnode_a_SOURCES = \
 	%D%/http/multipart.c %D%/http/multipart.h \
 	%D%/http/api/node.c %D%/http/api/node.h \
 	%D%/http/reply.c %D%/http/reply.h \
+	%D%/http/prefix.c %D%/http/prefix.h \
 	%D%/http/request.c %D%/http/request.h \
 	%D%/http/route.c %D%/http/route.h \
 	%D%/http/api/search.c %D%/http/api/search.h \

@@ -500,11 +500,14 @@ static int new_state(struct catalog_store *store, const struct catalog_charter *
 }
 
 static int write_error_page(const struct catalog_charter *charter,
-			    const struct node_branding *branding, const char *accept_language,
-			    unsigned status, const char *detail, struct catalog_buffer *body)
+			    const struct node_branding *branding, const char *prefix,
+			    const char *accept_language, unsigned status, const char *detail,
+			    struct catalog_buffer *body)
 {
-	const struct node_page_reader reader = {
-		.charter = charter, .accept_language = accept_language, .branding = branding};
+	const struct node_page_reader reader = {.charter = charter,
+						.prefix = prefix,
+						.accept_language = accept_language,
+						.branding = branding};
 	struct node_page page;
 
 	node_page_open(&page, &reader, body);

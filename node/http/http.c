@@ -22,6 +22,7 @@
 #include "node/http/encode.h"
 #include "node/http/events.h"
 #include "node/http/multipart.h"
+#include "node/http/prefix.h"
 #include "node/http/route.h"
 #include "node/http/stream.h"
 #include "node/http/watch.h"
@@ -153,6 +154,7 @@ static enum MHD_Result answer_as(struct node_http *http, struct node_http_exchan
 		.lang = lang,
 		.accept_language = accept_language,
 		.base = base,
+		.prefix = http->send.prefix,
 		.site = site_of(http),
 		.contact = http->options.contact,
 		.operator_contact = http->options.operator_contact,
@@ -421,6 +423,10 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 	if (exchange->seen)
 		return *upload_len > 0 ? take_body(exchange, upload, upload_len)
 				       : go_on(http, exchange);
+	node_http_prefix_remove_for(
+		http->send.prefix, node_http_send_header(connection, "X-Forwarded-Prefix") != NULL,
+		http->send.routes, node_http_send_header(connection, MHD_HTTP_HEADER_ACCEPT),
+		exchange->target);
 	status = begin(http, exchange, method, version, &why);
 	if (status != 0 && is_late(exchange, method, status)) {
 		exchange->refusal = status;

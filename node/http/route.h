@@ -41,10 +41,11 @@ struct node_http_context {
 	const struct node_http_routes *routes;
 	const struct node_http_request *request;
 	enum node_http_request_form form; /* one of the route's */
-	const char *target;               /* as it came */
+	const char *target;               /* as it came, without the prefix */
 	const char *lang;                 /* the reader's, if the form is for readers; "": none */
 	const char *accept_language;      /* the header; NULL: none */
 	const char *base;                 /* where the client reaches this server; "": not known */
+	const char *prefix; /* starts every local link (node/http/prefix.h); "": none */
 	const char *site; /* the address in names (catalog/model/name.h), the same in all answers:
 			     the federation's own, else that of this node for others; "": none */
 	const char *contact;          /* e-mail address for questions; NULL or "": none */
@@ -102,8 +103,9 @@ struct node_http_routes {
 	void (*free_state)(void *state); /* NULL is allowed */
 	/* Append the HTML page for an error.  accept_language may be NULL.  Returns 0, -ENOMEM. */
 	int (*write_error_page)(const struct catalog_charter *charter,
-				const struct node_branding *branding, const char *accept_language,
-				unsigned status, const char *detail, struct catalog_buffer *body);
+				const struct node_branding *branding, const char *prefix,
+				const char *accept_language, unsigned status, const char *detail,
+				struct catalog_buffer *body);
 	/* The Content-Security-Policy of HTML responses, in NODE_HTTP_ROUTE_POLICY_BYTES. */
 	void (*write_policy)(const struct node_branding *branding, char *ret_policy);
 };

@@ -5,6 +5,7 @@
 
 #include "node/http/date.h"
 #include "node/http/encode.h"
+#include "node/http/prefix.h"
 
 #define METHODS          "GET, HEAD"
 #define METHODS_AND_POST "GET, HEAD, POST"
@@ -17,6 +18,7 @@ void node_http_send_init(struct node_http_send *send, const struct node_http_rou
 			 const struct node_branding *branding, const char *public_url)
 {
 	send->is_public = public_url != NULL && public_url[0] != '\0';
+	send->prefix = node_http_prefix_of(public_url);
 	send->charter = charter;
 	send->routes = routes;
 	send->branding = branding;
@@ -54,6 +56,25 @@ static void add_variants(struct MHD_Response *response, const struct node_http_r
 	add(response, MHD_HTTP_HEADER_ETAG, weak);
 }
 
+/* Add the headers that contain URLs.  A local path gets the prefix. */
+static void add_links(const struct node_http_send *send, struct MHD_Response *response,
+		      const struct node_http_reply *reply)
+{
+	char text[NODE_CONFIG_URL_BYTES + NODE_HTTP_REPLY_LOCATION_BYTES]; /* both values fit */
+
+	if (reply->location[0] != '\0') {
+		(void)snprintf(text, sizeof text, "%s%s",
+			       reply->location[0] == '/' ? send->prefix : "", reply->location);
+		add(response, MHD_HTTP_HEADER_LOCATION, text);
+	}
+	if (reply->links.len > 0)
+		add(response, MHD_HTTP_HEADER_LINK, (const char *)reply->links.bytes);
+	if (reply->status == 451) { /* RFC 7725 */
+		(void)snprintf(text, sizeof text, "<%s/hidden>; rel=\"blocked-by\"", send->prefix);
+		add(response, MHD_HTTP_HEADER_LINK, text);
+	}
+}
+
 enum MHD_Result node_http_send_response(const struct node_http_send *send,
 					struct MHD_Connection *connection,
 					const struct node_http_reply *reply,
@@ -83,12 +104,7 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 	if (strncmp(reply->type, "image/svg+xml", 13) == 0)
 		add(response, "Content-Security-Policy", SVG_POLICY);
 	add_variants(response, reply);
-	if (reply->location[0] != '\0')
-		add(response, MHD_HTTP_HEADER_LOCATION, reply->location);
-	if (reply->links.len > 0)
-		add(response, MHD_HTTP_HEADER_LINK, (const char *)reply->links.bytes);
-	if (status == 451) /* RFC 7725 */
-		add(response, MHD_HTTP_HEADER_LINK, "</hidden>; rel=\"blocked-by\"");
+	add_links(send, response, reply);
 	if (reply->modified[0] != '\0')
 		add(response, MHD_HTTP_HEADER_LAST_MODIFIED, reply->modified);
 	if (strcmp(reply->type, "text/event-stream") == 0)
@@ -175,8 +191,8 @@ enum MHD_Result node_http_send_error(const struct node_http_send *send,
 	int r;
 
 	if (form == NODE_HTTP_REQUEST_HTML) {
-		r = send->routes->write_error_page(send->charter, send->branding, languages, status,
-						   detail, &reply.body);
+		r = send->routes->write_error_page(send->charter, send->branding, send->prefix,
+						   languages, status, detail, &reply.body);
 	} else {
 		r = node_http_reply_problem(&reply, status, detail, NULL);
 	}

@@ -13,11 +13,12 @@ struct node_http_send {
 	const struct node_http_routes *routes;
 	const struct catalog_charter *charter;
 	const struct node_branding *branding; /* NULL: none */
+	const char *prefix;                   /* node/http/prefix.h; "": none */
 	bool is_public; /* pages from anywhere may read us */
 	char policy[NODE_HTTP_ROUTE_POLICY_BYTES];
 };
 
-/* routes and charter are borrowed.  public_url (NULL or "": none) is that of this node: without
+/* All arguments are borrowed.  public_url (NULL or "": none) is that of this node: without
  * one, what it says is for this machine, and a browser must not let others' pages read it. */
 void node_http_send_init(struct node_http_send *send, const struct node_http_routes *routes,
 			 const struct catalog_charter *charter,

@@ -268,6 +268,7 @@ static void run(void *arg)
 					    .request = &write->request,
 					    .form = write->route->forms[0],
 					    .lang = "",
+					    .prefix = options->send->prefix,
 					    .charter = options->charter,
 					    .log = options->log,
 					    .member = options->member,

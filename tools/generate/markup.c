@@ -25,8 +25,8 @@ static bool append(char name[MARKUP_NAME_BYTES], char c)
 
 static bool is_url(const struct markup *markup)
 {
-	static const char *const names[] = {"href", "src",    "action", "formaction",
-					    "cite", "poster", "data",   NULL};
+	static const char *const names[] = {"href",   "src",  "action",   "formaction", "cite",
+					    "poster", "data", "data-url", NULL};
 
 	return markup->state == MARKUP_VALUE && is_among(markup->attribute, names);
 }
@@ -42,6 +42,11 @@ bool markup_is_local_link(const struct markup *markup)
 {
 	return markup->state == MARKUP_VALUE && strcmp(markup->element, "a") == 0 &&
 	       strcmp(markup->attribute, "href") == 0 && markup->prefix[0] == '/';
+}
+
+bool markup_is_url_start(const struct markup *markup)
+{
+	return is_url(markup) && markup->prefix[0] == '\0' && !markup->is_prefix_closed;
 }
 
 static const char *end_name(struct markup *markup)

@@ -47,4 +47,7 @@ const char *markup_section_end(struct markup *markup, const struct markup *start
 /* Whether the current attribute value is the href of a link to a path on this server. */
 bool markup_is_local_link(const struct markup *markup);
 
+/* Whether the next byte is the first of a URL. */
+bool markup_is_url_start(const struct markup *markup);
+
 #endif

@@ -90,6 +90,8 @@ static int emit_byte(struct parser *parser, char c)
 	if (c == '"' && markup_is_local_link(&parser->markup))
 		emit(parser, NODE_TEMPLATE_LANGUAGE, parser->markup.prefix)->other =
 			parser->markup.has_query ? "&amp;" : "?";
+	if (c == '/' && markup_is_url_start(&parser->markup))
+		emit(parser, NODE_TEMPLATE_PREFIX, "");
 	if (!parser->is_text_open)
 		emit(parser, NODE_TEMPLATE_TEXT, "");
 	parser->is_text_open = true;

@@ -500,9 +500,8 @@ int node_http_api_description(struct node_http_context *context, struct node_htt
 			      struct node_error *ret_error)
 {
 	struct catalog_value *answer = NULL;
-	int r = node_openapi_make(context->routes, &answer);
+	int r = node_openapi_make(context->routes, context->prefix, &answer);
 
-	(void)context;
 	return r == 0 ? node_http_reply_json(reply, answer)
 		      : node_error_set(ret_error, r, "out of memory");
 }

@@ -444,7 +444,8 @@ static struct catalog_value *list_of(struct catalog_value *one)
 	return NULL;
 }
 
-int node_openapi_make(const struct node_http_routes *routes, struct catalog_value **ret_document)
+int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
+		      struct catalog_value **ret_document)
 {
 	struct catalog_value *info, *schemas, *components, *document;
 
@@ -466,7 +467,8 @@ int node_openapi_make(const struct node_http_routes *routes, struct catalog_valu
 	document = catalog_map_new();
 	catalog_map_text(&document, "openapi", "3.1.0");
 	catalog_map_value(&document, "info", closed(&info));
-	catalog_map_value(&document, "servers", list_of(pair("url", "/")));
+	catalog_map_value(&document, "servers",
+			  list_of(pair("url", prefix[0] != '\0' ? prefix : "/")));
 	catalog_map_value(&document, "security", catalog_value_new_list()); /* what reads is free */
 	catalog_map_value(&document, "paths", all_paths(routes));
 	catalog_map_value(&document, "components", closed(&components));

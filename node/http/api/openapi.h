@@ -10,6 +10,7 @@
 #include "node/http/route.h"
 
 /* Make the description.  The caller owns *ret_document.  Returns 0, -ENOMEM. */
-int node_openapi_make(const struct node_http_routes *routes, struct catalog_value **ret_document);
+int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
+		      struct catalog_value **ret_document);
 
 #endif

@@ -137,7 +137,7 @@ static int answer(const struct node_http_context *context, const char *id, const
 	catalog_map_count(&fields, "entry",
 			  catalog_value_get_count(catalog_value_get(show, "entry"), "index"));
 	catalog_map_value(&fields, "checkpoint", checkpoint_of(show));
-	node_evidence_fields(&fields, "", context->member, id);
+	node_evidence_fields(&fields, context->prefix, context->member, id);
 	(void)catalog_map_close(&fields, &value); /* NULL says it */
 	if (node_http_reply_json(reply, value) != 0)
 		return node_error_set(error, -ENOMEM, "out of memory");

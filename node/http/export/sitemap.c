@@ -23,9 +23,9 @@ int node_http_sitemap_robots(struct node_http_context *context, struct node_http
 {
 	/* There is a search for each combination of words and filters: no end of pages. */
 	int r = catalog_buffer_print(&reply->body,
-				     "User-agent: *\nDisallow: /?\nDisallow: /api/v1/search\n\n"
+				     "User-agent: *\nDisallow: %s/?\nDisallow: %s/api/v1/search\n\n"
 				     "Sitemap: %s/sitemap.xml\n",
-				     address_of(context));
+				     context->prefix, context->prefix, address_of(context));
 
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }

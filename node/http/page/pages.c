@@ -31,6 +31,7 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 	const struct node_page_reader reader = {.charter = context->charter,
 						.request = context->request,
 						.target = context->target,
+						.prefix = context->prefix,
 						.accept_language = context->accept_language,
 						.store = context->store,
 						.display_case = context->display_case,

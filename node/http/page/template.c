@@ -123,6 +123,8 @@ static void write_value(struct renderer *renderer, const struct node_view *view,
 	if (position == NODE_TEMPLATE_IN_URL) {
 		node_html_segment(html, text);
 	} else if (position == NODE_TEMPLATE_AS_URL) {
+		if (is_local(text))
+			node_html_text(html, renderer->page->reader.prefix);
 		node_html_text(html,
 			       is_local(text) || node_html_is_safe(text) ? text : "about:invalid");
 	} else if (position == NODE_TEMPLATE_IN_TEXT && view != NULL &&
@@ -324,6 +326,9 @@ static void run(struct renderer *renderer, const struct node_template_op *ops, s
 		case NODE_TEMPLATE_MARK: break; /* only inside a sentence */
 		case NODE_TEMPLATE_HELPER: call_helper(renderer, op, scope); break;
 		case NODE_TEMPLATE_LANGUAGE: keep_language(renderer, op); break;
+		case NODE_TEMPLATE_PREFIX:
+			node_html_text(renderer->html, renderer->page->reader.prefix);
+			break;
 		}
 	}
 }

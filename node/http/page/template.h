@@ -24,6 +24,7 @@ enum node_template_code {
 	NODE_TEMPLATE_MARK,   /* text: its name in a sentence; other: end tag; inside: start tag */
 	NODE_TEMPLATE_HELPER, /* text: the argument's name or NULL; number: the helper */
 	NODE_TEMPLATE_LANGUAGE, /* ends a local link; text: its start; other: "?" or "&amp;" */
+	NODE_TEMPLATE_PREFIX,   /* starts a local URL (node/http/prefix.h) */
 };
 
 /* Where a value or a sentence stands. */

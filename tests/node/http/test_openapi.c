@@ -39,7 +39,7 @@ static struct catalog_value *describe(void)
 {
 	struct catalog_value *document = NULL;
 
-	assert_int_equal(node_openapi_make(&node_routes, &document), 0);
+	assert_int_equal(node_openapi_make(&node_routes, "", &document), 0);
 	return document;
 }
 

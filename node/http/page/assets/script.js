@@ -11,6 +11,11 @@
 
 	/* --- while one types ------------------------------------------------------------------ */
 
+	/** @returns {string} the path of the home page, which ends with a slash */
+	function home() {
+		return q.form.getAttribute("action");
+	}
+
 	function show(before, words) {
 		list.textContent = "";
 		words.slice(0, 8).forEach(function (one) {
@@ -26,7 +31,7 @@
 		var last = /\S+$/.exec(text);
 		var mine = asked;
 		if (!last || last[0].length < 2 || text.length > 200) return show("", []);
-		fetch("/api/v1/suggest?q=" + encodeURIComponent(text), { credentials: "omit" })
+		fetch(home() + "api/v1/suggest?q=" + encodeURIComponent(text), { credentials: "omit" })
 			.then(function (answer) { return answer.ok ? answer.json() : { words: [] }; })
 			.then(function (answer) { if (mine === asked) show(text.slice(0, last.index), answer.words); })
 			.catch(function () {});
@@ -34,7 +39,7 @@
 
 	/* Where results are shown, they follow.  The address stays that of the search. */
 	function follow() {
-		var target = "/?" + new URLSearchParams(new FormData(q.form));
+		var target = home() + "?" + new URLSearchParams(new FormData(q.form));
 		var mine = asked;
 		fetch(target, { credentials: "omit" })
 			.then(function (answer) { return answer.ok ? answer.text() : ""; })

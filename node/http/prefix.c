@@ -1,0 +1,96 @@
+#include "node/http/prefix.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include "node/http/route.h"
+
+const char *node_http_prefix_of(const char *url)
+{
+	const char *path = url != NULL ? strstr(url, "://") : NULL;
+
+	if (path == NULL)
+		return "";
+	path += 3 + strcspn(path + 3, "/");
+	/* A link that starts with two slashes would lead to another host. */
+	while (path[0] == '/' && path[1] == '/')
+		path++;
+	return path;
+}
+
+/* Read one byte of a path.  Clients and proxies differ in which bytes they percent-encode. */
+static int next_byte(const char **at)
+{
+	const char *text = (*at)++;
+
+	if (text[0] != '%' || !isxdigit((unsigned char)text[1]) ||
+	    !isxdigit((unsigned char)text[2]))
+		return (unsigned char)text[0];
+	*at += 2;
+	return (int)strtol((const char[]){text[1], text[2], '\0'}, NULL, 16);
+}
+
+/* The length of the prefix in a path; 0 if the path does not start with its whole segments. */
+static size_t match(const char *prefix, const char *path)
+{
+	const char *at = path;
+
+	while (*prefix != '\0')
+		if (*at == '\0' || *at == '?' || next_byte(&prefix) != next_byte(&at))
+			return 0;
+	return *at == '\0' || *at == '/' || *at == '?' ? (size_t)(at - path) : 0;
+}
+
+/* The offset of the path in a target, which can have the form "http://host/path". */
+static size_t path_offset(const char *target)
+{
+	return strncasecmp(target, "http://", 7) == 0 ? 7 + strcspn(target + 7, "/") : 0;
+}
+
+void node_http_prefix_remove(const char *prefix, bool is_removed,
+			     node_http_prefix_is_route *is_route, const void *arg, char *target)
+{
+	char *path = target + path_offset(target);
+	size_t len = match(prefix, path);
+	bool is_bare = path[len] != '/';
+
+	if (len == 0 ||
+	    (is_route(arg, path) && (is_removed || is_bare || !is_route(arg, path + len))))
+		return;
+	memmove(path + is_bare, path + len, strlen(path + len) + 1); /* "/" remains if bare */
+}
+
+struct table {
+	const struct node_http_routes *routes;
+	bool needs_page;
+};
+
+static bool is_in_table(const void *arg, const char *target)
+{
+	const struct table *table = arg;
+	const struct node_http_routes *routes = table->routes;
+	const struct node_http_route *route = node_http_request_route(routes, target);
+
+	if (table->needs_page)
+		return route != NULL && route->forms[0] == NODE_HTTP_REQUEST_HTML;
+	for (size_t i = 0; route == NULL && i < routes->write_count; i++)
+		route = node_http_request_write(routes, routes->writes[i].method, target);
+	return route != NULL;
+}
+
+void node_http_prefix_remove_for(const char *prefix, bool is_removed,
+				 const struct node_http_routes *routes, const char *accept,
+				 char *target)
+{
+	const char *path = target + path_offset(target);
+	const struct table table = {.routes = routes,
+				    .needs_page = !is_removed && path[match(prefix, path)] != '/' &&
+						  accept != NULL &&
+						  strstr(accept, "text/html") != NULL};
+
+	/* A longer target may have been truncated, and must stay too long to be accepted. */
+	if (strlen(target) <= NODE_HTTP_REQUEST_TARGET_MAX)
+		node_http_prefix_remove(prefix, is_removed, is_in_table, &table, target);
+}
