@@ -219,7 +219,7 @@ def test_process(site: Site) -> None:
     with connect(site) as idle:
         idle.sendall(b"GET / HTTP/1.1\r\n")
         site.stop_editor()
-    for options, message in ((("--url", "https://a.example/edit"), "has a path"),
+    for options, message in ((("--url", "https://a.example/a;b"), "unsupported path"),
                              (("--listen", "0.0.0.0:0"), "set --url"),
                              (("--proxy-header", "Remote-User"), "set both")):
         assert message in site.fedcat(*serve, *options, status=2).stderr

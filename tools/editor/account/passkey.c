@@ -28,7 +28,7 @@ static void find_site(const struct tools_editor_request *request, struct site *r
 	const char *host = is_secure ? request->editor->url + strlen("https://")
 				     : tools_editor_request_header(request, "Host");
 	size_t len = host[0] == '[' ? strcspn(host, "]") + (strchr(host, ']') != NULL)
-				    : strcspn(host, ":");
+				    : strcspn(host, ":/");
 	char *name = ret_site->host;
 	struct in_addr ip;
 
@@ -37,9 +37,9 @@ static void find_site(const struct tools_editor_request *request, struct site *r
 		!is_secure && (strcmp(name, "127.0.0.1") == 0 || strcmp(name, "[::1]") == 0);
 	ret_site->is_usable = is_secure ? name[0] != '[' && inet_pton(AF_INET, name, &ip) != 1
 					: strcmp(name, "localhost") == 0;
-	snprintf(ret_site->origin, sizeof ret_site->origin, "%s://%s%s",
+	snprintf(ret_site->origin, sizeof ret_site->origin, "%s://%s%.*s",
 		 is_secure ? "https" : "http", ret_site->has_alias ? "localhost" : name,
-		 host + len);
+		 (int)strcspn(host + len, "/"), host + len);
 }
 
 void editor_passkey_add_view(struct tools_editor_request *request,
@@ -52,7 +52,7 @@ void editor_passkey_add_view(struct tools_editor_request *request,
 	node_view_flag(view, "usable", site.is_usable);
 	node_view_text(view, "party", site.host);
 	if (site.has_alias)
-		node_view_print(view, "alias", "%s%s", site.origin,
+		node_view_print(view, "alias", "%s%s%s", site.origin, request->editor->prefix,
 				request->is_post && account == NULL ? "/sign-in" : request->target);
 	if (account == NULL)
 		return;

@@ -78,7 +78,7 @@
 		busy = true;
 		status.textContent = "";
 		try {
-			const reply = await fetch("/sign-in/challenge", { cache: "no-store" });
+			const reply = await fetch(data.url, { cache: "no-store" });
 			if (!reply.ok) throw new Error(reply.statusText);
 			const fields = await (data.handle ? create : get)(data, decode(await reply.text()));
 			for (const [name, bytes] of Object.entries(fields)) {

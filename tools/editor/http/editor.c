@@ -14,6 +14,7 @@
 #include "catalog/base/value_get.h"
 #include "node/branding/branding.h"
 #include "node/http/page/pool.h"
+#include "node/http/prefix.h"
 #include "tools/command/call.h"
 
 #define LOCK_FILE "serve.lock"
@@ -215,6 +216,7 @@ int tools_editor_open(const struct tools_editor_settings *settings,
 					.lock_fd = -1,
 					.mutex = PTHREAD_MUTEX_INITIALIZER};
 	memcpy(editor->url, settings->url, sizeof editor->url);
+	editor->prefix = node_http_prefix_of(editor->settings.url);
 	randombytes_buf(editor->notice_key, sizeof editor->notice_key);
 	if (node_log_new(STDERR_FILENO, NODE_LOG_INFO, &editor->log) != 0 ||
 	    node_pool_new(&editor->locales) != 0)

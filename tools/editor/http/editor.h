@@ -26,6 +26,7 @@ struct tools_editor {
 	struct tools_editor_settings settings;
 	const char *node_dir, *dir;      /* of the settings; dir exists and has mode 0700 */
 	char url[NODE_CONFIG_URL_BYTES]; /* the setting, else that of the listening socket */
+	const char *prefix;              /* the path of url (node/http/prefix.h); "": none */
 	bool is_secure;                  /* url is https */
 	struct node_log *log;
 	void *accounts, *drafts; /* set by the open() of account/ and draft/ (routes.h) */

@@ -8,8 +8,10 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include <microhttpd.h>
 #include <sodium.h>
 
+#include "node/http/prefix.h"
 #include "tools/editor/http/response.h"
 
 #define READ_BODY      1 /* a result: there is no response yet */
@@ -57,11 +59,9 @@ static bool has_own_host(const struct tools_editor_request *request)
 	       (is_loopback_host(host) || node_http_request_is_public(host, request->editor->url));
 }
 
-/* Whether url is origin, or a URL below it if has_path. */
-static bool is_at(const char *url, const char *origin, bool has_path)
+/* Whether url is the first len bytes of origin, or a URL below that if has_path. */
+static bool is_at(const char *url, const char *origin, size_t len, bool has_path)
 {
-	size_t len = strlen(origin);
-
 	return strncmp(url, origin, len) == 0 && url[len] == (has_path ? '/' : '\0');
 }
 
@@ -69,10 +69,11 @@ static bool is_at(const char *url, const char *origin, bool has_path)
 static bool is_own_url(const struct tools_editor_request *request, const char *url, bool has_path)
 {
 	const char *host = tools_editor_request_header(request, "Host");
+	const struct tools_editor *editor = request->editor;
 
-	return is_at(url, request->editor->url, has_path) ||
-	       (!request->editor->is_secure && is_loopback_host(host) &&
-		strncmp(url, "http://", 7) == 0 && is_at(url + 7, host, has_path));
+	return is_at(url, editor->url, strlen(editor->url) - strlen(editor->prefix), has_path) ||
+	       (!editor->is_secure && is_loopback_host(host) &&
+		strncmp(url, "http://", 7) == 0 && is_at(url + 7, host, strlen(host), has_path));
 }
 
 static bool has_own_origin(const struct tools_editor_request *request)
@@ -289,12 +290,37 @@ static int admit(struct tools_editor_exchange *exchange, const struct tools_edit
 	return exchange->has_body ? -EBADMSG : READ_BODY;
 }
 
+static bool is_route(const void *arg, const char *target)
+{
+	const struct tools_editor_site *site = arg;
+	const struct tools_editor_route *route;
+	char path[TOOLS_EDITOR_EXCHANGE_TARGET_MAX + 1], segment[TOOLS_EDITOR_SEGMENT_BYTES];
+
+	(void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"), target); /* it fits */
+	return tools_editor_routes_find(site->modules, "GET", path, &route, segment) != -ENOENT;
+}
+
+/* Remove the prefix from the target, then set up the request.  A target that is too long may have
+ * been truncated, and stays as it is so that admit() rejects it. */
+static int init_request(struct tools_editor_exchange *exchange,
+			const struct tools_editor_site *site, struct MHD_Connection *connection)
+{
+	const char *removed =
+		MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "X-Forwarded-Prefix");
+
+	if (strlen(exchange->target) <= TOOLS_EDITOR_EXCHANGE_TARGET_MAX)
+		node_http_prefix_remove(site->editor->prefix, removed != NULL, is_route, site,
+					exchange->target);
+	return tools_editor_request_init(&exchange->request, site->editor, connection,
+					 exchange->target);
+}
+
 void tools_editor_exchange_begin(struct tools_editor_exchange *exchange,
 				 const struct tools_editor_site *site,
 				 struct MHD_Connection *connection, const char *method)
 {
 	struct tools_editor_request *request = &exchange->request;
-	int r = tools_editor_request_init(request, site->editor, connection, exchange->target);
+	int r = init_request(exchange, site, connection);
 	const char *length = tools_editor_request_header(request, "Content-Length");
 	uint64_t len = length != NULL ? strtoull(length, NULL, 10) : 0;
 

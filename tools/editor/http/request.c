@@ -27,16 +27,19 @@ const char *tools_editor_request_header(const struct tools_editor_request *reque
 }
 
 /* Browsers share cookies between the ports of a host, so the name includes the port.  "__Host-"
- * prevents other subdomains from setting the cookie. */
+ * prevents other subdomains from setting the cookie, but browsers accept it only with Path=/. */
 void tools_editor_request_cookie_name(const struct tools_editor_request *request, const char *name,
 				      char ret_name[TOOLS_EDITOR_COOKIE_BYTES])
 {
-	const char *port = strrchr(request->editor->url, ':') + 1;
-	bool has_port = port[strspn(port, "0123456789")] == '\0';
+	const struct tools_editor *editor = request->editor;
+	const char *port = strrchr(editor->url, ':') + 1;
+	const char *scope = editor->prefix[0] == '\0' ? "__Host-" : "__Secure-";
+	int digits = (int)strspn(port, "0123456789");
+	bool has_port = digits > 0 && strcmp(port + digits, editor->prefix) == 0;
 
-	(void)snprintf(ret_name, TOOLS_EDITOR_COOKIE_BYTES, "%sfedcat-%.30s%s%.5s",
-		       request->editor->is_secure ? "__Host-" : "", name, has_port ? "-" : "",
-		       has_port ? port : ""); /* it fits */
+	(void)snprintf(ret_name, TOOLS_EDITOR_COOKIE_BYTES, "%sfedcat-%.30s%s%.*s",
+		       editor->is_secure ? scope : "", name, has_port ? "-" : "",
+		       has_port ? digits : 0, port); /* it fits */
 }
 
 const char *tools_editor_request_cookie(const struct tools_editor_request *request,
@@ -130,6 +133,7 @@ static void open_page(struct tools_editor_request *request)
 		       &(struct node_page_reader){.charter = request->charter,
 						  .request = address,
 						  .target = request->target,
+						  .prefix = request->editor->prefix,
 						  .accept_language = choose_language(request),
 						  .locales = request->editor->locales,
 						  .branding = request->editor->branding},

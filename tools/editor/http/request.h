@@ -34,7 +34,7 @@ struct tools_editor_upload {
 struct tools_editor_request {
 	struct tools_editor *editor;
 	const struct tools_editor_route *route;
-	const char *target;                       /* path and query, as sent */
+	const char *target;                       /* path and query, without editor->prefix */
 	char segment[TOOLS_EDITOR_SEGMENT_BYTES]; /* "{name}" of the route; safe as a file name */
 	bool is_post;
 	struct tools_editor_fields query, form; /* "lang" in the query selects the language */

@@ -52,7 +52,9 @@ int tools_editor_response_cookie(struct tools_editor_request *request, const cha
 	tools_editor_request_cookie_name(request, name, stored);
 	node_html_print(&cookie, "%s=", stored);
 	node_html_segment(&cookie, value);
-	node_html_raw(&cookie, "; Path=/; HttpOnly; SameSite=Lax");
+	node_html_raw(&cookie, "; Path=");
+	node_html_raw(&cookie, request->editor->prefix[0] != '\0' ? request->editor->prefix : "/");
+	node_html_raw(&cookie, "; HttpOnly; SameSite=Lax");
 	if (request->editor->is_secure)
 		node_html_raw(&cookie, "; Secure");
 	if (max_age_s >= 0)
@@ -137,8 +139,13 @@ static bool is_local(const char *target)
 int tools_editor_response_return(struct tools_editor_request *request, const char *notice,
 				 const char *target)
 {
-	int r = tools_editor_response_header(request, "Location", is_local(target) ? target : "/");
+	struct catalog_buffer text = {0};
+	struct node_html location = {.buffer = &text};
+	int r;
 
+	node_html_raw(&location, request->editor->prefix);
+	node_html_raw(&location, is_local(target) ? target : "/");
+	r = take_header(request, "Location", &location);
 	request->status = 303;
 	return r == 0 && notice != NULL ? set_notice(request, notice) : r;
 }

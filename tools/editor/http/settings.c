@@ -20,25 +20,38 @@ static int set_listen(struct tools_editor_settings *settings, const char *text,
 	return node_config_address(text, &settings->listen, error);
 }
 
-/* Keep the URL as browsers write an Origin: in lower case, without the default port. */
+/* Whether browsers send a path unchanged, and a cookie's Path attribute can hold it. */
+static bool is_plain_path(const char *path)
+{
+	for (const char *c = path; *c != '\0'; c++)
+		if (*c == '/' ? c[1] == '/' || c[1] == '.'
+			      : !isalnum((unsigned char)*c) && strchr("-._~", *c) == NULL)
+			return false;
+	return true;
+}
+
+/* Keep the origin as browsers write it: in lower case, without the default port. */
 static int set_url(struct tools_editor_settings *settings, const char *text,
 		   struct node_error *error)
 {
-	char *url = settings->url, *port;
+	char *url = settings->url, *path, *port;
 	int r = node_config_value_url(text, url, error);
+	const char *standard;
 
 	if (r != 0 || url[0] == '\0')
 		return r;
-	if (strchr(strstr(url, "//") + 2, '/') != NULL)
+	path = strchrnul(strstr(url, "//") + 2, '/');
+	if (!is_plain_path(path))
 		return node_error_set(error, -EINVAL,
-				      "\"%.100s\" has a path; the editor needs a host name of its "
-				      "own, such as https://edit.example.org",
+				      "\"%.100s\" has an unsupported path; use letters, digits and "
+				      "hyphens, as in https://example.org/edit",
 				      text);
-	for (char *c = url; *c != '\0'; c++)
+	for (char *c = url; c < path; c++)
 		*c = (char)tolower((unsigned char)*c);
-	port = strrchr(url, ':');
-	if (strcmp(port, url[4] == 's' ? ":443" : ":80") == 0)
-		*port = '\0';
+	standard = url[4] == 's' ? ":443" : ":80";
+	port = path - strlen(standard);
+	if (strncmp(port, standard, strlen(standard)) == 0)
+		memmove(port, path, strlen(path) + 1);
 	return 0;
 }
 

@@ -21,7 +21,7 @@ struct tools_editor_settings {
 	char node_dir[NODE_DATADIR_PATH_BYTES];
 	char dir[NODE_DATADIR_PATH_BYTES]; /* NODE-DIR/editor */
 	struct node_socket_address listen;
-	char url[NODE_CONFIG_URL_BYTES]; /* an origin, as browsers send it; "": none */
+	char url[NODE_CONFIG_URL_BYTES]; /* an origin as browsers send it, and any path; "": none */
 	bool needs_two_people;
 	char proxy_header[TOOLS_EDITOR_HEADER_BYTES]; /* has the user name; "": no proxy sign-on */
 	char proxy_secret_file[NODE_CONFIG_PATH_BYTES];
