@@ -67,6 +67,7 @@ CLI_TESTS = \
 	%D%/test_nodes.sh \
 	%D%/test_opensearch.sh \
 	%D%/test_opensearch_faults.sh \
+	%D%/test_prefix.sh \
 	%D%/test_profile.sh \
 	%D%/test_prove.sh \
 	%D%/test_public_url.sh \
@@ -104,7 +105,7 @@ check_PROGRAMS += %D%/later
 check_PROGRAMS += %D%/route_table
 %C%_route_table_SOURCES = %D%/route_table.c
 %C%_route_table_LDADD = $(NODE)
-EXTRA_DIST += %D%/route_walk.py
+EXTRA_DIST += %D%/route_walk.py %D%/prefix_walk.py
 # What test_bad_disk.sh preloads.
 check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c

@@ -6,5 +6,5 @@ FUZZ_TARGETS += tests/fuzz/fuzz_editor_http
 tests_fuzz_fuzz_editor_http_SOURCES = tests/fuzz/fuzz_editor_http.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_editor_http_LDADD = $(EDITOR) $(FUZZ_ENGINE)
 
-dist_check_SCRIPTS += %D%/test_server.py
-TESTS += %D%/test_server.py
+dist_check_SCRIPTS += %D%/test_server.py %D%/test_prefix.py
+TESTS += %D%/test_server.py %D%/test_prefix.py
