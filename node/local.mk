@@ -46,6 +46,8 @@ libnode_a_SOURCES = \
 	%D%/http/api/feeds.c %D%/http/api/feeds.h \
 	%D%/daemon/routes.c %D%/daemon/routes.h \
 	%D%/daemon/files.c %D%/daemon/files.h \
+	%D%/http/upgrade.c %D%/http/upgrade.h \
+	%D%/peer/arrivals.c %D%/peer/arrivals.h \
 	%D%/peer/gate.c %D%/peer/gate.h \
 	%D%/answer/governing.c %D%/answer/governing.h \
 	%D%/answer/display.c %D%/answer/display.h \

@@ -28,6 +28,7 @@
 #include "node/http/page/pages.h"
 #include "node/http/page/site/site.h"
 #include "node/http/state.h"
+#include "node/http/upgrade.h"
 
 static const struct node_http_route reads[] = {
 	/* Pages */
@@ -282,6 +283,11 @@ static const struct node_http_route reads[] = {
 	 .answer = node_http_node_charter,
 	 .name = "charter",
 	 .summary = "Download the federation's charter"},
+	{.path = "/link",
+	 .forms = {NODE_HTTP_REQUEST_JSON},
+	 .parameters = "",
+	 .answer = node_http_upgrade_answer,
+	 .takes_upgrade = true},
 
 	/* The API */
 	{.path = "/api/v1/status",

@@ -25,6 +25,7 @@
 #include "node/http/prefix.h"
 #include "node/http/route.h"
 #include "node/http/stream.h"
+#include "node/http/upgrade.h"
 #include "node/http/watch.h"
 #include "node/socket.h"
 
@@ -257,6 +258,8 @@ static enum MHD_Result answer(struct node_http *http, struct node_http_exchange 
 		node_http_route_refuse(request->route, &error);
 		sent = node_http_send_error(exchange->send, exchange->connection, form, 406,
 					    error.text);
+	} else if (request->route->takes_upgrade && node_http_upgrade_is_requested(exchange)) {
+		sent = node_http_upgrade_accept(&http->options, exchange);
 	} else if (!exchange->has_place && !request->route->is_urgent) {
 		atomic_fetch_add(&http->options.places->refused, 1);
 		sent = node_http_send_error(exchange->send, exchange->connection, form, 503,
@@ -497,8 +500,9 @@ static int start(struct node_http *http, int fd)
 	};
 
 	http->daemon = MHD_start_daemon(
-		MHD_USE_AUTO_INTERNAL_THREAD | MHD_ALLOW_SUSPEND_RESUME | MHD_USE_ERROR_LOG, 0,
-		NULL, NULL, on_request, http, MHD_OPTION_EXTERNAL_LOGGER, on_log, http,
+		MHD_USE_AUTO_INTERNAL_THREAD | MHD_ALLOW_SUSPEND_RESUME | MHD_ALLOW_UPGRADE |
+			MHD_USE_ERROR_LOG,
+		0, NULL, NULL, on_request, http, MHD_OPTION_EXTERNAL_LOGGER, on_log, http,
 		MHD_OPTION_URI_LOG_CALLBACK, on_target, http, MHD_OPTION_UNESCAPE_CALLBACK,
 		on_unescape, http, MHD_OPTION_NOTIFY_COMPLETED, on_completed, http,
 		MHD_OPTION_NOTIFY_CONNECTION, on_connection, http, MHD_OPTION_ARRAY, options,

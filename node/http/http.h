@@ -29,6 +29,7 @@
 #define NODE_HTTP_HEADER_BYTES_MAX 8192              /* all lines together */
 #define NODE_HTTP_MEMORY_BYTES     (48u * 1024)      /* of one connection */
 
+struct node_arrivals;
 struct node_branding;
 struct node_http;
 struct node_http_routes;
@@ -53,6 +54,8 @@ struct node_http_options {
 	const char *member;             /* whose node this is; NULL: a mirror */
 	const char *tokens_dir;         /* of the node, if it may be written to; NULL: it may not */
 	struct node_handover *handover; /* to the writer; NULL without tokens_dir */
+	struct node_arrivals *arrivals; /* takes peers at /link; NULL: they are refused */
+	bool behind_tls;                /* a reverse proxy is declared (node/http/client.h) */
 };
 
 /* Listen and answer.  The caller owns *ret_http.  Returns 0, -EADDRINUSE, ..., -ENOMEM. */

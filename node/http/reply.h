@@ -41,6 +41,7 @@ struct node_http_reply {
 	bool is_private;                       /* for this machine: no other site's page reads it */
 	bool speaks;                           /* another to readers of other languages */
 	bool chosen;                           /* another to who accepts other types */
+	bool needs_websocket;                  /* of a 426, which otherwise asks for HTTP/1.1 */
 	char etag[NODE_HTTP_REPLY_ETAG_BYTES]; /* "": none */
 	char modified[NODE_HTTP_DATE_BYTES];   /* Last-Modified; "": not told */
 	char disposition[NODE_HTTP_REPLY_DISPOSITION_BYTES]; /* Content-Disposition; "": none */

@@ -6,6 +6,7 @@
 #include "node/http/date.h"
 #include "node/http/encode.h"
 #include "node/http/prefix.h"
+#include "node/transport/upgrade.h"
 
 #define METHODS          "GET, HEAD"
 #define METHODS_AND_POST "GET, HEAD, POST"
@@ -114,12 +115,18 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 	if (status == 405)
 		add(response, MHD_HTTP_HEADER_ALLOW, reply->allow != NULL ? reply->allow : METHODS);
 	if (status == 426)
-		add(response, MHD_HTTP_HEADER_UPGRADE, MHD_HTTP_VERSION_1_1);
+		add(response, MHD_HTTP_HEADER_UPGRADE,
+		    reply->needs_websocket ? "websocket" : MHD_HTTP_VERSION_1_1);
+	if (reply->needs_websocket)
+		add(response, "Sec-WebSocket-Version", NODE_UPGRADE_VERSION);
+	if (status == 429)
+		add(response, MHD_HTTP_HEADER_RETRY_AFTER, "1");
 	if (status == 503)
 		add(response, MHD_HTTP_HEADER_RETRY_AFTER, "30");
 	/* Who asks in ways that may be read differently elsewhere is not listened to any longer;
 	 * and who is told to come back holds no place meanwhile. */
-	if (status == 503 || status == 400 || status == 405 || status == 413 || status == 414 || status == 431)
+	if (status == 503 || status == 400 || status == 405 || status == 413 || status == 414 ||
+	    status == 429 || status == 431)
 		add(response, MHD_HTTP_HEADER_CONNECTION, "close");
 	sent = MHD_queue_response(connection, status, response);
 	MHD_destroy_response(response);

@@ -60,12 +60,19 @@ static void unlock(struct node_http_watch *watch)
 /* --- looking ------------------------------------------------------------------------------ */
 
 /* Its place is free before the other end can know: that may be who wants it next. */
-static void shut(struct node_http_watched *one)
+static void leave(struct node_http_watched *one)
 {
 	if (one->has_place)
 		node_slots_leave(one->watch->options.places);
 	one->has_place = false;
 	one->is_shut = true;
+}
+
+static void shut(struct node_http_watched *one)
+{
+	if (one->is_shut)
+		return;
+	leave(one);
 	(void)shutdown(one->fd, SHUT_RDWR); /* it may have gone */
 }
 
@@ -272,6 +279,15 @@ void node_http_watch_remove(struct node_http_watched *watched)
 		watched->next->previous = watched->previous;
 	unlock(watch);
 	free(watched);
+}
+
+void node_http_watch_release(struct node_http_watched *watched)
+{
+	if (watched == NULL)
+		return;
+	lock(watched->watch);
+	leave(watched);
+	unlock(watched->watch);
 }
 
 bool node_http_watch_answering(struct node_http_watched *watched)

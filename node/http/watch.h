@@ -45,6 +45,10 @@ void node_http_watch_free(struct node_http_watch *watch);
 struct node_http_watched *node_http_watch_add(struct node_http_watch *watch, int fd);
 void node_http_watch_remove(struct node_http_watched *watched); /* NULL is allowed */
 
+/* The socket now belongs to another protocol: free its place and never shut it down.
+ * node_http_watch_remove() must still be called.  NULL is allowed. */
+void node_http_watch_release(struct node_http_watched *watched);
+
 /* Its request is whole, and is answered from now on.  Returns whether it has a place; if not, it is
  * only told so.  NULL is allowed, and has one. */
 bool node_http_watch_answering(struct node_http_watched *watched);

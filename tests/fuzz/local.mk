@@ -165,6 +165,14 @@ FUZZ_TARGETS += %D%/fuzz_typed
 %C%_fuzz_typed_SOURCES = %D%/fuzz_typed.c $(FUZZ_MAIN)
 %C%_fuzz_typed_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_upgrade
+%C%_fuzz_upgrade_SOURCES = %D%/fuzz_upgrade.c $(FUZZ_MAIN)
+%C%_fuzz_upgrade_LDADD = $(NODE) $(FUZZ_ENGINE)
+
+FUZZ_TARGETS += %D%/fuzz_websocket
+%C%_fuzz_websocket_SOURCES = %D%/fuzz_websocket.c $(FUZZ_MAIN)
+%C%_fuzz_websocket_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_use
 %C%_fuzz_use_SOURCES = %D%/fuzz_use.c $(FUZZ_MAIN)
 %C%_fuzz_use_LDADD = $(CATALOG) $(FUZZ_ENGINE)

@@ -108,3 +108,5 @@ UNIT_TESTS += %D%/answer/test_trust
 %C%_answer_test_trust_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/home/test_link_report
 %C%_home_test_link_report_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/transport/test_websocket
+%C%_transport_test_websocket_LDADD = $(NODE) $(CMOCKA_LIBS)
