@@ -21,7 +21,7 @@ static int read_status(struct catalog_span line, unsigned *ret_status)
 {
 	const uint8_t *code = line.bytes + STATUS_AT;
 
-	if (line.len < STATUS_AT + 3 || memcmp(line.bytes, PROTOCOL, strlen(VERSION)) != 0 ||
+	if (line.len < STATUS_AT + 3 || memcmp(line.bytes, PROTOCOL, strlen(PROTOCOL)) != 0 ||
 	    !is_digit(code[-2]) || code[-1] != ' ' || code[0] < '1' || code[0] > '5' ||
 	    !is_digit(code[1]) || !is_digit(code[2]) ||
 	    (line.len > STATUS_AT + 3 && code[3] != ' '))
