@@ -124,7 +124,10 @@ libnode_a_SOURCES = \
 	%D%/answer/alias.c %D%/answer/alias.h \
 	%D%/answer/prefix_check.c %D%/answer/prefix_check.h \
 	%D%/limits.c %D%/limits.h \
+	%D%/peer/dial.c %D%/peer/dial.h \
 	%D%/peer/link.c %D%/peer/link.h \
+	%D%/peer/probe.c %D%/peer/probe.h \
+	%D%/peer/route.c %D%/peer/route.h \
 	%D%/transport/head.c %D%/transport/head.h \
 	%D%/transport/layer.h \
 	%D%/transport/frames.c %D%/transport/frames.h \

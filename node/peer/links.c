@@ -14,6 +14,7 @@
 #include <sodium.h>
 
 #include "gossip/pace.h"
+#include "node/peer/dial.h"
 #include "node/peer/gate.h"
 #include "node/peer/link.h"
 #include "node/socket.h"
@@ -34,6 +35,10 @@ struct peer {
 	uint64_t id;
 	bool told;                            /* gossip/node knows of it */
 	char address[GOSSIP_NODE_TEXT_BYTES]; /* dialled; "" for one that came in */
+	struct node_dial dial;                /* if it was dialled */
+	bool has_failed;                      /* the current route did not connect */
+	bool has_received;
+	bool in_handshake; /* dialled, and not yet replied to */
 };
 
 struct job {
@@ -47,6 +52,7 @@ struct node_links {
 	struct node_socket_address address;
 	struct gossip_node *node;
 	struct node_gate *gate;
+	struct node_dial_context dialler;
 	uv_tcp_t listener;
 	uv_timer_t due, show;
 	bool draining, stopped;
@@ -61,6 +67,7 @@ struct node_links {
 
 static void drain(struct node_links *links);
 static void accept_one(struct node_links *links);
+static void dial_next(struct peer *peer);
 
 static uint64_t now_ms(const struct node_links *links)
 {
@@ -134,9 +141,6 @@ static const char *words_for(int code)
 	case -ENOKEY: return "the member has no node key in the charter or in its log";
 	case -EPERM: return "the member's node is temporarily banned after a protocol violation";
 	case -ENOSPC: return "too many connections";
-	case -EACCES:
-		return "private address announced only in the member's log; set private-addresses "
-		       "= yes to allow it";
 	default: return node_error_words(code);
 	}
 }
@@ -157,8 +161,13 @@ static void on_connected(void *arg, int status)
 	struct peer *peer = arg;
 	struct node_links *links = peer->links;
 
-	if (status == 0)
-		status = tell(peer);
+	peer->has_failed = status != 0;
+	if (peer->has_failed) { /* on_closed() tries the next route */
+		node_dial_failed(&peer->dial, peer->link, status);
+		return;
+	}
+	status = tell(peer);
+	peer->in_handshake = status == 0;
 	if (status != 0) {
 		fail_dial(links, peer->address, words_for(status));
 		node_link_close(peer->link, 0);
@@ -171,6 +180,7 @@ static void on_received(void *arg, struct catalog_span bytes)
 	struct peer *peer = arg;
 	struct node_links *links = peer->links;
 
+	peer->has_received = true;
 	gossip_node_line(links->node, peer->id, node_link_line_bytes_s(peer->link));
 	gossip_node_received(links->node, peer->id, bytes, now_ms(links));
 	drain(links);
@@ -185,6 +195,18 @@ static void on_sent(void *arg, size_t len)
 	drain(links);
 }
 
+static void fail_handshake(struct peer *peer, const char *why)
+{
+	struct node_links *links = peer->links;
+
+	peer->in_handshake = false;
+	if (links->stopped)
+		return;
+	node_dial_unanswered(&peer->dial, why);
+	node_log_peer(links->options.log, NODE_LOG_INFO, peer->address, now_ms(links),
+		      "cannot connect to %s: %s", peer->address, peer->dial.reasons);
+}
+
 static void on_closed(void *arg, int status)
 {
 	struct peer *peer = arg;
@@ -192,11 +214,17 @@ static void on_closed(void *arg, int status)
 	bool told = peer->told;
 	uint64_t id = peer->id;
 
-	if (status != 0 && told)
+	if (peer->in_handshake)
+		fail_handshake(peer, status != 0 ? node_error_words(status)
+						 : "the peer closed the connection");
+	else if (status != 0 && told)
 		node_log_peer(links->options.log, NODE_LOG_INFO, node_link_name(peer->link),
 			      now_ms(links), "connection with %s lost: %s",
 			      node_link_name(peer->link), node_error_words(status));
-	remove_peer(peer);
+	if (peer->has_failed)
+		dial_next(peer);
+	else
+		remove_peer(peer);
 	if (told)
 		gossip_node_closed(links->node, id, now_ms(links));
 	if (links->waiting && !links->stopped)
@@ -297,29 +325,32 @@ int node_links_adopt(struct node_links *links, const struct node_link_adoption *
 	return 0;
 }
 
+/* Dial the remaining routes until one is under way.  If none is, the peer is removed. */
+static void dial_next(struct peer *peer)
+{
+	struct node_links *links = peer->links;
+	struct node_link_options options;
+
+	set_options(peer, &options);
+	if (links->stopped || node_dial_next(&peer->dial, &options, &peer->link) != 0) {
+		fail_dial(links, peer->address, peer->dial.reasons);
+		remove_peer(peer);
+	}
+}
+
 static void dial(struct node_links *links, const char *text, bool is_told)
 {
-	struct node_socket_place place;
-	struct node_link_options options;
-	struct node_error why;
 	struct peer *peer;
-	int r;
+	int r = add_peer(links, &peer);
 
-	if (node_config_place(text, &place, &why) != 0) {
-		fail_dial(links, text, why.text);
+	if (r != 0) {
+		fail_dial(links, text, words_for(r));
 		return;
 	}
-	r = add_peer(links, &peer);
-	if (r == 0) {
-		(void)snprintf(peer->address, sizeof peer->address, "%s", text); /* it fits */
-		set_options(peer, &options);
-		options.is_public_only = is_told && !links->options.may_dial_private;
-		r = node_link_dial(&options, &place, &peer->link);
-		if (r != 0)
-			remove_peer(peer);
-	}
-	if (r != 0)
-		fail_dial(links, text, words_for(r));
+	(void)snprintf(peer->address, sizeof peer->address, "%s", text); /* it fits */
+	node_dial_init(&peer->dial, &links->dialler, peer->address,
+		       is_told && !links->options.may_dial_private);
+	dial_next(peer);
 }
 
 /* --- jobs ------------------------------------------------------------------------------- */
@@ -365,29 +396,44 @@ static void start_job(struct node_links *links, struct gossip_job *gossip)
 
 /* --- what gossip/node wants ------------------------------------------------------------- */
 
+static void send_to(struct peer *peer, struct catalog_span bytes)
+{
+	struct node_links *links = peer->links;
+	size_t taken;
+
+	/* The initiator sends again only after it has verified the responder's message. */
+	if (peer->in_handshake && peer->has_received) {
+		peer->in_handshake = false;
+		node_dial_answered(&peer->dial);
+	}
+	node_link_send(peer->link, bytes, &taken);
+	if (taken > 0)
+		gossip_node_sent(links->node, peer->id, taken, now_ms(links));
+}
+
 static void carry_out(struct node_links *links, const struct gossip_action *action)
 {
 	struct node_log *log = links->options.log;
 	const struct catalog_member *member;
 	struct peer *peer;
-	size_t taken;
 
 	switch (action->kind) {
 	case GOSSIP_ACTION_SEND:
 		peer = find_peer(links, action->link);
 		if (peer == NULL)
 			return;
-		node_link_send(peer->link, action->bytes, &taken);
-		if (taken > 0)
-			gossip_node_sent(links->node, peer->id, taken, now_ms(links));
+		send_to(peer, action->bytes);
 		return;
 	case GOSSIP_ACTION_CLOSE:
 		peer = find_peer(links, action->link);
 		if (peer == NULL)
 			return;
-		node_log_peer(log, NODE_LOG_INFO, node_link_name(peer->link), now_ms(links),
-			      "connection with %s closed: %s", node_link_name(peer->link),
-			      action->text);
+		if (peer->in_handshake)
+			fail_handshake(peer, action->text);
+		else
+			node_log_peer(log, NODE_LOG_INFO, node_link_name(peer->link), now_ms(links),
+				      "connection with %s closed: %s", node_link_name(peer->link),
+				      action->text);
 		if (action->auth_failure != NULL)
 			node_security_peer_failure(log, node_link_name(peer->link),
 						   action->auth_failure, action->key.bytes);
@@ -556,10 +602,13 @@ int node_links_open(const struct node_links_options *options, struct node_links 
 	randombytes_buf(key, sizeof key);
 	r = node_gate_new(key, &links->gate);
 	if (r == 0)
+		r = node_dial_context_init(&links->dialler, options->config, options->seen);
+	if (r == 0)
 		r = gossip_node_new(options->store, options->charter, options->gossip,
 				    uv_now(options->loop), &links->node);
 	if (r != 0) {
 		node_gate_free(links->gate);
+		node_dial_context_close(&links->dialler);
 		free(links);
 		return node_error_set(ret_error, r, "cannot start replication: %s",
 				      node_error_words(r));
@@ -575,9 +624,12 @@ int node_links_open(const struct node_links_options *options, struct node_links 
 		(void)uv_run(options->loop, UV_RUN_NOWAIT); /* so that they are closed */
 		gossip_node_free(links->node);
 		node_gate_free(links->gate);
+		node_dial_context_close(&links->dialler);
 		free(links);
 		return r;
 	}
+	if (options->config != NULL && options->config->proxy_problem[0] != '\0')
+		node_log_line(options->log, NODE_LOG_WARNING, "%s", options->config->proxy_problem);
 	*ret_links = links;
 	/* Not drained here: what changed() looks at may not be there yet. */
 	(void)uv_timer_start(&links->due, on_due, 0, 0); /* fails for a closing one, only */
@@ -607,6 +659,7 @@ void node_links_close(struct node_links *links)
 	assert(links->first == NULL);
 	gossip_node_free(links->node);
 	node_gate_free(links->gate);
+	node_dial_context_close(&links->dialler);
 	free(links);
 }
 

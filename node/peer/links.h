@@ -21,6 +21,7 @@
 #include "node/log.h"
 #include "node/peer/link.h"
 #include "node/peer/peers.h"
+#include "node/peer/seen.h"
 
 #define NODE_LINKS_MAX        (2 * GOSSIP_NODE_LINKS_MAX) /* those being opened or closed, too */
 #define NODE_LINKS_READ_BYTES (64u * 1024)
@@ -39,6 +40,8 @@ struct node_links_options {
 	const struct gossip_node_options *gossip; /* for the call alone */
 	const struct node_socket_address *listen; /* for the call alone */
 	const struct node_limits *limits;         /* borrowed */
+	const struct node_config *config;         /* for the proxy and ca-file; NULL is allowed */
+	struct node_seen *seen;                   /* remembers routes; NULL is allowed */
 	bool may_dial_private; /* what only another member's log tells of may be a private address
 				*/
 	const struct catalog_secret *secret; /* our member's, or NULL: then it signs nothing */

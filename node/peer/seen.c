@@ -11,6 +11,7 @@
 
 #include "catalog/base/hash.h"
 #include "catalog/ledger/log/node.h"
+#include "node/transport/url.h"
 
 #define DAY_S     ((int64_t)24 * 60 * 60)
 #define STALE_S   (60 * 60)
@@ -25,6 +26,8 @@ struct node_seen {
 	char path[NODE_DATADIR_PATH_BYTES];
 	size_t count;
 	struct node_seen_line lines[NODE_SEEN_MAX];
+	size_t proxied_count;
+	char proxied[NODE_SEEN_MAX][CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1]; /* oldest first */
 	size_t out_count;
 	struct node_seen_out outs[NODE_SEEN_OUT_MAX];
 	uint64_t own;
@@ -39,12 +42,20 @@ static bool is_member_name(const char *name)
 	       strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") == strlen(name);
 }
 
+static bool is_address(const char *text)
+{
+	struct node_url url;
+
+	return node_url_is_url(text) ? node_url_parse(text, &url, NULL) == 0
+				     : catalog_node_is_address(text);
+}
+
 static void read_line(struct node_seen *seen, const char *text, int64_t now_s)
 {
 	struct node_seen_line line;
 
 	if (sscanf(text, LINE_SCAN, line.member, line.address, &line.time_s) != 3 ||
-	    !is_member_name(line.member) || !catalog_node_is_address(line.address) ||
+	    !is_member_name(line.member) || !is_address(line.address) ||
 	    line.time_s > now_s + DAY_S || line.time_s < now_s - NODE_SEEN_DAYS * DAY_S)
 		return;
 	node_seen_note(seen, line.member, line.address, line.time_s);
@@ -77,6 +88,8 @@ static void read_one(struct node_seen *seen, const char *line, int64_t now_s)
 
 	if (strncmp(line, "out ", 4) == 0)
 		read_out(seen, line, now_s);
+	else if (strncmp(line, "proxy ", 6) == 0 && catalog_node_is_address(line + 6))
+		node_seen_note_proxy(seen, line + 6, true);
 	else if (sscanf(line, "own %64[0-9a-f]%n", key, &end) == 1 && line[end] == '\0' &&
 		 strlen(key) == sizeof key - 1)
 		memcpy(seen->own_key, key, sizeof key);
@@ -174,6 +187,55 @@ void node_seen_note(struct node_seen *seen, const char *member, const char *addr
 	uv_mutex_unlock(&seen->mutex);
 }
 
+/* Returns proxied_count if the address is not listed.  The mutex is held. */
+static size_t find_proxied(const struct node_seen *seen, const char *address)
+{
+	size_t i = 0;
+
+	while (i < seen->proxied_count && strcmp(seen->proxied[i], address) != 0)
+		i++;
+	return i;
+}
+
+static void remove_proxied(struct node_seen *seen, size_t index)
+{
+	seen->proxied_count--;
+	memmove(seen->proxied + index, seen->proxied + index + 1,
+		(seen->proxied_count - index) * sizeof seen->proxied[0]);
+}
+
+bool node_seen_prefers_proxy(struct node_seen *seen, const char *address)
+{
+	bool is_listed;
+
+	if (seen == NULL)
+		return false;
+	uv_mutex_lock(&seen->mutex);
+	is_listed = find_proxied(seen, address) < seen->proxied_count;
+	uv_mutex_unlock(&seen->mutex);
+	return is_listed;
+}
+
+void node_seen_note_proxy(struct node_seen *seen, const char *address, bool prefers_proxy)
+{
+	size_t index;
+
+	if (seen == NULL || strlen(address) >= sizeof seen->proxied[0])
+		return;
+	uv_mutex_lock(&seen->mutex);
+	index = find_proxied(seen, address);
+	if (!prefers_proxy && index < seen->proxied_count) {
+		remove_proxied(seen, index);
+		seen->has_changed = true;
+	} else if (prefers_proxy && index == seen->proxied_count) {
+		if (seen->proxied_count == NODE_SEEN_MAX)
+			remove_proxied(seen, 0);
+		memcpy(seen->proxied[seen->proxied_count++], address, strlen(address) + 1);
+		seen->has_changed = true;
+	}
+	uv_mutex_unlock(&seen->mutex);
+}
+
 size_t node_seen_outs(const struct node_seen *seen, const struct node_seen_out **ret_outs)
 {
 	*ret_outs = seen->outs;
@@ -261,6 +323,8 @@ static int keep(struct node_seen *seen, struct node_error *ret_error)
 	for (size_t i = 0; i < seen->count && r == 0; i++)
 		r = catalog_buffer_print(&text, "%s %s %" PRId64 "\n", seen->lines[i].member,
 					 seen->lines[i].address, seen->lines[i].time_s);
+	for (size_t i = 0; i < seen->proxied_count && r == 0; i++)
+		r = catalog_buffer_print(&text, "proxy %s\n", seen->proxied[i]);
 	if (r == 0 && seen->own > 0)
 		r = catalog_buffer_print(&text, "own %" PRIu64 "\n", seen->own);
 	if (r == 0 && seen->own > 0 && seen->own_key[0] != '\0')

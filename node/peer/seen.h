@@ -1,6 +1,9 @@
 /* node/peer/seen.h - where nodes answered, kept across restarts: <dir>/seen, a line each.
  *
  *   MEMBER ADDRESS TIME     TIME: seconds since 1970, when it was linked last
+ *                           ADDRESS: HOST:PORT, or a URL, which older versions skip
+ *
+ *   proxy ADDRESS           try the proxy before a direct connection; older versions skip this line
  *
  *   own ENTRIES             how many our own log has had: a store that has fewer was lost, or put
  *                           back from a backup, and what is signed then would be a second history
@@ -65,6 +68,11 @@ size_t node_seen_lines(const struct node_seen *seen, const struct node_seen_line
 
 /* A node of a member's is linked at an address. */
 void node_seen_note(struct node_seen *seen, const char *member, const char *address, int64_t now_s);
+
+/* Whether to try the proxy first for HOST:PORT; and change that.  The newest NODE_SEEN_MAX such
+ * addresses are kept.  seen may be NULL. */
+bool node_seen_prefers_proxy(struct node_seen *seen, const char *address);
+void node_seen_note_proxy(struct node_seen *seen, const char *address, bool prefers_proxy);
 
 /* The nodes that are kept out; borrowed.  And note which they are now. */
 size_t node_seen_outs(const struct node_seen *seen, const struct node_seen_out **ret_outs);
