@@ -101,7 +101,7 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
     assert node.json("/api/openapi.json")["servers"] == [{"url": prefix}]
     assert site.passed(page("/")).has('<main id="main" class="front"')
     assert site.passed(page("")).has('<main id="main" class="front"') == (prefix != "/members")
-    assert site.passed(page("?q=glacier")).has("glacier retreat") == (prefix != "/members")
+    assert site.passed(page("?q=glacier")).has("/listing/nbs/open-1") == (prefix != "/members")
     assert node.get(prefix + "x/members").status == 404
     assert node.get(f"/%{ord(prefix[1]):02x}{prefix[2:]}/coverage").status == 200
     assert node.get(prefix + "/?q=" + "a" * 5000).status == 414

@@ -10,6 +10,7 @@ from client import BUILD, Browser, Headers, Page, Site
 
 ORIGIN, PORTAL = "https://portal.example", "https://portal.example/catalogue"
 PASSWORD = "a password that is long enough"
+FIELD_ATTRIBUTES = ("name", "value")  # these can hold JSON pointers
 
 
 class Proxied(Browser):
@@ -26,8 +27,8 @@ class Proxied(Browser):
         page = super().request(method, url.removeprefix(self.prefix) if self.removes else url, body, headers, False)
         page.url, page.path = url, urllib.parse.urlsplit(url).path
         for value in [value for element in page.root.walk() for name, value in element.attrs.items()
-                      if name != "value" and value.startswith(("/", ORIGIN))]:
-            assert value.removeprefix(ORIGIN).startswith(self.prefix + "/") or value.startswith(PORTAL + "/"), page
+                      if name not in FIELD_ATTRIBUTES and value.startswith(("/", ORIGIN))]:
+            assert value.removeprefix(ORIGIN).startswith(self.prefix + "/") or value.startswith(PORTAL + "/"), value
         for cookie in page.headers.get_all("Set-Cookie", []):
             assert cookie.startswith("__Secure-") and f"; Path={self.prefix};" in cookie, cookie
         return self.get(page.headers["Location"]) if follow and page.status == 303 else page
