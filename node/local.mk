@@ -126,6 +126,7 @@ libnode_a_SOURCES = \
 	%D%/limits.c %D%/limits.h \
 	%D%/peer/dial.c %D%/peer/dial.h \
 	%D%/peer/link.c %D%/peer/link.h \
+	%D%/peer/link_dial.c %D%/peer/link_state.h \
 	%D%/peer/probe.c %D%/peer/probe.h \
 	%D%/peer/route.c %D%/peer/route.h \
 	%D%/transport/head.c %D%/transport/head.h \

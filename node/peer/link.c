@@ -18,46 +18,10 @@
 #include <netinet/tcp.h>
 #include <sys/socket.h>
 
-#include "node/peer/resolve.h"
+#include "node/peer/link_state.h"
 #include "node/socket.h"
 
 #define KEEPALIVE_SECONDS 60
-
-enum state {
-	STATE_DIALLING,
-	STATE_NEGOTIATING, /* the layers' handshakes are under way */
-	STATE_OPEN,
-	STATE_ENDING, /* what was sent is written, what comes is dropped */
-	STATE_CLOSED, /* its handles are being closed */
-};
-
-struct node_link {
-	uv_tcp_t tcp;
-	uv_timer_t timer; /* dialling or ending takes too long */
-	uv_connect_t connect;
-	uv_shutdown_t shutdown;
-	struct node_resolve *resolve; /* NULL: nothing is being looked up */
-	struct sockaddr_storage addresses[NODE_RESOLVE_ADDRESSES_MAX]; /* to try */
-	size_t address_count, tried;
-	struct node_link_options options;
-	enum state state;
-	bool told;  /* whether the dial went well; true for an accepted one */
-	int status; /* what closed it */
-	unsigned handles;
-	char name[NODE_LINK_NAME_BYTES];
-	struct node_socket_place place; /* where the socket connects */
-	bool is_proxied;
-	bool is_shut;     /* our half */
-	struct node_step_failure failure; /* the step under way, and any specific reason */
-	struct node_stack stack;
-	size_t control_bytes; /* of queued writes without payload */
-	struct {
-		uv_work_t work;
-		int status;
-		struct node_step_failure failure;
-	} preparation; /* the worker's until on_prepared() */
-	struct catalog_buffer early; /* as in struct node_link_adoption */
-};
 
 struct write {
 	uv_write_t req;
@@ -76,7 +40,7 @@ static void free_link(struct node_link *link)
 	free(link);
 }
 
-static void release(struct node_link *link)
+void node_link_release(struct node_link *link)
 {
 	if (--link->handles > 0)
 		return;
@@ -89,7 +53,7 @@ static void release(struct node_link *link)
 
 static void on_closed(uv_handle_t *handle)
 {
-	release(handle->data);
+	node_link_release(handle->data);
 }
 
 void node_link_close(struct node_link *link, int status)
@@ -110,7 +74,6 @@ void node_link_close(struct node_link *link, int status)
 	uv_close((uv_handle_t *)&link->timer, on_closed);
 }
 
-static void try_next(uv_handle_t *handle);
 static void flush(struct node_link *link, int status, struct catalog_buffer *wire);
 static void on_negotiated(struct node_link *link);
 
@@ -118,11 +81,6 @@ static void on_too_long(uv_timer_t *timer)
 {
 	struct node_link *link = timer->data;
 
-	if (link->state == STATE_DIALLING && link->tried > 0 && link->tried < link->address_count) {
-		if (!uv_is_closing((uv_handle_t *)&link->tcp))
-			uv_close((uv_handle_t *)&link->tcp, try_next);
-		return;
-	}
 	node_link_close(link, link->state == STATE_ENDING ? 0 : -ETIMEDOUT);
 }
 
@@ -336,7 +294,7 @@ uint64_t node_link_line_bytes_s(const struct node_link *link)
 
 /* --- the beginning ---------------------------------------------------------------------- */
 
-static int make(const struct node_link_options *options, struct node_link **ret_link)
+int node_link_make(const struct node_link_options *options, struct node_link **ret_link)
 {
 	struct node_link *link = calloc(1, sizeof *link);
 
@@ -360,8 +318,7 @@ static void on_dropped(uv_handle_t *handle)
 		free_link(link);
 }
 
-/* End one that never became a link: nobody hears of it. */
-static void drop(struct node_link *link)
+void node_link_drop(struct node_link *link)
 {
 	link->state = STATE_CLOSED;
 	uv_close((uv_handle_t *)&link->tcp, on_dropped);
@@ -396,14 +353,14 @@ int node_link_accept(const struct node_link_options *options, uv_stream_t *liste
 	int len = sizeof address, r;
 	struct node_link *link;
 
-	r = make(options, &link);
+	r = node_link_make(options, &link);
 	if (r != 0)
 		return r;
 	r = uv_accept(listener, (uv_stream_t *)&link->tcp);
 	if (r == 0)
 		r = open_up(link);
 	if (r != 0) {
-		drop(link);
+		node_link_drop(link);
 		return r;
 	}
 	link->told = true;
@@ -446,7 +403,7 @@ int node_link_adopt(const struct node_link_options *options,
 		    const struct node_link_adoption *adoption, struct node_link **ret_link)
 {
 	struct node_link *link;
-	int r = make(options, &link);
+	int r = node_link_make(options, &link);
 
 	if (r != 0) {
 		adoption->layer->type->free(adoption->layer);
@@ -460,7 +417,7 @@ int node_link_adopt(const struct node_link_options *options,
 	if (r == 0)
 		r = open_duplicate(link, adoption->fd);
 	if (r != 0) {
-		drop(link);
+		node_link_drop(link);
 		return r;
 	}
 	link->told = true;
@@ -480,223 +437,22 @@ static void on_negotiated(struct node_link *link)
 	link->options.events->connected(link->options.arg, 0);
 }
 
-static void negotiate(struct node_link *link)
+int node_link_begin(struct node_link *link)
 {
 	struct catalog_buffer wire = {0};
+	int r = open_up(link);
 
+	if (r != 0)
+		return r;
+	if (link->stack.count == 0) {
+		on_negotiated(link);
+		return 0;
+	}
 	link->state = STATE_NEGOTIATING;
 	(void)uv_timer_start(&link->timer, on_too_long, NODE_LINK_DIAL_MS,
 			     0); /* fails only for a closing timer */
 	flush(link, node_stack_start(&link->stack, &wire), &wire);
-}
-
-static void dial_failed(struct node_link *link, int status)
-{
-	link->told = true;
-	link->options.events->connected(link->options.arg, status);
-	node_link_close(link, status);
-}
-
-static void on_connected(uv_connect_t *req, int status);
-
-static uint64_t patience_ms(const struct node_link *link)
-{
-	return link->options.has_fallback ? NODE_LINK_TRY_MS : NODE_LINK_DIAL_MS;
-}
-
-/* Connect to the next address.  A socket that failed is of no use for another. */
-static int connect_next(struct node_link *link)
-{
-	const struct sockaddr_storage *to = &link->addresses[link->tried++];
-
-	link->failure.step = link->is_proxied ? NODE_STEP_PROXY : NODE_STEP_CONNECT;
-	(void)uv_timer_start(&link->timer, on_too_long,
-			     link->tried < link->address_count ? NODE_LINK_TRY_MS : patience_ms(link),
-			     0); /* fails for a closing one, only */
-	return uv_tcp_connect(&link->connect, &link->tcp, (const struct sockaddr *)to,
-			      on_connected);
-}
-
-static void try_next(uv_handle_t *handle)
-{
-	struct node_link *link = handle->data;
-	int r;
-
-	if (link->state == STATE_CLOSED) { /* meanwhile */
-		on_closed(handle);
-		return;
-	}
-	(void)uv_tcp_init(link->options.loop, &link->tcp); /* as in make() */
-	link->tcp.data = link;
-	r = connect_next(link);
-	if (r != 0)
-		dial_failed(link, r);
-}
-
-static void on_connected(uv_connect_t *req, int status)
-{
-	struct node_link *link = req->data;
-
-	if (link->state != STATE_DIALLING)
-		status = link->status != 0 ? link->status : UV_ECANCELED; /* closed meanwhile */
-	else if (uv_is_closing((uv_handle_t *)&link->tcp))
-		return; /* it took too long, and try_next() comes */
-	else if (status != 0 && link->tried < link->address_count) {
-		uv_close((uv_handle_t *)&link->tcp, try_next);
-		return;
-	}
-	if (status == 0)
-		status = open_up(link);
-	if (status != 0) {
-		dial_failed(link, status);
-		return;
-	}
-	if (link->stack.count > 0)
-		negotiate(link);
-	else
-		on_negotiated(link);
-}
-
-static bool may_dial(const struct node_link *link, const struct sockaddr_storage *address)
-{
-	return !link->options.is_public_only || link->is_proxied || !node_socket_is_private(address);
-}
-
-static void on_resolved(void *arg, int status, const struct sockaddr_storage *addresses,
-			size_t count)
-{
-	struct node_link *link = arg;
-
-	link->resolve = NULL;
-	for (size_t i = 0; i < count && status == 0; i++)
-		if (may_dial(link, &addresses[i]))
-			link->addresses[link->address_count++] = addresses[i];
-	if (status == 0)
-		status = link->address_count > 0 ? connect_next(link) : -EACCES;
-	if (status != 0)
-		dial_failed(link, status);
-}
-
-static int find_addresses(struct node_link *link)
-{
-	if (node_socket_numeric(&link->place, &link->addresses[0]) == 0) {
-		link->address_count = 1;
-		return may_dial(link, &link->addresses[0]) ? connect_next(link) : -EACCES;
-	}
-	link->failure.step = link->is_proxied ? NODE_STEP_PROXY : NODE_STEP_DNS;
-	(void)uv_timer_start(&link->timer, on_too_long, patience_ms(link), 0); /* as above */
-	return node_resolve_start(link->options.loop, &link->place, on_resolved, link,
-				  &link->resolve);
-}
-
-static void run_preparation(uv_work_t *work)
-{
-	struct node_link *link = work->data;
-
-	link->preparation.status = node_stack_prepare(&link->stack, &link->preparation.failure);
-}
-
-static void on_prepared(uv_work_t *work, int status)
-{
-	struct node_link *link = work->data;
-
-	if (link->state == STATE_DIALLING) {
-		if (link->preparation.status != 0)
-			link->failure = link->preparation.failure;
-		if (status == 0)
-			status = link->preparation.status;
-		if (status == 0)
-			status = find_addresses(link);
-		if (status != 0)
-			dial_failed(link, status);
-	}
-	release(link);
-}
-
-static int prepare(struct node_link *link)
-{
-	if (!node_stack_needs_preparing(&link->stack))
-		return find_addresses(link);
-	link->handles++;
-	link->preparation.work.data = link;
-	return uv_queue_work(link->options.loop, &link->preparation.work, run_preparation,
-			     on_prepared); /* fails only without a function */
-}
-
-/* The proxy could choose any of its target's addresses, so none may be private.  A name that does
- * not resolve here is left to the proxy: many such networks have no public DNS. */
-static void on_target_resolved(void *arg, int status, const struct sockaddr_storage *addresses,
-			       size_t count)
-{
-	struct node_link *link = arg;
-
-	link->resolve = NULL;
-	(void)uv_timer_stop(&link->timer); /* never fails */
-	status = 0;
-	for (size_t i = 0; i < count; i++)
-		if (node_socket_is_private(&addresses[i]))
-			status = -EACCES;
-	if (status == 0)
-		status = prepare(link);
-	if (status != 0)
-		dial_failed(link, status);
-}
-
-static void on_target_too_long(uv_timer_t *timer)
-{
-	struct node_link *link = timer->data;
-
-	node_resolve_cancel(link->resolve);
-	on_target_resolved(link, -ETIMEDOUT, NULL, 0);
-}
-
-static int check_target(struct node_link *link, const struct node_socket_place *target)
-{
-	struct sockaddr_storage address;
-
-	if (node_socket_numeric(target, &address) == 0)
-		return node_socket_is_private(&address) ? -EACCES : prepare(link);
-	if (node_url_is_private_host(target->host))
-		return -EACCES;
-	(void)uv_timer_start(&link->timer, on_target_too_long, NODE_LINK_TRY_MS, 0); /* as above */
-	return node_resolve_start(link->options.loop, target, on_target_resolved, link,
-				  &link->resolve);
-}
-
-int node_link_dial_layers(const struct node_link_options *options,
-			  const struct node_socket_place *place,
-			  const struct node_socket_place *proxy, struct node_stack *stack,
-			  struct node_link **ret_link)
-{
-	struct node_link *link;
-	int r;
-
-	r = make(options, &link);
-	if (r != 0) {
-		node_stack_close(stack);
-		return r;
-	}
-	link->stack = *stack;
-	link->connect.data = link;
-	link->is_proxied = proxy != NULL;
-	link->place = proxy != NULL ? *proxy : *place;
-	link->failure.step = NODE_STEP_CONNECT;
-	r = proxy != NULL && options->is_public_only ? check_target(link, place) : prepare(link);
-	if (r != 0) {
-		drop(link);
-		return r;
-	}
-	node_config_print_place(place, link->name);
-	*ret_link = link;
 	return 0;
-}
-
-int node_link_dial(const struct node_link_options *options, const struct node_socket_place *place,
-		   struct node_link **ret_link)
-{
-	struct node_stack none = {0};
-
-	return node_link_dial_layers(options, place, NULL, &none, ret_link);
 }
 
 void node_link_failure(const struct node_link *link, int status,
