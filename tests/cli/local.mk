@@ -2,6 +2,7 @@
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
+EXTRA_DIST += %D%/relay.py
 CLI_TESTS = \
 	%D%/test_admit.sh \
 	%D%/test_alerts.sh \
@@ -80,6 +81,7 @@ CLI_TESTS = \
 	%D%/test_replication.sh \
 	%D%/test_resolution.sh \
 	%D%/test_rotate.sh \
+	%D%/test_routes.sh \
 	%D%/test_route_walk.sh \
 	%D%/test_search.sh \
 	%D%/test_site.sh \

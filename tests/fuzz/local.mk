@@ -65,6 +65,10 @@ FUZZ_TARGETS += %D%/fuzz_json
 %C%_fuzz_json_SOURCES = %D%/fuzz_json.c $(FUZZ_MAIN)
 %C%_fuzz_json_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_head
+%C%_fuzz_head_SOURCES = %D%/fuzz_head.c $(FUZZ_MAIN)
+%C%_fuzz_head_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_link_report
 %C%_fuzz_link_report_SOURCES = %D%/fuzz_link_report.c $(FUZZ_MAIN)
 %C%_fuzz_link_report_LDADD = $(NODE) $(FUZZ_ENGINE)
