@@ -121,6 +121,8 @@ libnode_a_SOURCES = \
 	%D%/answer/history.c %D%/answer/history.h \
 	%D%/home/keyfile.c %D%/home/keyfile.h \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
+	%D%/home/group.c %D%/home/group.h \
+	%D%/home/mounted.c %D%/home/mounted.h \
 	%D%/answer/alias.c %D%/answer/alias.h \
 	%D%/answer/prefix_check.c %D%/answer/prefix_check.h \
 	%D%/limits.c %D%/limits.h \

@@ -24,6 +24,7 @@
 #include "node/home/keyfile.h"
 #include "node/peer/reach.h"
 #include "node/peer/recovery.h"
+#include "node/home/mounted.h"
 #include "node/home/rotation.h"
 #include "node/peer/seen.h"
 
@@ -143,6 +144,7 @@ static int renew_index(struct node_standalone *alone, struct node_error *error)
 /* The store to write to, and the charter as it is there: it may know more than the file does. */
 static int open_store(struct node_standalone *alone, struct node_error *error)
 {
+	char mounted[NODE_DATADIR_PATH_BYTES];
 	int r = node_datadir_store(alone->dir, &alone->store, error);
 
 	if (r == 0)
@@ -151,7 +153,9 @@ static int open_store(struct node_standalone *alone, struct node_error *error)
 		r = renew_index(alone, error);
 	if (r == 0) /* on a full disk, for example, the listings only stay hidden for longer */
 		(void)node_hide_expire(alone->store, alone->charter, NULL, (int64_t)time(NULL));
-	return r == 0 ? node_rotation_settle(alone->dir, alone->charter, NULL, error) : r;
+	if (r != 0 || node_mounted_path(alone->dir, NODE_DATADIR_KEY, mounted))
+		return r;
+	return node_rotation_settle(alone->dir, alone->charter, NULL, error);
 }
 
 /* The same to read.  Where there is no store yet an empty one answers. */

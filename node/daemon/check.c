@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/branding/branding.h"
 #include "node/home/datadir.h"
+#include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/socket.h"
 
@@ -39,11 +40,14 @@ static int find_member(const struct node_config *config, const struct catalog_ch
 		       const struct catalog_member **ret_member, bool *ret_waits,
 		       struct node_error *error)
 {
+	char next[NODE_DATADIR_PATH_BYTES];
 	bool is_elsewhere = config->member_key_file[0] != '\0';
 	int r = is_elsewhere
 			? node_datadir_whose_at(config->member_key_file, charter, ret_member, error)
 			: node_datadir_whose(config->dir, charter, ret_member, error);
 
+	if (r == -EKEYREJECTED && is_elsewhere && node_mounted_use_next(config->dir, charter, next))
+		r = node_datadir_whose_at(next, charter, ret_member, error);
 	*ret_waits = r == -EKEYREJECTED && node_datadir_is_joining(config->dir);
 	if (r == 0)
 		return 0;

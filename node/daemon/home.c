@@ -10,6 +10,7 @@
 #include "node/ask/channel.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
+#include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/passphrase.h"
 #include "node/home/rotation.h"
@@ -61,6 +62,9 @@ static int open_node_key(const struct node_config *config, const struct gossip_n
 	r = read_node_key(config, before, home->secret, &home->node_secret, ret_error);
 	if (r != 0)
 		return r;
+	if (config->node_key_file[0] != '\0') /* usually there is nothing to remove */
+		(void)node_mounted_remove_next(config->dir, NODE_DATADIR_NODE_KEY,
+					       config->node_key_file);
 	gossip_noise_public(home->node_secret, &key);
 	r = gossip_roster_open(home->store, home->charter, &roster);
 	if (r != 0)
@@ -150,6 +154,28 @@ static int read_secret(const char *path, const struct catalog_secret *before,
 	return node_keyfile_read(path, ret_secret, ret_error);
 }
 
+/* Choose between the mounted member key and a new key that has not been copied there yet. */
+static void choose_mounted_key(const struct node_config *config,
+			       const struct catalog_charter *charter, struct node_log *log,
+			       char ret_path[NODE_DATADIR_PATH_BYTES])
+{
+	const char *mounted = config->member_key_file;
+
+	(void)snprintf(ret_path, NODE_DATADIR_PATH_BYTES, "%s", mounted); /* it fits */
+	if (!node_mounted_use_next(config->dir, charter, ret_path))
+		return;
+	if (node_mounted_remove_next(config->dir, NODE_DATADIR_KEY, mounted)) {
+		node_log_line(log, NODE_LOG_INFO, "%s contains the new member key; removed %s",
+			      mounted, ret_path);
+		(void)snprintf(ret_path, NODE_DATADIR_PATH_BYTES, "%s", mounted); /* it fits */
+		return;
+	}
+	node_log_line(log, NODE_LOG_WARNING,
+		      "using the new member key in %s; copy it into the secret that is mounted at "
+		      "%s, and restart fedcatd",
+		      ret_path, mounted);
+}
+
 /* The member's key, which is in the directory or where the settings say.  Whose it is is asked
  * first, else a wrong passphrase would look like a key that waits. */
 static int open_member_key(const struct node_config *config, const struct catalog_secret *before,
@@ -162,7 +188,7 @@ static int open_member_key(const struct node_config *config, const struct catalo
 	int r = 0;
 
 	if (is_elsewhere)
-		(void)snprintf(path, sizeof path, "%s", config->member_key_file); /* as long */
+		choose_mounted_key(config, home->charter, log, path);
 	else
 		r = node_datadir_path(config->dir, NODE_DATADIR_KEY, path, ret_error);
 	if (r != 0)
@@ -256,8 +282,7 @@ static bool has_new_key(const struct node_home *home, const struct node_config *
 	node_keyfile_public(home->secret, &key);
 	if (memcmp(&member->key, &key, sizeof key) == 0)
 		return false;
-	if (config->member_key_file[0] != '\0' ||
-	    node_rotation_next(config->dir, NODE_DATADIR_KEY, path, &error) != 0 ||
+	if (node_rotation_next(config->dir, NODE_DATADIR_KEY, path, &error) != 0 ||
 	    node_keyfile_look(path, &is_encrypted, &key, &error) != 0 ||
 	    memcmp(&member->key, &key, sizeof key) != 0) {
 		node_log_line(log, NODE_LOG_WARNING,

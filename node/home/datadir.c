@@ -20,6 +20,7 @@
 #include "node/home/denied.h"
 #include "node/home/keyfile.h"
 #include "node/home/federation_dir.h"
+#include "node/home/mounted.h"
 #include "node/home/owner.h"
 
 /* Whether this machine has a service, whose node we may see to. */
@@ -476,15 +477,9 @@ bool node_datadir_is_joining(const char *dir)
 int node_datadir_key_path(const char *dir, const char *name, char ret_path[NODE_DATADIR_PATH_BYTES],
 			  struct node_error *ret_error)
 {
-	const char *ours = getenv("FEDCAT_DIR");
-	const char *file = getenv(strcmp(name, NODE_DATADIR_KEY) == 0 ? "FEDCAT_MEMBER_KEY_FILE"
-								      : "FEDCAT_NODE_KEY_FILE");
-
-	if (ours == NULL || strcmp(ours, dir) != 0 || file == NULL || file[0] == '\0' ||
-	    strlen(file) >= NODE_DATADIR_PATH_BYTES)
-		return node_datadir_path(dir, name, ret_path, ret_error);
-	memcpy(ret_path, file, strlen(file) + 1);
-	return 0;
+	return node_mounted_path(dir, name, ret_path)
+		       ? 0
+		       : node_datadir_path(dir, name, ret_path, ret_error);
 }
 
 int node_datadir_member(const char *dir, const struct catalog_charter *charter,
@@ -496,7 +491,7 @@ int node_datadir_member(const char *dir, const struct catalog_charter *charter,
 	struct catalog_key key;
 	int r;
 
-	r = node_datadir_key_path(dir, NODE_DATADIR_KEY, path, ret_error);
+	r = node_mounted_member_key(dir, charter, path, ret_error);
 	if (r == 0)
 		r = node_keyfile_read(path, &secret, ret_error);
 	if (r != 0)
@@ -513,7 +508,7 @@ int node_datadir_whose(const char *dir, const struct catalog_charter *charter,
 		       const struct catalog_member **ret_member, struct node_error *ret_error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_key_path(dir, NODE_DATADIR_KEY, path, ret_error);
+	int r = node_mounted_member_key(dir, charter, path, ret_error);
 
 	return r == 0 ? node_datadir_whose_at(path, charter, ret_member, ret_error) : r;
 }

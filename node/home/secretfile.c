@@ -12,6 +12,7 @@
 #include <sodium.h>
 
 #include "node/home/datadir.h"
+#include "node/home/group.h"
 #include "node/home/owner.h"
 
 static int write_all(int fd, const uint8_t *bytes, size_t len)
@@ -109,6 +110,12 @@ int node_secretfile_check(int fd, const char *path, enum node_secretfile_use use
 	}
 	if (!S_ISREG(st.st_mode))
 		return node_error_set(ret_error, -EBADMSG, "%s: not a regular file", path);
+	/* Kubernetes' fsGroup adds g+rw to every file in a volume, at each mount. */
+	if ((st.st_mode & 077) == 060 && node_group_is_private(st.st_gid, st.st_uid)) {
+		st.st_mode &= ~(mode_t)060;
+		if (st.st_uid == geteuid())
+			(void)fchmod(fd, st.st_mode & 0700); /* the mount may be read-only */
+	}
 	/* How secrets are mounted in a container, and systemd's credentials: root, who could read
 	 * it anyway, lets one group read it, and it is ours. */
 	if (st.st_uid == 0 && geteuid() != 0 && (st.st_mode & 037) == 0)

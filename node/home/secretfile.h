@@ -2,7 +2,8 @@
  *
  * It is 0600 and belongs to whoever runs the program; one that others may read or write is refused,
  * since nobody can tell who has read it.  One of root's that a group of ours may read (0440) is
- * taken, too: so are secrets mounted.  What is in it is node/keyfile's and node/nodekey's
+ * taken, too: so are secrets mounted.  Mode 0660, which Kubernetes sets, is accepted and reset to
+ * 0600 if the group has no other user (node/home/group.h).  What is in it is node/keyfile's and node/nodekey's
  * business.
  */
 #ifndef NODE_HOME_SECRETFILE_H

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "node/ask/channel.h"
 #include "node/home/keyfile.h"
+#include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "tools/command/charter/charter.h"
@@ -86,14 +87,50 @@ static int show_node(const struct tools_call *call, const struct catalog_node_ke
 	return 0;
 }
 
+/* fedcatd cannot replace a mounted node key, so the operator has to. */
+static int rotate_mounted_node(const struct tools_call *call, const char *dir, const char *mounted,
+			       bool is_mirror)
+{
+	char old_hex[NODE_NODEKEY_HEX_BYTES], new_hex[NODE_NODEKEY_HEX_BYTES];
+	struct catalog_node_key old, key;
+	struct node_error error;
+	bool is_encrypted;
+	int r = node_nodekey_look(mounted, &is_encrypted, &old, &error);
+
+	(void)node_mounted_remove_next(dir, NODE_DATADIR_NODE_KEY, mounted); /* already in use */
+	if (r == 0)
+		r = next_node_key(dir, &key, &error);
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	if (call->json)
+		return show_node(call, &key, is_mirror, false);
+	node_nodekey_hex(&old, old_hex);
+	node_nodekey_hex(&key, new_hex);
+	tools_terminal_print(&call->out,
+			     "The node key is mounted, so fedcatd cannot replace it.\n"
+			     "1. On the node that has the member key, run:\n"
+			     "  fedcat key delegate %s%s\n"
+			     "2. When the peers are in sync ('fedcat status'), copy\n"
+			     "  %s/node.key.next (not encrypted)\n"
+			     "into the secret that is mounted at\n  %s\n"
+			     "3. Restart fedcatd, which then removes node.key.next.\n"
+			     "4. On the node that has the member key, run:\n"
+			     "  fedcat key withdraw %s\n",
+			     new_hex, is_mirror ? "" : " --role publisher", dir, mounted, old_hex);
+	return 0;
+}
+
 static int rotate_node(const struct tools_call *call, const char *dir)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_node_key key;
 	struct node_error error;
-	int r = node_datadir_path(dir, NODE_DATADIR_NODE_KEY, path, &error);
-	bool is_mirror, is_encrypted;
+	int r = node_datadir_key_path(dir, NODE_DATADIR_KEY, path, &error);
+	bool is_encrypted, is_mirror = r == 0 && access(path, F_OK) != 0;
 
+	if (node_mounted_path(dir, NODE_DATADIR_NODE_KEY, path))
+		return rotate_mounted_node(call, dir, path, is_mirror);
+	r = node_datadir_path(dir, NODE_DATADIR_NODE_KEY, path, &error);
 	/* fedcatd changes to the next one by itself, and may have nobody to ask. */
 	if (r == 0 && node_nodekey_look(path, &is_encrypted, &key, &error) == 0 && is_encrypted)
 		r = node_error_set(&error, -EPERM,
@@ -101,12 +138,9 @@ static int rotate_node(const struct tools_call *call, const char *dir)
 				   "encrypt the new key after fedcatd has switched to it",
 				   path);
 	if (r == 0)
-		r = node_datadir_path(dir, NODE_DATADIR_KEY, path, &error);
-	if (r == 0)
 		r = next_node_key(dir, &key, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	is_mirror = access(path, F_OK) != 0;
 	return show_node(call, &key, is_mirror, tell_daemon(dir));
 }
 
@@ -120,7 +154,7 @@ static int make_key(const char *dir, const char *next, struct catalog_secret *re
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_key key;
 	bool is_encrypted;
-	int r = node_datadir_path(dir, NODE_DATADIR_KEY, path, error);
+	int r = node_datadir_key_path(dir, NODE_DATADIR_KEY, path, error);
 
 	if (r == 0)
 		r = node_keyfile_look(path, &is_encrypted, &key, error);
@@ -135,13 +169,33 @@ static int make_key(const char *dir, const char *next, struct catalog_secret *re
 	return r;
 }
 
+/* member.key.next may be the only copy of the key in use, so it must not be reused. */
+static int finish_last_rotation(const char *dir, const char *mounted, struct node_error *error)
+{
+	struct catalog_charter *charter = NULL;
+	char next[NODE_DATADIR_PATH_BYTES];
+	int r = node_datadir_charter(dir, &charter, error);
+
+	if (r == 0 && node_mounted_use_next(dir, charter, next) &&
+	    !node_mounted_remove_next(dir, NODE_DATADIR_KEY, mounted))
+		r = node_error_set(error, -EPERM,
+				   "the last rotation is not finished; copy %s into the secret that "
+				   "is mounted at %s, and restart fedcatd",
+				   next, mounted);
+	catalog_charter_free(charter);
+	return r;
+}
+
 static int rotate_member(const struct tools_call *call, const char *dir)
 {
 	struct catalog_secret *secret = NULL;
-	char next[NODE_DATADIR_PATH_BYTES];
+	char next[NODE_DATADIR_PATH_BYTES], mounted[NODE_DATADIR_PATH_BYTES];
+	bool is_mounted = node_mounted_path(dir, NODE_DATADIR_KEY, mounted);
 	struct node_error error;
 	int status, r = node_rotation_next(dir, NODE_DATADIR_KEY, next, &error);
 
+	if (r == 0 && is_mounted)
+		r = finish_last_rotation(dir, mounted, &error);
 	if (r == 0 && node_keyfile_new(&secret) != 0)
 		r = node_error_set(&error, -ENOMEM, "out of memory");
 	if (r == 0)
@@ -156,6 +210,13 @@ static int rotate_member(const struct tools_call *call, const char *dir)
 			"The new key is in member.key.next. Back it up with 'fedcat key "
 			"backup'.\nThe current key is used until the amendment is in force. After "
 			"that, publish again any changes made since this proposal.");
+	if (status == 0 && !call->json && is_mounted)
+		tools_terminal_print(&call->out,
+				     "When the amendment is in force, and not before, copy\n  %s\n"
+				     "into the secret that is mounted at\n  %s\n"
+				     "and restart fedcatd. Until then, it uses the key in the node "
+				     "directory.\n",
+				     next, mounted);
 	return status;
 }
 

@@ -9,6 +9,7 @@
 
 #include "catalog/base/map.h"
 #include "node/home/keyfile.h"
+#include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "node/home/secretfile.h"
@@ -264,20 +265,47 @@ static int change_member(const char *dir, const char *path, bool encrypts, struc
 	return r;
 }
 
+/* Whether replacing a mounted key leaves it where it is, with the same access and no old copy. */
+static bool is_replaceable(const char *path)
+{
+	struct stat file;
+
+	return lstat(path, &file) != 0 || /* reading it reports the error */
+	       (S_ISREG(file.st_mode) && file.st_uid == geteuid() && (file.st_mode & 077) == 0);
+}
+
+static int refuse_mounted(const struct tools_call *call, const char *path, bool is_node,
+			  bool encrypts)
+{
+	return tools_call_fail(
+		call, TOOLS_EXIT_REFUSED,
+		"%s: cannot modify a mounted key; run 'fedcat key backup /tmp/keys' and 'fedcat "
+		"key %s%s --dir /tmp/keys', copy /tmp/keys/%s into the secret, %sremove "
+		"/tmp/keys and restart fedcatd",
+		path, encrypts ? "encrypt" : "decrypt", is_node ? " --node" : "",
+		is_node ? NODE_DATADIR_NODE_KEY : NODE_DATADIR_KEY,
+		encrypts ? "set FEDCAT_PASSPHRASE_FILE, " : "");
+}
+
 static int change(const struct tools_call *call, bool encrypts)
 {
-	bool is_node = tools_call_option(call, "node") != NULL;
+	bool is_mounted, is_node = tools_call_option(call, "node") != NULL;
+	const char *name = is_node ? NODE_DATADIR_NODE_KEY : NODE_DATADIR_KEY;
 	char dir[NODE_DATADIR_PATH_BYTES], path[NODE_DATADIR_PATH_BYTES];
 	struct node_error error;
 	int r, status = tools_call_dir(call, dir);
 
 	if (status != 0)
 		return status;
-	r = node_datadir_path(dir, is_node ? NODE_DATADIR_NODE_KEY : NODE_DATADIR_KEY, path,
-			      &error);
+	is_mounted = node_mounted_path(dir, name, path);
+	if (is_mounted && !is_replaceable(path))
+		return refuse_mounted(call, path, is_node, encrypts);
+	r = is_mounted ? 0 : node_datadir_path(dir, name, path, &error);
 	if (r == 0)
 		r = is_node ? rewrite_node(path, encrypts, &error)
 			    : change_member(dir, path, encrypts, &error);
+	if (is_mounted && (r == -EROFS || r == -EACCES || r == -EBUSY))
+		return refuse_mounted(call, path, is_node, encrypts);
 	return r == 0 ? tell(call, path, encrypts) : tools_call_fail_code(call, r, &error);
 }
 

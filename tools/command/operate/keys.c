@@ -1,17 +1,22 @@
 #include "tools/command/operate/keys.h"
 
 #include <errno.h>
+#include <string.h>
 
 #include "node/home/keyfile.h"
+#include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "node/home/secretfile.h"
 
 /* Where a key of dir is; of a copy it is in the directory, whatever the environment says. */
-static int path_of(const char *dir, const char *name, bool is_copy,
+static int path_of(const char *dir, const char *name, const struct tools_keys *keys,
 		   char ret_path[NODE_DATADIR_PATH_BYTES], struct node_error *error)
 {
-	return is_copy ? node_datadir_path(dir, name, ret_path, error)
+	if (keys->is_copy)
+		return node_datadir_path(dir, name, ret_path, error);
+	return strcmp(name, NODE_DATADIR_KEY) == 0
+		       ? node_mounted_member_key(dir, keys->charter, ret_path, error)
 		       : node_datadir_key_path(dir, name, ret_path, error);
 }
 
@@ -23,16 +28,17 @@ int tools_keys_look(const struct tools_call *call, const char *dir, bool is_copy
 	struct node_error error;
 	int r;
 
+	keys->is_copy = is_copy;
 	r = node_datadir_charter(dir, &keys->charter, &error);
 	if (r == 0)
-		r = path_of(dir, NODE_DATADIR_KEY, is_copy, path, &error);
+		r = path_of(dir, NODE_DATADIR_KEY, keys, path, &error);
 	if (r == 0) {
 		r = node_keyfile_look(path, &keys->is_encrypted, &keys->member_key, &error);
 		keys->has_member = r == 0;
 		r = r == -ENOENT ? 0 : r;
 	}
 	if (r == 0)
-		r = path_of(dir, NODE_DATADIR_NODE_KEY, is_copy, path, &error);
+		r = path_of(dir, NODE_DATADIR_NODE_KEY, keys, path, &error);
 	if (r == 0) {
 		r = node_nodekey_look(path, &keys->is_node_encrypted, &keys->node_key, &error);
 		keys->has_node = r == 0;
@@ -48,20 +54,22 @@ int tools_keys_look(const struct tools_call *call, const char *dir, bool is_copy
 	return 0;
 }
 
-static int copy_node_key(const char *from, const char *to, struct node_error *error)
+static int copy_node_key(const char *from, const char *to, const struct tools_keys *keys,
+			 struct node_error *error)
 {
 	char from_path[NODE_DATADIR_PATH_BYTES], to_path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_key_path(from, NODE_DATADIR_NODE_KEY, from_path, error);
+	int r = path_of(from, NODE_DATADIR_NODE_KEY, keys, from_path, error);
 
 	if (r == 0)
 		r = node_datadir_path(to, NODE_DATADIR_NODE_KEY, to_path, error);
 	return r == 0 ? node_secretfile_copy(from_path, to_path, error) : r;
 }
 
-static int copy_member_key(const char *from, const char *to, struct node_error *error)
+static int copy_member_key(const char *from, const char *to, const struct tools_keys *keys,
+			 struct node_error *error)
 {
 	char from_path[NODE_DATADIR_PATH_BYTES], to_path[NODE_DATADIR_PATH_BYTES];
-	int r = node_datadir_key_path(from, NODE_DATADIR_KEY, from_path, error);
+	int r = path_of(from, NODE_DATADIR_KEY, keys, from_path, error);
 
 	if (r == 0)
 		r = node_datadir_path(to, NODE_DATADIR_KEY, to_path, error);
@@ -101,9 +109,9 @@ int tools_keys_copy(const char *from, const char *to, const struct tools_keys *k
 	if (r == 0)
 		r = node_datadir_write(path, catalog_charter_bytes(keys->charter), 0644, error);
 	if (r == 0 && keys->has_member)
-		r = copy_member_key(from, to, error);
+		r = copy_member_key(from, to, keys, error);
 	if (r == 0 && keys->has_node)
-		r = copy_node_key(from, to, error);
+		r = copy_node_key(from, to, keys, error);
 	if (r == 0 && node_datadir_is_joining(from))
 		r = copy_request(from, to, error);
 	return r;

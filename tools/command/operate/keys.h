@@ -6,6 +6,7 @@
 
 /* What is known of a directory's keys. */
 struct tools_keys {
+	bool is_copy; /* a backup: its keys are in the directory, whatever its settings say */
 	struct catalog_charter *charter;
 	bool has_member, is_encrypted, has_node, is_node_encrypted;
 	struct catalog_key member_key;
