@@ -116,6 +116,7 @@ libnode_a_SOURCES = \
 	%D%/http/watch.c %D%/http/watch.h \
 	%D%/http/buffered.c %D%/http/buffered.h \
 	%D%/daemon/indexer.c %D%/daemon/indexer.h \
+	%D%/daemon/join.c %D%/daemon/join.h \
 	%D%/jobs.c %D%/jobs.h \
 	%D%/answer/hide.c %D%/answer/hide.h \
 	%D%/answer/history.c %D%/answer/history.h \

@@ -1,4 +1,5 @@
 /* tools/fedcatd.c - the node's daemon: settings in, node/daemon runs. */
+#include <errno.h>
 #include <malloc.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -10,6 +11,7 @@
 #include "node/build.h"
 #include "node/daemon/check.h"
 #include "node/daemon/daemon.h"
+#include "node/daemon/join.h"
 #include "node/home/sigbus.h"
 #include "tools/command/manual.h"
 
@@ -62,12 +64,38 @@ static int check(const struct node_config *config)
 	return fflush(stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 
+/* Join if the settings say so.  Returns -1 if the node is to start, else an exit status. */
+static int join(const struct node_reload_source *source, struct node_config *config, bool checks)
+{
+	struct node_error error;
+	int r = node_daemon_join_check(config, &error);
+
+	if (r == 0 && !node_daemon_join_is_needed(config))
+		return -1;
+	if (r == 0 && checks) {
+		printf("fedcatd: settings are valid: the node will ask to join when it starts\n");
+		return fflush(stdout) == 0 ? EXIT_SUCCESS : EXIT_FAILURE;
+	}
+	if (r == 0)
+		r = node_daemon_join_run(config, &error);
+	if (r == 0) /* `fedcat join` may have added settings */
+		r = node_config_load(source->arg_count, source->args, source->environment, config,
+				     &error);
+	if (r == 0)
+		return -1;
+	if (r == -EINTR)
+		return EXIT_SUCCESS;
+	fprintf(stderr, "fedcatd: %s\n", error.text);
+	return r == -EINVAL ? EXIT_USAGE : EXIT_FAILURE;
+}
+
 int main(int argc, char **argv)
 {
 	struct node_reload_source source;
 	struct node_config config;
 	struct node_error error;
 	bool checks = take_check(&argc, argv);
+	int status;
 
 	keep_little_memory();
 	node_sigbus_install();
@@ -96,6 +124,9 @@ int main(int argc, char **argv)
 		fprintf(stderr, "fedcatd: %s\n", error.text);
 		return EXIT_USAGE;
 	}
+	status = join(&source, &config, checks);
+	if (status >= 0)
+		return status;
 	if (checks)
 		return check(&config);
 	if (node_daemon_run(&config, &source, &error) != 0) {

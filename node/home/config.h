@@ -99,6 +99,9 @@ struct node_config {
 	char charter_file[NODE_CONFIG_PATH_BYTES];
 	char member_key_file[NODE_CONFIG_PATH_BYTES];
 	char node_key_file[NODE_CONFIG_PATH_BYTES];
+	/* Arguments for `fedcat join` (node/daemon/join.h); "": not set. */
+	char join[NODE_CONFIG_PATH_BYTES], join_as[NODE_CONFIG_PATH_BYTES];
+	char join_federation[NODE_CONFIG_URL_BYTES];
 	/* Each row's value as it was given, one after the other, and by whom. */
 	char texts[NODE_CONFIG_TEXTS_BYTES];
 	enum node_config_source sources[NODE_CONFIG_TABLE_MAX];

@@ -161,6 +161,9 @@ int node_config_table_set(struct node_config *config, size_t row, const char *te
 		return node_config_value_count(text, 0, 3650, &config->retention_days, ret_error);
 	case SETTING_CHARTER_FILE:
 		return node_config_value_path(text, config->charter_file, ret_error);
+	case SETTING_JOIN: return node_config_value_path(text, config->join, ret_error);
+	case SETTING_JOIN_AS: return node_config_value_path(text, config->join_as, ret_error);
+	case SETTING_JOIN_FEDERATION: return set_line(text, config->join_federation, ret_error);
 	case SETTING_MEMBER_KEY_FILE:
 		return node_config_value_path(text, config->member_key_file, ret_error);
 	case SETTING_NODE_KEY_FILE:

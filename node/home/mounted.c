@@ -80,7 +80,7 @@ bool node_mounted_remove_next(const char *dir, const char *name, const char *mou
 }
 
 int node_mounted_member_key(const char *dir, const struct catalog_charter *charter,
-				 char ret_path[NODE_DATADIR_PATH_BYTES], struct node_error *ret_error)
+			    char ret_path[NODE_DATADIR_PATH_BYTES], struct node_error *ret_error)
 {
 	if (!node_mounted_path(dir, NODE_DATADIR_KEY, ret_path))
 		return node_datadir_path(dir, NODE_DATADIR_KEY, ret_path, ret_error);

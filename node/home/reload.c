@@ -51,6 +51,9 @@ static const struct {
 	FIELD("http-open", http_open, NODE_RELOAD_RESTART),
 	FIELD("log-to", logs_to_stdout, NODE_RELOAD_RESTART),
 	FIELD("charter-file", charter_file, NODE_RELOAD_RESTART),
+	FIELD("join", join, NODE_RELOAD_RESTART),
+	FIELD("join-as", join_as, NODE_RELOAD_RESTART),
+	FIELD("join-federation", join_federation, NODE_RELOAD_RESTART),
 	FIELD("member-key-file", member_key_file, NODE_RELOAD_RESTART),
 	FIELD("node-key-file", node_key_file, NODE_RELOAD_RESTART),
 };
