@@ -24,6 +24,7 @@
 #include "node/ask/channel.h"
 #include "node/home/config.h"
 #include "node/home/keyfile.h"
+#include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
@@ -51,6 +52,12 @@ struct source {
 	bool is_there; /* the directory has been in it before */
 	size_t seeds;  /* addresses of nodes that came with it */
 };
+
+/* Whether fedcatd runs this command at its start (node/daemon/join.h). */
+static bool is_automatic(void)
+{
+	return getenv("FEDCAT_JOIN_AS") != NULL;
+}
 
 /* --- the charter ------------------------------------------------------------------------------ */
 
@@ -193,7 +200,7 @@ static int make_directory(const char *dir, struct source *source, struct catalog
 		r = node_datadir_path(dir, NODE_DATADIR_KEY, path, error);
 	if (r != 0)
 		return r;
-	if (access(path, F_OK) == 0) {
+	if (node_mounted_path(dir, NODE_DATADIR_KEY, path) || access(path, F_OK) == 0) {
 		r = node_keyfile_read(path, ret_secret, error);
 	} else {
 		struct catalog_key key;
@@ -204,6 +211,8 @@ static int make_directory(const char *dir, struct source *source, struct catalog
 		if (r == 0)
 			r = node_keyfile_write(path, ret_secret, error);
 	}
+	if (r == 0 && node_mounted_path(dir, NODE_DATADIR_NODE_KEY, path))
+		return node_nodekey_read(path, ret_node, error);
 	return r == 0 ? node_nodekey_open(dir, ret_secret, ret_node, error) : r;
 }
 
@@ -364,6 +373,8 @@ static int show(const struct tools_call *call, const struct source *source, cons
 			   print);
 	warn_of_reach(t, source);
 	warn_of_clock(t, source);
+	if (is_automatic())
+		return 0;
 	tools_terminal_say(
 		t, "%s",
 		waits ? "The node is starting and will synchronise once the member is admitted. "
@@ -432,8 +443,8 @@ static int make_request(const char *dir, struct source *source, struct catalog_m
 		node_keyfile_public(secret, ret_key);
 		known = catalog_charter_member_with_key(charter, ret_key);
 		if (known != NULL)
-			r = node_error_set(error, -EPERM, "%s already belongs to the member %s",
-					   dir, known->name);
+			r = node_error_set(error, is_automatic() ? -EALREADY : -EPERM,
+					   "%s already belongs to the member %s", dir, known->name);
 	}
 	if (r == 0)
 		r = write_request(dir, charter, member, secret, node, &text, error);
@@ -493,6 +504,10 @@ static int join(const struct tools_call *call, const char *dir, struct source *s
 	source->is_there = r == 0 && access(path, F_OK) == 0;
 	if (r == 0)
 		r = make_request_in_child(dir, source, member, &key, &error);
+	if (r == -EALREADY) { /* a member's mounted keys with an empty volume */
+		get_seeds(dir, source);
+		return 0;
+	}
 	if (r == 0)
 		r = node_datadir_path(dir, NODE_DATADIR_JOINING, path, &error);
 	if (r == 0)
