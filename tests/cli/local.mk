@@ -64,6 +64,8 @@ CLI_TESTS = \
 	%D%/test_metadata.sh \
 	%D%/test_mirror.sh \
 	%D%/test_mirrors.sh \
+	%D%/test_first_start.sh \
+	%D%/test_mounted_keys.sh \
 	%D%/test_motions.sh \
 	%D%/test_nodes.sh \
 	%D%/test_opensearch.sh \
