@@ -4,7 +4,8 @@ fedcat_LDADD = libeditor.a libtools.a $(PROGRAM) libload.a -ldl
 include $(srcdir)/tools/load/local.mk
 fedcatd_SOURCES = %D%/fedcatd.c
 fedcatd_LDADD = libtools.a $(PROGRAM)
-EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml
+EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.yaml %D%/container/kubernetes.yaml \
+	%D%/container/backup-nightly %D%/container/harvest-when-ready
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
 EXTRA_DIST += %D%/check %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \

@@ -7,8 +7,11 @@
 #   docker compose up -d
 #   docker compose exec bureau fedcat status
 #   docker compose exec editor fedcat editor invite NAME --role approver
+#   docker compose exec bureau fedcat token make NAME
+#   docker compose exec -T bureau tee -a config <harvest.conf      [harvest NAME] sections; see man fedcat-harvest
 #
-# This file needs Docker 26 and Compose 2.26.  For Debian 12's docker-compose 1.29, remove the next line and both editor services.
+# This file needs Docker 26 and Compose 2.26.  For Debian 12's docker-compose 1.29, remove the next line and the
+# services editor and harvester.
 name: fedcat
 
 x-node: &node
@@ -50,6 +53,8 @@ services:
       <<: *environment
       FEDCAT_HTTP: 0.0.0.0:7480
       FEDCAT_HTTP_OPEN: "yes"
+      FEDCAT_BEHIND_TLS: "yes" # accept tokens; publish this port only through the proxy
+      # FEDCAT_PUBLIC_URL: https://data.example.org
     volumes: ["bureau:/var/lib/fedcat"]
     secrets:
       - {source: charter, target: charter}
@@ -65,25 +70,52 @@ services:
       FEDCAT_EDITOR_LISTEN: 0.0.0.0:7490
       FEDCAT_EDITOR_URL: http://localhost:7490
     ports: ["127.0.0.1:7490:7490"]
-    depends_on: {bureau: {condition: service_started}, editor-files: {condition: service_completed_successfully}}
+    depends_on: &after-bureau {bureau: {condition: service_started}, prepare: {condition: service_completed_successfully}}
     healthcheck: {disable: true} # the image's check is for fedcatd
     volumes:
       - {type: volume, source: bureau, target: /var/lib/fedcat/editor, volume: {subpath: editor}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/config, read_only: true, volume: {subpath: config}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/columns, read_only: true, volume: {subpath: columns}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/site, read_only: true, volume: {subpath: site}}
     secrets:
       - {source: charter, target: /var/lib/fedcat/charter}
 
-  # Creates the paths that the editor mounts.
-  editor-files:
+  # The bureau's scheduled harvests.  Like the editor, this service gets no key.
+  harvester:
+    <<: *node
+    entrypoint: [harvest-when-ready]
+    environment: {}
+    depends_on: *after-bureau
+    healthcheck: {disable: true}
+    volumes:
+      - {type: volume, source: bureau, target: /var/lib/fedcat/harvest, volume: {subpath: harvest}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/columns, volume: {subpath: columns}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/config, read_only: true, volume: {subpath: config}}
+
+  # Seven nightly backups of the bureau's node.  They contain the keys.  Copy them to another machine.
+  backup:
+    <<: *node
+    entrypoint: [backup-nightly, /backup]
+    network_mode: none
+    depends_on: *after-bureau
+    healthcheck: {disable: true}
+    volumes: ["bureau:/var/lib/fedcat", "backup:/backup"]
+    secrets:
+      - {source: bureau_member, target: member.key}
+      - {source: bureau_node, target: node.key}
+
+  # Creates the paths that the editor and the harvester mount.
+  prepare:
     image: fedcat
     network_mode: none
     volumes: ["bureau:/var/lib/fedcat"]
-    entrypoint: [sh, -c, "mkdir -p -m 700 editor publish && touch -a config columns"]
+    entrypoint: [sh, -c, "mkdir -p -m 700 editor harvest publish site && touch -a config columns"]
 
   # Optional public access to the bureau's node: nginx terminates TLS and forwards to bureau:7480.  Write ./nginx.conf
-  # as in docs/reference/reverse-proxy.md, put the certificate in ./tls, and run: docker compose --profile public up -d
+  # as in docs/reference/reverse-proxy.md, with the WebSocket headers for /link, put the certificate in ./tls, set
+  # FEDCAT_PUBLIC_URL above, and run: docker compose --profile public up -d
   proxy:
     image: nginx
     profiles: [public]
@@ -106,7 +138,20 @@ services:
       - {source: clinic_member, target: member.key}
       - {source: clinic_node, target: node.key}
 
+  # A fourth member, which creates its keys and joins at its first start.  Its log has the request for the council:
+  #   docker compose --profile join up -d && docker compose logs --no-log-prefix newcomer
+  newcomer:
+    <<: *node
+    profiles: [join]
+    environment:
+      FEDCAT_JOIN: http://bureau:7480
+      FEDCAT_JOIN_AS: library=National Library,country=RW
+      # FEDCAT_JOIN_FEDERATION: the federation's id
+    volumes: ["newcomer:/var/lib/fedcat"]
+
 volumes:
+  backup:
+  newcomer:
   bureau:
   lakes:
   clinic:

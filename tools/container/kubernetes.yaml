@@ -2,11 +2,19 @@
 #
 #   kubectl create secret generic fedcat --from-file=charter --from-file=member.key --from-file=node.key
 #
-# To invite the first user of the web editor:
+# To join a federation instead, store only its charter, for the editor.  Then remove the variables FEDCAT_*_KEY_FILE
+# from the containers fedcatd and backup, and set FEDCAT_JOIN and FEDCAT_JOIN_AS.  To get the request for the council:
+#
+#   kubectl logs fedcat-0 -c fedcatd | jq -j '.request // empty'
+#
+# To invite the first user of the web editor, create a token, and add [harvest NAME] sections (man fedcat-harvest):
 #
 #   kubectl exec fedcat-0 -c editor -- fedcat editor invite NAME --role approver
+#   kubectl exec fedcat-0 -c fedcatd -- fedcat token make NAME
+#   kubectl exec -i fedcat-0 -c fedcatd -- tee -a config <harvest.conf
 #
-# Other nodes connect to port 7420 of the service fedcat-peers.  Never run two nodes with the same member key.
+# Other nodes connect to port 7420 of the service fedcat-peers, or to /link through the ingress.
+# Never run two nodes with the same member key.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: fedcat}
@@ -17,12 +25,13 @@ spec:
   template:
     metadata: {labels: {app: fedcat}}
     spec:
-      securityContext: {runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001, runAsNonRoot: true}
+      securityContext:
+        {runAsUser: 10001, runAsGroup: 10001, runAsNonRoot: true, fsGroup: 10001, fsGroupChangePolicy: OnRootMismatch}
       initContainers:
-        # Creates the paths that the editor mounts; Kubernetes would create them as directories of root.
-        - name: editor-files
+        # Creates the paths that other containers mount; Kubernetes would create them as directories of root.
+        - name: prepare
           image: fedcat
-          command: [sh, -c, "mkdir -p -m 700 editor publish && touch -a config columns"]
+          command: [sh, -c, "mkdir -p -m 700 editor harvest publish site && touch -a config columns"]
           volumeMounts: [{name: data, mountPath: /var/lib/fedcat}]
       containers:
         - name: fedcatd
@@ -35,7 +44,10 @@ spec:
             - {name: FEDCAT_PUBLIC_URL, value: "https://data.example.org"}
             - {name: FEDCAT_HTTP, value: "0.0.0.0:7480"}
             - {name: FEDCAT_HTTP_OPEN, value: "yes"}
+            - {name: FEDCAT_BEHIND_TLS, value: "yes"} # accept tokens; see the NetworkPolicy
             - {name: FEDCAT_LOG_FORMAT, value: json}
+            # - {name: FEDCAT_JOIN, value: "https://hub.example.org"}
+            # - {name: FEDCAT_JOIN_AS, value: "moh=Ministry of Health,country=UG"}
           ports:
             - {name: peers, containerPort: 7420}
             - {name: http, containerPort: 7480}
@@ -48,7 +60,12 @@ spec:
           livenessProbe:
             httpGet: {path: /metrics, port: http}
             timeoutSeconds: 10
-            initialDelaySeconds: 60
+          # The port is closed while the node downloads the charter.  It is open while the node waits for admission.
+          startupProbe:
+            httpGet: {path: /metrics, port: http}
+            timeoutSeconds: 10
+            periodSeconds: 5
+            failureThreshold: 180
           readinessProbe:
             httpGet: {path: /api/v1/status, port: http}
             timeoutSeconds: 5
@@ -83,15 +100,54 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/columns, subPath: columns, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/site, subPath: site, readOnly: true}
             - {name: secrets, mountPath: /var/lib/fedcat/charter, subPath: charter, readOnly: true}
             - {name: editor-tmp, mountPath: /tmp}
+        # Like the editor, the harvester gets no key.
+        - name: harvester
+          image: fedcat
+          command: [harvest-when-ready]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          resources:
+            requests: {cpu: 50m, memory: 64Mi}
+            limits: {memory: 2Gi}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/fedcat/harvest, subPath: harvest}
+            - {name: data, mountPath: /var/lib/fedcat/columns, subPath: columns}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+            - {name: harvester-tmp, mountPath: /tmp}
+        # Seven nightly backups, which contain the keys.  A CronJob on another machine could not mount the node's volume.
+        - name: backup
+          image: fedcat
+          command: [backup-nightly, /backup]
+          env:
+            - {name: FEDCAT_MEMBER_KEY_FILE, value: /run/secrets/fedcat/member.key}
+            - {name: FEDCAT_NODE_KEY_FILE, value: /run/secrets/fedcat/node.key}
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          resources:
+            requests: {cpu: 10m, memory: 32Mi}
+            limits: {memory: 1Gi}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/fedcat}
+            - {name: backup, mountPath: /backup}
+            - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
       volumes:
+        - {name: harvester-tmp, emptyDir: {}}
         - {name: editor-tmp, emptyDir: {}}
         - {name: secrets, secret: {secretName: fedcat, defaultMode: 0440}}
         - {name: tmp, emptyDir: {}}
   volumeClaimTemplates:
     - metadata: {name: data}
       spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}
+    - metadata: {name: backup}
+      spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 80Gi}}}
 ---
 apiVersion: v1
 kind: Service
@@ -124,7 +180,10 @@ apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
   name: fedcat
-  annotations: {nginx.ingress.kubernetes.io/proxy-body-size: 52m} # uploads of up to 50 MB
+  annotations:
+    nginx.ingress.kubernetes.io/proxy-body-size: 52m # uploads of up to 50 MB
+    nginx.ingress.kubernetes.io/proxy-read-timeout: "3600" # /link is a long-lived WebSocket
+    nginx.ingress.kubernetes.io/proxy-send-timeout: "3600"
 spec:
   tls: [{hosts: [data.example.org, edit.example.org], secretName: data-example-org-tls}]
   rules:
@@ -136,4 +195,5 @@ spec:
       http:
         paths:
           - {path: /metrics, pathType: Exact, backend: {service: {name: nowhere, port: {number: 80}}}}
+          - {path: /link, pathType: Exact, backend: {service: {name: fedcat, port: {name: http}}}}
           - {path: /, pathType: Prefix, backend: {service: {name: fedcat, port: {name: http}}}}
