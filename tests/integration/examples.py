@@ -141,7 +141,7 @@ def check_member(node: Container, editor: Container, harvester: Container, membe
     token = json.loads(node.execute("fedcat", "token", "make", "test", "--prefix", "t-", "--json"))["token"]
     wait_for("a write with a token", lambda: node.curl(
         "-X", "PUT", "-H", f"Authorization: Bearer {token}", "-H", "Content-Type: application/json", "-d",
-        '{"title": {"en": "Rice"}, "description": {"en": "By county."}}', f"{api}/listings/{member}/t-1"))
+        '{"title": {"en": "Rice"}, "description": {"en": "By county."}}', f"{api}/listings/t-1"))
     harvester.execute("sh", "-c", """echo '{"dataset": [{"identifier": "perch", "title": "Perch landings",
         "description": "By month."}]}' >/tmp/data.json""")
     node.execute("sh", "-c", r"printf '[harvest lake]\nurl = /tmp/data.json\nprefix = lake-\n' >>config")
