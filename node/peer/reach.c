@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -55,11 +56,21 @@ static void recall_outs(const struct node_seen *seen, int64_t now_s,
 	}
 }
 
+static int newest_first(const void *a, const void *b)
+{
+	const struct node_seen_line *first = *(const struct node_seen_line *const *)a;
+	const struct node_seen_line *second = *(const struct node_seen_line *const *)b;
+
+	if (first->time_s != second->time_s)
+		return first->time_s > second->time_s ? -1 : 1;
+	return (first > second) - (first < second);
+}
+
 int node_reach_gather(const struct node_config *config, const struct catalog_charter *charter,
 		      const struct node_seen *seen, struct node_reach_places *ret_places,
 		      struct node_error *ret_error)
 {
-	const struct node_seen_line *lines;
+	const struct node_seen_line *lines, *sorted[NODE_SEEN_MAX];
 	size_t line_count = node_seen_lines(seen, &lines);
 
 	ret_places->count = 0;
@@ -79,13 +90,16 @@ int node_reach_gather(const struct node_config *config, const struct catalog_cha
 		ret_places->addresses[ret_places->count++] =
 			(struct gossip_node_address){member->index, ret_places->texts[i], false};
 	}
+	for (size_t i = 0; i < line_count; i++)
+		sorted[i] = &lines[i];
+	qsort(sorted, line_count, sizeof(const struct node_seen_line *), newest_first);
 	for (size_t i = 0; i < line_count; i++) {
 		const struct catalog_member *member =
-			catalog_charter_member_named(charter, lines[i].member);
+			catalog_charter_member_named(charter, sorted[i]->member);
 
 		if (member != NULL)
 			ret_places->addresses[ret_places->count++] =
-				(struct gossip_node_address){member->index, lines[i].address, true};
+				(struct gossip_node_address){member->index, sorted[i]->address, true};
 	}
 	return 0;
 }

@@ -38,7 +38,7 @@ publish_more() {
 }
 
 found a b
-start a
+start a --public-url=https://data.example.test
 gossip=$(address gossip a) http=$(address http a)
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=test \
 	-addext subjectAltName=DNS:data.example.test,DNS:localhost -keyout key.pem -out ca.pem 2>/dev/null

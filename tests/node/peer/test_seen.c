@@ -77,6 +77,30 @@ static void test_what_was_seen_is_there_again(void **state)
 	node_seen_free(seen);
 }
 
+static void test_routes_are_remembered(void **state)
+{
+	const struct node_seen_line *lines;
+	struct node_seen *seen = open_at(NOW);
+	char address[32];
+
+	(void)state;
+	node_seen_note(seen, "proxy", "https://data.example.org/catalogue", NOW);
+	for (int i = 0; i <= NODE_SEEN_MAX; i++) {
+		snprintf(address, sizeof address, "192.0.2.%d:7420", i);
+		node_seen_note_proxy(seen, address, true);
+	}
+	node_seen_note_proxy(seen, "192.0.2.2:7420", false);
+	keep(seen);
+	seen = open_at(NOW);
+	assert_int_equal(node_seen_lines(seen, &lines), 1);
+	assert_string_equal(lines[0].address, "https://data.example.org/catalogue");
+	assert_false(node_seen_prefers_proxy(seen, "192.0.2.0:7420")); /* the oldest */
+	assert_true(node_seen_prefers_proxy(seen, "192.0.2.1:7420"));
+	assert_false(node_seen_prefers_proxy(seen, "192.0.2.2:7420"));
+	assert_true(node_seen_prefers_proxy(seen, address));
+	node_seen_free(seen);
+}
+
 static void test_how_long_our_log_was_is_there_again(void **state)
 {
 	static const struct catalog_key ours = {{1, 2, 3}}, next = {{4, 5, 6}};
@@ -190,6 +214,7 @@ TEST_MAIN("node/seen",
 	  cmocka_unit_test_setup_teardown(test_what_was_seen_is_there_again, set_up, tear_down),
 	  cmocka_unit_test_setup_teardown(test_how_long_our_log_was_is_there_again, set_up,
 					  tear_down),
+	  cmocka_unit_test_setup_teardown(test_routes_are_remembered, set_up, tear_down),
 	  cmocka_unit_test_setup_teardown(test_the_newest_are_kept, set_up, tear_down),
 	  cmocka_unit_test_setup_teardown(test_who_misbehaved_is_there_again, set_up, tear_down),
 	  cmocka_unit_test_setup_teardown(test_lines_that_are_none_are_passed_over, set_up,
