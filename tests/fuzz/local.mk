@@ -68,6 +68,9 @@ FUZZ_TARGETS += %D%/fuzz_json
 FUZZ_TARGETS += %D%/fuzz_head
 %C%_fuzz_head_SOURCES = %D%/fuzz_head.c $(FUZZ_MAIN)
 %C%_fuzz_head_LDADD = $(NODE) $(FUZZ_ENGINE)
+FUZZ_TARGETS += %D%/fuzz_address
+%C%_fuzz_address_SOURCES = %D%/fuzz_address.c $(FUZZ_MAIN)
+%C%_fuzz_address_LDADD = $(NODE) $(FUZZ_ENGINE)
 
 FUZZ_TARGETS += %D%/fuzz_link_report
 %C%_fuzz_link_report_SOURCES = %D%/fuzz_link_report.c $(FUZZ_MAIN)

@@ -9,6 +9,9 @@ UNIT_TESTS += %D%/ask/test_channel
 UNIT_TESTS += %D%/ask/test_client
 %C%_ask_test_client_SOURCES = %D%/ask/test_client.c %D%/stand_in.c %D%/stand_in.h
 %C%_ask_test_client_LDADD = $(NODE) $(CMOCKA_LIBS) -lpthread
+UNIT_TESTS += %D%/transport/test_address
+%C%_transport_test_address_LDADD = $(NODE) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/home/test_config
 %C%_home_test_config_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/answer/test_control
