@@ -50,6 +50,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/health.c %D%/command/operate/health.h \
 	%D%/command/prove/import.c %D%/command/prove/import.h \
 	%D%/command/operate/init.c %D%/command/operate/init.h \
+	%D%/command/charter/seeds.c %D%/command/charter/seeds.h \
 	%D%/command/charter/join.c %D%/command/charter/join.h \
 	%D%/command/operate/key.c %D%/command/operate/key.h \
 	%D%/command/operate/keys.c %D%/command/operate/keys.h \
@@ -113,6 +114,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/coding.c %D%/harvest/coding.h \
 	%D%/harvest/entry_point.c %D%/harvest/entry_point.h \
 	%D%/harvest/find.c %D%/harvest/find.h \
+	%D%/harvest/outgoing.c %D%/harvest/outgoing.h \
 	%D%/harvest/guard.c %D%/harvest/guard.h \
 	%D%/harvest/harvest.c %D%/harvest/harvest.h \
 	%D%/harvest/idset.c %D%/harvest/idset.h \

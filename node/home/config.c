@@ -10,6 +10,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <arpa/inet.h>
+#include <unistd.h>
 
 #include "catalog/ledger/log/node.h"
 #include "node/home/config_proxy.h"
@@ -468,6 +469,7 @@ static int finish_outgoing(struct node_config *config, const char *const *enviro
 			   struct node_error *ret_error)
 {
 	char url[sizeof "http://" + NODE_CONFIG_PLACE_BYTES] = "http://";
+	char path[NODE_DATADIR_PATH_BYTES];
 	struct node_proxy *proxy = &config->proxy;
 	size_t row;
 	int r = 0;
@@ -482,6 +484,10 @@ static int finish_outgoing(struct node_config *config, const char *const *enviro
 		(void)keep_text(config, row, proxy->bypass, NODE_CONFIG_FROM_ENVIRONMENT);
 	if (is_from_file(config, "ca-file"))
 		r = anchor_path(config->dir, config->ca_file, ret_error);
+	if (config->ca_file[0] == '\0' &&
+	    node_datadir_path(config->dir, NODE_CONFIG_PROXY_CA_FILE, path, NULL) == 0 &&
+	    access(path, F_OK) == 0)
+		r = node_config_value_path(path, config->ca_file, ret_error);
 	if (r == 0 && is_from_file(config, "proxy-credentials-file"))
 		r = anchor_path(config->dir, proxy->credentials_file, ret_error);
 	return r;

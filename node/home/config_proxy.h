@@ -5,6 +5,8 @@
 
 #include "node/home/config.h"
 
+#define NODE_CONFIG_PROXY_CA_FILE "ca.pem" /* in the node directory: the default of ca-file */
+
 /* Set proxy to a URL, "none", or "" for the default.  Returns 0, -EINVAL. */
 int node_config_proxy_set(const char *text, struct node_config *config,
 			  struct node_error *ret_error);

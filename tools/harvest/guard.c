@@ -1,11 +1,14 @@
 #include "tools/harvest/guard.h"
 
+#include <netdb.h>
 #include <netinet/in.h>
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
 
 #include "node/socket.h"
+#include "node/transport/url.h"
 
 /* Whether both are of one machine, whatever the port. */
 static bool is_same(const struct sockaddr_storage *a, const struct sockaddr_storage *b)
@@ -24,6 +27,79 @@ static bool is_same(const struct sockaddr_storage *a, const struct sockaddr_stor
 		       : memcmp(&v6[0].sin6_addr, &v6[1].sin6_addr, sizeof v6[0].sin6_addr) == 0;
 }
 
+/* Count the addresses of a host that equal wanted or, if that is NULL, that are private.  Returns
+ * -1 if the host cannot be resolved. */
+static int count_addresses(const char *host, const struct sockaddr_storage *wanted)
+{
+	const struct addrinfo hints = {.ai_socktype = SOCK_STREAM};
+	struct addrinfo *list = NULL;
+	int count = 0;
+
+	if (getaddrinfo(host, NULL, &hints, &list) != 0)
+		return -1;
+	for (const struct addrinfo *one = list; one != NULL; one = one->ai_next) {
+		struct sockaddr_storage socket = {0};
+
+		memcpy(&socket, one->ai_addr, one->ai_addrlen);
+		count += wanted != NULL ? is_same(wanted, &socket) : node_socket_is_private(&socket);
+	}
+	freeaddrinfo(list);
+	return count;
+}
+
+static bool is_proxy(const struct tools_guard *guard, const struct sockaddr_storage *socket)
+{
+	struct sockaddr_in v4; /* the port is at the same offset in both families */
+
+	memcpy(&v4, socket, sizeof v4);
+	for (size_t i = 0; i < guard->proxy_count; i++)
+		if (guard->proxies[i].port == ntohs(v4.sin_port) &&
+		    count_addresses(guard->proxies[i].host, socket) > 0)
+			return true;
+	return false;
+}
+
+/* The host of the current request, without brackets.  Returns whether it has a valid one. */
+static bool get_host(CURL *curl, char ret_host[NODE_SOCKET_HOST_BYTES])
+{
+	struct node_socket_place place;
+	CURLU *parts = curl_url();
+	char *url = NULL, *host = NULL;
+	bool is_valid = parts != NULL &&
+			curl_easy_getinfo(curl, CURLINFO_EFFECTIVE_URL, &url) == CURLE_OK &&
+			curl_url_set(parts, CURLUPART_URL, url, CURLU_ALLOW_SPACE) == CURLUE_OK &&
+			curl_url_get(parts, CURLUPART_HOST, &host, 0) == CURLUE_OK &&
+			node_url_parse_authority(host, strlen(host), 1, &place) == 0;
+
+	if (is_valid)
+		memcpy(ret_host, place.host, sizeof place.host);
+	curl_free(host);
+	curl_url_cleanup(parts);
+	return is_valid;
+}
+
+/* Whether the current request may be sent to a proxy. */
+static bool may_forward(struct tools_guard *guard)
+{
+	char host[NODE_SOCKET_HOST_BYTES];
+	int count;
+
+	if (!get_host(guard->curl, host))
+		return false;
+	if (!guard->has_first) {
+		guard->has_first = true;
+		memcpy(guard->first_host, host, sizeof host);
+	}
+	if (strcmp(host, guard->last_host) == 0 ||
+	    (guard->may_first && strcmp(host, guard->first_host) == 0))
+		return true;
+	count = count_addresses(host, NULL);
+	if (count > 0 || (count < 0 && node_url_is_private_host(host)))
+		return false;
+	memcpy(guard->last_host, host, sizeof host);
+	return true;
+}
+
 static bool may_connect(struct tools_guard *guard, const struct curl_sockaddr *address)
 {
 	struct sockaddr_storage socket = {0};
@@ -37,6 +113,8 @@ static bool may_connect(struct tools_guard *guard, const struct curl_sockaddr *a
 	/* libcurl keeps as much behind addr as addrlen says, whatever the member's type holds. */
 	memcpy(&socket, (const char *)address + offsetof(struct curl_sockaddr, addr),
 	       address->addrlen);
+	if (is_proxy(guard, &socket))
+		return may_forward(guard);
 	if (!guard->has_first) {
 		guard->has_first = true;
 		guard->first = socket;
@@ -54,4 +132,21 @@ curl_socket_t tools_guard_open(void *guard, curlsocktype purpose, struct curl_so
 		return CURL_SOCKET_BAD;
 	}
 	return socket(address->family, address->socktype | SOCK_CLOEXEC, address->protocol);
+}
+
+/* NOLINTNEXTLINE(readability-non-const-parameter): libcurl defines the signature */
+int tools_guard_request(void *guard, char *remote_ip, char *local_ip, int remote_port,
+			int local_port)
+{
+	struct node_socket_place place = {.port = (uint16_t)remote_port};
+	struct tools_guard *self = guard;
+	struct sockaddr_storage socket;
+
+	(void)local_ip, (void)local_port;
+	(void)snprintf(place.host, sizeof place.host, "%s", remote_ip); /* it fits */
+	if (self->may_private || node_socket_numeric(&place, &socket) != 0 ||
+	    !is_proxy(self, &socket) || may_forward(self))
+		return CURL_PREREQFUNC_OK;
+	self->has_refused = true;
+	return CURL_PREREQFUNC_ABORT;
 }

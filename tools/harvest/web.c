@@ -19,6 +19,7 @@
 #include "tools/harvest/coding.h"
 #include "tools/harvest/guard.h"
 #include "tools/harvest/link_header.h"
+#include "tools/harvest/outgoing.h"
 
 #define CONNECT_SECONDS 15
 #define SLOW_SECONDS    120
@@ -196,8 +197,9 @@ static void set_up(struct tools_web *web, const struct curl_slist *headers)
 	(void)curl_easy_setopt(curl, CURLOPT_MAXREDIRS, (long)TOOLS_WEB_REDIRECTS_MAX);
 	(void)curl_easy_setopt(curl, CURLOPT_OPENSOCKETFUNCTION, tools_guard_open);
 	(void)curl_easy_setopt(curl, CURLOPT_OPENSOCKETDATA, &web->guard);
-	if (web->limits.ca_file != NULL)
-		(void)curl_easy_setopt(curl, CURLOPT_CAINFO, web->limits.ca_file);
+	(void)curl_easy_setopt(curl, CURLOPT_PREREQFUNCTION, tools_guard_request);
+	(void)curl_easy_setopt(curl, CURLOPT_PREREQDATA, &web->guard);
+	tools_outgoing_apply(curl, web->limits.ca_file);
 	(void)curl_easy_setopt(curl, CURLOPT_CONNECTTIMEOUT, (long)CONNECT_SECONDS);
 	(void)curl_easy_setopt(curl, CURLOPT_TIMEOUT_MS, (long)left_ms(web));
 	(void)curl_easy_setopt(curl, CURLOPT_LOW_SPEED_LIMIT, (long)SLOW_BYTES);
@@ -235,7 +237,8 @@ static int outcome_of(const struct tools_web *web, CURLcode code)
 	if (code == CURLE_OK || (code == CURLE_WRITE_ERROR && web->has_byte &&
 				 web->request->want == TOOLS_WEB_FIRST_BYTE))
 		return 0;
-	if (code == CURLE_COULDNT_CONNECT && web->guard.has_refused)
+	if ((code == CURLE_COULDNT_CONNECT || code == CURLE_ABORTED_BY_CALLBACK) &&
+	    web->guard.has_refused)
 		return -EPERM;
 	switch ((int)code) {
 	case CURLE_ABORTED_BY_CALLBACK: return -EINTR;
@@ -254,7 +257,14 @@ static int say(const struct tools_web *web, int r, CURLcode code, struct node_er
 {
 	const char *url = web->request->url;
 	const char *why = web->why[0] != '\0' ? web->why : curl_easy_strerror(code);
+	long tunnel = 0;
 
+	(void)curl_easy_getinfo(web->curl, CURLINFO_HTTP_CONNECTCODE, &tunnel); /* or stays 0 */
+	if (r == -EIO && tunnel >= 400)
+		return node_error_set(error, r, "cannot fetch %s: the proxy returned HTTP %ld; %s",
+				      url, tunnel,
+				      tunnel == 407 ? "check the setting proxy-credentials-file"
+						    : "ask its administrator to allow this server");
 	if (web->coding_error != 0)
 		why = web->coding_error == -ENOTSUP
 			      ? "the response has an unsupported Content-Encoding"
@@ -277,8 +287,8 @@ static int say(const struct tools_web *web, int r, CURLcode code, struct node_er
 		return node_error_set(
 			error, r,
 			"cannot verify the certificate of %s: %s; if it has expired, the server's "
-			"administrator must renew it; for a private certificate authority, install "
-			"its certificate (update-ca-certificates) or use 'fedcat join --ca FILE'; "
+			"administrator must renew it; for a private certificate authority, set "
+			"ca-file or use 'fedcat join --ca FILE'; "
 			"also check this machine's clock",
 			url, why);
 	default:
@@ -496,6 +506,8 @@ int tools_web_new(const struct tools_web_limits *limits, struct tools_web **ret_
 		free(web);
 		return -ENOMEM;
 	}
+	web->guard.curl = web->curl;
+	tools_outgoing_declare(&web->guard);
 	*ret_web = web;
 	return 0;
 }

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "tools/harvest/outgoing.h"
+
 #define RATE_STANDARD    120
 #define RATE_MAX         60000
 #define TRIES_STANDARD   5
@@ -21,6 +23,7 @@ int tools_web_options_read(const struct tools_call *call, struct tools_web_limit
 	    tools_call_number(call, "max-mb", 1, SIZE_MAX_MB, SIZE_STANDARD, &size_mb) != 0 ||
 	    tools_call_number(call, "max-seconds", 1, SECONDS_MAX, SECONDS_STANDARD, &seconds) != 0)
 		return TOOLS_EXIT_USAGE;
+	tools_outgoing_load(call);
 	*ret_limits = (struct tools_web_limits){
 		.may_private = private != NULL && strcmp(private, "yes") == 0,
 		.may_first = private != NULL && strcmp(private, "given") == 0,

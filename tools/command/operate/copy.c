@@ -11,6 +11,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/branding/branding.h"
 #include "node/home/owner.h"
+#include "node/home/config_proxy.h"
 #include "node/peer/seen.h"
 #include "tools/command/operate/tree.h"
 
@@ -24,7 +25,7 @@ static const struct {
 	unsigned mode;
 } files[] = {
 	{NODE_DATADIR_CONFIG, 0644}, {NODE_DATADIR_COLUMNS, 0644}, {NODE_DATADIR_LINKS, 0644},
-	{NODE_DATADIR_TOKENS, 0600}, {NODE_SEEN_FILE, 0600},
+	{NODE_DATADIR_TOKENS, 0600}, {NODE_SEEN_FILE, 0600}, {NODE_CONFIG_PROXY_CA_FILE, 0644},
 };
 
 /* All that a copy may have at its top but the store's directory. */
@@ -39,6 +40,7 @@ static const char *const names[] = {
 	NODE_DATADIR_LINKS,
 	NODE_DATADIR_TOKENS,
 	NODE_SEEN_FILE,
+	NODE_CONFIG_PROXY_CA_FILE,
 	TOOLS_COPY_MARK,
 	NODE_DATADIR_STORE "/data.mdb",
 	NODE_DATADIR_STORE "/lock.mdb",

@@ -14,6 +14,7 @@
 
 #include "catalog/base/json.h"
 #include "tools/command/interrupt.h"
+#include "tools/harvest/outgoing.h"
 #include "tools/harvest/web.h"
 
 #define RESPONSE_BYTES_MAX ((size_t)64 << 20)
@@ -134,8 +135,7 @@ static void set_options(struct tools_feed_http *http, const struct tools_feed_ht
 	(void)curl_easy_setopt(curl, CURLOPT_XFERINFOFUNCTION, on_progress);
 	(void)curl_easy_setopt(curl, CURLOPT_NOPROGRESS, 0L);
 	(void)curl_easy_setopt(curl, CURLOPT_ERRORBUFFER, http->why);
-	if (http->ca_file != NULL)
-		(void)curl_easy_setopt(curl, CURLOPT_CAINFO, http->ca_file);
+	tools_outgoing_apply(curl, http->ca_file);
 	if (http->is_own_origin)
 		(void)curl_easy_setopt(curl, CURLOPT_NETRC, (long)CURL_NETRC_OPTIONAL);
 	if (request->type != NULL) {

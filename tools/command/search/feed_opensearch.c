@@ -25,6 +25,7 @@
 #include "node/answer/follow.h"
 #include "tools/command/search/feed_document.h"
 #include "tools/command/search/feed_http.h"
+#include "tools/harvest/outgoing.h"
 #include "tools/harvest/web.h"
 
 #define INDEX_STANDARD  "fedcat"
@@ -562,6 +563,7 @@ int tools_feed_opensearch_new(const struct tools_call *call, const char *url,
 		       index != NULL ? index : INDEX_STANDARD);
 	(void)snprintf(engine->place_path, sizeof engine->place_path, "/_doc/place-%.64s",
 		       federation);
+	tools_outgoing_load(call);
 	if (tools_feed_http_new(engine->url, tools_call_option(call, "ca"), &engine->http) != 0) {
 		free(engine);
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
