@@ -29,8 +29,10 @@
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/charter/charter_change.h"
+#include "tools/command/charter/seeds.h"
 #include "tools/command/dial.h"
 #include "tools/harvest/fetch.h"
+#include "tools/harvest/outgoing.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
 
@@ -51,6 +53,7 @@ struct source {
 	bool is_known; /* --federation names it */
 	bool is_there; /* the directory has been in it before */
 	size_t seeds;  /* addresses of nodes that came with it */
+	const struct catalog_member *server; /* whose node is a peer at the given URL; or NULL */
 };
 
 /* Whether fedcatd runs this command at its start (node/daemon/join.h). */
@@ -75,6 +78,27 @@ static int complete_url(const char *given, char ret_url[URL_BYTES], struct node_
 	return 0;
 }
 
+/* A URL with a path is either a charter file or a node under that path.  If it did not yield a
+ * charter, try the latter, and leave source unchanged if that fails too. */
+static bool get_below_path(struct source *source)
+{
+	struct catalog_buffer bytes = {0};
+	char url[URL_BYTES];
+
+	if (strcmp(source->url, source->name) != 0 || strpbrk(source->name, "?#") != NULL ||
+	    (size_t)snprintf(url, sizeof url, "%s/charter", source->name) >= sizeof url)
+		return false;
+	if (tools_fetch_get(url, source->ca_file, NODE_DATADIR_CHARTER_MAX, &bytes, NULL) != 0 ||
+	    catalog_charter_new(catalog_buffer_span(&bytes), &source->charter) != 0) {
+		catalog_buffer_close(&bytes);
+		return false;
+	}
+	catalog_buffer_close(&source->bytes);
+	source->bytes = bytes;
+	memcpy(source->url, url, sizeof url);
+	return true;
+}
+
 /* Get it, and see that it is one. */
 static int get_charter(struct source *source, struct node_error *error)
 {
@@ -90,9 +114,9 @@ static int get_charter(struct source *source, struct node_error *error)
 				      error);
 	}
 	if (r != 0)
-		return r;
+		return (r == -ENOENT || r == -EIO) && get_below_path(source) ? 0 : r;
 	r = catalog_charter_new(catalog_buffer_span(&source->bytes), &source->charter);
-	if (r == 0)
+	if (r == 0 || get_below_path(source))
 		return 0;
 	return node_error_set(error, r, "%s: %s",
 			      source->url[0] != '\0' ? source->url : source->name,
@@ -146,6 +170,8 @@ static void note_seeds(struct source *source, const struct catalog_value *nodes,
 		if (name == NULL || state == NULL || strcmp(state, "good") != 0 ||
 		    catalog_charter_member_named(source->charter, name) == NULL)
 			continue;
+		if (source->server != NULL && strcmp(source->server->name, name) == 0)
+			continue; /* its URL is known to work, and is tried first */
 		for (size_t k = 0; k < catalog_value_count(addresses); k++) {
 			const char *text = catalog_value_text(catalog_value_at(addresses, k, NULL));
 
@@ -177,6 +203,9 @@ static void get_seeds(const char *dir, struct source *source)
 	if (tools_fetch_get(url, source->ca_file, NODES_BYTES_MAX, &text, NULL) == 0 &&
 	    catalog_json_read(catalog_buffer_span(&text), &answer, NULL) == 0 &&
 	    node_seen_open(dir, now_s, &seen, NULL) == 0) {
+		url[len - strlen(charter)] = '\0';
+		source->seeds = tools_seeds_note_urls(url, source->ca_file, source->charter, seen,
+						      &source->server);
 		note_seeds(source, catalog_value_get(answer, "nodes"), seen, now_s);
 		if (node_seen_keep(seen, NULL) != 0)
 			source->seeds = 0;
@@ -289,7 +318,18 @@ static void warn_of_reach(const struct tools_terminal *t, const struct source *s
 {
 	const struct catalog_charter *charter = source->charter;
 	size_t known = source->seeds, tried = 0, answered = 0;
+	const struct node_config *config = tools_outgoing_config();
+	char proxy[NODE_CONFIG_PLACE_BYTES];
 
+	if (!config->is_proxy_set && config->proxy.place.host[0] != '\0') {
+		node_config_print_place(&config->proxy.place, proxy);
+		tools_terminal_say(t,
+				   "A service does not inherit this shell's proxy. If the node needs "
+				   "it, add to the configuration file:\n  proxy = http://%s\n",
+				   proxy);
+	}
+	if (source->seeds > 0)
+		return;
 	for (size_t i = 0; i < catalog_charter_member_count(charter) && answered == 0; i++) {
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 		struct node_socket_place place;
@@ -298,7 +338,7 @@ static void warn_of_reach(const struct tools_terminal *t, const struct source *s
 		    node_config_place(member->addresses[0], &place, NULL) != 0)
 			continue;
 		known++;
-		if (tried == DIALLED_MAX)
+		if (tried == DIALLED_MAX || node_proxy_applies(&config->proxy, place.host))
 			continue;
 		tried++;
 		answered += tools_dial_try(&place, TOOLS_DIAL_MS) == 0;
@@ -307,7 +347,7 @@ static void warn_of_reach(const struct tools_terminal *t, const struct source *s
 		tools_terminal_say(
 			t, "No node addresses are available yet. Get an address from a member and "
 			   "add it to the configuration file:\n  peers = MEMBER@HOST:PORT\n");
-	else if (tried > 0 && answered == 0 && source->seeds == 0)
+	else if (tried > 0 && answered == 0)
 		tools_terminal_say(t,
 				   "Cannot connect to any other node (%zu tried). Check that this "
 				   "machine may connect to port 7420 on other hosts, then run "
@@ -512,6 +552,8 @@ static int join(const struct tools_call *call, const char *dir, struct source *s
 		r = node_datadir_path(dir, NODE_DATADIR_JOINING, path, &error);
 	if (r == 0)
 		r = node_datadir_read(path, NODE_DATADIR_CHARTER_MAX, &text, &error);
+	if (r == 0 && source->ca_file != NULL)
+		r = tools_seeds_keep_ca(dir, source->ca_file, &error);
 	if (r == 0)
 		get_seeds(dir, source);
 	status = r == 0 ? show(call, source, dir, &key, &text, waits)
@@ -540,6 +582,7 @@ int tools_command_join_run(const struct tools_call *call)
 						     &member);
 	if (status != 0)
 		return status;
+	tools_outgoing_load(call);
 	r = get_charter(&source, &error);
 	status = r == 0 ? check_federation(call, &source) : tools_call_fail_code(call, r, &error);
 	if (status == 0)
