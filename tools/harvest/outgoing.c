@@ -6,14 +6,15 @@
 #include <strings.h>
 #include <unistd.h>
 
+#include "catalog/base/url.h"
 #include "node/home/config_proxy.h"
 
 #define SYSTEM_CA_PATH "/etc/ssl/certs"
 #define VARIABLES_MAX  32
 
 static struct node_config settings;
-static char user[NODE_PROXY_CREDENTIALS_BYTES];
-static const char *password; /* in user; NULL without proxy-credentials-file */
+/* From proxy-credentials-file, or "".  They are percent-encoded, because libcurl decodes them. */
+static char credentials[3 * NODE_PROXY_CREDENTIALS_BYTES];
 
 /* Other FEDCAT_ variables are left out, so that a mistake in one does not affect commands. */
 static void select_environment(const char *ret_variables[VARIABLES_MAX + 1])
@@ -34,17 +35,21 @@ static void select_environment(const char *ret_variables[VARIABLES_MAX + 1])
 
 static int read_credentials(struct node_error *ret_error)
 {
-	char *colon;
+	char text[NODE_PROXY_CREDENTIALS_BYTES], *colon;
 	int r;
 
-	password = NULL;
+	credentials[0] = '\0';
 	if (settings.proxy.credentials_file[0] == '\0')
 		return 0;
-	r = node_proxy_credentials(&settings.proxy, user, ret_error);
-	colon = strchr(user, ':');
+	r = node_proxy_credentials(&settings.proxy, text, ret_error);
+	colon = strchr(text, ':');
 	if (colon != NULL) {
+		size_t len;
+
 		*colon = '\0';
-		password = colon + 1;
+		len = catalog_url_segment(text, credentials);
+		credentials[len] = ':';
+		(void)catalog_url_segment(colon + 1, credentials + len + 1); /* it fits */
 	}
 	return r;
 }
@@ -107,10 +112,8 @@ void tools_outgoing_apply(CURL *curl, const char *ca_file)
 		(void)curl_easy_setopt(curl, CURLOPT_PROXY, proxy);
 	if (settings.is_no_proxy_set)
 		(void)curl_easy_setopt(curl, CURLOPT_NOPROXY, settings.proxy.bypass);
-	if (password != NULL) {
-		(void)curl_easy_setopt(curl, CURLOPT_PROXYUSERNAME, user);
-		(void)curl_easy_setopt(curl, CURLOPT_PROXYPASSWORD, password);
-	}
+	if (credentials[0] != '\0')
+		(void)curl_easy_setopt(curl, CURLOPT_PROXYUSERPWD, credentials);
 }
 
 void tools_outgoing_declare(struct tools_guard *guard)
