@@ -43,11 +43,15 @@ struct page {
 	struct entry *entries;
 	unsigned told_failures; /* in a row, where only the log tells of a node */
 	uint64_t told_due_ms;
+	unsigned refusals; /* in a row, because its node was full */
+	uint64_t avoid_ms; /* until then it counts as full */
 };
 
 struct gossip_book {
 	uint32_t self;
 	size_t dialling; /* addresses */
+	bool avoids_full;
+	uint64_t full_due_ms; /* full peers are dialled one at a time, since one slot is enough */
 	size_t count;
 	struct page *pages; /* in the charter's order */
 };
@@ -183,6 +187,21 @@ bool gossip_book_knows(const struct gossip_book *book, uint32_t member)
 	const struct page *page = page_of(book, member);
 
 	return page != NULL && page->count > 0;
+}
+
+bool gossip_book_is_reachable(const struct gossip_book *book, uint32_t member)
+{
+	const struct page *page = page_of(book, member);
+
+	for (size_t i = 0; page != NULL && i < page->count; i++)
+		if (page->entries[i].has_answered || page->entries[i].failures == 0)
+			return true;
+	return false;
+}
+
+void gossip_book_avoid_full(struct gossip_book *book, bool avoids_full)
+{
+	book->avoids_full = avoids_full;
 }
 
 const char *gossip_book_address(const struct gossip_book *book, uint32_t member)
@@ -335,9 +354,16 @@ static struct entry *choose(const struct gossip_book *book, struct gossip_random
 	for (size_t i = 0; i < book->count; i++) {
 		struct page *page = &book->pages[i];
 		struct entry *entry;
+		uint64_t allowed_ms;
 
 		if (page->link_count > 0 || page->busy > 0)
 			continue;
+		allowed_ms = book->avoids_full ? page->avoid_ms : book->full_due_ms;
+		if (now_ms < page->avoid_ms && now_ms < allowed_ms) {
+			if (allowed_ms < *due_ms)
+				*due_ms = allowed_ms;
+			continue;
+		}
 		entry = best_of(page, random, now_ms, due_ms);
 		if (entry == NULL || gossip_random_below(random, ++ready) != 0)
 			continue;
@@ -362,6 +388,8 @@ int gossip_book_next(struct gossip_book *book, struct gossip_random *random, uin
 		*ret_due_ms = due_ms;
 		return -ENOENT;
 	}
+	if (now_ms < page->avoid_ms)
+		book->full_due_ms = now_ms + GOSSIP_BOOK_FULL_PAUSE_MS;
 	entry->state = ENTRY_DIALLING;
 	book->dialling++;
 	page->busy++;
@@ -452,6 +480,17 @@ static void count_failures(struct page *page, struct entry *entry, unsigned by,
 						     GOSSIP_BOOK_TOLD_PAUSE_MS_MAX));
 }
 
+static void pause_full(struct page *page, struct entry *entry, struct gossip_random *random,
+		       uint64_t now_ms)
+{
+	page->refusals += page->refusals < FAILURES_MAX;
+	page->avoid_ms = now_ms + gossip_random_jitter(random, GOSSIP_BOOK_FULL_AVOID_MS);
+	entry->due_ms =
+		now_ms +
+		gossip_random_jitter(random, doubled(GOSSIP_BOOK_FULL_PAUSE_MS, page->refusals,
+						      GOSSIP_BOOK_FULL_PAUSE_MS_MAX));
+}
+
 void gossip_book_ended(struct gossip_book *book, const char *address, enum gossip_book_end end,
 		       struct gossip_random *random, uint64_t now_ms)
 {
@@ -459,7 +498,7 @@ void gossip_book_ended(struct gossip_book *book, const char *address, enum gossi
 	struct entry *entry = entry_in(book, address, ENTRY_OPEN, &page);
 
 	if (entry != NULL && now_ms - entry->opened_ms >= GOSSIP_BOOK_STEADY_MS)
-		entry->failures = 0;
+		entry->failures = page->refusals = 0;
 	if (entry == NULL) {
 		entry = entry_in(book, address, ENTRY_DIALLING, &page);
 		if (entry == NULL)
@@ -471,6 +510,10 @@ void gossip_book_ended(struct gossip_book *book, const char *address, enum gossi
 	switch (end) {
 	case GOSSIP_BOOK_FAILED: count_failures(page, entry, 1, random, now_ms); break;
 	case GOSSIP_BOOK_CLOSED: break;
+	case GOSSIP_BOOK_FULL:
+		pause_full(page, entry, random, now_ms);
+		strike(page);
+		return;
 	case GOSSIP_BOOK_MISBEHAVED:
 		count_failures(page, entry, MISBEHAVED_COUNT, random, now_ms);
 		break;

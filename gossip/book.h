@@ -10,6 +10,9 @@
  * anything: somebody else's server, say.  All such addresses of a member share one pause,
  * GOSSIP_BOOK_TOLD_PAUSE_MS doubled up to GOSSIP_BOOK_TOLD_PAUSE_MS_MAX.
  *
+ * A peer that is full has not failed.  Its pause doubles only up to GOSSIP_BOOK_FULL_PAUSE_MS_MAX, or
+ * is GOSSIP_BOOK_FULL_AVOID_MS while the node avoids full peers.
+ *
  * Time    now_ms, monotonic.
  * Limits  GOSSIP_BOOK_ADDRESSES_MAX of a member, of which its log tells GOSSIP_BOOK_TOLD_MAX.
  * Threads none: one caller at a time.
@@ -30,6 +33,9 @@
 #define GOSSIP_BOOK_PAUSE_MS_MAX      (5u * 60 * 1000)
 #define GOSSIP_BOOK_TOLD_PAUSE_MS     5000
 #define GOSSIP_BOOK_TOLD_PAUSE_MS_MAX (60u * 60 * 1000)
+#define GOSSIP_BOOK_FULL_PAUSE_MS     2000
+#define GOSSIP_BOOK_FULL_PAUSE_MS_MAX 30000
+#define GOSSIP_BOOK_FULL_AVOID_MS     (10ull * 60 * 1000)
 #define GOSSIP_BOOK_STEADY_MS         10000 /* a link that lasted so long clears the count of failures */
 #define GOSSIP_BOOK_TOLD_MAX          8
 #define GOSSIP_BOOK_ADDRESSES_MAX     32
@@ -57,6 +63,12 @@ void gossip_book_free(struct gossip_book *book);
 
 /* Whether an address of the member is known. */
 bool gossip_book_knows(const struct gossip_book *book, uint32_t member);
+
+/* Whether the member has an address that has answered, or has not failed yet. */
+bool gossip_book_is_reachable(const struct gossip_book *book, uint32_t member);
+
+/* Set whether gossip_book_next() skips peers that were full recently. */
+void gossip_book_avoid_full(struct gossip_book *book, bool avoids_full);
 
 /* The member's address that has failed least, or NULL if none is known.  Borrowed from the book
  * until its next call. */
@@ -93,6 +105,7 @@ void gossip_book_met(struct gossip_book *book, const char *address);
 enum gossip_book_end {
 	GOSSIP_BOOK_FAILED,     /* could not be reached, or the link broke */
 	GOSSIP_BOOK_CLOSED,     /* ended in good order (we have another link to it, say) */
+	GOSSIP_BOOK_FULL,       /* the peer has no slot for us, or needs it for another member */
 	GOSSIP_BOOK_MISBEHAVED, /* sent what it must not */
 	GOSSIP_BOOK_SELF,       /* it is ourselves: never again */
 };

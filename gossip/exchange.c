@@ -242,11 +242,8 @@ static void on_hello(struct gossip_node *node, struct gossip_link *link,
 		gossip_link_close(link, GOSSIP_BOOK_SELF, "the node connected to itself");
 		return;
 	}
-	if (!gossip_meet_has_room(node, link)) {
-		gossip_link_close(link, GOSSIP_BOOK_CLOSED,
-				  "no free connection slot; try another peer");
+	if (!gossip_rotate_admit(node, link, now_ms))
 		return;
-	}
 	/* Whoever dialled has been answered twice by now, the other once and a half. */
 	if (gossip_pull_join(node->pull, link->id, (now_ms - link->since_ms) / 2) != 0) {
 		gossip_link_close(link, GOSSIP_BOOK_FAILED, "out of memory");
@@ -531,10 +528,7 @@ static void on_message(struct gossip_node *node, struct gossip_link *link,
 		gossip_link_say(link, &pong);
 		break;
 	case GOSSIP_MESSAGE_PONG: gossip_confirm_pong(link, message->as.ping); break;
-	case GOSSIP_MESSAGE_BYE:
-		gossip_link_close(link, GOSSIP_BOOK_FAILED, "peer reported: %.150s",
-				  message->as.bye);
-		break;
+	case GOSSIP_MESSAGE_BYE: gossip_rotate_bye(node, link, message->as.bye, now_ms); break;
 	case GOSSIP_MESSAGE_TRAIL: gossip_course_trail(node, link, &message->as.trail); break;
 	case GOSSIP_MESSAGE_AMENDMENT:
 		gossip_amend_arrived(node, link, &message->as.amendment);

@@ -19,6 +19,7 @@
 #include "gossip/message.h"
 #include "gossip/node.h"
 #include "gossip/rate.h"
+#include "gossip/rotate.h"
 
 #define GOSSIP_LINK_READS_MAX 2  /* chunks that are made for it at once */
 #define GOSSIP_LINK_WANTS_MAX 64 /* requests of the peer that wait */
@@ -144,6 +145,7 @@ struct gossip_link {
 	bool is_counted;       /* and the book, which may learn of its member later */
 
 	uint64_t bytes_in, bytes_out, entries_in, entries_out;
+	struct gossip_rotate_turn turn;
 
 	char reason[GOSSIP_NODE_TEXT_BYTES]; /* why it closes */
 	const char *auth_failure;            /* see struct gossip_action */

@@ -25,6 +25,7 @@ libgossip_a_SOURCES = \
 	%D%/random.c %D%/random.h \
 	%D%/rate.c %D%/rate.h \
 	%D%/roster.c %D%/roster.h \
+	%D%/rotate.c %D%/rotate.h \
 	%D%/score.c %D%/score.h %D%/share.c \
 	%D%/serve.c \
 	%D%/state.h \

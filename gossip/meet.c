@@ -105,62 +105,6 @@ int gossip_meet_open(struct gossip_node *node, uint64_t link_id, const char *add
 	return 0;
 }
 
-/* Whether a link takes one of the places for those who come in; whose it is, if member is one. */
-static bool has_place(const struct gossip_link *link, uint32_t member)
-{
-	return !link->is_outgoing && link->state == GOSSIP_LINK_GREETED &&
-	       (member == GOSSIP_MESSAGE_MEMBER_NONE || link->named_by == member);
-}
-
-static size_t places_of(const struct gossip_node *node, uint32_t member)
-{
-	size_t count = 0;
-
-	for (size_t i = 0; i < node->link_count; i++)
-		count += has_place(node->links[i], member);
-	return count;
-}
-
-/* The member that has the most places gives up its newest, if it still has as many as this one
- * then: so nobody's nodes keep others out, however many they are or say they are.  Returns whether
- * there is room now. */
-static bool make_place(struct gossip_node *node, uint32_t member)
-{
-	struct gossip_link *newest = NULL;
-	size_t most = 0;
-
-	for (size_t i = 0; i < node->link_count; i++) {
-		struct gossip_link *link = node->links[i];
-		size_t count =
-			has_place(link, link->named_by) ? places_of(node, link->named_by) : 0;
-
-		if (count > most || (count > 0 && count == most && link->id > newest->id)) {
-			most = count;
-			newest = link;
-		}
-	}
-	if (most < places_of(node, member) + 2)
-		return false;
-	gossip_link_close(newest, GOSSIP_BOOK_CLOSED,
-			  "connection slot reassigned to another member; try another peer");
-	return true;
-}
-
-bool gossip_meet_has_room(struct gossip_node *node, const struct gossip_link *link)
-{
-	size_t member = gossip_node_position(node, link->named_by);
-	size_t most = node->options.incoming_links;
-	bool was_linked = member < node->log_count && node->logs[member].was_linked;
-
-	if (!link->is_outgoing &&
-	    places_of(node, GOSSIP_MESSAGE_MEMBER_NONE) >= (was_linked ? most - most / 4 : most) &&
-	    !make_place(node, link->named_by))
-		return false;
-	if (member < node->log_count)
-		node->logs[member].was_linked = true;
-	return true;
-}
-
 /* --- whose keys are good ---------------------------------------------------------------------- */
 
 static void refuse(struct gossip_node *node, struct gossip_link *link, uint32_t member,

@@ -465,6 +465,7 @@ static void dial(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms)
 
 	swap(node, outgoing, now_ms, due_ms);
 	wanted = gossip_confirm_links(node) + node->is_swapping;
+	gossip_book_avoid_full(node->book, gossip_rotate_yields(node, now_ms, due_ms));
 	while (outgoing < wanted &&
 	       node->link_count + gossip_book_dialling(node->book) < GOSSIP_NODE_LINKS_MAX) {
 		struct gossip_action action = {.kind = GOSSIP_ACTION_DIAL};
@@ -499,6 +500,7 @@ static void progress(struct gossip_node *node, uint64_t now_ms, uint64_t *due_ms
 {
 	for (size_t i = 0; i < node->link_count; i++)
 		watch_link(node, node->links[i], now_ms, due_ms);
+	gossip_rotate_watch(node, now_ms);
 	if (node->is_stopping || !gossip_course_look(node))
 		return;
 	if (catalog_charter_number(node->charter) != node->amendment)
@@ -626,6 +628,7 @@ void gossip_node_vector(const struct gossip_node *node, struct catalog_hash *ret
 void gossip_node_totals(const struct gossip_node *node, struct gossip_totals *ret_totals)
 {
 	*ret_totals = node->totals;
+	gossip_rotate_report(node, ret_totals);
 }
 
 _Static_assert(GOSSIP_STATE_HEADS_MAX *CATALOG_CHECKPOINT_BYTES_MAX +

@@ -227,6 +227,15 @@ struct gossip_totals {
 	uint64_t bytes_in, bytes_out;
 	uint64_t entries_in, entries_out;
 	uint64_t heads_in; /* checkpoints that peers told us of */
+	uint64_t links_refused; /* members' connections that found no slot */
+	uint64_t links_rotated; /* connections closed to give the slot to another member */
+
+	/* The present state of the incoming slots (gossip/rotate.h). */
+	size_t slots;
+	size_t members_waiting; /* turned away recently, and without a slot since */
+	uint64_t longest_wait_ms;
+	bool is_full;        /* a member was refused or displaced in the last ten minutes */
+	bool is_turned_away; /* a full peer refused or displaced this node in that time */
 };
 void gossip_node_totals(const struct gossip_node *node, struct gossip_totals *ret_totals);
 

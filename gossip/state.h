@@ -63,12 +63,12 @@ struct gossip_standing {
 	uint64_t step;        /* gossip/step: fetch it up to there first; 0: to its target */
 	uint64_t paced_ms;    /* likewise its newer checkpoints that were told to others, */
 	uint64_t told_size;   /* the newest of which has this size */
-	bool was_linked;      /* with a node of its member, since the start */
 	bool has_answered;    /* its member has told since the start where our log stands */
 	unsigned chances;     /* that it had to do so, and did not */
 	uint64_t claimed_ms;  /* its member speaks of more of our own log since; 0: never */
 	uint64_t claims_ms;   /* and did so last */
 	uint64_t withheld_ms; /* when its member withheld something, it seemed; 0: never */
+	struct gossip_rotate_member rotate;
 };
 
 /* Our search for witnesses of our own newest checkpoint. */
@@ -131,6 +131,7 @@ struct gossip_node {
 	struct gossip_link *links[GOSSIP_NODE_LINKS_MAX];
 	size_t turn; /* which link may send first */
 	struct gossip_totals totals;
+	struct gossip_rotate rotate;
 
 	size_t confirm_needed; /* members that must answer before we sign, and that have */
 	size_t confirm_answers;
@@ -209,11 +210,6 @@ void gossip_meet_judge(struct gossip_node *node, uint64_t now_ms, uint64_t *due_
  * two nodes can bring it about: it is nobody's fault, and the pause before the next dial is that of
  * a failure. */
 void gossip_meet_break(struct gossip_link *link, int code);
-
-/* Whether there is room for one more that came in: the last quarter is for members that have not
- * been linked yet, so that those who have cannot take it all; and one that has several places gives
- * one up to another that has fewer.  It counts as linked then. */
-bool gossip_meet_has_room(struct gossip_node *node, const struct gossip_link *link);
 
 /* --- exchange ---------------------------------------------------------------------------- */
 

@@ -295,7 +295,8 @@ static void test_the_last_places_are_for_members_never_seen(void **state)
 	assert_true(come(world, 7, 204));
 	assert_true(come(world, 8, 205)); /* it is full, and one member has two places */
 	assert_non_null(strstr(world_counts(world)->reasons, "slot reassigned to another member"));
-	assert_false(come(world, 9, 206));
+	assert_true(come(world, 9, 206)); /* it displaces member 1, which has been idle longest */
+	assert_false(come(world, 1, 207)); /* which cannot displace another at once */
 	assert_non_null(strstr(world_counts(world)->reasons, "no free connection slot"));
 	world_free(world);
 }

@@ -13,3 +13,8 @@ TESTS += %D%/sim_chaos %D%/sim_load %D%/sim_spread
 %C%_sim_load_LDADD = $(GOSSIP)
 %C%_sim_spread_SOURCES = %D%/sim_spread.c $(SIM_NET)
 %C%_sim_spread_LDADD = $(GOSSIP)
+check_PROGRAMS += %D%/sim_nat
+TESTS += %D%/sim_nat
+%C%_sim_nat_SOURCES = %D%/sim_nat.c $(SIM_NET)
+%C%_sim_nat_LDADD = $(GOSSIP)
+%C%_sim_nat_LDFLAGS = $(AM_LDFLAGS) -Wl,--wrap=gossip_rotate_bye

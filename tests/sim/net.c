@@ -291,7 +291,7 @@ void net_member(const struct net *net, size_t i, struct catalog_member *ret_memb
 	snprintf(member->title, sizeof member->title, "Node %zu", i);
 	snprintf(member->country, sizeof member->country, "KE");
 	snprintf(member->sector, sizeof member->sector, "test");
-	if (net->options.is_rough && net->nodes[i].is_behind_nat)
+	if ((net->options.is_rough || net->options.hub_count > 0) && net->nodes[i].is_behind_nat)
 		member->address_count = 0;
 	else
 		member->address_count = 1;
@@ -368,6 +368,7 @@ void net_start(struct net *net, size_t number, struct catalog_span charter)
 					      .secret = &node->key,
 					      .self = (uint32_t)number,
 					      .can_sign = true,
+					      .incoming_links = net->options.incoming_links,
 					      .is_recovering = node->is_recovering,
 					      .now_s = net_clock_s(net, number)};
 	char path[100];
@@ -420,6 +421,8 @@ struct net *net_new(const struct net_options *options)
 	for (size_t i = 0; i < count; i++) {
 		net->nodes[i].region = (unsigned)gossip_random_below(&net->random, REGIONS);
 		net->nodes[i].is_behind_nat = i > 0 && net_chance(net, options->nat_percent);
+		if (options->hub_count > 0)
+			net->nodes[i].is_behind_nat = i >= options->hub_count;
 	}
 	found(net);
 	for (size_t i = 0; i < count; i++) {

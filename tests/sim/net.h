@@ -37,6 +37,8 @@ struct net_options {
 	uint64_t seed;
 	size_t node_count;
 	unsigned nat_percent; /* of the nodes, which cannot be dialled */
+	size_t hub_count; /* if not 0: only so many nodes, the first, have an address */
+	size_t incoming_links; /* of each node (0: the default) */
 	bool is_rough;
 	size_t founded; /* members at first (0: all), whose nodes start at once */
 	struct net_watch watch;
