@@ -301,6 +301,54 @@ static void test_the_last_places_are_for_members_never_seen(void **state)
 	world_free(world);
 }
 
+static void test_unknown_keys_displace_nobody(void **state)
+{
+	struct world_options options = {
+		.seed = 504, .node_count = 3, .starts_down = true, .incoming_links = 1};
+	struct world *world = world_new(&options);
+	struct gossip_message first = hello(300);
+	struct gossip_totals totals;
+
+	(void)state;
+	world_start(world, 0);
+	assert_true(come(world, 1, 100));
+	world_pass(world, 20000);
+	first.as.hello.member = 2;
+	speak(world_stranger_unknown(world, 0), &first);
+	world_pass(world, 3000);
+	gossip_node_totals(world_node(world, 0), &totals);
+	assert_int_equal(totals.links_rotated + totals.links_refused, 0);
+	assert_true(come(world, 2, 200)); /* the turn was over */
+	world_free(world);
+}
+
+/* Member 1 reconnects before its turn is over, so that it could never be displaced. */
+static void test_reconnecting_does_not_keep_a_slot(void **state)
+{
+	struct world_options options = {
+		.seed = 505, .node_count = 3, .starts_down = true, .incoming_links = 1};
+	struct gossip_message bye = {.kind = GOSSIP_MESSAGE_BYE, .as.bye = "back soon"};
+	struct world *world = world_new(&options);
+	uint64_t round = 0;
+
+	(void)state;
+	world_start(world, 0);
+	for (; round < 40; round++) {
+		struct world_stranger *holder = world_stranger_of(world, 0, 1);
+		struct gossip_message first = hello(100 + round);
+
+		first.as.hello.member = 1;
+		speak(holder, &first);
+		world_pass(world, 5000);
+		if (come(world, 2, 200 + round))
+			break;
+		speak(holder, &bye);
+		world_pass(world, 100);
+	}
+	assert_in_range(round, 15, 17); /* two minutes */
+	world_free(world);
+}
+
 TEST_MAIN("gossip/score", cmocka_unit_test(test_pauses_grow_to_a_limit),
 	  cmocka_unit_test(test_one_more_takes_the_place_of_the_least),
 	  cmocka_unit_test(test_an_earlier_run_is_remembered),
@@ -308,4 +356,6 @@ TEST_MAIN("gossip/score", cmocka_unit_test(test_pauses_grow_to_a_limit),
 	  cmocka_unit_test(test_who_repeats_itself_is_hung_up_on),
 	  cmocka_unit_test(test_who_compares_without_end_is_hung_up_on),
 	  cmocka_unit_test(test_who_stalls_is_kept_out_for_longer_each_time),
+	  cmocka_unit_test(test_unknown_keys_displace_nobody),
+	  cmocka_unit_test(test_reconnecting_does_not_keep_a_slot),
 	  cmocka_unit_test(test_the_last_places_are_for_members_never_seen))
