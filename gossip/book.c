@@ -30,6 +30,7 @@ struct entry {
 	struct catalog_node_key key;
 	enum entry_state state;
 	bool has_answered;
+	bool is_last_url;  /* a URL, and where the member answered last */
 	unsigned failures; /* in a row */
 	uint64_t due_ms;
 	uint64_t opened_ms;
@@ -102,11 +103,16 @@ static int add(struct page *page, enum source source, size_t place, const char *
 	return 0;
 }
 
+static bool is_url(const char *address)
+{
+	return strstr(address, "://") != NULL;
+}
+
 static int add_member(struct page *page, const struct catalog_member *member,
 		      const struct gossip_node_options *options)
 {
 	struct entry *entry;
-	size_t given = 0;
+	size_t given = 0, seen = 0;
 	int r = 0;
 
 	for (size_t i = 0; i < options->address_count && r == 0; i++) {
@@ -117,6 +123,8 @@ static int add_member(struct page *page, const struct catalog_member *member,
 		r = add(page, address->was_seen ? SOURCE_SEEN : SOURCE_GIVEN, given,
 			address->address, &entry);
 		given += !address->was_seen;
+		if (entry != NULL && address->was_seen && seen++ == 0) /* the newest */
+			entry->is_last_url = is_url(entry->address);
 	}
 	for (size_t i = 0; i < member->address_count && r == 0 && given == 0; i++)
 		r = add(page, SOURCE_CHARTER, i, member->addresses[i], &entry);
@@ -289,6 +297,10 @@ static bool is_told_only(const struct entry *entry)
 
 static uint64_t due_of(const struct page *page, const struct entry *entry)
 {
+	/* A firewall may block all other addresses, so their failures do not delay the URL. */
+	if (entry->sources == SOURCE_URL && entry->failures == 0 &&
+	    page->told_failures <= GOSSIP_BOOK_TOLD_MAX)
+		return entry->due_ms;
 	if (is_told_only(entry) && page->told_due_ms > entry->due_ms)
 		return page->told_due_ms;
 	return entry->due_ms;
@@ -297,7 +309,7 @@ static uint64_t due_of(const struct page *page, const struct entry *entry)
 /* The lowest bit: who is believed most. */
 static unsigned rank_of(const struct entry *entry)
 {
-	return entry->sources & (~entry->sources + 1);
+	return entry->is_last_url ? 0 : entry->sources & (~entry->sources + 1);
 }
 
 /* The address of a member to dial now; NULL if none, and *due_ms is lowered to when one may be. */
@@ -454,6 +466,8 @@ void gossip_book_met(struct gossip_book *book, const char *address)
 	if (entry == NULL)
 		return;
 	entry->has_answered = true;
+	for (size_t i = 0; i < page->count; i++)
+		page->entries[i].is_last_url = &page->entries[i] == entry && is_url(address);
 	page->told_failures = 0;
 	page->told_due_ms = 0;
 }

@@ -2,7 +2,8 @@
  *
  * An address is known from the log of its member (`node` entries), from an earlier run in which it
  * answered, from the operator, or from the charter.  A member is chosen at random, then of its
- * addresses the one that has failed least, in that order.
+ * addresses the one that has failed least, in that order.  A URL at which the member answered last
+ * comes first; addresses from earlier runs must be given newest first.
  *
  * Every address has its own pause after a failure, which grows: GOSSIP_BOOK_PAUSE_MS doubled each
  * time up to GOSSIP_BOOK_PAUSE_MS_MAX, with jitter.  A peer that misbehaved pauses as after many

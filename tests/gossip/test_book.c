@@ -379,11 +379,42 @@ static void test_where_it_answered_last_time_goes_before_the_charter(void **stat
 	gossip_book_free(book);
 }
 
+static void test_a_url_follows_one_failure_at_once_and_is_remembered(void **state)
+{
+	static const char url[] = "https://data.example.org";
+	static const struct gossip_node_address addresses[] = {{1, url, true}};
+	const struct catalog_node node = {
+		.expires_s = 1, .address_count = 2, .addresses = {"a.example:1", "b.example:1"}};
+	struct gossip_node_options options = {.self = 0, .addresses = addresses};
+	struct gossip_book_dial dial;
+	struct gossip_book *book;
+	uint64_t due_ms;
+
+	(void)state;
+	for (; options.address_count < 2; options.address_count++) { /* a start, and a restart */
+		assert_int_equal(gossip_book_new(fixture.charter, &options, &book), 0);
+		gossip_book_linked(book, 2, 1);
+		gossip_book_linked(book, 3, 1);
+		assert_int_equal(gossip_book_told(book, 1, &node, 1, 0), 0);
+		assert_int_equal(gossip_book_told_url(book, 1, url), 0);
+		/* At first, one address from the log and the charter's come before it. */
+		for (int i = 0; i < (options.address_count == 0 ? 2 : 0); i++) {
+			assert_int_equal(gossip_book_next(book, &fixture.random, 1, &dial, &due_ms), 0);
+			assert_string_not_equal(dial.address, url);
+			gossip_book_ended(book, dial.address, GOSSIP_BOOK_FAILED, &fixture.random, 1);
+		}
+		assert_int_equal(gossip_book_next(book, &fixture.random, 1, &dial, &due_ms), 0);
+		assert_string_equal(dial.address, url);
+		gossip_book_free(book);
+	}
+}
+
 #define BOOK_TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("gossip/book", BOOK_TEST(test_everybody_else_is_dialled_once),
 	  BOOK_TEST(test_a_member_that_has_a_link_is_not_dialled),
 	  BOOK_TEST(test_pauses_grow_and_end_after_a_steady_link),
+	  BOOK_TEST(test_a_url_follows_one_failure_at_once_and_is_remembered),
 	  BOOK_TEST(test_ourselves_are_never_dialled_again),
 	  BOOK_TEST(test_who_misbehaved_waits_long),
 	  BOOK_TEST(test_what_the_log_tells_goes_before_the_charter),
