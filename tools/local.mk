@@ -102,6 +102,7 @@ libtools_a_SOURCES = \
 	%D%/command/publish/publish_sources.c %D%/command/publish/publish_sources.h \
 	%D%/command/publish/publish_tally.c %D%/command/publish/publish_tally.h \
 	%D%/command/publish/publish_witness.c %D%/command/publish/publish_witness.h \
+	%D%/command/operate/rotation.c %D%/command/operate/rotation.h \
 	%D%/command/operate/running.c %D%/command/operate/running.h \
 	%D%/command/operate/screen.c %D%/command/operate/screen.h \
 	%D%/command/sheet.c %D%/command/sheet.h \

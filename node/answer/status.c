@@ -196,6 +196,13 @@ static struct catalog_value *work_of(const struct node_control_options *options)
 	fields = catalog_map_new();
 	catalog_map_count(&fields, "links_in", work.totals.links_in);
 	catalog_map_count(&fields, "links_out", work.totals.links_out);
+	catalog_map_count(&fields, "links_refused", work.totals.links_refused);
+	catalog_map_count(&fields, "links_rotated", work.totals.links_rotated);
+	catalog_map_count(&fields, "slots", work.totals.slots);
+	catalog_map_count(&fields, "members_waiting", work.totals.members_waiting);
+	catalog_map_count(&fields, "longest_wait_s", work.totals.longest_wait_ms / 1000);
+	catalog_map_bool(&fields, "full", work.totals.is_full);
+	catalog_map_bool(&fields, "turned_away", work.totals.is_turned_away);
 	catalog_map_count(&fields, "bytes_in", work.totals.bytes_in);
 	catalog_map_count(&fields, "bytes_out", work.totals.bytes_out);
 	catalog_map_count(&fields, "entries_in", work.totals.entries_in);

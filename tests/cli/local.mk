@@ -61,6 +61,7 @@ CLI_TESTS = \
 	%D%/test_mapping.sh \
 	%D%/test_mcp.sh \
 	%D%/test_metrics.sh \
+	%D%/test_rotation.sh \
 	%D%/test_metadata.sh \
 	%D%/test_mirror.sh \
 	%D%/test_mirrors.sh \

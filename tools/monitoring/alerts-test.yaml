@@ -30,6 +30,7 @@ tests:
       - {eval_time: 2d, alertname: FedcatMemberOver}
       - {eval_time: 15m, alertname: FedcatAlone}
       - {eval_time: 2d, alertname: FedcatAlone}
+      - {eval_time: 2d, alertname: FedcatPeersFull}
       - {eval_time: 2d, alertname: FedcatBehind}
       - {eval_time: 2d, alertname: FedcatMemberSilent}
       - {eval_time: 15m, alertname: FedcatSearchIncomplete}
@@ -157,6 +158,21 @@ tests:
               summary: No update from moh for three days
               description: >-
                 The member's node is down, or its updates do not reach a. If all members are affected, this node is isolated.
+
+  - name: members take turns
+    interval: 1m
+    input_series:
+      - {series: 'fedcat_links_turned_away_total{instance="a", action="refused"}', values: '0+5x90'}
+      - {series: 'fedcat_links_turned_away_total{instance="b", action="refused"}', values: '0x10 9x80'}
+    alert_rule_test:
+      - {eval_time: 30m, alertname: FedcatPeersFull}
+      - eval_time: 80m
+        alertname: FedcatPeersFull
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a}
+            exp_annotations:
+              summary: a has too few connection slots for the members
+              description: Members take turns, which delays their updates. Ask more members to accept connections.
 
   - name: errors and refusals
     interval: 1m

@@ -51,6 +51,13 @@ groups:
         annotations:
           summary: "Node {{ $labels.instance }} has no peers"
           description: "Its catalogue is not being updated. Run `fedcat doctor` on that machine."
+      - alert: FedcatPeersFull
+        expr: sum without (action) (increase(fedcat_links_turned_away_total[15m])) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has too few connection slots for the members"
+          description: "Members take turns, which delays their updates. Ask more members to accept connections."
       - alert: FedcatBehind
         expr: fedcat_fetch_still_seconds > 900
         for: 15m

@@ -200,6 +200,12 @@ static const struct counted {
 	 "Peer connections opened.",
 	 "direction",
 	 {{"in", "links_in"}, {"out", "links_out"}}},
+	{"links_turned_away",
+	 "counter",
+	 "",
+	 "Connections of members refused or closed because all incoming slots were in use.",
+	 "action",
+	 {{"refused", "links_refused"}, {"rotated", "links_rotated"}}},
 	{"link_bytes",
 	 "counter",
 	 "bytes",
@@ -243,6 +249,14 @@ static int print_work(struct catalog_buffer *buffer, const struct catalog_value 
 				one->label, one->samples[i].value,
 				catalog_value_get_int(work, one->samples[i].key, 0));
 	}
+	if (r == 0)
+		r = print_gauge(buffer, "members_waiting", "",
+				"Number of members waiting for an incoming connection slot.",
+				catalog_value_get_int(work, "members_waiting", 0));
+	if (r == 0)
+		r = print_gauge(buffer, "longest_wait_seconds", "seconds",
+				"Longest current wait of a member for an incoming connection slot.",
+				catalog_value_get_int(work, "longest_wait_s", 0));
 	return r;
 }
 

@@ -24,6 +24,7 @@
 #include "tools/harvest/fetch.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/output.h"
+#include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
 
@@ -380,6 +381,7 @@ static void check_peers(struct doctor *doctor)
 {
 	const struct catalog_value *peers = catalog_value_get(doctor->status, "peers");
 	bool is_member = catalog_value_get_text(doctor->status, "member")[0] != '\0';
+	char full[TOOLS_ROTATION_TEXT_BYTES];
 	size_t in = 0, linked = 0;
 
 	if (is_member && catalog_value_count(catalog_value_get(doctor->status, "members")) == 1) {
@@ -395,7 +397,11 @@ static void check_peers(struct doctor *doctor)
 		linked++;
 		in += strcmp(catalog_value_get_text(peer, "direction"), "in") == 0;
 	}
-	if (linked == 0)
+	if (tools_rotation_is_full(doctor->status, full))
+		find(doctor, STATE_WORSE, "peers", TOOLS_ROTATION_ADVICE, "%s", full);
+	else if (linked == 0 && tools_rotation_is_turned_away(doctor->status))
+		find(doctor, STATE_WORSE, "peers", TOOLS_ROTATION_ADVICE, TOOLS_ROTATION_WAITING);
+	else if (linked == 0)
 		check_dialling(doctor);
 	else
 		find(doctor, STATE_GOOD, "peers", "", "%zu connected (%zu incoming)", linked, in);

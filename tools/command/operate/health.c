@@ -16,6 +16,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "tools/command/output.h"
+#include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 
 #define NOTHING_FITS     (1u << 20) /* bytes free */
@@ -221,10 +222,13 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 	const struct catalog_value *signing = catalog_value_get(answer, "signing");
 	size_t members = catalog_value_count(catalog_value_get(answer, "members")), linked = 0;
 	bool starting = catalog_value_get_count(answer, "uptime_s") < TOOLS_COMMAND_HEALTH_START_S;
+	char full[TOOLS_ROTATION_TEXT_BYTES];
 
 	for (size_t i = 0; i < catalog_value_count(peers); i++)
 		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
-	if (linked == 0 && members > 1 && !starting)
+	if (linked == 0 && tools_rotation_is_turned_away(answer))
+		found(findings, CHECK_PEERS, STATE_DEGRADED, TOOLS_ROTATION_WAITING);
+	else if (linked == 0 && members > 1 && !starting)
 		found(findings, CHECK_PEERS, STATE_DEGRADED,
 		      "no peers connected; the catalogue is served but not updated");
 	else if (!starting && catalog_value_type(signing) == CATALOG_VALUE_MAP &&
@@ -234,6 +238,8 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 		      " members have confirmed the state of its log",
 		      catalog_value_get_count(signing, "answered"),
 		      catalog_value_get_count(signing, "needed"));
+	if (tools_rotation_is_full(answer, full))
+		found(findings, CHECK_PEERS, STATE_DEGRADED, "%s", full);
 	found(findings, CHECK_PEERS, STATE_OK, "%zu %s connected", linked,
 	      linked == 1 ? "node" : "nodes");
 }

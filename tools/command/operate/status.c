@@ -15,6 +15,7 @@
 #include "node/answer/confirm.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/pull.h"
+#include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
@@ -414,6 +415,7 @@ static int show_peers(const struct tools_call *call, const struct catalog_value 
 
 static int show_status(const struct tools_call *call, struct catalog_value *answer, bool is_running)
 {
+	char full[TOOLS_ROTATION_TEXT_BYTES];
 	char dir[NODE_DATADIR_PATH_BYTES];
 	int r, status;
 
@@ -434,12 +436,17 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 	if (r == 0 && catalog_value_count(catalog_value_get(answer, "peers")) > 0) {
 		tools_terminal_print(&call->out, "\n");
 		r = show_peers(call, answer);
+	} else if (r == 0 && tools_rotation_is_turned_away(answer)) {
+		tools_terminal_print(&call->out, "\nNo peers connected; %s.\n",
+				     TOOLS_ROTATION_WAITING);
 	} else if (r == 0 && is_running) {
 		tools_terminal_print(&call->out, "\nNo peers connected.\n");
 		if (catalog_value_count(catalog_value_get(answer, "members")) > 1)
 			tools_terminal_print(&call->out, "To give the address of another node: "
 							 "fedcatd --peers MEMBER@HOST:PORT\n");
 	}
+	if (r == 0 && tools_rotation_is_full(answer, full))
+		tools_terminal_print(&call->out, "\nThis node is full: %s.\n", full);
 	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 }
 
