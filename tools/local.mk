@@ -8,7 +8,7 @@ EXTRA_DIST += .dockerignore %D%/container/Containerfile %D%/container/compose.ya
 	%D%/container/backup-nightly %D%/container/harvest-when-ready
 EXTRA_DIST += %D%/package debian/changelog debian/control debian/copyright debian/docs debian/examples debian/postinst \
 	debian/postrm debian/rules debian/source/format
-EXTRA_DIST += %D%/check %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
+EXTRA_DIST += %D%/check %D%/check-debian %D%/draw-world %D%/words %D%/demo %D%/demo-data/health.csv %D%/demo-data/statistics.json \
 	%D%/demo-data/inventory.csv \
 	%D%/demo-data/university.ttl %D%/install-packages %D%/lint %D%/lint-paths %D%/packages \
 	%D%/screenshots
@@ -182,6 +182,14 @@ uninstall-local:
 %D%/completion/fedcat: fedcat$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) %D%/completion && \
 	./fedcat$(EXEEXT) --completion bash >$@.tmp && mv -f $@.tmp $@
+
+# The software bill of materials.
+EXTRA_DIST += %D%/generate/sbom %D%/generate/sbom.awk %D%/generate/sbom.txt
+nodist_pkgdata_DATA = fedcat.spdx.json
+CLEANFILES += fedcat.spdx.json
+fedcat.spdx.json: $(bin_PROGRAMS) %D%/load/sonames.h NOTICE %D%/generate/sbom %D%/generate/sbom.awk %D%/generate/sbom.txt
+	$(AM_V_GEN)$(srcdir)/%D%/generate/sbom $(srcdir)/NOTICE %D%/load/sonames.h \
+	  `printf './%s ' $(bin_PROGRAMS)` >$@.tmp && mv -f $@.tmp $@
 
 # For who watches nodes with Prometheus and Grafana.
 EXTRA_DIST += %D%/monitoring/alerts.yaml %D%/monitoring/alerts-test.yaml %D%/monitoring/dashboard.json

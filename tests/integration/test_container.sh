@@ -2,6 +2,7 @@
 # The image of tools/container/Containerfile, built with buildah on a base of debootstrap's, and three nodes of it
 # that find each other by the names in their charter: each in a network namespace of its own, on a read-only
 # root, as the image's user, with the image's environment and that of compose.yaml.
+# DEBIAN_SUITE selects another release than the machine's.
 set -euo pipefail
 : "${srcdir:?}"
 
@@ -25,7 +26,7 @@ ip netns add probe 2>/dev/null && ip -n probe link add name wires type bridge 2>
 ip netns del probe
 
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 2>/dev/null | head -n 1)
-suite=$(. /etc/os-release && echo "${VERSION_CODENAME:-}")
+suite=${DEBIAN_SUITE:-$(. /etc/os-release && echo "${VERSION_CODENAME:-}")}
 [ -n "$mirror" ] && [ -n "$suite" ] || skip "apt knows no mirror here"
 
 work=$(mktemp -d "$PWD/container.XXXXXX")
@@ -93,6 +94,11 @@ mapfile -t environment < <(jq -r '.Docker.config.Env[]' image.json)
 container=$(build from --pull-never localhost/fedcat)
 root=$(build mount "$container")
 took "a root of it"
+
+jq -r '.packages[] | select(.primaryPackagePurpose == "LIBRARY") | "\(.name) \(.versionInfo)"' \
+	"$root/usr/share/fedcat/fedcat.spdx.json" >listed || fail "the image has no bill of materials"
+dpkg-query --admindir="$root/var/lib/dpkg" -W -f '${Package} ${Version}\n' >installed
+grep -q '^libpq5 ' listed && ! grep -vxFf installed listed || fail "the bill of materials does not describe the image"
 
 # --- three machines -------------------------------------------------------------------------------
 

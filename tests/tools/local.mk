@@ -16,8 +16,8 @@ UNIT_TESTS += %D%/command/test_sheet %D%/harvest/test_entry_point %D%/harvest/te
 UNIT_TESTS += %D%/quality/test_assess
 %C%_quality_test_assess_LDADD = libtools.a $(NODE) $(CMOCKA_LIBS)
 
-dist_check_SCRIPTS += %D%/test_tables.sh
-TESTS += %D%/test_tables.sh
+dist_check_SCRIPTS += %D%/test_sbom.sh %D%/test_tables.sh
+TESTS += %D%/test_sbom.sh %D%/test_tables.sh
 dist_check_SCRIPTS += %D%/generate/test_help_files.sh %D%/generate/test_mkwords.sh
 TESTS += %D%/generate/test_help_files.sh %D%/generate/test_mkwords.sh
 include $(srcdir)/tests/tools/reader/local.mk
