@@ -54,6 +54,7 @@ libnode_a_SOURCES = \
 	%D%/answer/growth.c %D%/answer/growth.h \
 	%D%/answer/dead_links.c %D%/answer/dead_links.h \
 	%D%/home/link_report.c %D%/home/link_report.h \
+	%D%/answer/trail.c %D%/answer/trail.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \
@@ -143,6 +144,7 @@ libnode_a_SOURCES = \
 	%D%/transport/websocket.c %D%/transport/websocket.h \
 	%D%/peer/links.c %D%/peer/links.h \
 	%D%/log.c %D%/log.h \
+	%D%/http/api/harvest_metrics.c %D%/http/api/harvest_metrics.h \
 	%D%/http/api/metrics.c %D%/http/api/metrics.h \
 	%D%/mcp/dataset.c %D%/mcp/dataset.h \
 	%D%/mcp/mcp.c %D%/mcp/mcp.h \
@@ -161,6 +163,7 @@ libnode_a_SOURCES = \
 	%D%/answer/parameters.c %D%/answer/parameters.h \
 	%D%/home/passphrase.c %D%/home/passphrase.h \
 	%D%/peer/peers.c %D%/peer/peers.h \
+	%D%/home/security_queue.c %D%/home/security_queue.h \
 	%D%/security.c %D%/security.h \
 	%D%/slots.c %D%/slots.h \
 	%D%/answer/prove.c %D%/answer/prove.h \
@@ -178,6 +181,7 @@ libnode_a_SOURCES = \
 	%D%/answer/search_query.c %D%/answer/search_query.h \
 	%D%/home/secretfile.c %D%/home/secretfile.h \
 	%D%/daemon/parts.c \
+	%D%/daemon/security_watch.c %D%/daemon/security_watch.h \
 	%D%/daemon/expiry.c %D%/daemon/expiry.h \
 	%D%/daemon/pruner.c %D%/daemon/pruner.h %D%/daemon/state.h \
 	%D%/peer/recovery.c %D%/peer/recovery.h \

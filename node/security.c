@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include <sodium.h>
@@ -138,11 +137,11 @@ static uid_t read_login(pid_t pid)
 	return text[0] != '\0' ? (uid_t)strtoul(text, NULL, 10) : (uid_t)-1;
 }
 
-static void describe(uid_t uid, pid_t pid, struct node_security_fields *ret_actor)
+void node_security_user(uid_t uid, pid_t pid, struct node_security_fields *ret_actor)
 {
 	uid_t login = read_login(pid);
 
-	ret_actor->len = 0;
+	*ret_actor = (struct node_security_fields){0};
 	add_user(ret_actor, "user", uid);
 	node_security_number(ret_actor, "uid", uid);
 	if (login != (uid_t)-1 && login != UID_UNMAPPED && login != uid)
@@ -153,19 +152,7 @@ static void describe(uid_t uid, pid_t pid, struct node_security_fields *ret_acto
 
 void node_security_self(struct node_security_fields *ret_actor)
 {
-	describe(geteuid(), getpid(), ret_actor);
-}
-
-void node_security_socket_user(int fd, struct node_security_fields *ret_actor)
-{
-	struct ucred peer;
-	socklen_t len = sizeof peer;
-
-	ret_actor->len = 0;
-	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &len) == 0)
-		describe(peer.uid, peer.pid, ret_actor);
-	else
-		node_security_text(ret_actor, "user", "unknown");
+	node_security_user(geteuid(), getpid(), ret_actor);
 }
 
 /* --- failed authentication -------------------------------------------------------------------- */

@@ -14,6 +14,7 @@
 
 #include <stddef.h>
 #include <stdint.h>
+#include <sys/types.h>
 
 #include "node/log.h"
 
@@ -37,10 +38,10 @@ void node_security_init(struct node_security_fields *event, const char *name,
 void node_security_text(struct node_security_fields *fields, const char *key, const char *value);
 void node_security_number(struct node_security_fields *fields, const char *key, uint64_t value);
 
-/* Describe the user of this process, or of the process at the other end of a Unix socket, as the
- * kernel reports it: user, uid, pid and, if it is known and differs, the login user. */
+/* Describe the user of this or another local process: user, uid, pid and, if it is known and
+ * differs, the login user.  Looking up names can block. */
 void node_security_self(struct node_security_fields *ret_actor);
-void node_security_socket_user(int fd, struct node_security_fields *ret_actor);
+void node_security_user(uid_t uid, pid_t pid, struct node_security_fields *ret_actor);
 
 void node_security_write(struct node_log *log, const struct node_security_fields *event);
 

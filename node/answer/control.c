@@ -40,6 +40,7 @@
 #include "node/answer/show.h"
 #include "node/answer/status.h"
 #include "node/answer/display_case.h"
+#include "node/answer/trail.h"
 #include "node/answer/trust.h"
 #include "node/answer/withdrawing.h"
 
@@ -55,6 +56,7 @@ struct node_control {
 struct node_session {
 	struct node_control *control;
 	struct node_publish *run; /* the writer's */
+	struct node_trail trail;  /* likewise */
 };
 
 static int64_t monotonic_s(void)
@@ -136,6 +138,12 @@ static void end_run(struct node_session *session)
 	session->control->publishing = NULL;
 }
 
+void node_control_session_set_origin(struct node_session *session,
+				     const struct node_trail_origin *origin)
+{
+	session->trail.origin = *origin;
+}
+
 const char *node_control_session_dir(const struct node_session *session)
 {
 	return session->control->options.dir;
@@ -153,6 +161,7 @@ void node_control_session_free(struct node_session *session)
 	if (session == NULL)
 		return;
 	end_run(session);
+	node_trail_report(&session->trail, &session->control->options, true);
 	free(session);
 }
 
@@ -345,6 +354,8 @@ static int handle_loop(struct node_session *session, const struct catalog_value 
 #define FACETS_MAX 200
 #define CURSOR_MAX 2000
 
+#define ACCOUNT_MAX 256 /* of the editor */
+
 #define FACET_FIELD(number, id, name, ...) {name, CATALOG_VALUE_STRING, SEVERAL, QUERY_MAX},
 
 /* What narrows down what is found, and where to go on. */
@@ -385,6 +396,8 @@ static const struct op {
 	  {"homepage", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
 	  {"url", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
 	  {"description", CATALOG_VALUE_MAP, OPTIONAL, 0},
+	  {"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+	  {"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 	  {"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"show",
 	 NODE_CONTROL_READ,
@@ -559,6 +572,8 @@ static const struct op {
 	  {"dry", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"exact", CATALOG_VALUE_BOOL, OPTIONAL, 0},
 	  {"erase_older", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+	  {"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX},
 	  {"prefix", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_PREFIX_BYTES_MAX},
 	  {"force_new_log", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"publish-put",
@@ -628,6 +643,13 @@ static int no_such_op(const struct catalog_value *request, struct node_error *er
 		OP_MAX, name);
 }
 
+/* Whether a request begins to sign listings or member details. */
+static bool begins_signing(const struct op *op)
+{
+	return op->who.handle == handle_begin || op->who.answer == node_withdrawing_one ||
+	       op->who.answer == node_details_set;
+}
+
 int node_control_handle(struct node_session *session, const struct catalog_value *request,
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -641,10 +663,16 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 		r = check_free(session, ret_error);
 	if (r != 0)
 		return r;
+	if (begins_signing(op) && session->control->publishing == NULL)
+		node_trail_begin(&session->trail, &session->control->options, request);
 	r = op->who.handle != NULL
 		    ? op->who.handle(session, request, ret_answer, ret_error)
 		    : op->who.answer(&session->control->options, request, ret_answer, ret_error);
-	if (op->kind == NODE_CONTROL_WRITE)
-		note_own_log(session->control); /* also of what was signed before it failed */
+	if (op->kind != NODE_CONTROL_WRITE)
+		return r;
+	note_own_log(session->control); /* also of what was signed before it failed */
+	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
+	if (r == 0 && (op->who.answer == node_hide_add || op->who.answer == node_hide_remove))
+		node_trail_hiding(&session->trail, &session->control->options, op->name, *ret_answer);
 	return r;
 }

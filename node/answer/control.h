@@ -79,7 +79,8 @@
  * growth   {} -> {points: [{time, listings}]}.  How many listings there were, at most 200 points, the
  *          last as of now
  * harvests {} -> {harvests: [{name, began: time|null (it has not run), late (it should have run
- *          again long ago), new, changed, withdrawn, trouble: text|null}]}.  What `fedcat harvest`
+ *          again long ago), new, changed, withdrawn, trouble: text|null, failed, began_s,
+ *          succeeded_s (seconds since 1970; 0: never)}]}.  What `fedcat harvest`
  *          publishes by itself, and how the last run of each went
  * prove    {member, id, [absent], [entry: index]} -> {member, id, claim: "current"|"withdrawn"|
  *          "superseded"|"absent", entry: {index, time, newest: index}|null, size, receipt: text}.
@@ -225,6 +226,8 @@
  *                 refused, the puts kept, when more than withdraw_percent of the listings before
  *                 it would go (NODE_CONTROL_MISSING_PERCENT if that is not said), unless yes
  * publish-abort   {} -> {}
+ * publish-begin and member-set also take [account] and [account_client]: the editor's user and that
+ * user's address, for the security log
  * publish-withdraw is described in node/answer/withdrawing.h, compare and version in compare.h
  * withdraw        {id, [reason], [erase], [expected_entry], [force_new_log]} -> {checkpoint: {size,
  *                 root}, wait_s}.  Likewise.  With erase the bodies of all its versions go from every
@@ -297,6 +300,11 @@ struct node_display_case *node_control_display_case(const struct node_control *c
 /* Returns 0, -ENOMEM.  Ending a session ends its publishing run: on the writer. */
 int node_control_session_new(struct node_control *control, struct node_session **ret_session);
 void node_control_session_free(struct node_session *session);
+
+/* Say who makes the session's requests, for the security log (node/answer/trail.h). */
+struct node_trail_origin;
+void node_control_session_set_origin(struct node_session *session,
+				     const struct node_trail_origin *origin);
 
 /* A number that changes when the dictionaries do, by which a session's searches are translated. */
 uint64_t node_control_words_stamp(const struct node_session *session);

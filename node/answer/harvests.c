@@ -43,6 +43,21 @@ static bool is_late(const struct catalog_value *report, int64_t now_s)
 			       (patience_s > LATE_LEAST_S ? patience_s : LATE_LEAST_S);
 }
 
+int64_t node_harvests_succeeded_s(const struct catalog_value *report)
+{
+	bool has_failed = catalog_value_get_int(report, "status", 0) != 0;
+
+	return catalog_value_get_int(report, has_failed ? "succeeded_s" : "began_s", 0);
+}
+
+static bool is_listed(const struct catalog_value *list, const char *name)
+{
+	for (size_t i = 0; i < catalog_value_count(list); i++)
+		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "name"), name) == 0)
+			return true;
+	return false;
+}
+
 static int add_source(struct catalog_value *list, const char *dir, const char *name, int64_t now_s)
 {
 	struct catalog_value *report = read_report(dir, name);
@@ -57,6 +72,10 @@ static int add_source(struct catalog_value *list, const char *dir, const char *n
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "name", name);
 	catalog_map_text(&fields, "began", catalog_value_text(catalog_value_get(report, "began")));
+	catalog_map_count(&fields, "began_s", catalog_value_get_count(report, "began_s"));
+	catalog_map_value(&fields, "succeeded_s",
+			  catalog_value_new_int(node_harvests_succeeded_s(report)));
+	catalog_map_bool(&fields, "failed", has_failed);
 	catalog_map_bool(&fields, "late", is_late(report, now_s));
 	catalog_map_count(&fields, "new", catalog_value_get_count(answer, "new"));
 	catalog_map_count(&fields, "changed", catalog_value_get_count(answer, "changed"));
@@ -81,7 +100,7 @@ static int add_sources(struct catalog_value *list, const char *dir, const char *
 		char name[NAME_BYTES];
 
 		if (sscanf(section, "[ harvest %40[A-Za-z0-9_-] ]", name) == 1 &&
-		    catalog_value_count(list) < NODE_HARVESTS_MAX)
+		    catalog_value_count(list) < NODE_HARVESTS_MAX && !is_listed(list, name))
 			r = add_source(list, dir, name, now_s);
 		line = strchr(line, '\n');
 		line = line != NULL ? line + 1 : NULL;

@@ -11,6 +11,7 @@
 
 #include "catalog/ledger/log/log.h"
 #include "node/answer/bundle.h"
+#include "node/answer/trail.h"
 #include "node/ask/request.h"
 #include "node/ask/restricted.h"
 #include "node/ask/waiting.h"
@@ -569,6 +570,23 @@ uint64_t node_connection_own_size(const struct node_connection_shared *shared)
 	return r == 0 ? status.size : UINT64_MAX;
 }
 
+/* Tell the session which local user the kernel reports for the client. */
+static int identify(struct node_connection *connection)
+{
+	struct ucred peer;
+	socklen_t len = sizeof peer;
+	int fd, r = uv_fileno((uv_handle_t *)&connection->pipe, &fd);
+
+	if (r != 0)
+		return r;
+	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &len) != 0)
+		return -errno;
+	node_control_session_set_origin(
+		connection->session,
+		&(struct node_trail_origin){.is_local = true, .uid = peer.uid, .pid = peer.pid});
+	return 0;
+}
+
 int node_connection_accept(struct node_connection_shared *shared, uv_stream_t *listener,
 			   enum node_connection_socket socket,
 			   struct node_connection **ret_connection)
@@ -588,6 +606,8 @@ int node_connection_accept(struct node_connection_shared *shared, uv_stream_t *l
 	r = uv_accept(listener, (uv_stream_t *)&connection->pipe);
 	if (r == 0)
 		r = node_control_session_new(shared->control, &connection->session);
+	if (r == 0)
+		r = identify(connection);
 	if (r == 0) {
 		advance(connection);
 	} else {

@@ -142,6 +142,8 @@ static void stop(void *arg)
 	node_http_close(daemon->http);
 	daemon->http = NULL;
 	daemon->handover = NULL; /* it frees itself */
+	node_security_watch_stop(daemon->security);
+	daemon->security = NULL; /* likewise */
 }
 
 static void on_restart(uv_timer_t *timer)
@@ -330,6 +332,7 @@ static void finish(struct node_daemon *daemon)
 	node_indexer_stop(daemon->indexer);
 	node_pruner_stop(daemon->pruner);
 	node_expiry_stop(daemon->expiry);
+	node_security_watch_stop(daemon->security);
 	node_assembly_stop(daemon->assembly);
 	node_announce_stop(daemon->announce);
 	if (daemon->server != NULL)

@@ -418,6 +418,14 @@ static int open_expiry(struct node_daemon *daemon, struct node_error *ret_error)
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
+static int open_security(struct node_daemon *daemon, struct node_error *ret_error)
+{
+	int r = node_security_watch_new(&daemon->loop, daemon->config, daemon->log,
+					&daemon->security);
+
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+}
+
 static int open_indexer(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	struct node_indexer_options options = {
@@ -493,6 +501,7 @@ static int open_announce(struct node_daemon *daemon, struct node_error *ret_erro
 int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_error)
 {
 	static int (*const parts[])(struct node_daemon *, struct node_error *) = {
+		open_security,
 		open_expiry,   open_storing,  open_pruner, open_indexer,
 		open_assembly, open_announce, open_server, open_handover};
 	unsigned http_connections = NODE_HTTP_CONNECTIONS_MAX;

@@ -15,6 +15,7 @@
 #include "node/daemon/expiry.h"
 #include "node/daemon/indexer.h"
 #include "node/daemon/pruner.h"
+#include "node/daemon/security_watch.h"
 #include "node/handover.h"
 #include "node/http/http.h"
 #include "node/jobs.h"
@@ -38,6 +39,7 @@ struct node_daemon {
 	struct node_indexer *indexer;
 	struct node_disk_health *storing;
 	struct node_expiry *expiry;
+	struct node_security_watch *security;
 	struct node_pruner *pruner;     /* NULL: history is kept for ever */
 	struct node_assembly *assembly; /* NULL: it has ended */
 	struct node_announce *announce; /* likewise */

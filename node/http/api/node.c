@@ -5,6 +5,7 @@
 
 #include "catalog/ledger/log/log.h"
 #include "node/http/api/api.h"
+#include "node/http/api/harvest_metrics.h"
 #include "node/http/api/metrics.h"
 #include "node/disk_health.h"
 
@@ -34,14 +35,21 @@ int node_http_node_health(struct node_http_context *context, struct node_http_re
 int node_http_node_metrics(struct node_http_context *context, struct node_http_reply *reply,
 			   struct node_error *ret_error)
 {
-	struct catalog_value *status = NULL;
+	struct catalog_value *status = NULL, *harvests = NULL;
 	struct catalog_buffer metrics = {0};
 	int r = node_http_api_ask_op(context->session, "status", &status, ret_error);
 
-	if (r != 0)
+	if (r == 0)
+		r = node_http_api_ask_op(context->session, "harvests", &harvests, ret_error);
+	if (r != 0) {
+		catalog_value_free(status);
 		return r;
+	}
 	reply->fresh = true;
-	r = node_metrics_print(status, context->log, (int64_t)time(NULL), &metrics);
+	r = node_harvest_metrics_print(catalog_value_get(harvests, "harvests"), &metrics);
+	catalog_value_free(harvests);
+	if (r == 0)
+		r = node_metrics_print(status, context->log, (int64_t)time(NULL), &metrics);
 	if (r == 0 && context->form == NODE_HTTP_REQUEST_OPENMETRICS) {
 		reply->type = NODE_METRICS_TYPE;
 		reply->body = metrics; /* the reply's now */

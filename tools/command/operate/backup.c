@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -13,6 +14,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "node/home/owner.h"
+#include "node/home/security_queue.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/operate/copy.h"
@@ -212,6 +214,24 @@ static int report(const struct tools_call *call, const char *dir, const char *to
 	return 0;
 }
 
+/* Record a backup to path, or a restore from it. */
+static void log_copy(const char *dir, const char *name, const char *path,
+		     const struct tools_keys *keys)
+{
+	struct node_security_fields actor, event;
+	char *absolute = realpath(path, NULL);
+
+	node_security_self(&actor);
+	node_security_init(&event, name, &actor);
+	node_security_text(&event, "path", absolute != NULL ? absolute : path);
+	node_security_text(&event, "member_key",
+			   !keys->has_member    ? "none"
+			   : keys->is_encrypted ? "encrypted"
+						: "plain");
+	node_security_queue_add(dir, &event);
+	free(absolute);
+}
+
 int tools_command_backup_run(const struct tools_call *call)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], part[NODE_DATADIR_PATH_BYTES],
@@ -234,6 +254,7 @@ int tools_command_backup_run(const struct tools_call *call)
 	}
 	if (status == 0) {
 		r = take_name(part, to, &error);
+		log_copy(dir, "backup", r == 0 ? to : part, &keys);
 		status = r == 0 ? report(call, dir, to, now, entries, &keys)
 				: tools_call_fail_code(call, r, &error);
 	}
@@ -486,6 +507,8 @@ static int replace(struct restore *restore)
 					 restore->dir);
 	if (status == 0)
 		status = carry_out(restore);
+	if (status == 0)
+		log_copy(restore->dir, "restore", restore->from, &restore->keys);
 	/* The lock was made when nothing told yet whose directory it is. */
 	if (status == 0 && node_datadir_path(restore->dir, NODE_DATADIR_LOCK, path, NULL) == 0)
 		node_owner_give(lock, path);

@@ -10,6 +10,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "node/home/security_queue.h"
 #include "node/home/tokens.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
@@ -60,6 +61,24 @@ static struct catalog_value *describe(const struct node_token *token, const char
 	catalog_map_bool(&fields, "expired", token->expires_s <= (int64_t)time(NULL));
 	(void)catalog_map_close(&fields, &value); /* NULL says it */
 	return value;
+}
+
+/* token is NULL for a revocation. */
+static void log_change(const char *dir, const char *name, const struct node_token *token)
+{
+	char expires[CATALOG_DATE_BYTES_MAX + 1];
+	struct node_security_fields actor, event;
+
+	node_security_self(&actor);
+	node_security_init(&event, token != NULL ? "token-make" : "token-revoke", &actor);
+	node_security_text(&event, "token", name);
+	if (token != NULL) {
+		catalog_date_from_seconds(token->expires_s, expires);
+		node_security_text(&event, "may", may_words(token->may));
+		node_security_text(&event, "prefix", token->prefix);
+		node_security_text(&event, "expires", expires);
+	}
+	node_security_queue_add(dir, &event);
 }
 
 /* --- token ---------------------------------------------------------------------------------- */
@@ -216,6 +235,8 @@ int tools_command_token_make(const struct tools_call *call)
 		return status;
 	node_tokens_make(text, &token.hash);
 	r = node_tokens_add(dir, &token, &error);
+	if (r == 0)
+		log_change(dir, token.name, &token);
 	status = r == 0 ? show_new(call, &token, text) : fail(call, r, &error);
 	sodium_memzero(text, sizeof text);
 	return status;
@@ -233,6 +254,8 @@ int tools_command_token_revoke(const struct tools_call *call)
 		r = node_tokens_remove(dir, call->words[i], &error);
 		if (r != 0)
 			status = fail(call, r, &error);
+		else
+			log_change(dir, call->words[i], NULL);
 	}
 	if (status != 0)
 		return status;

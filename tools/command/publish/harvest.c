@@ -17,6 +17,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/harvests.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
@@ -69,6 +70,16 @@ static struct catalog_value *read_kept(const char *dir, const char *name)
 	return kept;
 }
 
+/* When the last successful run before the current one began; 0 if none is known. */
+static int64_t read_succeeded_s(const char *dir, const char *name)
+{
+	struct catalog_value *kept = read_kept(dir, name);
+	int64_t time_s = node_harvests_succeeded_s(kept);
+
+	catalog_value_free(kept);
+	return time_s;
+}
+
 static int keep(const char *dir, const struct tools_plan_source *source, int64_t began_s,
 		const struct told *told, struct outcome *outcome, struct node_error *error)
 {
@@ -85,6 +96,10 @@ static int keep(const char *dir, const struct tools_plan_source *source, int64_t
 	catalog_map_value(&kept, "every", catalog_value_new_int((int64_t)source->every_s));
 	catalog_map_value(&kept, "seconds", catalog_value_new_int((int64_t)time(NULL) - began_s));
 	catalog_map_value(&kept, "status", catalog_value_new_int(outcome->status));
+	catalog_map_value(&kept, "succeeded_s",
+			  catalog_value_new_int(outcome->status == 0
+							? began_s
+							: read_succeeded_s(dir, source->name)));
 	catalog_map_value(&kept, "told_s", catalog_value_new_int(told->time_s));
 	catalog_map_optional(&kept, "told", told->text);
 	if (outcome->answer != NULL)

@@ -290,6 +290,10 @@ static int begin(const struct run *run)
 	if (run->attempt->erases_older)
 		catalog_map_bool(&request, "erase_older", true);
 	catalog_map_text(&request, "prefix", run->summary->prefix);
+	if (run->attempt->account != NULL)
+		catalog_map_text(&request, "account", run->attempt->account);
+	if (run->attempt->client != NULL)
+		catalog_map_text(&request, "account_client", run->attempt->client);
 	return call(run, "publish-begin", request, NULL);
 }
 

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -22,6 +23,7 @@ struct job {
 	struct job *next;
 	struct editor_publisher *publisher;
 	char id[EDITOR_DRAFT_ID_BYTES];
+	char account[256], client[64]; /* of the approver */
 	struct editor_plan *plan;
 	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
 	struct editor_progress progress; /* under the publisher's mutex */
@@ -264,6 +266,8 @@ static void publish(struct job *job)
 {
 	struct editor_attempt attempt = {.drafts = job->publisher->drafts,
 					 .plan = job->plan,
+					 .account = job->account,
+					 .client = job->client,
 					 .withdraws_missing = job->withdraws_missing,
 					 .erases_older = job->erases_older,
 					 .report = on_report,
@@ -469,6 +473,9 @@ int editor_publisher_start(struct editor_publisher *publisher, const char *id,
 		return editor_storage_fail(-ENOMEM, ret_error);
 	job->publisher = publisher;
 	job->progress.step = "waiting";
+	(void)snprintf(job->account, sizeof job->account, "%s", approval->user); /* both fit */
+	if (approval->client != NULL)
+		(void)snprintf(job->client, sizeof job->client, "%s", approval->client);
 	editor_storage_lock(publisher->drafts);
 	r = editor_storage_load_open(publisher->drafts, id, &draft, ret_error);
 	if (r == 0) {

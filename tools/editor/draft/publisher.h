@@ -16,6 +16,7 @@
 
 struct editor_approval {
 	const char *user;
+	const char *client;     /* the user's address; may be NULL */
 	bool is_approver;       /* the user's role */
 	bool needs_two_people;  /* the setting: no author of a draft may publish it */
 	const char *digest;     /* of the plan that the user saw */

@@ -293,6 +293,8 @@ static int publish(struct tools_editor_request *request, const struct catalog_va
 				      node_error_words(r));
 	message = catalog_value_clone(changes);
 	catalog_map_text(&message, "op", "member-set");
+	catalog_map_text(&message, "account", request->user.name);
+	catalog_map_text(&message, "account_client", request->peer);
 	r = tools_editor_request_ask(request, message, &answer);
 	catalog_value_free(answer);
 	if (r != 0) /* The user is told about the first failure. */

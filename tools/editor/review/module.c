@@ -119,6 +119,7 @@ static int publish(struct editor_review *review)
 	struct tools_editor_request *request = review->request;
 	const struct editor_approval approval = {
 		.user = request->user.name,
+		.client = request->peer,
 		.is_approver = request->user.role == TOOLS_EDITOR_ROLE_APPROVER,
 		.needs_two_people = request->editor->settings.needs_two_people,
 		.digest = tools_editor_request_field(request, "digest"),

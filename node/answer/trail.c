@@ -1,0 +1,168 @@
+#include "node/answer/trail.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/model/entry.h"
+#include "node/answer/own_log.h"
+#include "node/home/security_queue.h"
+
+static const char *const names[NODE_TRAIL_KINDS] = {
+	[NODE_TRAIL_PUBLISH] = "publish",
+	[NODE_TRAIL_WITHDRAW] = "withdraw",
+	[NODE_TRAIL_ERASE] = "erase",
+	[NODE_TRAIL_DETAILS] = "member-details",
+};
+
+/* Entries of one kind that have no event of their own. */
+struct range {
+	uint64_t count, first, last;
+};
+
+static void record(const struct node_control_options *options,
+		   const struct node_security_fields *event)
+{
+	if (options->log != NULL)
+		node_security_write(options->log, event);
+	else if (options->dir != NULL)
+		node_security_queue_add(options->dir, event);
+}
+
+static void identify(const struct node_trail_origin *origin, struct node_security_fields *ret_actor)
+{
+	if (origin->actor != NULL)
+		*ret_actor = *origin->actor;
+	else if (origin->is_local)
+		node_security_user(origin->uid, origin->pid, ret_actor);
+	else
+		node_security_self(ret_actor);
+}
+
+void node_trail_begin(struct node_trail *trail, const struct node_control_options *options,
+		      const struct catalog_value *request)
+{
+	struct catalog_log_status status;
+
+	/* If the store cannot be read, the request fails before it signs. */
+	trail->is_active = options->member != NULL && node_own_log_status(options, &status) == 0;
+	if (!trail->is_active)
+		return;
+	trail->next = status.size;
+	memset(trail->named, 0, sizeof trail->named);
+	identify(&trail->origin, &trail->actor);
+	node_security_text(&trail->actor, "account", catalog_value_get_text(request, "account"));
+	node_security_text(&trail->actor, "account_client",
+			   catalog_value_get_text(request, "account_client"));
+}
+
+/* Returns NODE_TRAIL_KINDS for an entry that is not reported. */
+static enum node_trail_kind kind_of(const struct catalog_entry *entry)
+{
+	bool erases = false;
+
+	if (entry->kind == CATALOG_ENTRY_PUT)
+		return NODE_TRAIL_PUBLISH;
+	if (entry->kind == CATALOG_ENTRY_MEMBER)
+		return NODE_TRAIL_DETAILS;
+	if (entry->kind != CATALOG_ENTRY_WITHDRAW)
+		return NODE_TRAIL_KINDS;
+	(void)catalog_entry_erases(entry->kind, entry->body, &erases); /* else a withdrawal */
+	return erases ? NODE_TRAIL_ERASE : NODE_TRAIL_WITHDRAW;
+}
+
+/* Report or count the entry trail->next.  bytes is scratch space. */
+static void report_entry(struct node_trail *trail, const struct node_control_options *options,
+			 struct catalog_txn *txn, struct catalog_buffer *bytes,
+			 struct range ranges[NODE_TRAIL_KINDS])
+{
+	struct node_security_fields event;
+	struct catalog_entry entry;
+	enum node_trail_kind kind;
+
+	bytes->len = 0;
+	if (catalog_log_read(txn, options->member->index, trail->next, bytes) != 0 ||
+	    catalog_entry_decode(catalog_buffer_span(bytes), &entry) != 0)
+		entry = (struct catalog_entry){.kind = CATALOG_ENTRY_PUT}; /* already erased */
+	kind = kind_of(&entry);
+	if (kind == NODE_TRAIL_KINDS)
+		return;
+	if (trail->named[kind] == NODE_TRAIL_NAMED_MAX) {
+		if (ranges[kind].count++ == 0)
+			ranges[kind].first = trail->next;
+		ranges[kind].last = trail->next;
+		return;
+	}
+	trail->named[kind]++;
+	node_security_init(&event, names[kind], &trail->actor);
+	node_security_number(&event, "entry", trail->next);
+	if (kind != NODE_TRAIL_DETAILS)
+		node_security_text(&event, "id", entry.id);
+	record(options, &event);
+}
+
+static void report_ranges(const struct node_trail *trail,
+			  const struct node_control_options *options,
+			  const struct range ranges[NODE_TRAIL_KINDS])
+{
+	for (size_t kind = 0; kind < NODE_TRAIL_KINDS; kind++) {
+		struct node_security_fields event;
+		char entries[48];
+
+		if (ranges[kind].count == 0)
+			continue;
+		(void)snprintf(entries, sizeof entries, "%" PRIu64 "-%" PRIu64, ranges[kind].first,
+			       ranges[kind].last); /* it fits */
+		node_security_init(&event, names[kind], &trail->actor);
+		node_security_text(&event, "entries", entries);
+		node_security_number(&event, "count", ranges[kind].count);
+		record(options, &event);
+	}
+}
+
+void node_trail_report(struct node_trail *trail, const struct node_control_options *options,
+		       bool is_over)
+{
+	struct range ranges[NODE_TRAIL_KINDS] = {{0}};
+	struct catalog_buffer bytes = {0};
+	struct catalog_log_status status;
+	struct catalog_txn *txn;
+	int r;
+
+	if (!trail->is_active)
+		return;
+	trail->is_active = !is_over;
+	r = catalog_store_begin(options->store, &txn);
+	if (r == 0) {
+		r = catalog_log_status(txn, options->member->index, &status);
+		for (; r == 0 && trail->next < status.size; trail->next++)
+			report_entry(trail, options, txn, &bytes, ranges);
+		catalog_store_end(txn);
+	}
+	catalog_buffer_close(&bytes);
+	report_ranges(trail, options, ranges);
+	if (r != 0 && is_over && options->log != NULL)
+		node_log_line(options->log, NODE_LOG_ERROR,
+			      "cannot report the entries from %" PRIu64 " that %s signed: %s",
+			      trail->next, trail->actor.text, node_error_words(r));
+}
+
+void node_trail_hiding(const struct node_trail *trail, const struct node_control_options *options,
+		       const char *op, const struct catalog_value *answer)
+{
+	static const char *const keys[] = {"member", "id", "reason", "until"};
+	const struct catalog_value *rules = catalog_value_get(answer, "rules");
+	struct node_security_fields actor, event;
+
+	identify(&trail->origin, &actor);
+	for (size_t i = 0; i < catalog_value_count(rules); i++) {
+		const struct catalog_value *rule = catalog_value_at(rules, i, NULL);
+
+		node_security_init(&event, op, &actor);
+		for (size_t k = 0; k < sizeof keys / sizeof keys[0]; k++)
+			node_security_text(&event, keys[k], catalog_value_get_text(rule, keys[k]));
+		record(options, &event);
+	}
+}

@@ -1,0 +1,59 @@
+/* node/answer/trail.h - reports a session's changes as security events (node/security.h).
+ *
+ * Signed changes are read back from the member's log, so the events show what was committed, also
+ * when a run fails or is abandoned.  Without fedcatd they go to node/home/security_queue.h.
+ *
+ * Threads  the writer.
+ * Limits   a run has an event for each of its first NODE_TRAIL_NAMED_MAX changes of each kind.
+ *          Later ones are reported as counts, with the range of their log entries.
+ */
+#ifndef NODE_ANSWER_TRAIL_H
+#define NODE_ANSWER_TRAIL_H
+
+#include <sys/types.h>
+
+#include "node/answer/control.h"
+#include "node/security.h"
+
+#define NODE_TRAIL_NAMED_MAX 100
+
+enum node_trail_kind {
+	NODE_TRAIL_PUBLISH,
+	NODE_TRAIL_WITHDRAW,
+	NODE_TRAIL_ERASE,
+	NODE_TRAIL_DETAILS,
+	NODE_TRAIL_KINDS
+};
+
+/* Who makes the requests: actor if it is not NULL, else the local process pid if is_local, else
+ * this process. */
+struct node_trail_origin {
+	const struct node_security_fields *actor; /* borrowed */
+	bool is_local;
+	uid_t uid;
+	pid_t pid;
+};
+
+/* {0} is an idle trail of this process. */
+struct node_trail {
+	struct node_trail_origin origin;
+	struct node_security_fields actor; /* of the current run */
+	bool is_active;
+	uint64_t next; /* the first log entry that has not been reported */
+	unsigned named[NODE_TRAIL_KINDS];
+};
+
+/* Attribute the entries that are signed from now on to this session.  request may state the
+ * editor's "account" and "account_client". */
+void node_trail_begin(struct node_trail *trail, const struct node_control_options *options,
+		      const struct catalog_value *request);
+
+/* Report the entries that were committed since the last call.  With is_over, stop afterwards. */
+void node_trail_report(struct node_trail *trail, const struct node_control_options *options,
+		       bool is_over);
+
+/* Report the rules in the answer to a "hide" or "unhide" request, without their notes. */
+void node_trail_hiding(const struct node_trail *trail, const struct node_control_options *options,
+		       const char *op, const struct catalog_value *answer);
+
+#endif
