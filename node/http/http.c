@@ -341,6 +341,8 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 	exchange->is_post = strcmp(method, MHD_HTTP_METHOD_POST) == 0 && !check.may_write;
 	exchange->is_options = strcmp(method, MHD_HTTP_METHOD_OPTIONS) == 0;
 	status = node_http_check_headers(exchange->connection, &check, ret_why);
+	if (writes != NULL && !check.may_write)
+		node_http_writes_log_disabled(http->writes, exchange->connection, http->options.log);
 	if (status == 0 && check.may_write)
 		status = node_http_writes_begin(http->writes, exchange->connection, writes,
 						&exchange->write, ret_why);

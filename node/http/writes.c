@@ -11,6 +11,10 @@
 #include <strings.h>
 #include <time.h>
 
+#include "node/answer/trail.h"
+#include "node/http/client.h"
+#include "node/security.h"
+
 #define SCHEME "Bearer "
 #define SEND_S 1 /* how long a stop waits for the last responses to be sent */
 
@@ -29,6 +33,7 @@ struct node_http_write {
 	struct MHD_Connection *connection;
 	const struct node_http_route *route;
 	struct node_http_writer writer;
+	struct node_http_client client;
 	struct catalog_buffer body;
 	size_t announced; /* bytes of the body */
 	struct node_http_request request;
@@ -113,6 +118,28 @@ bool node_http_writes_are_on(const struct node_http_writes *writes)
 	return r != 0 || count > 0; /* that a file does not read is told to who writes */
 }
 
+/* token is NULL if there is none with that secret. */
+static void log_failure(struct node_log *log, const struct node_http_client *client,
+			const char *reason, const struct node_token *token)
+{
+	struct node_security_fields details = {0};
+
+	node_security_text(&details, "proxy", client->proxy);
+	node_security_text(&details, "token", token != NULL ? token->name : NULL);
+	node_security_failure(log, "token", client->address, reason, &details);
+}
+
+void node_http_writes_log_disabled(const struct node_http_writes *writes,
+				   struct MHD_Connection *connection, struct node_log *log)
+{
+	struct node_http_client client;
+
+	if (log == NULL || node_http_send_header(connection, MHD_HTTP_HEADER_AUTHORIZATION) == NULL)
+		return;
+	node_http_client_find(connection, writes != NULL, &client);
+	log_failure(log, &client, writes != NULL ? "unknown" : "disabled", NULL);
+}
+
 /* Returns 0, or the status that refuses it and why. */
 static unsigned judge(const struct node_token *token, const struct node_http_route *route,
 		      const char **ret_why)
@@ -137,8 +164,8 @@ static unsigned judge(const struct node_token *token, const struct node_http_rou
 }
 
 static unsigned admit(const struct node_http_writes *writes, struct MHD_Connection *connection,
-		      const struct node_http_route *route, struct node_token *ret_token,
-		      const char **ret_why)
+		      const struct node_http_route *route, const struct node_http_client *client,
+		      struct node_token *ret_token, const char **ret_why)
 {
 	const char *header = node_http_send_header(connection, MHD_HTTP_HEADER_AUTHORIZATION);
 	const struct node_token *token;
@@ -150,6 +177,7 @@ static unsigned admit(const struct node_http_writes *writes, struct MHD_Connecti
 	if (header == NULL || strncasecmp(header, SCHEME, sizeof SCHEME - 1) != 0) {
 		*ret_why = "authentication required; send the header \"Authorization: Bearer "
 			   "TOKEN\" with a token from 'fedcat token make'";
+		log_failure(writes->options.log, client, "missing", NULL);
 		return 401;
 	}
 	if (node_tokens_read(writes->options.dir, &list, &count, &error) != 0) {
@@ -162,6 +190,12 @@ static unsigned admit(const struct node_http_writes *writes, struct MHD_Connecti
 	status = judge(token, route, ret_why);
 	if (status == 0)
 		*ret_token = *token;
+	else
+		log_failure(writes->options.log, client,
+			    token == NULL   ? "unknown"
+			    : status == 401 ? "expired"
+					    : "forbidden",
+			    token);
 	free(list);
 	return status;
 }
@@ -192,8 +226,12 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 {
 	struct node_http_write *write;
 	struct node_token token;
-	unsigned status = admit(writes, connection, route, &token, ret_why);
+	struct node_http_client client;
+	unsigned status;
 
+	/* Writes are accepted only on loopback or behind a declared proxy. */
+	node_http_client_find(connection, true, &client);
+	status = admit(writes, connection, route, &client, &token, ret_why);
 	if (status != 0)
 		return status;
 	write = calloc(1, sizeof *write);
@@ -203,6 +241,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	write->writes = writes;
 	write->connection = connection;
 	write->route = route;
+	write->client = client;
 	write->writer = (struct node_http_writer){
 		.is_stopped = &writes->is_stopped,
 		.token = token,
@@ -264,6 +303,7 @@ static void run(void *arg)
 {
 	struct node_http_write *write = arg;
 	const struct node_http_writes_options *options = &write->writes->options;
+	struct node_security_fields actor = {0};
 	struct node_http_context context = {.routes = options->send->routes,
 					    .request = &write->request,
 					    .form = write->route->forms[0],
@@ -274,11 +314,18 @@ static void run(void *arg)
 					    .member = options->member,
 					    .writer = &write->writer};
 
+	node_security_text(&actor, "token", write->writer.token.name);
+	node_security_text(&actor, "client", write->client.address);
+	node_security_text(&actor, "proxy", write->client.proxy);
 	write->outcome = node_control_session_new(options->control, &context.session);
 	if (write->outcome == 0) {
+		node_control_session_set_origin(context.session,
+						&(struct node_trail_origin){.actor = &actor});
 		write->outcome = write->route->answer(&context, &write->reply, &write->error);
 		node_control_session_free(context.session);
 	}
+	if (write->outcome == -EACCES) /* an id outside the token's scope */
+		log_failure(options->log, &write->client, "forbidden", &write->writer.token);
 	resume(write);
 }
 

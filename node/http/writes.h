@@ -46,6 +46,11 @@ struct node_http_writes_options {
 int node_http_writes_new(const struct node_http_writes_options *options,
 			 struct node_http_writes **ret_writes);
 
+/* Log a write with credentials that is refused because node_http_writes_are_on() is false, as it is
+ * after the last token was revoked.  writes and log may be NULL. */
+void node_http_writes_log_disabled(const struct node_http_writes *writes,
+				   struct MHD_Connection *connection, struct node_log *log);
+
 /* Refuse what comes from now on, and wait until nothing is with the writer and, for a second at
  * most, until the responses are sent. */
 void node_http_writes_stop(struct node_http_writes *writes);
