@@ -87,6 +87,7 @@ CLI_TESTS = \
 	%D%/test_routes.sh \
 	%D%/test_route_walk.sh \
 	%D%/test_search.sh \
+	%D%/test_security_log.sh \
 	%D%/test_site.sh \
 	%D%/test_soak.sh \
 	%D%/test_spare.sh \

@@ -27,6 +27,12 @@ grep -q "^nowhere: .*nothing#here" told && [ "$(wc -l <told)" -eq 1 ] || fail "n
 [ "$(ask nbs .listings)" -eq 30 ] || fail "not there"
 fedcat harvests --dir "$dir" --json | jq -e '.harvests[0].answer.new == 30 and .harvests[1].status != 0' >/dev/null || fail "the reports"
 
+metric() { get nbs /metrics | sed -n "s/^fedcat_harvest_$1{harvest=\"$2\"} //p"; }
+[ "$(metric failing portal) $(metric failing nowhere)" = "0 1" ] || fail "the metrics do not name the failing harvest"
+[ "$(metric last_success_timestamp_seconds nowhere)" -eq 0 ] || fail "a success that never was"
+curl -fsS -H 'Accept: text/plain; version=0.0.4' "http://$(address http nbs)/metrics" | promtool check metrics ||
+	fail "promtool rejects the metrics"
+
 get nbs /operator | sed 's/<[^>]*>/ /g' >page
 grep -q "portal .*30 new" page && grep -q "nowhere .*nothing#here" page && grep -q "1 harvest has failed" page ||
 	fail "the operator does not see it: $(grep -A3 Harvests page)"
@@ -46,6 +52,8 @@ wait "$harvester" || :
 lines 1 23 >portal.jsonl
 fedcat harvest --once portal --dir "$dir" >out 2>&1 && fail "withdrew more than a tenth: $(cat out)"
 [ "$(grep -c "^portal: " told)" -eq 1 ] || fail "told again: $(cat told)"
+[ "$(metric failing portal)" -eq 1 ] && [ "$(metric last_success_timestamp_seconds portal)" -gt 0 ] ||
+	fail "the last success is forgotten after two failures"
 grep -q "fedcat harvest --once --yes portal" told || fail "no advice: $(cat told)"
 fedcat harvest --once --yes portal --dir "$dir" >out || fail "not withdrawn: $(cat out)"
 [ "$(ask nbs .listings)" -eq 23 ] || fail "not withdrawn with --yes"

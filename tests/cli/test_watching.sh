@@ -3,6 +3,7 @@
 . "${srcdir:?}/tests/cli/nodes.sh"
 found nbs uni
 dir=$(dir nbs)
+printf '[harvest portal]\nurl = %s\n' "$work/portal.jsonl" >>"$dir/config"
 
 code=0
 fedcat doctor --dir "$dir" >out || code=$?

@@ -164,6 +164,10 @@ FUZZ_TARGETS += %D%/fuzz_search
 %C%_fuzz_search_SOURCES = %D%/fuzz_search.c $(FUZZ_MAIN)
 %C%_fuzz_search_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_security
+%C%_fuzz_security_SOURCES = %D%/fuzz_security.c $(FUZZ_MAIN)
+%C%_fuzz_security_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_tile
 %C%_fuzz_tile_SOURCES = %D%/fuzz_tile.c $(FUZZ_MAIN)
 %C%_fuzz_tile_LDADD = $(CATALOG) $(FUZZ_ENGINE)

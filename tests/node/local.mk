@@ -76,6 +76,9 @@ UNIT_TESTS += %D%/peer/test_link_layers
 %C%_peer_test_link_layers_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/transport/test_tunnel
 %C%_transport_test_tunnel_LDADD = $(NODE) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/test_security
+%C%_test_security_LDADD = $(NODE) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/test_log
 %C%_test_log_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/home/test_nodekey
