@@ -53,7 +53,8 @@ int64_t node_harvests_succeeded_s(const struct catalog_value *report)
 static bool is_listed(const struct catalog_value *list, const char *name)
 {
 	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "name"), name) == 0)
+		if (strcmp(catalog_value_get_text(catalog_value_at(list, i, NULL), "name"), name) ==
+		    0)
 			return true;
 	return false;
 }

@@ -342,7 +342,8 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 	exchange->is_options = strcmp(method, MHD_HTTP_METHOD_OPTIONS) == 0;
 	status = node_http_check_headers(exchange->connection, &check, ret_why);
 	if (writes != NULL && !check.may_write)
-		node_http_writes_log_disabled(http->writes, exchange->connection, http->options.log);
+		node_http_writes_log_disabled(http->writes, exchange->connection,
+					      http->options.log);
 	if (status == 0 && check.may_write)
 		status = node_http_writes_begin(http->writes, exchange->connection, writes,
 						&exchange->write, ret_why);
@@ -501,14 +502,14 @@ static int start(struct node_http *http, int fd)
 		{MHD_OPTION_END, 0, NULL},
 	};
 
-	http->daemon = MHD_start_daemon(
-		MHD_USE_AUTO_INTERNAL_THREAD | MHD_ALLOW_SUSPEND_RESUME | MHD_ALLOW_UPGRADE |
-			MHD_USE_ERROR_LOG,
-		0, NULL, NULL, on_request, http, MHD_OPTION_EXTERNAL_LOGGER, on_log, http,
-		MHD_OPTION_URI_LOG_CALLBACK, on_target, http, MHD_OPTION_UNESCAPE_CALLBACK,
-		on_unescape, http, MHD_OPTION_NOTIFY_COMPLETED, on_completed, http,
-		MHD_OPTION_NOTIFY_CONNECTION, on_connection, http, MHD_OPTION_ARRAY, options,
-		MHD_OPTION_END);
+	http->daemon = MHD_start_daemon(MHD_USE_AUTO_INTERNAL_THREAD | MHD_ALLOW_SUSPEND_RESUME |
+						MHD_ALLOW_UPGRADE | MHD_USE_ERROR_LOG,
+					0, NULL, NULL, on_request, http, MHD_OPTION_EXTERNAL_LOGGER,
+					on_log, http, MHD_OPTION_URI_LOG_CALLBACK, on_target, http,
+					MHD_OPTION_UNESCAPE_CALLBACK, on_unescape, http,
+					MHD_OPTION_NOTIFY_COMPLETED, on_completed, http,
+					MHD_OPTION_NOTIFY_CONNECTION, on_connection, http,
+					MHD_OPTION_ARRAY, options, MHD_OPTION_END);
 	return http->daemon != NULL ? 0 : -EIO;
 }
 

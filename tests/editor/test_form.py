@@ -29,6 +29,7 @@ def publish(review: Page) -> None:
     form.submit({"number": "1"} if "number" in form.fields else {})
     meta = review.browser.site.dir / "editor" / review.path.lstrip("/") / "draft.json"
     review.browser.wait(review.path, lambda _: json.loads(meta.read_text())["state"] == "published")
+    assert " account_client=127.0.0.1 " in (review.browser.site.work / "fedcatd.log").read_text()
 
 
 def edit(user: Browser, name: str) -> Page:

@@ -136,6 +136,7 @@ def check_editor(site: Site) -> None:
     assert [(e["action"], e["user"]) for e in events[-3:]] == [
         ("member-details", "amina"), ("publish-failed", "amina"), ("member-details", "amina")], events
     assert events[-1]["detail"] == "contact, description"
+    assert " account=amina account_client=127.0.0.1 entry=" in (site.work / "fedcatd.log").read_text()
     amina.get("/member").submit("Publish", {"description": ["", "", "Takwimu"]})
     assert details(site)["description"] == {"sw": "Takwimu"}
 
