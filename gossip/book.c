@@ -523,6 +523,7 @@ void gossip_book_ended(struct gossip_book *book, const char *address, enum gossi
 	page->busy--;
 	switch (end) {
 	case GOSSIP_BOOK_FAILED: count_failures(page, entry, 1, random, now_ms); break;
+	case GOSSIP_BOOK_CUT: entry->failures = 0; break;
 	case GOSSIP_BOOK_CLOSED: break;
 	case GOSSIP_BOOK_FULL:
 		pause_full(page, entry, random, now_ms);

@@ -38,6 +38,7 @@
 #define GOSSIP_BOOK_FULL_PAUSE_MS_MAX 30000
 #define GOSSIP_BOOK_FULL_AVOID_MS     (10ull * 60 * 1000)
 #define GOSSIP_BOOK_STEADY_MS         10000 /* a link that lasted so long clears the count of failures */
+#define GOSSIP_BOOK_USEFUL_BYTES      16384 /* as does one that carried this much and then broke */
 #define GOSSIP_BOOK_TOLD_MAX          8
 #define GOSSIP_BOOK_ADDRESSES_MAX     32
 
@@ -105,6 +106,7 @@ void gossip_book_met(struct gossip_book *book, const char *address);
 
 enum gossip_book_end {
 	GOSSIP_BOOK_FAILED,     /* could not be reached, or the link broke */
+	GOSSIP_BOOK_CUT,        /* broke after it had been useful: clears the failures */
 	GOSSIP_BOOK_CLOSED,     /* ended in good order (we have another link to it, say) */
 	GOSSIP_BOOK_FULL,       /* the peer has no slot for us, or needs it for another member */
 	GOSSIP_BOOK_MISBEHAVED, /* sent what it must not */

@@ -308,19 +308,29 @@ static void leave(struct gossip_node *node, struct gossip_link *link, uint64_t n
 	link->want_count = 0;
 }
 
+/* Proxies cut connections after a time or a number of bytes; that is no fault of the address. */
+static enum gossip_book_end end_of(const struct gossip_link *link, uint64_t now_ms)
+{
+	if (link->state >= GOSSIP_LINK_CLOSING)
+		return link->end;
+	if (link->is_joined && (now_ms - link->since_ms >= GOSSIP_BOOK_STEADY_MS ||
+				link->bytes_in + link->bytes_out >= GOSSIP_BOOK_USEFUL_BYTES))
+		return GOSSIP_BOOK_CUT;
+	return GOSSIP_BOOK_FAILED;
+}
+
 void gossip_node_closed(struct gossip_node *node, uint64_t link_id, uint64_t now_ms)
 {
 	for (size_t i = 0; i < node->link_count; i++) {
 		struct gossip_link *link = node->links[i];
+		enum gossip_book_end end;
 
 		if (link->id != link_id)
 			continue;
+		end = end_of(link, now_ms);
 		leave(node, link, now_ms);
 		if (link->is_outgoing)
-			gossip_book_ended(node->book, link->address,
-					  link->state >= GOSSIP_LINK_CLOSING ? link->end
-									     : GOSSIP_BOOK_FAILED,
-					  &node->random, now_ms);
+			gossip_book_ended(node->book, link->address, end, &node->random, now_ms);
 		gossip_link_free(link);
 		node->links[i] = node->links[--node->link_count];
 		return;
