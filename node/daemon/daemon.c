@@ -141,6 +141,8 @@ static void stop(void *arg)
 	node_handover_stop(daemon->handover);
 	node_http_close(daemon->http);
 	daemon->http = NULL;
+	node_arrivals_stop(daemon->arrivals);
+	daemon->arrivals = NULL; /* it frees itself */
 	daemon->handover = NULL; /* it frees itself */
 	node_security_watch_stop(daemon->security);
 	daemon->security = NULL; /* likewise */
@@ -328,6 +330,7 @@ static void finish(struct node_daemon *daemon)
 {
 	node_handover_stop(daemon->handover);
 	node_http_close(daemon->http);
+	node_arrivals_stop(daemon->arrivals);
 	node_disk_health_stop(daemon->storing);
 	node_indexer_stop(daemon->indexer);
 	node_pruner_stop(daemon->pruner);

@@ -337,6 +337,13 @@ static int open_handover(struct node_daemon *daemon, struct node_error *ret_erro
 	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
 }
 
+static int open_arrivals(struct node_daemon *daemon, struct node_error *ret_error)
+{
+	int r = node_arrivals_new(&daemon->loop, daemon->links, daemon->log, &daemon->arrivals);
+
+	return r == 0 ? 0 : node_error_set(ret_error, r, "cannot start: %s", node_error_words(r));
+}
+
 static int open_http(struct node_daemon *daemon, unsigned connections, struct node_error *ret_error)
 {
 	const struct node_config *config = daemon->config;
@@ -355,6 +362,8 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.log = daemon->log,
 		.member = daemon->home.member != NULL ? daemon->home.member->name : NULL,
 		.handover = daemon->handover,
+		.arrivals = daemon->arrivals,
+		.behind_tls = config->behind_tls,
 	};
 
 	/* Only the first start reads the files here, so an internal restart cannot fail over them. */
@@ -503,7 +512,7 @@ int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_er
 	static int (*const parts[])(struct node_daemon *, struct node_error *) = {
 		open_security,
 		open_expiry,   open_storing,  open_pruner, open_indexer,
-		open_assembly, open_announce, open_server, open_handover};
+		open_assembly, open_announce, open_server, open_handover, open_arrivals};
 	unsigned http_connections = NODE_HTTP_CONNECTIONS_MAX;
 	int r;
 

@@ -20,6 +20,7 @@
 #include "node/http/http.h"
 #include "node/jobs.h"
 #include "node/log.h"
+#include "node/peer/arrivals.h"
 #include "node/peer/links.h"
 #include "node/peer/peers.h"
 #include "node/peer/seen.h"
@@ -46,6 +47,7 @@ struct node_daemon {
 	struct node_links *links;
 	struct node_server *server;
 	struct node_handover *handover; /* of http, to the writer */
+	struct node_arrivals *arrivals; /* of http, to links */
 	struct node_http *http;
 	struct node_slots places; /* of http */
 	uv_signal_t terminate, interrupt, hangup;
