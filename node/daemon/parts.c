@@ -275,6 +275,8 @@ static int open_links(struct node_daemon *daemon, struct node_error *ret_error)
 		.gossip = &gossip,
 		.listen = &config->listen,
 		.limits = &config->limits,
+		.config = config,
+		.seen = daemon->seen,
 		.may_dial_private = node_reach_may_dial_private(config),
 		.secret = is_member ? daemon->home.secret : NULL,
 		.witnessed = on_witnessed,
