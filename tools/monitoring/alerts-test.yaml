@@ -194,3 +194,34 @@ tests:
             exp_annotations:
               summary: "a has refused requests because it reached its HTTP connection limit"
               description: Limit the connections per client in the reverse proxy.
+
+  - name: harvests
+    interval: 1m
+    input_series:
+      - {series: 'fedcat_harvest_failing{instance="a", harvest="portal"}', values: '1x400'}
+      - {series: 'fedcat_harvest_failing{instance="a", harvest="retried"}', values: '1x70 0x330'}
+      - {series: 'fedcat_harvest_late{instance="a", harvest="stopped"}', values: '1x400'}
+      - {series: 'fedcat_harvest_late{instance="a", harvest="new"}', values: '0x400'}
+      - {series: 'fedcat_harvest_last_run_timestamp_seconds{instance="a", harvest="new"}', values: '0x400'}
+      - {series: 'fedcat_harvest_last_run_timestamp_seconds{instance="a", harvest="portal"}', values: '5x400'}
+    alert_rule_test:
+      - {eval_time: 110m, alertname: FedcatHarvestFailing}
+      - eval_time: 130m
+        alertname: FedcatHarvestFailing
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a, harvest: portal}
+            exp_annotations:
+              summary: The harvest portal on a is failing
+              description: See `fedcat harvests` for the reason.
+      - {eval_time: 5h, alertname: FedcatHarvestLate}
+      - eval_time: 370m
+        alertname: FedcatHarvestLate
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a, harvest: stopped}
+            exp_annotations:
+              summary: The harvest stopped on a is overdue
+              description: Check that `fedcat harvest` is running.
+          - exp_labels: {severity: ticket, instance: a, harvest: new}
+            exp_annotations:
+              summary: The harvest new on a is overdue
+              description: Check that `fedcat harvest` is running.

@@ -91,3 +91,17 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has refused requests because it reached its HTTP connection limit"
           description: "Limit the connections per client in the reverse proxy."
+      - alert: FedcatHarvestFailing
+        expr: fedcat_harvest_failing == 1
+        for: 2h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The harvest {{ $labels.harvest }} on {{ $labels.instance }} is failing"
+          description: "See `fedcat harvests` for the reason."
+      - alert: FedcatHarvestLate
+        expr: fedcat_harvest_late == 1 or fedcat_harvest_last_run_timestamp_seconds == 0
+        for: 6h
+        labels: {severity: ticket}
+        annotations:
+          summary: "The harvest {{ $labels.harvest }} on {{ $labels.instance }} is overdue"
+          description: "Check that `fedcat harvest` is running."
