@@ -39,6 +39,9 @@ libtools_a_SOURCES = \
 	%D%/command/charter/charter.c %D%/command/charter/charter.h \
 	%D%/command/dial.c %D%/command/dial.h \
 	%D%/command/operate/doctor.c %D%/command/operate/doctor.h \
+	%D%/command/operate/firewall.c %D%/command/operate/firewall.h \
+	%D%/command/operate/network.c %D%/command/operate/network.h \
+	%D%/command/operate/route_check.c %D%/command/operate/route_check.h \
 	%D%/command/search/export.c %D%/command/search/export.h \
 	%D%/command/charter/details.c %D%/command/charter/details.h \
 	%D%/command/charter/federation.c %D%/command/charter/federation.h \

@@ -1,6 +1,6 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
-EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
+EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 EXTRA_DIST += %D%/relay.py
 CLI_TESTS = \
@@ -29,6 +29,7 @@ CLI_TESTS = \
 	%D%/test_charter.sh \
 	%D%/test_completion.sh \
 	%D%/test_config.sh \
+	%D%/test_outgoing.sh \
 	%D%/test_council.sh \
 	%D%/test_crash.sh \
 	%D%/test_daemon.sh \

@@ -22,13 +22,16 @@
 #include "node/peer/seen.h"
 #include "tools/command/dial.h"
 #include "tools/harvest/fetch.h"
+#include "tools/harvest/outgoing.h"
+#include "tools/command/operate/firewall.h"
 #include "tools/command/operate/health.h"
+#include "tools/command/operate/route_check.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
 
-#define FINDINGS_MAX   24
+#define FINDINGS_MAX   40
 #define DIALLED_MAX    5
 #define FILES_WANTED   512 /* for all links and HTTP connections */
 #define PAGE_BYTES_MAX (16u * 1024 * 1024)
@@ -44,6 +47,7 @@ static const char *const words[] = {"good", "warning", "bad"};
 struct finding {
 	enum state state;
 	const char *check;
+	const char *step; /* of a connection that failed; else NULL */
 	char text[NODE_ERROR_BYTES], advice[NODE_ERROR_BYTES];
 };
 
@@ -51,7 +55,8 @@ struct doctor {
 	const struct tools_call *call;
 	char dir[NODE_DATADIR_PATH_BYTES];
 	const struct catalog_value *settings; /* of the running fedcatd; NULL: none runs */
-	const struct catalog_value *status, *nodes;
+	const struct catalog_value *status;
+	struct tools_network *network; /* NULL if it could not be read */
 	struct finding findings[FINDINGS_MAX];
 	size_t count;
 };
@@ -281,87 +286,42 @@ static void check_keys(struct doctor *doctor)
 
 /* --- the network ---------------------------------------------------------------------------- */
 
-struct dialling {
-	size_t tried, answered;
-	char last[NODE_ERROR_BYTES]; /* which did not answer, and why */
-};
-
-static void try_address(struct dialling *dialling, const char *text)
+static void report_failures(struct doctor *doctor, enum state state, const char *name,
+			    const struct tools_route_check *check)
 {
-	struct node_socket_place place;
-	int r;
+	for (size_t i = 0; i < check->failure_count && doctor->count < FINDINGS_MAX; i++) {
+		const struct node_step_failure *failure = &check->failures[i];
 
-	if (dialling->tried == DIALLED_MAX || node_config_place(text, &place, NULL) != 0)
-		return;
-	dialling->tried++;
-	r = tools_dial_try(&place, TOOLS_DIAL_MS);
-	dialling->answered += r == 0;
-	if (r != 0)
-		(void)snprintf(dialling->last, sizeof dialling->last, "%s: %s", text,
-			       r == -ENOENT ? "unknown host"
-					    : node_error_words(r)); /* cut: for people */
-}
-
-/* Where the setting peers says that others are: MEMBER@HOST:PORT,... */
-static void try_told(const struct doctor *doctor, struct dialling *dialling)
-{
-	for (const char *list = setting(doctor, "peers"); *list != '\0';) {
-		size_t len = strcspn(list, ",");
-		const char *at = memchr(list, '@', len);
-		char address[CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1];
-
-		if (at != NULL) {
-			(void)snprintf(address, sizeof address, "%.*s", (int)(list + len - at - 1),
-				       at + 1); /* it fits */
-			try_address(dialling, address);
-		}
-		list += len + (list[len] == ',');
+		find(doctor, state, name, tools_route_check_advice(failure->step), "%s",
+		     failure->error.text);
+		doctor->findings[doctor->count - 1].step = node_step_name(failure->step);
 	}
-}
-
-/* Where nodes answered before, or were when this one joined: the charter's addresses may be old. */
-static void try_seen(const struct doctor *doctor, struct dialling *dialling)
-{
-	const struct node_seen_line *lines;
-	struct node_seen *seen = NULL;
-	size_t count;
-
-	if (node_seen_open(doctor->dir, (int64_t)time(NULL), &seen, NULL) != 0)
-		return; /* there are other addresses */
-	count = node_seen_lines(seen, &lines);
-	for (size_t i = 0; i < count && dialling->answered == 0; i++)
-		try_address(dialling, lines[i].address);
-	node_seen_free(seen);
 }
 
 /* Try other members' addresses, of which one is enough. */
 static void check_dialling(struct doctor *doctor)
 {
 	const char *own = catalog_value_get_text(doctor->status, "member");
-	struct dialling dialling = {0};
+	const struct tools_network *network = doctor->network;
+	struct tools_route_check checks[DIALLED_MAX];
+	bool has_answered = false;
+	size_t tried = 0;
 
-	try_told(doctor, &dialling);
-	if (dialling.answered == 0)
-		try_seen(doctor, &dialling);
-	for (size_t i = 0; i < catalog_value_count(doctor->nodes) && dialling.answered == 0; i++) {
-		const struct catalog_value *node = catalog_value_at(doctor->nodes, i, NULL);
-		const struct catalog_value *addresses = catalog_value_get(node, "addresses");
-
-		if (catalog_value_count(addresses) > 0 &&
-		    strcmp(catalog_value_get_text(node, "member"), own) != 0)
-			try_address(&dialling, catalog_value_text(catalog_value_first(addresses)));
-	}
-	if (dialling.tried == 0)
+	if (network == NULL)
+		return;
+	for (; !has_answered && tried < DIALLED_MAX && tried < network->target_count; tried++)
+		has_answered =
+			tools_route_check_run(network, &network->targets[tried], &checks[tried]);
+	if (tried == 0)
 		find(doctor, STATE_WORSE, "peers",
 		     "Add the address of another node to the configuration file: peers = "
-		     "MEMBER@HOST:PORT",
+		     "MEMBER@HOST:PORT or MEMBER@URL",
 		     "no addresses of other members are available");
-	else if (dialling.answered == 0)
+	else if (!has_answered)
 		find(doctor, STATE_BAD, "peers",
 		     "The other nodes may be down. If they are running, allow outgoing connections "
 		     "to their ports in the host and network firewalls.",
-		     "cannot connect to any other node (%zu tried; %s)", dialling.tried,
-		     dialling.last);
+		     "cannot connect to any other node (%zu tried)", tried);
 	else if (own[0] == '\0' && node_datadir_is_joining(doctor->dir))
 		find(doctor, STATE_GOOD, "peers", "",
 		     "another member's node is reachable and will accept connections once this "
@@ -371,10 +331,26 @@ static void check_dialling(struct doctor *doctor)
 		     "no peers connected yet, but another member's node is reachable");
 	else
 		find(doctor, STATE_WORSE, "peers",
-		     "Check the fedcatd log ('journalctl -u fedcatd'). The address may belong to "
-		     "another program or another federation, or the peer may not recognise this "
-		     "node's key.",
+		     "Check the fedcatd log ('journalctl -u fedcatd'). The peer may not recognise "
+		     "this node's key.",
 		     "a peer address is reachable, but no peer connection was established");
+	for (size_t i = 0; i < tried && !has_answered; i++)
+		report_failures(doctor, STATE_BAD, "route", &checks[i]);
+}
+
+/* The problems that fedcatd itself does not meet until it dials. */
+static void check_outgoing(struct doctor *doctor)
+{
+	const struct node_config *config = &doctor->network->config;
+	char credentials[NODE_PROXY_CREDENTIALS_BYTES];
+	struct node_error error;
+
+	if (config->proxy_problem[0] != '\0' && config->proxy.place.host[0] == '\0')
+		find(doctor, STATE_WORSE, "outgoing", "Set proxy = http://HOST:PORT or proxy = none.",
+		     "%s", config->proxy_problem);
+	if (node_proxy_credentials(&config->proxy, credentials, &error) != 0)
+		find(doctor, STATE_BAD, "outgoing", tools_route_check_advice(NODE_STEP_PROXY_AUTH),
+		     "%s", error.text);
 }
 
 static void check_peers(struct doctor *doctor)
@@ -474,8 +450,8 @@ static const char *proxy_advice(int code)
 	switch (code) {
 	case -EKEYREJECTED:
 		return "Renew the certificate and reload the proxy ('systemctl reload nginx'). If "
-		       "you use a private certificate authority, install its certificate on this "
-		       "machine ('update-ca-certificates').";
+		       "you use a private certificate authority, set ca-file, or install its "
+		       "certificate on this machine ('update-ca-certificates').";
 	case -ENXIO:
 		return "Point the DNS name to the proxy, or correct public-url in the "
 		       "configuration file.";
@@ -503,6 +479,23 @@ static void leave_out_advice(struct node_error *error)
 	}
 }
 
+/* Peers can also use the node's own port, so a failure is only a warning. */
+static void check_link(struct doctor *doctor, const char *url)
+{
+	struct tools_network_target target = {0};
+	struct tools_route_check check;
+
+	if (doctor->network == NULL || node_url_parse(url, &(struct node_url){0}, NULL) != 0)
+		return;
+	(void)snprintf(target.member, sizeof target.member, "%s",
+		       catalog_value_get_text(doctor->status, "member")); /* both fit */
+	(void)snprintf(target.address, sizeof target.address, "%s", url);
+	if (tools_route_check_run(doctor->network, &target, &check))
+		find(doctor, STATE_GOOD, "link", "", "peers can connect at %s", url);
+	else
+		report_failures(doctor, STATE_WORSE, "link", &check);
+}
+
 static void check_proxy(struct doctor *doctor)
 {
 	const char *url = setting(doctor, "public-url");
@@ -524,6 +517,7 @@ static void check_proxy(struct doctor *doctor)
 		     "%s is not a node of this federation", url);
 	else
 		find(doctor, STATE_GOOD, "proxy", "", "%s is reachable", url);
+	check_link(doctor, url);
 	text.len = 0;
 	if (fetch(doctor, "/metrics", &text, &error) == 0)
 		find(doctor, STATE_WORSE, "proxy",
@@ -567,6 +561,8 @@ static int print_json(const struct doctor *doctor, enum state worst)
 		catalog_map_optional(&one, "state", words[finding->state]);
 		catalog_map_optional(&one, "text", finding->text);
 		catalog_map_optional(&one, "advice", finding->advice);
+		if (finding->step != NULL)
+			catalog_map_optional(&one, "step", finding->step);
 		if (catalog_value_append(list, one) != 0) {
 			catalog_value_free(list);
 			list = NULL;
@@ -615,7 +611,7 @@ static enum state worst_of(const struct doctor *doctor)
 int tools_command_doctor_run(const struct tools_call *call)
 {
 	struct doctor doctor = {.call = call};
-	struct catalog_value *status_answer = NULL, *settings = NULL, *nodes = NULL;
+	struct catalog_value *status_answer = NULL, *settings = NULL;
 	struct node_error why = {""}, ignored;
 	enum tools_running running;
 	enum state worst;
@@ -623,14 +619,19 @@ int tools_command_doctor_run(const struct tools_call *call)
 
 	if (status != 0)
 		return status;
+	if (tools_call_option(call, "firewall") != NULL)
+		return tools_firewall_run(call, doctor.dir);
 	running = tools_running_ask(doctor.dir, "status", &status_answer, &why);
 	if (status_answer != NULL) {
 		(void)tools_running_ask(doctor.dir, "config", &settings, &ignored); /* NULL, else */
-		(void)tools_running_ask(doctor.dir, "nodes", &nodes, &ignored);     /* likewise */
+		if (tools_network_new(doctor.dir, &doctor.network, &ignored) == 0)
+			tools_outgoing_set(&doctor.network->config);
+		else
+			find(&doctor, STATE_BAD, "peers", "Restore the node directory from a backup.",
+			     "%s", ignored.text);
 	}
 	doctor.status = status_answer;
 	doctor.settings = catalog_value_get(settings, "settings");
-	doctor.nodes = catalog_value_get(nodes, "nodes");
 	check_fedcatd(&doctor, running, why.text);
 	check_clock(&doctor);
 	check_disk(&doctor);
@@ -638,6 +639,8 @@ int tools_command_doctor_run(const struct tools_call *call)
 	if (doctor.status != NULL) {
 		check_reader(&doctor);
 		check_keys(&doctor);
+		if (doctor.network != NULL)
+			check_outgoing(&doctor);
 		check_peers(&doctor);
 		check_address(&doctor);
 		check_proxy(&doctor);
@@ -650,6 +653,6 @@ int tools_command_doctor_run(const struct tools_call *call)
 		print(&doctor);
 	catalog_value_free(status_answer);
 	catalog_value_free(settings);
-	catalog_value_free(nodes);
+	tools_network_free(doctor.network);
 	return status == 0 && worst == STATE_BAD ? TOOLS_EXIT_FAILED : status;
 }
