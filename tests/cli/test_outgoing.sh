@@ -27,7 +27,7 @@ restart_hub --public-url="$url"
 # --- doctor names each step ---
 
 doctor() { fedcat doctor --json --dir "$(dir "$1")" >doctor.log || :; }
-reports() { [ "$(jq "any(.checks[]; $1)" doctor.log)" = true ] || fail "doctor does not report $1"; }
+reports() { [ "$(jq "any(.checks[]; $1)" doctor.log)" = true ] || fail "doctor does not report $1: $(jq -r ".checks[].text" doctor.log)"; }
 # fails_at STEP SETTING...
 fails_at() {
 	step=$1
