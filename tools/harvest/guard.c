@@ -41,7 +41,8 @@ static int count_addresses(const char *host, const struct sockaddr_storage *want
 		struct sockaddr_storage socket = {0};
 
 		memcpy(&socket, one->ai_addr, one->ai_addrlen);
-		count += wanted != NULL ? is_same(wanted, &socket) : node_socket_is_private(&socket);
+		count +=
+			wanted != NULL ? is_same(wanted, &socket) : node_socket_is_private(&socket);
 	}
 	freeaddrinfo(list);
 	return count;
