@@ -76,6 +76,34 @@ says uni.log "uni of Test"
 within 120 are_equal 5 hub uni
 stop uni
 
+# The flags proxy and ca-file apply to the download.  Only the proxy knows the host name.
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -days 2 -subj /CN=hub.invalid \
+	-addext subjectAltName=DNS:hub.invalid -keyout tls.key -out tls.crt 2>openssl.log
+mkdir www
+cp "$(dir hub)/charter" www/
+python3 "$srcdir/tests/integration/https_server.py" tls.crt tls.key www >https.port 2>https.log &
+nodes="$nodes $!"
+within 60 test -s https.port
+python3 -c '
+import select, socket, sys
+server = socket.create_server(("127.0.0.1", 0))
+print(server.getsockname()[1], flush=True)
+while True:
+    with server.accept()[0] as a, socket.create_connection(("127.0.0.1", int(sys.argv[1]))) as b:
+        try:
+            a.recv(4096)
+            a.sendall(b"HTTP/1.1 200 OK\r\n\r\n")
+            while data := (ready := select.select([a, b], [], [])[0][0]).recv(4096):
+                (b if ready is a else a).sendall(data)
+        except OSError:
+            pass' "$(cat https.port)" >proxy.port &
+nodes="$nodes $!"
+within 60 test -s proxy.port
+start bank --join https://hub.invalid --join-as bank=Bank,country=KE --ca-file "$work/tls.crt" \
+	--proxy "http://127.0.0.1:$(cat proxy.port)"
+[ -n "$(request bank.log)" ] || fail "no request through the proxy"
+stop bank
+
 # A server that closes each connection: the download is retried, and SIGTERM ends the retries.
 python3 -c '
 import socket
