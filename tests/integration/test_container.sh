@@ -200,7 +200,7 @@ cp secrets/bureau/charter volumes/editor/
 while read -r path; do
 	if [ -d "volumes/bureau/$path" ]; then mkdir "volumes/editor/$path"; else touch "volumes/editor/$path"; fi
 	mount --bind "volumes/bureau/$path" "roots/editor/var/lib/fedcat/$path"
-done < <(sed -n 's/.*subpath: \([a-z]*\).*/\1/p' "$compose")
+done < <(sed -n '/^  editor:/,/^$/s/.*subpath: \([a-z]*\).*/\1/p' "$compose")
 mapfile -t editing < <(sed -n 's/^ *\(FEDCAT_EDITOR_[A-Z_]*\): /\1=/p' "$compose")
 line=(ip netns exec bureau env -i "${environment[@]}" "${editing[@]}" chroot --userspec=10001:10001 roots/editor)
 "${line[@]}" fedcat editor serve >editor.log 2>&1 &
@@ -264,3 +264,9 @@ for name in "${nodes[@]}"; do
 	! ls "volumes/$name"/*.key 2>/dev/null || fail "a key was copied into the volume of $name"
 done
 took "stopped"
+
+# All services of compose.yaml and kubernetes.yaml, on the image.
+[ "$(stat -c %u "$root/backup")" = 10001 ] || fail "a new volume at /backup would not be writable"
+unshare --mount --propagation private /usr/bin/python3 "$srcdir/tests/integration/examples.py" \
+	"$srcdir/tools/container" "$root" >examples.log 2>&1 || fail "the examples"
+took "the examples"
