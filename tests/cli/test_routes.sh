@@ -59,6 +59,19 @@ url=--peers=a@https://data.example.test
 login=--proxy-credentials-file=$work/password
 ca=--ca-file=$work/ca.pem
 
+# This comes first because a logs only the first message about each address.
+echo "a URL through the proxy, without DNS; the goodbye arrives; the URL is remembered"
+publish_more
+restart_with "$web" "$login" "$ca" "$url"
+within 60 are_equal $count a b
+stop b
+within 60 grep -q 'closed: .*stopping' a.log
+grep -q 'SNI data.example.test' tls.log || fail "no SNI"
+publish_more
+start b "$web" "$login" "$ca"
+within 60 are_equal $count a b
+stop b
+
 echo "a direct connection comes first"
 publish_more
 restart_with "$tunnel" --peers="a@$gossip"
@@ -84,19 +97,6 @@ start b "$tunnel" --peers="a@127.0.0.1:$closer"
 within 60 are_equal $count a b
 stop b
 [ "$(grep -c accepted closer.log)" = 1 ] || fail "the direct route was tried again"
-
-echo "a URL through the proxy, without DNS; the goodbye arrives; the URL is remembered"
-publish_more
-restart_with "$web" "$login" "$ca" "$url"
-within 60 are_equal $count a b
-: >a.log
-stop b
-within 60 grep -q 'closed: .*stopping' a.log
-grep -q 'SNI data.example.test' tls.log || fail "no SNI"
-publish_more
-start b "$web" "$login" "$ca"
-within 60 are_equal $count a b
-stop b
 
 echo "no-proxy"
 publish_more
