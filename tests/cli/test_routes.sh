@@ -38,6 +38,7 @@ publish_more() {
 }
 
 found a b
+hurry a b
 start a --public-url=https://data.example.test
 gossip=$(address gossip a) http=$(address http a)
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -subj /CN=test \
