@@ -17,6 +17,8 @@ from urllib.parse import urlsplit
 from route_walk import CURRENT, Node, Request, Response, list_requests
 
 REQUESTS_PER_ROUTE = 3
+UPGRADE = {"Connection": "Upgrade", "Upgrade": "websocket", "Sec-WebSocket-Version": "13",
+           "Sec-WebSocket-Key": "AAAAAAAAAAAAAAAAAAAAAA=="}
 
 
 def json_paths(value: Any) -> Iterator[str]:
@@ -29,7 +31,8 @@ def json_paths(value: Any) -> Iterator[str]:
 
 def links(response: Response, origin: str) -> set[str]:
     """The paths on this host that the headers and the body refer to."""
-    text, kind = response.body.decode(errors="replace"), response.headers.get_content_type()
+    kind = response.headers.get_content_type()
+    text = "" if kind == "application/octet-stream" else response.body.decode(errors="replace")
     found = re.findall(r"<(/[^>]*)>", " ".join(response.headers.get_all("Link", [])))
     found += re.findall(r"^/.*", response.headers.get("Location", ""))
     found += re.findall(re.escape(origin) + r"""([^\s"'<>)\\,]*)""", f"{response.headers}{text}")
@@ -82,10 +85,9 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
         requests = [one for _, group in itertools.groupby(requests, lambda one: one.route)
                     for one in itertools.islice(group, REQUESTS_PER_ROUTE)]
     for request in requests:
-        # The route "/catalog" below the prefix "/catalog" is checked at the end.
+        # A browser that requests the bare prefix gets the home page, which is checked below.
         if not (urlsplit(request.target).path == prefix and request.accept == "text/html" and prefix != "/members"):
             site.check(request)
-    assert site.check(page("/no-such-page")).status == 404
 
     operator = node.get("/operator")
     assert operator.status == node.get(prefix + "/operator").status == 200
@@ -98,6 +100,7 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
     for target in targets.values():
         assert node.get(target).status in (200, 303, 410), target
 
+    assert site.check(page("/no-such-page")).status == 404
     assert node.json("/api/openapi.json")["servers"] == [{"url": prefix}]
     assert site.passed(page("/")).has('<main id="main" class="front"')
     assert site.passed(page("")).has('<main id="main" class="front"') == (prefix != "/members")
@@ -106,6 +109,10 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
     assert node.get(f"/%{ord(prefix[1]):02x}{prefix[2:]}/coverage").status == 200
     assert node.get(prefix + "/?q=" + "a" * 5000).status == 414
     assert not node.send(page("/members/"), {"X-Forwarded-Prefix": prefix}).has('<main id="main" class="front"')
+
+    for target in (prefix + "/link", "/link"):
+        response = node.send(Request("", target, "*/*"), {**site.headers, **UPGRADE})
+        assert response.status == 101, (target, response)
 
     node.set_hidden("operator", f"nbs/{CURRENT}", "copyright")
     assert site.check(page(f"/listing/nbs/{CURRENT}")).headers["Link"] == f'<{prefix}/hidden>; rel="blocked-by"'

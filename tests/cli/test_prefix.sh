@@ -22,5 +22,10 @@ for prefix in /catalogue /catalog /api /members /open/data; do
 		jq -e --arg path "$prefix/api/v1/listings/nbs/rice/receipt" '.receipt == $path' out >/dev/null ||
 			fail "writing at $base: $(cat out)"
 	done
+	for given in "$at$prefix" "$at$prefix/" "$at$prefix/charter"; do
+		fedcat join "$given" --as "new=New member,country=UG" --dir new >out 2>&1 || fail "join $given: $(cat out)"
+		cmp new/charter federation/charter || fail "join $given: another charter"
+		rm -r new
+	done
 	stop nbs
 done

@@ -8,6 +8,7 @@
 #include "catalog/base/utf8.h"
 #include "node/daemon/routes.h"
 #include "node/html.h"
+#include "node/http/prefix.h"
 #include "node/http/route.h"
 #include "tests/fuzz/target.h"
 
@@ -65,6 +66,16 @@ static void look_at_header(const char *value)
 	require(strlen(lang) < sizeof lang);
 }
 
+/* Removing a prefix leaves a path a path, and never makes it longer. */
+static void remove_prefix(const char *url, char *target)
+{
+	size_t len = strlen(target);
+	bool is_path = target[0] == '/';
+
+	node_http_prefix_remove_for(node_http_prefix_of(url), false, &node_routes, url, target);
+	require(strlen(target) <= len && is_path == (target[0] == '/'));
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
 	char *text = malloc(size + 1), *header;
@@ -78,6 +89,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	look_at_target(text);
 	if (header != NULL)
 		look_at_header(header);
+	remove_prefix(header, text);
+	remove_prefix("https://example.org/api", text);
 	free(text);
 	return 0;
 }

@@ -72,8 +72,8 @@ static bool is_own_url(const struct tools_editor_request *request, const char *u
 	const struct tools_editor *editor = request->editor;
 
 	return is_at(url, editor->url, strlen(editor->url) - strlen(editor->prefix), has_path) ||
-	       (!editor->is_secure && is_loopback_host(host) &&
-		strncmp(url, "http://", 7) == 0 && is_at(url + 7, host, strlen(host), has_path));
+	       (!editor->is_secure && is_loopback_host(host) && strncmp(url, "http://", 7) == 0 &&
+		is_at(url + 7, host, strlen(host), has_path));
 }
 
 static bool has_own_origin(const struct tools_editor_request *request)
