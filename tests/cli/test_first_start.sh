@@ -20,8 +20,6 @@ admit() { # FILE
 
 found hub
 start hub
-fedcat key delegate "$(fedcat key show --dir "$(dir hub)" --json | jq -r .node.public)" \
-	--address "$(address gossip hub)" --dir "$(dir hub)" >/dev/null
 lines 1 5 >rice.jsonl
 fedcat publish rice.jsonl --dir "$(dir hub)" >/dev/null
 url=http://$(address http hub)
