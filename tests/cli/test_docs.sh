@@ -241,6 +241,7 @@ integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
 integration/test_package.sh sudo apt install ./build-package/fedcat_0.2.0_amd64.deb
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
+cli/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
 - apt-get install dict-freedict-{eng-deu,deu-eng,eng-fra,fra-eng,eng-spa,spa-eng,eng-por,por-eng}
 - apt-get install dict-freedict-{eng-ara,ara-eng,eng-swh,swh-eng,eng-hin,fra-deu,deu-fra,fra-spa,deu-spa}
 - apt-get install dict-freedict-{eng-rus,deu-rus,fra-rus,por-deu,deu-por,por-fra,fra-por,por-spa}
