@@ -300,10 +300,11 @@ static int update_hiding(struct node_standalone *alone, struct node_error *error
 	r = acquire(alone, NODE_STANDALONE_TAKE, &why);
 	release(alone);
 	if (r != 0 && due == -ESTALE)
-		return node_error_set(error, r,
-				      "%s; an older version of fedcat has used this store, so start "
-				      "fedcatd once to update the hidden listings",
-				      why.text);
+		return node_error_set(
+			error, r,
+			"%s; an older version of fedcat has used this store, so start "
+			"fedcatd once to update the hidden listings",
+			why.text);
 	return acquire(alone, NODE_STANDALONE_READ, error);
 }
 

@@ -65,7 +65,8 @@ static int set_colour(const char *text, struct node_config_site *site, struct no
 {
 	const char *digits = text + (text[0] == '#');
 
-	if (text[0] != '\0' && (strlen(digits) != 6 || strspn(digits, "0123456789abcdefABCDEF") != 6))
+	if (text[0] != '\0' &&
+	    (strlen(digits) != 6 || strspn(digits, "0123456789abcdefABCDEF") != 6))
 		return node_error_set(ret_error, -EINVAL,
 				      "\"%.40s\" is not valid; expected six hexadecimal digits, "
 				      "such as #bb0000",

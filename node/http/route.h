@@ -46,14 +46,14 @@ struct node_http_context {
 	const char *accept_language;      /* the header; NULL: none */
 	const char *base;                 /* where the client reaches this server; "": not known */
 	const char *prefix; /* starts every local link (node/http/prefix.h); "": none */
-	const char *site; /* the address in names (catalog/model/name.h), the same in all answers:
-			     the federation's own, else that of this node for others; "": none */
+	const char *site;   /* the address in names (catalog/model/name.h), the same in all answers:
+			       the federation's own, else that of this node for others; "": none */
 	const char *contact;          /* e-mail address for questions; NULL or "": none */
 	const char *operator_contact; /* e-mail address for legal complaints; NULL or "": none */
 	const struct node_branding *branding; /* the operator's title, logo and pages; NULL: none */
-	bool is_full;                 /* all connections are taken */
-	bool is_near;                 /* asked on this machine, and not through a proxy */
-	struct node_session *session; /* NULL it to take it */
+	bool is_full;                         /* all connections are taken */
+	bool is_near;                         /* asked on this machine, and not through a proxy */
+	struct node_session *session;         /* NULL it to take it */
 	struct catalog_store *store;
 	const struct catalog_charter *charter;
 	struct node_log *log;

@@ -31,9 +31,9 @@ struct catalog_arrival {
 	int64_t time_s; /* when it came: seconds since 1970 */
 	uint32_t log;
 	uint64_t index;
-	struct catalog_entry entry; /* its body is borrowed until the walk's next step or end */
-	bool is_moved;              /* it got this place by being hidden or unhidden */
-	bool is_hidden;             /* then entry.body is empty; a withdrawal can be hidden too */
+	struct catalog_entry entry;   /* its body is borrowed until the walk's next step or end */
+	bool is_moved;                /* it got this place by being hidden or unhidden */
+	bool is_hidden;               /* then entry.body is empty; a withdrawal can be hidden too */
 	struct catalog_hidden hidden; /* valid if is_hidden */
 };
 

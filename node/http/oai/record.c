@@ -101,8 +101,8 @@ static void write_header(const struct node_http_item_place *place, struct catalo
 	catalog_name_of(catalog_charter_federation(place->charter), member->name, arrival->entry.id,
 			&name);
 	catalog_date_from_seconds(arrival->time_s, date);
-	catalog_export_xml_put(xml,
-			       is_deleted(arrival) ? "<header status=\"deleted\">\n" : "<header>\n");
+	catalog_export_xml_put(xml, is_deleted(arrival) ? "<header status=\"deleted\">\n"
+							: "<header>\n");
 	catalog_export_xml_element(xml, "identifier", NULL, NULL, name.urn);
 	catalog_export_xml_element(xml, "datestamp", NULL, NULL, date);
 	(void)snprintf(spec, sizeof spec, "member:%s", member->name); /* it fits */

@@ -154,7 +154,8 @@ void node_facets_add_values(struct node_page *page, struct node_view *list,
 
 	for (size_t i = 0; i < catalog_value_count(values) && i < max_count; i++) {
 		const struct catalog_value *one = catalog_value_at(values, i, NULL);
-		const struct node_http_search_change with = {name, catalog_value_get_text(one, "value")};
+		const struct node_http_search_change with = {name,
+							     catalog_value_get_text(one, "value")};
 		struct node_view *view = add_value(page, list, name, one);
 
 		if (page->search != NULL) /* keep the filters of the home page */

@@ -223,7 +223,8 @@ static void add_language_url(const struct node_page *page, struct node_view *vie
 
 		if (strcmp(one->name, "lang") == 0 || strcmp(one->name, "cursor") == 0 ||
 		    strcmp(one->name, "offset") == 0 ||
-		    (one->value[0] == '\0' && !(has_home_filter(page) && strcmp(one->name, "q") == 0)))
+		    (one->value[0] == '\0' &&
+		     !(has_home_filter(page) && strcmp(one->name, "q") == 0)))
 			continue;
 		node_html_segment(&url, one->name);
 		node_html_raw(&url, "=");

@@ -30,8 +30,8 @@ struct node_page_reader {
 	const struct catalog_charter *charter;
 	const struct node_http_request *request; /* NULL: it could not be read */
 	const char *target;                      /* as it came, path and query */
-	const char *prefix; /* starts every local link (node/http/prefix.h); NULL: none */
-	const char *accept_language;             /* the header; NULL: none */
+	const char *prefix;          /* starts every local link (node/http/prefix.h); NULL: none */
+	const char *accept_language; /* the header; NULL: none */
 	struct catalog_store *store;
 	struct node_display_case *display_case; /* NULL: names are as the index has them */
 	struct node_pool *locales;              /* NULL: the page creates its own */

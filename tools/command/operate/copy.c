@@ -24,8 +24,9 @@ static const struct {
 	const char *name;
 	unsigned mode;
 } files[] = {
-	{NODE_DATADIR_CONFIG, 0644}, {NODE_DATADIR_COLUMNS, 0644}, {NODE_DATADIR_LINKS, 0644},
-	{NODE_DATADIR_TOKENS, 0600}, {NODE_SEEN_FILE, 0600}, {NODE_CONFIG_PROXY_CA_FILE, 0644},
+	{NODE_DATADIR_CONFIG, 0644}, {NODE_DATADIR_COLUMNS, 0644},
+	{NODE_DATADIR_LINKS, 0644},  {NODE_DATADIR_TOKENS, 0600},
+	{NODE_SEEN_FILE, 0600},      {NODE_CONFIG_PROXY_CA_FILE, 0644},
 };
 
 /* All that a copy may have at its top but the store's directory. */

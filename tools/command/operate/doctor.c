@@ -346,8 +346,8 @@ static void check_outgoing(struct doctor *doctor)
 	struct node_error error;
 
 	if (config->proxy_problem[0] != '\0' && config->proxy.place.host[0] == '\0')
-		find(doctor, STATE_WORSE, "outgoing", "Set proxy = http://HOST:PORT or proxy = none.",
-		     "%s", config->proxy_problem);
+		find(doctor, STATE_WORSE, "outgoing",
+		     "Set proxy = http://HOST:PORT or proxy = none.", "%s", config->proxy_problem);
 	if (node_proxy_credentials(&config->proxy, credentials, &error) != 0)
 		find(doctor, STATE_BAD, "outgoing", tools_route_check_advice(NODE_STEP_PROXY_AUTH),
 		     "%s", error.text);
@@ -540,7 +540,8 @@ static void check_site(struct doctor *doctor)
 		     "Correct the file or the setting. Until then, fedcatd cannot start or reload "
 		     "its settings.",
 		     "%s", error.text);
-	if (setting(doctor, "public-url")[0] != '\0' && setting(doctor, "operator-contact")[0] == '\0')
+	if (setting(doctor, "public-url")[0] != '\0' &&
+	    setting(doctor, "operator-contact")[0] == '\0')
 		find(doctor, STATE_WORSE, "contact",
 		     "Add operator-contact = EMAIL to the configuration file.",
 		     "this node is public, but readers have no address for legal complaints");
@@ -627,8 +628,8 @@ int tools_command_doctor_run(const struct tools_call *call)
 		if (tools_network_new(doctor.dir, &doctor.network, &ignored) == 0)
 			tools_outgoing_set(&doctor.network->config);
 		else
-			find(&doctor, STATE_BAD, "peers", "Restore the node directory from a backup.",
-			     "%s", ignored.text);
+			find(&doctor, STATE_BAD, "peers",
+			     "Restore the node directory from a backup.", "%s", ignored.text);
 	}
 	doctor.status = status_answer;
 	doctor.settings = catalog_value_get(settings, "settings");
