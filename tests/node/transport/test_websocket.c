@@ -94,7 +94,7 @@ static void assert_carries(struct node_frames *reader, const struct catalog_buff
 	catalog_buffer_close(&got);
 }
 
-static void fragments_and_control_frames_yield_the_stream(void **state)
+static void test_fragments_and_control_frames_yield_the_stream(void **state)
 {
 	(void)state;
 	print_message("seed %" PRIu64 "\n", SEED);
@@ -122,7 +122,7 @@ static void fragments_and_control_frames_yield_the_stream(void **state)
 	}
 }
 
-static void the_other_role_reads_what_is_written(void **state)
+static void test_the_other_role_reads_what_is_written(void **state)
 {
 	(void)state;
 	for (unsigned round = 0; round < 60; round++) {
@@ -169,7 +169,7 @@ static void close_side(struct side *side)
 	catalog_buffer_close(&side->down);
 }
 
-static void a_huge_frame_is_not_buffered(void **state)
+static void test_a_huge_frame_is_not_buffered(void **state)
 {
 	static const uint8_t zeros[4096];
 	struct side server;
@@ -186,7 +186,7 @@ static void a_huge_frame_is_not_buffered(void **state)
 	close_side(&server);
 }
 
-static void only_the_latest_ping_is_answered_and_a_close_once(void **state)
+static void test_only_the_latest_ping_is_answered_and_a_close_once(void **state)
 {
 	struct side server;
 
@@ -208,7 +208,7 @@ static void only_the_latest_ping_is_answered_and_a_close_once(void **state)
 	close_side(&server);
 }
 
-static void invalid_frames_are_refused(void **state)
+static void test_invalid_frames_are_refused(void **state)
 {
 	const struct {
 		struct catalog_span wire;
@@ -240,7 +240,7 @@ static void invalid_frames_are_refused(void **state)
 	}
 }
 
-static void keys_and_targets_are_checked(void **state)
+static void test_keys_and_targets_are_checked(void **state)
 {
 	char accept[NODE_UPGRADE_ACCEPT_BYTES];
 	struct node_layer *layer;
@@ -255,7 +255,7 @@ static void keys_and_targets_are_checked(void **state)
 	assert_int_equal(node_websocket_client_new("a", "/b c/link", &layer), -EINVAL);
 }
 
-static void responses_are_checked(void **state)
+static void test_responses_are_checked(void **state)
 {
 	const struct {
 		struct catalog_span response;
@@ -285,9 +285,10 @@ static void responses_are_checked(void **state)
 	}
 }
 
-TEST_MAIN("websocket", cmocka_unit_test(fragments_and_control_frames_yield_the_stream),
-	  cmocka_unit_test(the_other_role_reads_what_is_written),
-	  cmocka_unit_test(a_huge_frame_is_not_buffered),
-	  cmocka_unit_test(only_the_latest_ping_is_answered_and_a_close_once),
-	  cmocka_unit_test(invalid_frames_are_refused),
-	  cmocka_unit_test(keys_and_targets_are_checked), cmocka_unit_test(responses_are_checked))
+TEST_MAIN("websocket", cmocka_unit_test(test_fragments_and_control_frames_yield_the_stream),
+	  cmocka_unit_test(test_the_other_role_reads_what_is_written),
+	  cmocka_unit_test(test_a_huge_frame_is_not_buffered),
+	  cmocka_unit_test(test_only_the_latest_ping_is_answered_and_a_close_once),
+	  cmocka_unit_test(test_invalid_frames_are_refused),
+	  cmocka_unit_test(test_keys_and_targets_are_checked),
+	  cmocka_unit_test(test_responses_are_checked))
