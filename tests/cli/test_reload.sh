@@ -35,13 +35,13 @@ echo "peers = who@127.0.0.1:1" >"$a/config"
 hang_up 'reload failed, settings unchanged: peers: the charter of Test has no member "who"'
 
 # What the parts are made with: the same process, on the same ports.
-printf 'log-level = info\npublic-url = https://data.example.org\npeers = b@%s\n' "$(address gossip b)" >"$a/config"
+printf 'log-level = info\npublic-url = https://localhost:1\npeers = b@%s\n' "$(address gossip b)" >"$a/config"
 hang_up "SIGHUP: restarting services to apply: peers, public-url"
 within 60 grep -q "a of Test: listening for peers on" a.log
 within 60 is_back
 [ "$(address gossip a) $(address http a)" = "$gossip $http" ] || fail "other ports: $(cat "$a/addresses")"
 within 60 is_linked a
-get a "/api/v1/listings/a/rice-1" | grep -q "https://data.example.org/" || fail "public-url: $(get a /api/v1/listings/a/rice-1)"
+get a "/api/v1/listings/a/rice-1" | grep -q "https://localhost:1/" || fail "public-url: $(get a /api/v1/listings/a/rice-1)"
 within 60 are_equal 3 a b
 
 # What needs another process is said each time.
