@@ -228,6 +228,10 @@ int catalog_reader_raptor_begin(struct catalog_reader_raptor *raptor,
 	    raptor_parser_set_option(raptor->parser, RAPTOR_OPTION_CHECK_RDF_ID, NULL, 0) != 0 ||
 	    raptor_parser_parse_start(raptor->parser, raptor->base) != 0)
 		return -ENOMEM;
+	/* raptor 2.0.16 counts the lines of Turtle from 0. */
+	if (format == CATALOG_READER_TURTLE && raptor_version_decimal == 20016 &&
+	    raptor_parser_parse_chunk(raptor->parser, (const unsigned char *)"\n", 1, 0) != 0)
+		return -ENOMEM;
 	return 0;
 }
 
