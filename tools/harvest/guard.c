@@ -101,6 +101,15 @@ static bool may_forward(struct tools_guard *guard)
 	return true;
 }
 
+/* Whether the current request is for the first host, and no connection has been made yet. */
+static bool is_trying_first(const struct tools_guard *guard)
+{
+	char host[NODE_SOCKET_HOST_BYTES];
+
+	return guard->is_first_pending && get_host(guard->curl, host) &&
+	       strcmp(host, guard->first_host) == 0;
+}
+
 static bool may_connect(struct tools_guard *guard, const struct curl_sockaddr *address)
 {
 	struct sockaddr_storage socket = {0};
@@ -119,9 +128,10 @@ static bool may_connect(struct tools_guard *guard, const struct curl_sockaddr *a
 	if (!guard->has_first) {
 		guard->has_first = true;
 		guard->first = socket;
+		guard->is_first_pending = get_host(guard->curl, guard->first_host);
 	}
 	return !node_socket_is_private(&socket) ||
-	       (guard->may_first && is_same(&guard->first, &socket));
+	       (guard->may_first && (is_same(&guard->first, &socket) || is_trying_first(guard)));
 }
 
 curl_socket_t tools_guard_open(void *guard, curlsocktype purpose, struct curl_sockaddr *address)
@@ -145,8 +155,12 @@ int tools_guard_request(void *guard, char *remote_ip, char *local_ip, int remote
 
 	(void)local_ip, (void)local_port;
 	(void)snprintf(place.host, sizeof place.host, "%s", remote_ip); /* it fits */
-	if (self->may_private || node_socket_numeric(&place, &socket) != 0 ||
-	    !is_proxy(self, &socket) || may_forward(self))
+	if (self->may_private || node_socket_numeric(&place, &socket) != 0)
+		return CURL_PREREQFUNC_OK;
+	if (is_trying_first(self))
+		self->first = socket; /* of the host's addresses, the one that answered */
+	self->is_first_pending = false;
+	if (!is_proxy(self, &socket) || may_forward(self))
 		return CURL_PREREQFUNC_OK;
 	self->has_refused = true;
 	return CURL_PREREQFUNC_ABORT;

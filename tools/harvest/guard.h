@@ -26,11 +26,12 @@ struct tools_guard {
 	bool may_first;   /* only to the first one, if nothing else was connected to before */
 	bool has_first;
 	struct sockaddr_storage first;
-	bool has_refused; /* set when it was asked for one and may not; the caller clears it */
-	CURL *curl;       /* the transfer; required if there are proxies */
+	bool is_first_pending; /* libcurl may still try other addresses of the first host */
+	bool has_refused;      /* set when it was asked for one and may not; the caller clears it */
+	CURL *curl;            /* the transfer; required if there are proxies */
 	struct node_socket_place proxies[TOOLS_GUARD_PROXIES_MAX];
 	size_t proxy_count;
-	char first_host[NODE_SOCKET_HOST_BYTES]; /* the first host, if it was behind a proxy */
+	char first_host[NODE_SOCKET_HOST_BYTES]; /* the host of the first request */
 	char last_host[NODE_SOCKET_HOST_BYTES];  /* the last host that was found to be public */
 };
 

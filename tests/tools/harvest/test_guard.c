@@ -64,6 +64,25 @@ static void test_the_first_may_be_private_and_no_other(void **state)
 	assert_false(opens(&public_first, "10.0.0.1"));
 }
 
+static void test_the_first_host_may_have_several_addresses(void **state)
+{
+	struct tools_guard guard = {.may_first = true, .curl = curl_easy_init()};
+	char answered[] = "127.0.0.1";
+
+	(void)state;
+	assert_int_equal(curl_easy_setopt(guard.curl, CURLOPT_URL, "http://localhost/"), 0);
+	assert_true(opens(&guard, "127.0.0.2"));
+	assert_int_equal(curl_easy_setopt(guard.curl, CURLOPT_URL, "http://other.invalid/"), 0);
+	assert_false(opens(&guard, "127.0.0.1"));
+	assert_int_equal(curl_easy_setopt(guard.curl, CURLOPT_URL, "http://localhost/"), 0);
+	assert_true(opens(&guard, "127.0.0.1"));
+	assert_int_equal(tools_guard_request(&guard, answered, answered, 80, 80),
+			 CURL_PREREQFUNC_OK);
+	assert_true(opens(&guard, "127.0.0.1"));
+	assert_false(opens(&guard, "127.0.0.2"));
+	curl_easy_cleanup(guard.curl);
+}
+
 static void test_public_addresses_are_not(void **state)
 {
 	struct tools_guard guard = {0};
@@ -84,5 +103,6 @@ static void test_private_addresses_can_be_allowed(void **state)
 
 TEST_MAIN("tools/harvest/guard", cmocka_unit_test(test_private_addresses_are_refused),
 	  cmocka_unit_test(test_the_first_may_be_private_and_no_other),
+	  cmocka_unit_test(test_the_first_host_may_have_several_addresses),
 	  cmocka_unit_test(test_public_addresses_are_not),
 	  cmocka_unit_test(test_private_addresses_can_be_allowed))
