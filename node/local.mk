@@ -142,7 +142,8 @@ libnode_a_SOURCES = \
 	%D%/transport/tunnel.c %D%/transport/tunnel.h \
 	%D%/transport/upgrade.c %D%/transport/upgrade.h \
 	%D%/transport/websocket.c %D%/transport/websocket.h \
-	%D%/peer/links.c %D%/peer/links.h \
+	%D%/peer/connections.c \
+	%D%/peer/links.c %D%/peer/links.h %D%/peer/links_state.h \
 	%D%/log.c %D%/log.h \
 	%D%/http/api/harvest_metrics.c %D%/http/api/harvest_metrics.h \
 	%D%/http/api/metrics.c %D%/http/api/metrics.h \
