@@ -431,6 +431,7 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 				       : go_on(http, exchange);
 	node_http_prefix_remove_for(
 		http->send.prefix, node_http_send_header(connection, "X-Forwarded-Prefix") != NULL,
+		strcmp(version, MHD_HTTP_VERSION_1_0) != 0 && node_http_check_is_near(connection),
 		http->send.routes, node_http_send_header(connection, MHD_HTTP_HEADER_ACCEPT),
 		exchange->target);
 	status = begin(http, exchange, method, version, &why);

@@ -80,16 +80,18 @@ static bool is_in_table(const void *arg, const char *target)
 	return route != NULL;
 }
 
-void node_http_prefix_remove_for(const char *prefix, bool is_removed,
+void node_http_prefix_remove_for(const char *prefix, bool is_removed, bool is_direct,
 				 const struct node_http_routes *routes, const char *accept,
 				 char *target)
 {
-	const char *path = target + path_offset(target);
+	const char *path = target + path_offset(target), *rest = path + match(prefix, path);
+	const struct node_http_route *route = node_http_request_route(routes, rest);
 	const struct table table = {.routes = routes,
-				    .needs_page = !is_removed && path[match(prefix, path)] != '/' &&
-						  accept != NULL &&
+				    .needs_page = !is_removed && rest[0] != '/' && accept != NULL &&
 						  strstr(accept, "text/html") != NULL};
 
+	if (!is_direct && route != NULL && route->is_for_operator)
+		return;
 	/* A longer target may have been truncated, and must stay too long to be accepted. */
 	if (strlen(target) <= NODE_HTTP_REQUEST_TARGET_MAX)
 		node_http_prefix_remove(prefix, is_removed, is_in_table, &table, target);

@@ -26,8 +26,11 @@ void node_http_prefix_remove(const char *prefix, bool is_removed,
 			     node_http_prefix_is_route *is_route, const void *arg, char *target);
 
 /* The same for a route table.  If the target is the bare prefix and also a route without a page,
- * such as "/catalog", a client whose Accept header (NULL: none) names HTML gets the home page. */
-void node_http_prefix_remove_for(const char *prefix, bool is_removed,
+ * such as "/catalog", a client whose Accept header (NULL: none) names HTML gets the home page.
+ *
+ * Unless the request is direct, the prefix stays on the operator's routes, so they are not found. A
+ * proxy that removes the prefix and blocks /PREFIX/metrics would pass on /PREFIX/PREFIX/metrics. */
+void node_http_prefix_remove_for(const char *prefix, bool is_removed, bool is_direct,
 				 const struct node_http_routes *routes, const char *accept,
 				 char *target);
 

@@ -86,6 +86,7 @@ struct node_http_route {
 				       it follows */
 	const char *shape;          /* of JSON (node/http/api/openapi.c); NULL of anything else */
 	bool is_urgent;             /* answered although all connections are taken */
+	bool is_for_operator;       /* not served below the prefix through a proxy */
 	bool takes_upgrade;         /* to a WebSocket (node/http/upgrade.h) */
 	bool takes_post;            /* with a body of at most NODE_HTTP_REQUEST_BODY_MAX */
 	const char *method;         /* of what writes; NULL: it only asks */

@@ -85,6 +85,9 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
         requests = [one for _, group in itertools.groupby(requests, lambda one: one.route)
                     for one in itertools.islice(group, REQUESTS_PER_ROUTE)]
     for request in requests:
+        if urlsplit(request.target).path in ("/metrics", "/operator"):
+            assert site.passed(request).status >= 400, request
+            continue
         # A browser that requests the bare prefix gets the home page, which is checked below.
         if not (urlsplit(request.target).path == prefix and request.accept == "text/html" and prefix != "/members"):
             site.check(request)
@@ -93,6 +96,9 @@ def main(table: str, address: str, directory: str, srcdir: str, url: str) -> Non
     assert operator.status == node.get(prefix + "/operator").status == 200
     assert site.passed(page("/operator")).status != 200
     site.check_links(page("/operator"), operator)
+
+    assert node.get(prefix + "/metrics").status == node.send(Request("", "/metrics", "*/*"), site.headers).status == 200
+    assert node.send(Request("", prefix + "/metrics", "*/*"), {**site.headers, "X-Forwarded-Prefix": prefix}).status == 404
 
     # One link to each path, followed directly, as through an SSH tunnel.
     targets = {urlsplit(link).path: link.partition("#")[0] for link in sorted(site.page_links, reverse=True)}

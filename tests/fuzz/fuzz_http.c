@@ -72,7 +72,8 @@ static void remove_prefix(const char *url, char *target)
 	size_t len = strlen(target);
 	bool is_path = target[0] == '/';
 
-	node_http_prefix_remove_for(node_http_prefix_of(url), false, &node_routes, url, target);
+	node_http_prefix_remove_for(node_http_prefix_of(url), false, false, &node_routes, url,
+				    target);
 	require(strlen(target) <= len && is_path == (target[0] == '/'));
 }
 

@@ -19,7 +19,7 @@ static void expect(const char *prefix, const char *given, const char *expected)
 	char target[TARGET_BYTES];
 
 	(void)snprintf(target, sizeof target, "%s", given); /* it fits */
-	node_http_prefix_remove_for(prefix, false, &node_routes, NULL, target);
+	node_http_prefix_remove_for(prefix, false, true, &node_routes, NULL, target);
 	assert_string_equal(target, expected);
 }
 
@@ -72,7 +72,8 @@ static void test_routes_below_random_prefixes(void **state)
 			(void)snprintf(target, sizeof target, "%s%s", prefix, path); /* it fits */
 			expect(prefix, target, path);
 			(void)snprintf(target, sizeof target, "%s", path);
-			node_http_prefix_remove_for(prefix, true, &node_routes, NULL, target);
+			node_http_prefix_remove_for(prefix, true, false, &node_routes, NULL,
+						    target);
 			assert_string_equal(target, path);
 		}
 	}
