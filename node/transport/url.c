@@ -1,5 +1,6 @@
 #include "node/transport/url.h"
 
+#include <arpa/inet.h>
 #include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
@@ -57,11 +58,15 @@ bool node_url_is_private_host(const char *host)
 	struct node_socket_place place = {.port = HTTP_PORT};
 	struct sockaddr_storage socket;
 	size_t len = strlen(host);
+	struct in_addr v4;
 
-	(void)snprintf(place.host, sizeof place.host, "%s", host); /* an address fits */
+	len -= len > 0 && host[len - 1] == '.';
+	(void)snprintf(place.host, sizeof place.host, "%.*s", (int)len, host); /* an address fits */
+	/* A proxy may drop the final dot of "0x7f.1.", and read the rest as an address. */
+	if (inet_aton(place.host, &v4) != 0)
+		(void)inet_ntop(AF_INET, &v4, place.host, sizeof place.host); /* it fits */
 	if (node_socket_numeric(&place, &socket) == 0)
 		return node_socket_is_private(&socket);
-	len -= len > 0 && host[len - 1] == '.';
 	for (size_t i = 0; i < sizeof domains / sizeof domains[0]; i++) {
 		size_t domain_len = strlen(domains[i]);
 

@@ -183,9 +183,20 @@ static void test_an_unusable_proxy_is_fatal_only_as_a_setting(void **state)
 	}
 }
 
+static void private_addresses_are_recognised_in_any_notation(void **state)
+{
+	(void)state;
+	assert_true(node_url_is_private_host("0x7f.0.0.1."));
+	assert_true(node_url_is_private_host("0xa.1"));
+	assert_true(node_url_is_private_host("0300.0xa8.0.1."));
+	assert_true(node_url_is_private_host("node.internal."));
+	assert_false(node_url_is_private_host("0x7f.example.org."));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(private_addresses_are_recognised_in_any_notation),
 		cmocka_unit_test(test_urls_are_normalised),
 		cmocka_unit_test(test_invalid_urls_are_refused),
 		cmocka_unit_test(test_any_url_parses_or_is_too_long),
