@@ -34,6 +34,13 @@ static uint64_t patience_ms(const struct node_link *link)
 	return link->options.has_fallback ? NODE_LINK_TRY_MS : NODE_LINK_DIAL_MS;
 }
 
+/* A firewall's rejection can be EACCES, which our callers would take for the private-address guard.
+ */
+static int socket_status(int status)
+{
+	return status == UV_EACCES ? UV_EPERM : status;
+}
+
 /* Connect to the next address.  A socket that failed is of no use for another. */
 static int connect_next(struct node_link *link)
 {
@@ -44,8 +51,8 @@ static int connect_next(struct node_link *link)
 			     link->tried < link->address_count ? NODE_LINK_TRY_MS
 							       : patience_ms(link),
 			     0); /* fails for a closing one, only */
-	return uv_tcp_connect(&link->connect, &link->tcp, (const struct sockaddr *)to,
-			      on_connected);
+	return socket_status(uv_tcp_connect(&link->connect, &link->tcp, (const struct sockaddr *)to,
+					    on_connected));
 }
 
 static void try_next(uv_handle_t *handle)
@@ -76,8 +83,7 @@ static void on_connected(uv_connect_t *req, int status)
 		uv_close((uv_handle_t *)&link->tcp, try_next);
 		return;
 	}
-	if (status == 0)
-		status = node_link_begin(link);
+	status = status == 0 ? node_link_begin(link) : socket_status(status);
 	if (status != 0)
 		dial_failed(link, status);
 }

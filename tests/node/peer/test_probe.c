@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "node/peer/probe.h"
@@ -23,6 +24,20 @@ static int reserve_port(uint16_t *ret_port)
 	assert_int_equal(getsockname(fd, (struct sockaddr *)&address, &len), 0);
 	*ret_port = ntohs(address.sin_port);
 	return fd;
+}
+
+static int connect_error;
+
+/* Replaces the function that libuv calls.  The C name differs from glibc's declaration. */
+int connect_or_fail(int fd, const struct sockaddr *address, socklen_t len) __asm__("connect");
+
+__attribute__((visibility("default"))) int connect_or_fail(int fd, const struct sockaddr *address,
+							   socklen_t len)
+{
+	if (connect_error == 0)
+		return (int)syscall(SYS_connect, fd, address, len);
+	errno = connect_error;
+	return -1;
 }
 
 static void routes_follow_the_settings(void **state)
@@ -83,5 +98,20 @@ static void the_proxy_is_not_asked_for_private_addresses(void **state)
 	assert_int_equal(close(fd), 0);
 }
 
-TEST_MAIN("probe", cmocka_unit_test(routes_follow_the_settings),
+static void a_firewall_is_not_taken_for_the_guard(void **state)
+{
+	static const struct node_config none;
+	struct node_step_failure failure;
+
+	(void)state;
+	connect_error = EACCES;
+	assert_int_equal(node_probe_run(&none, "127.0.0.1:1", NODE_ROUTE_DIRECT,
+					&(struct node_probe_options){0}, &failure),
+			 -EPERM);
+	connect_error = 0;
+	assert_int_equal(failure.step, NODE_STEP_CONNECT);
+}
+
+TEST_MAIN("probe", cmocka_unit_test(a_firewall_is_not_taken_for_the_guard),
+	  cmocka_unit_test(routes_follow_the_settings),
 	  cmocka_unit_test(the_proxy_is_not_asked_for_private_addresses))
