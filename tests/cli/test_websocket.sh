@@ -20,7 +20,7 @@ is_true() { [ "$(ask "$1" "$2" 2>/dev/null)" = true ]; }
 count() { grep -c "$2" "$1.log" || :; }
 has_twice() { [ "$(count "$1" "$2")" -ge 2 ]; }
 
-# Random descriptions do not compress, so that a copy of a's log is about 600 kB.
+# Random hexadecimal descriptions of 1.2 MB compress only by half, so that a copy of a's log is about 600 kB.
 found a b c d e
 awk 'BEGIN {
 	srand(1)
@@ -37,6 +37,8 @@ fedcat publish --dir "$(dir a)" --force-new-log a.jsonl >/dev/null || fail "publ
 mock idle relay "$(address http a)"
 start b --search=off --peers="a@http://127.0.0.1:$port"
 within 120 are_equal 400 a b
+within 60 is_true b '[.peers[].bytes_in] | add > 500000'
+is_true b '[.peers[].bytes_in] | add < 800000' || fail "listings over /link were not compressed"
 
 mock client client "$(address http a)"
 start c --search=off --peers="a@127.0.0.1:$port"

@@ -40,6 +40,23 @@ static void on_closed(void *arg, int status)
 	world.status = status;
 }
 
+static void connect_loopback(int ret_fds[2])
+{
+	struct sockaddr_in address = {.sin_family = AF_INET,
+				      .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+	socklen_t len = sizeof address;
+	int listener = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+
+	ret_fds[1] = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	assert_int_equal(bind(listener, (struct sockaddr *)&address, len), 0);
+	assert_int_equal(listen(listener, 1), 0);
+	assert_int_equal(getsockname(listener, (struct sockaddr *)&address, &len), 0);
+	assert_int_equal(connect(ret_fds[1], (struct sockaddr *)&address, len), 0);
+	ret_fds[0] = accept(listener, NULL, NULL);
+	assert_int_equal(close(listener), 0);
+}
+
+/* The connection is TCP if the test has a state, and otherwise a socket pair. */
 static int set_up(void **state)
 {
 	static const struct node_link_events events = {
@@ -51,12 +68,14 @@ static int set_up(void **state)
 	struct catalog_buffer early = {0};
 	int fds[2];
 
-	(void)state;
 	assert_true(signal(SIGPIPE, SIG_IGN) != SIG_ERR);
 	world.received = world.sent = 0;
 	assert_int_equal(uv_loop_init(&world.loop), 0);
-	assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, fds),
-			 0);
+	if (*state != NULL)
+		connect_loopback(fds);
+	else
+		assert_int_equal(
+			socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, fds), 0);
 	assert_int_equal(node_frames_new(true, &world.frames), 0);
 	assert_int_equal(node_frames_write(world.frames,
 					   (struct catalog_span){(const uint8_t *)"early", 5},
@@ -158,6 +177,20 @@ static void unread_pongs_are_limited(void **state)
 	assert_int_equal(world.status, -ENOBUFS);
 }
 
+/* gossip/haste compresses less on a fast line, but this one only reaches a reverse proxy. */
+static void the_speed_of_loopback_is_not_reported(void **state)
+{
+	char frame[2 + 5];
+	size_t taken;
+
+	(void)state;
+	node_link_send(world.link, (struct catalog_span){(const uint8_t *)"hello", 5}, &taken);
+	assert_int_equal(recv(world.client, frame, sizeof frame, MSG_WAITALL), sizeof frame);
+	assert_int_equal(node_link_line_bytes_s(world.link), 0);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 TEST_MAIN("link layers", TEST(only_written_payload_counts_as_sent),
-	  TEST(ending_delivers_everything_and_awaits_the_reply), TEST(unread_pongs_are_limited))
+	  TEST(ending_delivers_everything_and_awaits_the_reply), TEST(unread_pongs_are_limited),
+	  cmocka_unit_test_prestate_setup_teardown(the_speed_of_loopback_is_not_reported, set_up,
+						   tear_down, &world))
