@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <sodium.h>
 
@@ -293,6 +294,18 @@ static void dial_next(struct peer *peer)
 	}
 }
 
+/* Whether `fedcat join` copied the address from a member's details, and `peers` does not name it.
+ */
+static bool is_announced(const struct node_links *links, const char *address)
+{
+	const struct node_config *config = links->options.config;
+
+	for (size_t i = 0; config != NULL && i < config->peer_count; i++)
+		if (strcmp(config->peers[i].url, address) == 0)
+			return false;
+	return node_seen_is_announced(links->options.seen, address);
+}
+
 void node_connections_dial(struct node_links *links, const char *text, bool is_told)
 {
 	struct peer *peer;
@@ -304,7 +317,7 @@ void node_connections_dial(struct node_links *links, const char *text, bool is_t
 	}
 	(void)snprintf(peer->address, sizeof peer->address, "%s", text); /* it fits */
 	node_dial_init(&peer->dial, &links->dialler, peer->address,
-		       is_told && !links->options.may_dial_private);
+		       (is_told || is_announced(links, text)) && !links->options.may_dial_private);
 	dial_next(peer);
 }
 

@@ -16,7 +16,8 @@
 #define DAY_S     ((int64_t)24 * 60 * 60)
 #define STALE_S   (60 * 60)
 #define OUT_SCAN  "out %64s %" SCNu32 " %u %" SCNd64 " %n"
-#define LINE_SCAN "%40s %255s %" SCNd64
+#define LINE_SCAN "%40s %255s %" SCNd64 "%n"
+#define ANNOUNCED " announced"
 
 _Static_assert(CATALOG_MEMBER_NAME_BYTES_MAX == 40, "LINE_SCAN");
 _Static_assert(CATALOG_CHARTER_ADDRESS_BYTES_MAX == 255, "LINE_SCAN");
@@ -53,12 +54,16 @@ static bool is_address(const char *text)
 static void read_line(struct node_seen *seen, const char *text, int64_t now_s)
 {
 	struct node_seen_line line;
+	int end = 0;
 
-	if (sscanf(text, LINE_SCAN, line.member, line.address, &line.time_s) != 3 ||
+	if (sscanf(text, LINE_SCAN, line.member, line.address, &line.time_s, &end) != 3 ||
 	    !is_member_name(line.member) || !is_address(line.address) ||
 	    line.time_s > now_s + DAY_S || line.time_s < now_s - NODE_SEEN_DAYS * DAY_S)
 		return;
-	node_seen_note(seen, line.member, line.address, line.time_s);
+	if (strcmp(text + end, ANNOUNCED) == 0)
+		node_seen_note_announced(seen, line.member, line.address, line.time_s);
+	else
+		node_seen_note(seen, line.member, line.address, line.time_s);
 }
 
 static void read_out(struct node_seen *seen, const char *text, int64_t now_s)
@@ -171,7 +176,8 @@ static struct node_seen_line *line_of(struct node_seen *seen, const char *member
 	return seen->count < NODE_SEEN_MAX ? &seen->lines[seen->count++] : oldest;
 }
 
-void node_seen_note(struct node_seen *seen, const char *member, const char *address, int64_t now_s)
+static void note(struct node_seen *seen, const char *member, const char *address, int64_t now_s,
+		 bool is_announced)
 {
 	struct node_seen_line *line;
 
@@ -179,12 +185,41 @@ void node_seen_note(struct node_seen *seen, const char *member, const char *addr
 		return;
 	uv_mutex_lock(&seen->mutex);
 	line = line_of(seen, member, address);
+	if (strcmp(line->member, member) == 0 && strcmp(line->address, address) == 0)
+		is_announced = is_announced && line->is_announced;
+	seen->has_changed |= line->is_announced != is_announced;
+	line->is_announced = is_announced;
 	(void)snprintf(line->member, sizeof line->member, "%s", member);    /* it fits */
 	(void)snprintf(line->address, sizeof line->address, "%s", address); /* likewise */
 	line->time_s = now_s;
 	if (seen->now_s < now_s)
 		seen->now_s = now_s;
 	uv_mutex_unlock(&seen->mutex);
+}
+
+void node_seen_note(struct node_seen *seen, const char *member, const char *address, int64_t now_s)
+{
+	note(seen, member, address, now_s, false);
+}
+
+void node_seen_note_announced(struct node_seen *seen, const char *member, const char *url,
+			      int64_t now_s)
+{
+	note(seen, member, url, now_s, true);
+}
+
+bool node_seen_is_announced(struct node_seen *seen, const char *address)
+{
+	bool is_announced = false;
+
+	if (seen == NULL)
+		return false;
+	uv_mutex_lock(&seen->mutex);
+	for (size_t i = 0; i < seen->count; i++)
+		is_announced |=
+			seen->lines[i].is_announced && strcmp(seen->lines[i].address, address) == 0;
+	uv_mutex_unlock(&seen->mutex);
+	return is_announced;
 }
 
 /* Returns proxied_count if the address is not listed.  The mutex is held. */
@@ -321,8 +356,9 @@ static int keep(struct node_seen *seen, struct node_error *ret_error)
 	if (!seen->has_changed && seen->now_s - seen->kept_s < STALE_S)
 		return 0;
 	for (size_t i = 0; i < seen->count && r == 0; i++)
-		r = catalog_buffer_print(&text, "%s %s %" PRId64 "\n", seen->lines[i].member,
-					 seen->lines[i].address, seen->lines[i].time_s);
+		r = catalog_buffer_print(&text, "%s %s %" PRId64 "%s\n", seen->lines[i].member,
+					 seen->lines[i].address, seen->lines[i].time_s,
+					 seen->lines[i].is_announced ? ANNOUNCED : "");
 	for (size_t i = 0; i < seen->proxied_count && r == 0; i++)
 		r = catalog_buffer_print(&text, "proxy %s\n", seen->proxied[i]);
 	if (r == 0 && seen->own > 0)

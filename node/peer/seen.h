@@ -2,6 +2,7 @@
  *
  *   MEMBER ADDRESS TIME     TIME: seconds since 1970, when it was linked last
  *                           ADDRESS: HOST:PORT, or a URL, which older versions skip
+ *   MEMBER URL TIME announced     copied from the member's details when joining; not yet reached
  *
  *   proxy ADDRESS           try the proxy before a direct connection; older versions skip this line
  *
@@ -45,6 +46,7 @@ struct node_seen_line {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
 	char address[CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1];
 	int64_t time_s;
+	bool is_announced;
 };
 
 /* The other. */
@@ -68,6 +70,12 @@ size_t node_seen_lines(const struct node_seen *seen, const struct node_seen_line
 
 /* A node of a member's is linked at an address. */
 void node_seen_note(struct node_seen *seen, const char *member, const char *address, int64_t now_s);
+
+/* Add a URL that a member announces.  Like an address in a log, it must not lead to a private
+ * network, unless node_seen_note() is or was called for it. */
+void node_seen_note_announced(struct node_seen *seen, const char *member, const char *url,
+			      int64_t now_s);
+bool node_seen_is_announced(struct node_seen *seen, const char *address); /* seen may be NULL */
 
 /* Whether to try the proxy first for HOST:PORT; and change that.  The newest NODE_SEEN_MAX such
  * addresses are kept.  seen may be NULL. */

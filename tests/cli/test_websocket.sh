@@ -21,7 +21,7 @@ count() { grep -c "$2" "$1.log" || :; }
 has_twice() { [ "$(count "$1" "$2")" -ge 2 ]; }
 
 # Random hexadecimal descriptions of 1.2 MB compress only by half, so that a copy of a's log is about 600 kB.
-found a b c d e
+found a b c d e f
 awk 'BEGIN {
 	srand(1)
 	for (i = 1; i <= 400; i++) {
@@ -39,6 +39,12 @@ start b --search=off --peers="a@http://127.0.0.1:$port"
 within 120 are_equal 400 a b
 within 60 is_true b '[.peers[].bytes_in] | add > 500000'
 is_true b '[.peers[].bytes_in] | add < 800000' || fail "listings over /link were not compressed"
+
+# A URL that `fedcat join` copied from a member's details must not lead to a private network.
+echo "a http://localhost:$port $(date +%s) announced" >"$(dir f)/seen"
+start f --search=off --private-addresses=no
+within 60 grep -q "localhost:$port: private address" f.log
+stop f
 
 mock client client "$(address http a)"
 start c --search=off --peers="a@127.0.0.1:$port"

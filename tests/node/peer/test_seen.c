@@ -210,7 +210,27 @@ static void test_who_misbehaved_is_there_again(void **state)
 	node_seen_free(seen);
 }
 
+static void test_an_announced_url_is_marked_until_it_answers(void **state)
+{
+	static const char url[] = "https://a.example.org";
+	struct node_seen *seen = open_at(NOW);
+
+	(void)state;
+	node_seen_note_announced(seen, "nbs", url, NOW);
+	keep(seen);
+	seen = open_at(NOW);
+	assert_true(node_seen_is_announced(seen, url));
+	node_seen_note(seen, "nbs", url, NOW);
+	node_seen_note_announced(seen, "nbs", url, NOW);
+	keep(seen);
+	seen = open_at(NOW);
+	assert_false(node_seen_is_announced(seen, url));
+	node_seen_free(seen);
+}
+
 TEST_MAIN("node/seen",
+	  cmocka_unit_test_setup_teardown(test_an_announced_url_is_marked_until_it_answers, set_up,
+					  tear_down),
 	  cmocka_unit_test_setup_teardown(test_what_was_seen_is_there_again, set_up, tear_down),
 	  cmocka_unit_test_setup_teardown(test_how_long_our_log_was_is_there_again, set_up,
 					  tear_down),

@@ -27,7 +27,7 @@ static struct catalog_value *fetch(const char *base_url, const char *path, const
 	return answer;
 }
 
-/* The node trusts these addresses more than those in a log, so private ones are left out. */
+/* Names that are obviously private are left out; the node checks the others when it connects. */
 static size_t note_announced(const struct catalog_value *members,
 			     const struct catalog_charter *charter,
 			     const struct catalog_member *except, struct node_seen *seen)
@@ -44,7 +44,7 @@ static size_t note_announced(const struct catalog_value *members,
 		if (member == NULL || member == except || node_url_parse(text, &url, NULL) != 0 ||
 		    node_url_is_private_host(url.place.host))
 			continue;
-		node_seen_note(seen, member->name, url.text, (int64_t)time(NULL));
+		node_seen_note_announced(seen, member->name, url.text, (int64_t)time(NULL));
 		count++;
 	}
 	return count;

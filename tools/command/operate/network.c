@@ -95,7 +95,7 @@ static void add_from_directory(struct tools_network *network, const char *dir, c
 	if (node_seen_open(dir, (int64_t)time(NULL), &seen, NULL) == 0)
 		count = node_seen_lines(seen, &lines);
 	for (size_t i = 0; i < count; i++)
-		add(network, own, lines[i].member, lines[i].address, false);
+		add(network, own, lines[i].member, lines[i].address, lines[i].is_announced);
 	node_seen_free(seen);
 	for (size_t i = 0; i < catalog_charter_member_count(network->charter); i++) {
 		const struct catalog_member *member =
