@@ -255,7 +255,7 @@ void node_connections_on_incoming(uv_stream_t *listener, int status)
 	node_links_drain(links);
 }
 
-int node_links_adopt(struct node_links *links, const struct node_link_adoption *adoption)
+int node_connections_adopt(struct node_links *links, const struct node_link_adoption *adoption)
 {
 	struct node_link_options options;
 	struct peer *peer;

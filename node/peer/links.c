@@ -298,6 +298,11 @@ void node_links_close(struct node_links *links)
 	free(links);
 }
 
+int node_links_adopt(struct node_links *links, const struct node_link_adoption *adoption)
+{
+	return node_connections_adopt(links, adoption);
+}
+
 const struct node_socket_address *node_links_address(const struct node_links *links)
 {
 	return &links->address;

@@ -40,6 +40,9 @@ void node_connections_on_incoming(uv_stream_t *listener, int status);
 /* Accept the connection that is waiting, if there is room. */
 void node_connections_accept(struct node_links *links);
 
+/* As node_links_adopt(). */
+int node_connections_adopt(struct node_links *links, const struct node_link_adoption *adoption);
+
 /* is_told: only another member's log announces the address. */
 void node_connections_dial(struct node_links *links, const char *text, bool is_told);
 
