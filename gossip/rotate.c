@@ -242,6 +242,23 @@ static bool displace(struct gossip_node *node, struct gossip_link *link, uint64_
 	return true;
 }
 
+/* A member's oldest connection, if it has had the longest possible turn. */
+static struct gossip_link *find_expired(const struct gossip_node *node, uint32_t member,
+					uint64_t now_ms)
+{
+	struct gossip_link *oldest = NULL;
+
+	for (size_t i = 0; i < node->link_count; i++) {
+		struct gossip_link *link = node->links[i];
+
+		if (has_slot(link) && link->named_by == member &&
+		    now_ms >= link->since_ms + GOSSIP_ROTATE_TURN_MS_MAX &&
+		    (oldest == NULL || link->since_ms < oldest->since_ms))
+			oldest = link;
+	}
+	return oldest;
+}
+
 /* Find or make a slot for link.  Returns whether there is one now. */
 static bool find_slot(struct gossip_node *node, const struct gossip_link *link,
 		      const struct gossip_rotate_member *member,
@@ -257,7 +274,13 @@ static bool find_slot(struct gossip_node *node, const struct gossip_link *link,
 
 	if (unused > reserved || displace(node, find_surplus(node, held + 2), now_ms))
 		return true;
-	if (held > 0 || (!is_new && now_ms < member->served_ms + GOSSIP_ROTATE_REST_MS) ||
+	/* Otherwise a mirror could keep out the publisher for as long as nobody else waits. */
+	if (held > 0)
+		return reserved == 0 && now_ms >= waiter->since_ms + GOSSIP_ROTATE_OVERDUE_MS &&
+		       !has_overdue_sibling(member, waiter, now_ms) &&
+		       !gossip_book_is_reachable(node->book, link->named_by) &&
+		       displace(node, find_expired(node, link->named_by, now_ms), now_ms);
+	if ((!is_new && now_ms < member->served_ms + GOSSIP_ROTATE_REST_MS) ||
 	    has_overdue_sibling(member, waiter, now_ms))
 		return false;
 	offer = make_offer(node, is_new ? GOSSIP_ROTATE_FIRST_TURN_MS : GOSSIP_ROTATE_TURN_MS,

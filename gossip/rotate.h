@@ -4,6 +4,7 @@
  * over after GOSSIP_ROTATE_TURN_MS if the peer is synchronised or idle, and after
  * GOSSIP_ROTATE_TURN_MS_MAX in any case.  A member that had a slot cannot displace another for
  * GOSSIP_ROTATE_REST_MS, however many nodes it has.  Only authenticated nodes get this far.
+ * If an unreachable member gets no further slot, its own nodes take turns of the maximum length.
  *
  * Released nodes retry a refused connection ever more rarely, so they would lose every race against
  * nodes that were refused more recently.  A member that is still refused after

@@ -349,6 +349,40 @@ static void test_reconnecting_does_not_keep_a_slot(void **state)
 	world_free(world);
 }
 
+/* The only free slot is reserved for members without one. */
+static void test_the_nodes_of_a_member_take_turns(void **state)
+{
+	struct world_options options = {.seed = 506,
+					.node_count = 4,
+					.starts_down = true,
+					.has_one_address = true,
+					.incoming_links = 4};
+	struct gossip_message ping = {.kind = GOSSIP_MESSAGE_PING};
+	struct world *world = world_new(&options);
+	struct world_stranger *holders[3];
+	uint64_t round = 0;
+
+	(void)state;
+	world_start(world, 0);
+	for (uint32_t i = 0; i < 3; i++) {
+		struct gossip_message first = hello(100 + i);
+
+		first.as.hello.member = 1 + i;
+		holders[i] = world_stranger_of(world, 0, 1 + i);
+		speak(holders[i], &first);
+	}
+	world_pass(world, 1000);
+	for (; round < 30 && !come(world, 2, 200 + round); round++) {
+		for (size_t i = 0; i < 3; i++)
+			speak(holders[i], &ping);
+		world_pass(world, 17000);
+	}
+	assert_in_range(round, 14, 16); /* five minutes */
+	for (size_t i = 0; i < 3; i++)
+		assert_int_equal(world_stranger_is_closed(holders[i]), i == 1);
+	world_free(world);
+}
+
 TEST_MAIN("gossip/score", cmocka_unit_test(test_pauses_grow_to_a_limit),
 	  cmocka_unit_test(test_one_more_takes_the_place_of_the_least),
 	  cmocka_unit_test(test_an_earlier_run_is_remembered),
@@ -358,4 +392,5 @@ TEST_MAIN("gossip/score", cmocka_unit_test(test_pauses_grow_to_a_limit),
 	  cmocka_unit_test(test_who_stalls_is_kept_out_for_longer_each_time),
 	  cmocka_unit_test(test_unknown_keys_displace_nobody),
 	  cmocka_unit_test(test_reconnecting_does_not_keep_a_slot),
+	  cmocka_unit_test(test_the_nodes_of_a_member_take_turns),
 	  cmocka_unit_test(test_the_last_places_are_for_members_never_seen))
