@@ -184,14 +184,19 @@ static size_t make_line(enum node_log_format format, enum node_log_level level, 
 	return put_message(format, message, line, len, NODE_LOG_LINE_BYTES - sizeof "\"}\n");
 }
 
-static void write_bytes(const struct node_log *log, const char *line, size_t len)
+/* Most callers ignore the result: there is nowhere to report that the log cannot be written. */
+static int write_bytes(const struct node_log *log, const char *line, size_t len)
 {
-	/* Nobody can be told that the log cannot be written. */
-	while (write(log->fd, line, len) < 0 && errno == EINTR)
+	ssize_t written;
+
+	while ((written = write(log->fd, line, len)) < 0 && errno == EINTR)
 		;
+	if (written < 0)
+		return -errno;
+	return (size_t)written == len ? 0 : -ENOSPC;
 }
 
-static void write_line(struct node_log *log, enum node_log_level level, const char *message)
+static int write_line(struct node_log *log, enum node_log_level level, const char *message)
 {
 	enum node_log_format form = log->format;
 	const char *end = form == NODE_LOG_JSON ? "\"}\n" : "\n";
@@ -204,7 +209,7 @@ static void write_line(struct node_log *log, enum node_log_level level, const ch
 	}
 	len = make_line(form, level, message, line);
 	memcpy(line + len, end, strlen(end));
-	write_bytes(log, line, len + strlen(end));
+	return write_bytes(log, line, len + strlen(end));
 }
 
 /* Append each key=value as a member of a JSON object, while it is sure to fit.  fields is changed.
@@ -231,22 +236,22 @@ static size_t put_members(char *fields, char *line, size_t len, size_t room)
 	return len;
 }
 
-void node_log_fields(struct node_log *log, enum node_log_level level, const char *name,
-		     const char *fields)
+int node_log_fields(struct node_log *log, enum node_log_level level, const char *name,
+		    const char *fields)
 {
 	char message[MESSAGE_BYTES], line[3 * NODE_LOG_LINE_BYTES];
 	size_t len;
 
-	if (log->format != NODE_LOG_JSON || level > log->level) {
-		node_log_line(log, level, "%s %s", name, fields);
-		return;
-	}
 	atomic_fetch_add(&log->counts[level], 1);
+	if (level > log->level)
+		return 0;
 	(void)snprintf(message, sizeof message, "%s %s", name, fields); /* cut like any line */
+	if (log->format != NODE_LOG_JSON)
+		return write_line(log, level, message);
 	len = make_line(NODE_LOG_JSON, level, message, line);
 	len = (size_t)(stpcpy(stpcpy(stpcpy(line + len, "\",\""), name), "\":{") - line);
 	len = put_members(message + strlen(name), line, len, sizeof line - sizeof "}}\n");
-	write_bytes(log, line, (size_t)(stpcpy(line + len, "}}\n") - line));
+	return write_bytes(log, line, (size_t)(stpcpy(line + len, "}}\n") - line));
 }
 
 void node_log_line(struct node_log *log, enum node_log_level level, const char *format, ...)

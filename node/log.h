@@ -44,9 +44,10 @@ void node_log_line(struct node_log *log, enum node_log_level level, const char *
 	__attribute__((format(printf, 3, 4)));
 
 /* Write "NAME FIELDS", where fields is "key=value key=value ..." without spaces in the values.  The
- * JSON format also has the fields as strings, in an object called name, which is a short word. */
-void node_log_fields(struct node_log *log, enum node_log_level level, const char *name,
-		     const char *fields);
+ * JSON format also has the fields as strings, in an object called name, which is a short word.
+ * Returns 0, or the error that kept the line from being written. */
+int node_log_fields(struct node_log *log, enum node_log_level level, const char *name,
+		    const char *fields);
 
 /* As node_log_line(), of what a peer did: limited per peer, as said above.  now_ms is on a monotonic clock. */
 void node_log_peer(struct node_log *log, enum node_log_level level, const char *peer,

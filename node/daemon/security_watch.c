@@ -12,6 +12,7 @@ struct node_security_watch {
 	uv_timer_t timer;
 	const struct node_config *config;
 	struct node_log *log;
+	struct node_security_queue_position position;
 	uint64_t summarised_ms;
 	int error; /* the last one of the queue, so that it is logged once */
 };
@@ -22,13 +23,13 @@ static void drain(struct node_security_watch *watch)
 
 	if (watch->config->log_level < NODE_LOG_INFO)
 		return; /* the log would discard the events */
-	r = node_security_queue_drain(watch->config->dir, watch->log);
+	r = node_security_queue_drain(watch->config->dir, watch->log, &watch->position);
 	if (r == -EAGAIN)
 		return;
 	if (r != 0 && r != watch->error)
 		node_log_line(watch->log, NODE_LOG_ERROR,
-			      "cannot read %s/" NODE_SECURITY_QUEUE_FILE ": %s", watch->config->dir,
-			      node_error_words(r));
+			      "cannot move %s/" NODE_SECURITY_QUEUE_FILE " to the log: %s",
+			      watch->config->dir, node_error_words(r));
 	watch->error = r;
 }
 

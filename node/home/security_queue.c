@@ -16,7 +16,17 @@
 #define LINE_BYTES (NODE_SECURITY_BYTES + 64)
 #define FLAGS      (O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
 
-static int append(int fd, const char *line)
+/* A volume with fsGroup belongs to root, and fedcatd has access only through the group, whose
+ * members can replace the file in any case. */
+static bool is_group_volume(const char *dir)
+{
+	struct stat status;
+
+	return stat(dir, &status) == 0 && status.st_uid == 0 &&
+	       (status.st_mode & (S_ISGID | S_ISVTX | S_IWGRP)) == (S_ISGID | S_IWGRP);
+}
+
+static int append(int fd, const char *dir, const char *line)
 {
 	size_t len = strlen(line);
 	struct stat file;
@@ -27,6 +37,8 @@ static int append(int fd, const char *line)
 	/* root must not append to another file that the directory's owner has linked here. */
 	if (!S_ISREG(file.st_mode) || file.st_nlink != 1)
 		return -EINVAL;
+	if (file.st_uid == 0 && is_group_volume(dir))
+		(void)fchmod(fd, 0660); /* otherwise fedcatd reports that it cannot open the file */
 	if (file.st_size >= NODE_SECURITY_QUEUE_BYTES_MAX)
 		return -EFBIG;
 	written = write(fd, line, len);
@@ -44,10 +56,11 @@ void node_security_queue_add(const char *dir, const struct node_security_fields 
 	(void)snprintf(line, sizeof line, "%s queued=%s\n", event->text, now); /* it fits */
 	if (r == 0) {
 		fd = open(path, O_WRONLY | O_APPEND | O_CREAT | FLAGS, 0600);
-		r = fd >= 0 ? append(fd, line) : -errno;
+		r = fd >= 0 ? 0 : -errno;
 	}
 	if (fd >= 0) {
-		node_owner_give(fd, path);
+		node_owner_give(fd, path); /* first, because fedcatd opens it once it has a line */
+		r = append(fd, dir, line);
 		(void)close(fd); /* the result of write() is known */
 	}
 	if (r != 0)
@@ -58,22 +71,31 @@ void node_security_queue_add(const char *dir, const struct node_security_fields 
 			      strerror(-r), line); /* there is nowhere else to report it */
 }
 
-static int move_lines(FILE *file, struct node_log *log)
+static int move_lines(FILE *file, struct node_log *log, off_t *logged)
 {
 	char line[LINE_BYTES];
 
-	if (flock(fileno(file), LOCK_EX | LOCK_NB) != 0)
+	if (flock(fileno(file), LOCK_EX | LOCK_NB) != 0 || fseeko(file, *logged, SEEK_SET) != 0)
 		return -errno;
 	while (fgets(line, sizeof line, file) != NULL) {
+		int r;
+
 		line[strcspn(line, "\n")] = '\0';
-		node_log_fields(log, NODE_LOG_INFO, "security", line);
+		r = node_log_fields(log, NODE_LOG_INFO, "security", line);
+		if (r != 0)
+			return r;
+		*logged = ftello(file);
 	}
 	if (ferror(file))
 		return -EIO;
-	return ftruncate(fileno(file), 0) == 0 ? 0 : -errno;
+	if (ftruncate(fileno(file), 0) != 0)
+		return -errno;
+	*logged = 0;
+	return 0;
 }
 
-int node_security_queue_drain(const char *dir, struct node_log *log)
+int node_security_queue_drain(const char *dir, struct node_log *log,
+			      struct node_security_queue_position *position)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct stat status;
@@ -82,8 +104,12 @@ int node_security_queue_drain(const char *dir, struct node_log *log)
 
 	if (r != 0)
 		return r;
-	if (lstat(path, &status) != 0)
+	if (lstat(path, &status) != 0) {
+		position->logged = 0;
 		return errno == ENOENT ? 0 : -errno;
+	}
+	if (status.st_ino != position->file || status.st_size < position->logged)
+		*position = (struct node_security_queue_position){.file = status.st_ino};
 	if (status.st_size == 0)
 		return 0;
 	fd = open(path, O_RDWR | FLAGS);
@@ -94,7 +120,7 @@ int node_security_queue_drain(const char *dir, struct node_log *log)
 		(void)close(fd); /* nothing was written */
 		return -ENOMEM;
 	}
-	r = move_lines(file, log);
+	r = move_lines(file, log, &position->logged);
 	(void)fclose(file); /* it was only read */
 	return r;
 }

@@ -9,6 +9,8 @@
 #ifndef NODE_HOME_SECURITY_QUEUE_H
 #define NODE_HOME_SECURITY_QUEUE_H
 
+#include <sys/types.h>
+
 #include "node/security.h"
 
 #define NODE_SECURITY_QUEUE_FILE      "security-queue"
@@ -18,8 +20,15 @@
  * standard error instead. */
 void node_security_queue_add(const char *dir, const struct node_security_fields *event);
 
-/* Move all events to the log.  Does not wait for the lock.  Returns 0, -EAGAIN if a command is
- * writing, or the error of the file. */
-int node_security_queue_drain(const char *dir, struct node_log *log);
+/* Where to continue after an error.  Initialise it with zeros. */
+struct node_security_queue_position {
+	ino_t file;
+	off_t logged;
+};
+
+/* Move all events to the log.  They stay in the file while the log cannot be written.  Does not
+ * wait for the lock.  Returns 0, -EAGAIN if a command is writing, or the error of either file. */
+int node_security_queue_drain(const char *dir, struct node_log *log,
+			      struct node_security_queue_position *position);
 
 #endif

@@ -22,6 +22,13 @@ run hide nbs/rice-2 --reason legal --note Confidential
 run token make library --prefix lib- --may put
 token=$(cat out)
 run backup "$work/first backup"
+# A log on a full disk leaves the events in the queue.
+fedcatd --dir "$dir" --listen 127.0.0.1:0 --http off >/dev/full 2>&1 &
+unlogged=$!
+nodes="$nodes $unlogged"
+within 60 test -S "$dir/control.sock"
+kill -TERM "$unlogged"
+wait "$unlogged" || :
 start nbs
 queued='queued=20[-0-9T:]+Z'
 logged "publish $me entry=[0-9]+ id=rice-3 $queued"
@@ -77,3 +84,11 @@ start nbs --log-format=json
 stop nbs
 jq -es 'map(.security // empty) | length == 1 and .[0].event == "restore" and (.[0].path | endswith("t%20backup"))' \
 	nbs.log >/dev/null || fail "the restore is not in the JSON log"
+
+# In a volume of root with fsGroup, root leaves a queue that the group can empty.
+[ "$(id -u)" -eq 0 ] || exit 0
+rm "$dir/security-queue"
+chgrp 54321 "$dir"
+chmod 2775 "$dir"
+run backup "$work/second backup"
+[ "$(stat -c %g:%a "$dir/security-queue")" = 54321:660 ] || fail "fedcatd could not read the queue"
