@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <sodium.h>
@@ -110,8 +111,10 @@ int node_secretfile_check(int fd, const char *path, enum node_secretfile_use use
 	}
 	if (!S_ISREG(st.st_mode))
 		return node_error_set(ret_error, -EBADMSG, "%s: not a regular file", path);
-	/* Kubernetes' fsGroup adds g+rw to every file in a volume, at each mount. */
-	if ((st.st_mode & 077) == 060 && node_group_is_private(st.st_gid, st.st_uid)) {
+	/* Kubernetes' fsGroup adds g+rw to every file in a volume, at each mount.  With an access
+	 * control list, the same bits stand for the users that it names. */
+	if ((st.st_mode & 077) == 060 && fgetxattr(fd, "system.posix_acl_access", NULL, 0) < 0 &&
+	    node_group_is_private(st.st_gid, st.st_uid)) {
 		st.st_mode &= ~(mode_t)060;
 		if (st.st_uid == geteuid())
 			(void)fchmod(fd, st.st_mode & 0700); /* the mount may be read-only */

@@ -76,6 +76,9 @@ works env FEDCAT_MEMBER_KEY_FILE="$work/data/member.key" fedcat key decrypt
 # A restore takes the keys from the backup, although its settings name others.
 works fedcat restore backup --dir restored
 cmp restored/node.key backup/node.key || fail "the restored node key"
+works fedcat key encrypt --node --dir backup
+! cmp -s restored/node.key backup/node.key || fail "the backup's key was not encrypted"
+[ "$(key node.encrypted)" = false ] || fail "the node's key was encrypted instead of the backup's"
 
 for mode in 640 664 666; do
 	chmod "$mode" data/member.key
@@ -88,6 +91,17 @@ done
 chmod 660 data/member.key
 works fedcat key show
 [ "$(stat -c %a data/member.key)" = 600 ] || fail "the mode was not reset"
+# As `setfacl -m u:54321:rw` does, which also results in mode 660.
+if python3 -c '
+import os, struct
+entries = [(1, 6, -1), (2, 6, 54321), (4, 0, -1), (16, 6, -1), (32, 0, -1)]
+acl = struct.pack("<I", 2) + b"".join(struct.pack("<HHi", *entry) for entry in entries)
+os.setxattr("data/member.key", "system.posix_acl_access", acl)'; then
+	fails fedcat key show
+	says out.log "allow other users"
+	cat data/member.key >data/copy
+	mv data/copy data/member.key
+fi
 chgrp "$(id -g nobody)" data/member.key
 chmod 660 data/member.key
 fails setpriv --groups "$(id -g nobody)" fedcat key show

@@ -13,6 +13,7 @@
 #include "node/home/nodekey.h"
 #include "node/home/rotation.h"
 #include "node/home/secretfile.h"
+#include "tools/command/operate/copy.h"
 #include "tools/command/operate/keys.h"
 
 /* --- key show ------------------------------------------------------------------------------- */
@@ -287,6 +288,15 @@ static int refuse_mounted(const struct tools_call *call, const char *path, bool 
 		encrypts ? "set FEDCAT_PASSPHRASE_FILE, " : "");
 }
 
+/* A backup has its own keys, although its settings name those of the node. */
+static bool is_backup(const char *dir)
+{
+	char made[TOOLS_COPY_TIME_BYTES];
+
+	tools_copy_time(dir, made);
+	return made[0] != '\0';
+}
+
 static int change(const struct tools_call *call, bool encrypts)
 {
 	bool is_mounted, is_node = tools_call_option(call, "node") != NULL;
@@ -297,7 +307,7 @@ static int change(const struct tools_call *call, bool encrypts)
 
 	if (status != 0)
 		return status;
-	is_mounted = node_mounted_path(dir, name, path);
+	is_mounted = !is_backup(dir) && node_mounted_path(dir, name, path);
 	if (is_mounted && !is_replaceable(path))
 		return refuse_mounted(call, path, is_node, encrypts);
 	r = is_mounted ? 0 : node_datadir_path(dir, name, path, &error);
