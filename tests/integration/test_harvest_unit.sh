@@ -20,11 +20,14 @@ start nbs
 # The commands that fedcatd.service runs after the start.
 sed -n "s|^ExecStartPost=-\(.*\)%S/fedcat|\1$dir|p" "$srcdir/tools/systemd/fedcatd.service.in" | sh -e
 
+cp /etc/ssl/certs/ca-certificates.crt "$dir/ca.pem"
+(umask 077 && echo user:password >"$dir/proxy-credentials")
 confine fedcat-harvest.service
 
 is_confined() {
 	[ -s "$dir/member.key" ] && [ -s "$dir/node.key" ] && [ -S "$dir/control.sock" ] || fail "nothing to hide"
-	[ "$(inside ls -A "$dir" | xargs)" = "columns config harvest publish" ] || fail "it sees $(inside ls -A "$dir")"
+	[ "$(inside ls -A "$dir" | xargs)" = "ca.pem columns config harvest proxy-credentials publish" ] ||
+		fail "it sees $(inside ls -A "$dir")"
 	! inside fedcat stop --dir "$dir" >out 2>&1 || fail "it stopped fedcatd"
 	! inside touch "$dir/config" 2>/dev/null || fail "it can change the configuration"
 	! inside rm "$dir/publish/sock" 2>/dev/null || fail "it can replace the socket"
