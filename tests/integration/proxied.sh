@@ -10,6 +10,7 @@
 # shellcheck disable=SC2154 # work and nodes belong to nodes.sh
 PATH=$PATH:/usr/sbin
 unset http_proxy https_proxy all_proxy no_proxy HTTP_PROXY HTTPS_PROXY ALL_PROXY NO_PROXY
+export RES_OPTIONS='timeout:1 attempts:1' # no name server can be reached
 hub_name=data.example.org
 hub_address=198.51.100.2
 hub_url=https://$hub_name/catalogue

@@ -45,13 +45,17 @@ code=$(on one curl -s -w '%{http_connect}' -p --proxy http://10.1.0.1:3128 "http
 kill -9 "$nginx"
 within 60 is_connected hub 0
 start_nginx
-publish two 201 210 || fail "member two cannot publish: $(cat out)"
-within 90 all_have 1010
+publish two 201 211 || fail "member two cannot publish: $(cat out)"
+within 90 all_have 1011
 within 60 grep -q "TCP_TUNNEL/200 .* CONNECT $hub_name:443 steward " closed/access.log
 
 # A web page below the path, through the same proxies.
 on one curl -fsS --proxy http://10.1.0.1:3128 --cacert ca.crt "$hub_url/listing/two/rice-210" >page
 grep -q 'Rice yield in county 210' page || fail "no listing page: $(cat page)"
+
+# Harvests use the same settings.
+as_two on two fedcat publish "$hub_url/data.json?member=two" --dry-run --json --dir "$(dir two)" >out 2>&1 &&
+	[ "$(jq .read out)" = 211 ] || fail "no harvest: $(cat out)"
 
 ! grep -l 'long:rains' ./*.log || fail "the proxy password is in a log"
 echo "two members replicate through Squid and nginx"
