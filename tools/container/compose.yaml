@@ -81,7 +81,8 @@ services:
     secrets:
       - {source: charter, target: /var/lib/fedcat/charter}
 
-  # The bureau's scheduled harvests.  Like the editor, this service gets no key.
+  # The bureau's scheduled harvests.  Like the editor, this service gets no key.  Behind a web proxy, give it the
+  # same https_proxy as the node, and mount the files that ca-file and proxy-credentials-file name.
   harvester:
     <<: *node
     entrypoint: [harvest-when-ready]

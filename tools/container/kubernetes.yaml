@@ -103,7 +103,8 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat/site, subPath: site, readOnly: true}
             - {name: secrets, mountPath: /var/lib/fedcat/charter, subPath: charter, readOnly: true}
             - {name: editor-tmp, mountPath: /tmp}
-        # Like the editor, the harvester gets no key.
+        # Like the editor, the harvester gets no key.  Behind a web proxy, give it the same https_proxy as fedcatd,
+        # and mount the files that ca-file and proxy-credentials-file name.
         - name: harvester
           image: fedcat
           command: [harvest-when-ready]
