@@ -10,9 +10,12 @@ fedcat withdraw case-18 --dir "$nbs" >out 2>&1 || fail "$(cat out)"
 token=$(fedcat token make library --dir "$nbs" 2>err) || fail "$(cat err)"
 "$top_builddir/tests/cli/route_table" >routes.tsv
 
+is_announced() { [ "$(fedcat member show --json --dir "$nbs" | jq -r .details.url)" = "$url" ]; }
+
 for prefix in /catalogue /catalog /api /members /open/data; do
 	url=https://portal.example$prefix
 	start nbs --public-url="$url"
+	within 60 is_announced # until then, pages show the previous URL
 	at=http://$(address http nbs)
 	python3 -B "$srcdir/tests/cli/prefix_walk.py" routes.tsv "$(address http nbs)" "$nbs" "$srcdir" "$url" ||
 		fail "the walk below $prefix"
