@@ -66,7 +66,7 @@ static int copy_node_key(const char *from, const char *to, const struct tools_ke
 }
 
 static int copy_member_key(const char *from, const char *to, const struct tools_keys *keys,
-			 struct node_error *error)
+			   struct node_error *error)
 {
 	char from_path[NODE_DATADIR_PATH_BYTES], to_path[NODE_DATADIR_PATH_BYTES];
 	int r = path_of(from, NODE_DATADIR_KEY, keys, from_path, error);

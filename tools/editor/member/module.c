@@ -2,6 +2,7 @@
  * fields that differ from them are sent.  Saving therefore keeps what others changed meanwhile. */
 #include "tools/editor/member/module.h"
 
+#include <assert.h>
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -53,10 +54,11 @@ static void add_input(struct tools_editor_request *request, struct node_view *vi
 static void add_text(struct tools_editor_request *request, struct node_view *view,
 		     struct node_view *errors, const struct input *input, size_t position)
 {
-	bool has_language =
-		catalog_language_tag_is_valid(input->tag) && strcmp(input->tag, "und") != 0;
 	char anchor[32], room[NODE_LOCALE_NAME_BYTES];
+	bool has_language;
 
+	assert(input->tag != NULL);
+	has_language = catalog_language_tag_is_valid(input->tag) && strcmp(input->tag, "und") != 0;
 	(void)snprintf(anchor, sizeof anchor, "description-%zu", position); /* it fits */
 	add_input(request, view, errors, input, anchor);
 	node_view_text(view, "tag", input->tag);
