@@ -233,15 +233,16 @@ static int read_and_follow_move(struct catalog_txn *txn, uint32_t log, uint64_t 
 	return r == -ENOENT ? 0 : r;
 }
 
-int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
-		       int64_t *ret_time_s)
+/* Find an entry's position and time: those of its storage, or with follows_move its newest. */
+static int locate(struct catalog_txn *txn, uint32_t log, uint64_t index, bool follows_move,
+		  uint64_t *ret_place, int64_t *ret_time_s)
 {
 	struct catalog_runs_sequence entries = catalog_log_row_entries(log);
 	struct row row = {0};
 	uint64_t place;
 	int r = catalog_runs_find(txn, &entries, index, &place);
 
-	if (r == 0)
+	if (r == 0 && follows_move)
 		r = read_and_follow_move(txn, log, index, &place);
 	if (r == 0)
 		r = find_row(txn, place, &row);
@@ -252,19 +253,18 @@ int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, ui
 	return 0;
 }
 
+int catalog_arrival_of(struct catalog_txn *txn, uint32_t log, uint64_t index, uint64_t *ret_place,
+		       int64_t *ret_time_s)
+{
+	return locate(txn, log, index, true, ret_place, ret_time_s);
+}
+
 int catalog_arrival_stored(struct catalog_txn *txn, uint32_t log, uint64_t index,
 			   int64_t *ret_time_s)
 {
-	struct catalog_runs_sequence entries = catalog_log_row_entries(log);
-	struct row row = {0};
 	uint64_t place;
-	int r = catalog_runs_find(txn, &entries, index, &place);
 
-	if (r == 0)
-		r = find_row(txn, place, &row);
-	if (r == 0)
-		*ret_time_s = row.time_s;
-	return r;
+	return locate(txn, log, index, false, &place, ret_time_s);
 }
 
 int catalog_arrival_since(struct catalog_txn *txn, int64_t time_s, uint64_t *ret_place)
