@@ -13,10 +13,10 @@
 #define VERB         "change the member's details"
 #define QUOTED_BYTES 60 /* of a refused value */
 
-/* All fields are present: a missing text is null, and a missing description is empty. */
+/* All fields are present: a missing description is empty, and other missing fields are null. */
 static int add_details(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
 {
-	static const char *const keys[] = {"contact", "homepage", "url"};
+	static const char *const keys[] = {"contact", "homepage", "url", "host", "interval"};
 	struct catalog_value *details = NULL;
 	int r = catalog_details_read(txn, log, &details);
 
@@ -84,6 +84,9 @@ static int refuse(const struct catalog_details_problem *problem, struct node_err
 {
 	int len = (int)strnlen(problem->found, QUOTED_BYTES);
 
+	if (len == 0)
+		return node_error_set(error, -EINVAL, "invalid %s; expected %s", problem->key,
+				      problem->expected);
 	while (len > 0 && ((unsigned char)problem->found[len] & 0xc0) == 0x80)
 		len--;
 	return node_error_set(error, -EINVAL, "invalid %s \"%.*s%s\"; expected %s", problem->key,

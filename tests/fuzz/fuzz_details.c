@@ -50,6 +50,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	check_link(catalog_value_get_text(before, "homepage"));
 	check_link(catalog_value_get_text(before, "url"));
 	require(strpbrk(catalog_value_get_text(before, "contact"), " \r\n,;<>") == NULL);
+	require(strpbrk(catalog_value_get_text(before, "host"), " \r\n/.<>") == NULL);
+	require(catalog_value_get_count(before, "interval") <= CATALOG_DETAILS_INTERVAL_DAYS_MAX);
 	r = catalog_details_update(body, changes, &changed, &problem);
 	require(r == 0 || r == -E2BIG);
 	if (r == 0) {

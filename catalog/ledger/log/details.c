@@ -11,6 +11,7 @@
 #include "catalog/base/unpack.h"
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/model/entry.h"
 
@@ -82,7 +83,21 @@ static bool is_description(const struct catalog_value *value)
 	return count > 0;
 }
 
-enum field { CONTACT, DESCRIPTION, HOMEPAGE, URL, FIELDS };
+static bool is_host(const struct catalog_value *value)
+{
+	const char *text = text_of(value, CATALOG_MEMBER_NAME_BYTES_MAX);
+
+	return text[0] != '\0' && text[0] != '-' &&
+	       text[strspn(text, "abcdefghijklmnopqrstuvwxyz0123456789-")] == '\0';
+}
+
+static bool is_interval(const struct catalog_value *value)
+{
+	return catalog_value_type(value) == CATALOG_VALUE_INT && catalog_value_int(value) >= 1 &&
+	       catalog_value_int(value) <= CATALOG_DETAILS_INTERVAL_DAYS_MAX;
+}
+
+enum field { CONTACT, DESCRIPTION, HOMEPAGE, HOST, INTERVAL, URL, FIELDS };
 
 #define URL_LIMIT " (limit " NUMBER(CATALOG_DETAILS_URL_BYTES_MAX) " bytes)"
 
@@ -98,6 +113,9 @@ static const struct {
 	[HOMEPAGE] = {"homepage", is_homepage,
 		      "an http or https URL in ASCII without a user name, such as "
 		      "https://example.org/" URL_LIMIT},
+	[HOST] = {"host", is_host, "a member's short name, as in 'fedcat members'"},
+	[INTERVAL] = {"interval", is_interval,
+		      "a number of days from 1 to " NUMBER(CATALOG_DETAILS_INTERVAL_DAYS_MAX)},
 	[URL] = {"url", is_url,
 		 "an http or https URL in ASCII without a user name, query or fragment, such as "
 		 "https://data.example.org" URL_LIMIT},
@@ -204,6 +222,21 @@ int catalog_details_url(struct catalog_txn *txn, uint32_t log,
 	return r;
 }
 
+int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
+			    struct catalog_details_hosting *ret_hosting)
+{
+	struct catalog_value *details = NULL;
+	int r = catalog_details_read(txn, log, &details);
+	const char *host = text_of(catalog_value_get(details, fields[HOST].key),
+				   CATALOG_MEMBER_NAME_BYTES_MAX);
+
+	memcpy(ret_hosting->host, host, strlen(host) + 1);
+	ret_hosting->interval_days =
+		(unsigned)catalog_value_get_int(details, fields[INTERVAL].key, 0);
+	catalog_value_free(details);
+	return r;
+}
+
 /* --- changing --------------------------------------------------------------------------------- */
 
 static bool is_removal(const struct catalog_value *change)
@@ -273,7 +306,9 @@ static int change_field(enum field field, const struct catalog_value *old,
 {
 	int r;
 
-	if (is_removal(change))
+	if (is_removal(change) ||
+	    (field == INTERVAL && catalog_value_type(change) == CATALOG_VALUE_INT &&
+	     catalog_value_int(change) == 0))
 		return 0;
 	if (field == DESCRIPTION) {
 		r = change_description(old, change, ret_value, problem);

@@ -6,6 +6,8 @@
  *   homepage      an http or https URL
  *   description   a map from language tags to plain text
  *   url           the public http or https URL of the member's node, without query or fragment
+ *   host          the name of the member whose node accepts this hosted member's batches
+ *   interval      the number of days between a hosted member's expected updates
  *
  * Other keys belong to later versions.  They are ignored when read and copied when rewritten.
  */
@@ -16,6 +18,7 @@
 #include <stdint.h>
 
 #include "catalog/base/value.h"
+#include "catalog/model/listing.h"
 #include "catalog/store/store.h"
 
 #define CATALOG_DETAILS_ID            "details"
@@ -27,6 +30,15 @@
 #define CATALOG_DETAILS_URL_BYTES_MAX     255
 #define CATALOG_DETAILS_TEXT_BYTES_MAX    2000 /* of one description */
 #define CATALOG_DETAILS_LANGUAGES_MAX     24
+#define CATALOG_DETAILS_INTERVAL_DAYS_MAX 731
+
+#define CATALOG_DETAILS_INTERVAL_DAYS 90 /* of a hosted member that states none */
+
+/* How a member is hosted. */
+struct catalog_details_hosting {
+	char host[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "": not hosted; may name no member */
+	unsigned interval_days;                       /* 0: not stated */
+};
 
 /* Why a change was refused. */
 struct catalog_details_problem {
@@ -41,9 +53,10 @@ struct catalog_details_problem {
 int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_details);
 
 /* Append a body with changes applied; a malformed or empty span counts as an empty map.  changes
- * is a map with any of the known keys, and its other keys are ignored.  "" removes a field.  The
- * languages of a description are changed one by one, after CATALOG_DETAILS_ALL_LANGUAGES has
- * removed all.  Fields that keep their value keep their bytes and their order.
+ * is a map with any of the known keys, and its other keys are ignored.  "" removes a field, and 0
+ * also removes the interval.  The languages of a description are changed one by one, after
+ * CATALOG_DETAILS_ALL_LANGUAGES has removed all.  Fields that keep their value keep their bytes and
+ * their order.
  * Returns 0, -EINVAL with *ret_problem, -E2BIG if the body would be too large, -ENOMEM. */
 int catalog_details_update(struct catalog_span body, const struct catalog_value *changes,
 			   struct catalog_buffer *buffer,
@@ -60,5 +73,9 @@ int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_v
 /* Get only the url, or "".  Returns 0, -ENOMEM, -EIO. */
 int catalog_details_url(struct catalog_txn *txn, uint32_t log,
 			char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1]);
+
+/* Get only the host and the interval.  Returns 0, -ENOMEM, -EIO. */
+int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
+			    struct catalog_details_hosting *ret_hosting);
 
 #endif

@@ -49,7 +49,8 @@
 #define MEMBERS_SHAPE                                                                              \
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
 	"fingerprint:text,council:bool,addresses:[text],"                                          \
-	"details:{contact:text|null,homepage:text|null,url:text|null,description:map}|null}]}"
+	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
+	"interval:int|null,description:map}|null}]}"
 #define NODES_SHAPE                                                                                \
 	"{nodes:[{member:text,key:text,fingerprint:text,charter:bool,state:text,"                  \
 	"role:text|null,expires:text|null,addresses:[text]}]}"

@@ -21,6 +21,18 @@ static void print_line(const struct tools_terminal *out, const char *label, cons
 			    LABEL_COLUMNS);
 }
 
+static void print_hosting(const struct tools_terminal *out, const struct catalog_value *details)
+{
+	int days = (int)catalog_value_get_int(details, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
+	char text[sizeof "-2147483648 days"];
+
+	if (catalog_value_get_text(details, "host")[0] == '\0')
+		return;
+	(void)snprintf(text, sizeof text, "%d day%s", days, days == 1 ? "" : "s"); /* it fits */
+	print_line(out, "Host", catalog_value_get_text(details, "host"));
+	print_line(out, "Update interval", text);
+}
+
 static int print_member(const struct tools_call *call, const struct catalog_value *member)
 {
 	const struct catalog_value *details = catalog_value_get(member, "details");
@@ -38,6 +50,7 @@ static int print_member(const struct tools_call *call, const struct catalog_valu
 	print_line(out, "Contact", catalog_value_get_text(details, "contact"));
 	print_line(out, "Home page", catalog_value_get_text(details, "homepage"));
 	print_line(out, "Node URL", catalog_value_get_text(details, "url"));
+	print_hosting(out, details);
 	if (catalog_value_count(texts) == 0)
 		print_line(out, "Description", "");
 	for (size_t i = 0; i < catalog_value_count(texts); i++) {

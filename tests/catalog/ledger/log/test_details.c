@@ -74,6 +74,13 @@ static void test_reading_and_writing_accept_the_same_values(void **state)
 		{"url", "https://[2001:db8::1]:8443/catalogue", true},
 		{"url", "https://example.org/?a", false},
 		{"url", "https://example.org/#a", false},
+		{"host", "nbs-2", true},
+		{"host", "0123456789012345678901234567890123456789", true},
+		{"host", "01234567890123456789012345678901234567890", false},
+		{"host", "-nbs", false},
+		{"host", "NBS", false},
+		{"host", "nbs/../x", false},
+		{"interval", "90", false},
 	};
 
 	(void)state;
@@ -88,6 +95,40 @@ static void test_reading_and_writing_accept_the_same_values(void **state)
 		assert_int_equal(change(&body, cases[i].key, NULL, cases[i].text),
 				 cases[i].is_valid ? 0 : -EINVAL);
 		catalog_buffer_close(&body);
+	}
+}
+
+static int64_t interval_of(const struct catalog_buffer *body)
+{
+	struct catalog_value *details = NULL;
+	int64_t days;
+
+	assert_int_equal(catalog_details_decode(catalog_buffer_span(body), &details), 0);
+	days = catalog_value_get_int(details, "interval", 0);
+	catalog_value_free(details);
+	return days;
+}
+
+static void test_interval(void **state)
+{
+	static const int64_t cases[] = {1, 731, 0, -1, 732, ((int64_t)1 << 32) + 1};
+
+	(void)state;
+	for (size_t i = 0; i < COUNT(cases); i++) {
+		struct catalog_value *changes =
+			catalog_map_of("interval", catalog_value_new_int(cases[i]));
+		struct catalog_buffer received = {0}, written = {0};
+		struct catalog_details_problem problem;
+
+		assert_int_equal(catalog_value_encode(changes, &received), 0);
+		assert_int_equal(interval_of(&received), i < 2 ? cases[i] : 0);
+		assert_int_equal(catalog_details_update(SPAN("\201\250interval\036"), changes,
+							&written, &problem),
+				 i < 3 ? 0 : -EINVAL);
+		assert_int_equal(interval_of(&written), i < 2 ? cases[i] : 0);
+		catalog_buffer_close(&received);
+		catalog_buffer_close(&written);
+		catalog_value_free(changes);
 	}
 }
 
@@ -155,6 +196,7 @@ static void test_random_changes(void **state)
 		{"contact", NULL, {"", "a@example.org", "b@example.org"}},
 		{"homepage", NULL, {"", "https://example.org/", "http://example.net/?a"}},
 		{"url", NULL, {"", "https://a.example.org", "https://b.example.org"}},
+		{"host", NULL, {"", "nbs", "uni"}},
 		{"description", "en", {"", "Statistics", "Two\nlines"}},
 		{"description", "pt-BR", {"", "Estat\303\255stica", "Dados"}},
 	};
@@ -188,4 +230,4 @@ static void test_random_changes(void **state)
 TEST_MAIN("details", cmocka_unit_test(test_reading_and_writing_accept_the_same_values),
 	  cmocka_unit_test(test_malformed_parts_have_no_effect), cmocka_unit_test(test_limits),
 	  cmocka_unit_test(test_language_tags_get_their_conventional_case),
-	  cmocka_unit_test(test_random_changes))
+	  cmocka_unit_test(test_interval), cmocka_unit_test(test_random_changes))
