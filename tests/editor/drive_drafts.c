@@ -190,7 +190,7 @@ static int version(const struct catalog_value *request)
 {
 	struct editor_listings *listings = NULL;
 	struct catalog_value *listing;
-	int r = editor_listings_open(editor_drafts_node_dir(drafts), &listings, &error);
+	int r = editor_listings_open(drafts, &listings, &error);
 
 	if (r == 0)
 		r = editor_listings_version(
@@ -248,7 +248,7 @@ int main(int argc, char **argv)
 	ssize_t len;
 
 	events = catalog_value_new_list();
-	if (argc != 3 || editor_drafts_open(argv[1], &drafts, &error) != 0 ||
+	if (argc != 3 || editor_drafts_open(argv[1], "", &drafts, &error) != 0 ||
 	    editor_publisher_new(drafts, on_event, NULL, &publisher) != 0)
 		return 1;
 	reader_program = argv[2];

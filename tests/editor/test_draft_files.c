@@ -31,7 +31,7 @@ static int set_up(void **state)
 {
 	(void)state;
 	scratch_make(dir);
-	assert_int_equal(editor_drafts_open(dir, &drafts, NULL), 0);
+	assert_int_equal(editor_drafts_open(dir, "", &drafts, NULL), 0);
 	return editor_drafts_create(drafts, EDITOR_DRAFT_FORM, "Caf\xc3", "amina", NULL, id, NULL);
 }
 

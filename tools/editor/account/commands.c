@@ -38,7 +38,7 @@ static int find_editor(const struct tools_call *call, bool may_create,
 		status = tools_call_dir(call, node);
 	if (status != 0)
 		return status;
-	r = may_create ? editor_directory_make(node, ret_dir)
+	r = may_create ? editor_directory_make(node, NULL, ret_dir)
 		       : node_datadir_path(node, TOOLS_EDITOR_DIR, ret_dir, NULL);
 	return r == 0 ? 0 : fail(call, node, r);
 }

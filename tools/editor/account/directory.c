@@ -27,7 +27,7 @@ static int inherit_owner(int dir_fd, int fd)
 		       : -errno;
 }
 
-int editor_directory_make(const char *node_dir, char ret_dir[NODE_DATADIR_PATH_BYTES])
+static int make_top(const char *node_dir, char ret_dir[NODE_DATADIR_PATH_BYTES])
 {
 	int fd, r = node_datadir_path(node_dir, TOOLS_EDITOR_DIR, ret_dir, NULL);
 
@@ -41,6 +41,29 @@ int editor_directory_make(const char *node_dir, char ret_dir[NODE_DATADIR_PATH_B
 	node_owner_give(fd, ret_dir);
 	close(fd);
 	return node_datadir_sync_parent(ret_dir);
+}
+
+/* Create a subdirectory if it is missing, and append its name to dir. */
+static int descend(char dir[NODE_DATADIR_PATH_BYTES], const char *name)
+{
+	char parent[NODE_DATADIR_PATH_BYTES];
+	int fd = editor_directory_open(dir, name, true);
+
+	if (fd < 0)
+		return fd;
+	close(fd);
+	memcpy(parent, dir, strlen(dir) + 1);
+	return node_datadir_path(parent, name, dir, NULL);
+}
+
+int editor_directory_make(const char *node_dir, const char *hosted,
+			  char ret_dir[NODE_DATADIR_PATH_BYTES])
+{
+	int r = make_top(node_dir, ret_dir);
+
+	if (r == 0 && hosted != NULL)
+		r = descend(ret_dir, TOOLS_EDITOR_HOSTED_DIR);
+	return r == 0 && hosted != NULL ? descend(ret_dir, hosted) : r;
 }
 
 int editor_directory_open(const char *dir, const char *subdirectory, bool may_create)

@@ -13,8 +13,10 @@
 #include "catalog/base/buffer.h"
 #include "node/home/datadir.h"
 
-/* Create NODE-DIR/editor/ if it is missing, and write its path. */
-int editor_directory_make(const char *node_dir, char ret_dir[NODE_DATADIR_PATH_BYTES]);
+/* Create NODE-DIR/editor/ if it is missing, and write its path.  Unless hosted is NULL, do the same
+ * for the directory of that member, whose name must be valid. */
+int editor_directory_make(const char *node_dir, const char *hosted,
+			  char ret_dir[NODE_DATADIR_PATH_BYTES]);
 
 /* Open dir, or its subdirectory if that is not NULL.  Returns a descriptor or a negative errno. */
 int editor_directory_open(const char *dir, const char *subdirectory, bool may_create);

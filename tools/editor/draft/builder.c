@@ -333,7 +333,7 @@ static int classify(struct editor_drafts *drafts, const struct editor_plan *inpu
 		    struct node_error *error)
 {
 	struct editor_listings *listings = NULL;
-	int r = editor_listings_open(drafts->node_dir, &listings, error);
+	int r = editor_listings_open(drafts, &listings, error);
 
 	if (r == 0)
 		r = editor_classify(drafts, listings, input, ret_temporary, ret_plan, error);

@@ -361,7 +361,7 @@ int editor_classify_install(struct editor_drafts *drafts, const char *id,
 			    struct editor_draft *draft, struct editor_temporary *temporary,
 			    const struct editor_plan *plan, struct node_error *ret_error)
 {
-	int r = editor_retention_fit(drafts, EDITOR_DRAFTS_BYTES_MAX);
+	int r = editor_retention_fit(drafts, drafts->bytes_max);
 
 	if (r == 0)
 		r = editor_storage_install(drafts, temporary, id, EDITOR_STORAGE_PLAN);

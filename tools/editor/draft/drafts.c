@@ -30,13 +30,15 @@ static int make_directory(const char *path)
 	return errno == EEXIST ? 0 : -errno;
 }
 
-int editor_drafts_open(const char *node_dir, struct editor_drafts **ret_drafts,
+int editor_drafts_open(const char *node_dir, const char *hosted, struct editor_drafts **ret_drafts,
 		       struct node_error *ret_error)
 {
+	bool is_hosted = hosted[0] != '\0';
 	struct editor_drafts *drafts;
-	int r;
+	int len, r;
 
-	if (strlen(node_dir) + sizeof "/editor/drafts" > EDITOR_STORAGE_DIR_BYTES)
+	if (strlen(node_dir) + sizeof "/editor/hosted//drafts" + sizeof drafts->hosted >
+	    EDITOR_STORAGE_DIR_BYTES)
 		return node_error_set(ret_error, -ENAMETOOLONG, "%.100s...: path too long",
 				      node_dir);
 	drafts = sodium_init() < 0 ? NULL : calloc(1, sizeof *drafts);
@@ -44,9 +46,14 @@ int editor_drafts_open(const char *node_dir, struct editor_drafts **ret_drafts,
 		return editor_storage_fail(-ENOMEM, ret_error);
 	(void)pthread_mutex_init(&drafts->mutex, NULL); /* a default mutex cannot fail */
 	memcpy(drafts->node_dir, node_dir, strlen(node_dir) + 1);
-	(void)snprintf(drafts->dir, sizeof drafts->dir, "%s/editor", node_dir); /* it fits */
+	(void)snprintf(drafts->hosted, sizeof drafts->hosted, "%s", hosted); /* a name fits */
+	drafts->open_max = is_hosted ? EDITOR_DRAFTS_HOSTED_OPEN_MAX : EDITOR_DRAFTS_OPEN_MAX;
+	drafts->done_max = is_hosted ? EDITOR_DRAFTS_HOSTED_DONE_MAX : EDITOR_DRAFTS_DONE_MAX;
+	drafts->bytes_max = is_hosted ? EDITOR_DRAFTS_HOSTED_BYTES_MAX : EDITOR_DRAFTS_BYTES_MAX;
+	len = snprintf(drafts->dir, sizeof drafts->dir, "%s/editor%s%s", node_dir,
+		       is_hosted ? "/hosted/" : "", hosted);
 	r = make_directory(drafts->dir);
-	(void)snprintf(drafts->dir, sizeof drafts->dir, "%s/editor/drafts", node_dir); /* too */
+	memcpy(drafts->dir + len, "/drafts", sizeof "/drafts");
 	if (r == 0)
 		r = make_directory(drafts->dir);
 	if (r == 0)
@@ -74,6 +81,11 @@ void editor_drafts_close(struct editor_drafts *drafts)
 const char *editor_drafts_node_dir(const struct editor_drafts *drafts)
 {
 	return drafts->node_dir;
+}
+
+const char *editor_drafts_hosted(const struct editor_drafts *drafts)
+{
+	return drafts->hosted;
 }
 
 /* Merge changes into the draft's options.  Returns 0, -E2BIG, -ENOMEM. */
@@ -126,6 +138,8 @@ int editor_drafts_create(struct editor_drafts *drafts, enum editor_draft_kind ki
 	editor_storage_lock(drafts);
 	if (r == 0)
 		r = editor_retention_expire(drafts, now_s);
+	if (r == 0 && drafts->hosted[0] != '\0')
+		r = editor_retention_fit(drafts, drafts->bytes_max);
 	if (r == 0)
 		r = make_directory(path);
 	r = r == 0 ? editor_storage_save(drafts, ret_id, &draft, ret_error)
@@ -274,7 +288,7 @@ static int attach(struct editor_drafts *drafts, const char *id, const char *user
 		r = -errno;
 	editor_storage_lock(drafts);
 	if (r == 0)
-		r = editor_retention_fit(drafts, EDITOR_DRAFTS_BYTES_MAX);
+		r = editor_retention_fit(drafts, drafts->bytes_max);
 	r = r == 0 ? editor_storage_load_open(drafts, id, &draft, error)
 		   : editor_storage_fail(r, error);
 	if (r == 0 && user != NULL) { /* first, so that no crash leaves an old plan valid */

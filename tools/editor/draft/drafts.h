@@ -28,6 +28,12 @@
 #define EDITOR_DRAFTS_BYTES_MAX    ((uint64_t)4 * 1024 * 1024 * 1024)
 #define EDITOR_DRAFTS_KEEP_FILES_S ((int64_t)30 * 86400) /* plan and files of a published draft */
 
+/* The limits of a hosted member.  The space holds the largest upload with a plan and a result for
+ * the most listings that such a member may have. */
+#define EDITOR_DRAFTS_HOSTED_OPEN_MAX  100
+#define EDITOR_DRAFTS_HOSTED_DONE_MAX  200
+#define EDITOR_DRAFTS_HOSTED_BYTES_MAX ((uint64_t)256 * 1024 * 1024)
+
 enum editor_draft_kind {
 	EDITOR_DRAFT_UPLOAD,
 	EDITOR_DRAFT_FORM,
@@ -75,11 +81,13 @@ struct editor_draft {
 struct editor_drafts;
 
 /* Open the drafts of a node directory, creating editor/drafts/ if needed.  Removes temporary files,
- * and marks drafts that were being published as failed.  The caller owns *ret_drafts. */
-int editor_drafts_open(const char *node_dir, struct editor_drafts **ret_drafts,
+ * and marks drafts that were being published as failed.  Unless hosted is "", they are the drafts
+ * of that member, in editor/hosted/NAME/drafts/.  The caller owns *ret_drafts. */
+int editor_drafts_open(const char *node_dir, const char *hosted, struct editor_drafts **ret_drafts,
 		       struct node_error *ret_error);
 void editor_drafts_close(struct editor_drafts *drafts); /* NULL is allowed */
 const char *editor_drafts_node_dir(const struct editor_drafts *drafts);
+const char *editor_drafts_hosted(const struct editor_drafts *drafts);
 
 /* Create a draft.  options is a map, which is copied, or NULL.  Removes old published drafts. */
 int editor_drafts_create(struct editor_drafts *drafts, enum editor_draft_kind kind,

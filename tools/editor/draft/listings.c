@@ -87,9 +87,22 @@ static struct catalog_value *request_of(const char *op)
 	return catalog_map_of("op", catalog_value_new_string(op));
 }
 
-int editor_listings_open(const char *node_dir, struct editor_listings **ret_listings,
+static int act_as(struct editor_listings *listings, const char *member, struct node_error *error)
+{
+	struct catalog_value *request = request_of("act-as"), *answer = NULL;
+	int r;
+
+	catalog_map_text(&request, "member", member);
+	r = editor_listings_call(listings, request, &answer, error);
+	catalog_value_free(answer);
+	return r;
+}
+
+int editor_listings_open(const struct editor_drafts *drafts, struct editor_listings **ret_listings,
 			 struct node_error *ret_error)
 {
+	const char *node_dir = editor_drafts_node_dir(drafts);
+	const char *hosted = editor_drafts_hosted(drafts);
 	struct editor_listings *listings = calloc(1, sizeof *listings);
 	int r;
 
@@ -102,15 +115,18 @@ int editor_listings_open(const char *node_dir, struct editor_listings **ret_list
 				   node_error_words(r));
 	if (r == 0) {
 		node_channel_limit(listings->channel, SILENCE_MS);
+		r = hosted[0] != '\0' ? act_as(listings, hosted, ret_error) : 0;
+	}
+	if (r == 0)
 		r = editor_listings_call(listings, request_of("compare"), &listings->greeting,
 					 ret_error);
-	}
 	if (r == 0) {
 		listings->prefixes = catalog_value_take(listings->greeting, "prefixes");
-		r = catalog_value_type(listings->prefixes) == CATALOG_VALUE_LIST
-			    ? read_harvests(listings, node_dir, ret_error)
-			    : node_error_set(ret_error, -EPROTO, "invalid response from fedcatd");
+		if (catalog_value_type(listings->prefixes) != CATALOG_VALUE_LIST)
+			r = node_error_set(ret_error, -EPROTO, "invalid response from fedcatd");
 	}
+	if (r == 0 && hosted[0] == '\0') /* the node's harvests are those of its own member */
+		r = read_harvests(listings, node_dir, ret_error);
 	if (r != 0) {
 		editor_listings_close(listings);
 		return r;

@@ -8,12 +8,12 @@
 #define TOOLS_EDITOR_DRAFT_LISTINGS_H
 
 #include "node/error.h"
-#include "tools/editor/draft/plan.h"
+#include "tools/editor/draft/drafts.h"
 
 struct editor_listings;
 
-/* Connect to the node.  The caller owns *ret_listings. */
-int editor_listings_open(const char *node_dir, struct editor_listings **ret_listings,
+/* Connect to the node as the member that has these drafts.  The caller owns *ret_listings. */
+int editor_listings_open(const struct editor_drafts *drafts, struct editor_listings **ret_listings,
 			 struct node_error *ret_error);
 void editor_listings_close(struct editor_listings *listings); /* NULL is allowed */
 

@@ -6,7 +6,7 @@
 static int open_drafts(struct tools_editor *editor, struct node_error *ret_error)
 {
 	struct editor_drafts *drafts = NULL;
-	int r = editor_drafts_open(editor->node_dir, &drafts, ret_error);
+	int r = editor_drafts_open(editor->node_dir, editor->hosted, &drafts, ret_error);
 
 	editor->drafts = drafts;
 	return r;

@@ -61,7 +61,7 @@ int editor_partial_record(struct editor_drafts *drafts, const char *id,
 		return r == -ENOENT || r == -EBADMSG ? 0 : editor_storage_fail(r, ret_error);
 	}
 	attempt.plan = plan;
-	r = editor_listings_open(drafts->node_dir, &attempt.listings, ret_error);
+	r = editor_listings_open(drafts, &attempt.listings, ret_error);
 	if (r == 0)
 		r = editor_attempt_survey(&attempt, ret_error);
 	if (r == 0)

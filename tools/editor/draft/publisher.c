@@ -140,8 +140,7 @@ static int attempt_with_retries(struct job *job, struct editor_attempt *attempt)
 		attempt->is_resumed = job->is_partial;
 		attempt->withdrew_missing = job->withdrew_missing;
 		if (r == 0)
-			r = editor_listings_open(attempt->drafts->node_dir, &attempt->listings,
-						 &job->error);
+			r = editor_listings_open(attempt->drafts, &attempt->listings, &job->error);
 		if (r == 0)
 			r = editor_attempt_run(attempt, &job->error);
 		if ((r != -EBUSY && r != -EINPROGRESS) || retries == RETRIES_MAX)

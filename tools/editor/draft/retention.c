@@ -73,13 +73,13 @@ int editor_retention_expire(struct editor_drafts *drafts, int64_t now_s)
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		if (list[i].state != EDITOR_DRAFT_PUBLISHED)
 			continue;
-		if (++published > EDITOR_DRAFTS_DONE_MAX)
+		if (++published > drafts->done_max)
 			r = editor_retention_remove(drafts, list[i].id);
 		else if (list[i].published_s < now_s - EDITOR_DRAFTS_KEEP_FILES_S)
 			(void)sweep_draft(drafts, list[i].id, SWEEP_BULKY); /* as above */
 	}
 	editor_drafts_list_free(list, count);
-	return r == 0 && count - published >= EDITOR_DRAFTS_OPEN_MAX ? -EDQUOT : r;
+	return r == 0 && count - published >= drafts->open_max ? -EDQUOT : r;
 }
 
 static uint64_t measure(const struct editor_drafts *drafts)

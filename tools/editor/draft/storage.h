@@ -7,6 +7,7 @@
 
 #include <pthread.h>
 
+#include "catalog/model/listing.h"
 #include "node/home/datadir.h"
 #include "tools/editor/draft/publisher.h"
 
@@ -26,6 +27,9 @@
 
 struct editor_drafts {
 	char node_dir[EDITOR_STORAGE_DIR_BYTES], dir[EDITOR_STORAGE_DIR_BYTES];
+	char hosted[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "": the node's own member */
+	size_t open_max, done_max;
+	uint64_t bytes_max;
 	pthread_mutex_t mutex;
 	editor_publish_audit audit; /* the publisher's; may be NULL */
 	void *audit_arg;

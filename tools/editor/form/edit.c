@@ -67,8 +67,7 @@ static int open_edit(struct tools_editor_request *request, struct edit *ret_edit
 	if (strlen(request->segment) >= sizeof ret_edit->draft)
 		return -ENOENT;
 	memcpy(ret_edit->draft, request->segment, strlen(request->segment) + 1);
-	return editor_listings_open(request->editor->node_dir, &ret_edit->listings,
-				    &request->error);
+	return editor_listings_open(request->editor->drafts, &ret_edit->listings, &request->error);
 }
 
 static void close_edit(struct edit *edit)

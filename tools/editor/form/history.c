@@ -96,7 +96,7 @@ static int open_subject(struct tools_editor_request *request, struct subject *re
 	const struct catalog_value *newest;
 	int r = catalog_id_check(subject.id) != 0
 			? -ENOENT
-			: editor_listings_open(request->editor->node_dir, &subject.listings,
+			: editor_listings_open(request->editor->drafts, &subject.listings,
 					       &request->error);
 
 	if (r == 0) {

@@ -114,7 +114,7 @@ int editor_form_list_show(struct tools_editor_request *request)
 	struct search search = {.request = request, .found = catalog_value_new_list()};
 	char start[QUERY_BYTES / 4];
 	int r = search.found == NULL ? -ENOMEM
-				     : editor_listings_open(request->editor->node_dir,
+				     : editor_listings_open(request->editor->drafts,
 							    &search.listings, &request->error);
 
 	snprintf(start, sizeof start, "%s", query);

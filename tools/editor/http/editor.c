@@ -215,6 +215,7 @@ int tools_editor_open(const struct tools_editor_settings *settings,
 					.is_secure = strncmp(settings->url, "https:", 6) == 0,
 					.lock_fd = -1,
 					.mutex = PTHREAD_MUTEX_INITIALIZER};
+	editor->host = editor;
 	memcpy(editor->url, settings->url, sizeof editor->url);
 	editor->prefix = node_http_prefix_of(editor->settings.url);
 	randombytes_buf(editor->notice_key, sizeof editor->notice_key);

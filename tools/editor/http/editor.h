@@ -29,7 +29,11 @@ struct tools_editor {
 	const char *prefix;              /* the path of url (node/http/prefix.h); "": none */
 	bool is_secure;                  /* url is https */
 	struct node_log *log;
-	void *accounts, *drafts; /* set by the open() of account/ and draft/ (routes.h) */
+	/* A tenant is the editor of a hosted member (tenants.h). */
+	char hosted[TOOLS_EDITOR_MEMBER_BYTES]; /* that member; "": the node's own */
+	struct tools_editor *host;              /* the editor of the node's own member */
+	/* Set by the open() of account/, draft/ and review/ (routes.h). */
+	void *accounts, *drafts, *publisher;
 
 	/* Private to this folder. */
 	struct node_pool *locales;

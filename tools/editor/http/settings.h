@@ -13,6 +13,7 @@
 
 #define TOOLS_EDITOR_DIR          "editor"  /* in the node directory */
 #define TOOLS_EDITOR_ADDRESS_FILE "address" /* in TOOLS_EDITOR_DIR: the URL of the last start */
+#define TOOLS_EDITOR_HOSTED_DIR   "hosted"  /* there too: a directory for each hosted member */
 #define TOOLS_EDITOR_HEADER_BYTES 64
 
 struct tools_call;

@@ -168,11 +168,11 @@ static int search_listing(void *context, const char *id, int64_t entry,
 
 /* Look for the remaining addresses in the member's other listings.  Returns whether the node
  * answered. */
-static bool search_node(struct collector *collector, const char *node_dir)
+static bool search_node(struct collector *collector, const struct editor_drafts *drafts)
 {
 	struct editor_listings *listings = NULL;
 	struct node_error error;
-	int r = editor_listings_open(node_dir, &listings, &error);
+	int r = editor_listings_open(drafts, &listings, &error);
 
 	if (r == 0)
 		r = editor_listings_each(listings, search_listing, collector, &error);
@@ -240,8 +240,7 @@ int editor_contacts_open(struct editor_drafts *drafts, const char *draft,
 	}
 	editor_contacts_close(ret_contacts);
 	r = collect(&collector, plan);
-	is_complete = r == 0 && (collector.new_count == 0 ||
-				 search_node(&collector, editor_drafts_node_dir(drafts)));
+	is_complete = r == 0 && (collector.new_count == 0 || search_node(&collector, drafts));
 	if (r == 0)
 		r = write_rows(&collector, digest, &ret_contacts->bytes);
 	if (r == 0 && is_complete) /* after a failure, the next request collects them again */

@@ -14,8 +14,6 @@
 #define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
 #define REFRESH_S "2"
 
-static struct editor_publisher *publisher;
-
 static int go_to_draft(const struct editor_review *review)
 {
 	return tools_editor_response_redirect(review->request, NULL, "/drafts/%s",
@@ -32,7 +30,8 @@ static int show_progress(struct editor_review *review)
 
 	if (review->draft.state != EDITOR_DRAFT_PUBLISHING)
 		return go_to_draft(review);
-	if (!editor_publisher_progress(publisher, review->draft.id, 0, &progress))
+	if (!editor_publisher_progress(review->request->editor->publisher, review->draft.id, 0,
+				       &progress))
 		progress = (struct editor_progress){.step = "finishing"};
 	node_view_text(view, "step", progress.step);
 	node_view_number(view, "done", (int64_t)progress.done);
@@ -138,7 +137,8 @@ static int publish(struct editor_review *review)
 	    editor_plan_signed(review->summary, approval.withdraws_missing,
 			       approval.erases_older) == 0)
 		return show_mistake(review, "nothing");
-	r = editor_publisher_start(publisher, review->draft.id, &approval, &request->error);
+	r = editor_publisher_start(request->editor->publisher, review->draft.id, &approval,
+				   &request->error);
 	if (r == -ERANGE)
 		return show_mistake(review, "number");
 	if (r == -EPERM)
@@ -154,8 +154,8 @@ static int publish(struct editor_review *review)
 				   "be incomplete."));
 	if (r != 0)
 		return show_refusal(review, r);
-	(void)editor_publisher_progress(publisher, review->draft.id, WAIT_MS,
-					&progress); /* waits */
+	(void)editor_publisher_progress(review->request->editor->publisher, review->draft.id,
+					WAIT_MS, &progress); /* waits */
 	return go_to_draft(review);
 }
 
@@ -240,9 +240,13 @@ static const struct tools_editor_route routes[] = {
 
 static int open_module(struct tools_editor *editor, struct node_error *ret_error)
 {
-	int r = editor_publisher_new(editor->drafts, editor_trail_note_publishing, editor,
-				     &publisher);
+	struct editor_publisher *publisher = NULL;
+	int r = editor->hosted[0] != '\0'
+			? 0
+			: editor_publisher_new(editor->drafts, editor_trail_note_publishing, editor,
+					       &publisher);
 
+	editor->publisher = publisher;
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot start the publisher: %s",
 				       strerror(-r));
@@ -250,9 +254,8 @@ static int open_module(struct tools_editor *editor, struct node_error *ret_error
 
 static void close_module(struct tools_editor *editor)
 {
-	(void)editor;
-	editor_publisher_free(publisher);
-	publisher = NULL;
+	editor_publisher_free(editor->publisher);
+	editor->publisher = NULL;
 }
 
 const struct tools_editor_module tools_editor_review_module = {routes, open_module, close_module};

@@ -226,7 +226,7 @@ static int build(struct import *import, const char *draft)
 						       .source = request->upload.name,
 						       .is_inventory = import->table.newest >= 0,
 						       .is_all_sources = true};
-	int r = editor_listings_open(request->editor->node_dir, &import->listings, &request->error);
+	int r = editor_listings_open(request->editor->drafts, &import->listings, &request->error);
 
 	if (r == 0)
 		r = editor_workbook_snapshot_new(import->listings, import->temporary_dir,

@@ -14,7 +14,7 @@
 static int show_page(struct tools_editor_request *request)
 {
 	struct editor_listings *listings;
-	int r = editor_listings_open(request->editor->node_dir, &listings, &request->error);
+	int r = editor_listings_open(request->editor->drafts, &listings, &request->error);
 
 	if (r != 0)
 		return r;
@@ -39,7 +39,7 @@ static int send_workbook(struct tools_editor_request *request, bool is_template)
 		       "%s/" TOOLS_EDITOR_UPLOADS_DIR, request->editor->dir);
 	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
 	if (!is_template)
-		r = editor_listings_open(request->editor->node_dir, &listings, &request->error);
+		r = editor_listings_open(request->editor->drafts, &listings, &request->error);
 	if (!is_template && r == 0)
 		r = editor_workbook_snapshot_new(listings, temporary_dir, &content.snapshot,
 						 &request->error);
