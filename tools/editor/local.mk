@@ -15,6 +15,7 @@ libeditor_a_SOURCES = %D%/modules.c %D%/modules.h %D%/serve.c %D%/serve.h
 include $(srcdir)/tools/editor/http/local.mk
 include $(srcdir)/tools/editor/account/local.mk
 include $(srcdir)/tools/editor/draft/local.mk
+include $(srcdir)/tools/editor/signing/local.mk
 include $(srcdir)/tools/editor/review/local.mk
 include $(srcdir)/tools/editor/upload/local.mk
 include $(srcdir)/tools/editor/form/local.mk

@@ -8,6 +8,12 @@
 /* The portal's style sheet followed by those in assets/, and the scripts in assets/. */
 extern const char tools_editor_style[], tools_editor_script[];
 
+/* assets/signer.js and the files in assets/modules/, named without ".js".  Ends with {0}. */
+struct tools_editor_module_script {
+	const char *name, *text;
+};
+extern const struct tools_editor_module_script tools_editor_module_scripts[];
+
 /* The portal's templates, and those in templates/. */
 extern const struct node_template tools_editor_template_table[];
 

@@ -12,7 +12,7 @@ libeditor_a_SOURCES += \
 	%D%/settings.c %D%/settings.h
 
 # The tables of embedded.h.  Their rules run on every build, so that a new file needs no change here.
-EDITOR_MADE = %D%/assets_made.c %D%/templates_made.c %D%/words_made.c
+EDITOR_MADE = %D%/assets_made.c %D%/scripts_made.c %D%/templates_made.c %D%/words_made.c
 nodist_libeditor_a_SOURCES = $(EDITOR_MADE)
 CLEANFILES += $(EDITOR_MADE)
 EDITOR_RENAME = sed -e 's/^\(const [a-z_ ]*\) node_\([a-z]*_table\[\]\)/\1 tools_editor_\2/' \
@@ -25,10 +25,21 @@ scan-editor: # never a file
 	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && \
 	cat $(srcdir)/node/http/page/assets/style.css $$assets/base.css \
 		`LC_ALL=C ls $$assets/*.css | grep -v '/base\.css$$'` >$@.css && \
-	{ echo && cat /dev/null `LC_ALL=C ls $$assets/* | grep '\.js$$'`; } >$@.js && \
+	{ echo && cat /dev/null `LC_ALL=C ls $$assets/*.js | grep -v '/signer\.js$$'`; } >$@.js && \
 	LC_ALL=C $(AWK) -f $(srcdir)/node/http/page/assets/embed.awk NAME=tools_editor_style $@.css \
 		NAME=tools_editor_script $@.js | sed 's/^\(const char [a-z_]*\[\] =\)/\1 ""/' >$@.new && \
 	rm -f $@.css $@.js && $(EDITOR_RENAME)
+
+# Modules are embedded byte for byte, so that users can compare the signer with its published hash.
+%D%/scripts_made.c: scan-editor
+	$(AM_V_at)$(MKDIR_P) $(@D) && assets=$(srcdir)/tools/editor/assets && { \
+	echo '#include "tools/editor/http/embedded.h"' && \
+	echo 'const struct tools_editor_module_script tools_editor_module_scripts[] = {' && \
+	for file in $$assets/signer.js $$assets/modules/*.js; do \
+		test -f $$file || continue; \
+		echo "{\"`basename $$file .js`\", (const char *)(const unsigned char[]){" && \
+		od -An -v -tu1 $$file | sed 's/[0-9][0-9]*/&,/g' && echo '0}},' || exit 1; \
+	done && echo '{0}};'; } >$@.new && $(EDITOR_RENAME)
 
 %D%/templates_made.c: tools/mktemplates$(EXEEXT) scan-editor
 	$(AM_V_at)$(MKDIR_P) $(@D) && tools/mktemplates$(EXEEXT) $(srcdir)/node/http/page/templates/*.html \

@@ -98,6 +98,19 @@ static void linger(int fd)
 
 /* --- responses ---------------------------------------------------------------------------- */
 
+static bool has_header(const struct tools_editor_request *request, const char *wanted)
+{
+	for (size_t at = 0; at < request->headers.len;) {
+		const char *name = (const char *)request->headers.bytes + at;
+
+		if (strcmp(name, wanted) == 0)
+			return true;
+		at += strlen(name) + strlen(name + strlen(name) + 1) + 2;
+	}
+	return false;
+}
+
+/* A handler's header replaces the default one. */
 static bool add_headers(const struct tools_editor_server *server,
 			const struct tools_editor_request *request, const char *coding,
 			struct MHD_Response *response)
@@ -118,7 +131,7 @@ static bool add_headers(const struct tools_editor_server *server,
 
 	for (size_t i = 0; is_added && i < sizeof headers / sizeof *headers; i++)
 		is_added =
-			headers[i][1] == NULL ||
+			headers[i][1] == NULL || has_header(request, headers[i][0]) ||
 			MHD_add_response_header(response, headers[i][0], headers[i][1]) == MHD_YES;
 	for (size_t at = 0; is_added && at < request->headers.len;) {
 		const char *name = (const char *)request->headers.bytes + at;

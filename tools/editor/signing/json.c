@@ -1,0 +1,76 @@
+#include "tools/editor/signing/json.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <sodium.h>
+
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "tools/editor/http/response.h"
+
+int editor_signing_send(struct tools_editor_request *request, struct catalog_value *value)
+{
+	struct catalog_buffer text = {0};
+	int r = value != NULL ? catalog_json_write(value, CATALOG_JSON_COMPACT, &text) : -ENOMEM;
+
+	if (r == 0)
+		r = tools_editor_response_bytes(request, "application/json", NULL,
+						catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	catalog_value_free(value);
+	return r;
+}
+
+int editor_signing_send_error(struct tools_editor_request *request, int error)
+{
+	static const struct {
+		int error;
+		unsigned status;
+		const char *code;
+	} codes[] = {
+		{-ENOENT, 403, "not-hosted"}, {-EPERM, 403, "suspended"}, {-EAGAIN, 409, "behind"},
+		{-E2BIG, 413, "too-large"},   {-EINVAL, 400, "invalid"},  {0, 503, "unavailable"},
+	};
+	struct catalog_value *problem = catalog_map_new();
+	size_t i = 0;
+
+	while (codes[i].error != 0 && codes[i].error != error)
+		i++;
+	request->status = codes[i].status;
+	catalog_map_count(&problem, "status", codes[i].status);
+	catalog_map_text(&problem, "code", codes[i].code);
+	catalog_map_text(&problem, "detail",
+			 request->error.text[0] != '\0' ? request->error.text
+							: node_error_words(error));
+	return editor_signing_send(request, problem);
+}
+
+void editor_signing_map_bytes(struct catalog_value **map, const char *key,
+			      struct catalog_span bytes)
+{
+	size_t room = sodium_base64_ENCODED_LEN(bytes.len, sodium_base64_VARIANT_ORIGINAL);
+	char *text = malloc(room);
+
+	if (text == NULL)
+		catalog_map_drop(map);
+	else
+		catalog_map_text(map, key,
+				 sodium_bin2base64(text, room, bytes.bytes, bytes.len,
+						   sodium_base64_VARIANT_ORIGINAL));
+	free(text);
+}
+
+int editor_signing_decode(const char *text, struct catalog_buffer *buffer)
+{
+	int variant = strpbrk(text, "-_") != NULL ? sodium_base64_VARIANT_URLSAFE_NO_PADDING
+						  : sodium_base64_VARIANT_ORIGINAL_NO_PADDING;
+	size_t len = strlen(text);
+	int r = catalog_buffer_reserve(buffer, len + 1);
+
+	if (r == 0 && sodium_base642bin(buffer->bytes, len + 1, text, len, "=", &buffer->len, NULL,
+					variant) != 0)
+		return -EBADMSG;
+	return r;
+}

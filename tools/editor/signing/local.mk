@@ -1,0 +1,5 @@
+libeditor_a_SOURCES += \
+	%D%/json.c %D%/json.h \
+	%D%/module.c %D%/module.h \
+	%D%/policy.c %D%/policy.h \
+	%D%/state.c %D%/state.h

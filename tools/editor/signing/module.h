@@ -1,0 +1,14 @@
+/* tools/editor/signing/module.h - serves the signer and the other script modules, and relays the
+ * signer's requests to the node. */
+#ifndef TOOLS_EDITOR_SIGNING_MODULE_H
+#define TOOLS_EDITOR_SIGNING_MODULE_H
+
+#include "catalog/base/hash.h"
+#include "tools/editor/http/routes.h"
+
+extern const struct tools_editor_module tools_editor_signing_module;
+
+/* The SHA-256 of signer.js as it is served. */
+void editor_signing_hash(char ret_hex[CATALOG_HASH_HEX_BYTES]);
+
+#endif

@@ -1,0 +1,55 @@
+#include "tools/editor/signing/policy.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "tools/editor/http/embedded.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/signing/state.h"
+
+/* Copy *policy up to the end of a directive's sources, and advance it. */
+static void copy_directive(struct node_html *html, const char **policy, const char *name)
+{
+	const char *end = strstr(*policy, name);
+
+	assert(end != NULL);
+	end += strcspn(end, ";");
+	node_html_raw_n(html, *policy, (size_t)(end - *policy));
+	*policy = end;
+}
+
+int editor_signing_allow(struct tools_editor_request *request)
+{
+	const struct node_error earlier = request->error;
+	char standard[NODE_PAGE_POLICY_BYTES];
+	struct catalog_buffer text = {0};
+	struct node_html policy = {.buffer = &text};
+	const struct catalog_value *peers;
+	struct catalog_value *state = NULL;
+	const char *rest = standard;
+	int r;
+
+	(void)editor_signing_state(request, -1, &state); /* the signer reports a failure */
+	request->error = earlier;
+	peers = catalog_value_get(state, "peers");
+	node_page_policy_for(tools_editor_style, tools_editor_script, standard);
+	copy_directive(&policy, &rest, "script-src");
+	node_html_raw(&policy, " 'self'");
+	copy_directive(&policy, &rest, "connect-src");
+	for (size_t i = 0; i < catalog_value_count(peers); i++) {
+		node_html_raw(&policy, " ");
+		node_html_raw(&policy,
+			      catalog_value_get_text(catalog_value_at(peers, i, NULL), "url"));
+		node_html_raw(&policy, "/log/");
+		node_html_raw(&policy, request->editor->hosted);
+		node_html_raw(&policy, "/checkpoint");
+	}
+	node_html_raw_n(&policy, rest, strlen(rest) + 1);
+	r = policy.failed != 0 ? policy.failed
+			       : tools_editor_response_header(request, "Content-Security-Policy",
+							      (const char *)text.bytes);
+	catalog_buffer_close(&text);
+	catalog_value_free(state);
+	return r;
+}

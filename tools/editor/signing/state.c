@@ -1,0 +1,71 @@
+#include "tools/editor/signing/state.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+
+#define HOST_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-."
+
+bool editor_signing_is_source(const char *url)
+{
+	size_t len;
+
+	if (strncmp(url, "http://", 7) != 0 && strncmp(url, "https://", 8) != 0)
+		return false;
+	url = strchr(url, ':') + 3;
+	len = strspn(url, HOST_CHARACTERS);
+	url += len;
+	if (*url == ':')
+		url += 1 + strspn(url + 1, "0123456789");
+	if (*url == '/')
+		url += strspn(url, HOST_CHARACTERS "/_~%");
+	return len > 0 && *url == '\0';
+}
+
+static int select_peers(const struct tools_editor *editor, struct catalog_value *state)
+{
+	const struct catalog_value *peers = catalog_value_get(state, "peers");
+	struct catalog_value *selected = catalog_value_new_list();
+	size_t total_len = 0;
+	int r = 0;
+
+	for (size_t i = 0; i < catalog_value_count(peers); i++) {
+		const struct catalog_value *peer = catalog_value_at(peers, i, NULL);
+		const char *url = catalog_value_get_text(peer, "url");
+		size_t len = strlen(url) + sizeof "/log//checkpoint" + strlen(editor->hosted);
+
+		/* Browsers block HTTP requests from an HTTPS page. */
+		if (!editor_signing_is_source(url) ||
+		    (editor->is_secure && strncmp(url, "https:", 6) != 0) ||
+		    total_len + len > EDITOR_SIGNING_PEERS_BYTES_MAX)
+			continue;
+		total_len += len;
+		catalog_map_push(&r, selected, catalog_value_clone(peer));
+	}
+	if (r == 0)
+		return catalog_value_set(state, "peers", selected);
+	catalog_value_free(selected);
+	return r;
+}
+
+int editor_signing_state(struct tools_editor_request *request, int64_t since,
+			 struct catalog_value **ret_state)
+{
+	struct catalog_value *message = catalog_map_new(), *state = NULL;
+	int r;
+
+	catalog_map_text(&message, "op", "hosted-state");
+	catalog_map_text(&message, "member", request->editor->hosted);
+	if (since >= 0)
+		catalog_map_count(&message, "since", (uint64_t)since);
+	r = tools_editor_request_ask(request, message, &state);
+	if (r == 0)
+		r = select_peers(request->editor, state);
+	if (r == 0)
+		*ret_state = state;
+	else
+		catalog_value_free(state);
+	return r;
+}

@@ -1,0 +1,21 @@
+/* tools/editor/signing/state.h - the state of a hosted member's log, as the signer receives it. */
+#ifndef TOOLS_EDITOR_SIGNING_STATE_H
+#define TOOLS_EDITOR_SIGNING_STATE_H
+
+#include "tools/editor/http/request.h"
+
+/* Of the checkpoint URLs of all peers.  They are sent in a header, and reverse proxies commonly
+ * limit all headers together to 4 kB. */
+#define EDITOR_SIGNING_PEERS_BYTES_MAX 2000
+
+/* Make the request `hosted-state` for the tenant's member.  since is the size at which the
+ * consistency proof begins, or negative for none.  "peers" has only nodes that a content security
+ * policy can name.  The caller owns *ret_state.  Returns as tools_editor_request_ask(). */
+int editor_signing_state(struct tools_editor_request *request, int64_t since,
+			 struct catalog_value **ret_state);
+
+/* Whether a URL means exactly itself in a content security policy: it has no wildcard, separator,
+ * query or IPv6 address. */
+bool editor_signing_is_source(const char *url);
+
+#endif
