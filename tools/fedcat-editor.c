@@ -109,20 +109,22 @@ static void announce(const struct tools_call *call, const struct tools_editor *e
 static int serve(const struct tools_call *call, struct tools_editor *editor, const sigset_t *stop,
 		 struct node_error *error)
 {
-	const struct tools_editor_site site = {editor, tools_editor_modules,
-					       tools_editor_gate_identify};
+	struct tools_editor_site site = {.editor = editor,
+					 .modules = tools_editor_modules,
+					 .identify = tools_editor_gate_identify};
 	struct tools_editor_server *server = NULL;
-	size_t opened = 0;
 	int fd = -1, r = listen_on(editor, &fd, error);
 
 	if (r == 0 && save_url(editor, error) != 0) /* a full disk must not prevent the start */
 		node_log_line(editor->log, NODE_LOG_WARNING, "%s", error->text);
-	while (r == 0 && site.modules[opened] != NULL) {
-		r = site.modules[opened]->open != NULL ? site.modules[opened]->open(editor, error)
-						       : 0;
-		opened += r == 0;
-	}
-	if (r == 0 && (r = tools_editor_server_open(&site, fd, &server)) != 0)
+	if (r == 0)
+		r = tools_editor_routes_open(site.modules, editor, error);
+	if (r != 0)
+		return r;
+	r = tools_editor_tenants_new(editor, site.modules, &site.tenants);
+	if (r == 0)
+		r = tools_editor_server_open(&site, fd, &server);
+	if (r != 0)
 		r = node_error_set(error, r, "cannot start the HTTP server: %s",
 				   node_error_words(r));
 	if (r == 0) {
@@ -132,9 +134,8 @@ static int serve(const struct tools_call *call, struct tools_editor *editor, con
 		notify(editor, "STOPPING=1");
 	}
 	tools_editor_server_close(server);
-	while (opened-- > 0)
-		if (site.modules[opened]->close != NULL)
-			site.modules[opened]->close(editor);
+	tools_editor_routes_close(site.modules, editor);
+	tools_editor_tenants_free(site.tenants);
 	return r;
 }
 

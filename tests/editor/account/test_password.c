@@ -98,12 +98,14 @@ static void one_address_locks_nobody_out(void **state)
 
 static void bounds_audited_failures(void **state)
 {
+	struct editor_throttle_audit audit = {0};
 	uint64_t unrecorded;
 
 	(void)state;
 	for (int i = 0; i < 150; i++)
-		assert_int_equal(editor_throttle_may_audit(&throttle, 1000, &unrecorded), i < 100);
-	assert_true(editor_throttle_may_audit(&throttle, 61000, &unrecorded));
+		assert_int_equal(editor_throttle_may_audit(&throttle, &audit, 1000, &unrecorded),
+				 i < 100);
+	assert_true(editor_throttle_may_audit(&throttle, &audit, 61000, &unrecorded));
 	assert_int_equal(unrecorded, 50);
 }
 

@@ -10,6 +10,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/ask/client.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 #include "tools/editor/account/audit.h"
@@ -25,22 +26,60 @@ static int fail(const struct tools_call *call, const char *dir, int r)
 					    : "");
 }
 
-/* Find the editor's directory.  Returns 0 or an exit status. */
-static int find_editor(const struct tools_call *call, bool may_create,
+/* Check that a member is on the host list.  Returns 0 or an exit status. */
+static int check_hosted(const struct tools_call *call, const char *node, const char *member)
+{
+	struct catalog_value *answer = NULL;
+	struct node_client *client = NULL;
+	const struct catalog_value *members;
+	struct node_error error;
+	bool is_hosted = false;
+	int r = node_client_open_restricted(node, NODE_RESTRICTED_READ, &client, &error);
+
+	if (r == 0)
+		r = node_client_call(client, tools_call_request("hosted"), &answer, &error);
+	node_client_close(client);
+	members = catalog_value_get(answer, "members");
+	for (size_t i = 0; !is_hosted && i < catalog_value_count(members); i++)
+		is_hosted =
+			strcmp(catalog_value_get_text(catalog_value_at(members, i, NULL), "name"),
+			       member) == 0;
+	catalog_value_free(answer);
+	if (r != 0)
+		return tools_call_fail_code(call, r, &error);
+	return is_hosted
+		       ? 0
+		       : tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
+					 "this node does not host '%s'; see 'fedcat host'", member);
+}
+
+/* Find the directory of the editor, or of a hosted member unless that is NULL.  The accounts of a
+ * member that is no longer hosted can still be listed and removed.  Returns 0 or an exit status. */
+static int find_editor(const struct tools_call *call, const char *member, bool may_create,
 		       char ret_dir[NODE_DATADIR_PATH_BYTES])
 {
 	struct catalog_charter *charter = NULL;
-	char node[NODE_DATADIR_PATH_BYTES];
-	int r, status = tools_call_charter(call, &charter);
+	char node[NODE_DATADIR_PATH_BYTES], below[128] = TOOLS_EDITOR_DIR;
+	int r, status;
 
+	if (member != NULL && !tools_editor_settings_is_member(member))
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "invalid member name: use a short name from 'fedcat host'");
+	status = tools_call_charter(call, &charter);
 	catalog_charter_free(charter);
 	if (status == 0)
 		status = tools_call_dir(call, node);
 	if (status != 0)
 		return status;
-	r = may_create ? editor_directory_make(node, NULL, ret_dir)
-		       : node_datadir_path(node, TOOLS_EDITOR_DIR, ret_dir, NULL);
-	return r == 0 ? 0 : fail(call, node, r);
+	if (member != NULL)
+		snprintf(below, sizeof below, TOOLS_EDITOR_DIR "/" TOOLS_EDITOR_HOSTED_DIR "/%s",
+			 member);
+	r = node_datadir_path(node, below, ret_dir, NULL);
+	if (r == 0 && member != NULL && (may_create || access(ret_dir, F_OK) != 0))
+		status = check_hosted(call, node, member);
+	if (r == 0 && status == 0 && may_create)
+		r = editor_directory_make(node, member, ret_dir);
+	return r == 0 ? status : fail(call, node, r);
 }
 
 /* A failure is only reported: a full disk must not prevent the removal of an account. */
@@ -102,7 +141,8 @@ static int print_json(const struct tools_call *call, struct catalog_value *value
 /* --- invite --------------------------------------------------------------------------------- */
 
 struct invitation {
-	const char *role; /* NULL: unchanged */
+	const char *member; /* NULL: the node's own */
+	const char *role;   /* NULL: unchanged */
 	bool is_proxy, was_reset;
 	char token[EDITOR_STORE_TOKEN_BYTES];
 	struct editor_account result;
@@ -136,7 +176,9 @@ static int show_invitation(const struct tools_call *call,
 	struct catalog_value *map;
 
 	tools_editor_settings_url(settings, url);
-	snprintf(link, sizeof link, "%s/invitation/%s", url, invitation->token);
+	snprintf(link, sizeof link, "%s%s%s/invitation/%s", url,
+		 invitation->member != NULL ? "/" TOOLS_EDITOR_HOSTED_DIR "/" : "",
+		 invitation->member != NULL ? invitation->member : "", invitation->token);
 	if (call->json) {
 		map = describe(account);
 		catalog_map_text(&map, "link", account->is_proxy ? NULL : link);
@@ -159,11 +201,12 @@ static int show_invitation(const struct tools_call *call,
 	return 0;
 }
 
-int tools_command_editor_invite(const struct tools_call *call)
+int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
+			   const char *role)
 {
-	struct invitation invitation = {.role = tools_call_option(call, "role"),
+	struct invitation invitation = {.member = member,
+					.role = role,
 					.is_proxy = tools_call_option(call, "proxy") != NULL};
-	const char *name = call->words[0];
 	struct tools_editor_settings settings;
 	struct node_error error;
 	char dir[NODE_DATADIR_PATH_BYTES];
@@ -174,7 +217,7 @@ int tools_command_editor_invite(const struct tools_call *call)
 				       "invalid user name: use 1 to %d bytes of visible text, such "
 				       "as a login name or an e-mail address",
 				       EDITOR_STORE_NAME_BYTES_MAX);
-	status = find_editor(call, true, dir);
+	status = find_editor(call, member, true, dir);
 	if (status != 0)
 		return status;
 	r = tools_editor_settings_load(call, &settings, &error);
@@ -192,6 +235,12 @@ int tools_command_editor_invite(const struct tools_call *call)
 	audit(call, dir, invitation.result.is_approver ? "invite-approver" : "invite-editor",
 	      invitation.result.name);
 	return show_invitation(call, &settings, &invitation);
+}
+
+int tools_command_editor_invite(const struct tools_call *call)
+{
+	return editor_commands_invite(call, tools_call_option(call, "member"), call->words[0],
+				      tools_call_option(call, "role"));
 }
 
 /* --- users ---------------------------------------------------------------------------------- */
@@ -234,6 +283,7 @@ static int print_table(const struct tools_call *call, const struct catalog_value
 		{"Role", TOOLS_TABLE_LEFT, 0},
 		{"Sign-in", TOOLS_TABLE_LEFT, 0},
 		{"Last sign-in", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE}};
+	const char *member = tools_call_option(call, "member");
 	struct tools_table *table = NULL;
 	int r = tools_table_new(columns, COUNT(columns), &table);
 
@@ -244,7 +294,9 @@ static int print_table(const struct tools_call *call, const struct catalog_value
 	else if (r == 0)
 		tools_terminal_print(&call->out,
 				     "The editor has no accounts. Create one with 'fedcat "
-				     "editor invite NAME'.\n");
+				     "editor invite NAME%s%s'.\n",
+				     member != NULL ? " --member " : "",
+				     member != NULL ? member : "");
 	tools_table_free(table);
 	return r;
 }
@@ -254,7 +306,7 @@ int tools_command_editor_users(const struct tools_call *call)
 	struct catalog_value *by_name, *users;
 	char dir[NODE_DATADIR_PATH_BYTES];
 	size_t damaged = 0;
-	int r, status = find_editor(call, false, dir);
+	int r, status = find_editor(call, tools_call_option(call, "member"), false, dir);
 
 	if (status != 0)
 		return status;
@@ -285,7 +337,7 @@ int tools_command_editor_remove(const struct tools_call *call)
 {
 	const char *name = call->words[0];
 	char dir[NODE_DATADIR_PATH_BYTES];
-	int r, status = find_editor(call, false, dir);
+	int r, status = find_editor(call, tools_call_option(call, "member"), false, dir);
 
 	if (status != 0)
 		return status;

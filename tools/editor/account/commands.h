@@ -9,4 +9,9 @@ int tools_command_editor_invite(const struct tools_call *call);
 int tools_command_editor_users(const struct tools_call *call);
 int tools_command_editor_remove(const struct tools_call *call);
 
+/* Invite a user and print the link.  member is on the host list, or NULL for the node's own; role
+ * may be NULL.  Returns an exit status. */
+int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
+			   const char *role);
+
 #endif

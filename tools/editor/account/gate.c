@@ -45,10 +45,21 @@ int tools_editor_gate_open(struct tools_editor *editor, struct node_error *ret_e
 
 	if (state == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
-	editor_throttle_init(&state->throttle);
 	editor_challenge_init(&state->challenges);
 	editor->accounts = state;
-	if (editor->settings.proxy_header[0] != '\0')
+	if (editor != editor->host) {
+		const struct editor_session_state *host = editor->host->accounts;
+
+		state->throttle = host->throttle;
+		state->proxy_secret = host->proxy_secret;
+		return 0;
+	}
+	state->throttle = calloc(1, sizeof *state->throttle);
+	if (state->throttle == NULL)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	else
+		editor_throttle_init(state->throttle);
+	if (r == 0 && editor->settings.proxy_header[0] != '\0')
 		r = read_secret(editor->settings.proxy_secret_file, &state->proxy_secret,
 				ret_error);
 	if (r != 0)
@@ -60,7 +71,10 @@ void tools_editor_gate_close(struct tools_editor *editor)
 {
 	struct editor_session_state *state = editor->accounts;
 
-	editor_throttle_close(&state->throttle);
+	if (editor == editor->host && state->throttle != NULL) {
+		editor_throttle_close(state->throttle);
+		free(state->throttle);
+	}
 	editor_challenge_close(&state->challenges);
 	free(state);
 	editor->accounts = NULL;

@@ -57,7 +57,11 @@ void editor_passkey_add_view(struct tools_editor_request *request,
 	if (account == NULL)
 		return;
 	node_view_text(view, "handle", account->handle);
-	node_view_text(view, "user", account->name);
+	/* Browsers list all passkeys of a host name together. */
+	if (request->editor->hosted[0] != '\0')
+		node_view_print(view, "user", "%s (%s)", account->name, request->editor->hosted);
+	else
+		node_view_text(view, "user", account->name);
 	known = node_view_list(view, "known");
 	for (size_t i = 0; i < account->passkey_count; i++)
 		node_view_text(known, NULL, account->passkeys[i].id);

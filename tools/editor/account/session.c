@@ -39,10 +39,11 @@ void editor_session_audit(struct tools_editor_request *request, const char *user
 void editor_session_audit_failure(struct tools_editor_request *request, const char *user,
 				  const char *detail)
 {
+	struct editor_session_state *state = editor_session_state(request);
 	uint64_t unrecorded;
 	char count[24];
 
-	if (!editor_throttle_may_audit(&editor_session_state(request)->throttle, node_clock_ms(),
+	if (!editor_throttle_may_audit(state->throttle, &state->audit, node_clock_ms(),
 				       &unrecorded))
 		return;
 	snprintf(count, sizeof count, "%" PRIu64, unrecorded);
@@ -140,10 +141,11 @@ int editor_session_start(struct tools_editor_request *request, const char *name,
 	return r != 0 ? r : editor_session_mark_browser(request, admission.password);
 }
 
-/* Spellings of a name share a limit.  A new password starts a new one. */
-static void limit_key(const struct editor_account *account, char *ret_key, size_t room)
+/* Spellings of a name share a limit, but members do not.  A new password starts a new one. */
+static void limit_key(const char *hosted, const struct editor_account *account, char *ret_key,
+		      size_t room)
 {
-	snprintf(ret_key, room, "%s\n%s", account->name, account->password);
+	snprintf(ret_key, room, "%s\n%s\n%s", hosted, account->name, account->password);
 	for (char *c = ret_key; *c != '\0'; c++)
 		if (*c >= 'A' && *c <= 'Z')
 			*c += 'a' - 'A';
@@ -153,8 +155,9 @@ void editor_session_check_password(struct tools_editor_request *request,
 				   const struct editor_account *account, const char *password,
 				   const char *wrong, const char **ret_problem)
 {
-	struct editor_throttle *throttle = &editor_session_state(request)->throttle;
-	char key[sizeof account->name + sizeof account->password], wait[16];
+	struct editor_throttle *throttle = editor_session_state(request)->throttle;
+	char key[TOOLS_EDITOR_MEMBER_BYTES + sizeof account->name + sizeof account->password],
+		wait[16];
 	const char *address = request->peer;
 	unsigned wait_s;
 	int r;
@@ -163,7 +166,7 @@ void editor_session_check_password(struct tools_editor_request *request,
 		browser_mark(account->password, key);
 		address = key;
 	} else {
-		limit_key(account, key, sizeof key);
+		limit_key(request->editor->hosted, account, key, sizeof key);
 	}
 	wait_s = editor_throttle_take(throttle, key, address, node_clock_ms());
 	r = wait_s > 0 ? -EBUSY : editor_password_verify(password, account->password);

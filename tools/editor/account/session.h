@@ -12,7 +12,8 @@
 
 /* editor->accounts. */
 struct editor_session_state {
-	struct editor_throttle throttle;
+	struct editor_throttle *throttle; /* of the host; tenants share it */
+	struct editor_throttle_audit audit;
 	struct editor_challenges challenges;
 	struct catalog_hash proxy_secret; /* its hash */
 };

@@ -26,7 +26,7 @@ static int render(struct tools_editor_request *request, const char *field, const
 	node_view_text(request->view, "name",
 		       request->is_post ? tools_editor_request_field(request, "name")
 					: request->user.name);
-	if (request->user.name[0] == '\0')
+	if (request->user.name[0] == '\0' && request->editor->hosted[0] == '\0')
 		node_view_text(request->view, "stranger", tools_editor_gate_proxy_user(request));
 	return tools_editor_response_page(request, "account-sign-in", NODE_WORDS("Sign in"));
 }

@@ -91,17 +91,18 @@ void editor_throttle_refund(struct editor_throttle *throttle, const char *accoun
 	pthread_mutex_unlock(&throttle->mutex);
 }
 
-bool editor_throttle_may_audit(struct editor_throttle *throttle, uint64_t now_ms,
+bool editor_throttle_may_audit(struct editor_throttle *throttle,
+			       struct editor_throttle_audit *audit, uint64_t now_ms,
 			       uint64_t *ret_unrecorded)
 {
 	bool may;
 
 	pthread_mutex_lock(&throttle->mutex);
-	may = wait_ms(&audit_limit, throttle->audit_full_ms, now_ms) == 0;
+	may = wait_ms(&audit_limit, audit->full_ms, now_ms) == 0;
 	if (may)
-		charge(&audit_limit, &throttle->audit_full_ms, now_ms);
-	*ret_unrecorded = throttle->unrecorded;
-	throttle->unrecorded = may ? 0 : throttle->unrecorded + 1;
+		charge(&audit_limit, &audit->full_ms, now_ms);
+	*ret_unrecorded = audit->unrecorded;
+	audit->unrecorded = may ? 0 : audit->unrecorded + 1;
 	pthread_mutex_unlock(&throttle->mutex);
 	return may;
 }

@@ -22,7 +22,12 @@ struct editor_throttle {
 	uint8_t key[16];
 	uint64_t full_ms[EDITOR_THROTTLE_LIMITS]
 			[EDITOR_THROTTLE_BUCKETS]; /* when each is full again */
-	uint64_t audit_full_ms, unrecorded;
+};
+
+/* The limit on failures in one audit log.  It starts as zero, and the throttle's mutex guards it.
+ */
+struct editor_throttle_audit {
+	uint64_t full_ms, unrecorded;
 };
 
 /* throttle must be zeroed. */
@@ -40,7 +45,8 @@ void editor_throttle_refund(struct editor_throttle *throttle, const char *accoun
 
 /* Whether a failed sign-in may go into the audit log.  If so, *ret_unrecorded is the number of
  * failures that were left out since the last one. */
-bool editor_throttle_may_audit(struct editor_throttle *throttle, uint64_t now_ms,
+bool editor_throttle_may_audit(struct editor_throttle *throttle,
+			       struct editor_throttle_audit *audit, uint64_t now_ms,
 			       uint64_t *ret_unrecorded);
 
 #endif

@@ -21,9 +21,10 @@ struct tools_editor_snapshot {
 	unsigned references;
 };
 
-static struct {
-	pthread_mutex_t mutex;
-	pthread_cond_t finished;
+struct cache {
+	struct tools_editor *editor; /* NULL: unused */
+	uint64_t last_use;
+	unsigned waiting_count; /* requests that wait for the thread */
 	struct tools_editor_snapshot *snapshot;
 	pthread_t thread;
 	bool has_thread, is_building;
@@ -31,9 +32,14 @@ static struct {
 	struct timespec deadline; /* requests wait for the thread until then */
 	int failure;              /* of the last build, until a request reports it */
 	struct node_error error;
-} cache = {.mutex = PTHREAD_MUTEX_INITIALIZER, .finished = PTHREAD_COND_INITIALIZER};
+};
 
-/* The caller holds the mutex in this and the next function. */
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+static pthread_cond_t finished = PTHREAD_COND_INITIALIZER;
+static struct cache caches[1 + TOOLS_EDITOR_CACHE_TENANTS_MAX]; /* the first is the host's */
+static uint64_t use_count;
+
+/* The caller holds the mutex in this and the next three functions. */
 static void release(struct tools_editor_snapshot *snapshot)
 {
 	if (snapshot == NULL || --snapshot->references > 0)
@@ -42,9 +48,42 @@ static void release(struct tools_editor_snapshot *snapshot)
 	free(snapshot);
 }
 
-static bool is_current(const struct version *version)
+static void clear(struct cache *cache)
 {
-	const struct tools_editor_snapshot *snapshot = cache.snapshot;
+	if (cache->has_thread)
+		pthread_join(cache->thread, NULL);
+	release(cache->snapshot);
+	*cache = (struct cache){0};
+}
+
+/* Returns NULL if reports of other tenants are being built in all places. */
+static struct cache *find_cache(struct tools_editor *editor)
+{
+	struct cache *found = editor == editor->host ? &caches[0] : NULL, *oldest = NULL;
+
+	for (size_t i = 1; found == NULL && i <= TOOLS_EDITOR_CACHE_TENANTS_MAX; i++) {
+		struct cache *cache = &caches[i];
+
+		if (cache->editor == editor)
+			found = cache;
+		else if (!cache->is_building && cache->waiting_count == 0 &&
+			 (oldest == NULL || cache->last_use < oldest->last_use))
+			oldest = cache;
+	}
+	if (found == NULL && oldest != NULL) {
+		clear(oldest);
+		found = oldest;
+	}
+	if (found != NULL && found->editor == NULL) /* a running thread reads this field */
+		found->editor = editor;
+	if (found != NULL)
+		found->last_use = ++use_count;
+	return found;
+}
+
+static bool is_current(const struct cache *cache, const struct version *version)
+{
+	const struct tools_editor_snapshot *snapshot = cache->snapshot;
 
 	return snapshot != NULL && snapshot->version.entries == version->entries &&
 	       snapshot->version.link_run == version->link_run &&
@@ -53,7 +92,8 @@ static bool is_current(const struct version *version)
 
 static void *build(void *arg)
 {
-	struct tools_editor *editor = arg;
+	struct cache *cache = arg;
+	struct tools_editor *editor = cache->editor;
 	struct tools_editor_snapshot *snapshot = calloc(1, sizeof *snapshot);
 	struct node_error error = {"out of memory"};
 	char member[TOOLS_EDITOR_MEMBER_BYTES];
@@ -66,48 +106,50 @@ static void *build(void *arg)
 		r = tools_quality_report_new(client, member, NULL, time(NULL), &snapshot->report,
 					     &error);
 	node_client_close(client);
-	pthread_mutex_lock(&cache.mutex);
+	pthread_mutex_lock(&mutex);
 	if (r == 0) {
-		snapshot->version = cache.building;
+		snapshot->version = cache->building;
 		snapshot->references = 1;
-		release(cache.snapshot);
-		cache.snapshot = snapshot;
+		release(cache->snapshot);
+		cache->snapshot = snapshot;
 	} else {
 		free(snapshot);
-		cache.error = error;
+		cache->error = error;
 	}
-	cache.failure = r;
-	cache.is_building = false;
-	pthread_cond_broadcast(&cache.finished);
-	pthread_mutex_unlock(&cache.mutex);
+	cache->failure = r;
+	cache->is_building = false;
+	pthread_cond_broadcast(&finished);
+	pthread_mutex_unlock(&mutex);
 	return NULL;
 }
 
 /* Start a build unless one is running, and wait for it until its deadline. The caller holds the
  * mutex. */
-static int refresh(struct tools_editor_request *request, const struct version *version)
+static int refresh(struct cache *cache, struct tools_editor_request *request,
+		   const struct version *version)
 {
 	int r = 0;
 
-	if (!cache.is_building && cache.failure == 0) {
-		if (cache.has_thread)
-			pthread_join(cache.thread, NULL);
-		r = -pthread_create(&cache.thread, NULL, build, request->editor);
-		cache.has_thread = cache.is_building = r == 0;
+	if (!cache->is_building && cache->failure == 0) {
+		if (cache->has_thread)
+			pthread_join(cache->thread, NULL);
+		r = -pthread_create(&cache->thread, NULL, build, cache);
+		cache->has_thread = cache->is_building = r == 0;
 		if (r != 0)
 			return node_error_set(&request->error, r, "cannot start a thread: %s",
 					      node_error_words(r));
-		cache.building = *version;
-		(void)clock_gettime(CLOCK_MONOTONIC, &cache.deadline); /* cannot fail */
-		cache.deadline.tv_sec += TOOLS_EDITOR_CACHE_WAIT_S;
+		cache->building = *version;
+		(void)clock_gettime(CLOCK_MONOTONIC, &cache->deadline); /* cannot fail */
+		cache->deadline.tv_sec += TOOLS_EDITOR_CACHE_WAIT_S;
 	}
-	for (struct timespec deadline = cache.deadline; cache.is_building && r == 0;)
-		r = pthread_cond_clockwait(&cache.finished, &cache.mutex, CLOCK_MONOTONIC,
-					   &deadline);
-	r = cache.failure;
-	cache.failure = 0;
+	cache->waiting_count++;
+	for (struct timespec deadline = cache->deadline; cache->is_building && r == 0;)
+		r = pthread_cond_clockwait(&finished, &mutex, CLOCK_MONOTONIC, &deadline);
+	cache->waiting_count--;
+	r = cache->failure;
+	cache->failure = 0;
 	if (r != 0)
-		request->error = cache.error;
+		request->error = cache->error;
 	return r;
 }
 
@@ -146,39 +188,37 @@ int tools_editor_cache_take(struct tools_editor_request *request,
 			    struct tools_editor_cached *ret_cached)
 {
 	struct version version = {0};
+	struct cache *cache;
 	int r;
 
 	*ret_cached = (struct tools_editor_cached){0};
 	r = read_version(request, &version, &ret_cached->listing_count);
 	if (r != 0)
 		return r;
-	pthread_mutex_lock(&cache.mutex);
-	if (!is_current(&version))
-		r = refresh(request, &version);
-	ret_cached->is_updating = r == 0 && !is_current(&version);
-	if (r == 0 && cache.snapshot != NULL) {
-		cache.snapshot->references++;
-		ret_cached->snapshot = cache.snapshot;
-		ret_cached->report = cache.snapshot->report;
+	pthread_mutex_lock(&mutex);
+	cache = find_cache(request->editor);
+	if (cache != NULL && !is_current(cache, &version))
+		r = refresh(cache, request, &version);
+	ret_cached->is_updating = r == 0 && (cache == NULL || !is_current(cache, &version));
+	if (r == 0 && cache != NULL && cache->snapshot != NULL) {
+		cache->snapshot->references++;
+		ret_cached->snapshot = cache->snapshot;
+		ret_cached->report = cache->snapshot->report;
 	}
-	pthread_mutex_unlock(&cache.mutex);
+	pthread_mutex_unlock(&mutex);
 	return r;
 }
 
 void tools_editor_cache_return(struct tools_editor_cached *cached)
 {
-	pthread_mutex_lock(&cache.mutex);
+	pthread_mutex_lock(&mutex);
 	release(cached->snapshot);
-	pthread_mutex_unlock(&cache.mutex);
+	pthread_mutex_unlock(&mutex);
 	*cached = (struct tools_editor_cached){0};
 }
 
 void tools_editor_cache_close(struct tools_editor *editor)
 {
-	(void)editor;
-	if (cache.has_thread)
-		pthread_join(cache.thread, NULL);
-	release(cache.snapshot);
-	cache.snapshot = NULL;
-	cache.has_thread = false;
+	for (size_t i = 0; editor == editor->host && i <= TOOLS_EDITOR_CACHE_TENANTS_MAX; i++)
+		clear(&caches[i]);
 }

@@ -4,7 +4,10 @@
  * day has changed. A thread does this, so that a large catalogue does not delay a page by more than
  * TOOLS_EDITOR_CACHE_WAIT_S; until it has finished, requests get the previous report.
  *
- * Threads  any. There is one cache in the process.
+ * The host's report is always kept. Tenants share TOOLS_EDITOR_CACHE_TENANTS_MAX places, and the
+ * report that was used least recently is dropped. This bounds the memory and the threads.
+ *
+ * Threads  any.
  */
 #ifndef TOOLS_EDITOR_HOME_CACHE_H
 #define TOOLS_EDITOR_HOME_CACHE_H
@@ -12,7 +15,8 @@
 #include "tools/editor/http/request.h"
 #include "tools/quality/report.h"
 
-#define TOOLS_EDITOR_CACHE_WAIT_S 1
+#define TOOLS_EDITOR_CACHE_WAIT_S      1
+#define TOOLS_EDITOR_CACHE_TENANTS_MAX 4
 
 struct tools_editor_cached {
 	const struct tools_quality_report *report; /* NULL: the first one is not ready */
@@ -27,7 +31,7 @@ int tools_editor_cache_take(struct tools_editor_request *request,
 			    struct tools_editor_cached *ret_cached);
 void tools_editor_cache_return(struct tools_editor_cached *cached);
 
-/* Wait for the thread and free the report, after the last request. */
+/* After the last request: for the host, wait for all threads and free all reports. */
 void tools_editor_cache_close(struct tools_editor *editor);
 
 #endif

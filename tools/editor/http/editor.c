@@ -11,6 +11,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/branding/branding.h"
 #include "node/http/page/pool.h"
@@ -66,6 +67,7 @@ struct tools_editor_charter *tools_editor_take_charter(struct tools_editor *edit
 	struct node_error error;
 	struct stat file;
 
+	editor = editor->host;
 	stat_charter(editor, &file);
 	pthread_mutex_lock(&editor->mutex);
 	if (!is_same_file(&file, &editor->charter->file) && load_charter(editor, &error) != 0) {
@@ -80,9 +82,9 @@ struct tools_editor_charter *tools_editor_take_charter(struct tools_editor *edit
 
 void tools_editor_return_charter(struct tools_editor *editor, struct tools_editor_charter *charter)
 {
-	pthread_mutex_lock(&editor->mutex);
+	pthread_mutex_lock(&editor->host->mutex);
 	release_charter(charter);
-	pthread_mutex_unlock(&editor->mutex);
+	pthread_mutex_unlock(&editor->host->mutex);
 }
 
 /* --- the node ----------------------------------------------------------------------------- */
@@ -90,7 +92,20 @@ void tools_editor_return_charter(struct tools_editor *editor, struct tools_edito
 int tools_editor_connect(const struct tools_editor *editor, struct node_client **ret_client,
 			 struct node_error *ret_error)
 {
-	return node_client_open_socket(editor->node_dir, ret_client, ret_error);
+	struct catalog_value *request, *answer = NULL;
+	int r = node_client_open_socket(editor->node_dir, ret_client, ret_error);
+
+	if (r != 0 || editor->hosted[0] == '\0')
+		return r;
+	request = tools_call_request("act-as");
+	catalog_map_text(&request, "member", editor->hosted);
+	r = node_client_call(*ret_client, request, &answer, ret_error);
+	catalog_value_free(answer);
+	if (r != 0) {
+		node_client_close(*ret_client);
+		*ret_client = NULL;
+	}
+	return r;
 }
 
 int tools_editor_member(struct tools_editor *editor, char ret_member[TOOLS_EDITOR_MEMBER_BYTES],
@@ -239,10 +254,47 @@ int tools_editor_open(const struct tools_editor_settings *settings,
 	return r;
 }
 
+/* The host's lock covers the directory. */
+int tools_editor_open_tenant(struct tools_editor *host, const char *member,
+			     struct tools_editor **ret_editor, struct node_error *ret_error)
+{
+	struct tools_editor *editor = malloc(sizeof *editor);
+	int r;
+
+	if (editor == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	*editor = (struct tools_editor){.node_dir = host->node_dir,
+					.dir = editor->settings.dir,
+					.is_secure = host->is_secure,
+					.log = host->log,
+					.host = host,
+					.locales = host->locales,
+					.branding = host->branding,
+					.lock_fd = -1,
+					.mutex = PTHREAD_MUTEX_INITIALIZER};
+	(void)snprintf(editor->hosted, sizeof editor->hosted, "%s", member); /* a name fits */
+	memcpy(editor->member, editor->hosted, sizeof editor->member);
+	randombytes_buf(editor->notice_key, sizeof editor->notice_key);
+	r = tools_editor_settings_load_hosted(&host->settings, host->url, member, &editor->settings,
+					      ret_error);
+	if (r == 0)
+		r = clear_uploads(editor, ret_error);
+	if (r != 0) {
+		free(editor);
+		return r;
+	}
+	memcpy(editor->url, editor->settings.url, sizeof editor->url);
+	editor->prefix = node_http_prefix_of(editor->url);
+	*ret_editor = editor;
+	return 0;
+}
+
 void tools_editor_close(struct tools_editor *editor)
 {
-	if (editor == NULL)
+	if (editor == NULL || editor->host != editor) {
+		free(editor);
 		return;
+	}
 	if (editor->lock_fd >= 0)
 		(void)close(editor->lock_fd); /* nothing was written */
 	release_charter(editor->charter);

@@ -35,7 +35,9 @@ struct tools_editor {
 	/* Set by the open() of account/, draft/ and review/ (routes.h). */
 	void *accounts, *drafts, *publisher;
 
-	/* Private to this folder. */
+	/* Private to this folder.  A tenant borrows the log, locales, branding and charter. */
+	struct tools_editor *next;
+	unsigned handler_count, upload_count; /* guarded by tenants.c */
 	struct node_pool *locales;
 	struct node_branding *branding; /* only the place names; NULL: none */
 	unsigned char notice_key[32];
@@ -49,14 +51,20 @@ struct tools_editor {
  * Returns 0, -EBUSY if another editor has the directory, or an error of the file system. */
 int tools_editor_open(const struct tools_editor_settings *settings,
 		      struct tools_editor **ret_editor, struct node_error *ret_error);
+
+/* Open the editor of a hosted member; host is borrowed.  Returns 0, -ENOENT if the member has no
+ * directory, -EINVAL for its settings, or an error of the file system. */
+int tools_editor_open_tenant(struct tools_editor *host, const char *member,
+			     struct tools_editor **ret_editor, struct node_error *ret_error);
 void tools_editor_close(struct tools_editor *editor); /* NULL is allowed */
 
 /* Connect to the restricted socket, for work outside a request.  The caller owns *ret_client.  No
- * signer is ever started.  Returns 0, -ENOTCONN if fedcatd is not running, -ENOMEM. */
+ * signer is ever started.  A tenant's connection acts as its member.  Returns 0, -ENOTCONN if
+ * fedcatd is not running, -EPERM if the member is not hosted, or as node_client_call(). */
 int tools_editor_connect(const struct tools_editor *editor, struct node_client **ret_client,
 			 struct node_error *ret_error);
 
-/* The name of the node's member.  Only the first successful call asks the node.  Returns 0,
+/* The name of the editor's member.  Only the first successful call asks the node.  Returns 0,
  * -ENOKEY on a mirror, or as tools_editor_connect() and node_client_call(). */
 int tools_editor_member(struct tools_editor *editor, char ret_member[TOOLS_EDITOR_MEMBER_BYTES],
 			struct node_error *ret_error);

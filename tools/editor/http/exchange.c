@@ -127,6 +127,24 @@ static int refuse_method(struct tools_editor_request *request, const struct tool
 				NODE_WORDS("Go back, reload the page and try again."));
 }
 
+/* While fedcatd is not running, a tenant's drafts remain available, as the host's do. */
+static bool is_removed_tenant(const struct tools_editor *editor)
+{
+	struct node_client *client = NULL;
+	struct node_error error;
+	int r = editor->hosted[0] != '\0' ? tools_editor_connect(editor, &client, &error) : 0;
+
+	node_client_close(client);
+	return r == -EPERM;
+}
+
+static int refuse_removed_tenant(struct tools_editor_request *request)
+{
+	request->status = 410;
+	return tools_editor_response_page(request, "hosting-ended",
+					  NODE_WORDS("This member is no longer hosted here"));
+}
+
 /* --- the body ----------------------------------------------------------------------------- */
 
 static int create_upload(struct tools_editor_request *request)
@@ -205,6 +223,13 @@ static int begin_body(struct tools_editor_exchange *exchange, uint64_t len)
 			       ? READ_BODY
 			       : node_error_set(&request->error, -EBADMSG,
 						"unsupported Content-Type; send a form");
+	if (takes_file(request)) {
+		if (tools_editor_tenants_begin_upload(exchange->site->tenants, request->editor) !=
+		    0)
+			return node_error_set(&request->error, -EBUSY,
+					      "too many files are being uploaded at once");
+		exchange->has_upload_slot = true;
+	}
 	exchange->multipart = (struct tools_editor_multipart){
 		.fields = &request->form,
 		.text_max = text_max,
@@ -264,10 +289,14 @@ static int admit(struct tools_editor_exchange *exchange, const struct tools_edit
 				   "address that browsers use\n");
 	if (strlen(exchange->target) > TOOLS_EDITOR_EXCHANGE_TARGET_MAX)
 		return answer_text(request, 414, "the address is too long\n");
-	r = site->identify(request);
-	if (r == 0 && request->chosen_language != NULL)
-		r = tools_editor_response_cookie(request, "lang", request->chosen_language,
-						 LANGUAGE_AGE_S);
+	r = request->chosen_language == NULL
+		    ? 0
+		    : tools_editor_response_cookie(request, "lang", request->chosen_language,
+						   LANGUAGE_AGE_S);
+	if (r == 0 && is_removed_tenant(request->editor))
+		return refuse_removed_tenant(request);
+	if (r == 0)
+		r = site->identify(request);
 	if (r != 0)
 		return r;
 	if (request->user.role != TOOLS_EDITOR_ROLE_NONE) /* finish() reports a failure */
@@ -295,9 +324,26 @@ static bool is_route(const void *arg, const char *target)
 	const struct tools_editor_site *site = arg;
 	const struct tools_editor_route *route;
 	char path[TOOLS_EDITOR_EXCHANGE_TARGET_MAX + 1], segment[TOOLS_EDITOR_SEGMENT_BYTES];
+	char member[TOOLS_EDITOR_MEMBER_BYTES];
 
+	target += tools_editor_tenants_parse(target, member);
 	(void)snprintf(path, sizeof path, "%.*s", (int)strcspn(target, "?"), target); /* it fits */
-	return tools_editor_routes_find(site->modules, "GET", path, &route, segment) != -ENOENT;
+	return tools_editor_routes_find(site->modules, "GET", path[0] != '\0' ? path : "/", &route,
+					segment) != -ENOENT;
+}
+
+/* If the target is a tenant's, remove /hosted/NAME and set *editor.  An unknown name stays in the
+ * target, for which the host has no route. */
+static int find_tenant(const struct tools_editor_site *site, char *target,
+		       struct tools_editor **editor)
+{
+	char member[TOOLS_EDITOR_MEMBER_BYTES];
+	size_t len = tools_editor_tenants_parse(target, member);
+	int r = len > 0 ? tools_editor_tenants_find(site->tenants, member, editor) : -ENOENT;
+
+	if (r == 0) /* the first "/" remains if the prefix is the whole path */
+		memmove(target + (target[len] != '/'), target + len, strlen(target + len) + 1);
+	return r == -ENOENT ? 0 : r;
 }
 
 /* Remove the prefix from the target, then set up the request.  A target that is too long may have
@@ -307,12 +353,16 @@ static int init_request(struct tools_editor_exchange *exchange,
 {
 	const char *removed =
 		MHD_lookup_connection_value(connection, MHD_HEADER_KIND, "X-Forwarded-Prefix");
+	struct tools_editor *editor = site->editor;
+	int found = 0, r;
 
-	if (strlen(exchange->target) <= TOOLS_EDITOR_EXCHANGE_TARGET_MAX)
-		node_http_prefix_remove(site->editor->prefix, removed != NULL, is_route, site,
+	if (strlen(exchange->target) <= TOOLS_EDITOR_EXCHANGE_TARGET_MAX) {
+		node_http_prefix_remove(editor->prefix, removed != NULL, is_route, site,
 					exchange->target);
-	return tools_editor_request_init(&exchange->request, site->editor, connection,
-					 exchange->target);
+		found = find_tenant(site, exchange->target, &editor);
+	}
+	r = tools_editor_request_init(&exchange->request, editor, connection, exchange->target);
+	return found != 0 ? found : r;
 }
 
 void tools_editor_exchange_begin(struct tools_editor_exchange *exchange,
@@ -335,6 +385,24 @@ void tools_editor_exchange_begin(struct tools_editor_exchange *exchange,
 		conclude(exchange, r);
 }
 
+/* Pages for visitors take no slot, so that visitors cannot keep users waiting. */
+static int call_handler(struct tools_editor_exchange *exchange)
+{
+	struct tools_editor_tenants *tenants = exchange->site->tenants;
+	struct tools_editor_request *request = &exchange->request;
+	int r;
+
+	if (request->route->role == TOOLS_EDITOR_ROLE_NONE)
+		return request->route->handle(request);
+	r = tools_editor_tenants_begin_handler(tenants, request->editor);
+	if (r != 0)
+		return node_error_set(&request->error, r,
+				      "too many requests of hosted members are in progress");
+	r = request->route->handle(request);
+	tools_editor_tenants_end_handler(tenants, request->editor);
+	return r;
+}
+
 static int handle(struct tools_editor_exchange *exchange)
 {
 	struct tools_editor_request *request = &exchange->request;
@@ -355,7 +423,7 @@ static int handle(struct tools_editor_exchange *exchange)
 		return tools_editor_response_expired(request);
 	if (request->route->role != TOOLS_EDITOR_ROLE_NONE && request->member[0] == '\0')
 		r = tools_editor_member(request->editor, request->member, &request->error);
-	return r != 0 ? r : request->route->handle(request);
+	return r != 0 ? r : call_handler(exchange);
 }
 
 void tools_editor_exchange_finish(struct tools_editor_exchange *exchange)
@@ -367,6 +435,8 @@ void tools_editor_exchange_close(struct tools_editor_exchange *exchange)
 {
 	if (exchange->is_begun)
 		tools_editor_request_close(&exchange->request);
+	if (exchange->has_upload_slot)
+		tools_editor_tenants_end_upload(exchange->site->tenants, exchange->request.editor);
 	tools_editor_multipart_close(&exchange->multipart);
 	catalog_buffer_close(&exchange->text);
 }

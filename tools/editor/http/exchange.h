@@ -9,6 +9,7 @@
 
 #include "tools/editor/http/multipart.h"
 #include "tools/editor/http/request.h"
+#include "tools/editor/http/tenants.h"
 
 #define TOOLS_EDITOR_EXCHANGE_TARGET_MAX 8192 /* bytes */
 /* A form from an ended session is returned to the browser if it has at most so many bytes. */
@@ -16,7 +17,8 @@
 
 /* The pages that the server is given. */
 struct tools_editor_site {
-	struct tools_editor *editor;
+	struct tools_editor *editor; /* of the host */
+	struct tools_editor_tenants *tenants;
 	const struct tools_editor_module *const *modules;      /* ends with NULL */
 	int (*identify)(struct tools_editor_request *request); /* tools/editor/account/gate.h */
 };
@@ -26,7 +28,7 @@ struct tools_editor_exchange {
 	char target[TOOLS_EDITOR_EXCHANGE_TARGET_MAX + 2]; /* a byte more shows that it is cut */
 	const struct tools_editor_site *site;
 	struct tools_editor_request request;
-	bool is_begun, has_body, is_multipart;
+	bool is_begun, has_body, is_multipart, has_upload_slot;
 	bool is_answered; /* the response is ready */
 	int body_error;
 	uint64_t received_len, received_max;

@@ -27,7 +27,8 @@ const char *tools_editor_request_header(const struct tools_editor_request *reque
 }
 
 /* Browsers share cookies between the ports of a host, so the name includes the port.  "__Host-"
- * prevents other subdomains from setting the cookie, but browsers accept it only with Path=/. */
+ * prevents other subdomains from setting the cookie, but browsers accept it only with Path=/.  A
+ * tenant also receives the cookies of its host, so its own names end with its member. */
 void tools_editor_request_cookie_name(const struct tools_editor_request *request, const char *name,
 				      char ret_name[TOOLS_EDITOR_COOKIE_BYTES])
 {
@@ -37,9 +38,10 @@ void tools_editor_request_cookie_name(const struct tools_editor_request *request
 	int digits = (int)strspn(port, "0123456789");
 	bool has_port = digits > 0 && strcmp(port + digits, editor->prefix) == 0;
 
-	(void)snprintf(ret_name, TOOLS_EDITOR_COOKIE_BYTES, "%sfedcat-%.30s%s%.*s",
+	(void)snprintf(ret_name, TOOLS_EDITOR_COOKIE_BYTES, "%sfedcat-%.30s%s%.*s%s%s",
 		       editor->is_secure ? scope : "", name, has_port ? "-" : "",
-		       has_port ? digits : 0, port); /* it fits */
+		       has_port ? digits : 0, port, editor->hosted[0] != '\0' ? "." : "",
+		       editor->hosted); /* it fits */
 }
 
 const char *tools_editor_request_cookie(const struct tools_editor_request *request,
@@ -170,6 +172,7 @@ int tools_editor_request_init(struct tools_editor_request *request, struct tools
 	int r = 0;
 
 	request->editor = editor;
+	memcpy(request->member, editor->hosted, sizeof request->member);
 	request->connection = connection;
 	request->target = target;
 	request->status = MHD_HTTP_OK;

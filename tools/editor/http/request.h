@@ -94,7 +94,7 @@ int tools_editor_request_ask(struct tools_editor_request *request, struct catalo
 int tools_editor_request_keep_upload(struct tools_editor_request *request, const char *path);
 
 /* The name under which browsers store a cookie. */
-#define TOOLS_EDITOR_COOKIE_BYTES 64
+#define TOOLS_EDITOR_COOKIE_BYTES 128
 void tools_editor_request_cookie_name(const struct tools_editor_request *request, const char *name,
 				      char ret_name[TOOLS_EDITOR_COOKIE_BYTES]);
 

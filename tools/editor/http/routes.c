@@ -6,6 +6,38 @@
 
 #define SEGMENT_CHARACTERS "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
 
+static void close_modules(const struct tools_editor_module *const *modules, size_t count,
+			  struct tools_editor *editor)
+{
+	while (count-- > 0)
+		if (modules[count]->close != NULL)
+			modules[count]->close(editor);
+}
+
+int tools_editor_routes_open(const struct tools_editor_module *const *modules,
+			     struct tools_editor *editor, struct node_error *ret_error)
+{
+	for (size_t i = 0; modules[i] != NULL; i++) {
+		int r = modules[i]->open != NULL ? modules[i]->open(editor, ret_error) : 0;
+
+		if (r != 0) {
+			close_modules(modules, i, editor);
+			return r;
+		}
+	}
+	return 0;
+}
+
+void tools_editor_routes_close(const struct tools_editor_module *const *modules,
+			       struct tools_editor *editor)
+{
+	size_t count = 0;
+
+	while (modules[count] != NULL)
+		count++;
+	close_modules(modules, count, editor);
+}
+
 /* Whether path matches a template.  *ret_len is the length of the segment for "{name}", or 0. */
 static bool matches(const char *template, const char *path, size_t *ret_len)
 {

@@ -47,10 +47,18 @@ struct tools_editor_route {
 
 struct tools_editor_module {
 	const struct tools_editor_route *routes; /* ends with {0}; NULL: none */
-	/* Optional: called before the first request, and after the last in reverse order. */
+	/* Optional: called before the first request, and after the last in reverse order.  They are
+	 * called for the host and for each tenant; the host is opened first and closed first. */
 	int (*open)(struct tools_editor *editor, struct node_error *ret_error);
 	void (*close)(struct tools_editor *editor);
 };
+
+/* Open all modules, which end with NULL, for an editor, and close them.  After a failure, none is
+ * open.  Returns as their open(). */
+int tools_editor_routes_open(const struct tools_editor_module *const *modules,
+			     struct tools_editor *editor, struct node_error *ret_error);
+void tools_editor_routes_close(const struct tools_editor_module *const *modules,
+			       struct tools_editor *editor);
 
 /* Find the route of a path in modules, which end with NULL.  ret_segment gets the text that matched
  * "{name}", or "".  Returns 0, -ENOENT, -ENOTSUP if the path exists only for another method. */

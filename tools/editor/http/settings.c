@@ -5,8 +5,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/model/listing.h"
 #include "node/home/config_value.h"
 #include "tools/command/call.h"
 
@@ -99,6 +101,11 @@ static int set_named(struct tools_editor_settings *settings, const char *name, c
 {
 	struct node_error why;
 
+	if (settings->is_hosted && strcmp(name, "two-people") != 0)
+		return node_error_set(
+			error, -EINVAL,
+			"%s: \"%.60s\" cannot be set for a hosted member; only two-people can",
+			source, name);
 	for (size_t i = 0; i < TABLE_COUNT; i++)
 		if (strcmp(table[i].name, name) == 0)
 			return table[i].set(settings, text, &why) == 0
@@ -217,6 +224,42 @@ int tools_editor_settings_load(const struct tools_call *call,
 				   "proxy sign-on needs both proxy-header and proxy-secret-file; "
 				   "set both or neither");
 	return r;
+}
+
+bool tools_editor_settings_is_member(const char *name)
+{
+	size_t len = strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-");
+
+	return len > 0 && len <= CATALOG_MEMBER_NAME_BYTES_MAX && name[len] == '\0' &&
+	       name[0] != '-';
+}
+
+int tools_editor_settings_load_hosted(const struct tools_editor_settings *host,
+				      const char *host_url, const char *member,
+				      struct tools_editor_settings *ret_settings,
+				      struct node_error *ret_error)
+{
+	struct tools_editor_settings *settings = ret_settings;
+	char below[NODE_CONFIG_URL_BYTES];
+	struct stat dir;
+	int r;
+
+	*settings = *host;
+	settings->is_hosted = true;
+	settings->needs_two_people = false;
+	(void)snprintf(below, sizeof below, TOOLS_EDITOR_HOSTED_DIR "/%s", member); /* it fits */
+	r = node_datadir_path(host->dir, below, settings->dir, ret_error);
+	if (r != 0)
+		return r;
+	if (lstat(settings->dir, &dir) != 0 || !S_ISDIR(dir.st_mode))
+		return node_error_set(ret_error, -ENOENT, "%s has no accounts in the editor",
+				      member);
+	if (snprintf(settings->url, sizeof settings->url, "%s/%s", host_url, below) >=
+	    (int)sizeof settings->url)
+		return node_error_set(
+			ret_error, -ENAMETOOLONG,
+			"the editor's URL is too long for hosted members; use a shorter --url");
+	return read_file(settings, ret_error);
 }
 
 void tools_editor_settings_url(const struct tools_editor_settings *settings,

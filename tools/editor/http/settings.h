@@ -23,6 +23,7 @@ struct tools_editor_settings {
 	char dir[NODE_DATADIR_PATH_BYTES]; /* NODE-DIR/editor */
 	struct node_socket_address listen;
 	char url[NODE_CONFIG_URL_BYTES]; /* an origin as browsers send it, and any path; "": none */
+	bool is_hosted;
 	bool needs_two_people;
 	char proxy_header[TOOLS_EDITOR_HEADER_BYTES]; /* has the user name; "": no proxy sign-on */
 	char proxy_secret_file[NODE_CONFIG_PATH_BYTES];
@@ -32,6 +33,17 @@ struct tools_editor_settings {
 int tools_editor_settings_load(const struct tools_call *call,
 			       struct tools_editor_settings *ret_settings,
 			       struct node_error *ret_error);
+
+/* Whether name is valid for a member, and therefore safe in a path. */
+bool tools_editor_settings_is_member(const char *name);
+
+/* The settings for a hosted member, whose name is valid, below the host's URL.  Only two-people can
+ * be set in its file editor/hosted/NAME/config, and it is not inherited.  Returns 0, -ENOENT if the
+ * member has no directory, -ENAMETOOLONG, or as above. */
+int tools_editor_settings_load_hosted(const struct tools_editor_settings *host,
+				      const char *host_url, const char *member,
+				      struct tools_editor_settings *ret_settings,
+				      struct node_error *ret_error);
 
 /* The base of links that a command prints: the setting "url", else the URL at which the editor was
  * last started, else the setting "listen". */

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <pthread.h>
+#include <stdlib.h>
 #include <string.h>
 #include <time.h>
 
@@ -153,7 +154,7 @@ int editor_choices_options_open(struct editor_choices_options *options, const ch
 	const struct catalog_value *columns = catalog_value_get(choices, "columns");
 	size_t count =
 		catalog_value_type(columns) == CATALOG_VALUE_MAP ? catalog_value_count(columns) : 0;
-	int r;
+	int r = 0;
 
 	*options = (struct editor_choices_options){
 		.reader = {.sheet = text_or_null(choices, "sheet"),
@@ -164,7 +165,10 @@ int editor_choices_options_open(struct editor_choices_options *options, const ch
 	for (unsigned i = 1; i < CATALOG_READER_HIDDEN_COUNT; i++)
 		options->reader.leave_out |= 1U << i;
 	catalog_date_from_seconds((int64_t)time(NULL), options->today);
-	r = node_columns_open(node_dir, count, &options->saved, ret_error);
+	if (node_dir != NULL)
+		r = node_columns_open(node_dir, count, &options->saved, ret_error);
+	else if ((options->saved.maps = calloc(count + 1, sizeof *options->saved.maps)) == NULL)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		const char *heading;
 

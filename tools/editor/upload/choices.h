@@ -49,8 +49,8 @@ struct editor_choices_options {
 };
 
 /* Fill in the options with which `fedcat publish` would read a file, including the mappings that it
- * has saved; those in choices take precedence.  choices is borrowed until the close, which is
- * needed in every case.  Returns 0, or as node_columns_open(). */
+ * has saved in node_dir (NULL: none); those in choices take precedence.  choices is borrowed until
+ * the close, which is needed in every case.  Returns 0, or as node_columns_open(). */
 int editor_choices_options_open(struct editor_choices_options *options, const char *node_dir,
 				const struct catalog_value *choices, struct node_error *ret_error);
 void editor_choices_options_close(struct editor_choices_options *options);

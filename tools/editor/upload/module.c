@@ -18,7 +18,7 @@
 #define WAIT_MS   2000 /* for a reading to end, before its progress is shown */
 #define REFRESH_S "1"
 
-/* A process has one editor. */
+/* The host and all tenants share the readers. */
 static struct editor_queue *queue;
 
 static struct editor_drafts *drafts_of(const struct tools_editor_request *request)
@@ -110,7 +110,7 @@ static int take_upload(struct tools_editor_request *request)
 	if (r != 0)
 		return r;
 	audit(request, "upload", id, request->upload.name);
-	r = editor_queue_add(queue, id);
+	r = editor_queue_add(queue, drafts_of(request), id);
 	return r != 0 ? r : tools_editor_response_redirect(request, NULL, "/drafts/%s/reading", id);
 }
 
@@ -196,7 +196,8 @@ static int show_progress(struct tools_editor_request *request,
 static int show_reading(struct tools_editor_request *request)
 {
 	struct editor_queue_progress progress;
-	bool is_queued = editor_queue_has(queue, request->segment, WAIT_MS, &progress);
+	bool is_queued =
+		editor_queue_has(queue, drafts_of(request), request->segment, WAIT_MS, &progress);
 	struct upload upload;
 	int r = open_upload(request, &upload);
 
@@ -213,7 +214,7 @@ static int show_columns(struct tools_editor_request *request)
 	struct upload upload;
 	int r;
 
-	if (editor_queue_has(queue, request->segment, 0, NULL))
+	if (editor_queue_has(queue, drafts_of(request), request->segment, 0, NULL))
 		return tools_editor_response_redirect(
 			request, NULL, "/drafts/%s/reading?next=columns", request->segment);
 	r = open_upload(request, &upload);
@@ -258,7 +259,7 @@ static int apply(struct tools_editor_request *request, const struct upload *uplo
 		    0)
 		node_log_line(request->editor->log, NODE_LOG_WARNING,
 			      "cannot remember the choices for the next upload: %s", error.text);
-	return editor_queue_add(queue, upload->draft.id);
+	return editor_queue_add(queue, drafts_of(request), upload->draft.id);
 }
 
 static int take_columns(struct tools_editor_request *request)
@@ -298,7 +299,7 @@ static int take_columns(struct tools_editor_request *request)
 
 static int open_module(struct tools_editor *editor, struct node_error *ret_error)
 {
-	int r = editor_queue_new(editor->drafts, editor->log, &queue);
+	int r = editor != editor->host ? 0 : editor_queue_new(editor->log, &queue);
 
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot start the threads that read files: %s",
@@ -307,7 +308,8 @@ static int open_module(struct tools_editor *editor, struct node_error *ret_error
 
 static void close_module(struct tools_editor *editor)
 {
-	(void)editor;
+	if (editor != editor->host)
+		return;
 	editor_queue_free(queue);
 	queue = NULL;
 }

@@ -11,13 +11,13 @@
 
 struct job {
 	struct job *next;
+	struct editor_drafts *drafts;
 	char id[EDITOR_DRAFT_ID_BYTES];
 	bool is_running;
 	struct editor_reading_state state;
 };
 
 struct editor_queue {
-	struct editor_drafts *drafts;
 	struct node_log *log;
 	pthread_t threads[EDITOR_QUEUE_READERS];
 	size_t thread_count;
@@ -28,13 +28,50 @@ struct editor_queue {
 };
 
 /* The link to a draft's job, or the one at the end of the list. */
-static struct job **find(struct editor_queue *queue, const char *id)
+static struct job **find(struct editor_queue *queue, const struct editor_drafts *drafts,
+			 const char *id)
 {
 	struct job **link = &queue->jobs;
 
-	while (*link != NULL && strcmp((*link)->id, id) != 0)
+	while (*link != NULL && ((*link)->drafts != drafts || strcmp((*link)->id, id) != 0))
 		link = &(*link)->next;
 	return link;
+}
+
+/* Move a member's jobs behind all others. */
+static void end_turn(struct editor_queue *queue, const struct editor_drafts *drafts)
+{
+	struct job **link = &queue->jobs, *moved = NULL, **moved_end = &moved;
+
+	while (*link != NULL) {
+		struct job *job = *link;
+
+		if (job->drafts != drafts) {
+			link = &job->next;
+			continue;
+		}
+		*link = job->next;
+		*moved_end = job;
+		moved_end = &job->next;
+	}
+	*moved_end = NULL;
+	*link = moved;
+}
+
+/* The first waiting job, or NULL.  A hosted member gets only one reader at a time. */
+static struct job *choose(const struct editor_queue *queue)
+{
+	const struct editor_drafts *busy = NULL;
+	struct job *job;
+
+	_Static_assert(EDITOR_QUEUE_READERS == 2, "at most one other job is running");
+	for (job = queue->jobs; job != NULL; job = job->next)
+		if (job->is_running && editor_drafts_hosted(job->drafts)[0] != '\0')
+			busy = job->drafts;
+	job = queue->jobs;
+	while (job != NULL && (job->is_running || job->drafts == busy))
+		job = job->next;
+	return job;
 }
 
 /* Called and returns with the mutex locked. */
@@ -45,17 +82,18 @@ static void run(struct editor_queue *queue, struct job *job)
 
 	job->is_running = true;
 	pthread_mutex_unlock(&queue->mutex);
-	r = editor_reading_run(queue->drafts, job->id, &job->state, &error);
+	r = editor_reading_run(job->drafts, job->id, &job->state, &error);
 	if (r != 0 && r != -EINTR && r != -ESTALE && r != -ENOENT)
 		node_log_line(queue->log, NODE_LOG_WARNING, "cannot read the file of draft %s: %s",
 			      job->id, error.text);
 	pthread_mutex_lock(&queue->mutex);
 	job->is_running = false;
+	end_turn(queue, job->drafts);
+	pthread_cond_broadcast(&queue->changed);
 	if (atomic_exchange(&job->state.is_stopped, false))
 		return; /* it was added again, or the queue is closing */
-	*find(queue, job->id) = job->next;
+	*find(queue, job->drafts, job->id) = job->next;
 	free(job);
-	pthread_cond_broadcast(&queue->changed);
 }
 
 static void *work(void *arg)
@@ -64,10 +102,8 @@ static void *work(void *arg)
 
 	pthread_mutex_lock(&queue->mutex);
 	while (!queue->is_closing) {
-		struct job *job = queue->jobs;
+		struct job *job = choose(queue);
 
-		while (job != NULL && job->is_running)
-			job = job->next;
 		if (job != NULL)
 			run(queue, job);
 		else
@@ -77,15 +113,13 @@ static void *work(void *arg)
 	return NULL;
 }
 
-int editor_queue_new(struct editor_drafts *drafts, struct node_log *log,
-		     struct editor_queue **ret_queue)
+int editor_queue_new(struct node_log *log, struct editor_queue **ret_queue)
 {
 	struct editor_queue *queue = malloc(sizeof *queue);
 
 	if (queue == NULL)
 		return -ENOMEM;
-	*queue = (struct editor_queue){.drafts = drafts,
-				       .log = log,
+	*queue = (struct editor_queue){.log = log,
 				       .mutex = PTHREAD_MUTEX_INITIALIZER,
 				       .changed = PTHREAD_COND_INITIALIZER};
 	for (; queue->thread_count < EDITOR_QUEUE_READERS; queue->thread_count++)
@@ -116,26 +150,28 @@ void editor_queue_free(struct editor_queue *queue)
 	free(queue);
 }
 
-int editor_queue_add(struct editor_queue *queue, const char *id)
+int editor_queue_add(struct editor_queue *queue, struct editor_drafts *drafts, const char *id)
 {
 	struct job **link;
 	int r = 0;
 
 	pthread_mutex_lock(&queue->mutex);
-	link = find(queue, id);
-	if (*link != NULL)
+	link = find(queue, drafts, id);
+	if (*link != NULL) {
 		atomic_store(&(*link)->state.is_stopped, (*link)->is_running);
-	else if ((*link = calloc(1, sizeof **link)) != NULL)
+	} else if ((*link = calloc(1, sizeof **link)) != NULL) {
+		(*link)->drafts = drafts;
 		(void)snprintf((*link)->id, sizeof(*link)->id, "%s", id); /* it fits */
-	else
+	} else {
 		r = -ENOMEM;
+	}
 	pthread_cond_broadcast(&queue->changed);
 	pthread_mutex_unlock(&queue->mutex);
 	return r;
 }
 
-bool editor_queue_has(struct editor_queue *queue, const char *id, unsigned wait_ms,
-		      struct editor_queue_progress *ret_progress)
+bool editor_queue_has(struct editor_queue *queue, struct editor_drafts *drafts, const char *id,
+		      unsigned wait_ms, struct editor_queue_progress *ret_progress)
 {
 	struct timespec deadline;
 	const struct job *job;
@@ -147,7 +183,7 @@ bool editor_queue_has(struct editor_queue *queue, const char *id, unsigned wait_
 	deadline.tv_sec += wait_ms / 1000 + ns / 1000000000;
 	deadline.tv_nsec = ns % 1000000000;
 	pthread_mutex_lock(&queue->mutex);
-	while ((job = *find(queue, id)) != NULL && r == 0)
+	while ((job = *find(queue, drafts, id)) != NULL && r == 0)
 		r = pthread_cond_clockwait(&queue->changed, &queue->mutex, CLOCK_MONOTONIC,
 					   &deadline);
 	if (job != NULL && ret_progress != NULL)

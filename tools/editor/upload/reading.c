@@ -181,7 +181,10 @@ static int make_plan(struct reading *reading)
 		.is_inventory = true};
 	struct editor_choices_options options;
 	struct editor_draft now = {0};
-	int r = editor_choices_options_open(&options, editor_drafts_node_dir(reading->drafts),
+	/* The node's saved mappings are those of its own member. */
+	bool is_own = editor_drafts_hosted(reading->drafts)[0] == '\0';
+	int r = editor_choices_options_open(&options,
+					    is_own ? editor_drafts_node_dir(reading->drafts) : NULL,
 					    choices, &reading->error);
 
 	if (r == 0)
