@@ -1,6 +1,6 @@
 /* catalog/ledger/chunk/commit.c - a chunk is verified against a signed root, and what is new of it is
  * appended. */
-#include "catalog/ledger/chunk/chunk.h"
+#include "catalog/ledger/chunk/commit.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -166,6 +166,25 @@ static int take(struct catalog_log_batch *batch, struct catalog_txn *txn,
 	    (r = catalog_charter_lines_check(txn, charter, chunk->log, status.size)) != 0)
 		return r;
 	return reach(batch, txn, chunk);
+}
+
+int catalog_chunk_commit_in(struct catalog_txn *txn, const struct catalog_charter *charter,
+			    struct catalog_chunk *const *chunks, size_t count)
+{
+	struct catalog_log_batch *batch = NULL;
+	int r = catalog_log_batch_new(txn, CATALOG_LOG_BATCH_ROOT_LATER, &batch);
+
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		struct catalog_log_status status;
+
+		r = catalog_log_status(txn, chunks[i]->log, &status);
+		if (r == 0 && chunks[i]->to > status.size)
+			r = take(batch, txn, charter, chunks[i]);
+	}
+	if (r == 0)
+		r = catalog_log_batch_finish(batch);
+	catalog_log_batch_free(batch);
+	return r;
 }
 
 static bool is_refusal(int r)

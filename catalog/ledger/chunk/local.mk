@@ -1,11 +1,12 @@
 libledger_a_SOURCES += \
 	%D%/bundle.c %D%/bundle.h \
 	%D%/chunk.c %D%/chunk.h \
-	%D%/commit.c \
+	%D%/commit.c %D%/commit.h \
 	%D%/data.h \
 	%D%/edge.c %D%/edge.h \
 	%D%/fork.c %D%/fork.h \
 	%D%/hash.c %D%/hash.h \
 	%D%/items.c %D%/items.h \
 	%D%/resume.c %D%/resume.h \
+	%D%/submission.c %D%/submission.h \
 	%D%/walk.c %D%/walk.h

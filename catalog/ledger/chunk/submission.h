@@ -1,0 +1,48 @@
+/* catalog/ledger/chunk/submission.h - reads a bundle that contains exactly one batch of one log, as
+ * a member sends it to its host.
+ *
+ * Only the form is checked here.  The caller verifies the checkpoint, and catalog_chunk_commit_in()
+ * verifies the chunks.
+ */
+#ifndef CATALOG_LEDGER_CHUNK_SUBMISSION_H
+#define CATALOG_LEDGER_CHUNK_SUBMISSION_H
+
+#include <stddef.h>
+#include <stdint.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/base/hash.h"
+
+#define CATALOG_SUBMISSION_ENTRIES_MAX 1000                      /* without the state entry */
+#define CATALOG_SUBMISSION_BYTES_MAX   ((size_t)4 * 1024 * 1024) /* of those entries */
+#define CATALOG_SUBMISSION_CHUNKS_MAX  64
+#define CATALOG_SUBMISSION_HEAD_BYTES  4352 /* so many bytes of a bundle contain its checkpoint */
+
+struct catalog_chunk;
+
+struct catalog_submission_head {
+	struct catalog_hash federation;
+	uint32_t log;
+	struct catalog_span note; /* borrowed from the bundle */
+};
+
+struct catalog_submission {
+	uint64_t from, to; /* the indices of the entries; the state entry is to - 1 */
+	size_t chunk_count;
+	struct catalog_chunk *chunks[CATALOG_SUBMISSION_CHUNKS_MAX];
+	struct catalog_span entries[CATALOG_SUBMISSION_ENTRIES_MAX + 1]; /* in the chunks */
+};
+
+/* Read the checkpoint from the start of a bundle, without decompressing anything.
+ * Returns 0, -EBADMSG, -ENOMEM. */
+int catalog_submission_read_head(struct catalog_span bytes,
+				 struct catalog_submission_head *ret_head);
+
+/* Read the entries of a whole bundle.  They must be consecutive, none may be pruned, and only the
+ * last is a state entry.  The caller owns *ret_submission.  Returns 0, -ENOMEM, or -EBADMSG or
+ * -E2BIG with a constant sentence in *ret_why. */
+int catalog_submission_new(struct catalog_span bytes, struct catalog_submission **ret_submission,
+			   const char **ret_why);
+void catalog_submission_free(struct catalog_submission *submission);
+
+#endif
