@@ -55,6 +55,13 @@ libnode_a_SOURCES = \
 	%D%/answer/dead_links.c %D%/answer/dead_links.h \
 	%D%/home/link_report.c %D%/home/link_report.h \
 	%D%/answer/trail.c %D%/answer/trail.h \
+	%D%/answer/hosted_state.c %D%/answer/hosted_state.h \
+	%D%/answer/hosting.c %D%/answer/hosting.h \
+	%D%/ask/hosting.c %D%/ask/hosting.h \
+	%D%/hosting/authorization.c %D%/hosting/authorization.h \
+	%D%/hosting/batch.c %D%/hosting/batch.h \
+	%D%/hosting/limits.h \
+	%D%/hosting/list.c %D%/hosting/list.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \

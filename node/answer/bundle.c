@@ -329,5 +329,5 @@ bool node_bundle_is(const struct catalog_value *request)
 {
 	const char *op = catalog_value_text(catalog_value_get(request, "op"));
 
-	return op != NULL && strncmp(op, "bundle-", 7) == 0;
+	return op != NULL && (strncmp(op, "bundle-", 7) == 0 || strcmp(op, "hosted-submit") == 0);
 }

@@ -32,6 +32,8 @@
 #include "node/answer/harvests.h"
 #include "node/answer/hide.h"
 #include "node/answer/history.h"
+#include "node/answer/hosted_state.h"
+#include "node/answer/hosting.h"
 #include "node/answer/own_log.h"
 #include "node/answer/parameters.h"
 #include "node/answer/prove.h"
@@ -57,6 +59,7 @@ struct node_session {
 	struct node_control *control;
 	struct node_publish *run; /* the writer's */
 	struct node_trail trail;  /* likewise */
+	struct catalog_buffer pieces; /* of the bundle that "hosted-submit" is receiving */
 };
 
 static int64_t monotonic_s(void)
@@ -162,6 +165,7 @@ void node_control_session_free(struct node_session *session)
 		return;
 	end_run(session);
 	node_trail_report(&session->trail, &session->control->options, true);
+	catalog_buffer_close(&session->pieces);
 	free(session);
 }
 
@@ -325,6 +329,17 @@ static int handle_abort(struct node_session *session, const struct catalog_value
 		return r;
 	end_run(session);
 	return nothing(ret_answer, ret_error);
+}
+
+static int handle_submit(struct node_session *session, const struct catalog_value *request,
+			 struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	const struct node_control_options *options = &session->control->options;
+	int r = node_hosting_receive(options, &session->pieces, request, ret_answer, ret_error);
+
+	if (r == 0)
+		node_trail_batch(&session->trail, options, request, *ret_answer);
+	return r;
 }
 
 /* What fedcatd's loop answers before it comes here. */
@@ -530,6 +545,28 @@ static const struct op {
 	 NODE_CONTROL_READ,
 	 NODE(node_hide_list),
 	 {{"after", CATALOG_VALUE_STRING, OPTIONAL, NODE_HIDE_AFTER_BYTES_MAX}}},
+	{"hosted", NODE_CONTROL_READ, NODE(node_hosting_answer), {{0}}},
+	{"host-add",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_hosting_add),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"host-remove",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_hosting_remove),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
+	{"hosted-state",
+	 NODE_CONTROL_READ,
+	 NODE(node_hosted_state_answer),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"since", CATALOG_VALUE_INT, OPTIONAL, 0}}},
+	{"hosted-submit",
+	 NODE_CONTROL_WRITE,
+	 SESSION(handle_submit),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"bundle", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX},
+	  {"more", CATALOG_VALUE_BOOL, OPTIONAL, 0},
+	  {"account", CATALOG_VALUE_STRING, OPTIONAL, ACCOUNT_MAX},
+	  {"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"wait",
 	 NODE_CONTROL_LOOP,
 	 SESSION(handle_loop),
@@ -676,5 +713,8 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
 	if (r == 0 && (op->who.answer == node_hide_add || op->who.answer == node_hide_remove))
 		node_trail_hiding(&session->trail, &session->control->options, op->name, *ret_answer);
+	if (r == 0 && (op->who.answer == node_hosting_add || op->who.answer == node_hosting_remove))
+		node_trail_host_list(&session->trail, &session->control->options, op->name,
+				     *ret_answer);
 	return r;
 }

@@ -9,6 +9,7 @@
 #include "catalog/model/entry.h"
 #include "node/answer/own_log.h"
 #include "node/home/security_queue.h"
+#include "node/hosting/batch.h"
 
 static const char *const names[NODE_TRAIL_KINDS] = {
 	[NODE_TRAIL_PUBLISH] = "publish",
@@ -165,4 +166,31 @@ void node_trail_hiding(const struct node_trail *trail, const struct node_control
 			node_security_text(&event, keys[k], catalog_value_get_text(rule, keys[k]));
 		record(options, &event);
 	}
+}
+
+void node_trail_host_list(const struct node_trail *trail,
+			  const struct node_control_options *options, const char *op,
+			  const struct catalog_value *answer)
+{
+	struct node_security_fields actor, event;
+
+	if (!catalog_value_get_bool(answer, "changed"))
+		return;
+	identify(&trail->origin, &actor);
+	node_security_init(&event, op, &actor);
+	node_security_text(&event, "member", catalog_value_get_text(answer, "member"));
+	record(options, &event);
+}
+
+void node_trail_batch(const struct node_trail *trail, const struct node_control_options *options,
+		      const struct catalog_value *request, const struct catalog_value *answer)
+{
+	struct node_security_fields actor, event;
+
+	identify(&trail->origin, &actor);
+	node_security_text(&actor, "account", catalog_value_get_text(request, "account"));
+	node_security_text(&actor, "account_client",
+			   catalog_value_get_text(request, "account_client"));
+	if (node_hosting_batch_event(answer, &actor, &event))
+		record(options, &event);
 }

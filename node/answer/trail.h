@@ -56,4 +56,13 @@ void node_trail_report(struct node_trail *trail, const struct node_control_optio
 void node_trail_hiding(const struct node_trail *trail, const struct node_control_options *options,
 		       const char *op, const struct catalog_value *answer);
 
+/* Report the answer to a "host-add" or "host-remove" request, if the list has changed. */
+void node_trail_host_list(const struct node_trail *trail,
+			  const struct node_control_options *options, const char *op,
+			  const struct catalog_value *answer);
+
+/* Report the answer to a "hosted-submit" request, if it added entries. */
+void node_trail_batch(const struct node_trail *trail, const struct node_control_options *options,
+		      const struct catalog_value *request, const struct catalog_value *answer);
+
 #endif

@@ -1,0 +1,225 @@
+#include "node/answer/hosting.h"
+
+#include <errno.h>
+#include <string.h>
+#include <time.h>
+
+#include "catalog/base/value_get.h"
+#include "node/answer/answer.h"
+#include "node/base64.h"
+#include "node/hosting/batch.h"
+#include "node/hosting/limits.h"
+#include "node/hosting/list.h"
+
+#define READING         "hosted"
+#define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
+
+static int not_listed(const char *name, struct node_error *error)
+{
+	return node_error_set(error, -ENOENT,
+			      "this node does not host \"%s\"; 'fedcat host' lists its hosted "
+			      "members",
+			      name);
+}
+
+int node_hosting_member(const struct node_control_options *options, const char *name,
+			const struct catalog_member **ret_member, struct node_error *ret_error)
+{
+	const struct catalog_member *member = catalog_charter_member_named(options->charter, name);
+	struct node_hosting_row row;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, READING, ret_error);
+
+	if (r != 0)
+		return r;
+	r = node_hosting_list_get(txn, name, &row);
+	catalog_store_end(txn);
+	if (r != 0)
+		return r == -ENOENT ? not_listed(name, ret_error)
+				    : node_answer_failed(ret_error, r, READING);
+	if (member == NULL)
+		return node_error_set(ret_error, -ENOENT, "the council has not admitted %s yet",
+				      name);
+	*ret_member = member;
+	return 0;
+}
+
+/* --- the list --------------------------------------------------------------------------------- */
+
+static const char *state_of(const struct catalog_member *member)
+{
+	return member != NULL ? catalog_change_standing_word(member->standing) : "waiting";
+}
+
+static int append_row(const struct node_control_options *options, struct catalog_txn *txn,
+		      const struct node_hosting_row *row, struct catalog_value *list)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(options->charter, row->name);
+	struct catalog_log_status status = {0};
+	struct catalog_value *fields;
+	int r = member != NULL ? catalog_log_status(txn, member->index, &status) : 0;
+
+	if (r != 0)
+		return r;
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "name", row->name);
+	catalog_map_text(&fields, "state", state_of(member));
+	catalog_map_text(&fields, "title", member != NULL ? member->title : NULL);
+	if (member != NULL) {
+		catalog_map_count(&fields, "index", member->index);
+		node_answer_key_fields(&fields, member);
+	} else {
+		catalog_map_null(&fields, "index");
+		catalog_map_null(&fields, "key");
+		catalog_map_null(&fields, "fingerprint");
+	}
+	catalog_map_count(&fields, "listings", status.live);
+	catalog_map_count(&fields, "entries", status.size);
+	catalog_map_time(&fields, "added", row->added_s);
+	if (row->last_batch_s != 0)
+		catalog_map_time(&fields, "last_batch", row->last_batch_s);
+	else
+		catalog_map_null(&fields, "last_batch");
+	catalog_map_count(&fields, "batches_today",
+			  node_hosting_list_batches(row, (int64_t)time(NULL)));
+	return catalog_map_append(&fields, list);
+}
+
+int node_hosting_answer(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error)
+{
+	struct node_hosting_row row = {.name = ""};
+	struct catalog_value *list, *answer;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, READING, ret_error);
+
+	(void)request; /* it has no parameters */
+	if (r != 0)
+		return r;
+	list = catalog_value_new_list();
+	r = list != NULL ? 0 : -ENOMEM;
+	while (r == 0 && (r = node_hosting_list_next(txn, row.name, &row)) == 0)
+		r = append_row(options, txn, &row, list);
+	catalog_store_end(txn);
+	answer = catalog_map_of("members", list);
+	catalog_map_count(&answer, "edition", catalog_charter_edition(options->charter));
+	if (r == -ENOENT)
+		r = catalog_map_close(&answer, ret_answer);
+	catalog_map_drop(&answer);
+	return r == 0 ? 0 : node_answer_failed(ret_error, r, READING);
+}
+
+/* --- changing the list ------------------------------------------------------------------------ */
+
+struct change {
+	const char *name;
+};
+
+static int add_name(struct catalog_txn *txn, void *arg)
+{
+	const struct change *change = arg;
+
+	return node_hosting_list_add(txn, change->name, (int64_t)time(NULL));
+}
+
+static int remove_name(struct catalog_txn *txn, void *arg)
+{
+	const struct change *change = arg;
+
+	return node_hosting_list_remove(txn, change->name);
+}
+
+static int cannot_change(int r, struct node_error *error)
+{
+	return node_error_set(error, r, "cannot change the host list: %s", node_error_words(r));
+}
+
+int node_hosting_add(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *ret_error)
+{
+	const char *name = catalog_value_get_text(request, "member");
+	const struct catalog_member *member = catalog_charter_member_named(options->charter, name);
+	struct catalog_value *answer;
+	int r;
+
+	if (name[0] == '\0' || name[0] == '-' || name[strspn(name, NAME_CHARACTERS)] != '\0')
+		return node_error_set(ret_error, -EINVAL,
+				      "\"%s\" is not a member name; use lower-case letters, digits "
+				      "and hyphens, and do not start with a hyphen",
+				      name);
+	if (options->member != NULL && strcmp(options->member->name, name) == 0)
+		return node_error_set(ret_error, -EPERM,
+				      "cannot host %s: it is this node's own member", name);
+	if (member != NULL && member->standing == CATALOG_STANDING_EXPELLED)
+		return node_error_set(ret_error, -EPERM,
+				      "cannot host %s: the council has expelled it", name);
+	r = catalog_store_write(options->store, add_name, &(struct change){name});
+	if (r == -E2BIG)
+		return node_error_set(ret_error, -EPERM,
+				      "cannot host %s: this node already hosts %d members; remove "
+				      "one with 'fedcat host remove'",
+				      name, NODE_HOSTING_MEMBERS_MAX);
+	if (r != 0 && r != -EEXIST)
+		return cannot_change(r, ret_error);
+	answer = catalog_map_new();
+	catalog_map_text(&answer, "member", name);
+	catalog_map_bool(&answer, "changed", r == 0);
+	catalog_map_text(&answer, "state", state_of(member));
+	catalog_map_count(&answer, "edition", catalog_charter_edition(options->charter));
+	r = catalog_map_close(&answer, ret_answer);
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+}
+
+int node_hosting_remove(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error)
+{
+	const char *name = catalog_value_get_text(request, "member");
+	struct catalog_value *answer;
+	int r = catalog_store_write(options->store, remove_name, &(struct change){name});
+
+	if (r != 0)
+		return r == -ENOENT ? not_listed(name, ret_error) : cannot_change(r, ret_error);
+	answer = catalog_map_new();
+	catalog_map_text(&answer, "member", name);
+	catalog_map_bool(&answer, "changed", true);
+	r = catalog_map_close(&answer, ret_answer);
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+}
+
+/* --- batches ---------------------------------------------------------------------------------- */
+
+int node_hosting_receive(const struct node_control_options *options, struct catalog_buffer *pieces,
+			 const struct catalog_value *request, struct catalog_value **ret_answer,
+			 struct node_error *ret_error)
+{
+	struct node_hosting_batch batch = {.store = options->store,
+					   .charter = options->charter,
+					   .member = catalog_value_get_text(request, "member"),
+					   .now_s = (int64_t)time(NULL)};
+	int r = 0;
+
+	/* Once the bundle is too large, the rest is not needed to refuse it. */
+	if (pieces->len <= NODE_HOSTING_BODY_BYTES_MAX &&
+	    catalog_value_get_text(request, "bundle")[0] != '\0')
+		r = node_base64_read(catalog_value_get(request, "bundle"), pieces);
+	if (r == 0 && catalog_value_get_bool(request, "more")) {
+		*ret_answer = catalog_value_new_map();
+		if (*ret_answer != NULL)
+			return 0;
+		r = -ENOMEM;
+	}
+	batch.host = options->member != NULL ? options->member->name : NULL;
+	batch.bundle = catalog_buffer_span(pieces);
+	if (r == 0)
+		r = node_hosting_batch_submit(&batch, ret_answer, ret_error);
+	else if (r == -EBADMSG)
+		r = node_error_set(ret_error, -EINVAL, "hosted-submit: \"bundle\" is not base64");
+	else
+		r = node_error_set(ret_error, r, "out of memory");
+	catalog_buffer_close(pieces);
+	return r;
+}

@@ -1,0 +1,44 @@
+/* node/answer/hosting.h - the control requests of a host (node/answer/control.h has the notation).
+ *
+ * hosted        {} -> {edition, members: [{name, state: "waiting" (not in the charter)|"member"|
+ *               "suspended"|"expelled", title|null, index|null, key|null, fingerprint|null,
+ *               listings, entries, added: time, last_batch: time|null, batches_today}]}, in order
+ * of name host-add      {member} -> {member, changed, state, edition} host-remove   {member} ->
+ * {member, changed} hosted-submit {member, bundle: base64, [more], [account], [account_client]} ->
+ * the answer of node/hosting/batch.h, also for a refusal.  With more, bundle is a piece that the
+ *               session's next request continues, and the answer is {}
+ * hosted-state  is described in node/answer/hosted_state.h
+ */
+#ifndef NODE_ANSWER_HOSTING_H
+#define NODE_ANSWER_HOSTING_H
+
+#include "node/answer/control.h"
+
+/* Find a member that is in both the host list and the charter, whatever its standing.  The caller
+ * has no open transaction.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
+int node_hosting_member(const struct node_control_options *options, const char *name,
+			const struct catalog_member **ret_member, struct node_error *ret_error);
+
+/* Answer "hosted".  Returns 0, -ENOMEM, -EIO. */
+int node_hosting_answer(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error);
+
+/* Answer "host-add".  Returns 0, -EINVAL for an invalid name, -EPERM for the node's own member, an
+ * expelled one or a full list, -ENOSPC, -ENOMEM, -EIO. */
+int node_hosting_add(const struct node_control_options *options,
+		     const struct catalog_value *request, struct catalog_value **ret_answer,
+		     struct node_error *ret_error);
+
+/* Answer "host-remove".  Returns 0, -ENOENT, -ENOSPC, -ENOMEM, -EIO. */
+int node_hosting_remove(const struct node_control_options *options,
+			const struct catalog_value *request, struct catalog_value **ret_answer,
+			struct node_error *ret_error);
+
+/* Answer "hosted-submit".  pieces is the session's, and is emptied by the last piece or an error.
+ * Returns 0, -EINVAL, -ENOSPC, -ENOMEM, -EIO. */
+int node_hosting_receive(const struct node_control_options *options, struct catalog_buffer *pieces,
+			 const struct catalog_value *request, struct catalog_value **ret_answer,
+			 struct node_error *ret_error);
+
+#endif

@@ -1,0 +1,50 @@
+/* node/hosting/batch.h - accepts or refuses a batch that a hosted member has signed.
+ *
+ * A batch is stored in one transaction or not at all.  Unlike the entries of a peer, it never marks
+ * a log as forked or broken.
+ *
+ * The answer is a map, which the caller owns:
+ *
+ *   accepted   {member, size, root, entries, listings, repeated, batches_today}
+ *   refused    {code, status, detail, [member], [reason], [size, root], [retry_after_s]}
+ *
+ * size and root are those of the batch's checkpoint or, in a refusal, of the log on this node.
+ * entries counts those that were added.  status is the HTTP status.  reason is "signature" if the
+ * checkpoint's signature is not valid.  docs/reference/write-api.md lists the codes.
+ */
+#ifndef NODE_HOSTING_BATCH_H
+#define NODE_HOSTING_BATCH_H
+
+#include "catalog/base/value.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
+#include "node/error.h"
+#include "node/security.h"
+
+/* All borrowed. */
+struct node_hosting_batch {
+	struct catalog_store *store;
+	const struct catalog_charter *charter;
+	const char *host;   /* the node's own member; NULL on a mirror */
+	const char *member; /* whose batch it must be; NULL: any hosted member's */
+	int64_t now_s;
+	struct catalog_span bundle;
+};
+
+/* Answer from the checkpoint alone, if possible; otherwise *ret_answer is NULL.  The bundle may be
+ * cut after CATALOG_SUBMISSION_HEAD_BYTES.  This costs at most the verification of one note, and
+ * runs on any thread.  Returns 0, -ENOMEM, -EIO. */
+int node_hosting_batch_screen(const struct node_hosting_batch *batch,
+			      struct catalog_value **ret_answer, struct node_error *ret_error);
+
+/* On the writer: verify the batch and store it.  When this returns, an accepted batch is on disk.
+ * Returns 0 also for a refusal; -ENOSPC, -ENOMEM, -EIO. */
+int node_hosting_batch_submit(const struct node_hosting_batch *batch,
+			      struct catalog_value **ret_answer, struct node_error *ret_error);
+
+/* Whether an answer says that entries were added.  If so, *ret_event is their security event. */
+bool node_hosting_batch_event(const struct catalog_value *answer,
+			      const struct node_security_fields *actor,
+			      struct node_security_fields *ret_event);
+
+#endif
