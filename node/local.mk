@@ -132,6 +132,7 @@ libnode_a_SOURCES = \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
 	%D%/home/group.c %D%/home/group.h \
 	%D%/home/mounted.c %D%/home/mounted.h \
+	%D%/answer/acting.c %D%/answer/acting.h \
 	%D%/answer/alias.c %D%/answer/alias.h \
 	%D%/answer/prefix_check.c %D%/answer/prefix_check.h \
 	%D%/limits.c %D%/limits.h \

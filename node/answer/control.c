@@ -14,6 +14,7 @@
 #include "catalog/ledger/hiding/rule.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/search/translate/shared_table.h"
+#include "node/answer/acting.h"
 #include "node/answer/body.h"
 #include "node/answer/bundle.h"
 #include "node/answer/changes.h"
@@ -59,7 +60,9 @@ struct node_session {
 	struct node_control *control;
 	struct node_publish *run; /* the writer's */
 	struct node_trail trail;  /* likewise */
-	struct catalog_buffer pieces; /* of the bundle that "hosted-submit" is receiving */
+	struct node_acting acting;
+	struct node_control_options as_member; /* for the current request, if it acts as one */
+	struct catalog_buffer pieces;          /* of the bundle that "hosted-submit" is receiving */
 };
 
 static int64_t monotonic_s(void)
@@ -154,7 +157,8 @@ const char *node_control_session_dir(const struct node_session *session)
 
 uint64_t node_control_words_stamp(const struct node_session *session)
 {
-	const struct catalog_words_shared_table *shared_table = session->control->options.shared_table;
+	const struct catalog_words_shared_table *shared_table =
+		session->control->options.shared_table;
 
 	return shared_table != NULL ? catalog_words_shared_table_stamp(shared_table) : 0;
 }
@@ -197,6 +201,17 @@ struct who {
 		NULL, answer, true                                                                 \
 	}
 
+bool node_control_session_is_acting(const struct node_session *session)
+{
+	return session->acting.member[0] != '\0';
+}
+
+static const struct node_control_options *options_of(const struct node_session *session)
+{
+	return node_control_session_is_acting(session) ? &session->as_member
+						       : &session->control->options;
+}
+
 static int handle_status(struct node_session *session, const struct catalog_value *request,
 			 struct catalog_value **ret_answer, struct node_error *ret_error)
 {
@@ -205,9 +220,16 @@ static int handle_status(struct node_session *session, const struct catalog_valu
 
 	if (control->options.peers != NULL)
 		uptime_s = (uint64_t)(monotonic_s() - control->started_s);
-	return node_status_answer(&control->options, uptime_s,
+	return node_status_answer(options_of(session), uptime_s,
 				  !catalog_value_get_bool(request, "skip_hidden"), ret_answer,
 				  ret_error);
+}
+
+static int handle_act_as(struct node_session *session, const struct catalog_value *request,
+			 struct catalog_value **ret_answer, struct node_error *ret_error)
+{
+	return node_acting_begin(&session->acting, &session->control->options, request, ret_answer,
+				 ret_error);
 }
 
 /* Whether nobody publishes, so that this session may.  Returns 0, -EBUSY. */
@@ -399,6 +421,10 @@ static const struct op {
 	 NODE_CONTROL_READ,
 	 SESSION(handle_status),
 	 {{"skip_hidden", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
+	{"act-as",
+	 NODE_CONTROL_READ,
+	 SESSION(handle_act_as),
+	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
 	{"members", NODE_CONTROL_READ, NODE(node_status_members), {{0}}},
 	{"member",
 	 NODE_CONTROL_READ,
@@ -698,6 +724,11 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	if (op == NULL)
 		return no_such_op(request, ret_error);
 	r = node_parameters_check(op->name, op->parameters, request, ret_error);
+	if (r == 0 && node_control_session_is_acting(session)) {
+		session->as_member = session->control->options;
+		r = node_acting_apply(&session->acting, request, op->kind, &session->as_member,
+				      ret_error);
+	}
 	if (r == 0 && op->who.is_alone)
 		r = check_free(session, ret_error);
 	if (r != 0)
@@ -706,13 +737,14 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 		node_trail_begin(&session->trail, &session->control->options, request);
 	r = op->who.handle != NULL
 		    ? op->who.handle(session, request, ret_answer, ret_error)
-		    : op->who.answer(&session->control->options, request, ret_answer, ret_error);
+		    : op->who.answer(options_of(session), request, ret_answer, ret_error);
 	if (op->kind != NODE_CONTROL_WRITE)
 		return r;
 	note_own_log(session->control); /* also of what was signed before it failed */
 	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
 	if (r == 0 && (op->who.answer == node_hide_add || op->who.answer == node_hide_remove))
-		node_trail_hiding(&session->trail, &session->control->options, op->name, *ret_answer);
+		node_trail_hiding(&session->trail, &session->control->options, op->name,
+				  *ret_answer);
 	if (r == 0 && (op->who.answer == node_hosting_add || op->who.answer == node_hosting_remove))
 		node_trail_host_list(&session->trail, &session->control->options, op->name,
 				     *ret_answer);

@@ -1,7 +1,7 @@
-/* node/ask/connection.c - a request goes through: bytes gathered -> decoded (a reading job) -> its turn
- * comes -> handled (a reading or a writing job, or the loop itself) -> the reply is written.  What
- * is slow happens on workers; the loop only moves requests from one step to the next, in advance(),
- * which stands after every event of a connection. */
+/* node/ask/connection.c - a request goes through: bytes gathered -> decoded (a reading job) -> its
+ * turn comes -> handled (a reading or a writing job, or the loop itself) -> the reply is written.
+ * What is slow happens on workers; the loop only moves requests from one step to the next, in
+ * advance(), which stands after every event of a connection. */
 #include "node/ask/connection.h"
 
 #include <assert.h>
@@ -43,7 +43,7 @@ struct node_connection {
 	struct catalog_buffer in;    /* of a frame that has not come whole, and what follows */
 	struct request *first, *last;
 	struct request *idle; /* done: their buffers are for those to come */
-	size_t count; /* of requests */
+	size_t count;         /* of requests */
 	size_t unsent;
 	bool reading, ended; /* ended: nothing more comes from the client */
 	bool closing;
@@ -442,6 +442,13 @@ static bool begin_first(struct node_connection *connection)
 	    node_restricted_check(NODE_RESTRICTED_PUBLISH, request->it.value, &error) != 0) {
 		reply_error(request, -EPERM, error.text);
 		return true;
+	}
+	/* The session refuses what the loop would do for the node's own member. */
+	if (node_control_session_is_acting(connection->session) &&
+	    node_control_kind(request->it.value) == NODE_CONTROL_LOOP &&
+	    !node_waiting_is(request->it.value, "config")) {
+		handle(request, NODE_JOBS_READ);
+		return false;
 	}
 	switch (node_control_kind(request->it.value)) {
 	case NODE_CONTROL_READ:

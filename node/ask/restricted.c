@@ -28,6 +28,7 @@ static const struct {
 	{"hosted", NODE_RESTRICTED_READ},
 	{"hosted-state", NODE_RESTRICTED_READ},
 	{"hosted-submit", NODE_RESTRICTED_PUBLISH},
+	{"act-as", NODE_RESTRICTED_READ},
 	{"member-set", NODE_RESTRICTED_PUBLISH},
 	{"publish-begin", NODE_RESTRICTED_PUBLISH},
 	{"publish-put", NODE_RESTRICTED_PUBLISH},

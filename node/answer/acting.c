@@ -1,0 +1,67 @@
+#include "node/answer/acting.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/answer/answer.h"
+#include "node/hosting/list.h"
+
+int node_acting_begin(struct node_acting *acting, const struct node_control_options *options,
+		      const struct catalog_value *request, struct catalog_value **ret_answer,
+		      struct node_error *ret_error)
+{
+	const char *name = catalog_value_get_text(request, "member");
+	struct node_hosting_row row;
+	struct catalog_value *fields;
+	struct catalog_txn *txn;
+	int r = node_answer_begin(options, &txn, "act-as", ret_error);
+
+	if (r != 0)
+		return r;
+	r = node_hosting_get(txn, name, &row);
+	catalog_store_end(txn);
+	if (r == -ENOENT)
+		return node_error_set(ret_error, -EPERM,
+				      "this node does not host \"%s\"; see 'fedcat host'", name);
+	if (r != 0)
+		return node_answer_failed(ret_error, r, "act-as");
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", name);
+	catalog_map_bool(&fields, "admitted",
+			 catalog_charter_member_named(options->charter, name) != NULL);
+	r = catalog_map_close(&fields, ret_answer);
+	if (r != 0)
+		return node_answer_failed(ret_error, r, "act-as");
+	(void)snprintf(acting->member, sizeof acting->member, "%s", name); /* a listed name fits */
+	return 0;
+}
+
+int node_acting_apply(const struct node_acting *acting, const struct catalog_value *request,
+		      enum node_control_kind kind, struct node_control_options *options,
+		      struct node_error *ret_error)
+{
+	const char *op = catalog_value_get_text(request, "op");
+	bool is_hosting = strcmp(op, "hosted-state") == 0 || strcmp(op, "hosted-submit") == 0;
+
+	if (strcmp(op, "hosted") == 0 ||
+	    (is_hosting && strcmp(catalog_value_get_text(request, "member"), acting->member) == 0))
+		return 0;
+	if (is_hosting || kind != NODE_CONTROL_READ || strcmp(op, "act-as") == 0)
+		return node_error_set(ret_error, -EPERM,
+				      "this request \"%s\" is not allowed on a connection that "
+				      "acts as the hosted member %s",
+				      op, acting->member);
+	options->member = catalog_charter_member_named(options->charter, acting->member);
+	options->secret = NULL;
+	options->seen = NULL;
+	options->dir = NULL;
+	if (options->member == NULL)
+		return node_error_set(
+			ret_error, -ENOKEY,
+			"%s is not a member yet; wait until the council has admitted it",
+			acting->member);
+	return 0;
+}

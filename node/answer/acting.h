@@ -1,0 +1,31 @@
+/* node/answer/acting.h - lets a connection act as a hosted member.
+ *
+ * act-as   {member} -> {member, admitted}.  Code refused unless the member is on the host list.
+ *
+ * For the rest of the connection, read requests are answered as if the member were the node's own,
+ * without the node's harvests and link checks; before its admission they fail with no-key.
+ * hosted-state and hosted-submit are accepted for this member only.  All other writes, and a second
+ * act-as, are refused.
+ */
+#ifndef NODE_ANSWER_ACTING_H
+#define NODE_ANSWER_ACTING_H
+
+#include "catalog/model/listing.h"
+#include "node/answer/control.h"
+
+struct node_acting {
+	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "": the node's own */
+};
+
+/* Answer act-as.  Returns 0, -EPERM, -EIO, -ENOMEM. */
+int node_acting_begin(struct node_acting *acting, const struct node_control_options *options,
+		      const struct catalog_value *request, struct catalog_value **ret_answer,
+		      struct node_error *ret_error);
+
+/* Check a request of a connection that acts as a member, and change a copy of the node's options to
+ * those with which it is answered.  Returns 0, -EPERM, -ENOKEY. */
+int node_acting_apply(const struct node_acting *acting, const struct catalog_value *request,
+		      enum node_control_kind kind, struct node_control_options *options,
+		      struct node_error *ret_error);
+
+#endif
