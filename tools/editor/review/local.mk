@@ -4,6 +4,7 @@ libeditor_a_SOURCES += \
 	%D%/contacts.c %D%/contacts.h \
 	%D%/diff.c %D%/diff.h \
 	%D%/item.c %D%/item.h \
+	%D%/limit.c %D%/limit.h \
 	%D%/marks.c %D%/marks.h \
 	%D%/module.c %D%/module.h \
 	%D%/overview.c %D%/overview.h \

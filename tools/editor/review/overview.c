@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/limit.h"
 #include "tools/editor/review/tabs.h"
 
 bool editor_overview_may_discard(const struct editor_review *review)
@@ -93,6 +94,7 @@ int editor_overview_write(struct editor_review *review, const char *mistake)
 			node_view_flag(view, "has_duplicates", true);
 	node_view_text(view, "mistake", mistake);
 	add_decision(review, view);
+	editor_limit_add(review);
 	r = editor_tabs_add(review);
 	return r != 0 ? r
 		      : tools_editor_response_page(review->request, "review",
