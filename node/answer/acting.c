@@ -21,7 +21,7 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 
 	if (r != 0)
 		return r;
-	r = node_hosting_get(txn, name, &row);
+	r = node_hosting_list_get(txn, name, &row);
 	catalog_store_end(txn);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, -EPERM,
