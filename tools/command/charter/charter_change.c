@@ -125,12 +125,14 @@ int tools_charter_change_member(const struct tools_call *call, const char *optio
 	struct catalog_change change = {.verb = CATALOG_CHANGE_ADMIT,
 					.as.admit = {.sector = "general"}};
 	struct catalog_member *member = &change.as.admit;
-	char *text = strdup(spec), *title, *field;
+	char *text = strdup(spec), *title, *field, prefix[32] = "";
 	bool is_good, has_key = false;
 	const char *wrong;
 
 	if (text == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	if (option != NULL)
+		(void)snprintf(prefix, sizeof prefix, "--%s ", option); /* it fits */
 	field = next_field(text);
 	if (field != NULL)
 		*field++ = '\0';
@@ -155,13 +157,13 @@ int tools_charter_change_member(const struct tools_call *call, const char *optio
 	if (!is_good || has_key != (key == TOOLS_CHARTER_CHANGE_KEY))
 		return tools_call_fail(
 			call, TOOLS_EXIT_USAGE,
-			"--%s \"%.80s\": expected "
+			"%s\"%.80s\": expected "
 			"NAME=TITLE%s,country=CC[,sector=WORD][,address=HOST:PORT][,node=KEY]; a "
 			"key is 64 hexadecimal digits, as printed by 'fedcat key show'",
-			option, spec, key == TOOLS_CHARTER_CHANGE_KEY ? ",key=KEY" : "");
+			prefix, spec, key == TOOLS_CHARTER_CHANGE_KEY ? ",key=KEY" : "");
 	wrong = catalog_change_wrong(&change);
 	if (wrong != NULL)
-		return tools_call_fail(call, TOOLS_EXIT_USAGE, "--%s \"%.80s\": %s", option, spec,
+		return tools_call_fail(call, TOOLS_EXIT_USAGE, "%s\"%.80s\": %s", prefix, spec,
 				       wrong);
 	*ret_member = *member;
 	return 0;

@@ -27,7 +27,7 @@ enum tools_charter_change_key {
 };
 
 /* Read NAME=TITLE,key=KEY,country=CC[,sector=WORD][,address=HOST:PORT][,node=KEY], as given to an
- * option.  Returns 0 or an exit status. */
+ * option, or as an argument if option is NULL.  Returns 0 or an exit status. */
 int tools_charter_change_member(const struct tools_call *call, const char *option, const char *spec,
 				enum tools_charter_change_key key,
 				struct catalog_member *ret_member);
