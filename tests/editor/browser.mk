@@ -3,3 +3,6 @@ EXTRA_DIST += tests/browser/editor/inspector.js tests/browser/editor/path.js tes
 	tests/browser/editor/site.js tests/browser/editor/steps.js tests/browser/editor/user.js
 dist_check_SCRIPTS += tests/browser/test_editor.sh
 TESTS += tests/browser/test_editor.sh
+
+# Hosted members in Chromium.
+EXTRA_DIST += tests/browser/hosted

@@ -1,0 +1,169 @@
+/*
+ * A federation on free loopback ports: the hosts "alpha" and "beta", which run editors, and "gamma", which is the council.
+ * Every node has a public URL, and connects to the nodes that started before it.
+ */
+"use strict";
+const assert = require("assert/strict");
+const { execFile, spawn } = require("child_process");
+const { once } = require("events");
+const fs = require("fs");
+const net = require("net");
+const path = require("path");
+const { promisify } = require("util");
+const { waitFor } = require("../editor/site");
+
+const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("FEDCAT_")));
+
+/** One node directory with its servers. */
+class Member {
+	/** @param {Federation} federation @param {string} name */
+	constructor(federation, name) {
+		this.federation = federation;
+		this.name = name;
+		this.dir = path.join(federation.work, "federation", name);
+		this.log = path.join(federation.work, `${name}.log`);
+		/** The public URL, which stays the same after a restart. */
+		this.url = "";
+		/** @type {import("child_process").ChildProcess[]} the node, then the editor */
+		this.servers = [];
+		// A node must know its public URL before it has a port, so a relay stands in for the reverse proxy.
+		this.relay = net.createServer((client) => {
+			if (this.servers.length === 0 || !fs.existsSync(path.join(this.dir, "addresses"))) return client.destroy();
+			const node = net.connect(this.port("http"), "127.0.0.1");
+			for (const [from, to] of [[client, node], [node, client]]) from.on("error", () => to.destroy()).pipe(to);
+		}).unref();
+	}
+
+	/** @param {"http" | "listen"} service @returns {number} the port of the running node */
+	port(service) {
+		const lines = fs.readFileSync(path.join(this.dir, "addresses"), "utf8").split("\n");
+		return Number(lines.find((line) => line.startsWith(service)).match(/:(\d+)/)[1]);
+	}
+
+	/** @param {...string} options for fedcatd */
+	async startNode(...options) {
+		if (!this.url) {
+			await once(this.relay.listen(0, "127.0.0.1"), "listening");
+			this.url = `http://127.0.0.1:${this.relay.address().port}`;
+		}
+		const peers = this.federation.members.filter((member) => member.servers.length > 0)
+			.map((member) => `${member.name}@127.0.0.1:${member.port("listen")}`);
+		if (peers.length > 0) options.push(`--peers=${peers.join(",")}`);
+		await this.serve("addresses", "fedcatd", "--listen=127.0.0.1:0", "--http=127.0.0.1:0", `--public-url=${this.url}`, ...options);
+	}
+
+	async startEditor() {
+		await this.serve("editor/address", "fedcat", "editor", "serve", "--listen=127.0.0.1:0");
+	}
+
+	/**
+	 * @param {string} ready the file that the server writes when it listens
+	 * @param {string} program
+	 * @param {...string} args
+	 */
+	async serve(ready, program, ...args) {
+		fs.rmSync(path.join(this.dir, ready), { force: true });
+		const log = fs.openSync(this.log, "a");
+		const server = spawn(path.join(this.federation.build, program), [...args, `--dir=${this.dir}`], { env, stdio: ["ignore", log, log] });
+		fs.closeSync(log);
+		this.servers.push(server);
+		await waitFor(() => {
+			assert(server.exitCode === null && server.signalCode === null, `${program} did not start: ${this.lastMessages()}`);
+			return fs.existsSync(path.join(this.dir, ready));
+		}, program);
+	}
+
+	/** @returns {string} */
+	lastMessages() {
+		return fs.readFileSync(this.log, "utf8").slice(-4000);
+	}
+
+	/** Switch the member's servers off. Their failures are added to those of the federation. */
+	async stop() {
+		for (const server of this.servers.splice(0).reverse()) {
+			if (server.exitCode === null && server.signalCode === null) {
+				server.kill();
+				await once(server, "exit");
+			}
+			if (server.exitCode !== 0)
+				this.federation.failures.push(`${server.spawnfile} ended with ${server.exitCode ?? server.signalCode}:\n${this.lastMessages()}`);
+		}
+	}
+
+	/** @param {...string} args @returns {Promise<string>} the output of a successful command on the node */
+	fedcat(...args) {
+		return this.federation.run(...args, `--dir=${this.dir}`);
+	}
+
+	/** @param {...string} args @returns {Promise<any>} */
+	async json(...args) {
+		return JSON.parse(await this.fedcat(...args, "--json"));
+	}
+
+	/** @param {string} name @returns {Promise<any>} what the node knows about a member; undefined before its admission */
+	async member(name) {
+		const { members } = await (await fetch(`${this.url}/api/v1/members`)).json();
+		return members.find((member) => member.name === name);
+	}
+}
+
+class Federation {
+	/** @param {string} build the directory with the programs */
+	constructor(build) {
+		this.build = path.resolve(build);
+		this.work = fs.mkdtempSync("/tmp/fedcat."); // a socket's path must be short
+		/** @type {string[]} */
+		this.failures = [];
+		/** @type {Member[]} */
+		this.members = [];
+		this.gamma = this.add("gamma");
+		this.beta = this.add("beta");
+		this.alpha = this.add("alpha");
+	}
+
+	/** @param {string} name @returns {Member} a node that stop() will stop; the caller creates its directory and starts it */
+	add(name) {
+		this.members.push(new Member(this, name));
+		return this.members.at(-1);
+	}
+
+	async start() {
+		await this.run("federation", "create", "Open Data Africa", "--out", path.join(this.work, "federation"), "--council", "gamma",
+			"--member", "alpha=National Bureau of Statistics,country=KE", "--member", "beta=University of Malawi,country=MW",
+			"--member", "gamma=Secretariat,country=ET");
+		for (const member of this.members) await member.startNode();
+		await Promise.all([this.alpha.startEditor(), this.beta.startEditor()]);
+		for (const host of [this.alpha, this.beta])
+			for (const other of this.members)
+				await waitFor(async () => (await host.member(other.name)).details?.url, `the URL of ${other.name} on ${host.name}`);
+	}
+
+	/** Stop the servers and remove their files. @returns {Promise<string[]>} the servers' failures */
+	async stop() {
+		await Promise.all(this.members.map((member) => member.stop()));
+		for (const member of this.members) member.relay.close();
+		fs.rmSync(this.work, { recursive: true });
+		return this.failures;
+	}
+
+	/** Commands are asynchronous, so that the relays keep working. @param {...string} args @returns {Promise<string>} the output */
+	async run(...args) {
+		return (await promisify(execFile)(path.join(this.build, "fedcat"), args, { env, maxBuffer: Infinity })).stdout;
+	}
+
+	/** @param {string} name @param {string | Buffer} content @returns {string} the path of the new file */
+	file(name, content) {
+		fs.writeFileSync(path.join(this.work, name), content);
+		return path.join(this.work, name);
+	}
+
+	/** Adopt an amendment, and wait until all running nodes have it. @param {...string} options of `charter propose` */
+	async amend(...options) {
+		await this.gamma.fedcat("charter", "propose", ...options);
+		const charter = (/** @type {Member} */ member) => fs.readFileSync(path.join(member.dir, "charter"));
+		for (const member of this.members.filter(({ servers }) => servers.length > 0))
+			await waitFor(() => charter(member).equals(charter(this.gamma)), `the amendment on ${member.name}`);
+	}
+}
+
+module.exports = { Federation, Member };
