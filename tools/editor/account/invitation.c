@@ -80,7 +80,10 @@ int editor_invitation_accept(struct tools_editor_request *request)
 	if (r == 0)
 		r = editor_session_start(request, account.name, admit, &acceptance,
 					 "accept-invitation", method);
-	return r == 0 ? tools_editor_response_redirect(request,
-						       NODE_WORDS("Your account is ready."), "/")
-		      : fail(request, r);
+	if (r != 0)
+		return fail(request, r);
+	/* A hosted member's approver needs the key next. */
+	return tools_editor_response_return(
+		request, NODE_WORDS("Your account is ready."),
+		request->editor->hosted[0] != '\0' && account.is_approver ? "/key/open" : "/");
 }

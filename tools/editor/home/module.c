@@ -6,6 +6,7 @@
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
 #include "tools/editor/home/draft_lists.h"
+#include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 
 #define ITEMS_SHOWN        5
@@ -70,8 +71,11 @@ static int add_catalogue(struct tools_editor_request *request)
 
 static int show_home(struct tools_editor_request *request)
 {
-	int r = tools_editor_draft_lists_add(request, ITEMS_SHOWN);
+	int r;
 
+	if (editor_hosted_has_decision(request))
+		return tools_editor_response_redirect(request, NULL, "/key");
+	r = tools_editor_draft_lists_add(request, ITEMS_SHOWN);
 	if (r != 0)
 		return r;
 	/* Drafts remain available while the node is down. */

@@ -138,6 +138,17 @@ static bool is_removed_tenant(const struct tools_editor *editor)
 	return r == -EPERM;
 }
 
+/* Until its admission, a hosted member has only the pages for its key and its accounts. */
+static bool needs_admission(const struct tools_editor_request *request)
+{
+	const char *member = request->editor->hosted, *path = request->route->path;
+
+	return member[0] != '\0' && request->route->role != TOOLS_EDITOR_ROLE_NONE &&
+	       catalog_charter_member_named(request->charter, member) == NULL &&
+	       strncmp(path, "/key", 4) != 0 && strcmp(path, "/account") != 0 &&
+	       strcmp(path, "/audit") != 0;
+}
+
 static int refuse_removed_tenant(struct tools_editor_request *request)
 {
 	request->status = 410;
@@ -421,6 +432,8 @@ static int handle(struct tools_editor_exchange *exchange)
 		return r == -E2BIG ? tools_editor_response_too_large(request, 0) : r;
 	if (request->is_post && !has_token(request))
 		return tools_editor_response_expired(request);
+	if (needs_admission(request))
+		return tools_editor_response_redirect(request, NULL, "/key");
 	if (request->route->role != TOOLS_EDITOR_ROLE_NONE && request->member[0] == '\0')
 		r = tools_editor_member(request->editor, request->member, &request->error);
 	return r != 0 ? r : call_handler(exchange);

@@ -1,0 +1,217 @@
+#include "tools/editor/hosted/enrolment.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/ledger/charter/join.h"
+#include "tools/editor/account/directory.h"
+
+#define INVITATION_FILE "invitation" /* an `admit` change without a key */
+#define NEXT_KEY_FILE   "next-key"   /* 32 bytes */
+#define FILE_BYTES_MAX  ((size_t)2 * CATALOG_JOIN_BYTES_MAX)
+#define ARMOUR          "JOIN REQUEST"
+
+/* --- files ------------------------------------------------------------------------------------ */
+
+/* A missing or oversized file is read as empty. */
+static int read_file(const char *dir, const char *name, struct catalog_buffer *ret_bytes)
+{
+	int r, fd = editor_directory_open(dir, NULL, false);
+
+	if (fd < 0)
+		return fd == -ENOENT ? 0 : fd;
+	r = editor_directory_read(fd, name, FILE_BYTES_MAX, ret_bytes);
+	(void)close(fd); /* only read */
+	if (r != 0)
+		ret_bytes->len = 0;
+	return r == -ENOENT || r == -E2BIG ? 0 : r;
+}
+
+/* Empty content deletes the file. */
+static int write_file(const char *dir, const char *name, struct catalog_span bytes)
+{
+	int r, fd = editor_directory_open(dir, NULL, false);
+
+	if (fd < 0)
+		return fd;
+	r = flock(fd, LOCK_EX) == 0 ? 0 : -errno;
+	if (r == 0 && bytes.len > 0)
+		r = editor_directory_replace(fd, name, bytes);
+	else if (r == 0 && unlinkat(fd, name, 0) != 0 && errno != ENOENT)
+		r = -errno;
+	(void)close(fd); /* a directory */
+	return r;
+}
+
+/* --- reading ---------------------------------------------------------------------------------- */
+
+/* Without an invitation, the name of *ret_applicant is empty. */
+static int read_invitation(const char *dir, struct catalog_member *ret_applicant)
+{
+	struct catalog_change *change = malloc(sizeof *change);
+	struct catalog_buffer bytes = {0};
+	int r = change != NULL ? read_file(dir, INVITATION_FILE, &bytes) : -ENOMEM;
+
+	*ret_applicant = (struct catalog_member){0};
+	if (r == 0 && bytes.len > 0 &&
+	    catalog_change_decode(catalog_buffer_span(&bytes), change, NULL) == 0 &&
+	    change->verb == CATALOG_CHANGE_ADMIT)
+		*ret_applicant = change->as.admit;
+	catalog_buffer_close(&bytes);
+	free(change);
+	return r;
+}
+
+static bool is_as_invited(const struct catalog_member *asking, const struct catalog_member *invited)
+{
+	return strcmp(asking->name, invited->name) == 0 &&
+	       strcmp(asking->title, invited->title) == 0 &&
+	       strcmp(asking->country, invited->country) == 0 &&
+	       strcmp(asking->sector, invited->sector) == 0 && asking->address_count == 0 &&
+	       asking->node_count == 0;
+}
+
+/* Verify a request and give its key to the applicant.  Only the verified block is appended to
+ * ret_text, which may be NULL, so that no other request can reach the council with it. */
+static int verify(const struct catalog_charter *charter, struct catalog_span text,
+		  struct catalog_member *applicant, struct catalog_buffer *ret_text)
+{
+	struct catalog_buffer request = {0};
+	struct catalog_member asking;
+	int r = text.len > 0 ? catalog_armour_read(ARMOUR, text, &request) : -EBADMSG;
+
+	if (r == 0)
+		r = catalog_join_read(catalog_buffer_span(&request),
+				      catalog_charter_federation(charter), &asking);
+	if (r == 0 && !is_as_invited(&asking, applicant))
+		r = -ESTALE;
+	if (r == 0)
+		applicant->key = asking.key;
+	if (r == 0 && ret_text != NULL)
+		r = catalog_armour_write(ARMOUR, catalog_buffer_span(&request), ret_text);
+	catalog_buffer_close(&request);
+	return r;
+}
+
+/* A rotation at size 0 removes the admission key from the cut-offs, so this can miss former keys.
+ */
+static bool had_key(const struct catalog_charter *charter, const struct catalog_member *member,
+		    const struct catalog_key *key)
+{
+	struct catalog_charter_line line;
+
+	for (size_t i = 0; catalog_charter_line(charter, member->index, i, &line) == 0; i++)
+		if (memcmp(&line.key, key, sizeof *key) == 0)
+			return true;
+	return memcmp(&member->key, key, sizeof *key) == 0;
+}
+
+static int read_next_key(const char *dir, const struct catalog_charter *charter,
+			 struct editor_enrolment *enrolment)
+{
+	struct catalog_buffer bytes = {0};
+	int r = read_file(dir, NEXT_KEY_FILE, &bytes);
+
+	if (r == 0 && bytes.len == sizeof enrolment->next_key.bytes) {
+		memcpy(enrolment->next_key.bytes, bytes.bytes, bytes.len);
+		enrolment->has_next_key =
+			!had_key(charter, enrolment->member, &enrolment->next_key);
+	}
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+int editor_enrolment_read(const char *dir, const char *name, const struct catalog_charter *charter,
+			  struct editor_enrolment *ret_enrolment,
+			  struct catalog_buffer *ret_request)
+{
+	const struct catalog_member *member = catalog_charter_member_named(charter, name);
+	struct catalog_member *applicant = &ret_enrolment->applicant;
+	struct catalog_buffer text = {0};
+	bool has_request = false;
+	int r;
+
+	*ret_enrolment = (struct editor_enrolment){.member = member};
+	r = read_invitation(dir, applicant);
+	if (r == 0)
+		r = read_file(dir, EDITOR_ENROLMENT_REQUEST_FILE, &text);
+	if (r == 0) {
+		r = verify(charter, catalog_buffer_span(&text), applicant, ret_request);
+		has_request = r == 0;
+		r = r == -ENOMEM ? r : 0;
+	}
+	catalog_buffer_close(&text);
+	if (member == NULL)
+		ret_enrolment->step = has_request                  ? EDITOR_ENROLMENT_WAITING
+				      : applicant->name[0] != '\0' ? EDITOR_ENROLMENT_INVITED
+								   : EDITOR_ENROLMENT_UNINVITED;
+	else
+		ret_enrolment->step = !has_request ? EDITOR_ENROLMENT_MEMBER
+				      : had_key(charter, member, &applicant->key)
+					      ? EDITOR_ENROLMENT_ADMITTED
+					      : EDITOR_ENROLMENT_TAKEN;
+	return r == 0 && member != NULL ? read_next_key(dir, charter, ret_enrolment) : r;
+}
+
+/* --- changing --------------------------------------------------------------------------------- */
+
+int editor_enrolment_invite(const char *dir, const struct catalog_member *applicant)
+{
+	struct catalog_change *change = calloc(1, sizeof *change);
+	struct catalog_buffer bytes = {0};
+	int r;
+
+	if (change == NULL)
+		return -ENOMEM;
+	change->verb = CATALOG_CHANGE_ADMIT;
+	change->as.admit = *applicant;
+	r = catalog_change_encode(change, &bytes);
+	if (r == 0)
+		r = write_file(dir, INVITATION_FILE, catalog_buffer_span(&bytes));
+	catalog_buffer_close(&bytes);
+	free(change);
+	return r;
+}
+
+int editor_enrolment_request(const char *dir, const struct catalog_charter *charter,
+			     struct catalog_span text, struct catalog_key *ret_key)
+{
+	struct catalog_buffer verified = {0};
+	struct catalog_member applicant;
+	int r = read_invitation(dir, &applicant);
+
+	if (r == 0)
+		r = verify(charter, text, &applicant, &verified);
+	if (r == 0)
+		r = write_file(dir, EDITOR_ENROLMENT_REQUEST_FILE, catalog_buffer_span(&verified));
+	*ret_key = applicant.key;
+	catalog_buffer_close(&verified);
+	return r;
+}
+
+int editor_enrolment_finish(const char *dir)
+{
+	int r = write_file(dir, INVITATION_FILE, (struct catalog_span){0});
+
+	return r != 0 ? r
+		      : write_file(dir, EDITOR_ENROLMENT_REQUEST_FILE, (struct catalog_span){0});
+}
+
+int editor_enrolment_set_next_key(const char *dir, const struct catalog_key *key)
+{
+	return write_file(dir, NEXT_KEY_FILE,
+			  key != NULL ? (struct catalog_span){key->bytes, sizeof key->bytes}
+				      : (struct catalog_span){0});
+}
+
+void editor_enrolment_key_hex(const struct catalog_key *key, char ret_hex[CATALOG_HASH_HEX_BYTES])
+{
+	(void)sodium_bin2hex(ret_hex, CATALOG_HASH_HEX_BYTES, key->bytes,
+			     sizeof key->bytes); /* returns ret_hex */
+}

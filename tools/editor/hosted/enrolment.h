@@ -1,0 +1,58 @@
+/* tools/editor/hosted/enrolment.h - a hosted member's progress from the invitation to admission,
+ * and the key that it wants to use next.
+ *
+ * The state follows from the charter and from three files in the member's directory of the editor,
+ * none of which is secret.  Functions return 0 or a negative errno.
+ *
+ * Threads  any, and several processes: changes hold a lock on the directory.
+ */
+#ifndef TOOLS_EDITOR_HOSTED_ENROLMENT_H
+#define TOOLS_EDITOR_HOSTED_ENROLMENT_H
+
+#include "catalog/ledger/charter/charter.h"
+
+#define EDITOR_ENROLMENT_REQUEST_FILE "join-request.txt"
+
+enum editor_enrolment_step {
+	EDITOR_ENROLMENT_UNINVITED, /* neither in the charter nor invited */
+	EDITOR_ENROLMENT_INVITED,
+	EDITOR_ENROLMENT_WAITING,  /* the council has not admitted the request yet */
+	EDITOR_ENROLMENT_TAKEN,    /* it admitted the name with another key */
+	EDITOR_ENROLMENT_ADMITTED, /* until editor_enrolment_finish() */
+	EDITOR_ENROLMENT_MEMBER,
+};
+
+struct editor_enrolment {
+	enum editor_enrolment_step step;
+	const struct catalog_member *member; /* borrowed from the charter; NULL: not in it */
+	struct catalog_member
+		applicant; /* as invited, with the key of the request if there is one */
+	bool has_next_key; /* the council has yet to adopt it */
+	struct catalog_key next_key;
+};
+
+/* Read the state of the member with this name and directory.  A damaged file counts as missing, so
+ * that its step can be repeated.  If ret_request is not NULL, the join request is appended to it in
+ * text form. */
+int editor_enrolment_read(const char *dir, const char *name, const struct catalog_charter *charter,
+			  struct editor_enrolment *ret_enrolment,
+			  struct catalog_buffer *ret_request);
+
+/* Store the description of a new member.  An earlier request counts only if it still matches. */
+int editor_enrolment_invite(const char *dir, const struct catalog_member *applicant);
+
+/* Verify and store a join request in text form, which replaces an earlier one.  Returns -ESTALE if
+ * there is no invitation or the request differs from it, or as catalog_join_read(). */
+int editor_enrolment_request(const char *dir, const struct catalog_charter *charter,
+			     struct catalog_span text, struct catalog_key *ret_key);
+
+/* Delete the invitation and the request. */
+int editor_enrolment_finish(const char *dir);
+
+/* Store the key that the council is asked to adopt; NULL deletes it. */
+int editor_enrolment_set_next_key(const char *dir, const struct catalog_key *key);
+
+/* Write a public key in hexadecimal. */
+void editor_enrolment_key_hex(const struct catalog_key *key, char ret_hex[CATALOG_HASH_HEX_BYTES]);
+
+#endif

@@ -1,0 +1,249 @@
+#include "tools/editor/hosted/module.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "node/home/keyfile.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/signing/module.h"
+#include "tools/editor/signing/policy.h"
+
+#define REFRESH_S "30"
+
+/* --- pages ------------------------------------------------------------------------------------ */
+
+static int fail_file(struct tools_editor_request *request, int r)
+{
+	return node_error_set(&request->error, r == -ENOSPC || r == -EDQUOT ? r : -EIO,
+			      "cannot use the files in %s: %s", request->editor->dir,
+			      node_error_words(r));
+}
+
+/* The node's own member has none of these pages. */
+static int load(struct tools_editor_request *request, struct editor_enrolment *ret_enrolment)
+{
+	const struct tools_editor *editor = request->editor;
+	int r;
+
+	*ret_enrolment = (struct editor_enrolment){0};
+	if (editor->hosted[0] == '\0')
+		return -ENOENT;
+	r = editor_enrolment_read(editor->dir, editor->hosted, request->charter, ret_enrolment,
+				  NULL);
+	return r == 0 ? 0 : fail_file(request, r);
+}
+
+bool editor_hosted_has_decision(struct tools_editor_request *request)
+{
+	struct editor_enrolment enrolment;
+
+	return request->user.role == TOOLS_EDITOR_ROLE_APPROVER && load(request, &enrolment) == 0 &&
+	       (enrolment.step == EDITOR_ENROLMENT_ADMITTED ||
+		enrolment.step == EDITOR_ENROLMENT_TAKEN);
+}
+
+static void add_key(struct node_view *parent, const char *name, const struct catalog_key *key)
+{
+	char hex[CATALOG_HASH_HEX_BYTES], fingerprint[NODE_KEYFILE_FINGERPRINT_BYTES];
+	struct node_view *view = node_view_map(parent, name);
+
+	editor_enrolment_key_hex(key, hex);
+	node_keyfile_fingerprint(key, fingerprint);
+	node_view_text(view, "hex", hex);
+	node_view_text(view, "fingerprint", fingerprint);
+}
+
+static int render(struct tools_editor_request *request, const struct editor_enrolment *enrolment,
+		  const char *template, const char *title)
+{
+	const struct catalog_member *member =
+		enrolment->member != NULL ? enrolment->member : &enrolment->applicant;
+	struct node_view *view = request->view;
+	char federation[CATALOG_HASH_HEX_BYTES];
+	int r = editor_signing_allow(request);
+
+	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
+	node_view_text(view, "federation", federation);
+	node_view_text(view, "name", request->editor->hosted);
+	node_view_text(view, "title", member->title);
+	node_view_text(view, "country", member->country);
+	node_view_text(view, "sector", member->sector);
+	node_view_flag(view, "joining", enrolment->member == NULL);
+	node_view_flag(view, "no_menu",
+		       enrolment->member == NULL || enrolment->step == EDITOR_ENROLMENT_TAKEN);
+	if (enrolment->step >= EDITOR_ENROLMENT_WAITING)
+		add_key(view, "key", &member->key);
+	if (enrolment->has_next_key)
+		add_key(view, "next_key", &enrolment->next_key);
+	return r != 0 ? r : tools_editor_response_page(request, template, title);
+}
+
+static int show_key(struct tools_editor_request *request)
+{
+	char hash[CATALOG_HASH_HEX_BYTES];
+	struct editor_enrolment enrolment;
+	int r = load(request, &enrolment);
+
+	if (r != 0)
+		return r;
+	if (enrolment.step == EDITOR_ENROLMENT_INVITED &&
+	    request->user.role == TOOLS_EDITOR_ROLE_APPROVER)
+		return tools_editor_response_redirect(request, NULL, "/key/new");
+	switch (enrolment.step) {
+	case EDITOR_ENROLMENT_UNINVITED:
+	case EDITOR_ENROLMENT_INVITED:
+	case EDITOR_ENROLMENT_WAITING:
+		r = tools_editor_response_header(request, "Refresh", REFRESH_S);
+		return r != 0 ? r
+			      : render(request, &enrolment, "key-waiting",
+				       NODE_WORDS("Waiting for admission"));
+	case EDITOR_ENROLMENT_TAKEN:
+		add_key(request->view, "requested", &enrolment.applicant.key);
+		return render(request, &enrolment, "key-taken",
+			      NODE_WORDS("The council admitted another key"));
+	case EDITOR_ENROLMENT_ADMITTED:
+		if (request->user.role == TOOLS_EDITOR_ROLE_APPROVER)
+			return render(request, &enrolment, "key-admitted",
+				      NODE_WORDS("You are now a member"));
+		break;
+	case EDITOR_ENROLMENT_MEMBER: break;
+	}
+	editor_signing_hash(hash);
+	node_view_text(request->view, "signer_hash", hash);
+	return render(request, &enrolment, "key", NODE_WORDS("Key"));
+}
+
+static int show_new(struct tools_editor_request *request)
+{
+	struct editor_enrolment enrolment;
+	int r = load(request, &enrolment);
+
+	if (r != 0)
+		return r;
+	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
+		return tools_editor_response_redirect(request, NULL, "/key");
+	return render(request, &enrolment, "key-new",
+		      enrolment.member == NULL ? NODE_WORDS("Create your key")
+					       : NODE_WORDS("Replace the key"));
+}
+
+static int show_open(struct tools_editor_request *request)
+{
+	struct editor_enrolment enrolment;
+	int r = load(request, &enrolment);
+
+	if (r != 0)
+		return r;
+	if (enrolment.step < EDITOR_ENROLMENT_WAITING)
+		return tools_editor_response_redirect(request, NULL, "/key/new");
+	node_view_text(request->view, "next", tools_editor_request_query(request, "next"));
+	return render(request, &enrolment, "key-open", NODE_WORDS("Open your recovery file"));
+}
+
+/* --- forms ------------------------------------------------------------------------------------ */
+
+/* Record an action that has been carried out.  The gate logs a failure. */
+static void audit(struct tools_editor_request *request, const char *action,
+		  const struct catalog_key *key)
+{
+	char fingerprint[NODE_KEYFILE_FINGERPRINT_BYTES];
+
+	node_keyfile_fingerprint(key, fingerprint);
+	(void)tools_editor_gate_record(request->editor,
+				       &(struct editor_audit_event){.action = action,
+								    .user = request->user.name,
+								    .client = request->peer,
+								    .detail = fingerprint});
+}
+
+static int take_request(struct tools_editor_request *request)
+{
+	const char *text = tools_editor_request_field(request, "request");
+	struct editor_enrolment enrolment;
+	struct catalog_key key;
+	int r = load(request, &enrolment);
+
+	if (r != 0)
+		return r;
+	r = enrolment.step == EDITOR_ENROLMENT_ADMITTED
+		    ? -ESTALE
+		    : editor_enrolment_request(
+			      request->editor->dir, request->charter,
+			      (struct catalog_span){(const uint8_t *)text, strlen(text)}, &key);
+	if (r == -ESTALE)
+		return node_error_set(&request->error, r,
+				      "the join request does not match an open invitation");
+	if (r == -EBADMSG || r == -E2BIG || r == -EPROTO || r == -EKEYREJECTED)
+		return node_error_set(&request->error, -EBADMSG,
+				      "the join request is damaged or for another federation");
+	if (r != 0)
+		return fail_file(request, r);
+	audit(request, "request-admission", &key);
+	return tools_editor_response_redirect(request, NULL, "/key");
+}
+
+/* Ask the council for another key or, if the field is empty, stop asking. */
+static int take_next_key(struct tools_editor_request *request)
+{
+	const char *hex = tools_editor_request_field(request, "key");
+	struct editor_enrolment enrolment;
+	struct catalog_hash bytes = {0};
+	struct catalog_key key;
+	int r = load(request, &enrolment);
+
+	if (r != 0)
+		return r;
+	if (enrolment.member == NULL)
+		return -ESTALE;
+	if (hex[0] != '\0' && catalog_hash_from_hex(hex, &bytes) != 0)
+		return -EBADMSG;
+	memcpy(key.bytes, bytes.bytes, sizeof key.bytes);
+	r = editor_enrolment_finish(request->editor->dir);
+	if (r == 0)
+		r = editor_enrolment_set_next_key(request->editor->dir,
+						  hex[0] != '\0' ? &key : NULL);
+	if (r != 0)
+		return fail_file(request, r);
+	if (hex[0] != '\0')
+		audit(request, "request-key", &key);
+	else if (enrolment.has_next_key)
+		audit(request, "cancel-key", &enrolment.next_key);
+	return tools_editor_response_redirect(request, NULL, "/key");
+}
+
+/* The user has seen the admission, or has opened the recovery file. */
+static int finish(struct tools_editor_request *request)
+{
+	bool has_opened = tools_editor_request_field(request, "opened")[0] != '\0';
+	struct editor_enrolment enrolment;
+	int r = load(request, &enrolment);
+
+	if (r != 0)
+		return r;
+	if (enrolment.member == NULL)
+		return tools_editor_response_redirect(request, NULL, "/key");
+	r = editor_enrolment_finish(request->editor->dir);
+	if (r == 0 && !enrolment.has_next_key)
+		r = editor_enrolment_set_next_key(request->editor->dir, NULL);
+	if (r != 0)
+		return fail_file(request, r);
+	if (has_opened)
+		audit(request, "open-recovery-file", &enrolment.member->key);
+	return tools_editor_response_return(
+		request, has_opened ? NODE_WORDS("This browser now has the key.") : NULL,
+		tools_editor_request_field(request, "next"));
+}
+
+static const struct tools_editor_route routes[] = {
+	{"GET", "/key", TOOLS_EDITOR_ROLE_EDITOR, 0, show_key},
+	{"GET", "/key/new", TOOLS_EDITOR_ROLE_APPROVER, 0, show_new},
+	{"GET", "/key/open", TOOLS_EDITOR_ROLE_APPROVER, 0, show_open},
+	{"POST", "/key/join", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_FORM, take_request},
+	{"POST", "/key/next", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_FORM, take_next_key},
+	{"POST", "/key/ready", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_FORM, finish},
+	{0},
+};
+
+const struct tools_editor_module tools_editor_hosted_module = {routes, NULL, NULL};
