@@ -278,6 +278,7 @@ class Site:
     """A federation whose member "nbs" runs fedcatd and the editor. options go to `fedcat editor serve`."""
 
     member = "nbs"
+    others: Sequence[str] = ()  # further founding members, which run no node
 
     def __init__(self, *options: str, proxy: bool = True, start: bool = True) -> None:
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="fedcat.", dir="/tmp"))  # a socket's path must be short
@@ -295,7 +296,8 @@ class Site:
     def __enter__(self) -> Site:
         try:
             subprocess.run([BUILD / "fedcat", "federation", "create", "Test", "--out", self.dir.parent, "--member",
-                            f"{self.member}=National Bureau of Statistics,country=KE"],
+                            f"{self.member}=National Bureau of Statistics,country=KE",
+                            *(f"--member={other}" for other in self.others)],
                            check=True, stdout=subprocess.DEVNULL, env=self.environment)
             if self.starts:
                 self.start_node()

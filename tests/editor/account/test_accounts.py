@@ -221,7 +221,7 @@ class Authenticator:
         return subprocess.run(["openssl", *arguments], input=data, capture_output=True, check=True).stdout
 
     def respond(self, page: Page, kind: str) -> dict[str, str]:
-        challenge = page.browser.get("/sign-in/challenge").body.decode()
+        challenge = page.browser.get(page.all("#passkey-controls")[0].attrs["data-url"]).body.decode()
         client = json.dumps({"type": f"webauthn.{kind}", "challenge": challenge,
                              "origin": page.browser.headers["Origin"]}).encode()
         data = hashlib.sha256(b"localhost").digest()
@@ -239,8 +239,8 @@ class Authenticator:
     def create(self, page: Page) -> Page:
         return page.submit("Create a passkey", self.respond(page, "create"), follow=False)
 
-    def sign_in(self, browser: Browser, **changes: str) -> Page:
-        page = browser.get("/sign-in?again=1")
+    def sign_in(self, browser: Browser, prefix: str = "", **changes: str) -> Page:
+        page = browser.get(prefix + "/sign-in?again=1")
         return page.submit("Sign in with a passkey", {**self.respond(page, "get"), **changes}, follow=False)
 
 
