@@ -1,0 +1,236 @@
+#include "tools/editor/draft/job.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <time.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/draft/classify.h"
+#include "tools/editor/draft/retention.h"
+
+#define WITHDRAWS_MISSING "withdraws_missing" /* the key for the last approval's choice */
+
+static int audit(const struct editor_job *job, const char *what, const struct editor_draft *draft,
+		 const struct editor_plan *result)
+{
+	const struct editor_drafts *drafts = job->drafts;
+	const struct editor_publish_event event = {.what = what,
+						   .draft = draft,
+						   .result = result,
+						   .plan = strcmp(what, "approved") == 0 ? job->plan
+											 : NULL,
+						   .withdraws_missing = job->withdraws_missing,
+						   .erases_older = job->erases_older};
+
+	return drafts->audit != NULL ? drafts->audit(drafts->audit_arg, &event) : 0;
+}
+
+int editor_job_mark_partial(struct editor_job *job)
+{
+	struct editor_drafts *drafts = job->drafts;
+	struct editor_draft draft;
+	int r;
+
+	editor_storage_lock(drafts);
+	r = editor_drafts_get(drafts, job->id, &draft, &job->error);
+	if (r == 0) {
+		catalog_map_bool(&draft.meta, "partial", true);
+		editor_storage_set_state(&draft, EDITOR_DRAFT_PUBLISHING); /* for the time */
+		r = editor_storage_save(drafts, job->id, &draft, &job->error);
+	}
+	editor_storage_unlock(drafts);
+	editor_draft_close(&draft);
+	job->is_partial = r == 0;
+	return r;
+}
+
+int editor_job_end_published(struct editor_job *job, struct editor_attempt *attempt)
+{
+	struct editor_drafts *drafts = attempt->drafts;
+	struct editor_draft draft = {0};
+	int r = editor_storage_fail(editor_storage_install(drafts, &attempt->result_file, job->id,
+							   EDITOR_STORAGE_RESULT),
+				    &job->error);
+
+	if (r == 0)
+		r = editor_drafts_get(drafts, job->id, &draft, &job->error);
+	/* Before the state changes, so that no failure loses the record. */
+	if (r == 0 && audit(job, "published", &draft, attempt->result) != 0)
+		r = node_error_set(&job->error, -EIO,
+				   "the changes are signed, but the audit log cannot be written; "
+				   "publish the draft again to complete the log");
+	editor_storage_lock(drafts);
+	if (r == 0) {
+		/* The other drafts first; after a kill, this draft's plan shows that work remains.
+		 */
+		editor_retention_erase(drafts, attempt->result);
+		editor_storage_set_state(&draft, EDITOR_DRAFT_PUBLISHED);
+		catalog_map_count(&draft.meta, "published_s", (uint64_t)time(NULL));
+		catalog_map_bool(&draft.meta, "partial", false);
+		r = editor_storage_save(drafts, job->id, &draft, &job->error);
+	}
+	if (r == 0)
+		editor_retention_erase(drafts, attempt->result);
+	editor_storage_unlock(drafts);
+	editor_draft_close(&draft);
+	return r;
+}
+
+int editor_job_end_changed(struct editor_job *job, struct editor_attempt *attempt)
+{
+	struct editor_drafts *drafts = attempt->drafts;
+	bool has_signed = editor_plan_changes(editor_plan_summary(attempt->result), false) > 0;
+	const struct node_error why = job->error;
+	struct editor_temporary temporary = {0};
+	struct editor_draft draft = {0};
+	struct editor_plan *plan = NULL;
+	int r = editor_classify(drafts, attempt->listings, job->plan, &temporary, &plan,
+				&job->error);
+
+	if (r == 0)
+		r = editor_drafts_get(drafts, job->id, &draft, &job->error);
+	draft.problem = "changed"; /* for the audit log; both are saved below */
+	draft.problem_text = why.text;
+	if (r == 0 && audit(job, "changed", &draft, has_signed ? attempt->result : NULL) != 0)
+		r = node_error_set(&job->error, -EIO, "cannot write the audit log");
+	editor_storage_lock(drafts);
+	if (r == 0) {
+		editor_retention_erase(drafts, attempt->result);
+		editor_storage_set_state(&draft, editor_storage_waiting_state(&draft));
+		editor_storage_set_problem(&draft, "changed", why.text);
+		editor_storage_set_text(&draft, "approver", "");
+		r = editor_classify_install(drafts, job->id, &draft, &temporary, plan, &job->error);
+	}
+	editor_storage_unlock(drafts);
+	editor_draft_close(&draft);
+	editor_plan_close(plan);
+	editor_storage_end(&temporary);
+	return r;
+}
+
+int editor_job_end_failed(struct editor_job *job, const char *problem)
+{
+	struct editor_drafts *drafts = job->drafts;
+	struct editor_draft draft;
+	int r;
+
+	editor_storage_lock(drafts);
+	r = editor_drafts_get(drafts, job->id, &draft, NULL);
+	if (r == 0) {
+		editor_storage_set_state(&draft, EDITOR_DRAFT_FAILED);
+		editor_storage_set_problem(&draft, problem, job->error.text);
+		r = editor_storage_save(drafts, job->id, &draft, NULL);
+	}
+	editor_storage_unlock(drafts);
+	if (r == 0)
+		(void)audit(job, "failed", &draft, NULL); /* the approval is in the log */
+	editor_draft_close(&draft);
+	return r;
+}
+
+static int check_approval(const struct editor_draft *draft,
+			  const struct editor_plan_summary *summary,
+			  const struct editor_approval *approval, bool withdraws_missing,
+			  struct node_error *error)
+{
+	const uint64_t *counts = summary->counts;
+	uint64_t withdrawals = editor_plan_withdrawals(summary, withdraws_missing);
+
+	if (approval->digest == NULL || strcmp(approval->digest, draft->digest) != 0 ||
+	    strcmp(approval->digest, summary->digest) != 0)
+		return node_error_set(error, -ESTALE, "the draft has changed; review it again");
+	if (withdraws_missing && summary->doubt[0] != '\0')
+		return node_error_set(error, -ENOTSUP, "missing listings cannot be withdrawn: %s",
+				      summary->doubt_text);
+	if (editor_plan_needs_number(summary, withdraws_missing) &&
+	    approval->typed_number != withdrawals)
+		return node_error_set(error, -ERANGE,
+				      "the draft withdraws %" PRIu64 " of %" PRIu64
+				      " listings; type the number of withdrawals to confirm",
+				      withdrawals, summary->own);
+	if (editor_plan_signed(summary, withdraws_missing, approval->erases_older) == 0 &&
+	    (counts[EDITOR_OUTCOME_CONFLICT] > 0 || counts[EDITOR_OUTCOME_REJECTED] > 0))
+		return node_error_set(error, -EBADE,
+				      "there is nothing to publish; resolve the conflicts and "
+				      "correct the rejected records first");
+	return 0;
+}
+
+static int approve(struct editor_job *job, const struct editor_approval *approval,
+		   struct editor_draft *draft, struct node_error *error)
+{
+	struct editor_drafts *drafts = job->drafts;
+	const struct editor_plan_summary *summary;
+	int r;
+
+	if (approval->needs_two_people && editor_draft_is_author(draft, approval->user))
+		return node_error_set(
+			error, -EPERM,
+			"you prepared this draft, so another approver must publish it");
+	if (draft->state == EDITOR_DRAFT_PREPARING)
+		return node_error_set(error, -ESTALE, "the draft has changed; review it again");
+	r = editor_drafts_plan(drafts, job->id, &job->plan, error);
+	if (r != 0)
+		return r;
+	summary = editor_plan_summary(job->plan);
+	job->is_partial = draft->is_partial;
+	job->withdraws_missing =
+		approval->withdraws_missing && summary->counts[EDITOR_OUTCOME_MISSING] > 0;
+	job->erases_older = approval->erases_older && summary->older > 0;
+	if (draft->is_partial && job->erases_older != draft->erases_older)
+		return node_error_set(error, -ESTALE,
+				      "the draft is partly published, so the choice to erase older "
+				      "versions cannot be changed");
+	r = check_approval(draft, summary, approval, job->withdraws_missing, error);
+	if (r != 0)
+		return r;
+	draft->approver = approval->user;
+	if (audit(job, "approved", draft, NULL) != 0)
+		return node_error_set(error, -EIO,
+				      "cannot write the audit log, so nothing was published; check "
+				      "the free disk space");
+	job->withdrew_missing = job->withdraws_missing ||
+				catalog_value_get_bool(draft->meta, EDITOR_STORAGE_MISSING);
+	catalog_map_bool(&draft->meta, EDITOR_STORAGE_MISSING, job->withdrew_missing);
+	catalog_map_bool(&draft->meta, WITHDRAWS_MISSING, job->withdraws_missing);
+	catalog_map_bool(&draft->meta, EDITOR_STORAGE_OLDER, job->erases_older);
+	editor_storage_set_text(draft, "approver", approval->user);
+	editor_storage_set_problem(draft, "", "");
+	editor_storage_set_state(draft, EDITOR_DRAFT_PUBLISHING);
+	return editor_storage_save(drafts, job->id, draft, error);
+}
+
+int editor_job_approve(struct editor_job *job, const char *id,
+		       const struct editor_approval *approval, struct node_error *ret_error)
+{
+	struct editor_draft draft;
+	int r;
+
+	if (!approval->is_approver)
+		return node_error_set(
+			ret_error, -EACCES,
+			"only an approver can publish; submit the draft for approval");
+	r = editor_storage_load_open(job->drafts, id, &draft, ret_error);
+	if (r == 0) {
+		memcpy(job->id, id, sizeof job->id);
+		r = approve(job, approval, &draft, ret_error);
+	}
+	editor_draft_close(&draft);
+	return r;
+}
+
+int editor_job_resume(struct editor_job *job, const struct editor_draft *draft)
+{
+	int r;
+
+	job->is_partial = draft->is_partial;
+	job->erases_older = draft->erases_older;
+	job->withdraws_missing = catalog_value_get_bool(draft->meta, WITHDRAWS_MISSING);
+	job->withdrew_missing = catalog_value_get_bool(draft->meta, EDITOR_STORAGE_MISSING);
+	r = editor_drafts_plan(job->drafts, job->id, &job->plan, &job->error);
+	if (r == 0 && strcmp(editor_plan_summary(job->plan)->digest, draft->digest) != 0)
+		return editor_storage_fail(-EBADMSG, &job->error);
+	return r != 0 ? r : editor_storage_fail(editor_plan_verify(job->plan), &job->error);
+}

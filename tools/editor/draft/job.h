@@ -1,0 +1,43 @@
+/* tools/editor/draft/job.h - the changes of state and the audit events of an approved draft,
+ * whether the node or a browser signs it.  Private to this folder.
+ *
+ * Unless stated otherwise, the caller does not hold the lock, and an error is in job->error.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_JOB_H
+#define TOOLS_EDITOR_DRAFT_JOB_H
+
+#include "tools/editor/draft/attempt.h"
+
+/* Starts as zero, with the drafts. */
+struct editor_job {
+	struct editor_drafts *drafts;
+	char id[EDITOR_DRAFT_ID_BYTES];
+	struct editor_plan *plan; /* the caller closes it */
+	bool withdraws_missing, withdrew_missing, erases_older, is_partial;
+	struct node_error error;
+};
+
+/* Check an approval, record it, and make the draft "publishing".  The caller holds the lock.
+ * Returns as editor_publisher_start(). */
+int editor_job_approve(struct editor_job *job, const char *id,
+		       const struct editor_approval *approval, struct node_error *ret_error);
+
+/* Fill in a job, whose id is set, from an approved draft.  Returns 0, -EBADMSG if the plan is not
+ * the approved one, or as editor_drafts_plan(). */
+int editor_job_resume(struct editor_job *job, const struct editor_draft *draft);
+
+/* Record on disk that entries may be signed from now on.  Returns as in drafts.h. */
+int editor_job_mark_partial(struct editor_job *job);
+
+/* Keep the attempt's result, and make the draft "published".  Returns as in drafts.h. */
+int editor_job_end_published(struct editor_job *job, struct editor_attempt *attempt);
+
+/* Compare the same bytes again, so that the new differences can be approved.  job->error is the
+ * reason.  Returns as in drafts.h and listings.h. */
+int editor_job_end_changed(struct editor_job *job, struct editor_attempt *attempt);
+
+/* Make the draft "failed" with a problem of drafts.h and the text of job->error, which is kept.
+ * Returns as in drafts.h. */
+int editor_job_end_failed(struct editor_job *job, const char *problem);
+
+#endif
