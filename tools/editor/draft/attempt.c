@@ -43,6 +43,13 @@ static bool is_removal(const struct editor_item *item)
 	       item->outcome == EDITOR_OUTCOME_MISSING;
 }
 
+static bool is_approved(const struct run *run, const struct editor_item *item)
+{
+	if (item->outcome == EDITOR_OUTCOME_MISSING)
+		return run->attempt->withdraws_missing;
+	return is_put(run, item) || is_removal(item);
+}
+
 static int report(const struct run *run, const char *step)
 {
 	if (run->attempt->report == NULL)
@@ -235,8 +242,7 @@ static int sign(struct run *run, bool puts)
 	int r = 0, read = 0;
 
 	while (r == 0 && (read = editor_plan_next(run->attempt->plan, &cursor, &item)) == 0) {
-		if (!(puts ? is_put(run, &item) : is_removal(&item)) ||
-		    (item.outcome == EDITOR_OUTCOME_MISSING && !run->attempt->withdraws_missing))
+		if (!is_approved(run, &item) || is_put(run, &item) != puts)
 			continue;
 		run->done++;
 		if (!tools_idset_has(&run->signed_ids, item.id))
@@ -318,14 +324,27 @@ int editor_attempt_run(struct editor_attempt *attempt, struct node_error *ret_er
 	if (r == 0)
 		r = finish_result(&run, catalog_value_get(ending, "checkpoint"));
 	if (r == 0 && is_stale)
-		r = node_error_set(ret_error, -EBADE,
-				   "listings have changed since the draft was compared with them; "
-				   "review the draft again");
+		r = node_error_set(ret_error, -EBADE, EDITOR_ATTEMPT_STALE);
 	catalog_value_free(ending);
 	catalog_value_free(run.items);
 	editor_plan_writer_free(run.writer);
 	tools_idset_close(&run.signed_ids);
 	return r;
+}
+
+/* Pass on the puts, or the withdrawals, that are not signed yet. */
+static int visit_unsigned(const struct run *run, bool puts)
+{
+	const struct editor_attempt *attempt = run->attempt;
+	struct editor_item item;
+	size_t cursor = 0;
+	int r = 0;
+
+	while (r == 0 && (r = editor_plan_next(attempt->plan, &cursor, &item)) == 0)
+		if (is_approved(run, &item) && is_put(run, &item) == puts &&
+		    !tools_idset_has(&run->signed_ids, item.id))
+			r = attempt->each_unsigned(attempt->arg, &item, puts);
+	return r == -ENOENT ? 0 : editor_storage_fail(r, run->error);
 }
 
 int editor_attempt_survey(struct editor_attempt *attempt, struct node_error *ret_error)
@@ -337,6 +356,11 @@ int editor_attempt_survey(struct editor_attempt *attempt, struct node_error *ret
 
 	if (r == 0)
 		r = finish_result(&run, NULL);
+	attempt->is_stale = run.stale > 0;
+	if (r == 0 && attempt->each_unsigned != NULL)
+		r = visit_unsigned(&run, false);
+	if (r == 0 && attempt->each_unsigned != NULL)
+		r = visit_unsigned(&run, true);
 	editor_plan_writer_free(run.writer);
 	tools_idset_close(&run.signed_ids);
 	return r;

@@ -11,6 +11,9 @@
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/draft/storage.h"
 
+#define EDITOR_ATTEMPT_STALE \
+	"listings have changed since the draft was compared with them; review the draft again"
+
 struct editor_attempt {
 	struct editor_drafts *drafts;
 	struct editor_listings *listings;
@@ -23,11 +26,15 @@ struct editor_attempt {
 	 * anything is signed.  An error, for which it sets the message, ends the attempt.  May be
 	 * NULL. */
 	int (*report)(void *arg, const char *step, uint64_t done, uint64_t total);
+	/* After a survey, receives each approved item that is not signed yet.  Withdrawals come
+	 * first, because they make room for new listings.  Returns 0, -ENOMEM.  May be NULL. */
+	int (*each_unsigned)(void *arg, const struct editor_item *item, bool is_put);
 	void *arg;
 
 	/* Results, which the caller ends in any case: the items that are signed, and their file. */
 	struct editor_plan *result;
 	struct editor_temporary result_file;
+	bool is_stale; /* after a survey: a compared version is no longer current */
 };
 
 /* Returns 0; -EBADE if a version is no longer current, with the result of earlier attempts; or as

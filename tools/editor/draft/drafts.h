@@ -67,7 +67,8 @@ struct editor_draft {
 	const char *comment, *commenter;     /* of the last return */
 	/* Why the last attempt to publish did not complete: "changed" (listings changed meanwhile;
 	 * the plan was compared again and needs a new approval), "interrupted" (the editor
-	 * stopped), "unreachable", "busy", "disk-full" or "node"; and the English detail. */
+	 * stopped), "unreachable", "busy", "disk-full", "node" or those of browser.h; and the
+	 * English detail. */
 	const char *problem, *problem_text;
 	bool is_partial;   /* an attempt that did not complete may have signed a part */
 	bool erases_older; /* as last approved; it cannot be changed while is_partial */
@@ -81,8 +82,9 @@ struct editor_draft {
 struct editor_drafts;
 
 /* Open the drafts of a node directory, creating editor/drafts/ if needed.  Removes temporary files,
- * and marks drafts that were being published as failed.  Unless hosted is "", they are the drafts
- * of that member, in editor/hosted/NAME/drafts/.  The caller owns *ret_drafts. */
+ * and marks drafts that were being published as failed, unless a browser signs them.  Unless hosted
+ * is "", they are the drafts of that member, in editor/hosted/NAME/drafts/.  The caller owns
+ * *ret_drafts. */
 int editor_drafts_open(const char *node_dir, const char *hosted, struct editor_drafts **ret_drafts,
 		       struct node_error *ret_error);
 void editor_drafts_close(struct editor_drafts *drafts); /* NULL is allowed */

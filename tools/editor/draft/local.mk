@@ -1,5 +1,6 @@
 libeditor_a_SOURCES += \
 	%D%/attempt.c %D%/attempt.h \
+	%D%/browser.c %D%/browser.h \
 	%D%/builder.c %D%/builder.h \
 	%D%/classify.c %D%/classify.h \
 	%D%/comparer.c %D%/comparer.h \

@@ -219,7 +219,7 @@ static void recover_draft(struct editor_drafts *drafts, const char *id)
 	} else if (is_stale) {
 		editor_storage_set_state(&draft, EDITOR_DRAFT_PREPARING);
 		editor_storage_set_plan(&draft, NULL);
-	} else if (draft.state == EDITOR_DRAFT_PUBLISHING) {
+	} else if (draft.state == EDITOR_DRAFT_PUBLISHING && drafts->hosted[0] == '\0') {
 		editor_storage_set_state(&draft, EDITOR_DRAFT_FAILED);
 		editor_storage_set_problem(&draft, "interrupted",
 					   "the editor stopped while publishing; publish the draft "

@@ -1,0 +1,231 @@
+#include "tools/editor/draft/browser.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/file.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "catalog/base/map.h"
+#include "node/hosting/limits.h"
+#include "tools/editor/draft/job.h"
+#include "tools/editor/draft/partial.h"
+#include "tools/editor/signing/json.h"
+
+/* One look at a draft and the log. */
+struct round {
+	struct editor_job job;
+	struct editor_attempt attempt;
+	struct editor_draft draft;
+	int lock_fd;
+	struct catalog_value *changes; /* of the next batch; NULL: they are only counted */
+	size_t entry_count, len;       /* of all unsigned changes */
+	uint64_t unsigned_count, new_count, removed_count;
+};
+
+void editor_browser_init(struct editor_drafts *drafts, editor_publish_audit audit, void *audit_arg)
+{
+	drafts->audit = audit;
+	drafts->audit_arg = audit_arg;
+}
+
+int editor_browser_start(struct editor_drafts *drafts, const char *id,
+			 const struct editor_approval *approval, struct node_error *ret_error)
+{
+	struct editor_job job = {.drafts = drafts};
+	int r;
+
+	editor_storage_lock(drafts);
+	r = editor_job_approve(&job, id, approval, ret_error);
+	editor_storage_unlock(drafts);
+	editor_plan_close(job.plan);
+	return r;
+}
+
+/* Lock the draft's directory, so that two browsers cannot both end the draft, and read it. */
+static int open_round(struct round *round, struct editor_drafts *drafts, const char *id)
+{
+	char path[EDITOR_STORAGE_PATH_BYTES];
+
+	*round = (struct round){.job = {.drafts = drafts}, .lock_fd = -1};
+	if (!editor_storage_is_id(id))
+		return editor_storage_fail(-ENOENT, &round->job.error);
+	memcpy(round->job.id, id, sizeof round->job.id);
+	editor_storage_path(drafts, id, "", path);
+	round->lock_fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	if (round->lock_fd < 0 || flock(round->lock_fd, LOCK_EX) != 0)
+		return editor_storage_fail(-errno, &round->job.error);
+	return editor_drafts_get(drafts, id, &round->draft, &round->job.error);
+}
+
+static int close_round(struct round *round, int r, struct node_error *error)
+{
+	editor_listings_close(round->attempt.listings);
+	editor_plan_close(round->attempt.result);
+	editor_storage_end(&round->attempt.result_file);
+	editor_plan_close(round->job.plan);
+	editor_draft_close(&round->draft);
+	catalog_value_free(round->changes);
+	if (round->lock_fd >= 0)
+		(void)close(round->lock_fd); /* nothing was written */
+	return r == 0 ? 0 : node_error_set(error, r, "%s", round->job.error.text);
+}
+
+static int add_change(void *arg, const struct editor_item *item, bool is_put)
+{
+	struct round *round = arg;
+	bool erases_older = is_put && round->job.erases_older && editor_item_has_older(item);
+	struct catalog_value *change;
+
+	round->unsigned_count++;
+	round->new_count += item->outcome == EDITOR_OUTCOME_NEW;
+	round->removed_count += !is_put;
+	round->entry_count += erases_older ? 2 : 1;
+	round->len += strlen(item->id) + (is_put ? item->listing.len : strlen(item->reason));
+	if (round->changes == NULL || round->entry_count > NODE_HOSTING_ENTRIES_MAX ||
+	    round->len > NODE_HOSTING_BATCH_BYTES_MAX)
+		return 0;
+	change = catalog_map_new();
+	catalog_map_text(&change, "type", is_put ? "put" : "withdraw");
+	catalog_map_text(&change, "id", item->id);
+	if (item->entry >= 0)
+		catalog_map_count(&change, "prev", (uint64_t)item->entry);
+	else
+		catalog_map_null(&change, "prev");
+	if (is_put)
+		editor_signing_map_bytes(&change, "body", item->listing);
+	if (erases_older)
+		catalog_map_bool(&change, "eraseOlder", true);
+	if (!is_put && item->reason[0] != '\0')
+		catalog_map_text(&change, "reason", item->reason);
+	if (item->outcome == EDITOR_OUTCOME_ERASE)
+		catalog_map_bool(&change, "erase", true);
+	return catalog_map_append(&change, round->changes);
+}
+
+static int survey(struct round *round)
+{
+	struct editor_job *job = &round->job;
+	int r = editor_job_resume(job, &round->draft);
+
+	round->attempt = (struct editor_attempt){.drafts = job->drafts,
+						 .plan = job->plan,
+						 .withdraws_missing = job->withdraws_missing,
+						 .withdrew_missing = job->withdrew_missing,
+						 .erases_older = job->erases_older,
+						 .is_resumed = job->is_partial,
+						 .each_unsigned = add_change,
+						 .arg = round};
+	if (r == 0)
+		r = editor_listings_open(job->drafts, &round->attempt.listings, &job->error);
+	return r != 0 ? r : editor_attempt_survey(&round->attempt, &job->error);
+}
+
+static int end_failed(struct round *round, const char *problem, const char *text)
+{
+	struct editor_job *job = &round->job;
+	int r;
+
+	(void)node_error_set(&job->error, -ECANCELED, "%s", text);
+	r = editor_job_end_failed(job, problem);
+	if (r != 0)
+		return editor_storage_fail(r, &job->error);
+	(void)editor_partial_record(job->drafts, job->id, &job->error); /* else repeated later */
+	return 0;
+}
+
+/* The host would refuse a later batch, and leave the draft partly published. */
+static bool has_too_many(const struct round *round)
+{
+	return round->new_count > round->removed_count &&
+	       editor_listings_count(round->attempt.listings) + round->new_count >
+		       NODE_HOSTING_LISTINGS_MAX + round->removed_count;
+}
+
+static int hand_out(struct round *round, struct catalog_value **ret_batch)
+{
+	struct editor_job *job = &round->job;
+	uint64_t total = editor_plan_signed(editor_plan_summary(job->plan), job->withdraws_missing,
+					    job->erases_older);
+	struct catalog_value *batch;
+	int r;
+
+	if (round->unsigned_count == 0)
+		return editor_job_end_published(job, &round->attempt);
+	if (round->attempt.is_stale) {
+		(void)node_error_set(&job->error, -EBADE, EDITOR_ATTEMPT_STALE);
+		return editor_job_end_changed(job, &round->attempt);
+	}
+	if (has_too_many(round))
+		return end_failed(round, "too-many-listings",
+				  "the draft exceeds the host's limit on listings; withdraw some "
+				  "listings first");
+	r = editor_job_mark_partial(job);
+	if (r != 0)
+		return r;
+	batch = catalog_map_of("changes", round->changes);
+	round->changes = NULL;
+	catalog_map_count(&batch, "done", total - round->unsigned_count);
+	catalog_map_count(&batch, "total", total);
+	return editor_storage_fail(catalog_map_close(&batch, ret_batch), &job->error);
+}
+
+int editor_browser_next(struct editor_drafts *drafts, const char *id, const char *digest,
+			struct catalog_value **ret_batch, struct node_error *ret_error)
+{
+	struct round round;
+	int r = open_round(&round, drafts, id);
+
+	*ret_batch = NULL;
+	if (r != 0 || round.draft.state != EDITOR_DRAFT_PUBLISHING ||
+	    strcmp(digest, round.draft.digest) != 0)
+		return close_round(&round, r, ret_error);
+	round.changes = catalog_value_new_list();
+	r = round.changes != NULL ? survey(&round) : editor_storage_fail(-ENOMEM, &round.job.error);
+	if (r == 0)
+		r = hand_out(&round, ret_batch);
+	return close_round(&round, r, ret_error);
+}
+
+/* A time in the future counts too, so that no draft waits for a clock that was set back. */
+static bool is_abandoned(const struct editor_draft *draft)
+{
+	int64_t age_s = (int64_t)time(NULL) - draft->changed_s;
+
+	return age_s > EDITOR_BROWSER_SILENCE_S || age_s < -EDITOR_BROWSER_SILENCE_S;
+}
+
+int editor_browser_settle(struct editor_drafts *drafts, const char *id, bool stops,
+			  struct node_error *ret_error)
+{
+	struct round round;
+	int r = open_round(&round, drafts, id);
+
+	if (r != 0 || round.draft.state != EDITOR_DRAFT_PUBLISHING)
+		return close_round(&round, r, ret_error);
+	if (round.draft.is_partial && survey(&round) == 0 && round.unsigned_count == 0)
+		r = editor_job_end_published(&round.job, &round.attempt);
+	else if (stops)
+		r = end_failed(&round, "stopped",
+			       "an approver stopped the signing; publish the draft again to "
+			       "complete it");
+	else if (is_abandoned(&round.draft))
+		r = end_failed(&round, "abandoned",
+			       "the browser did not finish signing; publish the draft again to "
+			       "complete it");
+	return close_round(&round, r, ret_error);
+}
+
+void editor_browser_expire(struct editor_drafts *drafts)
+{
+	struct editor_draft *list = NULL;
+	size_t count = 0;
+
+	if (editor_drafts_list(drafts, 1U << EDITOR_DRAFT_PUBLISHING, &list, &count, NULL) != 0)
+		return;
+	for (size_t i = 0; i < count; i++)
+		if (is_abandoned(&list[i]))
+			(void)editor_browser_settle(drafts, list[i].id, false, NULL); /* repeated */
+	editor_drafts_list_free(list, count);
+}

@@ -1,0 +1,41 @@
+/* tools/editor/draft/browser.h - publishes the drafts of a hosted member, which a browser signs.
+ *
+ * After its approval, a draft is "publishing" while browsers fetch its unsigned changes.  Only the
+ * log shows what is signed, so any browser can continue, also after a restart of the editor.  The
+ * draft ends as described in publisher.h, with these further problems:
+ *   stopped            an approver stopped the signing;
+ *   abandoned          no browser has fetched changes for EDITOR_BROWSER_SILENCE_S;
+ *   too-many-listings  the member would have more listings than a host accepts.
+ *
+ * Errors   as in drafts.h and listings.h.
+ * Threads  any, several at once.
+ */
+#ifndef TOOLS_EDITOR_DRAFT_BROWSER_H
+#define TOOLS_EDITOR_DRAFT_BROWSER_H
+
+#include "tools/editor/draft/publisher.h"
+
+#define EDITOR_BROWSER_SILENCE_S ((int64_t)15 * 60)
+
+/* Set the function that receives the events of these drafts, before any other call. */
+void editor_browser_init(struct editor_drafts *drafts, editor_publish_audit audit, void *audit_arg);
+
+/* Check an approval, and make the draft "publishing".  Returns as editor_publisher_start(). */
+int editor_browser_start(struct editor_drafts *drafts, const char *id,
+			 const struct editor_approval *approval, struct node_error *ret_error);
+
+/* Get {changes, done, total}: the changes of the next batch, as signer.js takes them, and the
+ * numbers of signed and of all changes.  The caller owns *ret_batch.  It is NULL if the draft is
+ * not, or no longer, being published with this digest. */
+int editor_browser_next(struct editor_drafts *drafts, const char *id, const char *digest,
+			struct catalog_value **ret_batch, struct node_error *ret_error);
+
+/* End a draft that is being published if all of it is signed, if it is abandoned, or if stops.  In
+ * the last two cases, this succeeds even without the node. */
+int editor_browser_settle(struct editor_drafts *drafts, const char *id, bool stops,
+			  struct node_error *ret_error);
+
+/* End all abandoned drafts.  A failure leaves a draft for the next call. */
+void editor_browser_expire(struct editor_drafts *drafts);
+
+#endif
