@@ -32,6 +32,7 @@ static const char *label_of(const char *action)
 		{"erase-older", NODE_WORDS("Erased older versions")},
 		{"restore", NODE_WORDS("Prepared to restore a version")},
 		{"download", NODE_WORDS("Downloaded a workbook")},
+		{"batch", NODE_WORDS("Sent signed log entries")},
 		{"member-details", NODE_WORDS("Changed the member details")},
 		{"request-admission", NODE_WORDS("Asked to join")},
 		{"request-key", NODE_WORDS("Asked for a new key")},

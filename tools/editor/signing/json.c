@@ -23,28 +23,54 @@ int editor_signing_send(struct tools_editor_request *request, struct catalog_val
 	return r;
 }
 
+static const struct refusal {
+	int error;
+	unsigned status;
+	const char *code;
+} refusals[] = {
+	{-ENOENT, 403, "not-hosted"}, {-EPERM, 403, "suspended"}, {-EAGAIN, 409, "behind"},
+	{-E2BIG, 413, "too-large"},   {-EINVAL, 400, "invalid"},  {0, 503, "unavailable"},
+};
+
+static const struct refusal *find_refusal(int error)
+{
+	const struct refusal *refusal = refusals;
+
+	while (refusal->error != 0 && refusal->error != error)
+		refusal++;
+	return refusal;
+}
+
+const char *editor_signing_code(int error)
+{
+	return find_refusal(error)->code;
+}
+
+static int send_problem(struct tools_editor_request *request, unsigned status, const char *code,
+			const char *detail)
+{
+	struct catalog_value *problem = catalog_map_new();
+
+	request->status = status;
+	catalog_map_count(&problem, "status", status);
+	catalog_map_text(&problem, "code", code);
+	catalog_map_text(&problem, "detail", detail);
+	return editor_signing_send(request, problem);
+}
+
 int editor_signing_send_error(struct tools_editor_request *request, int error)
 {
-	static const struct {
-		int error;
-		unsigned status;
-		const char *code;
-	} codes[] = {
-		{-ENOENT, 403, "not-hosted"}, {-EPERM, 403, "suspended"}, {-EAGAIN, 409, "behind"},
-		{-E2BIG, 413, "too-large"},   {-EINVAL, 400, "invalid"},  {0, 503, "unavailable"},
-	};
-	struct catalog_value *problem = catalog_map_new();
-	size_t i = 0;
+	const struct refusal *refusal = find_refusal(error);
 
-	while (codes[i].error != 0 && codes[i].error != error)
-		i++;
-	request->status = codes[i].status;
-	catalog_map_count(&problem, "status", codes[i].status);
-	catalog_map_text(&problem, "code", codes[i].code);
-	catalog_map_text(&problem, "detail",
-			 request->error.text[0] != '\0' ? request->error.text
-							: node_error_words(error));
-	return editor_signing_send(request, problem);
+	return send_problem(request, refusal->status, refusal->code,
+			    request->error.text[0] != '\0' ? request->error.text
+							   : node_error_words(error));
+}
+
+int editor_signing_send_limit(struct tools_editor_request *request)
+{
+	return send_problem(request, 429, "too-many-batches",
+			    "the host accepts no more batches today; try again after 00:00 UTC");
 }
 
 void editor_signing_map_bytes(struct catalog_value **map, const char *key,

@@ -10,6 +10,12 @@ int editor_signing_send(struct tools_editor_request *request, struct catalog_val
 /* Send a handler's error and request->error as {status, code, detail}.  Returns as above. */
 int editor_signing_send_error(struct tools_editor_request *request, int error);
 
+/* The same for the refusal "too-many-batches". */
+int editor_signing_send_limit(struct tools_editor_request *request);
+
+/* The code that is sent for an error of the node; a constant. */
+const char *editor_signing_code(int error);
+
 /* Set a field to the base64 of bytes, as the functions of catalog/base/map.h do. */
 void editor_signing_map_bytes(struct catalog_value **map, const char *key,
 			      struct catalog_span bytes);

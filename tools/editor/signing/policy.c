@@ -6,6 +6,7 @@
 #include "catalog/base/value_get.h"
 #include "tools/editor/http/embedded.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/signing/json.h"
 #include "tools/editor/signing/state.h"
 
 /* Copy *policy up to the end of a directive's sources, and advance it. */
@@ -30,7 +31,11 @@ int editor_signing_allow(struct tools_editor_request *request)
 	const char *rest = standard;
 	int r;
 
-	(void)editor_signing_state(request, -1, &state); /* the signer reports a failure */
+	r = editor_signing_state(request, -1, &state);
+	if (r != 0) {
+		node_view_text(request->view, "signing_obstacle", editor_signing_code(r));
+		node_view_text(request->view, "signing_detail", request->error.text);
+	}
 	request->error = earlier;
 	peers = catalog_value_get(state, "peers");
 	node_page_policy_for(tools_editor_style, tools_editor_script, standard);
