@@ -11,7 +11,7 @@
 #include "tools/editor/draft/listings.h"
 #include "tools/editor/draft/storage.h"
 
-#define EDITOR_ATTEMPT_STALE \
+#define EDITOR_ATTEMPT_STALE                                                                       \
 	"listings have changed since the draft was compared with them; review the draft again"
 
 struct editor_attempt {

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/date.h"
-#include "tools/editor/draft/drafts.h"
+#include "tools/editor/draft/browser.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
 
@@ -94,6 +94,8 @@ static void add_group(struct tools_editor_request *request, const char *key,
 
 static int list_drafts(struct tools_editor_request *request, struct drafts *ret_drafts)
 {
+	if (request->editor->hosted[0] != '\0')
+		editor_browser_expire(request->editor->drafts);
 	return editor_drafts_list(request->editor->drafts, EDITOR_DRAFTS_ALL, &ret_drafts->items,
 				  &ret_drafts->count, &request->error);
 }

@@ -1,5 +1,6 @@
 libeditor_a_SOURCES += \
 	%D%/addresses.c %D%/addresses.h \
+	%D%/browser.c %D%/browser.h \
 	%D%/changes.c %D%/changes.h \
 	%D%/contacts.c %D%/contacts.h \
 	%D%/diff.c %D%/diff.h \

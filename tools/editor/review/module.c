@@ -5,7 +5,9 @@
 
 #include "catalog/base/casefold.h"
 #include "node/http/page/assets/embedded.h"
+#include "tools/editor/draft/browser.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/review/browser.h"
 #include "tools/editor/review/item.h"
 #include "tools/editor/review/overview.h"
 #include "tools/editor/review/result.h"
@@ -13,6 +15,11 @@
 
 #define WAIT_MS   1500 /* a draft that is published within this time needs no progress page */
 #define REFRESH_S "2"
+
+static bool is_hosted(const struct editor_review *review)
+{
+	return review->request->editor->hosted[0] != '\0';
+}
 
 static int go_to_draft(const struct editor_review *review)
 {
@@ -30,6 +37,8 @@ static int show_progress(struct editor_review *review)
 
 	if (review->draft.state != EDITOR_DRAFT_PUBLISHING)
 		return go_to_draft(review);
+	if (is_hosted(review))
+		return editor_review_show_signing(review);
 	if (!editor_publisher_progress(review->request->editor->publisher, review->draft.id, 0,
 				       &progress))
 		progress = (struct editor_progress){.step = "finishing"};
@@ -137,8 +146,10 @@ static int publish(struct editor_review *review)
 	    editor_plan_signed(review->summary, approval.withdraws_missing,
 			       approval.erases_older) == 0)
 		return show_mistake(review, "nothing");
-	r = editor_publisher_start(request->editor->publisher, review->draft.id, &approval,
-				   &request->error);
+	r = is_hosted(review) ? editor_browser_start(request->editor->drafts, review->draft.id,
+						     &approval, &request->error)
+			      : editor_publisher_start(request->editor->publisher, review->draft.id,
+						       &approval, &request->error);
 	if (r == -ERANGE)
 		return show_mistake(review, "number");
 	if (r == -EPERM)
@@ -154,8 +165,9 @@ static int publish(struct editor_review *review)
 				   "be incomplete."));
 	if (r != 0)
 		return show_refusal(review, r);
-	(void)editor_publisher_progress(review->request->editor->publisher, review->draft.id,
-					WAIT_MS, &progress); /* waits */
+	if (!is_hosted(review))
+		(void)editor_publisher_progress(review->request->editor->publisher,
+						review->draft.id, WAIT_MS, &progress); /* waits */
 	return go_to_draft(review);
 }
 
@@ -235,17 +247,23 @@ static const struct tools_editor_route routes[] = {
 	{"POST", "/drafts/{draft}/discard", EDITOR, TOOLS_EDITOR_BODY_FORM, post_discard},
 	{"POST", "/drafts/{draft}/return", APPROVER, TOOLS_EDITOR_BODY_FORM, post_return},
 	{"POST", "/drafts/{draft}/publish", APPROVER, TOOLS_EDITOR_BODY_FORM, post_publish},
+	{"POST", "/drafts/{draft}/sign", APPROVER, TOOLS_EDITOR_BODY_FORM,
+	 editor_review_send_changes},
+	{"POST", "/drafts/{draft}/stop", APPROVER, TOOLS_EDITOR_BODY_FORM,
+	 editor_review_stop_signing},
 	{0},
 };
 
 static int open_module(struct tools_editor *editor, struct node_error *ret_error)
 {
 	struct editor_publisher *publisher = NULL;
-	int r = editor->hosted[0] != '\0'
-			? 0
-			: editor_publisher_new(editor->drafts, editor_trail_note_publishing, editor,
-					       &publisher);
+	int r;
 
+	if (editor->hosted[0] != '\0') {
+		editor_browser_init(editor->drafts, editor_trail_note_publishing, editor);
+		return 0;
+	}
+	r = editor_publisher_new(editor->drafts, editor_trail_note_publishing, editor, &publisher);
 	editor->publisher = publisher;
 	return r == 0 ? 0
 		      : node_error_set(ret_error, r, "cannot start the publisher: %s",
