@@ -8,6 +8,7 @@
 #include "tools/editor/home/draft_lists.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/member/hosted.h"
 
 #define ITEMS_SHOWN        5
 #define IMPROVEMENTS_SHOWN 3
@@ -81,6 +82,7 @@ static int show_home(struct tools_editor_request *request)
 	/* Drafts remain available while the node is down. */
 	if (add_catalogue(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
+	editor_member_add_update(request);
 	return tools_editor_response_page(request, "home", NODE_WORDS("Home"));
 }
 

@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +17,8 @@
 #include "tools/editor/account/audit.h"
 #include "tools/editor/form/choices.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/member/hosted.h"
+#include "tools/editor/signing/page.h"
 
 #define TEXTS_MAX (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
 
@@ -30,6 +33,7 @@ struct input {
 struct form {
 	struct input contact, homepage, texts[TEXTS_MAX];
 	size_t text_count;
+	int64_t interval_days, old_interval_days; /* only of a hosted member */
 };
 
 /* --- showing ---------------------------------------------------------------------------------- */
@@ -70,6 +74,32 @@ static void add_text(struct tools_editor_request *request, struct node_view *vie
 			       : "");
 }
 
+static void add_intervals(struct node_view *view, const struct form *form)
+{
+	static const int64_t usual[] = {7, 30, CATALOG_DETAILS_INTERVAL_DAYS, 180, 365, 730};
+	struct node_view *options = node_view_list(view, "options");
+
+	node_view_print(view, "old", "%" PRId64, form->old_interval_days);
+	for (int64_t days = 1, i = 0; days <= CATALOG_DETAILS_INTERVAL_DAYS_MAX; days++) {
+		bool is_usual = (size_t)i < sizeof usual / sizeof *usual && usual[i] == days;
+		struct node_view *option;
+
+		i += is_usual;
+		if (!is_usual && days != form->interval_days && days != form->old_interval_days)
+			continue;
+		option = node_view_map(options, NULL);
+		node_view_number(option, "count", days);
+		node_view_print(option, "value", "%" PRId64, days);
+		node_view_flag(option, "selected", days == form->interval_days);
+	}
+}
+
+static bool has_details(const struct tools_editor_request *request)
+{
+	return catalog_charter_edition(request->charter) >=
+	       catalog_entry_edition(CATALOG_ENTRY_MEMBER);
+}
+
 static int show_form(struct tools_editor_request *request, const struct form *form)
 {
 	struct node_view *root = request->view, *errors = node_view_list(root, "errors");
@@ -80,9 +110,9 @@ static int show_form(struct tools_editor_request *request, const struct form *fo
 
 	if (language == NULL)
 		return -ENOMEM;
-	node_view_flag(root, "unavailable",
-		       catalog_charter_edition(request->charter) <
-			       catalog_entry_edition(CATALOG_ENTRY_MEMBER));
+	node_view_flag(root, "unavailable", !has_details(request));
+	if (request->editor->hosted[0] != '\0')
+		add_intervals(node_view_map(root, "interval"), form);
 	add_input(request, node_view_map(root, "contact"), errors, &form->contact, "contact");
 	add_input(request, node_view_map(root, "homepage"), errors, &form->homepage, "homepage");
 	for (size_t i = 0; i <= last; i++)
@@ -120,7 +150,14 @@ static int show_details(struct tools_editor_request *request)
 		form.texts[form.text_count++] = stored("description", tag, texts);
 	}
 	form.texts[form.text_count++] = stored("description", "", NULL);
-	node_view_text(request->view, "node_url", catalog_value_get_text(details, "url"));
+	form.interval_days = form.old_interval_days =
+		catalog_value_get_int(details, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
+	if (request->editor->hosted[0] == '\0')
+		node_view_text(request->view, "node_url", catalog_value_get_text(details, "url"));
+	else
+		node_view_flag(request->view, "signed",
+			       tools_editor_request_query(request, "signed")[0] != '\0');
+	editor_signing_add_nodes(request);
 	r = show_form(request, &form);
 	catalog_value_free(answer);
 	return r;
@@ -135,6 +172,17 @@ static const char *posted(const struct tools_editor_request *request, const char
 	return text != NULL ? text : "";
 }
 
+/* The menu offers only valid intervals, so any other text counts as the default. */
+static int64_t posted_interval(const struct tools_editor_request *request, const char *name)
+{
+	long days = strtol(posted(request, name, 0), NULL, 10);
+
+	return request->editor->hosted[0] != '\0' && days >= 1 &&
+			       days <= CATALOG_DETAILS_INTERVAL_DAYS_MAX
+		       ? days
+		       : CATALOG_DETAILS_INTERVAL_DAYS;
+}
+
 static void read_form(const struct tools_editor_request *request, struct form *ret_form)
 {
 	*ret_form = (struct form){
@@ -144,6 +192,8 @@ static void read_form(const struct tools_editor_request *request, struct form *r
 		.homepage = {.key = "homepage",
 			     .value = posted(request, "homepage", 0),
 			     .old = posted(request, "old-homepage", 0)},
+		.interval_days = posted_interval(request, "interval"),
+		.old_interval_days = posted_interval(request, "old-interval"),
 	};
 	for (size_t i = 0; i < TEXTS_MAX; i++) {
 		bool is_added = i == TEXTS_MAX - 1 ||
@@ -249,6 +299,8 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 		r = collect(&form->homepage,
 			    NODE_WORDS("Enter a web address, such as https://example.org/data."),
 			    changes);
+	if (r == 0 && form->interval_days != form->old_interval_days)
+		r = catalog_value_put_int(changes, "interval", form->interval_days);
 	has_error = form->contact.error != NULL || form->homepage.error != NULL;
 	check_added(form);
 	for (size_t i = 0; i < form->text_count && r == 0; i++) {
@@ -275,7 +327,8 @@ static int audit(const struct tools_editor_request *request, const char *action,
 	return editor_audit_write(request->editor->dir, &event);
 }
 
-/* Record which fields change, and then have the node sign them.  Nothing is signed unrecorded. */
+/* Record which fields change, and then have the node sign them, or show the signing page.  Nothing
+ * is signed unrecorded. */
 static int publish(struct tools_editor_request *request, const struct catalog_value *changes)
 {
 	struct catalog_value *message, *answer = NULL;
@@ -287,12 +340,16 @@ static int publish(struct tools_editor_request *request, const struct catalog_va
 
 		(void)catalog_value_at(changes, i, &key); /* for the key */
 		(void)snprintf(keys + len, sizeof keys - len, "%s%s", i > 0 ? ", " : "",
-			       key); /* three keys fit */
+			       key); /* four keys fit */
 	}
+	if (request->editor->hosted[0] != '\0' && !has_details(request))
+		return node_error_set(&request->error, -EPERM, "member details need edition 3");
 	r = audit(request, "member-details", keys);
 	if (r != 0)
 		return node_error_set(&request->error, r, "cannot write the audit log: %s",
 				      node_error_words(r));
+	if (request->editor->hosted[0] != '\0')
+		return editor_member_sign(request, changes);
 	message = catalog_value_clone(changes);
 	catalog_map_text(&message, "op", "member-set");
 	catalog_map_text(&message, "account", request->user.name);
@@ -319,6 +376,8 @@ static int save_details(struct tools_editor_request *request)
 		node_view_text(request->view, "node_problem", r != 0 ? request->error.text : "");
 	}
 	catalog_value_free(changes);
+	if (r == 0 && has_changes && request->editor->hosted[0] != '\0')
+		return 0; /* with the signing page */
 	if (r == 0)
 		return tools_editor_response_redirect(
 			request,
@@ -335,6 +394,10 @@ static int save_details(struct tools_editor_request *request)
 static const struct tools_editor_route routes[] = {
 	{"GET", "/member", TOOLS_EDITOR_ROLE_EDITOR, 0, show_details},
 	{"POST", "/member", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_LONG_FORM, save_details},
+	{"POST", "/member/sign", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_LONG_FORM,
+	 editor_member_send_changes},
+	{"POST", "/member/confirm", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_FORM,
+	 editor_member_confirm},
 	{0},
 };
 

@@ -1,0 +1,151 @@
+#include "tools/editor/member/hosted.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/model/entry.h"
+#include "tools/editor/http/response.h"
+#include "tools/editor/signing/json.h"
+#include "tools/editor/signing/page.h"
+#include "tools/editor/signing/state.h"
+
+int editor_member_sign(struct tools_editor_request *request, const struct catalog_value *changes)
+{
+	struct catalog_value *fields = catalog_map_new();
+	struct node_view *view = node_view_map(request->view, "signing");
+	struct catalog_buffer bytes = {0};
+	int r = catalog_value_encode(changes, &bytes);
+
+	/* In base64, because pages replace some characters of a text. */
+	editor_signing_map_bytes(&fields, "changes", catalog_buffer_span(&bytes));
+	catalog_buffer_close(&bytes);
+	if (r == 0 && fields == NULL)
+		r = -ENOMEM;
+	node_view_text(view, "subject", "details");
+	node_view_copy(view, fields, "changes");
+	catalog_value_free(fields);
+	return r != 0 ? r : editor_signing_page(request, "member-signing");
+}
+
+static int read_changes(const struct tools_editor_request *request,
+			struct catalog_value **ret_changes)
+{
+	struct catalog_buffer bytes = {0};
+	int r = editor_signing_decode(tools_editor_request_field(request, "changes"), &bytes);
+
+	if (r == 0)
+		r = catalog_value_decode(catalog_buffer_span(&bytes), ret_changes);
+	catalog_buffer_close(&bytes);
+	if (r != 0)
+		return r == -ENOMEM ? r : -EINVAL;
+	if (catalog_value_type(*ret_changes) != CATALOG_VALUE_MAP ||
+	    catalog_value_get(*ret_changes, "url") != NULL ||
+	    catalog_value_get(*ret_changes, "host") != NULL)
+		return -EINVAL;
+	return 0;
+}
+
+static struct catalog_value *batch_of(const struct catalog_value *details, struct catalog_span body)
+{
+	struct catalog_value *change = catalog_map_new(), *list = catalog_value_new_list();
+	int r = 0;
+
+	catalog_map_text(&change, "type", "details");
+	if (catalog_value_get(details, "index") != NULL)
+		catalog_map_count(&change, "prev", catalog_value_get_count(details, "index"));
+	else
+		catalog_map_null(&change, "prev");
+	editor_signing_map_bytes(&change, "body", body);
+	catalog_map_push(&r, list, change);
+	if (r == 0)
+		return catalog_map_of("changes", list);
+	catalog_value_free(list);
+	return NULL;
+}
+
+/* Apply changes to the bytes of the current entry, which keeps the keys of later versions.
+ * *ret_batch stays NULL if nothing changes. */
+static int apply(const struct catalog_value *details, const struct catalog_value *changes,
+		 struct catalog_value **ret_batch)
+{
+	struct catalog_buffer bytes = {0}, body = {0};
+	struct catalog_details_problem problem;
+	struct catalog_entry entry = {0};
+	int r = editor_signing_decode(catalog_value_get_text(details, "entry"), &bytes);
+
+	if (r == 0 && bytes.len > 0)
+		r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry);
+	if (r == 0)
+		r = catalog_details_update(entry.body, changes, &body, &problem);
+	if (r == 0 && (entry.body.len == 0 || body.len != entry.body.len ||
+		       memcmp(body.bytes, entry.body.bytes, body.len) != 0)) {
+		*ret_batch = batch_of(details, catalog_buffer_span(&body));
+		r = *ret_batch == NULL ? -ENOMEM : 0;
+	}
+	catalog_buffer_close(&bytes);
+	catalog_buffer_close(&body);
+	return r;
+}
+
+int editor_member_send_changes(struct tools_editor_request *request)
+{
+	struct catalog_value *changes = NULL, *state = NULL, *batch = NULL;
+	bool is_at_limit;
+	int r;
+
+	if (request->editor->hosted[0] == '\0')
+		return -ENOENT;
+	r = read_changes(request, &changes);
+	if (r == 0)
+		r = editor_signing_state(request, -1, &state);
+	if (r == 0)
+		r = apply(catalog_value_get(state, "details"), changes, &batch);
+	is_at_limit = editor_signing_is_at_limit(state);
+	catalog_value_free(changes);
+	catalog_value_free(state);
+	if (r != 0)
+		return editor_signing_send_error(request, r);
+	if (batch == NULL || !is_at_limit)
+		return editor_signing_send(request, batch != NULL ? batch : catalog_map_new());
+	catalog_value_free(batch);
+	return editor_signing_send_limit(request);
+}
+
+int editor_member_confirm(struct tools_editor_request *request)
+{
+	if (request->editor->hosted[0] == '\0')
+		return -ENOENT;
+	node_view_text(node_view_map(request->view, "signing"), "subject", "confirmation");
+	return editor_signing_page(request, "member-signing");
+}
+
+void editor_member_add_update(struct tools_editor_request *request)
+{
+	const struct catalog_value *members;
+	struct catalog_value *status = NULL;
+
+	if (request->editor->hosted[0] == '\0' ||
+	    tools_editor_request_ask(request,
+				     catalog_map_of("op", catalog_value_new_string("status")),
+				     &status) != 0)
+		return;
+	members = catalog_value_get(status, "members");
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const char *due =
+			catalog_value_get_text(catalog_value_get(member, "hosting"), "due");
+		struct node_view *view;
+
+		if (strcmp(catalog_value_get_text(member, "name"), request->member) != 0 ||
+		    due[0] == '\0')
+			continue;
+		view = node_view_map(request->view, "update");
+		node_view_time(view, "due", NODE_VIEW_DATE, due);
+		node_view_flag(view, "overdue", catalog_value_get_bool(member, "old"));
+	}
+	catalog_value_free(status);
+	editor_signing_add_nodes(request);
+}
