@@ -77,6 +77,7 @@ libtools_a_SOURCES = \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \
 	%D%/command/operate/hide.c %D%/command/operate/hide.h \
+	%D%/command/operate/host.c %D%/command/operate/host.h \
 	%D%/command/operate/token.c %D%/command/operate/token.h \
 	%D%/command/operate/site.c %D%/command/operate/site.h \
 	%D%/command/operate/tree.c %D%/command/operate/tree.h \

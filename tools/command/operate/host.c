@@ -1,0 +1,132 @@
+#include "tools/command/operate/host.h"
+
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/entry.h"
+#include "tools/command/output.h"
+#include "tools/command/table.h"
+
+/* Send a request about the member on the command line, if there is one.  The caller owns
+ * *ret_answer.  Returns 0 or an exit status. */
+static int ask(const struct tools_call *call, const char *op, struct catalog_value **ret_answer)
+{
+	struct node_client *client = NULL;
+	struct catalog_value *request;
+	int status = tools_call_open(call, &client);
+
+	if (status != 0)
+		return status;
+	request = tools_call_request(op);
+	catalog_map_optional(&request, "member", call->words[0]);
+	status = tools_call_ask(call, client, request, ret_answer);
+	node_client_close(client);
+	return status;
+}
+
+/* print returns 0 or an exit status. */
+static int run(const struct tools_call *call, const char *op,
+	       int (*print)(const struct tools_call *, const struct catalog_value *))
+{
+	struct catalog_value *answer = NULL;
+	int status = ask(call, op, &answer);
+
+	if (status == 0)
+		status = call->json ? tools_call_print_json(call, answer) : print(call, answer);
+	catalog_value_free(answer);
+	return status;
+}
+
+static int add_row(struct tools_table *table, const struct catalog_value *member)
+{
+	const char *last_batch = catalog_value_get_text(member, "last_batch");
+	char listings[TOOLS_OUTPUT_TEXT_BYTES], last[TOOLS_OUTPUT_TEXT_BYTES];
+	char today[TOOLS_OUTPUT_TEXT_BYTES];
+	const char *const cells[] = {catalog_value_get_text(member, "name"),
+				     catalog_value_get_text(member, "state"),
+				     listings,
+				     last_batch[0] != '\0' ? last : "never",
+				     today,
+				     catalog_value_get_text(member, "title")};
+	int r = 0;
+
+	tools_output_count(catalog_value_get_count(member, "listings"), listings);
+	tools_output_time(last_batch, last);
+	tools_output_count(catalog_value_get_count(member, "batches_today"), today);
+	for (size_t i = 0; r == 0 && i < COUNT(cells); i++)
+		r = tools_table_add(table, i == 0 ? TOOLS_TERMINAL_BOLD : TOOLS_TERMINAL_PLAIN,
+				    cells[i]);
+	return r;
+}
+
+static int print_list(const struct tools_call *call, const struct catalog_value *answer)
+{
+	static const struct tools_table_column columns[] = {
+		{"MEMBER", TOOLS_TABLE_LEFT, 0},         {"STATE", TOOLS_TABLE_LEFT, 0},
+		{"LISTINGS", TOOLS_TABLE_RIGHT, 0},      {"LAST BATCH", TOOLS_TABLE_LEFT, 0},
+		{"BATCHES TODAY", TOOLS_TABLE_RIGHT, 0}, {"TITLE", TOOLS_TABLE_LEFT, 12}};
+	const struct catalog_value *members = catalog_value_get(answer, "members");
+	struct tools_table *table = NULL;
+	int r;
+
+	if (catalog_value_count(members) == 0) {
+		tools_terminal_say(&call->out, "This node hosts no members.");
+		return 0;
+	}
+	r = tools_table_new(columns, COUNT(columns), &table);
+	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++)
+		r = add_row(table, catalog_value_at(members, i, NULL));
+	if (r == 0)
+		tools_table_print(table, &call->out);
+	tools_table_free(table);
+	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+}
+
+static int print_added(const struct tools_call *call, const struct catalog_value *answer)
+{
+	const char *name = catalog_value_get_text(answer, "member");
+	const char *state = catalog_value_get_text(answer, "state");
+	unsigned edition = catalog_entry_edition(CATALOG_ENTRY_MEMBER);
+
+	tools_terminal_say(&call->out, "This node %s hosts %s.",
+			   catalog_value_get_bool(answer, "changed") ? "now" : "already", name);
+	if (strcmp(state, "waiting") == 0)
+		tools_terminal_say(&call->out,
+				   "The charter has no member of that name. It can publish once "
+				   "the council has admitted it.");
+	else if (strcmp(state, "suspended") == 0)
+		tools_terminal_say(&call->out, "It is suspended, and can publish once the council "
+					       "has readmitted it.");
+	if (catalog_value_get_count(answer, "edition") < edition)
+		tools_terminal_say(&call->out,
+				   "Until the federation adopts edition %u, pages cannot name the "
+				   "host, and show the member as out of contact between its "
+				   "updates. Publishing works.",
+				   edition);
+	return 0;
+}
+
+static int print_removed(const struct tools_call *call, const struct catalog_value *answer)
+{
+	tools_terminal_say(&call->out,
+			   "This node no longer hosts %s. Its listings remain in the catalogue.",
+			   catalog_value_get_text(answer, "member"));
+	return 0;
+}
+
+int tools_command_host_list(const struct tools_call *call)
+{
+	return run(call, "hosted", print_list);
+}
+
+int tools_command_host_add(const struct tools_call *call)
+{
+	return run(call, "host-add", print_added);
+}
+
+int tools_command_host_remove(const struct tools_call *call)
+{
+	return run(call, "host-remove", print_removed);
+}
