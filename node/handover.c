@@ -26,7 +26,7 @@ struct node_handover {
 	uv_async_t wake;
 	bool is_closed; /* wake is */
 	pthread_mutex_t mutex;
-	bool is_stopped;
+	bool is_stopped, has_moved;
 	struct work *all; /* the newest first */
 };
 
@@ -73,13 +73,18 @@ static void done(void *arg)
 	struct work *work = arg;
 	struct node_handover *handover = work->handover;
 	struct work **at = &handover->all;
+	bool has_moved;
 
 	lock(handover);
 	while (*at != work)
 		at = &(*at)->next;
 	*at = work->next;
+	has_moved = handover->has_moved;
+	handover->has_moved = false;
 	unlock(handover);
 	free(work);
+	if (!handover->is_stopped && has_moved)
+		handover->options.moved(handover->options.arg);
 	if (!handover->is_stopped)
 		handover->options.after(handover->options.arg);
 	free_when_idle(handover);
@@ -159,6 +164,13 @@ int node_handover_add(struct node_handover *handover, void (*run_it)(void *arg),
 	if (r != 0)
 		free(work);
 	return r;
+}
+
+void node_handover_moved(struct node_handover *handover)
+{
+	lock(handover);
+	handover->has_moved = true;
+	unlock(handover);
 }
 
 static void on_closed(uv_handle_t *wake)

@@ -1,7 +1,7 @@
 /* node/handover.h - lets other threads submit work to the write queue (node/jobs.h), which only the
  * loop's thread may access.
  *
- * Threads  node_handover_add(): any. All other functions: the loop's.
+ * Threads  node_handover_add(), _moved(): any. All other functions: the loop's.
  * Limits   each submitter waits for its work, so the queue is bounded by the number of submitters.
  */
 #ifndef NODE_HANDOVER_H
@@ -20,6 +20,7 @@ struct node_handover_options {
 	/* On the loop: */
 	void (*before)(void *arg); /* work is about to begin, */
 	void (*after)(void *arg);  /* and is done */
+	void (*moved)(void *arg);  /* after node_handover_moved() */
 	void *arg;
 };
 
@@ -32,6 +33,9 @@ int node_handover_new(const struct node_handover_options *options,
  * then neither is called. */
 int node_handover_add(struct node_handover *handover, void (*run)(void *arg),
 		      void (*refuse)(void *arg), void *arg);
+
+/* For work that is running: it has changed the log of another member. */
+void node_handover_moved(struct node_handover *handover);
 
 /* Refuse what has not begun, and what is added from now on.  What runs goes on to its end.
  * It frees itself when the loop runs on: until then it can be added to.  NULL is allowed. */

@@ -41,6 +41,7 @@ libnode_a_SOURCES = \
 	%D%/evidence.c %D%/evidence.h \
 	%D%/answer/export.c %D%/answer/export.h \
 	%D%/answer/follow.c %D%/answer/follow.h \
+	%D%/http/api/bundles.c %D%/http/api/bundles.h \
 	%D%/http/api/follow.c %D%/http/api/follow.h \
 	%D%/http/api/feed.c %D%/http/api/feed.h \
 	%D%/http/api/feeds.c %D%/http/api/feeds.h \

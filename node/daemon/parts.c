@@ -333,6 +333,7 @@ static int open_handover(struct node_daemon *daemon, struct node_error *ret_erro
 						      .jobs = daemon->jobs,
 						      .before = on_show,
 						      .after = on_published,
+						      .moved = on_moved,
 						      .arg = daemon};
 	int r = node_handover_new(&options, &daemon->handover);
 

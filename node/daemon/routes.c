@@ -3,7 +3,9 @@
 #include <errno.h>
 #include <stdlib.h>
 
+#include "node/hosting/limits.h"
 #include "node/http/api/api.h"
+#include "node/http/api/bundles.h"
 #include "node/http/api/feeds.h"
 #include "node/http/api/follow.h"
 #include "node/http/api/llms.h"
@@ -393,6 +395,13 @@ static const struct node_http_route reads[] = {
 	 .answer = node_http_follow_changes,
 	 .name = "follow",
 	 .summary = "Get changes after a position, to update an external database or index"},
+	{.path = "/api/v1/bundles/{member}",
+	 .forms = {NODE_HTTP_REQUEST_BYTES},
+	 .parameters = "from",
+	 .answer = node_http_bundles_get,
+	 .name = "bundle",
+	 .summary = "Get a member's log as a bundle, with that member's signature",
+	 .needs_signature = true},
 	{.path = "/api/openapi.json",
 	 .forms = {NODE_HTTP_REQUEST_JSON},
 	 .parameters = "",
@@ -477,6 +486,16 @@ static const struct node_http_route writes[] = {
 	 .name = "publish",
 	 .summary = "Publish many listings as newline-delimited JSON in the export format",
 	 .shape = PUBLISHED_SHAPE},
+	{.method = "POST",
+	 .path = "/api/v1/bundles",
+	 .forms = {NODE_HTTP_REQUEST_JSON},
+	 .parameters = "",
+	 .body_max = NODE_HOSTING_BODY_BYTES_MAX,
+	 .screen = node_http_bundles_screen,
+	 .answer = node_http_bundles_post,
+	 .name = "submit",
+	 .summary = "Add a signed batch to the log of a hosted member",
+	 .shape = BATCH_SHAPE},
 };
 
 _Static_assert(NODE_PAGE_POLICY_BYTES <= NODE_HTTP_ROUTE_POLICY_BYTES, "the policy fits");

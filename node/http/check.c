@@ -44,6 +44,8 @@ static void look_at_length(struct headers *headers, const char *value)
 		refuse(headers, 400, "Content-Length is not a number");
 	else if (len <= 9 && strtoul(value, NULL, 10) <= headers->body_max)
 		return;
+	else if (headers->check->may_write && headers->check->writes->screen != NULL)
+		refuse(headers, 413, "the batch is larger than 4 MiB; publish smaller batches");
 	else if (headers->check->may_write)
 		refuse(headers, 413,
 		       "request body too large (limit 1 MiB for one listing, 64 MiB for a bulk "

@@ -211,7 +211,7 @@ static int read_body(struct node_http_exchange *exchange, struct node_http_reque
 	return node_http_request_read_body(request, &exchange->body, NULL, error);
 }
 
-/* Where listings are only taken there is nothing to read. */
+/* Where listings or batches are only taken there is nothing to read. */
 static enum MHD_Result ask_for_post(const struct node_http_exchange *exchange)
 {
 	struct node_http_reply reply = {.allow = "POST"};
@@ -331,8 +331,7 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 					      .public_url = http->options.public_url,
 					      .takes_post = route != NULL && route->takes_post,
 					      .writes = writes,
-					      .may_write = writes != NULL &&
-							   node_http_writes_are_on(http->writes)};
+					      .may_write = node_http_writes_allow(http->writes, writes)};
 	unsigned status;
 
 	exchange->seen = true;
@@ -518,15 +517,16 @@ static int open_writes(struct node_http *http)
 {
 	const struct node_http_options *options = &http->options;
 
-	if (options->tokens_dir == NULL)
+	assert(options->tokens_dir == NULL || (options->handover != NULL && options->member != NULL));
+	if (options->handover == NULL)
 		return 0;
-	assert(options->handover != NULL);
-	assert(options->member != NULL);
 	return node_http_writes_new(
 		&(struct node_http_writes_options){.handover = options->handover,
 						   .dir = options->tokens_dir,
 						   .member = options->member,
 						   .control = options->control,
+						   .store = options->store,
+						   .behind_tls = options->behind_tls,
 						   .charter = options->charter,
 						   .log = options->log,
 						   .send = &http->send},

@@ -116,6 +116,8 @@ int node_http_reply_problem(struct node_http_reply *reply, unsigned status, cons
 		catalog_map_text(&problem, "reason", catalog_hidden_reason_name(hidden.reason));
 		catalog_map_text(&problem, "by", node_display_decider(&hidden));
 	}
+	if (status == 413)
+		catalog_map_text(&problem, "code", "too-large");
 	/* about:blank: the title says what the status means, and no more is to be known. */
 	if (problem != NULL &&
 	    catalog_value_set(problem, "type", catalog_value_new_string("about:blank")) == 0 &&

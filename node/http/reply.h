@@ -49,6 +49,8 @@ struct node_http_reply {
 	struct catalog_buffer links; /* the value of Link, with a NUL; empty: none */
 	const char *allow;  /* of a 405, methods that there are; NULL: GET and HEAD */
 	const char *coding; /* that the body is encoded in (node/http/encode.h); NULL: none */
+	const char *challenge;  /* of a 401; NULL: a bearer token */
+	unsigned retry_after_s; /* of a 429; 0: one second */
 };
 
 /* End a reply's memory, and its stream. */

@@ -91,13 +91,18 @@ struct node_http_route {
 	bool takes_post;            /* with a body of at most NODE_HTTP_REQUEST_BODY_MAX */
 	const char *method;         /* of what writes; NULL: it only asks */
 	size_t body_max;            /* bytes, of what writes; 0: it has none */
+	/* Set for a write whose body is signed, and which needs no token.  It sees the start of the
+	 * body on a server thread.  If it sets the reply's status, that is the response, and the rest
+	 * of the body is discarded. */
+	node_http_route_answer *screen;
+	bool needs_signature; /* a read with node/hosting/authorization.h */
 };
 
 /* Everything that a server serves. */
 struct node_http_routes {
 	const struct node_http_route *reads;
 	size_t read_count;
-	const struct node_http_route *writes; /* run on the writer; the client needs a token */
+	const struct node_http_route *writes; /* run on the writer; see node/http/writes.h */
 	size_t write_count;
 	/* State that the handlers share while the server runs.  Returns 0, -ENOMEM. */
 	int (*new_state)(struct catalog_store *store, const struct catalog_charter *charter,

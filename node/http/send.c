@@ -37,6 +37,14 @@ static void add(struct MHD_Response *response, const char *name, const char *val
 	(void)MHD_add_response_header(response, name, value);
 }
 
+static void add_retry_after(struct MHD_Response *response, unsigned seconds)
+{
+	char text[16];
+
+	(void)snprintf(text, sizeof text, "%u", seconds); /* it fits */
+	add(response, MHD_HTTP_HEADER_RETRY_AFTER, text);
+}
+
 /* Which of the reply's properties another request may change, and how the body is encoded. */
 static void add_variants(struct MHD_Response *response, const struct node_http_reply *reply)
 {
@@ -111,7 +119,8 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 	if (strcmp(reply->type, "text/event-stream") == 0)
 		add(response, "X-Accel-Buffering", "no"); /* nginx would wait for more */
 	if (status == 401)
-		add(response, MHD_HTTP_HEADER_WWW_AUTHENTICATE, "Bearer realm=\"fedcat\"");
+		add(response, MHD_HTTP_HEADER_WWW_AUTHENTICATE,
+		    reply->challenge != NULL ? reply->challenge : "Bearer realm=\"fedcat\"");
 	if (status == 405)
 		add(response, MHD_HTTP_HEADER_ALLOW, reply->allow != NULL ? reply->allow : METHODS);
 	if (status == 426)
@@ -120,9 +129,9 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 	if (reply->needs_websocket)
 		add(response, "Sec-WebSocket-Version", NODE_UPGRADE_VERSION);
 	if (status == 429)
-		add(response, MHD_HTTP_HEADER_RETRY_AFTER, "1");
+		add_retry_after(response, reply->retry_after_s > 0 ? reply->retry_after_s : 1);
 	if (status == 503)
-		add(response, MHD_HTTP_HEADER_RETRY_AFTER, "30");
+		add_retry_after(response, 30);
 	/* Who asks in ways that may be read differently elsewhere is not listened to any longer;
 	 * and who is told to come back holds no place meanwhile. */
 	if (status == 503 || status == 400 || status == 405 || status == 413 || status == 414 ||

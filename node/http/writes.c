@@ -16,6 +16,7 @@
 #include "node/security.h"
 
 #define SCHEME "Bearer "
+#define OVERLOADED "this node is overloaded; try again later"
 #define SEND_S 1 /* how long a stop waits for the last responses to be sent */
 
 struct node_http_writes {
@@ -35,7 +36,9 @@ struct node_http_write {
 	struct node_http_writer writer;
 	struct node_http_client client;
 	struct catalog_buffer body;
-	size_t announced; /* bytes of the body */
+	size_t length;    /* of the body, from Content-Length */
+	size_t announced; /* bytes that are reserved for it */
+	enum { SCREEN_PASSED, SCREEN_WAITING, SCREEN_ANSWERED } screen;
 	struct node_http_request request;
 	bool is_begun;
 	int outcome; /* of route->answer, or why it was not called */
@@ -104,15 +107,18 @@ void node_http_writes_free(struct node_http_writes *writes)
 
 /* --- who may ---------------------------------------------------------------------------------- */
 
-bool node_http_writes_are_on(const struct node_http_writes *writes)
+bool node_http_writes_allow(const struct node_http_writes *writes,
+			    const struct node_http_route *route)
 {
 	struct node_token *list = NULL;
 	struct node_error ignored;
 	size_t count = 0;
 	int r;
 
-	if (writes == NULL)
+	if (writes == NULL || route == NULL)
 		return false;
+	if (route->screen != NULL || writes->options.dir == NULL)
+		return route->screen != NULL;
 	r = node_tokens_read(writes->options.dir, &list, &count, &ignored);
 	free(list);
 	return r != 0 || count > 0; /* that a file does not read is told to who writes */
@@ -132,12 +138,13 @@ static void log_failure(struct node_log *log, const struct node_http_client *cli
 void node_http_writes_log_disabled(const struct node_http_writes *writes,
 				   struct MHD_Connection *connection, struct node_log *log)
 {
+	bool takes_tokens = writes != NULL && writes->options.dir != NULL;
 	struct node_http_client client;
 
 	if (log == NULL || node_http_send_header(connection, MHD_HTTP_HEADER_AUTHORIZATION) == NULL)
 		return;
-	node_http_client_find(connection, writes != NULL, &client);
-	log_failure(log, &client, writes != NULL ? "unknown" : "disabled", NULL);
+	node_http_client_find(connection, takes_tokens, &client);
+	log_failure(log, &client, takes_tokens ? "unknown" : "disabled", NULL);
 }
 
 /* Returns 0, or the status that refuses it and why. */
@@ -205,9 +212,7 @@ static unsigned admit(const struct node_http_writes *writes, struct MHD_Connecti
 /* Keep room for what is announced.  Returns whether there is some. */
 static bool announce(struct node_http_write *write)
 {
-	const char *length =
-		node_http_send_header(write->connection, MHD_HTTP_HEADER_CONTENT_LENGTH);
-	size_t len = length != NULL ? strtoul(length, NULL, 10) : 0; /* it was looked at */
+	size_t len = write->length;
 	struct node_http_writes *writes = write->writes;
 	bool fits;
 
@@ -224,30 +229,35 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 				const struct node_http_route *route,
 				struct node_http_write **ret_write, const char **ret_why)
 {
+	const char *length = node_http_send_header(connection, MHD_HTTP_HEADER_CONTENT_LENGTH);
+	bool is_signed = route->screen != NULL;
 	struct node_http_write *write;
-	struct node_token token;
+	struct node_token token = {0};
 	struct node_http_client client;
 	unsigned status;
 
-	/* Writes are accepted only on loopback or behind a declared proxy. */
-	node_http_client_find(connection, true, &client);
-	status = admit(writes, connection, route, &client, &token, ret_why);
+	/* Tokens are accepted only on loopback or behind a declared proxy. */
+	node_http_client_find(connection, !is_signed || writes->options.behind_tls, &client);
+	status = is_signed ? 0 : admit(writes, connection, route, &client, &token, ret_why);
 	if (status != 0)
 		return status;
 	write = calloc(1, sizeof *write);
-	*ret_why = "this node is overloaded; try again later";
+	*ret_why = OVERLOADED;
 	if (write == NULL)
 		return 503;
 	write->writes = writes;
 	write->connection = connection;
 	write->route = route;
 	write->client = client;
+	write->length = length != NULL ? strtoul(length, NULL, 10) : 0; /* it was looked at */
+	write->screen = is_signed ? SCREEN_WAITING : SCREEN_PASSED;
 	write->writer = (struct node_http_writer){
 		.is_stopped = &writes->is_stopped,
+		.client = &write->client,
 		.token = token,
 		.match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_MATCH),
 		.none_match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_NONE_MATCH)};
-	if (!announce(write)) {
+	if (!is_signed && !announce(write)) {
 		free(write);
 		return 503;
 	}
@@ -255,17 +265,52 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	return 0;
 }
 
+static struct node_http_context context_of(const struct node_http_write *write)
+{
+	const struct node_http_writes_options *options = &write->writes->options;
+
+	return (struct node_http_context){.routes = options->send->routes,
+					  .request = &write->request,
+					  .form = write->route->forms[0],
+					  .lang = "",
+					  .prefix = options->send->prefix,
+					  .store = options->store,
+					  .charter = options->charter,
+					  .log = options->log,
+					  .member = options->member,
+					  .writer = &write->writer};
+}
+
+/* Show the route's screen what has arrived, and reserve memory for the body if it passes. */
+static void screen(struct node_http_write *write)
+{
+	struct node_http_context context = context_of(write);
+
+	write->request.json = catalog_buffer_span(&write->body);
+	write->outcome = write->route->screen(&context, &write->reply, &write->error);
+	if (write->outcome == 0 && write->reply.status == 0 && !announce(write))
+		write->outcome = node_error_set(&write->error, -EBUSY, OVERLOADED);
+	write->screen =
+		write->outcome == 0 && write->reply.status == 0 ? SCREEN_PASSED : SCREEN_ANSWERED;
+	if (write->screen == SCREEN_ANSWERED)
+		catalog_buffer_close(&write->body);
+}
+
 int node_http_writes_take(struct node_http_write *write, const char *bytes, size_t len)
 {
 	int r;
 
-	if (len > write->announced - write->body.len)
+	if (write->screen == SCREEN_ANSWERED)
+		return 0;
+	if (len > write->length - write->body.len)
 		return -E2BIG;
 	r = catalog_buffer_append(&write->body, bytes, len);
 	if (r == 0)
 		r = catalog_buffer_reserve(&write->body, 1);
 	if (r == 0)
 		write->body.bytes[write->body.len] = '\0';
+	if (write->screen == SCREEN_WAITING && write->body.len >= NODE_HTTP_WRITES_SCREEN_BYTES)
+		screen(write);
 	return r;
 }
 
@@ -304,15 +349,7 @@ static void run(void *arg)
 	struct node_http_write *write = arg;
 	const struct node_http_writes_options *options = &write->writes->options;
 	struct node_security_fields actor = {0};
-	struct node_http_context context = {.routes = options->send->routes,
-					    .request = &write->request,
-					    .form = write->route->forms[0],
-					    .lang = "",
-					    .prefix = options->send->prefix,
-					    .charter = options->charter,
-					    .log = options->log,
-					    .member = options->member,
-					    .writer = &write->writer};
+	struct node_http_context context = context_of(write);
 
 	node_security_text(&actor, "token", write->writer.token.name);
 	node_security_text(&actor, "client", write->client.address);
@@ -326,6 +363,8 @@ static void run(void *arg)
 	}
 	if (write->outcome == -EACCES) /* an id outside the token's scope */
 		log_failure(options->log, &write->client, "forbidden", &write->writer.token);
+	if (write->route->screen != NULL && write->reply.status == 200)
+		node_handover_moved(options->handover);
 	resume(write);
 }
 
@@ -422,6 +461,10 @@ enum MHD_Result node_http_writes_go_on(struct node_http_write *write, const char
 	r = node_http_request_read_write(write->route, target, &write->request, &write->error);
 	if (r != 0)
 		return send_error(write, r == -ENAMETOOLONG ? 414 : 400);
+	if (write->screen == SCREEN_WAITING)
+		screen(write);
+	if (write->screen == SCREEN_ANSWERED)
+		return answer(write);
 	status = check_coding(write);
 	if (status != 0)
 		return send_error(write, status);

@@ -2,7 +2,9 @@
  * queueing for the writer. A queued connection holds no thread.
  *
  * The token (node/home/tokens.h) is checked before the body is read. If the node has no tokens,
- * requests are refused as if it had no write API.
+ * requests are refused as if it had no write API.  A route with a screen needs no token.  Until the
+ * screen has passed the start of its body, a request takes no share of the memory for bodies and
+ * does not reach the writer.
  *
  * Threads  node_http_writes_new(), _stop(), _free(): one. All other functions: the server's.
  * Limits   the row's body_max per request, NODE_HTTP_WRITES_TOGETHER_MAX for all concurrent
@@ -16,14 +18,17 @@
 
 #include "node/handover.h"
 #include "node/home/tokens.h"
+#include "node/http/client.h"
 #include "node/http/route.h"
 #include "node/http/send.h"
 
 #define NODE_HTTP_WRITES_TOGETHER_MAX (128u << 20) /* bytes */
+#define NODE_HTTP_WRITES_SCREEN_BYTES 8192 /* that a screen sees, unless the body is shorter */
 
 /* Who writes, and under which condition: what the handler of such a route gets. */
 struct node_http_writer {
 	const atomic_bool *is_stopped; /* set by node_http_writes_stop() */
+	const struct node_http_client *client;
 	struct node_token token;
 	const char *match, *none_match; /* the headers If-Match and If-None-Match; NULL: none */
 };
@@ -34,8 +39,10 @@ struct node_http_write; /* one request */
 /* All borrowed. */
 struct node_http_writes_options {
 	struct node_handover *handover;
-	const char *dir;    /* the node's, with its tokens */
-	const char *member; /* whose node it is */
+	const char *dir;    /* the node's, with its tokens; NULL: none are accepted */
+	const char *member; /* whose node it is; NULL: a mirror */
+	bool behind_tls;
+	struct catalog_store *store;
 	struct node_control *control;
 	const struct catalog_charter *charter;
 	struct node_log *log;
@@ -46,7 +53,7 @@ struct node_http_writes_options {
 int node_http_writes_new(const struct node_http_writes_options *options,
 			 struct node_http_writes **ret_writes);
 
-/* Log a write with credentials that is refused because node_http_writes_are_on() is false, as it is
+/* Log a write with credentials that is refused because node_http_writes_allow() is false, as it is
  * after the last token was revoked.  writes and log may be NULL. */
 void node_http_writes_log_disabled(const struct node_http_writes *writes,
 				   struct MHD_Connection *connection, struct node_log *log);
@@ -56,8 +63,9 @@ void node_http_writes_log_disabled(const struct node_http_writes *writes,
 void node_http_writes_stop(struct node_http_writes *writes);
 void node_http_writes_free(struct node_http_writes *writes); /* stopped; NULL is allowed */
 
-/* Whether there is a token.  NULL is allowed, and has none. */
-bool node_http_writes_are_on(const struct node_http_writes *writes);
+/* Whether a write route is served: it has a screen, or there is a token.  Both may be NULL. */
+bool node_http_writes_allow(const struct node_http_writes *writes,
+			    const struct node_http_route *route);
 
 /* A request to write begins whose headers were looked at.  The caller owns *ret_write.  Returns 0,
  * or the status that refuses it and why. */

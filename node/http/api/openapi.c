@@ -13,6 +13,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/search/index/facets.h"
+#include "node/hosting/authorization.h"
 #include "node/http/route.h"
 
 static const struct parameter {
@@ -37,7 +38,10 @@ static const struct parameter {
 	 "Only listings modified on or after this date. In feeds: signed at or after this time.",
 	 NULL},
 	{"time", "Interval that the temporal coverage must overlap, such as 1990..2000.", NULL},
-	{"from", "Start of the interval. An alternative to time.", NULL},
+	{"from",
+	 "Start of the interval. An alternative to time. For a bundle: the index of the first "
+	 "entry.",
+	 NULL},
 	{"to", "End of the interval. An alternative to time.", NULL},
 	{"bbox", "Bounding box for the spatial coverage: west,south,east,north in degrees.", NULL},
 	{"west", "One side of the bounding box, in degrees. Give all four sides instead of bbox.",
@@ -329,14 +333,17 @@ static struct catalog_value *problem(void)
 	return closed(&fields);
 }
 
-/* What a request that writes sends: a listing, or lines of them. */
+/* What a request that writes sends: a listing, lines of them, or a bundle. */
 static struct catalog_value *request_body(const struct node_http_route *route)
 {
 	bool is_one = strstr(route->path, "{id}") != NULL;
 	struct catalog_value *content, *fields;
 
 	content = catalog_map_new();
-	catalog_map_value(&content, is_one ? "application/json" : "application/x-ndjson",
+	catalog_map_value(&content,
+			  route->screen != NULL ? "application/octet-stream"
+			  : is_one              ? "application/json"
+						: "application/x-ndjson",
 			  media(is_one ? schema_of("map") : NULL));
 	fields = catalog_map_new();
 	catalog_map_bool(&fields, "required", true);
@@ -344,14 +351,14 @@ static struct catalog_value *request_body(const struct node_http_route *route)
 	return closed(&fields);
 }
 
-/* With which token one may write. */
-static struct catalog_value *security(void)
+/* The requirement to use one of schemes(). */
+static struct catalog_value *security(const char *scheme)
 {
 	struct catalog_value *list = catalog_value_new_list();
 	struct catalog_value *token;
 
 	token = catalog_map_new();
-	catalog_map_value(&token, "token", catalog_value_new_list());
+	catalog_map_value(&token, scheme, catalog_value_new_list());
 	if (list == NULL || catalog_map_append(&token, list) == 0)
 		return list;
 	catalog_value_free(list);
@@ -371,8 +378,10 @@ static struct catalog_value *operation(const struct node_http_route *route)
 	catalog_map_text(&fields, "operationId", route->name);
 	catalog_map_text(&fields, "summary", route->summary);
 	catalog_map_value(&fields, "parameters", route_parameters(route->path, route->parameters));
-	if (route->method != NULL)
-		catalog_map_value(&fields, "security", security());
+	if (route->method != NULL && route->screen == NULL)
+		catalog_map_value(&fields, "security", security("token"));
+	if (route->needs_signature)
+		catalog_map_value(&fields, "security", security("member"));
 	if (route->body_max > 0)
 		catalog_map_value(&fields, "requestBody", request_body(route));
 	catalog_map_value(&fields, "responses", closed(&responses));
@@ -416,18 +425,24 @@ static struct catalog_value *all_paths(const struct node_http_routes *routes)
 	return closed(&paths);
 }
 
-/* How one shows a token. */
+/* How one shows a token or a signature. */
 static struct catalog_value *schemes(void)
 {
-	struct catalog_value *token, *all;
+	struct catalog_value *token, *member, *all;
 
 	token = catalog_map_new();
 	catalog_map_text(&token, "type", "http");
 	catalog_map_text(&token, "scheme", "bearer");
 	catalog_map_text(&token, "description",
 			 "A token created with `fedcat token make` on the node.");
+	member = catalog_map_new();
+	catalog_map_text(&member, "type", "http");
+	catalog_map_text(&member, "scheme", NODE_HOSTING_AUTHORIZATION_SCHEME);
+	catalog_map_text(&member, "description",
+			 "The time and the member key's signature, as in docs/formats.md.");
 	all = catalog_map_new();
 	catalog_map_value(&all, "token", closed(&token));
+	catalog_map_value(&all, "member", closed(&member));
 	return closed(&all);
 }
 
@@ -455,11 +470,12 @@ int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
 	catalog_map_text(&info, "description",
 			 "API of a federated data catalogue. Every node of the federation serves "
 			 "the same catalogue. Reading is public; publishing and withdrawing "
-			 "listings require a token.");
+			 "listings require a token, or the signature of a hosted member.");
 	schemas = catalog_map_new();
 	catalog_map_value(&schemas, "problem",
 			  schema_of("{type:text,title:text,status:int,detail:text,code?:text,"
-				    "reason?:text|null,by?:text}"));
+				    "reason?:text|null,by?:text,member?:text,size?:int,"
+				    "root?:text,retry_after_s?:int,time?:int}"));
 	components = catalog_map_new();
 	catalog_map_value(&components, "parameters", all_parameters());
 	catalog_map_value(&components, "schemas", closed(&schemas));

@@ -84,6 +84,9 @@
 
 #define HIDDEN_SHAPE "{listings:int,reasons:[{reason:text,by:text,listings:int}]}"
 
+#define BATCH_SHAPE                                                                                \
+	"{member:text,size:int,root:text,entries:int,listings:int,repeated:bool,batches_today:int}"
+
 #define SIGNED        "{size:int,root:text}|null"
 #define WRITTEN_SHAPE "{member:text,id:text,outcome:text,entry:int,checkpoint:" SIGNED "," PROOF "}"
 #define PUBLISHED_SHAPE                                                                            \
