@@ -99,7 +99,8 @@ static bool is_interval(const struct catalog_value *value)
 
 enum field { CONTACT, DESCRIPTION, HOMEPAGE, HOST, INTERVAL, URL, FIELDS };
 
-#define URL_LIMIT " (limit " NUMBER(CATALOG_DETAILS_URL_BYTES_MAX) " bytes)"
+#define ALL_FIELDS ((1U << FIELDS) - 1)
+#define URL_LIMIT  " (limit " NUMBER(CATALOG_DETAILS_URL_BYTES_MAX) " bytes)"
 
 static const struct {
 	const char *key;
@@ -163,7 +164,8 @@ static int add_field(struct catalog_value *details, const struct pair *pair)
 	return r == -ENOMEM ? r : 0;
 }
 
-int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_details)
+/* wanted has a bit for each field to decode. */
+static int decode(struct catalog_span body, unsigned wanted, struct catalog_value **ret_details)
 {
 	struct catalog_value *details = catalog_value_new_map();
 	bool is_seen[FIELDS + 1] = {[FIELDS] = true};
@@ -174,7 +176,7 @@ int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_
 	for (size_t i = 0; i < count && r == 0; i++) {
 		struct pair pair = next_pair(&from);
 
-		if (!is_seen[pair.field])
+		if (!is_seen[pair.field] && (wanted & 1U << pair.field) != 0)
 			r = add_field(details, &pair);
 		is_seen[pair.field] = true;
 	}
@@ -184,6 +186,11 @@ int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_
 	}
 	*ret_details = details;
 	return 0;
+}
+
+int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_details)
+{
+	return decode(body, ALL_FIELDS, ret_details);
 }
 
 int catalog_details_find(struct catalog_txn *txn, uint32_t log, struct catalog_buffer *bytes,
@@ -197,23 +204,29 @@ int catalog_details_find(struct catalog_txn *txn, uint32_t log, struct catalog_b
 	return r == -ENOENT ? 0 : r;
 }
 
-int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_value **ret_details)
+static int read_fields(struct catalog_txn *txn, uint32_t log, unsigned wanted,
+		       struct catalog_value **ret_details)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_span body;
 	int r = catalog_details_find(txn, log, &bytes, &body);
 
 	if (r == 0)
-		r = catalog_details_decode(body, ret_details);
+		r = decode(body, wanted, ret_details);
 	catalog_buffer_close(&bytes);
 	return r;
+}
+
+int catalog_details_read(struct catalog_txn *txn, uint32_t log, struct catalog_value **ret_details)
+{
+	return read_fields(txn, log, ALL_FIELDS, ret_details);
 }
 
 int catalog_details_url(struct catalog_txn *txn, uint32_t log,
 			char ret_url[CATALOG_DETAILS_URL_BYTES_MAX + 1])
 {
 	struct catalog_value *details = NULL;
-	int r = catalog_details_read(txn, log, &details);
+	int r = read_fields(txn, log, 1U << URL, &details);
 	const char *url =
 		text_of(catalog_value_get(details, fields[URL].key), CATALOG_DETAILS_URL_BYTES_MAX);
 
@@ -226,7 +239,7 @@ int catalog_details_hosting(struct catalog_txn *txn, uint32_t log,
 			    struct catalog_details_hosting *ret_hosting)
 {
 	struct catalog_value *details = NULL;
-	int r = catalog_details_read(txn, log, &details);
+	int r = read_fields(txn, log, 1U << HOST | 1U << INTERVAL, &details);
 	const char *host = text_of(catalog_value_get(details, fields[HOST].key),
 				   CATALOG_MEMBER_NAME_BYTES_MAX);
 
