@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/map.h"
+#include "catalog/ledger/log/fork.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/ledger/log/tile.h"
@@ -36,21 +38,32 @@ static int read_size(struct catalog_span note, uint64_t *ret_size)
 	return 0;
 }
 
+/* Returns 0, 1 when the reply says that there is no such member, or a negative errno. */
+static int find_member(const struct catalog_charter *charter, const char *name, struct shown *shown,
+		       struct node_http_reply *reply)
+{
+	struct node_error error;
+	int r;
+
+	shown->member = catalog_charter_member_named(charter, name);
+	if (shown->member != NULL)
+		return 0;
+	(void)node_error_set(&error, -ENOENT, "member \"%.60s\" not found in %s", name,
+			     catalog_charter_name(charter));
+	r = problem(reply, error.text);
+	return r == 0 ? 1 : r;
+}
+
 /* Find the checkpoint that a member's log is shown under.  Returns 0, 1 when the reply says why
  * there is none, or a negative errno. */
 static int show(struct catalog_txn *txn, const struct catalog_charter *charter, const char *name,
 		struct shown *shown, struct node_http_reply *reply)
 {
 	struct node_error error;
-	int r;
+	int r = find_member(charter, name, shown, reply);
 
-	shown->member = catalog_charter_member_named(charter, name);
-	if (shown->member == NULL) {
-		(void)node_error_set(&error, -ENOENT, "member \"%.60s\" not found in %s", name,
-				     catalog_charter_name(charter));
-		r = problem(reply, error.text);
-		return r == 0 ? 1 : r;
-	}
+	if (r != 0)
+		return r;
 	r = catalog_log_checkpoint_held(txn, shown->member->index, &shown->note);
 	if (r == -ENOENT) {
 		(void)node_error_set(&error, -ENOENT,
@@ -60,6 +73,54 @@ static int show(struct catalog_txn *txn, const struct catalog_charter *charter, 
 		return r == 0 ? 1 : r;
 	}
 	return r == 0 ? read_size(catalog_buffer_span(&shown->note), &shown->size) : r;
+}
+
+/* Replace the note with a larger one from the proof of a fork.  Returns 0, -ENOMEM, -EIO. */
+static int take_from_fork(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  struct shown *shown)
+{
+	struct catalog_buffer proof = {0};
+	struct catalog_fork fork;
+	int r = catalog_fork_read(txn, shown->member->index, &proof);
+
+	if (r == -ENOENT)
+		return 0;
+	if (r == 0)
+		r = catalog_fork_verify(charter, catalog_buffer_span(&proof), &fork);
+	for (size_t i = 0; i < 2 && r == 0; i++) {
+		if (fork.checkpoints[i].size <= shown->size)
+			continue;
+		shown->size = fork.checkpoints[i].size;
+		shown->note.len = 0;
+		r = catalog_buffer_append(&shown->note, fork.sides[i].note.bytes,
+					  fork.sides[i].note.len);
+	}
+	catalog_buffer_close(&proof);
+	return r == 0 || r == -ENOMEM ? r : -EIO;
+}
+
+/* Find the largest checkpoint that the member is known to have signed, whether or not its entries
+ * are here.  A signer that saw a smaller one could fork the log.  Returns as show(). */
+static int show_newest(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       const char *name, struct shown *shown, struct node_http_reply *reply)
+{
+	struct catalog_log_status status;
+	int r = find_member(charter, name, shown, reply);
+
+	if (r == 0)
+		r = catalog_log_status(txn, shown->member->index, &status);
+	if (r != 0)
+		return r;
+	shown->size = status.target_size;
+	if (shown->size > 0)
+		r = catalog_log_checkpoint(txn, shown->member->index, &shown->note);
+	if (r == 0 && status.health == CATALOG_LOG_FORKED)
+		r = take_from_fork(txn, charter, shown);
+	if (r != 0 || shown->size > 0)
+		return r == -ENOENT ? -EIO : r;
+	r = node_http_reply_problem(reply, 404, "this node knows no checkpoint of this member",
+				    catalog_map_of("code", catalog_value_new_string("empty")));
+	return r == 0 ? 1 : r;
 }
 
 /* The outcome of an answer whose reply says what was not found. */
@@ -72,14 +133,23 @@ static int outcome(int r, struct node_error *ret_error)
 int node_http_log_checkpoint(struct node_http_context *context, struct node_http_reply *reply,
 			     struct node_error *ret_error)
 {
+	const char *newest = node_http_request_parameter(context->request, "newest");
 	struct shown shown = {0};
 	struct catalog_txn *txn;
-	int r = catalog_store_begin(context->store, &txn);
+	int r;
 
+	if (newest != NULL && strcmp(newest, "1") != 0)
+		return node_error_set(ret_error, -EINVAL,
+				      "invalid parameter \"newest\"; the only valid value is 1");
+	r = catalog_store_begin(context->store, &txn);
 	if (r != 0)
 		return outcome(r, ret_error);
-	r = show(txn, context->charter, context->request->member, &shown, reply);
+	if (newest != NULL)
+		r = show_newest(txn, context->charter, context->request->member, &shown, reply);
+	else
+		r = show(txn, context->charter, context->request->member, &shown, reply);
 	catalog_store_end(txn);
+	reply->fresh = newest != NULL;
 	if (r == 0) {
 		reply->body = shown.note; /* the reply's now */
 		shown.note = (struct catalog_buffer){0};

@@ -76,6 +76,7 @@ static const struct parameter {
 	 NULL},
 	{"reason", "Reason for the withdrawal, which is shown publicly.", NULL},
 	{"absent", "Request a proof that the listing does not exist.", "1"},
+	{"newest", "Return the largest known checkpoint, even if this node lacks its entries.", "1"},
 };
 #define PARAMETERS (sizeof parameters / sizeof *parameters)
 
