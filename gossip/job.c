@@ -104,6 +104,7 @@ static int look_at_nodes(struct catalog_txn *txn, uint32_t log, struct gossip_jo
 int gossip_job_look(struct catalog_txn *txn, uint32_t log, struct gossip_job_place *ret_place)
 {
 	struct gossip_job_place place = {.log = log, .snapshot = catalog_store_snapshot(txn)};
+	struct catalog_details_hosting hosting = {0};
 	int r = catalog_log_status(txn, log, &place.status);
 
 	if (r == 0 && place.status.target_size > 0)
@@ -117,6 +118,9 @@ int gossip_job_look(struct catalog_txn *txn, uint32_t log, struct gossip_job_pla
 		r = look_at_nodes(txn, log, &place);
 	if (r == 0 && place.status.size > 0)
 		r = catalog_details_url(txn, log, place.url);
+	if (r == 0 && place.status.size > 0)
+		r = catalog_details_hosting(txn, log, &hosting);
+	place.is_hosted = hosting.host[0] != '\0';
 	if (r != 0) {
 		place_close(&place);
 		return r == -ENOENT ? -EIO : r;

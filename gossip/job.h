@@ -48,6 +48,7 @@ struct gossip_job_place {
 	size_t node_count; /* that its log names; malloc()ed, NULL if there is none */
 	struct catalog_node *nodes;
 	char url[CATALOG_CHARTER_ADDRESS_BYTES_MAX + 1]; /* from the member's details; "": none */
+	bool is_hosted;                                  /* the details name a host */
 };
 
 struct gossip_job_head {

@@ -54,6 +54,8 @@ int gossip_node_look(struct gossip_node *node)
 		r = gossip_meet_told(node, index, place.nodes, place.node_count);
 		if (r == 0)
 			r = gossip_book_told_url(node->book, index, place.url);
+		if (r == 0)
+			r = gossip_roster_set_hosted(node->roster, index, place.is_hosted);
 		free(place.nodes);
 		gossip_pull_set(node->pull, i, place.status.size, place.status.target_size,
 				place.status.health != CATALOG_LOG_GOOD);

@@ -6,11 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/ledger/log/details.h"
+
 /* What one log names.  Of a log that names nothing there is none of these. */
 struct told {
 	uint32_t member;
 	size_t count;
 	struct catalog_node *nodes;
+	bool is_hosted;
 };
 
 struct gossip_roster {
@@ -102,6 +105,24 @@ int gossip_roster_set(struct gossip_roster *roster, uint32_t member,
 	return 0;
 }
 
+int gossip_roster_set_hosted(struct gossip_roster *roster, uint32_t member, bool is_hosted)
+{
+	struct told *told = told_by(roster, member);
+
+	if (told == NULL && is_hosted && (told = add(roster, member)) == NULL)
+		return -ENOMEM;
+	if (told != NULL)
+		told->is_hosted = is_hosted;
+	return 0;
+}
+
+bool gossip_roster_is_hosted(const struct gossip_roster *roster, uint32_t member)
+{
+	const struct told *told = told_by(roster, member);
+
+	return told != NULL && told->is_hosted;
+}
+
 static int load(struct gossip_roster *roster, struct catalog_txn *txn)
 {
 	struct catalog_node *nodes = calloc(CATALOG_NODE_PLACES, sizeof *nodes);
@@ -109,12 +130,17 @@ static int load(struct gossip_roster *roster, struct catalog_txn *txn)
 
 	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(roster->charter); i++) {
 		uint32_t member = catalog_charter_member_at(roster->charter, i)->index;
+		struct catalog_details_hosting hosting;
 		bool has_changed;
 		size_t count;
 
 		r = catalog_node_list(txn, member, nodes, &count);
 		if (r == 0)
 			r = gossip_roster_set(roster, member, nodes, count, &has_changed);
+		if (r == 0)
+			r = catalog_details_hosting(txn, member, &hosting);
+		if (r == 0)
+			r = gossip_roster_set_hosted(roster, member, hosting.host[0] != '\0');
 	}
 	free(nodes);
 	return r;

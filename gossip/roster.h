@@ -28,6 +28,12 @@ void gossip_roster_free(struct gossip_roster *roster); /* NULL is allowed */
 int gossip_roster_set(struct gossip_roster *roster, uint32_t member,
 		      const struct catalog_node *nodes, size_t count, bool *ret_changed);
 
+/* Record whether a member's details name a host.  Returns 0, -ENOMEM. */
+int gossip_roster_set_hosted(struct gossip_roster *roster, uint32_t member, bool is_hosted);
+
+/* A hosted member is not expected to run a node, even if the charter still names one. */
+bool gossip_roster_is_hosted(const struct gossip_roster *roster, uint32_t member);
+
 /* Make a roster of the charter and of all that the logs in a store say.  Likewise.  Returns 0,
  * -ENOMEM, -EIO. */
 int gossip_roster_open(struct catalog_store *store, const struct catalog_charter *charter,

@@ -289,8 +289,11 @@ static void note_place(struct gossip_node *node, struct gossip_job_place *place,
 	for (size_t i = 0; i < node->link_count; i++) /* what was compared is no longer so */
 		node->links[i]->compared[log] &= (uint8_t)~GOSSIP_LINK_OPENED;
 	if (gossip_meet_told(node, place->log, place->nodes, place->node_count) != 0 ||
-	    gossip_book_told_url(node->book, place->log, place->url) != 0)
+	    gossip_book_told_url(node->book, place->log, place->url) != 0 ||
+	    gossip_roster_set_hosted(node->roster, place->log, place->is_hosted) != 0)
 		gossip_work_trouble(node, "updating a member's node list", -ENOMEM, now_ms);
+	if (place->is_hosted)
+		gossip_confirm_amended(node);
 	gossip_pull_set(node->pull, log, ours->status.size, gossip_step_target(node, log),
 			ours->status.health != CATALOG_LOG_GOOD);
 	if (ours->status.size < before.size) {
