@@ -97,27 +97,30 @@ static struct catalog_value *place_of(const struct catalog_entry *entry, uint64_
 	return map;
 }
 
-static struct catalog_value *signer_of(const struct catalog_member *member,
-				       const struct catalog_log_status *status)
+/* The caller owns *ret_signer.  Returns 0, -ENOMEM, -EIO. */
+static int read_signer(const struct catalog_charter *charter, struct catalog_txn *txn,
+		       const struct catalog_member *member, struct catalog_value **ret_signer)
 {
-	struct catalog_value *map = NULL;
+	struct catalog_log_status status;
 	struct catalog_value *fields;
+	int r = catalog_log_status(txn, member->index, &status);
 
+	if (r != 0)
+		return r;
 	fields = catalog_map_new();
 	node_answer_member_fields(&fields, member);
 	node_answer_key_fields(&fields, member);
-	catalog_map_text(&fields, "state", node_answer_state(status));
-	if (status->attested_s > 0)
-		catalog_map_time(&fields, "current", status->attested_s);
-	else
-		catalog_map_null(&fields, "current");
-	catalog_map_bool(&fields, "old", node_trust_is_old(member, status, (int64_t)time(NULL)));
-	(void)catalog_map_close(&fields, &map); /* NULL says it */
-	return map;
+	catalog_map_text(&fields, "state", node_answer_state(&status));
+	r = node_trust_freshness_fields(&fields, charter, txn, member, &status,
+					(int64_t)time(NULL));
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_signer);
+	catalog_map_drop(&fields);
+	return r;
 }
 
-/* Takes body, which may be NULL. */
-static int make_show(const struct catalog_member *member, const struct catalog_log_status *status,
+/* Takes signer and body, which may be NULL. */
+static int make_show(const struct catalog_member *member, struct catalog_value *signer,
 		     const char *id, uint64_t index, const struct catalog_entry *entry,
 		     struct catalog_value *body, const struct node_verify *verify,
 		     const struct catalog_buffer *note, const char *public_url,
@@ -127,7 +130,7 @@ static int make_show(const struct catalog_member *member, const struct catalog_l
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
-	catalog_map_value(&fields, "member", signer_of(member, status));
+	catalog_map_value(&fields, "member", signer);
 	catalog_map_text(&fields, "id", id);
 	catalog_map_text(&fields, "state", current ? "current" : "withdrawn");
 	catalog_map_text(&fields, "reason",
@@ -155,8 +158,7 @@ int node_show_answer(const struct node_control_options *options,
 	const char *id = catalog_value_text(catalog_value_get(request, "id"));
 	struct catalog_buffer bytes = {0}, note = {0};
 	const struct catalog_member *member = NULL;
-	struct catalog_value *body = NULL;
-	struct catalog_log_status status;
+	struct catalog_value *body = NULL, *signer = NULL;
 	struct catalog_entry entry;
 	struct node_verify verify;
 	struct catalog_txn *txn;
@@ -188,12 +190,12 @@ int node_show_answer(const struct node_control_options *options,
 	if (r == -EBADMSG)
 		r = 0; /* signed all the same: body stays NULL */
 	if (r == 0)
-		r = catalog_log_status(txn, member->index, &status);
-	if (r == 0)
 		r = node_verify_entry(txn, options->charter, member, index,
 				      catalog_buffer_span(&bytes), id, &note, &verify);
+	if (r == 0)
+		r = read_signer(options->charter, txn, member, &signer);
 	if (r == 0) {
-		r = make_show(member, &status, id, index, &entry, body, &verify, &note,
+		r = make_show(member, signer, id, index, &entry, body, &verify, &note,
 			      options->public_url, ret_answer);
 		body = NULL; /* taken */
 	}

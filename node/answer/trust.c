@@ -5,15 +5,122 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/node.h"
 #include "node/answer/answer.h"
 #include "node/base64.h"
 
-bool node_trust_is_old(const struct catalog_member *member, const struct catalog_log_status *status,
-		       int64_t now_s)
+#define DAY_S (24 * 60 * 60)
+
+static int64_t interval_days(const struct catalog_details_hosting *hosting)
 {
-	return member->standing == CATALOG_STANDING_MEMBER && status->target_size > 0 &&
-	       (now_s - status->attested_s > NODE_TRUST_OLD_S ||
-		status->attested_s - now_s > NODE_TRUST_OLD_S);
+	return hosting->interval_days > 0 ? hosting->interval_days : CATALOG_DETAILS_INTERVAL_DAYS;
+}
+
+struct node_trust_freshness node_trust_judge(const struct catalog_member *member,
+					     const struct catalog_log_status *status,
+					     const struct catalog_details_hosting *hosting,
+					     int64_t now_s)
+{
+	struct node_trust_freshness freshness = {.current_s = status->attested_s};
+	int64_t allowed_s = NODE_TRUST_OLD_S;
+
+	if (hosting->host[0] != '\0') {
+		/* The time of the newest batch is unknown until it has arrived. */
+		if (status->size < status->target_size && status->attested_s == 0)
+			return freshness;
+		if (status->time_s > freshness.current_s)
+			freshness.current_s = status->time_s;
+		allowed_s += (interval_days(hosting) + interval_days(hosting) / 10) * DAY_S;
+	}
+	if (member->standing != CATALOG_STANDING_MEMBER || status->target_size == 0)
+		return freshness;
+	if (freshness.current_s <= now_s + NODE_TRUST_OLD_S)
+		freshness.due_s = freshness.current_s + allowed_s;
+	freshness.is_old = now_s > freshness.due_s;
+	return freshness;
+}
+
+static void add_time(struct catalog_value **fields, const char *key, int64_t time_s)
+{
+	if (time_s > 0)
+		catalog_map_time(fields, key, time_s);
+	else
+		catalog_map_null(fields, key);
+}
+
+static struct catalog_value *hosting_value(const struct catalog_charter *charter,
+					   const struct catalog_member *member,
+					   const struct catalog_details_hosting *hosting,
+					   int64_t due_s)
+{
+	const struct catalog_member *host = catalog_charter_member_named(charter, hosting->host);
+	struct catalog_value *fields = catalog_map_new();
+
+	catalog_map_text(&fields, "host",
+			 host != NULL && host->index != member->index ? host->name : NULL);
+	catalog_map_count(&fields, "interval", (uint64_t)interval_days(hosting));
+	add_time(&fields, "due", due_s);
+	return fields;
+}
+
+/* Whether the charter or the member's log names a node.  Returns 0, -ENOMEM, -EIO. */
+static int names_node(struct catalog_txn *txn, const struct catalog_member *member, bool *ret_names)
+{
+	struct catalog_node nodes[CATALOG_NODE_PLACES];
+	size_t count = member->node_count + member->address_count;
+	int r = count > 0 ? 0 : catalog_node_list(txn, member->index, nodes, &count);
+
+	*ret_names = count > 0;
+	return r;
+}
+
+int node_trust_freshness_fields(struct catalog_value **fields,
+				const struct catalog_charter *charter, struct catalog_txn *txn,
+				const struct catalog_member *member,
+				const struct catalog_log_status *status, int64_t now_s)
+{
+	struct catalog_details_hosting hosting = {0};
+	struct node_trust_freshness freshness;
+	bool has_node = false;
+	int r = status->size > 0 ? catalog_details_hosting(txn, member->index, &hosting) : 0;
+
+	if (r == 0 && hosting.host[0] == '\0')
+		r = names_node(txn, member, &has_node);
+	if (r != 0)
+		return r;
+	freshness = node_trust_judge(member, status, &hosting, now_s);
+	add_time(fields, "current", freshness.current_s);
+	catalog_map_bool(fields, "old", freshness.is_old);
+	catalog_map_bool(fields, "has_node", has_node);
+	if (hosting.host[0] != '\0')
+		catalog_map_value(fields, "hosting",
+				  hosting_value(charter, member, &hosting, freshness.due_s));
+	else
+		catalog_map_null(fields, "hosting");
+	return 0;
+}
+
+bool node_trust_is_hosted(const struct catalog_value *member)
+{
+	return catalog_value_count(catalog_value_get(member, "hosting")) > 0;
+}
+
+size_t node_trust_count_with_node(const struct catalog_value *status)
+{
+	const struct catalog_value *members = catalog_value_get(status, "members");
+	const char *own = catalog_value_get_text(status, "member");
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+
+		/* Older versions of fedcatd do not send the field. */
+		count += catalog_value_get(member, "has_node") == NULL ||
+			 catalog_value_get_bool(member, "has_node") ||
+			 strcmp(catalog_value_get_text(member, "name"), own) == 0;
+	}
+	return count;
 }
 
 struct catalog_value *node_trust_fork_value(const struct catalog_fork *fork)
@@ -65,14 +172,9 @@ int node_trust_fields(struct catalog_value **fields, const struct node_control_o
 {
 	struct catalog_buffer proof = {0};
 	struct catalog_value *fork = NULL;
-	int r = 0;
+	int r = node_trust_freshness_fields(fields, options->charter, txn, member, status, now_s);
 
-	if (status->attested_s > 0)
-		catalog_map_time(fields, "current", status->attested_s);
-	else
-		catalog_map_null(fields, "current");
-	catalog_map_bool(fields, "old", node_trust_is_old(member, status, now_s));
-	if (status->health == CATALOG_LOG_FORKED)
+	if (r == 0 && status->health == CATALOG_LOG_FORKED)
 		r = read_fork(options, txn, member->index, &proof, &fork);
 	catalog_buffer_close(&proof);
 	if (r != 0 && r != -ENOENT)

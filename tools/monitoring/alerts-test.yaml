@@ -150,6 +150,7 @@ tests:
       - {series: 'fedcat_member_old{instance="a", member="moh"}', values: '1x576'}
     alert_rule_test:
       - {eval_time: 20h, alertname: FedcatMemberSilent}
+      - {eval_time: 25h, alertname: FedcatMemberOverdue}
       - eval_time: 25h
         alertname: FedcatMemberSilent
         exp_alerts:
@@ -158,6 +159,28 @@ tests:
               summary: No update from moh for three days
               description: >-
                 The member's node is down, or its updates do not reach a. If all members are affected, this node is isolated.
+
+  - name: hosted members
+    interval: 5m
+    input_series:
+      - {series: 'fedcat_member_old{instance="a", member="ngo"}', values: '1x576'}
+      - {series: 'fedcat_member_hosted{instance="a", member="ngo"}', values: '1x576'}
+      - {series: 'fedcat_member_old{instance="a", member="uni"}', values: '0x576'}
+      - {series: 'fedcat_member_hosted{instance="a", member="uni"}', values: '1x576'}
+      - {series: 'fedcat_members_with_node{instance="a"}', values: '1x576'}
+      - {series: 'fedcat_peers{instance="a"}', values: '0x576'}
+      - {series: 'fedcat_uptime_seconds{instance="a"}', values: '0+300x576'}
+    alert_rule_test:
+      - {eval_time: 25h, alertname: FedcatAlone}
+      - {eval_time: 25h, alertname: FedcatMemberSilent}
+      - eval_time: 25h
+        alertname: FedcatMemberOverdue
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a, member: ngo}
+            exp_annotations:
+              summary: The update from the hosted member ngo is overdue
+              description: >-
+                It has not published within its stated interval. `fedcat member show ngo` gives its contact and host.
 
   - name: members take turns
     interval: 1m

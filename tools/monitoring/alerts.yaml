@@ -45,7 +45,7 @@ groups:
           summary: "The council has signed two amendments with the same number"
           description: "Run `fedcat charter conflict` to list the keys that signed both."
       - alert: FedcatAlone
-        expr: fedcat_peers == 0 and fedcat_uptime_seconds > 600
+        expr: fedcat_peers == 0 and fedcat_uptime_seconds > 600 unless fedcat_members_with_node == 1
         for: 15m
         labels: {severity: ticket}
         annotations:
@@ -66,12 +66,19 @@ groups:
           summary: "Replication to {{ $labels.instance }} has stalled"
           description: "Its peers do not have the missing entries or are not sending them. See `fedcat status`."
       - alert: FedcatMemberSilent
-        expr: fedcat_member_old == 1
+        expr: fedcat_member_old == 1 unless fedcat_member_hosted == 1
         for: 1d
         labels: {severity: ticket}
         annotations:
           summary: "No update from {{ $labels.member }} for three days"
           description: "The member's node is down, or its updates do not reach {{ $labels.instance }}. If all members are affected, this node is isolated."
+      - alert: FedcatMemberOverdue
+        expr: fedcat_member_old == 1 and fedcat_member_hosted == 1
+        for: 1d
+        labels: {severity: ticket}
+        annotations:
+          summary: "The update from the hosted member {{ $labels.member }} is overdue"
+          description: "It has not published within its stated interval. `fedcat member show {{ $labels.member }}` gives its contact and host."
       - alert: FedcatSearchIncomplete
         expr: fedcat_index_missing > 0
         for: 1h

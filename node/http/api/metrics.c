@@ -1,6 +1,7 @@
 /* node/http/api/metrics.c - one family after the other, each with all its members, as OpenMetrics wants it.
  * Labels are members' names and plain words, which need no escaping. */
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 #include "node/http/api/metrics.h"
 
 #include <inttypes.h>
@@ -63,6 +64,11 @@ static int64_t is_old(const struct catalog_value *member)
 	return catalog_value_get_bool(member, "old");
 }
 
+static int64_t is_hosted(const struct catalog_value *member)
+{
+	return node_trust_is_hosted(member);
+}
+
 static const struct family {
 	const char *name, *unit, *help;
 	int64_t (*of)(const struct catalog_value *member);
@@ -76,7 +82,10 @@ static const struct family {
 	{"member_attested_timestamp_seconds", "seconds",
 	 "Time of the member's latest known attestation, or 0 if there is none.", attested_of},
 	{"member_old", "",
-	 "Whether the member's latest known attestation is more than two days old.", is_old},
+	 "Whether the member's latest known attestation is more than two days old or, if it is "
+	 "hosted, its update is overdue.",
+	 is_old},
+	{"member_hosted", "", "Whether the member's details name a host.", is_hosted},
 	{"member_forked", "", "Whether the member's log is proven to be forked.", is_forked},
 	{"member_over", "", "Whether the member exceeds the charter's limit on listings.", is_over},
 	{"member_broken", "", "Whether the member's log is invalid.", is_broken},
@@ -178,11 +187,12 @@ static int print_states(struct catalog_buffer *buffer, const struct catalog_valu
 		int64_t attested_s = attested_of(member);
 
 		if (strcmp(catalog_value_get_text(member, "standing"), "member") == 0 &&
-		    attested_s > 0 && now_s - attested_s > oldest_s)
+		    !node_trust_is_hosted(member) && attested_s > 0 && now_s - attested_s > oldest_s)
 			oldest_s = now_s - attested_s;
 	}
 	return r == 0 ? print_gauge(buffer, "oldest_attestation_age_seconds", "seconds",
-				    "Age of the oldest of the members' latest attestations.",
+				    "Age of the oldest of the members' latest attestations, "
+				    "without hosted members.",
 				    oldest_s)
 		      : r;
 }
@@ -371,6 +381,10 @@ int node_metrics_print(const struct catalog_value *status, struct node_log *log,
 				catalog_value_get_text(status, "trouble")[0] != '\0');
 	if (r == 0)
 		r = print_peers(buffer, catalog_value_get(status, "peers"));
+	if (r == 0)
+		r = print_gauge(buffer, "members_with_node", "",
+				"Number of members that have a node, including this node's own.",
+				(int64_t)node_trust_count_with_node(status));
 	if (r == 0)
 		r = print_fetching(buffer, catalog_value_get(status, "fetching"),
 				   catalog_value_get(status, "kept_out"));

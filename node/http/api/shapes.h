@@ -5,10 +5,11 @@
 #define NODE_HTTP_API_SHAPES_H
 
 #define FORK "{checkpoints:[{size:int,root:text}],first:int|null,entries:int|null}|null"
+#define HOSTING "has_node:bool,hosting:{host:text|null,interval:int,due:text|null}|null"
 #define MEMBER                                                                                     \
 	"index:int,name:text,title:text,country:text,sector:text,entries:int,target:int,live:int," \
 	"over:bool,withdrawn:int,state:text,standing:text,newest:text|null,current:text|null,"     \
-	"hidden:int,hidden_reason:text|null,hidden_by:text|null,old:bool,fork:" FORK
+	"hidden:int,hidden_reason:text|null,hidden_by:text|null,old:bool," HOSTING ",fork:" FORK
 #define PROOF   "receipt:text,log:text"
 #define BECAUSE "{why:text,by:text|null,terms:[text]}"
 #define USE     "{value:text,answer:text,reason:text,url:text|null,because:" BECAUSE "}"
@@ -69,7 +70,7 @@
 #define SUGGEST_SHAPE "{words:[{word:text,count:int}]}"
 #define LISTING_SHAPE                                                                              \
 	"{member:{name:text,title:text,country:text,sector:text,key:text,fingerprint:text,"        \
-	"state:text,current:text|null,old:bool},id:text,state:text,use:" USE                       \
+	"state:text,current:text|null,old:bool," HOSTING "},id:text,state:text,use:" USE           \
 	"|null,listing:map|null,"                                                                  \
 	"reason:text|null,entry:{index:int,time:text,prev:int|null},checkpoint:{size:int,"         \
 	"root:text,note:text}|null,verified:bool,verification:text," PROOF "}"

@@ -7,6 +7,7 @@
 #include "catalog/base/json.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 #include "node/http/page/facts.h"
 #include "node/http/page/files.h"
 #include "node/http/page/hits.h"
@@ -99,7 +100,9 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	node_view_text(view, "why", catalog_value_get_text(show, "verification"));
 	node_view_flag(view, "forked",
 		       strcmp(catalog_value_get_text(member, "state"), "forked") == 0);
-	if (catalog_value_get_bool(member, "old"))
+	if (catalog_value_get_bool(member, "old") && node_trust_is_hosted(member))
+		node_view_flag(view, "overdue", true);
+	else if (catalog_value_get_bool(member, "old"))
 		node_view_time(node_view_map(view, "silent"), "date", NODE_VIEW_DATE,
 			       catalog_value_get_text(member, "current"));
 	node_versions_add(page, answers->history);

@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/display.h"
 #include "catalog/model/listing.h"
+#include "node/answer/trust.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/facts.h"
 #include "node/http/page/hits.h"
@@ -237,8 +238,44 @@ static void add_details(struct node_page *page, const struct catalog_value *deta
 	}
 }
 
-void node_members_write_one(struct node_page *page, const struct catalog_value *member,
-			    const struct catalog_value *found, const struct catalog_value *newest)
+/* A host that is no member is named as text, unless the member's details are hidden. */
+static void add_hosting(struct node_page *page, const struct catalog_value *member)
+{
+	const struct catalog_value *hosting = catalog_value_get(member, "hosting");
+	struct node_view *view;
+
+	if (!node_trust_is_hosted(member))
+		return;
+	view = node_view_map(page->view, "hosting");
+	node_page_member(page, view, "host", catalog_value_get_text(hosting, "host"));
+	node_view_text(view, "stated",
+		       catalog_value_get_text(catalog_value_get(member, "details"), "host"));
+	node_view_number(view, "count", catalog_value_get_int(hosting, "interval", 0));
+}
+
+/* The members that name this one as their host. */
+static void add_hosted(struct node_page *page, const struct catalog_value *members,
+		       const char *name)
+{
+	struct node_view *list = node_view_list(page->view, "hosted");
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const struct catalog_value *hosting = catalog_value_get(member, "hosting");
+		struct node_view *view;
+
+		if (strcmp(catalog_value_get_text(hosting, "host"), name) != 0 ||
+		    strcmp(catalog_value_get_text(member, "standing"), "expelled") == 0)
+			continue;
+		view = node_view_map(list, NULL);
+		node_view_copy(view, member, "name title");
+		node_view_number(view, "count", (int64_t)node_display_shown(member, "live"));
+	}
+}
+
+void node_members_write_one(struct node_page *page, const struct catalog_value *members,
+			    const struct catalog_value *member, const struct catalog_value *found,
+			    const struct catalog_value *newest)
 {
 	struct node_view *view = page->view;
 
@@ -256,6 +293,8 @@ void node_members_write_one(struct node_page *page, const struct catalog_value *
 	node_view_flag(view, "has_more", catalog_value_get_text(found, "cursor")[0] != '\0');
 	add_facets(page, found);
 	add_details(page, catalog_value_get(member, "details"));
+	add_hosting(page, member);
+	add_hosted(page, members, catalog_value_get_text(member, "name"));
 	node_facts_add_contacts(view,
 				catalog_value_get(catalog_value_get(newest, "listing"), "contact"));
 	node_page_render(page, "member", catalog_value_get_text(member, "title"));

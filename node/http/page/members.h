@@ -9,9 +9,10 @@
 void node_members_write(struct node_page *page, const struct catalog_value *status,
 			const char *country, const char *sector);
 
-/* One member: as in the answer to "members"; found, its newest datasets, with facets; newest, the
- * answer to "show" of the first of them, which tells whom to ask (NULL: there is none). */
-void node_members_write_one(struct node_page *page, const struct catalog_value *member,
-			    const struct catalog_value *found, const struct catalog_value *newest);
+/* One of the members in the answer to "members"; found, its newest datasets, with facets; newest,
+ * the answer to "show" of the first of them, which tells whom to ask (NULL: there is none). */
+void node_members_write_one(struct node_page *page, const struct catalog_value *members,
+			    const struct catalog_value *member, const struct catalog_value *found,
+			    const struct catalog_value *newest);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 #include "node/http/page/trust.h"
 
 #define LINES          20                            /* of the log */
@@ -58,10 +59,16 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 		      const struct catalog_value *harvests)
 {
 	const struct catalog_value *members = catalog_value_get(status, "members");
-	int64_t silent = 0, failed = 0;
+	int64_t silent = 0, overdue = 0, failed = 0;
 
-	for (size_t i = 0; i < catalog_value_count(members); i++)
-		silent += catalog_value_get_bool(catalog_value_at(members, i, NULL), "old");
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+
+		if (node_trust_is_hosted(member))
+			overdue += catalog_value_get_bool(member, "old");
+		else
+			silent += catalog_value_get_bool(member, "old");
+	}
 	for (size_t i = 0; i < catalog_value_count(harvests); i++) {
 		const struct catalog_value *one = catalog_value_at(harvests, i, NULL);
 
@@ -71,10 +78,11 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 	add_own_needs(needs, status);
 	add_need(needs, "peers",
 		 catalog_value_count(catalog_value_get(status, "peers")) == 0 &&
-			 catalog_value_count(members) > 1);
+			 node_trust_count_with_node(status) > 1);
 	add_need(needs, "fetching",
 		 catalog_value_get_int(catalog_value_get(status, "fetching"), "entries", 0));
 	add_need(needs, "silent", silent);
+	add_need(needs, "overdue", overdue);
 	add_need(needs, "harvests", failed);
 }
 

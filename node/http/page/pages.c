@@ -204,7 +204,8 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 		r = ask_newest(context->session, name, page.texts, &found, ret_error);
 	if (r == 0) {
 		newest = show_first(context->session, found);
-		node_members_write_one(&page, member, found, newest);
+		node_members_write_one(&page, catalog_value_get(members, "members"), member, found,
+				       newest);
 	}
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(members);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 
 void node_trust_add_warnings(struct node_view *view, const struct catalog_value *status)
 {
@@ -34,7 +35,7 @@ void node_trust_add_warnings(struct node_view *view, const struct catalog_value 
 	/* Without fedcatd there is nobody who could be linked, and no page either. */
 	node_view_flag(view, "cut_off",
 		       catalog_value_type(catalog_value_get(status, "work")) == CATALOG_VALUE_MAP &&
-			       catalog_value_count(members) > 1 &&
+			       node_trust_count_with_node(status) > 1 &&
 			       catalog_value_count(catalog_value_get(status, "peers")) == 0);
 }
 
@@ -48,7 +49,9 @@ static const char *state_of(const struct catalog_value *member)
 	for (size_t i = 0; i < sizeof states / sizeof states[0]; i++)
 		if (strcmp(catalog_value_get_text(member, "state"), states[i]) == 0)
 			return states[i];
-	return catalog_value_get_bool(member, "old") ? "silent" : "current";
+	if (!catalog_value_get_bool(member, "old"))
+		return "current";
+	return node_trust_is_hosted(member) ? "overdue" : "silent";
 }
 
 void node_trust_add_state(struct node_view *view, const struct catalog_value *member)

@@ -7,6 +7,55 @@
 #include "node/http/api/metrics.h"
 #include "node/answer/trust.h"
 
+#define DAY_S (24 * 60 * 60)
+
+/* interval_days is 0 for a member that is not hosted. */
+static bool is_old(const struct catalog_member *member, const struct catalog_log_status *status,
+		   unsigned interval_days, int64_t now_s)
+{
+	struct catalog_details_hosting hosting = {"uni", interval_days};
+
+	if (interval_days == 0)
+		hosting = (struct catalog_details_hosting){"", 90}; /* ignored without a host */
+	return node_trust_judge(member, status, &hosting, now_s).is_old;
+}
+
+static void test_a_hosted_member_is_overdue_after_its_interval_and_a_margin(void **state)
+{
+	static const unsigned cases[][2] = {{1, 3}, {7, 9}, {30, 35}, {90, 101}, {731, 806}};
+	const int64_t now_s = 1795511520;
+	struct catalog_log_status status = {.size = 3, .target_size = 3, .time_s = now_s};
+	struct catalog_member member = {.standing = CATALOG_STANDING_MEMBER};
+	const struct catalog_details_hosting unstated = {"uni", 0};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		int64_t due_s = now_s + (int64_t)cases[i][1] * DAY_S;
+
+		assert_false(is_old(&member, &status, cases[i][0], due_s));
+		assert_true(is_old(&member, &status, cases[i][0], due_s + 1));
+	}
+	assert_int_equal(node_trust_judge(&member, &status, &unstated, now_s).due_s,
+			 now_s + 101 * DAY_S);
+	assert_true(is_old(&member, &status, 0, now_s)); /* a node must attest */
+
+	/* A later attestation counts, but a date in the future gains nothing. */
+	status.attested_s = now_s + DAY_S;
+	assert_false(is_old(&member, &status, 1, now_s + 4 * DAY_S));
+	status.attested_s = 0;
+	status.time_s = INT64_MAX;
+	assert_true(is_old(&member, &status, 90, now_s));
+
+	/* A newer batch is known but has not arrived. */
+	status.time_s = now_s;
+	status.target_size = 5;
+	assert_false(is_old(&member, &status, 1, now_s + 50 * DAY_S));
+	status.attested_s = now_s;
+	assert_true(is_old(&member, &status, 1, now_s + 50 * DAY_S));
+	member.standing = CATALOG_STANDING_SUSPENDED;
+	assert_false(is_old(&member, &status, 1, now_s + 50 * DAY_S));
+}
+
 static void test_two_days_are_old_in_both_directions(void **state)
 {
 	const int64_t now_s = 1795511520;
@@ -14,18 +63,18 @@ static void test_two_days_are_old_in_both_directions(void **state)
 	struct catalog_member member = {.standing = CATALOG_STANDING_MEMBER};
 
 	(void)state;
-	assert_false(node_trust_is_old(&member, &status, now_s));
-	assert_false(node_trust_is_old(&member, &status, now_s + NODE_TRUST_OLD_S));
-	assert_true(node_trust_is_old(&member, &status, now_s + NODE_TRUST_OLD_S + 1));
-	assert_false(node_trust_is_old(&member, &status, now_s - NODE_TRUST_OLD_S));
-	assert_true(node_trust_is_old(&member, &status, now_s - NODE_TRUST_OLD_S - 1));
+	assert_false(is_old(&member, &status, 0, now_s));
+	assert_false(is_old(&member, &status, 0, now_s + NODE_TRUST_OLD_S));
+	assert_true(is_old(&member, &status, 0, now_s + NODE_TRUST_OLD_S + 1));
+	assert_false(is_old(&member, &status, 0, now_s - NODE_TRUST_OLD_S));
+	assert_true(is_old(&member, &status, 0, now_s - NODE_TRUST_OLD_S - 1));
 	status.attested_s = 0;
-	assert_true(node_trust_is_old(&member, &status, now_s));
+	assert_true(is_old(&member, &status, 0, now_s));
 	member.standing = CATALOG_STANDING_SUSPENDED; /* it can say nothing */
-	assert_false(node_trust_is_old(&member, &status, now_s));
+	assert_false(is_old(&member, &status, 0, now_s));
 	member.standing = CATALOG_STANDING_MEMBER;
 	status.target_size = 0; /* there is nothing that could be old */
-	assert_false(node_trust_is_old(&member, &status, now_s));
+	assert_false(is_old(&member, &status, 0, now_s));
 }
 
 static void test_a_member_is_current_as_of_its_publishing(void **state)
@@ -151,5 +200,6 @@ static void test_metrics_tell_when_in_seconds(void **state)
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 TEST_MAIN("node/trust", TEST(test_two_days_are_old_in_both_directions),
+	  TEST(test_a_hosted_member_is_overdue_after_its_interval_and_a_margin),
 	  TEST(test_a_member_is_current_as_of_its_publishing),
 	  TEST(test_a_fork_is_shown_with_its_proof), TEST(test_metrics_tell_when_in_seconds))

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 
@@ -26,14 +27,22 @@ static const struct {
 	{"forked", "state", "forked", TOOLS_TERMINAL_BAD},
 	{"broken", "state", "broken", TOOLS_TERMINAL_BAD},
 	{"old", "old", NULL, TOOLS_TERMINAL_WORSE},
+	{"overdue", "old", NULL, TOOLS_TERMINAL_WORSE},
 	{"over", "over", NULL, TOOLS_TERMINAL_WORSE},
 	{"partial", "state", "partial", TOOLS_TERMINAL_WORSE},
 	{"empty", "state", "empty", TOOLS_TERMINAL_DIM},
+	{"hosted", "hosting", NULL, TOOLS_TERMINAL_PLAIN},
 	{"council", "council", NULL, TOOLS_TERMINAL_PLAIN},
 };
 
 static bool has_mark(const struct catalog_value *member, size_t i)
 {
+	if (strcmp(marks[i].word, "hosted") == 0)
+		return node_trust_is_hosted(member);
+	if (strcmp(marks[i].word, "overdue") == 0 && !node_trust_is_hosted(member))
+		return false;
+	if (strcmp(marks[i].word, "old") == 0 && node_trust_is_hosted(member))
+		return false;
 	return marks[i].value == NULL
 		       ? catalog_value_get_bool(member, marks[i].key)
 		       : strcmp(catalog_value_get_text(member, marks[i].key), marks[i].value) == 0;

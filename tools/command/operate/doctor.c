@@ -17,6 +17,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
+#include "node/answer/trust.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 #include "node/peer/seen.h"
@@ -373,7 +374,9 @@ static void check_peers(struct doctor *doctor)
 		linked++;
 		in += strcmp(catalog_value_get_text(peer, "direction"), "in") == 0;
 	}
-	if (tools_rotation_is_full(doctor->status, full))
+	if (linked == 0 && is_member && node_trust_count_with_node(doctor->status) == 1)
+		find(doctor, STATE_GOOD, "peers", "", "no peers needed; no other member has a node");
+	else if (tools_rotation_is_full(doctor->status, full))
 		find(doctor, STATE_WORSE, "peers", TOOLS_ROTATION_ADVICE, "%s", full);
 	else if (linked == 0 && tools_rotation_is_turned_away(doctor->status))
 		find(doctor, STATE_WORSE, "peers", TOOLS_ROTATION_ADVICE, TOOLS_ROTATION_WAITING);

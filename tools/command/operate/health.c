@@ -15,6 +15,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 #include "tools/command/output.h"
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
@@ -124,7 +125,7 @@ static void check_storing(const struct catalog_value *answer, struct finding *fi
 static void check_logs(const struct catalog_value *answer, struct finding *findings)
 {
 	const struct catalog_value *members = catalog_value_get(answer, "members");
-	struct list marked = {0}, old = {0};
+	struct list marked = {0}, old = {0}, overdue = {0};
 	const char *own = catalog_value_get_text(answer, "member");
 	size_t complete = 0, partial = 0;
 
@@ -139,6 +140,9 @@ static void check_logs(const struct catalog_value *answer, struct finding *findi
 			      "this member's log (%s) is marked as %s, so publishing is blocked; "
 			      "see 'fedcat fork show %s' and contact the council",
 			      name, state, name);
+		else if (!bad && catalog_value_get_bool(member, "old") &&
+			 node_trust_is_hosted(member))
+			add_name(&overdue, name);
 		else if (catalog_value_get_bool(member, "old") && strcmp(name, own) == 0)
 			found(findings, CHECK_LOGS, STATE_DEGRADED,
 			      "this node has not signed an attestation for %s in two days, so "
@@ -154,6 +158,7 @@ static void check_logs(const struct catalog_value *answer, struct finding *findi
 	}
 	end_list(&marked);
 	end_list(&old);
+	end_list(&overdue);
 	if (marked.count > 0)
 		found(findings, CHECK_LOGS, STATE_DEGRADED, "marked as forked or broken: %s",
 		      marked.text);
@@ -162,6 +167,9 @@ static void check_logs(const struct catalog_value *answer, struct finding *findi
 		      "no attestation for two days from %s; the node may be down or unreachable, "
 		      "or its clock may be behind",
 		      old.text);
+	if (overdue.count > 0)
+		found(findings, CHECK_LOGS, STATE_DEGRADED,
+		      "hosted members whose update is overdue: %s", overdue.text);
 	found(findings, CHECK_LOGS, STATE_OK, "%zu %s complete, %zu partial", complete,
 	      complete == 1 ? "log" : "logs", partial);
 }
@@ -191,7 +199,7 @@ static void check_lost(const struct catalog_value *answer, struct finding *findi
 				: 0;
 
 	if (lost > 0 &&
-	    (catalog_value_count(catalog_value_get(answer, "members")) == 1 ||
+	    (node_trust_count_with_node(answer) == 1 ||
 	     catalog_value_get_count(answer, "uptime_s") >= TOOLS_COMMAND_HEALTH_START_S))
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
 		      "%" PRIu64
@@ -220,7 +228,7 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 {
 	const struct catalog_value *peers = catalog_value_get(answer, "peers");
 	const struct catalog_value *signing = catalog_value_get(answer, "signing");
-	size_t members = catalog_value_count(catalog_value_get(answer, "members")), linked = 0;
+	size_t members = node_trust_count_with_node(answer), linked = 0;
 	bool starting = catalog_value_get_count(answer, "uptime_s") < TOOLS_COMMAND_HEALTH_START_S;
 	char full[TOOLS_ROTATION_TEXT_BYTES];
 

@@ -13,6 +13,7 @@
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
+#include "node/answer/trust.h"
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/pull.h"
 #include "tools/command/operate/rotation.h"
@@ -356,7 +357,8 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 			show_over(t, member, catalog_value_get(answer, "federation"));
 		if (!catalog_value_get_bool(member, "old"))
 			continue;
-		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "Stale:");
+		tools_terminal_text(t, TOOLS_TERMINAL_WORSE,
+				    node_trust_is_hosted(member) ? "Overdue:" : "Stale:");
 		catalog_date_from_seconds((int64_t)time(NULL), now);
 		if (strcmp(tools_output_clock(member), now) > 0) {
 			tools_output_time(tools_output_clock(member), text);
@@ -373,8 +375,15 @@ static void show_warnings(const struct tools_call *call, const struct catalog_va
 		else
 			tools_terminal_print(t, " %s has never sent an attestation",
 					     catalog_value_get_text(member, "name"));
-		tools_terminal_print(t, "; no attestation has arrived for two days. Its node may "
-					"be down or unreachable, or its clock may be behind.\n");
+		if (node_trust_is_hosted(member))
+			tools_terminal_print(
+				t, ". It is hosted, with a %" PRIu64 "-day update interval.\n",
+				catalog_value_get_count(catalog_value_get(member, "hosting"),
+							"interval"));
+		else
+			tools_terminal_print(
+				t, "; no attestation has arrived for two days. Its node may "
+				   "be down or unreachable, or its clock may be behind.\n");
 	}
 }
 
@@ -441,7 +450,7 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 				     TOOLS_ROTATION_WAITING);
 	} else if (r == 0 && is_running) {
 		tools_terminal_print(&call->out, "\nNo peers connected.\n");
-		if (catalog_value_count(catalog_value_get(answer, "members")) > 1)
+		if (node_trust_count_with_node(answer) > 1)
 			tools_terminal_print(&call->out, "To give the address of another node: "
 							 "fedcatd --peers MEMBER@HOST:PORT\n");
 	}

@@ -8,6 +8,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/trust.h"
 #include "tools/command/output.h"
 #include "tools/command/progress.h"
 #include "tools/command/operate/pull.h"
@@ -136,7 +137,9 @@ static void show_behind(const struct tools_terminal *t, const struct catalog_val
 		tools_terminal_print(t, count == 1 ? "\nNot up to date: " : ", ");
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE,
 				    catalog_value_get_text(member, "name"));
-		tools_terminal_print(t, " (%s)", is_old ? "stale" : state);
+		if (is_old)
+			state = node_trust_is_hosted(member) ? "overdue" : "stale";
+		tools_terminal_print(t, " (%s)", state);
 	}
 	if (count > BEHIND_SHOWN)
 		tools_terminal_print(t, " and %zu more", count - BEHIND_SHOWN);
