@@ -1,6 +1,7 @@
 #include "node/http/api/bundles.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -61,11 +62,12 @@ static int send_answer(const struct node_http_context *context, struct catalog_v
 	if (status == 0) {
 		r = node_http_reply_json(reply, answer);
 	} else {
-		struct node_error detail;
+		char detail[NODE_ERROR_BYTES]; /* the reply replaces that field of the answer */
 
-		(void)node_error_set(&detail, 0, "%s", catalog_value_get_text(answer, "detail"));
+		(void)snprintf(detail, sizeof detail, "%s",
+			       catalog_value_get_text(answer, "detail"));
 		reply->retry_after_s = (unsigned)catalog_value_get_count(answer, "retry_after_s");
-		r = node_http_reply_problem(reply, status, detail.text, answer);
+		r = node_http_reply_problem(reply, status, detail, answer);
 	}
 	return r == 0 ? 0 : node_error_set(error, r, "out of memory");
 }
