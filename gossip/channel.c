@@ -170,12 +170,15 @@ static int next_of_handshake(struct gossip_channel *channel, struct gossip_frame
 		return r;
 	/* Who is to write the third knows whom it speaks to, and begins; a frame is no longer than
 	 * all that waits and its header. */
-	if (overhead == GOSSIP_NOISE_THIRD_BYTES &&
-	    gossip_frame_writer_waiting(writer) + GOSSIP_FRAME_HEADER_BYTES <=
-		    GOSSIP_CHANNEL_FIRST_BYTES_MAX) {
-		r = take_frame(writer, out, before, &len);
-		if (r != 0 && r != -ENOENT)
+	while (overhead == GOSSIP_NOISE_THIRD_BYTES && gossip_frame_writer_waiting(writer) > 0 &&
+	       len + gossip_frame_writer_waiting(writer) + GOSSIP_FRAME_HEADER_BYTES <=
+		       GOSSIP_CHANNEL_FIRST_BYTES_MAX) {
+		size_t frame_len;
+
+		r = take_frame(writer, out, before + len, &frame_len);
+		if (r != 0)
 			return r;
+		len += frame_len;
 	}
 	at = out->bytes + out->len;
 	payload = (struct catalog_span){at + before, len};

@@ -6,7 +6,7 @@
  * handshake (gossip/noise), then records.  A record is one frame of gossip/frame, sealed, with its
  * length authenticated; an empty one says that the records after it are under the next key.  The
  * prologue of the handshake is "fedcat-gossip", a zero, GOSSIP_PROTOCOL_VERSION (u16) and the
- * federation's id.  The third message's payload is the first frame of the one who dials.
+ * federation's id.  The third message's payload is the first frames of the one who dials.
  *
  * Whoever is not an end of the channel can only cut it.  What was cut off shows in that the link
  * ends without a goodbye; nothing is given out before the whole record was authentic.

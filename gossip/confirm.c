@@ -14,9 +14,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/ledger/log/details.h"
+#include "catalog/base/value_get.h"
 #include "gossip/state.h"
 
 #define ASK 2 /* the number of our ping; others are to find out who is still there */
+
+#define DETAILS_VERSIONS_MAX 64 /* that are searched for former hosts */
 
 /* Whether a member could tell where our log stands, if it were reached. */
 static bool is_other(const struct catalog_member *member, uint32_t self)
@@ -274,6 +278,47 @@ bool gossip_confirm_may_sign(const struct gossip_node *node)
 	       node->logs[own].status.health == CATALOG_LOG_GOOD;
 }
 
+/* Stop waiting for the host that a details entry names.  Returns whether it names one. */
+static bool give_up_host(struct gossip_node *node, struct catalog_span body)
+{
+	const struct catalog_member *host = NULL;
+	struct catalog_value *details = NULL;
+
+	if (catalog_details_decode(body, &details) == 0)
+		host = catalog_charter_member_named(node->charter,
+						    catalog_value_get_text(details, "host"));
+	catalog_value_free(details);
+	if (host == NULL || gossip_node_position(node, host->index) == node->log_count)
+		return false;
+	node->logs[gossip_node_position(node, host->index)].chances = GOSSIP_CONFIRM_CHANCES;
+	return true;
+}
+
+/* A hosted member can leave without the help of its hosts, so their answers are optional.  If the
+ * store fails, the node goes on waiting for them. */
+static void give_up_hosts(struct gossip_node *node)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	struct catalog_txn *txn;
+	int r;
+
+	if (catalog_store_begin(node->store, &txn) != 0)
+		return;
+	r = catalog_log_newest(txn, node->options.self, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
+			       &bytes, &entry);
+	for (size_t i = 0; r == 0 && i < DETAILS_VERSIONS_MAX; i++) {
+		if (!give_up_host(node, entry.body) || entry.prev == CATALOG_ENTRY_PREV_NONE)
+			break;
+		bytes.len = 0;
+		r = catalog_log_read(txn, node->options.self, entry.prev, &bytes);
+		if (r == 0)
+			r = catalog_entry_decode(catalog_buffer_span(&bytes), &entry);
+	}
+	catalog_store_end(txn);
+	catalog_buffer_close(&bytes);
+}
+
 /* Decide how many answers are needed now, until the node is confirmed for the first time. */
 static void apply_rule(struct gossip_node *node, const struct catalog_log_status *own,
 		       uint64_t now_ms, uint64_t *due_ms)
@@ -283,6 +328,15 @@ static void apply_rule(struct gossip_node *node, const struct catalog_log_status
 	if (own->size < own->target_size)
 		node->is_recovering = true; /* a checkpoint proves that the store is behind */
 	node->accepts_one = !node->is_recovering && now_ms >= patience_ms;
+	if (node->is_recovering && own->size == own->target_size &&
+	    own->size != node->hosts_read_size) {
+		if (now_ms >= patience_ms) {
+			give_up_hosts(node);
+			node->hosts_read_size = own->size;
+		} else if (patience_ms < *due_ms) {
+			*due_ms = patience_ms;
+		}
+	}
 	if (node->is_recovering)
 		gossip_confirm_amended(node);
 	else if (node->accepts_one && node->confirm_answers > 0 && is_asking(node))

@@ -16,6 +16,7 @@
 #include "gossip/book.h"
 #include "gossip/channel.h"
 #include "gossip/frame.h"
+#include "gossip/introduction.h"
 #include "gossip/message.h"
 #include "gossip/node.h"
 #include "gossip/rate.h"
@@ -81,6 +82,7 @@ struct gossip_link {
 			      known */
 	uint32_t member;   /* what it said it is: that, or no member at all (a mirror) */
 	uint64_t incarnation;
+	struct gossip_introduction introduction; /* that the peer sent in the handshake */
 
 	struct gossip_rate in, out; /* what it may send and be sent */
 	bool is_leaf;               /* it serves nobody, and is told of news now and then */

@@ -10,6 +10,7 @@ libgossip_a_SOURCES = \
 	%D%/forks.c \
 	%D%/frame.c %D%/frame.h \
 	%D%/haste.c %D%/haste.h \
+	%D%/introduction.c %D%/introduction.h \
 	%D%/job.c %D%/job.h \
 	%D%/link.c %D%/link.h \
 	%D%/meet.c \

@@ -116,6 +116,45 @@ static void refuse(struct gossip_node *node, struct gossip_link *link, uint32_t 
 	gossip_link_close(link, end, "%s", why);
 }
 
+/* Whether the peer's key is authorised by a member, in the roster or by an introduction. */
+static enum catalog_node_state judge(const struct gossip_node *node, const struct gossip_link *link,
+				     uint32_t member, int64_t *ret_until_s)
+{
+	enum catalog_node_state state =
+		gossip_roster_judge(node->roster, member, gossip_channel_remote(link->channel),
+				    node->now_s, ret_until_s);
+
+	if ((state != CATALOG_NODE_UNNAMED && state != CATALOG_NODE_EXPIRED) ||
+	    !gossip_introduction_is_valid(&link->introduction, node->charter, member, node->now_s))
+		return state;
+	if (ret_until_s != NULL)
+		*ret_until_s = link->introduction.time_s + GOSSIP_INTRODUCTION_VALID_S;
+	return CATALOG_NODE_GOOD;
+}
+
+/* An introduction is the second message in the payload of the handshake. */
+static void read_introduction(const struct gossip_node *node, struct gossip_link *link,
+			      struct catalog_span payload)
+{
+	struct gossip_frame_reader *reader = NULL;
+	struct catalog_span message;
+	int r = gossip_frame_reader_new(&reader);
+
+	for (int i = 0; i < 2 && r == 0; i++) {
+		enum gossip_lane lane;
+		size_t used;
+
+		r = gossip_frame_reader_feed(reader, payload, &used, &lane, &message);
+		if (r == 0)
+			payload = (struct catalog_span){payload.bytes + used, payload.len - used};
+	}
+	if (r == 0) /* an invalid one counts as none */
+		(void)gossip_introduction_read(node->charter, message,
+					       gossip_channel_remote(link->channel),
+					       &link->introduction);
+	gossip_frame_reader_free(reader);
+}
+
 /* The one who came in has shown which key it has: is it a node of the federation? */
 static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t now_ms)
 {
@@ -124,8 +163,11 @@ static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t no
 	enum catalog_node_state state;
 	uint32_t member = GOSSIP_MESSAGE_MEMBER_NONE;
 
-	if (gossip_roster_find(node->roster, gossip_channel_remote(link->channel), node->now_s,
-			       &member, &state) != 0) {
+	if (link->introduction.time_s != 0 &&
+	    judge(node, link, link->introduction.member, NULL) == CATALOG_NODE_GOOD) {
+		member = link->introduction.member;
+	} else if (gossip_roster_find(node->roster, gossip_channel_remote(link->channel),
+				      node->now_s, &member, &state) != 0) {
 		link->auth_failure = state == CATALOG_NODE_UNNAMED   ? "unknown"
 				     : state == CATALOG_NODE_EXPIRED ? "expired"
 								     : "revoked";
@@ -193,9 +235,7 @@ void gossip_meet_judge(struct gossip_node *node, uint64_t now_ms, uint64_t *due_
 			if (link->state >= GOSSIP_LINK_CLOSING || link->is_parting ||
 			    !gossip_channel_is_open(link->channel))
 				continue;
-			state = gossip_roster_judge(node->roster, link->named_by,
-						    gossip_channel_remote(link->channel),
-						    node->now_s, &until_s);
+			state = judge(node, link, link->named_by, &until_s);
 			if (state != CATALOG_NODE_GOOD)
 				refuse(node, link, link->named_by, state, GOSSIP_BOOK_CLOSED);
 			else if (until_s < first_s)
@@ -276,8 +316,10 @@ void gossip_meet_received(struct gossip_node *node, struct gossip_link *link,
 			gossip_meet_break(link, r);
 			break;
 		}
-		if (was_stranger)
+		if (was_stranger) {
+			read_introduction(node, link, plain);
 			meet(node, link, now_ms);
+		}
 		take_plain(node, link, plain, now_ms);
 		bytes.bytes += used;
 		bytes.len -= used;

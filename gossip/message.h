@@ -47,6 +47,7 @@ enum gossip_message_kind {
 		14,                  /* a part of an amendment of the charter; or that I know it */
 	GOSSIP_MESSAGE_DIGESTS = 15, /* of ranges of my vector */
 	GOSSIP_MESSAGE_TRAIL = 16,   /* which amendments my charter goes through */
+	/* 17 is GOSSIP_INTRODUCTION_KIND. */
 };
 
 /* What tells charters apart: the hash of the newest amendment, and of which numbers proofs are

@@ -165,6 +165,32 @@ static int announce_url(struct node_announce *announce)
 		0644, &announce->error);
 }
 
+/* A member with its own node attests daily, so its details name no host and no interval. */
+static int end_hosting(struct node_announce *announce)
+{
+	const struct node_announce_options *options = &announce->options;
+	struct catalog_value *request = NULL, *fields;
+	struct catalog_details_hosting hosting;
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(options->store, &txn);
+
+	if (r == 0) {
+		r = catalog_details_hosting(txn, options->log_index, &hosting);
+		catalog_store_end(txn);
+	}
+	if (r != 0)
+		return node_error_set(&announce->error, r, "%s", node_error_words(r));
+	if (hosting.host[0] == '\0' && hosting.interval_days == 0)
+		return 0;
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "op", "member-set");
+	catalog_map_text(&fields, "host", "");
+	catalog_map_count(&fields, "interval", 0);
+	(void)catalog_map_close(&fields, &request); /* ask() reports NULL */
+	r = ask(announce, request);
+	return r == -EPERM ? 0 : r; /* a suspended member publishes nothing */
+}
+
 static int read_key(const char *path, struct catalog_node_key *ret_key, struct node_error *error)
 {
 	struct gossip_noise_secret *secret;
@@ -274,6 +300,8 @@ static void run(void *arg)
 		r = carry_votes(announce);
 	if (r == 0 && announce->options.is_member)
 		r = announce_url(announce);
+	if (r == 0 && announce->options.is_member)
+		r = end_hosting(announce);
 	announce->outcome = r;
 }
 

@@ -9,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "gossip/introduction.h"
 #include "node/security.h"
 
 /* Whom the log counts what is said of hangers-on for: one may have any number of addresses. */
@@ -87,6 +88,8 @@ static int tell(struct peer *peer)
 			       peer->address[0] != '\0' ? peer->address : NULL, &ephemeral,
 			       now_ms(links));
 	sodium_memzero(&ephemeral, sizeof ephemeral);
+	if (r == 0 && links->options.secret != NULL)
+		gossip_introduction_send(links->node, peer->id, links->options.secret);
 	peer->told = r == 0;
 	return r;
 }

@@ -30,6 +30,9 @@ UNIT_TESTS += %D%/test_flood
 UNIT_TESTS += %D%/test_frame
 %C%_test_frame_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/test_introduction
+%C%_test_introduction_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/test_heads
 %C%_test_heads_SOURCES = %D%/test_heads.c $(GOSSIP_WORLD)
 %C%_test_heads_LDADD = $(GOSSIP) $(CMOCKA_LIBS)
