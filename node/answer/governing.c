@@ -27,6 +27,21 @@ static int read_line(const struct node_control_options *options, struct catalog_
 	return r;
 }
 
+/* Add the time of the state entry that ends a checkpoint, or null if it has been pruned. */
+static void add_time(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log,
+		     uint64_t size)
+{
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+
+	if (size > 0 && catalog_log_read(txn, log, size - 1, &bytes) == 0 &&
+	    catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0)
+		catalog_map_time(fields, "time", entry.time_s);
+	else
+		catalog_map_null(fields, "time");
+	catalog_buffer_close(&bytes);
+}
+
 int node_governing_line(const struct node_control_options *options,
 			const struct catalog_value *request, struct catalog_value **ret_answer,
 			struct node_error *ret_error)
@@ -48,15 +63,16 @@ int node_governing_line(const struct node_control_options *options,
 	if (r != 0)
 		return r;
 	r = read_line(options, txn, member->index, size_max, &note, &checkpoint);
-	catalog_store_end(txn);
 	if (r == 0) {
 		fields = catalog_map_new();
 		catalog_map_count(&fields, "size", checkpoint.size);
+		add_time(&fields, txn, member->index, checkpoint.size);
 		catalog_map_hash(&fields, "root", &checkpoint.root);
 		catalog_map_value(&fields, "note",
 				  catalog_value_new_string_n((const char *)note.bytes, note.len));
 		r = catalog_map_close(&fields, ret_answer);
 	}
+	catalog_store_end(txn);
 	catalog_buffer_close(&note);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-line");
 }

@@ -65,6 +65,12 @@ static int report(const struct tools_call *call, const struct catalog_member *me
 
 	if (!call->json) {
 		show(call, member, fork);
+		tools_terminal_print(&call->out,
+				     "To resolve the fork, the member creates a new KEY, and the "
+				     "council chooses the last checkpoint N to keep:\n"
+				     "  fedcat log --member %s --checkpoints\n"
+				     "  fedcat charter propose --rotate %s=KEY --after N\n",
+				     member->name, member->name);
 		return 0;
 	}
 	value = catalog_value_new_map();

@@ -1,5 +1,6 @@
 #include "tools/command/search/log.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -241,16 +242,77 @@ static int show_member(const struct tools_call *call, struct node_client *client
 	return status;
 }
 
+/* --- checkpoints --------------------------------------------------------------------------- */
+
+/* Append the checkpoints that could be a cut-off, newest first.  Returns 0 or an exit status. */
+static int list_checkpoints(const struct tools_call *call, struct node_client *client,
+			    const char *member, size_t limit, struct catalog_value *rows)
+{
+	uint64_t size = INT64_MAX;
+	int status = 0;
+
+	while (status == 0 && size > 0 && catalog_value_count(rows) < limit) {
+		struct catalog_value *request = tools_call_request("charter-line"), *answer = NULL;
+		struct catalog_value *row;
+
+		catalog_map_text(&request, "member", member);
+		catalog_map_count(&request, "after", size - 1);
+		status = tools_call_ask(call, client, request, &answer);
+		size = catalog_value_get_count(answer, "size");
+		if (size > 0) {
+			row = catalog_map_new();
+			catalog_map_count(&row, "size", size);
+			catalog_map_text(&row, "root", catalog_value_get_text(answer, "root"));
+			catalog_map_text(&row, "time",
+					 catalog_value_text(catalog_value_get(answer, "time")));
+			if (catalog_map_append(&row, rows) != 0)
+				status = tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+		}
+		catalog_value_free(answer);
+	}
+	return status;
+}
+
+static int show_checkpoints(const struct tools_call *call, struct node_client *client,
+			    const char *member, size_t limit)
+{
+	struct catalog_value *rows = catalog_value_new_list(), *answer = catalog_map_new();
+	int status = rows != NULL ? list_checkpoints(call, client, member, limit, rows)
+				  : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+
+	if (status == 0 && !call->json)
+		tools_terminal_print(&call->out, "%10s  %-16s  %s\n", "Entries", "Root", "Time");
+	for (size_t i = 0; status == 0 && !call->json && i < catalog_value_count(rows); i++) {
+		const struct catalog_value *row = catalog_value_at(rows, i, NULL);
+		char time[TOOLS_OUTPUT_TEXT_BYTES];
+
+		tools_output_time(catalog_value_get_text(row, "time"), time);
+		tools_terminal_print(&call->out, "%10" PRIu64 "  %.16s  %s\n",
+				     catalog_value_get_count(row, "size"),
+				     catalog_value_get_text(row, "root"), time);
+	}
+	catalog_map_text(&answer, "member", member);
+	catalog_map_value(&answer, "checkpoints", rows);
+	if (status == 0 && call->json)
+		status = tools_call_print_json(call, answer);
+	catalog_value_free(answer);
+	return status;
+}
+
 int tools_command_log_run(const struct tools_call *call)
 {
 	char named[CATALOG_MEMBER_NAME_BYTES_MAX + 1] = "",
 						   member[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
 	struct catalog_charter *charter = NULL;
 	struct node_client *client = NULL;
+	bool wants_checkpoints = tools_call_option(call, "checkpoints") != NULL;
 	const char *id = NULL;
 	unsigned long limit;
 	int status = tools_call_number(call, "limit", 1, LIMIT_MAX, LIMIT_STANDARD, &limit);
 
+	if (status == 0 && wants_checkpoints && call->words[0] != NULL)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
+					 "--checkpoints takes no id; use --member MEMBER");
 	if (status == 0)
 		status = tools_call_charter(call, &charter);
 	if (status == 0 && call->words[0] != NULL)
@@ -259,7 +321,9 @@ int tools_command_log_run(const struct tools_call *call)
 		status = tools_call_open(call, &client);
 	if (status == 0)
 		status = tools_command_list_member(call, client, named, member);
-	if (status == 0)
+	if (status == 0 && wants_checkpoints)
+		status = show_checkpoints(call, client, member, limit);
+	else if (status == 0)
 		status = id != NULL ? show_listing(call, client, member, id)
 				    : show_member(call, client, member, limit);
 	node_client_close(client);
