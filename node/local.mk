@@ -131,6 +131,7 @@ libnode_a_SOURCES = \
 	%D%/answer/history.c %D%/answer/history.h \
 	%D%/home/keyfile.c %D%/home/keyfile.h \
 	%D%/home/keyseal.c %D%/home/keyseal.h \
+	%D%/home/recovery_file.c %D%/home/recovery_file.h \
 	%D%/home/group.c %D%/home/group.h \
 	%D%/home/mounted.c %D%/home/mounted.h \
 	%D%/answer/acting.c %D%/answer/acting.h \

@@ -53,7 +53,9 @@ libtools_a_SOURCES = \
 	%D%/command/operate/health.c %D%/command/operate/health.h \
 	%D%/command/prove/import.c %D%/command/prove/import.h \
 	%D%/command/operate/init.c %D%/command/operate/init.h \
-	%D%/command/charter/seeds.c %D%/command/charter/seeds.h \
+	%D%/command/operate/charter_source.c %D%/command/operate/charter_source.h \
+	%D%/command/operate/key_recovery.c %D%/command/operate/key_recovery.h \
+	%D%/command/operate/seeds.c %D%/command/operate/seeds.h \
 	%D%/command/charter/join.c %D%/command/charter/join.h \
 	%D%/command/operate/key.c %D%/command/operate/key.h \
 	%D%/command/operate/keys.c %D%/command/operate/keys.h \

@@ -159,6 +159,15 @@ mv hd/council-spare.key .
 typed hd/nbs 'fedcat charter sign amendment-1.txt --key council-spare.key'
 typed hd/nbs 'fedcat charter submit amendment-1.txt'
 
+# keys.md: a cut-off after a theft, and recovery files
+typed hd/nbs 'fedcat log --member ngo --checkpoints' ngo uni
+expect 0 fedcat key make newer.key --member
+typed hd/nbs 'fedcat charter propose --rotate ngo=KEY --after N' ngo uni KEY "$(grep -oE '[0-9a-f]{64}' out | head -n 1)" 'after N' 'after 0'
+(umask 077 && echo "a long passphrase" >passphrase)
+FEDCAT_PASSPHRASE_FILE=passphrase expect 0 fedcat key export ngo-recovery.json --dir hd/nbs
+FEDCAT_PASSPHRASE_FILE=passphrase typed moved 'fedcat init --charter https://example.org --key ngo-recovery.json' \
+	https://example.org hd/nbs/charter
+
 # The examples that read rice-yield-2024, on a running node of a federation of one.
 expect 0 fedcat federation create One --out one --member "nbs=Bureau,country=KE"
 expect 0 fedcat publish inventory.csv --dir one/nbs

@@ -76,6 +76,14 @@ FUZZ_TARGETS += %D%/fuzz_link_report
 %C%_fuzz_link_report_SOURCES = %D%/fuzz_link_report.c $(FUZZ_MAIN)
 %C%_fuzz_link_report_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_recovery_file
+%C%_fuzz_recovery_file_SOURCES = %D%/fuzz_recovery_file.c $(FUZZ_MAIN)
+%C%_fuzz_recovery_file_LDADD = $(NODE) $(FUZZ_ENGINE)
+
+FUZZ_TARGETS += %D%/fuzz_introduction
+%C%_fuzz_introduction_SOURCES = %D%/fuzz_introduction.c $(FUZZ_MAIN)
+%C%_fuzz_introduction_LDADD = $(GOSSIP) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_mcp
 %C%_fuzz_mcp_SOURCES = %D%/fuzz_mcp.c $(FUZZ_MAIN)
 %C%_fuzz_mcp_LDADD = $(NODE) $(FUZZ_ENGINE)

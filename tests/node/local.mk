@@ -68,6 +68,9 @@ UNIT_TESTS += %D%/home/test_tokens
 %C%_home_test_tokens_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/test_handover
 %C%_test_handover_LDADD = $(NODE) $(CMOCKA_LIBS) -lpthread
+UNIT_TESTS += %D%/home/test_recovery_file
+%C%_home_test_recovery_file_LDADD = $(NODE) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/home/test_keyseal
 %C%_home_test_keyseal_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/mcp/test_mcp

@@ -9,16 +9,12 @@
 #include <strings.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
-#include <time.h>
 #include <unistd.h>
-
-#include <sodium.h>
 
 #include "catalog/base/map.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/ledger/charter/join.h"
-#include "catalog/base/json.h"
 #include "catalog/ledger/log/node.h"
 #include "gossip/noise.h"
 #include "node/ask/channel.h"
@@ -27,34 +23,17 @@
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/peer/recovery.h"
-#include "node/peer/seen.h"
 #include "tools/command/charter/charter_change.h"
-#include "tools/command/charter/seeds.h"
+#include "tools/command/operate/charter_source.h"
+#include "tools/command/operate/seeds.h"
 #include "tools/command/dial.h"
 #include "tools/harvest/fetch.h"
 #include "tools/harvest/outgoing.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
 
-#define URL_BYTES       2048               /* with the NUL */
-#define NODES_BYTES_MAX (8u * 1024 * 1024) /* of a list of nodes */
-#define ID_DIGITS_MIN   16
 #define DIALLED_MAX     3
 #define CLOCK_OFF_S     300 /* more is worth a word */
-
-/* Where the charter comes from, and what it is. */
-struct source {
-	const char *name; /* as it was given */
-	const char
-		*ca_file; /* whom its server's certificate is from; NULL: whom the system trusts */
-	char url[URL_BYTES]; /* "": a file */
-	struct catalog_buffer bytes;
-	struct catalog_charter *charter;
-	bool is_known; /* --federation names it */
-	bool is_there; /* the directory has been in it before */
-	size_t seeds;  /* addresses of nodes that came with it */
-	const struct catalog_member *server; /* whose node is a peer at the given URL; or NULL */
-};
 
 /* Whether fedcatd runs this command at its start (node/daemon/join.h). */
 static bool is_automatic(void)
@@ -62,163 +41,10 @@ static bool is_automatic(void)
 	return getenv("FEDCAT_JOIN_AS") != NULL;
 }
 
-/* --- the charter ------------------------------------------------------------------------------ */
-
-/* A node's address alone means its charter. */
-static int complete_url(const char *given, char ret_url[URL_BYTES], struct node_error *error)
-{
-	const char *host = strstr(given, "://") + 3;
-	const char *add = strchr(host, '/') == NULL         ? "/charter"
-			  : given[strlen(given) - 1] == '/' ? "charter"
-							    : "";
-
-	if ((size_t)snprintf(ret_url, URL_BYTES, "%s%s", given, add) >= URL_BYTES)
-		return node_error_set(error, -EINVAL, "the URL is too long (limit %d bytes)",
-				      URL_BYTES - 1);
-	return 0;
-}
-
-/* A URL with a path is either a charter file or a node under that path.  If it did not yield a
- * charter, try the latter, and leave source unchanged if that fails too. */
-static bool get_below_path(struct source *source)
-{
-	struct catalog_buffer bytes = {0};
-	char url[URL_BYTES];
-
-	if (strcmp(source->url, source->name) != 0 || strpbrk(source->name, "?#") != NULL ||
-	    (size_t)snprintf(url, sizeof url, "%s/charter", source->name) >= sizeof url)
-		return false;
-	if (tools_fetch_get(url, source->ca_file, NODE_DATADIR_CHARTER_MAX, &bytes, NULL) != 0 ||
-	    catalog_charter_new(catalog_buffer_span(&bytes), &source->charter) != 0) {
-		catalog_buffer_close(&bytes);
-		return false;
-	}
-	catalog_buffer_close(&source->bytes);
-	source->bytes = bytes;
-	memcpy(source->url, url, sizeof url);
-	return true;
-}
-
-/* Get it, and see that it is one. */
-static int get_charter(struct source *source, struct node_error *error)
-{
-	int r;
-
-	if (tools_fetch_is_url(source->name)) {
-		r = complete_url(source->name, source->url, error);
-		if (r == 0)
-			r = tools_fetch_get(source->url, source->ca_file, NODE_DATADIR_CHARTER_MAX,
-					    &source->bytes, error);
-	} else {
-		r = node_datadir_read(source->name, NODE_DATADIR_CHARTER_MAX, &source->bytes,
-				      error);
-	}
-	if (r != 0)
-		return (r == -ENOENT || r == -EIO) && get_below_path(source) ? 0 : r;
-	r = catalog_charter_new(catalog_buffer_span(&source->bytes), &source->charter);
-	if (r == 0 || get_below_path(source))
-		return 0;
-	return node_error_set(error, r, "%s: %s",
-			      source->url[0] != '\0' ? source->url : source->name,
-			      r == -ENOMEM         ? "out of memory"
-			      : r == -EKEYREJECTED ? "the charter is not signed by its council"
-						   : "not a valid charter");
-}
-
-/* Whether the federation is the one that --federation names, by its first digits. */
-static int check_federation(const struct tools_call *call, struct source *source)
-{
-	const char *wanted = tools_call_option(call, "federation");
-	char id[CATALOG_HASH_HEX_BYTES];
-
-	if (wanted == NULL)
-		return 0;
-	catalog_hash_to_hex(catalog_charter_federation(source->charter), id);
-	if (strlen(wanted) < ID_DIGITS_MIN || strlen(wanted) > strlen(id) ||
-	    strspn(wanted, "0123456789abcdef") != strlen(wanted))
-		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "--federation \"%.70s\": expected a federation id of 64 "
-				       "hexadecimal digits, or at least its first %d digits",
-				       wanted, ID_DIGITS_MIN);
-	if (strncmp(wanted, id, strlen(wanted)) != 0)
-		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
-				       "%s is the charter of another federation, %s (%s); nothing "
-				       "was created; check the id with the person who sent it, and "
-				       "do not join until the ids match",
-				       source->name, id, catalog_charter_name(source->charter));
-	source->is_known = true;
-	return 0;
-}
-
-/* --- first contact ---------------------------------------------------------------------------- */
-
-/* Note where the nodes are that the server knows of, in an order of chance, so that not all who
- * join begin with the same. */
-static void note_seeds(struct source *source, const struct catalog_value *nodes,
-		       struct node_seen *seen, int64_t now_s)
-{
-	size_t count = catalog_value_count(nodes);
-	size_t first = count > 0 ? randombytes_uniform((uint32_t)count) : 0;
-
-	for (size_t i = 0; i < count && source->seeds < NODE_SEEN_MAX; i++) {
-		const struct catalog_value *node =
-			catalog_value_at(nodes, (first + i) % count, NULL);
-		const struct catalog_value *addresses = catalog_value_get(node, "addresses");
-		const char *name = catalog_value_text(catalog_value_get(node, "member"));
-		const char *state = catalog_value_text(catalog_value_get(node, "state"));
-
-		if (name == NULL || state == NULL || strcmp(state, "good") != 0 ||
-		    catalog_charter_member_named(source->charter, name) == NULL)
-			continue;
-		if (source->server != NULL && strcmp(source->server->name, name) == 0)
-			continue; /* its URL is known to work, and is tried first */
-		for (size_t k = 0; k < catalog_value_count(addresses); k++) {
-			const char *text = catalog_value_text(catalog_value_at(addresses, k, NULL));
-
-			if (text == NULL || !catalog_node_is_address(text) ||
-			    source->seeds == NODE_SEEN_MAX)
-				continue;
-			node_seen_note(seen, name, text, now_s);
-			source->seeds++;
-		}
-	}
-}
-
-/* Ask the node that gave the charter where the others are: what the charter says may be old.  One
- * that does not answer is no harm. */
-static void get_seeds(const char *dir, struct source *source)
-{
-	static const char charter[] = "/charter", path[] = "/api/v1/nodes";
-	size_t len = strlen(source->url);
-	struct catalog_buffer text = {0};
-	struct catalog_value *answer = NULL;
-	struct node_seen *seen = NULL;
-	char url[URL_BYTES + sizeof path];
-	int64_t now_s = (int64_t)time(NULL);
-
-	if (len < sizeof charter || strcmp(source->url + len - strlen(charter), charter) != 0)
-		return;
-	(void)snprintf(url, sizeof url, "%.*s%s", (int)(len - strlen(charter)), source->url,
-		       path); /* it fits */
-	if (tools_fetch_get(url, source->ca_file, NODES_BYTES_MAX, &text, NULL) == 0 &&
-	    catalog_json_read(catalog_buffer_span(&text), &answer, NULL) == 0 &&
-	    node_seen_open(dir, now_s, &seen, NULL) == 0) {
-		url[len - strlen(charter)] = '\0';
-		source->seeds = tools_seeds_note_urls(url, source->ca_file, source->charter, seen,
-						      &source->server);
-		note_seeds(source, catalog_value_get(answer, "nodes"), seen, now_s);
-		if (node_seen_keep(seen, NULL) != 0)
-			source->seeds = 0;
-	}
-	node_seen_free(seen);
-	catalog_value_free(answer);
-	catalog_buffer_close(&text);
-}
-
 /* --- the directory ---------------------------------------------------------------------------- */
 
 /* Make what is not there of a node's directory: the charter, a member's key, a node's key. */
-static int make_directory(const char *dir, struct source *source, struct catalog_secret *ret_secret,
+static int make_directory(const char *dir, struct tools_charter_source *source, struct catalog_secret *ret_secret,
 			  struct gossip_noise_secret **ret_node, struct node_error *error)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -275,7 +101,7 @@ static int write_request(const char *dir, const struct catalog_charter *charter,
 /* --- what is said ----------------------------------------------------------------------------- */
 
 /* What the new directory believes from now on, and why. */
-static void show_trust(const struct tools_call *call, const struct source *source)
+static void show_trust(const struct tools_call *call, const struct tools_charter_source *source)
 {
 	const struct catalog_charter *charter = source->charter;
 	const struct catalog_council *council = catalog_charter_council(charter);
@@ -314,7 +140,7 @@ static void show_trust(const struct tools_call *call, const struct source *sourc
 }
 
 /* A node that knows nobody whom it can reach would wait for ever, admitted or not. */
-static void warn_of_reach(const struct tools_terminal *t, const struct source *source)
+static void warn_of_reach(const struct tools_terminal *t, const struct tools_charter_source *source)
 {
 	const struct catalog_charter *charter = source->charter;
 	size_t known = source->seeds, tried = 0, answered = 0;
@@ -356,7 +182,7 @@ static void warn_of_reach(const struct tools_terminal *t, const struct source *s
 }
 
 /* What a member signs carries its time, and others do not believe what is of tomorrow. */
-static void warn_of_clock(const struct tools_terminal *t, const struct source *source)
+static void warn_of_clock(const struct tools_terminal *t, const struct tools_charter_source *source)
 {
 	char text[TOOLS_OUTPUT_TEXT_BYTES];
 	int64_t ahead_s;
@@ -373,7 +199,7 @@ static void warn_of_clock(const struct tools_terminal *t, const struct source *s
 		text, ahead_s > 0 ? "ahead of" : "behind", source->name);
 }
 
-static int show(const struct tools_call *call, const struct source *source, const char *dir,
+static int show(const struct tools_call *call, const struct tools_charter_source *source, const char *dir,
 		const struct catalog_key *key, const struct catalog_buffer *text, bool waits)
 {
 	char id[CATALOG_HASH_HEX_BYTES], print[NODE_KEYFILE_FINGERPRINT_BYTES];
@@ -463,7 +289,7 @@ static int read_wait(const struct tools_call *call, const char *dir, bool *ret_w
 }
 
 /* Make the keys and the request; what is there already stays. */
-static int make_request(const char *dir, struct source *source, struct catalog_member *member,
+static int make_request(const char *dir, struct tools_charter_source *source, struct catalog_member *member,
 			struct catalog_key *ret_key, struct node_error *error)
 {
 	struct gossip_noise_secret *node = NULL;
@@ -496,7 +322,7 @@ static int make_request(const char *dir, struct source *source, struct catalog_m
 }
 
 /* The same in a child process, so that this one, which fetches, never has the keys in memory. */
-static int make_request_in_child(const char *dir, struct source *source,
+static int make_request_in_child(const char *dir, struct tools_charter_source *source,
 				 struct catalog_member *member, struct catalog_key *ret_key,
 				 struct node_error *error)
 {
@@ -532,7 +358,7 @@ static int make_request_in_child(const char *dir, struct source *source,
 	return r;
 }
 
-static int join(const struct tools_call *call, const char *dir, struct source *source,
+static int join(const struct tools_call *call, const char *dir, struct tools_charter_source *source,
 		struct catalog_member *member, bool waits)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
@@ -545,7 +371,7 @@ static int join(const struct tools_call *call, const char *dir, struct source *s
 	if (r == 0)
 		r = make_request_in_child(dir, source, member, &key, &error);
 	if (r == -EALREADY) { /* a member's mounted keys with an empty volume */
-		get_seeds(dir, source);
+		tools_charter_source_seeds(dir, source);
 		return 0;
 	}
 	if (r == 0)
@@ -555,7 +381,7 @@ static int join(const struct tools_call *call, const char *dir, struct source *s
 	if (r == 0 && source->ca_file != NULL)
 		r = tools_seeds_keep_ca(dir, source->ca_file, &error);
 	if (r == 0)
-		get_seeds(dir, source);
+		tools_charter_source_seeds(dir, source);
 	status = r == 0 ? show(call, source, dir, &key, &text, waits)
 			: tools_call_fail_code(call, r, &error);
 	catalog_buffer_close(&text);
@@ -565,7 +391,7 @@ static int join(const struct tools_call *call, const char *dir, struct source *s
 int tools_command_join_run(const struct tools_call *call)
 {
 	const char *spec = tools_call_option(call, "as");
-	struct source source = {.name = call->words[0], .ca_file = tools_call_option(call, "ca")};
+	struct tools_charter_source source = {.name = call->words[0], .ca_file = tools_call_option(call, "ca")};
 	char dir[NODE_DATADIR_PATH_BYTES];
 	struct catalog_member member;
 	struct node_error error;
@@ -583,8 +409,8 @@ int tools_command_join_run(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	tools_outgoing_load(call);
-	r = get_charter(&source, &error);
-	status = r == 0 ? check_federation(call, &source) : tools_call_fail_code(call, r, &error);
+	r = tools_charter_source_read(&source, &error);
+	status = r == 0 ? tools_charter_source_check(call, &source) : tools_call_fail_code(call, r, &error);
 	if (status == 0)
 		status = join(call, dir, &source, &member, waits);
 	catalog_charter_free(source.charter);

@@ -9,30 +9,34 @@
 #include "node/home/keyfile.h"
 #include "node/home/nodekey.h"
 #include "node/home/secretfile.h"
+#include "tools/command/operate/charter_source.h"
+#include "tools/command/operate/seeds.h"
 #include "tools/command/draft.h"
+#include "tools/command/operate/key_recovery.h"
 #include "tools/command/operate/running.h"
+#include "tools/harvest/fetch.h"
+#include "tools/harvest/outgoing.h"
 
-/* Read and verify the charter and, with --key, look at the key.  *ret_member is NULL for a mirror.
- */
-static int read_terms(const struct tools_call *call, struct catalog_buffer *bytes,
-		      struct catalog_charter **ret_charter,
-		      const struct catalog_member **ret_member)
+/* Read and verify the charter. */
+static int read_charter(const struct tools_call *call, struct tools_charter_source *source)
 {
-	const char *path = tools_call_option(call, "charter");
-	const char *key_path = tools_call_option(call, "key");
+	const char *path = source->name;
 	struct node_error error;
-	struct catalog_key key;
-	bool is_encrypted;
 	int r;
 
 	if (path == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--charter FILE is required; to create a new federation, "
 				       "see 'fedcat federation create --help'");
-	r = node_datadir_read(path, NODE_DATADIR_CHARTER_MAX, bytes, &error);
+	if (tools_fetch_is_url(path)) {
+		tools_outgoing_load(call);
+		r = tools_charter_source_read(source, &error);
+		return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
+	}
+	r = node_datadir_read(path, NODE_DATADIR_CHARTER_MAX, &source->bytes, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	r = catalog_charter_new(catalog_buffer_span(bytes), ret_charter);
+	r = catalog_charter_new(catalog_buffer_span(&source->bytes), &source->charter);
 	if (r != 0)
 		return tools_call_fail(
 			call, r == -EKEYREJECTED ? TOOLS_EXIT_UNVERIFIED : TOOLS_EXIT_FAILED,
@@ -40,18 +44,38 @@ static int read_terms(const struct tools_call *call, struct catalog_buffer *byte
 			r == -EKEYREJECTED
 				? "the charter is not signed by its council; get a new copy"
 				: "not a valid charter for this version of fedcat; get a new copy");
-	*ret_member = NULL;
+	return 0;
+}
+
+/* Find the member that has --key.  *ret_member stays NULL for a mirror, and *ret_recovered unless
+ * the key is in a recovery file. */
+static int find_member(const struct tools_call *call, const struct catalog_charter *charter,
+		       const struct catalog_member **ret_member,
+		       struct catalog_secret **ret_recovered)
+{
+	const char *key_path = tools_call_option(call, "key");
+	struct node_error error;
+	struct catalog_key key;
+	bool is_encrypted;
+	int r = 0, status;
+
 	if (key_path == NULL)
 		return 0;
-	r = node_keyfile_look(key_path, &is_encrypted, &key, &error);
+	status = tools_key_recovery_open(call, key_path, charter, ret_recovered);
+	if (status != 0)
+		return status;
+	if (*ret_recovered != NULL)
+		node_keyfile_public(*ret_recovered, &key);
+	else
+		r = node_keyfile_look(key_path, &is_encrypted, &key, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	*ret_member = catalog_charter_member_with_key(*ret_charter, &key);
+	*ret_member = catalog_charter_member_with_key(charter, &key);
 	if (*ret_member == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
 				       "%s: no member of \"%s\" has this key; check that the key "
 				       "belongs to this federation",
-				       key_path, catalog_charter_name(*ret_charter));
+				       key_path, catalog_charter_name(charter));
 	return 0;
 }
 
@@ -85,11 +109,13 @@ struct own {
 	struct gossip_noise_secret *secret; /* a new one */
 	struct catalog_node_key key;
 	bool is_known; /* the charter has it */
+	bool is_recovered; /* the member key came from a recovery file */
 };
 
 /* The key that goes with the member's, which the others know if the member had none before; else a
  * new one: of a mirror, or where nobody opens the member's key. */
-static int make_node_key(const struct tools_call *call, struct gossip_noise_secret **ret_secret)
+static int make_node_key(const struct tools_call *call, const struct catalog_secret *recovered,
+			 struct gossip_noise_secret **ret_secret)
 {
 	const char *path = tools_call_option(call, "key");
 	struct catalog_secret *member = NULL;
@@ -98,7 +124,9 @@ static int make_node_key(const struct tools_call *call, struct gossip_noise_secr
 
 	if (path != NULL)
 		r = node_keyfile_new(&member);
-	if (r == 0 && path != NULL && node_keyfile_read(path, member, &error) == 0)
+	if (r == 0 && recovered != NULL)
+		r = node_nodekey_derive(recovered, ret_secret);
+	else if (r == 0 && path != NULL && node_keyfile_read(path, member, &error) == 0)
 		r = node_nodekey_derive(member, ret_secret);
 	else if (r == 0)
 		r = node_nodekey_generate(ret_secret);
@@ -108,7 +136,7 @@ static int make_node_key(const struct tools_call *call, struct gossip_noise_secr
 
 /* --node-key, else the one beside --key, else make one.  Returns 0 or an exit status. */
 static int choose_node(const struct tools_call *call, const struct catalog_charter *charter,
-		       struct own *own)
+		       const struct catalog_secret *recovered, struct own *own)
 {
 	struct node_error error;
 	bool is_encrypted;
@@ -119,7 +147,7 @@ static int choose_node(const struct tools_call *call, const struct catalog_chart
 		if (r != 0)
 			return tools_call_fail_code(call, r, &error);
 	} else {
-		int status = make_node_key(call, &own->secret);
+		int status = make_node_key(call, recovered, &own->secret);
 
 		own->from[0] = '\0';
 		if (status != 0)
@@ -130,9 +158,42 @@ static int choose_node(const struct tools_call *call, const struct catalog_chart
 	return 0;
 }
 
-static int show(const struct tools_call *call, const struct catalog_charter *charter,
+/* What to expect of the first start, and what the operator must still do. */
+static void advise(const struct tools_terminal *t, const struct tools_charter_source *source,
+		   const struct catalog_member *member, const struct own *own)
+{
+	char hex[NODE_NODEKEY_HEX_BYTES];
+
+	node_nodekey_hex(&own->key, hex);
+	if (source->url[0] != '\0' && !source->is_known && !own->is_recovered)
+		tools_terminal_say(t, "The charter is trusted on first use. Verify the federation "
+				      "id with a member.");
+	if (own->is_recovered)
+		tools_terminal_say(t, "The member key is stored without a passphrase; see 'fedcat "
+				      "key encrypt'. Once the node runs, do not publish from a "
+				      "browser or with --via: two publishers can fork the log.");
+	if (own->is_known)
+		return;
+	if (member != NULL &&
+	    (member->node_count == 0 || catalog_charter_edition(source->charter) > 1))
+		tools_terminal_say(t, "The node will fetch the member's log from other nodes and "
+				      "then authorise its own node key. 'fedcat status' shows when "
+				      "it can publish.");
+	else
+		tools_terminal_say(
+			t,
+			"Other nodes reject this node until a member authorises its node key with "
+			"'fedcat key delegate':\n  %s%s",
+			hex,
+			member != NULL ? "\nIf this will be the member's only node, copy node.key "
+					 "from the previous node, or see docs/reference/backup.md."
+				       : "");
+}
+
+static int show(const struct tools_call *call, const struct tools_charter_source *source,
 		const struct catalog_member *member, const char *dir, const struct own *own)
 {
+	const struct catalog_charter *charter = source->charter;
 	char hex[NODE_NODEKEY_HEX_BYTES];
 	const struct tools_terminal *t = &call->out;
 	struct catalog_value *answer;
@@ -162,15 +223,7 @@ static int show(const struct tools_call *call, const struct catalog_charter *cha
 		tools_terminal_print(t, " and publishes as %s.\n", member->name);
 	else
 		tools_terminal_print(t, " and runs as a mirror.\n");
-	if (!own->is_known)
-		tools_terminal_say(
-			t,
-			"Other nodes reject this node until a member authorises its node key with "
-			"'fedcat key delegate':\n  %s%s",
-			hex,
-			member != NULL ? "\nIf this will be the member's only node, copy node.key "
-					 "from the previous node, or see docs/reference/backup.md."
-				       : "");
+	advise(t, source, member, own);
 	if (member != NULL && catalog_charter_member_count(charter) == 1)
 		tools_terminal_say(t,
 				   "There is no other member to confirm the state of this member's "
@@ -197,37 +250,59 @@ static int copy_keys(const char *member, const char *node, const char *dir,
 	return r;
 }
 
-int tools_command_init_run(const struct tools_call *call)
+/* Create the directory with the charter and the keys.  No secret stays in memory. */
+static int create(const struct tools_call *call, const struct tools_charter_source *source,
+		  const char *dir, const struct catalog_member **ret_member, struct own *own)
 {
-	char dir[NODE_DATADIR_PATH_BYTES], draft[NODE_DATADIR_PATH_BYTES];
-	const struct catalog_member *member = NULL;
-	struct catalog_charter *charter = NULL;
-	struct own own = {.secret = NULL};
-	struct catalog_buffer bytes = {0};
+	struct catalog_secret *recovered = NULL;
+	char draft[NODE_DATADIR_PATH_BYTES];
 	struct node_error error;
-	int r, status;
+	int r, status = find_member(call, source->charter, ret_member, &recovered);
 
-	status = tools_call_dir(call, dir);
 	if (status == 0)
-		status = tools_draft_check(call, dir);
-	if (status == 0)
-		status = read_terms(call, &bytes, &charter, &member);
-	if (status == 0)
-		status = choose_node(call, charter, &own);
+		status = choose_node(call, source->charter, recovered, own);
 	if (status == 0)
 		status = tools_draft_begin(call, dir, draft);
 	if (status != 0)
 		goto out;
-	r = tools_draft_write(draft, catalog_buffer_span(&bytes), NULL, own.secret, &error);
+	own->is_recovered = recovered != NULL;
+	r = tools_draft_write(draft, catalog_buffer_span(&source->bytes), recovered, own->secret,
+			      &error);
 	if (r == 0)
-		r = copy_keys(member != NULL ? tools_call_option(call, "key") : NULL, own.from,
+		r = copy_keys(recovered == NULL ? tools_call_option(call, "key") : NULL, own->from,
 			      draft, &error);
+	if (r == 0 && source->ca_file != NULL)
+		r = tools_seeds_keep_ca(draft, source->ca_file, &error);
 	status = tools_draft_end(call, draft, dir, r, &error);
-	if (status == 0)
-		status = show(call, charter, member, dir, &own);
 out:
-	node_nodekey_free(own.secret);
-	catalog_charter_free(charter);
-	catalog_buffer_close(&bytes);
+	node_nodekey_free(own->secret);
+	own->secret = NULL;
+	node_keyfile_free(recovered);
+	return status;
+}
+
+int tools_command_init_run(const struct tools_call *call)
+{
+	struct tools_charter_source source = {.name = tools_call_option(call, "charter"),
+					      .ca_file = tools_call_option(call, "ca")};
+	const struct catalog_member *member = NULL;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct own own = {.secret = NULL};
+	int status = tools_call_dir(call, dir);
+
+	if (status == 0)
+		status = tools_draft_check(call, dir);
+	if (status == 0)
+		status = read_charter(call, &source);
+	if (status == 0)
+		status = tools_charter_source_check(call, &source);
+	if (status == 0)
+		status = create(call, &source, dir, &member, &own);
+	if (status == 0) {
+		tools_charter_source_seeds(dir, &source);
+		status = show(call, &source, member, dir, &own);
+	}
+	catalog_charter_free(source.charter);
+	catalog_buffer_close(&source.bytes);
 	return status;
 }

@@ -1,7 +1,7 @@
-/* tools/command/charter/seeds.h - gives a joining node its first peer addresses, and the
+/* tools/command/operate/seeds.h - gives a joining node its first peer addresses, and the
  * certificate authorities that it needs to use them. */
-#ifndef TOOLS_COMMAND_CHARTER_SEEDS_H
-#define TOOLS_COMMAND_CHARTER_SEEDS_H
+#ifndef TOOLS_COMMAND_OPERATE_SEEDS_H
+#define TOOLS_COMMAND_OPERATE_SEEDS_H
 
 #include "catalog/ledger/charter/charter.h"
 #include "node/error.h"

@@ -1,4 +1,4 @@
-#include "tools/command/charter/seeds.h"
+#include "tools/command/operate/seeds.h"
 
 #include <stdio.h>
 #include <time.h>
