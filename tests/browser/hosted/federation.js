@@ -34,7 +34,7 @@ class Member {
 		}).unref();
 	}
 
-	/** @param {"http" | "listen"} service @returns {number} the port of the running node */
+	/** @param {"http" | "gossip"} service @returns {number} the port of the running node */
 	port(service) {
 		const lines = fs.readFileSync(path.join(this.dir, "addresses"), "utf8").split("\n");
 		return Number(lines.find((line) => line.startsWith(service)).match(/:(\d+)/)[1]);
@@ -47,7 +47,7 @@ class Member {
 			this.url = `http://127.0.0.1:${this.relay.address().port}`;
 		}
 		const peers = this.federation.members.filter((member) => member.servers.length > 0)
-			.map((member) => `${member.name}@127.0.0.1:${member.port("listen")}`);
+			.map((member) => `${member.name}@127.0.0.1:${member.port("gossip")}`);
 		if (peers.length > 0) options.push(`--peers=${peers.join(",")}`);
 		await this.serve("addresses", "fedcatd", "--listen=127.0.0.1:0", "--http=127.0.0.1:0", `--public-url=${this.url}`, ...options);
 	}

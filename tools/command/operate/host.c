@@ -61,7 +61,7 @@ static int add_row(struct tools_table *table, const struct catalog_value *member
 	return r;
 }
 
-static int print_list(const struct tools_call *call, const struct catalog_value *answer)
+int tools_host_print_list(const struct tools_call *call, const struct catalog_value *answer)
 {
 	static const struct tools_table_column columns[] = {
 		{"MEMBER", TOOLS_TABLE_LEFT, 0},         {"STATE", TOOLS_TABLE_LEFT, 0},
@@ -114,11 +114,6 @@ static int print_removed(const struct tools_call *call, const struct catalog_val
 			   "This node no longer hosts %s. Its listings remain in the catalogue.",
 			   catalog_value_get_text(answer, "member"));
 	return 0;
-}
-
-int tools_command_host_list(const struct tools_call *call)
-{
-	return run(call, "hosted", print_list);
 }
 
 int tools_command_host_add(const struct tools_call *call)

@@ -4,8 +4,10 @@
 
 #include "tools/command/call.h"
 
-/* `fedcat host`, `host add` and `host remove`.  Each returns an exit status. */
-int tools_command_host_list(const struct tools_call *call);
+/* Print the answer to the request `hosted` as a table.  Returns 0 or an exit status. */
+int tools_host_print_list(const struct tools_call *call, const struct catalog_value *answer);
+
+/* `fedcat host add` and `host remove`.  Each returns an exit status. */
 int tools_command_host_add(const struct tools_call *call);
 int tools_command_host_remove(const struct tools_call *call);
 

@@ -86,7 +86,7 @@ async function openSelectedFile({ identity }) {
 
 /** @param {Page} page @param {{publicKey: string}} key */
 async function keep({ signer }, key) {
-	await signer.keep(key).catch(() => { throw problem("storage"); });
+	await signer.keep(key);
 	// Firefox asks the user.  Leaving the page would dismiss the question, but an answer is not required.
 	await Promise.race([navigator.storage?.persist?.().catch(() => {}), new Promise((resolve) => setTimeout(resolve, 10000))]);
 }
@@ -94,7 +94,7 @@ async function keep({ signer }, key) {
 /** Publish the member details that name the host, and go on.  After a failure, the user goes on. @param {Page} page */
 async function announceHost({ data, signer }) {
 	try {
-		if (!data.joining && (await signer.key())?.publicKey === data.key) {
+		if (!data.joining && await signer.key(data.key)) {
 			await signer.resume();
 			await signer.publish([]);
 		}
@@ -194,12 +194,9 @@ function startNewKey(page) {
 		const { elements } = byId("result");
 		if (unchecked.text ? key.publicKey !== unchecked.publicKey : !data.joining && key.publicKey === data.key)
 			throw problem("other-key");
-		if (data.joining) {
-			await keep(page, key);
-			elements.request.value = await joinRequest(key, { title: data.title, country: data.country, sector: data.sector });
-		} else {
-			elements.key.value = key.publicKey; // the browser keeps the current key until the council has decided
-		}
+		await keep(page, key);
+		if (data.joining) elements.request.value = await joinRequest(key, { title: data.title, country: data.country, sector: data.sector });
+		else elements.key.value = key.publicKey;
 		byId("result").submit();
 	});
 	window.addEventListener("hashchange", () => showScreen(unchecked));
@@ -226,8 +223,13 @@ function startAdmitted(page) {
 
 /** Say which key this browser has. @param {Page} page */
 async function showCopy(page) {
-	const key = await page.signer.key();
-	const copy = !key ? "none" : key.publicKey === page.data.key ? "current" : "old";
+	const keys = (await page.signer.keys()).filter(({ publicKey }) => publicKey !== page.data.nextKey);
+	const current = keys.find(({ publicKey }) => publicKey === page.data.key);
+	const copy = current ? "current" : keys.length > 0 ? "old" : "none";
+	if (page.data.nextKey && current?.size) {
+		byId("last-entry").hidden = false;
+		byId("last-entry").querySelector("code").textContent = `--after ${current.size}`;
+	}
 	byId("temporary").hidden = Boolean(await navigator.storage?.persisted?.());
 	byId("forget").onclick = () => page.signer.forget().then(() => showCopy(page)).catch(report);
 	for (const element of document.querySelectorAll("[data-copy]")) element.hidden = element.dataset.copy !== copy;

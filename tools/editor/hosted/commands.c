@@ -1,0 +1,358 @@
+#include "tools/editor/hosted/commands.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "node/home/keyfile.h"
+#include "tools/command/charter/charter_change.h"
+#include "tools/command/operate/host.h"
+#include "tools/editor/account/commands.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/account/store.h"
+#include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/http/settings.h"
+
+struct host {
+	const struct tools_call *call;
+	struct catalog_charter *charter;
+	char dir[NODE_DATADIR_PATH_BYTES]; /* the node's */
+};
+
+/* The caller frees ret_host->charter in every case.  Returns 0 or an exit status. */
+static int open_host(const struct tools_call *call, struct host *ret_host)
+{
+	int status;
+
+	*ret_host = (struct host){.call = call};
+	status = tools_call_charter(call, &ret_host->charter);
+	return status != 0 ? status : tools_call_dir(call, ret_host->dir);
+}
+
+static int fail_files(const struct host *host, const char *member, int r)
+{
+	return tools_call_fail(host->call, TOOLS_EXIT_FAILED,
+			       "cannot use the files of %s in %s/" TOOLS_EDITOR_DIR ": %s%s",
+			       member, host->dir, node_error_words(r),
+			       r == -EACCES ? "; run the command as the editor's user or as root"
+					    : "");
+}
+
+/* The path of a hosted member's directory, followed by suffix. */
+static int path_of(const struct host *host, const char *member, const char *suffix,
+		   char ret_path[NODE_DATADIR_PATH_BYTES])
+{
+	char below[128];
+
+	(void)snprintf(below, sizeof below, TOOLS_EDITOR_DIR "/" TOOLS_EDITOR_HOSTED_DIR "/%s%s",
+		       member, suffix); /* a member's name fits */
+	return node_datadir_path(host->dir, below, ret_path, NULL);
+}
+
+static int read_enrolment(const struct host *host, const char *member,
+			  struct editor_enrolment *ret_enrolment,
+			  struct catalog_buffer *ret_request)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int r = path_of(host, member, "", dir);
+
+	return r != 0 ? r
+		      : editor_enrolment_read(dir, member, host->charter, ret_enrolment,
+					      ret_request);
+}
+
+/* Make one request of the node.  Takes request; the caller owns *ret_answer. */
+static int ask(const struct tools_call *call, struct catalog_value *request,
+	       struct catalog_value **ret_answer)
+{
+	struct node_client *client = NULL;
+	int status = tools_call_open(call, &client);
+
+	if (status == 0)
+		status = tools_call_ask(call, client, request, ret_answer);
+	else
+		catalog_value_free(request);
+	node_client_close(client);
+	return status;
+}
+
+/* --- invite ----------------------------------------------------------------------------------- */
+
+static int read_new_member(const struct host *host, const char *spec,
+			   struct catalog_member *ret_member)
+{
+	int status = tools_charter_change_member(host->call, NULL, spec,
+						 TOOLS_CHARTER_CHANGE_NO_KEY, ret_member);
+	const char *name = ret_member->name;
+
+	if (status != 0)
+		return status;
+	if (ret_member->address_count > 0 || ret_member->node_count > 0)
+		return tools_call_fail(host->call, TOOLS_EXIT_USAGE,
+				       "a hosted member has no node; remove address= and node=");
+	if (catalog_charter_member_named(host->charter, name) != NULL)
+		return tools_call_fail(host->call, TOOLS_EXIT_REFUSED,
+				       "%s is already a member; invite it with 'fedcat host invite "
+				       "%s', or choose another name for a new member",
+				       name, name);
+	return 0;
+}
+
+/* A name alone must be that of a member, or of an institution that was invited before. */
+static int read_name(const struct host *host, const char *name, struct catalog_member *ret_member)
+{
+	struct editor_enrolment enrolment = {.step = EDITOR_ENROLMENT_UNINVITED};
+	int r = tools_editor_settings_is_member(name) ? read_enrolment(host, name, &enrolment, NULL)
+						      : 0;
+
+	if (r != 0)
+		return fail_files(host, name, r);
+	if (enrolment.step == EDITOR_ENROLMENT_UNINVITED)
+		return tools_call_fail(host->call, TOOLS_EXIT_NOT_FOUND,
+				       "no member is named '%.80s'; describe a new member as "
+				       "\"NAME=TITLE,country=CC\"",
+				       name);
+	*ret_member = enrolment.member != NULL ? *enrolment.member : enrolment.applicant;
+	return 0;
+}
+
+static int add_member(const struct host *host, const struct catalog_member *member, bool is_new)
+{
+	struct catalog_value *request = tools_call_request("host-add"), *answer = NULL;
+	char dir[NODE_DATADIR_PATH_BYTES];
+	int r, status;
+
+	catalog_map_text(&request, "member", member->name);
+	status = ask(host->call, request, &answer);
+	catalog_value_free(answer);
+	if (status != 0 || !is_new)
+		return status;
+	r = editor_directory_make(host->dir, member->name, dir);
+	if (r == 0)
+		r = editor_enrolment_invite(dir, member);
+	return r == 0 ? 0 : fail_files(host, member->name, r);
+}
+
+static void explain_invitation(const struct host *host, const char *member)
+{
+	const struct tools_terminal *t = &host->call->err;
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (catalog_charter_member_named(host->charter, member) != NULL)
+		tools_terminal_say(t, "To publish, %s needs its recovery file.", member);
+	else
+		tools_terminal_say(t,
+				   "When %s has created its key, 'fedcat host' shows the request "
+				   "for the council.",
+				   member);
+	if (node_datadir_path(host->dir, TOOLS_EDITOR_DIR "/" TOOLS_EDITOR_ADDRESS_FILE, path,
+			      NULL) == 0 &&
+	    access(path, F_OK) != 0)
+		tools_terminal_say(t, "The editor has not run yet. Start it with 'fedcat editor "
+				      "serve', at an https address.");
+}
+
+int tools_command_host_invite(const struct tools_call *call)
+{
+	const char *spec = call->words[0], *user = tools_call_option(call, "user");
+	bool is_new = strchr(spec, '=') != NULL;
+	struct catalog_member member = {0};
+	struct host host;
+	int status = open_host(call, &host);
+
+	if (status == 0 && user != NULL && !editor_store_is_name(user))
+		status = tools_call_fail(
+			call, TOOLS_EXIT_USAGE,
+			"--user: use 1 to %d bytes of visible text, such as a login "
+			"name or an e-mail address",
+			EDITOR_STORE_NAME_BYTES_MAX);
+	if (status == 0)
+		status = is_new ? read_new_member(&host, spec, &member)
+				: read_name(&host, spec, &member);
+	if (status == 0)
+		status = add_member(&host, &member, is_new);
+	if (status == 0)
+		status = editor_commands_invite(call, member.name,
+						user != NULL ? user : member.name, "approver");
+	if (status == 0 && !call->json)
+		explain_invitation(&host, member.name);
+	catalog_charter_free(host.charter);
+	return status;
+}
+
+/* --- waiting requests ------------------------------------------------------------------------- */
+
+/* Append the member's request to a list, if it has one.  Returns 0 or a negative errno. */
+static int add_request(const struct host *host, const char *member, struct catalog_value *list)
+{
+	char hex[CATALOG_HASH_HEX_BYTES], fingerprint[NODE_KEYFILE_FINGERPRINT_BYTES];
+	struct editor_enrolment enrolment;
+	struct catalog_buffer text = {0};
+	int r = read_enrolment(host, member, &enrolment, &text);
+
+	if (r == 0 && (enrolment.step == EDITOR_ENROLMENT_WAITING || enrolment.has_next_key)) {
+		bool is_join = !enrolment.has_next_key;
+		const struct catalog_key *key =
+			is_join ? &enrolment.applicant.key : &enrolment.next_key;
+		struct catalog_value *map = catalog_map_new();
+
+		editor_enrolment_key_hex(key, hex);
+		node_keyfile_fingerprint(key, fingerprint);
+		catalog_map_text(&map, "member", member);
+		catalog_map_text(&map, "kind", is_join ? "join" : "rotate");
+		catalog_map_text(&map, "key", hex);
+		catalog_map_text(&map, "fingerprint", fingerprint);
+		if (is_join)
+			catalog_map_text_n(&map, "request", (const char *)text.bytes, text.len);
+		else
+			catalog_map_null(&map, "request");
+		r = catalog_map_append(&map, list);
+	}
+	catalog_buffer_close(&text);
+	return r;
+}
+
+/* Add "requests" to the answer of `hosted`: those of all members, or only of one. */
+static int add_requests(const struct host *host, const char *only, struct catalog_value *answer)
+{
+	const struct catalog_value *members = catalog_value_get(answer, "members");
+	struct catalog_value *list = catalog_value_new_list();
+	const char *name = "hosted members";
+	int r = list != NULL ? 0 : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++) {
+		name = catalog_value_get_text(catalog_value_at(members, i, NULL), "name");
+		if (only == NULL || strcmp(name, only) == 0)
+			r = add_request(host, name, list);
+	}
+	catalog_map_put(&r, answer, "requests", list);
+	return r == 0 ? 0 : fail_files(host, name, r);
+}
+
+static bool is_join(const struct catalog_value *request)
+{
+	return strcmp(catalog_value_get_text(request, "kind"), "join") == 0;
+}
+
+static void print_summary(const struct tools_terminal *t, const struct catalog_value *request)
+{
+	tools_terminal_print(t, "%s asks %s. Confirm the fingerprint with its staff: %s\n",
+			     catalog_value_get_text(request, "member"),
+			     is_join(request) ? "to join" : "for a new key",
+			     catalog_value_get_text(request, "fingerprint"));
+}
+
+static void print_rotation(const struct tools_terminal *t, const struct catalog_value *request)
+{
+	tools_terminal_print(t, "fedcat charter propose --rotate %s=%s",
+			     catalog_value_get_text(request, "member"),
+			     catalog_value_get_text(request, "key"));
+}
+
+/* End a suggested command. */
+static void print_dir(const struct tools_call *call)
+{
+	const char *dir = tools_call_option(call, "dir");
+
+	if (dir != NULL) {
+		tools_terminal_print(&call->out, " --dir ");
+		tools_terminal_argument(&call->out, dir);
+	}
+	tools_terminal_print(&call->out, "\n");
+}
+
+static void print_next_steps(const struct host *host, const struct catalog_value *request)
+{
+	const char *member = catalog_value_get_text(request, "member");
+	const struct tools_terminal *t = &host->call->out;
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	tools_terminal_print(t, "\n");
+	print_summary(t, request);
+	tools_terminal_print(t, "If you are on the council:\n  ");
+	if (!is_join(request)) {
+		print_rotation(t, request);
+	} else if (path_of(host, member, "/" EDITOR_ENROLMENT_REQUEST_FILE, path) == 0) {
+		tools_terminal_print(t, "fedcat charter propose --admit-request ");
+		tools_terminal_argument(t, path);
+	}
+	print_dir(host->call);
+	tools_terminal_print(t,
+			     "Otherwise, send the output of this command to a council member:\n"
+			     "  fedcat host request %s",
+			     member);
+	print_dir(host->call);
+}
+
+int tools_command_host_list(const struct tools_call *call)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *requests;
+	struct host host;
+	int status = open_host(call, &host);
+
+	if (status == 0)
+		status = ask(call, tools_call_request("hosted"), &answer);
+	if (status == 0)
+		status = add_requests(&host, NULL, answer);
+	if (status == 0)
+		status = call->json ? tools_call_print_json(call, answer)
+				    : tools_host_print_list(call, answer);
+	requests = catalog_value_get(answer, "requests");
+	for (size_t i = 0; status == 0 && !call->json && i < catalog_value_count(requests); i++)
+		print_next_steps(&host, catalog_value_at(requests, i, NULL));
+	catalog_value_free(answer);
+	catalog_charter_free(host.charter);
+	return status;
+}
+
+static void print_message(const struct tools_terminal *t, const struct catalog_value *request)
+{
+	print_summary(t, request);
+	if (is_join(request)) {
+		tools_terminal_print(t,
+				     "Save this message as FILE and run:\n"
+				     "  fedcat charter propose --admit-request FILE\n\n%s",
+				     catalog_value_get_text(request, "request"));
+		return;
+	}
+	tools_terminal_print(t, "Run this command, with --after N if the old key was stolen:\n  ");
+	print_rotation(t, request);
+	tools_terminal_print(t, "\n");
+}
+
+int tools_command_host_request(const struct tools_call *call)
+{
+	struct catalog_value *answer = NULL;
+	const struct catalog_value *requests;
+	struct host host;
+	int status = open_host(call, &host);
+
+	if (status == 0)
+		status = ask(call, tools_call_request("hosted"), &answer);
+	if (status == 0)
+		status = add_requests(&host, call->words[0], answer);
+	requests = catalog_value_get(answer, "requests");
+	if (status == 0 && catalog_value_count(requests) == 0)
+		status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
+					 "no request%s%.80s is waiting; see 'fedcat host'",
+					 call->word_count > 0 ? " of " : "",
+					 call->word_count > 0 ? call->words[0] : "");
+	if (status == 0 && call->json) {
+		struct catalog_value *map =
+			catalog_map_of("requests", catalog_value_clone(requests));
+
+		status = tools_call_print_json(call, map);
+		catalog_value_free(map);
+	}
+	for (size_t i = 0; status == 0 && !call->json && i < catalog_value_count(requests); i++) {
+		tools_terminal_print(&call->out, "%s", i > 0 ? "\n" : "");
+		print_message(&call->out, catalog_value_at(requests, i, NULL));
+	}
+	catalog_value_free(answer);
+	catalog_charter_free(host.charter);
+	return status;
+}
