@@ -30,7 +30,10 @@ export class SignerError extends Error {
 	}
 }
 
-/** @param {unknown} condition @param {string} code @param {SignerError["facts"]} [facts] @returns {asserts condition} */
+/**
+ * Refuses unless a condition holds.
+ * @param {unknown} condition @param {string} code @param {SignerError["facts"]} [facts] @returns {asserts condition}
+ */
 function check(condition, code, facts) {
 	if (!condition) throw new SignerError(code, facts);
 }
@@ -163,7 +166,10 @@ function zstdFrame(content) {
 /** @typedef {{federation: string, member: string}} Identity The federation id and the member's name. */
 /** @typedef {Identity & {publicKey: string, privateKey: CryptoKey}} Key The private key cannot be exported. */
 
-/** Makes a key from its seed, and wipes the seed. @param {Identity} identity @param {Bytes} seed @returns {Promise<Key>} */
+/**
+ * Makes a key from its seed, and wipes the seed.
+ * @param {Identity} identity @param {Bytes} seed @returns {Promise<Key>}
+ */
 async function importSeed({ federation, member }, seed) {
 	const pkcs8 = concat(fromHex("302e020100300506032b657004220420"), seed);
 	/** @param {boolean} exportable */
@@ -176,7 +182,9 @@ async function importSeed({ federation, member }, seed) {
 }
 
 /** @param {Key} key @param {...Part} parts */
-const sign = async (key, ...parts) => new Uint8Array(await crypto.subtle.sign("Ed25519", key.privateKey, concat(...parts)));
+async function sign(key, ...parts) {
+	return new Uint8Array(await crypto.subtle.sign("Ed25519", key.privateKey, concat(...parts)));
+}
 
 /**
  * Encrypts or decrypts the seed in a recovery file.
@@ -184,11 +192,13 @@ const sign = async (key, ...parts) => new Uint8Array(await crypto.subtle.sign("E
  * @param {string} passphrase @param {Bytes} data
  */
 async function cipher(action, file, passphrase, data) {
-	const secret = await crypto.subtle.importKey("raw", concat(passphrase.normalize("NFC")), "PBKDF2", false, ["deriveKey"]);
+	const words = concat(passphrase.normalize("NFC"));
+	const secret = await crypto.subtle.importKey("raw", words, "PBKDF2", false, ["deriveKey"]);
 	const pbkdf2 = { name: "PBKDF2", hash: "SHA-256", salt: fromBase64(file.salt), iterations: file.iterations };
 	const key = await crypto.subtle.deriveKey(pbkdf2, secret, { name: "AES-GCM", length: 256 }, false, [action]);
 	const additionalData = concat("fedcat-recovery-v1\0", file.federation, "\0", file.member);
-	return new Uint8Array(await crypto.subtle[action]({ name: "AES-GCM", iv: fromBase64(file.iv), additionalData }, key, data));
+	const gcm = { name: "AES-GCM", iv: fromBase64(file.iv), additionalData };
+	return new Uint8Array(await crypto.subtle[action](gcm, key, data));
 }
 
 /**
@@ -223,7 +233,8 @@ export function openRecovery(text, passphrase, identity) {
 		check(file.federation === identity.federation, "wrong-federation");
 		check(file.member === identity.member, "wrong-member");
 		check(globalThis.crypto?.subtle, "unsupported");
-		const seed = await attempt("wrong-passphrase", () => cipher("decrypt", file, passphrase, fromBase64(file.ciphertext)));
+		const ciphertext = fromBase64(file.ciphertext);
+		const seed = await attempt("wrong-passphrase", () => cipher("decrypt", file, passphrase, ciphertext));
 		const key = await attempt("unsupported", () => importSeed(identity, seed));
 		check(key.publicKey === file.publicKey, "bad-recovery");
 		return key;
@@ -296,7 +307,10 @@ function middleOf(start, end) {
 	return start + width;
 }
 
-/** The ranges of leaves beside the path from a subtree to the root. @param {number} start @param {number} end @param {number} size */
+/**
+ * The ranges of leaves beside the path from a subtree to the root.
+ * @param {number} start @param {number} end @param {number} size
+ */
 function siblings(start, end, size) {
 	const ranges = [];
 	for (let low = 0, high = size; low < start || high > end; ) {
@@ -323,7 +337,10 @@ async function follow(hash, start, end, size, proof) {
 	return { root, prefix };
 }
 
-/** Verifies a consistency proof (RFC 9162). @param {Checkpoint} older @param {Checkpoint} newer @param {string[]} proof */
+/**
+ * Verifies a consistency proof (RFC 9162).
+ * @param {Checkpoint} older @param {Checkpoint} newer @param {string[]} proof
+ */
 async function isConsistent(older, newer, proof) {
 	let width = 1; // of the older tree's last complete subtree
 	while (older.size % (2 * width) === 0) width *= 2;
@@ -364,14 +381,15 @@ class Tree {
 
 /** @param {View} view @param {string[]} keys sorted @param {number} bit @returns {Promise<string>} */
 async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
-	if (keys.length === 0) return sha256("fedcat-trie-v1\0");
-	if (keys.length === 1) return sha256("fedcat-trie-v1\x01", fromHex(keys[0]), toUint(view.get(keys[0])?.index ?? 0, 8));
+	const first = view.get(keys[0]);
+	if (!first) return sha256("fedcat-trie-v1\0");
+	if (keys.length === 1) return sha256("fedcat-trie-v1\x01", fromHex(keys[0]), toUint(first.index, 8));
 	/** @param {string} key */
 	const isSet = (key) => parseInt(key[bit >> 2], 16) & (8 >> bit % 4);
 	while (isSet(keys[0]) === isSet(keys[keys.length - 1])) bit++;
 	const middle = keys.findIndex(isSet);
-	const halves = await Promise.all([keys.slice(0, middle), keys.slice(middle)].map((half) => viewRoot(view, half, bit)));
-	return sha256("fedcat-trie-v1\x02", toUint(bit, 2), ...halves.map(fromHex));
+	const halves = [viewRoot(view, keys.slice(0, middle), bit), viewRoot(view, keys.slice(middle), bit)];
+	return sha256("fedcat-trie-v1\x02", toUint(bit, 2), ...(await Promise.all(halves)).map(fromHex));
 }
 
 /**
@@ -407,8 +425,9 @@ async function rebuild(key, state) {
 	if (state.size > 0) {
 		const [entry, rows] = [fromBase64(state.state ?? ""), fromBase64(state.view)];
 		for (let at = 0; at < rows.length; at += 41) {
-			check(at + 41 <= rows.length, "bad-state");
-			view.set(toHex(rows.subarray(at, at + 32)), { index: fromUint(rows.subarray(at + 32, at + 40)), kind: rows[at + 40] });
+			const row = rows.subarray(at, at + 41);
+			check(row.length === 41, "bad-state");
+			view.set(toHex(row.subarray(0, 32)), { index: fromUint(row.subarray(32, 40)), kind: row[40] });
 		}
 		await tree.append(entry);
 		const [kind, , , , , body] = unpack(entry).array ?? [];
@@ -433,7 +452,10 @@ async function rebuild(key, state) {
 
 /** @typedef {Awaited<ReturnType<typeof rebuild>>} Log */
 
-/** Sets `host` and `interval` in details, and keeps all other fields. @param {Bytes} body @param {string | null} host */
+/**
+ * Sets `host` and `interval` in details, and keeps all other fields.
+ * @param {Bytes} body @param {string | null} host
+ */
 function withHosting(body, host) {
 	const items = unpack(body).map ?? [];
 	const fields = items.flatMap((key, i) => (i % 2 === 0 ? [{ key, value: items[i + 1] }] : []));
@@ -446,7 +468,10 @@ function withHosting(body, host) {
 	return concat(packHead(0x80, kept.length + 2), ...kept, ...["host", host, "interval", interval].map(pack));
 }
 
-/** @param {number} kind @param {string} id @param {number} time @param {number | null} prev @param {Bytes} salt @param {Bytes} body */
+/**
+ * @param {number} kind @param {string} id @param {number} time
+ * @param {number | null} prev @param {Bytes} salt @param {Bytes} body
+ */
 const packEntry = (kind, id, time, prev, salt, body) => concat([0x96], ...[kind, id, time, prev, salt].map(pack), body);
 
 /**
@@ -460,9 +485,13 @@ const packEntry = (kind, id, time, prev, salt, body) => concat([0x96], ...[kind,
  * @property {string} [reason] for a withdrawal
  */
 
-/** The kinds and bodies of the entries for a change. @param {Change} change @param {HostState} state @returns {[number, Bytes][]} */
+/**
+ * The kinds and bodies of the entries for a change.
+ * @param {Change} change @param {HostState} state @returns {[number, Bytes][]}
+ */
 function entriesFor({ type, body = "", eraseOlder, erase, reason }, state) {
-	if (type === "withdraw") return [[WITHDRAW, pack({ ...(erase && { erase: true }), ...(reason && { reason: String(reason) }) })]];
+	if (type === "withdraw")
+		return [[WITHDRAW, pack({ ...(erase && { erase: true }), ...(reason && { reason: String(reason) }) })]];
 	const bytes = fromBase64(body);
 	const { map, raw } = unpack(bytes);
 	check(map && raw.length === bytes.length, "bad-change");
@@ -487,10 +516,12 @@ async function makeEntries({ state, view, details }, changes, time) {
 		const key = await recordKey(bodies[0][0], id);
 		const [old, first] = [view.get(key), state.size + entries.length];
 		check(change.prev === (old?.index ?? null), "changed", { id });
-		check(bodies[0][0] !== WITHDRAW || old?.kind === PUT || (old && (change.erase || change.eraseOlder)), "bad-change", { id });
+		const mayWithdraw = old && (old.kind === PUT || change.erase || change.eraseOlder);
+		check(bodies[0][0] !== WITHDRAW || mayWithdraw, "bad-change", { id });
 		const salts = [random(16)];
 		if (bodies.length > 1) salts.unshift(fromHex(await sha256(salts[0])).subarray(0, 16));
-		const made = bodies.map(([kind, body], i) => packEntry(kind, id, time, i ? first : change.prev, salts[i], body));
+		const prevs = [change.prev, first];
+		const made = bodies.map(([kind, body], i) => packEntry(kind, id, time, prevs[i], salts[i], body));
 		check(made.every((entry) => entry.length <= ENTRY_BYTES_MAX), "too-large", { id });
 		const length = made.reduce((sum, entry) => sum + entry.length, 0);
 		if (entries.length + made.length > BATCH_ENTRIES_MAX || bytes + length > BATCH_BYTES_MAX) return false;
@@ -502,16 +533,21 @@ async function makeEntries({ state, view, details }, changes, time) {
 	/** @param {number} kind @param {string} id */
 	const indexOf = async (kind, id) => view.get(await recordKey(kind, id))?.index ?? null;
 
-	if (state.edition >= 3 && withHosting(details, state.host) !== details && !changes.some(({ type }) => type === "details"))
+	const areOutdated = state.edition >= 3 && withHosting(details, state.host) !== details;
+	if (areOutdated && !changes.some(({ type }) => type === "details"))
 		await add({ type: "details", prev: await indexOf(MEMBER, "details"), body: toBase64(details) });
-	for (const id of isSame(state, state.cutoff) ? (state.erased ?? []) : [])
-		if (!changes.some((change) => change.id === id)) await add({ type: "withdraw", id, prev: await indexOf(PUT, id), erase: true });
+	for (const id of state.erased ?? [])
+		if (!changes.some((change) => change.id === id))
+			await add({ type: "withdraw", id, prev: await indexOf(PUT, id), erase: true });
 	let taken = 0;
 	while (taken < changes.length && (await add(changes[taken]))) taken++;
 	return { entries, taken };
 }
 
-/** Closes a batch with its state entry, signs it, and makes the bundle. @param {Key} key @param {Log} log @param {Bytes[]} batch @param {number} time */
+/**
+ * Closes a batch with its state entry, signs it, and makes the bundle.
+ * @param {Key} key @param {Log} log @param {Bytes[]} batch @param {number} time
+ */
 async function signBatch(key, { state, tree, view }, batch, time) {
 	const version = [0, 1, 2].map((i) => parseInt(state.version?.split(".")[i] ?? "") || 0);
 	const body = pack([countKind(view, PUT), countKind(view, WITHDRAW), fromHex(await viewRoot(view))]);
@@ -548,11 +584,14 @@ async function signBatch(key, { state, tree, view }, batch, time) {
  * @property {Position} [last] the log as it was last seen or left; every later state must extend it
  * @property {Position & {bundle: Bytes, tag: string}} [pending] a signed batch that begins at `last`
  * @typedef {{slots: Record<string, Slot>, urls: string[], current?: string}} Memory Slots are named by public key.
- * @typedef {{get(name: string): Promise<Memory | undefined>, set(name: string, value: Memory): Promise<unknown>}} Storage
+ * @typedef {{get(name: string): Promise<any>, set(name: string, value: Memory): Promise<unknown>}} Storage
  * @typedef {<T>(name: string, action: () => Promise<T>) => Promise<T>} Lock
  */
 
-/** Waits until a transaction is on disk. @param {IDBTransactionMode} mode @param {(store: IDBObjectStore) => IDBRequest} action */
+/**
+ * Waits until a transaction is on disk.
+ * @param {IDBTransactionMode} mode @param {(store: IDBObjectStore) => IDBRequest} action
+ */
 function transact(mode, action) {
 	return new Promise((resolve, reject) => {
 		const opening = indexedDB.open("fedcat-signer", 1);
@@ -608,8 +647,8 @@ export class Signer {
 
 	/** The stored keys, oldest first, each with the size of the log as it last left it. */
 	async keys() {
-		const { slots } = await this.#read();
-		return Object.values(slots).map(({ key, last, pending }) => ({ ...key, size: last?.size ?? null, pending: !!pending }));
+		const slots = Object.values((await this.#read()).slots);
+		return slots.map(({ key, last, pending }) => ({ ...key, size: last?.size ?? null, pending: !!pending }));
 	}
 
 	/** A stored key, by default the one stored last. @param {string} [publicKey] */
@@ -621,7 +660,8 @@ export class Signer {
 	keep(key) {
 		return this.#locked(async () => {
 			check(`${key.federation}/${key.member}` === this.#name && !key.privateKey.extractable, "wrong-member");
-			this.#memory.slots[key.publicKey] ??= { key };
+			const { [key.publicKey]: slot = { key }, ...others } = this.#memory.slots;
+			this.#memory.slots = { ...others, [key.publicKey]: slot };
 			await this.#save();
 		});
 	}
@@ -629,12 +669,16 @@ export class Signer {
 	/** Removes a key, by default all, with its checkpoint and any unsent batch. @param {string} [publicKey] */
 	forget(publicKey) {
 		return this.#locked(async () => {
-			for (const name of publicKey ? [publicKey] : Object.keys(this.#memory.slots)) delete this.#memory.slots[name];
+			if (publicKey) delete this.#memory.slots[publicKey];
+			else this.#memory.slots = {};
 			await this.#save();
 		});
 	}
 
-	/** Completes or discards a stored batch. @returns {Promise<{outcome: "none" | "published" | "discarded", tag?: string}>} */
+	/**
+	 * Completes or discards a stored batch.
+	 * @returns {Promise<{outcome: "none" | "published" | "discarded", tag?: string}>}
+	 */
 	resume() {
 		return this.#locked(async () => {
 			if (!Object.values(this.#memory.slots).some(({ pending }) => pending)) return { outcome: "none" };
@@ -672,7 +716,7 @@ export class Signer {
 		const { slots, urls, current = "" } = await this.#read();
 		const { key, last } = slots[current] ?? {};
 		if (!key || !last) return { answered: 0, have: 0 };
-		const notes = [...(await this.#ask(key, urls, () => true)).values()];
+		const { notes } = await this.#ask(key, urls, () => true);
 		const have = notes.filter((note) => note.isOurs && (note.size > last.size || isSame(note, last))).length;
 		return { answered: notes.length, have };
 	}
@@ -726,10 +770,12 @@ export class Signer {
 		// Until a key has signed, the log is empty or ends at the cut-off where that key replaced another.
 		check(log.isOurs || isSame(state, last ?? state.cutoff), "bad-state");
 		check(!last || (await this.#extends(state, last)), "fork");
-		check([last, pending].every((known) => !isSame(state, known) || known?.kinds === log.position.kinds), "bad-state");
+		for (const known of [last, pending])
+			check(!isSame(state, known) || known?.kinds === log.position.kinds, "bad-state");
 
 		const offered = state.peers.map(({ url }) => url).filter((url) => /^https?:\/\/[^\s?#]{1,255}$/.test(url));
-		Object.assign(this.#memory, { current: state.key, urls: [...new Set([...urls, ...offered])].slice(0, URLS_MAX) });
+		this.#memory.urls = [...new Set([...urls.slice(0, URLS_MAX / 2), ...offered, ...urls])].slice(0, URLS_MAX);
+		this.#memory.current = state.key;
 		if (log.isOurs && !pending) slot.last = log.position;
 		await this.#save();
 		return { slot, log };
@@ -746,7 +792,8 @@ export class Signer {
 	}
 
 	/**
-	 * Asks nodes for their checkpoints until three have given a usable answer, or none or no time is left.
+	 * Asks nodes for their checkpoints until three have given a usable answer, or none or no time is left. Also returns
+	 * the order for the next time: nodes that answered, those that were not asked, and those that failed.
 	 * @typedef {Awaited<ReturnType<typeof readNote>>} Note
 	 * @param {Key} key @param {string[]} urls @param {(note: Note) => boolean} isUsable
 	 */
@@ -768,23 +815,26 @@ export class Signer {
 				if (note && isUsable(note)) return void notes.set(url, note);
 			}
 		}));
-		return notes;
+		return { notes: [...notes.values()], urls: [...new Set([...notes.keys(), ...queue, ...urls])] };
 	}
 
 	/** Refuses if another node knows more than the host, and counts the answers. @param {Slot} slot @param {Log} log */
 	async #consult({ key, pending }, { state, isOurs }) {
 		// A note without our signature proves nothing. It counts as an answer only if it agrees with the host.
-		const notes = await this.#ask(key, this.#memory.urls, (note) => note.isOurs || isSame(note, state));
-		for (const note of notes.values()) {
+		const { notes, urls } = await this.#ask(key, this.#memory.urls, (note) => note.isOurs || isSame(note, state));
+		for (const note of notes) {
 			if (isSame(note, state) || isSame(note, pending)) continue;
 			check(note.size <= state.size, "host-behind");
 			check(note.size < state.size && isOurs, "fork");
 		}
-		this.#memory.urls = [...new Set([...notes.keys(), ...this.#memory.urls])]; // ask these first next time
-		return notes.size;
+		this.#memory.urls = urls;
+		return notes.length;
 	}
 
-	/** Resends a stored batch if the log ends where it begins, and otherwise drops it. @param {Slot} slot @param {Log} log */
+	/**
+	 * Resends a stored batch if the log ends where it begins, and otherwise drops it.
+	 * @param {Slot} slot @param {Log} log
+	 */
 	async #settle(slot, log) {
 		if (!slot.pending) return "none";
 		if (isSame(log.state, slot.last)) {
