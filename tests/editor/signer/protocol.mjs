@@ -44,9 +44,9 @@ class World {
 	async open(device = new Device(), withKey = key) {
 		const signer = device.tab(identity, async (url, options) => {
 			if (url.startsWith("/hosted/signing/")) return options.body ? (this.posts++, this.post(options.body)) : this.get(url);
-			const name = /^https:\/\/(\w+)\.example\/log\/ngo\/checkpoint$/.exec(url)[1];
+			const name = /^https:\/\/(\w+)\.example\/log\/ngo\/checkpoint\?newest=1$/.exec(url)[1];
 			this.asked.push(name);
-			return this.nodes[name]?.(options) ?? new Response(this.host.note, { status: this.host.note ? 200 : 404 });
+			return this.nodes[name]?.(options) ?? (this.host.note ? new Response(this.host.note) : failure("empty"));
 		});
 		await signer.keep(withKey);
 		return signer;
@@ -126,6 +126,12 @@ scenario("nodes that fail, hang or lie are replaced", async (world) => {
 	assert.deepEqual(world.asked.slice(0, 2).sort(), ["e", "f"]);
 	world.nodes = Object.fromEntries([..."bcdef"].map((name) => [name, offline]));
 	assert.equal((await world.publish("z")).answered, 0);
+});
+
+scenario("only a node that knows the member can say that its log is empty", async (world) => {
+	world.host = world.host.earlier(0);
+	world.nodes = Object.fromEntries([..."bcde"].map((name) => [name, () => Response.json({}, { status: 404 })]));
+	assert.equal((await (await world.open()).publish([world.host.put("x")])).answered, 1);
 });
 
 scenario("a tab closes before it sends", async (world) => {

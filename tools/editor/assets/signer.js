@@ -803,11 +803,11 @@ export class Signer {
 		const [queue, deadline] = [[...urls], Date.now() + 3 * NODE_TIMEOUT_MS];
 		/** @param {string} url */
 		const askOne = async (url) => {
-			const response = await this.#options.fetch(`${url}/log/${key.member}/checkpoint`, {
+			const response = await this.#options.fetch(`${url}/log/${key.member}/checkpoint?newest=1`, {
 				cache: "no-store", credentials: "omit", redirect: "error", signal: AbortSignal.timeout(NODE_TIMEOUT_MS),
 			});
 			const text = await readBody(response, NOTE_BYTES_MAX);
-			return response.status === 404 ? emptyNote() : readNote(key, text);
+			return !response.ok && JSON.parse(text).code === "empty" ? emptyNote() : readNote(key, text);
 		};
 		await Promise.all(Array.from({ length: NODES_ASKED }, async () => {
 			for (let url; Date.now() < deadline && (url = queue.shift()); ) {
