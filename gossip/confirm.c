@@ -70,6 +70,7 @@ size_t gossip_confirm_needed(const struct catalog_charter *charter,
 		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 
 		count += is_other(member, options->self) &&
+			 !gossip_roster_is_hosted(roster, member->index) &&
 			 (is_reachable(member, options, roster) ||
 			  (options->is_recovering &&
 			   runs_node(roster, member->index, options->now_s)));
@@ -99,10 +100,12 @@ static bool is_cut(const struct gossip_node *node)
 	       has_others(node->charter, node->options.self);
 }
 
-/* Whether a member is one of those that the node waits for. */
+/* Whether a member is one of those that the node waits for.  A hosted member is not, even if the
+ * charter still names its former node. */
 static bool is_askable(const struct gossip_node *node, const struct catalog_member *member)
 {
 	return is_other(member, node->options.self) &&
+	       !gossip_roster_is_hosted(node->roster, member->index) &&
 	       (gossip_book_knows(node->book, member->index) ||
 		(node->is_recovering && runs_node(node->roster, member->index, node->now_s)));
 }

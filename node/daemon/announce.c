@@ -27,7 +27,7 @@ struct node_announce {
 	uint64_t pause_ms, since_ns;
 	int told; /* what was logged last */
 	/* Of this look: */
-	bool has_next, is_next_named, has_appended;
+	bool has_next, is_next_named, has_appended, is_alone;
 	struct catalog_node_key next;
 	struct catalog_hash vector; /* of what is held, in which next is named */
 	int outcome;
@@ -203,6 +203,21 @@ static int read_key(const char *path, struct catalog_node_key *ret_key, struct n
 	return 0;
 }
 
+/* Whether all other members are hosted, so that no node has to learn of a new key. */
+static bool is_alone(const struct node_announce_options *options,
+		     const struct gossip_roster *roster)
+{
+	size_t count = 0;
+
+	for (size_t i = 0; i < catalog_charter_member_count(options->charter); i++) {
+		uint32_t member = catalog_charter_member_at(options->charter, i)->index;
+
+		count += (options->is_member && member == options->log_index) ||
+			 !gossip_roster_is_hosted(roster, member);
+	}
+	return count < 2;
+}
+
 /* Whether a member names the key that waits, in what this node holds. */
 static int is_named(struct node_announce *announce, bool *ret_is_named)
 {
@@ -222,6 +237,7 @@ static int is_named(struct node_announce *announce, bool *ret_is_named)
 	if (r == 0)
 		*ret_is_named = gossip_roster_find(roster, &announce->next, (int64_t)time(NULL),
 						   &member, &state) == 0;
+	announce->is_alone = r == 0 && is_alone(options, roster);
 	gossip_roster_free(roster);
 	return r == 0 ? 0 : node_error_set(&announce->error, r, "%s", node_error_words(r));
 }
@@ -383,7 +399,7 @@ static bool is_spread(struct node_announce *announce)
 
 	if (announce->named_s == 0 || announce->named_s > now_s)
 		announce->named_s = now_s;
-	if (catalog_charter_member_count(announce->options.charter) < 2)
+	if (announce->is_alone)
 		return true;
 	announce->options.spread(announce->options.arg, &announce->vector, &linked, &equal);
 	return equal > 0 &&

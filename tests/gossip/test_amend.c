@@ -7,6 +7,7 @@
 
 #include "catalog/ledger/charter/amendment.h"
 #include "catalog/ledger/charter/charter.h"
+#include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "gossip/message.h"
@@ -509,6 +510,53 @@ static void test_a_newcomer_may_greet_before_the_node_has_taken_the_amendment(vo
 	world_free(world);
 }
 
+static void publish_details(struct world *world, size_t node, const char *body)
+{
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES] = {1};
+	enum catalog_publisher_outcome outcome;
+	struct catalog_publisher *publisher;
+
+	assert_int_equal(catalog_publisher_new(world_store(world, node),
+					       world_charter_of(world, node), (uint32_t)node,
+					       world_secret(world, node), &publisher),
+			 0);
+	assert_int_equal(
+		catalog_publisher_append(publisher, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
+					 (struct catalog_span){(const uint8_t *)body, strlen(body)},
+					 world_now_s(world), salt, &outcome),
+		0);
+	assert_int_equal(catalog_publisher_flush(publisher, world_now_s(world), salt), 0);
+	catalog_publisher_free(publisher);
+	world_published(world, node);
+}
+
+/* The charter keeps the address and the key of the node that the member has given up. */
+static void test_a_hosted_member_is_not_waited_for(void **state)
+{
+	struct world_options options = {.seed = seed_of(131), .node_count = 2};
+	struct world *world = world_new(&options);
+
+	(void)state;
+	memset(&change, 0, sizeof change);
+	change.verb = CATALOG_CHANGE_EDITION;
+	change.as.edition = 3;
+	amend(world, 0);
+	world_pass(world, 60000);
+	world_publish(world, 0, 0, 5);
+	for (int is_hosted = 1; is_hosted >= 0; is_hosted--) {
+		publish_details(world, 1, is_hosted ? "\201\244host\241a" : "\200");
+		assert_true(world_settle(world, STEPS));
+		world_kill(world, 1);
+		world_kill(world, 0);
+		world_start(world, 0);
+		world_pass(world, 60000);
+		assert_int_equal(world_confirm(world, 0).is_confirmed, is_hosted);
+		assert_int_equal(world_confirm(world, 0).awaited_count, !is_hosted);
+		world_start(world, 1);
+	}
+	world_free(world);
+}
+
 TEST_MAIN("gossip/amend", cmocka_unit_test(test_a_federation_of_one_admits_two_more),
 	  cmocka_unit_test(test_all_nodes_draw_the_same_line),
 	  cmocka_unit_test(test_a_newcomer_may_greet_before_the_node_has_taken_the_amendment),
@@ -518,5 +566,6 @@ TEST_MAIN("gossip/amend", cmocka_unit_test(test_a_federation_of_one_admits_two_m
 	  cmocka_unit_test(test_what_was_said_before_an_amendment_is_held_against_nobody),
 	  cmocka_unit_test(test_a_line_before_it_takes_a_node_away),
 	  cmocka_unit_test(test_a_suspended_member_keeps_the_charters_nodes_alone),
+	  cmocka_unit_test(test_a_hosted_member_is_not_waited_for),
 	  cmocka_unit_test(test_an_expelled_member_hears_of_it),
 	  cmocka_unit_test(test_nobody_waits_for_the_word_of_an_expelled_member))
