@@ -1,5 +1,6 @@
 /* node/answer/details.h - the requests `member` and `member-set`, which read and change a member's
- * details (catalog/ledger/log/details.h).  node/answer/control.h describes them. */
+ * details (catalog/ledger/log/details.h).  node/answer/control.h describes them; both also have the
+ * fields host and interval. */
 #ifndef NODE_ANSWER_DETAILS_H
 #define NODE_ANSWER_DETAILS_H
 

@@ -187,7 +187,8 @@ static int print_states(struct catalog_buffer *buffer, const struct catalog_valu
 		int64_t attested_s = attested_of(member);
 
 		if (strcmp(catalog_value_get_text(member, "standing"), "member") == 0 &&
-		    !node_trust_is_hosted(member) && attested_s > 0 && now_s - attested_s > oldest_s)
+		    !node_trust_is_hosted(member) && attested_s > 0 &&
+		    now_s - attested_s > oldest_s)
 			oldest_s = now_s - attested_s;
 	}
 	return r == 0 ? print_gauge(buffer, "oldest_attestation_age_seconds", "seconds",

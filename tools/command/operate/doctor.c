@@ -375,7 +375,8 @@ static void check_peers(struct doctor *doctor)
 		in += strcmp(catalog_value_get_text(peer, "direction"), "in") == 0;
 	}
 	if (linked == 0 && is_member && node_trust_count_with_node(doctor->status) == 1)
-		find(doctor, STATE_GOOD, "peers", "", "no peers needed; no other member has a node");
+		find(doctor, STATE_GOOD, "peers", "",
+		     "no peers needed; no other member has a node");
 	else if (tools_rotation_is_full(doctor->status, full))
 		find(doctor, STATE_WORSE, "peers", TOOLS_ROTATION_ADVICE, "%s", full);
 	else if (linked == 0 && tools_rotation_is_turned_away(doctor->status))
