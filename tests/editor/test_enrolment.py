@@ -114,6 +114,7 @@ def test_replacing(site: Site, browser: Browser) -> None:
     assert waiting(site) == [("rotate", key.public.hex())]
     run_suggestion(site)
     assert waiting(site) == [] and browser.get(f"{BASE}/key").all("#fingerprint")[0].text == key.fingerprint
+    assert "This key is not new" in form.submit({"key": key.public.hex()}).text
     assert "Asked for a new key" in browser.get(f"{BASE}/audit").text
 
 

@@ -101,6 +101,7 @@ async function wholePath(scene) {
 	await see(user, "key", "[data-copy=current]");
 	const signer = Buffer.from(await (await fetch(`${editor}/scripts/signer.js`)).arrayBuffer());
 	assert.equal(await user.find("#signer-hash").textContent(), createHash("sha256").update(signer).digest("hex"));
+	await user.press("#removal summary");
 	await user.press("#forget");
 	await see(user, "key-missing", "[data-copy=none]");
 

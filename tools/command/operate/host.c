@@ -9,9 +9,8 @@
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 
-/* Send a request about the member on the command line, if there is one.  The caller owns
- * *ret_answer.  Returns 0 or an exit status. */
-static int ask(const struct tools_call *call, const char *op, struct catalog_value **ret_answer)
+int tools_host_ask(const struct tools_call *call, const char *op, const char *member,
+		   struct catalog_value **ret_answer)
 {
 	struct node_client *client = NULL;
 	struct catalog_value *request;
@@ -20,7 +19,7 @@ static int ask(const struct tools_call *call, const char *op, struct catalog_val
 	if (status != 0)
 		return status;
 	request = tools_call_request(op);
-	catalog_map_optional(&request, "member", call->words[0]);
+	catalog_map_optional(&request, "member", member);
 	status = tools_call_ask(call, client, request, ret_answer);
 	node_client_close(client);
 	return status;
@@ -31,7 +30,7 @@ static int run(const struct tools_call *call, const char *op,
 	       int (*print)(const struct tools_call *, const struct catalog_value *))
 {
 	struct catalog_value *answer = NULL;
-	int status = ask(call, op, &answer);
+	int status = tools_host_ask(call, op, call->words[0], &answer);
 
 	if (status == 0)
 		status = call->json ? tools_call_print_json(call, answer) : print(call, answer);

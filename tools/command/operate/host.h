@@ -4,6 +4,11 @@
 
 #include "tools/command/call.h"
 
+/* Send a request about the host list; member may be NULL.  The caller owns *ret_answer.  Returns 0
+ * or an exit status. */
+int tools_host_ask(const struct tools_call *call, const char *op, const char *member,
+		   struct catalog_value **ret_answer);
+
 /* Print the answer to the request `hosted` as a table.  Returns 0 or an exit status. */
 int tools_host_print_list(const struct tools_call *call, const struct catalog_value *answer);
 

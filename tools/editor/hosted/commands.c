@@ -7,7 +7,6 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
-#include "node/home/keyfile.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/operate/host.h"
 #include "tools/editor/account/commands.h"
@@ -64,21 +63,6 @@ static int read_enrolment(const struct host *host, const char *member,
 					      ret_request);
 }
 
-/* Make one request of the node.  Takes request; the caller owns *ret_answer. */
-static int ask(const struct tools_call *call, struct catalog_value *request,
-	       struct catalog_value **ret_answer)
-{
-	struct node_client *client = NULL;
-	int status = tools_call_open(call, &client);
-
-	if (status == 0)
-		status = tools_call_ask(call, client, request, ret_answer);
-	else
-		catalog_value_free(request);
-	node_client_close(client);
-	return status;
-}
-
 /* --- invite ----------------------------------------------------------------------------------- */
 
 static int read_new_member(const struct host *host, const char *spec,
@@ -121,12 +105,10 @@ static int read_name(const struct host *host, const char *name, struct catalog_m
 
 static int add_member(const struct host *host, const struct catalog_member *member, bool is_new)
 {
-	struct catalog_value *request = tools_call_request("host-add"), *answer = NULL;
+	struct catalog_value *answer = NULL;
 	char dir[NODE_DATADIR_PATH_BYTES];
-	int r, status;
+	int r, status = tools_host_ask(host->call, "host-add", member->name, &answer);
 
-	catalog_map_text(&request, "member", member->name);
-	status = ask(host->call, request, &answer);
 	catalog_value_free(answer);
 	if (status != 0 || !is_new)
 		return status;
@@ -188,7 +170,6 @@ int tools_command_host_invite(const struct tools_call *call)
 /* Append the member's request to a list, if it has one.  Returns 0 or a negative errno. */
 static int add_request(const struct host *host, const char *member, struct catalog_value *list)
 {
-	char hex[CATALOG_HASH_HEX_BYTES], fingerprint[NODE_KEYFILE_FINGERPRINT_BYTES];
 	struct editor_enrolment enrolment;
 	struct catalog_buffer text = {0};
 	int r = read_enrolment(host, member, &enrolment, &text);
@@ -197,14 +178,13 @@ static int add_request(const struct host *host, const char *member, struct catal
 		bool is_join = !enrolment.has_next_key;
 		const struct catalog_key *key =
 			is_join ? &enrolment.applicant.key : &enrolment.next_key;
+		struct editor_enrolment_key_text key_text = editor_enrolment_key_text(key);
 		struct catalog_value *map = catalog_map_new();
 
-		editor_enrolment_key_hex(key, hex);
-		node_keyfile_fingerprint(key, fingerprint);
 		catalog_map_text(&map, "member", member);
 		catalog_map_text(&map, "kind", is_join ? "join" : "rotate");
-		catalog_map_text(&map, "key", hex);
-		catalog_map_text(&map, "fingerprint", fingerprint);
+		catalog_map_text(&map, "key", key_text.hex);
+		catalog_map_text(&map, "fingerprint", key_text.fingerprint);
 		if (is_join)
 			catalog_map_text_n(&map, "request", (const char *)text.bytes, text.len);
 		else
@@ -295,7 +275,7 @@ int tools_command_host_list(const struct tools_call *call)
 	int status = open_host(call, &host);
 
 	if (status == 0)
-		status = ask(call, tools_call_request("hosted"), &answer);
+		status = tools_host_ask(call, "hosted", NULL, &answer);
 	if (status == 0)
 		status = add_requests(&host, NULL, answer);
 	if (status == 0)
@@ -319,9 +299,13 @@ static void print_message(const struct tools_terminal *t, const struct catalog_v
 				     catalog_value_get_text(request, "request"));
 		return;
 	}
-	tools_terminal_print(t, "Run this command, with --after N if the old key was stolen:\n  ");
+	tools_terminal_print(t, "Run:\n  ");
 	print_rotation(t, request);
-	tools_terminal_print(t, "\n");
+	tools_terminal_print(t,
+			     "\nIf the old key was stolen, add --after N with the last genuine "
+			     "checkpoint from:\n"
+			     "  fedcat log --member %s --checkpoints\n",
+			     catalog_value_get_text(request, "member"));
 }
 
 int tools_command_host_request(const struct tools_call *call)
@@ -332,7 +316,7 @@ int tools_command_host_request(const struct tools_call *call)
 	int status = open_host(call, &host);
 
 	if (status == 0)
-		status = ask(call, tools_call_request("hosted"), &answer);
+		status = tools_host_ask(call, "hosted", NULL, &answer);
 	if (status == 0)
 		status = add_requests(&host, call->words[0], answer);
 	requests = catalog_value_get(answer, "requests");

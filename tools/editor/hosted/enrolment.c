@@ -1,6 +1,7 @@
 #include "tools/editor/hosted/enrolment.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
@@ -99,10 +100,8 @@ static int verify(const struct catalog_charter *charter, struct catalog_span tex
 	return r;
 }
 
-/* A rotation at size 0 removes the admission key from the cut-offs, so this can miss former keys.
- */
-static bool had_key(const struct catalog_charter *charter, const struct catalog_member *member,
-		    const struct catalog_key *key)
+bool editor_enrolment_had_key(const struct catalog_charter *charter,
+			      const struct catalog_member *member, const struct catalog_key *key)
 {
 	struct catalog_charter_line line;
 
@@ -121,7 +120,7 @@ static int read_next_key(const char *dir, const struct catalog_charter *charter,
 	if (r == 0 && bytes.len == sizeof enrolment->next_key.bytes) {
 		memcpy(enrolment->next_key.bytes, bytes.bytes, bytes.len);
 		enrolment->has_next_key =
-			!had_key(charter, enrolment->member, &enrolment->next_key);
+			!editor_enrolment_had_key(charter, enrolment->member, &enrolment->next_key);
 	}
 	catalog_buffer_close(&bytes);
 	return r;
@@ -153,7 +152,7 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 								   : EDITOR_ENROLMENT_UNINVITED;
 	else
 		ret_enrolment->step = !has_request ? EDITOR_ENROLMENT_MEMBER
-				      : had_key(charter, member, &applicant->key)
+				      : editor_enrolment_had_key(charter, member, &applicant->key)
 					      ? EDITOR_ENROLMENT_ADMITTED
 					      : EDITOR_ENROLMENT_TAKEN;
 	return r == 0 && member != NULL ? read_next_key(dir, charter, ret_enrolment) : r;
@@ -210,8 +209,12 @@ int editor_enrolment_set_next_key(const char *dir, const struct catalog_key *key
 				      : (struct catalog_span){0});
 }
 
-void editor_enrolment_key_hex(const struct catalog_key *key, char ret_hex[CATALOG_HASH_HEX_BYTES])
+struct editor_enrolment_key_text editor_enrolment_key_text(const struct catalog_key *key)
 {
-	(void)sodium_bin2hex(ret_hex, CATALOG_HASH_HEX_BYTES, key->bytes,
-			     sizeof key->bytes); /* returns ret_hex */
+	struct editor_enrolment_key_text text;
+	const char *hex = sodium_bin2hex(text.hex, sizeof text.hex, key->bytes, sizeof key->bytes);
+
+	(void)snprintf(text.fingerprint, sizeof text.fingerprint, "%.4s %.4s %.4s %.4s", hex,
+		       hex + 4, hex + 8, hex + 12); /* it fits */
+	return text;
 }

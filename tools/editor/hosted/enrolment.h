@@ -52,7 +52,14 @@ int editor_enrolment_finish(const char *dir);
 /* Store the key that the council is asked to adopt; NULL deletes it. */
 int editor_enrolment_set_next_key(const char *dir, const struct catalog_key *key);
 
-/* Write a public key in hexadecimal. */
-void editor_enrolment_key_hex(const struct catalog_key *key, char ret_hex[CATALOG_HASH_HEX_BYTES]);
+/* Whether key is the member's current key or that of one of its cut-offs. */
+bool editor_enrolment_had_key(const struct catalog_charter *charter,
+			      const struct catalog_member *member, const struct catalog_key *key);
+
+/* A public key in hexadecimal, and its first 16 digits in groups of four. */
+struct editor_enrolment_key_text {
+	char hex[CATALOG_HASH_HEX_BYTES], fingerprint[20];
+};
+struct editor_enrolment_key_text editor_enrolment_key_text(const struct catalog_key *key);
 
 #endif

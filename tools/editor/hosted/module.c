@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <string.h>
 
-#include "node/home/keyfile.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
@@ -46,13 +45,11 @@ bool editor_hosted_has_decision(struct tools_editor_request *request)
 
 static void add_key(struct node_view *parent, const char *name, const struct catalog_key *key)
 {
-	char hex[CATALOG_HASH_HEX_BYTES], fingerprint[NODE_KEYFILE_FINGERPRINT_BYTES];
+	struct editor_enrolment_key_text text = editor_enrolment_key_text(key);
 	struct node_view *view = node_view_map(parent, name);
 
-	editor_enrolment_key_hex(key, hex);
-	node_keyfile_fingerprint(key, fingerprint);
-	node_view_text(view, "hex", hex);
-	node_view_text(view, "fingerprint", fingerprint);
+	node_view_text(view, "hex", text.hex);
+	node_view_text(view, "fingerprint", text.fingerprint);
 }
 
 static int render(struct tools_editor_request *request, const struct editor_enrolment *enrolment,
@@ -70,6 +67,7 @@ static int render(struct tools_editor_request *request, const struct editor_enro
 	node_view_text(view, "title", member->title);
 	node_view_text(view, "country", member->country);
 	node_view_text(view, "sector", member->sector);
+	node_view_text(view, "applicant", enrolment->applicant.title);
 	node_view_flag(view, "joining", enrolment->member == NULL);
 	node_view_flag(view, "no_menu",
 		       enrolment->member == NULL || enrolment->step == EDITOR_ENROLMENT_TAKEN);
@@ -148,14 +146,13 @@ static int show_open(struct tools_editor_request *request)
 static void audit(struct tools_editor_request *request, const char *action,
 		  const struct catalog_key *key)
 {
-	char fingerprint[NODE_KEYFILE_FINGERPRINT_BYTES];
+	struct editor_enrolment_key_text text = editor_enrolment_key_text(key);
 
-	node_keyfile_fingerprint(key, fingerprint);
 	(void)tools_editor_gate_record(request->editor,
 				       &(struct editor_audit_event){.action = action,
 								    .user = request->user.name,
 								    .client = request->peer,
-								    .detail = fingerprint});
+								    .detail = text.fingerprint});
 }
 
 static int take_request(struct tools_editor_request *request)
@@ -200,6 +197,11 @@ static int take_next_key(struct tools_editor_request *request)
 	if (hex[0] != '\0' && catalog_hash_from_hex(hex, &bytes) != 0)
 		return -EBADMSG;
 	memcpy(key.bytes, bytes.bytes, sizeof key.bytes);
+	if (editor_enrolment_had_key(request->charter, enrolment.member, &key))
+		return tools_editor_response_error(
+			request, 409, NODE_WORDS("This key is not new"),
+			NODE_WORDS("Your institution has used it before. Go back and create a new "
+				   "key."));
 	r = editor_enrolment_finish(request->editor->dir);
 	if (r == 0)
 		r = editor_enrolment_set_next_key(request->editor->dir,
