@@ -26,16 +26,20 @@ static int fail(const struct tools_call *call, const char *dir, int r)
 					    : "");
 }
 
-/* Check that a member is on the host list.  Returns 0 or an exit status. */
-static int check_hosted(const struct tools_call *call, const char *node, const char *member)
+/* Check that a member is on the host list.  Without fedcatd, a member that has a directory is
+ * accepted.  Returns 0 or an exit status. */
+static int check_hosted(const struct tools_call *call, const char *node, const char *member,
+			bool has_directory)
 {
 	struct catalog_value *answer = NULL;
 	struct node_client *client = NULL;
 	const struct catalog_value *members;
 	struct node_error error;
 	bool is_hosted = false;
-	int r = node_client_open_restricted(node, NODE_RESTRICTED_READ, &client, &error);
+	int r = node_client_open_socket(node, &client, &error);
 
+	if (r == -ENOTCONN && has_directory)
+		return 0;
 	if (r == 0)
 		r = node_client_call(client, tools_call_request("hosted"), &answer, &error);
 	node_client_close(client);
@@ -75,8 +79,12 @@ static int find_editor(const struct tools_call *call, const char *member, bool m
 		snprintf(below, sizeof below, TOOLS_EDITOR_DIR "/" TOOLS_EDITOR_HOSTED_DIR "/%s",
 			 member);
 	r = node_datadir_path(node, below, ret_dir, NULL);
-	if (r == 0 && member != NULL && (may_create || access(ret_dir, F_OK) != 0))
-		status = check_hosted(call, node, member);
+	if (r == 0 && tools_call_option(call, "member") != NULL) {
+		bool has_directory = access(ret_dir, F_OK) == 0;
+
+		if (may_create || !has_directory)
+			status = check_hosted(call, node, member, has_directory);
+	}
 	if (r == 0 && status == 0 && may_create)
 		r = editor_directory_make(node, member, ret_dir);
 	return r == 0 ? status : fail(call, node, r);
