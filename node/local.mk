@@ -207,6 +207,7 @@ libnode_a_SOURCES = \
 	%D%/answer/trust.c %D%/answer/trust.h \
 	%D%/answer/verify.c %D%/answer/verify.h \
 	%D%/ask/waiting.c %D%/ask/waiting.h \
+	%D%/answer/via.c %D%/answer/via.h \
 	%D%/answer/withdrawing.c %D%/answer/withdrawing.h \
 	%D%/http/page/facets.c %D%/http/page/facets.h \
 	%D%/http/page/facts.c %D%/http/page/facts.h \

@@ -90,6 +90,10 @@ libtools_a_SOURCES = \
 	%D%/command/search/feed_http.c %D%/command/search/feed_http.h \
 	%D%/command/search/feed_opensearch.c %D%/command/search/feed_postgresql.c \
 	%D%/harvest/fetch.c %D%/harvest/fetch.h \
+	%D%/command/publish/via.c %D%/command/publish/via.h \
+	%D%/command/publish/via_http.c %D%/command/publish/via_http.h \
+	%D%/command/publish/via_log.c %D%/command/publish/via_log.h \
+	%D%/command/publish/via_state.c %D%/command/publish/via_state.h \
 	%D%/command/publish/withdraw.c %D%/command/publish/withdraw.h \
 	%D%/command/draft.c %D%/command/draft.h \
 	%D%/command/interrupt.c %D%/command/interrupt.h \

@@ -275,6 +275,7 @@ struct node_control_options {
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed
 			*/
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
+	const struct node_via *via; /* without fedcatd (node/answer/via.h); otherwise NULL */
 	const char *words;  /* path of the table of translations (catalog/search/translate/table);
 			       NULL: none */
 	const char *dir;    /* of the node, for what is told of it; NULL: not known */

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/confirm.h"
+#include "node/answer/via.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 
@@ -104,9 +105,11 @@ int node_own_log_check(const struct node_control_options *options,
 		r = -EROFS;
 	if (r != 0)
 		return node_own_log_failed(options, error, r);
-	if (catalog_value_get_bool(request, "dry") ||
-	    catalog_value_get_bool(request, "force_new_log"))
+	if (catalog_value_get_bool(request, "dry") || node_via_is_ready(options))
 		return 0;
+	r = node_via_check(options, verb, error);
+	if (r != 0 || catalog_value_get_bool(request, "force_new_log"))
+		return r;
 	return node_confirm_check(options, verb, error);
 }
 

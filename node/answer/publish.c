@@ -24,6 +24,7 @@
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
 #include "node/answer/prefix_check.h"
+#include "node/answer/via.h"
 #include "node/answer/withdrawing.h"
 
 #define SALTS 16 /* that are asked of the system at once */
@@ -116,6 +117,8 @@ int node_publish_begin(const struct node_control_options *options,
 	run->looks = prefix[0] == '\0' && !run->exact && !catalog_value_get_bool(request, "yes");
 	r = catalog_publisher_new(options->store, options->charter, options->member->index,
 				  options->secret, &run->publisher);
+	if (r == 0 && !run->dry)
+		r = node_via_add_details(options, run->publisher);
 	if (r == 0)
 		r = begin_withdrawing(run, request, percent);
 	if (r == 0) {
@@ -251,13 +254,14 @@ static int check_profile(struct node_publish *run, const char *id,
 	enum catalog_publisher_outcome outcome;
 	int r = node_compare_admit(run->options->charter, listing, ret_problem);
 
-	if (r != 0 || !catalog_profile_is_over(profile, live + 1))
+	if (r != 0)
 		return r;
+	if (catalog_profile_is_over(profile, live + 1))
+		catalog_profile_full(profile, ret_problem);
+	else if (!node_via_is_full(run->options, &run->before, live - run->before.live, ret_problem))
+		return 0;
 	r = note_listed(run, id, &outcome);
-	if (r != 0 || outcome != CATALOG_PUBLISHER_NEW)
-		return r;
-	catalog_profile_full(profile, ret_problem);
-	return -EBADMSG;
+	return r != 0 || outcome != CATALOG_PUBLISHER_NEW ? r : -EBADMSG;
 }
 
 /* Put one of the items of a request.  What is wrong with it alone is told in rejected. */

@@ -17,6 +17,7 @@
 #include "node/missing.h"
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
+#include "node/answer/via.h"
 #include "node/answer/verify.h"
 #include "node/peer/peers.h"
 
@@ -399,6 +400,8 @@ int node_withdrawing_one(const struct node_control_options *options,
 				      "\"%s\"; see 'fedcat list'",
 				      options->member->name, id);
 	}
+	if (r == 0)
+		r = node_via_add_details(options, publisher);
 	randombytes_buf(salt, sizeof salt);
 	if (r == 0)
 		r = catalog_publisher_flush(publisher, (int64_t)time(NULL), salt);

@@ -138,7 +138,7 @@ static int find_restricted(struct node_client *client, enum node_restricted_acce
 
 	if (is_confined(client->dir))
 		return await_restricted(client, error);
-	if (access != NODE_RESTRICTED_FORCE &&
+	if (access < NODE_RESTRICTED_FORCE &&
 	    node_channel_open_restricted(client->dir, &client->channel) == 0)
 		return 0;
 	client->is_signer_alone = true;

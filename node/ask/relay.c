@@ -95,7 +95,7 @@ static int read_number(const char *text, int most)
 int node_relay_main(int count, char *const *args)
 {
 	int fd = count == 3 ? read_number(args[0], INT_MAX) : -1;
-	int access = count == 3 ? read_number(args[1], NODE_RESTRICTED_FORCE) : -1;
+	int access = count == 3 ? read_number(args[1], NODE_RESTRICTED_VIA) : -1;
 	struct node_channel *channel = NULL;
 	struct node_client *client = NULL;
 	int r;

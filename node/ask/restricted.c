@@ -39,6 +39,10 @@ static const struct {
 	{"publish-abort", NODE_RESTRICTED_PUBLISH},
 	{"withdraw", NODE_RESTRICTED_PUBLISH},
 	{"witness", NODE_RESTRICTED_PUBLISH},
+	{"bundle-take", NODE_RESTRICTED_VIA},
+	{"via-identify", NODE_RESTRICTED_VIA},
+	{"via-back", NODE_RESTRICTED_VIA},
+	{"via-ready", NODE_RESTRICTED_VIA},
 };
 
 int node_restricted_check(enum node_restricted_access access, const struct catalog_value *request,

@@ -18,6 +18,7 @@ enum node_restricted_access {
 	NODE_RESTRICTED_READ,    /* read the catalogue */
 	NODE_RESTRICTED_PUBLISH, /* also publish, withdraw and erase: the socket's level */
 	NODE_RESTRICTED_FORCE,   /* also with force_new_log, which can fork the member's log */
+	NODE_RESTRICTED_VIA,     /* also the requests of node/answer/via.h; only for a signer */
 };
 
 /* Check a request against the list of that level.  Returns 0, -EPERM. */

@@ -20,6 +20,7 @@
 #include "node/home/config.h"
 #include "node/answer/control.h"
 #include "node/answer/hide.h"
+#include "node/answer/via.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
 #include "node/peer/reach.h"
@@ -38,6 +39,8 @@ struct node_standalone {
 	struct node_seen *seen;
 	bool is_recovering;
 	char public_url[NODE_CONFIG_URL_BYTES];
+	struct node_via via;
+	struct node_control_options options;
 	struct node_control *control;
 	struct node_session *session;
 };
@@ -209,8 +212,8 @@ static int open_control(struct node_standalone *alone, struct node_error *error)
 		options.secret = alone->secret;
 	} else if (r == -EKEYREJECTED && use == NODE_STANDALONE_SIGN && is_waiting(alone)) {
 		return node_error_set(error, r,
-				      "%s: the council has not admitted this member yet; fedcatd "
-				      "can publish once the member is admitted",
+				      "%s: the council has not admitted this member yet; "
+				      "publish again once the member is admitted",
 				      alone->dir);
 	} else if (r != 0 && r != -ENOENT && /* without a key we can read */
 		   !(r == -EKEYREJECTED && is_waiting(alone)))
@@ -235,6 +238,8 @@ static int open_control(struct node_standalone *alone, struct node_error *error)
 	options.others = count_others(alone, options.member, alone->public_url);
 	if (alone->public_url[0] != '\0')
 		options.public_url = alone->public_url;
+	options.via = &alone->via;
+	alone->options = options;
 	r = node_control_new(&options, &alone->control);
 	if (r == 0)
 		r = node_control_session_new(alone->control, &alone->session);
@@ -352,5 +357,7 @@ int node_standalone_ask(struct node_standalone *alone, const struct catalog_valu
 			struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	assert(node_standalone_may(alone, request));
+	if (node_via_is_request(request))
+		return node_via_answer(&alone->options, &alone->via, request, ret_answer, ret_error);
 	return node_control_handle(alone->session, request, ret_answer, ret_error);
 }

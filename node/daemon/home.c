@@ -7,6 +7,7 @@
 
 #include "catalog/search/index/later.h"
 #include "gossip/roster.h"
+#include "node/answer/via.h"
 #include "node/ask/channel.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
@@ -248,6 +249,7 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 	r = open_member_key(config, before->member, log, home, ret_error);
 	if (r != 0)
 		return r;
+	node_via_forget(dir);
 	return open_node_key(config, before->node, log, home, ret_error);
 }
 

@@ -12,6 +12,7 @@
  *   seen          where other nodes answered, how long our own log was (node/seen)
  *   new           the member has never signed, so an empty store is no loss (node/peer/recovery.h)
  *   recovering    the store was restored or lost, and other members have not confirmed it yet
+ *   host          where a hosted member publishes (tools/command/publish/via.h)
  *   columns       what columns of tables hold, as `fedcat publish --map` said (tools/columns)
  *   harvest/      what `fedcat publish` fetched from portals (tools/harvest/cache.h)
  *   links         since when files that listings point to are gone, as `fedcat links` found it
@@ -49,6 +50,7 @@
 
 #define NODE_DATADIR_NEW        "new"
 #define NODE_DATADIR_RECOVERING "recovering"
+#define NODE_DATADIR_HOST       "host"
 
 #define NODE_DATADIR_SERVICE "/var/lib/fedcat" /* of the service (tools/systemd) */
 

@@ -3,6 +3,7 @@
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 EXTRA_DIST += %D%/relay.py
+EXTRA_DIST += %D%/via_mock.py %D%/via.sh
 EXTRA_DIST += %D%/websocket_mock.py
 CLI_TESTS = \
 	%D%/test_admit.sh \
@@ -97,6 +98,8 @@ CLI_TESTS = \
 	%D%/test_spellings.sh \
 	%D%/test_thin.sh \
 	%D%/test_trust.sh \
+	%D%/test_via.sh \
+	%D%/test_via_faults.sh \
 	%D%/test_watching.sh \
 	%D%/test_websocket.sh \
 	%D%/test_versions.sh

@@ -10,3 +10,5 @@ dist_check_SCRIPTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_stor
 TESTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_store.sh
 dist_check_SCRIPTS += %D%/test_hidden_store.sh
 TESTS += %D%/test_hidden_store.sh
+dist_check_SCRIPTS += %D%/test_via_release.sh
+TESTS += %D%/test_via_release.sh

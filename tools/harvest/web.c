@@ -158,6 +158,7 @@ static int make_headers(const struct tools_web_request *request, struct curl_sli
 	const struct {
 		const char *name, *value;
 	} rows[] = {
+		{"Authorization", request->authorization},
 		{"If-None-Match", request->etag},
 		{"If-Modified-Since", request->modified},
 		{"Accept-Encoding", request->want == TOOLS_WEB_ALL ? TOOLS_CODING_ACCEPTED : NULL},

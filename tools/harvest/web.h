@@ -44,6 +44,7 @@ struct tools_web_request {
 	const char *method;              /* NULL: GET */
 	const struct catalog_span *body; /* to send; NULL: none */
 	const char *type;                /* of the body: its media type */
+	const char *authorization;       /* the value of that header; or NULL */
 	bool reads_netrc;                /* for the user's name and password there */
 	const char *etag,
 		*modified; /* of what is here already, as the server wrote them; or NULL */

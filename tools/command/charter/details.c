@@ -9,6 +9,7 @@
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/entry.h"
 #include "tools/command/charter/charter_edition.h"
+#include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
 #define LABEL_COLUMNS 20
@@ -128,13 +129,19 @@ static int add_descriptions(const struct tools_call *call, struct catalog_value 
 /* The caller owns *ret_request, also after a failure.  Returns 0 or an exit status. */
 static int make_request(const struct tools_call *call, struct catalog_value **ret_request)
 {
+	unsigned long days = 0;
+
+	if (tools_call_number(call, "interval", 1, CATALOG_DETAILS_INTERVAL_DAYS_MAX, 0, &days) != 0)
+		return TOOLS_EXIT_USAGE;
 	*ret_request = tools_call_request("member-set");
+	if (days > 0)
+		catalog_map_count(ret_request, "interval", days);
 	catalog_map_optional(ret_request, "contact", tools_call_option(call, "contact"));
 	catalog_map_optional(ret_request, "homepage", tools_call_option(call, "homepage"));
 	catalog_map_optional(ret_request, "url", tools_call_option(call, "url"));
 	if (tools_call_option(call, "description") != NULL)
 		return add_descriptions(call, ret_request);
-	if (catalog_value_count(*ret_request) == 1)
+	if (catalog_value_count(*ret_request) == 1 && tools_call_option(call, "via") == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "nothing to set; give --contact, --homepage, --description "
 				       "or --url");
@@ -146,20 +153,30 @@ int tools_command_details_set(const struct tools_call *call)
 	struct catalog_value *answer = NULL, *request = NULL;
 	struct catalog_charter *charter = NULL;
 	struct node_client *client = NULL;
+	struct tools_via *via = NULL;
 	int status = make_request(call, &request);
 
+	if (status == 0)
+		status = tools_via_open(call, &via, &client);
+	if (status == 0 && via == NULL && tools_call_option(call, "interval") != NULL)
+		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
+					 "--interval is only for a hosted member; add --via URL");
 	if (status == 0)
 		status = tools_call_charter(call, &charter);
 	if (status == 0)
 		status = tools_charter_edition_require(call, charter,
 						       catalog_entry_edition(CATALOG_ENTRY_MEMBER),
 						       "fedcat member set");
-	if (status == 0)
+	if (status == 0 && via != NULL)
+		tools_via_add_details(via, &request);
+	else if (status == 0)
 		status = tools_call_open_to_sign(call, &client);
 	if (status == 0)
 		status = tools_signing_ask(call, client, request, &answer);
 	else
 		catalog_value_free(request);
+	if (status == 0)
+		status = tools_via_finish(via, &answer);
 	if (status == 0)
 		status = print_member(call, answer);
 	if (status == 0 && !call->json)
@@ -167,6 +184,9 @@ int tools_command_details_set(const struct tools_call *call)
 				   catalog_value_get_bool(answer, "changed")
 					   ? "The details are published."
 					   : "The details are unchanged; nothing was signed.");
+	if (status == 0 && !call->json)
+		tools_via_show(&call->out, answer);
+	tools_via_free(via);
 	catalog_value_free(answer);
 	node_client_close(client);
 	catalog_charter_free(charter);

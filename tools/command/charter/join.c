@@ -84,7 +84,8 @@ static int write_request(const char *dir, const struct catalog_charter *charter,
 	if (member->node_count == CATALOG_CHARTER_NODES_MAX)
 		return node_error_set(error, -E2BIG,
 				      "too many nodes in the join request (limit 8)");
-	gossip_noise_public(node, &member->nodes[member->node_count++]);
+	if (node != NULL)
+		gossip_noise_public(node, &member->nodes[member->node_count++]);
 	r = catalog_join_write(catalog_charter_federation(charter), member, secret, &request);
 	if (r == 0)
 		r = catalog_armour_write("JOIN REQUEST", catalog_buffer_span(&request), text);
@@ -199,6 +200,22 @@ static void warn_of_clock(const struct tools_terminal *t, const struct tools_cha
 		text, ahead_s > 0 ? "ahead of" : "behind", source->name);
 }
 
+static void show_hosted(const struct tools_terminal *t, const struct tools_charter_source *source,
+			const char *dir)
+{
+	tools_terminal_say(t, "Ask the host's operator to run 'fedcat host add' with your member's "
+			      "name. Once the member is admitted, publish with:");
+	tools_terminal_print(t, "  fedcat publish FILE --via ");
+	if (source->server != NULL)
+		tools_terminal_print(t, "%.*s", (int)(strlen(source->url) - strlen("/charter")),
+				     source->url);
+	else
+		tools_terminal_print(t, "URL");
+	tools_terminal_print(t, " --dir ");
+	tools_terminal_argument(t, dir);
+	tools_terminal_print(t, "\n");
+}
+
 static int show(const struct tools_call *call, const struct tools_charter_source *source, const char *dir,
 		const struct catalog_key *key, const struct catalog_buffer *text, bool waits)
 {
@@ -237,10 +254,15 @@ static int show(const struct tools_call *call, const struct tools_charter_source
 			   "The council will see the fingerprint of your member key. Confirm it by "
 			   "telephone:\n  %s\n",
 			   print);
-	warn_of_reach(t, source);
+	if (!source->is_hosted)
+		warn_of_reach(t, source);
 	warn_of_clock(t, source);
-	if (is_automatic())
+	if (source->is_hosted)
+		show_hosted(t, source, dir);
+	if (source->is_hosted || is_automatic())
 		return 0;
+	tools_terminal_say(t, "To publish through another member's node instead of running your "
+			      "own, repeat the command with --hosted and send that request.\n");
 	tools_terminal_say(
 		t, "%s",
 		waits ? "The node is starting and will synchronise once the member is admitted. "
@@ -313,7 +335,8 @@ static int make_request(const char *dir, struct tools_charter_source *source, st
 					   "%s already belongs to the member %s", dir, known->name);
 	}
 	if (r == 0)
-		r = write_request(dir, charter, member, secret, node, &text, error);
+		r = write_request(dir, charter, member, secret, source->is_hosted ? NULL : node,
+				  &text, error);
 	catalog_charter_free(charter);
 	catalog_buffer_close(&text);
 	node_nodekey_free(node);
@@ -398,7 +421,8 @@ int tools_command_join_run(const struct tools_call *call)
 	bool waits = false;
 	int r, status = tools_call_dir(call, dir);
 
-	if (status == 0)
+	source.is_hosted = tools_call_option(call, "hosted") != NULL;
+	if (status == 0 && !source.is_hosted)
 		status = read_wait(call, dir, &waits);
 	if (status == 0 && spec == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,

@@ -34,6 +34,7 @@
 #include "tools/command/publish/publish_sources.h"
 #include "tools/command/publish/publish_tally.h"
 #include "tools/command/publish/publish_witness.h"
+#include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
 #define HIDE_AT_ONCE 1000 /* ids */
@@ -287,6 +288,7 @@ static int show(const struct tools_publish_run *run, const struct catalog_value 
 	if (report == NULL)
 		return tools_call_fail(run->call, TOOLS_EXIT_FAILED, "out of memory");
 	tools_publish_report_show(&run->call->out, report);
+	tools_via_show(&run->call->out, report);
 	return 0;
 }
 
@@ -358,7 +360,7 @@ static int run_once(struct tools_publish_run *run, struct catalog_reader_options
 	char why[NODE_ERROR_BYTES];
 	uint64_t missing;
 	bool ended = false;
-	int status, closed, witnessed = 0;
+	int status, closed, witnessed = 0, unsent = 0;
 
 	status = open_run(run);
 	if (status != 0) {
@@ -372,11 +374,19 @@ static int run_once(struct tools_publish_run *run, struct catalog_reader_options
 						       run->options.witnesses, &report);
 	if (status == 0 && ended && !run->is_dry)
 		report = tools_publish_page_add(run->client, report);
+	if (status == 0 && (unsent = tools_via_send(run->via, &report)) != 0) {
+		catalog_map_bool(&report, "complete", false);
+		catalog_value_free(catalog_value_take(report, "live")); /* they are not public */
+	}
 	missing = catalog_value_get_count(report, "missing");
 	/* A file that could not even be begun needs no table of noughts. */
 	if (status == 0 && (shows || run->ending == ENDING_BAD_RECORD) &&
 	    (run->call->json || run->tally.read > 0 || run->ending == ENDING_WHOLE))
 		status = show(run, report);
+	if (status == 0 && unsent != 0) {
+		status = tools_via_fail(run->via, unsent);
+		run->ending = ENDING_INTERRUPTED; /* keep the pages for the next attempt */
+	}
 	if (status == 0)
 		status = conclude(run, ended, missing, why);
 	if (status == 0)
@@ -461,7 +471,9 @@ int tools_command_publish_run(const struct tools_call *call)
 	tools_interrupt_catch();
 	if (status == 0)
 		status = tools_publish_sources_open(call, reader, options.mapping, &sources);
-	if (status == 0)
+	if (status == 0 && (status = tools_via_open(call, &run.via, &run.client)) != 0)
+		run.ending = ENDING_INTERRUPTED;
+	if (status == 0 && run.via == NULL)
 		status = tools_call_open_to_publish(call, &run.client);
 	if (status != 0)
 		goto out;
@@ -478,6 +490,7 @@ out:
 		(void)fclose(input.file); /* it is discarded */
 	tools_publish_sources_close(&sources, has_served(&run));
 	tools_columns_close(&columns);
+	tools_via_free(run.via);
 	node_client_close(run.client);
 	node_reader_free(reader);
 	return status;

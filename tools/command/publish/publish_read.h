@@ -31,6 +31,7 @@ struct tools_publish_run {
 	struct tools_publish_input *input;
 	const struct tools_call *call;
 	struct node_client *client;
+	struct tools_via *via; /* NULL: without a host */
 	struct tools_publish_options options;
 	bool is_dry;
 	const struct tools_publish_sources *sources;

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "node/home/datadir.h"
 #include "tools/command/output.h"
+#include "tools/command/publish/via.h"
 #include "tools/command/signing.h"
 
 /* How many entries a checkpoint is of. */
@@ -39,7 +40,8 @@ static int ask_whose(const struct tools_call *call, const struct catalog_charter
 }
 
 /* The id, and that its member, if one is named, is this node's. */
-static int withdraw_id(const struct tools_call *call, const char **ret_id)
+static int withdraw_id(const struct tools_call *call, const struct tools_via *via,
+		       const char **ret_id)
 {
 	char dir[NODE_DATADIR_PATH_BYTES], name[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
 	const struct catalog_member *member = NULL;
@@ -55,7 +57,10 @@ static int withdraw_id(const struct tools_call *call, const char **ret_id)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "%s", error.text);
 	status = tools_call_split(call, charter, call->words[0], name, ret_id);
 	if (status == 0 && name[0] != '\0') {
-		r = node_datadir_whose(dir, charter, &member, &error);
+		if (via != NULL) /* this process fetches, so it must not open the key */
+			member = tools_via_member(via);
+		else
+			r = node_datadir_whose(dir, charter, &member, &error);
 		if (r == -ENOENT) /* the key may be elsewhere: fedcatd knows */
 			status = ask_whose(call, charter, &member);
 		if (status == 0 && member != NULL && strcmp(member->name, name) != 0)
@@ -73,21 +78,26 @@ int tools_command_withdraw_run(const struct tools_call *call)
 {
 	struct catalog_value *request, *answer = NULL;
 	struct node_client *client = NULL;
+	struct tools_via *via = NULL;
 	bool erases = tools_call_option(call, "erase") != NULL;
 	const char *id = NULL;
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 	int status;
 
-	status = withdraw_id(call, &id);
+	status = tools_via_open(call, &via, &client);
 	if (status == 0)
+		status = withdraw_id(call, via, &id);
+	if (status == 0 && via == NULL)
 		status = tools_call_open_to_sign(call, &client);
 	if (status != 0)
-		return status;
+		goto out;
 	request = tools_call_request("withdraw");
 	catalog_map_optional(&request, "id", id);
 	catalog_map_optional(&request, "reason", tools_call_option(call, "reason"));
 	catalog_map_bool(&request, "erase", erases);
 	status = tools_signing_ask(call, client, request, &answer);
+	if (status == 0)
+		status = tools_via_finish(via, &answer);
 	if (status == 0 && call->json) {
 		catalog_map_optional(&answer, "id", id);
 		status = tools_call_print_json(call, answer);
@@ -100,7 +110,10 @@ int tools_command_withdraw_run(const struct tools_call *call)
 				     " was %s. Signed checkpoint: %s entries, root %.16s\n",
 				     erases ? "withdrawn and erased" : "withdrawn", count,
 				     catalog_value_text(catalog_value_get(checkpoint, "root")));
+		tools_via_show(&call->out, answer);
 	}
+out:
+	tools_via_free(via);
 	catalog_value_free(answer);
 	node_client_close(client);
 	return status;

@@ -1,0 +1,233 @@
+#include "node/answer/via.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/back.h"
+#include "catalog/ledger/log/details.h"
+#include "catalog/ledger/log/erased.h"
+#include "catalog/ledger/log/row.h"
+#include "catalog/ledger/log/signed.h"
+#include "node/answer/own_log.h"
+#include "node/home/datadir.h"
+#include "node/hosting/authorization.h"
+#include "node/hosting/limits.h"
+
+struct rollback {
+	const struct node_control_options *options;
+	uint64_t size;
+	bool restarts;
+};
+
+/* Delete the checkpoints above size, and make the largest remaining one the target. */
+static int drop_checkpoints(struct catalog_txn *txn, const struct catalog_charter *charter,
+			    uint32_t log, uint64_t size)
+{
+	struct catalog_checkpoint last = {0};
+	struct catalog_log_status status;
+	struct catalog_log_row_key from;
+	struct catalog_buffer note = {0};
+	int r = catalog_store_del_range(txn, CATALOG_TABLE_CHECKPOINTS,
+					catalog_log_row_of_number(&from, log, size + 1),
+					sizeof log);
+
+	if (r == 0)
+		r = catalog_log_checkpoint_up_to(txn, log, size, &note);
+	if (r == 0 && catalog_charter_verify(charter, log, catalog_buffer_span(&note), &last) != 0)
+		r = -EIO;
+	catalog_buffer_close(&note);
+	if (r == 0 || r == -ENOENT)
+		r = catalog_log_status(txn, log, &status);
+	if (r != 0)
+		return r;
+	status.target_size = last.size;
+	status.target_root = last.root;
+	status.attested_s = last.attested_s;
+	return catalog_log_row_put(txn, log, &status);
+}
+
+static int roll_back(struct catalog_txn *txn, void *arg)
+{
+	const struct rollback *rollback = arg;
+	const struct catalog_charter *charter = rollback->options->charter;
+	const struct catalog_member *member = rollback->options->member;
+	struct catalog_charter_line cutoff;
+	uint64_t size = rollback->size, signed_size = 0, index;
+	struct catalog_erased erased;
+	int r = catalog_charter_line(charter, member->index, CATALOG_CHARTER_NEWEST, &cutoff);
+
+	if (r != 0)
+		return r;
+	r = catalog_log_back_to(txn, member, rollback->restarts ? 0 : size);
+	/* A listing that a discarded batch erased has lost its body, and the next batch would
+	 * withdraw it again.  The log has to be downloaded, as it has if history is pruned there.
+	 */
+	if (r == 0) {
+		r = catalog_erased_next_current(txn, member->index, 0, UINT64_MAX, &index, &erased);
+		r = r == 0 ? -ENODATA : r == -ENOENT ? 0 : r;
+	}
+	if (r == -ENODATA)
+		r = catalog_log_back_to(txn, member, 0);
+	if (r == 0)
+		r = drop_checkpoints(txn, charter, member->index,
+				     size > cutoff.size ? size : cutoff.size);
+	if (r == 0)
+		r = catalog_signed_largest(txn, &member->key, &signed_size);
+	return r == 0 && signed_size > size ? catalog_signed_note(txn, &member->key, size) : r;
+}
+
+static void remove_file(const char *dir, const char *name)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (node_datadir_path(dir, name, path, NULL) == 0)
+		(void)unlink(path); /* usually it does not exist */
+}
+
+bool node_via_is_request(const struct catalog_value *request)
+{
+	return strncmp(catalog_value_get_text(request, "op"), "via-", 4) == 0;
+}
+
+int node_via_answer(const struct node_control_options *options, struct node_via *via,
+		    const struct catalog_value *request, struct catalog_value **ret_answer,
+		    struct node_error *ret_error)
+{
+	const char *op = catalog_value_get_text(request, "op");
+	char authorization[NODE_HOSTING_AUTHORIZATION_BYTES];
+	struct catalog_value *fields;
+	int r = node_own_log_check_key(options, ret_error);
+
+	if (r != 0)
+		return r;
+	fields = catalog_map_new();
+	if (strcmp(op, "via-identify") == 0) {
+		node_hosting_authorization(catalog_charter_federation(options->charter),
+					   options->member->name, options->secret,
+					   (int64_t)time(NULL), authorization);
+		catalog_map_text(&fields, "member", options->member->name);
+		catalog_map_text(&fields, "authorization", authorization);
+	} else if (strcmp(op, "via-back") == 0) {
+		struct rollback rollback = {options, catalog_value_get_count(request, "size"),
+					    catalog_value_get_bool(request, "restart")};
+
+		r = catalog_store_write(options->store, roll_back, &rollback);
+	} else if (strcmp(op, "via-ready") == 0) {
+		const struct catalog_member *host = catalog_charter_member_named(
+			options->charter, catalog_value_get_text(request, "host"));
+
+		via->is_ready = true;
+		(void)snprintf(via->host, sizeof via->host, "%s", host != NULL ? host->name : "");
+		remove_file(options->dir, NODE_DATADIR_JOINING);
+	} else {
+		catalog_map_drop(&fields);
+		return node_error_set(ret_error, -EINVAL, "unknown request \"%.40s\"", op);
+	}
+	if (r == 0)
+		r = catalog_map_close(&fields, ret_answer);
+	catalog_map_drop(&fields);
+	return r == 0 ? 0 : node_own_log_failed(options, ret_error, r);
+}
+
+bool node_via_is_ready(const struct node_control_options *options)
+{
+	return options->via != NULL && options->via->is_ready;
+}
+
+int node_via_check(const struct node_control_options *options, const char *verb,
+		   struct node_error *ret_error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	if (options->via == NULL || options->via->is_ready ||
+	    node_datadir_path(options->dir, NODE_DATADIR_HOST, path, NULL) != 0 ||
+	    access(path, F_OK) != 0)
+		return 0;
+	return node_error_set(ret_error, -EPERM,
+			      "cannot %s: %s publishes through a host, which only 'fedcat "
+			      "publish', 'withdraw' and 'member set' can use; start fedcatd to "
+			      "run a node of your own",
+			      verb, options->member->name);
+}
+
+/* Write the new body, which stays empty if the details are right. */
+static int make_details(const struct node_control_options *options, struct catalog_txn *txn,
+			struct catalog_buffer *body)
+{
+	struct catalog_details_hosting hosting;
+	struct catalog_details_problem problem;
+	struct catalog_value *changes;
+	struct catalog_buffer bytes = {0};
+	struct catalog_span old;
+	int r = catalog_details_hosting(txn, options->member->index, &hosting);
+
+	if (r != 0 || (strcmp(hosting.host, options->via->host) == 0 && hosting.interval_days > 0))
+		return r;
+	changes = catalog_map_new();
+	catalog_map_text(&changes, "host", options->via->host);
+	if (hosting.interval_days == 0)
+		catalog_map_count(&changes, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
+	r = changes != NULL ? catalog_details_find(txn, options->member->index, &bytes, &old)
+			    : -ENOMEM;
+	if (r == 0)
+		r = catalog_details_update(old, changes, body, &problem);
+	catalog_value_free(changes);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+int node_via_add_details(const struct node_control_options *options,
+			 struct catalog_publisher *publisher)
+{
+	uint8_t salt[CATALOG_ENTRY_SALT_BYTES];
+	enum catalog_publisher_outcome outcome;
+	struct catalog_buffer body = {0};
+	struct catalog_txn *txn;
+	int r;
+
+	if (!node_via_is_ready(options) ||
+	    catalog_charter_edition(options->charter) < catalog_entry_edition(CATALOG_ENTRY_MEMBER))
+		return 0;
+	r = catalog_store_begin(options->store, &txn);
+	if (r != 0)
+		return r;
+	r = make_details(options, txn, &body);
+	catalog_store_end(txn);
+	randombytes_buf(salt, sizeof salt);
+	if (r == 0 && body.len > 0)
+		r = catalog_publisher_append(publisher, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
+					     catalog_buffer_span(&body), (int64_t)time(NULL), salt,
+					     &outcome);
+	catalog_buffer_close(&body);
+	return r;
+}
+
+bool node_via_is_full(const struct node_control_options *options,
+		      const struct catalog_log_status *status, uint64_t created,
+		      struct catalog_problem *ret_problem)
+{
+	bool has_room = status->live + created < NODE_HOSTING_LISTINGS_MAX;
+
+	if (!node_via_is_ready(options) ||
+	    (has_room && status->live + status->withdrawn + created < NODE_HOSTING_RECORDS_MAX))
+		return false;
+	*ret_problem = (struct catalog_problem){.found = "too many listings"};
+	(void)snprintf(ret_problem->expected, sizeof ret_problem->expected,
+		       "at most %d listings%s (the limit for a hosted member); %s",
+		       has_room ? (int)NODE_HOSTING_RECORDS_MAX : (int)NODE_HOSTING_LISTINGS_MAX,
+		       has_room ? ", including withdrawn ones" : "",
+		       has_room ? "run a node of your own" : "withdraw other listings first");
+	return true;
+}
+
+void node_via_forget(const char *dir)
+{
+	remove_file(dir, NODE_DATADIR_HOST);
+}

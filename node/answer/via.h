@@ -1,0 +1,62 @@
+/* node/answer/via.h - the signer's part of publishing through a host, without fedcatd.
+ *
+ * The command talks to the host and decides whether it is safe to sign
+ * (tools/command/publish/via.h).  It sends these requests to its signer; fedcatd knows none of
+ * them.
+ *
+ *   via-identify {} -> {member, authorization}.  The value of the Authorization header with which
+ *                the member requests its log (node/hosting/authorization.h)
+ *   via-back     {size, [restart]} -> {}.  Forget the checkpoints and entries after size, which
+ *                were never published.  With restart, also forget the entries before it, so that
+ *                they can be downloaded again
+ *   via-ready    {[host]} -> {}.  The log is confirmed, and batches go to this member's node
+ *
+ * Threads  one caller at a time.
+ */
+#ifndef NODE_ANSWER_VIA_H
+#define NODE_ANSWER_VIA_H
+
+#include <stdbool.h>
+
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/publisher.h"
+#include "catalog/model/listing.h"
+#include "node/answer/control.h"
+
+struct node_via {
+	bool is_ready;
+	char host[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "" if the host is a mirror */
+};
+
+/* Whether a request is one of the above. */
+bool node_via_is_request(const struct catalog_value *request);
+
+/* Answer it.  via is options->via.  The caller owns *ret_answer.  Returns 0, -EINVAL, -ENOKEY,
+ * -ENOMEM, -ENOSPC, -EIO. */
+int node_via_answer(const struct node_control_options *options, struct node_via *via,
+		    const struct catalog_value *request, struct catalog_value **ret_answer,
+		    struct node_error *ret_error);
+
+/* Whether via-ready was received. */
+bool node_via_is_ready(const struct node_control_options *options);
+
+/* Refuse to sign in a hosted member's directory if nothing would send the batch.  Returns 0,
+ * -EPERM. */
+int node_via_check(const struct node_control_options *options, const char *verb,
+		   struct node_error *ret_error);
+
+/* After via-ready, add a details entry to the batch if the details name another host or no
+ * interval.  Returns 0, or as catalog_publisher_append(). */
+int node_via_add_details(const struct node_control_options *options,
+			 struct catalog_publisher *publisher);
+
+/* Whether the host would refuse another new listing, after `created` were added to this log.  If
+ * so, *ret_problem says why. */
+bool node_via_is_full(const struct node_control_options *options,
+		      const struct catalog_log_status *status, uint64_t created,
+		      struct catalog_problem *ret_problem);
+
+/* Stop publishing through a host, because the directory now has a node of its own. */
+void node_via_forget(const char *dir);
+
+#endif

@@ -1,0 +1,21 @@
+#!/bin/sh
+# A node of release 76a1fb0 receives, by gossip, the log that a member published through a host.
+. "${srcdir:?}/tests/cli/via.sh"
+new=$PATH
+old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0):$PATH || exit
+mv out request.txt
+PATH=$old
+start c --peers="a@$(address gossip a)"
+PATH=$new
+amend --admit-request request.txt
+on a host add ngo
+
+lines 1 1200 >data.jsonl
+on ngo publish data.jsonl --via "$a"
+on ngo withdraw rice-1 --erase
+on ngo member set --interval 7
+within 60 are_equal 1199 a c
+has c 1199 || fail "the release has $(of c .)"
+PATH=$old
+on c audit
+on c prove ngo/rice-2
