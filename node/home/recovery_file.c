@@ -2,6 +2,7 @@
  * some processors. */
 #include "node/home/recovery_file.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -60,7 +61,7 @@ bool node_recovery_file_is(struct catalog_span text)
 	size_t len = decode(text, bytes), i = 0;
 	bool is_json;
 
-	while (i < len && memchr(" \t\r\n", bytes[i], 4) != NULL)
+	while (i < len && isspace(bytes[i]))
 		i++;
 	is_json = i < len && bytes[i] == '{';
 	sodium_memzero(bytes, len); /* it may be a key file */

@@ -2,7 +2,7 @@
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
-EXTRA_DIST += %D%/relay.py
+EXTRA_DIST += %D%/relay.py %D%/recovery.mjs
 EXTRA_DIST += %D%/via_mock.py %D%/via.sh
 EXTRA_DIST += %D%/websocket_mock.py
 CLI_TESTS = \
@@ -59,6 +59,7 @@ CLI_TESTS = \
 	%D%/test_join.sh \
 	%D%/test_key.sh \
 	%D%/test_later.sh \
+	%D%/test_leave_host.sh \
 	%D%/test_links.sh \
 	%D%/test_quality.sh \
 	%D%/test_mapping.sh \

@@ -4,6 +4,8 @@ EXTRA_DIST += %D%/build_release.sh %D%/make_store.sh %D%/offers.sh \
 	%D%/offers-7998aae.txt %D%/store-7998aae.tar.xz
 dist_check_SCRIPTS += %D%/test_charter_edition_3.sh
 TESTS += %D%/test_charter_edition_3.sh
+dist_check_SCRIPTS += %D%/test_introduction_release.sh
+TESTS += %D%/test_introduction_release.sh
 dist_check_SCRIPTS += %D%/test_erase_older_release.sh %D%/test_relay_release.sh %D%/test_rotation_release.sh
 TESTS += %D%/test_erase_older_release.sh %D%/test_relay_release.sh %D%/test_rotation_release.sh
 dist_check_SCRIPTS += %D%/test_first_release.sh %D%/test_offers.sh %D%/test_store.sh
