@@ -1,0 +1,396 @@
+/*
+ * A hosted member publishes in the browser, despite faults.  Usage: signing.js BUILD-DIR [WORD...]
+ * The steps share one member.  After each, no draft may be left publishing and no node may have seen a fork.
+ */
+"use strict";
+const assert = require("assert/strict");
+const { once } = require("events");
+const fs = require("fs");
+const path = require("path");
+const { Inspector } = require("../editor/inspector");
+const { waitFor } = require("../editor/site");
+const { User, launch } = require("../editor/user");
+const { PUBLISH, RESULT, prepare, publish } = require("./drafts");
+const { Federation } = require("./federation");
+const { HOME, chooseFile, join, signIn } = require("./steps");
+
+const BATCH = "**/signing/batch";
+const STATE = "**/signing/state*";
+const BATCHES_MAX = 60;
+
+/** @param {string} code @returns {string} the selector of the explanation */
+const refusal = (code) => `#signing-problem [data-codes~=${code}]`;
+
+class Scene {
+	inspector = new Inspector("signing", "en-GB", ["structure", "light"]);
+
+	/** @param {import("playwright-core").Browser} browser @param {Federation} federation */
+	constructor(browser, federation) {
+		Object.assign(this, { browser, federation, dir: path.join(federation.alpha.dir, "editor/hosted/ngo") });
+	}
+
+	async start() {
+		this.user = await this.open();
+		Object.assign(this, await join(this.user, this.federation.alpha));
+	}
+
+	/** @param {import("playwright-core").BrowserContextOptions} [options] @returns {Promise<User>} */
+	async open(options) {
+		const user = await User.open(this.browser, options);
+		user.page.context().on("weberror", (error) => this.inspector.defects.add(String(error.error())));
+		return user;
+	}
+
+	/** @returns {Promise<User>} another browser, signed in but without the key */
+	async device() {
+		const user = await this.open({ viewport: { width: 360, height: 700 } });
+		await signIn(user, this.editor);
+		return user;
+	}
+
+	/** @returns {Promise<User>} another browser with the key */
+	async deviceWithKey() {
+		const user = await this.device();
+		await user.page.goto(`${this.editor}/key/open`);
+		await chooseFile(user, this.file);
+		await user.find(HOME).waitFor();
+		return user;
+	}
+
+	/** @returns {Promise<User>} another tab of the first browser */
+	async tab() {
+		return new User(await this.user.page.context().newPage());
+	}
+
+	/** @param {User} user @param {string} screen @param {string} selector */
+	async see(user, screen, selector) {
+		await user.find(selector).waitFor();
+		await this.inspector.inspect(user.page, screen);
+	}
+
+	/** @param {User} user @param {string[]} ids @param {string} title @returns {Promise<string>} the draft's URL */
+	prepare(user, ids, title = "Water at") {
+		const rows = ids.map((id) => `${id},${title} ${id}\n`).join("");
+		return prepare(user, this.editor, this.federation.file("wells.csv", `Identifier,Title\n${rows}`));
+	}
+
+	/** @returns {Promise<any>} the host's state of the log */
+	async state() {
+		return (await this.user.page.request.get(`${this.editor}/signing/state`)).json();
+	}
+
+	/** @param {string} draft its URL @returns {string} */
+	metaPath(draft) {
+		return path.join(this.dir, "drafts", path.basename(draft), "draft.json");
+	}
+
+	/** @param {string} draft its URL @returns {string[]} the actions from its approval on, each with its ids */
+	audit(draft) {
+		const events = fs.readFileSync(path.join(this.dir, "audit.jsonl"), "utf8").trim().split("\n").map((line) => JSON.parse(line));
+		return events.filter((event) => event.draft === path.basename(draft) && !["upload", "edit"].includes(event.action))
+			.map(({ action, ids = [] }) => [action, ...ids].join(" "));
+	}
+
+	/** Use the signer directly. @param {any[]} changes @param {number} count of batches */
+	async sign(changes, count = 1) {
+		const { federation, member } = await this.state();
+		await this.user.page.goto(`${this.editor}/key`);
+		const token = (await (await this.user.page.request.get(`${this.editor}/account`)).text()).match(/"_token" value="(\w+)"/)[1];
+		await this.user.page.evaluate(async ({ editor, identity, changes, count }) => {
+			const signer = (await import(`${editor}/scripts/session.js`)).openSigner(identity);
+			for (let i = 0; i < count; i++) await signer.publish(changes, "", { always: true });
+		}, { editor: this.editor, identity: { federation, member, token }, changes, count });
+	}
+
+	/** Require that the log has grown by so many entries, on all nodes. @param {{size: number}} before @param {number} added */
+	async expectGrowth(before, added) {
+		const { size, root } = await this.state();
+		assert.equal(size - before.size, added);
+		for (const { name, url } of this.federation.members)
+			await waitFor(async () => (await (await fetch(`${url}/log/ngo/checkpoint`)).text())
+				.includes(`\n${size}\n${Buffer.from(root, "hex").toString("base64")}\n`), `the checkpoint on ${name}`);
+	}
+}
+
+/**
+ * Hold back the next batch of a tab.
+ * @param {User} user
+ * @param {number} passed batches that are let through first
+ * @returns {Promise<{held: Promise<import("playwright-core").Route>}>}
+ */
+async function hold(user, passed = 0) {
+	let resolve;
+	const held = new Promise((found) => { resolve = found; });
+	await user.page.route(BATCH, (route) => passed-- === 0 ? resolve(route) : route.continue());
+	return { held };
+}
+
+/** @type {Record<string, (scene: Scene, before: any) => Promise<void>>} */
+const steps = {
+	async "a draft is signed, audited and found on a third node"(scene, before) {
+		const { user, federation: { beta, gamma } } = scene;
+		const draft = await scene.prepare(user, ["zomba", "dedza"]);
+		const { held } = await hold(user);
+		await user.press(PUBLISH);
+		const route = await held;
+		await scene.see(user, "progress", "[data-step=signing]");
+		const reaches = (/** @type {string} */ url) =>
+			user.page.evaluate((target) => fetch(target).then(() => true, () => false), url);
+		assert.deepEqual([await reaches(`${beta.url}/log/ngo/checkpoint`), await reaches(`${beta.url}/log/beta/checkpoint`)], [true, false]);
+		await route.continue();
+		await scene.see(user, "result", RESULT);
+		assert.match(await user.text("#nodes"), /the host and 2 other nodes\. .*other node/);
+		assert.deepEqual(scene.audit(draft), ["approve", "publish zomba dedza"]);
+		await scene.expectGrowth(before, 3);
+		assert.match(await gamma.fedcat("search", "zomba"), /Water at zomba/);
+		const receipt = await user.download("a[href*='/receipt?']", scene.federation.work);
+		await scene.federation.run("verify", receipt, "--charter", path.join(gamma.dir, "charter"));
+	},
+
+	async "missing listings are withdrawn, and older versions erased"(scene) {
+		const { user } = scene;
+		await scene.prepare(user, ["zomba", "dedza"], "Secret of");
+		await publish(user);
+		const before = await scene.state();
+		const draft = await scene.prepare(user, ["zomba"]);
+		await user.press("[name=withdraw_missing]");
+		await user.press("[name=erase_older]");
+		await user.follow(PUBLISH);
+		await user.find("#number[aria-invalid=true]").waitFor();
+		await user.type("#number", "1");
+		await publish(user);
+		assert.deepEqual(scene.audit(draft), ["approve-erase-older", "publish zomba", "withdraw dedza", "erase-older zomba"]);
+		await scene.expectGrowth(before, 4);
+
+		await user.page.goto(`${scene.editor}/listing/erase?id=dedza`);
+		await user.press("[name=confirm]");
+		await user.submit("[name=confirm]");
+		if (await user.count("#number") > 0) await user.type("#number", "1");
+		await publish(user);
+		assert.deepEqual(scene.audit(user.page.url().replace(/\?.*/, "")), ["approve", "erase dedza"]);
+		await scene.expectGrowth(before, 6);
+	},
+
+	async "only the host can be asked"(scene, before) {
+		const tab = await scene.tab();
+		await tab.page.route("**/log/ngo/checkpoint*", (route) => route.abort());
+		await scene.prepare(tab, ["alone"]);
+		await publish(tab);
+		await scene.see(tab, "result-alone", RESULT);
+		assert.match(await tab.text("#nodes"), /^Only the host could be asked.* No other node/);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "a tab is closed before its batch is sent"(scene, before) {
+		const tab = await scene.tab();
+		const draft = await scene.prepare(tab, ["closed"]);
+		const { held } = await hold(tab);
+		await tab.press(PUBLISH);
+		await held;
+		await tab.page.close();
+		await scene.user.page.goto(draft);
+		await scene.user.find(RESULT).waitFor();
+		assert.deepEqual(scene.audit(draft), ["approve", "publish closed"]);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "a reply is lost"(scene, before) {
+		const tab = await scene.tab();
+		const draft = await scene.prepare(tab, ["lost"]);
+		await tab.page.route(BATCH, async (route) => { await route.fetch(); await route.abort(); });
+		await publish(tab);
+		assert.deepEqual(scene.audit(draft), ["approve", "publish lost"]);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "two tabs sign the same draft"(scene, before) {
+		const [first, second] = [await scene.tab(), await scene.tab()];
+		const draft = await scene.prepare(first, ["twice"]);
+		const { held } = await hold(first);
+		await first.press(PUBLISH);
+		const route = await held;
+		await second.page.goto(draft);
+		await scene.see(second, "waiting", "[data-step=waiting]");
+		await route.continue();
+		for (const tab of [first, second]) await tab.find(RESULT).waitFor();
+		assert.deepEqual(scene.audit(draft), ["approve", "publish twice"]);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "a second device lacks the key, then overtakes the first"(scene, before) {
+		const [tab, phone] = [await scene.tab(), await scene.device()];
+		const draft = await scene.prepare(tab, ["slow"]);
+		const { held } = await hold(tab);
+		await tab.press(PUBLISH);
+		const route = await held;
+		await scene.prepare(phone, ["fast"]);
+		await phone.press(PUBLISH);
+		await scene.see(phone, "no-key", refusal("no-key"));
+		await phone.follow("a[data-codes~=no-key]");
+		await chooseFile(phone, scene.file);
+		await phone.find(RESULT).waitFor();
+		await route.continue();
+		await tab.find(RESULT).waitFor();
+		assert.deepEqual(scene.audit(draft), ["approve", "publish slow"]);
+		await scene.expectGrowth(before, 4);
+	},
+
+	async "a listing changes while its draft is being signed"(scene, before) {
+		const [tab, phone] = [await scene.tab(), await scene.deviceWithKey()];
+		await scene.prepare(tab, ["raced"], "First");
+		const { held } = await hold(tab);
+		await tab.press(PUBLISH);
+		const route = await held;
+		await scene.prepare(phone, ["raced"], "Second");
+		await publish(phone);
+		await route.continue();
+		await tab.find("#decision").waitFor();
+		assert.match(await tab.text(), /changed after this draft was prepared/);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "the host shows an old state"(scene, before) {
+		await scene.prepare(scene.user, ["newer"]);
+		await publish(scene.user);
+		await scene.expectGrowth(before, 2);
+		const phone = await scene.deviceWithKey(); // has signed nothing, so only other nodes can warn it
+		for (const [user, id] of [[await scene.tab(), "behind"], [phone, "behind-too"]]) {
+			const { size } = await scene.state();
+			await scene.prepare(user, [id]);
+			await user.page.route(STATE, (route) => route.fulfill({ json: before }));
+			await user.press(PUBLISH);
+			await scene.see(user, "host-behind", refusal("host-behind"));
+			await scene.expectGrowth({ size }, 0);
+			await user.page.unroute(STATE);
+			await user.press("#signing-retry");
+			await user.find(RESULT).waitFor();
+			await scene.expectGrowth({ size }, 2);
+		}
+	},
+
+	async "the session ends"(scene, before) {
+		const phone = await scene.deviceWithKey();
+		const draft = await scene.prepare(phone, ["late"]);
+		const { held } = await hold(phone);
+		await phone.press(PUBLISH);
+		const route = await held;
+		await phone.page.context().clearCookies();
+		await route.abort();
+		await scene.see(phone, "signed-out", refusal("signed-out"));
+		await phone.follow("#signing-retry");
+		await signIn(phone, scene.editor);
+		await phone.page.goto(draft);
+		await phone.find(RESULT).waitFor();
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "an abandoned draft is released"(scene, before) {
+		const phone = await scene.device();
+		const draft = await scene.prepare(phone, ["abandoned"]);
+		await phone.press(PUBLISH);
+		await phone.find(refusal("no-key")).waitFor();
+		const meta = JSON.parse(fs.readFileSync(scene.metaPath(draft), "utf8"));
+		fs.writeFileSync(scene.metaPath(draft), JSON.stringify({ ...meta, changed_s: meta.changed_s - 16 * 60 }));
+		await scene.user.page.goto(`${scene.editor}/`);
+		assert.deepEqual(scene.audit(draft), ["approve", "publish-failed"]);
+		await scene.user.page.goto(draft);
+		await scene.see(scene.user, "abandoned", ".alert");
+		await publish(scene.user);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "the details keep unknown keys, and the listings are confirmed"(scene) {
+		const { user, federation: { gamma } } = scene;
+		const unknown = Buffer.from("a57a6f6e6573c4020102", "hex"); // "zones": two bytes
+		const body = Buffer.concat([Buffer.from([0x81]), unknown]).toString("base64");
+		await scene.sign([{ type: "details", prev: (await scene.state()).details.index, body }]);
+		const before = await scene.state();
+		await user.page.goto(`${scene.editor}/member`);
+		await user.type("#contact", "data@example.org");
+		await user.select("#interval", "30");
+		await user.press("form:has(#contact) button");
+		await scene.see(user, "details", "#nodes");
+		assert(Buffer.from((await scene.state()).details.entry, "base64").includes(unknown));
+		await scene.expectGrowth(before, 2);
+		const { contact, interval, host } = (await gamma.member("ngo")).details;
+		assert.deepEqual([contact, interval, host], ["data@example.org", 30, "alpha"]);
+
+		await user.page.goto(`${scene.editor}/`);
+		await scene.see(user, "home", "#update");
+		const days = (Date.parse(await user.find("#update time").getAttribute("datetime")) - Date.now()) / 86400e3;
+		assert(days > 29 && days < 36, `due in ${days} days`);
+		await user.press("#update button");
+		await scene.see(user, "confirmed", "#nodes");
+		await scene.expectGrowth(before, 3);
+	},
+
+	async "the editor is killed between two batches"(scene, before) {
+		const [tab, { alpha }] = [await scene.tab(), scene.federation];
+		const ids = Array.from({ length: 1001 }, (_, i) => `well-${i}`);
+		const draft = await scene.prepare(tab, ids);
+		const { held } = await hold(tab, 1);
+		await tab.press(PUBLISH);
+		const route = await held;
+		const editor = alpha.servers.pop();
+		editor.kill("SIGKILL");
+		await once(editor, "exit");
+		await route.continue();
+		await scene.see(tab, "unreachable", refusal("unreachable"));
+		assert(await tab.find("#signing-pending").isVisible());
+		await alpha.serve("editor/address", "fedcat", "editor", "serve", `--listen=${new URL(draft).host}`);
+		await tab.press("#signing-retry");
+		await tab.find(RESULT).waitFor();
+		assert.deepEqual(scene.audit(draft).slice(1).flatMap((event) => event.split(" ").slice(1)), ids);
+		await scene.expectGrowth(before, 1003);
+	},
+
+	async "the daily limit is reached"(scene, { batches_today: used }) {
+		const { user } = scene;
+		await scene.sign([], BATCHES_MAX - used);
+		const before = await scene.state();
+		const draft = await scene.prepare(user, ["tomorrow"]);
+		if ((await scene.state()).batches_today < BATCHES_MAX) return; // a new day has begun
+		await user.press(PUBLISH);
+		await scene.see(user, "limit", refusal("too-many-batches"));
+		assert(await user.find("#signing-pending").isHidden());
+		await user.follow("#signing-stop");
+		await scene.see(user, "stopped", PUBLISH);
+		assert.deepEqual(scene.audit(draft), ["approve", "publish-failed"]);
+		await scene.expectGrowth(before, 0);
+	},
+};
+
+/** @param {Scene} scene @param {string} name */
+async function runStep(scene, name) {
+	const pages = () => scene.browser.contexts().flatMap((context) => context.pages());
+	try {
+		await steps[name](scene, await scene.state());
+		for (const id of fs.readdirSync(path.join(scene.dir, "drafts")).filter((entry) => !entry.startsWith(".")))
+			assert.notEqual(JSON.parse(fs.readFileSync(scene.metaPath(id), "utf8")).state, "publishing");
+		for (const { log } of scene.federation.members) assert.doesNotMatch(fs.readFileSync(log, "utf8"), /fork/i);
+		console.log(`ok: ${name}`);
+	} catch (error) {
+		scene.inspector.defects.add(`${name}: ${error.stack}`);
+		for (const page of pages()) console.log(`${page.url()} shows: ${(await page.innerText("main")).replace(/\s+/g, " ").slice(0, 600)}`);
+	}
+	await scene.user.page.unrouteAll();
+	for (const page of pages()) if (page !== scene.user.page) await page.close();
+}
+
+(async () => {
+	const [build, ...words] = process.argv.slice(2);
+	const scene = new Scene(await launch(), new Federation(build));
+	const { defects } = scene.inspector;
+	try {
+		await scene.federation.start();
+		await scene.start();
+		for (const name of Object.keys(steps))
+			if (words.length === 0 || words.some((word) => name.includes(word))) await runStep(scene, name);
+	} catch (error) {
+		defects.add(error.stack);
+	}
+	await scene.browser.close();
+	for (const failure of await scene.federation.stop()) defects.add(failure);
+	for (const defect of defects) console.log(`FAILED: ${defect}`);
+	process.exitCode = defects.size === 0 ? 0 : 1;
+})();
