@@ -1,7 +1,8 @@
 # Tests of the review pages.
-UNIT_TESTS += %D%/review/test_addresses %D%/review/test_diff
+UNIT_TESTS += %D%/review/test_addresses %D%/review/test_diff %D%/review/test_signing
 %C%_review_test_addresses_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_review_test_diff_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+%C%_review_test_signing_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 FUZZ_TARGETS += tests/fuzz/fuzz_review
 tests_fuzz_fuzz_review_SOURCES = tests/fuzz/fuzz_review.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_review_LDADD = $(EDITOR) $(FUZZ_ENGINE)
