@@ -199,6 +199,7 @@ const steps = {
 		const draft = await scene.prepare(tab, ["lost"]);
 		await tab.page.route(BATCH, async (route) => { await route.fetch(); await route.abort(); });
 		await publish(tab);
+		assert.match(await tab.text("#nodes"), /the update/i);
 		assert.deepEqual(scene.audit(draft), ["approve", "publish lost"]);
 		await scene.expectGrowth(before, 2);
 	},

@@ -36,9 +36,10 @@ void editor_signing_add_nodes(struct tools_editor_request *request)
 	int asked = read_count(request, "asked"), received = read_count(request, "received");
 	struct node_view *view;
 
-	if (request->editor->hosted[0] == '\0' || asked < 0 || received < 0)
+	if (request->editor->hosted[0] == '\0' || received < 0)
 		return;
 	view = node_view_map(request->view, "nodes");
-	node_view_count(view, "asked", asked);
+	node_view_flag(view, "alone", asked == 0);
+	node_view_count(view, "asked", asked > 0 ? asked : 0);
 	node_view_count(view, "received", received);
 }

@@ -65,6 +65,8 @@ async function fetchBatch() {
 class Run {
 	/** The fewest other nodes that answered before a batch; null until a batch is signed. @type {number | null} */
 	asked = null;
+	/** Whether a batch may have been sent, perhaps one that was signed earlier. */
+	hasSent = false;
 	failures = 0;
 
 	/** @param {Signer} signer */
@@ -74,6 +76,7 @@ class Run {
 
 	/** @param {any[]} changes @param {{always?: boolean}} [options] @returns {Promise<number>} how many were signed */
 	async sign(changes, options) {
+		this.hasSent = true;
 		const { taken, answered } = await this.signer.publish(changes, "", options);
 		this.asked = Math.min(this.asked ?? answered, answered);
 		this.failures = 0;
@@ -97,7 +100,7 @@ class Run {
 
 	async attempt() {
 		if (!(await this.signer.key())) throw refusal("no-key");
-		await this.signer.resume();
+		if ((await this.signer.resume()).outcome === "published") this.hasSent = true;
 		if (!part("next")) return void (await this.sign([], { always: true }));
 		for (let batch; (batch = await fetchBatch()).changes; ) {
 			const taken = await this.sign(batch.changes);
@@ -118,9 +121,9 @@ class Run {
 			}
 		}
 		const url = new URL(/** @type {HTMLAnchorElement} */ (part("end")).href);
-		if (this.asked === null) return url;
+		if (!this.hasSent) return url;
 		showStep("finishing");
-		url.searchParams.set("asked", String(this.asked));
+		if (this.asked !== null) url.searchParams.set("asked", String(this.asked));
 		url.searchParams.set("received", String(await this.countReceivers()));
 		return url;
 	}
