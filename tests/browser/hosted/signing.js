@@ -12,7 +12,7 @@ const { waitFor } = require("../editor/site");
 const { User, launch } = require("../editor/user");
 const { PUBLISH, RESULT, prepare, publish } = require("./drafts");
 const { Federation } = require("./federation");
-const { HOME, chooseFile, join, signIn } = require("./steps");
+const { HOME, acceptInvitation, chooseFile, join, signIn } = require("./steps");
 
 const BATCH = "**/signing/batch";
 const STATE = "**/signing/state*";
@@ -297,6 +297,24 @@ const steps = {
 		await scene.user.page.goto(draft);
 		await scene.see(scene.user, "abandoned", ".alert");
 		await publish(scene.user);
+		await scene.expectGrowth(before, 2);
+	},
+
+	async "a colleague continues only when asked"(scene, before) {
+		const [phone, colleague] = [await scene.device(), await scene.open()];
+		const draft = await scene.prepare(phone, ["shared"]);
+		await phone.press(PUBLISH);
+		await phone.find(refusal("no-key")).waitFor();
+		const link = await scene.federation.alpha.fedcat("editor", "invite", "baraka", "--role", "approver", "--member", "ngo");
+		await acceptInvitation(colleague, link.trim());
+		await colleague.page.goto(`${scene.editor}/key/open`);
+		await chooseFile(colleague, scene.file);
+		await colleague.find(HOME).waitFor();
+		await colleague.page.goto(draft);
+		await scene.see(colleague, "colleague", "#signing-start");
+		await scene.expectGrowth(before, 0);
+		await colleague.press("#signing-start");
+		await colleague.find(RESULT).waitFor();
 		await scene.expectGrowth(before, 2);
 	},
 
