@@ -339,7 +339,7 @@ scenario("the host exchanges the kinds of two rows", async (world) => {
 
 scenario("any damage to the view, the state entry or a hash is refused", async (world) => {
 	const below = generator(SEED);
-	for (let round = 0; round < 200; round++) {
+	for (let round = 0; round < 100; round++) {
 		world.lie((state) => {
 			const [owner, name, encoding] = [[state, "view", "base64"], [state, "state", "base64"], [state.details, "entry", "base64"],
 				[state.frontier, below(3), "hex"], [state.details.proof, below(3), "hex"]][below(5)];

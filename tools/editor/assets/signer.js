@@ -58,6 +58,13 @@ async function attempt(code, action) {
 const encoder = new TextEncoder();
 const DIGITS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
+/** @param {number} length @param {(i: number) => number} byteAt */
+function makeBytes(length, byteAt) {
+	const bytes = new Uint8Array(length);
+	for (let i = 0; i < length; i++) bytes[i] = byteAt(i);
+	return bytes;
+}
+
 /** @param {...Part} parts */
 function concat(...parts) {
 	const arrays = parts.map((part) => (typeof part === "string" ? encoder.encode(part) : part));
@@ -69,15 +76,15 @@ function concat(...parts) {
 /** @param {Bytes} bytes */
 const toText = (bytes) => new TextDecoder().decode(bytes);
 /** @param {Bytes} bytes */
-const toHex = (bytes) => Array.from(bytes, (byte) => DIGITS[byte]).join("");
+const toHex = (bytes) => bytes.reduce((text, byte) => text + DIGITS[byte], "");
 /** @param {string} text */
-const fromHex = (text) => new Uint8Array(text.length / 2).map((_, i) => parseInt(text.slice(2 * i, 2 * i + 2), 16));
+const fromHex = (text) => makeBytes(text.length / 2, (i) => parseInt(text.slice(2 * i, 2 * i + 2), 16));
 /** @param {Bytes} bytes */
-const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+const toBase64 = (bytes) => btoa(bytes.reduce((text, byte) => text + String.fromCharCode(byte), ""));
 /** @param {string} text */
-const fromBase64 = (text) => Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
+const fromBase64 = (text, binary = atob(text)) => makeBytes(binary.length, (i) => binary.charCodeAt(i));
 /** Big-endian. @param {number} value @param {number} length */
-const toUint = (value, length) => Array.from({ length }, (_, i) => Math.floor(value / 256 ** (length - 1 - i)) % 256);
+const toUint = (value, length) => makeBytes(length, (i) => Math.floor(value / 256 ** (length - 1 - i)) % 256);
 /** @param {Bytes} bytes */
 const fromUint = (bytes) => bytes.reduce((value, byte) => value * 256 + byte, 0);
 /** @param {number} length */
@@ -379,17 +386,19 @@ class Tree {
 	}
 }
 
+const TRIE = concat("fedcat-trie-v1");
+
 /** @param {View} view @param {string[]} keys sorted @param {number} bit @returns {Promise<string>} */
 async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
 	const first = view.get(keys[0]);
-	if (!first) return sha256("fedcat-trie-v1\0");
-	if (keys.length === 1) return sha256("fedcat-trie-v1\x01", fromHex(keys[0]), toUint(first.index, 8));
+	if (!first) return sha256(TRIE, [0]);
+	if (keys.length === 1) return sha256(TRIE, [1], fromHex(keys[0]), toUint(first.index, 8));
 	/** @param {string} key */
 	const isSet = (key) => parseInt(key[bit >> 2], 16) & (8 >> bit % 4);
 	while (isSet(keys[0]) === isSet(keys[keys.length - 1])) bit++;
 	const middle = keys.findIndex(isSet);
 	const halves = [viewRoot(view, keys.slice(0, middle), bit), viewRoot(view, keys.slice(middle), bit)];
-	return sha256("fedcat-trie-v1\x02", toUint(bit, 2), ...(await Promise.all(halves)).map(fromHex));
+	return sha256(TRIE, [2], toUint(bit, 2), ...(await Promise.all(halves)).map(fromHex));
 }
 
 /**
