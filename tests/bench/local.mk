@@ -27,7 +27,7 @@ noinst_PROGRAMS += %D%/bench_faces %D%/bench_files %D%/bench_history %D%/bench_p
 	%D%/way_rsync.c
 %C%_bench_replicate_CPPFLAGS = $(BENCH_CPPFLAGS)
 %C%_bench_replicate_LDADD = libbench.a $(NODE)
-EXTRA_DIST += %D%/hypercore.js
+EXTRA_DIST += %D%/bench_signer %D%/hypercore.js %D%/signer.mjs
 %C%_bench_search_SOURCES = \
 	%D%/kept.c %D%/kept.h \
 	%D%/report.c %D%/report.h \
