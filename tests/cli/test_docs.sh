@@ -242,6 +242,8 @@ cli/test_rotate.sh fedcat key rotate --online
 cli/test_key.sh fedcat key encrypt
 cli/test_dictionary.sh fedcat dictionary add /usr/share/dictd/freedict-*.index
 cli/test_join.sh sudo fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health"
+cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
+cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
 cli/test_backup.sh echo '0 2 * * * root fedcat backup /var/backups/nbs' >/etc/cron.d/fedcat-backup
 cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd

@@ -151,11 +151,22 @@ says "shows an old state"
 on ngo publish 16.jsonl --json
 reports '.live == 15 and .via.batches_sent == 2'
 
+echo "large listings are split by size"
+python3 - >wide.jsonl <<'PYTHON'
+import base64, json, random
+random.seed(1)
+for i in range(25):
+    links = [{"downloadURL": "https://example.org/" + base64.urlsafe_b64encode(random.randbytes(750)).decode()} for _ in range(200)]
+    print(json.dumps({"id": f"wide-{i}", "listing": {"title": {"en": "Wide"}, "distribution": links}}))
+PYTHON
+on ngo publish wide.jsonl --json
+reports '.new == 25 and .via.batches_sent == 2'
+
 echo "a large file stops at the daily limit and at the limit of listings"
 lines 100 10099 >large.jsonl
 fault limit
 exits 7 ngo publish large.jsonl --json
-reports '.new == 9985 and .rejected == 15 and .via.batches_sent == 1'
+reports '.new == 9960 and .rejected == 40 and .via.batches_sent == 1'
 says tomorrow
 fault none
 on ngo withdraw rice-1 --json

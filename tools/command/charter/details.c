@@ -131,7 +131,8 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 {
 	unsigned long days = 0;
 
-	if (tools_call_number(call, "interval", 1, CATALOG_DETAILS_INTERVAL_DAYS_MAX, 0, &days) != 0)
+	if (tools_call_number(call, "interval", 1, CATALOG_DETAILS_INTERVAL_DAYS_MAX, 0, &days) !=
+	    0)
 		return TOOLS_EXIT_USAGE;
 	*ret_request = tools_call_request("member-set");
 	if (days > 0)
