@@ -79,7 +79,7 @@ static int find_editor(const struct tools_call *call, const char *member, bool m
 		snprintf(below, sizeof below, TOOLS_EDITOR_DIR "/" TOOLS_EDITOR_HOSTED_DIR "/%s",
 			 member);
 	r = node_datadir_path(node, below, ret_dir, NULL);
-	if (r == 0 && tools_call_option(call, "member") != NULL) {
+	if (r == 0 && member != NULL && tools_call_option(call, "member") != NULL) {
 		bool has_directory = access(ret_dir, F_OK) == 0;
 
 		if (may_create || !has_directory)

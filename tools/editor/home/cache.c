@@ -24,13 +24,13 @@ struct tools_editor_snapshot {
 struct cache {
 	struct tools_editor *editor; /* NULL: unused */
 	uint64_t last_use;
-	unsigned waiting_count; /* requests that wait for the thread */
 	struct tools_editor_snapshot *snapshot;
 	pthread_t thread;
-	bool has_thread, is_building;
 	struct version building;
 	struct timespec deadline; /* requests wait for the thread until then */
 	int failure;              /* of the last build, until a request reports it */
+	unsigned waiting_count;   /* requests that wait for the thread */
+	bool has_thread, is_building;
 	struct node_error error;
 };
 
