@@ -28,6 +28,8 @@ reports '.unchanged == 3 and .complete and .via.batches_sent == 1 and .via.host 
 has a 3 || fail "the host lacks the listings"
 [ "$(of a '"\(.details.host) \(.details.interval)"')" = "a 90" ] || fail "details: $(of a .details)"
 
+on ngo status
+says "publishes through a host"
 on ngo withdraw ngo/rice-3 --erase
 says "Sent 1 batch"
 exits 3 ngo withdraw rice-9

@@ -19,6 +19,7 @@
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
+#include "tools/command/publish/via.h"
 #include "tools/command/table.h"
 
 #define TIMEOUT_STANDARD 60
@@ -161,6 +162,8 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 		tools_terminal_text(t, TOOLS_TERMINAL_GOOD, "running");
 		tools_output_version(answer, version);
 		tools_terminal_print(t, " for %s, version %s\n", text, version);
+	} else if (tools_via_is_hosted(dir)) {
+		tools_terminal_print(t, "not needed; this member publishes through a host\n");
 	} else {
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not running");
 		tools_terminal_print(t, "; start it with: ");

@@ -171,16 +171,22 @@ int tools_via_fail(const struct tools_via *via, int r)
 	return tools_call_fail_code(via->call, r, &via->error);
 }
 
+bool tools_via_is_hosted(const char *dir)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	return node_datadir_path(dir, NODE_DATADIR_HOST, path, NULL) == 0 &&
+	       access(path, F_OK) == 0;
+}
+
 /* Set via->url, which stays empty if the command does not use a host. */
 static int choose_host(struct tools_via *via)
 {
 	const char *text = tools_call_option(via->call, "via");
-	char path[NODE_DATADIR_PATH_BYTES];
 	struct node_error why;
 	int r;
 
-	if (text == NULL && (node_datadir_path(via->dir, NODE_DATADIR_HOST, path, NULL) != 0 ||
-			     access(path, F_OK) != 0))
+	if (text == NULL && !tools_via_is_hosted(via->dir))
 		return 0;
 	if (node_client_is_there(via->dir))
 		return text != NULL ? refuse_daemon(via) : 0;

@@ -20,6 +20,9 @@
 
 struct tools_via;
 
+/* Whether a node directory remembers a host. */
+bool tools_via_is_hosted(const char *dir);
+
 /* If the command has --via, or the directory has a host and no running fedcatd: update the charter,
  * start the signer, confirm the log and send any stored batches.  Otherwise set *ret_via to NULL
  * and leave *ret_client unchanged.  The caller owns both, also after a failure.  With --dry-run,
