@@ -60,6 +60,11 @@ int node_restricted_check(enum node_restricted_access access, const struct catal
 		return node_error_set(ret_error, -EPERM,
 				      "changing the node URL is not allowed on the restricted "
 				      "socket; run 'fedcat member set --url'");
+	/* Other nodes neither wait for a hosted member nor expect its attestations. */
+	if (access < NODE_RESTRICTED_VIA && strcmp(op, "member-set") == 0 &&
+	    catalog_value_get(request, "host") != NULL)
+		return node_error_set(ret_error, -EPERM,
+				      "changing the host is not allowed on the restricted socket");
 	for (size_t i = 0; i < sizeof allowed / sizeof allowed[0]; i++)
 		if (strcmp(allowed[i].op, op) == 0 && allowed[i].access <= access)
 			return 0;
