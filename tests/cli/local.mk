@@ -32,6 +32,7 @@ CLI_TESTS = \
 	%D%/test_completion.sh \
 	%D%/test_config.sh \
 	%D%/test_outgoing.sh \
+	%D%/test_overdue.sh \
 	%D%/test_council.sh \
 	%D%/test_crash.sh \
 	%D%/test_daemon.sh \
@@ -124,3 +125,8 @@ check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c
 %C%_bad_disk_so_CFLAGS = -fPIC
 %C%_bad_disk_so_LDFLAGS = -shared
+# What test_overdue.sh preloads.
+check_PROGRAMS += %D%/clock_ahead.so
+%C%_clock_ahead_so_SOURCES = %D%/clock_ahead.c
+%C%_clock_ahead_so_CFLAGS = -fPIC
+%C%_clock_ahead_so_LDFLAGS = -shared
