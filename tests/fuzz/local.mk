@@ -61,6 +61,10 @@ FUZZ_TARGETS += %D%/fuzz_http
 %C%_fuzz_http_SOURCES = %D%/fuzz_http.c $(FUZZ_MAIN)
 %C%_fuzz_http_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_hosting
+%C%_fuzz_hosting_SOURCES = %D%/fuzz_hosting.c $(FUZZ_MAIN)
+%C%_fuzz_hosting_LDADD = $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_json
 %C%_fuzz_json_SOURCES = %D%/fuzz_json.c $(FUZZ_MAIN)
 %C%_fuzz_json_LDADD = $(CATALOG) $(FUZZ_ENGINE)

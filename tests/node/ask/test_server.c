@@ -547,6 +547,8 @@ static void test_the_restricted_socket_refuses_what_is_not_on_its_list(void **st
 		"{'op':'hide','targets':['nbs'],'reason':'legal'}",
 		"{'op':'unhide','targets':['nbs']}",
 		"{'op':'hidden'}",
+		"{'op':'host-add','member':'ngo'}",
+		"{'op':'host-remove','member':'ngo'}",
 		"{'op':'bundle-take','items':[]}",
 		"{'op':'bundle-back','member':'nbs'}",
 		"{'op':'of-a-later-version'}",
