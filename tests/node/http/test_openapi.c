@@ -327,6 +327,7 @@ static void test_each_path_takes_get_and_head_alone(void **state)
 		/* There is no fork here, a dataset's name leads people to its page, and assistants
 		 * send messages only. */
 		assert_true(f.status == 200 || f.status == 404 || f.status == 303 ||
+			    (f.status == 401 && route->needs_signature) ||
 			    (f.status == 426 && route->takes_upgrade) ||
 			    (f.status == 405 && has_header("Allow: POST")));
 		assert_string_equal(f.body, "");
