@@ -124,7 +124,8 @@ static int read_chunks(struct reading *reading, struct catalog_submission *submi
 		return fail(reading, -EBADMSG, "the bundle contains more than one log");
 	if (reading->rest.len > 0)
 		return fail(reading, -EBADMSG, "there is data after the end of the bundle");
-	if (!reading->has_state || submission->to != submission->chunks[0]->size)
+	if (submission->chunk_count == 0 || !reading->has_state ||
+	    submission->to != submission->chunks[0]->size)
 		return fail(reading, -EBADMSG,
 			    "the batch does not end with the state entry of its checkpoint");
 	return 0;
