@@ -274,6 +274,7 @@ struct node_control_options {
 	struct node_seen *seen; /* knows how long our log was; NULL: nobody does */
 	size_t others; /* without fedcatd: how many members must be asked before anything is signed
 			*/
+	bool is_leaf;       /* the setting leaf */
 	bool is_recovering; /* without fedcatd: as node_recovery_is_needed() */
 	const struct node_via *via; /* without fedcatd (node/answer/via.h); otherwise NULL */
 	const char *words;  /* path of the table of translations (catalog/search/translate/table);

@@ -150,6 +150,11 @@ int node_hosting_add(const struct node_control_options *options,
 				      "\"%s\" is not a member name; use lower-case letters, digits "
 				      "and hyphens, and do not start with a hyphen",
 				      name);
+	if (options->is_leaf)
+		return node_error_set(ret_error, -EPERM,
+				      "cannot host %s: a leaf node does not pass on the logs of "
+				      "other members; set 'leaf = no' first",
+				      name);
 	if (options->member != NULL && strcmp(options->member->name, name) == 0)
 		return node_error_set(ret_error, -EPERM,
 				      "cannot host %s: it is this node's own member", name);
@@ -198,6 +203,7 @@ int node_hosting_receive(const struct node_control_options *options, struct cata
 {
 	struct node_hosting_batch batch = {.store = options->store,
 					   .charter = options->charter,
+					   .is_leaf = options->is_leaf,
 					   .member = catalog_value_get_text(request, "member"),
 					   .now_s = (int64_t)time(NULL)};
 	int r = 0;

@@ -25,7 +25,7 @@ int node_hosting_answer(const struct node_control_options *options,
 			struct node_error *ret_error);
 
 /* Answer "host-add".  Returns 0, -EINVAL for an invalid name, -EPERM for the node's own member, an
- * expelled one or a full list, -ENOSPC, -ENOMEM, -EIO. */
+ * expelled one, a leaf node or a full list, -ENOSPC, -ENOMEM, -EIO. */
 int node_hosting_add(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);

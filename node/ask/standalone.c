@@ -65,7 +65,7 @@ static uint64_t own_entries(const struct node_standalone *alone,
  * others.  Settings that do not read are no reason not to show what is in the store: then it is all
  * the other members. */
 static size_t count_others(const struct node_standalone *alone, const struct catalog_member *member,
-			   char ret_public_url[NODE_CONFIG_URL_BYTES])
+			   char ret_public_url[NODE_CONFIG_URL_BYTES], bool *ret_is_leaf)
 {
 	size_t count = catalog_charter_member_count(alone->charter) - (member != NULL);
 	struct gossip_roster *roster = NULL;
@@ -86,6 +86,7 @@ static size_t count_others(const struct node_standalone *alone, const struct cat
 	if (node_config_load(1, flags, environment, &config, NULL) != 0)
 		return count;
 	memcpy(ret_public_url, config.public_url, sizeof config.public_url);
+	*ret_is_leaf = config.is_leaf;
 	if (node_reach_gather(&config, alone->charter, alone->seen, &places, NULL) == 0 &&
 	    gossip_roster_open(alone->store, alone->charter, &roster) == 0) {
 		options.address_count = places.count;
@@ -235,7 +236,7 @@ static int open_control(struct node_standalone *alone, struct node_error *error)
 	options.dir = alone->dir;
 	options.store = alone->store;
 	options.seen = alone->seen;
-	options.others = count_others(alone, options.member, alone->public_url);
+	options.others = count_others(alone, options.member, alone->public_url, &options.is_leaf);
 	if (alone->public_url[0] != '\0')
 		options.public_url = alone->public_url;
 	options.via = &alone->via;

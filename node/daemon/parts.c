@@ -180,6 +180,7 @@ static int open_control(struct node_daemon *daemon, struct node_error *ret_error
 		options.words = daemon->words;
 		options.dir = daemon->config->dir;
 		options.places = &daemon->places;
+		options.is_leaf = daemon->config->is_leaf;
 		if (daemon->config->public_url[0] != '\0')
 			options.public_url = daemon->config->public_url;
 		r = node_control_new(&options, &daemon->control);
@@ -367,6 +368,7 @@ static int open_http(struct node_daemon *daemon, unsigned connections, struct no
 		.handover = daemon->handover,
 		.arrivals = daemon->arrivals,
 		.behind_tls = config->behind_tls,
+		.is_leaf = config->is_leaf,
 	};
 
 	/* Only the first start reads the files here, so an internal restart cannot fail over them. */

@@ -112,6 +112,9 @@ static int find_member(struct review *review, struct catalog_txn *txn, uint32_t 
 		return refuse(review, NOT_HOSTED,
 			      "this node signs for %s itself; publish on the node instead",
 			      member->name);
+	if (batch->is_leaf)
+		return refuse(review, NOT_HOSTED,
+			      "this is a leaf node, which cannot host members; use another host");
 	r = node_hosting_list_get(txn, member->name, &review->row);
 	if (r == -ENOENT)
 		return refuse(review, NOT_HOSTED,

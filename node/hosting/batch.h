@@ -27,6 +27,7 @@ struct node_hosting_batch {
 	const struct catalog_charter *charter;
 	const char *host;   /* the node's own member; NULL on a mirror */
 	const char *member; /* whose batch it must be; NULL: any hosted member's */
+	bool is_leaf;       /* a leaf node would not pass the batch on, so it accepts none */
 	int64_t now_s;
 	struct catalog_span bundle;
 };

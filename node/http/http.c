@@ -527,6 +527,7 @@ static int open_writes(struct node_http *http)
 						   .control = options->control,
 						   .store = options->store,
 						   .behind_tls = options->behind_tls,
+						   .is_leaf = options->is_leaf,
 						   .charter = options->charter,
 						   .log = options->log,
 						   .send = &http->send},

@@ -56,6 +56,7 @@ struct node_http_options {
 	struct node_handover *handover; /* to the writer; NULL without tokens_dir */
 	struct node_arrivals *arrivals; /* takes peers at /link; NULL: they are refused */
 	bool behind_tls;                /* a reverse proxy is declared (node/http/client.h) */
+	bool is_leaf;    /* the setting leaf */
 };
 
 /* Listen and answer.  The caller owns *ret_http.  Returns 0, -EADDRINUSE, ..., -ENOMEM. */

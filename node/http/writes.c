@@ -254,6 +254,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 	write->writer = (struct node_http_writer){
 		.is_stopped = &writes->is_stopped,
 		.client = &write->client,
+		.is_leaf = writes->options.is_leaf,
 		.token = token,
 		.match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_MATCH),
 		.none_match = node_http_send_header(connection, MHD_HTTP_HEADER_IF_NONE_MATCH)};

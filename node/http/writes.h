@@ -29,6 +29,7 @@
 struct node_http_writer {
 	const atomic_bool *is_stopped; /* set by node_http_writes_stop() */
 	const struct node_http_client *client;
+	bool is_leaf; /* whether this is a leaf node */
 	struct node_token token;
 	const char *match, *none_match; /* the headers If-Match and If-None-Match; NULL: none */
 };
@@ -41,7 +42,7 @@ struct node_http_writes_options {
 	struct node_handover *handover;
 	const char *dir;    /* the node's, with its tokens; NULL: none are accepted */
 	const char *member; /* whose node it is; NULL: a mirror */
-	bool behind_tls;
+	bool behind_tls, is_leaf; /* the settings */
 	struct catalog_store *store;
 	struct node_control *control;
 	const struct catalog_charter *charter;

@@ -37,6 +37,7 @@ static struct node_hosting_batch batch_of(const struct node_http_context *contex
 	return (struct node_hosting_batch){.store = context->store,
 					   .charter = context->charter,
 					   .host = context->member,
+					   .is_leaf = context->writer->is_leaf,
 					   .now_s = (int64_t)time(NULL),
 					   .bundle = context->request->json};
 }
