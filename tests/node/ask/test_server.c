@@ -540,6 +540,7 @@ static void test_the_restricted_socket_refuses_what_is_not_on_its_list(void **st
 		"{'op':'node-withdraw','key':'00'}",
 		"{'op':'member-set','url':'https://example.org'}",
 		"{'op':'member-set','url':''}",
+		"{'op':'member-set','host':'uni'}",
 		"{'op':'keys'}",
 		"{'op':'stop'}",
 		"{'op':'pull'}",
