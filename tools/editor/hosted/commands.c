@@ -118,6 +118,29 @@ static int add_member(const struct host *host, const struct catalog_member *memb
 	return r == 0 ? 0 : fail_files(host, member->name, r);
 }
 
+static int count_account(const struct editor_account *account, void *count)
+{
+	(void)account;
+	++*(size_t *)count;
+	return 0;
+}
+
+/* Accounts outlive an invitation and `host remove`, and until the council admits a member, its name
+ * can pass to another institution. */
+static void report_other_accounts(const struct host *host, const char *member)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	size_t count = 0;
+
+	if (path_of(host, member, "", dir) != 0 ||
+	    editor_store_each(dir, count_account, &count, NULL) != 0 || count < 2)
+		return;
+	tools_terminal_say(&host->call->err,
+			   "The editor of %s has %zu other account%s. Check who has access with "
+			   "'fedcat editor users --member %s'.",
+			   member, count - 1, count == 2 ? "" : "s", member);
+}
+
 static void explain_invitation(const struct host *host, const char *member)
 {
 	const struct tools_terminal *t = &host->call->err;
@@ -130,6 +153,7 @@ static void explain_invitation(const struct host *host, const char *member)
 				   "When %s has created its key, 'fedcat host' shows the request "
 				   "for the council.",
 				   member);
+	report_other_accounts(host, member);
 	if (node_datadir_path(host->dir, TOOLS_EDITOR_DIR "/" TOOLS_EDITOR_ADDRESS_FILE, path,
 			      NULL) == 0 &&
 	    access(path, F_OK) != 0)
