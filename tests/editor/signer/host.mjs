@@ -129,7 +129,7 @@ export class Host {
 	submit(bundle) {
 		const { note, from, entries } = readBundle(bundle);
 		if (!entries.every((entry, i) => this.entries[from + i]?.equals(entry))) {
-			if (from !== this.entries.length) return Response.json({ error: { code: "conflict" } }, { status: 409 });
+			if (from !== this.entries.length) return Response.json({ code: "conflict" }, { status: 409 });
 			for (const entry of entries) {
 				const { kind, id } = readEntry(entry);
 				if (kind !== 6) this.view.set(`${kind === 2 ? 1 : kind} ${id}`, { index: this.entries.length, kind });

@@ -33,5 +33,5 @@ async function ask(node, request) {
 export async function answer(node, url, body) {
 	if (body) return fetch(`${node.url}/api/v1/bundles`, { method: "POST", body });
 	const { ok, error } = await ask(node, { op: "hosted-state", member: "ngo", since: Number(url.split("since=")[1] ?? 0) });
-	return Response.json(ok ?? { error }, { status: ok ? 200 : 503 });
+	return Response.json(ok ?? error, { status: ok ? 200 : 503 });
 }

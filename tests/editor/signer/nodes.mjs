@@ -29,7 +29,7 @@ async function run() {
 	}, `the log on ${node.name}`)));
 	for (const device of [first, second]) await device.keep(key);
 
-	assert.deepEqual(await first.publish([..."abcd"].map((id) => copy.put(id))), { taken: 4, size: 6, answered: 2, known: 2 });
+	assert.deepEqual(await first.publish([..."abcd"].map((id) => copy.put(id))), { taken: 4, size: 6, answered: 2 });
 	await spreads(4);
 	assert.deepEqual(await first.confirm(), { answered: 2, have: 2 });
 
@@ -37,7 +37,7 @@ async function run() {
 	await assert.rejects(first.publish([{ type: "withdraw", id: "a", prev: copy.prev("a"), erase: true }], "a"), { code: "unreachable" });
 	losesReply = false;
 	await second.publish([{ ...copy.put("b", "Maize"), eraseOlder: true }]);
-	assert.deepEqual(await first.resume(), { outcome: "published", tag: "a" });
+	assert.equal(await first.resume("a"), "published");
 	await assert.rejects(first.publish([copy.put("e", "Rice", { title: 7 })]), { code: "invalid" });
 
 	// The host of the other tests must answer as the real one does.

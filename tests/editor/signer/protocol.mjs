@@ -109,7 +109,7 @@ test("other recovery files are refused", async () => {
 });
 
 scenario("three nodes are asked, before and after", async (world) => {
-	assert.deepEqual(await world.publish("x"), { taken: 1, size: 10, answered: 3, known: 5 });
+	assert.deepEqual(await world.publish("x"), { taken: 1, size: 10, answered: 3 });
 	assert.deepEqual(world.asked, ["b", "c", "d"]);
 	world.nodes.c = () => new Response(world.host.earlier(2).note);
 	assert.deepEqual(await world.signer.confirm(), { answered: 3, have: 2 });
@@ -141,7 +141,7 @@ scenario("a tab closes before it sends", async (world) => {
 	});
 	world.device.isLocked = false; // the browser releases a closed tab's lock
 	world.post = (bundle) => world.host.submit(bundle);
-	assert.deepEqual(await (await world.open(world.device)).resume(), { outcome: "published", tag: "x" });
+	assert.equal(await (await world.open(world.device)).resume("x"), "published");
 	assert.equal(world.host.prev("x"), 8);
 });
 
@@ -156,8 +156,8 @@ for (const isOvertaken of [false, true])
 	scenario(`a reply is lost${isOvertaken ? ", and another device continues" : ""}`, async (world) => {
 		await world.interrupt((bundle) => (world.host.submit(bundle), offline()));
 		if (isOvertaken) await (await world.open()).publish([world.host.put("y")]);
-		assert.deepEqual(await world.signer.resume(), { outcome: "published", tag: "x" });
-		assert.deepEqual(await world.signer.resume(), { outcome: "none" });
+		assert.equal(await world.signer.resume("x"), "published");
+		assert.equal(await world.signer.resume(), "none");
 		assert.equal(world.posts, isOvertaken ? 2 : 1);
 	});
 
@@ -165,8 +165,43 @@ scenario("a stored batch is sent before the next is signed", async (world) => {
 	await world.interrupt(offline);
 	await refuses(world.publish("x"), "changed");
 	await world.interrupt(offline);
-	await world.publish("y");
+	await world.signer.publish([world.host.put("y")], "x");
 	assert.deepEqual([world.host.prev("x"), world.host.prev("y")], [10, 12]);
+});
+
+scenario("the stored batch of other work is sent only on request", async (world) => {
+	await world.interrupt(offline);
+	await refuses(world.publish("y"), "unsent-batch", true);
+	await refuses(world.signer.publish([]), "unsent-batch", true);
+	await assert.rejects(world.signer.resume("y"), { facts: { tag: "x", pending: true } });
+	assert.equal(world.posts, 1);
+	assert.equal(await world.signer.resume("x"), "published");
+});
+
+scenario("a batch without a tag needs no request", async (world) => {
+	world.post = offline;
+	await refuses(world.signer.publish([], "", { always: true }), "unreachable", true);
+	world.post = (bundle) => world.host.submit(bundle);
+	assert.equal((await world.publish("y")).size, 11);
+});
+
+scenario("the proposed cut-off excludes batches that this browser has only seen", async (world) => {
+	const size = async () => (await world.signer.keys())[0].size;
+	await (await world.open()).publish([world.host.put("stolen")]);
+	await world.signer.publish([]);
+	assert.equal(await size(), 8);
+	await world.interrupt((bundle) => (world.host.submit(bundle), offline()));
+	await (await world.open()).publish([world.host.put("stolen")]);
+	await world.signer.resume();
+	assert.equal(await size(), 12);
+});
+
+test("a proxy's refusal of a large batch is final", async (t) => {
+	const source = fs.readFileSync(new URL("../../../tools/editor/assets/modules/session.js", import.meta.url), "utf8")
+		.replace(/^import .*/m, "").replace("import.meta.url", '"https://host.example/scripts/"');
+	const { fetchJson } = await import(`data:text/javascript;base64,${btoa(source)}`);
+	t.mock.method(globalThis, "fetch", async () => new Response("<h1>Too Large</h1>", { status: 413 }));
+	assert.equal((await (await fetchJson("/signing/batch", {})).json()).code, "too-large");
 });
 
 for (const [code, post] of [
@@ -175,7 +210,7 @@ for (const [code, post] of [
 ])
 	scenario(`the batch is kept after ${post}`, async (world) => {
 		await world.interrupt(post, code);
-		assert.equal((await world.signer.resume()).outcome, "published");
+		assert.equal(await world.signer.resume("x"), "published");
 		assert.equal(world.host.prev("x"), 8);
 	});
 
@@ -195,7 +230,7 @@ for (const ids of [["y"], ["y", "z"]])
 	scenario(`a second device publishes ${ids} in place of a stored batch`, async (world) => {
 		await world.interrupt(offline);
 		await (await world.open()).publish(ids.map((id) => world.host.put(id)));
-		assert.deepEqual(await world.signer.resume(), { outcome: "discarded", tag: "x" });
+		assert.equal(await world.signer.resume("x"), "discarded");
 		assert.equal(world.posts, 2);
 		world.host = world.host.earlier(2);
 		await refuses(world.publish("x"), "host-behind");
@@ -240,14 +275,13 @@ for (const batches of [0, 1])
 		assert.equal(world.posts, 0);
 	});
 
-scenario("the host hides a second device's batch and the other nodes", async (world) => {
+scenario("the host hides a second device's batch", async (world) => {
 	await world.interrupt(offline);
 	await (await world.open()).publish([world.host.put("y"), world.host.put("z")]);
 	const note = world.host.note;
 	world.nodes.b = () => new Response(note);
 	world.host = world.host.earlier(2);
-	world.host.facts.peers = [];
-	await refuses(world.signer.resume(), "host-behind", true);
+	await refuses(world.signer.resume("x"), "host-behind", true);
 	assert.equal(world.posts, 2);
 });
 
@@ -256,7 +290,7 @@ scenario("the host loses a batch that has reached other nodes", async (world) =>
 	const note = world.host.note;
 	world.nodes.b = () => new Response(note);
 	world.host = world.host.earlier(2);
-	assert.equal((await world.signer.resume()).outcome, "published");
+	assert.equal(await world.signer.resume("x"), "published");
 	assert.equal(world.host.note, note);
 });
 
@@ -270,7 +304,7 @@ scenario("a new key continues from the cut-off", async (world) => {
 	await refuses(world.publish("x"), "wrong-key", true);
 	await world.signer.keep(nextKey);
 	world.host.facts.erased = ["b"];
-	assert.deepEqual(await world.publish("y"), { taken: 1, size: 8, answered: 3, known: 5 });
+	assert.deepEqual(await world.publish("y"), { taken: 1, size: 8, answered: 3 });
 	assert.deepEqual(decode(readEntry(world.host.entries[5]).body), { erase: true });
 	world.host.facts.erased = [];
 	assert.equal((await world.publish("z")).size, 10);

@@ -15,14 +15,14 @@ const CHUNK_BYTES_MAX = 700 * 1024;
 const LISTINGS_MAX = 10_000;
 const NOTE_BYTES_MAX = 4096;
 const REPLY_BYTES_MAX = 8 * 1024 * 1024;
-const URLS_MAX = 64;
+const URLS_MAX = 32;
 const NODES_ASKED = 3;
 const NODE_TIMEOUT_MS = 4000;
 const HOST_TIMEOUT_MS = 300_000;
 
 /** A refusal. Pages choose their wording by `code`. */
 export class SignerError extends Error {
-	/** @param {string} code @param {{id?: string, pending?: boolean, detail?: string}} [facts] */
+	/** @param {string} code @param {{id?: string, pending?: boolean, detail?: string, tag?: string}} [facts] */
 	constructor(code, facts = {}) {
 		super(code);
 		this.code = code;
@@ -591,6 +591,7 @@ async function signBatch(key, { state, tree, view }, batch, time) {
  * @typedef {object} Slot What this browser knows about one key.
  * @property {Key} key
  * @property {Position} [last] the log as it was last seen or left; every later state must extend it
+ * @property {number} [published] the size of the log after this browser's last batch
  * @property {Position & {bundle: Bytes, tag: string}} [pending] a signed batch that begins at `last`
  * @typedef {{slots: Record<string, Slot>, urls: string[], current?: string}} Memory Slots are named by public key.
  * @typedef {{get(name: string): Promise<any>, set(name: string, value: Memory): Promise<unknown>}} Storage
@@ -654,58 +655,47 @@ export class Signer {
 		this.#name = `${options.federation}/${options.member}`;
 	}
 
-	/** The stored keys, oldest first, each with the size of the log as it last left it. */
+	/** The stored keys, each with the size of the log after the last batch that this browser published. */
 	async keys() {
-		const slots = Object.values((await this.#read()).slots);
-		return slots.map(({ key, last, pending }) => ({ ...key, size: last?.size ?? null, pending: !!pending }));
-	}
-
-	/** A stored key, by default the one stored last. @param {string} [publicKey] */
-	async key(publicKey) {
-		return (await this.keys()).findLast((key) => !publicKey || key.publicKey === publicKey) ?? null;
+		return Object.values((await this.#read()).slots).map(({ key, published }) => ({ ...key, size: published }));
 	}
 
 	/** Stores a key beside any others. @param {Key} key */
 	keep(key) {
 		return this.#locked(async () => {
 			check(`${key.federation}/${key.member}` === this.#name && !key.privateKey.extractable, "wrong-member");
-			const { [key.publicKey]: slot = { key }, ...others } = this.#memory.slots;
-			this.#memory.slots = { ...others, [key.publicKey]: slot };
+			this.#memory.slots[key.publicKey] ??= { key };
 			await this.#save();
 		});
 	}
 
-	/** Removes a key, by default all, with its checkpoint and any unsent batch. @param {string} [publicKey] */
-	forget(publicKey) {
+	/** Removes all keys, with their checkpoints and any unsent batch. */
+	forget() {
 		return this.#locked(async () => {
-			if (publicKey) delete this.#memory.slots[publicKey];
-			else this.#memory.slots = {};
+			this.#memory.slots = {};
 			await this.#save();
 		});
 	}
 
-	/**
-	 * Completes or discards a stored batch.
-	 * @returns {Promise<{outcome: "none" | "published" | "discarded", tag?: string}>}
-	 */
-	resume() {
+	/** Completes or discards a stored batch. @param {string} [tag] as for publish() */
+	resume(tag = "") {
 		return this.#locked(async () => {
-			if (!Object.values(this.#memory.slots).some(({ pending }) => pending)) return { outcome: "none" };
+			if (!Object.values(this.#memory.slots).some(({ pending }) => pending)) return "none";
 			const { slot, log } = await this.#load();
-			const tag = slot.pending?.tag;
-			return { outcome: await this.#settle(slot, log), tag };
+			return this.#settle(slot, log, tag);
 		});
 	}
 
 	/**
-	 * Publishes one batch with the first `taken` changes. Of `known` other nodes, `answered` were consulted first.
-	 * Without changes, it signs only if the details need an update or `always` is set.
-	 * @param {Change[]} changes @param {string} [tag] returned by resume() @param {{always?: boolean}} [options]
+	 * Publishes one batch with the first `taken` changes, after `answered` other nodes were consulted. Without changes,
+	 * it signs only if the details need an update or `always` is set. `tag` names the work, such as a draft. The user
+	 * may cancel that work, so a stored batch with a tag is resent only by a call with the same tag.
+	 * @param {Change[]} changes @param {string} [tag] @param {{always?: boolean}} [options]
 	 */
 	publish(changes, tag = "", { always = false } = {}) {
 		return this.#locked(async () => {
 			let { slot, log } = await this.#load();
-			if ((await this.#settle(slot, log)) === "published") ({ slot, log } = await this.#load());
+			if ((await this.#settle(slot, log, tag)) === "published") ({ slot, log } = await this.#load());
 			const { view, position: last } = log;
 			const [time, limit] = [Math.floor(Date.now() / 1000), Math.max(countKind(view, PUT), LISTINGS_MAX)];
 			const { entries, taken } = await makeEntries(log, changes, time);
@@ -716,7 +706,7 @@ export class Signer {
 				await this.#save(); // before the signature leaves this browser
 				await this.#send(slot);
 			}
-			return { taken, size: log.tree.size, answered, known: this.#memory.urls.length };
+			return { taken, size: log.tree.size, answered };
 		});
 	}
 
@@ -760,8 +750,7 @@ export class Signer {
 				method: body ? "POST" : "GET", body, cache: "no-store", signal: AbortSignal.timeout(HOST_TIMEOUT_MS),
 			});
 			const reply = JSON.parse(await readBody(response, REPLY_BYTES_MAX));
-			const { code = "unreachable", detail } = reply.error ?? reply;
-			check(response.ok, String(code), { detail });
+			check(response.ok, String(reply.code ?? "unreachable"), { detail: reply.detail });
 			return reply;
 		});
 	}
@@ -783,7 +772,8 @@ export class Signer {
 			check(!isSame(state, known) || known?.kinds === log.position.kinds, "bad-state");
 
 		const offered = state.peers.map(({ url }) => url).filter((url) => /^https?:\/\/[^\s?#]{1,255}$/.test(url));
-		this.#memory.urls = [...new Set([...urls.slice(0, URLS_MAX / 2), ...offered, ...urls])].slice(0, URLS_MAX);
+		const ordered = [...urls.filter((url) => offered.includes(url)), ...offered]; // see #ask()
+		this.#memory.urls = [...new Set(ordered)].slice(0, URLS_MAX);
 		this.#memory.current = state.key;
 		if (log.isOurs && !pending) slot.last = log.position;
 		await this.#save();
@@ -842,16 +832,19 @@ export class Signer {
 
 	/**
 	 * Resends a stored batch if the log ends where it begins, and otherwise drops it.
-	 * @param {Slot} slot @param {Log} log
+	 * @param {Slot} slot @param {Log} log @param {string} tag
 	 */
-	async #settle(slot, log) {
-		if (!slot.pending) return "none";
+	async #settle(slot, log, tag) {
+		const { pending } = slot;
+		if (!pending) return "none";
 		if (isSame(log.state, slot.last)) {
+			check(!pending.tag || pending.tag === tag, "unsent-batch", { tag: pending.tag });
 			await this.#consult(slot, log);
 			await this.#send(slot);
 			return "published";
 		}
-		const isPublished = await this.#extends(log.state, slot.pending);
+		const isPublished = await this.#extends(log.state, pending);
+		if (isPublished) slot.published = pending.size;
 		await this.#drop(slot, log.position);
 		return isPublished ? "published" : "discarded";
 	}
@@ -872,9 +865,10 @@ export class Signer {
 			if (["invalid", "too-large", "too-many-listings"].includes(code)) await this.#drop(slot);
 			if (code !== "conflict") throw error;
 			const { log } = await this.#load(); // another device was faster, if the host can prove it
-			if (isSame(log.state, slot.last) || (await this.#settle(slot, log)) === "discarded") throw error;
+			if (isSame(log.state, slot.last) || (await this.#settle(slot, log, pending.tag)) === "discarded") throw error;
 			return;
 		}
+		slot.published = pending.size;
 		await this.#drop(slot, { size: pending.size, root: pending.root, kinds: pending.kinds });
 	}
 }

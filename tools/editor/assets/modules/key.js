@@ -72,7 +72,7 @@ async function checkBrowser(signer) {
 		throw problem("unsupported");
 	}
 	if (!navigator.locks) throw problem("unsupported");
-	await signer.key().catch(() => { throw problem("storage"); });
+	await signer.keys().catch(() => { throw problem("storage"); });
 }
 
 /** @param {Page} page @returns {Promise<{publicKey: string}>} the key in the selected file */
@@ -94,10 +94,7 @@ async function keep({ signer }, key) {
 /** Publish the member details that name the host, and go on.  After a failure, the user goes on. @param {Page} page */
 async function announceHost({ data, signer }) {
 	try {
-		if (!data.joining && await signer.key(data.key)) {
-			await signer.resume();
-			await signer.publish([]);
-		}
+		if (!data.joining && (await signer.keys()).some(({ publicKey }) => publicKey === data.key)) await signer.publish([]);
 		byId("ready").submit();
 	} catch (error) {
 		byId("reason").textContent = `${error.code}: ${error.message}`;

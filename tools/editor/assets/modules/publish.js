@@ -2,7 +2,7 @@
 import { fetchJson, openSigner } from "./session.js";
 
 /** @typedef {import("./signer.js").Signer} Signer */
-/** @typedef {Error & {code?: string, facts?: {pending?: boolean, detail?: string, id?: string}}} Refusal */
+/** @typedef {Error & {code?: string, facts?: {pending?: boolean, detail?: string, id?: string, tag?: string}}} Refusal */
 
 /** These may pass by themselves, so the page tries again after each of the delays. */
 const TRANSIENT = ["busy", "changed", "conflict", "unreachable", "unavailable"];
@@ -31,15 +31,16 @@ function showState(root, error) {
 	const explains = (/** @type {HTMLElement} */ text, /** @type {string} */ code) => text.dataset.codes.split(" ").includes(code);
 	const code = texts.some((text) => explains(text, error?.code)) ? error.code : "other";
 	const needsKey = code === "no-key" || code === "wrong-key";
+	const needsConsent = code === "unsent-batch";
 
 	for (const text of texts) text.hidden = !error || !explains(text, code);
-	part("start").hidden = true;
+	part("start").hidden = !needsConsent;
 	part("progress").hidden = !!error;
 	part("problem").hidden = !error;
-	part("retry").hidden = !error || (needsKey && !!part("stop")); // a draft's link leads back here
+	part("retry").hidden = !error || needsConsent || (needsKey && !!part("stop")); // a draft's link leads back here
 	part("retry").classList.toggle("secondary", needsKey);
 	if (!error) return;
-	part("pending").hidden = !error.facts?.pending;
+	part("pending").hidden = !error.facts?.pending || needsConsent;
 	part("problem").querySelector("details p").textContent =
 		[error.code ?? error.message, error.facts?.id, error.facts?.detail].filter(Boolean).join(": ");
 	part("problem").focus();
@@ -61,6 +62,12 @@ async function fetchBatch() {
 	return body;
 }
 
+/** @returns {string} the name of this page's changes, which is the same in a later session */
+function tagOfPage() {
+	const form = /** @type {HTMLFormElement | null} */ (part("next"));
+	return form ? `${form.action} ${(form.elements.digest ?? form.elements.changes).value}` : "";
+}
+
 /** The signing of one page's changes, which continues after a refusal. */
 class Run {
 	/** The fewest other nodes that answered before a batch; null until a batch is signed. @type {number | null} */
@@ -68,6 +75,9 @@ class Run {
 	/** Whether a batch may have been sent, perhaps one that was signed earlier. */
 	hasSent = false;
 	failures = 0;
+	tag = tagOfPage();
+	/** The tag of a stored batch of other work, once the user has been told about it. @type {string | undefined} */
+	otherTag;
 
 	/** @param {Signer} signer */
 	constructor(signer) {
@@ -77,7 +87,7 @@ class Run {
 	/** @param {any[]} changes @param {{always?: boolean}} [options] @returns {Promise<number>} how many were signed */
 	async sign(changes, options) {
 		this.hasSent = true;
-		const { taken, answered } = await this.signer.publish(changes, "", options);
+		const { taken, answered } = await this.signer.publish(changes, this.tag, options);
 		this.asked = Math.min(this.asked ?? answered, answered);
 		this.failures = 0;
 		return taken;
@@ -99,8 +109,9 @@ class Run {
 	}
 
 	async attempt() {
-		if (!(await this.signer.key())) throw refusal("no-key");
-		if ((await this.signer.resume()).outcome === "published") this.hasSent = true;
+		if ((await this.signer.keys()).length === 0) throw refusal("no-key");
+		if ((await this.signer.resume(this.otherTag ?? this.tag)) === "published") this.hasSent = true;
+		this.otherTag = undefined;
 		if (!part("next")) return void (await this.sign([], { always: true }));
 		for (let batch; (batch = await fetchBatch()).changes; ) {
 			const taken = await this.sign(batch.changes);
@@ -146,6 +157,7 @@ export default function start(root) {
 		} catch (error) {
 			// A new session has another token, and a page with an obstacle may not connect to other nodes.
 			needsReload = !!obstacle || error.code === "signed-out";
+			if (error.code === "unsent-batch") run.otherTag = error.facts.tag;
 			showState(root, error);
 		}
 	}

@@ -18,6 +18,7 @@ function encode(bytes) {
 
 /**
  * Fetch JSON from the editor. The pages that it sends after the end of a session become the code "signed-out".
+ * A proxy's 413 needs a code too: the signer would otherwise resend that batch before every later one.
  * @param {string | URL} url
  * @param {RequestInit} options
  * @returns {Promise<Response>}
@@ -27,6 +28,9 @@ export async function fetchJson(url, options) {
 	const isJson = reply.headers.get("Content-Type")?.includes("json");
 	if (reply.type === "opaqueredirect" || (reply.status === 403 && !isJson)) {
 		return Response.json({ code: "signed-out" }, { status: 403 });
+	}
+	if (reply.status === 413 && !isJson) {
+		return Response.json({ code: "too-large", detail: "HTTP 413 from the host's web server" }, { status: 413 });
 	}
 	return reply.status === 410 && !isJson ? Response.json({ code: "not-hosted" }, { status: 403 }) : reply;
 }
