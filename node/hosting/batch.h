@@ -10,7 +10,7 @@
  *
  * size and root are those of the batch's checkpoint or, in a refusal, of the log on this node.
  * entries counts those that were added.  status is the HTTP status.  reason is "signature" if the
- * checkpoint's signature is not valid.  docs/reference/write-api.md lists the codes.
+ * checkpoint's signature is not valid.  docs/reference/hosting.md lists the codes.
  */
 #ifndef NODE_HOSTING_BATCH_H
 #define NODE_HOSTING_BATCH_H

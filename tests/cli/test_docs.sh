@@ -1,6 +1,6 @@
 #!/bin/bash
-# Run every command that docs/reference prints in a code block.  A command that is neither run here nor listed at the
-# end fails the test.  test_guides.sh covers docs/guides.
+# Run every command that docs/reference or docs/security.md prints in a code block.  A command that is neither run here
+# nor listed at the end fails the test.  test_guides.sh covers docs/guides.
 set -euo pipefail
 : "${srcdir:?}" "${top_builddir:?}"
 # shellcheck source=tests/cli/lib.sh
@@ -11,7 +11,8 @@ reference=$srcdir/docs/reference
 
 # Block lines that start with a prompt or with a program, without their comments.
 programs='fedcatd?|curl|jq|echo|sudo|systemctl|apt-get|buildah|docker|lt-print'
-sed -nE "s/^    \\$ (.*)/\1/p; s/^    ((($programs) |[A-Z]+=\\$\().*)/\1/p" "$reference"/*.md |
+sed -nE "s/^    \\$ (.*)/\1/p; s/^    ((($programs) |[A-Z]+=\\$\().*)/\1/p" \
+	"$reference"/*.md "$reference/../security.md" |
 	sed -E 's/  +# .*//' | sort -u >printed
 : >run
 
@@ -159,7 +160,7 @@ mv hd/council-spare.key .
 typed hd/nbs 'fedcat charter sign amendment-1.txt --key council-spare.key'
 typed hd/nbs 'fedcat charter submit amendment-1.txt'
 
-# keys.md: a cut-off after a theft, and recovery files
+# keys.md and hosting.md: a cut-off after a theft, and recovery files
 typed hd/nbs 'fedcat log --member ngo --checkpoints' ngo uni
 expect 0 fedcat key make newer.key --member
 typed hd/nbs 'fedcat charter propose --rotate ngo=KEY --after N' ngo uni KEY "$(grep -oE '[0-9a-f]{64}' out | head -n 1)" 'after N' 'after 0'
@@ -167,6 +168,16 @@ typed hd/nbs 'fedcat charter propose --rotate ngo=KEY --after N' ngo uni KEY "$(
 FEDCAT_PASSPHRASE_FILE=passphrase expect 0 fedcat key export ngo-recovery.json --dir hd/nbs
 FEDCAT_PASSPHRASE_FILE=passphrase typed moved 'fedcat init --charter https://example.org --key ngo-recovery.json' \
 	https://example.org hd/nbs/charter
+
+# hosting.md: the host list
+mkdir -p hd/nbs/editor
+block editor.md 1 >hd/nbs/editor/config
+typed hd/nbs 'fedcat host invite "ngo=Water Network,country=MW"'
+says out https://edit.example.org/hosted/ngo/invitation/
+typed hd/nbs 'fedcat host add ngo'
+typed hd/nbs 'fedcat host'
+says out waiting
+typed hd/nbs 'fedcat host remove ngo'
 
 # The examples that read rice-yield-2024, on a running node of a federation of one.
 expect 0 fedcat federation create One --out one --member "nbs=Bureau,country=KE"
@@ -244,6 +255,7 @@ cli/test_dictionary.sh fedcat dictionary add /usr/share/dictd/freedict-*.index
 cli/test_join.sh sudo fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health"
 cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
 cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
+editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
 cli/test_backup.sh echo '0 2 * * * root fedcat backup /var/backups/nbs' >/etc/cron.d/fedcat-backup
 cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd

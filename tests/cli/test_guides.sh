@@ -24,7 +24,7 @@ stop_nodes() {
 }
 trap 'stop_nodes; rm -rf "$work"' EXIT
 
-# Steps that need root, systemd, a public host name or a full build.  Each follows the test that comes closest:
+# Steps that need root, systemd, a public host name, a browser or a full build.  Each follows the closest test:
 # test_package.sh and test_service.sh check the package's and the unit's definitions without installing them, and
 # test_container.sh builds the programs from source.  "-" marks steps of other software, which no test runs.
 while read -r test step; do
@@ -42,6 +42,8 @@ cli/test_read_only.sh         sudo fedcatd --dir /var/lib/fedcat --check
 integration/test_service.sh   sudo systemctl enable --now fedcatd
 cli/test_read_only.sh         sudo fedcat backup /var/backups/fedcat
 cli/test_backup.sh            echo "0 2 * * * root $(command -v fedcat) backup /var/backups/fedcat" | sudo tee /etc/cron.d/fedcat-backup
+browser/test_onboarding.sh    fedcat host request met --dir hd/nbs >met.txt
+browser/test_onboarding.sh    fedcat charter propose --admit-request met.txt --online --dir hd/nbs
 -                             sudo apt install caddy
 -                             /etc/caddy/Caddyfile
 -                             sudo systemctl reload caddy
