@@ -1,6 +1,7 @@
 #include "node/answer/via.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
@@ -8,6 +9,7 @@
 
 #include <sodium.h>
 
+#include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/back.h"
@@ -19,6 +21,7 @@
 #include "node/home/datadir.h"
 #include "node/hosting/authorization.h"
 #include "node/hosting/limits.h"
+#include "node/peer/recovery.h"
 
 struct rollback {
 	const struct node_control_options *options;
@@ -91,6 +94,14 @@ static void remove_file(const char *dir, const char *name)
 		(void)unlink(path); /* usually it does not exist */
 }
 
+bool node_via_is_hosted(const char *dir)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	return node_datadir_path(dir, NODE_DATADIR_HOST, path, NULL) == 0 &&
+	       access(path, F_OK) == 0;
+}
+
 bool node_via_is_request(const struct catalog_value *request)
 {
 	return strncmp(catalog_value_get_text(request, "op"), "via-", 4) == 0;
@@ -144,11 +155,7 @@ bool node_via_is_ready(const struct node_control_options *options)
 int node_via_check(const struct node_control_options *options, const char *verb,
 		   struct node_error *ret_error)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
-
-	if (options->via == NULL || options->via->is_ready ||
-	    node_datadir_path(options->dir, NODE_DATADIR_HOST, path, NULL) != 0 ||
-	    access(path, F_OK) != 0)
+	if (options->via == NULL || options->via->is_ready || !node_via_is_hosted(options->dir))
 		return 0;
 	return node_error_set(ret_error, -EPERM,
 			      "cannot %s: %s publishes through a host, which only 'fedcat "
@@ -227,7 +234,74 @@ bool node_via_is_full(const struct node_control_options *options,
 	return true;
 }
 
-void node_via_forget(const char *dir)
+/* The member is named in the file, because a node without the key also passes the log on. */
+static int check_file(const struct catalog_value *file, const char *dir,
+		      struct catalog_store *store, const struct catalog_charter *charter,
+		      struct node_error *error)
 {
-	remove_file(dir, NODE_DATADIR_HOST);
+	const struct catalog_member *member =
+		catalog_charter_member_named(charter, catalog_value_get_text(file, "member"));
+	uint64_t published = catalog_value_get_count(file, "published");
+	struct catalog_log_status status;
+	struct catalog_txn *txn;
+	int r;
+
+	if (member == NULL)
+		return node_error_set(error, -EIO,
+				      "%s/" NODE_DATADIR_HOST " is damaged; start in a new "
+				      "directory with 'fedcat init --key'",
+				      dir);
+	r = catalog_store_begin(store, &txn);
+	if (r == 0) {
+		r = catalog_log_status(txn, member->index, &status);
+		catalog_store_end(txn);
+	}
+	if (r != 0)
+		return node_error_set(error, r, "cannot read the log of %s: %s", member->name,
+				      node_error_words(r));
+	if (status.size <= published)
+		return 0;
+	return node_error_set(error, -EPERM,
+			      "no host has acknowledged the last %" PRIu64 " entries of %s, which "
+			      "could fork the log; first send or discard them with 'fedcat member "
+			      "set --via %s', or, if no host is left, start in a new directory "
+			      "with 'fedcat init --key'",
+			      status.size - published, member->name,
+			      catalog_value_get_text(file, "url"));
+}
+
+int node_via_check_sent(const char *dir, struct catalog_store *store,
+			const struct catalog_charter *charter, struct node_error *ret_error)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_value *file = NULL;
+	struct catalog_buffer text = {0};
+	int r = node_datadir_path(dir, NODE_DATADIR_HOST, path, ret_error);
+
+	if (r == 0)
+		r = node_datadir_read(path, NODE_VIA_FILE_BYTES_MAX, &text, ret_error);
+	if (r == 0) {
+		(void)catalog_json_read(catalog_buffer_span(&text), &file, NULL); /* or NULL */
+		r = check_file(file, dir, store, charter, ret_error);
+	} else if (r == -ENOENT) {
+		r = 0;
+	}
+	catalog_value_free(file);
+	catalog_buffer_close(&text);
+	return r;
+}
+
+int node_via_leave(const char *dir, struct catalog_store *store,
+		   const struct catalog_charter *charter, struct node_error *ret_error)
+{
+	int r;
+
+	if (!node_via_is_hosted(dir))
+		return 0;
+	r = node_via_check_sent(dir, store, charter, ret_error);
+	if (r == 0)
+		r = node_recovery_begin(dir, ret_error);
+	if (r == 0)
+		remove_file(dir, NODE_DATADIR_HOST);
+	return r;
 }

@@ -23,10 +23,15 @@
 #include "catalog/model/listing.h"
 #include "node/answer/control.h"
 
+#define NODE_VIA_FILE_BYTES_MAX ((size_t)4 << 20) /* of the file `host` */
+
 struct node_via {
 	bool is_ready;
 	char host[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "" if the host is a mirror */
 };
+
+/* Whether the directory publishes through a host. */
+bool node_via_is_hosted(const char *dir);
 
 /* Whether a request is one of the above. */
 bool node_via_is_request(const struct catalog_value *request);
@@ -56,7 +61,16 @@ bool node_via_is_full(const struct node_control_options *options,
 		      const struct catalog_log_status *status, uint64_t created,
 		      struct catalog_problem *ret_problem);
 
-/* Stop publishing through a host, because the directory now has a node of its own. */
-void node_via_forget(const char *dir);
+/* Refuse if the store has batches that no host has acknowledged.  Another device may have overtaken
+ * them, so they must not reach other nodes in any other way.  The caller holds or shares the
+ * directory's lock.  Returns 0, -EPERM, -EIO, or as node_datadir_read(). */
+int node_via_check_sent(const char *dir, struct catalog_store *store,
+			const struct catalog_charter *charter, struct node_error *ret_error);
+
+/* Stop publishing through a host, because the directory now has a node of its own.  The store may
+ * lack what other devices have published, so the node recovers as after a restore.  Returns as
+ * node_via_check_sent() and node_recovery_begin(). */
+int node_via_leave(const char *dir, struct catalog_store *store,
+		   const struct catalog_charter *charter, struct node_error *ret_error);
 
 #endif

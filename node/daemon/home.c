@@ -247,9 +247,10 @@ static int open_all(const struct node_config *config, const struct node_home_sec
 			      "switched to the new member key named in the charter; the previous "
 			      "key is kept as " NODE_DATADIR_KEY ".old and is no longer needed");
 	r = open_member_key(config, before->member, log, home, ret_error);
+	if (r == 0)
+		r = node_via_leave(dir, home->store, home->charter, ret_error);
 	if (r != 0)
 		return r;
-	node_via_forget(dir);
 	return open_node_key(config, before->node, log, home, ret_error);
 }
 

@@ -27,6 +27,7 @@ static const struct {
 	{NODE_DATADIR_CONFIG, 0644}, {NODE_DATADIR_COLUMNS, 0644},
 	{NODE_DATADIR_LINKS, 0644},  {NODE_DATADIR_TOKENS, 0600},
 	{NODE_SEEN_FILE, 0600},      {NODE_CONFIG_PROXY_CA_FILE, 0644},
+	{NODE_DATADIR_HOST, 0644},
 };
 
 /* All that a copy may have at its top but the store's directory. */
@@ -40,6 +41,7 @@ static const char *const names[] = {
 	NODE_DATADIR_COLUMNS,
 	NODE_DATADIR_LINKS,
 	NODE_DATADIR_TOKENS,
+	NODE_DATADIR_HOST,
 	NODE_SEEN_FILE,
 	NODE_CONFIG_PROXY_CA_FILE,
 	TOOLS_COPY_MARK,

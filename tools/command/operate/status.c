@@ -12,6 +12,7 @@
 #include "catalog/base/map.h"
 #include "catalog/model/edition.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/via.h"
 #include "node/answer/confirm.h"
 #include "node/answer/trust.h"
 #include "tools/command/operate/health.h"
@@ -19,7 +20,6 @@
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/output.h"
-#include "tools/command/publish/via.h"
 #include "tools/command/table.h"
 
 #define TIMEOUT_STANDARD 60
@@ -162,7 +162,7 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 		tools_terminal_text(t, TOOLS_TERMINAL_GOOD, "running");
 		tools_output_version(answer, version);
 		tools_terminal_print(t, " for %s, version %s\n", text, version);
-	} else if (tools_via_is_hosted(dir)) {
+	} else if (node_via_is_hosted(dir)) {
 		tools_terminal_print(t, "not needed; this member publishes through a host\n");
 	} else {
 		tools_terminal_text(t, TOOLS_TERMINAL_WORSE, "not running");

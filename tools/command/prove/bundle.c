@@ -13,6 +13,7 @@
 #include "catalog/base/map.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/ledger/log/log.h"
+#include "node/answer/via.h"
 #include "tools/command/prove/bundle_file.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
@@ -359,6 +360,39 @@ static void close_export(struct export *export)
 	free(export->since);
 }
 
+/* In a hosted member's directory, keep other commands from signing, and refuse unsent batches.
+ * Returns 0 or an exit status. */
+static int check_sent(struct export *export)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct node_error error;
+	int r = 0, status = tools_call_dir(export->call, dir);
+
+	if (status != 0 || !node_via_is_hosted(dir))
+		return status;
+	if (export->lock < 0)
+		r = node_datadir_share(dir, &export->lock, &error);
+	if (r == 0)
+		r = node_via_check_sent(dir, export->store, export->charter, &error);
+	return r == 0 ? 0 : tools_call_fail_code(export->call, r, &error);
+}
+
+int tools_command_bundle_check_sent(const struct tools_call *call, const char *dir)
+{
+	struct export export = {.call = call, .lock = -1};
+	char store[NODE_DATADIR_PATH_BYTES];
+	int status;
+
+	if (!node_via_is_hosted(dir) ||
+	    node_datadir_path(dir, NODE_DATADIR_STORE, store, NULL) != 0 || access(store, F_OK) != 0)
+		return 0;
+	status = open_store(&export);
+	if (status == 0)
+		status = check_sent(&export);
+	close_export(&export);
+	return status;
+}
+
 int tools_command_bundle_export(const struct tools_call *call)
 {
 	const char *only = tools_call_option(call, "member");
@@ -366,6 +400,8 @@ int tools_command_bundle_export(const struct tools_call *call)
 	int status = open_store(&export);
 
 	tools_progress_init(&export.bar, &call->err, tools_progress_now_ms());
+	if (status == 0)
+		status = check_sent(&export);
 	if (status == 0 && only != NULL &&
 	    catalog_charter_member_named(export.charter, only) == NULL)
 		status = tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,

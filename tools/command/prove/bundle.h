@@ -10,4 +10,8 @@
 int tools_command_bundle_export(const struct tools_call *call);
 int tools_command_bundle_vector(const struct tools_call *call);
 
+/* Refuse if dir is a hosted member's and has unsent batches, which an imported log could
+ * contradict.  Returns 0 or an exit status. */
+int tools_command_bundle_check_sent(const struct tools_call *call, const char *dir);
+
 #endif

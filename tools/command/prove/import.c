@@ -18,6 +18,7 @@
 #include "node/base64.h"
 #include "node/answer/bundle.h"
 #include "node/answer/control.h"
+#include "tools/command/prove/bundle.h"
 #include "tools/command/prove/bundle_file.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/output.h"
@@ -564,6 +565,8 @@ int tools_command_import_run(const struct tools_call *call)
 	struct node_error error;
 	int r, status = tools_call_dir(call, dir);
 
+	if (status == 0)
+		status = tools_command_bundle_check_sent(call, dir);
 	if (status == 0)
 		status = tools_call_open(call, &import.client);
 	if (status == 0) {

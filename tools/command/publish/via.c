@@ -4,10 +4,10 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/via.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/publish/via_state.h"
 #include "tools/harvest/outgoing.h"
@@ -171,14 +171,6 @@ int tools_via_fail(const struct tools_via *via, int r)
 	return tools_call_fail_code(via->call, r, &via->error);
 }
 
-bool tools_via_is_hosted(const char *dir)
-{
-	char path[NODE_DATADIR_PATH_BYTES];
-
-	return node_datadir_path(dir, NODE_DATADIR_HOST, path, NULL) == 0 &&
-	       access(path, F_OK) == 0;
-}
-
 /* Set via->url, which stays empty if the command does not use a host. */
 static int choose_host(struct tools_via *via)
 {
@@ -186,7 +178,7 @@ static int choose_host(struct tools_via *via)
 	struct node_error why;
 	int r;
 
-	if (text == NULL && !tools_via_is_hosted(via->dir))
+	if (text == NULL && !node_via_is_hosted(via->dir))
 		return 0;
 	if (node_client_is_there(via->dir))
 		return text != NULL ? refuse_daemon(via) : 0;

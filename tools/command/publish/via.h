@@ -6,6 +6,7 @@
  * The file `host` in the node directory survives the loss of the store.  It is a JSON object:
  *
  *   url         the host, for commands without --via
+ *   member      whose log it is
  *   published   how many entries of the local log another node is known to have had; only later
  *               entries can be discarded
  *   newest      the largest checkpoint that another node has shown
@@ -19,9 +20,6 @@
 #include "tools/command/call.h"
 
 struct tools_via;
-
-/* Whether a node directory remembers a host. */
-bool tools_via_is_hosted(const char *dir);
 
 /* If the command has --via, or the directory has a host and no running fedcatd: update the charter,
  * start the signer, confirm the log and send any stored batches.  Otherwise set *ret_via to NULL

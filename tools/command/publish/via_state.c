@@ -10,11 +10,11 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/via.h"
 #include "tools/harvest/web.h"
 
-#define FILE_BYTES_MAX ((size_t)4 << 20)
-#define NODES_TRIED    8
-#define POST_TRIES     3
+#define NODES_TRIED 8
+#define POST_TRIES  3
 
 /* --- the file ----------------------------------------------------------------------------- */
 
@@ -27,13 +27,14 @@ int tools_via_state_load(struct tools_via *via)
 	int r = node_datadir_path(via->dir, NODE_DATADIR_HOST, path, &via->error);
 
 	if (r == 0)
-		r = node_datadir_read(path, FILE_BYTES_MAX, &text, &via->error);
+		r = node_datadir_read(path, NODE_VIA_FILE_BYTES_MAX, &text, &via->error);
 	if (r == 0 && (catalog_json_read(catalog_buffer_span(&text), &file, NULL) != 0 ||
 		       node_url_parse(catalog_value_get_text(file, "url"), &url, NULL) != 0 ||
 		       catalog_value_get(file, "nodes") == NULL ||
 		       catalog_value_type(catalog_value_get(file, "nodes")) != CATALOG_VALUE_MAP))
 		r = node_error_set(&via->error, -EIO,
-				   "%s is damaged; delete it and repeat the command with --via",
+				   "%s is damaged; start in a new directory with 'fedcat init "
+				   "--key'",
 				   path);
 	catalog_value_free(via->nodes);
 	via->nodes = r == 0 ? catalog_value_take(file, "nodes") : catalog_value_new_map();
@@ -59,6 +60,7 @@ int tools_via_state_save(struct tools_via *via)
 		return 0;
 	file = catalog_map_new();
 	catalog_map_text(&file, "url", via->saved_url);
+	catalog_map_text(&file, "member", via->log.member->name);
 	catalog_map_count(&file, "published", via->published);
 	catalog_map_text(&file, "newest", via->newest.note);
 	catalog_map_value(&file, "nodes", catalog_value_clone(via->nodes));
