@@ -103,6 +103,8 @@ CLI_TESTS = \
 	%D%/test_trust.sh \
 	%D%/test_via.sh \
 	%D%/test_via_faults.sh \
+	%D%/test_via_nodes.sh \
+	%D%/test_via_unsent.sh \
 	%D%/test_watching.sh \
 	%D%/test_websocket.sh \
 	%D%/test_versions.sh
@@ -126,7 +128,7 @@ check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c
 %C%_bad_disk_so_CFLAGS = -fPIC
 %C%_bad_disk_so_LDFLAGS = -shared
-# What test_overdue.sh preloads.
+# What test_overdue.sh and hosting.py preload.
 check_PROGRAMS += %D%/clock_ahead.so
 %C%_clock_ahead_so_SOURCES = %D%/clock_ahead.c
 %C%_clock_ahead_so_CFLAGS = -fPIC

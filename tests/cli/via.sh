@@ -1,5 +1,5 @@
 # A federation for the tests of --via.  Source it.  The nodes a and b run behind the mocks at $a and $b, b announces its
-# mock as its URL, and ngo has asked to join.
+# mock as its URL, and ngo has asked to join.  $others names the remaining members (default: c), whose nodes are not started.
 . "${srcdir:?}/tests/cli/nodes.sh"
 unset http_proxy https_proxy HTTPS_PROXY all_proxy ALL_PROXY no_proxy NO_PROXY || :
 
@@ -41,8 +41,11 @@ amend() {
 # second NAME: another directory with the key of ngo.
 second() { on "$1" init --charter "$(dir a)/charter" --key "$(dir ngo)/member.key"; }
 
-fedcat federation create Test --out federation --council a --threshold 1 --member "a=Institute a,country=KE" \
-	--member "b=Institute b,country=KE" --member "c=Institute c,country=KE" >/dev/null || fail "no federation"
+set --
+for name in a b ${others:-c}; do
+	set -- "$@" --member "$name=Institute $name,country=KE"
+done
+fedcat federation create Test --out federation --council a --threshold 1 "$@" >/dev/null || fail "no federation"
 on a charter propose --checkpoint-seconds 1
 start a
 start b --peers="a@$(address gossip a)"
