@@ -155,6 +155,17 @@ static void read_introduction(const struct gossip_node *node, struct gossip_link
 	gossip_frame_reader_free(reader);
 }
 
+/* When the last ban on any of a member's nodes ends; 0 if there is none. */
+static uint64_t member_ban_ms(const struct gossip_score *score, uint32_t member, uint64_t now_ms)
+{
+	uint64_t until_ms = now_ms;
+
+	for (size_t i = 0; i < score->count; i++)
+		if (score->entries[i].member == member && score->entries[i].until_ms > until_ms)
+			until_ms = score->entries[i].until_ms;
+	return until_ms > now_ms ? until_ms : 0;
+}
+
 /* The one who came in has shown which key it has: is it a node of the federation? */
 static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t now_ms)
 {
@@ -166,6 +177,10 @@ static void meet(struct gossip_node *node, struct gossip_link *link, uint64_t no
 	if (link->introduction.time_s != 0 &&
 	    judge(node, link, link->introduction.member, NULL) == CATALOG_NODE_GOOD) {
 		member = link->introduction.member;
+		/* A banned node could otherwise return at once with a new key. */
+		if (gossip_roster_judge(node->roster, member, gossip_channel_remote(link->channel),
+					node->now_s, NULL) != CATALOG_NODE_GOOD)
+			until_ms = member_ban_ms(&node->score, member, now_ms);
 	} else if (gossip_roster_find(node->roster, gossip_channel_remote(link->channel),
 				      node->now_s, &member, &state) != 0) {
 		link->auth_failure = state == CATALOG_NODE_UNNAMED   ? "unknown"

@@ -113,6 +113,9 @@ void world_mute(struct world *world, size_t node, bool is_mute);
 /* Give a node that is down another key; the same number, the same key. */
 struct catalog_node_key world_rekey(struct world *world, size_t node, uint8_t number);
 
+/* Have a node send introductions on the links that it opens. */
+void world_introduce(struct world *world, size_t node);
+
 /* The time of day, which passes with the world's. */
 int64_t world_now_s(const struct world *world);
 

@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "gossip/introduction.h"
 #include "gossip/random.h"
 #include "tests/gossip/world.h"
 
@@ -45,6 +46,7 @@ struct node {
 	char dir[40];
 	char address[40]; /* where it takes connections */
 	bool is_mute;     /* its dials fail */
+	bool introduces;  /* see world_introduce() */
 	bool is_recovering; /* the mark that node/peer/recovery keeps in a file */
 	struct catalog_store *store;
 	struct catalog_charter *charter;

@@ -60,7 +60,15 @@ void world_wire_open(struct world *world, struct side *side, size_t node, const 
 	side->link = world->next_link++;
 	side->is_open = gossip_node_opened(world->nodes[node].gossip, side->link, address,
 					   &ephemeral, world->now_ms) == 0;
+	if (side->is_open && world->nodes[node].introduces)
+		gossip_introduction_send(world->nodes[node].gossip, side->link,
+					 &world->secrets[node]);
 	world->nodes[node].is_settled = false;
+}
+
+void world_introduce(struct world *world, size_t node)
+{
+	world->nodes[node].introduces = true;
 }
 
 static void add_part(struct pipe *pipe, struct part part)
