@@ -111,13 +111,18 @@ static bool is_askable(const struct gossip_node *node, const struct catalog_memb
 }
 
 /* Members that can be asked, without those that were given up; one of them must answer in any case,
- * and where our log was cut somebody must.  Counting stops above GOSSIP_CONFIRM_MEMBERS. */
+ * and where our log was cut somebody must.  Any other member that has answered is included, so that
+ * its answer does not replace one that is awaited.  Counting stops above GOSSIP_CONFIRM_MEMBERS. */
 static size_t count_askable(const struct gossip_node *node)
 {
 	size_t members = catalog_charter_member_count(node->charter), count = 0, given_up = 0;
 
 	for (size_t i = 0; i < members && count <= GOSSIP_CONFIRM_MEMBERS; i++) {
-		if (!is_askable(node, catalog_charter_member_at(node->charter, i)))
+		const struct catalog_member *member = catalog_charter_member_at(node->charter, i);
+		bool has_answered = i < node->log_count && node->logs[i].has_answered &&
+				    is_other(member, node->options.self);
+
+		if (!has_answered && !is_askable(node, member))
 			continue;
 		if (i < node->log_count && is_given_up(&node->logs[i]))
 			given_up++;
@@ -322,6 +327,25 @@ static void give_up_hosts(struct gossip_node *node)
 	catalog_buffer_close(&bytes);
 }
 
+/* The wait begins when the log is here.  Before that, the node may have had no network, or no valid
+ * key. */
+static void wait_for_hosts(struct gossip_node *node, uint64_t size, uint64_t now_ms,
+			   uint64_t *due_ms)
+{
+	if (size != node->hosts_size) {
+		node->hosts_size = size;
+		node->hosts_due_ms = now_ms + GOSSIP_CONFIRM_PATIENCE_MS;
+	}
+	if (node->hosts_due_ms == 0)
+		return;
+	if (now_ms >= node->hosts_due_ms) {
+		give_up_hosts(node);
+		node->hosts_due_ms = 0;
+	} else if (node->hosts_due_ms < *due_ms) {
+		*due_ms = node->hosts_due_ms;
+	}
+}
+
 /* Decide how many answers are needed now, until the node is confirmed for the first time. */
 static void apply_rule(struct gossip_node *node, const struct catalog_log_status *own,
 		       uint64_t now_ms, uint64_t *due_ms)
@@ -331,15 +355,8 @@ static void apply_rule(struct gossip_node *node, const struct catalog_log_status
 	if (own->size < own->target_size)
 		node->is_recovering = true; /* a checkpoint proves that the store is behind */
 	node->accepts_one = !node->is_recovering && now_ms >= patience_ms;
-	if (node->is_recovering && own->size == own->target_size &&
-	    own->size != node->hosts_read_size) {
-		if (now_ms >= patience_ms) {
-			give_up_hosts(node);
-			node->hosts_read_size = own->size;
-		} else if (patience_ms < *due_ms) {
-			*due_ms = patience_ms;
-		}
-	}
+	if (node->is_recovering && own->size == own->target_size)
+		wait_for_hosts(node, own->size, now_ms, due_ms);
 	if (node->is_recovering)
 		gossip_confirm_amended(node);
 	else if (node->accepts_one && node->confirm_answers > 0 && is_asking(node))

@@ -136,7 +136,8 @@ struct gossip_node {
 	size_t confirm_needed; /* members that must answer before we sign, and that have */
 	size_t confirm_answers;
 	uint64_t started_ms;
-	uint64_t hosts_read_size; /* of our log, when it was searched for former hosts */
+	uint64_t hosts_size;   /* of our log, when the wait for its former hosts began */
+	uint64_t hosts_due_ms; /* when that wait ends; 0: there is none */
 	bool is_recovering; /* see gossip/confirm.h */
 	bool accepts_one;   /* a single answer is enough by now */
 	bool was_confirmed; /* at some time since the start */

@@ -11,6 +11,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/publisher.h"
 #include "gossip/message.h"
+#include "gossip/state.h"
 #include "tests/gossip/amending.h"
 #include "tests/gossip/speak.h"
 #include "tests/gossip/world.h"
@@ -557,6 +558,104 @@ static void test_a_hosted_member_is_not_waited_for(void **state)
 	world_free(world);
 }
 
+static struct world *new_world_of_edition_3(uint64_t seed, size_t node_count)
+{
+	struct world_options options = {.seed = seed_of(seed), .node_count = node_count};
+	struct world *world = world_new(&options);
+
+	memset(&change, 0, sizeof change);
+	change.verb = CATALOG_CHANGE_EDITION;
+	change.as.edition = 3;
+	amend(world, 0);
+	world_pass(world, 60000);
+	world_publish(world, 0, 0, 5);
+	return world;
+}
+
+static void name_host(struct world *world, size_t node, uint32_t host)
+{
+	const char *name = catalog_charter_member(world_charter(world), host)->name;
+	char body[80];
+
+	snprintf(body, sizeof body, "\201\244host%c%s", (char)(0xa0 + strlen(name)), name);
+	publish_details(world, node, body);
+	assert_true(world_settle(world, STEPS));
+}
+
+/* Of three nodes, only node 2 has the newest batch of node 0.  Node 2 is cut off, and node 0 is
+ * down with an empty store. */
+static void leave_newest_batch_on_node_2(struct world *world)
+{
+	world_part(world, 0, 1, true);
+	world_part(world, 1, 2, true);
+	world_publish(world, 0, 5, 5);
+	world_pass(world, 120000);
+	assert_int_equal(world_status(world, 2, 0).live, 10);
+	world_kill(world, 0);
+	world_wipe(world, 0);
+	world_part(world, 0, 2, true);
+}
+
+static void test_a_hosted_member_does_not_answer_for_another(void **state)
+{
+	struct world *world = new_world_of_edition_3(132, 3);
+
+	(void)state;
+	name_host(world, 1, 0);
+	leave_newest_batch_on_node_2(world);
+	world_part(world, 0, 1, false);
+	world_start(world, 0);
+	world_pass(world, 60000);
+	assert_int_equal(world_status(world, 0, 0).live, 5);
+	assert_false(world_confirm(world, 0).is_confirmed);
+	world_part(world, 0, 2, false);
+	world_pass(world, 10 * 60000);
+	assert_int_equal(world_status(world, 0, 0).live, 10);
+	assert_true(world_confirm(world, 0).is_confirmed);
+	world_free(world);
+}
+
+static void test_the_wait_for_a_former_host_begins_when_the_log_is_here(void **state)
+{
+	struct world *world = new_world_of_edition_3(133, 3);
+
+	(void)state;
+	name_host(world, 0, 2);
+	leave_newest_batch_on_node_2(world);
+	world_start(world, 0);
+	world_pass(world, 60000); /* without a network */
+	world_part(world, 0, 1, false);
+	for (int i = 0; i < 6000 && world_status(world, 0, 0).live < 5; i++)
+		world_pass(world, 100);
+	assert_int_equal(world_status(world, 0, 0).live, 5);
+	world_pass(world, GOSSIP_CONFIRM_PATIENCE_MS - 1000);
+	assert_false(world_confirm(world, 0).is_confirmed);
+	world_pass(world, 2000);
+	assert_true(world_confirm(world, 0).is_confirmed);
+	world_free(world);
+}
+
+static void test_an_introduction_does_not_evade_a_ban(void **state)
+{
+	struct world *world = new_world_of_edition_3(134, 2);
+	struct catalog_node_key banned;
+
+	(void)state;
+	assert_true(world_settle(world, STEPS));
+	world_kill(world, 1);
+	world_publish(world, 0, 5, 5);
+	banned = world_rekey(world, 1, 7);
+	gossip_score_add(&world_node(world, 0)->score, &banned, 1, "a test", world_now_ms(world));
+	(void)world_rekey(world, 1, 8);
+	world_introduce(world, 1);
+	world_start(world, 1);
+	world_pass(world, GOSSIP_SCORE_PAUSE_MS / 2);
+	assert_int_equal(world_status(world, 1, 0).live, 5);
+	world_pass(world, 10 * 60000);
+	assert_int_equal(world_status(world, 1, 0).live, 10);
+	world_free(world);
+}
+
 TEST_MAIN("gossip/amend", cmocka_unit_test(test_a_federation_of_one_admits_two_more),
 	  cmocka_unit_test(test_all_nodes_draw_the_same_line),
 	  cmocka_unit_test(test_a_newcomer_may_greet_before_the_node_has_taken_the_amendment),
@@ -567,5 +666,8 @@ TEST_MAIN("gossip/amend", cmocka_unit_test(test_a_federation_of_one_admits_two_m
 	  cmocka_unit_test(test_a_line_before_it_takes_a_node_away),
 	  cmocka_unit_test(test_a_suspended_member_keeps_the_charters_nodes_alone),
 	  cmocka_unit_test(test_a_hosted_member_is_not_waited_for),
+	  cmocka_unit_test(test_a_hosted_member_does_not_answer_for_another),
+	  cmocka_unit_test(test_the_wait_for_a_former_host_begins_when_the_log_is_here),
+	  cmocka_unit_test(test_an_introduction_does_not_evade_a_ban),
 	  cmocka_unit_test(test_an_expelled_member_hears_of_it),
 	  cmocka_unit_test(test_nobody_waits_for_the_word_of_an_expelled_member))
