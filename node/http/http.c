@@ -372,8 +372,13 @@ static enum MHD_Result take_body(struct node_http_exchange *exchange, const char
 		return MHD_YES;
 	}
 	if (exchange->write != NULL) {
+		bool was_authenticated = node_http_writes_is_authenticated(exchange->write);
+
 		if (node_http_writes_take(exchange->write, upload, *upload_len) != 0)
 			return MHD_NO;
+		if (!was_authenticated && node_http_writes_is_authenticated(exchange->write))
+			(void)node_http_watch_answering(
+				watched(exchange->connection)); /* it has a place */
 		*upload_len = 0;
 		return MHD_YES;
 	}
@@ -402,8 +407,12 @@ static enum MHD_Result go_on(struct node_http *http, struct node_http_exchange *
 	}
 	if (exchange->made != NULL)
 		return node_http_stream_send_made(exchange);
-	if (exchange->write != NULL)
+	if (exchange->write != NULL) {
+		if (!node_http_writes_is_authenticated(exchange->write))
+			(void)node_http_watch_answering(
+				watched(exchange->connection)); /* it has a place */
 		return node_http_writes_go_on(exchange->write, exchange->target);
+	}
 	if (exchange->is_post) /* until now it had the time of a request */
 		exchange->has_place = node_http_watch_answering(watched(exchange->connection));
 	if (!exchange->is_options)
@@ -437,6 +446,8 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 	if (status != 0 && is_late(exchange, method, status)) {
 		exchange->refusal = status;
 		exchange->why = why;
+	} else if (exchange->write != NULL && !node_http_writes_is_authenticated(exchange->write)) {
+		exchange->has_place = node_http_watch_receiving(watched(connection));
 	} else if (status != 0 || !exchange->is_post) {
 		exchange->has_place = node_http_watch_answering(watched(connection));
 	}

@@ -290,18 +290,28 @@ void node_http_watch_release(struct node_http_watched *watched)
 	unlock(watched->watch);
 }
 
-bool node_http_watch_answering(struct node_http_watched *watched)
+static bool extend(struct node_http_watched *watched, bool is_answering)
 {
 	bool has_place;
 
 	if (watched == NULL)
 		return true;
 	lock(watched->watch);
-	watched->is_answering = true;
+	watched->is_answering = is_answering;
 	allow(watched, watched->watch->options.answer_ms);
 	has_place = watched->has_place;
 	unlock(watched->watch);
 	return has_place;
+}
+
+bool node_http_watch_receiving(struct node_http_watched *watched)
+{
+	return extend(watched, false);
+}
+
+bool node_http_watch_answering(struct node_http_watched *watched)
+{
+	return extend(watched, true);
 }
 
 void node_http_watch_answered(struct node_http_watched *watched)

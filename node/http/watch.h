@@ -49,6 +49,10 @@ void node_http_watch_remove(struct node_http_watched *watched); /* NULL is allow
  * node_http_watch_remove() must still be called.  NULL is allowed. */
 void node_http_watch_release(struct node_http_watched *watched);
 
+/* Its request has a large body that is not authenticated yet.  It has the time of an answer, but
+ * is shut first when all places are taken.  Returns as node_http_watch_answering(). */
+bool node_http_watch_receiving(struct node_http_watched *watched);
+
 /* Its request is whole, and is answered from now on.  Returns whether it has a place; if not, it is
  * only told so.  NULL is allowed, and has one. */
 bool node_http_watch_answering(struct node_http_watched *watched);

@@ -297,6 +297,11 @@ static void screen(struct node_http_write *write)
 		catalog_buffer_close(&write->body);
 }
 
+bool node_http_writes_is_authenticated(const struct node_http_write *write)
+{
+	return write->screen == SCREEN_PASSED;
+}
+
 int node_http_writes_take(struct node_http_write *write, const char *bytes, size_t len)
 {
 	int r;

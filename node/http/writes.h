@@ -78,6 +78,9 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
  * 0, -E2BIG, -ENOMEM. */
 int node_http_writes_take(struct node_http_write *write, const char *bytes, size_t len);
 
+/* Whether it has a valid token, or the start of its body has passed the route's screen. */
+bool node_http_writes_is_authenticated(const struct node_http_write *write);
+
 /* It is whole, or its turn is over: carry it out, or answer. */
 enum MHD_Result node_http_writes_go_on(struct node_http_write *write, const char *target);
 

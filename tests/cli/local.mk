@@ -28,7 +28,7 @@ CLI_TESTS = \
 	%D%/test_hide.sh \
 	%D%/test_hide_feeds.sh \
 	%D%/test_hide_nodes.sh \
-	%D%/test_hosting.sh \
+	%D%/test_hosting.sh %D%/test_slow_uploads.sh \
 	%D%/test_charter.sh \
 	%D%/test_completion.sh \
 	%D%/test_config.sh \
@@ -122,7 +122,7 @@ check_PROGRAMS += %D%/later
 check_PROGRAMS += %D%/route_table
 %C%_route_table_SOURCES = %D%/route_table.c
 %C%_route_table_LDADD = $(NODE)
-EXTRA_DIST += %D%/route_walk.py %D%/prefix_walk.py %D%/hosting.py %D%/signing.py
+EXTRA_DIST += %D%/route_walk.py %D%/prefix_walk.py %D%/hosting.py %D%/slow_uploads.py %D%/signing.py
 # What test_bad_disk.sh preloads.
 check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c
