@@ -6,5 +6,5 @@ TESTS += tests/browser/test_editor.sh
 
 # Hosted members in Chromium.
 EXTRA_DIST += tests/browser/hosted
-dist_check_SCRIPTS += %D%/test_enrolment.py tests/browser/test_onboarding.sh tests/browser/test_signing.sh
-TESTS += %D%/test_enrolment.py tests/browser/test_onboarding.sh tests/browser/test_signing.sh
+dist_check_SCRIPTS += %D%/test_enrolment.py tests/browser/test_journey.sh tests/browser/test_onboarding.sh tests/browser/test_signing.sh
+TESTS += %D%/test_enrolment.py tests/browser/test_journey.sh tests/browser/test_onboarding.sh tests/browser/test_signing.sh

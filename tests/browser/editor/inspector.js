@@ -63,7 +63,7 @@ class Inspector {
 			[...document.querySelectorAll("main details:not([open])")].filter((details) => (details.open = true)));
 		defects.push(...await page.evaluate(layoutDefects, this.language));
 		if (await page.locator(INJECTED).count() > 0) defects.push("text became markup");
-		if (this.audits.length > 0) await page.evaluate(AXE);
+		if (this.audits.length > 0 && !await page.evaluate(() => "axe" in window)) await page.evaluate(AXE);
 		for (const audit of this.audits) {
 			if (audit === "dark") await page.emulateMedia({ colorScheme: "dark" });
 			for (const defect of await page.evaluate(axeDefects, audit)) defects.push(`${audit}: ${defect}`);

@@ -14,10 +14,24 @@ const { waitFor } = require("../editor/site");
 
 const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith("FEDCAT_")));
 
+/**
+ * Commands are asynchronous, so that the relays keep working.
+ * @param {string} build
+ * @param {string[]} args
+ * @param {NodeJS.ProcessEnv} environment
+ * @returns {Promise<string>} the output
+ */
+async function runFedcat(build, args, environment) {
+	return (await promisify(execFile)(path.join(build, "fedcat"), args, { env: environment, maxBuffer: Infinity })).stdout;
+}
+
 /** One node directory with its servers. */
 class Member {
-	/** @param {Federation} federation @param {string} name */
-	constructor(federation, name) {
+	/** @param {Federation} federation @param {string} name @param {string} build the directory with its programs */
+	constructor(federation, name, build) {
+		this.build = build;
+		/** The environment of its commands. */
+		this.env = { ...env };
 		this.federation = federation;
 		this.name = name;
 		this.dir = path.join(federation.work, "federation", name);
@@ -46,8 +60,7 @@ class Member {
 			await once(this.relay.listen(0, "127.0.0.1"), "listening");
 			this.url = `http://127.0.0.1:${this.relay.address().port}`;
 		}
-		const peers = this.federation.members.filter((member) => member.servers.length > 0)
-			.map((member) => `${member.name}@127.0.0.1:${member.port("gossip")}`);
+		const peers = this.federation.running().map((member) => `${member.name}@127.0.0.1:${member.port("gossip")}`);
 		if (peers.length > 0) options.push(`--peers=${peers.join(",")}`);
 		await this.serve("addresses", "fedcatd", "--listen=127.0.0.1:0", "--http=127.0.0.1:0", `--public-url=${this.url}`, ...options);
 	}
@@ -64,7 +77,7 @@ class Member {
 	async serve(ready, program, ...args) {
 		fs.rmSync(path.join(this.dir, ready), { force: true });
 		const log = fs.openSync(this.log, "a");
-		const server = spawn(path.join(this.federation.build, program), [...args, `--dir=${this.dir}`], { env, stdio: ["ignore", log, log] });
+		const server = spawn(path.join(this.build, program), [...args, `--dir=${this.dir}`], { env, stdio: ["ignore", log, log] });
 		fs.closeSync(log);
 		this.servers.push(server);
 		await waitFor(() => {
@@ -76,6 +89,11 @@ class Member {
 	/** @returns {string} */
 	lastMessages() {
 		return fs.readFileSync(this.log, "utf8").slice(-4000);
+	}
+
+	/** @returns {Buffer} */
+	charter() {
+		return fs.readFileSync(path.join(this.dir, "charter"));
 	}
 
 	/** Switch the member's servers off. Their failures are added to those of the federation. */
@@ -92,7 +110,7 @@ class Member {
 
 	/** @param {...string} args @returns {Promise<string>} the output of a successful command on the node */
 	fedcat(...args) {
-		return this.federation.run(...args, `--dir=${this.dir}`);
+		return runFedcat(this.build, [...args, `--dir=${this.dir}`], this.env);
 	}
 
 	/** @param {...string} args @returns {Promise<any>} */
@@ -121,20 +139,31 @@ class Federation {
 		this.alpha = this.add("alpha");
 	}
 
-	/** @param {string} name @returns {Member} a node that stop() will stop; the caller creates its directory and starts it */
-	add(name) {
-		this.members.push(new Member(this, name));
+	/**
+	 * Add a node that stop() will stop.  After start(), the caller creates its directory and starts it.
+	 * @param {string} name
+	 * @param {string} build the directory with its programs
+	 * @returns {Member}
+	 */
+	add(name, build = this.build) {
+		this.members.push(new Member(this, name, build));
 		return this.members.at(-1);
 	}
 
-	async start() {
+	/** @returns {Member[]} */
+	running() {
+		return this.members.filter(({ servers }) => servers.length > 0);
+	}
+
+	/** @param {...string} added the descriptions of the members that were added */
+	async start(...added) {
 		await this.run("federation", "create", "Open Data Africa", "--out", path.join(this.work, "federation"), "--council", "gamma",
 			"--member", "alpha=National Bureau of Statistics,country=KE", "--member", "beta=University of Malawi,country=MW",
-			"--member", "gamma=Secretariat,country=ET");
+			"--member", "gamma=Secretariat,country=ET", ...added.flatMap((spec) => ["--member", spec]));
 		for (const member of this.members) await member.startNode();
 		await Promise.all([this.alpha.startEditor(), this.beta.startEditor()]);
 		for (const host of [this.alpha, this.beta])
-			for (const other of this.members)
+			for (const other of [this.alpha, this.beta, this.gamma])
 				await waitFor(async () => (await host.member(other.name)).details?.url, `the URL of ${other.name} on ${host.name}`);
 	}
 
@@ -146,23 +175,28 @@ class Federation {
 		return this.failures;
 	}
 
-	/** Commands are asynchronous, so that the relays keep working. @param {...string} args @returns {Promise<string>} the output */
-	async run(...args) {
-		return (await promisify(execFile)(path.join(this.build, "fedcat"), args, { env, maxBuffer: Infinity })).stdout;
+	/** @param {...string} args @returns {Promise<string>} the output of a command that needs no node */
+	run(...args) {
+		return runFedcat(this.build, args, env);
 	}
 
-	/** @param {string} name @param {string | Buffer} content @returns {string} the path of the new file */
+	/** Require that no node has reported or recorded a fork. */
+	async expectNoFork() {
+		for (const { log } of this.members) assert.doesNotMatch(fs.readFileSync(log, "utf8"), /fork/i);
+		for (const member of this.running()) assert.notEqual((await member.member("ngo")).state, "forked", member.name);
+	}
+
+	/** @param {string} name @param {string | Buffer} content @returns {string} the path of the new, private file */
 	file(name, content) {
-		fs.writeFileSync(path.join(this.work, name), content);
+		fs.writeFileSync(path.join(this.work, name), content, { mode: 0o600 });
 		return path.join(this.work, name);
 	}
 
 	/** Adopt an amendment, and wait until all running nodes have it. @param {...string} options of `charter propose` */
 	async amend(...options) {
 		await this.gamma.fedcat("charter", "propose", ...options);
-		const charter = (/** @type {Member} */ member) => fs.readFileSync(path.join(member.dir, "charter"));
-		for (const member of this.members.filter(({ servers }) => servers.length > 0))
-			await waitFor(() => charter(member).equals(charter(this.gamma)), `the amendment on ${member.name}`);
+		for (const member of this.running())
+			await waitFor(() => member.charter().equals(this.gamma.charter()), `the amendment on ${member.name}`);
 	}
 }
 

@@ -7,45 +7,27 @@ const assert = require("assert/strict");
 const { once } = require("events");
 const fs = require("fs");
 const path = require("path");
-const { Inspector } = require("../editor/inspector");
 const { waitFor } = require("../editor/site");
-const { User, launch } = require("../editor/user");
-const { PUBLISH, RESULT, prepare, publish } = require("./drafts");
-const { Federation } = require("./federation");
-const { HOME, acceptInvitation, chooseFile, join, signIn } = require("./steps");
+const { User } = require("../editor/user");
+const { PUBLISH, RESULT, publish } = require("./drafts");
+const { Scene, refusal, run } = require("./scene");
+const { HOME, acceptInvitation, chooseFile, createKey, join, signIn } = require("./steps");
 
 const BATCH = "**/signing/batch";
 const STATE = "**/signing/state*";
 const BATCHES_MAX = 60;
 
-/** @param {string} code @returns {string} the selector of the explanation */
-const refusal = (code) => `#signing-problem [data-codes~=${code}]`;
-
-class Scene {
-	inspector = new Inspector("signing", "en-GB", ["structure", "light"]);
-
-	/** @param {import("playwright-core").Browser} browser @param {Federation} federation */
-	constructor(browser, federation) {
-		Object.assign(this, { browser, federation, dir: path.join(federation.alpha.dir, "editor/hosted/ngo") });
-	}
-
+class Faults extends Scene {
 	async start() {
+		await this.federation.start();
+		this.dir = path.join(this.federation.alpha.dir, "editor/hosted/ngo");
 		this.user = await this.open();
 		Object.assign(this, await join(this.user, this.federation.alpha));
 	}
 
-	/** @param {import("playwright-core").BrowserContextOptions} [options] @returns {Promise<User>} */
-	async open(options) {
-		const user = await User.open(this.browser, options);
-		user.page.context().on("weberror", (error) => this.inspector.defects.add(String(error.error())));
-		return user;
-	}
-
 	/** @returns {Promise<User>} another browser, signed in but without the key */
 	async device() {
-		const user = await this.open({ viewport: { width: 360, height: 700 } });
-		await signIn(user, this.editor);
-		return user;
+		return this.open({ viewport: { width: 360, height: 700 }, storageState: await this.user.page.context().storageState() });
 	}
 
 	/** @returns {Promise<User>} another browser with the key */
@@ -57,21 +39,41 @@ class Scene {
 		return user;
 	}
 
+	/** @returns {Promise<User>} a tab of a second browser with the key, which the steps share */
+	async phone() {
+		this.second ??= (await this.deviceWithKey()).page.context();
+		return new User(await this.second.newPage());
+	}
+
 	/** @returns {Promise<User>} another tab of the first browser */
 	async tab() {
 		return new User(await this.user.page.context().newPage());
 	}
 
-	/** @param {User} user @param {string} screen @param {string} selector */
-	async see(user, screen, selector) {
-		await user.find(selector).waitFor();
-		await this.inspector.inspect(user.page, screen);
+	/** @param {User} user @returns {Promise<string>} the form token of the session */
+	async token(user) {
+		return (await (await user.page.request.get(`${this.editor}/upload`)).text()).match(/"_token" value="(\w+)"/)[1];
 	}
 
-	/** @param {User} user @param {string[]} ids @param {string} title @returns {Promise<string>} the draft's URL */
-	prepare(user, ids, title = "Water at") {
-		const rows = ids.map((id) => `${id},${title} ${id}\n`).join("");
-		return prepare(user, this.editor, this.federation.file("wells.csv", `Identifier,Title\n${rows}`));
+	/**
+	 * Open the review of a table.  To save time, the upload pages are not displayed.
+	 * @param {User} user
+	 * @param {string[]} ids
+	 * @param {string} title
+	 * @returns {Promise<string>} the draft's URL
+	 */
+	async prepare(user, ids, title = "Water at") {
+		const { request } = user.page;
+		const buffer = Buffer.from(`Identifier,Title\n${ids.map((id) => `${id},${title} ${id}\n`).join("")}`);
+		let reply = await request.post(`${this.editor}/upload`, {
+			headers: { Origin: new URL(this.editor).origin },
+			multipart: { _token: await this.token(user), file: { name: "wells.csv", mimeType: "text/csv", buffer } },
+			failOnStatusCode: true,
+		});
+		while (reply.url().includes("/reading")) reply = await request.get(reply.url()); // the editor delays each reply
+		const draft = reply.url().replace(/\/columns.*/, "");
+		await user.page.goto(draft);
+		return draft;
 	}
 
 	/** @returns {Promise<any>} the host's state of the log */
@@ -95,7 +97,7 @@ class Scene {
 	async sign(changes, count = 1) {
 		const { federation, member } = await this.state();
 		await this.user.page.goto(`${this.editor}/key`);
-		const token = (await (await this.user.page.request.get(`${this.editor}/account`)).text()).match(/"_token" value="(\w+)"/)[1];
+		const token = await this.token(this.user);
 		await this.user.page.evaluate(async ({ editor, identity, changes, count }) => {
 			const signer = (await import(`${editor}/scripts/session.js`)).openSigner(identity);
 			for (let i = 0; i < count; i++) await signer.publish(changes, "", { always: true });
@@ -125,10 +127,10 @@ async function hold(user, passed = 0) {
 	return { held };
 }
 
-/** @type {Record<string, (scene: Scene, before: any) => Promise<void>>} */
+/** @type {Record<string, (scene: Faults, before: any) => Promise<void>>} */
 const steps = {
-	async "a draft is signed, audited and found on a third node"(scene, before) {
-		const { user, federation: { beta, gamma } } = scene;
+	async "a draft is signed and audited"(scene, before) {
+		const { user, federation: { beta } } = scene;
 		const draft = await scene.prepare(user, ["zomba", "dedza"]);
 		const { held } = await hold(user);
 		await user.press(PUBLISH);
@@ -139,12 +141,9 @@ const steps = {
 		assert.deepEqual([await reaches(`${beta.url}/log/ngo/checkpoint`), await reaches(`${beta.url}/log/beta/checkpoint`)], [true, false]);
 		await route.continue();
 		await scene.see(user, "result", RESULT);
-		assert.match(await user.text("#nodes"), /the host and 2 other nodes\. .*other node/);
+		assert.match(await user.text("#nodes"), /the host and 2 other members\. .*other member/);
 		assert.deepEqual(scene.audit(draft), ["approve", "publish zomba dedza"]);
 		await scene.expectGrowth(before, 3);
-		assert.match(await gamma.fedcat("search", "zomba"), /Water at zomba/);
-		const receipt = await user.download("a[href*='/receipt?']", scene.federation.work);
-		await scene.federation.run("verify", receipt, "--charter", path.join(gamma.dir, "charter"));
 	},
 
 	async "missing listings are withdrawn, and older versions erased"(scene) {
@@ -177,7 +176,7 @@ const steps = {
 		await scene.prepare(tab, ["alone"]);
 		await publish(tab);
 		await scene.see(tab, "result-alone", RESULT);
-		assert.match(await tab.text("#nodes"), /^Only the host could be asked.* No other node/);
+		assert.match(await tab.text("#nodes"), /^Only the host could be asked.* No other member/);
 		await scene.expectGrowth(before, 2);
 	},
 
@@ -230,6 +229,7 @@ const steps = {
 		await phone.follow("a[data-codes~=no-key]");
 		await chooseFile(phone, scene.file);
 		await phone.find(RESULT).waitFor();
+		scene.second = phone.page.context();
 		await route.continue();
 		await tab.find(RESULT).waitFor();
 		assert.deepEqual(scene.audit(draft), ["approve", "publish slow"]);
@@ -237,7 +237,7 @@ const steps = {
 	},
 
 	async "a listing changes while its draft is being signed"(scene, before) {
-		const [tab, phone] = [await scene.tab(), await scene.deviceWithKey()];
+		const [tab, phone] = [await scene.tab(), await scene.phone()];
 		await scene.prepare(tab, ["raced"], "First");
 		const { held } = await hold(tab);
 		await tab.press(PUBLISH);
@@ -270,7 +270,7 @@ const steps = {
 	},
 
 	async "the session ends"(scene, before) {
-		const phone = await scene.deviceWithKey();
+		const phone = await scene.phone();
 		const draft = await scene.prepare(phone, ["late"]);
 		const { held } = await hold(phone);
 		await phone.press(PUBLISH);
@@ -363,6 +363,33 @@ const steps = {
 		await scene.expectGrowth(before, 1003);
 	},
 
+	async "a stolen key is replaced, and its entries are revoked"(scene) {
+		const { user, federation, editor } = scene;
+		await scene.sign([]);
+		const before = await scene.state();
+		const thief = await scene.phone();
+		await scene.prepare(thief, ["forged"]);
+		await publish(thief);
+		await scene.expectGrowth(before, 2);
+
+		await user.page.goto(`${editor}/key/new`);
+		scene.file = await createKey(user, federation);
+		await scene.see(user, "replacing", "#last-entry");
+		const command = `${await user.text("#command")} ${await user.text("#last-entry code")}`;
+		await federation.amend(...command.split(" ").slice(3));
+		await waitFor(async () => (await scene.state()).size === before.size, "the cut-off on the host");
+
+		await scene.prepare(thief, ["forged-again"]);
+		await thief.press(PUBLISH);
+		await scene.see(thief, "wrong-key", refusal("wrong-key"));
+		await thief.follow("#signing-stop");
+		await scene.prepare(user, ["rotated"]);
+		await publish(user);
+		await scene.expectGrowth(before, 2);
+		await federation.gamma.fedcat("show", "ngo/rotated");
+		await assert.rejects(federation.gamma.fedcat("show", "ngo/forged"));
+	},
+
 	async "the daily limit is reached"(scene, { batches_today: used }) {
 		const { user } = scene;
 		await scene.sign([], BATCHES_MAX - used);
@@ -379,37 +406,21 @@ const steps = {
 	},
 };
 
-/** @param {Scene} scene @param {string} name */
+/** @param {Faults} scene @param {string} name */
 async function runStep(scene, name) {
-	const pages = () => scene.browser.contexts().flatMap((context) => context.pages());
-	try {
+	await scene.step(name, async () => {
 		await steps[name](scene, await scene.state());
 		for (const id of fs.readdirSync(path.join(scene.dir, "drafts")).filter((entry) => !entry.startsWith(".")))
 			assert.notEqual(JSON.parse(fs.readFileSync(scene.metaPath(id), "utf8")).state, "publishing");
-		for (const { log } of scene.federation.members) assert.doesNotMatch(fs.readFileSync(log, "utf8"), /fork/i);
-		console.log(`ok: ${name}`);
-	} catch (error) {
-		scene.inspector.defects.add(`${name}: ${error.stack}`);
-		for (const page of pages()) console.log(`${page.url()} shows: ${(await page.innerText("main")).replace(/\s+/g, " ").slice(0, 600)}`);
-	}
+		await scene.federation.expectNoFork();
+	});
 	await scene.user.page.unrouteAll();
-	for (const page of pages()) if (page !== scene.user.page) await page.close();
+	for (const page of scene.pages()) if (page !== scene.user.page) await page.close();
 }
 
-(async () => {
-	const [build, ...words] = process.argv.slice(2);
-	const scene = new Scene(await launch(), new Federation(build));
-	const { defects } = scene.inspector;
-	try {
-		await scene.federation.start();
-		await scene.start();
-		for (const name of Object.keys(steps))
-			if (words.length === 0 || words.some((word) => name.includes(word))) await runStep(scene, name);
-	} catch (error) {
-		defects.add(error.stack);
-	}
-	await scene.browser.close();
-	for (const failure of await scene.federation.stop()) defects.add(failure);
-	for (const defect of defects) console.log(`FAILED: ${defect}`);
-	process.exitCode = defects.size === 0 ? 0 : 1;
-})();
+run(Faults, "signing", async (scene) => {
+	const words = process.argv.slice(3);
+	await scene.start();
+	for (const name of Object.keys(steps))
+		if (words.length === 0 || words.some((word) => name.includes(word))) await runStep(scene, name);
+});

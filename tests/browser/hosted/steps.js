@@ -85,19 +85,4 @@ async function join(user, host, spec = SPEC) {
 	return { editor, file };
 }
 
-/**
- * Move a member to another host, up to its home page there.
- * @param {User} user
- * @param {Member} host
- * @param {string} file the recovery file
- * @param {string} name
- * @returns {Promise<string>} the URL of its new editor
- */
-async function move(user, host, file, name = "ngo") {
-	const editor = await acceptInvitation(user, await invite(host, name));
-	await chooseFile(user, file);
-	await user.find(HOME).waitFor();
-	return editor;
-}
-
-module.exports = { HOME, PASSPHRASE, PASSWORD, SPEC, acceptInvitation, admit, chooseFile, choosePassphrase, createKey, invite, join, move, signIn };
+module.exports = { HOME, PASSPHRASE, PASSWORD, SPEC, acceptInvitation, admit, chooseFile, choosePassphrase, createKey, invite, join, signIn };
