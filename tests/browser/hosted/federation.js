@@ -161,7 +161,8 @@ class Federation {
 			"--member", "alpha=National Bureau of Statistics,country=KE", "--member", "beta=University of Malawi,country=MW",
 			"--member", "gamma=Secretariat,country=ET", ...added.flatMap((spec) => ["--member", spec]));
 		for (const member of this.members) await member.startNode();
-		await Promise.all([this.alpha.startEditor(), this.beta.startEditor()]);
+		// By default, each checkpoint after the sixth would wait for up to a minute.
+		await Promise.all([this.amend("--checkpoint-seconds=1"), this.alpha.startEditor(), this.beta.startEditor()]);
 		for (const host of [this.alpha, this.beta])
 			for (const other of [this.alpha, this.beta, this.gamma])
 				await waitFor(async () => (await host.member(other.name)).details?.url, `the URL of ${other.name} on ${host.name}`);
