@@ -1,8 +1,10 @@
 """Sends batches to a host and fetches logs from it. test_hosting.sh creates the federation."""
 
 import base64
+import errno
 import http.client
 import json
+import os
 import random
 import socket
 import struct
@@ -54,12 +56,15 @@ class Node:
         self.process: Optional[subprocess.Popen[bytes]] = None
         self.addresses: dict[str, str] = {}
 
-    def start(self, *flags: str) -> None:
+    def start(self, *flags: str, preload: str = "", **variables: str) -> None:
+        if preload:
+            variables.update(LD_PRELOAD=f"{os.environ['top_builddir']}/tests/cli/{preload}.so",
+                             ASAN_OPTIONS="verify_asan_link_order=0:" + os.environ.get("ASAN_OPTIONS", ""))
         file = self.directory / "addresses"
         file.unlink(missing_ok=True)
         with open(f"{self.name}.log", "ab") as log:
             self.process = subprocess.Popen(["fedcatd", f"--dir={self.directory.resolve()}", "--listen=127.0.0.1:0",
-                                             "--http=127.0.0.1:0", *flags], stderr=log)
+                                             "--http=127.0.0.1:0", *flags], stderr=log, env={**os.environ, **variables})
         wait_for(lambda: file.exists() and file.stat().st_size > 0)
         self.addresses = dict(line.split()[:2] for line in file.read_text().splitlines())
 
@@ -337,8 +342,34 @@ def test_daily_limit(host: Node, busy: Log) -> None:
     host.stop(kill=True)
     host.start()
     host.accept(last, repeated=True)
-    answer = host.post(busy.put("a").batch())
-    assert answer.get("code") == "too-many-batches" or time.time() // 86400 != day, answer
+    refused = busy.put("a").batch()
+    answer = host.post(refused)
+    if time.time() // 86400 != day:
+        return
+    assert answer.get("code") == "too-many-batches", answer
+    # The count restarts at midnight, which is when the host said to retry.
+    midnight = int((day + 1) * 86400 - int(time.time()))
+    assert abs(answer["retry_after_s"] - midnight) < 120, answer
+    host.stop()
+    host.start(preload="clock_ahead", CLOCK_AHEAD_SECONDS=str(midnight))
+    assert host.accept(refused)["batches_today"] == 1
+    assert host.accept(busy.put("a").batch())["batches_today"] == 2
+    host.stop()
+    host.start()
+
+
+def test_full_disk(host: Node, log: Log) -> None:
+    order, batch = Path("order").resolve(), log.put("disk").batch()
+    host.stop()
+    host.start(preload="bad_disk", BAD_DISK=str(order))
+    before = host.snapshot()
+    order.write_text(f"any 0 1000000 {errno.ENOSPC} 0\n")
+    answer = host.post(batch)
+    assert answer.get("status", 200) >= 500 and "send it again later" in answer["detail"], answer
+    assert host.snapshot() == before, "a batch that was not stored left a trace"
+    order.unlink()
+    host.accept(batch)
+    check_state(host, log)
 
 
 def main() -> None:
@@ -356,6 +387,7 @@ def main() -> None:
         test_download(peer, ngo)
         peer.stop()
         test_council(host, ngo)
+        test_full_disk(host, ngo)
         test_listing_limit(host, open_log("big"))
         test_daily_limit(host, open_log("busy"))
         test_fork(host, ngo)
