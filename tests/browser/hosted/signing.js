@@ -193,6 +193,23 @@ const steps = {
 		await scene.expectGrowth(before, 2);
 	},
 
+	async "the batch of a stopped draft is sent only after a warning"(scene, before) {
+		const tab = await scene.tab();
+		await scene.prepare(tab, ["stopped"]);
+		const { held } = await hold(tab);
+		await tab.press(PUBLISH);
+		await held;
+		await tab.follow("#signing-stop");
+		await tab.page.close();
+		await scene.prepare(scene.user, ["following"]);
+		await scene.user.press(PUBLISH);
+		await scene.see(scene.user, "unsent-batch", refusal("unsent-batch"));
+		await scene.expectGrowth(before, 0);
+		await scene.user.press("#signing-start");
+		await scene.user.find(RESULT).waitFor();
+		await scene.expectGrowth(before, 4);
+	},
+
 	async "a reply is lost"(scene, before) {
 		const tab = await scene.tab();
 		const draft = await scene.prepare(tab, ["lost"]);
