@@ -3,7 +3,7 @@
  */
 #include "catalog/format/text/markdown.h"
 
-#include <cmark.h>
+#include <cmark-gfm.h>
 #include <ctype.h>
 #include <errno.h>
 #include <stdint.h>
@@ -139,6 +139,8 @@ static int enter(struct writing *w, cmark_node *node)
 	case CMARK_NODE_THEMATIC_BREAK:
 	case CMARK_NODE_CUSTOM_BLOCK:
 	case CMARK_NODE_CUSTOM_INLINE:
+	case CMARK_NODE_FOOTNOTE_DEFINITION:
+	case CMARK_NODE_FOOTNOTE_REFERENCE:
 	case CMARK_NODE_EMPH:
 	case CMARK_NODE_STRONG: break;
 	}

@@ -4,7 +4,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include <cmark.h>
+#include <cmark-gfm.h>
 
 #define URL_MAX   2000
 #define FULL_LINE 55 /* bytes, from which on a line may have been wrapped */
