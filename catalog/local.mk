@@ -39,6 +39,7 @@ include $(srcdir)/catalog/reader/workbook/local.mk
 include $(srcdir)/catalog/reader/xml/local.mk
 include $(srcdir)/catalog/search/index/local.mk
 include $(srcdir)/catalog/search/lists/local.mk
+include $(srcdir)/catalog/search/mention/local.mk
 include $(srcdir)/catalog/search/query/local.mk
 include $(srcdir)/catalog/search/text/local.mk
 include $(srcdir)/catalog/search/translate/local.mk

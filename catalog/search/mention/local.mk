@@ -1,0 +1,3 @@
+libsearch_a_SOURCES += \
+	%D%/mention.h \
+	%D%/place.h

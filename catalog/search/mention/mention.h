@@ -1,0 +1,64 @@
+/* catalog/search/mention/mention.h - finds the places and periods that a question or a title
+ * mentions.
+ *
+ * Titles are read more strictly than questions, because filters use the result.  A change in how
+ * titles are read alters the search index: raise CATALOG_INDEX_VERSION with it.
+ *
+ * Threads  any: the data is constant, and nothing is allocated.
+ */
+#ifndef CATALOG_SEARCH_MENTION_MENTION_H
+#define CATALOG_SEARCH_MENTION_MENTION_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/search/mention/place.h"
+
+#define CATALOG_MENTION_CHARACTERS_MAX 1024 /* the rest of a longer text is ignored */
+#define CATALOG_MENTION_MAX            32   /* in one text; later ones are ignored */
+#define CATALOG_MENTION_COUNTRIES_MAX  8
+
+/* The open ends of "before 1990" and "since 1990". */
+#define CATALOG_MENTION_YEAR_MIN 0
+#define CATALOG_MENTION_YEAR_MAX 9999
+
+enum catalog_mention_kind { CATALOG_MENTION_PLACE, CATALOG_MENTION_PERIOD };
+
+struct catalog_mention {
+	enum catalog_mention_kind kind;
+	/* The bytes of the text.  They include an attached prefix or suffix, and the words of a
+	 * period ("since", "to"), but not the preposition in "in France" or "in 2015". */
+	size_t at, len;
+	const struct catalog_place *place; /* NULL for a period */
+	bool is_demonym;                   /* "French" */
+	int from, to;                      /* the first and the last year of a period */
+};
+
+struct catalog_mention_options {
+	const char *language; /* of the text, as a BCP 47 tag; NULL, "" or "und" if unknown */
+	/* ISO 3166-1 alpha-2 code of the author's country, or NULL.  It decides between places of
+	 * one name.  With "TW", "105年" is the Minguo year 2016; "民國105年" always is. */
+	const char *country;
+	bool is_title;
+};
+
+/* Find the mentions in text, in order and without overlap; the longest name wins.  Bytes that are
+ * not UTF-8 separate words.  Returns the number of mentions. */
+size_t catalog_mention_find(struct catalog_span text, const struct catalog_mention_options *options,
+			    struct catalog_mention ret_mentions[CATALOG_MENTION_MAX]);
+
+/* What the titles of one listing say that it covers.  Start with all fields zero. */
+struct catalog_mention_coverage {
+	char countries[CATALOG_MENTION_COUNTRIES_MAX][3]; /* distinct alpha-2 codes, in capitals */
+	size_t country_count;
+	bool has_years;
+	int from, to; /* the earliest and the latest year; see CATALOG_MENTION_YEAR_MIN */
+};
+
+/* Add the countries and years of one title to coverage.  Only the name of a country counts: a
+ * region, subdivision, city or demonym does not.  language and country are as in the options. */
+void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct catalog_span title,
+			       const char *language, const char *country);
+
+#endif
