@@ -224,6 +224,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/highlight.c %D%/http/page/highlight.h \
 	%D%/http/page/members.c %D%/http/page/members.h \
 	%D%/http/page/names.c %D%/http/page/names.h \
+	%D%/http/page/order.c %D%/http/page/order.h \
 	%D%/http/page/page.c %D%/http/page/page.h \
 	%D%/http/page/pages.c %D%/http/page/pages.h \
 	%D%/http/page/versions.c %D%/http/page/versions.h \

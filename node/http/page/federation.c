@@ -10,6 +10,7 @@
 #include "node/base64.h"
 #include "node/http/page/front.h"
 #include "node/http/page/growth.h"
+#include "node/http/page/order.h"
 #include "node/http/page/trust.h"
 
 #define AMENDMENTS_MAX 20 /* the newest; all are in the charter's file */
@@ -126,7 +127,7 @@ static void add_changes(const struct node_page *page, struct node_view *view, st
 
 /* --- the charter -------------------------------------------------------------------------- */
 
-static void add_council(const struct node_page *page)
+static void add_council(struct node_page *page)
 {
 	const struct catalog_council *council = catalog_charter_council(page->reader.charter);
 	struct node_view *view = node_view_map(page->view, "council");
@@ -141,6 +142,7 @@ static void add_council(const struct node_page *page)
 		node_page_member(page, node_view_map(seats, NULL), "member",
 				 member != NULL ? member->name : "");
 	}
+	node_order_by_name(page, seats, "member.title");
 }
 
 static void add_amendments(const struct node_page *page, struct room *room)
@@ -167,7 +169,7 @@ static void add_amendments(const struct node_page *page, struct room *room)
 
 /* --- motions ------------------------------------------------------------------------------ */
 
-static void add_motion(const struct node_page *page, struct node_view *view,
+static void add_motion(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *motion, struct room *room)
 {
 	const struct catalog_charter *charter = page->reader.charter;
@@ -192,9 +194,10 @@ static void add_motion(const struct node_page *page, struct node_view *view,
 		else
 			node_view_text(node_view_map(list, NULL), "stranger", name);
 	}
+	node_order_by_name(page, list, "voter.title");
 }
 
-static void add_motions(const struct node_page *page, const struct catalog_value *motions,
+static void add_motions(struct node_page *page, const struct catalog_value *motions,
 			struct room *room)
 {
 	struct node_view *list = node_view_list(page->view, "motions");

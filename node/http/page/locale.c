@@ -9,6 +9,7 @@
 #include <strings.h>
 
 #include <unicode/ucal.h>
+#include <unicode/ucol.h>
 #include <unicode/udat.h>
 #include <unicode/udatpg.h>
 #include <unicode/uloc.h>
@@ -57,12 +58,29 @@ void node_locale_close(struct node_locale *locale)
 			udat_close(locale->dates[i]);
 	if (locale->ago != NULL)
 		ureldatefmt_close(locale->ago);
+	if (locale->collator != NULL)
+		ucol_close(locale->collator);
 	free(locale->names);
 }
 
 bool node_locale_is_rtl(const struct node_locale *locale)
 {
 	return uloc_isRightToLeft(locale->id) != 0;
+}
+
+int node_locale_compare(struct node_locale *locale, const char *a, const char *b)
+{
+	UErrorCode status = U_ZERO_ERROR;
+	int order;
+
+	if (locale->collator == NULL) {
+		locale->collator = ucol_open(locale->id, &status);
+		if (locale->collator == NULL)
+			return strcasecmp(a, b);
+		ucol_setAttribute(locale->collator, UCOL_NUMERIC_COLLATION, UCOL_ON, &status);
+	}
+	order = ucol_strcollUTF8(locale->collator, a, -1, b, -1, &status);
+	return U_SUCCESS(status) ? order : strcasecmp(a, b);
 }
 
 /* Append UTF-16 text as UTF-8. */

@@ -25,6 +25,7 @@ struct node_locale {
 	void *sizes[NODE_LOCALE_SIZES]; /* UNumberFormatter */
 	void *dates[NODE_LOCALE_DATES]; /* UDateFormat */
 	void *ago;                      /* URelativeDateTimeFormatter */
+	void *collator;                 /* UCollator */
 	struct node_locale_name *names; /* the cache of node_locale_name() */
 };
 
@@ -34,6 +35,10 @@ void node_locale_close(struct node_locale *locale);
 
 /* Whether it is written from right to left. */
 bool node_locale_is_rtl(const struct node_locale *locale);
+
+/* Compare two names in the alphabetical order of the language, like strcmp().  Digits compare as
+ * numbers. */
+int node_locale_compare(struct node_locale *locale, const char *a, const char *b);
 
 /* Each appends text and returns 0, -ENOMEM. */
 

@@ -15,6 +15,7 @@
 #include "node/http/page/hits.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
+#include "node/http/page/order.h"
 #include "node/http/page/report.h"
 #include "node/http/page/trust.h"
 
@@ -124,7 +125,9 @@ static void add_groups(struct node_page *page, const struct row *rows, size_t co
 		node_view_print(group, "span", "%zu", len);
 		for (size_t k = 0; k < len; k++)
 			add_row(page, list, rows[i + k].member);
+		node_order_by_name(page, list, "member.title");
 	}
+	node_order_by_name(page, groups, "country");
 }
 
 /* Countries to choose from, where all members are too many for a page. */
@@ -140,6 +143,7 @@ static void add_countries(struct node_page *page, const struct row *rows, size_t
 		node_names_add(page, view, "country", "country", rows[i].country);
 		node_view_number(view, "count", (int64_t)len);
 	}
+	node_order_by_name(page, list, "country");
 }
 
 static void add_sectors(struct node_page *page, const struct catalog_value *members,
@@ -171,6 +175,7 @@ static void add_sectors(struct node_page *page, const struct catalog_value *memb
 		node_view_flag(view, "current", chosen != NULL && strcasecmp(chosen, sector) == 0);
 		node_view_number(view, "count", count);
 	}
+	node_order_by_name(page, list, "name");
 }
 
 void node_members_write(struct node_page *page, const struct catalog_value *status,
@@ -271,6 +276,7 @@ static void add_hosted(struct node_page *page, const struct catalog_value *membe
 		node_view_copy(view, member, "name title");
 		node_view_number(view, "count", (int64_t)node_display_shown(member, "live"));
 	}
+	node_order_by_name(page, list, "title");
 }
 
 void node_members_write_one(struct node_page *page, const struct catalog_value *members,

@@ -5,6 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
+#include "node/http/page/order.h"
 #include "node/http/page/trust.h"
 
 #define LINES          20                            /* of the log */
@@ -88,7 +89,7 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 
 /* --- status ------------------------------------------------------------------------------- */
 
-static void add_links(const struct node_page *page, const struct catalog_value *peers)
+static void add_links(struct node_page *page, const struct catalog_value *peers)
 {
 	struct node_view *links, *list;
 
@@ -106,10 +107,12 @@ static void add_links(const struct node_page *page, const struct catalog_value *
 		node_view_bytes(view, "in", catalog_value_get_int(peer, "bytes_in", 0));
 		node_view_bytes(view, "out", catalog_value_get_int(peer, "bytes_out", 0));
 	}
+	node_order_by_name(page, list, "member.title");
 }
 
-static void add_refused(struct node_view *view, const struct catalog_value *status)
+static void add_refused(struct node_page *page, const struct catalog_value *status)
 {
+	struct node_view *view = page->view;
 	const struct catalog_value *out = catalog_value_get(status, "kept_out");
 	struct node_view *list = node_view_list(view, "refused_nodes");
 
@@ -121,13 +124,15 @@ static void add_refused(struct node_view *view, const struct catalog_value *stat
 		node_view_text(node, "member", member[0] != '\0' ? member : "?");
 		node_view_copy(node, one, "reason");
 	}
+	node_order_by_name(page, list, "member");
 	node_view_count(view, "refused_requests",
 			catalog_value_get_int(catalog_value_get(status, "http"), "refused", 0));
 }
 
-static void add_harvests(struct node_view *list, const struct catalog_value *harvests)
+static void add_harvests(struct node_page *page, const struct catalog_value *harvests)
 {
 	static const char *const counts[] = {"new", "changed", "withdrawn"};
+	struct node_view *list = node_view_list(page->view, "harvests");
 
 	for (size_t i = 0; i < catalog_value_count(harvests); i++) {
 		const struct catalog_value *harvest = catalog_value_at(harvests, i, NULL);
@@ -141,6 +146,7 @@ static void add_harvests(struct node_view *list, const struct catalog_value *har
 			node_view_number(view, counts[k],
 					 catalog_value_get_int(harvest, counts[k], 0));
 	}
+	node_order_by_name(page, list, "name");
 }
 
 static void add_log(struct node_view *list, struct node_log *log)
@@ -162,8 +168,8 @@ void node_operator_write(struct node_page *page, const struct catalog_value *sta
 	node_trust_add_warnings(view, status);
 	add_needs(node_view_list(view, "needs"), status, harvests);
 	add_links(page, catalog_value_get(status, "peers"));
-	add_harvests(node_view_list(view, "harvests"), harvests);
-	add_refused(view, status);
+	add_harvests(page, harvests);
+	add_refused(page, status);
 	node_view_bytes(view, "store", catalog_value_get_int(status, "store_bytes", 0));
 	node_view_bytes(view, "index", catalog_value_get_int(status, "index_bytes", 0));
 	node_view_bytes(view, "left", catalog_value_get_int(status, "disk_free_bytes", 0));
