@@ -52,12 +52,11 @@ static uint32_t next(const char *text, size_t len, size_t *at)
 	return n > 0 ? c : ' ';
 }
 
-void node_highlight_read(struct node_highlight *highlight, const char *query)
+static void append_words(struct node_highlight *highlight, const char *query)
 {
 	const UNormalizer2 *normalizer = open_normalizer();
 	size_t len = strlen(query), at = 0;
 
-	highlight->count = 0;
 	while (at < len && highlight->count < NODE_HIGHLIGHT_WORDS_MAX) {
 		size_t start = at, n = 0;
 		uint32_t c = next(query, len, &at);
@@ -73,6 +72,12 @@ void node_highlight_read(struct node_highlight *highlight, const char *query)
 			continue;
 		highlight->words[highlight->count++].len = n;
 	}
+}
+
+void node_highlight_read(struct node_highlight *highlight, const char *query)
+{
+	highlight->count = 0;
+	append_words(highlight, query);
 }
 
 static bool is_small(const struct node_highlight *highlight, size_t i, const char *tag)
@@ -99,6 +104,19 @@ void node_highlight_skip(struct node_highlight *highlight, const char *query, co
 			others.words[others.count++] = highlight->words[i];
 	if (others.count > 0)
 		*highlight = others;
+}
+
+void node_highlight_add(struct node_highlight *highlight, const char *text, const char *tag)
+{
+	size_t kept = highlight->count;
+	char two[3];
+
+	(void)snprintf(two, sizeof two, "%.2s", tag); /* it fits */
+	append_words(highlight, text);
+	for (size_t i = kept; i < highlight->count; i++)
+		if (!is_small(highlight, i, two))
+			highlight->words[kept++] = highlight->words[i];
+	highlight->count = kept;
 }
 
 /* How many bytes of text from at on are a form of a word; 0: none is. */

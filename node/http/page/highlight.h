@@ -8,7 +8,7 @@
 
 #include "node/html.h"
 
-#define NODE_HIGHLIGHT_WORDS_MAX   12
+#define NODE_HIGHLIGHT_WORDS_MAX   80 /* of a query and its translations */
 #define NODE_HIGHLIGHT_LETTERS_MAX 32 /* of one */
 
 /* The words of a query; a plain value. */
@@ -25,6 +25,9 @@ void node_highlight_read(struct node_highlight *highlight, const char *query);
 /* Take out the small words of the query's language ("de la"), or where that is not plain of the
  * reader's (a tag): a search does without them.  Where there are no others they stay. */
 void node_highlight_skip(struct node_highlight *highlight, const char *query, const char *reader);
+
+/* Add the words of a translation, except the stop words of its language (a tag). */
+void node_highlight_add(struct node_highlight *highlight, const char *text, const char *tag);
 
 /* Write text, of which nothing but these marks is markup. */
 void node_highlight_write(struct node_html *html, const struct node_highlight *highlight,

@@ -114,7 +114,7 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 	for (size_t i = 0; i < catalog_value_count(formats) && i < FORMATS_MAX; i++)
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
-	node_view_copy(view, hit, "explanation");
+	node_view_copy(view, hit, "explanation translated");
 	if (like != NULL && page->search != NULL) { /* others with the same title */
 		const struct node_http_search_change with = {"like",
 							     catalog_value_get_text(like, "key")};

@@ -49,6 +49,7 @@ struct node_page {
 					     none */
 	const struct node_http_search *search; /* NULL: the page is of none */
 	struct node_highlight highlight;       /* the words that the helper "highlight" marks */
+	struct node_highlight translations;    /* the same where "translated" is true */
 	struct node_view_arena arena;
 	struct node_view *view; /* the root of the template's data */
 	int64_t now_s;

@@ -259,7 +259,10 @@ static void call_helper(struct renderer *renderer, const struct node_template_op
 	case NODE_TEMPLATE_MARKDOWN: node_prose_write(html, text); break;
 	case NODE_TEMPLATE_DOCUMENT: node_prose_write_document(html, text); break;
 	case NODE_TEMPLATE_HIGHLIGHT:
-		node_highlight_write(html, &renderer->page->highlight, text);
+		node_highlight_write(html,
+				     is_true(find(scope, "translated")) ? &page->translations
+									: &page->highlight,
+				     text);
 		break;
 	case NODE_TEMPLATE_JSONLD: write_jsonld(html, text); break;
 	case NODE_TEMPLATE_STYLESHEET:
