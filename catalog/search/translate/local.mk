@@ -16,6 +16,8 @@ libsearch_a_SOURCES += \
 	%D%/rarity.c %D%/rarity.h \
 	%D%/cache.c %D%/cache.h \
 	%D%/senses.c %D%/senses.h \
+	%D%/synonyms.c %D%/synonyms.h \
+	%D%/topics.c %D%/topics.h \
 	%D%/table.c %D%/table.h \
 	%D%/terms.c %D%/terms.h \
 	%D%/titles.c %D%/titles.h \

@@ -488,6 +488,8 @@ static int translate_span(struct translating *t, size_t first, size_t count)
 	if (r != 0 || phrase.great > GREAT_MAX || is_number(&phrase) ||
 	    t->question->words[first].is_small || t->question->words[first + count - 1].is_small)
 		return 0;
+	if ((t->question->gaps >> (first + 1) & ((UINT32_C(1) << (count - 1)) - 1)) != 0)
+		return 0;
 	if (count == 1)
 		r = catalog_words_parts_is_piece(t->senses.table, t->question->language,
 						 t->question->words, t->question->count, first,
@@ -572,6 +574,9 @@ int catalog_words_translate_find(const struct catalog_words_table *table,
 				     ? t->known_count
 				     : CATALOG_WORDS_TRANSLATE_MAX;
 		memcpy(ret_meant, t->known, *ret_count * sizeof *ret_meant);
+		for (size_t i = 0; i < *ret_count; i++)
+			ret_meant[i].is_synonym =
+				strcmp(ret_meant[i].language, question->language) == 0;
 	}
 	catalog_words_frequency_close(&t->found);
 	free(t);

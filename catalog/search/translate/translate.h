@@ -26,6 +26,8 @@ struct catalog_words_question {
 	char language[CATALOG_WORDS_TABLE_TAG_BYTES]; /* that it is in */
 	char only[CATALOG_WORDS_TABLE_TAG_BYTES];     /* the one to translate into; "": all */
 	bool is_missed; /* no listing has all the words: in their own language, others may do */
+	uint32_t
+		gaps; /* bit n: something was skipped before word n, so no phrase continues there */
 };
 
 struct catalog_words_meant {
@@ -36,13 +38,14 @@ struct catalog_words_meant {
 	/* What it is found by: all of these, the rarest first, or as they stand. */
 	struct catalog_words_word terms[CATALOG_WORDS_TRANSLATE_TERMS_MAX];
 	size_t term_count;
-	size_t rarest;  /* place among them */
-	bool is_word;   /* of one word */
-	bool begins;    /* also found by words that begin so: femicide, femicidio */
-	bool is_phrase; /* of a script without spaces: one after the other */
-	uint64_t found; /* listings that have it, about */
-	float weight;   /* 0 to 1: how surely it is meant */
-	unsigned place; /* among those of these words in that language, from 0 on */
+	size_t rarest;   /* place among them */
+	bool is_word;    /* of one word */
+	bool begins;     /* also found by words that begin so: femicide, femicidio */
+	bool is_phrase;  /* of a script without spaces: one after the other */
+	bool is_synonym; /* it is in the language of the question */
+	uint64_t found;  /* listings that have it, about */
+	float weight;    /* 0 to 1: how surely it is meant */
+	unsigned place;  /* among those of these words in that language, from 0 on */
 };
 
 /* Find them, the likeliest first, in turn by language.  Returns 0, -EBADMSG if the table is
