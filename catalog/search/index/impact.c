@@ -16,6 +16,9 @@ static const struct {
 	[CATALOG_INDEX_FIELD_DESCRIPTION] = {"description", 1.0f, 0.8f, 55},
 	[CATALOG_INDEX_FIELD_PUBLISHER] = {"publisher", 0.7f, 0.5f, 5},
 	[CATALOG_INDEX_FIELD_DISTRIBUTION] = {"distribution", 0.7f, 0.5f, 12},
+	[CATALOG_INDEX_FIELD_CREATOR] = {"creator", 1.0f, 0.3f, 6},
+	[CATALOG_INDEX_FIELD_COLUMN] = {"column", 0.3f, 0.5f, 20},
+	[CATALOG_INDEX_FIELD_MEMBER] = {"member", 0.3f, 0.5f, 5},
 };
 
 uint8_t catalog_index_impact_of(const uint16_t counts[CATALOG_INDEX_FIELD_COUNT],

@@ -16,8 +16,16 @@ enum catalog_index_field {
 	CATALOG_INDEX_FIELD_DESCRIPTION,
 	CATALOG_INDEX_FIELD_PUBLISHER,
 	CATALOG_INDEX_FIELD_DISTRIBUTION,
+	CATALOG_INDEX_FIELD_CREATOR,
+	CATALOG_INDEX_FIELD_COLUMN,
+	CATALOG_INDEX_FIELD_MEMBER, /* the member's title and short name */
 	CATALOG_INDEX_FIELD_COUNT
 };
+_Static_assert(CATALOG_INDEX_FIELD_COUNT <= 8, "a posting has one byte for its fields");
+
+/* The fields that name the organisation behind a listing, as bits. */
+#define CATALOG_INDEX_FIELDS_NAMES                                                                 \
+	(1u << CATALOG_INDEX_FIELD_PUBLISHER | 1u << CATALOG_INDEX_FIELD_MEMBER)
 
 #define CATALOG_INDEX_IMPACT_K1 1.2f
 

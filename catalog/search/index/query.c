@@ -81,7 +81,8 @@ static bool is(const char *text, size_t len, const char *name)
 static enum catalog_index_field field_of(const char *name, size_t len)
 {
 	for (int f = 0; f < CATALOG_INDEX_FIELD_COUNT; f++)
-		if (is(name, len, catalog_index_impact_field((enum catalog_index_field)f)))
+		if (f != CATALOG_INDEX_FIELD_MEMBER && /* "member:" is the facet */
+		    is(name, len, catalog_index_impact_field((enum catalog_index_field)f)))
 			return (enum catalog_index_field)f;
 	return CATALOG_INDEX_FIELD_COUNT;
 }

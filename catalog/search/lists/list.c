@@ -11,12 +11,11 @@
 
 #include "catalog/search/lists/little_endian.h"
 
-#define BLOCK     CATALOG_INDEX_LIST_BLOCK
-#define WINDOW    CATALOG_INDEX_LIST_WINDOW
-#define MASK_BITS 5    /* of the fields of a posting */
-#define MIXED     0x80 /* not all postings have the same */
+#define BLOCK  CATALOG_INDEX_LIST_BLOCK
+#define WINDOW CATALOG_INDEX_LIST_WINDOW
+#define MIXED  0 /* in place of the fields: not all postings have the same */
 
-#define FIELDS_BYTES(count) (1 + ((count) + 7) / 8 + ((count)*MASK_BITS + 7) / 8)
+#define FIELDS_BYTES(count) (2 + ((count) + 7) / 8 + (count))
 
 #define FEW_MAX CATALOG_INDEX_LIST_FEW_MAX
 
@@ -110,11 +109,11 @@ static bool unpack_slots(const uint8_t *bytes, unsigned width, uint32_t base, ui
 #undef OF_WIDTH
 }
 
-/* Fields of the postings of a block: those that most have, and whether any has others; then a bit
- * for each posting, whether it has others; then the fields of those that have, MASK_BITS each. */
+/* Fields of the postings of a block: one byte if all have the same.  Otherwise MIXED, the most common
+ * fields, a bit for each posting that has others, and a byte for each of those. */
 static uint8_t commonest(const uint8_t *fields, size_t count)
 {
-	uint8_t counts[1u << MASK_BITS] = {0}, best = fields[0];
+	uint8_t counts[UINT8_MAX + 1] = {0}, best = fields[0];
 
 	for (size_t i = 0; i < count; i++)
 		if (++counts[fields[i]] > counts[best])
@@ -125,16 +124,14 @@ static uint8_t commonest(const uint8_t *fields, size_t count)
 /* Returns how many bytes they are, FIELDS_BYTES at most. */
 static size_t pack_fields(uint8_t *bytes, const uint8_t *fields, size_t count)
 {
-	uint8_t most, *differ = bytes + 1;
+	uint8_t most, *differ = bytes + 2;
 	uint8_t *others = differ + (count + 7) / 8;
-	uint32_t held = 0;
-	unsigned bits = 0;
 	size_t same = 1;
 
 	while (same < count && fields[same] == fields[0])
 		same++;
 	bytes[0] = fields[0];
-	if (same == count) /* of most lists */
+	if (same == count && fields[0] != MIXED) /* of most lists */
 		return 1;
 	most = commonest(fields, count);
 	memset(differ, 0, (count + 7) / 8);
@@ -142,30 +139,27 @@ static size_t pack_fields(uint8_t *bytes, const uint8_t *fields, size_t count)
 		if (fields[i] == most)
 			continue;
 		differ[i / 8] |= (uint8_t)(1u << i % 8);
-		held |= (uint32_t)fields[i] << bits;
-		for (bits += MASK_BITS; bits >= 8; bits -= 8, held >>= 8)
-			*others++ = (uint8_t)held;
+		*others++ = fields[i];
 	}
-	if (bits > 0)
-		*others++ = (uint8_t)held;
-	bytes[0] = most | MIXED;
+	bytes[0] = MIXED;
+	bytes[1] = most;
 	return (size_t)(others - bytes);
 }
 
 /* How long they are; 0 if the bytes are none. */
 static size_t fields_len(struct catalog_span bytes, size_t count)
 {
-	size_t len = 1 + (count + 7) / 8, others = 0;
+	size_t len = 2 + (count + 7) / 8, others = 0;
 
-	if (bytes.len == 0 || (bytes.bytes[0] & ~MIXED) >> MASK_BITS != 0)
+	if (bytes.len == 0)
 		return 0;
-	if ((bytes.bytes[0] & MIXED) == 0)
+	if (bytes.bytes[0] != MIXED)
 		return 1;
 	if (bytes.len < len)
 		return 0;
-	for (size_t i = 1; i < len; i++)
+	for (size_t i = 2; i < len; i++)
 		others += (size_t)__builtin_popcount(bytes.bytes[i]);
-	len += (others * MASK_BITS + 7) / 8;
+	len += others;
 	return len <= bytes.len ? len : 0;
 }
 
@@ -180,23 +174,14 @@ bool catalog_index_list_pass_fields(struct catalog_span *bytes, uint32_t count)
 
 static bool unpack_fields(struct catalog_span *bytes, uint8_t *fields, size_t count)
 {
-	const uint8_t *differ = bytes->bytes + 1, *others = differ + (count + 7) / 8;
-	size_t len = fields_len(*bytes, count);
+	size_t len = fields_len(*bytes, count), other = 2 + (count + 7) / 8;
 
 	if (len == 0)
 		return false;
-	memset(fields, bytes->bytes[0] & ~MIXED, count);
-	for (size_t i = 0, bit = 0; len > 1 && i < count; i++) {
-		unsigned held;
-
-		if ((differ[i / 8] >> i % 8 & 1) == 0)
-			continue;
-		held = others[bit / 8];
-		if (bit % 8 > 8 - MASK_BITS)
-			held |= (unsigned)others[bit / 8 + 1] << 8;
-		fields[i] = held >> bit % 8 & ((1u << MASK_BITS) - 1);
-		bit += MASK_BITS;
-	}
+	memset(fields, bytes->bytes[len > 1], count);
+	for (size_t i = 0; other < len && i < count; i++)
+		if ((bytes->bytes[2 + i / 8] >> i % 8 & 1) != 0)
+			fields[i] = bytes->bytes[other++];
 	bytes->bytes += len;
 	bytes->len -= len;
 	return true;

@@ -81,7 +81,7 @@ static struct catalog_index_posting make(struct maker *maker, uint32_t length)
 	posting.slot = maker->base + random_next(&maker->seed) % (length > 9000 ? 20 : wide);
 	maker->base = posting.slot + 1;
 	posting.impact = (uint8_t)random_next(&maker->seed);
-	posting.fields = length % 2 == 0 ? 4 : (uint8_t)(1 + random_next(&maker->seed) % 31);
+	posting.fields = length % 2 == 0 ? 4 : (uint8_t)(1 + random_next(&maker->seed) % 255);
 	maker->place_count = random_next(&maker->seed) % 50 == 0
 				     ? PLACES_MAX
 				     : 1 + random_next(&maker->seed) % 3;
