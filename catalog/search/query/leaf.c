@@ -352,6 +352,7 @@ int catalog_index_leaf_begin(struct catalog_index_hands *hands,
 		case CATALOG_INDEX_LEAF_ISSUED:
 		case CATALOG_INDEX_LEAF_MODIFIED:
 		case CATALOG_INDEX_LEAF_TIME:
+		case CATALOG_INDEX_LEAF_UNSTATED:
 		case CATALOG_INDEX_LEAF_BBOX: break;
 		}
 	}
@@ -400,6 +401,7 @@ uint32_t catalog_index_leaf_next(struct catalog_index_hands *hands, uint16_t nth
 	case CATALOG_INDEX_LEAF_ISSUED:
 	case CATALOG_INDEX_LEAF_MODIFIED:
 	case CATALOG_INDEX_LEAF_TIME:
+	case CATALOG_INDEX_LEAF_UNSTATED:
 	case CATALOG_INDEX_LEAF_BBOX: break;
 	}
 	return from;

@@ -271,6 +271,7 @@ static int leaf_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 	case CATALOG_INDEX_LEAF_ISSUED:
 	case CATALOG_INDEX_LEAF_MODIFIED:
 	case CATALOG_INDEX_LEAF_TIME:
+	case CATALOG_INDEX_LEAF_UNSTATED:
 	case CATALOG_INDEX_LEAF_BBOX:
 		r = catalog_index_number_window(match->hands.txn, match->hands.segment, leaf,
 						window, need, bits);
@@ -308,6 +309,7 @@ static uint64_t guess(const struct catalog_index_match *match,
 	case CATALOG_INDEX_LEAF_ISSUED:
 	case CATALOG_INDEX_LEAF_MODIFIED:
 	case CATALOG_INDEX_LEAF_TIME:
+	case CATALOG_INDEX_LEAF_UNSTATED:
 	case CATALOG_INDEX_LEAF_BBOX: break;
 	}
 	return UINT64_MAX; /* each document is looked at */

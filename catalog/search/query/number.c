@@ -30,6 +30,15 @@ static bool meets_box(const struct catalog_index_leaf *leaf, const float box[4])
 	return south_north && (box[0] <= asked[2] || box[2] >= asked[0]);
 }
 
+static bool is_unstated(const struct catalog_index_leaf *leaf,
+			const struct catalog_index_column *column, uint32_t slot)
+{
+	uint32_t ids[CATALOG_INDEX_FACET_VALUES_MAX];
+	uint32_t count = column->none ? 0 : catalog_index_columns_ids(column, slot, ids);
+
+	return count == 0 || (count == 1 && ids[0] == leaf->from);
+}
+
 /* Whether the document in a slot meets a leaf, whose column this is. */
 static bool meets(const struct catalog_index_leaf *leaf, const struct catalog_index_column *column,
 		  uint32_t slot)
@@ -53,6 +62,7 @@ static bool meets(const struct catalog_index_leaf *leaf, const struct catalog_in
 	case CATALOG_INDEX_LEAF_MODIFIED:
 		seconds = catalog_index_columns_u32(column, slot);
 		return seconds > 0 && seconds >= leaf->from && seconds <= leaf->to;
+	case CATALOG_INDEX_LEAF_UNSTATED: return is_unstated(leaf, column, slot);
 	case CATALOG_INDEX_LEAF_WORD:
 	case CATALOG_INDEX_LEAF_PHRASE:
 	case CATALOG_INDEX_LEAF_PREFIX:
@@ -71,12 +81,14 @@ int catalog_index_number_window(struct catalog_txn *txn,
 		       : leaf->kind == CATALOG_INDEX_LEAF_MODIFIED ? CATALOG_INDEX_COLUMNS_MODIFIED
 		       : leaf->kind == CATALOG_INDEX_LEAF_TIME     ? CATALOG_INDEX_COLUMNS_TIME
 								   : CATALOG_INDEX_COLUMNS_BBOX;
+	uint32_t slots = catalog_index_segment_window_slots(segment->slots, window);
+	bool is_facet = leaf->kind == CATALOG_INDEX_LEAF_UNSTATED;
 	struct catalog_index_column column;
-	int r = catalog_index_columns_get(
-		txn, segment->id, window, kind,
-		catalog_index_segment_window_slots(segment->slots, window), &column);
+	int r = is_facet ? catalog_index_columns_get_facet(txn, segment->id, window, leaf->facet,
+							   slots, &column)
+			 : catalog_index_columns_get(txn, segment->id, window, kind, slots, &column);
 
-	for (uint32_t w = 0; r == 0 && !column.none && w < WINDOW_WORDS; w++)
+	for (uint32_t w = 0; r == 0 && (is_facet || !column.none) && w < WINDOW_WORDS; w++)
 		for (uint64_t left = need[w]; left != 0; left &= left - 1) {
 			uint32_t bit = (uint32_t)__builtin_ctzll(left);
 

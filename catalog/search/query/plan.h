@@ -61,6 +61,7 @@ enum catalog_index_leaf_kind {
 	CATALOG_INDEX_LEAF_MODIFIED,
 	CATALOG_INDEX_LEAF_TIME,
 	CATALOG_INDEX_LEAF_BBOX,
+	CATALOG_INDEX_LEAF_UNSTATED, /* no value of the facet, or only that with the number `from` */
 };
 
 struct catalog_index_leaf {
