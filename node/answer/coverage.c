@@ -1,5 +1,6 @@
-/* node/answer/coverage.c - fifteen searches, each counted by country: one for all, and one for each
- * industry.  An index of its own would be written at every publishing for a table that few look at.
+/* node/answer/coverage.c - sixteen searches, each counted by country: for all listings, for each
+ * industry, and for any industry.  An index of its own would be written at every publishing for a
+ * table that few look at.
  */
 #include "node/answer/coverage.h"
 
@@ -19,18 +20,20 @@
 
 #define LETTERS   26
 #define COUNTRIES (LETTERS * LETTERS) /* two letters */
-#define COLUMNS   (1 + CATALOG_THEME_INDUSTRIES)
+#define ANY       (1 + CATALOG_THEME_INDUSTRIES) /* the column of listings with any industry */
+#define COLUMNS   (ANY + 1)
 
 struct table {
 	uint64_t counts[COUNTRIES][COLUMNS]; /* column 0: all */
+	bool is_partial;
 };
 
-/* Count what has a theme (NULL: all) by country, in a column. */
+/* Count the listings with any of the themes (one per line; NULL: all) by country, in a column. */
 static int count(struct catalog_txn *txn, const char *theme, size_t column, struct table *table,
-		 bool *is_partial, const char **why)
+		 const char **why)
 {
 	const struct catalog_query query = {.text = "",
-					    .theme = theme,
+					    .values[CATALOG_INDEX_FACET_THEME] = theme,
 					    .facets = UINT32_C(1) << CATALOG_INDEX_FACET_COUNTRY,
 					    .facet_values = CATALOG_INDEX_VALUES_MAX,
 					    .limit = 1};
@@ -47,9 +50,28 @@ static int count(struct catalog_txn *txn, const char *theme, size_t column, stru
 				      tolower((unsigned char)code[1]) - 'a'][column] =
 				facet->values[i].count;
 	}
-	*is_partial = *is_partial || found.partial;
+	table->is_partial = table->is_partial || found.partial;
 	if (r == 0)
 		catalog_index_found_close(&found);
+	return r;
+}
+
+static int count_all(struct catalog_txn *txn, struct table *table, const char **why)
+{
+	struct catalog_buffer any = {0};
+	int r = count(txn, NULL, 0, table, why);
+
+	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES && r == 0; i++) {
+		const char *name = catalog_theme_industry(i)->name;
+
+		r = count(txn, name, 1 + i, table, why);
+		if (r == 0)
+			r = catalog_buffer_print(&any, "%s%c", name,
+						 i + 1 < CATALOG_THEME_INDUSTRIES ? '\n' : '\0');
+	}
+	if (r == 0)
+		r = count(txn, (const char *)any.bytes, ANY, table, why);
+	catalog_buffer_close(&any);
 	return r;
 }
 
@@ -86,6 +108,8 @@ static bool is_country(size_t place)
 static int add_country(const struct table *table, size_t place, struct catalog_value *countries)
 {
 	struct catalog_value *industries = catalog_value_new_map();
+	uint64_t all = table->counts[place][0], classified = table->counts[place][ANY];
+	uint64_t unclassified = all > classified ? all - classified : 0;
 	struct catalog_value *fields;
 	char code[3];
 
@@ -102,8 +126,12 @@ static int add_country(const struct table *table, size_t place, struct catalog_v
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "country", code);
 	catalog_map_bool(&fields, "least_developed", is_least_developed(place));
-	catalog_map_count(&fields, "datasets", table->counts[place][0]);
+	catalog_map_count(&fields, "datasets", all);
 	catalog_map_value(&fields, "industries", industries);
+	catalog_map_count(&fields, "unclassified", unclassified);
+	/* A listing that is unclassified, or not indexed yet, may belong to any industry. */
+	catalog_map_text(&fields, "gaps",
+			 unclassified > 0 || table->is_partial ? "unknown" : "known");
 	return catalog_map_append(&fields, countries);
 }
 
@@ -115,7 +143,7 @@ int node_coverage_answer(const struct node_control_options *options,
 	struct table *table = calloc(1, sizeof *table);
 	struct catalog_value *fields;
 	struct catalog_txn *txn;
-	bool is_partial = false;
+	bool is_partial;
 	uint64_t missing = 0;
 	const char *why = "";
 	int r;
@@ -128,12 +156,11 @@ int node_coverage_answer(const struct node_control_options *options,
 		free(table);
 		return r;
 	}
-	r = count(txn, NULL, 0, table, &is_partial, &why);
-	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES && r == 0; i++)
-		r = count(txn, catalog_theme_industry(i)->name, 1 + i, table, &is_partial, &why);
+	r = count_all(txn, table, &why);
 	if (r == 0)
 		r = catalog_index_later_count(txn, &missing);
 	catalog_store_end(txn);
+	is_partial = table->is_partial = table->is_partial || missing > 0;
 	countries = catalog_value_new_list();
 	if (r == 0 && countries == NULL)
 		r = -ENOMEM;
@@ -145,7 +172,7 @@ int node_coverage_answer(const struct node_control_options *options,
 	if (r == 0) {
 		fields = catalog_map_new();
 		catalog_map_value(&fields, "countries", countries);
-		catalog_map_bool(&fields, "partial", is_partial || missing > 0);
+		catalog_map_bool(&fields, "partial", is_partial);
 		countries = NULL; /* taken */
 		r = catalog_map_close(&fields, ret_answer);
 	}

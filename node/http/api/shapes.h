@@ -60,10 +60,13 @@
 	"title_lang:text|null,snippet:text|null,snippet_lang?:text|null,entry:int,"                \
 	"score:number,modified:text|null," BRIEF                                                   \
 	",usage?:text,usage_reason?:text,usage_because?:" BECAUSE                                  \
-	",like?:{count:int,key:text},explanation?:text," PROOF "}]"
+	",like?:{count:int,key:text},translated?:bool,copies?:[{member:text,id:text,"              \
+	"member_title?:text,title?:text,title_lang?:text|null}],explanation?:text," PROOF "}]"
+#define UNDERSTOOD "[{kind:text,text:text,code?:text,countries?:[text],name?:text,from?:int,to?:int}]"
 #define SEARCHED "[{word:text,language:text,translations:[text]}]"
 #define SEARCH_SHAPE                                                                               \
 	"{total:int,more?:int,offset:int,hits:" HITS                                               \
+	",understood?:" UNDERSTOOD ",left_out?:map"                                                \
 	",cursor?:text,did_you_mean?:text,partial?:bool,index_missing?:int,"                       \
 	"facets?:map,facet_totals?:map,searched?:" SEARCHED ",others?:{total:int,hits:" HITS       \
 	",searched:" SEARCHED ",did_you_mean?:text,left_out?:text}}"
@@ -80,8 +83,8 @@
 	"title:text|null,changes?:[{field:text,from?:text|null,to?:text|null,added?:int,"          \
 	"removed?:int}]}],older:bool}"
 #define COVERAGE_SHAPE                                                                             \
-	"{countries:[{country:text,least_developed:bool,datasets:int,industries:map}],partial:"    \
-	"bool}"
+	"{countries:[{country:text,least_developed:bool,datasets:int,industries:map,"              \
+	"unclassified:int,gaps:text}],partial:bool}"
 
 #define HIDDEN_SHAPE "{listings:int,reasons:[{reason:text,by:text,listings:int}]}"
 

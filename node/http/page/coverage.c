@@ -110,6 +110,9 @@ static void add_row(struct node_page *page, struct node_view *list, const struct
 	struct node_view *view = node_view_map(list, NULL), *cells = node_view_list(view, "cells");
 
 	node_view_copy(view, one, "country");
+	node_view_count(view, "unclassified", catalog_value_get_int(one, "unclassified", 0));
+	node_view_flag(view, "unknown",
+		       strcmp(catalog_value_get_text(one, "gaps"), "unknown") == 0);
 	node_names_add(page, view, "name", "country", catalog_value_get_text(one, "country"));
 	add_cell(cells, "", catalog_value_get_int(one, "datasets", 0));
 	for (size_t i = 0; i < CATALOG_THEME_INDUSTRIES; i++) {
@@ -147,8 +150,9 @@ void node_coverage_write(struct node_page *page, const struct catalog_value *cov
 int node_coverage_write_csv(const struct catalog_value *coverage, struct catalog_buffer *buffer)
 {
 	const struct catalog_value *countries = catalog_value_get(coverage, "countries");
-	const char *cells[3 + CATALOG_THEME_INDUSTRIES] = {"country", "least_developed",
-							   "datasets"};
+	enum { UNCLASSIFIED = 3 + CATALOG_THEME_INDUSTRIES, GAPS };
+	const char *cells[] = {"country", "least_developed", "datasets",
+			       [UNCLASSIFIED] = "unclassified", [GAPS] = "gaps"};
 	const size_t count = sizeof cells / sizeof *cells;
 	char numbers[sizeof cells / sizeof *cells][sizeof "-9223372036854775808"];
 	int r;
@@ -162,11 +166,15 @@ int node_coverage_write_csv(const struct catalog_value *coverage, struct catalog
 
 		cells[0] = catalog_value_get_text(one, "country");
 		cells[1] = catalog_value_get_bool(one, "least_developed") ? "yes" : "no";
-		for (size_t k = 2; k < count; k++) {
-			const char *key = k == 2 ? "datasets" : catalog_theme_industry(k - 3)->name;
+		cells[GAPS] = catalog_value_get_text(one, "gaps");
+		for (size_t k = 2; k <= UNCLASSIFIED; k++) {
+			bool is_industry = k > 2 && k < UNCLASSIFIED;
+			const char *key = is_industry ? catalog_theme_industry(k - 3)->name
+					  : k == 2    ? "datasets"
+						      : "unclassified";
 
 			(void)snprintf(numbers[k], sizeof numbers[k], "%" PRId64,
-				       catalog_value_get_int(k == 2 ? one : industries, key, 0));
+				       catalog_value_get_int(is_industry ? industries : one, key, 0));
 			cells[k] = numbers[k];
 		}
 		r = catalog_csv_row(cells, count, CATALOG_CSV_QUOTE_TEXT, buffer);
