@@ -1,21 +1,38 @@
 #include "node/http/page/lists.h"
 
 #include <errno.h>
-#include <stdlib.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "catalog/base/csv.h"
-#include "catalog/base/map.h"
-#include "catalog/export/cite.h"
 #include "catalog/base/value_get.h"
-#include "node/html.h"
-#include "node/http/export/item.h"
+#include "catalog/export/cite.h"
+#include "catalog/export/facts.h"
+#include "catalog/ledger/hiding/display.h"
+#include "node/answer/search.h"
 #include "node/http/api/search.h"
+#include "node/http/export/item.h"
 
-#define AT_ONCE 100 /* hits of one question */
-#define COLUMNS 8
-#define BOM     "\xef\xbb\xbf" /* U+FEFF */
+#define COLUMNS      13
+#define STEP_BYTES   ((size_t)64 * 1024) /* written with one snapshot, or one longer hit */
+#define LIMIT_DIGITS 9
+#define BOM          "\xef\xbb\xbf" /* U+FEFF */
+
+struct saving {
+	struct node_session *session;
+	struct catalog_store *store;
+	const struct catalog_charter *charter;
+	char *site, *base;
+	bool is_table;
+	struct catalog_value *request, *found; /* of the current page */
+	size_t next;                           /* of the hits in found */
+	size_t wanted;                         /* hits that may still be written */
+	struct catalog_buffer entry, text;
+	size_t read; /* of text */
+};
+
+/* --- rows --------------------------------------------------------------------------------- */
 
 /* "csv, json": a list as the text of one cell.  Names of formats may have blanks. */
 static int join(const struct catalog_value *list, struct catalog_buffer *text)
@@ -28,171 +45,288 @@ static int join(const struct catalog_value *list, struct catalog_buffer *text)
 	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
 }
 
-static int put_header(const struct node_http_context *context, struct catalog_buffer *csv)
+/* The addresses of a listing's files, separated by spaces, and the number that did not fit. */
+static int join_files(const struct catalog_value *listing, struct catalog_buffer *text,
+		      size_t *ret_omitted)
 {
-	static const char *const titles[COLUMNS] = {"title",   "publisher", "country", "licence",
-						    "formats", "changed",   "url",     "use"};
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	int r = 0;
+
+	*ret_omitted = 0;
+	for (size_t i = 0; i < catalog_value_count(files) && r == 0; i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+		const char *url = catalog_value_get_text(file, "downloadURL");
+		size_t before = text->len;
+
+		if (url[0] == '\0')
+			url = catalog_value_get_text(file, "accessURL");
+		if (url[0] != '\0' && before > 0)
+			r = catalog_buffer_append(text, " ", 1);
+		for (; *url != '\0' && r == 0; url++)
+			r = *url == ' ' ? catalog_buffer_append(text, "%20", 3)
+					: catalog_buffer_append(text, url, 1);
+		if (text->len > NODE_LISTS_FILES_BYTES_MAX) {
+			text->len = before;
+			(*ret_omitted)++;
+		}
+	}
+	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
+}
+
+/* New columns go at the end, because programs read the released ones by position. */
+static int put_header(const struct node_http_request *request, struct catalog_buffer *csv)
+{
+	static const char *const titles[COLUMNS] = {
+		"title", "publisher", "country", "licence", "formats", "changed",      "url",
+		"use",   "member",    "id",      "doi",     "files",   "files_omitted"};
 	int r = 0;
 
 	/* CKAN's dumps have the same parameter: programs want no mark, Excel does. */
-	if (node_http_request_parameter(context->request, "bom") != NULL)
+	if (node_http_request_parameter(request, "bom") != NULL)
 		r = catalog_buffer_append(csv, BOM, strlen(BOM));
 	return r == 0 ? catalog_csv_row(titles, COLUMNS, CATALOG_CSV_QUOTE_TEXT, csv) : r;
 }
 
-static int put_hit(const struct node_http_context *context, const struct catalog_value *hit,
-		   struct catalog_buffer *csv)
+static int put_row(struct saving *saving, const struct catalog_value *hit,
+		   const struct node_http_item *item)
 {
-	const char *name = catalog_value_get_text(hit, "member");
-	const struct catalog_member *member = catalog_charter_member_named(context->charter, name);
 	const char *publisher = catalog_value_get_text(hit, "publisher");
-	struct catalog_buffer url = {0}, countries = {0}, formats = {0};
-	struct node_html html = {.buffer = &url};
+	struct catalog_buffer url = {0}, countries = {0}, formats = {0}, files = {0};
 	char day[sizeof "2024-05-01"]; /* one form in the column: spreadsheets and pandas know it */
-	int r;
+	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES], number[24];
+	size_t omitted = 0;
+	int r = catalog_buffer_print(&url, "%s/listing/%s%c", saving->base,
+				     (const char *)item->path.bytes, '\0');
 
-	(void)snprintf(day, sizeof day, "%s", catalog_value_get_text(hit, "modified"));
-	if (publisher[0] == '\0' && member != NULL)
-		publisher = member->title;
-	node_html_raw(&html, context->base);
-	node_html_raw(&html, "/listing/");
-	node_html_segment(&html, name);
-	node_html_raw(&html, "/");
-	node_html_segment(&html, catalog_value_get_text(hit, "id"));
-	r = html.failed != 0 ? html.failed : catalog_buffer_append(&url, "", 1);
 	if (r == 0)
 		r = join(catalog_value_get(hit, "countries"), &countries);
 	if (r == 0)
 		r = join(catalog_value_get(hit, "formats"), &formats);
+	if (r == 0)
+		r = join_files(item->item.listing, &files, &omitted);
+	(void)snprintf(day, sizeof day, "%s", catalog_value_get_text(hit, "modified"));
+	(void)snprintf(number, sizeof number, "%zu", omitted); /* it fits */
 	if (r == 0) {
 		const char *cells[COLUMNS] = {
 			catalog_value_get_text(hit, "title"),
-			publisher,
+			publisher[0] != '\0' ? publisher : item->item.member_title,
 			(const char *)countries.bytes,
 			catalog_value_get_text(hit, "licence"),
 			(const char *)formats.bytes,
 			day,
 			(const char *)url.bytes,
-			catalog_value_get_text(catalog_value_get(hit, "use"), "answer")};
+			catalog_value_get_text(catalog_value_get(hit, "use"), "answer"),
+			item->item.member,
+			item->item.id,
+			catalog_export_facts_doi(&item->item, doi) ? doi : NULL,
+			(const char *)files.bytes,
+			number};
 
-		r = catalog_csv_row(cells, COLUMNS, CATALOG_CSV_QUOTE_ALL, csv);
+		r = catalog_csv_row(cells, COLUMNS, CATALOG_CSV_QUOTE_ALL, &saving->text);
 	}
 	catalog_buffer_close(&countries);
 	catalog_buffer_close(&formats);
+	catalog_buffer_close(&files);
 	catalog_buffer_close(&url);
 	return r;
 }
 
-/* Ask for the AT_ONCE hits after a cursor ("": the first).  The caller owns *ret_found. */
-static int ask(const struct node_http_context *context, const struct node_http_search *search,
-	       const char *cursor, struct catalog_value **ret_found, struct node_error *ret_error)
+/* Append a hit.  One that was hidden or erased since the search is omitted. */
+static int put_hit(struct saving *saving, struct catalog_txn *txn, const struct catalog_value *hit)
 {
-	struct catalog_value *request = catalog_value_new_map();
-	int r = request == NULL
-			? -ENOMEM
-			: catalog_value_set(request, "op", catalog_value_new_string("search"));
+	const struct node_http_item_place place = {saving->charter, saving->site};
+	const struct catalog_member *member = catalog_charter_member_named(
+		saving->charter, catalog_value_get_text(hit, "member"));
+	struct catalog_arrival arrival = {.index = catalog_value_get_count(hit, "entry")};
+	struct node_http_item item;
+	int r;
 
+	if (member == NULL)
+		return 0;
+	arrival.log = member->index;
+	saving->entry.len = 0;
+	r = catalog_display_read(txn, arrival.log, arrival.index, &saving->entry, NULL);
+	if (r == 0 &&
+	    catalog_entry_decode(catalog_buffer_span(&saving->entry), &arrival.entry) != 0)
+		r = -EIO;
 	if (r == 0)
-		r = node_http_search_fill(search, "search", request, ret_error);
-	if (r == 0)
-		r = catalog_value_set(request, "limit", catalog_value_new_int(AT_ONCE));
-	/* Each by itself, also those of one title. */
-	if (r == 0 && node_http_search_get(search, "like") == NULL)
-		r = catalog_value_set(request, "like", catalog_value_new_string("all"));
-	if (r == 0 && cursor[0] != '\0') {
-		r = catalog_value_set(request, "cursor", catalog_value_new_string(cursor));
-		catalog_value_free(catalog_value_take(request, "offset")); /* before the first */
-	}
-	if (r == -ENOMEM)
-		(void)node_error_set(ret_error, r, "out of memory");
-	if (r == 0)
-		r = node_control_handle(context->session, request, ret_found, ret_error);
-	catalog_value_free(request);
+		r = node_http_item_read(&place, &arrival, &item);
+	if (r != 0)
+		return r == -ENOENT || r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	r = saving->is_table ? put_row(saving, hit, &item)
+			     : catalog_export_cite_write(CATALOG_EXPORT_CITE_BIBTEX, &item.item,
+							 &saving->text);
+	node_http_item_close(&item);
 	return r;
 }
 
-/* Append a hit as BibTeX.  One that was withdrawn or hidden meanwhile is left out. */
-static int put_reference(struct node_http_context *context, const struct catalog_value *hit,
-			 struct catalog_buffer *bibtex)
+/* --- pages -------------------------------------------------------------------------------- */
+
+/* Replace the current page by the answer to the request. */
+static int ask(struct saving *saving, struct node_error *ret_error)
 {
-	struct catalog_value *show = NULL;
-	struct node_http_item item;
-	struct catalog_value *fields;
 	int r;
 
-	fields = catalog_map_new();
-	catalog_map_text(&fields, "op", "show");
-	catalog_map_text(&fields, "member", catalog_value_get_text(hit, "member"));
-	catalog_map_text(&fields, "id", catalog_value_get_text(hit, "id"));
-	if (fields == NULL)
-		return -ENOMEM;
-	r = node_control_handle(context->session, fields, &show, NULL);
-	catalog_map_drop(&fields);
-	if (r == 0)
-		r = node_http_item_of(context, show, &item);
-	if (r == 0) {
-		r = catalog_export_cite_write(CATALOG_EXPORT_CITE_BIBTEX, &item.item, bibtex);
-		node_http_item_close(&item);
-	}
-	catalog_value_free(show);
-	return r == -ENOENT || r == -ENODATA || r == CATALOG_HIDDEN_ERROR ? 0 : r;
+	catalog_value_free(saving->found);
+	saving->found = NULL;
+	saving->next = 0;
+	r = node_control_handle(saving->session, saving->request, &saving->found, ret_error);
+	/* A file does not say that something is missing in it. */
+	if (r == 0 && catalog_value_get_bool(saving->found, "partial"))
+		r = node_error_set(ret_error, -EAGAIN,
+				   "the search results are incomplete; try again later or add "
+				   "filters");
+	return r;
 }
 
-/* How many are wanted: all that there may be, unless limit says fewer.  Returns 0, -EINVAL. */
-static int read_limit(const struct node_http_search *search, size_t count_max, size_t *ret_wanted,
+/* Get the next page, or set wanted to 0 after the last. */
+static int turn_page(struct saving *saving)
+{
+	const char *cursor = catalog_value_get_text(saving->found, "cursor");
+	int64_t offset = catalog_value_get_int(saving->found, "offset", 0) + (int64_t)saving->next;
+	/* The list of translated matches has no cursor. */
+	bool by_offset = strcmp(catalog_value_get_text(saving->request, "translate"), "only") == 0;
+	int r;
+
+	if (saving->next == 0 ||
+	    (by_offset ? offset >= catalog_value_get_int(saving->found, "total", 0)
+		       : cursor[0] == '\0')) {
+		saving->wanted = 0;
+		return 0;
+	}
+	r = catalog_value_set(saving->request, "offset",
+			      catalog_value_new_int(by_offset ? offset : 0));
+	if (r == 0 && !by_offset)
+		r = catalog_value_set(saving->request, "cursor", catalog_value_new_string(cursor));
+	return r == 0 ? ask(saving, NULL) : r;
+}
+
+/* Write the next hits of the current page, or turn the page. */
+static int write_some(struct saving *saving)
+{
+	const struct catalog_value *hits = catalog_value_get(saving->found, "hits");
+	struct catalog_txn *txn;
+	int r;
+
+	if (saving->next == catalog_value_count(hits))
+		return turn_page(saving);
+	r = catalog_store_begin(saving->store, &txn);
+	if (r != 0)
+		return r;
+	while (r == 0 && saving->wanted > 0 && saving->next < catalog_value_count(hits) &&
+	       saving->text.len < STEP_BYTES) {
+		r = put_hit(saving, txn, catalog_value_at(hits, saving->next++, NULL));
+		saving->wanted--;
+	}
+	catalog_store_end(txn);
+	return r;
+}
+
+static ssize_t read_saving(void *arg, char *ret_bytes, size_t len_max)
+{
+	struct saving *saving = arg;
+	size_t len;
+
+	while (saving->read == saving->text.len) {
+		int r;
+
+		if (saving->wanted == 0)
+			return 0;
+		saving->text.len = saving->read = 0;
+		r = write_some(saving);
+		if (r != 0)
+			return r;
+	}
+	len = saving->text.len - saving->read;
+	len = len < len_max ? len : len_max;
+	memcpy(ret_bytes, saving->text.bytes + saving->read, len);
+	saving->read += len;
+	return (ssize_t)len;
+}
+
+static void end_saving(void *arg)
+{
+	struct saving *saving = arg;
+
+	node_control_session_free(saving->session);
+	catalog_value_free(saving->request);
+	catalog_value_free(saving->found);
+	catalog_buffer_close(&saving->entry);
+	catalog_buffer_close(&saving->text);
+	free(saving->site);
+	free(saving->base);
+	free(saving);
+}
+
+/* --- the request -------------------------------------------------------------------------- */
+
+/* The number of hits to export: all, unless limit is given.  Returns 0, -EINVAL. */
+static int read_limit(const struct node_http_search *search, size_t *ret_wanted,
 		      struct node_error *ret_error)
 {
 	const char *limit = node_http_search_get(search, "limit");
 	size_t len = limit != NULL ? strspn(limit, "0123456789") : 0;
 
-	*ret_wanted = len > 0 && len < 10 && limit[len] == '\0' ? strtoul(limit, NULL, 10) : 0;
-	if (limit == NULL)
-		*ret_wanted = count_max;
-	return *ret_wanted > 0 && *ret_wanted <= count_max
-		       ? 0
-		       : node_error_set(ret_error, -EINVAL,
-					"limit: expected a number from 1 to %zu", count_max);
+	*ret_wanted = limit == NULL ? SIZE_MAX : 0;
+	if (len > 0 && len <= LIMIT_DIGITS && limit[len] == '\0')
+		*ret_wanted = strtoul(limit, NULL, 10);
+	if (*ret_wanted > 0)
+		return 0;
+	return node_error_set(ret_error, -EINVAL,
+			      "limit: expected a number from 1 to 999999999; omit it to export all "
+			      "results");
+}
+
+static int fill_request(const struct node_http_search *search, struct catalog_value *request,
+			struct node_error *ret_error)
+{
+	int r = node_http_search_fill(search, "search", request, ret_error);
+
+	if (r != 0)
+		return r;
+	r = catalog_value_set(request, "op", catalog_value_new_string("search"));
+	if (r == 0)
+		r = catalog_value_set(request, "limit",
+				      catalog_value_new_int(NODE_SEARCH_HITS_MAX));
+	/* Each by itself, also those of one title. */
+	if (r == 0 && node_http_search_get(search, "like") == NULL)
+		r = catalog_value_set(request, "like", catalog_value_new_string("all"));
+	catalog_value_free(catalog_value_take(request, "facets")); /* no file has them */
+	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
 int node_lists_answer(struct node_http_context *context, struct node_http_reply *reply,
 		      struct node_error *ret_error)
 {
-	struct catalog_value *found = NULL;
-	struct node_http_search search;
+	struct saving *saving = malloc(sizeof *saving);
 	bool is_table = context->form == NODE_HTTP_REQUEST_CSV;
-	size_t count = 0, wanted = 0;
-	int r = node_http_search_read(context->request, &search, ret_error);
+	struct node_http_search search;
+	int r;
 
-	if (r == 0)
-		r = read_limit(&search, is_table ? NODE_LISTS_ROWS_MAX : NODE_LISTS_REFERENCES_MAX,
-			       &wanted, ret_error);
-	if (r == 0 && is_table && put_header(context, &reply->body) != 0)
-		r = node_error_set(ret_error, -ENOMEM, "out of memory");
-	for (bool more = true; r == 0 && more && count < wanted;) {
-		struct catalog_value *before = found;
-		const struct catalog_value *hits;
-
-		found = NULL;
-		r = ask(context, &search, catalog_value_get_text(before, "cursor"), &found,
-			ret_error);
-		catalog_value_free(before);
-		/* A file does not say that something is missing in it. */
-		if (r == 0 && catalog_value_get_bool(found, "partial"))
-			r = node_error_set(ret_error, -EAGAIN,
-					   "the search results are incomplete; try again later or "
-					   "add filters");
-		hits = catalog_value_get(found, "hits");
-		for (size_t i = 0; r == 0 && count < wanted && i < catalog_value_count(hits);
-		     i++, count++)
-			if ((is_table ? put_hit(context, catalog_value_at(hits, i, NULL),
-						&reply->body)
-				      : put_reference(context, catalog_value_at(hits, i, NULL),
-						      &reply->body)) != 0)
-				r = node_error_set(ret_error, -ENOMEM, "out of memory");
-		more = r == 0 && catalog_value_count(hits) > 0 &&
-		       catalog_value_get_text(found, "cursor")[0] != '\0';
-	}
-	catalog_value_free(found);
+	if (saving == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	*saving = (struct saving){.session = context->session,
+				  .store = context->store,
+				  .charter = context->charter,
+				  .site = strdup(context->site),
+				  .base = strdup(context->base),
+				  .is_table = is_table,
+				  .request = catalog_value_new_map()};
+	context->session = NULL; /* taken */
+	reply->stream = (struct node_http_reply_stream){.read = read_saving,
+							.end = end_saving,
+							.arg = saving,
+							.len = NODE_HTTP_REPLY_LEN_UNKNOWN};
+	if (saving->site == NULL || saving->base == NULL || saving->request == NULL ||
+	    (is_table && put_header(context->request, &saving->text) != 0))
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	node_http_reply_name(reply, "search", "results", is_table ? "csv" : "bib");
-	return r;
+	r = node_http_search_read(context->request, &search, ret_error);
+	if (r == 0)
+		r = read_limit(&search, &saving->wanted, ret_error);
+	if (r == 0)
+		r = fill_request(&search, saving->request, ret_error);
+	if (r == 0)
+		r = ask(saving, ret_error);
+	return r == 0 ? node_http_reply_settle(reply) : r;
 }
