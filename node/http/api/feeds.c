@@ -22,18 +22,19 @@ static int make_targets(const struct node_http_search *search, const char *path,
 {
 	const char *named = node_http_search_get(search, "lang");
 	bool is_translated = node_http_search_is_translated(search);
-	const char *lang = named == NULL && is_translated && reader[0] != '\0' ? reader : named;
+	bool has_query = node_http_search_get(search, "q") != NULL;
+	const char *lang = named == NULL && has_query && reader[0] != '\0' ? reader : named;
 	/* How many at a time and since when does not make it another feed; nor does the language,
-	 * unless the question is translated from it. */
-	const struct node_http_search_change changes[TARGETS][3] = {
+	 * unless a filter translates the question from it. */
+	const struct node_http_search_change changes[TARGETS][4] = {
 		[IDENTITY] = {{"lang", is_translated ? lang : NULL},
 			      {"since", NULL},
 			      {"limit", NULL}},
 		[SELF] = {{"lang", lang}, {"cursor", node_http_search_get(search, "cursor")}},
 		[FIRST] = {{"lang", lang}},
 		[NEXT] = {{"lang", lang}, {"cursor", next}},
-		[PAGE] = {{"lang", lang}, {"since", NULL}, {"limit", NULL}}};
-	static const size_t counts[TARGETS] = {3, 2, 1, 2, 3};
+		[PAGE] = {{"lang", lang}, {"since", NULL}, {"limit", NULL}, {"partial", NULL}}};
+	static const size_t counts[TARGETS] = {3, 2, 1, 2, 4};
 	int r = 0;
 
 	for (size_t i = 0; i < TARGETS && r == 0; i++) {

@@ -20,7 +20,7 @@ static const struct parameter {
 	const char *name, *text;
 	const char *choices; /* separated by spaces; NULL: any text; "": a whole number */
 } parameters[] = {
-	{"q", "Search query: words, phrases and operators.", NULL},
+	{"q", "Search query: words, places, periods, phrases and operators.", NULL},
 #define PARAMETER(number, id, name, title, value, choices, help) {name, help, choices},
 	CATALOG_INDEX_FACETS(PARAMETER)
 #undef PARAMETER
@@ -55,8 +55,8 @@ static const struct parameter {
 	{"box", "Spatial relation to the bounding box: meets (intersects) or within.",
 	 "meets within"},
 	{"cursor", "Cursor from the previous response, to get the next page.", NULL},
-	{"limit", "Maximum number of results (1 to 100 for a search).", ""},
-	{"lang", "Preferred language of titles and descriptions (BCP 47 tag).", NULL},
+	{"limit", "Maximum number of results (1 to 100 for a search; all for CSV).", ""},
+	{"lang", "Language of the query, and preferred language of results (BCP 47 tag).", NULL},
 	{"sort", "Sort order.", "relevance modified entry"},
 	{"facets", "Comma-separated list of facets to count, or \"all\".", NULL},
 	{"values", "Maximum number of values per facet, 1 to 1,000 (default 50).", ""},
@@ -70,6 +70,9 @@ static const struct parameter {
 	 "Whether to also search for translations of the query. \"only\" returns just the "
 	 "translated results and is not supported in feeds.",
 	 "yes no only"},
+	{"literal", "Search for the words only, without recognising places and periods.", "yes no"},
+	{"partial", "Whether a feed includes listings with only some of the words (default no).",
+	 "yes no"},
 	{"others", "Maximum number of results in other languages, 0 to 100 (default 5).", ""},
 	{"offset", "Number of results to skip.", ""},
 	{"after", "Position to resume from: the last \"after\" value of the previous response.",

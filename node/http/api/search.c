@@ -18,13 +18,14 @@ static const char *const names[NODE_HTTP_SEARCH_FIELDS] = {
 	"values",  "limit",
 	"lang",    "explain",
 	"like",    "translate",
+	"literal", "partial",
 	"others",  "offset",
 	"cursor"};
 
 /* Those that narrow down nothing. */
 static const char *const shaping[] = {"box",  "sort",    "facets",    "values", "limit",
 				      "lang", "explain", "translate", "others", "offset",
-				      "cursor"};
+				      "cursor", "literal", "partial"};
 
 static size_t field_of(const char *name)
 {
@@ -266,7 +267,8 @@ int node_http_search_fill(const struct node_http_search *search, const char *op,
 	for (size_t i = 0; i < NODE_HTTP_SEARCH_FIELDS && r == 0; i++) {
 		const char *name = names[i], *value = search->values[i];
 
-		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 7)))
+		if (value == NULL || (changes && catalog_one_of_texts(name, not_of_changes, 7)) ||
+		    (!changes && strcmp(name, "partial") == 0))
 			continue;
 		if (strcmp(name, "offset") == 0 || strcmp(name, "limit") == 0 ||
 		    strcmp(name, "values") == 0 || strcmp(name, "others") == 0)
@@ -360,12 +362,13 @@ int node_http_search_feed(const struct node_http_search *search, const char *pat
 	const char *text = node_http_search_get(search, "q");
 	const char *translate = node_http_search_get(search, "translate");
 	bool is_literal = translate != NULL && strcmp(translate, "no") == 0;
-	bool is_translated = lang[0] != '\0' && node_http_search_is_translated(search);
+	bool needs_lang = lang[0] != '\0' && text != NULL;
 	struct catalog_buffer words = {0};
 	struct node_http_search_change changes[] = {
 		{"q", text},
 		{"translate", is_literal ? translate : NULL},
-		{"lang", is_translated ? lang : node_http_search_get(search, "lang")},
+		{"partial", search->has_partial ? "yes" : NULL},
+		{"lang", needs_lang ? lang : node_http_search_get(search, "lang")},
 		{"sort", NULL},
 		{"facets", NULL},
 		{"values", NULL},

@@ -21,11 +21,12 @@
  * which have an order of their own. */
 #define NODE_HTTP_SEARCH_SHARED                                                                    \
 	"q " CATALOG_INDEX_FACETS_WORDS "usage may purpose where since time from to bbox west "    \
-	"south east north box cursor limit lang translate"
+	"south east north box cursor limit lang translate literal"
+#define NODE_HTTP_SEARCH_FEED_PARAMETERS NODE_HTTP_SEARCH_SHARED " partial"
 #define NODE_HTTP_SEARCH_PARAMETERS                                                                \
 	NODE_HTTP_SEARCH_SHARED " sort facets values explain like offset others"
 
-#define NODE_HTTP_SEARCH_FIELDS     (17 + CATALOG_INDEX_FACETS_COUNT)
+#define NODE_HTTP_SEARCH_FIELDS     (19 + CATALOG_INDEX_FACETS_COUNT)
 #define NODE_HTTP_SEARCH_PART_BYTES 128 /* of what is put together, with the NUL */
 
 struct node_http_search {
@@ -33,6 +34,7 @@ struct node_http_search {
 	char lists[NODE_HTTP_REQUEST_TARGET_MAX];    /* several values of facets, one a line */
 	char usage[NODE_HTTP_SEARCH_PART_BYTES], time[NODE_HTTP_SEARCH_PART_BYTES],
 		bbox[NODE_HTTP_SEARCH_PART_BYTES];
+	bool has_partial; /* the page lists partial matches, so its feeds must too */
 };
 
 /* Read; what it holds is the request's or its own: it is not to be copied.  What the values mean
@@ -78,11 +80,11 @@ int node_http_search_target(const struct node_http_search *search, const char *p
 
 /* The same for a feed: without an order; a day of modification becomes a word of the query, since
  * there "since" is when a listing came.  lang is the language that the search was asked in, "" if
- * none: a feed that is translated names it, since a feed reader may prefer another. */
+ * none: a feed with a query names it, since a feed reader may prefer another. */
 int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
 			  struct catalog_buffer *target);
 
-/* Whether the language that a search is asked in decides what its first list has. */
+/* Whether a search is translated into the languages of its filter. */
 bool node_http_search_is_translated(const struct node_http_search *search);
 
 #endif

@@ -116,6 +116,7 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 					     page.texts, &found, ret_error);
 	if (r == 0 && catalog_value_get(found, "shortened") != NULL) /* links lead on from there */
 		node_http_search_reword(&search, catalog_value_get_text(found, "shortened"));
+	search.has_partial = catalog_value_get_int(found, "more", 0) > 0;
 	if (r == 0)
 		node_results_write(&page, status, found);
 	r = close_page(&page, r, ret_error, reply);
