@@ -11,6 +11,7 @@
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
+#include "node/http/page/order.h"
 
 #define ROWS_MAX 60 /* of one page */
 
@@ -110,6 +111,7 @@ static void add_row(struct node_page *page, struct node_view *list, const struct
 	struct node_view *view = node_view_map(list, NULL), *cells = node_view_list(view, "cells");
 
 	node_view_copy(view, one, "country");
+	node_view_number(view, "count", catalog_value_get_int(one, "datasets", 0));
 	node_view_count(view, "unclassified", catalog_value_get_int(one, "unclassified", 0));
 	node_view_flag(view, "unknown",
 		       strcmp(catalog_value_get_text(one, "gaps"), "unknown") == 0);
@@ -140,6 +142,7 @@ void node_coverage_write(struct node_page *page, const struct catalog_value *cov
 		node_page_label(page, industries, NULL, catalog_theme_industry(i)->title);
 	for (size_t i = 0; i < count; i++)
 		add_row(page, list, rows[i]);
+	node_order_by_count(page, list, "name");
 	node_page_render(page, "coverage",
 			 node_words_text(page->words, NODE_WORDS("Data coverage")));
 	free(rows);
