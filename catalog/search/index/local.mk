@@ -10,6 +10,7 @@ libsearch_a_SOURCES += \
 	%D%/facet.c %D%/facet.h \
 	%D%/facets.h \
 	%D%/garbage.c %D%/garbage.h \
+	%D%/holders.c %D%/holders.h \
 	%D%/impact.c %D%/impact.h \
 	%D%/index.c %D%/index.h \
 	%D%/later.c %D%/later.h \

@@ -1,0 +1,286 @@
+#include "node/answer/copies.h"
+
+#include <errno.h>
+#include <string.h>
+#include <strings.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/hidden.h"
+#include "catalog/model/listing.h"
+#include "catalog/search/index/facet.h"
+#include "catalog/search/index/holders.h"
+#include "catalog/search/index/verbatim.h"
+#include "node/answer/answer.h"
+
+#define FILES_MAX     CATALOG_INDEX_VERBATIM_NAMES_MAX /* the index has no others */
+#define DOIS_MAX      8
+#define ADDRESSES_MAX (DOIS_MAX + 1 + 2 * FILES_MAX)
+#define READS_MAX     (2 * NODE_COPIES_MAX) /* candidates that are read for one listing */
+
+struct addresses {
+	const char *texts[ADDRESSES_MAX]; /* borrowed from the listing */
+	size_t count;
+};
+
+struct finder {
+	const struct catalog_charter *charter;
+	const char *lang;
+	struct catalog_txn *txn;
+	struct catalog_index_holders *holders;
+	struct node_answer_room own, other;
+	/* Of the current listing: */
+	struct catalog_index_holder self, copies[NODE_COPIES_MAX];
+	size_t count, reads;
+	struct catalog_value *list; /* NULL until it has a copy */
+};
+
+/* The largest parts of a listing, which have no address. */
+static const struct catalog_value_unread unread_of_files[] = {
+	{"checksum", NULL}, {"description", NULL}, {"extra", NULL}, {"title", NULL}, {NULL, NULL}};
+static const struct catalog_value_unread unread[] = {
+	{"contact", NULL}, {"description", NULL}, {"distribution", unread_of_files},
+	{"extra", NULL},   {"keyword", NULL},     {"original", NULL},
+	{"spatial", NULL}, {"theme", NULL},       {NULL, NULL}};
+
+/* --- addresses ---------------------------------------------------------------------------- */
+
+static bool is_doi(const char *text)
+{
+	return catalog_index_facet_doi(text, strlen(text)) != NULL;
+}
+
+/* Text without a scheme, such as "n/a", is no address. */
+static void add_address(struct addresses *addresses, const char *text)
+{
+	if (text == NULL || (strchr(text, ':') == NULL && !is_doi(text)))
+		return;
+	for (size_t i = 0; i < addresses->count; i++)
+		if (strcmp(addresses->texts[i], text) == 0)
+			return;
+	addresses->texts[addresses->count++] = text;
+}
+
+static void read_addresses(const struct catalog_value *listing, size_t files_max,
+			   struct addresses *ret_addresses)
+{
+	const struct catalog_value *ids = catalog_value_get(listing, "identifier");
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+
+	ret_addresses->count = 0;
+	for (size_t i = 0; i < catalog_value_count(ids) && ret_addresses->count < DOIS_MAX; i++) {
+		const char *id = catalog_value_text(catalog_value_at(ids, i, NULL));
+
+		if (id != NULL && is_doi(id))
+			add_address(ret_addresses, id);
+	}
+	add_address(ret_addresses, catalog_value_get_text(listing, "landingPage"));
+	for (size_t i = 0; i < catalog_value_count(files) && i < files_max; i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+
+		add_address(ret_addresses, catalog_value_get_text(file, "downloadURL"));
+		add_address(ret_addresses, catalog_value_get_text(file, "accessURL"));
+	}
+}
+
+/* The bare DOI, or the URL without its scheme, "www." and final slash. */
+static const char *significant_part(const char *text, size_t *ret_len)
+{
+	const char *doi = catalog_index_facet_doi(text, strlen(text));
+	const char *scheme_end = text + strcspn(text, ":");
+	size_t len;
+
+	if (doi != NULL)
+		text = doi;
+	else if (strncmp(scheme_end, "://", 3) == 0)
+		text = scheme_end + (strncasecmp(scheme_end, "://www.", 7) == 0 ? 7 : 3);
+	for (len = strlen(text); len > 0 && text[len - 1] == '/';)
+		len--;
+	*ret_len = len;
+	return text;
+}
+
+/* The index ignores punctuation, so it cannot tell "/1/23" from "/12/3". */
+static bool has_address(const struct catalog_value *listing, const char *address)
+{
+	struct addresses addresses;
+	size_t len, other_len;
+
+	address = significant_part(address, &len);
+	read_addresses(listing, FILES_MAX, &addresses);
+	for (size_t i = 0; i < addresses.count; i++) {
+		const char *other = significant_part(addresses.texts[i], &other_len);
+
+		if (other_len == len && strncasecmp(other, address, len) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* --- copies ------------------------------------------------------------------------------- */
+
+static bool is_known(const struct finder *finder, const struct catalog_index_holder *holder)
+{
+	for (size_t i = 0; i < finder->count; i++)
+		if (finder->copies[i].log == holder->log &&
+		    finder->copies[i].index == holder->index)
+			return true;
+	return false;
+}
+
+/* Add a listing to the copies if it really has the address. */
+static int add_candidate(struct finder *finder, const struct catalog_index_holder *holder,
+			 const char *address)
+{
+	const struct catalog_member *member = catalog_charter_member(finder->charter, holder->log);
+	const struct catalog_value *listing;
+	struct catalog_value *fields;
+	struct catalog_entry entry;
+	const char *title, *tag = NULL;
+	int r;
+
+	if (member == NULL || finder->count == NODE_COPIES_MAX || finder->reads == READS_MAX ||
+	    is_known(finder, holder))
+		return 0;
+	finder->reads++;
+	r = node_answer_look(finder->txn, holder->log, holder->index, unread, &finder->other,
+			     &entry, &listing);
+	if (r != 0 || !has_address(listing, address))
+		return r == CATALOG_HIDDEN_ERROR || r == -EBADMSG ? 0 : r;
+	if (finder->list == NULL && (finder->list = catalog_value_new_list()) == NULL)
+		return -ENOMEM;
+	finder->copies[finder->count++] = *holder;
+	title = catalog_listing_text(catalog_value_get(listing, "title"), finder->lang, &tag);
+	fields = catalog_map_new();
+	catalog_map_text(&fields, "member", member->name);
+	catalog_map_text(&fields, "member_title", member->title);
+	catalog_map_text(&fields, "id", entry.id);
+	catalog_map_text(&fields, "title", title != NULL ? title : entry.id);
+	catalog_map_text(&fields, "title_lang", tag);
+	return catalog_map_append(&fields, finder->list);
+}
+
+static size_t count_in_log(const struct catalog_index_holder *found, size_t count, uint32_t log)
+{
+	size_t same = 0;
+
+	for (size_t i = 0; i < count; i++)
+		same += found[i].log == log;
+	return same;
+}
+
+static int add_holders(struct finder *finder, const char *address)
+{
+	struct catalog_index_holder found[CATALOG_INDEX_HOLDERS_MAX];
+	size_t count;
+	int r = catalog_index_holders_find(finder->holders, address, found, &count);
+
+	if (r != 0 || count_in_log(found, count, finder->self.log) != 1)
+		return r == -E2BIG ? 0 : r;
+	for (size_t i = 0; r == 0 && i < count; i++)
+		if (found[i].log != finder->self.log &&
+		    count_in_log(found, count, found[i].log) == 1)
+			r = add_candidate(finder, &found[i], address);
+	return r;
+}
+
+/* *ret_copies is NULL if there are none. */
+static int find(struct finder *finder, const char *name, uint64_t index, size_t files_max,
+		struct catalog_value **ret_copies)
+{
+	const struct catalog_member *member = catalog_charter_member_named(finder->charter, name);
+	const struct catalog_value *listing;
+	struct addresses addresses;
+	struct catalog_entry entry;
+	int r;
+
+	*ret_copies = NULL;
+	if (member == NULL)
+		return 0;
+	r = node_answer_look(finder->txn, member->index, index, unread, &finder->own, &entry,
+			     &listing);
+	if (r != 0) /* it may have been hidden since the caller read it */
+		return r == CATALOG_HIDDEN_ERROR || r == -EBADMSG ? 0 : r;
+	finder->self = (struct catalog_index_holder){member->index, index};
+	finder->count = finder->reads = 0;
+	finder->list = NULL;
+	read_addresses(listing, files_max, &addresses);
+	for (size_t i = 0; r == 0 && i < addresses.count; i++)
+		r = add_holders(finder, addresses.texts[i]);
+	if (r == 0)
+		*ret_copies = finder->list;
+	else
+		catalog_value_free(finder->list);
+	return r;
+}
+
+/* Call close_finder() even if this fails. */
+static int open_finder(struct catalog_store *store, const struct catalog_charter *charter,
+		       const char *lang, struct finder *ret_finder)
+{
+	int r;
+
+	*ret_finder = (struct finder){.charter = charter, .lang = lang};
+	r = catalog_store_begin(store, &ret_finder->txn);
+	return r == 0 ? catalog_index_holders_new(ret_finder->txn, &ret_finder->holders) : r;
+}
+
+static void close_finder(struct finder *finder)
+{
+	catalog_index_holders_free(finder->holders);
+	if (finder->txn != NULL)
+		catalog_store_end(finder->txn);
+	node_answer_room_close(&finder->own);
+	node_answer_room_close(&finder->other);
+}
+
+int node_copies_find(struct catalog_store *store, const struct catalog_charter *charter,
+		     const char *member, uint64_t entry, const char *lang,
+		     struct catalog_value **ret_copies)
+{
+	struct catalog_value *copies = NULL;
+	struct finder finder;
+	int r = open_finder(store, charter, lang, &finder);
+
+	if (r == 0)
+		r = find(&finder, member, entry, FILES_MAX, &copies);
+	close_finder(&finder);
+	if (r == 0 && copies == NULL && (copies = catalog_value_new_list()) == NULL)
+		r = -ENOMEM;
+	if (r == 0)
+		*ret_copies = copies;
+	return r;
+}
+
+static int add_to_hits(struct finder *finder, const struct catalog_value *hits)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(hits); i++) {
+		/* The caller passed the whole answer as mutable. */
+		struct catalog_value *hit =
+			(struct catalog_value *)(uintptr_t)catalog_value_at(hits, i, NULL);
+		struct catalog_value *copies;
+
+		r = find(finder, catalog_value_get_text(hit, "member"),
+			 (uint64_t)catalog_value_get_int(hit, "entry", 0),
+			 NODE_COPIES_HIT_FILES_MAX, &copies);
+		if (r == 0 && copies != NULL)
+			r = catalog_value_set(hit, "copies", copies);
+	}
+	return r;
+}
+
+int node_copies_add(struct catalog_store *store, const struct catalog_charter *charter,
+		    const char *lang, struct catalog_value *found)
+{
+	struct finder finder;
+	int r = open_finder(store, charter, lang, &finder);
+
+	if (r == 0)
+		r = add_to_hits(&finder, catalog_value_get(found, "hits"));
+	if (r == 0)
+		r = add_to_hits(&finder,
+				catalog_value_get(catalog_value_get(found, "others"), "hits"));
+	close_finder(&finder);
+	return r;
+}
