@@ -31,6 +31,7 @@ libnode_a_SOURCES = \
 	%D%/daemon/check.c %D%/daemon/check.h \
 	%D%/clock.c %D%/clock.h \
 	%D%/daemon/daemon.c %D%/daemon/daemon.h \
+	%D%/answer/copies.c %D%/answer/copies.h \
 	%D%/answer/coverage.c %D%/answer/coverage.h \
 	%D%/answer/delegation.c %D%/answer/delegation.h \
 	%D%/answer/details.c %D%/answer/details.h \
@@ -236,6 +237,8 @@ libnode_a_SOURCES = \
 	%D%/http/page/view.c %D%/http/page/view.h \
 	%D%/http/page/trust.c %D%/http/page/trust.h \
 	%D%/http/page/words.c %D%/http/page/words.h \
+	%D%/http/page/copies.c %D%/http/page/copies.h \
+	%D%/http/page/similar.c %D%/http/page/similar.h \
 	%D%/http/page/coverage.c %D%/http/page/coverage.h \
 	%D%/http/page/lists.c %D%/http/page/lists.h \
 	%D%/http/page/operator.c %D%/http/page/operator.h \

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/http/page/copies.h"
 #include "node/http/page/names.h"
 #include "node/http/page/terms.h"
 
@@ -97,7 +98,8 @@ static void add_usage(struct node_view *view, const struct catalog_value *hit)
 	node_terms_add_reason(view, catalog_value_get(hit, "usage_because"));
 }
 
-static void add_hit(struct node_page *page, struct node_view *list, const struct catalog_value *hit)
+static void add_hit(struct node_page *page, struct node_view *list, const struct catalog_value *hit,
+		    const struct catalog_value *hits)
 {
 	const struct catalog_value *formats = catalog_value_get(hit, "formats");
 	const struct catalog_value *like = catalog_value_get(hit, "like");
@@ -115,6 +117,7 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 		node_names_add(page, names, NULL, "format",
 			       catalog_value_text(catalog_value_at(formats, i, NULL)));
 	node_view_copy(view, hit, "explanation translated");
+	node_page_copies_add(page, view, catalog_value_get(hit, "copies"), hits);
 	if (like != NULL && page->search != NULL) { /* others with the same title */
 		const struct node_http_search_change with = {"like",
 							     catalog_value_get_text(like, "key")};
@@ -128,9 +131,12 @@ static void add_hit(struct node_page *page, struct node_view *list, const struct
 void node_hits_add(struct node_page *page, struct node_view *view, const struct catalog_value *hits)
 {
 	struct node_view *list = node_view_list(view, "hits");
+	bool folded[NODE_SEARCH_HITS_MAX];
 
+	node_page_copies_fold(page, hits, folded);
 	for (size_t i = 0; i < catalog_value_count(hits); i++)
-		add_hit(page, list, catalog_value_at(hits, i, NULL));
+		if (!folded[i])
+			add_hit(page, list, catalog_value_at(hits, i, NULL), hits);
 }
 
 void node_hits_add_titles(struct node_page *page, struct node_view *view,
