@@ -188,6 +188,7 @@ libnode_a_SOURCES = \
 	%D%/peer/resolve.c %D%/peer/resolve.h \
 	%D%/home/rotation.c %D%/home/rotation.h \
 	%D%/answer/brief.c %D%/answer/brief.h \
+	%D%/answer/repeats.c %D%/answer/repeats.h \
 	%D%/answer/search.c %D%/answer/search.h \
 	%D%/answer/translations.c %D%/answer/translations.h \
 	%D%/answer/search_query.c %D%/answer/search_query.h \

@@ -73,6 +73,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/list.c %D%/command/search/list.h \
 	%D%/command/search/log.c %D%/command/search/log.h \
 	%D%/command/search/show.c %D%/command/search/show.h \
+	%D%/command/search/understood.c %D%/command/search/understood.h \
 	%D%/command/operate/pull.c %D%/command/operate/pull.h \
 	%D%/command/search/dictionary.c %D%/command/search/dictionary.h \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \

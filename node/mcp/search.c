@@ -4,6 +4,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/repeats.h"
 #include "node/mcp/response.h"
 
 /* Make the request of what was given, which is taken apart.  Returns 0, -ENOMEM. */
@@ -57,7 +58,7 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 	static const char *const kept[] = {"member",      "member_title", "id",      "title",
 					   "publisher",   "licence",      "formats", "countries",
 					   "temporal",    "modified",     "issued",  "usage",
-					   "usage_reason"};
+					   "usage_reason", "like",         "copies"};
 	struct catalog_value *list = catalog_value_new_list();
 
 	for (size_t i = 0; i < catalog_value_count(hits) && list != NULL; i++) {
@@ -68,6 +69,8 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 		fields = catalog_map_new();
 		for (size_t k = 0; k < sizeof kept / sizeof *kept; k++)
 			node_mcp_response_copy(&fields, hit, kept[k]);
+		if (catalog_value_get_bool(hit, "translated"))
+			catalog_map_bool(&fields, "translated", true);
 		if (snippet[0] != '\0')
 			catalog_map_value(
 				&fields, "description",
@@ -86,8 +89,7 @@ static struct catalog_value *tell_hits(const struct node_mcp *mcp, const struct 
 int node_mcp_search_answer(const struct node_mcp *mcp, struct catalog_value *given,
 			   struct catalog_value **ret_answer, struct node_error *ret_error)
 {
-	const struct catalog_value *others;
-	struct catalog_value *request = NULL, *found = NULL;
+	struct catalog_value *request = NULL, *found = NULL, *others;
 	struct catalog_value *fields;
 	int r = make_request(given, &request);
 
@@ -95,16 +97,23 @@ int node_mcp_search_answer(const struct node_mcp *mcp, struct catalog_value *giv
 		r = mcp->ask(mcp->arg, request, &found, ret_error);
 	if (r != 0)
 		return r;
-	others = catalog_value_get(catalog_value_get(found, "others"), "hits");
+	others = node_repeats_remove(found);
+	if (others == NULL) {
+		catalog_value_free(found);
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	}
 	fields = catalog_map_new();
 	node_mcp_response_copy(&fields, found, "total");
 	node_mcp_response_copy(&fields, found, "more");
 	catalog_map_value(&fields, "hits", tell_hits(mcp, catalog_value_get(found, "hits")));
 	if (catalog_value_count(others) > 0)
 		catalog_map_value(&fields, "in_other_languages", tell_hits(mcp, others));
+	node_mcp_response_copy(&fields, found, "understood");
+	node_mcp_response_copy(&fields, found, "left_out");
 	node_mcp_response_copy(&fields, found, "did_you_mean");
 	node_mcp_response_copy(&fields, found, "partial");
 	node_mcp_response_copy(&fields, found, "cursor");
+	catalog_value_free(others);
 	catalog_value_free(found);
 	return catalog_map_close(&fields, ret_answer);
 }

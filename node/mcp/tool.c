@@ -14,7 +14,7 @@
 #include "node/mcp/receipt.h"
 #include "node/mcp/search.h"
 
-#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 10)
+#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 13)
 #define DIGITS_MAX     9
 
 enum kind { TEXT, NUMBER };
@@ -48,12 +48,16 @@ static const struct node_mcp_tool tools[] = {
 	{"search_datasets",
 	 "Search datasets",
 	 "Search the datasets of all members by keywords and filters. Results are sorted by "
-	 "relevance and include the publisher and reuse terms. Pass the member and id of a result "
-	 "to get_dataset for full details.",
+	 "relevance and include the publisher and reuse terms. Places and periods in q raise "
+	 "matching datasets but do not filter; understood lists them. total counts full matches, "
+	 "and more the partial matches that follow. A result with translated matched through a "
+	 "translation or synonym. left_out counts the matches that each filter excluded because "
+	 "they state no value. Pass the member and id of a result to get_dataset for full details.",
 	 node_mcp_search_answer,
 	 {{"q", TEXT, OPTIONAL, NULL,
-	   "Keywords to find in titles and descriptions. Use \"double quotes\" for a phrase and "
-	   "-word to exclude a word. Omit q to list all datasets, newest first."},
+	   "Topic words, and optionally a place and a period, such as: traffic accidents Taiwan "
+	   "2015. Use \"double quotes\" for a phrase, -word to exclude a word and column:name for "
+	   "a column name. Omit q to list all datasets, newest first."},
 	  CATALOG_INDEX_FACETS(FACET_PARAMETER){
 		  "usage", TEXT, OPTIONAL, NULL,
 		  "Filter by permitted purpose, country or both, such as \"research in KE\"."},
@@ -70,7 +74,14 @@ static const struct node_mcp_tool tools[] = {
 	  {"limit", NUMBER, OPTIONAL, NULL, "Maximum number of results, 1 to 20 (default 5)."},
 	  {"cursor", TEXT, OPTIONAL, NULL,
 	   "Cursor from the previous response, to get the next page."},
-	  LANG_PARAMETER}},
+	  {"literal", TEXT, OPTIONAL, "yes no",
+	   "yes searches for the words only, without recognising places and periods."},
+	  {"translate", TEXT, OPTIONAL, "yes no", "no turns off translations and synonyms."},
+	  {"like", TEXT, OPTIONAL, NULL,
+	   "Datasets with the same title are one result. Pass the like.key of a result to list "
+	   "them, or all to turn off grouping."},
+	  {"lang", TEXT, OPTIONAL, NULL,
+	   "Language of q, and preferred language of results, such as fr, pt-BR or zh."}}},
 	{"get_dataset",
 	 "Get a dataset",
 	 "Get the details of a dataset: description, files, licence, contact, citation and "

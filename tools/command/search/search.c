@@ -12,7 +12,9 @@
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/repeats.h"
 #include "tools/command/output.h"
+#include "tools/command/search/understood.h"
 
 #define REINDEX_A_LINE 10000u /* listings between two lines of progress */
 #define LIMIT_MAX      100
@@ -98,6 +100,8 @@ static int make_request(const struct tools_call *call, const char *query,
 		catalog_map_optional(&request, filters[i], tools_call_option(call, filters[i]));
 	catalog_map_optional(&request, "explain",
 			     tools_call_option(call, "explain") != NULL ? "1" : NULL);
+	catalog_map_optional(&request, "literal",
+			     tools_call_option(call, "literal") != NULL ? "yes" : NULL);
 	catalog_map_optional(&request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
 	if (tools_call_option(call, "values") != NULL)
 		catalog_map_value(&request, "values", catalog_value_new_int((int64_t)values));
@@ -186,6 +190,8 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 		tools_terminal_wrap(t, TOOLS_TERMINAL_PLAIN, snippet, 5);
 	}
 	show_facts(t, hit);
+	if (catalog_value_get_bool(hit, "translated"))
+		show_remark(t, "Found by translation or synonym");
 	show_like(t, catalog_value_get(hit, "like"));
 	show_remark(t, catalog_value_get_text(hit, "explanation"));
 	show_remark(t, catalog_value_get_text(hit, "usage_reason"));
@@ -347,6 +353,7 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 	const struct tools_terminal *t = &call->out;
 
 	show_summary(t, answer, query);
+	tools_understood_print(t, answer);
 	if (all == 0) {
 		show_help(t, answer);
 		show_way_on(call, client);
@@ -385,7 +392,7 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 static void show_searched(const struct tools_terminal *t, const struct catalog_value *from)
 {
 	const struct catalog_value *searched = catalog_value_get(from, "searched");
-	const char *left_out = catalog_value_get_text(from, "left_out");
+	const char *left_out = catalog_value_get_text(from, "left_out"); /* a text in "others" */
 	struct catalog_buffer text = {0};
 	int r = 0;
 
@@ -405,12 +412,15 @@ static void show_searched(const struct tools_terminal *t, const struct catalog_v
 	catalog_buffer_close(&text);
 }
 
-/* The second list. */
+/* The second list, without the hits that the first has shown. */
 static void show_others(const struct tools_terminal *t, const struct catalog_value *answer)
 {
 	const struct catalog_value *others = catalog_value_get(answer, "others");
-	const struct catalog_value *hits = catalog_value_get(others, "hits");
-	uint64_t total = catalog_value_get_count(others, "total");
+	struct catalog_value *hits = node_repeats_remove(answer);
+	size_t given = catalog_value_count(catalog_value_get(others, "hits"));
+	uint64_t all = catalog_value_get_count(others, "total");
+	uint64_t total = catalog_value_count(hits) > 0 ? all - given + catalog_value_count(hits) : 0;
+	bool has_searched = catalog_value_count(catalog_value_get(answer, "searched")) > 0;
 	char count[TOOLS_OUTPUT_TEXT_BYTES];
 
 	if (total > 0) {
@@ -419,7 +429,7 @@ static void show_others(const struct tools_terminal *t, const struct catalog_val
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, "In other languages");
 		tools_terminal_print(t, " (%s)\n", count);
 	}
-	if (total > 0 || catalog_value_get(others, "left_out") != NULL)
+	if ((all > 0 && !has_searched) || catalog_value_get(others, "left_out") != NULL)
 		show_searched(t, others);
 	for (size_t i = 0; i < catalog_value_count(hits); i++) {
 		tools_terminal_print(t, "\n");
@@ -428,6 +438,7 @@ static void show_others(const struct tools_terminal *t, const struct catalog_val
 	if (t->columns > 0 && catalog_value_count(hits) < total)
 		tools_terminal_print(t, "\nUse --others 100 to show more translated results, or "
 					"--no-translate to hide them.\n");
+	catalog_value_free(hits);
 }
 
 int tools_command_search_run(const struct tools_call *call)
