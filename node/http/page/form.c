@@ -7,8 +7,6 @@
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/map.h"
 
-#define PART_BYTES_MAX 80 /* of a field that is part of a parameter */
-
 /* What else a search has, and goes along unseen. */
 static const char *const unseen[] = {CATALOG_INDEX_FACETS_NAMES "usage",
 				     "since",
@@ -45,17 +43,6 @@ void node_form_add_search(const struct node_page *page, struct node_view *view)
 
 /* --- fields ------------------------------------------------------------------------------- */
 
-/* Add the part of text before the separator; return what comes after it. */
-static const char *add_part(struct node_view *view, const char *key, const char *text,
-			    const char *separator)
-{
-	const char *end = strstr(text, separator);
-	size_t len = end != NULL ? (size_t)(end - text) : strlen(text);
-
-	node_view_text_n(view, key, text, len < PART_BYTES_MAX ? len : PART_BYTES_MAX - 1);
-	return end != NULL ? end + strlen(separator) : "";
-}
-
 /* Purpose and country of a usage parameter, and the word before them that says which answer is
  * wanted. */
 static const char *split_usage(const char *usage, struct catalog_use_text *ret_text)
@@ -90,29 +77,63 @@ static bool has_field(const char *name)
 	return false;
 }
 
+/* Add a field: as it was typed if the request has it, else its part of a whole parameter.  Returns
+ * the rest of the whole. */
+static const char *add_field(const struct node_page *page, struct node_view *view, const char *name,
+			     const char *whole, const char *separator)
+{
+	const char *typed = node_http_request_parameter(page->reader.request, name);
+	const char *end = separator != NULL ? strstr(whole, separator) : NULL;
+
+	if (typed != NULL)
+		node_view_text(view, name, typed);
+	else
+		node_view_text_n(view, name, whole,
+				 end != NULL ? (size_t)(end - whole) : strlen(whole));
+	return end != NULL ? end + strlen(separator) : "";
+}
+
+/* A whole parameter, also if it is invalid and therefore not in the page's search. */
+static const char *whole_of(const struct node_page *page, const char *name)
+{
+	const char *typed = node_http_request_parameter(page->reader.request, name);
+
+	return typed != NULL ? typed : node_page_parameter(page, name);
+}
+
+static void add_usage(const struct node_page *page, struct node_view *view)
+{
+	const char *whole = whole_of(page, "usage");
+	struct catalog_use_text usage;
+
+	add_field(page, view, "may", split_usage(whole, &usage), NULL);
+	for (char *c = usage.country; *c != '\0'; c++)
+		*c = (char)toupper((unsigned char)*c);
+	add_field(page, view, "purpose",
+		  usage.purpose[0] != '\0' || usage.country[0] != '\0' ? usage.purpose : whole,
+		  NULL);
+	add_field(page, view, "where", usage.country, NULL);
+}
+
 void node_form_add_refine(struct node_page *page, struct node_view *view)
 {
 	static const char *const sides[] = {"west", "south", "east", "north"};
 	struct node_view *hidden = node_view_list(view, "hidden");
-	const char *bbox = node_page_parameter(page, "bbox");
-	const char *time = node_page_parameter(page, "time");
-	const char *until = add_part(view, "from", time, "..");
-	struct catalog_use_text usage;
+	const char *bbox = whole_of(page, "bbox"), *time = whole_of(page, "time");
+	const char *until = add_field(page, view, "from", time, "..");
 
 	add_hidden(hidden, "q", node_page_parameter(page, "q"));
+	add_hidden(hidden, "literal", node_page_parameter(page, "literal"));
+	add_hidden(hidden, "translate", node_page_parameter(page, "translate"));
 	for (size_t i = 0; i < UNSEEN; i++)
 		if (!has_field(unseen[i]))
 			add_hidden(hidden, unseen[i], node_page_parameter(page, unseen[i]));
-	node_map_add_field(view, bbox);
+	node_map_add_field(view, node_page_parameter(page, "bbox"));
 	for (size_t i = 0; i < sizeof sides / sizeof sides[0]; i++)
-		bbox = add_part(view, sides[i], bbox, ",");
+		bbox = add_field(page, view, sides[i], bbox, ",");
 	node_view_text(view, "box", node_page_parameter(page, "box"));
 	/* A single year is both ends. */
-	add_part(view, "to", strstr(time, "..") != NULL ? until : time, "..");
-	node_view_text(view, "since", node_page_parameter(page, "since"));
-	node_view_text(view, "may", split_usage(node_page_parameter(page, "usage"), &usage));
-	for (char *c = usage.country; *c != '\0'; c++)
-		*c = (char)toupper((unsigned char)*c);
-	node_view_text(view, "purpose", usage.purpose);
-	node_view_text(view, "where", usage.country);
+	add_field(page, view, "to", strstr(time, "..") != NULL ? until : time, NULL);
+	node_view_text(view, "since", whole_of(page, "since"));
+	add_usage(page, view);
 }
