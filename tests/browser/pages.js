@@ -10,7 +10,8 @@ const PATIENCE = 60000; // ms; only a hang takes as long
 
 const glaciers = "/listing/university/glaciares-retroceso";
 const pages = ["/", "/?q=water", "/?q=zzzz&country=KE", "/?usage=research&bbox=-80,-20,-60,0&time=1990..", "/members",
-	"/members/university", "/coverage", "/federation", "/operator", glaciers, "/nothing"];
+	"/members/university", "/coverage", "/federation", "/operator", glaciers, "/nothing", "/help",
+	"/?q=water+Peru+2015", "/?q=water&from=01/2015&country=Narnia"];
 
 function expect(found, what) {
 	if (!found) throw new Error(what);
@@ -133,6 +134,20 @@ const tests = {
 		await page.waitForSelector(".chosen a");
 		expect(await page.locator(".hits > li").count() > 0, "nothing in the box");
 		expect(!await page.isVisible(".copy"), "a button that does nothing");
+		await close(page);
+	},
+
+	async "filters on a phone, without scripts"(browser) {
+		const page = await open(browser, "/?sort=entry", { viewport: { width: 360, height: 700 }, javaScriptEnabled: false });
+		const isInView = async (selector) => (await page.locator(selector).first().boundingBox()).y < 700;
+		expect(await isInView(".results .sheet") && await isInView(".hits"), "the first screen lacks filters or hits");
+		await page.click(".results .sheet");
+		expect(await isInView("#facets .values a"), "the filters do not open");
+		await page.click("#facets .sheet");
+		expect(!await page.isVisible("#facets"), "the filters do not close");
+		await page.click(".results .sheet");
+		await page.click("#facets .values a >> nth=0");
+		await page.waitForSelector(".chosen a");
 		await close(page);
 	},
 

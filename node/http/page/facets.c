@@ -8,6 +8,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/use.h"
 #include "node/http/page/names.h"
+#include "node/http/page/order.h"
 
 #define SHOWN    5  /* values of a facet */
 #define MORE     8  /* and behind a click; more are on a page of their own */
@@ -23,6 +24,13 @@ static const struct facet {
 #undef FACET
 };
 #define FACETS (sizeof facets / sizeof facets[0])
+
+/* The order of the facets on the page; any other follows. */
+static const char *const useful[] = {"country", "year",     "format", "use",     "publisher",
+				     "theme",   "language", "member", "licence", "frequency",
+				     "keyword", "region",   "access", "sector"};
+#define USEFUL (sizeof useful / sizeof useful[0])
+#define PLACES (2 * (USEFUL + 1))
 
 /* --- what is chosen ----------------------------------------------------------------------- */
 
@@ -103,8 +111,26 @@ static void add_facet_filters(struct node_page *page, struct node_view *list,
 	}
 }
 
-void node_facets_add_filters(struct node_page *page)
+/* The number of matches that a filter excluded because they have no value for it. */
+static void add_unstated(struct node_page *page, struct node_view *list, const struct facet *filter,
+			 const struct catalog_value *left_out)
 {
+	int64_t count = catalog_value_get_int(left_out, filter->name, 0);
+	struct node_view *view;
+
+	if (count <= 0)
+		return;
+	view = node_view_map(list, NULL);
+	node_view_number(view, "count", count);
+	node_page_label(page, view, "label", filter->title);
+}
+
+void node_facets_add_filters(struct node_page *page, const struct catalog_value *found)
+{
+	static const struct facet typed[] = {{"issued", NODE_WORDS("Year issued")},
+					     {"modified", NODE_WORDS("Last updated")}};
+	const struct catalog_value *left_out = catalog_value_get(found, "left_out");
+	struct node_view *unstated = node_view_list(page->view, "unstated");
 	static const struct facet others[] = {{"usage", NODE_WORDS("Intended use")},
 					      {"since", NODE_WORDS("Updated since")},
 					      {"time", NODE_WORDS("Time period")},
@@ -112,11 +138,17 @@ void node_facets_add_filters(struct node_page *page)
 					      {"like", NODE_WORDS("Same title")}};
 	struct node_view *list = node_view_list(page->view, "filters");
 
-	for (size_t i = 0; i < FACETS; i++)
+	for (size_t i = 0; i < FACETS; i++) {
 		add_facet_filters(page, list, &facets[i]);
-	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+		add_unstated(page, unstated, &facets[i], left_out);
+	}
+	for (size_t i = 0; i < sizeof others / sizeof others[0]; i++) {
 		add_filter(page, list, others[i].name, others[i].title,
 			   node_page_parameter(page, others[i].name), NULL);
+		add_unstated(page, unstated, &others[i], left_out);
+	}
+	for (size_t i = 0; i < sizeof typed / sizeof typed[0]; i++)
+		add_unstated(page, unstated, &typed[i], left_out);
 }
 
 /* --- values ------------------------------------------------------------------------------- */
@@ -161,6 +193,7 @@ void node_facets_add_values(struct node_page *page, struct node_view *list,
 		if (page->search != NULL) /* keep the filters of the home page */
 			node_page_target(page, view, "search_url", "/", &with, 1);
 	}
+	node_order_by_count(page, list, "name");
 }
 
 /* --- years -------------------------------------------------------------------------------- */
@@ -274,20 +307,56 @@ static void add_facet(struct node_page *page, struct node_view *view, const stru
 	for (size_t i = 0; i < count; i++)
 		add_toggle(page, i < SHOWN || is_alone ? shown : folded, facet->name,
 			   catalog_value_at(values, i, NULL));
+	if (strcmp(facet->name, "year") == 0)
+		return;
+	if (is_alone)
+		node_order_by_name(page, shown, "name");
+	else
+		node_order_by_count(page, shown, "name");
+	node_order_by_count(page, folded, "name");
+}
+
+/* Whether three quarters of the results have no value for a facet. */
+static bool is_sparse(const struct catalog_value *found, const struct facet *facet)
+{
+	const struct catalog_value *values = values_of(found, facet);
+	int64_t stated = 0;
+
+	for (size_t i = 0; i < catalog_value_count(values); i++)
+		stated += catalog_value_get_int(catalog_value_at(values, i, NULL), "count", 0);
+	return 4 * stated <
+	       catalog_value_get_int(found, "total", 0) + catalog_value_get_int(found, "more", 0);
+}
+
+/* A facet's place in the list, less than PLACES: first those that people choose data by, and last
+ * those that say little about these results. */
+static size_t place_of(const struct catalog_value *found, const struct facet *facet)
+{
+	size_t place = 0;
+
+	while (place < USEFUL && strcmp(useful[place], facet->name) != 0)
+		place++;
+	return is_sparse(found, facet) ? USEFUL + 1 + place : place;
 }
 
 void node_facets_add(struct node_page *page, const struct catalog_value *found)
 {
 	struct node_view *list = node_view_list(page->view, "facets");
-	size_t added = 0;
+	size_t places[FACETS], added = 0;
 
-	for (size_t i = 0; i < FACETS; i++) {
-		struct node_view *view;
+	for (size_t i = 0; i < FACETS; i++)
+		places[i] = narrows(page, found, &facets[i]) ? place_of(found, &facets[i]) : PLACES;
+	for (size_t place = 0; place < PLACES; place++) {
+		for (size_t i = 0; i < FACETS; i++) {
+			struct node_view *view;
 
-		if (!narrows(page, found, &facets[i]))
-			continue;
-		view = node_view_map(list, NULL);
-		node_view_flag(view, "open", added++ < OPEN || strcmp(facets[i].name, "year") == 0);
-		add_facet(page, view, &facets[i], values_of(found, &facets[i]));
+			if (places[i] != place)
+				continue;
+			view = node_view_map(list, NULL);
+			node_view_flag(view, "open",
+				       added++ < OPEN || node_page_is_given(page, facets[i].name));
+			add_facet(page, view, &facets[i], values_of(found, &facets[i]));
+		}
 	}
+	node_view_flag(page->view, "one_facet", added == 1 && node_page_is_given(page, "facets"));
 }

@@ -4,8 +4,9 @@
 
 #include "node/http/page/page.h"
 
-/* Add "filters", for search.html: the active filters, each with a link that removes it. */
-void node_facets_add_filters(struct node_page *page);
+/* Add "filters", for search.html: the active filters, each with a link that removes it.  Add
+ * "unstated": the matches of found that each filter left out for having no value. */
+void node_facets_add_filters(struct node_page *page, const struct catalog_value *found);
 
 /* Add "facets", for facets.html: those that can narrow down found, the response to "search". */
 void node_facets_add(struct node_page *page, const struct catalog_value *found);

@@ -78,7 +78,7 @@ static void add_filtered(struct node_page *page, const struct catalog_value *fou
 	const struct node_http_search_change newest = {"sort", "entry"};
 	struct node_view *view = node_view_map(page->view, "filtered");
 
-	node_facets_add_filters(page);
+	node_facets_add_filters(page, found);
 	node_view_number(view, "count", catalog_value_get_int(found, "total", 0));
 	node_page_target(page, view, "url", "/", &newest, 1);
 }

@@ -118,11 +118,22 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 		node_http_search_reword(&search, catalog_value_get_text(found, "shortened"));
 	search.has_partial = catalog_value_get_int(found, "more", 0) > 0;
 	if (r == 0)
-		node_results_write(&page, status, found);
+		node_results_write(&page, context->session, status, found);
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(status);
 	catalog_value_free(found);
 	return r;
+}
+
+int node_pages_help(struct node_http_context *context, struct node_http_reply *reply,
+		    struct node_error *ret_error)
+{
+	struct node_page page;
+
+	(void)ret_error;
+	node_pages_open(context, reply, &page);
+	node_page_render(&page, "help", node_words_text(page.words, NODE_WORDS("Search help")));
+	return node_page_close(&page);
 }
 
 /* --- members ------------------------------------------------------------------------------ */

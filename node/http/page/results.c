@@ -4,12 +4,14 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/http/page/examples.h"
 #include "node/http/page/facets.h"
 #include "node/http/page/form.h"
 #include "node/http/page/front.h"
 #include "node/http/page/hits.h"
 #include "node/http/page/translated.h"
 #include "node/http/page/trust.h"
+#include "node/http/page/understood.h"
 
 /* --- choices ------------------------------------------------------------------------------ */
 
@@ -140,15 +142,17 @@ static void add_paging(const struct node_page *page, const struct catalog_value 
 		node_page_target(page, view, "next_url", "/", &more, 1);
 }
 
+/* Exports ignore Accept-Language, and the language affects the results, so the links name it. */
 static void add_downloads(const struct node_page *page)
 {
-	const struct node_http_search_change all = {"limit", NULL};
+	const struct node_http_search_change all[] = {
+		{"limit", NULL}, {"lang", page->texts[0] != '\0' ? page->texts : NULL}};
 	struct node_view *view = node_view_map(page->view, "downloads");
 
-	node_page_target(page, view, "csv", "/search.csv?bom=true", &all, 1);
-	node_page_target(page, view, "bibtex", "/search.bib", &all, 1);
-	node_page_target(page, view, "dcat", "/catalog.jsonld", &all, 1);
-	node_page_target(page, view, "json", "/api/v1/search", &all, 1);
+	node_page_target(page, view, "csv", "/search.csv?bom=true", all, 2);
+	node_page_target(page, view, "bibtex", "/search.bib", all, 2);
+	node_page_target(page, view, "dcat", "/catalog.jsonld", all, 2);
+	node_page_target(page, view, "json", "/api/v1/search", all, 2);
 }
 
 /* --- the page ----------------------------------------------------------------------------- */
@@ -160,16 +164,17 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 	int64_t total = catalog_value_get_int(found, "total", 0),
 		more = catalog_value_get_int(found, "more", 0);
 	struct node_view *view = page->view;
+	bool has_others;
 
-	/* Those with some of the words are listed, too, where none has all. */
-	node_view_number(view, "count", total > 0 ? total : more);
+	node_view_number(view, "count", total);
 	node_view_count(view, "more", more);
 	node_view_copy(view, found, "total shortened partial");
 	node_view_flag(view, "indexing", catalog_value_get_int(found, "index_missing", 0) > 0);
 	add_orders(page);
 	add_answers(page);
 	add_meant(page, catalog_value_get_text(found, "did_you_mean"));
-	node_facets_add_filters(page);
+	node_understood_add(page, found);
+	node_facets_add_filters(page, found);
 	node_facets_add(page, found);
 	node_form_add_refine(page, node_view_map(view, "refine"));
 	node_highlight_read(&page->highlight, query);
@@ -179,18 +184,22 @@ static void write_found(struct node_page *page, const struct catalog_value *foun
 		add_downloads(page);
 	else if (query[0] != '\0')
 		add_unfiltered(page, query);
-	node_translated_add(page, found);
+	has_others = node_translated_add(page, found);
+	node_view_flag(view, "inexact", total == 0 && (more > 0 || has_others));
+	node_view_flag(view, "nothing", catalog_value_count(hits) == 0 && !has_others);
 	add_paging(page, found);
 	node_page_render(page, "search", query);
 }
 
-void node_results_write(struct node_page *page, const struct catalog_value *status,
-			const struct catalog_value *found)
+void node_results_write(struct node_page *page, struct node_session *session,
+			const struct catalog_value *status, const struct catalog_value *found)
 {
 	node_trust_add_warnings(page->view, status);
 	if ((node_http_search_asks(page->search) && !node_front_is_filtered(page)) ||
-	    node_page_is_given(page, "facets") || node_page_is_given(page, "sort"))
+	    node_page_is_given(page, "facets") || node_page_is_given(page, "sort")) {
 		write_found(page, found);
-	else
+	} else {
+		node_examples_add(page, session, found);
 		node_front_write(page, status, found);
+	}
 }

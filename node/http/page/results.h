@@ -2,10 +2,11 @@
 #ifndef NODE_HTTP_PAGE_RESULTS_H
 #define NODE_HTTP_PAGE_RESULTS_H
 
+#include "node/answer/control.h"
 #include "node/http/page/page.h"
 
 /* found is the answer to "search" with facets, status that to "status". */
-void node_results_write(struct node_page *page, const struct catalog_value *status,
-			const struct catalog_value *found);
+void node_results_write(struct node_page *page, struct node_session *session,
+			const struct catalog_value *status, const struct catalog_value *found);
 
 #endif

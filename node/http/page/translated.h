@@ -6,7 +6,9 @@
 
 #include "node/http/page/page.h"
 
-/* Add to search.html's data the translations that a search used, and its second list of hits. */
-void node_translated_add(struct node_page *page, const struct catalog_value *found);
+/* Add to search.html's data the translations that a search used, and the hits of its second list
+ * that the main list does not show.  page->highlight must be set.  Returns whether there are such
+ * hits. */
+bool node_translated_add(struct node_page *page, const struct catalog_value *found);
 
 #endif

@@ -42,6 +42,8 @@ static const char *const targets[] = {
 	"/?usage=no:research+in+KE&bbox=170,-30,-170,0&box=within&time=1990..&since=2000",
 	"/?q=zzzz&country=KE&member=nbs",
 	"/?country=Kenya",
+	"/?q=%3Cb%3E&from=%22%3E&country=%3C%2Fform%3E&west=1",
+	"/help",
 	"/members",
 	"/members?sector=%22%3E&lang=sw",
 	"/members/nbs",
