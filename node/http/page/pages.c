@@ -7,9 +7,11 @@
 #include "catalog/export/cite.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/value_get.h"
+#include "node/answer/copies.h"
 #include "node/http/api/api.h"
 #include "node/http/export/item.h"
 #include "node/http/export/links.h"
+#include "node/http/page/copies.h"
 #include "node/http/page/coverage.h"
 #include "node/http/page/error_page.h"
 #include "node/http/page/federation.h"
@@ -19,10 +21,10 @@
 #include "node/http/page/members.h"
 #include "node/http/page/operator.h"
 #include "node/http/page/results.h"
+#include "node/http/page/similar.h"
 #include "node/http/state.h"
 
-#define NEWEST     10  /* datasets on a member's page */
-#define LIKE_BYTES 300 /* of the words that others like a dataset are looked for by */
+#define NEWEST 10 /* datasets on a member's page */
 
 void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
 		     struct node_page *ret_page)
@@ -117,6 +119,8 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 	if (r == 0 && catalog_value_get(found, "shortened") != NULL) /* links lead on from there */
 		node_http_search_reword(&search, catalog_value_get_text(found, "shortened"));
 	search.has_partial = catalog_value_get_int(found, "more", 0) > 0;
+	if (r == 0 && node_http_search_asks(&search)) /* on failure, the hits stay ungrouped */
+		(void)node_copies_add(context->store, context->charter, page.texts, found);
 	if (r == 0)
 		node_results_write(&page, context->session, status, found);
 	r = close_page(&page, r, ret_error, reply);
@@ -341,74 +345,16 @@ static struct catalog_value *ask_history(struct node_session *session,
 	return ask_anyway(session, &fields);
 }
 
-/* Append words of text to those looked for: what a search might take for its own signs is a space.
- */
-static size_t add_words(char words[LIKE_BYTES], size_t len, const char *text)
+/* The same dataset at other members; NULL if that cannot be determined. */
+static struct catalog_value *find_copies(const struct node_page *page, const char *member,
+					 const struct catalog_value *show)
 {
-	for (; text != NULL && *text != '\0' && len + 2 < LIKE_BYTES; text++)
-		words[len++] =
-			(char)((unsigned char)*text < 0x80 && strchr("\"():*-[]{}^~\\|&!+'", *text)
-				       ? ' '
-				       : *text);
-	while (len > 0 && ((unsigned char)words[len - 1] & 0xc0) == 0x80 && text != NULL &&
-	       *text != '\0')
-		len--; /* cut within a character */
-	words[len++] = ' ';
-	words[len] = '\0';
-	return len;
-}
+	int64_t entry = catalog_value_get_int(catalog_value_get(show, "entry"), "index", 0);
+	struct catalog_value *copies = NULL;
 
-/* Take the dataset itself out of what is like it. */
-static void leave_out(const struct catalog_value *found, const struct node_http_request *request,
-		      struct catalog_value **ret_like)
-{
-	const struct catalog_value *hits = catalog_value_get(found, "hits");
-	struct catalog_value *others = catalog_value_new_list(), *like = catalog_value_new_map();
-
-	for (size_t i = 0; i < catalog_value_count(hits) && others != NULL; i++) {
-		const struct catalog_value *hit = catalog_value_at(hits, i, NULL);
-
-		if (strcmp(catalog_value_get_text(hit, "id"), request->id) != 0 ||
-		    strcmp(catalog_value_get_text(hit, "member"), request->member) != 0)
-			(void)catalog_value_append(others, catalog_value_clone(hit)); /* one less */
-	}
-	if (like != NULL)
-		(void)catalog_value_set(like, "hits", others); /* then there are none */
-	else
-		catalog_value_free(others);
-	*ret_like = like;
-}
-
-/* Datasets that have most of the words of this one's title and keywords; NULL: it has neither. */
-static struct catalog_value *ask_like(struct node_session *session,
-				      const struct node_http_request *request, const char *title,
-				      const struct catalog_value *keywords, const char *lang)
-{
-	struct catalog_value *found, *like = NULL;
-	char words[LIKE_BYTES];
-	struct catalog_value *fields;
-	size_t len = add_words(words, 0, title);
-
-	if (title == NULL && catalog_value_count(keywords) == 0)
-		return NULL;
-
-	for (size_t i = 0; i < catalog_value_count(keywords) && len < LIKE_BYTES / 2; i++) {
-		const struct catalog_value *list = catalog_value_at(keywords, i, NULL);
-
-		for (size_t k = 0; k < catalog_value_count(list) && len < LIKE_BYTES / 2; k++)
-			len = add_words(words, len,
-					catalog_value_text(catalog_value_at(list, k, NULL)));
-	}
-	begin_request(&fields, "search");
-	catalog_map_text(&fields, "text", words);
-	catalog_map_count(&fields, "limit", 6);
-	if (lang[0] != '\0')
-		catalog_map_text(&fields, "lang", lang);
-	found = ask_anyway(session, &fields);
-	if (found != NULL)
-		leave_out(found, request, &like);
-	catalog_value_free(found);
-	return like;
+	(void)node_copies_find(page->reader.store, page->reader.charter, member, (uint64_t)entry,
+			       page->texts, &copies); /* the page is complete without them */
+	return copies;
 }
 
 /* What a dataset that was withdrawn was called; NULL if that is not held any more.  Whoever comes
@@ -457,6 +403,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		       struct node_error *ret_error)
 {
 	struct catalog_value *show = NULL, *history = NULL, *like = NULL, *member = NULL;
+	struct catalog_value *copies = NULL;
 	struct catalog_buffer canonical = {0}, schema = {0};
 	struct node_page page;
 	int r;
@@ -472,12 +419,15 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 		answers.member = member = ask_member(context->session, context->request->member);
 		answers.history = history =
 			ask_history(context->session, context->request, page.texts);
-		answers.like = like =
-			ask_like(context->session, context->request,
-				 is_gone ? last_title(history)
-					 : catalog_listing_text(catalog_value_get(listing, "title"),
-								page.texts, NULL),
-				 catalog_value_get(listing, "keyword"), page.texts);
+		if (!is_gone)
+			copies = find_copies(&page, context->request->member, show);
+		node_page_copies_add(&page, page.view, copies, NULL);
+		answers.like = like = node_similar_find(
+			&page, context->session, show,
+			is_gone ? last_title(history)
+				: catalog_listing_text(catalog_value_get(listing, "title"),
+						       page.texts, NULL),
+			copies);
 		reply->status = is_gone ? 410 : 200;
 		r = node_http_links_add(context, show, &reply->links, &canonical, &schema);
 		node_page_take(page.view, "canonical", &canonical, r);
@@ -491,6 +441,7 @@ int node_pages_listing(struct node_http_context *context, struct node_http_reply
 	catalog_value_free(show);
 	catalog_value_free(history);
 	catalog_value_free(like);
+	catalog_value_free(copies);
 	catalog_value_free(member);
 	return r;
 }
