@@ -76,13 +76,20 @@ struct catalog_licence_memory *node_snippet_licences(struct node_snippet *snippe
 	return catalog_index_text_licences(snippet->text);
 }
 
+static bool is_operator(struct catalog_span run)
+{
+	return (run.len == 2 && memcmp(run.bytes, "OR", 2) == 0) ||
+	       (run.len == 3 && (memcmp(run.bytes, "AND", 3) == 0 || memcmp(run.bytes, "NOT", 3) == 0));
+}
+
 static int keep_form(void *arg, enum catalog_index_text_form kind, struct catalog_span word)
 {
 	struct node_snippet *snippet = arg;
 	struct form *form = &snippet->forms[snippet->form_count];
 
 	if (kind == CATALOG_INDEX_TEXT_PART || snippet->form_count == FORMS_MAX ||
-	    word.len > sizeof form->bytes || word.len == 0)
+	    word.len > sizeof form->bytes || word.len == 0 ||
+	    is_operator(catalog_index_text_run(snippet->text)))
 		return 0;
 	memcpy(form->bytes, word.bytes, word.len);
 	form->len = word.len;

@@ -1,6 +1,6 @@
 /* catalog/search/index/query.c - recursive descent, bounded by the depth:
  *   any    = all { "OR" all }
- *   all    = { one }
+ *   all    = { "AND" | { "NOT" } one }
  *   one    = ["-"] ( "(" any ")" | [ name ":" ] ( "\"" phrase "\"" | word "*" | word | range ) )
  * A parenthesis, quote, minus, star or colon that opens none of these is text, as a space is.  A
  * DOI is a phrase, whatever stands before it ("doi:", "https://doi.org/"). */
@@ -306,6 +306,40 @@ static int one(struct parser *parser, uint16_t *ret_node)
 	return r;
 }
 
+/* Whether an operand begins here. */
+static bool has_operand(const struct parser *parser)
+{
+	return parser->at < parser->end && *parser->at != ')' && !is_operator(parser, "OR") &&
+	       !is_operator(parser, "AND");
+}
+
+/* A term or group after any number of NOT.  Like AND and OR, a NOT without an operand is ignored. */
+static int operand(struct parser *parser, uint16_t *ret_node)
+{
+	uint16_t child = CATALOG_QUERY_NONE;
+	bool is_negated = false;
+	int r = 0;
+
+	while (is_operator(parser, "NOT")) {
+		is_negated = !is_negated;
+		parser->at += 3;
+		skip_spaces(parser);
+	}
+	if (has_operand(parser))
+		r = one(parser, &child);
+	*ret_node = child;
+	if (r != 0 || child == CATALOG_QUERY_NONE || !is_negated)
+		return r;
+	if (parser->tree->nodes[child].kind == CATALOG_QUERY_NOT) {
+		*ret_node = parser->tree->nodes[child].child;
+		return 0;
+	}
+	r = new_node(parser, CATALOG_QUERY_NOT, ret_node);
+	if (r == 0)
+		parser->tree->nodes[*ret_node].child = child;
+	return r;
+}
+
 /* --- many --------------------------------------------------------------------------------- */
 
 /* Put a node at the end of a list of siblings. */
@@ -350,7 +384,7 @@ static int all(struct parser *parser, uint16_t *ret_node)
 			parser->at += 3;
 			continue;
 		}
-		r = one(parser, &node);
+		r = operand(parser, &node);
 		if (r != 0)
 			return r;
 		if (node == CATALOG_QUERY_NONE)
