@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/search/query/index.h"
+#include "catalog/search/query/left_out.h"
 #include "catalog/search/index/later.h"
 #include "catalog/search/index/verbatim.h"
 #include "catalog/upkeep/index_rebuild.h"
@@ -245,6 +246,28 @@ static void add_facets(const struct search *search, const struct catalog_found *
 	catalog_map_value(to, "facet_totals", r == 0 ? facet_totals(query, found) : NULL);
 }
 
+/* For each filter, how many matches it left out for stating nothing.  Later pages do not pay for it. */
+static int add_left_out(const struct search *search, struct catalog_found *found,
+			struct catalog_value **to)
+{
+	struct catalog_value *fields, *counts = NULL;
+	int r = 0;
+
+	if (found->filters == 0 || search->query->cursor != NULL)
+		return 0;
+	fields = catalog_map_new();
+	for (int f = 0; r == 0 && f < CATALOG_INDEX_LEFT_OUT_FILTERS; f++) {
+		uint64_t count;
+
+		if ((found->filters >> f & 1) == 0)
+			continue;
+		r = catalog_index_left_out_count(search->txn, search->query, f, found, &count);
+		catalog_map_count(&fields, catalog_index_left_out_name(f), count);
+	}
+	catalog_map_value(to, "left_out", catalog_map_close(&fields, &counts) == 0 ? counts : NULL);
+	return r;
+}
+
 /* What is said of the answer as a whole, where there is something to say. */
 static void add_remarks(const struct catalog_found *found, uint64_t unindexed,
 			struct catalog_value **fields)
@@ -343,12 +366,13 @@ int node_search_answer(const struct node_control_options *options,
 		catalog_map_count(&fields, "offset", asked.query.offset);
 		catalog_map_value(&fields, "hits", list);
 		list = NULL; /* taken */
+		r = add_left_out(&search, &found, &fields);
 		add_remarks(&found, unindexed, &fields);
 		if (asked.query.facets != 0)
 			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)
 			node_translations_searched(others, &fields);
-		else
+		else if (r == 0)
 			r = add_others(&search, others, &found, &fields);
 		if (r == 0)
 			r = catalog_map_close(&fields, ret_answer);

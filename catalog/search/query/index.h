@@ -59,6 +59,7 @@ struct catalog_query {
 	bool anywhere;       /* stems count in listings of every language: to compare totals */
 	bool gather;         /* by relevance: of listings with one title only the best is a hit */
 	uint32_t title;      /* only those with this title (catalog_hit); 0: any */
+	uint8_t unstated;    /* 1 + a filter to replace (catalog/search/query/left_out.h); 0: none */
 	bool explain;
 	size_t offset, limit;  /* limit 1..CATALOG_INDEX_HITS_MAX */
 	uint64_t postings_max; /* to read at most; 0: CATALOG_INDEX_POSTINGS_MAX */
@@ -102,6 +103,7 @@ struct catalog_found {
 	uint64_t more;      /* that have some of them, and come after those; 0 if not asked for */
 	bool partial;       /* the budget was spent, or the index is made anew: some of what matches
 			       was not looked at */
+	uint32_t filters;   /* of the query, a bit for each (catalog/search/query/left_out.h) */
 	char *did_you_mean; /* the query with words that are known; or NULL */
 	char *cursor;       /* for the next; NULL at the end */
 	struct catalog_facet facets[CATALOG_INDEX_FACET_COUNTED];

@@ -44,6 +44,7 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 	r = catalog_index_prepared_open(search->question, search->from, ret_why);
 	if (r != 0)
 		return r;
+	search->found->filters = search->plan->filters;
 	search->found->did_you_mean = search->question->meant;
 	search->question->meant = NULL;
 	/* Words that another version made may be missed; what does not say has most likely none. */

@@ -16,6 +16,7 @@ libsearch_a_SOURCES += \
 	%D%/leaf.c %D%/leaf.h \
 	%D%/same_title.c %D%/same_title.h \
 	%D%/plan_builder.c %D%/plan_builder.h \
+	%D%/left_out.c %D%/left_out.h \
 	%D%/match.c %D%/match.h \
 	%D%/number.c %D%/number.h \
 	%D%/phrase.c %D%/phrase.h \

@@ -6,6 +6,7 @@
 
 #include "catalog/search/text/detect.h"
 #include "catalog/search/query/filter.h"
+#include "catalog/search/query/left_out.h"
 #include "catalog/search/query/relax.h"
 #include "catalog/search/query/user_terms.h"
 #include "catalog/search/index/value.h"
@@ -355,6 +356,8 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 		if (r == 0)
 			plan->nodes[plan->root].child = first;
 	}
+	if (r == 0)
+		r = catalog_index_left_out_plan(&maker, query);
 	if (r != 0)
 		*ret_why = maker.why;
 	return r;
