@@ -517,7 +517,7 @@ static int join(struct gossip_job *job)
 }
 
 static int run_parse(struct gossip_job *job, struct catalog_store *store,
-		     const struct gossip_signer *signer)
+		     const struct catalog_charter *charter, const struct gossip_signer *signer)
 {
 	struct catalog_chunk_reader reader = {catalog_store_codec(store), job->memory_max,
 					      signer->chance};
@@ -529,7 +529,7 @@ static int run_parse(struct gossip_job *job, struct catalog_store *store,
 	if (r != -ENOSPC) /* else it is read once more, if there is room after all */
 		catalog_buffer_close(&job->wire);
 	if (r == 0)
-		r = catalog_chunk_pack(chunk, store,
+		r = catalog_chunk_pack(chunk, store, charter,
 				       job->lacked); /* here, where nobody waits to write */
 	if (r == 0 && catalog_chunk_bytes(chunk) > job->memory_max)
 		catalog_chunk_unpack(chunk); /* it is made when it is committed */
@@ -550,7 +550,7 @@ void gossip_job_run(struct gossip_job *job, struct catalog_store *store,
 	job->amendment = catalog_charter_number(charter);
 	switch (job->kind) {
 	case GOSSIP_JOB_HEADS: job->outcome = run_heads(job, store, charter, signer->now_s); break;
-	case GOSSIP_JOB_PARSE: job->outcome = run_parse(job, store, signer); return;
+	case GOSSIP_JOB_PARSE: job->outcome = run_parse(job, store, charter, signer); return;
 	case GOSSIP_JOB_COMMIT: job->outcome = run_commit(job, store, charter); break;
 	case GOSSIP_JOB_BACK: job->outcome = run_back(job, store, charter); break;
 	case GOSSIP_JOB_READ: job->outcome = run_read(job, store); return;

@@ -131,8 +131,11 @@ int catalog_index_later_part_read(struct catalog_txn *txn, struct catalog_index_
 /* --- gathering -------------------------------------------------------------------------------- */
 
 int catalog_index_later_part_gather(struct catalog_index_later_part *part,
+				    const struct catalog_charter *charter,
 				    struct catalog_index_lender *lender)
 {
+	static const struct catalog_member unknown; /* its entries are not written */
+	const struct catalog_member *member = catalog_charter_member(charter, part->log);
 	int r;
 
 	assert(part->words == NULL);
@@ -143,7 +146,8 @@ int catalog_index_later_part_gather(struct catalog_index_later_part *part,
 		catalog_log_entry_read((struct catalog_span){part->bytes.bytes + at, end - at},
 				       &part->entries[i]);
 	}
-	r = catalog_index_subscriber_gather(lender, part->entries, part->count, &part->words);
+	r = catalog_index_subscriber_gather(lender, member != NULL ? member : &unknown,
+					    part->entries, part->count, &part->words);
 	if (r == 0)
 		catalog_buffer_close(&part->bytes);
 	return r;
@@ -189,7 +193,7 @@ static int add_current(struct catalog_txn *txn, struct catalog_index_batch *batc
 			return r;
 		if (r == -ENOENT || row.index != part->puts[i].index)
 			continue;
-		if (reads_again)
+		if (reads_again || catalog_index_words_are_stale(part->words, member))
 			r = catalog_index_subscriber_add_stored(txn, batch, member, row.index);
 		else
 			r = catalog_index_batch_add_words(batch, member, row.index, part->words,

@@ -38,6 +38,7 @@ void catalog_index_later_part_free(struct catalog_index_later_part *part); /* NU
 /* Gather the words of a part, once.  The lender is that of the store (catalog_index_lender_of())
  * and borrowed as long as the part is there.  Returns 0, -ENOMEM. */
 int catalog_index_later_part_gather(struct catalog_index_later_part *part,
+				    const struct catalog_charter *charter,
 				    struct catalog_index_lender *lender);
 
 /* Inside catalog_store_write(): write parts that were gathered, 1..CATALOG_INDEX_LATER_PARTS_MAX of

@@ -170,12 +170,12 @@ static int purge_hidden(struct catalog_txn *txn, const struct catalog_charter *c
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_charter_member_count(charter); i++) {
-		uint32_t log = catalog_charter_member_at(charter, i)->index;
+		const struct catalog_member *member = catalog_charter_member_at(charter, i);
 		bool has_rules = false;
 
-		r = catalog_hidden_any(txn, log, &has_rules);
+		r = catalog_hidden_any(txn, member->index, &has_rules);
 		if (r == 0 && has_rules)
-			r = catalog_index_mask_purge(txn, log);
+			r = catalog_index_mask_purge(txn, member);
 	}
 	return r;
 }

@@ -5,6 +5,6 @@ libupkeep_a_SOURCES = \
 	%D%/audit_view.c %D%/audit_view.h \
 	%D%/hiding_upkeep.c %D%/hiding_upkeep.h \
 	%D%/index_audit.c %D%/index_audit.h \
-	%D%/index_countries.c %D%/index_countries.h \
+	%D%/index_renames.c %D%/index_renames.h \
 	%D%/index_later_part.c %D%/index_later_part.h \
 	%D%/index_rebuild.c %D%/index_rebuild.h

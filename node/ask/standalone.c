@@ -14,7 +14,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/subscriber.h"
 #include "catalog/upkeep/hiding_upkeep.h"
-#include "catalog/upkeep/index_countries.h"
+#include "catalog/upkeep/index_renames.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "gossip/confirm.h"
 #include "node/home/config.h"
@@ -123,8 +123,8 @@ static int renew_some(struct catalog_txn *txn, void *arg)
 }
 
 /* Make a search index anew that an earlier fedcat wrote in a form of its own, as fedcatd does:
- * nobody could search or publish before.  One of our form is rebuilt only if a member's country
- * has changed. */
+ * nobody could search or publish before.  One of our form is rebuilt only if a member has been
+ * renamed. */
 static int renew_index(struct node_standalone *alone, struct node_error *error)
 {
 	struct renewal renewal = {.charter = alone->charter, .more = true};
@@ -137,7 +137,7 @@ static int renew_index(struct node_standalone *alone, struct node_error *error)
 		catalog_store_end(txn);
 	}
 	if (r == 0)
-		r = catalog_index_countries_check(alone->store, alone->charter, &has_moved);
+		r = catalog_index_renames_check(alone->store, alone->charter, &has_moved);
 	while (r == 0 && (!readable || has_moved) && renewal.more)
 		r = catalog_store_write(alone->store, renew_some, &renewal);
 	return r == 0 ? 0

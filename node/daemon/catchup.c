@@ -199,7 +199,8 @@ static void run_gather(void *arg)
 	struct place *place = arg;
 
 	place->outcome = catalog_index_later_part_gather(
-		place->part, catalog_index_lender_of(place->catchup->options.store));
+		place->part, place->catchup->options.charter,
+		catalog_index_lender_of(place->catchup->options.store));
 }
 
 static void gather_done(void *arg)

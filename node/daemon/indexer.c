@@ -7,7 +7,7 @@
 
 #include "catalog/search/index/index.h"
 #include "catalog/search/index/lender.h"
-#include "catalog/upkeep/index_countries.h"
+#include "catalog/upkeep/index_renames.h"
 #include "catalog/upkeep/index_rebuild.h"
 #include "node/daemon/catchup.h"
 #include "node/error.h"
@@ -128,8 +128,8 @@ static void run(void *arg)
 		indexer->is_other = indexer->is_other && indexer->is_checked;
 	}
 	if (indexer->outcome == 0)
-		indexer->outcome = catalog_index_countries_check(indexer->options.store,
-								 indexer->options.charter, NULL);
+		indexer->outcome = catalog_index_renames_check(indexer->options.store,
+							       indexer->options.charter, NULL);
 	if (indexer->outcome == 0)
 		indexer->outcome = look(indexer->options.store, &rebuild, &untidy, &state);
 	if (indexer->outcome != 0 || (!is_quiet(indexer, state) && !goes_on && !rebuild))

@@ -38,7 +38,7 @@ static void *gather(void *arg)
 			catalog_log_entry_read(catalog_buffer_span(&group->bytes[at + i]),
 					       &group->entries[at + i]);
 		tools_bench_place_must(catalog_index_subscriber_gather(
-					       catalog_index_lender_of(group->store),
+					       catalog_index_lender_of(group->store), group->member,
 					       &group->entries[at], count,
 					       &group->words[at / CATALOG_CHUNK_LEAVES_MAX]),
 				       "gather words");

@@ -46,6 +46,7 @@ struct tools_bench_place_cost tools_bench_take_make(struct catalog_store *from, 
 struct line {
 	const struct tools_bench_take_wires *wires;
 	struct catalog_store *to;
+	const struct catalog_charter *charter;
 	struct tools_bench_link_receiver *receiver;
 	pthread_mutex_t lock;
 	pthread_cond_t changed;
@@ -66,7 +67,8 @@ static struct catalog_chunk *read_chunk(const struct line *line, const struct ca
 
 	tools_bench_place_must(catalog_chunk_new(catalog_buffer_span(wire), &chunk),
 			       "read a chunk");
-	tools_bench_place_must(catalog_chunk_pack(chunk, line->to, 0), "pack a chunk");
+	tools_bench_place_must(catalog_chunk_pack(chunk, line->to, line->charter, 0),
+			       "pack a chunk");
 	return chunk;
 }
 
@@ -136,7 +138,7 @@ struct tools_bench_place_cost tools_bench_take_run(struct catalog_store *to,
 						   unsigned threads)
 {
 	struct catalog_checkpoint checkpoint = {.size = source->size, .root = source->root};
-	struct line line = {.wires = wires, .to = to};
+	struct line line = {.wires = wires, .to = to, .charter = charter};
 	struct catalog_chunk *chunks[GROUP_MAX];
 	pthread_t readers[TOOLS_BENCH_TAKE_THREADS_MAX - 1];
 	struct catalog_buffer wire = {0};

@@ -41,6 +41,7 @@ fedcat publish data.jsonl --force-new-log --dir "$(dir one)" >/dev/null
 propose 0 --rename "one=First, Ltd,country=Uganda" --edition 3
 says "rename one to First, Ltd (country: UG)"
 [ "$(fedcat search --country UG --json --dir "$(dir one)" | jq .total)" = 3 ] || fail "the index kept the old country"
+[ "$(fedcat search Ltd --json --dir "$(dir one)" | jq .total)" = 3 ] || fail "the index kept the old title"
 
 start one
 for name in two three; do
@@ -82,6 +83,8 @@ get three /api/v1/search?member=two | jq -e '.hits[0].member_title == "<b>Second
 get three /catalog.nt | grep -qF '<b>Second</b>' || fail "the title in an export"
 within 60 finds three country=TZ 2
 finds three country=KE 3 || fail "the old country"
+finds three q=Second 2 || fail "the new title, without the delisted listing"
+[ "$(get three '/api/v1/search?q=Second&bbox=0,0,1,1' | jq -c .left_out)" = '{"bbox":2}' ] || fail "left_out"
 
 # An expulsion leaves the listings until they are delisted.
 propose 0 --expel three

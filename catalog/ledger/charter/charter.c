@@ -56,7 +56,7 @@ static int copy(const struct catalog_charter_rules *from, struct catalog_charter
 	state->council = from->council;
 	memcpy(state->base, from->base, sizeof state->base);
 	state->edition = from->edition;
-	state->countries = from->countries;
+	state->renames = from->renames;
 	state->other_count = from->other_count;
 	state->conflict_count = from->conflict_count;
 	memcpy(state->conflicts, from->conflicts, sizeof state->conflicts);

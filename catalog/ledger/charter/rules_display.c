@@ -39,6 +39,20 @@ static const char *relist(struct catalog_charter_rules *state, const struct cata
 		       : "it is not delisted";
 }
 
+static void note_rename(struct catalog_charter_rules *state, const struct catalog_member *member)
+{
+	struct catalog_hash before = state->renames;
+	uint8_t index[4];
+	const struct catalog_span parts[] = {
+		{before.bytes, sizeof before.bytes},
+		{index, sizeof index},
+		{(const uint8_t *)member->country, 2},
+		{(const uint8_t *)member->title, strlen(member->title)}};
+
+	catalog_number_put(index, member->index, sizeof index);
+	catalog_hash_of_parts(parts, 4, &state->renames);
+}
+
 static const char *rename_member(struct catalog_charter_rules *state, struct catalog_member *member,
 				 const struct catalog_change *change)
 {
@@ -48,17 +62,9 @@ static const char *rename_member(struct catalog_charter_rules *state, struct cat
 	    (country[0] == '\0' || strcmp(member->country, country) == 0))
 		return "the member already has this title and country";
 	memcpy(member->title, title, sizeof member->title);
-	if (country[0] != '\0' && strcmp(member->country, country) != 0) {
-		struct catalog_hash before = state->countries;
-		uint8_t index[4];
-		const struct catalog_span parts[] = {{before.bytes, sizeof before.bytes},
-						     {index, sizeof index},
-						     {(const uint8_t *)country, 2}};
-
-		catalog_number_put(index, member->index, sizeof index);
-		catalog_hash_of_parts(parts, 3, &state->countries);
+	if (country[0] != '\0')
 		memcpy(member->country, country, sizeof member->country);
-	}
+	note_rename(state, member);
 	return NULL;
 }
 

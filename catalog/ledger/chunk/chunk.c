@@ -247,7 +247,8 @@ void catalog_chunk_free(struct catalog_chunk *chunk)
 }
 
 /* Let the subscriber prepare the entries, if it will use the result at the commit. */
-static int prepare(struct catalog_chunk *chunk, struct catalog_store *store)
+static int prepare(struct catalog_chunk *chunk, struct catalog_store *store,
+		   const struct catalog_member *member)
 {
 	const struct catalog_subscriber *subscriber = catalog_store_subscriber(store);
 	struct catalog_log_status status;
@@ -255,7 +256,8 @@ static int prepare(struct catalog_chunk *chunk, struct catalog_store *store)
 	bool wants = false;
 	int r;
 
-	if (chunk->prepared.data != NULL || chunk->entry_count == 0 || subscriber == NULL)
+	if (chunk->prepared.data != NULL || chunk->entry_count == 0 || subscriber == NULL ||
+	    member == NULL)
 		return 0;
 	r = catalog_store_begin(store, &txn);
 	if (r != 0)
@@ -270,10 +272,12 @@ static int prepare(struct catalog_chunk *chunk, struct catalog_store *store)
 	catalog_store_end(txn);
 	if (r != 0 || !wants)
 		return r;
-	return subscriber->prepare(store, chunk->entries, chunk->entry_count, &chunk->prepared);
+	return subscriber->prepare(store, member, chunk->entries, chunk->entry_count,
+				   &chunk->prepared);
 }
 
-int catalog_chunk_pack(struct catalog_chunk *chunk, struct catalog_store *store, uint64_t lacked)
+int catalog_chunk_pack(struct catalog_chunk *chunk, struct catalog_store *store,
+		       const struct catalog_charter *charter, uint64_t lacked)
 {
 	size_t count = chunk->entry_count;
 	struct catalog_buffer packed = {0};
@@ -289,7 +293,7 @@ int catalog_chunk_pack(struct catalog_chunk *chunk, struct catalog_store *store,
 		}
 		chunk->packed = packed;
 	}
-	r = prepare(chunk, store);
+	r = prepare(chunk, store, catalog_charter_member(charter, chunk->log));
 	if (r == 0)
 		chunk->bytes_packed = catalog_chunk_bytes(chunk);
 	return r;

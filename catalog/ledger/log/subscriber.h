@@ -55,7 +55,8 @@ struct catalog_subscriber {
 			      const struct catalog_subscriber_load *load, bool *ret_wants);
 	/* Do the work that needs no transaction and set the entries' prepared fields, which borrow
 	 * from *ret_prepared.  Optional for the caller: append() also takes unprepared entries. */
-	int (*prepare)(struct catalog_store *store, struct catalog_log_entry *entries, size_t count,
+	int (*prepare)(struct catalog_store *store, const struct catalog_member *member,
+		       struct catalog_log_entry *entries, size_t count,
 		       struct catalog_subscriber_prepared *ret_prepared);
 
 	/* Entries were appended to a log.  The changes are in log order.

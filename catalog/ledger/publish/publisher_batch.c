@@ -111,7 +111,8 @@ int catalog_publisher_batch_prepare(struct catalog_publisher_batch *batch)
 	r = catalog_log_entry_pack(catalog_store_codec(store), batch->entries, batch->count,
 				   &batch->packed);
 	if (r == 0 && subscriber != NULL)
-		r = subscriber->prepare(store, batch->entries, batch->count, &batch->prepared);
+		r = subscriber->prepare(store, batch->signer->member, batch->entries, batch->count,
+					&batch->prepared);
 	return r;
 }
 

@@ -159,7 +159,7 @@ int catalog_index_batch_add(struct catalog_index_batch *batch, const struct cata
 	int r = begin(batch, member, index, &row);
 
 	if (r == 0)
-		r = catalog_index_words_add(batch->own, listing, signed_s);
+		r = catalog_index_words_add(batch->own, member, listing, signed_s);
 	return r == 0 ? end(batch, member, batch->own, (uint32_t)(row - batch->rows), row) : r;
 }
 

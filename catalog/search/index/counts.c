@@ -70,6 +70,7 @@ int catalog_index_counts_flush(struct catalog_index_counts *counts)
 }
 
 int catalog_index_counts_add(struct catalog_index_counts *counts,
+			     const struct catalog_member *member,
 			     const struct catalog_value *listing)
 {
 	uint32_t slot = 0;
@@ -80,7 +81,7 @@ int catalog_index_counts_add(struct catalog_index_counts *counts,
 	if (r == 0)
 		r = catalog_index_words_begin(counts->pending, &slot);
 	if (r == 0)
-		r = catalog_index_words_add(counts->pending, listing, 0);
+		r = catalog_index_words_add(counts->pending, member, listing, 0);
 	return r == 0 && slot + 1 == PENDING_MAX ? catalog_index_counts_flush(counts) : r;
 }
 

@@ -12,6 +12,7 @@
 
 #include "catalog/base/buffer.h"
 #include "catalog/base/value.h"
+#include "catalog/ledger/charter/charter.h"
 
 /* Initialise with {.lender}, which is borrowed. */
 struct catalog_index_counts {
@@ -22,6 +23,7 @@ struct catalog_index_counts {
 
 /* Add a valid listing.  Returns 0, -ENOSPC if it has too many terms, -ENOMEM. */
 int catalog_index_counts_add(struct catalog_index_counts *counts,
+			     const struct catalog_member *member,
 			     const struct catalog_value *listing);
 
 /* Call this after the last listing.  Returns 0, -ENOMEM. */

@@ -21,7 +21,7 @@ static const struct catalog_span generation_key = {(const uint8_t *)"mask", 4};
 /* The hidden documents of one log in one segment. */
 struct scan {
 	struct catalog_txn *txn;
-	uint32_t log;
+	const struct catalog_member *member;
 	const struct catalog_index_segment *segment;
 	bool has_hidden;
 	struct catalog_index_counts counts;
@@ -58,7 +58,7 @@ static int scan_entry(struct scan *scan, uint64_t index)
 	int r;
 
 	scan->bytes.len = 0;
-	r = catalog_log_read(scan->txn, scan->log, index, &scan->bytes);
+	r = catalog_log_read(scan->txn, scan->member->index, index, &scan->bytes);
 	if (r == -ENOENT) { /* pruned or rolled back: it may be hidden */
 		scan->has_hidden = true;
 		return 0;
@@ -70,7 +70,7 @@ static int scan_entry(struct scan *scan, uint64_t index)
 		scan->has_hidden = true;
 		return 0;
 	}
-	r = catalog_hidden_check_record(scan->txn, scan->log, &entry.thing, NULL);
+	r = catalog_hidden_check_record(scan->txn, scan->member->index, &entry.thing, NULL);
 	if (r != CATALOG_HIDDEN_ERROR)
 		return r;
 	scan->has_hidden = true;
@@ -78,7 +78,7 @@ static int scan_entry(struct scan *scan, uint64_t index)
 		return 0;
 	r = catalog_value_decode(entry.body, &listing);
 	if (r == 0 && catalog_listing_check(listing, NULL) == 0)
-		r = catalog_index_counts_add(&scan->counts, listing);
+		r = catalog_index_counts_add(&scan->counts, scan->member, listing);
 	catalog_value_free(listing);
 	return r == -EBADMSG || r == -E2BIG ? 0 : r;
 }
@@ -100,7 +100,7 @@ static int scan_window(struct scan *scan, uint32_t window)
 		if ((dead[slot / 64] >> slot % 64 & 1) == 0)
 			continue;
 		catalog_index_columns_entry(&entries, slot, &log, &index);
-		if (log == scan->log)
+		if (log == scan->member->index)
 			r = scan_entry(scan, index);
 	}
 	return r;
@@ -108,10 +108,10 @@ static int scan_window(struct scan *scan, uint32_t window)
 
 /* Rewrite a segment if it has hidden documents.  It disappears if no others remain. */
 static int purge_segment(struct catalog_txn *txn, struct catalog_index_state *state, size_t at,
-			 uint32_t log, bool *is_changed)
+			 const struct catalog_member *member, bool *is_changed)
 {
 	struct scan scan = {.txn = txn,
-			    .log = log,
+			    .member = member,
 			    .segment = &state->segments[at],
 			    .counts.lender = catalog_index_lender_of(catalog_store_of(txn))};
 	uint64_t spent = 0;
@@ -156,7 +156,7 @@ static int recount_languages(struct catalog_txn *txn, struct catalog_index_state
 	return r;
 }
 
-int catalog_index_mask_purge(struct catalog_txn *txn, uint32_t log)
+int catalog_index_mask_purge(struct catalog_txn *txn, const struct catalog_member *member)
 {
 	struct catalog_index_state state;
 	bool is_changed = false;
@@ -166,7 +166,7 @@ int catalog_index_mask_purge(struct catalog_txn *txn, uint32_t log)
 		return r;
 	for (size_t i = state.count; r == 0 && i > 0; i--)
 		if (state.segments[i - 1].dead > 0)
-			r = purge_segment(txn, &state, i - 1, log, &is_changed);
+			r = purge_segment(txn, &state, i - 1, member, &is_changed);
 	if (r == 0 && is_changed)
 		r = recount_languages(txn, &state);
 	if (r == 0 && is_changed)

@@ -10,12 +10,13 @@
 
 #include <stdint.h>
 
+#include "catalog/ledger/charter/charter.h"
 #include "catalog/store/store.h"
 
 /* Inside catalog_store_write(): rewrite every segment that has a deleted document of a hidden
- * listing of this log.  Time and temporary disk space are proportional to the size of those
+ * listing of a member.  Time and temporary disk space are proportional to the size of those
  * segments.  Returns 0, -EPROTONOSUPPORT, -ENOSPC, -ENOMEM, -EIO. */
-int catalog_index_mask_purge(struct catalog_txn *txn, uint32_t log);
+int catalog_index_mask_purge(struct catalog_txn *txn, const struct catalog_member *member);
 
 /* A number that changes whenever listings become hidden; 0 if none ever did.  Data that was derived
  * from listings in another generation may contain hidden text.  Returns 0, -EIO. */

@@ -22,8 +22,8 @@ _Static_assert(CATALOG_LOG_TXN_ENTRIES_MAX <= CATALOG_INDEX_BATCH_DOCS_MAX, "one
 /* --- before the transaction ------------------------------------------------------------------- */
 
 /* Tokenize the listing that an entry puts.  room is scratch memory. */
-static int gather(struct catalog_index_words *words, struct catalog_log_entry *entry,
-		  struct catalog_buffer *room)
+static int gather(struct catalog_index_words *words, const struct catalog_member *member,
+		  struct catalog_log_entry *entry, struct catalog_buffer *room)
 {
 	const struct catalog_value *listing;
 	uint32_t slot = CATALOG_INDEX_SUBSCRIBER_NO_WORDS;
@@ -36,12 +36,13 @@ static int gather(struct catalog_index_words *words, struct catalog_log_entry *e
 	r = catalog_value_read(entry->body, CATALOG_LISTING_DEPTH_MAX, room, &listing);
 	if (r == 0 && (entry->is_checked || catalog_listing_check(listing, NULL) == 0) &&
 	    (r = catalog_index_words_begin(words, &slot)) == 0 &&
-	    (r = catalog_index_words_add(words, listing, entry->time_s)) == 0)
+	    (r = catalog_index_words_add(words, member, listing, entry->time_s)) == 0)
 		entry->prepared_slot = slot;
 	return r == -EBADMSG || r == -E2BIG ? 0 : r;
 }
 
 int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
+				    const struct catalog_member *member,
 				    struct catalog_log_entry *entries, size_t count,
 				    struct catalog_index_words **ret_words)
 {
@@ -54,7 +55,7 @@ int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
 	if (r != 0)
 		return r;
 	for (size_t i = 0; i < count && r == 0; i++)
-		r = gather(words, &entries[i], &room);
+		r = gather(words, member, &entries[i], &room);
 	catalog_buffer_close(&room);
 	if (r == 0)
 		r = catalog_index_words_sort(words);
@@ -86,12 +87,13 @@ static void free_words(void *words)
 	catalog_index_words_free(words);
 }
 
-static int prepare(struct catalog_store *store, struct catalog_log_entry *entries, size_t count,
+static int prepare(struct catalog_store *store, const struct catalog_member *member,
+		   struct catalog_log_entry *entries, size_t count,
 		   struct catalog_subscriber_prepared *ret_prepared)
 {
 	struct catalog_index_words *words = NULL;
-	int r = catalog_index_subscriber_gather(catalog_index_lender_of(store), entries, count,
-						&words);
+	int r = catalog_index_subscriber_gather(catalog_index_lender_of(store), member, entries,
+						count, &words);
 
 	if (r == 0)
 		*ret_prepared = (struct catalog_subscriber_prepared){
@@ -117,7 +119,7 @@ static int add_body(struct catalog_index_batch *batch, const struct catalog_memb
 static int add_entry(struct catalog_index_batch *batch, const struct catalog_member *member,
 		     uint64_t index, const struct catalog_log_entry *entry)
 {
-	if (entry->prepared == NULL)
+	if (entry->prepared == NULL || catalog_index_words_are_stale(entry->prepared, member))
 		return add_body(batch, member, index, entry->body, entry->time_s);
 	if (entry->prepared_slot == CATALOG_INDEX_SUBSCRIBER_NO_WORDS)
 		return 0;
@@ -275,7 +277,7 @@ static int hide(struct catalog_txn *txn, const struct catalog_member *member,
 							      : CATALOG_INDEX_BATCH_DOCS_MAX;
 		r = change_visibility(txn, member, listings + at, n, hides);
 	}
-	return r == 0 && hides ? catalog_index_mask_purge(txn, member->index) : r;
+	return r == 0 && hides ? catalog_index_mask_purge(txn, member) : r;
 }
 
 const struct catalog_subscriber catalog_index_subscriber = {

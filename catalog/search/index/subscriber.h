@@ -21,6 +21,7 @@ extern const struct catalog_subscriber catalog_index_subscriber;
  * entries' prepared fields.  A body that is not a valid listing gets no slot.  The caller owns
  * *ret_words, which the entries borrow.  Returns 0, -ENOMEM. */
 int catalog_index_subscriber_gather(struct catalog_index_lender *lender,
+				    const struct catalog_member *member,
 				    struct catalog_log_entry *entries, size_t count,
 				    struct catalog_index_words **ret_words);
 

@@ -8,6 +8,7 @@
 
 #include <unicode/utf8.h>
 
+#include "catalog/base/value_get.h"
 #include "catalog/search/index/ending.h"
 #include "catalog/search/text/detect.h"
 #include "catalog/search/index/lender.h"
@@ -21,6 +22,9 @@
 
 #define GAP 1 /* position between two texts, so that no phrase spans them */
 
+#define COLUMNS_MAX      2000 /* of one listing that are indexed */
+#define COLUMN_BYTES_MAX 128  /* of a name that is also divided at its capitals */
+
 _Static_assert(CATALOG_INDEX_WORDS_SLOTS_MAX <= UINT16_MAX, "a slot is 16 bits");
 
 struct catalog_index_words {
@@ -32,6 +36,7 @@ struct catalog_index_words {
 	uint32_t count, count_max;             /* slots */
 	struct catalog_index_numbers *numbers; /* of each; they never move, since they are lent */
 	bool *placed;
+	char member_title[CATALOG_CHARTER_TITLE_BYTES_MAX + 1], member_country[3]; /* of the last */
 	/* The slot at hand. */
 	uint16_t counts[CATALOG_INDEX_FIELD_COUNT];
 	uint32_t position;
@@ -376,6 +381,112 @@ static int each_value(void *arg, enum catalog_index_facet facet, const char *tex
 					   &occurrence);
 }
 
+/* --- names ---------------------------------------------------------------------------- */
+
+/* A name says nothing about the listing's language, so it is stemmed like the other texts. */
+static int add_name(struct catalog_index_words *words, enum catalog_index_field field,
+		    const char *name)
+{
+	uint32_t languages = words->numbers[words->count - 1].languages;
+
+	if (name == NULL || name[0] == '\0')
+		return 0;
+	words->field = field;
+	words->language = languages;
+	words->position += GAP;
+	return catalog_index_text_marked_words(
+		words->text, (struct catalog_span){(const uint8_t *)name, strlen(name)},
+		languages != 0 ? languages : words->english, each_word,
+		(languages & words->compounding) == 0 ? again_words : NULL, words);
+}
+
+static int add_creators(struct catalog_index_words *words, const struct catalog_value *creators)
+{
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(creators); i++) {
+		const struct catalog_value *names =
+			catalog_value_get(catalog_value_at(creators, i, NULL), "name");
+
+		for (size_t k = 0; r == 0 && k < catalog_value_count(names); k++)
+			r = add_name(words, CATALOG_INDEX_FIELD_CREATOR,
+				     catalog_value_text(catalog_value_at(names, k, NULL)));
+	}
+	return r;
+}
+
+/* "waterLevel" is also added as "water Level". */
+static int add_column(struct catalog_index_words *words, const char *name)
+{
+	char divided[2 * COLUMN_BYTES_MAX];
+	size_t len = strlen(name), at = 0;
+	int r = add_name(words, CATALOG_INDEX_FIELD_COLUMN, name);
+
+	if (r != 0 || len > COLUMN_BYTES_MAX)
+		return r;
+	for (size_t i = 0; i < len; i++) {
+		divided[at++] = name[i];
+		if (name[i] >= 'a' && name[i] <= 'z' && name[i + 1] >= 'A' && name[i + 1] <= 'Z')
+			divided[at++] = ' ';
+	}
+	divided[at] = '\0';
+	return at > len ? add_name(words, CATALOG_INDEX_FIELD_COLUMN, divided) : 0;
+}
+
+/* The names and titles of the columns in table schemas of Frictionless Data.  A series of files
+ * with one schema counts once. */
+static int add_columns(struct catalog_index_words *words, const struct catalog_value *distributions)
+{
+	const struct catalog_value *before = NULL;
+	size_t count = 0;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(distributions); i++) {
+		const struct catalog_value *extra =
+			catalog_value_get(catalog_value_at(distributions, i, NULL), "extra");
+		const struct catalog_value *columns =
+			catalog_value_get(catalog_value_get(extra, "schema"), "fields");
+
+		if (catalog_value_type(columns) != CATALOG_VALUE_LIST ||
+		    (before != NULL && catalog_value_equal(columns, before)))
+			continue;
+		before = columns;
+		for (size_t k = 0; r == 0 && k < catalog_value_count(columns) && count < COLUMNS_MAX;
+		     k++, count++) {
+			const struct catalog_value *column = catalog_value_at(columns, k, NULL);
+
+			r = add_column(words, catalog_value_get_text(column, "name"));
+			if (r == 0)
+				r = add_name(words, CATALOG_INDEX_FIELD_COLUMN,
+					     catalog_value_get_text(column, "title"));
+		}
+	}
+	return r;
+}
+
+static int add_names(struct catalog_index_words *words, const struct catalog_member *member,
+		     const struct catalog_value *listing)
+{
+	int r;
+
+	memcpy(words->member_title, member->title, sizeof words->member_title);
+	memcpy(words->member_country, member->country, sizeof words->member_country);
+	if ((r = add_name(words, CATALOG_INDEX_FIELD_MEMBER, member->title)) != 0 ||
+	    (r = add_name(words, CATALOG_INDEX_FIELD_MEMBER, member->name)) != 0 ||
+	    (r = add_creators(words, catalog_value_get(listing, "creator"))) != 0)
+		return r;
+	return add_columns(words, catalog_value_get(listing, "distribution"));
+}
+
+bool catalog_index_words_are_stale(const struct catalog_index_words *words,
+				   const struct catalog_member *member)
+{
+	return strcmp(words->member_title, member->title) != 0 ||
+	       strcmp(words->member_country, member->country) != 0;
+}
+
+/* --- a whole listing ------------------------------------------------------------------ */
+
 static int add_words(struct catalog_index_words *words, const struct catalog_value *listing)
 {
 	const struct catalog_value *distributions = catalog_value_get(listing, "distribution");
@@ -400,15 +511,15 @@ static int add_words(struct catalog_index_words *words, const struct catalog_val
 	return r;
 }
 
-int catalog_index_words_add(struct catalog_index_words *words, const struct catalog_value *listing,
-			    int64_t signed_s)
+int catalog_index_words_add(struct catalog_index_words *words, const struct catalog_member *member,
+			    const struct catalog_value *listing, int64_t signed_s)
 {
 	int r;
 
 	assert(words->text != NULL); /* not sorted yet */
 	assert(words->count > 0);
 	catalog_index_facet_numbers(listing, signed_s, &words->numbers[words->count - 1]);
-	if ((r = add_words(words, listing)) != 0 ||
+	if ((r = add_words(words, listing)) != 0 || (r = add_names(words, member, listing)) != 0 ||
 	    (r = catalog_index_postings_weigh(words->postings, words->counts)) != 0)
 		return r;
 	return catalog_index_facet_values(listing, catalog_index_text_licences(words->text),

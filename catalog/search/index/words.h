@@ -13,6 +13,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "catalog/ledger/charter/charter.h"
 #include "catalog/search/index/facet.h"
 #include "catalog/search/lists/list.h"
 #include "catalog/base/value.h"
@@ -31,12 +32,16 @@ void catalog_index_words_free(struct catalog_index_words *words); /* NULL is all
 /* Take the next slot.  Returns 0, -ENOSPC beyond slots_max. */
 int catalog_index_words_begin(struct catalog_index_words *words, uint32_t *ret_slot);
 
-/* Add the words, values and numbers of a listing, signed at signed_s, to the slot that was taken
- * last, or one value.  Returns 0, -ENOSPC if they are too many, -ENOMEM. */
-int catalog_index_words_add(struct catalog_index_words *words, const struct catalog_value *listing,
-			    int64_t signed_s);
+/* Add the words, values and numbers of a member's listing, signed at signed_s, to the slot that was
+ * taken last, or one value.  Returns 0, -ENOSPC if they are too many, -ENOMEM. */
+int catalog_index_words_add(struct catalog_index_words *words, const struct catalog_member *member,
+			    const struct catalog_value *listing, int64_t signed_s);
 int catalog_index_words_add_value(struct catalog_index_words *words, enum catalog_index_facet facet,
 				  const char *text);
+
+/* Whether the member of the last listing has been renamed since it was added. */
+bool catalog_index_words_are_stale(const struct catalog_index_words *words,
+				   const struct catalog_member *member);
 
 /* Put the terms in order; nothing is added afterwards, also if it fails.  Returns 0, -ENOMEM. */
 int catalog_index_words_sort(struct catalog_index_words *words);

@@ -281,7 +281,8 @@ static void test_a_search_is_tagged_anew_when_the_index_has_caught_up(void **sta
 	assert_int_equal(catalog_store_begin(f.store, &txn), 0);
 	assert_int_equal(catalog_index_later_part_read(txn, &place, &part), 0);
 	catalog_store_end(txn);
-	assert_int_equal(catalog_index_later_part_gather(part, catalog_index_lender_of(f.store)),
+	assert_int_equal(catalog_index_later_part_gather(part, f.scratch.charter,
+							 catalog_index_lender_of(f.store)),
 			 0);
 	assert_int_equal(catalog_store_write(f.store, catch_up, &part), 0);
 	catalog_index_later_part_free(part);

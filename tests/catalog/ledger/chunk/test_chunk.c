@@ -86,7 +86,7 @@ static int take(struct pair *pair, const struct catalog_buffer *wire)
 	if (r != 0)
 		return r;
 	if (wire->len % 2 == 0) /* packed before or while it is committed: either way */
-		r = catalog_chunk_pack(chunk, pair->stores[TO], 0);
+		r = catalog_chunk_pack(chunk, pair->stores[TO], pair->charter, 0);
 	if (r == 0)
 		catalog_chunk_commit_all(pair->stores[TO], pair->charter, chunks, 1, &r);
 	catalog_chunk_free(chunk);

@@ -82,7 +82,7 @@ static int take(struct pair *pair, const struct catalog_buffer *wire, uint64_t c
 	int r = catalog_chunk_read(catalog_buffer_span(wire), &reader, &chunk);
 
 	if (r == 0)
-		r = catalog_chunk_pack(chunk, pair->stores[1], 0);
+		r = catalog_chunk_pack(chunk, pair->stores[1], pair->charter, 0);
 	if (r == 0)
 		catalog_chunk_commit_all(pair->stores[1], pair->charter,
 					 (const struct catalog_chunk *const *)&chunk, 1, &r);

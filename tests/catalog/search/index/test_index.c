@@ -117,7 +117,9 @@ static int apply(struct catalog_txn *txn, void *arg)
 			if (listing == NULL || words_of(i) != w)
 				continue;
 			assert_int_equal(catalog_index_words_begin(words[w], &slots[i]), 0);
-			assert_int_equal(catalog_index_words_add(words[w], listing, INT64_MAX), 0);
+			assert_int_equal(catalog_index_words_add(words[w], all->changes[i].member,
+								 listing, INT64_MAX),
+					 0);
 		}
 		assert_int_equal(catalog_index_words_sort(words[w]), 0);
 	}

@@ -76,7 +76,7 @@ static void read_parts(struct pair *pair, size_t max, struct parts *ret_parts)
 	catalog_store_end(txn);
 	for (size_t i = 0; i < ret_parts->count; i++)
 		assert_int_equal(
-			catalog_index_later_part_gather(ret_parts->parts[i],
+			catalog_index_later_part_gather(ret_parts->parts[i], pair->charter,
 							catalog_index_lender_of(pair->stores[1])),
 			0);
 }

@@ -233,7 +233,8 @@ static int catch_up(struct catalog_txn *txn, void *arg)
 
 	while ((r = catalog_index_later_part_read(txn, &place, &part)) == 0) {
 		assert_int_equal(catalog_index_later_part_gather(
-					 part, catalog_index_lender_of(catalog_store_of(txn))),
+					 part, pair->charter,
+					 catalog_index_lender_of(catalog_store_of(txn))),
 				 0);
 		assert_int_equal(catalog_index_later_part_write(txn, pair->charter, &part, 1), 0);
 		catalog_index_later_part_free(part);

@@ -1,4 +1,4 @@
-#include "catalog/upkeep/index_countries.h"
+#include "catalog/upkeep/index_renames.h"
 
 #include <errno.h>
 #include <string.h>
@@ -17,10 +17,10 @@ static int request_rebuild(struct catalog_txn *txn, void *arg)
 	return r != 0 ? r : catalog_index_rebuild_ask(txn);
 }
 
-int catalog_index_countries_check(struct catalog_store *store,
-				  const struct catalog_charter *charter, bool *ret_changed)
+int catalog_index_renames_check(struct catalog_store *store,
+				const struct catalog_charter *charter, bool *ret_changed)
 {
-	struct catalog_hash digest = *catalog_charter_countries_digest(charter), indexed = {0};
+	struct catalog_hash digest = *catalog_charter_renames_digest(charter), indexed = {0};
 	struct catalog_span row;
 	struct catalog_txn *txn;
 	bool has_changed;
