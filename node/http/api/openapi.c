@@ -61,6 +61,7 @@ static const struct parameter {
 	{"facets", "Comma-separated list of facets to count, or \"all\".", NULL},
 	{"values", "Maximum number of values per facet, 1 to 1,000 (default 50).", ""},
 	{"explain", "Include an explanation of each score.", "1"},
+	{"copies", "List the same dataset at other members with each result.", "yes no"},
 	{"bom", "Start with a byte order mark, which Excel needs to read UTF-8 correctly.", "true"},
 	{"like",
 	 "The like.key of a result, to list all results with the same title; or \"all\", to turn "
