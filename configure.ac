@@ -84,6 +84,11 @@ FC_PACKAGE([GNUTLS],   [gnutls >= 3.7], [libgnutls28-dev])
 PKG_CHECK_MODULES([XLSXWRITER], [xlsxwriter], [], [
   AC_CHECK_HEADER([xlsxwriter.h], [XLSXWRITER_LIBS=-lxlsxwriter],
                   [AC_MSG_ERROR([xlsxwriter.h not found: apt-get install libxlsxwriter-dev])])])
+# The names of places are compiled from the XML files of Unicode CLDR.
+AC_ARG_VAR([CLDR_DIR], [the folder "common" of Unicode CLDR @<:@/usr/share/unicode/cldr/common@:>@])
+: "${CLDR_DIR:=/usr/share/unicode/cldr/common}"
+AS_IF([test ! -f "$CLDR_DIR/subdivisions/en.xml"],
+      [AC_MSG_ERROR([Unicode CLDR not found in $CLDR_DIR: apt-get install unicode-cldr-core])])
 # Debian ships an lmdb.pc; upstream LMDB does not.
 PKG_CHECK_MODULES([LMDB], [lmdb >= 0.9.24], [], [
   AC_CHECK_HEADER([lmdb.h], [], [AC_MSG_ERROR([lmdb.h not found: apt-get install liblmdb-dev])])

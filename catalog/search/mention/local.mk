@@ -1,3 +1,23 @@
 libsearch_a_SOURCES += \
-	%D%/mention.h \
-	%D%/place.h
+	%D%/folded.c %D%/folded.h \
+	%D%/gazetteer.c %D%/gazetteer.h \
+	%D%/mention.c %D%/mention.h \
+	%D%/place.c %D%/place.h \
+	%D%/place_name.c %D%/place_name.h \
+	%D%/years.c %D%/years.h
+
+nodist_libsearch_a_SOURCES += catalog/list/gazetteer.c
+CLEANFILES += catalog/list/gazetteer.c
+
+noinst_PROGRAMS += tools/mkplaces
+tools_mkplaces_SOURCES = \
+	tools/generate/mkplaces.c \
+	tools/generate/place_table.c tools/generate/place_table.h \
+	catalog/base/utf8.c \
+	catalog/search/text/letter.c \
+	%D%/folded.c
+nodist_tools_mkplaces_SOURCES = catalog/list/table_han_simplified.c catalog/list/table_han_usual.c
+tools_mkplaces_LDADD = $(ICU_LIBS)
+
+catalog/list/gazetteer.c: tools/mkplaces$(EXEEXT) catalog/list/checksums
+	$(AM_V_GEN)tools/mkplaces$(EXEEXT) $(CLDR_DIR) $(srcdir)/catalog/data >$@.tmp && mv -f $@.tmp $@
