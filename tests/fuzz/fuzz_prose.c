@@ -10,8 +10,16 @@
 
 #define DEPTH_MAX 2000
 
-static const char *const elements[] = {"p",      "b", "ul",         "ol",   "li",  "em",
-				       "strong", "a", "blockquote", "code", "mark"};
+static const char *const elements[] = {"p",      "b",     "ul",         "ol",   "li",   "em",
+				       "strong", "a",     "blockquote", "code", "mark", "pre",
+				       "div",    "table", "thead",      "tr",   "th",   "td"};
+static const char *const with_attributes[] = {"p class=\"lines\"",
+					      "pre dir=\"ltr\" tabindex=\"0\"",
+					      "div class=\"scroll\" tabindex=\"0\"",
+					      "th class=\"end\"",
+					      "td class=\"end\"",
+					      "th class=\"centre\"",
+					      "td class=\"centre\""};
 static const char link_start[] = "a rel=\"nofollow noopener noreferrer\" href=\"";
 
 /* The number of the element whose tag is text[0..len). */
@@ -32,11 +40,12 @@ static void look_at(const char *tag, size_t len, size_t open[DEPTH_MAX], size_t 
 	static const char *const schemes[] = {"http://", "https://", "mailto:"};
 	size_t start = sizeof link_start - 1, i = 0;
 
-	if ((len == 2 && memcmp(tag, "br", 2) == 0) ||
-	    (len == 15 && memcmp(tag, "p class=\"lines\"", 15) == 0)) {
-		if (tag[0] == 'p')
-			open[(*depth)++] = 0;
-	} else if (tag[0] == '/') {
+	for (size_t k = 0; k < sizeof with_attributes / sizeof with_attributes[0]; k++)
+		if (strlen(with_attributes[k]) == len && memcmp(tag, with_attributes[k], len) == 0)
+			len = strcspn(with_attributes[k], " ");
+	if (len == 2 && memcmp(tag, "br", 2) == 0)
+		return;
+	if (tag[0] == '/') {
 		require(*depth > 0 && open[--*depth] == element_of(tag + 1, len - 1));
 	} else if (len > start && memcmp(tag, link_start, start) == 0) {
 		while (i < 3 && strncasecmp(tag + start, schemes[i], strlen(schemes[i])) != 0)

@@ -7,6 +7,7 @@ libformat_a_SOURCES += \
 	%D%/interval.c %D%/interval.h \
 	%D%/literature.c %D%/literature.h \
 	%D%/markdown.c %D%/markdown.h \
+	%D%/markdown_tree.c %D%/markdown_tree.h \
 	%D%/phone.c %D%/phone.h \
 	%D%/quarter.c %D%/quarter.h \
 	%D%/redirect.c %D%/redirect.h \

@@ -3,12 +3,16 @@
  */
 #include "catalog/format/text/markdown.h"
 
+#include <cmark-gfm-core-extensions.h>
 #include <cmark-gfm.h>
 #include <ctype.h>
 #include <errno.h>
 #include <stdint.h>
+#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
+#include "catalog/format/text/markdown_tree.h"
 #include "catalog/format/text/text.h"
 
 #define REFERENCE_BYTES_MAX 12 /* "&thetasym;" */
@@ -19,6 +23,7 @@ struct writing {
 	size_t item_start; /* where the text of the newest item of a list begins */
 	size_t depth;      /* lists within lists */
 	bool has_html;
+	bool in_cell;
 };
 
 /* Append text so that HTML says the same. */
@@ -106,8 +111,94 @@ static int put_html(struct writing *w, cmark_node *node)
 {
 	const char *html = cmark_node_get_literal(node);
 
+	if (w->in_cell && strncasecmp(html, "<br", 3) == 0) /* a row is one line */
+		return catalog_buffer_append(w->buffer, " ", 1);
 	w->has_html = true;
 	return catalog_buffer_append(w->buffer, html, strlen(html));
+}
+
+/* In a table, a bar in a text must not end the cell. */
+static int put_literal(struct writing *w, cmark_node *node)
+{
+	char *text, *rest, *part;
+	int r = 0;
+
+	if (!w->in_cell)
+		return put_text(w->buffer, cmark_node_get_literal(node));
+	text = rest = strdup(cmark_node_get_literal(node));
+	if (text == NULL)
+		return -ENOMEM;
+	while (r == 0 && (part = strsep(&rest, "|")) != NULL) {
+		r = put_text(w->buffer, part);
+		if (r == 0 && rest != NULL)
+			r = catalog_buffer_append(w->buffer, "\\|", 2);
+	}
+	free(text);
+	return r;
+}
+
+/* Code keeps its backticks if a page would otherwise read it as Markdown. */
+static int put_code(struct writing *w, cmark_node *node)
+{
+	const char *code = cmark_node_get_literal(node);
+	bool is_quoted =
+		strchr(code, '`') == NULL &&
+		(code[0] == '_' || strpbrk(code, "*\\") != NULL || strstr(code, "__") != NULL);
+	int r = is_quoted ? catalog_buffer_append(w->buffer, "`", 1) : 0;
+
+	if (r == 0)
+		r = put_literal(w, node);
+	return r == 0 && is_quoted ? catalog_buffer_append(w->buffer, "`", 1) : r;
+}
+
+/* Code keeps a fence, except for a single indented line. */
+static int put_code_block(struct writing *w, cmark_node *node)
+{
+	const char *code = cmark_node_get_literal(node);
+	const char *fence = strstr(code, "```") == NULL ? "```" : "~~~~";
+	int fence_len, fence_offset, r;
+	char sign;
+
+	if (!catalog_reader_markdown_tree_is_code(node) ||
+	    (cmark_node_get_fenced(node, &fence_len, &fence_offset, &sign) == 0 &&
+	     strchr(code, '\n') == strrchr(code, '\n')))
+		return put_text(w->buffer, code);
+	r = catalog_buffer_print(w->buffer, "%s\n", fence);
+	if (r == 0)
+		r = put_text(w->buffer, code);
+	return r == 0 ? catalog_buffer_print(w->buffer, "%s\n", fence) : r;
+}
+
+/* The row of hyphens below the header of a table. */
+static int put_delimiter(struct writing *w, cmark_node *table)
+{
+	const uint8_t *alignments = cmark_gfm_extensions_get_table_alignments(table);
+	int r = catalog_buffer_append(w->buffer, "|", 1);
+
+	for (size_t i = 0; r == 0 && i < cmark_gfm_extensions_get_table_columns(table); i++)
+		r = catalog_buffer_print(w->buffer, "%s|",
+					 alignments[i] == 'r'   ? "---:"
+					 : alignments[i] == 'c' ? ":---:"
+								: "---");
+	return r == 0 ? catalog_buffer_append(w->buffer, "\n", 1) : r;
+}
+
+/* A table has no other form in plain text, so it stays Markdown. */
+static int put_table_part(struct writing *w, cmark_node *node, bool is_begin)
+{
+	enum catalog_reader_markdown_part part = catalog_reader_markdown_tree_part(node);
+	int r;
+
+	if (part == CATALOG_READER_MARKDOWN_TABLE)
+		return begin_block(w, true);
+	if (part == CATALOG_READER_MARKDOWN_CELL) {
+		w->in_cell = is_begin;
+		return catalog_buffer_print(w->buffer, "%s", is_begin ? " " : " |");
+	}
+	r = catalog_buffer_append(w->buffer, is_begin ? "|" : "\n", 1);
+	if (r == 0 && !is_begin && part == CATALOG_READER_MARKDOWN_HEADER)
+		r = put_delimiter(w, cmark_node_parent(node));
+	return r;
 }
 
 static int enter(struct writing *w, cmark_node *node)
@@ -121,12 +212,12 @@ static int enter(struct writing *w, cmark_node *node)
 	case CMARK_NODE_HEADING: return begin_block(w, w->depth == 0);
 	case CMARK_NODE_CODE_BLOCK:
 		r = begin_block(w, w->depth == 0);
-		return r == 0 ? put_text(w->buffer, cmark_node_get_literal(node)) : r;
+		return r == 0 ? put_code_block(w, node) : r;
 	case CMARK_NODE_HTML_BLOCK:
 		r = begin_block(w, w->depth == 0);
 		return r == 0 ? put_html(w, node) : r;
-	case CMARK_NODE_TEXT:
-	case CMARK_NODE_CODE: return put_text(w->buffer, cmark_node_get_literal(node));
+	case CMARK_NODE_TEXT: return put_literal(w, node);
+	case CMARK_NODE_CODE: return put_code(w, node);
 	case CMARK_NODE_HTML_INLINE: return put_html(w, node);
 	case CMARK_NODE_SOFTBREAK:
 	case CMARK_NODE_LINEBREAK: return catalog_buffer_append(w->buffer, "\n", 1);
@@ -160,14 +251,19 @@ int catalog_reader_markdown_read(const char *text, size_t len, struct catalog_bu
 				 bool *ret_has_html)
 {
 	struct writing w = {.buffer = buffer, .start = buffer->len, .item_start = SIZE_MAX};
-	cmark_node *document = cmark_parse_document(text, len, CMARK_OPT_VALIDATE_UTF8);
+	cmark_node *document = catalog_reader_markdown_tree_parse(text, len);
 	cmark_iter *iter = document == NULL ? NULL : cmark_iter_new(document);
 	cmark_event_type event;
-	int r = iter == NULL ? -ENOMEM : 0;
+	int r = iter == NULL ? catalog_buffer_append(buffer, text, len) : 0;
 
-	while (r == 0 && (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE)
-		r = event == CMARK_EVENT_ENTER ? enter(&w, cmark_iter_get_node(iter))
-					       : leave(&w, cmark_iter_get_node(iter));
+	while (r == 0 && iter != NULL && (event = cmark_iter_next(iter)) != CMARK_EVENT_DONE) {
+		cmark_node *node = cmark_iter_get_node(iter);
+
+		if (catalog_reader_markdown_tree_part(node) != CATALOG_READER_MARKDOWN_OTHER)
+			r = put_table_part(&w, node, event == CMARK_EVENT_ENTER);
+		else
+			r = event == CMARK_EVENT_ENTER ? enter(&w, node) : leave(&w, node);
+	}
 	if (iter != NULL)
 		cmark_iter_free(iter);
 	if (document != NULL)

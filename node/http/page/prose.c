@@ -4,7 +4,10 @@
 #include <string.h>
 #include <strings.h>
 
+#include <cmark-gfm-core-extensions.h>
 #include <cmark-gfm.h>
+
+#include "catalog/format/text/markdown_tree.h"
 
 #define URL_MAX   2000
 #define FULL_LINE 55 /* bytes, from which on a line may have been wrapped */
@@ -127,21 +130,37 @@ static bool is_wrapped(cmark_node *line_break)
 	return line != NULL && strlen(line) >= FULL_LINE;
 }
 
+/* The only way to break a line in a cell. */
+static bool is_break(const char *tag)
+{
+	return strcasecmp(tag, "<br>") == 0 || strcasecmp(tag, "<br/>") == 0 ||
+	       strcasecmp(tag, "<br />") == 0;
+}
+
 static void enter(struct node_html *html, cmark_node *node, bool in_link)
 {
 	switch (cmark_node_get_type(node)) {
-	case CMARK_NODE_TEXT:
+	case CMARK_NODE_TEXT: write_text(html, cmark_node_get_literal(node), in_link); return;
 	case CMARK_NODE_HTML_INLINE:
-		write_text(html, cmark_node_get_literal(node), in_link);
+		if (is_break(cmark_node_get_literal(node)))
+			node_html_raw(html, "<br>");
+		else
+			write_text(html, cmark_node_get_literal(node), in_link);
 		return;
 	case CMARK_NODE_CODE:
 		node_html_raw(html, "<code>");
 		node_html_text(html, cmark_node_get_literal(node));
 		node_html_raw(html, "</code>");
 		return;
-	/* Mostly an indented paragraph, or a table. */
 	case CMARK_NODE_CODE_BLOCK:
 	case CMARK_NODE_HTML_BLOCK:
+		if (cmark_node_get_type(node) == CMARK_NODE_CODE_BLOCK &&
+		    catalog_reader_markdown_tree_is_code(node)) {
+			node_html_raw(html, "<pre dir=\"ltr\" tabindex=\"0\"><code>");
+			node_html_text(html, cmark_node_get_literal(node));
+			node_html_raw(html, "</code></pre>\n");
+			return;
+		}
 		node_html_raw(html, "<p class=\"lines\">");
 		write_text(html, cmark_node_get_literal(node), in_link);
 		node_html_raw(html, "</p>\n");
@@ -159,12 +178,55 @@ static void write_heading(struct node_html *html, cmark_node *node, bool is_begi
 	node_html_raw(html, ">");
 }
 
+/* alignment is 'l', 'c', 'r' or 0.  An empty cell cannot be a header. */
+static void write_cell(struct node_html *html, cmark_node *cell, uint8_t alignment, bool is_begin)
+{
+	bool is_header = cmark_node_first_child(cell) != NULL &&
+			 cmark_gfm_extensions_get_table_row_is_header(cmark_node_parent(cell)) != 0;
+
+	node_html_raw(html, is_begin ? "<t" : "</t");
+	node_html_raw(html, is_header ? "h" : "d");
+	if (is_begin && (alignment == 'r' || alignment == 'c'))
+		node_html_raw(html, alignment == 'r' ? " class=\"end\"" : " class=\"centre\"");
+	node_html_raw(html, ">");
+}
+
+/* *column counts the cells of the current row. */
+static void write_table_part(struct node_html *html, cmark_node *node, bool is_begin,
+			     size_t *column)
+{
+	cmark_node *table;
+
+	switch (catalog_reader_markdown_tree_part(node)) {
+	case CATALOG_READER_MARKDOWN_TABLE:
+		node_html_raw(html, is_begin ? "<div class=\"scroll\" tabindex=\"0\"><table>"
+					     : "</table></div>\n");
+		break;
+	case CATALOG_READER_MARKDOWN_HEADER:
+		node_html_raw(html, is_begin ? "<thead><tr>" : "</tr></thead>\n");
+		*column = 0;
+		break;
+	case CATALOG_READER_MARKDOWN_ROW:
+		node_html_raw(html, is_begin ? "<tr>" : "</tr>\n");
+		*column = 0;
+		break;
+	case CATALOG_READER_MARKDOWN_CELL:
+		table = cmark_node_parent(cmark_node_parent(node));
+		write_cell(html, node,
+			   *column < cmark_gfm_extensions_get_table_columns(table)
+				   ? cmark_gfm_extensions_get_table_alignments(table)[*column]
+				   : 0,
+			   is_begin);
+		*column += !is_begin;
+		break;
+	case CATALOG_READER_MARKDOWN_OTHER: break;
+	}
+}
+
 static void write_prose(struct node_html *html, const char *text, bool is_document)
 {
-	size_t len = strlen(text), links = 0;
-	cmark_node *document = is_document || len <= NODE_PROSE_BYTES_MAX
-				       ? cmark_parse_document(text, len, CMARK_OPT_VALIDATE_UTF8)
-				       : NULL;
+	size_t links = 0, column = 0;
+	cmark_node *document = catalog_reader_markdown_tree_parse(text, strlen(text));
 	cmark_iter *iter;
 	cmark_event_type event;
 
@@ -182,6 +244,9 @@ static void write_prose(struct node_html *html, const char *text, bool is_docume
 			links = is_begin ? links + 1 : links - 1;
 		} else if (is_document && cmark_node_get_type(node) == CMARK_NODE_HEADING) {
 			write_heading(html, node, is_begin);
+		} else if (catalog_reader_markdown_tree_part(node) !=
+			   CATALOG_READER_MARKDOWN_OTHER) {
+			write_table_part(html, node, is_begin, &column);
 		} else if (is_begin) {
 			enter(html, node, links > 0);
 		} else {

@@ -67,7 +67,19 @@ static void test_html_within_it_is_taken_out_and_what_looks_like_it_stays(void *
 	      1);
 }
 
+static void test_tables_and_code_stay_markdown(void **state)
+{
+	(void)state;
+	makes("Gaps\n\n**a**|b\n--:|--\n1<br>2|x\\|y\n\nEnd",
+	      "Gaps\n\n| a | b |\n|---:|---|\n| 1 2 | x\\|y |\n\nEnd", 0);
+	makes("Run\n```sh\n# all\nif a:\n        b(*c)\n```",
+	      "Run\n\n```\n# all\nif a:\n        b(*c)\n```", 0);
+	makes("```\n<a>\n\n  <b/> &amp;\n</a>\n```", "```\n<a>\n\n  <b/> &amp;\n</a>\n```", 0);
+	makes("see `__init__`", "see `__init__`", 0);
+}
+
 TEST_MAIN("catalog/format/text/markdown", cmocka_unit_test(test_signs_go_and_words_stay),
 	  cmocka_unit_test(test_links_keep_their_addresses),
+	  cmocka_unit_test(test_tables_and_code_stay_markdown),
 	  cmocka_unit_test(test_lists_have_a_line_for_each_item),
 	  cmocka_unit_test(test_html_within_it_is_taken_out_and_what_looks_like_it_stays))

@@ -1,6 +1,8 @@
 /* What people write is shown as they mean it, and none of it is markup of theirs. */
 #include "tests/test.h"
 
+#include <string.h>
+
 #include "node/http/page/highlight.h"
 #include "node/http/page/prose.h"
 
@@ -34,6 +36,14 @@ static void test_markdown_is_shown(void **state)
 		{"[here](javascript:alert(1))", "<p>here</p>\n"},
 		{"![map](https://example.org/map.png)", "<p>map</p>\n"},
 		{"a <b onclick=x>b</b> & c", "<p>a &lt;b onclick=x&gt;b&lt;/b&gt; &amp; c</p>\n"},
+		{"| a | |\n|--:|---|\n| <i> | x\\|y<br>z |",
+		 "<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th class=\"end\">a</th>"
+		 "<td></td></tr></thead>\n<tr><td "
+		 "class=\"end\">&lt;i&gt;</td><td>x|y<br>z</td></tr>\n"
+		 "</table></div>\n"},
+		{"```\" x=y\n# a\n  <b> *c*\n```",
+		 "<pre dir=\"ltr\" tabindex=\"0\"><code># a\n  &lt;b&gt; *c*\n</code></pre>\n"},
+		{"    An indented sentence.", "<p class=\"lines\">An indented sentence.\n</p>\n"},
 		{"<script>x</script>", "<p class=\"lines\">&lt;script&gt;x&lt;/script&gt;\n</p>\n"},
 	};
 
@@ -44,6 +54,45 @@ static void test_markdown_is_shown(void **state)
 		written.len = 0;
 		node_prose_write(&html, cases[i][0]);
 		assert_string_equal(finish(&html), cases[i][1]);
+	}
+	catalog_buffer_close(&written);
+}
+
+/* Each text is three pieces, each repeated. */
+static void test_only_costly_texts_are_left_as_plain_text(void **state)
+{
+	static const struct {
+		const char *pieces[3];
+		size_t counts[3];
+		bool is_plain;
+	} cases[] = {
+		{{"- ", "x", "\n"}, {3000, 1, 9000}, true},
+		{{">", "x", "\nx"}, {3000, 1, 9000}, true},
+		{{"a\n-|-\n", "", ""}, {4000}, true},
+		{{"a <?", "", ""}, {6000}, true},
+		{{"![[]()", "", ""}, {6000}, true},
+		{{"[x]: http://", "a", "\n\n[x]"}, {1, 9000, 3000}, true},
+		{{"|a|a|a|a|a|a|a|a\n|-|-|-|-|-|-|-|-", "\na", ""}, {1, 9000}, true},
+		{{"|a|b|c|\n|-|-|-|\n", "|1|2|3|\n", ""}, {1, 8000}, false},
+		{{"- [a report](https://example.org/r)\n  - part\n", "", ""}, {200}, false},
+		{{"Some *words* and [a link](https://example.org/).\n\n", "", ""}, {1300}, false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+		struct node_html html = {.buffer = &written};
+		struct catalog_buffer text = {0};
+
+		for (size_t k = 0; k < 3; k++)
+			for (size_t n = 0; n < cases[i].counts[k]; n++)
+				assert_int_equal(
+					catalog_buffer_print(&text, "%s", cases[i].pieces[k]), 0);
+		assert_int_equal(catalog_buffer_append(&text, "", 1), 0);
+		written.len = 0;
+		node_prose_write(&html, (const char *)text.bytes);
+		if ((strncmp(finish(&html), "<p class=\"lines\">", 17) == 0) != cases[i].is_plain)
+			fail_msg("case %zu", i);
+		catalog_buffer_close(&text);
 	}
 	catalog_buffer_close(&written);
 }
@@ -87,6 +136,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_markdown_is_shown),
+		cmocka_unit_test(test_only_costly_texts_are_left_as_plain_text),
 		cmocka_unit_test(test_words_of_the_search_are_marked),
 	};
 
