@@ -13,6 +13,7 @@
 #include "catalog/base/casefold.h"
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/licences.h"
+#include "catalog/vocabulary/restriction.h"
 
 #define WORD_BYTES   40
 #define TEXT_MAX     200  /* a longer text around a name has more to say */
@@ -23,7 +24,9 @@ extern const struct catalog_wordlist catalog_list_licence_name_parts_no_commerce
 	catalog_list_licence_name_parts_alike, catalog_list_licence_sentences_neutral,
 	catalog_list_licence_sentences_limit, catalog_list_licence_sentences_limit_prefix,
 	catalog_list_licence_sentences_licence, catalog_list_licence_sentences_yes,
-	catalog_list_licence_sentences_holder_filler, catalog_list_licence_sentences_grant;
+	catalog_list_licence_sentences_holder_filler, catalog_list_licence_sentences_grant,
+	catalog_list_licence_sentences_neutral_phrase, catalog_list_licence_sentences_whole,
+	catalog_list_licence_sentences_part;
 
 /* Words that are parts of a licence's name: it must have such terms. */
 static const struct {
@@ -41,12 +44,12 @@ static bool is_letter(unsigned char c)
 	return c >= 0x80 || isalnum(c) != 0;
 }
 
-/* Whether a word begins as a name does: with a capital letter or a digit. */
+/* Whether a word begins as a name does: with a capital letter or a digit, or as "v2". */
 static bool is_name(const char *word)
 {
 	const unsigned char *c = (const unsigned char *)word;
 
-	return isupper(c[0]) != 0 || isdigit(c[0]) != 0 ||
+	return isupper(c[0]) != 0 || isdigit(c[0]) != 0 || (c[0] == 'v' && isdigit(c[1]) != 0) ||
 	       (c[0] == 0xc3 && c[1] >= 0x80 && c[1] <= 0x9e);
 }
 
@@ -150,7 +153,7 @@ static int read_under(const char *text, size_t len, struct catalog_licence *ret_
 					     " bajo ",         " sob ",         " con ",
 					     " com ",          " по ",          " na licencji ",
 					     " pod licencją ", " pod licencí ", " pod licenciou ",
-					     " за ліцензією ", " pod "};
+					     " за ліцензією ", " pod ",         " licensed "};
 	struct catalog_licence licence;
 	char front[TEXT_MAX + 1];
 
@@ -339,12 +342,63 @@ static int read_reserved(const char *text, size_t len, struct catalog_licence *r
 	return -ENOENT;
 }
 
+/* --- words that say nothing about the licence --------------------------------------------- */
+
+#define SUBJECT_WORDS_MAX 8
+
+/* The length of a subject that only names the dataset, "The river gauge archive"; 0 if the text
+ * begins otherwise. */
+static size_t subject_len(const char *text)
+{
+	const char *at = text + strcspn(text, " ");
+	char word[WORD_BYTES], lower[WORD_BYTES];
+
+	if (!starts(text, strlen(text), "the ") && !starts(text, strlen(text), "this "))
+		return 0;
+	for (int i = 0;
+	     i < SUBJECT_WORDS_MAX && strchr(" -", *at) != NULL && next_word(&at, word, lower);
+	     i++) {
+		if (catalog_wordlist_has(&catalog_list_licence_sentences_whole, lower))
+			return (size_t)(at - text);
+		if (is_limit(lower) ||
+		    catalog_wordlist_has(&catalog_list_licence_name_parts_no_commerce, lower) ||
+		    catalog_wordlist_has(&catalog_list_licence_name_parts_no_changes, lower) ||
+		    catalog_wordlist_has(&catalog_list_licence_sentences_part, lower))
+			break;
+	}
+	return 0;
+}
+
+/* Replace such a subject and the neutral phrases with spaces.  A phrase counts only before the
+ * licence's address. */
+static void blank_neutral(char *text)
+{
+	const struct catalog_wordlist *phrases = &catalog_list_licence_sentences_neutral_phrase;
+	const char *url = strstr(text, "://");
+	size_t subject = subject_len(text);
+
+	if (subject > 0) {
+		char after = text[subject];
+
+		text[subject] = '\0';
+		if (!catalog_restriction_is_said(text))
+			memset(text, ' ', subject);
+		text[subject] = after;
+	}
+	for (size_t i = 0; url != NULL && i < phrases->count; i++) {
+		char *at = strcasestr(text, phrases->entries[i].word);
+
+		if (at != NULL && at < url)
+			memset(at, ' ', phrases->entries[i].len);
+	}
+}
+
 /* --- any text ----------------------------------------------------------------------------- */
 
 int catalog_licence_text_read(const char *text, size_t len, struct catalog_licence *ret_licence)
 {
 	struct catalog_licence licence = {.terms = 0}, other;
-	char rest[SENTENCE_MAX + 1];
+	char sentence[SENTENCE_MAX + 1], rest[SENTENCE_MAX + 1];
 	const char *end = text + len;
 	size_t left = 0, found = 0;
 	int r = read_named(text, len, ret_licence);
@@ -357,6 +411,10 @@ int catalog_licence_text_read(const char *text, size_t len, struct catalog_licen
 		return 0;
 	if (is_of_other(text, len))
 		return -ENOENT;
+	memcpy(sentence, text, len);
+	sentence[len] = '\0';
+	blank_neutral(sentence);
+	text = sentence;
 	if (memmem(text, len, "://", 3) == NULL)
 		return read_under(text, len, ret_licence);
 	for (size_t i = 0; i < len;) {

@@ -295,6 +295,27 @@ static void test_a_sentence_may_put_all_under_one_licence(void **state)
 		{"Terms of use: https://creativecommons.org/licenses/by-nc/4.0/",
 		 "creativecommons.org/licenses/by-nc/4.0"},
 		{"See our terms of use: https://creativecommons.org/licenses/by/4.0/", NULL},
+		/* A sentence that names the dataset */
+		{"The river gauge archive v2 is made available under [CC BY "
+		 "4.0](https://creativecommons.org/licenses/by/4.0/).",
+		 "creativecommons.org/licenses/by/4.0"},
+		{"The river gauge dataset is licensed under CC BY 4.0",
+		 "creativecommons.org/licenses/by/4.0"},
+		{"Available under the terms of [CC BY "
+		 "4.0](https://creativecommons.org/licenses/by/4.0/)",
+		 "creativecommons.org/licenses/by/4.0"},
+		{"The data are licensed CC BY 4.0", "creativecommons.org/licenses/by/4.0"},
+		{"MIT-0", "opensource.org/license/mit-0"},
+		{"The sample dataset is licensed under CC BY 4.0", NULL},
+		{"The documentation of the archive is licensed under CC BY 4.0", NULL},
+		{"The noncommercial archive is licensed under CC BY 4.0", NULL},
+		{"The lake archive is not licensed CC BY 4.0", NULL},
+		{"The lake archive is available for research under "
+		 "https://creativecommons.org/licenses/by/4.0/",
+		 NULL},
+		{"https://creativecommons.org/licenses/by/4.0/ and provided under the terms of "
+		 "Acme",
+		 NULL},
 		/* An answer */
 		{"Yes - CC BY 4.0", "creativecommons.org/licenses/by/4.0"},
 		{"Sí (CC BY 4.0)", "creativecommons.org/licenses/by/4.0"},
