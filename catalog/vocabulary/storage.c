@@ -42,6 +42,9 @@ int catalog_storage_read(const char *address, struct catalog_storage *ret_storag
 		command = snprintf(ret_storage->command, CATALOG_STORAGE_BYTES, kinds[i].command,
 				   (int)bucket, name, path);
 #pragma GCC diagnostic pop
+		/* Shorter than the command, whose length is checked. */
+		(void)snprintf(ret_storage->address, CATALOG_STORAGE_BYTES, "%s://%.*s/%s",
+			       kinds[i].prefix[0] == 'g' ? "gs" : "s3", (int)bucket, name, path);
 		return url < CATALOG_STORAGE_BYTES && command < CATALOG_STORAGE_BYTES ? 0 : -ENOENT;
 	}
 	return -ENOENT;

@@ -9,6 +9,7 @@
 #define CATALOG_STORAGE_BYTES 400
 
 struct catalog_storage {
+	char address[CATALOG_STORAGE_BYTES]; /* "s3://..." or "gs://..." */
 	char url[CATALOG_STORAGE_BYTES];     /* https */
 	char command[CATALOG_STORAGE_BYTES]; /* for a shell; its words are plain */
 };
