@@ -25,6 +25,7 @@ CLI_TESTS = \
 	%D%/test_bundle.sh \
 	%D%/test_carried.sh \
 	%D%/test_changes.sh \
+	%D%/test_dataset_page.sh \
 	%D%/test_hide.sh \
 	%D%/test_hide_feeds.sh \
 	%D%/test_hide_nodes.sh \

@@ -1,9 +1,11 @@
 #include "node/http/page/facts.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/format/text/text.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -20,6 +22,8 @@
 #define TERMS_MAX    40 /* keywords, themes: of each */
 #define CONTACTS_MAX 5
 #define PERIODS_MAX  5
+#define PHRASE_MAX   100 /* bytes of a creator's name that are searched for */
+#define SITE_MAX     253 /* bytes of a host name */
 
 /* The list of facts, and the listing that they describe. */
 struct facts {
@@ -63,30 +67,67 @@ static void add_named(const struct node_page *page, struct node_view *links, con
 
 /* --- who ---------------------------------------------------------------------------------- */
 
-static void add_agent(const struct node_page *page, struct node_view *list,
-		      const struct catalog_value *agent)
+/* The search for a creator: the name as a phrase. */
+static void add_creator_query(struct node_view *view, const char *name)
 {
-	const char *url = catalog_value_get_text(agent, "url");
-	const char *name =
-		catalog_listing_text(catalog_value_get(agent, "name"), page->texts, NULL);
+	struct catalog_buffer query = {0};
+	int r = catalog_buffer_print(&query, "creator:\"%.*s\"",
+				     (int)catalog_reader_text_cut(name, strlen(name), PHRASE_MAX),
+				     name);
+
+	for (size_t i = strlen("creator:\""); r == 0 && i + 1 < query.len; i++)
+		if (query.bytes[i] == '"')
+			query.bytes[i] = ' ';
+	node_page_take(view, "query", &query, r);
+}
+
+/* The name under which the facet has a publisher: the English one, else the first. */
+static const char *facet_name(const struct catalog_value *names)
+{
+	const struct catalog_value *english = catalog_value_get(names, "en");
+
+	return catalog_value_text(english != NULL ? english : catalog_value_first(names));
+}
+
+void node_facts_add_agent(const struct node_page *page, struct node_view *view,
+			  const struct catalog_value *agent, bool is_publisher)
+{
+	const struct catalog_value *names = catalog_value_get(agent, "name");
+	const char *name = catalog_listing_text(names, page->texts, NULL);
+	const char *url = catalog_value_get_text(agent, "url"), *host;
+	char site[SITE_MAX + 1];
 
 	if (url[0] == '\0')
 		url = catalog_value_get_text(agent, "id");
-	if (name != NULL || url[0] != '\0')
-		node_page_link(list, NULL, url, name != NULL ? name : url);
+	node_page_text(page, view, "name", names, SIZE_MAX);
+	node_view_text(view, "filter", is_publisher ? facet_name(names) : NULL);
+	if (name != NULL && !is_publisher)
+		add_creator_query(view, name);
+	else
+		node_view_flag(view, "query", false);
+	host = node_html_is_safe(url) ? strstr(url, "://") : NULL;
+	if (name == NULL && url[0] != '\0')
+		node_page_link(view, "site", url, url);
+	else if (host != NULL &&
+		 snprintf(site, sizeof site, "%.*s", (int)strcspn(host + 3, "/?#"), host + 3) > 0)
+		node_page_link(view, "site", url, site);
+	else
+		node_view_flag(view, "site", false);
 }
 
 static void add_agents(const struct facts *facts, const char *name)
 {
 	const struct catalog_value *agents;
 	struct node_view *list = node_view_list(add_fact(facts, name, &agents), "agents");
+	bool is_publisher = strcmp(name, "publisher") == 0;
 
 	if (catalog_value_type(agents) == CATALOG_VALUE_MAP) {
-		add_agent(facts->page, list, agents);
+		node_facts_add_agent(facts->page, node_view_map(list, NULL), agents, is_publisher);
 		return;
 	}
 	for (size_t i = 0; i < catalog_value_count(agents) && i < TERMS_MAX; i++)
-		add_agent(facts->page, list, catalog_value_at(agents, i, NULL));
+		node_facts_add_agent(facts->page, node_view_map(list, NULL),
+				     catalog_value_at(agents, i, NULL), is_publisher);
 }
 
 void node_facts_add_contacts(struct node_view *view, const struct catalog_value *contacts)

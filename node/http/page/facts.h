@@ -12,4 +12,8 @@ void node_facts_add(struct node_page *page, const struct catalog_value *show);
 /* Add "contacts", for contacts.html. */
 void node_facts_add_contacts(struct node_view *view, const struct catalog_value *contacts);
 
+/* For agent.html: the name, the search that finds the agent's datasets, and "site". */
+void node_facts_add_agent(const struct node_page *page, struct node_view *view,
+			  const struct catalog_value *agent, bool is_publisher);
+
 #endif

@@ -1,5 +1,6 @@
 #include "node/http/page/files.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -8,13 +9,13 @@
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
+#include "catalog/vocabulary/sign_in.h"
 #include "catalog/vocabulary/storage.h"
 
-#define SHOWN       8    /* files that one sees at once */
-#define MORE        1000 /* and behind a click; the API has all */
-#define COLUMNS_MAX 60   /* of a file */
-#define FORMAT_MAX  24   /* bytes of what fits on a button */
-#define LONG_TITLE  120  /* bytes: a longer one is a sentence, and stands as text */
+#define SHOWN      8    /* files that one sees at once */
+#define MORE       1000 /* and behind a click; the API has all */
+#define FORMAT_MAX 24   /* bytes of what fits on a button */
+#define LONG_TITLE 120  /* bytes: a longer one is a sentence, and stands as text */
 
 static bool is_web(const char *url)
 {
@@ -62,34 +63,73 @@ static struct node_view *add_button(struct node_page *page, struct node_view *pa
 
 /* --- files -------------------------------------------------------------------------------- */
 
-/* The columns that the source describes in a table schema of Frictionless Data. */
+/* The columns that the source describes in a table schema of Frictionless Data, or in "field" of
+ * Argentina's data.json, where the title is the name. */
 static void add_columns(struct node_view *view, const struct catalog_value *one)
 {
-	const struct catalog_value *fields = catalog_value_get(
-		catalog_value_get(catalog_value_get(one, "extra"), "schema"), "fields");
-	size_t count = catalog_value_count(fields);
+	const struct catalog_value *extra = catalog_value_get(one, "extra");
+	const struct catalog_value *fields =
+		catalog_value_get(catalog_value_get(extra, "schema"), "fields");
 	struct node_view *list;
+	size_t count;
 
+	if (fields == NULL)
+		fields = catalog_value_get(extra, "field");
+	count = catalog_value_count(fields);
 	if (catalog_value_type(fields) != CATALOG_VALUE_LIST || count == 0)
 		return;
 	view = node_view_map(view, "table");
 	node_view_number(view, "count", (int64_t)count);
 	list = node_view_list(view, "columns");
-	for (size_t i = 0; i < count && i < COLUMNS_MAX; i++) {
+	for (size_t i = 0; i < count; i++) {
 		const struct catalog_value *field = catalog_value_at(fields, i, NULL);
 		const char *about = catalog_value_get_text(field, "description");
+		const char *name = catalog_value_get_text(field, "name");
+		const char *title = catalog_value_get_text(field, "title");
 		struct node_view *column = node_view_map(list, NULL);
 
-		node_view_text(column, "name", catalog_value_get_text(field, "name"));
+		node_view_text(column, "name", name[0] != '\0' ? name : title);
 		node_view_text(column, "type", catalog_value_get_text(field, "type"));
 		node_view_text(column, "about",
-			       about[0] != '\0' ? about : catalog_value_get_text(field, "title"));
+			       about[0] != '\0' || name[0] == '\0' ? about : title);
 	}
 }
 
-/* The link to the data, in the form that its address allows. */
+/* The digest, and the usual name of its algorithm: "SHA-256". */
+static void add_checksum(struct node_view *view, const struct catalog_value *one)
+{
+	const struct catalog_value *checksum = catalog_value_get(one, "checksum");
+	const char *algorithm = catalog_value_get_text(checksum, "algorithm");
+	char name[FORMAT_MAX + 1] = "";
+
+	if (catalog_value_get_text(checksum, "value")[0] == '\0')
+		return;
+	view = node_view_map(view, "checksum");
+	node_view_copy(view, checksum, "value");
+	for (size_t i = 0; strlen(algorithm) <= FORMAT_MAX && algorithm[i] != '\0'; i++)
+		name[i] = (char)toupper((unsigned char)algorithm[i]);
+	if (strncmp(name, "SHA", 3) == 0 && isdigit((unsigned char)name[3]) &&
+	    strpbrk(name, "-_") == NULL)
+		node_view_print(view, "algorithm", "SHA-%s", name + 3);
+	else
+		node_view_text(view, "algorithm", name[0] != '\0' ? name : algorithm);
+}
+
+/* A title that is a sentence or has a link is shown as a paragraph. */
+static void add_title(const struct node_page *page, struct node_view *view,
+		      const struct catalog_value *one)
+{
+	const struct catalog_value *title = catalog_value_get(one, "title");
+	const char *text = catalog_listing_text(title, page->texts, NULL);
+
+	node_page_text(page, view, "title", title,
+		       text != NULL && strstr(text, "](http") != NULL ? 0 : LONG_TITLE);
+}
+
+/* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
+ * requests gets neither a link nor a command. */
 static void add_access(struct node_page *page, struct node_view *view,
-		       const struct catalog_value *one)
+		       const struct catalog_value *one, bool all_need_sign_in)
 {
 	const char *download = catalog_value_get_text(one, "downloadURL");
 	const char *url = download[0] != '\0' ? download : catalog_value_get_text(one, "accessURL");
@@ -99,11 +139,14 @@ static void add_access(struct node_page *page, struct node_view *view,
 		view = add_button(page, view, one, url);
 		node_view_flag(view, "download", download[0] != '\0');
 		add_host(view, url);
-	} else if (catalog_storage_read(url, &storage) == 0) {
+	} else if (catalog_storage_read(url, &storage) != 0) {
+		node_view_text(view, "address", url);
+	} else if (all_need_sign_in || catalog_sign_in_is_for_file(one)) {
+		node_view_text(view, "command", storage.address);
+		node_view_flag(view, "sign_in", true);
+	} else {
 		add_button(page, view, one, storage.url);
 		node_view_text(view, "command", storage.command);
-	} else {
-		node_view_text(view, "address", url);
 	}
 }
 
@@ -134,7 +177,8 @@ static void add_properties(const struct node_page *page, struct node_view *list,
 
 /* Add "files": the distributions from one index up to another. */
 static void add_files(struct node_page *page, struct node_view *parent,
-		      const struct catalog_value *listing, size_t from, size_t to)
+		      const struct catalog_value *listing, size_t from, size_t to,
+		      bool all_need_sign_in)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	struct node_view *list = node_view_list(parent, "files");
@@ -144,10 +188,11 @@ static void add_files(struct node_page *page, struct node_view *parent,
 		const char *licence = catalog_value_get_text(one, "license");
 		struct node_view *view = node_view_map(list, NULL);
 
-		node_page_text(page, view, "title", catalog_value_get(one, "title"), LONG_TITLE);
+		add_title(page, view, one);
 		node_page_text(page, view, "description", catalog_value_get(one, "description"),
 			       SIZE_MAX);
-		add_access(page, view, one);
+		add_access(page, view, one, all_need_sign_in);
+		add_checksum(view, one);
 		if (strcmp(licence, catalog_value_get_text(listing, "license")) != 0)
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);
@@ -179,14 +224,16 @@ void node_files_add(struct node_page *page, const struct catalog_value *listing)
 	const struct catalog_value *services = catalog_value_get(listing, "service");
 	const char *landing = catalog_value_get_text(listing, "landingPage");
 	size_t count = catalog_value_count(catalog_value_get(listing, "distribution"));
+	bool all_need_sign_in = count > 0 && catalog_sign_in_is_for_all(listing);
 	struct node_view *view;
 
-	add_files(page, page->view, listing, 0, SHOWN);
+	add_files(page, page->view, listing, 0, SHOWN, all_need_sign_in);
+	node_view_flag(page->view, "single_file", count == 1);
 	if (count > SHOWN) {
 		view = node_view_map(page->view, "folded");
 		node_view_number(view, "count", (int64_t)(count - SHOWN));
 		node_view_flag(view, "truncated", count > MORE);
-		add_files(page, view, listing, SHOWN, MORE);
+		add_files(page, view, listing, SHOWN, MORE, all_need_sign_in);
 	}
 	add_services(page, services);
 	if (count > 0 || catalog_value_count(services) > 0)

@@ -27,8 +27,10 @@ static void add_origin(struct node_page *page, struct node_view *view,
 		publisher = title;
 	if (catalog_value_count(countries) == 1)
 		country = catalog_value_text(catalog_value_first(countries));
-	else if (catalog_value_count(countries) == 0 && member != NULL)
-		country = member->country;
+	/* A listing that names no country has its member's, which need not be the publisher's. */
+	if (member != NULL && strcmp(country, member->country) == 0 &&
+	    strcmp(publisher, title) != 0)
+		country = "";
 	node_view_text(view, "publisher", publisher);
 	node_view_flag(view, "itself", strcmp(publisher, title) == 0);
 	node_names_add(page, view, "country", "country", country);

@@ -15,16 +15,17 @@
 #include "node/http/page/versions.h"
 #include "node/http/page/terms.h"
 
-#define LIKE       5   /* other datasets like it */
-#define LONG_TITLE 140 /* bytes: longer ones stand in smaller letters */
+#define LIKE       5    /* other datasets like it */
+#define LONG_TITLE 140  /* bytes: longer ones stand in smaller letters */
+#define LONG_TEXT  3000 /* bytes: a longer description is folded, so that the files are near */
 
 static void add_heading(const struct node_page *page, const struct catalog_value *show)
 {
 	const struct catalog_value *listing = catalog_value_get(show, "listing");
 	const struct catalog_value *title = catalog_value_get(listing, "title");
-	const struct catalog_value *publisher =
-		catalog_value_get(catalog_value_get(listing, "publisher"), "name");
-	const char *name = catalog_listing_text(publisher, page->texts, NULL);
+	const struct catalog_value *publisher = catalog_value_get(listing, "publisher");
+	const char *name =
+		catalog_listing_text(catalog_value_get(publisher, "name"), page->texts, NULL);
 	const char *member = catalog_value_get_text(catalog_value_get(show, "member"), "title");
 
 	if (catalog_listing_text(title, page->texts, NULL) != NULL)
@@ -33,7 +34,7 @@ static void add_heading(const struct node_page *page, const struct catalog_value
 		node_view_text(node_view_map(page->view, "heading"), "text",
 			       catalog_value_get_text(show, "id"));
 	if (name != NULL && strcasecmp(name, member) != 0)
-		node_page_text(page, page->view, "publisher", publisher, SIZE_MAX);
+		node_facts_add_agent(page, node_view_map(page->view, "publisher"), publisher, true);
 }
 
 static void add_language(struct node_view *list, const char *tag, const char *title,
@@ -120,7 +121,7 @@ void node_listing_add(struct node_page *page, const struct node_listing_answers 
 	node_terms_add_use(page, view, catalog_value_get(show, "use"));
 	node_files_add(page, listing);
 	node_page_text(page, view, "description", catalog_value_get(listing, "description"),
-		       SIZE_MAX);
+		       LONG_TEXT);
 	add_other_languages(page, listing);
 	node_view_text(view, "citation", answers->cite);
 	node_page_reference(view, catalog_value_get_text(catalog_value_get(show, "member"), "name"),

@@ -1,0 +1,59 @@
+#!/bin/bash
+# The dataset page: the order of its parts, checksums, columns, links to searches, buckets that refuse anonymous
+# requests, and the country beside a publisher.
+set -euo pipefail
+: "${srcdir:?}" "${top_builddir:?}"
+# shellcheck source=tests/cli/nodes.sh
+. "$srcdir/tests/cli/nodes.sh"
+
+fedcat federation create Pages --out federation --member "a=Institute A,country=KE" >/dev/null || fail "no federation"
+digest=$(printf '9f2c%.0s' {1..16})
+cat >wells.json <<JSON
+{"name": "wells", "title": "Wells", "description": "Gaps:\n\n| Year | Gap |\n|---|---|\n| 2017 | strike |",
+ "resources": [{"name": "levels", "path": "https://files.example/levels.csv", "hash": "sha256:$digest",
+   "schema": {"fields": [{"name": "depth_m", "type": "number"}]}}]}
+JSON
+# bucket ID ACCESS DESCRIPTION BUCKET FILE-TITLE
+bucket() {
+	jq -n '$ARGS.positional as [$id, $access, $text, $bucket, $title] | {identifier: $id, title: $id, description: $text,
+		accessLevel: $access, distribution: [{accessURL: "s3://\($bucket)/x", title: $title}]}' --args "$@"
+}
+{
+	bucket open public "Quality-controlled data. No credentials are needed." ice "Without AWS credentials"
+	bucket restricted "restricted public" "A table." ice Heights
+	bucket login public "Access requires an Earthdata Login account." ice Heights
+	bucket paid public "A table." ice "In a Requester Pays bucket"
+	bucket paid-all public "The bucket is requester-pays." ice Heights
+	bucket protected public "A table." ice-protected Heights
+	bucket mixed public "Also has controlled-access data." ice Heights |
+		jq '.distribution += [{accessURL: "s3://ice-controlled/x"}]'
+	jq -n '{identifier: "snow", title: "Snow", description: "A table.", publisher: {name: "Finnish R&D Institute"},
+		creator: [{name: "Aino \"Ai\" Virtanen"}]}'
+} | jq -s '{dataset: .}' >data.json
+for file in wells.json data.json; do
+	fedcat publish "$file" --dir "$(dir a)" --force-new-log >/dev/null 2>&1 || fail "cannot publish $file"
+done
+start a
+
+page() { get a "$1" | tr -d '\n' | sed 's/.*<main//'; }
+
+[[ $(page /listing/a/wells) == *"<td>strike</td>"*levels.csv*SHA-256*"$digest"*depth_m* ]] ||
+	fail "the description, file, checksum and columns are not shown in this order"
+
+[[ $(page /listing/a/open) == *"--no-sign-request s3://ice/x"* ]] || fail "no command for an open bucket"
+for id in restricted login paid paid-all protected; do
+	html=$(page "/listing/a/$id")
+	[[ $html == *">s3://ice"* && $html != *no-sign-request* && $html != *amazonaws* ]] ||
+		fail "$id is offered for anonymous access"
+done
+html=$(page /listing/a/mixed)
+[[ $html == *"--no-sign-request s3://ice/x"*">s3://ice-controlled/x"* ]] || fail "the two buckets are not told apart"
+
+for start in 'publisher=' 'q=creator'; do
+	link=$(page /listing/a/snow | grep -o "href=\"/?${start}[^\"]*" | sed -n '1s/href="//p') || fail "no link $start"
+	html=$(page "$link")
+	[[ $html == *"<h1>1 dataset</h1>"*'href="/listing/a/snow"'* ]] || fail "$link does not find the dataset"
+done
+
+[[ $(page "/?q=snow") != *'class="place"'* ]] || fail "the member's country stands beside another publisher"
+[[ $(page "/?q=wells") == *'class="place"><bdi>Kenya'* ]] || fail "the member's own dataset has no country"
