@@ -6,6 +6,7 @@
 #include "catalog/model/entry.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/columns.h"
+#include "catalog/search/index/derive.h"
 #include "catalog/search/index/entry.h"
 #include "catalog/search/index/segment.h"
 #include "catalog/ledger/log/log.h"
@@ -84,10 +85,22 @@ static bool has_numbers(const struct window *window, uint32_t slot,
 	return true;
 }
 
+static bool has_listing(const struct window *window, uint32_t slot,
+			const struct catalog_value *listing, int64_t signed_s,
+			const char *member_country)
+{
+	struct catalog_mention_coverage coverage;
+	struct catalog_index_numbers numbers;
+
+	catalog_index_facet_numbers(listing, signed_s, &numbers);
+	catalog_index_derive_coverage(listing, member_country, &coverage);
+	catalog_index_derive_period(&coverage, &numbers);
+	return has_numbers(window, slot, &numbers);
+}
+
 static int is_right(struct catalog_txn *txn, const struct window *window, uint32_t slot,
 		    uint32_t log, uint64_t index, bool *ret_is)
 {
-	struct catalog_index_numbers numbers;
 	struct catalog_value *listing = NULL;
 	struct catalog_buffer bytes = {0};
 	struct catalog_entry entry;
@@ -102,10 +115,11 @@ static int is_right(struct catalog_txn *txn, const struct window *window, uint32
 	r = catalog_log_read(txn, log, index, &bytes);
 	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0)
 		r = catalog_value_decode(entry.body, &listing);
-	if (r == 0 && listing != NULL) {
-		catalog_index_facet_numbers(listing, entry.time_s, &numbers);
-		*ret_is = has_numbers(window, slot, &numbers);
-	}
+	/* Titles of Taiwanese members may have Minguo years.  Either reading is accepted, because the
+	 * index follows a change of the member's country only later. */
+	if (r == 0 && listing != NULL)
+		*ret_is = has_listing(window, slot, listing, entry.time_s, "") ||
+			  has_listing(window, slot, listing, entry.time_s, "TW");
 	catalog_value_free(listing);
 	catalog_buffer_close(&bytes);
 	return r == -ENOMEM || r == -EIO ? r : 0;

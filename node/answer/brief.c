@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/model/listing.h"
+#include "catalog/search/index/derive.h"
 #include "catalog/vocabulary/use_wording.h"
 #include "catalog/base/value_get.h"
 
@@ -116,6 +117,7 @@ static struct catalog_value *countries_of(const struct catalog_value *listing,
 					  const char *member_country)
 {
 	const struct catalog_value *places = catalog_value_get(listing, "spatial");
+	struct catalog_mention_coverage titles = {0};
 	struct catalog_value *list = catalog_value_new_list();
 	int r = list == NULL ? -1 : 0;
 
@@ -128,6 +130,10 @@ static struct catalog_value *countries_of(const struct catalog_value *listing,
 		if (country[0] != '\0')
 			r = add_once(list, country, strlen(country));
 	}
+	if (r == 0 && catalog_value_count(list) == 0)
+		catalog_index_derive_coverage(listing, member_country, &titles);
+	for (size_t i = 0; r == 0 && i < titles.country_count; i++)
+		r = add_once(list, titles.countries[i], 2);
 	if (r == 0 && catalog_value_count(list) == 0 && member_country[0] != '\0')
 		r = add_once(list, member_country, strlen(member_country));
 	if (r == 0)

@@ -4,6 +4,7 @@ libsearch_a_SOURCES += \
 	%D%/columns.c %D%/columns.h \
 	%D%/columns_encode.c %D%/columns_encode.h \
 	%D%/counts.c %D%/counts.h \
+	%D%/derive.c %D%/derive.h \
 	%D%/due.c %D%/due.h \
 	%D%/ending.c %D%/ending.h \
 	%D%/entry.c %D%/entry.h \

@@ -9,6 +9,7 @@
 #include <unicode/utf8.h>
 
 #include "catalog/base/value_get.h"
+#include "catalog/search/index/derive.h"
 #include "catalog/search/index/ending.h"
 #include "catalog/search/text/detect.h"
 #include "catalog/search/index/lender.h"
@@ -487,6 +488,20 @@ bool catalog_index_words_are_stale(const struct catalog_index_words *words,
 
 /* --- a whole listing ------------------------------------------------------------------ */
 
+/* What the titles say in place of what the listing does not state. */
+static int add_derived(struct catalog_index_words *words, const struct catalog_member *member,
+		       const struct catalog_value *listing)
+{
+	struct catalog_mention_coverage coverage;
+	int r = 0;
+
+	catalog_index_derive_coverage(listing, member->country, &coverage);
+	catalog_index_derive_period(&coverage, &words->numbers[words->count - 1]);
+	for (size_t i = 0; r == 0 && i < coverage.country_count; i++)
+		r = each_value(words, CATALOG_INDEX_FACET_COUNTRY, coverage.countries[i], 2);
+	return r;
+}
+
 static int add_words(struct catalog_index_words *words, const struct catalog_value *listing)
 {
 	const struct catalog_value *distributions = catalog_value_get(listing, "distribution");
@@ -520,7 +535,8 @@ int catalog_index_words_add(struct catalog_index_words *words, const struct cata
 	assert(words->count > 0);
 	catalog_index_facet_numbers(listing, signed_s, &words->numbers[words->count - 1]);
 	if ((r = add_words(words, listing)) != 0 || (r = add_names(words, member, listing)) != 0 ||
-	    (r = catalog_index_postings_weigh(words->postings, words->counts)) != 0)
+	    (r = catalog_index_postings_weigh(words->postings, words->counts)) != 0 ||
+	    (r = add_derived(words, member, listing)) != 0)
 		return r;
 	return catalog_index_facet_values(listing, catalog_index_text_licences(words->text),
 					  catalog_index_text_themes(words->text),
