@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "catalog/base/scan.h"
+#include "catalog/base/utf8.h"
 
 #define INDENT_SPACES 2
 #define NUMBER_BYTES  40
@@ -55,7 +56,7 @@ static size_t plain_len(const char *text, size_t len)
 	return catalog_scan_len(text, len, &plain);
 }
 
-static int write_string(const char *text, size_t len, struct catalog_buffer *buffer)
+static int write_valid(const char *text, size_t len, struct catalog_buffer *buffer)
 {
 	size_t done = plain_len(text, len);
 	char room[8];
@@ -81,6 +82,28 @@ static int write_string(const char *text, size_t len, struct catalog_buffer *buf
 			r = put(buffer, escape_of((unsigned char)text[done++], room));
 	}
 	return r != 0 ? r : put(buffer, "\"");
+}
+
+/* A reader refuses the whole document for one byte that is not UTF-8, so U+FFFD replaces it. */
+static int write_string(const char *text, size_t len, struct catalog_buffer *buffer)
+{
+	struct catalog_buffer valid = {0};
+	int r = 0;
+
+	if (catalog_utf8_check(text, len) == 0)
+		return write_valid(text, len, buffer);
+	for (size_t at = 0; r == 0 && at < len;) {
+		uint32_t character;
+		int n = catalog_utf8_next(text + at, len - at, &character);
+
+		r = n > 0 ? catalog_buffer_append(&valid, text + at, (size_t)n)
+			  : put(&valid, "\xef\xbf\xbd");
+		at += n > 0 ? (size_t)n : 1;
+	}
+	if (r == 0)
+		r = write_valid((const char *)valid.bytes, valid.len, buffer);
+	catalog_buffer_close(&valid);
+	return r;
 }
 
 /* Write the digits of a number so that they end before end.  Returns where they begin. */

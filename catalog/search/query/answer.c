@@ -4,20 +4,35 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/utf8.h"
 #include "catalog/search/index/mask.h"
 #include "catalog/search/index/value.h"
+
+/* The word of a leaf. The terms of titles and identifiers are binary, so those show as typed. */
+static struct catalog_span word_of(const struct catalog_index_plan *plan,
+				   const struct catalog_index_leaf *leaf)
+{
+	const struct catalog_index_term *term = leaf->count > 0 ? &plan->terms[leaf->first] : NULL;
+
+	if (term != NULL && !leaf->title && term->len > 0 &&
+	    (term->bytes[0] >= 'a' || (term->bytes[0] >= '0' && term->bytes[0] <= '9')) &&
+	    catalog_utf8_is_text((const char *)term->bytes, term->len, false))
+		return (struct catalog_span){term->bytes, term->len};
+	return (struct catalog_span){(const uint8_t *)(leaf->text != NULL ? leaf->text : ""),
+				     leaf->text_len};
+}
 
 static int explain_leaf(const struct catalog_index_plan *plan,
 			const struct catalog_index_leaf *leaf, float gives, const char *plus,
 			struct catalog_buffer *buffer)
 {
 	static const struct catalog_index_term none = {.len = 0};
-	const struct catalog_index_term *typed =
-		leaf->count > 0 ? &plan->terms[leaf->first] : &none;
+	const struct catalog_span typed = word_of(plan, leaf);
 	const struct catalog_index_term *meant =
 		leaf->meant > 0 ? &plan->terms[leaf->first + leaf->meant] : &none;
-	int r = catalog_buffer_print(buffer, "%s %.3f (\"%.*s\"", plus, (double)gives,
-				     (int)typed->len, (const char *)typed->bytes);
+	int r = catalog_buffer_print(buffer, "%s %.3f (%s\"%.*s\"", plus, (double)gives,
+				     leaf->title ? "whole title " : "", (int)typed.len,
+				     (const char *)typed.bytes);
 
 	if (r == 0 && meant->len > 0)
 		r = catalog_buffer_print(buffer, ", corrected to \"%.*s\"", (int)meant->len,
