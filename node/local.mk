@@ -171,6 +171,7 @@ libnode_a_SOURCES = \
 	%D%/notify.c %D%/notify.h \
 	%D%/http/api/openapi.c %D%/http/api/openapi.h \
 	%D%/home/owner.c %D%/home/owner.h \
+	%D%/home/system_data.c %D%/home/system_data.h \
 	%D%/answer/own_log.c %D%/answer/own_log.h \
 	%D%/answer/parameters.c %D%/answer/parameters.h \
 	%D%/home/passphrase.c %D%/home/passphrase.h \

@@ -15,6 +15,8 @@ EXTRA_DIST += %D%/check %D%/check-debian %D%/draw-world %D%/words %D%/demo %D%/d
 
 # What fedcat is made of, but its main(), so that tests can link it.
 noinst_LIBRARIES += libtools.a
+DATA_TABLES += catalog/list/table_dictionaries.c
+nodist_libtools_a_SOURCES = catalog/list/table_dictionaries.c
 libtools_a_SOURCES = \
 	%D%/command/prove/belief.c %D%/command/prove/belief.h \
 	%D%/command/prove/bundle_file.c %D%/command/prove/bundle_file.h \
@@ -76,6 +78,9 @@ libtools_a_SOURCES = \
 	%D%/command/search/understood.c %D%/command/search/understood.h \
 	%D%/command/operate/pull.c %D%/command/operate/pull.h \
 	%D%/command/search/dictionary.c %D%/command/search/dictionary.h \
+	%D%/command/search/install.c %D%/command/search/install.h \
+	%D%/command/search/packages.c %D%/command/search/packages.h \
+	%D%/command/search/suggestion.c %D%/command/search/suggestion.h \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \

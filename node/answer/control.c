@@ -46,6 +46,7 @@
 #include "node/answer/trail.h"
 #include "node/answer/trust.h"
 #include "node/answer/withdrawing.h"
+#include "node/home/system_data.h"
 
 #define OP_MAX 40 /* bytes of a name that is quoted in an error */
 
@@ -83,6 +84,7 @@ static void note_own_log(struct node_control *control)
 int node_control_new(const struct node_control_options *options, struct node_control **ret_control)
 {
 	struct node_control *control = calloc(1, sizeof *control);
+	char words[NODE_DATADIR_PATH_BYTES];
 	int r;
 
 	assert(options->store != NULL);
@@ -95,7 +97,10 @@ int node_control_new(const struct node_control_options *options, struct node_con
 	r = node_display_case_new(&control->options.display_case);
 	if (r == 0 && options->words != NULL)
 		r = catalog_words_shared_table_new(options->words, &control->options.shared_table);
+	if (r == 0 && options->words != NULL && node_system_data_find(NODE_SYSTEM_DATA_WORDS, words))
+		r = catalog_words_shared_table_set_default(control->options.shared_table, words);
 	if (r != 0) {
+		catalog_words_shared_table_free(control->options.shared_table);
 		node_display_case_free(control->options.display_case);
 		free(control);
 		return r;

@@ -400,6 +400,9 @@ UNIT_TESTS += %D%/search/translate/test_frequency
 UNIT_TESTS += %D%/search/translate/test_cache
 %C%_search_translate_test_cache_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/search/translate/test_transducer
+%C%_search_translate_test_transducer_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/search/translate/test_table
 %C%_search_translate_test_table_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

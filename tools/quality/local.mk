@@ -10,4 +10,4 @@ QUALITY_TABLES = \
 	catalog/list/table_quality_indicators.c \
 	catalog/list/table_quality_intervals.c
 DATA_TABLES += $(QUALITY_TABLES)
-nodist_libtools_a_SOURCES = $(QUALITY_TABLES)
+nodist_libtools_a_SOURCES += $(QUALITY_TABLES)

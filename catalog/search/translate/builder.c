@@ -50,7 +50,7 @@ struct catalog_words_builder {
 static int open_table(struct catalog_words_builder *maker)
 {
 	struct stat own, named;
-	int fd = open(maker->new_path, O_RDWR | O_CREAT | O_CLOEXEC, 0644), r = 0;
+	int fd = open(maker->new_path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0644), r = 0;
 
 	if (fd < 0)
 		return -errno;
@@ -77,10 +77,15 @@ static int open_spill(struct catalog_words_builder *maker)
 	char path[PATH_BYTES + 8];
 
 	(void)snprintf(path, sizeof path, "%s.parts", maker->new_path); /* it fits */
-	maker->spill = open(path, O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+	maker->spill = open(path, O_RDWR | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600);
 	if (maker->spill < 0)
 		return -errno;
 	return unlink(path) == 0 ? 0 : -errno;
+}
+
+int catalog_words_builder_fd(const struct catalog_words_builder *maker)
+{
+	return fileno(maker->table);
 }
 
 int catalog_words_builder_new(const char *path, struct catalog_words_builder **ret_maker)

@@ -22,6 +22,9 @@ int catalog_words_builder_new(const char *path, struct catalog_words_builder **r
 /* Also drops a table that was not finished.  NULL is allowed. */
 void catalog_words_builder_free(struct catalog_words_builder *maker);
 
+/* The descriptor of the new file, borrowed, for setting its owner. */
+int catalog_words_builder_fd(const struct catalog_words_builder *maker);
+
 /* Add a dictionary, whose number its rows bear; how many rows it has is counted.
  * Returns 0, -ENOSPC if there are too many. */
 int catalog_words_builder_add_source(struct catalog_words_builder *maker,

@@ -16,6 +16,7 @@
 #include "catalog/search/translate/input.h"
 #include "catalog/search/translate/licence.h"
 #include "catalog/search/translate/pair.h"
+#include "catalog/search/translate/transducer.h"
 
 #define PATH_BYTES      4200
 #define PLACES_MAX      (8u * 1024 * 1024)
@@ -437,6 +438,29 @@ static int read_text(struct reading *reading, const char *path)
 	return r == -ENOENT ? 0 : r;
 }
 
+static int read_transducer(struct reading *reading, const char *path)
+{
+	struct catalog_words_input *input;
+	struct catalog_buffer text = {0};
+	struct catalog_span line;
+	int r = catalog_words_input_open(path, &input);
+
+	if (r != 0)
+		return r;
+	while (r == 0 && (r = catalog_words_input_line(input, &line)) == 0)
+		r = text.len < CATALOG_WORDS_TRANSDUCER_BYTES_MAX
+			    ? catalog_buffer_print(&text, "%s\n", (const char *)line.bytes)
+			    : -E2BIG;
+	catalog_words_input_close(input);
+	if (r == -ENOENT)
+		r = begin(reading);
+	if (r == 0)
+		r = catalog_words_transducer_read(catalog_buffer_span(&text), add_pair, reading);
+	catalog_buffer_close(&text);
+	return r == -EBADMSG ? fail(reading, r, "%s: not a valid transducer", reading->source.name)
+			     : r;
+}
+
 /* --- any ---------------------------------------------------------------------------------- */
 
 static int read_languages(struct reading *reading, const char *path)
@@ -473,7 +497,8 @@ int catalog_words_dictionary_add(const char *path,
 	int r;
 
 	ret_why[0] = '\0';
-	catalog_words_dictionary_name(path, reading.source.name, sizeof reading.source.name);
+	catalog_words_dictionary_name(options->name != NULL ? options->name : path,
+				      reading.source.name, sizeof reading.source.name);
 	if (options->licence != NULL)
 		(void)snprintf(reading.source.licence, sizeof reading.source.licence, "%s",
 			       options->licence); /* cut: for people */
@@ -483,7 +508,9 @@ int catalog_words_dictionary_add(const char *path,
 			 "%s: cannot determine the languages; use --from and --to, or name the "
 			 "file like freedict-eng-fra.index",
 			 path);
-	if (r == 0)
+	if (r == 0 && options->is_transducer)
+		r = read_transducer(&reading, path);
+	else if (r == 0)
 		r = index ? read_dictd(&reading, path) : read_text(&reading, path);
 	if (reading.is_begun) /* rows may have brought more languages */
 		catalog_words_builder_set_pairs(maker, reading.number, &reading.source);

@@ -15,6 +15,8 @@
 struct catalog_words_dictionary_options {
 	const char *from, *to; /* languages, as people name them; NULL: the file's name tells */
 	const char *licence;   /* NULL: the file tells, or nobody */
+	const char *name;      /* NULL: from the file's name */
+	bool is_transducer;    /* the file is text for catalog/search/translate/transducer.h */
 };
 
 /* Add a dictionary's rows, both ways, and what it is called, under whose licence: path is that of

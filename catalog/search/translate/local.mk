@@ -17,6 +17,7 @@ libsearch_a_SOURCES += \
 	%D%/cache.c %D%/cache.h \
 	%D%/senses.c %D%/senses.h \
 	%D%/synonyms.c %D%/synonyms.h \
+	%D%/transducer.c %D%/transducer.h \
 	%D%/topics.c %D%/topics.h \
 	%D%/table.c %D%/table.h \
 	%D%/terms.c %D%/terms.h \

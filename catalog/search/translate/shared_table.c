@@ -20,7 +20,7 @@ struct lent {
 
 struct catalog_words_shared_table {
 	pthread_mutex_t lock;
-	char *path;
+	char *path, *default_path; /* the latter may be NULL */
 	struct lent *lent; /* NULL: none is open */
 };
 
@@ -41,6 +41,27 @@ int catalog_words_shared_table_new(const char *path,
 	assert(r == 0);
 	*ret_shared_table = shared_table;
 	return 0;
+}
+
+int catalog_words_shared_table_set_default(struct catalog_words_shared_table *shared_table,
+					   const char *path)
+{
+	free(shared_table->default_path);
+	shared_table->default_path = strdup(path);
+	return shared_table->default_path != NULL ? 0 : -ENOMEM;
+}
+
+/* Find the file that is to be used. Returns 0, or what the file system says. */
+static int find_file(const struct catalog_words_shared_table *shared_table, const char **ret_path,
+		     struct stat *ret_file)
+{
+	*ret_path = shared_table->path;
+	if (stat(*ret_path, ret_file) == 0)
+		return 0;
+	if (errno != ENOENT || shared_table->default_path == NULL)
+		return -errno;
+	*ret_path = shared_table->default_path;
+	return stat(*ret_path, ret_file) == 0 ? 0 : -errno;
 }
 
 static void close_lent(struct lent *lent)
@@ -70,6 +91,7 @@ void catalog_words_shared_table_free(struct catalog_words_shared_table *shared_t
 	retire(shared_table);
 	pthread_mutex_destroy(&shared_table->lock);
 	free(shared_table->path);
+	free(shared_table->default_path);
 	free(shared_table);
 }
 
@@ -81,12 +103,12 @@ static bool is_same(const struct stat *a, const struct stat *b)
 
 /* Open the table that is there now.  One that takes its place meanwhile is told from `file` by the
  * next borrower. */
-static int open_lent(struct catalog_words_shared_table *shared_table, const struct stat *file)
+static int open_lent(struct catalog_words_shared_table *shared_table, const char *path,
+		     const struct stat *file)
 {
 	struct lent *lent = calloc(1, sizeof *lent);
 	const char *why;
-	int r = lent == NULL ? -ENOMEM
-			     : catalog_words_table_open(shared_table->path, &lent->table, &why);
+	int r = lent == NULL ? -ENOMEM : catalog_words_table_open(path, &lent->table, &why);
 
 	if (r != 0) {
 		free(lent);
@@ -106,13 +128,14 @@ int catalog_words_shared_table_acquire(struct catalog_words_shared_table *shared
 				       struct catalog_words_table **ret_table)
 {
 	struct stat file;
-	int r = stat(shared_table->path, &file) == 0 ? 0 : -errno;
+	const char *path;
+	int r = find_file(shared_table, &path, &file);
 
 	pthread_mutex_lock(&shared_table->lock);
 	if (shared_table->lent != NULL && (r != 0 || !is_same(&shared_table->lent->file, &file)))
 		retire(shared_table);
 	if (r == 0 && shared_table->lent == NULL)
-		r = open_lent(shared_table, &file);
+		r = open_lent(shared_table, path, &file);
 	if (r == 0) {
 		shared_table->lent->borrowers++;
 		*ret_table = &shared_table->lent->table;
@@ -124,8 +147,9 @@ int catalog_words_shared_table_acquire(struct catalog_words_shared_table *shared
 uint64_t catalog_words_shared_table_stamp(const struct catalog_words_shared_table *shared_table)
 {
 	struct stat file;
+	const char *path;
 
-	if (stat(shared_table->path, &file) != 0)
+	if (find_file(shared_table, &path, &file) != 0)
 		return 0;
 	return file.st_ino + (uint64_t)file.st_mtim.tv_sec * 1000000000 +
 	       (uint64_t)file.st_mtim.tv_nsec;

@@ -14,6 +14,10 @@ struct catalog_words_shared_table;
  * Returns 0, -ENOMEM. */
 int catalog_words_shared_table_new(const char *path,
 				   struct catalog_words_shared_table **ret_shared_table);
+/* Before the first use: name a table, copied, that is used while there is none at path. Returns 0,
+ * -ENOMEM. */
+int catalog_words_shared_table_set_default(struct catalog_words_shared_table *shared_table,
+					   const char *path);
 /* After all that was lent has come back.  NULL is allowed. */
 void catalog_words_shared_table_free(struct catalog_words_shared_table *shared_table);
 

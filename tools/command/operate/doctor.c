@@ -31,6 +31,7 @@
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
+#include "tools/command/search/suggestion.h"
 
 #define FINDINGS_MAX   40
 #define DIALLED_MAX    5
@@ -551,6 +552,28 @@ static void check_site(struct doctor *doctor)
 		     "this node is public, but readers have no address for legal complaints");
 }
 
+/* Dictionaries are optional, so their absence is no warning. */
+static void check_dictionaries(struct doctor *doctor)
+{
+	struct tools_suggestion suggestion;
+	char advice[NODE_ERROR_BYTES];
+	int r = tools_suggestion_find(doctor->dir, &suggestion);
+
+	if (r == -EBADMSG)
+		find(doctor, STATE_WORSE, "search",
+		     "Delete the file \"words\" in the node directory, and add the dictionaries "
+		     "again.",
+		     "the translation table is damaged");
+	if (r != 0 || suggestion.languages[0] == '\0')
+		return;
+	(void)snprintf(advice, sizeof advice,
+		       "To search across languages, run 'fedcat dictionary install en%s'.",
+		       suggestion.languages); /* it fits */
+	find(doctor, STATE_GOOD, "search", advice, "%s",
+	     suggestion.has_dictionaries ? "some languages of the catalogue have no dictionary"
+					 : "no dictionaries; queries are not translated");
+}
+
 /* --- what is said --------------------------------------------------------------------------- */
 
 static int print_json(const struct doctor *doctor, enum state worst)
@@ -649,6 +672,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_peers(&doctor);
 		check_address(&doctor);
 		check_proxy(&doctor);
+		check_dictionaries(&doctor);
 	}
 	check_site(&doctor);
 	worst = worst_of(&doctor);

@@ -17,7 +17,14 @@ enum tools_running tools_running_ask(const char *dir, const char *op,
 				     struct catalog_value **ret_answer,
 				     struct node_error *ret_error)
 {
-	struct catalog_value *request = NULL, *reply = NULL;
+	return tools_running_send(dir, tools_call_request(op), ret_answer, ret_error);
+}
+
+enum tools_running tools_running_send(const char *dir, struct catalog_value *request,
+				      struct catalog_value **ret_answer,
+				      struct node_error *ret_error)
+{
+	struct catalog_value *reply = NULL;
 	enum tools_running running = TOOLS_RUNNING_SILENT;
 	struct node_channel *channel = NULL;
 	struct catalog_buffer frame = {0};
@@ -26,11 +33,11 @@ enum tools_running tools_running_ask(const char *dir, const char *op,
 	*ret_answer = NULL;
 	if (r == -ENOENT || r == -ECONNREFUSED) {
 		(void)node_error_set(ret_error, r, "fedcatd is not running in %s", dir);
+		catalog_value_free(request);
 		return TOOLS_RUNNING_NOT;
 	}
 	if (r == 0) {
 		node_channel_limit(channel, SILENCE_MS);
-		request = tools_call_request(op);
 		r = request != NULL ? node_reply_frame(request, REQUEST_BYTES_MAX, &frame)
 				    : -ENOMEM;
 	}

@@ -16,6 +16,11 @@ enum tools_running tools_running_ask(const char *dir, const char *op,
 				     struct catalog_value **ret_answer,
 				     struct node_error *ret_error);
 
+/* The same with a short request, which is taken. */
+enum tools_running tools_running_send(const char *dir, struct catalog_value *request,
+				      struct catalog_value **ret_answer,
+				      struct node_error *ret_error);
+
 /* Print the command that starts it: as a service where the directory is the service's, whose files
  * nobody else may make. */
 void tools_running_print_start(const struct tools_terminal *t, const char *dir);

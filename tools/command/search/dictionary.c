@@ -14,6 +14,8 @@
 #include "catalog/search/translate/language.h"
 #include "catalog/search/translate/names.h"
 #include "catalog/search/translate/titles.h"
+#include "node/home/owner.h"
+#include "node/home/system_data.h"
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 
@@ -22,13 +24,13 @@ struct making {
 	char path[NODE_DATADIR_PATH_BYTES];
 	struct catalog_words_table old; /* empty if there is none */
 	struct catalog_words_builder *maker;
-	struct node_client *client; /* whose listings it is for */
+	struct node_client *client; /* whose listings it is for; NULL: nobody's */
+	const struct tools_dictionary_change *change;
 };
 
 /* --- the table that is there -------------------------------------------------------------- */
 
-/* Find the table of the node, which must be one.  Returns 0 or an exit status. */
-static int find_table(const struct tools_call *call, char ret_path[NODE_DATADIR_PATH_BYTES])
+int tools_dictionary_find(const struct tools_call *call, char ret_path[NODE_DATADIR_PATH_BYTES])
 {
 	struct catalog_charter *charter = NULL;
 	char dir[NODE_DATADIR_PATH_BYTES];
@@ -44,13 +46,17 @@ static int find_table(const struct tools_call *call, char ret_path[NODE_DATADIR_
 	return r == 0 ? 0 : tools_call_fail_code(call, r, &error);
 }
 
-/* Open the table; one that is not there is empty. */
-static int open_table(const struct tools_call *call, const char *path,
-		      struct catalog_words_table *ret_table)
+int tools_dictionary_open(const struct tools_call *call, const char *path,
+			  struct catalog_words_table *ret_table)
 {
+	char system[NODE_DATADIR_PATH_BYTES];
 	const char *why;
 	int r = catalog_words_table_open(path, ret_table, &why);
 
+	if (r == -ENOENT && node_system_data_find(NODE_SYSTEM_DATA_WORDS, system)) {
+		path = system;
+		r = catalog_words_table_open(path, ret_table, &why);
+	}
 	if (r == -ENOENT) {
 		*ret_table = (struct catalog_words_table){0};
 		return 0;
@@ -147,7 +153,7 @@ static int print_table(const struct tools_call *call, const struct catalog_words
 static int show(const struct tools_call *call, const char *path)
 {
 	struct catalog_words_table table;
-	int status = open_table(call, path, &table);
+	int status = tools_dictionary_open(call, path, &table);
 
 	if (status != 0)
 		return status;
@@ -159,8 +165,8 @@ static int show(const struct tools_call *call, const char *path)
 	else if (status == 0)
 		tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
 				    "No dictionaries are installed, so search terms are not "
-				    "translated. Add dictionaries with 'fedcat dictionary add "
-				    "FILE...'; see docs/reference/dictionaries.md.",
+				    "translated. Add dictionaries with 'fedcat dictionary install "
+				    "LANG...'; see docs/reference/dictionaries.md.",
 				    0);
 	if (status == 0 && !call->json && table.source_count > 0 &&
 	    table.origin != catalog_words_table_origin())
@@ -176,7 +182,7 @@ static int show(const struct tools_call *call, const char *path)
 int tools_command_dictionary_list(const struct tools_call *call)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	int status = find_table(call, path);
+	int status = tools_dictionary_find(call, path);
 
 	return status == 0 ? show(call, path) : status;
 }
@@ -205,15 +211,30 @@ static bool is_ours(const char *name)
 	       strcmp(name, CATALOG_WORDS_TITLES_SOURCE) == 0;
 }
 
+size_t
+tools_dictionary_languages(const struct catalog_words_table *table,
+			   char ret_tags[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES])
+{
+	struct catalog_words_source source;
+	size_t count = 0;
+
+	for (size_t i = 0; catalog_words_table_source(table, i, &source); i++)
+		if (!is_ours(source.name))
+			catalog_words_language_add(&source, ret_tags, &count);
+	return count;
+}
+
 /* Whether a dictionary of the old table is to go: one of its name comes, or is to be removed. */
 static bool is_to_go(const struct making *making, const char *name)
 {
 	if (is_ours(name))
 		return true;
-	for (size_t i = 0; i < making->call->word_count; i++) {
+	for (size_t i = 0; i < making->change->count; i++) {
+		const struct tools_dictionary_file *file = &making->change->files[i];
 		char own[sizeof((struct catalog_words_source *)NULL)->name];
 
-		catalog_words_dictionary_name(making->call->words[i], own, sizeof own);
+		catalog_words_dictionary_name(
+			file->options.name != NULL ? file->options.name : file->path, own, sizeof own);
 		if (strcmp(own, name) == 0)
 			return true;
 	}
@@ -292,10 +313,7 @@ static int add_titles(struct making *making, struct catalog_index_text *text)
 static int add_files(struct making *making, size_t count)
 {
 	const struct tools_call *call = making->call;
-	const struct catalog_words_dictionary_options options = {
-		.from = tools_call_option(call, "from"),
-		.to = tools_call_option(call, "to"),
-		.licence = tools_call_option(call, "licence")};
+	const struct tools_dictionary_file *files = making->change->files;
 	char tags[CATALOG_WORDS_LANGUAGE_MAX][CATALOG_WORDS_TABLE_TAG_BYTES];
 	char why[CATALOG_WORDS_DICTIONARY_WHY_BYTES];
 	struct catalog_index_text *text;
@@ -304,8 +322,8 @@ static int add_files(struct making *making, size_t count)
 	if (r != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	for (size_t i = 0; status == 0 && i < count; i++) {
-		r = catalog_words_dictionary_add(call->words[i], &options, text, making->maker,
-						 why);
+		r = catalog_words_dictionary_add(files[i].path, &files[i].options, text,
+						 making->maker, why);
 		if (r != 0)
 			status = tools_call_fail(call,
 						 r == -EINVAL    ? TOOLS_EXIT_USAGE
@@ -314,7 +332,7 @@ static int add_files(struct making *making, size_t count)
 								 : TOOLS_EXIT_FAILED,
 						 "%s", why);
 	}
-	if (status == 0)
+	if (status == 0 && making->client != NULL)
 		status = add_titles(making, text);
 	if (status == 0) {
 		r = catalog_words_names_add(tags,
@@ -326,22 +344,25 @@ static int add_files(struct making *making, size_t count)
 	return status;
 }
 
-/* Make the table anew of what is in it and the files, if there are any. */
-static int make_anew(const struct tools_call *call, const char *path, bool is_adding)
+int tools_dictionary_change(const struct tools_call *call, const char *path,
+			    const struct tools_dictionary_change *change)
 {
-	struct making making = {.call = call};
-	int r, status = open_table(call, path, &making.old);
+	struct making making = {.call = call, .change = change};
+	int r, status = change->without_node ? 0 : tools_dictionary_open(call, path, &making.old);
 
 	if (status != 0)
 		return status;
 	(void)snprintf(making.path, sizeof making.path, "%s", path); /* it fits */
-	status = tools_call_open_restricted(call, &making.client);
+	if (!change->without_node)
+		status = tools_call_open_restricted(call, &making.client);
 	if (status == 0) {
 		r = catalog_words_builder_new(path, &making.maker);
+		if (r == 0)
+			node_owner_give(catalog_words_builder_fd(making.maker), path);
 		status = r == 0 ? copy_old(&making) : fail_to_write(&making, r);
 	}
 	if (status == 0)
-		status = add_files(&making, is_adding ? call->word_count : 0);
+		status = add_files(&making, change->removes ? 0 : change->count);
 	if (status == 0) {
 		r = catalog_words_builder_finish(making.maker);
 		if (r == 0)
@@ -354,10 +375,33 @@ static int make_anew(const struct tools_call *call, const char *path, bool is_ad
 	return status;
 }
 
+/* Add or remove the dictionaries that the arguments name. */
+static int make_anew(const struct tools_call *call, const char *path, bool is_adding)
+{
+	struct tools_dictionary_file *files = calloc(call->word_count, sizeof *files);
+	const struct tools_dictionary_change change = {
+		.files = files, .count = call->word_count, .removes = !is_adding};
+	int status;
+
+	if (files == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
+	for (size_t i = 0; i < call->word_count; i++) {
+		files[i].path = call->words[i];
+		if (is_adding)
+			files[i].options = (struct catalog_words_dictionary_options){
+				.from = tools_call_option(call, "from"),
+				.to = tools_call_option(call, "to"),
+				.licence = tools_call_option(call, "licence")};
+	}
+	status = tools_dictionary_change(call, path, &change);
+	free(files);
+	return status;
+}
+
 int tools_command_dictionary_add(const struct tools_call *call)
 {
 	char path[NODE_DATADIR_PATH_BYTES];
-	int status = find_table(call, path);
+	int status = tools_dictionary_find(call, path);
 
 	if (status == 0)
 		status = make_anew(call, path, true);
@@ -366,14 +410,14 @@ int tools_command_dictionary_add(const struct tools_call *call)
 
 int tools_command_dictionary_remove(const struct tools_call *call)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES], system[NODE_DATADIR_PATH_BYTES];
 	struct catalog_words_source source;
 	struct catalog_words_table table;
 	size_t left = 0;
-	int status = find_table(call, path);
+	int status = tools_dictionary_find(call, path);
 
 	if (status == 0)
-		status = open_table(call, path, &table);
+		status = tools_dictionary_open(call, path, &table);
 	if (status != 0)
 		return status;
 	for (size_t i = 0; status == 0 && i < call->word_count; i++) {
@@ -395,7 +439,8 @@ int tools_command_dictionary_remove(const struct tools_call *call)
 		left += !goes;
 	}
 	catalog_words_table_close(&table);
-	if (status == 0 && left > 0)
+	/* Without a table of its own, the node would return to the system's. */
+	if (status == 0 && (left > 0 || node_system_data_find(NODE_SYSTEM_DATA_WORDS, system)))
 		status = make_anew(call, path, false);
 	else if (status == 0 && unlink(path) != 0)
 		status = tools_call_fail(call, TOOLS_EXIT_FAILED, "%s: %s", path, strerror(errno));
