@@ -300,6 +300,10 @@ int node_search_query_read(const struct node_control_options *options,
 	ret_query->deadline_ms = node_clock_ms() + BUDGET_MS;
 	query->is_over = is_over;
 	query->over_arg = ret_query;
+	ret_query->known =
+		(struct catalog_words_known){options->shared_table, text_of(request, "lang")};
+	query->is_known = catalog_words_known_has;
+	query->known_arg = &ret_query->known;
 	if ((r = read_filters(options, request, ret_query, ret_error)) != 0 ||
 	    (r = read_sort(text_of(request, "sort"), &query->sort, ret_error)) != 0)
 		return r;

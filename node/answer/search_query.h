@@ -3,12 +3,14 @@
 #define NODE_ANSWER_SEARCH_QUERY_H
 
 #include "catalog/search/query/index.h"
+#include "catalog/search/translate/known.h"
 #include "node/answer/control.h"
 
 #define NODE_SEARCH_LISTS_BYTES 8192
 
 struct node_search_query {
 	struct catalog_query query; /* borrows from the request and from this: not to be copied */
+	struct catalog_words_known known;
 	char usage[80];
 	char lists[NODE_SEARCH_LISTS_BYTES]; /* several values of facets, one a line */
 	size_t lists_len;

@@ -72,6 +72,11 @@ struct catalog_query {
 	 * does.  What it returns, if not 0, is returned. */
 	int (*widen)(void *arg, struct catalog_index_prepared *question);
 	void *widen_arg;
+	/* Whether a word of the text is spelt correctly although no listing has it
+	 * (catalog/search/translate/known); NULL: no such word is. */
+	bool (*is_known)(void *arg, const struct catalog_index_prepared *question,
+			 struct catalog_span word);
+	void *known_arg;
 	/* What scores less than this part of the best is left out.  Then total counts what is left,
 	 * CATALOG_INDEX_HITS_MAX at most.  0: nothing is. */
 	double least;

@@ -200,8 +200,7 @@ static int help(struct catalog_index_prepared *question)
 	if (r == 0 && changed)
 		r = look_again(question);
 	if (r == 0)
-		r = catalog_index_typo_correct(question->txn, question->state, &question->plan,
-					       question->query->text, &changed, &question->meant);
+		r = catalog_index_typo_correct(question, &changed);
 	if (r == 0 && changed)
 		r = look_again(question);
 	/* What is still nowhere may be a compound of another language than the asker's. */

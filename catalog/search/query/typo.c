@@ -118,10 +118,20 @@ static int stand_in(struct catalog_index_plan *plan, struct catalog_index_leaf *
 	return r == -E2BIG ? 0 : r; /* then without them */
 }
 
-int catalog_index_typo_correct(struct catalog_txn *txn, const struct catalog_index_state *state,
-			       struct catalog_index_plan *plan, const char *text, bool *ret_changed,
-			       char **ret_meant)
+static bool is_known(const struct catalog_index_prepared *question,
+		     const struct catalog_index_leaf *leaf, struct catalog_span word)
 {
+	const struct catalog_query *query = question->query;
+	struct catalog_span typed = {(const uint8_t *)leaf->text, leaf->text_len};
+
+	return query->is_known != NULL &&
+	       query->is_known(query->known_arg, question, word.bytes[0] >= DENSE ? word : typed);
+}
+
+int catalog_index_typo_correct(struct catalog_index_prepared *question, bool *ret_changed)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	const char *text = question->query->text;
 	struct told told = {.done = text};
 	int r = 0;
 
@@ -138,23 +148,28 @@ int catalog_index_typo_correct(struct catalog_txn *txn, const struct catalog_ind
 			continue;
 		word = (struct catalog_span){copy, plan->terms[leaf->first].len};
 		memcpy(copy, plan->terms[leaf->first].bytes, word.len);
-		if (leaf->found > 0) {
-			r = find_doubled(txn, state, word, words, &count);
-		} else {
-			r = stand_ins(txn, state, word,
+		if (leaf->found > 0)
+			r = find_doubled(question->txn, question->state, word, words, &count);
+		else
+			r = stand_ins(question->txn, question->state, word,
 				      leaf->text > text && leaf->text[leaf->text_len] == '\0',
 				      words, &count);
-			if (r == 0)
-				r = stand_in(plan, leaf, words, count);
-			*ret_changed = *ret_changed || count > 0;
+		if (r != 0 || count == 0)
+			continue;
+		/* Without spaces, a known word may still be the beginning of a longer name. */
+		if ((word.bytes[0] < DENSE || words[0].edits > 0) && is_known(question, leaf, word))
+			continue;
+		if (leaf->found == 0) {
+			r = stand_in(plan, leaf, words, count);
+			*ret_changed = true;
 		}
-		if (r == 0 && count > 0)
+		if (r == 0)
 			r = tell(&told, leaf, &words[0]);
 	}
 	if (r == 0 && told.done > text) {
 		r = catalog_buffer_append(&told.text, told.done, strlen(told.done) + 1);
 		if (r == 0) {
-			*ret_meant = (char *)told.text.bytes;
+			question->meant = (char *)told.text.bytes;
 			told.text = (struct catalog_buffer){0};
 		}
 	}

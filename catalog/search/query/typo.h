@@ -4,14 +4,11 @@
 
 #include <stdbool.h>
 
-#include "catalog/search/query/plan.h"
-#include "catalog/search/index/segment.h"
+#include "catalog/search/query/prepared.h"
 
-/* Let words that are nearly one that is not there stand in for it: *ret_changed tells whether the
- * plan has terms that it had not.  *ret_meant is the text with the best of them, the caller's; it
- * stays as it is where nothing stands in.  Returns 0, -ENOMEM, -EIO. */
-int catalog_index_typo_correct(struct catalog_txn *txn, const struct catalog_index_state *state,
-			       struct catalog_index_plan *plan, const char *text, bool *ret_changed,
-			       char **ret_meant);
+/* Let similar words stand in for a word that no listing has, unless query->is_known accepts it.
+ * *ret_changed tells whether the plan has new terms. question->meant becomes the corrected text, if
+ * anything was corrected. Returns 0, -ENOMEM, -EIO. */
+int catalog_index_typo_correct(struct catalog_index_prepared *question, bool *ret_changed);
 
 #endif

@@ -16,6 +16,7 @@ libsearch_a_SOURCES += \
 	%D%/rarity.c %D%/rarity.h \
 	%D%/cache.c %D%/cache.h \
 	%D%/senses.c %D%/senses.h \
+	%D%/known.c %D%/known.h \
 	%D%/synonyms.c %D%/synonyms.h \
 	%D%/transducer.c %D%/transducer.h \
 	%D%/topics.c %D%/topics.h \
