@@ -330,6 +330,12 @@ static void read_subdivision_names(unsigned language)
 	}
 }
 
+/* The string under which a city is found from the last part of a time zone's name. */
+static struct place_string *zone_city(const char *name)
+{
+	return place_table_string(replace("zone *", "*", place_table_fold(name)->text));
+}
+
 /* CLDR translates the cities after which time zones are named. */
 static void read_city_names(unsigned language)
 {
@@ -341,7 +347,7 @@ static void read_city_names(unsigned language)
 		const char *zone = extract(line, "<zone type=\"", "\""), *name;
 
 		if (zone != NULL && strchr(zone, '/') != NULL)
-			place = place_table_string(replace(strrchr(zone, '/'), "_", " "))->place;
+			place = zone_city(strrchr(zone, '/'))->place;
 		else if (place != NULL && strstr(line, "<exemplarCity") != NULL &&
 			 (name = element_name(line, true)) != NULL)
 			add_name(place, name, language);
@@ -454,7 +460,7 @@ static void apply_city(const char *country, const char *argument, const char *wo
 
 	(void)argument;                                            /* a code has none */
 	(void)snprintf(code, sizeof code, "%s/%s", country, word); /* fits */
-	place_table_string(code + 2)->place = find_place(code);
+	zone_city(word)->place = find_place(code);
 }
 
 static void read_data(const char *folder, const char *name,
