@@ -132,6 +132,7 @@ static int add_hit(struct search *search, const struct catalog_hit *hit, struct 
 	add_usage(search, listing, &fields);
 	if (hit->like > 0)
 		catalog_map_value(&fields, "like", like_of(hit));
+	catalog_map_bool(&fields, "translated", hit->translated);
 	if (hit->explanation != NULL)
 		catalog_map_text(&fields, "explanation", hit->explanation);
 	node_evidence_fields(&fields, search->options->public_url, member->name, entry.id);
@@ -268,6 +269,48 @@ static int add_left_out(const struct search *search, struct catalog_found *found
 	return r;
 }
 
+static struct catalog_value *country_list(const char *codes)
+{
+	struct catalog_value *list = catalog_value_new_list();
+	int r = list == NULL ? -ENOMEM : 0;
+
+	for (size_t at = 0, len = strlen(codes); r == 0 && at + 2 <= len; at += 2)
+		r = catalog_value_append(list, catalog_value_new_string_n(codes + at, 2));
+	if (r == 0)
+		return list;
+	catalog_value_free(list);
+	return NULL;
+}
+
+/* The places and periods that were recognised in the query's text. */
+static struct catalog_value *understood_list(const char *text, const struct catalog_found *found)
+{
+	struct catalog_value *list = catalog_value_new_list();
+	int r = list == NULL ? -ENOMEM : 0;
+
+	for (size_t i = 0; r == 0 && i < found->understood_count; i++) {
+		const struct catalog_understood *item = &found->understood[i];
+		struct catalog_value *fields = catalog_map_new();
+
+		catalog_map_text(&fields, "kind", item->is_place ? "place" : "period");
+		catalog_map_text_n(&fields, "text", text + item->start, item->len);
+		if (item->is_place) {
+			catalog_map_text(&fields, "code", item->code);
+			catalog_map_value(&fields, "countries", country_list(item->countries));
+			catalog_map_text(&fields, "name", item->name);
+		}
+		if (item->from > 0)
+			catalog_map_count(&fields, "from", (uint64_t)item->from);
+		if (item->to > 0)
+			catalog_map_count(&fields, "to", (uint64_t)item->to);
+		r = catalog_map_append(&fields, list);
+	}
+	if (r == 0)
+		return list;
+	catalog_value_free(list);
+	return NULL;
+}
+
 /* What is said of the answer as a whole, where there is something to say. */
 static void add_remarks(const struct catalog_found *found, uint64_t unindexed,
 			struct catalog_value **fields)
@@ -367,6 +410,7 @@ int node_search_answer(const struct node_control_options *options,
 		catalog_map_value(&fields, "hits", list);
 		list = NULL; /* taken */
 		r = add_left_out(&search, &found, &fields);
+		catalog_map_value(&fields, "understood", understood_list(asked.query.text, &found));
 		add_remarks(&found, unindexed, &fields);
 		if (asked.query.facets != 0)
 			add_facets(&search, &found, &fields);

@@ -253,6 +253,14 @@ static int read_like(const char *text, struct catalog_query *query, struct node_
 			      text);
 }
 
+static int read_literal(const char *text, struct catalog_query *query, struct node_error *error)
+{
+	query->recognise = text == NULL || strcmp(text, "no") == 0;
+	if (query->recognise || strcmp(text, "yes") == 0)
+		return 0;
+	return node_error_set(error, -EINVAL, "literal: \"%.40s\" is not one of yes, no", text);
+}
+
 static int read_filters(const struct node_control_options *options,
 			const struct catalog_value *request, struct node_search_query *to,
 			struct node_error *error)
@@ -307,7 +315,8 @@ int node_search_query_read(const struct node_control_options *options,
 	if ((r = read_filters(options, request, ret_query, ret_error)) != 0 ||
 	    (r = read_sort(text_of(request, "sort"), &query->sort, ret_error)) != 0)
 		return r;
-	if ((r = read_like(text_of(request, "like"), query, ret_error)) != 0)
+	if ((r = read_like(text_of(request, "like"), query, ret_error)) != 0 ||
+	    (r = read_literal(text_of(request, "literal"), query, ret_error)) != 0)
 		return r;
 	text = text_of(request, "facets");
 	if (text != NULL && (r = read_facets(text, &query->facets, ret_error)) != 0)

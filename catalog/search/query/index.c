@@ -80,6 +80,7 @@ void catalog_index_found_close(struct catalog_found *found)
 	free(found->hits);
 	free(found->did_you_mean);
 	free(found->cursor);
+	free(found->understood);
 	for (size_t f = 0; f < CATALOG_INDEX_FACET_COUNTED; f++)
 		catalog_index_suggest_close(&found->facets[f]);
 	*found = (struct catalog_found){0};

@@ -56,6 +56,7 @@ struct catalog_query {
 	bool lenient;        /* a word that is nowhere may be misspelled; and if fewer than
 				CATALOG_INDEX_ENOUGH have all words, those with some of them follow: in
 				another order than by relevance only if nothing has all */
+	bool recognise;      /* places and periods in the text (catalog/search/query/concepts.h) */
 	bool anywhere;       /* stems count in listings of every language: to compare totals */
 	bool gather;         /* by relevance: of listings with one title only the best is a hit */
 	uint32_t title;      /* only those with this title (catalog_hit); 0: any */
@@ -89,6 +90,18 @@ struct catalog_hit {
 	uint32_t title;    /* a number that other listings with this title have; 0: none */
 	uint64_t like;     /* how many others with this title match, if they are gathered */
 	char *explanation; /* NULL if it was not asked for */
+	bool translated;   /* a word matched only through a translation or synonym */
+};
+
+/* A place or period that was recognised in the query. */
+#define CATALOG_INDEX_UNDERSTOOD_MAX 8
+struct catalog_understood {
+	bool is_place;
+	size_t start, len; /* bytes of the query's text */
+	char code[16];     /* of a place: ISO 3166-1, ISO 3166-2 or UN M49 */
+	char name[128];    /* in English */
+	char countries[768]; /* ISO 3166-1 alpha-2 codes, concatenated: "KEUG" */
+	int from, to;        /* years of a period, inclusive; 0: open */
 };
 
 struct catalog_facet_value {
@@ -111,6 +124,8 @@ struct catalog_found {
 	uint32_t filters;   /* of the query, a bit for each (catalog/search/query/left_out.h) */
 	char *did_you_mean; /* the query with words that are known; or NULL */
 	char *cursor;       /* for the next; NULL at the end */
+	struct catalog_understood *understood; /* in the order of the text */
+	size_t understood_count;
 	struct catalog_facet facets[CATALOG_INDEX_FACET_COUNTED];
 	uint64_t usage[CATALOG_USE_ANSWERS]; /* of facet policy: what usage answers */
 };
