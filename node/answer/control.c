@@ -412,6 +412,7 @@ static int handle_loop(struct node_session *session, const struct catalog_value 
 		{"cursor", CATALOG_VALUE_STRING, OPTIONAL, CURSOR_MAX},                            \
 		{"limit", CATALOG_VALUE_INT, OPTIONAL, 0},                                         \
 		{"translate", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                           \
+		{"literal", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},                             \
 	{                                                                                          \
 		"lang", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX                                   \
 	}

@@ -343,8 +343,10 @@ static int add_others(struct search *search, struct node_translations *others,
 		r = node_snippet_new(search->options->store, (const char *)text.bytes,
 				     &search->snippet);
 	}
-	for (size_t i = 0; i < found.count && r == 0; i++)
+	for (size_t i = 0; i < found.count && r == 0; i++) {
+		found.hits[i].translated = true;
 		r = add_hit(search, &found.hits[i], list);
+	}
 	if (r == 0) {
 		own = catalog_map_new();
 		catalog_map_count(&own, "total", found.total);
@@ -391,9 +393,7 @@ int node_search_answer(const struct node_control_options *options,
 	}
 	search.query = &asked.query;
 	list = catalog_value_new_list();
-	r = list == NULL ? -ENOMEM : node_translations_begin(others, search.txn, &asked.query, &why);
-	if (r == 0)
-		r = catalog_index_find(search.txn, &asked.query, &found, &why);
+	r = list == NULL ? -ENOMEM : catalog_index_find(search.txn, &asked.query, &found, &why);
 	r = r == -ENODATA ? 0 : r; /* nothing to translate, and nothing else was asked for */
 	if (r == 0)
 		r = node_snippet_new(options->store, asked.query.text, &search.snippet);
@@ -416,7 +416,7 @@ int node_search_answer(const struct node_control_options *options,
 			add_facets(&search, &found, &fields);
 		if (asked.query.widen != NULL)
 			node_translations_searched(others, &fields);
-		else if (r == 0)
+		if (r == 0)
 			r = add_others(&search, others, &found, &fields);
 		if (r == 0)
 			r = catalog_map_close(&fields, ret_answer);

@@ -301,8 +301,9 @@ int node_search_query_read(const struct node_control_options *options,
 	memset(ret_query, 0, sizeof *ret_query);
 	query->text = text != NULL ? text : "";
 	query->lenient = true;
-	if (text_of(request, "lang") != NULL)
-		query->languages = catalog_index_text_language(text_of(request, "lang"));
+	query->lang = text_of(request, "lang");
+	if (query->lang != NULL)
+		query->languages = catalog_index_text_language(query->lang);
 	query->cursor = text_of(request, "cursor");
 	query->explain = text_of(request, "explain") != NULL;
 	ret_query->deadline_ms = node_clock_ms() + BUDGET_MS;

@@ -40,8 +40,7 @@ static int read_request(const struct catalog_value *request, struct node_transla
 /* Have a query find translations alone. */
 static void ask_for_others(struct node_translations *others, struct catalog_query *query)
 {
-	others->widen.how = CATALOG_WORDS_EXPAND_OTHERS;
-	query->widen = catalog_words_expand_plan;
+	query->widen = catalog_words_expand_others;
 	query->widen_arg = &others->widen;
 	query->least = NODE_TRANSLATIONS_LEAST;
 	query->postings_max = NODE_TRANSLATIONS_POSTINGS_MAX;
@@ -71,8 +70,6 @@ int node_translations_new(const struct node_control_options *options,
 		return r;
 	}
 	*ret_others = others;
-	if (others->query.limit == 0 && language == NULL && !only)
-		others->is_wanted = false; /* translations would go into the second list alone */
 	if (!others->is_wanted || options->shared_table == NULL || query->text[0] == '\0') {
 		others->is_wanted = false;
 		return 0;
@@ -81,9 +78,9 @@ int node_translations_new(const struct node_control_options *options,
 	r = catalog_words_shared_table_acquire(others->shared_table, &others->table);
 	first = query->offset == 0 && query->cursor == NULL &&
 		query->sort == CATALOG_QUERY_RELEVANCE;
-	others->is_wanted = r == 0 && first && language == NULL && !only;
+	others->is_wanted = r == 0 && first && language == NULL && !only && others->query.limit > 0;
 	if (r != 0) {
-		others->left_out = r == -ENOENT ? NULL : DAMAGED;
+		others->left_out = r == -ENOENT || others->query.limit == 0 ? NULL : DAMAGED;
 		return 0;
 	}
 	memset(others->widen.meant, 0, sizeof others->widen.meant);
@@ -91,19 +88,17 @@ int node_translations_new(const struct node_control_options *options,
 	others->widen.given = lang != NULL ? lang : "";
 	if (only) {
 		ask_for_others(others, query);
-	} else if (language != NULL) {
-		others->widen.how = CATALOG_WORDS_EXPAND_ADD;
-		if (strchr(language, '\n') == NULL && /* of several, any */
-		    catalog_words_dictionary_language(language, others->widen.question.only) != 0)
-			return 0; /* one that no dictionary has */
-		query->widen = catalog_words_expand_plan;
-		query->widen_arg = &others->widen;
-	} else {
-		limit = others->query.limit;
-		others->query = *query;
-		others->query.limit = limit;
-		ask_for_others(others, &others->query);
+		return 0;
 	}
+	if (language != NULL && strchr(language, '\n') == NULL && /* of several, any */
+	    catalog_words_dictionary_language(language, others->widen.question.only) != 0)
+		return 0; /* one that no dictionary has */
+	limit = others->query.limit;
+	others->query = *query;
+	others->query.limit = limit;
+	ask_for_others(others, &others->query);
+	query->widen = catalog_words_expand_plan;
+	query->widen_arg = &others->widen;
 	return 0;
 }
 
@@ -119,7 +114,7 @@ void node_translations_free(struct node_translations *others)
  * which has one, is no "bilan". */
 static bool is_mistyped(const struct node_translations *others, const char *meant)
 {
-	const struct catalog_words_expand *widen = &others->widen;
+	const struct catalog_words_topics *widen = &others->widen;
 	bool any = false;
 
 	for (size_t i = 0; i < widen->question.count; i++) {
@@ -138,27 +133,6 @@ static bool is_mistyped(const struct node_translations *others, const char *mean
 	return any;
 }
 
-int node_translations_begin(struct node_translations *others, struct catalog_txn *txn,
-			    const struct catalog_query *query, const char **ret_why)
-{
-	struct catalog_query first = *query;
-	struct catalog_found found = {0};
-	int r;
-
-	if (query->widen == NULL || others->widen.how != CATALOG_WORDS_EXPAND_OTHERS)
-		return 0;
-	first.widen = NULL;
-	first.least = 0;
-	first.postings_max = 0;
-	first.offset = 0;
-	first.limit = 1;
-	first.cursor = NULL;
-	r = catalog_index_find(txn, &first, &found, ret_why);
-	others->widen.question.is_missed = r == 0 && found.total == 0;
-	catalog_index_found_close(&found);
-	return r;
-}
-
 int node_translations_find(struct node_translations *others, struct catalog_txn *txn,
 			   const struct catalog_found *first, struct catalog_found *ret_found)
 {
@@ -167,8 +141,9 @@ int node_translations_find(struct node_translations *others, struct catalog_txn 
 
 	if (!others->is_wanted)
 		return others->left_out != NULL ? 0 : -ENODATA;
-	others->widen.question.is_missed = first->total == 0;
-	r = catalog_index_find(txn, &others->query, ret_found, &why);
+	/* The main search has looked the same words up. */
+	r = others->widen.count > 0 ? catalog_index_find(txn, &others->query, ret_found, &why)
+				    : -ENODATA;
 	if (meant != NULL && !others->widen.is_damaged &&
 	    (r == -ENODATA || (r == 0 && is_mistyped(others, meant)))) {
 		if (r == 0)

@@ -1,8 +1,7 @@
-/* node/answer/translations.h - the second result list of a search: matches for the query's
- * translations, if the node has dictionaries.
+/* node/answer/translations.h - translates a search, if the node has dictionaries.
  *
- * It does not affect the main list, but replaces it when the client requests one language or only
- * translations.
+ * Translations enter the main list. A second list has only the matches of translations, and replaces
+ * the main list with translate "only".
  *
  * Threads  one caller at a time for each struct.
  */
@@ -29,21 +28,16 @@ struct node_translations {
 	bool is_wanted;                    /* after the first */
 	const char *meant;    /* what was translated instead of the question; or NULL */
 	const char *left_out; /* why there is none, a sentence; NULL: nothing to say */
-	struct catalog_words_expand widen;
+	struct catalog_words_topics widen; /* of the latest search */
 };
 
-/* Read what a request says of it, and widen the query where that is the answer.  The options, the
+/* Read what a request says of it, and let the query find translations.  The options, the
  * request and the query are borrowed until the end.  The caller owns *ret_others.  Returns 0,
  * -EINVAL, -ENOMEM. */
 int node_translations_new(const struct node_control_options *options,
 			  const struct catalog_value *request, struct catalog_query *query,
 			  struct node_translations **ret_others, struct node_error *ret_error);
 void node_translations_free(struct node_translations *others); /* NULL is allowed */
-
-/* Where the second list alone is the answer, look whether the first would have any: it depends on
- * that.  Returns 0, -ENOMEM, -EIO, or as the search does. */
-int node_translations_begin(struct node_translations *others, struct catalog_txn *txn,
-			    const struct catalog_query *query, const char **ret_why);
 
 /* Search again for translations, after the first list: of the question or, if a word has none, of
  * what was most likely meant by it, which is borrowed until the end.  Returns 0, -ENODATA if there

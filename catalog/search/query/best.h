@@ -14,6 +14,7 @@ struct catalog_index_hit {
 	double key;
 	bool whole;       /* has all the words; those come first */
 	bool is_foreign;  /* is in none of the asker's languages */
+	bool translated;  /* as in struct catalog_hit */
 	uint32_t segment; /* place in the state */
 	uint32_t slot;
 	uint32_t title; /* its number (catalog/search/index/verbatim); 0: not known */

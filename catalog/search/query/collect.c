@@ -6,10 +6,16 @@
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
 
+static bool has(const uint64_t *bits, uint32_t at)
+{
+	return (bits[at / 64] >> at % 64 & 1) != 0;
+}
+
 void catalog_index_collect_newest(struct catalog_index_search *search,
 				  const struct catalog_index_part *segment, uint32_t start,
 				  const uint64_t *bits)
 {
+	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
 	size_t left = search->best.room;
 
 	for (uint32_t w = WINDOW_WORDS; w > 0 && left > 0; w--)
@@ -22,6 +28,7 @@ void catalog_index_collect_newest(struct catalog_index_search *search,
 			word &= ~(UINT64_C(1) << bit);
 			if (search->from != NULL && hit.slot >= segment->after)
 				continue;
+			hit.translated = grades != NULL && has(grades->translated, hit.slot - start);
 			catalog_index_best_keep(&search->best, &hit);
 			left--;
 		}
@@ -68,6 +75,21 @@ static bool is_foreign(const struct catalog_index_column *spoken, uint32_t slot,
 	return set != 0 && (set & own) == 0;
 }
 
+uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
+				    const uint16_t *slots, size_t count)
+{
+	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
+	const float *scores = catalog_index_match_scores(search->match);
+	uint64_t good = 0;
+
+	if (catalog_index_match_lone(search->match) != NULL)
+		return count;
+	for (size_t i = 0; i < count; i++)
+		good += grades != NULL ? has(grades->strong, slots[i])
+				       : scores[slots[i]] >= search->thin;
+	return good;
+}
+
 int catalog_index_collect_best(struct catalog_index_search *search,
 			       const struct catalog_index_part *segment, uint32_t window,
 			       const uint16_t *slots, size_t count)
@@ -77,7 +99,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 	const uint64_t *whole = catalog_index_match_whole(search->match);
 	bool by_time = search->query->sort == CATALOG_QUERY_BY_MODIFIED;
 	struct catalog_index_column modified = {0}, titles = {.none = true}, spoken;
-	uint32_t own = by_time ? 0 : search->plan->own;
+	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
+	uint32_t own = by_time || grades != NULL ? 0 : search->plan->own; /* see scorer.c */
 	float floor = floor_of(search, lone);
 	int r = 0;
 
@@ -89,15 +112,11 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 		r = open_column(search, segment, window, CATALOG_INDEX_COLUMNS_TITLE, &titles);
 	if (r == 0 && !titles.none)
 		r = catalog_index_columns_gather(&titles, slots, count, &search->met);
-	if (lone != NULL)
-		search->good += count;
 	for (size_t i = count; r == 0 && i > 0; i--) {
 		uint32_t at = slots[i - 1];
 		struct catalog_index_hit hit;
 		bool given;
 
-		if (lone == NULL)
-			search->good += scores[at] >= search->thin;
 		if (scores[at] < floor)
 			continue;
 		hit = (struct catalog_index_hit){
@@ -109,6 +128,10 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			.segment = segment->at,
 			.slot = window * WINDOW + at,
 			.title = titles.none ? 0 : catalog_index_columns_u32(&titles, at)};
+		if (grades != NULL) {
+			hit.whole = has(by_time || !search->relaxed ? whole : grades->strong, at);
+			hit.translated = has(grades->translated, at);
+		}
 		if (own != 0 && is_foreign(&spoken, at, own)) {
 			hit.is_foreign = true;
 			hit.key *= CATALOG_INDEX_PLAN_FOREIGN;

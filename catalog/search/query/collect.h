@@ -16,6 +16,10 @@ void catalog_index_collect_newest(struct catalog_index_search *search,
 				  const struct catalog_index_part *segment, uint32_t start,
 				  const uint64_t *bits);
 
+/* Count the slots of the current window that are full matches, and not only incidentally. */
+uint64_t catalog_index_collect_good(const struct catalog_index_search *search,
+				    const uint16_t *slots, size_t count);
+
 /* Keep the best of slots[0..count) of a window, or note their titles if an answer before gave them.
  * Returns 0, -ENOMEM, -EIO. */
 int catalog_index_collect_best(struct catalog_index_search *search,

@@ -28,7 +28,7 @@ uint64_t catalog_index_cursor_hash(const struct catalog_query *query, uint64_t i
 	const int64_t numbers[] = {query->since,  query->time_from,    query->time_to,
 				   query->box,    query->usage_answer, query->sort,
 				   query->lenient, query->gather,
-				   query->title};
+				   query->title, query->recognise, query->partial, query->widen != NULL};
 
 	hash = hash_bytes(hash, &incarnation, sizeof incarnation);
 	hash = hash_text(hash, query->text);
@@ -62,7 +62,10 @@ int catalog_index_cursor_write(const struct catalog_index_cursor *cursor, char *
 		return -ENOMEM;
 	memcpy(&key, &cursor->key, sizeof key);
 	put(&to, FORMAT_VERSION, 1);
-	put(&to, (uint64_t)cursor->titled << 2 | (uint64_t)cursor->relaxed << 1 | cursor->whole, 1);
+	put(&to,
+	    (uint64_t)cursor->promotes << 3 | (uint64_t)cursor->titled << 2 |
+		    (uint64_t)cursor->relaxed << 1 | cursor->whole,
+	    1);
 	put(&to, cursor->query, 8);
 	put(&to, key, 8);
 	put(&to, cursor->doc, 4);
@@ -102,6 +105,7 @@ int catalog_index_cursor_read(const char *text, struct catalog_index_cursor *ret
 
 	good = take(&text, 1, &good) == FORMAT_VERSION && good;
 	tiers = take(&text, 1, &good);
+	cursor.promotes = (tiers & 8) != 0;
 	cursor.titled = (tiers & 4) != 0;
 	cursor.relaxed = (tiers & 2) != 0;
 	cursor.whole = (tiers & 1) != 0;

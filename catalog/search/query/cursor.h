@@ -20,6 +20,7 @@ struct catalog_index_cursor {
 	bool relaxed;   /* some of the words do */
 	bool whole;     /* the last hit had all of them */
 	bool titled;    /* the question is a title */
+	bool promotes;  /* see struct catalog_index_concepts */
 	uint16_t idf_count;
 	float idfs[CATALOG_INDEX_PLAN_LEAVES_MAX];
 };

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/search/index/bits.h"
-#include "catalog/search/query/search.h"
+#include "catalog/search/query/collect.h"
 
 #define WINDOW       CATALOG_INDEX_LIST_WINDOW
 #define WINDOW_WORDS CATALOG_INDEX_LIST_WINDOW_WORDS
@@ -39,16 +39,12 @@ void catalog_index_facet_filter_begin(struct catalog_index_search *search)
 static int count(struct catalog_index_search *search, const struct catalog_index_part *part,
 		 uint32_t window, int facet, const uint64_t *bits)
 {
-	bool lone = catalog_index_match_lone(search->match) != NULL;
-	const float *scores = catalog_index_match_scores(search->match);
 	uint16_t slots[WINDOW];
-	size_t found = 0, good = 0;
+	size_t found = 0;
 
 	(void)catalog_index_bits_list(bits, WINDOW, slots, &found); /* room for all */
-	for (size_t i = 0; !search->flat && !lone && i < found; i++)
-		good += scores[slots[i]] >= search->thin;
 	search->aside.each[facet].total += found;
-	search->aside.each[facet].good += lone ? found : good;
+	search->aside.each[facet].good += catalog_index_collect_good(search, slots, found);
 	return catalog_index_tally_window(&search->tally, bit(facet),
 					  &search->state.segments[part->at], window, slots, found);
 }

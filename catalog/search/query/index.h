@@ -26,6 +26,12 @@ enum catalog_query_sort {
 	CATALOG_QUERY_BY_MODIFIED, /* what was modified last first */
 	CATALOG_QUERY_BY_ENTRY,    /* the newest entry first */
 };
+/* Which partial matches a lenient query finds. */
+enum catalog_query_partial {
+	CATALOG_QUERY_PARTIAL_BY_ORDER,     /* see lenient */
+	CATALOG_QUERY_PARTIAL_NONE,         /* full matches only */
+	CATALOG_QUERY_PARTIAL_AS_RELEVANCE, /* in any order, those that relevance would find */
+};
 enum catalog_query_box {
 	CATALOG_QUERY_BOX_NONE,
 	CATALOG_QUERY_BOX_MEETS, /* the listing's box and this have something in common */
@@ -36,6 +42,7 @@ enum catalog_query_box {
 struct catalog_query {
 	const char *text;    /* catalog/query; "" finds all that the filters let through */
 	uint32_t languages;  /* of who asks, a set (catalog/search/text/text); 0: not known */
+	const char *lang;    /* the same as a BCP 47 tag, or NULL */
 	const char *member;  /* short name */
 	const char *country; /* ISO 3166-1 alpha-2: where the data is of (spatial), else its
 				member's country */
@@ -50,13 +57,14 @@ struct catalog_query {
 	enum catalog_query_box box;
 	double bbox[4]; /* west, south, east, north; west > east crosses the date line */
 	enum catalog_query_sort sort;
+	enum catalog_query_partial partial;
 	const char *cursor;  /* of the answer before: go on there; offset is then 0 */
 	uint32_t facets;     /* to count: a bit for each of enum catalog_index_facet */
 	size_t facet_values; /* of each, the most frequent; 0: CATALOG_INDEX_VALUES_DEFAULT */
 	bool lenient;        /* a word that is nowhere may be misspelled; and if fewer than
 				CATALOG_INDEX_ENOUGH have all words, those with some of them follow: in
 				another order than by relevance only if nothing has all */
-	bool recognise;      /* places and periods in the text (catalog/search/query/concepts.h) */
+	bool recognise;      /* places and periods in the text (catalog/search/query/concept.h) */
 	bool anywhere;       /* stems count in listings of every language: to compare totals */
 	bool gather;         /* by relevance: of listings with one title only the best is a hit */
 	uint32_t title;      /* only those with this title (catalog_hit); 0: any */
@@ -98,7 +106,7 @@ struct catalog_hit {
 struct catalog_understood {
 	bool is_place;
 	size_t start, len; /* bytes of the query's text */
-	char code[16];     /* of a place: ISO 3166-1, ISO 3166-2 or UN M49 */
+	char code[48];     /* of a place (catalog/search/mention/place.h) */
 	char name[128];    /* in English */
 	char countries[768]; /* ISO 3166-1 alpha-2 codes, concatenated: "KEUG" */
 	int from, to;        /* years of a period, inclusive; 0: open */
@@ -117,7 +125,7 @@ struct catalog_facet {
 struct catalog_found {
 	struct catalog_hit *hits;
 	size_t count;
-	uint64_t total;     /* that have all the words, exactly, unless it is partial */
+	uint64_t total;     /* that meet all words, places and periods; exact unless partial */
 	uint64_t more;      /* that have some of them, and come after those; 0 if not asked for */
 	bool partial;       /* the budget was spent, or the index is made anew: some of what matches
 			       was not looked at */

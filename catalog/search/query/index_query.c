@@ -47,6 +47,9 @@ static int prepare(struct catalog_index_search *search, const char **ret_why)
 	search->found->filters = search->plan->filters;
 	search->found->did_you_mean = search->question->meant;
 	search->question->meant = NULL;
+	search->found->understood = search->question->understood;
+	search->found->understood_count = search->plan->concepts.mention_count;
+	search->question->understood = NULL;
 	/* Words that another version made may be missed; what does not say has most likely none. */
 	search->found->partial = search->state.rebuild != 0 || (is_other && origin[0] != '\0');
 	search->bound = search->from != NULL ? search->from->bound : search->state.doc_next;
@@ -118,12 +121,22 @@ static int drop_unwanted(const struct catalog_index_search *search,
 static void add_found(struct catalog_index_search *search, const uint64_t *bits, uint64_t count)
 {
 	const uint64_t *whole = catalog_index_match_whole(search->match);
+	const struct catalog_index_grades *grades = catalog_index_match_grades(search->match);
 	uint64_t both[WINDOW_WORDS];
 
 	search->all += count;
-	for (size_t i = 0; search->relaxed && i < WINDOW_WORDS; i++)
+	if (!search->relaxed && grades == NULL) {
+		search->found->total += count;
+		return;
+	}
+	for (size_t i = 0; i < WINDOW_WORDS; i++)
 		both[i] = bits[i] & whole[i];
-	search->found->total += search->relaxed ? catalog_index_bits_count(both) : count;
+	search->found->total += catalog_index_bits_count(both);
+	if (grades == NULL)
+		return;
+	for (size_t i = 0; i < WINDOW_WORDS; i++)
+		both[i] &= ~grades->translated[i];
+	search->as_typed += catalog_index_bits_count(both);
 }
 
 /* Count and rank what matches in a window, and count its facets. */
@@ -137,12 +150,14 @@ static int take_window(struct catalog_index_search *search,
 
 	if (search->flat)
 		catalog_index_collect_newest(search, segment, window * WINDOW, bits);
-	if (search->flat && search->query->facets == 0) {
+	if (search->flat && search->query->facets == 0 &&
+	    search->query->partial != CATALOG_QUERY_PARTIAL_AS_RELEVANCE) {
 		add_found(search, bits, catalog_index_bits_count(bits));
 		return 0;
 	}
 	(void)catalog_index_bits_list(bits, WINDOW, slots, &count); /* room for all */
 	add_found(search, bits, count);
+	search->good += catalog_index_collect_good(search, slots, count);
 	if (!search->flat)
 		r = catalog_index_collect_best(search, segment, window, slots, count);
 	if (r == 0 && search->query->facets != 0 && search->doing == CATALOG_INDEX_SEARCH_RANK)
@@ -167,6 +182,7 @@ static int take_few(struct catalog_index_search *search, const struct catalog_in
 		count--;
 	search->all += count;
 	search->found->total += count;
+	search->good += catalog_index_collect_good(search, slots, count);
 	r = catalog_index_collect_best(search, segment, window, slots, count);
 	return r == 0 && search->query->facets != 0 && search->doing == CATALOG_INDEX_SEARCH_RANK
 		       ? catalog_index_tally_window(&search->tally, ~search->aside.facets,
@@ -271,7 +287,7 @@ static int run(struct catalog_index_search *search)
 	}
 	search->flat = is_flat(search);
 	search->thin = thin_of(search->plan);
-	search->good = 0;
+	search->good = search->as_typed = 0;
 	search->best.count = 0;
 	search->best.is_full = false;
 	search->met.len = 0;
@@ -308,6 +324,21 @@ static int run_aside(struct catalog_index_search *search)
 }
 
 /* --- the answer -------------------------------------------------------------------------- */
+
+static int explain_concepts(struct catalog_index_search *search,
+			    const struct catalog_index_hit *hit, struct catalog_buffer *buffer)
+{
+	struct catalog_buffer trace = {0};
+	int r = catalog_index_match_trace(
+		search->match, &search->state.segments[hit->segment],
+		catalog_index_prepared_lists(search->question, hit->segment), hit->slot, &trace);
+
+	if (r == 0)
+		r = catalog_buffer_print(buffer, "%.3f = [%.*s", hit->key, (int)trace.len,
+					 (const char *)trace.bytes);
+	catalog_buffer_close(&trace);
+	return r == 0 ? catalog_buffer_append(buffer, "", 1) : r;
+}
 
 static int explain(struct catalog_index_search *search, const struct catalog_index_hit *hit,
 		   struct catalog_buffer *buffer)
@@ -348,8 +379,10 @@ static int give_hit(struct catalog_index_search *search, const struct catalog_in
 	catalog_index_columns_entry(&entry, hit->slot % WINDOW, &ret_hit->log, &ret_hit->index);
 	ret_hit->score = hit->key;
 	ret_hit->title = hit->title;
+	ret_hit->translated = hit->translated;
 	if (search->query->explain) {
-		r = explain(search, hit, &buffer);
+		r = search->plan->concepts.count > 0 ? explain_concepts(search, hit, &buffer)
+						     : explain(search, hit, &buffer);
 		if (r == 0)
 			ret_hit->explanation = (char *)buffer.bytes;
 		else
@@ -370,6 +403,7 @@ static int give_cursor(struct catalog_index_search *search, const struct catalog
 					      .bound = search->bound,
 					      .relaxed = search->relaxed,
 					      .whole = last->whole,
+					      .promotes = search->plan->concepts.promotes,
 					      .titled = search->question->titled,
 					      .idf_count = search->plan->leaf_count};
 	struct catalog_index_column doc;
@@ -449,18 +483,40 @@ static int answer(struct catalog_index_search *search)
 					  search->all, search->found->usage);
 }
 
+/* Whether partial matches are chosen as in the order by relevance. */
+static bool is_by_relevance(const struct catalog_query *query)
+{
+	return query->lenient && query->partial != CATALOG_QUERY_PARTIAL_NONE &&
+	       (query->sort == CATALOG_QUERY_RELEVANCE ||
+		query->partial == CATALOG_QUERY_PARTIAL_AS_RELEVANCE);
+}
+
 /* Whether the list should go on with what has some of the words: where few have all of them.  Of
  * facets whose filters were set aside some may have enough without. */
 static bool wants_more(struct catalog_index_search *search)
 {
-	bool ranked = search->query->sort == CATALOG_QUERY_RELEVANCE && !search->flat;
-	uint64_t enough = search->query->sort == CATALOG_QUERY_RELEVANCE ? CATALOG_INDEX_ENOUGH : 1;
+	const struct catalog_query *query = search->query;
+	bool ranked = is_by_relevance(query) &&
+		      (query->sort != CATALOG_QUERY_RELEVANCE || !search->flat);
+	uint64_t enough = is_by_relevance(query) ? CATALOG_INDEX_ENOUGH : 1;
 
-	if (!search->query->lenient || search->from != NULL || search->found->partial ||
+	if (!query->lenient || query->partial == CATALOG_QUERY_PARTIAL_NONE ||
+	    search->from != NULL || search->found->partial ||
 	    (ranked ? search->good : search->found->total) >= enough)
 		return false;
 	catalog_index_facet_filter_settle(&search->aside, ranked, enough);
 	return true;
+}
+
+/* By relevance, places and periods only raise: listings that miss them are partial matches. */
+static void set_demand(struct catalog_index_search *search)
+{
+	struct catalog_index_concepts *concepts = &search->plan->concepts;
+
+	if (is_by_relevance(search->query))
+		concepts->demand = CATALOG_INDEX_DEMAND_TOPICS;
+	concepts->promotes = concepts->promotes || concepts->has_place ||
+			     (search->from != NULL && search->from->promotes);
 }
 
 /* Whether only the best listing of each title is a hit. */
@@ -474,6 +530,8 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 {
 	int r = prepare(search, ret_why);
 
+	if (r == 0)
+		set_demand(search);
 	if (r == 0 && search->from != NULL && search->from->relaxed)
 		search->relaxed = catalog_index_relax_words(search->plan);
 	if (r == 0 && gathers(search)) {
@@ -489,6 +547,7 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 		r = run_aside(search);
 	if (r == 0 && wants_more(search) && catalog_index_relax_words(search->plan)) {
 		search->relaxed = true;
+		search->plan->concepts.promotes |= search->as_typed == 0;
 		r = run_aside(search);
 	}
 	search->found->more = search->all - search->found->total;
@@ -544,6 +603,7 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 		search.question->lists = NULL;
 		search.question->cursor = NULL;
 		search.question->meant = NULL;
+		search.question->understood = NULL;
 		search.question->titled = false;
 		search.question->plan.terms = NULL;
 		search.question->plan.leaf_count = 0;

@@ -5,6 +5,10 @@ libsearch_a_SOURCES += \
 	%D%/best.c %D%/best.h \
 	%D%/choice.c %D%/choice.h \
 	%D%/collect.c %D%/collect.h \
+	%D%/concept.c %D%/concept.h \
+	%D%/mentions.c %D%/mentions.h \
+	%D%/place_ways.c %D%/place_ways.h \
+	%D%/scorer.c %D%/scorer.h \
 	%D%/compound.c %D%/compound.h \
 	%D%/current_word.c %D%/current_word.h \
 	%D%/cursor.c %D%/cursor.h \

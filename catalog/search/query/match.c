@@ -40,7 +40,17 @@ struct catalog_index_match {
 	const struct catalog_index_leaf *lone; /* see catalog_index_match_lone() */
 	const float *lone_sums;                /* in this window */
 	uint32_t aside;                        /* facets whose filters are, as bits */
+	struct catalog_index_scorer scorer;
 };
+
+static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t window,
+		       const uint64_t *need, uint64_t *bits);
+
+static int way_window(void *match, uint16_t nth, uint32_t window, const uint64_t *need,
+		      uint64_t *bits)
+{
+	return node_window(match, nth, window, need, bits);
+}
 
 static bool has_sums(const struct catalog_index_leaf *leaf)
 {
@@ -62,7 +72,7 @@ static const struct catalog_index_leaf *find_lone(const struct catalog_index_pla
 		    has_sums(&plan->leaves[node->leaf]) && plan->leaves[node->leaf].scored)
 			found = &plan->leaves[node->leaf];
 	}
-	return words == 1 ? found : NULL;
+	return words == 1 && plan->concepts.count == 0 ? found : NULL;
 }
 
 int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_plan *plan,
@@ -80,6 +90,12 @@ int catalog_index_match_new(struct catalog_txn *txn, const struct catalog_index_
 	match->aside = 0;
 	match->lone = find_lone(plan);
 	match->lone_sums = match->sums[0];
+	match->scorer.hands = &match->hands;
+	match->scorer.evaluate = way_window;
+	match->scorer.arg = match;
+	match->scorer.scores = match->scores;
+	match->scorer.scored = match->scored;
+	match->scorer.trace = NULL;
 	r = catalog_index_leaf_open(&match->hands, txn, plan, postings_max);
 	if (r != 0) {
 		catalog_index_match_free(match);
@@ -110,7 +126,13 @@ const struct catalog_index_leaf *catalog_index_match_lone(const struct catalog_i
 
 const uint64_t *catalog_index_match_whole(const struct catalog_index_match *match)
 {
-	return match->whole;
+	return match->hands.plan->concepts.count > 0 ? match->scorer.grades.full : match->whole;
+}
+
+const struct catalog_index_grades *
+catalog_index_match_grades(const struct catalog_index_match *match)
+{
+	return match->hands.plan->concepts.count > 0 ? &match->scorer.grades : NULL;
 }
 
 int catalog_index_match_look_up(struct catalog_cursor *cursor,
@@ -335,9 +357,6 @@ static size_t sort_children(const struct catalog_index_match *match, uint16_t fi
 	return count;
 }
 
-static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t window,
-		       const uint64_t *need, uint64_t *bits);
-
 static int and_window(struct catalog_index_match *match, uint16_t first, uint32_t window,
 		      const uint64_t *need, uint64_t *bits)
 {
@@ -410,6 +429,8 @@ static int node_window(struct catalog_index_match *match, uint16_t nth, uint32_t
 		if (choice != NULL)
 			catalog_index_choice_end(choice, match->scores, match->scored);
 		return r;
+	case CATALOG_INDEX_NODE_CONCEPTS:
+		return catalog_index_scorer_window(&match->scorer, window, need, bits);
 	case CATALOG_INDEX_NODE_NOT:
 		r = node_window(match, node->child, window, need, own);
 		for (size_t i = 0; i < WINDOW_WORDS; i++)
@@ -461,6 +482,26 @@ int catalog_index_match_filter(struct catalog_index_match *match, int facet, uin
 		assert(at != CATALOG_INDEX_PLAN_NONE);
 	}
 	return leaf_window(match, plan->nodes[at].leaf, window, need, ret_bits, match->sums[0]);
+}
+
+int catalog_index_match_trace(struct catalog_index_match *match,
+			      const struct catalog_index_segment *segment,
+			      const struct catalog_index_list *lists, uint32_t slot,
+			      struct catalog_buffer *trace)
+{
+	uint64_t bits[WINDOW_WORDS], need[WINDOW_WORDS] = {0};
+	int r = catalog_index_leaf_begin(&match->hands, segment, lists);
+
+	set(need, slot % WINDOW);
+	memset(match->scored, 0, sizeof match->scored);
+	match->scorer.trace = trace;
+	if (r == 0)
+		r = node_window(match, match->hands.plan->root, slot / WINDOW, need, bits);
+	match->scorer.trace = NULL;
+	if (r != 0 || match->scores[slot % WINDOW] <= match->scorer.last_score)
+		return r;
+	return catalog_buffer_print(trace, " + %.3f (stop words and exact title)",
+				    (double)(match->scores[slot % WINDOW] - match->scorer.last_score));
 }
 
 int catalog_index_match_explain(struct catalog_index_match *match,

@@ -8,6 +8,7 @@
 #define CATALOG_SEARCH_QUERY_MATCH_H
 
 #include "catalog/search/query/plan.h"
+#include "catalog/search/query/scorer.h"
 #include "catalog/search/index/segment.h"
 
 struct catalog_index_match;
@@ -57,6 +58,16 @@ int catalog_index_match_few(struct catalog_index_match *match, uint32_t window,
 const struct catalog_index_leaf *catalog_index_match_lone(const struct catalog_index_match *match);
 /* Which of them have all the words, after catalog_index_relax_words(); others' bits say nothing. */
 const uint64_t *catalog_index_match_whole(const struct catalog_index_match *match);
+/* How well they meet the plan's concepts; NULL if it has none. */
+const struct catalog_index_grades *
+catalog_index_match_grades(const struct catalog_index_match *match);
+
+/* Write to the empty buffer trace how the concepts score one slot. The match begins the segment
+ * anew. Returns 0, -EIO, -ENOMEM. */
+int catalog_index_match_trace(struct catalog_index_match *match,
+			      const struct catalog_index_segment *segment,
+			      const struct catalog_index_list *lists, uint32_t slot,
+			      struct catalog_buffer *trace);
 
 /* What each scored leaf gave to one slot of the segment at hand, after its windows are done (the
  * match begins the segment anew): gives[leaf], 0 if it has none.  Returns 0, -EIO, -ENOMEM. */

@@ -329,10 +329,11 @@ int catalog_index_plan_make(struct catalog_txn *txn, const struct catalog_index_
 	plan->terms = NULL;
 	plan->term_room = 0;
 	plan->guessed = false;
+	memset(&plan->concepts, 0, offsetof(struct catalog_index_concepts, items));
 	plan->asked =
 		query->languages | catalog_index_detect_language((struct catalog_span){
 					   (const uint8_t *)query->text, strlen(query->text)});
-	plan->own = query->languages != 0 && query->widen == NULL ? plan->asked : 0;
+	plan->own = query->languages != 0 ? plan->asked : 0;
 	r = catalog_index_plan_builder_room(plan, 1); /* a leaf without words points at the first, too */
 	if (r == 0)
 		r = catalog_query_parse(query->text, strlen(query->text), &tree, &maker.why);

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "catalog/search/query/concept.h"
 #include "catalog/search/query/index.h"
 #include "catalog/search/index/segment.h"
 #include "catalog/search/text/text.h"
@@ -74,6 +75,7 @@ struct catalog_index_leaf {
 	size_t first, count; /* of its terms */
 	uint64_t found;      /* documents in all segments, dead ones included */
 	uint64_t typed;      /* those that have it as it was typed */
+	uint64_t translated; /* about how many have one of its translations */
 	float rarity;        /* that it counts for, given by who added it; 0: that of its terms */
 	float idf;
 	enum catalog_index_facet facet;
@@ -92,6 +94,7 @@ enum catalog_index_node_kind {
 	CATALOG_INDEX_NODE_AND,
 	CATALOG_INDEX_NODE_OR,
 	CATALOG_INDEX_NODE_NOT,
+	CATALOG_INDEX_NODE_CONCEPTS, /* those of the plan; the last required child of the root */
 };
 #define CATALOG_INDEX_PLAN_NONE UINT16_MAX
 
@@ -101,6 +104,7 @@ struct catalog_index_node {
 	bool tiers;    /* what meets all but optional children is told from the rest */
 	bool is_word;  /* an OR of the ways in which one typed word may be written */
 	bool by_best;  /* an OR whose best child alone counts; none is below another */
+	bool is_mention; /* a word of a place or period */
 	uint8_t filter; /* 1 + the facet that the query has it for besides its text; 0: it is none */
 	uint16_t leaf, child, next;
 };
@@ -108,6 +112,7 @@ struct catalog_index_node {
 struct catalog_index_plan {
 	struct catalog_index_node nodes[CATALOG_INDEX_PLAN_NODES_MAX];
 	struct catalog_index_leaf leaves[CATALOG_INDEX_PLAN_LEAVES_MAX];
+	struct catalog_index_concepts concepts;
 	struct catalog_index_term *terms; /* CATALOG_INDEX_PLAN_TERMS_MAX at most */
 	uint16_t node_count, leaf_count, root;
 	size_t term_count, term_room, word_count;

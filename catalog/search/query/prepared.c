@@ -10,6 +10,7 @@
 #include "catalog/search/query/guess_language.h"
 #include "catalog/search/query/joined.h"
 #include "catalog/search/query/match.h"
+#include "catalog/search/query/mentions.h"
 #include "catalog/search/query/typo.h"
 #include "catalog/search/index/verbatim.h"
 
@@ -104,13 +105,20 @@ static float idf_of(uint64_t docs, uint64_t found)
 	return (float)log(1 + ((double)docs - n + 0.5) / (n + 0.5));
 }
 
+static uint64_t docs_of(const struct catalog_index_state *state)
+{
+	uint64_t docs = 0;
+
+	for (size_t s = 0; s < state->count; s++)
+		docs += state->segments[s].slots;
+	return docs;
+}
+
 static void weigh(struct catalog_index_prepared *question)
 {
 	struct catalog_index_plan *plan = &question->plan;
-	uint64_t docs = 0;
+	uint64_t docs = docs_of(question->state);
 
-	for (size_t s = 0; s < question->state->count; s++)
-		docs += question->state->segments[s].slots;
 	for (size_t l = 0; l < plan->leaf_count; l++) {
 		struct catalog_index_leaf *leaf = &plan->leaves[l];
 
@@ -128,11 +136,13 @@ static void weigh(struct catalog_index_prepared *question)
 			/* What one word was taken apart into is worth one. */
 			leaf->idf = leaf->divided ? fmaxf(leaf->idf, idf) : leaf->idf + idf;
 		}
+		if (leaf->rarity > 0)
+			leaf->idf = leaf->rarity;
 		if (leaf->kind == CATALOG_INDEX_LEAF_PHRASE)
 			continue;
 		leaf->typed = leaf->count > 0 ? form_of(question, leaf->first, 0) : 0;
-		leaf->idf = leaf->rarity > 0 ? leaf->rarity
-					     : idf_of(docs, found_of_word(question, leaf));
+		if (leaf->rarity <= 0)
+			leaf->idf = idf_of(docs, found_of_word(question, leaf));
 		if (leaf->small)
 			leaf->idf *= CATALOG_INDEX_PLAN_SMALL;
 		if (leaf->meant > 0)
@@ -245,6 +255,18 @@ static int look_for_title(struct catalog_index_prepared *question,
 
 /* --- all ---------------------------------------------------------------------------------- */
 
+/* Add places, periods and translations. */
+static int understand(struct catalog_index_prepared *question)
+{
+	const struct catalog_query *query = question->query;
+	uint16_t leaves = question->plan.leaf_count;
+	int r = query->recognise ? catalog_index_mentions_add(question) : 0;
+
+	if (r == 0 && query->widen != NULL)
+		r = query->widen(query->widen_arg, question);
+	return r == 0 && question->plan.leaf_count > leaves ? look_again(question) : r;
+}
+
 int catalog_index_prepared_open(struct catalog_index_prepared *question,
 				const struct catalog_index_cursor *from, const char **ret_why)
 {
@@ -266,16 +288,17 @@ int catalog_index_prepared_open(struct catalog_index_prepared *question,
 		take_asked(question);
 	catalog_index_plan_take_small(&question->plan, question->query);
 	weigh(question);
-	if (question->query->widen != NULL) {
-		r = question->query->widen(question->query->widen_arg, question);
-		if (r == 0)
-			r = look_again(question);
-		if (r != 0)
-			return r;
-	}
-	if (question->query->lenient)
+	r = understand(question);
+	if (r == 0 && question->query->lenient)
 		r = help(question);
-	return r == 0 ? look_for_title(question, from) : r;
+	if (r == 0)
+		r = look_for_title(question, from);
+	if (r != 0)
+		return r;
+	r = catalog_index_concept_finish(&question->plan, docs_of(question->state));
+	if (r != 0)
+		*ret_why = "the query is too complex; remove some words";
+	return r;
 }
 
 void catalog_index_prepared_close(struct catalog_index_prepared *question)
@@ -286,6 +309,8 @@ void catalog_index_prepared_close(struct catalog_index_prepared *question)
 	catalog_index_plan_close(&question->plan);
 	free(question->lists);
 	free(question->meant);
+	free(question->understood);
+	question->understood = NULL;
 	question->lists = NULL;
 	question->meant = NULL;
 }

@@ -19,6 +19,7 @@ struct catalog_index_prepared {
 	struct catalog_index_list *lists; /* [segment][term][form] */
 	struct catalog_cursor *cursor;    /* of postings */
 	char *meant;                      /* the text with words that are known; or NULL */
+	struct catalog_understood *understood; /* plan.concepts.mention_count of them */
 	bool titled;                      /* the question is a title; its leaf is the last */
 };
 

@@ -24,9 +24,16 @@ void catalog_index_relax_small(struct catalog_index_plan *plan, uint16_t parent)
 	}
 }
 
-/* The first of both parts of a compound that few or none have, which may be met by both
- * (catalog/search/query/compound); NONE: the word is none. */
-static uint16_t parts_of(const struct catalog_index_plan *plan, uint16_t word)
+bool catalog_index_relax_is_word(const struct catalog_index_plan *plan, uint16_t nth)
+{
+	const struct catalog_index_node *node = &plan->nodes[nth];
+
+	return node->is_word || (node->kind == CATALOG_INDEX_NODE_LEAF && !node->optional &&
+				 plan->leaves[node->leaf].kind == CATALOG_INDEX_LEAF_WORD &&
+				 plan->leaves[node->leaf].scored); /* a title as a filter is not */
+}
+
+uint16_t catalog_index_relax_parts(const struct catalog_index_plan *plan, uint16_t word)
 {
 	const struct catalog_index_node *node = &plan->nodes[word];
 	uint16_t parts;
@@ -46,7 +53,7 @@ static unsigned add_parts(struct catalog_index_plan *plan, uint16_t word, uint16
 {
 	unsigned count = 0;
 
-	for (uint16_t at = parts_of(plan, word);
+	for (uint16_t at = catalog_index_relax_parts(plan, word);
 	     at != NONE && plan->node_count + 1 < CATALOG_INDEX_PLAN_NODES_MAX &&
 	     plan->leaf_count < CATALOG_INDEX_PLAN_LEAVES_MAX;
 	     at = plan->nodes[at].next) {
@@ -73,14 +80,13 @@ bool catalog_index_relax_words(struct catalog_index_plan *plan)
 	uint16_t words = NONE, words_last = NONE, rest = NONE, rest_last = NONE, next;
 	unsigned count = 0;
 
+	if (plan->concepts.count > 0)
+		return catalog_index_concept_relax(&plan->concepts);
 	if (plan->node_count == CATALOG_INDEX_PLAN_NODES_MAX)
 		return false;
 	for (uint16_t at = root->child; at != NONE; at = next) {
 		struct catalog_index_node *node = &plan->nodes[at];
-		bool word = node->is_word ||
-			    (node->kind == CATALOG_INDEX_NODE_LEAF && !node->optional &&
-			     plan->leaves[node->leaf].kind == CATALOG_INDEX_LEAF_WORD &&
-			     plan->leaves[node->leaf].scored); /* a title as a filter is not */
+		bool word = catalog_index_relax_is_word(plan, at);
 
 		next = node->next;
 		node->next = NONE;

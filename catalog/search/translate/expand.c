@@ -9,129 +9,24 @@
 #include "catalog/search/query/compound.h"
 #include "catalog/search/query/filter.h"
 #include "catalog/search/query/relax.h"
-#include "catalog/search/text/detect.h"
-#include "catalog/search/translate/language.h"
 #include "catalog/search/translate/rarity.h"
-#include "catalog/search/translate/titles.h"
 #include "catalog/search/translate/senses.h"
 
 #define NONE CATALOG_INDEX_PLAN_NONE
 #define STEM 0.8f /* another form of a translation */
 
-/* The nodes of the words of a question that stand beside one another at the top. */
-struct words {
-	uint16_t nodes[CATALOG_WORDS_TRANSLATE_WORDS_MAX];
-	size_t count;
-};
+/* Factors of the worth of a match in the main list. */
+#define TRANSLATED        0.15f
+#define TRANSLATED_ABROAD 0.6f /* if a place is named, or the user asks for one language */
+#define LATER             0.85f
+#define SYNONYM           0.5f
 
-/* --- what is asked ------------------------------------------------------------------------ */
-
-static struct catalog_index_leaf *word_of(struct catalog_index_plan *plan, uint16_t node)
-{
-	struct catalog_index_leaf *leaf = NULL;
-
-	if (plan->nodes[node].kind == CATALOG_INDEX_NODE_LEAF)
-		leaf = &plan->leaves[plan->nodes[node].leaf];
-	return leaf != NULL && leaf->kind == CATALOG_INDEX_LEAF_WORD && leaf->scored &&
-			       !leaf->quoted && leaf->fields == 0 && leaf->count > 0
-		       ? leaf
-		       : NULL;
-}
+#define GROUP_LEAVES_MAX 96 /* the rest are kept for spelling, compounds and the title */
 
 static const struct catalog_index_leaf *leaf_of(const struct catalog_index_plan *plan,
-						const struct words *words, size_t nth)
+						const struct catalog_words_topics *words, size_t nth)
 {
 	return &plan->leaves[plan->nodes[words->nodes[nth]].leaf];
-}
-
-/* All that is typed, from the first of the words to the last. */
-static struct catalog_span text_of(const struct catalog_index_plan *plan, const struct words *words)
-{
-	const struct catalog_index_leaf *first = leaf_of(plan, words, 0);
-	const struct catalog_index_leaf *last = leaf_of(plan, words, words->count - 1);
-
-	return (struct catalog_span){(const uint8_t *)first->text,
-				     (size_t)(last->text + last->text_len - first->text)};
-}
-
-/* Read a word in the language of the question: its first term is the word as it was typed, folded;
- * the stem is that of what was typed. */
-static int read_word(struct catalog_index_text *text, const struct catalog_index_plan *plan,
-		     const struct catalog_index_leaf *leaf, const char *language,
-		     struct catalog_words_word *ret_word, struct catalog_span *ret_typed)
-{
-	const struct catalog_index_term *term = &plan->terms[leaf->first];
-	struct catalog_words_phrase phrase;
-	int r = catalog_words_phrase_read(
-		text, language, (struct catalog_span){(const uint8_t *)leaf->text, leaf->text_len},
-		&phrase);
-
-	for (size_t i = 0; r == 0 && i < phrase.count; i++)
-		if (strlen(phrase.words[i].form) == term->len &&
-		    memcmp(phrase.words[i].form, term->bytes, term->len) == 0) {
-			*ret_word = phrase.words[i];
-			*ret_typed = phrase.count == 1
-					     ? (struct catalog_span){(const uint8_t *)leaf->text,
-								     leaf->text_len}
-					     : (struct catalog_span){(uint8_t *)ret_word->form,
-								     term->len};
-			return 0;
-		}
-	r = catalog_words_phrase_read(text, language, (struct catalog_span){term->bytes, term->len},
-				      &phrase);
-	if (r == 0) {
-		*ret_word = phrase.words[0];
-		*ret_typed =
-			(struct catalog_span){(uint8_t *)ret_word->form, strlen(ret_word->form)};
-	}
-	return r;
-}
-
-/* Whether nothing but a hyphen was typed between two words, which may be parts of one text. */
-static bool are_joined(const struct catalog_index_leaf *first,
-		       const struct catalog_index_leaf *next)
-{
-	const char *end = first->text + first->text_len;
-
-	return next->text == first->text ||
-	       ((uintptr_t)next->text == (uintptr_t)end + 1 && *end == '-');
-}
-
-/* Find the words, and the language that they are in. */
-static int read_question(struct catalog_words_expand *widen,
-			 const struct catalog_words_table *table, struct catalog_index_text *text,
-			 struct catalog_index_plan *plan, struct words *words)
-{
-	struct catalog_words_question *question = &widen->question;
-	int r;
-
-	words->count = question->count = 0;
-	question->typed = widen->typed;
-	for (uint16_t at = plan->nodes[plan->root].child;
-	     at != NONE && words->count < CATALOG_WORDS_TRANSLATE_WORDS_MAX;
-	     at = plan->nodes[at].next)
-		if (word_of(plan, at) != NULL)
-			words->nodes[words->count++] = at;
-	if (words->count == 0)
-		return -ENOENT;
-	r = catalog_words_language_find(table, text, text_of(plan, words), widen->given,
-					question->language);
-	for (size_t i = 0; r == 0 && i < words->count; i++) {
-		r = read_word(text, plan, leaf_of(plan, words, i), question->language,
-			      &question->words[i], &widen->typed[i]);
-		question->words[i].is_joined =
-			i > 0 && are_joined(leaf_of(plan, words, i - 1), leaf_of(plan, words, i));
-		if (r == 0 && leaf_of(plan, words, i)->small)
-			question->words[i].is_small =
-				question->words[i].is_small ||
-				catalog_index_detect_is_asking(
-					(struct catalog_span){
-						(const uint8_t *)question->words[i].form,
-						strlen(question->words[i].form)},
-					0, question->language);
-		question->count++;
-	}
-	return r;
 }
 
 /* --- what the plan becomes ---------------------------------------------------------------- */
@@ -179,11 +74,11 @@ static bool leave_out(struct catalog_index_plan *plan, uint16_t node)
 }
 
 /* Leave out what has all the words as they were typed: the first list has it. */
-static bool leave_out_whole(struct catalog_index_plan *plan, const struct words *words)
+static bool leave_out_whole(struct catalog_index_plan *plan, const struct catalog_words_topics *words)
 {
 	uint16_t first = NONE;
 
-	for (size_t i = words->count; i > 0; i--) {
+	for (size_t i = words->question.count; i > 0; i--) {
 		struct catalog_index_leaf copy = *leaf_of(plan, words, i - 1);
 		uint16_t node;
 
@@ -233,7 +128,7 @@ static uint32_t spoken_in(const char *language)
 
 /* The same of a translation of the nth word: English may also stand in languages into which there
  * is none, as malaria does in Swahili. */
-static uint32_t heard_in(const struct catalog_words_expand *widen, size_t nth, const char *language)
+static uint32_t heard_in(const struct catalog_words_topics *widen, size_t nth, const char *language)
 {
 	uint32_t languages = spoken_in(language), others = 0;
 
@@ -348,7 +243,7 @@ static int add_way(struct catalog_index_plan *plan, uint16_t word, uint16_t way)
 }
 
 /* Let a word be met by what it is called in a language in one word. */
-static int add_words(const struct catalog_words_expand *widen, size_t nth, const char *language,
+static int add_words(const struct catalog_words_topics *widen, size_t nth, const char *language,
 		     struct catalog_index_prepared *question, uint16_t word, float rarity)
 {
 	struct catalog_index_plan *plan = &question->plan;
@@ -376,12 +271,12 @@ static int add_words(const struct catalog_words_expand *widen, size_t nth, const
 	return r;
 }
 
-/* The same by a translation of several words, which must all be there. */
-static int add_group(struct catalog_index_plan *plan, const struct catalog_words_meant *meant,
-		     uint16_t word, float rarity)
+/* Make a node for a translation of several words, which must all be there. */
+static int make_group(struct catalog_index_plan *plan, const struct catalog_words_meant *meant,
+		      uint16_t word, float rarity, uint16_t *ret_group)
 {
 	const struct catalog_index_leaf like = plan->leaves[plan->nodes[word].leaf];
-	uint16_t first = NONE, group;
+	uint16_t first = NONE;
 	int r = meant->is_phrase ? add_phrase(plan, &like, meant, &first) : 0;
 
 	for (size_t i = 0; r == 0 && i < meant->term_count; i++) {
@@ -403,14 +298,12 @@ static int add_group(struct catalog_index_plan *plan, const struct catalog_words
 		plan->nodes[node].next = first;
 		first = node;
 	}
-	group = r == 0 ? new_node(plan, CATALOG_INDEX_NODE_AND, first) : NONE;
-	if (group == NONE)
-		return r != 0 ? r : -E2BIG;
-	return add_way(plan, word, group);
+	*ret_group = r == 0 ? new_node(plan, CATALOG_INDEX_NODE_AND, first) : NONE;
+	return r == 0 && *ret_group == NONE ? -E2BIG : r;
 }
 
 /* Whether an earlier translation of a word into the same language is one word, too. */
-static bool is_added(const struct catalog_words_expand *widen, size_t nth, size_t place)
+static bool is_added(const struct catalog_words_topics *widen, size_t nth, size_t place)
 {
 	const struct catalog_words_meant *meant = widen->meant;
 
@@ -421,49 +314,60 @@ static bool is_added(const struct catalog_words_expand *widen, size_t nth, size_
 	return false;
 }
 
-/* Let a word stand for its translations, and those of phrases that it is in. */
-static int widen_word(const struct catalog_words_expand *widen, size_t nth,
-		      const struct catalog_words_rarity *rarity,
-		      struct catalog_index_prepared *question, uint16_t word)
+/* Whether the nth word has a translation that counts. A word that is a stop word only in another
+ * language becomes an ordinary word: "bei" is a price in Swahili. */
+static bool is_translated(const struct catalog_words_topics *widen, size_t nth,
+			  struct catalog_index_plan *plan)
+{
+	struct catalog_index_node *node = &plan->nodes[widen->nodes[nth]];
+	struct catalog_index_leaf *leaf = &plan->leaves[node->leaf];
+	bool any = false;
+
+	for (size_t i = 0; i < widen->count; i++)
+		any = any || is_of(&widen->meant[i], nth);
+	if (any && leaf->small && !widen->question.words[nth].is_small)
+		leaf->small = node->optional = false;
+	return any && !leaf->small;
+}
+
+/* Replace a word with its translations, and those of phrases that it is in. */
+static int replace_word(const struct catalog_words_topics *widen, size_t nth,
+			const struct catalog_words_rarity *rarity,
+			struct catalog_index_prepared *question)
 {
 	struct catalog_index_plan *plan = &question->plan;
+	uint16_t word = widen->nodes[nth], group;
 	struct catalog_index_leaf *leaf = &plan->leaves[plan->nodes[word].leaf];
-	bool any = false, others = widen->how == CATALOG_WORDS_EXPAND_OTHERS;
+	const char *form = widen->question.words[nth].form;
+	bool any = is_translated(widen, nth, plan);
 	int r = 0;
 
-	/* What is small in another language alone says something: "bei" is a price in Swahili. */
-	if (leaf->small && !widen->question.words[nth].is_small)
-		leaf->small = plan->nodes[word].optional = false;
-	for (size_t i = 0; !leaf->small && i < widen->count; i++)
-		any = any || is_of(&widen->meant[i], nth);
-	if (others) {
-		leaf->first = plan->term_count;
-		leaf->count = 0;
-		leaf->scored = !leaf->small;
-	}
-	if (others && !any) /* a name, most likely */
-		r = catalog_index_plan_add_term(
-			plan, leaf,
-			(struct catalog_span){(const uint8_t *)widen->question.words[nth].form,
-					      strlen(widen->question.words[nth].form)},
+	leaf->first = plan->term_count;
+	leaf->count = 0;
+	leaf->scored = !leaf->small;
+	leaf->quoted = true; /* nobody mistyped it */
+	if (!any)            /* a name, most likely */
+		return catalog_index_plan_add_term(
+			plan, leaf, (struct catalog_span){(const uint8_t *)form, strlen(form)},
 			CATALOG_INDEX_PLAN_WORD);
-	leaf->quoted = others || any; /* nobody mistyped it */
-	for (size_t i = 0; r == 0 && any && i < widen->count; i++) {
+	for (size_t i = 0; r == 0 && i < widen->count; i++) {
 		const struct catalog_words_meant *meant = &widen->meant[i];
 		float own = catalog_words_rarity_of(rarity, meant->language, nth);
 
 		if (!is_of(meant, nth))
 			continue;
-		if (meant->term_count > 1)
-			r = add_group(plan, meant, word, own);
-		else if (!is_added(widen, nth, i))
+		if (meant->term_count > 1) {
+			r = make_group(plan, meant, word, own, &group);
+			r = r == 0 ? add_way(plan, word, group) : r;
+		} else if (!is_added(widen, nth, i)) {
 			r = add_words(widen, nth, meant->language, question, word, own);
+		}
 	}
 	return r;
 }
 
 /* Let what has some of the words do: a translation is only likely, and the scores tell. */
-static void need_any(struct catalog_index_plan *plan, const struct words *words)
+static void need_any(struct catalog_index_plan *plan, const struct catalog_words_topics *words)
 {
 	uint16_t first = NONE, last = NONE, rest = NONE, end = NONE, next, either;
 
@@ -472,7 +376,7 @@ static void need_any(struct catalog_index_plan *plan, const struct words *words)
 
 		next = plan->nodes[at].next;
 		plan->nodes[at].next = NONE;
-		for (size_t i = 0; i < words->count; i++)
+		for (size_t i = 0; i < words->question.count; i++)
 			is_word = is_word || (words->nodes[i] == at && !plan->nodes[at].optional);
 		if ((is_word ? first : rest) == NONE)
 			*(is_word ? &first : &rest) = at;
@@ -494,7 +398,7 @@ static void need_any(struct catalog_index_plan *plan, const struct words *words)
 }
 
 /* Whether a word has others for the same in the question's own language. */
-static bool has_own(const struct catalog_words_expand *widen)
+static bool has_own(const struct catalog_words_topics *widen)
 {
 	for (size_t i = 0; i < widen->count; i++)
 		if (strcmp(widen->meant[i].language, widen->question.language) == 0)
@@ -502,44 +406,138 @@ static bool has_own(const struct catalog_words_expand *widen)
 	return false;
 }
 
+int catalog_words_expand_others(void *arg, struct catalog_index_prepared *question)
+{
+	struct catalog_words_topics *widen = arg;
+	struct catalog_index_plan *plan = &question->plan;
+	struct catalog_words_rarity rarity;
+	int r = catalog_words_topics_find(widen, question, NULL, 0);
+
+	if (r != 0 || widen->count == 0)
+		return r != 0 ? r : -ENODATA;
+	plan->own = 0;
+	/* Listings in other languages lack the question's small words, however strict it is. */
+	if (!question->query->lenient)
+		catalog_index_relax_small(plan, plan->root);
+	if (!leave_out_whole(plan, widen))
+		return -ENODATA;
+	if (!has_own(widen))
+		r = leave_out_language(question, question->text, widen->question.language);
+	if (r == 0)
+		r = catalog_words_rarity_weigh(question, widen->question.count, widen->meant,
+					       widen->count, &rarity);
+	for (size_t i = 0; r == 0 && i < widen->question.count; i++)
+		r = replace_word(widen, i, &rarity, question);
+	plan->guessed = true;
+	if (r == 0 || r == -E2BIG)
+		need_any(plan, widen);
+	return r == -E2BIG ? 0 : r; /* so long a question does with fewer */
+}
+
+/* --- the main list ------------------------------------------------------------------------ */
+
+/* The one-word translations of a word share three leaves, whatever their languages. */
+enum tier { TIER_FIRST, TIER_LATER, TIER_SYNONYM, TIERS };
+
+static enum tier tier_of(const struct catalog_words_meant *meant)
+{
+	return meant->is_synonym ? TIER_SYNONYM : meant->place == 0 ? TIER_FIRST : TIER_LATER;
+}
+
+static int add_concept_way(const struct catalog_words_topics *widen, size_t nth, enum tier tier,
+			   struct catalog_index_plan *plan, uint16_t node)
+{
+	float factor = plan->concepts.has_place || plan->concepts.promotes ? TRANSLATED_ABROAD
+									   : TRANSLATED;
+
+	if (tier == TIER_SYNONYM)
+		return catalog_index_concept_add_way(plan, widen->nodes[nth],
+						     CATALOG_INDEX_WAY_SYNONYM, node, SYNONYM);
+	return catalog_index_concept_add_way(plan, widen->nodes[nth], CATALOG_INDEX_WAY_TRANSLATION,
+					     node, tier == TIER_FIRST ? factor : factor * LATER);
+}
+
+/* Add the leaf of a tier's one-word translations of the nth word, if there are any. */
+static int add_tier(const struct catalog_words_topics *widen, size_t nth, enum tier tier,
+		    struct catalog_index_prepared *question)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	uint16_t word = widen->nodes[nth], node = NONE;
+	struct catalog_index_leaf *leaf = NULL;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < widen->count; i++) {
+		const struct catalog_words_meant *meant = &widen->meant[i];
+
+		if (!is_of(meant, nth) || meant->term_count != 1 || tier_of(meant) != tier)
+			continue;
+		if (leaf == NULL) {
+			node = add_leaf(plan, leaf_of(plan, widen, nth), CATALOG_INDEX_LEAF_WORD);
+			if (node == NONE)
+				return -E2BIG;
+			leaf = &plan->leaves[plan->nodes[node].leaf];
+			leaf->scored = true;
+			leaf->rarity = 1;
+		}
+		r = add_word(plan, leaf, &meant->terms[0], meant->weight,
+			     heard_in(widen, nth, meant->language));
+		if (r == 0)
+			r = add_compounds(question, leaf, meant);
+	}
+	if (r != 0 || leaf == NULL)
+		return r;
+	r = add_concept_way(widen, nth, tier, plan, node);
+	if (r == 0 && tier == TIER_FIRST &&
+	    catalog_index_concept_is_capitalised(plan, plan->nodes[word].leaf))
+		r = catalog_index_concept_add_name(plan, word, CATALOG_INDEX_WAY_TRANSLATED_NAME,
+						   plan->nodes[node].leaf);
+	return r;
+}
+
+/* Add the translations of the nth word that have several words. */
+static int add_groups(const struct catalog_words_topics *widen, size_t nth,
+		      struct catalog_index_plan *plan)
+{
+	struct catalog_index_leaf *leaf = &plan->leaves[plan->nodes[widen->nodes[nth]].leaf];
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < widen->count; i++) {
+		const struct catalog_words_meant *meant = &widen->meant[i];
+		uint16_t group;
+
+		if (!is_of(meant, nth) || meant->term_count == 1)
+			continue;
+		r = plan->leaf_count < GROUP_LEAVES_MAX
+			    ? make_group(plan, meant, widen->nodes[nth], 1, &group)
+			    : -E2BIG;
+		if (r == 0)
+			r = add_concept_way(widen, nth, tier_of(meant), plan, group);
+	}
+	for (size_t i = 0; i < widen->count; i++)
+		if (is_of(&widen->meant[i], nth))
+			leaf->translated += widen->meant[i].found;
+	return r == -E2BIG ? 0 : r;
+}
+
 int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question)
 {
-	struct catalog_words_expand *widen = arg;
+	struct catalog_words_topics *widen = arg;
 	struct catalog_index_plan *plan = &question->plan;
-	struct catalog_index_text *text = question->text;
-	bool others = widen->how == CATALOG_WORDS_EXPAND_OTHERS;
-	struct catalog_words_table table = *widen->table;
-	struct catalog_words_rarity rarity;
-	struct words words;
-	int r;
+	int r = catalog_words_topics_find(widen, question, NULL, 0);
 
-	widen->count = 0;
-	r = catalog_words_titles_skip_outdated(question->txn, &table);
-	if (r != 0)
+	if (r != 0 || widen->count == 0)
 		return r;
-	r = read_question(widen, &table, text, plan, &words);
-	if (r == 0 && strcmp(widen->question.only, widen->question.language) == 0)
-		r = -ENOENT; /* there is nothing to translate */
-	if (r == 0)
-		r = catalog_words_translate_find(&table, text, question->txn, question->state,
-						 &widen->question, widen->meant, &widen->count);
-	widen->is_damaged = r == -EBADMSG;
-	if (r == -ENOENT || r == -E2BIG || r == -EBADMSG || (r == 0 && widen->count == 0))
-		return others ? -ENODATA : 0;
-	/* Listings in other languages lack the question's small words, however strict it is. */
-	if (r == 0 && !question->query->lenient)
+	if (!question->query->lenient)
 		catalog_index_relax_small(plan, plan->root);
-	if (r == 0 && others && !leave_out_whole(plan, &words))
-		return -ENODATA;
-	if (r == 0 && others && !has_own(widen))
-		r = leave_out_language(question, text, widen->question.language);
-	if (r == 0)
-		r = catalog_words_rarity_weigh(question, words.count, widen->meant, widen->count,
-					       &rarity);
-	for (size_t i = 0; r == 0 && i < words.count; i++)
-		r = widen_word(widen, i, &rarity, question, words.nodes[i]);
-	plan->guessed = true;
-	if (others && (r == 0 || r == -E2BIG))
-		need_any(plan, &words);
+	if (question->query->values[CATALOG_INDEX_FACET_LANGUAGE] != NULL) {
+		plan->concepts.promotes = true;
+		plan->own = 0;
+	}
+	for (size_t i = 0; r == 0 && i < widen->question.count; i++)
+		for (int tier = 0; r == 0 && tier < TIERS && is_translated(widen, i, plan); tier++)
+			r = add_tier(widen, i, (enum tier)tier, question);
+	for (size_t i = 0; r == 0 && i < widen->question.count; i++)
+		if (is_translated(widen, i, plan))
+			r = add_groups(widen, i, plan);
 	return r == -E2BIG ? 0 : r; /* so long a question does with fewer */
 }

@@ -1,0 +1,269 @@
+#include "catalog/search/query/mentions.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/search/mention/mention.h"
+#include "catalog/search/query/place_ways.h"
+#include "catalog/search/query/plan_builder.h"
+
+#define NONE       CATALOG_INDEX_PLAN_NONE
+#define WORDS_MAX  CATALOG_INDEX_QUERY_WORDS_MAX
+#define DENSE      0xe0 /* first byte of characters from U+0800 on */
+#define CLITIC_MAX 2    /* letters attached to a mention: "qu'Oman", "Kenya's" */
+#define SPARE      16   /* leaves that a mention must leave unused */
+
+/* The leaf of a word without quotes or a field, or NULL. */
+static struct catalog_index_leaf *plain_word(struct catalog_index_plan *plan, uint16_t node)
+{
+	const struct catalog_index_node *own = &plan->nodes[node];
+	struct catalog_index_leaf *leaf;
+
+	if (own->is_word)
+		own = &plan->nodes[own->child];
+	if (own->kind != CATALOG_INDEX_NODE_LEAF)
+		return NULL;
+	leaf = &plan->leaves[own->leaf];
+	return leaf->kind == CATALOG_INDEX_LEAF_WORD && leaf->scored && !leaf->quoted &&
+			       leaf->fields == 0 && leaf->count > 0
+		       ? leaf
+		       : NULL;
+}
+
+/* Copy the query, with quotation marks in place of everything but spaces and plain words. */
+static void copy_plain(struct catalog_index_plan *plan, const char *text, size_t len, char *copy)
+{
+	for (size_t i = 0; i < len; i++)
+		copy[i] = text[i] == ' ' ? ' ' : '"';
+	for (uint16_t at = plan->nodes[plan->root].child; at != NONE; at = plan->nodes[at].next) {
+		const struct catalog_index_leaf *leaf = plain_word(plan, at);
+
+		if (leaf != NULL)
+			memcpy(copy + (leaf->text - text), leaf->text, leaf->text_len);
+	}
+	/* A dash between spaces has no leaf, but joins the years of a range. */
+	for (size_t i = 1; i + 1 < len; i++)
+		if (text[i] == '-' && text[i - 1] == ' ' && text[i + 1] == ' ')
+			copy[i] = '-';
+}
+
+/* Whether a mention is only a part of a typed word, such as an identifier or a URL. */
+static bool is_embedded(const struct catalog_index_leaf *leaf, const char *start, const char *end)
+{
+	size_t outside = 0;
+
+	for (const char *at = leaf->text; at < leaf->text + leaf->text_len; at++) {
+		if ((uint8_t)*at >= DENSE)
+			return false;
+		if (at >= start && at < end)
+			continue;
+		if (*at >= '0' && *at <= '9')
+			return true;
+		outside += (*at | 0x20) >= 'a' && (*at | 0x20) <= 'z';
+	}
+	return outside > CLITIC_MAX;
+}
+
+struct comparison {
+	const struct catalog_index_term *term;
+	bool overlaps;
+};
+
+/* Scripts without spaces may be divided differently within the mention and within the query. */
+static int compare_word(void *arg, enum catalog_index_text_form form, struct catalog_span word)
+{
+	struct comparison *with = arg;
+	const struct catalog_index_term *term = with->term;
+
+	if (form != CATALOG_INDEX_TEXT_WORD)
+		return 0;
+	if (word.len == term->len)
+		with->overlaps |= memcmp(word.bytes, term->bytes, word.len) == 0;
+	else if (term->bytes[term->len - 1] >= 0x80 || term->bytes[0] <= '9')
+		with->overlaps |= memmem(word.bytes, word.len, term->bytes, term->len) != NULL ||
+				  memmem(term->bytes, term->len, word.bytes, word.len) != NULL;
+	return 0;
+}
+
+/* Find the nodes of a mention's words. *ret_count is 0 if the mention must be ignored. */
+static int find_words(struct catalog_index_prepared *question, const char *start, size_t len,
+		      uint16_t ret_nodes[WORDS_MAX], size_t *ret_count)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	size_t count = 0;
+	int r = 0;
+
+	*ret_count = 0;
+	for (uint16_t at = plan->nodes[plan->root].child; r == 0 && at != NONE && count < WORDS_MAX;
+	     at = plan->nodes[at].next) {
+		const struct catalog_index_leaf *leaf = plain_word(plan, at);
+		struct comparison with;
+
+		if (leaf == NULL || leaf->text >= start + len || leaf->text + leaf->text_len <= start)
+			continue;
+		if (is_embedded(leaf, start, start + len))
+			return 0;
+		with.term = &plan->terms[leaf->first];
+		with.overlaps = leaf->text >= start && leaf->text + leaf->text_len <= start + len;
+		if (!with.overlaps)
+			r = catalog_index_text_words(question->text,
+						     (struct catalog_span){(const uint8_t *)start, len},
+						     0, compare_word, &with);
+		if (with.overlaps)
+			ret_nodes[count++] = at;
+	}
+	*ret_count = count;
+	return r;
+}
+
+static bool has_digit(const struct catalog_index_term *term)
+{
+	for (size_t i = 0; i < term->len; i++)
+		if (term->bytes[i] >= '0' && term->bytes[i] <= '9')
+			return true;
+	return false;
+}
+
+/* Let a concept be met by its typed words: a period's numbers, or a place's words but stop words. */
+static int add_typed(struct catalog_index_plan *plan, const uint16_t *nodes, size_t count,
+		     bool is_place)
+{
+	struct catalog_index_plan_builder maker = {.plan = plan};
+	uint16_t first = NONE, last = NONE, node;
+	size_t used = 0;
+	int r = 0;
+
+	for (size_t i = 0; i < count; i++) {
+		struct catalog_index_leaf *leaf = plain_word(plan, nodes[i]);
+		bool counts = is_place ? count == 1 || !leaf->small
+				       : has_digit(&plan->terms[leaf->first]);
+
+		leaf->quoted = true;
+		leaf->small = false;
+		leaf->rarity = 1;
+		plan->nodes[nodes[i]].is_mention = true;
+		if (!counts || r != 0 ||
+		    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_LEAF, &node)) != 0)
+			continue;
+		plan->nodes[node].leaf = (uint16_t)(leaf - plan->leaves);
+		catalog_index_plan_builder_append(&maker, &first, &last, node);
+		used++;
+	}
+	if (r != 0 || used == 0)
+		return r;
+	node = first;
+	if (used > 1) {
+		if ((r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_AND, &node)) != 0)
+			return r;
+		plan->nodes[node].child = first;
+	}
+	return catalog_index_concept_add_way(plan, nodes[0], CATALOG_INDEX_WAY_TEXT, node,
+					     1.0f / (float)used);
+}
+
+static int64_t day_of(int year, enum catalog_index_end end)
+{
+	char text[16];
+
+	if (year <= CATALOG_MENTION_YEAR_MIN || year >= CATALOG_MENTION_YEAR_MAX)
+		return end == CATALOG_INDEX_FIRST ? INT32_MIN : INT32_MAX;
+	(void)snprintf(text, sizeof text, "%04d", year);
+	return catalog_index_facet_day(text, end);
+}
+
+static int add_period(struct catalog_index_plan *plan, uint16_t owner,
+		      const struct catalog_mention *period)
+{
+	struct catalog_index_plan_builder maker = {.plan = plan};
+	struct catalog_index_leaf *within, *any;
+	uint16_t covering, dated, undated;
+	int r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_TIME, &covering, &within);
+
+	if (r != 0 ||
+	    (r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_TIME, &dated, &any)) != 0 ||
+	    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_NOT, &undated)) != 0)
+		return r;
+	within->from = day_of(period->from, CATALOG_INDEX_FIRST);
+	within->to = day_of(period->to, CATALOG_INDEX_LAST);
+	any->from = INT32_MIN;
+	any->to = INT32_MAX;
+	plan->nodes[undated].child = dated;
+	r = catalog_index_concept_add_way(plan, owner, CATALOG_INDEX_WAY_TIME, covering, 1);
+	return r != 0 ? r
+		      : catalog_index_concept_add_way(plan, owner, CATALOG_INDEX_WAY_UNDATED, undated, 1);
+}
+
+static void describe(const struct catalog_mention *mention, struct catalog_understood *item)
+{
+	size_t len = 0;
+
+	*item = (struct catalog_understood){
+		.is_place = mention->place != NULL, .start = mention->at, .len = mention->len};
+	if (!item->is_place) {
+		item->from = mention->from;
+		item->to = mention->to < CATALOG_MENTION_YEAR_MAX ? mention->to : 0;
+		return;
+	}
+	(void)snprintf(item->code, sizeof item->code, "%s", catalog_place_code(mention->place));
+	(void)snprintf(item->name, sizeof item->name, "%s", catalog_place_name(mention->place, NULL));
+	for (const char *at = catalog_place_countries(mention->place);
+	     *at != '\0' && len + 1 < sizeof item->countries; at++)
+		if (*at != ' ')
+			item->countries[len++] = *at;
+}
+
+static int add_mention(struct catalog_index_prepared *question,
+		       const struct catalog_mention *mention)
+{
+	struct catalog_index_plan *plan = &question->plan;
+	struct catalog_index_concepts *concepts = &plan->concepts;
+	const char *text = question->query->text + mention->at;
+	bool is_place = mention->place != NULL;
+	uint16_t nodes[WORDS_MAX];
+	size_t count;
+	int r = find_words(question, text, mention->len, nodes, &count);
+
+	if (r != 0 || count == 0)
+		return r;
+	if (question->understood == NULL)
+		question->understood =
+			malloc(CATALOG_INDEX_UNDERSTOOD_MAX * sizeof *question->understood);
+	if (question->understood == NULL)
+		return -ENOMEM;
+	describe(mention, &question->understood[concepts->mention_count++]);
+	concepts->items[concepts->count++] = (struct catalog_index_concept){
+		.kind = is_place ? CATALOG_INDEX_CONCEPT_PLACE : CATALOG_INDEX_CONCEPT_PERIOD,
+		.owner = nodes[0],
+		.text = text,
+		.text_len = mention->len};
+	concepts->has_place |= is_place;
+	r = add_typed(plan, nodes, count, is_place);
+	if (r == 0)
+		r = is_place ? catalog_index_place_ways_add(question, nodes[0], mention->place)
+			     : add_period(plan, nodes[0], mention);
+	return r == -E2BIG ? 0 : r; /* a very long question does with fewer ways */
+}
+
+int catalog_index_mentions_add(struct catalog_index_prepared *question)
+{
+	const struct catalog_mention_options options = {.language = question->query->lang};
+	struct catalog_index_plan *plan = &question->plan;
+	struct catalog_mention mentions[CATALOG_MENTION_MAX];
+	char plain[CATALOG_QUERY_BYTES_MAX];
+	size_t len = strnlen(question->query->text, sizeof plain), count;
+	int r = 0;
+
+	if (len == 0)
+		return 0;
+	copy_plain(plan, question->query->text, len, plain);
+	count = catalog_mention_find((struct catalog_span){(const uint8_t *)plain, len}, &options,
+				     mentions);
+	for (size_t i = 0; r == 0 && i < count &&
+			   plan->concepts.mention_count < CATALOG_INDEX_UNDERSTOOD_MAX &&
+			   plan->leaf_count + SPARE < CATALOG_INDEX_PLAN_LEAVES_MAX;
+	     i++)
+		r = add_mention(question, &mentions[i]);
+	return r;
+}

@@ -1,0 +1,359 @@
+#include "catalog/search/query/scorer.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "catalog/search/index/bits.h"
+
+#define WORDS         CATALOG_INDEX_LIST_WINDOW_WORDS
+#define PLACE_WEIGHT  4.0f
+#define PERIOD_WEIGHT 2.5f
+#define PLACE_MISSED  0.5f
+#define WORTH_MAX     (CATALOG_INDEX_IMPACT_K1 + 1)
+
+static const struct rule {
+	const char *name;
+	float worth; /* the highest, or the only one if is_fixed */
+	float coverage;
+	bool is_fixed;
+	bool is_partial; /* does not make a full match */
+	bool is_translated;
+} rules[] = {
+	[CATALOG_INDEX_WAY_TYPED] = {"as typed", WORTH_MAX, 1},
+	[CATALOG_INDEX_WAY_PART] = {"in part", WORTH_MAX, 0.5f, .is_partial = true},
+	[CATALOG_INDEX_WAY_TRANSLATION] = {"translated", WORTH_MAX, 0.9f, .is_translated = true},
+	[CATALOG_INDEX_WAY_SYNONYM] = {"by a synonym", WORTH_MAX, 0.6f, .is_translated = true},
+	[CATALOG_INDEX_WAY_TEXT] = {"in the text", 2.0f, 1},
+	[CATALOG_INDEX_WAY_NAME] = {"in the member's or publisher's name", 1.6f, 1, true},
+	[CATALOG_INDEX_WAY_TRANSLATED_NAME] = {"translated, in the member's or publisher's name",
+					       1.6f, 1, true, .is_translated = true},
+	[CATALOG_INDEX_WAY_COUNTRY] = {"by country", 1.6f, 1, true},
+	[CATALOG_INDEX_WAY_TIME] = {"by period", 1.8f, 1, true},
+	[CATALOG_INDEX_WAY_UNDATED] = {"undated", 0, 0.3f, true, .is_partial = true},
+};
+
+/* One concept in one window. */
+struct pass {
+	const struct catalog_index_concept *concept;
+	float weight;
+	uint32_t window;
+	uint64_t some[WORDS]; /* slots that have any way */
+	uint64_t met[WORDS];  /* a way that makes a full match */
+	uint64_t own[WORDS];  /* such a way that needs no translation */
+	const char *best;     /* name of the last way that was a slot's best */
+};
+
+static bool has(const uint64_t *bits, uint32_t at)
+{
+	return (bits[at / 64] >> at % 64 & 1) != 0;
+}
+
+static float weight_of(const struct catalog_index_plan *plan,
+		       const struct catalog_index_concept *concept)
+{
+	if (concept->kind == CATALOG_INDEX_CONCEPT_TOPIC)
+		return plan->leaves[concept->leaf].idf;
+	return concept->kind == CATALOG_INDEX_CONCEPT_PLACE ? PLACE_WEIGHT : PERIOD_WEIGHT;
+}
+
+/* The factor of typed words in a listing; hands->spoken is open if the plan has own languages. */
+static float language_factor(const struct catalog_index_hands *hands, uint32_t at)
+{
+	uint32_t own = hands->plan->own;
+	uint32_t set = own != 0 ? catalog_index_columns_languages(&hands->spoken, at) : 0;
+
+	return set != 0 && (set & own) == 0 ? (float)CATALOG_INDEX_PLAN_FOREIGN : 1;
+}
+
+/* About how many listings of the segment meet a way; 0 only if none does. */
+static uint64_t estimate(const struct catalog_index_hands *hands, uint16_t nth)
+{
+	const struct catalog_index_node *node = &hands->plan->nodes[nth];
+	uint64_t count = node->kind == CATALOG_INDEX_NODE_OR ? 0 : hands->segment->slots;
+
+	if (node->kind == CATALOG_INDEX_NODE_LEAF) {
+		enum catalog_index_leaf_kind kind = hands->plan->leaves[node->leaf].kind;
+
+		if (kind == CATALOG_INDEX_LEAF_WORD || kind == CATALOG_INDEX_LEAF_VALUE)
+			return hands->states[node->leaf].postings;
+		return kind == CATALOG_INDEX_LEAF_PHRASE ? hands->states[node->leaf].slot_count
+							 : count;
+	}
+	for (uint16_t at = node->child;
+	     node->kind != CATALOG_INDEX_NODE_NOT && at != CATALOG_INDEX_PLAN_NONE;
+	     at = hands->plan->nodes[at].next) {
+		uint64_t child = estimate(hands, at);
+
+		if (node->kind == CATALOG_INDEX_NODE_OR)
+			count += child;
+		else if (child < count)
+			count = child;
+	}
+	return count;
+}
+
+/* Keep what a way is worth in the slots of bits, where it is the best so far. */
+static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
+		     const struct catalog_index_way *way, const uint64_t *bits)
+{
+	const struct rule *rule = &rules[way->kind];
+	bool typed = way->kind == CATALOG_INDEX_WAY_TYPED || way->kind == CATALOG_INDEX_WAY_PART;
+	float most = rule->worth * pass->weight, scale = typed ? 1 : pass->weight;
+
+	for (uint32_t w = 0; w < WORDS; w++) {
+		for (uint64_t left = bits[w]; left != 0; left &= left - 1) {
+			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
+			struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+			float evidence = most, value;
+
+			if (!rule->is_fixed)
+				evidence = has(scorer->scored, at) ? scorer->scores[at] * scale : 0;
+			if (typed)
+				evidence *= language_factor(scorer->hands, at);
+			value = evidence * way->factor;
+			value = value < most ? value : most;
+			if (!has(pass->some, at))
+				slot->best = slot->best_coverage = slot->best_evidence = 0;
+			if (value >= slot->best) {
+				slot->best = value;
+				pass->best = rule->name;
+			}
+			if (rule->coverage > slot->best_coverage)
+				slot->best_coverage = rule->coverage;
+			if (evidence > slot->best_evidence)
+				slot->best_evidence = evidence;
+		}
+	}
+	catalog_index_bits_or(pass->some, bits);
+	if (!rule->is_partial)
+		catalog_index_bits_or(pass->met, bits);
+	if (!rule->is_partial && !rule->is_translated)
+		catalog_index_bits_or(pass->own, bits);
+}
+
+static int trace_concept(struct catalog_index_scorer *scorer, const struct pass *pass, float value)
+{
+	const struct catalog_index_plan *plan = scorer->hands->plan;
+	const struct catalog_index_concept *concept = pass->concept;
+	struct catalog_span text = {(const uint8_t *)concept->text, concept->text_len};
+	const struct catalog_index_leaf *leaf = &plan->leaves[concept->leaf];
+	bool is_topic = concept->kind == CATALOG_INDEX_CONCEPT_TOPIC;
+	int r;
+
+	if (is_topic && leaf->count > 0)
+		text = (struct catalog_span){plan->terms[leaf->first].bytes,
+					     plan->terms[leaf->first].len};
+	r = catalog_buffer_print(scorer->trace, "%s%.3f (\"%.*s\"",
+				 scorer->trace->len > 0 ? " + " : "", (double)value, (int)text.len,
+				 (const char *)text.bytes);
+	if (r == 0 && is_topic && leaf->meant > 0)
+		r = catalog_buffer_print(scorer->trace, ", corrected to \"%.*s\",",
+					 (int)plan->terms[leaf->first + leaf->meant].len,
+					 (const char *)plan->terms[leaf->first + leaf->meant].bytes);
+	return r != 0 ? r
+		      : catalog_buffer_print(scorer->trace, " %s: %s %.3f, weight in the listing %.3f)",
+					     pass->best, is_topic ? "rarity" : "importance",
+					     (double)pass->weight, (double)(value / pass->weight));
+}
+
+/* Add the best way of each slot to its sums. */
+static int add_concept(struct catalog_index_scorer *scorer, const struct pass *pass)
+{
+	bool is_topic = pass->concept->kind == CATALOG_INDEX_CONCEPT_TOPIC;
+	int r = 0;
+
+	for (uint32_t w = 0; w < WORDS; w++) {
+		for (uint64_t left = pass->some[w]; left != 0; left &= left - 1) {
+			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
+			struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+
+			if (!has(scorer->seen, at))
+				slot->sum = slot->coverage = slot->evidence = 0;
+			/* Rounded, so that the sums do not depend on the order of the concepts. */
+			slot->sum += slot->best + 1024 - 1024;
+			slot->coverage += slot->best_coverage * pass->weight + 1024 - 1024;
+			slot->evidence += is_topic ? slot->best_evidence + 1024 - 1024 : 0;
+			if (scorer->trace != NULL && r == 0)
+				r = trace_concept(scorer, pass, slot->best);
+		}
+	}
+	catalog_index_bits_or(scorer->seen, pass->some);
+	return r;
+}
+
+static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const uint64_t *need,
+			 struct pass *pass)
+{
+	const struct catalog_index_plan *plan = scorer->hands->plan;
+	const struct catalog_index_concepts *concepts = &plan->concepts;
+	uint64_t bits[WORDS];
+
+	pass->concept = &concepts->items[nth];
+	pass->weight = weight_of(plan, pass->concept);
+	memset(pass->some, 0, sizeof pass->some);
+	memset(pass->met, 0, sizeof pass->met);
+	memset(pass->own, 0, sizeof pass->own);
+	for (size_t i = 0; i < concepts->way_count; i++) {
+		const struct catalog_index_way *way = &concepts->ways[i];
+		int r;
+
+		if (way->owner != pass->concept->owner ||
+		    (way->kind == CATALOG_INDEX_WAY_PART &&
+		     concepts->demand != CATALOG_INDEX_DEMAND_ANY) ||
+		    estimate(scorer->hands, way->node) == 0)
+			continue;
+		memset(scorer->scored, 0, sizeof bits);
+		r = scorer->evaluate(scorer->arg, way->node, pass->window, need, bits);
+		if (r != 0)
+			return r;
+		if (!catalog_index_bits_are_none(bits))
+			take_way(scorer, pass, way, bits);
+	}
+	catalog_index_bits_and(scorer->grades.full, pass->met);
+	return add_concept(scorer, pass);
+}
+
+/* Order the topics, the rarest first. Returns their number. */
+static size_t sort_topics(const struct catalog_index_plan *plan,
+			  uint8_t ret_order[CATALOG_INDEX_CONCEPTS_MAX])
+{
+	const struct catalog_index_concepts *concepts = &plan->concepts;
+	size_t count = 0;
+
+	for (size_t i = concepts->mention_count; i < concepts->count; i++) {
+		float weight = weight_of(plan, &concepts->items[i]);
+		size_t at = count++;
+
+		for (; at > 0 && weight_of(plan, &concepts->items[ret_order[at - 1]]) < weight; at--)
+			ret_order[at] = ret_order[at - 1];
+		ret_order[at] = (uint8_t)i;
+	}
+	return count;
+}
+
+/* Narrow bits to the slots that meet enough topic words. */
+static int score_topics(struct catalog_index_scorer *scorer, struct pass *pass, uint64_t *bits)
+{
+	const struct catalog_index_plan *plan = scorer->hands->plan;
+	bool any = plan->concepts.demand == CATALOG_INDEX_DEMAND_ANY;
+	uint8_t order[CATALOG_INDEX_CONCEPTS_MAX];
+	size_t count = sort_topics(plan, order);
+	uint64_t some[WORDS] = {0};
+
+	for (size_t i = 0; i < count && !catalog_index_bits_are_none(bits); i++) {
+		int r = score_concept(scorer, order[i], bits, pass);
+
+		if (r != 0)
+			return r;
+		for (size_t w = 0; w < WORDS; w++)
+			scorer->grades.translated[w] |= pass->met[w] & ~pass->own[w];
+		if (any)
+			catalog_index_bits_or(some, pass->some);
+		else
+			catalog_index_bits_and(bits, pass->met);
+	}
+	if (any && count > 0)
+		catalog_index_bits_and(bits, some);
+	return 0;
+}
+
+/* Score the places and periods. They narrow bits only if nothing else selects results. */
+static int score_mentions(struct catalog_index_scorer *scorer, struct pass *pass, uint64_t *bits,
+			  uint64_t *placed)
+{
+	const struct catalog_index_concepts *concepts = &scorer->hands->plan->concepts;
+	uint64_t some[WORDS] = {0};
+
+	for (size_t i = 0; i < concepts->mention_count && !catalog_index_bits_are_none(bits); i++) {
+		int r = score_concept(scorer, i, bits, pass);
+
+		if (r != 0)
+			return r;
+		catalog_index_bits_or(some, pass->met);
+		if (pass->concept->kind == CATALOG_INDEX_CONCEPT_PLACE)
+			catalog_index_bits_or(placed, pass->met);
+		if (concepts->demand == CATALOG_INDEX_DEMAND_ALL)
+			catalog_index_bits_and(bits, pass->met);
+	}
+	if (concepts->count == concepts->mention_count && !concepts->has_literal)
+		catalog_index_bits_and(bits, some);
+	return 0;
+}
+
+/* Start the sums with the scores of phrases and groups, which were matched before. */
+static int take_literal(struct catalog_index_scorer *scorer, const uint64_t *need)
+{
+	int r = 0;
+
+	for (uint32_t w = 0; w < WORDS; w++) {
+		scorer->seen[w] = scorer->scored[w] & need[w];
+		for (uint64_t left = scorer->seen[w]; left != 0; left &= left - 1) {
+			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
+			float sum = scorer->scores[at] * language_factor(scorer->hands, at);
+
+			scorer->slots[at] = (struct catalog_index_scorer_slot){.sum = sum};
+			if (scorer->trace != NULL)
+				r = catalog_buffer_print(scorer->trace, "%.3f (phrases and groups)",
+							 (double)sum);
+		}
+	}
+	return r;
+}
+
+static int finish(struct catalog_index_scorer *scorer, const uint64_t *bits, const uint64_t *placed)
+{
+	const struct catalog_index_plan *plan = scorer->hands->plan;
+	const struct catalog_index_concepts *concepts = &plan->concepts;
+	struct catalog_index_grades *grades = &scorer->grades;
+	float literal = concepts->has_literal ? PLACE_WEIGHT : 0; /* which is always covered */
+	float weights = literal, thin = 0, coverage = 0, place = 1;
+
+	for (size_t i = 0; i < concepts->count; i++) {
+		weights += weight_of(plan, &concepts->items[i]);
+		if (i >= concepts->mention_count)
+			thin += weight_of(plan, &concepts->items[i]) * (float)CATALOG_INDEX_PLAN_THIN;
+	}
+	for (uint32_t w = 0; w < WORDS; w++) {
+		grades->strong[w] = 0;
+		for (uint64_t left = bits[w]; left != 0; left &= left - 1) {
+			uint32_t bit = (uint32_t)__builtin_ctzll(left), at = w * 64 + bit;
+			struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+
+			if (!has(scorer->seen, at))
+				slot->sum = slot->coverage = slot->evidence = 0;
+			coverage = sqrtf((slot->coverage + literal) / weights);
+			place = concepts->has_place && !has(placed, at) ? PLACE_MISSED : 1;
+			scorer->scores[at] = scorer->last_score = slot->sum * coverage * place;
+			grades->strong[w] |= (uint64_t)(slot->evidence >= thin) << bit;
+		}
+		grades->strong[w] &= grades->full[w];
+		if (!concepts->promotes)
+			grades->strong[w] &= ~grades->translated[w];
+		scorer->scored[w] = bits[w];
+	}
+	if (scorer->trace == NULL)
+		return 0;
+	return catalog_buffer_print(scorer->trace, "] * %.3f (coverage)%s", (double)coverage,
+				    place < 1 ? " * 0.5 (in none of the places)" : "");
+}
+
+int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t window,
+				const uint64_t *need, uint64_t *bits)
+{
+	uint64_t placed[WORDS] = {0};
+	struct pass pass = {.window = window};
+	int r = 0;
+
+	if (scorer->hands->plan->own != 0)
+		r = catalog_index_leaf_open_spoken(scorer->hands, window);
+	memcpy(bits, need, sizeof placed);
+	memset(scorer->grades.full, 0xff, sizeof scorer->grades.full);
+	memset(scorer->grades.translated, 0, sizeof scorer->grades.translated);
+	if (r == 0)
+		r = take_literal(scorer, need);
+	if (r == 0)
+		r = score_topics(scorer, &pass, bits);
+	if (r == 0)
+		r = score_mentions(scorer, &pass, bits, placed);
+	return r == 0 ? finish(scorer, bits, placed) : r;
+}

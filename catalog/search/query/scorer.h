@@ -1,0 +1,46 @@
+/* catalog/search/query/scorer.h - matches and scores the concepts of a question in one window:
+ *
+ *	score = sum(weight * worth) * sqrt(coverage) * (0.5 if places are named and none is met)
+ */
+#ifndef CATALOG_SEARCH_QUERY_SCORER_H
+#define CATALOG_SEARCH_QUERY_SCORER_H
+
+#include <stdint.h>
+
+#include "catalog/base/buffer.h"
+#include "catalog/search/query/leaf.h"
+
+/* Sets of a window's slots. They are valid only for the slots that match. */
+struct catalog_index_grades {
+	uint64_t full[CATALOG_INDEX_LIST_WINDOW_WORDS];       /* meet every concept */
+	uint64_t translated[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* need a translation or synonym */
+	uint64_t strong[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* full, and rank above partial matches */
+};
+
+struct catalog_index_scorer {
+	/* Set by the caller. */
+	struct catalog_index_hands *hands;
+	/* Find which of the needed slots meet a node, and add its scores. Returns 0, -EIO. */
+	int (*evaluate)(void *arg, uint16_t node, uint32_t window, const uint64_t *need,
+			uint64_t *bits);
+	void *arg;
+	float *scores;                /* that evaluate adds to */
+	uint64_t *scored;             /* the slots whose scores are valid */
+	struct catalog_buffer *trace; /* explains the score of a single needed slot; or NULL */
+
+	float last_score; /* of the traced slot */
+	struct catalog_index_grades grades;
+	uint64_t seen[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* the valid slots below */
+	struct catalog_index_scorer_slot {
+		float sum, coverage;
+		float evidence; /* the topics' sum without the factors of translations */
+		float best, best_coverage, best_evidence; /* of the concept in progress */
+	} slots[CATALOG_INDEX_LIST_WINDOW];
+};
+
+/* Find which of the needed slots match, grade them, and replace their scores with the final ones.
+ * Returns 0, -EIO, -ENOMEM. */
+int catalog_index_scorer_window(struct catalog_index_scorer *scorer, uint32_t window,
+				const uint64_t *need, uint64_t *bits);
+
+#endif
