@@ -6,6 +6,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/search/mention/mention.h"
+#include "catalog/search/mention/place.h"
 #include "node/http/page/names.h"
 
 /* A country has the same name as on the other pages, which the operator may have chosen. */
@@ -13,11 +14,14 @@ static void add_place(struct node_page *page, struct node_view *view,
 		      const struct catalog_value *item)
 {
 	const char *code = catalog_value_get_text(item, "code");
+	const struct catalog_place *place = catalog_place_find(code);
 
-	if (strlen(code) == 2)
+	if (place == NULL)
+		node_view_text(view, "place", catalog_value_get_text(item, "text"));
+	else if (catalog_place_kind(place) == CATALOG_PLACE_COUNTRY)
 		node_names_add(page, view, "place", "country", code);
 	else
-		node_view_text(view, "place", catalog_value_get_text(item, "name"));
+		node_view_text(view, "place", catalog_place_name(place, page->locale.tag));
 }
 
 /* The open end of a period is "". */
