@@ -41,6 +41,10 @@ size_t catalog_mention_find(struct catalog_span text, const struct catalog_menti
 		if (end > at && (mention.kind == CATALOG_MENTION_PERIOD || mention.place != NULL)) {
 			mention.at = folded.info[start].offset;
 			mention.len = folded.info[end].offset - mention.at;
+			if (end - start > 2 && folded.info[end - 2].sign == '.' &&
+			    folded.info[end].sign == '.' &&
+			    text.bytes[mention.at + mention.len] == '.')
+				mention.len++; /* "U.S." */
 			ret_mentions[count++] = mention;
 			last_end = end;
 		}

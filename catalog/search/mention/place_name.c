@@ -9,6 +9,8 @@
 #define FOREIGN_LETTERS_MIN       5
 #define FOREIGN_LOWER_LETTERS_MIN 8
 
+#define OWN_COUNTRY_PRIORITY 64
+
 /* One meaning of the text between two positions. */
 struct candidate {
 	const struct catalog_folded *text;
@@ -56,6 +58,33 @@ static size_t count_letters(const struct candidate *c, size_t *ret_upper_count)
 	return count;
 }
 
+/* "in turkey" is enough for a word in lower case; "of turkey" is not. */
+static bool follows_locative(const struct candidate *c)
+{
+	int is_locative = 0;
+
+	(void)catalog_gazetteer_before(c->text, c->start, CATALOG_GAZETTEER_PREPOSITION,
+				       &is_locative); /* the value is enough */
+	return is_locative != 0;
+}
+
+/* "Turkey and Syria", "Jordan & Iraq". */
+static bool precedes_country(const struct candidate *c)
+{
+	const struct catalog_gazetteer_term *term;
+	size_t at = c->end + 1;
+
+	if (at >= c->text->len)
+		return false;
+	term = catalog_gazetteer_at(c->text, at, CATALOG_GAZETTEER_AND);
+	if (term != NULL)
+		at = catalog_folded_skip_space(c->text, at + term->len);
+	else if (c->text->info[c->end].sign != '&')
+		return false;
+	term = catalog_gazetteer_at(c->text, at, CATALOG_GAZETTEER_NAME);
+	return term != NULL && catalog_gazetteer_places[term->value].kind == CATALOG_PLACE_COUNTRY;
+}
+
 /* A name that is also an ordinary word needs evidence from its context. */
 static bool is_ordinary_word_a_place(const struct candidate *c)
 {
@@ -67,18 +96,21 @@ static bool is_ordinary_word_a_place(const struct candidate *c)
 	    (c->languages != 0 || (c->text->bytes[c->start] & 0x80) == 0))
 		return false;
 	if (c->options->is_title && is_country) {
+		if (precedes_country(c))
+			return true;
 		if (is_break(text, c->end))
 			return c->start == 0 || is_break(text, c->start - 1) ||
 			       follows_preposition(c);
 		return !catalog_folded_has(text, next, CATALOG_FOLDED_UPPER) &&
 		       follows_preposition(c);
 	}
-	if (follows_preposition(c))
-		return true;
 	if (!catalog_folded_has(text, c->start, CATALOG_FOLDED_UPPER))
-		return false;
-	/* The capital says nothing at the start of a text, or if every word has one. */
-	return is_country || (c->start > 0 && text->has_lower_word);
+		return follows_locative(c);
+	if (is_country || follows_locative(c))
+		return true;
+	/* The capital says nothing at the start of a text, if every word has one, or in German. */
+	return c->start > 0 && text->has_lower_word &&
+	       c->languages != catalog_gazetteer_language("de");
 }
 
 /* "in French" and "French corpus" are about a language. */
@@ -90,6 +122,13 @@ static bool is_demonym_a_place(const struct candidate *c)
 	       catalog_gazetteer_at(c->text, next, CATALOG_GAZETTEER_LANGUAGE_NOUN) == NULL &&
 	       catalog_gazetteer_before(c->text, c->start, CATALOG_GAZETTEER_LANGUAGE_NOUN, NULL) ==
 		       c->start;
+}
+
+/* The languages that a title is assumed to be in if it states none. */
+static uint64_t widespread_languages(void)
+{
+	return catalog_gazetteer_language("de") | catalog_gazetteer_language("es") |
+	       catalog_gazetteer_language("fr") | catalog_gazetteer_language("pt");
 }
 
 static bool is_place(const struct candidate *c)
@@ -129,6 +168,8 @@ static bool is_place(const struct candidate *c)
 	}
 	if (is_expected)
 		return true;
+	if (c->options->is_title)
+		return c->languages == 0 && is_in_language(c, widespread_languages());
 	if (is_lower || (is_small && c->languages != 0))
 		return letter_count >= FOREIGN_LOWER_LETTERS_MIN;
 	return letter_count >= FOREIGN_LETTERS_MIN;
@@ -144,10 +185,10 @@ static int priority(const struct candidate *c)
 		[CATALOG_PLACE_SUBDIVISION] = 8,
 	};
 
-	return of_kind[c->place->kind] + (is_in_own_country(c) ? 64 : 0) +
+	return of_kind[c->place->kind] + (is_in_own_country(c) ? OWN_COUNTRY_PRIORITY : 0) +
 	       (is_in_language(c, c->languages) ? 4 : 0) +
 	       ((c->term->flags & CATALOG_GAZETTEER_LOCAL) != 0 ? 2 : 0) -
-	       (c->term->role == CATALOG_GAZETTEER_DEMONYM ? 7 : 0);
+	       (c->term->role == CATALOG_GAZETTEER_DEMONYM ? 1 : 0);
 }
 
 /* The end of the word that a name ends, after any suffix; or 0 if the word continues. */
@@ -155,6 +196,10 @@ static size_t word_end(const struct catalog_folded *text, size_t end)
 {
 	const struct catalog_gazetteer_term *suffix;
 
+	if (text->info[end].sign == '\'' && text->bytes[end + 1] == 's' &&
+	    !catalog_folded_has(text, end, CATALOG_FOLDED_SPACED) &&
+	    catalog_folded_has(text, end + 2, CATALOG_FOLDED_BOUNDARY))
+		return end + 2;
 	if (catalog_folded_has(text, end, CATALOG_FOLDED_BOUNDARY))
 		return end;
 	if ((text->bytes[end] & 0x80) == 0)
@@ -195,7 +240,7 @@ static size_t choose(struct candidate *c, const struct catalog_gazetteer_term *t
 		}
 	}
 	/* A title does not say which Georgia it means. */
-	if (c->options->is_title && ordinary_count > 1 && best < 64)
+	if (c->options->is_title && ordinary_count > 1 && best < OWN_COUNTRY_PRIORITY)
 		ret_mention->place = NULL;
 	return best_end;
 }

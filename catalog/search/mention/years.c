@@ -12,7 +12,8 @@
 #define MINGUO_YEAR_MIN   60
 #define MINGUO_YEAR_MAX   130
 
-#define DIGITS_MAX 9
+#define DIGITS_MAX         9
+#define JOINED_LETTERS_MIN 5
 
 struct number {
 	size_t start, end, digits;
@@ -179,8 +180,8 @@ static bool read_year(const struct reader *reader, struct number n, struct catal
 		return false;
 	if (accept_word(text, &ret->end, CATALOG_GAZETTEER_YEAR))
 		return true;
-	/* Chinese titles write a year with 年; 1999 without it is a telephone number. */
-	if (reader->options->is_title && reader->era == 0 &&
+	/* Without 年, numbers such as 1999 in Chinese titles are those of telephone services. */
+	if (reader->options->is_title && reader->era == 0 && ret->from < 2000 &&
 	    catalog_folded_has(text, n.end, CATALOG_FOLDED_UNSPACED) &&
 	    catalog_gazetteer_at(text, n.end, CATALOG_GAZETTEER_TO) == NULL)
 		return false;
@@ -190,7 +191,9 @@ static bool read_year(const struct reader *reader, struct number n, struct catal
 		ret->end = skip_month_and_day(text, n.end);
 	if (text->bytes[ret->end] == 'q' && read_number(text, ret->end + 1).digits == 1)
 		ret->end += 2; /* a quarter */
-	return catalog_folded_has(text, ret->end, CATALOG_FOLDED_BOUNDARY);
+	return catalog_folded_has(text, ret->end, CATALOG_FOLDED_BOUNDARY) ||
+	       (catalog_folded_has(text, ret->end, CATALOG_FOLDED_UPPER) &&
+		catalog_folded_has(text, ret->end + 1, CATALOG_FOLDED_LOWER));
 }
 
 /* Extend a period by its second part: "-2012", "to FY19", "to present". */
@@ -225,6 +228,21 @@ static bool read_range_end(struct reader *reader, bool is_between, struct catalo
 	return true;
 }
 
+/* "2010 onwards", "自104年起".  A single Chinese character may instead start a word: 起火. */
+static bool read_onwards(const struct catalog_folded *text, struct catalog_years *years)
+{
+	size_t start = years->start, end = years->end;
+
+	if (!accept_word(text, &end, CATALOG_GAZETTEER_ONWARDS))
+		return false;
+	if (!accept_before(text, &start, CATALOG_GAZETTEER_FROM, NULL) && end - years->end <= 3 &&
+	    catalog_folded_has(text, end, CATALOG_FOLDED_UNSPACED))
+		return false;
+	years->start = start;
+	years->end = end;
+	return true;
+}
+
 /* Apply the words around a year or decade. */
 static void read_context(struct reader *reader, struct catalog_years *years)
 {
@@ -236,11 +254,8 @@ static void read_context(struct reader *reader, struct catalog_years *years)
 		if (is_between || accept_before(text, &start, CATALOG_GAZETTEER_FROM, NULL) ||
 		    accept_before(text, &start, CATALOG_GAZETTEER_SINCE, NULL))
 			years->start = start;
-	} else if (accept_word(text, &years->end, CATALOG_GAZETTEER_ONWARDS)) {
-		(void)accept_before(text, &years->start, CATALOG_GAZETTEER_FROM,
-				    NULL); /* optional */
-		years->to = CATALOG_MENTION_YEAR_MAX;
-	} else if (accept_before(text, &years->start, CATALOG_GAZETTEER_SINCE, NULL)) {
+	} else if (read_onwards(text, years) ||
+		   accept_before(text, &years->start, CATALOG_GAZETTEER_SINCE, NULL)) {
 		years->to = CATALOG_MENTION_YEAR_MAX;
 	} else if (accept_before(text, &years->start, CATALOG_GAZETTEER_AFTER, NULL)) {
 		years->from = years->to + 1;
@@ -268,6 +283,15 @@ static bool is_other_number(const struct catalog_folded *text, size_t at)
 	       catalog_gazetteer_before(text, at, CATALOG_GAZETTEER_LABEL, NULL) != at;
 }
 
+/* Titles that were file names join a year to a word: "Europawahl2019", but not "IDS2018". */
+static bool follows_word(const struct catalog_folded *text, size_t at)
+{
+	for (size_t i = 1; i <= JOINED_LETTERS_MIN; i++)
+		if (i > at || !catalog_folded_has(text, at - i, CATALOG_FOLDED_LOWER))
+			return false;
+	return true;
+}
+
 static bool read_numeric(struct reader *reader, size_t at, struct catalog_years *ret)
 {
 	const struct catalog_folded *text = reader->text;
@@ -276,7 +300,8 @@ static bool read_numeric(struct reader *reader, size_t at, struct catalog_years 
 
 	if (!accept_before(text, &start, CATALOG_GAZETTEER_ERA, &reader->era))
 		reader->is_fiscal = accept_before(text, &start, CATALOG_GAZETTEER_FISCAL, NULL);
-	if (!catalog_folded_has(text, start, CATALOG_FOLDED_BOUNDARY))
+	if (!catalog_folded_has(text, start, CATALOG_FOLDED_BOUNDARY) &&
+	    !(reader->options->is_title && follows_word(text, start)))
 		return false;
 	if (start == at && read_decade(reader, n, ret))
 		return true;
