@@ -2,7 +2,7 @@
 # those that run fedcatd do.
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
-EXTRA_DIST += %D%/relay.py %D%/recovery.mjs
+EXTRA_DIST += %D%/results_page.py %D%/relay.py %D%/recovery.mjs
 EXTRA_DIST += %D%/via_mock.py %D%/via.sh
 EXTRA_DIST += %D%/websocket_mock.py
 CLI_TESTS = \
@@ -96,6 +96,7 @@ CLI_TESTS = \
 	%D%/test_route_walk.sh \
 	%D%/test_search.sh \
 	%D%/test_security_log.sh \
+	%D%/test_results_page.sh \
 	%D%/test_site.sh \
 	%D%/test_soak.sh \
 	%D%/test_spare.sh \

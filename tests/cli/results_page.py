@@ -1,0 +1,150 @@
+"""Checks the pages of the node that test_results_page.sh starts.  Usage: results_page.py BASE-URL"""
+import html
+import re
+import sys
+import traceback
+import urllib.error
+import urllib.request
+
+RICE = "Rice yield in Kenya, 2015"
+MAIZE = "Yields of maize and rice"
+
+
+def get(target: str, status: int = 200) -> str:
+    try:
+        response = urllib.request.urlopen(sys.argv[1] + target, timeout=60)
+    except urllib.error.HTTPError as error:
+        response = error
+    assert response.status == status, (target, response.status)
+    return re.sub(r"(?s)<(script|style)>.*?</\1>", "", response.read().decode())
+
+
+def text(markup: str) -> str:
+    return " ".join(html.unescape(re.sub(r"<[^>]+>", "", markup)).split())
+
+
+def part(page: str, pattern: str) -> str:
+    match = re.search(pattern, page, re.S)
+    assert match, (pattern, text(page))
+    return match[0]
+
+
+def links(markup: str) -> dict[str, str]:
+    return {text(label): html.unescape(url) for url, label in re.findall(r'(?s)<a href="([^"]*)"[^>]*>(.*?)</a>', markup)}
+
+
+def titles(page: str) -> list[str]:
+    return [text(title) for title in re.findall(r"(?s)<li><h3>(.*?)</h3>", page)]
+
+
+def headline(page: str) -> str:
+    return text(part(page, r"<h1>.*?</h1>"))
+
+
+def fields(form: str) -> dict[str, tuple[str, bool]]:
+    """The value of each field that has one or is marked as invalid, and whether it is marked."""
+    found = re.findall(r'<input[^>]* name="(\w+)"[^>]*?\svalue="([^"]*)"([^>]*)>', form)
+    return {name: (html.unescape(value), 'aria-invalid="true"' in rest)
+            for name, value, rest in found if name != "box" and (value or "aria-invalid" in rest)}
+
+
+def test_every_example_of_the_help_page_works() -> None:
+    full_matches = {
+        "rice yield": [RICE, MAIZE], "rice Kenya 2015": [RICE], '"rice yield"': [RICE], "agri*": ["Agricultural census"],
+        "rice NOT maize": [RICE], "(rice OR maize) AND yield": [RICE, MAIZE], "title:rice": [RICE, MAIZE],
+        "creator:Otieno": [RICE], "publisher:ministry": [RICE], "column:arsenic": ["Village wells"],
+        "country:KE format:csv": [RICE], "time:1990..2000": ["Agricultural census"], "modified:2024-03..": [RICE],
+        "10.5281/zenodo.12345": [RICE],
+    }
+    examples = links(part(get(links(get("/?q=rice"))["Search help"]), r"<table.*</table>"))
+    assert examples.keys() == full_matches.keys()
+    wrong = {}
+    for query, url in examples.items():
+        page, wanted = get(url), full_matches[query]
+        assert fields(part(page, r"<form.*?</form>"))["q"][0] == query
+        if not headline(page).startswith(f"{len(wanted)} ") or set(titles(page)[:len(wanted)]) != set(wanted):
+            wrong[query] = (headline(page), titles(page))
+    assert not wrong, wrong
+
+
+def test_the_examples_of_the_home_page_have_results() -> None:
+    for language in "en", "ar", "zh":
+        examples = links(part(get(f"/?lang={language}"), r'<p class="examples">.*?</p>'))
+        assert len(examples) == 3, examples
+        assert all(titles(get(url)) for url in examples.values()), examples
+
+
+def test_the_reading_of_a_query_is_shown_and_can_be_undone() -> None:
+    page = get("/?q=rice+Kenya+2015")
+    assert "in Kenya 2015" in text(part(page, r'<p class="understood">.*?</p>'))
+    literal = get(links(page)["Search the words only"])
+    assert "Understood as" not in literal and 'name="literal" value="yes"' in literal
+    assert get(links(literal)["Recognise places and years"]) == get("/?q=rice%20Kenya%202015")
+    assert "肯尼亚" in part(get("/?q=rice+Kenya&lang=zh"), r'<p class="understood">.*?</p>')
+    assert "1990 to 1999" in text(get("/?q=census+1990s"))
+    assert "From 1990" in text(get("/?q=census+since+1990"))
+    assert "Understood as" not in get("/?q=rice")
+
+
+def test_translated_hits_are_marked_and_listed_once() -> None:
+    page = get("/?q=hospital&lang=en")
+    assert titles(page) == ["Hospital beds", "Klinik am See"], titles(page)
+    assert page.count('class="translated"') == 1 and page.count("<mark>Klinik</mark>") == 1
+    assert "Results in other languages" not in page
+    page = get("/?q=rain&lang=en")
+    assert titles(page) == ["Regen am See"] and "No datasets match" not in page
+
+
+def test_partial_matches_are_not_counted() -> None:
+    page = get("/?q=maize+census")
+    assert headline(page) == "No exact matches" and len(titles(page)) == 2 and "No datasets match" not in page
+    assert headline(get("/?q=maize+rice")) == "1 dataset"
+    assert "No datasets match" in get("/?q=zzzzzz")
+
+
+def test_a_filter_reports_datasets_without_a_value() -> None:
+    assert "Time period: 1 dataset was left out" in text(get("/?q=rice&from=2010"))
+    assert "left out" not in get("/?q=census&from=2010")
+
+
+def test_a_mistake_keeps_all_input() -> None:
+    cases = {
+        "from=01/2015&to=2020&purpose=research": {"from": ("01/2015", True), "to": ("2020", False),
+                                                  "purpose": ("research", False)},
+        "from=2020&to=2010": {"from": ("2020", True), "to": ("2010", True)},
+        "west=1&south=x&east=3&since=soon": {"west": ("1", False), "south": ("x", True), "east": ("3", False),
+                                             "north": ("", True), "since": ("soon", True)},
+        "purpose=research&where=1": {"purpose": ("research", False), "where": ("1", True)},
+        "country=%22Narnia&time=1990..2000": {"country": ('"Narnia', True), "from": ("1990", False), "to": ("2000", False)},
+    }
+    kept = {"q": ("rice", False), "format": ("csv", False)}
+    for parameters, wanted in cases.items():
+        page = get(f"/?q=rice&format=csv&{parameters}", 400)
+        found = fields(part(page, r'<details class="refine" open>.*?</form>'))
+        assert found == {**kept, **wanted}, (parameters, found)
+        assert 'id="problem"' in page
+        search_box = fields(part(page, r"<form.*?</form>"))
+        assert search_box.keys() - {"usage", "time"} == kept.keys(), search_box
+    assert fields(part(get("/?q=r*", 400), r"<form.*?</form>")) == {"q": ("r*", True)}
+
+
+def test_names_are_in_the_readers_order() -> None:
+    for language, wanted in ("en", "Belgium Institut Germany Église Zentrum"), ("fr", "Allemagne Église Zentrum Belgique Institut"):
+        names = re.findall(r'(?s)<th scope="row.*?</th>', get(f"/members?lang={language}"))
+        assert " ".join(map(text, names)) == wanted, names
+
+
+def main() -> int:
+    failed = 0
+    for name, test in list(globals().items()):
+        if name.startswith("test_"):
+            try:
+                test()
+            except AssertionError:
+                failed += 1
+                traceback.print_exc(limit=-1)
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

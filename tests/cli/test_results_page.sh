@@ -1,0 +1,29 @@
+#!/bin/sh
+# The results, home and help pages, with and without keywords, places and dictionaries.
+. "${srcdir:?}/tests/cli/nodes.sh"
+
+fedcat federation create Test --out federation --member 'a=Zentrum,country=DE' --member 'b=Église,country=DE' \
+	--member 'c=Institut,country=BE' >/dev/null || fail "no federation"
+cat >data.json <<-'END'
+	{"dataset": [
+	{"identifier": "https://doi.org/10.5281/zenodo.12345", "title": "Rice yield in Kenya, 2015", "language": ["en"],
+	 "publisher": {"name": "Ministry of Food"}, "creator": {"name": "Grace Otieno"}, "modified": "2024-05-01",
+	 "distribution": [{"downloadURL": "https://example.org/rice.csv", "mediaType": "text/csv"}]},
+	{"identifier": "maize", "title": "Yields of maize and rice", "modified": "2020-01-01", "language": ["en"]},
+	{"identifier": "census", "title": "Agricultural census", "temporal": "1995-01-01/1996-12-31", "language": ["en"]},
+	{"identifier": "beds", "title": "Hospital beds", "description": "Not a Klinik.", "language": ["en"]},
+	{"identifier": "klinik", "title": "Klinik am See", "language": ["de"]},
+	{"identifier": "regen", "title": "Regen am See", "language": ["de"]}
+	]}
+END
+cat >datapackage.json <<-'END'
+	{"name": "wells", "title": "Village wells", "resources": [{"name": "wells", "path": "https://example.org/wells.tsv",
+	 "schema": {"fields": [{"name": "arsenic", "type": "number"}]}}]}
+END
+for file in data.json datapackage.json; do
+	fedcat publish "$file" --dir "$(dir a)" --force-new-log >/dev/null 2>&1 || fail "cannot publish $file"
+done
+printf '%s\t%s\n' hospital Klinik rain Regen >our-eng-deu.tsv
+fedcat dictionary add our-eng-deu.tsv --dir "$(dir a)" >/dev/null || fail "cannot add the dictionary"
+start a --peers=
+python3 "$srcdir/tests/cli/results_page.py" "http://$(address http a)" || fail "the pages are wrong"
