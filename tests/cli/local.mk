@@ -42,6 +42,7 @@ CLI_TESTS = \
 	%D%/test_demo.sh \
 	%D%/test_dictionary.sh \
 	%D%/test_dictionary_install.sh \
+	%D%/test_known_words.sh \
 	%D%/test_translated_feed.sh \
 	%D%/test_docs.sh \
 	%D%/test_edition.sh \

@@ -291,7 +291,7 @@ cat >life.json <<-'END'
 	{"@type": "dcat:Catalog", "dataset": [
 	{"identifier": "fr-life", "title": {"fr": "Suivi de la biodiversité"}, "language": ["fr"]},
 	{"identifier": "fr-library", "title": {"fr": "Bibliothèques"}, "language": ["fr"]},
-	{"identifier": "fr-desk", "title": {"fr": "Le bureau des élèves"}, "language": ["fr"]}
+	{"identifier": "fr-desk", "title": {"fr": "Le pupitre des élèves"}, "language": ["fr"]}
 	]}
 END
 expect 0 fedcat publish life.json --rejects 0
@@ -302,7 +302,7 @@ others "fr-life" biodiversity --lang en
 
 # Some dictionaries give an Arabic noun with its article: it is as good as without, and better than another word.
 printf '%s\t%s\n' 'المكتبة' library 'مكتبي' desk >library-ara-eng.tsv
-printf '%s\t%s\n' library bibliothèque desk bureau >library-eng-fra.tsv
+printf '%s\t%s\n' library bibliothèque desk pupitre >library-eng-fra.tsv
 expect 0 fedcat dictionary add library-ara-eng.tsv library-eng-fra.tsv
 expect 0 fedcat search مكتبة --lang ar --json
 [ "$(jq -r '.others.hits[0].id' out)" = fr-library ] || fail "a library in Arabic: $(cat out)"

@@ -44,7 +44,7 @@ install() {
 }
 
 expect 2 install en
-expect 2 install fr no-such-language
+expect 2 install fr nonsense
 expect 3 install zh
 says out CC-CEDICT
 expect 0 install French --dry-run

@@ -53,6 +53,19 @@ static void test_every_type_reads_and_writes(void **state)
 	assert_rewritten("\"\"", "\"\"");
 }
 
+static void test_invalid_utf8_is_replaced(void **state)
+{
+	struct catalog_value *value = catalog_value_new_string("\xbe\"é\xe2\x82");
+	struct catalog_buffer buffer = {0};
+
+	(void)state;
+	assert_int_equal(catalog_json_write(value, CATALOG_JSON_COMPACT, &buffer), 0);
+	assert_int_equal(catalog_buffer_append(&buffer, "", 1), 0);
+	assert_string_equal((const char *)buffer.bytes, "\"\ufffd\\\"é\ufffd\ufffd\"");
+	catalog_buffer_close(&buffer);
+	catalog_value_free(value);
+}
+
 static void test_indented_text_is_for_people(void **state)
 {
 	struct catalog_value *value = read_text("{\"a\":[1,{}],\"b\":{\"c\":null}}");
@@ -330,6 +343,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_every_type_reads_and_writes),
+		cmocka_unit_test(test_invalid_utf8_is_replaced),
 		cmocka_unit_test(test_indented_text_is_for_people),
 		cmocka_unit_test(test_control_characters_are_escaped_and_others_are_not),
 		cmocka_unit_test(test_each_character_is_read_again_wherever_it_stands),

@@ -1,0 +1,40 @@
+#!/bin/sh
+# Words that the dictionaries know are not corrected, typing errors are, and explanations are valid text.
+set -eu
+. "${srcdir:?}/tests/cli/lib.sh"
+found
+export FEDCAT_DIR="$work/hd/nbs"
+cat >data.json <<-'END'
+	{"@type": "dcat:Catalog", "dataset": [
+	{"identifier": "cars", "title": "Garage spaces", "language": ["en"]},
+	{"identifier": "roads", "title": "Traffic accidents", "language": ["en"]},
+	{"identifier": "bins", "title": "Household waste", "language": ["en"]},
+	{"identifier": "urn:x:care-1", "title": {"de": "Kitas"}, "language": ["de"]}
+	]}
+END
+expect 0 fedcat publish data.json --rejects 0
+
+# corrects TO ARGUMENTS...: the search reports that correction; null for none.
+corrects() {
+	to=$1
+	shift
+	expect 0 fedcat search "$@" --json
+	[ "$(jq -r .did_you_mean out)" = "$to" ] || fail "$* is not corrected to $to: $(cat out)"
+}
+corrects garage garbage --lang en
+printf '%s\t%s\n' garbage Abfall waste Abfall accident Unfall >terms-eng-deu.tsv
+printf '%s\t%s\n' traffic trafic >terms-eng-fra.tsv
+expect 0 fedcat dictionary add terms-eng-deu.tsv terms-eng-fra.tsv
+corrects null garbage --lang en
+corrects null garbage
+corrects null garbage --lang en --no-translate
+corrects garage garagge --lang en
+corrects "garbage spaces" garbage spcaes --lang en
+corrects "traffic accidents" trafic accidents --lang en
+corrects null trafic --lang fr
+
+expect 0 fedcat search Kitas --lang de --explain --json
+jq -r '.hits[0].explanation' out >explanation
+says explanation 'whole title "Kitas"'
+expect 0 fedcat search urn:x:care-1 --explain --json
+jq -e '.hits[0].explanation | test("^[ -~]+$")' out >/dev/null || fail "binary in the explanation: $(cat out)"
