@@ -159,6 +159,9 @@ UNIT_TESTS += %D%/search/index/test_detect
 UNIT_TESTS += %D%/search/index/test_text
 %C%_search_index_test_text_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/search/mention/test_mention
+%C%_search_mention_test_mention_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/search/index/test_windows
 %C%_search_index_test_windows_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/search/index/test_words

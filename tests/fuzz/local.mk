@@ -92,6 +92,10 @@ FUZZ_TARGETS += %D%/fuzz_mcp
 %C%_fuzz_mcp_SOURCES = %D%/fuzz_mcp.c $(FUZZ_MAIN)
 %C%_fuzz_mcp_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_mention
+%C%_fuzz_mention_SOURCES = %D%/fuzz_mention.c $(FUZZ_MAIN)
+%C%_fuzz_mention_LDADD = $(CATALOG) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_message
 %C%_fuzz_message_SOURCES = %D%/fuzz_message.c $(FUZZ_MAIN)
 %C%_fuzz_message_LDADD = $(GOSSIP) $(FUZZ_ENGINE)

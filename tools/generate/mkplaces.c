@@ -97,7 +97,8 @@ static const char *element_name(const char *line, bool has_remarks)
 	if (name == NULL || strstr(name, "↑") != NULL)
 		return NULL;
 	name = replace(replace(replace(name, "²", ""), "³", ""), "¹", "");
-	name = replace(replace(name, "（", "<"), "،", "<");
+	if (has_remarks)
+		name = replace(replace(name, "（", "<"), "،", "<");
 	for (size_t len = strcspn(name, "<"); len > 0; len--) {
 		char text[LINE_BYTES];
 
