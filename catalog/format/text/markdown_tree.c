@@ -12,7 +12,7 @@
 #define WORK_MIN          20000
 #define WORK_PER_BYTE_MAX 24
 #define WORK_PER_CELL     20
-#define DEPTH_MAX         64  /* of lists and quotations */
+#define DEPTH_MAX         128 /* of lists and quotations */
 #define CODE_LINE_MAX     120 /* bytes; a longer indented line is a paragraph */
 
 /* What the scan knows of one line. */
@@ -23,7 +23,7 @@ struct line {
 
 /* What it knows of the lines since the last blank one. */
 struct block {
-	uint64_t len, openers, columns;
+	uint64_t len, openers, cells, columns;
 	bool has_definition;
 };
 
@@ -87,19 +87,20 @@ static bool is_affordable(const char *text, size_t len)
 			block = (struct block){0};
 		block.len += line.len;
 		block.openers += line.brackets + line.tags;
+		block.cells += line.bars + 1;
 		block.has_definition = block.has_definition || line.has_definition;
 		if (block.has_definition)
 			definitions_len = greater(definitions_len, block.len);
 		brackets += line.brackets;
-		depth = greater(depth, line.depth < DEPTH_MAX ? line.depth : DEPTH_MAX);
-		if (line.depth > DEPTH_MAX * 2)
+		depth = greater(depth, line.depth);
+		if (depth > DEPTH_MAX)
 			return false;
 		/* Each line visits the open containers, and each opener may scan its block. */
 		work += 2 * depth + block.openers * line.len / 64;
 		/* A row of hyphens makes the parser split the whole paragraph into cells. */
 		if (line.is_delimiter) {
 			block.columns = greater(block.columns, line.bars + 1);
-			work += 3 * block.len;
+			work += 3 * block.len + WORK_PER_CELL * block.cells;
 		}
 		/* Short rows are filled up with empty cells. */
 		work += WORK_PER_CELL * block.columns + line.bars * line.bars / 8;

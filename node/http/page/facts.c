@@ -19,11 +19,12 @@
 #include "node/http/page/report.h"
 #include "node/http/page/terms.h"
 
-#define TERMS_MAX    40 /* keywords, themes: of each */
-#define CONTACTS_MAX 5
-#define PERIODS_MAX  5
-#define PHRASE_MAX   100 /* bytes of a creator's name that are searched for */
-#define SITE_MAX     253 /* bytes of a host name */
+#define TERMS_MAX     40 /* keywords, themes: of each */
+#define CONTACTS_MAX  5
+#define PERIODS_MAX   5
+#define FREQUENCY_MAX 40  /* bytes of a frequency below the title */
+#define PHRASE_MAX    100 /* bytes of a creator's name that are searched for */
+#define SITE_MAX      253 /* bytes of a host name */
 
 /* The list of facts, and the listing that they describe. */
 struct facts {
@@ -152,6 +153,23 @@ void node_facts_add_contacts(struct node_view *view, const struct catalog_value 
 
 /* --- when --------------------------------------------------------------------------------- */
 
+/* A sentence about updates stands among the facts, not below the title. */
+static bool is_long_frequency(const char *frequency)
+{
+	return strlen(frequency) > FREQUENCY_MAX &&
+	       catalog_frequency_find(frequency, strlen(frequency)) == NULL;
+}
+
+static void add_long_frequency(const struct facts *facts)
+{
+	const char *frequency = catalog_value_get_text(facts->listing, "frequency");
+	const struct catalog_value *value;
+
+	if (is_long_frequency(frequency))
+		node_view_text(node_view_list(add_fact(facts, "frequency", &value), "names"), NULL,
+			       frequency);
+}
+
 /* How often the dataset is updated, and when it last was. */
 static void add_updates(const struct node_page *page, const struct catalog_value *listing)
 {
@@ -162,7 +180,7 @@ static void add_updates(const struct node_page *page, const struct catalog_value
 
 	if (modified[0] == '\0')
 		modified = catalog_value_get_text(listing, "issued");
-	if (strcasecmp(frequency, "unknown") == 0)
+	if (strcasecmp(frequency, "unknown") == 0 || is_long_frequency(frequency))
 		frequency = "";
 	if (frequency[0] == '\0' && modified[0] == '\0')
 		return;
@@ -415,6 +433,7 @@ void node_facts_add(struct node_page *page, const struct catalog_value *show)
 	add_agents(&facts, "creator");
 	fact = add_fact(&facts, "contact", &contacts);
 	node_facts_add_contacts(fact, contacts);
+	add_long_frequency(&facts);
 	add_periods(&facts);
 	add_places(&facts);
 	add_themes(&facts);

@@ -122,12 +122,23 @@ static void write_link(struct node_html *html, cmark_node *node, bool is_begin)
 /* Whether a line only ends since it was full: a short one was meant to end. */
 static bool is_wrapped(cmark_node *line_break)
 {
-	cmark_node *before = cmark_node_previous(line_break);
-	const char *line = before != NULL && cmark_node_get_type(before) == CMARK_NODE_TEXT
-				   ? cmark_node_get_literal(before)
-				   : NULL;
+	size_t len = 0;
 
-	return line != NULL && strlen(line) >= FULL_LINE;
+	for (cmark_node *node = cmark_node_previous(line_break);
+	     node != NULL && len < FULL_LINE && cmark_node_get_type(node) != CMARK_NODE_SOFTBREAK &&
+	     cmark_node_get_type(node) != CMARK_NODE_LINEBREAK;
+	     node = cmark_node_previous(node)) {
+		cmark_node *child = cmark_node_first_child(node);
+		const char *text = cmark_node_get_literal(child != NULL ? child : node);
+		const char *url = cmark_node_get_url(node);
+
+		len += text != NULL ? strlen(text) : 0;
+		/* A line that ends with a link is mostly an item of a list. */
+		if (url != NULL && cmark_node_next(node) == line_break)
+			return false;
+		len += url != NULL ? strlen(url) : 0;
+	}
+	return len >= FULL_LINE;
 }
 
 /* The only way to break a line in a cell. */

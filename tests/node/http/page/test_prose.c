@@ -29,6 +29,9 @@ static void test_markdown_is_shown(void **state)
 		{"This line has as many words in it as there is room for in it,\nand goes on.",
 		 "<p>This line has as many words in it as there is room for in it,\nand goes "
 		 "on.</p>\n"},
+		{"The [mission](https://example.org/missions/sentinel-2/overview) is\nnew.",
+		 "<p>The " LINK "https://example.org/missions/sentinel-2/overview\">mission</a> "
+		 "is\nnew.</p>\n"},
 		{"[here](https://example.org/)",
 		 "<p>" LINK "https://example.org/\">here</a></p>\n"},
 		{"See https://example.org/a_b.",
