@@ -98,6 +98,7 @@ CLI_TESTS = \
 	%D%/test_search.sh \
 	%D%/test_security_log.sh \
 	%D%/test_results_page.sh \
+	%D%/test_copies.sh \
 	%D%/test_site.sh \
 	%D%/test_soak.sh \
 	%D%/test_spare.sh \
