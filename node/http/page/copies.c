@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/http/page/order.h"
 
 static bool is_equal(const struct catalog_value *a, const struct catalog_value *b, const char *key)
 {
@@ -75,7 +76,7 @@ static void add_same_title(const struct node_page *page, struct node_view *view,
 	node_view_copy(view, like, "count");
 }
 
-void node_page_copies_add(const struct node_page *page, struct node_view *view,
+void node_page_copies_add(struct node_page *page, struct node_view *view,
 			  const struct catalog_value *copies, const struct catalog_value *hits)
 {
 	struct node_view *list = node_view_list(view, "copies");
@@ -89,4 +90,5 @@ void node_page_copies_add(const struct node_page *page, struct node_view *view,
 		add_same_title(page, view,
 			       catalog_value_get(node_page_copies_get(hits, copy), "like"));
 	}
+	node_order_by_name(page, list, "member_title");
 }

@@ -15,7 +15,7 @@ void node_page_copies_fold(const struct node_page *page, const struct catalog_va
 			   bool ret_folded[NODE_SEARCH_HITS_MAX]);
 
 /* Add "copies", for copies.html.  hits is the list that the page shows, or NULL. */
-void node_page_copies_add(const struct node_page *page, struct node_view *view,
+void node_page_copies_add(struct node_page *page, struct node_view *view,
 			  const struct catalog_value *copies, const struct catalog_value *hits);
 
 /* The element of a list of hits or copies with the same member and id as listing; NULL if there is

@@ -193,7 +193,7 @@ static void try_titles(struct examples *examples, const struct catalog_value *fo
 	}
 }
 
-/* Use the listings in a language, and the keywords in its script. */
+/* Try the keywords of the listings in a language, if they are in its script. */
 static void try_language(struct examples *examples, const struct node_words *words)
 {
 	const char *tag = words->tag;
@@ -206,7 +206,6 @@ static void try_language(struct examples *examples, const struct node_words *wor
 		       tag); /* it fits */
 	found = search(examples, "", "keyword", language);
 	try_keywords(examples, found, is_latin(node_words_text(words, NODE_WORDS("Search"))));
-	try_titles(examples, found);
 	catalog_value_free(found);
 }
 

@@ -1,8 +1,9 @@
 /* node/http/page/order.h - sorts the lists of a page in the alphabetical order of the reader's
  * language.
  *
- * The items are maps, and path names a text in each, such as "name" or "member.title".  Items
- * without that text come last, and equal items keep their order.  list may be NULL.
+ * The items are maps, and path names a text in each, such as "name" or "member.title"; it is ""
+ * for a list of texts.  Items without that text come last, and equal items keep their order.  list
+ * may be NULL.
  */
 #ifndef NODE_HTTP_PAGE_ORDER_H
 #define NODE_HTTP_PAGE_ORDER_H
