@@ -43,6 +43,7 @@ CLI_TESTS = \
 	%D%/test_dictionary.sh \
 	%D%/test_dictionary_install.sh \
 	%D%/test_known_words.sh \
+	%D%/test_interfaces.sh \
 	%D%/test_translated_feed.sh \
 	%D%/test_docs.sh \
 	%D%/test_edition.sh \
@@ -127,7 +128,7 @@ check_PROGRAMS += %D%/later
 check_PROGRAMS += %D%/route_table
 %C%_route_table_SOURCES = %D%/route_table.c
 %C%_route_table_LDADD = $(NODE)
-EXTRA_DIST += %D%/route_walk.py %D%/prefix_walk.py %D%/hosting.py %D%/slow_uploads.py %D%/signing.py
+EXTRA_DIST += %D%/interfaces.py %D%/route_walk.py %D%/prefix_walk.py %D%/hosting.py %D%/slow_uploads.py %D%/signing.py
 # What test_bad_disk.sh preloads.
 check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c

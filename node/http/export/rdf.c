@@ -294,15 +294,35 @@ static int write_walk(struct page *page, struct catalog_txn *txn)
 /* --- pages of a search ---------------------------------------------------------------------- */
 
 static int print_search(const struct page *page, const struct node_http_search *search,
-			const char *cursor, struct catalog_buffer *url)
+			const char *name, const char *value, struct catalog_buffer *url)
 {
-	const struct node_http_search_change change = {"cursor", cursor};
+	const struct node_http_search_change change = {name, value};
 	int r = catalog_buffer_print(url, "%s", page->context->base);
 
 	if (r == 0)
 		r = node_http_search_target(search, page->context->request->route->path, &change, 1,
 					    url);
 	return r < 0 ? r : catalog_buffer_append(url, "", 1);
+}
+
+/* The address of the next page, if there is one.  The list of translated matches has no cursor. */
+static int print_next(struct page *page, const struct node_http_search *search,
+		      const struct catalog_value *answer)
+{
+	const char *translate = node_http_search_get(search, "translate");
+	const char *cursor = catalog_value_text(catalog_value_get(answer, "cursor"));
+	uint64_t count = catalog_value_count(catalog_value_get(answer, "hits"));
+	uint64_t next = catalog_value_get_count(answer, "offset") + count;
+	char offset[24];
+
+	if (count == 0)
+		return 0;
+	if (translate == NULL || strcmp(translate, "only") != 0)
+		return cursor != NULL ? print_search(page, search, "cursor", cursor, &page->next) : 0;
+	if (next >= catalog_value_get_count(answer, "total"))
+		return 0;
+	(void)snprintf(offset, sizeof offset, "%" PRIu64, next); /* it fits */
+	return print_search(page, search, "offset", offset, &page->next);
 }
 
 static int write_hit(struct page *page, const struct catalog_value *hit)
@@ -334,7 +354,7 @@ static int write_search(struct page *page)
 	const struct catalog_value *hits;
 	struct catalog_value *answer = NULL;
 	struct node_http_search search;
-	const char *cursor;
+	const char *place;
 	int r;
 
 	if (parameter(page, "modified_since") != NULL || parameter(page, "after") != NULL)
@@ -354,12 +374,12 @@ static int write_search(struct page *page)
 				      "the search results are incomplete; try again later");
 	}
 	hits = catalog_value_get(answer, "hits");
-	cursor = catalog_value_text(catalog_value_get(answer, "cursor"));
-	r = print_search(page, &search, parameter(page, "cursor"), &page->self);
+	place = parameter(page, "cursor") != NULL ? "cursor" : "offset";
+	r = print_search(page, &search, place, parameter(page, place), &page->self);
 	if (r == 0)
-		r = print_search(page, &search, NULL, &page->first);
-	if (r == 0 && cursor != NULL && catalog_value_count(hits) > 0)
-		r = print_search(page, &search, cursor, &page->next);
+		r = print_search(page, &search, place, NULL, &page->first);
+	if (r == 0)
+		r = print_next(page, &search, answer);
 	page->view = (struct catalog_export_page){
 		.self = (const char *)page->self.bytes,
 		.first = (const char *)page->first.bytes,

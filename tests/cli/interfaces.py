@@ -1,0 +1,215 @@
+"""Ask the same questions through every interface, and compare the listings.
+
+    interfaces.py            print the listings to publish
+    interfaces.py URL DIR    test the node that has them
+"""
+import csv
+import html
+import io
+import json
+import re
+import subprocess
+import sys
+import urllib.parse
+import urllib.request
+from typing import Any, Iterator
+from xml.etree import ElementTree
+
+Json = dict[str, Any]
+Query = dict[str, str]
+ATOM = "{http://www.w3.org/2005/Atom}"
+GAUGES = 1100  # Their export exceeds what the server buffers before it streams.
+
+
+def listings() -> Iterator[Json]:
+    def one(name: str, title: str, lang: str = "en", **more: Any) -> Json:
+        return {"id": name, "listing": {"title": {lang: title}, "language": [lang], **more}}
+
+    for i in range(12):
+        yield one(f"tw{i}", f"Traffic accidents on road t{i}, {2010 + i}", spatial=[{"country": "TW"}],
+                  theme=["Transport"])
+        yield one(f"fr{i}", f"Traffic accidents on road f{i}", spatial=[{"country": "FR"}])
+        yield one(f"en{i}", f"Hospital in town e{i}", theme=["Health"])
+    for i in range(130):
+        yield one(f"de{i}", f"Krankenhaus der Stadt d{i}", "de")
+    yield one("word", "Accidents of ships", description={"en": "One is named Taiwan."})
+    yield one("rice", "Rice yield", identifier=["10.5072/rice"],
+              distribution=[{"downloadURL": "https://example.org/a.csv"}, {"accessURL": "https://example.org/b"}])
+    yield one("=1+1", "Rice prices",
+              distribution=[{"downloadURL": f"https://example.org/{i:0380}"} for i in range(100)])
+    for i in range(GAUGES):
+        yield one(f"g{i}", f"River gauge s{i}", distribution=[{"downloadURL": f"https://example.org/{i:0990}"}])
+
+
+def get(target: str, browser: str = "") -> str:
+    request = urllib.request.Request(urllib.parse.urljoin(NODE, target),
+                                     headers={"Accept-Language": browser} if browser else {})
+    with urllib.request.urlopen(request, timeout=120) as response:
+        return response.read().decode("utf-8-sig")
+
+
+def url(path: str, query: Query) -> str:
+    return path + "?" + urllib.parse.urlencode(query)
+
+
+def link(page: str, path: str) -> str:
+    return html.unescape(re.findall(f'href="({re.escape(path)}[^"]*)"', page)[-1])
+
+
+def last(address: str, separator: str = "/") -> str:
+    return urllib.parse.unquote(address.rsplit(separator, 1)[1])
+
+
+def command(*words: str, stdin: str = "") -> str:
+    return subprocess.run(["fedcat", *words, "--dir", DIR], input=stdin, text=True, check=True,
+                          stdout=subprocess.PIPE).stdout
+
+
+def by_page(page: str) -> list[str]:
+    ids: list[str] = []
+    while True:
+        main = page.split('<section class="others"')[0]
+        ids += [last(html.unescape(a)) for a in re.findall(r'<h3><a[^>]*href="(/listing/[^"?]*)', main)]
+        following = re.search(r'<a rel="next"[^>]*href="([^"]*)"', page)
+        if not following:
+            return ids
+        page = get(html.unescape(following[1]), "en")
+
+
+def by_cursor(interface: str, query: Query, target: str) -> tuple[list[str], Json]:
+    """Return the ids of all pages, and the first answer."""
+    answers: list[Json] = []
+    while not answers or answers[-1].get("cursor"):
+        place = {"cursor": answers[-1]["cursor"]} if answers else {}
+        if interface == "api":
+            answer = json.loads(get(target + "&" + urllib.parse.urlencode({"limit": 7, **place})))
+        elif interface == "mcp":
+            call = {"name": "search_datasets", "arguments": {**query, **place, "lang": "en", "limit": 20}}
+            message = json.dumps({"jsonrpc": "2.0", "id": 1, "method": "tools/call", "params": call})
+            answer = json.loads(command("mcp", stdin=message))["result"]["structuredContent"]
+            assert not {h["id"] for h in answer["hits"]} & {h["id"] for h in answer.get("in_other_languages", [])}
+        else:
+            flags = {"literal": "--literal", "translate": "--no-translate"}
+            options = [flags.get(k, f"--{k}={v}") for k, v in {**query, **place}.items() if k != "q"]
+            answer = json.loads(command("search", query["q"], *options, "--lang=en", "--limit=50", "--json"))
+        answers.append(answer)
+    return [hit["id"] for answer in answers for hit in answer["hits"]], answers[0]
+
+
+def by_csv(target: str) -> list[str]:
+    return [last(row["url"]) for row in csv.DictReader(io.StringIO(get(target)))]
+
+
+def by_dcat(target: str) -> list[str]:
+    ids: list[str] = []
+    while target:
+        triples = get(target.replace("/catalog.jsonld", "/catalog.nt"))
+        ids += [last(a, ":") for a in re.findall(r"^<([^>]*)> <[^>]*#type> <[^>]*dcat#Dataset>", triples, re.M)]
+        target = "".join(re.findall(r'hydra/core#next> [<"]([^>"]*)', triples))
+    return ids
+
+
+def by_json_feed(target: str) -> list[str]:
+    ids: list[str] = []
+    while target:
+        feed = json.loads(get(target, "sw"))
+        ids += [last(item["id"], ":") for item in feed["items"]]
+        target = feed.get("next_url", "")
+    return ids
+
+
+def by_atom(target: str) -> list[str]:
+    ids: list[str] = []
+    while target:
+        feed = ElementTree.fromstring(get(target))
+        ids += [last(entry.findtext(ATOM + "id", ""), ":") for entry in feed.iter(ATOM + "entry")]
+        target = "".join(a.attrib["href"] for a in feed.findall(ATOM + "link[@rel='next']"))
+    return ids
+
+
+def compare(**query: str) -> tuple[list[str], Json]:
+    """Compare everything with the page.  Only the browser tells the page its language."""
+    page = get(url("/", query), "en")
+    ids = by_page(page)
+    assert ids and len(set(ids)) == len(ids), (query, ids)
+    found = {name: by_cursor(name, query, link(page, "/api/v1/search")) for name in ("api", "mcp", "command")}
+    first = found["api"][1]
+    for name, (got, answer) in found.items():
+        assert got == ids, (query, name, got, ids)
+        assert answer["total"] + answer.get("more", 0) == len(ids), (query, name, answer)
+        for key in "total", "more", "understood", "left_out":
+            assert (answer.get(key) or None) == (first.get(key) or None), (query, name, key)
+    assert by_csv(link(page, "/search.csv")) == ids, query
+    assert get(link(page, "/search.bib")).count("@misc{") == len(ids), query
+    assert by_dcat(link(page, "/catalog.jsonld")) == ids, query
+    for got in by_json_feed(link(page, "/feed.json")), by_atom(link(page, "/feed.atom")):
+        assert sorted(got) == sorted(ids), (query, got, ids)
+    assert len(by_json_feed(url("/feed.json", {**query, "lang": "en"}))) == first["total"], query
+    return ids, first
+
+
+def test_questions() -> None:
+    ids, answer = compare(q="accidents Taiwan")
+    assert {"tw0", "fr0"} <= set(ids) and answer["understood"][0]["code"] == "TW", answer
+    ids, answer = compare(q="accidents Taiwan", literal="yes")
+    assert ids[0] == "word" and not answer["understood"], answer
+    ids, answer = compare(q="traffic accidents 2014-2016")
+    assert set(ids[:3]) == {"tw4", "tw5", "tw6"}, ids
+    ids, answer = compare(q="hospital")
+    assert len(ids) == 142, ids
+    ids, answer = compare(q="hospital", translate="no")
+    assert len(ids) == 12, ids
+    ids, answer = compare(q="rice yield")
+    assert (answer["total"], answer["more"]) == (1, 1), answer
+    assert compare(q="the acidents")[1]["total"] == 25
+    ids, answer = compare(q="accidents", time="2010..2011")
+    assert sorted(ids) == ["tw0", "tw1"] and answer["left_out"]["time"] == 13, answer
+
+
+def test_command() -> None:
+    text = command("search", "accidents Taiwan 2015", "--time=2010..", "--lang=en")
+    assert "Understood: in Taiwan; 2015." in text and "The time filter left out" in text, text
+    shown = re.findall(r"nbs/\w+", command("search", "hospital", "--lang=en", "--limit=100", "--others=100"))
+    assert len(shown) == len(set(shown)) >= 100, shown
+
+
+def test_ckan_is_literal() -> None:
+    def count(q: str) -> int:
+        return json.loads(get(url("/api/3/action/package_search", {"q": q, "rows": "0"}), "en"))["result"]["count"]
+
+    assert (count("hospital"), count("accidents Taiwan")) == (12, 1)
+
+
+def test_exports() -> None:
+    assert len(set(by_csv("/search.csv?q=gauge"))) == GAUGES
+    assert get("/search.bib?q=gauge").count("@misc{") == GAUGES
+    assert len(by_csv("/search.csv?q=gauge&limit=1050")) == 1050
+    only = "?q=hospital&lang=en&translate=only"
+    assert len(set(by_csv("/search.csv" + only))) == len(set(by_dcat("/catalog.nt" + only))) == 130
+    rows = {row["id"]: row for row in csv.DictReader(io.StringIO(get("/search.csv?q=rice")))}
+    assert list(rows["rice"].values())[8:] == [
+        "nbs", "rice", "10.5072/rice", "https://example.org/a.csv https://example.org/b", "0"], rows["rice"]
+    files = rows["'=1+1"]["files"]
+    assert len(files) < 32767 and len(files.split()) + int(rows["'=1+1"]["files_omitted"]) == 100
+
+
+def test_coverage() -> None:
+    rows = {row["country"]: row for row in json.loads(get("/api/v1/coverage"))["countries"]}
+    table = {row["country"]: row for row in csv.DictReader(io.StringIO(get("/coverage.csv")))}
+    for country, unclassified, gaps in ("FR", 12, "unknown"), ("TW", 0, "known"), ("UG", 0, "known"):
+        assert (rows[country]["unclassified"], rows[country]["gaps"]) == (unclassified, gaps), rows[country]
+        assert (table[country]["unclassified"], table[country]["gaps"]) == (str(unclassified), gaps)
+    marks = {re.findall(r"country=(\w+)", row)[0]: row.count(">?") for row in get("/coverage").split("<tr>")[2:]}
+    assert marks == {"KE": 13, "FR": 14, "TW": 0}, marks
+
+
+if len(sys.argv) == 1:
+    for record in listings():
+        print(json.dumps(record))
+else:
+    NODE, DIR = sys.argv[1:]
+    test_exports()
+    test_coverage()
+    test_ckan_is_literal()
+    test_questions()
+    test_command()
