@@ -41,7 +41,7 @@ struct changes {
 	const struct node_control_options *options;
 	struct catalog_txn *txn;
 	struct node_search_query asked;
-	struct node_translations *translating; /* of the question, where languages are filtered by */
+	struct node_translations *translating; /* of the question */
 	struct node_snippet *snippet;
 	const char *lang;
 	bool has_since;
@@ -127,8 +127,24 @@ static int read_cursor(struct changes *changes, const struct catalog_value *requ
 	return 0;
 }
 
-/* A filter by language has the question translated, as in a search.  There is no second list: what
- * is in it depends on scores, and a feed has none. */
+/* Partial matches must be asked for: a subscriber usually waits for a listing with all words. */
+static int read_partial(struct changes *changes, const struct catalog_value *request,
+			struct node_error *error)
+{
+	const char *text = catalog_value_text(catalog_value_get(request, "partial"));
+
+	if (text == NULL || strcmp(text, "no") == 0)
+		changes->asked.query.partial = CATALOG_QUERY_PARTIAL_NONE;
+	else if (strcmp(text, "yes") == 0)
+		changes->asked.query.partial = CATALOG_QUERY_PARTIAL_AS_RELEVANCE;
+	else
+		return node_error_set(error, -EINVAL, "partial: \"%.40s\" is not one of yes, no",
+				      text);
+	return 0;
+}
+
+/* The question is translated as in a search.  There is no second list: what is in it depends on
+ * scores, and a feed has none. */
 static int read_translate(struct changes *changes, const struct catalog_value *request,
 			  struct node_error *error)
 {
@@ -319,7 +335,6 @@ static int find_items(struct changes *changes, const char **ret_why)
 	int r = changes->has_since ? make_firsts(changes) : 0;
 
 	query->sort = CATALOG_QUERY_BY_ENTRY;
-	query->lenient = false; /* who mirrors wants what was asked for, and nothing like it */
 	query->offset = 0;
 	query->facets = 0;
 	query->explain = false;
@@ -581,6 +596,8 @@ int node_changes_answer(const struct node_control_options *options,
 		r = read_since(changes, request, ret_error);
 	if (r == 0)
 		r = read_cursor(changes, request, ret_error);
+	if (r == 0)
+		r = read_partial(changes, request, ret_error);
 	if (r == 0)
 		r = read_translate(changes, request, ret_error);
 	if (r == 0)

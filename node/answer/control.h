@@ -151,7 +151,7 @@
  *          docs/reference/search.md says what they mean.  All but offset, limit, values and others are text;
  *          what can be counted by may be a list of texts, of which a listing has any
  * changes  {as search, but facets, values, sort, offset, explain, like, others and translate
- *          "only"; [since: date or time]} -> {updated:
+ *          "only"; [since: date or time], [partial: "yes"]} -> {updated:
  *          time|null, items: [{member, id, title, title_lang, summary|null, summary_lang|null,
  *          publisher|null, keywords: [...], entry, updated: time, [receipt], [log]}], withdrawn:
  *          [{member, id, time, reason|null, entry}], [index_missing], [cursor]}.  What a search
