@@ -538,6 +538,7 @@ static const struct op {
 	  {"values", CATALOG_VALUE_INT, OPTIONAL, 0},
 	  {"explain", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 	  {"like", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
+	  {"copies", CATALOG_VALUE_STRING, OPTIONAL, LANG_MAX},
 	  {"others", CATALOG_VALUE_INT, OPTIONAL, 0}}},
 	{"changes",
 	 NODE_CONTROL_READ,

@@ -132,7 +132,7 @@
  *          [sort: "relevance"|"modified"|"entry"], [facets: "theme,year"|"all"],
  *          [values: of each facet, 1..1000, default 50], [cursor], [explain: "1"],
  *          [like: "all"|the key of a hit's], [offset], [limit 1..100, default 20], [lang],
- *          [translate: "no"|"only"], [others 0..100, default 5]} ->
+ *          [translate: "no"|"only"], [others 0..100, default 5], [literal: "yes"], [copies: "yes"]} ->
  *          {total, [more: those with some of the words, which follow], offset, hits: [{member,
  *          member_title, id, title, title_lang, snippet|null, snippet_lang|null, entry, score,
  *          modified|null, publisher|null, licence|null (names), use: {value:
@@ -141,7 +141,8 @@
  *          by: the licences, own terms or rule|null, terms: [word]}}, formats: [text], issued|null,
  *          temporal|null (such as "1990..2000", if it is one period), countries: [code], [usage:
  *          "yes"|"no"|"unknown", usage_reason, usage_because: as because], [like: {count, key}],
- *          [explanation], [receipt], [log]}], [cursor], [did_you_mean], [partial: true],
+ *          translated, [copies], [explanation], [receipt], [log]}], understood, [left_out],
+ *          [cursor], [did_you_mean], [partial: true],
  *          [index_missing], [facets: {theme: [{value, count, [label: of a publisher or licence, as
  *          people write it]}], ..., [usage: {yes, no, unknown}]},
  *          facet_totals: {theme: how many values there are, ...}], [searched], [others: {total,

@@ -14,6 +14,7 @@
 #include "catalog/vocabulary/concept.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
+#include "node/answer/copies.h"
 #include "node/evidence.h"
 #include "node/answer/translations.h"
 #include "node/answer/search_query.h"
@@ -367,9 +368,8 @@ static int add_others(struct search *search, struct node_translations *others,
 	return r == -ENODATA ? 0 : r;
 }
 
-int node_search_answer(const struct node_control_options *options,
-		       const struct catalog_value *request, struct catalog_value **ret_answer,
-		       struct node_error *ret_error)
+static int answer(const struct node_control_options *options, const struct catalog_value *request,
+		  struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	struct search search = {.options = options,
 				.lang = catalog_value_text(catalog_value_get(request, "lang"))};
@@ -431,6 +431,33 @@ int node_search_answer(const struct node_control_options *options,
 	node_answer_room_close(&search.room);
 	catalog_buffer_close(&search.line);
 	return r == 0 ? 0 : node_search_failed(ret_error, r, why);
+}
+
+/* Finding copies reads each hit again, so it is done only on request. */
+int node_search_answer(const struct node_control_options *options,
+		       const struct catalog_value *request, struct catalog_value **ret_answer,
+		       struct node_error *ret_error)
+{
+	const char *copies = catalog_value_text(catalog_value_get(request, "copies"));
+	const char *lang = catalog_value_text(catalog_value_get(request, "lang"));
+	struct catalog_value *found = NULL;
+	int r;
+
+	if (copies == NULL || strcmp(copies, "no") == 0)
+		return answer(options, request, ret_answer, ret_error);
+	if (strcmp(copies, "yes") != 0)
+		return node_error_set(ret_error, -EINVAL, "copies: \"%.40s\" is not one of yes, no",
+				      copies);
+	r = answer(options, request, &found, ret_error);
+	if (r != 0)
+		return r;
+	r = node_copies_add(options->store, options->charter, lang != NULL ? lang : "", found);
+	if (r != 0) {
+		catalog_value_free(found);
+		return node_search_failed(ret_error, r, "");
+	}
+	*ret_answer = found;
+	return 0;
 }
 
 int node_search_suggest(const struct node_control_options *options,

@@ -14,7 +14,7 @@
 #include "node/mcp/receipt.h"
 #include "node/mcp/search.h"
 
-#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 13)
+#define PARAMETERS_MAX (CATALOG_INDEX_FACETS_COUNT + 14)
 #define DIGITS_MAX     9
 
 enum kind { TEXT, NUMBER };
@@ -77,6 +77,8 @@ static const struct node_mcp_tool tools[] = {
 	  {"literal", TEXT, OPTIONAL, "yes no",
 	   "yes searches for the words only, without recognising places and periods."},
 	  {"translate", TEXT, OPTIONAL, "yes no", "no turns off translations and synonyms."},
+	  {"copies", TEXT, OPTIONAL, "yes no",
+	   "yes lists the same dataset at other members with each result."},
 	  {"like", TEXT, OPTIONAL, NULL,
 	   "Datasets with the same title are one result. Pass the like.key of a result to list "
 	   "them, or all to turn off grouping."},

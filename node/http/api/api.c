@@ -11,7 +11,6 @@
 #include "catalog/base/json.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/base/value_get.h"
-#include "node/answer/copies.h"
 #include "node/answer/search.h"
 #include "node/evidence.h"
 #include "node/http/api/search.h"
@@ -145,6 +144,9 @@ int node_http_api_ask_search(struct node_session *session, const struct node_htt
 	if (r == 0)
 		r = node_http_search_fill(&search, op, request, ret_error);
 	if (r == 0 && put_text(request, "lang", lang_of(from, lang)) != 0)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
+	if (r == 0 && question == NODE_HTTP_API_SEARCH &&
+	    put_text(request, "copies", node_http_request_parameter(from, "copies")) != 0)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	if (r == 0 && question == NODE_HTTP_API_EACH &&
 	    node_http_search_get(&search, "like") == NULL && put_text(request, "like", "all") != 0)
@@ -416,23 +418,6 @@ int node_http_api_nodes(struct node_http_context *context, struct node_http_repl
 	return answer_op(context, "nodes", reply, ret_error);
 }
 
-/* Finding copies reads each hit again, so it is done only on request. */
-static int add_copies(const struct node_http_context *context, struct catalog_value *answer,
-		      struct node_error *error)
-{
-	const char *copies = node_http_request_parameter(context->request, "copies");
-	const char *lang = lang_of(context->request, context->lang);
-	int r;
-
-	if (copies == NULL || strcmp(copies, "no") == 0)
-		return 0;
-	if (strcmp(copies, "yes") != 0)
-		return node_error_set(error, -EINVAL, "copies: \"%.40s\" is not one of yes, no",
-				      copies);
-	r = node_copies_add(context->store, context->charter, lang != NULL ? lang : "", answer);
-	return r == 0 ? 0 : node_search_failed(error, r, "");
-}
-
 int node_http_api_search(struct node_http_context *context, struct node_http_reply *reply,
 			 struct node_error *ret_error)
 {
@@ -440,8 +425,6 @@ int node_http_api_search(struct node_http_context *context, struct node_http_rep
 	int r = node_http_api_ask_search(context->session, context->request, NODE_HTTP_API_SEARCH,
 					 context->lang, &answer, ret_error);
 
-	if (r == 0 && (r = add_copies(context, answer, ret_error)) != 0)
-		catalog_value_free(answer);
 	return r == 0 ? node_http_reply_json(reply, answer) : r;
 }
 

@@ -100,6 +100,8 @@ static int make_request(const struct tools_call *call, const char *query,
 		catalog_map_optional(&request, filters[i], tools_call_option(call, filters[i]));
 	catalog_map_optional(&request, "explain",
 			     tools_call_option(call, "explain") != NULL ? "1" : NULL);
+	catalog_map_optional(&request, "copies",
+			     tools_call_option(call, "copies") != NULL ? "yes" : NULL);
 	catalog_map_optional(&request, "literal",
 			     tools_call_option(call, "literal") != NULL ? "yes" : NULL);
 	catalog_map_optional(&request, "lang", call->lang[0] != '\0' ? call->lang : NULL);
@@ -165,6 +167,19 @@ static void show_like(const struct tools_terminal *t, const struct catalog_value
 	show_remark(t, line);
 }
 
+static void show_copies(const struct tools_terminal *t, const struct catalog_value *copies)
+{
+	for (size_t i = 0; i < catalog_value_count(copies); i++) {
+		const struct catalog_value *copy = catalog_value_at(copies, i, NULL);
+		char line[CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 20];
+
+		(void)snprintf(line, sizeof line, "Also listed as %s/%s",
+			       catalog_value_get_text(copy, "member"),
+			       catalog_value_get_text(copy, "id")); /* it fits */
+		show_remark(t, line);
+	}
+}
+
 static void show_hit(const struct tools_terminal *t, const struct catalog_value *hit,
 		     uint64_t number)
 {
@@ -192,6 +207,7 @@ static void show_hit(const struct tools_terminal *t, const struct catalog_value 
 	show_facts(t, hit);
 	if (catalog_value_get_bool(hit, "translated"))
 		show_remark(t, "Found by translation or synonym");
+	show_copies(t, catalog_value_get(hit, "copies"));
 	show_like(t, catalog_value_get(hit, "like"));
 	show_remark(t, catalog_value_get_text(hit, "explanation"));
 	show_remark(t, catalog_value_get_text(hit, "usage_reason"));
