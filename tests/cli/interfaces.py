@@ -167,8 +167,10 @@ def test_questions() -> None:
 
 
 def test_command() -> None:
-    text = command("search", "accidents Taiwan 2015", "--time=2010..", "--lang=en")
-    assert "Understood: in Taiwan; 2015." in text and "The time filter left out" in text, text
+    text = command("search", "accidents Taiwan 2015", "--lang=en")
+    assert "Understood: in Taiwan; 2015." in text, text
+    text = command("search", "accidents", "--time=2010..")
+    assert "The time filter left out 13 datasets" in text, text
     shown = re.findall(r"nbs/\w+", command("search", "hospital", "--lang=en", "--limit=100", "--others=100"))
     assert len(shown) == len(set(shown)) >= 100, shown
 

@@ -39,7 +39,7 @@ agree "de-beds de-clinic de-name" "q=hospital&language=de&lang=en"
 agree "de-beds de-clinic de-name fr-clinic" "q=hospital&language=de&language=fr&lang=en"
 agree "de-beds" "q=beds+of+the+hospital&language=de&lang=en"
 agree "de-name" "q=hospital&language=de&lang=en&translate=no"
-agree "de-name en-beds" "q=hospital&lang=en"
+agree "de-beds de-clinic de-name en-beds fr-clinic" "q=hospital&lang=en"
 get nbs "/feed.atom?q=water&language=de&lang=en" | grep -q "Wasser der Meere" || fail "Atom is not translated"
 curl -sS --max-time 60 "$at/feed.json?q=water&translate=only" | jq -e '.status == 400 and (.detail | contains("is not one of yes, no"))' >out ||
 	fail "a feed of the second list is not refused"
@@ -52,8 +52,8 @@ linked() {
 	get nbs "$got" >out || fail "there is no feed at $got"
 }
 linked "q=hospital&language=de&lang=en" "q=hospital&language=de"
-linked "q=hospital&language=de&translate=no" "q=hospital&language=de&translate=no"
-linked "q=hospital" "q=hospital&translate=only&others=3&like=all"
+linked "q=hospital&language=de&lang=en&translate=no" "q=hospital&language=de&translate=no"
+linked "q=hospital&lang=en" "q=hospital&translate=only&others=3&like=all"
 
 # The language that it is translated from makes it another feed, and is named in it.
 id_of() { get nbs "/feed.atom?$1" | grep -m1 -o '<id>[^<]*'; }
