@@ -16,6 +16,7 @@
 #include "catalog/base/value_get.h"
 #include "node/http/page/map.h"
 #include "node/http/page/names.h"
+#include "node/http/page/order.h"
 #include "node/http/page/report.h"
 #include "node/http/page/terms.h"
 
@@ -263,6 +264,8 @@ static void add_places(const struct facts *facts)
 		node_view_text(view, "code", country);
 		node_names_add(facts->page, view, "country", "country", country);
 	}
+	node_order_by_name(facts->page, list, "name.text");
+	node_order_by_name(facts->page, list, "country");
 	node_map_add_places(fact, places);
 }
 
@@ -322,6 +325,7 @@ static void add_themes(const struct facts *facts)
 		node_view_text(view, "value", text);
 		node_page_label(facts->page, view, "name", name);
 	}
+	node_order_by_name(facts->page, list, "name");
 	catalog_value_free(seen);
 }
 
@@ -336,6 +340,7 @@ static void add_names(const struct facts *facts, const char *name, const char *f
 	for (size_t i = 0; i < catalog_value_count(value) && i < TERMS_MAX; i++)
 		node_names_add(facts->page, list, NULL, facet,
 			       catalog_value_text(catalog_value_at(value, i, NULL)));
+	node_order_by_name(facts->page, list, "");
 }
 
 /* --- terms -------------------------------------------------------------------------------- */
