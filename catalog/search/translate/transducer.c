@@ -8,8 +8,9 @@
 
 #define TEXT_BYTES     CATALOG_WORDS_TABLE_TEXT_BYTES
 #define FIELDS         4
-#define DEPTH_MAX      160                  /* arcs of a path */
-#define STEPS_PER_LINE 256                  /* real dictionaries need fewer than 20 */
+#define CLASS_LEAST    20  /* parallel arcs that form a character class, as in [A-Z]+ */
+#define DEPTH_MAX      160 /* arcs of a path */
+#define STEPS_PER_LINE 256 /* far more than real dictionaries need */
 #define PATTERN        "0123456789.:/@%&?=" /* occur in patterns, not in words */
 
 struct arc {
@@ -19,6 +20,7 @@ struct arc {
 
 struct state {
 	uint32_t first; /* 1 + the index of its first arc, or 0 */
+	uint32_t fan;   /* scratch: arcs that lead here from one state */
 	bool is_final, is_on_path;
 };
 
@@ -49,6 +51,14 @@ static struct catalog_span text_of(struct catalog_span symbol)
 	return symbol;
 }
 
+/* Whether a pair is capitals that stand for themselves, as the pattern for Roman numerals spells.
+ */
+static bool is_numeral(const char *word, const char *translation)
+{
+	return word[strspn(word, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")] == '\0' &&
+	       strcmp(word, translation) == 0;
+}
+
 static int visit(struct walk *walk, uint32_t at, const size_t lens[2], unsigned depth)
 {
 	struct state *state = &walk->states[at];
@@ -56,7 +66,8 @@ static int visit(struct walk *walk, uint32_t at, const size_t lens[2], unsigned 
 
 	if (state->is_final && lens[0] > 0 && lens[1] > 0) {
 		walk->texts[0][lens[0]] = walk->texts[1][lens[1]] = '\0';
-		r = walk->each(walk->arg, walk->texts[0], walk->texts[1], 1);
+		if (!is_numeral(walk->texts[0], walk->texts[1]))
+			r = walk->each(walk->arg, walk->texts[0], walk->texts[1], 1);
 	}
 	state->is_on_path = true;
 	for (uint32_t n = state->first; r == 0 && n != 0; n = walk->arcs[n - 1].next) {
@@ -76,10 +87,30 @@ static int visit(struct walk *walk, uint32_t at, const size_t lens[2], unsigned 
 	return r;
 }
 
+/* Unlink a state's character classes: patterns for abbreviations spell millions of words. */
+static void drop_classes(struct walk *walk, struct state *state)
+{
+	for (uint32_t n = state->first; n != 0; n = walk->arcs[n - 1].next)
+		walk->states[walk->arcs[n - 1].to].fan = 0;
+	for (uint32_t n = state->first; n != 0; n = walk->arcs[n - 1].next)
+		walk->states[walk->arcs[n - 1].to].fan += walk->arcs[n - 1].sides[0].len > 0;
+	for (uint32_t *link = &state->first; *link != 0;) {
+		struct arc *arc = &walk->arcs[*link - 1];
+
+		if (walk->states[arc->to].fan >= CLASS_LEAST)
+			*link = arc->next;
+		else
+			link = &arc->next;
+	}
+}
+
 static int end_section(struct walk *walk)
 {
-	int r = visit(walk, 0, (const size_t[2]){0, 0}, 0);
+	int r;
 
+	for (size_t i = 0; i < walk->state_count; i++)
+		drop_classes(walk, &walk->states[i]);
+	r = visit(walk, 0, (const size_t[2]){0, 0}, 0);
 	memset(walk->states, 0, walk->state_count * sizeof *walk->states);
 	walk->arc_count = walk->state_count = 0;
 	return r;
@@ -130,8 +161,9 @@ static int read_line(struct walk *walk, struct catalog_span line)
 			   .next = walk->states[from].first};
 	if (!read_state(walk, fields[1], &arc.to))
 		return -EBADMSG;
-	if (arc.sides[0].len == 1 && strchr(PATTERN, arc.sides[0].bytes[0]) != NULL)
-		return 0;
+	for (size_t i = 0; i < 2; i++)
+		if (arc.sides[i].len == 1 && strchr(PATTERN, arc.sides[i].bytes[0]) != NULL)
+			return 0;
 	walk->arcs[walk->arc_count++] = arc;
 	walk->states[from].first = (uint32_t)walk->arc_count;
 	return 0;

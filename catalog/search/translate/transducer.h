@@ -3,7 +3,8 @@
  *
  * A line is an arc ("FROM TO INPUT OUTPUT WEIGHT", separated by tabs), a final state ("STATE
  * WEIGHT"), or "--" between sections. A path from state 0 to a final state spells a pair. Grammar
- * tags are dropped, and so are the patterns for numbers and addresses. No side effects.
+ * tags are dropped, and so are the patterns for numbers, addresses and abbreviations. No side
+ * effects.
  *
  * Limits  CATALOG_WORDS_TRANSDUCER_BYTES_MAX of text. The number of paths can be exponential, so
  *         the walk ends with -E2BIG after a number of steps in proportion to the text.

@@ -48,6 +48,19 @@ static void refuses_other_text(void **state)
 	expect("0\t1\t\xff\tb\n1\n", -EBADMSG, "");
 }
 
+static void drops_character_classes(void **state)
+{
+	struct catalog_buffer text = {0};
+
+	(void)state;
+	for (int letter = 'A'; letter <= 'Z'; letter++)
+		assert_int_equal(catalog_buffer_print(&text, "0\t1\t%c\tx\n", letter), 0);
+	assert_int_equal(catalog_buffer_print(&text, "0\t2\tA\tB\n0\t2\tV\tV\n1\n2\n"), 0);
+	assert_int_equal(catalog_buffer_append(&text, "", 1), 0);
+	expect((const char *)text.bytes, 0, "[A=B]");
+	catalog_buffer_close(&text);
+}
+
 static void ends_an_exponential_walk(void **state)
 {
 	struct catalog_buffer text = {0};
@@ -94,6 +107,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(drops_tags_patterns_and_cycles),
 		cmocka_unit_test(refuses_other_text),
+		cmocka_unit_test(drops_character_classes),
 		cmocka_unit_test(ends_an_exponential_walk),
 		cmocka_unit_test(returns_random_words),
 	};
