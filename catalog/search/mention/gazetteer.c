@@ -41,8 +41,10 @@ const struct catalog_gazetteer_term *catalog_gazetteer_first(const struct catalo
 	/* Every prefix of the text is also a prefix of the last term that is not greater. */
 	while (high - low > 1) {
 		size_t middle = low + (high - low) / 2;
+		const char *term = catalog_gazetteer_strings + terms[middle].text;
 
-		if (strcmp(catalog_gazetteer_strings + terms[middle].text, rest) <= 0)
+		len = common_len(term, rest); /* usually too short for strcmp() to pay */
+		if ((unsigned char)term[len] <= (unsigned char)rest[len])
 			low = middle;
 		else
 			high = middle;

@@ -273,10 +273,13 @@ static void read_context(struct reader *reader, struct catalog_years *years)
 /* Whether a number continues another one or has a label: "1:2000", "0.1999", "ISO 2022". */
 static bool is_other_number(const struct catalog_folded *text, size_t at)
 {
-	char sign = at > 0 ? joining_sign(text, at - 1) : 0;
+	char sign;
 
-	if (at > 0 && (text->info[at - 1].sign == '#' || text->info[at - 1].sign == '$'))
+	if (at == 0)
+		return false;
+	if (text->info[at - 1].sign == '#' || text->info[at - 1].sign == '$')
 		return true;
+	sign = joining_sign(text, at - 1);
 	if (sign == '.' && (at < 3 || !catalog_folded_is_digit(text, at - 3)))
 		return at < 3 || text->info[at - 3].sign != '.'; /* but "1.1.2020" is a date */
 	return sign == ':' ||
