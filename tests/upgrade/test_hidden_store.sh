@@ -24,11 +24,11 @@ old charter submit delist.txt
 finds old 5 "before the upgrade"
 finds new 4 "after the upgrade"
 
-# The release indexes a new version of a hidden listing.
+# The release rebuilds the index in its own format, with the delisted listing and a new version of a hidden one.
 new hide one/rice-2 --reason legal --note "Case 12"
 lines 2 2 harvest >changed.jsonl
 old publish changed.jsonl
-finds old 4 "after the downgrade"
+finds old 5 "after the downgrade"
 finds new 3 "after the second upgrade"
 new audit
 

@@ -382,8 +382,6 @@ static int each_value(void *arg, enum catalog_index_facet facet, const char *tex
 					   &occurrence);
 }
 
-/* --- names ---------------------------------------------------------------------------- */
-
 /* A name says nothing about the listing's language, so it is stemmed like the other texts. */
 static int add_name(struct catalog_index_words *words, enum catalog_index_field field,
 		    const char *name)
@@ -485,8 +483,6 @@ bool catalog_index_words_are_stale(const struct catalog_index_words *words,
 	return strcmp(words->member_title, member->title) != 0 ||
 	       strcmp(words->member_country, member->country) != 0;
 }
-
-/* --- a whole listing ------------------------------------------------------------------ */
 
 /* What the titles say in place of what the listing does not state. */
 static int add_derived(struct catalog_index_words *words, const struct catalog_member *member,
