@@ -182,6 +182,7 @@ static void test_answers_hold_the_fields_that_are_told(void **state)
 		{"/api/v1/search", "/api/v1/search?q=rice+yield+coast"},
 		{"/api/v1/search", "/api/v1/search?limit=1"},
 		{"/api/v1/search", "/api/v1/search?q=maize"},
+		{"/api/v1/search", "/api/v1/search?q=rice&time=1990..2000"},
 		{"/api/v1/search",
 		 "/api/v1/search?q=yeild&limit=1&explain=1&facets=all&usage=unknown:research"},
 		{"/feed.json", "/feed.json?limit=1&lang=en"},
