@@ -19,7 +19,7 @@
 #include "node/answer/search.h"
 
 #define LETTERS   26
-#define COUNTRIES (LETTERS * LETTERS) /* two letters */
+#define COUNTRIES (LETTERS * LETTERS)            /* two letters */
 #define ANY       (1 + CATALOG_THEME_INDUSTRIES) /* the column of listings with any industry */
 #define COLUMNS   (ANY + 1)
 

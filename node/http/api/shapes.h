@@ -4,7 +4,7 @@
 #ifndef NODE_HTTP_API_SHAPES_H
 #define NODE_HTTP_API_SHAPES_H
 
-#define FORK "{checkpoints:[{size:int,root:text}],first:int|null,entries:int|null}|null"
+#define FORK    "{checkpoints:[{size:int,root:text}],first:int|null,entries:int|null}|null"
 #define HOSTING "has_node:bool,hosting:{host:text|null,interval:int,due:text|null}|null"
 #define MEMBER                                                                                     \
 	"index:int,name:text,title:text,country:text,sector:text,entries:int,target:int,live:int," \
@@ -62,11 +62,11 @@
 	",usage?:text,usage_reason?:text,usage_because?:" BECAUSE                                  \
 	",like?:{count:int,key:text},translated?:bool,copies?:[{member:text,id:text,"              \
 	"member_title?:text,title?:text,title_lang?:text|null}],explanation?:text," PROOF "}]"
-#define UNDERSTOOD "[{kind:text,text:text,code?:text,countries?:[text],name?:text,from?:int,to?:int}]"
+#define UNDERSTOOD                                                                                 \
+	"[{kind:text,text:text,code?:text,countries?:[text],name?:text,from?:int,to?:int}]"
 #define SEARCHED "[{word:text,language:text,translations:[text]}]"
 #define SEARCH_SHAPE                                                                               \
-	"{total:int,more?:int,offset:int,hits:" HITS                                               \
-	",understood?:" UNDERSTOOD ",left_out?:map"                                                \
+	"{total:int,more?:int,offset:int,hits:" HITS ",understood?:" UNDERSTOOD ",left_out?:map"   \
 	",cursor?:text,did_you_mean?:text,partial?:bool,index_missing?:int,"                       \
 	"facets?:map,facet_totals?:map,searched?:" SEARCHED ",others?:{total:int,hits:" HITS       \
 	",searched:" SEARCHED ",did_you_mean?:text,left_out?:text}}"
@@ -89,7 +89,8 @@
 #define HIDDEN_SHAPE "{listings:int,reasons:[{reason:text,by:text,listings:int}]}"
 
 #define BATCH_SHAPE                                                                                \
-	"{member:text,size:int,root:text,entries:int,listings:int,repeated:bool,batches_today:int}"
+	"{member:text,size:int,root:text,entries:int,listings:int,repeated:bool,batches_today:"    \
+	"int}"
 
 #define SIGNED        "{size:int,root:text}|null"
 #define WRITTEN_SHAPE "{member:text,id:text,outcome:text,entry:int,checkpoint:" SIGNED "," PROOF "}"

@@ -318,7 +318,8 @@ static int print_next(struct page *page, const struct node_http_search *search,
 	if (count == 0)
 		return 0;
 	if (translate == NULL || strcmp(translate, "only") != 0)
-		return cursor != NULL ? print_search(page, search, "cursor", cursor, &page->next) : 0;
+		return cursor != NULL ? print_search(page, search, "cursor", cursor, &page->next)
+				      : 0;
 	if (next >= catalog_value_get_count(answer, "total"))
 		return 0;
 	(void)snprintf(offset, sizeof offset, "%" PRIu64, next); /* it fits */

@@ -154,8 +154,8 @@ int node_coverage_write_csv(const struct catalog_value *coverage, struct catalog
 {
 	const struct catalog_value *countries = catalog_value_get(coverage, "countries");
 	enum { UNCLASSIFIED = 3 + CATALOG_THEME_INDUSTRIES, GAPS };
-	const char *cells[] = {"country", "least_developed", "datasets",
-			       [UNCLASSIFIED] = "unclassified", [GAPS] = "gaps"};
+	const char *cells[] = {"country", "least_developed",
+			       "datasets", [UNCLASSIFIED] = "unclassified", [GAPS] = "gaps"};
 	const size_t count = sizeof cells / sizeof *cells;
 	char numbers[sizeof cells / sizeof *cells][sizeof "-9223372036854775808"];
 	int r;
@@ -176,8 +176,9 @@ int node_coverage_write_csv(const struct catalog_value *coverage, struct catalog
 					  : k == 2    ? "datasets"
 						      : "unclassified";
 
-			(void)snprintf(numbers[k], sizeof numbers[k], "%" PRId64,
-				       catalog_value_get_int(is_industry ? industries : one, key, 0));
+			(void)snprintf(
+				numbers[k], sizeof numbers[k], "%" PRId64,
+				catalog_value_get_int(is_industry ? industries : one, key, 0));
 			cells[k] = numbers[k];
 		}
 		r = catalog_csv_row(cells, count, CATALOG_CSV_QUOTE_TEXT, buffer);
