@@ -26,6 +26,7 @@ printf '%s\t%s\n' garbage Abfall waste Abfall accident Unfall >terms-eng-deu.tsv
 printf '%s\t%s\n' traffic trafic >terms-eng-fra.tsv
 expect 0 fedcat dictionary add terms-eng-deu.tsv terms-eng-fra.tsv
 corrects null garbage --lang en
+[ "$(jq -c '[.hits[] | [.id, .translated]]' out)" = '[["bins",true]]' ] || fail "no synonym of a rare word: $(cat out)"
 corrects null garbage
 corrects null garbage --lang en --no-translate
 corrects garage garagge --lang en
