@@ -80,7 +80,7 @@ libtools_a_SOURCES = \
 	%D%/command/search/dictionary.c %D%/command/search/dictionary.h \
 	%D%/command/search/install.c %D%/command/search/install.h \
 	%D%/command/search/packages.c %D%/command/search/packages.h \
-	%D%/command/search/suggestion.c %D%/command/search/suggestion.h \
+	%D%/command/operate/suggestion.c %D%/command/operate/suggestion.h \
 	%D%/command/search/mcp.c %D%/command/search/mcp.h \
 	%D%/command/charter/members.c %D%/command/charter/members.h \
 	%D%/command/operate/status.c %D%/command/operate/status.h \

@@ -31,7 +31,7 @@
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
-#include "tools/command/search/suggestion.h"
+#include "tools/command/operate/suggestion.h"
 
 #define FINDINGS_MAX   40
 #define DIALLED_MAX    5

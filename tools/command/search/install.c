@@ -367,7 +367,7 @@ static int run(struct install *install)
 					 : "this system has no apt-get");
 }
 
-int tools_command_dictionary_install(const struct tools_call *call)
+int tools_command_install_run(const struct tools_call *call)
 {
 	struct install install = {.call = call,
 				  .output = tools_call_option(call, "output"),

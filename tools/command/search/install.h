@@ -7,6 +7,6 @@
 #include "tools/command/call.h"
 
 /* Returns an exit status. */
-int tools_command_dictionary_install(const struct tools_call *call);
+int tools_command_install_run(const struct tools_call *call);
 
 #endif

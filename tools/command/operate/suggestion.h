@@ -1,8 +1,8 @@
-/* tools/command/search/suggestion.h - for `fedcat doctor`: the languages of the catalogue that
+/* tools/command/operate/suggestion.h - for `fedcat doctor`: the languages of the catalogue that
  * `fedcat dictionary install` could add.
  */
-#ifndef TOOLS_COMMAND_SEARCH_SUGGESTION_H
-#define TOOLS_COMMAND_SEARCH_SUGGESTION_H
+#ifndef TOOLS_COMMAND_OPERATE_SUGGESTION_H
+#define TOOLS_COMMAND_OPERATE_SUGGESTION_H
 
 #include <stdbool.h>
 

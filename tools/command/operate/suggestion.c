@@ -1,4 +1,4 @@
-#include "tools/command/search/suggestion.h"
+#include "tools/command/operate/suggestion.h"
 
 #include <errno.h>
 #include <stdio.h>
