@@ -45,6 +45,7 @@ CLI_TESTS = \
 	%D%/test_known_words.sh \
 	%D%/test_interfaces.sh \
 	%D%/test_translated_feed.sh \
+	%D%/test_understand.sh \
 	%D%/test_docs.sh \
 	%D%/test_edition.sh \
 	%D%/test_encoding.sh \
