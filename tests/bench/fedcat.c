@@ -301,6 +301,7 @@ static int search(struct tools_bench_reader *reader, const struct tools_bench_qu
 				     .theme = query->sideways ? query->theme_url : NULL,
 				     .facet_values = TOOLS_BENCH_ENGINE_FACET_MAX,
 				     .lenient = query->how == TOOLS_BENCH_ANY,
+				     .recognise = query->how == TOOLS_BENCH_ANY,
 				     .anywhere = query->anywhere,
 				     .offset = query->offset,
 				     .limit = TOOLS_BENCH_ENGINE_HITS_MAX};

@@ -81,7 +81,8 @@ static void weigh(struct catalog_index_leaf *leaf, uint64_t docs)
 }
 
 /* Add the ways of a topic word that a very long question can do without. */
-static void add_minor_ways(struct catalog_index_plan *plan, const struct catalog_index_concept *topic)
+static void add_minor_ways(struct catalog_index_plan *plan,
+			   const struct catalog_index_concept *topic)
 {
 	const struct catalog_index_leaf *leaf = &plan->leaves[topic->leaf];
 
@@ -159,8 +160,9 @@ int catalog_index_concept_finish(struct catalog_index_plan *plan, uint64_t docs)
 
 bool catalog_index_concept_relax(struct catalog_index_concepts *concepts)
 {
-	bool changes = concepts->count - concepts->mention_count > 1 ||
-		       (concepts->demand == CATALOG_INDEX_DEMAND_ALL && concepts->mention_count > 0);
+	bool changes =
+		concepts->count - concepts->mention_count > 1 ||
+		(concepts->demand == CATALOG_INDEX_DEMAND_ALL && concepts->mention_count > 0);
 
 	for (size_t i = 0; i < concepts->way_count; i++)
 		changes = changes || concepts->ways[i].kind == CATALOG_INDEX_WAY_PART;

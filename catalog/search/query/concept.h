@@ -65,7 +65,8 @@ struct catalog_index_concepts {
 	bool has_place;
 	bool has_literal; /* a phrase, prefix or group selects the results, as topic words do */
 	bool promotes;    /* full matches rank first even if they need a translation */
-	struct catalog_index_concept items[CATALOG_INDEX_CONCEPTS_MAX]; /* places and periods first */
+	struct catalog_index_concept
+		items[CATALOG_INDEX_CONCEPTS_MAX]; /* places and periods first */
 	struct catalog_index_way ways[CATALOG_INDEX_WAYS_MAX];
 };
 
@@ -73,7 +74,8 @@ struct catalog_index_concepts {
 int catalog_index_concept_add_way(struct catalog_index_plan *plan, uint16_t owner,
 				  enum catalog_index_way_kind kind, uint16_t node, float factor);
 
-/* Add a way that is met if a leaf matches in the member's or publisher's name. Returns 0, -E2BIG. */
+/* Add a way that is met if a leaf matches in the member's or publisher's name. Returns 0, -E2BIG.
+ */
 int catalog_index_concept_add_name(struct catalog_index_plan *plan, uint16_t owner,
 				   enum catalog_index_way_kind kind, uint16_t leaf);
 

@@ -101,16 +101,17 @@ static int find_words(struct catalog_index_prepared *question, const char *start
 		const struct catalog_index_leaf *leaf = plain_word(plan, at);
 		struct comparison with;
 
-		if (leaf == NULL || leaf->text >= start + len || leaf->text + leaf->text_len <= start)
+		if (leaf == NULL || leaf->text >= start + len ||
+		    leaf->text + leaf->text_len <= start)
 			continue;
 		if (is_embedded(leaf, start, start + len))
 			return 0;
 		with.term = &plan->terms[leaf->first];
 		with.overlaps = leaf->text >= start && leaf->text + leaf->text_len <= start + len;
 		if (!with.overlaps)
-			r = catalog_index_text_words(question->text,
-						     (struct catalog_span){(const uint8_t *)start, len},
-						     0, compare_word, &with);
+			r = catalog_index_text_words(
+				question->text, (struct catalog_span){(const uint8_t *)start, len},
+				0, compare_word, &with);
 		if (with.overlaps)
 			ret_nodes[count++] = at;
 	}
@@ -126,7 +127,8 @@ static bool has_digit(const struct catalog_index_term *term)
 	return false;
 }
 
-/* Let a concept be met by its typed words: a period's numbers, or a place's words but stop words. */
+/* Let a concept be met by its typed words: a period's numbers, or a place's words but stop words.
+ */
 static int add_typed(struct catalog_index_plan *plan, const uint16_t *nodes, size_t count,
 		     bool is_place)
 {
@@ -145,7 +147,8 @@ static int add_typed(struct catalog_index_plan *plan, const uint16_t *nodes, siz
 		leaf->rarity = 1;
 		plan->nodes[nodes[i]].is_mention = true;
 		if (!counts || r != 0 ||
-		    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_LEAF, &node)) != 0)
+		    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_LEAF, &node)) !=
+			    0)
 			continue;
 		plan->nodes[node].leaf = (uint16_t)(leaf - plan->leaves);
 		catalog_index_plan_builder_append(&maker, &first, &last, node);
@@ -155,7 +158,8 @@ static int add_typed(struct catalog_index_plan *plan, const uint16_t *nodes, siz
 		return r;
 	node = first;
 	if (used > 1) {
-		if ((r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_AND, &node)) != 0)
+		if ((r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_AND, &node)) !=
+		    0)
 			return r;
 		plan->nodes[node].child = first;
 	}
@@ -179,10 +183,12 @@ static int add_period(struct catalog_index_plan *plan, uint16_t owner,
 	struct catalog_index_plan_builder maker = {.plan = plan};
 	struct catalog_index_leaf *within, *any;
 	uint16_t covering, dated, undated;
-	int r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_TIME, &covering, &within);
+	int r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_TIME, &covering,
+						&within);
 
 	if (r != 0 ||
-	    (r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_TIME, &dated, &any)) != 0 ||
+	    (r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_TIME, &dated, &any)) !=
+		    0 ||
 	    (r = catalog_index_plan_builder_node(&maker, CATALOG_INDEX_NODE_NOT, &undated)) != 0)
 		return r;
 	within->from = day_of(period->from, CATALOG_INDEX_FIRST);
@@ -192,7 +198,8 @@ static int add_period(struct catalog_index_plan *plan, uint16_t owner,
 	plan->nodes[undated].child = dated;
 	r = catalog_index_concept_add_way(plan, owner, CATALOG_INDEX_WAY_TIME, covering, 1);
 	return r != 0 ? r
-		      : catalog_index_concept_add_way(plan, owner, CATALOG_INDEX_WAY_UNDATED, undated, 1);
+		      : catalog_index_concept_add_way(plan, owner, CATALOG_INDEX_WAY_UNDATED,
+						      undated, 1);
 }
 
 static void describe(const struct catalog_mention *mention, struct catalog_understood *item)
@@ -207,7 +214,8 @@ static void describe(const struct catalog_mention *mention, struct catalog_under
 		return;
 	}
 	(void)snprintf(item->code, sizeof item->code, "%s", catalog_place_code(mention->place));
-	(void)snprintf(item->name, sizeof item->name, "%s", catalog_place_name(mention->place, NULL));
+	(void)snprintf(item->name, sizeof item->name, "%s",
+		       catalog_place_name(mention->place, NULL));
 	for (const char *at = catalog_place_countries(mention->place);
 	     *at != '\0' && len + 1 < sizeof item->countries; at++)
 		if (*at != ' ')
@@ -260,9 +268,9 @@ int catalog_index_mentions_add(struct catalog_index_prepared *question)
 	copy_plain(plan, question->query->text, len, plain);
 	count = catalog_mention_find((struct catalog_span){(const uint8_t *)plain, len}, &options,
 				     mentions);
-	for (size_t i = 0; r == 0 && i < count &&
-			   plan->concepts.mention_count < CATALOG_INDEX_UNDERSTOOD_MAX &&
-			   plan->leaf_count + SPARE < CATALOG_INDEX_PLAN_LEAVES_MAX;
+	for (size_t i = 0;
+	     r == 0 && i < count && plan->concepts.mention_count < CATALOG_INDEX_UNDERSTOOD_MAX &&
+	     plan->leaf_count + SPARE < CATALOG_INDEX_PLAN_LEAVES_MAX;
 	     i++)
 		r = add_mention(question, &mentions[i]);
 	return r;

@@ -68,7 +68,8 @@ static void list_language(struct names *names, const struct catalog_place *place
 			names->items[at].text = texts[i];
 			names->items[names->count++].languages = 0;
 		}
-		names->items[at].languages |= languages != 0 ? languages : CATALOG_INDEX_PLAN_ANYWHERE;
+		names->items[at].languages |=
+			languages != 0 ? languages : CATALOG_INDEX_PLAN_ANYWHERE;
 	}
 }
 
@@ -135,8 +136,8 @@ static int add_term(struct catalog_index_plan *plan, struct catalog_index_leaf *
 	/* Only scripts without spaces need variants and parts of words. */
 	size_t forms = word->bytes[0] >= DENSE ? CATALOG_INDEX_TERMS_FORMS : 1;
 	struct catalog_index_term *term;
-	int r = catalog_index_plan_builder_term(plan, leaf,
-						(struct catalog_span){word->bytes, word->len}, &term);
+	int r = catalog_index_plan_builder_term(
+		plan, leaf, (struct catalog_span){word->bytes, word->len}, &term);
 
 	for (size_t form = 0; r == 0 && form < forms; form++)
 		catalog_index_plan_builder_allow(term, form, CATALOG_INDEX_PLAN_WORD, languages);
@@ -207,7 +208,8 @@ static int add_phrase(struct catalog_index_plan *plan, uint16_t owner, const str
 	int r = catalog_index_plan_builder_room(plan, name->count);
 
 	if (r == 0)
-		r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_PHRASE, &node, &leaf);
+		r = catalog_index_plan_builder_leaf(&maker, CATALOG_INDEX_LEAF_PHRASE, &node,
+						    &leaf);
 	if (r != 0)
 		return r;
 	for (; leaf->count < name->count; leaf->count++) {

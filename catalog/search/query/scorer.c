@@ -147,11 +147,13 @@ static int trace_concept(struct catalog_index_scorer *scorer, const struct pass 
 				 scorer->trace->len > 0 ? " + " : "", (double)value, (int)text.len,
 				 (const char *)text.bytes);
 	if (r == 0 && is_topic && leaf->meant > 0)
-		r = catalog_buffer_print(scorer->trace, ", corrected to \"%.*s\",",
-					 (int)plan->terms[leaf->first + leaf->meant].len,
-					 (const char *)plan->terms[leaf->first + leaf->meant].bytes);
+		r = catalog_buffer_print(
+			scorer->trace, ", corrected to \"%.*s\",",
+			(int)plan->terms[leaf->first + leaf->meant].len,
+			(const char *)plan->terms[leaf->first + leaf->meant].bytes);
 	return r != 0 ? r
-		      : catalog_buffer_print(scorer->trace, " %s: %s %.3f, weight in the listing %.3f)",
+		      : catalog_buffer_print(scorer->trace,
+					     " %s: %s %.3f, weight in the listing %.3f)",
 					     pass->best, is_topic ? "rarity" : "importance",
 					     (double)pass->weight, (double)(value / pass->weight));
 }
@@ -224,7 +226,8 @@ static size_t sort_topics(const struct catalog_index_plan *plan,
 		float weight = weight_of(plan, &concepts->items[i]);
 		size_t at = count++;
 
-		for (; at > 0 && weight_of(plan, &concepts->items[ret_order[at - 1]]) < weight; at--)
+		for (; at > 0 && weight_of(plan, &concepts->items[ret_order[at - 1]]) < weight;
+		     at--)
 			ret_order[at] = ret_order[at - 1];
 		ret_order[at] = (uint8_t)i;
 	}
@@ -311,7 +314,8 @@ static int finish(struct catalog_index_scorer *scorer, const uint64_t *bits, con
 	for (size_t i = 0; i < concepts->count; i++) {
 		weights += weight_of(plan, &concepts->items[i]);
 		if (i >= concepts->mention_count)
-			thin += weight_of(plan, &concepts->items[i]) * (float)CATALOG_INDEX_PLAN_THIN;
+			thin += weight_of(plan, &concepts->items[i]) *
+				(float)CATALOG_INDEX_PLAN_THIN;
 	}
 	for (uint32_t w = 0; w < WORDS; w++) {
 		grades->strong[w] = 0;
