@@ -1,6 +1,5 @@
 #!/bin/sh
-# Asked in one language, found in others: dictionaries in each format, the second list, and that the first stays as
-# it is.
+# Asked in one language, found in others: dictionaries in each format, the main list and the second list.
 set -eu
 . "${srcdir:?}/tests/cli/lib.sh"
 found
@@ -52,7 +51,7 @@ END
 printf '%s\t%s\n' hôpital hospital lit bed pluie rain école school route road rivière river forêt forest maison house \
 	naissance birth eau water mer sea qualité quality >our-fra-eng.tsv
 
-# The first list is the same whatever there is beside it.
+# Translations enter the main list, unless they are turned off.
 first() {
 	fedcat search "$@" --json --lang en | jq -S 'del(.others)'
 }
@@ -62,8 +61,10 @@ says out "No dictionaries are installed"
 expect 0 fedcat dictionary add our-eng-deu.index cedict.u8 our-fra-eng.tsv
 says out "GPL-2.0-or-later"
 says out "CC-BY-SA-4.0"
+first hospital beds --no-translate >with
+cmp without with || fail "--no-translate gives another list than no dictionaries"
 first hospital beds >with
-cmp without with || fail "the first list is another with dictionaries"
+jq -e '.hits[0].id == "en-beds" and ([.hits[].id] | index("de-beds"))' with >out || fail "no translations: $(cat with)"
 
 # others WANTED QUERY...: these are in the second list, in any order.
 others() {
@@ -87,7 +88,7 @@ others "" hospital beds --lang en --no-translate
 others "" '"hospital beds"' --lang en
 others "" hosp* --lang en
 expect 0 fedcat search hospital beds --lang en
-says out "In other languages (3)"
+says out "Betten in Krankenhäusern"
 says out "Krankenhaus"
 
 # One language alone: its translations are the answer.

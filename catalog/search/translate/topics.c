@@ -128,6 +128,7 @@ static int read_words(struct catalog_words_topics *topics,
 				(struct catalog_span){(const uint8_t *)word->form,
 						      strlen(word->form)},
 				0, question->language);
+		question->is_missed |= leaf->found == 0 && !leaf->small;
 		topics->nodes[question->count++] = at;
 		before = leaf;
 	}
