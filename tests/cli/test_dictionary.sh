@@ -306,7 +306,7 @@ printf '%s\t%s\n' 'المكتبة' library 'مكتبي' desk >library-ara-eng.ts
 printf '%s\t%s\n' library bibliothèque desk pupitre >library-eng-fra.tsv
 expect 0 fedcat dictionary add library-ara-eng.tsv library-eng-fra.tsv
 expect 0 fedcat search مكتبة --lang ar --json
-[ "$(jq -r '.others.hits[0].id' out)" = fr-library ] || fail "a library in Arabic: $(cat out)"
+[ "$(jq -r '.hits[0].id' out)" = fr-library ] || fail "a library in Arabic: $(cat out)"
 
 # Where no listing has what a word is called, others for the same are tried.
 cat >tax.json <<-'END'
