@@ -21,6 +21,7 @@ publish tr <<-'END'
 END
 publish cn <<-'END'
 	soils|en|Clay soils
+	tea|en|Tea estates
 END
 publish ug <<-'END'
 	ug-roads|en|Road accidents by district
@@ -47,7 +48,8 @@ END
 } | publish gh
 printf '%s\t%s\n' traffic Verkehr accidents Unfälle >our-eng-deu.tsv
 printf '%s\t%s\n' diameter قطر trees أشجار >our-eng-ara.tsv
-fedcat dictionary add our-eng-deu.tsv our-eng-ara.tsv --dir "$(dir tr)" >out || fail "no dictionary"
+printf '%s\t%s\n' thé tea >our-fra-eng.tsv
+fedcat dictionary add our-*.tsv --dir "$(dir tr)" >out || fail "no dictionary"
 start tr
 
 # holds QUERY CONDITION: the answer meets a condition of jq, in which ids are those of the hits.
@@ -65,6 +67,8 @@ holds 'accidents+Uganda&translate=no' '$ids[:.total] | sort == ["named", "ug-roa
 holds 'road+accidents+Kampala' '.total == 1 and $ids[0] == "ug-roads"'
 holds 'road+accidents+Africa' '$ids[:.total] | sort == ["gh-roads", "ug-roads"]'
 holds 'Uganda' '.total == 8 and .more == null'
+# A stop word before a place is not read as a word of another language.
+holds 'the+Uganda&lang=en' '.total == 8 and .more == null'
 holds 'traffic+Ghana&translate=no' '.total == 12'
 holds 'accidents+Ghana&translate=no&facets=member' '.total == 1 and .more == 2 and
 	([.facets.member[].count] | add) == 3'

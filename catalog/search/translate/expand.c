@@ -519,12 +519,25 @@ static int add_groups(const struct catalog_words_topics *widen, size_t nth,
 	return r == -E2BIG ? 0 : r;
 }
 
+/* Whether the question is only places, periods and stop words. Stop words alone do not identify a
+ * language: "the" in "the Netherlands" would be read as French for tea. */
+static bool lacks_topic(const struct catalog_index_plan *plan,
+			const struct catalog_words_topics *widen)
+{
+	for (size_t i = 0; i < widen->question.count; i++)
+		if (!leaf_of(plan, widen, i)->small)
+			return false;
+	return plan->concepts.mention_count > 0;
+}
+
 int catalog_words_expand_plan(void *arg, struct catalog_index_prepared *question)
 {
 	struct catalog_words_topics *widen = arg;
 	struct catalog_index_plan *plan = &question->plan;
 	int r = catalog_words_topics_find(widen, question, NULL, 0);
 
+	if (r == 0 && lacks_topic(plan, widen))
+		widen->count = 0;
 	if (r != 0 || widen->count == 0)
 		return r;
 	if (!question->query->lenient)
