@@ -37,7 +37,8 @@
 	X(DECADE_BEFORE, "decade-before")                                                          \
 	X(DECADE_AFTER, "decade-after")                                                            \
 	X(LABEL, "label")                                                                          \
-	X(UNIT, "unit")
+	X(UNIT, "unit")                                                                            \
+	X(PARTNER, "partner")
 
 #define CATALOG_GAZETTEER_CONSTANT(role, name) CATALOG_GAZETTEER_##role,
 enum catalog_gazetteer_role { CATALOG_GAZETTEER_ROLES(CATALOG_GAZETTEER_CONSTANT) };

@@ -53,6 +53,12 @@ size_t catalog_mention_find(struct catalog_span text, const struct catalog_menti
 	return count;
 }
 
+static bool is_country(const struct catalog_mention *mention)
+{
+	return mention->place != NULL &&
+	       catalog_place_kind(mention->place) == CATALOG_PLACE_COUNTRY;
+}
+
 static void add_country(struct catalog_mention_coverage *coverage, const char *code)
 {
 	for (size_t i = 0; i < coverage->country_count; i++)
@@ -62,6 +68,47 @@ static void add_country(struct catalog_mention_coverage *coverage, const char *c
 		memcpy(coverage->countries[coverage->country_count++], code, 3);
 }
 
+/* Whether a title has a word such as "exports", or one such as "to" before a country. */
+static bool names_partner(struct catalog_span title, const struct catalog_mention *mentions,
+			  size_t count)
+{
+	struct catalog_folded folded;
+	size_t next = 0;
+
+	catalog_folded_init(&folded, title);
+	for (size_t at = 0; at < folded.len; at++) {
+		const struct catalog_gazetteer_term *term;
+
+		if (!starts_word_or_number(&folded, at))
+			continue;
+		term = catalog_gazetteer_at(&folded, at, CATALOG_GAZETTEER_PARTNER);
+		if (term != NULL && term->value == 0)
+			return true;
+		while (next < count && mentions[next].at < folded.info[at].offset)
+			next++;
+		if (next < count && mentions[next].at == folded.info[at].offset &&
+		    is_country(&mentions[next]) &&
+		    catalog_gazetteer_before(&folded, at, CATALOG_GAZETTEER_PARTNER, NULL) != at)
+			return true;
+	}
+	return false;
+}
+
+/* Whether a title names countries, but is also about the author's country. */
+static bool keeps_own(struct catalog_span title, const struct catalog_mention *mentions,
+		      size_t count, const char *own)
+{
+	bool has_country = false, has_own_place = false;
+
+	for (const struct catalog_mention *m = mentions; m < mentions + count; m++) {
+		has_country = has_country || is_country(m);
+		has_own_place =
+			has_own_place || (m->place != NULL && !is_country(m) &&
+					  strcmp(catalog_place_countries(m->place), own) == 0);
+	}
+	return has_country && (has_own_place || names_partner(title, mentions, count));
+}
+
 void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct catalog_span title,
 			       const char *language, const char *country)
 {
@@ -69,6 +116,8 @@ void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct
 	struct catalog_mention mentions[CATALOG_MENTION_MAX];
 	size_t count = catalog_mention_find(title, &options, mentions);
 
+	if (country != NULL && strlen(country) == 2 && keeps_own(title, mentions, count, country))
+		add_country(coverage, country);
 	for (const struct catalog_mention *m = mentions; m < mentions + count; m++) {
 		if (m->kind == CATALOG_MENTION_PERIOD) {
 			if (!coverage->has_years || m->from < coverage->from)
@@ -76,7 +125,7 @@ void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct
 			if (!coverage->has_years || m->to > coverage->to)
 				coverage->to = m->to;
 			coverage->has_years = true;
-		} else if (catalog_place_kind(m->place) == CATALOG_PLACE_COUNTRY) {
+		} else if (is_country(m)) {
 			add_country(coverage, catalog_place_code(m->place));
 		}
 	}

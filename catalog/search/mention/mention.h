@@ -57,7 +57,9 @@ struct catalog_mention_coverage {
 };
 
 /* Add the countries and years of one title to coverage.  Only the name of a country counts: a
- * region, subdivision, city or demonym does not.  language and country are as in the options. */
+ * region, subdivision, city or demonym does not.  language and country are as in the options.
+ * country, in capitals, is also added if the title names another country as its partner ("Exports
+ * to Brazil") or together with a place in it. */
 void catalog_mention_add_title(struct catalog_mention_coverage *coverage, struct catalog_span title,
 			       const char *language, const char *country);
 

@@ -198,6 +198,36 @@ static void test_coverage(void **state)
 	assert_int_equal(coverage.country_count, CATALOG_MENTION_COUNTRIES_MAX);
 }
 
+static void test_a_partner_does_not_replace_the_own_country(void **state)
+{
+	static const struct {
+		const char *title, *language, *country, *expected;
+	} cases[] = {
+		{"Exports to Brazil", "en", "AR", "AR BR "},
+		{"Exportaciones por destino: Brasil y Chile", "es", "AR", "AR BR CL "},
+		{"Letters from India", "en", "GB", "GB IN "},
+		{"Handel mit Frankreich", "de", "DE", "DE FR "},
+		{"日本旅客人數", "zh-Hant", "TW", "TW JP "},
+		{"Precipitation for Alaska and Canada", "en", "US", "US CA "},
+		{"Exports to Brazil", "en", NULL, "BR "},
+		{"Exports", "en", "AR", ""},
+		{"Court judgments of India", "en", "US", "IN "},
+		{"Guide to the courts of India", "en", "US", "IN "},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		struct catalog_mention_coverage coverage = {0};
+		char codes[3 * CATALOG_MENTION_COUNTRIES_MAX + 1] = "";
+
+		catalog_mention_add_title(&coverage, span(cases[i].title), cases[i].language,
+					  cases[i].country);
+		for (size_t k = 0; k < coverage.country_count; k++)
+			snprintf(codes + 3 * k, 4, "%.2s ", coverage.countries[k]);
+		assert_string_equal(codes, cases[i].expected);
+	}
+}
+
 static bool has_name(const char *code, const char *language, const char *name)
 {
 	const char *names[CATALOG_PLACE_NAMES_MAX];
@@ -334,5 +364,6 @@ static void test_random_texts(void **state)
 TEST_MAIN("mention", cmocka_unit_test(test_places_in_questions),
 	  cmocka_unit_test(test_ordinary_words), cmocka_unit_test(test_periods_in_questions),
 	  cmocka_unit_test(test_titles), cmocka_unit_test(test_coverage),
+	  cmocka_unit_test(test_a_partner_does_not_replace_the_own_country),
 	  cmocka_unit_test(test_names), cmocka_unit_test(test_shown_names_are_recognised),
 	  cmocka_unit_test(test_search_equals_scan), cmocka_unit_test(test_random_texts))
