@@ -1,7 +1,7 @@
 /* tests/bench/faces.c - how quick a node answers those who know nothing of fedcat, and how much
  * memory it takes to give them all:
  *
- *   bench_faces [-n LISTINGS] [-c CLIENTS] [-t SECONDS] [-s SEED]
+ *   bench_faces [-n LISTINGS] [-c CLIENTS] [-t SECONDS] [-s SEED] [-o DIRECTORY]
  *
  * A fedcatd with LISTINGS (10000) is asked over loopback by CLIENTS (4) at a time, each with one
  * connection, for SECONDS (5) through each face.  "/s of CPU" is how many answers it gives in a
@@ -9,6 +9,8 @@
  * figures do.  Then one client harvests everything through each face that harvesters use: what a
  * page costs near the beginning, after the first, which makes the order, and at the end.  Memory is
  * the node's own at most meanwhile, without the pages of its store.
+ *
+ * With -o, the listings are only written to DIRECTORY/listings.jsonl, for bench_asking.
  *
  * Everything is in a directory below $TMPDIR or /tmp, about 25 KB a listing, and goes away. */
 #include <pthread.h>
@@ -393,17 +395,22 @@ int main(int argc, char **argv)
 	uint64_t bytes;
 	int option;
 
-	while ((option = getopt(argc, argv, "n:c:t:s:")) != -1) {
+	while ((option = getopt(argc, argv, "n:c:t:s:o:")) != -1) {
 		switch (option) {
 		case 'n': bench.listings = tools_bench_place_number(optarg, LISTINGS_MAX); break;
 		case 'c': bench.clients = tools_bench_place_number(optarg, CLIENTS_MAX); break;
 		case 't': bench.seconds = tools_bench_place_number(optarg, SECONDS_MAX); break;
 		case 's': bench.seed = tools_bench_place_number(optarg, UINT32_MAX); break;
+		case 'o': (void)snprintf(bench.base, sizeof bench.base, "%s", optarg); break;
 		default:
 			fprintf(stderr, "usage: bench_faces [-n LISTINGS] [-c CLIENTS] "
-					"[-t SECONDS] [-s SEED]\n");
+					"[-t SECONDS] [-s SEED] [-o DIRECTORY]\n");
 			return 2;
 		}
+	}
+	if (bench.base[0] != '\0') {
+		write_listings(&bench, &bytes);
+		return 0;
 	}
 	if (curl_global_init(CURL_GLOBAL_DEFAULT) != CURLE_OK)
 		tools_bench_process_die("libcurl cannot be set up");
