@@ -28,7 +28,8 @@ void catalog_index_collect_newest(struct catalog_index_search *search,
 			word &= ~(UINT64_C(1) << bit);
 			if (search->from != NULL && hit.slot >= segment->after)
 				continue;
-			hit.translated = grades != NULL && has(grades->translated, hit.slot - start);
+			hit.translated =
+				grades != NULL && has(grades->translated, hit.slot - start);
 			catalog_index_best_keep(&search->best, &hit);
 			left--;
 		}
@@ -53,6 +54,16 @@ static float floor_of(const struct catalog_index_search *search,
 	    search->query->sort == CATALOG_QUERY_BY_MODIFIED)
 		return 0;
 	return lone != NULL ? catalog_index_leaf_least_sum(lone, least->key) : (float)least->key;
+}
+
+/* Whether a hit is so far below an earlier one that query->least will drop it. Where there may be
+ * partial matches, a full match is kept anyway, because it takes the place of one of them. */
+static bool is_poor(struct catalog_index_search *search, const struct catalog_index_hit *hit)
+{
+	bool has_partial = search->relaxed || search->plan->concepts.count > 0;
+
+	search->top = hit->key > search->top ? hit->key : search->top;
+	return hit->key < search->query->least * search->top && !(hit->whole && has_partial);
 }
 
 /* A number for each slot of a window that an order or titles need. */
@@ -143,6 +154,8 @@ int catalog_index_collect_best(struct catalog_index_search *search,
 			continue;
 		}
 		if (given || catalog_index_same_title_has(&search->given, hit.title))
+			continue;
+		if (search->query->least > 0 && is_poor(search, &hit))
 			continue;
 		if (catalog_index_best_keep(&search->best, &hit))
 			floor = floor_of(search, lone);

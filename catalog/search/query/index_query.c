@@ -288,6 +288,7 @@ static int run(struct catalog_index_search *search)
 	search->flat = is_flat(search);
 	search->thin = thin_of(search->plan);
 	search->good = search->as_typed = 0;
+	search->top = 0;
 	search->best.count = 0;
 	search->best.is_full = false;
 	search->met.len = 0;

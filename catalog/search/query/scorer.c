@@ -48,6 +48,34 @@ static bool has(const uint64_t *bits, uint32_t at)
 	return (bits[at / 64] >> at % 64 & 1) != 0;
 }
 
+/* A slot's value if it is valid, else 0. Which slots are valid is as good as random, so the loops
+ * below use masks instead of branches. */
+static float if_valid(const float *value, bool is_valid)
+{
+	uint32_t bits;
+	float kept;
+
+	memcpy(&bits, value, sizeof bits);
+	bits &= -(uint32_t)is_valid;
+	memcpy(&kept, &bits, sizeof kept);
+	return kept;
+}
+
+static float larger(float a, float b)
+{
+	return a > b ? a : b;
+}
+
+/* List the slots of bits in scorer->listed. Returns their number. */
+static size_t list_slots(struct catalog_index_scorer *scorer, const uint64_t *bits)
+{
+	size_t count;
+
+	(void)catalog_index_bits_list(bits, CATALOG_INDEX_LIST_WINDOW, scorer->listed,
+				      &count); /* room for all */
+	return count;
+}
+
 static float weight_of(const struct catalog_index_plan *plan,
 		       const struct catalog_index_concept *concept)
 {
@@ -99,31 +127,29 @@ static void take_way(struct catalog_index_scorer *scorer, struct pass *pass,
 	const struct rule *rule = &rules[way->kind];
 	bool typed = way->kind == CATALOG_INDEX_WAY_TYPED || way->kind == CATALOG_INDEX_WAY_PART;
 	float most = rule->worth * pass->weight, scale = typed ? 1 : pass->weight;
+	float factor = way->factor, coverage = rule->coverage;
+	bool by_language = typed && scorer->hands->plan->own != 0, is_best = false;
+	size_t count = list_slots(scorer, bits);
 
-	for (uint32_t w = 0; w < WORDS; w++) {
-		for (uint64_t left = bits[w]; left != 0; left &= left - 1) {
-			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
-			struct catalog_index_scorer_slot *slot = &scorer->slots[at];
-			float evidence = most, value;
+	for (size_t i = 0; i < count; i++) {
+		uint32_t at = scorer->listed[i];
+		struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+		bool is_valid = has(pass->some, at);
+		float evidence = most, value, best = if_valid(&slot->best, is_valid);
 
-			if (!rule->is_fixed)
-				evidence = has(scorer->scored, at) ? scorer->scores[at] * scale : 0;
-			if (typed)
-				evidence *= language_factor(scorer->hands, at);
-			value = evidence * way->factor;
-			value = value < most ? value : most;
-			if (!has(pass->some, at))
-				slot->best = slot->best_coverage = slot->best_evidence = 0;
-			if (value >= slot->best) {
-				slot->best = value;
-				pass->best = rule->name;
-			}
-			if (rule->coverage > slot->best_coverage)
-				slot->best_coverage = rule->coverage;
-			if (evidence > slot->best_evidence)
-				slot->best_evidence = evidence;
-		}
+		if (!rule->is_fixed)
+			evidence = if_valid(&scorer->scores[at], has(scorer->scored, at)) * scale;
+		if (by_language)
+			evidence *= language_factor(scorer->hands, at);
+		value = evidence * factor;
+		value = value < most ? value : most;
+		is_best |= value >= best;
+		slot->best = larger(value, best);
+		slot->best_coverage = larger(coverage, if_valid(&slot->best_coverage, is_valid));
+		slot->best_evidence = larger(evidence, if_valid(&slot->best_evidence, is_valid));
 	}
+	if (is_best)
+		pass->best = rule->name;
 	catalog_index_bits_or(pass->some, bits);
 	if (!rule->is_partial)
 		catalog_index_bits_or(pass->met, bits);
@@ -162,25 +188,24 @@ static int trace_concept(struct catalog_index_scorer *scorer, const struct pass 
 static int add_concept(struct catalog_index_scorer *scorer, const struct pass *pass)
 {
 	bool is_topic = pass->concept->kind == CATALOG_INDEX_CONCEPT_TOPIC;
-	int r = 0;
+	size_t count = list_slots(scorer, pass->some);
+	float weight = pass->weight;
 
-	for (uint32_t w = 0; w < WORDS; w++) {
-		for (uint64_t left = pass->some[w]; left != 0; left &= left - 1) {
-			uint32_t at = w * 64 + (uint32_t)__builtin_ctzll(left);
-			struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+	for (size_t i = 0; i < count; i++) {
+		struct catalog_index_scorer_slot *slot = &scorer->slots[scorer->listed[i]];
+		bool is_valid = has(scorer->seen, scorer->listed[i]);
 
-			if (!has(scorer->seen, at))
-				slot->sum = slot->coverage = slot->evidence = 0;
-			/* Rounded, so that the sums do not depend on the order of the concepts. */
-			slot->sum += slot->best + 1024 - 1024;
-			slot->coverage += slot->best_coverage * pass->weight + 1024 - 1024;
-			slot->evidence += is_topic ? slot->best_evidence + 1024 - 1024 : 0;
-			if (scorer->trace != NULL && r == 0)
-				r = trace_concept(scorer, pass, slot->best);
-		}
+		/* Rounded, so that the sums do not depend on the order of the concepts. */
+		slot->sum = if_valid(&slot->sum, is_valid) + (slot->best + 1024 - 1024);
+		slot->coverage = if_valid(&slot->coverage, is_valid) +
+				 (slot->best_coverage * weight + 1024 - 1024);
+		slot->evidence = if_valid(&slot->evidence, is_valid) +
+				 (is_topic ? slot->best_evidence + 1024 - 1024 : 0);
 	}
 	catalog_index_bits_or(scorer->seen, pass->some);
-	return r;
+	if (scorer->trace == NULL || count == 0)
+		return 0;
+	return trace_concept(scorer, pass, scorer->slots[scorer->listed[0]].best);
 }
 
 static int score_concept(struct catalog_index_scorer *scorer, size_t nth, const uint64_t *need,
@@ -310,6 +335,8 @@ static int finish(struct catalog_index_scorer *scorer, const uint64_t *bits, con
 	struct catalog_index_grades *grades = &scorer->grades;
 	float literal = concepts->has_literal ? PLACE_WEIGHT : 0; /* which is always covered */
 	float weights = literal, thin = 0, coverage = 0, place = 1;
+	const float by_place[] = {concepts->has_place ? PLACE_MISSED : 1, 1};
+	size_t count = list_slots(scorer, bits);
 
 	for (size_t i = 0; i < concepts->count; i++) {
 		weights += weight_of(plan, &concepts->items[i]);
@@ -317,19 +344,20 @@ static int finish(struct catalog_index_scorer *scorer, const uint64_t *bits, con
 			thin += weight_of(plan, &concepts->items[i]) *
 				(float)CATALOG_INDEX_PLAN_THIN;
 	}
-	for (uint32_t w = 0; w < WORDS; w++) {
-		grades->strong[w] = 0;
-		for (uint64_t left = bits[w]; left != 0; left &= left - 1) {
-			uint32_t bit = (uint32_t)__builtin_ctzll(left), at = w * 64 + bit;
-			struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+	memset(grades->strong, 0, sizeof grades->strong);
+	for (size_t i = 0; i < count; i++) {
+		uint32_t at = scorer->listed[i];
+		const struct catalog_index_scorer_slot *slot = &scorer->slots[at];
+		bool is_valid = has(scorer->seen, at);
 
-			if (!has(scorer->seen, at))
-				slot->sum = slot->coverage = slot->evidence = 0;
-			coverage = sqrtf((slot->coverage + literal) / weights);
-			place = concepts->has_place && !has(placed, at) ? PLACE_MISSED : 1;
-			scorer->scores[at] = scorer->last_score = slot->sum * coverage * place;
-			grades->strong[w] |= (uint64_t)(slot->evidence >= thin) << bit;
-		}
+		coverage = sqrtf((if_valid(&slot->coverage, is_valid) + literal) / weights);
+		place = by_place[has(placed, at)];
+		scorer->scores[at] = scorer->last_score =
+			if_valid(&slot->sum, is_valid) * coverage * place;
+		grades->strong[at / 64] |= (uint64_t)(if_valid(&slot->evidence, is_valid) >= thin)
+					   << at % 64;
+	}
+	for (uint32_t w = 0; w < WORDS; w++) {
 		grades->strong[w] &= grades->full[w];
 		if (!concepts->promotes)
 			grades->strong[w] &= ~grades->translated[w];

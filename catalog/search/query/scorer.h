@@ -31,6 +31,7 @@ struct catalog_index_scorer {
 	float last_score; /* of the traced slot */
 	struct catalog_index_grades grades;
 	uint64_t seen[CATALOG_INDEX_LIST_WINDOW_WORDS]; /* the valid slots below */
+	uint16_t listed[CATALOG_INDEX_LIST_WINDOW];     /* the slots of the loop in progress */
 	struct catalog_index_scorer_slot {
 		float sum, coverage;
 		float evidence; /* the topics' sum without the factors of translations */

@@ -40,6 +40,7 @@ struct catalog_index_search {
 	double thin;   /* what has all words, and scores less, is no better than what has some */
 	uint64_t good; /* that have all words, and not thinly */
 	uint64_t as_typed; /* full matches of concepts that need no translation */
+	double top;        /* the highest key so far, if query->least is set */
 	struct catalog_index_best best;
 	struct catalog_index_tally tally;
 	struct catalog_index_facet_filter aside;
