@@ -227,6 +227,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/highlight.c %D%/http/page/highlight.h \
 	%D%/http/page/members.c %D%/http/page/members.h \
 	%D%/http/page/names.c %D%/http/page/names.h \
+	%D%/http/page/example_cache.c %D%/http/page/example_cache.h \
 	%D%/http/page/examples.c %D%/http/page/examples.h \
 	%D%/http/page/understood.c %D%/http/page/understood.h \
 	%D%/http/page/order.c %D%/http/page/order.h \

@@ -25,6 +25,7 @@
 #include "node/http/oai/oai.h"
 #include "node/http/oai/record.h"
 #include "node/http/page/error_page.h"
+#include "node/http/page/example_cache.h"
 #include "node/http/page/lists.h"
 #include "node/http/page/page.h"
 #include "node/http/page/pages.h"
@@ -512,6 +513,7 @@ static void free_state(void *arg)
 		return;
 	node_ckan_free(state->ckan);
 	node_pool_free(state->locales);
+	node_example_cache_free(state->examples);
 	free(state);
 }
 
@@ -523,6 +525,8 @@ static int new_state(struct catalog_store *store, const struct catalog_charter *
 
 	if (r == 0)
 		r = node_pool_new(&state->locales);
+	if (r == 0)
+		r = node_example_cache_new(&state->examples);
 	if (r == 0)
 		*ret_state = state;
 	else

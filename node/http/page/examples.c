@@ -6,6 +6,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/http/page/example_cache.h"
 #include "node/http/page/names.h"
 
 #define EXAMPLES_MAX 3
@@ -26,6 +27,7 @@ struct examples {
 static struct catalog_value *search(const struct examples *examples, const char *text,
 				    const char *facet, const char *language)
 {
+	const struct node_page_reader *reader = &examples->page->reader;
 	struct catalog_value *request = catalog_map_new(), *found = NULL;
 
 	if (request == NULL ||
@@ -42,8 +44,9 @@ static struct catalog_value *search(const struct examples *examples, const char 
 		catalog_map_text(&request, "lang", examples->page->texts);
 	if (language != NULL)
 		catalog_map_text(&request, "language", language);
-	if (request == NULL || node_control_handle(examples->session, request, &found, NULL) != 0)
-		found = NULL;
+	if (request != NULL)
+		found = node_example_cache_search(reader->examples, reader->store,
+						  examples->session, request);
 	catalog_value_free(request);
 	return found;
 }

@@ -38,6 +38,7 @@ void node_pages_open(const struct node_http_context *context, struct node_http_r
 						.store = context->store,
 						.display_case = context->display_case,
 						.locales = state->locales,
+						.examples = state->examples,
 						.operator_contact = context->operator_contact,
 						.branding = context->branding};
 
