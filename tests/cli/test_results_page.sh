@@ -27,3 +27,12 @@ printf '%s\t%s\n' hospital Klinik rain Regen >our-eng-deu.tsv
 fedcat dictionary add our-eng-deu.tsv --dir "$(dir a)" >/dev/null || fail "cannot add the dictionary"
 start a --peers=
 python3 "$srcdir/tests/cli/results_page.py" "http://$(address http a)" || fail "the pages are wrong"
+
+# The searches behind the examples are cached, but a hidden listing leaves them at once.
+has_example() {
+	curl -fsS "http://$(address http a)/" >home.html || fail "no home page"
+	grep -q 'q=Village%20wells' home.html
+}
+has_example || fail "the newest title is not an example"
+fedcat hide a/wells --reason legal --dir "$(dir a)" >/dev/null || fail "cannot hide the listing"
+! has_example || fail "a hidden listing is still an example"
