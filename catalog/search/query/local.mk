@@ -27,6 +27,7 @@ libsearch_a_SOURCES += \
 	%D%/plan.c %D%/plan.h \
 	%D%/prepared.c %D%/prepared.h \
 	%D%/relax.c %D%/relax.h \
+	%D%/results.c %D%/results.h \
 	%D%/search.h \
 	%D%/spell.c %D%/spell.h \
 	%D%/substitute.c %D%/substitute.h \

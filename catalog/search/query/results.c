@@ -1,0 +1,169 @@
+#include "catalog/search/query/results.h"
+
+#include <errno.h>
+#include <math.h>
+#include <stdlib.h>
+
+#include "catalog/search/index/columns.h"
+#include "catalog/search/query/answer.h"
+
+#define WINDOW CATALOG_INDEX_LIST_WINDOW
+
+static int explain_concepts(struct catalog_index_search *search,
+			    const struct catalog_index_hit *hit, struct catalog_buffer *buffer)
+{
+	struct catalog_buffer trace = {0};
+	int r = catalog_index_match_trace(
+		search->match, &search->state.segments[hit->segment],
+		catalog_index_prepared_lists(search->question, hit->segment), hit->slot, &trace);
+
+	if (r == 0)
+		r = catalog_buffer_print(buffer, "%.3f = [%.*s", hit->key, (int)trace.len,
+					 (const char *)trace.bytes);
+	catalog_buffer_close(&trace);
+	return r == 0 ? catalog_buffer_append(buffer, "", 1) : r;
+}
+
+static int explain(struct catalog_index_search *search, const struct catalog_index_hit *hit,
+		   struct catalog_buffer *buffer)
+{
+	const struct catalog_index_plan *plan = search->plan;
+	const struct catalog_index_list *lists =
+		catalog_index_prepared_lists(search->question, hit->segment);
+	float gives[CATALOG_INDEX_PLAN_LEAVES_MAX];
+	int r = catalog_index_match_explain(search->match, &search->state.segments[hit->segment],
+					    lists, hit->slot, gives);
+
+	return r != 0 ? r
+		      : catalog_index_answer_explain(plan, gives, hit, search->query->sort, buffer);
+}
+
+/* Seek the column of a kind where a hit is. */
+static int seek_column(const struct catalog_index_search *search,
+		       const struct catalog_index_hit *hit, uint8_t kind,
+		       struct catalog_index_column *ret_column)
+{
+	const struct catalog_index_segment *segment = &search->state.segments[hit->segment];
+	uint32_t w = hit->slot / WINDOW;
+
+	return catalog_index_columns_seek(search->columns, segment->id, w, kind,
+					  catalog_index_segment_window_slots(segment->slots, w),
+					  ret_column);
+}
+
+static int give_hit(struct catalog_index_search *search, const struct catalog_index_hit *hit,
+		    struct catalog_hit *ret_hit)
+{
+	struct catalog_index_column entry;
+	struct catalog_buffer buffer = {0};
+	int r = seek_column(search, hit, CATALOG_INDEX_COLUMNS_ENTRY, &entry);
+
+	if (r != 0)
+		return r;
+	catalog_index_columns_entry(&entry, hit->slot % WINDOW, &ret_hit->log, &ret_hit->index);
+	ret_hit->score = hit->key;
+	ret_hit->title = hit->title;
+	ret_hit->translated = hit->translated;
+	if (search->query->explain) {
+		r = search->plan->concepts.count > 0 ? explain_concepts(search, hit, &buffer)
+						     : explain(search, hit, &buffer);
+		if (r == 0)
+			ret_hit->explanation = (char *)buffer.bytes;
+		else
+			catalog_buffer_close(&buffer);
+	}
+	return r;
+}
+
+uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalog_query *query)
+{
+	return catalog_index_cursor_hash(query, catalog_store_incarnation(catalog_store_of(txn)));
+}
+
+static int give_cursor(struct catalog_index_search *search, const struct catalog_index_hit *last)
+{
+	struct catalog_index_cursor cursor = {
+		.query = catalog_index_results_hash(search->txn, search->query),
+		.key = last->key,
+		.bound = search->bound,
+		.relaxed = search->relaxed,
+		.whole = last->whole,
+		.promotes = search->plan->concepts.promotes,
+		.titled = search->question->titled,
+		.idf_count = search->plan->leaf_count};
+	struct catalog_index_column doc;
+	int r = seek_column(search, last, CATALOG_INDEX_COLUMNS_DOC, &doc);
+
+	if (r != 0)
+		return r;
+	cursor.doc = catalog_index_columns_u32(&doc, last->slot % WINDOW);
+	for (size_t i = 0; i < search->plan->leaf_count; i++)
+		cursor.idfs[i] = search->plan->leaves[i].idf;
+	return catalog_index_cursor_write(&cursor, &search->found->cursor);
+}
+
+/* Leave out what is far from the best, before the rest is put in order. */
+static void drop_poor(struct catalog_index_search *search)
+{
+	struct catalog_index_best *best = &search->best;
+	size_t count = best->count;
+	double most = 0;
+
+	for (size_t i = 0; i < count; i++)
+		most = fmax(most, best->hits[i].key);
+	best->count = 0;
+	for (size_t i = 0; i < count; i++) {
+		const struct catalog_index_hit hit = best->hits[i]; /* its place may be taken */
+
+		if (hit.key >= search->query->least * most)
+			(void)catalog_index_best_keep(best, &hit); /* there is room */
+	}
+	search->found->total = best->count;
+	search->found->more = 0;
+}
+
+static int give_hits(struct catalog_index_search *search)
+{
+	struct catalog_found *found = search->found;
+	int r = 0;
+
+	if (search->query->least > 0)
+		drop_poor(search);
+	catalog_index_best_sort(&search->best, search->query->offset);
+	found->hits = calloc(search->query->limit, sizeof *found->hits);
+	if (found->hits == NULL)
+		return -ENOMEM;
+	for (size_t i = search->query->offset;
+	     r == 0 && i < search->best.count && found->count < search->query->limit; i++)
+		r = give_hit(search, &search->best.hits[i], &found->hits[found->count++]);
+	/* One more than was asked for was kept, to know whether there is a next page. */
+	if (r == 0 && search->query->least <= 0 && found->count > 0 &&
+	    search->query->offset + found->count < search->best.count)
+		r = give_cursor(search,
+				&search->best.hits[search->query->offset + found->count - 1]);
+	return r;
+}
+
+int catalog_index_results_fill(struct catalog_index_search *search)
+{
+	size_t most = search->query->facet_values > 0 ? search->query->facet_values
+						      : CATALOG_INDEX_VALUES_DEFAULT;
+	int r = give_hits(search);
+
+	if (r == 0)
+		r = catalog_index_tally_sum(&search->tally);
+	if (most > CATALOG_INDEX_VALUES_MAX)
+		most = CATALOG_INDEX_VALUES_MAX;
+	for (int f = 0; r == 0 && f < CATALOG_INDEX_FACET_COUNTED; f++)
+		if (search->tally.counts[f] != NULL)
+			r = catalog_index_answer_facet(search->txn, f, search->tally.counts[f],
+						       search->state.values[f], most,
+						       &search->found->facets[f]);
+	if (r != 0 || search->query->usage == NULL ||
+	    search->tally.counts[CATALOG_INDEX_FACET_POLICY] == NULL)
+		return r;
+	return catalog_index_answer_usage(search->txn, search->query->usage,
+					  search->tally.counts[CATALOG_INDEX_FACET_POLICY],
+					  search->state.values[CATALOG_INDEX_FACET_POLICY],
+					  search->all, search->found->usage);
+}

@@ -1,0 +1,15 @@
+/* catalog/search/query/results.h - turns a finished search into hits, facets and a cursor. */
+#ifndef CATALOG_SEARCH_QUERY_RESULTS_H
+#define CATALOG_SEARCH_QUERY_RESULTS_H
+
+#include <stdint.h>
+
+#include "catalog/search/query/search.h"
+
+/* Fill search->found, which must be closed even after a failure. Returns 0, -ENOMEM, -EIO. */
+int catalog_index_results_fill(struct catalog_index_search *search);
+
+/* The hash that ties a cursor to its query and store. */
+uint64_t catalog_index_results_hash(struct catalog_txn *txn, const struct catalog_query *query);
+
+#endif
