@@ -20,7 +20,7 @@ static int request_rebuild(struct catalog_txn *txn, void *arg)
 int catalog_index_renames_check(struct catalog_store *store,
 				const struct catalog_charter *charter, bool *ret_changed)
 {
-	struct catalog_hash digest = *catalog_charter_renames_digest(charter), indexed = {0};
+	struct catalog_hash digest = *catalog_charter_countries_digest(charter), indexed = {0};
 	struct catalog_span row;
 	struct catalog_txn *txn;
 	bool has_changed;

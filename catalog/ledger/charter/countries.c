@@ -11,7 +11,7 @@ const char *catalog_charter_countries_admitted(const struct catalog_charter *cha
 	return found != NULL ? state->logs[found - state->members].admitted_country : "";
 }
 
-const struct catalog_hash *catalog_charter_renames_digest(const struct catalog_charter *charter)
+const struct catalog_hash *catalog_charter_countries_digest(const struct catalog_charter *charter)
 {
 	return &atomic_load(&charter->state)->renames;
 }

@@ -11,6 +11,6 @@ const char *catalog_charter_countries_admitted(const struct catalog_charter *cha
 					       uint32_t member);
 
 /* A digest of all changes of a member's title or country so far, borrowed; zeros if there were none. */
-const struct catalog_hash *catalog_charter_renames_digest(const struct catalog_charter *charter);
+const struct catalog_hash *catalog_charter_countries_digest(const struct catalog_charter *charter);
 
 #endif

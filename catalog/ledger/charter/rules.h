@@ -42,7 +42,7 @@ struct catalog_charter_rules {
 	char base[CATALOG_CHARTER_BASE_BYTES_MAX + 1]; /* "": none */
 	unsigned edition;   /* 0: nobody has said so */
 	size_t other_count; /* of changes that this version does not understand */
-	struct catalog_hash renames; /* catalog_charter_renames_digest() */
+	struct catalog_hash renames; /* catalog_charter_countries_digest() */
 	struct catalog_delisting_set delistings;
 	struct catalog_buffer ignored; /* of struct catalog_charter_ignored */
 	size_t position;               /* in its amendment, of the change that is being applied */

@@ -122,12 +122,12 @@ static void test_a_rename_keeps_the_name_and_records_the_country(void **state)
 	(void)state;
 	add_edition(3);
 	adopt();
-	assert_true(catalog_hash_equal(catalog_charter_renames_digest(c.charter), &zeros));
+	assert_true(catalog_hash_equal(catalog_charter_countries_digest(c.charter), &zeros));
 	add_rename(1, "Ministry", "");
 	add_rename(1, "Ministry", "KE");
 	adopt();
 	assert_non_null(strstr(cause_at(1), "already has this title"));
-	assert_false(catalog_hash_equal(catalog_charter_renames_digest(c.charter), &zeros));
+	assert_false(catalog_hash_equal(catalog_charter_countries_digest(c.charter), &zeros));
 	add_rename(1, "Ministry", "UG");
 	adopt();
 	member = catalog_charter_member_named(c.charter, "member-1");
@@ -137,7 +137,7 @@ static void test_a_rename_keeps_the_name_and_records_the_country(void **state)
 	/* Listings may have been indexed under UG in between. */
 	add_rename(1, "Ministry", "KE");
 	adopt();
-	assert_false(catalog_hash_equal(catalog_charter_renames_digest(c.charter), &zeros));
+	assert_false(catalog_hash_equal(catalog_charter_countries_digest(c.charter), &zeros));
 }
 
 static void test_delistings_beyond_the_limit_have_no_effect(void **state)
