@@ -17,8 +17,8 @@ static int request_rebuild(struct catalog_txn *txn, void *arg)
 	return r != 0 ? r : catalog_index_rebuild_ask(txn);
 }
 
-int catalog_index_renames_check(struct catalog_store *store,
-				const struct catalog_charter *charter, bool *ret_changed)
+int catalog_index_renames_check(struct catalog_store *store, const struct catalog_charter *charter,
+				bool *ret_changed)
 {
 	struct catalog_hash digest = *catalog_charter_countries_digest(charter), indexed = {0};
 	struct catalog_span row;
