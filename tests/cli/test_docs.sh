@@ -251,7 +251,7 @@ cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason pe
 cli/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online
 cli/test_key.sh fedcat key encrypt
-cli/test_dictionary.sh fedcat dictionary add /usr/share/dictd/freedict-*.index
+cli/test_dictionary_install.sh sudo fedcat dictionary install en fr es --dir /var/lib/fedcat
 cli/test_join.sh sudo fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health"
 cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
 cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
@@ -265,10 +265,6 @@ integration/test_package.sh sudo apt install ./build-package/fedcat_0.2.0_amd64.
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
 cli/test_first_start.sh docker run -v fedcat:/var/lib/fedcat -e FEDCAT_JOIN=https://example.org -e FEDCAT_JOIN_AS=moh=MoH,country=UG fedcat
-- apt-get install dict-freedict-{eng-deu,deu-eng,eng-fra,fra-eng,eng-spa,spa-eng,eng-por,por-eng}
-- apt-get install dict-freedict-{eng-ara,ara-eng,eng-swh,swh-eng,eng-hin,fra-deu,deu-fra,fra-spa,deu-spa}
-- apt-get install dict-freedict-{eng-rus,deu-rus,fra-rus,por-deu,deu-por,por-fra,fra-por,por-spa}
-- lt-print /usr/share/apertium/apertium-fr-es/fr-es.autobil.bin | awk -F'\t' '
 COMMANDS
 
 comm -23 printed <(sort -u run) >left
