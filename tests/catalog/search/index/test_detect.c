@@ -44,7 +44,7 @@ static void test_words_that_ask_are_small_in_questions_alone(void **state)
 						   NULL));
 	assert_true(catalog_index_detect_is_asking(span("哪些"), 0, "zh"));
 	assert_false(catalog_index_detect_is_asking(span("looking"), 0, "de"));
-	assert_false(catalog_index_detect_is_asking(span("look"), 0, "en"));
+	assert_false(catalog_index_detect_is_asking(span("lookin"), 0, "en"));
 	assert_false(catalog_index_detect_is_asking(span("looking"), 0, NULL));
 	assert_false(catalog_index_detect_is_small(span("looking"), 0));
 }
