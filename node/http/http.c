@@ -218,7 +218,7 @@ static enum MHD_Result ask_for_post(const struct node_http_exchange *exchange)
 	enum MHD_Result sent = MHD_NO;
 
 	if (node_http_reply_problem(&reply, 405,
-				    "use POST to publish listings at this path; to read listings, "
+				    "use POST to publish at this path; to read listings, "
 				    "use /api/v1/export",
 				    NULL) == 0)
 		sent = node_http_send_reply(exchange->send, exchange->connection, &reply);

@@ -86,7 +86,8 @@ static void follow_all(void)
 		add_link(starts[i], 0);
 	for (size_t i = 0; i < link_count; i++) {
 		get(links[i].target);
-		if (strcmp(links[i].target, "/api/v1/listings") == 0) {
+		if (strcmp(links[i].target, "/api/v1/listings") == 0 ||
+		    strcmp(links[i].target, "/api/v1/bundles") == 0) {
 			expect(405, "Allow: POST"); /* in the API's description */
 			continue;
 		}
