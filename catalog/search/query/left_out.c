@@ -83,10 +83,13 @@ static int add_no_number(struct catalog_index_plan_builder *maker, int filter, u
 	static const enum catalog_index_leaf_kind kinds[] = {
 		CATALOG_INDEX_LEAF_TIME, CATALOG_INDEX_LEAF_BBOX, CATALOG_INDEX_LEAF_MODIFIED,
 		CATALOG_INDEX_LEAF_ISSUED, CATALOG_INDEX_LEAF_MODIFIED};
+	size_t kind = (size_t)(filter - CATALOG_INDEX_LEFT_OUT_TIME);
 	struct catalog_index_leaf *leaf;
-	int r = catalog_index_plan_builder_leaf(maker, kinds[filter - CATALOG_INDEX_LEFT_OUT_TIME],
-						ret_node, &leaf);
+	int r;
 
+	if (kind >= sizeof kinds / sizeof kinds[0])
+		return -EINVAL;
+	r = catalog_index_plan_builder_leaf(maker, kinds[kind], ret_node, &leaf);
 	if (r != 0)
 		return r;
 	leaf->from = INT64_MIN;
