@@ -1,7 +1,7 @@
 /* node/answer/translations.h - translates a search, if the node has dictionaries.
  *
- * Translations enter the main list. A second list has only the matches of translations, and replaces
- * the main list with translate "only".
+ * Translations enter the main list. A second list has only the matches of translations, and
+ * replaces the main list with translate "only".
  *
  * Threads  one caller at a time for each struct.
  */

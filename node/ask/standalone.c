@@ -359,6 +359,7 @@ int node_standalone_ask(struct node_standalone *alone, const struct catalog_valu
 {
 	assert(node_standalone_may(alone, request));
 	if (node_via_is_request(request))
-		return node_via_answer(&alone->options, &alone->via, request, ret_answer, ret_error);
+		return node_via_answer(&alone->options, &alone->via, request, ret_answer,
+				       ret_error);
 	return node_control_handle(alone->session, request, ret_answer, ret_error);
 }

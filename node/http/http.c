@@ -331,7 +331,8 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 					      .public_url = http->options.public_url,
 					      .takes_post = route != NULL && route->takes_post,
 					      .writes = writes,
-					      .may_write = node_http_writes_allow(http->writes, writes)};
+					      .may_write =
+						      node_http_writes_allow(http->writes, writes)};
 	unsigned status;
 
 	exchange->seen = true;
@@ -528,7 +529,8 @@ static int open_writes(struct node_http *http)
 {
 	const struct node_http_options *options = &http->options;
 
-	assert(options->tokens_dir == NULL || (options->handover != NULL && options->member != NULL));
+	assert(options->tokens_dir == NULL ||
+	       (options->handover != NULL && options->member != NULL));
 	if (options->handover == NULL)
 		return 0;
 	return node_http_writes_new(

@@ -92,8 +92,8 @@ struct node_http_route {
 	const char *method;         /* of what writes; NULL: it only asks */
 	size_t body_max;            /* bytes, of what writes; 0: it has none */
 	/* Set for a write whose body is signed, and which needs no token.  It sees the start of the
-	 * body on a server thread.  If it sets the reply's status, that is the response, and the rest
-	 * of the body is discarded. */
+	 * body on a server thread.  If it sets the reply's status, that is the response, and the
+	 * rest of the body is discarded. */
 	node_http_route_answer *screen;
 	bool needs_signature; /* a read with node/hosting/authorization.h */
 };

@@ -15,9 +15,9 @@
 #include "node/http/client.h"
 #include "node/security.h"
 
-#define SCHEME "Bearer "
+#define SCHEME     "Bearer "
 #define OVERLOADED "this node is overloaded; try again later"
-#define SEND_S 1 /* how long a stop waits for the last responses to be sent */
+#define SEND_S     1 /* how long a stop waits for the last responses to be sent */
 
 struct node_http_writes {
 	struct node_http_writes_options options;

@@ -40,8 +40,8 @@ struct node_http_write; /* one request */
 /* All borrowed. */
 struct node_http_writes_options {
 	struct node_handover *handover;
-	const char *dir;    /* the node's, with its tokens; NULL: none are accepted */
-	const char *member; /* whose node it is; NULL: a mirror */
+	const char *dir;          /* the node's, with its tokens; NULL: none are accepted */
+	const char *member;       /* whose node it is; NULL: a mirror */
 	bool behind_tls, is_leaf; /* the settings */
 	struct catalog_store *store;
 	struct node_control *control;

@@ -10,7 +10,8 @@
 const char *catalog_charter_countries_admitted(const struct catalog_charter *charter,
 					       uint32_t member);
 
-/* A digest of all changes of a member's title or country so far, borrowed; zeros if there were none. */
+/* A digest of all changes of a member's title or country so far, borrowed; zeros if there were
+ * none. */
 const struct catalog_hash *catalog_charter_countries_digest(const struct catalog_charter *charter);
 
 #endif

@@ -16,11 +16,11 @@ struct catalog_index_prepared {
 	struct catalog_index_text *text;
 	const struct catalog_index_state *state;
 	struct catalog_index_plan plan;
-	struct catalog_index_list *lists; /* [segment][term][form] */
-	struct catalog_cursor *cursor;    /* of postings */
-	char *meant;                      /* the text with words that are known; or NULL */
+	struct catalog_index_list *lists;      /* [segment][term][form] */
+	struct catalog_cursor *cursor;         /* of postings */
+	char *meant;                           /* the text with words that are known; or NULL */
 	struct catalog_understood *understood; /* plan.concepts.mention_count of them */
-	bool titled;                      /* the question is a title; its leaf is the last */
+	bool titled;                           /* the question is a title; its leaf is the last */
 };
 
 /* What is borrowed is set; from is the place where the answer begins, or NULL.  End it with _close,

@@ -23,8 +23,8 @@
 
 #define GROUP_LEAVES_MAX 96 /* the rest are kept for spelling, compounds and the title */
 
-static const struct catalog_index_leaf *leaf_of(const struct catalog_index_plan *plan,
-						const struct catalog_words_topics *words, size_t nth)
+static const struct catalog_index_leaf *
+leaf_of(const struct catalog_index_plan *plan, const struct catalog_words_topics *words, size_t nth)
 {
 	return &plan->leaves[plan->nodes[words->nodes[nth]].leaf];
 }
@@ -74,7 +74,8 @@ static bool leave_out(struct catalog_index_plan *plan, uint16_t node)
 }
 
 /* Leave out what has all the words as they were typed: the first list has it. */
-static bool leave_out_whole(struct catalog_index_plan *plan, const struct catalog_words_topics *words)
+static bool leave_out_whole(struct catalog_index_plan *plan,
+			    const struct catalog_words_topics *words)
 {
 	uint16_t first = NONE;
 

@@ -21,7 +21,7 @@ struct lent {
 struct catalog_words_shared_table {
 	pthread_mutex_t lock;
 	char *path, *default_path; /* the latter may be NULL */
-	struct lent *lent; /* NULL: none is open */
+	struct lent *lent;         /* NULL: none is open */
 };
 
 int catalog_words_shared_table_new(const char *path,

@@ -233,8 +233,9 @@ static bool is_to_go(const struct making *making, const char *name)
 		const struct tools_dictionary_file *file = &making->change->files[i];
 		char own[sizeof((struct catalog_words_source *)NULL)->name];
 
-		catalog_words_dictionary_name(
-			file->options.name != NULL ? file->options.name : file->path, own, sizeof own);
+		catalog_words_dictionary_name(file->options.name != NULL ? file->options.name
+									 : file->path,
+					      own, sizeof own);
 		if (strcmp(own, name) == 0)
 			return true;
 	}
