@@ -34,7 +34,7 @@ static const struct {
 static const char *const names[] = {
 	NODE_DATADIR_CHARTER,
 	NODE_DATADIR_KEY,
-	NODE_DATADIR_KEY ".next",
+	(NODE_DATADIR_KEY ".next"),
 	NODE_DATADIR_NODE_KEY,
 	NODE_DATADIR_JOINING,
 	NODE_DATADIR_CONFIG,
@@ -45,8 +45,8 @@ static const char *const names[] = {
 	NODE_SEEN_FILE,
 	NODE_CONFIG_PROXY_CA_FILE,
 	TOOLS_COPY_MARK,
-	NODE_DATADIR_STORE "/data.mdb",
-	NODE_DATADIR_STORE "/lock.mdb",
+	(NODE_DATADIR_STORE "/data.mdb"),
+	(NODE_DATADIR_STORE "/lock.mdb"),
 };
 
 /* --- making --------------------------------------------------------------------------------- */
