@@ -379,7 +379,7 @@ int tools_dictionary_change(const struct tools_call *call, const char *path,
 /* Add or remove the dictionaries that the arguments name. */
 static int make_anew(const struct tools_call *call, const char *path, bool is_adding)
 {
-	struct tools_dictionary_file *files = calloc(call->word_count, sizeof *files);
+	struct tools_dictionary_file *files = calloc(call->word_count + 1, sizeof *files);
 	const struct tools_dictionary_change change = {
 		.files = files, .count = call->word_count, .removes = !is_adding};
 	int status;
