@@ -19,17 +19,18 @@ static const struct rule {
 	bool is_partial; /* does not make a full match */
 	bool is_translated;
 } rules[] = {
-	[CATALOG_INDEX_WAY_TYPED] = {"as typed", WORTH_MAX, 1},
+	[CATALOG_INDEX_WAY_TYPED] = {"as typed", WORTH_MAX, 1, .is_fixed = false},
 	[CATALOG_INDEX_WAY_PART] = {"in part", WORTH_MAX, 0.5f, .is_partial = true},
 	[CATALOG_INDEX_WAY_TRANSLATION] = {"translated", WORTH_MAX, 0.9f, .is_translated = true},
 	[CATALOG_INDEX_WAY_SYNONYM] = {"by a synonym", WORTH_MAX, 0.6f, .is_translated = true},
-	[CATALOG_INDEX_WAY_TEXT] = {"in the text", 2.0f, 1},
-	[CATALOG_INDEX_WAY_NAME] = {"in the member's or publisher's name", 1.6f, 1, true},
+	[CATALOG_INDEX_WAY_TEXT] = {"in the text", 2.0f, 1, .is_fixed = false},
+	[CATALOG_INDEX_WAY_NAME] = {"in the member's or publisher's name", 1.6f, 1,
+				    .is_fixed = true},
 	[CATALOG_INDEX_WAY_TRANSLATED_NAME] = {"translated, in the member's or publisher's name",
-					       1.6f, 1, true, .is_translated = true},
-	[CATALOG_INDEX_WAY_COUNTRY] = {"by country", 1.6f, 1, true},
-	[CATALOG_INDEX_WAY_TIME] = {"by period", 1.8f, 1, true},
-	[CATALOG_INDEX_WAY_UNDATED] = {"undated", 0, 0.3f, true, .is_partial = true},
+					       1.6f, 1, .is_fixed = true, .is_translated = true},
+	[CATALOG_INDEX_WAY_COUNTRY] = {"by country", 1.6f, 1, .is_fixed = true},
+	[CATALOG_INDEX_WAY_TIME] = {"by period", 1.8f, 1, .is_fixed = true},
+	[CATALOG_INDEX_WAY_UNDATED] = {"undated", 0, 0.3f, .is_fixed = true, .is_partial = true},
 };
 
 /* One concept in one window. */
