@@ -68,18 +68,20 @@ static void say(struct end *end)
 static void hear(struct end *end, const struct end *other, struct catalog_span plain)
 {
 	struct catalog_span message;
+	const bool is_first = end->heard == 0;
 	enum gossip_lane lane;
 	size_t used;
 
-	if (plain.len == 0) /* a third message without a payload */
-		return;
-	assert(gossip_frame_reader_feed(end->reader, plain, &used, &lane, &message) == 0);
-	assert(used == plain.len);
-	assert(end->heard < other->said);
-	assert(message.len == 1 + end->heard % 40u);
-	for (size_t i = 0; i < message.len; i++)
-		assert(message.bytes[i] == (uint8_t)end->heard);
-	end->heard++;
+	/* The third handshake message has any number of complete frames; a record has one. */
+	for (; plain.len > 0; plain.bytes += used, plain.len -= used) {
+		assert(gossip_frame_reader_feed(end->reader, plain, &used, &lane, &message) == 0);
+		assert(is_first ? used > 0 && used <= plain.len : used == plain.len);
+		assert(end->heard < other->said);
+		assert(message.len == 1 + end->heard % 40u);
+		for (size_t i = 0; i < message.len; i++)
+			assert(message.bytes[i] == (uint8_t)end->heard);
+		end->heard++;
+	}
 }
 
 /* Hand an end up to len bytes of what is on its way. */
