@@ -54,10 +54,9 @@ says out 'apt-get install --yes --no-install-recommends dict-freedict-eng-fra di
 fedcatd --listen 127.0.0.1:0 --http off --peers= 2>log &
 daemon=$!
 trap 'kill "$daemon" 2>/dev/null || :; rm -rf "$work"' EXIT
-for _ in $(seq 300); do
-	! grep -qs '^listen ' hd/nbs/addresses || break
-	sleep 0.1
-done
+# shellcheck source=tests/cli/within.sh
+. "$srcdir/tests/cli/within.sh"
+within 30 test -s hd/nbs/addresses
 fedcat doctor >out || :
 grep -Eq "fedcat dictionary install en (fr es|es fr)'" out || fail "doctor does not suggest the command: $(cat out)"
 kill "$daemon"
