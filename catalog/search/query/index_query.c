@@ -401,6 +401,24 @@ static int find(struct catalog_index_search *search, const char **ret_why)
 	return r;
 }
 
+/* A question that can be closed; NULL if out of memory.  Its large arrays are not cleared, because
+ * they are set as they are used. */
+static struct catalog_index_prepared *new_question(void)
+{
+	struct catalog_index_prepared *question = malloc(sizeof *question);
+
+	if (question == NULL)
+		return NULL;
+	question->lists = NULL;
+	question->cursor = NULL;
+	question->meant = NULL;
+	question->understood = NULL;
+	question->titled = false;
+	question->plan.terms = NULL;
+	question->plan.leaf_count = 0;
+	return question;
+}
+
 int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query *query,
 			    struct catalog_found *ret_found, uint32_t *ret_free,
 			    const char **ret_why)
@@ -442,17 +460,9 @@ int catalog_index_query_run(struct catalog_txn *txn, const struct catalog_query 
 		search.best.spare = search.best.room / 2;
 	search.best.hits =
 		malloc((search.best.room + search.best.spare) * sizeof *search.best.hits);
-	search.question = malloc(sizeof *search.question); /* what is used is set as it is made */
-	if (search.question != NULL) {
-		search.question->lists = NULL;
-		search.question->cursor = NULL;
-		search.question->meant = NULL;
-		search.question->understood = NULL;
-		search.question->titled = false;
-		search.question->plan.terms = NULL;
-		search.question->plan.leaf_count = 0;
+	search.question = new_question();
+	if (search.question != NULL)
 		search.plan = &search.question->plan;
-	}
 	r = search.best.hits == NULL || search.question == NULL ? -ENOMEM : find(&search, ret_why);
 	catalog_index_match_free(search.match);
 	if (search.question != NULL)
