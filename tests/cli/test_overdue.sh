@@ -14,11 +14,13 @@ fedcat verify receipt --charter "$(dir a)/charter" >out 2>err || fail "the recei
 on b member show ngo
 says "Host a Update interval 30 days"
 
-# after DAYS: restart b alone, with its clock so far ahead.
+# after DAYS: restart b alone, with its clock so far ahead.  b is given the address of a, so it does not attest until
+# a has answered.  Otherwise that would depend on whether a had time to announce its address.
+peer=a@$(address gossip a)
 after() {
 	stop b
 	CLOCK_AHEAD_DAYS=$1 LD_PRELOAD=$top_builddir/tests/cli/clock_ahead.so \
-		ASAN_OPTIONS=verify_asan_link_order=0:${ASAN_OPTIONS:-} start b
+		ASAN_OPTIONS=verify_asan_link_order=0:${ASAN_OPTIONS:-} start b --peers="$peer"
 }
 
 stop a
