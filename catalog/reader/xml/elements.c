@@ -33,6 +33,7 @@ enum fault { FAULT_NONE, FAULT_SIZE, FAULT_DEPTH, FAULT_BYTES };
 struct frame {
 	struct catalog_value *attributes; /* maps; NULL: none */
 	struct catalog_value *children;
+	struct catalog_value *texts; /* of the children, as in struct catalog_reader_element */
 	size_t text_start;
 	bool has_text;      /* more than white space, beside its children */
 	bool has_structure; /* a child that is more than text */
@@ -52,6 +53,8 @@ struct reading {
 	struct frame frames[CATALOG_READER_ELEMENTS_DEPTH_MAX];
 	unsigned depth;   /* 0: none comes whole */
 	unsigned skipped; /* elements being passed over, inside one another */
+	bool has_skipped_text;
+	bool has_outer_text[CATALOG_READER_ELEMENTS_DEPTH_MAX + 2]; /* by `outer` */
 	struct catalog_buffer text;
 	struct catalog_buffer piece; /* of it, as a value has it */
 	size_t bytes;
@@ -186,10 +189,37 @@ static int take_value(struct reading *reading, struct frame *frame,
 	return r;
 }
 
+/* Add a child (taken) to a map, which is made when needed.  Returns 0, -ENOMEM. */
+static int add_child(struct catalog_value **map, const char *name, struct catalog_value *child)
+{
+	if (*map == NULL)
+		*map = catalog_value_new_map();
+	if (*map != NULL && child != NULL)
+		return catalog_reader_build_add(*map, name, child);
+	catalog_value_free(child);
+	return -ENOMEM;
+}
+
+/* Move the texts of an element, whose value has been taken, to a map.  Returns 0, -ENOMEM. */
+static int move_texts(struct frame *frame, const char *name, const struct catalog_value *value,
+		      struct catalog_value **map)
+{
+	struct catalog_value *texts = frame->texts;
+
+	if (value != NULL && is_text(value)) {
+		const struct catalog_value *text = catalog_value_get(value, "@value");
+
+		return add_child(map, name, catalog_value_clone(text != NULL ? text : value));
+	}
+	frame->texts = NULL;
+	return texts == NULL ? 0 : add_child(map, name, texts);
+}
+
 static void close_frame(struct frame *frame)
 {
 	catalog_value_free(frame->attributes);
 	catalog_value_free(frame->children);
+	catalog_value_free(frame->texts);
 	*frame = (struct frame){0};
 }
 
@@ -279,15 +309,29 @@ static void tell_whole(struct reading *reading, struct catalog_value *value)
 	reading->fault = FAULT_NONE;
 }
 
+static void end_skipped(struct reading *reading, const char *name)
+{
+	if (--reading->skipped > 0)
+		return;
+	if (reading->has_skipped_text && reading->fault == FAULT_NONE) {
+		struct catalog_value **texts = &reading->frames[reading->depth - 1].texts;
+
+		if (catalog_value_get(*texts, name) == NULL &&
+		    add_child(texts, name, catalog_value_new_bool(true)) != 0)
+			stop(reading, -ENOMEM);
+	}
+	reading->has_skipped_text = false;
+}
+
 static void end_inner(struct reading *reading, const char *name)
 {
 	struct frame *frame, *parent;
-	struct catalog_value *value = NULL;
+	struct catalog_value *value = NULL, *texts = NULL;
 	bool is_line = false;
 	int r = 0;
 
 	if (reading->skipped > 0) {
-		reading->skipped--;
+		end_skipped(reading, name);
 		return;
 	}
 	frame = &reading->frames[--reading->depth];
@@ -299,22 +343,22 @@ static void end_inner(struct reading *reading, const char *name)
 	} else if (reading->fault == FAULT_NONE) {
 		r = take_value(reading, frame, &value);
 	}
+	if (r == 0)
+		r = move_texts(frame, name, value, parent != NULL ? &parent->texts : &texts);
 	close_frame(frame);
 	if (r == 0 && parent != NULL && value != NULL) {
-		if (parent->children == NULL)
-			parent->children = catalog_value_new_map();
 		parent->has_structure = parent->has_structure || !is_text(value);
-		r = parent->children == NULL
-			    ? -ENOMEM
-			    : catalog_reader_build_add(parent->children, name, value);
+		r = add_child(&parent->children, name, value);
 		value = NULL;
 	}
 	if (r != 0)
 		stop(reading, r);
 	else if (parent == NULL) {
+		reading->whole.texts = catalog_value_first(texts);
 		tell_whole(reading, value);
 		value = NULL;
 	}
+	catalog_value_free(texts);
 	catalog_value_free(value);
 }
 
@@ -370,7 +414,9 @@ static void on_end(void *parser, const xmlChar *name, const xmlChar *prefix, con
 {
 	struct reading *reading = reading_of(parser);
 	const struct catalog_reader_element element = {
-		.space = space == NULL ? "" : (const char *)space, .name = (const char *)name};
+		.space = space == NULL ? "" : (const char *)space,
+		.name = (const char *)name,
+		.has_text = reading->has_outer_text[reading->outer]};
 	int r;
 
 	(void)prefix;
@@ -381,7 +427,7 @@ static void on_end(void *parser, const xmlChar *name, const xmlChar *prefix, con
 		return;
 	}
 	assert(reading->outer > 0);
-	reading->outer--;
+	reading->has_outer_text[reading->outer--] = false;
 	r = reading->elements->end(reading->elements->arg, &element);
 	if (r != 0)
 		stop(reading, r);
@@ -393,6 +439,12 @@ static void on_text(void *parser, const xmlChar *bytes, int len)
 	const char *text = (const char *)bytes;
 	size_t space = 0;
 
+	while (space < (size_t)len && strchr(SPACES, text[space]) != NULL)
+		space++;
+	if (space < (size_t)len && reading->depth == 0)
+		reading->has_outer_text[reading->outer] = true;
+	if (space < (size_t)len && reading->skipped > 0)
+		reading->has_skipped_text = true;
 	if (reading->result != 0 || reading->depth == 0 || reading->skipped > 0 ||
 	    reading->fault != FAULT_NONE)
 		return;
@@ -400,8 +452,6 @@ static void on_text(void *parser, const xmlChar *bytes, int len)
 		refuse(reading, FAULT_BYTES);
 		return;
 	}
-	while (space < (size_t)len && strchr(SPACES, text[space]) != NULL)
-		space++;
 	if (space < (size_t)len)
 		reading->frames[reading->depth - 1].has_text = true;
 	if (catalog_buffer_append(&reading->text, text, (size_t)len) != 0)

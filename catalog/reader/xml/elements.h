@@ -6,8 +6,8 @@
  * "@value", xml:lang is "@language" and xlink:href is "@id"; other prefixed attributes are dropped.
  * Inline markup (<p>, <emph>) becomes line breaks. Empty elements are dropped.
  *
- * Memory   one whole element, at most CATALOG_READER_RECORD_BYTES_MAX, counting 64 bytes for each
- *          element in it.
+ * Memory   two copies of one whole element, at most CATALOG_READER_RECORD_BYTES_MAX, counting 64
+ *          bytes for each element in it.
  * Threads  none: one caller at a time.
  */
 #ifndef CATALOG_READER_XML_ELEMENTS_H
@@ -26,6 +26,10 @@ struct catalog_reader_element {
 	const char *space; /* its namespace; "" if it has none */
 	const char *name;  /* without prefix */
 	uint64_t line;     /* where it begins, from 1 */
+	/* For the callback `whole`: the value without attributes, or NULL; borrowed.  An element
+	 * that has text and was left out is true. */
+	const struct catalog_value *texts;
+	bool has_text; /* for the callback `end`: outside its children */
 };
 
 /* What to do with an element that begins. */

@@ -24,6 +24,7 @@
 #include "catalog/reader/xml/iso.h"
 #include "catalog/reader/xml/layers.h"
 #include "catalog/reader/xml/sdmx.h"
+#include "catalog/reader/xml/unmapped.h"
 #include "catalog/reader/xml/unsupported.h"
 #include "catalog/format/text/literature.h"
 
@@ -79,6 +80,7 @@ struct reading {
 	bool has_rdf;                /* within an answer: read at the end, as a whole */
 	bool is_answer;              /* it says how many records it holds: it may hold none */
 	struct catalog_reader_layers layers; /* what a map server says of itself */
+	struct catalog_reader_unmapped unmapped;
 
 	struct {                      /* an answer of CSW */
 		unsigned depth;       /* of its records; 0: outside */
@@ -153,6 +155,7 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 		catalog_reader_field_lines(&build, &target,
 					   catalog_value_get(reading->oai.header, "identifier"));
 	}
+	catalog_reader_unmapped_add(&reading->unmapped, &build);
 	/* A deletion tells the header's identifier alone, so that is the name. */
 	return catalog_reader_sink_put(reading->sink, &place, id, &build);
 }
@@ -303,7 +306,8 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 		 struct catalog_reader_elements_wish *ret_wish)
 {
 	struct reading *reading = arg;
-	const struct catalog_reader_element root = {reading->root.space, reading->root.name, 0};
+	const struct catalog_reader_element root = {.space = reading->root.space,
+						    .name = reading->root.name};
 	int r = 0;
 
 	reading->format = find_format(element);
@@ -336,6 +340,8 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 			copy_named(element, &reading->oai.unknown);
 	}
 	reading->depth += !ret_wish->is_whole;
+	if (!ret_wish->is_whole)
+		catalog_reader_unmapped_enter(&reading->unmapped);
 	return r;
 }
 
@@ -359,11 +365,13 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 		else if (problem != NULL && !is_more)
 			r = catalog_reader_sink_reject(reading->sink, &place, problem->found,
 						       problem->expected);
-		else if (value != NULL && !is_more)
-			return put_record(reading, element->line, value);
 		else if (value == NULL && !is_more)
 			r = catalog_reader_sink_reject(reading->sink, &place, "nothing",
 						       "a record with a title");
+		else if (!is_more) {
+			r = put_record(reading, element->line, value);
+			value = NULL;
+		}
 	} else if (strcmp(element->name, "RDF") == 0) {
 		reading->has_rdf = true;
 		reading->oai.has_metadata = reading->oai.is_open;
@@ -378,6 +386,7 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 		   strcmp(element->name, "about") != 0) {
 		r = fail_answer(reading, value);
 	}
+	catalog_reader_unmapped_check(&reading->unmapped, element->name, element->texts);
 	catalog_value_free(value);
 	return r;
 }
@@ -385,8 +394,12 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 static int end(void *arg, const struct catalog_reader_element *element)
 {
 	struct reading *reading = arg;
+	/* The elements of a protocol's response say nothing about the datasets. */
+	const struct catalog_reader_element silent = {.name = element->name};
 
 	reading->depth--;
+	catalog_reader_unmapped_leave(&reading->unmapped,
+				      is_oai(reading) || reading->is_answer ? &silent : element);
 	if (reading->oai.is_open && strcmp(element->name, "record") == 0 &&
 	    strcmp(element->space, reading->root.space) == 0)
 		return end_oai_record(reading);
@@ -400,7 +413,7 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 {
 	struct reading reading = {.options = options, .sink = sink, .error = ret_error};
 	const struct catalog_reader_elements elements = {begin, whole, end, &reading};
-	int r;
+	int r, closed;
 
 	/* Of a deleted record nothing is left that could be read. */
 	sink->leave_out |= 1u << CATALOG_READER_DELETED;
@@ -409,8 +422,8 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 		r = catalog_reader_rdf_read(source, options, CATALOG_READER_RDFXML, sink,
 					    ret_error);
 	if (r == 0 && sink->count == 0 && !reading.is_answer) {
-		const struct catalog_reader_element root = {reading.root.space, reading.root.name,
-							    0};
+		const struct catalog_reader_element root = {.space = reading.root.space,
+							    .name = reading.root.name};
 
 		r = -EBADMSG;
 		if (!catalog_reader_unsupported_is(&root, CATALOG_READER_UNSUPPORTED_EMPTY,
@@ -419,9 +432,11 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 			r = -ENOENT;
 		}
 	}
+	closed = catalog_reader_unmapped_close(&reading.unmapped, r == 0 ? options->noted : NULL,
+					       options->noted_arg);
 	catalog_value_free(reading.oai.header);
 	catalog_reader_layers_close(&reading.layers);
-	return r;
+	return r != 0 ? r : closed;
 }
 
 /* --- what kind of XML ------------------------------------------------------------------------ */

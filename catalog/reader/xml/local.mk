@@ -14,4 +14,8 @@ libreader_a_SOURCES += \
 	%D%/iso_plain.c %D%/iso_plain.h \
 	%D%/layers.c %D%/layers.h \
 	%D%/sdmx.c %D%/sdmx.h \
+	%D%/unmapped.c %D%/unmapped.h \
 	%D%/unsupported.c %D%/unsupported.h
+
+WORD_LISTS += catalog/list/xml_boilerplate.c
+nodist_libreader_a_SOURCES += catalog/list/xml_boilerplate.c
