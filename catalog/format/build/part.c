@@ -32,12 +32,38 @@ void catalog_reader_part_fill(struct catalog_reader_build *build, struct catalog
 	field(build, &target, value);
 }
 
+static const struct catalog_reader_part_kind agent;
+
+/* Record that the source describes a person, unless the fields kept in "extra" show it already. */
+static void mark_person(struct catalog_reader_build *build, const struct catalog_value *source,
+			struct catalog_value *part, const char *path)
+{
+	const struct catalog_reader_build_target target = {part, path, "extra",
+							   CATALOG_READER_PERSON_KEY};
+	struct catalog_reader_person person;
+	struct catalog_value *mark;
+
+	if (catalog_value_get(part, "name") == NULL ||
+	    catalog_reader_person_read(catalog_value_get(part, "extra"), &person) ||
+	    person.is_organisation ||
+	    (!catalog_reader_person_read(source, &person) &&
+	     !catalog_reader_person_read(catalog_value_get(source, "name"), &person)))
+		return;
+	mark = catalog_value_new_string(CATALOG_READER_PERSON_VALUE);
+	if (mark == NULL)
+		build->error = -ENOMEM;
+	else
+		catalog_reader_build_keep(build, &target, mark);
+	catalog_value_free(mark);
+}
+
 /* One part, or NULL if value says nothing. */
 static struct catalog_value *make_part(struct catalog_reader_build *build, const char *path,
 				       const struct catalog_value *value,
 				       const struct catalog_reader_part_kind *kind)
 {
 	struct catalog_value *part = catalog_value_new_map(), *person = NULL;
+	const struct catalog_value *source = value;
 	unsigned repairs = build->repairs;
 
 	if (part == NULL)
@@ -54,6 +80,8 @@ static struct catalog_value *make_part(struct catalog_reader_build *build, const
 		else
 			catalog_reader_build_object(build, kind->rows, kind->count, value, part,
 						    path);
+		if (kind == &agent)
+			mark_person(build, source, part, path);
 		catalog_value_free(person);
 	} else if (catalog_value_type(value) != CATALOG_VALUE_NULL && kind->of_text != NULL) {
 		kind->of_text(build, part, path, value);

@@ -10,9 +10,11 @@ def with_name:
          .name = ([$particle, $name] | join_texts(" "))
          | del(.["name-particle", "family-names", "given-names"]));
 
+def with_name_type: when(first_text("family-names", "given-names") != ""; .nameType = "Personal");
+
 def record:
   when(has("doi"); .page = .doi)
-  | set_list("authors"; .authors | children | with_name)
+  | set_list("authors"; .authors | children | with_name_type | with_name)
   | set_list("contact"; .contact | children | with_name);
 
 def person: [["name", "name"], ["orcid", "id"], ["email", "email"], ["website", "url"]];

@@ -4,7 +4,8 @@
 
 def record:
   select(text("type") == "dataset")
-  | when(has("DOI"); .page_of_doi = .DOI);
+  | when(has("DOI"); .page_of_doi = .DOI)
+  | set_list("author"; .author | items | when(text("literal") != ""; .name = .literal | del(.literal)));
 
 # {"date-parts": [[2020, 3, 4]]}, whose numbers may be strings.
 def csl_date:

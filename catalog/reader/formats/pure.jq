@@ -21,8 +21,8 @@ def creators:
    | children
    | select(text("name.lastName") != "")]
   | (.[] | select(first_text("role.uri", "personRole.uri") | endswith("/creator"))) // .[]
-  | [text("name.firstName", "name.lastName") | cut(140)]
-  | join_texts(" ");
+  | [text("name.firstName", "name.lastName") | cut(140)] as $parts
+  | {name: ($parts | join_texts(" ")), familyName: $parts[1]} | set_text("givenName"; $parts[0]);
 
 # The strings in lists below "freeKeywords", whose depth depends on the version.
 def keywords($is_free; $levels):

@@ -4,11 +4,15 @@
 # records: hits.hits
 # detect 180: metadata.creators links.self
 
+# The older form has no type, but only a person has an ORCID iD.
+def is_person: text("person_or_org.type") == "personal" or text("orcid") != "";
+
 def record:
   unwrap("metadata")
   | select(first_text("resource_type.type", "resource_type.id") | IN("", "dataset"))
   | first_text("pids.doi.identifier", "doi") as $doi
   | when($doi != ""; .page = $doi | default("doi"; $doi))
+  | set_list("creators"; .creators | items | when(is_person; .nameType = "Personal"))
   # InvenioRDM has the files in an object, by name.
   | when(.files | type == "object"; .files = [.files.entries | children]);
 
