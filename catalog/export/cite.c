@@ -5,18 +5,21 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/export/datacite.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
+#include "catalog/export/person.h"
 #include "catalog/base/json.h"
 
 /* What all styles say. */
 struct reference {
 	const struct catalog_export_item *item;
 	const struct catalog_value *creators; /* may be empty: then the publisher */
-	const char *title, *publisher, *date, *version, *address;
+	const char *title, *publisher, *date, *version;
+	const char *address; /* on the web; may be NULL */
 	bool has_doi;
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
 	char year[5]; /* "" if nothing tells when */
@@ -51,13 +54,29 @@ static void put_line(struct reference *reference, const char *text)
 	}
 }
 
+/* A creator, or the publisher if there is none; may be NULL. */
+static const struct catalog_value *agent_at(const struct reference *reference, size_t i)
+{
+	return catalog_value_count(reference->creators) > 0
+		       ? catalog_value_at(reference->creators, i, NULL)
+		       : catalog_value_get(reference->item->listing, "publisher");
+}
+
 /* Each creator's name, the publisher's if there is none. */
 static const char *creator_at(const struct reference *reference, size_t i)
 {
-	const char *name =
-		catalog_export_facts_name(catalog_value_at(reference->creators, i, NULL));
+	const char *name = catalog_export_facts_name(agent_at(reference, i));
 
 	return name != NULL ? name : reference->publisher;
+}
+
+/* The same, with a person's family name first.  The result may point into person. */
+static const char *author_at(const struct reference *reference, size_t i,
+			     struct catalog_export_person *person)
+{
+	/* Only a person has an inverted name. */
+	(void)catalog_export_person_read(agent_at(reference, i), person);
+	return person->inverted[0] != '\0' ? person->inverted : creator_at(reference, i);
 }
 
 static size_t creator_count(const struct reference *reference)
@@ -77,9 +96,11 @@ static bool is_own_publisher(const struct reference *reference)
 
 static void write_text(struct reference *reference)
 {
+	struct catalog_export_person person;
+
 	for (size_t i = 0; i < creator_count(reference); i++) {
 		put(reference, i > 0 ? "; " : "");
-		put_line(reference, creator_at(reference, i));
+		put_line(reference, author_at(reference, i, &person));
 	}
 	if (creator_count(reference) == 0)
 		put_line(reference, reference->publisher);
@@ -97,13 +118,9 @@ static void write_text(struct reference *reference)
 		put_line(reference, reference->publisher);
 		put(reference, ". ");
 	}
-	if (reference->has_doi) {
-		put(reference, "https://doi.org/");
-		put(reference, reference->doi);
-	} else {
-		/* The URN is too long for a page of references, and the other styles have it. */
-		put(reference, reference->address);
-	}
+	/* The URN is too long for a page of references, unless there is nothing else. */
+	put(reference, reference->address != NULL ? reference->address
+						  : catalog_export_facts_address(reference->item));
 	put(reference, "\n");
 }
 
@@ -145,21 +162,50 @@ static void put_tex(struct reference *reference, const char *text)
 	}
 }
 
-static void put_field(struct reference *reference, const char *name, const char *text)
+/* Styles neither divide text in braces nor change its case, unless it starts with a backslash. */
+static void put_protected(struct reference *reference, const char *text)
+{
+	put(reference, strcspn(text, "\\~^{}$&#_%") == 0 ? "{{}" : "{");
+	put_tex(reference, text);
+	put(reference, "}");
+}
+
+/* Whether text has the word that separates the elements of a list. */
+static bool has_and(const char *text)
+{
+	static const char blanks[] = " \r\n\t";
+
+	while (*text != '\0') {
+		size_t len = strcspn(text, blanks);
+
+		if (len == 3 && strncasecmp(text, "and", len) == 0)
+			return true;
+		text += len + strspn(text + len, blanks);
+	}
+	return false;
+}
+
+static void put_field(struct reference *reference, const char *name, const char *text,
+		      bool is_protected)
 {
 	if (text == NULL || text[0] == '\0')
 		return;
 	put(reference, ",\n  ");
 	put(reference, name);
 	put(reference, " = {");
-	put_tex(reference, text);
+	(is_protected ? put_protected : put_tex)(reference, text);
 	put(reference, "}");
 }
 
-/* An address as it is, which the styles hand to \url. */
+/* Whether an address, which may be NULL, can be written as it is, for \url. */
+static bool is_verbatim(const char *url)
+{
+	return url != NULL && strpbrk(url, "\\{}") == NULL;
+}
+
 static void put_address(struct reference *reference, const char *name, const char *url)
 {
-	if (strpbrk(url, "\\{}") != NULL)
+	if (!is_verbatim(url))
 		return;
 	put(reference, ",\n  ");
 	put(reference, name);
@@ -168,49 +214,74 @@ static void put_address(struct reference *reference, const char *name, const cha
 	put(reference, "}");
 }
 
-/* A second pair of braces keeps an organization's name from being taken apart. */
-static void put_author(struct reference *reference, const char *name, bool is_person)
+static void put_name_part(struct reference *reference, const char *before, const char *part)
 {
-	put(reference, is_person ? "" : "{");
-	put_tex(reference, name);
-	put(reference, is_person ? "" : "}");
+	if (part[0] == '\0')
+		return;
+	put(reference, before);
+	(has_and(part) || strchr(part, ',') != NULL ? put_protected : put_tex)(reference, part);
+}
+
+/* "de Vries, Jr., Ann".  The name of any other agent is kept in one piece. */
+static void put_author(struct reference *reference, size_t i)
+{
+	struct catalog_export_person person;
+
+	if (!catalog_export_person_read(agent_at(reference, i), &person)) {
+		put_protected(reference, creator_at(reference, i));
+	} else if (person.given[0] == '\0') {
+		put_name_part(reference, "", author_at(reference, i, &person));
+	} else {
+		put_name_part(reference, "", person.particle);
+		put_name_part(reference, person.particle[0] != '\0' ? " " : "", person.family);
+		put_name_part(reference, ", ", person.suffix);
+		put_name_part(reference, ", ", person.given);
+	}
+}
+
+/* The standard styles print the note of @misc, but neither its url nor its doi. */
+static void put_note(struct reference *reference)
+{
+	const struct catalog_export_item *item = reference->item;
+	const char *separator = "";
+
+	put(reference, ",\n  note = {");
+	if (is_verbatim(reference->address)) {
+		put(reference, "\\url{");
+		put(reference, reference->address);
+		put(reference, "}");
+		separator = ". ";
+	}
+	if (!reference->has_doi) {
+		put(reference, separator);
+		put_tex(reference, item->urn);
+	}
+	if (item->receipt != NULL) {
+		put(reference, ". Receipt: \\url{");
+		put(reference, item->receipt);
+		put(reference, "}");
+	}
+	put(reference, "}");
 }
 
 static void write_bibtex(struct reference *reference)
 {
-	const struct catalog_export_item *item = reference->item;
-
 	put(reference, "@misc{");
-	put(reference, item->slug);
+	put(reference, reference->item->slug);
 	put(reference, ",\n  author = {");
-	for (size_t i = 0; i < creator_count(reference); i++) {
+	for (size_t i = 0; i == 0 || i < creator_count(reference); i++) {
 		put(reference, i > 0 ? " and " : "");
-		put_author(reference, creator_at(reference, i),
-			   catalog_export_facts_is_person(
-				   catalog_value_at(reference->creators, i, NULL)));
+		put_author(reference, i);
 	}
-	if (creator_count(reference) == 0)
-		put_author(reference, reference->publisher, false);
 	put(reference, "}");
-	put_field(reference, "title", reference->title);
-	put_field(reference, "year", reference->year);
-	put_field(reference, "publisher", reference->publisher);
-	put_field(reference, "version", reference->version);
+	put_field(reference, "title", reference->title, true);
+	put_field(reference, "year", reference->year, false);
+	put_field(reference, "publisher", reference->publisher, has_and(reference->publisher));
+	put_field(reference, "version", reference->version, false);
 	if (reference->has_doi)
 		put_address(reference, "doi", reference->doi);
 	put_address(reference, "url", reference->address);
-	if (!reference->has_doi || item->receipt != NULL) {
-		put(reference, ",\n  note = {");
-		if (!reference->has_doi)
-			put_tex(reference, item->urn);
-		if (item->receipt != NULL) {
-			put(reference,
-			    reference->has_doi ? "Receipt: \\url{" : ". Receipt: \\url{");
-			put(reference, item->receipt);
-			put(reference, "}");
-		}
-		put(reference, "}");
-	}
+	put_note(reference);
 	put(reference, "\n}\n");
 }
 
@@ -230,10 +301,11 @@ static void write_ris(struct reference *reference)
 {
 	const struct catalog_value *keywords =
 		catalog_value_get(reference->item->listing, "keyword");
+	struct catalog_export_person person;
 
 	put(reference, "TY  - DATA\r\n");
 	for (size_t i = 0; i < creator_count(reference); i++)
-		put_tag(reference, "AU", creator_at(reference, i));
+		put_tag(reference, "AU", author_at(reference, i, &person));
 	if (creator_count(reference) == 0)
 		put_tag(reference, "AU", reference->publisher);
 	put_tag(reference, "TI", reference->title);
@@ -284,6 +356,22 @@ static void set_text(struct catalog_export_make *maker, struct catalog_value *ma
 		catalog_map_put(&maker->error, map, name, catalog_value_new_string(text));
 }
 
+static struct catalog_value *make_author(struct catalog_export_make *maker,
+					 const struct reference *reference, size_t i)
+{
+	struct catalog_export_person person;
+	const char *name = author_at(reference, i, &person);
+	struct catalog_value *author;
+
+	if (person.family[0] == '\0')
+		return catalog_export_make_pair(maker, "literal", name, NULL, NULL);
+	author = catalog_export_make_pair(maker, "family", person.family, NULL, NULL);
+	set_text(maker, author, "given", person.given);
+	set_text(maker, author, "non-dropping-particle", person.particle);
+	set_text(maker, author, "suffix", person.suffix);
+	return author;
+}
+
 static void write_csl(struct reference *reference)
 {
 	struct catalog_export_make maker = {0};
@@ -294,11 +382,7 @@ static void write_csl(struct reference *reference)
 	size_t count = creator_count(reference);
 
 	for (size_t i = 0; authors != NULL && i < (count > 0 ? count : 1); i++)
-		catalog_map_push(&maker.error, authors,
-				 catalog_export_make_pair(&maker, "literal",
-							  count > 0 ? creator_at(reference, i)
-								    : reference->publisher,
-							  NULL, NULL));
+		catalog_map_push(&maker.error, authors, make_author(&maker, reference, i));
 	if (item != NULL && list != NULL) {
 		catalog_map_put(&maker.error, item, "author", authors);
 		set_text(&maker, item, "title", reference->title);
@@ -327,6 +411,7 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 			      const struct catalog_export_item *item, struct catalog_buffer *buffer)
 {
 	size_t len = buffer->len;
+	char link[CATALOG_EXPORT_FACTS_LINK_BYTES];
 	struct reference reference = {
 		.item = item,
 		.creators = catalog_value_get(item->listing, "creator"),
@@ -334,7 +419,7 @@ int catalog_export_cite_write(enum catalog_export_cite_style style,
 		.publisher = catalog_export_facts_publisher(item),
 		.date = catalog_export_facts_date(item),
 		.version = catalog_value_text(catalog_value_get(item->listing, "version")),
-		.address = catalog_export_facts_address(item),
+		.address = catalog_export_facts_link(item, link),
 		.buffer = buffer,
 	};
 

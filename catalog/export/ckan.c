@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/ckan_extra.h"
 #include "catalog/export/ckan_part.h"
+#include "catalog/export/conform.h"
 #include "catalog/export/dcat.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -19,6 +20,7 @@
 #include "catalog/vocabulary/use.h"
 
 #define TAGS_MAX 1000 /* of a dataset; an extra has all keywords */
+#define VERSION_CHARACTERS_MAX 100
 
 struct making {
 	struct catalog_export_make make;
@@ -40,6 +42,16 @@ static void text(struct making *making, const char *key, const char *value)
 static void set(struct making *making, const char *key, struct catalog_value *value)
 {
 	catalog_map_put(&making->make.error, making->package, key, value);
+}
+
+/* As text(), within a number of characters and the length that CKAN can index. */
+static void short_text(struct making *making, const char *key, const char *value,
+		       size_t characters_max)
+{
+	set(making, key,
+	    value != NULL ? catalog_export_conform_cut(value, characters_max,
+						       CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX)
+			  : catalog_value_new_null());
 }
 
 static const char *text_at(const struct catalog_value *map, const char *key)
@@ -121,7 +133,8 @@ static void make_licence(struct making *making)
 		if (is_said)
 			catalog_export_ckan_part_licence(said, id);
 		text(making, "license_id", id);
-		text(making, "license_title", is_said ? said : "License not specified");
+		short_text(making, "license_title", is_said ? said : "License not specified",
+			   SIZE_MAX);
 		text(making, "license_url", is_said && strncmp(said, "http", 4) == 0 ? said : NULL);
 	}
 	set(making, "isopen", catalog_value_new_bool(is_open(making->listing)));
@@ -250,13 +263,13 @@ static void make_all(struct making *making)
 	const char *landing = text_at(listing, "landingPage");
 
 	make_frame(making);
-	text(making, "title", title != NULL ? title : making->item->slug);
+	short_text(making, "title", title != NULL ? title : making->item->slug, SIZE_MAX);
 	text(making, "notes", notes != NULL ? notes : "");
 	make_translated(making, "title_translated", "title");
 	make_translated(making, "notes_translated", "description");
 	text(making, "url",
 	     catalog_export_ckan_part_is_address(landing) ? landing : making->item->page);
-	text(making, "version", text_at(listing, "version"));
+	short_text(making, "version", text_at(listing, "version"), VERSION_CHARACTERS_MAX);
 	make_people(making);
 	make_licence(making);
 	catalog_export_ckan_extra_add_all(&making->make, making->extras);

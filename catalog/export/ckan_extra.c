@@ -8,6 +8,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
+#include "catalog/export/conform.h"
 #include "catalog/export/facts.h"
 #include "catalog/base/json.h"
 #include "catalog/model/listing.h"
@@ -29,9 +30,34 @@ static void add(struct extras *extras, const char *key, const char *value)
 
 	if (value == NULL || value[0] == '\0')
 		return;
-	pair = catalog_export_make_pair(extras->maker, "key", key, "value", value);
+	pair = catalog_export_make_pair(extras->maker, "key", key, NULL, NULL);
+	catalog_map_put(&extras->maker->error, pair, "value",
+			catalog_export_conform_cut(value, SIZE_MAX,
+						   CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX));
 	if (pair != NULL)
 		catalog_map_push(&extras->maker->error, extras->list, pair);
+}
+
+/* Write a list of texts as JSON with a NUL.  If it is too long, an ellipsis replaces the last
+ * elements. */
+static int write_list(const struct catalog_value *list, struct catalog_buffer *json)
+{
+	static const char more[] = "\"\xe2\x80\xa6\"]";
+	int r = catalog_buffer_append(json, "[", 1);
+	size_t kept = json->len;
+
+	for (size_t i = 0; i < catalog_value_count(list) && r == 0; i++) {
+		if (json->len + strlen(more) <= CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX)
+			kept = json->len;
+		r = catalog_json_write(catalog_value_at(list, i, NULL), CATALOG_JSON_COMPACT, json);
+		if (r == 0)
+			r = catalog_buffer_append(json, i + 1 < catalog_value_count(list) ? "," : "]",
+						  1);
+	}
+	if (r != 0 || json->len <= CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX)
+		return r != 0 ? r : catalog_buffer_append(json, "", 1);
+	json->len = kept;
+	return catalog_buffer_append(json, more, sizeof more);
 }
 
 void catalog_export_ckan_extra_add_list(struct catalog_export_make *maker,
@@ -43,8 +69,7 @@ void catalog_export_ckan_extra_add_list(struct catalog_export_make *maker,
 
 	if (catalog_value_count(value) == 0)
 		return;
-	if (catalog_json_write(value, CATALOG_JSON_COMPACT, &json) != 0 ||
-	    catalog_buffer_append(&json, "", 1) != 0)
+	if (write_list(value, &json) != 0)
 		maker->error = -ENOMEM;
 	else
 		add(&extras, key, (const char *)json.bytes);
@@ -81,7 +106,8 @@ static void add_places(struct extras *extras, const struct catalog_value *list)
 		add(extras, "spatial_uri", id);
 	if (name != id)
 		add(extras, "spatial_text", name);
-	if (geometry != NULL && geometry[0] == '{' && is_area(geometry))
+	if (geometry != NULL && geometry[0] == '{' && is_area(geometry) &&
+	    strlen(geometry) <= CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX)
 		add(extras, "spatial", geometry);
 	else if (catalog_export_facts_box(catalog_value_get(place, "bbox"), box))
 		add(extras, "spatial", box);

@@ -15,6 +15,9 @@
 #define CATALOG_EXPORT_CKAN_PART_TAG_BYTES  401 /* 100 characters */
 #define CATALOG_EXPORT_CKAN_PART_TIME_BYTES 27  /* 2026-12-20T10:00:00.000000 */
 
+/* CKAN indexes the title and each extra as one term, and Lucene rejects a longer one. */
+#define CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX 32766
+
 /* Set key to text; NULL: to null. */
 void catalog_export_ckan_part_text(struct catalog_export_make *maker, struct catalog_value *map,
 				   const char *key, const char *text);

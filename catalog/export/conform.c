@@ -2,13 +2,19 @@
 
 #include <errno.h>
 #include <stdbool.h>
+#include <stdint.h>
 #include <string.h>
 
 #include "catalog/base/date.h"
 #include "catalog/format/build/build.h"
 #include "catalog/base/url.h"
 
+#define ELLIPSIS "\xe2\x80\xa6"
+
+/* The limits of the schema that data.gov validates with. */
 #define SHORT_CHARACTERS_MAX 255
+#define LONG_CHARACTERS_MAX  10000
+#define ITEM_CHARACTERS_MAX  1000
 #define TEXTS_MAX            1000
 
 static bool is_media_type(const char *text)
@@ -52,6 +58,7 @@ static bool fits(const char *text, enum catalog_export_conform_kind kind)
 	switch (kind) {
 	case CATALOG_EXPORT_CONFORM_TEXT:
 	case CATALOG_EXPORT_CONFORM_SHORT_TEXT:
+	case CATALOG_EXPORT_CONFORM_LONG_TEXT:
 	case CATALOG_EXPORT_CONFORM_TEXTS: return true;
 	case CATALOG_EXPORT_CONFORM_URL:
 	case CATALOG_EXPORT_CONFORM_URLS: return catalog_url_check(text) == 0;
@@ -77,15 +84,34 @@ static bool has_zone(const char *text)
 	       (strlen(time) > 9 && time[6] == ':' && strpbrk(time + 9, "Z+-") != NULL);
 }
 
-/* How many bytes the first characters take, or all. */
-static size_t cut(const char *text, size_t characters)
+struct catalog_value *catalog_export_conform_cut(const char *text, size_t characters_max,
+						 size_t bytes_max)
 {
-	size_t at = 0;
+	struct catalog_buffer cut = {0};
+	struct catalog_value *value = NULL;
+	size_t len = 0, kept = 0, characters = 0;
 
-	for (; text[at] != '\0'; at++)
-		if (((unsigned char)text[at] & 0xc0) != 0x80 && characters-- == 0)
-			break;
-	return at;
+	for (; text[len] != '\0'; len++)
+		if (((unsigned char)text[len] & 0xc0) != 0x80 && ++characters <= characters_max &&
+		    len + strlen(ELLIPSIS) <= bytes_max)
+			kept = len;
+	if (characters <= characters_max && len <= bytes_max)
+		return catalog_value_new_string_n(text, len);
+	if (catalog_buffer_print(&cut, "%.*s" ELLIPSIS, (int)kept, text) == 0)
+		value = catalog_value_new_string_n((const char *)cut.bytes, cut.len);
+	catalog_buffer_close(&cut);
+	return value;
+}
+
+/* Copy text within the length that kind allows. */
+static struct catalog_value *limit(const char *text, enum catalog_export_conform_kind kind)
+{
+	size_t characters_max = kind == CATALOG_EXPORT_CONFORM_SHORT_TEXT  ? SHORT_CHARACTERS_MAX
+				: kind == CATALOG_EXPORT_CONFORM_LONG_TEXT ? LONG_CHARACTERS_MAX
+				: kind == CATALOG_EXPORT_CONFORM_TEXTS     ? ITEM_CHARACTERS_MAX
+									   : SIZE_MAX;
+
+	return catalog_export_conform_cut(text, characters_max, SIZE_MAX);
 }
 
 static bool has_text(const struct catalog_value *list, const struct catalog_value *text)
@@ -111,7 +137,7 @@ static int fit_list(const struct catalog_value *value, enum catalog_export_confo
 			continue;
 		one = kind == CATALOG_EXPORT_CONFORM_SHORT_TAGS
 			      ? catalog_value_new_string_n(text, 2)
-			      : catalog_value_new_string(text);
+			      : limit(text, kind);
 		if (one != NULL && has_text(list, one))
 			catalog_value_free(one);
 		else
@@ -143,6 +169,7 @@ static int fit(const struct catalog_value *value, enum catalog_export_conform_ki
 		return *ret_value == NULL ? -ENOMEM : 0;
 	case CATALOG_EXPORT_CONFORM_TEXT:
 	case CATALOG_EXPORT_CONFORM_SHORT_TEXT:
+	case CATALOG_EXPORT_CONFORM_LONG_TEXT:
 	case CATALOG_EXPORT_CONFORM_URL:
 	case CATALOG_EXPORT_CONFORM_DATE:
 	case CATALOG_EXPORT_CONFORM_MOMENT:
@@ -152,11 +179,9 @@ static int fit(const struct catalog_value *value, enum catalog_export_conform_ki
 	}
 	if (!fits(text, kind))
 		return 0;
-	*ret_value = catalog_value_new_string_n(
-		text, kind == CATALOG_EXPORT_CONFORM_SHORT_TEXT ? cut(text, SHORT_CHARACTERS_MAX)
-		      : kind == CATALOG_EXPORT_CONFORM_MOMENT && !has_zone(text)
-			      ? strcspn(text, "T")
-			      : strlen(text));
+	*ret_value = kind == CATALOG_EXPORT_CONFORM_MOMENT && !has_zone(text)
+			     ? catalog_value_new_string_n(text, strcspn(text, "T"))
+			     : limit(text, kind);
 	return *ret_value == NULL ? -ENOMEM : 0;
 }
 

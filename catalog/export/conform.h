@@ -11,7 +11,9 @@
 enum catalog_export_conform_kind {
 	CATALOG_EXPORT_CONFORM_TEXT,
 	CATALOG_EXPORT_CONFORM_SHORT_TEXT, /* at most 255 characters: cut */
-	CATALOG_EXPORT_CONFORM_TEXTS, /* a list of them, each once; a single one becomes a list */
+	CATALOG_EXPORT_CONFORM_LONG_TEXT,  /* at most 10,000 characters: cut */
+	CATALOG_EXPORT_CONFORM_TEXTS,      /* a list of up to 1,000 different texts, cut likewise to
+					      1,000 characters; a single one becomes a list */
 	CATALOG_EXPORT_CONFORM_URL,
 	CATALOG_EXPORT_CONFORM_URLS,
 	CATALOG_EXPORT_CONFORM_DATE,
@@ -32,5 +34,10 @@ struct catalog_export_conform_row {
 /* Change map.  Returns 0, -ENOMEM. */
 int catalog_export_conform_members(struct catalog_value *map,
 				   const struct catalog_export_conform_row *rows, size_t count);
+
+/* Copy UTF-8 text.  If it exceeds either limit, the copy is cut between characters and ends in an
+ * ellipsis, within the limits.  The caller owns the result; NULL when out of memory. */
+struct catalog_value *catalog_export_conform_cut(const char *text, size_t characters_max,
+						 size_t bytes_max);
 
 #endif

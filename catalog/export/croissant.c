@@ -11,7 +11,10 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
+#include "catalog/base/utf8.h"
+#include "catalog/export/authority.h"
 #include "catalog/export/cite.h"
+#include "catalog/export/conform.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/export/schema_org.h"
@@ -21,7 +24,7 @@
 
 #define CROISSANT  "http://mlcommons.org/croissant/"
 #define SCHEMA     "http://schema.org/"
-#define NAME_BYTES 300
+#define NAME_BYTES 256 /* mlcroissant allows 255 characters */
 
 /* The context that the specification gives; with a type where values are no plain text. */
 static const struct {
@@ -61,11 +64,12 @@ static const struct {
 static struct catalog_value *make_context(struct catalog_export_make *maker)
 {
 	static const char *const prefixes[][2] = {
-		{"@language", "en"},           {"@vocab", "https://schema.org/"},
-		{"sc", "https://schema.org/"}, {"cr", CROISSANT},
-		{"rai", CROISSANT "RAI/"},     {"dct", "http://purl.org/dc/terms/"},
+		{"@vocab", "https://schema.org/"}, {"sc", "https://schema.org/"},
+		{"cr", CROISSANT},                 {"rai", CROISSANT "RAI/"},
+		{"dct", "http://purl.org/dc/terms/"},
 	};
-	struct catalog_value *context = catalog_map_check(&maker->error, catalog_value_new_map());
+	struct catalog_value *context =
+		catalog_export_make_pair(maker, "@language", maker->tag, NULL, NULL);
 
 	for (size_t i = 0; i < COUNT(prefixes) && context != NULL; i++)
 		catalog_map_put(&maker->error, context, prefixes[i][0],
@@ -108,13 +112,43 @@ static bool is_of_class(const struct catalog_value *part, const char *class)
 	return false;
 }
 
+/* Write text with "_" for each character in signs and each that an id cannot have.  mlcroissant
+ * also rejects an encoded space.  Returns whether that is all of text, unchanged. */
+static bool write_safe(const char *text, const char *signs, char ret_id[NAME_BYTES])
+{
+	size_t len = strlen(text), to = 0;
+
+	for (size_t from = 0; from < len && to + 4 < NAME_BYTES;) {
+		uint32_t c = 0;
+		int used = catalog_utf8_next(text + from, len - from, &c);
+		bool is_encoded = strncmp(text + from, "%20", 3) == 0;
+
+		if (used < 0 || is_encoded || c < ' ' || catalog_utf8_is_space(c) ||
+		    (c < 0x80 && (strchr("<>\"{}|\\^`", (int)c) || strchr(signs, (int)c))))
+			c = '_';
+		to += catalog_utf8_write(c, ret_id + to);
+		from += is_encoded ? 3 : used < 0 ? 1 : (size_t)used;
+	}
+	ret_id[to] = '\0';
+	return strcmp(ret_id, text) == 0;
+}
+
+/* Set the id of a node that came from Croissant, or of a reference to one. */
+static void set_id(struct catalog_export_make *maker, struct catalog_value *node, const char *text)
+{
+	char id[NAME_BYTES];
+
+	(void)write_safe(text != NULL ? text : "", "", id); /* references change likewise */
+	set_text(maker, node, "@id", id);
+}
+
 /* What a file is called in the description. */
 static void write_id(const struct catalog_value *part, size_t place, char ret_id[NAME_BYTES])
 {
 	const char *id = text_at(part, "id");
 
 	if (id != NULL && is_of_class(part, CROISSANT "FileObject"))
-		(void)snprintf(ret_id, NAME_BYTES, "%s", id);
+		(void)write_safe(id, "", ret_id); /* references change likewise */
 	else
 		(void)snprintf(ret_id, NAME_BYTES, "distribution-%zu", place);
 }
@@ -144,7 +178,20 @@ static const char *find_digest(const struct catalog_value *checksum)
 	return is_sha ? "sha256" : "md5";
 }
 
-/* A file that a program can load and check; NULL: not enough is known. */
+/* Whether the listing says that its data changes.  The files of such a dataset need no digests. */
+static bool is_live(const struct catalog_value *listing)
+{
+	const struct catalog_value *said =
+		catalog_value_get(catalog_value_get(listing, "extra"), CROISSANT "isLiveDataset");
+	const char *frequency = text_at(listing, "frequency");
+	const char *interval = frequency != NULL ? catalog_export_authority_interval(frequency) : NULL;
+
+	if (catalog_value_type(said) == CATALOG_VALUE_BOOL)
+		return catalog_value_bool(said);
+	return interval != NULL && strncmp(interval, "R/P", 3) == 0;
+}
+
+/* A file that a program can load; NULL: not enough is known. */
 static struct catalog_value *make_file(struct catalog_export_make *maker,
 				       const struct catalog_value *part, size_t place)
 {
@@ -156,7 +203,7 @@ static struct catalog_value *make_file(struct catalog_export_make *maker,
 	struct catalog_storage storage;
 	struct catalog_value *node;
 
-	if (url == NULL || type == NULL || digest == NULL)
+	if (url == NULL || type == NULL || (digest == NULL && !is_live(maker->item->listing)))
 		return NULL;
 	if (catalog_storage_read(url, &storage) == 0)
 		url = storage.url;
@@ -174,7 +221,8 @@ static struct catalog_value *make_file(struct catalog_export_make *maker,
 		(void)snprintf(bytes, sizeof bytes, "%lld B", (long long)catalog_value_int(size));
 		set_text(maker, node, "contentSize", bytes);
 	}
-	set_text(maker, node, digest, text_at(checksum, "value"));
+	if (digest != NULL)
+		set_text(maker, node, digest, text_at(checksum, "value"));
 	return node;
 }
 
@@ -210,6 +258,27 @@ static struct catalog_value *make_source(struct catalog_export_make *maker, cons
 	return source;
 }
 
+/* "file/column", and the position too if the name had to change or is in ids already. */
+static struct catalog_value *make_field(struct catalog_export_make *maker, const char *file,
+					const char *name, size_t place, struct catalog_value *ids)
+{
+	char safe[NAME_BYTES], id[3 * NAME_BYTES];
+	bool is_plain = write_safe(name, "%#?[]/:", safe) && strcmp(safe, "records") != 0 &&
+			catalog_value_get(ids, safe) == NULL;
+	struct catalog_value *field;
+
+	if (is_plain) {
+		catalog_map_put(&maker->error, ids, safe, catalog_value_new_null());
+		(void)snprintf(id, sizeof id, "%s/%s", file, safe);
+	} else {
+		(void)snprintf(id, sizeof id, "%s/%s/%zu", file, safe, place);
+	}
+	field = catalog_export_make_pair(maker, "@type", "cr:Field", "@id", id);
+	catalog_map_put(&maker->error, field, "name",
+			catalog_export_conform_cut(name, NAME_BYTES - 1, SIZE_MAX));
+	return field;
+}
+
 /* The columns that a data package tells of a file; NULL: none. */
 static struct catalog_value *make_table(struct catalog_export_make *maker,
 					const struct catalog_value *part, const char *file)
@@ -217,6 +286,7 @@ static struct catalog_value *make_table(struct catalog_export_make *maker,
 	const struct catalog_value *columns = catalog_value_get(
 		catalog_value_get(catalog_value_get(part, "extra"), "schema"), "fields");
 	struct catalog_value *fields = catalog_map_check(&maker->error, catalog_value_new_list());
+	struct catalog_value *ids = catalog_map_check(&maker->error, catalog_value_new_map());
 	struct catalog_value *table = NULL;
 	char id[2 * NAME_BYTES];
 
@@ -228,15 +298,14 @@ static struct catalog_value *make_table(struct catalog_export_make *maker,
 
 		if (name == NULL || name[0] == '\0')
 			continue;
-		(void)snprintf(id, sizeof id, "%s/%.250s", file, name);
-		field = catalog_export_make_pair(maker, "@type", "cr:Field", "@id", id);
-		set_text(maker, field, "name", name);
+		field = make_field(maker, file, name, i, ids);
 		set_text(maker, field, "description",
 			 about != NULL ? about : text_at(column, "title"));
 		set_text(maker, field, "dataType", type_of(text_at(column, "type")));
 		catalog_map_put(&maker->error, field, "source", make_source(maker, file, name));
 		catalog_map_push(&maker->error, fields, field);
 	}
+	catalog_value_free(ids);
 	if (catalog_value_count(fields) > 0 && maker->error == 0) {
 		(void)snprintf(id, sizeof id, "%s/records", file);
 		table = catalog_export_make_pair(maker, "@type", "cr:RecordSet", "@id", id);
@@ -303,6 +372,8 @@ static void shorten_members(struct catalog_export_make *maker, const struct cata
 			iri = iri != NULL ? iri : catalog_value_text(first);
 			if (iri != NULL)
 				catalog_map_put(&maker->error, to, key, make_class(iri));
+		} else if (strcmp(key, "@id") == 0) {
+			set_id(maker, to, catalog_value_text(child));
 		} else {
 			catalog_map_put(&maker->error, to, key, shorten(maker, child));
 		}
@@ -326,10 +397,10 @@ static struct catalog_value *shorten(struct catalog_export_make *maker,
 	return node;
 }
 
-static bool has_file(const struct catalog_value *files, const char *id)
+static bool has_file(const struct catalog_value *files, const char *key, const char *text)
 {
 	for (size_t i = 0; i < catalog_value_count(files); i++)
-		if (id != NULL && strcmp(text_at(catalog_value_at(files, i, NULL), "@id"), id) == 0)
+		if (text != NULL && strcmp(text_at(catalog_value_at(files, i, NULL), key), text) == 0)
 			return true;
 	return false;
 }
@@ -344,7 +415,8 @@ static bool has_sources(const struct catalog_value *node, const struct catalog_v
 		bool is_file = catalog_value_type(node) == CATALOG_VALUE_MAP &&
 			       (strcmp(name, "fileObject") == 0 || strcmp(name, "fileSet") == 0);
 
-		if (is_file ? !has_file(files, text_at(child, "@id")) : !has_sources(child, files))
+		if (is_file ? !has_file(files, "@id", text_at(child, "@id"))
+			    : !has_sources(child, files))
 			return false;
 	}
 	return true;
@@ -360,7 +432,7 @@ static struct catalog_value *make_records(struct catalog_export_make *maker,
 	if (!is_of_class(part, CROISSANT "RecordSet"))
 		return NULL;
 	node = shorten(maker, catalog_value_get(part, "extra"));
-	set_text(maker, node, "@id", text_at(part, "id"));
+	set_id(maker, node, text_at(part, "id"));
 	set_text(maker, node, "name",
 		 catalog_listing_text(catalog_value_get(part, "title"), "en", NULL));
 	set_text(maker, node, "description",
@@ -418,15 +490,60 @@ static void add_parts(struct catalog_export_make *maker, struct catalog_value *f
 	}
 }
 
+/* The URL of the licence that all distributions have, if the dataset has none; else NULL. */
+static const char *find_shared_licence(const struct catalog_value *listing,
+				       char room[CATALOG_EXPORT_FACTS_LICENCE_BYTES])
+{
+	const struct catalog_value *list = catalog_value_get(listing, "distribution");
+	const char *first = text_at(catalog_value_first(list), "license");
+
+	if (first == NULL || text_at(listing, "license") != NULL)
+		return NULL;
+	for (size_t i = 1; i < catalog_value_count(list); i++) {
+		const char *other = text_at(catalog_value_at(list, i, NULL), "license");
+
+		if (other == NULL || strcmp(other, first) != 0)
+			return NULL;
+	}
+	return catalog_export_facts_licence(first, room) ? room : NULL;
+}
+
+/* Set a list, which is taken, unless it is empty. */
+static void set_list(struct catalog_export_make *maker, struct catalog_value *node, const char *key,
+		     struct catalog_value *list)
+{
+	if (catalog_value_count(list) > 0)
+		catalog_map_put(&maker->error, node, key, list);
+	else
+		catalog_value_free(list);
+}
+
+/* The downloads of schema.org's description that are not among files. */
+static struct catalog_value *make_others(struct catalog_export_make *maker,
+					 const struct catalog_value *downloads,
+					 const struct catalog_value *files)
+{
+	struct catalog_value *others = catalog_map_check(&maker->error, catalog_value_new_list());
+
+	for (size_t i = 0; i < catalog_value_count(downloads); i++) {
+		const struct catalog_value *download = catalog_value_at(downloads, i, NULL);
+
+		if (!has_file(files, "contentUrl", text_at(download, "contentUrl")))
+			catalog_map_push(&maker->error, others, catalog_value_clone(download));
+	}
+	return others;
+}
+
 /* What schema.org's description has, too, and the rest of the dataset's own. */
 static void add_own(struct catalog_export_make *maker, struct catalog_value *plain,
 		    struct catalog_value *node)
 {
-	static const char *const kept[] = {"license",      "creator",  "publisher",
-					   "dateModified", "keywords", "inLanguage"};
+	static const char *const kept[] = {"license",      "publisher", "datePublished",
+					   "dateModified", "keywords",  "inLanguage"};
 	const struct catalog_export_item *item = maker->item;
 	struct catalog_buffer reference = {0};
-	char version[NAME_BYTES];
+	char version[NAME_BYTES], room[CATALOG_EXPORT_FACTS_LINK_BYTES];
+	const char *link = catalog_export_facts_link(item, room);
 
 	if (catalog_export_cite_write(CATALOG_EXPORT_CITE_BIBTEX, item, &reference) != 0 ||
 	    catalog_buffer_append(&reference, "", 1) != 0)
@@ -437,8 +554,13 @@ static void add_own(struct catalog_export_make *maker, struct catalog_value *pla
 	set_text(maker, node, "conformsTo", CROISSANT "1.1");
 	set_text(maker, node, "name", item->slug);
 	set_text(maker, node, "description", catalog_export_facts_description(item));
-	set_text(maker, node, "url", catalog_export_facts_address(item));
-	set_text(maker, node, "datePublished", catalog_export_facts_some_date(item));
+	set_text(maker, node, "alternateName", catalog_export_facts_title(item));
+	set_text(maker, node, "url", link != NULL ? link : item->uri);
+	set_text(maker, node, "license", find_shared_licence(item->listing, room));
+	if (catalog_value_get(item->listing, "creator") != NULL)
+		catalog_map_put(&maker->error, node, "creator", catalog_value_take(plain, "creator"));
+	if (is_live(item->listing))
+		catalog_map_put(&maker->error, node, "isLiveDataset", catalog_value_new_bool(true));
 	if (write_version(text_at(item->listing, "version"), version))
 		set_text(maker, node, "version", version);
 	for (size_t i = 0; i < COUNT(kept) && maker->error == 0; i++)
@@ -451,18 +573,16 @@ int catalog_export_croissant_make(const struct catalog_export_item *item,
 				  struct catalog_value **ret_node)
 {
 	const struct catalog_export_catalogue none = {.title = ""};
-	struct catalog_export_make maker = {.item = item};
+	struct catalog_export_make maker = {.item = item, .tag = "und"};
 	struct catalog_value *files = catalog_map_check(&maker.error, catalog_value_new_list());
 	struct catalog_value *records = catalog_map_check(&maker.error, catalog_value_new_list());
 	struct catalog_value *plain = NULL, *node = NULL;
 	int r;
 
+	(void)catalog_listing_text(catalog_value_get(item->listing, "title"), "en", &maker.tag);
 	if (maker.error == 0)
 		add_parts(&maker, files, records);
 	r = maker.error;
-	if (r == 0 &&
-	    (catalog_value_count(files) == 0 || text_at(item->listing, "license") == NULL))
-		r = -ENOENT;
 	if (r == 0)
 		r = catalog_export_schema_org_make(&none, item, &plain);
 	if (r == 0)
@@ -475,11 +595,10 @@ int catalog_export_croissant_make(const struct catalog_export_item *item,
 	}
 	catalog_map_put(&maker.error, node, "@context", make_context(&maker));
 	add_own(&maker, plain, node);
-	catalog_map_put(&maker.error, node, "distribution", files);
-	if (catalog_value_count(records) > 0)
-		catalog_map_put(&maker.error, node, "recordSet", records);
-	else
-		catalog_value_free(records);
+	set_list(&maker, node, "associatedMedia",
+		 make_others(&maker, catalog_value_get(plain, "distribution"), files));
+	set_list(&maker, node, "distribution", files);
+	set_list(&maker, node, "recordSet", records);
 	catalog_value_free(plain);
 	if (maker.error == 0)
 		*ret_node = node;

@@ -6,8 +6,9 @@
 
 #include "catalog/export/item.h"
 
-/* Make the JSON-LD.  The caller owns *ret_node.  Returns 0, -ENOMEM, -ENOENT if the listing says
- * too little: Croissant wants a licence, and of each file its address, media type and digest. */
+/* Make the JSON-LD.  A file is a FileObject if it has a URL, a media type and, unless the dataset
+ * is live, a digest.  Other files are "associatedMedia".  The caller owns *ret_node.  Returns 0,
+ * -ENOMEM. */
 int catalog_export_croissant_make(const struct catalog_export_item *item,
 				  struct catalog_value **ret_node);
 

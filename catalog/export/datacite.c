@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "catalog/export/facts.h"
+#include "catalog/export/person.h"
 #include "catalog/export/xml.h"
 
 #define KERNEL "http://datacite.org/schema/kernel-4"
@@ -41,9 +42,11 @@ static void put_identifier(struct catalog_export_xml *xml, const struct catalog_
 	const struct catalog_value *others = catalog_value_get(item->listing, "identifier");
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
 	bool has_doi = catalog_export_facts_doi(item, doi);
+	const char *address = catalog_export_facts_address(item);
+	const char *type = strncmp(address, "urn:", 4) == 0 ? "URN" : "URL";
 
-	catalog_export_xml_element(xml, "identifier", "identifierType", has_doi ? "DOI" : "URL",
-				   has_doi ? doi : catalog_export_facts_address(item));
+	catalog_export_xml_element(xml, "identifier", "identifierType", has_doi ? "DOI" : type,
+				   has_doi ? doi : address);
 	put(xml, "<alternateIdentifiers>\n");
 	catalog_export_xml_element(xml, "alternateIdentifier", "alternateIdentifierType", "URN",
 				   item->urn);
@@ -54,29 +57,40 @@ static void put_identifier(struct catalog_export_xml *xml, const struct catalog_
 	put(xml, "</alternateIdentifiers>\n");
 }
 
-static void put_creator(struct catalog_export_xml *xml, const char *name, bool is_person)
+/* The name type is omitted if the source does not give it. */
+static void put_creator(struct catalog_export_xml *xml, const struct catalog_value *agent,
+			const char *name)
 {
+	struct catalog_export_person person;
+	bool is_person = catalog_export_person_read(agent, &person);
+	const char *type = person.is_organisation || agent == NULL ? "Organizational" : NULL;
+
 	if (name == NULL)
 		return;
 	put(xml, "<creator>");
-	catalog_export_xml_element(xml, "creatorName", "nameType",
-				   is_person ? "Personal" : "Organizational", name);
+	catalog_export_xml_element(xml, "creatorName", "nameType", is_person ? "Personal" : type,
+				   person.inverted[0] != '\0' ? person.inverted : name);
+	if (person.given[0] != '\0') {
+		catalog_export_xml_element(xml, "givenName", NULL, NULL, person.given);
+		catalog_export_xml_element(xml, "familyName", NULL, NULL, person.family);
+	}
 	put(xml, "</creator>\n");
 }
 
 static void put_creators(struct catalog_export_xml *xml, const struct catalog_export_item *item)
 {
 	const struct catalog_value *creators = catalog_value_get(item->listing, "creator");
+	const struct catalog_value *publisher = catalog_value_get(item->listing, "publisher");
 
 	put(xml, "<creators>\n");
 	for (size_t i = 0; i < catalog_value_count(creators); i++) {
 		const struct catalog_value *one = catalog_value_at(creators, i, NULL);
 
-		put_creator(xml, catalog_export_facts_name(one),
-			    catalog_export_facts_is_person(one));
+		put_creator(xml, one, catalog_export_facts_name(one));
 	}
 	if (catalog_value_count(creators) == 0)
-		put_creator(xml, catalog_export_facts_publisher(item), false);
+		put_creator(xml, catalog_export_facts_is_person(publisher) ? publisher : NULL,
+			    catalog_export_facts_publisher(item));
 	put(xml, "</creators>\n");
 }
 
@@ -140,30 +154,38 @@ static void put_rights(struct catalog_export_xml *xml, const struct catalog_expo
 	put(xml, "</rightsList>\n");
 }
 
-static void put_places(struct catalog_export_xml *xml, const struct catalog_value *list)
+static void put_box(struct catalog_export_xml *xml, const struct catalog_export_box *box)
 {
 	static const char *const sides[] = {"westBoundLongitude", "southBoundLatitude",
 					    "eastBoundLongitude", "northBoundLatitude"};
+	const double edges[] = {box->west, box->south, box->east, box->north};
+	char degrees[40];
 
+	put(xml, "<geoLocationBox>\n");
+	for (size_t i = 0; i < 4; i++) {
+		(void)snprintf(degrees, sizeof degrees, "%.10g", edges[i]);
+		catalog_export_xml_element(xml, sides[i], NULL, NULL, degrees);
+	}
+	put(xml, "</geoLocationBox>\n");
+}
+
+static void put_places(struct catalog_export_xml *xml, const struct catalog_value *list)
+{
 	if (catalog_value_count(list) == 0)
 		return;
 	put(xml, "<geoLocations>\n");
 	for (size_t i = 0; i < catalog_value_count(list); i++) {
 		const struct catalog_value *place = catalog_value_at(list, i, NULL);
-		const struct catalog_value *box = catalog_value_get(place, "bbox");
+		struct catalog_export_box boxes[2];
+		size_t count = catalog_export_box_split(catalog_value_get(place, "bbox"), boxes);
 
 		put(xml, "<geoLocation>\n");
 		catalog_export_xml_element(xml, "geoLocationPlace", NULL, NULL,
 					   catalog_export_facts_place(place));
-		put(xml, catalog_value_count(box) == 4 ? "<geoLocationBox>\n" : "");
-		for (size_t k = 0; k < 4 && catalog_value_count(box) == 4; k++) {
-			char degrees[40];
-
-			(void)snprintf(degrees, sizeof degrees, "%.10g",
-				       catalog_value_double(catalog_value_at(box, k, NULL)));
-			catalog_export_xml_element(xml, sides[k], NULL, NULL, degrees);
+		for (size_t k = 0; k < count; k++) {
+			put(xml, k > 0 ? "</geoLocation>\n<geoLocation>\n" : "");
+			put_box(xml, &boxes[k]);
 		}
-		put(xml, catalog_value_count(box) == 4 ? "</geoLocationBox>\n" : "");
 		put(xml, "</geoLocation>\n");
 	}
 	put(xml, "</geoLocations>\n");

@@ -65,24 +65,24 @@ static struct catalog_value *publisher(struct catalog_export_make *maker,
 	return node;
 }
 
-/* A name, or a box as "west,south,east,north". */
+/* A name, or a box as "west,south,east,north"; across the date line, as GeoJSON. */
 static struct catalog_value *place(struct catalog_export_make *maker,
 				   const struct catalog_value *list)
 {
 	const struct catalog_value *part = catalog_value_first(list),
 				   *box = catalog_value_get(part, "bbox");
 	const char *said;
-	char corners[160];
+	struct catalog_export_box boxes[2];
+	size_t count = catalog_export_box_split(box, boxes);
+	char corners[CATALOG_EXPORT_BOX_BYTES];
 
 	if (catalog_value_get(part, "name") != NULL)
 		return catalog_export_dcat_us_lang(maker, catalog_value_get(part, "name"));
-	if (catalog_value_count(box) == 4) {
-		double corner[4] = {0};
-
-		for (size_t i = 0; i < 4; i++)
-			corner[i] = catalog_value_double(catalog_value_at(box, i, NULL));
-		snprintf(corners, sizeof corners, "%.10g,%.10g,%.10g,%.10g", corner[0], corner[1],
-			 corner[2], corner[3]);
+	if (count == 2 && catalog_export_facts_box(box, corners))
+		return catalog_export_dcat_us_text(maker, corners);
+	if (count == 1) {
+		snprintf(corners, sizeof corners, "%.10g,%.10g,%.10g,%.10g", boxes[0].west,
+			 boxes[0].south, boxes[0].east, boxes[0].north);
 		return catalog_export_dcat_us_text(maker, corners);
 	}
 	said = catalog_value_text(catalog_value_get(part, "geometry"));
@@ -112,6 +112,7 @@ static struct catalog_value *distribution(struct catalog_export_make *maker,
 		{"conformsTo", CATALOG_EXPORT_CONFORM_URL},
 		{"describedBy", CATALOG_EXPORT_CONFORM_URL},
 		{"describedByType", CATALOG_EXPORT_CONFORM_MEDIA_TYPE},
+		{"description", CATALOG_EXPORT_CONFORM_LONG_TEXT},
 		{"mediaType", CATALOG_EXPORT_CONFORM_MEDIA_TYPE},
 	};
 	struct catalog_value *node = catalog_export_dcat_us_node(
@@ -175,6 +176,12 @@ static const struct catalog_export_conform_row fits[] = {
 	{"theme", CATALOG_EXPORT_CONFORM_TEXTS},
 };
 
+/* Required fields, which may have been filled from others. */
+static const struct catalog_export_conform_row completed[] = {
+	{"description", CATALOG_EXPORT_CONFORM_LONG_TEXT},
+	{"keyword", CATALOG_EXPORT_CONFORM_TEXTS},
+};
+
 struct catalog_value *
 catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 			      const struct catalog_export_catalogue *catalogue)
@@ -208,6 +215,7 @@ catalog_export_dcat_us_1_make(struct catalog_export_make *maker,
 		catalog_map_put(&maker->error, record, "modified", one);
 	catalog_export_dcat_us_fit(maker, record, fits, COUNT(fits));
 	catalog_export_dcat_us_complete(maker, record);
+	catalog_export_dcat_us_fit(maker, record, completed, COUNT(completed));
 	/* Some harvesters go through the files without looking whether there are any. */
 	if (catalog_value_get(record, "distribution") == NULL)
 		catalog_map_put(&maker->error, record, "distribution",

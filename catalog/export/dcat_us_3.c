@@ -82,15 +82,11 @@ static struct catalog_value *creator(struct catalog_export_make *maker,
 static struct catalog_value *box(struct catalog_export_make *maker,
 				 const struct catalog_value *corners)
 {
-	double at[4] = {0};
-	char polygon[400];
+	char polygon[CATALOG_EXPORT_BOX_BYTES];
 
-	for (size_t i = 0; i < 4 && i < catalog_value_count(corners); i++)
-		at[i] = catalog_value_double(catalog_value_at(corners, i, NULL));
-	(void)snprintf(polygon, sizeof polygon,
-		       "POLYGON((%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g,%.10g %.10g))",
-		       at[0], at[1], at[2], at[1], at[2], at[3], at[0], at[3], at[0], at[1]);
-	return catalog_export_dcat_us_text(maker, polygon);
+	return catalog_export_box_write(corners, CATALOG_EXPORT_BOX_WKT, polygon)
+		       ? catalog_export_dcat_us_text(maker, polygon)
+		       : NULL;
 }
 
 static struct catalog_value *location(struct catalog_export_make *maker,

@@ -1,16 +1,18 @@
 #include "catalog/export/facts.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/export/authority.h"
+#include "catalog/export/ckan_part.h"
 #include "catalog/export/file_type.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/model/listing.h"
-#include "catalog/format/build/build.h"
+#include "catalog/format/build/person.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/url.h"
 
@@ -61,24 +63,7 @@ const char *catalog_export_facts_place(const struct catalog_value *place)
 bool catalog_export_facts_box(const struct catalog_value *box,
 			      char ret_polygon[CATALOG_EXPORT_FACTS_BOX_BYTES])
 {
-	double at[4];
-
-	if (catalog_value_count(box) != 4)
-		return false;
-	for (size_t i = 0; i < 4; i++) {
-		const struct catalog_value *one = catalog_value_at(box, i, NULL);
-
-		if (catalog_value_type(one) != CATALOG_VALUE_INT &&
-		    catalog_value_type(one) != CATALOG_VALUE_DOUBLE)
-			return false;
-		at[i] = catalog_value_double(one);
-	}
-	(void)snprintf(ret_polygon, CATALOG_EXPORT_FACTS_BOX_BYTES,
-		       "{\"type\":\"Polygon\",\"coordinates\":[[[%.10g,%.10g],[%.10g,%.10g],"
-		       "[%.10g,%.10g],[%.10g,%.10g],[%.10g,%.10g]]]}",
-		       at[0], at[1], at[2], at[1], at[2], at[3], at[0], at[3], at[0],
-		       at[1]); /* it fits */
-	return true;
+	return catalog_export_box_write(box, CATALOG_EXPORT_BOX_GEOJSON, ret_polygon);
 }
 
 const char *catalog_export_facts_publisher(const struct catalog_export_item *item)
@@ -154,6 +139,48 @@ bool catalog_export_facts_doi(const struct catalog_export_item *item,
 	return read_doi(text_of(item->listing, "landingPage"), ret_doi) ||
 	       read_doi(text_of(catalog_value_get(item->listing, "extra"), "@id"), ret_doi) ||
 	       read_doi(item->id, ret_doi);
+}
+
+/* Percent-encode what a path or TeX's \url cannot contain.  "%" stays in a DOI that is encoded. */
+static void write_doi_url(const char *doi, char ret_url[CATALOG_EXPORT_FACTS_LINK_BYTES])
+{
+	char *to = stpcpy(ret_url, "https://doi.org/");
+
+	for (const unsigned char *at = (const unsigned char *)doi; *at != '\0'; at++) {
+		bool is_stray = *at == '%' && !(isxdigit(at[1]) && isxdigit(at[2]));
+
+		if (is_stray || *at <= ' ' || *at > '~' || strchr("#?[]\\^`{|}", *at) != NULL)
+			to += snprintf(to, 4, "%%%02X", *at);
+		else
+			*to++ = (char)*at;
+	}
+	*to = '\0';
+}
+
+bool catalog_export_facts_doi_url(const char *text, char ret_url[CATALOG_EXPORT_FACTS_LINK_BYTES])
+{
+	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
+
+	if (!read_doi(text, doi))
+		return false;
+	write_doi_url(doi, ret_url);
+	return true;
+}
+
+const char *catalog_export_facts_link(const struct catalog_export_item *item,
+				      char room[CATALOG_EXPORT_FACTS_LINK_BYTES])
+{
+	const char *const addresses[] = {catalog_export_facts_address(item), item->page, item->uri};
+	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES];
+
+	if (catalog_export_facts_doi(item, doi)) {
+		write_doi_url(doi, room);
+		return room;
+	}
+	for (size_t i = 0; i < COUNT(addresses); i++)
+		if (catalog_export_ckan_part_is_address(addresses[i]))
+			return addresses[i];
+	return NULL;
 }
 
 /* --- e-mail, licence, media type ---------------------------------------------------------- */
@@ -237,16 +264,9 @@ enum catalog_export_facts_access catalog_export_facts_access(const struct catalo
 
 bool catalog_export_facts_is_person(const struct catalog_value *agent)
 {
-	const struct catalog_value *types =
-		catalog_value_get(catalog_value_get(agent, "extra"), "@type");
+	struct catalog_reader_person person;
 
-	for (size_t i = 0; i < catalog_reader_build_count(types); i++) {
-		const char *type = catalog_value_text(catalog_reader_build_at(types, i));
-
-		if (type != NULL && strstr(type, "Person") != NULL)
-			return true;
-	}
-	return false;
+	return catalog_reader_person_read(catalog_value_get(agent, "extra"), &person);
 }
 
 const char *catalog_export_facts_media_type(const struct catalog_value *distribution)

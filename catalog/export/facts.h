@@ -8,12 +8,14 @@
 
 #include <stdbool.h>
 
+#include "catalog/export/box.h"
 #include "catalog/export/item.h"
 
-#define CATALOG_EXPORT_FACTS_BOX_BYTES     400
+#define CATALOG_EXPORT_FACTS_BOX_BYTES     CATALOG_EXPORT_BOX_BYTES
 #define CATALOG_EXPORT_FACTS_DOI_BYTES     256
 #define CATALOG_EXPORT_FACTS_EMAIL_BYTES   256
 #define CATALOG_EXPORT_FACTS_LICENCE_BYTES 200
+#define CATALOG_EXPORT_FACTS_LINK_BYTES    (20 + 3 * CATALOG_EXPORT_FACTS_DOI_BYTES)
 
 /* The title, and the description or, without one, the title; in English if there is that. */
 const char *catalog_export_facts_title(const struct catalog_export_item *item);
@@ -25,7 +27,7 @@ const char *catalog_export_facts_name(const struct catalog_value *agent);
 /* The name of a place: else its country's, else its id; NULL if it has none. */
 const char *catalog_export_facts_place(const struct catalog_value *place);
 
-/* Write a place's four corners as a GeoJSON polygon.  Returns whether they are that. */
+/* Write a place's four corners as GeoJSON, split at the date line.  Returns whether they are that. */
 bool catalog_export_facts_box(const struct catalog_value *box,
 			      char ret_polygon[CATALOG_EXPORT_FACTS_BOX_BYTES]);
 
@@ -44,6 +46,13 @@ const char *catalog_export_facts_address(const struct catalog_export_item *item)
 /* Write its DOI ("10.5072/rice-2024").  Returns whether it has one. */
 bool catalog_export_facts_doi(const struct catalog_export_item *item,
 			      char ret_doi[CATALOG_EXPORT_FACTS_DOI_BYTES]);
+
+/* Write the URL that resolves text, which may be NULL.  Returns whether text is a DOI. */
+bool catalog_export_facts_doi_url(const char *text, char ret_url[CATALOG_EXPORT_FACTS_LINK_BYTES]);
+
+/* The web address to cite: that of its DOI, written to room, or else a page.  NULL if it has none. */
+const char *catalog_export_facts_link(const struct catalog_export_item *item,
+				      char room[CATALOG_EXPORT_FACTS_LINK_BYTES]);
 
 /* Write the address for questions: of a contact, the publisher or a creator.  Returns whether there
  * is one. */

@@ -1,5 +1,6 @@
 libformat_a_SOURCES += \
 	%D%/authority.c %D%/authority.h \
+	%D%/box.c %D%/box.h \
 	%D%/cite.c %D%/cite.h \
 	%D%/ckan.c %D%/ckan.h \
 	%D%/ckan_extra.c %D%/ckan_extra.h \
@@ -18,9 +19,11 @@ libformat_a_SOURCES += \
 	%D%/file_type.c %D%/file_type.h \
 	%D%/conform.c %D%/conform.h \
 	%D%/item.h \
+	%D%/label.c %D%/label.h \
 	%D%/make.c %D%/make.h \
 	%D%/node.c %D%/node.h \
 	%D%/ntriples.c %D%/ntriples.h \
+	%D%/person.c %D%/person.h \
 	%D%/rdfxml.c %D%/rdfxml.h \
 	%D%/described.c %D%/described.h \
 	%D%/schema_org.c %D%/schema_org.h \

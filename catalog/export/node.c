@@ -14,6 +14,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/export/extra.h"
+#include "catalog/export/facts.h"
 #include "catalog/export/make.h"
 #include "catalog/export/shape.h"
 #include "catalog/export/term.h"
@@ -57,7 +58,9 @@ static struct catalog_value *agent(struct catalog_export_make *maker,
 {
 	return is_pointer(part)
 		       ? catalog_export_term_reference(maker, catalog_value_get(part, "id"))
-		       : node_of(maker, part, "foaf:Agent", CATALOG_PROPERTY_AGENT);
+		       : node_of(maker, part,
+				 catalog_export_facts_is_person(part) ? "foaf:Person" : "foaf:Agent",
+				 CATALOG_PROPERTY_AGENT);
 }
 
 static struct catalog_value *contact(struct catalog_export_make *maker,

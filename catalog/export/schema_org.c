@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
+#include "catalog/export/person.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/storage.h"
@@ -80,16 +81,16 @@ static struct catalog_value *agent(struct catalog_export_make *maker,
 				   const struct catalog_value *part)
 {
 	const char *name = catalog_export_facts_name(part);
+	struct catalog_export_person person;
+	const char *type = catalog_export_person_read(part, &person) ? "Person" : "Organization";
 	struct catalog_value *node =
-		name == NULL
-			? NULL
-			: catalog_export_make_pair(
-				  maker, "@type",
-				  catalog_export_facts_is_person(part) ? "Person" : "Organization",
-				  "name", name);
+		name != NULL ? catalog_export_make_pair(maker, "@type", type, "name", name) : NULL;
 
-	if (node != NULL)
-		set_text(maker, node, "url", catalog_value_text(catalog_value_get(part, "url")));
+	if (node == NULL)
+		return NULL;
+	set_text(maker, node, "givenName", person.given);
+	set_text(maker, node, "familyName", person.family);
+	set_text(maker, node, "url", catalog_value_text(catalog_value_get(part, "url")));
 	return node;
 }
 
@@ -116,25 +117,33 @@ static struct catalog_value *period(struct catalog_export_make *maker,
 }
 
 /* A box goes south, west, north, east. */
+static struct catalog_value *shape(struct catalog_export_make *maker,
+				   const struct catalog_export_box *box)
+{
+	char corners[160];
+
+	(void)snprintf(corners, sizeof corners, "%.10g %.10g %.10g %.10g", box->south, box->west,
+		       box->north, box->east);
+	return catalog_export_make_pair(maker, "@type", "GeoShape", "box", corners);
+}
+
 static struct catalog_value *place(struct catalog_export_make *maker,
 				   const struct catalog_value *part)
 {
-	const struct catalog_value *box = catalog_value_get(part, "bbox");
+	struct catalog_export_box boxes[2];
+	size_t count = catalog_export_box_split(catalog_value_get(part, "bbox"), boxes);
 	struct catalog_value *node = catalog_export_make_pair(maker, "@type", "Place", NULL, NULL);
-	double side[4] = {0};
-	char corners[160];
+	struct catalog_value *geo;
 
 	if (node == NULL)
 		return NULL;
 	set_text(maker, node, "name", catalog_export_facts_place(part));
-	if (catalog_value_count(box) != 4)
+	if (count == 0)
 		return node;
-	for (size_t i = 0; i < 4; i++)
-		side[i] = catalog_value_double(catalog_value_at(box, i, NULL));
-	(void)snprintf(corners, sizeof corners, "%.10g %.10g %.10g %.10g", side[1], side[0],
-		       side[3], side[2]);
-	catalog_map_put(&maker->error, node, "geo",
-			catalog_export_make_pair(maker, "@type", "GeoShape", "box", corners));
+	geo = count == 1 ? shape(maker, &boxes[0]) : catalog_value_new_list();
+	for (size_t i = 0; count > 1 && i < count; i++)
+		catalog_map_push(&maker->error, geo, shape(maker, &boxes[i]));
+	catalog_map_put(&maker->error, node, "geo", geo);
 	return node;
 }
 

@@ -15,6 +15,7 @@
 #include "catalog/vocabulary/concept.h"
 #include "catalog/export/authority.h"
 #include "catalog/export/ckan_part.h"
+#include "catalog/export/label.h"
 #include "catalog/export/make.h"
 #include "catalog/format/build/build.h"
 #include "catalog/base/utf8.h"
@@ -420,6 +421,11 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 		if (one != NULL)
 			catalog_map_push(&maker->error, all, one);
 	}
+	/* The list is ours. */
+	for (size_t i = 0; i < catalog_value_count(all) && maker->error == 0; i++)
+		maker->error = catalog_export_label_name(
+			maker->item->uri, name,
+			(struct catalog_value *)(uintptr_t)catalog_value_at(all, i, NULL));
 	if (catalog_value_count(all) > 1)
 		return all;
 	one = catalog_value_count(all) == 1
@@ -529,7 +535,9 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 int catalog_export_shape_make(const struct catalog_value *node, const char *class,
 			      struct catalog_value **ret_node)
 {
-	struct catalog_export_make maker = {0};
+	const struct catalog_export_item item = {
+		.uri = catalog_value_text(catalog_value_get(node, "@id"))};
+	struct catalog_export_make maker = {.item = &item};
 	struct catalog_value *made = make_node(&maker, node, class);
 
 	if (maker.error < 0) {

@@ -206,10 +206,19 @@ struct catalog_value *catalog_export_term_geometry(struct catalog_export_make *m
 static struct catalog_value *notation(struct catalog_export_make *maker,
 				      const struct catalog_value *value)
 {
-	return catalog_value_text(value) == NULL
-		       ? NULL
-		       : catalog_export_make_pair(maker, "skos:notation", catalog_value_text(value),
-						  NULL, NULL);
+	const char *text = catalog_value_text(value);
+	char url[CATALOG_EXPORT_FACTS_LINK_BYTES];
+	bool is_address;
+
+	if (text == NULL)
+		return NULL;
+	is_address = (strstr(text, "://") != NULL || strncmp(text, "urn:", 4) == 0) &&
+		     catalog_export_make_is_iri(text);
+	/* An IRI may have only one notation, however listings spell the DOI. */
+	if (!is_address && catalog_export_facts_doi_url(text, url))
+		return catalog_export_make_pair(maker, "skos:notation", url, "@id", url);
+	is_address = is_address && strcmp(text, maker->item->uri) != 0;
+	return catalog_export_make_pair(maker, "skos:notation", text, is_address ? "@id" : NULL, text);
 }
 
 struct catalog_value *catalog_export_term_notations(struct catalog_export_make *maker,

@@ -119,6 +119,8 @@ check_PROGRAMS += %D%/export/convert
 %C%_export_convert_LDADD = $(CATALOG)
 dist_check_SCRIPTS += %D%/export/test_strangers.sh
 TESTS += %D%/export/test_strangers.sh
+dist_check_SCRIPTS += %D%/export/test_clients.py
+TESTS += %D%/export/test_clients.py
 EXTRA_DIST += %D%/export/items.h %D%/export/hard.py %D%/export/shapes/check.js %D%/export/shapes/package.json
 
 UNIT_TESTS += %D%/search/index/test_best

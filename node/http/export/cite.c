@@ -117,11 +117,6 @@ int node_http_cite_croissant(struct node_http_context *context, struct node_http
 		return r;
 	r = catalog_export_croissant_make(&item.item, &node);
 	node_http_item_close(&item);
-	if (r == -ENOENT)
-		return node_error_set(ret_error, r,
-				      "this listing cannot be exported as Croissant, which "
-				      "requires a licence and at least one file with a URL, a "
-				      "media type and a SHA-256 or MD5 checksum");
 	if (r == 0)
 		r = node_http_reply_json(reply, node);
 	reply->type = node_http_request_full_type(context->form); /* which is JSON, too */

@@ -11,7 +11,7 @@ node_http_route_answer node_http_cite_listing;
 /* What reference managers ask for that know unAPI: the references of what a page lists, by what
  * node_page_reference() wrote into it. */
 node_http_route_answer node_http_cite_unapi;
-/* Croissant; 404 if too little is known of the files. */
+/* Croissant 1.1. */
 node_http_route_answer node_http_cite_croissant;
 
 #endif

@@ -22,7 +22,7 @@ static const struct {
 	{"jsonld", CATALOG_EXPORT_JSONLD},     {"turtle", CATALOG_EXPORT_TURTLE},
 	{"rdfxml", CATALOG_EXPORT_RDFXML},     {"ntriples", CATALOG_EXPORT_NTRIPLES},
 	{"datajson", CATALOG_EXPORT_DATAJSON}, {"dcat-us-3", CATALOG_EXPORT_DCAT_US_3},
-	{"native", CATALOG_EXPORT_NATIVE},
+	{"native", CATALOG_EXPORT_NATIVE},     {"ckan", CATALOG_EXPORT_CKAN},
 };
 
 typedef int (*write_function)(const struct catalog_export_item *item, struct catalog_buffer *text);
@@ -81,7 +81,7 @@ static int write_croissant(const struct catalog_export_item *item, struct catalo
 	struct catalog_value *node = NULL;
 	int r = catalog_export_croissant_make(item, &node);
 
-	return r == -ENOENT ? 0 : r < 0 ? r : write_node(node, text);
+	return r < 0 ? r : write_node(node, text);
 }
 
 static const struct {

@@ -52,9 +52,9 @@ static void test_braces_do_not_end_a_field_of_bibtex(void **state)
 {
 	(void)state;
 	cites("{\"title\":{\"en\":\"Set {a\"}}", CATALOG_EXPORT_CITE_BIBTEX,
-	      "title = {Set \\textbraceleft{}a},");
+	      "title = {{Set \\textbraceleft{}a}},");
 	cites("{\"title\":{\"en\":\"a} and\"}}", CATALOG_EXPORT_CITE_BIBTEX,
-	      "title = {a\\textbraceright{} and},");
+	      "title = {{a\\textbraceright{} and}},");
 }
 
 static void test_a_page_of_references_has_an_address_and_no_urn(void **state)
@@ -91,7 +91,36 @@ static void test_nothing_is_claimed_that_the_listing_does_not_say(void **state)
 	      CATALOG_EXPORT_CITE_DATACITE, "open access");
 }
 
-TEST_MAIN("cite", cmocka_unit_test(test_a_reference_has_the_year_of_the_data),
+static void test_bibtex_keeps_titles_and_publishers_whole(void **state)
+{
+	static const char listing[] = "{\"title\":{\"en\":\"#Rain in Kenya\"},"
+				      "\"publisher\":{\"name\":{\"en\":\"Food and Water\"}}}";
+
+	(void)state;
+	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "title = {{{}\\#Rain in Kenya}}");
+	cites(listing, CATALOG_EXPORT_CITE_BIBTEX, "publisher = {{Food and Water}}");
+}
+
+static void test_a_doi_is_preferred_and_a_urn_is_no_url(void **state)
+{
+	static const char doi[] = "{\"title\":{\"en\":\"Rain\"},\"identifier\":[\"10.5072/a#{b\"],"
+				  "\"landingPage\":\"https://example.org/rain\"}";
+	static const char bare[] = "{\"title\":{\"en\":\"Rain\"}}";
+
+	(void)state;
+	cites(doi, CATALOG_EXPORT_CITE_BIBTEX, "note = {\\url{https://doi.org/10.5072/a%23%7Bb}");
+	cites(doi, CATALOG_EXPORT_CITE_RIS, "UR  - https://doi.org/10.5072/a%23%7Bb\r");
+	cites(doi, CATALOG_EXPORT_CITE_CSL, "\"URL\": \"https://doi.org/10.5072/a%23%7Bb\"");
+	cites(doi, CATALOG_EXPORT_CITE_TEXT, "]. https://doi.org/10.5072/a%23%7Bb\n");
+	cites(bare, CATALOG_EXPORT_CITE_BIBTEX, "!url =");
+	cites(bare, CATALOG_EXPORT_CITE_RIS, "!UR  -");
+	cites(bare, CATALOG_EXPORT_CITE_CSL, "!\"URL\"");
+	cites(bare, CATALOG_EXPORT_CITE_DATACITE, "identifierType=\"URN\"");
+}
+
+TEST_MAIN("cite", cmocka_unit_test(test_bibtex_keeps_titles_and_publishers_whole),
+	  cmocka_unit_test(test_a_doi_is_preferred_and_a_urn_is_no_url),
+	  cmocka_unit_test(test_a_reference_has_the_year_of_the_data),
 	  cmocka_unit_test(test_braces_do_not_end_a_field_of_bibtex),
 	  cmocka_unit_test(test_a_page_of_references_has_an_address_and_no_urn),
 	  cmocka_unit_test(test_a_list_of_references_names_no_receipt),

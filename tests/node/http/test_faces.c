@@ -115,7 +115,8 @@ static void test_each_description_has_its_type(void **state)
 		expect_text(cases[i].text);
 	}
 	get("/listing/nbs/n001.croissant.json");
-	expect_problem(404, "Croissant, which requires");
+	expect(200, "Content-Type: application/ld+json");
+	expect_text("\"name\":\"nbs_n001\"");
 	get("/unapi?id=nbs/rice&format=mods");
 	expect_problem(400, "ris or bibtex");
 	get("/unapi?id=rice&format=ris");

@@ -1,0 +1,15 @@
+/* catalog/export/label.h - gives IRIs to nodes that a listing describes only in words.
+ *
+ * For some properties, CKAN's harvester (ckanext-dcat) stores the object of a statement as text.
+ * For a blank node that is a random label, so these nodes get an IRI that contains their words.
+ */
+#ifndef CATALOG_EXPORT_LABEL_H
+#define CATALOG_EXPORT_LABEL_H
+
+#include "catalog/base/value.h"
+
+/* Set the "@id" of node, the object of property, if it needs one.  A theme gets the same IRI in
+ * all datasets; other nodes get a fragment of base, which may be NULL.  Returns 0, -ENOMEM. */
+int catalog_export_label_name(const char *base, const char *property, struct catalog_value *node);
+
+#endif

@@ -1,0 +1,164 @@
+#!/usr/bin/env python3
+"""Exports have the content that reference managers, harvesters and Croissant loaders need."""
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+from typing import Any
+
+CONVERT = Path(os.environ["top_builddir"]).resolve() / "tests/catalog/export/convert"
+ELLIPSIS = "\u2026"
+
+# Each source has the person Ann de Vries, and then a name that only looks like a person's.
+PERSONS = {
+    "datacite.json": """{"doi": "10.5072/a", "titles": [{"title": "T"}], "types": {"resourceTypeGeneral": "Dataset"},
+        "creators": [{"name": "Ann de Vries", "givenName": "Ann", "familyName": "de Vries"}, {"name": "WHO, Geneva"}]}""",
+    "datacite.xml": """<resource xmlns="http://datacite.org/schema/kernel-4">
+        <identifier identifierType="DOI">10.5072/a</identifier><titles><title>T</title></titles>
+        <creators><creator><creatorName nameType="Personal">de Vries, Ann</creatorName></creator>
+        <creator><creatorName>WHO, Geneva</creatorName></creator></creators>
+        <resourceType resourceTypeGeneral="Dataset"/></resource>""",
+    "schema.json": """{"@context": "https://schema.org/", "@type": "Dataset", "name": "T", "creator": [
+        {"@type": "Person", "name": "Ann de Vries", "givenName": "Ann", "familyName": "de Vries"},
+        {"@type": "Organization", "name": "WHO, Geneva"}]}""",
+    "schema-type.json": """{"@context": "https://schema.org/", "@type": "Dataset", "name": "T",
+        "creator": [{"@type": "Person", "name": "de Vries, Ann"}, {"name": "WHO, Geneva"}]}""",
+    "CITATION.cff": "cff-version: 1.2.0\ntype: dataset\ntitle: T\nauthors:\n"
+                    "- {family-names: Vries, given-names: Ann, name-particle: de}\n- name: WHO, Geneva\n",
+    "csl.json": """[{"id": "a", "type": "dataset", "title": "T", "issued": {"date-parts": [[2020]]},
+        "author": [{"family": "de Vries", "given": "Ann"}, {"literal": "WHO, Geneva"}]}]""",
+    "zenodo.json": """{"id": 1, "links": {"self": "https://example.org/1"}, "metadata": {"title": "T", "creators": [
+        {"person_or_org": {"type": "personal", "name": "de Vries, Ann"}},
+        {"person_or_org": {"type": "organizational", "name": "WHO, Geneva"}}]}}""",
+    "foaf.ttl": """@prefix foaf: <http://xmlns.com/foaf/0.1/> . @prefix dct: <http://purl.org/dc/terms/> .
+        <https://example.org/a> a <http://www.w3.org/ns/dcat#Dataset> ; dct:title "T" ; dct:creator
+        [a foaf:Person ; foaf:givenName "Ann" ; foaf:familyName "de Vries"], [foaf:name "WHO, Geneva"] .""",
+}
+CITED = {
+    "title": {"en": "#COVID-19 cases in Kenya and the EU"}, "issued": "2021", "identifier": ["10.5072/cases"],
+    "publisher": {"name": {"en": "Food and Water Office"}},
+    "creator": [{"name": {"und": "Vries, Ann"},
+                 "extra": {"nameType": "Personal", "non-dropping-particle": "de", "suffix": "Jr."}},
+                {"name": {"en": "Fish and Game, Kenya"}}],
+}
+
+
+class Exports(unittest.TestCase):
+    def setUp(self) -> None:
+        self.work = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def run_program(self, *command: str) -> str:
+        return subprocess.run(command, cwd=self.work, check=True, stdout=subprocess.PIPE, encoding="utf-8").stdout
+
+    def convert(self, form: str, name: str, source: str) -> str:
+        (self.work / name).write_text(source, encoding="utf-8")
+        return self.run_program(str(CONVERT), form, name)
+
+    def export(self, form: str, **listing: Any) -> str:
+        record = {"member": "nbs", "id": "a", "listing": {"title": {"en": "T"}, **listing}}
+        return self.convert(form, "in.jsonl", json.dumps(record) + "\n")
+
+    def test_persons_are_those_that_the_source_declares(self) -> None:
+        for name, source in PERSONS.items():
+            with self.subTest(name):
+                self.assertEqual(json.loads(self.convert("csl", name, source))[0]["author"],
+                                 [{"family": "de Vries", "given": "Ann"}, {"literal": "WHO, Geneva"}])
+                self.assertIn("author = {de Vries, Ann and {WHO, Geneva}}", self.convert("bibtex", name, source))
+                self.assertIn("AU  - de Vries, Ann\n", self.convert("ris", name, source))
+                datacite = self.convert("datacite", name, source)
+                self.assertIn("<familyName>de Vries</familyName>", datacite)
+                self.assertIn("<creatorName>WHO, Geneva<", datacite)
+                creators = json.loads(self.convert("schema-org", name, source))["creator"]
+                self.assertEqual([one["@type"] for one in creators], ["Person", "Organization"])
+                self.assertEqual(len(re.findall(r"/Person> \.$", self.convert("ntriples", name, source), re.M)), 1)
+
+    @unittest.skipUnless(shutil.which("bibtex"), "bibtex is not installed")
+    def test_bibtex_prints_capitals_and_the_address(self) -> None:
+        (self.work / "a.bib").write_text(self.export("bibtex", **CITED), encoding="utf-8")
+        (self.work / "a.aux").write_text("\\citation{*}\n\\bibstyle{abbrv}\n\\bibdata{a}\n")
+        self.run_program("bibtex", "a")
+        printed = " ".join(re.sub("[{}]", "", (self.work / "a.bbl").read_text()).replace("~", " ").split())
+        self.assertIn("A. de Vries, Jr. and Fish and Game, Kenya.", printed)
+        self.assertIn("COVID-19 cases in Kenya and the EU", printed)
+        self.assertIn("https://doi.org/10.5072/cases", printed)
+
+    @unittest.skipUnless(shutil.which("pandoc"), "pandoc is not installed")
+    def test_pandoc_reads_bibtex_like_csl(self) -> None:
+        (self.work / "a.bib").write_text(self.export("bibtex", **CITED), encoding="utf-8")
+        read = json.loads(self.run_program("pandoc", "-f", "bibtex", "-t", "csljson", "a.bib"))[0]
+        self.assertEqual(re.sub("<[^>]*>", "", read["title"]), CITED["title"]["en"])
+        self.assertEqual(read["publisher"], "Food and Water Office")
+        self.assertEqual([one.get("family", one.get("literal")) for one in read["author"]],
+                         ["Vries", "Fish and Game, Kenya"])
+
+    def test_boxes_are_split_at_the_date_line(self) -> None:
+        rings = "[[[170,-20],[180,-20],[180,-10],[170,-10],[170,-20]]],[[[-180,-20],[-170,-20],[-170,-10],[-180,-10]"
+        for form, pattern in {
+            "ckan": re.escape(rings), "turtle": re.escape(rings), "datajson": re.escape(rings),
+            "dcat-us-3": r"MULTIPOLYGON\(\(\(170 -20,180 -20,[^)]*\)\),\(\(-180 -20,-170 -20,",
+            "schema-org": '"-20 170 -10 180".*"-20 -180 -10 -170"',
+            "datacite": r"(?s)eastBoundLongitude>180<.*<geoLocation>.*westBoundLongitude>-180<",
+        }.items():
+            with self.subTest(form):
+                self.assertRegex(self.export(form, spatial=[{"bbox": [170, -20, -170, -10]}]), pattern)
+        self.assertIn('"POLYGON((-180 0,-170 0,', self.export("dcat-us-3", spatial=[{"bbox": [180, 0, -170, 1]}]))
+
+    def test_harvested_objects_have_iris(self) -> None:
+        triples = self.export("ntriples", identifier=["10.5072/a", "Rice 1"], theme=["Rice paddies"], type="Survey",
+                              conformsTo=["Code 7"], frequency="at harvest", relation=["Report"])
+        self.assertNotRegex(triples, r"[/#](identifier|theme|type|conformsTo|accrualPeriodicity|relation)> _:")
+        self.assertIn("adms#identifier> <https://doi.org/10.5072/a>", triples)
+        self.assertIn('#identifier-Rice%201> <http://www.w3.org/2004/02/skos/core#notation> "Rice 1"', triples)
+        self.assertIn("dcat#theme> <urn:fedcat:theme:Rice%20paddies>", triples)
+
+    def test_data_json_keeps_the_limits_of_data_gov(self) -> None:
+        def text(count: int) -> dict[str, str]:
+            return {"en": "\u7a3b" * count}
+
+        record = json.loads(self.export(
+            "datajson", description=text(10001), rights=text(256), keyword={"en": ["k" * 1001, "k" * 1002]},
+            distribution=[{"description": text(10001)}, {"description": text(10000)}]))["dataset"][0]
+        self.assertEqual(record["description"], "\u7a3b" * 9999 + ELLIPSIS)
+        self.assertEqual([one["description"] for one in record["distribution"]],
+                         [record["description"], "\u7a3b" * 10000])
+        self.assertEqual(record["rights"], "\u7a3b" * 254 + ELLIPSIS)
+        self.assertEqual(record["keyword"], ["k" * 999 + ELLIPSIS])
+
+    def test_ckan_packages_keep_the_limits_of_ckan(self) -> None:
+        package = json.loads(self.export("ckan", version="\u00e9" * 101, provenance={"en": "\u7a3b" * 11000},
+                                         keyword={"en": [f"{i}" + "k" * 200 for i in range(200)]}))
+        extras = {extra["key"]: extra["value"] for extra in package["extras"]}
+        self.assertEqual(package["version"], "\u00e9" * 99 + ELLIPSIS)
+        self.assertEqual(extras["provenance"], "\u7a3b" * 10921 + ELLIPSIS)
+        self.assertEqual(json.loads(extras["keywords"])[-1], ELLIPSIS)
+        self.assertIn(len(extras["keywords"].encode()), range(32000, 32767))
+
+    def test_croissant_claims_only_what_the_listing_says(self) -> None:
+        files = [{"downloadURL": "https://example.org/a.csv", "mediaType": "text/csv"}]
+        still = json.loads(self.export("croissant", distribution=files, modified="2020"))
+        self.assertFalse({"isLiveDataset", "distribution", "license", "datePublished", "creator"} & set(still))
+        self.assertEqual(still["associatedMedia"][0]["contentUrl"], "https://example.org/a.csv")
+        live = json.loads(self.export("croissant", distribution=files, frequency="daily"))
+        self.assertIs(live["isLiveDataset"], True)
+        self.assertEqual(live["distribution"][0]["contentUrl"], "https://example.org/a.csv")
+        self.assertNotIn("associatedMedia", live)
+
+    def test_croissant_ids_are_valid_and_distinct(self) -> None:
+        names = ["year", "year", "a b", "a\u00a0b", "a%20b", "a_b", "records", "\u7a3b" * 300]
+        text = self.export("croissant", distribution=[{
+            "downloadURL": "https://example.org/a.csv", "mediaType": "text/csv",
+            "checksum": {"algorithm": "sha256", "value": "ab" * 32},
+            "extra": {"schema": {"fields": [{"name": name} for name in names]}}}])
+        table = json.loads(text)["recordSet"][0]
+        ids = [table["@id"]] + [field["@id"] for field in table["field"]]
+        self.assertEqual(len(set(ids)), len(names) + 1)
+        self.assertNotRegex("".join(ids), r"\s|%20")
+        self.assertEqual([field["source"]["extract"]["column"] for field in table["field"]], names)
+
+
+if __name__ == "__main__":
+    unittest.main()
