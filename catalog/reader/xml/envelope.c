@@ -301,6 +301,12 @@ static int end_oai_record(struct reading *reading)
 
 /* --- elements -------------------------------------------------------------------------------- */
 
+static bool is_wms(const struct reading *reading)
+{
+	return strcmp(reading->root.name, "WMS_Capabilities") == 0 ||
+	       strcmp(reading->root.name, "WMT_MS_Capabilities") == 0;
+}
+
 static int begin(void *arg, const struct catalog_reader_element *element,
 		 const struct catalog_value *attributes,
 		 struct catalog_reader_elements_wish *ret_wish)
@@ -308,9 +314,13 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 	struct reading *reading = arg;
 	const struct catalog_reader_element root = {.space = reading->root.space,
 						    .name = reading->root.name};
+	struct catalog_reader_element qualified = *element;
 	int r = 0;
 
-	reading->format = find_format(element);
+	/* WMS 1.1 has no namespace. */
+	if (is_wms(reading) && element->space[0] == '\0')
+		qualified.space = "http://www.opengis.net/wms";
+	reading->format = find_format(&qualified);
 	if (reading->depth == 0) {
 		copy_named(element, &reading->root);
 		reading->sink->is_repository = is_oai(reading);
@@ -324,9 +334,10 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 	if (reading->format != NULL) {
 		ret_wish->is_whole = true;
 		ret_wish->without = reading->format->without;
-	} else if (strcmp(element->name, "RDF") == 0 || strcmp(element->name, "Exception") == 0 ||
+	} else if (strcmp(element->name, "RDF") == 0 ||
+		   (strcmp(element->name, "Exception") == 0 && !is_wms(reading)) ||
 		   strcmp(element->name, "ServiceException") == 0) {
-		ret_wish->is_whole = true;
+		ret_wish->is_whole = true; /* in WMS, Exception lists the formats of errors */
 	} else if (strcmp(element->name, "SearchResults") == 0) {
 		reading->is_answer = true;
 		begin_csw(reading, element);

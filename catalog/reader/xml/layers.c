@@ -1,5 +1,5 @@
-/* The names are those of OGC's WMS 1.3.0 and of its WFS 1.0 to 2.0, which say the same in other
- * words.  A group of layers is none itself.
+/* The names are those of OGC's WMS 1.1 and 1.3 and of its WFS 1.0 to 2.0, which say the same in
+ * other words.  A group of layers is none itself.
  */
 #include "catalog/reader/xml/layers.h"
 
@@ -13,16 +13,24 @@
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
 
+#define TIME_BYTES   48
+#define PERIOD_BYTES 96
+#define TIME_SPACE   ",/ \t\r\n"
+
 const char *const catalog_reader_layers_without[] = {
-	"Style",    "CRS", "BoundingBox",   "Dimension",  "DefaultCRS",  "OtherCRS", "DefaultSRS",
-	"OtherSRS", "SRS", "OutputFormats", "Operations", "Attribution", NULL};
+	"Style",    "CRS", "BoundingBox",   "ScaleHint",  "DefaultCRS", "OtherCRS", "DefaultSRS",
+	"OtherSRS", "SRS", "OutputFormats", "Operations", "LogoURL",    NULL};
 
 /* --- the server -------------------------------------------------------------------------- */
 
 /* What is taken of it: an element, and its name in each layer. */
 static const char *const said[][2] = {{"ContactOrganization", "server-publisher"},
 				      {"ProviderName", "server-publisher"},
-				      {"AccessConstraints", "server-rights"}};
+				      {"ContactPerson", "server-person"},
+				      {"ContactElectronicMailAddress", "server-email"},
+				      {"ContactVoiceTelephone", "server-phone"},
+				      {"AccessConstraints", "server-rights"},
+				      {"Fees", "server-fees"}};
 
 /* Keep a copy of value under a name, unless there is one. */
 static int keep(struct catalog_reader_layers *layers, const char *name,
@@ -46,6 +54,8 @@ int catalog_reader_layers_look(struct catalog_reader_layers *layers,
 	struct catalog_value *format;
 	int r;
 
+	if (is_get && link == NULL)
+		link = catalog_value_get(attributes, "onlineResource"); /* WFS 1.0 */
 	for (size_t i = 0; i < COUNT(said); i++)
 		*ret_is_whole = *ret_is_whole || strcmp(element->name, said[i][0]) == 0;
 	/* WFS has the address there, WMS in an element below. */
@@ -86,20 +96,45 @@ void catalog_reader_layers_close(struct catalog_reader_layers *layers)
 
 /* --- layers ------------------------------------------------------------------------------ */
 
-int catalog_reader_layers_gather(const struct catalog_reader_layers *layers,
-				 const struct catalog_value *layer, struct catalog_value *list)
+/* A layer, and the groups that contain it. */
+struct lineage {
+	const struct catalog_value *layer;
+	const struct lineage *parent;
+};
+
+/* Copy what a layer lacks from the nearest group that has it (WMS 1.3.0, table 7). */
+static int inherit(const struct lineage *group, struct catalog_value *layer)
 {
-	const struct catalog_value *inner = catalog_value_get(layer, "Layer");
+	static const char *const keys[] = {"EX_GeographicBoundingBox", "LatLonBoundingBox",
+					   "Dimension", "Extent", "Attribution"};
+	int r = 0;
+
+	for (; group != NULL; group = group->parent)
+		for (size_t i = 0; r == 0 && i < COUNT(keys); i++) {
+			const struct catalog_value *value =
+				catalog_value_get(group->layer, keys[i]);
+
+			if (value != NULL && catalog_value_get(layer, keys[i]) == NULL)
+				r = catalog_value_set(layer, keys[i], catalog_value_clone(value));
+		}
+	return r;
+}
+
+static int visit(const struct catalog_reader_layers *layers, const struct lineage *lineage,
+		 struct catalog_value *list)
+{
+	const struct catalog_value *inner = catalog_value_get(lineage->layer, "Layer");
 	struct catalog_value *copy;
 	const char *key;
 	int r = 0;
 
 	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(inner); i++)
-		r = catalog_reader_layers_gather(layers, catalog_reader_build_at(inner, i), list);
-	if (r != 0 || inner != NULL || catalog_value_get(layer, "Name") == NULL)
+		r = visit(layers, &(struct lineage){catalog_reader_build_at(inner, i), lineage},
+			  list);
+	if (r != 0 || inner != NULL || catalog_value_get(lineage->layer, "Name") == NULL)
 		return r;
-	copy = catalog_value_clone(layer);
-	r = copy == NULL ? -ENOMEM : 0;
+	copy = catalog_value_clone(lineage->layer);
+	r = copy == NULL ? -ENOMEM : inherit(lineage->parent, copy);
 	for (size_t i = 0; r == 0 && i < catalog_value_count(layers->said); i++) {
 		const struct catalog_value *one = catalog_value_at(layers->said, i, &key);
 
@@ -109,6 +144,12 @@ int catalog_reader_layers_gather(const struct catalog_reader_layers *layers,
 		return catalog_value_append(list, copy);
 	catalog_value_free(copy);
 	return r;
+}
+
+int catalog_reader_layers_gather(const struct catalog_reader_layers *layers,
+				 const struct catalog_value *layer, struct catalog_value *list)
+{
+	return visit(layers, &(struct lineage){layer, NULL}, list);
 }
 
 /* The text under one of two names; "" if there is none. */
@@ -137,12 +178,57 @@ static void box(struct catalog_reader_build *build,
 		snprintf(north, sizeof north, "%s", text_at(one, "northBoundLatitude", "maxy"));
 	}
 	snprintf(text, sizeof text, "%s,%s,%s,%s", west, south, east, north);
-	place = catalog_value_new_string(text);
+	place = catalog_value_new_map();
 	if (place == NULL)
 		build->error = -ENOMEM;
-	else
+	catalog_reader_tree_set(build, place, "bbox", catalog_value_new_string(text));
+	if (build->error == 0)
 		catalog_reader_part_places(build, target, place);
 	catalog_value_free(place);
+}
+
+/* Write "first/last" of a list of times and of "start/end/step". */
+static void write_period(const char *text, char ret_period[PERIOD_BYTES])
+{
+	char first[TIME_BYTES] = "", last[TIME_BYTES] = "";
+
+	for (text += strspn(text, TIME_SPACE); *text != '\0'; text += strspn(text, TIME_SPACE)) {
+		size_t len = strcspn(text, TIME_SPACE);
+		char one[TIME_BYTES];
+
+		snprintf(one, sizeof one, "%.*s", (int)(len < sizeof one ? len : sizeof one), text);
+		text += len;
+		if (one[0] == 'P' || strcmp(one, "0") == 0)
+			continue; /* a step */
+		if (first[0] == '\0' || strcmp(one, first) < 0)
+			memcpy(first, one, sizeof one);
+		if (strcmp(one, last) > 0)
+			memcpy(last, one, sizeof one);
+	}
+	snprintf(ret_period, PERIOD_BYTES, "%s/%s", first, last);
+}
+
+/* The dimension "time" gives the period.  Other dimensions are parameters of a request. */
+static void dimensions(struct catalog_reader_build *build,
+		       const struct catalog_reader_build_target *target,
+		       const struct catalog_value *value)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		const char *times = catalog_value_text(catalog_value_get(one, "@value"));
+		struct catalog_value *period;
+		char text[PERIOD_BYTES];
+
+		if (times == NULL || strcasecmp(text_at(one, "name", "name"), "time") != 0)
+			continue;
+		write_period(times, text);
+		period = catalog_value_new_string(text);
+		if (period == NULL)
+			build->error = -ENOMEM;
+		else
+			catalog_reader_part_periods(build, target, period);
+		catalog_value_free(period);
+	}
 }
 
 /* The page or record that a link leads to. */
@@ -175,6 +261,10 @@ static const struct catalog_reader_build_row rows[] = {
 	{"EX_GeographicBoundingBox", "spatial", box},
 	{"WGS84BoundingBox", "spatial", box},
 	{"LatLongBoundingBox", "spatial", box},
+	{"LatLonBoundingBox", "spatial", box},
+	{"Dimension", "temporal", dimensions},
+	{"Extent", "temporal", dimensions}, /* WMS 1.1 */
+	{"Attribution/Title", "creator", catalog_reader_part_agents},
 	{"MetadataURL", "page", links},
 	{"DataURL", "page", links},
 	{"server-publisher", "publisher", catalog_reader_part_agent},
@@ -188,6 +278,28 @@ static const struct catalog_reader_build_row rows[] = {
 	{"MinScaleDenominator", NULL, NULL},
 	{"MaxScaleDenominator", NULL, NULL},
 };
+
+/* Servers state their licence under AccessConstraints or under Fees. */
+static void put_terms(struct catalog_reader_build *build, struct catalog_value *layer)
+{
+	struct catalog_value *fees = catalog_value_take(layer, "server-fees");
+
+	if (fees != NULL && catalog_reader_build_add(layer, "server-rights", fees) != 0)
+		build->error = -ENOMEM;
+}
+
+static void put_contact(struct catalog_reader_build *build, struct catalog_value *layer)
+{
+	static const struct catalog_reader_tree_move moves[] = {
+		{"server-person", "name"}, {"server-email", "email"}, {"server-phone", "phone"}};
+	const struct catalog_reader_build_target target = {build->listing, "", "contact",
+							   "contact"};
+	struct catalog_value *node = catalog_reader_tree_node(build, moves, COUNT(moves), layer);
+
+	if (catalog_value_count(node) > 0 && build->error == 0)
+		catalog_reader_part_contacts(build, &target, node);
+	catalog_value_free(node);
+}
 
 void catalog_reader_layers_build(const char *language, struct catalog_value *layer,
 				 struct catalog_reader_build *build)
@@ -212,6 +324,8 @@ void catalog_reader_layers_build(const char *language, struct catalog_value *lay
 			catalog_reader_part_each(build, &files, link, link_rows, COUNT(link_rows));
 	}
 	catalog_value_free(link);
+	put_terms(build, layer);
+	put_contact(build, layer);
 	catalog_reader_tree_build(build, rows, COUNT(rows), layer);
 	catalog_reader_tree_keep_all(build, build->listing, layer);
 }

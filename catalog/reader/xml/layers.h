@@ -1,4 +1,4 @@
-/* catalog/reader/xml/layers.h - imports the layers in a GetCapabilities response of WMS 1.3 or WFS.
+/* catalog/reader/xml/layers.h - imports the layers in a GetCapabilities response of WMS or WFS.
  * Each layer becomes a dataset that links to the service.
  */
 #ifndef CATALOG_READER_XML_LAYERS_H
