@@ -9,6 +9,7 @@
 
 #include "catalog/base/json.h"
 #include "catalog/format/build/build.h"
+#include "catalog/format/build/geometry.h"
 
 #define CONTEXTS_MAX CATALOG_READER_JSONLD_CONTEXTS_MAX
 #define RDF          "http://www.w3.org/1999/02/22-rdf-syntax-ns#"
@@ -306,6 +307,10 @@ static int read_value(struct catalog_reader_jsonld_nodes *nodes,
 	switch (catalog_value_type(value)) {
 	case CATALOG_VALUE_NULL: return 0;
 	case CATALOG_VALUE_LIST:
+		/* DCAT-US 3 writes a box as [west, south, east, north], which is one value. */
+		if (strcmp(under->predicate, DCAT "bbox") == 0 &&
+		    catalog_reader_geometry_read(value, &(struct catalog_reader_geometry){0}) == 0)
+			return say_json(nodes, under, value);
 		if (term->is_list)
 			return read_list(nodes, context, term, under, value);
 		for (size_t i = 0; i < catalog_value_count(value) && r == 0; i++)
