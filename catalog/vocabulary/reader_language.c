@@ -98,6 +98,17 @@ static bool is_code(const char *text)
 	return text[0] != '\0' && text[1] != '\0' && (text[2] == '\0' || text[2] == '-');
 }
 
+/* Whether text is "eng; USA": a language and a country in the North American profile of ISO 19115.
+ */
+static bool has_country(const char *text)
+{
+	char language[4], country[4];
+	int used = 0;
+
+	return sscanf(text, "%3[a-z] ; %3[A-Z]%n", language, country, &used) == 2 &&
+	       strlen(language) == 3 && strlen(country) >= 2 && text[used] == '\0';
+}
+
 int catalog_reader_language_find(const char *text, char ret_tag[CATALOG_READER_LANGUAGE_BYTES])
 {
 	char trimmed[80], lower[80];
@@ -113,6 +124,8 @@ int catalog_reader_language_find(const char *text, char ret_tag[CATALOG_READER_L
 		return -ENOENT;
 	memcpy(trimmed, text, len);
 	trimmed[len] = '\0';
+	if (has_country(trimmed))
+		trimmed[3] = '\0';
 	for (size_t i = 0; i < sizeof authorities / sizeof *authorities; i++)
 		if (len > 3 && strncmp(trimmed, authorities[i], strlen(authorities[i])) == 0)
 			return find_tag(trimmed + strlen(authorities[i]), ret_tag);

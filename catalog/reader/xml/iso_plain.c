@@ -140,8 +140,14 @@ static void gather_texts(struct naming *naming, const struct catalog_value *valu
 		append_text(naming, value, list);
 		return;
 	}
-	for (size_t i = 0; i < catalog_value_count(value) && naming->error == 0; i++)
-		gather_texts(naming, catalog_value_at(value, i, NULL), list);
+	for (size_t i = 0; i < catalog_value_count(value) && naming->error == 0; i++) {
+		const char *key; /* NULL in a list */
+		const struct catalog_value *child = catalog_value_at(value, i, &key);
+
+		/* An empty translation has only its attributes. */
+		if (key == NULL || (strcmp(key, "locale") != 0 && !is_noise(key)))
+			gather_texts(naming, child, list);
+	}
 }
 
 /* Text in several languages: CharacterString or an anchor, and PT_FreeText (or PT_FreeURL). */
