@@ -7,7 +7,9 @@
 #include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
+#include "catalog/format/text/link_format.h"
 #include "catalog/format/text/size.h"
+#include "catalog/vocabulary/placeholder.h"
 
 /* Of CI_OnlineResource; what has no row goes to "extra": protocol, function, applicationProfile. */
 static const struct catalog_reader_build_row online_rows[] = {
@@ -24,6 +26,8 @@ static const struct catalog_reader_build_row online_rows[] = {
 struct shared {
 	const struct catalog_value *format; /* NULL: none, or several, of which nobody can tell */
 	struct catalog_value *size;         /* of the link that stands alone in its options */
+	bool is_alone;                      /* the distribution has one link */
+	bool is_format_used;
 };
 
 static const char *text_at(const struct catalog_value *map, const char *key, char room[32])
@@ -68,16 +72,22 @@ const char *catalog_reader_iso_online_service(const char *protocol)
 static const char *find_service(const char *protocol, const char *url)
 {
 	const char *asked = strcasestr(url, "service=");
+	const char *service = catalog_reader_iso_online_service(protocol);
 
-	if (protocol[0] != '\0' || asked == NULL || asked == url || strchr("?&", asked[-1]) == NULL)
-		return catalog_reader_iso_online_service(protocol);
+	if (service != NULL || asked == NULL || asked == url || strchr("?&", asked[-1]) == NULL)
+		return service;
+	/* Under a protocol such as WWW:DOWNLOAD, any other request returns a file. */
+	if (protocol[0] != '\0' && strcasestr(url, "request=GetCapabilities") == NULL)
+		return NULL;
 	return catalog_reader_iso_online_service(asked);
 }
 
 /* Whether a link leads to what is said about the data, not to them. */
-static bool is_information(const char *function)
+static bool is_information(const char *function, const char *url)
 {
-	return strcasecmp(function, "information") == 0 ||
+	return strcasestr(url, "request=GetRecordById") != NULL ||
+	       strstr(url, "#/metadata/") != NULL || /* a record's page in GeoNetwork */
+	       strcasecmp(function, "information") == 0 ||
 	       strcasecmp(function, "completeMetadata") == 0 ||
 	       strcasecmp(function, "browseGraphic") == 0;
 }
@@ -103,6 +113,22 @@ static void put_page(struct catalog_reader_build *build, struct catalog_value *l
 	catalog_value_free(url);
 }
 
+/* Whether the format of a distribution is that of one of its links. */
+static bool has_format(const struct shared *shared, const char *url, bool is_download)
+{
+	char room[32];
+	const char *name = catalog_reader_build_text(shared->format, room);
+
+	if (name == NULL || catalog_placeholder_is(name, strlen(name)))
+		return false;
+	switch (catalog_reader_link_format_compare(url, name)) {
+	case CATALOG_READER_LINK_FORMAT_SAME: return true;
+	case CATALOG_READER_LINK_FORMAT_OTHER: return false;
+	case CATALOG_READER_LINK_FORMAT_UNKNOWN: break;
+	}
+	return is_download || shared->is_alone;
+}
+
 /* Put one link, which is changed. */
 static void put_link(struct catalog_reader_build *build,
 		     const struct catalog_reader_build_target *target, struct catalog_value *link,
@@ -112,22 +138,25 @@ static void put_link(struct catalog_reader_build *build,
 	const char *protocol = text_at(link, "protocol", protocol_room);
 	const char *function = text_at(link, "function", function_room);
 	char url_room[32];
-	const char *service = find_service(protocol, text_at(link, "linkage", url_room));
+	const char *url = text_at(link, "linkage", url_room);
+	const char *service = find_service(protocol, url);
+	bool is_download = service == NULL && (strcmp(function, "download") == 0 ||
+					       strcasestr(protocol, "download") != NULL);
 	struct catalog_value *type;
 
-	if (is_information(function)) {
+	if (is_information(function, url)) {
 		put_page(build, link);
 		return;
 	}
 	type = catalog_reader_tree_take(build, link, "name/type"); /* of a MimeFileType */
 	catalog_reader_tree_set(build, link, "mediaType", type);
-	if (service != NULL)
+	if (service != NULL) {
 		catalog_reader_tree_set(build, link, "format", catalog_value_new_string(service));
-	else if (shared->format != NULL)
+	} else if (has_format(shared, url, is_download)) {
 		catalog_reader_tree_set(build, link, "format", catalog_value_clone(shared->format));
-	if (service == NULL &&
-	    (strcmp(function, "download") == 0 || strcasestr(protocol, "download") != NULL) &&
-	    catalog_value_get(link, "linkage") != NULL)
+		shared->is_format_used = true;
+	}
+	if (is_download && catalog_value_get(link, "linkage") != NULL)
 		catalog_reader_tree_set(build, link, "downloadURL",
 					catalog_value_clone(catalog_value_get(link, "linkage")));
 	catalog_reader_tree_set(build, link, "byteSize", shared->size);
@@ -161,14 +190,12 @@ static struct catalog_value *size_of(struct catalog_reader_build *build,
 /* Put the links of one MD_DigitalTransferOptions, which is taken. */
 static void put_options(struct catalog_reader_build *build,
 			const struct catalog_reader_build_target *target,
-			struct catalog_value *options, const struct catalog_value *format)
+			struct catalog_value *options, struct shared *shared)
 {
 	struct catalog_value *links = catalog_reader_tree_take(build, options, "onLine");
 	size_t count = catalog_reader_build_count(links);
-	struct shared shared = {.format = format};
 
-	if (count == 1)
-		shared.size = size_of(build, options);
+	shared->size = count == 1 ? size_of(build, options) : NULL;
 	for (size_t i = 0; i < count && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(links, i);
 		struct catalog_value *link = catalog_value_clone(one);
@@ -176,12 +203,12 @@ static void put_options(struct catalog_reader_build *build,
 		if (link == NULL)
 			build->error = -ENOMEM;
 		else if (catalog_value_type(link) == CATALOG_VALUE_MAP)
-			put_link(build, target, link, &shared);
+			put_link(build, target, link, shared);
 		else
 			catalog_reader_tree_keep(build, build->listing, "onLine", link);
 		catalog_value_free(link);
 	}
-	catalog_value_free(shared.size);
+	catalog_value_free(shared->size);
 	catalog_value_free(links);
 	catalog_reader_tree_keep(build, build->listing, "transferOptions", options);
 	catalog_value_free(options);
@@ -208,33 +235,44 @@ static struct catalog_value *take_format(struct catalog_reader_build *build,
 	return format;
 }
 
+/* Put the links of one MD_Distribution, which is changed. */
+static void put_distribution(struct catalog_reader_build *build,
+			     const struct catalog_reader_build_target *target,
+			     struct catalog_value *distribution)
+{
+	static const char *const paths[] = {"transferOptions",
+					    "distributor/distributorTransferOptions"};
+	struct catalog_value *format = take_format(build, distribution);
+	struct catalog_value *all = catalog_value_new_list();
+	struct shared shared = {.format = format};
+	size_t links = 0;
+
+	for (size_t i = 0; i < COUNT(paths); i++)
+		if (all == NULL ||
+		    catalog_reader_tree_gather(distribution, paths[i], '/', all) != 0)
+			build->error = -ENOMEM;
+	for (size_t i = 0; i < catalog_value_count(all); i++)
+		links += catalog_reader_build_count(
+			catalog_value_get(catalog_value_at(all, i, NULL), "onLine"));
+	shared.is_alone = links == 1;
+	for (size_t i = 0; i < catalog_value_count(all) && build->error == 0; i++)
+		put_options(build, target, catalog_value_clone(catalog_value_at(all, i, NULL)),
+			    &shared);
+	if (!shared.is_format_used)
+		catalog_reader_tree_keep(build, build->listing, "distributionFormat", format);
+	catalog_value_free(all);
+	catalog_value_free(format);
+}
+
 void catalog_reader_iso_online_field(struct catalog_reader_build *build,
 				     const struct catalog_reader_build_target *target,
 				     const struct catalog_value *value)
 {
-	static const char *const paths[] = {"transferOptions",
-					    "distributor/distributorTransferOptions"};
-
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		struct catalog_value *distribution =
 			catalog_value_clone(catalog_reader_build_at(value, i));
-		struct catalog_value *format = take_format(build, distribution);
 
-		for (size_t p = 0; p < COUNT(paths); p++) {
-			struct catalog_value *all =
-				catalog_reader_tree_take(build, distribution, paths[p]);
-
-			for (size_t k = 0; k < catalog_reader_build_count(all) && build->error == 0;
-			     k++)
-				put_options(build, target,
-					    catalog_value_clone(catalog_reader_build_at(all, k)),
-					    format);
-			catalog_value_free(all);
-		}
-		if (catalog_value_get(build->listing, "distribution") == NULL)
-			catalog_reader_tree_keep(build, build->listing, "distributionFormat",
-						 format);
-		catalog_value_free(format);
+		put_distribution(build, target, distribution);
 		catalog_reader_tree_keep(build, target->into, target->from, distribution);
 		catalog_value_free(distribution);
 	}
