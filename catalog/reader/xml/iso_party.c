@@ -85,6 +85,29 @@ static void remember(struct catalog_reader_build *build, const struct catalog_va
 		build->error = -ENOMEM;
 }
 
+/* Whether a party is only a link, as NOAA cites web pages. */
+static bool is_link(const struct catalog_value *node, const struct catalog_value *party)
+{
+	return catalog_value_count(node) == 1 && catalog_value_get(node, "url") != NULL &&
+	       catalog_value_get(party, "positionName") == NULL;
+}
+
+/* Put such a party as a page.  Its name and description are kept with its URL. */
+static void put_page(struct catalog_reader_build *build, const struct catalog_value *url,
+		     struct catalog_value *party)
+{
+	const struct catalog_reader_build_target page = {build->listing, "", "page", "onLine"};
+	struct catalog_value *link =
+		catalog_reader_tree_take(build, party, "contactInfo/onlineResource");
+
+	catalog_reader_field_urls(build, &page, url);
+	if (catalog_value_type(link) == CATALOG_VALUE_MAP)
+		catalog_reader_tree_set(build, link, "linkage", catalog_value_clone(url));
+	catalog_reader_tree_keep(build, build->listing, "onLine", link);
+	catalog_reader_tree_keep(build, build->listing, "citedResponsibleParty", party);
+	catalog_value_free(link);
+}
+
 /* Put one party, which is taken. */
 static void put_party(struct catalog_reader_build *build, struct catalog_value *party,
 		      struct candidate *candidate)
@@ -104,7 +127,9 @@ static void put_party(struct catalog_reader_build *build, struct catalog_value *
 	    catalog_value_get(build->listing, "publisher") != NULL)
 		target.key = target.from = "contact"; /* a listing has one */
 	remember(build, node, nearness, candidate);
-	if (catalog_value_count(node) > 0 && build->error == 0) {
+	if (is_link(node, party)) {
+		put_page(build, catalog_value_get(node, "url"), party);
+	} else if (catalog_value_count(node) > 0 && build->error == 0) {
 		bool is_contact = strcmp(target.key, "contact") == 0;
 
 		if (strcmp(target.key, "publisher") == 0)
@@ -144,6 +169,25 @@ static void put_all(struct catalog_reader_build *build, struct catalog_value *re
 	catalog_value_free(parties);
 }
 
+/* Take the first organisation that maintains the record as the candidate. */
+static void remember_maintainer(struct catalog_reader_build *build,
+				const struct catalog_value *contacts, struct candidate *candidate)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(contacts) && build->error == 0; i++) {
+		struct catalog_value *party =
+			catalog_value_clone(catalog_reader_build_at(contacts, i));
+		struct catalog_value *node = NULL;
+
+		if (party == NULL)
+			build->error = -ENOMEM;
+		else
+			node = catalog_reader_tree_node(build, moves, COUNT(moves), party);
+		remember(build, node, 1, candidate);
+		catalog_value_free(node);
+		catalog_value_free(party);
+	}
+}
+
 void catalog_reader_iso_party_put(struct catalog_reader_build *build, struct catalog_value *record)
 {
 	const struct catalog_reader_build_target publisher = {build->listing, "", "publisher",
@@ -156,6 +200,8 @@ void catalog_reader_iso_party_put(struct catalog_reader_build *build, struct cat
 	put_all(build, record, "distributionInfo/distributor/distributorContact", &candidate);
 	if (catalog_value_get(build->listing, "contact") == NULL)
 		put_all(build, record, "contact", &candidate);
+	else
+		remember_maintainer(build, catalog_value_get(record, "contact"), &candidate);
 	if (candidate.name != NULL && build->error == 0 &&
 	    catalog_value_get(build->listing, "publisher") == NULL) {
 		node = catalog_value_new_map();
