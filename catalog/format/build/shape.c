@@ -1,6 +1,7 @@
 #include "catalog/format/build/shape.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -8,6 +9,7 @@
 #include "catalog/format/build/build.h"
 
 #define NUMBER_BYTES 40
+#define POINT_BYTES  80
 
 /* The text of a member; "" if there is none. */
 static const char *text_at(const struct catalog_value *node, const char *key, char room[32])
@@ -43,8 +45,7 @@ static int write_points(const char *text, struct catalog_buffer *points)
 	int count = 0, r = 0;
 
 	while (r == 0 && text[strspn(text, " ,\t\r\n")] != '\0') {
-		if (count == CATALOG_READER_SHAPE_POINTS_MAX || !take(&text, latitude) ||
-		    !take(&text, longitude))
+		if (!take(&text, latitude) || !take(&text, longitude))
 			return 0;
 		r = catalog_buffer_print(points, "%s%s %s", count > 0 ? ", " : "", longitude,
 					 latitude);
@@ -66,20 +67,22 @@ static int write_box(const char *text, struct catalog_buffer *box)
 
 int catalog_reader_shape_read(const struct catalog_value *node, struct catalog_value **ret_text)
 {
-	char room[32], other_room[32];
+	char room[32], other_room[32], line_room[32];
 	const char *box = text_at(node, "schema:box", room);
 	const char *polygon = text_at(node, "schema:polygon", other_room);
+	const char *line = text_at(node, "schema:line", line_room);
 	struct catalog_buffer text = {0}, points = {0};
 	struct catalog_value *value = NULL;
 	int r = -EBADMSG;
 
 	if (*box != '\0') {
 		r = write_box(box, &text);
-	} else if (*polygon != '\0') {
-		r = write_points(polygon, &points);
+	} else if (*polygon != '\0' || *line != '\0') {
+		r = write_points(*polygon != '\0' ? polygon : line, &points);
 		if (r > 0)
-			r = catalog_buffer_print(&text, "POLYGON((%.*s))", (int)points.len,
-						 (const char *)points.bytes);
+			r = catalog_buffer_print(
+				&text, *polygon != '\0' ? "POLYGON((%.*s))" : "LINESTRING(%.*s)",
+				(int)points.len, (const char *)points.bytes);
 		else if (r == 0)
 			r = -EBADMSG;
 	} else {
@@ -97,5 +100,65 @@ int catalog_reader_shape_read(const struct catalog_value *node, struct catalog_v
 		*ret_text = value;
 	catalog_buffer_close(&text);
 	catalog_buffer_close(&points);
+	return r;
+}
+
+/* Write "longitude latitude".  Returns false if either is not a number. */
+static bool write_point(const struct catalog_value *point,
+			const struct catalog_reader_shape_names *names, char ret_point[POINT_BYTES])
+{
+	char room[32], other_room[32], longitude[NUMBER_BYTES], latitude[NUMBER_BYTES];
+	const char *x = text_at(point, names->longitude, room);
+	const char *y = text_at(point, names->latitude, other_room);
+
+	if (!take(&x, longitude) || !take(&y, latitude) || *x != '\0' || *y != '\0')
+		return false;
+	snprintf(ret_point, POINT_BYTES, "%s %s", longitude, latitude);
+	return true;
+}
+
+/* Append "((x y, ...))". */
+static int write_ring(const struct catalog_value *ring,
+		      const struct catalog_reader_shape_names *names, struct catalog_buffer *text)
+{
+	const struct catalog_value *points = catalog_value_get(ring, names->point);
+	char first[POINT_BYTES] = "", point[POINT_BYTES] = "";
+	int r = catalog_reader_build_count(points) < 3 ? -EBADMSG : 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(points); i++) {
+		if (!write_point(catalog_reader_build_at(points, i), names, point))
+			return -EBADMSG;
+		if (i == 0)
+			memcpy(first, point, sizeof first);
+		r = catalog_buffer_print(text, "%s%s", i == 0 ? "((" : ", ", point);
+	}
+	if (r == 0 && strcmp(point, first) != 0)
+		r = catalog_buffer_print(text, ", %s", first);
+	return r == 0 ? catalog_buffer_print(text, "))") : r;
+}
+
+int catalog_reader_shape_polygons(const struct catalog_value *rings,
+				  const struct catalog_reader_shape_names *names,
+				  struct catalog_value **ret_text)
+{
+	size_t count = catalog_reader_build_count(rings);
+	struct catalog_buffer text = {0};
+	int r = count == 0 ? -EBADMSG : 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		r = catalog_buffer_print(&text, "%s",
+					 i > 0       ? ", "
+					 : count > 1 ? "MULTIPOLYGON ("
+						     : "POLYGON ");
+		if (r == 0)
+			r = write_ring(catalog_reader_build_at(rings, i), names, &text);
+	}
+	if (r == 0 && count > 1)
+		r = catalog_buffer_print(&text, ")");
+	if (r == 0) {
+		*ret_text = catalog_value_new_string_n((const char *)text.bytes, text.len);
+		r = *ret_text == NULL ? -ENOMEM : 0;
+	}
+	catalog_buffer_close(&text);
 	return r;
 }

@@ -13,9 +13,29 @@ def extract($list; $key; $kind; $name; value):
 def extract_date($kind; $name): extract("dates"; "dateType"; $kind; $name; member("date"));
 def extract_title($kind; $name): extract("titles"; "titleType"; $kind; $name; .);
 
+def coordinates: [member("pointLongitude", "pointLatitude") | scalar | values | cut(30)];
+
+# The API has a list of {polygonPoint}, or a list of such lists.  The schema has {polygonPoints}.
+def rings:
+  (member("geoLocationPolygon") | arrays | if .[0] | type == "array" then .[] else . end
+   | [children | member("polygonPoint")]),
+  (member("geoLocationPolygons") | children | [member("polygonPoints") | children])
+  | map(coordinates);
+
+# Replace polygons by WKT.  Those of a place with a point become a second place.
+def polygons:
+  [rings] as $rings
+  | if $rings == [] or any($rings[]; length < 3 or any(.[]; length != 2)) then .
+    else ($rings | map(map(join(" ")) | when(.[0] != .[-1]; . + .[:1]) | "((\(join(", "))))")
+          | if length == 1 then "POLYGON \(.[0])" else "MULTIPOLYGON (\(join(", ")))" end) as $wkt
+         | del(.geoLocationPolygon, .geoLocationPolygons)
+         | if .geoLocationPoint == null then .polygon = $wkt else ., {polygon: $wkt} end
+    end;
+
 def record:
   unwrap("data")
   | unwrap("attributes")
+  | when(.geoLocations | type == "array"; .geoLocations |= map(polygons))
   | extract_date("Issued"; "issued")
   | extract_date("Available"; "issued")
   | extract_date("Updated"; "changed")
@@ -34,7 +54,7 @@ def agent:
        | set_text("id"; text("nameIdentifiers.nameIdentifier")));
 
 def point:
-  [member("pointLongitude", "pointLatitude") | scalar | values | cut(30)]
+  coordinates
   | select(length == 2)
   | "POINT (\(join(" ")))";
 
@@ -49,7 +69,8 @@ def literal: [
 def place: [
   ["geoLocationPlace", "name"],
   ["geoLocationBox", "bbox", "box"],
-  ["geoLocationPoint", "geometry", "point"]
+  ["geoLocationPoint", "geometry", "point"],
+  ["polygon", "geometry"]
 ];
 
 def fields: [

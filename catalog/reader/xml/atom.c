@@ -25,9 +25,9 @@ static void shape(struct catalog_reader_build *build,
 	struct catalog_value *place = NULL;
 	char latitude[32], longitude[32];
 	size_t points = 0;
-	int used,
-		r = catalog_buffer_print(
-			&wkt, "%s((", strcmp(target->from, "box") == 0 ? "MULTIPOINT" : "POLYGON");
+	int used, r = catalog_buffer_print(&wkt, "%s((",
+					   strcmp(target->from, "polygon") == 0 ? "POLYGON"
+										: "MULTIPOINT");
 
 	for (; r == 0 && text != NULL &&
 	       sscanf(text, " %31[-+0-9.eE] %31[-+0-9.eE]%n", latitude, longitude, &used) == 2;
@@ -39,7 +39,7 @@ static void shape(struct catalog_reader_build *build,
 	place = r == 0 ? catalog_value_new_string((const char *)wkt.bytes) : NULL;
 	if (place == NULL)
 		build->error = -ENOMEM;
-	else if (points >= 2)
+	else if (points >= (strcmp(target->from, "point") == 0 ? 1 : 2))
 		catalog_reader_part_places(build, target, place);
 	else
 		catalog_reader_tree_keep(build, target->into, target->from, value);
@@ -95,6 +95,7 @@ static const struct catalog_reader_build_row rows[] = {
 	{"author", "publisher", catalog_reader_part_agent},
 	{"polygon", "spatial", shape},
 	{"box", "spatial", shape},
+	{"point", "spatial", shape},
 	{"link", "distribution", links},
 	{"id", NULL, NULL}, /* of the entry */
 };

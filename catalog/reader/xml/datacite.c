@@ -12,6 +12,7 @@
 #include "catalog/format/build/formats.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
+#include "catalog/format/build/shape.h"
 #include "catalog/format/build/tree.h"
 
 /* What a value's attribute makes of it. */
@@ -386,7 +387,29 @@ static struct catalog_value *point_of(struct catalog_reader_build *build,
 	return value;
 }
 
-/* A geoLocation has a name, a box and a point of one place. */
+/* Take the polygons out of a geoLocation as WKT; NULL if it has none that can be read. */
+static struct catalog_value *take_polygons(struct catalog_reader_build *build,
+					   struct catalog_value *source)
+{
+	static const struct catalog_reader_shape_names names = {"polygonPoint", "pointLongitude",
+								"pointLatitude"};
+	const struct catalog_value *group = catalog_value_get(source, "geoLocationPolygons");
+	struct catalog_value *text = NULL;
+	int r = catalog_reader_shape_polygons(
+		catalog_value_get(group != NULL ? group : source, "geoLocationPolygon"), &names,
+		&text);
+
+	if (r == -ENOMEM)
+		build->error = r;
+	if (r == 0)
+		catalog_value_free(catalog_reader_tree_take(
+			build, source,
+			group != NULL ? "geoLocationPolygons/geoLocationPolygon/polygonPoint"
+				      : "geoLocationPolygon/polygonPoint"));
+	return text;
+}
+
+/* A geoLocation has a name, a box, a point and polygons of one place. */
 static void places(struct catalog_reader_build *build,
 		   const struct catalog_reader_build_target *target,
 		   const struct catalog_value *value)
@@ -401,6 +424,7 @@ static void places(struct catalog_reader_build *build,
 			catalog_reader_tree_take(build, source, "geoLocationBox");
 		struct catalog_value *point =
 			catalog_reader_tree_take(build, source, "geoLocationPoint");
+		struct catalog_value *polygons = take_polygons(build, source);
 
 		if (source == NULL || node == NULL)
 			build->error = -ENOMEM;
@@ -411,8 +435,14 @@ static void places(struct catalog_reader_build *build,
 		if (point != NULL)
 			catalog_reader_tree_set(build, node, "geometry",
 						point_of(build, catalog_reader_build_at(point, 0)));
+		else if (polygons != NULL)
+			catalog_reader_tree_set(build, node, "geometry",
+						catalog_value_clone(polygons));
 		if (build->error == 0)
 			catalog_reader_part_places(build, target, node);
+		if (point != NULL && polygons != NULL && build->error == 0)
+			catalog_reader_part_places(build, target, polygons);
+		catalog_value_free(polygons);
 		catalog_reader_tree_keep(build, target->into, target->from, source);
 		catalog_value_free(source);
 		catalog_value_free(node);

@@ -9,13 +9,21 @@
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
 
-#define WKT_BYTES_MAX  ((size_t)64 * 1024) /* of a geometry, see docs/reference/listing.md */
 #define RING_POINT_MIN 4
 
 /* --- polygons -------------------------------------------------------------------------------- */
 
+/* The numbers in each position of a geometry; outer if it does not say. */
+static long dimension_of(const struct catalog_value *geometry, long outer)
+{
+	const char *dimension = catalog_value_text(catalog_value_get(geometry, "srsDimension"));
+
+	return dimension == NULL ? outer : strcmp(dimension, "3") == 0 ? 3 : 2;
+}
+
 /* Append the positions of a ring, "x y, x y, ...", to text.  Returns 0, -EBADMSG, -ENOMEM. */
-static int write_ring(const struct catalog_value *ring, long dimension, struct catalog_buffer *text)
+static int write_ring(const struct catalog_value *ring, long dimension, size_t point_min,
+		      struct catalog_buffer *text)
 {
 	static const char *const keys[] = {"posList", "pos", "coordinates"};
 	const struct catalog_value *list = NULL;
@@ -24,6 +32,7 @@ static int write_ring(const struct catalog_value *ring, long dimension, struct c
 
 	for (size_t i = 0; i < COUNT(keys) && list == NULL; i++)
 		list = catalog_value_get(ring, keys[i]);
+	dimension = dimension_of(list, dimension);
 	for (size_t i = 0; i < catalog_reader_build_count(list); i++) {
 		char room[32];
 		const char *at = catalog_reader_build_text(catalog_reader_build_at(list, i), room);
@@ -44,8 +53,7 @@ static int write_ring(const struct catalog_value *ring, long dimension, struct c
 			at += len;
 		}
 	}
-	if (r == 0 && (count % (size_t)dimension != 0 ||
-		       count < RING_POINT_MIN * (size_t)dimension || text->len > WKT_BYTES_MAX))
+	if (r == 0 && (count % (size_t)dimension != 0 || count < point_min * (size_t)dimension))
 		r = -EBADMSG;
 	return r;
 }
@@ -67,32 +75,90 @@ static int write_system(const char *name, struct catalog_buffer *text)
 				    strtol(code + 1, NULL, 10));
 }
 
-/* The WKT of a polygon of GML; NULL if it is none that is plain. */
-static struct catalog_value *polygon_of(struct catalog_reader_build *build,
-					const struct catalog_value *polygon)
+/* Append "((ring), (hole))".  Returns 0, -EBADMSG, -ENOMEM. */
+static int write_polygon(const struct catalog_value *polygon, long dimension,
+			 struct catalog_buffer *text)
 {
-	const struct catalog_value *exterior = catalog_value_get(polygon, "exterior");
 	const struct catalog_value *holes = catalog_value_get(polygon, "interior");
-	const char *dimension = catalog_value_text(catalog_value_get(polygon, "srsDimension"));
-	long count = dimension != NULL && strcmp(dimension, "3") == 0 ? 3 : 2;
-	struct catalog_value *wkt = NULL;
-	struct catalog_buffer text = {0};
-	int r;
+	int r = catalog_buffer_print(text, "((");
 
-	if (catalog_value_type(exterior) != CATALOG_VALUE_MAP)
-		return NULL;
-	r = write_system(catalog_value_text(catalog_value_get(polygon, "srsName")), &text);
+	dimension = dimension_of(polygon, dimension);
 	if (r == 0)
-		r = catalog_buffer_print(&text, "POLYGON ((");
-	if (r == 0)
-		r = write_ring(exterior, count, &text);
+		r = write_ring(catalog_value_get(polygon, "exterior"), dimension, RING_POINT_MIN,
+			       text);
 	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(holes); i++) {
-		r = catalog_buffer_print(&text, "), (");
+		r = catalog_buffer_print(text, "), (");
 		if (r == 0)
-			r = write_ring(catalog_reader_build_at(holes, i), count, &text);
+			r = write_ring(catalog_reader_build_at(holes, i), dimension, RING_POINT_MIN,
+				       text);
 	}
+	return r == 0 ? catalog_buffer_print(text, "))") : r;
+}
+
+/* Gather copies of the polygons in a geometry, and the first reference system that is named. */
+static int gather_polygons(const struct catalog_value *value, struct catalog_value *polygons,
+			   const char **system)
+{
+	static const char *const members[] = {"surfaceMember", "surfaceMembers", "polygonMember",
+					      "patches"};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(value); i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+
+		if (*system == NULL)
+			*system = catalog_value_text(catalog_value_get(one, "srsName"));
+		if (catalog_value_get(one, "exterior") != NULL)
+			r = catalog_value_append(polygons, catalog_value_clone(one));
+		for (size_t k = 0; r == 0 && k < COUNT(members); k++)
+			r = gather_polygons(catalog_value_get(one, members[k]), polygons, system);
+	}
+	return r;
+}
+
+/* Append the WKT of polygons or, if there are none, of a point or line. */
+static int write_geometry(const struct catalog_value *geometry,
+			  const struct catalog_value *polygons, struct catalog_buffer *text)
+{
+	size_t count = catalog_value_count(polygons);
+	long dimension = dimension_of(geometry, 2);
+	struct catalog_buffer points = {0};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		r = catalog_buffer_print(text, "%s",
+					 i > 0       ? ", "
+					 : count > 1 ? "MULTIPOLYGON ("
+						     : "POLYGON ");
+		if (r == 0)
+			r = write_polygon(catalog_value_at(polygons, i, NULL), dimension, text);
+	}
+	if (count > 0)
+		return r == 0 && count > 1 ? catalog_buffer_print(text, ")") : r;
+	r = write_ring(geometry, dimension, 1, &points);
 	if (r == 0)
-		r = catalog_buffer_print(&text, "))");
+		r = catalog_buffer_print(
+			text, "%s (%.*s)",
+			memchr(points.bytes, ',', points.len) == NULL ? "POINT" : "LINESTRING",
+			(int)points.len, (const char *)points.bytes);
+	catalog_buffer_close(&points);
+	return r;
+}
+
+/* The WKT of a geometry of GML; NULL if it cannot be read. */
+static struct catalog_value *geometry_of(struct catalog_reader_build *build,
+					 const struct catalog_value *geometry)
+{
+	struct catalog_value *polygons = catalog_value_new_list(), *wkt = NULL;
+	struct catalog_buffer text = {0};
+	const char *system = NULL;
+	int r = polygons == NULL ? -ENOMEM : gather_polygons(geometry, polygons, &system);
+
+	if (r == 0)
+		r = write_system(system, &text);
+	if (r == 0)
+		r = write_geometry(geometry, polygons, &text);
+	catalog_value_free(polygons);
 	if (r == 0)
 		wkt = catalog_value_new_string_n((const char *)text.bytes, text.len);
 	if (r == -ENOMEM || (r == 0 && wkt == NULL))
@@ -162,7 +228,7 @@ static struct catalog_value *place_of(struct catalog_reader_build *build,
 	}
 	catalog_reader_tree_set(build, node, "bbox", box_of(build, element));
 	catalog_reader_tree_set(build, node, "geometry",
-				polygon_of(build, catalog_value_get(element, "polygon")));
+				geometry_of(build, catalog_value_get(element, "polygon")));
 	if (name != NULL)
 		catalog_reader_tree_set(build, node, "name", catalog_value_clone(name));
 	if (id != NULL)
@@ -173,30 +239,30 @@ static struct catalog_value *place_of(struct catalog_reader_build *build,
 	return NULL;
 }
 
-/* One name and one box are one place; of several nobody can tell which belong together.  Returns
- * whether nodes were made one. */
-static bool join(struct catalog_reader_build *build, struct catalog_value *nodes)
+/* One name, one box and one geometry are one place; of several nobody can tell which belong
+ * together.  Returns that place, or NULL. */
+static struct catalog_value *join(struct catalog_reader_build *build,
+				  const struct catalog_value *nodes)
 {
-	struct catalog_value *first, *second;
+	struct catalog_value *place = catalog_value_new_map();
 
-	if (catalog_value_count(nodes) != 2)
-		return false;
-	first = (struct catalog_value *)(uintptr_t)catalog_value_at(nodes, 0, NULL); /* ours */
-	second = (struct catalog_value *)(uintptr_t)catalog_value_at(nodes, 1, NULL);
-	for (size_t i = 0; i < catalog_value_count(second); i++) {
-		const char *key;
+	if (place == NULL)
+		build->error = -ENOMEM;
+	for (size_t i = 0; i < catalog_value_count(nodes); i++) {
+		const struct catalog_value *node = catalog_value_at(nodes, i, NULL);
 
-		(void)catalog_value_at(second, i, &key); /* only for the key */
-		if (catalog_value_get(first, key) != NULL)
-			return false;
+		for (size_t k = 0; k < catalog_value_count(node); k++) {
+			const char *key;
+			const struct catalog_value *value = catalog_value_at(node, k, &key);
+
+			if (catalog_value_get(place, key) != NULL) {
+				catalog_value_free(place);
+				return NULL;
+			}
+			catalog_reader_tree_set(build, place, key, catalog_value_clone(value));
+		}
 	}
-	for (size_t i = 0; i < catalog_value_count(second); i++) {
-		const char *key;
-		const struct catalog_value *value = catalog_value_at(second, i, &key);
-
-		catalog_reader_tree_set(build, first, key, catalog_value_clone(value));
-	}
-	return true;
+	return place;
 }
 
 static void put_places(struct catalog_reader_build *build, struct catalog_value *extent)
@@ -204,7 +270,7 @@ static void put_places(struct catalog_reader_build *build, struct catalog_value 
 	const struct catalog_reader_build_target target = {build->listing, "", "spatial", "extent"};
 	struct catalog_value *elements =
 		catalog_reader_tree_take(build, extent, "geographicElement");
-	struct catalog_value *nodes = catalog_value_new_list(), *named;
+	struct catalog_value *nodes = catalog_value_new_list(), *named, *joined;
 	bool has_name = false;
 
 	if (nodes == NULL)
@@ -229,10 +295,10 @@ static void put_places(struct catalog_reader_build *build, struct catalog_value 
 			build->error = -ENOMEM;
 		named = NULL;
 	}
+	joined = join(build, nodes);
 	if (build->error == 0)
-		catalog_reader_part_places(build, &target,
-					   join(build, nodes) ? catalog_value_at(nodes, 0, NULL)
-							      : nodes);
+		catalog_reader_part_places(build, &target, joined != NULL ? joined : nodes);
+	catalog_value_free(joined);
 	catalog_value_free(named);
 	catalog_value_free(nodes);
 	catalog_value_free(elements);
