@@ -51,10 +51,22 @@ void catalog_reader_projection_free(struct catalog_reader_projection *projection
 	free(projection);
 }
 
+/* A system, or the horizontal part of one that is compound; NULL if it is unknown. */
+static PJ *create_horizontal(PJ_CONTEXT *context, const char *name)
+{
+	PJ *system = proj_create(context, name), *part;
+
+	if (system == NULL || proj_get_type(system) != PJ_TYPE_COMPOUND_CRS)
+		return system;
+	part = proj_crs_get_sub_crs(context, system, 0);
+	proj_destroy(system);
+	return part;
+}
+
 /* Whether the first number of a system's points goes north (or south, near a pole). */
 static bool is_north_first(PJ_CONTEXT *context, const char *name)
 {
-	PJ *system = proj_create(context, name);
+	PJ *system = create_horizontal(context, name);
 	PJ *axes = system == NULL ? NULL : proj_crs_get_coordinate_system(context, system);
 	const char *direction = "", *axis = "";
 	bool is_north = false;

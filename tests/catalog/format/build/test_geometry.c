@@ -111,6 +111,9 @@ static void test_projections_are_converted(void **state)
 	      paris, 0.01);
 	is_at("<http://www.opengis.net/def/crs/EPSG/0/31467> POINT (5300000 3500000)",
 	      (const double[]){9, 47.83, 9, 47.83}, 0.03);
+	/* A compound system has the axes of its horizontal part, here EPSG:3006. */
+	is_at("<http://www.opengis.net/def/crs/EPSG/0/5845> POINT (6580000 675000)",
+	      (const double[]){18.08, 59.32, 18.08, 59.32}, 0.03);
 	is_at("SRID=31467;POINT (3500000 5300000)", (const double[]){9, 47.83, 9, 47.83}, 0.03);
 	is_at("{\"xmin\": 0, \"ymin\": 0, \"xmax\": 111319.49, \"ymax\": 0, \"spatialReference\": "
 	      "{\"wkid\": 102100}}",
