@@ -140,6 +140,19 @@ static bool read_anchor(const char *text, char ret_date[CATALOG_DATE_BYTES_MAX +
 	       read_thai(ret_date, none, ret_changed);
 }
 
+/* Read two dates of which one shows the order of day and month in the other. */
+static bool read_alike(const char *from, const char *to, char start[CATALOG_DATE_BYTES_MAX + 1],
+		       char end[CATALOG_DATE_BYTES_MAX + 1])
+{
+	enum catalog_date_order first = catalog_date_order(from), last = catalog_date_order(to);
+	enum catalog_date_order order = first == CATALOG_DATE_ORDER_UNCLEAR ? last : first;
+
+	return (first == CATALOG_DATE_ORDER_UNCLEAR || last == CATALOG_DATE_ORDER_UNCLEAR) &&
+	       (order == CATALOG_DATE_ORDER_DAY || order == CATALOG_DATE_ORDER_MONTH) &&
+	       catalog_date_repair_ordered(from, order, start) == 0 &&
+	       catalog_date_repair_ordered(to, order, end) == 0;
+}
+
 /* Read both ends, of which one may be a duration. */
 static bool read_ends(const char *from, const char *to, char start[CATALOG_DATE_BYTES_MAX + 1],
 		      char end[CATALOG_DATE_BYTES_MAX + 1], bool *ret_changed)
@@ -152,6 +165,10 @@ static bool read_ends(const char *from, const char *to, char start[CATALOG_DATE_
 		return read_anchor(to, end, ret_changed) &&
 		       catalog_reader_duration_add(end, from, CATALOG_READER_DURATION_FROM_END,
 						   start) == 0;
+	if (read_alike(from, to, start, end)) {
+		*ret_changed = true;
+		return true;
+	}
 	return read_side(from, false, start, ret_changed) &&
 	       read_side(to, true, end, ret_changed) && (start[0] != '\0' || end[0] != '\0');
 }
