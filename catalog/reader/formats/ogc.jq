@@ -21,7 +21,11 @@ def is_file:
 
 def record:
   # A row maps each element of a list separately, so the two ends are wrapped.
-  set_list("period"; at("time.interval"))
+  set_list("period";
+           (at("time.interval") | values) // (at("time.date", "time.timestamp") | strings | [., .]))
+  | set_list("identifiers";
+             (.id | values), (at("properties.externalIds") | items | strings, member("value")))
+  | when(.geometry == null and (.bbox | type == "array"); .box = {bbox})
   | default("publisher";
             contacts_with("publisher"),
             contacts_with("owner", "custodian", "host", "distributor", "provider"),
@@ -63,8 +67,7 @@ def file: [
 ];
 
 def fields: [
-  ["id", "identifier"],
-  ["properties.externalIds.value", "extra.externalIds"],
+  ["identifiers", "identifier"],
   ["properties.title", "title"],
   ["properties.description", "description"],
   ["properties.keywords", "keyword"],
@@ -83,9 +86,10 @@ def fields: [
   ["contact", "contactPoint", party],
   ["period", "temporal", "interval"],
   ["geometry", "spatial"],
+  ["box", "spatial"],
   ["page", "landingPage"],
   ["files", "distribution", file],
   ["properties.type", "type", "specific_type"],
   {drop: ["properties.themes", "properties.contacts", "time", "links", "type", "conformsTo",
-          "bbox"]}
+          "bbox", "id", "properties.externalIds"]}
 ];
