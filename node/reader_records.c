@@ -121,6 +121,9 @@ int node_reader_records_put(struct node_reader_out *out, const struct node_reade
 	node_reader_wire_put_number(out, record->repairs);
 	node_reader_wire_put_text(out, record->place);
 	node_reader_wire_put_text(out, record->id != NULL ? record->id : "");
+	node_reader_wire_put_text(out, record->former_id != NULL ? record->former_id : "");
+	if (record->former_id != NULL)
+		node_reader_wire_put_text(out, record->title);
 	if (record->problem != NULL) {
 		node_reader_wire_put_text(out, record->problem->path);
 		node_reader_wire_put_text(out, record->problem->found);
@@ -135,6 +138,8 @@ int node_reader_records_put(struct node_reader_out *out, const struct node_reade
 static bool is_consistent(const struct catalog_reader_record *record)
 {
 	if (record->id != NULL && catalog_id_check(record->id) != 0)
+		return false;
+	if (record->former_id != NULL && catalog_id_check(record->former_id) != 0)
 		return false;
 	if (record->problem != NULL || record->hidden != CATALOG_READER_SHOWN)
 		return record->problem == NULL || record->hidden == CATALOG_READER_SHOWN;
@@ -159,6 +164,11 @@ int node_reader_records_take(struct node_reader_in *in, struct node_reader_recor
 	record.id = node_reader_wire_text(in, CATALOG_ID_BYTES_MAX);
 	if (record.id[0] == '\0')
 		record.id = NULL;
+	record.former_id = node_reader_wire_text(in, CATALOG_ID_BYTES_MAX);
+	if (record.former_id[0] == '\0')
+		record.former_id = NULL;
+	else
+		record.title = node_reader_wire_text(in, CATALOG_ID_BYTES_MAX);
 	if ((flags & IS_REJECTED) != 0) {
 		node_reader_wire_copy(in, ret_problem->path, sizeof ret_problem->path);
 		node_reader_wire_copy(in, ret_problem->found, sizeof ret_problem->found);

@@ -2,7 +2,10 @@
 #ifndef CATALOG_FORMAT_NAMING_H
 #define CATALOG_FORMAT_NAMING_H
 
+#include <stdbool.h>
+
 #include "catalog/base/value.h"
+#include "catalog/model/id.h"
 
 #define CATALOG_READER_NAMING_MAX 5
 
@@ -10,5 +13,18 @@
  * what it lacks.  They are the listing's. */
 void catalog_reader_naming_list(const struct catalog_value *listing,
 				const char *ret_names[CATALOG_READER_NAMING_MAX]);
+
+/* Whether an IRI names a document's main dataset, and so is the same in many documents: "./" is the
+ * root of every RO-Crate. */
+bool catalog_reader_naming_is_root(const char *iri);
+
+/* The name of which earlier releases made a listing's id, if that is no longer among its
+ * identifiers: a placeholder, or the IRI of a root.  Borrowed from the listing; NULL if there is
+ * none. */
+const char *catalog_reader_naming_former(const struct catalog_value *listing);
+
+/* A listing's title in the form of an id, for comparisons; "" if it has none. */
+void catalog_reader_naming_title(const struct catalog_value *listing,
+				 char ret_title[CATALOG_ID_BYTES_MAX + 1]);
 
 #endif

@@ -256,6 +256,22 @@ static const char *link_of(const char *const *names)
 	return names[1] != NULL ? names[1] : names[2] != NULL ? names[2] : names[3];
 }
 
+/* Whether a dataset that is listed under a placeholder is this one.  One with the same title but
+ * another page and another description is not. */
+static bool is_same_record(const struct catalog_value *listed, const struct catalog_value *listing)
+{
+	const char *names[CATALOG_READER_NAMING_MAX], *others[CATALOG_READER_NAMING_MAX];
+	bool has_same_description = are_same(
+		catalog_listing_text(catalog_value_get(listed, "description"), NULL, NULL),
+		catalog_listing_text(catalog_value_get(listing, "description"), NULL, NULL));
+
+	catalog_reader_naming_list(listed, names);
+	catalog_reader_naming_list(listing, others);
+	return are_same(title_of(listed), title_of(listing)) &&
+	       (has_same_description || names[1] == NULL || others[1] == NULL ||
+		are_same(names[1], others[1]));
+}
+
 int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
 		    const struct catalog_value *listing, const struct catalog_value *items,
 		    struct catalog_value **known_as, char ret_id[CATALOG_ID_BYTES_MAX + 1])
@@ -264,7 +280,7 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 	size_t count = catalog_value_count(identifiers);
 	const char *names[NAMES_MAX] = {NULL};
 	char url[URL_BYTES];
-	const char *other = url;
+	const char *other = url, *former = catalog_reader_naming_former(listing);
 	int r = -ENOENT;
 
 	count = count < NAMES_MAX ? count : NAMES_MAX;
@@ -272,6 +288,11 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 		names[i] = catalog_value_text(catalog_value_at(identifiers, i, NULL));
 	if (count > 1 && iri_of(listing) != NULL)
 		r = find(store, log, prefix, id, listing, names, count, has_same_iri, ret_id);
+	if (r == -ENOENT && former != NULL) {
+		r = find(store, log, prefix, id, listing, &former, 1, is_same_record, ret_id);
+		if (r == 0 && (has_id(*known_as, "as", ret_id) || has_id(items, "id", ret_id)))
+			r = -ENOENT;
+	}
 	catalog_reader_naming_list(listing, names);
 	if (r == -ENOENT && is_made(prefix, names, id)) {
 		bool has_identifier = names[0] != NULL;

@@ -14,6 +14,7 @@
 /* The id under which log lists the dataset of listing now, if it does not under id, with prefix
  * before it: one made of
  *   - another of its identifiers, if it is of the same IRI;
+ *   - a placeholder that earlier releases took for its identifier, if the title is the same;
  *   - its link or title, if it had no identifier then, and said the same title and the same
  *     description or link;
  *   - its link, which began with "http" and not "https", if the title is the same;

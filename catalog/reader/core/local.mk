@@ -7,6 +7,7 @@ libreader_a_SOURCES += \
 	%D%/format.h \
 	%D%/preamble.c %D%/preamble.h \
 	%D%/hosts.c %D%/hosts.h \
+	%D%/identifier.c %D%/identifier.h \
 	%D%/letters.c %D%/letters.h \
 	%D%/place.c %D%/place.h \
 	%D%/projection.c %D%/projection.h \
@@ -14,6 +15,9 @@ libreader_a_SOURCES += \
 	%D%/source.c %D%/source.h \
 	%D%/types.h \
 	%D%/xml.c %D%/xml.h
+
+WORD_LISTS += catalog/list/identifiers.c
+nodist_libreader_a_SOURCES += catalog/list/identifiers.c
 
 DATA_TABLES += catalog/list/table_letters.c
 nodist_libreader_a_SOURCES += catalog/list/table_letters.c

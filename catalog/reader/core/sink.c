@@ -10,6 +10,7 @@
 #include <string.h>
 
 #include "catalog/model/id.h"
+#include "catalog/reader/core/identifier.h"
 #include "catalog/reader/core/oversize.h"
 #include "catalog/format/naming.h"
 
@@ -91,21 +92,6 @@ static int tell(struct catalog_reader_sink *sink, const struct catalog_reader_pl
 	write_place(sink, place, text);
 	record->place = text;
 	return sink->each(sink->arg, record);
-}
-
-/* What names a listing, the most lasting first: its identifier, or what is there if it has none. */
-static bool find_id(const struct catalog_value *listing, const char *identifier,
-		    char ret_id[CATALOG_ID_BYTES_MAX + 1], bool *ret_has_identifier)
-{
-	const char *names[1 + CATALOG_READER_NAMING_MAX] = {identifier};
-
-	catalog_reader_naming_list(listing, names + 1);
-	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		if (names[i] != NULL && catalog_id_make(names[i], ret_id) == 0) {
-			*ret_has_identifier = i < 2;
-			return true;
-		}
-	return false;
 }
 
 /* "MEMBER ID", which no listing is called: how it is kept that a member's listing has an id. */
@@ -251,10 +237,17 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	struct catalog_reader_record record = {.repairs = build->repairs};
 	struct catalog_problem problem = {0};
 	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_OVERSIZE_NAME_BYTES];
+	char former_id[CATALOG_ID_BYTES_MAX + 1], title[CATALOG_ID_BYTES_MAX + 1];
+	const char *former = build->is_exact ? NULL : catalog_reader_naming_former(build->listing);
 	int r;
 
-	if (find_id(build->listing, identifier, id, &record.has_identifier))
+	if (catalog_reader_identifier_find(build, identifier, id, &record.has_identifier))
 		record.id = id;
+	if (former != NULL && catalog_id_make(former, former_id) == 0) {
+		catalog_reader_naming_title(build->listing, title);
+		record.former_id = former_id;
+		record.title = title;
+	}
 	record.hidden = catalog_reader_hidden_why(&build->hidden, sink->leave_out, sink->today);
 	if (record.hidden != CATALOG_READER_SHOWN) {
 		record.repairs = 0;
@@ -332,6 +325,8 @@ int catalog_reader_sink_put(struct catalog_reader_sink *sink,
 		r = catalog_reader_dates_settle(&sink->dates, build);
 	if (r == 0 && !build->is_exact)
 		r = catalog_reader_hosts_settle(&sink->hosts, build);
+	if (r == 0 && !build->is_exact)
+		r = catalog_reader_identifier_settle(build);
 	if (r == 0 && !build->is_exact)
 		drop_empty_files(build->listing);
 	if (r == 0 && catalog_value_count(build->original) > 0) {

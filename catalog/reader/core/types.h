@@ -34,6 +34,9 @@ enum catalog_reader_format {
 struct catalog_reader_record {
 	const char *place; /* "record 17 (line 120)": where in the source, for people */
 	const char *id;    /* local id; NULL if it could not be made */
+	/* The id that earlier releases made of a placeholder, or NULL; and with it the title, as
+	 * catalog_reader_naming_title() writes it. */
+	const char *former_id, *title;
 	const struct catalog_value *listing;   /* borrowed; NULL if rejected or left out */
 	struct catalog_span encoded;           /* the listing as msgpack; borrowed */
 	const struct catalog_problem *problem; /* why rejected; NULL if not */

@@ -6,6 +6,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "catalog/base/map.h"
+#include "catalog/format/naming.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
@@ -30,17 +32,44 @@ const char *tools_publish_read_id(const struct tools_publish_run *run, const cha
 	return catalog_prefix_apply(run->options.prefix, id, room);
 }
 
+/* Find the reader's id of a record without a listing, for which the node can find no alias: its
+ * former id, if that is listed with the same title.  Returns 0, or as node_client_call(). */
+static int find_listed_id(struct tools_publish_run *run, const struct catalog_reader_record *record,
+			  const char **ret_id)
+{
+	char room[CATALOG_ID_BYTES_MAX + 1], title[CATALOG_ID_BYTES_MAX + 1];
+	struct catalog_value *request, *answer = NULL;
+	struct node_error error;
+	int r;
+
+	*ret_id = record->id;
+	if (record->former_id == NULL || record->encoded.len > 0)
+		return 0;
+	request = tools_call_request("version");
+	catalog_map_text(&request, "id", tools_publish_read_id(run, record->former_id, room));
+	r = node_client_call(run->client, request, &answer, &error);
+	catalog_reader_naming_title(catalog_value_get(answer, "listing"), title);
+	catalog_value_free(answer);
+	if (r == 0 && strcmp(title, record->title) == 0)
+		*ret_id = record->former_id;
+	if (r == 0 || r == -ENOENT)
+		return 0;
+	run->error = error;
+	return r;
+}
+
 /* Tell the node of a record, if there is something to tell.  Returns 0, or as node_client_put(). */
 static int pass_on(struct tools_publish_run *run, const struct catalog_reader_record *record)
 {
 	char room[CATALOG_ID_BYTES_MAX + 1];
-	const char *id = record->id == NULL ? NULL : tools_publish_read_id(run, record->id, room);
-	int r = 0;
+	const char *read_id, *id;
+	int r = find_listed_id(run, record, &read_id);
 
+	if (r != 0 || read_id == NULL)
+		return r;
+	id = tools_publish_read_id(run, read_id, room);
 	if (record->encoded.len > 0)
 		return node_client_put(run->client, id, record->encoded, &run->error);
-	if (id == NULL)
-		return 0;
 	/* What may be public is neither published nor withdrawn. */
 	if (record->hidden == CATALOG_READER_SHOWN || record->is_doubtful)
 		r = node_client_reject(run->client, id, &run->error);
@@ -48,7 +77,7 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 		return r;
 	return catalog_reader_queue_add(run->hidden,
 					record->hidden + (record->is_doubtful ? STAYS : 0U),
-					record->id) == 0
+					read_id) == 0
 		       ? 0
 		       : node_error_set(&run->error, -EIO,
 					"cannot write the list of non-public records; check the "

@@ -8,6 +8,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
+#include "catalog/format/naming.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "node/answer/compare.h"
 #include "node/answer/withdrawing.h"
@@ -32,7 +33,8 @@ struct editor_builder {
 	struct tools_publish_tally tally;
 	struct node_reader_read_extent extent;
 	struct catalog_buffer repairs;
-	int error; /* the first */
+	struct editor_listings *listings; /* NULL until a former id is looked up */
+	int error;                        /* the first */
 };
 
 int editor_builder_new(struct editor_drafts *drafts, const char *id,
@@ -87,6 +89,7 @@ void editor_builder_free(struct editor_builder *builder)
 	if (builder == NULL)
 		return;
 	editor_plan_writer_free(builder->writer);
+	editor_listings_close(builder->listings);
 	editor_storage_end(&builder->temporary);
 	tools_idset_close(&builder->ids);
 	tools_publish_tally_close(&builder->tally);
@@ -161,16 +164,43 @@ static int add(struct editor_builder *builder, struct editor_item item)
 	return remember(builder, editor_plan_writer_add(builder->writer, &item));
 }
 
+/* The reader's id of a record without a listing, for which the node can find no alias: its former
+ * id, if that is listed with the same title.  If the node does not answer, the commit fails. */
+static const char *listed_id(struct editor_builder *builder,
+			     const struct catalog_reader_record *record)
+{
+	char room[CATALOG_ID_BYTES_MAX + 1], title[CATALOG_ID_BYTES_MAX + 1];
+	struct catalog_value *listing = NULL;
+	struct node_error error;
+	int r = 0;
+
+	if (record->former_id == NULL || record->encoded.len > 0)
+		return record->id;
+	if (builder->listings == NULL)
+		r = editor_listings_open(builder->drafts, &builder->listings, &error);
+	if (r == 0)
+		r = editor_listings_version(
+			builder->listings,
+			catalog_prefix_apply(builder->prefix, record->former_id, room),
+			EDITOR_ENTRY_ANY, &listing, NULL, &error);
+	if (r != -ENOENT)
+		(void)remember(builder, r); /* add() returns it */
+	catalog_reader_naming_title(listing, title);
+	catalog_value_free(listing);
+	return r == 0 && strcmp(title, record->title) == 0 ? record->former_id : record->id;
+}
+
 int editor_builder_record(void *arg, const struct catalog_reader_record *record,
 			  const struct catalog_value *repairs)
 {
 	struct editor_builder *builder = arg;
 	struct editor_item item = {.place = record->place, .seen = EDITOR_ENTRY_ANY};
+	const char *id = listed_id(builder, record);
 	char room[CATALOG_ID_BYTES_MAX + 1];
 
 	tools_publish_tally_add(&builder->tally, record, repairs);
-	if (record->id != NULL)
-		item.id = catalog_prefix_apply(builder->prefix, record->id, room);
+	if (id != NULL)
+		item.id = catalog_prefix_apply(builder->prefix, id, room);
 	builder->repairs.len = 0;
 	if (repairs != NULL &&
 	    remember(builder, catalog_value_encode(repairs, &builder->repairs)) != 0)
