@@ -19,6 +19,7 @@
 #include "catalog/vocabulary/reader_language.h"
 #include "catalog/format/build/own.h"
 #include "catalog/format/build/part.h"
+#include "catalog/format/dcat_forms.h"
 #include "catalog/format/plain.h"
 
 #define CROISSANT       "http://mlcommons.org/croissant/"
@@ -407,13 +408,17 @@ void catalog_reader_dcat_build(struct catalog_value *node, const char *language,
 						"schema:inLanguage"};
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
 	struct catalog_reader_own own;
+	int r = 0;
 
+	catalog_reader_own_take(node, &own);
+	if (!own.is_ours)
+		r = catalog_reader_dcat_forms_rewrite(node);
 	snprintf(tag, sizeof tag, "%s", language);
 	for (size_t i = 0; i < sizeof languages / sizeof *languages; i++)
 		if (catalog_reader_build_language(catalog_value_get(node, languages[i]), tag) == 0)
 			break;
-	catalog_reader_own_take(node, &own);
 	catalog_reader_build_init(build, own.language[0] != '\0' ? own.language : tag);
+	check(build, r);
 	first_identifier(node, ret_identifier);
 	if (!own.is_ours)
 		build->hidden = hidden_of(node);

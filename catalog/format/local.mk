@@ -2,6 +2,7 @@ libformat_a_SOURCES += \
 	%D%/ckan.c %D%/ckan.h \
 	%D%/datajson.c %D%/datajson.h \
 	%D%/dcat.c %D%/dcat.h \
+	%D%/dcat_forms.c %D%/dcat_forms.h \
 	%D%/graph.c %D%/graph.h \
 	%D%/jsonld_context.c %D%/jsonld_context.h \
 	%D%/jsonld_node.c %D%/jsonld_node.h \
