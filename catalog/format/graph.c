@@ -28,7 +28,8 @@
 
 enum kind { KIND_REFERENCE, KIND_PLAIN, KIND_LANGUAGE, KIND_TYPED };
 
-/* What precedes the three texts of a spooled statement. */
+/* What precedes the three texts of a spooled statement.  Without them it marks a statement that was
+ * too long, so that only the datasets that need it are rejected. */
 struct head {
 	uint64_t line, number;
 	enum kind kind;
@@ -179,6 +180,8 @@ static int add(struct catalog_reader_graph *graph, const struct catalog_reader_s
 		r = catalog_buffer_append(&graph->value, s->object, strlen(s->object) + 1);
 	if (r == 0)
 		r = catalog_buffer_append(&graph->value, qualifier, strlen(qualifier) + 1);
+	if (r == 0 && graph->value.len > CATALOG_READER_SPOOL_VALUE_BYTES_MAX)
+		graph->value.len = sizeof head;
 	if (r == 0)
 		r = catalog_reader_spool_add(graph->spool, span_of(s->subject),
 					     catalog_buffer_span(&graph->value));
@@ -269,7 +272,8 @@ static int load(struct catalog_reader_graph *graph, const char *subject,
 		r = catalog_reader_spool_next(graph->spool, &value);
 		if (r == -ENOENT)
 			return 0;
-		if (r == 0 && graph->bytes + value.len > CATALOG_READER_RECORD_BYTES_MAX)
+		if (r == 0 && (value.len == sizeof(struct head) ||
+			       graph->bytes + value.len > CATALOG_READER_RECORD_BYTES_MAX))
 			return -E2BIG;
 		if (r == 0)
 			r = catalog_buffer_append(statements, value.bytes, value.len);

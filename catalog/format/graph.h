@@ -44,7 +44,7 @@ struct catalog_reader_graph;
 int catalog_reader_graph_new(const char *temporary_dir, struct catalog_reader_graph **ret_graph);
 void catalog_reader_graph_free(struct catalog_reader_graph *graph);
 
-/* Add a statement (copied).  Returns 0, -E2BIG if it is too long to be one, -ENOSPC, -EIO and what
+/* Add a statement (copied).  Returns 0, -E2BIG if its subject is too long, -ENOSPC, -EIO and what
  * else the file system says, -ENOMEM. */
 int catalog_reader_graph_add(struct catalog_reader_graph *graph,
 			     const struct catalog_reader_statement *statement);

@@ -170,17 +170,25 @@ static bool is_record_held(const struct scan *s)
 	return s->record.is_open && s->found->record != NULL;
 }
 
-/* Copy what is held of the block at hand, before another takes its place.  Returns 0, -ENOMEM. */
+/* Copy what is held of the block at hand, before another takes its place.  Returns 0, -ENOMEM,
+ * or what the callback returned. */
 static int keep_held(struct scan *s)
 {
 	size_t len = (size_t)(s->next - s->from);
 	const uint8_t *from = s->from;
+	int r = 0;
 
 	s->from = s->next;
-	if (s->held.len + len <= CATALOG_READER_RECORD_BYTES_MAX)
+	if (!s->is_held_too_big && s->held.len + len <= CATALOG_READER_RECORD_BYTES_MAX)
 		return catalog_buffer_append(&s->held, from, len);
+	if (s->array_depth > 0 && s->found->overflow != NULL) {
+		if (!s->is_held_too_big)
+			r = s->found->overflow(s->found->arg, catalog_buffer_span(&s->held));
+		if (r == 0)
+			r = s->found->overflow(s->found->arg, (struct catalog_span){from, len});
+	}
 	s->is_held_too_big = true;
-	return 0;
+	return r;
 }
 
 /* The item that began at an offset in what is held, and ends here.  Most are within one block, and

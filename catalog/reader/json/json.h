@@ -33,6 +33,9 @@ struct catalog_reader_json_found {
 	/* The object that holds the array says how many records there are in all ("count",
 	 * "total"): the array may be a page of them. */
 	int (*total)(void *arg, uint64_t total);
+	/* The next piece of an element of the array that is over the limit.  All of its text comes
+	 * this way, before the record is reported. */
+	int (*overflow)(void *arg, struct catalog_span text);
 	void *arg;
 	bool has_parts; /* catalogues within the catalogue are looked into: "catalog", "hasPart" */
 };

@@ -47,8 +47,8 @@ int catalog_reader_dcat_deliver(struct catalog_reader_graph *graph,
 		if (dataset.node == NULL) {
 			r = catalog_reader_sink_reject(
 				sink, &place, dataset.subject,
-				"a dataset of at most 8 MiB and 50,000 RDF nodes, including the "
-				"nodes that it refers to");
+				"at most 8 MiB, 50,000 RDF nodes (with those referred to) and 5,000 "
+				"items in a list");
 			continue;
 		}
 		catalog_reader_dcat_build(dataset.node, language, &build, identifier);

@@ -471,9 +471,9 @@ static int gather(struct reading *reading, struct catalog_reader_source *source)
 		begin = is_first && len >= 3 && memcmp(block, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
 		is_first = false;
 		if (is_xml)
-			catalog_reader_stray_text_blank(&reading->loose, (char *)block + begin,
-						   len - begin);
-		if (is_xml)
+			len = begin + catalog_reader_stray_text_blank(
+					      &reading->loose, (char *)block + begin, len - begin);
+		if (is_xml && len > begin)
 			r = feed_xml(reading, (struct catalog_span){block + begin, len - begin},
 				     false);
 		for (size_t i = begin; r == 0 && !is_xml && i < len; i++) {

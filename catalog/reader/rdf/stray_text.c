@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "catalog/format/build/build.h"
+
 #define LITERAL "Literal"
 
 static bool is_space(char c)
@@ -61,11 +63,35 @@ static void take_tag(struct catalog_reader_stray_text *loose, char c)
 	}
 }
 
-void catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, char *text,
-				     size_t len)
+/* Whether the next byte is in the part of a text that is cut off.  Line ends stay, for the numbers
+ * in messages, and so does the end of a CDATA section. */
+static bool is_cut_off(struct catalog_reader_stray_text *loose, char c)
 {
+	bool is_cdata = loose->state == CATALOG_READER_STRAY_TEXT_CDATA;
+
+	if (!is_cdata && (loose->state != CATALOG_READER_STRAY_TEXT_TEXT || c == '<')) {
+		loose->text_bytes = 0;
+		loose->is_in_entity = loose->is_cut = false;
+		return false;
+	}
+	if (loose->text_bytes > CATALOG_READER_RECORD_BYTES_MAX && !loose->is_in_entity &&
+	    (c & 0xc0) != 0x80)
+		loose->is_cut = true;
+	loose->text_bytes += !loose->is_in_entity && c != '\r';
+	loose->is_in_entity = !is_cdata && (c == '&' || (loose->is_in_entity && c != ';'));
+	if (is_cdata && (c == ']' || (c == '>' && loose->last[0] == ']' && loose->last[1] == ']')))
+		return false;
+	return loose->is_cut && c != '\n';
+}
+
+size_t catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, char *text,
+				       size_t len)
+{
+	size_t kept = 0;
+
 	for (size_t i = 0; i < len; i++) {
 		const char c = text[i];
+		bool is_kept = !is_cut_off(loose, c);
 
 		if (c >= '\0' && c < ' ' && !is_space(c))
 			text[i] = ' '; /* XML has no such characters */
@@ -92,5 +118,8 @@ void catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, ch
 		}
 		loose->last[0] = loose->last[1];
 		loose->last[1] = c;
+		if (is_kept)
+			text[kept++] = text[i];
 	}
+	return kept;
 }

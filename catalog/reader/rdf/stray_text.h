@@ -23,10 +23,15 @@ struct catalog_reader_stray_text {
 	char last[2];       /* bytes of the tag, the comment or the CDATA section */
 	unsigned literals;  /* elements around here that hold XML for people */
 	bool is_behind_end; /* the last tag ended an element: its parent holds no text */
+	size_t text_bytes;  /* since the last tag; an entity counts as one */
+	bool is_in_entity;
+	bool is_cut; /* the rest of the text is removed */
 };
 
-/* Write spaces over what is out of place in the next len bytes of a file. */
-void catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, char *text,
-				     size_t len);
+/* Write spaces over what is out of place in the next len bytes of a file.  A text that is too long
+ * for a record is cut, because the parser would stop at it, but stays too long.  Returns the number
+ * of bytes that remain. */
+size_t catalog_reader_stray_text_blank(struct catalog_reader_stray_text *loose, char *text,
+				       size_t len);
 
 #endif
