@@ -2,12 +2,15 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <locale.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
 #include <curl/curl.h>
+
+#include "catalog/base/url.h"
 
 static int outcome_of(CURLUcode code)
 {
@@ -164,4 +167,54 @@ bool tools_address_number(const char *url, const char *name, uint64_t *ret_numbe
 		return false;
 	*ret_number = strtoull(value + 1, NULL, 10);
 	return true;
+}
+
+/* Whether url has a byte beyond ASCII, or its host a percent-encoded one, as links in listings do.
+ */
+static bool is_international(const char *url)
+{
+	const char *host = strstr(url, "://");
+
+	for (const char *at = url; *at != '\0'; at++)
+		if ((*at & 0x80) != 0)
+			return true;
+	if (host == NULL)
+		return false;
+	host += 3;
+	if (host[strcspn(host, "@/?#")] == '@')
+		host += strcspn(host, "@") + 1;
+	return host[strcspn(host, "%[/?#")] == '%';
+}
+
+int tools_address_ascii(const char *url, struct catalog_buffer *ret_url)
+{
+	struct catalog_buffer encoded = {0};
+	locale_t utf8, before;
+	char *host = NULL;
+	CURLU *parts;
+	int r;
+
+	if (!is_international(url))
+		return catalog_buffer_append(ret_url, url, strlen(url) + 1);
+	/* libcurl takes a host name to be in the encoding of the locale. */
+	utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", (locale_t)0);
+	if (utf8 == (locale_t)0)
+		return -EINVAL;
+	before = uselocale(utf8);
+	parts = curl_url();
+	r = parts == NULL ? -ENOMEM : catalog_url_repair(url, &encoded);
+	if (r == 0)
+		r = outcome_of(curl_url_set(parts, CURLUPART_URL, (const char *)encoded.bytes, 0));
+	if (r == 0)
+		r = outcome_of(curl_url_get(parts, CURLUPART_HOST, &host, CURLU_PUNYCODE));
+	if (r == 0)
+		r = outcome_of(curl_url_set(parts, CURLUPART_HOST, host, 0));
+	if (r == 0)
+		r = append(parts, ret_url);
+	(void)uselocale(before); /* it was in use */
+	freelocale(utf8);
+	curl_free(host);
+	curl_url_cleanup(parts);
+	catalog_buffer_close(&encoded);
+	return r == -EBADMSG ? -EINVAL : r;
 }

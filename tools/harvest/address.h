@@ -36,4 +36,9 @@ bool tools_address_has(const char *url, const char *name);
 /* Read a numeric parameter.  False if url has none. */
 bool tools_address_number(const char *url, const char *name, uint64_t *ret_number);
 
+/* Append url, NUL-terminated, as a request needs it: an international host name in Punycode, and
+ * other characters beyond ASCII percent-encoded.  A URL without these is appended as it is.
+ * Returns 0, -EINVAL, -ENOMEM. */
+int tools_address_ascii(const char *url, struct catalog_buffer *ret_url);
+
 #endif

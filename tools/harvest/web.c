@@ -16,6 +16,7 @@
 #include "catalog/base/url.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/progress.h"
+#include "tools/harvest/address.h"
 #include "tools/harvest/coding.h"
 #include "tools/harvest/guard.h"
 #include "tools/harvest/link_header.h"
@@ -462,14 +463,9 @@ static bool is_passing(const struct tools_web *web, int r, const struct tools_we
 	return r == -EIO || r == -ETIMEDOUT || r == -ECONNREFUSED;
 }
 
-int tools_web_ask(struct tools_web *web, const struct tools_web_request *request,
-		  struct tools_web_answer *ret_answer, struct node_error *ret_error)
+static int ask_with_retries(struct tools_web *web, const struct tools_web_request *request,
+			    struct tools_web_answer *ret_answer, struct node_error *ret_error)
 {
-	if ((strncasecmp(request->url, "http://", 7) != 0 &&
-	     strncasecmp(request->url, "https://", 8) != 0) ||
-	    catalog_url_check(request->url) != 0)
-		return node_error_set(ret_error, -EINVAL,
-				      "\"%.200s\" is not a valid HTTP or HTTPS URL", request->url);
 	for (unsigned tries = 1;; tries++) {
 		uint64_t wait_ms;
 		int r;
@@ -487,6 +483,28 @@ int tools_web_ask(struct tools_web *web, const struct tools_web_request *request
 		if (sleep_ms(wait_ms) != 0)
 			return node_error_set(ret_error, -EINTR, "interrupted");
 	}
+}
+
+int tools_web_ask(struct tools_web *web, const struct tools_web_request *request,
+		  struct tools_web_answer *ret_answer, struct node_error *ret_error)
+{
+	struct tools_web_request ascii = *request;
+	struct catalog_buffer url = {0};
+	int r = strncasecmp(request->url, "http://", 7) == 0 ||
+				strncasecmp(request->url, "https://", 8) == 0
+			? tools_address_ascii(request->url, &url)
+			: -EINVAL;
+
+	ascii.url = (const char *)url.bytes;
+	if (r == -ENOMEM)
+		r = node_error_set(ret_error, r, "out of memory");
+	else if (r != 0 || catalog_url_check(ascii.url) != 0)
+		r = node_error_set(ret_error, -EINVAL,
+				   "\"%.200s\" is not a valid HTTP or HTTPS URL", request->url);
+	else
+		r = ask_with_retries(web, &ascii, ret_answer, ret_error);
+	catalog_buffer_close(&url);
+	return r;
 }
 
 int tools_web_new(const struct tools_web_limits *limits, struct tools_web **ret_web)
