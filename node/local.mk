@@ -39,6 +39,7 @@ libnode_a_SOURCES = \
 	%D%/home/denied.c %D%/home/denied.h \
 	%D%/build.c %D%/build.h \
 	%D%/error.c %D%/error.h \
+	%D%/temporary.c %D%/temporary.h \
 	%D%/evidence.c %D%/evidence.h \
 	%D%/answer/export.c %D%/answer/export.h \
 	%D%/answer/follow.c %D%/answer/follow.h \

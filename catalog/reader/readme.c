@@ -318,7 +318,7 @@ int catalog_reader_readme_open(struct catalog_reader_source *source,
 	if (r == 0 && (fprintf(json, "[%.*s]\n", (int)readme.json.len,
 			       readme.json.len == 0 ? "" : (const char *)readme.json.bytes) < 0 ||
 		       fflush(json) != 0))
-		r = -EIO;
+		r = -errno;
 	if (r == 0) {
 		(void)fclose(source->file); /* only read */
 		source->file = json;

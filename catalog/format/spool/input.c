@@ -25,7 +25,7 @@ static int spool(const char *temporary_dir, FILE **ret_file)
 		}
 	}
 	if (ferror(stdin) != 0 || fflush(file) != 0) {
-		r = -EIO;
+		r = ferror(stdin) != 0 ? -EIO : -errno;
 		goto out;
 	}
 	if (fseek(file, 0, SEEK_SET) != 0) {

@@ -11,6 +11,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
+#include "node/temporary.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/missing_file.h"
 #include "tools/command/output.h"
@@ -75,13 +76,9 @@ static int pass_on(struct tools_publish_run *run, const struct catalog_reader_re
 		r = node_client_reject(run->client, id, &run->error);
 	if (record->hidden == CATALOG_READER_SHOWN || r != 0)
 		return r;
-	return catalog_reader_queue_add(run->hidden,
-					record->hidden + (record->is_doubtful ? STAYS : 0U),
-					read_id) == 0
-		       ? 0
-		       : node_error_set(&run->error, -EIO,
-					"cannot write the list of non-public records; check the "
-					"free space in the temporary directory");
+	r = catalog_reader_queue_add(run->hidden,
+				     record->hidden + (record->is_doubtful ? STAYS : 0U), read_id);
+	return r == 0 ? 0 : node_temporary_failed(&run->error, r);
 }
 
 /* A node_reader_read_each. */
@@ -191,7 +188,9 @@ static void read_file(struct tools_publish_run *run, const struct catalog_reader
 	if (source->is_supplement) /* its notes would repeat those of the earlier pages */
 		options.noted = NULL;
 	r = open_file(run->input, source->path, &file);
-	if (r != 0) {
+	if (r != 0 && strcmp(source->path, "-") == 0 && !ferror(stdin)) {
+		r = node_temporary_failed(&error, r);
+	} else if (r != 0) {
 		(void)node_error_set(&error, r, "%.200s: %s", source->path,
 				     catalog_reader_input_explain(r));
 	} else {

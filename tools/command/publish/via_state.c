@@ -10,7 +10,9 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/format/spool/temporary.h"
 #include "node/answer/via.h"
+#include "node/temporary.h"
 #include "tools/harvest/web.h"
 
 #define NODES_TRIED 8
@@ -111,12 +113,11 @@ static int ask_others(struct tools_via *via, struct tools_via_http_checkpoint *r
 static int download_once(struct tools_via *via)
 {
 	struct catalog_value *identity = NULL;
-	FILE *file = tmpfile();
-	int r;
+	FILE *file = NULL;
+	int r = catalog_reader_temporary_open(NULL, &file);
 
-	if (file == NULL)
-		return node_error_set(&via->error, -EIO, "cannot create a temporary file: %s",
-				      node_error_words(-errno));
+	if (r != 0)
+		return node_temporary_failed(&via->error, r);
 	r = node_client_call(via->log.client, tools_call_request("via-identify"), &identity,
 			     &via->error);
 	if (r == 0)
