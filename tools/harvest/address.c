@@ -12,6 +12,10 @@
 
 #include "catalog/base/url.h"
 
+#ifndef CURLU_PUNYCODE /* libcurl before 7.88 leaves the name as it is, so the URL is refused */
+#define CURLU_PUNYCODE 0
+#endif
+
 static int outcome_of(CURLUcode code)
 {
 	return code == CURLUE_OK ? 0 : code == CURLUE_OUT_OF_MEMORY ? -ENOMEM : -EINVAL;
