@@ -15,6 +15,7 @@
 
 #include "catalog/format/spool/temporary.h"
 #include "node/reader_child.h"
+#include "node/temporary.h"
 
 #define READ_BYTES ((size_t)256 * 1024)
 #define POLL_MS    100
@@ -31,6 +32,7 @@ struct node_reader {
 	size_t consumed;                            /* of received */
 	uint64_t started_us, waited_us, allowed_ms; /* of the current request */
 	FILE *temporary;                            /* its latest one, kept to measure it */
+	int temporary_error;                        /* why it could not be created */
 };
 
 int node_reader_new(const struct node_reader_options *options, struct node_reader **ret_reader)
@@ -241,6 +243,7 @@ static int send_temporary(struct node_reader *reader)
 	FILE *file = NULL;
 	int r = catalog_reader_temporary_open(NULL, &file);
 
+	reader->temporary_error = r;
 	node_reader_wire_begin(&out, NODE_READER_FILE);
 	node_reader_wire_put_number(&out, (uint64_t)-r);
 	r = node_reader_wire_end(&out);
@@ -318,8 +321,7 @@ static int begin_call(struct node_reader *reader, int file, struct node_error *e
  */
 static int end_call(struct node_reader *reader, struct node_reader_in *in, struct node_error *error)
 {
-	static const int passed[] = {EBADMSG, EINVAL, E2BIG, ENOENT, EACCES,
-				     ENOSPC,  EDQUOT, EFBIG, EROFS};
+	static const int passed[] = {EBADMSG, EINVAL, E2BIG, ENOENT, EACCES, EFBIG};
 	int code = (int)node_reader_wire_number(in, ERRNO_MAX), r = -EIO;
 	const char *text = node_reader_wire_text(in, NODE_ERROR_BYTES - 1);
 
@@ -334,6 +336,10 @@ static int end_call(struct node_reader *reader, struct node_reader_in *in, struc
 							     " MiB); split the file",
 				      reader->options.memory_bytes / MB);
 	}
+	/* The process writes to no other files. */
+	if (reader->temporary_error != 0 || code == ENOSPC || code == EDQUOT || code == EROFS)
+		return node_temporary_failed(
+			error, reader->temporary_error != 0 ? reader->temporary_error : -code);
 	for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
 		if (code == passed[i])
 			r = -code;
@@ -387,6 +393,7 @@ int node_reader_call(struct node_reader *reader, int file, node_reader_response 
 	int r = call(reader, file, response, arg, ret_error);
 
 	keep_temporary(reader, NULL);
+	reader->temporary_error = 0;
 	return r;
 }
 
