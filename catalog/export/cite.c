@@ -185,6 +185,15 @@ static bool has_and(const char *text)
 	return false;
 }
 
+/* Whether text may have a capital letter after its first character. */
+static bool has_capitals(const char *text)
+{
+	for (size_t i = 1; text[0] != '\0' && text[i] != '\0'; i++)
+		if ((text[i] >= 'A' && text[i] <= 'Z') || (unsigned char)text[i] >= 0x80)
+			return true;
+	return false;
+}
+
 static void put_field(struct reference *reference, const char *name, const char *text,
 		      bool is_protected)
 {
@@ -274,7 +283,7 @@ static void write_bibtex(struct reference *reference)
 		put_author(reference, i);
 	}
 	put(reference, "}");
-	put_field(reference, "title", reference->title, true);
+	put_field(reference, "title", reference->title, has_capitals(reference->title));
 	put_field(reference, "year", reference->year, false);
 	put_field(reference, "publisher", reference->publisher, has_and(reference->publisher));
 	put_field(reference, "version", reference->version, false);

@@ -52,9 +52,9 @@ static void test_braces_do_not_end_a_field_of_bibtex(void **state)
 {
 	(void)state;
 	cites("{\"title\":{\"en\":\"Set {a\"}}", CATALOG_EXPORT_CITE_BIBTEX,
-	      "title = {{Set \\textbraceleft{}a}},");
+	      "title = {Set \\textbraceleft{}a},");
 	cites("{\"title\":{\"en\":\"a} and\"}}", CATALOG_EXPORT_CITE_BIBTEX,
-	      "title = {{a\\textbraceright{} and}},");
+	      "title = {a\\textbraceright{} and},");
 }
 
 static void test_a_page_of_references_has_an_address_and_no_urn(void **state)
