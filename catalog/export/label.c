@@ -6,11 +6,9 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
-#include "catalog/base/json.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/url.h"
 #include "catalog/format/build/build.h"
-#include "catalog/model/name.h"
 
 #define THEMES          "urn:fedcat:theme:"
 #define WORDS_BYTES_MAX 200
@@ -50,7 +48,7 @@ static int append_words(const struct catalog_value *node, struct catalog_buffer 
 	size_t len = text != NULL ? strnlen(text, WORDS_BYTES_MAX) : 0;
 
 	*ret_is_all = false;
-	if (text == NULL)
+	if (len == 0)
 		return 0;
 	while (len > 0 && ((unsigned char)text[len] & 0xc0) == 0x80)
 		len--;
@@ -61,50 +59,49 @@ static int append_words(const struct catalog_value *node, struct catalog_buffer 
 	return catalog_buffer_append(iri, segment, catalog_url_segment(words, segment));
 }
 
-/* Append a digest of node, so that different nodes with the same words stay apart. */
-static int append_digest(const struct catalog_value *node, struct catalog_buffer *iri)
+/* Append the IRI of a node below the base: "BASE#type-Survey", and "/2" for the second such node.
+ */
+static int append_fragment(struct catalog_export_label *label, const char *property,
+			   const struct catalog_buffer *words, struct catalog_buffer *iri)
 {
-	struct catalog_buffer json = {0};
-	struct catalog_name_uuid uuid;
-	char text[CATALOG_NAME_UUID_BYTES];
-	int r = catalog_json_write(node, CATALOG_JSON_COMPACT, &json);
+	const struct catalog_value *before;
+	int64_t number;
+	int r = catalog_buffer_print(iri, "%s%c%s-%.*s%c", label->base,
+				     strchr(label->base, '#') != NULL ? '-' : '#',
+				     strchr(property, ':') + 1, (int)words->len,
+				     words->len > 0 ? (const char *)words->bytes : "", '\0');
 
-	if (r == 0)
-		r = catalog_buffer_append(&json, "", 1);
-	if (r == 0) {
-		catalog_name_uuid_of((const char *)json.bytes, &uuid);
-		catalog_name_uuid_write(&uuid, text);
-		r = catalog_buffer_print(iri, "-%.8s", text);
-	}
-	catalog_buffer_close(&json);
-	return r;
+	if (r != 0)
+		return r;
+	iri->len--; /* the NUL */
+	before = catalog_value_get(label->uses, (const char *)iri->bytes);
+	number = before != NULL ? catalog_value_int(before) + 1 : 1;
+	r = catalog_value_set(label->uses, (const char *)iri->bytes, catalog_value_new_int(number));
+	return r == 0 && number > 1 ? catalog_buffer_print(iri, "/%lld", (long long)number) : r;
 }
 
-int catalog_export_label_name(const char *base, const char *property, struct catalog_value *node)
+int catalog_export_label_name(struct catalog_export_label *label, const char *property,
+			      struct catalog_value *node)
 {
-	struct catalog_buffer name = {0}, iri = {0};
+	struct catalog_buffer words = {0}, iri = {0};
 	bool is_all;
 	int r;
 
-	if (base == NULL || catalog_value_type(node) != CATALOG_VALUE_MAP ||
+	if (label->base == NULL || catalog_value_type(node) != CATALOG_VALUE_MAP ||
 	    catalog_value_get(node, "@id") != NULL || catalog_value_get(node, "@value") != NULL ||
 	    catalog_value_get(node, "@list") != NULL ||
 	    !catalog_one_of_texts(property, properties, COUNT(properties)))
 		return 0;
-	r = append_words(node, &name, &is_all);
-	if (r == 0 && !is_all)
-		r = append_digest(node, &name);
+	r = append_words(node, &words, &is_all);
 	if (r == 0 && is_all && strcmp(property, "dcat:theme") == 0)
-		r = catalog_buffer_print(&iri, THEMES);
+		r = catalog_buffer_print(&iri, THEMES "%.*s", (int)words.len,
+					 (const char *)words.bytes);
 	else if (r == 0)
-		r = catalog_buffer_print(&iri, "%.*s#%s-", (int)strcspn(base, "#"), base,
-					 strchr(property, ':') + 1);
-	if (r == 0)
-		r = catalog_buffer_append(&iri, name.bytes, name.len);
+		r = append_fragment(label, property, &words, &iri);
 	if (r == 0)
 		r = catalog_value_set(node, "@id",
 				      catalog_value_new_string_n((const char *)iri.bytes, iri.len));
-	catalog_buffer_close(&name);
+	catalog_buffer_close(&words);
 	catalog_buffer_close(&iri);
 	return r == 0 ? 0 : -ENOMEM;
 }

@@ -8,8 +8,14 @@
 
 #include "catalog/base/value.h"
 
+struct catalog_export_label {
+	const char *base;           /* the IRI of the outermost node; NULL: no node gets one */
+	struct catalog_value *uses; /* a map from each IRI given so far to its number of uses */
+};
+
 /* Set the "@id" of node, the object of property, if it needs one.  A theme gets the same IRI in
- * all datasets; other nodes get a fragment of base, which may be NULL.  Returns 0, -ENOMEM. */
-int catalog_export_label_name(const char *base, const char *property, struct catalog_value *node);
+ * all datasets; any other node gets its own fragment of the base.  Returns 0, -ENOMEM. */
+int catalog_export_label_name(struct catalog_export_label *label, const char *property,
+			      struct catalog_value *node);
 
 #endif

@@ -12,6 +12,7 @@
 struct catalog_export_make {
 	const struct catalog_export_item *item; /* may be NULL where nothing asks for it */
 	const char *tag; /* the language of text, where a format has one of each; may be NULL */
+	struct catalog_export_label *label; /* for shapes only; see catalog/export/label.h */
 	int error;       /* 0, -ENOMEM; then every function does nothing */
 };
 

@@ -424,7 +424,7 @@ static struct catalog_value *make_property(struct catalog_export_make *maker, co
 	/* The list is ours. */
 	for (size_t i = 0; i < catalog_value_count(all) && maker->error == 0; i++)
 		maker->error = catalog_export_label_name(
-			maker->item->uri, name,
+			maker->label, name,
 			(struct catalog_value *)(uintptr_t)catalog_value_at(all, i, NULL));
 	if (catalog_value_count(all) > 1)
 		return all;
@@ -535,11 +535,15 @@ static struct catalog_value *make_node(struct catalog_export_make *maker,
 int catalog_export_shape_make(const struct catalog_value *node, const char *class,
 			      struct catalog_value **ret_node)
 {
-	const struct catalog_export_item item = {
-		.uri = catalog_value_text(catalog_value_get(node, "@id"))};
-	struct catalog_export_make maker = {.item = &item};
-	struct catalog_value *made = make_node(&maker, node, class);
+	struct catalog_export_label label = {catalog_value_text(catalog_value_get(node, "@id")),
+					     catalog_value_new_map()};
+	struct catalog_export_make maker = {.label = &label};
+	struct catalog_value *made;
 
+	if (label.uses == NULL)
+		return -ENOMEM;
+	made = make_node(&maker, node, class);
+	catalog_value_free(label.uses);
 	if (maker.error < 0) {
 		catalog_value_free(made);
 		return maker.error;
