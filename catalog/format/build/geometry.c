@@ -22,6 +22,10 @@
 struct growing {
 	struct catalog_reader_geometry geometry;
 	bool has_points;
+	/* For a geometry that is split at the 180th meridian (RFC 7946 section 3.1.9): */
+	double inner[2]; /* the first numbers nearest to 0 below and above it */
+	double last;     /* that of the previous point of this ring; 0 at its start */
+	bool crosses_zero;
 };
 
 static void add_point(struct growing *growing, double x, double y)
@@ -34,6 +38,10 @@ static void add_point(struct growing *growing, double x, double y)
 		to->max[i] = growing->has_points ? fmax(to->max[i], point[i]) : point[i];
 	}
 	growing->has_points = true;
+	if (growing->inner[x > 0] == 0 || fabs(x) < fabs(growing->inner[x > 0]))
+		growing->inner[x > 0] = x;
+	growing->crosses_zero = growing->crosses_zero || x == 0 || x * growing->last < 0;
+	growing->last = x;
 }
 
 /* A box from west to east, which may cross the 180th meridian. */
@@ -123,6 +131,7 @@ static void add_coordinates(struct growing *growing, const struct catalog_value 
 			  catalog_value_double(catalog_value_at(value, 1, NULL)));
 		return;
 	}
+	growing->last = 0;
 	for (size_t i = 0; i < count; i++)
 		add_coordinates(growing, catalog_value_at(value, i, NULL));
 }
@@ -289,6 +298,8 @@ static void read_wkt(const char *text, struct growing *growing)
 			return;
 		add_point(growing, x, y);
 		text += strcspn(text, "(),");
+		if (*text == ')')
+			growing->last = 0;
 	}
 }
 
@@ -482,6 +493,11 @@ int catalog_reader_geometry_read(const struct catalog_value *value,
 	if (!growing.has_points)
 		return -EBADMSG;
 	*ret_geometry = growing.geometry;
+	if (ret_geometry->min[0] == -180 && ret_geometry->max[0] == 180 && !growing.crosses_zero &&
+	    growing.inner[0] > -180 && growing.inner[0] < 0 && growing.inner[1] < 180) {
+		ret_geometry->min[0] = growing.inner[1];
+		ret_geometry->max[0] = growing.inner[0];
+	}
 	return 0;
 }
 

@@ -14,25 +14,50 @@
 #include "catalog/base/utf8.h"
 #include "catalog/vocabulary/reader_country.h"
 
+#define SMALL_DEGREES 20
+#define POLAR_DEGREES 75
+
 static void check(struct catalog_reader_build *build, int r)
 {
 	if (r == -ENOMEM)
 		build->error = r;
 }
 
-static bool set_box(struct catalog_reader_build *build, struct catalog_value *part,
-		    const struct catalog_value *value)
+static void put_box(struct catalog_reader_build *build, struct catalog_value *part,
+		    const double box[4])
 {
 	const struct catalog_reader_build_target target = {part, "", "bbox", "bbox"};
-	struct catalog_value *list;
+	struct catalog_value *list = catalog_value_new_list();
+
+	for (size_t i = 0; i < 4 && list != NULL; i++)
+		check(build, catalog_value_append(list, catalog_value_new_double(box[i])));
+	catalog_reader_build_set(build, &target, list);
+}
+
+/* Whether west and east of a small box were exchanged.  Read across the 180th meridian, it would be
+ * a narrow belt around nearly the whole earth, which is plausible only near a pole or for a global
+ * grid that starts at Greenwich. */
+static bool is_reversed(const double box[4])
+{
+	return box[0] > box[2] && box[0] - box[2] <= SMALL_DEGREES &&
+	       box[3] - box[1] <= SMALL_DEGREES && box[1] > -POLAR_DEGREES &&
+	       box[3] < POLAR_DEGREES && (box[0] > 1 || box[2] < -1);
+}
+
+static bool set_box(struct catalog_reader_build *build, struct catalog_value *part,
+		    const char *path, const struct catalog_value *value)
+{
+	const struct catalog_reader_build_target target = {part, path, "bbox", "bbox"};
 	double box[4];
 
 	if (catalog_reader_geometry_box(value, box) != 0)
 		return false;
-	list = catalog_value_new_list();
-	for (size_t i = 0; i < 4 && list != NULL; i++)
-		check(build, catalog_value_append(list, catalog_value_new_double(box[i])));
-	catalog_reader_build_set(build, &target, list);
+	if (is_reversed(box) && !build->is_exact) {
+		put_box(build, part, (double[]){box[2], box[1], box[0], box[3]});
+		catalog_reader_build_repaired(build, &target, value);
+	} else {
+		put_box(build, part, box);
+	}
 	return true;
 }
 
@@ -64,7 +89,9 @@ static void part_geometry(struct catalog_reader_build *build,
 	    catalog_utf8_is_text(text, strlen(text), true))
 		catalog_reader_build_set(build, target, catalog_value_new_string(text));
 	else {
-		(void)set_box(build, target->into, one); /* what is left of one that is too long */
+		/* What is left of one that is too long. */
+		if (catalog_value_get(target->into, "bbox") == NULL)
+			(void)set_box(build, target->into, target->path, one);
 		catalog_reader_build_repaired(build, target, value);
 	}
 	if (!catalog_reader_geometry_are_one(value))
@@ -87,9 +114,9 @@ static void part_box(struct catalog_reader_build *build,
 		return;
 	}
 	/* The four numbers themselves, or one box in several forms. */
-	is_set = set_box(build, target->into, value);
+	is_set = set_box(build, target->into, target->path, value);
 	for (size_t i = 0; !is_set && i < catalog_reader_build_count(value); i++)
-		is_set = set_box(build, target->into,
+		is_set = set_box(build, target->into, target->path,
 				 catalog_reader_geometry_value(catalog_reader_build_at(value, i)));
 	if (is_set)
 		return;
@@ -102,11 +129,27 @@ static void part_box(struct catalog_reader_build *build,
 		catalog_reader_build_repaired(build, target, value);
 }
 
+/* Extend a box to contain a shape and count the shape, unless it crosses the 180th meridian. */
+static void extend(const struct catalog_value *shape, double all[4], size_t *count)
+{
+	double box[4];
+
+	if (catalog_reader_geometry_box(shape, box) != 0 || box[0] > box[2])
+		return;
+	for (size_t i = 0; i < 4; i++)
+		if (*count == 0 || (i < 2 ? box[i] < all[i] : box[i] > all[i]))
+			all[i] = box[i];
+	++*count;
+}
+
 /* schema.org's GeoShape and GeoCoordinates. */
 static void part_shape(struct catalog_reader_build *build,
 		       const struct catalog_reader_build_target *target,
 		       const struct catalog_value *value)
 {
+	double all[4] = {0};
+	size_t count = 0;
+
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		struct catalog_value *text = NULL;
@@ -121,7 +164,13 @@ static void part_shape(struct catalog_reader_build *build,
 		else
 			catalog_reader_part_fill(build, target->into, target->path, "bbox",
 						 part_box, text);
+		if (r == 0)
+			extend(text, all, &count);
 		catalog_value_free(text);
+	}
+	if (count > 1 && count == catalog_reader_build_count(value)) {
+		catalog_value_free(catalog_value_take(target->into, "bbox"));
+		put_box(build, target->into, all);
 	}
 }
 
@@ -183,6 +232,23 @@ static void find_country(struct catalog_reader_build *build, struct catalog_valu
 		catalog_reader_part_set_text(build, part, "", "country", country);
 }
 
+static void finish_place(struct catalog_reader_build *build, struct catalog_value *part)
+{
+	struct catalog_value *point = NULL;
+
+	find_country(build, part);
+	/* A schema.org Place may have its latitude and longitude without "geo". */
+	if (catalog_value_get(part, "geometry") == NULL &&
+	    catalog_value_get(part, "bbox") == NULL) {
+		double box[4];
+
+		check(build, catalog_reader_shape_read(catalog_value_get(part, "extra"), &point));
+		if (point != NULL && catalog_reader_geometry_box(point, box) == 0)
+			put_box(build, part, box);
+	}
+	catalog_value_free(point);
+}
+
 static void place_of_text(struct catalog_reader_build *build, struct catalog_value *part,
 			  const char *path, const struct catalog_value *value)
 {
@@ -193,7 +259,7 @@ static void place_of_text(struct catalog_reader_build *build, struct catalog_val
 		catalog_reader_part_fill(build, part, path, "geometry", part_geometry, value);
 	else if (text != NULL && strstr(text, "://") != NULL && catalog_url_check(text) == 0)
 		catalog_reader_part_set_text(build, part, path, "id", text);
-	else if (!set_box(build, part, catalog_reader_geometry_value(value)))
+	else if (!set_box(build, part, path, catalog_reader_geometry_value(value)))
 		catalog_reader_part_fill(build, part, path, "name", catalog_reader_field_title,
 					 value);
 }
@@ -216,7 +282,7 @@ static void append_wrapped(struct catalog_reader_build *build,
 CATALOG_READER_PART(places)
 {
 	static const struct catalog_reader_part_kind place = {place_rows, COUNT(place_rows),
-							      place_of_text, find_country, NULL};
+							      place_of_text, finish_place, NULL};
 	double box[4];
 
 	/* The four numbers of one box, not four places; GeoJSON, not a node. */
