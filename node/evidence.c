@@ -6,6 +6,7 @@
 #include "catalog/base/buffer.h"
 #include "catalog/base/map.h"
 #include "catalog/base/url.h"
+#include "catalog/model/address.h"
 
 static int append(struct catalog_buffer *url, const char *text)
 {
@@ -19,6 +20,15 @@ static int append_segment(struct catalog_buffer *url, const char *text)
 
 	if (r == 0)
 		url->len += catalog_url_segment(text, (char *)url->bytes + url->len);
+	return r;
+}
+
+static int append_id(struct catalog_buffer *url, const char *id)
+{
+	int r = append_segment(url, id);
+
+	if (r == 0 && catalog_address_is_ambiguous(CATALOG_ADDRESS_API, id))
+		r = append(url, CATALOG_ADDRESS_TERMINATOR);
 	return r;
 }
 
@@ -41,7 +51,7 @@ int node_evidence_set(struct catalog_value *map, const char *base, const char *m
 		return 0;
 	if ((r = append(&url, base)) == 0 && (r = append(&url, "/api/v1/listings/")) == 0 &&
 	    (r = append_segment(&url, member)) == 0 && (r = append(&url, "/")) == 0 &&
-	    (r = append_segment(&url, id)) == 0 && (r = append(&url, "/receipt")) == 0)
+	    (r = append_id(&url, id)) == 0 && (r = append(&url, "/receipt")) == 0)
 		r = set_url(map, "receipt", &url);
 	if (r == 0 && (r = append(&url, base)) == 0 && (r = append(&url, "/log/")) == 0 &&
 	    (r = append_segment(&url, member)) == 0)

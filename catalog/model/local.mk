@@ -4,6 +4,7 @@ libbase_a_SOURCES += \
 	%D%/exact.c %D%/exact.h \
 	%D%/id.c %D%/id.h \
 	%D%/listing.c %D%/listing.h \
+	%D%/address.c %D%/address.h \
 	%D%/name.c %D%/name.h \
 	%D%/property.c %D%/property.h
 

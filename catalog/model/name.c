@@ -10,6 +10,7 @@
 
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
+#include "catalog/model/address.h"
 
 #define SCHEME    "urn:fedcat:"
 #define SLUG_KEPT 91 /* characters of a slug that a hash follows */
@@ -158,7 +159,7 @@ int catalog_name_iri(const char *base, const char *member, const char *id,
 	assert(strlen(id) <= CATALOG_ID_BYTES_MAX);
 	if (base[0] == '\0')
 		return catalog_buffer_append(iri, name->urn, strlen(name->urn) + 1);
-	(void)catalog_url_segment(id, segment); /* it fits */
+	(void)catalog_address_segment(CATALOG_ADDRESS_IRI, id, segment);
 	return catalog_buffer_print(iri, "%s/dataset/%s/%s%c", base, member, segment, '\0');
 }
 

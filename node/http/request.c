@@ -8,6 +8,7 @@
 #include <strings.h>
 
 #include "catalog/base/utf8.h"
+#include "catalog/model/address.h"
 #include "node/http/route.h"
 
 /* --- the target ------------------------------------------------------------------------- */
@@ -170,11 +171,15 @@ static int read_path(const struct node_http_routes *routes, const char *path, si
 		assert(false); /* it was found by it */
 	if (request->route == NULL)
 		return node_error_set(ret_error, -ENOENT, NODE_HTTP_REQUEST_NO_PATH);
-	for (size_t k = 0; k < 2; k++)
-		if (names[k].len > 0 && decode((const char *)names[k].bytes, names[k].len,
-					       PLUS_IS_PLUS, at, places[k]) != 0)
+	for (size_t k = 0; k < 2 && names[k].len > 0; k++) {
+		char *decoded = *at;
+
+		if (decode((const char *)names[k].bytes, names[k].len, PLUS_IS_PLUS, at,
+			   places[k]) != 0)
 			return node_error_set(ret_error, -EBADMSG,
 					      "the path is not valid percent-encoded UTF-8");
+		catalog_address_trim(decoded);
+	}
 	return 0;
 }
 

@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/model/address.h"
 #include "catalog/model/id.h"
-#include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "node/evidence.h"
 
@@ -81,7 +81,7 @@ void node_mcp_response_links(struct catalog_value **fields, const struct node_mc
 		r = catalog_buffer_print(&base, "%s%c", mcp->base, '\0');
 	}
 	if (r == 0 && base.bytes[0] != '\0') {
-		(void)catalog_url_segment(id, segment); /* it fits */
+		(void)catalog_address_segment(CATALOG_ADDRESS_PAGE, id, segment);
 		r = catalog_buffer_print(&page, "%s/listing/%s/%s%c", base.bytes, member, segment,
 					 '\0');
 		if (r == 0)

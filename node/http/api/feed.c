@@ -6,6 +6,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/address.h"
 #include "node/html.h"
 
 #define EPOCH "1970-01-01T00:00:00Z" /* of a feed of a catalogue that is empty */
@@ -58,6 +59,8 @@ static void write_listing_target(struct node_html *out, const struct catalog_val
 	node_html_segment(out, catalog_value_get_text(item, "member"));
 	node_html_raw(out, "/");
 	node_html_segment(out, catalog_value_get_text(item, "id"));
+	if (catalog_address_is_ambiguous(CATALOG_ADDRESS_PAGE, catalog_value_get_text(item, "id")))
+		node_html_raw(out, CATALOG_ADDRESS_TERMINATOR);
 }
 
 /* --- Atom --------------------------------------------------------------------------------- */

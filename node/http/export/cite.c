@@ -24,9 +24,11 @@ int node_http_cite_listing(struct node_http_context *context, struct node_http_r
 
 	if (r != 0)
 		return r;
-	r = catalog_export_cite_write(style, &item.item, &reply->body);
+	r = node_http_item_redirect(context, &item, reply);
+	if (r == 0)
+		r = catalog_export_cite_write(style, &item.item, &reply->body);
 	node_http_item_close(&item);
-	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+	return r >= 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
 /* --- unAPI --------------------------------------------------------------------------------- */
@@ -115,8 +117,12 @@ int node_http_cite_croissant(struct node_http_context *context, struct node_http
 
 	if (r != 0)
 		return r;
-	r = catalog_export_croissant_make(&item.item, &node);
+	r = node_http_item_redirect(context, &item, reply);
+	if (r == 0)
+		r = catalog_export_croissant_make(&item.item, &node);
 	node_http_item_close(&item);
+	if (r == 1)
+		return 0;
 	if (r == 0)
 		r = node_http_reply_json(reply, node);
 	reply->type = node_http_request_full_type(context->form); /* which is JSON, too */

@@ -5,11 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/model/address.h"
 #include "catalog/model/listing.h"
-#include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/evidence.h"
 #include "node/http/api/api.h"
+#include "node/http/send.h"
 
 /* Give the item its names and links; its listing is there. */
 static int name_it(const struct node_http_item_place *place, const struct catalog_member *member,
@@ -19,7 +20,7 @@ static int name_it(const struct node_http_item_place *place, const struct catalo
 	int r;
 
 	catalog_name_of(catalog_charter_federation(place->charter), member->name, id, &item->name);
-	(void)catalog_url_segment(id, segment); /* it fits */
+	(void)catalog_address_segment(CATALOG_ADDRESS_PAGE, id, segment);
 	item->links = catalog_value_new_map();
 	r = item->links == NULL ? -ENOMEM : 0;
 	if (r == 0)
@@ -158,6 +159,38 @@ int node_http_item_find(struct node_http_context *context, struct node_http_item
 		r = node_error_set(ret_error, r, "out of memory");
 	catalog_value_free(show);
 	return r;
+}
+
+int node_http_item_redirect(struct node_http_context *context, const struct node_http_item *item,
+			    struct node_http_reply *reply)
+{
+	static const enum node_http_request_form forms[] = {
+		NODE_HTTP_REQUEST_HTML, NODE_HTTP_REQUEST_TURTLE, NODE_HTTP_REQUEST_RDFXML,
+		NODE_HTTP_REQUEST_JSONLD};
+	char segment[CATALOG_ADDRESS_SEGMENT_BYTES];
+	struct catalog_buffer target = {0};
+	bool prefers_other = false;
+	const char *accept;
+	unsigned weight;
+	int r;
+
+	if (strcmp(item->item.id, context->request->id) == 0)
+		return 0;
+	reply->chosen = true;
+	accept = node_http_send_header(context->connection, "Accept");
+	weight = node_http_request_weight(accept, node_http_request_type(context->form));
+	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)
+		prefers_other |=
+			node_http_request_weight(accept, node_http_request_type(forms[i])) > weight;
+	if (!prefers_other)
+		return 0;
+	r = catalog_buffer_print(
+		&target, "%s/dataset/%s/%s%c", context->base, item->item.member,
+		catalog_address_segment(CATALOG_ADDRESS_IRI, item->item.id, segment), '\0');
+	if (r == 0)
+		r = node_http_reply_redirect(reply, (const char *)target.bytes);
+	catalog_buffer_close(&target);
+	return r == 0 ? 1 : r;
 }
 
 void node_http_item_close(struct node_http_item *item)

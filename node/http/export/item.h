@@ -44,6 +44,12 @@ int node_http_item_find(struct node_http_context *context, struct node_http_item
 int node_http_item_of(struct node_http_context *context, const struct catalog_value *show,
 		      struct node_http_item *ret_item);
 
+/* If node_http_item_find() took the route's suffix as part of the id, and the client prefers
+ * another format than that suffix names, redirect to the listing's IRI.  Returns 1 after a
+ * redirect, 0 if none is needed, -E2BIG, -ENOMEM. */
+int node_http_item_redirect(struct node_http_context *context, const struct node_http_item *item,
+			    struct node_http_reply *reply);
+
 void node_http_item_close(struct node_http_item *item);
 
 #endif

@@ -7,7 +7,7 @@
 #include <stdlib.h>
 
 #include "catalog/export/xml.h"
-#include "catalog/base/url.h"
+#include "catalog/model/address.h"
 #include "node/http/export/item.h"
 
 #define NAMESPACE "http://www.sitemaps.org/schemas/sitemap/0.9"
@@ -74,7 +74,7 @@ static int write_address(struct node_http_context *context, const struct catalog
 
 	if (member == NULL || arrival->is_hidden || arrival->entry.kind != CATALOG_ENTRY_PUT)
 		return 0;
-	(void)catalog_url_segment(arrival->entry.id, segment); /* it fits */
+	(void)catalog_address_segment(CATALOG_ADDRESS_PAGE, arrival->entry.id, segment);
 	catalog_date_from_seconds(arrival->time_s, date);
 	xml->error = catalog_buffer_print(&url, "%s/listing/%s/%s%c", address_of(context),
 					  member->name, segment, '\0');

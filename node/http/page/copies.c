@@ -86,6 +86,8 @@ void node_page_copies_add(struct node_page *page, struct node_view *view,
 
 		view = node_view_map(list, NULL);
 		node_view_copy(view, copy, "member member_title id title");
+		node_page_terminator(view, CATALOG_ADDRESS_PAGE,
+				     catalog_value_get_text(copy, "id"));
 		node_page_lang(view, catalog_value_get_text(copy, "title_lang"));
 		add_same_title(page, view,
 			       catalog_value_get(node_page_copies_get(hits, copy), "like"));

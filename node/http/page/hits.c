@@ -44,6 +44,7 @@ static struct node_view *add_title(struct node_page *page, struct node_view *lis
 	struct node_view *view = node_view_map(list, NULL);
 
 	node_view_copy(view, hit, "member id");
+	node_page_terminator(view, CATALOG_ADDRESS_PAGE, catalog_value_get_text(hit, "id"));
 	node_view_text(view, "title", title[0] != '\0' ? title : catalog_value_get_text(hit, "id"));
 	node_page_lang(view, catalog_value_get_text(hit, "title_lang"));
 	add_origin(page, view, hit);

@@ -95,6 +95,7 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 
 	node_page_member(page, view, "owner", catalog_value_get_text(member, "name"));
 	node_view_copy(view, show, "id verified");
+	node_page_terminator(view, CATALOG_ADDRESS_API, catalog_value_get_text(show, "id"));
 	node_view_text(view, "member", catalog_value_get_text(member, "title"));
 	node_view_time(view, "date", NODE_VIEW_DATE,
 		       catalog_value_get_text(catalog_value_get(show, "entry"), "time"));

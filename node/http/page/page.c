@@ -189,6 +189,11 @@ void node_page_reference(struct node_view *parent, const char *member, const cha
 	node_page_take(parent, "reference", &text, path.failed);
 }
 
+void node_page_terminator(struct node_view *parent, enum catalog_address_kind kind, const char *id)
+{
+	node_view_text(parent, "terminator", catalog_address_is_ambiguous(kind, id) ? " " : "");
+}
+
 const char *node_page_parameter(const struct node_page *page, const char *name)
 {
 	const char *value = page->search != NULL ? node_http_search_get(page->search, name) : NULL;

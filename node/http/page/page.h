@@ -13,6 +13,7 @@
 
 #include "catalog/ledger/charter/charter.h"
 #include "catalog/base/value.h"
+#include "catalog/model/address.h"
 #include "node/html.h"
 #include "node/http/page/locale.h"
 #include "node/http/page/highlight.h"
@@ -110,6 +111,9 @@ void node_page_target(const struct node_page *page, struct node_view *parent, co
 
 /* "reference": a listing's identifier for reference managers (node/http/export/cite.h). */
 void node_page_reference(struct node_view *parent, const char *member, const char *id);
+
+/* Add "terminator", which follows the id in the path of a link (catalog/model/address.h). */
+void node_page_terminator(struct node_view *parent, enum catalog_address_kind kind, const char *id);
 
 /* A text that was written into buffer with the result r.  Closes buffer. */
 void node_page_take(struct node_view *parent, const char *key, struct catalog_buffer *buffer,

@@ -6,6 +6,7 @@
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/text/email.h"
+#include "catalog/model/address.h"
 
 /* Mail programs cut long URLs, and each byte can take three characters. */
 #define TITLE_BYTES_MAX 150
@@ -68,11 +69,11 @@ static int write_body(const struct node_listing_answers *answers, const char *ti
 	const char *member =
 		catalog_value_get_text(catalog_value_get(answers->show, "member"), "name");
 	const char *id = catalog_value_get_text(answers->show, "id");
-	int r = catalog_buffer_print(body, "%s\r\n%s/%s\r\n%s/listing/%s/", title, member, id,
-				     answers->base != NULL ? answers->base : "", member);
+	char segment[CATALOG_ADDRESS_SEGMENT_BYTES];
+	int r = catalog_buffer_print(body, "%s\r\n%s/%s\r\n%s/listing/%s/%s", title, member, id,
+				     answers->base != NULL ? answers->base : "", member,
+				     catalog_address_segment(CATALOG_ADDRESS_PAGE, id, segment));
 
-	if (r == 0)
-		r = encode(body, id);
 	return r == 0 ? catalog_buffer_append(body, "\r\n\r\n", sizeof "\r\n\r\n") : r;
 }
 

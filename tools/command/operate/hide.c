@@ -6,6 +6,7 @@
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/address.h"
 #include "catalog/model/name.h"
 #include "node/http/export/stamp.h"
 #include "tools/command/output.h"
@@ -31,6 +32,9 @@ static bool url_to_urn(const struct catalog_hash *federation, const char *url,
 	if (found < COUNT(slashes) || (strncmp(slashes[2], "/listing/", strlen("/listing/")) != 0 &&
 				       strncmp(slashes[2], "/dataset/", strlen("/dataset/")) != 0))
 		return false;
+	len = strlen(CATALOG_ADDRESS_TERMINATOR);
+	if (strncmp(end - len, CATALOG_ADDRESS_TERMINATOR, len) == 0)
+		end -= len;
 	catalog_name_member(federation, "", ret_urn);
 	len = strlen(ret_urn);
 	added = snprintf(ret_urn + len, CATALOG_NAME_URN_BYTES - len, "%.*s:%.*s",

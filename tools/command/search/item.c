@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/model/address.h"
 #include "catalog/model/id.h"
 #include "catalog/base/value_get.h"
 
@@ -36,6 +37,7 @@ int tools_item_read(const struct catalog_value *status, const struct catalog_val
 	const char *id = catalog_value_text(catalog_value_get(said, "id"));
 	const char *time = catalog_value_text(catalog_value_get(said, "time"));
 	struct catalog_export_item *item = &ret_item->item;
+	char segment[CATALOG_ADDRESS_SEGMENT_BYTES];
 	struct catalog_buffer base = {0};
 	struct catalog_hash federation;
 	int r;
@@ -67,8 +69,8 @@ int tools_item_read(const struct catalog_value *status, const struct catalog_val
 		r = catalog_name_iri((const char *)base.bytes, member, id, &ret_item->name,
 				     &ret_item->iri);
 	if (r == 0 && base.bytes[0] != '\0')
-		r = catalog_buffer_print(&ret_item->page, "%s/listing/%s%c", base.bytes,
-					 strstr((const char *)ret_item->iri.bytes, "/dataset/") + 9,
+		r = catalog_buffer_print(&ret_item->page, "%s/listing/%s/%s%c", base.bytes, member,
+					 catalog_address_segment(CATALOG_ADDRESS_PAGE, id, segment),
 					 '\0');
 	catalog_buffer_close(&base);
 	if (r < 0) {

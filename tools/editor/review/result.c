@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/model/address.h"
 #include "tools/editor/http/paging.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/page.h"
@@ -29,6 +30,8 @@ static void add_public_url(struct node_view *view, const char *site, const char 
 	node_html_segment(&url, member);
 	node_html_raw(&url, "/");
 	node_html_segment(&url, id);
+	if (catalog_address_is_ambiguous(CATALOG_ADDRESS_PAGE, id))
+		node_html_raw(&url, CATALOG_ADDRESS_TERMINATOR);
 	node_page_take(view, "public_url", &text, url.failed);
 }
 
