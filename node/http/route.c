@@ -8,6 +8,16 @@
 
 /* --- paths -------------------------------------------------------------------------------- */
 
+/* Whether a path begins with the slug or UUID of a listing rather than the name of a member. */
+static bool is_package(const char *path, size_t len)
+{
+	const char *slash = memchr(path, '/', len);
+
+	len = slash != NULL ? (size_t)(slash - path) : len;
+	return memchr(path, '_', len) != NULL || (len == 36 && path[8] == '-' && path[13] == '-' &&
+						  path[18] == '-' && path[23] == '-');
+}
+
 bool node_http_route_fits(const char *template, const char *path, size_t len,
 			  struct catalog_span ret_names[2])
 {
@@ -24,6 +34,8 @@ bool node_http_route_fits(const char *template, const char *path, size_t len,
 		if (*template == '\0')
 			break;
 		is_rest = strncmp(template, "{id}", 4) == 0 || strncmp(template, "{path}", 6) == 0;
+		if (strncmp(template, "{package}", 9) == 0 && !is_package(path, len))
+			return false;
 		assert(count < 2);
 		template += strcspn(template, "}") + 1;
 		if (is_rest) /* an id may hold anything, a slash as it is, too */

@@ -5,9 +5,12 @@
                                page after page until one is empty, as ckanext-harvest and ckanapi do; COMMAND is
                                run after each page.  Prints the names in the order in which they came
   ckan.py refuse URL           what is wrong, and how clients are told
+  ckan.py pages URL            the addresses of CKAN's web pages
+  ckan.py tags URL             all tags, however rare
 
 Only the standard library: what a client adds to that is known from reading it.
 """
+import http.client
 import json
 import subprocess
 import sys
@@ -122,6 +125,20 @@ def refuse(base):
         ("package_search", {"colour": "blue"}, 400, "Search Query Error", "message"),
         ("package_search", {"q": "title:(rice"}, 409, "Search Error", "message"),
         ("package_search", {"q": "{!lucene}rice"}, 409, "Search Error", "message"),
+        ("package_search", {"fq": "colour:blue"}, 409, "Search Error", "message"),
+        ("package_search", {"fq": "-extras_colour:*"}, 409, "Search Error", "message"),
+        ("package_search", {"fq": "title:[a TO b]"}, 409, "Search Error", "message"),
+        ("package_search", {"fq": "num_tags:many"}, 409, "Search Error", "message"),
+        ("package_search", {"ext_bbox": "1,2,3"}, 409, "Search Error", "message"),
+        ("package_search", {"ext_startdate": "2020-01-01"}, 400, "Search Query Error", "message"),
+        ("package_search", {"facet.field": "colour"}, 400, "Search Query Error", "message"),
+        ("package_search", {"fl": "name,colour"}, 400, "Search Query Error", "message"),
+        ("package_search", {"sort": "colour asc"}, 400, "Search Query Error", "message"),
+        ("package_search", {"sort": "name upwards"}, 400, "Search Query Error", "message"),
+        ("package_search", {"q.op": "OR"}, 400, "Search Query Error", "message"),
+        ("organization_list", {"sort": "colour"}, 409, "Validation Error", "sort"),
+        ("resource_search", {"query": "url:a", "order_by": "colour"}, 409, "Validation Error", "order_by"),
+        ("tag_show", {"id": "rice", "vocabulary_id": "crops"}, 404, "Not Found Error", "message"),
         ("package_create", {"name": "mine"}, 403, "Authorization Error", "message"),
         ("organization_show", {"id": "nobody"}, 404, "Not Found Error", "message"),
         ("help_show", {"name": "package_dance"}, 404, "Not Found Error", "message"),
@@ -151,9 +168,67 @@ def refuse(base):
     print("what is wrong is refused as CKAN does")
 
 
+def follow(base: str, target: str) -> tuple[int, str, str]:
+    """Returns the status, the last address and the body.  Only redirects to the node are followed."""
+    connection = http.client.HTTPConnection(base.removeprefix("http://"), timeout=60)
+    connection.request("GET", target)
+    reply = connection.getresponse()
+    body, location = reply.read().decode(), reply.getheader("Location", "")
+    connection.close()
+    if location.startswith(base + "/"):
+        return follow(base, location.removeprefix(base))
+    return reply.status, location or target, body
+
+
+def pages(base: str) -> None:
+    rice = result(base, "package_show", {"id": "nbs_rice-2024"})
+    name, file, page = rice["name"], rice["resources"][0], "/listing/nbs/rice-2024"
+    for target, expected in {
+        f"/dataset/{name}/resource/{file['id']}": page,
+        f"/dataset/{rice['id']}/resource/{file['id']}/": page,
+        "/dataset/?q=rice&_tags_limit=0&page=1&sort=metadata_modified+desc": "/?q=rice&sort=entry&offset=0",
+        "/dataset?tags=rice&res_format=CSV&res_format=XLS": "/?q=format%3A%22XLS%22&keyword=rice&format=CSV",
+        "/dataset?license_id=cc-by&ext_bbox=30,0,45,1": "/?licence=cc-by&bbox=30%2C0%2C45%2C1",
+        "/group/agri": "/?theme=agri",
+        f"/group/{rice['groups'][0]['id']}?q=rice": "/?q=rice&theme=agri",
+        "/tag/rice": "/?keyword=rice",
+        "/organization/nbs?q=rice": "/?q=rice&member=nbs",
+        **{one: one for one in (f"/dataset/{name}.{suffix}" for suffix in ("ttl", "n3", "rdf", "xml", "jsonld"))},
+    }.items():
+        status, last, body = follow(base, target)
+        assert (status, last) == (200, expected) and "Rice yield" in body, (target, status, last)
+    assert follow(base, "/organization")[:2] == (200, "/members")
+    assert follow(base, f"/organization/about/{rice['owner_org']}")[:2] == (200, "/members/nbs")
+    assert follow(base, f"/dataset/{name}/resource/{file['id']}/download/a.json")[:2] == (303, file["url"])
+    for target, status in ((f"/dataset/{name}/resource/{rice['id']}", 404), ("/group/none", 404),
+                           ("/dataset/nbs_none.ttl", 404), ("/dataset?colour=blue", 400),
+                           ("/dataset?sort=name+asc", 400), ("/catalog.nt?page=0", 400)):
+        assert follow(base, target)[0] == status, target
+    for query, counts in ("", [2, 2, 1, 0]), ("&member=nbs", [2, 2, 0]), ("&country=KE", [2, 2, 1, 0]):
+        bodies = [follow(base, f"/catalog.nt?limit=2&page={n + 1}{query}")[2] for n in range(len(counts))]
+        found = [[line for line in body.splitlines() if line.endswith("dcat#Dataset> .")] for body in bodies]
+        assert [len(one) for one in found] == counts and len(set(sum(found, []))) == sum(counts), (query, found)
+
+
+def tags(base: str) -> None:
+    datasets = result(base, "package_search", {"rows": 1000})["results"]
+    names = [tag["name"] for dataset in datasets for tag in dataset["tags"]]
+    assert len(set(names)) > 1200 and sorted(result(base, "tag_list")) == sorted(set(names))
+    facet = result(base, "package_search", {"facet.field": ["tags"], "facet.limit": -1})["facets"]["tags"]
+    assert facet == {name: names.count(name) for name in names}
+    tag = result(base, "package_show", {"id": "nbs_rare"})["tags"][0]
+    assert tag == result(base, "tag_show", {"id": tag["id"]}) == result(base, "tag_show", {"id": "ZÉBU CATTLE"})
+    assert result(base, "tag_search", {"query": ["ZÉB", "catt"]}) == {"count": 1, "results": [tag]}
+    assert result(base, "tag_autocomplete", {"q": "word11", "offset": 98, "limit": 1}) == ["word1198"]
+    for name, expected in (tag["name"], ["nbs_rare"]), ("word1199", ["nbs_tags-3", "nbs_tags-7"]):
+        shown = result(base, "tag_show", {"id": name, "include_datasets": True})
+        assert sorted(dataset["name"] for dataset in shown["packages"]) == expected, name
+    assert result(base, "package_search", {"fq": "tags:zéb*"})["count"] == 1
+
+
 if __name__ == "__main__":
     what, url, *rest = sys.argv[1:]
     if what == "harvest":
         harvest(url, int(rest[0]), rest[1:])
     else:
-        {"check": check, "refuse": refuse}[what](url)
+        {"check": check, "refuse": refuse, "pages": pages, "tags": tags}[what](url)

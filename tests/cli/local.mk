@@ -1,5 +1,6 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
+EXTRA_DIST += %D%/addresses.py
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 EXTRA_DIST += %D%/results_page.py %D%/relay.py %D%/recovery.mjs
@@ -10,6 +11,7 @@ CLI_TESTS = \
 	%D%/test_alerts.sh \
 	%D%/test_alone.sh \
 	%D%/test_audit.sh \
+	%D%/test_addresses.sh \
 	%D%/test_auditor.sh \
 	%D%/test_ckan.sh \
 	%D%/test_backup.sh \

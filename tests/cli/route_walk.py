@@ -27,7 +27,8 @@ DETAILS = "vexmoor"  # in the member's details
 CURRENT, WITHDRAWN = "case-17", "case-18"
 
 # No value contains the marker, because responses repeat their request.
-PLACEHOLDERS = {"member": ["nbs"], "id": [CURRENT, WITHDRAWN, "open-1"], "number": ["1"], "name": ["nbs_case-17"]}
+PLACEHOLDERS = {"member": ["nbs"], "id": [CURRENT, WITHDRAWN, "open-1"], "number": ["1"], "name": ["nbs_case-17"],
+                "package": ["nbs_case-17"], "group": ["agri"], "tag": ["glacier"]}
 PARAMETERS = {
     "q": ["glacier", "zorb", "zorb*", "zorblaty", "glacier zor"],
     "member": ["nbs"], "lang": ["fr"], "country": ["KE"], "facets": ["all"], "sort": ["modified", "entry"],
@@ -155,7 +156,8 @@ def ckan_queries(node: Node, srcdir: str) -> Iterator[tuple[str, dict[str, str]]
     queries = [{"id": one, **whole} for one in
                (package["name"], package["id"], package["resources"][0]["id"], "nbs", "agri", "glacier")]
     queries += [{"q": "zorb"}, {"query": "zorb"}, {"query": "url:example"}, {"facet.field": facets},
-                {"sort": "title_string asc", "start": "1"}, {"q": "res_url:*"}]
+                {"sort": "title_string asc", "start": "1"}, {"q": "res_url:*"}, {"fl": "*"},
+                {"q": "tags:zorb*"}, {"q": "res_name:zorb*"}, {"ext_bbox": "-180,-90,180,90"}]
     for action, handler in actions:
         for query in [{}] + (queries if handler.startswith("node_") else []):
             yield action, query
@@ -187,6 +189,7 @@ def list_requests(node: Node, table: str, srcdir: str) -> list[Request]:
     size = node.get("/log/nbs/checkpoint").body.decode().split("\n")[1]
     tiles = [f"tile/{kind}/000.p/{width}" for kind in ("0", "entries") for width in ("1", size)]
     placeholders = {**PLACEHOLDERS, "path": tiles}
+    resource = node.json("/api/3/action/package_show?id=nbs_case-17")["result"]["resources"][0]["id"]
     requests = list(mcp_requests(node))
     for line in Path(table).read_text().splitlines():
         route, method, parameters, *types = line.split("\t")
@@ -198,6 +201,7 @@ def list_requests(node: Node, table: str, srcdir: str) -> list[Request]:
             continue
         assert method == "GET" or route in ("/mcp", "/oai"), f"{route}: the walk has no body to post"
         names = re.findall(r"{(\w+)}", route)
+        placeholders["path"] = [resource, resource + "/download"] if "package" in names else tiles
         assert set(names) <= set(placeholders), f"{route}: add its placeholders to PLACEHOLDERS"
         queries = queries_of(node, route, parameters.split())
         for values in itertools.product(*(placeholders[name] for name in names)):

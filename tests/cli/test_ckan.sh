@@ -93,7 +93,19 @@ finds 'fq=state:deleted' 0
 finds 'fq=num_tags:%7B2+TO+*%5D' $rice
 finds 'fq=num_resources:4' $rice
 finds "fq=num_resources:%5B*+TO+2%5D+name:$rice" 0
-finds 'fq=colour:blue' 0
+finds 'fq=res_name:table+maintainer:%22data+desk%22+maintainer_email:data@nbs.example.org' $rice
+finds 'fq=res_name:tab' 0
+finds 'fq=res_name:tab*+author:bureau+license_title:CC*+res_type:file' $rice
+finds 'fq=url:%22https://nbs.example.org/rice%22+title_string:%22Rice+yield%22+title_ngram:iel' $rice
+finds 'fq=title_string:Rice' 0
+finds 'fq=-notes:*&q=rice' $prices
+finds 'fq=tags:%5Bw+TO+x%5D' $wheat
+finds 'fq=groups:*&sort=name+asc' $wheat $rice
+finds 'ext_bbox=30,-10,45,10' $rice
+finds 'ext_bbox=390,-10,405,10' $rice
+finds 'ext_bbox=-400,-90,400,90' $rice
+finds 'ext_bbox=170,-10,-170,10' 0
+finds 'ext_bbox=&ext_prev_extent=1,2,3,4&q=wheat' $wheat
 finds 'rows=0&q=*:*' 5
 finds 'start=1000' 5
 id=$(get uni "/api/3/action/package_show?id=$rice" | jq -r .result.id)
@@ -104,6 +116,15 @@ get uni '/api/3/action/package_search?rows=0&facet.field=%5B%22organization%22,%
 	jq -e '.result | .facets == {organization: {nbs: 4, uni: 1}, groups: {agri: 1, heal: 1}} and
 		.search_facets.organization.items == [{name: "uni", display_name: "Institute uni", count: 1},
 			{name: "nbs", display_name: "Institute nbs", count: 4}]' >/dev/null || fail "no facets"
+get uni "/api/3/action/package_search?fq=name:$rice&fl=tags,organization,groups,res_format,extras_issued,version" |
+	jq -e '.result.results[0] | .res_format |= .[0] | . == {tags: ["rice", "R D", "farmer s choice"], organization: "nbs",
+		groups: ["agri"], res_format: "CSV", issued: "2025-03-01"}' >/dev/null || fail "fl gives other values"
+get uni '/api/3/action/package_search?qf=title&sort=views_recent+desc' | jq -e '.warnings | length == 2' >/dev/null ||
+	fail "no warnings"
+get uni '/api/3/action/package_list?ext_bbox=0,0,1,1' |
+	jq -e '(.result | length) == 5 and (.warnings[0] | contains("ext_bbox"))' >/dev/null || fail "no warning in a list"
+get uni '/api/3/action/package_search?rows=1' | jq -e 'has("warnings") | not' >/dev/null || fail "a needless warning"
+get uni '/api/3/action/resource_search?query=size:20480' | jq -e '.result.count == 1' >/dev/null || fail "no size"
 get uni '/api/3/action/organization_list?all_fields=true&sort=package_count+desc' |
 	jq -e '.result | map([.name, .package_count]) == [["nbs", 4], ["uni", 1]]' >/dev/null || fail "no organizations"
 get uni '/api/3/action/organization_show?id=uni&include_datasets=true' |
@@ -125,6 +146,8 @@ get uni '/api/3/action/site_read?callback=alert(1)' | jq -e .result >/dev/null |
 curl -sS -o /dev/null -w '%{http_code} %{redirect_url}\n' "$url/dataset/$rice" | grep -q "^303 $url/listing/nbs/rice-2024$" ||
 	fail "no way to the page"
 
+ask_as pages "$url"
+
 # A harvest while listings are withdrawn that were seen, changed that were not, and come.
 lines 1 60 | sed 's/"id": "rice/"id": "h/' >many.jsonl
 fedcat publish many.jsonl --format native --dir "$(dir nbs)" >/dev/null
@@ -145,6 +168,20 @@ comm -12 before after | comm -23 - all >missed
 [ ! -s missed ] || fail "missed, though they were there throughout: $(cat missed)"
 [ "$(comm -23 before after | wc -l)" -ge 3 ] || fail "nothing was withdrawn meanwhile"
 [ "$(sort harvested | uniq -d | wc -l)" -eq 0 ] || fail "some came twice"
+
+# More tags than the search index counts, and more on one dataset than it stores.
+python3 - >tags.jsonl <<'X'
+import json
+for n in range(8):
+    words = [f"word{300 * (n % 4) + k:04}" for k in range(300)]
+    print(json.dumps({"id": f"tags-{n}", "listing": {"title": {"en": "Tags"}, "keyword": {"en": words}}}))
+print(json.dumps({"id": "rare", "listing": {"title": {"en": "Rare"}, "keyword": {"en": ["Zébu (cattle)"]}}}))
+X
+fedcat publish tags.jsonl --format native --dir "$(dir nbs)" >/dev/null
+python3 "$srcdir/tests/cli/ckan.py" tags "http://$(address http nbs)" || fail "tags"
+fedcat hide nbs/rare --reason legal --dir "$(dir nbs)" >/dev/null
+get nbs '/api/3/action/tag_search?q=cattle' | jq -e '.result.count == 0' >/dev/null || fail "a hidden tag is listed"
+get nbs /api/3/action/package_list | jq -r '.result[]' >after
 
 # Another federation takes it all, and finds nothing new when it asks again.
 there=$(wc -l <after)

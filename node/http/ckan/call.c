@@ -136,6 +136,40 @@ struct catalog_value *node_ckan_call_list(const struct node_ckan_call *ask, cons
 	return texts;
 }
 
+struct catalog_value *node_ckan_call_words(const struct node_ckan_call *ask, const char *name)
+{
+	struct catalog_value *given = node_ckan_call_list(ask, name);
+	struct catalog_value *words = catalog_value_new_list();
+	int r = given != NULL && words != NULL ? 0 : -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(given); i++) {
+		const char *at = catalog_value_text(catalog_value_at(given, i, NULL));
+
+		for (size_t len = 1; r == 0 && len > 0; at += len) {
+			at += strspn(at, ", ");
+			len = strcspn(at, ", ");
+			if (len > 0)
+				r = catalog_value_append(words,
+							 catalog_value_new_string_n(at, len));
+		}
+	}
+	catalog_value_free(given);
+	if (r == 0)
+		return words;
+	catalog_value_free(words);
+	return NULL;
+}
+
+bool node_ckan_call_is_among(const char *name, size_t len, const char *names)
+{
+	for (size_t word; *names != '\0'; names += word + (names[word] == ' ')) {
+		word = strcspn(names, " ");
+		if (word == len && memcmp(names, name, len) == 0)
+			return true;
+	}
+	return false;
+}
+
 bool node_ckan_call_bool(const struct node_ckan_call *ask, const char *name, bool standard)
 {
 	static const char *const yes[] = {"true", "1", "yes", "on", "t", "y"};

@@ -30,6 +30,12 @@ const char *node_ckan_call_text(const struct node_ckan_call *ask, const char *na
 struct catalog_value *node_ckan_call_list(const struct node_ckan_call *ask, const char *name);
 bool node_ckan_call_bool(const struct node_ckan_call *ask, const char *name, bool standard);
 
+/* Like node_ckan_call_list(), but also split at commas and spaces. */
+struct catalog_value *node_ckan_call_words(const struct node_ckan_call *ask, const char *name);
+
+/* Whether the name of len bytes is one of names, which are separated by spaces. */
+bool node_ckan_call_is_among(const char *name, size_t len, const char *names);
+
 /* A whole number, or standard.  What is over most is most.  Returns 0, -EINVAL, and the ask is
  * refused, if it is none or below least. */
 int node_ckan_call_number(struct node_ckan_call *ask, const char *name, int64_t standard,

@@ -7,14 +7,15 @@
 #include <string.h>
 
 #include "catalog/base/json.h"
-#include "catalog/base/url.h"
 #include "catalog/ledger/log/hidden.h"
-#include "node/answer/answer.h"
 #include "node/http/ckan/call.h"
 #include "node/http/ckan/complete.h"
+#include "node/http/ckan/parameter.h"
 #include "node/http/ckan/part.h"
 #include "node/http/ckan/search.h"
 #include "node/http/ckan/site.h"
+#include "node/http/ckan/tag.h"
+#include "node/http/ckan/tag_table.h"
 #include "node/http/ckan/title.h"
 
 #define JSON_TYPE    "application/json;charset=utf-8"
@@ -42,6 +43,8 @@ int node_ckan_new(struct catalog_store *store, const struct catalog_charter *cha
 		r = node_ckan_part_new(&ckan->parts);
 	if (r == 0)
 		r = node_ckan_title_new(&ckan->titles);
+	if (r == 0)
+		r = node_ckan_tag_table_new(&ckan->tags);
 	free(founding);
 	if (r == 0)
 		*ret_ckan = ckan;
@@ -58,6 +61,7 @@ void node_ckan_free(struct node_ckan *ckan)
 	node_ckan_order_free(ckan->orders);
 	node_ckan_part_free(ckan->parts);
 	node_ckan_title_free(ckan->titles);
+	node_ckan_tag_table_free(ckan->tags);
 	(void)pthread_mutex_destroy(&ckan->scan); /* nobody holds it */
 	free(ckan);
 }
@@ -119,10 +123,10 @@ static const struct action {
 	{"group_list", node_ckan_site_groups, "List the EU data themes."},
 	{"group_show", node_ckan_site_group, "Return a theme by id or name."},
 	{"group_package_show", node_ckan_search_group, "List the datasets of a theme."},
-	{"tag_list", node_ckan_site_tags, "List the 1,000 most frequent keywords."},
-	{"tag_show", node_ckan_site_tag, "Return a keyword by id or name."},
-	{"tag_search", node_ckan_site_search_tags, "List keywords that contain a string."},
-	{"tag_autocomplete", node_ckan_site_complete_tag,
+	{"tag_list", node_ckan_tag_list, "List all keywords."},
+	{"tag_show", node_ckan_tag_show, "Return a keyword by id or name."},
+	{"tag_search", node_ckan_tag_search, "List keywords that contain a string."},
+	{"tag_autocomplete", node_ckan_tag_complete,
 	 "List the names of keywords that contain a string."},
 	{"resource_show", node_ckan_site_resource, "Return a resource by id."},
 	{"resource_search", node_ckan_site_search_resources,
@@ -306,6 +310,8 @@ static int frame(struct node_ckan_call *ask)
 	if (r == 0)
 		r = begin(ask, true, &ask->before);
 	if (r == 0)
+		r = node_ckan_parameter_warn(ask, &ask->before);
+	if (r == 0)
 		r = catalog_buffer_print(&ask->before, "\"result\":");
 	if (r == 0)
 		r = catalog_buffer_print(&ask->after, callback != NULL ? "});\n" : "}\n");
@@ -439,81 +445,4 @@ int node_ckan_status(struct node_http_context *context, struct node_http_reply *
 		r = node_http_reply_json(reply, ask.result);
 	reply->type = JSON_TYPE;
 	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
-}
-
-/* --- addresses that clients make themselves ----------------------------------------------- */
-
-static int redirect(struct node_http_context *context, const char *path, const char *member,
-		    const char *id, struct node_http_reply *reply, struct node_error *error)
-{
-	struct catalog_buffer target = {0};
-	char segment[3 * CATALOG_ID_BYTES_MAX + 1];
-	int r = 0;
-
-	if (strlen(member) > CATALOG_MEMBER_NAME_BYTES_MAX ||
-	    (id != NULL && strlen(id) > CATALOG_ID_BYTES_MAX))
-		return node_error_set(error, -ENOENT, "not found");
-	(void)catalog_url_segment(member, segment); /* it fits */
-	r = catalog_buffer_print(&target, "%s%s%s", context->base, path, segment);
-	if (r == 0 && id != NULL) {
-		(void)catalog_url_segment(id, segment); /* likewise */
-		r = catalog_buffer_print(&target, "/%s", segment);
-	}
-	if (r == 0)
-		r = catalog_buffer_append(&target, "", 1);
-	if (r == 0)
-		r = node_http_reply_redirect(reply, (const char *)target.bytes);
-	catalog_buffer_close(&target);
-	return r == 0 ? 0 : node_error_set(error, r, "URL too long");
-}
-
-/* The member and id of what CKAN calls by a name or an id. */
-static int find_listing(struct node_ckan *ckan, const char *name, const char **ret_member,
-			char ret_id[CATALOG_ID_BYTES_MAX + 1], struct node_error *error)
-{
-	struct catalog_buffer bytes = {0};
-	struct catalog_value *listing = NULL;
-	struct catalog_entry entry;
-	struct catalog_txn *txn;
-	uint32_t i;
-	int r = node_ckan_registry_begin(ckan->registry, ckan->store, ckan->charter, &txn);
-
-	if (r != 0)
-		return r;
-	r = node_ckan_registry_find(ckan->registry, txn, name, &i, error);
-	if (r == 0) {
-		const struct node_ckan_registry_row *row =
-			node_ckan_registry_row(ckan->registry, i);
-
-		*ret_member = catalog_charter_member(ckan->charter, row->log)->name;
-		r = node_answer_entry(txn, row->log, row->index, &bytes, &entry, &listing);
-	}
-	if (r == 0)
-		memcpy(ret_id, entry.id, sizeof entry.id);
-	node_ckan_registry_end(ckan->registry, txn);
-	catalog_value_free(listing);
-	catalog_buffer_close(&bytes);
-	return r;
-}
-
-int node_ckan_dataset_page(struct node_http_context *context, struct node_http_reply *reply,
-			   struct node_error *ret_error)
-{
-	const char *name = context->request->member;
-	char id[CATALOG_ID_BYTES_MAX + 1];
-	const char *member = NULL;
-	int r;
-
-	r = find_listing(node_ckan_of(context), name, &member, id, ret_error);
-	if (r == CATALOG_HIDDEN_ERROR)
-		return r;
-	if (r != 0)
-		return node_error_set(ret_error, r, "dataset \"%.100s\" not found", name);
-	return redirect(context, "/listing/", member, id, reply, ret_error);
-}
-
-int node_ckan_organization_page(struct node_http_context *context, struct node_http_reply *reply,
-				struct node_error *ret_error)
-{
-	return redirect(context, "/members/", context->request->member, NULL, reply, ret_error);
 }

@@ -23,6 +23,7 @@ struct node_ckan {
 	struct node_ckan_orders *orders;
 	struct node_ckan_parts *parts;
 	struct node_ckan_titles *titles;
+	struct node_ckan_tag_table *tags;
 	pthread_mutex_t scan; /* held by who goes through all listings */
 	int64_t founded_s;    /* when the federation was */
 };
@@ -39,7 +40,6 @@ static inline struct node_ckan *node_ckan_of(const struct node_http_context *con
 }
 
 /* Functions of the table of routes. */
-node_http_route_answer node_ckan_answer, node_ckan_version, node_ckan_status,
-	node_ckan_dataset_page, node_ckan_organization_page;
+node_http_route_answer node_ckan_answer, node_ckan_version, node_ckan_status;
 
 #endif

@@ -9,8 +9,8 @@
 #include "catalog/vocabulary/licence.h"
 #include "catalog/vocabulary/theme.h"
 #include "catalog/base/value_get.h"
-#include "node/answer/display_case.h"
 #include "node/http/ckan/match.h"
+#include "node/http/ckan/tag_table.h"
 
 #define ITEMS_STANDARD 50
 
@@ -54,19 +54,10 @@ static bool name_item(const struct node_ckan_match *match, enum catalog_index_fa
 {
 	const struct catalog_member *member;
 	struct catalog_licence licence;
-	char written[NODE_DISPLAY_CASE_BYTES];
 
 	copy(ret_item->name, value);
 	copy(ret_item->title, value);
 	switch ((int)facet) {
-	case CATALOG_INDEX_FACET_KEYWORD:
-		if (node_display_case_find(match->http->display_case, match->txn, facet, value,
-					   written))
-			value = written;
-		if (catalog_export_ckan_part_tag(value, ret_item->name) != 0)
-			return false;
-		copy(ret_item->title, ret_item->name);
-		return true;
 	case CATALOG_INDEX_FACET_MEMBER:
 		member = catalog_charter_member_named(match->ckan->charter, value);
 		if (member != NULL)
@@ -125,6 +116,8 @@ static int make_items(const struct node_ckan_match *match, const struct facet *f
 	struct catalog_value *items = catalog_value_new_list();
 	int r = items != NULL ? 0 : -ENOMEM;
 
+	if (r == 0 && facet->facet == CATALOG_INDEX_FACET_KEYWORD)
+		r = node_ckan_tag_table_count(match, most, least, items);
 	for (size_t i = 0; r == 0 && i < values->count && catalog_value_count(items) < most; i++) {
 		struct item item;
 
@@ -176,20 +169,40 @@ static struct catalog_value *make_search_facet(const char *field, const struct c
 	return facet;
 }
 
+static int by_name(const void *a, const void *b)
+{
+	const struct catalog_value *const *x = a, *const *y = b;
+
+	return strcmp(catalog_value_get_text(*x, "name"), catalog_value_get_text(*y, "name"));
+}
+
+/* {name: count}.  The names are sorted first, because a map is slow to fill in any other order. */
 static struct catalog_value *make_facet(const struct catalog_value *items)
 {
-	struct catalog_value *map = catalog_value_new_map();
+	size_t count = catalog_value_count(items);
+	const struct catalog_value **sorted = calloc(count + 1, sizeof *sorted);
+	struct catalog_value *map = sorted != NULL ? catalog_value_new_map() : NULL;
 
-	for (size_t i = 0; map != NULL && i < catalog_value_count(items); i++) {
-		const struct catalog_value *item = catalog_value_at(items, i, NULL);
-
-		if (catalog_value_set(map, catalog_value_get_text(item, "name"),
-				      catalog_value_clone(catalog_value_get(item, "count"))) != 0) {
+	for (size_t i = 0; map != NULL && i < count; i++)
+		sorted[i] = catalog_value_at(items, i, NULL);
+	if (map != NULL)
+		qsort(sorted, count, sizeof *sorted, by_name);
+	for (size_t i = 0; map != NULL && i < count; i++)
+		if (catalog_value_set(map, catalog_value_get_text(sorted[i], "name"),
+				      catalog_value_clone(catalog_value_get(sorted[i], "count"))) !=
+		    0) {
 			catalog_value_free(map);
-			return NULL;
+			map = NULL;
 		}
-	}
+	free(sorted);
 	return map;
+}
+
+static int refuse(struct node_ckan_call *ask, const char *field, const char *problem)
+{
+	(void)node_error_set(&ask->error, -EINVAL, "facet.field: \"%.60s\" %s", field, problem);
+	return node_ckan_call_refuse_query(ask, 400, "Search Query Error",
+					   "Search Query is invalid: ");
 }
 
 /* Count the asked fields of what a match has left. */
@@ -202,17 +215,22 @@ static int count(struct node_ckan_call *ask, struct node_ckan_match *match,
 	int64_t most, least;
 	int r;
 
-	if ((r = node_ckan_call_number(ask, "facet.limit", ITEMS_STANDARD, INT64_MIN,
-				       CATALOG_INDEX_VALUES_MAX, &most)) != 0 ||
+	if ((r = node_ckan_call_number(ask, "facet.limit", ITEMS_STANDARD, INT64_MIN, INT32_MAX,
+				       &most)) != 0 ||
 	    (r = node_ckan_call_number(ask, "facet.mincount", 1, 0, INT64_MAX, &least)) != 0)
 		return r;
 	if (most < 0)
-		most = CATALOG_INDEX_VALUES_MAX;
+		most = INT32_MAX;
 	for (size_t i = 0; i < catalog_value_count(fields); i++) {
-		const struct facet *facet =
-			facet_of(catalog_value_text(catalog_value_at(fields, i, NULL)));
+		const char *field = catalog_value_text(catalog_value_at(fields, i, NULL));
+		const struct facet *facet = facet_of(field);
 
-		asked |= facet != NULL ? UINT32_C(1) << facet->facet : 0;
+		if (facet == NULL)
+			return refuse(ask, field,
+				      "is not supported; use tags, organization, groups, "
+				      "res_format or license_id");
+		if (facet->facet != CATALOG_INDEX_FACET_KEYWORD)
+			asked |= UINT32_C(1) << facet->facet;
 	}
 	if (asked != 0)
 		r = node_ckan_match_count(match, asked, 0, &found, &ask->error);
@@ -223,9 +241,12 @@ static int count(struct node_ckan_call *ask, struct node_ckan_match *match,
 
 		if (field != NULL && catalog_value_get(plain, field) != NULL)
 			continue; /* asked for twice */
-		r = facet != NULL ? make_items(match, facet, &found, (size_t)most, (uint64_t)least,
-					       &items)
-				  : 0;
+		if (most > CATALOG_INDEX_VALUES_MAX && facet->facet != CATALOG_INDEX_FACET_THEME &&
+		    found.facets[facet->facet].distinct > CATALOG_INDEX_VALUES_MAX)
+			r = refuse(ask, field,
+				   "has too many values; use a facet.limit of at most 1000");
+		else
+			r = make_items(match, facet, &found, (size_t)most, (uint64_t)least, &items);
 		if (r == 0)
 			r = catalog_value_set(plain, field, make_facet(items));
 		if (r == 0)
@@ -251,7 +272,7 @@ int node_ckan_count_facets(struct node_ckan_call *ask, struct catalog_txn *txn,
 			   const struct node_ckan_order *order, struct catalog_value **ret_facets,
 			   struct catalog_value **ret_search_facets)
 {
-	struct catalog_value *fields = node_ckan_call_list(ask, "facet.field");
+	struct catalog_value *fields = node_ckan_call_words(ask, "facet.field");
 	struct catalog_value *plain = catalog_value_new_map(), *search = catalog_value_new_map();
 	struct node_ckan_match match = {0};
 	uint64_t *rows;

@@ -6,8 +6,7 @@
 
 #include "catalog/base/date.h"
 #include "catalog/ledger/hiding/display.h"
-#include "catalog/base/value_get.h"
-#include "node/http/ckan/query.h"
+#include "node/http/ckan/field.h"
 #include "node/http/export/item.h"
 
 #define SLICE_ROWS 500 /* for which the registry is held at a time, by who goes through all */
@@ -111,40 +110,6 @@ int node_ckan_dataset_make_exact(const struct node_ckan *ckan, struct catalog_tx
 	return read_row(ckan, txn, row, site, base, catalog_export_ckan_make_exact, ret_dataset);
 }
 
-/* Whether an extra has the words ("extras_issued"), or is what is said ("issued"): CKAN has it
- * under both names, as text and as a value. */
-static bool says_extra(const struct catalog_value *dataset, const struct node_ckan_query_node *node)
-{
-	bool is_text = strncmp(node->field, "extras_", 7) == 0;
-	const char *wanted = is_text ? node->field + 7 : node->field;
-	const struct catalog_value *list = catalog_value_get(dataset, "extras");
-
-	for (size_t i = 0; i < catalog_value_count(list); i++) {
-		const struct catalog_value *one = catalog_value_at(list, i, NULL);
-		const char *value = catalog_value_get_text(one, "value");
-
-		if (strcmp(catalog_value_get_text(one, "key"), wanted) == 0)
-			return !is_text || node->kind == NODE_CKAN_QUERY_RANGE
-				       ? node_ckan_query_has_text(node, value)
-				       : node->kind == NODE_CKAN_QUERY_ANY ||
-						 strcasestr(value, node->text) != NULL;
-	}
-	return false;
-}
-
-static bool says_url(const struct catalog_value *dataset, const struct node_ckan_query_node *node)
-{
-	const struct catalog_value *list = catalog_value_get(dataset, "resources");
-
-	for (size_t i = 0; i < catalog_value_count(list); i++)
-		if (node->kind == NODE_CKAN_QUERY_ANY ||
-		    node_ckan_query_is_like(
-			    node->kind == NODE_CKAN_QUERY_PREFIX ? node->like : node->text,
-			    catalog_value_get_text(catalog_value_at(list, i, NULL), "url")))
-			return true;
-	return false;
-}
-
 int node_ckan_dataset_says(const struct node_http_context *http, struct catalog_txn *txn,
 			   uint32_t row, const struct node_ckan_query_node *node, bool *ret_is_so)
 {
@@ -152,14 +117,11 @@ int node_ckan_dataset_says(const struct node_http_context *http, struct catalog_
 	int r = node_ckan_dataset_make(node_ckan_of(http), txn, row, http->site, http->base,
 				       &dataset);
 
-	*ret_is_so =
-		r == 0 && (strcmp(node->field, "res_url") == 0 ? says_url(dataset, node)
-			   : strncmp(node->field, "num_", 4) == 0
-				   ? node_ckan_query_has_number(
-					     node, catalog_value_get_int(dataset, node->field, 0))
-				   : says_extra(dataset, node));
+	if (r == 0)
+		r = node_ckan_field_match(dataset, node);
+	*ret_is_so = r == 1;
 	catalog_value_free(dataset);
-	return r == -ENOENT ? 0 : r;
+	return r == -ENOENT || r == 1 ? 0 : r;
 }
 
 /* --- all ---------------------------------------------------------------------------------- */

@@ -23,8 +23,8 @@ int node_ckan_dataset_organization(const struct node_ckan *ckan,
 				   const struct catalog_member *member,
 				   struct catalog_value **ret_organization);
 
-/* Whether a dataset has what a node of a query says of a file's address, an extra, or how many
- * parts there are (num_tags, num_resources).  Returns 0, -ENOMEM, -EIO. */
+/* Whether a dataset matches a leaf of a query (node/http/ckan/field.h).  Returns 0, -ENOMEM, -EIO.
+ */
 int node_ckan_dataset_says(const struct node_http_context *http, struct catalog_txn *txn,
 			   uint32_t row, const struct node_ckan_query_node *node, bool *ret_is_so);
 

@@ -7,13 +7,14 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/export/ckan_extra.h"
 #include "catalog/export/ckan_part.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/search/index/later.h"
 #include "catalog/vocabulary/theme.h"
 #include "node/clock.h"
 #include "node/http/ckan/dataset.h"
+#include "node/http/ckan/field.h"
+#include "node/http/ckan/tag_table.h"
 #include "node/http/ckan/time.h"
 
 #define VALUES_MAX   CATALOG_INDEX_VALUES_MAX
@@ -224,18 +225,46 @@ static int find_words(const struct node_ckan_match *match, const struct node_cka
 	return r;
 }
 
+/* --- what only the listings know ---------------------------------------------------------- */
+
+/* Read the listings that are not found yet, and add those that match. */
+static int scan(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
+		uint64_t *found, struct node_error *error)
+{
+	int r = 0;
+
+	if (pthread_mutex_trylock(&match->ckan->scan) != 0)
+		return node_error_set(error, -EBUSY,
+				      "another request is scanning all datasets; try again later");
+	for (size_t i = 0; r == 0 && i < node_ckan_registry_count(match->ckan->registry); i++) {
+		bool is_it = false;
+
+		if (!has(match->rows, i) || has(found, i))
+			continue;
+		if (node_clock_ms() > match->due_ms) {
+			r = give_up(error);
+			break;
+		}
+		r = node_ckan_dataset_says(match->http, match->txn, (uint32_t)i, node, &is_it);
+		if (is_it)
+			add(found, i);
+	}
+	(void)pthread_mutex_unlock(&match->ckan->scan);
+	return r;
+}
+
 /* --- values of facets --------------------------------------------------------------------- */
 
-/* Whether a value is what a node says; NULL: any is. */
+/* Whether a value is what a node says. */
 static bool is_value(const struct node_ckan_query_node *node, const char *value)
 {
-	if (node == NULL || node->kind == NODE_CKAN_QUERY_ANY)
+	if (node->kind == NODE_CKAN_QUERY_ANY)
 		return true;
 	return node->kind == NODE_CKAN_QUERY_PREFIX ? node_ckan_query_is_like(node->like, value)
 						    : strcasecmp(node->text, value) == 0;
 }
 
-/* Rows that have any value of a facet that a node stands for; NULL: any at all. */
+/* Rows that have any value of a facet that a node stands for. */
 static int find_values(const struct node_ckan_match *match, enum catalog_index_facet facet,
 		       const struct node_ckan_query_node *node, uint64_t *found,
 		       struct node_error *error)
@@ -245,6 +274,10 @@ static int find_values(const struct node_ckan_match *match, enum catalog_index_f
 	struct catalog_found all = {0};
 	int r = ask(match, &query, NULL, &all, error);
 
+	if (r == 0 && all.facets[facet].distinct > all.facets[facet].count) {
+		catalog_index_found_close(&all);
+		return scan(match, node, found, error);
+	}
 	for (size_t i = 0; r == 0 && i < all.facets[facet].count; i++) {
 		const char *value = all.facets[facet].values[i].value;
 		struct catalog_query one = {.text = ""};
@@ -254,9 +287,9 @@ static int find_values(const struct node_ckan_match *match, enum catalog_index_f
 		if (facet == CATALOG_INDEX_FACET_LICENCE) {
 			catalog_export_ckan_part_licence(value, name);
 			value_text = name;
-		} else if (facet == CATALOG_INDEX_FACET_KEYWORD &&
-			   catalog_export_ckan_part_tag(value, name) == 0) {
-			value_text = name;
+		} else if (facet == CATALOG_INDEX_FACET_THEME &&
+			   catalog_theme_label(value) == NULL) {
+			continue; /* not a group */
 		}
 		if (!is_value(node, value_text))
 			continue;
@@ -272,37 +305,54 @@ static int find_licence(const struct node_ckan_match *match,
 			const struct node_ckan_query_node *node, uint64_t *found,
 			struct node_error *error)
 {
+	static const struct node_ckan_query_node any = {
+		.kind = NODE_CKAN_QUERY_ANY, .field = "license_id", .text = ""};
 	int r;
 
-	if (node == NULL || strcmp(node->text, "notspecified") != 0)
+	if (strcmp(node->text, "notspecified") != 0)
 		return find_values(match, CATALOG_INDEX_FACET_LICENCE, node, found, error);
-	r = find_values(match, CATALOG_INDEX_FACET_LICENCE, NULL, found, error);
+	r = find_values(match, CATALOG_INDEX_FACET_LICENCE, &any, found, error);
 	for (size_t i = 0; i < match->words; i++)
 		found[i] = match->rows[i] & ~found[i];
 	return r;
+}
+
+/* The index has the keywords, including those that are invalid as tags.  The table has the tags,
+ * such as "R D" for "R&D". */
+static int find_tag(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
+		    uint64_t *found, struct node_error *error)
+{
+	struct catalog_query query = {.text = "",
+				      .values[CATALOG_INDEX_FACET_KEYWORD] = node->text};
+	int r = 0;
+
+	if (node->kind != NODE_CKAN_QUERY_ANY && node->kind != NODE_CKAN_QUERY_PREFIX &&
+	    node->kind != NODE_CKAN_QUERY_RANGE)
+		r = find(match, &query, found, error);
+	return r == 0 ? node_ckan_tag_table_match(match, node, found) : r;
 }
 
 static int find_value(const struct node_ckan_match *match, enum catalog_index_facet facet,
 		      const struct node_ckan_query_node *node, uint64_t *found,
 		      struct node_error *error)
 {
-	const char *text = node != NULL ? node->text : "";
 	struct catalog_query query = {.text = ""};
-	int r;
 
-	if (node == NULL || node->kind == NODE_CKAN_QUERY_PREFIX)
+	if (facet == CATALOG_INDEX_FACET_KEYWORD)
+		return find_tag(match, node, found, error);
+	if (node->kind == NODE_CKAN_QUERY_RANGE)
+		return scan(match, node, found, error);
+	if (facet == CATALOG_INDEX_FACET_LICENCE)
+		return find_licence(match, node, found, error);
+	if (node->kind == NODE_CKAN_QUERY_ANY || node->kind == NODE_CKAN_QUERY_PREFIX)
 		return find_values(match, facet, node, found, error);
 	if (facet != CATALOG_INDEX_FACET_THEME)
-		query.values[facet] = text;
-	else if (catalog_theme_label(text) != NULL)
-		query.theme = text;
+		query.values[facet] = node->text;
+	else if (catalog_theme_label(node->text) != NULL)
+		query.theme = node->text;
 	else
 		return 0; /* no group of ours */
-	r = find(match, &query, found, error);
-	/* "R D" is the tag that CKAN can have for "R&D". */
-	return r == 0 && facet == CATALOG_INDEX_FACET_KEYWORD && strchr(text, ' ') != NULL
-		       ? find_values(match, facet, node, found, error)
-		       : r;
+	return find(match, &query, found, error);
 }
 
 /* --- what the registry knows ------------------------------------------------------------------ */
@@ -378,51 +428,17 @@ static int find_known(const struct node_ckan_match *match, enum known known,
 	return r;
 }
 
-/* --- what only the listings know ---------------------------------------------------------- */
-
-/* Whether a field is one for which the listings are to be gone through. */
-static bool is_said(const char *field)
-{
-	return strcmp(field, "res_url") == 0 || strcmp(field, "num_tags") == 0 ||
-	       strcmp(field, "num_resources") == 0 || strncmp(field, "extras_", 7) == 0 ||
-	       catalog_export_ckan_extra_is(field);
-}
-
-/* Go through the listings. */
-static int scan(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
-		uint64_t *found, struct node_error *error)
-{
-	int r = 0;
-
-	if (pthread_mutex_trylock(&match->ckan->scan) != 0)
-		return node_error_set(error, -EBUSY,
-				      "another request is scanning all datasets; try again later");
-	for (size_t i = 0; r == 0 && i < node_ckan_registry_count(match->ckan->registry); i++) {
-		bool is_it = false;
-
-		if (!has(match->rows, i))
-			continue;
-		if (node_clock_ms() > match->due_ms) {
-			r = give_up(error);
-			break;
-		}
-		r = node_ckan_dataset_says(match->http, match->txn, (uint32_t)i, node, &is_it);
-		if (is_it)
-			add(found, i);
-	}
-	(void)pthread_mutex_unlock(&match->ckan->scan);
-	return r;
-}
-
 /* --- fields ------------------------------------------------------------------------------- */
 
 /* A field that has one value for all there is. */
 static bool is_constant(const struct node_ckan_query_node *node, bool *ret_is_true)
 {
 	static const char *const values[][2] = {
-		{"state", "active"}, {"private", "false"},        {"capacity", "public"},
-		{"type", "dataset"}, {"dataset_type", "dataset"}, {"entity_type", "package"},
-		{"site_id", NULL},   {"index_id", NULL},
+		{"state", "active"},         {"private", "false"},
+		{"capacity", "public"},      {"type", "dataset"},
+		{"dataset_type", "dataset"}, {"entity_type", "package"},
+		{"site_id", NULL},           {"permission_labels", "public"},
+		{"index_id", NULL},
 	};
 
 	for (size_t i = 0; i < sizeof values / sizeof *values; i++)
@@ -434,9 +450,30 @@ static bool is_constant(const struct node_ckan_query_node *node, bool *ret_is_tr
 	return false;
 }
 
+/* A field whose words are in the index.  There, "author" is only the publisher. */
+static int find_text(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
+		     const char *index_field, uint64_t *found, struct node_error *error)
+{
+	bool is_author = strcmp(node->field, "author") == 0;
+	int r;
+
+	if (node->kind == NODE_CKAN_QUERY_RANGE)
+		return node_error_set(error, -EINVAL,
+				      "ranges are not supported for the field \"%s\"",
+				      node->field[0] != '\0' ? node->field : "text");
+	if (node->kind != NODE_CKAN_QUERY_ANY) {
+		r = find_words(match, node, index_field, found, error);
+		return r == 0 && is_author ? scan(match, node, found, error) : r;
+	}
+	if (is_author || strcmp(node->field, "notes") == 0)
+		return scan(match, node, found, error);
+	memcpy(found, match->rows, match->words * sizeof *found);
+	return 0;
+}
+
 enum source { SOURCE_WORDS, SOURCE_VALUE, SOURCE_ROLL };
 
-static int find_leaf(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
+static int find_leaf(const struct node_ckan_match *match, const struct node_ckan_query_node *leaf,
 		     uint64_t *found, struct node_error *error)
 {
 	static const struct {
@@ -460,36 +497,30 @@ static int find_leaf(const struct node_ckan_match *match, const struct node_ckan
 		{"metadata_created", "", SOURCE_ROLL, KNOWN_CREATED},
 		{"metadata_modified", "", SOURCE_ROLL, KNOWN_MODIFIED},
 	};
-	bool is_any = node->kind == NODE_CKAN_QUERY_ANY ||
-		      (node->kind == NODE_CKAN_QUERY_RANGE && strcmp(node->text, "*") == 0 &&
-		       strcmp(node->to, "*") == 0);
+	struct node_ckan_query_node copy = *leaf, *node = &copy;
 	bool is_true = false;
 	size_t i = 0;
+	int r;
 
+	if (node->kind == NODE_CKAN_QUERY_RANGE && strcmp(node->to, "*") == 0 &&
+	    (strcmp(node->text, "*") == 0 || node->text[0] == '\0'))
+		node->kind = NODE_CKAN_QUERY_ANY;
 	if (is_constant(node, &is_true)) {
 		if (is_true)
 			memcpy(found, match->rows, match->words * sizeof *found);
 		return 0;
 	}
-	if (is_said(node->field))
-		return scan(match, node, found, error);
 	while (i < sizeof rows / sizeof *rows && strcmp(rows[i].field, node->field) != 0)
 		i++;
-	if (i == sizeof rows / sizeof *rows)
-		return 0; /* CKAN has any field, and nothing in it */
+	if (i == sizeof rows / sizeof *rows) {
+		r = node_ckan_field_check(node, error);
+		return r == 0 ? scan(match, node, found, error) : r;
+	}
 	if (rows[i].source == SOURCE_ROLL)
 		return find_known(match, rows[i].what, node, found, error);
-	if (rows[i].source == SOURCE_WORDS && is_any) {
-		memcpy(found, match->rows, match->words * sizeof *found);
-		return 0;
-	}
-	if (node->kind == NODE_CKAN_QUERY_RANGE && !is_any)
-		return 0; /* words and values are in no order */
-	if (rows[i].source == SOURCE_WORDS)
-		return find_words(match, node, rows[i].word, found, error);
-	return rows[i].what == CATALOG_INDEX_FACET_LICENCE
-		       ? find_licence(match, is_any ? NULL : node, found, error)
-		       : find_value(match, rows[i].what, is_any ? NULL : node, found, error);
+	if (rows[i].source == SOURCE_VALUE)
+		return find_value(match, rows[i].what, node, found, error);
+	return find_text(match, node, rows[i].word, found, error);
 }
 
 /* --- the tree ----------------------------------------------------------------------------- */

@@ -15,6 +15,7 @@
 #include "node/http/ckan/count.h"
 #include "node/http/ckan/dataset.h"
 #include "node/http/ckan/match.h"
+#include "node/http/ckan/parameter.h"
 #include "node/http/ckan/sort.h"
 #include "node/http/ckan/stream.h"
 
@@ -35,12 +36,24 @@ static int filter(struct node_ckan_call *ask, struct node_ckan_match *match, con
 	return r;
 }
 
+static int filter_box(struct node_ckan_call *ask, struct node_ckan_match *match)
+{
+	struct catalog_query query = {.text = "", .limit = 1, .box = CATALOG_QUERY_BOX_MEETS};
+	struct catalog_found found = {0};
+	int r = node_ckan_parameter_box(ask, query.bbox);
+
+	if (r == 1)
+		r = node_ckan_match_index(match, &query, &found, &ask->error);
+	catalog_index_found_close(&found);
+	return r;
+}
+
 static int filter_all(struct node_ckan_call *ask, struct node_ckan_match *match)
 {
 	static const char *const names[] = {"fq", "fq_list"};
-	int r = 0;
+	int r = filter_box(ask, match);
 
-	for (size_t k = 0; k < 2; k++) {
+	for (size_t k = 0; k < 2 && r == 0; k++) {
 		struct catalog_value *list = node_ckan_call_list(ask, names[k]);
 
 		if (list == NULL)
@@ -173,7 +186,7 @@ static int find(struct node_ckan_call *ask, struct catalog_txn *txn, bool with_g
 /* What decides what is found, and its order. */
 static int make_key(const struct node_ckan_call *ask, struct catalog_hash *ret_key)
 {
-	static const char *const names[] = {"q", "fq", "fq_list", "sort"};
+	static const char *const names[] = {"q", "fq", "fq_list", "sort", "ext_bbox", "extras"};
 	struct catalog_buffer text = {0};
 	int r = 0;
 
@@ -290,56 +303,6 @@ static int send_page(struct node_ckan_call *ask, enum node_ckan_stream_what what
 
 /* --- package_search ----------------------------------------------------------------------- */
 
-/* Names that nobody knows are most likely mistakes. */
-static int check_names(struct node_ckan_call *ask)
-{
-	static const char known[] =
-		" q fq fq_list sort rows start facet facet.field facet.limit facet.mincount fl "
-		"include_private include_drafts include_deleted use_default_schema qf mm tie bf bq "
-		"boost defType wt df q.op hl hl.fl callback extras limit offset order_by ";
-	const char *name;
-
-	for (size_t i = 0; i < catalog_value_count(ask->given); i++) {
-		char word[64];
-
-		(void)catalog_value_at(ask->given, i, &name);
-		(void)snprintf(word, sizeof word, " %.60s ", name);
-		if (strstr(known, word) != NULL || strncmp(name, "ext_", 4) == 0)
-			continue;
-		(void)node_error_set(&ask->error, -EINVAL,
-				     "\"Invalid search parameters: ['%.60s']\"", name);
-		return node_ckan_call_refuse_query(ask, 400, "Search Query Error",
-						   "Search Query is invalid: ");
-	}
-	return 0;
-}
-
-/* The fields that are asked for ("fl"): a list, or a text with commas or blanks between them, as
- * Solr has it.  Empty: all.  NULL when out of memory. */
-static struct catalog_value *read_fields(const struct node_ckan_call *ask)
-{
-	struct catalog_value *given = node_ckan_call_list(ask, "fl");
-	struct catalog_value *fields = catalog_value_new_list();
-	int r = given != NULL && fields != NULL ? 0 : -ENOMEM;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(given); i++) {
-		const char *at = catalog_value_text(catalog_value_at(given, i, NULL));
-
-		for (size_t len = 1; r == 0 && len > 0; at += len) {
-			at += strspn(at, ", ");
-			len = strcspn(at, ", ");
-			if (len > 0)
-				r = catalog_value_append(fields,
-							 catalog_value_new_string_n(at, len));
-		}
-	}
-	catalog_value_free(given);
-	if (r == 0)
-		return fields;
-	catalog_value_free(fields);
-	return NULL;
-}
-
 /* Write what comes before the datasets, and after them. */
 static int write_frame(struct node_ckan_call *ask, struct catalog_txn *txn,
 		       const struct node_ckan_order *order, struct page *page)
@@ -381,7 +344,7 @@ int node_ckan_search_packages(struct node_ckan_call *ask)
 	struct catalog_txn *txn;
 	int r;
 
-	if ((r = check_names(ask)) != 0 ||
+	if ((r = node_ckan_parameter_check_search(ask)) != 0 ||
 	    (r = node_ckan_call_number(ask, "start", 0, 0, UINT32_MAX, &start)) != 0 ||
 	    (r = node_ckan_call_number(ask, "rows", 10, 0, NODE_CKAN_SEARCH_ROWS_MAX, &rows)) !=
 		    0 ||
@@ -398,7 +361,7 @@ int node_ckan_search_packages(struct node_ckan_call *ask)
 	page.generation = node_ckan_registry_generation(ckan->registry);
 	node_ckan_registry_end(ckan->registry, txn);
 	if (r == 0) {
-		page.fields = read_fields(ask);
+		page.fields = node_ckan_call_words(ask, "fl");
 		r = page.fields != NULL ? send_page(ask, NODE_CKAN_STREAM_DATASETS, &page)
 					: -ENOMEM;
 	}
@@ -414,6 +377,15 @@ static int set_text(struct node_ckan_call *ask, const char *name, const char *te
 	return catalog_value_set(ask->given, name, catalog_value_new_string(text));
 }
 
+/* Remove the filters that only package_search takes. */
+static void drop_filters(struct node_ckan_call *ask)
+{
+	static const char *const names[] = {"q", "fq_list", "ext_bbox", "extras"};
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		catalog_value_free(catalog_value_take(ask->given, names[i]));
+}
+
 /* A list of all in an order, from a place on. */
 static int send_list(struct node_ckan_call *ask, enum node_ckan_stream_what what, int64_t start,
 		     int64_t most)
@@ -427,6 +399,7 @@ static int send_list(struct node_ckan_call *ask, enum node_ckan_stream_what what
 
 	if (r != 0)
 		return r;
+	drop_filters(ask);
 	r = get_order(ask, txn, start, &question, &order);
 	if (r == 0 && most > (int64_t)order->count)
 		most = (int64_t)order->count;
@@ -456,8 +429,7 @@ int node_ckan_search_list(struct node_ckan_call *ask)
 
 	if ((r = node_ckan_call_number(ask, "limit", UINT32_MAX, 0, UINT32_MAX, &limit)) != 0 ||
 	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
-	    (r = set_text(ask, "q", "")) != 0 || (r = set_text(ask, "fq", "")) != 0 ||
-	    (r = set_text(ask, "sort", "name asc")) != 0)
+	    (r = set_text(ask, "fq", "")) != 0 || (r = set_text(ask, "sort", "name asc")) != 0)
 		return r;
 	return send_list(ask, NODE_CKAN_STREAM_NAMES, offset, limit);
 }
@@ -471,7 +443,7 @@ int node_ckan_search_current(struct node_ckan_call *ask)
 		    0 ||
 	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
 	    (r = node_ckan_call_number(ask, "page", 1, 1, UINT32_MAX, &page)) != 0 ||
-	    (r = set_text(ask, "q", "")) != 0 || (r = set_text(ask, "fq", "")) != 0 ||
+	    (r = set_text(ask, "fq", "")) != 0 ||
 	    (r = set_text(ask, "sort", "metadata_modified desc")) != 0)
 		return r;
 	if (offset == 0)
@@ -493,7 +465,7 @@ int node_ckan_search_group(struct node_ckan_call *ask)
 	(void)snprintf(group, sizeof group, "groups:%.8s", node_ckan_count_group(id));
 	if ((r = node_ckan_call_number(ask, "limit", NODE_CKAN_SEARCH_ROWS_MAX, 0,
 				       NODE_CKAN_SEARCH_ROWS_MAX, &limit)) != 0 ||
-	    (r = set_text(ask, "q", "")) != 0 || (r = set_text(ask, "fq", group)) != 0)
+	    (r = set_text(ask, "fq", group)) != 0 || (r = set_text(ask, "sort", "")) != 0)
 		return r;
 	return send_list(ask, NODE_CKAN_STREAM_DATASETS, 0, limit);
 }

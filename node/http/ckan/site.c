@@ -1,6 +1,7 @@
 #include "node/http/ckan/site.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -186,14 +187,25 @@ static int compare(const void *a, const void *b, void *arg)
 	return is_down ? -order : order;
 }
 
+static int check_sort(struct node_ckan_call *ask, const char *sort)
+{
+	if (sort == NULL ||
+	    node_ckan_call_is_among(sort, strcspn(sort, " "), "name title packages package_count"))
+		return 0;
+	return node_ckan_call_refuse(ask, "sort",
+				     "Cannot sort by this field; use name, title or package_count");
+}
+
 /* Give a part of a list, in order: objects, or their names. */
 static int give_list(struct node_ckan_call *ask, const struct catalog_value *all,
 		     const char *filter)
 {
 	bool is_whole = node_ckan_call_bool(ask, "all_fields", false);
 	int64_t most = is_whole ? NODE_CKAN_SITE_OBJECTS_MAX : NODE_CKAN_SITE_NAMES_MAX;
-	const char *sort = node_ckan_call_text(ask, "sort"), *q = node_ckan_call_text(ask, "q");
-	struct catalog_value *names = node_ckan_call_list(ask, filter);
+	const char *q = node_ckan_call_text(ask, "q");
+	const char *sort = node_ckan_call_text(
+		ask, node_ckan_call_text(ask, "sort") != NULL ? "sort" : "order_by");
+	struct catalog_value *names = node_ckan_call_words(ask, filter);
 	const struct catalog_value **found = NULL;
 	union {
 		const char *in;
@@ -201,7 +213,7 @@ static int give_list(struct node_ckan_call *ask, const struct catalog_value *all
 	} order = {.in = sort != NULL ? sort : "title asc"};
 	int64_t limit = 0, offset = 0;
 	size_t count = 0;
-	int r = names != NULL ? 0 : -ENOMEM;
+	int r = names != NULL ? check_sort(ask, sort) : -ENOMEM;
 
 	if (r == 0)
 		r = node_ckan_call_number(ask, "limit", most, 0, most, &limit);
@@ -287,126 +299,6 @@ int node_ckan_site_group(struct node_ckan_call *ask)
 	return show(ask, list_groups, "groups", NODE_CKAN_SEARCH_ROWS_MAX);
 }
 
-/* --- tags --------------------------------------------------------------------------------- */
-
-static int by_name(const void *a, const void *b)
-{
-	const struct catalog_value *const *x = a, *const *y = b;
-
-	return strcmp(catalog_value_get_text(*x, "name"), catalog_value_get_text(*y, "name"));
-}
-
-/* The most frequent tags that have a text in them, by name: objects, or names. */
-static int find_tags(struct node_ckan_call *ask, const char *part, bool is_whole, int64_t offset,
-		     int64_t limit, struct catalog_value **ret_tags, size_t *ret_count)
-{
-	struct catalog_export_make make = {.error = 0};
-	struct catalog_value *items = NULL, *tags = catalog_value_new_list();
-	const struct catalog_value **found = NULL;
-	size_t count = 0;
-	int r = tags != NULL ? node_ckan_count_all(ask, "tags", &items) : -ENOMEM;
-
-	found = calloc(catalog_value_count(items) + 1, sizeof *found);
-	r = r == 0 && found == NULL ? -ENOMEM : r;
-	for (size_t i = 0; r == 0 && i < catalog_value_count(items); i++) {
-		const struct catalog_value *item = catalog_value_at(items, i, NULL);
-
-		if (part == NULL || strcasestr(catalog_value_get_text(item, "name"), part) != NULL)
-			found[count++] = item;
-	}
-	if (r == 0)
-		qsort(found, count, sizeof *found, by_name);
-	for (size_t i = (size_t)offset; r == 0 && i < count && i < (size_t)(offset + limit); i++) {
-		const char *name = catalog_value_get_text(found[i], "name");
-
-		r = catalog_value_append(tags,
-					 is_whole ? catalog_export_ckan_part_make_tag(&make, name)
-						  : catalog_value_new_string(name));
-	}
-	catalog_value_free(items);
-	free(found);
-	if (r != 0) {
-		catalog_value_free(tags);
-		return r;
-	}
-	*ret_tags = tags;
-	*ret_count = count;
-	return 0;
-}
-
-int node_ckan_site_tags(struct node_ckan_call *ask)
-{
-	size_t count;
-
-	if (node_ckan_call_text(ask, "vocabulary_id") != NULL)
-		return -ENOENT;
-	return find_tags(ask, node_ckan_call_text(ask, "query"),
-			 node_ckan_call_bool(ask, "all_fields", false), 0, NODE_CKAN_SITE_NAMES_MAX,
-			 &ask->result, &count);
-}
-
-int node_ckan_site_complete_tag(struct node_ckan_call *ask)
-{
-	const char *part = node_ckan_call_text(ask, "query");
-	int64_t limit, offset;
-	size_t count;
-	int r;
-
-	if (part == NULL)
-		part = node_ckan_call_text(ask, "q");
-	if (part == NULL)
-		return node_ckan_call_refuse(ask, "query", "Missing value");
-	if ((r = node_ckan_call_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
-				       NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
-	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0)
-		return r;
-	return find_tags(ask, part, false, offset, limit, &ask->result, &count);
-}
-
-int node_ckan_site_search_tags(struct node_ckan_call *ask)
-{
-	struct catalog_value *tags = NULL;
-	struct catalog_value *fields;
-	int64_t limit, offset;
-	size_t count;
-	int r;
-
-	if ((r = node_ckan_call_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
-				       NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
-	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0 ||
-	    (r = find_tags(ask, node_ckan_call_text(ask, "query"), true, offset, limit, &tags,
-			   &count)) != 0)
-		return r;
-	fields = catalog_map_new();
-	catalog_map_count(&fields, "count", count);
-	catalog_map_value(&fields, "results", tags);
-	return catalog_map_close(&fields, &ask->result);
-}
-
-int node_ckan_site_tag(struct node_ckan_call *ask)
-{
-	const char *id = node_ckan_call_id(ask, "id");
-	struct catalog_value *tags = NULL;
-	size_t count;
-	int r = id == NULL ? -EINVAL
-			   : find_tags(ask, NULL, true, 0, NODE_CKAN_SITE_NAMES_MAX, &tags, &count);
-
-	if (r != 0)
-		return r;
-	r = -ENOENT;
-	for (size_t i = 0; r == -ENOENT && i < catalog_value_count(tags); i++) {
-		const struct catalog_value *tag = catalog_value_at(tags, i, NULL);
-
-		if (strcasecmp(catalog_value_get_text(tag, "name"), id) != 0 &&
-		    strcmp(catalog_value_get_text(tag, "id"), id) != 0)
-			continue;
-		ask->result = catalog_value_clone(tag);
-		r = ask->result != NULL ? 0 : -ENOMEM;
-	}
-	catalog_value_free(tags);
-	return r;
-}
-
 /* --- resources ---------------------------------------------------------------------------- */
 
 /* A resource's id is a hash of its URL, so status 451 would confirm a guess of hidden text.  All
@@ -449,6 +341,18 @@ struct looking {
 	size_t count, from, to; /* which of them are kept */
 };
 
+/* A field of a resource as text. */
+static const char *field_text(const struct catalog_value *resource, const char *field,
+			      char ret_digits[24])
+{
+	const struct catalog_value *value = catalog_value_get(resource, field);
+
+	if (catalog_value_type(value) != CATALOG_VALUE_INT)
+		return catalog_value_get_text(resource, field);
+	(void)snprintf(ret_digits, 24, "%" PRId64, catalog_value_int(value)); /* it fits */
+	return ret_digits;
+}
+
 /* Whether a resource has each part in the field before it. */
 static int look_at(void *arg, const struct catalog_value *resource)
 {
@@ -457,10 +361,10 @@ static int look_at(void *arg, const struct catalog_value *resource)
 	for (size_t i = 0; i < catalog_value_count(looking->terms); i++) {
 		const char *term = catalog_value_text(catalog_value_at(looking->terms, i, NULL));
 		const char *colon = strchr(term, ':');
-		char field[40];
+		char field[40], digits[24];
 
 		(void)snprintf(field, sizeof field, "%.*s", (int)(colon - term), term);
-		if (strcasestr(catalog_value_get_text(resource, field), colon + 1) == NULL)
+		if (strcasestr(field_text(resource, field, digits), colon + 1) == NULL)
 			return 0;
 	}
 	looking->count++;
@@ -469,33 +373,37 @@ static int look_at(void *arg, const struct catalog_value *resource)
 	return catalog_value_append(looking->found, catalog_value_clone(resource));
 }
 
-static int check_terms(struct node_ckan_call *ask, const struct catalog_value *terms)
+static int check_fields(struct node_ckan_call *ask, const struct catalog_value *terms,
+			const char *order_by)
 {
-	static const char known[] = " id package_id url format description hash name resource_type "
-				    "mimetype size created last_modified state position ";
+	static const char known[] =
+		"id package_id url format description hash name resource_type "
+		"mimetype size created last_modified metadata_modified state position";
 
 	if (catalog_value_count(terms) == 0)
 		return node_ckan_call_refuse(ask, "query", "Missing value");
 	for (size_t i = 0; i < catalog_value_count(terms); i++) {
 		const char *term = catalog_value_text(catalog_value_at(terms, i, NULL));
 		const char *colon = strchr(term, ':');
-		char word[44];
 
 		if (colon == NULL)
 			return node_ckan_call_refuse(ask, "query",
 						     "Must be <field>:<value> pair(s)");
-		(void)snprintf(word, sizeof word, " %.*s ",
-			       colon - term < 40 ? (int)(colon - term) : 40, term);
-		if (strstr(known, word) == NULL)
+		if (!node_ckan_call_is_among(term, (size_t)(colon - term), known))
 			return node_ckan_call_refuse(ask, "query", "Field not recognised");
 	}
+	if (order_by != NULL && !node_ckan_call_is_among(order_by, strlen(order_by), known))
+		return node_ckan_call_refuse(ask, "order_by", "Field not recognised");
 	return 0;
 }
 
 static int by_field(const void *a, const void *b, void *arg)
 {
 	const struct catalog_value *const *x = a, *const *y = b;
+	int64_t m = catalog_value_get_int(*x, arg, -1), n = catalog_value_get_int(*y, arg, -1);
 
+	if (m != n)
+		return m < n ? -1 : 1;
 	return strcasecmp(catalog_value_get_text(*x, arg), catalog_value_get_text(*y, arg));
 }
 
@@ -532,7 +440,7 @@ int node_ckan_site_search_resources(struct node_ckan_call *ask)
 	struct catalog_value *fields;
 	int r;
 
-	if ((r = terms != NULL ? check_terms(ask, terms) : -ENOMEM) != 0 ||
+	if ((r = terms != NULL ? check_fields(ask, terms, field) : -ENOMEM) != 0 ||
 	    (r = node_ckan_call_number(ask, "limit", NODE_CKAN_SITE_NAMES_MAX, 0,
 				       NODE_CKAN_SITE_NAMES_MAX, &limit)) != 0 ||
 	    (r = node_ckan_call_number(ask, "offset", 0, 0, UINT32_MAX, &offset)) != 0)

@@ -1,4 +1,4 @@
-/* node/http/ckan/site.h - the actions for organizations, groups, tags, resources and licences. */
+/* node/http/ckan/site.h - the actions for organizations, groups, resources and licences. */
 #ifndef NODE_HTTP_CKAN_SITE_H
 #define NODE_HTTP_CKAN_SITE_H
 
@@ -9,8 +9,7 @@
 #define NODE_CKAN_SITE_SORTED_MAX  10000 /* resources that can be put into an order */
 
 node_ckan_call_action node_ckan_site_organizations, node_ckan_site_groups,
-	node_ckan_site_organization, node_ckan_site_group, node_ckan_site_tags, node_ckan_site_tag,
-	node_ckan_site_search_tags, node_ckan_site_complete_tag, node_ckan_site_resource,
+	node_ckan_site_organization, node_ckan_site_group, node_ckan_site_resource,
 	node_ckan_site_search_resources, node_ckan_site_licences, node_ckan_site_status;
 
 #endif

@@ -67,6 +67,33 @@ static size_t read_keys(const char *sort, struct key keys[KEYS_MAX])
 	return count;
 }
 
+int node_ckan_sort_check(const char *sort, struct node_error *ret_error)
+{
+	size_t count = 0;
+
+	while (sort != NULL && *(sort += strspn(sort, " ,")) != '\0') {
+		const char *begin = sort, *order = sort + strcspn(sort, " ,");
+		struct key key = read_key(&sort);
+		size_t len;
+
+		order += strspn(order, " ");
+		len = strcspn(order, " ,");
+		if ((key.field == NO_FIELD && strncmp(begin, "views_", 6) != 0) ||
+		    (len > 0 && (len != 3 || strncasecmp(order, "asc", len) != 0) &&
+		     (len != 4 || strncasecmp(order, "desc", len) != 0)))
+			return node_error_set(
+				ret_error, -EINVAL,
+				"sort: \"%.*s\" is not supported; use score, id, name, "
+				"title_string, "
+				"metadata_created or metadata_modified, with asc or desc",
+				sort - begin < 60 ? (int)(sort - begin) : 60, begin);
+		if (key.field != NO_FIELD && ++count > KEYS_MAX)
+			return node_error_set(ret_error, -EINVAL, "sort: too many keys (limit %d)",
+					      KEYS_MAX);
+	}
+	return 0;
+}
+
 bool node_ckan_sort_is_by_score(const char *sort)
 {
 	struct key keys[KEYS_MAX];

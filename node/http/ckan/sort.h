@@ -6,6 +6,10 @@
 
 #define NODE_CKAN_SORT_STANDARD "score desc, metadata_modified desc"
 
+/* Check that every key of sort (may be NULL) is supported.  Views are not counted, so "views_total"
+ * and "views_recent" are accepted and have no effect.  Returns 0, -EINVAL with a message. */
+int node_ckan_sort_check(const char *sort, struct node_error *ret_error);
+
 /* Whether the best come first. */
 bool node_ckan_sort_is_by_score(const char *sort);
 

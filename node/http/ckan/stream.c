@@ -6,6 +6,7 @@
 
 #include "catalog/base/json.h"
 #include "node/http/ckan/dataset.h"
+#include "node/http/ckan/field.h"
 
 #define STEP_BYTES ((size_t)64 * 1024) /* made with one snapshot, or one dataset that is longer */
 
@@ -37,27 +38,6 @@ static void end_stream(void *arg)
 	free(stream);
 }
 
-/* Leave only the fields that were asked for. */
-static int pick(const struct catalog_value *fields, struct catalog_value **dataset)
-{
-	struct catalog_value *picked;
-	int r = 0;
-
-	if (catalog_value_count(fields) == 0)
-		return 0;
-	picked = catalog_value_new_map();
-	for (size_t i = 0; picked != NULL && r == 0 && i < catalog_value_count(fields); i++) {
-		const char *name = catalog_value_text(catalog_value_at(fields, i, NULL));
-		struct catalog_value *one = catalog_value_take(*dataset, name);
-
-		if (one != NULL)
-			r = catalog_value_set(picked, name, one);
-	}
-	catalog_value_free(*dataset);
-	*dataset = picked;
-	return picked != NULL ? r : -ENOMEM;
-}
-
 static int write_row(struct stream *stream, struct catalog_txn *txn, uint32_t row)
 {
 	struct catalog_value *value = NULL;
@@ -69,8 +49,8 @@ static int write_row(struct stream *stream, struct catalog_txn *txn, uint32_t ro
 						     stream->base, &value)
 			    : node_ckan_dataset_make_exact(stream->ckan, txn, row, stream->site,
 							   stream->base, &value);
-		if (r == 0)
-			r = pick(stream->fields, &value);
+		if (r == 0 && catalog_value_count(stream->fields) > 0)
+			r = node_ckan_field_select(stream->fields, &value);
 	} else if (node_ckan_registry_row(stream->ckan->registry, row)->is_live) {
 		value = catalog_value_new_string(
 			node_ckan_registry_name(stream->ckan->registry, row));

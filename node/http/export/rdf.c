@@ -13,6 +13,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/follow.h"
+#include "node/answer/search.h"
 #include "node/http/api/api.h"
 #include "node/http/export/item.h"
 #include "node/http/export/stamp.h"
@@ -21,6 +22,7 @@ struct page {
 	struct node_http_context *context;
 	struct catalog_buffer *body;
 	size_t limit;
+	uint64_t skipped; /* listings before the page that "page" names */
 	struct catalog_export export;
 	struct catalog_export_page view;
 	struct catalog_buffer uri, self, first, next; /* the catalogue's name, and view's URLs */
@@ -89,7 +91,7 @@ int node_http_rdf_dataset(struct node_http_context *context, struct node_http_re
 		if (r == 0)
 			r = node_http_reply_redirect(reply, (const char *)there.bytes);
 		catalog_buffer_close(&there);
-	} else {
+	} else if ((r = node_http_item_redirect(context, &item, reply)) == 0) {
 		page.export.format = format_of(context->form);
 		r = catalog_export_begin(&page.export, &reply->body);
 		if (r == 0)
@@ -99,7 +101,7 @@ int node_http_rdf_dataset(struct node_http_context *context, struct node_http_re
 		close_page(&page);
 	}
 	node_http_item_close(&item);
-	return r == 0 ? 0 : node_error_set(ret_error, r, "out of memory");
+	return r >= 0 ? 0 : node_error_set(ret_error, r, "out of memory");
 }
 
 /* --- pages in the order of arrival ---------------------------------------------------------- */
@@ -127,8 +129,9 @@ static bool is_asked_for(const struct page *page, const struct catalog_member *m
 	return !any;
 }
 
-/* Append the URL of this page, or one that goes on after a place. */
-static int print_target(const struct page *page, const char *after, struct catalog_buffer *url)
+/* Append the URL of the page that begins after a place, or has a number; both may be NULL. */
+static int print_target(const struct page *page, const char *after, const char *number,
+			struct catalog_buffer *url)
 {
 	const struct node_http_request *request = page->context->request;
 	const char *separator = "?";
@@ -139,7 +142,8 @@ static int print_target(const struct page *page, const char *after, struct catal
 		char segment[3 * 64 + 1];
 
 		if (one->value[0] == '\0' || strlen(one->value) > 64 ||
-		    strcmp(one->name, "after") == 0 || strcmp(one->name, "lang") == 0)
+		    strcmp(one->name, "after") == 0 || strcmp(one->name, "lang") == 0 ||
+		    (strcmp(one->name, "page") == 0 && number == NULL))
 			continue;
 		(void)catalog_url_segment(one->value, segment); /* it fits */
 		r = catalog_buffer_print(url, "%s%s=%s", separator, one->name, segment);
@@ -219,13 +223,31 @@ static int next_item(const struct page *page, struct catalog_arrival_walk *walk,
 	return -EAGAIN;
 }
 
+/* Skip the listings of the pages before this one. */
+static int skip_pages(const struct page *page, struct catalog_arrival_walk *walk)
+{
+	int r = 0;
+
+	for (uint64_t left = page->skipped; left > 0 && (r == 0 || r == -EAGAIN);) {
+		const struct catalog_member *member;
+		struct catalog_arrival arrival;
+
+		r = catalog_arrival_walk_next(walk, NODE_HTTP_RDF_ENTRIES_MAX, &arrival);
+		if (r != 0 || arrival.is_hidden || arrival.entry.kind != CATALOG_ENTRY_PUT)
+			continue;
+		member = catalog_charter_member(page->context->charter, arrival.log);
+		left -= member != NULL && is_asked_for(page, member);
+	}
+	return r == -ENOENT ? 0 : r;
+}
+
 /* Write listings until the page is full.  Returns 0 at the end of all, 1 if there may be more, or a
  * negative errno. */
 static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
 {
-	size_t looked_at = 0;
+	size_t looked_at = 0, i = 0;
 
-	for (size_t i = 0; i < page->limit && page->body->len < NODE_HTTP_RDF_BYTES; i++) {
+	for (; i < page->limit && page->body->len < NODE_HTTP_RDF_BYTES; i++) {
 		struct catalog_arrival arrival;
 		struct node_http_item item;
 		int r = next_item(page, walk, &looked_at, &arrival, &item);
@@ -234,9 +256,15 @@ static int write_arrivals(struct page *page, struct catalog_arrival_walk *walk)
 			r = catalog_export_listing(&page->export, &item.item, page->body);
 			node_http_item_close(&item);
 		}
+		if (r == -EAGAIN)
+			break;
 		if (r != 0)
-			return r == -ENOENT ? 0 : r == -EAGAIN ? 1 : r;
+			return r == -ENOENT ? 0 : r;
 	}
+	if (i < page->limit && parameter(page, "page") != NULL)
+		return node_error_set(page->error, -EINVAL,
+				      "page: this page would be incomplete; omit page and follow "
+				      "hydra:next instead");
 	return 1;
 }
 
@@ -270,9 +298,12 @@ static int write_walk(struct page *page, struct catalog_txn *txn)
 	if (r == 0)
 		r = catalog_arrival_walk_open(txn, from, &walk);
 	if (r == 0)
-		r = print_target(page, parameter(page, "after"), &page->self);
+		r = skip_pages(page, walk);
 	if (r == 0)
-		r = print_target(page, NULL, &page->first);
+		r = print_target(page, parameter(page, "after"), parameter(page, "page"),
+				 &page->self);
+	if (r == 0)
+		r = print_target(page, NULL, NULL, &page->first);
 	page->view.self = (const char *)page->self.bytes;
 	page->view.first = (const char *)page->first.bytes;
 	if (r == 0)
@@ -284,7 +315,7 @@ static int write_walk(struct page *page, struct catalog_txn *txn)
 	if (r == 1) {
 		node_follow_write_place(page->context->store, catalog_arrival_walk_place(walk),
 					after);
-		r = print_target(page, after, &page->next);
+		r = print_target(page, after, NULL, &page->next);
 		page->view.next = (const char *)page->next.bytes;
 	}
 	catalog_arrival_walk_close(walk);
@@ -401,7 +432,8 @@ static int write_search(struct page *page)
 /* Whether more is asked for than the order of arrival and a member can give. */
 static bool is_search(const struct node_http_request *request)
 {
-	static const char *const others[] = {"member", "modified_since", "after", "limit", "lang"};
+	static const char *const others[] = {"member", "modified_since", "after",
+					     "limit",  "lang",           "page"};
 
 	for (size_t i = 0; i < request->parameter_count; i++) {
 		bool is_other = request->parameters[i].value[0] == '\0';
@@ -434,6 +466,65 @@ static int read_parameters(struct page *page)
 	return 0;
 }
 
+/* Read "page", by which ckanext-dcat numbers pages from 1. */
+static int read_number(struct page *page)
+{
+	const char *text = parameter(page, "page");
+	size_t len = text != NULL ? strspn(text, "0123456789") : 0;
+	uint64_t number = len > 0 && len < 10 && text[len] == '\0' ? strtoull(text, NULL, 10) : 0;
+
+	if (text == NULL)
+		return 0;
+	if (number == 0)
+		return node_error_set(page->error, -EINVAL, "page: expected a number from 1");
+	if (parameter(page, "after") != NULL || parameter(page, "cursor") != NULL ||
+	    parameter(page, "offset") != NULL)
+		return node_error_set(page->error, -EINVAL,
+				      "page cannot be combined with after, cursor or offset");
+	page->skipped = (number - 1) * page->limit;
+	return 0;
+}
+
+/* Write a numbered page of a search, as the same search with a limit and an offset. */
+static int write_numbered_search(struct page *page)
+{
+	struct node_http_context *given = page->context, context = *given;
+	struct node_http_request *request;
+	char limit[24], offset[24];
+	int r = read_parameters(page);
+
+	page->limit = page->limit < NODE_SEARCH_HITS_MAX ? page->limit : NODE_SEARCH_HITS_MAX;
+	if (r != 0 || (r = read_number(page)) != 0)
+		return r;
+	request = calloc(1, sizeof *request);
+	if (request == NULL)
+		return -ENOMEM;
+	(void)snprintf(limit, sizeof limit, "%zu", page->limit);          /* it fits */
+	(void)snprintf(offset, sizeof offset, "%" PRIu64, page->skipped); /* it fits */
+	request->route = given->request->route;
+	request->parameters[0] = (struct node_http_request_parameter){"limit", limit};
+	request->parameters[1] = (struct node_http_request_parameter){"offset", offset};
+	request->parameter_count = 2;
+	for (size_t i = 0; i < given->request->parameter_count && r == 0; i++) {
+		const struct node_http_request_parameter *one = &given->request->parameters[i];
+
+		if (strcmp(one->name, "page") == 0 || strcmp(one->name, "limit") == 0 ||
+		    one->value[0] == '\0')
+			continue;
+		if (request->parameter_count < NODE_HTTP_REQUEST_PARAMETERS_MAX)
+			request->parameters[request->parameter_count++] = *one;
+		else
+			r = node_error_set(page->error, -EINVAL, "too many parameters");
+	}
+	context.request = request;
+	page->context = &context;
+	if (r == 0)
+		r = write_search(page);
+	page->context = given;
+	free(request);
+	return r;
+}
+
 int node_http_rdf_catalog(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
 {
@@ -442,9 +533,12 @@ int node_http_rdf_catalog(struct node_http_context *context, struct node_http_re
 	int r;
 
 	if (is_search(context->request)) {
-		r = write_search(&page);
+		r = parameter(&page, "page") != NULL ? write_numbered_search(&page)
+						     : write_search(&page);
 	} else {
 		r = read_parameters(&page);
+		if (r == 0)
+			r = read_number(&page);
 		if (r == 0)
 			r = catalog_store_begin(context->store, &txn);
 		if (r == 0) {
