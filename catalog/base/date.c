@@ -1,5 +1,5 @@
-/* catalog/base/date.c - one scanner of numbers and words; what they may mean is decided afterwards, and
- * a text with two meanings is refused rather than guessed. */
+/* catalog/base/date.c - one scanner of numbers and words; what they may mean is decided afterwards,
+ * and a text with two meanings is refused rather than guessed. */
 #include "catalog/base/date.h"
 
 #include <errno.h>
@@ -13,6 +13,7 @@
 #include "catalog/base/casefold.h"
 
 #define LOWER_BYTES 80
+#define ZONE_BYTES  16
 
 struct date {
 	int year, month, day;
@@ -193,6 +194,19 @@ static bool split(const char *text, struct parts *ret_parts)
 	return true;
 }
 
+/* Split a date that may start with an abbreviated weekday.  The Spanish "mar" is Tuesday only if a
+ * complete date follows; otherwise it is March. */
+static bool split_after_weekday(const char *text, struct parts *ret_parts)
+{
+	size_t len = strcspn(text, " .,");
+
+	if (catalog_date_words_is_weekday(text, len) &&
+	    split(text + len + strspn(text + len, " .,"), ret_parts) &&
+	    ret_parts->count + (ret_parts->named_month != 0) == 3 && ret_parts->named_month != 0)
+		return true;
+	return split(text, ret_parts);
+}
+
 /* A year of two digits, as spreadsheets take it: 1930 to 2029. */
 static int whole_year(int year)
 {
@@ -266,7 +280,8 @@ static bool numbered(const struct parts *parts, enum catalog_date_order order, s
 		return true;
 	}
 	if (parts->digits[0] <= 2 && parts->digits[2] == 2)
-		return numbered_short(n, order, date);
+		return numbered_short(n, order, date) &&
+		       (order != CATALOG_DATE_ORDER_YEAR || parts->digits[0] == 2);
 	if (parts->digits[2] != 4 || parts->digits[0] > 2)
 		return false;
 	*date = (struct date){.year = n[2], .month = n[1], .day = n[0]};
@@ -313,11 +328,35 @@ static bool take_half(const char **text, int *hours)
 	return true;
 }
 
+/* Read the rest of text as a time zone: "", "gmt", "+0100", "+01" or "gmt+0200 (cest)". */
+static bool zone_of(const char *text, char ret_zone[ZONE_BYTES])
+{
+	bool is_named = strncmp(text, "utc", 3) == 0 || strncmp(text, "gmt", 3) == 0;
+	int hours, minutes = 0;
+	char sign;
+
+	text += is_named ? 3 : 0;
+	if (*text == '\0' || strcmp(text, "z") == 0) {
+		snprintf(ret_zone, ZONE_BYTES, "%s", is_named || *text == 'z' ? "Z" : "");
+		return true;
+	}
+	sign = *text++;
+	if ((sign != '+' && sign != '-') ||
+	    !(take_digits(&text, 2, &hours) || (is_named && take_digits(&text, 1, &hours))))
+		return false;
+	(void)take(&text, ':'); /* optional */
+	if (is_digit(*text) && !take_digits(&text, 2, &minutes))
+		return false;
+	snprintf(ret_zone, ZONE_BYTES, "%c%02d:%02d", sign, hours % 100, minutes % 100);
+	return *text == '\0' ||
+	       (is_named && strncmp(text, " (", 2) == 0 && text[strlen(text) - 1] == ')');
+}
+
 /* " 9:05", "t14:05:00+0100", " 10:00:00 gmt", " 2:05 pm" after a date. */
 static bool clock_of(const char *text, char ret_clock[CATALOG_DATE_BYTES_MAX + 1])
 {
-	int hours, minutes, seconds = 0, zone_hours, zone_minutes;
-	char fraction[8] = "", zone[16] = "";
+	int hours, minutes, seconds = 0;
+	char fraction[8] = "", zone[ZONE_BYTES] = "";
 	size_t len = 0;
 
 	while (*text == ' ' || *text == ',')
@@ -347,23 +386,8 @@ static bool clock_of(const char *text, char ret_clock[CATALOG_DATE_BYTES_MAX + 1
 	if (!take_half(&text, &hours))
 		return false;
 	text += strspn(text, " ");
-	if (strcmp(text, "z") == 0 || strcmp(text, "utc") == 0 || strcmp(text, "gmt") == 0) {
-		memcpy(zone, "Z", 2);
-	} else if (*text == '+' || *text == '-') {
-		char sign = *text++;
-
-		if (!take_digits(&text, 2, &zone_hours))
-			return false;
-		/* "+0100" does without the colon, PostgreSQL's "+01" without minutes. */
-		zone_minutes = 0;
-		(void)take(&text, ':');
-		if (*text != '\0' && (!take_digits(&text, 2, &zone_minutes) || *text != '\0'))
-			return false;
-		snprintf(zone, sizeof zone, "%c%02d:%02d", sign, zone_hours % 100,
-			 zone_minutes % 100);
-	} else if (*text != '\0') {
+	if (!zone_of(text, zone))
 		return false;
-	}
 	snprintf(ret_clock, CATALOG_DATE_BYTES_MAX + 1, "T%02d:%02d:%02d%s%s", hours % 100,
 		 minutes % 100, seconds % 100, fraction, zone);
 	return true;
@@ -498,7 +522,7 @@ int catalog_date_repair_ordered(const char *text, enum catalog_date_order order,
 		memcpy(ret_date, lower, len + 1);
 		return 0;
 	}
-	if (!split(lower, &parts))
+	if (!split_after_weekday(lower, &parts))
 		return -EBADMSG;
 	if (!(parts.named_month != 0 ? named(&parts, &date) : numbered(&parts, order, &date)))
 		return -EBADMSG;

@@ -68,9 +68,22 @@ int catalog_date_words_month(const char *word, size_t len, enum catalog_calendar
 	return entry != NULL ? entry->concept_index % 12 + 1 : 0;
 }
 
+static bool is_filler_of(const char *concept, const char *word, size_t len)
+{
+	const struct catalog_wordlist_entry *entry =
+		catalog_wordlist_find(&catalog_list_date_fillers, word, len);
+
+	return entry != NULL && strcmp(entry->concept, concept) == 0;
+}
+
 bool catalog_date_words_is_filler(const char *word, size_t len)
 {
-	return catalog_wordlist_find(&catalog_list_date_fillers, word, len) != NULL;
+	return is_filler_of("ignore", word, len);
+}
+
+bool catalog_date_words_is_weekday(const char *word, size_t len)
+{
+	return is_filler_of("weekday", word, len);
 }
 
 /* Whether text goes on with a month and a day: "-05-14", "/5/14". */

@@ -23,6 +23,9 @@ const char *catalog_date_words_sign(const char *text, size_t *ret_len);
 /* Whether a word beside a date changes nothing: a weekday, "of", "г.". */
 bool catalog_date_words_is_filler(const char *word, size_t len);
 
+/* Whether a word is an abbreviated weekday that is ignored only at the start of a date: "lun". */
+bool catalog_date_words_is_weekday(const char *word, size_t len);
+
 /* Write the year of a date in the calendar of Japan's eras ("令和3-4-1", "h30.10.1"), Taiwan
  * ("民國108-5-14", "108/05/14") or Thailand ("พ.ศ. 2562") as the Gregorian one, in room bytes. */
 void catalog_date_words_to_gregorian(char *lower, size_t room);
