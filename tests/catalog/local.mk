@@ -378,6 +378,9 @@ UNIT_TESTS += %D%/format/text/test_encoding
 UNIT_TESTS += %D%/reader/table/test_names
 %C%_reader_table_test_names_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
+UNIT_TESTS += %D%/format/text/test_link_end
+%C%_format_text_test_link_end_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+
 UNIT_TESTS += %D%/format/text/test_size
 %C%_format_text_test_size_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -15,6 +15,7 @@
 #include "catalog/format/text/epoch.h"
 #include "catalog/format/text/quarter.h"
 #include "catalog/format/build/lang.h"
+#include "catalog/format/text/link_end.h"
 #include "catalog/format/text/redirect.h"
 #include "catalog/format/text/relative.h"
 #include "catalog/format/text/separator.h"
@@ -163,8 +164,7 @@ static const char *phrase_of(struct catalog_reader_build *build, const struct ca
 					       &plain, &has_markup));
 	check(build, catalog_buffer_append(&plain, "", 1));
 	if (build->error == 0)
-		check(build,
-		      make_mended_line((const char *)plain.bytes, room, ret_changed));
+		check(build, make_mended_line((const char *)plain.bytes, room, ret_changed));
 	catalog_buffer_close(&plain);
 	*ret_changed = *ret_changed || has_markup;
 	if (build->error < 0 || room->len == 0) {
@@ -234,9 +234,10 @@ static const char *url_of(struct catalog_reader_build *build, const struct catal
 {
 	/* {"@type": "Document", "title": ..., "accessURL": ...} */
 	const char *text = catalog_value_text(catalog_value_get(value, "accessURL"));
-	struct catalog_buffer target = {0};
+	struct catalog_buffer target = {0}, link = {0};
 	char number[32];
-	int r;
+	size_t len;
+	int r = 0;
 
 	if (text == NULL)
 		text = catalog_reader_build_iri(value, number);
@@ -245,7 +246,15 @@ static const char *url_of(struct catalog_reader_build *build, const struct catal
 		*ret_changed = true;
 		return NULL;
 	}
-	r = catalog_reader_redirect_find(text, &target);
+	/* A remark or a second link remains in the original value only. */
+	len = catalog_reader_link_end(text);
+	if (text[len] != '\0') {
+		r = catalog_buffer_print(&link, "%.*s%c", (int)len, text, '\0');
+		text = (const char *)link.bytes;
+		*ret_changed = true;
+	}
+	if (r == 0)
+		r = catalog_reader_redirect_find(text, &target);
 	if (r == 0) {
 		text = (const char *)target.bytes;
 		*ret_changed = true;
@@ -257,6 +266,7 @@ static const char *url_of(struct catalog_reader_build *build, const struct catal
 		*ret_changed = true;
 	}
 	catalog_buffer_close(&target);
+	catalog_buffer_close(&link);
 	check(build, r);
 	return r == 0 && build->error == 0 ? (const char *)room->bytes : NULL;
 }
@@ -295,8 +305,8 @@ static const char *date_of(struct catalog_reader_build *build, const struct cata
 	if (text != NULL && catalog_date_check(text) != 0) {
 		*ret_changed = true;
 		text = catalog_reader_epoch_read(text, date) == 0 ||
-				       catalog_date_repair_ordered(text, build->date_order,
-								   date) == 0
+				       catalog_date_repair_ordered(text, build->date_order, date) ==
+					       0
 			       ? date
 			       : NULL;
 	}
@@ -308,8 +318,8 @@ static const char *date_of(struct catalog_reader_build *build, const struct cata
 	return build->error < 0 ? NULL : (const char *)room->bytes;
 }
 
-/* What a quarter or a half of a year says, "Q4 2021": its first month, or its last, or its year; NULL
- * if value is none. */
+/* What a quarter or a half of a year says, "Q4 2021": its first month, or its last, or its year;
+ * NULL if value is none. */
 static const char *quarter_of(struct catalog_reader_build *build, const struct catalog_value *value,
 			      struct catalog_buffer *room, bool is_last, size_t len)
 {
@@ -367,12 +377,12 @@ CATALOG_READER_FIELD(date)
 	/* What the column of a table has shown: {"@value": "03/04/2019", "@first": "day"}. */
 	if (first != NULL) {
 		value = catalog_value_get(value, "@value");
-		build->date_order = strcmp(first, "day") == 0	 ? CATALOG_DATE_ORDER_DAY
+		build->date_order = strcmp(first, "day") == 0     ? CATALOG_DATE_ORDER_DAY
 				    : strcmp(first, "month") == 0 ? CATALOG_DATE_ORDER_MONTH
 								  : CATALOG_DATE_ORDER_YEAR;
 	}
 	set_first(build, target, value,
-		  is_published			     ? published_of
+		  is_published                        ? published_of
 		  : strcmp(target->key, "start") == 0 ? start_of
 		  : strcmp(target->key, "end") == 0   ? end_of
 						      : date_of);
@@ -534,9 +544,9 @@ CATALOG_READER_FIELD(originals)
 CATALOG_READER_FIELD(type)
 {
 	static const char *const classes[] = {
-		"Dataset",  "Catalog", "Distribution", "DataService",   "Contact",
-		"Kind",     "VCard",   "Individual",   "Organization",  "Agent",
-		"Location", "Place",   "PeriodOfTime", "CatalogRecord", "Checksum",
+		"Dataset",  "Catalog",      "Distribution", "DataService",   "Contact",
+		"Kind",     "VCard",        "Individual",   "Organization",  "Agent",
+		"Location", "Place",        "PeriodOfTime", "CatalogRecord", "Checksum",
 		"Person",   "DataDownload",
 	};
 	bool is_known = catalog_reader_build_count(value) > 0;

@@ -1,0 +1,98 @@
+#include "catalog/format/text/link_end.h"
+
+#include <ctype.h>
+#include <stdbool.h>
+#include <string.h>
+#include <strings.h>
+
+#define SPACE               " \t\r\n"
+#define EXTENSION_BYTES_MAX 8
+
+static bool has_scheme(const char *text)
+{
+	return strncasecmp(text, "http://", 7) == 0 || strncasecmp(text, "https://", 8) == 0 ||
+	       strncasecmp(text, "ftp://", 6) == 0;
+}
+
+/* The offset of a second link, or the length of text.  A link can also be part of another, as in a
+ * web archive's path or in a query. */
+static size_t find_second(const char *text)
+{
+	bool in_query = false;
+	size_t i = 1;
+
+	for (; text[i] != '\0'; i++) {
+		unsigned char before = (unsigned char)text[i - 1];
+
+		in_query = in_query || before == '?' || before == '#' || before == '%';
+		if (strchr(SPACE, before) != NULL
+			    ? has_scheme(text + i) || strncasecmp(text + i, "www.", 4) == 0
+			    : !in_query && (isalnum(before) || strchr(",;|(", before) != NULL) &&
+				      has_scheme(text + i))
+			break;
+	}
+	return i;
+}
+
+/* Whether the first len bytes of text end with a file name extension. */
+static bool has_extension(const char *text, size_t len)
+{
+	size_t start = len;
+	bool has_letter = false;
+
+	for (; start > 0 && isalnum((unsigned char)text[start - 1]); start--)
+		has_letter = has_letter || isalpha((unsigned char)text[start - 1]);
+	return has_letter && start > 0 && text[start - 1] == '.' &&
+	       len - start <= EXTENSION_BYTES_MAX;
+}
+
+/* Whether the text from the first space, at word, up to len continues the link. */
+static bool continues(const char *text, size_t word, size_t len)
+{
+	const char *rest = text + word + strspn(text + word, " ");
+	size_t rest_len = len - (size_t)(rest - text);
+	const char *query = memchr(rest, '?', rest_len), *slash = memrchr(text, '/', word);
+	bool is_apart = strchr(",;", text[word - 1]) != NULL || strchr("([<|;-", *rest) != NULL ||
+			strncmp(rest, "–", 3) == 0 || strncmp(rest, "—", 3) == 0;
+
+	if (slash == NULL || slash[-1] == '/' || strcspn(text, "\t\r\n") < len)
+		return false; /* a host name has no spaces */
+	if (memchr(text, '?', word) != NULL)
+		return !is_apart || *rest == '-';
+	if (text[word - 1] == '/' || text[word - 1] == ';' ||
+	    has_extension(text, word - (text[word - 1] == ',')))
+		return false;
+	if (has_extension(rest, query != NULL ? (size_t)(query - rest) : rest_len))
+		return true;
+	if (is_apart)
+		return false;
+	/* "/Shared Documents/Forms" and "/Air quality index", but not "/notes ask the author". */
+	return memchr(rest, '/', rest_len) != NULL || memchr(rest, ' ', rest_len) == NULL ||
+	       !(islower((unsigned char)slash[1]) || isdigit((unsigned char)slash[1]));
+}
+
+static size_t trim(const char *text, size_t len, const char *signs)
+{
+	while (len > 0 && strchr(signs, text[len - 1]) != NULL)
+		len--;
+	return len;
+}
+
+size_t catalog_reader_link_end(const char *text)
+{
+	size_t whole = strlen(text), word = strcspn(text, SPACE), len;
+
+	if (!has_scheme(text) && strncasecmp(text, "www.", 4) != 0)
+		return whole;
+	len = find_second(text);
+	if (len == whole && word >= trim(text, whole, SPACE))
+		return whole;
+	len = trim(text, len, len == whole ? SPACE : SPACE ",;|(");
+	if (word >= len)
+		return len;
+	/* Before a second link, a plain word is a conjunction or a label. */
+	if (continues(text, word, len) &&
+	    (text[len + strspn(text + len, SPACE)] == '\0' || has_extension(text, len)))
+		return len;
+	return trim(text, word, ",;:.");
+}
