@@ -15,6 +15,8 @@ AM_TESTS_ENVIRONMENT = \
 
 dist_check_SCRIPTS += %D%/check_docs.py %D%/check_layers.sh %D%/check_security.sh %D%/check_words.sh
 TESTS += %D%/check_docs.py %D%/check_layers.sh %D%/check_security.sh %D%/check_words.sh
+dist_check_SCRIPTS += %D%/check_word_scripts.py
+TESTS += %D%/check_word_scripts.py
 dist_check_SCRIPTS += %D%/check_docs_tables.sh
 TESTS += %D%/check_docs_tables.sh
 EXTRA_DIST += tools/docs-tables
