@@ -14,12 +14,15 @@
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/header/names.h"
+#include "catalog/reader/table/header/unit.h"
 #include "catalog/reader/table/notes.h"
 #include "catalog/reader/table/cell/placeholder.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/register.h"
 #include "catalog/reader/table/resources.h"
 #include "catalog/reader/table/rules.h"
+#include "catalog/reader/table/sizes.h"
+#include "catalog/reader/table/withheld.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/format/text/redirect.h"
 #include "catalog/format/text/relative.h"
@@ -107,22 +110,6 @@ static bool read_map(struct catalog_reader_column *column,
 		return true;
 	}
 	return false;
-}
-
-/* "Size (MB)". */
-static const char *unit_of(const char *name)
-{
-	static const char *const units[] = {"KiB", "MiB", "GiB", "KB", "MB",
-					    "GB",  "TB",  "Ko",  "Mo", "Go"};
-
-	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
-		for (const char *at = name; *at != '\0'; at++)
-			if (strncasecmp(at, units[i], strlen(units[i])) == 0 && at > name &&
-			    (strchr(" ([_,/", at[-1]) != NULL || (at[-1] & 0x80) != 0) &&
-			    (strchr(" )]_,/", at[strlen(units[i])]) != NULL ||
-			     (at[strlen(units[i])] & 0x80) != 0)) /* "（MB）" */
-				return units[i];
-	return NULL;
 }
 
 /* Whether two columns are for the same single value. */
@@ -236,6 +223,8 @@ static void find_releases(struct catalog_reader_columns *columns)
 			continue;
 		column->release = catalog_reader_release_guess(column->name);
 		column->is_release_likely = column->release != CATALOG_READER_RELEASE_NONE;
+		column->is_release_unclear = !column->is_release_likely &&
+					     catalog_reader_release_is_mentioned(column->name);
 	}
 }
 
@@ -257,6 +246,7 @@ static int read_header(struct catalog_reader_column *column, const struct catalo
 		catalog_reader_property_read(column->name, &column->header);
 	if ((!column->is_mapped || column->is_omitted) && column->has_name)
 		column->release = catalog_reader_release_column(column->name);
+	column->may_have_units = !column->is_mapped && catalog_reader_unit_is_heading(column->name);
 	return 0;
 }
 
@@ -291,7 +281,7 @@ int catalog_reader_columns_new(const struct catalog_value *cells, const struct c
 		if (column->header.property == NULL)
 			continue;
 		if (column->header.property->kind == CATALOG_READER_PROPERTY_SIZE)
-			column->unit = unit_of(column->name);
+			column->unit = catalog_reader_unit_in(column->name);
 		/* "Dataset 1", "Dataset 2" above a table on its side say it once. */
 		columns->known += !column->header.is_phrase &&
 				  !(has_title && column->header.number > 1 && is_title(column));
@@ -489,26 +479,6 @@ const char *catalog_reader_columns_text(const struct catalog_reader_columns *col
 		       : NULL;
 }
 
-/* Take notice of a cell that may say whether its row is for the public.  Returns whether it does.
- */
-static bool look_at_answer(struct catalog_reader_column *column, const char *text)
-{
-	enum catalog_reader_hidden hidden;
-
-	if (catalog_reader_release_is_mark(text))
-		column->has_mark = true;
-	else
-		column->has_other_than_mark = true;
-	if (column->release == CATALOG_READER_RELEASE_EMBARGO)
-		return false;
-	if (!catalog_reader_release_answers(column->release, text, &hidden)) {
-		column->has_other_than_answers = true;
-		return false;
-	}
-	column->has_secrets = column->has_secrets || hidden != CATALOG_READER_SHOWN;
-	return true;
-}
-
 /* "1", "2", "3" */
 static void look_at_count(struct catalog_reader_column *column, const char *text)
 {
@@ -554,13 +524,13 @@ void catalog_reader_columns_look(struct catalog_reader_columns *columns,
 		}
 		column->has_cells = true;
 		catalog_reader_annotation_look(column, text);
+		catalog_reader_sizes_look(column, text);
 		if (strchr("0123456789", *text) == NULL)
 			column->has_other_than_digits = true;
 		if (text[strspn(text, "0123456789.,-+% \u00a0")] != '\0')
 			column->has_other_than_numbers = true;
 		/* "No" beside links is none. */
-		if (column->release != CATALOG_READER_RELEASE_NONE &&
-		    look_at_answer(column, text) && column->header.property == NULL)
+		if (catalog_reader_withheld_look(column, text) && column->header.property == NULL)
 			continue;
 		if (column->header.property == NULL || column->header.is_likely)
 			look_at_count(column, text);
@@ -601,6 +571,7 @@ static bool counts_rows(const struct catalog_reader_column *column)
 void catalog_reader_columns_settle(struct catalog_reader_columns *columns,
 				   const struct catalog_reader_options *options)
 {
+	catalog_reader_sizes_settle(columns);
 	rank(columns); /* cells have told what some hold */
 	catalog_reader_order_settle(columns, catalog_reader_dates_order(options->date_order));
 	for (size_t i = 0; i < columns->count; i++) {

@@ -32,11 +32,32 @@ enum catalog_reader_merged {
 	CATALOG_READER_NOT_MERGED,
 };
 
+/* A column can mix dates such as 4/1/11 and 31/01/2014, each form with its own order. */
+enum catalog_reader_year_form {
+	CATALOG_READER_YEAR_LONG,
+	CATALOG_READER_YEAR_SHORT,
+	CATALOG_READER_YEAR_FORMS,
+};
+
+/* The numeric dates of one form in a column; see catalog/reader/table/order.h. */
+struct catalog_reader_column_dates {
+	size_t count, ambiguous; /* ambiguous ones have several valid readings */
+	unsigned excluded;       /* a bit for each order in which one of them is invalid */
+	bool has_dots;
+	uint64_t firsts, lasts; /* a bit for each first and last number up to 31 */
+	char example[24];       /* an ambiguous one, if there is any */
+	enum catalog_date_order order;
+	bool is_assumed; /* the position of the year is probable, but not certain */
+};
+
 struct catalog_reader_column {
 	char name[CATALOG_READER_COLUMNS_NAME_BYTES]; /* as the header has it; "column 3" */
 	struct catalog_reader_header header;
-	size_t better;    /* another for the same single value, whose cell counts first */
-	const char *unit; /* of a size, if the header tells it: "KB" */
+	size_t better;      /* another for the same single value, whose cell counts first */
+	const char *unit;   /* of a size, if the header tells it: "KB" */
+	size_t unit_column; /* of a size: 1 + the index of the column with its unit, or 0 */
+	bool may_have_units, has_units; /* by its heading; by its cells */
+	bool is_unit;                   /* it is the unit_column of another */
 	bool has_name, has_cells;
 	bool is_mapped; /* the caller says what it holds */
 	bool is_left_out;
@@ -46,6 +67,9 @@ struct catalog_reader_column {
 	bool is_hidden;    /* in the workbook, and left out for that */
 	enum catalog_reader_release release; /* whether it says what is not for the public */
 	bool is_release_likely;              /* by its words; see release.h */
+	bool is_release_unclear;             /* it concerns release, but "yes" may mean either */
+	bool has_tick, has_x;                /* beside a tick or a circle, "x" means no */
+	size_t answers, non_answers;         /* cells that do and do not say yes or no */
 	bool has_datasets;                   /* cells that say that their row is one */
 	bool has_secrets;                    /* cells that leave out their row */
 	bool has_other_than_answers;         /* other cells than those that say it */
@@ -58,14 +82,8 @@ struct catalog_reader_column {
 	unsigned long last; /* the one before, and how many were no larger than theirs */
 	size_t falls;
 	bool has_other_than_integers;
-	size_t dates[CATALOG_DATE_ORDER_NONE]; /* how many speak for each order */
-	char unclear_date[24];                 /* one of them, unclear if any is */
-	size_t listopads;                      /* dates in a month that languages differ on */
-	/* A bit for each number that is first and last in dates such as 14/05/19. */
-	uint64_t firsts[2], lasts[2];
-	size_t short_dates;                   /* how many such there are */
-	enum catalog_date_order others_order; /* what all columns show together */
-	enum catalog_date_order given_order;  /* by the user; UNCLEAR: none */
+	struct catalog_reader_column_dates dates[CATALOG_READER_YEAR_FORMS];
+	size_t listopads; /* dates in a month that languages differ on */
 	size_t relative_links;
 	size_t cut_numbers;         /* identifiers that a spreadsheet has cut */
 	bool has_other_than_digits; /* cells that do not begin with one */

@@ -17,6 +17,7 @@
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/reader/table/put.h"
+#include "catalog/reader/table/sizes.h"
 #include "catalog/reader/table/values.h"
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/format.h"
@@ -68,7 +69,7 @@ static size_t strictness(const struct catalog_reader_column *column, const char 
 	if (text == NULL ||
 	    (!is_of_access(column) && column->release != CATALOG_READER_RELEASE_OPEN))
 		return 0;
-	if (catalog_reader_release_answers(column->release, text, &hidden))
+	if (catalog_reader_withheld_answers(column, text, &hidden))
 		return column->release == CATALOG_READER_RELEASE_OPEN &&
 		       hidden != CATALOG_READER_SHOWN;
 	if (!is_of_access(column) || catalog_reader_release_is_unrestricted(column->name, text))
@@ -127,7 +128,7 @@ static bool take_answer(struct catalog_reader_dataset *dataset,
 		return true;
 	if (column->release != CATALOG_READER_RELEASE_OPEN)
 		return catalog_reader_withheld_cell(column, text, &flags);
-	if (text == NULL || !catalog_reader_release_answers(column->release, text, &hidden))
+	if (text == NULL || !catalog_reader_withheld_answers(column, text, &hidden))
 		return false;
 	/* Who is told "no" may still ask. */
 	if (hidden != CATALOG_READER_SHOWN)
@@ -193,6 +194,33 @@ static bool skips_day(struct catalog_reader_dataset *dataset,
 	return true;
 }
 
+static bool is_description(const struct catalog_reader_column *column)
+{
+	return column->header.property != NULL &&
+	       strcmp(column->header.property->name, "description") == 0;
+}
+
+/* Put a cell with the unit that its row gives.  In a further row, a description is of its file. */
+static void put_cell(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
+		     size_t i, const char *text, bool is_first)
+{
+	const struct catalog_reader_column *column = &dataset->columns->columns[i];
+	struct catalog_reader_column changed;
+	char end[CATALOG_DATE_BYTES_MAX + 1];
+
+	if (catalog_reader_order_ends_later(dataset->columns, cells, i, end)) {
+		catalog_reader_put_unknown(dataset, column, text);
+		text = end;
+	}
+	if (column->unit_column > 0 || (!is_first && is_description(column))) {
+		changed = *column;
+		changed.unit = catalog_reader_sizes_unit(dataset->columns, cells, i);
+		changed.header.property = catalog_reader_property_of_file(column->header.property);
+		column = &changed;
+	}
+	catalog_reader_put_text(dataset, column, text);
+}
+
 static void put_row(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
 		    bool is_first)
 {
@@ -206,7 +234,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
 		bool is_answer = is_first && take_answer(dataset, column, text);
 
-		if (text == NULL || column->is_left_out ||
+		if (text == NULL || column->is_left_out || column->is_unit ||
 		    (!is_first && !catalog_reader_put_is_of_file(column) &&
 		     is_said_first(dataset, i, text)))
 			continue;
@@ -220,7 +248,7 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 			 is_misplaced(dataset, column, text))
 			catalog_reader_put_unknown(dataset, column, text);
 		else
-			catalog_reader_put_text(dataset, column, text);
+			put_cell(dataset, cells, i, text, is_first);
 		if (column->is_guessed && catalog_reader_put_is_of_file(column) &&
 		    column->header.number > 0)
 			name_file(dataset, column);
@@ -277,18 +305,17 @@ void catalog_reader_dataset_free(struct catalog_reader_dataset *dataset)
 	free(dataset);
 }
 
-/* Whether both rows have the same identifier. */
-static bool is_named_again(const struct catalog_reader_dataset *dataset,
-			   const struct catalog_value *cells)
+/* Whether both rows have the same value for the property of this name. */
+static bool is_repeated(const struct catalog_reader_dataset *dataset,
+			const struct catalog_value *cells, const char *name)
 {
-	const struct catalog_reader_property *identifier =
-		catalog_reader_property_named("identifier");
+	const struct catalog_reader_property *property = catalog_reader_property_named(name);
 	char room[32], first_room[32];
-	const char *id = catalog_reader_columns_text(dataset->columns, cells, identifier, room);
-	const char *first = catalog_reader_columns_text(dataset->columns, dataset->first,
-							identifier, first_room);
+	const char *text = catalog_reader_columns_text(dataset->columns, cells, property, room);
+	const char *first =
+		catalog_reader_columns_text(dataset->columns, dataset->first, property, first_room);
 
-	return id != NULL && first != NULL && strcmp(id, first) == 0;
+	return text != NULL && first != NULL && strcmp(text, first) == 0;
 }
 
 /* Whether both rows have the same title and no identifier, and each a link to a file of its own. */
@@ -318,18 +345,19 @@ static bool is_titled_again(const struct catalog_reader_dataset *dataset,
 }
 
 bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset,
-				    const struct catalog_value *cells)
+				    const struct catalog_value *cells, bool has_own_page)
 {
 	const struct catalog_reader_columns *columns = dataset->columns;
-	bool has_file = false, is_named = is_named_again(dataset, cells);
+	bool has_file = false, is_named = is_repeated(dataset, cells, "identifier");
 	bool is_titled = !is_named && is_titled_again(dataset, cells);
+	bool is_same_page = is_titled && has_own_page && is_repeated(dataset, cells, "landingPage");
 
 	for (size_t i = 0; i < columns->count; i++) {
 		const struct catalog_reader_column *column = &columns->columns[i];
 		char room[32];
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
 
-		if (text == NULL)
+		if (text == NULL || column->is_unit || (is_same_page && is_description(column)))
 			continue;
 		if (catalog_reader_put_is_of_file(column))
 			has_file = true;
@@ -368,8 +396,8 @@ static void tell_files_apart(struct catalog_reader_dataset *dataset,
 			   : column->header.property == NULL                       ? 2
 										   : 3;
 
-		if (text == NULL || catalog_reader_put_is_of_file(column) ||
-		    is_said_first(dataset, i, text) || rank <= best_rank)
+		if (text == NULL || catalog_reader_put_is_of_file(column) || column->is_unit ||
+		    is_description(column) || is_said_first(dataset, i, text) || rank <= best_rank)
 			continue;
 		best = i;
 		best_rank = rank;
@@ -385,7 +413,8 @@ static void tell_files_apart(struct catalog_reader_dataset *dataset,
 int catalog_reader_dataset_add(struct catalog_reader_dataset *dataset,
 			       const struct catalog_value *cells)
 {
-	bool is_titled = !is_named_again(dataset, cells) && is_titled_again(dataset, cells);
+	bool is_titled =
+		!is_repeated(dataset, cells, "identifier") && is_titled_again(dataset, cells);
 
 	if (dataset->first_files == 0)
 		dataset->first_files = dataset->file_count;

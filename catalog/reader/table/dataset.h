@@ -13,9 +13,10 @@ int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
 void catalog_reader_dataset_free(struct catalog_reader_dataset *dataset);
 
 /* Whether a row is about another file of the dataset: it has one, and says nothing of the dataset
- * that its first row does not say, but for lists (years, keywords) under the same identifier. */
+ * that its first row does not say, but for lists (years, keywords) under the same identifier.
+ * If has_own_page, no other title has its landing page, and the descriptions may differ. */
 bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset,
-				    const struct catalog_value *cells);
+				    const struct catalog_value *cells, bool has_own_page);
 
 /* Add the files of such a row.  Returns 0, -ENOMEM. */
 int catalog_reader_dataset_add(struct catalog_reader_dataset *dataset,

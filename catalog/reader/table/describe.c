@@ -88,7 +88,7 @@ static bool needs_order(const struct catalog_reader_column *column)
 	const struct catalog_reader_property *property = column->header.property;
 
 	return property != NULL && property->kind == CATALOG_READER_PROPERTY_DATE &&
-	       column->unclear_date[0] != '\0';
+	       catalog_reader_order_dates(column) != NULL;
 }
 
 static void describe_column(const struct catalog_reader_column *column,
@@ -113,7 +113,7 @@ static void describe_column(const struct catalog_reader_column *column,
 		.order = CATALOG_DATE_ORDER_NONE};
 
 	if (needs_order(column)) {
-		fact.order = catalog_reader_order_find(column);
+		fact.order = catalog_reader_order_dates(column)->order;
 		fact.unclear = catalog_reader_order_unclear(column);
 	}
 	for (size_t i = 0; i < samples->count; i++)

@@ -25,6 +25,7 @@ libreader_a_SOURCES += \
 	%D%/rows.h \
 	%D%/rules.c %D%/rules.h \
 	%D%/section.c %D%/section.h \
+	%D%/sizes.c %D%/sizes.h \
 	%D%/table.c %D%/table.h \
 	%D%/transposed.c %D%/transposed.h \
 	%D%/values.c %D%/values.h \

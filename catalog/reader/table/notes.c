@@ -14,6 +14,33 @@ static void tell(const struct catalog_reader_column *column,
 	options->noted(options->noted_arg, &note);
 }
 
+/* Report a release column that leaves rows undecided.  Returns whether it is one. */
+static bool tell_unclear_release(const struct catalog_reader_column *column,
+				 const struct catalog_reader_options *options)
+{
+	char text[200];
+
+	if (column->is_release_unclear && column->answers > 0) {
+		tell(column, options, "column",
+		     "column not used to decide which rows are public, because its heading is "
+		     "ambiguous; if it should decide, rename it to \"Publish\" or "
+		     "\"Confidential\"");
+		return true;
+	}
+	if (column->non_answers == 0 || column->header.property != NULL ||
+	    (column->answers == 0 && column->is_release_likely) ||
+	    (column->release != CATALOG_READER_RELEASE_PUBLISH &&
+	     column->release != CATALOG_READER_RELEASE_PUBLIC &&
+	     column->release != CATALOG_READER_RELEASE_SECRET))
+		return false;
+	snprintf(text, sizeof text,
+		 "%zu row%s not withheld by this column, because the cell is neither yes nor no; "
+		 "write \"yes\" or \"no\" in each cell",
+		 column->non_answers, column->non_answers == 1 ? "" : "s");
+	tell(column, options, "column", text);
+	return true;
+}
+
 /* What a column as a whole was taken for. */
 static void tell_column(const struct catalog_reader_column *column,
 			const struct catalog_reader_options *options)
@@ -30,14 +57,18 @@ static void tell_column(const struct catalog_reader_column *column,
 		     column->is_tally ? "column skipped because it contains usage statistics, such "
 					"as views or downloads"
 				      : "column skipped because it contains row numbers");
-	if (column->header.property == NULL && !column->is_left_out &&
+	if (column->is_unit)
+		return;
+	if (!tell_unclear_release(column, options) && column->header.property == NULL &&
+	    !column->is_left_out &&
 	    (column->release == CATALOG_READER_RELEASE_NONE || column->has_other_than_answers) &&
 	    catalog_reader_hidden_named(column->name, &reason) != 0 && /* "private" */
 	    (column->has_name || column->has_cells))
 		tell(column, options, "column",
 		     "column not recognised and kept under its own name; use --map "
 		     "'COLUMN=property' to assign a property");
-	if (column->is_release_likely && column->has_secrets)
+	if (column->is_release_likely &&
+	    (column->has_secrets || (column->has_tick && column->has_x)))
 		tell(column, options, "column",
 		     "column used to decide which rows are not public; use --map 'COLUMN=none' to "
 		     "ignore the column and publish these rows");
@@ -60,6 +91,8 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 		       const struct catalog_reader_column *column,
 		       const struct catalog_reader_options *options)
 {
+	const struct catalog_reader_column_dates *short_dates =
+		&column->dates[CATALOG_READER_YEAR_SHORT];
 	size_t unclear = catalog_reader_order_unclear(column);
 	char text[400];
 
@@ -67,7 +100,17 @@ static void tell_cells(const struct catalog_reader_columns *columns,
 		snprintf(text, sizeof text,
 			 "%zu date%s such as %s omitted because the order of day and month is "
 			 "ambiguous; write dates as YYYY-MM-DD",
-			 unclear, unclear == 1 ? "" : "s", column->unclear_date);
+			 unclear, unclear == 1 ? "" : "s",
+			 catalog_reader_order_dates(column)->example);
+		tell(column, options, "dates", text);
+	}
+	if (short_dates->is_assumed) {
+		snprintf(
+			text, sizeof text,
+			"dates such as %s read with the two-digit year %s; if this is wrong, write "
+			"dates as YYYY-MM-DD",
+			short_dates->example,
+			short_dates->order == CATALOG_DATE_ORDER_YEAR ? "first" : "last");
 		tell(column, options, "dates", text);
 	}
 	if (column->cut_numbers > 0) {

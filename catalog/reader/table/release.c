@@ -5,6 +5,7 @@
 #include "catalog/reader/table/release.h"
 
 #include <stddef.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/count.h"
@@ -25,7 +26,9 @@ extern const struct catalog_wordlist catalog_list_release_ask_publish,
 	catalog_list_patterns_release_publish, catalog_list_patterns_release_unless,
 	catalog_list_release_sharing_levels, catalog_list_release_levels,
 	catalog_list_release_undecided, catalog_list_release_ask_restrictions,
-	catalog_list_release_no_restrictions;
+	catalog_list_release_no_restrictions, catalog_list_release_ask_prefixes,
+	catalog_list_release_ask_suffixes, catalog_list_release_negations,
+	catalog_list_release_negative_prefixes, catalog_list_patterns_release_qualifiers;
 
 struct words {
 	int meaning;
@@ -85,23 +88,64 @@ static bool is_approval(const char *name)
 	       has_part(name, &catalog_list_release_publishing_parts);
 }
 
-enum catalog_reader_release catalog_reader_release_column(const char *name)
+/* Whether "yes" and "no" answer a column, so that a negation in its heading exchanges them. */
+static bool is_yes_or_no(int meaning)
 {
-	/* "Publish (yes/no)", "Confidential? [y/n]" */
-	size_t len = strcspn(name, "([{?/:");
-	int found = find(columns, COUNT(columns), name, len > 0 ? len : strlen(name));
-
-	/* "Is the dataset public?" */
-	for (size_t i = 0; found < 0 && i < COUNT(columns); i++)
-		if (columns[i].meaning != CATALOG_READER_RELEASE_STATE &&
-		    catalog_reader_phrase_asks(name, columns[i].words))
-			found = columns[i].meaning;
-	if (found < 0 && is_approval(name))
-		found = CATALOG_READER_RELEASE_PUBLISH;
-	return found < 0 ? CATALOG_READER_RELEASE_NONE : (enum catalog_reader_release)found;
+	return meaning == CATALOG_READER_RELEASE_PUBLISH ||
+	       meaning == CATALOG_READER_RELEASE_PUBLIC || meaning == CATALOG_READER_RELEASE_SECRET;
 }
 
-enum catalog_reader_release catalog_reader_release_guess(const char *name)
+static int opposite(int meaning)
+{
+	return meaning == CATALOG_READER_RELEASE_SECRET ? CATALOG_READER_RELEASE_PUBLIC
+							: CATALOG_READER_RELEASE_SECRET;
+}
+
+/* The length of a heading without its hint: "Publish (yes/no)", "Confidential? [y/n]". */
+static size_t length_before_hint(const char *name)
+{
+	size_t len = strcspn(name, "([{?/:");
+
+	return len > 0 ? len : strlen(name);
+}
+
+/* The meaning of a listed heading with affixes: "is_released", "Unpublished"; -1 if none. */
+static int find_affixed(const char *name)
+{
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
+	const struct catalog_wordlist_entry *affix;
+	const char *rest = normal;
+	size_t len;
+	int found;
+
+	catalog_heading_normalise(name, length_before_hint(name), normal);
+	len = strlen(normal);
+	affix = catalog_wordlist_suffix(&catalog_list_release_ask_suffixes, rest, len);
+	len -= affix != NULL ? affix->len : 0;
+	affix = catalog_wordlist_prefix(&catalog_list_release_ask_prefixes, rest, len);
+	rest += affix != NULL ? affix->len : 0;
+	len -= affix != NULL ? affix->len : 0;
+	found = find(columns, COUNT(columns), rest, len);
+	if (found >= 0)
+		return is_yes_or_no(found) ? found : -1;
+	affix = catalog_wordlist_prefix(&catalog_list_release_negative_prefixes, rest, len);
+	if (affix != NULL)
+		found = find(columns, COUNT(columns), rest + affix->len, len - affix->len);
+	return is_yes_or_no(found) ? opposite(found) : -1;
+}
+
+/* "Is the dataset public?", "Approved for release"; -1 if a heading is no such phrase. */
+static int find_phrase(const char *name)
+{
+	for (size_t i = 0; i < COUNT(columns); i++)
+		if (columns[i].meaning != CATALOG_READER_RELEASE_STATE &&
+		    catalog_reader_phrase_asks(name, columns[i].words))
+			return columns[i].meaning;
+	return is_approval(name) ? CATALOG_READER_RELEASE_PUBLISH : -1;
+}
+
+/* The meaning that the words of a heading suggest; -1 if none. */
+static int find_pattern(const char *name)
 {
 	static const struct words rules[] = {
 		{CATALOG_READER_RELEASE_PUBLISH, &catalog_list_patterns_release_status},
@@ -114,8 +158,67 @@ enum catalog_reader_release catalog_reader_release_guess(const char *name)
 	for (size_t i = 0; i < COUNT(rules); i++)
 		if (catalog_reader_words_has(name, rules[i].words) &&
 		    !catalog_reader_words_has(name, &catalog_list_patterns_release_unless))
-			return (enum catalog_reader_release)rules[i].meaning;
-	return CATALOG_READER_RELEASE_NONE;
+			return rules[i].meaning;
+	return -1;
+}
+
+/* The text after the first negation in the first len bytes of a heading; NULL if there is none.
+ * A negation at the end belongs to a question: "Published or not", "Publish yes/no". */
+static const char *after_negation(const char *name, size_t len)
+{
+	for (size_t at = 0; at < len;) {
+		size_t word = strcspn(name + at, " _-"), next = at + word;
+
+		next += strspn(name + next, " _-");
+		if (next < len &&
+		    catalog_reader_names_is_among(name + at, word, &catalog_list_release_negations))
+			return name + next;
+		at = next;
+	}
+	return NULL;
+}
+
+/* Apply a function that finds a meaning in some words of a heading, and check the other words.  A
+ * negation before those words reverses the meaning.  Any other negation, or a qualifier such as
+ * "removed", leaves the heading without one. */
+static enum catalog_reader_release read_words(const char *name, int (*find_in)(const char *name))
+{
+	char before[CATALOG_HEADING_BYTES_MAX + 1];
+	size_t len = length_before_hint(name);
+	int found = find_in(name);
+	const char *rest;
+
+	if (!is_yes_or_no(found) && found != CATALOG_READER_RELEASE_OPEN)
+		return found < 0 ? CATALOG_READER_RELEASE_NONE : (enum catalog_reader_release)found;
+	if (catalog_reader_words_has(name, &catalog_list_patterns_release_qualifiers))
+		return CATALOG_READER_RELEASE_NONE;
+	rest = after_negation(name, len);
+	if (rest == NULL)
+		return (enum catalog_reader_release)found;
+	(void)snprintf(before, sizeof before, "%.*s?", (int)(rest - name), name); /* may be cut */
+	if (!is_yes_or_no(found) || find_in(before) >= 0 || find_in(rest) != found ||
+	    after_negation(rest, len - (size_t)(rest - name)) != NULL)
+		return CATALOG_READER_RELEASE_NONE;
+	return (enum catalog_reader_release)opposite(found);
+}
+
+enum catalog_reader_release catalog_reader_release_column(const char *name)
+{
+	int found = find(columns, COUNT(columns), name, length_before_hint(name));
+
+	if (found < 0)
+		found = find_affixed(name);
+	return found < 0 ? read_words(name, find_phrase) : (enum catalog_reader_release)found;
+}
+
+enum catalog_reader_release catalog_reader_release_guess(const char *name)
+{
+	return read_words(name, find_pattern);
+}
+
+bool catalog_reader_release_is_mentioned(const char *name)
+{
+	return find_phrase(name) >= 0 || find_pattern(name) >= 0;
 }
 
 /* Whether a cell is one of signs, in colour or not. */
@@ -177,6 +280,8 @@ bool catalog_reader_release_answers(enum catalog_reader_release column, const ch
 	}
 	/* "No, personal data", "Yes / Oui" */
 	len = strcspn(cell, ",;.(-");
+	if (find(states, COUNT(states), cell, strlen(cell)) >= 0)
+		len = strlen(cell); /* "On-hold" is not "On" */
 	if (slash != NULL && (size_t)(slash - cell) < len)
 		len = (size_t)(slash - cell);
 	found = is_cross(cell)                         ? NO
@@ -187,6 +292,12 @@ bool catalog_reader_release_answers(enum catalog_reader_release column, const ch
 	if (found >= 0)
 		*ret_hidden =
 			(found == YES) == is_secret ? CATALOG_READER_PRIVATE : CATALOG_READER_SHOWN;
+	/* "Confidential" below "Confidential?" */
+	if (found < 0 && is_secret &&
+	    find(states, COUNT(states), cell, strlen(cell)) == CATALOG_READER_PRIVATE) {
+		*ret_hidden = CATALOG_READER_PRIVATE;
+		return true;
+	}
 	if (found < 0 && column == CATALOG_READER_RELEASE_PUBLISH) {
 		found = catalog_reader_names_is_among(cell, strlen(cell),
 						      &catalog_list_release_undecided)

@@ -25,6 +25,10 @@ enum catalog_reader_release catalog_reader_release_column(const char *name);
  * "Contém dados sigilosos?".  Numbers do not answer there: they may count publications. */
 enum catalog_reader_release catalog_reader_release_guess(const char *name);
 
+/* Whether a header has words about release, even if the two functions above find no meaning in it:
+ * "Confidential fields removed", "Approval needed to publish". */
+bool catalog_reader_release_is_mentioned(const char *name);
+
 /* Whether a cell holds a mark such as "x" or a tick: where a column has nothing else, an empty cell
  * says no. */
 bool catalog_reader_release_is_mark(const char *cell);

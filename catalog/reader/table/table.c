@@ -19,8 +19,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/url.h"
 #include "catalog/format/datajson.h"
 #include "catalog/format/spool/duplicates.h"
+#include "catalog/format/text/link_end.h"
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/adjacent.h"
 #include "catalog/reader/table/columns.h"
@@ -84,6 +86,18 @@ static const char *text_of(const struct table *table, const struct catalog_value
 	return catalog_reader_columns_text(table->columns, cells, property, room);
 }
 
+/* The link that a cell (or NULL) starts with, without the text after it. */
+static const char *first_link(const char *text, char room[CATALOG_URL_BYTES_MAX + 1])
+{
+	size_t len = text != NULL ? catalog_reader_link_end(text) : 0;
+
+	if (text == NULL || text[len] == '\0' || len > CATALOG_URL_BYTES_MAX)
+		return text;
+	memcpy(room, text, len);
+	room[len] = '\0';
+	return room;
+}
+
 /* Remember the links of a row; those of one dataset once. */
 static int look_at_links(struct table *table, const struct catalog_value *cells)
 {
@@ -97,10 +111,14 @@ static int look_at_links(struct table *table, const struct catalog_value *cells)
 	table->name.len = 0;
 	r = catalog_buffer_append(&table->name, title, strlen(title) + 1);
 	for (size_t i = 0; r == 0 && i < LINKS; i++) {
+		char link_room[CATALOG_URL_BYTES_MAX + 1];
 		const char *text = text_of(table, cells, table->links[i], room);
+		const char *link = first_link(text, link_room);
 
 		if (text != NULL)
 			r = catalog_reader_duplicates_add(&table->shared, text);
+		if (r == 0 && link != text)
+			r = catalog_reader_duplicates_add(&table->shared, link);
 	}
 	return r;
 }
@@ -109,7 +127,7 @@ static int look_at_links(struct table *table, const struct catalog_value *cells)
  * its next one, or its title. */
 static int find_name(struct table *table, const struct catalog_value *cells)
 {
-	char room[32];
+	char room[32], link_room[CATALOG_URL_BYTES_MAX + 1];
 	const char *text;
 	bool is_shared = false;
 
@@ -120,7 +138,8 @@ static int find_name(struct table *table, const struct catalog_value *cells)
 		text = text_of(table, cells, table->links[i], room);
 		if (text == NULL)
 			continue;
-		if (!catalog_reader_duplicates_has(&table->shared, text))
+		if (!catalog_reader_duplicates_has(&table->shared,
+						   is_shared ? text : first_link(text, link_room)))
 			return is_shared
 				       ? catalog_buffer_append(&table->name, text, strlen(text) + 1)
 				       : 0;
@@ -210,7 +229,7 @@ static bool goes_on(const struct table *table, const struct catalog_reader_row *
 	return table->open != NULL &&
 	       (!is_withheld(table, &table->open_flags) || is_withheld(table, &withheld->flags) ||
 		!is_apart) &&
-	       catalog_reader_dataset_goes_on(table->open, row->cells);
+	       catalog_reader_dataset_goes_on(table->open, row->cells, table->name.len == 0);
 }
 
 /* Add a row to the open dataset, unless one of them is not for the public. */

@@ -8,6 +8,7 @@
 #include "catalog/base/iri.h"
 #include "catalog/reader/table/cell/box.h"
 #include "catalog/reader/table/cell/links.h"
+#include "catalog/reader/table/header/unit.h"
 #include "catalog/reader/table/listopad.h"
 #include "catalog/reader/table/order.h"
 #include "catalog/format/text/phone.h"
@@ -212,9 +213,9 @@ static const char *day_of(const char *text, enum catalog_date_order order,
 int catalog_reader_values_compare_days(const struct catalog_reader_column *column, const char *a,
 				       const char *b)
 {
-	enum catalog_date_order order = catalog_reader_order_find(column);
 	char rooms[2][CATALOG_DATE_BYTES_MAX + 1];
-	const char *first = day_of(a, order, rooms[0]), *second = day_of(b, order, rooms[1]);
+	const char *first = day_of(a, catalog_reader_order_of(column, a), rooms[0]);
+	const char *second = day_of(b, catalog_reader_order_of(column, b), rooms[1]);
 
 	return first == NULL || second == NULL ? 0 : strcmp(first, second);
 }
@@ -276,13 +277,13 @@ struct catalog_value *catalog_reader_values_make(const struct catalog_reader_col
 							    : NULL;
 		if (month != NULL)
 			return make_told(text, len, "@listopad", month);
-		order = catalog_reader_order_find(column);
+		order = catalog_reader_order_of(column, text);
 		if (order != CATALOG_DATE_ORDER_UNCLEAR)
 			return make_told(text, len, "@first", firsts[order]);
 		break;
 	case CATALOG_READER_PROPERTY_LINK: return make_link(columns->base_url, text, len);
 	case CATALOG_READER_PROPERTY_SIZE:
-		if (column->unit != NULL && len < 40 && strspn(text, "0123456789., ") >= len) {
+		if (column->unit != NULL && len < 40 && catalog_reader_unit_is_missing(text, len)) {
 			snprintf(sized, sizeof sized, "%.*s %s", (int)len, text, column->unit);
 			return catalog_value_new_string(sized);
 		}

@@ -1,8 +1,12 @@
 #include "catalog/reader/table/withheld.h"
 
 #include <string.h>
+#include <strings.h>
 
+#include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/withhold_marker.h"
+
+extern const struct catalog_wordlist catalog_list_release_unknown_date;
 
 /* Whether a cell says what its column did not ask for. */
 static bool is_marked(const struct catalog_reader_column *column, const char *text,
@@ -25,6 +29,46 @@ static bool is_marked(const struct catalog_reader_column *column, const char *te
 	return catalog_reader_withhold_marker_is(text, place, ret_hidden);
 }
 
+bool catalog_reader_withheld_look(struct catalog_reader_column *column, const char *text)
+{
+	enum catalog_reader_hidden hidden;
+	bool is_mark;
+
+	if (column->is_release_unclear)
+		column->answers += catalog_reader_release_answers(CATALOG_READER_RELEASE_PUBLIC,
+								  text, &hidden);
+	if (column->release == CATALOG_READER_RELEASE_NONE)
+		return false;
+	is_mark = catalog_reader_release_is_mark(text);
+	column->has_mark = column->has_mark || is_mark;
+	column->has_other_than_mark = column->has_other_than_mark || !is_mark;
+	if (strcasecmp(text, "x") == 0)
+		column->has_x = true;
+	else if (is_mark || strcasecmp(text, "o") == 0)
+		column->has_tick = true;
+	if (column->release == CATALOG_READER_RELEASE_EMBARGO)
+		return false;
+	if (!catalog_reader_release_answers(column->release, text, &hidden)) {
+		column->has_other_than_answers = true;
+		column->non_answers++;
+		return false;
+	}
+	column->answers++;
+	column->has_secrets = column->has_secrets || hidden != CATALOG_READER_SHOWN;
+	return true;
+}
+
+bool catalog_reader_withheld_answers(const struct catalog_reader_column *column, const char *text,
+				     enum catalog_reader_hidden *ret_hidden)
+{
+	if (column->has_dates &&
+	    catalog_reader_names_is_among(text, strlen(text), &catalog_list_release_unknown_date))
+		return false;
+	return catalog_reader_release_answers(
+		column->release, column->has_tick && strcasecmp(text, "x") == 0 ? "✗" : text,
+		ret_hidden);
+}
+
 bool catalog_reader_withheld_cell(const struct catalog_reader_column *column, const char *text,
 				  struct catalog_reader_hidden_flags *flags)
 {
@@ -42,7 +86,7 @@ bool catalog_reader_withheld_cell(const struct catalog_reader_column *column, co
 		return false;
 	if (column->is_release_likely && (text == NULL || text[strspn(text, "0123456789")] == '\0'))
 		return false; /* it may count publications */
-	if (text != NULL && !catalog_reader_release_answers(column->release, text, &hidden))
+	if (text != NULL && !catalog_reader_withheld_answers(column, text, &hidden))
 		return false;
 	/* "Public: no" may be said of the data alone. */
 	catalog_reader_hidden_add(flags, hidden,

@@ -15,6 +15,13 @@ struct catalog_reader_withheld {
 	const char *mark;
 };
 
+/* Examine a cell in the first reading.  Returns whether it says if its row is public. */
+bool catalog_reader_withheld_look(struct catalog_reader_column *column, const char *text);
+
+/* As catalog_reader_release_answers(), but "x" means no in a column that also has ticks. */
+bool catalog_reader_withheld_answers(const struct catalog_reader_column *column, const char *text,
+				     enum catalog_reader_hidden *ret_hidden);
+
 /* Heed a cell, whose text may be NULL, and add to flags what it says.  Returns whether it answers
  * what its column asks. */
 bool catalog_reader_withheld_cell(const struct catalog_reader_column *column, const char *text,

@@ -43,7 +43,8 @@ static size_t length_of(const char *url)
 	size_t len = 0, open = 0;
 
 	for (; strchr(SPACE "<>\"|", url[len]) == NULL; len++) { /* or at the end */
-		if (url[len] == ')' && open == 0)
+		if ((url[len] == ')' && open == 0) ||
+		    (strchr(",;", url[len]) != NULL && catalog_reader_links_is(url + len + 1)))
 			break;
 		open += url[len] == '(';
 		open -= url[len] == ')';

@@ -1,7 +1,9 @@
 libreader_a_SOURCES += \
+	%D%/language.c %D%/language.h \
 	%D%/names.c %D%/names.h \
 	%D%/phrase.c %D%/phrase.h \
-	%D%/property.c %D%/property.h
+	%D%/property.c %D%/property.h \
+	%D%/unit.c %D%/unit.h
 
 READER_WORD_LISTS = \
 	catalog/list/cells.c \

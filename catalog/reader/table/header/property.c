@@ -10,11 +10,12 @@
 
 #include "catalog/base/wordlist.h"
 #include "catalog/vocabulary/reader_language.h"
+#include "catalog/reader/table/header/language.h"
 #include "catalog/reader/table/header/names.h"
 #include "catalog/reader/table/header/phrase.h"
+#include "catalog/reader/table/header/unit.h"
 
 extern const struct catalog_wordlist catalog_list_headings_file_prefixes,
-	catalog_list_headings_units, catalog_list_headings_unit_prepositions,
 	catalog_list_headings_dataset_objects;
 
 #define SPACE " \t\r\n"
@@ -187,64 +188,23 @@ static const struct catalog_reader_property *find_phrase(const char *text)
 	return name == NULL ? NULL : catalog_reader_property_named(name);
 }
 
-/* Whether a language may stand behind "_" or a space: no other word that ends a column's name. */
-static bool is_language(const char *tag)
-{
-	static const char *const others[] = {
-		"id",  "no",  "nr",  "url", "uri", "is",  "to",  "as",  "in",  "nom", "cod", "num",
-		"des", "min", "max", "old", "new", "raw", "key", "ref", "tag", "uid", "pid", "val"};
-
-	for (size_t i = 0; i < sizeof others / sizeof *others; i++)
-		if (strcasecmp(tag, others[i]) == 0)
-			return false;
-	return true;
-}
-
-/* "title@fr", "title (fr)", "Title (French)", "title_fr", "title:pt-BR", "title fr". */
+/* "title@fr", "title (fr)", "Title (in French)", "title_fr", "title:pt-BR", "title fr". */
 static bool read_tagged(const char *text, struct catalog_reader_header *header)
 {
 	for (size_t at = strlen(text); at > 1; at--) {
 		const struct catalog_reader_property *property;
-		char tag[CATALOG_READER_LANGUAGE_BYTES];
-		char by = text[at - 1];
-		size_t len = strcspn(text + at, " ])");
 
-		if (strchr("@([_-: .", by) == NULL || len < 2 || len >= sizeof tag)
-			continue;
-		memcpy(tag, text + at, len);
-		tag[len] = '\0';
-		/* Codes anywhere, but at the end: "Nom de la couche" is no German; names of
-		 * languages in brackets only. */
-		if (strchr("@([", by) == NULL && ((len != 2 && len != 3 && len != 5 && len != 7) ||
-						  !is_language(tag) || text[at + len] != '\0'))
+		if (strchr("@([_-: .", text[at - 1]) == NULL ||
+		    !catalog_reader_language_read_marker(text + at - 1, header->language))
 			continue;
 		property = find(text, at - 1);
-		if (property == NULL || property->kind != TEXT ||
-		    catalog_reader_language_find(tag, header->language) != 0)
-			continue;
-		/* "owner_org" is no Oring: of small languages the code counts in brackets alone. */
-		if (strchr("@([", by) == NULL && strcspn(header->language, "-") > 2)
-			continue;
-		header->property = property;
-		return true;
+		if (property != NULL && property->kind == TEXT) {
+			header->property = property;
+			return true;
+		}
 	}
 	header->language[0] = '\0';
 	return false;
-}
-
-/* Cut the unit off a name, "Size in MB"; catalog/reader/table/columns.c reads it. */
-static void drop_unit(char *name)
-{
-	size_t len = strlen(name);
-	char *unit = len > 3 ? name + len - 3 : name, *word = len > 6 ? unit - 3 : name;
-
-	if (unit == name || strchr(" _", *unit) == NULL ||
-	    !catalog_reader_names_is_among(unit, 3, &catalog_list_headings_units))
-		return;
-	*unit = '\0';
-	if (word > name && *word == ' ' &&
-	    catalog_reader_names_is_among(word, 3, &catalog_list_headings_unit_prepositions))
-		*word = '\0';
 }
 
 /* Copy text without what stands in brackets, stars, and "1." or "2)" at its beginning. */
@@ -271,7 +231,6 @@ static void drop_hints(const char *text, char ret_text[CATALOG_HEADING_BYTES_MAX
 			ret_text[used++] = *text++;
 	}
 	ret_text[used] = '\0';
-	drop_unit(ret_text);
 }
 
 /* "Link 2", "Link_2", "Link2", "File 2 URL": the number, which is taken out of text. */
@@ -413,6 +372,8 @@ void catalog_reader_property_read(const char *text, struct catalog_reader_header
 	}
 	if (header.property == NULL && !read_tagged(text, &header)) {
 		header.property = find(name, strlen(name));
+		if (header.property == NULL && catalog_reader_unit_ends_size(name))
+			header.property = catalog_reader_property_named("distribution.byteSize");
 		if (header.property == NULL && !read_tagged(name, &header))
 			header.property = find_half(name);
 		if (header.property == NULL) {

@@ -38,6 +38,9 @@ static void test_a_remark_keeps_a_row(void **state)
 		"外部非公開・社外秘",
 		"للاستخدام الداخلي فقط",
 		"jangan dipublikasikan",
+		"Не для публікації",
+		"Не підлягає публікації",
+		"Må ikke offentliggøres",
 		"Confidential",
 		"Entwurf",
 	};
@@ -138,6 +141,47 @@ static void test_no_under_access_restrictions_restricts_nothing(void **state)
 	has_access("Access restrictions,Open data", "No,no", "\"restricted\"");
 }
 
-TEST_MAIN("catalog/reader_table_withheld", cmocka_unit_test(test_a_remark_keeps_a_row),
+static void test_a_release_column_is_never_inverted(void **state)
+{
+	/* A heading, its cells in the rows a and b, and the rows that are published. */
+	static const char *const cases[][4] = {
+		{"isreleased", "y", "n", "a "},
+		{"is_published", "1", "0", "a "},
+		{"Released", "Yes", "No", "a "},
+		{"Released", "2019", "Unknown", "a b "},
+		{"Status", "Published", "Not published", "a "},
+		{"Not published", "No", "Yes", "a "},
+		{"Unreleased", "false", "true", "a "},
+		{"Not cleared for release", "No", "Yes", "a "},
+		{"Is the dataset not public?", "No", "Yes", "a "},
+		{"Published or not", "Yes", "No", "a "},
+		{"Non-confidential", "Yes", "No", "a "},
+		{"Nicht öffentlich", "nein", "ja", "a "},
+		{"Publish", "Yes", "On-hold", "a "},
+		{"Publish", "✓", "x", "a "},
+		{"是否向社会开放", "是", "否", "a "},
+		{"是否不公开", "否", "是", "a "},
+		{"개방여부", "Y", "N", "a "},
+		{"개방여부", "개방", "미개방", "a "},
+		{"개방여부", "O", "X", "a "},
+		{"非公開フラグ", "0", "1", "a "},
+		{"Confidential fields removed", "Yes", "No", "a b "},
+		{"Confidential data redacted?", "Yes", "No", "a b "},
+		{"Approval needed to publish", "Yes", "No", "a b "},
+		{"Published but not maintained", "Yes", "No", "a b "},
+	};
+	char text[200];
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		snprintf(text, sizeof text, "id,title,%s\na,A,%s\nb,B,%s\n", cases[i][0],
+			 cases[i][1], cases[i][2]);
+		publishes(text, cases[i][3]);
+	}
+}
+
+TEST_MAIN("catalog/reader_table_withheld",
+	  cmocka_unit_test(test_a_release_column_is_never_inverted),
+	  cmocka_unit_test(test_a_remark_keeps_a_row),
 	  cmocka_unit_test(test_no_under_access_restrictions_restricts_nothing),
 	  cmocka_unit_test(test_headers_ask_in_many_words))
