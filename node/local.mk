@@ -75,6 +75,7 @@ libnode_a_SOURCES = \
 	%D%/http/events.c %D%/http/events.h \
 	%D%/http/api/push.c %D%/http/api/push.h \
 	%D%/http/writes.c %D%/http/writes.h \
+	%D%/http/framing.c %D%/http/framing.h \
 	%D%/http/http.c %D%/http/http.h \
 	%D%/http/api/api.c %D%/http/api/api.h \
 	%D%/http/ckan/call.c %D%/http/ckan/call.h \

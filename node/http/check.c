@@ -18,8 +18,8 @@
 
 struct headers {
 	const struct node_http_check *check;
-	size_t body_max; /* bytes; 0: it has none */
-	size_t count, bytes, hosts, lengths;
+	struct node_http_framing *framing;
+	size_t count, bytes, hosts;
 	unsigned status; /* 0: fine so far */
 	const char *why;
 };
@@ -32,28 +32,15 @@ static void refuse(struct headers *headers, unsigned status, const char *why)
 	headers->why = why;
 }
 
-static void look_at_length(struct headers *headers, const char *value)
+const char *node_http_check_too_large(const struct node_http_route *writes)
 {
-	size_t len = strspn(value, "0123456789");
-
-	if (++headers->lengths > 1)
-		refuse(headers, 400, "duplicate Content-Length header");
-	else if (headers->body_max == 0 && strcmp(value, "0") != 0)
-		refuse(headers, 400, "a request body is not allowed with this method and path");
-	else if (len == 0 || value[len] != '\0')
-		refuse(headers, 400, "Content-Length is not a number");
-	else if (len <= 9 && strtoul(value, NULL, 10) <= headers->body_max)
-		return;
-	else if (headers->check->may_write && headers->check->writes->screen != NULL)
-		refuse(headers, 413, "the batch is larger than 4 MiB; publish smaller batches");
-	else if (headers->check->may_write)
-		refuse(headers, 413,
-		       "request body too large (limit 1 MiB for one listing, 64 MiB for a bulk "
-		       "request); send the listings in smaller requests");
-	else
-		refuse(headers, 413,
-		       "request body too large (limit " DIGITS_OF(
-			       NODE_HTTP_REQUEST_BODY_MAX) " bytes)");
+	if (writes == NULL)
+		return "request body too large (limit " DIGITS_OF(
+			NODE_HTTP_REQUEST_BODY_MAX) " bytes)";
+	if (writes->screen != NULL)
+		return "the batch is larger than 4 MiB; publish smaller batches";
+	return "request body too large (limit 1 MiB for one listing, 64 MiB for a bulk "
+	       "request); send the listings in smaller requests";
 }
 
 static enum MHD_Result look_at(void *arg, enum MHD_ValueKind kind, const char *name,
@@ -61,6 +48,8 @@ static enum MHD_Result look_at(void *arg, enum MHD_ValueKind kind, const char *n
 {
 	struct headers *headers = arg;
 	const struct node_http_check *check = headers->check;
+	const char *why;
+	unsigned status;
 
 	(void)kind;
 	value = value != NULL ? value : "";
@@ -68,11 +57,11 @@ static enum MHD_Result look_at(void *arg, enum MHD_ValueKind kind, const char *n
 	headers->bytes += strlen(name) + strlen(value) + 4;
 	if (!node_http_request_token(name))
 		refuse(headers, 400, "invalid header name");
-	if (strcasecmp(name, MHD_HTTP_HEADER_TRANSFER_ENCODING) == 0)
-		refuse(headers, 400,
-		       "Transfer-Encoding is not supported; send the body with Content-Length");
-	if (strcasecmp(name, MHD_HTTP_HEADER_CONTENT_LENGTH) == 0)
-		look_at_length(headers, value);
+	status = node_http_framing_header(headers->framing, name, value, &why);
+	if (status == 413)
+		why = node_http_check_too_large(check->may_write ? check->writes : NULL);
+	if (status != 0)
+		refuse(headers, status, why);
 	if (strcasecmp(name, MHD_HTTP_HEADER_HOST) == 0) {
 		if (++headers->hosts > 1)
 			refuse(headers, 400, "duplicate Host header");
@@ -86,15 +75,18 @@ static enum MHD_Result look_at(void *arg, enum MHD_ValueKind kind, const char *n
 }
 
 unsigned node_http_check_headers(struct MHD_Connection *connection,
-				 const struct node_http_check *check, const char **ret_why)
+				 const struct node_http_check *check,
+				 struct node_http_framing *ret_framing, const char **ret_why)
 {
 	bool is_public = check->public_url != NULL && check->public_url[0] != '\0';
 	bool is_post = check->takes_post && strcmp(check->method, MHD_HTTP_METHOD_POST) == 0;
-	struct headers headers = {.check = check,
-				  .body_max = check->may_write ? check->writes->body_max
-					      : is_post        ? NODE_HTTP_REQUEST_BODY_MAX
-							       : 0};
+	struct headers headers = {.check = check, .framing = ret_framing};
 
+	*ret_framing = (struct node_http_framing){
+		.body_max = check->may_write ? check->writes->body_max
+			    : is_post        ? NODE_HTTP_REQUEST_BODY_MAX
+					     : 0,
+		.is_old = check->is_old};
 	/* First: who posts to what is only read hears that, and nothing of the body. */
 	if (check->writes != NULL && !check->may_write)
 		refuse(&headers, 405,

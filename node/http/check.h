@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+#include "node/http/framing.h"
 #include "node/socket.h"
 
 struct MHD_Connection;
@@ -19,11 +20,16 @@ struct node_http_check {
 	const struct node_http_route
 		*writes; /* what this request would write; NULL: it only asks */
 	bool may_write;  /* such a request is taken here */
+	bool is_old;     /* HTTP/1.0 */
 };
 
 /* Look at all headers of a request.  Returns 0, or the status that refuses it and why. */
 unsigned node_http_check_headers(struct MHD_Connection *connection,
-				 const struct node_http_check *check, const char **ret_why);
+				 const struct node_http_check *check,
+				 struct node_http_framing *ret_framing, const char **ret_why);
+
+/* The message for a body that exceeds the limit of a write route, or of a read if that is NULL. */
+const char *node_http_check_too_large(const struct node_http_route *writes);
 
 /* Whether a request comes from this machine itself, and no proxy has passed it on: from a loopback
  * address, to a loopback name, without a header that proxies add (docs/reference/reverse-proxy.md

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 
+#include "node/http/framing.h"
 #include "node/http/request.h"
 #include "node/http/send.h"
 #include "node/http/buffered.h"
@@ -21,6 +22,7 @@ struct node_http_exchange {
 	bool is_options;
 	unsigned refusal;              /* the status, once the body has come; 0: none */
 	const char *why;               /* of the refusal: a constant */
+	struct node_http_framing framing;
 	struct catalog_buffer body;    /* of the request, with a NUL after it */
 	struct node_http_write *write; /* NULL: it only asks */
 	bool is_old;                   /* HTTP/1.0 */

@@ -330,6 +330,7 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 					      .listen = &http->address,
 					      .public_url = http->options.public_url,
 					      .takes_post = route != NULL && route->takes_post,
+					      .is_old = strcmp(version, MHD_HTTP_VERSION_1_0) == 0,
 					      .writes = writes,
 					      .may_write =
 						      node_http_writes_allow(http->writes, writes)};
@@ -337,10 +338,10 @@ static unsigned begin(struct node_http *http, struct node_http_exchange *exchang
 
 	exchange->seen = true;
 	exchange->is_head = strcmp(method, MHD_HTTP_METHOD_HEAD) == 0;
-	exchange->is_old = strcmp(version, MHD_HTTP_VERSION_1_0) == 0;
+	exchange->is_old = check.is_old;
 	exchange->is_post = strcmp(method, MHD_HTTP_METHOD_POST) == 0 && !check.may_write;
 	exchange->is_options = strcmp(method, MHD_HTTP_METHOD_OPTIONS) == 0;
-	status = node_http_check_headers(exchange->connection, &check, ret_why);
+	status = node_http_check_headers(exchange->connection, &check, &exchange->framing, ret_why);
 	if (writes != NULL && !check.may_write)
 		node_http_writes_log_disabled(http->writes, exchange->connection,
 					      http->options.log);
@@ -360,17 +361,24 @@ static bool is_late(struct node_http_exchange *exchange, const char *method, uns
 		node_http_request_write(exchange->send->routes, method, exchange->target) != NULL;
 
 	return (status == 413 || (writes && (status == 401 || status == 403 || status == 405))) &&
-	       len != NULL && strtoull(len, NULL, 10) <= UNREAD_MAX &&
+	       (len != NULL ? strtoull(len, NULL, 10) <= UNREAD_MAX && !exchange->framing.is_chunked
+			    : exchange->framing.is_chunked) &&
 	       node_http_send_header(exchange->connection, MHD_HTTP_HEADER_EXPECT) == NULL;
 }
 
-/* Keep the next bytes of a body, whose length was looked at, with a NUL after them. */
-static enum MHD_Result take_body(struct node_http_exchange *exchange, const char *upload,
-				 size_t *upload_len)
+/* Keep the next bytes of a body, with a NUL after them.  A chunked body can exceed its limit at any
+ * point.  The rest is then discarded, so that the client gets the reason. */
+static enum MHD_Result take_body(struct node_http_exchange *exchange, const char *method,
+				 const char *upload, size_t *upload_len)
 {
+	if (!node_http_framing_count(&exchange->framing, *upload_len) && exchange->refusal == 0) {
+		exchange->refusal = 413;
+		exchange->why = node_http_check_too_large(
+			node_http_request_write(exchange->send->routes, method, exchange->target));
+	}
 	if (exchange->refusal != 0) {
 		*upload_len = 0; /* nobody looks at it */
-		return MHD_YES;
+		return exchange->framing.received <= UNREAD_MAX ? MHD_YES : MHD_NO;
 	}
 	if (exchange->write != NULL) {
 		bool was_authenticated = node_http_writes_is_authenticated(exchange->write);
@@ -384,8 +392,7 @@ static enum MHD_Result take_body(struct node_http_exchange *exchange, const char
 		return MHD_YES;
 	}
 	assert(exchange->is_post);
-	if (exchange->body.len + *upload_len > NODE_HTTP_REQUEST_BODY_MAX ||
-	    catalog_buffer_append(&exchange->body, upload, *upload_len) != 0 ||
+	if (catalog_buffer_append(&exchange->body, upload, *upload_len) != 0 ||
 	    catalog_buffer_reserve(&exchange->body, 1) != 0)
 		return MHD_NO;
 	exchange->body.bytes[exchange->body.len] = '\0';
@@ -436,7 +443,7 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 	if (exchange == NULL)
 		return MHD_NO; /* out of memory */
 	if (exchange->seen)
-		return *upload_len > 0 ? take_body(exchange, upload, upload_len)
+		return *upload_len > 0 ? take_body(exchange, method, upload, upload_len)
 				       : go_on(http, exchange);
 	node_http_prefix_remove_for(
 		http->send.prefix, node_http_send_header(connection, "X-Forwarded-Prefix") != NULL,

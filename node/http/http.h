@@ -5,7 +5,7 @@
  * docs/reference/api.md.
  *
  * Requests are refused that a proxy in front might read otherwise than we do (a body with GET, two
- * lengths, a transfer coding, white space in a header's name), and those whose Host is neither a loopback
+ * lengths, chunks and a length, white space in a header's name), and those whose Host is neither a loopback
  * name, nor where we listen, nor that of our public URL: a page of somebody else's that has its
  * name resolve to 127.0.0.1 must not read us.
  *

@@ -43,7 +43,12 @@ enum node_http_request_form {
 	NODE_HTTP_REQUEST_OPENSEARCH,  /* what browsers take to describe a search */
 	NODE_HTTP_REQUEST_SUGGESTIONS, /* and to complete one */
 	NODE_HTTP_REQUEST_EVENTS,      /* server-sent events */
+	NODE_HTTP_REQUEST_GEOJSON,
+	NODE_HTTP_REQUEST_OGC_CATALOG,
+	NODE_HTTP_REQUEST_OPENAPI, /* version 3.0 */
 };
+
+#define NODE_HTTP_REQUEST_OPENAPI_TYPE "application/vnd.oai.openapi+json;version=3.0"
 
 struct node_http_request_parameter {
 	const char *name, *value; /* decoded, borrowed from the request */
@@ -65,7 +70,7 @@ struct node_http_request {
  * The request points into itself: it is not to be copied.  *ret_form, which form the answer or the
  * error has, is written on failure, too.  Returns 0, -ENAMETOOLONG, -EBADMSG if it is not
  * well-formed, -ENOENT if there is nothing of that name, -EINVAL if a parameter is given twice or,
- * but for pages, which pass over it, unknown. */
+ * unknown.  Pages ignore unknown parameters, and feeds ignore tracking parameters. */
 int node_http_request_read(const struct node_http_routes *routes, const char *target,
 			   struct node_http_request *ret_request,
 			   enum node_http_request_form *ret_form, struct node_error *ret_error);

@@ -82,8 +82,8 @@ struct node_http_route {
 	const char *parameters;                                       /* between spaces */
 	const char *repeated; /* those that may come several times, likewise; NULL: none */
 	node_http_route_answer *answer;
-	const char *name, *summary; /* for OpenAPI; NULL: a page, or described by the standard that
-				       it follows */
+	const char *name;           /* OpenAPI's operationId; NULL unless it is fedcat's own API */
+	const char *summary;        /* for OpenAPI; NULL only for a page */
 	const char *shape;          /* of JSON (node/http/api/openapi.c); NULL of anything else */
 	bool is_urgent;             /* answered although all connections are taken */
 	bool is_for_operator;       /* not served below the prefix through a proxy */

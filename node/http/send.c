@@ -133,9 +133,11 @@ enum MHD_Result node_http_send_response(const struct node_http_send *send,
 	if (status == 503)
 		add_retry_after(response, 30);
 	/* Who asks in ways that may be read differently elsewhere is not listened to any longer;
-	 * and who is told to come back holds no place meanwhile. */
+	 * and who is told to come back holds no place meanwhile.  A proxy may find the end of a
+	 * chunked body elsewhere than we do, so no request may follow one. */
 	if (status == 503 || status == 400 || status == 405 || status == 413 || status == 414 ||
-	    status == 429 || status == 431)
+	    status == 429 || status == 431 ||
+	    node_http_send_header(connection, MHD_HTTP_HEADER_TRANSFER_ENCODING) != NULL)
 		add(response, MHD_HTTP_HEADER_CONNECTION, "close");
 	sent = MHD_queue_response(connection, status, response);
 	MHD_destroy_response(response);

@@ -36,7 +36,7 @@ struct node_http_write {
 	struct node_http_writer writer;
 	struct node_http_client client;
 	struct catalog_buffer body;
-	size_t length;    /* of the body, from Content-Length */
+	size_t length;    /* of the body, from Content-Length; of a chunked one, so far */
 	size_t announced; /* bytes that are reserved for it */
 	enum { SCREEN_PASSED, SCREEN_WAITING, SCREEN_ANSWERED } screen;
 	struct node_http_request request;
@@ -212,7 +212,7 @@ static unsigned admit(const struct node_http_writes *writes, struct MHD_Connecti
 /* Keep room for what is announced.  Returns whether there is some. */
 static bool announce(struct node_http_write *write)
 {
-	size_t len = write->length;
+	size_t len = write->length - write->announced;
 	struct node_http_writes *writes = write->writes;
 	bool fits;
 
@@ -221,7 +221,7 @@ static bool announce(struct node_http_write *write)
 	if (fits)
 		writes->bytes += len;
 	unlock(writes);
-	write->announced = fits ? len : 0;
+	write->announced += fits ? len : 0;
 	return fits;
 }
 
@@ -308,8 +308,17 @@ int node_http_writes_take(struct node_http_write *write, const char *bytes, size
 
 	if (write->screen == SCREEN_ANSWERED)
 		return 0;
-	if (len > write->length - write->body.len)
+	if (len > write->route->body_max - write->body.len)
 		return -E2BIG;
+	if (write->body.len + len > write->length) { /* chunks reserve memory as they arrive */
+		write->length = write->body.len + len;
+		if (write->screen == SCREEN_PASSED && !announce(write)) {
+			write->outcome = node_error_set(&write->error, -EBUSY, OVERLOADED);
+			write->screen = SCREEN_ANSWERED;
+			catalog_buffer_close(&write->body);
+			return 0;
+		}
+	}
 	r = catalog_buffer_append(&write->body, bytes, len);
 	if (r == 0)
 		r = catalog_buffer_reserve(&write->body, 1);

@@ -74,7 +74,7 @@ unsigned node_http_writes_begin(struct node_http_writes *writes, struct MHD_Conn
 				const struct node_http_route *route,
 				struct node_http_write **ret_write, const char **ret_why);
 
-/* Its body, a part of at most as many bytes as were announced, with more to come or not.  Returns
+/* Its body, the next part.  The parts together may have the route's body_max bytes.  Returns
  * 0, -E2BIG, -ENOMEM. */
 int node_http_writes_take(struct node_http_write *write, const char *bytes, size_t len);
 

@@ -8,6 +8,7 @@
 #include "catalog/base/utf8.h"
 #include "node/daemon/routes.h"
 #include "node/html.h"
+#include "node/http/framing.h"
 #include "node/http/prefix.h"
 #include "node/http/route.h"
 #include "tests/fuzz/target.h"
@@ -66,6 +67,29 @@ static void look_at_header(const char *value)
 	require(strlen(lang) < sizeof lang);
 }
 
+/* Each line is a header that delimits a body: one byte selects it, and the rest is its value.
+ * An accepted request has at most one of them, and never more body than its limit. */
+static void frame(char *lines, size_t body_max)
+{
+	struct node_http_framing framing = {.body_max = body_max};
+	size_t delimiters = 0, taken = 0;
+	char *rest = NULL;
+
+	for (char *line = strtok_r(lines, "\n", &rest); line != NULL;
+	     line = strtok_r(NULL, "\n", &rest)) {
+		const char *name = line[0] % 2 == 0 ? "Content-Length" : "Transfer-Encoding", *why;
+		unsigned status = node_http_framing_header(&framing, name, line + 1, &why);
+
+		require((status == 400) == (why != NULL));
+		if (status == 0) {
+			require(++delimiters == 1 && framing.has_length != framing.is_chunked);
+			require(framing.is_chunked || strtoull(line + 1, NULL, 10) <= body_max);
+		}
+		taken += strlen(line);
+		require(node_http_framing_count(&framing, strlen(line)) == (taken <= body_max));
+	}
+}
+
 /* Removing a prefix leaves a path a path, and never makes it longer. */
 static void remove_prefix(const char *url, char *target)
 {
@@ -92,6 +116,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		look_at_header(header);
 	remove_prefix(header, text);
 	remove_prefix("https://example.org/api", text);
+	if (header != NULL)
+		frame(header, size % 2 == 0 ? 64 : 0);
 	free(text);
 	return 0;
 }

@@ -300,6 +300,10 @@ static int admit(struct tools_editor_exchange *exchange, const struct tools_edit
 				   "address that browsers use\n");
 	if (strlen(exchange->target) > TOOLS_EDITOR_EXCHANGE_TARGET_MAX)
 		return answer_text(request, 414, "the address is too long\n");
+	if (tools_editor_request_header(request, "Transfer-Encoding") != NULL &&
+	    tools_editor_request_header(request, "Content-Length") != NULL)
+		return answer_text(request, 400,
+				   "Transfer-Encoding and Content-Length cannot be combined\n");
 	r = request->chosen_language == NULL
 		    ? 0
 		    : tools_editor_response_cookie(request, "lang", request->chosen_language,
