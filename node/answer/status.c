@@ -1,3 +1,4 @@
+#include "catalog/ledger/proof/note.h"
 #include "node/answer/status.h"
 
 #include <errno.h>
@@ -53,6 +54,21 @@ static int edition_fields(struct catalog_value **fields, struct catalog_txn *txn
 	else
 		catalog_map_null(fields, "edition");
 	return 0;
+}
+
+/* The key of a member's log in the form that signed-note tools read. */
+static void verifier_field(struct catalog_value **fields, const struct catalog_charter *charter,
+			   const struct catalog_member *member)
+{
+	char origin[CATALOG_CHECKPOINT_ORIGIN_MAX + 1];
+	struct catalog_buffer text = {0};
+
+	catalog_checkpoint_origin(catalog_charter_federation(charter), member->name, origin);
+	if (catalog_note_append_verifier(&text, origin, member->key.bytes) == 0)
+		catalog_map_text_n(fields, "verifier_key", (const char *)text.bytes, text.len);
+	else
+		catalog_map_drop(fields);
+	catalog_buffer_close(&text);
 }
 
 enum detail { WITHOUT_HIDDEN, WITHOUT_KEYS, WITH_KEYS };
@@ -129,6 +145,7 @@ static int list_members(const struct node_control_options *options, struct catal
 		}
 		if (detail == WITH_KEYS) {
 			node_answer_key_fields(&fields, member);
+			verifier_field(&fields, options->charter, member);
 			catalog_map_bool(&fields, "council",
 					 is_on_council(options->charter, member));
 			catalog_map_texts(&fields, "addresses", member->addresses[0],

@@ -204,3 +204,17 @@ void catalog_note_key_id(const char *name, enum catalog_note_kind kind, const ui
 	(void)crypto_hash_sha256_final(&state, hash.bytes);
 	memcpy(ret_id, hash.bytes, CATALOG_NOTE_KEY_ID_BYTES);
 }
+
+int catalog_note_append_verifier(struct catalog_buffer *buffer, const char *name,
+				 const uint8_t key[32])
+{
+	uint8_t id[CATALOG_NOTE_KEY_ID_BYTES], typed[1 + 32] = {CATALOG_NOTE_ED25519};
+	int r;
+
+	memcpy(typed + 1, key, 32);
+	catalog_note_key_id(name, CATALOG_NOTE_ED25519, key, id);
+	r = catalog_buffer_print(buffer, "%s+%02x%02x%02x%02x+", name, id[0], id[1], id[2], id[3]);
+	if (r != 0)
+		return r;
+	return catalog_note_append_base64(buffer, (struct catalog_span){typed, sizeof typed});
+}

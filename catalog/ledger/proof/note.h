@@ -59,6 +59,11 @@ int catalog_note_append(struct catalog_buffer *note, const char *name, const uin
 void catalog_note_key_id(const char *name, enum catalog_note_kind kind, const uint8_t key[32],
 			 uint8_t ret_id[CATALOG_NOTE_KEY_ID_BYTES]);
 
+/* Append the verifier key of an Ed25519 public key, NAME+ID+KEY, as signed-note tools read it.
+ * Returns 0, -ENOMEM. */
+int catalog_note_append_verifier(struct catalog_buffer *buffer, const char *name,
+				 const uint8_t key[32]);
+
 /* Take the first line off *rest, without its end.  Returns 0, -EBADMSG if no line ends. */
 int catalog_note_line(struct catalog_span *rest, struct catalog_span *ret_line);
 

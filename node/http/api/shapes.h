@@ -49,7 +49,7 @@
 	"unanswered:int,waiting_for:[{member:text,address:text|null}]}|null}"
 #define MEMBERS_SHAPE                                                                              \
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
-	"fingerprint:text,council:bool,addresses:[text],"                                          \
+	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
 	"interval:int|null,description:map}|null}]}"
 #define NODES_SHAPE                                                                                \
