@@ -117,21 +117,39 @@ static bool write_point(const struct catalog_value *point,
 	return true;
 }
 
+/* Take "longitude,latitude" off *text.  Returns false if no such pair comes. */
+static bool take_pair(const char **text, char ret_point[POINT_BYTES])
+{
+	char longitude[NUMBER_BYTES], latitude[NUMBER_BYTES];
+
+	if (!take(text, longitude) || !take(text, latitude))
+		return false;
+	snprintf(ret_point, POINT_BYTES, "%s %s", longitude, latitude);
+	*text += strspn(*text, " ,\t\r\n");
+	return true;
+}
+
 /* Append "((x y, ...))". */
 static int write_ring(const struct catalog_value *ring,
 		      const struct catalog_reader_shape_names *names, struct catalog_buffer *text)
 {
 	const struct catalog_value *points = catalog_value_get(ring, names->point);
-	char first[POINT_BYTES] = "", point[POINT_BYTES] = "";
-	int r = catalog_reader_build_count(points) < 3 ? -EBADMSG : 0;
+	char room[32], first[POINT_BYTES] = "", point[POINT_BYTES] = "";
+	const char *pairs = names->pairs == NULL ? "" : text_at(ring, names->pairs, room);
+	size_t count = 0;
+	int r = 0;
 
-	for (size_t i = 0; r == 0 && i < catalog_reader_build_count(points); i++) {
-		if (!write_point(catalog_reader_build_at(points, i), names, point))
+	for (; r == 0 && (count < catalog_reader_build_count(points) || *pairs != '\0'); count++) {
+		if (*pairs != '\0'
+			    ? !take_pair(&pairs, point)
+			    : !write_point(catalog_reader_build_at(points, count), names, point))
 			return -EBADMSG;
-		if (i == 0)
+		if (count == 0)
 			memcpy(first, point, sizeof first);
-		r = catalog_buffer_print(text, "%s%s", i == 0 ? "((" : ", ", point);
+		r = catalog_buffer_print(text, "%s%s", count == 0 ? "((" : ", ", point);
 	}
+	if (r == 0 && count < 3)
+		r = -EBADMSG;
 	if (r == 0 && strcmp(point, first) != 0)
 		r = catalog_buffer_print(text, ", %s", first);
 	return r == 0 ? catalog_buffer_print(text, "))") : r;

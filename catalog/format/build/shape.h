@@ -14,6 +14,7 @@ int catalog_reader_shape_read(const struct catalog_value *node, struct catalog_v
 /* The members in which a format has the points of a ring, and their coordinates. */
 struct catalog_reader_shape_names {
 	const char *point, *longitude, *latitude;
+	const char *pairs; /* instead of points, the text "x,y x,y ..."; NULL if there is none */
 };
 
 /* Convert one or more rings to a WKT polygon or multipolygon, closing those that are open.  The

@@ -392,7 +392,7 @@ static struct catalog_value *take_polygons(struct catalog_reader_build *build,
 					   struct catalog_value *source)
 {
 	static const struct catalog_reader_shape_names names = {"polygonPoint", "pointLongitude",
-								"pointLatitude"};
+								"pointLatitude", NULL};
 	const struct catalog_value *group = catalog_value_get(source, "geoLocationPolygons");
 	struct catalog_value *text = NULL;
 	int r = catalog_reader_shape_polygons(

@@ -7,6 +7,7 @@
 #include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
+#include "catalog/format/build/shape.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/base/url.h"
 
@@ -100,6 +101,23 @@ static void find_publisher(struct catalog_reader_build *build, const struct cata
 
 /* --- where and when -------------------------------------------------------------------------- */
 
+/* The outer rings of <datasetGPolygon> as WKT; NULL if there are none. */
+static struct catalog_value *polygon_of(struct catalog_reader_build *build,
+					const struct catalog_value *coverage)
+{
+	static const struct catalog_reader_shape_names names = {"gRingPoint", "gRingLongitude",
+								"gRingLatitude", "gRing"};
+	struct catalog_value *copy = catalog_value_clone(coverage), *text = NULL;
+	struct catalog_value *rings =
+		catalog_reader_tree_take(build, copy, "datasetGPolygon/datasetGPolygonOuterGRing");
+
+	if (copy == NULL || catalog_reader_shape_polygons(rings, &names, &text) == -ENOMEM)
+		build->error = -ENOMEM;
+	catalog_value_free(rings);
+	catalog_value_free(copy);
+	return text;
+}
+
 /* <geographicCoverage> with its four sides. */
 static void places(struct catalog_reader_build *build,
 		   const struct catalog_reader_build_target *target,
@@ -132,6 +150,7 @@ static void places(struct catalog_reader_build *build,
 		if (found == COUNT(sides))
 			catalog_reader_tree_set(build, node, "bbox",
 						catalog_value_new_string(text));
+		catalog_reader_tree_set(build, node, "geometry", polygon_of(build, one));
 		if (build->error == 0)
 			catalog_reader_part_places(build, target, node);
 		catalog_value_free(node);
