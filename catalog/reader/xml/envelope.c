@@ -299,13 +299,76 @@ static int end_oai_record(struct reading *reading)
 	return r;
 }
 
-/* --- elements -------------------------------------------------------------------------------- */
+/* --- WMS ------------------------------------------------------------------------------------- */
+
+static const struct catalog_reader_element wms_layer = {.space = "http://www.opengis.net/wms",
+							.name = "Layer"};
 
 static bool is_wms(const struct reading *reading)
 {
 	return strcmp(reading->root.name, "WMS_Capabilities") == 0 ||
 	       strcmp(reading->root.name, "WMT_MS_Capabilities") == 0;
 }
+
+/* The outermost layer begins, or one of its children. */
+static int begin_layer(struct reading *reading, const struct catalog_reader_element *element,
+		       struct catalog_reader_elements_wish *ret_wish)
+{
+	struct catalog_reader_layers *layers = &reading->layers;
+	bool is_layer = strcmp(element->name, wms_layer.name) == 0;
+
+	reading->format = is_layer ? find_format(&wms_layer) : NULL;
+	ret_wish->is_whole = layers->root != NULL;
+	ret_wish->without = catalog_reader_layers_without;
+	layers->has_inner = layers->root != NULL && (layers->has_inner || is_layer);
+	if (layers->root != NULL)
+		return 0;
+	layers->root_line = element->line;
+	layers->root_bytes = 0;
+	layers->root = catalog_value_new_map();
+	return layers->root == NULL ? -ENOMEM : 0;
+}
+
+static int add_to_layer(struct reading *reading, const struct catalog_reader_element *element,
+			const struct catalog_value *value, const struct catalog_problem *problem)
+{
+	const struct catalog_reader_place place = {.line = element->line};
+	int r;
+
+	if (problem != NULL)
+		return catalog_reader_sink_reject(reading->sink, &place, problem->found,
+						  problem->expected);
+	r = catalog_reader_layers_add(&reading->layers, element->name, value);
+	return r != -E2BIG ? r
+			   : catalog_reader_sink_reject(reading->sink, &place, element->name,
+							"at most 8 MiB of elements in one layer");
+}
+
+/* The outermost layer is a dataset if it contains no other.  Otherwise report what is not used. */
+static int end_layer(struct reading *reading)
+{
+	struct catalog_value *root = reading->layers.root;
+	int r = 0;
+
+	reading->layers.root = NULL;
+	if (!reading->layers.has_inner) {
+		reading->format = find_format(&wms_layer);
+		r = put_layers(reading, reading->layers.root_line, root);
+		catalog_reader_unmapped_check(&reading->unmapped, wms_layer.name, root);
+	}
+	for (size_t i = 0; reading->layers.has_inner && i < catalog_value_count(root); i++) {
+		struct catalog_reader_element child = {.space = wms_layer.space};
+
+		(void)catalog_value_at(root, i, &child.name); /* only the key matters */
+		child.has_text = !catalog_reader_layers_inherit(child.name);
+		catalog_reader_unmapped_enter(&reading->unmapped);
+		catalog_reader_unmapped_leave(&reading->unmapped, &child);
+	}
+	catalog_value_free(root);
+	return r;
+}
+
+/* --- elements -------------------------------------------------------------------------------- */
 
 static int begin(void *arg, const struct catalog_reader_element *element,
 		 const struct catalog_value *attributes,
@@ -314,13 +377,9 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 	struct reading *reading = arg;
 	const struct catalog_reader_element root = {.space = reading->root.space,
 						    .name = reading->root.name};
-	struct catalog_reader_element qualified = *element;
 	int r = 0;
 
-	/* WMS 1.1 has no namespace. */
-	if (is_wms(reading) && element->space[0] == '\0')
-		qualified.space = "http://www.opengis.net/wms";
-	reading->format = find_format(&qualified);
+	reading->format = find_format(element);
 	if (reading->depth == 0) {
 		copy_named(element, &reading->root);
 		reading->sink->is_repository = is_oai(reading);
@@ -331,7 +390,11 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 		   catalog_reader_unsupported_is(&root, element->name, reading->error)) {
 		return -EBADMSG;
 	}
-	if (reading->format != NULL) {
+	/* WMS 1.1 has no namespace. */
+	if (reading->layers.root != NULL ||
+	    (is_wms(reading) && strcmp(element->name, wms_layer.name) == 0)) {
+		r = begin_layer(reading, element, ret_wish);
+	} else if (reading->format != NULL) {
 		ret_wish->is_whole = true;
 		ret_wish->without = reading->format->without;
 	} else if (strcmp(element->name, "RDF") == 0 ||
@@ -383,6 +446,8 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 			r = put_record(reading, element->line, value);
 			value = NULL;
 		}
+	} else if (reading->layers.root != NULL) {
+		r = add_to_layer(reading, element, value, problem);
 	} else if (strcmp(element->name, "RDF") == 0) {
 		reading->has_rdf = true;
 		reading->oai.has_metadata = reading->oai.is_open;
@@ -407,7 +472,10 @@ static int end(void *arg, const struct catalog_reader_element *element)
 	struct reading *reading = arg;
 	/* The elements of a protocol's response say nothing about the datasets. */
 	const struct catalog_reader_element silent = {.name = element->name};
+	int r = reading->layers.root != NULL ? end_layer(reading) : 0;
 
+	if (r != 0)
+		return r;
 	reading->depth--;
 	catalog_reader_unmapped_leave(&reading->unmapped,
 				      is_oai(reading) || reading->is_answer ? &silent : element);

@@ -9,13 +9,16 @@
 #include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/json.h"
+#include "catalog/base/one_of.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
 
-#define TIME_BYTES   48
-#define PERIOD_BYTES 96
-#define TIME_SPACE   ",/ \t\r\n"
+#define ELEMENT_BYTES 64 /* as catalog/reader/xml/elements.h counts */
+#define TIME_BYTES    48
+#define PERIOD_BYTES  96
+#define TIME_SPACE    ",/ \t\r\n"
 
 const char *const catalog_reader_layers_without[] = {
 	"Style",    "CRS", "BoundingBox",   "ScaleHint",  "DefaultCRS", "OtherCRS", "DefaultSRS",
@@ -91,6 +94,7 @@ bool catalog_reader_layers_take(struct catalog_reader_layers *layers,
 void catalog_reader_layers_close(struct catalog_reader_layers *layers)
 {
 	catalog_value_free(layers->said);
+	catalog_value_free(layers->root);
 	*layers = (struct catalog_reader_layers){0};
 }
 
@@ -102,20 +106,46 @@ struct lineage {
 	const struct lineage *parent;
 };
 
-/* Copy what a layer lacks from the nearest group that has it (WMS 1.3.0, table 7). */
+/* WMS 1.3.0, table 7. */
+static const char *const inherited[] = {"EX_GeographicBoundingBox", "LatLonBoundingBox",
+					"Dimension", "Extent", "Attribution"};
+
+bool catalog_reader_layers_inherit(const char *name)
+{
+	return catalog_one_of_texts(name, inherited, COUNT(inherited));
+}
+
+int catalog_reader_layers_add(struct catalog_reader_layers *layers, const char *name,
+			      const struct catalog_value *value)
+{
+	struct catalog_buffer json = {0};
+	int r;
+
+	if (value == NULL || catalog_one_of_texts(name, catalog_reader_layers_without,
+						  COUNT(catalog_reader_layers_without) - 1))
+		return 0;
+	r = catalog_json_write(value, CATALOG_JSON_COMPACT, &json);
+	layers->root_bytes += json.len + strlen(name) + ELEMENT_BYTES;
+	catalog_buffer_close(&json);
+	if (r == 0 && layers->root_bytes > CATALOG_READER_RECORD_BYTES_MAX)
+		r = -E2BIG;
+	return r != 0 ? r
+		      : catalog_reader_build_add(layers->root, name, catalog_value_clone(value));
+}
+
+/* Copy what a layer lacks from the nearest group that has it. */
 static int inherit(const struct lineage *group, struct catalog_value *layer)
 {
-	static const char *const keys[] = {"EX_GeographicBoundingBox", "LatLonBoundingBox",
-					   "Dimension", "Extent", "Attribution"};
 	int r = 0;
 
 	for (; group != NULL; group = group->parent)
-		for (size_t i = 0; r == 0 && i < COUNT(keys); i++) {
+		for (size_t i = 0; r == 0 && i < COUNT(inherited); i++) {
 			const struct catalog_value *value =
-				catalog_value_get(group->layer, keys[i]);
+				catalog_value_get(group->layer, inherited[i]);
 
-			if (value != NULL && catalog_value_get(layer, keys[i]) == NULL)
-				r = catalog_value_set(layer, keys[i], catalog_value_clone(value));
+			if (value != NULL && catalog_value_get(layer, inherited[i]) == NULL)
+				r = catalog_value_set(layer, inherited[i],
+						      catalog_value_clone(value));
 		}
 	return r;
 }
@@ -149,7 +179,9 @@ static int visit(const struct catalog_reader_layers *layers, const struct lineag
 int catalog_reader_layers_gather(const struct catalog_reader_layers *layers,
 				 const struct catalog_value *layer, struct catalog_value *list)
 {
-	return visit(layers, &(struct lineage){layer, NULL}, list);
+	const struct lineage root = {layers->root, NULL};
+
+	return visit(layers, &(struct lineage){layer, &root}, list);
 }
 
 /* The text under one of two names; "" if there is none. */

@@ -11,6 +11,12 @@
 struct catalog_reader_layers {
 	struct catalog_value *said; /* a map, or NULL */
 	bool is_address;            /* the next link is where it is asked */
+	/* The outermost layer of a WMS contains all others and may exceed the limit of one record,
+	 * so its children are read one by one. */
+	struct catalog_value *root; /* those that are not layers; NULL outside it */
+	uint64_t root_line;
+	size_t root_bytes;
+	bool has_inner; /* it contains a layer */
 };
 
 /* Take notice of an element with its attributes (or NULL).  *ret_is_whole is set if it is to come
@@ -24,6 +30,14 @@ bool catalog_reader_layers_take(struct catalog_reader_layers *layers,
 				const struct catalog_reader_element *element,
 				const struct catalog_value *value, int *ret_error);
 void catalog_reader_layers_close(struct catalog_reader_layers *layers);
+
+/* Add a copy of a child (NULL: nothing) to the outermost layer.  Returns 0, -ENOMEM, or -E2BIG
+ * if the children exceed CATALOG_READER_RECORD_BYTES_MAX together. */
+int catalog_reader_layers_add(struct catalog_reader_layers *layers, const char *name,
+			      const struct catalog_value *value);
+
+/* Whether layers inherit the element with this name from their groups. */
+bool catalog_reader_layers_inherit(const char *name);
 
 /* Append to list each layer within another, or itself, that has data of its own, with what the
  * server says.  Returns 0, -ENOMEM. */
