@@ -208,6 +208,8 @@ static const struct catalog_reader_build_row place_rows[] = {
 	{"geom", "geometry", part_geometry},
 	{"locn:geometry", "geometry", part_geometry},
 	{"geosparql:hasGeometry", "geometry", part_geometry},
+	{"geosparql:asWKT", "geometry", part_geometry},
+	{"geosparql:asGeoJSON", "geometry", part_geometry},
 	{"schema:geo", "geometry", part_shape},
 	{"@type", "extra", catalog_reader_field_type},
 	{"extra", "extra", catalog_reader_field_extra},
