@@ -16,9 +16,13 @@
 #include "catalog/base/json.h"
 
 #define DIGITS     "0123456789"
-#define DEPTH_MAX  24 /* as of JSON */
 #define NUMBER_MAX 15 /* digits, which a double holds */
 #define KEY_BYTES  80 /* by which a key is known again */
+
+/* These end the file.  The lower limits of a record apply to the JSON, and cost only that record.
+ */
+#define DEPTH_MAX       200
+#define VALUE_BYTES_MAX ((size_t)64 << 20)
 
 /* What stands around the next value. */
 enum around { DOCUMENT, LIST, KEY, VALUE };
@@ -54,7 +58,7 @@ static int read_more(void *data, unsigned char *buffer, size_t size, size_t *siz
 		writing->block_done = 0;
 		writing->source_error = catalog_reader_source_read(writing->source, writing->block,
 								   &writing->block_len);
-		if (writing->source_error == 0 && writing->unread > CATALOG_READER_RECORD_BYTES_MAX)
+		if (writing->source_error == 0 && writing->unread > VALUE_BYTES_MAX)
 			writing->source_error = -E2BIG;
 		if (writing->source_error != 0)
 			return 0;
@@ -80,7 +84,7 @@ static int fail_parser(struct writing *writing)
 	const yaml_parser_t *parser = &writing->parser;
 
 	if (writing->source_error == -E2BIG)
-		return fail(writing, writing->line, "a value is too long (limit 8 MiB)");
+		return fail(writing, writing->line, "a value is too long (limit 64 MiB)");
 	if (writing->source_error != 0)
 		return writing->source_error;
 	if (parser->error == YAML_MEMORY_ERROR)
@@ -220,7 +224,7 @@ static int open_bracket(struct writing *writing, const yaml_event_t *event, enum
 		return fail(writing, event->start_mark.line, "a key must be a string");
 	if (writing->depth == DEPTH_MAX)
 		return fail(writing, event->start_mark.line,
-			    "lists and maps are nested too deeply (limit 24 levels)");
+			    "lists and maps are nested too deeply (limit 200 levels)");
 	r = begin_value(writing, event->start_mark.line);
 	if (r != 0)
 		return r;

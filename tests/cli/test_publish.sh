@@ -134,3 +134,10 @@ grep -qx "Contact         c@example.org" out || fail "contact: $(cat out)"
 expect 0 fedcat stop
 says out "fedcatd is not running"
 expect 1 fedcat status --wait-equal 1 --timeout 0
+
+# A failure of the temporary directory is not blamed on the input.
+printf 'title: Lakes\ndescription: Depths\n' >lakes.yaml
+for input in lakes.yaml -; do
+	expect 1 env TMPDIR="$work/absent" fedcat publish "$input" --dry-run <lakes.yaml
+	says err "$work/absent"
+done

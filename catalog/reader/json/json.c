@@ -320,7 +320,7 @@ static int open_bracket(struct scan *s, uint8_t byte)
 	if (r != 0)
 		return r;
 	if (s->depth == DEPTH_MAX)
-		return fail(s, "brackets are nested too deeply");
+		return fail(s, "brackets are nested too deeply (limit 512 levels)");
 	s->brackets[s->depth++] = byte == '{' ? '}' : ']';
 	s->is_key_awaited = byte == '{';
 	s->is_value_awaited = byte == '[';

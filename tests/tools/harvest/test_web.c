@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "tools/harvest/address.h"
 #include "tools/harvest/link_header.h"
 #include "tools/harvest/web.h"
 
@@ -12,6 +13,24 @@ static void test_waits_grow_up_to_a_minute(void **state)
 		assert_in_range(tools_web_wait_ms(1, 0, random), 750, 1250);
 		assert_in_range(tools_web_wait_ms(2, 0, random), 1500, 2500);
 		assert_in_range(tools_web_wait_ms(20, 0, random), 45000, 75000);
+	}
+}
+
+static void test_international_addresses_become_ascii(void **state)
+{
+	static const char *const rows[][2] = {
+		{"https://münchen.example:8/é?q=ü", "https://xn--mnchen-3ya.example:8/%C3%A9?q=%C3%BC"},
+		{"http://m%C3%BCnchen.example/", "http://xn--mnchen-3ya.example/"},
+		{"http://a%40b@Example.org/x/../%41", "http://a%40b@Example.org/x/../%41"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		struct catalog_buffer url = {0};
+
+		assert_int_equal(tools_address_ascii(rows[i][0], &url), 0);
+		assert_string_equal(url.bytes, rows[i][1]);
+		catalog_buffer_close(&url);
 	}
 }
 
@@ -64,6 +83,7 @@ static void test_the_next_page_is_found_in_a_link_header(void **state)
 }
 
 TEST_MAIN("tools/harvest/web", cmocka_unit_test(test_waits_grow_up_to_a_minute),
+	  cmocka_unit_test(test_international_addresses_become_ascii),
 	  cmocka_unit_test(test_a_server_is_given_the_time_it_asks_for),
 	  cmocka_unit_test(test_the_next_page_is_found_in_a_link_header),
 	  cmocka_unit_test(test_only_what_passes_is_tried_again))

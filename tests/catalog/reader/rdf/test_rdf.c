@@ -279,7 +279,56 @@ static void test_catalogues_of_others_are_read(void **state)
 	}
 }
 
-TEST_MAIN("catalog/reader_rdf",
+/* Read before, more than len bytes of a repeated filler, and after. */
+static void read_filled(const char *before, const char *filler, size_t len, const char *after,
+			struct reading *ret_reading)
+{
+	struct catalog_buffer text = {0};
+
+	assert_int_equal(catalog_buffer_print(&text, "%s", before), 0);
+	for (size_t done = 0; done <= len; done += strlen(filler))
+		assert_int_equal(catalog_buffer_append(&text, filler, strlen(filler)), 0);
+	assert_int_equal(catalog_buffer_print(&text, "%s", after), 0);
+	reading_of_bytes((const char *)text.bytes, text.len, CATALOG_READER_AUTO, ret_reading);
+	catalog_buffer_close(&text);
+}
+
+#define XML_BEFORE                                                                                 \
+	"<r:RDF xmlns:r='http://www.w3.org/1999/02/22-rdf-syntax-ns#' "                            \
+	"xmlns='http://www.w3.org/ns/dcat#' xmlns:t='http://purl.org/dc/terms/'>\n"                \
+	"<Dataset r:about='urn:long'><t:title>Long</t:title><t:description>"
+#define XML_AFTER                                                                                  \
+	"</t:description></Dataset>\n"                                                             \
+	"<Dataset r:about='urn:short'><t:title>Short</t:title></Dataset></r:RDF>"
+
+static void test_a_long_text_costs_only_its_dataset(void **state)
+{
+	static const char *const rows[][2] = {
+		{XML_BEFORE, XML_AFTER},
+		{XML_BEFORE "<![CDATA[", "]]>" XML_AFTER},
+		{"{\"@context\": {\"t\": \"http://purl.org/dc/terms/\"}, \"@graph\": [\n"
+		 "{\"@context\": {\"dcat\": \"http://www.w3.org/ns/dcat#\"}, \"dcat:dataset\": ["
+		 "{\"t:title\": \"",
+		 "\"},\n{\"@id\": \"urn:short\", \"t:title\": \"Short\"}]}]}"},
+		{"# A list\n- title: Long\n  description: ", "\n- title: Short\n  identifier: urn:short\n"},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		struct reading reading;
+
+		read_filled(rows[i][0], "some words of a long text, with é and ] and &amp; in it ",
+			    i < 2 ? 18U << 20 : 9U << 20, rows[i][1], &reading);
+		if (reading.result != 0 || reading.rejected != 1 ||
+		    strstr(reading.problems, "(line 2)") == NULL ||
+		    strstr(reading.problems, "8 MiB") == NULL)
+			fail_msg("row %zu: %s %s", i, reading.error.text, reading.problems);
+		assert_string_equal(reading.ids, "urn:short ");
+		reading_close(&reading);
+	}
+}
+
+TEST_MAIN("catalog/reader_rdf", cmocka_unit_test(test_a_long_text_costs_only_its_dataset),
 	  cmocka_unit_test(test_the_wrapper_checks_entities_in_every_encoding),
 	  cmocka_unit_test(test_a_long_prolog_hides_no_doctype),
 	  cmocka_unit_test(test_a_short_entity_does_not_grow_without_end),
