@@ -58,6 +58,10 @@ static bool says_same(const struct catalog_value *listed, const struct catalog_v
 	catalog_reader_naming_list(listing, others);
 	if (names[0] != NULL)
 		return are_same(names[0], others[0]);
+	/* Earlier releases made no distribution of this. */
+	if (others[3] != NULL && catalog_value_get(catalog_value_get(listed, "extra"),
+						   "http://schema.org/contentUrl") != NULL)
+		return are_same(title_of(listed), title_of(listing));
 	return are_same(title_of(listed), title_of(listing)) &&
 	       (are_same(names[1], others[1]) || are_same(names[2], others[2]) ||
 		are_same(names[3], others[3]) ||

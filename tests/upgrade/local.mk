@@ -14,3 +14,5 @@ dist_check_SCRIPTS += %D%/test_hidden_store.sh
 TESTS += %D%/test_hidden_store.sh
 dist_check_SCRIPTS += %D%/test_via_release.sh
 TESTS += %D%/test_via_release.sh
+dist_check_SCRIPTS += %D%/test_placeholder_ids.sh
+TESTS += %D%/test_placeholder_ids.sh

@@ -19,3 +19,11 @@ has c 1199 || fail "the release has $(of c .)"
 PATH=$old
 on c audit
 on c prove ngo/rice-2
+
+# A listing keeps the id that the release would have made of a placeholder.
+PATH=$new
+echo '{"id": "In-Progress", "listing": {"title": {"und": "Stroke"}}}' >former.jsonl
+on ngo publish former.jsonl
+printf 'Title,DOI\nAsthma,In Progress\nStroke,In Progress\n' >audits.csv
+on ngo publish audits.csv --json
+reports '.new == 1 and .changed == 1 and .via.batches_sent == 1'

@@ -23,6 +23,7 @@
 #include "catalog/format/datajson.h"
 #include "catalog/format/spool/duplicates.h"
 #include "catalog/format/text/link_end.h"
+#include "catalog/reader/core/identifier.h"
 #include "catalog/reader/table/annotation.h"
 #include "catalog/reader/table/adjacent.h"
 #include "catalog/reader/table/columns.h"
@@ -132,7 +133,8 @@ static int find_name(struct table *table, const struct catalog_value *cells)
 	bool is_shared = false;
 
 	table->name.len = 0;
-	if (text_of(table, cells, table->identifier, room) != NULL)
+	text = text_of(table, cells, table->identifier, room);
+	if (text != NULL && !catalog_reader_identifier_is_placeholder(text))
 		return 0;
 	for (size_t i = 0; i < LINKS; i++) {
 		text = text_of(table, cells, table->links[i], room);

@@ -1,0 +1,91 @@
+#!/bin/sh
+# Listings that release 76a1fb0 published under placeholders keep their ids; no other record takes them.
+# shellcheck source=tests/cli/nodes.sh
+. "${srcdir:?}/tests/cli/nodes.sh"
+old=$("$srcdir/tests/upgrade/build_release.sh" 76a1fb0) || exit
+found nbs
+dir=$(dir nbs)
+
+# publish FILTER ARGUMENT...: the report satisfies the filter.
+publish() {
+	filter=$1
+	shift
+	fedcat publish --json --dir "$dir" "$@" >report 2>err || :
+	[ -s report ] && jq -e "$filter" report >/dev/null || fail "publish $*: not $filter: $(cat report err)"
+}
+# lists PREFIX ID=TITLE...: these are all listings whose ids begin with the prefix.
+lists() {
+	prefix=$1
+	shift
+	fedcat export --format native --dir "$dir" | jq -r --arg prefix "$prefix" \
+		'select(.id | startswith($prefix)) | "\(.id | ltrimstr($prefix))=\(.listing.title[])"' | sort >listed
+	printf '%s\n' "$@" | sort | diff - listed || fail "other listings under $prefix"
+}
+crate() {
+	cat <<-END
+		{"@context": "https://w3id.org/ro/crate/1.1/context", "@graph": [
+		 {"@id": "./", "@type": "Dataset", "name": "$1", "hasPart": {"@id": "https://example.org/codes.csv"}},
+		 {"@id": "https://example.org/codes.csv", "@type": "File"}]}
+	END
+}
+audits() {
+	echo 'Title,Description,DOI,Released'
+	for title in "$@"; do
+		echo "${title%:*},Audit of ${title%:*},In Progress,${title#*:}"
+	done
+}
+datajson() {
+	jq -n '{dataset: [$ARGS.positional[] | {identifier: "N/A (no DOI)", title: ., description: .}]}' --args "$@"
+}
+
+audits Stroke:yes Asthma:yes >audits.csv
+crate Soil >soil.json
+datajson Rain >data.json
+"$old/fedcat" publish audits.csv --prefix t- --dir "$dir" >/dev/null 2>&1 || : # it rejects the second row
+"$old/fedcat" publish soil.json --prefix c- --dir "$dir" >/dev/null
+"$old/fedcat" publish data.json --dir "$dir" >/dev/null
+lists t- In-Progress=Stroke
+
+# The release read no link here, and made the id of the title.
+echo '{"@context": "https://schema.org", "@type": "Dataset", "name": "Ice", "contentUrl": "https://example.org/i"}' >ice.json
+"$old/fedcat" publish ice.json --prefix s- --dir "$dir" >/dev/null
+publish '.changed == 1' ice.json --prefix s-
+lists s- Ice=Ice
+
+# A new record that comes first does not take the id.
+audits Asthma:yes Stroke:yes >audits.csv
+publish '.new == 1 and .changed == 1 and .rejected == 0 and .withdrawn == 0' audits.csv --prefix t- --withdraw-missing --yes
+publish '.unchanged == 2 and .withdrawn == 0' audits.csv --prefix t- --withdraw-missing --yes
+lists t- In-Progress=Stroke Asthma=Asthma
+
+# Only the record that has the id withdraws it by being private.
+audits Asthma:no Stroke:yes Hip:yes >audits.csv
+publish '.withdrawn == 1' audits.csv --prefix t- --yes
+lists t- In-Progress=Stroke Hip=Hip
+audits Stroke:no Hip:yes >audits.csv
+publish '.withdrawn == 1' audits.csv --prefix t- --yes
+lists t- Hip=Hip
+
+# Rows with a placeholder and a common page are named by their titles.
+printf 'Title,DOI,Landing page\nA,TBC,https://example.org/\nB,TBC,https://example.org/\n' >page.csv
+publish '.new == 2' page.csv --prefix p-
+lists p- A=A B=B
+
+start nbs
+for title in Birds Fish; do
+	crate "$title" >other.json
+	publish '.new == 1' other.json --prefix c-
+done
+publish '.unchanged == 1' soil.json --prefix c-
+lists c- ./=Soil Birds=Birds Fish=Fish
+
+# A rejected record is not missing.
+jq '.dataset[0].keyword = [range(3000) | "\(.)" + "k" * 190] | .dataset += [{title: "Wind"}]' data.json >large.json
+publish '.rejected == 1 and .withdrawn == 0' large.json --withdraw-missing --yes
+
+token=$(fedcat token make library --dir "$dir" 2>/dev/null)
+datajson Snow Rain | curl -sS --max-time 60 -H "Authorization: Bearer $token" --data-binary @- \
+	"http://$(address http nbs)/api/v1/listings" >report
+[ -s report ] && jq -e '.new == 1 and .changed == 1' report >/dev/null || fail "push: $(cat report)"
+lists N/A '-(no-DOI)=Rain'
+stop nbs
