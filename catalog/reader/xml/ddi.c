@@ -17,6 +17,12 @@ const char *const catalog_reader_ddi_without[] = {
 	"catgry",    "catgryGrp", "catStat", "sumStat",  "valrng",    "invalrng",   "location",
 	"varFormat", "qstn",      "nCube",   "codInstr", "stdCatgry", "derivation", NULL};
 
+static const char *const apart[] = {"concept", NULL};
+static const char *const names[] = {"AuthEnty", "producer", "distrbtr",
+				    "contact",  "accsPlac", NULL};
+const struct catalog_reader_elements_mixed catalog_reader_ddi_mixed = {.apart = apart,
+								       .names = names};
+
 /* The text of a value, or the better one that an attribute has: <distDate date="2020-03-01"/>. */
 static struct catalog_value *text_of(struct catalog_reader_build *build,
 				     const struct catalog_value *value, const char *attribute)
@@ -104,6 +110,18 @@ static void agents(struct catalog_reader_build *build,
 	}
 }
 
+/* Add a value to the pages if it is a URL other than the landing page. */
+static void put_page(struct catalog_reader_build *build,
+		     const struct catalog_reader_build_target *page,
+		     const struct catalog_value *value)
+{
+	const char *url = catalog_value_text(value);
+
+	if (url != NULL && strstr(url, "://") != NULL && catalog_url_check(url) == 0 &&
+	    !catalog_value_equal(value, catalog_value_get(page->into, "landingPage")))
+		catalog_reader_field_urls(build, page, value);
+}
+
 /* Where the study is shown or kept: the URL, and what is said beside it. */
 static void place_of_study(struct catalog_reader_build *build,
 			   const struct catalog_reader_build_target *target,
@@ -114,6 +132,7 @@ static void place_of_study(struct catalog_reader_build *build,
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		const struct catalog_value *url = catalog_value_get(one, "URI");
+		const struct catalog_value *links = catalog_value_get(one, "ExtLink");
 
 		if (url != NULL && catalog_value_get(target->into, "landingPage") == NULL)
 			catalog_reader_field_url(build, target, url);
@@ -121,6 +140,11 @@ static void place_of_study(struct catalog_reader_build *build,
 			catalog_reader_field_urls(build, &page, url);
 		else
 			catalog_reader_tree_keep(build, target->into, target->from, one);
+		put_page(build, &page, catalog_value_get(one, "@value"));
+		put_page(build, &page, one);
+		for (size_t k = 0; k < catalog_reader_build_count(links); k++)
+			put_page(build, &page,
+				 catalog_value_get(catalog_reader_build_at(links, k), "URI"));
 	}
 }
 
@@ -172,7 +196,10 @@ static void publications(struct catalog_reader_build *build,
 
 		for (size_t p = 0; p < COUNT(paths) && name == NULL; p++)
 			name = catalog_reader_tree_take(build, source, paths[p]);
-		if (name != NULL || catalog_value_type(one) != CATALOG_VALUE_MAP)
+		if (catalog_value_text(one) != NULL &&
+		    strstr(catalog_value_text(one), "</") != NULL)
+			catalog_reader_field_phrases(build, target, one); /* without its HTML */
+		else if (name != NULL || catalog_value_type(one) != CATALOG_VALUE_MAP)
 			catalog_reader_field_lines(build, target, name != NULL ? name : one);
 		if (catalog_value_type(source) == CATALOG_VALUE_MAP)
 			catalog_reader_tree_keep(build, target->into, target->from, source);

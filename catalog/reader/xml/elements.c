@@ -18,8 +18,10 @@
 #include <libxml/SAX2.h>
 
 #include "catalog/format/build/build.h"
+#include "catalog/format/text/text.h"
 #include "catalog/format/text/unwrap.h"
 #include "catalog/reader/core/xml.h"
+#include "catalog/reader/xml/prose.h"
 #include "catalog/base/utf8.h"
 
 #define SPACES        " \t\r\n"
@@ -31,6 +33,7 @@ enum fault { FAULT_NONE, FAULT_SIZE, FAULT_DEPTH, FAULT_BYTES };
 
 /* An element of the one that comes whole. */
 struct frame {
+	const char *name;
 	struct catalog_value *attributes; /* maps; NULL: none */
 	struct catalog_value *children;
 	struct catalog_value *texts; /* of the children, as in struct catalog_reader_element */
@@ -50,6 +53,8 @@ struct reading {
 	unsigned outer;                      /* elements that are being looked into */
 	struct catalog_reader_element whole; /* the one that comes whole */
 	const char *const *without;
+	const struct catalog_reader_elements_mixed *mixed;
+	struct catalog_reader_prose prose; /* its elements have no frames */
 	struct frame frames[CATALOG_READER_ELEMENTS_DEPTH_MAX];
 	unsigned depth;   /* 0: none comes whole */
 	unsigned skipped; /* elements being passed over, inside one another */
@@ -155,6 +160,20 @@ static int join(struct catalog_value *children, const struct catalog_value *attr
 	return r;
 }
 
+/* The text of a frame's element; NULL when out of memory. */
+static struct catalog_value *text_of(struct reading *reading, const struct frame *frame)
+{
+	struct catalog_buffer *piece = &reading->piece;
+
+	piece->len = 0;
+	if (catalog_buffer_append(piece, reading->text.bytes + frame->text_start,
+				  reading->text.len - frame->text_start) != 0)
+		return NULL;
+	return catalog_value_new_string_n(
+		(const char *)piece->bytes,
+		catalog_reader_unwrap_text((char *)piece->bytes, piece->len));
+}
+
 /* What a frame's element is, taken out of it; NULL if it is empty.  Returns 0, -ENOMEM. */
 static int take_value(struct reading *reading, struct frame *frame,
 		      struct catalog_value **ret_value)
@@ -163,16 +182,7 @@ static int take_value(struct reading *reading, struct frame *frame,
 	int r = 0;
 
 	if (frame->has_text && !frame->has_structure) {
-		struct catalog_buffer *piece = &reading->piece;
-
-		piece->len = 0;
-		r = catalog_buffer_append(piece, reading->text.bytes + frame->text_start,
-					  reading->text.len - frame->text_start);
-		if (r != 0)
-			return r;
-		text = catalog_value_new_string_n(
-			(const char *)piece->bytes,
-			catalog_reader_unwrap_text((char *)piece->bytes, piece->len));
+		text = text_of(reading, frame);
 		if (text != NULL && frame->attributes == NULL) {
 			*ret_value = text;
 			return 0;
@@ -180,6 +190,8 @@ static int take_value(struct reading *reading, struct frame *frame,
 		r = text == NULL ? -ENOMEM : catalog_value_set(frame->attributes, "@value", text);
 	} else if (frame->children != NULL) {
 		r = join(frame->children, frame->attributes);
+		if (r == 0 && frame->has_text && reading->mixed != NULL && reading->depth > 0)
+			r = catalog_value_set(frame->children, "@value", text_of(reading, frame));
 		from = &frame->children;
 	}
 	if (r == 0) {
@@ -201,16 +213,21 @@ static int add_child(struct catalog_value **map, const char *name, struct catalo
 }
 
 /* Move the texts of an element, whose value has been taken, to a map.  Returns 0, -ENOMEM. */
-static int move_texts(struct frame *frame, const char *name, const struct catalog_value *value,
-		      struct catalog_value **map)
+static int move_texts(struct reading *reading, struct frame *frame,
+		      const struct catalog_value *value, struct catalog_value **map)
 {
-	struct catalog_value *texts = frame->texts;
+	const char *name = frame->name;
+	struct catalog_value *texts;
 
-	if (value != NULL && is_text(value)) {
+	if (value != NULL && frame->has_text && frame->has_structure) {
+		if (add_child(&frame->texts, "@value", text_of(reading, frame)) != 0)
+			return -ENOMEM;
+	} else if (value != NULL && is_text(value)) {
 		const struct catalog_value *text = catalog_value_get(value, "@value");
 
 		return add_child(map, name, catalog_value_clone(text != NULL ? text : value));
 	}
+	texts = frame->texts;
 	frame->texts = NULL;
 	return texts == NULL ? 0 : add_child(map, name, texts);
 }
@@ -229,6 +246,8 @@ static void close_frames(struct reading *reading)
 {
 	for (unsigned i = 0; i < reading->depth; i++)
 		close_frame(&reading->frames[i]);
+	reading->skipped += reading->prose.depth;
+	catalog_reader_prose_close(&reading->prose);
 }
 
 /* What is too much or broken is told at the end; until then nothing more of it is kept. */
@@ -250,24 +269,26 @@ static void count(struct reading *reading, size_t bytes)
 static void begin_inner(struct reading *reading, const char *name, int attribute_count,
 			const xmlChar *const *attributes)
 {
-	struct frame frame = {.text_start = reading->text.len};
+	struct frame frame = {.name = name, .text_start = reading->text.len};
+	bool is_deep = reading->depth + reading->prose.depth == CATALOG_READER_ELEMENTS_DEPTH_MAX;
 	size_t bytes = ELEMENT_BYTES;
 	int r;
 
-	if (reading->skipped > 0 || reading->fault != FAULT_NONE ||
-	    reading->depth == CATALOG_READER_ELEMENTS_DEPTH_MAX ||
-	    is_listed(reading->without, name)) {
-		if (reading->depth == CATALOG_READER_ELEMENTS_DEPTH_MAX && reading->skipped == 0)
+	if (reading->skipped > 0 || reading->fault != FAULT_NONE || is_deep ||
+	    (reading->prose.depth == 0 && is_listed(reading->without, name))) {
+		if (is_deep && reading->skipped == 0)
 			refuse(reading, FAULT_DEPTH);
 		reading->skipped++;
 		return;
 	}
 	r = take_attributes(attributes, attribute_count, &frame.attributes, &bytes);
-	if (r != 0) {
+	if (r == 0 && (reading->prose.depth > 0 || (reading->depth == 2 && reading->mixed != NULL &&
+						    is_listed(reading->mixed->prose, name))))
+		r = catalog_reader_prose_begin(&reading->prose, name, frame.attributes);
+	else if (r == 0)
+		reading->frames[reading->depth++] = frame;
+	if (r != 0)
 		stop(reading, r);
-		return;
-	}
-	reading->frames[reading->depth++] = frame;
 	count(reading, bytes);
 }
 
@@ -323,6 +344,52 @@ static void end_skipped(struct reading *reading, const char *name)
 	reading->has_skipped_text = false;
 }
 
+/* Each paragraph of a complete text becomes a child that has the name of the text's element. */
+static void end_prose(struct reading *reading, const char *name)
+{
+	struct catalog_reader_prose *prose = &reading->prose;
+	struct frame *parent = &reading->frames[reading->depth - 1];
+	int r = catalog_reader_prose_end(prose, name);
+
+	for (size_t i = 0;
+	     r == 0 && prose->depth == 0 && i < catalog_value_count(prose->paragraphs); i++) {
+		const struct catalog_value *one = catalog_value_at(prose->paragraphs, i, NULL);
+		char room[32];
+		const char *text = catalog_reader_build_text(one, room);
+
+		parent->has_structure = true;
+		r = add_child(&parent->children, name, catalog_value_clone(one));
+		if (r == 0 && text != NULL)
+			r = add_child(&parent->texts, name, catalog_value_new_string(text));
+	}
+	if (prose->depth == 0)
+		catalog_reader_prose_close(prose);
+	if (r != 0)
+		stop(reading, r);
+}
+
+/* Decide whether a child that has ended is a part of its parent's text.  Returns 0, -ENOMEM. */
+static int place_text(struct reading *reading, const struct frame *frame, struct frame *parent,
+		      const struct catalog_value *value)
+{
+	const struct catalog_reader_elements_mixed *mixed = reading->mixed;
+	bool is_apart = mixed != NULL && (is_listed(mixed->apart, frame->name) ||
+					  is_listed(mixed->names, parent->name));
+	const char *url = catalog_value_text(catalog_value_get(value, "URI")); /* DDI */
+	bool is_line;
+
+	if (url == NULL && strcmp(frame->name, "ulink") == 0) /* EML */
+		url = catalog_value_text(catalog_value_get(value, "url"));
+	if (is_apart || frame->has_structure || !is_text(value)) {
+		parent->has_structure = true;
+		if (!is_markup(parent->name, &is_line))
+			reading->text.len = frame->text_start;
+	}
+	if (mixed == NULL || is_apart || url == NULL || !parent->has_text)
+		return 0;
+	return catalog_reader_text_address(url, frame->text_start, &reading->text);
+}
+
 static void end_inner(struct reading *reading, const char *name)
 {
 	struct frame *frame, *parent;
@@ -332,6 +399,10 @@ static void end_inner(struct reading *reading, const char *name)
 
 	if (reading->skipped > 0) {
 		end_skipped(reading, name);
+		return;
+	}
+	if (reading->prose.depth > 0) {
+		end_prose(reading, name);
 		return;
 	}
 	frame = &reading->frames[--reading->depth];
@@ -344,10 +415,11 @@ static void end_inner(struct reading *reading, const char *name)
 		r = take_value(reading, frame, &value);
 	}
 	if (r == 0)
-		r = move_texts(frame, name, value, parent != NULL ? &parent->texts : &texts);
+		r = move_texts(reading, frame, value, parent != NULL ? &parent->texts : &texts);
+	if (r == 0 && parent != NULL && value != NULL)
+		r = place_text(reading, frame, parent, value);
 	close_frame(frame);
 	if (r == 0 && parent != NULL && value != NULL) {
-		parent->has_structure = parent->has_structure || !is_text(value);
 		r = add_child(&parent->children, name, value);
 		value = NULL;
 	}
@@ -394,7 +466,9 @@ static void on_begin(void *parser, const xmlChar *name, const xmlChar *prefix, c
 		/* Names and namespaces live as long as the parser. */
 		reading->whole = element;
 		reading->without = wish.without;
-		reading->frames[reading->depth++] = (struct frame){.attributes = map};
+		reading->mixed = wish.mixed;
+		reading->frames[reading->depth++] =
+			(struct frame){.name = element.name, .attributes = map};
 		count(reading, bytes);
 		return;
 	}
@@ -452,9 +526,10 @@ static void on_text(void *parser, const xmlChar *bytes, int len)
 		refuse(reading, FAULT_BYTES);
 		return;
 	}
-	if (space < (size_t)len)
+	if (space < (size_t)len && reading->prose.depth == 0)
 		reading->frames[reading->depth - 1].has_text = true;
-	if (catalog_buffer_append(&reading->text, text, (size_t)len) != 0)
+	if (catalog_buffer_append(reading->prose.depth > 0 ? &reading->prose.text : &reading->text,
+				  text, (size_t)len) != 0)
 		stop(reading, -ENOMEM);
 	else
 		count(reading, (size_t)len);

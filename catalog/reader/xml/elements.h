@@ -32,11 +32,22 @@ struct catalog_reader_element {
 	bool has_text; /* for the callback `end`: outside its children */
 };
 
+/* How a format mixes text and elements.  With these rules, text beside children that are more than
+ * text is kept as "@value", and the address of a link follows its text.  Each member is a list of
+ * names that ends with NULL, or NULL. */
+struct catalog_reader_elements_mixed {
+	const char *const *apart; /* elements that are never part of their parent's text */
+	const char *const *names; /* elements whose children are all apart */
+	const char *const
+		*prose; /* grandchildren that become paragraphs (catalog/reader/xml/prose.h) */
+};
+
 /* What to do with an element that begins. */
 struct catalog_reader_elements_wish {
 	bool is_whole;              /* take it whole; else its children are told, too */
 	const char *const *without; /* names of elements to leave out of it, NULL after the last;
 				       NULL: none */
+	const struct catalog_reader_elements_mixed *mixed; /* may be NULL */
 };
 
 /* Each is told; non-zero stops and is returned. */

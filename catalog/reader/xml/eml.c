@@ -3,28 +3,104 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/shape.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/base/url.h"
+#include "catalog/reader/xml/download.h"
 
-#define NAME_BYTES 300
+#define NAME_BYTES     300
+#define REFERENCES_MAX 100 /* to parties, that are resolved in one record */
+#define FILE_LINKS_MAX 8   /* files of an entity, and links of a file; the rest stays in "extra" */
 
 const char *const catalog_reader_eml_without[] = {"attributeList", "constraint", "unitList", NULL};
 
-/* --- people ---------------------------------------------------------------------------------- */
+static const char *const apart[] = {"value", NULL};
+static const char *const prose[] = {"abstract", "intellectualRights", NULL};
+const struct catalog_reader_elements_mixed catalog_reader_eml_mixed = {.apart = apart,
+								       .prose = prose};
 
-static const char *text_at(const struct catalog_value *value, const char *key, char room[32])
+/* --- text ------------------------------------------------------------------------------------ */
+
+static const struct catalog_value *first_at(const struct catalog_value *value, const char *key)
 {
 	const struct catalog_value *one = catalog_value_get(value, key);
 
-	return catalog_reader_build_count(one) == 0
-		       ? NULL
-		       : catalog_reader_build_text(catalog_reader_build_at(one, 0), room);
+	return catalog_reader_build_count(one) == 0 ? NULL : catalog_reader_build_at(one, 0);
 }
+
+/* The text of the first member of this name, or else its first translation. */
+static const char *text_at(const struct catalog_value *value, const char *key, char room[32])
+{
+	const struct catalog_value *one = first_at(value, key);
+	const char *text = catalog_reader_build_text(one, room);
+
+	return text != NULL ? text : catalog_reader_build_text(first_at(one, "value"), room);
+}
+
+/* Give a field each text and its translations: <title>Ranas<value xml:lang="en">Frogs</value>. */
+static void put_translated(struct catalog_reader_build *build,
+			   const struct catalog_reader_build_target *target,
+			   const struct catalog_value *value, catalog_reader_build_field field)
+{
+	struct catalog_value *texts = catalog_map_check(&build->error, catalog_value_new_list());
+
+	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		const struct catalog_value *others = catalog_value_get(one, "value");
+
+		if (others == NULL || catalog_value_get(one, "@value") != NULL)
+			catalog_map_push(&build->error, texts, catalog_value_clone(one));
+		if (catalog_reader_build_gather(texts, others) != 0)
+			build->error = -ENOMEM;
+	}
+	if (build->error == 0)
+		field(build, target,
+		      catalog_value_count(texts) == 1 ? catalog_value_first(texts) : texts);
+	catalog_value_free(texts);
+}
+
+static void titles(struct catalog_reader_build *build,
+		   const struct catalog_reader_build_target *target,
+		   const struct catalog_value *value)
+{
+	put_translated(build, target, value, catalog_reader_field_title);
+}
+
+static void keywords(struct catalog_reader_build *build,
+		     const struct catalog_reader_build_target *target,
+		     const struct catalog_value *value)
+{
+	put_translated(build, target, value, catalog_reader_field_keywords);
+}
+
+/* Any paragraph may name the licence, but a heading such as "Data licence" does not. */
+static void rights(struct catalog_reader_build *build,
+		   const struct catalog_reader_build_target *target,
+		   const struct catalog_value *value)
+{
+	struct catalog_value *words = catalog_map_check(&build->error, catalog_value_new_list());
+
+	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
+		const struct catalog_value *one = catalog_reader_build_at(value, i);
+		const struct catalog_value *markdown = catalog_value_get(one, "markdown");
+
+		if (catalog_value_get(one, "title") != NULL)
+			catalog_map_push(&build->error, words, catalog_value_clone(one));
+		else
+			catalog_reader_rights_put(build, markdown != NULL ? markdown : one,
+						  CATALOG_READER_RIGHTS_WORDS, words);
+	}
+	catalog_reader_tree_paragraphs(build, target, words);
+	catalog_value_free(words);
+}
+
+/* --- people ---------------------------------------------------------------------------------- */
 
 /* "Ann Byrne", or the organisation if nobody is named. */
 static void name_party(const struct catalog_value *party, char ret_name[NAME_BYTES])
@@ -46,57 +122,115 @@ static void name_party(const struct catalog_value *party, char ret_name[NAME_BYT
 					      : "");
 }
 
-static void parties(struct catalog_reader_build *build,
-		    const struct catalog_reader_build_target *target,
-		    const struct catalog_value *value)
+/* Keep the parts of a person's name, which citations need. */
+static void add_name_parts(struct catalog_reader_build *build, const struct catalog_value *party,
+			   struct catalog_value *node)
+{
+	const struct catalog_value *person = catalog_value_get(party, "individualName");
+	const struct catalog_value *names = catalog_value_get(person, "givenName");
+	struct catalog_buffer given = {0};
+	char room[32];
+	const char *family = text_at(person, "surName", room);
+
+	if (family == NULL)
+		return;
+	catalog_map_put(&build->error, node, "familyName", catalog_value_new_string(family));
+	for (size_t i = 0; i < catalog_reader_build_count(names) && build->error == 0; i++) {
+		const char *text =
+			catalog_reader_build_text(catalog_reader_build_at(names, i), room);
+
+		if (text != NULL)
+			build->error = catalog_buffer_print(&given, "%s%s",
+							    given.len > 0 ? " " : "", text);
+	}
+	if (given.len > 0)
+		catalog_map_put(&build->error, node, "givenName",
+				catalog_value_new_string_n((const char *)given.bytes, given.len));
+	catalog_buffer_close(&given);
+}
+
+static void put_party(struct catalog_reader_build *build, const char *key,
+		      const struct catalog_value *party)
 {
 	static const char *const moves[][2] = {{"electronicMailAddress", "email"},
 					       {"onlineUrl", "url"},
 					       {"phone", "phone"},
 					       {"userId", "id"}};
-	bool is_contact = strcmp(target->key, "contact") == 0;
+	const struct catalog_reader_build_target target = {build->listing, "", key, key};
+	struct catalog_value *node = catalog_map_check(&build->error, catalog_value_new_map());
+	bool is_contact = strcmp(key, "contact") == 0, is_creator = strcmp(key, "creator") == 0;
+	char name[NAME_BYTES], room[32];
 
-	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
-		const struct catalog_value *one = catalog_reader_build_at(value, i);
-		struct catalog_value *node = catalog_value_new_map();
-		char name[NAME_BYTES], room[32];
+	name_party(party, name);
+	if (name[0] != '\0')
+		catalog_reader_tree_set(build, node, "name", catalog_value_new_string(name));
+	for (size_t k = 0; k < COUNT(moves); k++) {
+		const char *text = text_at(party, moves[k][0], room);
 
-		name_party(one, name);
-		if (node == NULL)
-			build->error = -ENOMEM;
-		if (name[0] != '\0')
-			catalog_reader_tree_set(build, node, "name",
-						catalog_value_new_string(name));
-		for (size_t k = 0; k < COUNT(moves); k++) {
-			const char *text = text_at(one, moves[k][0], room);
-
-			if (text != NULL && (k < 2 || (k == 2) == is_contact))
-				catalog_reader_tree_set(build, node, moves[k][1],
-							catalog_value_new_string(text));
-		}
-		if (build->error == 0 && is_contact)
-			catalog_reader_part_contacts(build, target, node);
-		else if (build->error == 0 && strcmp(target->key, "creator") == 0)
-			catalog_reader_part_agents(build, target, node);
-		else if (build->error == 0 && catalog_value_get(target->into, target->key) == NULL)
-			catalog_reader_part_agent(build, target, node);
-		catalog_value_free(node);
+		if (text != NULL && (k < 2 || (k == 2) == is_contact))
+			catalog_reader_tree_set(build, node, moves[k][1],
+						catalog_value_new_string(text));
 	}
+	if (is_creator)
+		add_name_parts(build, party, node);
+	if (build->error == 0 && is_contact)
+		catalog_reader_part_contacts(build, &target, node);
+	else if (build->error == 0 && is_creator)
+		catalog_reader_part_agents(build, &target, node);
+	else if (build->error == 0 && catalog_value_get(build->listing, key) == NULL)
+		catalog_reader_part_agent(build, &target, node);
+	catalog_value_free(node);
+}
+
+/* The party that <references> names by its id; NULL if there is none. */
+static const struct catalog_value *find_party(const struct catalog_value *dataset, const char *id)
+{
+	static const char *const keys[] = {"creator", "metadataProvider", "associatedParty",
+					   "contact", "publisher"};
+
+	for (size_t k = 0; k < COUNT(keys); k++) {
+		const struct catalog_value *all = catalog_value_get(dataset, keys[k]);
+
+		for (size_t i = 0; i < catalog_reader_build_count(all); i++) {
+			const struct catalog_value *one = catalog_reader_build_at(all, i);
+			const char *own = catalog_value_text(catalog_value_get(one, "id"));
+
+			if (own != NULL && strcmp(own, id) == 0)
+				return one;
+		}
+	}
+	return NULL;
 }
 
 /* Without a publisher, the organisation of the first creator is it. */
-static void find_publisher(struct catalog_reader_build *build, const struct catalog_value *creator)
+static void put_parties(struct catalog_reader_build *build, const struct catalog_value *dataset)
 {
+	static const char *const keys[] = {"creator", "publisher", "contact"};
 	const struct catalog_reader_build_target target = {build->listing, "", "publisher",
 							   "creator"};
-	const struct catalog_value *one = catalog_reader_build_count(creator) == 0
-						  ? NULL
-						  : catalog_reader_build_at(creator, 0);
-	const struct catalog_value *name = catalog_value_get(one, "organizationName");
+	const struct catalog_value *name =
+		first_at(first_at(dataset, "creator"), "organizationName");
+	size_t references = 0;
 
-	if (name != NULL && catalog_reader_build_count(name) > 0 && build->error == 0 &&
+	for (size_t k = 0; k < COUNT(keys); k++) {
+		const struct catalog_value *all = catalog_value_get(dataset, keys[k]);
+
+		for (size_t i = 0; i < catalog_reader_build_count(all) && build->error == 0; i++) {
+			const struct catalog_value *one = catalog_reader_build_at(all, i);
+			char room[32];
+			const char *id = text_at(one, "references", room);
+
+			if (id != NULL && references++ < REFERENCES_MAX)
+				one = find_party(dataset, id);
+			put_party(build, keys[k], one);
+		}
+	}
+	if (name != NULL && catalog_value_get(name, "@value") == NULL &&
+	    first_at(name, "value") != NULL)
+		name = first_at(name, "value");
+	if (name != NULL && build->error == 0 &&
 	    catalog_value_get(build->listing, "publisher") == NULL)
-		catalog_reader_part_agent(build, &target, catalog_reader_build_at(name, 0));
+		catalog_reader_part_agent(build, &target, name);
 }
 
 /* --- where and when -------------------------------------------------------------------------- */
@@ -279,32 +413,106 @@ static void links(struct catalog_reader_build *build,
 	}
 }
 
+/* Add the links of an entity's <physical>, a file. */
+static void put_file(struct catalog_reader_build *build, const struct catalog_value *entity,
+		     const struct catalog_value *physical)
+{
+	const struct catalog_reader_build_target page = {build->listing, "", "page", "url"};
+	const struct catalog_value *places = catalog_value_get(physical, "distribution");
+	const struct catalog_value *format =
+		first_at(first_at(physical, "dataFormat"), "externallyDefinedFormat");
+	char rooms[6][32];
+	const char *name = text_at(entity, "entityName", rooms[0]);
+	const char *unit = text_at(first_at(physical, "size"), "unit", rooms[1]);
+
+	if (name == NULL)
+		name = text_at(physical, "objectName", rooms[0]);
+	for (size_t i = 0; i < catalog_reader_build_count(places) && i < FILE_LINKS_MAX; i++) {
+		const struct catalog_value *online =
+			first_at(catalog_reader_build_at(places, i), "online");
+		const char *url = text_at(online, "url", rooms[2]);
+		const char *function = text_at(first_at(online, "url"), "function", rooms[3]);
+		struct catalog_value *link;
+
+		/* Other schemes, such as ecogrid:, work only within one repository. */
+		if (url == NULL ||
+		    (strncasecmp(url, "http", 4) != 0 && strncasecmp(url, "ftp", 3) != 0))
+			continue;
+		if (function != NULL && strcmp(function, "information") == 0) {
+			catalog_reader_field_urls(build, &page, first_at(online, "url"));
+			continue;
+		}
+		link = catalog_map_of("downloadURL", catalog_value_new_string(url));
+		catalog_map_optional(&link, "title", name);
+		catalog_map_optional(&link, "description",
+				     text_at(entity, "entityDescription", rooms[4]));
+		catalog_map_optional(&link, "format", text_at(format, "formatName", rooms[4]));
+		if (unit == NULL || strcasecmp(unit, "byte") == 0 || strcasecmp(unit, "bytes") == 0)
+			catalog_map_optional(&link, "byteSize",
+					     text_at(physical, "size", rooms[5]));
+		catalog_reader_download_put(build, link);
+	}
+}
+
+/* Add the files of entities, such as <dataTable>.  The entities themselves go to "extra". */
+static void put_entities(struct catalog_reader_build *build, const struct catalog_value *entities)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(entities); i++) {
+		const struct catalog_value *entity = catalog_reader_build_at(entities, i);
+		const struct catalog_value *files = catalog_value_get(entity, "physical");
+
+		for (size_t k = 0; k < catalog_reader_build_count(files) && k < FILE_LINKS_MAX &&
+				   build->error == 0;
+		     k++)
+			put_file(build, entity, catalog_reader_build_at(files, k));
+	}
+}
+
+static void entities(struct catalog_reader_build *build,
+		     const struct catalog_reader_build_target *target,
+		     const struct catalog_value *value)
+{
+	put_entities(build, value);
+	catalog_reader_tree_keep(build, target->into, target->from, value);
+}
+
+/* GBIF lists further downloads among its own metadata. */
+static void gbif(struct catalog_reader_build *build,
+		 const struct catalog_reader_build_target *target,
+		 const struct catalog_value *value)
+{
+	(void)target;
+	put_entities(build, value);
+}
+
 #define DATASET "dataset/"
 
 static const struct catalog_reader_build_row rows[] = {
 	{DATASET "alternateIdentifier", "identifier", identifiers},
 	{"packageId", "identifier", package},
-	{DATASET "title", "title", catalog_reader_field_title},
+	{DATASET "title", "title", titles},
 	{DATASET "shortName", NULL, NULL},
-	{DATASET "abstract/para", "description", catalog_reader_tree_paragraphs},
 	{DATASET "abstract/markdown", "description", catalog_reader_field_markdown},
-	{DATASET "abstract/section/title", "description", catalog_reader_tree_paragraphs},
-	{DATASET "abstract/section/para", "description", catalog_reader_tree_paragraphs},
 	{DATASET "abstract", "description", catalog_reader_tree_paragraphs},
-	{DATASET "creator", "creator", parties},
-	{DATASET "publisher", "publisher", parties},
-	{DATASET "contact", "contact", parties},
+	{DATASET "creator", NULL, NULL}, /* read by put_parties() */
+	{DATASET "publisher", NULL, NULL},
+	{DATASET "contact", NULL, NULL},
 	{DATASET "metadataProvider", NULL, NULL}, /* of the record */
 	{DATASET "pubDate", "issued", catalog_reader_field_date},
 	{DATASET "language", "language", catalog_reader_tree_languages},
-	{DATASET "keywordSet/keyword", "keyword", catalog_reader_field_keywords},
+	{DATASET "keywordSet/keyword", "keyword", keywords},
 	{DATASET "keywordSet", NULL, NULL}, /* which thesaurus */
 	{DATASET "licensed/url", "license", catalog_reader_field_line},
-	{DATASET "intellectualRights/para/ulink/url", "license", catalog_reader_field_line},
-	{DATASET "intellectualRights/para", "rights", catalog_reader_rights_field},
-	{DATASET "intellectualRights", "rights", catalog_reader_rights_field},
+	{DATASET "intellectualRights", "rights", rights},
 	{DATASET "distribution/online/url", "distribution", links},
 	{DATASET "distribution/scope", NULL, NULL},
+	{DATASET "dataTable", "distribution", entities},
+	{DATASET "spatialRaster", "distribution", entities},
+	{DATASET "spatialVector", "distribution", entities},
+	{DATASET "storedProcedure", "distribution", entities},
+	{DATASET "view", "distribution", entities},
+	{DATASET "otherEntity", "distribution", entities},
+	{"additionalMetadata/metadata/gbif", "distribution", gbif},
 	{DATASET "coverage/geographicCoverage", "spatial", places},
 	{DATASET "coverage/temporalCoverage", "temporal", periods},
 	{DATASET "maintenance/maintenanceUpdateFrequency", "frequency", catalog_reader_field_line},
@@ -321,7 +529,6 @@ void catalog_reader_eml_build(const char *language, struct catalog_value *record
 {
 	const struct catalog_value *dataset = catalog_value_get(record, "dataset");
 	struct catalog_value *said = catalog_value_take(record, "@language");
-	struct catalog_value *creator = NULL;
 	char tag[CATALOG_READER_LANGUAGE_BYTES];
 
 	if (catalog_reader_build_language(said, tag) == 0 ||
@@ -329,12 +536,7 @@ void catalog_reader_eml_build(const char *language, struct catalog_value *record
 		language = tag;
 	catalog_reader_build_init(build, language);
 	catalog_value_free(said);
-	if (catalog_value_get(dataset, "creator") != NULL) {
-		creator = catalog_value_clone(catalog_value_get(dataset, "creator"));
-		build->error = creator == NULL ? -ENOMEM : build->error;
-	}
+	put_parties(build, dataset);
 	catalog_reader_tree_build(build, rows, COUNT(rows), record);
-	find_publisher(build, creator);
-	catalog_value_free(creator);
 	catalog_reader_tree_keep_all(build, build->listing, record);
 }

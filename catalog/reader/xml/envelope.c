@@ -11,6 +11,7 @@
 #include <strings.h>
 
 #include "catalog/base/iri.h"
+#include "catalog/base/map.h"
 #include "catalog/format/build/field.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/reader/core/format.h"
@@ -30,6 +31,7 @@
 
 #define NAME_BYTES  80
 #define SPACE_BYTES 200
+#define DISTINFO_MAX 16 /* in one FGDC record; further ones are only reported */
 #define FOUND       1 /* what stops the reading once the root element is known */
 
 struct format {
@@ -38,30 +40,37 @@ struct format {
 	void (*build)(const char *language, struct catalog_value *record,
 		      struct catalog_reader_build *build);
 	const char *const *without;
+	const struct catalog_reader_elements_mixed *mixed;
 };
 
+static const struct catalog_reader_elements_mixed plain = {0};
+
 static const struct format formats[] = {
-	{"MD_Metadata", "", catalog_reader_iso_build, NULL},
-	{"MI_Metadata", "", catalog_reader_iso_build, NULL},
-	{"CHE_MD_Metadata", "", catalog_reader_iso_build, NULL}, /* Switzerland's profile */
-	{"codeBook", "", catalog_reader_ddi_build, catalog_reader_ddi_without},
-	{"resource", "http://datacite.org/schema/", catalog_reader_datacite_build, NULL},
-	{"eml", "eml", catalog_reader_eml_build, catalog_reader_eml_without},
+	{"MD_Metadata", "", catalog_reader_iso_build, NULL, NULL},
+	{"MI_Metadata", "", catalog_reader_iso_build, NULL, NULL},
+	{"CHE_MD_Metadata", "", catalog_reader_iso_build, NULL, NULL}, /* Switzerland's profile */
+	{"codeBook", "", catalog_reader_ddi_build, catalog_reader_ddi_without,
+	 &catalog_reader_ddi_mixed},
+	{"resource", "http://datacite.org/schema/", catalog_reader_datacite_build, NULL, &plain},
+	{"eml", "eml", catalog_reader_eml_build, catalog_reader_eml_without,
+	 &catalog_reader_eml_mixed},
 	{"eml", "https://eml.ecoinformatics.org/", catalog_reader_eml_build,
-	 catalog_reader_eml_without},
-	{"idinfo", "", catalog_reader_fgdc_build, NULL},
-	{"Dataflow", "http://www.sdmx.org/", catalog_reader_sdmx_build, NULL},
-	{"Dataflow", "http://www.SDMX.org/", catalog_reader_sdmx_build, NULL},
-	{"entry", "http://www.w3.org/2005/Atom", catalog_reader_atom_build, NULL},
+	 catalog_reader_eml_without, &catalog_reader_eml_mixed},
+	{"idinfo", "", catalog_reader_fgdc_build, NULL, &plain},
+	{"Dataflow", "http://www.sdmx.org/", catalog_reader_sdmx_build, NULL, NULL},
+	{"Dataflow", "http://www.SDMX.org/", catalog_reader_sdmx_build, NULL, NULL},
+	{"entry", "http://www.w3.org/2005/Atom", catalog_reader_atom_build, NULL, NULL},
 	{"Layer", "http://www.opengis.net/wms", catalog_reader_layers_build,
-	 catalog_reader_layers_without},
+	 catalog_reader_layers_without, NULL},
 	{"FeatureType", "http://www.opengis.net/wfs", catalog_reader_layers_build,
-	 catalog_reader_layers_without},
-	{"dc", "", catalog_reader_dublin_build, NULL},
-	{"qualifieddc", "", catalog_reader_dublin_build, NULL}, /* of DSpace */
-	{"Record", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL},
-	{"SummaryRecord", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL},
-	{"BriefRecord", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL},
+	 catalog_reader_layers_without, NULL},
+	{"dc", "", catalog_reader_dublin_build, NULL, &plain},
+	{"qualifieddc", "", catalog_reader_dublin_build, NULL, &plain}, /* of DSpace */
+	{"Record", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL, &plain},
+	{"SummaryRecord", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL,
+	 &plain},
+	{"BriefRecord", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL,
+	 &plain},
 };
 
 /* A copy of an element's names. */
@@ -87,6 +96,15 @@ struct reading {
 		struct named item;    /* one that is looked into, since it is of no format */
 		uint64_t line, count; /* where it is, and how many records were before it */
 	} csw;
+
+	struct {                                 /* an FGDC record, whose sections are siblings */
+		const struct format *format;     /* NULL before its idinfo */
+		struct catalog_value *record;    /* idinfo */
+		struct catalog_value *distinfos; /* a list */
+		struct catalog_value *texts;     /* of both, by name */
+		unsigned depth;
+		uint64_t line;
+	} fgdc;
 
 	struct { /* a record of OAI-PMH */
 		bool is_open;
@@ -137,6 +155,7 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 {
 	const struct catalog_reader_place place = {.line = line};
 	const char *id = reading->oai.is_open ? header_id(reading) : NULL;
+	const char *name = NULL;
 	struct catalog_reader_build build;
 	struct catalog_reader_build_target target = {NULL, "", "identifier", "identifier"};
 
@@ -150,6 +169,8 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 	}
 	reading->format->build(reading->options->default_language, record, &build);
 	catalog_value_free(record);
+	if (reading->format->build == catalog_reader_fgdc_build)
+		name = catalog_reader_fgdc_add_distinfo(&build, reading->fgdc.distinfos);
 	if (id != NULL && build.error == 0) {
 		target.into = build.listing;
 		catalog_reader_field_lines(&build, &target,
@@ -157,7 +178,7 @@ static int put_record(struct reading *reading, uint64_t line, struct catalog_val
 	}
 	catalog_reader_unmapped_add(&reading->unmapped, &build);
 	/* A deletion tells the header's identifier alone, so that is the name. */
-	return catalog_reader_sink_put(reading->sink, &place, id, &build);
+	return catalog_reader_sink_put(reading->sink, &place, id != NULL ? id : name, &build);
 }
 
 /* Put the layers that stand in another. */
@@ -198,6 +219,61 @@ static int reject_unknown(struct reading *reading, uint64_t line, const struct n
 		 unknown->name[0] == '\0' ? "no metadata" : unknown->name, has_space ? " (" : "",
 		 unknown->space, has_space ? ")" : "");
 	return catalog_reader_sink_reject(reading->sink, &place, found, expected);
+}
+
+/* --- FGDC ------------------------------------------------------------------------------------ */
+
+static bool is_distinfo(const struct reading *reading, const struct catalog_reader_element *element)
+{
+	return strcmp(element->name, "distinfo") == 0 &&
+	       (reading->fgdc.texts == NULL || reading->fgdc.depth == reading->depth) &&
+	       catalog_value_count(reading->fgdc.distinfos) < DISTINFO_MAX;
+}
+
+/* Keep idinfo or distinfo (taken) until the record ends. */
+static int hold_fgdc(struct reading *reading, const struct catalog_reader_element *element,
+		     struct catalog_value *value)
+{
+	int r = 0;
+
+	reading->fgdc.depth = reading->depth;
+	if (reading->fgdc.texts == NULL) {
+		reading->fgdc.texts = catalog_value_new_map();
+		reading->fgdc.distinfos = catalog_value_new_list();
+	}
+	if (reading->format != NULL) {
+		reading->fgdc.format = reading->format;
+		reading->fgdc.record = value;
+		reading->fgdc.line = element->line;
+	} else {
+		catalog_map_push(&r, reading->fgdc.distinfos, value);
+	}
+	if (r != 0 || reading->fgdc.texts == NULL)
+		return -ENOMEM;
+	return element->texts == NULL
+		       ? 0
+		       : catalog_reader_build_add(reading->fgdc.texts, element->name,
+						  catalog_value_clone(element->texts));
+}
+
+/* Put the record that is being kept, if there is one and is_wanted is set, and release it. */
+static int end_fgdc(struct reading *reading, bool is_wanted)
+{
+	const struct format *next = reading->format;
+	int r = 0;
+
+	if (reading->fgdc.record != NULL && is_wanted) {
+		reading->format = reading->fgdc.format;
+		r = put_record(reading, reading->fgdc.line, reading->fgdc.record);
+		reading->format = next;
+		catalog_reader_unmapped_check(&reading->unmapped, "metadata", reading->fgdc.texts);
+	} else {
+		catalog_value_free(reading->fgdc.record);
+	}
+	catalog_value_free(reading->fgdc.distinfos);
+	catalog_value_free(reading->fgdc.texts);
+	memset(&reading->fgdc, 0, sizeof reading->fgdc);
+	return r;
 }
 
 /* --- CSW ------------------------------------------------------------------------------------- */
@@ -387,9 +463,14 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 		    catalog_reader_unsupported_is(element, NULL, reading->error))
 			return -EBADMSG;
 	} else if (reading->depth == 1 && reading->format == NULL && reading->sink->count == 0 &&
+		   reading->fgdc.record == NULL &&
 		   catalog_reader_unsupported_is(&root, element->name, reading->error)) {
 		return -EBADMSG;
 	}
+	if (reading->format != NULL && reading->fgdc.record != NULL)
+		r = end_fgdc(reading, true);
+	if (r != 0)
+		return r;
 	/* WMS 1.1 has no namespace. */
 	if (reading->layers.root != NULL ||
 	    (is_wms(reading) && strcmp(element->name, wms_layer.name) == 0)) {
@@ -397,6 +478,9 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 	} else if (reading->format != NULL) {
 		ret_wish->is_whole = true;
 		ret_wish->without = reading->format->without;
+		ret_wish->mixed = reading->format->mixed;
+	} else if (is_distinfo(reading, element)) {
+		ret_wish->is_whole = true;
 	} else if (strcmp(element->name, "RDF") == 0 ||
 		   (strcmp(element->name, "Exception") == 0 && !is_wms(reading)) ||
 		   strcmp(element->name, "ServiceException") == 0) {
@@ -443,11 +527,18 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 			r = catalog_reader_sink_reject(reading->sink, &place, "nothing",
 						       "a record with a title");
 		else if (!is_more) {
-			r = put_record(reading, element->line, value);
+			r = reading->format->build == catalog_reader_fgdc_build
+				    ? hold_fgdc(reading, element, value)
+				    : put_record(reading, element->line, value);
 			value = NULL;
 		}
 	} else if (reading->layers.root != NULL) {
 		r = add_to_layer(reading, element, value, problem);
+	} else if (strcmp(element->name, "distinfo") == 0) {
+		if (problem != NULL)
+			catalog_reader_unmapped_omit(&reading->unmapped, "metadata/distinfo");
+		r = value == NULL ? 0 : hold_fgdc(reading, element, value);
+		value = NULL;
 	} else if (strcmp(element->name, "RDF") == 0) {
 		reading->has_rdf = true;
 		reading->oai.has_metadata = reading->oai.is_open;
@@ -474,6 +565,8 @@ static int end(void *arg, const struct catalog_reader_element *element)
 	const struct catalog_reader_element silent = {.name = element->name};
 	int r = reading->layers.root != NULL ? end_layer(reading) : 0;
 
+	if (r == 0 && reading->fgdc.depth == reading->depth)
+		r = end_fgdc(reading, true);
 	if (r != 0)
 		return r;
 	reading->depth--;
@@ -497,6 +590,10 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 	/* Of a deleted record nothing is left that could be read. */
 	sink->leave_out |= 1u << CATALOG_READER_DELETED;
 	r = catalog_reader_elements_read(source, &elements, ret_error);
+	/* A record before an XML error counts, as in the other formats. */
+	closed = end_fgdc(&reading, r == 0 || r == -EBADMSG);
+	if (r == 0)
+		r = closed;
 	if (r == 0 && reading.has_rdf)
 		r = catalog_reader_rdf_read(source, options, CATALOG_READER_RDFXML, sink,
 					    ret_error);

@@ -11,4 +11,10 @@
 void catalog_reader_fgdc_build(const char *language, struct catalog_value *record,
 			       struct catalog_reader_build *build);
 
+/* Add the links in a list of <distinfo> (or NULL) to a listing.  Many datasets share such a link,
+ * so it must not become the id.  Returns the title if the id must now be made from it explicitly,
+ * borrowed from the listing; otherwise NULL. */
+const char *catalog_reader_fgdc_add_distinfo(struct catalog_reader_build *build,
+					     struct catalog_value *distinfos);
+
 #endif

@@ -2,6 +2,7 @@ libreader_a_SOURCES += \
 	%D%/atom.c %D%/atom.h \
 	%D%/datacite.c %D%/datacite.h \
 	%D%/ddi.c %D%/ddi.h \
+	%D%/download.c %D%/download.h \
 	%D%/dublin.c %D%/dublin.h \
 	%D%/elements.c %D%/elements.h \
 	%D%/eml.c %D%/eml.h \
@@ -13,6 +14,7 @@ libreader_a_SOURCES += \
 	%D%/iso_party.c %D%/iso_party.h \
 	%D%/iso_plain.c %D%/iso_plain.h \
 	%D%/layers.c %D%/layers.h \
+	%D%/prose.c %D%/prose.h \
 	%D%/sdmx.c %D%/sdmx.h \
 	%D%/unmapped.c %D%/unmapped.h \
 	%D%/unsupported.c %D%/unsupported.h

@@ -251,6 +251,11 @@ void catalog_reader_unmapped_check(struct catalog_reader_unmapped *unmapped, con
 	unmapped->words.len = 0;
 }
 
+void catalog_reader_unmapped_omit(struct catalog_reader_unmapped *unmapped, const char *path)
+{
+	add_name(unmapped, &unmapped->paths, path);
+}
+
 /* --- elements around the records ------------------------------------------------------------- */
 
 void catalog_reader_unmapped_enter(struct catalog_reader_unmapped *unmapped)

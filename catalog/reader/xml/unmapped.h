@@ -42,6 +42,9 @@ void catalog_reader_unmapped_add(struct catalog_reader_unmapped *unmapped,
 void catalog_reader_unmapped_check(struct catalog_reader_unmapped *unmapped, const char *name,
 				   const struct catalog_value *texts);
 
+/* Add a path that the reader could not read. */
+void catalog_reader_unmapped_omit(struct catalog_reader_unmapped *unmapped, const char *path);
+
 /* Report each path as a note of the kind "element", unless noted is NULL, and release the memory.
  * Returns 0, -ENOMEM. */
 int catalog_reader_unmapped_close(struct catalog_reader_unmapped *unmapped,
