@@ -309,14 +309,44 @@ CATALOG_READER_PART(agents)
 	catalog_reader_part_append(build, target, value, &agent);
 }
 
+/* A name in HTML is reduced to its text.  A link at its end becomes the contact's url. */
+static void contact_name(struct catalog_reader_build *build,
+			 const struct catalog_reader_build_target *target,
+			 const struct catalog_value *value)
+{
+	const struct catalog_reader_build_target url = {target->into, target->path, "url", "url"};
+	char room[32];
+	const char *text = catalog_reader_build_text(value, room), *link;
+	struct catalog_value *name, *address;
+
+	if (text == NULL || strstr(text, "</") == NULL ||
+	    catalog_value_get(target->into, target->key) != NULL) {
+		catalog_reader_field_line(build, target, value);
+		return;
+	}
+	catalog_reader_field_phrase(build, target, value);
+	text = catalog_value_text(catalog_value_get(target->into, target->key));
+	link = text == NULL ? NULL : strstr(text, " (http");
+	if (link == NULL || strchr(link + 1, ' ') != NULL || text[strlen(text) - 1] != ')')
+		return;
+	name = catalog_value_new_string_n(text, (size_t)(link - text));
+	address = catalog_value_new_string_n(link + 2, strlen(link) - 3);
+	catalog_reader_build_set(build, target, name);
+	if (address == NULL)
+		build->error = -ENOMEM;
+	else
+		catalog_reader_field_url(build, &url, address);
+	catalog_value_free(address);
+}
+
 static const struct catalog_reader_build_row contact_rows[] = {
-	{"name", "name", catalog_reader_field_line},
-	{"fn", "name", catalog_reader_field_line},
-	{"vcard:fn", "name", catalog_reader_field_line},
-	{"vcard:organization-name", "name", catalog_reader_field_line},
-	{"foaf:name", "name", catalog_reader_field_line},
-	{"schema:name", "name", catalog_reader_field_line},
-	{"rdfs:label", "name", catalog_reader_field_line},
+	{"name", "name", contact_name},
+	{"fn", "name", contact_name},
+	{"vcard:fn", "name", contact_name},
+	{"vcard:organization-name", "name", contact_name},
+	{"foaf:name", "name", contact_name},
+	{"schema:name", "name", contact_name},
+	{"rdfs:label", "name", contact_name},
 	{"email", "email", part_email},
 	{"hasEmail", "email", part_email},
 	{"mbox", "email", part_email},
@@ -351,8 +381,7 @@ static void contact_of_text(struct catalog_reader_build *build, struct catalog_v
 		if (line == NULL)
 			build->error = -ENOMEM;
 		else if (contact.name[0] != '\0')
-			catalog_reader_part_fill(build, part, path, "name",
-						 catalog_reader_field_line, line);
+			catalog_reader_part_fill(build, part, path, "name", contact_name, line);
 		catalog_value_free(line);
 		if (contact.email[0] != '\0')
 			catalog_reader_part_set_text(build, part, path, "email", contact.email);
@@ -365,8 +394,7 @@ static void contact_of_text(struct catalog_reader_build *build, struct catalog_v
 	} else if (text != NULL && strstr(text, "://") != NULL && catalog_url_check(text) == 0) {
 		catalog_reader_part_set_text(build, part, path, "url", text);
 	} else {
-		catalog_reader_part_fill(build, part, path, "name", catalog_reader_field_line,
-					 value);
+		catalog_reader_part_fill(build, part, path, "name", contact_name, value);
 	}
 }
 
