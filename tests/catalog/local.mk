@@ -346,6 +346,8 @@ UNIT_TESTS += %D%/reader/xml/test_ddi
 
 UNIT_TESTS += %D%/reader/xml/test_envelope
 %C%_reader_xml_test_envelope_LDADD = $(CATALOG) $(CMOCKA_LIBS)
+UNIT_TESTS += %D%/reader/xml/test_unmapped
+%C%_reader_xml_test_unmapped_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 
 UNIT_TESTS += %D%/reader/test_shared
 %C%_reader_test_shared_LDADD = $(CATALOG) $(CMOCKA_LIBS)

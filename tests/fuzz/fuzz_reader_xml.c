@@ -19,6 +19,9 @@ static const struct {
 	{"<Dataflow xmlns=\"http://www.sdmx.org/x\" id=\"a\">", "</Dataflow>"},
 	{"<OAI-PMH xmlns=\"http://www.openarchives.org/OAI/2.0/\"><ListRecords><record>",
 	 "</record></ListRecords></OAI-PMH>"},
+	{"<metadata><idinfo>", "</metadata>"},
+	{"<eml xmlns=\"eml://ecoinformatics.org/eml-2.1.1\"><dataset><abstract>",
+	 "</abstract></dataset></eml>"},
 };
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
