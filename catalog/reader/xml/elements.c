@@ -368,6 +368,17 @@ static void end_prose(struct reading *reading, const char *name)
 		stop(reading, r);
 }
 
+/* Whether an open element is markup, which keeps only the text of what it contains. */
+static bool is_in_markup(const struct reading *reading)
+{
+	bool is_line;
+
+	for (unsigned i = 1; i < reading->depth; i++)
+		if (is_markup(reading->frames[i].name, &is_line))
+			return true;
+	return false;
+}
+
 /* Decide whether a child that has ended is a part of its parent's text.  Returns 0, -ENOMEM. */
 static int place_text(struct reading *reading, const struct frame *frame, struct frame *parent,
 		      const struct catalog_value *value)
@@ -376,13 +387,12 @@ static int place_text(struct reading *reading, const struct frame *frame, struct
 	bool is_apart = mixed != NULL && (is_listed(mixed->apart, frame->name) ||
 					  is_listed(mixed->names, parent->name));
 	const char *url = catalog_value_text(catalog_value_get(value, "URI")); /* DDI */
-	bool is_line;
 
 	if (url == NULL && strcmp(frame->name, "ulink") == 0) /* EML */
 		url = catalog_value_text(catalog_value_get(value, "url"));
 	if (is_apart || frame->has_structure || !is_text(value)) {
 		parent->has_structure = true;
-		if (!is_markup(parent->name, &is_line))
+		if (!is_in_markup(reading))
 			reading->text.len = frame->text_start;
 	}
 	if (mixed == NULL || is_apart || url == NULL || !parent->has_text)
@@ -408,7 +418,9 @@ static void end_inner(struct reading *reading, const char *name)
 	frame = &reading->frames[--reading->depth];
 	parent = reading->depth > 0 ? frame - 1 : NULL;
 	if (reading->fault == FAULT_NONE && parent != NULL && is_markup(name, &is_line)) {
-		parent->has_text = parent->has_text || frame->has_text;
+		parent->has_text = parent->has_text || frame->has_text ||
+				   (reading->mixed != NULL && reading->depth > 1 &&
+				    frame->texts != NULL);
 		if (is_line)
 			r = catalog_buffer_append(&reading->text, "\n", 1);
 	} else if (reading->fault == FAULT_NONE) {
