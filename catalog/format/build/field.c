@@ -4,6 +4,7 @@
  */
 #include "catalog/format/build/field.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
@@ -229,6 +230,15 @@ CATALOG_READER_FIELD(phrases)
 
 /* --- URLs, dates, numbers --------------------------------------------------------------- */
 
+/* Whether text starts with a label and a word, as "Note: ask us" does.  The label is no scheme. */
+static bool is_labelled_text(const char *text)
+{
+	const char *colon = text + strcspn(text, ":/ ");
+
+	return strncmp(colon, ": ", 2) == 0 && isalpha((unsigned char)colon[2]) &&
+	       strpbrk(colon, "@/") == NULL;
+}
+
 static const char *url_of(struct catalog_reader_build *build, const struct catalog_value *value,
 			  struct catalog_buffer *room, bool *ret_changed)
 {
@@ -242,7 +252,7 @@ static const char *url_of(struct catalog_reader_build *build, const struct catal
 	if (text == NULL)
 		text = catalog_reader_build_iri(value, number);
 	room->len = 0;
-	if (text == NULL || catalog_reader_relative_is_local(text)) {
+	if (text == NULL || catalog_reader_relative_is_local(text) || is_labelled_text(text)) {
 		*ret_changed = true;
 		return NULL;
 	}

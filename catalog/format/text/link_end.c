@@ -18,18 +18,21 @@ static bool has_scheme(const char *text)
  * web archive's path or in a query. */
 static size_t find_second(const char *text)
 {
-	bool in_query = false;
+	bool in_query = false, has_space = false;
 	size_t i = 1;
 
 	for (; text[i] != '\0'; i++) {
 		unsigned char before = (unsigned char)text[i - 1];
 
 		in_query = in_query || before == '?' || before == '#' || before == '%';
-		if (strchr(SPACE, before) != NULL
-			    ? has_scheme(text + i) || strncasecmp(text + i, "www.", 4) == 0
-			    : !in_query && (isalnum(before) || strchr(",;|(", before) != NULL) &&
-				      has_scheme(text + i))
+		if (strchr(SPACE, before) != NULL) {
+			has_space = true;
+			if (has_scheme(text + i) || strncasecmp(text + i, "www.", 4) == 0)
+				break;
+		} else if (!in_query && has_scheme(text + i) &&
+			   (has_space || isalnum(before) || strchr(",;|(", before) != NULL)) {
 			break;
+		}
 	}
 	return i;
 }
@@ -64,7 +67,9 @@ static bool continues(const char *text, size_t word, size_t len)
 		return false;
 	if (has_extension(rest, query != NULL ? (size_t)(query - rest) : rest_len))
 		return true;
-	if (is_apart)
+	/* A label or a conjunction is left over if a list of links has been split. */
+	if (is_apart || text[len - 1] == ':' ||
+	    (rest_len <= 3 && strspn(rest, "abcdefghijklmnopqrstuvwxyz") >= rest_len))
 		return false;
 	/* "/Shared Documents/Forms" and "/Air quality index", but not "/notes ask the author". */
 	return memchr(rest, '/', rest_len) != NULL || memchr(rest, ' ', rest_len) == NULL ||
@@ -82,7 +87,8 @@ size_t catalog_reader_link_end(const char *text)
 {
 	size_t whole = strlen(text), word = strcspn(text, SPACE), len;
 
-	if (!has_scheme(text) && strncasecmp(text, "www.", 4) != 0)
+	if (!has_scheme(text) && strncasecmp(text, "www.", 4) != 0 &&
+	    strncasecmp(text, "doi:10.", 7) != 0)
 		return whole;
 	len = find_second(text);
 	if (len == whole && word >= trim(text, whole, SPACE))
