@@ -577,6 +577,14 @@ void catalog_reader_columns_settle(struct catalog_reader_columns *columns,
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
 
+		/* "Dataset" with links beside "Title".  A landing page would change the ids. */
+		if (is_title(column) && !column->is_mapped &&
+		    column->better != CATALOG_READER_COLUMNS_NONE &&
+		    column->contents == 1u << CATALOG_READER_COLUMNS_LINKS) {
+			column->header.property = catalog_reader_property_named("page");
+			column->better = CATALOG_READER_COLUMNS_NONE;
+			column->is_guessed = true;
+		}
 		/* A row that comes in would change all listings behind it. */
 		if (column->header.property == NULL && column->has_cells && counts_rows(column))
 			column->is_left_out = true;
