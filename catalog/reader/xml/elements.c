@@ -572,6 +572,8 @@ static void on_error(void *parser, xmlError *error)
 		return;
 	if (error->code == XML_ERR_DOCUMENT_END && reading->depth + reading->outer > 0)
 		text = "unexpected end of file (a closing tag is missing)";
+	if (strstr(text, "Huge input lookup") != NULL)
+		text = "a tag, comment or CDATA section is too long (limit 10 MB)";
 	reading->line = error->line;
 	snprintf(reading->message, sizeof reading->message, "%s", text);
 	reading->message[strcspn(reading->message, "\n")] = '\0';
