@@ -17,6 +17,7 @@
  */
 static const char *const properties[] = {
 	"adms:identifier",
+	"adms:sample",
 	"adms:status",
 	"dcat:compressFormat",
 	"dcat:mediaType",
