@@ -490,24 +490,6 @@ static void add_parts(struct catalog_export_make *maker, struct catalog_value *f
 	}
 }
 
-/* The URL of the licence that all distributions have, if the dataset has none; else NULL. */
-static const char *find_shared_licence(const struct catalog_value *listing,
-				       char room[CATALOG_EXPORT_FACTS_LICENCE_BYTES])
-{
-	const struct catalog_value *list = catalog_value_get(listing, "distribution");
-	const char *first = text_at(catalog_value_first(list), "license");
-
-	if (first == NULL || text_at(listing, "license") != NULL)
-		return NULL;
-	for (size_t i = 1; i < catalog_value_count(list); i++) {
-		const char *other = text_at(catalog_value_at(list, i, NULL), "license");
-
-		if (other == NULL || strcmp(other, first) != 0)
-			return NULL;
-	}
-	return catalog_export_facts_licence(first, room) ? room : NULL;
-}
-
 /* Set a list, which is taken, unless it is empty. */
 static void set_list(struct catalog_export_make *maker, struct catalog_value *node, const char *key,
 		     struct catalog_value *list)
@@ -556,7 +538,7 @@ static void add_own(struct catalog_export_make *maker, struct catalog_value *pla
 	set_text(maker, node, "description", catalog_export_facts_description(item));
 	set_text(maker, node, "alternateName", catalog_export_facts_title(item));
 	set_text(maker, node, "url", link != NULL ? link : item->uri);
-	set_text(maker, node, "license", find_shared_licence(item->listing, room));
+	set_text(maker, node, "license", catalog_export_facts_shared_licence(item->listing, room));
 	if (catalog_value_get(item->listing, "creator") != NULL)
 		catalog_map_put(&maker->error, node, "creator", catalog_value_take(plain, "creator"));
 	if (is_live(item->listing))

@@ -243,6 +243,23 @@ bool catalog_export_facts_licence(const char *text,
 	return true;
 }
 
+const char *catalog_export_facts_shared_licence(const struct catalog_value *listing,
+						char room[CATALOG_EXPORT_FACTS_LICENCE_BYTES])
+{
+	const struct catalog_value *list = catalog_value_get(listing, "distribution");
+	const char *first = text_of(catalog_value_first(list), "license");
+
+	if (first == NULL || text_of(listing, "license") != NULL)
+		return NULL;
+	for (size_t i = 1; i < catalog_value_count(list); i++) {
+		const char *other = text_of(catalog_value_at(list, i, NULL), "license");
+
+		if (other == NULL || strcmp(other, first) != 0)
+			return NULL;
+	}
+	return catalog_export_facts_licence(first, room) ? room : NULL;
+}
+
 enum catalog_export_facts_access catalog_export_facts_access(const struct catalog_export_item *item)
 {
 	const char *said = text_of(item->listing, "accessRights"), *code;

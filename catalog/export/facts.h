@@ -63,6 +63,10 @@ bool catalog_export_facts_email(const struct catalog_export_item *item,
 bool catalog_export_facts_licence(const char *text,
 				  char ret_url[CATALOG_EXPORT_FACTS_LICENCE_BYTES]);
 
+/* The URL of the licence that all distributions have, if the dataset has none; else NULL. */
+const char *catalog_export_facts_shared_licence(const struct catalog_value *listing,
+						char room[CATALOG_EXPORT_FACTS_LICENCE_BYTES]);
+
 enum catalog_export_facts_access {
 	CATALOG_EXPORT_FACTS_UNSAID,
 	CATALOG_EXPORT_FACTS_OPEN,
