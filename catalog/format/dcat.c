@@ -387,6 +387,24 @@ static void take_names(struct catalog_value *value, const char *subject)
 			   subject);
 }
 
+/* Remove the classes of agents that our export has made persons.  Its patch restores what the
+ * listing has, and so applies equally in releases that ignore foaf:Person. */
+static void take_person_classes(const struct catalog_value *agents)
+{
+	for (size_t i = 0; i < catalog_reader_build_count(agents); i++) {
+		/* The tree is ours. */
+		struct catalog_value *agent =
+			(struct catalog_value *)(uintptr_t)catalog_reader_build_at(agents, i);
+		const struct catalog_value *classes = catalog_value_get(agent, "@type");
+		const char *last = catalog_value_count(classes) == 2
+					   ? catalog_value_text(catalog_value_at(classes, 1, NULL))
+					   : NULL;
+
+		if (last != NULL && strcmp(last, "foaf:Person") == 0)
+			catalog_value_free(catalog_value_take(agent, "@type"));
+	}
+}
+
 /* The node of an export of ours, as the source had it. */
 static int restore(struct catalog_value *node, const struct catalog_reader_own *own)
 {
@@ -395,6 +413,8 @@ static int restore(struct catalog_value *node, const struct catalog_reader_own *
 	if (catalog_value_text(id) != NULL)
 		take_names(node, catalog_value_text(id));
 	catalog_value_free(id);
+	take_person_classes(catalog_value_get(node, "dct:creator"));
+	take_person_classes(catalog_value_get(node, "dct:publisher"));
 	return own->has_source
 		       ? catalog_value_set(node, "@id", catalog_value_new_string(own->source))
 		       : 0;

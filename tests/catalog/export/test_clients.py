@@ -76,6 +76,10 @@ class Exports(unittest.TestCase):
                 self.assertEqual([one["@type"] for one in creators], ["Person", "Organization"])
                 self.assertEqual(len(re.findall(r"/Person> \.$", self.convert("ntriples", name, source), re.M)), 1)
 
+    def test_the_patch_restores_a_person_in_earlier_releases(self) -> None:
+        text = self.export("jsonld", creator=[{"name": {"und": "Ann"}, "extra": {"nameType": "Personal"}}])
+        self.assertIn(r'[\"/creator/0/extra\",null,{\"nameType\":\"Personal\"}]', text)
+
     @unittest.skipUnless(shutil.which("bibtex"), "bibtex is not installed")
     def test_bibtex_prints_capitals_and_the_address(self) -> None:
         (self.work / "a.bib").write_text(self.export("bibtex", **CITED), encoding="utf-8")
