@@ -34,6 +34,9 @@ PERSONS = {
     "zenodo.json": """{"id": 1, "links": {"self": "https://example.org/1"}, "metadata": {"title": "T", "creators": [
         {"person_or_org": {"type": "personal", "name": "de Vries, Ann"}},
         {"person_or_org": {"type": "organizational", "name": "WHO, Geneva"}}]}}""",
+    "eml.xml": """<eml:eml xmlns:eml="https://eml.ecoinformatics.org/eml-2.2.0" packageId="a.1"><dataset><title>T</title>
+        <creator><individualName><givenName>Ann</givenName><surName>de Vries</surName></individualName></creator>
+        <creator><organizationName>WHO, Geneva</organizationName></creator></dataset></eml:eml>""",
     "foaf.ttl": """@prefix foaf: <http://xmlns.com/foaf/0.1/> . @prefix dct: <http://purl.org/dc/terms/> .
         <https://example.org/a> a <http://www.w3.org/ns/dcat#Dataset> ; dct:title "T" ; dct:creator
         [a foaf:Person ; foaf:givenName "Ann" ; foaf:familyName "de Vries"], [foaf:name "WHO, Geneva"] .""",
