@@ -5,7 +5,7 @@
 
 #include <string.h>
 
-#include "catalog/format/build/build.h"
+#include "catalog/reader/core/format.h"
 
 #define LITERAL "Literal"
 
