@@ -5,6 +5,7 @@ libformat_a_SOURCES += \
 	%D%/geometry.c %D%/geometry.h \
 	%D%/hidden.c %D%/hidden.h \
 	%D%/lang.c %D%/lang.h \
+	%D%/link_format.c %D%/link_format.h \
 	%D%/own.c %D%/own.h \
 	%D%/part.c %D%/part.h \
 	%D%/part_kind.h \

@@ -6,7 +6,6 @@ libformat_a_SOURCES += \
 	%D%/epoch.c %D%/epoch.h \
 	%D%/interval.c %D%/interval.h \
 	%D%/link_end.c %D%/link_end.h \
-	%D%/link_format.c %D%/link_format.h \
 	%D%/literature.c %D%/literature.h \
 	%D%/markdown.c %D%/markdown.h \
 	%D%/markdown_tree.c %D%/markdown_tree.h \

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "catalog/base/count.h"
+#include "catalog/format/build/link_format.h"
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/tree.h"
-#include "catalog/format/text/link_format.h"
 #include "catalog/format/text/size.h"
 #include "catalog/vocabulary/placeholder.h"
 

@@ -1,6 +1,7 @@
-/* catalog/format/text/link_format.h - compares the extension in a URL with the name of a format. */
-#ifndef CATALOG_FORMAT_TEXT_LINK_FORMAT_H
-#define CATALOG_FORMAT_TEXT_LINK_FORMAT_H
+/* catalog/format/build/link_format.h - compares the extension in a URL with the name of a format.
+ */
+#ifndef CATALOG_FORMAT_BUILD_LINK_FORMAT_H
+#define CATALOG_FORMAT_BUILD_LINK_FORMAT_H
 
 enum catalog_reader_link_format {
 	CATALOG_READER_LINK_FORMAT_UNKNOWN, /* no extension, or one that decides nothing */

@@ -1,4 +1,4 @@
-#include "catalog/format/text/link_format.h"
+#include "catalog/format/build/link_format.h"
 
 #include <stdbool.h>
 #include <stdio.h>
