@@ -418,9 +418,9 @@ static void end_inner(struct reading *reading, const char *name)
 	frame = &reading->frames[--reading->depth];
 	parent = reading->depth > 0 ? frame - 1 : NULL;
 	if (reading->fault == FAULT_NONE && parent != NULL && is_markup(name, &is_line)) {
-		parent->has_text = parent->has_text || frame->has_text ||
-				   (reading->mixed != NULL && reading->depth > 1 &&
-				    frame->texts != NULL);
+		parent->has_text =
+			parent->has_text || frame->has_text ||
+			(reading->mixed != NULL && reading->depth > 1 && frame->texts != NULL);
 		if (is_line)
 			r = catalog_buffer_append(&reading->text, "\n", 1);
 	} else if (reading->fault == FAULT_NONE) {

@@ -29,10 +29,10 @@
 #include "catalog/reader/xml/unsupported.h"
 #include "catalog/format/text/literature.h"
 
-#define NAME_BYTES  80
-#define SPACE_BYTES 200
+#define NAME_BYTES   80
+#define SPACE_BYTES  200
 #define DISTINFO_MAX 16 /* in one FGDC record; further ones are only reported */
-#define FOUND       1 /* what stops the reading once the root element is known */
+#define FOUND        1  /* what stops the reading once the root element is known */
 
 struct format {
 	const char *name;  /* of the element */
@@ -479,9 +479,7 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 		ret_wish->is_whole = true;
 		ret_wish->without = reading->format->without;
 		ret_wish->mixed = reading->format->mixed;
-	} else if (is_distinfo(reading, element)) {
-		ret_wish->is_whole = true;
-	} else if (strcmp(element->name, "RDF") == 0 ||
+	} else if (is_distinfo(reading, element) || strcmp(element->name, "RDF") == 0 ||
 		   (strcmp(element->name, "Exception") == 0 && !is_wms(reading)) ||
 		   strcmp(element->name, "ServiceException") == 0) {
 		ret_wish->is_whole = true; /* in WMS, Exception lists the formats of errors */
