@@ -235,12 +235,17 @@ static bool has_several_links(const char *text, bool are_told)
 {
 	const struct catalog_reader_property *page = catalog_reader_property_named("page");
 	struct catalog_reader_link link;
+	size_t len;
 
 	if (are_told)
 		return catalog_reader_links_next(&text, &link) &&
 		       catalog_reader_links_next(&text, &link);
-	for (size_t i = 0; text[i] != '\0'; i++)
-		if (i > 0 && catalog_reader_values_end(text, i, page, "") > 0)
+	text += strspn(text, " \t\r\n");
+	len = strlen(text);
+	while (len > 0 && strchr(" \t\r\n", text[len - 1]) != NULL)
+		len--;
+	for (size_t i = 1; i < len; i++)
+		if (catalog_reader_values_end(text, i, page, "") > 0)
 			return true;
 	return false;
 }
