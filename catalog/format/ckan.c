@@ -381,13 +381,32 @@ static const struct catalog_reader_build_schema package_schema = {
 
 /* --- records ---------------------------------------------------------------------------- */
 
+/* JKAN describes a dataset by hand, with most of CKAN's names and without its "id" and "name". */
+static int rename_jkan(struct catalog_value *package)
+{
+	static const struct gathering names[] = {{"date_issued", "issued"},
+						 {"date_modified", "modified"},
+						 {"department", "organization"},
+						 {"category", "theme"}};
+	int r = 0;
+
+	if (catalog_value_get(package, "id") != NULL || catalog_value_get(package, "name") != NULL)
+		return 0;
+	for (size_t i = 0; r == 0 && i < COUNT(names); i++)
+		if (catalog_value_get(package, names[i].from) != NULL &&
+		    catalog_value_get(package, names[i].to) == NULL)
+			r = catalog_value_set(package, names[i].to,
+					      catalog_value_take(package, names[i].from));
+	return r;
+}
+
 /* Put a package into order.  Returns 0, -ENOMEM. */
 static int prepare(struct catalog_value *package, bool is_ours)
 {
 	int r = lift_extras(package);
 
-	if (r == 0 && is_ours)
-		r = drop_ours(package);
+	if (r == 0)
+		r = is_ours ? drop_ours(package) : rename_jkan(package);
 	if (r == 0)
 		r = gather_all(package);
 	if (r == 0)
