@@ -188,6 +188,7 @@ libnode_a_SOURCES = \
 	%D%/slots.c %D%/slots.h \
 	%D%/answer/prove.c %D%/answer/prove.h \
 	%D%/answer/publish.c %D%/answer/publish.h \
+	%D%/answer/published.c %D%/answer/published.h \
 	%D%/answer/push.c %D%/answer/push.h \
 	%D%/home/reload.c %D%/home/reload.h \
 	%D%/ask/reply.c %D%/ask/reply.h \

@@ -255,6 +255,18 @@ static int send_temporary(struct node_reader *reader)
 	return r;
 }
 
+void node_reader_answer(struct node_reader *reader, bool answer)
+{
+	struct node_reader_out out = {0};
+
+	node_reader_wire_begin(&out, NODE_READER_ANSWER);
+	node_reader_wire_put_number(&out, answer);
+	/* After a failure no further response arrives, which ends the call. */
+	if (node_reader_wire_end(&out) == 0)
+		(void)send_all(reader, catalog_buffer_span(&out.bytes), -1);
+	catalog_buffer_close(&out.bytes);
+}
+
 /* End the process after a failure of the functions above, and explain it. */
 static int abandon(struct node_reader *reader, int r, struct node_error *error)
 {

@@ -74,4 +74,7 @@ int node_reader_file_of(struct catalog_span bytes, int *ret_file, struct node_er
  * Landlock or seccomp; or as node_reader_call(). */
 int node_reader_check(struct node_reader *reader, struct node_error *ret_error);
 
+/* Reply to a QUESTION, from within a node_reader_response. */
+void node_reader_answer(struct node_reader *reader, bool answer);
+
 #endif

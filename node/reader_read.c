@@ -2,14 +2,16 @@
 
 #include <errno.h>
 
+#include "catalog/model/id.h"
 #include "node/reader_facts.h"
 #include "node/reader_records.h"
 
 struct reading {
+	struct node_reader *reader;
 	const struct catalog_reader_options *options;
 	node_reader_read_each each;
 	void *arg;
-	size_t note_count, fact_count;
+	size_t note_count, fact_count, question_count;
 	struct node_error *error;
 };
 
@@ -65,6 +67,25 @@ static void take_progress(const struct catalog_reader_options *options, struct n
 		options->progress(options->progress_arg, done_bytes, total_bytes);
 }
 
+static int take_question(struct reading *reading, struct node_reader_in *in)
+{
+	const struct catalog_reader_options *options = reading->options;
+	struct catalog_reader_record record = {.place = ""};
+	int r = 0;
+
+	record.id = node_reader_wire_text(in, CATALOG_ID_BYTES_MAX);
+	record.encoded = node_reader_wire_bytes(in, CATALOG_LISTING_BYTES_MAX);
+	in->is_bad |= catalog_id_check(record.id) != 0;
+	if (!node_reader_wire_is_done(in))
+		return 0;
+	if (reading->question_count++ < NODE_READER_READ_QUESTIONS_MAX)
+		r = options->is_published(options->is_published_arg, &record);
+	if (r < 0)
+		return r;
+	node_reader_answer(reading->reader, r > 0);
+	return 0;
+}
+
 /* A node_reader_response. */
 static int take(void *arg, struct node_reader_in *in)
 {
@@ -72,6 +93,8 @@ static int take(void *arg, struct node_reader_in *in)
 
 	if (in->type == NODE_READER_RECORD)
 		return take_record(reading, in);
+	if (in->type == NODE_READER_QUESTION && reading->options->is_published != NULL)
+		return take_question(reading, in);
 	if (in->type == NODE_READER_NOTE)
 		take_note(reading, in);
 	else if (in->type == NODE_READER_PROGRESS)
@@ -91,13 +114,16 @@ int node_reader_read_file(struct node_reader *reader, int file, enum node_reader
 			  const struct catalog_reader_options *options, node_reader_read_each each,
 			  void *arg, struct node_error *ret_error)
 {
-	struct reading reading = {.options = options, .each = each, .arg = arg, .error = ret_error};
+	struct reading reading = {
+		.reader = reader, .options = options, .each = each, .arg = arg, .error = ret_error};
 	struct node_reader_out *request = node_reader_request(reader, NODE_READER_READ);
 
 	node_reader_wire_put_number(request, role);
 	node_reader_wire_put_number(
 		request, (options->progress != NULL ? NODE_READER_READ_WANTS_PROGRESS : 0) |
-				 (options->described != NULL ? NODE_READER_READ_WANTS_FACTS : 0));
+				 (options->described != NULL ? NODE_READER_READ_WANTS_FACTS : 0) |
+				 (options->is_published != NULL ? NODE_READER_READ_WANTS_QUESTIONS
+								: 0));
 	node_reader_records_put_options(request, options);
 	return node_reader_call(reader, file, take, &reading, ret_error);
 }

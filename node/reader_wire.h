@@ -51,6 +51,10 @@ enum node_reader_type {
 	NODE_READER_MEMBERS,
 	NODE_READER_UNPACK, /* enum catalog_decompress_format -> ITEMs of bytes */
 	NODE_READER_CELLS,  /* see node/reader_cells.h */
+
+	/* During READ: a response that waits for the parent, and the parent's reply. */
+	NODE_READER_QUESTION, /* id, listing */
+	NODE_READER_ANSWER,   /* whether the member has published it */
 	NODE_READER_TYPE_COUNT
 };
 

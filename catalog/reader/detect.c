@@ -242,12 +242,48 @@ static bool is_toml(const char *text)
 	       strchr("\r\n", name[len + strspn(name + len, "]")]) != NULL;
 }
 
+/* Whether a line begins a BibTeX entry: "@article{". */
+static bool is_bibtex(const char *line)
+{
+	size_t len = 1;
+
+	while (*line == '@' && isalpha((unsigned char)line[len]) != 0)
+		len++;
+	return len > 1 && line[len] == '{';
+}
+
+/* Whether a supposed header is a line of a Markdown or BibTeX document.  Such a document has only
+ * tables with "|".  Lines with "#" may also be comments above a real header. */
+static bool is_in_document(const char *text, char delimiter,
+			   const struct catalog_reader_heading *header)
+{
+	bool has_heading = false;
+
+	if (header->is_too_wide || (delimiter == '|' && header->columns > 1))
+		return false;
+	for (uint64_t line = 1; *text != '\0'; line++) {
+		size_t level = strspn(text, "#");
+		bool is_heading = level > 0 && text[level] == ' ';
+		bool is_code = begins(text, "```") || is_bibtex(text);
+
+		if (line <= header->line ? is_code
+					 : has_heading && (is_code || (is_heading && level > 1)))
+			return true;
+		has_heading = has_heading || (is_heading && line <= header->line);
+		text += strcspn(text, "\n");
+		text += *text == '\n';
+	}
+	return false;
+}
+
 static int look_at_text(struct catalog_reader_source *source,
 			const struct catalog_reader_options *options, const char *text,
 			enum catalog_reader_format *ret_format,
 			struct catalog_reader_error *ret_error)
 {
 	const char *plain = skip_comments(text), *root, *prose = catalog_reader_foreign_prose(text);
+	struct catalog_reader_heading header;
+	bool is_document;
 	char delimiter;
 	int r, line = find_json(text);
 
@@ -281,9 +317,12 @@ static int look_at_text(struct catalog_reader_source *source,
 		*ret_format = CATALOG_READER_YAML;
 		return 0;
 	}
-	r = catalog_reader_csv_find_delimiter(source, options, &delimiter);
+	r = catalog_reader_csv_find_delimiter(source, options, &delimiter, &header);
 	if (r != 0 && r != -ENOENT)
 		return r;
+	is_document = r == 0 && is_in_document(text, delimiter, &header);
+	if (is_document)
+		r = -ENOENT;
 	/* A page may begin with a few lines of YAML; a table in it counts more. */
 	if (r != 0 && strncmp(plain, "---", 3) == 0 && strchr("\r\n ", plain[3]) != NULL) {
 		*ret_format = CATALOG_READER_YAML;
@@ -293,7 +332,7 @@ static int look_at_text(struct catalog_reader_source *source,
 		*ret_format = CATALOG_READER_README;
 		return 0;
 	}
-	if (r != 0 && *text == '#' && strstr(text, "\n#") != NULL)
+	if (r != 0 && (is_document || (*text == '#' && strstr(text, "\n#") != NULL)))
 		return unknown(ret_error, "the Markdown file has no table; list the datasets in a "
 					  "table (| Title | Link |), or write lines such as "
 					  "\"Title: Wells\", \"Licence: CC0\", \"Contact: ...\"");

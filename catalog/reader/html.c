@@ -30,6 +30,7 @@ struct reading {
 	htmlParserCtxtPtr parser;
 	bool wants_tables;
 	bool is_refused; /* no table has a title column, so the first is only described */
+	struct catalog_reader_error refusal; /* of the first table that lacks evidence */
 	int result;      /* 0, or what stopped the reading */
 
 	struct catalog_buffer text; /* of the open script or cell */
@@ -135,6 +136,15 @@ static void end_table(struct reading *reading)
 		reading->was_read = true;
 		r = catalog_reader_table_read(&rows, reading->options, reading->sink,
 					      reading->error);
+	}
+	if (r == 0 && header.is_too_wide && !reading->is_refused)
+		(void)catalog_reader_heading_refuse(&header, &reading->refusal); /* the message */
+	if (r == -ENOMSG) { /* a later table may be the catalogue */
+		if (reading->refusal.text[0] == '\0')
+			reading->refusal = *reading->error;
+		reading->error->text[0] = '\0';
+		reading->was_read = false;
+		r = 0;
 	}
 	catalog_reader_sheet_free(reading->sheet);
 	reading->sheet = NULL;
@@ -364,6 +374,7 @@ int catalog_reader_html_read(struct catalog_reader_source *source,
 		if (options->described != NULL)
 			(void)parse(&reading, source); /* the description is optional */
 		snprintf(ret_error->text, sizeof ret_error->text, "%s",
+			 reading.refusal.text[0] != '\0' ? reading.refusal.text :
 			 "no datasets found in the web page: it has no table with a title column "
 			 "and no schema.org JSON-LD; use the URL of the portal, or a data.json, "
 			 "DCAT, CSV or .xlsx file");

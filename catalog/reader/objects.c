@@ -15,6 +15,7 @@
 #include "catalog/reader/json/records.h"
 #include "catalog/reader/json/unfold.h"
 #include "catalog/reader/table/header/property.h"
+#include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/table.h"
 #include "catalog/reader/workbook/sheet.h"
 
@@ -460,6 +461,13 @@ int catalog_reader_objects_read(struct catalog_reader_source *source,
 
 	if (r == 0)
 		r = read_names(source, &reading, ret_error);
+	if (catalog_value_count(reading.names) == CATALOG_READER_ROWS_CELLS_MAX &&
+	    options->noted != NULL)
+		options->noted(options->noted_arg,
+			       &(struct catalog_reader_note){
+				       "column", "",
+				       "the limit of 500 member names was reached; any further "
+				       "members were ignored"});
 	if (r == 0)
 		r = catalog_reader_records_read(source, sink, &records, ret_error);
 	if (r == 0)
@@ -468,6 +476,8 @@ int catalog_reader_objects_read(struct catalog_reader_source *source,
 		rows.is_of_records = true;
 		r = catalog_reader_table_read(&rows, options, sink, ret_error);
 	}
+	if (r == -ENOMSG)
+		(void)catalog_reader_describe_refused(&rows, NULL, options); /* optional */
 	catalog_reader_sheet_free(reading.sheet);
 	catalog_value_free(reading.names);
 	return r;

@@ -239,7 +239,8 @@ static bool has_own_dates(enum catalog_reader_format format)
 /* Unpack and decode a source, and find out its format unless that is given. */
 static int settle(struct catalog_reader_source *source,
 		  const struct catalog_reader_options *options, const char *language,
-		  enum catalog_reader_format *format, struct catalog_reader_error *ret_error)
+		  enum catalog_reader_format *format, bool *ret_is_yaml,
+		  struct catalog_reader_error *ret_error)
 {
 	bool is_binary;
 	int r = catalog_reader_archive_open(source, options->temporary_dir, ret_error);
@@ -264,7 +265,8 @@ static int settle(struct catalog_reader_source *source,
 		note_encoding(options, source->encoding.name);
 	if (r == 0 && *format == CATALOG_READER_AUTO && options->mapping == NULL)
 		r = catalog_reader_detect_format(source, options, format, ret_error);
-	if (r == 0 && *format == CATALOG_READER_YAML) {
+	*ret_is_yaml = *format == CATALOG_READER_YAML;
+	if (r == 0 && *ret_is_yaml) {
 		note_strays(options, source);
 		r = catalog_reader_yaml_open(source, options, ret_error);
 		if (r == 0 && options->mapping == NULL)
@@ -287,7 +289,9 @@ static int read_source(struct catalog_reader_source *source,
 {
 	struct catalog_reader_options settled = *options;
 	char language[CATALOG_READER_LANGUAGE_BYTES] = "und";
+	struct catalog_reader_yaml_keys keys = {.options = options, .each = each, .arg = arg};
 	struct catalog_reader_sink sink;
+	bool is_yaml = false;
 	int r;
 
 	if (options->default_language != NULL &&
@@ -310,12 +314,16 @@ static int read_source(struct catalog_reader_source *source,
 		return -EINVAL;
 	}
 	settled.default_language = language;
-	r = settle(source, options, language, &settled.format, ret_error);
+	r = settle(source, options, language, &settled.format, &is_yaml, ret_error);
 	if (r != 0)
 		return r;
 	source->progress = options->progress;
 	source->progress_arg = options->progress_arg;
-	catalog_reader_sink_init(&sink, each, arg);
+	if (is_yaml && options->noted != NULL &&
+	    (settled.format == CATALOG_READER_CKAN || settled.format == CATALOG_READER_DATAJSON))
+		catalog_reader_sink_init(&sink, catalog_reader_yaml_report, &keys);
+	else
+		catalog_reader_sink_init(&sink, each, arg);
 	sink.leave_out = options->leave_out;
 	sink.today = options->today;
 	sink.files = options->files;
@@ -330,6 +338,8 @@ static int read_source(struct catalog_reader_source *source,
 		sink.dates.order = catalog_reader_dates_order(options->date_order);
 	if (r == 0)
 		r = dispatch(source, &settled, &sink, ret_error);
+	if (r == -ENOMSG) /* no table is a catalogue */
+		r = -EBADMSG;
 	describe_result(&settled, &sink.dates);
 	note_strays(options, source);
 	note_dates(options, &sink.dates);
@@ -342,6 +352,7 @@ static int read_source(struct catalog_reader_source *source,
 		r = -EBADMSG;
 	}
 	catalog_reader_sink_close(&sink);
+	catalog_value_free(keys.reported);
 	return r;
 }
 

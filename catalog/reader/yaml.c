@@ -24,6 +24,8 @@
 #define DEPTH_MAX       200
 #define VALUE_BYTES_MAX ((size_t)64 << 20)
 
+#define REPORTED_MAX 100 /* keys of a file that are named in the report */
+
 /* What stands around the next value. */
 enum around { DOCUMENT, LIST, KEY, VALUE };
 
@@ -351,6 +353,30 @@ out:
 		(void)fclose(writing->json); /* it goes away */
 	free(writing);
 	return r;
+}
+
+/* --- keys -------------------------------------------------------------------------------- */
+
+int catalog_reader_yaml_report(void *arg, const struct catalog_reader_record *record)
+{
+	struct catalog_reader_yaml_keys *keys = arg;
+	const struct catalog_value *extra = catalog_value_get(record->listing, "extra");
+	struct catalog_reader_note note = {
+		.kind = "column", .text = "key not recognised and kept under its own name"};
+
+	if (keys->reported == NULL && (keys->reported = catalog_value_new_map()) == NULL)
+		return -ENOMEM;
+	for (size_t i = 0;
+	     i < catalog_value_count(extra) && catalog_value_count(keys->reported) < REPORTED_MAX;
+	     i++) {
+		(void)catalog_value_at(extra, i, &note.name); /* only for the name */
+		if (catalog_value_get(keys->reported, note.name) != NULL)
+			continue;
+		if (catalog_value_set(keys->reported, note.name, catalog_value_new_null()) != 0)
+			return -ENOMEM;
+		keys->options->noted(keys->options->noted_arg, &note);
+	}
+	return keys->each(keys->arg, record);
 }
 
 /* --- signs ------------------------------------------------------------------------------- */

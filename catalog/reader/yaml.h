@@ -20,4 +20,16 @@ int catalog_reader_yaml_open(struct catalog_reader_source *source,
 			     const struct catalog_reader_options *options,
 			     struct catalog_reader_error *ret_error);
 
+/* Passes records on to each, and reports the keys that are kept only in "extra", as tables report
+ * such columns.  Set the first three members; the caller frees `reported`. */
+struct catalog_reader_yaml_keys {
+	const struct catalog_reader_options *options;
+	catalog_reader_each each;
+	void *arg;
+	struct catalog_value *reported;
+};
+
+/* A catalog_reader_each whose argument is such a struct. */
+int catalog_reader_yaml_report(void *keys, const struct catalog_reader_record *record);
+
 #endif

@@ -119,14 +119,16 @@ static int replay(struct catalog_span records, node_reader_read_each each, void 
 /* --- other bodies ---------------------------------------------------------------------------- */
 
 static int read_foreign(struct catalog_span body, const char *dir, const atomic_bool *is_stopped,
-			node_reader_read_each each, void *arg, struct node_error *error)
+			catalog_reader_each is_published, node_reader_read_each each, void *arg,
+			struct node_error *error)
 {
 	const struct node_reader_options limits = {.memory_bytes = NODE_BODY_MEMORY_BYTES,
 						   .temporary_bytes = NODE_BODY_TEMPORARY_BYTES,
 						   .total_ms = NODE_BODY_TOTAL_MS,
 						   .is_stopped = is_stopped};
 	char today[CATALOG_DATE_BYTES_MAX + 1];
-	struct catalog_reader_options options = {.today = today};
+	struct catalog_reader_options options = {
+		.today = today, .is_published = is_published, .is_published_arg = arg};
 	struct node_columns columns = {0};
 	struct node_reader *reader = NULL;
 	int file = -1, r = dir != NULL ? node_columns_open(dir, 0, &columns, error) : 0;
@@ -151,13 +153,14 @@ static int read_foreign(struct catalog_span body, const char *dir, const atomic_
 }
 
 int node_body_read(struct catalog_span body, const char *dir, const atomic_bool *is_stopped,
-		   node_reader_read_each each, void *arg, struct node_error *ret_error)
+		   catalog_reader_each is_published, node_reader_read_each each, void *arg,
+		   struct node_error *ret_error)
 {
 	struct catalog_buffer records = {0};
 	int r;
 
 	if (!convert(body, &records))
-		return read_foreign(body, dir, is_stopped, each, arg, ret_error);
+		return read_foreign(body, dir, is_stopped, is_published, each, arg, ret_error);
 	r = replay(catalog_buffer_span(&records), each, arg);
 	catalog_buffer_close(&records);
 	return r;

@@ -8,6 +8,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/body.h"
+#include "node/answer/published.h"
 
 #define ITEMS_AT_ONCE 500
 
@@ -217,6 +218,23 @@ static int put_items(struct lines *lines)
 	return r;
 }
 
+/* A node_published_ask. */
+static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
+		    struct node_error *ret_error)
+{
+	const struct lines *lines = arg;
+
+	return ask(lines->push, request, ret_answer, ret_error);
+}
+
+static int is_published(void *arg, const struct catalog_reader_record *record)
+{
+	struct lines *lines = arg;
+
+	return node_published_has(ask_node, lines, lines->push->prefix, record->id, record->encoded,
+				  lines->error);
+}
+
 /* A node_reader_read_each. */
 static int each(void *arg, const struct catalog_reader_record *record,
 		const struct catalog_value *repairs)
@@ -279,7 +297,7 @@ static int read_lines(struct lines *lines, struct catalog_span text)
 
 	lines->error->text[0] = '\0';
 	r = node_body_read(text, node_control_session_dir(lines->push->session),
-			   lines->push->is_stopped, each, lines, &why);
+			   lines->push->is_stopped, is_published, each, lines, &why);
 	if (r == 0)
 		return put_items(lines);
 	if (lines->error->text[0] != '\0')

@@ -117,6 +117,28 @@ static void send_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
 		(void)tools_channel_flush(); /* as above */
 }
 
+/* options->is_published: ask the parent. */
+static int ask_published(void *arg, const struct catalog_reader_record *record)
+{
+	struct node_reader_out *out = tools_channel_begin(NODE_READER_QUESTION);
+	struct catalog_buffer buffer = {0};
+	struct node_reader_in in;
+	int file, r;
+
+	(void)arg;
+	node_reader_wire_put_text(out, record->id);
+	node_reader_wire_put_bytes(out, record->encoded);
+	r = tools_channel_end();
+	if (r == 0)
+		r = tools_channel_flush();
+	if (r == 0)
+		r = tools_channel_receive(&buffer, &in, &file);
+	if (r == 0)
+		r = node_reader_wire_flag(&in);
+	catalog_buffer_close(&buffer);
+	return r;
+}
+
 /* --- the format of a request's body ---------------------------------------------------------- */
 
 /* A catalog_reader_each: stops at the first record that was understood. */
@@ -211,6 +233,8 @@ int tools_catalogue_read(struct tools_request *request)
 	options.noted = send_note;
 	options.progress = (wants & NODE_READER_READ_WANTS_PROGRESS) != 0 ? send_progress : NULL;
 	options.described = (wants & NODE_READER_READ_WANTS_FACTS) != 0 ? send_fact : NULL;
+	if ((wants & NODE_READER_READ_WANTS_QUESTIONS) != 0)
+		options.is_published = ask_published;
 	r = catalog_reader_read("-", &options, send_record, &repairs, &request->error);
 	if (r == 0 && role == NODE_READER_READ_PAGE)
 		catalog_reader_files_exempt(request->files);

@@ -3,7 +3,8 @@
  *
  * Each reads source from its beginning, puts every record into sink, and owns nothing afterwards.
  * Returns 0; -EBADMSG and a sentence in *ret_error if the file as a whole cannot be read further
- * (what came before was put); -EIO; -ENOMEM; or what the sink returned.
+ * (what came before was put); -ENOMSG as catalog_reader_table_read(); -EIO; -ENOMEM; or what the
+ * sink returned.
  */
 #ifndef CATALOG_READER_CORE_FORMAT_H
 #define CATALOG_READER_CORE_FORMAT_H

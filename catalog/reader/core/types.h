@@ -98,6 +98,11 @@ struct catalog_reader_options {
 	void *noted_arg;
 	catalog_reader_progress progress; /* may be NULL */
 	void *progress_arg;
+	/* Asked about the first rows of a table whose columns do not show that it is a catalogue.
+	 * Returns 1 if the member has published that listing, which accepts the table; 0; or an
+	 * error, which stops reading.  NULL: such a table is refused. */
+	catalog_reader_each is_published;
+	void *is_published_arg;
 	unsigned leave_out; /* a bit, 1 << CATALOG_READER_PRIVATE, ..., for each reason to leave
 			       records out; 0: all are read */
 	const char *today;  /* as ISO 8601 has it, by which an embargo may be over; NULL: none is */

@@ -18,7 +18,6 @@
 #include "catalog/reader/table/notes.h"
 #include "catalog/reader/table/cell/placeholder.h"
 #include "catalog/reader/table/order.h"
-#include "catalog/reader/table/register.h"
 #include "catalog/reader/table/resources.h"
 #include "catalog/reader/table/rules.h"
 #include "catalog/reader/table/sizes.h"
@@ -291,7 +290,7 @@ int catalog_reader_columns_new(const struct catalog_value *cells, const struct c
 		columns->known = 1;
 	columns->has_title = has_title;
 	catalog_reader_rules_names(columns);
-	if (!columns->has_title || columns->is_register)
+	if (!columns->has_title)
 		columns->known = 0;
 	find_releases(columns);
 	rank(columns);

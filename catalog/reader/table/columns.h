@@ -100,7 +100,6 @@ struct catalog_reader_column {
 struct catalog_reader_columns {
 	const char *base_url; /* NULL: none */
 	size_t count, known;  /* known is 0 if no column is the title's */
-	bool is_register;     /* for it is a list of people, places or goods */
 	bool has_title;
 	uint64_t rules; /* a bit for each rule that fired (catalog/reader/table/rules.h) */
 	struct catalog_reader_column columns[CATALOG_READER_ROWS_CELLS_MAX];

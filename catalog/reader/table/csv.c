@@ -339,13 +339,12 @@ static void close_reading(struct reading *reading)
 	catalog_buffer_close(&reading->held);
 }
 
-/* A list of people says it best with the delimiter that cuts it: with another, its header is one
- * cell with many words, of which the first may be "name". */
+/* With another delimiter, a header that is too wide is one cell, which may begin with "title". */
 static bool is_better(const struct catalog_reader_heading *header,
 		      const struct catalog_reader_heading *best)
 {
-	if (header->is_register || best->is_register)
-		return header->columns > best->columns;
+	if (header->is_too_wide || best->is_too_wide)
+		return header->is_too_wide ? best->columns <= 1 : header->columns > 1;
 	return header->known > best->known || (header->known > 0 && header->known == best->known &&
 					       header->columns > best->columns);
 }
@@ -354,7 +353,7 @@ static const char delimiters[] = ",;\t|^~";
 
 int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      const struct catalog_reader_options *options,
-				      char *ret_delimiter)
+				      char *ret_delimiter, struct catalog_reader_heading *ret_header)
 {
 	struct reading reading = {.source = source, .offset_max = HEADER_OFFSET_MAX};
 	const struct catalog_reader_rows rows = {
@@ -371,7 +370,8 @@ int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 		}
 	}
 	close_reading(&reading);
-	return r != 0 ? r : best.known == 0 && !best.is_register ? -ENOENT : 0;
+	*ret_header = best;
+	return r != 0 ? r : best.known == 0 && !best.is_too_wide ? -ENOENT : 0;
 }
 
 void catalog_reader_csv_describe(struct catalog_reader_source *source,
@@ -407,10 +407,14 @@ int catalog_reader_csv_read(struct catalog_reader_source *source,
 	struct reading reading = {.source = source, .cells = {.delimiter = ','}};
 	const struct catalog_reader_rows rows = {
 		.next = next, .rewind = rewind_rows, .expect = expect, .arg = &reading};
-	int r = catalog_reader_csv_find_delimiter(source, options, &reading.cells.delimiter);
+	struct catalog_reader_heading header;
+	int r = catalog_reader_csv_find_delimiter(source, options, &reading.cells.delimiter,
+						  &header);
 
 	if (r == 0 || r == -ENOENT)
 		r = catalog_reader_table_read(&rows, options, sink, ret_error);
+	if (r == -ENOMSG)
+		(void)catalog_reader_describe_refused(&rows, NULL, options); /* optional */
 	if (r == 0 && reading.cut_line > 0) {
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "line %" PRIu64

@@ -3,6 +3,7 @@
 #define CATALOG_READER_TABLE_CSV_H
 
 #include "catalog/reader/core/source.h"
+#include "catalog/reader/table/heading.h"
 #include "catalog/reader/table/rows.h"
 #include "catalog/reader/table/table.h"
 
@@ -11,7 +12,7 @@
  * -ENOMEM. */
 int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      const struct catalog_reader_options *options,
-				      char *ret_delimiter);
+				      char *ret_delimiter, struct catalog_reader_heading *ret_header);
 
 /* Describe a file in which no delimiter gives a title column, if options->described is set and the
  * file looks like a table. */

@@ -5,8 +5,8 @@
 
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/cell/links.h"
+#include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/header/names.h"
-#include "catalog/reader/table/register.h"
 #include "catalog/reader/table/words.h"
 #include "catalog/format/text/email.h"
 #include "catalog/vocabulary/format.h"
@@ -24,7 +24,7 @@ extern const struct catalog_wordlist catalog_list_headings_listed_items,
 bool catalog_reader_guess_title(struct catalog_reader_columns *columns)
 {
 	/* A table of data has such a column, too. */
-	if (catalog_reader_register_count(columns) < TOLD_MIN)
+	if (catalog_reader_evidence_count(columns).named < TOLD_MIN)
 		return false;
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
@@ -58,8 +58,9 @@ void catalog_reader_guess_list(struct catalog_reader_columns *columns)
 
 bool catalog_reader_guess_name(struct catalog_reader_columns *columns)
 {
-	if (catalog_reader_register_count(columns) + catalog_reader_register_likely(columns) <
-	    NAMED_MIN)
+	const struct catalog_reader_evidence evidence = catalog_reader_evidence_count(columns);
+
+	if (evidence.named + evidence.likely < NAMED_MIN)
 		return false;
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];
@@ -85,10 +86,9 @@ bool catalog_reader_guess_counts(const struct catalog_reader_column *column)
 bool catalog_reader_guess_first(struct catalog_reader_columns *columns)
 {
 	static const char *const before[] = {"identifier", "theme", "publisher.name", "spatial"};
+	const struct catalog_reader_evidence evidence = catalog_reader_evidence_count(columns);
 
-	if (catalog_reader_register_sure(columns) < SURE_MIN ||
-	    catalog_reader_register_count(columns) + catalog_reader_register_likely(columns) <
-		    NAMED_MIN)
+	if (evidence.specific < SURE_MIN || evidence.named + evidence.likely < NAMED_MIN)
 		return false;
 	for (size_t i = 0; i < columns->count; i++) {
 		struct catalog_reader_column *column = &columns->columns[i];

@@ -63,6 +63,11 @@ static bool explains_title(const struct catalog_reader_columns *columns)
 	return titles >= 2 && others == 0;
 }
 
+static bool exceeds_limit(const struct catalog_reader_row *row)
+{
+	return row->is_too_wide || catalog_value_count(row->cells) > CATALOG_READER_ROWS_CELLS_MAX;
+}
+
 int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 				const struct catalog_reader_options *options,
 				struct catalog_reader_heading *ret_heading)
@@ -72,12 +77,14 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 	struct catalog_reader_row row;
 	struct catalog_value *above = NULL; /* the cells of the best one */
 	size_t turned_column, names;
+	bool is_too_wide = false;
 	int r = rows->rewind(rows->arg);
 
 	for (int i = 0; r == 0 && i < CATALOG_READER_HEADING_ROWS_MAX; i++) {
 		struct catalog_reader_columns *columns = NULL;
 
 		r = rows->next(rows->arg, &row);
+		is_too_wide = is_too_wide || (r == 0 && exceeds_limit(&row));
 		if (r != 0 || row.cells == NULL)
 			continue;
 		if (catalog_reader_annotation_is_empty(row.cells)) {
@@ -88,10 +95,6 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 		if (catalog_reader_heading_has_data(row.cells))
 			continue;
 		r = catalog_reader_columns_new(row.cells, NULL, options, &columns);
-		if (r == 0 && columns->is_register && columns->count > best.columns &&
-		    best.known == 0)
-			best = (struct catalog_reader_heading){.columns = columns->count,
-							       .is_register = true};
 		/* Of two rows whose cells are merged the lower one says more. */
 		if (r == 0 && !explains_title(columns) &&
 		    (columns->known > best.known ||
@@ -126,6 +129,7 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 						       .columns = names,
 						       .is_turned = true,
 						       .turned_column = turned_column};
+	best.is_too_wide = is_too_wide && best.known == 0;
 	*ret_heading = best;
 	return 0;
 }
@@ -133,17 +137,11 @@ int catalog_reader_heading_find(const struct catalog_reader_rows *rows,
 int catalog_reader_heading_refuse(const struct catalog_reader_heading *heading,
 				  struct catalog_reader_error *ret_error)
 {
-	if (heading->is_register)
-		snprintf(ret_error->text, sizeof ret_error->text, "%s",
-			 "the columns suggest a list of people, places, goods, papers, events or "
-			 "variables, not a list of datasets; if each row is a dataset, select the "
-			 "title column with --map 'COLUMN=title'");
-	else if (heading->is_data)
-		snprintf(ret_error->text, sizeof ret_error->text, "%s",
-			 "the table appears to contain data (names and numbers), not a list of "
-			 "datasets; describe the dataset in one row with a title, a description "
-			 "and a link, or, if each row is a dataset, select the title column with "
-			 "--map 'COLUMN=title'");
+	if (heading->is_too_wide)
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "the table has too many columns (limit %d); delete the columns that do not "
+			 "describe the datasets",
+			 CATALOG_READER_ROWS_CELLS_MAX);
 	else
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "no header with a title column found in the first %d lines; name one "

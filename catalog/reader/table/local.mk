@@ -6,10 +6,12 @@ libreader_a_SOURCES += \
 	%D%/csv.c %D%/csv.h \
 	%D%/dataset.c %D%/dataset.h \
 	%D%/describe.c %D%/describe.h \
+	%D%/evidence.c %D%/evidence.h \
 	%D%/fault.c %D%/fault.h \
 	%D%/footer.c %D%/footer.h \
 	%D%/guess.c %D%/guess.h \
 	%D%/heading.c %D%/heading.h \
+	%D%/join.c %D%/join.h \
 	%D%/kind.c %D%/kind.h \
 	%D%/left_out.c %D%/left_out.h \
 	%D%/listopad.c %D%/listopad.h \
@@ -19,7 +21,6 @@ libreader_a_SOURCES += \
 	%D%/order.c %D%/order.h \
 	%D%/put.c %D%/put.h \
 	%D%/reading.h \
-	%D%/register.c %D%/register.h \
 	%D%/release.c %D%/release.h \
 	%D%/resources.c %D%/resources.h \
 	%D%/rows.h \

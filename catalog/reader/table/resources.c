@@ -5,10 +5,10 @@
 #include "catalog/base/wordlist.h"
 #include "catalog/reader/table/header/names.h"
 
-extern const struct catalog_wordlist catalog_list_headings_package_prefixes;
+extern const struct catalog_wordlist catalog_list_headings_package_prefixes,
+	catalog_list_resource_columns;
 
-/* "dataset.title", "package_id" */
-static bool is_of_dataset(const struct catalog_reader_column *column)
+bool catalog_reader_resources_is_of_dataset(const struct catalog_reader_column *column)
 {
 	char normal[CATALOG_HEADING_BYTES_MAX + 1];
 
@@ -26,7 +26,7 @@ static bool has(const struct catalog_reader_columns *columns, const char *name, 
 			columns->columns[i].header.property;
 
 		if (property != NULL && strcmp(property->name, name) == 0 &&
-		    is_of_dataset(&columns->columns[i]) == of_dataset)
+		    catalog_reader_resources_is_of_dataset(&columns->columns[i]) == of_dataset)
 			return true;
 	}
 	return false;
@@ -37,7 +37,8 @@ static bool has_files(const struct catalog_reader_columns *columns)
 	for (size_t i = 0; i < columns->count; i++) {
 		const struct catalog_reader_column *column = &columns->columns[i];
 
-		if (column->header.property != NULL && !is_of_dataset(column) &&
+		if (column->header.property != NULL &&
+		    !catalog_reader_resources_is_of_dataset(column) &&
 		    column->header.property->part == CATALOG_READER_PROPERTY_DISTRIBUTION)
 			return true;
 	}
@@ -54,7 +55,8 @@ void catalog_reader_resources_find(struct catalog_reader_columns *columns)
 		struct catalog_reader_column *column = &columns->columns[i];
 		const struct catalog_reader_property *property = column->header.property, *file;
 
-		if (property == NULL || column->is_mapped || is_of_dataset(column))
+		if (property == NULL || column->is_mapped ||
+		    catalog_reader_resources_is_of_dataset(column))
 			continue;
 		file = catalog_reader_property_of_file(property);
 		/* When a file was made and what it is called within the portal says nothing of the
@@ -64,4 +66,31 @@ void catalog_reader_resources_find(struct catalog_reader_columns *columns)
 		    strcmp(property->name, "type") == 0 || has(columns, property->name, true))
 			column->header.property = file;
 	}
+}
+
+static const struct catalog_reader_property *element_of(const struct catalog_reader_column *column)
+{
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
+	const char *name;
+
+	catalog_heading_normalise(column->name, strlen(column->name), normal);
+	name = catalog_wordlist_concept(&catalog_list_resource_columns, normal);
+	return name == NULL || column->is_mapped ? NULL : catalog_reader_property_named(name);
+}
+
+bool catalog_reader_resources_as_datasets(struct catalog_reader_columns *columns)
+{
+	const struct catalog_reader_property *title = catalog_reader_property_named("title");
+	bool has_title = false;
+
+	for (size_t i = 0; i < columns->count && !has_title; i++)
+		has_title = element_of(&columns->columns[i]) == title;
+	for (size_t i = 0; i < columns->count && has_title; i++) {
+		const struct catalog_reader_property *element = element_of(&columns->columns[i]);
+
+		if (element != NULL)
+			columns->columns[i].header =
+				(struct catalog_reader_header){.property = element};
+	}
+	return has_title;
 }

@@ -19,6 +19,7 @@ struct catalog_reader_row {
 	const char *found, *expected; /* then this is why */
 	uint64_t line;                /* where it begins, from 1 */
 	bool is_hidden;               /* in the workbook */
+	bool is_too_wide;             /* cells is NULL because there are too many */
 };
 
 struct catalog_reader_rows {
@@ -35,6 +36,8 @@ struct catalog_reader_rows {
 	bool is_of_records;
 	/* Cells have places: what stands beside the header's is a note, and shifts no other. */
 	bool has_places;
+	/* The files of the datasets, from another sheet (join.h); may be NULL. */
+	struct catalog_reader_join *join;
 };
 
 #endif

@@ -4,11 +4,12 @@
 #include <stdio.h>
 
 #include "catalog/reader/table/annotation.h"
+#include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/guess.h"
 #include "catalog/reader/table/kind.h"
 #include "catalog/reader/table/merged.h"
 #include "catalog/reader/table/reading.h"
-#include "catalog/reader/table/register.h"
+#include "catalog/reader/table/resources.h"
 #include "catalog/reader/table/words.h"
 
 _Static_assert(CATALOG_READER_RULE_COUNT <= 64, "columns->rules has a bit for each rule");
@@ -78,18 +79,6 @@ static bool date_is_issued(struct catalog_reader_columns *columns)
 	return is_found;
 }
 
-static bool is_register(struct catalog_reader_columns *columns)
-{
-	columns->is_register = catalog_reader_register_is(columns);
-	return columns->is_register;
-}
-
-/* A register has no header, so the header search has the result. */
-static bool was_register(const struct table *table)
-{
-	return table->header.is_register;
-}
-
 static size_t count_properties(const struct catalog_reader_columns *columns)
 {
 	size_t count = 0;
@@ -114,7 +103,12 @@ static bool title_by_name(struct catalog_reader_columns *columns)
 
 static bool title_by_position(struct catalog_reader_columns *columns)
 {
-	return !columns->is_register && find_title(columns, catalog_reader_guess_first);
+	return find_title(columns, catalog_reader_guess_first);
+}
+
+static bool resource_is_dataset(struct catalog_reader_columns *columns)
+{
+	return find_title(columns, catalog_reader_resources_as_datasets);
 }
 
 /* --- what whole columns show ----------------------------------------------------------------- */
@@ -129,18 +123,18 @@ static bool links_by_content(struct table *table)
 	return catalog_reader_guess_by_cells(table->columns);
 }
 
-/* The cells may have shown that the supposed title is none, or that the rows are data. */
+/* The cells may have shown that the supposed title is none. */
 static bool is_data_table(struct table *table)
 {
 	bool has_title = false;
 
-	if (table->is_below || !table->has_rows)
+	if (!table->has_rows)
 		return false;
 	for (size_t i = 0; i < table->columns->count; i++)
 		has_title = has_title || table->columns->columns[i].header.property == table->title;
-	if (!has_title || catalog_reader_register_is_data(table->columns))
-		table->header = (struct catalog_reader_heading){.is_data = has_title};
-	return table->header.known == 0;
+	if (!has_title && !table->is_below)
+		table->header = (struct catalog_reader_heading){0};
+	return table->header.known == 0 || catalog_reader_evidence_lacks(table->columns) != NULL;
 }
 
 static bool has_merged_cells(struct table *table)
@@ -198,20 +192,20 @@ static const struct rule rules[CATALOG_READER_RULE_COUNT] = {
 	     .names = title_by_subject),
 	RULE(DATE_IS_ISSUED, "date-is-issued", "the column \"Date\" is the publication date",
 	     .names = date_is_issued),
-	RULE(REGISTER, "register", "the columns suggest a list of people, places or goods; the table is rejected",
-	     .names = is_register, .position = was_register),
 	RULE(COLUMN_BY_WORDS, "column-by-words", "a column is recognised by some words of its name",
 	     .names = column_by_words),
 	RULE(TITLE_BY_NAME, "title-by-name", "a column such as \"Asset name\" is the title",
 	     .names = title_by_name),
 	RULE(TITLE_BY_POSITION, "title-by-position", "the first unknown column is the title",
 	     .names = title_by_position),
+	RULE(RESOURCE_TITLE, "resource-title", "the column \"Resource title\" is the title, as in INSPIRE",
+	     .names = resource_is_dataset),
 
 	RULE(DOCUMENT_TEXT, "document-text", "the rows are a document with numbered headings; the table is rejected",
 	     .columns = is_document_text),
 	RULE(LINKS_BY_CONTENT, "links-by-content", "a column is recognised by the links in its cells",
 	     .columns = links_by_content),
-	RULE(DATA_TABLE, "data-table", "the rows are data rather than datasets; the table is rejected",
+	RULE(DATA_TABLE, "data-table", "too few columns describe datasets; the table is rejected unless it was published before",
 	     .columns = is_data_table),
 	RULE(MERGED_CELLS, "merged-cells", "empty cells left of the title take the value above them",
 	     .columns = has_merged_cells),

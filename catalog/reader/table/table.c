@@ -5,7 +5,7 @@
  *   where does it begin?          heading; turned (on its side), beside (side by side)
  *   what does a column hold?      columns; by its name: property, names, phrase, resources, words;
  *                                 by the other columns and its cells: guess, order, merged
- *   which rows are datasets?      kind; aside, foot, left_out; register (it is no catalogue)
+ *   which rows are datasets?      kind; aside, foot, left_out; evidence (it is no catalogue)
  *   which are for the public?     withheld; release (columns that ask), marked, section
  *   what does a row say of one?   dataset; what stands in a cell: values, and cell/
  *
@@ -29,10 +29,13 @@
 #include "catalog/reader/table/columns.h"
 #include "catalog/reader/table/dataset.h"
 #include "catalog/reader/table/describe.h"
+#include "catalog/reader/table/evidence.h"
 #include "catalog/reader/table/fault.h"
 #include "catalog/reader/table/footer.h"
 #include "catalog/reader/table/heading.h"
+#include "catalog/reader/table/join.h"
 #include "catalog/reader/table/kind.h"
+#include "catalog/reader/table/put.h"
 #include "catalog/reader/table/left_out.h"
 #include "catalog/reader/table/merged.h"
 #include "catalog/reader/table/reading.h"
@@ -41,6 +44,7 @@
 #include "catalog/reader/table/withheld.h"
 
 #define TABLES_MAX 20 /* with headers of their own, below one another */
+#define ASKED_MAX  1000 /* datasets that are compared with the member's listings */
 
 /* --- the header -------------------------------------------------------------------------- */
 
@@ -153,6 +157,19 @@ static int find_name(struct table *table, const struct catalog_value *cells)
 
 /* --- datasets ---------------------------------------------------------------------------- */
 
+/* Add the files that another sheet has for the open dataset to its record. */
+static int join_files(const struct table *table, struct catalog_value *record)
+{
+	const struct catalog_value *cells = table->open->first;
+	char room[32], title_room[32];
+
+	if (table->rows->join == NULL)
+		return 0;
+	return catalog_reader_join_apply(table->rows->join,
+					 text_of(table, cells, table->identifier, room),
+					 text_of(table, cells, table->title, title_room), record);
+}
+
 /* Put the open dataset into the sink. */
 static int put_open(struct table *table)
 {
@@ -166,10 +183,14 @@ static int put_open(struct table *table)
 	if (table->open == NULL)
 		return 0;
 	r = catalog_reader_dataset_take(table->open, &record);
+	if (r == 0)
+		r = join_files(table, record);
 	catalog_reader_dataset_free(table->open);
 	table->open = NULL;
-	if (r != 0)
+	if (r != 0) {
+		catalog_value_free(record);
 		return r;
+	}
 	catalog_reader_own_take(record, &own);
 	catalog_reader_datajson_build(table->options->default_language, record, &own, &build);
 	if (table->open_flags.reasons != 0)
@@ -407,22 +428,79 @@ static int make(struct table *table)
 	return r == -ENODATA ? put_open(table) : r;
 }
 
-/* Apply the rules for whole columns.  Returns 0, -EBADMSG if one refuses the table, or as the rows
- * do. */
+struct asking {
+	const struct catalog_reader_options *options;
+	size_t count;
+};
+
+/* A catalog_reader_each. */
+static int ask(void *arg, const struct catalog_reader_record *record)
+{
+	struct asking *asking = arg;
+
+	if (++asking->count > ASKED_MAX)
+		return -ENOMSG;
+	return record->encoded.len == 0 || record->is_repeat
+		       ? 0
+		       : asking->options->is_published(asking->options->is_published_arg, record);
+}
+
+/* Make the first datasets of a table without reporting anything, and ask whether the member has
+ * published one of them.  Returns 0 if so, -ENOMSG if not, or as the rows do. */
+static int find_published(const struct table *table)
+{
+	struct asking asking = {.options = table->options};
+	struct catalog_reader_options options = *table->options;
+	struct catalog_reader_rows rows = *table->rows;
+	struct catalog_reader_sink sink;
+	struct table trial = *table;
+	int r;
+
+	if (options.is_published == NULL)
+		return -ENOMSG;
+	options.noted = NULL;
+	options.described = NULL;
+	rows.join = NULL;
+	/* This sink leaves nothing out: rows that have become private must be withdrawn. */
+	catalog_reader_sink_init(&sink, ask, &asking);
+	sink.hosts.base_url = options.base_url;
+	sink.dates.order = table->sink->dates.order;
+	trial.options = &options;
+	trial.rows = &rows;
+	trial.sink = &sink;
+	trial.above = NULL;
+	trial.name = (struct catalog_buffer){0};
+	trial.columns = malloc(sizeof *trial.columns);
+	if (trial.columns == NULL)
+		return -ENOMEM;
+	*trial.columns = *table->columns;
+	catalog_reader_columns_settle(trial.columns, &options);
+	r = make(&trial);
+	catalog_reader_dataset_free(trial.open);
+	catalog_reader_columns_free(trial.columns);
+	catalog_value_free(trial.above);
+	catalog_buffer_close(&trial.name);
+	catalog_reader_sink_close(&sink);
+	return r > 0 ? 0 : r == 0 ? -ENOMSG : r;
+}
+
+/* Apply the rules for whole columns.  Returns 0, -EBADMSG if one refuses the table, -ENOMSG if it
+ * lacks evidence, or as the rows do. */
 static int judge_columns(struct table *table)
 {
 	enum catalog_reader_rule rule = CATALOG_READER_RULE_NONE;
+	bool lacks_evidence = false;
 	int r = 0;
 
 	while (r == 0 &&
 	       (rule = catalog_reader_rules_next(table, rule)) != CATALOG_READER_RULE_NONE) {
 		if (rule == CATALOG_READER_RULE_LINKS_BY_CONTENT)
 			r = look_for_links(table);
-		if (rule == CATALOG_READER_RULE_DOCUMENT_TEXT ||
-		    rule == CATALOG_READER_RULE_DATA_TABLE)
+		if (rule == CATALOG_READER_RULE_DOCUMENT_TEXT || table->header.known == 0)
 			r = -EBADMSG;
+		lacks_evidence = lacks_evidence || rule == CATALOG_READER_RULE_DATA_TABLE;
 	}
-	return r;
+	return r == 0 && lacks_evidence ? find_published(table) : r;
 }
 
 /* Read the table whose header is known, and find the next one below it.  -EBADMSG: it is the text
@@ -516,7 +594,15 @@ static int read_tables(const struct catalog_reader_rows *rows,
 		table.header.line = table.next_line;
 		table.is_below = true;
 		r = read_table(&table);
+		if (r == -ENOMSG) {
+			catalog_reader_left_out_row(options, table.header.line,
+						    "begins a table that does not describe datasets");
+			r = 0;
+		}
 	}
+	if (r == -ENOMSG)
+		catalog_reader_evidence_explain(catalog_reader_evidence_lacks(table.columns),
+						ret_error);
 	if (r == -EBADMSG && ret_error->text[0] == '\0' && table.header.known == 0)
 		r = catalog_reader_heading_refuse(&table.header, ret_error);
 	if (r == -EBADMSG && ret_error->text[0] == '\0')
@@ -541,13 +627,20 @@ int catalog_reader_table_read(const struct catalog_reader_rows *rows,
 			      struct catalog_reader_error *ret_error)
 {
 	struct catalog_reader_adjacent *beside;
+	bool has_catalogue = false;
 	int r = catalog_reader_adjacent_new(rows, options, &beside);
 
 	sink->hosts.is_told = true;
 	if (r != 0 || beside == NULL)
 		return r != 0 ? r : read_tables(rows, NULL, options, sink, ret_error);
-	while (r == 0 && (rows = catalog_reader_adjacent_next(beside)) != NULL)
+	while ((r == 0 || r == -ENOMSG) && (rows = catalog_reader_adjacent_next(beside)) != NULL) {
+		ret_error->text[0] = '\0';
 		r = read_tables(rows, beside, options, sink, ret_error);
+		has_catalogue = has_catalogue || r == 0;
+		if (r == -ENOMSG && options->noted != NULL)
+			options->noted(options->noted_arg,
+				       &(struct catalog_reader_note){"rows", "", ret_error->text});
+	}
 	catalog_reader_adjacent_free(beside);
-	return r;
+	return r == -ENOMSG && has_catalogue ? 0 : r;
 }

@@ -411,7 +411,8 @@ static int next(void *arg, struct catalog_reader_row *ret_row)
 		*ret_row = (struct catalog_reader_row){
 			.found = "a record that is too large",
 			.expected = "a record of at most 500 cells and 8 MiB",
-			.line = sheet->head.number};
+			.line = sheet->head.number,
+			.is_too_wide = sheet->head.is_too_wide};
 	return 0;
 }
 

@@ -10,6 +10,7 @@
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/table/describe.h"
 #include "catalog/reader/table/heading.h"
+#include "catalog/reader/table/join.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/table.h"
 #include "catalog/reader/workbook/docx.h"
@@ -22,6 +23,7 @@
 	"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" /* [MS-CFB]: Office before 2007, and what is encrypted  \
 					    */
 #define NO_WORKBOOK "the ZIP file is not a workbook; extract it and publish the extracted files"
+#define JOIN_BYTES_MAX ((uint64_t)64 * 1024 * 1024) /* of a sheet of distributions */
 #define FOUND       1 /* what stops reading once all is known */
 
 struct opened {
@@ -36,6 +38,9 @@ struct opened {
 	size_t read;              /* sheets so far */
 	bool has_looked_for_rows; /* whether */
 	bool has_rows;            /* one of them has a dataset in each row */
+	size_t joined;            /* the sheet of distributions that was used; 0: none */
+	size_t refused;           /* the first sheet that lacks evidence, if there is a refusal */
+	struct catalog_reader_error refusal;
 };
 
 static int fail(struct catalog_reader_error *ret_error, const char *what)
@@ -362,11 +367,86 @@ static int look_for_rows(struct opened *opened)
 	return r;
 }
 
+/* Whether a sheet is called "Not for publication", or "Drafts". */
+static bool is_withheld(const struct opened *opened, const struct catalog_reader_workbook_tab *tab)
+{
+	enum catalog_reader_hidden why;
+
+	return catalog_reader_withhold_marker_is(tab->name, CATALOG_READER_WITHHOLD_MARKER_HEADING,
+						 &why) &&
+	       (opened->options->leave_out & 1u << why) != 0;
+}
+
+/* Find a sheet of distributions after tab i.  The caller frees *ret_join, which may be NULL. */
+static int find_join(struct opened *opened, size_t i, struct catalog_reader_join **ret_join,
+		     size_t *ret_tab)
+{
+	int r = 0;
+
+	while (r == 0 && *ret_join == NULL && ++i < opened->workbook.tab_count) {
+		const struct catalog_reader_workbook_tab *tab = &opened->workbook.tabs[i];
+		uint64_t bytes_max = catalog_reader_zip_bytes_max(&opened->workbook.zip);
+		struct catalog_reader_sheet *sheet = NULL;
+		struct catalog_reader_error error;
+		struct catalog_reader_rows rows;
+
+		if (tab->is_hidden || is_withheld(opened, tab))
+			continue;
+		r = open_sheet(opened, i, bytes_max < JOIN_BYTES_MAX ? bytes_max : JOIN_BYTES_MAX,
+			       &sheet, &error);
+		if (r == 0)
+			r = catalog_reader_sheet_rows(sheet, &rows);
+		if (r == 0 &&
+		    (r = catalog_reader_join_new(&rows, opened->options, ret_join)) == -E2BIG)
+			note(opened, "sheet", tab->name,
+			     "too many distributions to add to the datasets (limit 100,000)");
+		catalog_reader_sheet_free(sheet);
+		r = r == -ENOENT || r == -E2BIG || r == -EBADMSG ? 0 : r;
+	}
+	*ret_tab = i;
+	return r;
+}
+
+static void note_join(struct opened *opened, size_t tab, const struct catalog_reader_join *join)
+{
+	const struct catalog_reader_join_counts counts = catalog_reader_join_count(join);
+	char text[200];
+
+	if (counts.joined == 0)
+		return;
+	snprintf(text, sizeof text, "%zu of %zu rows added to their datasets as distributions%s",
+		 counts.joined, counts.joined + counts.others,
+		 counts.others > 0 ? "; the others name no listed dataset or are not public" : "");
+	note(opened, "sheet", opened->workbook.tabs[tab].name, text);
+	if (counts.others == 0 || opened->options->sheet == NULL)
+		opened->joined = tab;
+}
+
+/* Read the rows of tab i as datasets.  Returns as catalog_reader_table_read(). */
+static int read_datasets(struct opened *opened, size_t i, struct catalog_reader_rows *rows,
+			 struct catalog_reader_error *ret_error)
+{
+	size_t tab = 0;
+	int r = 0;
+
+	note_gaps(opened, opened->workbook.tabs[i].name);
+	if (opened->read == 0)
+		r = find_join(opened, i, &rows->join, &tab);
+	opened->sink->sheet = opened->workbook.tabs[i].name;
+	if (r == 0)
+		r = catalog_reader_table_read(rows, opened->options, opened->sink, ret_error);
+	opened->sink->sheet = NULL;
+	opened->read += r != -ENOMSG;
+	if (rows->join != NULL)
+		note_join(opened, tab, rows->join);
+	catalog_reader_join_free(rows->join);
+	return r;
+}
+
 /* Read tab i, if it is named or its header names a title. */
 static int read_sheet(struct opened *opened, size_t i, bool is_named,
 		      struct catalog_reader_error *ret_error)
 {
-	const struct catalog_reader_workbook_tab *tab = &opened->workbook.tabs[i];
 	struct catalog_reader_heading header = {0};
 	struct catalog_reader_sheet *sheet = NULL;
 	struct catalog_reader_rows rows;
@@ -386,11 +466,14 @@ static int read_sheet(struct opened *opened, size_t i, bool is_named,
 		catalog_reader_sheet_progress(sheet, opened->options->progress,
 					      opened->options->progress_arg,
 					      opened->workbook.zip.file_bytes);
-		opened->sink->sheet = tab->name;
-		note_gaps(opened, tab->name);
-		r = catalog_reader_table_read(&rows, opened->options, opened->sink, ret_error);
-		opened->sink->sheet = NULL;
-		opened->read++;
+		r = read_datasets(opened, i, &rows, ret_error);
+	}
+	if (r == -ENOMSG && is_named) /* the description is optional */
+		(void)catalog_reader_describe_refused(&rows, opened->workbook.tabs[i].name,
+						      opened->options);
+	if (r == 0 && header.is_too_wide && !is_named) {
+		(void)catalog_reader_heading_refuse(&header, ret_error); /* only for the message */
+		r = -ENOMSG;
 	}
 	catalog_reader_sheet_free(sheet);
 	return r;
@@ -424,16 +507,6 @@ static int read_named(struct opened *opened, const char *name,
 	snprintf(ret_error->text, sizeof ret_error->text,
 		 "sheet \"%.60s\" not found; available sheets: %s", name, names);
 	return -EBADMSG;
-}
-
-/* Whether a sheet is called "Not for publication", or "Drafts". */
-static bool is_withheld(const struct opened *opened, const struct catalog_reader_workbook_tab *tab)
-{
-	enum catalog_reader_hidden why;
-
-	return catalog_reader_withhold_marker_is(tab->name, CATALOG_READER_WITHHOLD_MARKER_HEADING,
-						 &why) &&
-	       (opened->options->leave_out & 1u << why) != 0;
 }
 
 /* Say why no sheet was read. */
@@ -478,7 +551,7 @@ static void describe_refused(struct opened *opened)
 {
 	bool is_done = opened->options->described == NULL;
 
-	for (size_t i = 0; !is_done && i < opened->workbook.tab_count; i++) {
+	for (size_t i = opened->refused; !is_done && i < opened->workbook.tab_count; i++) {
 		const struct catalog_reader_workbook_tab *tab = &opened->workbook.tabs[i];
 		struct catalog_reader_sheet *sheet = NULL;
 		struct catalog_reader_error error;
@@ -518,8 +591,20 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 				      "public; use --sheet NAME to read it");
 			continue;
 		}
+		if (i > 0 && i == opened->joined)
+			continue;
 		if (wants_all || before == 0)
 			r = read_sheet(opened, i, false, ret_error);
+		if (r == -ENOMSG) { /* a later sheet may be the catalogue */
+			note(opened, "sheet", workbook->tabs[i].name, ret_error->text);
+			if (opened->refusal.text[0] == '\0') {
+				opened->refusal = *ret_error;
+				opened->refused = i;
+			}
+			ret_error->text[0] = '\0';
+			r = 0;
+			continue;
+		}
 		if (r == 0 && opened->read == before)
 			r = pass_over(
 				opened, i,
@@ -531,7 +616,8 @@ static int read_sheets(struct opened *opened, struct catalog_reader_error *ret_e
 	if (r != 0 || opened->read > 0)
 		return r;
 	describe_refused(opened);
-	return fail_sheets(opened, ret_error);
+	return opened->refusal.text[0] != '\0' ? fail(ret_error, opened->refusal.text)
+					       : fail_sheets(opened, ret_error);
 }
 
 int catalog_reader_workbook_read(struct catalog_reader_source *source,

@@ -11,6 +11,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/format/spool/input.h"
 #include "catalog/format/spool/queue.h"
+#include "node/answer/published.h"
 #include "node/temporary.h"
 #include "tools/command/interrupt.h"
 #include "tools/command/missing_file.h"
@@ -110,6 +111,34 @@ static int each(void *arg, const struct catalog_reader_record *record,
 		return r;
 	}
 	return run->ending == ENDING_BAD_RECORD ? -ECANCELED : 0;
+}
+
+/* A node_published_ask. */
+static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
+		    struct node_error *ret_error)
+{
+	return node_client_call(arg, request, ret_answer, ret_error);
+}
+
+/* options->is_published.  One page of a source that was published accepts its later pages. */
+static int is_published(void *arg, const struct catalog_reader_record *record)
+{
+	struct tools_publish_run *run = arg;
+	char room[CATALOG_ID_BYTES_MAX + 1];
+	int r;
+
+	if (run->source->is_page && run->published_source == run->source->given)
+		return 1;
+	r = node_published_has(ask_node, run->client, run->options.prefix,
+			       tools_publish_read_id(run, record->id, room), record->encoded,
+			       &run->error);
+	if (r > 0)
+		run->published_source = run->source->given;
+	if (r < 0) {
+		run->ending = ENDING_NODE;
+		run->error_code = r;
+	}
+	return r;
 }
 
 /* A catalog_reader_noted. */
@@ -270,6 +299,8 @@ void tools_publish_read_all(struct tools_publish_run *run, struct catalog_reader
 			run->bytes_total += (uint64_t)status.st_size;
 	options->progress = run->call->json ? NULL : on_progress;
 	options->progress_arg = run;
+	options->is_published = is_published;
+	options->is_published_arg = run;
 	options->noted = on_noted;
 	options->noted_arg = run;
 	tools_publish_sources_note(sources, &run->tally);

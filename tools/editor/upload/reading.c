@@ -8,7 +8,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/publish/prefix.h"
+#include "node/answer/published.h"
 #include "tools/editor/draft/builder.h"
+#include "tools/editor/draft/listings.h"
 #include "tools/editor/upload/choices.h"
 #include "tools/editor/upload/description.h"
 
@@ -19,6 +22,8 @@ struct reading {
 	struct editor_draft draft;
 	struct editor_reading_state *state;
 	struct editor_builder *builder;
+	struct editor_listings *listings; /* NULL until the reader asks about one */
+	bool has_node_failed;             /* to answer that */
 	struct editor_description facts;
 	char layout[EDITOR_DESCRIPTION_LAYOUT_BYTES];
 	bool is_file_bad; /* the reader failed, rather than the builder or the node */
@@ -126,6 +131,30 @@ static int on_record(void *arg, const struct catalog_reader_record *record,
 	return editor_builder_record(reading->builder, record, repairs) == 0 ? 0 : -ECANCELED;
 }
 
+/* A node_published_ask. */
+static int ask_node(void *arg, struct catalog_value *request, struct catalog_value **ret_answer,
+		    struct node_error *ret_error)
+{
+	return editor_listings_call(arg, request, ret_answer, ret_error);
+}
+
+static int is_published(void *arg, const struct catalog_reader_record *record)
+{
+	struct reading *reading = arg;
+	const char *prefix = catalog_value_get_text(option(reading, "choices"), "prefix");
+	char room[CATALOG_ID_BYTES_MAX + 1];
+	int r = 0;
+
+	if (reading->listings == NULL)
+		r = editor_listings_open(reading->drafts, &reading->listings, &reading->error);
+	if (r == 0)
+		r = node_published_has(ask_node, reading->listings, prefix,
+				       catalog_prefix_apply(prefix, record->id, room),
+				       record->encoded, &reading->error);
+	reading->has_node_failed = r < 0;
+	return r;
+}
+
 /* A catalog_reader_progress. */
 static void on_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
 {
@@ -154,6 +183,8 @@ static int read_file(struct reading *reading, struct catalog_reader_options *opt
 	options->noted_arg = reading->builder;
 	options->described = editor_description_add;
 	options->described_arg = &reading->facts;
+	options->is_published = is_published;
+	options->is_published_arg = reading;
 	options->progress = on_progress;
 	options->progress_arg = reading->state;
 	r = node_reader_new(&limits, &reader);
@@ -166,7 +197,8 @@ static int read_file(struct reading *reading, struct catalog_reader_options *opt
 		r = node_reader_read_extent(reader, &extent, &reading->error);
 	if (r == 0)
 		editor_builder_extent(reading->builder, &extent);
-	reading->is_file_bad = r != 0 && r != -ECANCELED;
+	reading->is_file_bad = r != 0 && r != -ECANCELED && !reading->has_node_failed;
+	editor_listings_close(reading->listings);
 	node_reader_free(reader);
 	(void)close(file); /* only read */
 	return r == -ECANCELED ? 0 : r;

@@ -10,8 +10,9 @@ READER_WORD_LISTS = \
 	catalog/list/columns.c \
 	catalog/list/headings.c \
 	catalog/list/patterns.c \
-	catalog/list/registers.c \
 	catalog/list/release.c \
-	catalog/list/remarks.c
+	catalog/list/remarks.c \
+	catalog/list/resource_columns.c \
+	catalog/list/titles.c
 WORD_LISTS += $(READER_WORD_LISTS)
 nodist_libreader_a_SOURCES += $(READER_WORD_LISTS)

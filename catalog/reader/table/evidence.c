@@ -1,0 +1,200 @@
+#include "catalog/reader/table/evidence.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "catalog/base/one_of.h"
+#include "catalog/reader/table/guess.h"
+#include "catalog/reader/table/header/names.h"
+
+extern const struct catalog_wordlist catalog_list_titles_any_names, catalog_list_titles_any_titles;
+
+#define AMPLE         4  /* describing properties that outweigh any number of other columns */
+#define HEADING_BYTES 80 /* of a heading in a message */
+
+static bool is(const struct catalog_reader_column *column, const char *names)
+{
+	return column->header.property != NULL &&
+	       catalog_one_of_words(column->header.property->name, names);
+}
+
+static bool is_of_file(const struct catalog_reader_column *column)
+{
+	return column->header.property != NULL &&
+	       column->header.property->part == CATALOG_READER_PROPERTY_DISTRIBUTION;
+}
+
+static bool is_specific(const struct catalog_reader_column *column)
+{
+	return is(column, "license rights accessRights frequency conformsTo provenance "
+			  "distribution.accessURL distribution.downloadURL");
+}
+
+static bool describes(const struct catalog_reader_column *column)
+{
+	return is_specific(column) || is_of_file(column) ||
+	       is(column, "description keyword theme modified");
+}
+
+struct catalog_reader_evidence
+catalog_reader_evidence_count(const struct catalog_reader_columns *columns)
+{
+	struct catalog_reader_evidence evidence = {0};
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+
+		if (column->header.is_likely) {
+			evidence.likely += describes(column);
+		} else {
+			evidence.named += describes(column);
+			evidence.specific += is_specific(column);
+		}
+	}
+	return evidence;
+}
+
+/* --- the title column ------------------------------------------------------------------------ */
+
+enum title { NONE, NAME, TITLE, UNAMBIGUOUS };
+
+/* What the first len bytes of a heading call the title. */
+static enum title classify(const char *heading, size_t len)
+{
+	char normal[CATALOG_HEADING_BYTES_MAX + 1];
+	const char *property;
+
+	catalog_heading_normalise(heading, len, normal);
+	if (catalog_wordlist_has(&catalog_list_titles_any_names, normal))
+		return NAME;
+	if (catalog_wordlist_has(&catalog_list_titles_any_titles, normal))
+		return TITLE;
+	property = catalog_reader_names_find(normal);
+	return property != NULL && strcmp(property, "title") == 0 ? UNAMBIGUOUS : NONE;
+}
+
+static enum title title_of(const struct catalog_reader_column *column)
+{
+	const char *name = column->name, *last = name + strlen(name);
+	enum title title;
+
+	if (!is(column, "title"))
+		return NONE;
+	if (column->is_mapped)
+		return UNAMBIGUOUS;
+	if (column->is_guessed || column->header.is_likely)
+		return NAME;
+	while (last > name && strchr(".:", last[-1]) == NULL)
+		last--;
+	title = classify(name, strlen(name));
+	if (title == NONE) /* "Name (English)", "name_fr" */
+		title = classify(name, strcspn(name, "([/|@_-:,;\n0123456789"));
+	if (title == NONE) /* "properties.name" */
+		title = classify(last, strlen(last));
+	return title != NONE ? title : TITLE;
+}
+
+/* --- the other columns ----------------------------------------------------------------------- */
+
+struct others {
+	size_t describing; /* distinct properties, including the landing page */
+	size_t unknown;    /* columns with values but without a property */
+	size_t physical;   /* positions and telephones, which places and people have too */
+	size_t neutral;    /* other recognised columns, including the title */
+	bool has_specific, has_description, has_creator, has_positions;
+};
+
+static bool is_repeated(const struct catalog_reader_columns *columns, size_t i)
+{
+	for (size_t k = 0; k < i; k++)
+		if (columns->columns[k].header.property == columns->columns[i].header.property)
+			return true;
+	return false;
+}
+
+static struct others weigh(const struct catalog_reader_columns *columns)
+{
+	struct others others = {0};
+
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+		bool is_position =
+			is(column, "spatial.latitude spatial.longitude spatial.geometry");
+
+		if (describes(column) || is(column, "landingPage page"))
+			others.describing += !is_repeated(columns, i);
+		else if (is_position || is(column, "contact.phone"))
+			others.physical++;
+		else if (column->header.property != NULL ||
+			 column->release != CATALOG_READER_RELEASE_NONE)
+			others.neutral += !is(column, "contact.email spatial");
+		else
+			others.unknown += column->has_cells && !column->is_left_out &&
+					  !column->is_mapped &&
+					  !catalog_reader_guess_counts(column);
+		others.has_specific |= is_specific(column) && !column->is_guessed;
+		others.has_description |= is(column, "description");
+		others.has_creator |= is(column, "creator");
+		others.has_positions |= is_position;
+	}
+	return others;
+}
+
+static bool supports_name(const struct others *others)
+{
+	return others->describing > others->unknown + others->physical ||
+	       (others->has_specific && others->describing >= 2) ||
+	       (others->describing >= AMPLE && !others->has_positions);
+}
+
+static bool supports_title(const struct others *others)
+{
+	/* Books have an author, a publisher and a date too. */
+	size_t known = others->describing + (others->has_creator ? 0 : others->neutral);
+
+	if (others->has_specific || others->unknown == 0)
+		return true;
+	return !others->has_positions && (others->has_description || known >= others->unknown);
+}
+
+const struct catalog_reader_column *
+catalog_reader_evidence_lacks(const struct catalog_reader_columns *columns)
+{
+	const struct others others = weigh(columns);
+	const struct catalog_reader_column *found = NULL;
+	enum title best = NONE;
+
+	for (size_t i = 0; i < columns->count; i++) {
+		enum title title = title_of(&columns->columns[i]);
+
+		if (title > best) {
+			best = title;
+			found = &columns->columns[i];
+		}
+	}
+	if (best == UNAMBIGUOUS || supports_name(&others) ||
+	    (best == TITLE && supports_title(&others)))
+		return NULL;
+	return found;
+}
+
+void catalog_reader_evidence_explain(const struct catalog_reader_column *title,
+				     struct catalog_reader_error *ret_error)
+{
+	char heading[HEADING_BYTES + 1] = "COLUMN";
+	size_t len = strlen(title->name);
+
+	/* --map ignores spaces and punctuation, so nothing needs escaping for the shell. */
+	for (size_t i = 0; len <= HEADING_BYTES && i <= len; i++) {
+		unsigned char byte = (unsigned char)title->name[i];
+
+		heading[i] = title->name[i];
+		if (byte == '\'' || (i < len && byte < ' '))
+			heading[i] = ' ';
+	}
+	(void)snprintf(ret_error->text, sizeof ret_error->text,
+		       "the table may contain data rather than a list of datasets: too few of its "
+		       "columns describe datasets (description, link, licence); if each row is a "
+		       "dataset, add --map '%s=title'",
+		       heading);
+}
