@@ -183,6 +183,25 @@ static int read_path(const struct node_http_routes *routes, const char *path, si
 	return 0;
 }
 
+/* Whether a route ignores an unknown parameter, whose name is NULL if it is malformed.  Shared links
+ * to pages and feeds gain tracking parameters. */
+static bool ignores(const struct node_http_route *route, const char *name)
+{
+	static const char *const prefixes[] = {"utm_", "mtm_", "pk_", "mc_", "_hs"};
+	static const char trackers[] = "fbclid gclid gclsrc gad_source gbraid wbraid dclid srsltid "
+				       "msclkid twclid ttclid yclid igshid li_fat_id mkt_tok _ga _gl";
+
+	if (route->forms[0] == NODE_HTTP_REQUEST_HTML)
+		return true;
+	if (name == NULL || (route->forms[0] != NODE_HTTP_REQUEST_ATOM_FEED &&
+			     route->forms[0] != NODE_HTTP_REQUEST_JSON_FEED))
+		return false;
+	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+		if (strncasecmp(name, prefixes[i], strlen(prefixes[i])) == 0)
+			return true;
+	return is_listed(name, trackers);
+}
+
 static int read_parameter(const char *text, size_t len, char **at,
 			  struct node_http_request *request, struct node_error *ret_error)
 {
@@ -194,8 +213,7 @@ static int read_parameter(const char *text, size_t len, char **at,
 	bool is_known = decode(text, name_len, PLUS_IS_SPACE, at, &parameter.name) == 0 &&
 			(takes_any || is_listed(parameter.name, request->route->parameters));
 
-	/* Whoever passes a link to a page on may have hung something on it. */
-	if (!is_known && request->route->forms[0] == NODE_HTTP_REQUEST_HTML)
+	if (!is_known && ignores(request->route, parameter.name))
 		return 0;
 	if (parameter.name != NULL && equals == NULL)
 		parameter.value = parameter.name + strlen(parameter.name);
@@ -372,6 +390,11 @@ static const struct {
 	[NODE_HTTP_REQUEST_SUGGESTIONS] = {"application/x-suggestions+json",
 					   "application/x-suggestions+json"},
 	[NODE_HTTP_REQUEST_EVENTS] = {"text/event-stream", "text/event-stream"},
+	[NODE_HTTP_REQUEST_GEOJSON] = {"application/geo+json", "application/geo+json"},
+	[NODE_HTTP_REQUEST_OGC_CATALOG] = {"application/ogc-catalog+json",
+					   "application/ogc-catalog+json"},
+	[NODE_HTTP_REQUEST_OPENAPI] = {NODE_HTTP_REQUEST_OPENAPI_TYPE,
+				       NODE_HTTP_REQUEST_OPENAPI_TYPE},
 };
 
 const char *node_http_request_type(enum node_http_request_form form)

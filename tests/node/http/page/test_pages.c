@@ -228,6 +228,11 @@ static void test_a_page_passes_over_parameters_that_it_does_not_know(void **stat
 	expect_no_text("newsletter");
 	get("/listing/nbs/rice?gclid=abc&%ff=%zz");
 	expect(200, NULL);
+	get("/feed.atom?q=rice&utm_source=a&utm_source=b&fbclid=100%&gclid=1");
+	expect(200, NULL);
+	expect_no_text("utm_source");
+	get("/feed.json?q=rice&contry=KE");
+	expect_problem(400, "\"contry\"");
 	get("/members?utm_medium=email");
 	expect(200, NULL);
 	get("/?q=rice&q=maize");
