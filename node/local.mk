@@ -116,6 +116,9 @@ libnode_a_SOURCES = \
 	%D%/http/oai/oai.c %D%/http/oai/oai.h \
 	%D%/http/oai/record.c %D%/http/oai/record.h \
 	%D%/http/oai/token.c %D%/http/oai/token.h \
+	%D%/http/ogc/items.c \
+	%D%/http/ogc/ogc.c %D%/http/ogc/ogc.h \
+	%D%/http/ogc/search.c %D%/http/ogc/search.h \
 	%D%/http/api/llms.c %D%/http/api/llms.h \
 	%D%/http/api/log.c %D%/http/api/log.h \
 	%D%/http/api/mcp.c %D%/http/api/mcp.h \

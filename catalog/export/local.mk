@@ -24,6 +24,7 @@ libformat_a_SOURCES += \
 	%D%/node.c %D%/node.h \
 	%D%/ntriples.c %D%/ntriples.h \
 	%D%/person.c %D%/person.h \
+	%D%/ogc_record.c %D%/ogc_record.h \
 	%D%/rdfxml.c %D%/rdfxml.h \
 	%D%/described.c %D%/described.h \
 	%D%/schema_org.c %D%/schema_org.h \

@@ -82,6 +82,7 @@ CLI_TESTS = \
 	%D%/test_mounted_keys.sh \
 	%D%/test_motions.sh \
 	%D%/test_nodes.sh \
+	%D%/test_ogc.sh \
 	%D%/test_opensearch.sh \
 	%D%/test_opensearch_faults.sh \
 	%D%/test_prefix.sh \
@@ -131,7 +132,7 @@ check_PROGRAMS += %D%/later
 check_PROGRAMS += %D%/route_table
 %C%_route_table_SOURCES = %D%/route_table.c
 %C%_route_table_LDADD = $(NODE)
-EXTRA_DIST += %D%/interfaces.py %D%/route_walk.py %D%/prefix_walk.py %D%/hosting.py %D%/slow_uploads.py %D%/signing.py
+EXTRA_DIST += %D%/interfaces.py %D%/ogc.py %D%/route_walk.py %D%/prefix_walk.py %D%/hosting.py %D%/slow_uploads.py %D%/signing.py
 # What test_bad_disk.sh preloads.
 check_PROGRAMS += %D%/bad_disk.so
 %C%_bad_disk_so_SOURCES = tests/catalog/bad_disk.c

@@ -52,6 +52,12 @@ first=$(tag)
 gets 200 PUT /rice -d "$listing"
 is '.outcome == "unchanged"'
 [ "$(tag)" = "$first" ] || fail "another version of the same"
+chunked='Transfer-Encoding: chunked'
+gets 200 PUT /rice -H "$chunked" -d "$listing"
+is '.outcome == "unchanged"'
+printf '%1048577s' "$listing" >padded
+gets 413 PUT /rice -H "$chunked" --data-binary @padded
+is '.detail | contains("1 MiB")'
 gets 200 GET /rice
 jq -e --argjson put "$listing" '. == $put' answer >/dev/null || fail "not as it was put: $(cat answer)"
 [ "$(tag)" = "$first" ] || fail "another ETag: $(cat headers)"

@@ -14,6 +14,7 @@ static const struct {
 	{"/catalog.jsonld", "DCAT-AP", "the whole catalogue as paginated linked data"},
 	{"/data.json", "DCAT-US", "the whole catalogue in one file"},
 	{"/oai?verb=Identify", "OAI-PMH", "metadata harvesting"},
+	{"/ogc", "OGC API - Records", "search by words, bounding box and period, as GeoJSON"},
 	{"/sitemap.xml", "Sitemap", "links to all dataset pages"},
 };
 

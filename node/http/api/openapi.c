@@ -81,8 +81,35 @@ static const struct parameter {
 	{"reason", "Reason for the withdrawal, which is shown publicly.", NULL},
 	{"absent", "Request a proof that the listing does not exist.", "1"},
 	{"newest", "Return the largest known checkpoint, even if this node lacks its entries.", "1"},
+	{"modified_since", "Only listings that arrived at this node since this date or time.", NULL},
+	{"page", "Page number. There is only one page.", ""},
+	{"v", "Version of the file, for caches.", NULL},
 };
 #define PARAMETERS (sizeof parameters / sizeof *parameters)
+
+/* Parameters that a standard defines for the paths that start with a prefix. */
+static const struct {
+	const char *prefix;
+	struct parameter parameter;
+	bool is_list; /* separated by commas */
+} local_parameters[] = {
+	{"/unapi", {"id", "The listing, as MEMBER/ID.", NULL}, false},
+	{"/unapi", {"format", "Citation format. Omit it to list the formats.", NULL}, false},
+	{"/ogc", {"f", "Response format.", "json"}, false},
+	{"/ogc", {"q", "Search queries, of which a record must match at least one.", NULL}, true},
+	{"/ogc",
+	 {"bbox", "West, south, east and north in degrees. Excludes records without a box.", NULL},
+	 true},
+	{"/ogc",
+	 {"datetime", "Date, time or interval START/END. Use \"..\" for an open end.", NULL},
+	 false},
+	{"/ogc", {"type", "Record types. Every record has the type dataset.", NULL}, true},
+	{"/ogc", {"ids", "Record ids (UUIDs).", NULL}, true},
+	{"/ogc", {"externalIds", "Identifiers assigned by the publishers.", NULL}, true},
+	{"/ogc", {"limit", "Maximum number of records (default 10, reduced to 1,000).", ""}, false},
+	{"/ogc", {"offset", "Number of records to skip.", ""}, false},
+	{"/ogc", {"cursor", "Position, from the next link of the previous page.", NULL}, false},
+};
 
 /* --- schemas ---------------------------------------------------------------------------------- */
 
@@ -273,6 +300,44 @@ static int append_path_parameter(struct catalog_value *list, const char *name, s
 	return catalog_map_append(&one, list);
 }
 
+/* A parameter in the query string; the schema is taken. */
+static struct catalog_value *query_parameter(const struct parameter *parameter,
+					     struct catalog_value *schema)
+{
+	struct catalog_value *one = catalog_map_of("schema", schema);
+
+	catalog_map_text(&one, "name", parameter->name);
+	catalog_map_text(&one, "in", "query");
+	catalog_map_text(&one, "description", parameter->text);
+	return one;
+}
+
+/* The definition of a parameter at a path, or a reference to the common one. */
+static struct catalog_value *parameter_at(const char *path, const char *name)
+{
+	static const struct parameter any = {"parameters", "As the standard defines them.", NULL};
+	char reference[64];
+
+	if (strcmp(name, NODE_HTTP_ROUTE_ANY) == 0)
+		return query_parameter(&any, schema_of("map"));
+	for (size_t i = 0; i < sizeof local_parameters / sizeof *local_parameters; i++) {
+		const struct parameter *local = &local_parameters[i].parameter;
+		const char *prefix = local_parameters[i].prefix;
+		struct catalog_value *one;
+
+		if (strncmp(path, prefix, strlen(prefix)) != 0 || strcmp(local->name, name) != 0)
+			continue;
+		if (!local_parameters[i].is_list)
+			return query_parameter(local, parameter_schema(local->choices));
+		one = query_parameter(local,
+				      schema_of(strcmp(name, "bbox") == 0 ? "[number]" : "[text]"));
+		catalog_map_bool(&one, "explode", false);
+		return one;
+	}
+	(void)snprintf(reference, sizeof reference, "#/components/parameters/%s", name);
+	return pair("$ref", reference);
+}
+
 /* Those in the path, and references to those after it. */
 static struct catalog_value *route_parameters(const char *path, const char *names)
 {
@@ -283,11 +348,10 @@ static struct catalog_value *route_parameters(const char *path, const char *name
 		r = append_path_parameter(list, at + 1, strcspn(at + 1, "}"));
 	while (r == 0 && *names != '\0') {
 		size_t len = strcspn(names, " ");
-		char reference[64];
+		char name[32];
 
-		(void)snprintf(reference, sizeof reference, "#/components/parameters/%.*s",
-			       (int)len, names);
-		r = catalog_value_append(list, pair("$ref", reference));
+		(void)snprintf(name, sizeof name, "%.*s", (int)len, names);
+		r = catalog_value_append(list, parameter_at(path, name));
 		names += len + (names[len] == ' ');
 	}
 	if (r == 0)
@@ -380,7 +444,7 @@ static struct catalog_value *operation(const struct node_http_route *route)
 		catalog_map_value(&responses, "201", answers(route));
 	catalog_map_value(&responses, "default", problem());
 	fields = catalog_map_new();
-	catalog_map_text(&fields, "operationId", route->name);
+	catalog_map_optional(&fields, "operationId", route->name);
 	catalog_map_text(&fields, "summary", route->summary);
 	catalog_map_value(&fields, "parameters", route_parameters(route->path, route->parameters));
 	if (route->method != NULL && route->screen == NULL)
@@ -393,6 +457,20 @@ static struct catalog_value *operation(const struct node_http_route *route)
 	return closed(&fields);
 }
 
+/* A read that has its parameters in the body. */
+static struct catalog_value *posted(const struct node_http_route *route)
+{
+	struct catalog_value *fields = operation(route), *content = catalog_map_new();
+
+	if (route->forms[0] == NODE_HTTP_REQUEST_JSON)
+		catalog_map_value(&content, "application/json", media(schema_of("map")));
+	if (route->parameters[0] != '\0')
+		catalog_map_value(&content, "application/x-www-form-urlencoded",
+				  media(schema_of("map")));
+	catalog_map_value(&fields, "requestBody", catalog_map_of("content", content));
+	return fields;
+}
+
 /* All that can be done at a path: read (NULL: nothing can), and what writes there. */
 static struct catalog_value *item(const struct node_http_routes *routes, const char *path,
 				  const struct node_http_route *read)
@@ -400,8 +478,10 @@ static struct catalog_value *item(const struct node_http_routes *routes, const c
 	struct catalog_value *fields;
 
 	fields = catalog_map_new();
-	if (read != NULL)
+	if (read != NULL && (!read->takes_post || read->parameters[0] != '\0'))
 		catalog_map_value(&fields, "get", operation(read));
+	if (read != NULL && read->takes_post)
+		catalog_map_value(&fields, "post", posted(read));
 	for (size_t i = 0; i < routes->write_count; i++) {
 		const struct node_http_route *route = &routes->writes[i];
 		char method[8] = "";
@@ -424,7 +504,7 @@ static struct catalog_value *all_paths(const struct node_http_routes *routes)
 		catalog_map_value(&paths, routes->writes[i].path,
 				  item(routes, routes->writes[i].path, NULL));
 	for (size_t i = 0; i < routes->read_count; i++)
-		if (routes->reads[i].name != NULL)
+		if (routes->reads[i].summary != NULL)
 			catalog_map_value(&paths, routes->reads[i].path,
 					  item(routes, routes->reads[i].path, &routes->reads[i]));
 	return closed(&paths);
@@ -493,5 +573,34 @@ int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
 	catalog_map_value(&document, "security", catalog_value_new_list()); /* what reads is free */
 	catalog_map_value(&document, "paths", all_paths(routes));
 	catalog_map_value(&document, "components", closed(&components));
+	return catalog_map_close(&document, ret_document);
+}
+
+int node_openapi_make_part(const struct node_http_routes *routes, const char *base,
+			   const char *folder, struct catalog_value **ret_document)
+{
+	struct catalog_value *info = catalog_map_new(), *paths = catalog_map_new(), *document;
+	struct catalog_value *error = schema_of("{type:text,title:text,status:int,detail:text}");
+	struct catalog_buffer url = {0};
+	size_t len = strlen(folder);
+
+	for (size_t i = 0; i < routes->read_count; i++) {
+		const struct node_http_route *route = &routes->reads[i];
+
+		if (strncmp(route->path, folder, len) == 0 && route->path[len] == '/')
+			catalog_map_value(&paths, route->path + len, item(routes, route->path, route));
+	}
+	catalog_map_text(&info, "title", "fedcat");
+	catalog_map_text(&info, "version", PACKAGE_VERSION);
+	document = catalog_map_of("info", info);
+	catalog_map_text(&document, "openapi", "3.0.3");
+	catalog_map_value(&document, "paths", paths);
+	catalog_map_value(&document, "components",
+			  catalog_map_of("schemas", catalog_map_of("problem", error)));
+	if (catalog_buffer_print(&url, "%s%s%c", base, folder, '\0') == 0)
+		catalog_map_value(&document, "servers", list_of(pair("url", (const char *)url.bytes)));
+	else
+		catalog_map_drop(&document);
+	catalog_buffer_close(&url);
 	return catalog_map_close(&document, ret_document);
 }

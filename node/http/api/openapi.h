@@ -13,4 +13,9 @@
 int node_openapi_make(const struct node_http_routes *routes, const char *prefix,
 		      struct catalog_value **ret_document);
 
+/* The same in OpenAPI 3.0, for the reads below a folder ("/ogc") of the server at base.  They must
+ * have only local parameters, and no field that can be null. */
+int node_openapi_make_part(const struct node_http_routes *routes, const char *base,
+			   const char *folder, struct catalog_value **ret_document);
+
 #endif

@@ -217,11 +217,16 @@ static void test_answers_hold_the_fields_that_are_told(void **state)
 /* --- paths and parameters ------------------------------------------------------------------ */
 
 /* A target for a template: "/api/v1/listings/{member}/{id}" of rice. */
-#define FILLED 6
+#define FILLED 11
 static void fill(const char *template, char *target, size_t room)
 {
 	static const char *const names[][2] = {{"{member}", "nbs"},
 					       {"{id}", "rice"},
+					       {"{collection}", "nbs"},
+					       {"{record}", "nbs_rice"},
+					       {"{package}", "nbs_rice"},
+					       {"{group}", "agri"},
+					       {"{tag}", "rice"},
 					       {"{number}", "1"},
 					       {"{action}", "site_read"},
 					       {"{name}", "nbs_rice"},
@@ -258,10 +263,15 @@ static void test_each_path_takes_the_parameters_that_are_told(void **state)
 			catalog_value_get(catalog_value_at(paths, i, &path), "get");
 		const struct catalog_value *told = catalog_value_get(operation, "parameters");
 		char target[200], with[300], reference[80];
+		const struct node_http_route *route;
 
 		if (operation == NULL)
 			continue; /* it is only written to */
 		fill(path, target, sizeof target);
+		route = node_http_request_route(&node_routes, target);
+		if (route->forms[0] == NODE_HTTP_REQUEST_HTML ||
+		    strcmp(route->parameters, NODE_HTTP_ROUTE_ANY) == 0)
+			continue; /* it refuses no parameter */
 		get(target);
 		if (strstr(f.body, "path not found") != NULL)
 			fail_msg("%s does not answer", path);
@@ -274,8 +284,12 @@ static void test_each_path_takes_the_parameters_that_are_told(void **state)
 			for (size_t p = 0; p < catalog_value_count(told); p++) {
 				const char *to = catalog_value_text(
 					catalog_value_get(catalog_value_at(told, p, NULL), "$ref"));
+				const char *own = catalog_value_text(
+					catalog_value_get(catalog_value_at(told, p, NULL), "name"));
 
-				takes = takes || (to != NULL && strcmp(to, reference) == 0);
+				takes = takes || (to != NULL && strcmp(to, reference) == 0) ||
+					(own != NULL && strcmp(own, name) == 0 &&
+					 strstr(path, name) == NULL);
 			}
 			(void)snprintf(with, sizeof with, "%s?%s=", target, name);
 			get(with);
@@ -283,6 +297,33 @@ static void test_each_path_takes_the_parameters_that_are_told(void **state)
 				fail_msg("%s: is told to %s: %.200s", with,
 					 takes ? "be taken" : "be refused", f.body);
 		}
+	}
+	catalog_value_free(document);
+}
+
+static void test_every_route_but_the_pages_is_described(void **state)
+{
+	struct catalog_value *document = describe();
+	const struct catalog_value *paths = at(document, "paths");
+
+	(void)state;
+	for (size_t i = 0; i < node_routes.read_count; i++) {
+		const struct node_http_route *route = &node_routes.reads[i];
+		const struct catalog_value *item = catalog_value_get(paths, route->path);
+		bool is_page = route->forms[0] == NODE_HTTP_REQUEST_HTML &&
+			       route->forms[1] == NODE_HTTP_REQUEST_NO_FORM;
+
+		if (is_page != (item == NULL))
+			fail_msg("%s: a route needs a summary unless it is a page", route->path);
+		if (!is_page)
+			(void)at(item, route->takes_post ? "post" : "get");
+	}
+	for (size_t i = 0; i < node_routes.write_count; i++) {
+		const char *method = node_routes.writes[i].method;
+
+		(void)at(at(paths, node_routes.writes[i].path), strcmp(method, "PUT") == 0    ? "put"
+								: strcmp(method, "POST") == 0 ? "post"
+											      : "delete");
 	}
 	catalog_value_free(document);
 }
@@ -401,6 +442,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_answers_hold_the_fields_that_are_told),
 		cmocka_unit_test(test_each_path_takes_the_parameters_that_are_told),
+		cmocka_unit_test(test_every_route_but_the_pages_is_described),
 		cmocka_unit_test(test_every_reference_leads_somewhere),
 		cmocka_unit_test(test_each_path_takes_get_and_head_alone),
 		cmocka_unit_test(test_the_manual_lists_each_path),
