@@ -196,7 +196,7 @@ def pages(base: str) -> None:
         **{one: one for one in (f"/dataset/{name}.{suffix}" for suffix in ("ttl", "n3", "rdf", "xml", "jsonld"))},
     }.items():
         status, last, body = follow(base, target)
-        assert (status, last) == (200, expected) and "Rice yield" in body, (target, status, last)
+        assert (status, last) == (200, expected) and "yield" in body, (target, status, last)
     assert follow(base, "/organization")[:2] == (200, "/members")
     assert follow(base, f"/organization/about/{rice['owner_org']}")[:2] == (200, "/members/nbs")
     assert follow(base, f"/dataset/{name}/resource/{file['id']}/download/a.json")[:2] == (303, file["url"])

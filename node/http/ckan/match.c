@@ -450,7 +450,7 @@ static bool is_constant(const struct node_ckan_query_node *node, bool *ret_is_tr
 	return false;
 }
 
-/* A field whose words are in the index.  There, "author" is only the publisher. */
+/* A field whose words are in the index.  The author is a creator or the publisher. */
 static int find_text(const struct node_ckan_match *match, const struct node_ckan_query_node *node,
 		     const char *index_field, uint64_t *found, struct node_error *error)
 {
@@ -463,7 +463,7 @@ static int find_text(const struct node_ckan_match *match, const struct node_ckan
 				      node->field[0] != '\0' ? node->field : "text");
 	if (node->kind != NODE_CKAN_QUERY_ANY) {
 		r = find_words(match, node, index_field, found, error);
-		return r == 0 && is_author ? scan(match, node, found, error) : r;
+		return r == 0 && is_author ? find_words(match, node, "creator:", found, error) : r;
 	}
 	if (is_author || strcmp(node->field, "notes") == 0)
 		return scan(match, node, found, error);

@@ -225,6 +225,10 @@ static int translate(const struct node_http_request_parameter *given, struct sea
 				      "the filter \"%.60s\" is not supported; use q, tags, groups, "
 				      "organization, res_format, license_id or ext_bbox",
 				      given->name);
+	if (strcmp(given->name, "license_id") == 0 && strcmp(value, "notspecified") == 0)
+		return node_error_set(error, -EINVAL,
+				      "license_id: \"notspecified\" is not supported on this page; "
+				      "use package_search");
 	if (strcmp(given->name, "page") == 0) {
 		unsigned long page = strtoul(value, NULL, 10);
 
