@@ -237,6 +237,8 @@ def check_hidden(node: Node, before: dict[Request, Response], reason: str, is_wh
         is_direct = is_named or "/tile/entries/" in asked or response.status != 200
         if "resource_show" in asked:  # 451 would confirm a guess of the file's URL
             assert response.status == 404 and response.has("/hidden"), response
+        elif "tag_show" in asked:  # likewise of a keyword
+            assert response.status == (404 if is_whole else 200), response
         elif is_direct and request.route != "/oai":
             is_refused = response.has('"iserror":true') if is_tool else response.status == 451
             if not is_refused or not (response.has(reason) or response.has(reason.replace("-", " "))):
