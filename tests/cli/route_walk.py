@@ -29,17 +29,19 @@ CURRENT, WITHDRAWN = "case-17", "case-18"
 # No value contains the marker, because responses repeat their request.
 PLACEHOLDERS = {"member": ["nbs"], "id": [CURRENT, WITHDRAWN, "open-1"], "number": ["1"], "name": ["nbs_case-17"],
                 "package": ["nbs_case-17"], "group": ["agri"], "tag": ["glacier"]}
+PLACEHOLDERS |= {"collection": ["_all", "nbs"], "record": ["nbs_case-17"]}  # a record also answers to its slug
 PARAMETERS = {
     "q": ["glacier", "zorb", "zorb*", "zorblaty", "glacier zor"],
     "member": ["nbs"], "lang": ["fr"], "country": ["KE"], "facets": ["all"], "sort": ["modified", "entry"],
     "explain": ["yes"], "like": ["all"], "since": ["2000-01-01"], "modified_since": ["2000-01-01"],
     "limit": ["20"], "absent": ["1"], "page": ["1"], "usage": ["research"], "translate": ["yes"],
     "id": [f"nbs/{CURRENT}"], "format": ["ris", "bibtex"], "newest": ["1"], "copies": ["yes"],
-    "literal": ["yes"], "partial": ["yes"],
+    "literal": ["yes"], "partial": ["yes"], "ids": ["nbs_case-17"], "type": ["dataset"],
 }
 # These only narrow, page or format a response that the walk also requests without them.
 NARROWING = set("""access after bbox bom box cursor doi east frequency from keyword language licence may north offset
     others publisher purpose region sector south theme time to use v values west where year""".split())
+NARROWING |= {"datetime", "externalIds", "f"}
 # Harvesters need the id of a hidden listing to delete their copy.
 REPORTS_DELETIONS = ("/oai", "/api/v1/changes.ndjson")
 
@@ -234,6 +236,7 @@ def check_hidden(node: Node, before: dict[Request, Response], reason: str, is_wh
             continue
         is_tool = request.route == "/mcp"
         is_named = "case-1" in asked and ("{action}" not in request.route or "/package_show" in asked)
+        is_named = is_named and "?ids=" not in asked  # a filter omits a hidden record
         is_direct = is_named or "/tile/entries/" in asked or response.status != 200
         if "resource_show" in asked:  # 451 would confirm a guess of the file's URL
             assert response.status == 404 and response.has("/hidden"), response
@@ -292,7 +295,8 @@ def main(table: str, address: str, directory: str, srcdir: str) -> None:
     print(f"{len(requests)} requests on {len({request.route for request in requests})} routes; "
           f"the marker is in {len(shown)} responses of {len(routes)} routes")
     needed = {"/", "/mcp", "/oai", "/log/{member}/{path}", "/api/v1/listings/{member}/{id}/receipt",
-              "/api/3/action/{action}", "/api/action/{action}", "/suggest.json", "/feed.atom"}
+              "/api/3/action/{action}", "/api/action/{action}", "/suggest.json", "/feed.atom",
+              "/ogc/collections/{collection}/items", "/ogc/collections/{collection}/items/{record}"}
     assert len(routes) >= 40 and needed <= routes, f"the walk misses the marker on {needed - routes}"
     assert before[Request("/api/v1/listings/{member}/{id}/history", f"/api/v1/listings/nbs/{CURRENT}/history",
                           "application/json")].has("zorblatt old")
