@@ -585,7 +585,7 @@ static const struct node_http_route reads[] = {
 	{.path = "/ogc/collections/{collection}/items/{record}",
 	 .forms = {NODE_HTTP_REQUEST_GEOJSON},
 	 .parameters = "f",
-	 .answer = node_ogc_item,
+	 .answer = node_ogc_items_one,
 	 .summary = "Get a record by its UUID",
 	 .shape = "map"},
 

@@ -85,8 +85,8 @@ static int make_record(struct page *page, uint32_t log, uint64_t index,
 	return r;
 }
 
-int node_ogc_item(struct node_http_context *context, struct node_http_reply *reply,
-		  struct node_error *ret_error)
+int node_ogc_items_one(struct node_http_context *context, struct node_http_reply *reply,
+		       struct node_error *ret_error)
 {
 	struct page page = {.context = context};
 	struct catalog_value *record = NULL;

@@ -13,7 +13,7 @@
 
 /* Handlers for the route table. */
 node_http_route_answer node_ogc_landing, node_ogc_conformance, node_ogc_description,
-	node_ogc_collections, node_ogc_collection, node_ogc_items, node_ogc_item;
+	node_ogc_collections, node_ogc_collection, node_ogc_items, node_ogc_items_one;
 
 /* Check the parameter f, and find the member whose collection the path names: NULL for all
  * listings, or if the path names no collection.  Returns 0, or -EINVAL or -ENOENT with a message.
