@@ -38,6 +38,7 @@ struct json_look {
 	char path[64]; /* of the array of records */
 	bool is_in_array;
 	bool has_inline_context;
+	bool is_over_limit, has_dcat_iri; /* of records that could not be looked at */
 	const struct catalog_reader_recognise_unsupported *stranger; /* what the first record is of */
 };
 
@@ -71,10 +72,11 @@ static int each_record(void *arg, const struct catalog_reader_json_item *item)
 {
 	struct json_look *look = arg;
 	struct catalog_value *record = NULL;
-	int r = item->is_too_big ? -EBADMSG : catalog_reader_repair_read(item->text, &record, NULL);
+	int r = item->is_too_big ? -E2BIG : catalog_reader_repair_read(item->text, &record, NULL);
 
 	if (r == -ENOMEM)
 		return r;
+	look->is_over_limit |= r == -E2BIG;
 	/* A bad record says nothing, nor one without names; the next one may. */
 	if (r == 0 && catalog_value_type(record) == CATALOG_VALUE_MAP)
 		look->format = catalog_reader_recognise_find(record, look->path,
@@ -99,6 +101,16 @@ static int each_member(void *arg, const char *key, const struct catalog_reader_j
 	return 0;
 }
 
+/* Expanded JSON-LD may be an array of one catalogue, of any size. */
+static int each_overflow(void *arg, struct catalog_span text)
+{
+	static const char key[] = "\"http://www.w3.org/ns/dcat#dataset\"";
+	struct json_look *look = arg;
+
+	look->has_dcat_iri |= memmem(text.bytes, text.len, key, sizeof key - 1) != NULL;
+	return 0;
+}
+
 static int each_array(void *arg, const char *path)
 {
 	struct json_look *look = arg;
@@ -116,6 +128,7 @@ static int look_at_json(struct catalog_reader_source *source,
 	const struct catalog_reader_json_found found = {.record = each_record,
 							.member = each_member,
 							.array = each_array,
+							.overflow = each_overflow,
 							.arg = &look,
 							.has_parts = true};
 	int r = catalog_reader_json_scan(source, &found, ret_error);
@@ -129,6 +142,14 @@ static int look_at_json(struct catalog_reader_source *source,
 	}
 	if (look.format == CATALOG_READER_AUTO && strcmp(look.path, "features") == 0)
 		return unknown(ret_error, "the GeoJSON file has no features");
+	if (look.format == CATALOG_READER_AUTO && look.has_dcat_iri)
+		look.format = CATALOG_READER_JSONLD;
+	if (look.format == CATALOG_READER_AUTO && look.is_over_limit && !look.is_in_array) {
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "no list of datasets was found, and the document is too large or nested "
+			 "too deeply for one record (limit 8 MiB and 24 levels)");
+		return -EBADMSG;
+	}
 	/* A catalogue without datasets is one, too. */
 	if (look.format == CATALOG_READER_AUTO && look.is_in_array)
 		look.format = catalog_reader_recognise_of_path(look.path);

@@ -91,6 +91,11 @@ static void read_script(struct reading *reading)
 	int r;
 
 	reading->is_open = false;
+	if (reading->is_too_long)
+		stop(reading, catalog_reader_sink_reject(
+				      reading->sink, &(struct catalog_reader_place){0},
+				      "a JSON-LD script that is too large",
+				      "a script of at most 8 MiB; save it as a separate file"));
 	if (reading->is_too_long || reading->text.len == 0)
 		return;
 	r = catalog_reader_source_of_bytes(catalog_buffer_span(&reading->text), &source);

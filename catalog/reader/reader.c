@@ -350,6 +350,10 @@ static int read_source(struct catalog_reader_source *source,
 			 "too many records (limit %u); split the file",
 			 CATALOG_READER_SINK_RECORDS_MAX);
 		r = -EBADMSG;
+	} else if (r == -E2BIG && settled.format == CATALOG_READER_HTML) {
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "a table is too large (limit 1 GiB and 1,048,576 merged ranges); save it "
+			 "as CSV");
 	}
 	catalog_reader_sink_close(&sink);
 	catalog_value_free(keys.reported);

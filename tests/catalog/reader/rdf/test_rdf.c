@@ -310,6 +310,8 @@ static void test_a_long_text_costs_only_its_dataset(void **state)
 		 "{\"@context\": {\"dcat\": \"http://www.w3.org/ns/dcat#\"}, \"dcat:dataset\": ["
 		 "{\"t:title\": \"",
 		 "\"},\n{\"@id\": \"urn:short\", \"t:title\": \"Short\"}]}]}"},
+		{"[{\"http://www.w3.org/ns/dcat#dataset\": [\n{\"urn:text\": \"",
+		 "\"}, {\"@id\": \"urn:short\", \"http://purl.org/dc/terms/title\": \"Short\"}]}]"},
 		{"# A list\n- title: Long\n  description: ", "\n- title: Short\n  identifier: urn:short\n"},
 	};
 
