@@ -127,7 +127,8 @@ static struct others weigh(const struct catalog_reader_columns *columns)
 			others.physical++;
 		else if (column->header.property != NULL ||
 			 column->release != CATALOG_READER_RELEASE_NONE)
-			others.neutral += !is(column, "contact.email spatial");
+			others.neutral +=
+				!column->header.is_likely && !is(column, "contact.email spatial");
 		else
 			others.unknown += column->has_cells && !column->is_left_out &&
 					  !column->is_mapped &&
