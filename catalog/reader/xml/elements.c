@@ -19,28 +19,15 @@
 
 #include "catalog/format/build/build.h"
 #include "catalog/format/text/text.h"
-#include "catalog/format/text/unwrap.h"
 #include "catalog/reader/core/xml.h"
+#include "catalog/reader/xml/frame.h"
 #include "catalog/reader/xml/prose.h"
 #include "catalog/base/utf8.h"
 
-#define SPACES        " \t\r\n"
-#define ELEMENT_BYTES 64                 /* what an element counts, besides its text */
-#define STRAY         "\xf4\x8f\xbf\xbd" /* U+10FFFD, for private use */
-#define XLINK         "http://www.w3.org/1999/xlink"
+#define SPACES " \t\r\n"
+#define STRAY  "\xf4\x8f\xbf\xbd" /* U+10FFFD, for private use */
 
 enum fault { FAULT_NONE, FAULT_SIZE, FAULT_DEPTH, FAULT_BYTES };
-
-/* An element of the one that comes whole. */
-struct frame {
-	const char *name;
-	struct catalog_value *attributes; /* maps; NULL: none */
-	struct catalog_value *children;
-	struct catalog_value *texts; /* of the children, as in struct catalog_reader_element */
-	size_t text_start;
-	bool has_text;      /* more than white space, beside its children */
-	bool has_structure; /* a child that is more than text */
-};
 
 struct reading {
 	const struct catalog_reader_elements *elements;
@@ -55,13 +42,12 @@ struct reading {
 	const char *const *without;
 	const struct catalog_reader_elements_mixed *mixed;
 	struct catalog_reader_prose prose; /* its elements have no frames */
-	struct frame frames[CATALOG_READER_ELEMENTS_DEPTH_MAX];
+	struct catalog_reader_frame frames[CATALOG_READER_ELEMENTS_DEPTH_MAX];
 	unsigned depth;   /* 0: none comes whole */
 	unsigned skipped; /* elements being passed over, inside one another */
 	bool has_skipped_text;
 	bool has_outer_text[CATALOG_READER_ELEMENTS_DEPTH_MAX + 2]; /* by `outer` */
-	struct catalog_buffer text;
-	struct catalog_buffer piece; /* of it, as a value has it */
+	struct catalog_reader_frame_text text;
 	size_t bytes;
 	enum fault fault;
 
@@ -83,8 +69,6 @@ static struct reading *reading_of(void *parser)
 	return ((xmlParserCtxt *)parser)->_private;
 }
 
-/* --- values ---------------------------------------------------------------------------------- */
-
 static bool is_listed(const char *const *names, const char *name)
 {
 	for (; names != NULL && *names != NULL; names++)
@@ -93,159 +77,12 @@ static bool is_listed(const char *const *names, const char *name)
 	return false;
 }
 
-/* How libxml2 gives an attribute. */
-enum { NAME, PREFIX, SPACE, VALUE, END, PARTS };
-
-/* What an attribute is called in a value; NULL if it says nothing of the content. */
-static const char *key_of(const xmlChar *const *attribute)
-{
-	const char *name = (const char *)attribute[NAME];
-
-	if (attribute[PREFIX] == NULL)
-		return name;
-	if (strcmp((const char *)attribute[PREFIX], "xml") == 0)
-		return strcmp(name, "lang") == 0 ? "@language" : NULL;
-	if (attribute[SPACE] != NULL && strcmp((const char *)attribute[SPACE], XLINK) == 0)
-		return strcmp(name, "href") == 0 ? "@id" : NULL;
-	return NULL;
-}
-
-/* A map of attributes; NULL if none says anything.  Returns 0, -ENOMEM. */
-static int take_attributes(const xmlChar *const *attributes, int count,
-			   struct catalog_value **ret_map, size_t *ret_bytes)
-{
-	struct catalog_value *map = NULL;
-	int r = 0;
-
-	for (int i = 0; i < count && r == 0; i++) {
-		const xmlChar *const *attribute = attributes + (ptrdiff_t)i * PARTS;
-		const char *key = key_of(attribute), *value = (const char *)attribute[VALUE];
-		size_t len = (size_t)(attribute[END] - attribute[VALUE]);
-
-		if (key == NULL || len == 0)
-			continue;
-		if (map == NULL)
-			map = catalog_value_new_map();
-		*ret_bytes += ELEMENT_BYTES + len;
-		r = map == NULL
-			    ? -ENOMEM
-			    : catalog_value_set(map, key, catalog_value_new_string_n(value, len));
-	}
-	if (r != 0) {
-		catalog_value_free(map);
-		return r;
-	}
-	*ret_map = map;
-	return 0;
-}
-
-static bool is_text(const struct catalog_value *value)
-{
-	return catalog_value_type(value) == CATALOG_VALUE_STRING ||
-	       catalog_value_get(value, "@value") != NULL;
-}
-
-/* Move attributes to children; one that is called as a child is said by the child. */
-static int join(struct catalog_value *children, const struct catalog_value *attributes)
-{
-	int r = 0;
-
-	for (size_t i = 0; r == 0 && i < catalog_value_count(attributes); i++) {
-		const char *key;
-		const struct catalog_value *attribute = catalog_value_at(attributes, i, &key);
-
-		if (catalog_value_get(children, key) == NULL)
-			r = catalog_value_set(children, key, catalog_value_clone(attribute));
-	}
-	return r;
-}
-
-/* The text of a frame's element; NULL when out of memory. */
-static struct catalog_value *text_of(struct reading *reading, const struct frame *frame)
-{
-	struct catalog_buffer *piece = &reading->piece;
-
-	piece->len = 0;
-	if (catalog_buffer_append(piece, reading->text.bytes + frame->text_start,
-				  reading->text.len - frame->text_start) != 0)
-		return NULL;
-	return catalog_value_new_string_n(
-		(const char *)piece->bytes,
-		catalog_reader_unwrap_text((char *)piece->bytes, piece->len));
-}
-
-/* What a frame's element is, taken out of it; NULL if it is empty.  Returns 0, -ENOMEM. */
-static int take_value(struct reading *reading, struct frame *frame,
-		      struct catalog_value **ret_value)
-{
-	struct catalog_value **from = &frame->attributes, *text;
-	int r = 0;
-
-	if (frame->has_text && !frame->has_structure) {
-		text = text_of(reading, frame);
-		if (text != NULL && frame->attributes == NULL) {
-			*ret_value = text;
-			return 0;
-		}
-		r = text == NULL ? -ENOMEM : catalog_value_set(frame->attributes, "@value", text);
-	} else if (frame->children != NULL) {
-		r = join(frame->children, frame->attributes);
-		if (r == 0 && frame->has_text && reading->mixed != NULL && reading->depth > 0)
-			r = catalog_value_set(frame->children, "@value", text_of(reading, frame));
-		from = &frame->children;
-	}
-	if (r == 0) {
-		*ret_value = *from;
-		*from = NULL;
-	}
-	return r;
-}
-
-/* Add a child (taken) to a map, which is made when needed.  Returns 0, -ENOMEM. */
-static int add_child(struct catalog_value **map, const char *name, struct catalog_value *child)
-{
-	if (*map == NULL)
-		*map = catalog_value_new_map();
-	if (*map != NULL && child != NULL)
-		return catalog_reader_build_add(*map, name, child);
-	catalog_value_free(child);
-	return -ENOMEM;
-}
-
-/* Move the texts of an element, whose value has been taken, to a map.  Returns 0, -ENOMEM. */
-static int move_texts(struct reading *reading, struct frame *frame,
-		      const struct catalog_value *value, struct catalog_value **map)
-{
-	const char *name = frame->name;
-	struct catalog_value *texts;
-
-	if (value != NULL && frame->has_text && frame->has_structure) {
-		if (add_child(&frame->texts, "@value", text_of(reading, frame)) != 0)
-			return -ENOMEM;
-	} else if (value != NULL && is_text(value)) {
-		const struct catalog_value *text = catalog_value_get(value, "@value");
-
-		return add_child(map, name, catalog_value_clone(text != NULL ? text : value));
-	}
-	texts = frame->texts;
-	frame->texts = NULL;
-	return texts == NULL ? 0 : add_child(map, name, texts);
-}
-
-static void close_frame(struct frame *frame)
-{
-	catalog_value_free(frame->attributes);
-	catalog_value_free(frame->children);
-	catalog_value_free(frame->texts);
-	*frame = (struct frame){0};
-}
-
 /* --- elements that come whole ---------------------------------------------------------------- */
 
 static void close_frames(struct reading *reading)
 {
 	for (unsigned i = 0; i < reading->depth; i++)
-		close_frame(&reading->frames[i]);
+		catalog_reader_frame_close(&reading->frames[i]);
 	reading->skipped += reading->prose.depth;
 	catalog_reader_prose_close(&reading->prose);
 }
@@ -256,7 +93,7 @@ static void refuse(struct reading *reading, enum fault fault)
 	if (reading->fault == FAULT_NONE)
 		reading->fault = fault;
 	close_frames(reading);
-	reading->text.len = 0;
+	reading->text.all.len = 0;
 }
 
 static void count(struct reading *reading, size_t bytes)
@@ -269,9 +106,9 @@ static void count(struct reading *reading, size_t bytes)
 static void begin_inner(struct reading *reading, const char *name, int attribute_count,
 			const xmlChar *const *attributes)
 {
-	struct frame frame = {.name = name, .text_start = reading->text.len};
+	struct catalog_reader_frame frame = {.name = name, .text_start = reading->text.all.len};
 	bool is_deep = reading->depth + reading->prose.depth == CATALOG_READER_ELEMENTS_DEPTH_MAX;
-	size_t bytes = ELEMENT_BYTES;
+	size_t bytes = CATALOG_READER_FRAME_BYTES;
 	int r;
 
 	if (reading->skipped > 0 || reading->fault != FAULT_NONE || is_deep ||
@@ -281,7 +118,7 @@ static void begin_inner(struct reading *reading, const char *name, int attribute
 		reading->skipped++;
 		return;
 	}
-	r = take_attributes(attributes, attribute_count, &frame.attributes, &bytes);
+	r = catalog_reader_frame_attributes(attributes, attribute_count, &frame.attributes, &bytes);
 	if (r == 0 && (reading->prose.depth > 0 || (reading->depth == 2 && reading->mixed != NULL &&
 						    is_listed(reading->mixed->prose, name))))
 		r = catalog_reader_prose_begin(&reading->prose, name, frame.attributes);
@@ -325,7 +162,7 @@ static void tell_whole(struct reading *reading, struct catalog_value *value)
 				     reading->fault == FAULT_NONE ? NULL : &problem);
 	if (r != 0)
 		stop(reading, r);
-	reading->text.len = 0;
+	reading->text.all.len = 0;
 	reading->bytes = 0;
 	reading->fault = FAULT_NONE;
 }
@@ -338,7 +175,7 @@ static void end_skipped(struct reading *reading, const char *name)
 		struct catalog_value **texts = &reading->frames[reading->depth - 1].texts;
 
 		if (catalog_value_get(*texts, name) == NULL &&
-		    add_child(texts, name, catalog_value_new_bool(true)) != 0)
+		    catalog_reader_frame_add_child(texts, name, catalog_value_new_bool(true)) != 0)
 			stop(reading, -ENOMEM);
 	}
 	reading->has_skipped_text = false;
@@ -348,7 +185,7 @@ static void end_skipped(struct reading *reading, const char *name)
 static void end_prose(struct reading *reading, const char *name)
 {
 	struct catalog_reader_prose *prose = &reading->prose;
-	struct frame *parent = &reading->frames[reading->depth - 1];
+	struct catalog_reader_frame *parent = &reading->frames[reading->depth - 1];
 	int r = catalog_reader_prose_end(prose, name);
 
 	for (size_t i = 0;
@@ -358,9 +195,11 @@ static void end_prose(struct reading *reading, const char *name)
 		const char *text = catalog_reader_build_text(one, room);
 
 		parent->has_structure = true;
-		r = add_child(&parent->children, name, catalog_value_clone(one));
+		r = catalog_reader_frame_add_child(&parent->children, name,
+						   catalog_value_clone(one));
 		if (r == 0 && text != NULL)
-			r = add_child(&parent->texts, name, catalog_value_new_string(text));
+			r = catalog_reader_frame_add_child(&parent->texts, name,
+							   catalog_value_new_string(text));
 	}
 	if (prose->depth == 0)
 		catalog_reader_prose_close(prose);
@@ -380,8 +219,8 @@ static bool is_in_markup(const struct reading *reading)
 }
 
 /* Decide whether a child that has ended is a part of its parent's text.  Returns 0, -ENOMEM. */
-static int place_text(struct reading *reading, const struct frame *frame, struct frame *parent,
-		      const struct catalog_value *value)
+static int place_text(struct reading *reading, const struct catalog_reader_frame *frame,
+		      struct catalog_reader_frame *parent, const struct catalog_value *value)
 {
 	const struct catalog_reader_elements_mixed *mixed = reading->mixed;
 	bool is_apart = mixed != NULL && (is_listed(mixed->apart, frame->name) ||
@@ -390,19 +229,19 @@ static int place_text(struct reading *reading, const struct frame *frame, struct
 
 	if (url == NULL && strcmp(frame->name, "ulink") == 0) /* EML */
 		url = catalog_value_text(catalog_value_get(value, "url"));
-	if (is_apart || frame->has_structure || !is_text(value)) {
+	if (is_apart || frame->has_structure || !catalog_reader_frame_is_text(value)) {
 		parent->has_structure = true;
 		if (!is_in_markup(reading))
-			reading->text.len = frame->text_start;
+			reading->text.all.len = frame->text_start;
 	}
 	if (mixed == NULL || is_apart || url == NULL || !parent->has_text)
 		return 0;
-	return catalog_reader_text_address(url, frame->text_start, &reading->text);
+	return catalog_reader_text_address(url, frame->text_start, &reading->text.all);
 }
 
 static void end_inner(struct reading *reading, const char *name)
 {
-	struct frame *frame, *parent;
+	struct catalog_reader_frame *frame, *parent;
 	struct catalog_value *value = NULL, *texts = NULL;
 	bool is_line = false;
 	int r = 0;
@@ -422,17 +261,19 @@ static void end_inner(struct reading *reading, const char *name)
 			parent->has_text || frame->has_text ||
 			(reading->mixed != NULL && reading->depth > 1 && frame->texts != NULL);
 		if (is_line)
-			r = catalog_buffer_append(&reading->text, "\n", 1);
+			r = catalog_buffer_append(&reading->text.all, "\n", 1);
 	} else if (reading->fault == FAULT_NONE) {
-		r = take_value(reading, frame, &value);
+		r = catalog_reader_frame_take_value(
+			&reading->text, frame, reading->mixed != NULL && parent != NULL, &value);
 	}
 	if (r == 0)
-		r = move_texts(reading, frame, value, parent != NULL ? &parent->texts : &texts);
+		r = catalog_reader_frame_move_texts(&reading->text, frame, value,
+						    parent != NULL ? &parent->texts : &texts);
 	if (r == 0 && parent != NULL && value != NULL)
 		r = place_text(reading, frame, parent, value);
-	close_frame(frame);
+	catalog_reader_frame_close(frame);
 	if (r == 0 && parent != NULL && value != NULL) {
-		r = add_child(&parent->children, name, value);
+		r = catalog_reader_frame_add_child(&parent->children, name, value);
 		value = NULL;
 	}
 	if (r != 0)
@@ -471,7 +312,7 @@ static void on_begin(void *parser, const xmlChar *name, const xmlChar *prefix, c
 		begin_inner(reading, element.name, attribute_count, attributes);
 		return;
 	}
-	r = take_attributes(attributes, attribute_count, &map, &bytes);
+	r = catalog_reader_frame_attributes(attributes, attribute_count, &map, &bytes);
 	if (r == 0)
 		r = reading->elements->begin(reading->elements->arg, &element, map, &wish);
 	if (r == 0 && wish.is_whole) {
@@ -480,7 +321,7 @@ static void on_begin(void *parser, const xmlChar *name, const xmlChar *prefix, c
 		reading->without = wish.without;
 		reading->mixed = wish.mixed;
 		reading->frames[reading->depth++] =
-			(struct frame){.name = element.name, .attributes = map};
+			(struct catalog_reader_frame){.name = element.name, .attributes = map};
 		count(reading, bytes);
 		return;
 	}
@@ -540,7 +381,8 @@ static void on_text(void *parser, const xmlChar *bytes, int len)
 	}
 	if (space < (size_t)len && reading->prose.depth == 0)
 		reading->frames[reading->depth - 1].has_text = true;
-	if (catalog_buffer_append(reading->prose.depth > 0 ? &reading->prose.text : &reading->text,
+	if (catalog_buffer_append(reading->prose.depth > 0 ? &reading->prose.text
+							   : &reading->text.all,
 				  text, (size_t)len) != 0)
 		stop(reading, -ENOMEM);
 	else
@@ -719,8 +561,8 @@ int catalog_reader_elements_read(struct catalog_reader_source *source,
 	}
 	catalog_reader_xml_close(&reading->gate);
 	catalog_buffer_close(&reading->clean);
-	catalog_buffer_close(&reading->text);
-	catalog_buffer_close(&reading->piece);
+	catalog_buffer_close(&reading->text.all);
+	catalog_buffer_close(&reading->text.piece);
 	free(reading);
 	return r;
 }

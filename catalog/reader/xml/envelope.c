@@ -10,21 +10,16 @@
 #include <string.h>
 #include <strings.h>
 
-#include "catalog/base/iri.h"
 #include "catalog/base/map.h"
 #include "catalog/format/build/field.h"
 #include "catalog/format/build/tree.h"
 #include "catalog/reader/core/format.h"
 #include "catalog/reader/xml/atom.h"
 #include "catalog/reader/xml/datacite.h"
-#include "catalog/reader/xml/ddi.h"
-#include "catalog/reader/xml/dublin.h"
 #include "catalog/reader/xml/elements.h"
-#include "catalog/reader/xml/eml.h"
 #include "catalog/reader/xml/fgdc.h"
-#include "catalog/reader/xml/iso.h"
 #include "catalog/reader/xml/layers.h"
-#include "catalog/reader/xml/sdmx.h"
+#include "catalog/reader/xml/schema.h"
 #include "catalog/reader/xml/unmapped.h"
 #include "catalog/reader/xml/unsupported.h"
 #include "catalog/format/text/literature.h"
@@ -33,45 +28,6 @@
 #define SPACE_BYTES  200
 #define DISTINFO_MAX 16 /* in one FGDC record; further ones are only reported */
 #define FOUND        1  /* what stops the reading once the root element is known */
-
-struct format {
-	const char *name;  /* of the element */
-	const char *space; /* how its namespace begins; "": the name is enough */
-	void (*build)(const char *language, struct catalog_value *record,
-		      struct catalog_reader_build *build);
-	const char *const *without;
-	const struct catalog_reader_elements_mixed *mixed;
-};
-
-static const struct catalog_reader_elements_mixed plain = {0};
-
-static const struct format formats[] = {
-	{"MD_Metadata", "", catalog_reader_iso_build, NULL, NULL},
-	{"MI_Metadata", "", catalog_reader_iso_build, NULL, NULL},
-	{"CHE_MD_Metadata", "", catalog_reader_iso_build, NULL, NULL}, /* Switzerland's profile */
-	{"codeBook", "", catalog_reader_ddi_build, catalog_reader_ddi_without,
-	 &catalog_reader_ddi_mixed},
-	{"resource", "http://datacite.org/schema/", catalog_reader_datacite_build, NULL, &plain},
-	{"eml", "eml", catalog_reader_eml_build, catalog_reader_eml_without,
-	 &catalog_reader_eml_mixed},
-	{"eml", "https://eml.ecoinformatics.org/", catalog_reader_eml_build,
-	 catalog_reader_eml_without, &catalog_reader_eml_mixed},
-	{"idinfo", "", catalog_reader_fgdc_build, NULL, &plain},
-	{"Dataflow", "http://www.sdmx.org/", catalog_reader_sdmx_build, NULL, NULL},
-	{"Dataflow", "http://www.SDMX.org/", catalog_reader_sdmx_build, NULL, NULL},
-	{"entry", "http://www.w3.org/2005/Atom", catalog_reader_atom_build, NULL, NULL},
-	{"Layer", "http://www.opengis.net/wms", catalog_reader_layers_build,
-	 catalog_reader_layers_without, NULL},
-	{"FeatureType", "http://www.opengis.net/wfs", catalog_reader_layers_build,
-	 catalog_reader_layers_without, NULL},
-	{"dc", "", catalog_reader_dublin_build, NULL, &plain},
-	{"qualifieddc", "", catalog_reader_dublin_build, NULL, &plain}, /* of DSpace */
-	{"Record", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL, &plain},
-	{"SummaryRecord", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL,
-	 &plain},
-	{"BriefRecord", "http://www.opengis.net/cat/csw", catalog_reader_dublin_build, NULL,
-	 &plain},
-};
 
 /* A copy of an element's names. */
 struct named {
@@ -84,10 +40,11 @@ struct reading {
 	struct catalog_reader_sink *sink;
 	struct catalog_reader_error *error;
 	struct named root;
-	unsigned depth;              /* elements that are being looked into */
-	const struct format *format; /* of the record that comes whole; NULL: something else does */
-	bool has_rdf;                /* within an answer: read at the end, as a whole */
-	bool is_answer;              /* it says how many records it holds: it may hold none */
+	unsigned depth; /* elements that are being looked into */
+	const struct catalog_reader_schema
+		*format; /* of the record that comes whole; NULL: something else does */
+	bool has_rdf;    /* within an answer: read at the end, as a whole */
+	bool is_answer;  /* it says how many records it holds: it may hold none */
 	struct catalog_reader_layers layers; /* what a map server says of itself */
 	struct catalog_reader_unmapped unmapped;
 
@@ -97,11 +54,11 @@ struct reading {
 		uint64_t line, count; /* where it is, and how many records were before it */
 	} csw;
 
-	struct {                                 /* an FGDC record, whose sections are siblings */
-		const struct format *format;     /* NULL before its idinfo */
-		struct catalog_value *record;    /* idinfo */
-		struct catalog_value *distinfos; /* a list */
-		struct catalog_value *texts;     /* of both, by name */
+	struct { /* an FGDC record, whose sections are siblings */
+		const struct catalog_reader_schema *format; /* NULL before its idinfo */
+		struct catalog_value *record;               /* idinfo */
+		struct catalog_value *distinfos;            /* a list */
+		struct catalog_value *texts;                /* of both, by name */
 		unsigned depth;
 		uint64_t line;
 	} fgdc;
@@ -119,15 +76,6 @@ static void copy_named(const struct catalog_reader_element *element, struct name
 {
 	snprintf(ret_named->name, sizeof ret_named->name, "%s", element->name);
 	snprintf(ret_named->space, sizeof ret_named->space, "%s", element->space);
-}
-
-static const struct format *find_format(const struct catalog_reader_element *element)
-{
-	for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
-		if (strcmp(element->name, formats[i].name) == 0 &&
-		    strncmp(element->space, formats[i].space, strlen(formats[i].space)) == 0)
-			return &formats[i];
-	return NULL;
 }
 
 /* The number that an attribute holds; 0 if it holds none. */
@@ -259,7 +207,7 @@ static int hold_fgdc(struct reading *reading, const struct catalog_reader_elemen
 /* Put the record that is being kept, if there is one and is_wanted is set, and release it. */
 static int end_fgdc(struct reading *reading, bool is_wanted)
 {
-	const struct format *next = reading->format;
+	const struct catalog_reader_schema *next = reading->format;
 	int r = 0;
 
 	if (reading->fgdc.record != NULL && is_wanted) {
@@ -340,24 +288,6 @@ static int take_token(struct reading *reading, const struct catalog_value *token
 	return catalog_reader_sink_total(reading->sink, total > here ? total : here);
 }
 
-static int fail_answer(const struct reading *reading, const struct catalog_value *error)
-{
-	const char *code = catalog_value_text(catalog_value_get(error, "code"));
-	char room[32];
-	const char *text = catalog_reader_build_text(error, room);
-
-	if (code == NULL)
-		code = catalog_value_text(catalog_value_get(error, "exceptionCode"));
-	if (text == NULL)
-		text = catalog_value_text(catalog_value_get(error, "ExceptionText"));
-	snprintf(reading->error->text, sizeof reading->error->text,
-		 "the input is an error response from a server, not a catalogue: %.60s%s%.150s; "
-		 "repeat the request",
-		 code == NULL ? "" : code, code == NULL || text == NULL ? "" : ": ",
-		 text == NULL ? "" : text);
-	return -EBADMSG;
-}
-
 /* The end of a record of OAI-PMH, of which the metadata were told, if they could be. */
 static int end_oai_record(struct reading *reading)
 {
@@ -393,7 +323,7 @@ static int begin_layer(struct reading *reading, const struct catalog_reader_elem
 	struct catalog_reader_layers *layers = &reading->layers;
 	bool is_layer = strcmp(element->name, wms_layer.name) == 0;
 
-	reading->format = is_layer ? find_format(&wms_layer) : NULL;
+	reading->format = is_layer ? catalog_reader_schema_find(&wms_layer) : NULL;
 	ret_wish->is_whole = layers->root != NULL;
 	ret_wish->without = catalog_reader_layers_without;
 	layers->has_inner = layers->root != NULL && (layers->has_inner || is_layer);
@@ -428,7 +358,7 @@ static int end_layer(struct reading *reading)
 
 	reading->layers.root = NULL;
 	if (!reading->layers.has_inner) {
-		reading->format = find_format(&wms_layer);
+		reading->format = catalog_reader_schema_find(&wms_layer);
 		r = put_layers(reading, reading->layers.root_line, root);
 		catalog_reader_unmapped_check(&reading->unmapped, wms_layer.name, root);
 	}
@@ -455,7 +385,7 @@ static int begin(void *arg, const struct catalog_reader_element *element,
 						    .name = reading->root.name};
 	int r = 0;
 
-	reading->format = find_format(element);
+	reading->format = catalog_reader_schema_find(element);
 	if (reading->depth == 0) {
 		copy_named(element, &reading->root);
 		reading->sink->is_repository = is_oai(reading);
@@ -549,7 +479,8 @@ static int whole(void *arg, const struct catalog_reader_element *element,
 		r = take_token(reading, value);
 	} else if (!catalog_reader_layers_take(&reading->layers, element, value, &r) &&
 		   strcmp(element->name, "about") != 0) {
-		r = fail_answer(reading, value);
+		catalog_reader_unsupported_explain_error(value, reading->error);
+		r = -EBADMSG;
 	}
 	catalog_reader_unmapped_check(&reading->unmapped, element->name, element->texts);
 	catalog_value_free(value);
@@ -621,29 +552,6 @@ struct look {
 	enum catalog_reader_format format;
 };
 
-/* RDF/XML begins with rdf:RDF or with a node, whose vocabulary may be anybody's. */
-static bool is_rdf(const struct catalog_reader_element *element, bool has_rdf)
-{
-	const char *prefix, *space;
-
-	if (strcmp(element->name, "RDF") == 0)
-		return true;
-	for (size_t i = 0; catalog_iri_prefix_at(i, &prefix, &space); i++)
-		if (strcmp(element->space, space) == 0)
-			return true;
-	return has_rdf && find_format(element) == NULL && strcmp(element->name, "OAI-PMH") != 0 &&
-	       strncmp(element->name, "GetRecord", 9) != 0;
-}
-
-/* Whether the root element is that of a workbook that is one XML file. */
-static bool is_workbook(const struct catalog_reader_element *element)
-{
-	return (strcmp(element->name, "Workbook") == 0 &&
-		strcmp(element->space, "urn:schemas-microsoft-com:office:spreadsheet") == 0) ||
-	       (strcmp(element->name, "document") == 0 &&
-		strcmp(element->space, "urn:oasis:names:tc:opendocument:xmlns:office:1.0") == 0);
-}
-
 static int begin_root(void *arg, const struct catalog_reader_element *element,
 		      const struct catalog_value *attributes,
 		      struct catalog_reader_elements_wish *ret_wish)
@@ -652,9 +560,7 @@ static int begin_root(void *arg, const struct catalog_reader_element *element,
 
 	(void)attributes;
 	(void)ret_wish;
-	look->format = is_workbook(element)             ? CATALOG_READER_WORKBOOK
-		       : is_rdf(element, look->has_rdf) ? CATALOG_READER_RDFXML
-							: CATALOG_READER_XML;
+	look->format = catalog_reader_schema_of_root(element, look->has_rdf);
 	return FOUND;
 }
 

@@ -8,6 +8,7 @@ libreader_a_SOURCES += \
 	%D%/eml.c %D%/eml.h \
 	%D%/envelope.c %D%/envelope.h \
 	%D%/fgdc.c %D%/fgdc.h \
+	%D%/frame.c %D%/frame.h \
 	%D%/iso.c %D%/iso.h \
 	%D%/iso_extent.c %D%/iso_extent.h \
 	%D%/iso_online.c %D%/iso_online.h \
@@ -15,6 +16,7 @@ libreader_a_SOURCES += \
 	%D%/iso_plain.c %D%/iso_plain.h \
 	%D%/layers.c %D%/layers.h \
 	%D%/prose.c %D%/prose.h \
+	%D%/schema.c %D%/schema.h \
 	%D%/sdmx.c %D%/sdmx.h \
 	%D%/unmapped.c %D%/unmapped.h \
 	%D%/unsupported.c %D%/unsupported.h

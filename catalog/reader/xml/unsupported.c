@@ -3,6 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "catalog/format/build/build.h"
+
 #define ISO     "export ISO 19139 or DCAT"
 #define CSW     "use the GetRecords response instead"
 #define OAI     "use the ListRecords response instead"
@@ -94,4 +96,22 @@ void catalog_reader_unsupported_explain(const struct catalog_reader_element *roo
 		 "ISO 19139, DDI Codebook or DataCite",
 		 root->name, root->space[0] == '\0' ? "" : " in the namespace \"", root->space,
 		 root->space[0] == '\0' ? "" : "\"");
+}
+
+void catalog_reader_unsupported_explain_error(const struct catalog_value *error,
+					      struct catalog_reader_error *ret_error)
+{
+	const char *code = catalog_value_text(catalog_value_get(error, "code"));
+	char room[32];
+	const char *text = catalog_reader_build_text(error, room);
+
+	if (code == NULL)
+		code = catalog_value_text(catalog_value_get(error, "exceptionCode"));
+	if (text == NULL)
+		text = catalog_value_text(catalog_value_get(error, "ExceptionText"));
+	snprintf(ret_error->text, sizeof ret_error->text,
+		 "the input is an error response from a server, not a catalogue: %.60s%s%.150s; "
+		 "repeat the request",
+		 code == NULL ? "" : code, code == NULL || text == NULL ? "" : ": ",
+		 text == NULL ? "" : text);
 }

@@ -18,4 +18,8 @@ bool catalog_reader_unsupported_is(const struct catalog_reader_element *root, co
 void catalog_reader_unsupported_explain(const struct catalog_reader_element *root,
 					struct catalog_reader_error *ret_error);
 
+/* Describe a server's error response, given the value of its error element (or NULL). */
+void catalog_reader_unsupported_explain_error(const struct catalog_value *error,
+					      struct catalog_reader_error *ret_error);
+
 #endif
