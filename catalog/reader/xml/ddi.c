@@ -8,6 +8,7 @@
 #include "catalog/format/build/part.h"
 #include "catalog/format/build/rights.h"
 #include "catalog/format/build/tree.h"
+#include "catalog/reader/xml/parallel.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "catalog/base/url.h"
 
@@ -91,14 +92,18 @@ static void agents(struct catalog_reader_build *build,
 		   const struct catalog_value *value)
 {
 	static const struct catalog_reader_tree_move moves[] = {{"email", "email"}, {"URI", "url"}};
+	bool is_contact = strcmp(target->key, "contact") == 0; /* its name has no translations */
+	size_t count = is_contact ? catalog_reader_build_count(value)
+				  : catalog_reader_parallel_count(value);
 
-	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
+	for (size_t i = 0; i < count && build->error == 0; i++) {
 		struct catalog_value *node = catalog_reader_tree_named(
 			build, catalog_reader_build_at(value, i), moves, COUNT(moves));
 
 		if (node == NULL)
 			return;
-		if (strcmp(target->key, "contact") == 0)
+		catalog_reader_parallel_join(build, value, i, count, node);
+		if (is_contact)
 			catalog_reader_part_contacts(build, target, node);
 		else if (strcmp(target->key, "creator") == 0)
 			catalog_reader_part_agents(build, target, node);
@@ -216,13 +221,18 @@ static void periods(struct catalog_reader_build *build,
 		    const struct catalog_value *value)
 {
 	struct catalog_value *period = NULL;
+	size_t count = catalog_reader_parallel_count(value);
 
 	/* When the data were collected says when they are of, if nothing else does. */
 	if (catalog_value_get(target->into, target->key) != NULL) {
 		catalog_reader_tree_keep(build, target->into, target->from, value);
 		return;
 	}
-	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
+	/* Only the attribute shows that periods in two languages are the same. */
+	for (size_t i = 0; i < count; i++)
+		if (catalog_value_get(catalog_reader_build_at(value, i), "date") == NULL)
+			count = catalog_reader_build_count(value);
+	for (size_t i = 0; i < count && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		const char *event = catalog_value_text(catalog_value_get(one, "event"));
 		bool is_end = event != NULL && strcmp(event, "end") == 0;
@@ -296,13 +306,24 @@ static void coverage(struct catalog_reader_build *build,
 	struct catalog_value *summary = catalog_value_clone(value);
 	struct catalog_value *nations = catalog_reader_tree_take(build, summary, "nation");
 	struct catalog_value *boxes = catalog_reader_tree_take(build, summary, "geoBndBox");
-	size_t nation_count = catalog_reader_build_count(nations);
+	size_t nation_count = catalog_reader_parallel_count(nations);
 	size_t box_count = catalog_reader_build_count(boxes);
 	bool is_one = nation_count == 1 && box_count == 1;
 
 	for (size_t i = 0; i < nation_count && build->error == 0; i++) {
 		struct catalog_value *node = nation_of(build, catalog_reader_build_at(nations, i));
 
+		if (node != NULL && nation_count < catalog_reader_build_count(nations)) {
+			/* Start with the first language, so that its name has a language tag too.
+			 */
+			struct catalog_value *first = catalog_reader_tree_named(
+				build, catalog_reader_build_at(nations, i), NULL, 0);
+
+			catalog_reader_tree_set(build, node, "name",
+						catalog_value_take(first, "name"));
+			catalog_value_free(first);
+			catalog_reader_parallel_join(build, nations, i, nation_count, node);
+		}
 		if (is_one)
 			catalog_reader_tree_set(build, node, "bbox",
 						box_of(build, catalog_reader_build_at(boxes, 0)));

@@ -15,6 +15,7 @@ libreader_a_SOURCES += \
 	%D%/iso_party.c %D%/iso_party.h \
 	%D%/iso_plain.c %D%/iso_plain.h \
 	%D%/layers.c %D%/layers.h \
+	%D%/parallel.c %D%/parallel.h \
 	%D%/prose.c %D%/prose.h \
 	%D%/schema.c %D%/schema.h \
 	%D%/sdmx.c %D%/sdmx.h \
