@@ -5,6 +5,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/format/build/part.h"
+#include "catalog/format/build/person.h"
 #include "catalog/format/build/tree.h"
 
 static const struct {
@@ -71,6 +72,24 @@ static void choose_name(struct catalog_reader_build *build, struct catalog_value
 	catalog_reader_tree_set(build, node, "name", name);
 }
 
+/* Mark a node that will be named by its individualName.  A publisher is named by its organisation,
+ * and some records repeat the organisation as the individual. */
+static void mark_person(struct catalog_reader_build *build, struct catalog_value *node,
+			bool is_publisher)
+{
+	const struct catalog_value *person = catalog_value_get(node, "individualName");
+	const struct catalog_value *body = catalog_value_get(node, "organisationName");
+	struct catalog_value *mark;
+
+	if (person == NULL || (body != NULL && (is_publisher || catalog_value_equal(person, body))))
+		return;
+	mark = catalog_value_new_string(CATALOG_READER_PERSON_VALUE);
+	if (mark == NULL)
+		build->error = -ENOMEM;
+	catalog_reader_tree_keep(build, node, CATALOG_READER_PERSON_KEY, mark);
+	catalog_value_free(mark);
+}
+
 static void remember(struct catalog_reader_build *build, const struct catalog_value *node,
 		     unsigned nearness, struct candidate *candidate)
 {
@@ -131,8 +150,11 @@ static void put_party(struct catalog_reader_build *build, struct catalog_value *
 		put_page(build, catalog_value_get(node, "url"), party);
 	} else if (catalog_value_count(node) > 0 && build->error == 0) {
 		bool is_contact = strcmp(target.key, "contact") == 0;
+		bool is_publisher = strcmp(target.key, "publisher") == 0;
 
-		if (strcmp(target.key, "publisher") == 0)
+		if (!is_contact)
+			mark_person(build, node, is_publisher);
+		if (is_publisher)
 			choose_name(build, node, "organisationName", "individualName", false);
 		else
 			choose_name(build, node, "individualName", "organisationName", is_contact);
