@@ -18,6 +18,7 @@
 #include "catalog/reader/xml/datacite.h"
 #include "catalog/reader/xml/elements.h"
 #include "catalog/reader/xml/fgdc.h"
+#include "catalog/reader/xml/frame.h"
 #include "catalog/reader/xml/layers.h"
 #include "catalog/reader/xml/schema.h"
 #include "catalog/reader/xml/unmapped.h"
@@ -46,6 +47,7 @@ struct reading {
 	bool has_rdf;    /* within an answer: read at the end, as a whole */
 	bool is_answer;  /* it says how many records it holds: it may hold none */
 	struct catalog_reader_layers layers; /* what a map server says of itself */
+	struct catalog_value *layer_texts;   /* of its outermost layer, without attributes */
 	struct catalog_reader_unmapped unmapped;
 
 	struct {                      /* an answer of CSW */
@@ -139,6 +141,7 @@ static int put_layers(struct reading *reading, uint64_t line, const struct catal
 	for (size_t i = 0; r == 0 && i < catalog_value_count(list); i++) {
 		struct catalog_value *one = catalog_value_clone(catalog_value_at(list, i, NULL));
 
+		catalog_reader_unmapped_use(&reading->unmapped, catalog_reader_layers_times(one));
 		r = one == NULL ? -ENOMEM : put_record(reading, line, one);
 	}
 	catalog_value_free(list);
@@ -345,6 +348,10 @@ static int add_to_layer(struct reading *reading, const struct catalog_reader_ele
 		return catalog_reader_sink_reject(reading->sink, &place, problem->found,
 						  problem->expected);
 	r = catalog_reader_layers_add(&reading->layers, element->name, value);
+	if (r == 0 && element->texts != NULL &&
+	    catalog_value_get(reading->layers.root, element->name) != NULL)
+		r = catalog_reader_frame_add_child(&reading->layer_texts, element->name,
+						   catalog_value_clone(element->texts));
 	return r != -E2BIG ? r
 			   : catalog_reader_sink_reject(reading->sink, &place, element->name,
 							"at most 8 MiB of elements in one layer");
@@ -360,7 +367,8 @@ static int end_layer(struct reading *reading)
 	if (!reading->layers.has_inner) {
 		reading->format = catalog_reader_schema_find(&wms_layer);
 		r = put_layers(reading, reading->layers.root_line, root);
-		catalog_reader_unmapped_check(&reading->unmapped, wms_layer.name, root);
+		catalog_reader_unmapped_check(&reading->unmapped, wms_layer.name,
+					      reading->layer_texts);
 	}
 	for (size_t i = 0; reading->layers.has_inner && i < catalog_value_count(root); i++) {
 		struct catalog_reader_element child = {.space = wms_layer.space};
@@ -371,6 +379,8 @@ static int end_layer(struct reading *reading)
 		catalog_reader_unmapped_leave(&reading->unmapped, &child);
 	}
 	catalog_value_free(root);
+	catalog_value_free(reading->layer_texts);
+	reading->layer_texts = NULL;
 	return r;
 }
 
@@ -540,6 +550,7 @@ int catalog_reader_envelope_read(struct catalog_reader_source *source,
 	closed = catalog_reader_unmapped_close(&reading.unmapped, r == 0 ? options->noted : NULL,
 					       options->noted_arg);
 	catalog_value_free(reading.oai.header);
+	catalog_value_free(reading.layer_texts);
 	catalog_reader_layers_close(&reading.layers);
 	return r != 0 ? r : closed;
 }

@@ -240,18 +240,39 @@ static void write_period(const char *text, char ret_period[PERIOD_BYTES])
 	snprintf(ret_period, PERIOD_BYTES, "%s/%s", first, last);
 }
 
+/* The values of a dimension if it is "time", or NULL. */
+static const char *times_of(const struct catalog_value *dimension)
+{
+	return strcasecmp(text_at(dimension, "name", "name"), "time") == 0
+		       ? catalog_value_text(catalog_value_get(dimension, "@value"))
+		       : NULL;
+}
+
+const char *catalog_reader_layers_times(const struct catalog_value *layer)
+{
+	static const char *const keys[] = {"Dimension", "Extent"};
+	const char *times = NULL;
+
+	for (size_t k = 0; k < COUNT(keys); k++) {
+		const struct catalog_value *all = catalog_value_get(layer, keys[k]);
+
+		for (size_t i = 0; times == NULL && i < catalog_reader_build_count(all); i++)
+			times = times_of(catalog_reader_build_at(all, i));
+	}
+	return times;
+}
+
 /* The dimension "time" gives the period.  Other dimensions are parameters of a request. */
 static void dimensions(struct catalog_reader_build *build,
 		       const struct catalog_reader_build_target *target,
 		       const struct catalog_value *value)
 {
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
-		const struct catalog_value *one = catalog_reader_build_at(value, i);
-		const char *times = catalog_value_text(catalog_value_get(one, "@value"));
+		const char *times = times_of(catalog_reader_build_at(value, i));
 		struct catalog_value *period;
 		char text[PERIOD_BYTES];
 
-		if (times == NULL || strcasecmp(text_at(one, "name", "name"), "time") != 0)
+		if (times == NULL)
 			continue;
 		write_period(times, text);
 		period = catalog_value_new_string(text);

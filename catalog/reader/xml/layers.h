@@ -51,4 +51,7 @@ void catalog_reader_layers_build(const char *language, struct catalog_value *lay
 /* Elements that say how a layer is drawn or sent, and not what it is; NULL after the last. */
 extern const char *const catalog_reader_layers_without[];
 
+/* The list of times that gives a layer's period, borrowed from the layer; NULL if it has none. */
+const char *catalog_reader_layers_times(const struct catalog_value *layer);
+
 #endif

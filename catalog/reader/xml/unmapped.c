@@ -103,6 +103,12 @@ void catalog_reader_unmapped_add(struct catalog_reader_unmapped *unmapped,
 	add_value(unmapped, build->original);
 }
 
+void catalog_reader_unmapped_use(struct catalog_reader_unmapped *unmapped, const char *text)
+{
+	if (text != NULL)
+		add_hash(unmapped, hash_joined(text));
+}
+
 static int compare(const void *a, const void *b)
 {
 	const uint64_t *x = a, *y = b;

@@ -37,6 +37,9 @@ void catalog_reader_unmapped_leave(struct catalog_reader_unmapped *unmapped,
 void catalog_reader_unmapped_add(struct catalog_reader_unmapped *unmapped,
 				 const struct catalog_reader_build *build);
 
+/* Count the whole text of an element (or NULL) as used, because a listing summarises it. */
+void catalog_reader_unmapped_use(struct catalog_reader_unmapped *unmapped, const char *text);
+
 /* End the current record, whose element has this name and these texts (see struct
  * catalog_reader_element).  A record without listings is not checked. */
 void catalog_reader_unmapped_check(struct catalog_reader_unmapped *unmapped, const char *name,
