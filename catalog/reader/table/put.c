@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/url.h"
 #include "catalog/reader/table/cell/links.h"
 #include "catalog/reader/table/cell/literal.h"
 #include "catalog/reader/table/values.h"
@@ -250,6 +251,17 @@ static bool has_several_links(const char *text, bool are_told)
 	return false;
 }
 
+/* Whether a cell below "Link 2" or the like differs from a valid landing page in an earlier cell.
+ */
+static bool is_further_page(const struct catalog_reader_dataset *dataset,
+			    const struct catalog_reader_column *column, const char *text)
+{
+	const char *first = catalog_value_text(catalog_value_get(dataset->record, "landingPage"));
+
+	return column->header.number > 1 && first != NULL && strstr(first, "://") != NULL &&
+	       catalog_url_check(first) == 0 && strcmp(first, text) != 0;
+}
+
 /* Put the links of a cell.  For a page one is enough: several, or one of which more is said, are
  * those of files; or further pages, where other columns have the files. */
 static void put_links(struct catalog_reader_dataset *dataset,
@@ -269,6 +281,8 @@ static void put_links(struct catalog_reader_dataset *dataset,
 		else if ((has_several || are_told) && !has_files)
 			links.header.property =
 				catalog_reader_property_named("distribution.accessURL");
+		else if (is_further_page(dataset, column, text))
+			links.header.property = catalog_reader_property_named("page");
 	}
 	if (are_told)
 		put_told_links(dataset, &links, text);
