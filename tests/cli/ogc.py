@@ -107,10 +107,10 @@ def check_large(url: str) -> None:
     last = client.collection_items("_all", limit=7, offset=total - 30)
     assert list(follow(last)) == records[-30:]
     boxes = {record["id"]: corners(record) for record in records if record["geometry"] is not None}
-    west, south, east, north = box = [5.5, 47.5, 15.5, 55.5]
+    west, south, east, north = box = [-30, -30, 60, 60]
     expected = {key for key, (w, s, e, n) in boxes.items() if w <= east and e >= west and s <= north and n >= south}
     found = {record["id"] for record in follow(client.collection_items("_all", bbox=box, limit=100))}
-    assert found == expected != set(), (len(found), len(expected))
+    assert found == expected and 0 < len(found) < len(boxes), (len(found), len(expected))
     for record in records[::100]:
         for value in (one["value"] for one in record["properties"].get("externalIds", []) if "," not in one["value"]):
             assert record in client.collection_items("_all", externalIds=value, limit=1000)["features"], value

@@ -27,7 +27,8 @@ if [ ! -d "$shared" ]; then
 	echo "skipped: the shared data"
 	exit 0
 fi
-fedcat publish "$shared"/*/* --dir "$(dir uni)" >out 2>&1 || grep -q rejected out || fail "$(tail out)"
+# The shared data has almost no boxes, so the small catalogue is added.
+fedcat publish "$shared"/*/* listings.jsonl --dir "$(dir uni)" >out 2>&1 || grep -q rejected out || fail "$(tail out)"
 start uni
 is_indexed() { get uni '/api/v1/search?limit=1' | jq -e '.partial | not' >/dev/null; }
 within 300 is_indexed
