@@ -1,7 +1,10 @@
 #include "catalog/format/naming.h"
 
+#include <errno.h>
 #include <string.h>
 
+#include "catalog/base/count.h"
+#include "catalog/base/url.h"
 #include "catalog/format/build/build.h"
 #include "catalog/model/listing.h"
 
@@ -42,6 +45,60 @@ const char *catalog_reader_naming_former(const struct catalog_value *listing)
 	}
 	text = catalog_value_text(catalog_value_get(catalog_value_get(listing, "extra"), "@id"));
 	return name == NULL && text != NULL && catalog_reader_naming_is_root(text) ? text : NULL;
+}
+
+static bool is_made_of(const char *id, const char *name)
+{
+	char made[CATALOG_ID_BYTES_MAX + 1];
+
+	return name != NULL && catalog_id_make(name, made) == 0 && strcmp(made, id) == 0;
+}
+
+static void add_former(struct catalog_reader_naming_former_ids *former, const char *id,
+		       const char *name)
+{
+	char *made = former->ids[former->count];
+
+	former->count += catalog_id_make(name, made) == 0 && strcmp(made, id) != 0;
+}
+
+int catalog_reader_naming_former_ids(const struct catalog_value *listing, const char *id,
+				     struct catalog_reader_naming_former_ids *ret_former)
+{
+	static const char *const paths[] = {"/landingPage", "/distribution/0/accessURL",
+					    "/distribution/0/downloadURL"};
+	const struct catalog_value *original = catalog_value_get(listing, "original");
+	const char *names[CATALOG_READER_NAMING_MAX], *const *links = names + 1;
+	const char *placeholder = catalog_reader_naming_former(listing);
+	bool is_fallback = false;
+
+	ret_former->count = 0;
+	if (placeholder != NULL) {
+		add_former(ret_former, id, placeholder);
+		return 0;
+	}
+	catalog_reader_naming_list(listing, names);
+	for (size_t i = 0; names[0] == NULL && i < COUNT(paths); i++) {
+		const struct catalog_value *was = catalog_value_get(original, paths[i]);
+		const char *text = catalog_reader_build_count(was) == 0
+					   ? NULL
+					   : catalog_value_text(catalog_reader_build_at(was, 0));
+		struct catalog_buffer url = {0};
+		int r = text == NULL ? -ENOENT : catalog_url_repair(text, &url);
+
+		/* A row that shares its best link with others was named by the next cell. */
+		if (r == 0 && is_fallback)
+			add_former(ret_former, id, text);
+		if (r == 0 && (links[i] == NULL || strcmp(links[i], (const char *)url.bytes) != 0))
+			add_former(ret_former, id, (const char *)url.bytes);
+		catalog_buffer_close(&url);
+		if (r == -ENOMEM)
+			return r;
+		if (is_made_of(id, links[i]))
+			break;
+		is_fallback = is_fallback || links[i] != NULL;
+	}
+	return 0;
 }
 
 void catalog_reader_naming_title(const struct catalog_value *listing,

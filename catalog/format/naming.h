@@ -7,7 +7,14 @@
 #include "catalog/base/value.h"
 #include "catalog/model/id.h"
 
-#define CATALOG_READER_NAMING_MAX 5
+#define CATALOG_READER_NAMING_MAX        5
+#define CATALOG_READER_NAMING_FORMER_MAX 6 /* two for each link */
+
+/* The ids that earlier releases may have given a listing, the most likely first. */
+struct catalog_reader_naming_former_ids {
+	char ids[CATALOG_READER_NAMING_FORMER_MAX][CATALOG_ID_BYTES_MAX + 1];
+	size_t count;
+};
 
 /* Its identifier, landing page, first file's addresses and title, the most lasting first; NULL for
  * what it lacks.  They are the listing's. */
@@ -22,6 +29,12 @@ bool catalog_reader_naming_is_root(const char *iri);
  * identifiers: a placeholder, or the IRI of a root.  Borrowed from the listing; NULL if there is
  * none. */
 const char *catalog_reader_naming_former(const struct catalog_value *listing);
+
+/* List the former ids of a listing that now gets id (without a prefix).  They are made of the
+ * source's values in "original": a placeholder, or a link with the text that followed it.  Returns
+ * 0, -ENOMEM. */
+int catalog_reader_naming_former_ids(const struct catalog_value *listing, const char *id,
+				     struct catalog_reader_naming_former_ids *ret_former);
 
 /* A listing's title in the form of an id, for comparisons; "" if it has none. */
 void catalog_reader_naming_title(const struct catalog_value *listing,

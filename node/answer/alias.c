@@ -49,6 +49,17 @@ static bool are_alike(const struct catalog_value *listed, const struct catalog_v
 	return true;
 }
 
+/* Whether a column that is no property of a listing says text. */
+static bool has_beside(const struct catalog_value *listing, const char *text)
+{
+	const struct catalog_value *extra = catalog_value_get(listing, "extra");
+
+	for (size_t i = 0; i < catalog_value_count(extra); i++)
+		if (are_same(catalog_value_text(catalog_value_at(extra, i, NULL)), text))
+			return true;
+	return false;
+}
+
 /* Whether a dataset that was listed without identifier is this one. */
 static bool says_same(const struct catalog_value *listed, const struct catalog_value *listing)
 {
@@ -64,7 +75,7 @@ static bool says_same(const struct catalog_value *listed, const struct catalog_v
 		return are_same(title_of(listed), title_of(listing));
 	return are_same(title_of(listed), title_of(listing)) &&
 	       (are_same(names[1], others[1]) || are_same(names[2], others[2]) ||
-		are_same(names[3], others[3]) ||
+		are_same(names[3], others[3]) || has_beside(listed, others[0]) ||
 		are_same(catalog_listing_text(catalog_value_get(listed, "description"), NULL, NULL),
 			 catalog_listing_text(catalog_value_get(listing, "description"), NULL,
 					      NULL)));
@@ -90,17 +101,6 @@ static bool swap_scheme(const char *url, char ret_url[URL_BYTES])
 	else if (url != NULL && strncmp(url, "http://", 7) == 0)
 		len = snprintf(ret_url, URL_BYTES, "https%s", url + 4);
 	return len > 0 && len < URL_BYTES;
-}
-
-/* Whether a column that is no property of a listing says text. */
-static bool has_beside(const struct catalog_value *listing, const char *text)
-{
-	const struct catalog_value *extra = catalog_value_get(listing, "extra");
-
-	for (size_t i = 0; i < catalog_value_count(extra); i++)
-		if (are_same(catalog_value_text(catalog_value_at(extra, i, NULL)), text))
-			return true;
-	return false;
 }
 
 /* Whether each has the other's identifier in a further column: "ID" and "Code", of which the left
@@ -260,7 +260,15 @@ static const char *link_of(const char *const *names)
 	return names[1] != NULL ? names[1] : names[2] != NULL ? names[2] : names[3];
 }
 
-/* Whether a dataset that is listed under a placeholder is this one.  One with the same title but
+/* Whether a listing's page is the listed one, or was before the text after it was removed. */
+static bool has_page(const struct catalog_value *listing, const char *page, const char *listed_page)
+{
+	return strcmp(listed_page, page) == 0 ||
+	       (strncmp(listed_page, page, strlen(page)) == 0 &&
+		catalog_value_get(catalog_value_get(listing, "original"), "/landingPage") != NULL);
+}
+
+/* Whether a dataset that is listed under a former id is this one.  One with the same title but
  * another page and another description is not. */
 static bool is_same_record(const struct catalog_value *listed, const struct catalog_value *listing)
 {
@@ -273,7 +281,27 @@ static bool is_same_record(const struct catalog_value *listed, const struct cata
 	catalog_reader_naming_list(listing, others);
 	return are_same(title_of(listed), title_of(listing)) &&
 	       (has_same_description || names[1] == NULL || others[1] == NULL ||
-		are_same(names[1], others[1]));
+		has_page(listing, others[1], names[1]));
+}
+
+/* Look for a dataset under the ids that earlier releases may have given it. */
+static int find_former(struct catalog_store *store, uint32_t log, const char *prefix,
+		       const char *id, const struct catalog_value *listing,
+		       char ret_id[CATALOG_ID_BYTES_MAX + 1])
+{
+	struct catalog_reader_naming_former_ids former;
+	const char *names[CATALOG_READER_NAMING_FORMER_MAX];
+	size_t len = strlen(prefix);
+	int r = catalog_reader_naming_former_ids(
+		listing, strncmp(id, prefix, len) == 0 ? id + len : id, &former);
+
+	if (r != 0)
+		return r;
+	if (former.count == 0)
+		return -ENOENT;
+	for (size_t i = 0; i < former.count; i++)
+		names[i] = former.ids[i];
+	return find(store, log, prefix, id, listing, names, former.count, is_same_record, ret_id);
 }
 
 int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefix, const char *id,
@@ -284,7 +312,7 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 	size_t count = catalog_value_count(identifiers);
 	const char *names[NAMES_MAX] = {NULL};
 	char url[URL_BYTES];
-	const char *other = url, *former = catalog_reader_naming_former(listing);
+	const char *other = url;
 	int r = -ENOENT;
 
 	count = count < NAMES_MAX ? count : NAMES_MAX;
@@ -292,8 +320,8 @@ int node_alias_find(struct catalog_store *store, uint32_t log, const char *prefi
 		names[i] = catalog_value_text(catalog_value_at(identifiers, i, NULL));
 	if (count > 1 && iri_of(listing) != NULL)
 		r = find(store, log, prefix, id, listing, names, count, has_same_iri, ret_id);
-	if (r == -ENOENT && former != NULL) {
-		r = find(store, log, prefix, id, listing, &former, 1, is_same_record, ret_id);
+	if (r == -ENOENT) {
+		r = find_former(store, log, prefix, id, listing, ret_id);
 		if (r == 0 && (has_id(*known_as, "as", ret_id) || has_id(items, "id", ret_id)))
 			r = -ENOENT;
 	}

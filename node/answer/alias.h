@@ -14,9 +14,10 @@
 /* The id under which log lists the dataset of listing now, if it does not under id, with prefix
  * before it: one made of
  *   - another of its identifiers, if it is of the same IRI;
- *   - a placeholder that earlier releases took for its identifier, if the title is the same;
+ *   - a placeholder, or a link and the text after it, by which earlier releases named it, if the
+ *     title is the same;
  *   - its link or title, if it had no identifier then, and said the same title and the same
- *     description or link;
+ *     description or link, or had the identifier in a further column;
  *   - its link, which began with "http" and not "https", if the title is the same;
  *   - the address of another of its files, or what another column holds, if somebody has moved the
  *     columns of the table, and title, description, place and period are the same.

@@ -71,6 +71,36 @@ printf 'Title,DOI,Landing page\nA,TBC,https://example.org/\nB,TBC,https://exampl
 publish '.new == 2' page.csv --prefix p-
 lists p- A=A B=B
 
+# keeps FILE PREFIX COUNT: the release publishes the file, and all of its listings keep their ids.
+keeps() {
+	"$old/fedcat" publish "$1" --prefix "$2" --dir "$dir" >/dev/null
+	publish ".new == 0 and .withdrawn == 0 and .changed + .unchanged == $3" "$1" --prefix "$2" --withdraw-missing --yes
+	publish ".unchanged == $3" "$1" --prefix "$2"
+}
+# The release made ids of links with the text after them.
+cat >remarks.csv <<-END
+	Title,Landing page,Download URL,Released
+	A,https://example.org/a (free registration),,yes
+	B,,https://example.org/b/; ask the author,yes
+	C,https://example.org/all,https://example.org/c.csv (large),yes
+	D,https://example.org/all,https://example.org/d.csv,yes
+	E,https://example.org/a (by request),,yes
+END
+keeps remarks.csv r- 5
+publish '.new == 5' remarks.csv --prefix n-
+lists n- A=A E=E https://example.org/b/=B https://example.org/c.csv=C https://example.org/d.csv=D
+sed 's/yes$/no/; /^D/s/no$/yes/' remarks.csv >private.csv
+publish '.withdrawn == 4' private.csv --prefix r- --yes
+cat >fgdc.xml <<-END
+	<metadata><idinfo><citation><citeinfo><title>Bears</title>
+	<onlink>https://example.org/bears and https://example.org/dens</onlink>
+	</citeinfo></citation><descript><abstract>Dens</abstract></descript></idinfo></metadata>
+END
+keeps fgdc.xml f- 1
+# The release did not know this heading of identifiers.
+printf 'รหัส,ชื่อชุดข้อมูล,Publisher\nD01,Rice,Ministry\n2,Rain,Ministry\n' >thai.csv
+keeps thai.csv h- 2
+
 start nbs
 for title in Birds Fish; do
 	crate "$title" >other.json

@@ -237,15 +237,18 @@ static int put(struct catalog_reader_sink *sink, const struct catalog_reader_pla
 	struct catalog_reader_record record = {.repairs = build->repairs};
 	struct catalog_problem problem = {0};
 	char id[CATALOG_ID_BYTES_MAX + 1], left_out[CATALOG_READER_OVERSIZE_NAME_BYTES];
-	char former_id[CATALOG_ID_BYTES_MAX + 1], title[CATALOG_ID_BYTES_MAX + 1];
-	const char *former = build->is_exact ? NULL : catalog_reader_naming_former(build->listing);
+	char title[CATALOG_ID_BYTES_MAX + 1];
+	struct catalog_reader_naming_former_ids former = {0};
 	int r;
 
 	if (catalog_reader_identifier_find(build, identifier, id, &record.has_identifier))
 		record.id = id;
-	if (former != NULL && catalog_id_make(former, former_id) == 0) {
+	if (!build->is_exact && record.id != NULL &&
+	    catalog_reader_naming_former_ids(build->listing, id, &former) != 0)
+		return -ENOMEM;
+	if (former.count > 0) {
 		catalog_reader_naming_title(build->listing, title);
-		record.former_id = former_id;
+		record.former_id = former.ids[0];
 		record.title = title;
 	}
 	record.hidden = catalog_reader_hidden_why(&build->hidden, sink->leave_out, sink->today);

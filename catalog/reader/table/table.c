@@ -128,6 +128,20 @@ static int look_at_links(struct table *table, const struct catalog_value *cells)
 	return r;
 }
 
+/* Name a dataset by a cell's link.  The text after the link stays if only it tells rows apart, or
+ * if it has further links: the listing does not keep such a cell, from which to find a former id.
+ */
+static int name_by_link(struct table *table, const char *text)
+{
+	char room[CATALOG_URL_BYTES_MAX + 1];
+	const char *link = first_link(text, room), *rest = text + strlen(link);
+
+	if (strstr(rest, "://") != NULL || strstr(rest, "www.") != NULL ||
+	    catalog_reader_duplicates_has(&table->shared, link))
+		link = text;
+	return catalog_buffer_append(&table->name, link, strlen(link) + 1);
+}
+
 /* Find the name of the dataset that begins with a row, if its best link is that of others, too:
  * its next one, or its title. */
 static int find_name(struct table *table, const struct catalog_value *cells)
@@ -146,9 +160,7 @@ static int find_name(struct table *table, const struct catalog_value *cells)
 			continue;
 		if (!catalog_reader_duplicates_has(&table->shared,
 						   is_shared ? text : first_link(text, link_room)))
-			return is_shared
-				       ? catalog_buffer_append(&table->name, text, strlen(text) + 1)
-				       : 0;
+			return is_shared ? name_by_link(table, text) : 0;
 		is_shared = true;
 	}
 	text = is_shared ? text_of(table, cells, table->title, room) : NULL;

@@ -181,6 +181,9 @@ static void put_link(struct catalog_reader_build *build, const char *text, size_
 static void put_links(struct catalog_reader_build *build, const char *from,
 		      const struct catalog_value *value, const struct catalog_value *format)
 {
+	const struct catalog_reader_build_target first = {build->listing, "/distribution/0",
+							  "accessURL", from};
+
 	for (size_t i = 0; i < catalog_reader_build_count(value) && build->error == 0; i++) {
 		const struct catalog_value *one = catalog_reader_build_at(value, i);
 		char room[32];
@@ -195,6 +198,9 @@ static void put_links(struct catalog_reader_build *build, const char *from,
 			put_link(build, text, strlen(text), format);
 			continue;
 		}
+		/* Earlier releases made the id of the whole text. */
+		if (catalog_value_get(build->listing, "distribution") == NULL)
+			catalog_reader_build_repaired(build, &first, one);
 		while (*text != '\0' && build->error == 0) {
 			size_t len = strcspn(text, SPACES);
 
