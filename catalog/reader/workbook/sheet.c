@@ -188,6 +188,15 @@ void catalog_reader_sheet_hide_columns(struct catalog_reader_sheet *sheet, uint6
 		sheet->hidden[i] = true;
 }
 
+const char *catalog_reader_sheet_limit(const struct catalog_reader_sheet *sheet)
+{
+	if (sheet->bytes <= sheet->bytes_max &&
+	    sheet->merged_count == CATALOG_READER_SHEET_MERGED_MAX)
+		return "a sheet has more than 1,048,576 merged cells; unmerge them";
+	return "a sheet expands to more than 200 times the size of the file; save the table in a "
+	       "separate workbook or as CSV";
+}
+
 int catalog_reader_sheet_merge(struct catalog_reader_sheet *sheet, uint64_t column,
 			       uint64_t first_row, uint64_t last_row)
 {

@@ -49,6 +49,9 @@ void catalog_reader_sheet_hide_columns(struct catalog_reader_sheet *sheet, uint6
 int catalog_reader_sheet_merge(struct catalog_reader_sheet *sheet, uint64_t column,
 			       uint64_t first_row, uint64_t last_row);
 
+/* The message for the limit that made a function return -E2BIG.  A constant. */
+const char *catalog_reader_sheet_limit(const struct catalog_reader_sheet *sheet);
+
 /* The cell is a link to url. */
 int catalog_reader_sheet_link(struct catalog_reader_sheet *sheet, uint64_t column, uint64_t row,
 			      struct catalog_span url);

@@ -454,8 +454,7 @@ static int read_sheet(struct opened *opened, size_t i, bool is_named,
 			   ret_error);
 
 	if (r == -E2BIG)
-		r = fail(ret_error, "a sheet expands to more than 200 times the size of the file; "
-				    "save the table in a separate workbook or as CSV");
+		r = fail(ret_error, catalog_reader_sheet_limit(sheet));
 	if (r == 0)
 		r = catalog_reader_sheet_rows(sheet, &rows);
 	if (r == 0)

@@ -1,3 +1,4 @@
+#include "catalog/reader/workbook/sheet.h"
 #include "tests/catalog/reader/workbook/book.h"
 
 #define ONE_SHEET "<sheet name='Data' r:id='s1'/>"
@@ -504,6 +505,19 @@ static void test_a_decompression_bomb_is_refused(void **state)
 	free(spaces);
 }
 
+static void test_the_limit_on_merged_cells_is_named(void **state)
+{
+	struct catalog_reader_sheet *sheet;
+
+	(void)state;
+	assert_int_equal(catalog_reader_sheet_new(NULL, 1000, &sheet), 0);
+	for (size_t i = 0; i < CATALOG_READER_SHEET_MERGED_MAX; i++)
+		assert_int_equal(catalog_reader_sheet_merge(sheet, 0, 2 * i + 1, 2 * i + 2), 0);
+	assert_int_equal(catalog_reader_sheet_merge(sheet, 1, 1, 2), -E2BIG);
+	assert_non_null(strstr(catalog_reader_sheet_limit(sheet), "1,048,576 merged cells"));
+	catalog_reader_sheet_free(sheet);
+}
+
 static void test_a_damaged_workbook_is_refused(void **state)
 {
 	struct book book;
@@ -578,6 +592,7 @@ int main(void)
 		cmocka_unit_test(test_other_workbooks_are_named),
 		cmocka_unit_test(test_tables_of_a_text_document_are_read),
 		cmocka_unit_test(test_a_decompression_bomb_is_refused),
+		cmocka_unit_test(test_the_limit_on_merged_cells_is_named),
 		cmocka_unit_test(test_a_damaged_workbook_is_refused),
 		cmocka_unit_test(test_any_table_comes_back),
 	};
