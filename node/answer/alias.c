@@ -75,7 +75,7 @@ static bool says_same(const struct catalog_value *listed, const struct catalog_v
 		return are_same(title_of(listed), title_of(listing));
 	return are_same(title_of(listed), title_of(listing)) &&
 	       (are_same(names[1], others[1]) || are_same(names[2], others[2]) ||
-		are_same(names[3], others[3]) || has_beside(listed, others[0]) ||
+		are_same(names[3], others[3]) ||
 		are_same(catalog_listing_text(catalog_value_get(listed, "description"), NULL, NULL),
 			 catalog_listing_text(catalog_value_get(listing, "description"), NULL,
 					      NULL)));

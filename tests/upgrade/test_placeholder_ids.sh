@@ -97,9 +97,6 @@ cat >fgdc.xml <<-END
 	</citeinfo></citation><descript><abstract>Dens</abstract></descript></idinfo></metadata>
 END
 keeps fgdc.xml f- 1
-# The release did not know this heading of identifiers.
-printf 'รหัส,ชื่อชุดข้อมูล,Publisher\nD01,Rice,Ministry\n2,Rain,Ministry\n' >thai.csv
-keeps thai.csv h- 2
 
 start nbs
 for title in Birds Fish; do
