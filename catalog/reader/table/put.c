@@ -276,12 +276,10 @@ static void put_links(struct catalog_reader_dataset *dataset,
 			    dataset->columns->columns[i].header.property->kind ==
 				    CATALOG_READER_PROPERTY_LINK;
 	if (strcmp(column->header.property->name, "landingPage") == 0) {
-		if (has_several && has_files)
-			links.header.property = catalog_reader_property_named("page");
-		else if ((has_several || are_told) && !has_files)
+		if ((has_several || are_told) && !has_files)
 			links.header.property =
 				catalog_reader_property_named("distribution.accessURL");
-		else if (is_further_page(dataset, column, text))
+		else if (has_several || is_further_page(dataset, column, text))
 			links.header.property = catalog_reader_property_named("page");
 	}
 	if (are_told)
