@@ -6,7 +6,8 @@ libbase_a_SOURCES += \
 	%D%/listing.c %D%/listing.h \
 	%D%/address.c %D%/address.h \
 	%D%/name.c %D%/name.h \
-	%D%/property.c %D%/property.h
+	%D%/property.c %D%/property.h \
+	%D%/scanned.h
 
 nodist_libbase_a_SOURCES += %D%/property_table.c
 EXTRA_DIST += tools/generate/properties.awk

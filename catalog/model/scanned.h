@@ -1,0 +1,90 @@
+/* catalog/model/scanned.h - the results of `fedcat scan` in a distribution.
+ *
+ * This is the only module that knows their layout (docs/formats.md). A scan adds "byteSize",
+ * "checksum" and a table schema ("extra"/"schema") where the source gave none, and a record in
+ * "extra" with the measurements and the names of the added values.
+ *
+ * A file's URL is its "downloadURL", or else its "accessURL". All functions accept listings from
+ * any member: a malformed record counts as none.
+ */
+#ifndef CATALOG_MODEL_SCANNED_H
+#define CATALOG_MODEL_SCANNED_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "catalog/base/value.h"
+
+#define CATALOG_SCANNED_KEY          "fedcat:scan" /* of the record, in a distribution's "extra" */
+#define CATALOG_SCANNED_DATE_BYTES   11            /* "2026-12-27", with the NUL */
+#define CATALOG_SCANNED_SHA256_BYTES 65            /* lower-case hexadecimal, with the NUL */
+#define CATALOG_SCANNED_DIGEST_BYTES 129           /* likewise, up to SHA-512 */
+
+/* What a scan measured. */
+struct catalog_scanned {
+	char date[CATALOG_SCANNED_DATE_BYTES]; /* UTC */
+	char sha256[CATALOG_SCANNED_SHA256_BYTES];
+	int64_t size;
+	int64_t rows; /* without the header; -1 if unknown */
+	/* A borrowed list of {"name", "type"}, with the types of Frictionless Table Schema. NULL if
+	 * the scan recorded no columns. */
+	const struct catalog_value *columns;
+};
+
+enum catalog_scanned_algorithm {
+	CATALOG_SCANNED_MD5,
+	CATALOG_SCANNED_SHA1,
+	CATALOG_SCANNED_SHA256,
+	CATALOG_SCANNED_SHA512,
+};
+
+struct catalog_scanned_digest {
+	enum catalog_scanned_algorithm algorithm;
+	char hex[CATALOG_SCANNED_DIGEST_BYTES]; /* lower case */
+	char date[CATALOG_SCANNED_DATE_BYTES];  /* of the scan that measured it, or "" */
+	bool is_from_source;
+};
+
+/* The URL of a distribution's file, borrowed; NULL if it has none. */
+const char *catalog_scanned_url(const struct catalog_value *distribution);
+
+/* Read the scan of a distribution. Returns false if it has none. */
+bool catalog_scanned_read(const struct catalog_value *distribution,
+			  struct catalog_scanned *ret_scan);
+
+/* The checksum that the source gave. Returns false if there is none, if a scan added it, or if it
+ * is not a hexadecimal digest of a known algorithm. */
+bool catalog_scanned_source_digest(const struct catalog_value *distribution,
+				   struct catalog_scanned_digest *ret_digest);
+
+/* The signed digest to compare a download with: the source's SHA-256 or SHA-512, else the scan's
+ * SHA-256, else the source's MD5 or SHA-1. Returns false if there is none. */
+bool catalog_scanned_digest(const struct catalog_value *distribution,
+			    struct catalog_scanned_digest *ret_digest);
+
+/* Replace the results of every distribution of listing that has this URL. With scan NULL, remove
+ * them. Values from the source stay. If only the date would differ, nothing changes. Columns that
+ * would exceed CATALOG_LISTING_BYTES_MAX are left out.
+ * Returns 0, -ENOENT if no distribution has the URL, -EINVAL if scan is malformed, -E2BIG if the
+ * results do not fit even without columns, -ENOMEM. On failure, listing is unchanged. */
+int catalog_scanned_apply(struct catalog_value *listing, const char *url,
+			  const struct catalog_scanned *scan, bool *ret_changed);
+
+/* Whether any distribution of a listing has something under CATALOG_SCANNED_KEY. */
+bool catalog_scanned_any(const struct catalog_value *listing);
+
+/* Remove all records from listing, and the values that they name as added. Returns 0, -ENOMEM. */
+int catalog_scanned_strip(struct catalog_value *listing);
+
+/* Whether results may be recorded for a distribution of listing. */
+typedef bool (*catalog_scanned_filter)(const struct catalog_value *listing,
+				       const struct catalog_value *distribution);
+
+/* Copy the results in previous (may be NULL) to listing, a new version from the source. A file
+ * keeps its results if is_public accepts it and the source has not changed its URL, size, dates or
+ * checksum. Records that listing arrived with are discarded. Columns, and then whole results, are
+ * left out as CATALOG_LISTING_BYTES_MAX requires. Returns 0, -ENOMEM. */
+int catalog_scanned_carry(struct catalog_value *listing, const struct catalog_value *previous,
+			  catalog_scanned_filter is_public);
+
+#endif
