@@ -23,3 +23,4 @@ include $(srcdir)/tools/editor/workbook/local.mk
 include $(srcdir)/tools/editor/home/local.mk
 include $(srcdir)/tools/editor/member/local.mk
 include $(srcdir)/tools/editor/hosted/local.mk
+include $(srcdir)/tools/editor/inbox/local.mk

@@ -22,6 +22,8 @@ struct tools_editor_charter {
 	unsigned references;
 };
 
+struct editor_inbox_request;
+
 struct tools_editor {
 	struct tools_editor_settings settings;
 	const char *node_dir, *dir;      /* of the settings; dir exists and has mode 0700 */
@@ -34,6 +36,11 @@ struct tools_editor {
 	struct tools_editor *host;              /* the editor of the node's own member */
 	/* Set by the open() of account/, draft/ and review/ (routes.h). */
 	void *accounts, *drafts, *publisher;
+	/* Optional, set by a module's open(): called after a requester's action, which is "new",
+	 * "answered" or "withdrawn".  It must not block.  link is the private status link. */
+	void (*on_inbox)(struct tools_editor *editor, const char *event,
+			 const struct editor_inbox_request *request, const char *link);
+	void *desk; /* for that module */
 
 	/* Private to this folder.  A tenant borrows the log, locales, branding and charter. */
 	struct tools_editor *next;

@@ -23,6 +23,8 @@ struct tools_editor_settings {
 	char dir[NODE_DATADIR_PATH_BYTES]; /* NODE-DIR/editor */
 	struct node_socket_address listen;
 	char url[NODE_CONFIG_URL_BYTES]; /* an origin as browsers send it, and any path; "": none */
+	struct node_socket_address inbox_listen; /* host is "": there is no inbox */
+	char inbox_url[NODE_CONFIG_URL_BYTES];   /* as url */
 	bool is_hosted;
 	bool needs_two_people;
 	char proxy_header[TOOLS_EDITOR_HEADER_BYTES]; /* has the user name; "": no proxy sign-on */

@@ -1,0 +1,99 @@
+/* tools/editor/inbox/store.h - access requests and problem reports, as editor/inbox/ID.json.
+ *
+ * dir is the directory of the editor of the node's own member.  The functions keep no state and
+ * lock the folder, so any thread or process may call them.  They log nothing.  A request is deleted
+ * EDITOR_INBOX_DAYS after it was made; from then on no function returns it.
+ *
+ * Errors   -ENOENT for an unknown, withdrawn or expired request, -EBADMSG for a damaged file,
+ *          -ENOMEM, or an error of the file system, such as -ENOSPC.
+ */
+#ifndef TOOLS_EDITOR_INBOX_STORE_H
+#define TOOLS_EDITOR_INBOX_STORE_H
+
+#include "catalog/base/value.h"
+
+#define EDITOR_INBOX_DIR          "inbox"
+#define EDITOR_INBOX_DAYS         365
+#define EDITOR_INBOX_ID_BYTES     17   /* 16 hexadecimal digits and a NUL */
+#define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
+#define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
+#define EDITOR_INBOX_MESSAGES_MAX 20
+#define EDITOR_INBOX_WAITING_MAX  1000 /* requests in the state EDITOR_INBOX_NEW */
+#define EDITOR_INBOX_REQUESTS_MAX 5000
+
+enum editor_inbox_kind { EDITOR_INBOX_ACCESS, EDITOR_INBOX_PROBLEM };
+
+enum editor_inbox_state {
+	EDITOR_INBOX_NEW,      /* waits for a steward */
+	EDITOR_INBOX_ASKED,    /* waits for the requester's answer */
+	EDITOR_INBOX_ANSWERED, /* waits for a steward again */
+	EDITOR_INBOX_GRANTED,  /* only access requests */
+	EDITOR_INBOX_REFUSED,  /* only access requests */
+	EDITOR_INBOX_CLOSED,   /* only problem reports */
+};
+
+/* One change of state.  The requester wrote it if state is EDITOR_INBOX_ANSWERED. */
+struct editor_inbox_message {
+	enum editor_inbox_state state; /* after the change */
+	int64_t time_s;
+	const char *user; /* the steward's account, which the requester does not see; or "" */
+	const char *text; /* may be ""; lines end with LF */
+};
+
+/* All texts are UTF-8 and never NULL.  Only purpose and the messages can have line breaks. */
+struct editor_inbox_request {
+	char id[EDITOR_INBOX_ID_BYTES]; /* not secret */
+	enum editor_inbox_kind kind;
+	enum editor_inbox_state state;
+	int64_t created_s, changed_s, expires_s;
+	const char *listing, *title; /* the id without the member; the title at that time */
+	const char *language;        /* of the form */
+	const char *name, *email;    /* not verified; a problem report may have neither */
+	const char *purpose;         /* or the description of the problem */
+	const char *institution, *country, *period; /* as typed; "" in a problem report */
+	struct editor_inbox_message messages[EDITOR_INBOX_MESSAGES_MAX]; /* the oldest first */
+	size_t message_count;                                            /* also the revision */
+	struct catalog_value *record;                                    /* owns the texts */
+};
+
+/* The names in files: "access", "problem"; "new", "asked", "answered", "granted" and so on. */
+const char *editor_inbox_kind_name(enum editor_inbox_kind kind);
+const char *editor_inbox_state_name(enum editor_inbox_state state);
+
+/* Read a request.  id may be any text.  Close *ret_request after a success. */
+int editor_inbox_get(const char *dir, const char *id, struct editor_inbox_request *ret_request);
+void editor_inbox_close(struct editor_inbox_request *request); /* {0} is allowed */
+
+/* Call each for every request, in no particular order.  The request is borrowed; a result other
+ * than 0 stops the walk and is returned.  Damaged files are skipped.  No lock is held. */
+typedef int (*editor_inbox_visit)(void *arg, const struct editor_inbox_request *request);
+int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg);
+
+/* Add a message, with the current time, and take its state.  revision is the message_count that the
+ * author saw.  Line ends are normalised.  A steward can change a decision.  ret_request may be
+ * NULL; otherwise it gets the changed request, to be closed.  Also returns
+ *   -ESTALE    if the request has changed since
+ *   -EINVAL    if the state does not fit the request, or a question or answer has no text
+ *   -E2BIG     if the text exceeds EDITOR_INBOX_MESSAGE_MAX
+ *   -EMLINK    if the conversation is full; a question needs room for an answer and a decision */
+int editor_inbox_append(const char *dir, const char *id, size_t revision,
+			const struct editor_inbox_message *message,
+			struct editor_inbox_request *ret_request);
+
+/* Delete a request. */
+int editor_inbox_remove(const char *dir, const char *id);
+
+/* Store a new request from the kind and the texts of fields.  Only a hash of token, the secret of
+ * the status link, is stored.  Close *ret_request after a success.  Also returns -EEXIST if the
+ * token has a request, -E2BIG above EDITOR_INBOX_TEXT_MAX, -EMLINK if the inbox is full. */
+int editor_inbox_create(const char *dir, const char *token,
+			const struct editor_inbox_request *fields,
+			struct editor_inbox_request *ret_request);
+
+/* As editor_inbox_get(), for the secret of a status link. */
+int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_request *ret_request);
+
+/* Delete the requests that have expired at now_s, and damaged files of that age. */
+int editor_inbox_expire(const char *dir, int64_t now_s);
+
+#endif
