@@ -24,6 +24,7 @@ libnode_a_SOURCES += \
 	node/reader_cells.c node/reader_cells.h \
 	node/reader_child.c node/reader_child.h \
 	node/reader_facts.c node/reader_facts.h \
+	node/reader_profile.h \
 	node/reader_read.c node/reader_read.h \
 	node/reader_records.c node/reader_records.h \
 	node/reader_wire.c node/reader_wire.h \
