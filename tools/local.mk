@@ -66,6 +66,7 @@ libtools_a_SOURCES = \
 	%D%/command/charter/motion.c %D%/command/charter/motion.h \
 	%D%/command/operate/node.c %D%/command/operate/node.h \
 	%D%/command/prove/prove.c %D%/command/prove/prove.h \
+	%D%/command/remote/listing.h \
 	%D%/command/publish/publish.c %D%/command/publish/publish.h \
 	%D%/command/publish/publish_page.c %D%/command/publish/publish_page.h \
 	%D%/command/charter/rotate.c %D%/command/charter/rotate.h \
