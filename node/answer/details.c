@@ -16,7 +16,8 @@
 /* All fields are present: a missing description is empty, and other missing fields are null. */
 static int add_details(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
 {
-	static const char *const keys[] = {"contact", "homepage", "url", "host", "interval"};
+	static const char *const keys[] = {"contact", "homepage", "url",
+					   "inbox",   "host",     "interval"};
 	struct catalog_value *details = NULL;
 	int r = catalog_details_read(txn, log, &details);
 

@@ -47,6 +47,7 @@ static void add_details(struct catalog_value **fields, const struct catalog_valu
 
 	node_mcp_response_copy(fields, details, "contact");
 	node_mcp_response_copy(fields, details, "homepage");
+	node_mcp_response_copy(fields, details, "inbox");
 	if (text != NULL)
 		catalog_map_value(fields, "description",
 				  node_mcp_response_cut(text, DESCRIPTION_CHARACTERS));

@@ -8,7 +8,8 @@ from typing import Any
 from client import BUILD, Browser, Page, Site
 
 ODD_ID, ODD_TITLE = "a/b?c=d&e#f", "Rain &bcc=x@example.net?cc=y 100% <b>"
-EMPTY = {"contact": None, "homepage": None, "url": None, "host": None, "interval": None, "description": {}}
+EMPTY = {"contact": None, "homepage": None, "url": None, "inbox": None, "host": None, "interval": None,
+         "description": {}}
 
 
 def portal(site: Site) -> Browser:
@@ -71,7 +72,7 @@ def check_command(site: Site) -> None:
     count = entries(site)
     assert "nothing was signed" in site.fedcat("member", "set", *options).stdout and entries(site) == count
     assert details(site) == {"contact": "data@example.org", "homepage": "https://example.org/",
-                             "url": "https://node.example.org", "host": None, "interval": None,
+                             "url": "https://node.example.org", "inbox": None, "host": None, "interval": None,
                              "description": {"en": "Official <b>statistics", "fr": "Statistiques\nofficielles"}}
 
 

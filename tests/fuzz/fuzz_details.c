@@ -49,6 +49,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	require(catalog_details_decode(body, &before) == 0);
 	check_link(catalog_value_get_text(before, "homepage"));
 	check_link(catalog_value_get_text(before, "url"));
+	check_link(catalog_value_get_text(before, "inbox"));
 	require(strpbrk(catalog_value_get_text(before, "contact"), " \r\n,;<>") == NULL);
 	require(strpbrk(catalog_value_get_text(before, "host"), " \r\n/.<>") == NULL);
 	require(catalog_value_get_count(before, "interval") <= CATALOG_DETAILS_INTERVAL_DAYS_MAX);

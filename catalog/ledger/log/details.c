@@ -97,7 +97,7 @@ static bool is_interval(const struct catalog_value *value)
 	       catalog_value_int(value) <= CATALOG_DETAILS_INTERVAL_DAYS_MAX;
 }
 
-enum field { CONTACT, DESCRIPTION, HOMEPAGE, HOST, INTERVAL, URL, FIELDS };
+enum field { CONTACT, DESCRIPTION, HOMEPAGE, HOST, INBOX, INTERVAL, URL, FIELDS };
 
 #define ALL_FIELDS ((1U << FIELDS) - 1)
 #define URL_LIMIT  " (limit " NUMBER(CATALOG_DETAILS_URL_BYTES_MAX) " bytes)"
@@ -115,6 +115,9 @@ static const struct {
 		      "an http or https URL in ASCII without a user name, such as "
 		      "https://example.org/" URL_LIMIT},
 	[HOST] = {"host", is_host, "a member's short name, as in 'fedcat members'"},
+	[INBOX] = {"inbox", is_url,
+		   "an http or https URL in ASCII without a user name, query or fragment, such as "
+		   "https://requests.example.org" URL_LIMIT},
 	[INTERVAL] = {"interval", is_interval,
 		      "a number of days from 1 to " NUMBER(CATALOG_DETAILS_INTERVAL_DAYS_MAX)},
 	[URL] = {"url", is_url,

@@ -6,6 +6,7 @@
  *   homepage      an http or https URL
  *   description   a map from language tags to plain text
  *   url           the public http or https URL of the member's node, without query or fragment
+ *   inbox         likewise, the URL of its forms for access requests and problem reports
  *   host          the name of the member whose node accepts this hosted member's batches
  *   interval      the number of days between a hosted member's expected updates
  *

@@ -51,7 +51,7 @@
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
 	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
-	"interval:int|null,description:map}|null}]}"
+	"inbox:text|null,interval:int|null,description:map}|null}]}"
 #define NODES_SHAPE                                                                                \
 	"{nodes:[{member:text,key:text,fingerprint:text,charter:bool,state:text,"                  \
 	"role:text|null,expires:text|null,addresses:[text]}]}"

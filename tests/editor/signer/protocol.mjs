@@ -404,11 +404,12 @@ scenario("details name the host, and keep other fields", async (world) => {
 	assert.equal((await world.signer.publish([], "", { always: true })).size, 9);
 	// A field of a later version, with a float, negative integers, false and two extensions.
 	const unknown = Buffer.from("a17a96cb3ff0000000000000d1ff00ffc2d5010203c70105aa", "hex");
-	const body = Buffer.concat([Buffer.from([0x82]), unknown, encode("interval"), encode(365)]).toString("base64");
+	const kept = Buffer.concat([unknown, encode("inbox"), encode("https://requests.example.org")]);
+	const body = Buffer.concat([Buffer.from([0x83]), kept, encode("interval"), encode(365)]).toString("base64");
 	await world.signer.publish([{ type: "details", prev: 0, body }]);
 	world.host.facts.host = "beta";
 	await world.signer.publish([]);
-	assert.deepEqual(details(), Buffer.concat([Buffer.from([0x83]), unknown, encode({ host: "beta", interval: 365 }).subarray(1)]));
+	assert.deepEqual(details(), Buffer.concat([Buffer.from([0x84]), kept, encode({ host: "beta", interval: 365 }).subarray(1)]));
 	Object.assign(world.host.facts, { host: "gamma", edition: 2 });
 	assert.equal((await world.signer.publish([])).size, 13);
 });

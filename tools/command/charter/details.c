@@ -51,6 +51,7 @@ static int print_member(const struct tools_call *call, const struct catalog_valu
 	print_line(out, "Contact", catalog_value_get_text(details, "contact"));
 	print_line(out, "Home page", catalog_value_get_text(details, "homepage"));
 	print_line(out, "Node URL", catalog_value_get_text(details, "url"));
+	print_line(out, "Inbox", catalog_value_get_text(details, "inbox"));
 	print_hosting(out, details);
 	if (catalog_value_count(texts) == 0)
 		print_line(out, "Description", "");
@@ -140,12 +141,13 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 	catalog_map_optional(ret_request, "contact", tools_call_option(call, "contact"));
 	catalog_map_optional(ret_request, "homepage", tools_call_option(call, "homepage"));
 	catalog_map_optional(ret_request, "url", tools_call_option(call, "url"));
+	catalog_map_optional(ret_request, "inbox", tools_call_option(call, "inbox"));
 	if (tools_call_option(call, "description") != NULL)
 		return add_descriptions(call, ret_request);
 	if (catalog_value_count(*ret_request) == 1 && tools_call_option(call, "via") == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
-				       "nothing to set; give --contact, --homepage, --description "
-				       "or --url");
+				       "nothing to set; give --contact, --homepage, --description, "
+				       "--url or --inbox");
 	return 0;
 }
 
