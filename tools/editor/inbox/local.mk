@@ -1,2 +1,4 @@
 libeditor_a_SOURCES += \
-	%D%/store.h
+	%D%/record.c %D%/record.h \
+	%D%/store.c %D%/store.h \
+	%D%/text.c %D%/text.h

@@ -1,0 +1,146 @@
+#include "tools/editor/inbox/record.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/json.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+
+#define TIME_MAX_S ((int64_t)1 << 37) /* its year has four digits */
+
+static const char *const kinds[] = {"access", "problem"};
+static const char *const states[] = {"new", "asked", "answered", "granted", "refused", "closed"};
+
+const char *editor_inbox_kind_name(enum editor_inbox_kind kind)
+{
+	return kinds[kind];
+}
+
+const char *editor_inbox_state_name(enum editor_inbox_state state)
+{
+	return states[state];
+}
+
+void editor_inbox_close(struct editor_inbox_request *request)
+{
+	catalog_value_free(request->record);
+	*request = (struct editor_inbox_request){0};
+}
+
+const char *editor_inbox_record_hash(const struct editor_inbox_request *request)
+{
+	return catalog_value_get_text(request->record, "hash");
+}
+
+static struct catalog_value *write_message(const struct editor_inbox_message *message)
+{
+	struct catalog_value *map = catalog_map_new();
+
+	catalog_map_text(&map, "state", states[message->state]);
+	catalog_map_count(&map, "time", (uint64_t)message->time_s);
+	catalog_map_optional(&map, "user", message->user);
+	catalog_map_optional(&map, "text", message->text);
+	return map;
+}
+
+int editor_inbox_record_write(const struct editor_inbox_request *request, const char *hash,
+			      struct catalog_buffer *ret_text)
+{
+	struct catalog_value *map = catalog_map_new(), *messages = catalog_value_new_list();
+	int r = 0;
+
+	for (size_t i = 0; i < request->message_count; i++)
+		catalog_map_push(&r, messages, write_message(&request->messages[i]));
+	catalog_map_text(&map, "hash", hash);
+	catalog_map_text(&map, "kind", kinds[request->kind]);
+	catalog_map_count(&map, "created", (uint64_t)request->created_s);
+	catalog_map_optional(&map, "listing", request->listing);
+	catalog_map_optional(&map, "title", request->title);
+	catalog_map_optional(&map, "language", request->language);
+	catalog_map_optional(&map, "name", request->name);
+	catalog_map_optional(&map, "email", request->email);
+	catalog_map_optional(&map, "purpose", request->purpose);
+	catalog_map_optional(&map, "institution", request->institution);
+	catalog_map_optional(&map, "country", request->country);
+	catalog_map_optional(&map, "period", request->period);
+	catalog_map_value(&map, "messages", messages);
+	if (r == 0)
+		r = map != NULL ? catalog_json_write(map, CATALOG_JSON_INDENTED, ret_text)
+				: -ENOMEM;
+	catalog_value_free(map);
+	return r == 0 ? catalog_buffer_append(ret_text, "\n", 1) : r;
+}
+
+/* The position of name; count if it is unknown. */
+static size_t find_name(const char *const *names, size_t count, const char *name)
+{
+	size_t i = 0;
+
+	while (i < count && strcmp(names[i], name) != 0)
+		i++;
+	return i;
+}
+
+static bool read_time(const struct catalog_value *map, const char *key, int64_t *ret_time_s)
+{
+	*ret_time_s = catalog_value_get_int(map, key, -1);
+	return *ret_time_s >= 0 && *ret_time_s <= TIME_MAX_S;
+}
+
+static bool read_message(const struct catalog_value *map, struct editor_inbox_request *request)
+{
+	struct editor_inbox_message *message = &request->messages[request->message_count++];
+	size_t state = find_name(states, COUNT(states), catalog_value_get_text(map, "state"));
+
+	if (state == COUNT(states) || !read_time(map, "time", &message->time_s))
+		return false;
+	request->state = message->state = (enum editor_inbox_state)state;
+	request->changed_s = message->time_s;
+	message->user = catalog_value_get_text(map, "user");
+	message->text = catalog_value_get_text(map, "text");
+	return true;
+}
+
+static bool read_request(const struct catalog_value *map, struct editor_inbox_request *request)
+{
+	const struct catalog_value *messages = catalog_value_get(map, "messages");
+	size_t kind = find_name(kinds, COUNT(kinds), catalog_value_get_text(map, "kind"));
+	const char *hash = editor_inbox_record_hash(request);
+
+	if (kind == COUNT(kinds) || strlen(hash) != CATALOG_HASH_HEX_BYTES - 1 ||
+	    !read_time(map, "created", &request->created_s) ||
+	    catalog_value_count(messages) > EDITOR_INBOX_MESSAGES_MAX)
+		return false;
+	memcpy(request->id, hash, sizeof request->id - 1);
+	request->kind = (enum editor_inbox_kind)kind;
+	request->changed_s = request->created_s;
+	request->expires_s = request->created_s + EDITOR_INBOX_AGE_S;
+	request->listing = catalog_value_get_text(map, "listing");
+	request->title = catalog_value_get_text(map, "title");
+	request->language = catalog_value_get_text(map, "language");
+	request->name = catalog_value_get_text(map, "name");
+	request->email = catalog_value_get_text(map, "email");
+	request->purpose = catalog_value_get_text(map, "purpose");
+	request->institution = catalog_value_get_text(map, "institution");
+	request->country = catalog_value_get_text(map, "country");
+	request->period = catalog_value_get_text(map, "period");
+	for (size_t i = 0; i < catalog_value_count(messages); i++)
+		if (!read_message(catalog_value_at(messages, i, NULL), request))
+			return false;
+	return true;
+}
+
+int editor_inbox_record_read(struct catalog_span text, struct editor_inbox_request *ret_request)
+{
+	int r;
+
+	*ret_request = (struct editor_inbox_request){0};
+	r = catalog_json_read(text, &ret_request->record, NULL);
+	if (r == -E2BIG || (r == 0 && !read_request(ret_request->record, ret_request)))
+		r = -EBADMSG;
+	if (r != 0)
+		editor_inbox_close(ret_request);
+	return r;
+}

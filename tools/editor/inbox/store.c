@@ -1,0 +1,364 @@
+/* tools/editor/inbox/store.c - a request's id is the start of its token's hash, so a status link
+ * finds its file without an index.  Files are replaced atomically, so readers take no lock. */
+#include "tools/editor/inbox/store.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/hash.h"
+#include "tools/editor/account/directory.h"
+#include "tools/editor/inbox/record.h"
+#include "tools/editor/inbox/text.h"
+
+#define ID_LEN     (EDITOR_INBOX_ID_BYTES - 1)
+#define SUFFIX     ".json"
+#define NAME_BYTES (ID_LEN + sizeof SUFFIX)
+
+/* --- files -------------------------------------------------------------------------------- */
+
+static bool is_id_with(const char *text, const char *suffix)
+{
+	return strspn(text, "0123456789abcdef") == ID_LEN && strcmp(text + ID_LEN, suffix) == 0;
+}
+
+/* The file of an id, or of the hash that starts with it. */
+static const char *name_of(const char *id, char room[NAME_BYTES])
+{
+	memcpy(room, id, ID_LEN);
+	memcpy(room + ID_LEN, SUFFIX, sizeof SUFFIX);
+	return room;
+}
+
+static void hash_token(const char *token, char ret_hex[CATALOG_HASH_HEX_BYTES])
+{
+	struct catalog_hash hash;
+
+	catalog_hash_of(token, strlen(token), &hash);
+	catalog_hash_to_hex(&hash, ret_hex);
+}
+
+/* Returns the folder's descriptor, or a negative errno.  Closing it releases the lock. */
+static int lock_folder(const char *dir, bool may_create)
+{
+	int r, fd = editor_directory_open(dir, EDITOR_INBOX_DIR, may_create);
+
+	if (fd < 0 || flock(fd, LOCK_EX) == 0)
+		return fd;
+	r = -errno;
+	(void)close(fd); /* nothing was written */
+	return r;
+}
+
+/* A child process that has not yet executed its program shares the lock, so release it first. */
+static void close_folder(int fd)
+{
+	if (fd < 0)
+		return;
+	(void)flock(fd, LOCK_UN); /* it may not be locked */
+	(void)close(fd);          /* changes are already on disk */
+}
+
+/* Returns -ETIME for a request that has expired at now_s. */
+static int read_file(int fd, const char *name, int64_t now_s,
+		     struct editor_inbox_request *ret_request)
+{
+	struct catalog_buffer text = {0};
+	int r = editor_directory_read(fd, name, EDITOR_INBOX_RECORD_MAX, &text);
+
+	*ret_request = (struct editor_inbox_request){0};
+	if (r == 0)
+		r = editor_inbox_record_read(catalog_buffer_span(&text), ret_request);
+	catalog_buffer_close(&text);
+	if (r == -E2BIG || r == -ELOOP || (r == 0 && strncmp(ret_request->id, name, ID_LEN) != 0))
+		r = -EBADMSG;
+	if (r == 0 && ret_request->expires_s <= now_s)
+		r = -ETIME;
+	if (r != 0)
+		editor_inbox_close(ret_request);
+	return r;
+}
+
+/* fd may be the error of opening the folder. */
+static int read_current(int fd, const char *id, struct editor_inbox_request *ret_request)
+{
+	char name[NAME_BYTES];
+	int r;
+
+	*ret_request = (struct editor_inbox_request){0};
+	if (fd < 0)
+		return fd;
+	r = is_id_with(id, "") ? read_file(fd, name_of(id, name), (int64_t)time(NULL), ret_request)
+			       : -ENOENT;
+	return r == -ETIME ? -ENOENT : r;
+}
+
+static int write_file(int fd, const struct editor_inbox_request *request, const char *hash,
+		      struct editor_inbox_request *ret_request)
+{
+	struct editor_inbox_request written = {0};
+	struct catalog_buffer text = {0};
+	char name[NAME_BYTES];
+	int r = editor_inbox_record_write(request, hash, &text);
+
+	if (r == 0)
+		r = text.len <= EDITOR_INBOX_RECORD_MAX
+			    ? editor_inbox_record_read(catalog_buffer_span(&text), &written)
+			    : -E2BIG;
+	if (r == 0)
+		r = editor_directory_replace(fd, name_of(hash, name), catalog_buffer_span(&text));
+	catalog_buffer_close(&text);
+	if (r == 0 && ret_request != NULL)
+		*ret_request = written;
+	else
+		editor_inbox_close(&written);
+	return r;
+}
+
+/* Call each for the name of every file, until it returns another result than 0. */
+static int walk(int fd, int (*each)(void *arg, int fd, const char *name), void *arg)
+{
+	int r = 0, copy = openat(fd, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	DIR *listing = copy >= 0 ? fdopendir(copy) : NULL;
+
+	if (listing == NULL) {
+		r = -errno;
+		close_folder(copy);
+		return r;
+	}
+	while (r == 0) {
+		const struct dirent *entry;
+
+		errno = 0;
+		entry = readdir(listing);
+		if (entry == NULL) {
+			r = -errno;
+			break;
+		}
+		if (entry->d_type != DT_DIR)
+			r = each(arg, fd, entry->d_name);
+	}
+	(void)closedir(listing); /* only read */
+	return r;
+}
+
+/* --- reading ------------------------------------------------------------------------------ */
+
+int editor_inbox_get(const char *dir, const char *id, struct editor_inbox_request *ret_request)
+{
+	int fd = editor_directory_open(dir, EDITOR_INBOX_DIR, false);
+	int r = read_current(fd, id, ret_request);
+
+	close_folder(fd);
+	return r;
+}
+
+int editor_inbox_find(const char *dir, const char *token, struct editor_inbox_request *ret_request)
+{
+	char hash[CATALOG_HASH_HEX_BYTES], id[EDITOR_INBOX_ID_BYTES] = "";
+	int r;
+
+	hash_token(token, hash);
+	memcpy(id, hash, ID_LEN);
+	r = editor_inbox_get(dir, id, ret_request);
+	if (r != 0 || sodium_memcmp(hash, editor_inbox_record_hash(ret_request), sizeof hash) == 0)
+		return r;
+	editor_inbox_close(ret_request);
+	return -ENOENT;
+}
+
+struct visitor {
+	editor_inbox_visit each;
+	void *arg;
+};
+
+static int visit_file(void *arg, int fd, const char *name)
+{
+	const struct visitor *visitor = arg;
+	struct editor_inbox_request request;
+	int r = is_id_with(name, SUFFIX) ? read_file(fd, name, (int64_t)time(NULL), &request)
+					 : -ENOENT;
+
+	if (r != 0)
+		return r == -ENOENT || r == -EBADMSG || r == -ETIME ? 0 : r;
+	r = visitor->each(visitor->arg, &request);
+	editor_inbox_close(&request);
+	return r;
+}
+
+int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg)
+{
+	int fd = editor_directory_open(dir, EDITOR_INBOX_DIR, false);
+	int r = fd >= 0         ? walk(fd, visit_file, &(struct visitor){each, arg})
+		: fd == -ENOENT ? 0
+				: fd;
+
+	close_folder(fd);
+	return r;
+}
+
+/* --- writing ------------------------------------------------------------------------------ */
+
+static int count_file(void *arg, int fd, const char *name)
+{
+	size_t *count = arg;
+
+	(void)fd;
+	*count += is_id_with(name, SUFFIX);
+	return *count < EDITOR_INBOX_REQUESTS_MAX ? 0 : -EMLINK;
+}
+
+static int count_waiting(void *arg, const struct editor_inbox_request *request)
+{
+	size_t *count = arg;
+
+	*count += request->state == EDITOR_INBOX_NEW;
+	return *count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
+}
+
+static int check_room(int fd)
+{
+	size_t file_count = 0, waiting_count = 0;
+	int r = walk(fd, count_file, &file_count);
+
+	return r != 0 || file_count < EDITOR_INBOX_WAITING_MAX
+		       ? r
+		       : walk(fd, visit_file, &(struct visitor){count_waiting, &waiting_count});
+}
+
+int editor_inbox_create(const char *dir, const char *token,
+			const struct editor_inbox_request *fields,
+			struct editor_inbox_request *ret_request)
+{
+	const char *typed[] = {fields->name,        fields->email,   fields->purpose,
+			       fields->institution, fields->country, fields->period};
+	struct editor_inbox_request request = *fields;
+	char hash[CATALOG_HASH_HEX_BYTES], name[NAME_BYTES];
+	size_t len = 0;
+	int fd, r;
+
+	for (size_t i = 0; i < COUNT(typed); i++)
+		len += typed[i] != NULL ? strlen(typed[i]) : 0;
+	if (len > EDITOR_INBOX_TEXT_MAX)
+		return -E2BIG;
+	fd = lock_folder(dir, true);
+	if (fd < 0)
+		return fd;
+	hash_token(token, hash);
+	request.created_s = (int64_t)time(NULL);
+	request.message_count = 0;
+	r = faccessat(fd, name_of(hash, name), F_OK, 0) == 0 ? -EEXIST : check_room(fd);
+	if (r == 0)
+		r = write_file(fd, &request, hash, ret_request);
+	close_folder(fd);
+	return r;
+}
+
+static int check_message(const struct editor_inbox_request *request, enum editor_inbox_state state,
+			 const char *text)
+{
+	size_t needed = state == EDITOR_INBOX_ASKED ? 3 : 1;
+	bool fits = false;
+
+	switch (state) {
+	case EDITOR_INBOX_NEW: break;
+	case EDITOR_INBOX_ASKED: fits = text[0] != '\0'; break;
+	case EDITOR_INBOX_ANSWERED:
+		fits = text[0] != '\0' && request->state == EDITOR_INBOX_ASKED;
+		break;
+	case EDITOR_INBOX_GRANTED:
+	case EDITOR_INBOX_REFUSED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
+	case EDITOR_INBOX_CLOSED: fits = request->kind == EDITOR_INBOX_PROBLEM; break;
+	}
+	if (!fits)
+		return -EINVAL;
+	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
+		return -E2BIG;
+	return request->message_count + needed <= EDITOR_INBOX_MESSAGES_MAX ? 0 : -EMLINK;
+}
+
+int editor_inbox_append(const char *dir, const char *id, size_t revision,
+			const struct editor_inbox_message *message,
+			struct editor_inbox_request *ret_request)
+{
+	char *text = editor_inbox_text_clean(message->text != NULL ? message->text : "", true);
+	struct editor_inbox_request request;
+	int fd, r;
+
+	if (text == NULL)
+		return -ENOMEM;
+	fd = lock_folder(dir, false);
+	r = read_current(fd, id, &request);
+	if (r == 0)
+		r = request.message_count == revision
+			    ? check_message(&request, message->state, text)
+			    : -ESTALE;
+	if (r == 0) {
+		request.messages[request.message_count++] = (struct editor_inbox_message){
+			message->state, (int64_t)time(NULL), message->user, text};
+		r = write_file(fd, &request, editor_inbox_record_hash(&request), ret_request);
+	}
+	close_folder(fd);
+	editor_inbox_close(&request);
+	free(text);
+	return r;
+}
+
+int editor_inbox_remove(const char *dir, const char *id)
+{
+	int r, fd = is_id_with(id, "") ? lock_folder(dir, false) : -ENOENT;
+	char name[NAME_BYTES];
+
+	if (fd < 0)
+		return fd;
+	r = unlinkat(fd, name_of(id, name), 0) == 0 && fsync(fd) == 0 ? 0 : -errno;
+	close_folder(fd);
+	return r;
+}
+
+struct expiry {
+	int64_t now_s;
+	int error; /* the last one; it does not stop the walk */
+};
+
+/* Under the lock, a name that starts with a dot is the temporary file of a killed process. */
+static int expire_file(void *arg, int fd, const char *name)
+{
+	struct expiry *expiry = arg;
+	struct editor_inbox_request request = {0};
+	struct stat file;
+	int r = name[0] == '.'             ? -ETIME
+		: is_id_with(name, SUFFIX) ? read_file(fd, name, expiry->now_s, &request)
+					   : 0;
+
+	editor_inbox_close(&request);
+	if (r == -EBADMSG && fstatat(fd, name, &file, AT_SYMLINK_NOFOLLOW) == 0)
+		r = file.st_mtime <= expiry->now_s - EDITOR_INBOX_AGE_S ? -ETIME : 0;
+	if (r == -ETIME)
+		r = unlinkat(fd, name, 0) == 0 ? 0 : -errno;
+	if (r != 0)
+		expiry->error = r;
+	return 0;
+}
+
+int editor_inbox_expire(const char *dir, int64_t now_s)
+{
+	struct expiry expiry = {.now_s = now_s};
+	int r, fd = lock_folder(dir, false);
+
+	if (fd < 0)
+		return fd == -ENOENT ? 0 : fd;
+	r = walk(fd, expire_file, &expiry);
+	close_folder(fd);
+	return r != 0 ? r : expiry.error;
+}
