@@ -94,11 +94,23 @@ static int begin_body(struct tools_web *web)
 	struct curl_header *header;
 	int r = 0;
 
+	if (web->request->is_raw)
+		return 0;
 	for (size_t i = 0; r == 0 && curl_easy_header(web->curl, "Content-Encoding", i,
 						      CURLH_HEADER, -1, &header) == CURLHE_OK;
 	     i++)
 		r = tools_coding_add(&web->coding, header->value);
 	return r;
+}
+
+static void read_answer(CURL *curl, struct tools_web_answer *ret_answer);
+
+static int inspect(const struct tools_web *web)
+{
+	struct tools_web_answer answer;
+
+	read_answer(web->curl, &answer);
+	return web->request->inspect(web->request->arg, &answer);
 }
 
 static size_t on_bytes(char *bytes, size_t one, size_t len, void *arg)
@@ -108,6 +120,8 @@ static size_t on_bytes(char *bytes, size_t one, size_t len, void *arg)
 
 	(void)one; /* is 1 */
 	if (len == 0)
+		return 0;
+	if (!web->has_byte && web->request->inspect != NULL && (web->outcome = inspect(web)) != 0)
 		return 0;
 	r = web->has_byte || web->request->want != TOOLS_WEB_ALL ? 0 : begin_body(web);
 	web->has_byte = true;
@@ -162,7 +176,8 @@ static int make_headers(const struct tools_web_request *request, struct curl_sli
 		{"Authorization", request->authorization},
 		{"If-None-Match", request->etag},
 		{"If-Modified-Since", request->modified},
-		{"Accept-Encoding", request->want == TOOLS_WEB_ALL ? TOOLS_CODING_ACCEPTED : NULL},
+		{"Accept-Encoding",
+		 request->want == TOOLS_WEB_ALL && !request->is_raw ? TOOLS_CODING_ACCEPTED : NULL},
 		{"Content-Type", request->body != NULL ? request->type : NULL}};
 	struct curl_slist *headers = NULL, *more;
 	char line[400];
@@ -331,6 +346,20 @@ static void copy_next(CURL *curl, struct tools_web_answer *answer)
 	}
 }
 
+static void read_framing(CURL *curl, struct tools_web_answer *answer)
+{
+	curl_off_t length = -1;
+	char coding[64] = "";
+	long version = 0;
+
+	(void)curl_easy_getinfo(curl, CURLINFO_CONTENT_LENGTH_DOWNLOAD_T, &length); /* or stays */
+	(void)curl_easy_getinfo(curl, CURLINFO_HTTP_VERSION, &version);             /* likewise */
+	copy_header(curl, "Transfer-Encoding", coding, sizeof coding);
+	answer->length = length;
+	answer->is_framed = length >= 0 || version >= CURL_HTTP_VERSION_2_0 ||
+			    strcasestr(coding, "chunked") != NULL;
+}
+
 static void read_answer(CURL *curl, struct tools_web_answer *ret_answer)
 {
 	curl_off_t retry_after_s = 0;
@@ -348,6 +377,8 @@ static void read_answer(CURL *curl, struct tools_web_answer *ret_answer)
 		(void)snprintf(ret_answer->url, sizeof ret_answer->url, "%s", url);
 	copy_header(curl, "ETag", ret_answer->etag, sizeof ret_answer->etag);
 	copy_header(curl, "Last-Modified", ret_answer->modified, sizeof ret_answer->modified);
+	copy_header(curl, "Content-Type", ret_answer->type, sizeof ret_answer->type);
+	read_framing(curl, ret_answer);
 	copy_next(curl, ret_answer);
 	copy_header(curl, "Date", date, sizeof date);
 	ret_answer->time_s = (int64_t)curl_getdate(date, NULL);

@@ -36,6 +36,8 @@ enum tools_web_want {
 	TOOLS_WEB_FIRST_BYTE, /* nor one here: only whether it comes */
 };
 
+struct tools_web_answer;
+
 /* Strings are borrowed for the call. */
 struct tools_web_request {
 	const char *url;
@@ -53,6 +55,11 @@ struct tools_web_request {
 	int (*begin)(void *arg);
 	int (*take)(void *arg, const void *bytes, size_t len);
 	void *arg;
+	/* Ask for no Content-Encoding and decode none, so that take gets what `curl -O` saves. */
+	bool is_raw;
+	/* Optional: gets the final response's headers before the first byte of a body.  Returns 0,
+	 * or a negative errno that ends the request without a retry. */
+	int (*inspect)(void *arg, const struct tools_web_answer *answer);
 };
 
 struct tools_web_answer {
@@ -65,6 +72,9 @@ struct tools_web_answer {
 	 * is none, or if it does not fit: then is_next_too_long is set. */
 	char next[TOOLS_WEB_URL_BYTES];
 	bool is_next_too_long;
+	char type[256]; /* Content-Type; "" if it has none */
+	int64_t length; /* Content-Length; -1 if it has none */
+	bool is_framed; /* false if only the end of the connection marks the end of the body */
 };
 
 struct tools_web;
