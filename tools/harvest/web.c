@@ -170,18 +170,22 @@ bool tools_web_is_over(const struct tools_web *web)
 /* The headers of a request.  Returns 0, -ENOMEM. */
 static int make_headers(const struct tools_web_request *request, struct curl_slist **ret_headers)
 {
+	char range[40];
 	const struct {
 		const char *name, *value;
 	} rows[] = {
 		{"Authorization", request->authorization},
 		{"If-None-Match", request->etag},
 		{"If-Modified-Since", request->modified},
+		{"Range", request->range_from > 0 ? range : NULL},
+		{"If-Range", request->range_from > 0 ? request->if_range : NULL},
 		{"Accept-Encoding",
 		 request->want == TOOLS_WEB_ALL && !request->is_raw ? TOOLS_CODING_ACCEPTED : NULL},
 		{"Content-Type", request->body != NULL ? request->type : NULL}};
 	struct curl_slist *headers = NULL, *more;
 	char line[400];
 
+	(void)snprintf(range, sizeof range, "bytes=%" PRIu64 "-", request->range_from);
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
 		if (rows[i].value == NULL || rows[i].value[0] == '\0')
 			continue;
@@ -346,6 +350,27 @@ static void copy_next(CURL *curl, struct tools_web_answer *answer)
 	}
 }
 
+/* The number at the start of text; -1 if there is none, or if it is too large. */
+static int64_t read_offset(const char *text)
+{
+	size_t digits = strspn(text, "0123456789");
+
+	return digits > 0 && digits <= 18 ? strtoll(text, NULL, 10) : -1;
+}
+
+static void read_range(CURL *curl, struct tools_web_answer *answer)
+{
+	char range[80] = "", coding[64] = "identity";
+	const char *slash;
+
+	copy_header(curl, "Content-Range", range, sizeof range);
+	copy_header(curl, "Content-Encoding", coding, sizeof coding);
+	slash = strchr(range, '/');
+	answer->range_from = strncasecmp(range, "bytes ", 6) == 0 ? read_offset(range + 6) : -1;
+	answer->range_total = slash != NULL ? read_offset(slash + 1) : -1;
+	answer->is_encoded = coding[0] != '\0' && strcasecmp(coding, "identity") != 0;
+}
+
 static void read_framing(CURL *curl, struct tools_web_answer *answer)
 {
 	curl_off_t length = -1;
@@ -379,6 +404,7 @@ static void read_answer(CURL *curl, struct tools_web_answer *ret_answer)
 	copy_header(curl, "Last-Modified", ret_answer->modified, sizeof ret_answer->modified);
 	copy_header(curl, "Content-Type", ret_answer->type, sizeof ret_answer->type);
 	read_framing(curl, ret_answer);
+	read_range(curl, ret_answer);
 	copy_next(curl, ret_answer);
 	copy_header(curl, "Date", date, sizeof date);
 	ret_answer->time_s = (int64_t)curl_getdate(date, NULL);

@@ -60,6 +60,8 @@ struct tools_web_request {
 	/* Optional: gets the final response's headers before the first byte of a body.  Returns 0,
 	 * or a negative errno that ends the request without a retry. */
 	int (*inspect)(void *arg, const struct tools_web_answer *answer);
+	uint64_t range_from;  /* with is_raw: request the bytes from this offset on; 0: all */
+	const char *if_range; /* the ETag or date that the range depends on; or NULL */
 };
 
 struct tools_web_answer {
@@ -75,6 +77,8 @@ struct tools_web_answer {
 	char type[256]; /* Content-Type; "" if it has none */
 	int64_t length; /* Content-Length; -1 if it has none */
 	bool is_framed; /* false if only the end of the connection marks the end of the body */
+	bool is_encoded;                 /* it has a Content-Encoding */
+	int64_t range_from, range_total; /* from Content-Range; -1 if absent or invalid */
 };
 
 struct tools_web;
