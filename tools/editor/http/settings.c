@@ -16,6 +16,9 @@
 #define BYTE_ORDER_MARK "\xef\xbb\xbf"
 #define DEFAULT_PORT    7490
 
+#define HOOK_TIMEOUT_S     30
+#define HOOK_TIMEOUT_S_MAX 600
+
 static int set_listen(struct tools_editor_settings *settings, const char *text,
 		      struct node_error *error)
 {
@@ -84,6 +87,24 @@ static int set_secret_file(struct tools_editor_settings *settings, const char *t
 	return node_config_value_path(text, settings->proxy_secret_file, error);
 }
 
+static int set_hook(struct tools_editor_settings *settings, const char *text,
+		    struct node_error *error)
+{
+	if (text[0] != '\0' && text[0] != '/')
+		return node_error_set(error, -EINVAL,
+				      "\"%.100s\" is not valid; expected the absolute path of a "
+				      "program, without arguments",
+				      text);
+	return node_config_value_path(text, settings->inbox_hook, error);
+}
+
+static int set_hook_timeout(struct tools_editor_settings *settings, const char *text,
+			    struct node_error *error)
+{
+	return node_config_value_count(text, 1, HOOK_TIMEOUT_S_MAX, &settings->inbox_hook_timeout_s,
+				       error);
+}
+
 static const struct {
 	const char *name;
 	int (*set)(struct tools_editor_settings *, const char *, struct node_error *);
@@ -91,6 +112,8 @@ static const struct {
 	{"listen", set_listen},
 	{"url", set_url},
 	{"two-people", set_two_people},
+	{"inbox-hook", set_hook},
+	{"inbox-hook-timeout", set_hook_timeout},
 	{"proxy-header", set_header},
 	{"proxy-secret-file", set_secret_file},
 };
@@ -201,6 +224,7 @@ int tools_editor_settings_load(const struct tools_call *call,
 	int r = 0;
 
 	*settings = (struct tools_editor_settings){.listen = {"127.0.0.1", DEFAULT_PORT}};
+	settings->inbox_hook_timeout_s = HOOK_TIMEOUT_S;
 	if (dir == NULL)
 		r = node_datadir_default(settings->node_dir, ret_error);
 	else /* If this cuts the path, the next step fails. */

@@ -25,6 +25,8 @@ struct tools_editor_settings {
 	char url[NODE_CONFIG_URL_BYTES]; /* an origin as browsers send it, and any path; "": none */
 	struct node_socket_address inbox_listen; /* host is "": there is no inbox */
 	char inbox_url[NODE_CONFIG_URL_BYTES];   /* as url */
+	char inbox_hook[NODE_CONFIG_PATH_BYTES]; /* an absolute path; "": none */
+	unsigned inbox_hook_timeout_s;
 	bool is_hosted;
 	bool needs_two_people;
 	char proxy_header[TOOLS_EDITOR_HEADER_BYTES]; /* has the user name; "": no proxy sign-on */
