@@ -5,12 +5,14 @@
  * "extra" with the measurements and the names of the added values.
  *
  * A file's URL is its "downloadURL", or else its "accessURL". All functions accept listings from
- * any member: a malformed record counts as none.
+ * any member: a malformed record counts as none. catalog/ledger/publish/carry.h copies results to
+ * a new version of a listing.
  */
 #ifndef CATALOG_MODEL_SCANNED_H
 #define CATALOG_MODEL_SCANNED_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 #include "catalog/base/value.h"
@@ -52,6 +54,9 @@ const char *catalog_scanned_url(const struct catalog_value *distribution);
 bool catalog_scanned_read(const struct catalog_value *distribution,
 			  struct catalog_scanned *ret_scan);
 
+/* The size that the source gave; -1 if there is none, or if a scan added it. */
+int64_t catalog_scanned_source_size(const struct catalog_value *distribution);
+
 /* The checksum that the source gave. Returns false if there is none, if a scan added it, or if it
  * is not a hexadecimal digest of a known algorithm. */
 bool catalog_scanned_source_digest(const struct catalog_value *distribution,
@@ -66,7 +71,8 @@ bool catalog_scanned_digest(const struct catalog_value *distribution,
  * them. Values from the source stay. If only the date would differ, nothing changes. Columns that
  * would exceed CATALOG_LISTING_BYTES_MAX are left out.
  * Returns 0, -ENOENT if no distribution has the URL, -EINVAL if scan is malformed, -E2BIG if the
- * results do not fit even without columns, -ENOMEM. On failure, listing is unchanged. */
+ * results do not fit even without columns, -ENOMEM. On failure, listing is unchanged. A change
+ * invalidates all pointers into its distributions. */
 int catalog_scanned_apply(struct catalog_value *listing, const char *url,
 			  const struct catalog_scanned *scan, bool *ret_changed);
 
@@ -76,15 +82,10 @@ bool catalog_scanned_any(const struct catalog_value *listing);
 /* Remove all records from listing, and the values that they name as added. Returns 0, -ENOMEM. */
 int catalog_scanned_strip(struct catalog_value *listing);
 
-/* Whether results may be recorded for a distribution of listing. */
-typedef bool (*catalog_scanned_filter)(const struct catalog_value *listing,
-				       const struct catalog_value *distribution);
-
-/* Copy the results in previous (may be NULL) to listing, a new version from the source. A file
- * keeps its results if is_public accepts it and the source has not changed its URL, size, dates or
- * checksum. Records that listing arrived with are discarded. Columns, and then whole results, are
- * left out as CATALOG_LISTING_BYTES_MAX requires. Returns 0, -ENOMEM. */
-int catalog_scanned_carry(struct catalog_value *listing, const struct catalog_value *previous,
-			  catalog_scanned_filter is_public);
+/* Give each distribution of listing, which has no records, the scan at its position in scans. A
+ * scan with an empty date means none. To keep the encoded listing within bytes_max, columns are
+ * left out first and then whole results; *ret_omitted counts the latter. Returns 0, -ENOMEM. */
+int catalog_scanned_add_all(struct catalog_value *listing, const struct catalog_scanned *scans,
+			    size_t bytes_max, size_t *ret_omitted);
 
 #endif

@@ -11,6 +11,7 @@
 #include "node/answer/alias.h"
 #include "node/answer/answer.h"
 #include "node/answer/prefix_check.h"
+#include "node/answer/scan_results.h"
 
 struct comparison {
 	const struct node_control_options *options;
@@ -147,6 +148,28 @@ static int add_outcome(struct comparison *comparison, const struct catalog_value
 	return r;
 }
 
+/* The same for the listing with the scan results that publish-put would give it. */
+static int add_carried(struct comparison *comparison, const struct catalog_value *listing,
+		       const struct newest *newest, struct catalog_value **fields, bool *ret_same)
+{
+	struct catalog_value *carried = NULL;
+	size_t len = 0;
+	int r = node_scan_results_carry(comparison->options->charter, listing, newest->body,
+					&carried);
+
+	if (r == 0)
+		r = add_outcome(comparison, carried != NULL ? carried : listing, newest, fields,
+				ret_same);
+	if (r == 0 && carried != NULL && comparison->wants_old &&
+	    catalog_value_measure(carried, CATALOG_LISTING_DEPTH_MAX, &len) == 0) {
+		comparison->old_len += len;
+		catalog_map_value(fields, "listing", carried);
+		return 0;
+	}
+	catalog_value_free(carried);
+	return r;
+}
+
 /* Returns 0, -ENOENT if the body is no valid listing, -ENOMEM. */
 static int decode_listing(struct catalog_span body, struct catalog_value **ret_listing)
 {
@@ -203,7 +226,7 @@ static int compare_item(struct comparison *comparison, const struct catalog_valu
 	if (newest.before_erasure != CATALOG_ENTRY_PREV_NONE)
 		catalog_map_count(&fields, "before_erasure", newest.before_erasure);
 	if (listing != NULL)
-		r = add_outcome(comparison, listing, &newest, &fields, &is_same);
+		r = add_carried(comparison, listing, &newest, &fields, &is_same);
 	if (leaves_older(&newest, listing != NULL ? is_same : newest.is_listed))
 		catalog_map_bool(&fields, "older", true);
 	if (r == 0 && comparison->wants_old && !is_same && newest.body.len > 0)

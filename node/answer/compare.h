@@ -4,7 +4,8 @@
  * compare  {[items: [{id, [listing], [exact]}]], [prefix], [created], [check_prefix]} -> {member,
  *          live, prefixes: [text], [prefix_warning], results: [{id, state: "absent"|"listed"|
  *          "withdrawn"|"erased", [entry], [prev], [before_erasure], [older], [outcome: "new"|
- *          "changed"|"unchanged"|"rejected"], [problem: {path, found, expected}], [old]}]}.
+ *          "changed"|"unchanged"|"rejected"], [problem: {path, found, expected}], [old],
+ *          [listing]}]}.
  *          What publish-put would do with each item; without a listing, only the state of its id.
  *          The id of a result is the one that it would be stored under (node/answer/alias.h),
  *          unless exact.  entry is the newest entry about that id, and prev the one before.  If
@@ -13,7 +14,8 @@
  *          the item is unchanged; "old": false in the request omits it.  created is the number of
  *          new listings in earlier requests, which count towards the charter's limit.  If the
  *          response would be too large, there are fewer results than items.  prefix_warning is the
- *          error of node/answer/prefix_check.h.
+ *          error of node/answer/prefix_check.h.  listing is what would be signed, if scan results
+ *          make it differ from the item's (node/answer/scan_results.h); it is omitted like old.
  *
  * version  {id, [entry]} -> {listing, entry}.  The member's listing at that entry, or the current
  *          one; not-found if it is no version of that id, or has been erased or pruned.

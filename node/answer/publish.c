@@ -24,6 +24,7 @@
 #include "node/answer/expected.h"
 #include "node/answer/own_log.h"
 #include "node/answer/prefix_check.h"
+#include "node/answer/scan_results.h"
 #include "node/answer/via.h"
 #include "node/answer/withdrawing.h"
 
@@ -272,6 +273,7 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 	const struct catalog_value *listing = catalog_value_get(item, "listing");
 	const char *id = catalog_value_text(catalog_value_get(item, "id"));
 	char known_as[CATALOG_ID_BYTES_MAX + 1];
+	struct catalog_value *carried = NULL;
 	enum catalog_publisher_outcome outcome;
 	struct catalog_problem problem;
 	bool erased = false;
@@ -290,9 +292,14 @@ static int put_item(struct node_publish *run, const struct catalog_value *items,
 		return r;
 	if (r == 0)
 		id = known_as;
-	r = check_profile(run, id, listing, counts, &problem);
+	r = node_scan_results_for_item(run->options, id, item, &run->entry, &carried);
+	if (carried != NULL)
+		listing = carried;
+	if (r == 0)
+		r = check_profile(run, id, listing, counts, &problem);
 	if (r == 0)
 		r = put_listing(run, id, listing, &outcome, run->erases_older ? &erased : NULL);
+	catalog_value_free(carried);
 	if (r == -E2BIG) {
 		node_compare_too_large(&problem);
 		r = -EBADMSG;
@@ -331,8 +338,10 @@ static void kept_field(struct catalog_value **fields, const struct node_publish 
 
 static bool is_item(const struct catalog_value *item)
 {
-	size_t count = catalog_value_get(item, NODE_EXPECTED_KEY) != NULL ? 3 : 2;
+	size_t count = 2;
 
+	if (catalog_value_get(item, NODE_EXPECTED_KEY) != NULL)
+		count += catalog_value_get(item, NODE_SCAN_RESULTS_KEY) != NULL ? 2 : 1;
 	return catalog_value_type(item) == CATALOG_VALUE_MAP &&
 	       catalog_value_count(item) == count && catalog_value_get(item, "listing") != NULL &&
 	       catalog_value_text(catalog_value_get(item, "id")) != NULL;

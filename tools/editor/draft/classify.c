@@ -162,6 +162,7 @@ static int on_compared(void *arg, const struct editor_item *given,
 		       const struct editor_compared *compared)
 {
 	struct classifier *classifier = arg;
+	struct catalog_buffer carried = {0};
 	struct editor_item item = *given;
 	int r = 0;
 
@@ -181,8 +182,13 @@ static int on_compared(void *arg, const struct editor_item *given,
 	refuse_harvested(classifier, &item, compared->is_listed);
 	if (offers_erasing(classifier, &item, compared))
 		item.kind = EDITOR_KIND_OLDER;
+	if (r == 0 && compared->listing != NULL && compared->problem == NULL) {
+		r = catalog_value_encode(compared->listing, &carried);
+		item.listing = catalog_buffer_span(&carried);
+	}
 	if (r == 0)
 		r = write_item(classifier, item, compared->old);
+	catalog_buffer_close(&carried);
 	return editor_storage_fail(r, classifier->error);
 }
 

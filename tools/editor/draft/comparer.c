@@ -83,7 +83,8 @@ static int pass_on(struct editor_comparer *comparer, const struct editor_item *i
 		.is_erased = strcmp(state, "erased") == 0,
 		.is_same = strcmp(outcome, "unchanged") == 0,
 		.problem = catalog_value_get(result, "problem"),
-		.old = catalog_value_get(result, "old")};
+		.old = catalog_value_get(result, "old"),
+		.listing = catalog_value_get(result, "listing")};
 
 	comparer->created += strcmp(outcome, "new") == 0;
 	return comparer->each(comparer->arg, item, &compared);

@@ -18,6 +18,7 @@ struct editor_compared {
 	bool is_same; /* the item's listing is equivalent to the current one */
 	const struct catalog_value *problem; /* {path, found, expected} if it is rejected */
 	const struct catalog_value *old;
+	const struct catalog_value *listing; /* replaces the item's; it has the scan results */
 };
 
 enum editor_question {

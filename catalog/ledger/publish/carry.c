@@ -1,0 +1,171 @@
+#include "catalog/ledger/publish/carry.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/publish/canonical.h"
+#include "catalog/model/listing.h"
+#include "catalog/model/scanned.h"
+#include "catalog/vocabulary/access.h"
+#include "catalog/vocabulary/sign_in.h"
+
+bool catalog_carry_is_public_listing(const struct catalog_value *listing)
+{
+	return !catalog_sign_in_is_for_all(listing);
+}
+
+bool catalog_carry_is_public_file(const struct catalog_value *distribution)
+{
+	/* A distribution has no property for its access rights, so readers keep them in "extra". */
+	static const char *const keys[] = {"accessLevel", "accessRights", "access_rights",
+					   "http://purl.org/dc/terms/accessRights"};
+	const struct catalog_value *extra = catalog_value_get(distribution, "extra");
+
+	for (size_t i = 0; i < COUNT(keys); i++) {
+		const struct catalog_value *rights = catalog_value_get(extra, keys[i]);
+
+		if (catalog_value_type(rights) == CATALOG_VALUE_LIST)
+			rights = catalog_value_first(rights);
+		if (catalog_value_type(rights) == CATALOG_VALUE_MAP)
+			rights = catalog_value_get(rights, catalog_value_get(rights, "@id") != NULL
+								   ? "@id"
+								   : "@value");
+		if (catalog_access_read(catalog_value_text(rights)) != '\0')
+			return false;
+	}
+	return !catalog_value_get_bool(extra, "restricted") &&
+	       !catalog_sign_in_is_for_file(distribution);
+}
+
+/* Write the URL and dates of a file as a map key. A detailed key also distinguishes distributions
+ * that share these but differ in what the source says of them. */
+static int write_key(const struct catalog_value *file, bool is_detailed, struct catalog_buffer *key)
+{
+	const struct catalog_value *extra = catalog_value_get(file, "extra");
+	const char *url = catalog_scanned_url(file);
+	const char *const texts[] = {url != NULL ? url : "", catalog_value_get_text(file, "issued"),
+				     catalog_value_get_text(file, "modified")};
+	struct catalog_scanned_digest digest = {0};
+	struct catalog_scanned scan = {0};
+	int r = 0;
+
+	key->len = 0;
+	for (size_t i = 0; r == 0 && i < COUNT(texts); i++)
+		if ((r = catalog_canonical_write(texts[i], key)) == 0)
+			r = catalog_buffer_append(key, "\n", 1);
+	if (r == 0 && is_detailed) {
+		(void)catalog_scanned_source_digest(file, &digest); /* else it stays empty */
+		(void)catalog_scanned_read(file, &scan);            /* likewise */
+		r = catalog_buffer_print(
+			key, "%" PRId64 " %s %d", catalog_scanned_source_size(file), digest.hex,
+			scan.columns == NULL && (catalog_value_get(extra, "schema") != NULL ||
+						 catalog_value_get(extra, "field") != NULL));
+	}
+	return r != 0 ? r : catalog_buffer_append(key, "", 1);
+}
+
+/* Map both keys of each scanned file to the position of the first file that has them. */
+static int index_files(const struct catalog_value *files, struct catalog_value *positions,
+		       struct catalog_buffer *key)
+{
+	struct catalog_scanned scan;
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(files); i++) {
+		const struct catalog_value *file = catalog_value_at(files, i, NULL);
+
+		if (!catalog_scanned_read(file, &scan))
+			continue;
+		for (int is_detailed = 0; r == 0 && is_detailed < 2; is_detailed++)
+			if ((r = write_key(file, is_detailed, key)) == 0 &&
+			    catalog_value_get(positions, (const char *)key->bytes) == NULL)
+				r = catalog_value_set(positions, (const char *)key->bytes,
+						      catalog_value_new_int((int64_t)i));
+	}
+	return r;
+}
+
+/* A source that starts or stops giving the measured size has not changed the file. */
+static bool has_same_size(const struct catalog_value *file, const struct catalog_value *old,
+			  const struct catalog_scanned *scan)
+{
+	int64_t size = catalog_scanned_source_size(file);
+	int64_t old_size = catalog_scanned_source_size(old);
+
+	return size == old_size || size == scan->size || (size < 0 && old_size == scan->size);
+}
+
+static bool has_other_checksum(const struct catalog_value *file, const struct catalog_value *old,
+			       const struct catalog_scanned *scan)
+{
+	struct catalog_scanned_digest digest, old_digest;
+
+	if (!catalog_scanned_source_digest(file, &digest) || strcmp(digest.hex, scan->sha256) == 0)
+		return false;
+	if (catalog_scanned_source_digest(old, &old_digest) &&
+	    old_digest.algorithm == digest.algorithm)
+		return strcmp(digest.hex, old_digest.hex) != 0;
+	return digest.algorithm == CATALOG_SCANNED_SHA256;
+}
+
+/* Set *ret_scan to the results that file keeps, if any. */
+static int find_scan(const struct catalog_value *file, const struct catalog_value *old_files,
+		     const struct catalog_value *positions, struct catalog_buffer *key,
+		     struct catalog_scanned *ret_scan)
+{
+	const struct catalog_value *old;
+	struct catalog_scanned scan;
+	int64_t position = -1;
+
+	for (int is_detailed = 1; position < 0 && is_detailed >= 0; is_detailed--) {
+		int r = write_key(file, is_detailed, key);
+
+		if (r != 0)
+			return r;
+		position = catalog_value_get_int(positions, (const char *)key->bytes, -1);
+	}
+	if (position < 0)
+		return 0;
+	old = catalog_value_at(old_files, (size_t)position, NULL);
+	if (catalog_scanned_read(old, &scan) && has_same_size(file, old, &scan) &&
+	    !has_other_checksum(file, old, &scan) && catalog_carry_is_public_file(file))
+		*ret_scan = scan;
+	return 0;
+}
+
+int catalog_carry_scans_within(struct catalog_value *listing, const struct catalog_value *previous,
+			       size_t bytes_max)
+{
+	const struct catalog_value *files = catalog_value_get(listing, "distribution");
+	const struct catalog_value *old_files = catalog_value_get(previous, "distribution");
+	size_t count = catalog_value_count(files), omitted;
+	struct catalog_buffer key = {0};
+	struct catalog_value *positions;
+	struct catalog_scanned *scans;
+	int r = catalog_scanned_strip(listing);
+
+	if (r != 0 || count == 0 || !catalog_scanned_any(previous) ||
+	    !catalog_carry_is_public_listing(listing))
+		return r;
+	positions = catalog_value_new_map();
+	scans = calloc(count, sizeof *scans);
+	r = positions == NULL || scans == NULL ? -ENOMEM : index_files(old_files, positions, &key);
+	for (size_t i = 0; r == 0 && i < count; i++)
+		r = find_scan(catalog_value_at(files, i, NULL), old_files, positions, &key,
+			      &scans[i]);
+	if (r == 0)
+		r = catalog_scanned_add_all(listing, scans, bytes_max, &omitted);
+	catalog_buffer_close(&key);
+	catalog_value_free(positions);
+	free(scans);
+	return r;
+}
+
+int catalog_carry_scans(struct catalog_value *listing, const struct catalog_value *previous)
+{
+	return catalog_carry_scans_within(listing, previous, CATALOG_LISTING_BYTES_MAX);
+}

@@ -1,0 +1,78 @@
+#include "node/answer/scan_results.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/profile.h"
+#include "catalog/ledger/log/log.h"
+#include "catalog/ledger/publish/carry.h"
+#include "catalog/model/listing.h"
+#include "catalog/model/scanned.h"
+
+static int carry(const struct catalog_charter *charter, const struct catalog_value *listing,
+		 const struct catalog_value *previous, struct catalog_value **ret_listing)
+{
+	uint64_t bytes_max = catalog_charter_profile(charter)->listing_bytes_max;
+	struct catalog_value *copy;
+	int r;
+
+	*ret_listing = NULL;
+	if ((!catalog_scanned_any(previous) && !catalog_scanned_any(listing)) ||
+	    catalog_listing_check_depth(listing) != 0)
+		return 0;
+	if (bytes_max == 0 || bytes_max > CATALOG_LISTING_BYTES_MAX)
+		bytes_max = CATALOG_LISTING_BYTES_MAX;
+	copy = catalog_value_clone(listing);
+	r = copy == NULL ? -ENOMEM : catalog_carry_scans_within(copy, previous, (size_t)bytes_max);
+	if (r == 0 && !catalog_value_equal(copy, listing))
+		*ret_listing = copy;
+	else
+		catalog_value_free(copy);
+	return r;
+}
+
+int node_scan_results_carry(const struct catalog_charter *charter,
+			    const struct catalog_value *listing, struct catalog_span current,
+			    struct catalog_value **ret_listing)
+{
+	struct catalog_value *previous = NULL;
+	int r = 0;
+
+	*ret_listing = NULL;
+	/* Most listings have no results, and are not decoded. */
+	if (current.len > 0 && memmem(current.bytes, current.len, CATALOG_SCANNED_KEY,
+				      strlen(CATALOG_SCANNED_KEY)) != NULL)
+		r = catalog_value_decode(current, &previous);
+	if (r != -ENOMEM) /* an unreadable version has no results */
+		r = carry(charter, listing, previous, ret_listing);
+	catalog_value_free(previous);
+	return r;
+}
+
+int node_scan_results_for_item(const struct node_control_options *options, const char *id,
+			       const struct catalog_value *item, struct catalog_buffer *scratch,
+			       struct catalog_value **ret_listing)
+{
+	const struct catalog_value *listing = catalog_value_get(item, "listing");
+	struct catalog_span current = {NULL, 0};
+	struct catalog_entry entry;
+	struct catalog_txn *txn;
+	int r;
+
+	*ret_listing = NULL;
+	if (catalog_value_get(listing, "distribution") == NULL)
+		return 0;
+	if (catalog_value_get_bool(item, NODE_SCAN_RESULTS_KEY))
+		return carry(options->charter, listing, listing, ret_listing);
+	r = catalog_store_begin(options->store, &txn);
+	if (r != 0)
+		return r;
+	r = catalog_log_newest(txn, options->member->index, CATALOG_ENTRY_PUT, id, scratch, &entry);
+	catalog_store_end(txn);
+	if (r != 0 && r != -ENOENT)
+		return r;
+	if (r == 0 && entry.kind == CATALOG_ENTRY_PUT)
+		current = entry.body;
+	return node_scan_results_carry(options->charter, listing, current, ret_listing);
+}

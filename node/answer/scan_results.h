@@ -1,0 +1,27 @@
+/* node/answer/scan_results.h - gives a listing the scan results of its current version before the
+ * two are compared (catalog/ledger/publish/carry.h). Results in the listing itself are discarded.
+ *
+ * An item of publish-put with "scanned": true brings new results instead, which replace the stored
+ * ones. It must have an "expected_entry" (node/answer/expected.h). Results of restricted files are
+ * still discarded, and the charter's limit on the size of a listing still applies.
+ */
+#ifndef NODE_ANSWER_SCAN_RESULTS_H
+#define NODE_ANSWER_SCAN_RESULTS_H
+
+#include "node/answer/control.h"
+
+#define NODE_SCAN_RESULTS_KEY "scanned"
+
+/* The listing to publish, given the encoded current version, which may be empty. The caller owns
+ * *ret_listing, which is NULL if listing needs no change. Returns 0, -ENOMEM. */
+int node_scan_results_carry(const struct catalog_charter *charter,
+			    const struct catalog_value *listing, struct catalog_span current,
+			    struct catalog_value **ret_listing);
+
+/* The same for an item of publish-put that will be stored under id. scratch is overwritten.
+ * Returns 0, -ENOMEM, -EIO. */
+int node_scan_results_for_item(const struct node_control_options *options, const char *id,
+			       const struct catalog_value *item, struct catalog_buffer *scratch,
+			       struct catalog_value **ret_listing);
+
+#endif
