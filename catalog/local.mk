@@ -31,6 +31,7 @@ include $(srcdir)/catalog/model/local.mk
 include $(srcdir)/catalog/reader/local.mk
 include $(srcdir)/catalog/reader/core/local.mk
 include $(srcdir)/catalog/reader/json/local.mk
+include $(srcdir)/catalog/reader/profile/local.mk
 include $(srcdir)/catalog/reader/rdf/local.mk
 include $(srcdir)/catalog/reader/table/local.mk
 include $(srcdir)/catalog/reader/table/cell/local.mk

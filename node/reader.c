@@ -409,6 +409,23 @@ int node_reader_call(struct node_reader *reader, int file, node_reader_response 
 	return r;
 }
 
+int node_reader_post(struct node_reader *reader, struct node_error *ret_error)
+{
+	int r = begin_call(reader, -1, ret_error);
+
+	if (r != 0)
+		return r;
+	r = node_reader_wire_end(&reader->request);
+	if (r == 0)
+		r = send_all(reader, catalog_buffer_span(&reader->request.bytes), -1);
+	return r == 0 ? 0 : abandon(reader, r, ret_error);
+}
+
+void node_reader_cancel(struct node_reader *reader)
+{
+	node_reader_child_kill(&reader->child, NULL);
+}
+
 struct numbers {
 	uint64_t *list;
 	size_t count, results;

@@ -66,6 +66,14 @@ int node_reader_call(struct node_reader *reader, int file, node_reader_response 
 int node_reader_call_for_numbers(struct node_reader *reader, int file, uint64_t *ret_numbers,
 				 size_t count, struct node_error *ret_error);
 
+/* Send the request without waiting for a response.  This is for a handler that receives a series of
+ * messages; send the last with node_reader_call().  Each has its own time limit.  Returns as
+ * node_reader_call(); after a failure, the process has ended. */
+int node_reader_post(struct node_reader *reader, struct node_error *ret_error);
+
+/* Abandon such a series by ending the process. */
+void node_reader_cancel(struct node_reader *reader);
+
 /* Copy bytes into a file in memory, for a request.  The caller closes *ret_file.  Returns 0,
  * -ENOMEM, -EMFILE. */
 int node_reader_file_of(struct catalog_span bytes, int *ret_file, struct node_error *ret_error);

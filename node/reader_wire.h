@@ -15,7 +15,7 @@
 
 #include "catalog/base/buffer.h"
 
-#define NODE_READER_WIRE_VERSION      4 /* increase it when a message changes */
+#define NODE_READER_WIRE_VERSION      5 /* increase it when a message changes */
 #define NODE_READER_WIRE_FD           3 /* the reader's end of the socket pair */
 #define NODE_READER_WIRE_HEADER_BYTES 5
 #define NODE_READER_WIRE_BYTES_MAX    ((size_t)16 * 1024 * 1024) /* of a payload */
@@ -55,6 +55,10 @@ enum node_reader_type {
 	/* During READ: a response that waits for the parent, and the parent's reply. */
 	NODE_READER_QUESTION, /* id, listing */
 	NODE_READER_ANSWER,   /* whether the member has published it */
+
+	/* Requests of node/reader_profile.c. */
+	NODE_READER_PROFILE_STREAM,
+	NODE_READER_PROFILE_WORKBOOK,
 	NODE_READER_TYPE_COUNT
 };
 

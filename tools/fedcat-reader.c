@@ -19,6 +19,7 @@
 #include "tools/reader/confine.h"
 #include "tools/reader/members.h"
 #include "tools/reader/portal.h"
+#include "tools/reader/profile.h"
 
 #define MEMORY_OPTION "--memory="
 
@@ -66,6 +67,8 @@ static const struct handler {
 	[NODE_READER_MEMBERS] = {tools_members_read, OPEN_FILE},
 	[NODE_READER_UNPACK] = {unpack, MAPPED_FILE},
 	[NODE_READER_CELLS] = {tools_cells_read, OPEN_FILE},
+	[NODE_READER_PROFILE_STREAM] = {tools_profile_stream, NO_FILE},
+	[NODE_READER_PROFILE_WORKBOOK] = {tools_profile_workbook, OPEN_FILE},
 };
 
 static int run_mapped(const struct handler *handler, struct tools_request *request)

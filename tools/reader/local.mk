@@ -3,7 +3,7 @@
 bin_PROGRAMS += fedcat-reader
 fedcat_reader_SOURCES = tools/fedcat-reader.c %D%/channel.c %D%/channel.h %D%/request.h \
 	%D%/catalogue.c %D%/catalogue.h %D%/members.c %D%/members.h %D%/portal.c %D%/portal.h \
-	%D%/cells.c %D%/cells.h
+	%D%/cells.c %D%/cells.h %D%/profile.c %D%/profile.h
 fedcat_reader_LDADD = libtools.a $(NODE) $(CURL_LIBS) $(SECCOMP_LIBS)
 EXTRA_fedcat_DEPENDENCIES = fedcat-reader$(EXEEXT)
 EXTRA_fedcatd_DEPENDENCIES = fedcat-reader$(EXEEXT)
@@ -24,7 +24,7 @@ libnode_a_SOURCES += \
 	node/reader_cells.c node/reader_cells.h \
 	node/reader_child.c node/reader_child.h \
 	node/reader_facts.c node/reader_facts.h \
-	node/reader_profile.h \
+	node/reader_profile.c node/reader_profile.h \
 	node/reader_read.c node/reader_read.h \
 	node/reader_records.c node/reader_records.h \
 	node/reader_wire.c node/reader_wire.h \

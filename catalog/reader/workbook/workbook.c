@@ -674,7 +674,9 @@ int catalog_reader_workbook_each_sheet(struct catalog_reader_source *source, con
 		return -ENOENT;
 	workbook->tabs = calloc(CATALOG_READER_WORKBOOK_SHEETS_MAX, sizeof *workbook->tabs);
 	r = workbook->tabs == NULL ? -ENOMEM : open_workbook(&opened, ret_error);
-	while (first < workbook->tab_count && strcmp(workbook->tabs[first].name, marker) != 0)
+	while (first < workbook->tab_count &&
+	       (marker == NULL ? workbook->tabs[first].is_hidden
+			       : strcmp(workbook->tabs[first].name, marker) != 0))
 		first++;
 	if (r == -EBADMSG || (r == 0 && first == workbook->tab_count))
 		r = -ENOENT;

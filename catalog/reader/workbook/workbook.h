@@ -58,8 +58,9 @@ typedef int (*catalog_reader_workbook_sheet)(void *arg, const struct catalog_rea
 					     const struct catalog_reader_workbook_gaps *gaps);
 
 /* Pass the sheets of a workbook to each without interpreting them: first the sheet named `marker`,
- * then the other visible ones.  Returns 0; -ENOENT if source is not a readable workbook with that
- * sheet; -EBADMSG and *ret_error if a sheet is damaged; -E2BIG, -EIO, -ENOSPC, -ENOMEM. */
+ * unless that is NULL, then the other visible ones.  Returns 0; -ENOENT if source is not a readable
+ * workbook with that sheet; -EBADMSG and *ret_error if a sheet is damaged; -E2BIG, -EIO, -ENOSPC,
+ * -ENOMEM. */
 int catalog_reader_workbook_each_sheet(struct catalog_reader_source *source, const char *marker,
 				       catalog_reader_workbook_sheet each, void *arg,
 				       struct catalog_reader_error *ret_error);

@@ -6,3 +6,6 @@ tests_node_test_reader_LDADD = $(PROGRAM) $(CMOCKA_LIBS)
 EXTRA_DIST += tests/cli/reader.py
 dist_check_SCRIPTS += tests/cli/test_reader.sh
 TESTS += tests/cli/test_reader.sh
+
+check_PROGRAMS += %D%/print_profile
+%C%_print_profile_LDADD = $(PROGRAM)

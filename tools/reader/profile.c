@@ -1,0 +1,73 @@
+#include "tools/reader/profile.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include "catalog/reader/profile/book.h"
+#include "catalog/reader/profile/stream.h"
+#include "tools/reader/channel.h"
+
+static int send_result(const struct catalog_reader_result *result)
+{
+	struct node_reader_out *out = tools_channel_begin(NODE_READER_RESULT);
+
+	node_reader_wire_put_number(out, result->outcome);
+	node_reader_wire_put_number(out, result->row_count);
+	node_reader_wire_put_number(out, result->column_count);
+	for (size_t i = 0; i < result->column_count; i++) {
+		node_reader_wire_put_text(out, result->columns[i].name);
+		node_reader_wire_put_number(out, result->columns[i].type);
+	}
+	return tools_channel_end();
+}
+
+/* The parent reads no response before it has sent everything, so this continues after a failure r.
+ */
+static int receive_all(struct catalog_reader_stream *stream, int r)
+{
+	struct catalog_buffer buffer = {0};
+	struct node_reader_in in = {.type = NODE_READER_ITEM};
+	int file, received = 0;
+
+	while (received == 0 && in.type == NODE_READER_ITEM) {
+		received = tools_channel_receive(&buffer, &in, &file);
+		while (received == 0 && r == 0 && in.rest.len > 0 && !in.is_bad)
+			r = catalog_reader_stream_feed(
+				stream, node_reader_wire_bytes(&in, NODE_READER_WIRE_BYTES_MAX));
+	}
+	catalog_buffer_close(&buffer);
+	return received != 0 ? received : r;
+}
+
+int tools_profile_stream(struct tools_request *request)
+{
+	struct catalog_reader_result *result = malloc(sizeof *result);
+	struct catalog_reader_stream *stream = NULL;
+	int r = result == NULL ? -ENOMEM : catalog_reader_stream_new(&stream);
+
+	(void)request;
+	r = receive_all(stream, r);
+	if (r == 0)
+		r = catalog_reader_stream_end(stream, result);
+	if (r == 0)
+		r = send_result(result);
+	catalog_reader_stream_free(stream);
+	free(result);
+	return r;
+}
+
+int tools_profile_workbook(struct tools_request *request)
+{
+	struct catalog_reader_result *result = malloc(sizeof *result);
+	struct catalog_reader_source source = {0};
+	int r = result == NULL ? -ENOMEM : catalog_reader_source_open("-", NULL, &source);
+
+	(void)request;
+	if (r == 0)
+		r = catalog_reader_book_profile(&source, result);
+	if (r == 0)
+		r = send_result(result);
+	catalog_reader_source_close(&source);
+	free(result);
+	return r;
+}
