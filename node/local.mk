@@ -260,6 +260,8 @@ libnode_a_SOURCES = \
 	%D%/http/page/lists.c %D%/http/page/lists.h \
 	%D%/http/page/operator.c %D%/http/page/operator.h \
 	%D%/http/page/translated.c %D%/http/page/translated.h \
+	%D%/http/page/snippet/quote.c %D%/http/page/snippet/quote.h \
+	%D%/http/page/snippet/snippet.c %D%/http/page/snippet/snippet.h \
 	%D%/http/page/site/site.c %D%/http/page/site/site.h \
 	%D%/branding/branding.c %D%/branding/branding.h \
 	%D%/branding/colour.c %D%/branding/colour.h \

@@ -6,6 +6,7 @@
 
 #include "catalog/model/listing.h"
 #include "catalog/model/property.h"
+#include "catalog/model/scanned.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/names.h"
@@ -115,6 +116,22 @@ static void add_checksum(struct node_view *view, const struct catalog_value *one
 		node_view_text(view, "algorithm", name[0] != '\0' ? name : algorithm);
 }
 
+/* The results of `fedcat scan`.  Its digest is added only if the checksum is another one. */
+static void add_scan(struct node_view *view, const struct catalog_value *one)
+{
+	const char *shown = catalog_value_get_text(catalog_value_get(one, "checksum"), "value");
+	struct catalog_scanned scan;
+
+	if (!catalog_scanned_read(one, &scan))
+		return;
+	view = node_view_map(view, "scan");
+	node_view_time(view, "date", NODE_VIEW_DATE, scan.date);
+	node_view_bytes(view, "bytes", scan.size);
+	if (scan.rows >= 0)
+		node_view_number(node_view_map(view, "rows"), "count", scan.rows);
+	node_view_text(view, "sha256", strcasecmp(shown, scan.sha256) != 0 ? scan.sha256 : "");
+}
+
 /* A title that is a sentence or has a link is shown as a paragraph. */
 static void add_title(const struct node_page *page, struct node_view *view,
 		      const struct catalog_value *one)
@@ -193,6 +210,7 @@ static void add_files(struct node_page *page, struct node_view *parent,
 			       SIZE_MAX);
 		add_access(page, view, one, all_need_sign_in);
 		add_checksum(view, one);
+		add_scan(view, one);
 		if (strcmp(licence, catalog_value_get_text(listing, "license")) != 0)
 			node_names_add(page, view, "licence", "licence", licence);
 		add_properties(page, node_view_list(view, "properties"), one);

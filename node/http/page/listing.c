@@ -12,6 +12,7 @@
 #include "node/http/page/files.h"
 #include "node/http/page/hits.h"
 #include "node/http/page/report.h"
+#include "node/http/page/snippet/snippet.h"
 #include "node/http/page/versions.h"
 #include "node/http/page/terms.h"
 
@@ -139,6 +140,8 @@ void node_listing_write(struct node_page *page, const struct node_listing_answer
 		catalog_listing_text(catalog_value_get(listing, "title"), page->texts, NULL);
 
 	node_listing_add(page, answers);
+	node_report_add_request(page, answers, title);
+	node_snippet_add(page, answers);
 	node_report_add(page, answers, title);
 	node_page_render(page, "listing", title != NULL ? title : "");
 }

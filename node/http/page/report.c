@@ -5,7 +5,7 @@
 #include "catalog/base/url.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "catalog/format/text/email.h"
+#include "catalog/format/contact.h"
 #include "catalog/model/address.h"
 
 /* Mail programs cut long URLs, and each byte can take three characters. */
@@ -107,63 +107,82 @@ static void add_mail(struct node_view *report, const char *key, const char *addr
 	node_page_take(view, "mailto", &url, r);
 }
 
-/* The first usable address among a listing's contacts, in room; NULL if there is none. */
-static const char *find_address(const struct catalog_value *contacts,
-				char room[CATALOG_READER_EMAIL_BYTES])
+/* Add "inbox", the link to one of the member's forms, or false. */
+static void add_inbox(const struct node_page *page, struct node_view *view,
+		      const struct node_listing_answers *answers, enum catalog_contact_form form)
 {
-	for (size_t i = 0; i < catalog_value_count(contacts); i++) {
-		const char *text =
-			catalog_value_get_text(catalog_value_at(contacts, i, NULL), "email");
+	const struct catalog_value *details = catalog_value_get(answers->member, "details");
+	const char *host = strstr(catalog_value_get_text(details, "inbox"), "://");
+	struct catalog_buffer url = {0};
 
-		if ((catalog_reader_email_find(text, room) == 0 ||
-		     catalog_reader_email_first(text, room) == 0) &&
-		    strpbrk(strchr(room, '@'), "?&%#/\\:") == NULL)
-			return room;
+	/* An inbox has forms only for current listings. */
+	if (host == NULL ||
+	    strcmp(catalog_value_get_text(answers->show, "state"), "withdrawn") == 0) {
+		node_view_flag(view, "inbox", false);
+		return;
 	}
-	return NULL;
+	view = node_view_map(view, "inbox");
+	node_view_text_n(view, "host", host + 3, strcspn(host + 3, "/"));
+	node_page_take(view, "url", &url,
+		       catalog_contact_form_url(details, form,
+						catalog_value_get_text(answers->show, "id"),
+						page->words->tag, &url));
 }
 
-/* A web page on which a reader is likely to find an address; "" if none is known. */
-static const char *find_site(const struct catalog_value *listing,
-			     const struct catalog_value *details)
+/* Continue the NUL-terminated body with a line for each thing that a publisher needs to know. */
+static int add_questions(const struct node_page *page, struct catalog_buffer *body)
 {
-	const struct catalog_value *contacts = catalog_value_get(listing, "contact");
-	const char *const urls[] = {
-		catalog_value_get_text(catalog_value_first(contacts), "url"),
-		catalog_value_get_text(listing, "landingPage"),
-		catalog_value_get_text(details, "homepage"),
+	static const char *const questions[] = {
+		NODE_WORDS("Name"),    NODE_WORDS("Institution"),   NODE_WORDS("Purpose"),
+		NODE_WORDS("Country"), NODE_WORDS("Period of use"),
 	};
+	int r = 0;
 
-	for (size_t i = 0; i < sizeof urls / sizeof *urls; i++)
-		if (strncmp(urls[i], "https://", 8) == 0 || strncmp(urls[i], "http://", 7) == 0)
-			return urls[i];
-	return "";
+	body->len--;
+	for (size_t i = 0; i < sizeof questions / sizeof *questions && r == 0; i++)
+		r = catalog_buffer_print(body, "%s: \r\n",
+					 node_words_text(page->words, questions[i]));
+	return r == 0 ? catalog_buffer_append(body, "", 1) : r;
+}
+
+static void add_contacts(struct node_page *page, const struct node_listing_answers *answers,
+			 const char *title, enum catalog_contact_form form)
+{
+	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
+	const struct catalog_value *details = catalog_value_get(answers->member, "details");
+	char line[TITLE_BYTES_MAX + sizeof ELLIPSIS], room[CATALOG_READER_EMAIL_BYTES];
+	bool is_request = form == CATALOG_CONTACT_REQUEST;
+	const char *subject =
+		is_request ? NODE_WORDS("Access request") : NODE_WORDS("Problem with a dataset");
+	struct node_view *view = node_view_map(page->view, is_request ? "request" : "report");
+	struct catalog_buffer body = {0};
+
+	shorten(title != NULL && title[0] != '\0' ? title
+						  : catalog_value_get_text(answers->show, "id"),
+		line);
+	if (write_body(answers, line, &body) == 0 &&
+	    (!is_request || add_questions(page, &body) == 0)) {
+		add_mail(view, "to_publisher", catalog_contact_email(listing, details, room),
+			 node_words_text(page->words, subject), line, &body);
+		add_mail(view, "to_operator", is_request ? NULL : page->reader.operator_contact,
+			 node_words_text(page->words, NODE_WORDS("Legal complaint")), line, &body);
+	} else {
+		node_view_fail(view);
+	}
+	add_inbox(page, view, answers, form);
+	node_view_text(view, "website", catalog_contact_website(listing, details));
+	catalog_buffer_close(&body);
 }
 
 void node_report_add(struct node_page *page, const struct node_listing_answers *answers,
 		     const char *title)
 {
-	const struct catalog_value *listing = catalog_value_get(answers->show, "listing");
-	const struct catalog_value *details = catalog_value_get(answers->member, "details");
-	char line[TITLE_BYTES_MAX + sizeof ELLIPSIS], room[CATALOG_READER_EMAIL_BYTES];
-	const char *address = find_address(catalog_value_get(listing, "contact"), room);
-	struct node_view *view = node_view_map(page->view, "report");
-	struct catalog_buffer body = {0};
+	add_contacts(page, answers, title, CATALOG_CONTACT_REPORT);
+}
 
-	if (address == NULL)
-		address = catalog_value_get_text(details, "contact");
-	shorten(title != NULL && title[0] != '\0' ? title
-						  : catalog_value_get_text(answers->show, "id"),
-		line);
-	if (write_body(answers, line, &body) == 0) {
-		add_mail(view, "to_publisher", address,
-			 node_words_text(page->words, NODE_WORDS("Problem with a dataset")), line,
-			 &body);
-		add_mail(view, "to_operator", page->reader.operator_contact,
-			 node_words_text(page->words, NODE_WORDS("Legal complaint")), line, &body);
-	} else {
-		node_view_fail(view);
-	}
-	node_view_text(view, "website", find_site(listing, details));
-	catalog_buffer_close(&body);
+void node_report_add_request(struct node_page *page, const struct node_listing_answers *answers,
+			     const char *title)
+{
+	if (catalog_contact_needs_request(catalog_value_get(answers->show, "listing")))
+		add_contacts(page, answers, title, CATALOG_CONTACT_REQUEST);
 }

@@ -1,0 +1,155 @@
+#!/usr/bin/env python3
+"""A dataset's public page: "Request access", the results of a scan, and "Use this dataset".
+
+The snippets are run against a local server, with seeded hostile ids and URLs.  Stand-ins for fedcat, pandas and
+geopandas print their arguments.  R's snippets are run only if Rscript is installed.
+"""
+import http.server
+import os
+import random
+import shutil
+import subprocess
+import sys
+import threading
+import unicodedata
+import urllib.parse
+from typing import Any
+
+from client import Page, Site
+from test_member import listing_page, mails, portal
+
+TABLE = b"district,cases\nKisumu,3\nSiaya,5\n"
+ID_PARTS = ["'", '"', "\\", "$(touch+x)", "`id`", "${HOME}", "--url", "-", "*", "[a-c]", "{a,b}", "!", "#", ";", "&", "|",
+            "%s", "%41", "<b>", "&amp;", "~", "\u061c", "\u2060", "\U000e0041", "\u00ad", "\ufe0f", "水", "ماء", "é"]
+URL_PARTS = ["'", "$(id)", "$HOME", "-o", "*", "!", ";", "&a=b", "%22", "%0A", "%5C", "(", ")", "~", ",", "&amp;", "+"]
+READERS = {"csv": "read_csv", "tsv": "read_csv", "parquet": "read_parquet", "xlsx": "read_excel", "xls": "read_excel",
+           "ods": "read_excel", "dta": "read_stata", "geojson": "read_file", "gpkg": "read_file",
+           "ndjson": "read_json", "json": "read_json"}
+STAND_IN = "def __getattr__(name):\n    return lambda url, **options: print(name, url)\n"
+
+
+class Files(http.server.BaseHTTPRequestHandler):
+    paths: list[str] = []
+
+    def do_GET(self) -> None:
+        self.paths.append(self.path)
+        self.send_response(200)
+        self.send_header("Content-Length", str(len(TABLE)))
+        self.end_headers()
+        self.wfile.write(TABLE)
+
+    def log_message(self, *_: Any) -> None:
+        pass
+
+
+def record(name: str, **listing: Any) -> dict[str, Any]:
+    return {"id": name, "listing": {"title": {"en": "Cases"}, **listing}}
+
+
+def snippets(page: Page) -> list[str]:
+    found = [code.raw_text().strip() for section in page.all("#snippets") for code in section.all("code")]
+    assert not [c for c in "".join(found) if unicodedata.category(c) in ("Cc", "Cf") and c != "\n"], found
+    return found
+
+
+def run(site: Site, *command: str) -> str:
+    environment = {name: value for name, value in os.environ.items() if not name.lower().endswith("_proxy")}
+    return subprocess.run(command, cwd=site.work / "reader", env=environment, check=True, stdout=subprocess.PIPE,
+                          encoding="utf-8").stdout
+
+
+def arguments(site: Site, command: str) -> list[str]:
+    return run(site, "sh", "-c", f"fedcat() {{ printf '%s\\n' \"$@\"; }}\n{command}").split("\n")[:-1]
+
+
+def check_quoting(site: Site, base: str, seed: int) -> None:
+    chance = random.Random(seed)
+    cases = {f"{part}{i}" + "".join(chance.choices(ID_PARTS, k=5)):
+             "/" + "".join(chance.choices(URL_PARTS, k=6)) + chance.choice(["", "/-o.csv", "/.profile", "?a[1-3]=b"])
+             for i, part in enumerate(ID_PARTS)}
+    site.publish([record(name, distribution=[{"downloadURL": base + path, "format": "CSV"}])
+                  for name, path in cases.items()])
+    r_code, r_paths = [], []
+    for name in cases:
+        page = listing_page(site, name)
+        get, curl, python, r = snippets(page)
+        url = page.all("ul.files")[0].all("a")[0].attrs["href"]
+        assert arguments(site, get) == ["get", f"nbs/{name}", "--url", page.browser.site.url], get
+        Files.paths.clear()
+        run(site, "sh", "-c", curl + " --silent")
+        assert Files.paths == [url.removeprefix(base)], (curl, Files.paths)
+        assert (site.work / "reader" / "data.csv").read_bytes() == TABLE
+        (site.work / "reader" / "data.csv").unlink()
+        assert run(site, sys.executable, "-Bc", python) == f"read_csv {url}\n", python
+        r_code.append(f"{r}\nstopifnot(sum(data$cases) == 8)\n")
+        r_paths.append(url.removeprefix(base))
+    assert sorted(os.listdir(site.work / "reader")) == ["geopandas.py", "pandas.py"]
+    if shutil.which("Rscript"):
+        (site.work / "read.R").write_text("".join(r_code))
+        Files.paths.clear()
+        run(site, "Rscript", str(site.work / "read.R"))
+        assert Files.paths == r_paths, Files.paths
+
+
+def check_formats(site: Site, base: str) -> None:
+    site.publish([*(record(kind, distribution=[{"downloadURL": f"{base}/a.pdf"}, {"downloadURL": f"{base}/a.{kind}"}])
+                    for kind in READERS),
+                  record("packed", distribution=[{"downloadURL": f"{base}/a.zip", "format": "CSV"}]),
+                  record("portal", distribution=[{"accessURL": f"{base}/portal", "format": "CSV"}])])
+    for kind, reader in READERS.items():
+        _, curl, python, r = snippets(listing_page(site, kind))
+        assert curl == f"curl -fL -o a.{kind} {base}/a.{kind}", curl
+        assert run(site, sys.executable, "-Bc", python) == f"{reader} {base}/a.{kind}\n", python
+        assert f'("{base}/a.{kind}"' in r and r.split("\n")[-1].startswith("data <- ") and r.endswith(")"), r
+    assert snippets(listing_page(site, "packed"))[1:] == [f"curl -fL -o a.zip {base}/a.zip"]
+    assert not snippets(listing_page(site, "portal"))
+    page = portal(site).get("/listing/nbs/csv", headers={"Host": "[::1]:7480"})
+    assert snippets(page)[0] == "fedcat get nbs/csv --url 'http://[::1]:7480'", page
+
+
+def check_request(site: Site, base: str) -> None:
+    name, files = "a/b?c&d#é", [{"downloadURL": f"{base}/a.csv"}]
+    site.publish([record(name, accessRights="restricted", distribution=files),
+                  record("own", accessRights="non-public", contact=[{"email": "own@example.org"}]),
+                  record("open", accessRights="public", distribution=files)])
+    page = listing_page(site, name)
+    assert "has not given an email address" in page.all("#request")[0].text and not snippets(page), page
+    assert not listing_page(site, "open").all("#request")
+
+    site.fedcat("member", "set", "--contact", "data@example.org")
+    page = listing_page(site, name)
+    assert page.all("article")[0].all("section")[0].attrs["id"] == "request"
+    assert mails(page, "#request") == [("data@example.org", {
+        "subject": "Access request: Cases",
+        "body": f"Cases\r\nnbs/{name}\r\n{page.browser.site.url}{page.url}\r\n\r\n"
+                "Name: \r\nInstitution: \r\nPurpose: \r\nCountry: \r\nPeriod of use: \r\n"})]
+    assert mails(listing_page(site, "own"), "#request")[0][0] == "own@example.org"
+
+    site.fedcat("member", "set", "--inbox", "https://example.org/?a", status=2)
+    assert "https://example.org/inbox/" in site.fedcat("member", "set", "--inbox", "https://example.org/inbox/").stdout
+    page = portal(site).get(page.url + "?lang=fr")
+    for form in ("request", "report"):
+        assert [a.attrs["href"] for a in page.all(f"#{form}")[0].all("a")] == [
+            f"https://example.org/inbox/{form}?id={urllib.parse.quote(name, safe='')}&lang=fr"], page
+    site.fedcat("withdraw", "own")
+    assert mails(listing_page(site, "own"))[0][0] == "data@example.org"
+
+
+def main() -> None:
+    seed = int(os.environ.get("SEED", "1"))
+    print("seed", seed)
+    with Site(start=False) as site, http.server.HTTPServer(("127.0.0.1", 0), Files) as server:
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        base = f"http://127.0.0.1:{server.server_port}"
+        (site.work / "reader").mkdir()
+        for module in ("pandas", "geopandas"):
+            (site.work / "reader" / f"{module}.py").write_text(STAND_IN)
+        site.start_node()
+        check_quoting(site, base, seed)
+        for check in (check_formats, check_request):
+            check(site, base)
+        server.shutdown()
+
+
+if __name__ == "__main__":
+    main()
