@@ -1,6 +1,7 @@
 #include "tools/editor/modules.h"
 
 #include "tools/editor/account/module.h"
+#include "tools/editor/desk/module.h"
 #include "tools/editor/draft/module.h"
 #include "tools/editor/form/module.h"
 #include "tools/editor/home/module.h"
@@ -18,6 +19,7 @@ const struct tools_editor_module *const tools_editor_modules[] = {
 	&tools_editor_upload_module,
 	&tools_editor_form_module,
 	&tools_editor_workbook_module,
+	&tools_editor_desk_module,
 	&tools_editor_home_module,
 	&tools_editor_member_module,
 	&tools_editor_signing_module,

@@ -3,6 +3,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/desk/list.h"
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
 #include "tools/editor/home/draft_lists.h"
@@ -82,6 +83,7 @@ static int show_home(struct tools_editor_request *request)
 	/* Drafts remain available while the node is down. */
 	if (add_catalogue(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);
+	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
 	return tools_editor_response_page(request, "home", NODE_WORDS("Home"));
 }

@@ -31,7 +31,7 @@ struct input {
 
 /* The last description is the one that can be added. */
 struct form {
-	struct input contact, homepage, texts[TEXTS_MAX];
+	struct input contact, homepage, inbox, texts[TEXTS_MAX];
 	size_t text_count;
 	int64_t interval_days, old_interval_days; /* only of a hosted member */
 };
@@ -94,6 +94,26 @@ static void add_intervals(struct node_view *view, const struct form *form)
 	}
 }
 
+/* Compare the announced URL with that of the running inbox.  Only the host has one. */
+static void add_inbox(struct tools_editor_request *request, struct node_view *errors,
+		      const struct input *input)
+{
+	const struct tools_editor_settings *settings = &request->editor->settings;
+	const char *running = settings->inbox_listen.host[0] != '\0' ? settings->inbox_url : "";
+	size_t len = strlen(input->old);
+	struct node_view *view;
+
+	if (request->editor->hosted[0] != '\0')
+		return;
+	while (len > 0 && input->old[len - 1] == '/')
+		len--;
+	view = node_view_map(request->view, "inbox");
+	add_input(request, view, errors, input, "inbox");
+	node_view_text(view, "running", running);
+	node_view_flag(view, "differs",
+		       strlen(running) != len || strncmp(running, input->old, len) != 0);
+}
+
 static bool has_details(const struct tools_editor_request *request)
 {
 	return catalog_charter_edition(request->charter) >=
@@ -115,6 +135,7 @@ static int show_form(struct tools_editor_request *request, const struct form *fo
 		add_intervals(node_view_map(root, "interval"), form);
 	add_input(request, node_view_map(root, "contact"), errors, &form->contact, "contact");
 	add_input(request, node_view_map(root, "homepage"), errors, &form->homepage, "homepage");
+	add_inbox(request, errors, &form->inbox);
 	for (size_t i = 0; i <= last; i++)
 		add_text(request, i < last ? node_view_map(texts, NULL) : added, errors,
 			 &form->texts[i], i);
@@ -139,7 +160,8 @@ static int show_details(struct tools_editor_request *request)
 	const struct catalog_value *details = catalog_value_get(answer, "details");
 	const struct catalog_value *texts = catalog_value_get(details, "description");
 	struct form form = {.contact = stored("contact", NULL, details),
-			    .homepage = stored("homepage", NULL, details)};
+			    .homepage = stored("homepage", NULL, details),
+			    .inbox = stored("inbox", NULL, details)};
 
 	if (r != 0)
 		return r;
@@ -192,6 +214,9 @@ static void read_form(const struct tools_editor_request *request, struct form *r
 		.homepage = {.key = "homepage",
 			     .value = posted(request, "homepage", 0),
 			     .old = posted(request, "old-homepage", 0)},
+		.inbox = {.key = "inbox",
+			  .value = posted(request, "inbox", 0),
+			  .old = posted(request, "old-inbox", 0)},
 		.interval_days = posted_interval(request, "interval"),
 		.old_interval_days = posted_interval(request, "old-interval"),
 	};
@@ -299,9 +324,15 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 		r = collect(&form->homepage,
 			    NODE_WORDS("Enter a web address, such as https://example.org/data."),
 			    changes);
+	if (r == 0)
+		r = collect(&form->inbox,
+			    NODE_WORDS("Enter a web address without ? or #, such as "
+				       "https://requests.example.org."),
+			    changes);
 	if (r == 0 && form->interval_days != form->old_interval_days)
 		r = catalog_value_put_int(changes, "interval", form->interval_days);
-	has_error = form->contact.error != NULL || form->homepage.error != NULL;
+	has_error = form->contact.error != NULL || form->homepage.error != NULL ||
+		    form->inbox.error != NULL;
 	check_added(form);
 	for (size_t i = 0; i < form->text_count && r == 0; i++) {
 		r = collect(
@@ -340,7 +371,7 @@ static int publish(struct tools_editor_request *request, const struct catalog_va
 
 		(void)catalog_value_at(changes, i, &key); /* for the key */
 		(void)snprintf(keys + len, sizeof keys - len, "%s%s", i > 0 ? ", " : "",
-			       key); /* four keys fit */
+			       key); /* five keys fit */
 	}
 	if (request->editor->hosted[0] != '\0' && !has_details(request))
 		return node_error_set(&request->error, -EPERM, "member details need edition 3");

@@ -1,0 +1,149 @@
+#include "tools/editor/desk/list.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/date.h"
+#include "tools/editor/http/paging.h"
+#include "tools/editor/http/response.h"
+
+#define ITEMS_PER_PAGE 25
+
+enum tab { TAB_OPEN, TAB_ASKED, TAB_DONE, TAB_COUNT };
+
+static const char *const tab_names[TAB_COUNT] = {"open", "asked", "done"};
+
+struct row {
+	char id[EDITOR_INBOX_ID_BYTES];
+	int64_t changed_s;
+};
+
+/* The requests of one tab, and the sizes of all tabs. */
+struct selection {
+	enum tab tab;
+	struct catalog_buffer rows; /* of struct row */
+	size_t counts[TAB_COUNT];
+};
+
+void editor_desk_list_add_time(struct node_view *view, const char *key, enum node_view_kind kind,
+			       int64_t time_s)
+{
+	char text[CATALOG_DATE_BYTES_MAX + 1];
+
+	catalog_date_from_seconds(time_s, text);
+	node_view_time(view, key, kind, text);
+}
+
+void editor_desk_list_describe(struct node_view *view, const struct editor_inbox_request *item)
+{
+	node_view_text(view, "id", item->id);
+	node_view_print(view, "revision", "%zu", item->message_count);
+	node_view_text(view, "kind", editor_inbox_kind_name(item->kind));
+	node_view_text(view, "state", editor_inbox_state_name(item->state));
+	node_view_text(view, "title", item->title[0] != '\0' ? item->title : item->listing);
+	node_view_text(view, "name", item->name);
+	node_view_text(view, "institution", item->institution);
+	node_view_text(view, "purpose", item->purpose);
+	editor_desk_list_add_time(view, "ago", NODE_VIEW_AGO, item->changed_s);
+}
+
+static int select_one(void *arg, const struct editor_inbox_request *item)
+{
+	struct selection *selection = arg;
+	struct row row = {.changed_s = item->changed_s};
+	enum tab tab = TAB_DONE;
+
+	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
+		tab = TAB_OPEN;
+	else if (item->state == EDITOR_INBOX_ASKED)
+		tab = TAB_ASKED;
+	selection->counts[tab]++;
+	memcpy(row.id, item->id, sizeof row.id);
+	return tab == selection->tab ? catalog_buffer_append(&selection->rows, &row, sizeof row)
+				     : 0;
+}
+
+static int compare_newest_first(const void *a, const void *b)
+{
+	const struct row *one = a, *other = b;
+
+	if (one->changed_s != other->changed_s)
+		return one->changed_s > other->changed_s ? -1 : 1;
+	return strcmp(one->id, other->id);
+}
+
+/* The caller closes selection->rows, also after a failure. */
+static int select_all(struct tools_editor_request *request, struct selection *selection)
+{
+	int r = editor_inbox_each(request->editor->dir, select_one, selection);
+
+	if (r != 0)
+		return node_error_set(&request->error, -EIO, "cannot read the inbox: %s",
+				      node_error_words(r));
+	if (selection->rows.len > 0)
+		qsort(selection->rows.bytes, selection->counts[selection->tab], sizeof(struct row),
+		      compare_newest_first);
+	return 0;
+}
+
+static void add_selection(const struct tools_editor_request *request, struct node_view *view,
+			  const struct selection *selection, struct tools_editor_paging range)
+{
+	const struct row *rows = (const void *)selection->rows.bytes;
+	struct node_view *list = node_view_list(view, "requests");
+	struct node_view *counts = node_view_map(view, "counts");
+
+	for (size_t i = 0; i < TAB_COUNT; i++)
+		node_view_number(counts, tab_names[i], (int64_t)selection->counts[i]);
+	for (size_t i = range.first; i < range.end && i < selection->counts[selection->tab]; i++) {
+		struct editor_inbox_request item;
+
+		if (editor_inbox_get(request->editor->dir, rows[i].id, &item) != 0)
+			continue; /* it has just been deleted */
+		editor_desk_list_describe(node_view_map(list, NULL), &item);
+		editor_inbox_close(&item);
+	}
+}
+
+int editor_desk_list_show(struct tools_editor_request *request)
+{
+	struct selection selection = {.tab = TAB_OPEN};
+	int r;
+
+	if (request->editor->hosted[0] != '\0')
+		return -ENOENT;
+	for (enum tab tab = TAB_OPEN; tab < TAB_COUNT; tab++)
+		if (strcmp(tools_editor_request_query(request, "show"), tab_names[tab]) == 0)
+			selection.tab = tab;
+	node_view_text(request->view, "show", tab_names[selection.tab]);
+	node_view_flag(request->view, "selectable",
+		       request->user.role == TOOLS_EDITOR_ROLE_APPROVER);
+	r = select_all(request, &selection);
+	if (r == 0)
+		add_selection(request, request->view, &selection,
+			      tools_editor_paging_add(request, selection.counts[selection.tab],
+						      ITEMS_PER_PAGE));
+	catalog_buffer_close(&selection.rows);
+	return r != 0 ? r : tools_editor_response_page(request, "desk-list", NODE_WORDS("Inbox"));
+}
+
+void editor_desk_list_add(struct tools_editor_request *request, size_t count_max)
+{
+	struct selection selection = {.tab = TAB_OPEN};
+	const size_t *counts = selection.counts;
+	int r;
+
+	if (request->editor->hosted[0] != '\0')
+		return;
+	r = select_all(request, &selection);
+	if (r != 0 || request->editor->settings.inbox_listen.host[0] != '\0' ||
+	    counts[TAB_OPEN] + counts[TAB_ASKED] + counts[TAB_DONE] > 0) {
+		struct node_view *view = node_view_map(request->view, "inbox");
+
+		node_view_text(view, "problem", r != 0 ? request->error.text : "");
+		add_selection(request, view, &selection,
+			      (struct tools_editor_paging){0, r == 0 ? count_max : 0});
+	}
+	catalog_buffer_close(&selection.rows);
+}

@@ -1,0 +1,5 @@
+libeditor_a_SOURCES += \
+	%D%/hook.c %D%/hook.h \
+	%D%/list.c %D%/list.h \
+	%D%/module.c %D%/module.h
+EXTRA_DIST += tools/hooks/inbox-mail

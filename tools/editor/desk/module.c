@@ -1,0 +1,338 @@
+/* tools/editor/desk/module.c - every form repeats the revision of the request that it showed, and
+ * changes nothing if there is a newer one.  Only the node's own member has an inbox. */
+#include "tools/editor/desk/module.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "catalog/base/count.h"
+#include "node/http/page/report.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/desk/hook.h"
+#include "tools/editor/desk/list.h"
+#include "tools/editor/http/response.h"
+
+struct desk {
+	pthread_mutex_t mutex; /* held from the check of a revision until the change is stored */
+	struct editor_hook *hook;
+};
+
+static const struct reply {
+	enum editor_inbox_state state;
+	enum tools_editor_role role;
+	const char *action; /* in the audit log */
+	const char *notice;
+	const char *if_empty; /* NULL: the message is optional */
+} replies[] = {
+	{EDITOR_INBOX_GRANTED, TOOLS_EDITOR_ROLE_APPROVER, "inbox-grant",
+	 NODE_WORDS("Access is granted."), NODE_WORDS("Explain how to get the data.")},
+	{EDITOR_INBOX_REFUSED, TOOLS_EDITOR_ROLE_APPROVER, "inbox-refuse",
+	 NODE_WORDS("The request is refused."), NULL},
+	{EDITOR_INBOX_ASKED, TOOLS_EDITOR_ROLE_EDITOR, "inbox-ask",
+	 NODE_WORDS("Your question is saved."), NODE_WORDS("Enter your question.")},
+	{EDITOR_INBOX_CLOSED, TOOLS_EDITOR_ROLE_EDITOR, "inbox-close",
+	 NODE_WORDS("The report is closed."), NULL},
+};
+
+static int read_item(struct tools_editor_request *request, const char *id,
+		     struct editor_inbox_request *ret_item)
+{
+	int r = request->editor->hosted[0] != '\0'
+			? -ENOENT
+			: editor_inbox_get(request->editor->dir, id, ret_item);
+
+	return r == 0 || r == -ENOENT
+		       ? r
+		       : node_error_set(&request->error, -EIO, "cannot read request %.16s: %s", id,
+					node_error_words(r));
+}
+
+static bool is_current(const struct editor_inbox_request *item, const char *revision)
+{
+	char text[24];
+
+	(void)snprintf(text, sizeof text, "%zu", item->message_count); /* it fits */
+	return strcmp(text, revision) == 0;
+}
+
+/* The audit log outlives the request, so it gets neither personal data nor messages. */
+static int audit(struct tools_editor_request *request, const char *action,
+		 const struct editor_inbox_request *item)
+{
+	const struct editor_audit_event event = {.action = action,
+						 .user = request->user.name,
+						 .client = request->peer,
+						 .detail = item->id,
+						 .ids = &item->listing,
+						 .id_count = 1};
+	int r = editor_audit_write(request->editor->dir, &event);
+
+	return r == 0 ? 0
+		      : node_error_set(&request->error, r == -ENOSPC ? r : -EIO,
+				       "cannot write the audit log: %s", node_error_words(r));
+}
+
+/* --- one request ------------------------------------------------------------------------------ */
+
+static int render(struct tools_editor_request *request, const struct editor_inbox_request *item)
+{
+	struct node_view *view = request->view, *list = node_view_list(view, "messages");
+	bool is_access = item->kind == EDITOR_INBOX_ACCESS;
+
+	editor_desk_list_describe(view, item);
+	node_view_text(view, "email", item->email);
+	node_report_add_mailto(view, item->email);
+	node_view_text(view, "listing", item->listing);
+	node_view_text(view, "country", item->country);
+	node_view_text(view, "period", item->period);
+	editor_desk_list_add_time(view, "created", NODE_VIEW_MOMENT, item->created_s);
+	editor_desk_list_add_time(view, "expires", NODE_VIEW_DATE, item->expires_s);
+	node_view_flag(view, "folded",
+		       !request->is_post && (item->state == EDITOR_INBOX_GRANTED ||
+					     item->state == EDITOR_INBOX_REFUSED ||
+					     item->state == EDITOR_INBOX_CLOSED));
+	node_view_flag(view, "has_hook", request->editor->settings.inbox_hook[0] != '\0');
+	for (size_t i = 0; i < item->message_count; i++) {
+		const struct editor_inbox_message *message = &item->messages[i];
+		struct node_view *entry = node_view_map(list, NULL);
+
+		node_view_text(entry, "state", editor_inbox_state_name(message->state));
+		node_view_text(entry, "author",
+			       message->state == EDITOR_INBOX_ANSWERED ? item->name
+								       : message->user);
+		node_view_text(entry, "text", message->text);
+		editor_desk_list_add_time(entry, "time", NODE_VIEW_MOMENT, message->time_s);
+	}
+	return tools_editor_response_page(request, "desk-request",
+					  is_access ? NODE_WORDS("Access request")
+						    : NODE_WORDS("Problem report"));
+}
+
+static int show_request(struct tools_editor_request *request)
+{
+	struct editor_inbox_request item = {0};
+	int r = read_item(request, request->segment, &item);
+
+	if (r == 0)
+		r = render(request, &item);
+	editor_inbox_close(&item);
+	return r;
+}
+
+/* Show the current request with the form as it was posted, and an error at one of its fields. */
+static int reject(struct tools_editor_request *request, unsigned status, const char *field,
+		  const char *message)
+{
+	struct node_view *error = node_view_map(request->view, "error");
+
+	request->status = status;
+	node_view_text(error, "field", field);
+	node_page_label(&request->page, error, "message", message);
+	node_view_text(request->view, "typed", tools_editor_request_field(request, "message"));
+	/* After a conflict, the steward has to choose again. */
+	node_view_text(request->view, "chosen",
+		       status == 409 ? "" : tools_editor_request_field(request, "reply"));
+	return show_request(request);
+}
+
+static int reject_stale(struct tools_editor_request *request)
+{
+	return reject(request, 409, "history",
+		      NODE_WORDS("Your reply was not saved, because there is a newer message. Read "
+				 "it first. Your text is still in the form."));
+}
+
+static const struct reply *chosen_reply(const struct tools_editor_request *request,
+					const struct editor_inbox_request *item)
+{
+	for (const struct reply *reply = replies; reply < replies + COUNT(replies); reply++)
+		if (strcmp(editor_inbox_state_name(reply->state),
+			   tools_editor_request_field(request, "reply")) == 0 &&
+		    (reply->state == EDITOR_INBOX_ASKED ||
+		     (reply->state == EDITOR_INBOX_CLOSED) == (item->kind == EDITOR_INBOX_PROBLEM)))
+			return reply;
+	return NULL;
+}
+
+static int store_reply(struct tools_editor_request *request, const struct reply *reply,
+		       const struct editor_inbox_request *item, const char *text)
+{
+	const struct editor_inbox_message message = {
+		.state = reply->state, .user = request->user.name, .text = text};
+	const struct desk *desk = request->editor->desk;
+	struct editor_inbox_request changed;
+	int r = audit(request, reply->action, item);
+
+	if (r != 0)
+		return r;
+	r = editor_inbox_append(request->editor->dir, item->id, item->message_count, &message,
+				&changed);
+	if (r == 0) {
+		editor_hook_notify(desk->hook, editor_inbox_state_name(reply->state), &changed,
+				   NULL);
+		editor_inbox_close(&changed);
+		return tools_editor_response_redirect(request, reply->notice, "/inbox/%s",
+						      item->id);
+	}
+	(void)audit(request, "inbox-failed", item); /* the user is told about the first failure */
+	if (r == -ESTALE)
+		return reject_stale(request);
+	if (r == -EMLINK)
+		return reject(request, 422, "reply",
+			      NODE_WORDS("This conversation has no room for this message. Make a "
+					 "decision, or continue by email."));
+	return node_error_set(&request->error, r, "cannot save the reply: %s", node_error_words(r));
+}
+
+static int check_reply(struct tools_editor_request *request,
+		       const struct editor_inbox_request *item)
+{
+	const char *text = tools_editor_request_field(request, "message");
+	const struct reply *reply = chosen_reply(request, item);
+
+	text += strspn(text, " \t\r\n");
+	if (reply != NULL && request->user.role < reply->role)
+		return -EPERM;
+	if (!is_current(item, tools_editor_request_field(request, "revision")))
+		return reject_stale(request);
+	if (reply == NULL)
+		return reject(request, 422, "reply", NODE_WORDS("Choose a reply."));
+	if (text[0] == '\0' && reply->if_empty != NULL)
+		return reject(request, 422, "message", reply->if_empty);
+	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
+		return reject(request, 422, "message", NODE_WORDS("Shorten the message."));
+	return store_reply(request, reply, item, text);
+}
+
+static int take_reply(struct tools_editor_request *request)
+{
+	struct desk *desk = request->editor->desk;
+	struct editor_inbox_request item = {0};
+	int r;
+
+	if (desk == NULL)
+		return -ENOENT;
+	pthread_mutex_lock(&desk->mutex);
+	r = read_item(request, request->segment, &item);
+	if (r == 0)
+		r = check_reply(request, &item);
+	pthread_mutex_unlock(&desk->mutex);
+	editor_inbox_close(&item);
+	return r;
+}
+
+/* --- deleting --------------------------------------------------------------------------------- */
+
+/* key is "ID.REVISION".  A request that no longer exists counts as deleted. */
+static int delete_one(struct tools_editor_request *request, const char *key)
+{
+	const char *dot = strchr(key, '.');
+	struct editor_inbox_request item = {0};
+	char id[EDITOR_INBOX_ID_BYTES] = "";
+	int r;
+
+	if (dot != key + strnlen(key, sizeof id - 1))
+		return node_error_set(&request->error, -EINVAL, "invalid request id");
+	memcpy(id, key, (size_t)(dot - key));
+	r = read_item(request, id, &item);
+	if (r != 0)
+		return r == -ENOENT ? 0 : r;
+	r = is_current(&item, dot + 1) ? audit(request, "inbox-delete", &item) : -ESTALE;
+	if (r == 0) {
+		r = editor_inbox_remove(request->editor->dir, id);
+		if (r != 0 && r != -ENOENT) {
+			(void)audit(request, "inbox-failed", &item); /* as in store_reply() */
+			r = node_error_set(&request->error, r, "cannot delete request %s: %s", id,
+					   node_error_words(r));
+		}
+	}
+	editor_inbox_close(&item);
+	return r == -ENOENT ? 0 : r;
+}
+
+static int delete_requests(struct tools_editor_request *request)
+{
+	bool is_whole_page = tools_editor_request_field(request, "all")[0] != '\0';
+	const char *field = is_whole_page ? "shown" : "request", *key;
+	const char *notice = tools_editor_fields_at(&request->form, field, 0) != NULL
+				     ? NODE_WORDS("The requests are deleted.")
+				     : NODE_WORDS("Nothing was selected.");
+	struct desk *desk = request->editor->desk;
+
+	if (desk == NULL)
+		return -ENOENT;
+	for (size_t i = 0; (key = tools_editor_fields_at(&request->form, field, i)) != NULL; i++) {
+		int r;
+
+		pthread_mutex_lock(&desk->mutex);
+		r = delete_one(request, key);
+		pthread_mutex_unlock(&desk->mutex);
+		if (r == -ESTALE)
+			notice = NODE_WORDS("Requests with a newer message were not deleted.");
+		else if (r != 0)
+			return r;
+	}
+	return tools_editor_response_redirect(request, notice, "/inbox?show=%s",
+					      tools_editor_request_field(request, "show"));
+}
+
+/* --- the module ------------------------------------------------------------------------------- */
+
+static void notify(struct tools_editor *editor, const char *event,
+		   const struct editor_inbox_request *item, const char *link)
+{
+	const struct desk *desk = editor->desk;
+
+	editor_hook_notify(desk->hook, event, item, link);
+}
+
+static int open_desk(struct tools_editor *editor, struct node_error *ret_error)
+{
+	const char *program = editor->settings.inbox_hook;
+	struct desk *desk;
+	int r;
+
+	if (editor->hosted[0] != '\0')
+		return 0;
+	if (program[0] != '\0' && access(program, X_OK) != 0)
+		return node_error_set(ret_error, -EINVAL,
+				      "inbox-hook: cannot run %.300s: %s; check its path and mode",
+				      program, node_error_words(-errno));
+	desk = malloc(sizeof *desk);
+	if (desk == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	*desk = (struct desk){.mutex = PTHREAD_MUTEX_INITIALIZER};
+	r = program[0] != '\0' ? editor_hook_open(editor, &desk->hook) : 0;
+	if (r != 0) {
+		free(desk);
+		return node_error_set(ret_error, r, "cannot start the inbox hook: %s",
+				      node_error_words(r));
+	}
+	editor->desk = desk;
+	editor->on_inbox = notify;
+	return 0;
+}
+
+static void close_desk(struct tools_editor *editor)
+{
+	struct desk *desk = editor->desk;
+
+	if (desk != NULL)
+		editor_hook_close(desk->hook);
+	free(desk);
+	editor->desk = NULL;
+	editor->on_inbox = NULL;
+}
+
+static const struct tools_editor_route routes[] = {
+	{"GET", "/inbox", TOOLS_EDITOR_ROLE_EDITOR, 0, editor_desk_list_show},
+	{"POST", "/inbox", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_FORM, delete_requests},
+	{"GET", "/inbox/{name}", TOOLS_EDITOR_ROLE_EDITOR, 0, show_request},
+	{"POST", "/inbox/{name}", TOOLS_EDITOR_ROLE_EDITOR, TOOLS_EDITOR_BODY_FORM, take_reply},
+	{0},
+};
+
+const struct tools_editor_module tools_editor_desk_module = {routes, open_desk, close_desk};
