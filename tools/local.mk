@@ -66,7 +66,10 @@ libtools_a_SOURCES = \
 	%D%/command/charter/motion.c %D%/command/charter/motion.h \
 	%D%/command/operate/node.c %D%/command/operate/node.h \
 	%D%/command/prove/prove.c %D%/command/prove/prove.h \
-	%D%/command/remote/listing.h \
+	%D%/command/remote/listing.c %D%/command/remote/listing.h \
+	%D%/command/remote/node.c %D%/command/remote/node.h \
+	%D%/command/remote/search.c %D%/command/remote/search.h \
+	%D%/command/remote/state.c %D%/command/remote/state.h \
 	%D%/command/publish/publish.c %D%/command/publish/publish.h \
 	%D%/command/publish/publish_page.c %D%/command/publish/publish_page.h \
 	%D%/command/charter/rotate.c %D%/command/charter/rotate.h \

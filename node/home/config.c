@@ -313,6 +313,8 @@ static int read_environment(struct node_config *config, const char *const *envir
 		name[len] = '\0';
 		if (strcmp(name, "passphrase-file") == 0)
 			continue; /* no setting: node/passphrase reads it, of the command's, too */
+		if (strcmp(name, "url") == 0)
+			continue; /* the remote node of fedcat search, show and get */
 		if (strncmp(name, "editor-", strlen("editor-")) == 0)
 			continue; /* a setting of the web editor */
 		if (pass == PASS_DIR && strcmp(name, table[NODE_CONFIG_TABLE_DIR].name) != 0)

@@ -14,6 +14,8 @@
 #include "catalog/base/value_get.h"
 #include "node/answer/repeats.h"
 #include "tools/command/output.h"
+#include "tools/command/remote/node.h"
+#include "tools/command/remote/search.h"
 #include "tools/command/search/understood.h"
 
 #define REINDEX_A_LINE 10000u /* listings between two lines of progress */
@@ -298,7 +300,7 @@ static void show_narrowing(const struct tools_terminal *t, const struct catalog_
 		if (catalog_value_count(values) == 0 || value[0] == '\0' || value[0] == '-')
 			continue;
 		tools_terminal_print(t, "Filter:  add --");
-		tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, name);
+		tools_terminal_argument(t, name);
 		tools_terminal_print(t, " ");
 		tools_terminal_argument(t, value);
 		tools_terminal_print(t, "\n");
@@ -346,9 +348,14 @@ static void show_summary(const struct tools_terminal *t, const struct catalog_va
 static void show_way_on(const struct tools_call *call, struct node_client *client)
 {
 	struct catalog_value *status = NULL;
-	bool is_empty = tools_call_ask(call, client, tools_call_request("status"), &status) == 0 &&
-			catalog_value_get_count(status, "listings") == 0;
+	bool is_empty;
 
+	if (client == NULL) { /* the node is remote */
+		tools_terminal_say(&call->out, "Try fewer words or filters.");
+		return;
+	}
+	is_empty = tools_call_ask(call, client, tools_call_request("status"), &status) == 0 &&
+		   catalog_value_get_count(status, "listings") == 0;
 	tools_terminal_wrap(&call->out, TOOLS_TERMINAL_PLAIN,
 			    is_empty ? "This node has no datasets yet. Run 'fedcat status' to "
 				       "check whether it is connected to peers."
@@ -390,13 +397,19 @@ static void show_hits(const struct tools_call *call, struct node_client *client,
 			       catalog_value_get_text(first, "id")); /* it fits */
 		tools_terminal_print(t, "\nDetails: fedcat show ");
 		tools_terminal_argument(t, name);
+		if (tools_call_option(call, "url") != NULL) {
+			tools_terminal_print(t, " --url ");
+			tools_terminal_argument(t, tools_call_option(call, "url"));
+		}
 		tools_terminal_print(t, "\n");
 		if (last < all && catalog_value_get_text(answer, "cursor")[0] != '\0' &&
-		    tools_call_option(call, "cursor") != NULL)
-			tools_terminal_print(t, "More:    --cursor %s\n",
-					     catalog_value_get_text(answer, "cursor"));
-		else if (last < all)
+		    tools_call_option(call, "cursor") != NULL) {
+			tools_terminal_print(t, "More:    --cursor ");
+			tools_terminal_argument(t, catalog_value_get_text(answer, "cursor"));
+			tools_terminal_print(t, "\n");
+		} else if (last < all) {
 			tools_terminal_print(t, "More:    add --offset %" PRIu64 "\n", last);
+		}
 		if (catalog_value_get(answer, "facets") != NULL)
 			show_narrowing(t, catalog_value_get(answer, "facets"));
 		else if (last < all)
@@ -424,7 +437,7 @@ static void show_searched(const struct tools_terminal *t, const struct catalog_v
 	if (r == 0 && text.len > 0 && catalog_buffer_append(&text, "", 1) == 0)
 		tools_terminal_wrap(t, TOOLS_TERMINAL_DIM, (const char *)text.bytes, 0);
 	if (left_out[0] != '\0')
-		tools_terminal_print(t, "Not searched in other languages: %s.\n", left_out);
+		tools_terminal_say(t, "Not searched in other languages: %s.", left_out);
 	catalog_buffer_close(&text);
 }
 
@@ -469,12 +482,13 @@ int tools_command_search_run(const struct tools_call *call)
 		status = make_request(call, query, &request);
 	if (status != 0)
 		return status;
-	status = tools_call_open(call, &client);
-	if (status != 0) {
-		catalog_value_free(request);
-		return status;
+	if (tools_remote_node_is_wanted(call)) {
+		status = tools_remote_search_ask(call, request, &answer);
+	} else if ((status = tools_call_open(call, &client)) == 0) {
+		status = tools_call_ask(call, client, request, &answer);
+		request = NULL; /* taken */
 	}
-	status = tools_call_ask(call, client, request, &answer);
+	catalog_value_free(request);
 	if (status == 0 && call->json)
 		status = tools_call_print_json(call, answer);
 	else if (status == 0) {

@@ -1,0 +1,475 @@
+#include "tools/command/remote/listing.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+#include <time.h>
+
+#include "catalog/base/date.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/log/hidden.h"
+#include "catalog/model/listing.h"
+#include "node/answer/answer.h"
+#include "node/answer/brief.h"
+#include "node/answer/trust.h"
+#include "node/answer/verify.h"
+#include "node/evidence.h"
+#include "node/home/keyfile.h"
+#include "tools/command/output.h"
+#include "tools/command/remote/node.h"
+
+#define ASKED_MEMBERS_MAX 50 /* for an id without a member, a remote node is asked about each */
+
+/* The local node, or else the remote one. */
+struct source {
+	const struct tools_call *call;
+	const struct catalog_charter *charter;
+	struct node_client *client;
+	struct tools_remote_node remote;
+	const char *name; /* for messages */
+};
+
+static void clear_receipt(struct tools_remote_listing *listing)
+{
+	catalog_receipt_close(&listing->receipt);
+	catalog_buffer_close(&listing->receipt_bytes);
+}
+
+/* --- fetching a receipt ----------------------------------------------------------------------- */
+
+static int ask_local(const struct source *source, const char *op, const char *member,
+		     const char *id, struct catalog_value **ret_answer, struct node_error *error)
+{
+	struct catalog_value *request = tools_call_request(op);
+
+	catalog_map_optional(&request, "member", member);
+	catalog_map_optional(&request, "id", id);
+	if (request == NULL)
+		return node_error_set(error, -ENOMEM, "out of memory");
+	return node_client_call(source->client, request, ret_answer, error);
+}
+
+static int download(const struct source *source, const char *member, const char *id,
+		    struct catalog_buffer *bytes, struct node_error *error)
+{
+	struct catalog_value *value = NULL;
+	const char *text;
+	int r;
+
+	if (source->client == NULL) {
+		value = catalog_map_new();
+		node_evidence_fields(&value, "", member, id);
+		r = value == NULL ? node_error_set(error, -ENOMEM, "out of memory")
+				  : tools_remote_node_get(&source->remote,
+							  catalog_value_get_text(value, "receipt"),
+							  CATALOG_RECEIPT_BYTES_MAX, bytes, error);
+	} else {
+		r = ask_local(source, "prove", member, id, &value, error);
+		text = catalog_value_get_text(value, "receipt");
+		if (r == 0 && catalog_buffer_append(bytes, text, strlen(text)) != 0)
+			r = node_error_set(error, -ENOMEM, "out of memory");
+	}
+	catalog_value_free(value);
+	return r;
+}
+
+/* Verify the receipt, and that it answers the question.  Returns 0 or an exit status. */
+static int verify(const struct source *source, const char *id, struct tools_remote_listing *listing)
+{
+	const struct catalog_receipt_trust trust = {.charter = source->charter};
+	const struct catalog_receipt_outcome *outcome = &listing->outcome;
+	char why[CATALOG_RECEIPT_WHY_BYTES] = "";
+	int r = catalog_receipt_init(&listing->receipt,
+				     catalog_buffer_span(&listing->receipt_bytes), why);
+
+	if (r == 0)
+		r = catalog_receipt_verify(&listing->receipt, &trust, &listing->outcome, why);
+	if (r == -ENOMEM)
+		return tools_call_fail(source->call, TOOLS_EXIT_FAILED, "out of memory");
+	if (r != 0)
+		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
+				       "the receipt from %s is not valid: %s", source->name, why);
+	if (strcmp(outcome->member, listing->member->name) != 0 || strcmp(outcome->id, id) != 0)
+		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
+				       "%s sent the receipt of another listing, %s/%s; use another "
+				       "node",
+				       source->name, outcome->member, outcome->id);
+	if (outcome->claim == CATALOG_RECEIPT_SUPERSEDED)
+		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
+				       "%s sent a superseded version of %s/%s; use another node",
+				       source->name, outcome->member, id);
+	return 0;
+}
+
+/* Compare the checkpoint with the remembered one, and remember it if it is newer.  Returns 0 or an
+ * exit status. */
+static int check_replay(struct source *source, const struct tools_remote_listing *listing,
+			const struct catalog_checkpoint *known)
+{
+	const struct catalog_checkpoint *checkpoint = &listing->outcome.checkpoint;
+	struct tools_remote_state *state = &source->remote.state;
+	struct catalog_charter_line line = {0};
+	struct node_error error;
+	uint64_t least;
+
+	/* Below the newest cut-off, which always exists, a replaced key could still sign. */
+	(void)catalog_charter_line(source->charter, listing->member->index, CATALOG_CHARTER_NEWEST,
+				   &line);
+	least = known->size > line.size ? known->size : line.size;
+	if (checkpoint->size < least)
+		return tools_call_fail(
+			source->call, TOOLS_EXIT_UNVERIFIED,
+			"%s has an older checkpoint of %s (%" PRIu64
+			" entries) than one %s (%" PRIu64
+			" entries); the node may simply be behind, or it replays old "
+			"responses; try again later, or use another node",
+			source->name, listing->member->name, checkpoint->size,
+			least == known->size ? "seen before" : "in the charter", least);
+	if (checkpoint->size == known->size && !catalog_hash_equal(&checkpoint->root, &known->root))
+		return tools_call_fail(
+			source->call, TOOLS_EXIT_UNVERIFIED,
+			"the log of %s is forked: %s has another checkpoint of %" PRIu64
+			" entries than the one in %s; keep that file and inform the "
+			"federation",
+			listing->member->name, source->name, checkpoint->size, state->path);
+	if (checkpoint->size > known->size &&
+	    tools_remote_state_write_checkpoint(state, source->charter, listing->member, checkpoint,
+						listing->receipt.note, &error) != 0)
+		tools_remote_node_warn(&source->remote, &error);
+	return 0;
+}
+
+/* Get the verified receipt of a member's listing.  Returns 0, an exit status, or -ENOENT with a
+ * message that is not printed. */
+static int prove(struct source *source, const struct catalog_member *member, const char *id,
+		 struct tools_remote_listing *listing, struct node_error *error)
+{
+	struct catalog_checkpoint known = {0};
+	int r, status = 0;
+
+	listing->member = member;
+	if (source->client == NULL) {
+		r = tools_remote_state_read_checkpoint(&source->remote.state, source->charter,
+						       member, &known, error);
+		status = tools_remote_node_check_read(&source->remote, r, error);
+	}
+	if (status != 0)
+		return status;
+	r = download(source, member->name, id, &listing->receipt_bytes, error);
+	if (r != 0 && (r != -ENOENT || source->client == NULL))
+		return r == -ENOENT ? r : tools_call_fail_code(source->call, r, error);
+	if (r == 0)
+		status = verify(source, id, listing);
+	if (status == 0 && source->client == NULL)
+		status = check_replay(source, listing, &known);
+	if (status != 0)
+		return status;
+	if (r != 0 || listing->outcome.claim == CATALOG_RECEIPT_ABSENT)
+		return node_error_set(
+			error, -ENOENT,
+			"%s (%s) has no listing with id \"%s\"; use 'fedcat search' to find ids",
+			member->title, member->name, id);
+	if (listing->outcome.claim == CATALOG_RECEIPT_OTHER)
+		return node_error_set(error, -ENOENT,
+				      "the entry of %s/%s is not a listing that this version can "
+				      "read; upgrade fedcat",
+				      member->name, id);
+	return 0;
+}
+
+/* --- choosing the member ---------------------------------------------------------------------- */
+
+/* Find the only member that has the id.  Returns as prove(). */
+static int prove_anywhere(struct source *source, const char *id,
+			  struct tools_remote_listing *listing, struct node_error *error)
+{
+	size_t count = catalog_charter_member_count(source->charter);
+	const struct catalog_member *first = NULL;
+
+	if (source->client == NULL && count > ASKED_MEMBERS_MAX)
+		return tools_call_fail(source->call, TOOLS_EXIT_USAGE,
+				       "\"%s\" names no member; with --url, use MEMBER/ID in a "
+				       "federation of more than %d members",
+				       id, ASKED_MEMBERS_MAX);
+	for (size_t i = 0; i < count; i++) {
+		const struct catalog_member *member = catalog_charter_member_at(source->charter, i);
+		int r = prove(source, member, id, listing, error);
+
+		clear_receipt(listing);
+		if (r > 0)
+			return r;
+		if (r == 0 && first != NULL)
+			return tools_call_fail(
+				source->call, TOOLS_EXIT_USAGE,
+				"several members have a listing \"%s\"; specify %s/%s or %s/%s", id,
+				first->name, id, member->name, id);
+		if (r == 0)
+			first = member;
+	}
+	if (first == NULL)
+		return node_error_set(
+			error, -ENOENT,
+			"listing \"%s\" not found on %s; use 'fedcat search' to find ids", id,
+			source->name);
+	return prove(source, first, id, listing, error);
+}
+
+/* The local node's own member, or NULL. */
+static const struct catalog_member *own_member(const struct source *source)
+{
+	const struct catalog_member *member = NULL;
+	struct catalog_value *status = NULL;
+	struct node_error error;
+
+	if (source->client != NULL && ask_local(source, "status", NULL, NULL, &status, &error) == 0)
+		member = catalog_charter_member_named(source->charter,
+						      catalog_value_get_text(status, "member"));
+	catalog_value_free(status);
+	return member;
+}
+
+/* Returns 0 or an exit status. */
+static int find(struct source *source, const char *text, struct tools_remote_listing *listing)
+{
+	char name[CATALOG_MEMBER_NAME_BYTES_MAX + 1];
+	const struct catalog_member *member;
+	struct node_error error;
+	const char *id;
+	int r = tools_call_split(source->call, source->charter, text, name, &id);
+
+	if (r != 0)
+		return r;
+	member = name[0] != '\0' ? catalog_charter_member_named(source->charter, name)
+				 : own_member(source);
+	r = member != NULL ? prove(source, member, id, listing, &error) : -ENOENT;
+	if (member == NULL || (r == -ENOENT && name[0] == '\0')) {
+		clear_receipt(listing);
+		r = prove_anywhere(source, id, listing, &error);
+	}
+	return r >= 0 ? r : tools_call_fail_code(source->call, r, &error);
+}
+
+/* A remote node may ignore the council's decision.  Returns 0 or an exit status. */
+static int check_delisting(const struct source *source, const struct tools_remote_listing *listing)
+{
+	const struct catalog_delisting_set *set = catalog_charter_delistings(source->charter);
+	struct catalog_delisting delisting;
+	struct node_error error;
+
+	if (!catalog_delisting_find(set, listing->member->index, listing->outcome.id, &delisting) &&
+	    !catalog_delisting_find(set, listing->member->index, "", &delisting))
+		return 0;
+	return tools_call_fail_code(source->call,
+				    node_error_set(&error, CATALOG_HIDDEN_ERROR,
+						   "the council has delisted %s/%s (reason: %s)",
+						   listing->member->name, listing->outcome.id,
+						   delisting.reason),
+				    &error);
+}
+
+/* --- the answer, from the receipt and the charter only ---------------------------------------- */
+
+static bool is_old(const struct tools_remote_listing *listing)
+{
+	int64_t now_s = (int64_t)time(NULL);
+
+	return listing->member->standing == CATALOG_STANDING_MEMBER &&
+	       (listing->attested_s < now_s - NODE_TRUST_OLD_S ||
+		listing->attested_s > now_s + NODE_TRUST_OLD_S);
+}
+
+static struct catalog_value *member_value(const struct tools_remote_listing *listing)
+{
+	struct catalog_value *fields = catalog_map_new();
+
+	node_answer_member_fields(&fields, listing->member);
+	node_answer_key_fields(&fields, listing->member);
+	catalog_map_time(&fields, "current", listing->attested_s);
+	catalog_map_bool(&fields, "old", is_old(listing));
+	/* A receipt does not prove these. */
+	catalog_map_null(&fields, "state");
+	catalog_map_null(&fields, "has_node");
+	catalog_map_null(&fields, "hosting");
+	return fields;
+}
+
+static void add_proof(struct catalog_value **fields, const struct tools_remote_listing *listing)
+{
+	const struct catalog_receipt_outcome *outcome = &listing->outcome;
+	char number[NODE_VERIFY_NUMBER_BYTES], size[NODE_VERIFY_NUMBER_BYTES];
+	char print[NODE_KEYFILE_FINGERPRINT_BYTES], sentence[NODE_ERROR_BYTES];
+	struct catalog_value *entry = catalog_map_new(), *checkpoint = catalog_map_new();
+
+	catalog_map_count(&entry, "index", outcome->index);
+	catalog_map_time(&entry, "time", outcome->time_s);
+	if (outcome->entry.prev != CATALOG_ENTRY_PREV_NONE)
+		catalog_map_count(&entry, "prev", outcome->entry.prev);
+	else
+		catalog_map_null(&entry, "prev");
+	catalog_map_value(fields, "entry", entry);
+	catalog_map_count(&checkpoint, "size", outcome->checkpoint.size);
+	catalog_map_hash(&checkpoint, "root", &outcome->checkpoint.root);
+	catalog_map_text_n(&checkpoint, "note", (const char *)listing->receipt.note.bytes,
+			   listing->receipt.note.len);
+	catalog_map_value(fields, "checkpoint", checkpoint);
+	node_verify_number(outcome->index + 1, number);
+	node_verify_number(outcome->checkpoint.size, size);
+	node_keyfile_fingerprint(&outcome->key, print);
+	(void)snprintf(
+		sentence, sizeof sentence,
+		"signed by %s (%s) with key %s; entry %s of %s; receipt verified on this machine",
+		listing->member->title, listing->member->name, print, number, size); /* it fits */
+	catalog_map_bool(fields, "verified", true);
+	catalog_map_text(fields, "verification", sentence);
+}
+
+/* Add the URLs of the receipt and the log.  A local node has them only if it knows its own URL. */
+static void add_links(struct catalog_value **fields, const struct source *source,
+		      const struct catalog_receipt_outcome *outcome)
+{
+	struct catalog_value *shown = NULL;
+	struct node_error error;
+
+	if (source->client == NULL) {
+		node_evidence_fields(fields, source->remote.url.text, outcome->member, outcome->id);
+	} else if (ask_local(source, "show", outcome->member, outcome->id, &shown, &error) == 0) {
+		catalog_map_optional(fields, "receipt",
+				     catalog_value_text(catalog_value_get(shown, "receipt")));
+		catalog_map_optional(fields, "log",
+				     catalog_value_text(catalog_value_get(shown, "log")));
+	}
+	catalog_value_free(shown);
+}
+
+/* The part of a node's status that tools_item_read() needs. */
+static struct catalog_value *about_value(const struct tools_remote_listing *listing)
+{
+	struct catalog_value *about = catalog_map_new(), *federation = catalog_map_new();
+	struct catalog_value *members = catalog_value_new_list();
+	int r = 0;
+
+	catalog_map_hash(&federation, "id", catalog_charter_federation(listing->charter));
+	catalog_map_text(&federation, "name", catalog_charter_name(listing->charter));
+	catalog_map_value(&about, "federation", federation);
+	catalog_map_push(&r, members, member_value(listing));
+	catalog_map_value(&about, "members", members);
+	if (r != 0)
+		catalog_map_drop(&about);
+	return about;
+}
+
+/* Returns 0 or an exit status. */
+static int describe(const struct source *source, struct tools_remote_listing *listing)
+{
+	const struct catalog_receipt_outcome *outcome = &listing->outcome;
+	bool is_current = outcome->claim == CATALOG_RECEIPT_CURRENT;
+	struct catalog_value *body = NULL, *fields;
+	int r = catalog_value_decode(outcome->entry.body, &body);
+
+	if (is_current && (r != 0 || catalog_value_type(body) != CATALOG_VALUE_MAP ||
+			   catalog_listing_check_depth(body) != 0)) {
+		catalog_value_free(body);
+		return tools_call_fail(source->call, TOOLS_EXIT_FAILED,
+				       "%s/%s is signed, but is not a readable listing",
+				       outcome->member, outcome->id);
+	}
+	listing->attested_s = outcome->checkpoint.attested_s > outcome->state_time_s
+				      ? outcome->checkpoint.attested_s
+				      : outcome->state_time_s;
+	fields = catalog_map_new();
+	catalog_map_value(&fields, "member", member_value(listing));
+	catalog_map_text(&fields, "id", outcome->id);
+	catalog_map_text(&fields, "state", is_current ? "current" : "withdrawn");
+	catalog_map_text(&fields, "reason",
+			 is_current ? NULL : catalog_value_text(catalog_value_get(body, "reason")));
+	catalog_map_value(&fields, "use",
+			  is_current ? node_brief_use(body) : catalog_value_new_null());
+	catalog_map_value(&fields, "listing", is_current ? body : catalog_value_new_null());
+	if (!is_current)
+		catalog_value_free(body);
+	add_proof(&fields, listing);
+	add_links(&fields, source, outcome);
+	listing->answer = fields;
+	listing->about = about_value(listing);
+	if (listing->answer == NULL || listing->about == NULL)
+		return tools_call_fail(source->call, TOOLS_EXIT_FAILED, "out of memory");
+	listing->listing = is_current ? catalog_value_get(fields, "listing") : NULL;
+	return 0;
+}
+
+void tools_remote_listing_age(int64_t attested_s, char ret_text[TOOLS_REMOTE_LISTING_AGE_BYTES])
+{
+	char date[CATALOG_DATE_BYTES_MAX + 1], when[TOOLS_OUTPUT_TEXT_BYTES];
+	char age[TOOLS_OUTPUT_TEXT_BYTES];
+	int64_t now_s = (int64_t)time(NULL);
+	bool is_past = attested_s <= now_s;
+
+	catalog_date_from_seconds(attested_s, date);
+	tools_output_time(date, when);
+	tools_output_duration(is_past ? (uint64_t)now_s - (uint64_t)attested_s
+				      : (uint64_t)attested_s - (uint64_t)now_s,
+			      age);
+	(void)snprintf(ret_text, TOOLS_REMOTE_LISTING_AGE_BYTES, "%s, %s %s", when, age,
+		       is_past ? "ago" : "ahead of this machine's clock"); /* it fits */
+}
+
+static void warn(const struct source *source, const struct tools_remote_listing *listing)
+{
+	char age[TOOLS_REMOTE_LISTING_AGE_BYTES];
+
+	tools_remote_listing_age(listing->attested_s, age);
+	if (listing->member->standing != CATALOG_STANDING_MEMBER)
+		tools_remote_node_notice(
+			source->call,
+			"warning: %s is suspended or expelled from the federation; "
+			"this entry was signed before the cut-off",
+			listing->member->name);
+	else if (is_old(listing))
+		tools_remote_node_notice(
+			source->call,
+			"warning: %s last confirmed its log at %s, so a newer "
+			"version may exist; the member may be offline or hosted, or "
+			"%s may be behind or replay old responses",
+			listing->member->name, age, source->name);
+}
+
+int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
+			       struct tools_remote_listing *ret_listing)
+{
+	struct source source = {.call = call, .name = "this node"};
+	int status;
+
+	*ret_listing = (struct tools_remote_listing){0};
+	if (tools_remote_node_is_wanted(call)) {
+		status = tools_remote_node_open(call, &source.remote);
+		ret_listing->charter = source.remote.charter;
+		source.remote.charter = NULL;
+		source.name = source.remote.url.text;
+	} else {
+		status = tools_call_open_restricted(call, &source.client);
+		if (status == 0)
+			status = tools_call_charter(call, &ret_listing->charter);
+	}
+	source.charter = ret_listing->charter;
+	if (status == 0)
+		status = find(&source, name, ret_listing);
+	if (status == 0)
+		status = check_delisting(&source, ret_listing);
+	if (status == 0)
+		status = describe(&source, ret_listing);
+	if (status == 0)
+		warn(&source, ret_listing);
+	node_client_close(source.client);
+	tools_remote_node_close(&source.remote);
+	return status;
+}
+
+void tools_remote_listing_close(struct tools_remote_listing *listing)
+{
+	clear_receipt(listing);
+	catalog_value_free(listing->answer);
+	catalog_value_free(listing->about);
+	catalog_charter_free(listing->charter);
+	*listing = (struct tools_remote_listing){0};
+}
