@@ -17,6 +17,7 @@
 #include "tools/command/manual.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/http/server.h"
+#include "tools/editor/inbox/listener.h"
 #include "tools/editor/modules.h"
 
 #define BACKLOG 128
@@ -87,14 +88,19 @@ static void notify(const struct tools_editor *editor, const char *state)
 
 static void announce(const struct tools_call *call, const struct tools_editor *editor)
 {
-	char address[NODE_CONFIG_ADDRESS_BYTES];
+	char address[NODE_CONFIG_ADDRESS_BYTES], inbox[NODE_CONFIG_ADDRESS_BYTES];
+	bool has_inbox = editor->settings.inbox_listen.host[0] != '\0';
 
 	node_config_print(&editor->settings.listen, address);
+	node_config_print(&editor->settings.inbox_listen, inbox);
 	if (call->json) {
 		struct catalog_value *value = catalog_value_new_map();
 
 		catalog_map_optional(&value, "listen", address);
 		catalog_map_optional(&value, "url", editor->url);
+		catalog_map_optional(&value, "inbox_listen", has_inbox ? inbox : NULL);
+		catalog_map_optional(&value, "inbox",
+				     has_inbox ? editor->settings.inbox_url : NULL);
 		(void)tools_call_print_json(call, value); /* it reports its failure */
 		catalog_value_free(value);
 	} else if (editor->settings.url[0] != '\0') {
@@ -102,6 +108,9 @@ static void announce(const struct tools_call *call, const struct tools_editor *e
 	} else {
 		printf("The editor listens on http://%s\n", address);
 	}
+	if (!call->json && has_inbox)
+		printf("The inbox listens on http://%s for %s\n", inbox,
+		       editor->settings.inbox_url);
 	(void)fflush(stdout); /* serving does not need the output */
 	notify(editor, "READY=1");
 }
@@ -113,6 +122,7 @@ static int serve(const struct tools_call *call, struct tools_editor *editor, con
 					 .modules = tools_editor_modules,
 					 .identify = tools_editor_gate_identify};
 	struct tools_editor_server *server = NULL;
+	struct editor_inbox_listener *inbox = NULL;
 	int fd = -1, r = listen_on(editor, &fd, error);
 
 	if (r == 0 && save_url(editor, error) != 0) /* a full disk must not prevent the start */
@@ -121,6 +131,12 @@ static int serve(const struct tools_call *call, struct tools_editor *editor, con
 		r = tools_editor_routes_open(site.modules, editor, error);
 	if (r != 0)
 		return r;
+	r = editor_inbox_listener_open(editor, &inbox, error);
+	if (r != 0) {
+		(void)close(fd); /* nothing was written */
+		tools_editor_routes_close(site.modules, editor);
+		return r;
+	}
 	r = tools_editor_tenants_new(editor, site.modules, &site.tenants);
 	if (r == 0)
 		r = tools_editor_server_open(&site, fd, &server);
@@ -129,10 +145,13 @@ static int serve(const struct tools_call *call, struct tools_editor *editor, con
 				   node_error_words(r));
 	if (r == 0) {
 		announce(call, editor);
-		while (sigtimedwait(stop, NULL, &(struct timespec){.tv_sec = 1}) < 0)
+		while (sigtimedwait(stop, NULL, &(struct timespec){.tv_sec = 1}) < 0) {
 			tools_editor_server_tick(server, node_clock_ms());
+			editor_inbox_listener_tick(inbox, node_clock_ms());
+		}
 		notify(editor, "STOPPING=1");
 	}
+	editor_inbox_listener_close(inbox);
 	tools_editor_server_close(server);
 	tools_editor_routes_close(site.modules, editor);
 	tools_editor_tenants_free(site.tenants);

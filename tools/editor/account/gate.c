@@ -172,7 +172,7 @@ static bool parse_forwarded(const char *text, struct in6_addr *ret_ip)
 }
 
 /* Only the last address is the proxy's own observation; the client can send any others. */
-static void find_client(struct tools_editor_request *request)
+void tools_editor_gate_find_client(struct tools_editor_request *request)
 {
 	const char *list = last_header(request, "X-Forwarded-For"), *last;
 	struct in6_addr ip;
@@ -226,7 +226,7 @@ int tools_editor_gate_identify(struct tools_editor_request *request)
 	struct editor_account account;
 	int r = name != NULL ? editor_store_read(dir, name, &account) : -ENOENT;
 
-	find_client(request);
+	tools_editor_gate_find_client(request);
 	if (r == 0 && account.is_proxy) {
 		set_token(request, &editor_session_state(request)->proxy_secret,
 			  sizeof(struct catalog_hash), account.handle);

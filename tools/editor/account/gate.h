@@ -23,6 +23,9 @@ void tools_editor_gate_close(struct tools_editor *editor);
  * Returns 0, or a negative errno with request->error. */
 int tools_editor_gate_identify(struct tools_editor_request *request);
 
+/* Only set request->peer to the address of a reverse proxy's client. */
+void tools_editor_gate_find_client(struct tools_editor_request *request);
+
 /* The user name from the sign-on proxy, borrowed; NULL unless the request has the shared secret. */
 const char *tools_editor_gate_proxy_user(const struct tools_editor_request *request);
 

@@ -5,16 +5,12 @@
 
 #include <sodium.h>
 
-struct limit {
-	uint64_t burst, interval_ms;
-};
-
-static const struct limit limits[EDITOR_THROTTLE_LIMITS] = {
+static const struct editor_throttle_limit limits[EDITOR_THROTTLE_LIMITS] = {
 	{5, 120000}, /* an account from one address */
 	{20, 60000}, /* an account */
 	{30, 20000}, /* an address */
 };
-static const struct limit audit_limit = {100, 60000};
+static const struct editor_throttle_limit audit_limit = {100, 60000};
 
 void editor_throttle_init(struct editor_throttle *throttle)
 {
@@ -51,14 +47,15 @@ static void find_buckets(struct editor_throttle *throttle, const char *account, 
 		ret_buckets[i] = &throttle->full_ms[i][keys[i] % EDITOR_THROTTLE_BUCKETS];
 }
 
-static uint64_t wait_ms(const struct limit *limit, uint64_t full_ms, uint64_t now_ms)
+static uint64_t wait_ms(const struct editor_throttle_limit *limit, uint64_t full_ms,
+			uint64_t now_ms)
 {
 	uint64_t allowed_ms = now_ms + (limit->burst - 1) * limit->interval_ms;
 
 	return full_ms > allowed_ms ? full_ms - allowed_ms : 0;
 }
 
-static void charge(const struct limit *limit, uint64_t *full_ms, uint64_t now_ms)
+static void charge(const struct editor_throttle_limit *limit, uint64_t *full_ms, uint64_t now_ms)
 {
 	*full_ms = (*full_ms > now_ms ? *full_ms : now_ms) + limit->interval_ms;
 }
@@ -66,15 +63,23 @@ static void charge(const struct limit *limit, uint64_t *full_ms, uint64_t now_ms
 unsigned editor_throttle_take(struct editor_throttle *throttle, const char *account,
 			      const char *address, uint64_t now_ms)
 {
+	return editor_throttle_take_with(throttle, limits, account, address, now_ms);
+}
+
+unsigned editor_throttle_take_with(struct editor_throttle *throttle,
+				   const struct editor_throttle_limit rules[EDITOR_THROTTLE_LIMITS],
+				   const char *action, const char *address, uint64_t now_ms)
+{
 	uint64_t *buckets[EDITOR_THROTTLE_LIMITS], longest_ms = 0;
 
-	find_buckets(throttle, account, address, buckets);
+	find_buckets(throttle, action, address, buckets);
 	pthread_mutex_lock(&throttle->mutex);
 	for (size_t i = 0; i < EDITOR_THROTTLE_LIMITS; i++)
-		if (wait_ms(&limits[i], *buckets[i], now_ms) > longest_ms)
-			longest_ms = wait_ms(&limits[i], *buckets[i], now_ms);
+		if (rules[i].burst > 0 && wait_ms(&rules[i], *buckets[i], now_ms) > longest_ms)
+			longest_ms = wait_ms(&rules[i], *buckets[i], now_ms);
 	for (size_t i = 0; longest_ms == 0 && i < EDITOR_THROTTLE_LIMITS; i++)
-		charge(&limits[i], buckets[i], now_ms);
+		if (rules[i].burst > 0)
+			charge(&rules[i], buckets[i], now_ms);
 	pthread_mutex_unlock(&throttle->mutex);
 	return (unsigned)((longest_ms + 999) / 1000);
 }

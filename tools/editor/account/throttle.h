@@ -17,6 +17,10 @@
 #define EDITOR_THROTTLE_LIMITS  3
 #define EDITOR_THROTTLE_BUCKETS 65536
 
+struct editor_throttle_limit {
+	uint64_t burst, interval_ms; /* a burst of 0: no limit */
+};
+
 struct editor_throttle {
 	pthread_mutex_t mutex;
 	uint8_t key[16];
@@ -39,7 +43,12 @@ void editor_throttle_close(struct editor_throttle *throttle);
 unsigned editor_throttle_take(struct editor_throttle *throttle, const char *account,
 			      const char *address, uint64_t now_ms);
 
-/* Undo that for an attempt that succeeded or was not checked. */
+/* The same with other limits, in the order given above, for an action instead of an account. */
+unsigned editor_throttle_take_with(struct editor_throttle *throttle,
+				   const struct editor_throttle_limit rules[EDITOR_THROTTLE_LIMITS],
+				   const char *action, const char *address, uint64_t now_ms);
+
+/* Undo editor_throttle_take() for an attempt that succeeded or was not checked. */
 void editor_throttle_refund(struct editor_throttle *throttle, const char *account,
 			    const char *address);
 

@@ -289,8 +289,37 @@ int tools_editor_open_tenant(struct tools_editor *host, const char *member,
 	return 0;
 }
 
+/* It has its own locales, so that a flood does not displace those of the editor's users. */
+int tools_editor_open_public(struct tools_editor *host, const char url[NODE_CONFIG_URL_BYTES],
+			     struct tools_editor **ret_editor)
+{
+	struct tools_editor *editor = malloc(sizeof *editor);
+
+	if (editor == NULL)
+		return -ENOMEM;
+	*editor = (struct tools_editor){.node_dir = host->node_dir,
+					.dir = host->dir,
+					.is_secure = strncmp(url, "https:", 6) == 0,
+					.is_public = true,
+					.log = host->log,
+					.host = host,
+					.branding = host->branding,
+					.lock_fd = -1,
+					.mutex = PTHREAD_MUTEX_INITIALIZER};
+	if (node_pool_new(&editor->locales) != 0) {
+		free(editor);
+		return -ENOMEM;
+	}
+	memcpy(editor->url, url, sizeof editor->url);
+	editor->prefix = node_http_prefix_of(editor->url);
+	*ret_editor = editor;
+	return 0;
+}
+
 void tools_editor_close(struct tools_editor *editor)
 {
+	if (editor != NULL && editor->is_public)
+		node_pool_free(editor->locales);
 	if (editor == NULL || editor->host != editor) {
 		free(editor);
 		return;

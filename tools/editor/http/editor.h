@@ -34,6 +34,8 @@ struct tools_editor {
 	/* A tenant is the editor of a hosted member (tenants.h). */
 	char hosted[TOOLS_EDITOR_MEMBER_BYTES]; /* that member; "": the node's own */
 	struct tools_editor *host;              /* the editor of the node's own member */
+	/* The inbox's listener has no accounts, sessions, cookies or tenants. */
+	bool is_public;
 	/* Set by the open() of account/, draft/ and review/ (routes.h). */
 	void *accounts, *drafts, *publisher;
 	/* Optional, set by a module's open(): called after a requester's action, which is "new",
@@ -41,6 +43,8 @@ struct tools_editor {
 	void (*on_inbox)(struct tools_editor *editor, const char *event,
 			 const struct editor_inbox_request *request, const char *link);
 	void *desk; /* for that module */
+
+	void *inbox; /* of the public listener (tools/editor/inbox/listener.h) */
 
 	/* Private to this folder.  A tenant borrows the log, locales, branding and charter. */
 	struct tools_editor *next;
@@ -63,6 +67,10 @@ int tools_editor_open(const struct tools_editor_settings *settings,
  * directory, -EINVAL for its settings, or an error of the file system. */
 int tools_editor_open_tenant(struct tools_editor *host, const char *member,
 			     struct tools_editor **ret_editor, struct node_error *ret_error);
+
+/* Open the state of the public listener at url; host is borrowed.  Returns 0, -ENOMEM. */
+int tools_editor_open_public(struct tools_editor *host, const char url[NODE_CONFIG_URL_BYTES],
+			     struct tools_editor **ret_editor);
 void tools_editor_close(struct tools_editor *editor); /* NULL is allowed */
 
 /* Connect to the restricted socket, for work outside a request.  The caller owns *ret_client.  No

@@ -82,6 +82,10 @@ static bool has_own_origin(const struct tools_editor_request *request)
 	const char *site = tools_editor_request_header(request, "Sec-Fetch-Site");
 	const char *referrer = tools_editor_request_header(request, "Referer");
 
+	/* Public pages send no referrer, so their forms have the origin "null".  They act with no
+	 * authority; this only stops other sites from using their visitors' addresses. */
+	if (request->editor->is_public && (origin == NULL || strcmp(origin, "null") == 0))
+		return site == NULL || strcmp(site, "same-origin") == 0;
 	if (origin != NULL)
 		return is_own_url(request, origin, false);
 	if (site != NULL)
@@ -102,8 +106,8 @@ static int refuse_origin(struct tools_editor_request *request)
 {
 	(void)node_error_set(&request->error, -EPERM,
 			     "the request does not come from %s; if this editor has another "
-			     "address, start it with --url",
-			     request->editor->url);
+			     "address, start it with --%surl",
+			     request->editor->url, request->editor->is_public ? "inbox-" : "");
 	return tools_editor_response_error(
 		request, 403, NODE_WORDS("The form was refused"),
 		NODE_WORDS("It seems to come from another website. Nothing was changed."));
@@ -261,7 +265,10 @@ bool tools_editor_exchange_receive(struct tools_editor_exchange *exchange,
 				? tools_editor_multipart_feed(&exchange->multipart, bytes)
 				: catalog_buffer_append(&exchange->text, bytes.bytes, bytes.len);
 	/* libmicrohttpd cannot respond in the middle of a body, so the rest is discarded. */
-	return exchange->received_len <= exchange->received_max + TOOLS_EDITOR_BODY_UPLOAD;
+	return exchange->received_len <=
+	       exchange->received_max + (exchange->request.editor->is_public
+						 ? TOOLS_EDITOR_BODY_FORM
+						 : TOOLS_EDITOR_BODY_UPLOAD);
 }
 
 static int finish_body(struct tools_editor_exchange *exchange)
@@ -296,8 +303,11 @@ static int admit(struct tools_editor_exchange *exchange, const struct tools_edit
 		return answer_text(request, 200, "ok\n");
 	if (!has_own_host(request))
 		return answer_text(request, 421,
-				   "unknown host name; start the editor with --url set to the "
-				   "address that browsers use\n");
+				   request->editor->is_public
+					   ? "unknown host name; start the editor with --inbox-url "
+					     "set to the address that browsers use\n"
+					   : "unknown host name; start the editor with --url set "
+					     "to the address that browsers use\n");
 	if (strlen(exchange->target) > TOOLS_EDITOR_EXCHANGE_TARGET_MAX)
 		return answer_text(request, 414, "the address is too long\n");
 	if (tools_editor_request_header(request, "Transfer-Encoding") != NULL &&
@@ -353,7 +363,7 @@ static int find_tenant(const struct tools_editor_site *site, char *target,
 		       struct tools_editor **editor)
 {
 	char member[TOOLS_EDITOR_MEMBER_BYTES];
-	size_t len = tools_editor_tenants_parse(target, member);
+	size_t len = site->tenants != NULL ? tools_editor_tenants_parse(target, member) : 0;
 	int r = len > 0 ? tools_editor_tenants_find(site->tenants, member, editor) : -ENOENT;
 
 	if (r == 0) /* the first "/" remains if the prefix is the whole path */
@@ -434,7 +444,7 @@ static int handle(struct tools_editor_exchange *exchange)
 		return tools_editor_response_expired(request);
 	if (r != 0)
 		return r == -E2BIG ? tools_editor_response_too_large(request, 0) : r;
-	if (request->is_post && !has_token(request))
+	if (request->is_post && !request->editor->is_public && !has_token(request))
 		return tools_editor_response_expired(request);
 	if (needs_admission(request))
 		return tools_editor_response_redirect(request, NULL, "/key");

@@ -17,10 +17,11 @@
 
 /* The pages that the server is given. */
 struct tools_editor_site {
-	struct tools_editor *editor; /* of the host */
-	struct tools_editor_tenants *tenants;
-	const struct tools_editor_module *const *modules;      /* ends with NULL */
-	int (*identify)(struct tools_editor_request *request); /* tools/editor/account/gate.h */
+	struct tools_editor *editor;          /* of the host, or of the public listener */
+	struct tools_editor_tenants *tenants; /* NULL for the public listener */
+	const struct tools_editor_module *const *modules; /* ends with NULL */
+	/* See tools/editor/account/gate.h.  It returns -EUSERS above a rate limit. */
+	int (*identify)(struct tools_editor_request *request);
 };
 
 /* Starts as zero, with the target. */

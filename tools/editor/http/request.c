@@ -112,6 +112,8 @@ static const char *choose_language(struct tools_editor_request *request)
 {
 	const char *tag = tools_editor_request_query(request, "lang");
 
+	if (request->editor->is_public) /* open_page() passes "lang" on */
+		return tools_editor_request_header(request, "Accept-Language");
 	if (is_language(tag)) {
 		request->chosen_language = tag;
 		return tag;
@@ -125,9 +127,9 @@ static void open_page(struct tools_editor_request *request)
 	struct node_http_request *address = &request->address;
 	struct node_page *page = &request->page;
 
-	/* A cookie keeps the language, so that links need no "lang". */
+	/* In the editor, a cookie keeps the language, so that links need no "lang". */
 	for (size_t i = 0; i < request->query.count && i < NODE_HTTP_REQUEST_PARAMETERS_MAX; i++)
-		if (strcmp(request->query.items[i].name, "lang") != 0)
+		if (request->editor->is_public || strcmp(request->query.items[i].name, "lang") != 0)
 			address->parameters[address->parameter_count++] =
 				(struct node_http_request_parameter){request->query.items[i].name,
 								     request->query.items[i].value};

@@ -111,7 +111,7 @@ int tools_editor_response_page(struct tools_editor_request *request, const char 
 {
 	struct node_view *frame = node_view_map(request->view, "editor");
 	struct node_page *page = &request->page;
-	int r = add_notice(request, frame);
+	int r = request->editor->is_public ? 0 : add_notice(request, frame);
 
 	node_view_text(frame, "user", request->user.name);
 	node_view_text(frame, "token", request->user.token);
@@ -248,7 +248,8 @@ static int finish_error(struct tools_editor_request *request, const char *title,
 {
 	node_page_label(&request->page, request->view, "title", title);
 	node_page_label(&request->page, request->view, "text", text);
-	return tools_editor_response_page(request, "editor-error", title);
+	return tools_editor_response_page(
+		request, request->editor->is_public ? "inbox-error" : "editor-error", title);
 }
 
 /* Such a form can repeat the password, or hold the old one, under other names. */
@@ -356,6 +357,7 @@ static const struct failure {
 	 507,
 	 NODE_WORDS("The server's disk is full"),
 	 NODE_WORDS("Saved drafts are safe. Tell your administrator, then try again.")},
+	{{EUSERS}, 429, NODE_WORDS("Too many requests"), NODE_WORDS("Try again in a minute.")},
 	{{EBUSY},
 	 503,
 	 NODE_WORDS("The catalogue is busy"),
@@ -385,6 +387,7 @@ static const struct failure *find_failure(int code)
 int tools_editor_response_failure(struct tools_editor_request *request, int code)
 {
 	const struct failure *failure = find_failure(code);
+	const char *text = failure->text;
 
 	if (failure->status >= 500) {
 		if (request->error.text[0] == '\0')
@@ -396,5 +399,11 @@ int tools_editor_response_failure(struct tools_editor_request *request, int code
 		if (request->user.role == TOOLS_EDITOR_ROLE_NONE)
 			request->error.text[0] = '\0';
 	}
-	return tools_editor_response_error(request, failure->status, failure->title, failure->text);
+	if (request->editor->is_public && failure->status >= 500)
+		text = NODE_WORDS(
+			"Try again later. If the problem continues, contact the publisher.");
+	else if (request->editor->is_public && failure->status == 404)
+		text = NODE_WORDS("To request access or report a problem, use the link on the "
+				  "dataset's page in the catalogue.");
+	return tools_editor_response_error(request, failure->status, failure->title, text);
 }

@@ -41,8 +41,9 @@ int tools_editor_response_error(struct tools_editor_request *request, unsigned s
 				const char *title, const char *text);
 
 /* Show the error page for a handler's result: -ENOENT 404, -EPERM 403, -EINVAL and -EBADMSG 400,
- * -E2BIG 413, -ESTALE 409, -ENOSPC 507, -EBUSY 503, -ENOTCONN and -EPIPE 503 (the node is down),
- * otherwise 500.  After a 5xx status, the user can send the form again without retyping it. */
+ * -E2BIG 413, -ESTALE 409, -EUSERS 429, -ENOSPC 507, -EBUSY 503, -ENOTCONN and -EPIPE 503 (the node
+ * is down), otherwise 500.  After a 5xx status, the user can send the form again without retyping
+ * it. */
 int tools_editor_response_failure(struct tools_editor_request *request, int code);
 
 /* For the server: show that the session has ended or the form token is outdated, and offer to send

@@ -2,6 +2,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <semaphore.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -29,6 +30,8 @@ struct tools_editor_server {
 	const struct tools_editor_site *site;
 	struct MHD_Daemon *daemon;
 	char policy[NODE_PAGE_POLICY_BYTES];
+	unsigned silence_s;
+	sem_t workers;
 	pthread_mutex_t mutex; /* guards is_used and fd of the slots */
 	struct slot slots[TOOLS_EDITOR_SERVER_CONNECTIONS_MAX];
 };
@@ -67,10 +70,10 @@ static struct slot *slot_of(struct MHD_Connection *connection)
 		->socket_context;
 }
 
-static uint64_t transfer_deadline(uint64_t start_ms, uint64_t len)
+static uint64_t transfer_deadline(const struct tools_editor_server *server, uint64_t start_ms,
+				  uint64_t len)
 {
-	return start_ms +
-	       1000 * (TOOLS_EDITOR_SERVER_SILENCE_S + len / TOOLS_EDITOR_SERVER_BYTES_PER_S_MIN);
+	return start_ms + 1000 * (server->silence_s + len / TOOLS_EDITOR_SERVER_BYTES_PER_S_MIN);
 }
 
 void tools_editor_server_tick(struct tools_editor_server *server, uint64_t now_ms)
@@ -123,7 +126,7 @@ static bool add_headers(const struct tools_editor_server *server,
 		{"X-Content-Type-Options", "nosniff"},
 		{"X-Robots-Tag", "noindex"},
 		/* With "no-referrer", browsers would send "Origin: null". */
-		{"Referrer-Policy", "same-origin"},
+		{"Referrer-Policy", request->editor->is_public ? "no-referrer" : "same-origin"},
 		{"Cross-Origin-Opener-Policy", "same-origin"},
 		{"Cross-Origin-Resource-Policy", "same-origin"},
 	};
@@ -176,8 +179,8 @@ static enum MHD_Result respond(const struct tools_editor_server *server,
 	if (response == NULL)
 		return MHD_NO;
 	request->file_fd = -1;
-	slot->deadline_ms =
-		transfer_deadline(node_clock_ms(), request->body.len + (uint64_t)file.st_size);
+	slot->deadline_ms = transfer_deadline(server, node_clock_ms(),
+					      request->body.len + (uint64_t)file.st_size);
 	if (add_headers(server, request, coding, response))
 		result = MHD_queue_response(request->connection, request->status, response);
 	MHD_destroy_response(response);
@@ -197,16 +200,13 @@ static void *on_target(void *arg, const char *target, struct MHD_Connection *con
 	return exchange;
 }
 
-static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
-				  const char *method, const char *version, const char *bytes,
-				  size_t *len, void **context)
+static enum MHD_Result advance(const struct tools_editor_server *server,
+			       struct tools_editor_exchange *exchange,
+			       struct MHD_Connection *connection, const char *method,
+			       const char *bytes, size_t *len)
 {
-	const struct tools_editor_server *server = arg;
-	struct tools_editor_exchange *exchange = *context;
 	struct slot *slot = slot_of(connection);
 
-	(void)url;
-	(void)version;
 	if (exchange == NULL || slot == NULL)
 		return MHD_NO;
 	slot->deadline_ms = NO_DEADLINE;
@@ -227,8 +227,25 @@ static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, 
 		exchange->has_body = false; /* nothing is left to discard */
 		return respond(server, &exchange->request, slot);
 	}
-	slot->deadline_ms = transfer_deadline(slot->body_start_ms, exchange->received_len);
+	slot->deadline_ms = transfer_deadline(server, slot->body_start_ms, exchange->received_len);
 	return MHD_YES;
+}
+
+/* A worker never waits for its client, so slow clients cannot occupy the workers. */
+static enum MHD_Result on_request(void *arg, struct MHD_Connection *connection, const char *url,
+				  const char *method, const char *version, const char *bytes,
+				  size_t *len, void **context)
+{
+	struct tools_editor_server *server = arg;
+	enum MHD_Result result;
+
+	(void)url;
+	(void)version;
+	while (sem_wait(&server->workers) != 0)
+		; /* interrupted */
+	result = advance(server, *context, connection, method, bytes, len);
+	(void)sem_post(&server->workers); /* cannot overflow */
+	return result;
 }
 
 static void on_completed(void *arg, struct MHD_Connection *connection, void **context,
@@ -256,21 +273,28 @@ int tools_editor_server_open(const struct tools_editor_site *site, int listen_fd
 			     struct tools_editor_server **ret_server)
 {
 	struct tools_editor_server *server = malloc(sizeof *server);
+	bool is_public = site->editor->is_public;
+	unsigned connections_max = is_public ? TOOLS_EDITOR_SERVER_PUBLIC_CONNECTIONS_MAX
+					     : TOOLS_EDITOR_SERVER_CONNECTIONS_MAX;
 
 	if (server == NULL) {
 		(void)close(listen_fd); /* nothing was written */
 		return -ENOMEM;
 	}
 	*server = (struct tools_editor_server){.site = site, .mutex = PTHREAD_MUTEX_INITIALIZER};
+	server->silence_s =
+		is_public ? TOOLS_EDITOR_SERVER_PUBLIC_SILENCE_S : TOOLS_EDITOR_SERVER_SILENCE_S;
+	(void)sem_init(&server->workers, 0, /* cannot fail with these values */
+		       is_public ? TOOLS_EDITOR_SERVER_PUBLIC_WORKERS_MAX : connections_max);
 	node_page_policy_for(tools_editor_style, tools_editor_script, server->policy);
 	server->daemon = MHD_start_daemon(
 		MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC, 0, NULL,
 		NULL, on_request, server, MHD_OPTION_LISTEN_SOCKET, listen_fd,
-		MHD_OPTION_CONNECTION_LIMIT, (unsigned)TOOLS_EDITOR_SERVER_CONNECTIONS_MAX,
-		MHD_OPTION_CONNECTION_TIMEOUT, (unsigned)TOOLS_EDITOR_SERVER_SILENCE_S,
-		MHD_OPTION_CONNECTION_MEMORY_LIMIT, CONNECTION_BYTES, MHD_OPTION_URI_LOG_CALLBACK,
-		on_target, server, MHD_OPTION_NOTIFY_COMPLETED, on_completed, server,
-		MHD_OPTION_NOTIFY_CONNECTION, on_connection, server, MHD_OPTION_END);
+		MHD_OPTION_CONNECTION_LIMIT, connections_max, MHD_OPTION_CONNECTION_TIMEOUT,
+		server->silence_s, MHD_OPTION_CONNECTION_MEMORY_LIMIT, CONNECTION_BYTES,
+		MHD_OPTION_URI_LOG_CALLBACK, on_target, server, MHD_OPTION_NOTIFY_COMPLETED,
+		on_completed, server, MHD_OPTION_NOTIFY_CONNECTION, on_connection, server,
+		MHD_OPTION_END);
 	if (server->daemon == NULL) {
 		free(server);
 		return -EIO;

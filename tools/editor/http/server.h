@@ -12,6 +12,12 @@
 #define TOOLS_EDITOR_SERVER_BYTES_PER_S_MIN 500   /* of a body or response, after the silence */
 #define TOOLS_EDITOR_SERVER_LINGER_MS       10000 /* to discard a body that was refused */
 
+/* The public listener has lower limits, so that a flood leaves the editor its share of the
+ * descriptors, the processors and the node's socket. */
+#define TOOLS_EDITOR_SERVER_PUBLIC_CONNECTIONS_MAX 128
+#define TOOLS_EDITOR_SERVER_PUBLIC_WORKERS_MAX     2 /* threads that process a request at once */
+#define TOOLS_EDITOR_SERVER_PUBLIC_SILENCE_S       20
+
 struct tools_editor_server;
 
 /* Serve site, which is borrowed, on a listening socket, which is taken.  The caller owns

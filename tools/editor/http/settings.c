@@ -36,10 +36,9 @@ static bool is_plain_path(const char *path)
 }
 
 /* Keep the origin as browsers write it: in lower case, without the default port. */
-static int set_url(struct tools_editor_settings *settings, const char *text,
-		   struct node_error *error)
+static int read_url(const char *text, char url[NODE_CONFIG_URL_BYTES], struct node_error *error)
 {
-	char *url = settings->url, *path, *port;
+	char *path, *port;
 	int r = node_config_value_url(text, url, error);
 	const char *standard;
 
@@ -58,6 +57,25 @@ static int set_url(struct tools_editor_settings *settings, const char *text,
 	if (strncmp(port, standard, strlen(standard)) == 0)
 		memmove(port, path, strlen(path) + 1);
 	return 0;
+}
+
+static int set_url(struct tools_editor_settings *settings, const char *text,
+		   struct node_error *error)
+{
+	return read_url(text, settings->url, error);
+}
+
+static int set_inbox_listen(struct tools_editor_settings *settings, const char *text,
+			    struct node_error *error)
+{
+	settings->inbox_listen = (struct node_socket_address){0};
+	return text[0] != '\0' ? node_config_address(text, &settings->inbox_listen, error) : 0;
+}
+
+static int set_inbox_url(struct tools_editor_settings *settings, const char *text,
+			 struct node_error *error)
+{
+	return read_url(text, settings->inbox_url, error);
 }
 
 static int set_two_people(struct tools_editor_settings *settings, const char *text,
@@ -111,6 +129,8 @@ static const struct {
 } table[] = {
 	{"listen", set_listen},
 	{"url", set_url},
+	{"inbox-listen", set_inbox_listen},
+	{"inbox-url", set_inbox_url},
 	{"two-people", set_two_people},
 	{"inbox-hook", set_hook},
 	{"inbox-hook-timeout", set_hook_timeout},

@@ -1,4 +1,8 @@
 libeditor_a_SOURCES += \
+	%D%/form.c %D%/form.h \
+	%D%/listener.c %D%/listener.h \
 	%D%/record.c %D%/record.h \
+	%D%/status.c %D%/status.h \
 	%D%/store.c %D%/store.h \
-	%D%/text.c %D%/text.h
+	%D%/text.c %D%/text.h \
+	%D%/visit.c %D%/visit.h

@@ -1,0 +1,149 @@
+#include "tools/editor/inbox/listener.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "node/clock.h"
+#include "tools/editor/account/throttle.h"
+#include "tools/editor/http/server.h"
+#include "tools/editor/inbox/form.h"
+#include "tools/editor/inbox/status.h"
+#include "tools/editor/inbox/visit.h"
+
+#define BACKLOG   128
+#define EXPIRY_MS ((uint64_t)3600 * 1000)
+/* Far above the limit on texts, so that a form with a long text comes back for correction. */
+#define BODY_MAX ((size_t)200 * 1000)
+
+struct editor_inbox_listener {
+	struct tools_editor *host;
+	struct tools_editor_site site;
+	struct tools_editor_server *server; /* NULL: the inbox is off */
+	uint64_t expiry_ms;                 /* of the next check */
+	struct editor_throttle throttle;
+};
+
+static const struct tools_editor_route routes[] = {
+	{"GET", "/request", TOOLS_EDITOR_ROLE_NONE, 0, editor_inbox_form_access},
+	{"POST", "/request", TOOLS_EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_form_access},
+	{"GET", "/report", TOOLS_EDITOR_ROLE_NONE, 0, editor_inbox_form_problem},
+	{"POST", "/report", TOOLS_EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_form_problem},
+	{"GET", "/status/{token}", TOOLS_EDITOR_ROLE_NONE, 0, editor_inbox_status_show},
+	{"POST", "/status/{token}", TOOLS_EDITOR_ROLE_NONE, BODY_MAX, editor_inbox_status_answer},
+	{"GET", "/status/{token}/withdraw", TOOLS_EDITOR_ROLE_NONE, 0, editor_inbox_status_confirm},
+	{"POST", "/status/{token}/withdraw", TOOLS_EDITOR_ROLE_NONE, BODY_MAX,
+	 editor_inbox_status_withdraw},
+	{"GET", "/withdrawn", TOOLS_EDITOR_ROLE_NONE, 0, editor_inbox_status_withdrawn},
+	{0},
+};
+static const struct tools_editor_module module = {.routes = routes};
+static const struct tools_editor_module *const modules[] = {&module, NULL};
+
+static int listen_on(struct tools_editor *host, int *ret_fd, struct node_error *error)
+{
+	struct node_socket_address *address = &host->settings.inbox_listen;
+	char *url = host->settings.inbox_url, text[NODE_CONFIG_ADDRESS_BYTES];
+	bool is_loopback = node_config_is_loopback(address);
+	int r;
+
+	node_config_print(address, text);
+	if (!is_loopback && url[0] == '\0')
+		return node_error_set(
+			error, -EINVAL,
+			"%s is not a loopback address; set --inbox-url to the address "
+			"at which browsers reach the inbox through a proxy with TLS",
+			text);
+	if (strcmp(url, host->url) == 0)
+		return node_error_set(error, -EINVAL,
+				      "%s is the editor's URL; give --inbox-url another host name "
+				      "or path",
+				      url);
+	r = node_socket_listen(address, BACKLOG, ret_fd, &address->port);
+	if (r != 0)
+		return node_error_set(
+			error, r,
+			"cannot listen on %s: %s; choose another address with --inbox-listen", text,
+			node_error_words(r));
+	if (!is_loopback && strncmp(url, "https:", 6) != 0)
+		node_log_line(host->log, NODE_LOG_WARNING,
+			      "%s does not use https, so access requests are not encrypted", url);
+	node_config_print(address, text);
+	if (url[0] == '\0')
+		(void)snprintf(url, NODE_CONFIG_URL_BYTES, "http://%s", text); /* it fits */
+	return 0;
+}
+
+static int serve(struct editor_inbox_listener *listener, struct node_error *error)
+{
+	struct tools_editor_site *site = &listener->site;
+	struct tools_editor *host = listener->host;
+	int fd = -1, r = listen_on(host, &fd, error);
+
+	if (r != 0)
+		return r;
+	*site = (struct tools_editor_site){.modules = modules,
+					   .identify = editor_inbox_visit_admit};
+	r = tools_editor_open_public(host, host->settings.inbox_url, &site->editor);
+	if (r == 0) {
+		site->editor->inbox = &listener->throttle;
+		r = tools_editor_server_open(site, fd, &listener->server);
+	} else {
+		(void)close(fd); /* nothing was written */
+	}
+	return r == 0 ? 0
+		      : node_error_set(error, r, "cannot start the inbox: %s", node_error_words(r));
+}
+
+int editor_inbox_listener_open(struct tools_editor *host,
+			       struct editor_inbox_listener **ret_listener,
+			       struct node_error *ret_error)
+{
+	struct editor_inbox_listener *listener = calloc(1, sizeof *listener);
+	int r = 0;
+
+	if (listener == NULL)
+		return node_error_set(ret_error, -ENOMEM, "out of memory");
+	listener->host = host;
+	editor_throttle_init(&listener->throttle);
+	editor_inbox_listener_tick(listener, node_clock_ms());
+	if (host->settings.inbox_listen.host[0] != '\0')
+		r = serve(listener, ret_error);
+	else if (host->settings.inbox_url[0] != '\0')
+		node_log_line(host->log, NODE_LOG_WARNING,
+			      "inbox-url is set, but the inbox is off; also set inbox-listen");
+	if (r == 0)
+		*ret_listener = listener;
+	else
+		editor_inbox_listener_close(listener);
+	return r;
+}
+
+void editor_inbox_listener_tick(struct editor_inbox_listener *listener, uint64_t now_ms)
+{
+	int r;
+
+	if (listener->server != NULL)
+		tools_editor_server_tick(listener->server, now_ms);
+	if (now_ms < listener->expiry_ms)
+		return;
+	listener->expiry_ms = now_ms + EXPIRY_MS;
+	r = editor_inbox_expire(listener->host->dir, (int64_t)time(NULL));
+	if (r != 0)
+		node_log_line(listener->host->log, NODE_LOG_WARNING,
+			      "cannot delete the expired requests in %s/" EDITOR_INBOX_DIR ": %s",
+			      listener->host->dir, node_error_words(r));
+}
+
+void editor_inbox_listener_close(struct editor_inbox_listener *listener)
+{
+	if (listener == NULL)
+		return;
+	tools_editor_server_close(listener->server);
+	tools_editor_close(listener->site.editor);
+	editor_throttle_close(&listener->throttle);
+	free(listener);
+}

@@ -1,0 +1,168 @@
+#include "tools/editor/inbox/status.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "catalog/base/date.h"
+#include "tools/editor/inbox/text.h"
+#include "tools/editor/inbox/visit.h"
+
+static void add_date(struct node_view *view, const char *key, int64_t time_s)
+{
+	char date[CATALOG_DATE_BYTES_MAX + 1];
+
+	catalog_date_from_seconds(time_s, date);
+	node_view_time(view, key, NODE_VIEW_DATE, date);
+}
+
+/* The stewards' account names are left out. */
+static void add_request(struct tools_editor_request *request,
+			const struct editor_inbox_request *stored)
+{
+	struct node_view *view = request->view, *sent = node_view_map(view, "sent");
+	struct node_view *messages = node_view_list(view, "messages");
+	size_t count = stored->message_count;
+	bool has_latest = count > 0 && stored->state != EDITOR_INBOX_ANSWERED;
+	char link[EDITOR_INBOX_LINK_BYTES];
+
+	node_view_text(view, "token", request->segment);
+	node_view_text(view, "link", editor_inbox_visit_link(request, request->segment, link));
+	node_view_text(view, "action", request->target);
+	node_view_flag(view, "access", stored->kind == EDITOR_INBOX_ACCESS);
+	node_view_text(view, "state", editor_inbox_state_name(stored->state));
+	node_view_print(view, "revision", "%zu", count);
+	node_view_text(node_view_map(view, "dataset"), "text", stored->title);
+	node_view_text(view, "dataset_id", stored->listing);
+	node_view_text(view, "latest", has_latest ? stored->messages[count - 1].text : "");
+	add_date(view, "changed", stored->changed_s);
+	add_date(view, "expires", stored->expires_s);
+	add_date(sent, "date", stored->created_s);
+	node_view_copy(sent, stored->record, "name email institution country purpose period");
+	for (size_t i = 0; i < count - has_latest; i++) {
+		struct node_view *message = node_view_map(messages, NULL);
+
+		node_view_text(message, "state",
+			       editor_inbox_state_name(stored->messages[i].state));
+		node_view_text(message, "text", stored->messages[i].text);
+		add_date(message, "date", stored->messages[i].time_s);
+	}
+}
+
+static int show_failure(struct tools_editor_request *request, int code)
+{
+	if (code != -ENOENT)
+		return node_error_set(&request->error, -EIO, "cannot use a file in %s/%s: %s",
+				      request->editor->dir, EDITOR_INBOX_DIR,
+				      node_error_words(code));
+	return tools_editor_response_error(
+		request, 404, NODE_WORDS("Request not found"),
+		NODE_WORDS(
+			"Check that the link is complete. The request may have been withdrawn or "
+			"deleted. All requests are deleted after one year."));
+}
+
+static int show(struct tools_editor_request *request, const char *template)
+{
+	struct editor_inbox_request stored;
+	int r = editor_inbox_find(request->editor->dir, request->segment, &stored);
+
+	if (r != 0)
+		return show_failure(request, r);
+	add_request(request, &stored);
+	r = tools_editor_response_page(request, template,
+				       stored.kind == EDITOR_INBOX_ACCESS
+					       ? NODE_WORDS("Your access request")
+					       : NODE_WORDS("Your problem report"));
+	editor_inbox_close(&stored);
+	return r;
+}
+
+int editor_inbox_status_show(struct tools_editor_request *request)
+{
+	return show(request, "inbox-status");
+}
+
+/* Returns 0 also if this answer has already been stored. */
+static int store_answer(struct tools_editor_request *request, const char *text)
+{
+	struct editor_inbox_message message = {.state = EDITOR_INBOX_ANSWERED, .text = text};
+	size_t revision = strtoul(tools_editor_request_field(request, "revision"), NULL, 10);
+	const char *dir = request->editor->dir;
+	struct editor_inbox_request stored, changed;
+	int r = editor_inbox_find(dir, request->segment, &stored);
+
+	if (r != 0)
+		return r;
+	r = stored.state == EDITOR_INBOX_ASKED
+		    ? editor_inbox_append(dir, stored.id, revision, &message, &changed)
+		    : -ESTALE;
+	editor_inbox_close(&stored);
+	if (r == 0) {
+		editor_inbox_visit_notify(request, "answered", &changed, request->segment);
+		editor_inbox_close(&changed);
+	} else if (r == -ESTALE && editor_inbox_find(dir, request->segment, &stored) == 0) {
+		if (revision < stored.message_count &&
+		    stored.messages[revision].state == EDITOR_INBOX_ANSWERED &&
+		    strcmp(stored.messages[revision].text, text) == 0)
+			r = 0;
+		editor_inbox_close(&stored);
+	}
+	return r;
+}
+
+int editor_inbox_status_answer(struct tools_editor_request *request)
+{
+	const char *typed = tools_editor_request_field(request, "answer");
+	char *text = editor_inbox_text_clean(typed, true);
+	int r = text != NULL ? store_answer(request, text) : -ENOMEM;
+
+	free(text);
+	if (r == 0)
+		return editor_inbox_visit_redirect(request, request->segment);
+	if (r == -ENOENT)
+		return show_failure(request, r);
+	node_view_text(request->view, "answer", typed);
+	if (r == -EINVAL || r == -E2BIG) {
+		request->status = 422;
+		node_page_label(&request->page, request->view, "error",
+				r == -EINVAL ? NODE_WORDS("Enter your answer.")
+					     : NODE_WORDS("This text is too long. Shorten it."));
+	} else if (r == -ESTALE) {
+		request->status = 409;
+		node_page_label(&request->page, request->view, "failure",
+				NODE_WORDS("The status has changed since you opened this page."));
+	} else {
+		editor_inbox_visit_fail(request, r);
+	}
+	return show(request, "inbox-status");
+}
+
+int editor_inbox_status_confirm(struct tools_editor_request *request)
+{
+	return show(request, "inbox-withdraw");
+}
+
+/* A request that is already gone counts as deleted, because the form may be sent twice. */
+int editor_inbox_status_withdraw(struct tools_editor_request *request)
+{
+	struct editor_inbox_request stored;
+	int r = editor_inbox_find(request->editor->dir, request->segment, &stored);
+
+	if (r == 0) {
+		r = editor_inbox_remove(request->editor->dir, stored.id);
+		if (r == 0)
+			editor_inbox_visit_notify(request, "withdrawn", &stored, request->segment);
+		editor_inbox_close(&stored);
+	}
+	if (r != 0 && r != -ENOENT)
+		return show_failure(request, r);
+	return tools_editor_response_redirect(request, NULL, "/withdrawn?lang=%s",
+					      request->page.locale.tag);
+}
+
+int editor_inbox_status_withdrawn(struct tools_editor_request *request)
+{
+	return tools_editor_response_page(request, "inbox-withdrawn",
+					  NODE_WORDS("Withdrawn and deleted"));
+}

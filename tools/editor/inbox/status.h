@@ -1,0 +1,16 @@
+/* tools/editor/inbox/status.h - the pages behind a status link, whose token is request->segment. */
+#ifndef TOOLS_EDITOR_INBOX_STATUS_H
+#define TOOLS_EDITOR_INBOX_STATUS_H
+
+#include "tools/editor/http/request.h"
+
+/* Show the request and its conversation; receive the answer to a question. */
+int editor_inbox_status_show(struct tools_editor_request *request);
+int editor_inbox_status_answer(struct tools_editor_request *request);
+
+/* Ask for confirmation; delete the request; report that. */
+int editor_inbox_status_confirm(struct tools_editor_request *request);
+int editor_inbox_status_withdraw(struct tools_editor_request *request);
+int editor_inbox_status_withdrawn(struct tools_editor_request *request);
+
+#endif

@@ -1,0 +1,103 @@
+#include "tools/editor/inbox/visit.h"
+
+#include <errno.h>
+#include <stdio.h>
+
+#include "node/clock.h"
+#include "tools/editor/account/gate.h"
+#include "tools/editor/account/throttle.h"
+
+#define ACTION "inbox"
+
+/* Each uses other buckets of the throttle: an address, and all addresses; an address. */
+static const struct editor_throttle_limit request_limits[EDITOR_THROTTLE_LIMITS] = {
+	[0] = {10, 360000}, [1] = {60, 60000}};
+static const struct editor_throttle_limit page_limits[EDITOR_THROTTLE_LIMITS] = {[2] = {300, 200}};
+static const struct editor_throttle_limit warning_limits[EDITOR_THROTTLE_LIMITS] = {
+	[1] = {1, 60000}};
+
+static int take(struct tools_editor_request *request,
+		const struct editor_throttle_limit limits[EDITOR_THROTTLE_LIMITS])
+{
+	unsigned wait_s = editor_throttle_take_with(request->editor->inbox, limits, ACTION,
+						    request->peer, node_clock_ms());
+	char text[16];
+
+	if (wait_s == 0)
+		return 0;
+	(void)snprintf(text, sizeof text, "%u", wait_s); /* it fits */
+	return tools_editor_response_header(request, "Retry-After", text) == 0 ? -EUSERS : -ENOMEM;
+}
+
+int editor_inbox_visit_admit(struct tools_editor_request *request)
+{
+	int r;
+
+	tools_editor_gate_find_client(request);
+	r = take(request, page_limits);
+	if (r == 0) /* status pages also work without the member */
+		(void)tools_editor_member(request->editor, request->member, NULL);
+	return r;
+}
+
+int editor_inbox_visit_count(struct tools_editor_request *request)
+{
+	return take(request, request_limits);
+}
+
+const char *editor_inbox_visit_link(const struct tools_editor_request *request, const char *token,
+				    char room[EDITOR_INBOX_LINK_BYTES])
+{
+	(void)snprintf(room, EDITOR_INBOX_LINK_BYTES, "%s/status/%s", request->editor->url,
+		       token); /* it fits */
+	return room;
+}
+
+int editor_inbox_visit_redirect(struct tools_editor_request *request, const char *token)
+{
+	return request->page.lang != NULL
+		       ? tools_editor_response_redirect(request, NULL, "/status/%s?lang=%s", token,
+							request->page.locale.tag)
+		       : tools_editor_response_redirect(request, NULL, "/status/%s", token);
+}
+
+void editor_inbox_visit_notify(const struct tools_editor_request *request, const char *event,
+			       const struct editor_inbox_request *stored, const char *token)
+{
+	struct tools_editor *host = request->editor->host;
+	char link[EDITOR_INBOX_LINK_BYTES];
+
+	if (host->on_inbox != NULL)
+		host->on_inbox(host, event, stored, editor_inbox_visit_link(request, token, link));
+}
+
+void editor_inbox_visit_fail(struct tools_editor_request *request, int code)
+{
+	const char *text = NODE_WORDS("The service is not available. Try again in a few minutes.");
+
+	request->status = 503;
+	if (code == -EUSERS) {
+		request->status = 429;
+		text = NODE_WORDS("Too many requests have been sent. Try again in ten minutes.");
+	} else if (code == -ENOENT) {
+		request->status = 404;
+		text = NODE_WORDS("This dataset is not in the catalogue.");
+	} else if (code == -EMLINK) {
+		text = NODE_WORDS("The publisher's inbox is full. Try again later, or contact the "
+				  "publisher.");
+	} else if (code == -ENOSPC || code == -EDQUOT || code == -EFBIG) {
+		request->status = 507;
+		text = NODE_WORDS(
+			"The server's disk is full. Try again later, or contact the publisher.");
+	}
+	node_page_label(&request->page, request->view, "failure", text);
+	/* The line has no path and no detail from the node, which could name the listing. */
+	if (request->status >= 500 &&
+	    editor_throttle_take_with(request->editor->inbox, warning_limits, "warning", "",
+				      node_clock_ms()) == 0)
+		node_log_line(request->editor->log, NODE_LOG_WARNING,
+			      "the inbox cannot accept requests: %s",
+			      code == -EMLINK ? "it is full; answer or delete some in the editor"
+			      : code == -ENOTCONN ? "fedcatd is not running"
+						  : node_error_words(code));
+}
