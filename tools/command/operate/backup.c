@@ -367,7 +367,7 @@ static int renew_store(const char *dir, struct node_error *error)
 
 /* What was there knows how long this member's log was, and a backup may be older: nothing is signed
  * then before the rest is back. */
-static int keep_count(struct restore *restore, struct node_error *error)
+static int keep_newer(struct restore *restore, struct node_error *error)
 {
 	const struct catalog_key *key = &restore->keys.member_key;
 	struct node_seen *old = NULL, *new = NULL;
@@ -383,6 +383,10 @@ static int keep_count(struct restore *restore, struct node_error *error)
 		restore->known = node_seen_own(old, key);
 		r = node_seen_note_own(new, key, restore->known, error);
 	}
+	/* If that was this member's node, its inbox is newer than the backup's.  Withdrawn requests
+	 * must not return, and those that were moved aside would never expire. */
+	if (r == 0 && node_seen_own(old, key) > 0)
+		r = tools_copy_keep_inbox(restore->dir, restore->aside, error);
 	node_seen_free(old);
 	node_seen_free(new);
 	return r;
@@ -419,7 +423,7 @@ static int carry_out(struct restore *restore)
 	if (r == 0 && has_store)
 		r = renew_store(restore->dir, &error);
 	if (r == 0)
-		r = keep_count(restore, &error);
+		r = keep_newer(restore, &error);
 	return r == 0 ? 0 : tools_call_fail_code(restore->call, r, &error);
 }
 

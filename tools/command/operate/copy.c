@@ -17,6 +17,7 @@
 
 #define FILE_BYTES_MAX (16u * 1024 * 1024)
 #define EDITOR_DIR     "editor"
+#define EDITOR_INBOX   EDITOR_DIR "/inbox"
 #define EDITOR_LOCK    EDITOR_DIR "/serve.lock"
 
 /* What is neither a key nor the charter (tools/command/operate/keys.h) nor the store. */
@@ -270,6 +271,25 @@ int tools_copy_move(const char *path, const char *aside, struct node_error *ret_
 		r = move(path, aside, name, ret_error);
 	}
 	return r;
+}
+
+int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error)
+{
+	char old[NODE_DATADIR_PATH_BYTES], editor[NODE_DATADIR_PATH_BYTES];
+	struct stat status;
+	int fd, r = node_datadir_path(aside, EDITOR_INBOX, old, ret_error);
+
+	if (r != 0 || lstat(old, &status) != 0 || !S_ISDIR(status.st_mode))
+		return r;
+	r = node_datadir_path(path, EDITOR_DIR, editor, ret_error);
+	if (r == 0 && mkdir(editor, 0700) == 0 &&
+	    (fd = open(editor, O_RDONLY | O_NOFOLLOW | O_CLOEXEC)) >= 0) {
+		node_owner_give(fd, editor);
+		(void)close(fd); /* nothing was written */
+	}
+	if (r == 0)
+		r = tools_tree_remove(path, EDITOR_INBOX, ret_error);
+	return r == 0 ? move(aside, path, EDITOR_INBOX, ret_error) : r;
 }
 
 bool tools_copy_has_running_editor(const char *path)

@@ -33,6 +33,10 @@ int tools_copy_remove(const char *path, struct node_error *ret_error);
 /* Move what a copy has at path, if it is there, into the directory aside. */
 int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error);
 
+/* If the editor that was moved to aside has an inbox, move it back in place of the restored one.
+ * Returns 0, or an error of the file system. */
+int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error);
+
 /* Whether the web editor is running in the node directory at path. */
 bool tools_copy_has_running_editor(const char *path);
 
