@@ -367,7 +367,7 @@ class Site:
             line = self.editor.stdout.readline()
             assert line, "the editor did not start"
             text += line
-        ready = json.loads(text)
+        ready = self.ready = json.loads(text)
         self.address, self.url = ready["listen"], ready["url"]
 
     def stop_editor(self, kill: bool = False) -> None:
