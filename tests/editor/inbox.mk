@@ -2,3 +2,10 @@
 EXTRA_DIST += %D%/inboxing.py
 dist_check_SCRIPTS += %D%/test_inbox.py
 TESTS += %D%/test_inbox.py
+
+UNIT_TESTS += %D%/test_inbox_store
+%C%_test_inbox_store_LDADD = $(EDITOR) $(CMOCKA_LIBS)
+
+FUZZ_TARGETS += tests/fuzz/fuzz_editor_inbox
+tests_fuzz_fuzz_editor_inbox_SOURCES = tests/fuzz/fuzz_editor_inbox.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_editor_inbox_LDADD = $(EDITOR) $(FUZZ_ENGINE)

@@ -42,7 +42,7 @@ def typed(page: Page) -> dict[str, str]:
     return {name: value.replace("\r\n", "\n") for name, value in page.forms[0].fields.items() if name in FIELDS}
 
 
-def separate(site: InboxSite) -> None:
+def test_separate(site: InboxSite) -> None:
     browser, steward = site.requester(), site.sign_in("amina")
     browser.headers.update(steward.headers)
     for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
@@ -58,7 +58,7 @@ def separate(site: InboxSite) -> None:
     assert not site.requests()
 
 
-def listings(site: InboxSite) -> None:
+def test_listings(site: InboxSite) -> None:
     browser = site.requester()
     site.fedcat("hide", "nbs/hidden", "--reason", "copyright")
     site.fedcat("withdraw", "withdrawn")
@@ -74,7 +74,7 @@ def listings(site: InboxSite) -> None:
     assert page.status == 200 and MARKUP in page.text and ODD_ID in page.text and not page.all("#injected"), page
 
 
-def private_link(site: InboxSite) -> None:
+def test_private_link(site: InboxSite) -> None:
     browser = site.requester()
     form = browser.get("/request?id=rice")
     assert "Rice yields" in form.text and "only to National Bureau of Statistics" in form.text, form
@@ -100,7 +100,7 @@ def private_link(site: InboxSite) -> None:
     assert not site.requests() and browser.get(page.url).status == 404
 
 
-def validation(site: InboxSite) -> None:
+def test_validation(site: InboxSite) -> None:
     browser = site.requester()
     wrong = [(name, " ") for name in FIELDS] + [("name", "n" * 501), ("purpose", "稲" * 2700)]
     wrong += [("email", one) for one in ("a", "a@b", "a@b.org, c@d.org", "-oQ@b.org", "a@b.org\r\nBcc: c")]
@@ -123,7 +123,7 @@ def validation(site: InboxSite) -> None:
     assert (stored["kind"], stored["purpose"], stored["email"]) == ("problem", "The link  is dead.", "")
 
 
-def double_submission(site: InboxSite) -> None:
+def test_double_submission(site: InboxSite) -> None:
     form = site.requester().get("/request?id=rice")
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
         paths = set(pool.map(lambda _: form.submit("Send", FIELDS).path, range(20)))
@@ -132,7 +132,7 @@ def double_submission(site: InboxSite) -> None:
     assert send_request(site.requester(), "rice").path not in paths, "the same texts revealed a link"
 
 
-def conversation(site: InboxSite) -> None:
+def test_conversation(site: InboxSite) -> None:
     browser = site.requester()
     url = send_request(browser, "rice").url
     [path] = site.requests()
@@ -156,7 +156,7 @@ def conversation(site: InboxSite) -> None:
     assert "Access granted" in browser.get(url).all("#status")[0].text
 
 
-def languages(site: InboxSite) -> None:
+def test_languages(site: InboxSite) -> None:
     browser = site.requester()
     page = browser.get("/request?id=rice&lang=ar")
     for page in (page, page.submit("", {}), status := page.submit("", FIELDS), browser.get(status.link("العربية"))):
@@ -167,7 +167,7 @@ def languages(site: InboxSite) -> None:
     assert page.all("h1")[0].text == "Signaler un problème" and "Rendements du riz" in page.text, page
 
 
-def failures(site: InboxSite) -> None:
+def test_failures(site: InboxSite) -> None:
     assert site.editor is not None
     form = site.requester().get("/request?id=rice")
     before = resource.prlimit(site.editor.pid, resource.RLIMIT_FSIZE)
@@ -186,7 +186,7 @@ def failures(site: InboxSite) -> None:
     assert page.submit("Send").status == 200
 
 
-def full(site: InboxSite) -> None:
+def test_full(site: InboxSite) -> None:
     send_request(site.requester(), "rice")
     [first] = site.requests()
     record = json.loads(first.read_text())
@@ -205,7 +205,7 @@ def full(site: InboxSite) -> None:
     assert "inbox is full" in send_request(site.requester(), "rice").text
 
 
-def flood(site: InboxSite) -> None:
+def test_flood(site: InboxSite) -> None:
     host, port = site.ready["inbox_listen"].split(":")
     with contextlib.ExitStack() as stack:
         for _ in range(200):
@@ -213,7 +213,7 @@ def flood(site: InboxSite) -> None:
         assert site.sign_in("baraka").get("/listings").status == 200
 
 
-def rates(site: InboxSite) -> None:
+def test_rates(site: InboxSite) -> None:
     site.stop_editor()
     site.start_editor()
     started = time.monotonic()
@@ -230,7 +230,7 @@ def rates(site: InboxSite) -> None:
     assert site.requester().get("/status/x").status == 404
 
 
-def behind_a_proxy(site: InboxSite) -> None:
+def test_behind_a_proxy(site: InboxSite) -> None:
     site.stop_editor()
     assert "--inbox-url" in site.fedcat("editor", "serve", "--listen=127.0.0.1:0", "--inbox-listen=0.0.0.0:0",
                                         status=2).stderr
@@ -246,7 +246,7 @@ def behind_a_proxy(site: InboxSite) -> None:
     site.start_editor()
 
 
-def backup(site: InboxSite) -> None:
+def test_backup(site: InboxSite) -> None:
     kept, withdrawn = (send_request(site.requester(), "rice") for _ in range(2))
     site.fedcat("backup", site.work / "backup")
     withdrawn.click("Withdraw").submit("Withdraw")
@@ -267,7 +267,7 @@ def backup(site: InboxSite) -> None:
     site.start_node()
 
 
-def expiry(site: InboxSite) -> None:
+def test_expiry(site: InboxSite) -> None:
     browser, now = site.requester(), int(time.time())
     url = send_request(browser, "rice").url
     [old] = site.requests()
@@ -290,8 +290,7 @@ with InboxSite() as the_site:
     titles = {"rice": {"en": "Rice yields", "fr": "Rendements du riz"}, ODD_ID: {"en": MARKUP},
               "hidden": {"en": "Secret title"}, "withdrawn": {"en": "Secret title"}}
     the_site.publish([{"id": name, "listing": {"title": title}} for name, title in titles.items()])
-    for test in (separate, listings, private_link, validation, double_submission, conversation, languages, failures,
-                 full, flood, rates, behind_a_proxy, backup, expiry):
+    for test in [function for name, function in globals().items() if name.startswith("test_")]:
         print(test.__name__, flush=True)
         test(the_site)
         clear(the_site)
