@@ -118,6 +118,9 @@ int tools_editor_response_page(struct tools_editor_request *request, const char 
 	node_view_flag(frame, "approver", request->user.role == TOOLS_EDITOR_ROLE_APPROVER);
 	node_view_flag(frame, "two_people", request->editor->settings.needs_two_people);
 	node_view_flag(frame, "hosted", request->editor->hosted[0] != '\0');
+	node_view_flag(frame, "inbox",
+		       request->editor->hosted[0] == '\0' &&
+			       request->editor->settings.inbox_listen.host[0] != '\0');
 	node_view_flag(frame, "posted", request->is_post);
 	node_view_flag(frame, "invalid", request->status == 422);
 	node_page_member(page, frame, "member", request->member);
