@@ -8,7 +8,9 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/attest.h"
 #include "catalog/ledger/log/hidden.h"
+#include "catalog/ledger/proof/note.h"
 #include "catalog/model/listing.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
@@ -79,6 +81,7 @@ static int verify(const struct source *source, const char *id, struct tools_remo
 {
 	const struct catalog_receipt_trust trust = {.charter = source->charter};
 	const struct catalog_receipt_outcome *outcome = &listing->outcome;
+	struct catalog_attest_witness witnesses[CATALOG_NOTE_SIGNATURES_MAX];
 	char why[CATALOG_RECEIPT_WHY_BYTES] = "";
 	int r = catalog_receipt_init(&listing->receipt,
 				     catalog_buffer_span(&listing->receipt_bytes), why);
@@ -95,6 +98,13 @@ static int verify(const struct source *source, const char *id, struct tools_remo
 				       "%s sent the receipt of another listing, %s/%s; use another "
 				       "node",
 				       source->name, outcome->member, outcome->id);
+	/* Otherwise `fedcat verify` would later refuse a saved receipt. */
+	if (catalog_attest_witnesses(source->charter, listing->member->index, listing->receipt.note,
+				     witnesses, CATALOG_NOTE_SIGNATURES_MAX) < 0)
+		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
+				       "the receipt from %s is not valid: a member's cosignature "
+				       "of the checkpoint is not valid",
+				       source->name);
 	if (outcome->claim == CATALOG_RECEIPT_SUPERSEDED)
 		return tools_call_fail(source->call, TOOLS_EXIT_UNVERIFIED,
 				       "%s sent a superseded version of %s/%s; use another node",

@@ -241,12 +241,12 @@ static int remember_node(struct tools_remote_node *node)
 	if (r != 0)
 		tools_remote_node_warn(node, &error);
 	else if (!is_pinned)
-		tools_remote_node_notice(
-			node->call,
-			"First use of %s. It belongs to the federation \"%s\", "
-			"with id %s. Compare this id with the one that the "
-			"federation publishes. Another id will be refused from now on.",
-			node->url.text, catalog_charter_name(node->charter), hex);
+		tools_remote_node_notice(node->call,
+					 "First use of %s. Its federation id is %s. Compare this "
+					 "id with the one that the federation publishes. "
+					 "Another id will be refused from now on. The federation "
+					 "calls itself \"%s\".",
+					 node->url.text, hex, catalog_charter_name(node->charter));
 	return 0;
 }
 
