@@ -36,6 +36,7 @@ include $(srcdir)/tests/tools/local.mk
 include $(srcdir)/tests/cli/local.mk
 include $(srcdir)/tests/fuzz/local.mk
 include $(srcdir)/tests/editor/local.mk
+include $(srcdir)/tests/scan/local.mk
 include $(srcdir)/tests/upgrade/local.mk
 include $(srcdir)/tests/bench/local.mk
 EXTRA_DIST += %D%/gossip/noise_sessions.py

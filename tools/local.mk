@@ -156,6 +156,7 @@ libtools_a_SOURCES = \
 	%D%/harvest/unpack.c %D%/harvest/unpack.h \
 	%D%/harvest/web.c %D%/harvest/web.h
 
+include $(srcdir)/tools/scan/local.mk
 include $(srcdir)/tools/reader/local.mk
 include $(srcdir)/tools/editor/local.mk
 

@@ -58,8 +58,8 @@ void tools_link_judge(int status, const char *url, const char *from,
 		set(ret_outcome, TOOLS_LINK_DEAD, "request failed (HTTP %d)", status);
 }
 
-/* What it means that no answer came. */
-static void judge_silence(int r, const struct node_error *error, struct tools_link_outcome *outcome)
+void tools_link_judge_error(int r, const struct node_error *error,
+			    struct tools_link_outcome *outcome)
 {
 	switch (r) {
 	case -EINVAL: set(outcome, TOOLS_LINK_UNASKED, "not an HTTP or HTTPS URL"); break;
@@ -96,6 +96,6 @@ int tools_link_ask(struct tools_web *web, const char *url, struct tools_link_out
 	if (r == 0)
 		tools_link_judge(answer.status, url, answer.url, ret_outcome);
 	else
-		judge_silence(r, &error, ret_outcome);
+		tools_link_judge_error(r, &error, ret_outcome);
 	return 0;
 }

@@ -24,6 +24,10 @@ int tools_link_ask(struct tools_web *web, const char *url, struct tools_link_out
 void tools_link_judge(int status, const char *url, const char *from,
 		      struct tools_link_outcome *ret_outcome);
 
+/* The same for an error of tools_web_ask(). */
+void tools_link_judge_error(int r, const struct node_error *error,
+			    struct tools_link_outcome *outcome);
+
 /* "dead", "doubtful", ...: borrowed, lives for ever. */
 const char *tools_link_state_name(enum tools_link_state state);
 

@@ -1,0 +1,190 @@
+#!/usr/bin/env python3
+"""`fedcat scan` against a server that changes, breaks and misdescribes its files."""
+import contextlib
+import gzip
+import hashlib
+import json
+import signal
+import subprocess
+import threading
+from collections.abc import Iterator
+from typing import Any
+
+from files import OPTIONS, TABLE, File, Server
+from client import BUILD, TIMEOUT_S, Site, wait_for
+
+
+def publish(site: Site, datasets: list[dict[str, Any]], *options: str) -> None:
+    (site.work / "data.json").write_text(json.dumps({"@type": "dcat:Catalog", "dataset": datasets}))
+    site.fedcat("publish", site.work / "data.json", "--yes", *options)
+
+
+def replace_all(site: Site, server: Server, datasets: list[dict[str, Any]]) -> None:
+    publish(site, datasets, "--withdraw-missing")
+    server.requests.clear()
+
+
+def scan(site: Site, server: Server, *arguments: str, status: int = 0) -> dict[str, Any]:
+    server.downloads.clear()
+    tries = () if "--tries" in arguments else ("--tries", "1")
+    result = json.loads(site.fedcat("scan", *OPTIONS, *tries, "--json", *arguments, status=status).stdout)
+    return {**result, "states": {one["id"]: one["state"] for one in result["results"]}}
+
+
+def shown(site: Site, name: str) -> dict[str, Any]:
+    return site.json("show", name)["listing"]["distribution"][0]
+
+
+def digest(site: Site, name: str) -> str | None:
+    return shown(site, name).get("checksum", {}).get("value")
+
+
+def sha256(body: bytes) -> str:
+    return hashlib.sha256(body).hexdigest()
+
+
+def log(site: Site) -> Any:
+    return [(one["id"], one["entry"]) for one in (site.json("show", name) for name in ("a.csv", "dated", "same"))]
+
+
+def check_results(site: Site, server: Server) -> None:
+    packed = gzip.compress(TABLE)
+    datasets = [server.dataset("a.csv", File()), {**server.dataset("a.csv"), "identifier": "same"},
+                server.dataset("dated", File(b"one", validator="date")),
+                server.dataset("recent", File(b"one", validator="now")),
+                server.dataset("empty", File(b"")),
+                server.dataset("packed", File(packed, headers={"Content-Encoding": "gzip"}))]
+    replace_all(site, server, datasets)
+    before = log(site)
+    assert site.json("scan", "--tries", "1", "--dry-run")["failed"] == 5 and not server.requests, "a private address"
+    assert scan(site, server, "--dry-run")["published"] == 6
+    assert log(site) == before and not (site.dir / "scan").exists()
+    assert scan(site, server, "nbs/empty")["states"] == {"empty": "new"}
+    site.fedcat("scan", "unknown", status=3)
+
+    result = scan(site, server)
+    assert (result["new"], result["published"]) == (4, 5) and server.downloads.count("a.csv") == 1, result
+    table = shown(site, "same")
+    assert (table["byteSize"], table["checksum"]["value"]) == (len(TABLE), sha256(TABLE)), table
+    assert [(one["name"], one["type"]) for one in table["extra"]["schema"]["fields"]] == [
+        ("county", "string"), ("year", "integer"), ("yield", "number")] and "Kisumu" not in json.dumps(table), table
+    assert digest(site, "packed") == sha256(packed) and digest(site, "empty") == sha256(b"")
+    assert not any({"Accept-Encoding", "Authorization"} & set(headers) for _, headers in server.requests)
+
+    before = log(site)
+    publish(site, datasets)
+    assert scan(site, server)["unchanged"] == 5 and server.downloads == ["recent"], server.downloads
+    assert scan(site, server, "--recheck")["published"] == 0 and len(server.downloads) == 5
+    assert log(site) == before
+
+    server.files["a.csv"].body += b"Embu,2025,3\n"
+    del server.files["empty"]
+    result = scan(site, server)
+    assert (result["changed"], result["published"], result["states"]["empty"]) == (1, 2, "gone"), result
+    assert digest(site, "same") == sha256(server.files["a.csv"].body) and digest(site, "empty") == sha256(b"")
+
+    # A new date from the source drops the results, so the old validator must not be used.
+    server.files["dated"].body = b"two"
+    publish(site, [server.dataset("dated", modified="2025-01-01")])
+    text = site.fedcat("scan", *OPTIONS).stdout
+    assert "empty: not found" in text and "1 new" in text and digest(site, "dated") == sha256(b"two"), text
+
+
+def check_skipped(site: Site, server: Server) -> None:
+    def access(name: str, **fields: str) -> dict[str, Any]:
+        return {**server.dataset(name, File()), "distribution": [{"accessURL": server.url(name), **fields}]}
+
+    replace_all(site, server, [
+        {**server.dataset("r.csv", File()), "accessLevel": "restricted public"},
+        {**server.dataset("r.csv"), "identifier": "also-public"},
+        {**server.dataset("n.csv", File()), "accessLevel": "non-public"},
+        server.dataset("f.csv", File(), accessRights="restricted"),
+        server.dataset("u.csv", File(), downloadURL=server.url("u.csv").replace("//", "//me:secret@")),
+        access("landing"), access("about.html"), access("map", format="WMS"), access("resource.csv"),
+        access("dump", format="CSV")])
+    result = scan(site, server)
+    assert sorted(name for name, _ in server.requests) == ["dump", "resource.csv"], server.requests
+    assert (result["restricted"], result["not_files"], result["new"]) == (4, 3, 2), result
+
+
+def check_transfers(site: Site, server: Server) -> None:
+    large = bytes(1_000_001)
+    cases = {"typed": (File(b"Please sign in", headers={"Content-Type": "text/html"}), "page"),
+             "sniffed": (File(b"\n<!-- x --><!DOCTYPE HTML>\n<p>Moved", headers={"Content-Type": "text/csv"}), "page"),
+             "cut": (File(breaks=1), "failed"), "cut-chunks": (File(breaks=1, framing="chunks"), "failed"),
+             "cut-close": (File(breaks=1, framing="close"), "failed"), "part": (File(status=206), "failed"),
+             "denied": (File(status=403), "failed"), "large": (File(large), "too_large"),
+             "large-chunks": (File(large, framing="chunks"), "too_large"),
+             "close": (File(framing="close"), "new"), "limit": (File(large[1:]), "new")}
+    replace_all(site, server, [server.dataset(name, file, format="CSV") for name, (file, _) in cases.items()])
+    result = scan(site, server, "--max-file-mb", "1")
+    assert result["states"] == {name: state for name, (_, state) in cases.items()} and result["published"] == 2, result
+    server.files["cut"].breaks = 1
+    server.files["limit"].body = large
+    result = scan(site, server, "--max-file-mb", "1", "--tries", "2", "close", "cut", "large-chunks", "limit")
+    assert result["too_large"] == 2 and sorted(server.downloads) == ["cut", "cut", "limit"], server.downloads
+    assert digest(site, "cut") == sha256(TABLE) and digest(site, "limit") is None
+    assert not scan(site, server, "--max-mb", "1", "large", status=7)["complete"]
+
+
+def check_checksums(site: Site, server: Server) -> None:
+    names = ("md5", "sha1", "sha256", "sha512")
+    replace_all(site, server, [server.dataset(name, File(), checksum={
+        "algorithm": name, "checksumValue": hashlib.new(name, TABLE).hexdigest()}) for name in names])
+    assert scan(site, server)["new"] == 4
+    for name in names:
+        server.files[name].body = b"other"
+    assert scan(site, server, status=6)["mismatch"] == 4
+    for name in names:
+        assert digest(site, name) == hashlib.new(name, TABLE).hexdigest() and "byteSize" not in shown(site, name)
+    result = scan(site, server, status=6)
+    assert (result["mismatch"], result["published"], server.downloads) == (4, 0, []), result
+
+
+@contextlib.contextmanager
+def held_at(site: Site, server: Server, name: str) -> Iterator[subprocess.Popen[bytes]]:
+    """Run a scan until it requests a file, and let it end afterwards."""
+    gate = server.files[name].gate = threading.Event()
+    server.requests.clear()
+    with subprocess.Popen([BUILD / "fedcat", "scan", *OPTIONS, "--dir", site.dir], env=site.environment,
+                          stdout=subprocess.DEVNULL) as process:
+        try:
+            wait_for(lambda: any(one == name for one, _ in server.requests), "the request")
+            yield process
+        finally:
+            gate.set()
+            process.wait(TIMEOUT_S)
+
+
+def check_batches(site: Site, server: Server) -> None:
+    replace_all(site, server, [server.dataset(f"f{i:03}", File(b"%d" % i)) for i in range(206)])
+    with held_at(site, server, "f201") as process:
+        site.fedcat("scan", status=7)
+        process.kill()
+    assert digest(site, "f199") == sha256(b"199") and digest(site, "f200") is None
+    with held_at(site, server, "f203") as process:
+        process.send_signal(signal.SIGTERM)
+        assert process.wait(TIMEOUT_S) == 130
+    assert digest(site, "f202") == sha256(b"202")
+    with held_at(site, server, "f205") as process:
+        publish(site, [{**server.dataset("f203"), "title": "Edited"},
+                       {**server.dataset("f204"), "accessLevel": "non-public"}])
+        site.fedcat("withdraw", "f205")
+    assert process.returncode == 0 and digest(site, "f203") == sha256(b"203") and digest(site, "f204") is None
+    assert "Edited" in site.fedcat("show", "f203").stdout
+    site.fedcat("show", "f205", status=3)
+
+
+def main() -> None:
+    server = Server()
+    with Site(start=False) as site:
+        check_results(site, server)
+        site.start_node()
+        check_skipped(site, server)
+        check_transfers(site, server)
+        check_checksums(site, server)
+        check_batches(site, server)
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,45 @@
+/* tools/scan/batch.h - collects results and publishes the listings that they change.
+ *
+ * A listing is read again just before it is published, so changes made during a scan are kept.
+ */
+#ifndef TOOLS_SCAN_BATCH_H
+#define TOOLS_SCAN_BATCH_H
+
+#include "tools/scan/files.h"
+#include "tools/scan/measure.h"
+
+#define TOOLS_SCAN_BATCH_MAX 200
+
+/* Set the first two members, and zero the rest. */
+struct tools_scan_batch {
+	const struct tools_call *call;
+	bool is_dry;
+	struct node_client *client;
+	struct tools_scan_result {
+		const char *id;
+		const struct tools_scan_file *file;
+		struct catalog_scanned scan;   /* its sha256 is "" to remove earlier results */
+		struct catalog_value *columns; /* of scan; owned */
+	} results[TOOLS_SCAN_BATCH_MAX];
+	size_t count;
+	uint64_t published, rejected; /* versions of listings, so far */
+};
+
+/* Connect to the node, and disconnect.  A signer process that was started is kept, so that a
+ * passphrase is asked for once.  Opening returns 0 or an exit status. */
+int tools_scan_batch_connect(struct tools_scan_batch *batch);
+void tools_scan_batch_disconnect(struct tools_scan_batch *batch);
+
+/* Add the result of a file to the listing id, or with measure NULL remove it.  id and file are
+ * borrowed until the batch is published, which happens when it is full.  Returns 0 or an exit
+ * status. */
+int tools_scan_batch_add(struct tools_scan_batch *batch, const char *id,
+			 const struct tools_scan_file *file,
+			 const struct tools_scan_measure *measure);
+
+/* Publish and empty the batch.  Returns 0 or an exit status. */
+int tools_scan_batch_publish(struct tools_scan_batch *batch);
+
+void tools_scan_batch_close(struct tools_scan_batch *batch);
+
+#endif

@@ -1,0 +1,10 @@
+libtools_a_SOURCES += \
+	%D%/batch.c %D%/batch.h \
+	%D%/command.c %D%/command.h \
+	%D%/directory.c %D%/directory.h \
+	%D%/files.c %D%/files.h \
+	%D%/measure.c %D%/measure.h \
+	%D%/memory.c %D%/memory.h \
+	%D%/report.c %D%/report.h \
+	%D%/run.c %D%/run.h \
+	%D%/target.c %D%/target.h
