@@ -68,6 +68,7 @@ libnode_a_SOURCES = \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \
+	%D%/quote.c %D%/quote.h \
 	%D%/handover.c %D%/handover.h \
 	%D%/home/federation_dir.c %D%/home/federation_dir.h \
 	%D%/home/tokens.c %D%/home/tokens.h \
@@ -260,8 +261,7 @@ libnode_a_SOURCES = \
 	%D%/http/page/lists.c %D%/http/page/lists.h \
 	%D%/http/page/operator.c %D%/http/page/operator.h \
 	%D%/http/page/translated.c %D%/http/page/translated.h \
-	%D%/http/page/snippet/quote.c %D%/http/page/snippet/quote.h \
-	%D%/http/page/snippet/snippet.c %D%/http/page/snippet/snippet.h \
+	%D%/http/page/snippet.c %D%/http/page/snippet.h \
 	%D%/http/page/site/site.c %D%/http/page/site/site.h \
 	%D%/branding/branding.c %D%/branding/branding.h \
 	%D%/branding/colour.c %D%/branding/colour.h \

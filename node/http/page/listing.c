@@ -12,7 +12,7 @@
 #include "node/http/page/files.h"
 #include "node/http/page/hits.h"
 #include "node/http/page/report.h"
-#include "node/http/page/snippet/snippet.h"
+#include "node/http/page/snippet.h"
 #include "node/http/page/versions.h"
 #include "node/http/page/terms.h"
 

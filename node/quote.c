@@ -1,4 +1,4 @@
-#include "node/http/page/snippet/quote.h"
+#include "node/quote.h"
 
 #include <string.h>
 #include <unicode/uchar.h>

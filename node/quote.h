@@ -1,10 +1,10 @@
-/* node/http/page/snippet/quote.h - quotes text from listings for commands that readers copy.
+/* node/quote.h - quotes text from listings for commands that readers copy.
  *
  * The output has no invisible characters and no bidirectional controls.  Each function appends to a
  * buffer, without a NUL, and returns 0 or -ENOMEM.
  */
-#ifndef NODE_HTTP_PAGE_SNIPPET_QUOTE_H
-#define NODE_HTTP_PAGE_SNIPPET_QUOTE_H
+#ifndef NODE_QUOTE_H
+#define NODE_QUOTE_H
 
 #include "catalog/base/buffer.h"
 

@@ -1,4 +1,4 @@
-#include "node/http/page/snippet/snippet.h"
+#include "node/http/page/snippet.h"
 
 #include <string.h>
 #include <strings.h>
@@ -8,7 +8,7 @@
 #include "catalog/ledger/publish/carry.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/format.h"
-#include "node/http/page/snippet/quote.h"
+#include "node/quote.h"
 
 #define ALPHANUMERIC   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
 #define NAME_BYTES_MAX 80

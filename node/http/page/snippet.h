@@ -1,6 +1,6 @@
-/* node/http/page/snippet/snippet.h - "Use this dataset" on a listing's page. */
-#ifndef NODE_HTTP_PAGE_SNIPPET_SNIPPET_H
-#define NODE_HTTP_PAGE_SNIPPET_SNIPPET_H
+/* node/http/page/snippet.h - "Use this dataset" on a listing's page. */
+#ifndef NODE_HTTP_PAGE_SNIPPET_H
+#define NODE_HTTP_PAGE_SNIPPET_H
 
 #include "node/http/page/listing.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/http/page/snippet/quote.h"
+#include "node/quote.h"
 
 #define SEED     20261227U
 #define ROUNDS   100
