@@ -148,6 +148,10 @@ FUZZ_TARGETS += %D%/fuzz_reader_portals
 %C%_fuzz_reader_portals_SOURCES = %D%/fuzz_reader_portals.c $(FUZZ_MAIN)
 %C%_fuzz_reader_portals_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_reader_profile
+%C%_fuzz_reader_profile_SOURCES = %D%/fuzz_reader_profile.c $(FUZZ_MAIN)
+%C%_fuzz_reader_profile_LDADD = $(CATALOG) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_reader_rdf
 %C%_fuzz_reader_rdf_SOURCES = %D%/fuzz_reader_rdf.c $(FUZZ_MAIN)
 %C%_fuzz_reader_rdf_LDADD = $(CATALOG) $(FUZZ_ENGINE)

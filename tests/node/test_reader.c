@@ -4,6 +4,7 @@
 #include <errno.h>
 #include <sys/stat.h>
 
+#include "node/reader_profile.h"
 #include "node/reader_read.h"
 #include "node/reader_records.h"
 
@@ -197,6 +198,80 @@ static void test_missing_confinement_is_reported(void **state)
 	expect(outcome, -ENOTSUP, 0, "Landlock is unavailable");
 }
 
+struct claim {
+	uint64_t outcome, rows, columns, type;
+	size_t name_len; /* of generated names, if name is NULL */
+	const char *name;
+	unsigned results;
+};
+
+static void add_claim(struct node_reader_out *out, const struct claim *claim)
+{
+	node_reader_wire_begin(out, NODE_READER_RESULT);
+	node_reader_wire_put_number(out, claim->outcome);
+	node_reader_wire_put_number(out, claim->rows);
+	node_reader_wire_put_number(out, claim->columns);
+	for (unsigned i = 0; i < claim->columns; i++) {
+		char name[300];
+
+		(void)snprintf(name, sizeof name, "%0*u", (int)claim->name_len, i);
+		node_reader_wire_put_text(out, claim->name != NULL ? claim->name : name);
+		node_reader_wire_put_number(out, claim->type);
+	}
+	assert_int_equal(node_reader_wire_end(out), 0);
+}
+
+static int profile_with(const char *dir, const struct claim *claim)
+{
+	struct node_reader_out out = hello(NODE_READER_WIRE_VERSION, 0);
+	const struct node_reader_profile_result *result;
+	struct node_reader_profile *profile = NULL;
+	struct node_reader *reader = NULL;
+	struct node_error error;
+	char path[PATH_BYTES];
+	int r;
+
+	for (unsigned i = 0; i < claim->results; i++)
+		add_claim(&out, claim);
+	add_done(&out, 0);
+	write_program(dir, &out, WAITS, path);
+	assert_int_equal(node_reader_new(&(struct node_reader_options){.program = path}, &reader),
+			 0);
+	assert_int_equal(node_reader_profile_new(reader, &profile), 0);
+	node_reader_profile_feed(profile, (struct catalog_span){(const uint8_t *)"a,b\n1,2\n", 8});
+	r = node_reader_profile_end(profile, &result, &error);
+	node_reader_profile_free(profile);
+	node_reader_free(reader);
+	return r;
+}
+
+static void test_a_profile_is_validated(void **state)
+{
+	static const struct claim valid = {0, 1, 2, 1, 200, NULL, 1};
+	static const struct claim invalid[] = {
+		{CATALOG_READER_RESULT_OUTCOME_COUNT, 1, 2, 1, 1, NULL, 1},
+		{CATALOG_READER_RESULT_NO_HEADER, 1, 2, 1, 1, NULL, 1},
+		{CATALOG_READER_RESULT_NO_TABLE, 1, 0, 1, 1, NULL, 1},
+		{0, 9, 2, 1, 1, NULL, 1}, /* more rows than bytes */
+		{0, 1, 0, 1, 1, NULL, 1},
+		{0, 1, 501, 1, 1, NULL, 1},
+		{0, 1, 2, CATALOG_READER_RESULT_TYPE_COUNT, 1, NULL, 1},
+		{0, 1, 2, 1, 201, NULL, 1},
+		{0, 1, 82, 1, 200, NULL, 1}, /* too long in all */
+		{0, 1, 2, 1, 0, "twice", 1},
+		{0, 1, 1, 1, 0, "", 1},
+		{0, 1, 1, 1, 0, "\033[2J", 1},
+		{0, 1, 1, 1, 0, "\xff", 1},
+		{0, 1, 2, 1, 1, NULL, 0},
+		{0, 1, 2, 1, 1, NULL, 2},
+	};
+
+	assert_int_equal(profile_with(*state, &valid), 0);
+	for (size_t i = 0; i < sizeof invalid / sizeof *invalid; i++)
+		if (profile_with(*state, &invalid[i]) != -ECHILD)
+			fail_msg("claim %zu was accepted", i);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, scratch_set_up, scratch_tear_down)
 
 int main(void)
@@ -209,6 +284,7 @@ int main(void)
 		TEST(test_a_silent_reader_is_ended),
 		TEST(test_a_missing_or_foreign_program_is_named),
 		TEST(test_missing_confinement_is_reported),
+		TEST(test_a_profile_is_validated),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

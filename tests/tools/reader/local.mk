@@ -9,3 +9,6 @@ TESTS += tests/cli/test_reader.sh
 
 check_PROGRAMS += %D%/print_profile
 %C%_print_profile_LDADD = $(PROGRAM)
+dist_check_SCRIPTS += %D%/test_profile.py
+TESTS += %D%/test_profile.py
+EXTRA_DIST += tests/bench/bench_scan

@@ -1,0 +1,77 @@
+/* The profile of a data file.  Whatever the bytes are, the result passes the checks of
+ * node/reader_profile.c, and splitting does not depend on where the pieces end. */
+#include <string.h>
+
+#include "catalog/base/utf8.h"
+#include "catalog/reader/profile/book.h"
+#include "catalog/reader/profile/split.h"
+#include "catalog/reader/profile/stream.h"
+#include "tests/fuzz/target.h"
+
+static struct catalog_reader_result result;
+
+static void check_result(void)
+{
+	require((result.column_count > 0) == (result.outcome == CATALOG_READER_RESULT_COMPLETE));
+	require(result.outcome < CATALOG_READER_RESULT_NO_TABLE || result.row_count == 0);
+	for (size_t i = 0; i < result.column_count; i++) {
+		const char *name = result.columns[i].name;
+
+		require(name[0] != '\0' && catalog_utf8_is_text(name, strlen(name), false));
+		require(result.columns[i].type < CATALOG_READER_RESULT_TYPE_COUNT);
+		for (size_t k = 0; k < i; k++)
+			require(strcmp(name, result.columns[k].name) != 0);
+	}
+}
+
+static void check_stream(struct catalog_span bytes)
+{
+	struct catalog_reader_stream *stream = NULL;
+
+	require(catalog_reader_stream_new(&stream) == 0);
+	require(catalog_reader_stream_feed(stream, bytes) == 0);
+	require(catalog_reader_stream_end(stream, &result) == 0);
+	catalog_reader_stream_free(stream);
+	require(result.row_count <= bytes.len);
+	check_result();
+}
+
+static void check_pieces(struct catalog_span bytes)
+{
+	struct catalog_reader_split *splits = calloc(2, sizeof *splits);
+	const struct catalog_reader_tally *whole, *pieces;
+
+	require(splits != NULL);
+	splits[0].delimiter = splits[1].delimiter = ',';
+	catalog_reader_split_feed(&splits[0], bytes);
+	for (size_t i = 0; i < bytes.len; i++)
+		catalog_reader_split_feed(&splits[1], (struct catalog_span){bytes.bytes + i, 1});
+	require(catalog_reader_split_end(&splits[0]) == catalog_reader_split_end(&splits[1]));
+	whole = &splits[0].tally;
+	pieces = &splits[1].tally;
+	require(whole->rows == pieces->rows && whole->width_max == pieces->width_max);
+	require(memcmp(whole->types, pieces->types, sizeof whole->types) == 0);
+	for (size_t i = 0; i < CATALOG_READER_RESULT_COLUMNS_MAX; i++)
+		require(strcmp(whole->columns[i].name, pieces->columns[i].name) == 0);
+	free(splits);
+}
+
+static void check_workbook(struct catalog_span bytes)
+{
+	struct catalog_reader_source source;
+
+	require(catalog_reader_source_of_bytes(bytes, &source) == 0);
+	if (catalog_reader_book_profile(&source, &result) == 0)
+		check_result();
+	catalog_reader_source_close(&source);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	const struct catalog_span bytes = {data, size};
+
+	check_stream(bytes);
+	check_pieces(bytes);
+	check_workbook(bytes);
+	return 0;
+}

@@ -1,0 +1,240 @@
+#!/usr/bin/env python3
+"""Profiles from fedcat-reader, compared with Python's csv module and with tables whose content is known.
+
+SEED selects the generated files.
+"""
+import csv
+import datetime
+import io
+import os
+import pathlib
+import random
+import re
+import subprocess
+import sys
+import tempfile
+import zipfile
+from typing import NamedTuple
+
+BUILD = pathlib.Path(os.environ["top_builddir"]).resolve()
+SOURCE = pathlib.Path(os.environ["srcdir"]).resolve()
+SHARED = pathlib.Path(os.environ.get("FEDCAT_SHARED", SOURCE.parent / "shared"))
+HEAD_BYTES = 256 * 1024  # from which the encoding and the delimiter are detected
+NO_HEADER = "the first row is not clearly a header"
+NO_TABLE = "the file does not contain a table"
+
+
+class Profile(NamedTuple):
+    rows: int | None
+    reason: str
+    columns: list[tuple[str, str]]
+
+
+def profiles(contents: list[bytes], piece_bytes: int = 4093) -> list[Profile]:
+    with tempfile.TemporaryDirectory() as work:
+        paths = [pathlib.Path(work, str(i)) for i in range(len(contents))]
+        for path, content in zip(paths, contents):
+            path.write_bytes(content)
+        output = subprocess.run([BUILD / "tests/tools/reader/print_profile", str(piece_bytes), *paths], check=True,
+                                stdout=subprocess.PIPE, env=os.environ | {"PATH": str(BUILD)}).stdout
+    lines = [line.decode().split("\t") for line in output.splitlines()]
+    assert len(lines) == len(contents)
+    return [Profile(None if rows == "-" else int(rows), reason, list(zip(rest[::2], rest[1::2])))
+            for rows, reason, *rest in lines]
+
+
+def check(cases: list[tuple[bytes, Profile]], piece_bytes: int = 4093) -> None:
+    for (content, expected), found in zip(cases, profiles([content for content, _ in cases], piece_bytes)):
+        assert found == expected, (content[:300], found, expected)
+
+
+def types_of(cell: str) -> set[str]:
+    if len(cell) > 64:
+        return set()
+    if re.fullmatch(r"-?[0-9]+", cell):
+        return {"integer", "number"} if re.fullmatch(r"-?(0|[1-9][0-9]{0,17})", cell) else set()
+    if re.fullmatch(r"-?((0|[1-9][0-9]*)(\.[0-9]+)?|\.[0-9]+)([eE][-+]?[0-9]+)?", cell):
+        return {"number"}
+    if cell in ("true", "True", "TRUE", "false", "False", "FALSE"):
+        return {"boolean"}
+    if match := re.fullmatch(r"(\d{4}-\d\d-\d\d)([T ]\d\d:\d\d:\d\d)?(?(2)(\.\d+)?(Z|[-+]\d\d:\d\d)?)", cell):
+        try:
+            datetime.datetime.fromisoformat(match[1] + (match[2] or ""))
+        except ValueError:
+            return set()
+        return {"datetime" if match[2] else "date"}
+    return set()
+
+
+def by_python(text: str, delimiter: str) -> Profile:
+    """The profile of a table that has a header."""
+    header, *rows = filter(any, csv.reader(io.StringIO(text, newline=""), delimiter=delimiter))
+    while not header[-1]:
+        header.pop()
+    columns = []
+    for i, name in enumerate(header):
+        sets = [types_of(row[i]) for row in rows if i < len(row) and row[i]]
+        columns.append((" ".join(name.split()), min(set.intersection(*sets) if sets else (), default="string")))
+    return Profile(len(rows), "", columns)
+
+
+VALUES = [
+    ["0", "-7", "42", "123456789012345678"], ["1.5", "-0.25", "3", "1e-3", ".5E+2"], ["true", "FALSE", "True"],
+    ["2024-02-29", "2000-02-29", "1999-12-31"], ["2024-01-02T03:04:05Z", "2024-01-02 23:59:59.25+01:00"],
+    ["Köln", "Größe und Höhe", 'a "b"', "a,b;c|d\te", "one\ntwo", "one\r\n\r\ntwo", '"', " ", "x" * 300],
+]
+NEAR_MISSES = ["007", "-01.5", "+1", "1.", "1e", "-", "e5", " 1", "1,5", "1234567890123456789", "tRue", "NA", "2023-02-29",
+               "1900-02-29", "2024-13-01", "2024-04-31", "0000-01-01", "2024-01-02T24:00:00", "2024-01-02T03:04",
+               "2024-01-02T03:04:05+", "0." + "1" * 70]
+NAMES = ["id", "Name", "start_date", "Anzahl der Brücken", "total, net", "unit\nof measure", 'the "code"', "birthYear"]
+ENCODINGS = ["utf-8", "utf-8", "utf-8-sig", "windows-1252", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
+
+
+def generate(rng: random.Random, row_count: int) -> tuple[bytes, Profile]:
+    names = rng.sample(NAMES, rng.randint(2, len(NAMES)))
+    kinds = [rng.choice(VALUES) for _ in names]
+    rows = [[rng.choice(kind) if rng.random() < 0.8 else "" for kind in kinds] for _ in range(row_count)]
+    for row in rows[-2:]:
+        row[rng.randrange(len(row))] = rng.choice(NEAR_MISSES + rng.choice(VALUES))
+    rows.insert(0, names)
+    for _ in range(rng.randrange(3)):
+        rows.insert(rng.randint(0, len(rows)), rng.choice([[], [""] * len(names)]))
+    delimiter, line_end = rng.choice(",;\t|"), rng.choice(["\n", "\r\n", "\r"])
+    quoting = rng.choice([csv.QUOTE_MINIMAL, csv.QUOTE_ALL])
+    lines = []
+    for row in rows:
+        line = io.StringIO()
+        csv.writer(line, delimiter=delimiter, quoting=quoting).writerow(row)
+        lines.append(line.getvalue().removesuffix("\r\n"))
+    text = line_end.join(lines) + rng.choice(["", line_end])
+    return text.encode(rng.choice(ENCODINGS)), by_python(text, delimiter)
+
+
+def test_generated() -> None:
+    seed = int(os.environ.get("SEED", "1"))
+    print("seed", seed, flush=True)
+    rng = random.Random(seed)
+    check([generate(rng, rng.choice([3, 10, 130])) for _ in range(120)], 1)
+    check([generate(rng, 12000) for _ in range(4)], rng.randrange(1, 100000))
+
+
+def test_every_type_holds_for_the_last_row() -> None:
+    texts = ["id,value\n" + f"1,{kind[0]}\n" * 110 + f'1,"{cell}"\n' for kind in VALUES[:5] for cell in NEAR_MISSES]
+    check([(text.encode(), Profile(111, "", [("id", "integer"), ("value", "string")])) for text in texts])
+
+
+def test_irregular_files() -> None:
+    start = "id,Größe\n"
+    texts = [
+        'id,name\n1,5" disk\n2,"a"b"c\n3\n,\n""\n4,z,,\n',
+        "id,name,\n1,a,\n",
+        "id,name",
+        'id,name\n1,"' + "a\n" * 2000000 + '"\n2,' + "b" * 4000000,
+        start + "1,2\n" * ((HEAD_BYTES - len(start.encode())) // 4 - 1) + "1,aaä\n",
+        start + "1,2\n" * ((HEAD_BYTES - len(start.encode())) // 4) + "äää,2\n",
+    ]
+    check([(text.encode(), by_python(text, ",")) for text in texts])
+    for encoding, text in [("shift_jis", "名称|住所|人口\nポプラ公園|東京都の北にあります|12\n"),
+                           ("windows-1251", "Название|Адрес|Количество\nБольница|улица Мира|12\n")]:
+        check([(text.encode(encoding), by_python(text, "|"))])
+    check([(b"code;value\n1,5;2,5\n3,5;4\n", Profile(2, "", [("code", "string"), ("value", "string")]))])
+
+
+def test_data_is_never_a_header() -> None:
+    tables = [
+        "Alice Smith,Bath/Bob Jones,Wells/Carol King,Frome",
+        "Alice,Smith,34/Bob,Jones,51",
+        "Alice Smith,unknown/Bob Jones,51/Carol King,40",
+        "Alice Smith,thirty/Bob Jones,51/Carol King,40",
+        "Alice Smith,ill,excused/Bob Jones,51,3/Carol King,40,2",
+        "Alice Smith,<5,12 kg/Bob Jones,51,3/Carol King,40,2",
+        "Alice,Ward,retired/Bob,Jones,51/Carol,King,40",
+        "Alice Smith,Address change,Phone/Bob Jones,Complaint,Letter",
+        "Alice Smith,Owner,Email/Bob Jones,Author,Phone",
+        "alice@example.org,Email,Website/bob,Letter,Visit",
+        "P17,Name change,Email/P18,Complaint,Letter",
+        "王小明,台北/李大同,台中",
+        "Ward/Smith/Jones",
+        "Alice Smith,Bath",
+        "Patients of Alice Smith/name,age/Bob,51",
+        "name,age/Alice,34,Bath",
+        "name,,age/Alice,Smith,34",
+        "name,name,age/Alice,Smith,34",
+        "name,age,a\x1b[2J/Alice,34,1",
+        f"name,age,{'n' * 201}/Alice,34,1",
+    ]
+    check([(table.replace("/", "\n").encode(), Profile(table.count("/") + 1, NO_HEADER, [])) for table in tables])
+
+
+def test_limits() -> None:
+    def table(count: int, name: str) -> bytes:
+        return (",".join(f"{name}{i}" for i in range(count)) + "\n" + ",".join(["1"] * count)).encode()
+
+    fits, *others = profiles([table(500, "v"), table(501, "v"), table(500, "v" * 40)])
+    assert len(fits.columns) == 500, fits
+    assert all(other.rows == 2 and "exceeds" in other.reason and not other.columns for other in others), others
+
+
+def test_other_files() -> None:
+    table = b"id,name\n1,a\n2,b\n"
+    contents = [b"", b"\n\n", b"\xef\xbb\xbf", b"Not found\n", b"\n <!DOCTYPE html>\n" + table, b"Warning\n<HTML>\n" + table,
+                "<html>\na,b\n".encode("utf-16"), b'<?xml version="1.0"?>\n' + table, b'{\n"error": 1,\n"a": 2}',
+                b"[{}],\n" + table, b"%PDF-1.4\n" + table, random.Random(1).randbytes(300000)]
+    check([(content, Profile(None, NO_TABLE, [])) for content in contents] + [
+        (table + b'3,"c\n4,d\n', Profile(None, "a quotation mark is never closed", [])),
+        (b"PK\x03\x04" + table, Profile(None, "the file is not a readable workbook", []))])
+
+
+def ods(*sheets: list[list[str]]) -> bytes:
+    def cell(text: str) -> str:
+        value = f'o:value-type="date" o:date-value="{text}"' if text.startswith("2024") else 'o:value-type="string"'
+        return f"<t:table-cell {value}><x:p>{text}</x:p></t:table-cell>"
+
+    body = "".join(f'<t:table t:name="s{i}">' + "".join(f"<t:table-row>{''.join(map(cell, row))}</t:table-row>" for row in sheet)
+                   + "</t:table>" for i, sheet in enumerate(sheets))
+    spaces = " ".join(f'xmlns:{prefix}="urn:oasis:names:tc:opendocument:xmlns:{name}:1.0"'
+                      for prefix, name in [("o", "office"), ("t", "table"), ("x", "text")])
+    content = io.BytesIO()
+    with zipfile.ZipFile(content, "w") as book:
+        book.writestr("content.xml", f"<o:document-content {spaces}><o:body><o:spreadsheet>{body}</o:spreadsheet></o:body>"
+                                     "</o:document-content>")
+    return content.getvalue()
+
+
+def test_workbooks() -> None:
+    sheet = [["code", "count", "day", "time"], ["007", "1", "2024-01-02", "2024-01-02"], [],
+             ["8", "2", "2024-01-03", "2024-01-03T10:30:00"]]
+    with tempfile.TemporaryDirectory() as work:
+        subprocess.run([sys.executable, SOURCE / "tests/cli/reader.py", "workbook", f"{work}/book"], check=True)
+        xlsx = pathlib.Path(work, "book").read_bytes()
+    check([
+        (ods([], sheet, [["a", "b"]]),
+         Profile(2, "", [("code", "string"), ("count", "integer"), ("day", "date"), ("time", "datetime")])),
+        (ods([["Alice", "Smith"], ["Bob", "Jones"]]), Profile(2, NO_HEADER, [])),
+        (ods([]), Profile(None, NO_TABLE, [])),
+        (xlsx, Profile(1, "", [(name, "string") for name in ("Identifier", "Title", "Description", "Gebiet X")])),
+    ], 3)
+    xls, = profiles([(SOURCE / "tests/fuzz/corpus/reader_workbook/excel97.xls").read_bytes()])
+    assert xls.rows == 2 and xls.columns[3] == ("Stand", "date") and xls.columns[5] == ("Größe (MB)", "number"), xls
+
+
+def test_shared() -> None:
+    paths = sorted(path for folder in ("data", "cases") for path in (SHARED / folder).rglob("*.[ct]sv"))
+    if not paths:
+        print("skipped: no files in", SHARED)
+        return
+    for path, found in zip(paths, profiles([path.read_bytes() for path in paths])):
+        text = path.read_bytes().decode("windows-1252" if "1252" in path.name else "utf-8-sig")
+        expected = by_python(text, max(",;\t", key=text.partition("\n")[0].count))
+        # The tables of test questions have no usual column names.
+        if path.suffix == ".tsv" and found.reason == NO_HEADER:
+            expected = Profile((expected.rows or 0) + 1, NO_HEADER, [])
+        assert found == expected, (path, found, expected)
+    print(len(paths), "shared files agree")
+
+
+if __name__ == "__main__":
+    csv.field_size_limit(sys.maxsize)
+    for test in [value for name, value in globals().items() if name.startswith("test_")]:
+        print(test.__name__, flush=True)
+        test()
