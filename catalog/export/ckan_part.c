@@ -7,6 +7,7 @@
 #include <unicode/uchar.h>
 
 #include "catalog/base/map.h"
+#include "catalog/export/measured.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/format.h"
 #include "catalog/vocabulary/licence_text.h"
@@ -370,6 +371,7 @@ catalog_export_ckan_part_make_resource(struct catalog_export_make *maker,
 		catalog_export_ckan_part_time(changed != NULL ? changed : package->said, modified));
 	catalog_export_ckan_part_text(maker, resource, "metadata_modified", package->modified);
 	set_said(maker, distribution, resource);
+	catalog_export_measured_json(maker, distribution, "total_record_count", resource);
 	set_unused(maker, resource);
 	return resource;
 }

@@ -16,10 +16,13 @@
 #include "catalog/export/cite.h"
 #include "catalog/export/conform.h"
 #include "catalog/export/facts.h"
+#include "catalog/export/file_type.h"
 #include "catalog/export/make.h"
+#include "catalog/export/measured.h"
 #include "catalog/export/schema_org.h"
 #include "catalog/model/listing.h"
 #include "catalog/format/build/build.h"
+#include "catalog/model/scanned.h"
 #include "catalog/vocabulary/storage.h"
 
 #define CROISSANT  "http://mlcommons.org/croissant/"
@@ -191,6 +194,20 @@ static bool is_live(const struct catalog_value *listing)
 	return interval != NULL && strncmp(interval, "R/P", 3) == 0;
 }
 
+/* The media type of a file that was scanned, and so is known to exist, by its name. */
+static const char *guess_type(const char *url)
+{
+	const struct catalog_export_file_type *type;
+	char name[NAME_BYTES];
+	const char *dot;
+
+	write_file_name(url, name);
+	dot = strrchr(name, '.');
+	type = dot != NULL ? catalog_export_file_type_find(dot + 1) : NULL;
+	return type != NULL && type->media_type != NULL ? type->media_type
+							: "application/octet-stream";
+}
+
 /* A file that a program can load; NULL: not enough is known. */
 static struct catalog_value *make_file(struct catalog_export_make *maker,
 				       const struct catalog_value *part, size_t place)
@@ -201,9 +218,16 @@ static struct catalog_value *make_file(struct catalog_export_make *maker,
 	const char *type = catalog_export_facts_media_type(part);
 	char id[NAME_BYTES], name[NAME_BYTES], bytes[40];
 	struct catalog_storage storage;
+	struct catalog_scanned scan;
+	bool is_scanned = catalog_scanned_read(part, &scan);
 	struct catalog_value *node;
 
-	if (url == NULL || type == NULL || (digest == NULL && !is_live(maker->item->listing)))
+	if (is_scanned)
+		url = catalog_scanned_url(part);
+	if (is_scanned && url != NULL && type == NULL)
+		type = guess_type(url);
+	if (url == NULL || type == NULL ||
+	    (digest == NULL && !is_scanned && !is_live(maker->item->listing)))
 		return NULL;
 	if (catalog_storage_read(url, &storage) == 0)
 		url = storage.url;
@@ -221,6 +245,8 @@ static struct catalog_value *make_file(struct catalog_export_make *maker,
 		(void)snprintf(bytes, sizeof bytes, "%lld B", (long long)catalog_value_int(size));
 		set_text(maker, node, "contentSize", bytes);
 	}
+	if (is_scanned) /* a SHA-256 from the source replaces it */
+		set_text(maker, node, "sha256", scan.sha256);
 	if (digest != NULL)
 		set_text(maker, node, digest, text_at(checksum, "value"));
 	return node;
@@ -288,7 +314,7 @@ static struct catalog_value *make_table(struct catalog_export_make *maker,
 	struct catalog_value *fields = catalog_map_check(&maker->error, catalog_value_new_list());
 	struct catalog_value *ids = catalog_map_check(&maker->error, catalog_value_new_map());
 	struct catalog_value *table = NULL;
-	char id[2 * NAME_BYTES];
+	char id[2 * NAME_BYTES], rows[CATALOG_EXPORT_MEASURED_ROWS_BYTES];
 
 	for (size_t i = 0; i < catalog_value_count(columns) && maker->error == 0; i++) {
 		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
@@ -310,6 +336,8 @@ static struct catalog_value *make_table(struct catalog_export_make *maker,
 		(void)snprintf(id, sizeof id, "%s/records", file);
 		table = catalog_export_make_pair(maker, "@type", "cr:RecordSet", "@id", id);
 		set_text(maker, table, "name", id);
+		if (catalog_export_measured_rows(part, rows))
+			set_text(maker, table, "description", rows);
 		catalog_map_put(&maker->error, table, "field", fields);
 		return table;
 	}

@@ -10,6 +10,7 @@
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/conform.h"
+#include "catalog/export/measured.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/url.h"
 
@@ -120,6 +121,7 @@ static struct catalog_value *distribution(struct catalog_export_make *maker,
 	const char *type = catalog_export_facts_media_type(part);
 
 	add_extra(maker, part, node);
+	catalog_export_measured_json(maker, part, "rowCount", node);
 	if (node != NULL && catalog_value_get(node, "mediaType") == NULL && type != NULL)
 		catalog_map_put(&maker->error, node, "mediaType",
 				catalog_export_dcat_us_text(maker, type));

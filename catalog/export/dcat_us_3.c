@@ -10,6 +10,7 @@
 #include "catalog/export/dcat_us.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/conform.h"
+#include "catalog/export/measured.h"
 #include "catalog/model/listing.h"
 #include "catalog/base/url.h"
 
@@ -141,6 +142,7 @@ static struct catalog_value *file(struct catalog_export_make *maker,
 				catalog_export_dcat_us_text(maker, type));
 	if (license != NULL && catalog_value_get(node, "license") == NULL)
 		catalog_map_put(&maker->error, node, "license", catalog_value_clone(license));
+	catalog_export_measured_json(maker, part, "rowCount", node);
 	catalog_export_dcat_us_fit(maker, node, fits, COUNT(fits));
 	return node;
 }

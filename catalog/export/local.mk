@@ -21,6 +21,7 @@ libformat_a_SOURCES += \
 	%D%/item.h \
 	%D%/label.c %D%/label.h \
 	%D%/make.c %D%/make.h \
+	%D%/measured.c %D%/measured.h \
 	%D%/node.c %D%/node.h \
 	%D%/ntriples.c %D%/ntriples.h \
 	%D%/person.c %D%/person.h \

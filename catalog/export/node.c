@@ -16,6 +16,7 @@
 #include "catalog/export/extra.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
+#include "catalog/export/measured.h"
 #include "catalog/export/shape.h"
 #include "catalog/export/term.h"
 #include "catalog/model/listing.h"
@@ -154,8 +155,10 @@ static struct catalog_value *distribution(struct catalog_export_make *maker,
 	struct catalog_value *node =
 		node_of(maker, part, "dcat:Distribution", CATALOG_PROPERTY_DISTRIBUTION);
 
-	if (node != NULL)
-		inherit(maker, part, node);
+	if (node == NULL)
+		return NULL;
+	inherit(maker, part, node);
+	catalog_export_measured_dcat(maker, part, node);
 	return node;
 }
 

@@ -10,6 +10,7 @@
 #include "catalog/base/map.h"
 #include "catalog/export/facts.h"
 #include "catalog/export/make.h"
+#include "catalog/export/measured.h"
 #include "catalog/export/person.h"
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/licence.h"
@@ -189,6 +190,7 @@ static struct catalog_value *download(struct catalog_export_make *maker,
 		(void)snprintf(bytes, sizeof bytes, "%lld B", (long long)catalog_value_int(size));
 		set_text(maker, node, "contentSize", bytes);
 	}
+	catalog_export_measured_download(maker, part, node);
 	return node;
 }
 
@@ -273,6 +275,7 @@ int catalog_export_schema_org_make(const struct catalog_export_catalogue *catalo
 		return -ENOMEM;
 	fill(&maker, node);
 	set_description(&maker, node);
+	catalog_export_measured_variables(&maker, item->listing, node);
 	set_text(&maker, node, "@id", item->uri);
 	set_text(&maker, node, "url", item->page);
 	if (catalog_value_get(node, "publisher") == NULL)
