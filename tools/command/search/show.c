@@ -4,13 +4,16 @@
 #include "tools/command/search/show.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #include "catalog/base/map.h"
 #include "catalog/export/cite.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/property.h"
+#include "catalog/model/scanned.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
 #include "tools/command/search/phrase.h"
@@ -109,6 +112,50 @@ static int show_property(const struct page *page, const struct catalog_property 
 	return r;
 }
 
+static int show_columns(const struct page *page, const struct catalog_value *columns)
+{
+	struct catalog_buffer words = {0};
+	int r = 0;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(columns); i++) {
+		const struct catalog_value *column = catalog_value_at(columns, i, NULL);
+
+		r = catalog_buffer_print(&words, "%s%s (%s)", i > 0 ? ", " : "",
+					 catalog_value_get_text(column, "name"),
+					 catalog_value_get_text(column, "type"));
+	}
+	if (r == 0 && (r = catalog_buffer_append(&words, "", 1)) == 0)
+		show_words(page, "Columns", (const char *)words.bytes);
+	catalog_buffer_close(&words);
+	return r;
+}
+
+/* Show what a scan adds to the other rows of a file, and remove that from extra. */
+static int show_scan(const struct page *page, const struct catalog_value *file,
+		     struct catalog_value *extra)
+{
+	const struct catalog_value *checksum = catalog_value_get(file, "checksum");
+	struct catalog_scanned scan;
+	char words[40];
+
+	if (!catalog_scanned_read(file, &scan))
+		return 0;
+	catalog_value_free(catalog_value_take(extra, CATALOG_SCANNED_KEY));
+	show_words(page, "Scanned", scan.date);
+	(void)snprintf(words, sizeof words, "%" PRId64 " bytes", scan.size); /* it fits */
+	if (catalog_value_get_int(file, "byteSize", -1) != scan.size)
+		show_words(page, "Measured length", words);
+	if (strcasecmp(catalog_value_get_text(checksum, "value"), scan.sha256) != 0)
+		show_words(page, "SHA-256", scan.sha256);
+	(void)snprintf(words, sizeof words, "%" PRId64, scan.rows); /* it fits */
+	if (scan.rows >= 0)
+		show_words(page, "Rows", words);
+	if (scan.columns == NULL)
+		return 0;
+	catalog_value_free(catalog_value_take(extra, "schema"));
+	return show_columns(page, scan.columns);
+}
+
 /* Show the properties of a class, then unknown keys, then the rest of "extra". */
 static int show_rows(const struct page *page, enum catalog_property_type class,
 		     const struct catalog_value *map)
@@ -122,6 +169,8 @@ static int show_rows(const struct page *page, enum catalog_property_type class,
 	for (; property->name != NULL && r == 0; property++)
 		if (is_row(class, property))
 			r = show_property(page, property, map, extra);
+	if (r == 0 && class == CATALOG_PROPERTY_DISTRIBUTION)
+		r = show_scan(page, map, extra);
 	for (size_t i = 0; i < catalog_value_count(map) && r == 0; i++) {
 		value = catalog_value_at(map, i, &key);
 		property = catalog_property_find(class, key);
