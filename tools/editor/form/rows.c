@@ -9,6 +9,7 @@
 #include "catalog/base/json.h"
 #include "catalog/base/value_get.h"
 #include "catalog/format/text/text.h"
+#include "catalog/model/scanned.h"
 #include "tools/editor/form/choices.h"
 #include "tools/editor/form/wording.h"
 
@@ -289,19 +290,32 @@ static void add_excerpt(struct node_view *row, const char *key, const char *text
 	node_view_print(row, key, "%.*s%s", (int)kept, text, kept < len ? "\u2026" : "");
 }
 
+/* The results of a scan are not from the source, and the node would restore them if deleted. */
+static bool is_from_scan(const struct catalog_value *part, const char *key)
+{
+	struct catalog_scanned scan;
+
+	return catalog_scanned_read(part, &scan) &&
+	       (strcmp(key, CATALOG_SCANNED_KEY) == 0 ||
+		(strcmp(key, "schema") == 0 && scan.columns != NULL));
+}
+
 static void add_members(struct rows *rows, const struct field *field)
 {
 	const struct catalog_value *map = catalog_value_get(field->part, field->property->name);
 	bool is_extra = strcmp(field->property->name, "extra") == 0;
 	size_t count = catalog_value_count(map), first = index_at(rows, field->path, count), end;
+	size_t hidden = is_extra ? (size_t)is_from_scan(field->part, CATALOG_SCANNED_KEY) +
+					   is_from_scan(field->part, "schema")
+				 : 0;
 	struct fold fold;
 
-	if (count == 0)
+	if (count == hidden)
 		return;
 	fold = add_fold(rows, field->path,
 			is_extra ? NODE_WORDS("Other metadata from the source")
 				 : NODE_WORDS("Original values before automatic correction"));
-	node_view_number(fold.row, "total", (int64_t)count);
+	node_view_number(fold.row, "total", (int64_t)(count - hidden));
 	node_view_text(
 		fold.row, "hint",
 		translate(
@@ -313,9 +327,12 @@ static void add_members(struct rows *rows, const struct field *field)
 	for (size_t i = first; i < end; i++) {
 		const char *key;
 		const struct catalog_value *value = catalog_value_at(map, i, &key);
-		struct node_view *row = add_row(rows, "member", NULL, "");
 		char name[EDITOR_FORM_KEY_BYTES];
+		struct node_view *row;
 
+		if (hidden > 0 && is_from_scan(field->part, key))
+			continue;
+		row = add_row(rows, "member", NULL, "");
 		editor_form_model_key(key, name);
 		node_view_print(row, "path", "%s/%s", field->path, name);
 		node_view_print(row, "place", "%s/%zu", field->path, i);

@@ -7,6 +7,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/concept.h"
 #include "catalog/vocabulary/frequency.h"
+#include "catalog/model/scanned.h"
 #include "node/http/page/names.h"
 #include "tools/editor/review/marks.h"
 
@@ -130,6 +131,11 @@ static void add_step(struct writer *writer, struct node_view *path,
 		node_view_print(path, NULL, "%.*s…", (int)character_start(name, NAME_BYTES), name);
 }
 
+static bool is_scan(const struct editor_diff_step *step)
+{
+	return step->key != NULL && strcmp(step->key, CATALOG_SCANNED_KEY) == 0;
+}
+
 /* Add "path".  Returns the property that gives the values at its end their type, or NULL. */
 static const struct catalog_property *add_path(struct writer *writer, struct node_view *view,
 					       const struct editor_diff_step *steps, size_t depth)
@@ -138,7 +144,12 @@ static const struct catalog_property *add_path(struct writer *writer, struct nod
 	const struct catalog_property *property = NULL;
 
 	for (size_t i = 0; i < depth; i++) {
-		add_step(writer, path, property, &steps[i]);
+		if (is_scan(&steps[i]))
+			node_view_text(path, NULL,
+				       node_words_text(writer->page->words,
+						       NODE_WORDS("Scan results")));
+		else if (i + 1 == depth || !is_scan(&steps[i + 1])) /* it is not from the source */
+			add_step(writer, path, property, &steps[i]);
 		(void)spend(writer, ENTRY_BYTES); /* a label is never cut */
 		if (steps[i].key != NULL)
 			property = steps[i].property;
