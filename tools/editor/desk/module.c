@@ -77,6 +77,14 @@ static int audit(struct tools_editor_request *request, const char *action,
 
 /* --- one request ------------------------------------------------------------------------------ */
 
+/* Any reply replaces a decision, so only approvers may reply after one. */
+static bool may_reply(const struct tools_editor_request *request,
+		      const struct editor_inbox_request *item)
+{
+	return request->user.role == TOOLS_EDITOR_ROLE_APPROVER ||
+	       (item->state != EDITOR_INBOX_GRANTED && item->state != EDITOR_INBOX_REFUSED);
+}
+
 static int render(struct tools_editor_request *request, const struct editor_inbox_request *item)
 {
 	struct node_view *view = request->view, *list = node_view_list(view, "messages");
@@ -94,6 +102,7 @@ static int render(struct tools_editor_request *request, const struct editor_inbo
 		       !request->is_post && (item->state == EDITOR_INBOX_GRANTED ||
 					     item->state == EDITOR_INBOX_REFUSED ||
 					     item->state == EDITOR_INBOX_CLOSED));
+	node_view_flag(view, "may_reply", may_reply(request, item));
 	node_view_flag(view, "has_hook", request->editor->settings.inbox_hook[0] != '\0');
 	for (size_t i = 0; i < item->message_count; i++) {
 		const struct editor_inbox_message *message = &item->messages[i];
@@ -198,6 +207,8 @@ static int check_reply(struct tools_editor_request *request,
 		return -EPERM;
 	if (!is_current(item, tools_editor_request_field(request, "revision")))
 		return reject_stale(request);
+	if (!may_reply(request, item))
+		return -EPERM;
 	if (reply == NULL)
 		return reject(request, 422, "reply", NODE_WORDS("Choose a reply."));
 	if (text[0] == '\0' && reply->if_empty != NULL)

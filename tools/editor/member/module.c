@@ -20,7 +20,8 @@
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/signing/page.h"
 
-#define TEXTS_MAX (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
+#define TEXTS_MAX    (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
+#define LOOPBACK_URL "http://127."
 
 /* An input of the form.  All texts are borrowed. */
 struct input {
@@ -110,6 +111,7 @@ static void add_inbox(struct tools_editor_request *request, struct node_view *er
 	view = node_view_map(request->view, "inbox");
 	add_input(request, view, errors, input, "inbox");
 	node_view_text(view, "running", running);
+	node_view_flag(view, "local", strncmp(running, LOOPBACK_URL, strlen(LOOPBACK_URL)) == 0);
 	node_view_flag(view, "differs",
 		       strlen(running) != len || strncmp(running, input->old, len) != 0);
 }
