@@ -13,3 +13,4 @@ include $(srcdir)/tests/editor/advice.mk
 include $(srcdir)/tests/editor/browser.mk
 include $(srcdir)/tests/editor/signer.mk
 include $(srcdir)/tests/editor/inbox.mk
+include $(srcdir)/tests/editor/desk.mk

@@ -1,0 +1,109 @@
+/* A reader on the node "gamma" asks "alpha" for a restricted dataset.  Usage: requests.js BUILD-DIR */
+"use strict";
+const assert = require("assert/strict");
+const { waitFor } = require("./editor/site");
+const { Scene, run } = require("./hosted/scene");
+const { HOME, PASSWORD } = require("./hosted/steps");
+
+const MARKUP = "<img src=x onerror=window.hacked=1>";
+const LISTING = {
+	id: "census/2019&after",
+	listing: { title: { en: "Census microdata, 2019" }, description: { en: "Household records." }, accessRights: "restricted" },
+};
+const FORM = {
+	name: "Chikondi Banda", email: "chikondi@example.org", institution: "University of Malawi", country: "Malawi",
+	period: "January to June", purpose: `Maps of child poverty by district.\n${MARKUP}`,
+};
+const QUESTION = "Has your ethics committee approved the study?";
+const ANSWER = `Yes, in November. ${MARKUP}`;
+const GRANT = "Sign the agreement, and we will send you an SFTP account.";
+
+run(Scene, "requests", async (scene) => {
+	const { federation } = scene;
+	const { alpha, gamma } = federation;
+	scene.inspector.language = "en";
+	const steward = await scene.open({ locale: "en" });
+	const reader = await scene.open({ locale: "en", viewport: { width: 360, height: 700 } });
+	const page = () => `${gamma.url}/listing/alpha/${encodeURIComponent(LISTING.id)}`;
+	let editor = "";
+
+	/** @param {string} choice @param {string} text */
+	async function reply(choice, text) {
+		await steward.press(`[name=reply][value=${choice}]`);
+		await steward.type("#message", text);
+		await steward.submit("#message");
+	}
+
+	/** @type {Record<string, () => Promise<void>>} */
+	const steps = {
+		async "publish a restricted dataset"() {
+			await federation.run("federation", "create", "Open Data Africa", "--out", `${federation.work}/federation`,
+				"--member", "alpha=National Bureau of Statistics,country=KE", "--member", "gamma=Secretariat,country=ET");
+			await gamma.startNode();
+			await alpha.startNode();
+			await alpha.serve("editor/address", "fedcat", "editor", "serve", "--listen=127.0.0.1:0", "--inbox-listen=127.0.0.1:0");
+			await alpha.fedcat("publish", federation.file("listings.jsonl", `${JSON.stringify(LISTING)}\n`));
+		},
+		async "announce the inbox"() {
+			const link = (await alpha.fedcat("editor", "invite", "amina", "--role", "approver")).match(/http:\S+/)[0];
+			editor = new URL(link).origin;
+			scene.inspector.watch(steward.page, editor);
+			await steward.page.goto(link);
+			await steward.setPassword(PASSWORD);
+			await steward.find(HOME).waitFor();
+			await steward.follow("footer [href='/member']");
+			await scene.see(steward, "unannounced", "#inbox-warning");
+			await steward.follow("#inbox-warning button");
+			assert.equal(await steward.count("#inbox-warning"), 0);
+			await waitFor(async () => (await gamma.member("alpha")).details?.inbox && (await fetch(page())).ok, "replication");
+		},
+		async "request access"() {
+			await reader.page.goto(page());
+			await reader.follow("main a:text-is('Request access')");
+			assert(![editor, gamma.url, alpha.url].includes(new URL(reader.page.url()).origin), "the form has its own listener");
+			await scene.see(reader, "form", "[name=purpose]");
+			assert((await reader.text()).includes(LISTING.listing.title.en));
+			for (const [name, text] of Object.entries(FORM)) await reader.type(`[name=${name}]`, text);
+			await reader.submit("[name=purpose]");
+			assert.match(reader.page.url(), /\/status\//);
+			await scene.see(reader, "status-new", "main");
+		},
+		async "ask a question"() {
+			await steward.page.goto(editor);
+			await scene.see(steward, "home", "#inbox .desk-list");
+			await steward.follow("header [href='/inbox']");
+			await scene.see(steward, "list", ".desk-list");
+			await steward.follow(".desk-list a");
+			await scene.see(steward, "request", "#message");
+			const shown = await steward.text();
+			for (const text of Object.values(FORM)) assert(shown.includes(text), text);
+			await reply("asked", QUESTION);
+		},
+		async "answer it"() {
+			await reader.page.reload();
+			await scene.see(reader, "status-asked", "[name=answer]");
+			assert((await reader.text()).includes(QUESTION));
+			await reader.type("[name=answer]", ANSWER);
+			await reader.submit("[name=answer]");
+		},
+		async "grant access"() {
+			await steward.page.goto(editor);
+			await steward.follow("#inbox .desk-list a");
+			assert((await steward.text(".desk-messages")).includes(ANSWER));
+			await reply("granted", " ");
+			await scene.see(steward, "invalid", ".error-summary");
+			await reply("granted", GRANT);
+			await scene.see(steward, "granted", ".notice.success");
+			await steward.page.setViewportSize({ width: 360, height: 700 });
+			await scene.see(steward, "granted-phone", ".notice.success");
+		},
+		async "read the grant"() {
+			await reader.page.reload();
+			await scene.see(reader, "status-granted", "main");
+			const shown = await reader.text();
+			assert(/granted/i.test(shown) && shown.includes(GRANT) && !shown.includes("amina"), shown);
+		},
+	};
+	for (const [name, action] of Object.entries(steps))
+		if (!await scene.step(name, action)) break;
+});
