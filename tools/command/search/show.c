@@ -16,6 +16,8 @@
 #include "catalog/model/scanned.h"
 #include "tools/command/search/item.h"
 #include "tools/command/output.h"
+#include "tools/command/remote/listing.h"
+#include "tools/command/remote/node.h"
 #include "tools/command/search/phrase.h"
 
 #define LABEL_COLUMNS     16
@@ -275,8 +277,9 @@ static void show_use(const struct page *page, const struct catalog_value *use)
 
 /* Make a reference of the listing in answer, in the style of the option --cite.  The caller closes
  * ret_text.  Returns 0 or an exit status. */
-static int refer(const struct tools_call *call, struct node_client *client, const char *style,
-		 const struct catalog_value *answer, struct catalog_buffer *ret_text)
+static int refer(const struct tools_call *call, const struct catalog_value *about,
+		 const char *style, const struct catalog_value *answer,
+		 struct catalog_buffer *ret_text)
 {
 	static const struct {
 		const char *name;
@@ -287,18 +290,13 @@ static int refer(const struct tools_call *call, struct node_client *client, cons
 		      {"csl", CATALOG_EXPORT_CITE_CSL},
 		      {"datacite", CATALOG_EXPORT_CITE_DATACITE}};
 	const struct catalog_value *member = catalog_value_get(answer, "member");
-	struct catalog_value *about = NULL;
 	struct tools_item item = {0};
-	int r, status = tools_call_ask(call, client, tools_call_request("status"), &about);
+	int r = tools_item_read(about, answer, catalog_value_get_text(member, "name"), &item);
 
-	if (status != 0)
-		return status;
-	r = tools_item_read(about, answer, catalog_value_get_text(member, "name"), &item);
 	for (size_t i = 0; i < sizeof styles / sizeof *styles && r == 0; i++)
 		if (strcmp(styles[i].name, style) == 0)
 			r = catalog_export_cite_write(styles[i].style, &item.item, ret_text);
 	tools_item_close(&item);
-	catalog_value_free(about);
 	if (r == 0)
 		return 0;
 	catalog_buffer_close(ret_text);
@@ -392,8 +390,9 @@ static void show_withdrawn(const struct page *page, const struct catalog_value *
 	show_words(page, "Reason", reason[0] != '\0' ? reason : "not stated");
 }
 
-static int show_answer(const struct tools_call *call, struct node_client *client,
-		       const struct catalog_value *answer)
+/* attested is the age of the attestation, or NULL. */
+static int show_answer(const struct tools_call *call, const struct catalog_value *about,
+		       const struct catalog_value *answer, const char *attested)
 {
 	const struct catalog_value *member = catalog_value_get(answer, "member");
 	const struct page page = {&call->out, call->lang[0] != '\0' ? call->lang : NULL, 0};
@@ -406,7 +405,7 @@ static int show_answer(const struct tools_call *call, struct node_client *client
 	if (strcmp(catalog_value_get_text(answer, "state"), "withdrawn") == 0) {
 		show_withdrawn(&page, answer, name);
 	} else {
-		status = refer(call, client, "text", answer, &reference);
+		status = refer(call, about, "text", answer, &reference);
 		if (status != 0)
 			return status;
 		r = catalog_buffer_append(&reference, "", 1);
@@ -419,6 +418,8 @@ static int show_answer(const struct tools_call *call, struct node_client *client
 	if (r != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	show_proof(&page, answer);
+	if (attested != NULL)
+		show_words(&page, "Attested", attested);
 	return 0;
 }
 
@@ -514,7 +515,7 @@ out:
 }
 
 /* Print the listing as a reference of the given style.  Returns 0 or an exit status. */
-static int cite(const struct tools_call *call, struct node_client *client, const char *style,
+static int cite(const struct tools_call *call, const struct catalog_value *about, const char *style,
 		const struct catalog_value *answer)
 {
 	struct catalog_buffer text = {0};
@@ -523,7 +524,7 @@ static int cite(const struct tools_call *call, struct node_client *client, const
 	if (catalog_value_type(catalog_value_get(answer, "listing")) != CATALOG_VALUE_MAP)
 		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
 				       "cannot cite this listing: it has been withdrawn");
-	status = refer(call, client, style, answer, &text);
+	status = refer(call, about, style, answer, &text);
 	if (status != 0)
 		return status;
 	r = isatty(STDOUT_FILENO) == 1 ? tools_output_escaped(stdout, catalog_buffer_span(&text))
@@ -536,25 +537,51 @@ static int cite(const struct tools_call *call, struct node_client *client, const
 	return status;
 }
 
-int tools_command_show_run(const struct tools_call *call)
+static int print(const struct tools_call *call, const struct catalog_value *about,
+		 const struct catalog_value *answer, const char *attested)
 {
 	const char *style = tools_call_option(call, "cite");
-	struct catalog_value *answer = NULL;
+
+	if (style != NULL)
+		return cite(call, about, style, answer);
+	return call->json ? tools_call_print_json(call, answer)
+			  : show_answer(call, about, answer, attested);
+}
+
+static int show_remote(const struct tools_call *call)
+{
+	char attested[TOOLS_REMOTE_LISTING_AGE_BYTES];
+	struct tools_remote_listing listing;
+	int status = tools_remote_listing_fetch(call, call->words[0], &listing);
+
+	if (status == 0) {
+		tools_remote_listing_age(listing.attested_s, attested);
+		status = print(call, listing.about, listing.answer, attested);
+	}
+	tools_remote_listing_close(&listing);
+	return status;
+}
+
+int tools_command_show_run(const struct tools_call *call)
+{
+	struct catalog_value *answer = NULL, *about = NULL;
 	struct node_client *client;
 	int status;
 
+	if (tools_remote_node_is_wanted(call))
+		return show_remote(call);
 	status = tools_call_open(call, &client);
 	if (status != 0)
 		return status;
 	status = find(call, client, call->words[0], &answer);
-	if (status == 0 && style != NULL)
-		status = cite(call, client, style, answer);
-	else if (status == 0)
-		status = call->json ? tools_call_print_json(call, answer)
-				    : show_answer(call, client, answer);
+	if (status == 0 && (!call->json || tools_call_option(call, "cite") != NULL))
+		status = tools_call_ask(call, client, tools_call_request("status"), &about);
+	if (status == 0)
+		status = print(call, about, answer, NULL);
 	if (status == 0 && !catalog_value_get_bool(answer, "verified"))
 		status = tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
 					 "verification of this listing failed; do not rely on it");
+	catalog_value_free(about);
 	catalog_value_free(answer);
 	node_client_close(client);
 	return status;
