@@ -4,6 +4,7 @@ EXTRA_DIST += %D%/addresses.py
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 EXTRA_DIST += %D%/results_page.py %D%/relay.py %D%/recovery.mjs
+EXTRA_DIST += %D%/remote.sh %D%/tamper_proxy.py
 EXTRA_DIST += %D%/via_mock.py %D%/via.sh
 EXTRA_DIST += %D%/websocket_mock.py
 CLI_TESTS = \
@@ -92,6 +93,8 @@ CLI_TESTS = \
 	%D%/test_publish.sh \
 	%D%/test_push.sh \
 	%D%/test_read_only.sh \
+	%D%/test_remote.sh \
+	%D%/test_remote_tamper.sh \
 	%D%/test_recovery.sh \
 	%D%/test_rejects.sh \
 	%D%/test_reload.sh \

@@ -14,5 +14,7 @@ dist_check_SCRIPTS += %D%/test_hidden_store.sh
 TESTS += %D%/test_hidden_store.sh
 dist_check_SCRIPTS += %D%/test_via_release.sh
 TESTS += %D%/test_via_release.sh
+dist_check_SCRIPTS += %D%/test_remote_release.sh
+TESTS += %D%/test_remote_release.sh
 dist_check_SCRIPTS += %D%/test_placeholder_ids.sh
 TESTS += %D%/test_placeholder_ids.sh
