@@ -13,16 +13,8 @@
 #include "tools/editor/workbook/module.h"
 
 const struct tools_editor_module *const tools_editor_modules[] = {
-	&tools_editor_account_module,
-	&tools_editor_draft_module,
-	&tools_editor_review_module,
-	&tools_editor_upload_module,
-	&tools_editor_form_module,
-	&tools_editor_workbook_module,
-	&tools_editor_desk_module,
-	&tools_editor_home_module,
-	&tools_editor_member_module,
-	&tools_editor_signing_module,
-	&tools_editor_hosted_module,
-	NULL,
+	&tools_editor_account_module, &tools_editor_draft_module,  &tools_editor_review_module,
+	&tools_editor_upload_module,  &tools_editor_form_module,   &tools_editor_workbook_module,
+	&tools_editor_desk_module,    &tools_editor_home_module,   &tools_editor_member_module,
+	&tools_editor_signing_module, &tools_editor_hosted_module, NULL,
 };
