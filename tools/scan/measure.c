@@ -24,7 +24,7 @@
 
 /* The errors with which a transfer is ended on purpose. */
 #define STOP_STATUS (-ECANCELED)
-#define STOP_PAGE   (-EMEDIUMTYPE)
+#define STOP_PAGE   (-EPROTO)
 #define STOP_SIZE   (-EFBIG)
 
 static const struct nettle_hash *const hashes[TOOLS_SCAN_ALGORITHMS] = {
