@@ -148,6 +148,8 @@ def check_member(node: Container, editor: Container, harvester: Container, membe
     wait_for("a harvest", lambda: "Perch landings" in node.execute("fedcat", "show", f"{member}/lake-perch"))
     wait_for("the editor", lambda: editor.curl("http://127.0.0.1:7490/healthz"))
     assert "/" in editor.execute("fedcat", "editor", "invite", "steward", "--role", "approver")
+    editor.execute("touch", "scan/request")
+    wait_for("a scan", lambda: editor.execute("grep", '"outcome":"complete"', "scan/status"))
     node.execute("touch", "site/places.txt")
     editor.execute("test", "-e", "site/places.txt")
     for keyless in editor, harvester:

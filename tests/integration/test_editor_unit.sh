@@ -19,7 +19,7 @@ touch "$dir/config" "$dir/columns"
 mkdir "$dir/site"
 start nbs
 confine fedcat-editor.service
-[ "$(inside ls -A "$dir" | xargs)" = "charter columns config editor publish site" ] || fail "it sees $(inside ls -A "$dir")"
+[ "$(inside ls -A "$dir" | xargs)" = "charter columns config editor publish scan site" ] || fail "it sees $(inside ls -A "$dir")"
 inside fedcat stop --dir "$dir" >out 2>&1 || :
 fedcat status --json --dir "$dir" | jq -e '.uptime_s != null' >out || fail "it stopped fedcatd"
 
@@ -47,6 +47,8 @@ url, secret, directory = sys.argv[1:]
 site = types.SimpleNamespace(url=url, address=url.removeprefix("http://"), dir=pathlib.Path(directory))
 browser = client.Browser(site, {"Remote-User": "steward", client.SECRET_HEADER: secret})
 publish(review(upload(browser, "wells.csv", b"id,title,description\nwells,Wells,Depths of wells\n")))
+browser.get("/scan").submit("Scan and publish")
 EOF
+[ -e "$dir/scan/request" ] || fail "no scan was requested"
 fedcat show wells --dir "$dir" >out || fail "the upload was not published"
 stop nbs

@@ -1,4 +1,4 @@
 # Tests of `fedcat scan` and of its page in the editor.
 EXTRA_DIST += %D%/files.py
-dist_check_SCRIPTS += %D%/test_scan.py
-TESTS += %D%/test_scan.py
+dist_check_SCRIPTS += %D%/test_editor.py %D%/test_scan.py
+TESTS += %D%/test_editor.py %D%/test_scan.py

@@ -172,7 +172,7 @@ def check_batches(site: Site, server: Server) -> None:
         site.fedcat("withdraw", "f205")
     assert process.returncode == 0 and digest(site, "f203") == sha256(b"203") and digest(site, "f204") is None
     assert "Edited" in site.fedcat("show", "f203").stdout
-    site.fedcat("show", "f205", status=3)
+    assert "was withdrawn" in site.fedcat("show", "f205").stdout
 
 
 def main() -> None:

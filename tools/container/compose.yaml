@@ -11,7 +11,7 @@
 #   docker compose exec -T bureau tee -a config <harvest.conf      [harvest NAME] sections; see man fedcat-harvest
 #
 # This file needs Docker 26 and Compose 2.26.  For Debian 12's docker-compose 1.29, remove the next line and the
-# services editor and harvester.
+# services editor, harvester and scanner.
 name: fedcat
 
 x-node: &node
@@ -74,6 +74,7 @@ services:
     healthcheck: {disable: true} # the image's check is for fedcatd
     volumes:
       - {type: volume, source: bureau, target: /var/lib/fedcat/editor, volume: {subpath: editor}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/scan, volume: {subpath: scan}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/config, read_only: true, volume: {subpath: config}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/columns, read_only: true, volume: {subpath: columns}}
@@ -95,6 +96,18 @@ services:
       - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
       - {type: volume, source: bureau, target: /var/lib/fedcat/config, read_only: true, volume: {subpath: config}}
 
+  # Scans the bureau's files when the editor asks; with 7 instead of 0, also weekly.  Otherwise like the harvester.
+  scanner:
+    <<: *node
+    entrypoint: [/usr/bin/fedcat, scan, --watch, "0"]
+    environment: {}
+    depends_on: *after-bureau
+    healthcheck: {disable: true}
+    volumes:
+      - {type: volume, source: bureau, target: /var/lib/fedcat/scan, volume: {subpath: scan}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/publish, read_only: true, volume: {subpath: publish}}
+      - {type: volume, source: bureau, target: /var/lib/fedcat/config, read_only: true, volume: {subpath: config}}
+
   # Seven nightly backups of the bureau's node.  They contain the keys.  Copy them to another machine.
   backup:
     <<: *node
@@ -107,12 +120,12 @@ services:
       - {source: bureau_member, target: member.key}
       - {source: bureau_node, target: node.key}
 
-  # Creates the paths that the editor and the harvester mount.
+  # Creates the paths that the editor, the harvester and the scanner mount.
   prepare:
     image: fedcat
     network_mode: none
     volumes: ["bureau:/var/lib/fedcat"]
-    entrypoint: [sh, -c, "mkdir -p -m 700 editor harvest publish site && touch -a config columns"]
+    entrypoint: [sh, -c, "mkdir -p -m 700 editor harvest publish scan site && touch -a config columns"]
 
   # Optional public access to the bureau's node: nginx terminates TLS and forwards to bureau:7480.  Write ./nginx.conf
   # as in docs/reference/reverse-proxy.md, with the WebSocket headers for /link, put the certificate in ./tls, set

@@ -31,7 +31,7 @@ spec:
         # Creates the paths that other containers mount; Kubernetes would create them as directories of root.
         - name: prepare
           image: fedcat
-          command: [sh, -c, "mkdir -p -m 700 editor harvest publish site && touch -a config columns"]
+          command: [sh, -c, "mkdir -p -m 700 editor harvest publish scan site && touch -a config columns"]
           volumeMounts: [{name: data, mountPath: /var/lib/fedcat}]
       containers:
         - name: fedcatd
@@ -97,6 +97,7 @@ spec:
             limits: {memory: 2Gi}
           volumeMounts:
             - {name: data, mountPath: /var/lib/fedcat/editor, subPath: editor}
+            - {name: data, mountPath: /var/lib/fedcat/scan, subPath: scan}
             - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/columns, subPath: columns, readOnly: true}
@@ -121,6 +122,22 @@ spec:
             - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
             - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
             - {name: harvester-tmp, mountPath: /tmp}
+        # Scans the member's files when the editor asks; with 7 instead of 0, also weekly.  Otherwise like the harvester.
+        - name: scanner
+          image: fedcat
+          command: [fedcat, scan, --watch, "0"]
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: {drop: [ALL]}
+          resources:
+            requests: {cpu: 10m, memory: 32Mi}
+            limits: {memory: 2Gi}
+          volumeMounts:
+            - {name: data, mountPath: /var/lib/fedcat/scan, subPath: scan}
+            - {name: data, mountPath: /var/lib/fedcat/publish, subPath: publish, readOnly: true}
+            - {name: data, mountPath: /var/lib/fedcat/config, subPath: config, readOnly: true}
+            - {name: scanner-tmp, mountPath: /tmp}
         # Seven nightly backups, which contain the keys.  A CronJob on another machine could not mount the node's volume.
         - name: backup
           image: fedcat
@@ -141,6 +158,7 @@ spec:
             - {name: secrets, mountPath: /run/secrets/fedcat, readOnly: true}
       volumes:
         - {name: harvester-tmp, emptyDir: {}}
+        - {name: scanner-tmp, emptyDir: {}}
         - {name: editor-tmp, emptyDir: {}}
         - {name: secrets, secret: {secretName: fedcat, defaultMode: 0440}}
         - {name: tmp, emptyDir: {}}

@@ -2,4 +2,5 @@ libeditor_a_SOURCES += \
 	%D%/advice.c %D%/advice.h \
 	%D%/cache.c %D%/cache.h \
 	%D%/draft_lists.c %D%/draft_lists.h \
-	%D%/module.c %D%/module.h
+	%D%/module.c %D%/module.h \
+	%D%/scan.c %D%/scan.h

@@ -7,6 +7,7 @@
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
 #include "tools/editor/home/draft_lists.h"
+#include "tools/editor/home/scan.h"
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/hosted.h"
@@ -85,6 +86,7 @@ static int show_home(struct tools_editor_request *request)
 		node_view_text(request->view, "node_problem", request->error.text);
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
+	tools_editor_scan_add(request);
 	return tools_editor_response_page(request, "home", NODE_WORDS("Home"));
 }
 
@@ -92,6 +94,9 @@ static const struct tools_editor_route routes[] = {
 	{"GET", "/", TOOLS_EDITOR_ROLE_EDITOR, 0, show_home},
 	{"GET", "/advice", TOOLS_EDITOR_ROLE_EDITOR, 0, tools_editor_advice_show},
 	{"GET", "/drafts", TOOLS_EDITOR_ROLE_EDITOR, 0, tools_editor_draft_lists_show},
+	{"GET", "/scan", TOOLS_EDITOR_ROLE_EDITOR, 0, tools_editor_scan_show},
+	{"POST", "/scan", TOOLS_EDITOR_ROLE_APPROVER, TOOLS_EDITOR_BODY_FORM,
+	 tools_editor_scan_post},
 	{0},
 };
 

@@ -1,0 +1,97 @@
+#!/usr/bin/env python3
+"""Scans that are requested in the editor and run by `fedcat scan --watch`."""
+import json
+import os
+import subprocess
+import threading
+
+from files import OPTIONS, File, Server
+from client import BUILD, Site, wait_for
+from test_scan import digest, publish
+
+START, PASSWORD = "Scan and publish", "a password that is long enough"
+
+
+class Host(Site):
+    others = ("ngo=Water Network,country=MW",)
+
+
+def events(site: Site) -> list[tuple[str, str]]:
+    lines = map(json.loads, (site.dir / "editor/audit.jsonl").read_text().splitlines())
+    return [(line["action"], line["user"]) for line in lines if line["action"].startswith("scan")]
+
+
+def check_scan(site: Site, server: Server) -> None:
+    gate = threading.Event()
+    publish(site, [server.dataset("a.csv", File(gate=gate)), {**server.dataset("gone"), "identifier": "<b>"}])
+    amina, editor = site.sign_in("amina"), site.sign_in("baraka", "editor")
+    page = editor.get("/scan")
+    assert "not been scanned" in page.text and START not in page.text, page
+    assert editor.post("/scan", {"_token": editor.get("/upload").form("/upload").fields["_token"]}).status == 403
+
+    page = amina.wait("/", lambda page: page.all("#scan")).submit(START)
+    assert "waiting to start" in page.text and page.headers["Refresh"] and START not in page.text, page
+    os.utime(site.dir / "scan/request", (1000, 1000))
+    assert "has not started" in amina.get("/scan").text
+    watcher = subprocess.Popen([BUILD / "fedcat", "scan", "--watch", "0", *OPTIONS, "--dir", site.dir],
+                               env=site.environment, stdout=subprocess.DEVNULL)
+    try:
+        wait_for(lambda: any(name == "a.csv" for name, _ in server.requests), "the download")
+        assert " of 2" in amina.get("/scan").text and amina.get("/").all("progress")
+        gate.set()
+        page = amina.wait("/scan", lambda page: "last scan ended" in page.text)
+        assert "New files: 1." in page.text and not page.headers["Refresh"] and digest(site, "a.csv"), page
+        assert "<b> The file was not found." in page.all("#scan-problems")[0].text, page
+        page.submit(START)
+        amina.wait("/scan", lambda page: "Unchanged: 1." in page.text)
+    finally:
+        gate.set()
+        status = site.stop(watcher)
+    assert status == 0 and events(site) == [("scan-start", "amina")] * 2
+
+
+def check_two_people(site: Site) -> None:
+    site.stop_editor()
+    site.start_editor("--two-people", "yes")
+    chen, dalia = site.sign_in("chen"), site.sign_in("dalia")
+    form = chen.get("/scan").form("Propose a scan")
+    assert "chen proposed" in form.submit().text and START not in chen.get("/scan").text
+    assert form.submit().status == 403
+    assert "proposed" not in dalia.get("/scan").submit("Cancel").text
+    form.submit()
+    assert not (site.dir / "scan/request").exists()
+    dalia.get("/scan").submit(START)
+    assert (site.dir / "scan/request").exists()
+    assert events(site)[2:] == [("scan-propose", "chen"), ("scan-cancel", "dalia"), ("scan-propose", "chen"),
+                                ("scan-start", "dalia")]
+
+
+def check_hosted(site: Host) -> None:
+    (site.dir / "scan/request").unlink()
+    site.fedcat("host", "add", "ngo")
+    table, bundle = site.work / "ngo.csv", site.work / "ngo.bundle"
+    table.write_text("id,title\nrice,Rice\n")
+    for arguments in (["publish", table, "--force-new-log"], ["bundle", "export", bundle]):
+        subprocess.run([BUILD / "fedcat", *arguments, "--dir", site.dir.parent / "ngo"], check=True,
+                       stdout=subprocess.DEVNULL, env=site.environment)
+    site.fedcat("bundle", "import", bundle)
+    browser = site.visitor()
+    link = site.fedcat("editor", "invite", "eve", "--role", "approver", "--member", "ngo").stdout.strip()
+    browser.get(link).submit("Save the password", {"password": PASSWORD, "repeat": PASSWORD})
+    home = browser.wait("/hosted/ngo/", lambda page: "1 published dataset" in page.text)
+    assert "scan" not in home.text.lower(), home
+    assert browser.get("/hosted/ngo/scan").status == 404
+    token = browser.get("/hosted/ngo/upload").form("/upload").fields["_token"]
+    assert browser.post("/hosted/ngo/scan", {"_token": token}).status == 404
+    assert not (site.dir / "scan/request").exists()
+
+
+def main() -> None:
+    with Host() as site:
+        check_scan(site, Server())
+        check_two_people(site)
+        check_hosted(site)
+
+
+if __name__ == "__main__":
+    main()

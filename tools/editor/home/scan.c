@@ -1,0 +1,192 @@
+#include "tools/editor/home/scan.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "tools/editor/account/audit.h"
+#include "tools/editor/http/response.h"
+#include "tools/scan/directory.h"
+#include "tools/scan/report.h"
+
+#define PROPOSAL "scan-proposal" /* in the editor's directory: the name of its author */
+#define LATE_S   60              /* after which a request should have been taken */
+
+static pthread_mutex_t posting = PTHREAD_MUTEX_INITIALIZER;
+
+/* The user who proposed a scan; "" if there is none. */
+static void read_proposal(const struct tools_editor *editor, char ret_user[TOOLS_EDITOR_USER_BYTES])
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct catalog_buffer text = {0};
+
+	memset(ret_user, 0, TOOLS_EDITOR_USER_BYTES);
+	if (editor->settings.needs_two_people &&
+	    node_datadir_path(editor->dir, PROPOSAL, path, NULL) == 0 &&
+	    node_datadir_read(path, TOOLS_EDITOR_USER_BYTES - 1, &text, NULL) == 0 &&
+	    text.len > 0 && catalog_utf8_check((const char *)text.bytes, text.len) == 0)
+		memcpy(ret_user, text.bytes, text.len);
+	catalog_buffer_close(&text);
+}
+
+static int64_t count_of(const struct catalog_value *status, const char *key)
+{
+	return (int64_t)catalog_value_get_count(status, key);
+}
+
+static void add_result(struct node_view *view, const struct catalog_value *status)
+{
+	const struct catalog_value *problems = catalog_value_get(status, "problems");
+	const char *outcome = catalog_value_get_text(status, "outcome");
+	struct node_view *list = node_view_list(view, "problems");
+
+	node_view_time(view, "date", NODE_VIEW_MOMENT, catalog_value_get_text(status, "time"));
+	node_view_flag(view, "complete", strcmp(outcome, "complete") == 0);
+	node_view_flag(view, "failed", strcmp(outcome, "failed") == 0);
+	node_view_number(view, "new", count_of(status, "new"));
+	node_view_number(view, "changed", count_of(status, "changed"));
+	node_view_number(view, "unchanged", count_of(status, "unchanged"));
+	node_view_count(view, "troubled", count_of(status, "problem_count"));
+	node_view_flag(view, "more",
+		       catalog_value_get_count(status, "problem_count") >
+			       catalog_value_count(problems));
+	for (size_t i = 0; i < catalog_value_count(problems); i++) {
+		const struct catalog_value *problem = catalog_value_at(problems, i, NULL);
+		const char *state = catalog_value_get_text(problem, "state");
+		struct node_view *item = node_view_map(list, NULL);
+
+		node_view_text(item, "id", catalog_value_get_text(problem, "id"));
+		node_view_text(item, "url", catalog_value_get_text(problem, "url"));
+		node_view_text(item, "what", catalog_value_get_text(problem, "what"));
+		node_view_flag(item, "is_mismatch", strcmp(state, "mismatch") == 0);
+		node_view_flag(item, "is_gone", strcmp(state, "gone") == 0);
+		node_view_flag(item, "is_failed", strcmp(state, "failed") == 0);
+		node_view_flag(item, "is_page", strcmp(state, "page") == 0);
+		node_view_flag(item, "is_large", strcmp(state, "too_large") == 0);
+	}
+}
+
+/* Returns whether the state is about to change. */
+static bool add_state(struct tools_editor_request *request)
+{
+	const char *dir = request->editor->node_dir;
+	/* A scan takes the lock before it removes the request, and unlocks after its last status.
+	 */
+	int64_t requested_s = tools_scan_directory_requested_s(dir);
+	bool is_running = tools_scan_directory_is_locked(dir);
+	bool is_late = requested_s != 0 && (int64_t)time(NULL) - requested_s > LATE_S;
+	struct catalog_value *status =
+		tools_scan_directory_read(dir, TOOLS_SCAN_STATUS, TOOLS_SCAN_STATUS_BYTES_MAX);
+	struct node_view *view = node_view_map(request->view, "scan"), *part;
+	char proposer[TOOLS_EDITOR_USER_BYTES];
+
+	if (is_running) {
+		bool is_current = strcmp(catalog_value_get_text(status, "outcome"), "running") == 0;
+		int64_t files = is_current ? count_of(status, "files") : 0;
+
+		part = node_view_map(view, "running");
+		node_view_flag(part, "counted", files > 0);
+		node_view_number(part, "done", count_of(status, "done"));
+		node_view_number(part, "files", files);
+		node_view_print(part, "percent", "%.0f",
+				files > 0 ? 100.0 * (double)count_of(status, "done") / (double)files
+					  : 0.0);
+	} else if (requested_s != 0) {
+		node_view_flag(node_view_map(view, "requested"), "late", is_late);
+	} else {
+		read_proposal(request->editor, proposer);
+		part = node_view_map(view, "idle");
+		node_view_text(part, "proposer", proposer);
+		node_view_flag(part, "is_own", strcmp(proposer, request->user.name) == 0);
+	}
+	if (!is_running && status != NULL)
+		add_result(node_view_map(view, "last"), status);
+	catalog_value_free(status);
+	return is_running || (requested_s != 0 && !is_late);
+}
+
+void tools_editor_scan_add(struct tools_editor_request *request)
+{
+	if (request->editor->hosted[0] == '\0')
+		(void)add_state(request); /* only the page of the scan reloads itself */
+}
+
+static int check_member(struct tools_editor_request *request)
+{
+	return request->editor->hosted[0] == '\0'
+		       ? 0
+		       : node_error_set(&request->error, -ENOENT,
+					"the files of hosted members cannot be scanned");
+}
+
+int tools_editor_scan_show(struct tools_editor_request *request)
+{
+	int r = check_member(request);
+
+	if (r == 0 && add_state(request))
+		r = tools_editor_response_header(request, "Refresh", "3");
+	return r != 0 ? r : tools_editor_response_page(request, "scan", NODE_WORDS("File scan"));
+}
+
+static int audit(struct tools_editor_request *request, const char *action, const char *detail)
+{
+	const struct editor_audit_event event = {.action = action,
+						 .user = request->user.name,
+						 .client = request->peer,
+						 .detail = detail};
+	int r = editor_audit_write(request->editor->dir, &event);
+
+	return r == 0 ? 0
+		      : node_error_set(&request->error, r, "cannot write the audit log: %s",
+				       node_error_words(r));
+}
+
+static int act(struct tools_editor_request *request, const char *path)
+{
+	const struct tools_editor *editor = request->editor;
+	const char *user = request->user.name;
+	bool cancels = strcmp(tools_editor_request_field(request, "action"), "cancel") == 0;
+	char proposer[TOOLS_EDITOR_USER_BYTES];
+	int r;
+
+	read_proposal(editor, proposer);
+	if (cancels ? proposer[0] == '\0'
+		    : tools_scan_directory_requested_s(editor->node_dir) != 0 ||
+			      tools_scan_directory_is_locked(editor->node_dir))
+		return 0; /* the page was outdated */
+	if (!cancels && editor->settings.needs_two_people && proposer[0] == '\0') {
+		r = audit(request, "scan-propose", NULL);
+		return r != 0 ? r
+			      : node_datadir_write(
+					path,
+					(struct catalog_span){(const uint8_t *)user, strlen(user)},
+					0600, &request->error);
+	}
+	if (!cancels && strcmp(proposer, user) == 0)
+		return node_error_set(&request->error, -EPERM,
+				      "you proposed this scan, so another approver must start it");
+	r = audit(request, cancels ? "scan-cancel" : "scan-start", proposer);
+	if (r == 0 && unlink(path) != 0 && errno != ENOENT)
+		r = node_error_set(&request->error, -EIO, "cannot remove %s", path);
+	return r != 0 || cancels ? r
+				 : tools_scan_directory_request(editor->node_dir, &request->error);
+}
+
+int tools_editor_scan_post(struct tools_editor_request *request)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	int r = check_member(request);
+
+	if (r == 0)
+		r = node_datadir_path(request->editor->dir, PROPOSAL, path, &request->error);
+	if (r != 0)
+		return r;
+	(void)pthread_mutex_lock(&posting); /* cannot fail */
+	r = act(request, path);
+	(void)pthread_mutex_unlock(&posting); /* likewise */
+	return r != 0 ? r : tools_editor_response_redirect(request, NULL, "/scan");
+}

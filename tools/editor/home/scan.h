@@ -1,0 +1,19 @@
+/* tools/editor/home/scan.h - the page on which approvers request `fedcat scan` and follow it.
+ *
+ * The editor downloads nothing.  It leaves a request for a separate service, and shows the status
+ * that the service writes (tools/scan/directory.h).  With two-people, one approver proposes a scan
+ * and another starts it.  Hosted members have no such page.
+ */
+#ifndef TOOLS_EDITOR_HOME_SCAN_H
+#define TOOLS_EDITOR_HOME_SCAN_H
+
+#include "tools/editor/http/request.h"
+
+/* Add "scan" to the view, for scan-state.html, unless the member is hosted. */
+void tools_editor_scan_add(struct tools_editor_request *request);
+
+/* The handlers of GET and POST /scan. */
+int tools_editor_scan_show(struct tools_editor_request *request);
+int tools_editor_scan_post(struct tools_editor_request *request);
+
+#endif
