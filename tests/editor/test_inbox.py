@@ -208,7 +208,7 @@ def test_full(site: InboxSite) -> None:
 def test_flood(site: InboxSite) -> None:
     host, port = site.ready["inbox_listen"].split(":")
     with contextlib.ExitStack() as stack:
-        for _ in range(200):
+        for _ in range(256):  # the editor's own limit
             stack.enter_context(socket.create_connection((host, int(port)))).sendall(b"GET /req")
         assert site.sign_in("baraka").get("/listings").status == 200
 
