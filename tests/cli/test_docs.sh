@@ -257,6 +257,7 @@ cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,cou
 cli/test_via.sh fedcat publish wells.csv --via https://data.example.org
 editor/signer/test_nodes.sh curl -fsS https://edit.example.org/hosted/ngo/scripts/signer.js | sha256sum
 cli/test_backup.sh echo '0 2 * * * root fedcat backup /var/backups/nbs' >/etc/cron.d/fedcat-backup
+editor/test_dataset_page.py fedcat member set --inbox https://example.org/requests
 cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd
 integration/test_service.sh sudo systemctl start fedcatd
