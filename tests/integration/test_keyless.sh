@@ -55,6 +55,9 @@ is_separated 1
 ! grep -F libpq traces/* || fail "publish loaded libpq"
 traced links --private-addresses yes --dir "$dir"
 is_separated 1
+traced scan --private-addresses yes --dir "$dir"
+grep -q 'Updated 1 listing' out || fail "not scanned: $(cat out)"
+is_separated 1
 traced join "$site" --as "moh=Ministry,country=UG" --dir joined --wait no
 is_separated 1
 grep -q 'JOIN REQUEST' out && [ -s joined/member.key ] || fail "did not join: $(cat out)"
