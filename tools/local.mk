@@ -19,6 +19,14 @@ DATA_TABLES += catalog/list/table_dictionaries.c
 nodist_libtools_a_SOURCES = catalog/list/table_dictionaries.c
 libtools_a_SOURCES = \
 	%D%/command/prove/belief.c %D%/command/prove/belief.h \
+	%D%/command/get/documents.c %D%/command/get/documents.h \
+	%D%/command/get/files.c %D%/command/get/files.h \
+	%D%/command/get/folder.c %D%/command/get/folder.h \
+	%D%/command/get/get.c %D%/command/get/get.h \
+	%D%/command/get/name.c %D%/command/get/name.h \
+	%D%/command/get/report.c %D%/command/get/report.h \
+	%D%/command/get/transfer.c %D%/command/get/transfer.h \
+	%D%/command/get/verify.c %D%/command/get/verify.h \
 	%D%/command/prove/bundle_file.c %D%/command/prove/bundle_file.h \
 	%D%/command/call.c %D%/command/call.h \
 	%D%/command/search/changes.c %D%/command/search/changes.h \

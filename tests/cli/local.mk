@@ -1,6 +1,7 @@
 # Scripts that run the built programs: dist_check_SCRIPTS and TESTS.  lib.sh is what they share, nodes.sh what
 # those that run fedcatd do.
 EXTRA_DIST += %D%/addresses.py
+EXTRA_DIST += %D%/downloads.py %D%/file_server.py
 EXTRA_DIST += %D%/auditor.py %D%/ckan.py %D%/door.py %D%/engine.py %D%/gateway.py %D%/lib.sh %D%/nodes.sh %D%/portal.py \
 	%D%/bad_input.py %D%/guide.py %D%/mapped_portal.py %D%/paged_portal.py %D%/secrets.py %D%/within.sh
 EXTRA_DIST += %D%/results_page.py %D%/relay.py %D%/recovery.mjs
@@ -30,6 +31,7 @@ CLI_TESTS = \
 	%D%/test_changes.sh \
 	%D%/test_dataset_page.sh \
 	%D%/test_hide.sh \
+	%D%/test_get.sh \
 	%D%/test_hide_feeds.sh \
 	%D%/test_hide_nodes.sh \
 	%D%/test_hosting.sh %D%/test_slow_uploads.sh \

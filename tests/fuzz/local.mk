@@ -45,6 +45,10 @@ FUZZ_TARGETS += %D%/fuzz_entry
 %C%_fuzz_entry_SOURCES = %D%/fuzz_entry.c $(FUZZ_MAIN)
 %C%_fuzz_entry_LDADD = $(CATALOG) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_file_name
+%C%_fuzz_file_name_SOURCES = %D%/fuzz_file_name.c $(FUZZ_MAIN)
+%C%_fuzz_file_name_LDADD = libtools.a $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_fork
 %C%_fuzz_fork_SOURCES = %D%/fuzz_fork.c $(FUZZ_MAIN)
 %C%_fuzz_fork_LDADD = $(CATALOG) $(FUZZ_ENGINE)

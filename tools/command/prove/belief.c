@@ -70,7 +70,7 @@ int tools_belief_read(const struct tools_call *call, struct tools_belief *belief
 		status = read_hex(call, "federation", federation, belief->federation.bytes);
 	if (status == 0 && key != NULL)
 		status = read_hex(call, "key", key, belief->key.bytes);
-	if (status == 0 && key == NULL)
+	if (status == 0 && key == NULL && belief->charter == NULL)
 		status = read_charter(call, charter, belief);
 	if (status != 0)
 		return status;

@@ -14,7 +14,8 @@ struct tools_belief {
 };
 
 /* Read --charter, --key and --federation into belief, which is zeros before and which the caller
- * ends with tools_belief_close(), also when this fails.  Returns 0 or an exit status. */
+ * ends with tools_belief_close(), also when this fails.  If neither --charter nor --key is
+ * given, the caller may set a charter to use instead of the node's.  Returns 0 or an exit status. */
 int tools_belief_read(const struct tools_call *call, struct tools_belief *belief);
 void tools_belief_close(struct tools_belief *belief);
 

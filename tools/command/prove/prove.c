@@ -477,13 +477,28 @@ int tools_command_prove_run(const struct tools_call *call)
 /* --- verify ------------------------------------------------------------------------------------
  */
 
+int tools_command_prove_check(const struct tools_call *call, const char *name,
+			      struct catalog_span bytes, const struct catalog_receipt_trust *trust,
+			      struct catalog_value **ret_value)
+{
+	struct proven proven;
+	int status = verify(call, name, bytes, trust, &proven);
+
+	if (status != 0)
+		return status;
+	status = to_value(call, &proven, ret_value);
+	if (status == 0 && !call->json)
+		status = show(call, &call->out, &proven, *ret_value);
+	catalog_receipt_close(&proven.receipt);
+	return status;
+}
+
 static int verify_file(const struct tools_call *call, const char *path,
 		       const struct catalog_receipt_trust *trust)
 {
 	struct catalog_buffer bytes = {0};
 	struct catalog_value *value = NULL;
 	struct node_error error;
-	struct proven proven;
 	int status, r = node_datadir_read(strcmp(path, "-") == 0 ? "/dev/stdin" : path,
 					  CATALOG_RECEIPT_BYTES_MAX, &bytes, &error);
 
@@ -501,15 +516,10 @@ static int verify_file(const struct tools_call *call, const char *path,
 		catalog_buffer_close(&bytes);
 		return status;
 	}
-	status = verify(call, path, catalog_buffer_span(&bytes), trust, &proven);
-	if (status == 0) {
-		status = to_value(call, &proven, &value);
-		if (status == 0)
-			status = call->json ? tools_call_print_json(call, value)
-					    : show(call, &call->out, &proven, value);
-		catalog_value_free(value);
-		catalog_receipt_close(&proven.receipt);
-	}
+	status = tools_command_prove_check(call, path, catalog_buffer_span(&bytes), trust, &value);
+	if (status == 0 && call->json)
+		status = tools_call_print_json(call, value);
+	catalog_value_free(value);
 	catalog_buffer_close(&bytes);
 	return status;
 }

@@ -5,9 +5,16 @@
 #ifndef TOOLS_COMMAND_PROVE_PROVE_H
 #define TOOLS_COMMAND_PROVE_PROVE_H
 
+#include "catalog/ledger/publish/receipt.h"
 #include "tools/command/call.h"
 
 int tools_command_prove_run(const struct tools_call *call);
 int tools_command_prove_verify(const struct tools_call *call);
+
+/* Verify the receipt in bytes, which errors call name, and print its claim unless --json is given.
+ * The caller frees *ret_value, the JSON form of the claim, also after a failure. */
+int tools_command_prove_check(const struct tools_call *call, const char *name,
+			      struct catalog_span bytes, const struct catalog_receipt_trust *trust,
+			      struct catalog_value **ret_value);
 
 #endif

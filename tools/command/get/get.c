@@ -1,0 +1,511 @@
+/* tools/command/get/get.c - the receipt is written before any data, and marks the folder as the
+ * download of one version of a listing.  A later run continues only in a folder with that mark. */
+#include "tools/command/get/get.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <fnmatch.h>
+#include <signal.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/export/cite.h"
+#include "catalog/format/contact.h"
+#include "tools/command/get/documents.h"
+#include "tools/command/get/folder.h"
+#include "tools/command/get/report.h"
+#include "tools/command/get/transfer.h"
+#include "tools/command/interrupt.h"
+#include "tools/command/remote/listing.h"
+#include "tools/command/remote/node.h"
+#include "tools/command/search/item.h"
+#include "tools/harvest/outgoing.h"
+
+#define TRIES_DEFAULT       5
+#define TRIES_MAX           20
+#define REQUESTS_PER_MINUTE 600
+#define SECONDS_MAX         (365u * 24 * 3600)
+
+struct run {
+	const struct tools_call *call;
+	struct tools_remote_listing remote;
+	char name[CATALOG_MEMBER_NAME_BYTES_MAX + CATALOG_ID_BYTES_MAX + 2]; /* MEMBER/ID */
+	struct tools_item item;
+	struct tools_files files;
+	struct catalog_buffer terms; /* NUL-terminated */
+	struct catalog_buffer
+		access; /* where to request it, NUL-terminated; empty if it is public */
+	char default_path[TOOLS_NAME_BYTES];
+	const char *path; /* NULL until the folder is opened */
+	struct tools_transfer transfer;
+	bool has_conflict; /* an existing file was in the way */
+};
+
+static int out_of_memory(const struct run *run)
+{
+	return tools_call_fail(run->call, TOOLS_EXIT_FAILED, "out of memory");
+}
+
+static int cannot_write(const struct run *run, const char *name, int r)
+{
+	return tools_call_fail(run->call, TOOLS_EXIT_FAILED, "cannot write %s/%s: %s", run->path,
+			       name, tools_folder_words(r));
+}
+
+/* --- the listing ----------------------------------------------------------------------------- */
+
+static int select_files(struct run *run)
+{
+	const struct tools_call *call = run->call;
+
+	for (size_t i = 0; i < run->files.count; i++)
+		run->files.each[i].is_selected = tools_call_option(call, "file") == NULL;
+	for (size_t i = 0; i < call->given_count; i++) {
+		const char *pattern = call->given[i].value;
+		bool has_match = false;
+
+		if (strcmp(call->given[i].option->name, "file") != 0)
+			continue;
+		for (size_t k = 0; k < run->files.count; k++)
+			if (fnmatch(pattern, run->files.each[k].name, 0) == 0)
+				has_match = run->files.each[k].is_selected = true;
+		if (!has_match)
+			return tools_call_fail(
+				call, TOOLS_EXIT_NOT_FOUND,
+				"--file: %s has no file that matches \"%.200s\"; use "
+				"--list to see the names",
+				run->name, pattern);
+	}
+	return 0;
+}
+
+/* The local node's answer to "member", which the caller frees; NULL if it gives none. */
+static struct catalog_value *ask_member(const struct run *run)
+{
+	struct catalog_value *request, *answer = NULL;
+	struct node_client *client = NULL;
+	struct node_error error;
+
+	if (tools_call_open_restricted(run->call, &client) != 0)
+		return NULL;
+	request = tools_call_request("member");
+	catalog_map_text(&request, "member", run->remote.outcome.member);
+	(void)node_client_call(client, request, &answer,
+			       &error); /* the listing may have a contact */
+	node_client_close(client);
+	return answer;
+}
+
+/* A receipt does not prove the member's inbox.  With --url, the user is therefore sent to the
+ * listing's page on that node, which links to it. */
+static int find_access(struct run *run)
+{
+	bool is_remote = tools_remote_node_is_wanted(run->call);
+	const char *page = is_remote ? run->item.item.page : NULL;
+	struct catalog_value *member;
+	int r;
+
+	if (!catalog_contact_needs_request(run->remote.listing))
+		return 0;
+	member = is_remote ? NULL : ask_member(run);
+	r = page != NULL ? catalog_buffer_print(&run->access, "%s", page)
+			 : catalog_contact_for_request(run->remote.listing,
+						       catalog_value_get(member, "details"),
+						       run->remote.outcome.id, &run->access);
+	catalog_value_free(member);
+	return r == 0 || r == -ENOENT ? catalog_buffer_append(&run->access, "", 1) : r;
+}
+
+static int read_listing(struct run *run)
+{
+	const struct tools_call *call = run->call;
+	struct tools_remote_listing *remote = &run->remote;
+	int r, status = tools_remote_listing_fetch(call, call->words[0], remote);
+	const char *reason;
+
+	if (status != 0)
+		return status;
+	(void)snprintf(run->name, sizeof run->name, "%s/%s", remote->outcome.member,
+		       remote->outcome.id);
+	reason = catalog_value_get_text(remote->answer, "reason");
+	if (remote->listing == NULL)
+		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND, "%s has been withdrawn%s%s",
+				       run->name, reason[0] != '\0' ? ": " : "", reason);
+	r = tools_files_read(remote->listing, &run->files);
+	if (r == 0)
+		r = tools_item_read(remote->about, remote->answer, remote->member->name,
+				    &run->item);
+	if (r == 0)
+		r = tools_documents_terms(remote->listing, &run->files,
+					  call->lang[0] != '\0' ? call->lang : NULL, &run->terms);
+	if (r == 0)
+		r = catalog_buffer_append(&run->terms, "", 1);
+	if (r == 0)
+		r = find_access(run);
+	if (r != 0)
+		return tools_call_fail(call, TOOLS_EXIT_FAILED, "cannot read %s: %s", run->name,
+				       node_error_words(r));
+	return select_files(run);
+}
+
+static void show_terms(const struct run *run)
+{
+	const struct tools_terminal *out = &run->call->out;
+	const char *title =
+		catalog_listing_text(catalog_value_get(run->remote.listing, "title"),
+				     run->call->lang[0] != '\0' ? run->call->lang : NULL, NULL);
+	char age[TOOLS_REMOTE_LISTING_AGE_BYTES];
+
+	if (run->call->json)
+		return;
+	tools_remote_listing_age(run->remote.attested_s, age);
+	tools_terminal_wrap(out, TOOLS_TERMINAL_BOLD, title != NULL ? title : run->name, 0);
+	tools_terminal_say(out, "%s, signed by %s; current as of %s\n", run->name,
+			   run->remote.member->title, age);
+	tools_terminal_wrap(out, TOOLS_TERMINAL_PLAIN, (const char *)run->terms.bytes, 0);
+	(void)fflush(out->file); /* main() reports errors */
+}
+
+/* --- the folder ------------------------------------------------------------------------------ */
+
+static int open_folder(struct run *run)
+{
+	const char *given = tools_call_option(run->call, "output");
+	char name[sizeof run->name];
+
+	memcpy(name, run->name, sizeof name);
+	name[strlen(run->remote.outcome.member)] = '-';
+	tools_name_reduce(name, strlen(name), "dataset", run->default_path);
+	run->path = given != NULL ? given : run->default_path;
+	node_datadir_make_parents(run->path);
+	if (mkdir(run->path, 0777) == 0 || errno == EEXIST)
+		run->transfer.folder = open(run->path, O_RDONLY | O_DIRECTORY | O_CLOEXEC |
+							       (given != NULL ? 0 : O_NOFOLLOW));
+	if (run->transfer.folder < 0)
+		return tools_call_fail(run->call, TOOLS_EXIT_FAILED,
+				       "cannot use the folder %s: %s; choose another with --output",
+				       run->path, node_error_words(-errno));
+	if (flock(run->transfer.folder, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
+		return tools_call_fail(run->call, TOOLS_EXIT_BUSY,
+				       "another process is downloading to %s", run->path);
+	return 0;
+}
+
+static bool is_equal(struct catalog_span a, struct catalog_span b)
+{
+	return a.len == b.len && (a.len == 0 || memcmp(a.bytes, b.bytes, a.len) == 0);
+}
+
+static bool has_content(const struct run *run, const char *name, struct catalog_span content)
+{
+	struct catalog_buffer bytes = {0};
+	bool is_same = tools_folder_read(run->transfer.folder, name, content.len, &bytes) == 0 &&
+		       is_equal(catalog_buffer_span(&bytes), content);
+
+	catalog_buffer_close(&bytes);
+	return is_same;
+}
+
+/* Whether the folder's receipt is for this listing, with the same content. */
+static bool has_our_receipt(const struct run *run)
+{
+	const struct catalog_receipt_outcome *ours = &run->remote.outcome;
+	const struct catalog_receipt_trust trust = {.charter = run->remote.charter};
+	char why[CATALOG_RECEIPT_WHY_BYTES];
+	struct catalog_receipt_outcome theirs;
+	struct catalog_receipt receipt = {0};
+	struct catalog_buffer bytes = {0};
+	bool is_ours = tools_folder_read(run->transfer.folder, TOOLS_FILES_RECEIPT,
+					 CATALOG_RECEIPT_BYTES_MAX, &bytes) == 0 &&
+		       catalog_receipt_init(&receipt, catalog_buffer_span(&bytes), why) == 0 &&
+		       catalog_receipt_verify(&receipt, &trust, &theirs, why) == 0 &&
+		       theirs.claim == CATALOG_RECEIPT_CURRENT &&
+		       strcmp(theirs.member, ours->member) == 0 &&
+		       strcmp(theirs.id, ours->id) == 0 &&
+		       is_equal(theirs.entry.body, ours->entry.body);
+
+	catalog_receipt_close(&receipt);
+	catalog_buffer_close(&bytes);
+	return is_ours;
+}
+
+/* A name in a folder without a receipt that this download needs; NULL if there is none.  An
+ * existing file with a signed digest is not in the way, because it can be verified. */
+static const char *find_obstacle(const struct run *run)
+{
+	for (size_t i = 0; i < TOOLS_FILES_OWN; i++)
+		if (tools_folder_has(run->transfer.folder, tools_files_own[i]))
+			return tools_files_own[i];
+	for (size_t i = 0; i < run->files.count; i++)
+		if (!run->files.each[i].has_digest &&
+		    tools_folder_has(run->transfer.folder, run->files.each[i].name))
+			return run->files.each[i].name;
+	return NULL;
+}
+
+/* Write a file unless it exists. */
+static int provide(const struct run *run, const char *name, struct catalog_span bytes)
+{
+	int r = tools_folder_has(run->transfer.folder, name)
+			? 0
+			: tools_folder_write(run->transfer.folder, name, bytes, false);
+
+	return r == 0 ? 0 : cannot_write(run, name, r);
+}
+
+static int provide_citation(const struct run *run, const char *name,
+			    enum catalog_export_cite_style style)
+{
+	struct catalog_buffer text = {0};
+	int status = catalog_export_cite_write(style, &run->item.item, &text) == 0
+			     ? provide(run, name, catalog_buffer_span(&text))
+			     : out_of_memory(run);
+
+	catalog_buffer_close(&text);
+	return status;
+}
+
+static int claim_folder(struct run *run)
+{
+	const char *obstacle = has_our_receipt(run) ? NULL : find_obstacle(run);
+	int status, r;
+
+	if (obstacle != NULL)
+		return tools_call_fail(run->call, TOOLS_EXIT_REFUSED,
+				       "%s/%s exists and does not belong to this version of %s; "
+				       "choose another folder with --output",
+				       run->path, obstacle, run->name);
+	status = provide(run, TOOLS_FILES_RECEIPT, catalog_buffer_span(&run->remote.receipt_bytes));
+	if (status == 0)
+		status = provide(run, TOOLS_FILES_CHARTER,
+				 catalog_charter_bytes(run->remote.charter));
+	if (status == 0)
+		status = provide(run, TOOLS_FILES_LICENCE,
+				 (struct catalog_span){run->terms.bytes, run->terms.len - 1});
+	if (status == 0)
+		status = provide_citation(run, TOOLS_FILES_CITATION, CATALOG_EXPORT_CITE_TEXT);
+	if (status == 0)
+		status = provide_citation(run, TOOLS_FILES_BIBTEX, CATALOG_EXPORT_CITE_BIBTEX);
+	if (status != 0)
+		return status;
+	r = tools_folder_read_sums(run->transfer.folder, &run->files);
+	return r == 0 ? 0 : cannot_write(run, TOOLS_FILES_SUMS, r);
+}
+
+/* Bring datapackage.json and SHA256SUMS up to date.  Neither may be empty. */
+static int write_manifests(const struct run *run)
+{
+	struct catalog_buffer sums = {0}, package = {0};
+	int folder = run->transfer.folder, r = tools_documents_sums(&run->files, &sums);
+	const char *name = TOOLS_FILES_PACKAGE;
+
+	if (r == 0 && sums.len > 0 &&
+	    !(has_content(run, TOOLS_FILES_SUMS, catalog_buffer_span(&sums)) &&
+	      tools_folder_has(folder, name))) {
+		r = tools_documents_package(&run->item.item, &run->files, &package);
+		if (r == 0)
+			r = tools_folder_write(folder, name, catalog_buffer_span(&package), true);
+		if (r == 0) {
+			name = TOOLS_FILES_SUMS;
+			r = tools_folder_write(folder, name, catalog_buffer_span(&sums), true);
+		}
+	}
+	(void)fsync(folder); /* not every file system can; the files have been synchronised */
+	catalog_buffer_close(&sums);
+	catalog_buffer_close(&package);
+	return r == 0 ? 0 : cannot_write(run, name, r);
+}
+
+/* --- the files ------------------------------------------------------------------------------- */
+
+/* Check a file that already has its final name. */
+static int check_existing(struct run *run, struct tools_file *file)
+{
+	int r = tools_folder_measure(run->transfer.folder, file->name, &run->call->err, file);
+
+	file->outcome = r == 0 ? tools_files_compare(file) : TOOLS_FILE_FAILED;
+	if (r == -EINTR)
+		return node_error_set(&file->note, r, "interrupted");
+	if (r == 0 && file->outcome != TOOLS_FILE_DIFFERENT) {
+		file->note = (struct node_error){"already downloaded"};
+		return 0;
+	}
+	file->outcome = TOOLS_FILE_FAILED;
+	run->has_conflict = true;
+	return node_error_set(&file->note, -EEXIST,
+			      "the existing file was not overwritten (%s); move it away and run "
+			      "the command again",
+			      r == 0 ? "its content differs" : tools_folder_words(r));
+}
+
+static void get_files(struct run *run)
+{
+	for (size_t i = 0; i < run->files.count && !tools_interrupt_came(); i++) {
+		struct tools_file *file = &run->files.each[i];
+		int r;
+
+		if (!file->is_selected)
+			continue;
+		if (tools_folder_has(run->transfer.folder, file->name)) {
+			r = check_existing(run, file);
+		} else {
+			file->recorded[0] = '\0';
+			r = tools_transfer_run(&run->transfer, file);
+		}
+		if (file->outcome == TOOLS_FILE_VERIFIED || file->outcome == TOOLS_FILE_UNSIGNED)
+			memcpy(file->recorded, file->content.sha256, sizeof file->recorded);
+		tools_report_file(run->call, file);
+		if (r == -ENOSPC || r == -EDQUOT)
+			return;
+	}
+}
+
+static int download(struct run *run)
+{
+	const char *private = tools_call_option(run->call, "private-addresses");
+	const struct tools_web_limits limits = {.may_private = private != NULL &&
+							       strcmp(private, "yes") == 0,
+						.tries = 1,
+						.a_minute = REQUESTS_PER_MINUTE,
+						.bytes_max = UINT64_MAX,
+						.seconds_max = SECONDS_MAX};
+	int status;
+
+	(void)signal(SIGXFSZ, SIG_IGN); /* a limit on file sizes becomes an error of write() */
+	status = open_folder(run);
+	if (status == 0)
+		status = claim_folder(run);
+	if (status != 0)
+		return status;
+	tools_outgoing_load(run->call);
+	if (tools_web_new(&limits, &run->transfer.web) != 0)
+		return out_of_memory(run);
+	tools_interrupt_catch();
+	get_files(run);
+	return 0;
+}
+
+/* --- the result ------------------------------------------------------------------------------ */
+
+static int report(const struct run *run)
+{
+	const struct tools_call *call = run->call;
+	struct catalog_value *map;
+	int status;
+
+	if (!call->json) {
+		tools_report_links(call, &run->files);
+		if (run->path == NULL)
+			return 0;
+		tools_report_summary(call, &run->files);
+		tools_terminal_print(&call->out, "To check the folder later: fedcat verify ");
+		tools_terminal_argument(&call->out, run->path);
+		tools_terminal_print(&call->out, "%s\n",
+				     tools_call_option(call, "file") != NULL ? " --ignore-missing"
+									     : "");
+		return 0;
+	}
+	map = catalog_map_new();
+	catalog_map_hash(&map, "federation", catalog_charter_federation(run->remote.charter));
+	catalog_map_text(&map, "member", run->remote.outcome.member);
+	catalog_map_text(&map, "id", run->remote.outcome.id);
+	catalog_map_time(&map, "attested", run->remote.attested_s);
+	catalog_map_text(&map, "terms", (const char *)run->terms.bytes);
+	catalog_map_bool(&map, "restricted", run->access.len > 0);
+	catalog_map_text(&map, "request_access",
+			 run->access.len > 1 ? (const char *)run->access.bytes : NULL);
+	catalog_map_text(&map, "folder", run->path);
+	tools_report_fields(&map, &run->files);
+	status = map != NULL ? tools_call_print_json(call, map) : out_of_memory(run);
+	catalog_value_free(map);
+	return status;
+}
+
+static int conclude(const struct run *run)
+{
+	const struct tools_call *call = run->call;
+
+	(void)fflush(call->out.file); /* the error comes last */
+	if (tools_interrupt_came())
+		return tools_call_fail(call, TOOLS_EXIT_INTERRUPTED,
+				       "interrupted; run the command again to continue");
+	if (tools_files_count(&run->files, TOOLS_FILE_DIFFERENT) > 0)
+		return tools_call_fail(
+			call, TOOLS_EXIT_UNVERIFIED,
+			"a file differs from the signed listing: it has been updated "
+			"or tampered with; ask the publisher to check it");
+	if (tools_files_count(&run->files, TOOLS_FILE_FAILED) > 0)
+		return tools_call_fail(call,
+				       run->has_conflict ? TOOLS_EXIT_REFUSED : TOOLS_EXIT_FAILED,
+				       "not all files were downloaded");
+	return 0;
+}
+
+/* Report a listing without downloading anything. */
+static int list_only(const struct run *run)
+{
+	const struct tools_call *call = run->call;
+	int status;
+
+	for (size_t i = 0; i < run->files.count; i++)
+		if (run->files.each[i].is_selected)
+			tools_report_file(call, &run->files.each[i]);
+	status = report(run);
+	(void)fflush(call->out.file); /* the error comes last */
+	if (status != 0 || tools_call_option(call, "list") != NULL)
+		return status;
+	if (run->access.len == 0)
+		return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
+				       "%s has no files to download over HTTP", run->name);
+	return tools_call_fail(
+		call, TOOLS_EXIT_REFUSED, "access to %s is restricted; to request it, %s %s%s",
+		run->name,
+		strstr((const char *)run->access.bytes, "://") != NULL ? "open" : "contact",
+		run->access.len > 1 ? (const char *)run->access.bytes : run->remote.member->title,
+		run->files.count > 0 ? " (to try a listed file anyway, use --file)" : "");
+}
+
+static int get(struct run *run)
+{
+	const struct tools_call *call = run->call;
+	unsigned long tries;
+	int written, status = tools_call_number(call, "tries", 1, TRIES_MAX, TRIES_DEFAULT, &tries);
+
+	if (status == 0)
+		status = read_listing(run);
+	if (status != 0)
+		return status;
+	run->transfer.tries = (unsigned)tries;
+	show_terms(run);
+	if (run->files.count == 0 || tools_call_option(call, "list") != NULL ||
+	    (run->access.len > 0 && tools_call_option(call, "file") == NULL))
+		return list_only(run);
+	status = download(run);
+	if (status != 0)
+		return status;
+	written = write_manifests(run);
+	status = report(run);
+	if (status == 0)
+		status = conclude(run);
+	return status != 0 ? status : written;
+}
+
+int tools_command_get_run(const struct tools_call *call)
+{
+	struct run run = {.call = call, .transfer = {.folder = -1, .terminal = &call->err}};
+	int status = get(&run);
+
+	tools_web_free(run.transfer.web);
+	if (run.transfer.folder >= 0)
+		(void)close(run.transfer.folder); /* it was only read */
+	catalog_buffer_close(&run.access);
+	catalog_buffer_close(&run.terms);
+	tools_item_close(&run.item);
+	tools_files_close(&run.files);
+	tools_remote_listing_close(&run.remote);
+	return status;
+}

@@ -1,0 +1,267 @@
+#include "tools/command/get/name.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+
+#include <unicode/unorm2.h>
+#include <unicode/ustring.h>
+
+#include "catalog/base/count.h"
+#include "catalog/base/url.h"
+#include "catalog/base/utf8.h"
+#include "catalog/base/value_get.h"
+#include "catalog/model/listing.h"
+
+#define ALPHANUMERIC  "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789"
+#define STEM_LEN_MAX  120
+#define EXTENSION_MAX 10                      /* characters, without the dot */
+#define KEY_UNITS     (TOOLS_NAME_BYTES * 18) /* normalisation expands a character 18 times */
+
+/* Controls, spaces, invisible and directional characters, private use, and characters that look
+ * like a slash or that Windows may convert to forbidden ASCII. */
+static const struct {
+	uint32_t first, last;
+} unsafe[] = {{0x80, 0xa0},       {0xad, 0xad},     {0x34f, 0x34f},   {0x61c, 0x61c},
+	      {0x115f, 0x1160},   {0x1680, 0x1680}, {0x180b, 0x180f}, {0x2000, 0x206f},
+	      {0x2212, 0x2216},   {0x3000, 0x3000}, {0x3164, 0x3164}, {0xe000, 0xf8ff},
+	      {0xfdd0, 0xfdef},   {0xfe00, 0xfe6f}, {0xfeff, 0xff0f}, {0xff1a, 0xff20},
+	      {0xff3b, 0xff40},   {0xff5b, 0xff5e}, {0xffa0, 0xffa0}, {0xfff0, 0xffff},
+	      {0xe0000, 0x10ffff}};
+
+static bool is_kept(uint32_t character)
+{
+	if (character < 0x80)
+		return character != 0 && strchr(ALPHANUMERIC ".+-", (int)character) != NULL;
+	for (size_t i = 0; i < COUNT(unsafe); i++)
+		if (character >= unsafe[i].first && character <= unsafe[i].last)
+			return false;
+	return (character & 0xfffe) != 0xfffe;
+}
+
+static bool is_one_of(const char *text, size_t len, const char *const *words)
+{
+	for (; *words != NULL; words++)
+		if (strlen(*words) == len && strncasecmp(text, *words, len) == 0)
+			return true;
+	return false;
+}
+
+/* Whether Windows takes the name for a device, whatever its extension. */
+static bool is_device(const char *name)
+{
+	static const char *const devices[] = {"con", "prn", "aux", "nul", NULL};
+	static const char *const ports[] = {"com", "lpt", NULL};
+	static const char *const superscripts[] = {"\xc2\xb9", "\xc2\xb2", "\xc2\xb3", NULL};
+	size_t len = strcspn(name, ".");
+
+	return is_one_of(name, len, devices) || (len > 3 && is_one_of(name, 3, ports) &&
+						 ((len == 4 && name[3] >= '0' && name[3] <= '9') ||
+						  is_one_of(name + 3, len - 3, superscripts)));
+}
+
+/* The length of the extension of text, with its dot; 0 if it has none.  An extension consists of
+ * ASCII letters and digits, with at least one letter. */
+static size_t extension_len(const char *text, size_t len)
+{
+	bool has_letter = false;
+
+	for (size_t i = 1; i < len && i <= EXTENSION_MAX + 1; i++) {
+		char c = text[len - i];
+
+		if (c == '.')
+			return has_letter ? i : 0;
+		if (c == '\0' || strchr(ALPHANUMERIC, c) == NULL)
+			return 0;
+		has_letter |= c > '9';
+	}
+	return 0;
+}
+
+/* Copy the safe characters of text, with one "_" for each run of others.  Returns the length. */
+static size_t reduce_stem(const char *text, size_t len, char ret_stem[STEM_LEN_MAX + 1])
+{
+	size_t used = 0;
+
+	for (size_t i = 0; i < len;) {
+		uint32_t character = 0;
+		int taken = catalog_utf8_next(text + i, len - i, &character);
+		bool keeps = taken > 0 && is_kept(character);
+		const char *bytes = keeps ? text + i : "_";
+		size_t size = keeps ? (size_t)taken : 1;
+
+		i += taken > 0 ? (size_t)taken : 1;
+		if (used == 0 ? strchr("._+-", *bytes) != NULL
+			      : strchr("._", *bytes) != NULL && ret_stem[used - 1] == *bytes)
+			continue;
+		if (used + size > STEM_LEN_MAX)
+			break;
+		memcpy(ret_stem + used, bytes, size);
+		used += size;
+	}
+	while (used > 0 && strchr("._", ret_stem[used - 1]) != NULL)
+		used--;
+	ret_stem[used] = '\0';
+	return used;
+}
+
+static void join(const char *text, size_t len, const char *fallback, const char *extension,
+		 size_t extension_size, char ret_name[TOOLS_NAME_BYTES])
+{
+	char stem[STEM_LEN_MAX + 1];
+
+	if (reduce_stem(text, len, stem) == 0)
+		(void)snprintf(stem, sizeof stem, "%s", fallback);
+	(void)snprintf(ret_name, TOOLS_NAME_BYTES, "%s%s%.*s", is_device(stem) ? "_" : "", stem,
+		       (int)extension_size, extension);
+}
+
+void tools_name_reduce(const char *text, size_t len, const char *fallback,
+		       char ret_name[TOOLS_NAME_BYTES])
+{
+	size_t stem_len = len - extension_len(text, len);
+
+	join(text, stem_len, fallback, text + stem_len, len - stem_len, ret_name);
+}
+
+/* Percent-decode the last segment of a URL's path, and drop what precedes an encoded slash or
+ * backslash.  Returns the length. */
+static size_t last_segment(const char *url, char ret_segment[CATALOG_URL_BYTES_MAX])
+{
+	const char *authority = strstr(url, "://"), *path = authority != NULL ? authority + 3 : url;
+	size_t len, used = 0;
+
+	path += strcspn(path, "/?#");
+	len = strcspn(path, "?#;");
+	for (size_t i = 0; i < len && used < CATALOG_URL_BYTES_MAX; i++) {
+		char c = path[i];
+
+		if (c == '%' && strspn(path + i + 1, "0123456789abcdefABCDEF") >= 2) {
+			const char digits[] = {path[i + 1], path[i + 2], '\0'};
+
+			c = (char)strtol(digits, NULL, 16);
+			i += 2;
+		}
+		ret_segment[used++] = c;
+		if (c == '/' || c == '\\')
+			used = 0;
+	}
+	return used;
+}
+
+/* The extension, with its dot, that the format or else the media type suggests; or "". */
+static void format_extension(const struct catalog_value *distribution,
+			     char ret_extension[EXTENSION_MAX + 2])
+{
+	static const char *const keys[] = {"format", "mediaType"};
+
+	ret_extension[0] = '\0';
+	for (size_t i = 0; i < COUNT(keys) && ret_extension[0] == '\0'; i++) {
+		const char *text = catalog_value_get_text(distribution, keys[i]);
+		const char *slash = strrchr(text, '/'), *word = slash != NULL ? slash + 1 : text;
+		size_t len = strcspn(word, ";");
+
+		if (len == 0 || len > EXTENSION_MAX || strspn(word, ALPHANUMERIC) != len)
+			continue;
+		if (len == 5 && strncasecmp(word, "plain", len) == 0) {
+			word = "txt";
+			len = 3;
+		}
+		ret_extension[0] = '.';
+		for (size_t k = 0; k < len; k++)
+			ret_extension[k + 1] = (char)(word[k] | 0x20); /* digits have this bit */
+		ret_extension[len + 1] = '\0';
+	}
+}
+
+static bool is_script(const char *extension, size_t len)
+{
+	static const char *const scripts[] = {".ashx", ".asp", ".aspx", ".cfm", ".cgi",
+					      ".do",   ".jsp", ".php",  NULL};
+
+	return is_one_of(extension, len, scripts);
+}
+
+bool tools_name_matches_format(const struct catalog_value *distribution, const char *url)
+{
+	char segment[CATALOG_URL_BYTES_MAX], format[EXTENSION_MAX + 2];
+	size_t len = last_segment(url, segment), size = extension_len(segment, len);
+
+	format_extension(distribution, format);
+	return size > 0 && size == strlen(format) &&
+	       strncasecmp(segment + len - size, format, size) == 0 && !is_script(format, size) &&
+	       strstr(format, "htm") == NULL;
+}
+
+void tools_name_of_file(const struct catalog_value *distribution, const char *url,
+			char ret_name[TOOLS_NAME_BYTES])
+{
+	const char *title =
+		catalog_listing_text(catalog_value_get(distribution, "title"), "en", NULL);
+	char segment[CATALOG_URL_BYTES_MAX], format[EXTENSION_MAX + 2];
+	size_t len = last_segment(url, segment), size = extension_len(segment, len);
+	const char *stem = segment;
+
+	if (size > 0 && !is_script(segment + len - size, size)) {
+		tools_name_reduce(segment, len, "file", ret_name);
+		return;
+	}
+	format_extension(distribution, format);
+	len -= size;
+	if (title != NULL) {
+		stem = title;
+		len = strlen(title);
+	}
+	size = strlen(format);
+	if (len > size && strncasecmp(stem + len - size, format, size) == 0)
+		len -= size;
+	join(stem, len, "file", format, size, ret_name);
+}
+
+/* Windows compares names in upper case, and macOS after case folding and normalisation. */
+static int make_key(const char *name, struct catalog_hash *ret_key)
+{
+	UErrorCode error = U_ZERO_ERROR;
+	const UNormalizer2 *form = unorm2_getNFKCCasefoldInstance(&error);
+	UChar one[KEY_UNITS], other[KEY_UNITS];
+	int32_t len = 0;
+
+	(void)u_strFromUTF8(one, KEY_UNITS, &len, name, -1, &error); /* checked below */
+	len = unorm2_normalize(form, one, len, other, KEY_UNITS, &error);
+	len = u_strToUpper(one, KEY_UNITS, other, len, "", &error);
+	len = unorm2_normalize(form, one, len, other, KEY_UNITS, &error);
+	if (U_FAILURE(error))
+		return -ENOMEM;
+	catalog_hash_of(other, (size_t)len * sizeof *other, ret_key);
+	return 0;
+}
+
+int tools_name_claim(char name[TOOLS_NAME_BYTES], size_t number, struct catalog_hash *keys,
+		     size_t count)
+{
+	size_t len = strlen(name), stem_len = len - extension_len(name, len);
+	char wanted[TOOLS_NAME_BYTES];
+
+	memcpy(wanted, name, len + 1);
+	for (size_t attempt = 1;; attempt++) {
+		char suffix[48];
+		size_t i = 0;
+		int r = make_key(name, &keys[count]);
+
+		if (r != 0)
+			return r;
+		while (i < count && !catalog_hash_equal(&keys[i], &keys[count]))
+			i++;
+		if (i == count)
+			return 0;
+		if (attempt == 1)
+			(void)snprintf(suffix, sizeof suffix, "-%zu", number);
+		else
+			(void)snprintf(suffix, sizeof suffix, "-%zu-%zu", number, attempt);
+		if (snprintf(name, TOOLS_NAME_BYTES, "%.*s%s%s", (int)stem_len, wanted, suffix,
+			     wanted + stem_len) >= TOOLS_NAME_BYTES)
+			return -ENOMEM; /* it would take billions of names */
+	}
+}

@@ -1,0 +1,36 @@
+/* tools/command/get/name.h - derives safe file names from the URLs and titles in a listing.
+ *
+ * A name is one path component that is valid on Linux, macOS and Windows.  Its ASCII characters are
+ * letters, digits and "._+-", and it starts with neither a dot nor a dash.
+ *
+ * `fedcat verify` derives the names again from the signed listing, so these rules are a stored
+ * format (docs/formats.md).  They must not change, and they use no word list.
+ */
+#ifndef TOOLS_COMMAND_GET_NAME_H
+#define TOOLS_COMMAND_GET_NAME_H
+
+#include <stdbool.h>
+
+#include "catalog/base/hash.h"
+#include "catalog/base/value.h"
+
+#define TOOLS_NAME_BYTES 160 /* with the NUL */
+
+/* Reduce len arbitrary bytes to a name; to fallback, if nothing is left of them. */
+void tools_name_reduce(const char *text, size_t len, const char *fallback,
+		       char ret_name[TOOLS_NAME_BYTES]);
+
+/* The name for a distribution's file at url. */
+void tools_name_of_file(const struct catalog_value *distribution, const char *url,
+			char ret_name[TOOLS_NAME_BYTES]);
+
+/* Whether the extension in url is the distribution's format, and not that of a web page. */
+bool tools_name_matches_format(const struct catalog_value *distribution, const char *url);
+
+/* Change name, if necessary, so that it differs from count earlier names on file systems that
+ * ignore case and Unicode normalisation, and set keys[count].  number is the preferred suffix.
+ * Returns 0, -ENOMEM. */
+int tools_name_claim(char name[TOOLS_NAME_BYTES], size_t number, struct catalog_hash *keys,
+		     size_t count);
+
+#endif

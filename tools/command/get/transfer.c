@@ -1,0 +1,351 @@
+#include "tools/command/get/transfer.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <sodium.h>
+
+#include "catalog/base/utf8.h"
+#include "tools/command/get/folder.h"
+#include "tools/command/output.h"
+#include "tools/command/progress.h"
+
+#define SIZE_MARGIN_BYTES 1000000 /* beyond twice the size that a source states */
+#define BAD_RANGES_MAX    2       /* after these, a server is not asked for ranges */
+
+struct download {
+	const struct tools_transfer *transfer;
+	struct tools_file *file;
+	char part[TOOLS_FOLDER_NAME_BYTES], resume[TOOLS_FOLDER_NAME_BYTES];
+	int fd;
+	uint64_t have, limit; /* bytes in the part; bytes that it may reach */
+	char validator[256];  /* of the bytes in the part; "" if the server gave none */
+	unsigned bad_ranges;  /* responses that did not continue the part */
+	bool was_resumed, has_answered;
+	struct tools_progress progress;
+	/* Of the current request: */
+	struct tools_web_answer answer;
+	bool is_inspected;
+	int disk_error;
+	int64_t total; /* the length of the file according to the server; -1 if unknown */
+};
+
+/* A strong ETag, or else the date.  If-Range allows no weak ETag. */
+static const char *validator_of(const struct tools_web_answer *answer)
+{
+	if (answer->etag[0] == '"')
+		return answer->etag;
+	return answer->is_encoded ? "" : answer->modified;
+}
+
+/* Empty the part, and record the validator of the bytes that will follow. */
+static int restart(struct download *download, const char *validator)
+{
+	int folder = download->transfer->folder, r = 0;
+
+	download->have = 0;
+	download->was_resumed = false;
+	(void)snprintf(download->validator, sizeof download->validator, "%s", validator);
+	if (ftruncate(download->fd, 0) != 0)
+		r = -errno;
+	else if (validator[0] != '\0')
+		r = tools_folder_write(
+			folder, download->resume,
+			(struct catalog_span){(const uint8_t *)validator, strlen(validator)}, true);
+	else
+		r = unlinkat(folder, download->resume, 0) == 0 || errno == ENOENT ? 0 : -errno;
+	download->disk_error = r;
+	return r;
+}
+
+/* Whether a 206 response continues the bytes in the part. */
+static bool continues(const struct download *download, const struct tools_web_answer *answer)
+{
+	const char *validator = validator_of(answer);
+
+	return answer->range_from == (int64_t)download->have &&
+	       (validator[0] == '\0' ? !answer->is_encoded
+				     : download->validator[0] == '\0' ||
+					       strcmp(validator, download->validator) == 0);
+}
+
+/* Returns 0, -EPROTO for an error status, -ESTALE for a range that does not fit the part, -ERANGE
+ * for more than the signed size, or an error of the disk. */
+static int on_headers(void *arg, const struct tools_web_answer *answer)
+{
+	struct download *download = arg;
+
+	download->is_inspected = true;
+	if (download->have > 0 &&
+	    (answer->status == 416 || (answer->status == 206 && !continues(download, answer))))
+		return -ESTALE;
+	if (answer->status != 200 && (answer->status != 206 || download->have == 0))
+		return -EPROTO;
+	download->total = answer->status == 206 ? answer->range_total : answer->length;
+	if (download->total >= 0 && (uint64_t)download->total > download->limit)
+		return -ERANGE;
+	download->was_resumed = true;
+	return answer->status == 206 ? 0 : restart(download, validator_of(answer));
+}
+
+static void show_progress(struct download *download)
+{
+	int64_t total = download->total >= 0 ? download->total : download->file->size;
+	char words[TOOLS_NAME_BYTES + 2 * TOOLS_OUTPUT_TEXT_BYTES + 8];
+	char done[TOOLS_OUTPUT_TEXT_BYTES], all[TOOLS_OUTPUT_TEXT_BYTES] = "";
+
+	tools_output_bytes(download->have, done);
+	if (total > 0)
+		tools_output_bytes((uint64_t)total, all);
+	(void)snprintf(words, sizeof words, "%s%s%s  %s", done, total > 0 ? " of " : "", all,
+		       download->file->name);
+	tools_progress_update(&download->progress, download->have, total > 0 ? (uint64_t)total : 0,
+			      words, tools_progress_now_ms());
+}
+
+static int on_bytes(void *arg, const void *bytes, size_t len)
+{
+	struct download *download = arg;
+
+	if (len > download->limit - download->have)
+		return -ERANGE;
+	download->disk_error = tools_folder_append(download->fd, bytes, len);
+	if (download->disk_error != 0)
+		return download->disk_error;
+	download->have += len;
+	show_progress(download);
+	return 0;
+}
+
+/* Make one request.  Returns as on_headers() and tools_web_ask(). */
+static int request_rest(struct download *download)
+{
+	struct tools_web_request request = {.url = download->file->url,
+					    .is_once = true,
+					    .is_raw = true,
+					    .if_range = download->validator,
+					    .inspect = on_headers,
+					    .take = on_bytes,
+					    .arg = download};
+	int r = 0;
+
+	/* Without a validator, only the digest can show that two pieces belong together. */
+	if (download->have > 0 && (download->bad_ranges >= BAD_RANGES_MAX ||
+				   (download->validator[0] == '\0' && !download->file->has_digest)))
+		r = restart(download, "");
+	if (r != 0)
+		return r;
+	request.range_from = download->have;
+	download->is_inspected = false;
+	download->total = -1;
+	r = tools_web_ask(download->transfer->web, &request, &download->answer,
+			  &download->file->note);
+	download->has_answered |= download->answer.status != 0;
+	return r == 0 && !download->is_inspected ? on_headers(download, &download->answer) : r;
+}
+
+/* Whether a response that ended without an error still left bytes out. */
+static bool is_short(const struct download *download, bool has_advanced)
+{
+	if (download->total >= 0)
+		return download->have < (uint64_t)download->total;
+	return has_advanced && (!download->answer.is_framed || download->answer.status == 206) &&
+	       download->file->is_size_exact && download->have < download->limit;
+}
+
+static bool is_passing(const struct download *download, int r)
+{
+	if (download->disk_error != 0 || !download->has_answered)
+		return false;
+	if (r == -EPROTO)
+		return tools_web_is_passing(download->answer.status) &&
+		       download->answer.retry_after_s <= TOOLS_WEB_WAIT_S_MAX;
+	return r == -EIO || r == -ETIMEDOUT || r == -ECONNREFUSED;
+}
+
+/* Request the rest until the part is complete.  A request that gets further than all before it does
+ * not count as a failed try. */
+static int complete(struct download *download)
+{
+	uint64_t furthest = download->have;
+
+	for (unsigned failures = 0;;) {
+		int r = request_rest(download);
+		bool has_advanced = download->have > furthest;
+
+		if (has_advanced) {
+			furthest = download->have;
+			failures = 0;
+		}
+		if (r == -ESTALE && download->disk_error == 0) {
+			download->bad_ranges++;
+			r = restart(download, "");
+			if (r == 0)
+				continue;
+		}
+		if (r == 0 && is_short(download, has_advanced))
+			r = node_error_set(&download->file->note, -EIO,
+					   "%s: the server sent only a part of the file",
+					   download->file->url);
+		if (!is_passing(download, r) ||
+		    (!has_advanced && ++failures == download->transfer->tries))
+			return r;
+		if (!has_advanced && tools_web_pause(failures, randombytes_random()) != 0)
+			return -EINTR;
+	}
+}
+
+static int measure(struct download *download)
+{
+	int r = fsync(download->fd) == 0 ? 0 : -errno;
+
+	tools_progress_clear(&download->progress);
+	if (r == 0)
+		r = tools_folder_measure(download->transfer->folder, download->part,
+					 download->transfer->terminal, download->file);
+	if (r != -EINTR)
+		download->disk_error = r;
+	return r;
+}
+
+static int fetch(struct download *download)
+{
+	const struct tools_file *file = download->file;
+	int r = 0;
+
+	download->was_resumed = download->have > 0;
+	if (!file->is_size_exact || download->have == 0 || download->have < download->limit)
+		r = complete(download);
+	if (r == 0)
+		r = measure(download);
+	if (r != 0 || !download->was_resumed || tools_files_compare(file) != TOOLS_FILE_DIFFERENT)
+		return r;
+	/* The earlier bytes may be damaged, or belong to another version. */
+	r = restart(download, "");
+	if (r == 0)
+		r = complete(download);
+	return r == 0 ? measure(download) : r;
+}
+
+/* Open the part, and read what an earlier run left. */
+static int open_part(struct download *download)
+{
+	int folder = download->transfer->folder;
+	struct catalog_buffer text = {0};
+	struct stat status;
+	int r = tools_folder_open(folder, download->part, O_WRONLY | O_APPEND | O_CREAT,
+				  &download->fd);
+
+	if (r == 0 && fstat(download->fd, &status) != 0)
+		r = -errno;
+	if (r != 0)
+		return r;
+	download->have = (uint64_t)status.st_size;
+	if (tools_folder_read(folder, download->resume, sizeof download->validator - 1, &text) ==
+		    0 &&
+	    text.len > 0 && catalog_utf8_is_text((const char *)text.bytes, text.len, false))
+		memcpy(download->validator, text.bytes, text.len);
+	catalog_buffer_close(&text);
+	return download->have > download->limit ? restart(download, "") : 0;
+}
+
+/* Give the complete part its name, and set the outcome. */
+static int finish(struct download *download)
+{
+	struct tools_file *file = download->file;
+	int folder = download->transfer->folder;
+	char other[TOOLS_FOLDER_NAME_BYTES];
+
+	file->note.text[0] = '\0';
+	file->outcome = tools_files_compare(file);
+	if (file->outcome == TOOLS_FILE_DIFFERENT) {
+		(void)snprintf(other, sizeof other, "%s~different-%.8s", file->name,
+			       file->content.sha256);
+		if (tools_folder_rename(folder, download->part, other) == 0)
+			(void)snprintf(file->note.text, sizeof file->note.text,
+				       "the download was kept as %s", other);
+		return 0;
+	}
+	if (download->answer.is_encoded)
+		(void)snprintf(file->note.text, sizeof file->note.text,
+			       "the server sent it compressed (Content-Encoding), and it was "
+			       "saved as sent");
+	else if (!file->has_digest && strncmp(download->answer.type, "text/html", 9) == 0 &&
+		 strcasestr(file->name, "htm") == NULL)
+		(void)snprintf(file->note.text, sizeof file->note.text,
+			       "the server sent a web page, which may be a sign-in or error "
+			       "page");
+	download->disk_error = tools_folder_rename(folder, download->part, file->name);
+	return download->disk_error;
+}
+
+static void explain(const struct download *download, int r)
+{
+	struct tools_file *file = download->file;
+	int status = download->answer.status;
+
+	file->outcome = TOOLS_FILE_FAILED;
+	if (download->disk_error != 0)
+		(void)node_error_set(&file->note, r, "cannot write %s: %s", download->part,
+				     tools_folder_words(r));
+	else if (r == -EINTR)
+		(void)node_error_set(&file->note, r, "interrupted");
+	else if (r == -EPROTO)
+		(void)node_error_set(
+			&file->note, r, "%s: the server returned HTTP %d%s", file->url, status,
+			status == 401 || status == 403 ? "; open the URL in a browser" : "");
+	else if (r == -EIO && download->have > 0)
+		(void)node_error_set(&file->note, r,
+				     "%s: the transfer stopped after %" PRIu64
+				     " bytes; run the command again to continue",
+				     file->url, download->have);
+}
+
+static uint64_t limit_of(const struct tools_file *file)
+{
+	if (file->size < 0 || file->size > INT64_MAX / 4)
+		return INT64_MAX;
+	return file->is_size_exact ? (uint64_t)file->size
+				   : 2 * (uint64_t)file->size + SIZE_MARGIN_BYTES;
+}
+
+int tools_transfer_run(const struct tools_transfer *transfer, struct tools_file *file)
+{
+	struct download download = {
+		.transfer = transfer, .file = file, .fd = -1, .limit = limit_of(file)};
+	int r;
+
+	(void)snprintf(download.part, sizeof download.part, "%s~part", file->name);
+	(void)snprintf(download.resume, sizeof download.resume, "%s~resume", file->name);
+	tools_progress_init(&download.progress, transfer->terminal, tools_progress_now_ms());
+	r = download.disk_error = open_part(&download);
+	if (r == 0)
+		r = fetch(&download);
+	tools_progress_clear(&download.progress);
+	if (r == 0) {
+		r = finish(&download);
+	} else if (r == -ERANGE) {
+		file->outcome = TOOLS_FILE_DIFFERENT;
+		file->content = (struct tools_file_content){0};
+		r = 0;
+		(void)snprintf(file->note.text, sizeof file->note.text,
+			       "%.400s is larger than the signed size of %" PRId64
+			       " bytes, so the download was stopped",
+			       file->url, file->size);
+	}
+	if (r != 0)
+		explain(&download, r);
+	if (download.fd < 0)
+		return r;
+	(void)close(download.fd); /* a complete file was synchronised */
+	if (r == 0 || download.have == 0) {
+		(void)unlinkat(transfer->folder, download.part, 0); /* either may be absent */
+		(void)unlinkat(transfer->folder, download.resume, 0);
+	}
+	return r;
+}
