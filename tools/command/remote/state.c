@@ -72,7 +72,8 @@ static int lock(const struct tools_remote_state *state, struct node_error *error
 	if (state->dir[0] == '\0')
 		return node_error_set(error, -ENOENT, "neither XDG_STATE_HOME nor HOME is set");
 	node_datadir_make_parents(state->dir);
-	(void)mkdir(state->dir, 0700); /* open() reports a failure */
+	if (mkdir(state->dir, 0700) != 0 && errno != EEXIST)
+		return node_error_set(error, -EACCES, "cannot create the directory %s", state->dir);
 	node_datadir_make_parents(state->path);
 	(void)snprintf(path, sizeof path, "%s/lock", state->dir); /* it fits */
 	fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600);
