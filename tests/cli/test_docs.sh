@@ -220,6 +220,12 @@ typed '' 'curl -OJ localhost:7480/api/v1/listings/nbs/rice-yield-2024/receipt' l
 shown 'fedcat verify nbs-rice-yield-2024.tlog-proof --charter charter' 'newest version' '--charter ' '--charter one/'
 as_printed feeds.md 'curl -s localhost:7480/api/v1/changes.ndjson'
 
+# data.md
+XDG_STATE_HOME=$PWD/state
+export XDG_STATE_HOME
+shown 'fedcat search rice yield --url https://data.example.org' 'Rice yield 2024' https://data.example.org "http://$http"
+shown 'fedcat show nbs/rice-yield-2024 --url https://data.example.org' Attested https://data.example.org "http://$http"
+
 # write-api.md
 shown 'TOKEN=$(fedcat token make library --prefix library-)' library ')' '); echo "$TOKEN" >token; fedcat token'
 TOKEN=$(cat token)
