@@ -173,15 +173,15 @@ static int make_headers(const struct tools_web_request *request, struct curl_sli
 	char range[40];
 	const struct {
 		const char *name, *value;
-	} rows[] = {
-		{"Authorization", request->authorization},
-		{"If-None-Match", request->etag},
-		{"If-Modified-Since", request->modified},
-		{"Range", request->range_from > 0 ? range : NULL},
-		{"If-Range", request->range_from > 0 ? request->if_range : NULL},
-		{"Accept-Encoding",
-		 request->want == TOOLS_WEB_ALL && !request->is_raw ? TOOLS_CODING_ACCEPTED : NULL},
-		{"Content-Type", request->body != NULL ? request->type : NULL}};
+	} rows[] = {{"Authorization", request->authorization},
+		    {"If-None-Match", request->etag},
+		    {"If-Modified-Since", request->modified},
+		    {"Range", request->range_from > 0 ? range : NULL},
+		    {"If-Range", request->range_from > 0 ? request->if_range : NULL},
+		    {"Accept-Encoding", request->want == TOOLS_WEB_ALL && !request->is_raw
+						? TOOLS_CODING_ACCEPTED
+						: NULL},
+		    {"Content-Type", request->body != NULL ? request->type : NULL}};
 	struct curl_slist *headers = NULL, *more;
 	char line[400];
 
