@@ -61,6 +61,8 @@ typed hd/nbs 'fedcat publish hospitals.json --withdraw-missing --prefix hospital
 grep -qE '^ +new +2$' out || fail "$(cat out)"
 typed hd/nbs 'fedcat links --output links.csv' # these listings have no links
 says links.csv since
+typed hd/nbs 'fedcat scan'
+says out 'Nothing was signed'
 typed hd/nbs 'fedcat prove nbs/rice-yield-2024 --output rice.tlog-proof' nbs/ nbs/hospital-
 typed hd/nbs 'fedcat verify rice.tlog-proof --charter hd/charter'
 says out 'newest version'
@@ -268,6 +270,7 @@ cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd
 integration/test_service.sh sudo systemctl start fedcatd
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
+integration/test_scan_unit.sh systemctl enable --now fedcat-scan.timer
 integration/test_package.sh sudo apt install ./build-package/fedcat_0.2.0_amd64.deb
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
