@@ -42,8 +42,22 @@ url=$(sed -n 's/^   a search: //p' "$work/out")
 [ "$(curl -sS --max-time 30 -o /dev/null -w '%{http_code}' "$url")" = 200 ] || fail "$url does not open"
 url=$(sed -n 's/^   editor: //p' "$work/out")
 [ "$(curl -sS --max-time 30 "$url" | grep -c 'type="password"')" -ge 1 ] || fail "$url is not an invitation"
+
+# Another member's node shows the digest of the file that the demo serves, and a link to a working form.
+link() { grep -o "href=\"http://127[^\"]*$1[^\"]*" "$work/page" | sed -n '1{s/^href="//; s/&amp;/\&/g; p}'; }
+page=$(sed -n 's/^   a scanned file: //p' "$work/out")
+for file in "$srcdir"/tools/demo-data/files/*.csv; do
+	curl -fsS --max-time 30 -o "$work/page" "${page%/*}/$(basename "$file" .csv)"
+	for text in "$(sha256sum <"$file" | cut -c1-64)" "$(($(wc -l <"$file") - 1)) rows" "$(cut -d, -f2 "$file" | sed -n 1p)"; do
+		grep -qF "$text" "$work/page" || fail "the page of $file does not show $text"
+	done
+	curl -fsS --max-time 30 "$(link '\.csv')" | cmp - "$file" || fail "$file is not served"
+done
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a restricted dataset: //p' "$work/out")"
+[ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "there is no request form"
+
 started=$(pids)
-[ "$(wc -w <<<"$started")" -eq 4 ] || fail "not three nodes and an editor: $started"
+[ "$(wc -w <<<"$started")" -eq 5 ] || fail "not three nodes, an editor and a website: $started"
 kill -0 $started || fail "not all nodes run on"
 
 code=0
