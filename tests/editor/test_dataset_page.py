@@ -4,6 +4,7 @@
 The snippets are run against a local server, with seeded hostile ids and URLs.  Stand-ins for fedcat, pandas and
 geopandas print their arguments.  R's snippets are run only if Rscript is installed.
 """
+import hashlib
 import http.server
 import os
 import random
@@ -135,6 +136,24 @@ def check_request(site: Site, base: str) -> None:
     assert mails(listing_page(site, "own"))[0][0] == "data@example.org"
 
 
+def check_scan(site: Site, base: str) -> None:
+    sha256, md5 = hashlib.sha256(TABLE).hexdigest(), hashlib.md5(TABLE).hexdigest()
+    given = {"scanned": None, "md5": {"algorithm": "md5", "value": md5},
+             "same": {"algorithm": "sha256", "value": sha256.upper()}}
+    site.publish([record(name, distribution=[{"downloadURL": f"{base}/{name}.csv", "format": "CSV",
+                                              **({"checksum": checksum} if checksum else {})}])
+                  for name, checksum in given.items()])
+    assert "Scanned" not in listing_page(site, "scanned").text
+    site.fedcat("scan", *given, "--private-addresses", "yes", "--rate", "60000")
+    for name in given:
+        page = listing_page(site, name)
+        text = page.all("ul.files")[0].text
+        assert "2 rows" in text and f"{len(TABLE)} byte" in text and "Scanned on" in text, text
+        assert "district string" in text and "cases integer" in text and text.lower().count(sha256) == 1, text
+        assert (md5 in text) == (name == "md5"), text
+        assert "fedcat:scan" not in page.text and "Other metadata" not in page.text, page
+
+
 def main() -> None:
     seed = int(os.environ.get("SEED", "1"))
     print("seed", seed)
@@ -146,7 +165,7 @@ def main() -> None:
             (site.work / "reader" / f"{module}.py").write_text(STAND_IN)
         site.start_node()
         check_quoting(site, base, seed)
-        for check in (check_formats, check_request):
+        for check in (check_formats, check_request, check_scan):
             check(site, base)
         server.shutdown()
 
