@@ -5,6 +5,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/model/listing.h"
+#include "catalog/model/scanned.h"
 #include "catalog/ledger/log/log.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
@@ -62,6 +63,34 @@ static int add_change(const char *key, const struct catalog_value *before,
 	return catalog_map_append(&fields, changes);
 }
 
+/* Whether two listings have the same files apart from the results of scans; false without memory. */
+static bool has_same_files(const struct catalog_value *before, const struct catalog_value *after)
+{
+	struct catalog_value *old, *new;
+	bool is_same;
+
+	if (!catalog_scanned_any(before) && !catalog_scanned_any(after))
+		return false;
+	old = catalog_value_clone(before);
+	new = catalog_value_clone(after);
+	is_same = old != NULL && new != NULL && catalog_scanned_strip(old) == 0 &&
+		  catalog_scanned_strip(new) == 0 &&
+		  catalog_value_equal(catalog_value_get(old, "distribution"),
+				      catalog_value_get(new, "distribution"));
+	catalog_value_free(old);
+	catalog_value_free(new);
+	return is_same;
+}
+
+static int add_scan_change(struct catalog_value *changes)
+{
+	struct catalog_value *fields = catalog_map_new();
+
+	catalog_map_text(&fields, "field", "distribution");
+	catalog_map_bool(&fields, "scan", true);
+	return catalog_map_append(&fields, changes);
+}
+
 /* What is another in `after` than in `before`, both listings.  NULL when out of memory. */
 static struct catalog_value *compare(const struct catalog_value *before,
 				     const struct catalog_value *after, const char *lang)
@@ -74,7 +103,11 @@ static struct catalog_value *compare(const struct catalog_value *before,
 		const struct catalog_value *is = catalog_value_at(after, i, &key),
 					   *was = catalog_value_get(before, key);
 
-		if (!is_kept(key) && (was == NULL || !catalog_value_equal(was, is)))
+		if (is_kept(key) || (was != NULL && catalog_value_equal(was, is)))
+			continue;
+		if (was != NULL && strcmp(key, "distribution") == 0 && has_same_files(before, after))
+			r = add_scan_change(changes);
+		else
 			r = add_change(key, was, is, lang, changes);
 	}
 	for (size_t i = 0; i < catalog_value_count(before) && r == 0; i++) {

@@ -151,6 +151,7 @@ def check_scan(site: Site, base: str) -> None:
         assert "2 rows" in text and f"{len(TABLE)} byte" in text and "Scanned on" in text, text
         assert "district string" in text and "cases integer" in text and text.lower().count(sha256) == 1, text
         assert (md5 in text) == (name == "md5"), text
+        assert "Scan results updated" in page.text and "removed" not in page.text, page
         assert "fedcat:scan" not in page.text and "Other metadata" not in page.text, page
 
 

@@ -18,6 +18,8 @@
 #define FORMAT_MAX 24   /* bytes of what fits on a button */
 #define LONG_TITLE 120  /* bytes: a longer one is a sentence, and stands as text */
 
+#define COLUMNS_SHOWN 20 /* a longer list of bare names is folded */
+
 static bool is_web(const char *url)
 {
 	return strncasecmp(url, "https://", 8) == 0 || strncasecmp(url, "http://", 7) == 0 ||
@@ -72,6 +74,7 @@ static void add_columns(struct node_view *view, const struct catalog_value *one)
 	const struct catalog_value *fields =
 		catalog_value_get(catalog_value_get(extra, "schema"), "fields");
 	struct node_view *list;
+	bool is_described = false;
 	size_t count;
 
 	if (fields == NULL)
@@ -93,7 +96,10 @@ static void add_columns(struct node_view *view, const struct catalog_value *one)
 		node_view_text(column, "type", catalog_value_get_text(field, "type"));
 		node_view_text(column, "about",
 			       about[0] != '\0' || name[0] == '\0' ? about : title);
+		is_described |= about[0] != '\0' || (name[0] != '\0' && title[0] != '\0');
 	}
+	node_view_flag(view, "described", is_described);
+	node_view_flag(view, "wide", !is_described && count > COLUMNS_SHOWN);
 }
 
 /* The digest, and the usual name of its algorithm: "SHA-256". */
@@ -126,7 +132,9 @@ static void add_scan(struct node_view *view, const struct catalog_value *one)
 		return;
 	view = node_view_map(view, "scan");
 	node_view_time(view, "date", NODE_VIEW_DATE, scan.date);
-	node_view_bytes(view, "bytes", scan.size);
+	/* The button has the size, unless the source states another. */
+	if (scan.size == 0 || scan.size != catalog_value_get_int(one, "byteSize", 0))
+		node_view_bytes(node_view_map(view, "measured"), "bytes", scan.size);
 	if (scan.rows >= 0)
 		node_view_number(node_view_map(view, "rows"), "count", scan.rows);
 	node_view_text(view, "sha256", strcasecmp(shown, scan.sha256) != 0 ? scan.sha256 : "");

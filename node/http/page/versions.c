@@ -35,7 +35,9 @@ static void add_change(struct node_page *page, struct node_view *view,
 
 	if (strlen(from) > VALUE_MAX || strlen(to) > VALUE_MAX || strcmp(from, to) == 0)
 		from = to = "";
-	if (to[0] != '\0')
+	if (catalog_value_get_bool(change, "scan"))
+		kind = "scan";
+	else if (to[0] != '\0')
 		kind = from[0] != '\0' ? "replaced" : "set";
 	else if (from[0] != '\0')
 		kind = "unset";
