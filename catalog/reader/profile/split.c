@@ -2,6 +2,8 @@
 
 #include "catalog/base/scan.h"
 
+#define WINDOW_BYTES 64
+
 static void keep(struct catalog_reader_split *split, const uint8_t *bytes, size_t len)
 {
 	size_t room = sizeof split->kept - split->kept_len;
@@ -50,12 +52,62 @@ static const uint8_t *take_quoted(struct catalog_reader_split *split, const uint
 	return quote + 1;
 }
 
+/* A bit for each delimiter, line end and quotation mark in a window, the lowest for the first. */
+static uint64_t find_marks(const uint8_t *window, uint8_t delimiter)
+{
+	uint64_t marks = 0;
+
+	for (size_t i = 0; i < WINDOW_BYTES; i += CATALOG_SCAN_BYTES) {
+		catalog_scan_sixteen held = catalog_scan_load(window + i);
+
+		marks |= (uint64_t)catalog_scan_bits(
+				 (catalog_scan_sixteen)((held == delimiter) | (held == '\n') |
+							(held == '\r') | (held == '"')))
+			 << i;
+	}
+	return marks;
+}
+
+/* The fast path: take whole cells, with one search for all cells of a window.  Returns the start of
+ * the first cell that is incomplete or has a quotation mark within its text. */
+static const uint8_t *take_cells(struct catalog_reader_split *split, const uint8_t *cell,
+				 const uint8_t *end)
+{
+	const uint8_t delimiter = split->delimiter;
+	size_t quotes = 0; /* of this cell */
+
+	for (const uint8_t *window = cell; end - window > WINDOW_BYTES; window += WINDOW_BYTES)
+		for (uint64_t marks = find_marks(window, delimiter); marks != 0;
+		     marks &= marks - 1) {
+			const uint8_t *mark = window + __builtin_ctzll(marks);
+
+			if (*mark == '"') {
+				if (quotes == 0 ? mark != cell
+						: mark[1] != delimiter && mark[1] != '\n' &&
+							  mark[1] != '\r')
+					return cell;
+				quotes++;
+			} else if (quotes != 1) {
+				catalog_reader_tally_cell(&split->tally,
+							  (const char *)cell + quotes / 2,
+							  (size_t)(mark - cell) - quotes);
+				if (*mark != delimiter)
+					catalog_reader_tally_end_row(&split->tally);
+				cell = mark + 1;
+				quotes = 0;
+			}
+		}
+	return cell;
+}
+
 void catalog_reader_split_feed(struct catalog_reader_split *split, struct catalog_span text)
 {
 	const struct catalog_scan stops = {.stops = {split->delimiter, '\n', '\r', '\r'}};
 	const uint8_t *at = text.bytes, *end = text.len > 0 ? at + text.len : at;
 
 	while (at != end) {
+		if (split->state == CATALOG_READER_SPLIT_START)
+			at = take_cells(split, at, end); /* it leaves at least one byte */
 		if (split->state == CATALOG_READER_SPLIT_QUOTED) {
 			at = take_quoted(split, at, end);
 		} else if (*at != '"' || split->state == CATALOG_READER_SPLIT_PLAIN) {

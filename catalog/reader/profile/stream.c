@@ -23,6 +23,7 @@ struct catalog_reader_stream {
 	struct catalog_buffer head; /* as it is in the file */
 	struct catalog_buffer text; /* the head in UTF-8 */
 	UConverter *from, *to;      /* NULL for UTF-8 */
+	bool extends_ascii;
 	UChar pivot[PIVOT_UNITS], *pivot_source, *pivot_target;
 	struct catalog_reader_split split;
 };
@@ -59,6 +60,15 @@ static int take_text(struct catalog_reader_stream *stream, struct catalog_span t
 	return 0;
 }
 
+/* After the sample only ASCII matters, and a Windows or ISO 8859 encoding of single bytes has it
+ * unchanged. */
+static bool needs_decoding(const struct catalog_reader_stream *stream)
+{
+	return stream->from != NULL &&
+	       !(stream->extends_ascii &&
+		 stream->split.tally.rows > CATALOG_READER_TALLY_SAMPLE_ROWS);
+}
+
 /* Invalid bytes become substitution characters. */
 static int decode(struct catalog_reader_stream *stream, struct catalog_span bytes)
 {
@@ -68,7 +78,7 @@ static int decode(struct catalog_reader_stream *stream, struct catalog_span byte
 
 	if (bytes.len == 0)
 		return 0;
-	if (stream->from == NULL)
+	if (!needs_decoding(stream))
 		return take_text(stream, bytes);
 	while (r == 0 && error == U_BUFFER_OVERFLOW_ERROR) {
 		char block[BLOCK_BYTES], *to = block;
@@ -120,6 +130,8 @@ static int decode_head(struct catalog_reader_stream *stream)
 	}
 	if (U_FAILURE(error))
 		return -ENOMEM; /* the detection has used the name */
+	stream->extends_ascii = (strncmp(encoding.name, "windows-125", 11) == 0 ||
+				 strncmp(encoding.name, "ISO-8859-", 9) == 0);
 	return decode(stream, (struct catalog_span){head.bytes + encoding.mark_bytes,
 						    head.len - encoding.mark_bytes});
 }

@@ -90,7 +90,7 @@ NAMES = ["id", "Name", "start_date", "Anzahl der Brücken", "total, net", "unit\
 ENCODINGS = ["utf-8", "utf-8", "utf-8-sig", "windows-1252", "utf-16", "utf-16-le", "utf-16-be", "utf-32"]
 
 
-def generate(rng: random.Random, row_count: int) -> tuple[bytes, Profile]:
+def generate(rng: random.Random, row_count: int, encoding: str) -> tuple[bytes, Profile]:
     names = rng.sample(NAMES, rng.randint(2, len(NAMES)))
     kinds = [rng.choice(VALUES) for _ in names]
     rows = [[rng.choice(kind) if rng.random() < 0.8 else "" for kind in kinds] for _ in range(row_count)]
@@ -107,15 +107,23 @@ def generate(rng: random.Random, row_count: int) -> tuple[bytes, Profile]:
         csv.writer(line, delimiter=delimiter, quoting=quoting).writerow(row)
         lines.append(line.getvalue().removesuffix("\r\n"))
     text = line_end.join(lines) + rng.choice(["", line_end])
-    return text.encode(rng.choice(ENCODINGS)), by_python(text, delimiter)
+    return text.encode(encoding), by_python(text, delimiter)
 
 
 def test_generated() -> None:
     seed = int(os.environ.get("SEED", "1"))
     print("seed", seed, flush=True)
     rng = random.Random(seed)
-    check([generate(rng, rng.choice([3, 10, 130])) for _ in range(120)], 1)
-    check([generate(rng, 12000) for _ in range(4)], rng.randrange(1, 100000))
+    check([generate(rng, rng.choice([3, 10, 130]), rng.choice(ENCODINGS)) for _ in range(120)], 1)
+    check([generate(rng, 12000, encoding) for encoding in ("utf-8", "windows-1252", "utf-16-be")], rng.randrange(1, 100000))
+
+
+def test_random_quoting() -> None:
+    rng = random.Random(os.environ.get("SEED", "1"))
+    texts = ["1,2\n" + "".join(rng.choices(['"', ",", "\n", "\r", "a", "1234567"], k=300)) + 'a"a\n' for _ in range(60)]
+    for text, found in zip(texts, profiles([text.encode() for text in texts])):
+        rows = list(filter(any, csv.reader(io.StringIO(text + "end", newline=""))))
+        assert found.rows == (len(rows) - 1 if rows[-1] == ["end"] else None), (text, found)
 
 
 def test_every_type_holds_for_the_last_row() -> None:
