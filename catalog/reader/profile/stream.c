@@ -153,7 +153,7 @@ static bool is_document(struct catalog_span text)
 	char start[MARKUP_BYTES + 1] = "";
 	const char *at;
 
-	while (text.len > 1 && memchr(SPACES, *text.bytes, strlen(SPACES)) != NULL)
+	while (text.len > 1 && strchr(SPACES, *text.bytes) != NULL)
 		text = (struct catalog_span){text.bytes + 1, text.len - 1};
 	memcpy(start, text.bytes, text.len < MARKUP_BYTES ? text.len : MARKUP_BYTES);
 	if (start[0] == '<' && (start[1] == '!' || start[1] > '>'))
