@@ -18,3 +18,5 @@ dist_check_SCRIPTS += %D%/test_remote_release.sh
 TESTS += %D%/test_remote_release.sh
 dist_check_SCRIPTS += %D%/test_placeholder_ids.sh
 TESTS += %D%/test_placeholder_ids.sh
+dist_check_SCRIPTS += %D%/test_scanned_release.sh
+TESTS += %D%/test_scanned_release.sh

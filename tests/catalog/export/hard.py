@@ -13,6 +13,9 @@ EXTRA = {
     "http://www.w3.org/ns/adms#sample": {"@id": URL}, "http://www.w3.org/ns/dcat#theme": {"a": HARD},
     "http://example.org/1": HARD, "http://example.org/p": HARD,
 }
+SCANNED = {"accessURL": URL, "byteSize": 1, "checksum": {"algorithm": "sha256", "value": "0a" * 32}, "extra": {
+    "schema": {"fields": [{"name": HARD + "\u0001", "type": HARD}, {"name": "", "type": "date"}]},
+    "fedcat:scan": {"date": "2026-01-02", "size": 1, "rows": 0, "sha256": "0a" * 32, "added": ["checksum", "schema"]}}}
 
 print(json.dumps({"member": "hard", "id": "a/b?<&>\"'", "listing": {
     "title": LANG, "description": {tag: text + "\n\t" + text for tag, text in LANG.items()},
@@ -27,5 +30,5 @@ print(json.dumps({"member": "hard", "id": "a/b?<&>\"'", "listing": {
         "id": HARD, "title": LANG, "description": LANG, "accessURL": URL, "downloadURL": URL, "mediaType": HARD,
         "format": HARD, "byteSize": 1, "checksum": {"algorithm": HARD, "value": HARD}, "license": HARD, "rights": LANG,
         "issued": "2020", "language": ["en"], "conformsTo": [HARD], "availability": HARD, "policy": [{HARD: HARD}],
-        "service": SERVICE, "extra": EXTRA}, {"format": "CSV"}],
+        "service": SERVICE, "extra": EXTRA}, {"format": "CSV"}, SCANNED],
     "extra": EXTRA, "original": {"/issued": HARD}}}))

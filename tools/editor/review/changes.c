@@ -145,9 +145,9 @@ static const struct catalog_property *add_path(struct writer *writer, struct nod
 
 	for (size_t i = 0; i < depth; i++) {
 		if (is_scan(&steps[i]))
-			node_view_text(path, NULL,
-				       node_words_text(writer->page->words,
-						       NODE_WORDS("Scan results")));
+			node_view_text(
+				path, NULL,
+				node_words_text(writer->page->words, NODE_WORDS("Scan results")));
 		else if (i + 1 == depth || !is_scan(&steps[i + 1])) /* it is not from the source */
 			add_step(writer, path, property, &steps[i]);
 		(void)spend(writer, ENTRY_BYTES); /* a label is never cut */
