@@ -38,6 +38,7 @@ libnode_a_SOURCES = \
 	%D%/home/datadir.c %D%/home/datadir.h \
 	%D%/home/denied.c %D%/home/denied.h \
 	%D%/build.c %D%/build.h \
+	%D%/carry.c %D%/carry.h \
 	%D%/error.c %D%/error.h \
 	%D%/temporary.c %D%/temporary.h \
 	%D%/evidence.c %D%/evidence.h \

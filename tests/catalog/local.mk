@@ -55,8 +55,6 @@ UNIT_TESTS += %D%/store/test_store
 UNIT_TESTS += %D%/store/test_store_disk
 %C%_store_test_store_disk_SOURCES = %D%/store/test_store_disk.c %D%/bad_disk.c
 %C%_store_test_store_disk_LDADD = $(CATALOG) $(CMOCKA_LIBS) -lpthread
-UNIT_TESTS += %D%/ledger/publish/test_carry
-%C%_ledger_publish_test_carry_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/ledger/publish/test_equivalent
 %C%_ledger_publish_test_equivalent_LDADD = $(CATALOG) $(CMOCKA_LIBS)
 

@@ -133,3 +133,6 @@ UNIT_TESTS += %D%/home/test_link_report
 %C%_home_test_link_report_LDADD = $(NODE) $(CMOCKA_LIBS)
 UNIT_TESTS += %D%/transport/test_websocket
 %C%_transport_test_websocket_LDADD = $(NODE) $(CMOCKA_LIBS)
+
+UNIT_TESTS += %D%/test_carry
+%C%_test_carry_LDADD = $(NODE) $(CMOCKA_LIBS)

@@ -1,5 +1,4 @@
 libledger_a_SOURCES += \
-	%D%/carry.c %D%/carry.h \
 	%D%/newest.c %D%/newest.h \
 	%D%/prefix.c %D%/prefix.h \
 	%D%/prover.c %D%/prover.h \

@@ -5,9 +5,9 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/format/contact.h"
-#include "catalog/ledger/publish/carry.h"
 #include "catalog/model/scanned.h"
 #include "catalog/vocabulary/format.h"
+#include "node/carry.h"
 #include "node/quote.h"
 
 #define ALPHANUMERIC   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
@@ -97,7 +97,7 @@ static bool choose_file(const struct catalog_value *listing, struct file *ret_fi
 		struct file file;
 
 		if (read_file(one, &file) && (!is_found || file.format < ret_file->format) &&
-		    catalog_carry_is_public_file(one)) {
+		    node_carry_is_public_file(one)) {
 			*ret_file = file;
 			is_found = true;
 		}
@@ -144,7 +144,7 @@ void node_snippet_add(struct node_page *page, const struct node_listing_answers 
 	struct node_view *view;
 
 	if (catalog_contact_needs_request(listing) || !choose_file(listing, &file) ||
-	    !catalog_carry_is_public_listing(listing))
+	    !node_carry_is_public_listing(listing))
 		return;
 	view = node_view_map(page->view, "snippets");
 	/* This is never an option: a member's name does not start with "-". */

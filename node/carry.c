@@ -1,4 +1,4 @@
-#include "catalog/ledger/publish/carry.h"
+#include "node/carry.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -13,12 +13,12 @@
 #include "catalog/vocabulary/access.h"
 #include "catalog/vocabulary/sign_in.h"
 
-bool catalog_carry_is_public_listing(const struct catalog_value *listing)
+bool node_carry_is_public_listing(const struct catalog_value *listing)
 {
 	return !catalog_sign_in_is_for_all(listing);
 }
 
-bool catalog_carry_is_public_file(const struct catalog_value *distribution)
+bool node_carry_is_public_file(const struct catalog_value *distribution)
 {
 	/* A distribution has no property for its access rights, so readers keep them in "extra". */
 	static const char *const keys[] = {"accessLevel", "accessRights", "access_rights",
@@ -132,13 +132,13 @@ static int find_scan(const struct catalog_value *file, const struct catalog_valu
 		return 0;
 	old = catalog_value_at(old_files, (size_t)position, NULL);
 	if (catalog_scanned_read(old, &scan) && has_same_size(file, old, &scan) &&
-	    !has_other_checksum(file, old, &scan) && catalog_carry_is_public_file(file))
+	    !has_other_checksum(file, old, &scan) && node_carry_is_public_file(file))
 		*ret_scan = scan;
 	return 0;
 }
 
-int catalog_carry_scans_within(struct catalog_value *listing, const struct catalog_value *previous,
-			       size_t bytes_max)
+int node_carry_scans_within(struct catalog_value *listing, const struct catalog_value *previous,
+			    size_t bytes_max)
 {
 	const struct catalog_value *files = catalog_value_get(listing, "distribution");
 	const struct catalog_value *old_files = catalog_value_get(previous, "distribution");
@@ -149,7 +149,7 @@ int catalog_carry_scans_within(struct catalog_value *listing, const struct catal
 	int r = catalog_scanned_strip(listing);
 
 	if (r != 0 || count == 0 || !catalog_scanned_any(previous) ||
-	    !catalog_carry_is_public_listing(listing))
+	    !node_carry_is_public_listing(listing))
 		return r;
 	positions = catalog_value_new_map();
 	scans = calloc(count, sizeof *scans);
@@ -165,7 +165,7 @@ int catalog_carry_scans_within(struct catalog_value *listing, const struct catal
 	return r;
 }
 
-int catalog_carry_scans(struct catalog_value *listing, const struct catalog_value *previous)
+int node_carry_scans(struct catalog_value *listing, const struct catalog_value *previous)
 {
-	return catalog_carry_scans_within(listing, previous, CATALOG_LISTING_BYTES_MAX);
+	return node_carry_scans_within(listing, previous, CATALOG_LISTING_BYTES_MAX);
 }
