@@ -40,7 +40,7 @@ for member in a d; do
 	says grainMoisture
 	get c /listing/$member/rice.croissant.json >out
 	reports ".distribution[0].sha256 == \"$sha\" and .recordSet[0].field[1].dataType == \"sc:Float\""
-	on c search maize # that release does not index columns
+	on c search maize --member $member # that release does not index columns
 	says $member/rice
 done
 on c audit
