@@ -64,7 +64,7 @@ def served(path: str, body: bytes, **headers: str) -> dict[str, Any]:
 def prepare() -> None:
     packed = gzip.compress(TABLE, mtime=0)
     publish(
-        rice={"license": "https://creativecommons.org/licenses/by/4.0/", "rights": {"en": "Name the bureau."},
+        rice={"license": "https://creativecommons.org/licenses/by/4.0/", "rights": {"en": "Name the bureau.\nverified too"},
               "distribution": [
                   served("/rice.csv", TABLE), served("/packed.csv.gz", packed, Content_Encoding="gzip"),
                   *(served(path, path.encode(), Content_Disposition='attachment; filename="../sent.txt"')
@@ -101,7 +101,7 @@ def check_package(folder: str) -> None:
 def test_whole_listing() -> None:
     rice = server.files["/rice.csv"] = File(TABLE, cut=30000, refusals=[503])
     text = run(0, *GET, "nbs/rice").stdout
-    assert text.index("Name the bureau.") < text.index("verified") and "\x1b" not in text, text
+    assert text.index("Name the bureau.") < text.index("\nverified    rice.csv") and "\nverified too" not in text and "\x1b" not in text, text
     assert server.url + "/portal" in text and "11 files: 11 verified" in text, text
     assert set(os.listdir("nbs-rice")) == OWN | {"rice.csv", "packed.csv.gz", "empty.txt", *HOSTILE.values()}
     assert not Path("../escaped.csv").exists() and not Path("sent.txt").exists()

@@ -31,6 +31,17 @@ static void blank_controls(struct catalog_buffer *text, size_t from)
 	}
 }
 
+/* Indent further lines, so that a publisher's text cannot imitate the command's output. */
+static int append_indented(const struct catalog_buffer *words, struct catalog_buffer *text)
+{
+	int r = 0;
+
+	for (size_t i = 0; i < words->len && r == 0; i++)
+		r = words->bytes[i] == '\n' ? catalog_buffer_append(text, "\n  ", 3)
+					    : catalog_buffer_append(text, words->bytes + i, 1);
+	return r == 0 ? catalog_buffer_append(text, "\n", 1) : r;
+}
+
 /* Append the terms of a listing or, if name is not NULL, those in which a file differs from it. */
 static int add_terms(const struct catalog_value *listing, const struct catalog_value *part,
 		     const char *name, const char *lang, struct catalog_buffer *text)
@@ -54,11 +65,12 @@ static int add_terms(const struct catalog_value *listing, const struct catalog_v
 			continue;
 		words.len = 0;
 		r = tools_phrase_say(&words, lang, rows[i].shape, value);
-		if (r == 0 && words.len > 0)
-			r = catalog_buffer_print(text, "%s%s%s: %.*s\n", rows[i].label,
-						 name != NULL ? " of " : "",
-						 name != NULL ? name : "", (int)words.len,
-						 (const char *)words.bytes);
+		if (r != 0 || words.len == 0)
+			continue;
+		r = catalog_buffer_print(text, "%s%s%s: ", rows[i].label,
+					 name != NULL ? " of " : "", name != NULL ? name : "");
+		if (r == 0)
+			r = append_indented(&words, text);
 	}
 	catalog_buffer_close(&words);
 	return r;
