@@ -29,7 +29,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	tools_name_reduce((const char *)data, size, "file", names[0]);
 	tools_name_of_file(distribution, text, names[1]);
 	tools_name_of_file(NULL, text, names[2]);
-	(void)tools_name_matches_format(distribution, text); /* it must only not crash */
+	(void)tools_name_is_of_file(distribution, text); /* it must only not crash */
 	for (size_t i = 0; i < 3; i++) {
 		require(tools_name_claim(names[i], 1, keys, i) == 0);
 		check(names[i]);

@@ -74,10 +74,10 @@ struct tools_web_answer {
 	 * is none, or if it does not fit: then is_next_too_long is set. */
 	char next[TOOLS_WEB_URL_BYTES];
 	bool is_next_too_long;
-	char type[256]; /* Content-Type; "" if it has none */
-	int64_t length; /* Content-Length; -1 if it has none */
-	bool is_framed; /* false if only the end of the connection marks the end of the body */
-	bool is_encoded;                 /* it has a Content-Encoding */
+	char type[256];  /* Content-Type; "" if it has none */
+	int64_t length;  /* Content-Length; -1 if it has none */
+	bool is_framed;  /* false if only the end of the connection marks the end of the body */
+	bool is_encoded; /* it has a Content-Encoding */
 	int64_t range_from, range_total; /* from Content-Range; -1 if absent or invalid */
 };
 

@@ -71,6 +71,21 @@ static void test_examples(void **state)
 	catalog_value_free(listing);
 }
 
+static void test_access_urls(void **state)
+{
+	struct catalog_value *stata = catalog_map_of("format", catalog_value_new_string("DTA"));
+	struct catalog_value *page = catalog_map_of("format", catalog_value_new_string("HTML"));
+
+	(void)state;
+	assert_true(tools_name_is_of_file(NULL, "https://example.org/a.XLSX?v=1"));
+	assert_true(tools_name_is_of_file(stata, "https://example.org/a.dta"));
+	assert_false(tools_name_is_of_file(stata, "https://example.org/about"));
+	assert_false(tools_name_is_of_file(NULL, "https://example.zip"));
+	assert_false(tools_name_is_of_file(page, "https://example.org/view/a.csv"));
+	catalog_value_free(stata);
+	catalog_value_free(page);
+}
+
 static void make_text(unsigned *seed, char ret_text[1000])
 {
 	static const char *const pieces[] = {
@@ -138,4 +153,5 @@ static void test_properties(void **state)
 	regfree(&forbidden);
 }
 
-TEST_MAIN("name", cmocka_unit_test(test_examples), cmocka_unit_test(test_properties))
+TEST_MAIN("name", cmocka_unit_test(test_examples), cmocka_unit_test(test_access_urls),
+	  cmocka_unit_test(test_properties))

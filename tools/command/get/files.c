@@ -49,7 +49,7 @@ static const char *link_kind(const struct tools_file *file)
 				  strncasecmp(file->url, "https://", 8) != 0))
 		return "other";
 	if (file->has_digest || catalog_value_get(file->distribution, "downloadURL") != NULL ||
-	    tools_name_matches_format(file->distribution, file->url))
+	    tools_name_is_of_file(file->distribution, file->url))
 		return NULL;
 	return catalog_value_get(file->distribution, "service") != NULL ? "service" : "page";
 }

@@ -184,15 +184,20 @@ static bool is_script(const char *extension, size_t len)
 	return is_one_of(extension, len, scripts);
 }
 
-bool tools_name_matches_format(const struct catalog_value *distribution, const char *url)
+bool tools_name_is_of_file(const struct catalog_value *distribution, const char *url)
 {
+	static const char *const common[] = {".7z",   ".csv",     ".geojson", ".gz",  ".json",
+					     ".ods",  ".parquet", ".pdf",     ".tsv", ".xls",
+					     ".xlsx", ".zip",     NULL};
 	char segment[CATALOG_URL_BYTES_MAX], format[EXTENSION_MAX + 2];
 	size_t len = last_segment(url, segment), size = extension_len(segment, len);
+	const char *extension = segment + len - size;
 
 	format_extension(distribution, format);
-	return size > 0 && size == strlen(format) &&
-	       strncasecmp(segment + len - size, format, size) == 0 && !is_script(format, size) &&
-	       strstr(format, "htm") == NULL;
+	if (strstr(format, "htm") != NULL || is_script(extension, size))
+		return false;
+	return is_one_of(extension, size, common) ||
+	       (size > 0 && size == strlen(format) && strncasecmp(extension, format, size) == 0);
 }
 
 void tools_name_of_file(const struct catalog_value *distribution, const char *url,

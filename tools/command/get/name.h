@@ -4,7 +4,7 @@
  * letters, digits and "._+-", and it starts with neither a dot nor a dash.
  *
  * `fedcat verify` derives the names again from the signed listing, so these rules are a stored
- * format (docs/formats.md).  They must not change, and they use no word list.
+ * format (docs/formats.md).  They must not change, and they use no data file.
  */
 #ifndef TOOLS_COMMAND_GET_NAME_H
 #define TOOLS_COMMAND_GET_NAME_H
@@ -24,8 +24,8 @@ void tools_name_reduce(const char *text, size_t len, const char *fallback,
 void tools_name_of_file(const struct catalog_value *distribution, const char *url,
 			char ret_name[TOOLS_NAME_BYTES]);
 
-/* Whether the extension in url is the distribution's format, and not that of a web page. */
-bool tools_name_matches_format(const struct catalog_value *distribution, const char *url);
+/* Whether url leads to a file: its extension is a common one for data, or the stated format. */
+bool tools_name_is_of_file(const struct catalog_value *distribution, const char *url);
 
 /* Change name, if necessary, so that it differs from count earlier names on file systems that
  * ignore case and Unicode normalisation, and set keys[count].  number is the preferred suffix.
