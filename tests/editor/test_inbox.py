@@ -10,6 +10,7 @@ import pathlib
 import re
 import resource
 import secrets
+import shutil
 import socket
 import subprocess
 import time
@@ -104,6 +105,8 @@ def test_validation(site: InboxSite) -> None:
     browser = site.requester()
     wrong = [(name, " ") for name in FIELDS] + [("name", "n" * 501), ("purpose", "稲" * 2700)]
     wrong += [("email", one) for one in ("a", "a@b", "a@b.org, c@d.org", "-oQ@b.org", "a@b.org\r\nBcc: c")]
+    # These look like addresses at example.org.
+    wrong += [("email", one) for one in ("a@ex\u0430mple.org", "a@exam\u200bple.org")]
     for name, value in wrong:
         page = send_request(browser, "rice", **{name: value})
         assert page.status == 422 and typed(page) == {**FIELDS, name: value.replace("\r\n", "")}, page
@@ -261,6 +264,7 @@ def test_backup(site: InboxSite) -> None:
     site.stop_node()
     assert restore() == [200, 404, 200]
     assert not list(site.dir.glob("replaced-*/editor/inbox/*")), "these copies would never expire"
+    shutil.rmtree(next(site.dir.glob("replaced-*")))  # a restore in the same second would need its name
     site.stop_editor()
     (site.dir / "editor" / "inbox").rename(site.work / "lost")
     assert restore() == [200, 200, 404]

@@ -145,7 +145,9 @@ static int walk(int fd, int (*each)(void *arg, int fd, const char *name), void *
 			r = -errno;
 			break;
 		}
-		if (entry->d_type != DT_DIR)
+		/* Some file systems report no types. */
+		if (entry->d_type != DT_DIR && strcmp(entry->d_name, ".") != 0 &&
+		    strcmp(entry->d_name, "..") != 0)
 			r = each(arg, fd, entry->d_name);
 	}
 	(void)closedir(listing); /* only read */

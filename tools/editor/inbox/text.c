@@ -43,6 +43,9 @@ bool editor_inbox_text_is_email(const char *text)
 	const char *at = strchr(text, '@');
 	size_t len = strlen(text);
 
+	for (size_t i = 0; i < len; i++)
+		if ((unsigned char)text[i] > '~')
+			return false;
 	return at != NULL && at != text && len <= EDITOR_INBOX_EMAIL_MAX &&
 	       strchr("-|/", text[0]) == NULL && strpbrk(text, " ,;:<>()[]\"\\") == NULL &&
 	       strchr(at + 1, '@') == NULL && strchr(at, '.') != NULL && at[1] != '.' &&

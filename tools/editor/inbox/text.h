@@ -11,7 +11,8 @@
  * NULL when out of memory. */
 char *editor_inbox_text_clean(const char *text, bool has_lines);
 
-/* Whether a clean text is one email address, which a mail program cannot take for an option. */
+/* Whether a clean text is one email address, which a mail program cannot take for an option.  It
+ * must be ASCII, because other characters could make it look like another person's address. */
 bool editor_inbox_text_is_email(const char *text);
 
 #endif
