@@ -84,6 +84,9 @@ def test_announcement(site: Desk, amina: Browser, eli: Browser) -> None:
     assert not page.submit("Remove the address").all("#inbox-warning")
     assert site.json("member", "show")["details"]["inbox"] is None
     site.options += inbox
+    for url, is_local in (("http://localhost:7491", True), ("http://[::1]/ask", True), ("http://127.example.org", False)):
+        site.restart("--inbox-url", url)
+        assert ("Other computers cannot reach" in amina.get("/member").text) == is_local, url
     site.restart()
     assert "is not announced" in eli.get("/member").text and not eli.get("/member").all("button")
     assert "Other computers cannot reach" in amina.get("/member").text
@@ -104,7 +107,8 @@ def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
     for choice, text in ((None, "Kept"), ("closed", "Kept"), ("answered", "Kept"), ("asked", " \n"), ("asked", "é" * 2001)):
         wrong = reply(page, choice, text)
         assert wrong.status == 422 and text.strip() in wrong.text, wrong
-    assert reply(amina.get(path), "granted").status == 422 and not site.audit()
+    for choice, text in (("granted", ""), ("granted", "\u00a0"), ("asked", "\u3000")):
+        assert reply(amina.get(path), choice, text).status == 422 and not site.audit()
 
     assert "Which years? " + MARKUP in reply(page, "asked", "Which years?\n" + MARKUP).text
     assert not listed(eli.get("/")) and listed(eli.get("/").click("Waiting for an answer (1)")) == [path]
@@ -127,6 +131,11 @@ def test_conversation(site: Desk, amina: Browser, eli: Browser) -> None:
     assert reply(amina.get(path), "granted", "No").status == 422
     assert "The report is closed" in reply(eli.get(path), "closed", "Repaired\x1b").text
     assert "Repaired" in reload(status).text
+    page = reply(eli.get(path), "asked", "a\n" * 1999)  # browsers send CR LF
+    assert page.status == 200, page
+    reload(status).click("Withdraw").submit("Withdraw")
+    for gone in (eli.get(path), reply(page, "closed")):
+        assert gone.status == 404 and "may have been withdrawn" in gone.text, gone
 
 
 def test_race(site: Desk, amina: Browser) -> None:
@@ -248,6 +257,10 @@ def test_mail(events: list[dict[str, Any]]) -> None:
     texts = [message.get_content() for _, message in mails]
     assert events[0]["editor_url"] in texts[0] and [i for i, t in enumerate(texts) if "/status/" in t] == [1], texts
     assert not [text for text in texts if "hyrax" in text or "onerror" in text], texts
+    assert [to for to, _ in send_mail({**events[3], "event": "withdrawn"})] == [stewards]
+    unset = subprocess.run([sys.executable, MAILER], input=json.dumps(events[0]), text=True, capture_output=True,
+                           env={}, check=False)
+    assert (unset.returncode, unset.stderr) == (2, "inbox-mail: set INBOX_MAIL_FROM in the editor's environment\n")
     for address in ("a@example.org\r\nBcc: b@example.org", "a@example.org\n", "a@example.org, b@example.org",
                     "=?utf-8?q?b=40example.org=2C?=@example.org", "<a@example.org>", ""):
         mails = send_mail({**events[0], "email": address, "title": "Sensa ya wâtu\r\n.\r\nBcc: b@example.org"})

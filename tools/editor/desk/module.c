@@ -14,6 +14,8 @@
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/inbox/status.h"
+#include "tools/editor/inbox/text.h"
 
 struct desk {
 	pthread_mutex_t mutex; /* held from the check of a revision until the change is stored */
@@ -128,7 +130,7 @@ static int show_request(struct tools_editor_request *request)
 	if (r == 0)
 		r = render(request, &item);
 	editor_inbox_close(&item);
-	return r;
+	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
 }
 
 /* Show the current request with the form as it was posted, and an error at one of its fields. */
@@ -197,12 +199,10 @@ static int store_reply(struct tools_editor_request *request, const struct reply 
 }
 
 static int check_reply(struct tools_editor_request *request,
-		       const struct editor_inbox_request *item)
+		       const struct editor_inbox_request *item, const char *text)
 {
-	const char *text = tools_editor_request_field(request, "message");
 	const struct reply *reply = chosen_reply(request, item);
 
-	text += strspn(text, " \t\r\n");
 	if (reply != NULL && request->user.role < reply->role)
 		return -EPERM;
 	if (!is_current(item, tools_editor_request_field(request, "revision")))
@@ -222,17 +222,22 @@ static int take_reply(struct tools_editor_request *request)
 {
 	struct desk *desk = request->editor->desk;
 	struct editor_inbox_request item = {0};
+	char *text;
 	int r;
 
 	if (desk == NULL)
 		return -ENOENT;
+	text = editor_inbox_text_clean(tools_editor_request_field(request, "message"), true);
+	if (text == NULL)
+		return -ENOMEM;
 	pthread_mutex_lock(&desk->mutex);
 	r = read_item(request, request->segment, &item);
 	if (r == 0)
-		r = check_reply(request, &item);
+		r = check_reply(request, &item, text);
 	pthread_mutex_unlock(&desk->mutex);
 	editor_inbox_close(&item);
-	return r;
+	free(text);
+	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
 }
 
 /* --- deleting --------------------------------------------------------------------------------- */

@@ -49,17 +49,21 @@ static void add_request(struct tools_editor_request *request,
 	}
 }
 
-static int show_failure(struct tools_editor_request *request, int code)
+int editor_inbox_status_missing(struct tools_editor_request *request)
 {
-	if (code != -ENOENT)
-		return node_error_set(&request->error, -EIO, "cannot use a file in %s/%s: %s",
-				      request->editor->dir, EDITOR_INBOX_DIR,
-				      node_error_words(code));
 	return tools_editor_response_error(
 		request, 404, NODE_WORDS("Request not found"),
 		NODE_WORDS(
 			"Check that the link is complete. The request may have been withdrawn or "
 			"deleted. All requests are deleted after one year."));
+}
+
+static int show_failure(struct tools_editor_request *request, int code)
+{
+	if (code == -ENOENT)
+		return editor_inbox_status_missing(request);
+	return node_error_set(&request->error, -EIO, "cannot use a file in %s/%s: %s",
+			      request->editor->dir, EDITOR_INBOX_DIR, node_error_words(code));
 }
 
 static int show(struct tools_editor_request *request, const char *template)

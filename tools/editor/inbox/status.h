@@ -13,4 +13,7 @@ int editor_inbox_status_confirm(struct tools_editor_request *request);
 int editor_inbox_status_withdraw(struct tools_editor_request *request);
 int editor_inbox_status_withdrawn(struct tools_editor_request *request);
 
+/* Respond that a request does not exist, and why that may be.  The stewards' pages also use it. */
+int editor_inbox_status_missing(struct tools_editor_request *request);
+
 #endif

@@ -20,8 +20,7 @@
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/signing/page.h"
 
-#define TEXTS_MAX    (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
-#define LOOPBACK_URL "http://127."
+#define TEXTS_MAX (CATALOG_DETAILS_LANGUAGES_MAX + 1) /* with the one that is being added */
 
 /* An input of the form.  All texts are borrowed. */
 struct input {
@@ -95,6 +94,19 @@ static void add_intervals(struct node_view *view, const struct form *form)
 	}
 }
 
+static bool is_loopback_url(const char *url)
+{
+	static const struct node_socket_address loopback = {.host = "127.0.0.1"};
+	const char *start = strstr(url, "://");
+	char host[NODE_CONFIG_URL_BYTES];
+
+	if (start == NULL)
+		return false;
+	start += 3;
+	(void)snprintf(host, sizeof host, "%.*s", (int)strcspn(start, "/"), start); /* it fits */
+	return node_http_request_host(host, &loopback);
+}
+
 /* Compare the announced URL with that of the running inbox.  Only the host has one. */
 static void add_inbox(struct tools_editor_request *request, struct node_view *errors,
 		      const struct input *input)
@@ -111,7 +123,7 @@ static void add_inbox(struct tools_editor_request *request, struct node_view *er
 	view = node_view_map(request->view, "inbox");
 	add_input(request, view, errors, input, "inbox");
 	node_view_text(view, "running", running);
-	node_view_flag(view, "local", strncmp(running, LOOPBACK_URL, strlen(LOOPBACK_URL)) == 0);
+	node_view_flag(view, "local", is_loopback_url(running));
 	node_view_flag(view, "differs",
 		       strlen(running) != len || strncmp(running, input->old, len) != 0);
 }
