@@ -59,6 +59,8 @@ start hub --http="$http" --listen="$gossip" --public-url="$url"
 
 rules() { fedcat doctor --firewall --json --dir "$(dir "$1")" | jq -r '[.rules[] | "\(.direction) \(.port)"] | join(",")'; }
 [ "$(rules hub)" = "in $tls_port" ] || fail "rules of the hub: $(rules hub)"
+fedcat member set --inbox HTTPS://requests.example.org/ask --dir "$(dir hub)" >/dev/null
+[ "$(rules hub)" = "in $tls_port,in 443" ] || fail "rules with an inbox: $(rules hub)"
 printf 'peers = hub@%s, near@10.0.0.1:7421\nproxy = %s\nno-proxy = 10.0.0.0/8\n' "$url" "$proxy" >"$(dir far)/config"
 [ "$(rules far)" = "out $proxy_port,proxy $tls_port,out 7421" ] || fail "rules behind a proxy: $(rules far)"
 fedcat doctor --firewall --dir "$(dir far)" | grep -q "^proxy .* $tls_port .*peer hub" || fail "no table"

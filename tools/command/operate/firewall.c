@@ -2,6 +2,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
@@ -30,9 +31,20 @@ static void add(struct catalog_value **rules, const char *direction, const char 
 	}
 }
 
+/* url may be empty. */
+static void add_site(struct catalog_value **rules, const char *url, const char *purpose)
+{
+	const char *authority = strstr(url, "://");
+	struct node_socket_place place;
+
+	if (authority != NULL &&
+	    node_url_parse_authority(authority + 3, strcspn(authority + 3, "/"),
+				     strncasecmp(url, "https:", 6) == 0 ? 443 : 80, &place) == 0)
+		add(rules, "in", place.host, place.port, purpose);
+}
+
 static void add_inbound(struct catalog_value **rules, const struct node_config *config)
 {
-	const char *authority = strstr(config->public_url, "://");
 	struct node_socket_place place;
 
 	if (!node_config_is_loopback(&config->listen))
@@ -43,10 +55,7 @@ static void add_inbound(struct catalog_value **rules, const struct node_config *
 			    "peer connections, at the announced address");
 	if (config->http_off)
 		return;
-	if (authority != NULL &&
-	    node_url_parse_authority(authority + 3, strcspn(authority + 3, "/"),
-				     authority[-1] == 's' ? 443 : 80, &place) == 0)
-		add(rules, "in", place.host, place.port, "web pages, API and peers (WebSocket)");
+	add_site(rules, config->public_url, "web pages, API and peers (WebSocket)");
 	if (!node_config_is_loopback(&config->http))
 		add(rules, "in", config->http.host, config->http.port,
 		    "HTTP, only from the reverse proxy");
@@ -106,9 +115,10 @@ static void print_notes(const struct tools_terminal *t, const struct tools_netwo
 		tools_terminal_say(t,
 				   "For the direction \"proxy\", the web proxy must allow CONNECT "
 				   "to that host and port.");
-	tools_terminal_say(t, "One reachable peer is enough, and inbound rules are optional. The "
-			      "machine also needs DNS (port 53), time synchronisation (UDP port "
-			      "123), and HTTP or HTTPS access to the portals that it harvests.");
+	tools_terminal_say(t, "For replication, one reachable peer is enough, and inbound rules "
+			      "are optional. The machine also needs DNS (port 53), time "
+			      "synchronisation (UDP port 123), and HTTP or HTTPS access to the "
+			      "portals that it harvests and the files that it scans.");
 	if (network->nodes == NULL)
 		tools_terminal_say(t, "fedcatd is not running, so addresses that members announce "
 				      "in their logs are missing.");
@@ -125,6 +135,7 @@ int tools_firewall_run(const struct tools_call *call, const char *dir)
 		return tools_call_fail_code(call, r, &error);
 	rules = catalog_value_new_list();
 	add_inbound(&rules, &network->config);
+	add_site(&rules, network->inbox, "inbox (access requests and problem reports)");
 	add_outbound(&rules, network);
 	if (call->json) {
 		report = catalog_value_new_map();

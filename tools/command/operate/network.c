@@ -126,9 +126,13 @@ static void add_from_logs(struct tools_network *network, const struct catalog_va
 	}
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		const struct catalog_value *details = catalog_value_get(member, "details");
+		const char *name = catalog_value_get_text(member, "name");
 
-		add(network, own, catalog_value_get_text(member, "name"),
-		    catalog_value_get_text(catalog_value_get(member, "details"), "url"), true);
+		add(network, own, name, catalog_value_get_text(details, "url"), true);
+		if (strcmp(name, own) == 0)
+			(void)snprintf(network->inbox, sizeof network->inbox, "%s",
+				       catalog_value_get_text(details, "inbox")); /* it fits */
 	}
 }
 

@@ -4,6 +4,7 @@
 #define TOOLS_COMMAND_OPERATE_NETWORK_H
 
 #include "catalog/base/value.h"
+#include "catalog/ledger/log/details.h"
 #include "node/home/config.h"
 
 #define TOOLS_NETWORK_TARGETS_MAX 4096
@@ -19,6 +20,7 @@ struct tools_network {
 	struct node_config config;
 	struct catalog_charter *charter;
 	struct catalog_value *nodes; /* fedcatd's answer to "nodes"; NULL if it is not running */
+	char inbox[CATALOG_DETAILS_URL_BYTES_MAX + 1]; /* that this member announces, or "" */
 	size_t target_count;
 	/* From peers, earlier connections, the charter and the logs, in this order. */
 	struct tools_network_target targets[TOOLS_NETWORK_TARGETS_MAX];
