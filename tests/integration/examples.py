@@ -13,6 +13,7 @@ import signal
 import subprocess
 import sys
 import time
+import urllib.parse
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Callable
@@ -147,6 +148,9 @@ def check_member(node: Container, editor: Container, harvester: Container, membe
     node.execute("sh", "-c", r"printf '[harvest lake]\nurl = /tmp/data.json\nprefix = lake-\n' >>config")
     wait_for("a harvest", lambda: "Perch landings" in node.execute("fedcat", "show", f"{member}/lake-perch"))
     wait_for("the editor", lambda: editor.curl("http://127.0.0.1:7490/healthz"))
+    inbox = urllib.parse.urlsplit(editor.env["FEDCAT_EDITOR_INBOX_URL"])
+    wait_for("the inbox", lambda: "Rice" in editor.curl(
+        "-H", f"Host: {inbox.netloc}", f"http://127.0.0.1:7491{inbox.path}/report?id=t-1"))
     assert "/" in editor.execute("fedcat", "editor", "invite", "steward", "--role", "approver")
     editor.execute("touch", "scan/request")
     wait_for("a scan", lambda: editor.execute("grep", '"outcome":"complete"', "scan/status"))

@@ -63,13 +63,16 @@ services:
 
   # The bureau's web editor, at http://localhost:7490.  It mounts only its own directory, the node's restricted
   # socket and its settings, and gets no key.  For other machines, put it behind the proxy and change FEDCAT_EDITOR_URL.
+  # The same applies to its inbox for access requests, at port 7491.  Announce that under "Member details".
   editor:
     <<: *node
     entrypoint: [/usr/bin/fedcat, editor, serve]
     environment:
       FEDCAT_EDITOR_LISTEN: 0.0.0.0:7490
       FEDCAT_EDITOR_URL: http://localhost:7490
-    ports: ["127.0.0.1:7490:7490"]
+      FEDCAT_EDITOR_INBOX_LISTEN: 0.0.0.0:7491
+      FEDCAT_EDITOR_INBOX_URL: http://localhost:7491
+    ports: ["127.0.0.1:7490:7490", "127.0.0.1:7491:7491"]
     depends_on: &after-bureau {bureau: {condition: service_started}, prepare: {condition: service_completed_successfully}}
     healthcheck: {disable: true} # the image's check is for fedcatd
     volumes:

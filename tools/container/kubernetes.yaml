@@ -83,8 +83,12 @@ spec:
           env:
             - {name: FEDCAT_EDITOR_LISTEN, value: "0.0.0.0:7490"}
             - {name: FEDCAT_EDITOR_URL, value: "https://edit.example.org"}
+            # The public forms for access requests.  Announce the URL under "Member details", or remove both lines.
+            - {name: FEDCAT_EDITOR_INBOX_LISTEN, value: "0.0.0.0:7491"}
+            - {name: FEDCAT_EDITOR_INBOX_URL, value: "https://data.example.org/requests"}
           ports:
             - {name: editor, containerPort: 7490}
+            - {name: inbox, containerPort: 7491}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -173,7 +177,7 @@ kind: Service
 metadata: {name: fedcat}
 spec:
   selector: {app: fedcat}
-  ports: [{name: http, port: 7480}, {name: editor, port: 7490}]
+  ports: [{name: http, port: 7480}, {name: editor, port: 7490}, {name: inbox, port: 7491}]
 ---
 apiVersion: v1
 kind: Service
@@ -193,7 +197,7 @@ spec:
   ingress:
     - ports: [{port: 7420}]
     - from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: ingress-nginx}}}]
-      ports: [{port: 7480}, {port: 7490}]
+      ports: [{port: 7480}, {port: 7490}, {port: 7491}]
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
@@ -216,3 +220,19 @@ spec:
           - {path: /metrics, pathType: Exact, backend: {service: {name: nowhere, port: {number: 80}}}}
           - {path: /link, pathType: Exact, backend: {service: {name: fedcat, port: {name: http}}}}
           - {path: /, pathType: Prefix, backend: {service: {name: fedcat, port: {name: http}}}}
+---
+# The inbox has its own Ingress without an access log, because the paths of status links are secret.
+apiVersion: networking.k8s.io/v1
+kind: Ingress
+metadata:
+  name: fedcat-inbox
+  annotations:
+    nginx.ingress.kubernetes.io/enable-access-log: "false"
+    nginx.ingress.kubernetes.io/limit-connections: "20" # for each client address
+spec:
+  tls: [{hosts: [data.example.org], secretName: data-example-org-tls}]
+  rules:
+    - host: data.example.org
+      http:
+        paths:
+          - {path: /requests, pathType: Prefix, backend: {service: {name: fedcat, port: {name: inbox}}}}
