@@ -259,6 +259,8 @@ cli/test_delist.sh fedcat charter propose --delist moh/patients-2024 --reason pe
 cli/test_base.sh fedcat charter propose --base https://data.example.org --online
 cli/test_rotate.sh fedcat key rotate --online
 cli/test_key.sh fedcat key encrypt
+cli/test_get.sh fedcat get nbs/rice-yield-2024 --output rice
+cli/test_get.sh fedcat verify rice
 cli/test_dictionary_install.sh sudo fedcat dictionary install en fr es --dir /var/lib/fedcat
 cli/test_join.sh sudo fedcat join https://data.example.org --as "moh=Ministry of Health,country=UG,sector=health"
 cli/test_via.sh fedcat join https://data.example.org --as "ngo=Water Network,country=MW" --hosted
