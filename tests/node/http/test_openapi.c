@@ -33,6 +33,18 @@ static void publish(void)
 		   "leaves'},'license':'https://example.org/','theme':['Farming']}}]}");
 	do_control("{'op':'publish-end'}");
 	do_control("{'op':'withdraw','id':'gone','reason':'wrong'}");
+	/* A file, and then its scan. */
+	do_control("{'op':'publish-begin'}");
+	do_control("{'op':'publish-put','items':[{'id':'tea','listing':{'title':{'en':'Tea leaves'},"
+		   "'distribution':[{'downloadURL':'https://example.org/a'}]}}]}");
+	do_control("{'op':'publish-end'}");
+	do_control("{'op':'publish-begin','exact':true}");
+	do_control("{'op':'publish-put','items':[{'id':'tea','scanned':true,'expected_entry':11,"
+		   "'listing':{'title':{'en':'Tea leaves'},'distribution':[{'downloadURL':"
+		   "'https://example.org/a','extra':{'fedcat:scan':{'date':'2026-01-01','size':0,"
+		   "'sha256':'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855',"
+		   "'added':[]}}}]}}]}");
+	do_control("{'op':'publish-end'}");
 }
 
 static struct catalog_value *describe(void)
