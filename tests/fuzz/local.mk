@@ -212,6 +212,10 @@ FUZZ_TARGETS += %D%/fuzz_websocket
 %C%_fuzz_websocket_SOURCES = %D%/fuzz_websocket.c $(FUZZ_MAIN)
 %C%_fuzz_websocket_LDADD = $(NODE) $(FUZZ_ENGINE)
 
+FUZZ_TARGETS += %D%/fuzz_scan_page
+%C%_fuzz_scan_page_SOURCES = %D%/fuzz_scan_page.c $(FUZZ_MAIN)
+%C%_fuzz_scan_page_LDADD = libtools.a $(NODE) $(FUZZ_ENGINE)
+
 FUZZ_TARGETS += %D%/fuzz_scanned
 %C%_fuzz_scanned_SOURCES = %D%/fuzz_scanned.c $(FUZZ_MAIN)
 %C%_fuzz_scanned_LDADD = $(NODE) $(FUZZ_ENGINE)

@@ -1,6 +1,5 @@
 #include "tools/scan/measure.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -13,14 +12,14 @@
 #include <nettle/sha2.h>
 #include <sodium.h>
 
-#include "catalog/base/count.h"
 #include "catalog/base/map.h"
 #include "node/reader_profile.h"
 #include "tools/command/output.h"
 #include "tools/harvest/link.h"
+#include "tools/scan/page.h"
 #include "tools/scan/target.h"
 
-#define HEAD_BYTES 1024 /* in which an HTML page is recognised */
+#define HEAD_BYTES TOOLS_SCAN_PAGE_HEAD_BYTES
 
 /* The errors with which a transfer is ended on purpose. */
 #define STOP_STATUS (-ECANCELED)
@@ -45,6 +44,7 @@ struct transfer {
 	struct node_reader_profile *profile; /* NULL unless the file is a table */
 	bool is_file;                        /* the body is not that of an error */
 	uint64_t size;
+	char type[sizeof((struct tools_web_answer *)NULL)->type];
 	char head[HEAD_BYTES + 1];
 };
 
@@ -54,42 +54,14 @@ static bool wants(const struct transfer *transfer, size_t algorithm)
 	       (transfer->request->algorithms & 1u << algorithm) != 0;
 }
 
-static bool has_prefix(const char *text, const char *prefix)
+static size_t head_len(const struct transfer *transfer)
 {
-	return strncasecmp(text, prefix, strlen(prefix)) == 0;
+	return transfer->size < HEAD_BYTES ? (size_t)transfer->size : HEAD_BYTES;
 }
 
-/* Whether the first element, after any comments and XML declaration, is one of HTML. */
-static bool is_html(const char *text)
+static bool is_page(const struct transfer *transfer)
 {
-	static const char *const tags[] = {"<!doctype html", "<html", "<head", "<body", "<script"};
-
-	if (has_prefix(text, "\xef\xbb\xbf"))
-		text += 3;
-	for (;;) {
-		const char *end;
-
-		text += strspn(text, " \t\r\n");
-		if (has_prefix(text, "<!--") && (end = strstr(text, "-->")) != NULL)
-			text = end + 3;
-		else if (has_prefix(text, "<?") && (end = strstr(text, "?>")) != NULL)
-			text = end + 2;
-		else
-			break;
-	}
-	for (size_t i = 0; i < COUNT(tags); i++) {
-		size_t len = strlen(tags[i]);
-
-		if (has_prefix(text, tags[i]) &&
-		    (text[len] == '>' || isspace((unsigned char)text[len])))
-			return true;
-	}
-	return false;
-}
-
-static bool is_html_type(const char *type)
-{
-	return has_prefix(type, "text/html") || has_prefix(type, "application/xhtml");
+	return tools_scan_page_is(transfer->type, transfer->head, head_len(transfer));
 }
 
 /* --- the transfer ---------------------------------------------------------------------------- */
@@ -113,8 +85,7 @@ static int inspect(void *arg, const struct tools_web_answer *answer)
 	/* Only a response that was read to its end is retried. */
 	if (answer->status != 200)
 		return tools_web_is_passing(answer->status) ? 0 : STOP_STATUS;
-	if (is_html_type(answer->type))
-		return STOP_PAGE;
+	memcpy(transfer->type, answer->type, sizeof transfer->type);
 	if (answer->length > 0 && (uint64_t)answer->length > request->bytes_max)
 		return STOP_SIZE;
 	transfer->is_file = true;
@@ -138,7 +109,7 @@ static int take(void *arg, const void *bytes, size_t len)
 		size_t room = HEAD_BYTES - (size_t)before;
 
 		memcpy(transfer->head + before, bytes, len < room ? len : room);
-		if (is_html(transfer->head))
+		if (len >= room && is_page(transfer))
 			return STOP_PAGE;
 	}
 	if (transfer->profile != NULL)
@@ -176,7 +147,7 @@ static void keep_validators(const struct tools_web_answer *answer,
 	if (modified_s >= 0 && modified_s < answer->time_s)
 		memcpy(measure->modified, answer->modified, sizeof measure->modified);
 	/* A weak tag allows different bytes. */
-	if (!has_prefix(answer->etag, "W/"))
+	if (strncasecmp(answer->etag, "W/", 2) != 0)
 		memcpy(measure->etag, answer->etag, sizeof measure->etag);
 }
 
@@ -242,6 +213,10 @@ static void judge_answer(struct transfer *transfer, const struct tools_web_answe
 			       "the response is not the file (HTTP %d)",
 			       answer->status); /* it fits */
 		set(measure, TOOLS_SCAN_FAILED, link.what);
+	} else if (request->is_table &&
+		   tools_scan_page_is_message(transfer->head, head_len(transfer))) {
+		set(measure, TOOLS_SCAN_FAILED,
+		    "the server sent JSON or XML instead of a table; check the URL and the format");
 	} else {
 		keep_validators(answer, measure);
 		keep_digests(transfer, measure);
@@ -266,10 +241,11 @@ static int download(struct transfer *transfer, struct tools_scan_measure *measur
 
 	*measure = (struct tools_scan_measure){.rows = -1};
 	*ret_is_framed = answer.is_framed;
+	memcpy(transfer->type, answer.type, sizeof transfer->type); /* inspect() needs a body */
 	if (r == -EINTR || r == -ENOMEM || r == -E2BIG ||
 	    (r == -ETIMEDOUT && tools_web_is_over(request->web)))
 		return r;
-	if (r == STOP_PAGE || (r == 0 && answer.status == 200 && is_html_type(answer.type))) {
+	if (r == STOP_PAGE || (r == 0 && answer.status == 200 && is_page(transfer))) {
 		set(measure, TOOLS_SCAN_PAGE, "the server sent a web page instead of the file");
 	} else if (r == STOP_SIZE) {
 		tools_scan_measure_set_too_large(measure, request->bytes_max);
