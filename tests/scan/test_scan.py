@@ -99,12 +99,18 @@ def check_skipped(site: Site, server: Server) -> None:
         {**server.dataset("r.csv"), "identifier": "also-public"},
         {**server.dataset("n.csv", File()), "accessLevel": "non-public"},
         server.dataset("f.csv", File(), accessRights="restricted"),
+        server.dataset("l.csv", File(), accessRights=["public", "restricted"]),
         server.dataset("u.csv", File(), downloadURL=server.url("u.csv").replace("//", "//me:secret@")),
         access("landing"), access("about.html"), access("map", format="WMS"), access("resource.csv"),
         access("dump", format="CSV")])
     result = scan(site, server)
     assert sorted(name for name, _ in server.requests) == ["dump", "resource.csv"], server.requests
-    assert (result["restricted"], result["not_files"], result["new"]) == (4, 3, 2), result
+    assert (result["restricted"], result["not_files"], result["new"]) == (5, 3, 2), result
+
+    publish(site, [{**server.dataset("resource.csv"), "identifier": "closed", "accessLevel": "non-public"}])
+    assert scan(site, server, "dump")["published"] == 0 and digest(site, "resource.csv") == sha256(TABLE)
+    assert scan(site, server)["published"] == 1 and digest(site, "resource.csv") is None and not server.downloads
+    assert scan(site, server)["published"] == 0
 
 
 def check_transfers(site: Site, server: Server) -> None:
@@ -125,6 +131,29 @@ def check_transfers(site: Site, server: Server) -> None:
     assert result["too_large"] == 2 and sorted(server.downloads) == ["cut", "cut", "limit"], server.downloads
     assert digest(site, "cut") == sha256(TABLE) and digest(site, "limit") is None
     assert not scan(site, server, "--max-mb", "1", "large", status=7)["complete"]
+
+
+def check_pages(site: Site, server: Server) -> None:
+    long = TABLE + b"Embu,2025,3\n" * 5000
+    files = {"table": TABLE, "long": long, "quoted": b'site;note;level\r\nA;"<b>a\nb</b>";<5', "pdf": b"%PDF-1.7\n"}
+    pages = {"empty": b"", "words": b"Sorry, an error occurred.\nPlease, try again.\n",
+             "warning": b"a,b\n1,2\n3,4\n<b>Warning</b>, line 3\n", "prose": b"No such file.\n" * 5000,
+             "packed": gzip.compress(b"<html>", mtime=0)}
+    labelled = {"late": b" " * 5000 + b"<html>" + long, "php": b"<br />\n<b>Fatal error</b>"}
+    replace_all(site, server, [
+        server.dataset(name, File(body, headers={"Content-Type": "text/csv" if name in labelled else "text/html"}),
+                       format="CSV") for name, body in {**files, **pages, **labelled}.items()])
+    result = scan(site, server)
+    assert result["states"] == {**dict.fromkeys(files, "new"), **dict.fromkeys([*pages, *labelled], "page")}, result
+    assert digest(site, "long") == sha256(long) and len(shown(site, "table")["extra"]["schema"]["fields"]) == 3
+    text = site.fedcat("scan", *OPTIONS, "--recheck", "table", "pdf").stdout
+    assert "No columns were found in 1 file;" in text, text
+
+    server.files.update(table=File(b'{ "status": "Pending"}'), quoted=File(b"<TICKER>,<DATE>\nA,20240101\n"),
+                        long=File(b"<ExceptionReport>No such layer</ExceptionReport>"))
+    result = scan(site, server, "table", "long", "quoted")
+    assert result["states"] == {"table": "failed", "long": "failed", "quoted": "changed"}, result
+    assert digest(site, "table") == sha256(TABLE)
 
 
 def check_checksums(site: Site, server: Server) -> None:
@@ -182,6 +211,7 @@ def main() -> None:
         site.start_node()
         check_skipped(site, server)
         check_transfers(site, server)
+        check_pages(site, server)
         check_checksums(site, server)
         check_batches(site, server)
 

@@ -146,8 +146,10 @@ static size_t add_file(struct tools_scan_files *files, size_t first)
 		is_selected |= use->is_selected;
 		is_restricted |= use->target == TOOLS_SCAN_TARGET_RESTRICTED;
 	}
-	if (is_restricted)
+	if (is_restricted) {
 		file->use_count = 0;
+		file->restricted_count = i - first;
+	}
 	files->restricted += is_selected && is_restricted;
 	files->other += is_selected && !is_restricted && file->use_count == 0;
 	return i;

@@ -20,6 +20,7 @@ struct tools_scan_file {
 	const char *url;
 	struct tools_scan_use *uses; /* the selected distributions with this URL, by id */
 	size_t use_count;            /* 0: the file is not scanned */
+	size_t restricted_count;     /* of all uses, if any restricts the URL; else 0 */
 	bool is_table;
 	struct catalog_value *memory; /* of tools/scan/memory.h; owned, may be NULL */
 };

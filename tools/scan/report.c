@@ -163,6 +163,12 @@ int tools_scan_report_print(struct tools_scan_report *report)
 	if (report->files->restricted + report->files->other > 0)
 		tools_terminal_print(out, "Skipped URLs: %zu restricted, %zu not files.\n",
 				     report->files->restricted, report->files->other);
+	if (report->without_columns > 0)
+		tools_terminal_print(out,
+				     "No columns were found in %zu file%s; --recheck --json gives "
+				     "the reasons.\n",
+				     report->without_columns,
+				     report->without_columns == 1 ? "" : "s");
 	if (batch->published == 0)
 		tools_terminal_print(out, "Nothing was signed.\n");
 	else

@@ -18,6 +18,7 @@ struct tools_scan_report {
 	size_t total, done;               /* files */
 	size_t counts[TOOLS_SCAN_STATES]; /* likewise */
 	size_t problem_count;
+	size_t without_columns;         /* tables that were downloaded */
 	struct catalog_value *problems; /* the first ones */
 	struct catalog_value *results;  /* all, with --json */
 };

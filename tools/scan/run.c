@@ -178,12 +178,31 @@ static int scan_file(struct run *run, struct tools_scan_file *file)
 	if (r == 0) {
 		run->report.counts[overall]++;
 		run->report.done++;
+		run->report.without_columns +=
+			measure.state == TOOLS_SCAN_NEW && measure.what[0] != '\0';
 	}
 	catalog_value_free(measure.columns);
 	return r;
 }
 
 /* --- all files ------------------------------------------------------------------------------- */
+
+/* Remove the results for URLs that another listing has restricted since.  Returns 0 or an exit
+ * status. */
+static int remove_restricted(struct run *run)
+{
+	int status = 0;
+
+	for (size_t i = 0; i < run->files.count; i++) {
+		const struct tools_scan_file *file = &run->files.list[i];
+
+		for (size_t k = 0; status == 0 && k < file->restricted_count; k++)
+			if (file->uses[k].is_selected && file->uses[k].sha256[0] != '\0')
+				status = tools_scan_batch_add(&run->batch, file->uses[k].id, file,
+							      NULL);
+	}
+	return status;
+}
 
 /* Files that an earlier scan did not reach come first.  The files of a listing stay together, so
  * that it is signed once. */
@@ -218,6 +237,8 @@ static int scan_files(struct run *run)
 	run->report.total = count;
 	save_status(run, "running");
 	run->published_ms = tools_progress_now_ms();
+	if (r == 0)
+		r = remove_restricted(run);
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		r = tools_interrupt_came() ? -EINTR : scan_file(run, order[i]);
 		if (r == 0 && tools_progress_now_ms() - run->published_ms >= PUBLISH_EVERY_MS)
