@@ -159,6 +159,9 @@ def test_changed_files() -> None:
     assert outcomes(6, *GET, "nbs/one", "--output", "shorter") == {"one.csv": "different"}
     server.files["/plain.csv"] = File(TABLE, endless=True)
     assert outcomes(6, *GET, "nbs/plain", "--output", "endless") == {"plain.csv": "different", "stated.csv": "verified"}
+    # An outdated size is no evidence of tampering.
+    server.files["/plain.csv"] = File(TABLE * 10)
+    assert "states only 200000 bytes" in run(0, *GET, "nbs/plain", "--output", "grown").stdout
 
 
 def test_difficult_servers() -> None:
@@ -213,6 +216,29 @@ def test_second_run() -> None:
     assert outcomes(6, "fedcat", "verify", "honour") == {"plain.csv": "different", "stated.csv": "verified"}
 
 
+def test_versions_are_not_joined() -> None:
+    past, future = ({"Last-Modified": f"Mon, 01 Jan {year} 00:00:00 GMT"} for year in (2001, 2401))
+    for number, (first, second) in enumerate([
+            (File(TABLE), File(OTHER, ranges="always", etag=False)),
+            (File(TABLE, etag=False, headers=past), File(OTHER + b"more\n", etag=False, headers=past)),
+            (File(TABLE, etag=False, headers=future), File(OTHER, etag=False, headers=future)),
+            (File(TABLE), File(TABLE, total=False)),
+            (File(TABLE, etag=False, headers=past), File(TABLE, etag=False, headers=past))]):
+        command = [*GET, "nbs/plain", "--output", f"joined/{number}", "--file", "plain.csv"]
+        server.files["/plain.csv"] = first
+        run(1, "prlimit", "--fsize=65536", *command)
+        server.files["/plain.csv"] = second
+        run(0, *command)
+        assert Path(f"joined/{number}/plain.csv").read_bytes() == second.body, number
+    assert second.requests == [("bytes=65536-", past["Last-Modified"])]
+    # A part that was complete when the command was stopped is not downloaded again.
+    break_off("/plain.csv", "nbs/plain", "--output", "complete", "--file", "plain.csv")
+    Path("complete/plain.csv~part").write_bytes(TABLE)
+    file = server.files["/plain.csv"] = File(TABLE)
+    run(0, *GET, "nbs/plain", "--output", "complete", "--file", "plain.csv")
+    assert not file.requests and Path("complete/plain.csv").read_bytes() == TABLE
+
+
 def test_write_errors() -> None:
     file = server.files["/one.csv"] = File(TABLE)
     assert "cannot write" in run(1, "prlimit", "--fsize=65536", *GET, "nbs/one", "--output", "limited").stdout
@@ -263,6 +289,6 @@ def test_refusals() -> None:
 os.mkdir("downloads")
 os.chdir("downloads")
 for step in (prepare, test_whole_listing, test_verify, test_changed_files, test_difficult_servers, test_second_run,
-             test_write_errors, test_nothing_is_overwritten, test_refusals):
+             test_versions_are_not_joined, test_write_errors, test_nothing_is_overwritten, test_refusals):
     print(step.__name__, flush=True)
     step()

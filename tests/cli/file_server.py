@@ -16,6 +16,7 @@ class File:
     status: int = 200
     ranges: str = "honour"  # or "ignore", "shift" (a wrong offset), "always" (ignore If-Range)
     etag: bool = True
+    total: bool = True  # whether Content-Range gives the length; if not, ranges are cut short
     framed: bool = True  # whether Content-Length is sent
     endless: bool = False
     headers: dict[str, str] = field(default_factory=dict)
@@ -40,13 +41,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
         status, start = file.status, 0
         if wanted and file.refusals:
             status = file.refusals.pop()
-        elif wanted and file.ranges != "ignore" and (condition in (None, file.tag()) or file.ranges == "always"):
+        elif wanted and file.ranges != "ignore" and (condition in (None, file.tag(), file.headers.get("Last-Modified")) or file.ranges == "always"):
             start = int(wanted[6:-1]) - (file.ranges == "shift")
             status = 206 if start < len(file.body) else 416
         body = file.body[start:] if status < 300 else b"An error page"
+        if status == 206 and not file.total:
+            body = body[:1000]
         self.send_response(status)
         if status == 206:
-            self.send_header("Content-Range", f"bytes {start}-{len(file.body) - 1}/{len(file.body)}")
+            self.send_header("Content-Range", f"bytes {start}-{start + len(body) - 1}/{len(file.body) if file.total else '*'}")
         if file.etag:
             self.send_header("ETag", file.tag())
         if file.framed and not file.endless:

@@ -4,8 +4,10 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <sodium.h>
@@ -17,6 +19,8 @@
 
 #define SIZE_MARGIN_BYTES 1000000 /* beyond twice the size that a source states */
 #define BAD_RANGES_MAX    2       /* after these, a server is not asked for ranges */
+#define VALIDATOR_BYTES   256
+#define RESUME_BYTES      (VALIDATOR_BYTES + 24) /* NAME~resume contains "LENGTH VALIDATOR" */
 
 struct download {
 	const struct tools_transfer *transfer;
@@ -24,8 +28,10 @@ struct download {
 	char part[TOOLS_FOLDER_NAME_BYTES], resume[TOOLS_FOLDER_NAME_BYTES];
 	int fd;
 	uint64_t have, limit; /* bytes in the part; bytes that it may reach */
-	char validator[256];  /* of the bytes in the part; "" if the server gave none */
-	unsigned bad_ranges;  /* responses that did not continue the part */
+	/* Of the version that the part belongs to; "" and -1 if the server gave none: */
+	char validator[VALIDATOR_BYTES];
+	int64_t length;
+	unsigned bad_ranges; /* responses that did not continue the part */
 	bool was_resumed, has_answered;
 	struct tools_progress progress;
 	/* Of the current request: */
@@ -35,28 +41,50 @@ struct download {
 	int64_t total; /* the length of the file according to the server; -1 if unknown */
 };
 
+static uint64_t limit_of(const struct tools_file *file)
+{
+	if (file->size < 0 || file->size > INT64_MAX / 4)
+		return INT64_MAX;
+	return file->is_size_exact ? (uint64_t)file->size
+				   : 2 * (uint64_t)file->size + SIZE_MARGIN_BYTES;
+}
+
+/* A file can change again within the second that Last-Modified names (RFC 9110, 8.8.2.2). */
+static bool has_strong_date(const struct tools_web_answer *answer)
+{
+	struct tm parts = {0};
+
+	return strptime(answer->modified, "%a, %d %b %Y %H:%M:%S GMT", &parts) != NULL &&
+	       timegm(&parts) < answer->time_s;
+}
+
 /* A strong ETag, or else the date.  If-Range allows no weak ETag. */
 static const char *validator_of(const struct tools_web_answer *answer)
 {
 	if (answer->etag[0] == '"')
 		return answer->etag;
-	return answer->is_encoded ? "" : answer->modified;
+	return answer->is_encoded || !has_strong_date(answer) ? "" : answer->modified;
 }
 
-/* Empty the part, and record the validator of the bytes that will follow. */
-static int restart(struct download *download, const char *validator)
+/* Empty the part, and record the version of the bytes that will follow. */
+static int restart(struct download *download, const char *validator, int64_t length)
 {
 	int folder = download->transfer->folder, r = 0;
+	bool had_bytes = download->have > 0;
+	char text[RESUME_BYTES];
 
 	download->have = 0;
+	download->length = length;
 	download->was_resumed = false;
 	(void)snprintf(download->validator, sizeof download->validator, "%s", validator);
-	if (ftruncate(download->fd, 0) != 0)
+	(void)snprintf(text, sizeof text, "%" PRId64 " %s", length, validator);
+	/* After a power failure, the old bytes must not reappear with the new validator. */
+	if (ftruncate(download->fd, 0) != 0 || (had_bytes && fsync(download->fd) != 0))
 		r = -errno;
 	else if (validator[0] != '\0')
-		r = tools_folder_write(
-			folder, download->resume,
-			(struct catalog_span){(const uint8_t *)validator, strlen(validator)}, true);
+		r = tools_folder_write(folder, download->resume,
+				       (struct catalog_span){(const uint8_t *)text, strlen(text)},
+				       true);
 	else
 		r = unlinkat(folder, download->resume, 0) == 0 || errno == ENOENT ? 0 : -errno;
 	download->disk_error = r;
@@ -68,10 +96,23 @@ static bool continues(const struct download *download, const struct tools_web_an
 {
 	const char *validator = validator_of(answer);
 
-	return answer->range_from == (int64_t)download->have &&
-	       (validator[0] == '\0' ? !answer->is_encoded
-				     : download->validator[0] == '\0' ||
-					       strcmp(validator, download->validator) == 0);
+	if (answer->range_from != (int64_t)download->have ||
+	    (download->length >= 0 && answer->range_total >= 0 &&
+	     answer->range_total != download->length))
+		return false;
+	/* Some servers ignore If-Range, and without a digest nothing would reveal that. */
+	if (!download->file->has_digest)
+		return answer->range_total >= 0 && strcmp(validator, download->validator) == 0;
+	if (validator[0] == '\0')
+		return !answer->is_encoded;
+	return download->validator[0] == '\0' || strcmp(validator, download->validator) == 0;
+}
+
+/* A size that a source states is often outdated, so it limits only a response without a length. */
+static void allow_length(struct download *download, int64_t length)
+{
+	if (!download->file->is_size_exact && length >= 0 && (uint64_t)length > download->limit)
+		download->limit = (uint64_t)length;
 }
 
 /* Returns 0, -EPROTO for an error status, -ESTALE for a range that does not fit the part, -ERANGE
@@ -87,10 +128,11 @@ static int on_headers(void *arg, const struct tools_web_answer *answer)
 	if (answer->status != 200 && (answer->status != 206 || download->have == 0))
 		return -EPROTO;
 	download->total = answer->status == 206 ? answer->range_total : answer->length;
+	allow_length(download, download->total);
 	if (download->total >= 0 && (uint64_t)download->total > download->limit)
 		return -ERANGE;
 	download->was_resumed = true;
-	return answer->status == 206 ? 0 : restart(download, validator_of(answer));
+	return answer->status == 206 ? 0 : restart(download, validator_of(answer), answer->length);
 }
 
 static void show_progress(struct download *download)
@@ -137,7 +179,7 @@ static int request_rest(struct download *download)
 	/* Without a validator, only the digest can show that two pieces belong together. */
 	if (download->have > 0 && (download->bad_ranges >= BAD_RANGES_MAX ||
 				   (download->validator[0] == '\0' && !download->file->has_digest)))
-		r = restart(download, "");
+		r = restart(download, "", -1);
 	if (r != 0)
 		return r;
 	request.range_from = download->have;
@@ -184,7 +226,7 @@ static int complete(struct download *download)
 		}
 		if (r == -ESTALE && download->disk_error == 0) {
 			download->bad_ranges++;
-			r = restart(download, "");
+			r = restart(download, "", -1);
 			if (r == 0)
 				continue;
 		}
@@ -219,24 +261,44 @@ static int fetch(struct download *download)
 	int r = 0;
 
 	download->was_resumed = download->have > 0;
-	if (!file->is_size_exact || download->have == 0 || download->have < download->limit)
+	if (download->have == 0 ||
+	    (int64_t)download->have != (file->is_size_exact ? file->size : download->length))
 		r = complete(download);
 	if (r == 0)
 		r = measure(download);
 	if (r != 0 || !download->was_resumed || tools_files_compare(file) != TOOLS_FILE_DIFFERENT)
 		return r;
 	/* The earlier bytes may be damaged, or belong to another version. */
-	r = restart(download, "");
+	r = restart(download, "", -1);
 	if (r == 0)
 		r = complete(download);
 	return r == 0 ? measure(download) : r;
+}
+
+static void read_resume(struct download *download)
+{
+	struct catalog_buffer text = {0};
+
+	if (tools_folder_read(download->transfer->folder, download->resume, RESUME_BYTES, &text) ==
+		    0 &&
+	    text.len > 0 && catalog_utf8_is_text((const char *)text.bytes, text.len, false) &&
+	    catalog_buffer_append(&text, "", 1) == 0) {
+		char *end;
+		int64_t length = strtoll((const char *)text.bytes, &end, 10);
+
+		if (*end == ' ') {
+			download->length = length;
+			(void)snprintf(download->validator, sizeof download->validator, "%s",
+				       end + 1);
+		}
+	}
+	catalog_buffer_close(&text);
 }
 
 /* Open the part, and read what an earlier run left. */
 static int open_part(struct download *download)
 {
 	int folder = download->transfer->folder;
-	struct catalog_buffer text = {0};
 	struct stat status;
 	int r = tools_folder_open(folder, download->part, O_WRONLY | O_APPEND | O_CREAT,
 				  &download->fd);
@@ -246,12 +308,9 @@ static int open_part(struct download *download)
 	if (r != 0)
 		return r;
 	download->have = (uint64_t)status.st_size;
-	if (tools_folder_read(folder, download->resume, sizeof download->validator - 1, &text) ==
-		    0 &&
-	    text.len > 0 && catalog_utf8_is_text((const char *)text.bytes, text.len, false))
-		memcpy(download->validator, text.bytes, text.len);
-	catalog_buffer_close(&text);
-	return download->have > download->limit ? restart(download, "") : 0;
+	read_resume(download);
+	allow_length(download, download->length);
+	return download->have > download->limit ? restart(download, "", -1) : 0;
 }
 
 /* Give the complete part its name, and set the outcome. */
@@ -280,6 +339,11 @@ static int finish(struct download *download)
 		(void)snprintf(file->note.text, sizeof file->note.text,
 			       "the server sent a web page, which may be a sign-in or error "
 			       "page");
+	else if (!file->has_digest && file->content.size > limit_of(file))
+		(void)snprintf(file->note.text, sizeof file->note.text,
+			       "the listing states only %" PRId64
+			       " bytes, so the file may have changed",
+			       file->size);
 	download->disk_error = tools_folder_rename(folder, download->part, file->name);
 	return download->disk_error;
 }
@@ -306,18 +370,13 @@ static void explain(const struct download *download, int r)
 				     file->url, download->have);
 }
 
-static uint64_t limit_of(const struct tools_file *file)
-{
-	if (file->size < 0 || file->size > INT64_MAX / 4)
-		return INT64_MAX;
-	return file->is_size_exact ? (uint64_t)file->size
-				   : 2 * (uint64_t)file->size + SIZE_MARGIN_BYTES;
-}
-
 int tools_transfer_run(const struct tools_transfer *transfer, struct tools_file *file)
 {
-	struct download download = {
-		.transfer = transfer, .file = file, .fd = -1, .limit = limit_of(file)};
+	struct download download = {.transfer = transfer,
+				    .file = file,
+				    .fd = -1,
+				    .length = -1,
+				    .limit = limit_of(file)};
 	int r;
 
 	(void)snprintf(download.part, sizeof download.part, "%s~part", file->name);
