@@ -96,6 +96,8 @@ def check_formats(site: Site, base: str) -> None:
     site.publish([*(record(kind, distribution=[{"downloadURL": f"{base}/a.pdf"}, {"downloadURL": f"{base}/a.{kind}"}])
                     for kind in READERS),
                   record("packed", distribution=[{"downloadURL": f"{base}/a.zip", "format": "CSV"}]),
+                  record("named", distribution=[{"accessURL": f"{base}/a.xlsx"}]),
+                  record("viewer", distribution=[{"accessURL": f"{base}/a.csv", "format": "HTML"}]),
                   record("portal", distribution=[{"accessURL": f"{base}/portal", "format": "CSV"}])])
     for kind, reader in READERS.items():
         _, curl, python, r = snippets(listing_page(site, kind))
@@ -103,7 +105,8 @@ def check_formats(site: Site, base: str) -> None:
         assert run(site, sys.executable, "-Bc", python) == f"{reader} {base}/a.{kind}\n", python
         assert f'("{base}/a.{kind}"' in r and r.split("\n")[-1].startswith("data <- ") and r.endswith(")"), r
     assert snippets(listing_page(site, "packed"))[1:] == [f"curl -fL -o a.zip {base}/a.zip"]
-    assert not snippets(listing_page(site, "portal"))
+    assert snippets(listing_page(site, "named"))[1] == f"curl -fL -o a.xlsx {base}/a.xlsx"
+    assert not snippets(listing_page(site, "portal")) and not snippets(listing_page(site, "viewer"))
     page = portal(site).get("/listing/nbs/csv", headers={"Host": "[::1]:7480"})
     assert snippets(page)[0] == "fedcat get nbs/csv --url 'http://[::1]:7480'", page
 

@@ -18,7 +18,11 @@
 static const char *const formats[] = {"csv", "tsv",     "parquet", "xlsx",   "xls", "ods",
 				      "dta", "geojson", "gpkg",    "ndjson", "json"};
 static const char *const archives[] = {"7z", "bz2", "gz", "rar", "tar", "tgz", "xz", "zip", "zst"};
+/* The extensions with which `fedcat get` downloads an access URL: see tools_name_is_of_file(). */
+static const char *const certain[] = {"7z",      "csv", "geojson", "gz",  "json", "ods",
+				      "parquet", "pdf", "tsv",     "xls", "xlsx", "zip"};
 
+#define CERTAIN  (sizeof certain / sizeof *certain)
 #define FORMATS  (sizeof formats / sizeof *formats)
 #define ARCHIVES (sizeof archives / sizeof *archives)
 
@@ -71,20 +75,31 @@ static size_t find_format(const struct catalog_value *one, const char *name)
 	return by_name;
 }
 
-/* An access URL is usually a web page, unless a scan has found a file there. */
+/* Whether the name is that of a data file, and the listing does not call it a web page. */
+static bool is_named_as_data(const struct catalog_value *one, const char *name)
+{
+	const char *dot = strrchr(name, '.'), *suffix = dot != NULL ? dot + 1 : "";
+	struct catalog_span ending = {(const uint8_t *)suffix, strlen(suffix)};
+
+	return find_word(certain, CERTAIN, ending) < CERTAIN &&
+	       strcasestr(catalog_value_get_text(one, "format"), "htm") == NULL &&
+	       strcasestr(catalog_value_get_text(one, "mediaType"), "htm") == NULL;
+}
+
+/* An access URL is usually a web page, unless its name or a scan shows that it is a file. */
 static bool read_file(const struct catalog_value *one, struct file *ret_file)
 {
 	const char *url = catalog_scanned_url(one);
 	struct catalog_scanned scan;
 
 	if (url == NULL ||
-	    (strncasecmp(url, "https://", 8) != 0 && strncasecmp(url, "http://", 7) != 0) ||
-	    (catalog_value_get(one, "downloadURL") == NULL && !catalog_scanned_read(one, &scan)))
+	    (strncasecmp(url, "https://", 8) != 0 && strncasecmp(url, "http://", 7) != 0))
 		return false;
 	*ret_file = (struct file){.url = url};
 	read_name(ret_file);
 	ret_file->format = find_format(one, ret_file->name);
-	return true;
+	return catalog_value_get(one, "downloadURL") != NULL || catalog_scanned_read(one, &scan) ||
+	       is_named_as_data(one, ret_file->name);
 }
 
 static bool choose_file(const struct catalog_value *listing, struct file *ret_file)
