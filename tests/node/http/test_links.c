@@ -50,7 +50,8 @@ static void read_link(const char *text, size_t len, unsigned steps)
 
 	while (base < 3 && strncmp(text, bases[base], strlen(bases[base])) != 0)
 		base++;
-	if (base == 3 || strcspn(text, "{<> \n") < len)
+	/* A backslash shows that the text is JSON inside a string of an export. */
+	if (base == 3 || strcspn(text, "{<> \n\\") < len)
 		return;
 	for (size_t i = strlen(bases[base]) - 1; i < len && at < sizeof target - 1; i++) {
 		target[at++] = text[i];
@@ -58,6 +59,7 @@ static void read_link(const char *text, size_t len, unsigned steps)
 			i += 4;
 	}
 	target[at] = '\0';
+	target[strcspn(target, "#")] = '\0'; /* clients do not send the fragment */
 	/* Each page is there in each language; one stands for all. */
 	if (strstr(target, "lang=") == NULL || strstr(target, "lang=ar") != NULL)
 		add_link(target, steps);
@@ -67,6 +69,24 @@ static void read_links(unsigned steps)
 {
 	for (const char *at = strchr(f.body, '"'); at != NULL; at = strchr(at + 1, '"'))
 		read_link(at + 1, strcspn(at + 1, "\""), steps);
+}
+
+/* The API's description also lists routes that do not answer a plain GET here. */
+static unsigned status_of_get(const char *target)
+{
+	static const struct {
+		const char *target;
+		unsigned status;
+	} routes[] = {{"/api/v1/listings", 405},
+		      {"/api/v1/bundles", 405},
+		      {"/mcp", 405},
+		      {"/link", 426},
+		      {"/logo", 404}};
+
+	for (size_t i = 0; i < sizeof routes / sizeof routes[0]; i++)
+		if (strcmp(target, routes[i].target) == 0)
+			return routes[i].status;
+	return 200;
 }
 
 static void follow_all(void)
@@ -86,13 +106,15 @@ static void follow_all(void)
 		add_link(starts[i], 0);
 	for (size_t i = 0; i < link_count; i++) {
 		get(links[i].target);
-		if (strcmp(links[i].target, "/api/v1/listings") == 0 ||
-		    strcmp(links[i].target, "/api/v1/bundles") == 0) {
-			expect(405, "Allow: POST"); /* in the API's description */
+		if (status_of_get(links[i].target) != 200) {
+			assert_int_equal(f.status, status_of_get(links[i].target));
+			assert_true(f.status != 405 || has_header("Allow: POST"));
 			continue;
 		}
 		if (f.status != 200 && (f.status != 303 || !has_header("Location: http")))
 			fail_msg("%s: %u: %.300s", links[i].target, f.status, f.body);
+		if (strcmp(links[i].target, "/ogc/api") == 0)
+			continue; /* its paths are relative to /ogc */
 		if (links[i].steps < STEPS && strstr(links[i].target, "lang=") == NULL)
 			read_links(links[i].steps + 1);
 	}
