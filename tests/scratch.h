@@ -25,14 +25,12 @@ static inline void scratch_make(char ret_dir[SCRATCH_BYTES])
 static inline void scratch_remove(const char *dir)
 {
 	DIR *files = opendir(dir);
-	char path[SCRATCH_BYTES + 256];
 
 	assert_non_null(files);
 	for (struct dirent *file; (file = readdir(files)) != NULL;) {
 		if (strcmp(file->d_name, ".") == 0 || strcmp(file->d_name, "..") == 0)
 			continue;
-		(void)snprintf(path, sizeof path, "%s/%s", dir, file->d_name);
-		assert_int_equal(unlink(path), 0);
+		assert_int_equal(unlinkat(dirfd(files), file->d_name, 0), 0);
 	}
 	closedir(files);
 	assert_int_equal(rmdir(dir), 0);
