@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Uploading a file, and correcting how it is read."""
+import contextlib
 import gzip
 import io
 import json
@@ -194,6 +195,9 @@ def test_slow_files(site: Site, amina: Browser) -> None:
     assert "Waiting for other files" in page.text and page.headers["Refresh"], page
     assert sorted(readers(site)) == sorted(stopped)
     site.stop_editor(kill=True)
+    for pid in stopped:
+        with contextlib.suppress(ProcessLookupError):
+            os.kill(pid, signal.SIGKILL)  # a suspended reader does not notice that its parent has ended
     site.start_editor()
     page = amina.get(page.url)
     assert "interrupted" in page.text, page
