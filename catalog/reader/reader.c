@@ -282,6 +282,23 @@ static int settle(struct catalog_reader_source *source,
 	return r;
 }
 
+/* Write the message for a limit that ended the reading, if its reader cannot.  Returns the error. */
+static int name_limit(const struct catalog_reader_sink *sink, enum catalog_reader_format format,
+		      struct catalog_reader_error *ret_error)
+{
+	if (sink->count == CATALOG_READER_SINK_RECORDS_MAX) {
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "too many records (limit %u); split the file",
+			 CATALOG_READER_SINK_RECORDS_MAX);
+		return -EBADMSG;
+	}
+	if (format == CATALOG_READER_HTML)
+		snprintf(ret_error->text, sizeof ret_error->text,
+			 "a table is too large (limit 1 GiB and 1,048,576 merged ranges); save it "
+			 "as CSV");
+	return -E2BIG;
+}
+
 /* Read an open source with options in which nothing is left to chance. */
 static int read_source(struct catalog_reader_source *source,
 		       const struct catalog_reader_options *options, catalog_reader_each each,
@@ -345,16 +362,8 @@ static int read_source(struct catalog_reader_source *source,
 	note_dates(options, &sink.dates);
 	note_passed_over(options, sink.passed_over);
 	note_hosts(options, &sink.hosts);
-	if (r == -E2BIG && sink.count == CATALOG_READER_SINK_RECORDS_MAX) {
-		snprintf(ret_error->text, sizeof ret_error->text,
-			 "too many records (limit %u); split the file",
-			 CATALOG_READER_SINK_RECORDS_MAX);
-		r = -EBADMSG;
-	} else if (r == -E2BIG && settled.format == CATALOG_READER_HTML) {
-		snprintf(ret_error->text, sizeof ret_error->text,
-			 "a table is too large (limit 1 GiB and 1,048,576 merged ranges); save it "
-			 "as CSV");
-	}
+	if (r == -E2BIG)
+		r = name_limit(&sink, settled.format, ret_error);
 	catalog_reader_sink_close(&sink);
 	catalog_value_free(keys.reported);
 	return r;
