@@ -9,7 +9,7 @@
 #include <archive_entry.h>
 
 #include "catalog/base/decompress.h"
-#include "catalog/reader/workbook/workbook.h"
+#include "catalog/reader/workbook/parser.h"
 
 #define BLOCK_BYTES 65536
 #define DEPTH_MAX   6 /* layers: "data.csv.gz" in a .tar.gz file has three; each is copied */
@@ -114,7 +114,8 @@ static int list(FILE *file, struct contents *ret_contents)
 		if (next != ARCHIVE_OK && next != ARCHIVE_WARN)
 			r = -EBADMSG;
 		name = name == NULL ? "?" : name; /* letters that this locale has not */
-		contents.is_workbook = contents.is_workbook || catalog_reader_workbook_has(name);
+		contents.is_workbook =
+			contents.is_workbook || catalog_reader_parser_knows_part(name);
 		if (r != 0 || is_left_behind(name))
 			continue;
 		if (contents.count < 2)

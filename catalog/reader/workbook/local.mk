@@ -4,6 +4,7 @@ libreader_a_SOURCES += \
 	%D%/compound.c %D%/compound.h \
 	%D%/docx.c %D%/docx.h \
 	%D%/ods.c %D%/ods.h \
+	%D%/parser.c %D%/parser.h \
 	%D%/sheet.c %D%/sheet.h \
 	%D%/workbook.c %D%/workbook.h \
 	%D%/xls.c %D%/xls.h \

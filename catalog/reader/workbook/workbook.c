@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "catalog/reader/core/fact.h"
 #include "catalog/reader/core/format.h"
@@ -13,27 +12,18 @@
 #include "catalog/reader/table/join.h"
 #include "catalog/reader/table/withhold_marker.h"
 #include "catalog/reader/table/table.h"
-#include "catalog/reader/workbook/docx.h"
-#include "catalog/reader/workbook/ods.h"
-#include "catalog/reader/workbook/xls.h"
-#include "catalog/reader/workbook/xlsx.h"
-#include "catalog/reader/workbook/xml2003.h"
+#include "catalog/reader/workbook/parser.h"
 
 #define OLE2_MAGIC                                                                                 \
 	"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1" /* [MS-CFB]: Office before 2007, and what is encrypted  \
 					    */
-#define NO_WORKBOOK "the ZIP file is not a workbook; extract it and publish the extracted files"
 #define JOIN_BYTES_MAX ((uint64_t)64 * 1024 * 1024) /* of a sheet of distributions */
-#define FOUND       1 /* what stops reading once all is known */
 
 struct opened {
 	struct catalog_reader_workbook workbook;
 	const struct catalog_reader_options *options;
 	struct catalog_reader_sink *sink;
-	struct catalog_reader_xlsx *xlsx; /* one of these, or none if it is .ods or .docx */
-	struct catalog_reader_xls *xls;
-	struct catalog_reader_xml2003 *xml2003;
-	bool is_docx;
+	struct catalog_reader_parser parser;
 	struct catalog_reader_workbook_gaps gaps;
 	size_t read;              /* sheets so far */
 	bool has_looked_for_rows; /* whether */
@@ -99,164 +89,15 @@ bool catalog_reader_workbook_is(FILE *file)
 	return len == sizeof head && memcmp(head, OLE2_MAGIC, sizeof head) == 0;
 }
 
-/* Whether the directory of an OLE2 file, or its first 4 KiB, has an entry of this name. */
-static bool has_entry(FILE *file, const char *name)
-{
-	uint8_t bytes[4096] = {0};
-	size_t len = fseeko(file, 0, SEEK_SET) == 0 ? fread(bytes, 1, 64, file) : 0;
-	unsigned shift = bytes[30] & 15;
-	uint64_t sector = bytes[48] | (uint64_t)bytes[49] << 8 | (uint64_t)bytes[50] << 16 |
-			  (uint64_t)bytes[51] << 24;
-
-	if (len < 64 || fseeko(file, (off_t)((sector + 1) << shift), SEEK_SET) != 0)
-		return false;
-	len = fread(bytes, 1, sizeof bytes, file);
-	for (size_t at = 0; at + 128 <= len; at += 128) { /* its name is UTF-16 */
-		size_t i = 0;
-
-		while (i < 31 && name[i] != '\0' && bytes[at + 2 * i] == (uint8_t)name[i])
-			i++;
-		if (name[i] == '\0' && bytes[at + 2 * i] == 0)
-			return true;
-	}
-	return false;
-}
-
-static int open_ole2(struct opened *opened, struct catalog_reader_error *ret_error)
-{
-	int r;
-
-	if (has_entry(opened->workbook.zip.file, "EncryptedPackage"))
-		return fail(ret_error,
-			    "the workbook is password-protected; save it without a password");
-	r = catalog_reader_xls_open(&opened->workbook, &opened->xls, ret_error);
-	return r != -ENOENT ? r
-			    : fail(ret_error, "unsupported input: an Office document from before "
-					      "2007; open it and save its table as .xlsx or CSV");
-}
-
-/* What a ZIP file is, by the parts that it has. */
-enum kind {
-	KIND_UNKNOWN,
-	KIND_ENCRYPTED,
-	KIND_NUMBERS,
-	KIND_TEXT,
-	KIND_XLSB,
-	KIND_DOCX,
-	KIND_ODS,
-	KIND_XLSX,
-};
-
-static enum kind kind_of_part(const char *name)
-{
-	static const struct {
-		const char *begin;
-		enum kind kind;
-	} parts[] = {{"encrypted-package", KIND_ENCRYPTED},
-		     {"Index/Document.iwa", KIND_NUMBERS},
-		     {"Index.zip", KIND_NUMBERS},
-		     {"word/", KIND_DOCX},
-		     {"ppt/", KIND_TEXT},
-		     {"xl/workbook.bin", KIND_XLSB},
-		     {"content.xml", KIND_ODS},
-		     {"[Content_Types].xml", KIND_XLSX}};
-
-	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-		if (strncasecmp(name, parts[i].begin, strlen(parts[i].begin)) == 0)
-			return parts[i].kind;
-	return KIND_UNKNOWN;
-}
-
-bool catalog_reader_workbook_has(const char *part)
-{
-	return kind_of_part(part) != KIND_UNKNOWN;
-}
-
-/* A catalog_reader_zip_list() callback. */
-static int look_at_part(void *arg, const char *name)
-{
-	enum kind *kind = arg, found = kind_of_part(name);
-
-	if (found != KIND_UNKNOWN && (*kind == KIND_UNKNOWN || *kind > found))
-		*kind = found;
-	return 0;
-}
-
-/* Take notice of the first element of a file. */
-static int look_at_root(void *arg, const struct catalog_reader_zip_element *element)
-{
-	snprintf(arg, CATALOG_READER_WORKBOOK_NAME_BYTES, "%s", element->name);
-	return FOUND;
-}
-
-/* Open a workbook that is one XML file. */
-static int open_flat(struct opened *opened, struct catalog_reader_error *ret_error)
-{
-	char root[CATALOG_READER_WORKBOOK_NAME_BYTES] = "";
-	const struct catalog_reader_zip_told told = {.begin = look_at_root, .arg = root};
-	int r = catalog_reader_zip_read_plain(opened->workbook.flat, &told, ret_error);
-
-	if (r == FOUND && strcmp(root, "Workbook") == 0)
-		return catalog_reader_xml2003_open(&opened->workbook, &opened->xml2003, ret_error);
-	if (r == FOUND && strcmp(root, "document") == 0)
-		return catalog_reader_ods_open(&opened->workbook, ret_error);
-	return r == FOUND || r == -EBADMSG
-		       ? fail(ret_error,
-			      "the file is not a workbook; use an .xlsx, .xls or .ods file")
-		       : r;
-}
-
 static int open_workbook(struct opened *opened, struct catalog_reader_error *ret_error)
 {
-	enum kind kind = KIND_UNKNOWN;
-	int r;
-
-	if (opened->workbook.flat != NULL)
-		return open_flat(opened, ret_error);
-	if (!catalog_reader_zip_is(opened->workbook.zip.file))
-		return open_ole2(opened, ret_error);
-	r = catalog_reader_zip_list(&opened->workbook.zip, look_at_part, &kind, ret_error);
-	if (r == 0)
-		r = catalog_reader_zip_verify(&opened->workbook.zip, ret_error);
-	if (r != 0)
-		return r;
-	switch (kind) {
-	case KIND_ENCRYPTED:
-		return fail(ret_error,
-			    "the workbook is password-protected; save it without a password");
-	case KIND_NUMBERS:
-		return fail(
-			ret_error,
-			"unsupported input: an Apple Numbers workbook; export it as Excel (.xlsx)");
-	case KIND_TEXT:
-		return fail(ret_error,
-			    "unsupported input: a presentation; save its table as .xlsx or CSV");
-	case KIND_XLSB:
-		return fail(ret_error, "unsupported input: a binary workbook (.xlsb); open it and "
-				       "save it as .xlsx");
-	case KIND_DOCX:
-		opened->is_docx = true;
-		r = catalog_reader_docx_open(&opened->workbook, ret_error);
-		return r != -ENOENT ? r
-				    : fail(ret_error, "the document contains no table; list the "
-						      "datasets in a table");
-	case KIND_ODS:
-		r = catalog_reader_ods_open(&opened->workbook, ret_error);
-		return r != -ENOENT ? r : fail(ret_error, NO_WORKBOOK);
-	case KIND_XLSX:
-		r = catalog_reader_xlsx_open(&opened->workbook, &opened->xlsx, ret_error);
-		return r != -ENOENT ? r : fail(ret_error, NO_WORKBOOK);
-	case KIND_UNKNOWN: break;
-	}
-	return fail(ret_error,
-		    "the ZIP file is not a workbook; extract it and publish the extracted files");
+	opened->parser.workbook = &opened->workbook;
+	return catalog_reader_parser_open(&opened->parser, ret_error);
 }
 
 static void close_workbook(struct opened *opened)
 {
-	catalog_reader_xlsx_close(opened->xlsx);
-	catalog_reader_xls_close(opened->xls);
-	catalog_reader_xml2003_close(opened->xml2003);
+	catalog_reader_parser_close(&opened->parser);
 	free(opened->workbook.tabs);
 }
 
@@ -321,18 +162,7 @@ static int open_sheet(struct opened *opened, size_t i, uint64_t bytes_max,
 	if (r != 0)
 		return r;
 	catalog_reader_sheet_keep_gaps(*ret_sheet);
-	if (opened->xlsx != NULL)
-		r = catalog_reader_xlsx_read(opened->xlsx, &workbook->tabs[i], *ret_sheet,
-					     &opened->gaps, ret_error);
-	else if (opened->xls != NULL)
-		r = catalog_reader_xls_read(opened->xls, i, *ret_sheet, &opened->gaps, ret_error);
-	else if (opened->is_docx)
-		r = catalog_reader_docx_read(workbook, i, *ret_sheet, ret_error);
-	else if (opened->xml2003 != NULL)
-		r = catalog_reader_xml2003_read(opened->xml2003, i, *ret_sheet, &opened->gaps,
-						ret_error);
-	else
-		r = catalog_reader_ods_read(workbook, i, *ret_sheet, &opened->gaps, ret_error);
+	r = catalog_reader_parser_read(&opened->parser, i, *ret_sheet, &opened->gaps, ret_error);
 	return r == -ENOENT ? 0 : r; /* a chart has no part with cells */
 }
 

@@ -1,6 +1,6 @@
 /* catalog/reader/workbook/workbook.h - detects spreadsheet files and selects the sheets to read.
  *
- * The formats are parsed by xlsx.c, xls.c, ods.c and xml2003.c; this module and sheet.c have the
+ * parser.c chooses among xlsx.c, xls.c, ods.c and xml2003.c; this module and sheet.c have the
  * common code.
  */
 #ifndef CATALOG_READER_WORKBOOK_WORKBOOK_H
@@ -39,9 +39,6 @@ struct catalog_reader_workbook {
 
 /* Whether file begins as a workbook does, be it one that is not read.  Moves to its beginning. */
 bool catalog_reader_workbook_is(FILE *file);
-
-/* Whether a ZIP file with a part of this name is a document of an office program, read or not. */
-bool catalog_reader_workbook_has(const char *part);
 
 /* The next tab, to be filled; NULL if there are too many. */
 struct catalog_reader_workbook_tab *
