@@ -145,6 +145,7 @@ int node_ckan_page_resource(struct node_http_context *context, struct node_http_
 	const struct catalog_value *resource;
 	struct catalog_value *dataset = NULL;
 	struct listing listing;
+	bool is_page;
 	int r = find_listing(context, &listing, &dataset, ret_error);
 
 	if (r != 0)
@@ -152,13 +153,12 @@ int node_ckan_page_resource(struct node_http_context *context, struct node_http_
 	resource = find_resource(dataset, path, (size_t)(rest - path));
 	url = catalog_value_get_text(resource, "url");
 	rest += *rest == '/';
-	if (resource != NULL && *rest == '\0')
-		r = redirect_to_listing(context, &listing, reply, ret_error);
-	else if (!node_ckan_call_is_among(rest, strcspn(rest, "/"), "download") ||
-		 !catalog_export_ckan_part_is_address(url) || catalog_url_check(url) != 0)
+	is_page = resource != NULL && *rest == '\0';
+	if (!is_page && (!node_ckan_call_is_among(rest, strcspn(rest, "/"), "download") ||
+			 !catalog_export_ckan_part_is_address(url) || catalog_url_check(url) != 0))
 		r = node_error_set(ret_error, -ENOENT, "resource \"%.100s\" not found", path);
-	else if (node_http_reply_redirect(reply, url) != 0)
-		r = redirect_to_listing(context, &listing, reply, ret_error); /* URL too long */
+	else if (is_page || node_http_reply_redirect(reply, url) != 0) /* the URL is too long */
+		r = redirect_to_listing(context, &listing, reply, ret_error);
 	catalog_value_free(dataset);
 	return r;
 }
