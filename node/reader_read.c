@@ -120,10 +120,10 @@ int node_reader_read_file(struct node_reader *reader, int file, enum node_reader
 
 	node_reader_wire_put_number(request, role);
 	node_reader_wire_put_number(
-		request, (options->progress != NULL ? NODE_READER_READ_WANTS_PROGRESS : 0) |
-				 (options->described != NULL ? NODE_READER_READ_WANTS_FACTS : 0) |
-				 (options->is_published != NULL ? NODE_READER_READ_WANTS_QUESTIONS
-								: 0));
+		request,
+		(options->progress != NULL ? NODE_READER_READ_WANTS_PROGRESS : 0) |
+			(options->described != NULL ? NODE_READER_READ_WANTS_FACTS : 0) |
+			(options->is_published != NULL ? NODE_READER_READ_WANTS_QUESTIONS : 0));
 	node_reader_records_put_options(request, options);
 	return node_reader_call(reader, file, take, &reading, ret_error);
 }

@@ -18,13 +18,13 @@ enum node_reader_read_role {
 	NODE_READER_READ_BODY, /* of an HTTP request; it stands alone, and may be JSON lines */
 };
 
-#define NODE_READER_READ_FACTS_MAX 20000 /* of a file; further ones are dropped */
+#define NODE_READER_READ_FACTS_MAX     20000 /* of a file; further ones are dropped */
 #define NODE_READER_READ_QUESTIONS_MAX 20000 /* of a file; further ones are answered with no */
 
 /* The optional responses to a request to read, as bits. */
 enum node_reader_read_wants {
 	NODE_READER_READ_WANTS_PROGRESS = 1 << 0,
-	NODE_READER_READ_WANTS_FACTS = 1 << 1, /* as ITEMs; see node/reader_facts.h */
+	NODE_READER_READ_WANTS_FACTS = 1 << 1,     /* as ITEMs; see node/reader_facts.h */
 	NODE_READER_READ_WANTS_QUESTIONS = 1 << 2, /* for options->is_published */
 	NODE_READER_READ_WANTS_ALL = (1 << 3) - 1,
 };

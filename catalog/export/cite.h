@@ -1,8 +1,8 @@
 /* catalog/export/cite.h - formats a listing as a citation, in plain text and for reference
  * managers.
  *
- * A citation links to the DOI if there is one. Otherwise it has the listing's page, its URN, which is
- * the same on every node, and its version. Machine-readable formats also get the URL of the
+ * A citation links to the DOI if there is one. Otherwise it has the listing's page, its URN, which
+ * is the same on every node, and its version. Machine-readable formats also get the URL of the
  * receipt, which would clutter a printed bibliography.
  */
 #ifndef CATALOG_EXPORT_CITE_H

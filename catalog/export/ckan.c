@@ -19,7 +19,7 @@
 #include "catalog/vocabulary/theme.h"
 #include "catalog/vocabulary/use.h"
 
-#define TAGS_MAX 1000 /* of a dataset; an extra has all keywords */
+#define TAGS_MAX               1000 /* of a dataset; an extra has all keywords */
 #define VERSION_CHARACTERS_MAX 100
 
 struct making {

@@ -51,8 +51,8 @@ static int write_list(const struct catalog_value *list, struct catalog_buffer *j
 			kept = json->len;
 		r = catalog_json_write(catalog_value_at(list, i, NULL), CATALOG_JSON_COMPACT, json);
 		if (r == 0)
-			r = catalog_buffer_append(json, i + 1 < catalog_value_count(list) ? "," : "]",
-						  1);
+			r = catalog_buffer_append(json,
+						  i + 1 < catalog_value_count(list) ? "," : "]", 1);
 	}
 	if (r != 0 || json->len <= CATALOG_EXPORT_CKAN_PART_TERM_BYTES_MAX)
 		return r != 0 ? r : catalog_buffer_append(json, "", 1);
@@ -246,9 +246,8 @@ void catalog_export_ckan_extra_add_all(struct catalog_export_make *maker,
 bool catalog_export_ckan_extra_is(const char *key)
 {
 	static const char *const others[] = {
-		"guid",    "uri", "identifier", "alternate_identifier",
-		"receipt", "log", "keywords",   "spatial",
-		"theme_text"};
+		"guid",     "uri",     "identifier", "alternate_identifier", "receipt", "log",
+		"keywords", "spatial", "theme_text"};
 	static const char *const begins[] = {"publisher_", "creator_", "contact_", "spatial_",
 					     "temporal_"};
 

@@ -67,8 +67,10 @@ static const struct {
 static struct catalog_value *make_context(struct catalog_export_make *maker)
 {
 	static const char *const prefixes[][2] = {
-		{"@vocab", "https://schema.org/"}, {"sc", "https://schema.org/"},
-		{"cr", CROISSANT},                 {"rai", CROISSANT "RAI/"},
+		{"@vocab", "https://schema.org/"},
+		{"sc", "https://schema.org/"},
+		{"cr", CROISSANT},
+		{"rai", CROISSANT "RAI/"},
 		{"dct", "http://purl.org/dc/terms/"},
 	};
 	struct catalog_value *context =
@@ -187,7 +189,8 @@ static bool is_live(const struct catalog_value *listing)
 	const struct catalog_value *said =
 		catalog_value_get(catalog_value_get(listing, "extra"), CROISSANT "isLiveDataset");
 	const char *frequency = text_at(listing, "frequency");
-	const char *interval = frequency != NULL ? catalog_export_authority_interval(frequency) : NULL;
+	const char *interval =
+		frequency != NULL ? catalog_export_authority_interval(frequency) : NULL;
 
 	if (catalog_value_type(said) == CATALOG_VALUE_BOOL)
 		return catalog_value_bool(said);
@@ -428,7 +431,8 @@ static struct catalog_value *shorten(struct catalog_export_make *maker,
 static bool has_file(const struct catalog_value *files, const char *key, const char *text)
 {
 	for (size_t i = 0; i < catalog_value_count(files); i++)
-		if (text != NULL && strcmp(text_at(catalog_value_at(files, i, NULL), key), text) == 0)
+		if (text != NULL &&
+		    strcmp(text_at(catalog_value_at(files, i, NULL), key), text) == 0)
 			return true;
 	return false;
 }
@@ -568,7 +572,8 @@ static void add_own(struct catalog_export_make *maker, struct catalog_value *pla
 	set_text(maker, node, "url", link != NULL ? link : item->uri);
 	set_text(maker, node, "license", catalog_export_facts_shared_licence(item->listing, room));
 	if (catalog_value_get(item->listing, "creator") != NULL)
-		catalog_map_put(&maker->error, node, "creator", catalog_value_take(plain, "creator"));
+		catalog_map_put(&maker->error, node, "creator",
+				catalog_value_take(plain, "creator"));
 	if (is_live(item->listing))
 		catalog_map_put(&maker->error, node, "isLiveDataset", catalog_value_new_bool(true));
 	if (write_version(text_at(item->listing, "version"), version))

@@ -218,7 +218,8 @@ static struct catalog_value *notation(struct catalog_export_make *maker,
 	if (!is_address && catalog_export_facts_doi_url(text, url))
 		return catalog_export_make_pair(maker, "skos:notation", url, "@id", url);
 	is_address = is_address && strcmp(text, maker->item->uri) != 0;
-	return catalog_export_make_pair(maker, "skos:notation", text, is_address ? "@id" : NULL, text);
+	return catalog_export_make_pair(maker, "skos:notation", text, is_address ? "@id" : NULL,
+					text);
 }
 
 struct catalog_value *catalog_export_term_notations(struct catalog_export_make *maker,

@@ -31,7 +31,7 @@ struct reading {
 	bool wants_tables;
 	bool is_refused; /* no table has a title column, so the first is only described */
 	struct catalog_reader_error refusal; /* of the first table that lacks evidence */
-	int result;      /* 0, or what stopped the reading */
+	int result;                          /* 0, or what stopped the reading */
 
 	struct catalog_buffer text; /* of the open script or cell */
 	bool is_open;               /* there is one */
@@ -379,10 +379,12 @@ int catalog_reader_html_read(struct catalog_reader_source *source,
 		if (options->described != NULL)
 			(void)parse(&reading, source); /* the description is optional */
 		snprintf(ret_error->text, sizeof ret_error->text, "%s",
-			 reading.refusal.text[0] != '\0' ? reading.refusal.text :
-			 "no datasets found in the web page: it has no table with a title column "
-			 "and no schema.org JSON-LD; use the URL of the portal, or a data.json, "
-			 "DCAT, CSV or .xlsx file");
+			 reading.refusal.text[0] != '\0' ? reading.refusal.text
+							 : "no datasets found in the web page: it "
+							   "has no table with a title column "
+							   "and no schema.org JSON-LD; use the URL "
+							   "of the portal, or a data.json, "
+							   "DCAT, CSV or .xlsx file");
 		r = -EBADMSG;
 	}
 	catalog_reader_sheet_free(reading.sheet);

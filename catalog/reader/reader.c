@@ -282,7 +282,7 @@ static int settle(struct catalog_reader_source *source,
 	return r;
 }
 
-/* Write the message for a limit that ended the reading, if its reader cannot.  Returns the error. */
+/* Write the message for a limit that ended the reading.  Returns the error. */
 static int name_limit(const struct catalog_reader_sink *sink, enum catalog_reader_format format,
 		      struct catalog_reader_error *ret_error)
 {

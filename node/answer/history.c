@@ -63,7 +63,8 @@ static int add_change(const char *key, const struct catalog_value *before,
 	return catalog_map_append(&fields, changes);
 }
 
-/* Whether two listings have the same files apart from the results of scans; false without memory. */
+/* Whether two listings have the same files apart from the results of scans; false without memory.
+ */
 static bool has_same_files(const struct catalog_value *before, const struct catalog_value *after)
 {
 	struct catalog_value *old, *new;
@@ -73,7 +74,7 @@ static bool has_same_files(const struct catalog_value *before, const struct cata
 		return false;
 	old = catalog_value_clone(before);
 	new = catalog_value_clone(after);
-	is_same = old != NULL && new != NULL && catalog_scanned_strip(old) == 0 &&
+	is_same = old != NULL && new != NULL &&catalog_scanned_strip(old) == 0 &&
 		  catalog_scanned_strip(new) == 0 &&
 		  catalog_value_equal(catalog_value_get(old, "distribution"),
 				      catalog_value_get(new, "distribution"));
@@ -105,7 +106,8 @@ static struct catalog_value *compare(const struct catalog_value *before,
 
 		if (is_kept(key) || (was != NULL && catalog_value_equal(was, is)))
 			continue;
-		if (was != NULL && strcmp(key, "distribution") == 0 && has_same_files(before, after))
+		if (was != NULL && strcmp(key, "distribution") == 0 &&
+		    has_same_files(before, after))
 			r = add_scan_change(changes);
 		else
 			r = add_change(key, was, is, lang, changes);

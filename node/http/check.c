@@ -82,11 +82,11 @@ unsigned node_http_check_headers(struct MHD_Connection *connection,
 	bool is_post = check->takes_post && strcmp(check->method, MHD_HTTP_METHOD_POST) == 0;
 	struct headers headers = {.check = check, .framing = ret_framing};
 
-	*ret_framing = (struct node_http_framing){
-		.body_max = check->may_write ? check->writes->body_max
-			    : is_post        ? NODE_HTTP_REQUEST_BODY_MAX
-					     : 0,
-		.is_old = check->is_old};
+	*ret_framing =
+		(struct node_http_framing){.body_max = check->may_write ? check->writes->body_max
+						       : is_post        ? NODE_HTTP_REQUEST_BODY_MAX
+									: 0,
+					   .is_old = check->is_old};
 	/* First: who posts to what is only read hears that, and nothing of the body. */
 	if (check->writes != NULL && !check->may_write)
 		refuse(&headers, 405,

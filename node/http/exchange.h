@@ -20,8 +20,8 @@ struct node_http_exchange {
 	bool is_head;
 	bool is_post;
 	bool is_options;
-	unsigned refusal;              /* the status, once the body has come; 0: none */
-	const char *why;               /* of the refusal: a constant */
+	unsigned refusal; /* the status, once the body has come; 0: none */
+	const char *why;  /* of the refusal: a constant */
 	struct node_http_framing framing;
 	struct catalog_buffer body;    /* of the request, with a NUL after it */
 	struct node_http_write *write; /* NULL: it only asks */

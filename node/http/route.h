@@ -82,15 +82,15 @@ struct node_http_route {
 	const char *parameters;                                       /* between spaces */
 	const char *repeated; /* those that may come several times, likewise; NULL: none */
 	node_http_route_answer *answer;
-	const char *name;           /* OpenAPI's operationId; NULL unless it is fedcat's own API */
-	const char *summary;        /* for OpenAPI; NULL only for a page */
-	const char *shape;          /* of JSON (node/http/api/openapi.c); NULL of anything else */
-	bool is_urgent;             /* answered although all connections are taken */
-	bool is_for_operator;       /* not served below the prefix through a proxy */
-	bool takes_upgrade;         /* to a WebSocket (node/http/upgrade.h) */
-	bool takes_post;            /* with a body of at most NODE_HTTP_REQUEST_BODY_MAX */
-	const char *method;         /* of what writes; NULL: it only asks */
-	size_t body_max;            /* bytes, of what writes; 0: it has none */
+	const char *name;     /* OpenAPI's operationId; NULL unless it is fedcat's own API */
+	const char *summary;  /* for OpenAPI; NULL only for a page */
+	const char *shape;    /* of JSON (node/http/api/openapi.c); NULL of anything else */
+	bool is_urgent;       /* answered although all connections are taken */
+	bool is_for_operator; /* not served below the prefix through a proxy */
+	bool takes_upgrade;   /* to a WebSocket (node/http/upgrade.h) */
+	bool takes_post;      /* with a body of at most NODE_HTTP_REQUEST_BODY_MAX */
+	const char *method;   /* of what writes; NULL: it only asks */
+	size_t body_max;      /* bytes, of what writes; 0: it has none */
 	/* Set for a write whose body is signed, and which needs no token.  It sees the start of the
 	 * body on a server thread.  If it sets the reply's status, that is the response, and the
 	 * rest of the body is discarded. */

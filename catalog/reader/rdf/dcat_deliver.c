@@ -45,10 +45,10 @@ int catalog_reader_dcat_deliver(struct catalog_reader_graph *graph,
 		place.line = dataset.line;
 		place.name = dataset.subject;
 		if (dataset.node == NULL) {
-			r = catalog_reader_sink_reject(
-				sink, &place, dataset.subject,
-				"at most 8 MiB, 50,000 RDF nodes (with those referred to) and 5,000 "
-				"items in a list");
+			r = catalog_reader_sink_reject(sink, &place, dataset.subject,
+						       "at most 8 MiB, 50,000 RDF nodes (with "
+						       "those referred to) and 5,000 "
+						       "items in a list");
 			continue;
 		}
 		catalog_reader_dcat_build(dataset.node, language, &build, identifier);

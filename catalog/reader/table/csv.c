@@ -353,7 +353,8 @@ static const char delimiters[] = ",;\t|^~";
 
 int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      const struct catalog_reader_options *options,
-				      char *ret_delimiter, struct catalog_reader_heading *ret_header)
+				      char *ret_delimiter,
+				      struct catalog_reader_heading *ret_header)
 {
 	struct reading reading = {.source = source, .offset_max = HEADER_OFFSET_MAX};
 	const struct catalog_reader_rows rows = {

@@ -12,7 +12,8 @@
  * -ENOMEM. */
 int catalog_reader_csv_find_delimiter(struct catalog_reader_source *source,
 				      const struct catalog_reader_options *options,
-				      char *ret_delimiter, struct catalog_reader_heading *ret_header);
+				      char *ret_delimiter,
+				      struct catalog_reader_heading *ret_header);
 
 /* Describe a file in which no delimiter gives a title column, if options->described is set and the
  * file looks like a table. */

@@ -138,10 +138,11 @@ int catalog_reader_heading_refuse(const struct catalog_reader_heading *heading,
 				  struct catalog_reader_error *ret_error)
 {
 	if (heading->is_too_wide)
-		snprintf(ret_error->text, sizeof ret_error->text,
-			 "the table has too many columns (limit %d); delete the columns that do not "
-			 "describe the datasets",
-			 CATALOG_READER_ROWS_CELLS_MAX);
+		snprintf(
+			ret_error->text, sizeof ret_error->text,
+			"the table has too many columns (limit %d); delete the columns that do not "
+			"describe the datasets",
+			CATALOG_READER_ROWS_CELLS_MAX);
 	else
 		snprintf(ret_error->text, sizeof ret_error->text,
 			 "no header with a title column found in the first %d lines; name one "

@@ -12,9 +12,9 @@
 /* What speaks for a row as the header. */
 struct catalog_reader_heading {
 	uint64_t line;
-	size_t known;     /* columns that hold a property; 0 if none holds the title */
-	size_t columns;   /* all of them */
-	bool is_too_wide; /* none does, but a row has more cells than the limit */
+	size_t known;      /* columns that hold a property; 0 if none holds the title */
+	size_t columns;    /* all of them */
+	bool is_too_wide;  /* none does, but a row has more cells than the limit */
 	bool has_two_rows; /* line is the lower one */
 	bool is_turned;    /* the names stand in a column instead, this one: */
 	size_t turned_column;

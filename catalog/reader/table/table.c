@@ -43,7 +43,7 @@
 #include "catalog/reader/table/transposed.h"
 #include "catalog/reader/table/withheld.h"
 
-#define TABLES_MAX 20 /* with headers of their own, below one another */
+#define TABLES_MAX 20   /* with headers of their own, below one another */
 #define ASKED_MAX  1000 /* datasets that are compared with the member's listings */
 
 /* --- the header -------------------------------------------------------------------------- */
@@ -607,8 +607,9 @@ static int read_tables(const struct catalog_reader_rows *rows,
 		table.is_below = true;
 		r = read_table(&table);
 		if (r == -ENOMSG) {
-			catalog_reader_left_out_row(options, table.header.line,
-						    "begins a table that does not describe datasets");
+			catalog_reader_left_out_row(
+				options, table.header.line,
+				"begins a table that does not describe datasets");
 			r = 0;
 		}
 	}

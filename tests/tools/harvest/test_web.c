@@ -19,7 +19,8 @@ static void test_waits_grow_up_to_a_minute(void **state)
 static void test_international_addresses_become_ascii(void **state)
 {
 	static const char *const rows[][2] = {
-		{"https://münchen.example:8/é?q=ü", "https://xn--mnchen-3ya.example:8/%C3%A9?q=%C3%BC"},
+		{"https://münchen.example:8/é?q=ü",
+		 "https://xn--mnchen-3ya.example:8/%C3%A9?q=%C3%BC"},
 		{"http://m%C3%BCnchen.example/", "http://xn--mnchen-3ya.example/"},
 		{"http://a%40b@Example.org/x/../%41", "http://a%40b@Example.org/x/../%41"},
 	};

@@ -37,7 +37,7 @@ struct tools_publish_run {
 	const struct tools_publish_sources *sources;
 	const struct tools_publish_source *source; /* being read */
 	const char *published_source; /* `given` of the last one with a table that was published */
-	struct tools_sheet *sheet;                 /* of --report; NULL: none */
+	struct tools_sheet *sheet;    /* of --report; NULL: none */
 	struct tools_publish_tally tally;
 	struct node_reader_read_extent extent; /* of the files, once they are read */
 	/* Ids of what is not public, with the reason; above STAYS, of what may be all the same. */
