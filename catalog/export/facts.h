@@ -27,8 +27,7 @@ const char *catalog_export_facts_name(const struct catalog_value *agent);
 /* The name of a place: else its country's, else its id; NULL if it has none. */
 const char *catalog_export_facts_place(const struct catalog_value *place);
 
-/* Write a place's four corners as GeoJSON, split at the date line.  Returns whether they are that.
- */
+/* Write a place's four corners as GeoJSON, split at the date line.  Returns whether it has them. */
 bool catalog_export_facts_box(const struct catalog_value *box,
 			      char ret_polygon[CATALOG_EXPORT_FACTS_BOX_BYTES]);
 
@@ -51,8 +50,7 @@ bool catalog_export_facts_doi(const struct catalog_export_item *item,
 /* Write the URL that resolves text, which may be NULL.  Returns whether text is a DOI. */
 bool catalog_export_facts_doi_url(const char *text, char ret_url[CATALOG_EXPORT_FACTS_LINK_BYTES]);
 
-/* The web address to cite: that of its DOI, written to room, or else a page.  NULL if it has none.
- */
+/* The web address to cite: that of its DOI, written to room, or else a page, or NULL. */
 const char *catalog_export_facts_link(const struct catalog_export_item *item,
 				      char room[CATALOG_EXPORT_FACTS_LINK_BYTES]);
 

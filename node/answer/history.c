@@ -63,23 +63,22 @@ static int add_change(const char *key, const struct catalog_value *before,
 	return catalog_map_append(&fields, changes);
 }
 
-/* Whether two listings have the same files apart from the results of scans; false without memory.
- */
+/* Whether two listings have the same files apart from scan results; false without memory. */
 static bool has_same_files(const struct catalog_value *before, const struct catalog_value *after)
 {
-	struct catalog_value *old, *new;
+	struct catalog_value *older, *newer;
 	bool is_same;
 
 	if (!catalog_scanned_any(before) && !catalog_scanned_any(after))
 		return false;
-	old = catalog_value_clone(before);
-	new = catalog_value_clone(after);
-	is_same = old != NULL && new != NULL &&catalog_scanned_strip(old) == 0 &&
-		  catalog_scanned_strip(new) == 0 &&
-		  catalog_value_equal(catalog_value_get(old, "distribution"),
-				      catalog_value_get(new, "distribution"));
-	catalog_value_free(old);
-	catalog_value_free(new);
+	older = catalog_value_clone(before);
+	newer = catalog_value_clone(after);
+	is_same = older != NULL && newer != NULL && catalog_scanned_strip(older) == 0 &&
+		  catalog_scanned_strip(newer) == 0 &&
+		  catalog_value_equal(catalog_value_get(older, "distribution"),
+				      catalog_value_get(newer, "distribution"));
+	catalog_value_free(older);
+	catalog_value_free(newer);
 	return is_same;
 }
 
