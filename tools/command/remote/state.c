@@ -24,8 +24,10 @@ void tools_remote_state_init(struct tools_remote_state *state)
 		base = getenv("HOME");
 		below = "/.local/state/fedcat";
 	}
-	if (base != NULL && base[0] == '/' && strlen(base) + strlen(below) < sizeof state->dir)
-		(void)snprintf(state->dir, sizeof state->dir, "%s%s", base, below); /* it fits */
+	if (base != NULL && base[0] == '/' &&
+	    (size_t)snprintf(state->dir, sizeof state->dir, "%s%s", base, below) >=
+		    sizeof state->dir)
+		state->dir[0] = '\0';
 }
 
 /* The paths below always fit, because dir leaves room for them. */
