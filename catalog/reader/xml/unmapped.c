@@ -175,11 +175,11 @@ static void add_name(struct catalog_reader_unmapped *unmapped, struct catalog_va
 /* Write "parent/name", or parent alone if that is too long or name is the parent's own text. */
 static void join_path(const char *parent, const char *name, char ret_path[PATH_BYTES])
 {
-	if (name[0] == '@' || strlen(parent) + strlen(name) + 2 > PATH_BYTES)
+	const char *slash = parent[0] == '\0' ? "" : "/";
+
+	if (name[0] == '@' ||
+	    snprintf(ret_path, PATH_BYTES, "%s%s%s", parent, slash, name) >= PATH_BYTES)
 		(void)snprintf(ret_path, PATH_BYTES, "%s", parent); /* it fits */
-	else
-		(void)snprintf(ret_path, PATH_BYTES, "%s%s%s", parent, parent[0] == '\0' ? "" : "/",
-			       name); /* it fits */
 }
 
 enum { KEPT = 1, OMITTED = 2 };
