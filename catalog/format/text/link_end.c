@@ -49,6 +49,12 @@ static bool has_extension(const char *text, size_t len)
 	       len - start <= EXTENSION_BYTES_MAX;
 }
 
+static bool is_conjunction(const char *word, size_t len)
+{
+	return (len == 3 && memcmp(word, "and", 3) == 0) ||
+	       (len == 2 && memcmp(word, "or", 2) == 0);
+}
+
 /* Whether the text from the first space, at word, up to len continues the link. */
 static bool continues(const char *text, size_t word, size_t len)
 {
@@ -68,8 +74,7 @@ static bool continues(const char *text, size_t word, size_t len)
 	if (has_extension(rest, query != NULL ? (size_t)(query - rest) : rest_len))
 		return true;
 	/* A label or a conjunction is left over if a list of links has been split. */
-	if (is_apart || text[len - 1] == ':' ||
-	    (rest_len <= 3 && strspn(rest, "abcdefghijklmnopqrstuvwxyz") >= rest_len))
+	if (is_apart || text[len - 1] == ':' || is_conjunction(rest, rest_len))
 		return false;
 	/* "/Shared Documents/Forms" and "/Air quality index", but not "/notes ask the author". */
 	return memchr(rest, '/', rest_len) != NULL || memchr(rest, ' ', rest_len) == NULL ||

@@ -28,6 +28,7 @@ static void test_a_link_ends_before_remarks_and_other_links(void **state)
 		{"https://a.example/my file (1).csv", ""},
 		{"https://a.example/Budget - 2019, final.xlsx?raw=1", ""},
 		{"https://a.example/campaign/SAFARI 2000/", ""},
+		{"https://a.example/land use", ""},
 		{"https://a.example/Air quality index", ""},
 		{"https://a.example/wfs?name=air quality index", ""},
 		{"https://a.example/web/2020/https://b.example/", ""},
