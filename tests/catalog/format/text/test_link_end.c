@@ -18,6 +18,7 @@ static void test_a_link_ends_before_remarks_and_other_links(void **state)
 		{"https://a.example/1", " https://b.example/2"},
 		{"https://a.example/1", " /https://b.example/2"},
 		{"https://a.example/1", " and"},
+		{"https://a.example/1", " or"},
 		{"doi:10.1234/abc", " see the paper"},
 		{"https://a.example/1", ",https://b.example/2"},
 		{"https://a.example/1", "https://b.example/2"},
