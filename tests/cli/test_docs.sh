@@ -81,7 +81,7 @@ typed hd/nbs 'fedcat quality'
 says out 'Rice yield'
 mkdir -p hd/nbs/editor
 block editor.md 1 >hd/nbs/editor/config
-typed hd/nbs 'sudo fedcat editor invite amina@example.org --role approver' 'sudo ' ''
+typed hd/nbs 'sudo fedcat editor invite amina@example.org --role admin' 'sudo ' ''
 says out https://edit.example.org/invitation/
 
 # takedown.md

@@ -10,7 +10,7 @@ snapshot() { find "$1" -type f -exec sha256sum {} + | sort; }
 
 expect 0 fedcat setup --dir node --dry-run "${new[@]}"
 for text in "fedcat federation create" "public-inbox = https://data.localhost/requests" "respond /metrics 404" \
-	fedcat-backup.timer fedcat-links.timer "fedcat doctor" "editor invite amina@moh.example --role approver"; do
+	fedcat-backup.timer fedcat-links.timer "fedcat doctor" "editor invite amina@moh.example --role admin"; do
 	says out "$text"
 done
 sed -n 's/^+ \(fedcat federation create .*\) --out .*/\1 --out copied/p' out | sh >created
@@ -32,7 +32,7 @@ expect 0 setup node "${new[@]}" --json
 expect 0 fedcatd --dir node --check
 says out "moh of L'eau \"\$(id)\""
 expect 0 fedcat editor users --dir node
-says out approver
+says out admin
 snapshot node >before
 expect 0 setup node "${new[@]}"
 says out "is still valid"

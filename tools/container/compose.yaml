@@ -6,7 +6,7 @@
 #   docker compose run --rm found                     once: creates the charter and keys in ./federation/made
 #   docker compose up -d
 #   docker compose exec bureau fedcat status
-#   docker compose exec editor fedcat editor invite NAME --role approver
+#   docker compose exec editor fedcat editor invite NAME --role admin
 #   docker compose exec bureau fedcat token make NAME
 #   docker compose exec -T bureau tee -a config <harvest.conf      [harvest NAME] sections; see man fedcat-harvest
 #

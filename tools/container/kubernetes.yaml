@@ -14,7 +14,7 @@
 #
 # To invite the first user of the web editor, create a token, and add [harvest NAME] sections (man fedcat-harvest):
 #
-#   kubectl exec fedcat-0 -c editor -- fedcat editor invite NAME --role approver
+#   kubectl exec fedcat-0 -c editor -- fedcat editor invite NAME --role admin
 #   kubectl exec fedcat-0 -c fedcatd -- fedcat token make NAME
 #   kubectl exec -i fedcat-0 -c fedcatd -- tee -a config <harvest.conf
 #

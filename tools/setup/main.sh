@@ -173,17 +173,17 @@ open, and a new certificate can take a minute. Check again with:" "sudo fedcat d
 # An invitation resets an account and cancels the previous link, so neither is replaced while it works.
 invite_admin() {
 	local admin=${value[admin]-} users account command
-	command=(fedcat editor invite "${admin:-NAME}" --role approver "${dir_option[@]}")
+	command=(fedcat editor invite "${admin:-NAME}" --role admin "${dir_option[@]}")
 	users=$(fedcat editor users --json 2>/dev/null) || [[ $users || ! -d $dir/editor/accounts ]] ||
 		fail failed "cannot read the editor's accounts; see 'fedcat editor users'"
 	account=$(grep -iF "\"name\":\"$admin\"" <<<"${users//'},{"'/$'\n'}") || :
 	if [[ -z $admin ]]; then
-		[[ $users == *'"role":"approver"'* ]] || add_step "Invite the editor's first user:" "$(quote "${command[@]}")"
+		[[ $users =~ \"role\":\"(approver|admin)\" ]] || add_step "Invite the editor's first user:" "$(quote "${command[@]}")"
 	elif [[ -z $account || $account == *'"state":"expired"'* ]]; then
 		link=$(must "${command[@]}" --json | sed -E 's/.*"link":"([^"]+)".*/\1/')
 		add_step "Sign in as $admin. This link works once, for three days:" "${link:-${value[editor-url]}/invitation/...}"
-	elif [[ $account != *'"role":"approver"'* ]]; then
-		add_step "$admin is an editor. To make the account an approver, which resets its password and passkeys:" \
+	elif [[ $account == *'"role":"editor"'* ]]; then
+		add_step "$admin is an editor. To make the account an admin, which resets its password and passkeys:" \
 			"$(quote "${command[@]}")"
 	elif [[ $account == *'"state":"invited"'* ]]; then
 		add_step "The earlier sign-in link for $admin is still valid. To replace it:" "$(quote "${command[@]}")"

@@ -4,7 +4,6 @@
 #include <pwd.h>
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include "catalog/base/count.h"
@@ -107,13 +106,6 @@ static void audit(const struct tools_call *call, const char *dir, const char *ac
 				     EDITOR_AUDIT_FILE, node_error_words(r));
 }
 
-static const char *state_of(const struct editor_account *account)
-{
-	if (account->invitation.hash[0] == '\0')
-		return "active";
-	return account->invitation.expires_s > (int64_t)time(NULL) ? "invited" : "expired";
-}
-
 static void add_time(struct catalog_value **map, const char *key, int64_t time_s)
 {
 	if (time_s > 0)
@@ -129,7 +121,7 @@ static struct catalog_value *describe(const struct editor_account *account)
 	catalog_map_text(&map, "name", account->name);
 	catalog_map_text(&map, "role", editor_store_role(account));
 	catalog_map_text(&map, "email", account->email[0] != '\0' ? account->email : NULL);
-	catalog_map_text(&map, "state", state_of(account));
+	catalog_map_text(&map, "state", editor_store_state(account));
 	catalog_map_bool(&map, "password", account->password[0] != '\0');
 	catalog_map_count(&map, "passkeys", account->passkey_count);
 	catalog_map_bool(&map, "proxy", account->is_proxy);
@@ -150,46 +142,16 @@ static int print_json(const struct tools_call *call, struct catalog_value *value
 
 /* --- invite --------------------------------------------------------------------------------- */
 
-struct invitation {
-	const char *member;           /* NULL: the node's own */
-	const char *role;             /* NULL: unchanged */
-	const char *email, *language; /* likewise */
-	bool is_proxy, was_reset;
-	char token[EDITOR_STORE_TOKEN_BYTES];
-	struct editor_account result;
-};
-
-static int invite(struct editor_account *account, void *context)
-{
-	struct invitation *invitation = context;
-
-	invitation->was_reset = account->password[0] != '\0' || account->passkey_count > 0;
-	account->password[0] = '\0';
-	account->passkey_count = 0;
-	memset(account->sessions, 0, sizeof account->sessions);
-	memset(&account->invitation, 0, sizeof account->invitation);
-	account->is_proxy = invitation->is_proxy;
-	if (invitation->role != NULL)
-		account->is_approver = strcmp(invitation->role, "approver") == 0;
-	if (invitation->email != NULL)
-		snprintf(account->email, sizeof account->email, "%s", invitation->email);
-	if (invitation->language != NULL)
-		snprintf(account->language, sizeof account->language, "%s", invitation->language);
-	if (!account->is_proxy)
-		editor_store_invite(account, (int64_t)time(NULL), invitation->token);
-	invitation->result = *account;
-	return 0;
-}
-
 /* A stored address is not used: whoever has taken over the account could have changed it. */
 static bool mail_invitation(const struct tools_call *call, const struct editor_settings *settings,
-			    const struct invitation *invitation, const char *link)
+			    const char *member, const struct editor_invitation *invitation,
+			    const char *link)
 {
 	const struct editor_message message = {.kind = "invitation",
 					       .to = invitation->email,
 					       .language = invitation->result.language,
 					       .link = link,
-					       .hosted = invitation->member};
+					       .hosted = member};
 	struct node_error error;
 
 	if (settings->mail.server[0] == '\0' || invitation->is_proxy || message.to == NULL ||
@@ -203,7 +165,7 @@ static bool mail_invitation(const struct tools_call *call, const struct editor_s
 
 /* The link alone goes to standard output, for LINK=$(fedcat editor invite NAME). */
 static int show_invitation(const struct tools_call *call, const struct editor_settings *settings,
-			   const struct invitation *invitation)
+			   const char *member, const struct editor_invitation *invitation)
 {
 	const struct editor_account *account = &invitation->result;
 	char url[NODE_CONFIG_URL_BYTES], link[2 * sizeof url];
@@ -212,9 +174,9 @@ static int show_invitation(const struct tools_call *call, const struct editor_se
 
 	editor_settings_url(settings, url);
 	snprintf(link, sizeof link, "%s%s%s/invitation/%s", url,
-		 invitation->member != NULL ? "/" EDITOR_HOSTED_DIR "/" : "",
-		 invitation->member != NULL ? invitation->member : "", invitation->token);
-	is_mailed = mail_invitation(call, settings, invitation, link);
+		 member != NULL ? "/" EDITOR_HOSTED_DIR "/" : "", member != NULL ? member : "",
+		 invitation->token);
+	is_mailed = mail_invitation(call, settings, member, invitation, link);
 	if (call->json) {
 		map = describe(account);
 		catalog_map_text(&map, "link", account->is_proxy ? NULL : link);
@@ -242,12 +204,12 @@ static int show_invitation(const struct tools_call *call, const struct editor_se
 int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
 			   const char *role)
 {
-	struct invitation invitation = {.member = member,
-					.role = role,
-					.email = tools_call_option(call, "email"),
-					.is_proxy = tools_call_option(call, "proxy") != NULL};
+	struct editor_invitation invitation = {.role = role,
+					       .email = tools_call_option(call, "email"),
+					       .is_proxy =
+						       tools_call_option(call, "proxy") != NULL};
 	const char *language = tools_call_option(call, "lang");
-	char tag[NODE_WORDS_TAG_BYTES];
+	char tag[NODE_WORDS_TAG_BYTES], action[32];
 	struct editor_settings settings;
 	struct node_error error;
 	char dir[NODE_DATADIR_PATH_BYTES];
@@ -272,7 +234,7 @@ int editor_commands_invite(const struct tools_call *call, const char *member, co
 	r = editor_settings_load(call, &settings, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	r = editor_store_change(dir, name, true, invite, &invitation);
+	r = editor_store_change(dir, name, true, editor_store_reset, &invitation);
 	if (r == -E2BIG)
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
@@ -281,9 +243,9 @@ int editor_commands_invite(const struct tools_call *call, const char *member, co
 			EDITOR_STORE_ACCOUNTS_MAX);
 	if (r != 0)
 		return fail(call, dir, r);
-	audit(call, dir, invitation.result.is_approver ? "invite-approver" : "invite-editor",
-	      invitation.result.name);
-	return show_invitation(call, &settings, &invitation);
+	snprintf(action, sizeof action, "invite-%s", editor_store_role(&invitation.result));
+	audit(call, dir, action, invitation.result.name);
+	return show_invitation(call, &settings, member, &invitation);
 }
 
 int tools_command_editor_invite(const struct tools_call *call)

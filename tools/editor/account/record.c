@@ -48,6 +48,8 @@ int editor_record_write(const struct editor_account *account, struct catalog_buf
 	catalog_map_text(&map, "name", account->name);
 	catalog_map_text(&map, "role", editor_store_role(account));
 	catalog_map_text(&map, "email", account->email);
+	catalog_map_text(&map, "invited_email", account->invited_email);
+	catalog_map_count(&map, "revision", (uint64_t)account->revision);
 	catalog_map_text(&map, "language", account->language);
 	catalog_map_text(&map, "handle", account->handle);
 	catalog_map_text(&map, "password", account->password);
@@ -111,7 +113,8 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 	if (catalog_value_count(sessions) > COUNT(account->sessions) ||
 	    catalog_value_count(passkeys) > COUNT(account->passkeys))
 		return false;
-	account->is_approver = strcmp(role, "approver") == 0;
+	editor_store_set_role(account, role);
+	account->revision = read_count(map, "revision");
 	account->is_proxy = catalog_value_get_bool(map, "proxy");
 	account->created_s = read_count(map, "created");
 	account->signed_in_s = read_count(map, "signed_in");
@@ -126,6 +129,8 @@ static bool read_account(const struct catalog_value *map, struct editor_account 
 	       read_token(catalog_value_get(map, "invitation"), &account->invitation) &&
 	       read_text(map, uses_name ? "name" : "email", account->email,
 			 sizeof account->email) &&
+	       read_text(map, "invited_email", account->invited_email,
+			 sizeof account->invited_email) &&
 	       read_text(map, "language", account->language, sizeof account->language) &&
 	       read_text(map, "handle", account->handle, sizeof account->handle) &&
 	       read_text(map, "password", account->password, sizeof account->password) &&

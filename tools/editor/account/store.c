@@ -49,7 +49,21 @@ bool editor_store_is_name(const char *name)
 
 const char *editor_store_role(const struct editor_account *account)
 {
-	return account->is_approver ? "approver" : "editor";
+	return account->is_admin ? "admin" : account->is_approver ? "approver" : "editor";
+}
+
+void editor_store_set_role(struct editor_account *account, const char *role)
+{
+	account->is_admin = strcmp(role, "admin") == 0;
+	account->is_approver = account->is_admin || strcmp(role, "approver") == 0;
+	account->revision++;
+}
+
+const char *editor_store_state(const struct editor_account *account)
+{
+	if (account->invitation.hash[0] == '\0')
+		return "active";
+	return account->invitation.expires_s > (int64_t)time(NULL) ? "invited" : "expired";
 }
 
 /* name is valid. */
@@ -243,6 +257,31 @@ void editor_store_invite(struct editor_account *account, int64_t now_s,
 {
 	account->invitation =
 		make_token(account->name, now_s, EDITOR_STORE_INVITATION_S, ret_token);
+}
+
+int editor_store_reset(struct editor_account *account, void *context)
+{
+	struct editor_invitation *invitation = context;
+
+	invitation->was_reset = account->password[0] != '\0' || account->passkey_count > 0;
+	account->password[0] = '\0';
+	account->passkey_count = 0;
+	memset(account->sessions, 0, sizeof account->sessions);
+	memset(&account->invitation, 0, sizeof account->invitation);
+	account->is_proxy = invitation->is_proxy;
+	account->revision++;
+	if (invitation->role != NULL)
+		editor_store_set_role(account, invitation->role);
+	if (invitation->email != NULL)
+		snprintf(account->email, sizeof account->email, "%s", invitation->email);
+	if (invitation->email != NULL && invitation->email[0] != '\0')
+		memcpy(account->invited_email, account->email, sizeof account->email);
+	if (invitation->language != NULL)
+		snprintf(account->language, sizeof account->language, "%s", invitation->language);
+	if (!account->is_proxy)
+		editor_store_invite(account, (int64_t)time(NULL), invitation->token);
+	invitation->result = *account;
+	return 0;
 }
 
 void editor_store_start_session(struct editor_account *account, int64_t now_s,

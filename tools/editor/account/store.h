@@ -51,8 +51,11 @@ struct editor_account {
 	char password[EDITOR_STORE_PASSWORD_BYTES]; /* an Argon2id hash string; "": none */
 	char email[EDITOR_STORE_EMAIL_BYTES];       /* for notifications; "": none */
 	char language[EDITOR_STORE_LANGUAGE_BYTES]; /* of email; "": not chosen */
-	bool is_approver;
-	bool is_proxy; /* signs in through the sign-on proxy only */
+	/* The address of the last invitation.  Unlike email, the user cannot change it. */
+	char invited_email[EDITOR_STORE_EMAIL_BYTES];
+	int64_t revision;           /* increases with each reset and change of role */
+	bool is_approver, is_admin; /* an admin is also an approver */
+	bool is_proxy;              /* signs in through the sign-on proxy only */
 	int64_t created_s, signed_in_s;
 	struct editor_token invitation, sessions[EDITOR_STORE_SESSIONS_MAX];
 	struct editor_passkey passkeys[EDITOR_STORE_PASSKEYS_MAX];
@@ -63,8 +66,12 @@ struct editor_account {
  * white space at either end.  Names are compared without regard to ASCII case. */
 bool editor_store_is_name(const char *name);
 
-/* "editor" or "approver". */
+/* A role is "editor", "approver" or "admin". */
 const char *editor_store_role(const struct editor_account *account);
+void editor_store_set_role(struct editor_account *account, const char *role);
+
+/* "active", or "invited" or "expired" until the invitation is accepted. */
+const char *editor_store_state(const struct editor_account *account);
 
 /* Read an account.  Returns 0, -ENOENT, -EBADMSG if its file is damaged, or another errno. */
 int editor_store_read(const char *dir, const char *name, struct editor_account *ret_account);
@@ -91,6 +98,19 @@ void editor_store_invite(struct editor_account *account, int64_t now_s,
 			 char ret_token[EDITOR_STORE_TOKEN_BYTES]);
 void editor_store_start_session(struct editor_account *account, int64_t now_s,
 				char ret_token[EDITOR_STORE_TOKEN_BYTES]);
+
+struct editor_invitation {
+	const char *role, *email, *language; /* NULL: unchanged */
+	bool is_proxy;
+	/* The results: */
+	bool was_reset;                       /* the account had credentials */
+	char token[EDITOR_STORE_TOKEN_BYTES]; /* not for a proxy account */
+	struct editor_account result;
+};
+
+/* For editor_store_change(), with a struct editor_invitation as the context: delete the account's
+ * credentials and sessions, and invite it.  Returns 0. */
+int editor_store_reset(struct editor_account *account, void *context);
 
 /* Whether token is the stored one and has not expired. */
 bool editor_store_matches(const struct editor_token *stored, const char *token, int64_t now_s);

@@ -140,6 +140,21 @@ static void report_other_accounts(const struct host *host, const char *member)
 			   member, count - 1, count == 2 ? "" : "s", member);
 }
 
+/* The first account is an admin, and remains one when it is invited again. */
+static const char *role_for(const struct host *host, const char *member, const char *user)
+{
+	char dir[NODE_DATADIR_PATH_BYTES];
+	struct editor_account account;
+	size_t count = 0;
+
+	if (path_of(host, member, "", dir) != 0 ||
+	    editor_store_each(dir, count_account, &count, NULL) != 0)
+		return NULL;
+	return count == 0 || (editor_store_read(dir, user, &account) == 0 && account.is_admin)
+		       ? "admin"
+		       : "approver";
+}
+
 static void explain_invitation(const struct host *host, const char *member)
 {
 	const struct tools_terminal *t = &host->call->err;
@@ -178,9 +193,11 @@ int tools_command_host_invite(const struct tools_call *call)
 				: read_name(&host, spec, &member);
 	if (status == 0)
 		status = add_member(&host, &member, is_new);
+	if (user == NULL)
+		user = member.name;
 	if (status == 0)
-		status = editor_commands_invite(call, member.name,
-						user != NULL ? user : member.name, "approver");
+		status = editor_commands_invite(call, member.name, user,
+						role_for(&host, member.name, user));
 	if (status == 0 && !call->json)
 		explain_invitation(&host, member.name);
 	catalog_charter_free(host.charter);
