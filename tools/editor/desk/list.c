@@ -44,6 +44,8 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 	struct row row = {.changed_s = item->changed_s};
 	enum tab tab = TAB_DONE;
 
+	if (item->kind == EDITOR_INBOX_APPLICATION)
+		return 0;
 	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
 		tab = TAB_OPEN;
 	else if (item->state == EDITOR_INBOX_ASKED)

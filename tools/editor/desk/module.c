@@ -47,6 +47,10 @@ static int read_item(struct editor_request *request, const char *id,
 			? -ENOENT
 			: editor_inbox_get(request->editor->dir, id, ret_item);
 
+	if (r == 0 && ret_item->kind == EDITOR_INBOX_APPLICATION) { /* only for officers */
+		editor_inbox_close(ret_item);
+		return -ENOENT;
+	}
 	return r == 0 || r == -ENOENT
 		       ? r
 		       : node_error_set(&request->error, -EIO, "cannot read request %.16s: %s", id,

@@ -10,7 +10,7 @@
 
 #define TIME_MAX_S ((int64_t)1 << 37) /* its year has four digits */
 
-static const char *const kinds[] = {"access", "problem"};
+static const char *const kinds[] = {"access", "problem", "application"};
 static const char *const states[] = {"new", "asked", "answered", "granted", "refused", "closed"};
 
 const char *editor_inbox_kind_name(enum editor_inbox_kind kind)
@@ -45,6 +45,19 @@ static struct catalog_value *write_message(const struct editor_inbox_message *me
 	return map;
 }
 
+static void write_application(struct catalog_value **map,
+			      const struct editor_inbox_application *application)
+{
+	catalog_map_optional(map, "sector", application->sector);
+	catalog_map_bool(map, "needs_host", application->needs_host);
+	catalog_map_optional(map, "short_name", application->short_name);
+	catalog_map_optional(map, "join", application->join);
+	catalog_map_optional(map, "hosted", application->hosted);
+	catalog_map_optional(map, "confirmed_key", application->confirmed_key);
+	catalog_map_optional(map, "confirmed_by", application->confirmed_by);
+	catalog_map_count(map, "confirmed", (uint64_t)application->confirmed_s);
+}
+
 int editor_inbox_record_write(const struct editor_inbox_request *request, const char *hash,
 			      struct catalog_buffer *ret_text)
 {
@@ -65,6 +78,8 @@ int editor_inbox_record_write(const struct editor_inbox_request *request, const 
 	catalog_map_optional(&map, "institution", request->institution);
 	catalog_map_optional(&map, "country", request->country);
 	catalog_map_optional(&map, "period", request->period);
+	if (request->kind == EDITOR_INBOX_APPLICATION)
+		write_application(&map, &request->application);
 	catalog_map_value(&map, "messages", messages);
 	if (r == 0)
 		r = map != NULL ? catalog_json_write(map, CATALOG_JSON_INDENTED, ret_text)
@@ -103,6 +118,20 @@ static bool read_message(const struct catalog_value *map, struct editor_inbox_re
 	return true;
 }
 
+static void read_application(const struct catalog_value *map,
+			     struct editor_inbox_application *application)
+{
+	application->sector = catalog_value_get_text(map, "sector");
+	application->needs_host = catalog_value_get_bool(map, "needs_host");
+	application->short_name = catalog_value_get_text(map, "short_name");
+	application->join = catalog_value_get_text(map, "join");
+	application->hosted = catalog_value_get_text(map, "hosted");
+	application->confirmed_key = catalog_value_get_text(map, "confirmed_key");
+	application->confirmed_by = catalog_value_get_text(map, "confirmed_by");
+	if (!read_time(map, "confirmed", &application->confirmed_s))
+		application->confirmed_s = 0;
+}
+
 static bool read_request(const struct catalog_value *map, struct editor_inbox_request *request)
 {
 	const struct catalog_value *messages = catalog_value_get(map, "messages");
@@ -126,6 +155,7 @@ static bool read_request(const struct catalog_value *map, struct editor_inbox_re
 	request->institution = catalog_value_get_text(map, "institution");
 	request->country = catalog_value_get_text(map, "country");
 	request->period = catalog_value_get_text(map, "period");
+	read_application(map, &request->application);
 	for (size_t i = 0; i < catalog_value_count(messages); i++)
 		if (!read_message(catalog_value_at(messages, i, NULL), request))
 			return false;

@@ -224,26 +224,34 @@ static int count_file(void *arg, int fd, const char *name)
 
 	(void)fd;
 	*count += is_id_with(name, SUFFIX);
-	return *count < EDITOR_INBOX_REQUESTS_MAX ? 0 : -EMLINK;
+	return 0;
 }
 
-static int count_waiting(void *arg, const struct editor_inbox_request *request)
-{
-	size_t *count = arg;
+/* The use of the limits for applications, or of those for the other kinds. */
+struct usage {
+	bool is_application;
+	size_t file_count, waiting_count;
+};
 
-	*count += request->state == EDITOR_INBOX_NEW;
-	return *count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
+static int count_request(void *arg, const struct editor_inbox_request *request)
+{
+	struct usage *usage = arg;
+
+	if ((request->kind == EDITOR_INBOX_APPLICATION) != usage->is_application)
+		usage->file_count--;
+	else
+		usage->waiting_count += request->state == EDITOR_INBOX_NEW;
+	return usage->waiting_count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
 }
 
-static int check_room(int fd, int64_t now_s)
+static int check_room(int fd, enum editor_inbox_kind kind, int64_t now_s)
 {
-	size_t file_count = 0, waiting_count = 0;
-	int r = walk(fd, count_file, &file_count);
+	struct usage usage = {.is_application = kind == EDITOR_INBOX_APPLICATION};
+	int r = walk(fd, count_file, &usage.file_count);
 
-	return r != 0 || file_count < EDITOR_INBOX_WAITING_MAX
-		       ? r
-		       : walk(fd, visit_file,
-			      &(struct visitor){count_waiting, &waiting_count, now_s});
+	if (r == 0 && usage.file_count >= EDITOR_INBOX_WAITING_MAX)
+		r = walk(fd, visit_file, &(struct visitor){count_request, &usage, now_s});
+	return r == 0 && usage.file_count >= EDITOR_INBOX_REQUESTS_MAX ? -EMLINK : r;
 }
 
 int editor_inbox_create(const char *dir, const char *token,
@@ -269,7 +277,7 @@ int editor_inbox_create(const char *dir, const char *token,
 	request.message_count = 0;
 	r = faccessat(fd, name_of(hash, name), F_OK, 0) == 0
 		    ? -EEXIST
-		    : check_room(fd, node_age_now(dir, request.created_s));
+		    : check_room(fd, request.kind, node_age_now(dir, request.created_s));
 	if (r == 0)
 		r = write_file(fd, &request, hash, ret_request);
 	close_folder(fd);
@@ -288,8 +296,8 @@ static int check_message(const struct editor_inbox_request *request, enum editor
 	case EDITOR_INBOX_ANSWERED:
 		fits = text[0] != '\0' && request->state == EDITOR_INBOX_ASKED;
 		break;
-	case EDITOR_INBOX_GRANTED:
-	case EDITOR_INBOX_REFUSED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
+	case EDITOR_INBOX_GRANTED: fits = request->kind == EDITOR_INBOX_ACCESS; break;
+	case EDITOR_INBOX_REFUSED: fits = request->kind != EDITOR_INBOX_PROBLEM; break;
 	case EDITOR_INBOX_CLOSED: fits = request->kind == EDITOR_INBOX_PROBLEM; break;
 	}
 	if (!fits)
@@ -323,6 +331,21 @@ int editor_inbox_append(const char *dir, const char *id, size_t revision,
 	close_folder(fd);
 	editor_inbox_close(&request);
 	free(text);
+	return r;
+}
+
+int editor_inbox_update(const char *dir, const char *id, editor_inbox_change change, void *arg,
+			struct editor_inbox_request *ret_request)
+{
+	struct editor_inbox_request request;
+	int fd = lock_folder(dir, false), r = read_current(dir, fd, id, &request);
+
+	if (r == 0)
+		r = change(arg, &request);
+	if (r == 0)
+		r = write_file(fd, &request, editor_inbox_record_hash(&request), ret_request);
+	close_folder(fd);
+	editor_inbox_close(&request);
 	return r;
 }
 

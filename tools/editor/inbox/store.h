@@ -1,4 +1,5 @@
-/* tools/editor/inbox/store.h - access requests and problem reports, as editor/inbox/ID.json.
+/* tools/editor/inbox/store.h - access requests, problem reports and applications for membership, as
+ * editor/inbox/ID.json.
  *
  * dir is the directory of the editor of the node's own member.  The functions keep no state and
  * lock the folder, so any thread or process may call them.  They log nothing.  A request is deleted
@@ -19,17 +20,18 @@
 #define EDITOR_INBOX_TEXT_MAX     8000 /* bytes that the requester types into one form */
 #define EDITOR_INBOX_MESSAGE_MAX  4000 /* bytes of one later message */
 #define EDITOR_INBOX_MESSAGES_MAX 20
+/* Applications are counted separately, so that they cannot crowd out other requests. */
 #define EDITOR_INBOX_WAITING_MAX  1000 /* requests in the state EDITOR_INBOX_NEW */
 #define EDITOR_INBOX_REQUESTS_MAX 5000
 
-enum editor_inbox_kind { EDITOR_INBOX_ACCESS, EDITOR_INBOX_PROBLEM };
+enum editor_inbox_kind { EDITOR_INBOX_ACCESS, EDITOR_INBOX_PROBLEM, EDITOR_INBOX_APPLICATION };
 
 enum editor_inbox_state {
 	EDITOR_INBOX_NEW,      /* waits for a steward */
 	EDITOR_INBOX_ASKED,    /* waits for the requester's answer */
 	EDITOR_INBOX_ANSWERED, /* waits for a steward again */
 	EDITOR_INBOX_GRANTED,  /* only access requests */
-	EDITOR_INBOX_REFUSED,  /* only access requests */
+	EDITOR_INBOX_REFUSED,  /* access requests and applications */
 	EDITOR_INBOX_CLOSED,   /* only problem reports */
 };
 
@@ -41,7 +43,20 @@ struct editor_inbox_message {
 	const char *text; /* may be ""; lines end with LF */
 };
 
-/* All texts are UTF-8 and never NULL.  Only purpose and the messages can have line breaks. */
+/* The additional fields of an application; application.h interprets them. */
+struct editor_inbox_application {
+	const char *sector;
+	bool needs_host;
+	const char *short_name;    /* a valid member name, which the applicant would like */
+	const char *join;          /* the join request in text form; "": none */
+	const char *hosted;        /* the member name for which hosting was offered; "": none */
+	const char *confirmed_key; /* in hexadecimal; "": no fingerprint was confirmed */
+	const char *confirmed_by;  /* the officer */
+	int64_t confirmed_s;
+};
+
+/* All texts are UTF-8 and never NULL.  Only purpose, the messages and a join request can have line
+ * breaks.  An application has no listing, title or period, and its country is an ISO 3166 code. */
 struct editor_inbox_request {
 	char id[EDITOR_INBOX_ID_BYTES]; /* not secret */
 	enum editor_inbox_kind kind;
@@ -50,14 +65,15 @@ struct editor_inbox_request {
 	const char *listing, *title; /* the id without the member; the title at that time */
 	const char *language;        /* of the form */
 	const char *name, *email;    /* not verified; a problem report may have neither */
-	const char *purpose;         /* or the description of the problem */
+	const char *purpose; /* or the description of the problem, or the applicant's message */
 	const char *institution, *country, *period; /* as typed; "" in a problem report */
+	struct editor_inbox_application application;
 	struct editor_inbox_message messages[EDITOR_INBOX_MESSAGES_MAX]; /* the oldest first */
 	size_t message_count;                                            /* also the revision */
 	struct catalog_value *record;                                    /* owns the texts */
 };
 
-/* The names in files: "access", "problem"; "new", "asked", "answered", "granted" and so on. */
+/* The names in files: "access", "problem", "application"; "new", "asked" and so on. */
 const char *editor_inbox_kind_name(enum editor_inbox_kind kind);
 const char *editor_inbox_state_name(enum editor_inbox_state state);
 
@@ -79,6 +95,12 @@ int editor_inbox_each(const char *dir, editor_inbox_visit each, void *arg);
  *   -EMLINK    if the conversation is full; a question needs room for an answer and a decision */
 int editor_inbox_append(const char *dir, const char *id, size_t revision,
 			const struct editor_inbox_message *message,
+			struct editor_inbox_request *ret_request);
+
+/* Change a request under the lock.  change may point its texts to memory that outlives this call; a
+ * result other than 0 cancels the change and is returned.  ret_request is as above. */
+typedef int (*editor_inbox_change)(void *arg, struct editor_inbox_request *request);
+int editor_inbox_update(const char *dir, const char *id, editor_inbox_change change, void *arg,
 			struct editor_inbox_request *ret_request);
 
 /* Replace the title with the listing's id in the requests that are older than its erasure. */

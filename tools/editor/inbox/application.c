@@ -1,0 +1,154 @@
+#include "tools/editor/inbox/application.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/charter/armour.h"
+#include "catalog/ledger/charter/join.h"
+#include "node/http/page/names.h"
+
+#define ARMOUR "JOIN REQUEST"
+
+int editor_application_verify(const struct catalog_charter *charter, const char *text,
+			      struct catalog_member *ret_member, struct catalog_buffer *ret_text)
+{
+	struct catalog_buffer bytes = {0};
+	int r = catalog_armour_read(
+		ARMOUR, (struct catalog_span){(const uint8_t *)text, strlen(text)}, &bytes);
+
+	if (r == 0)
+		r = catalog_join_read(catalog_buffer_span(&bytes),
+				      catalog_charter_federation(charter), ret_member);
+	if (r == 0 && ret_text != NULL)
+		r = catalog_armour_write(ARMOUR, catalog_buffer_span(&bytes), ret_text);
+	catalog_buffer_close(&bytes);
+	return r;
+}
+
+/* Take the join request that a hosted applicant has signed in the browser. */
+static int read_tenant(const struct editor_request *request, const char *name,
+		       struct editor_application *application, struct catalog_buffer *join)
+{
+	char dir[NODE_DATADIR_PATH_BYTES + sizeof "//" EDITOR_HOSTED_DIR + EDITOR_MEMBER_BYTES];
+	struct editor_enrolment enrolment;
+	bool is_finished;
+	int r;
+
+	(void)snprintf(dir, sizeof dir, "%s/" EDITOR_HOSTED_DIR "/%s", request->editor->host->dir,
+		       name); /* a member's name fits */
+	if (!editor_settings_is_member(name) || access(dir, F_OK) != 0)
+		return 0;
+	r = editor_enrolment_read(dir, name, request->charter, &enrolment, join);
+	if (r != 0 || enrolment.step < EDITOR_ENROLMENT_WAITING)
+		return r;
+	is_finished = enrolment.applicant.name[0] == '\0'; /* which deletes the request */
+	if (is_finished || enrolment.step != EDITOR_ENROLMENT_MEMBER) {
+		application->member = is_finished ? *enrolment.member : enrolment.applicant;
+		application->stage = EDITOR_APPLICATION_REQUESTED;
+	}
+	return 0;
+}
+
+static const struct catalog_value *find_motion(const struct catalog_value *motions, const char *key)
+{
+	for (size_t i = 0; i < catalog_value_count(motions); i++) {
+		const struct catalog_value *motion = catalog_value_at(motions, i, NULL);
+		const struct catalog_value *changes = catalog_value_get(motion, "changes");
+
+		for (size_t k = 0; k < catalog_value_count(changes); k++) {
+			const struct catalog_value *change = catalog_value_at(changes, k, NULL);
+
+			if (strcmp(catalog_value_get_text(motion, "state"), "open") == 0 &&
+			    strcmp(catalog_value_get_text(change, "verb"), "admit") == 0 &&
+			    strcmp(catalog_value_get_text(change, "key"), key) == 0)
+				return motion;
+		}
+	}
+	return NULL;
+}
+
+static void find_stage(const struct catalog_charter *charter,
+		       const struct editor_inbox_request *stored,
+		       const struct catalog_value *council, struct editor_application *application)
+{
+	const struct catalog_key *key = &application->member.key;
+	const struct catalog_member *named =
+		catalog_charter_member_named(charter, application->member.name);
+	bool is_admitted = false;
+
+	if (application->stage == EDITOR_APPLICATION_REQUESTED) {
+		application->key = editor_enrolment_key_text(key);
+		application->is_confirmed =
+			strcmp(application->key.hex, stored->application.confirmed_key) == 0;
+		application->motion =
+			find_motion(catalog_value_get(council, "motions"), application->key.hex);
+		is_admitted = catalog_charter_member_with_key(charter, key) != NULL ||
+			      (named != NULL && editor_enrolment_had_key(charter, named, key));
+	}
+	application->is_name_taken = named != NULL && !is_admitted;
+	if (is_admitted)
+		application->stage = EDITOR_APPLICATION_ADMITTED;
+	else if (application->motion != NULL)
+		application->stage = EDITOR_APPLICATION_PROPOSED;
+	else if (stored->state == EDITOR_INBOX_REFUSED)
+		application->stage = EDITOR_APPLICATION_DECLINED;
+	else if (application->is_confirmed)
+		application->stage = EDITOR_APPLICATION_CONFIRMED;
+}
+
+int editor_application_read(const struct editor_request *request,
+			    const struct editor_inbox_request *stored,
+			    const struct catalog_value *council,
+			    struct editor_application *ret_application,
+			    struct catalog_buffer *ret_join)
+{
+	const struct editor_inbox_application *fields = &stored->application;
+	struct catalog_member *member = &ret_application->member;
+	bool is_offered = fields->hosted[0] != '\0';
+	int r;
+
+	*ret_application = (struct editor_application){
+		.stage = is_offered ? EDITOR_APPLICATION_OFFERED : EDITOR_APPLICATION_RECEIVED};
+	/* The form has checked that these fit. */
+	(void)snprintf(member->name, sizeof member->name, "%s",
+		       is_offered ? fields->hosted : fields->short_name);
+	(void)snprintf(member->title, sizeof member->title, "%s", stored->institution);
+	(void)snprintf(member->country, sizeof member->country, "%s", stored->country);
+	(void)snprintf(member->sector, sizeof member->sector, "%s", fields->sector);
+	r = read_tenant(request, fields->hosted, ret_application, ret_join);
+	if (r == 0 && ret_application->stage != EDITOR_APPLICATION_REQUESTED) {
+		r = editor_application_verify(request->charter, fields->join, member, ret_join);
+		if (r == 0)
+			ret_application->stage = EDITOR_APPLICATION_REQUESTED;
+		r = r == -ENOMEM ? r : 0; /* a damaged request can be sent again */
+	}
+	find_stage(request->charter, stored, council, ret_application);
+	return r;
+}
+
+void editor_application_describe(struct editor_request *request, struct node_view *view,
+				 const struct editor_inbox_request *stored,
+				 const struct editor_application *application)
+{
+	static const char *const stages[] = {"received", "offered",  "requested", "confirmed",
+					     "declined", "proposed", "admitted"};
+	const struct catalog_member *member = &application->member;
+
+	node_view_text(view, "stage", stages[application->stage]);
+	node_view_text(view, "short_name", member->name);
+	node_view_text(view, "institution", member->title);
+	node_names_add(&request->page, view, "country", "country", member->country);
+	node_names_add(&request->page, view, "sector", "sector", member->sector);
+	node_view_text(view, "fingerprint", application->key.fingerprint);
+	node_view_flag(view, "name_taken", application->is_name_taken);
+	node_view_copy(view, stored->record, "needs_host hosted");
+	if (application->motion == NULL)
+		return;
+	view = node_view_map(view, "motion");
+	node_view_copy(view, application->motion, "id signed needed");
+	node_view_time(view, "expires", NODE_VIEW_DATE,
+		       catalog_value_get_text(application->motion, "expires"));
+}
