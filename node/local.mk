@@ -197,6 +197,8 @@ libnode_a_SOURCES = \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/answer/motions.c %D%/answer/motions.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \
+	%D%/motion/description.c %D%/motion/description.h \
+	%D%/http/page/amendment.c %D%/http/page/amendment.h \
 	%D%/notify.c %D%/notify.h \
 	%D%/http/api/openapi.c %D%/http/api/openapi.h \
 	%D%/home/owner.c %D%/home/owner.h \

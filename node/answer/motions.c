@@ -7,13 +7,16 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
 #include "node/answer/answer.h"
 #include "node/answer/own_log.h"
 #include "node/base64.h"
 #include "node/home/keyfile.h"
+#include "node/motion/description.h"
 
 #define BODIES_BYTES_MAX (2u * 1024 * 1024) /* of one list */
+#define DESCRIBED_MAX    4096               /* changes and old nodes in one list */
 #define DIGITS_MIN       8
 #define DAYS             14
 #define DAYS_MAX         365
@@ -63,6 +66,8 @@ struct listing {
 	struct catalog_value *motions;
 	struct catalog_amendment *amendment;
 	size_t bodies_len;
+	const struct catalog_value *council; /* that request; NULL for charter-motions */
+	size_t described_count;
 };
 
 static int open_fields(struct listing *listing, const struct catalog_motion *motion,
@@ -78,11 +83,43 @@ static int open_fields(struct listing *listing, const struct catalog_motion *mot
 		return r;
 	if (r == 0) /* else it is against a rule, and nobody can vote for it */
 		tally_fields(fields, charter, listing->amendment, &tally);
-	if (listing->bodies_len + motion->body.len <= BODIES_BYTES_MAX) {
+	if (listing->council != NULL) {
+		catalog_map_bool(fields, "invalid", r != 0);
+		if (tally.ignored.cause != NULL)
+			catalog_map_count(fields, "ineffective", tally.ignored.position + 1);
+	} else if (listing->bodies_len + motion->body.len <= BODIES_BYTES_MAX) {
 		listing->bodies_len += motion->body.len;
 		catalog_map_value(fields, "amendment", node_base64_value(motion->body));
 	}
 	return 0;
+}
+
+static int council_fields(struct listing *listing, const struct catalog_motion *motion,
+			  bool is_open, struct catalog_value **fields)
+{
+	const struct node_control_options *options = listing->options;
+	const struct catalog_member *member =
+		catalog_charter_member(options->charter, motion->member);
+	enum catalog_motion_vote vote = CATALOG_MOTION_NOT_VOTED;
+	size_t limit = CATALOG_AMENDMENT_CHANGES_MAX;
+	int64_t time_s;
+	int r = catalog_amendment_decode_body(motion->body, listing->amendment);
+
+	if (catalog_value_get(listing->council, "id") == NULL &&
+	    (!is_open || catalog_value_get_bool(listing->council, "brief") ||
+	     listing->described_count + listing->amendment->change_count > DESCRIBED_MAX))
+		limit = listing->described_count < DESCRIBED_MAX ? NODE_DESCRIPTION_BRIEF : 0;
+	if (r == 0 && options->member != NULL)
+		r = catalog_motion_find_vote(listing->txn, options->charter, motion,
+					     options->member->index, &vote, &time_s);
+	if (r == 0)
+		r = node_description_add(fields, is_open ? listing->txn : NULL, options->charter,
+					 listing->amendment, limit);
+	listing->described_count += catalog_value_count(catalog_value_get(*fields, "changes")) +
+				    catalog_value_count(catalog_value_get(*fields, "old_nodes"));
+	catalog_map_text(fields, "title", member != NULL ? member->title : "");
+	catalog_map_bool(fields, "has_voted", vote != CATALOG_MOTION_NOT_VOTED);
+	return r;
 }
 
 static int list_one(void *arg, const struct catalog_motion *motion)
@@ -91,9 +128,14 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	const struct catalog_charter *charter = listing->options->charter;
 	const struct catalog_member *member = catalog_charter_member(charter, motion->member);
 	enum catalog_motion_state state = catalog_motion_state(charter, motion, listing->now_s);
+	const char *wanted = catalog_value_text(catalog_value_get(listing->council, "id"));
+	char id[CATALOG_MOTION_ID_BYTES];
 	struct catalog_value *fields;
 	int r = 0;
 
+	catalog_hash_to_hex(&motion->id, id);
+	if (wanted != NULL && strcmp(wanted, id) != 0)
+		return 0;
 	fields = catalog_map_new();
 	catalog_map_hash(&fields, "id", &motion->id);
 	catalog_map_count(&fields, "number", motion->number);
@@ -103,11 +145,41 @@ static int list_one(void *arg, const struct catalog_motion *motion)
 	catalog_map_time(&fields, "expires", motion->expires_s);
 	if (state == CATALOG_MOTION_OPEN)
 		r = open_fields(listing, motion, &fields);
+	if (r == 0 && listing->council != NULL)
+		r = council_fields(listing, motion, state == CATALOG_MOTION_OPEN, &fields);
 	if (r != 0) {
 		catalog_map_drop(&fields);
 		return r;
 	}
 	return catalog_map_append(&fields, listing->motions);
+}
+
+static void seat_fields(struct catalog_value **fields, const struct node_control_options *options)
+{
+	const struct catalog_council *council = catalog_charter_council(options->charter);
+	struct catalog_value *seats = catalog_value_new_list();
+	bool is_voter = false;
+	int r = 0;
+
+	for (size_t i = 0; i < council->count; i++) {
+		const struct catalog_member *member =
+			catalog_charter_member_with_key(options->charter, &council->keys[i]);
+		struct catalog_value *seat = catalog_map_new();
+
+		if (member != NULL) {
+			node_answer_member_fields(&seat, member);
+			is_voter |= options->member != NULL &&
+				    options->member->index == member->index &&
+				    member->standing == CATALOG_STANDING_MEMBER;
+		}
+		catalog_map_push(&r, seats, seat);
+	}
+	catalog_map_value(fields, "seats", seats);
+	catalog_map_bool(fields, "is_voter", is_voter);
+	catalog_map_count(fields, "threshold", council->threshold);
+	catalog_map_count(fields, "edition", catalog_charter_edition(options->charter));
+	if (r != 0)
+		catalog_map_drop(fields);
 }
 
 int node_motions_list(const struct node_control_options *options,
@@ -118,7 +190,8 @@ int node_motions_list(const struct node_control_options *options,
 	struct catalog_value *fields;
 	int r = node_answer_begin(options, &listing.txn, "charter-motions", ret_error);
 
-	(void)request; /* takes nothing */
+	if (strcmp(catalog_value_get_text(request, "op"), "council") == 0)
+		listing.council = request;
 	if (r != 0)
 		return r;
 	listing.motions = catalog_value_new_list();
@@ -135,6 +208,8 @@ int node_motions_list(const struct node_control_options *options,
 	}
 	fields = catalog_map_new();
 	catalog_map_value(&fields, "motions", listing.motions);
+	if (listing.council != NULL)
+		seat_fields(&fields, options);
 	r = catalog_map_close(&fields, ret_answer);
 	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-motions");
 }

@@ -1,6 +1,13 @@
 /* node/answer/motions.h - what a node answers about motions and votes on its charter:
  * charter-motions, charter-propose, charter-vote and charter-carry of node/answer/control.h.
  *
+ * council  {[id], [brief]} -> {is_voter, edition, threshold, seats: [{[name], [title]}], motions}.
+ *          A motion is as in charter-motions, with the fields of node/motion/description.h instead
+ *          of amendment, and with title (the proposer's), has_voted, invalid (it breaks a rule of
+ *          the charter) and [ineffective] (the first change without effect, from 1).  A full id
+ *          selects one motion with all its changes.  Otherwise, changes are left out of closed
+ *          motions, of very long lists and with brief.
+ *
  * Threads  node_motions_list() any; the others the writer alone, outside of any publishing run.
  */
 #ifndef NODE_ANSWER_MOTIONS_H

@@ -15,6 +15,7 @@ static const struct {
 } allowed[] = {
 	{"status", NODE_RESTRICTED_READ},
 	{"config", NODE_RESTRICTED_READ},
+	{"council", NODE_RESTRICTED_READ},
 	{"show", NODE_RESTRICTED_READ},
 	{"history", NODE_RESTRICTED_READ},
 	{"prove", NODE_RESTRICTED_READ},

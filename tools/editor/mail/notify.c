@@ -53,6 +53,22 @@ static bool is_within_limits(const struct editor_message *message)
 					 action, mailbox, node_clock_ms()) == 0;
 }
 
+/* Takes the request.  The caller owns the response, which is NULL after any failure. */
+static struct catalog_value *ask(struct editor *editor, struct catalog_value *request)
+{
+	struct catalog_value *answer = NULL;
+	struct node_client *client = NULL;
+	struct node_error ignored;
+
+	if (editor_connect(editor, &client, &ignored) != 0) {
+		catalog_value_free(request);
+		return NULL;
+	}
+	(void)node_client_call(client, request, &answer, &ignored); /* or answer stays NULL */
+	node_client_close(client);
+	return answer;
+}
+
 struct notice {
 	struct editor *editor;
 	struct editor_message message;
@@ -104,6 +120,35 @@ static bool notify_approvers(struct notice notice, const char *kind, const char 
 		node_log_line(notice.editor->log, NODE_LOG_WARNING,
 			      "cannot read the accounts for mail about %s", link);
 	return notice.is_queued;
+}
+
+bool editor_notify_officers(struct editor *editor, const char *kind, const char *path,
+			    const char *id, const char *request)
+{
+	char link[2 * NODE_CONFIG_URL_BYTES];
+	struct notice notice = {.editor = editor,
+				.message = {.kind = kind, .link = link, .request = request}};
+	const struct catalog_value *officers;
+	struct catalog_value *answer;
+	bool has_officer = false;
+
+	if (editor->settings.mail.server[0] == '\0')
+		return false;
+	snprintf(link, sizeof link, "%s/%s/%s", editor->url, path, id);
+	answer = ask(editor, tools_call_request("officer-list"));
+	officers = catalog_value_get(answer, "officers");
+	for (size_t i = 0; i < catalog_value_count(officers); i++) {
+		const char *name =
+			catalog_value_get_text(catalog_value_at(officers, i, NULL), "name");
+		struct editor_account account;
+
+		if (editor_store_read(editor->dir, name, &account) != 0)
+			continue;
+		has_officer = true;
+		queue(&notice, account.email, account.language);
+	}
+	catalog_value_free(answer);
+	return has_officer ? notice.is_queued : notify_approvers(notice, kind, path, id);
 }
 
 void editor_notify_draft(struct editor *editor, const char *id, const char *user)
@@ -177,18 +222,13 @@ static void report_failures(struct editor *editor, const struct catalog_value *s
 
 static void check_sources(struct editor *editor)
 {
-	struct catalog_value *request, *answer = NULL;
-	struct node_client *client = NULL;
-	struct node_error ignored;
+	struct catalog_value *request = tools_call_request("source-list"), *answer;
 
-	if (editor_connect(editor, &client, &ignored) != 0)
-		return;
-	request = tools_call_request("source-list");
 	catalog_map_bool(&request, "counts", false);
-	if (node_client_call(client, request, &answer, &ignored) == 0)
+	answer = ask(editor, request);
+	if (answer != NULL)
 		report_failures(editor, catalog_value_get(answer, "sources"));
 	catalog_value_free(answer);
-	node_client_close(client);
 }
 
 void editor_notify_sources(struct editor *host, struct editor_tenants *tenants)

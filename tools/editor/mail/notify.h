@@ -16,6 +16,12 @@ void editor_notify_draft(struct editor *editor, const char *id, const char *user
  * message was queued. */
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name);
 
+/* Send the link PATH/ID to the officers of the node's own editor, or to its approvers if no officer
+ * has an account.  request is an id in the inbox, or NULL.  Returns whether any message was queued.
+ */
+bool editor_notify_officers(struct editor *editor, const char *kind, const char *path,
+			    const char *id, const char *request);
+
 /* Report the current state of a request.  link is its status link, if the request is new. */
 void editor_notify_request(struct editor *editor, const struct editor_inbox_request *request,
 			   const char *link);

@@ -6,7 +6,7 @@
 
 #include "node/http/page/page.h"
 
-/* Render the page from the responses to "status", "charter-motions" and "growth". */
+/* Render the page from the responses to "status", "council" and "growth". */
 void node_federation_write(struct node_page *page, const struct catalog_value *status,
 			   const struct catalog_value *motions, const struct catalog_value *growth);
 

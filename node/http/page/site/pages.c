@@ -255,7 +255,7 @@ int node_pages_federation(struct node_http_context *context, struct node_http_re
 	node_pages_open(context, reply, &page);
 	r = add_summary(&page, context->session, &status, ret_error);
 	if (r == 0)
-		r = node_http_api_ask_op(context->session, "charter-motions", &motions, ret_error);
+		r = node_http_api_ask_op(context->session, "council", &motions, ret_error);
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "growth", &growth, ret_error);
 	if (r == 0)

@@ -1,0 +1,95 @@
+#include "node/http/page/amendment.h"
+
+#include <string.h>
+
+#include "catalog/base/value_get.h"
+#include "catalog/vocabulary/concept.h"
+#include "node/motion/description.h"
+
+static void add_count(struct node_view *view, const struct catalog_value *map, const char *key)
+{
+	node_view_count(view, key, catalog_value_get_int(map, key, 0));
+}
+
+/* Copy a list of texts or of members. */
+static void add_list(struct node_view *view, const struct catalog_value *map, const char *key)
+{
+	const struct catalog_value *items = catalog_value_get(map, key);
+	struct node_view *list = node_view_list(view, key);
+
+	for (size_t i = 0; i < catalog_value_count(items); i++) {
+		const struct catalog_value *item = catalog_value_at(items, i, NULL);
+
+		if (catalog_value_text(item) != NULL)
+			node_view_text(list, NULL, catalog_value_text(item));
+		else
+			node_view_copy(node_view_map(list, NULL), item, "title fingerprint");
+	}
+}
+
+void node_amendment_add_rules(struct node_view *view, const struct catalog_value *profile)
+{
+	const struct catalog_value *urls = catalog_value_get(profile, "licences");
+	struct node_view *licences = node_view_list(view, "licences");
+
+	for (size_t i = 0; i < catalog_value_count(urls); i++) {
+		const char *url = catalog_value_text(catalog_value_at(urls, i, NULL));
+		char name[CATALOG_CONCEPT_NAME_BYTES];
+
+		node_page_link(licences, NULL, url,
+			       catalog_concept_name(url, name) == 0 ? name : url);
+	}
+	add_list(view, profile, "vocabularies");
+	add_count(view, profile, "listings_max");
+	add_count(view, profile, "bytes_max");
+	add_count(view, profile, "retention");
+	node_view_copy(view, profile, "checkpoint_s");
+}
+
+static void add_change(const struct node_page *page, struct node_view *view,
+		       const struct catalog_value *change, enum node_amendment_detail detail)
+{
+	const char *code = catalog_value_get_text(change, "country");
+	bool is_rename = strcmp(catalog_value_get_text(change, "verb"), "rename") == 0;
+	char country[NODE_LOCALE_NAME_BYTES];
+
+	node_view_copy(view, change,
+		       "verb ignored title old_title sector fingerprint old_fingerprint nodes "
+		       "cut_off listings revoked on_council needed number address word");
+	/* A public page must not advertise the listings that the council takes down. */
+	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL, "id reason");
+	node_view_flag(view, "whole", catalog_value_get_text(change, "id")[0] == '\0');
+	node_view_text(view, "name", catalog_value_get_text(change, "member"));
+	node_view_text(view, "member",
+		       catalog_value_get_text(change, is_rename ? "member" : "title"));
+	node_view_text(view, "country",
+		       code[0] != '\0' && node_locale_country(&page->locale, code, country)
+			       ? country
+			       : code);
+	node_view_number(view, "count",
+			 (int64_t)catalog_value_count(catalog_value_get(change, "seats")));
+	add_list(view, change, "seats");
+	add_list(view, change, "leaving");
+	add_list(view, change, "addresses");
+	node_amendment_add_rules(view, change);
+}
+
+void node_amendment_add(const struct node_page *page, struct node_view *view,
+			const struct catalog_value *description, enum node_amendment_detail detail)
+{
+	const struct catalog_value *changes = catalog_value_get(description, "changes");
+	struct node_view *map = node_view_map(view, "amendment");
+	struct node_view *list = node_view_list(map, "changes");
+	int64_t more = catalog_value_get_int(description, "more", 0);
+
+	for (size_t i = 0; i < catalog_value_count(changes); i++)
+		if (detail == NODE_AMENDMENT_BRIEF && i >= NODE_DESCRIPTION_BRIEF)
+			more++;
+		else
+			add_change(page, node_view_map(list, NULL),
+				   catalog_value_at(changes, i, NULL), detail);
+	node_view_count(map, "more", more);
+	node_view_flag(map, "detailed", detail != NODE_AMENDMENT_BRIEF);
+	node_view_copy(map, description, "pending invalid ineffective");
+	add_list(map, description, "old_nodes");
+}

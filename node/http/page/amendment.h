@@ -1,0 +1,20 @@
+/* node/http/page/amendment.h - the data of the partials "amendment" and "rules". */
+#ifndef NODE_HTTP_PAGE_AMENDMENT_H
+#define NODE_HTTP_PAGE_AMENDMENT_H
+
+#include "node/http/page/page.h"
+
+enum node_amendment_detail {
+	NODE_AMENDMENT_BRIEF,  /* one line for each of the first changes */
+	NODE_AMENDMENT_PUBLIC, /* everything except the ids and reasons of delistings */
+	NODE_AMENDMENT_FULL,
+};
+
+/* Add "amendment" to view, from a map with the fields of node/motion/description.h. */
+void node_amendment_add(const struct node_page *page, struct node_view *view,
+			const struct catalog_value *description, enum node_amendment_detail detail);
+
+/* Add the data of "rules", from the description of a profile. */
+void node_amendment_add_rules(struct node_view *view, const struct catalog_value *profile);
+
+#endif

@@ -1,0 +1,251 @@
+#include "node/motion/description.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#include <sodium.h>
+
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
+#include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/log/log.h"
+#include "node/home/keyfile.h"
+
+struct description {
+	struct catalog_txn *txn;
+	const struct catalog_charter *charter;
+	struct catalog_value *changes;
+	unsigned edition; /* that a node needs in order to apply them; 0: any */
+	int error;
+};
+
+static void add_key(struct catalog_value **fields, const struct catalog_key *key)
+{
+	char print[NODE_KEYFILE_FINGERPRINT_BYTES], hex[2 * sizeof key->bytes + 1];
+
+	node_keyfile_fingerprint(key, print);
+	catalog_map_text(fields, "fingerprint", print);
+	catalog_map_text(fields, "key",
+			 sodium_bin2hex(hex, sizeof hex, key->bytes, sizeof key->bytes));
+}
+
+static void add_names(struct catalog_value **fields, const char *name, const char *title)
+{
+	catalog_map_text(fields, "member", name);
+	catalog_map_text(fields, "title", title);
+}
+
+/* Add the member that a change applies to.  Returns NULL if the charter does not have it. */
+static const struct catalog_member *add_member(struct description *d, struct catalog_value **fields,
+					       uint32_t index, const struct catalog_line *cut_off)
+{
+	const struct catalog_member *member = catalog_charter_member(d->charter, index);
+	struct catalog_log_status log = {0};
+	char number[16];
+
+	(void)snprintf(number, sizeof number, "#%u", index); /* it fits */
+	add_names(fields, member != NULL ? member->name : number,
+		  member != NULL ? member->title : number);
+	if (cut_off != NULL)
+		catalog_map_count(fields, "cut_off", cut_off->size);
+	if (member == NULL || d->txn == NULL)
+		return member;
+	d->error = catalog_log_status(d->txn, index, &log);
+	catalog_map_count(fields, "listings", log.live);
+	catalog_map_bool(fields, "on_council", catalog_motion_is_voter(d->charter, member));
+	if (cut_off != NULL)
+		catalog_map_count(fields, "revoked",
+				  log.target_size - MIN(cut_off->size, log.target_size));
+	return member;
+}
+
+/* The seats of a council, without those that are also in except. */
+static struct catalog_value *list_seats(struct description *d,
+					const struct catalog_council *council,
+					const struct catalog_council *except)
+{
+	struct catalog_value *list = catalog_value_new_list();
+
+	for (size_t i = 0; i < council->count; i++) {
+		const struct catalog_key *key = &council->keys[i];
+		const struct catalog_member *member =
+			catalog_charter_member_with_key(d->charter, key);
+		struct catalog_value *seat;
+		bool is_excepted = false;
+
+		for (size_t j = 0; except != NULL && j < except->count; j++)
+			is_excepted |= memcmp(key, &except->keys[j], sizeof *key) == 0;
+		if (is_excepted)
+			continue;
+		seat = catalog_map_new();
+		add_key(&seat, key);
+		if (member != NULL)
+			add_names(&seat, member->name, member->title);
+		/* The same amendment may give this key to a member. */
+		for (size_t j = 0; member == NULL && j < catalog_value_count(d->changes); j++) {
+			const struct catalog_value *earlier = catalog_value_at(d->changes, j, NULL);
+
+			if (strcmp(catalog_value_get_text(earlier, "key"),
+				   catalog_value_get_text(seat, "key")) == 0)
+				add_names(&seat, catalog_value_get_text(earlier, "member"),
+					  catalog_value_get_text(earlier, "title"));
+		}
+		catalog_map_push(&d->error, list, seat);
+	}
+	return list;
+}
+
+void node_description_add_profile(struct catalog_value **fields,
+				  const struct catalog_profile *profile)
+{
+	catalog_map_text(fields, "title", profile->name);
+	catalog_map_texts(fields, "licences", profile->licences[0], sizeof profile->licences[0],
+			  profile->licence_count);
+	catalog_map_texts(fields, "vocabularies", profile->vocabularies[0],
+			  sizeof profile->vocabularies[0], profile->vocabulary_count);
+	catalog_map_count(fields, "listings_max", profile->listings_max);
+	catalog_map_count(fields, "bytes_max", profile->listing_bytes_max);
+	catalog_map_count(fields, "retention", profile->retention_days);
+	catalog_map_count(fields, "checkpoint_s", profile->checkpoint_seconds);
+}
+
+static void add_admission(struct catalog_value **fields, const struct catalog_member *member)
+{
+	add_names(fields, member->name, member->title);
+	add_key(fields, &member->key);
+	catalog_map_text(fields, "country", member->country);
+	catalog_map_text(fields, "sector", member->sector);
+	catalog_map_texts(fields, "addresses", member->addresses[0], sizeof member->addresses[0],
+			  member->address_count);
+	catalog_map_count(fields, "nodes", member->node_count);
+}
+
+static void add_delisting(struct description *d, struct catalog_value **fields,
+			  const struct catalog_change *change)
+{
+	const char *id = change->as.delist.id;
+	enum catalog_entry_kind kind;
+	uint64_t index;
+	int r;
+
+	add_member(d, fields, change->as.delist.member, NULL);
+	catalog_map_text(fields, "id", id);
+	if (change->verb == CATALOG_CHANGE_DELIST) {
+		catalog_map_text(fields, "reason",
+				 catalog_delisting_reason(change->as.delist.reason));
+		d->edition = MAX(d->edition, CATALOG_EDITION_DISPLAY);
+	}
+	if (d->txn == NULL || id[0] == '\0')
+		return;
+	r = catalog_log_find(d->txn, change->as.delist.member, CATALOG_ENTRY_PUT, id, &index,
+			     &kind);
+	catalog_map_count(fields, "listings", r == 0 && kind == CATALOG_ENTRY_PUT);
+	if (r != 0 && r != -ENOENT)
+		d->error = r;
+}
+
+/* Returns the verb. */
+static const char *add_change(struct description *d, struct catalog_value **fields,
+			      const struct catalog_change *change)
+{
+	char print[NODE_KEYFILE_FINGERPRINT_BYTES] = "";
+	const struct catalog_member *member;
+
+	switch (change->verb) {
+	case CATALOG_CHANGE_PROFILE:
+		node_description_add_profile(fields, &change->as.profile);
+		break;
+	case CATALOG_CHANGE_COUNCIL:
+		catalog_map_count(fields, "needed", change->as.council.threshold);
+		catalog_map_value(fields, "seats", list_seats(d, &change->as.council, NULL));
+		catalog_map_value(
+			fields, "leaving",
+			list_seats(d, catalog_charter_council(d->charter), &change->as.council));
+		break;
+	case CATALOG_CHANGE_ADMIT: add_admission(fields, &change->as.admit); break;
+	case CATALOG_CHANGE_ROTATE:
+		member = add_member(d, fields, change->as.move.member, &change->as.move.line);
+		if (member != NULL)
+			node_keyfile_fingerprint(&member->key, print);
+		catalog_map_text(fields, "old_fingerprint", print);
+		add_key(fields, &change->as.move.key);
+		break;
+	case CATALOG_CHANGE_SUSPEND:
+	case CATALOG_CHANGE_READMIT:
+	case CATALOG_CHANGE_EXPEL:
+		add_member(d, fields, change->as.move.member, &change->as.move.line);
+		break;
+	case CATALOG_CHANGE_EDITION:
+		catalog_map_count(fields, "number", change->as.edition);
+		d->edition = MAX(d->edition, change->as.edition);
+		break;
+	case CATALOG_CHANGE_BASE: catalog_map_text(fields, "address", change->as.base); break;
+	case CATALOG_CHANGE_DELIST:
+	case CATALOG_CHANGE_RELIST: add_delisting(d, fields, change); break;
+	case CATALOG_CHANGE_RENAME:
+		member = add_member(d, fields, change->as.rename.member, NULL);
+		catalog_map_text(fields, "old_title", member != NULL ? member->title : "");
+		catalog_map_text(fields, "title", change->as.rename.title);
+		catalog_map_text(fields, "country", change->as.rename.country);
+		break;
+	case CATALOG_CHANGE_OTHER:
+		catalog_map_text(fields, "word", change->as.other.word);
+		return change->as.other.is_malformed ? "malformed" : "other";
+	}
+	return catalog_change_word(change->verb);
+}
+
+static struct catalog_value *list_old_nodes(struct description *d)
+{
+	struct catalog_value *list = catalog_value_new_list();
+
+	for (size_t i = 0; d->error == 0 && i < catalog_charter_member_count(d->charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(d->charter, i);
+		struct catalog_edition edition = {0};
+		struct catalog_value *fields;
+
+		d->error = catalog_log_edition(d->txn, member->index, &edition);
+		/* The nodes of an expelled member receive no more amendments. */
+		if (member->standing != CATALOG_STANDING_EXPELLED && edition.is_known &&
+		    edition.number >= d->edition)
+			continue;
+		fields = catalog_map_new();
+		add_names(&fields, member->name, member->title);
+		catalog_map_push(&d->error, list, fields);
+	}
+	return list;
+}
+
+int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
+			 const struct catalog_charter *charter,
+			 const struct catalog_amendment *amendment, size_t limit)
+{
+	struct description d = {txn, charter, catalog_value_new_list(), 0, 0};
+	const struct catalog_hash *adopted = catalog_charter_hash(charter, amendment->number);
+	struct catalog_change *change = malloc(sizeof *change);
+	struct catalog_span changes = amendment->changes;
+	size_t count = 0;
+
+	if (change == NULL)
+		d.error = -ENOMEM;
+	for (; d.error == 0 && count < limit && catalog_amendment_next(&changes, change, NULL) == 0;
+	     count++) {
+		struct catalog_value *one = catalog_map_new();
+
+		catalog_map_text(&one, "verb", add_change(&d, &one, change));
+		if (adopted != NULL && catalog_hash_equal(adopted, &amendment->hash) &&
+		    catalog_charter_ignored_cause(charter, amendment->number, count) != NULL)
+			catalog_map_bool(&one, "ignored", true);
+		catalog_map_push(&d.error, d.changes, one);
+	}
+	free(change);
+	catalog_map_value(fields, "changes", d.changes);
+	catalog_map_count(fields, "more", amendment->change_count - count);
+	catalog_map_bool(fields, "pending", txn != NULL);
+	if (txn != NULL && d.edition > 0)
+		catalog_map_value(fields, "old_nodes", list_old_nodes(&d));
+	return *fields == NULL ? -ENOMEM : d.error;
+}

@@ -1,0 +1,38 @@
+/* node/motion/description.h - an amendment's changes and their consequences as data, which
+ * node/http/page/amendment.h puts into words.
+ *
+ *   changes    a list of maps with verb, ignored (it has no effect), and by verb:
+ *     admit                    member, title, country, sector, key, fingerprint, addresses, nodes
+ *     rotate                   member, title, cut_off, key, fingerprint, old_fingerprint
+ *     suspend, readmit, expel  member, title, cut_off
+ *     delist, relist           member, title, id ("": all listings), reason
+ *     rename                   member, title, country ("": unchanged), old_title
+ *     council                  needed, seats and leaving: [{member, title, key, fingerprint}]
+ *     profile                  title, licences, vocabularies, listings_max, bytes_max, retention,
+ *                              checkpoint_s
+ *     edition: number; base: address; other and malformed: word
+ *   more       the number of changes that are not in the list
+ *   pending    whether consequences are included.  A change to a member then has listings (the
+ *              number affected), revoked (the known entries after cut_off) and on_council.
+ *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
+ */
+#ifndef NODE_MOTION_DESCRIPTION_H
+#define NODE_MOTION_DESCRIPTION_H
+
+#include "catalog/base/value.h"
+#include "catalog/ledger/charter/charter.h"
+#include "catalog/store/store.h"
+
+#define NODE_DESCRIPTION_BRIEF 8 /* changes in a summary */
+
+/* Add these fields to a map (catalog/base/map.h), with at most limit changes.  txn is NULL for an
+ * amendment that is already decided.  Returns 0, -ENOMEM, -EIO. */
+int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
+			 const struct catalog_charter *charter,
+			 const struct catalog_amendment *amendment, size_t limit);
+
+/* Add the fields of the verb "profile". */
+void node_description_add_profile(struct catalog_value **fields,
+				  const struct catalog_profile *profile);
+
+#endif
