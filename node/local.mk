@@ -197,6 +197,7 @@ libnode_a_SOURCES = \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/answer/motions.c %D%/answer/motions.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \
+	%D%/motion/agenda.c %D%/motion/agenda.h \
 	%D%/motion/description.c %D%/motion/description.h \
 	%D%/http/page/amendment.c %D%/http/page/amendment.h \
 	%D%/notify.c %D%/notify.h \

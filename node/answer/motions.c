@@ -13,6 +13,7 @@
 #include "node/answer/own_log.h"
 #include "node/base64.h"
 #include "node/home/keyfile.h"
+#include "node/motion/agenda.h"
 #include "node/motion/description.h"
 
 #define BODIES_BYTES_MAX (2u * 1024 * 1024) /* of one list */
@@ -158,7 +159,6 @@ static void seat_fields(struct catalog_value **fields, const struct node_control
 {
 	const struct catalog_council *council = catalog_charter_council(options->charter);
 	struct catalog_value *seats = catalog_value_new_list();
-	bool is_voter = false;
 	int r = 0;
 
 	for (size_t i = 0; i < council->count; i++) {
@@ -166,16 +166,13 @@ static void seat_fields(struct catalog_value **fields, const struct node_control
 			catalog_charter_member_with_key(options->charter, &council->keys[i]);
 		struct catalog_value *seat = catalog_map_new();
 
-		if (member != NULL) {
+		if (member != NULL)
 			node_answer_member_fields(&seat, member);
-			is_voter |= options->member != NULL &&
-				    options->member->index == member->index &&
-				    member->standing == CATALOG_STANDING_MEMBER;
-		}
 		catalog_map_push(&r, seats, seat);
 	}
 	catalog_map_value(fields, "seats", seats);
-	catalog_map_bool(fields, "is_voter", is_voter);
+	catalog_map_bool(fields, "is_voter",
+			 node_agenda_is_voter(options->charter, options->member));
 	catalog_map_count(fields, "threshold", council->threshold);
 	catalog_map_count(fields, "edition", catalog_charter_edition(options->charter));
 	if (r != 0)

@@ -19,6 +19,7 @@
 #include "node/answer/display.h"
 #include "node/answer/details.h"
 #include "node/build.h"
+#include "node/motion/agenda.h"
 #include "node/peer/peers.h"
 #include "node/disk_health.h"
 #include "node/answer/trust.h"
@@ -396,6 +397,9 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_value(&fields, "federation", federation_of(options->charter));
 	catalog_map_text(&fields, "member", options->member != NULL ? options->member->name : NULL);
 	catalog_map_text(&fields, "standing", standing_of(options));
+	catalog_map_value(&fields, "motions",
+			  node_agenda_count(options->store, options->charter, options->member,
+					    (int64_t)time(NULL)));
 	catalog_map_hash(&fields, "vector", &vector);
 	catalog_map_count(&fields, "listings", sum.live);
 	catalog_map_bool(&fields, "hiding", is_hiding);

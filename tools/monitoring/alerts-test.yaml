@@ -304,3 +304,19 @@ tests:
               summary: The scan on a is overdue
               description: See `fedcat doctor` and the log of the scanner.
       - {eval_time: 410m, alertname: FedcatScanOverdue}
+
+  - name: a motion expires after three days, and the member votes after 30 hours
+    interval: 5m
+    input_series:
+      - {series: 'fedcat_motions_waiting{instance="a"}', values: '1x360 0x24'}
+      - {series: 'fedcat_motions_waiting_expiry_timestamp_seconds{instance="a"}', values: '259200x360 0x24'}
+    alert_rule_test:
+      - {eval_time: 23h, alertname: FedcatMotionExpiring}
+      - eval_time: 26h
+        alertname: FedcatMotionExpiring
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: a}
+            exp_annotations:
+              summary: A motion expires within two days, and a has not voted
+              description: See `fedcat charter list`. No action is needed if your member opposes it.
+      - {eval_time: 32h, alertname: FedcatMotionExpiring}

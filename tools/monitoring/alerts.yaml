@@ -98,6 +98,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has refused requests because it reached its HTTP connection limit"
           description: "Limit the connections per client in the reverse proxy."
+      - alert: FedcatMotionExpiring
+        expr: fedcat_motions_waiting > 0 and fedcat_motions_waiting_expiry_timestamp_seconds - time() < 2 * 86400
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "A motion expires within two days, and {{ $labels.instance }} has not voted"
+          description: "See `fedcat charter list`. No action is needed if your member opposes it."
       - alert: FedcatHarvestFailing
         expr: fedcat_harvest_failing == 1
         for: 2h

@@ -163,6 +163,29 @@ static int print_conflicts(struct catalog_buffer *buffer, const struct catalog_v
 			   (int64_t)catalog_value_count(numbers));
 }
 
+static int print_motions(struct catalog_buffer *buffer, const struct catalog_value *motions)
+{
+	static const struct {
+		const char *name, *unit, *help, *key;
+	} all[] = {
+		{"motions_open", "", "Number of open motions.", "open"},
+		{"motions_open_expiry_timestamp_seconds", "seconds",
+		 "Earliest expiry of an open motion, or 0.", "expires"},
+		{"motions_waiting", "", "Number of motions waiting for this member's vote.",
+		 "waiting"},
+		{"motions_waiting_expiry_timestamp_seconds", "seconds",
+		 "Earliest expiry of a waiting motion, or 0.", "waiting_expires"},
+	};
+	int r = 0;
+
+	for (size_t i = 0; i < sizeof all / sizeof all[0] && r == 0; i++)
+		r = print_gauge(buffer, all[i].name, all[i].unit, all[i].help,
+				all[i].unit[0] != '\0'
+					? time_of(motions, all[i].key)
+					: catalog_value_get_int(motions, all[i].key, 0));
+	return r;
+}
+
 /* How many members there are in each state, and since when the one that is silent the longest has
  * said nothing. */
 static int print_states(struct catalog_buffer *buffer, const struct catalog_value *members,
@@ -404,6 +427,8 @@ int node_metrics_print(const struct catalog_value *status, struct node_log *log,
 		r = print_log(buffer, log);
 	if (r == 0)
 		r = print_conflicts(buffer, catalog_value_get(status, "federation"));
+	if (r == 0)
+		r = print_motions(buffer, catalog_value_get(status, "motions"));
 	if (r == 0)
 		r = print_states(buffer, members, now_s);
 	if (r == 0)

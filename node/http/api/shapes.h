@@ -30,6 +30,7 @@
 	"{licences:[text],vocabularies:[text],listing_bytes:int|null,listings:int|null,"           \
 	"retention_days:int|null,checkpoint_seconds:int|null}},member:text|null,standing:text|"    \
 	"null,"                                                                                    \
+	"motions:{open:int,expires:text|null,waiting:int,waiting_expires:text|null}|null,"         \
 	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"trouble:text|null,uptime_s:int|null,"                                                     \

@@ -305,6 +305,24 @@ static void show_conflicts(const struct tools_call *call, const struct catalog_v
 	}
 }
 
+static void show_motions(const struct tools_terminal *t, const struct catalog_value *motions)
+{
+	uint64_t open = catalog_value_get_count(motions, "open");
+	uint64_t waiting = catalog_value_get_count(motions, "waiting");
+	char expires[TOOLS_OUTPUT_TEXT_BYTES];
+
+	if (open == 0)
+		return;
+	tools_output_time(catalog_value_get_text(motions, "expires"), expires);
+	tools_terminal_text(t, waiting > 0 ? TOOLS_TERMINAL_WORSE : TOOLS_TERMINAL_PLAIN,
+			    "Motions:");
+	tools_terminal_print(t, " %" PRIu64 " open", open);
+	if (waiting > 0)
+		tools_terminal_print(t, ", %" PRIu64 " waiting for this member's vote", waiting);
+	tools_terminal_print(t, ".\n         Next expiry: %s. See 'fedcat charter list'.\n",
+			     expires);
+}
+
 /* What the federation decided that this version does not understand. */
 static void show_later(const struct tools_call *call, const struct catalog_value *answer)
 {
@@ -449,6 +467,8 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 		show_conflicts(call, answer);
 	if (r == 0)
 		show_later(call, answer);
+	if (r == 0)
+		show_motions(&call->out, catalog_value_get(answer, "motions"));
 	if (r == 0)
 		show_warnings(call, answer);
 	if (r == 0)

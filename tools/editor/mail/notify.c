@@ -1,10 +1,12 @@
 #include "tools/editor/mail/notify.h"
 
 #include <ctype.h>
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
+#include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/clock.h"
@@ -17,6 +19,10 @@
 
 #define FAILING_FILE      "failing-sources" /* the reported names, each between two line breaks */
 #define FAILING_BYTES_MAX ((size_t)1024 * 1024)
+#define MOTIONS_FILE      "mailed-motions" /* a line "ID KIND" for each recent notification */
+#define MOTIONS_BYTES_MAX ((size_t)1024 * 1024)
+#define REMINDER_S        ((int64_t)72 * 3600) /* before a motion expires */
+#define REMINDER_AGE_S    ((int64_t)12 * 3600) /* but at least this long after its proposal */
 #define MINUTE_MS         ((uint64_t)60000)
 
 /* For each member and kind of message: to one mailbox, and to all together. */
@@ -246,4 +252,64 @@ void editor_notify_sources(struct editor *host, struct editor_tenants *tenants)
 			check_sources(tenant);
 	}
 	globfree(&found);
+}
+
+/* A motion keeps its id when it is renumbered.  Returns 0, -ENOMEM. */
+static int report_motion(struct editor *host, const struct catalog_value *motion, int64_t now_s,
+			 struct catalog_buffer *mailed)
+{
+	const char *id = catalog_value_get_text(motion, "id"), *kind;
+	char soon[CATALOG_DATE_BYTES_MAX + 1], recently[CATALOG_DATE_BYTES_MAX + 1];
+	char record[CATALOG_HASH_HEX_BYTES + sizeof " reminder"];
+	bool is_due;
+
+	if (strcmp(catalog_value_get_text(motion, "state"), "open") != 0 ||
+	    catalog_value_get_bool(motion, "invalid"))
+		return 0;
+	catalog_date_from_seconds(now_s + REMINDER_S, soon);
+	catalog_date_from_seconds(now_s - REMINDER_AGE_S, recently);
+	is_due = !catalog_value_get_bool(motion, "has_voted") &&
+		 strcmp(catalog_value_get_text(motion, "expires"), soon) <= 0 &&
+		 strcmp(catalog_value_get_text(motion, "time"), recently) <= 0;
+	kind = is_due ? "reminder" : "motion";
+	/* A reminder also counts as the first notification. */
+	snprintf(record, sizeof record, "%s %s", id, is_due ? kind : "");
+	if ((mailed->len > 0 &&
+	     memmem(mailed->bytes, mailed->len, record, strlen(record)) != NULL) ||
+	    !editor_notify_officers(host, kind, "council/motions", id, NULL))
+		return 0;
+	return catalog_buffer_print(mailed, "%s %s\n", id, kind);
+}
+
+void editor_notify_motions(struct editor *host, int64_t now_s)
+{
+	struct catalog_value *request = tools_call_request("council"), *answer;
+	const struct catalog_value *motions = NULL;
+	struct catalog_buffer mailed = {0};
+	int fd = editor_directory_open(host->dir, NULL, false);
+	int r = fd < 0 ? fd : editor_directory_read(fd, MOTIONS_FILE, MOTIONS_BYTES_MAX, &mailed);
+	size_t old_len = mailed.len;
+
+	catalog_map_bool(&request, "brief", true);
+	answer = ask(host, request);
+	if (catalog_value_get_bool(answer, "is_voter"))
+		motions = catalog_value_get(answer, "motions");
+	if (r == -ENOENT)
+		r = 0;
+	for (size_t i = 0; r == 0 && i < catalog_value_count(motions); i++)
+		r = report_motion(host, catalog_value_at(motions, i, NULL), now_s, &mailed);
+	if (mailed.len > old_len) {
+		size_t start = mailed.len > MOTIONS_BYTES_MAX ? MOTIONS_BYTES_MAX / 2 : 0;
+
+		r = editor_directory_replace(
+			fd, MOTIONS_FILE,
+			(struct catalog_span){mailed.bytes + start, mailed.len - start});
+	}
+	if (r != 0)
+		node_log_line(host->log, NODE_LOG_WARNING, "cannot use " MOTIONS_FILE ": %s",
+			      node_error_words(r));
+	catalog_buffer_close(&mailed);
+	catalog_value_free(answer);
+	if (fd >= 0)
+		close(fd);
 }

@@ -29,4 +29,7 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 /* Report the scheduled sources of all members that have started to fail.  One thread at a time. */
 void editor_notify_sources(struct editor *host, struct editor_tenants *tenants);
 
+/* Report new and expiring motions to a council member's officers.  One thread at a time. */
+void editor_notify_motions(struct editor *host, int64_t now_s);
+
 #endif

@@ -170,6 +170,7 @@ static void *run(void *arg)
 
 	if (is_on && node_clock_ms() >= sender->sources_ms) {
 		editor_notify_sources(sender->host, sender->tenants);
+		editor_notify_motions(sender->host, (int64_t)time(NULL));
 		sender->sources_ms = node_clock_ms() + SOURCES_MS;
 	}
 	fd = editor_directory_open(sender->host->dir, NODE_MAIL_DIR, is_on);

@@ -1,4 +1,4 @@
-/* tools/editor/mail/sender.h - sends the mail queue, and looks for failing sources, in a thread.
+/* tools/editor/mail/sender.h - sends the mail queue, and checks sources and motions, in a thread.
  *
  * A message is removed after the server has accepted it, so a crash can repeat it but not lose it.
  */
