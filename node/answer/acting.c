@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
+#include "node/answer/hosting.h"
 #include "node/hosting/list.h"
 
 int node_acting_begin(struct node_acting *acting, const struct node_control_options *options,
@@ -15,20 +16,23 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 {
 	const char *name = catalog_value_get_text(request, "member");
 	struct node_hosting_row row;
-	struct catalog_value *fields;
+	struct catalog_value *fields = NULL;
 	struct catalog_txn *txn;
 	int r = node_answer_begin(options, &txn, "act-as", ret_error);
 
 	if (r != 0)
 		return r;
 	r = node_hosting_list_get(txn, name, &row);
+	if (r == 0) {
+		fields = catalog_map_new();
+		node_hosting_add_move(options, txn, &row, &fields);
+	}
 	catalog_store_end(txn);
 	if (r == -ENOENT)
 		return node_error_set(ret_error, -EPERM,
 				      "this node does not host \"%s\"; see 'fedcat host'", name);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "act-as");
-	fields = catalog_map_new();
 	catalog_map_text(&fields, "member", name);
 	catalog_map_bool(&fields, "admitted",
 			 catalog_charter_member_named(options->charter, name) != NULL);

@@ -1,6 +1,6 @@
 /* node/answer/acting.h - lets a connection act as a hosted member.
  *
- * act-as   {member} -> {member, admitted}.  Code refused unless the member is on the host list.
+ * act-as   {member} -> {member, admitted, [moved_to]}.  Refused unless it is on the host list.
  *
  * For the rest of the connection, read requests are answered as if the member were the node's own,
  * without the node's harvests and link checks; before its admission they fail with no-key.

@@ -1,6 +1,7 @@
 #include "node/answer/details.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/value_get.h"
@@ -94,6 +95,26 @@ static int refuse(const struct catalog_details_problem *problem, struct node_err
 			      problem->expected);
 }
 
+/* withHosting() in the editor's signer.js has the same rule. */
+void node_details_drop_inbox(const char *member, struct catalog_span old,
+			     struct catalog_value **changes)
+{
+	const char *inbox, *host = catalog_value_text(catalog_value_get(*changes, "host"));
+	char path[sizeof "/hosted/" + CATALOG_MEMBER_NAME_BYTES_MAX];
+	size_t len = (size_t)snprintf(path, sizeof path, "/hosted/%s", member);
+	struct catalog_value *details = NULL;
+
+	if (host == NULL || catalog_value_get(*changes, "inbox") != NULL)
+		return;
+	if (catalog_details_decode(old, &details) != 0)
+		catalog_map_drop(changes);
+	inbox = catalog_value_get_text(details, "inbox");
+	if (strlen(inbox) > len && strcmp(inbox + strlen(inbox) - len, path) == 0 &&
+	    strcmp(host, catalog_value_get_text(details, "host")) != 0)
+		catalog_map_text(changes, "inbox", "");
+	catalog_value_free(details);
+}
+
 /* Write the changed body.  It is left empty if nothing changes. */
 static int make_body(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_buffer *body,
@@ -102,7 +123,8 @@ static int make_body(const struct node_control_options *options,
 	static const uint8_t empty_map[] = {0x80};
 	struct catalog_details_problem problem = {0};
 	struct catalog_buffer bytes = {0};
-	struct catalog_span old;
+	struct catalog_value *changes;
+	struct catalog_span old = {0};
 	struct catalog_txn *txn;
 	int r = node_answer_begin(options, &txn, VERB, error);
 
@@ -112,8 +134,11 @@ static int make_body(const struct node_control_options *options,
 	catalog_store_end(txn);
 	if (old.len == 0)
 		old = (struct catalog_span){empty_map, sizeof empty_map};
+	changes = catalog_value_clone(request);
+	node_details_drop_inbox(options->member->name, old, &changes);
 	if (r == 0)
-		r = catalog_details_update(old, request, body, &problem);
+		r = changes != NULL ? catalog_details_update(old, changes, body, &problem)
+				    : -ENOMEM;
 	if (r == 0 && body->len == old.len && memcmp(body->bytes, old.bytes, old.len) == 0)
 		body->len = 0;
 	if (problem.key != NULL)
@@ -125,6 +150,7 @@ static int make_body(const struct node_control_options *options,
 				   CATALOG_DETAILS_BYTES_MAX / 1024);
 	else if (r != 0)
 		r = node_answer_failed(error, r, VERB);
+	catalog_value_free(changes);
 	catalog_buffer_close(&bytes);
 	return r;
 }

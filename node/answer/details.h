@@ -20,4 +20,9 @@ int node_details_set(const struct node_control_options *options,
 		     const struct catalog_value *request, struct catalog_value **ret_answer,
 		     struct node_error *ret_error);
 
+/* If changes to the details in old replace or remove the host, make them also remove an inbox at
+ * the old host, whose URL ends with /hosted/MEMBER.  A failure drops *changes. */
+void node_details_drop_inbox(const char *member, struct catalog_span old,
+			     struct catalog_value **changes);
+
 #endif

@@ -246,6 +246,7 @@ static int add_summary(struct snapshot *snapshot)
 	catalog_map_text(answer, "version", PACKAGE_VERSION);
 	catalog_map_count(answer, "edition", catalog_charter_edition(options->charter));
 	catalog_map_text(answer, "host", options->member != NULL ? options->member->name : NULL);
+	node_hosting_add_move(options, snapshot->tree.txn, &row, answer);
 	catalog_map_text(answer, "member", snapshot->member->name);
 	catalog_map_count(answer, "log", snapshot->member->index);
 	node_answer_key_fields(answer, snapshot->member);

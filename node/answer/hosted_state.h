@@ -4,6 +4,7 @@
  * hosted-state {member, [since: size]} -> {
  *   federation, member, log, key, fingerprint, edition, version, batches_today,
  *   host: name|null                this node's member
+ *   [moved_to]                     see node/answer/hosting.h
  *   peers: [{member, url}]         the nodes of other members, at most NODE_HOSTED_STATE_PEERS_MAX
  *   cutoff: {size, root}           the charter's newest for this log
  *   size, root, listings, withdrawn,

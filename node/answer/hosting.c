@@ -5,6 +5,7 @@
 #include <time.h>
 
 #include "catalog/base/value_get.h"
+#include "catalog/ledger/log/details.h"
 #include "node/answer/answer.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
@@ -14,6 +15,7 @@
 #include "node/hosting/list.h"
 
 #define ROWS_BYTES_MAX  ((size_t)32 * 1024 * 1024) /* of one batch */
+#define HISTORY_MAX     100 /* versions of the details that are searched for this host */
 #define READING         "hosted"
 #define NAME_CHARACTERS "abcdefghijklmnopqrstuvwxyz0123456789-"
 
@@ -47,6 +49,52 @@ int node_hosting_member(const struct node_control_options *options, const char *
 	return 0;
 }
 
+/* Whether the details at index, or earlier ones that have not been pruned, name a host. */
+static bool was_hosted_by(struct catalog_txn *txn, uint32_t log, uint64_t index, const char *host)
+{
+	struct catalog_entry entry = {.prev = index};
+	struct catalog_buffer bytes = {0};
+	bool is_named = false;
+
+	for (size_t i = 0; !is_named && i < HISTORY_MAX && entry.prev != CATALOG_ENTRY_PREV_NONE;
+	     i++) {
+		struct catalog_value *details = NULL;
+
+		bytes.len = 0;
+		if (catalog_log_read(txn, log, entry.prev, &bytes) != 0 ||
+		    catalog_entry_decode(catalog_buffer_span(&bytes), &entry) != 0 ||
+		    catalog_details_decode(entry.body, &details) != 0)
+			break;
+		is_named = strcmp(catalog_value_get_text(details, "host"), host) == 0;
+		catalog_value_free(details);
+	}
+	catalog_buffer_close(&bytes);
+	return is_named;
+}
+
+/* The details of an arriving member also name another host, but it has never published here. */
+void node_hosting_add_move(const struct node_control_options *options, struct catalog_txn *txn,
+			   const struct node_hosting_row *row, struct catalog_value **fields)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(options->charter, row->name);
+	struct catalog_details_hosting hosting;
+	uint64_t index;
+	int r = -ENOENT;
+
+	if (member != NULL && options->member != NULL)
+		r = catalog_log_find(txn, member->index, CATALOG_ENTRY_MEMBER, CATALOG_DETAILS_ID,
+				     &index, NULL);
+	if (r == 0)
+		r = catalog_details_hosting(txn, member->index, &hosting);
+	if (r == 0 && strcmp(hosting.host, options->member->name) != 0 &&
+	    (row->last_batch_s != 0 ||
+	     was_hosted_by(txn, member->index, index, options->member->name)))
+		catalog_map_text(fields, "moved_to", hosting.host);
+	else if (r != 0 && r != -ENOENT)
+		catalog_map_drop(fields);
+}
+
 /* --- the list --------------------------------------------------------------------------------- */
 
 static const char *state_of(const struct catalog_member *member)
@@ -68,6 +116,7 @@ static int append_row(const struct node_control_options *options, struct catalog
 	fields = catalog_map_new();
 	catalog_map_text(&fields, "name", row->name);
 	catalog_map_text(&fields, "state", state_of(member));
+	node_hosting_add_move(options, txn, row, &fields);
 	catalog_map_text(&fields, "title", member != NULL ? member->title : NULL);
 	if (member != NULL) {
 		catalog_map_count(&fields, "index", member->index);

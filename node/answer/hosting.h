@@ -2,10 +2,11 @@
  *
  * hosted        {} -> {edition, members: [{name, state: "waiting" (not in the charter)|"member"|
  *               "suspended"|"expelled", title|null, index|null, key|null, fingerprint|null,
- *               listings, entries, added: time, last_batch: time|null, batches_today}]}, in order
- * of name host-add      {member} -> {member, changed, state, edition} host-remove   {member} ->
- * {member, changed} hosted-submit {member, bundle: base64, [more], [account], [account_client]} ->
- * the answer of node/hosting/batch.h, also for a refusal.  With more, bundle is a piece that the
+ *               listings, entries, added: time, last_batch: time|null, batches_today,
+ * [moved_to]}]}, in order of name host-add      {member} -> {member, changed, state, edition}
+ * host-remove   {member} -> {member, changed}
+ * hosted-submit {member, bundle: base64, [more], [account], [account_client]} -> the answer of
+ *               node/hosting/batch.h, also for a refusal.  With more, bundle is a piece that the
  *               session's next request continues, and the answer is {}
  * hosted-state  is described in node/answer/hosted_state.h
  */
@@ -18,6 +19,12 @@
  * has no open transaction.  Returns 0, -ENOENT, -ENOMEM, -EIO. */
 int node_hosting_member(const struct node_control_options *options, const char *name,
 			const struct catalog_member **ret_member, struct node_error *ret_error);
+
+/* If a listed member has left this host, add "moved_to": the name of its new host, or "" for a node
+ * of its own.  A failure drops *fields, as in catalog/base/map.h. */
+struct node_hosting_row;
+void node_hosting_add_move(const struct node_control_options *options, struct catalog_txn *txn,
+			   const struct node_hosting_row *row, struct catalog_value **fields);
 
 /* Answer "hosted".  Returns 0, -ENOMEM, -EIO. */
 int node_hosting_answer(const struct node_control_options *options,

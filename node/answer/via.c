@@ -17,6 +17,7 @@
 #include "catalog/ledger/log/erased.h"
 #include "catalog/ledger/log/row.h"
 #include "catalog/ledger/log/signed.h"
+#include "node/answer/details.h"
 #include "node/answer/own_log.h"
 #include "node/home/datadir.h"
 #include "node/hosting/authorization.h"
@@ -181,10 +182,12 @@ static int make_details(const struct node_control_options *options, struct catal
 	catalog_map_text(&changes, "host", options->via->host);
 	if (hosting.interval_days == 0)
 		catalog_map_count(&changes, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
-	r = changes != NULL ? catalog_details_find(txn, options->member->index, &bytes, &old)
-			    : -ENOMEM;
-	if (r == 0)
-		r = catalog_details_update(old, changes, body, &problem);
+	r = catalog_details_find(txn, options->member->index, &bytes, &old);
+	if (r == 0) {
+		node_details_drop_inbox(options->member->name, old, &changes);
+		r = changes != NULL ? catalog_details_update(old, changes, body, &problem)
+				    : -ENOMEM;
+	}
 	catalog_value_free(changes);
 	catalog_buffer_close(&bytes);
 	return r;

@@ -323,10 +323,10 @@ static void run(void *arg)
 	if (r == 0 && announce->options.is_member)
 		r = announce_url(announce, "url", announce->options.url, NODE_ANNOUNCE_URL_FILE);
 	if (r == 0 && announce->options.is_member)
+		r = end_hosting(announce); /* this removes the inbox at the host */
+	if (r == 0 && announce->options.is_member)
 		r = announce_url(announce, "inbox", announce->options.inbox,
 				 NODE_ANNOUNCE_INBOX_FILE);
-	if (r == 0 && announce->options.is_member)
-		r = end_hosting(announce);
 	announce->outcome = r;
 }
 

@@ -116,6 +116,7 @@ DEFAULT_TESTS += %D%/test_trust.sh
 DEFAULT_TESTS += %D%/test_understand.sh
 DEFAULT_TESTS += %D%/test_via.sh
 DEFAULT_TESTS += %D%/test_via_faults.sh
+DEFAULT_TESTS += %D%/test_via_move.sh
 DEFAULT_TESTS += %D%/test_via_nodes.sh
 DEFAULT_TESTS += %D%/test_via_unsent.sh
 DEFAULT_TESTS += %D%/test_watching.sh

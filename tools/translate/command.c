@@ -116,12 +116,13 @@ static int read_node(struct tools_translate *shared, struct catalog_value **ret_
 	return status;
 }
 
-static bool is_listed(const struct catalog_value *members, const char *name)
+static bool is_hosted_here(const struct catalog_value *members, const char *name)
 {
 	for (size_t i = 0; i < catalog_value_count(members); i++)
 		if (strcmp(catalog_value_get_text(catalog_value_at(members, i, NULL), "name"),
 			   name) == 0)
-			return true;
+			return catalog_value_get(catalog_value_at(members, i, NULL), "moved_to") ==
+			       NULL;
 	return false;
 }
 
@@ -144,7 +145,7 @@ static int run_members(struct tools_translate *shared, struct catalog_value **do
 		bool is_own = strcmp(name, own) == 0;
 		int status;
 
-		if ((!is_own && !is_listed(catalog_value_get(hosted, "members"), name)) ||
+		if ((!is_own && !is_hosted_here(catalog_value_get(hosted, "members"), name)) ||
 		    (shared->is_scheduled &&
 		     (size == first ||
 		      strcmp(catalog_value_get_text(member, "standing"), "member") != 0)))

@@ -44,7 +44,9 @@ static int add_row(struct tools_table *table, const struct catalog_value *member
 	char listings[TOOLS_OUTPUT_TEXT_BYTES], last[TOOLS_OUTPUT_TEXT_BYTES];
 	char today[TOOLS_OUTPUT_TEXT_BYTES];
 	const char *const cells[] = {catalog_value_get_text(member, "name"),
-				     catalog_value_get_text(member, "state"),
+				     catalog_value_get(member, "moved_to") != NULL
+					     ? "moved"
+					     : catalog_value_get_text(member, "state"),
 				     listings,
 				     last_batch[0] != '\0' ? last : "never",
 				     today,

@@ -82,7 +82,8 @@ void tools_harvest_portals_add(const char *dir, bool may_open, struct tools_plan
 	for (size_t i = 0; i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
 
-		if (strcmp(catalog_value_get_text(member, "state"), "member") == 0)
+		if (strcmp(catalog_value_get_text(member, "state"), "member") == 0 &&
+		    catalog_value_get(member, "moved_to") == NULL)
 			add_member(dir, catalog_value_get_text(member, "name"), false, plan);
 	}
 	catalog_value_free(hosted);

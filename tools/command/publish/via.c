@@ -130,6 +130,33 @@ static int tell_ready(struct tools_via *via)
 	return r;
 }
 
+/* Another device may have moved the member away from the remembered host.  Scripts repeat --via, so
+ * only 'member set --via' moves it back. */
+static int check_move(struct tools_via *via)
+{
+	const struct catalog_details_hosting *hosting = &via->log.hosting;
+	bool has_own_node = hosting->host[0] == '\0' && hosting->interval_days == 0;
+
+	if (!via->log.has_details || via->log.status.size > via->published)
+		return 0;
+	if (!has_own_node && strcmp(hosting->host, via->host != NULL ? via->host->name : "") == 0) {
+		memcpy(via->saved_url, via->url.text, sizeof via->saved_url);
+		return 0;
+	}
+	if (strcmp(via->saved_url, via->url.text) != 0 ||
+	    (tools_call_option(via->call, "via") != NULL &&
+	     strcmp(via->call->command->name, "member set") == 0))
+		return 0;
+	return node_error_set(&via->error, -EPERM,
+			      "%s has moved to %s%s; publish there, or move back with 'fedcat "
+			      "member set --via %s'",
+			      via->log.member->name,
+			      has_own_node               ? "its own node"
+			      : hosting->host[0] != '\0' ? "the host "
+							 : "a mirror",
+			      hosting->host, via->url.text);
+}
+
 /* Send or, with --force-new-log, discard what an earlier command has left. */
 static int settle(struct tools_via *via)
 {
@@ -164,6 +191,8 @@ static int prepare(struct tools_via *via, struct node_client **ret_client)
 	if (via->log.member->standing != CATALOG_STANDING_MEMBER)
 		return 0; /* the signer refuses, and says why */
 	r = tools_via_state_confirm(via);
+	if (r == 0)
+		r = check_move(via);
 	if (r == 0 && !via->is_dry)
 		r = settle(via);
 	return r != 0 ? r : tell_ready(via);

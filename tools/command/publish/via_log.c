@@ -52,6 +52,9 @@ int tools_via_log_read(struct tools_via_log *log, struct node_error *ret_error)
 		r = catalog_log_status(snapshot.txn, log->member->index, &log->status);
 	if (r == 0)
 		r = catalog_details_hosting(snapshot.txn, log->member->index, &log->hosting);
+	log->has_details =
+		r == 0 && catalog_log_find(snapshot.txn, log->member->index, CATALOG_ENTRY_MEMBER,
+					   CATALOG_DETAILS_ID, &(uint64_t){0}, NULL) == 0;
 	return end(log, &snapshot, r, ret_error);
 }
 

@@ -21,6 +21,7 @@ struct tools_via_log {
 	/* As of the last tools_via_log_read(): */
 	struct catalog_log_status status;
 	struct catalog_details_hosting hosting;
+	bool has_details;
 };
 
 /* How a checkpoint relates to the local entries. */
