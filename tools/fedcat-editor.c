@@ -140,16 +140,12 @@ static int serve(const struct tools_call *call, struct editor *editor, struct no
 		r = editor_routes_open(site.modules, editor, error);
 	if (r != 0)
 		return r;
-	r = editor_inbox_listener_open(editor, &inbox, error);
-	if (r != 0) {
-		(void)close(fd); /* nothing was written */
-		editor_routes_close(site.modules, editor);
-		return r;
-	}
-	r = editor_tenants_new(editor, site.modules, &site.tenants);
-	if (r == 0)
-		r = editor_server_open(&site, fd, &server);
+	r = editor_tenants_new(editor, site.modules, &site.tenants) == 0
+		    ? editor_inbox_listener_open(editor, site.tenants, &inbox, error)
+		    : node_error_set(error, -ENOMEM, "out of memory");
 	if (r != 0)
+		(void)close(fd); /* nothing was written */
+	else if ((r = editor_server_open(&site, fd, &server)) != 0)
 		r = node_error_set(error, r, "cannot start the HTTP server: %s",
 				   node_error_words(r));
 	if (r == 0) {

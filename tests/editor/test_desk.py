@@ -153,11 +153,10 @@ def test_tenant(site: Desk, path: str) -> None:
     site.fedcat("editor", "invite", "amina", "--role", "approver", "--proxy", "--member", "ngo")
     tenant = site.sign_in("amina")
     token = tenant.get("/hosted/ngo/upload").form("/upload").fields["_token"]
-    for target in ("/hosted/ngo/inbox", "/hosted/ngo" + path):
-        fields = {"_token": token, "reply": "refused", "revision": "0", "request": path[7:] + ".0"}
-        assert tenant.get(target).status == tenant.post(target, fields).status == 404
-    for target in ("/", "/member"):
-        assert "inbox" not in tenant.get("/hosted/ngo" + target).all("body")[0].text.lower()
+    fields = {"_token": token, "reply": "refused", "revision": "0", "request": path[7:] + ".0"}
+    assert tenant.get("/hosted/ngo" + path).status == tenant.post("/hosted/ngo" + path, fields).status == 404
+    assert "There are no requests" in tenant.post("/hosted/ngo/inbox", fields).text
+    assert (site.dir / f"editor{path}.json").exists()
 
 
 def test_spam(site: Desk, amina: Browser, eli: Browser) -> None:

@@ -106,6 +106,18 @@ def test_drafts(hosted: Browser) -> None:
     assert site.url + page.path in server.take(NGO)[1]
 
 
+def test_hosted_request() -> None:
+    table, bundle = site.work / "ngo.csv", site.work / "ngo.bundle"
+    table.write_text("id,title\npumps,Pumps\n")
+    for command in ["publish", table, "--force-new-log"], ["bundle", "export", bundle]:
+        subprocess.run([BUILD / "fedcat", *command, "--dir", site.dir.parent / "ngo"], check=True, env=site.environment)
+    site.fedcat("bundle", "import", bundle)
+    status = site.requester().post("/hosted/ngo/report?id=pumps", {"purpose": "Empty", "email": "cd@example.org"})
+    assert site.ready["inbox"] + status.path in server.take("cd@example.org")[1]
+    assert site.url + "/hosted/ngo/inbox/" in server.take(NGO)[1]
+    check_nothing_else()
+
+
 def test_requests() -> None:
     site.publish([{"id": "rice", "listing": {"title": {"en": "CHOSEN"}}}])
     status = send_request(site.requester(), "rice", email="ab@example.org", name="CHOSEN", purpose="CHOSEN")
@@ -252,6 +264,7 @@ with MailSite("--two-people", "yes") as site:
         file.write_text(json.dumps(record))
     site.configure(server.url, server.certificate)
     test_drafts(test_invitations())
+    test_hosted_request()
     test_requests()
     test_outage()
     test_refusals()

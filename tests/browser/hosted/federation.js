@@ -32,6 +32,8 @@ class Member {
 		this.build = build;
 		/** The environment of its commands. */
 		this.env = { ...env };
+		/** @type {string[]} */
+		this.editorOptions = [];
 		this.federation = federation;
 		this.name = name;
 		this.dir = path.join(federation.work, "federation", name);
@@ -66,7 +68,7 @@ class Member {
 	}
 
 	async startEditor() {
-		await this.serve("editor/address", "fedcat", "editor", "serve", "--listen=127.0.0.1:0");
+		await this.serve("editor/address", "fedcat", "editor", "serve", "--listen=127.0.0.1:0", ...this.editorOptions);
 	}
 
 	/**

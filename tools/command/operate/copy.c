@@ -368,7 +368,7 @@ int tools_copy_move(const char *path, const char *aside, struct node_error *ret_
 	return r;
 }
 
-int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error)
+static int keep_own_inbox(const char *path, const char *aside, struct node_error *ret_error)
 {
 	char old[NODE_DATADIR_PATH_BYTES], editor[NODE_DATADIR_PATH_BYTES];
 	struct stat status;
@@ -382,6 +382,24 @@ int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error
 	if (r == 0)
 		r = tools_tree_remove(editor, "inbox", ret_error);
 	return r == 0 ? move(aside, path, EDITOR_INBOX, ret_error) : r;
+}
+
+int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error)
+{
+	glob_t found = {0};
+	int r = tools_tree_find(aside, "/" EDITOR_DIR "/hosted/*/inbox", &found) == GLOB_NOSPACE
+			? node_error_set(ret_error, -ENOMEM, "out of memory")
+			: keep_own_inbox(path, aside, ret_error);
+
+	for (size_t i = 0; r == 0 && i < found.gl_pathc; i++) {
+		const char *name = found.gl_pathv[i] + strlen(aside) + 1;
+
+		r = tools_tree_remove(path, name, ret_error);
+		if (r == 0)
+			r = tools_tree_move(aside, path, name, ret_error);
+	}
+	globfree(&found);
+	return r;
 }
 
 bool tools_copy_has_running_editor(const char *path)

@@ -36,7 +36,7 @@ int tools_copy_remove(const char *path, struct node_error *ret_error);
 /* Move any files at path that a backup would contain into the directory aside. */
 int tools_copy_move(const char *path, const char *aside, struct node_error *ret_error);
 
-/* If the editor that was moved to aside has an inbox, move it back in place of the restored one.
+/* Move the inboxes in aside, also those of hosted members, back in place of the restored ones.
  * Returns 0, or an error of the file system. */
 int tools_copy_keep_inbox(const char *path, const char *aside, struct node_error *ret_error);
 

@@ -430,6 +430,8 @@ async function viewRoot(view, keys = [...view.keys()].sort(), bit = 0) {
  * @property {number} log
  * @property {number} edition
  * @property {string | null} host
+ * @property {string} member
+ * @property {string} [inbox] the URL of the member's inbox at the host
  * @property {string} [version]
  */
 
@@ -474,19 +476,23 @@ async function rebuild(key, state) {
 /** @typedef {Awaited<ReturnType<typeof rebuild>>} Log */
 
 /**
- * Sets `host` and `interval` in details, and keeps all other fields.
- * @param {Bytes} body @param {string | null} host
+ * Sets `host` and `interval` in details. A new host also replaces `inbox`, unless the member runs that itself.
+ * @param {Bytes} body @param {HostState} state
  */
-function withHosting(body, host) {
+function withHosting(body, { host, member, inbox }) {
 	const items = unpack(body).map ?? [];
 	const fields = items.flatMap((key, i) => (i % 2 === 0 ? [{ key, value: items[i + 1] }] : []));
 	const old = fields.find(({ key }) => key.text === "host")?.value.text;
 	const days = fields.find(({ key }) => key.text === "interval")?.value.number ?? 0;
 	const interval = days >= 1 && days <= 731 ? days : INTERVAL_DAYS;
 	if (!host || (old === host && days === interval)) return body;
-	const others = fields.filter(({ key }) => key.text !== "host" && key.text !== "interval");
+	const oldInbox = fields.find(({ key }) => key.text === "inbox")?.value.text;
+	const replacesInbox = old !== host && (!oldInbox || oldInbox.endsWith(`/hosted/${member}`));
+	const changes = { host, interval, ...(replacesInbox && { inbox }) };
+	const others = fields.filter(({ key }) => !Object.hasOwn(changes, key.text ?? ""));
 	const kept = others.map(({ key, value }) => concat(key.raw, value.raw));
-	return concat(packHead(0x80, kept.length + 2), ...kept, ...["host", host, "interval", interval].map(pack));
+	const added = Object.entries(changes).filter(([, value]) => value);
+	return concat(packHead(0x80, kept.length + added.length), ...kept, ...added.flat().map(pack));
 }
 
 /**
@@ -518,7 +524,7 @@ function entriesFor({ type, body = "", eraseOlder, erase, reason }, state) {
 	check(map && raw.length === bytes.length, "bad-change");
 	if (type === "put") return eraseOlder ? [[WITHDRAW, pack({ erase: true })], [PUT, bytes]] : [[PUT, bytes]];
 	check(type === "details" && state.edition >= 3, "bad-change");
-	return [[MEMBER, withHosting(bytes, state.host)]];
+	return [[MEMBER, withHosting(bytes, state)]];
 }
 
 /**
@@ -554,7 +560,7 @@ async function makeEntries({ state, view, details }, changes, time) {
 	/** @param {number} kind @param {string} id */
 	const indexOf = async (kind, id) => view.get(await recordKey(kind, id))?.index ?? null;
 
-	const areOutdated = state.edition >= 3 && withHosting(details, state.host) !== details;
+	const areOutdated = state.edition >= 3 && withHosting(details, state) !== details;
 	if (areOutdated && !changes.some(({ type }) => type === "details"))
 		await add({ type: "details", prev: await indexOf(MEMBER, "details"), body: toBase64(details) });
 	for (const id of state.erased ?? [])

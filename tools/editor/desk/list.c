@@ -103,8 +103,6 @@ int editor_desk_list_show(struct editor_request *request)
 	struct selection selection = {.tab = TAB_OPEN};
 	int r;
 
-	if (request->editor->hosted[0] != '\0')
-		return -ENOENT;
 	for (enum tab tab = TAB_OPEN; tab < TAB_COUNT; tab++)
 		if (strcmp(editor_request_query(request, "show"), tab_names[tab]) == 0)
 			selection.tab = tab;
@@ -125,8 +123,6 @@ void editor_desk_list_add(struct editor_request *request, size_t count_max)
 	const size_t *counts = selection.counts;
 	int r;
 
-	if (request->editor->hosted[0] != '\0')
-		return;
 	r = select_all(request, &selection);
 	if (r != 0 || request->editor->settings.inbox_listen.host[0] != '\0' ||
 	    counts[TAB_OPEN] + counts[TAB_ASKED] + counts[TAB_DONE] > 0) {

@@ -1,5 +1,5 @@
 /* tools/editor/desk/module.c - every form repeats the revision of the request that it showed, and
- * changes nothing if there is a newer one.  Only the node's own member has an inbox. */
+ * changes nothing if there is a newer one. */
 #include "tools/editor/desk/module.h"
 
 #include <errno.h>
@@ -43,9 +43,7 @@ static const struct reply {
 static int read_item(struct editor_request *request, const char *id,
 		     struct editor_inbox_request *ret_item)
 {
-	int r = request->editor->hosted[0] != '\0'
-			? -ENOENT
-			: editor_inbox_get(request->editor->dir, id, ret_item);
+	int r = editor_inbox_get(request->editor->dir, id, ret_item);
 
 	if (r == 0 && ret_item->kind == EDITOR_INBOX_APPLICATION) { /* only for officers */
 		editor_inbox_close(ret_item);
@@ -232,8 +230,6 @@ static int take_reply(struct editor_request *request)
 	char *text;
 	int r;
 
-	if (desk == NULL)
-		return -ENOENT;
 	text = editor_inbox_text_clean(editor_request_field(request, "message"), true);
 	if (text == NULL)
 		return -ENOMEM;
@@ -285,8 +281,6 @@ static int delete_requests(struct editor_request *request)
 				     : NODE_WORDS("Nothing was selected.");
 	struct desk *desk = request->editor->desk;
 
-	if (desk == NULL)
-		return -ENOENT;
 	for (size_t i = 0; (key = editor_fields_at(&request->form, field, i)) != NULL; i++) {
 		int r;
 
@@ -320,8 +314,6 @@ static int open_desk(struct editor *editor, struct node_error *ret_error)
 	struct desk *desk;
 	int r;
 
-	if (editor->hosted[0] != '\0')
-		return 0;
 	if (program[0] != '\0' && access(program, X_OK) != 0)
 		return node_error_set(ret_error, -EINVAL,
 				      "inbox-hook: cannot run %.300s: %s; check its path and mode",

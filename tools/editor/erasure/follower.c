@@ -64,8 +64,8 @@ static void clean(const struct editor_follower *follower, const char *member, bo
 {
 	struct editor *editor = follower->host;
 	size_t discarded = 0;
-	int inbox = is_own ? editor_inbox_erase(editor->dir, &log->set) : 0;
 	int r = is_own ? 0 : editor_tenants_find(follower->tenants, member, &editor);
+	int inbox = r == 0 ? editor_inbox_erase(editor->dir, &log->set) : 0;
 
 	tools_spool_expire(editor->node_dir, is_own ? "" : member, log->erased_s);
 	if (r == 0)

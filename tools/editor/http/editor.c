@@ -111,7 +111,7 @@ int editor_connect(const struct editor *editor, struct node_client **ret_client,
 	struct catalog_value *request, *answer = NULL;
 	int r = node_client_open_socket(editor->node_dir, ret_client, ret_error);
 
-	if (r != 0 || editor->hosted[0] == '\0')
+	if (r != 0 || editor->hosted[0] == '\0' || editor->is_public)
 		return r;
 	request = tools_call_request("act-as");
 	catalog_map_text(&request, "member", editor->hosted);
@@ -295,6 +295,8 @@ int editor_open_tenant(struct editor *host, const char *member, struct editor **
 					ret_error);
 	if (r == 0)
 		r = clear_uploads(editor, ret_error);
+	if (r == 0 && host->public_side != NULL && editor_open_public(editor) != 0)
+		r = node_error_set(ret_error, -ENOMEM, "out of memory");
 	if (r != 0) {
 		free(editor);
 		return r;
@@ -306,15 +308,17 @@ int editor_open_tenant(struct editor *host, const char *member, struct editor **
 }
 
 /* It has its own locales, so that a flood does not displace those of the editor's users. */
-int editor_open_public(struct editor *host, const char url[NODE_CONFIG_URL_BYTES],
-		       struct editor **ret_editor)
+int editor_open_public(struct editor *owner)
 {
+	const char *url = owner->settings.inbox_url;
+	struct editor *host = owner->host;
 	struct editor *editor = malloc(sizeof *editor);
 
 	if (editor == NULL)
 		return -ENOMEM;
 	*editor = (struct editor){.node_dir = host->node_dir,
-				  .dir = host->dir,
+				  .dir = owner->dir,
+				  .owner = owner,
 				  .is_secure = strncmp(url, "https:", 6) == 0,
 				  .is_public = true,
 				  .log = host->log,
@@ -322,21 +326,29 @@ int editor_open_public(struct editor *host, const char url[NODE_CONFIG_URL_BYTES
 				  .branding = host->branding,
 				  .lock_fd = -1,
 				  .mutex = PTHREAD_MUTEX_INITIALIZER};
-	if (node_pool_new(&editor->locales) != 0) {
+	if (owner != host) {
+		editor->locales = host->public_side->locales;
+		editor->inbox = host->public_side->inbox;
+		memcpy(editor->hosted, owner->hosted, sizeof editor->hosted);
+		memcpy(editor->member, owner->hosted, sizeof editor->member);
+	} else if (node_pool_new(&editor->locales) != 0) {
 		free(editor);
 		return -ENOMEM;
 	}
 	memcpy(editor->url, url, sizeof editor->url);
 	editor->prefix = node_http_prefix_of(editor->url);
-	*ret_editor = editor;
+	owner->public_side = editor;
 	return 0;
 }
 
 void editor_close(struct editor *editor)
 {
-	if (editor != NULL && editor->is_public)
-		node_pool_free(editor->locales);
-	if (editor == NULL || editor->host != editor) {
+	if (editor == NULL)
+		return;
+	if (editor->host == editor && editor->public_side != NULL)
+		node_pool_free(editor->public_side->locales);
+	free(editor->public_side);
+	if (editor->host != editor) {
 		free(editor);
 		return;
 	}

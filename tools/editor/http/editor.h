@@ -34,8 +34,11 @@ struct editor {
 	/* A tenant is the editor of a hosted member (tenants.h). */
 	char hosted[EDITOR_MEMBER_BYTES]; /* that member; "": the node's own */
 	struct editor *host;              /* the editor of the node's own member */
-	/* The inbox's listener has no accounts, sessions, cookies or tenants. */
+	/* The inbox's listener has no accounts, sessions or cookies. */
 	bool is_public;
+	struct editor
+		*public_side; /* this editor's state on that listener; NULL: the inbox is off */
+	struct editor *owner; /* of a public side: the editor whose inbox it serves */
 	/* Set by the open() of account/, draft/ and review/ (routes.h). */
 	void *accounts, *drafts, *publisher;
 	/* Optional, set by a module's open(): called after a requester's action, which is "new",
@@ -68,9 +71,9 @@ int editor_open(const struct editor_settings *settings, struct editor **ret_edit
 int editor_open_tenant(struct editor *host, const char *member, struct editor **ret_editor,
 		       struct node_error *ret_error);
 
-/* Open the state of the public listener at url; host is borrowed.  Returns 0, -ENOMEM. */
-int editor_open_public(struct editor *host, const char url[NODE_CONFIG_URL_BYTES],
-		       struct editor **ret_editor);
+/* Open owner->public_side at the setting inbox-url; it is closed with owner.  The host's must be
+ * opened before any tenant.  Returns 0, -ENOMEM. */
+int editor_open_public(struct editor *owner);
 void editor_close(struct editor *editor); /* NULL is allowed */
 
 /* Connect to the restricted socket, for work outside a request.  The caller owns *ret_client.  No

@@ -131,17 +131,6 @@ static int refuse_method(struct editor_request *request, const struct editor_sit
 				NODE_WORDS("Go back, reload the page and try again."));
 }
 
-/* While fedcatd is not running, a tenant's drafts remain available, as the host's do. */
-static bool is_removed_tenant(const struct editor *editor)
-{
-	struct node_client *client = NULL;
-	struct node_error error;
-	int r = editor->hosted[0] != '\0' ? editor_connect(editor, &client, &error) : 0;
-
-	node_client_close(client);
-	return r == -EPERM;
-}
-
 /* Until its admission, a hosted member has only the pages for its key and its accounts. */
 static bool needs_admission(const struct editor_request *request)
 {
@@ -315,7 +304,9 @@ static int admit(struct editor_exchange *exchange, const struct editor_site *sit
 		    ? 0
 		    : editor_response_cookie(request, "lang", request->chosen_language,
 					     LANGUAGE_AGE_S);
-	if (r == 0 && is_removed_tenant(request->editor))
+	/* A tenant's drafts remain available without fedcatd, and status links also after its
+	 * removal. */
+	if (r == 0 && !request->editor->is_public && editor_request_check_host(request) == -EPERM)
 		return refuse_removed_tenant(request);
 	if (r == 0)
 		r = site->identify(request);
@@ -361,6 +352,8 @@ static int find_tenant(const struct editor_site *site, char *target, struct edit
 	size_t len = site->tenants != NULL ? editor_tenants_parse(target, member) : 0;
 	int r = len > 0 ? editor_tenants_find(site->tenants, member, editor) : -ENOENT;
 
+	if (r == 0 && site->editor->is_public)
+		*editor = (*editor)->public_side;
 	if (r == 0) /* the first "/" remains if the prefix is the whole path */
 		memmove(target + (target[len] != '/'), target + len, strlen(target + len) + 1);
 	return r == -ENOENT ? 0 : r;

@@ -18,7 +18,7 @@
 /* The pages that the server is given. */
 struct editor_site {
 	struct editor *editor;                      /* of the host, or of the public listener */
-	struct editor_tenants *tenants;             /* NULL for the public listener */
+	struct editor_tenants *tenants;             /* both listeners share them */
 	const struct editor_module *const *modules; /* ends with NULL */
 	/* See tools/editor/account/gate.h.  It returns -EUSERS above a rate limit. */
 	int (*identify)(struct editor_request *request);

@@ -8,6 +8,8 @@
 
 #include <microhttpd.h>
 
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "tools/editor/http/embedded.h"
 
 const char *editor_request_query(const struct editor_request *request, const char *name)
@@ -75,6 +77,29 @@ int editor_request_ask(struct editor_request *request, struct catalog_value *mes
 	if (r == 0)
 		return node_client_call(client, message, ret_answer, &request->error);
 	catalog_value_free(message);
+	return r;
+}
+
+int editor_request_check_host(struct editor_request *request)
+{
+	struct catalog_value *message, *answer = NULL;
+	struct node_client *client = NULL;
+	struct node_error error;
+	int r;
+
+	if (request->editor->hosted[0] == '\0')
+		return 0;
+	r = editor_connect(request->editor->host, &client, &error);
+	if (r != 0)
+		return r;
+	message = catalog_map_of("op", catalog_value_new_string("act-as"));
+	catalog_map_text(&message, "member", request->editor->hosted);
+	r = node_client_call(client, message, &answer, &error);
+	request->has_moved = catalog_value_get(answer, "moved_to") != NULL;
+	(void)snprintf(request->new_host, sizeof request->new_host, "%s",
+		       catalog_value_get_text(answer, "moved_to")); /* a name fits */
+	catalog_value_free(answer);
+	node_client_close(client);
 	return r;
 }
 

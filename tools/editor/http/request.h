@@ -40,8 +40,10 @@ struct editor_request {
 	struct editor_fields query, form; /* "lang" in the query selects the language */
 	struct editor_upload upload;
 	struct editor_user user;
-	char peer[INET6_ADDRSTRLEN];      /* the address of the client or its proxy */
-	char member[EDITOR_MEMBER_BYTES]; /* can be "" only on routes that need no role */
+	char peer[INET6_ADDRSTRLEN];        /* the address of the client or its proxy */
+	char member[EDITOR_MEMBER_BYTES];   /* can be "" only on routes that need no role */
+	bool has_moved;                     /* a tenant's member has left for new_host */
+	char new_host[EDITOR_MEMBER_BYTES]; /* "": a node of its own */
 	const struct catalog_charter *charter;
 	/* The page to render.  page.locale.tag is the language of the interface, page.texts that
 	 * of listing texts, and page.words translates. */
@@ -82,6 +84,9 @@ int editor_request_node(struct editor_request *request, struct node_client **ret
 /* node_client_call() on that connection.  Takes message; the caller owns *ret_answer. */
 int editor_request_ask(struct editor_request *request, struct catalog_value *message,
 		       struct catalog_value **ret_answer);
+
+/* For a tenant, set has_moved and new_host.  Returns as editor_connect(). */
+int editor_request_check_host(struct editor_request *request);
 
 /* The name under which browsers store a cookie. */
 #define EDITOR_COOKIE_BYTES 128

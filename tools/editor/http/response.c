@@ -125,9 +125,9 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_flag(frame, "approver", request->user.role == EDITOR_ROLE_APPROVER);
 	node_view_flag(frame, "two_people", request->editor->settings.needs_two_people);
 	node_view_flag(frame, "hosted", request->editor->hosted[0] != '\0');
-	node_view_flag(frame, "inbox",
-		       request->editor->hosted[0] == '\0' &&
-			       request->editor->settings.inbox_listen.host[0] != '\0');
+	node_view_flag(frame, "inbox", request->editor->public_side != NULL);
+	node_view_flag(frame, "moved", request->has_moved);
+	node_page_member(page, frame, "new_host", request->new_host);
 	node_view_flag(frame, "posted", request->is_post);
 	node_view_flag(frame, "invalid", request->status == 422);
 	node_page_member(page, frame, "member", request->member);

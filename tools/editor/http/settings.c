@@ -302,6 +302,7 @@ int editor_settings_load_hosted(const struct editor_settings *host, const char *
 	*settings = *host;
 	settings->is_hosted = true;
 	settings->needs_two_people = false;
+	settings->inbox_hook[0] = '\0'; /* the host's program must not get the member's requests */
 	(void)snprintf(below, sizeof below, EDITOR_HOSTED_DIR "/%s", member); /* it fits */
 	r = node_datadir_path(host->dir, below, settings->dir, ret_error);
 	if (r != 0)
@@ -310,10 +311,12 @@ int editor_settings_load_hosted(const struct editor_settings *host, const char *
 		return node_error_set(ret_error, -ENOENT, "%s has no accounts in the editor",
 				      member);
 	if (snprintf(settings->url, sizeof settings->url, "%s/%s", host_url, below) >=
-	    (int)sizeof settings->url)
+		    (int)sizeof settings->url ||
+	    snprintf(settings->inbox_url, sizeof settings->inbox_url, "%s/%s", host->inbox_url,
+		     below) >= (int)sizeof settings->inbox_url)
 		return node_error_set(
 			ret_error, -ENAMETOOLONG,
-			"the editor's URL is too long for hosted members; use a shorter --url");
+			"a URL is too long for hosted members; shorten --url or --inbox-url");
 	return read_file(settings, ret_error);
 }
 

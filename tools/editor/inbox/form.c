@@ -13,6 +13,7 @@
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
 #include "tools/command/call.h"
+#include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
@@ -45,7 +46,20 @@ struct form {
 	const char *errors[FIELD_COUNT]; /* NODE_WORDS() texts */
 };
 
-/* Ask as a reader does, so that hiding rules apply.  Returns 0, -ENOENT, or as the node. */
+/* Whether the council gave a tenant's name to another institution. */
+static bool is_name_taken(const struct editor_request *request)
+{
+	const struct editor *editor = request->editor;
+	struct editor_enrolment enrolment;
+
+	return editor->hosted[0] != '\0' &&
+	       editor_enrolment_read(editor->dir, editor->hosted, request->charter, &enrolment,
+				     NULL) == 0 &&
+	       enrolment.step == EDITOR_ENROLMENT_TAKEN;
+}
+
+/* Ask as a reader does, so that hiding rules apply.  Returns 0, -ENOENT, -EREMOTE, or as the node.
+ */
 static int find_listing(struct editor_request *request, struct form *form)
 {
 	struct catalog_value *message, *answer = NULL;
@@ -53,7 +67,11 @@ static int find_listing(struct editor_request *request, struct form *form)
 
 	if (catalog_id_check(form->id) != 0)
 		return -ENOENT;
-	r = editor_member(request->editor, request->member, &request->error);
+	r = editor_request_check_host(request);
+	if (r == -EPERM || request->has_moved || is_name_taken(request))
+		return -EREMOTE;
+	if (r == 0)
+		r = editor_member(request->editor, request->member, &request->error);
 	if (r != 0)
 		return r;
 	message = tools_call_request("show");
@@ -226,6 +244,10 @@ static int show_failure(struct editor_request *request, int code)
 	if (code == -ENOENT)
 		return editor_response_error(request, 404, NODE_WORDS("Page not found"),
 					     NODE_WORDS("This dataset is not in the catalogue."));
+	if (code == -EREMOTE)
+		return editor_response_error(request, 410,
+					     NODE_WORDS("This member is no longer hosted here"),
+					     EDITOR_INBOX_VISIT_MOVED);
 	editor_inbox_visit_fail(request, code);
 	return editor_response_error(
 		request, 503, NODE_WORDS("The catalogue is not available"),

@@ -9,6 +9,7 @@
 
 #include "node/clock.h"
 #include "node/home/age.h"
+#include "tools/command/operate/tree.h"
 #include "tools/editor/account/throttle.h"
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/form.h"
@@ -86,9 +87,9 @@ static int serve(struct editor_inbox_listener *listener, struct node_error *erro
 
 	if (r != 0)
 		return r;
-	*site = (struct editor_site){.modules = modules, .identify = editor_inbox_visit_admit};
-	r = editor_open_public(host, host->settings.inbox_url, &site->editor);
+	r = editor_open_public(host);
 	if (r == 0) {
+		site->editor = host->public_side;
 		site->editor->inbox = &listener->throttle;
 		r = editor_server_open(site, fd, &listener->server);
 	} else {
@@ -98,7 +99,8 @@ static int serve(struct editor_inbox_listener *listener, struct node_error *erro
 		      : node_error_set(error, r, "cannot start the inbox: %s", node_error_words(r));
 }
 
-int editor_inbox_listener_open(struct editor *host, struct editor_inbox_listener **ret_listener,
+int editor_inbox_listener_open(struct editor *host, struct editor_tenants *tenants,
+			       struct editor_inbox_listener **ret_listener,
 			       struct node_error *ret_error)
 {
 	struct editor_inbox_listener *listener = calloc(1, sizeof *listener);
@@ -107,6 +109,8 @@ int editor_inbox_listener_open(struct editor *host, struct editor_inbox_listener
 	if (listener == NULL)
 		return node_error_set(ret_error, -ENOMEM, "out of memory");
 	listener->host = host;
+	listener->site = (struct editor_site){
+		.tenants = tenants, .modules = modules, .identify = editor_inbox_visit_admit};
 	editor_throttle_init(&listener->throttle);
 	editor_inbox_listener_tick(listener, node_clock_ms());
 	if (host->settings.inbox_listen.host[0] != '\0')
@@ -121,22 +125,31 @@ int editor_inbox_listener_open(struct editor *host, struct editor_inbox_listener
 	return r;
 }
 
+static void expire(const struct editor *host, const char *dir)
+{
+	int r = editor_inbox_expire(dir, node_age_now(host->dir, (int64_t)time(NULL)), host->log);
+
+	if (r != 0)
+		node_log_line(host->log, NODE_LOG_WARNING,
+			      "cannot delete the expired requests in %s/" EDITOR_INBOX_DIR ": %s",
+			      dir, node_error_words(r));
+}
+
 void editor_inbox_listener_tick(struct editor_inbox_listener *listener, uint64_t now_ms)
 {
-	int r;
+	glob_t found = {0};
 
 	if (listener->server != NULL)
 		editor_server_tick(listener->server, now_ms);
 	if (now_ms < listener->expiry_ms)
 		return;
 	listener->expiry_ms = now_ms + EXPIRY_MS;
-	r = editor_inbox_expire(listener->host->dir,
-				node_age_now(listener->host->dir, (int64_t)time(NULL)),
-				listener->host->log);
-	if (r != 0)
-		node_log_line(listener->host->log, NODE_LOG_WARNING,
-			      "cannot delete the expired requests in %s/" EDITOR_INBOX_DIR ": %s",
-			      listener->host->dir, node_error_words(r));
+	expire(listener->host, listener->host->dir);
+	(void)tools_tree_find(listener->host->dir, "/" EDITOR_HOSTED_DIR "/*",
+			      &found); /* or none */
+	for (size_t i = 0; i < found.gl_pathc; i++)
+		expire(listener->host, found.gl_pathv[i]);
+	globfree(&found);
 }
 
 void editor_inbox_listener_close(struct editor_inbox_listener *listener)
@@ -144,7 +157,6 @@ void editor_inbox_listener_close(struct editor_inbox_listener *listener)
 	if (listener == NULL)
 		return;
 	editor_server_close(listener->server);
-	editor_close(listener->site.editor);
 	editor_throttle_close(&listener->throttle);
 	free(listener);
 }

@@ -1,9 +1,9 @@
 /* tools/editor/inbox/store.h - access requests, problem reports and applications for membership, as
  * editor/inbox/ID.json.
  *
- * dir is the directory of the editor of the node's own member.  The functions keep no state and
- * lock the folder, so any thread or process may call them.  They log nothing.  A request is deleted
- * EDITOR_INBOX_DAYS after it was made; from then on no function returns it.
+ * dir is the directory of an editor or a tenant.  The functions keep no state and lock the folder,
+ * so any thread or process may call them.  They log nothing.  A request expires EDITOR_INBOX_DAYS
+ * after it was made.  From then on no function returns it; a tenant's lasts until it is deleted.
  *
  * Errors   -ENOENT for an unknown, withdrawn or expired request, -EBADMSG for a damaged file,
  *          -ENOMEM, or an error of the file system, such as -ENOSPC.

@@ -7,9 +7,10 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/throttle.h"
 
-#define ACTION "inbox"
+#define HOSTED_REQUESTS_MAX 500 /* that one tenant stores */
 
-/* Each uses other buckets of the throttle: an address, and all addresses; an address. */
+/* Each uses other buckets of the throttle: an address and all addresses, for one inbox; an address,
+ * for all inboxes. */
 static const struct editor_throttle_limit request_limits[EDITOR_THROTTLE_LIMITS] = {
 	[0] = {10, 360000}, [1] = {60, 60000}};
 static const struct editor_throttle_limit page_limits[EDITOR_THROTTLE_LIMITS] = {[2] = {300, 200}};
@@ -19,8 +20,9 @@ static const struct editor_throttle_limit warning_limits[EDITOR_THROTTLE_LIMITS]
 static int take(struct editor_request *request,
 		const struct editor_throttle_limit limits[EDITOR_THROTTLE_LIMITS])
 {
-	unsigned wait_s = editor_throttle_take_with(request->editor->inbox, limits, ACTION,
-						    request->peer, node_clock_ms());
+	unsigned wait_s =
+		editor_throttle_take_with(request->editor->inbox, limits, request->editor->hosted,
+					  request->peer, node_clock_ms());
 	char text[16];
 
 	if (wait_s == 0)
@@ -40,9 +42,21 @@ int editor_inbox_visit_admit(struct editor_request *request)
 	return r;
 }
 
+static int count_stored(void *arg, const struct editor_inbox_request *stored)
+{
+	size_t *count = arg;
+
+	(void)stored;
+	return ++*count < HOSTED_REQUESTS_MAX ? 0 : -EMLINK;
+}
+
 int editor_inbox_visit_count(struct editor_request *request)
 {
-	return take(request, request_limits);
+	int r = take(request, request_limits);
+
+	if (r == 0 && request->editor->hosted[0] != '\0')
+		r = editor_inbox_each(request->editor->dir, count_stored, &(size_t){0});
+	return r;
 }
 
 const char *editor_inbox_visit_link(const struct editor_request *request, const char *token,
@@ -64,11 +78,12 @@ int editor_inbox_visit_redirect(struct editor_request *request, const char *toke
 void editor_inbox_visit_notify(const struct editor_request *request, const char *event,
 			       const struct editor_inbox_request *stored, const char *token)
 {
-	struct editor *host = request->editor->host;
+	struct editor *owner = request->editor->owner;
 	char link[EDITOR_INBOX_LINK_BYTES];
 
-	if (host->on_inbox != NULL)
-		host->on_inbox(host, event, stored, editor_inbox_visit_link(request, token, link));
+	if (owner->on_inbox != NULL)
+		owner->on_inbox(owner, event, stored,
+				editor_inbox_visit_link(request, token, link));
 }
 
 void editor_inbox_visit_fail(struct editor_request *request, int code)
@@ -82,6 +97,9 @@ void editor_inbox_visit_fail(struct editor_request *request, int code)
 	} else if (code == -ENOENT) {
 		request->status = 404;
 		text = NODE_WORDS("This dataset is not in the catalogue.");
+	} else if (code == -EREMOTE) {
+		request->status = 410;
+		text = EDITOR_INBOX_VISIT_MOVED;
 	} else if (code == -EMLINK) {
 		text = NODE_WORDS("The publisher's inbox is full. Try again later, or contact the "
 				  "publisher.");
@@ -93,10 +111,12 @@ void editor_inbox_visit_fail(struct editor_request *request, int code)
 	node_page_label(&request->page, request->view, "failure", text);
 	/* The line has no path and no detail from the node, which could name the listing. */
 	if (request->status >= 500 &&
-	    editor_throttle_take_with(request->editor->inbox, warning_limits, "warning", "",
+	    editor_throttle_take_with(request->editor->inbox, warning_limits, "/warning", "",
 				      node_clock_ms()) == 0)
 		node_log_line(request->editor->log, NODE_LOG_WARNING,
-			      "the inbox cannot accept requests: %s",
+			      "the inbox%s%s cannot accept requests: %s",
+			      request->editor->hosted[0] != '\0' ? " of " : "",
+			      request->editor->hosted,
 			      code == -EMLINK ? "it is full; answer or delete some in the editor"
 			      : code == -ENOTCONN ? "fedcatd is not running"
 						  : node_error_words(code));

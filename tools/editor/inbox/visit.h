@@ -8,10 +8,15 @@
 
 #define EDITOR_INBOX_LINK_BYTES (NODE_CONFIG_URL_BYTES + sizeof "/status/" + EDITOR_SEGMENT_BYTES)
 
+/* The text for -EREMOTE: a hosted member has moved, or is no longer on the host list. */
+#define EDITOR_INBOX_VISIT_MOVED                                                                   \
+	NODE_WORDS("The publisher no longer uses this inbox. Open the dataset in the catalogue "   \
+		   "again.")
+
 /* Count a page against its client's limit, and find the member.  Returns 0, -EUSERS, -ENOMEM. */
 int editor_inbox_visit_admit(struct editor_request *request);
 
-/* Count a new request against the limits of its client and of the inbox.  Returns likewise. */
+/* Count a new request against the limits of its client and of the inbox.  Also returns -EMLINK. */
 int editor_inbox_visit_count(struct editor_request *request);
 
 /* Write the status link of a token.  Returns room. */
@@ -21,7 +26,7 @@ const char *editor_inbox_visit_link(const struct editor_request *request, const 
 /* Redirect to the status page of a token, in the same language. */
 int editor_inbox_visit_redirect(struct editor_request *request, const char *token);
 
-/* Report a requester's action to on_inbox of the host (tools/editor/http/editor.h). */
+/* Report a requester's action to on_inbox of the inbox's owner (tools/editor/http/editor.h). */
 void editor_inbox_visit_notify(const struct editor_request *request, const char *event,
 			       const struct editor_inbox_request *stored, const char *token);
 

@@ -7,6 +7,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/entry.h"
+#include "tools/editor/account/gate.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/json.h"
 #include "tools/editor/signing/page.h"
@@ -115,10 +116,15 @@ int editor_member_send_changes(struct editor_request *request)
 
 int editor_member_confirm(struct editor_request *request)
 {
+	bool moves = editor_request_query(request, "move")[0] != '\0';
+	int r;
+
 	if (request->editor->hosted[0] == '\0')
 		return -ENOENT;
-	node_view_text(node_view_map(request->view, "signing"), "subject", "confirmation");
-	return editor_signing_page(request, "member-signing");
+	r = moves ? editor_gate_record_first(request, "member-details", "host") : 0;
+	node_view_text(node_view_map(request->view, "signing"), "subject",
+		       moves ? "move" : "confirmation");
+	return r != 0 ? r : editor_signing_page(request, "member-signing");
 }
 
 void editor_member_add_update(struct editor_request *request)
@@ -126,7 +132,7 @@ void editor_member_add_update(struct editor_request *request)
 	const struct catalog_value *members;
 	struct catalog_value *status = NULL;
 
-	if (request->editor->hosted[0] == '\0' ||
+	if (request->editor->hosted[0] == '\0' || request->has_moved ||
 	    editor_request_ask(request, catalog_map_of("op", catalog_value_new_string("status")),
 			       &status) != 0)
 		return;

@@ -108,7 +108,7 @@ static bool is_loopback_url(const char *url)
 	return node_http_request_host(host, &loopback);
 }
 
-/* Compare the announced URL with that of the running inbox.  Only the host has one. */
+/* Compare the announced URL with that of the running inbox. */
 static void add_inbox(struct editor_request *request, struct node_view *errors,
 		      const struct input *input)
 {
@@ -117,7 +117,7 @@ static void add_inbox(struct editor_request *request, struct node_view *errors,
 	size_t len = strlen(input->old);
 	struct node_view *view;
 
-	if (request->editor->hosted[0] != '\0')
+	if (request->has_moved)
 		return;
 	while (len > 0 && input->old[len - 1] == '/')
 		len--;

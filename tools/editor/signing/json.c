@@ -29,7 +29,8 @@ static const struct refusal {
 	const char *code;
 } refusals[] = {
 	{-ENOENT, 403, "not-hosted"}, {-EPERM, 403, "suspended"}, {-EAGAIN, 409, "behind"},
-	{-E2BIG, 413, "too-large"},   {-EINVAL, 400, "invalid"},  {0, 503, "unavailable"},
+	{-E2BIG, 413, "too-large"},   {-EINVAL, 400, "invalid"},  {-EREMOTE, 409, "moved"},
+	{0, 503, "unavailable"},
 };
 
 static const struct refusal *find_refusal(int error)

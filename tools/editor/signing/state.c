@@ -53,6 +53,7 @@ static int select_peers(const struct editor *editor, struct catalog_value *state
 int editor_signing_state(struct editor_request *request, int64_t since,
 			 struct catalog_value **ret_state)
 {
+	const struct editor *editor = request->editor, *inbox = editor->public_side;
 	struct catalog_value *message = catalog_map_new(), *state = NULL;
 	int r;
 
@@ -61,8 +62,15 @@ int editor_signing_state(struct editor_request *request, int64_t since,
 	if (since >= 0)
 		catalog_map_count(&message, "since", (uint64_t)since);
 	r = editor_request_ask(request, message, &state);
+	if (catalog_value_get(state, "moved_to") != NULL &&
+	    editor_request_query(request, "move")[0] == '\0')
+		r = node_error_set(&request->error, -EREMOTE, "%s has left this host",
+				   editor->hosted);
 	if (r == 0)
-		r = select_peers(request->editor, state);
+		r = select_peers(editor, state);
+	/* An editor with TLS is public, and its inbox without TLS is probably not. */
+	if (r == 0 && inbox != NULL && (inbox->is_secure || !editor->is_secure))
+		r = catalog_value_set(state, "inbox", catalog_value_new_string(inbox->url));
 	if (r == 0)
 		*ret_state = state;
 	else

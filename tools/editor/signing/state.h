@@ -10,7 +10,8 @@
 
 /* Make the request `hosted-state` for the tenant's member.  since is the size at which the
  * consistency proof begins, or negative for none.  "peers" has only nodes that a content security
- * policy can name.  The caller owns *ret_state.  Returns as editor_request_ask(). */
+ * policy can name.  "inbox" is the URL to announce, if any.  The caller owns *ret_state.  Returns
+ * -EREMOTE if the member has moved, unless the query has "move"; or as editor_request_ask(). */
 int editor_signing_state(struct editor_request *request, int64_t since,
 			 struct catalog_value **ret_state);
 

@@ -97,6 +97,7 @@ async function announceHost({ data, signer }) {
 		if (!data.joining && (await signer.keys()).some(({ publicKey }) => publicKey === data.key)) await signer.publish([]);
 		byId("ready").submit();
 	} catch (error) {
+		if (error.code === "moved") return byId("ready").submit(); // every page says so
 		byId("reason").textContent = `${error.code}: ${error.message}`;
 		byId("unannounced").hidden = byId("ready").hidden = false;
 		byId("ready").querySelector("button").focus();

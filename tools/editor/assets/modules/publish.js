@@ -143,7 +143,7 @@ class Run {
 /** @param {HTMLElement} root */
 export default function start(root) {
 	const { federation, member, token, obstacle, detail } = root.dataset;
-	const run = new Run(openSigner({ federation, member, token }));
+	const run = new Run(openSigner({ federation, member, token, moves: "moves" in root.dataset }));
 	let needsReload = false;
 
 	async function publish() {
@@ -155,6 +155,7 @@ export default function start(root) {
 			if (!navigator.locks) throw refusal("unsupported");
 			location.replace(await navigator.locks.request(`fedcat-publish/${federation}/${member}`, () => run.complete()));
 		} catch (error) {
+			if (error.code === "moved" && !obstacle) return location.reload(); // the new page names the new host
 			// A new session has another token, and a page with an obstacle may not connect to other nodes.
 			needsReload = !!obstacle || error.code === "signed-out";
 			if (error.code === "unsent-batch") run.otherTag = error.facts.tag;

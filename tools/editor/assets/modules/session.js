@@ -36,13 +36,15 @@ export async function fetchJson(url, options) {
 }
 
 /**
- * @param {{federation: string, member: string, token: string}} page the federation id, member name and form token
+ * @param {{federation: string, member: string, token: string, moves?: boolean}} page the federation id, member name and
+ *   form token, and whether an approver has chosen to move back to this host
  * @returns {Signer}
  */
-export function openSigner({ federation, member, token }) {
+export function openSigner({ federation, member, token, moves }) {
 	/** @type {(url: string, options?: RequestInit) => Promise<Response>} */
 	const send = (url, options = {}) => {
 		if (!String(url).startsWith(`${BASE}/signing/`)) return fetch(url, options);
+		if (moves) url += `${url.includes("?") ? "&" : "?"}move=yes`;
 		if (options.method !== "POST") return fetchJson(url, options);
 		const body = new URLSearchParams({ _token: token, bundle: encode(/** @type {Uint8Array} */ (options.body)) });
 		return fetchJson(url, { ...options, headers: {}, body });
