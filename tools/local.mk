@@ -81,6 +81,7 @@ libtools_a_SOURCES = \
 	%D%/command/operate/charter_source.c %D%/command/operate/charter_source.h \
 	%D%/command/operate/key_recovery.c %D%/command/operate/key_recovery.h \
 	%D%/command/operate/seeds.c %D%/command/operate/seeds.h \
+	%D%/command/charter/apply.c %D%/command/charter/apply.h \
 	%D%/command/charter/join.c %D%/command/charter/join.h \
 	%D%/command/operate/inventory.c %D%/command/operate/inventory.h \
 	%D%/command/operate/key.c %D%/command/operate/key.h \

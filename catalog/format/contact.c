@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/trim.h"
 #include "catalog/base/url.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/access.h"
@@ -42,6 +43,18 @@ int catalog_contact_form_url(const struct catalog_value *details, enum catalog_c
 		r = append_parameter(
 			url, form == CATALOG_CONTACT_REQUEST ? "/request?id=" : "/report?id=", id);
 	return r == 0 && lang != NULL ? append_parameter(url, "&lang=", lang) : r;
+}
+
+struct catalog_span catalog_contact_for_applications(const struct catalog_value *member)
+{
+	const struct catalog_value *details = catalog_value_get(member, "details");
+	const char *inbox = catalog_value_get_text(details, "inbox");
+	bool accepts = catalog_value_get_bool(details, "applications") &&
+		       catalog_value_get_text(details, "host")[0] == '\0' &&
+		       strcmp(catalog_value_get_text(member, "standing"), "member") == 0;
+
+	return (struct catalog_span){(const uint8_t *)inbox,
+				     accepts ? catalog_trim_end(inbox, strlen(inbox), "/") : 0};
 }
 
 const char *catalog_contact_email(const struct catalog_value *listing,

@@ -25,6 +25,10 @@ bool catalog_contact_needs_request(const struct catalog_value *listing);
 int catalog_contact_form_url(const struct catalog_value *details, enum catalog_contact_form form,
 			     const char *id, const char *lang, struct catalog_buffer *url);
 
+/* The URL of the inbox, without final slashes, if a member accepts applications for membership;
+ * otherwise an empty span.  It borrows from member, an item of /api/v1/members. */
+struct catalog_span catalog_contact_for_applications(const struct catalog_value *member);
+
 /* The first usable address among the listing's contacts, in room, or else the member's, which is
  * borrowed; "" if there is none. */
 const char *catalog_contact_email(const struct catalog_value *listing,

@@ -13,7 +13,8 @@
 #define VERB         "change the member's details"
 #define QUOTED_BYTES 60 /* of a refused value */
 
-/* All fields are present: a missing description is empty, and other missing fields are null. */
+/* All fields are present: a missing description is empty, a flag is false, and other missing fields
+ * are null. */
 static int add_details(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log)
 {
 	static const char *const keys[] = {"contact", "homepage", "url",
@@ -28,6 +29,7 @@ static int add_details(struct catalog_value **fields, struct catalog_txn *txn, u
 			catalog_map_null(&details, keys[i]);
 	if (catalog_value_get(details, "description") == NULL)
 		catalog_map_value(&details, "description", catalog_value_new_map());
+	catalog_map_bool(&details, "applications", catalog_value_get_bool(details, "applications"));
 	catalog_map_value(fields, "details", details);
 	return 0;
 }

@@ -15,6 +15,8 @@ from client import Browser, Page, Site
 
 FIELDS = {"name": "Wanjiru Kamau", "email": "wanjiru@example.org", "institution": "University of Eldoret",
           "country": "Kenya", "purpose": "A study of yields.\nNo attempt at identification.", "period": "Two years"}
+APPLICATION = {"name": "Okello Ouma", "email": "okello@example.org", "institution": "Ministry of Health",
+               "short_name": "moh", "country": "UG", "sector": "health", "needs_host": "no"}
 
 
 class InboxSite(Site):
@@ -38,3 +40,8 @@ class InboxSite(Site):
 def send_request(browser: Browser, listing: str, **changes: str) -> Page:
     """Fill in the form; the result is the status page, or the form with an error."""
     return browser.get("/request", {"id": listing}).submit("Send the request", {**FIELDS, **changes})
+
+
+def send_application(browser: Browser, **changes: str) -> Page:
+    """Likewise, apply for membership."""
+    return browser.get("/apply").submit("Send the application", {**APPLICATION, **changes})

@@ -13,7 +13,7 @@ import threading
 import time
 
 from client import BUILD, Browser, wait_for
-from inboxing import InboxSite, send_request
+from inboxing import InboxSite, send_application, send_request
 from uploading import publish, review, settle, upload
 
 try:
@@ -185,6 +185,14 @@ def test_hosted_source(url: str) -> None:
     check_nothing_else()
 
 
+def test_application() -> None:
+    site.fedcat("member", "set", "--applications", "yes")
+    link = send_application(site.requester(), email="cd@example.org", institution="CHOSEN").all("#link")[0].text
+    mail = [server.take("cd@example.org"), server.take(ANN)]
+    assert "your application" in mail[0][0] and link in mail[0][1] and "CHOSEN" not in str(mail), mail
+    assert site.url + "/council/applications/" in mail[1][1] and link not in mail[1][1], mail
+
+
 def test_outage() -> None:
     server.is_down = True
     site.invite("late@example.org")
@@ -266,6 +274,7 @@ with MailSite("--two-people", "yes") as site:
     test_drafts(test_invitations())
     test_hosted_request()
     test_requests()
+    test_application()
     test_outage()
     test_refusals()
     test_hosted_source(test_sources())

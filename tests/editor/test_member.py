@@ -8,7 +8,8 @@ from typing import Any
 from client import BUILD, Browser, Page, Site
 
 ODD_ID, ODD_TITLE = "a/b?c=d&e#f", "Rain &bcc=x@example.net?cc=y 100% <b>"
-EMPTY = {"contact": None, "homepage": None, "url": None, "inbox": None, "host": None, "interval": None,
+EMPTY = {"applications": False,
+         "contact": None, "homepage": None, "url": None, "inbox": None, "host": None, "interval": None,
          "description": {}}
 
 
@@ -72,6 +73,7 @@ def check_command(site: Site) -> None:
     count = entries(site)
     assert "nothing was signed" in site.fedcat("member", "set", *options).stdout and entries(site) == count
     assert details(site) == {"contact": "data@example.org", "homepage": "https://example.org/",
+                             "applications": False,
                              "url": "https://node.example.org", "inbox": None, "host": None, "interval": None,
                              "description": {"en": "Official <b>statistics", "fr": "Statistiques\nofficielles"}}
 

@@ -54,6 +54,20 @@ int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 	return r;
 }
 
+int tools_fetch_post(const char *url, const char *ca_file, struct catalog_span form,
+		     size_t bytes_max, struct catalog_buffer *ret_bytes,
+		     struct tools_web_answer *ret_answer, struct node_error *ret_error)
+{
+	const struct tools_web_request request = {.url = url,
+						  .is_api = true,
+						  .body = &form,
+						  .type = "application/x-www-form-urlencoded",
+						  .take = take,
+						  .arg = ret_bytes};
+
+	return ask(&request, ca_file, bytes_max, ret_answer, ret_error);
+}
+
 int tools_fetch_clock(const char *url, const char *ca_file, int64_t *ret_ahead_s)
 {
 	const struct tools_web_request request = {.url = url, .want = TOOLS_WEB_HEAD};

@@ -24,6 +24,13 @@ bool tools_fetch_is_url(const char *text);
 int tools_fetch_get(const char *url, const char *ca_file, size_t bytes_max,
 		    struct catalog_buffer *ret_bytes, struct node_error *ret_error);
 
+/* Likewise, post an encoded form, and append a response of any status.  No redirect is followed.
+ * Returns as tools_web_ask(). */
+struct tools_web_answer;
+int tools_fetch_post(const char *url, const char *ca_file, struct catalog_span form,
+		     size_t bytes_max, struct catalog_buffer *ret_bytes,
+		     struct tools_web_answer *ret_answer, struct node_error *ret_error);
+
 /* Measure how many seconds the local clock is ahead of the server at url (negative: behind).
  * Returns 0, -ENODATA if the server sends no time, or as tools_web_ask(). */
 int tools_fetch_clock(const char *url, const char *ca_file, int64_t *ret_ahead_s);

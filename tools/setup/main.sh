@@ -15,7 +15,7 @@ declare -A value=() # options, existing settings and answers, for the templates
 steps=()            # the operator's next steps
 dir_option=()       # --dir, unless it is the default
 state=new           # new, waiting (for admission) or member
-dir='' site='' password='' has_asked='' link='' request=''
+dir='' site='' password='' has_asked='' link='' request='' is_unsent=''
 
 . tools/setup/actions.sh
 . tools/setup/options.sh
@@ -86,7 +86,7 @@ read_state() {
 confirm() {
 	local name answer
 	echo
-	for name in join create as url editor-url inbox-url admin contact mail-server proxy-server dir; do
+	for name in join create as apply url editor-url inbox-url admin contact mail-server proxy-server dir; do
 		[[ -z ${value[$name]-} ]] || printf '  %-14s%s\n' "$name" "${value[$name]}"
 	done
 	read -rp $'\nSet up this node? [Y/n] ' answer || answer=no
@@ -112,18 +112,27 @@ create_federation() {
 	must as_owner rmdir "$draft/$member" "$draft"
 }
 
+# With this variable, `fedcat join` does not explain how to start the node.
+run_join() { FEDCAT_JOIN_AS=${value[as]} run fedcat join "$@" --wait no "${dir_option[@]}"; }
+
 join_federation() {
-	local name options=("${value[join]}") record=$dir/joining-options
+	local name output options=("${value[join]}") record=$dir/joining-options
 	for name in as federation ca; do
 		[[ -z ${value[$name]-} ]] || options+=("--$name" "${value[$name]}")
 	done
 	# Only a changed or interrupted request needs the network again.
-	if [[ $state == waiting && -r $record && $(<"$record") == "${options[*]}" ]]; then return; fi
-	# With this variable, `fedcat join` does not explain how to start the node.
-	request=$(FEDCAT_JOIN_AS=${value[as]} run fedcat join "${options[@]}" --wait no "${dir_option[@]}")
+	if [[ $state == waiting && -z ${value[apply]-} && -r $record && $(<"$record") == "${options[*]}" ]]; then return; fi
+	request=$(run_join "${options[@]}")
+	state=waiting
+	if [[ -r $dir/application ]]; then default apply "$(<"$dir/application")"; fi
+	# Sending is a separate step, so that the setup continues if it fails.
+	if [[ ${value[apply]-} ]] && ! output=$(run_join "${options[@]}" --apply "${value[apply]}"); then
+		is_unsent=yes
+		return
+	fi
+	request=${output:-$request}
 	echo "Write $record"
 	write_file "$record" 644 <<<"${options[*]}"
-	state=waiting
 }
 
 set_up_node() {
@@ -193,8 +202,16 @@ invite_admin() {
 report() {
 	local step list=
 	if [[ $state == waiting ]]; then
-		add_step "Send the join request in $dir/joining to a council member. After admission, the node synchronises \
-and announces its inbox automatically, and you can publish at ${value[editor-url]}."
+		if [[ $is_unsent ]]; then
+			add_step "The join request was not sent; see the error above. Repeat this command, or send $dir/joining \
+to a council member."
+		elif [[ -r $dir/application ]]; then
+			add_step "Follow your application at this private link:" "$(<"$dir/application")"
+		elif [[ -z ${value[apply]-} ]]; then
+			add_step "Send the join request in $dir/joining to a council member."
+		fi
+		add_step "After admission, the node synchronises and announces its inbox automatically, and you can publish \
+at ${value[editor-url]}."
 	else
 		add_step "Publish your datasets at ${value[editor-url]}."
 	fi

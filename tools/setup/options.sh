@@ -18,6 +18,7 @@ problem() {
 	country) pattern='^[A-Za-z]{2}$' expected="a two-letter country code" ;;
 	admin) pattern='^[^ "\-][^"\]{0,127}$' expected="an email address or a user name" ;;
 	*contact | mail-from) pattern="^[A-Za-z0-9._+-]+@$HOST\.$HOST\$" expected="an email address" ;;
+	apply) pattern="^(https?:/.+/status/.+|[^ @/]+@$HOST)\$" expected="a status link or an email address" ;;
 	join | create) pattern='^[^-]' expected="a value that does not start with a hyphen" ;;
 	certificate*) pattern='^/[A-Za-z0-9_./@+-]+$' expected="an absolute path of letters, digits and _./@+-" ;;
 	http | *-listen) [[ -z $site ]] || pattern='^[][a-zA-Z0-9.:]+:[1-9][0-9]*$' expected="an address with a fixed port" ;;
@@ -141,6 +142,9 @@ ask_mail() {
 
 ask_questions() {
 	if [[ $state == new ]]; then ask_membership; fi
+	if [[ ${value[apply]-} && $state != member ]]; then
+		[[ ${value[join]-} && ${value[as]-} ]] || fail bad-request "--apply requires --join and --as"
+	fi
 	ask url "Public URL of your catalogue, such as https://data.example.org"
 	ask editor-url "URL of your editor, such as https://edit.example.org"
 	if [[ ${value[proxy-server]} == nginx || ${value[certificate]-}${value[certificate-key]-} ]]; then

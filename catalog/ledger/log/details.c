@@ -97,7 +97,12 @@ static bool is_interval(const struct catalog_value *value)
 	       catalog_value_int(value) <= CATALOG_DETAILS_INTERVAL_DAYS_MAX;
 }
 
-enum field { CONTACT, DESCRIPTION, HOMEPAGE, HOST, INBOX, INTERVAL, URL, FIELDS };
+static bool is_flag(const struct catalog_value *value)
+{
+	return catalog_value_type(value) == CATALOG_VALUE_BOOL;
+}
+
+enum field { APPLICATIONS, CONTACT, DESCRIPTION, HOMEPAGE, HOST, INBOX, INTERVAL, URL, FIELDS };
 
 #define ALL_FIELDS ((1U << FIELDS) - 1)
 #define URL_LIMIT  " (limit " NUMBER(CATALOG_DETAILS_URL_BYTES_MAX) " bytes)"
@@ -107,6 +112,7 @@ static const struct {
 	bool (*is_valid)(const struct catalog_value *value);
 	const char *expected;
 } fields[FIELDS] = {
+	[APPLICATIONS] = {"applications", is_flag, "true or false"},
 	[CONTACT] = {"contact", is_contact,
 		     "one e-mail address in ASCII, such as data@example.org"},
 	[DESCRIPTION] = {"description", is_description,
@@ -323,6 +329,7 @@ static int change_field(enum field field, const struct catalog_value *old,
 	int r;
 
 	if (is_removal(change) ||
+	    (field == APPLICATIONS && is_flag(change) && !catalog_value_bool(change)) ||
 	    (field == INTERVAL && catalog_value_type(change) == CATALOG_VALUE_INT &&
 	     catalog_value_int(change) == 0))
 		return 0;

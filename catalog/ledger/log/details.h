@@ -7,6 +7,7 @@
  *   description   a map from language tags to plain text
  *   url           the public http or https URL of the member's node, without query or fragment
  *   inbox         likewise, the URL of its forms for access requests and problem reports
+ *   applications  true if that inbox also accepts applications for membership
  *   host          the name of the member whose node accepts this hosted member's batches
  *   interval      the number of days between a hosted member's expected updates
  *
@@ -54,11 +55,11 @@ struct catalog_details_problem {
 int catalog_details_decode(struct catalog_span body, struct catalog_value **ret_details);
 
 /* Append a body with changes applied; a malformed or empty span counts as an empty map.  changes
- * is a map with any of the known keys, and its other keys are ignored.  "" removes a field, and 0
- * also removes the interval.  The languages of a description are changed one by one, after
- * CATALOG_DETAILS_ALL_LANGUAGES has removed all.  Fields that keep their value keep their bytes and
- * their order.
- * Returns 0, -EINVAL with *ret_problem, -E2BIG if the body would be too large, -ENOMEM. */
+ * is a map with any of the known keys, and its other keys are ignored.  "" removes a field, as do 0
+ * for the interval and false for a flag.  The languages of a description are changed one by one,
+ * after CATALOG_DETAILS_ALL_LANGUAGES has removed all.  Fields that keep their value keep their
+ * bytes and their order. Returns 0, -EINVAL with *ret_problem, -E2BIG if the body would be too
+ * large, -ENOMEM. */
 int catalog_details_update(struct catalog_span body, const struct catalog_value *changes,
 			   struct catalog_buffer *buffer,
 			   struct catalog_details_problem *ret_problem);

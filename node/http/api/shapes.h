@@ -53,7 +53,8 @@
 	"{members:[{" MEMBER ",version:text|null,edition:int|null,key:text,"                       \
 	"fingerprint:text,verifier_key:text,council:bool,addresses:[text],"                        \
 	"details:{contact:text|null,homepage:text|null,url:text|null,host:text|null,"              \
-	"inbox:text|null,interval:int|null,description:map}|null}],rotating:[text]}"
+	"inbox:text|null,applications:bool,interval:int|null,description:map}|null}],rotating:["   \
+	"text]}"
 #define NODES_SHAPE                                                                                \
 	"{nodes:[{member:text,key:text,fingerprint:text,charter:bool,state:text,"                  \
 	"role:text|null,expires:text|null,addresses:[text]}]}"

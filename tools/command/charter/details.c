@@ -52,6 +52,11 @@ static int print_member(const struct tools_call *call, const struct catalog_valu
 	print_line(out, "Home page", catalog_value_get_text(details, "homepage"));
 	print_line(out, "Node URL", catalog_value_get_text(details, "url"));
 	print_line(out, "Inbox", catalog_value_get_text(details, "inbox"));
+	if (catalog_value_get_bool(details, "applications"))
+		print_line(out, "Applications",
+			   catalog_value_get_text(details, "inbox")[0] != '\0'
+				   ? "accepted"
+				   : "accepted, but not linked until an inbox is announced");
 	print_hosting(out, details);
 	if (catalog_value_count(texts) == 0)
 		print_line(out, "Description", "");
@@ -130,12 +135,18 @@ static int add_descriptions(const struct tools_call *call, struct catalog_value 
 /* The caller owns *ret_request, also after a failure.  Returns 0 or an exit status. */
 static int make_request(const struct tools_call *call, struct catalog_value **ret_request)
 {
+	const char *applications = tools_call_option(call, "applications");
 	unsigned long days = 0;
 
 	if (tools_call_number(call, "interval", 1, CATALOG_DETAILS_INTERVAL_DAYS_MAX, 0, &days) !=
 	    0)
 		return TOOLS_EXIT_USAGE;
+	if (applications != NULL && tools_call_option(call, "via") != NULL)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "--applications is only for a member with its own node");
 	*ret_request = tools_call_request("member-set");
+	if (applications != NULL)
+		catalog_map_bool(ret_request, "applications", strcmp(applications, "yes") == 0);
 	if (days > 0)
 		catalog_map_count(ret_request, "interval", days);
 	catalog_map_optional(ret_request, "contact", tools_call_option(call, "contact"));
@@ -147,7 +158,7 @@ static int make_request(const struct tools_call *call, struct catalog_value **re
 	if (catalog_value_count(*ret_request) == 1 && tools_call_option(call, "via") == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "nothing to set; give --contact, --homepage, --description, "
-				       "--url or --inbox");
+				       "--url, --inbox or --applications");
 	return 0;
 }
 

@@ -23,6 +23,7 @@
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/peer/recovery.h"
+#include "tools/command/charter/apply.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/operate/charter_source.h"
 #include "tools/command/operate/seeds.h"
@@ -217,7 +218,8 @@ static void show_hosted(const struct tools_terminal *t, const struct tools_chart
 }
 
 static int show(const struct tools_call *call, const struct tools_charter_source *source, const char *dir,
-		const struct catalog_key *key, const struct catalog_buffer *text, bool waits)
+		const struct catalog_key *key, const struct catalog_buffer *text, const char *link,
+		bool waits)
 {
 	char id[CATALOG_HASH_HEX_BYTES], print[NODE_KEYFILE_FINGERPRINT_BYTES];
 	const struct tools_terminal *t = &call->out;
@@ -236,6 +238,7 @@ static int show(const struct tools_call *call, const struct tools_charter_source
 				     : source->is_there ? "before"
 							: "first-use");
 		catalog_map_optional(&answer, "fingerprint", print);
+		catalog_map_optional(&answer, "application", link[0] != '\0' ? link : NULL);
 		catalog_map_value(&answer, "seeds", catalog_value_new_int((int64_t)source->seeds));
 		catalog_map_value(&answer, "request",
 				  catalog_value_new_string_n((const char *)text->bytes, text->len));
@@ -244,12 +247,19 @@ static int show(const struct tools_call *call, const struct tools_charter_source
 		return status;
 	}
 	show_trust(call, source);
-	tools_terminal_print(t, "Send this join request to a council member of ");
-	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(source->charter));
-	tools_terminal_print(t,
-			     ". The council member runs:\n  fedcat charter propose --admit-request "
-			     "FILE\n\n%.*s\n",
-			     (int)text->len, (const char *)text->bytes);
+	if (link[0] != '\0') {
+		tools_terminal_print(t,
+				     "The join request was sent. Follow your application at this "
+				     "private link:\n  %s\n\n",
+				     link);
+	} else {
+		tools_terminal_print(t, "Send this join request to a council member of ");
+		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(source->charter));
+		tools_terminal_print(t,
+				     ". The council member runs:\n  fedcat charter propose "
+				     "--admit-request FILE\n\n%.*s\n",
+				     (int)text->len, (const char *)text->bytes);
+	}
 	tools_terminal_say(t,
 			   "The council will see the fingerprint of your member key. Confirm it by "
 			   "telephone:\n  %s\n",
@@ -384,7 +394,7 @@ static int make_request_in_child(const char *dir, struct tools_charter_source *s
 static int join(const struct tools_call *call, const char *dir, struct tools_charter_source *source,
 		struct catalog_member *member, bool waits)
 {
-	char path[NODE_DATADIR_PATH_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES], link[TOOLS_APPLY_LINK_BYTES] = "";
 	struct catalog_buffer text = {0};
 	struct catalog_key key;
 	struct node_error error;
@@ -405,8 +415,10 @@ static int join(const struct tools_call *call, const char *dir, struct tools_cha
 		r = tools_seeds_keep_ca(dir, source->ca_file, &error);
 	if (r == 0)
 		tools_charter_source_seeds(dir, source);
-	status = r == 0 ? show(call, source, dir, &key, &text, waits)
+	status = r == 0 ? tools_apply_send(call, dir, source, catalog_buffer_span(&text), link)
 			: tools_call_fail_code(call, r, &error);
+	if (status == 0)
+		status = show(call, source, dir, &key, &text, link, waits);
 	catalog_buffer_close(&text);
 	return status;
 }

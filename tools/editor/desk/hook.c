@@ -16,6 +16,7 @@
 #include "catalog/base/map.h"
 #include "node/clock.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/inbox/application.h"
 
 #define POLL_NS (20L * 1000 * 1000)
 
@@ -216,11 +217,14 @@ static struct catalog_value *describe_messages(const struct editor_inbox_request
 static int describe(const struct editor_hook *hook, const struct editor_inbox_request *request,
 		    const char *link, struct event *event)
 {
-	char url[NODE_CONFIG_URL_BYTES + sizeof "/inbox/" + EDITOR_INBOX_ID_BYTES];
+	char url[NODE_CONFIG_URL_BYTES + sizeof "//" EDITOR_APPLICATION_PATH +
+		 EDITOR_INBOX_ID_BYTES];
 	struct catalog_value *map = catalog_map_new();
 	int r;
 
-	(void)snprintf(url, sizeof url, "%s/inbox/%s", hook->editor->url,
+	(void)snprintf(url, sizeof url, "%s/%s/%s", hook->editor->url,
+		       request->kind == EDITOR_INBOX_APPLICATION ? EDITOR_APPLICATION_PATH
+								 : "inbox",
 		       request->id); /* it fits */
 	catalog_map_text(&map, "event", event->name);
 	catalog_map_text(&map, "id", request->id);
@@ -237,6 +241,10 @@ static int describe(const struct editor_hook *hook, const struct editor_inbox_re
 	catalog_map_text(&map, "country", request->country);
 	catalog_map_text(&map, "period", request->period);
 	catalog_map_text(&map, "purpose", request->purpose);
+	if (request->kind == EDITOR_INBOX_APPLICATION) {
+		catalog_map_text(&map, "sector", request->application.sector);
+		catalog_map_bool(&map, "needs_host", request->application.needs_host);
+	}
 	catalog_map_value(&map, "messages", describe_messages(request));
 	r = map != NULL ? catalog_json_write(map, CATALOG_JSON_COMPACT, &event->json) : -ENOMEM;
 	catalog_value_free(map);

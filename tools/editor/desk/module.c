@@ -14,6 +14,7 @@
 #include "tools/editor/desk/hook.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/mail/notify.h"
@@ -304,7 +305,10 @@ static void notify(struct editor *editor, const char *event,
 	const struct desk *desk = editor->desk;
 
 	editor_hook_notify(desk->hook, event, item, link);
-	if (strcmp(event, "withdrawn") != 0)
+	if (strcmp(event, "requested") == 0)
+		editor_notify_officers(editor, "application", EDITOR_APPLICATION_PATH, item->id,
+				       item->id);
+	else if (strcmp(event, "withdrawn") != 0 && strcmp(event, "offered") != 0)
 		editor_notify_request(editor, item, link);
 }
 

@@ -5,6 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <sodium.h>
+
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
@@ -45,7 +47,8 @@ static int read_tenant(const struct editor_request *request, const char *name,
 	if (r != 0 || enrolment.step < EDITOR_ENROLMENT_WAITING)
 		return r;
 	is_finished = enrolment.applicant.name[0] == '\0'; /* which deletes the request */
-	if (is_finished || enrolment.step != EDITOR_ENROLMENT_MEMBER) {
+	if (is_finished ||
+	    !sodium_is_zero(enrolment.applicant.key.bytes, sizeof enrolment.applicant.key.bytes)) {
 		application->member = is_finished ? *enrolment.member : enrolment.applicant;
 		application->stage = EDITOR_APPLICATION_REQUESTED;
 	}

@@ -2,6 +2,7 @@
  * of that key and the fields, so a form that is sent twice leads to the same request. */
 #include "tools/editor/inbox/form.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,30 +13,43 @@
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/id.h"
 #include "catalog/model/listing.h"
+#include "catalog/vocabulary/reader_country.h"
 #include "tools/command/call.h"
+#include "tools/editor/form/choices.h"
 #include "tools/editor/hosted/enrolment.h"
+#include "tools/editor/inbox/applicant.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
-#define TOKEN_LEN 40   /* hexadecimal digits: 160 bits */
 #define TITLE_MAX 1000 /* bytes of the title that a request keeps */
 
-enum { NAME, EMAIL, INSTITUTION, COUNTRY, PURPOSE, PERIOD, FIELD_COUNT };
+enum { NAME, EMAIL, INSTITUTION, SHORT_NAME, COUNTRY, SECTOR, HOST, PURPOSE, PERIOD, FIELD_COUNT };
+
+/* Sets of kinds. */
+enum {
+	ACCESS = 1 << EDITOR_INBOX_ACCESS,
+	PROBLEM = 1 << EDITOR_INBOX_PROBLEM,
+	APPLICATION = 1 << EDITOR_INBOX_APPLICATION,
+};
 
 static const struct field {
 	const char *name;
-	bool is_in_report;
-	const char *missing[2]; /* the error for each kind; NULL: it may be empty */
+	unsigned required_in, optional_in;
+	const char *missing; /* the error if it is required */
 } fields[FIELD_COUNT] = {
-	[NAME] = {"name", true, {NODE_WORDS("Enter your name.")}},
-	[EMAIL] = {"email", true, {NODE_WORDS("Enter your email address.")}},
-	[INSTITUTION] = {"institution", false, {NODE_WORDS("Enter your institution.")}},
-	[COUNTRY] = {"country", false, {NODE_WORDS("Enter the country or area.")}},
-	[PURPOSE] = {"purpose",
-		     true,
-		     {NODE_WORDS("Describe how you will use the data."),
-		      NODE_WORDS("Describe the problem.")}},
-	[PERIOD] = {"period", false, {NODE_WORDS("Enter how long you need the data.")}},
+	[NAME] = {"name", ACCESS | APPLICATION, PROBLEM, NODE_WORDS("Enter your name.")},
+	[EMAIL] = {"email", ACCESS | APPLICATION, PROBLEM, NODE_WORDS("Enter your email address.")},
+	[INSTITUTION] = {"institution", ACCESS | APPLICATION, 0,
+			 NODE_WORDS("Enter your institution.")},
+	[SHORT_NAME] =
+		{"short_name", APPLICATION, 0,
+		 NODE_WORDS("Enter a short name of up to 40 characters: a-z, 0-9 and hyphens.")},
+	[COUNTRY] = {"country", ACCESS | APPLICATION, 0, NODE_WORDS("Enter the country or area.")},
+	[SECTOR] = {"sector", APPLICATION, 0, NODE_WORDS("Choose a sector.")},
+	[HOST] = {"needs_host", APPLICATION, 0, NODE_WORDS("Choose whether you need a host.")},
+	[PURPOSE] = {"purpose", ACCESS | PROBLEM, APPLICATION,
+		     NODE_WORDS("Describe how you will use the data.")},
+	[PERIOD] = {"period", ACCESS, 0, NODE_WORDS("Enter how long you need the data.")},
 };
 
 struct form {
@@ -94,6 +108,19 @@ static void make_key(char ret_key[CATALOG_HASH_HEX_BYTES])
 	catalog_hash_to_hex(&random, ret_key);
 }
 
+static int show_application(struct editor_request *request, const struct form *form)
+{
+	struct catalog_value *country =
+		form->values[COUNTRY] != NULL && form->errors[COUNTRY] == NULL
+			? catalog_value_new_string(form->values[COUNTRY])
+			: NULL;
+
+	editor_form_choices_add(&request->page, request->view, CATALOG_PROPERTY_COUNTRY, country);
+	catalog_value_free(country);
+	node_view_flag(request->view, "application", true);
+	return editor_response_page(request, "inbox-form", NODE_WORDS("Apply for membership"));
+}
+
 /* The key is always new, so that nobody can hand a form with a known key to another person. */
 static int show(struct editor_request *request, const struct form *form)
 {
@@ -120,9 +147,37 @@ static int show(struct editor_request *request, const struct form *form)
 		node_view_text(error, "anchor", fields[i].name);
 		node_page_label(&request->page, error, "message", form->errors[i]);
 	}
+	if (form->kind == EDITOR_INBOX_APPLICATION)
+		return show_application(request, form);
 	return editor_response_page(request, "inbox-form",
 				    is_access ? NODE_WORDS("Request access")
 					      : NODE_WORDS("Report a problem"));
+}
+
+/* Returns the error, or NULL.  The texts of an application must fit into the charter. */
+static const char *check_field(const struct editor_request *request, enum editor_inbox_kind kind,
+			       size_t i, const char *text)
+{
+	bool is_application = kind == EDITOR_INBOX_APPLICATION;
+	size_t len_max = i == PURPOSE                         ? EDITOR_INBOX_TEXT_MAX
+			 : i == SECTOR                        ? CATALOG_CHARTER_SECTOR_BYTES_MAX
+			 : i == INSTITUTION && is_application ? CATALOG_CHARTER_TITLE_BYTES_MAX
+							      : EDITOR_INBOX_LINE_MAX;
+	char code[3];
+
+	if (text[0] == '\0' && i == PURPOSE && kind == EDITOR_INBOX_PROBLEM)
+		return NODE_WORDS("Describe the problem.");
+	if (text[0] == '\0')
+		return (fields[i].required_in & 1U << kind) != 0 ? fields[i].missing : NULL;
+	if (i == EMAIL && !editor_inbox_text_is_email(text))
+		return NODE_WORDS("Enter one email address, such as data@example.org.");
+	if ((i == SHORT_NAME && !editor_settings_is_member(text)) ||
+	    (i == COUNTRY && is_application &&
+	     (catalog_reader_country_find(text, code) != 0 || strcmp(text, code) != 0)))
+		return fields[i].missing;
+	if (i == SHORT_NAME && catalog_charter_member_named(request->charter, text) != NULL)
+		return NODE_WORDS("A member already has this short name. Choose another.");
+	return strlen(text) > len_max ? NODE_WORDS("This text is too long. Shorten it.") : NULL;
 }
 
 /* Returns 0, -EINVAL with form->errors, -ENOMEM. */
@@ -132,25 +187,20 @@ static int read_fields(const struct editor_request *request, struct form *form)
 	int r = 0;
 
 	for (size_t i = 0; i < FIELD_COUNT; i++) {
-		bool is_used = form->kind == EDITOR_INBOX_ACCESS || fields[i].is_in_report;
-		size_t len;
+		bool is_used =
+			((fields[i].required_in | fields[i].optional_in) & 1U << form->kind) != 0;
 
 		form->values[i] = editor_inbox_text_clean(
 			is_used ? editor_request_field(request, fields[i].name) : "", i == PURPOSE);
 		if (form->values[i] == NULL)
 			return -ENOMEM;
-		len = strlen(form->values[i]);
-		if (len == 0)
-			form->errors[i] = fields[i].missing[form->kind];
-		else if (i == EMAIL && !editor_inbox_text_is_email(form->values[i]))
-			form->errors[i] =
-				NODE_WORDS("Enter one email address, such as data@example.org.");
-		else if (i != PURPOSE && len > EDITOR_INBOX_LINE_MAX)
-			form->errors[i] = NODE_WORDS("This text is too long. Shorten it.");
+		for (char *c = form->values[i]; i == SHORT_NAME && *c != '\0'; c++)
+			*c = (char)tolower((unsigned char)*c);
+		form->errors[i] = check_field(request, form->kind, i, form->values[i]);
 		if (form->errors[i] != NULL)
 			r = -EINVAL;
 		else
-			total_len += len;
+			total_len += strlen(form->values[i]);
 	}
 	if (total_len <= EDITOR_INBOX_TEXT_MAX)
 		return r;
@@ -178,7 +228,7 @@ static void make_token(const struct editor_request *request, const struct form *
 	}
 	catalog_hash_of_parts(parts, 3 + FIELD_COUNT, &hash);
 	catalog_hash_to_hex(&hash, ret_token);
-	ret_token[TOKEN_LEN] = '\0';
+	ret_token[EDITOR_INBOX_TOKEN_LEN] = '\0';
 }
 
 static int create(struct editor_request *request, const struct form *form, const char *token)
@@ -187,6 +237,10 @@ static int create(struct editor_request *request, const struct form *form, const
 						 request->page.texts, NULL);
 	char *cut = strndup(title != NULL ? title : form->id, TITLE_MAX);
 	char *clean = cut != NULL ? editor_inbox_text_clean(cut, false) : NULL;
+	const struct editor_inbox_application application = {
+		.sector = form->values[SECTOR],
+		.needs_host = strcmp(form->values[HOST], "yes") == 0,
+		.short_name = form->values[SHORT_NAME]};
 	struct editor_inbox_request stored, typed = {.kind = form->kind,
 						     .listing = form->id,
 						     .title = clean,
@@ -196,7 +250,8 @@ static int create(struct editor_request *request, const struct form *form, const
 						     .purpose = form->values[PURPOSE],
 						     .institution = form->values[INSTITUTION],
 						     .country = form->values[COUNTRY],
-						     .period = form->values[PERIOD]};
+						     .period = form->values[PERIOD],
+						     .application = application};
 	int r = clean != NULL ? editor_inbox_create(request->editor->dir, token, &typed, &stored)
 			      : -ENOMEM;
 
@@ -209,7 +264,7 @@ static int create(struct editor_request *request, const struct form *form, const
 	return 0;
 }
 
-/* r is the result of find_listing().  After any failure, the form comes back with its input. */
+/* r is the result of the first check.  After any failure, the form comes back with its input. */
 static int receive(struct editor_request *request, struct form *form, int r)
 {
 	struct editor_inbox_request earlier;
@@ -225,7 +280,7 @@ static int receive(struct editor_request *request, struct form *form, int r)
 			return editor_inbox_visit_redirect(request, token);
 		}
 		if (r == 0)
-			r = editor_inbox_visit_count(request);
+			r = editor_inbox_visit_count(request, form->kind);
 		if (r == 0)
 			r = create(request, form, token);
 		if (r == 0)
@@ -241,9 +296,9 @@ static int receive(struct editor_request *request, struct form *form, int r)
 static int show_failure(struct editor_request *request, int code)
 {
 	request->error.text[0] = '\0'; /* it could give the reason for hiding a listing */
-	if (code == -ENOENT)
+	if (code == -ENOENT || code == EDITOR_INBOX_NO_APPLICATIONS)
 		return editor_response_error(request, 404, NODE_WORDS("Page not found"),
-					     NODE_WORDS("This dataset is not in the catalogue."));
+					     editor_inbox_visit_fail(request, code));
 	if (code == -EREMOTE)
 		return editor_response_error(request, 410,
 					     NODE_WORDS("This member is no longer hosted here"),
@@ -256,8 +311,11 @@ static int show_failure(struct editor_request *request, int code)
 
 static int handle(struct editor_request *request, enum editor_inbox_kind kind)
 {
-	struct form form = {.kind = kind, .id = editor_request_query(request, "id")};
-	int r = find_listing(request, &form);
+	bool is_application = kind == EDITOR_INBOX_APPLICATION;
+	struct form form = {.kind = kind,
+			    .id = is_application ? "" : editor_request_query(request, "id")};
+	int r = is_application ? editor_applicant_check_accepted(request)
+			       : find_listing(request, &form);
 
 	if (request->is_post)
 		r = receive(request, &form, r);
@@ -277,4 +335,9 @@ int editor_inbox_form_access(struct editor_request *request)
 int editor_inbox_form_problem(struct editor_request *request)
 {
 	return handle(request, EDITOR_INBOX_PROBLEM);
+}
+
+int editor_inbox_form_application(struct editor_request *request)
+{
+	return handle(request, EDITOR_INBOX_APPLICATION);
 }

@@ -8,5 +8,6 @@
 
 int editor_inbox_form_access(struct editor_request *request);
 int editor_inbox_form_problem(struct editor_request *request);
+int editor_inbox_form_application(struct editor_request *request);
 
 #endif

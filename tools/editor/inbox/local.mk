@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/applicant.c %D%/applicant.h \
 	%D%/application.c %D%/application.h \
 	%D%/form.c %D%/form.h \
 	%D%/listener.c %D%/listener.h \

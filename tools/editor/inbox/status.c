@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "tools/editor/http/response.h"
+#include "tools/editor/inbox/applicant.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
@@ -60,16 +61,21 @@ static int show_failure(struct editor_request *request, int code)
 
 static int show(struct editor_request *request, const char *template)
 {
+	static const char *const titles[] = {
+		[EDITOR_INBOX_ACCESS] = NODE_WORDS("Your access request"),
+		[EDITOR_INBOX_PROBLEM] = NODE_WORDS("Your problem report"),
+		[EDITOR_INBOX_APPLICATION] = NODE_WORDS("Your application"),
+	};
 	struct editor_inbox_request stored;
 	int r = editor_inbox_find(request->editor->dir, request->segment, &stored);
 
 	if (r != 0)
 		return show_failure(request, r);
 	add_request(request, &stored);
-	r = editor_response_page(request, template,
-				 stored.kind == EDITOR_INBOX_ACCESS
-					 ? NODE_WORDS("Your access request")
-					 : NODE_WORDS("Your problem report"));
+	if (stored.kind == EDITOR_INBOX_APPLICATION)
+		r = editor_applicant_add(request, &stored);
+	if (r == 0)
+		r = editor_response_page(request, template, titles[stored.kind]);
 	editor_inbox_close(&stored);
 	return r;
 }
@@ -131,6 +137,21 @@ int editor_inbox_status_answer(struct editor_request *request)
 	} else {
 		editor_inbox_visit_fail(request, r);
 	}
+	return show(request, "inbox-status");
+}
+
+int editor_inbox_status_join(struct editor_request *request)
+{
+	const char *problem = editor_applicant_attach(request);
+	const char *text = problem != NULL ? problem : "ok";
+
+	if (strcmp(editor_request_field(request, "format"), "text") == 0)
+		return editor_response_bytes(
+			request, "text/plain", NULL,
+			(struct catalog_span){(const uint8_t *)text, strlen(text)});
+	if (problem == NULL)
+		return editor_inbox_visit_redirect(request, request->segment);
+	node_view_text(request->view, "pasted", editor_request_field(request, "request"));
 	return show(request, "inbox-status");
 }
 

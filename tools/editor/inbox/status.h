@@ -8,6 +8,10 @@
 int editor_inbox_status_show(struct editor_request *request);
 int editor_inbox_status_answer(struct editor_request *request);
 
+/* Receive an applicant's join request.  With the field format=text, which `fedcat join` sends, the
+ * response is plain text: "ok", or the reason for a failure. */
+int editor_inbox_status_join(struct editor_request *request);
+
 /* Ask for confirmation; delete the request; report that. */
 int editor_inbox_status_confirm(struct editor_request *request);
 int editor_inbox_status_withdraw(struct editor_request *request);

@@ -17,12 +17,11 @@ static const struct editor_throttle_limit page_limits[EDITOR_THROTTLE_LIMITS] = 
 static const struct editor_throttle_limit warning_limits[EDITOR_THROTTLE_LIMITS] = {
 	[1] = {1, 60000}};
 
-static int take(struct editor_request *request,
+static int take(struct editor_request *request, const char *action,
 		const struct editor_throttle_limit limits[EDITOR_THROTTLE_LIMITS])
 {
-	unsigned wait_s =
-		editor_throttle_take_with(request->editor->inbox, limits, request->editor->hosted,
-					  request->peer, node_clock_ms());
+	unsigned wait_s = editor_throttle_take_with(request->editor->inbox, limits, action,
+						    request->peer, node_clock_ms());
 	char text[16];
 
 	if (wait_s == 0)
@@ -36,7 +35,7 @@ int editor_inbox_visit_admit(struct editor_request *request)
 	int r;
 
 	editor_gate_find_client(request);
-	r = take(request, page_limits);
+	r = take(request, "page", page_limits);
 	if (r == 0) /* status pages also work without the member */
 		(void)editor_member(request->editor, request->member, NULL);
 	return r;
@@ -50,9 +49,11 @@ static int count_stored(void *arg, const struct editor_inbox_request *stored)
 	return ++*count < HOSTED_REQUESTS_MAX ? 0 : -EMLINK;
 }
 
-int editor_inbox_visit_count(struct editor_request *request)
+int editor_inbox_visit_count(struct editor_request *request, enum editor_inbox_kind kind)
 {
-	int r = take(request, request_limits);
+	/* No member can have the name of the applications' bucket. */
+	int r = take(request, kind == EDITOR_INBOX_APPLICATION ? "/apply" : request->editor->hosted,
+		     request_limits);
 
 	if (r == 0 && request->editor->hosted[0] != '\0')
 		r = editor_inbox_each(request->editor->dir, count_stored, &(size_t){0});
@@ -86,7 +87,7 @@ void editor_inbox_visit_notify(const struct editor_request *request, const char 
 				editor_inbox_visit_link(request, token, link));
 }
 
-void editor_inbox_visit_fail(struct editor_request *request, int code)
+const char *editor_inbox_visit_fail(struct editor_request *request, int code)
 {
 	const char *text = NODE_WORDS("The service is not available. Try again in a few minutes.");
 
@@ -100,6 +101,9 @@ void editor_inbox_visit_fail(struct editor_request *request, int code)
 	} else if (code == -EREMOTE) {
 		request->status = 410;
 		text = EDITOR_INBOX_VISIT_MOVED;
+	} else if (code == EDITOR_INBOX_NO_APPLICATIONS) {
+		request->status = 404;
+		text = NODE_WORDS("This member does not accept applications.");
 	} else if (code == -EMLINK) {
 		text = NODE_WORDS("The publisher's inbox is full. Try again later, or contact the "
 				  "publisher.");
@@ -120,4 +124,5 @@ void editor_inbox_visit_fail(struct editor_request *request, int code)
 			      code == -EMLINK ? "it is full; answer or delete some in the editor"
 			      : code == -ENOTCONN ? "fedcatd is not running"
 						  : node_error_words(code));
+	return text;
 }

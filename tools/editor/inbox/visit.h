@@ -6,6 +6,9 @@
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/store.h"
 
+#define EDITOR_INBOX_TOKEN_LEN       40        /* hexadecimal digits: 160 bits */
+#define EDITOR_INBOX_NO_APPLICATIONS (-ENOMSG) /* the member accepts none */
+
 #define EDITOR_INBOX_LINK_BYTES (NODE_CONFIG_URL_BYTES + sizeof "/status/" + EDITOR_SEGMENT_BYTES)
 
 /* The text for -EREMOTE: a hosted member has moved, or is no longer on the host list. */
@@ -17,7 +20,7 @@
 int editor_inbox_visit_admit(struct editor_request *request);
 
 /* Count a new request against the limits of its client and of the inbox.  Also returns -EMLINK. */
-int editor_inbox_visit_count(struct editor_request *request);
+int editor_inbox_visit_count(struct editor_request *request, enum editor_inbox_kind kind);
 
 /* Write the status link of a token.  Returns room. */
 const char *editor_inbox_visit_link(const struct editor_request *request, const char *token,
@@ -31,7 +34,7 @@ void editor_inbox_visit_notify(const struct editor_request *request, const char 
 			       const struct editor_inbox_request *stored, const char *token);
 
 /* For a form that is shown again because it could not be stored: set the status and the text
- * "failure" for an error code, and log the cause if the operator must act. */
-void editor_inbox_visit_fail(struct editor_request *request, int code);
+ * "failure" for an error code, and log the cause if the operator must act.  Returns the text. */
+const char *editor_inbox_visit_fail(struct editor_request *request, int code);
 
 #endif

@@ -16,6 +16,7 @@
 #include "tools/editor/account/outbox.h"
 #include "tools/editor/account/session.h"
 #include "tools/editor/draft/drafts.h"
+#include "tools/editor/inbox/application.h"
 
 #define FAILING_FILE      "failing-sources" /* the reported names, each between two line breaks */
 #define FAILING_BYTES_MAX ((size_t)1024 * 1024)
@@ -54,8 +55,8 @@ static bool is_within_limits(const struct editor_message *message)
 	snprintf(action, sizeof action, "%s %s", message->kind, message->hosted);
 	(void)pthread_once(&once, init_throttle); /* cannot fail */
 	return editor_throttle_take_with(&throttle,
-					 strcmp(message->kind, "receipt") == 0 ? receipt_limits
-									       : other_limits,
+					 strstr(message->kind, "receipt") != NULL ? receipt_limits
+										  : other_limits,
 					 action, mailbox, node_clock_ms()) == 0;
 }
 
@@ -178,13 +179,19 @@ void editor_notify_request(struct editor *editor, const struct editor_inbox_requ
 			   const char *link)
 {
 	bool is_new = request->state == EDITOR_INBOX_NEW,
-	     is_answer = request->state == EDITOR_INBOX_ANSWERED;
+	     is_answer = request->state == EDITOR_INBOX_ANSWERED,
+	     is_application = request->kind == EDITOR_INBOX_APPLICATION;
 	struct notice notice = {.editor = editor,
 				.message = {.kind = is_new ? "receipt" : "reply",
 					    .link = link,
 					    .request = request->id}};
 
-	if (is_new || is_answer)
+	if (is_application)
+		notice.message.kind = is_new ? "application_receipt" : "application_reply";
+	if (is_application && (is_new || is_answer))
+		editor_notify_officers(editor, "application", EDITOR_APPLICATION_PATH, request->id,
+				       request->id);
+	else if (is_new || is_answer)
 		notify_approvers(notice, is_new ? editor_inbox_kind_name(request->kind) : "answer",
 				 "inbox", request->id);
 	if (!is_answer)

@@ -34,6 +34,7 @@ struct input {
 struct form {
 	struct input contact, homepage, inbox, texts[TEXTS_MAX];
 	size_t text_count;
+	bool applications, old_applications;      /* only of the node's own member */
 	int64_t interval_days, old_interval_days; /* only of a hosted member */
 };
 
@@ -145,6 +146,8 @@ static int show_form(struct editor_request *request, const struct form *form)
 
 	if (language == NULL)
 		return -ENOMEM;
+	node_view_flag(root, "applications", form->applications);
+	node_view_flag(root, "old_applications", form->old_applications);
 	node_view_flag(root, "unavailable", !has_details(request));
 	if (request->editor->hosted[0] != '\0')
 		add_intervals(node_view_map(root, "interval"), form);
@@ -188,6 +191,7 @@ static int show_details(struct editor_request *request)
 		form.texts[form.text_count++] = stored("description", tag, texts);
 	}
 	form.texts[form.text_count++] = stored("description", "", NULL);
+	form.applications = form.old_applications = catalog_value_get_bool(details, "applications");
 	form.interval_days = form.old_interval_days =
 		catalog_value_get_int(details, "interval", CATALOG_DETAILS_INTERVAL_DAYS);
 	if (request->editor->hosted[0] == '\0')
@@ -233,6 +237,8 @@ static void read_form(const struct editor_request *request, struct form *ret_for
 		.inbox = {.key = "inbox",
 			  .value = posted(request, "inbox", 0),
 			  .old = posted(request, "old-inbox", 0)},
+		.applications = posted(request, "applications", 0)[0] != '\0',
+		.old_applications = posted(request, "old-applications", 0)[0] != '\0',
 		.interval_days = posted_interval(request, "interval"),
 		.old_interval_days = posted_interval(request, "old-interval"),
 	};
@@ -346,6 +352,9 @@ static int collect_all(struct form *form, struct catalog_value *changes)
 			    changes);
 	if (r == 0 && form->interval_days != form->old_interval_days)
 		r = catalog_value_put_int(changes, "interval", form->interval_days);
+	if (r == 0 && form->applications != form->old_applications)
+		r = catalog_value_set(changes, "applications",
+				      catalog_value_new_bool(form->applications));
 	has_error = form->contact.error != NULL || form->homepage.error != NULL ||
 		    form->inbox.error != NULL;
 	check_added(form);
@@ -376,7 +385,7 @@ static int publish(struct editor_request *request, const struct catalog_value *c
 
 		(void)catalog_value_at(changes, i, &key); /* for the key */
 		(void)snprintf(keys + len, sizeof keys - len, "%s%s", i > 0 ? ", " : "",
-			       key); /* five keys fit */
+			       key); /* six keys fit */
 	}
 	if (request->editor->hosted[0] != '\0' && !has_details(request))
 		return node_error_set(&request->error, -EPERM, "member details need edition 3");

@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/format/contact.h"
 #include "node/answer/display.h"
 #include "catalog/model/listing.h"
 #include "node/answer/trust.h"
@@ -303,4 +304,22 @@ void node_members_write_one(struct node_page *page, const struct catalog_value *
 	node_facts_add_contacts(view,
 				catalog_value_get(catalog_value_get(newest, "listing"), "contact"));
 	node_page_render(page, "member", catalog_value_get_text(member, "title"));
+}
+
+void node_members_add_application_forms(struct node_page *page, const struct catalog_value *members)
+{
+	struct node_view *list = node_view_list(page->view, "application_forms");
+
+	for (size_t i = 0; i < catalog_value_count(members); i++) {
+		const struct catalog_value *member = catalog_value_at(members, i, NULL);
+		struct catalog_span inbox = catalog_contact_for_applications(member);
+		struct node_view *view;
+
+		if (inbox.len == 0)
+			continue;
+		view = node_view_map(list, NULL);
+		node_view_copy(view, member, "title");
+		node_view_print(view, "url", "%.*s/apply?lang=%s", (int)inbox.len,
+				(const char *)inbox.bytes, page->words->tag);
+	}
 }

@@ -16,4 +16,8 @@ void node_members_write_one(struct node_page *page, const struct catalog_value *
 			    const struct catalog_value *member, const struct catalog_value *found,
 			    const struct catalog_value *newest);
 
+/* Add "application_forms": a link for each member that accepts applications for membership. */
+void node_members_add_application_forms(struct node_page *page,
+					const struct catalog_value *members);
+
 #endif

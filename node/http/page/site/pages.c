@@ -248,7 +248,7 @@ int node_pages_member(struct node_http_context *context, struct node_http_reply 
 int node_pages_federation(struct node_http_context *context, struct node_http_reply *reply,
 			  struct node_error *ret_error)
 {
-	struct catalog_value *status = NULL, *motions = NULL, *growth = NULL;
+	struct catalog_value *status = NULL, *motions = NULL, *growth = NULL, *members = NULL;
 	struct node_page page;
 	int r;
 
@@ -259,11 +259,15 @@ int node_pages_federation(struct node_http_context *context, struct node_http_re
 	if (r == 0)
 		r = node_http_api_ask_op(context->session, "growth", &growth, ret_error);
 	if (r == 0)
+		r = node_http_api_ask_op(context->session, "members", &members, ret_error);
+	node_members_add_application_forms(&page, catalog_value_get(members, "members"));
+	if (r == 0)
 		node_federation_write(&page, status, motions, growth);
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(status);
 	catalog_value_free(motions);
 	catalog_value_free(growth);
+	catalog_value_free(members);
 	return r;
 }
 
