@@ -56,9 +56,10 @@ static const struct catalog_member *add_member(struct description *d, struct cat
 	d->error = catalog_log_status(d->txn, index, &log);
 	catalog_map_count(fields, "listings", log.live);
 	catalog_map_bool(fields, "on_council", catalog_motion_is_voter(d->charter, member));
-	if (cut_off != NULL)
-		catalog_map_count(fields, "revoked",
-				  log.target_size - MIN(cut_off->size, log.target_size));
+	if (cut_off != NULL && cut_off->size < log.target_size)
+		catalog_map_count(fields, "revoked", log.target_size - cut_off->size);
+	if (cut_off != NULL && cut_off->size > catalog_charter_end(d->charter, index))
+		catalog_map_bool(fields, "restores", true);
 	return member;
 }
 

@@ -13,7 +13,8 @@
  *     edition: number; base: address; other and malformed: word
  *   more       the number of changes that are not in the list
  *   pending    whether consequences are included.  A change to a member then has listings (the
- *              number affected), revoked (the known entries after cut_off) and on_council.
+ *              number affected), on_council, [revoked] (the known entries after cut_off) and
+ *              [restores] (cut_off includes entries that a suspension revoked).
  *   old_nodes  [{member, title}]: members whose nodes may ignore the delistings or the edition
  */
 #ifndef NODE_MOTION_DESCRIPTION_H

@@ -55,7 +55,7 @@ static void add_change(const struct node_page *page, struct node_view *view,
 
 	node_view_copy(view, change,
 		       "verb ignored title old_title sector fingerprint old_fingerprint nodes "
-		       "cut_off listings revoked on_council needed number address word");
+		       "cut_off listings revoked restores on_council needed number address word");
 	/* A public page must not advertise the listings that the council takes down. */
 	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL, "id reason");
 	node_view_flag(view, "whole", catalog_value_get_text(change, "id")[0] == '\0');

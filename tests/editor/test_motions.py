@@ -1,0 +1,139 @@
+#!/usr/bin/python3
+"""Open motions in the request "council", on /federation, in the status and metrics, and by email."""
+from __future__ import annotations
+
+import datetime
+import hashlib
+import json
+import subprocess
+import sys
+import urllib.request
+from typing import Any
+
+from client import BUILD, Parser, Site, wait_for
+from test_scan_results import ask
+
+try:
+    from smtp import USER, MailServer
+except ImportError:
+    print("skipped: install python3-aiosmtpd")
+    sys.exit(77)
+
+ANN, OFFICER = "ann@example.org", "officer@example.org"
+
+
+class CouncilSite(Site):
+    others = ("two=Two,country=MW", "three=Three,country=UG")
+
+
+def as_two(*arguments: str) -> str:
+    return subprocess.run([BUILD / "fedcat", *arguments, "--dir", site.dir.parent / "two"], check=True, text=True,
+                          env=site.environment, stdout=subprocess.PIPE).stdout
+
+
+def propose(*options: str) -> str:
+    motion = json.loads(as_two("charter", "propose", "--online", "--json", "--force-new-log", *options))
+    bundle = str(site.work / motion["id"])
+    as_two("bundle", "export", bundle)
+    site.fedcat("bundle", "import", bundle)
+    return str(motion["id"])
+
+
+def describe(motion: str) -> Any:
+    found, = ask(site, {"op": "council", "id": motion})["motions"]
+    return found
+
+
+def get(path: str) -> str:
+    address = dict(line.split() for line in (site.dir / "addresses").read_text().splitlines())["http"]
+    with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{address}{path}") as response:
+        return str(response.read().decode())
+
+
+def check_page(*texts: str) -> None:
+    page = Parser(get("/federation")).open[0].all(".motions")[0].text
+    assert not [text for text in texts if text not in page], ([text for text in texts if text not in page], page[-3000:])
+
+
+def key(name: str) -> str:
+    """A public key that depends only on the name."""
+    secret = bytes.fromhex("302e020100300506032b657004220420") + hashlib.sha256(name.encode()).digest()
+    return subprocess.check_output("openssl pkey -inform DER -pubout -outform DER".split(), input=secret)[-32:].hex()
+
+
+def check_mail(days: int, to: str, subject: str, *motions: str) -> None:
+    """Run the editor so many days from now. Exactly these motions must be reported."""
+    environment = site.environment
+    site.environment = dict(environment, LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS=str(days),
+                            ASAN_OPTIONS="verify_asan_link_order=0:" + environment.get("ASAN_OPTIONS", ""))
+    site.start_editor()
+    site.fedcat("editor", "invite", "last@example.org")
+    server.take("last@example.org")
+    wait_for(lambda: not list(site.dir.glob("editor/mail/*.json")), "an empty queue")
+    site.stop_editor()
+    site.environment = environment
+    assert len(server.received) == len(motions), server.received
+    mail = [server.take(to) for _ in motions]
+    assert all(subject in one[0] for one in mail), mail
+    assert all(f"{site.url}/council/motions/{motion}" in str(mail) for motion in motions), mail
+
+
+def test_admissions() -> str:
+    motion = propose(*(f"--admit=m{n}=Institute <{n}>,country=UG,key={key(str(n))}" for n in range(20)))
+    changes = describe(motion)["changes"]
+    assert len(changes) == 20 and changes[19]["key"] == key("19")
+    assert ask(site, {"op": "council", "brief": True})["motions"][0]["more"] == 12
+    check_page(motion[:16], "Admission of Institute <19>", "Uganda", *(one["fingerprint"] for one in changes))
+    return motion
+
+
+def test_other_changes() -> str:
+    motion = propose("--delist=nbs/patients", "--delist=nbs/mistyped", "--reason=personal-data", "--suspend=nbs",
+                     "--after=0", "--rename=two=Second,country=KE", f"--rotate=three={key('new')}", "--days=1",
+                     "--council=two,nbs", "--threshold=1", "--name=Renamed", "--checkpoint-seconds=77",
+                     "--vocabularies=https://example.org/themes/", "--base=https://example.org", "--yes")
+    changes = {one.get("id", one["verb"]): one for one in describe(motion)["changes"]}
+    assert (changes["patients"]["listings"], changes["mistyped"]["listings"]) == (1, 0), changes
+    assert changes["suspend"]["revoked"] == site.json("status")["members"][0]["entries"] > 0, changes
+    assert [one["member"] for one in changes["council"]["leaving"]] == ["three"], changes
+    check_page("Delisting of a dataset", "already published will be undone", "to Second (country: Kenya)", "Renamed",
+               "changes: 77", "https://example.org/themes/", changes["rotate"]["fingerprint"], "this decision: Three")
+    assert not any(text in get("/federation") for text in ("patients", "mistyped", "Personal data"))
+    return motion
+
+
+def check_status(count: int, waiting: int, first: str) -> None:
+    status, expires = site.json("status")["motions"], describe(first)["expires"]
+    assert (status["open"], status["waiting"], status["waiting_expires"]) == (count, waiting, expires), status
+    assert f"{count} open, {waiting} waiting" in site.fedcat("status").stdout
+    seconds = int(datetime.datetime.fromisoformat(expires).timestamp())
+    assert {f"fedcat_motions_open {count}", f"fedcat_motions_waiting {waiting}",
+            f"fedcat_motions_waiting_expiry_timestamp_seconds {seconds}"} <= set(get("/metrics").splitlines())
+
+
+with CouncilSite() as site:
+    server = MailServer(site.work, "plain")
+    site.sign_in(ANN)
+    site.fedcat("editor", "invite", OFFICER, "--lang", "fr", "--proxy")
+    site.stop_editor()
+    (site.dir / "editor/config").write_text(f"mail-server = {server.url}\nmail-from = {USER}\n")
+    site.publish([{"id": "patients", "listing": {"title": {"en": "Visits"}}}], "--force-new-log")
+    assert site.json("status")["motions"] == {"open": 0, "expires": None, "waiting": 0, "waiting_expires": None}
+    many, urgent = test_admissions(), test_other_changes()
+    twins = [propose(f"--admit=twin=Twin,country=UG,key={key(name)}") for name in "ab"]
+    slow = propose("--rename=three=Third")
+    own = site.json("charter", "propose", "--online", "--delist=three")["id"]
+    check_status(6, 5, urgent)
+    check_mail(0, ANN, "open for voting", many, urgent, *twins, slow, own)
+
+    # This renumbers the other motions, and leaves the second twin without a free name.
+    site.fedcat("charter", "vote", twins[0], "--yes")
+    assert describe(many)["number"] == 2 and describe(own)["has_voted"] and describe(twins[1])["invalid"]
+    check_page("cannot be adopted")
+    check_status(5, 3, urgent)
+    check_mail(0, ANN, "")
+    check_mail(10, ANN, "expires soon", urgent)
+
+    site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
+    check_mail(12, OFFICER, "expire bientôt", many, slow)
+    check_mail(13, OFFICER, "")
