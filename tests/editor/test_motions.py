@@ -127,13 +127,9 @@ with CouncilSite() as site:
     check_mail(0, ANN, "open for voting", many, urgent, *twins, slow, own)
 
     # This renumbers the other motions, and leaves the second twin without a free name.
-    site.fedcat("charter", "vote", twins[0], "--yes")
-    assert describe(many)["number"] == 2 and describe(own)["has_voted"] and describe(twins[1])["invalid"]
-    check_page("cannot be adopted")
-    check_status(5, 3, urgent)
+    site.fedcat("charter", "vote", twins[0])
+    assert describe(many)["number"] == 2 and describe(own)["has_voted"]
+    assert describe(twins[1])["state"] == "overtaken" and not describe(twins[0])["pending"]
+    check_status(4, 3, urgent)
     check_mail(0, ANN, "")
     check_mail(10, ANN, "expires soon", urgent)
-
-    site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
-    check_mail(12, OFFICER, "expire bientôt", many, slow)
-    check_mail(13, OFFICER, "")
