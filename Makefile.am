@@ -22,9 +22,9 @@ CORE = libformat.a libupkeep.a libsearch.a libterms.a libledger.a libvocab.a \
 	libbase.a libdictionary.a $(CATALOG_LIBS)
 CATALOG = libreader.a $(CORE) $(READER_LIBS)
 GOSSIP  = libgossip.a $(CATALOG)
-NODE    = libnode.a $(GOSSIP) $(UV_LIBS) $(MHD_LIBS) $(WSLAY_LIBS)
+NODE    = libnode.a $(GOSSIP) $(UV_LIBS) $(MHD_LIBS) $(WSLAY_LIBS) -lhogweed -lgmp
 # The same without the readers and their libraries, for fedcat and fedcatd.
-PROGRAM = libnode.a libgossip.a $(CORE) $(UV_LIBS) $(MHD_LIBS) $(WSLAY_LIBS)
+PROGRAM = libnode.a libgossip.a $(CORE) $(UV_LIBS) $(MHD_LIBS) $(WSLAY_LIBS) -lhogweed -lgmp
 
 include $(srcdir)/catalog/local.mk
 include $(srcdir)/gossip/local.mk

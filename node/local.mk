@@ -79,6 +79,10 @@ libnode_a_SOURCES = \
 	%D%/hosting/batch.c %D%/hosting/batch.h \
 	%D%/hosting/limits.h \
 	%D%/hosting/list.c %D%/hosting/list.h \
+	%D%/officer/draft.c %D%/officer/draft.h \
+	%D%/officer/policy.c %D%/officer/policy.h \
+	%D%/officer/roster.c %D%/officer/roster.h \
+	%D%/officer/webauthn.c %D%/officer/webauthn.h \
 	%D%/answer/harvests.c %D%/answer/harvests.h \
 	%D%/daemon/home.c %D%/daemon/home.h \
 	%D%/html.c %D%/html.h \
@@ -196,6 +200,7 @@ libnode_a_SOURCES = \
 	%D%/mcp/response.c %D%/mcp/response.h \
 	%D%/mcp/tool.c %D%/mcp/tool.h \
 	%D%/answer/motions.c %D%/answer/motions.h \
+	%D%/answer/officers.c %D%/answer/officers.h \
 	%D%/home/nodekey.c %D%/home/nodekey.h \
 	%D%/motion/agenda.c %D%/motion/agenda.h \
 	%D%/motion/description.c %D%/motion/description.h \

@@ -55,7 +55,8 @@ int node_acting_apply(const struct node_acting *acting, const struct catalog_val
 	if (strcmp(op, "hosted") == 0 ||
 	    (is_hosting && strcmp(catalog_value_get_text(request, "member"), acting->member) == 0))
 		return 0;
-	if (is_hosting || (kind != NODE_CONTROL_READ && !is_local) || strcmp(op, "act-as") == 0)
+	if (is_hosting || (kind != NODE_CONTROL_READ && !is_local) || strcmp(op, "act-as") == 0 ||
+	    strncmp(op, "officer-", 8) == 0)
 		return node_error_set(ret_error, -EPERM,
 				      "this request \"%s\" is not allowed on a connection that "
 				      "acts as the hosted member %s",

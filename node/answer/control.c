@@ -37,6 +37,7 @@
 #include "node/answer/history.h"
 #include "node/answer/hosted_state.h"
 #include "node/answer/hosting.h"
+#include "node/answer/officers.h"
 #include "node/answer/own_log.h"
 #include "node/answer/parameters.h"
 #include "node/answer/origin.h"
@@ -398,6 +399,7 @@ static int handle_loop(struct node_session *session, const struct catalog_value 
 #define CURSOR_MAX 2000
 
 #define ACCOUNT_MAX 256 /* of the editor */
+#define PASSKEY_MAX 8192 /* of a field in base64url */
 
 #define FACET_FIELD(number, id, name, ...) {name, CATALOG_VALUE_STRING, SEVERAL, QUERY_MAX},
 
@@ -522,6 +524,52 @@ static const struct op {
 	 NODE_CONTROL_WRITE,
 	 NODE(node_governing_submit),
 	 {{"amendment", CATALOG_VALUE_STRING, NEEDED, NODE_CONTROL_REQUEST_MAX}}},
+	{"officer-list", NODE_CONTROL_READ, NODE(node_officers_roster), {{0}}},
+	{"officer-add",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_officers_roster),
+	 {{"name", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+	  {"origin", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX},
+	  {"rp_id", CATALOG_VALUE_STRING, NEEDED, QUERY_MAX}}},
+	{"officer-remove",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_officers_roster),
+	 {{"name", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX}}},
+	{"officer-invitation",
+	 NODE_CONTROL_READ,
+	 NODE(node_officers_roster),
+	 {{"token", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX}}},
+	{"officer-register",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_officers_roster),
+	 {{"token", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"algorithm", CATALOG_VALUE_INT, NEEDED, 0},
+	  {"key", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"client_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"authenticator_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
+	{"officer-draft",
+	 NODE_CONTROL_READ,
+	 NODE(node_officers_draft),
+	 {{"changes", CATALOG_VALUE_LIST, NEEDED, 0}}},
+	{"officer-challenge",
+	 NODE_CONTROL_WRITE,
+	 NODE(node_officers_roster),
+	 {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+	  {"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"subject", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX}}},
+	{"officer-act",
+	 NODE_CONTROL_WRITE,
+	 ALONE(node_officers_act),
+	 {{"officer", CATALOG_VALUE_STRING, NEEDED, ACCOUNT_MAX},
+	  {"action", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES},
+	  {"subject", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX},
+	  {"amendment", CATALOG_VALUE_STRING, OPTIONAL, NODE_CONTROL_REQUEST_MAX},
+	  {"nonce", CATALOG_VALUE_STRING, NEEDED, AFTER_MAX},
+	  {"signature", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"client_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"authenticator_data", CATALOG_VALUE_STRING, NEEDED, PASSKEY_MAX},
+	  {"account_client", CATALOG_VALUE_STRING, OPTIONAL, AFTER_MAX}}},
 	{"nodes",
 	 NODE_CONTROL_READ,
 	 NODE(node_delegation_list),
@@ -876,6 +924,9 @@ int node_control_handle(struct node_session *session, const struct catalog_value
 	node_trail_report(&session->trail, &session->control->options, session->run == NULL);
 	if (r == 0)
 		warn_of_rotation(options_of(session), op, *ret_answer);
+	if (strncmp(op->name, "officer-", 8) == 0 && strcmp(op->name, "officer-challenge") != 0)
+		node_trail_officer(&session->trail, &session->control->options, request,
+				   r == 0 ? *ret_answer : NULL, r == -EPERM ? ret_error : NULL);
 	if (r == 0 && (op->who.answer == node_hide_add || op->who.answer == node_hide_remove))
 		node_trail_hiding(&session->trail, &session->control->options, op->name,
 				  *ret_answer);

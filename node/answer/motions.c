@@ -15,6 +15,7 @@
 #include "node/home/keyfile.h"
 #include "node/motion/agenda.h"
 #include "node/motion/description.h"
+#include "node/officer/policy.h"
 
 #define BODIES_BYTES_MAX (2u * 1024 * 1024) /* of one list */
 #define DESCRIBED_MAX    4096               /* changes and old nodes in one list */
@@ -225,6 +226,7 @@ struct ballot {
 	struct catalog_hash motion_id;                /* by which people know it */
 	char id[CATALOG_MOTION_ID_BYTES], place[12];
 	char new_id[CATALOG_MOTION_ID_BYTES + sizeof CATALOG_MOTION_NEW];
+	bool repeats_officer; /* it repeats an officer's vote */
 };
 
 static void close_ballot(struct ballot *ballot)
@@ -313,7 +315,8 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 		struct catalog_value **ret_answer, struct node_error *error)
 {
 	const struct node_control_options *options = ballot->options;
-	struct node_own_log_entry entries[3];
+	struct node_own_log_entry entries[4];
+	char mark[CATALOG_MOTION_ID_BYTES + sizeof CATALOG_MOTION_OFFICER];
 	size_t count = 0;
 	uint64_t before = catalog_charter_number(options->charter);
 	struct catalog_value *fields;
@@ -322,6 +325,11 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 
 	if (ballot->vote.len > 0)
 		entries[count++] = (struct node_own_log_entry){CATALOG_ENTRY_VOTE, ballot->id,
+							       catalog_buffer_span(&ballot->vote)};
+	/* The mark is in the log, so that it returns with the vote after a restore. */
+	(void)snprintf(mark, sizeof mark, "%s" CATALOG_MOTION_OFFICER, ballot->id); /* it fits */
+	if (ballot->repeats_officer || catalog_value_get(request, "officer") != NULL)
+		entries[count++] = (struct node_own_log_entry){CATALOG_ENTRY_VOTE, mark,
 							       catalog_buffer_span(&ballot->vote)};
 	if (ballot->motion.len > 0)
 		entries[count++] = (struct node_own_log_entry){
@@ -574,6 +582,7 @@ static int seek(void *arg, const struct catalog_motion *motion)
 	struct carrying *carrying = arg;
 	const struct node_control_options *options = carrying->options;
 	enum catalog_motion_vote vote;
+	const char *reserved = NULL;
 	bool has_support;
 	int64_t time_s;
 	int r;
@@ -586,6 +595,14 @@ static int seek(void *arg, const struct catalog_motion *motion)
 	if (r == 0 && vote != CATALOG_MOTION_NOT_VOTED)
 		r = is_supported(carrying, motion, &has_support);
 	if (r != 0 || vote == CATALOG_MOTION_NOT_VOTED)
+		return r;
+	r = catalog_motion_is_officer_vote(carrying->txn, options->charter, motion,
+					   options->member->index);
+	carrying->ballot->repeats_officer = r == 1;
+	if (r == 1 && vote == CATALOG_MOTION_VOTED_BEFORE)
+		r = node_officer_policy_check(carrying->txn, options->charter, motion->body, motion,
+					      &reserved);
+	if (r < 0 || reserved != NULL)
 		return r;
 	if (has_support && carrying->is_decided) {
 		carrying->is_waiting |= vote == CATALOG_MOTION_VOTED_BEFORE;

@@ -194,3 +194,25 @@ void node_trail_batch(const struct node_trail *trail, const struct node_control_
 	if (node_hosting_batch_event(answer, &actor, &event))
 		record(options, &event);
 }
+
+void node_trail_officer(const struct node_trail *trail, const struct node_control_options *options,
+			const struct catalog_value *request, const struct catalog_value *answer,
+			const struct node_error *refusal)
+{
+	static const char *const keys[] = {"officer", "action", "subject", "account_client"};
+	struct node_security_fields fields, event;
+	char code[32];
+
+	identify(&trail->origin, &fields);
+	node_security_text(&fields, "officer", catalog_value_get_text(answer, "name"));
+	node_security_text(&fields, "passkey", catalog_value_get_text(answer, "fingerprint"));
+	for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++)
+		node_security_text(&fields, keys[i], catalog_value_get_text(request, keys[i]));
+	node_security_init(&event, catalog_value_get_text(request, "op"), &fields);
+	if (answer != NULL)
+		record(options, &event);
+	else if (refusal != NULL && options->log != NULL &&
+		 sscanf(refusal->text, "%31[a-z-]", code) == 1 &&
+		 refusal->text[strlen(code)] == ':')
+		node_security_failure(options->log, "officer", "local", code, &fields);
+}

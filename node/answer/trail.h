@@ -65,4 +65,9 @@ void node_trail_host_list(const struct node_trail *trail,
 void node_trail_batch(const struct node_trail *trail, const struct node_control_options *options,
 		      const struct catalog_value *request, const struct catalog_value *answer);
 
+/* Report an officer request that has an answer or was refused; either or both are NULL. */
+void node_trail_officer(const struct node_trail *trail, const struct node_control_options *options,
+			const struct catalog_value *request, const struct catalog_value *answer,
+			const struct node_error *refusal);
+
 #endif

@@ -245,7 +245,7 @@ static bool may_amend(const struct node_request *request)
 
 	return op != NULL &&
 	       (strcmp(op, "charter-submit") == 0 || strcmp(op, "charter-propose") == 0 ||
-		strcmp(op, "charter-vote") == 0);
+		strcmp(op, "charter-vote") == 0 || strcmp(op, "officer-act") == 0);
 }
 
 /* Whether a run of publishing goes on after it. */

@@ -386,9 +386,11 @@ static int find_vote(struct catalog_txn *txn, uint32_t log, const struct catalog
 	return r;
 }
 
-int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
-			     const struct catalog_motion *motion, uint32_t member,
-			     enum catalog_motion_vote *ret_vote, int64_t *ret_time_s)
+/* *ret_hash is the hash that the vote signed, if there is one. */
+static int find_latest(struct catalog_txn *txn, const struct catalog_charter *charter,
+		       const struct catalog_motion *motion, uint32_t member,
+		       enum catalog_motion_vote *ret_vote, int64_t *ret_time_s,
+		       struct catalog_hash *ret_hash)
 {
 	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	struct catalog_buffer bytes = {0}, body = {0};
@@ -420,10 +422,37 @@ int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_chart
 		*ret_vote = CATALOG_MOTION_NOT_VOTED;
 	if (r == 0 || r == -ENOENT)
 		*ret_time_s = time_s;
+	*ret_hash = hash;
 	catalog_buffer_close(&bytes);
 	catalog_buffer_close(&body);
 	free(amendment);
 	return r == -ENOENT ? 0 : r;
+}
+
+int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
+			     const struct catalog_motion *motion, uint32_t member,
+			     enum catalog_motion_vote *ret_vote, int64_t *ret_time_s)
+{
+	struct catalog_hash hash;
+
+	return find_latest(txn, charter, motion, member, ret_vote, ret_time_s, &hash);
+}
+
+int catalog_motion_is_officer_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
+				   const struct catalog_motion *motion, uint32_t member)
+{
+	char hex[CATALOG_MOTION_ID_BYTES], id[sizeof hex + sizeof CATALOG_MOTION_OFFICER];
+	enum catalog_motion_vote vote;
+	struct catalog_hash hash;
+	uint64_t index;
+	int64_t time_s;
+	int r = find_latest(txn, charter, motion, member, &vote, &time_s, &hash);
+
+	catalog_hash_to_hex(&hash, hex);
+	(void)snprintf(id, sizeof id, "%s" CATALOG_MOTION_OFFICER, hex); /* it fits */
+	if (r == 0)
+		r = catalog_log_find(txn, member, CATALOG_ENTRY_VOTE, id, &index, NULL);
+	return r == 0 || r == -ENOENT ? r == 0 : r;
 }
 
 /* --- assembling ------------------------------------------------------------------------------ */

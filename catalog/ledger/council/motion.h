@@ -29,6 +29,7 @@
 #define CATALOG_MOTION_PLACES   16 /* of one member */
 #define CATALOG_MOTION_ID_BYTES CATALOG_HASH_HEX_BYTES
 #define CATALOG_MOTION_NEW      ".new" /* after the id of a vote by a new key */
+#define CATALOG_MOTION_OFFICER  ".officer" /* after the id of the copy of an officer's vote */
 
 struct catalog_motion {
 	uint32_t member;          /* who proposes */
@@ -88,6 +89,10 @@ enum catalog_motion_vote {
 int catalog_motion_find_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
 			     const struct catalog_motion *motion, uint32_t member,
 			     enum catalog_motion_vote *ret_vote, int64_t *ret_time_s);
+
+/* Whether an officer gave a member's latest vote for a motion.  Returns 1, 0, -ENOMEM, -EIO. */
+int catalog_motion_is_officer_vote(struct catalog_txn *txn, const struct catalog_charter *charter,
+				   const struct catalog_motion *motion, uint32_t member);
 
 /* What became of a motion.  The word for it lives for ever. */
 enum catalog_motion_state catalog_motion_state(const struct catalog_charter *charter,

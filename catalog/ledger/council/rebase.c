@@ -73,13 +73,28 @@ static int count_admitted(struct catalog_span changes, struct catalog_change *ch
 	return r == -ENOENT ? 0 : r;
 }
 
+/* One more than the largest index, ignoring the `later` newest members. */
+static uint32_t index_after(const struct catalog_charter *charter, size_t later)
+{
+	uint32_t index = 0;
+
+	for (size_t i = 0; i + later < catalog_charter_member_count(charter); i++)
+		if (catalog_charter_member_at(charter, i)->index >= index)
+			index = catalog_charter_member_at(charter, i)->index + 1;
+	return index;
+}
+
+uint32_t catalog_rebase_next_index(const struct catalog_charter *charter)
+{
+	return index_after(charter, 0);
+}
+
 /* The index for who is admitted by the amendment of a number, as `fedcat charter propose` gives
  * it: one more than the largest that there was. */
 static int next_index(struct reading *reading, uint64_t number, uint32_t *ret_index)
 {
 	const struct catalog_charter *charter = reading->charter;
-	size_t members = catalog_charter_member_count(charter), later = 0, count;
-	uint32_t index = 0;
+	size_t later = 0, count;
 	int r = 0;
 
 	for (uint64_t i = number; r == 0 && i <= catalog_charter_number(charter); i++) {
@@ -89,11 +104,8 @@ static int next_index(struct reading *reading, uint64_t number, uint32_t *ret_in
 			r = count_admitted(reading->other.changes, &reading->change, &count);
 		later += r == 0 ? count : 0;
 	}
-	for (size_t i = 0; r == 0 && i + later < members; i++)
-		if (catalog_charter_member_at(charter, i)->index >= index)
-			index = catalog_charter_member_at(charter, i)->index + 1;
 	if (r == 0)
-		*ret_index = index;
+		*ret_index = index_after(charter, later);
 	return r;
 }
 

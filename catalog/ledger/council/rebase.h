@@ -21,6 +21,9 @@
 
 #define CATALOG_REBASE_AMENDMENTS_MAX 256 /* behind so many a motion goes on */
 
+/* The index of the next member to be admitted. */
+uint32_t catalog_rebase_next_index(const struct catalog_charter *charter);
+
 /* Append the body of an amendment as it is written for a number from 1 to the one after the newest.
  * Returns 0, -EBADMSG if its changes cannot be read, -ENOMEM. */
 int catalog_rebase_write(const struct catalog_charter *charter,

@@ -10,6 +10,7 @@
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/model/edition.h"
 #include "catalog/ledger/charter/join.h"
+#include "catalog/ledger/council/rebase.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "node/home/datadir.h"
 #include "node/home/keyfile.h"
@@ -486,9 +487,7 @@ int tools_charter_change_read(const struct tools_call *call, const struct catalo
 	reading.change = malloc(sizeof *reading.change);
 	if (reading.change == NULL)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
-	for (size_t i = 0; i < catalog_charter_member_count(charter); i++)
-		if (catalog_charter_member_at(charter, i)->index >= reading.next_index)
-			reading.next_index = catalog_charter_member_at(charter, i)->index + 1;
+	reading.next_index = catalog_rebase_next_index(charter);
 	reading.profile = *catalog_charter_profile(charter);
 	reading.council = *catalog_charter_council(charter);
 	status = read_edition(&reading);

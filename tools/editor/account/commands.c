@@ -201,40 +201,37 @@ static int show_invitation(const struct tools_call *call, const struct editor_se
 	return 0;
 }
 
-int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
-			   const char *role)
+int editor_commands_reset(const struct tools_call *call, const char *member, const char *name,
+			  struct editor_settings *ret_settings,
+			  struct editor_invitation *invitation)
 {
-	struct editor_invitation invitation = {.role = role,
-					       .email = tools_call_option(call, "email"),
-					       .is_proxy =
-						       tools_call_option(call, "proxy") != NULL};
 	const char *language = tools_call_option(call, "lang");
 	char tag[NODE_WORDS_TAG_BYTES], action[32];
-	struct editor_settings settings;
 	struct node_error error;
 	char dir[NODE_DATADIR_PATH_BYTES];
 	int r, status;
 
+	invitation->email = tools_call_option(call, "email");
 	if (!editor_store_is_name(name))
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "invalid user name: use 1 to %d bytes of visible text, such "
 				       "as a login name or an e-mail address",
 				       EDITOR_STORE_NAME_BYTES_MAX);
-	if (invitation.email != NULL && invitation.email[0] != '\0' &&
-	    !editor_outbox_is_address(invitation.email))
+	if (invitation->email != NULL && invitation->email[0] != '\0' &&
+	    !editor_outbox_is_address(invitation->email))
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "--email: expected one address, such as data@example.org");
-	if (invitation.email == NULL && editor_outbox_is_address(name))
-		invitation.email = name;
+	if (invitation->email == NULL && editor_outbox_is_address(name))
+		invitation->email = name;
 	if (language != NULL)
-		invitation.language = node_words_choose(language, NULL, tag)->tag;
+		invitation->language = node_words_choose(language, NULL, tag)->tag;
 	status = find_editor(call, member, true, dir);
 	if (status != 0)
 		return status;
-	r = editor_settings_load(call, &settings, &error);
+	r = editor_settings_load(call, ret_settings, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
-	r = editor_store_change(dir, name, true, editor_store_reset, &invitation);
+	r = editor_store_change(dir, name, true, editor_store_reset, invitation);
 	if (r == -E2BIG)
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
@@ -243,9 +240,22 @@ int editor_commands_invite(const struct tools_call *call, const char *member, co
 			EDITOR_STORE_ACCOUNTS_MAX);
 	if (r != 0)
 		return fail(call, dir, r);
-	snprintf(action, sizeof action, "invite-%s", editor_store_role(&invitation.result));
-	audit(call, dir, action, invitation.result.name);
-	return show_invitation(call, &settings, member, &invitation);
+	snprintf(action, sizeof action, "invite-%s", editor_store_role(&invitation->result));
+	audit(call, dir, action, invitation->result.name);
+	return 0;
+}
+
+int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
+			   const char *role)
+{
+	struct editor_invitation invitation = {.role = role,
+
+					       .is_proxy =
+						       tools_call_option(call, "proxy") != NULL};
+	struct editor_settings settings;
+	int status = editor_commands_reset(call, member, name, &settings, &invitation);
+
+	return status != 0 ? status : show_invitation(call, &settings, member, &invitation);
 }
 
 int tools_command_editor_invite(const struct tools_call *call)

@@ -14,4 +14,11 @@ int tools_command_editor_remove(const struct tools_call *call);
 int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
 			   const char *role);
 
+/* The same without printing or mailing the link.  Also loads the settings. */
+struct editor_settings;
+struct editor_invitation;
+int editor_commands_reset(const struct tools_call *call, const char *member, const char *name,
+			  struct editor_settings *ret_settings,
+			  struct editor_invitation *invitation);
+
 #endif

@@ -1,4 +1,5 @@
 libeditor_a_SOURCES += \
+	%D%/appointment.c %D%/appointment.h \
 	%D%/audit.c %D%/audit.h \
 	%D%/audit_page.c \
 	%D%/challenge.c %D%/challenge.h \

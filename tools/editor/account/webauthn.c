@@ -4,42 +4,14 @@
 #include <string.h>
 
 #include <gnutls/abstract.h>
+#include <gnutls/crypto.h>
 #include <sodium.h>
 
 #include "catalog/base/json.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 
 #define BASE64 sodium_base64_VARIANT_URLSAFE_NO_PADDING
-
-/* Offsets in the authenticator data, which starts with the hash of the relying party's id. */
-#define FLAGS_AT   32
-#define COUNTER_AT 33
-#define HEADER_END 37
-#define ID_LEN_AT  53
-#define ID_AT      55
-
-#define USER_PRESENT    0x01
-#define USER_VERIFIED   0x04
-#define BACKUP_ELIGIBLE 0x08
-#define BACKED_UP       0x10
-#define HAS_CREDENTIAL  0x40
-
-#define ID_BYTES_MAX 1023
-#define RSA_BITS_MIN 2048
-
-struct field {
-	/* There is room to append the hash of the client data. */
-	uint8_t bytes[EDITOR_WEBAUTHN_FIELD_BYTES_MAX + sizeof(struct catalog_hash)];
-	size_t len;
-};
-
-static int decode(const char *text, struct field *ret_field)
-{
-	int r = sodium_base642bin(ret_field->bytes, EDITOR_WEBAUTHN_FIELD_BYTES_MAX, text,
-				  strlen(text), NULL, &ret_field->len, NULL, BASE64);
-
-	return r == 0 && ret_field->len > 0 ? 0 : -EBADMSG;
-}
 
 /* Compares lengths too, because a JSON string can contain NUL. */
 static bool has_text(const struct catalog_value *map, const char *key, const char *text)
@@ -50,7 +22,8 @@ static bool has_text(const struct catalog_value *map, const char *key, const cha
 	       strcmp(catalog_value_text(value), text) == 0;
 }
 
-static int check_client_data(const struct field *json, const char *type, const char *origin,
+static int check_client_data(const struct node_webauthn_field *json, const char *type,
+			     const char *origin,
 			     char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES])
 {
 	struct catalog_value *data = NULL;
@@ -74,68 +47,124 @@ static int check_client_data(const struct field *json, const char *type, const c
 /* The steps that both ceremonies share. */
 static int check(const struct editor_webauthn_party *party,
 		 const struct editor_webauthn_response *response, const char *type,
-		 struct field *ret_data, char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES])
+		 struct node_webauthn_response *ret_data,
+		 char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES])
 {
-	struct catalog_hash hash;
-	struct field client;
-	uint8_t flags;
+	int r = node_webauthn_read(response->client_data, response->authenticator_data, party->id,
+				   ret_data);
 
-	if (decode(response->client_data, &client) != 0 ||
-	    decode(response->authenticator_data, ret_data) != 0 || ret_data->len < HEADER_END)
-		return -EBADMSG;
-	flags = ret_data->bytes[FLAGS_AT];
-	catalog_hash_of(party->id, strlen(party->id), &hash);
-	if (memcmp(ret_data->bytes, hash.bytes, sizeof hash.bytes) != 0 ||
-	    !(flags & USER_PRESENT) || !(flags & USER_VERIFIED) ||
-	    ((flags & BACKED_UP) && !(flags & BACKUP_ELIGIBLE)))
-		return -EPROTO;
-	catalog_hash_of(client.bytes, client.len, &hash);
-	memcpy(ret_data->bytes + ret_data->len, hash.bytes, sizeof hash.bytes);
-	return check_client_data(&client, type, party->origin, ret_challenge);
+	return r != 0 ? r
+		      : check_client_data(&ret_data->client, type, party->origin, ret_challenge);
 }
 
-static int64_t counter_of(const struct field *data)
+/* Append a big-endian number in exactly len bytes.  Returns whether it fits. */
+static bool append(struct node_webauthn_field *field, gnutls_datum_t number, size_t len)
 {
-	const uint8_t *at = data->bytes + COUNTER_AT;
-
-	return (int64_t)at[0] << 24 | at[1] << 16 | at[2] << 8 | at[3];
+	for (; number.size > len && number.data[0] == 0; number.size--)
+		number.data++;
+	if (number.size == 0 || number.size > len)
+		return false;
+	field->len += len;
+	memcpy(field->bytes + field->len - number.size, number.data, number.size);
+	return true;
 }
 
-/* The only accepted algorithm for a key, or 0. */
-static int algorithm_of(gnutls_pubkey_t key)
+static bool append_pair(struct node_webauthn_field *field, gnutls_datum_t x, gnutls_datum_t y)
 {
-	gnutls_ecc_curve_t curve = GNUTLS_ECC_CURVE_INVALID;
-	unsigned bits = 0;
+	return append(field, x, NODE_WEBAUTHN_NUMBER_BYTES) &&
+	       append(field, y, NODE_WEBAUTHN_NUMBER_BYTES);
+}
 
-	switch (gnutls_pubkey_get_pk_algorithm(key, &bits)) {
-	case GNUTLS_PK_RSA: return bits >= RSA_BITS_MIN ? EDITOR_WEBAUTHN_RS256 : 0;
-	case GNUTLS_PK_EDDSA_ED25519: return EDITOR_WEBAUTHN_EDDSA;
-	case GNUTLS_PK_ECDSA:
-		(void)gnutls_pubkey_export_ecc_raw(key, &curve, NULL, NULL); /* curve tells */
-		return curve == GNUTLS_ECC_CURVE_SECP256R1 && gnutls_pubkey_verify_params(key) == 0
-			       ? EDITOR_WEBAUTHN_ES256
-			       : 0;
-	default: return 0;
+/* Fill in raw, which starts as zeros.  Returns the only accepted algorithm for the key, or 0. */
+static int export_key(gnutls_pubkey_t key, struct node_webauthn_field *raw)
+{
+	gnutls_datum_t x = {0}, y = {0};
+	gnutls_ecc_curve_t curve;
+	int algorithm = 0;
+
+	if (gnutls_pubkey_get_pk_algorithm(key, NULL) == GNUTLS_PK_RSA) {
+		if (gnutls_pubkey_export_rsa_raw(key, &x, &y) == 0 &&
+		    append(raw, y, NODE_WEBAUTHN_EXPONENT_BYTES) && append(raw, x, x.size))
+			algorithm = NODE_WEBAUTHN_RS256;
+	} else if (gnutls_pubkey_export_ecc_raw(key, &curve, &x, &y) == 0) {
+		if (curve == GNUTLS_ECC_CURVE_ED25519 && append(raw, x, x.size))
+			algorithm = NODE_WEBAUTHN_EDDSA;
+		else if (curve == GNUTLS_ECC_CURVE_SECP256R1 && append_pair(raw, x, y))
+			algorithm = NODE_WEBAUTHN_ES256;
 	}
+	gnutls_free(x.data);
+	gnutls_free(y.data);
+	return algorithm;
 }
 
-/* The caller releases *ret_key after success. */
-static int import_key(const char *text, gnutls_pubkey_t *ret_key, int *ret_algorithm)
+static int add_key(const char *text, struct catalog_value **map)
 {
-	struct field der;
-	int r = 0;
+	struct node_webauthn_field der, raw = {0};
+	gnutls_pubkey_t key;
+	int algorithm = 0, r = 0;
 
-	if (strlen(text) >= EDITOR_STORE_BASE64_BYTES || decode(text, &der) != 0)
+	if (strlen(text) >= EDITOR_STORE_BASE64_BYTES || node_webauthn_decode(text, &der) != 0)
 		return -EBADMSG;
-	if (gnutls_pubkey_init(ret_key) != 0)
+	if (gnutls_pubkey_init(&key) != 0)
 		return -ENOMEM;
-	if (gnutls_pubkey_import(*ret_key, &(gnutls_datum_t){der.bytes, (unsigned)der.len},
+	if (gnutls_pubkey_import(key, &(gnutls_datum_t){der.bytes, (unsigned)der.len},
 				 GNUTLS_X509_FMT_DER) != 0)
 		r = -EBADMSG;
-	else if ((*ret_algorithm = algorithm_of(*ret_key)) == 0)
+	else if ((algorithm = export_key(key, &raw)) == 0)
 		r = -ENOTSUP;
-	if (r != 0)
-		gnutls_pubkey_deinit(*ret_key);
+	gnutls_pubkey_deinit(key);
+	catalog_map_value(map, "algorithm", catalog_value_new_int(algorithm));
+	catalog_map_value(map, "key", node_webauthn_encode(raw.bytes, raw.len));
+	return *map != NULL ? r : -ENOMEM;
+}
+
+/* An ES256 signature is in DER; the others are already raw. */
+static int add_signature(const char *text, struct catalog_value **map)
+{
+	struct node_webauthn_field der, raw = {0};
+	gnutls_datum_t r = {0}, s = {0};
+
+	if (node_webauthn_decode(text, &der) == 0 &&
+	    gnutls_decode_rs_value(&(gnutls_datum_t){der.bytes, (unsigned)der.len}, &r, &s) == 0 &&
+	    append_pair(&raw, r, s))
+		catalog_map_value(map, "signature", node_webauthn_encode(raw.bytes, raw.len));
+	else
+		catalog_map_text(map, "signature", text);
+	gnutls_free(r.data);
+	gnutls_free(s.data);
+	return *map != NULL ? 0 : -ENOMEM;
+}
+
+int editor_webauthn_export_registration(const struct editor_webauthn_response *response,
+					struct catalog_value **request)
+{
+	catalog_map_text(request, "client_data", response->client_data);
+	catalog_map_text(request, "authenticator_data", response->authenticator_data);
+	return add_key(response->key, request);
+}
+
+int editor_webauthn_export_assertion(const struct editor_webauthn_response *response,
+				     struct catalog_value **request)
+{
+	catalog_map_text(request, "client_data", response->client_data);
+	catalog_map_text(request, "authenticator_data", response->authenticator_data);
+	return add_signature(response->signature, request);
+}
+
+/* As node_webauthn_verify(), for the browser's encodings.  Sets the passkey's algorithm. */
+static int check_signature(const struct node_webauthn_response *data, const char *key,
+			   const char *signature, struct editor_passkey *passkey)
+{
+	struct catalog_value *raw = catalog_map_new();
+	int r = add_key(key, &raw);
+
+	if (r == 0 && (r = add_signature(signature, &raw)) == 0) {
+		passkey->algorithm = catalog_value_get_int(raw, "algorithm", 0);
+		r = node_webauthn_verify(
+			data, passkey->algorithm, catalog_value_get_text(raw, "key"),
+			catalog_value_get_text(raw, "signature"), passkey->counter);
+	}
+	catalog_value_free(raw);
 	return r;
 }
 
@@ -144,52 +173,19 @@ int editor_webauthn_register(const struct editor_webauthn_party *party,
 			     struct editor_passkey *ret_passkey,
 			     char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES])
 {
-	gnutls_pubkey_t key;
-	struct field data;
-	size_t id_len;
-	int algorithm, r = check(party, response, "webauthn.create", &data, ret_challenge);
+	struct node_webauthn_response data;
+	struct catalog_span id;
+	int r = check(party, response, "webauthn.create", &data, ret_challenge);
 
-	if (r != 0)
+	if (r != 0 || (r = node_webauthn_credential(&data, &id)) != 0)
 		return r;
-	if (!(data.bytes[FLAGS_AT] & HAS_CREDENTIAL) || data.len < ID_AT)
-		return -EBADMSG;
-	id_len = (size_t)data.bytes[ID_LEN_AT] << 8 | data.bytes[ID_LEN_AT + 1];
-	if (id_len == 0 || id_len > ID_BYTES_MAX || id_len > data.len - ID_AT)
-		return -EBADMSG;
-	r = import_key(response->key, &key, &algorithm);
-	if (r != 0)
+	*ret_passkey = (struct editor_passkey){.counter = data.counter};
+	r = check_signature(&data, response->key, "", ret_passkey);
+	if (r != -EKEYREJECTED) /* the result for a valid key */
 		return r;
-	gnutls_pubkey_deinit(key);
-	*ret_passkey = (struct editor_passkey){
-		.algorithm = algorithm,
-		.counter = counter_of(&data),
-	};
-	sodium_bin2base64(ret_passkey->id, sizeof ret_passkey->id, data.bytes + ID_AT, id_len,
-			  BASE64);
+	sodium_bin2base64(ret_passkey->id, sizeof ret_passkey->id, id.bytes, id.len, BASE64);
 	memcpy(ret_passkey->key, response->key, strlen(response->key) + 1);
 	return 0;
-}
-
-/* data is followed by the hash of the client data. */
-static int check_signature(const char *key_text, struct field *data, const char *signature_text)
-{
-	gnutls_datum_t message = {data->bytes, (unsigned)(data->len + sizeof(struct catalog_hash))};
-	struct field signature;
-	gnutls_pubkey_t key;
-	int algorithm, r = decode(signature_text, &signature);
-
-	if (r == 0)
-		r = import_key(key_text, &key, &algorithm);
-	if (r != 0)
-		return r;
-	r = gnutls_pubkey_verify_data2(
-		key,
-		algorithm == EDITOR_WEBAUTHN_ES256   ? GNUTLS_SIGN_ECDSA_SHA256
-		: algorithm == EDITOR_WEBAUTHN_RS256 ? GNUTLS_SIGN_RSA_SHA256
-						     : GNUTLS_SIGN_EDDSA_ED25519,
-		0, &message, &(gnutls_datum_t){signature.bytes, (unsigned)signature.len});
-	gnutls_pubkey_deinit(key);
-	return r >= 0 ? 0 : -EKEYREJECTED;
 }
 
 int editor_webauthn_verify(const struct editor_webauthn_party *party,
@@ -197,16 +193,12 @@ int editor_webauthn_verify(const struct editor_webauthn_party *party,
 			   struct editor_passkey *passkey,
 			   char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES])
 {
-	struct field data;
+	struct node_webauthn_response data;
 	int r = check(party, response, "webauthn.get", &data, ret_challenge);
 
 	if (r == 0)
-		r = check_signature(passkey->key, &data, response->signature);
-	if (r != 0)
-		return r;
-	/* Synchronised passkeys always report zero. */
-	if (passkey->counter > 0 && counter_of(&data) <= passkey->counter)
-		return -ESTALE;
-	passkey->counter = counter_of(&data);
-	return 0;
+		r = check_signature(&data, passkey->key, response->signature, passkey);
+	if (r == 0)
+		passkey->counter = data.counter;
+	return r;
 }

@@ -4,24 +4,16 @@
  * No attestation is requested, so the browser's getPublicKey() is as trustworthy as the COSE key in
  * the authenticator data, and no CBOR is parsed.  Extensions are ignored.
  *
- * Errors   -EBADMSG for malformed data, -EPROTO for a wrong type, origin, relying party or flag,
- *          -ENOTSUP for an unsupported key, -EKEYREJECTED for a bad signature, -ESTALE if the
- *          signature counter has not increased, -ENOMEM.
+ * Errors   as in node/officer/webauthn.h, and -ENOMEM.
  * Threads  any.
  */
 #ifndef TOOLS_EDITOR_ACCOUNT_WEBAUTHN_H
 #define TOOLS_EDITOR_ACCOUNT_WEBAUTHN_H
 
-#include "catalog/base/buffer.h"
+#include "node/officer/webauthn.h"
 #include "tools/editor/account/store.h"
 
-#define EDITOR_WEBAUTHN_FIELD_BYTES_MAX 4096
 #define EDITOR_WEBAUTHN_CHALLENGE_BYTES 65 /* as text, with the NUL */
-
-/* COSE algorithm identifiers. */
-#define EDITOR_WEBAUTHN_ES256 (-7)
-#define EDITOR_WEBAUTHN_EDDSA (-8)
-#define EDITOR_WEBAUTHN_RS256 (-257)
 
 struct editor_webauthn_party {
 	const char *origin, *id;
@@ -44,5 +36,12 @@ int editor_webauthn_verify(const struct editor_webauthn_party *party,
 			   const struct editor_webauthn_response *response,
 			   struct editor_passkey *passkey,
 			   char ret_challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES]);
+
+/* Add a response to an "officer-register" or "officer-act" request, with its key or signature in
+ * the raw form that fedcatd verifies.  *request is a map as in catalog/base/map.h. */
+int editor_webauthn_export_registration(const struct editor_webauthn_response *response,
+					struct catalog_value **request);
+int editor_webauthn_export_assertion(const struct editor_webauthn_response *response,
+				     struct catalog_value **request);
 
 #endif
