@@ -4,7 +4,12 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 %C%_account_test_password_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 %C%_account_test_webauthn_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/account/test_accounts.py
+SLOW_TESTS += %D%/test_officers.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_webauthn
 tests_fuzz_fuzz_webauthn_SOURCES = tests/fuzz/fuzz_webauthn.c $(FUZZ_MAIN)
 tests_fuzz_fuzz_webauthn_LDADD = $(EDITOR) $(FUZZ_ENGINE)
+
+FUZZ_TARGETS += tests/fuzz/fuzz_assertion
+tests_fuzz_fuzz_assertion_SOURCES = tests/fuzz/fuzz_assertion.c $(FUZZ_MAIN)
+tests_fuzz_fuzz_assertion_LDADD = $(PROGRAM) $(FUZZ_ENGINE)

@@ -9,6 +9,8 @@
 #include <sodium.h>
 
 #include "catalog/base/count.h"
+#include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "tools/editor/account/challenge.h"
 #include "tools/editor/account/webauthn.h"
 
@@ -89,6 +91,82 @@ static void enrol_es256(void)
 	assert_int_equal(enrol(CLIENT("create", ORIGIN), 0x45), 0);
 }
 
+/* Verify an exported assertion as fedcatd does, for a challenge of zeros. */
+static int verify_raw(const struct catalog_value *raw)
+{
+	struct node_webauthn_response data;
+	int r = node_webauthn_read(catalog_value_get_text(raw, "client_data"),
+				   catalog_value_get_text(raw, "authenticator_data"), party.id,
+				   &data);
+
+	if (r == 0)
+		r = node_webauthn_check_client(&data, "webauthn.get", &(struct catalog_hash){{0}},
+					       party.origin);
+	if (r != 0)
+		return r;
+	return node_webauthn_verify(&data, catalog_value_get_int(raw, "algorithm", 0),
+				    catalog_value_get_text(raw, "key"),
+				    catalog_value_get_text(raw, "signature"), 0);
+}
+
+/* end follows the origin in the client data. */
+static struct catalog_value *exported(const char *end)
+{
+	struct catalog_value *raw = catalog_map_new();
+	char client[256], zeros[64];
+
+	encode((uint8_t[32]){0}, 32, zeros, sizeof zeros);
+	snprintf(client, sizeof client,
+		 "{\"type\":\"webauthn.get\",\"challenge\":\"%s\"," ORIGIN "%s", zeros, end);
+	respond(client, party.id, 0x05, 0);
+	assert_int_equal(editor_webauthn_export_registration(&response, &raw), 0);
+	assert_int_equal(editor_webauthn_export_assertion(&response, &raw), 0);
+	return raw;
+}
+
+static void mutate_raw_assertions(void)
+{
+	static const char *const keys[] = {"client_data", "authenticator_data", "key", "signature"};
+	unsigned seed = SEED;
+
+	print_message("seed %u\n", seed);
+	for (int i = 0; i < 200; i++) {
+		struct catalog_value *raw = exported(",\"crossOrigin\":false,\"new\":1}");
+		struct node_webauthn_field field;
+		size_t at;
+
+		assert_int_equal(verify_raw(raw), 0);
+		assert_int_equal(
+			node_webauthn_decode(catalog_value_get_text(raw, keys[i % 4]), &field), 0);
+		at = (size_t)rand_r(&seed) % field.len;
+		field.bytes[at] ^= (uint8_t)(1 << rand_r(&seed) % 8);
+		catalog_map_value(&raw, keys[i % 4],
+				  node_webauthn_encode(field.bytes, i % 7 == 0 ? at : field.len));
+		assert_true(verify_raw(raw) < 0);
+		catalog_value_free(raw);
+	}
+}
+
+static void limited_verification(void **state)
+{
+	static const char *const ends[] = {"}",
+					   ",\"crossOrigin\":false}",
+					   "",
+					   ",\"crossOrigin\":false",
+					   ",\"crossOrigin\":falsey}",
+					   ",\"crossOrigin\":true}",
+					   ",\"a\":1,\"crossOrigin\":true}"};
+
+	(void)state;
+	enrol_es256();
+	for (size_t i = 0; i < COUNT(ends); i++) {
+		struct catalog_value *raw = exported(ends[i]);
+
+		assert_int_equal(verify_raw(raw), i < 2 ? 0 : -EPROTO);
+		catalog_value_free(raw);
+	}
+}
+
 static void accepts_three_algorithms(void **state)
 {
 	static const struct {
@@ -110,6 +188,7 @@ static void accepts_three_algorithms(void **state)
 					 party.id, 0x1d, 0),
 				 0);
 		assert_string_equal(challenge, "abc");
+		mutate_raw_assertions();
 	}
 }
 
@@ -211,4 +290,4 @@ static void uses_a_challenge_once(void **state)
 TEST_MAIN("webauthn", cmocka_unit_test(accepts_three_algorithms),
 	  cmocka_unit_test(refuses_bad_registrations), cmocka_unit_test(refuses_bad_assertions),
 	  cmocka_unit_test(requires_an_increasing_counter), cmocka_unit_test(refuses_any_change),
-	  cmocka_unit_test(uses_a_challenge_once))
+	  cmocka_unit_test(limited_verification), cmocka_unit_test(uses_a_challenge_once))

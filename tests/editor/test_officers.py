@@ -1,0 +1,281 @@
+#!/usr/bin/env python3
+"""Officers at the restricted socket: links, assertions, the policy, and voting again after renumbering."""
+from __future__ import annotations
+
+import base64
+import contextlib
+import hashlib
+import io
+import shutil
+import subprocess
+from typing import Any
+
+from client import BUILD, Site, wait_for
+from officer import EDDSA, RS256, Passkey, appoint, ask, encode, pack, register, unpack
+
+URL = "https://edit.example.org"
+
+
+class Node(Site):
+    passkey: Passkey
+
+    def ask(self, op: str, **fields: Any) -> Any:
+        return ask(self.dir, {"op": f"officer-{op}", **fields})
+
+    def start(self) -> None:
+        self.start_node("--peers=" + ",".join(f"{n.dir.name}@{n.listener('gossip')}" for n in nodes if n.node))
+
+    def listener(self, kind: str) -> str:
+        return dict(line.split()[:2] for line in (self.dir / "addresses").read_text().splitlines())[kind]
+
+    def await_confirmation(self) -> None:
+        wait_for(lambda: self.json("status")["signing"]["confirmed"], "confirmation of the log")
+
+    def signed(self, action: str, subject: str, passkey: Passkey | None = None, origin: str = URL) -> dict[str, str]:
+        fields = {"officer": "amina", "action": action, "subject": subject}
+        issued = self.ask("challenge", **fields)
+        return {**fields, "nonce": issued["nonce"], **(passkey or self.passkey).get(issued["challenge"], origin, True)}
+
+    def draft(self, verb: str, **fields: str) -> Any:
+        return self.ask("draft", changes=[{"verb": verb, **fields}])
+
+    def propose(self, draft: Any) -> Any:
+        assert isinstance(draft, dict), draft
+        return self.ask("act", amendment=draft["amendment"], **self.signed("propose", draft["id"]))
+
+    def motion(self, motion: Any) -> Any:
+        assert isinstance(motion, dict), motion
+        return wait_for(lambda: [m for m in self.json("charter", "list")["motions"] if m["id"] == motion["id"]],
+                        "the motion")[0]
+
+    def vote(self, motion: Any) -> Any:
+        return self.ask("act", **self.signed("vote", self.motion(motion)["id"]))
+
+    def move(self, *options: str) -> Any:
+        return self.json("charter", "propose", "--online", *options)
+
+    def await_voters(self, motion: Any, *voters: str) -> None:
+        wait_for(lambda: set(voters) <= set(self.motion(motion)["voters"]), f"the votes of {voters}")
+
+
+def refused(answer: Any, code: str) -> None:
+    assert isinstance(answer, str) and code in answer, (code, answer)
+
+
+def settle(number: int) -> None:
+    wait_for(lambda: all(n.json("charter", "show")["amendment"] == number for n in nodes if n.node), "the amendment")
+
+
+def amend(*options: str) -> None:
+    path = two.work / "amendment"
+    two.fedcat("charter", "propose", "--output", path, *options)
+    for key in (one.work / "one.key", three.dir / "member.key"):
+        two.fedcat("charter", "sign", path, "--key", key)
+    settle(two.json("charter", "submit", path)["number"])
+
+
+def publish(name: str) -> None:
+    four.publish([{"id": name, "title": {"en": name}}])
+    wait_for(lambda: all(n.fedcat("show", f"four/{name}", status=None).returncode == 0 for n in nodes), "the listing")
+
+
+def body_of(draft: Any) -> Any:
+    return unpack(io.BytesIO(base64.b64decode(draft["amendment"])))
+
+
+def altered(draft: Any, **fields: Any) -> Any:
+    body = pack({**body_of(draft), **fields})
+    return {"id": hashlib.sha256(body).hexdigest(), "amendment": base64.b64encode(body).decode()}
+
+
+def check_links() -> None:
+    for url in ("http://edit.example.org", "https://192.0.2.1"):
+        one.fedcat("charter", "officer", "add", "ben", "--url", url, status=2)
+    first, second = (one.json("charter", "officer", "add", name, "--url", URL + "/edit") for name in ("ben", "Ben"))
+    assert first["invitation"] and not second["invitation"] and second["replaced"] and second["origin"] == URL
+    refused(one.ask("invitation", token=first["link"][-64:]), "link-invalid")
+    refused(one.ask("challenge", officer="ben", action="host", subject="x"), "not-registered")
+    passkey, token = Passkey(), second["link"][-64:]
+    challenge = one.ask("invitation", token=token)["challenge"]
+    for wrong in ({"key": encode(bytes(64))}, {"algorithm": RS256}, passkey.create("abc", URL, True),
+                  passkey.create(challenge, URL + ":8443", True)):
+        refused(register(one.dir, token, passkey, **wrong), "assertion-invalid")
+    assert register(one.dir, token, passkey)["fingerprint"] in one.fedcat("charter", "officer", "list").stdout
+    refused(one.ask("register", token=token, algorithm=-7, **passkey.create(challenge, URL, True)), "link-invalid")
+    refused(one.ask("add", name="eve", origin=URL, rp_id="edit.example.org"), "not allowed")
+    refused(one.ask("remove", name="ben"), "not allowed")
+    assert token not in (one.work / "fedcatd.log").read_text()
+
+
+def check_assertions() -> None:
+    draft, other = (one.draft("delist", member=name, reason="legal") for name in ("five", "six"))
+    subject = draft["id"]
+
+    def act(fields: dict[str, str], **changed: str) -> Any:
+        return one.ask("act", **{"amendment": draft["amendment"], **fields, **changed})
+
+    refused(act({"officer": "amina", "action": "propose", "subject": subject}), "nonce")
+    refused(act(one.signed("propose", subject), nonce=""), "nonce-invalid")
+    refused(act(two.signed("propose", subject, one.passkey)), "nonce-invalid")
+    link = one.json("charter", "officer", "add", "ben", "--url", URL)["link"]
+    assert register(one.dir, link, one.passkey)["registered"]  # the same key, so that only the name differs
+    for changed in ({"signature": ""}, {"client_data": ""}, {"officer": "ben"}, {"action": "vote"},
+                    {"amendment": other["amendment"]}, {"subject": other["id"], "amendment": other["amendment"]},
+                    {"nonce": one.signed("propose", subject)["nonce"]}):
+        refused(act(one.signed("propose", subject), **changed), "assertion-invalid")
+    refused(act(one.signed("propose", subject, Passkey())), "assertion-invalid")
+    for origin in (URL + ":8443", URL + ".example.com", "http://edit.example.org"):
+        refused(act(one.signed("propose", subject, origin=origin)), "assertion-invalid")
+    for one.passkey.flags in (0x01, 0x04):
+        refused(act(one.signed("propose", subject)), "assertion-invalid")
+    one.passkey.flags = 0x05
+    assert not one.json("charter", "list")["motions"]
+
+    def in_federation(federation: bytes) -> dict[str, str]:
+        fields = one.signed("host", "ngo")
+        text = f"fedcat-officer-v1\0host\0ngo\0amina\0{fields['nonce']}\0".encode()
+        return {**fields, **one.passkey.get(encode(hashlib.sha256(federation + text).digest()), URL, True)}
+
+    refused(act(in_federation(bytes(32))), "assertion-invalid")
+    good = in_federation(bytes.fromhex(one.json("charter", "show")["id"]))
+    one.fedcat("editor", "invite", "amina")
+    assert act(good)["changed"]
+    refused(act(good), "nonce-invalid")
+    refused(ask(one.dir, {"op": "act-as", "member": "ngo"}, {"op": "officer-list"}), "not allowed")
+    one.passkey.counter = 7
+    assert not act(one.signed("host", "ngo"))["changed"]
+    refused(act(one.signed("host", "ngo")), "assertion-invalid")
+    one.passkey.counter = 8
+    pending = one.signed("host", "ngo")
+    one.fedcat("charter", "officer", "remove", "amina")
+    refused(act(pending), "not-officer")
+    one.passkey = appoint(one.dir, "amina", URL)
+    refused(act(pending), "assertion-invalid")
+    for event in ("event=officer-add", "event=officer-register", "event=officer-remove", "method=officer",
+                  "officer=amina action=host subject=ngo"):
+        wait_for(lambda: event in (one.work / "fedcatd.log").read_text(), event)
+
+
+def check_concurrent() -> None:
+    request = subprocess.check_output([BUILD / "fedcat", "join", f"http://{one.listener('http')}", "--wait", "no",
+                                       "--as", "new=New,country=UG", "--dir", one.work / "new"], text=True)
+    stale = one.draft("suspend", member="six")
+    first = one.propose(one.draft("admit", request=request))
+    second = two.propose(two.ask("draft", changes=[
+        {"verb": "rename", "member": "five", "title": "Fifth"}, {"verb": "suspend", "member": "five"},
+        {"verb": "delist", "member": "five", "id": "a", "reason": "legal"}]))
+    refused(one.vote(first), "already-voted")
+    assert two.vote(first)["signed"] == one.vote(second)["signed"] == 2
+    three.await_voters(first, "one", "two")
+    assert three.vote(first)["taken"] and "three" in three.vote(second)["voters"]
+    settle(first["number"] + 1)
+    assert not any(node.json("status")["federation"]["conflicts"] for node in nodes)
+    refused(one.propose(stale), "stale-draft")
+    refused(one.vote(first), "motion-closed")
+    refused(one.draft("admit", request=request), "name-taken")
+    refused(one.draft("admit", request="x"), "invalid-request")
+    refused(one.draft("suspend", member="nobody"), "unknown-member")
+    refused(one.draft("relist", member="six"), "no-effect")
+    refused(one.draft("rename", member="six", title="x" * 201), "invalid-change")
+    assert one.propose(one.draft("relist", member="five", id="a"))["signed"] == 1
+
+
+def check_policy() -> None:
+    publish("old")
+    restart(three, -1)  # a backdated motion claims that the listing is newer
+    reserved = [(three.move("--suspend", "four", "--after", "0"), "cut-off")]
+    restart(three, 0)
+    for code, options in (
+            ("change", "--expel six"), ("change", "--retention 9"), ("change", "--threshold 2"),
+            ("change", "--base https://example.org"), ("change", "--suspend six --council one,two"),
+            ("council", "--suspend three"), ("council", f"--rotate three={FRESH}"),
+            ("council", f"--rotate six={SPARE}"), ("council", f"--admit x=X,key={SPARE},country=KE"),
+            ("cut-off", "--suspend four --after 0"), ("cut-off", f"--rotate four={FRESH} --after 0")):
+        motion = three.move(*options.split())
+        refused(one.propose(motion), "stale-draft" if code == "cut-off" else f"reserved-{code}")
+        reserved.append((motion, code))
+    for motion, code in reserved:
+        refused(one.vote(motion), f"reserved-{code}")
+    draft = one.draft("suspend", member="four")
+    admission = body_of(reserved[9][0])["changes"][0][1]
+    for change in (["future", {}], ["rename", {}], ["edition", {"number": 9}],
+                   ["admit", {**admission, "key": bytes.fromhex(FRESH), "index": 2**32 - 2}]):
+        refused(one.propose(altered(draft, changes=body_of(draft)["changes"] + [change])), "reserved-change")
+    refused(one.propose(altered(draft, time=1)), "stale-draft")
+    refused(one.draft("expel", member="six"), "reserved-change")
+    refused(one.draft("readmit", member="two"), "reserved-council")
+    assert one.vote(four.json("key", "rotate", "--online"))["signed"] == 1
+    wait_for(lambda: two.json("status")["vector"] == four.json("status")["vector"], "the same logs")
+    suspension = one.motion(two.move("--suspend", "four"))
+    three.motion(suspension)
+    publish("new")
+    refused(one.propose(draft), "stale-draft")
+    assert one.vote(suspension)["signed"] == 2 and "three" in three.vote(suspension)["voters"]
+    settle(suspension["number"])
+    assert one.propose(one.draft("readmit", member="four"))["signed"] == 1
+    four.stop_node()
+
+
+def check_renumbering() -> None:
+    one.fedcat("backup", one.work / "backup")
+    suspension = two.move("--suspend", "six")
+    assert one.vote(suspension)["signed"] == 2
+    amend("--name", "Second")  # the repeated vote must count as an officer's, too
+    later = three.move("--rename", "six=Sixth")  # nodes reach this motion after the suspension
+    assert one.vote(later)["signed"] == 2
+    for node in (two, three):
+        node.await_voters(suspension, "one")
+        node.await_voters(later, "one")
+    pending = one.signed("host", "ngo")
+    one.stop_node()
+    shutil.rmtree(one.dir)
+    amend("--council", "one,two,three,six", "--threshold", "3")
+    one.fedcat("restore", one.work / "backup")
+    one.start()
+    settle(later["number"])
+    one.fedcat("confirm", "four=0", "five=0", "six=0", "new=0")
+    one.await_voters(later, "one")
+    one.await_voters(suspension, "two")
+    assert one.motion(suspension)["voters"] == ["two"]
+    refused(one.ask("act", **pending), "nonce-invalid")
+    refused(one.vote(suspension), "reserved-council")
+    one.fedcat("charter", "vote", suspension["id"])
+    amend("--name", "Third")
+    one.await_voters(suspension, "one", "two")
+
+
+def restart(node: Node, days: int) -> None:
+    node.stop_node()
+    node.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS=str(days),
+                            ASAN_OPTIONS="verify_asan_link_order=0:" + node.environment.get("ASAN_OPTIONS", ""))
+    node.start()
+
+
+def check_expiry() -> None:
+    one.stop_node()
+    token = one.json("charter", "officer", "add", "ben", "--url", URL)["link"][-64:]
+    restart(one, 2)
+    assert one.ask("invitation", token=token)["name"] == "ben"
+    restart(one, 4)
+    refused(one.ask("invitation", token=token), "link-invalid")
+
+
+SPARE, FRESH = "11" * 32, "22" * 32
+with contextlib.ExitStack() as stack:
+    one, two, three, four = nodes = [Node() for _ in range(4)]
+    names = "one two three four five six".split()
+    for node, name in zip(nodes, names):
+        stack.push(node)
+        node.dir = one.work / "federation" / name
+    subprocess.check_output([BUILD / "fedcat", "federation", "create", "Test", "--out", one.dir.parent,
+                             "--council=one,two,three", *(f"--member={name}={name},country=KE" for name in names)])
+    shutil.copy(one.dir / "member.key", one.work / "one.key")
+    for node in nodes:
+        node.start()
+    amend("--checkpoint-seconds", "1", "--council", f"one,two,three,{SPARE}", "--threshold", "3")
+    for node, algorithm in zip(nodes, (-7, EDDSA, RS256)):
+        node.passkey = appoint(node.dir, "amina", URL, algorithm)
+        node.await_confirmation()
+    for check in (check_links, check_assertions, check_concurrent, check_policy, check_renumbering, check_expiry):
+        print(check.__name__, flush=True)
+        check()
