@@ -21,6 +21,7 @@ include $(srcdir)/tools/editor/upload/local.mk
 include $(srcdir)/tools/editor/source/local.mk
 include $(srcdir)/tools/editor/form/local.mk
 include $(srcdir)/tools/editor/workbook/local.mk
+include $(srcdir)/tools/editor/council/local.mk
 include $(srcdir)/tools/editor/desk/local.mk
 include $(srcdir)/tools/editor/erasure/local.mk
 include $(srcdir)/tools/editor/home/local.mk

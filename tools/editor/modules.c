@@ -1,6 +1,7 @@
 #include "tools/editor/modules.h"
 
 #include "tools/editor/account/module.h"
+#include "tools/editor/council/module.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/draft/module.h"
 #include "tools/editor/form/module.h"
@@ -21,6 +22,7 @@ const struct editor_module *const editor_modules[] = {
 	&editor_form_module,
 	&editor_workbook_module,
 	&editor_desk_module,
+	&editor_council_module,
 	&editor_home_module,
 	&editor_member_module,
 	&editor_signing_module,

@@ -81,7 +81,7 @@ bool editor_passkey_is_posted(const struct editor_request *request)
 	return editor_fields_at(&request->form, "client_data", 0) != NULL;
 }
 
-static struct editor_webauthn_response posted_response(const struct editor_request *request)
+struct editor_webauthn_response editor_passkey_posted(const struct editor_request *request)
 {
 	return (struct editor_webauthn_response){
 		.client_data = editor_request_field(request, "client_data"),
@@ -127,7 +127,7 @@ static void copy_label(const char *text, char ret_label[EDITOR_STORE_LABEL_BYTES
 int editor_passkey_read_new(struct editor_request *request, struct editor_passkey *ret_passkey,
 			    const char **ret_problem)
 {
-	struct editor_webauthn_response response = posted_response(request);
+	struct editor_webauthn_response response = editor_passkey_posted(request);
 	char challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES];
 	struct search search = {.id = ret_passkey->id};
 	struct site site;
@@ -158,7 +158,7 @@ static int admit(struct editor_account *account, void *context)
 {
 	struct assertion *assertion = context;
 	struct editor_request *request = assertion->request;
-	struct editor_webauthn_response response = posted_response(request);
+	struct editor_webauthn_response response = editor_passkey_posted(request);
 	char challenge[EDITOR_WEBAUTHN_CHALLENGE_BYTES];
 	struct editor_passkey *passkey = NULL;
 	struct site site;

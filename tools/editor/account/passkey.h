@@ -3,7 +3,7 @@
 #ifndef TOOLS_EDITOR_ACCOUNT_PASSKEY_H
 #define TOOLS_EDITOR_ACCOUNT_PASSKEY_H
 
-#include "tools/editor/account/store.h"
+#include "tools/editor/account/webauthn.h"
 #include "tools/editor/http/request.h"
 
 /* Add "passkey" for account-passkey.html.  account is NULL on the sign-in page. */
@@ -12,8 +12,9 @@ void editor_passkey_add_view(struct editor_request *request, const struct editor
 /* GET /sign-in/challenge. */
 int editor_passkey_challenge(struct editor_request *request);
 
-/* Whether the posted form is a passkey form. */
+/* Whether the posted form is a passkey form, and its fields, which are borrowed. */
 bool editor_passkey_is_posted(const struct editor_request *request);
+struct editor_webauthn_response editor_passkey_posted(const struct editor_request *request);
 
 /* Read and verify a new passkey from the form, or sign in with one.  If the passkey is refused,
  * they return 0 and *ret_problem is a NODE_WORDS() text; otherwise it is NULL. */

@@ -1,4 +1,5 @@
-/* Creates and uses passkeys for the forms of account-passkey.html. The server verifies the result. */
+/* Creates and uses passkeys for the forms of account-passkey.html and officer-passkey.html.
+ * The server verifies the result. */
 (function () {
 	"use strict";
 
@@ -31,7 +32,12 @@
 				rp: { id: data.party, name: data.party },
 				user: { id: decode(data.handle), name: data.user, displayName: data.user },
 				pubKeyCredParams: [-7, -8, -257].map((alg) => ({ type: "public-key", alg })),
-				authenticatorSelection: { residentKey: "required", requireResidentKey: true, userVerification: "required" },
+				authenticatorSelection: {
+					/* A council passkey should not be offered for signing in. */
+					residentKey: data.council ? "discouraged" : "required",
+					requireResidentKey: !data.council,
+					userVerification: "required",
+				},
 				excludeCredentials: data.known.split(" ").filter(Boolean).map((id) => ({ type: "public-key", id: decode(id) })),
 				timeout: 300000,
 			},
@@ -50,8 +56,10 @@
 	 * @returns {Promise<Record<string, ArrayBuffer | null>>} form fields
 	 */
 	async function get(data, challenge) {
+		/** @type {PublicKeyCredentialDescriptor[]} */
+		const allowCredentials = data.credential ? [{ type: "public-key", id: decode(data.credential) }] : [];
 		const credential = /** @type {PublicKeyCredential} */ (await navigator.credentials.get({
-			publicKey: { challenge, rpId: data.party, userVerification: "required", timeout: 300000 },
+			publicKey: { challenge, rpId: data.party, allowCredentials, userVerification: "required", timeout: 300000 },
 		}));
 		const response = /** @type {AuthenticatorAssertionResponse} */ (credential.response);
 		return {
@@ -69,6 +77,40 @@
 	const status = document.getElementById("passkey-status");
 	let busy = false;
 
+	/**
+	 * @param {string} name
+	 * @returns {HTMLInputElement}
+	 */
+	function input(name) {
+		return form.querySelector(`input[name=${name}]`);
+	}
+
+	/**
+	 * @param {DOMStringMap} data
+	 * @returns {Promise<Record<string, ArrayBuffer | null>>} form fields
+	 */
+	async function runForAccount(data) {
+		const reply = await fetch(data.url, { cache: "no-store" });
+		if (!reply.ok) throw new Error(reply.statusText);
+		return (data.handle ? create : get)(data, decode(await reply.text()));
+	}
+
+	/**
+	 * @param {DOMStringMap} data
+	 * @returns {Promise<Record<string, ArrayBuffer | null>>} form fields
+	 */
+	async function runForCouncil(data) {
+		if (data.handle) return create(data, decode(data.challenge));
+		const body = new URLSearchParams({ _token: input("_token").value, action: data.council, subject: data.subject });
+		const reply = await fetch(data.url, { method: "POST", body });
+		/* The response to the unsigned form explains the refusal. */
+		if (!reply.ok) return { signature: null };
+		const { nonce, challenge, credential, rp_id: party } = await reply.json();
+		const { client_data, authenticator_data, signature } = await get({ party, credential }, decode(challenge));
+		input("nonce").value = nonce;
+		return { client_data, authenticator_data, signature };
+	}
+
 	document.getElementById("passkey-unsupported").hidden = true;
 	controls.hidden = false;
 	form.addEventListener("submit", async (event) => {
@@ -78,16 +120,13 @@
 		busy = true;
 		status.textContent = "";
 		try {
-			const reply = await fetch(data.url, { cache: "no-store" });
-			if (!reply.ok) throw new Error(reply.statusText);
-			const fields = await (data.handle ? create : get)(data, decode(await reply.text()));
-			for (const [name, bytes] of Object.entries(fields)) {
-				const input = /** @type {HTMLInputElement} */ (form.querySelector(`input[name=${name}]`));
-				input.value = encode(bytes);
-			}
+			const fields = await (data.council ? runForCouncil : runForAccount)(data);
+			for (const [name, bytes] of Object.entries(fields)) input(name).value = encode(bytes);
 			form.submit();
 		} catch (error) {
-			status.textContent = error.name === "InvalidStateError" ? data.duplicate : data.failed;
+			/** @type {Record<string, string>} */
+			const messages = { InvalidStateError: data.duplicate, SecurityError: data.elsewhere };
+			status.textContent = messages[error.name] || data.failed;
 		}
 		busy = false;
 	});

@@ -3,6 +3,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/council/module.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/home/advice.h"
 #include "tools/editor/home/cache.h"
@@ -102,6 +103,7 @@ static int show_home(struct editor_request *request)
 		node_view_text(request->view, "node_problem", request->error.text);
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
+	editor_council_add_home(request);
 	editor_scan_add(request);
 	editor_revoked_add(request);
 	editor_response_warn_rotation(request);

@@ -12,6 +12,7 @@
 #include <sodium.h>
 
 #include "catalog/base/date.h"
+#include "catalog/ledger/council/motion.h"
 #include "tools/command/signing.h"
 #include "tools/editor/http/embedded.h"
 
@@ -114,6 +115,15 @@ void editor_response_warn_rotation(struct editor_request *request)
 			       tools_signing_is_rotating(client));
 }
 
+static bool has_council_seat(const struct editor_request *request)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(request->charter, request->member);
+
+	return request->editor->hosted[0] == '\0' && member != NULL &&
+	       catalog_motion_is_voter(request->charter, member);
+}
+
 int editor_response_page(struct editor_request *request, const char *template, const char *title)
 {
 	struct node_view *frame = node_view_map(request->view, "editor");
@@ -128,6 +138,7 @@ int editor_response_page(struct editor_request *request, const char *template, c
 	node_view_flag(frame, "inbox", request->editor->public_side != NULL);
 	node_view_flag(frame, "moved", request->has_moved);
 	node_page_member(page, frame, "new_host", request->new_host);
+	node_view_flag(frame, "council", has_council_seat(request));
 	node_view_flag(frame, "posted", request->is_post);
 	node_view_flag(frame, "invalid", request->status == 422);
 	node_page_member(page, frame, "member", request->member);

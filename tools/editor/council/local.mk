@@ -1,0 +1,4 @@
+libeditor_a_SOURCES += \
+	%D%/module.c %D%/module.h \
+	%D%/officer.c %D%/officer.h \
+	%D%/propose.c %D%/propose.h
