@@ -81,4 +81,5 @@ def main() -> None:
             site.stop_editor()
 
 
-main()
+if __name__ == "__main__":
+    main()
