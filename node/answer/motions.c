@@ -102,9 +102,9 @@ static int council_fields(struct listing *listing, const struct catalog_motion *
 	const struct node_control_options *options = listing->options;
 	const struct catalog_member *member =
 		catalog_charter_member(options->charter, motion->member);
-	enum catalog_motion_vote vote = CATALOG_MOTION_NOT_VOTED;
 	size_t limit = CATALOG_AMENDMENT_CHANGES_MAX;
-	int64_t time_s;
+	const char *reserved = NULL;
+	bool has_voted = false;
 	int r = catalog_amendment_decode_body(motion->body, listing->amendment);
 
 	if (catalog_value_get(listing->council, "id") == NULL &&
@@ -112,15 +112,19 @@ static int council_fields(struct listing *listing, const struct catalog_motion *
 	     listing->described_count + listing->amendment->change_count > DESCRIBED_MAX))
 		limit = listing->described_count < DESCRIBED_MAX ? NODE_DESCRIPTION_BRIEF : 0;
 	if (r == 0 && options->member != NULL)
-		r = catalog_motion_find_vote(listing->txn, options->charter, motion,
-					     options->member->index, &vote, &time_s);
+		r = node_agenda_has_voted(listing->txn, options->charter, motion,
+					  options->member->index, &has_voted);
+	if (r == 0 && is_open)
+		r = node_officer_policy_check(listing->txn, options->charter, motion->body, motion,
+					      &reserved);
 	if (r == 0)
 		r = node_description_add(fields, is_open ? listing->txn : NULL, options->charter,
 					 listing->amendment, limit);
 	listing->described_count += catalog_value_count(catalog_value_get(*fields, "changes")) +
 				    catalog_value_count(catalog_value_get(*fields, "old_nodes"));
 	catalog_map_text(fields, "title", member != NULL ? member->title : "");
-	catalog_map_bool(fields, "has_voted", vote != CATALOG_MOTION_NOT_VOTED);
+	catalog_map_bool(fields, "has_voted", has_voted);
+	catalog_map_optional(fields, "reserved", reserved);
 	return r;
 }
 

@@ -6,7 +6,7 @@
  *          of amendment, and with title (the proposer's), has_voted, invalid (it breaks a rule of
  *          the charter) and [ineffective] (the first change without effect, from 1).  A full id
  *          selects one motion with all its changes.  Otherwise, changes are left out of closed
- *          motions, of very long lists and with brief.
+ *          motions, of very long lists and with brief.  [reserved] is as in node/officer/policy.h.
  *
  * Threads  node_motions_list() any; the others the writer alone, outside of any publishing run.
  */

@@ -6,6 +6,7 @@
 #include "catalog/base/map.h"
 #include "catalog/ledger/council/motion.h"
 #include "node/memo.h"
+#include "node/officer/policy.h"
 
 struct agenda {
 	struct total {
@@ -34,6 +35,23 @@ bool node_agenda_is_voter(const struct catalog_charter *charter,
 	       catalog_motion_is_voter(charter, member);
 }
 
+int node_agenda_has_voted(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  const struct catalog_motion *motion, uint32_t member, bool *ret_has_voted)
+{
+	enum catalog_motion_vote vote = CATALOG_MOTION_NOT_VOTED;
+	const char *reserved = NULL;
+	int64_t time_s;
+	int r = catalog_motion_find_vote(txn, charter, motion, member, &vote, &time_s);
+
+	if (r == 0 && vote == CATALOG_MOTION_VOTED_BEFORE &&
+	    motion->number > catalog_charter_number(charter))
+		r = catalog_motion_is_officer_vote(txn, charter, motion, member);
+	if (r == 1)
+		r = node_officer_policy_check(txn, charter, motion->body, motion, &reserved);
+	*ret_has_voted = vote != CATALOG_MOTION_NOT_VOTED && reserved == NULL;
+	return r;
+}
+
 static void add(struct total *total, const struct catalog_motion *motion)
 {
 	if (total->count++ == 0 || motion->expires_s < total->expires_s)
@@ -43,19 +61,18 @@ static void add(struct total *total, const struct catalog_motion *motion)
 static int count_one(void *arg, const struct catalog_motion *motion)
 {
 	struct walk *walk = arg;
-	enum catalog_motion_vote vote = CATALOG_MOTION_VOTED;
 	struct catalog_amendment *amendment;
 	struct catalog_charter_tally tally;
-	int64_t time_s;
+	bool has_voted = true;
 	int r = 0;
 
 	if (catalog_motion_state(walk->charter, motion, walk->now_s) != CATALOG_MOTION_OPEN)
 		return 0;
 	add(&walk->agenda.open, motion);
 	if (walk->voter != NULL)
-		r = catalog_motion_find_vote(walk->txn, walk->charter, motion, walk->voter->index,
-					     &vote, &time_s);
-	if (r != 0 || vote != CATALOG_MOTION_NOT_VOTED)
+		r = node_agenda_has_voted(walk->txn, walk->charter, motion, walk->voter->index,
+					  &has_voted);
+	if (r != 0 || has_voted)
 		return r;
 	amendment = malloc(sizeof *amendment);
 	r = amendment != NULL ? catalog_amendment_decode_body(motion->body, amendment) : -ENOMEM;

@@ -6,12 +6,17 @@
 #define NODE_MOTION_AGENDA_H
 
 #include "catalog/base/value.h"
-#include "catalog/ledger/charter/charter.h"
-#include "catalog/store/store.h"
+#include "catalog/ledger/council/motion.h"
 
 /* Whether a member, which may be NULL, has a council seat and may use it. */
 bool node_agenda_is_voter(const struct catalog_charter *charter,
 			  const struct catalog_member *member);
+
+/* Whether a member's vote counts, or will be repeated automatically after renumbering.  Returns 0,
+ * -ENOMEM, -EIO. */
+int node_agenda_has_voted(struct catalog_txn *txn, const struct catalog_charter *charter,
+			  const struct catalog_motion *motion, uint32_t member,
+			  bool *ret_has_voted);
 
 /* {open, expires|null, waiting, waiting_expires|null}: the number and earliest expiry of the open
  * motions, and of those that member can still vote for.  The value is null if the logs cannot be

@@ -52,7 +52,8 @@ def get(path: str) -> str:
 
 def check_page(*texts: str) -> None:
     page = Parser(get("/federation")).open[0].all(".motions")[0].text
-    assert not [text for text in texts if text not in page], ([text for text in texts if text not in page], page[-3000:])
+    for text in texts:
+        assert text in page, (text, page)
 
 
 def key(name: str) -> str:
@@ -120,6 +121,7 @@ with CouncilSite() as site:
     site.publish([{"id": "patients", "listing": {"title": {"en": "Visits"}}}], "--force-new-log")
     assert site.json("status")["motions"] == {"open": 0, "expires": None, "waiting": 0, "waiting_expires": None}
     many, urgent = test_admissions(), test_other_changes()
+    assert "reserved" in describe(urgent) and "reserved" not in describe(many)
     twins = [propose(f"--admit=twin=Twin,country=UG,key={key(name)}") for name in "ab"]
     slow = propose("--rename=three=Third")
     own = site.json("charter", "propose", "--online", "--delist=three")["id"]
@@ -133,3 +135,7 @@ with CouncilSite() as site:
     check_status(4, 3, urgent)
     check_mail(0, ANN, "")
     check_mail(10, ANN, "expires soon", urgent)
+
+    site.fedcat("charter", "officer", "add", OFFICER, "--url", "http://localhost")
+    check_mail(12, OFFICER, "expire bientôt", many, slow)
+    check_mail(13, OFFICER, "")
