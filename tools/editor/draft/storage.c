@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -13,7 +14,6 @@
 #include "catalog/base/map.h"
 #include "catalog/base/utf8.h"
 #include "catalog/base/value_get.h"
-#include "catalog/base/values.h"
 #include "node/file.h"
 #include "tools/editor/draft/plan_file.h"
 
@@ -298,9 +298,18 @@ bool editor_draft_is_file(const struct editor_draft *draft)
 	       draft->kind >= EDITOR_DRAFT_SOURCE;
 }
 
+/* A removed account can be invited again with the same name in another case. */
 bool editor_draft_is_author(const struct editor_draft *draft, const char *user)
 {
-	return catalog_values_contain_text(catalog_value_get(draft->meta, "people"), user);
+	const struct catalog_value *people = catalog_value_get(draft->meta, "people");
+
+	for (size_t i = 0; i < catalog_value_count(people); i++) {
+		const char *name = catalog_value_text(catalog_value_at(people, i, NULL));
+
+		if (name != NULL && strcasecmp(name, user) == 0)
+			return true;
+	}
+	return false;
 }
 
 void editor_storage_add_person(struct editor_draft *draft, const char *user)

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 
 #include "catalog/base/map.h"
@@ -56,7 +57,7 @@ static void add_row(const struct editor_request *request, struct node_view *list
 		return;
 	view = node_view_map(view, "chosen");
 	node_view_text(view, "proposer", proposer);
-	node_view_flag(view, "is_own", strcmp(proposer, request->user.name) == 0);
+	node_view_flag(view, "is_own", strcasecmp(proposer, request->user.name) == 0);
 }
 
 int editor_headers_show(struct editor_request *request)
@@ -113,7 +114,8 @@ static int choose(struct editor_request *request, const struct catalog_value *fi
 	if (!is_offered || catalog_value_get(file, "ids") == NULL)
 		return node_error_set(&request->error, -ESTALE,
 				      "the file has changed; reload the page");
-	if (needs_two && !proposes && strcmp(catalog_value_get_text(old, "proposer"), user) == 0)
+	if (needs_two && !proposes &&
+	    strcasecmp(catalog_value_get_text(old, "proposer"), user) == 0)
 		return node_error_set(&request->error, -EPERM,
 				      "you proposed this row, so another approver must confirm it");
 	entry = catalog_map_of("ids", catalog_value_clone(catalog_value_get(file, "ids")));

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -139,7 +140,7 @@ static bool add_state(struct editor_request *request)
 		part = node_view_map(view, "idle");
 		node_view_flag(part, "has_quota", has_quota(editor));
 		node_view_text(part, "proposer", proposer);
-		node_view_flag(part, "is_own", strcmp(proposer, request->user.name) == 0);
+		node_view_flag(part, "is_own", strcasecmp(proposer, request->user.name) == 0);
 	}
 	if (!is_running && status != NULL)
 		add_result(node_view_map(view, "last"), status);
@@ -195,7 +196,7 @@ static int act(struct editor_request *request)
 		r = editor_gate_record_first(request, "scan-propose", NULL);
 		return r != 0 ? r : write_file(editor, PROPOSAL, user, &request->error);
 	}
-	if (!cancels && strcmp(proposer, user) == 0)
+	if (!cancels && strcasecmp(proposer, user) == 0)
 		return node_error_set(&request->error, -EPERM,
 				      "you proposed this scan, so another approver must start it");
 	r = editor_gate_record_first(request, cancels ? "scan-cancel" : "scan-start", proposer);
