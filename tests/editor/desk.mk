@@ -3,4 +3,4 @@ EXTRA_DIST += tests/browser/requests.js
 BROWSER_TESTS += tests/browser/test_requests.sh
 DEFAULT_TESTS += %D%/test_desk.py
 EXTRA_DIST += %D%/smtp.py
-SERVICES_TESTS += %D%/test_mail.py %D%/test_motions.py
+SERVICES_TESTS += %D%/test_mail.py %D%/test_colleagues.py %D%/test_motions.py

@@ -14,6 +14,7 @@ libeditor_a_SOURCES = %D%/modules.c %D%/modules.h
 
 include $(srcdir)/tools/editor/http/local.mk
 include $(srcdir)/tools/editor/account/local.mk
+include $(srcdir)/tools/editor/colleague/local.mk
 include $(srcdir)/tools/editor/draft/local.mk
 include $(srcdir)/tools/editor/signing/local.mk
 include $(srcdir)/tools/editor/review/local.mk

@@ -1,6 +1,7 @@
 #include "tools/editor/modules.h"
 
 #include "tools/editor/account/module.h"
+#include "tools/editor/colleague/module.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/desk/module.h"
 #include "tools/editor/draft/module.h"
@@ -15,18 +16,9 @@
 #include "tools/editor/workbook/module.h"
 
 const struct editor_module *const editor_modules[] = {
-	&editor_account_module,
-	&editor_draft_module,
-	&editor_review_module,
-	&editor_upload_module,
-	&editor_form_module,
-	&editor_workbook_module,
-	&editor_desk_module,
-	&editor_council_module,
-	&editor_home_module,
-	&editor_member_module,
-	&editor_signing_module,
-	&editor_hosted_module,
-	&editor_source_module,
-	NULL,
+	&editor_account_module,  &editor_colleague_module, &editor_draft_module,
+	&editor_review_module,   &editor_upload_module,    &editor_form_module,
+	&editor_workbook_module, &editor_desk_module,      &editor_council_module,
+	&editor_home_module,     &editor_member_module,    &editor_signing_module,
+	&editor_hosted_module,   &editor_source_module,    NULL,
 };

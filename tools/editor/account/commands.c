@@ -16,7 +16,7 @@
 #include "tools/editor/account/audit.h"
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/outbox.h"
-#include "tools/editor/account/store.h"
+#include "tools/editor/account/record.h"
 #include "tools/editor/http/settings.h"
 
 static int fail(const struct tools_call *call, const char *dir, int r)
@@ -106,31 +106,6 @@ static void audit(const struct tools_call *call, const char *dir, const char *ac
 				     EDITOR_AUDIT_FILE, node_error_words(r));
 }
 
-static void add_time(struct catalog_value **map, const char *key, int64_t time_s)
-{
-	if (time_s > 0)
-		catalog_map_time(map, key, time_s);
-	else
-		catalog_map_null(map, key);
-}
-
-static struct catalog_value *describe(const struct editor_account *account)
-{
-	struct catalog_value *map = catalog_map_new();
-
-	catalog_map_text(&map, "name", account->name);
-	catalog_map_text(&map, "role", editor_store_role(account));
-	catalog_map_text(&map, "email", account->email[0] != '\0' ? account->email : NULL);
-	catalog_map_text(&map, "state", editor_store_state(account));
-	catalog_map_bool(&map, "password", account->password[0] != '\0');
-	catalog_map_count(&map, "passkeys", account->passkey_count);
-	catalog_map_bool(&map, "proxy", account->is_proxy);
-	add_time(&map, "created", account->created_s);
-	add_time(&map, "signed_in", account->signed_in_s);
-	add_time(&map, "expires", account->invitation.expires_s);
-	return map;
-}
-
 /* Print and free a value. */
 static int print_json(const struct tools_call *call, struct catalog_value *value)
 {
@@ -178,7 +153,7 @@ static int show_invitation(const struct tools_call *call, const struct editor_se
 		 invitation->token);
 	is_mailed = mail_invitation(call, settings, member, invitation, link);
 	if (call->json) {
-		map = describe(account);
+		map = editor_record_describe(account);
 		catalog_map_text(&map, "link", account->is_proxy ? NULL : link);
 		catalog_map_bool(&map, "mailed", is_mailed);
 		catalog_map_bool(&map, "reset", invitation->was_reset);
@@ -266,12 +241,6 @@ int tools_command_editor_invite(const struct tools_call *call)
 
 /* --- users ---------------------------------------------------------------------------------- */
 
-/* A map sorts the accounts by name. */
-static int collect(const struct editor_account *account, void *by_name)
-{
-	return catalog_value_set(by_name, account->name, describe(account));
-}
-
 static int add_row(struct tools_table *table, const struct catalog_value *user)
 {
 	static const char *const methods[] = {"none", "password", "passkey", "password, passkey"};
@@ -332,7 +301,8 @@ int tools_command_editor_users(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	by_name = catalog_value_new_map();
-	r = by_name != NULL ? editor_store_each(dir, collect, by_name, &damaged) : -ENOMEM;
+	r = by_name != NULL ? editor_store_each(dir, editor_record_collect, by_name, &damaged)
+			    : -ENOMEM;
 	users = catalog_map_check(&r, catalog_value_new_list());
 	for (size_t i = 0; r == 0 && i < catalog_value_count(by_name); i++)
 		r = catalog_value_append(users,

@@ -12,8 +12,6 @@
 #include "tools/editor/account/session.h"
 #include "tools/editor/http/response.h"
 
-#define RECENT_S (15 * 60)
-
 struct change {
 	enum { SET_PASSWORD, ADD_PASSKEY, REMOVE_PASSKEY, END_SESSIONS } kind;
 	const char *token; /* of the session */
@@ -23,15 +21,6 @@ struct change {
 	const char *field, *problem;
 };
 
-static bool is_recent(const struct editor_request *request, struct editor_account *account)
-{
-	int64_t now_s = (int64_t)time(NULL);
-	const struct editor_token *session =
-		editor_store_session(account, editor_session_token(request), now_s);
-
-	return session != NULL && now_s - session->created_s < RECENT_S;
-}
-
 static bool has_spare_credential(const struct editor_account *account)
 {
 	return account->passkey_count + (account->password[0] != '\0') > 1;
@@ -40,7 +29,7 @@ static bool has_spare_credential(const struct editor_account *account)
 static int render(struct editor_request *request, struct editor_account *account)
 {
 	struct node_view *view = request->view, *passkeys = node_view_list(view, "passkeys");
-	bool recent = is_recent(request, account);
+	bool recent = editor_session_is_recent(request, account);
 	int64_t sessions = 0;
 
 	for (size_t i = 0; i < account->passkey_count; i++) {
@@ -58,6 +47,7 @@ static int render(struct editor_request *request, struct editor_account *account
 	node_view_text(view, "name", account->name);
 	node_view_flag(view, "has_mail", request->editor->settings.mail.server[0] != '\0');
 	node_view_text(view, "email", account->email);
+	node_view_flag(view, "is_admin", account->is_admin);
 	node_view_flag(view, "proxy", account->is_proxy);
 	node_view_flag(view, "recent", recent);
 	node_view_flag(view, "has_password", account->password[0] != '\0');
@@ -135,7 +125,7 @@ static int read_change(struct editor_request *request, struct editor_account *ac
 		editor_session_check_password(
 			request, account, editor_request_field(request, "current"),
 			NODE_WORDS("The current password is incorrect."), &change->problem);
-	} else if (!is_recent(request, account)) {
+	} else if (!editor_session_is_recent(request, account)) {
 		change->problem = NODE_WORDS("Sign in again to make this change.");
 	}
 	if (change->problem != NULL || change->kind == REMOVE_PASSKEY)

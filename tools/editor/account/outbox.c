@@ -1,5 +1,6 @@
 #include "tools/editor/account/outbox.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -11,7 +12,6 @@
 #include "catalog/base/map.h"
 #include "node/home/mail.h"
 #include "tools/editor/account/directory.h"
-#include "tools/editor/account/store.h"
 
 #define DOMAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-"
 
@@ -24,6 +24,18 @@ bool editor_outbox_is_address(const char *text)
 	return len < EDITOR_STORE_EMAIL_BYTES && at != text && at[0] == '@' && at[1] != '.' &&
 	       at[1 + strspn(at + 1, DOMAIN)] == '\0' && strchr(at, '.') != NULL &&
 	       text[len - 1] != '.';
+}
+
+void editor_outbox_mailbox(const char *address, char ret_mailbox[EDITOR_STORE_EMAIL_BYTES])
+{
+	size_t len = 0;
+
+	for (const char *c = address; *c != '\0' && len < EDITOR_STORE_EMAIL_BYTES - 1; c++)
+		if (*c == '+')
+			c += strcspn(c, "@") - 1;
+		else if (*c != '.')
+			ret_mailbox[len++] = (char)tolower((unsigned char)*c);
+	ret_mailbox[len] = '\0';
 }
 
 /* Names sort by time.  The lock on the directory makes them unique. */

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 
 #include "node/error.h"
+#include "tools/editor/account/store.h"
 
 /* The public forms and hosted members stop at half of this, so that they cannot fill the queue. */
 #define EDITOR_OUTBOX_MESSAGES_MAX 2000
@@ -23,6 +24,9 @@ struct editor_message {
 /* Whether text is one address that needs no quoting in a header or an SMTP command, and that fits
  * into an account. */
 bool editor_outbox_is_address(const char *text);
+
+/* Normalise an address for comparison: many providers ignore case, dots and a "+tag". */
+void editor_outbox_mailbox(const char *address, char ret_mailbox[EDITOR_STORE_EMAIL_BYTES]);
 
 /* Store a message durably.  dir is the directory of the host's editor.  Returns 0, -EINVAL for the
  * address, -EMLINK if the queue is full, or an error of the file system. */

@@ -148,3 +148,33 @@ int editor_record_read(struct catalog_span text, struct editor_account *ret_acco
 	catalog_value_free(map);
 	return r;
 }
+
+static void add_time(struct catalog_value **map, const char *key, int64_t time_s)
+{
+	if (time_s > 0)
+		catalog_map_time(map, key, time_s);
+	else
+		catalog_map_null(map, key);
+}
+
+struct catalog_value *editor_record_describe(const struct editor_account *account)
+{
+	struct catalog_value *map = catalog_map_new();
+
+	catalog_map_text(&map, "name", account->name);
+	catalog_map_text(&map, "role", editor_store_role(account));
+	catalog_map_text(&map, "email", account->email[0] != '\0' ? account->email : NULL);
+	catalog_map_text(&map, "state", editor_store_state(account));
+	catalog_map_bool(&map, "password", account->password[0] != '\0');
+	catalog_map_count(&map, "passkeys", account->passkey_count);
+	catalog_map_bool(&map, "proxy", account->is_proxy);
+	add_time(&map, "created", account->created_s);
+	add_time(&map, "signed_in", account->signed_in_s);
+	add_time(&map, "expires", account->invitation.expires_s);
+	return map;
+}
+
+int editor_record_collect(const struct editor_account *account, void *by_name)
+{
+	return catalog_value_set(by_name, account->name, editor_record_describe(account));
+}

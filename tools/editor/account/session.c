@@ -14,6 +14,7 @@
 #include "tools/editor/account/password.h"
 #include "tools/editor/http/response.h"
 
+#define RECENT_S       (15 * 60)
 #define BROWSER_COOKIE "browser"
 #define BROWSER_AGE_S  ((int64_t)365 * 24 * 3600)
 
@@ -207,6 +208,15 @@ int editor_session_new_password(struct editor_request *request, const char *name
 	if (*ret_problem == NULL && strcmp(password, editor_request_field(request, "repeat")) != 0)
 		*ret_problem = NODE_WORDS("The two passwords are different.");
 	return *ret_problem == NULL ? editor_password_hash(password, ret_hash) : 0;
+}
+
+bool editor_session_is_recent(const struct editor_request *request, struct editor_account *account)
+{
+	int64_t now_s = (int64_t)time(NULL);
+	const struct editor_token *session =
+		editor_store_session(account, editor_session_token(request), now_s);
+
+	return session != NULL && now_s - session->created_s < RECENT_S;
 }
 
 void editor_session_add_problem(struct editor_request *request, const char *field,

@@ -23,6 +23,9 @@ struct editor_session_state *editor_session_state(const struct editor_request *r
 /* The token in the session cookie, or NULL. */
 const char *editor_session_token(const struct editor_request *request);
 
+/* Whether the request's session belongs to account and began within the last 15 minutes. */
+bool editor_session_is_recent(const struct editor_request *request, struct editor_account *account);
+
 /* Sign in.  admit runs under the store's lock and checks or sets the credential; it returns 0 to
  * start a session.  The browser's previous session ends.  action and detail are for the audit log.
  * Returns as editor_store_change(). */

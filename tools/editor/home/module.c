@@ -3,6 +3,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/editor/colleague/pending.h"
 #include "tools/editor/council/module.h"
 #include "tools/editor/desk/list.h"
 #include "tools/editor/home/advice.h"
@@ -104,6 +105,7 @@ static int show_home(struct editor_request *request)
 	editor_desk_list_add(request, ITEMS_SHOWN);
 	editor_member_add_update(request);
 	editor_council_add_home(request);
+	(void)editor_pending_show(request); /* /colleagues reports a failure */
 	editor_scan_add(request);
 	editor_revoked_add(request);
 	editor_response_warn_rotation(request);

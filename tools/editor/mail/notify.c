@@ -1,6 +1,5 @@
 #include "tools/editor/mail/notify.h"
 
-#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
@@ -29,6 +28,8 @@
 /* For each member and kind of message: to one mailbox, and to all together. */
 static const struct editor_throttle_limit receipt_limits[EDITOR_THROTTLE_LIMITS] = {
 	{3, 1440 * MINUTE_MS}, {60, 10 * MINUTE_MS}};
+static const struct editor_throttle_limit hosted_invitation_limits[EDITOR_THROTTLE_LIMITS] = {
+	{3, 1440 * MINUTE_MS}, {20, 120 * MINUTE_MS}};
 static const struct editor_throttle_limit other_limits[EDITOR_THROTTLE_LIMITS] = {
 	{20, 30 * MINUTE_MS}, {500, MINUTE_MS}};
 
@@ -40,24 +41,20 @@ static void init_throttle(void)
 	editor_throttle_init(&throttle);
 }
 
-/* Many providers ignore case, dots and a "+tag", so such spellings share a limit. */
 static bool is_within_limits(const struct editor_message *message)
 {
 	static pthread_once_t once = PTHREAD_ONCE_INIT;
-	char mailbox[EDITOR_STORE_EMAIL_BYTES] = "", action[2 * EDITOR_MEMBER_BYTES];
-	size_t len = 0;
+	char mailbox[EDITOR_STORE_EMAIL_BYTES], action[2 * EDITOR_MEMBER_BYTES];
+	const struct editor_throttle_limit *limits = other_limits;
 
-	for (const char *c = message->to; *c != '\0' && len < sizeof mailbox - 1; c++)
-		if (*c == '+')
-			c += strcspn(c, "@") - 1;
-		else if (*c != '.')
-			mailbox[len++] = (char)tolower((unsigned char)*c);
+	editor_outbox_mailbox(message->to, mailbox);
 	snprintf(action, sizeof action, "%s %s", message->kind, message->hosted);
 	(void)pthread_once(&once, init_throttle); /* cannot fail */
-	return editor_throttle_take_with(&throttle,
-					 strstr(message->kind, "receipt") != NULL ? receipt_limits
-										  : other_limits,
-					 action, mailbox, node_clock_ms()) == 0;
+	if (strstr(message->kind, "receipt") != NULL)
+		limits = receipt_limits;
+	else if (strcmp(message->kind, "invitation") == 0)
+		limits = message->hosted[0] != '\0' ? hosted_invitation_limits : receipt_limits;
+	return editor_throttle_take_with(&throttle, limits, action, mailbox, node_clock_ms()) == 0;
 }
 
 /* Takes the request.  The caller owns the response, which is NULL after any failure. */
@@ -79,7 +76,7 @@ static struct catalog_value *ask(struct editor *editor, struct catalog_value *re
 struct notice {
 	struct editor *editor;
 	struct editor_message message;
-	const char *except;               /* a user; NULL: none */
+	const char *except, *subject;     /* users who are left out; NULL: none */
 	const struct editor_draft *draft; /* its authors are left out; NULL: none */
 	bool is_queued;
 };
@@ -89,6 +86,8 @@ static void queue(struct notice *notice, const char *to, const char *language)
 	const struct editor *host = notice->editor->host;
 	struct editor_message message = notice->message;
 	struct node_error error = {"the rate limit is reached"};
+	/* The link of an invitation is secret. */
+	const char *topic = strcmp(message.kind, "invitation") == 0 ? to : message.link;
 
 	if (host->settings.mail.server[0] == '\0' || to[0] == '\0')
 		return;
@@ -100,7 +99,7 @@ static void queue(struct notice *notice, const char *to, const char *language)
 	else
 		node_log_line(host->log, NODE_LOG_WARNING,
 			      "mail \"%s\" about %s was not queued: %s", message.kind,
-			      message.request != NULL ? message.request : message.link, error.text);
+			      message.request != NULL ? message.request : topic, error.text);
 }
 
 static int queue_for_approver(const struct editor_account *account, void *arg)
@@ -109,6 +108,7 @@ static int queue_for_approver(const struct editor_account *account, void *arg)
 
 	if (account->is_approver &&
 	    (notice->except == NULL || strcmp(account->name, notice->except) != 0) &&
+	    (notice->subject == NULL || strcmp(account->name, notice->subject) != 0) &&
 	    (notice->draft == NULL || !editor_draft_is_author(notice->draft, account->name)))
 		queue(notice, account->email, account->language);
 	return 0;
@@ -168,6 +168,22 @@ void editor_notify_draft(struct editor *editor, const char *id, const char *user
 		notice.draft = &draft;
 	notify_approvers(notice, "draft", "drafts", id);
 	editor_draft_close(&draft);
+}
+
+void editor_notify_colleague(struct editor *editor, const char *id, const char *user,
+			     const char *subject)
+{
+	notify_approvers((struct notice){.editor = editor, .except = user, .subject = subject},
+			 "colleague", "colleagues", id);
+}
+
+bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,
+			      const char *link)
+{
+	struct notice notice = {.editor = editor, .message = {.kind = "invitation", .link = link}};
+
+	queue(&notice, to, language);
+	return notice.is_queued;
 }
 
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name)

@@ -12,6 +12,14 @@
 /* Notify the approvers who may publish a draft, except user. */
 void editor_notify_draft(struct editor *editor, const char *id, const char *user);
 
+/* Notify the approvers, except user and subject, that an account change needs approval. */
+void editor_notify_colleague(struct editor *editor, const char *id, const char *user,
+			     const char *subject);
+
+/* Send an invitation link.  Returns whether it was queued. */
+bool editor_notify_invitation(struct editor *editor, const char *to, const char *language,
+			      const char *link);
+
 /* Notify the approvers about a source; kind is "harvest" or "failure".  Returns whether any
  * message was queued. */
 bool editor_notify_source(struct editor *editor, const char *kind, const char *name);

@@ -1,0 +1,42 @@
+/* tools/editor/colleague/change.h - checks and applies an admin's change to an account.
+ *
+ * Admins cannot change their own accounts, so an admin always remains.
+ *
+ * Errors   a negative errno.  A refusal is -EINVAL, with the reason in "problem" of the view.
+ * Threads  one change at a time, from its check until it is applied.
+ */
+#ifndef TOOLS_EDITOR_COLLEAGUE_CHANGE_H
+#define TOOLS_EDITOR_COLLEAGUE_CHANGE_H
+
+#include "tools/editor/account/store.h"
+#include "tools/editor/http/request.h"
+
+/* The texts are borrowed and never NULL. */
+struct editor_colleague_change {
+	const char *verb; /* "invite", "reset", "role" or "remove" */
+	const char *name, *role, *email, *language, *requester;
+	bool is_proxy, needs_approval;
+	/* Set by the check: */
+	const char *excluded; /* cannot approve, besides the requester; "": nobody */
+	bool has_link;
+	struct editor_account subject; /* all zero for "invite" */
+};
+
+/* Check a change against the current accounts, and complete it from the subject's account. */
+int editor_colleague_check(struct editor_request *request, struct editor_colleague_change *change);
+
+/* Audit and apply a checked change.  Unless it needed approval, the view gets any "link". */
+int editor_colleague_apply(struct editor_request *request,
+			   const struct editor_colleague_change *change);
+
+/* Write the change to the audit log. */
+int editor_colleague_audit(struct editor_request *request,
+			   const struct editor_colleague_change *change, const char *action);
+
+/* Whether this editor may send invitations. */
+bool editor_colleague_has_mail(const struct editor_request *request);
+
+/* Add a NODE_WORDS() problem with the control field to the view.  Returns -EINVAL. */
+int editor_colleague_refuse(struct editor_request *request, const char *field, const char *problem);
+
+#endif

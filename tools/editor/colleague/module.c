@@ -1,0 +1,150 @@
+#include "tools/editor/colleague/module.h"
+
+#include <errno.h>
+#include <string.h>
+
+#include "tools/editor/account/record.h"
+#include "tools/editor/account/session.h"
+#include "tools/editor/colleague/pending.h"
+#include "tools/editor/http/response.h"
+
+/* Held for each change, so that two admins cannot remove each other at the same time. */
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+
+/* Check the user's current role, and add what all pages show.  Changes need a recent sign-in, so
+ * that an unattended browser cannot be used to obtain an account or an approval. */
+static int begin(struct editor_request *request, bool needs_admin)
+{
+	struct editor_account user;
+	int r = editor_store_read(request->editor->dir, request->user.name, &user);
+	bool is_recent;
+
+	if (r != 0 || !(needs_admin ? user.is_admin : user.is_approver))
+		return r == 0 || r == -ENOENT ? -EPERM : r;
+	is_recent = user.is_proxy || editor_session_is_recent(request, &user);
+	node_view_flag(request->view, "is_admin", user.is_admin);
+	node_view_flag(request->view, "recent", is_recent);
+	node_view_flag(request->view, "has_mail", editor_colleague_has_mail(request));
+	node_view_flag(request->view, "has_proxy",
+		       request->editor->settings.proxy_header[0] != '\0');
+	if (request->is_post && !is_recent)
+		return editor_colleague_refuse(request, "again",
+					       NODE_WORDS("Sign in again to make this change."));
+	return 0;
+}
+
+static int render_list(struct editor_request *request)
+{
+	struct node_view *list = node_view_list(request->view, "accounts");
+	struct catalog_value *all = catalog_value_new_map();
+	int r = all != NULL
+			? editor_store_each(request->editor->dir, editor_record_collect, all, NULL)
+			: -ENOMEM;
+
+	for (size_t i = 0; r == 0 && i < catalog_value_count(all); i++) {
+		const char *name;
+		const struct catalog_value *account = catalog_value_at(all, i, &name);
+		struct node_view *view = node_view_map(list, NULL);
+
+		node_view_copy(view, account, "name role email state proxy");
+		node_view_flag(view, "is_own", strcmp(name, request->user.name) == 0);
+	}
+	catalog_value_free(all);
+	if (r == 0)
+		r = editor_pending_show(request);
+	return r == 0 ? editor_response_page(request, "colleagues", NODE_WORDS("Colleagues")) : r;
+}
+
+static int render_account(struct editor_request *request, const char *name)
+{
+	struct node_view *view = node_view_map(request->view, "account");
+	struct editor_account account;
+	int r = editor_store_read(request->editor->dir, name, &account);
+	const char *typed = editor_fields_at(&request->form, "email", 0);
+
+	if (r != 0)
+		return r;
+	node_view_text(view, "name", account.name);
+	node_view_text(view, "role", editor_store_role(&account));
+	/* Whoever has taken over the account could have changed its other address. */
+	node_view_text(view, "email", typed != NULL ? typed : account.invited_email);
+	node_view_flag(view, "proxy", account.is_proxy);
+	return editor_response_page(request, "colleague", NODE_WORDS("Colleagues"));
+}
+
+static int show(struct editor_request *request)
+{
+	const char *name = editor_request_query(request, "name");
+	int r = begin(request, name[0] != '\0');
+
+	return r != 0 ? r : name[0] != '\0' ? render_account(request, name) : render_list(request);
+}
+
+static int post_change(struct editor_request *request)
+{
+	const struct editor_settings *settings = &request->editor->settings;
+	struct editor_colleague_change change = {
+		.verb = editor_request_field(request, "verb"),
+		.name = editor_request_field(request, "name"),
+		.role = editor_request_field(request, "role"),
+		.email = editor_request_field(request, "email"),
+		.language = request->page.words->tag,
+		.requester = request->user.name,
+		.is_proxy = settings->proxy_header[0] != '\0' &&
+			    editor_request_field(request, "proxy")[0] != '\0',
+		.needs_approval = settings->needs_two_people};
+	int r;
+
+	pthread_mutex_lock(&mutex);
+	r = begin(request, true);
+	if (r == 0)
+		r = editor_colleague_check(request, &change);
+	if (r == 0)
+		r = change.needs_approval ? editor_pending_add(request, &change)
+					  : editor_colleague_apply(request, &change);
+	pthread_mutex_unlock(&mutex);
+	node_view_text(request->view, "name", change.name);
+	node_view_text(request->view, "role", change.role);
+	node_view_text(request->view, "email", change.email);
+	node_view_flag(request->view, "proxy", change.is_proxy);
+	if (r == -EINVAL)
+		return strcmp(change.verb, "invite") == 0 ? render_list(request)
+							  : render_account(request, change.name);
+	if (r != 0)
+		return r;
+	if (change.has_link && !change.needs_approval)
+		return editor_response_page(request, "colleague-link", NODE_WORDS("Colleagues"));
+	return editor_response_redirect(request,
+					change.needs_approval
+						? NODE_WORDS("Submitted for approval")
+						: NODE_WORDS("The change has been made."),
+					"/colleagues");
+}
+
+static int post_decision(struct editor_request *request)
+{
+	bool approves = strcmp(editor_request_field(request, "decision"), "approve") == 0;
+	int r;
+
+	pthread_mutex_lock(&mutex);
+	r = begin(request, false);
+	if (r == 0)
+		r = editor_pending_decide(request, request->segment, approves);
+	pthread_mutex_unlock(&mutex);
+	if (r != 0)
+		return r == -EINVAL ? render_list(request) : r;
+	return editor_response_redirect(request,
+					approves ? NODE_WORDS("The change has been made.")
+						 : NODE_WORDS("Cancelled an account change"),
+					"/colleagues");
+}
+
+static const struct editor_route routes[] = {
+	{"GET", "/colleagues", EDITOR_ROLE_APPROVER, 0, show},
+	{"POST", "/colleagues", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_change},
+	{"GET", "/colleagues/{change}", EDITOR_ROLE_APPROVER, 0, show},
+	{"POST", "/colleagues/{change}", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, post_decision},
+	{0},
+};
+
+const struct editor_module editor_colleague_module = {.routes = routes};

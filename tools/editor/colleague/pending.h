@@ -1,0 +1,25 @@
+/* tools/editor/colleague/pending.h - the account changes that wait for a second person.
+ *
+ * The id of a change is a hash of its content and of the revisions of the requester's and the
+ * subject's accounts.  An approval therefore covers exactly what was shown, and a change lapses
+ * when either account is reset, removed or given another role.
+ *
+ * Errors   as in change.h.
+ * Threads  any number of readers, and one writer.
+ */
+#ifndef TOOLS_EDITOR_COLLEAGUE_PENDING_H
+#define TOOLS_EDITOR_COLLEAGUE_PENDING_H
+
+#include "tools/editor/colleague/change.h"
+
+/* Store a checked change, and notify those who can approve it. */
+int editor_pending_add(struct editor_request *request,
+		       const struct editor_colleague_change *change);
+
+/* Approve and apply a change as the request's user, or cancel it. */
+int editor_pending_decide(struct editor_request *request, const char *id, bool approves);
+
+/* For an approver, add the list "account_changes" to the view. */
+int editor_pending_show(struct editor_request *request);
+
+#endif
