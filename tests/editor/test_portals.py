@@ -8,6 +8,7 @@ import json
 import select
 import socket
 import socketserver
+import re
 import subprocess
 import threading
 from collections.abc import Callable, Iterator
@@ -286,6 +287,18 @@ def check_hosted(site: Site, portal: Portal) -> None:
     assert len(second) == 1 and second != first
     portal.table = table
     assert run() == []
+
+    # The harvests stop when the member starts its own node.
+    ports = dict(re.findall(r"(?m)^(\w+).*:(\d+)", (site.dir / "addresses").read_text()))
+    sign("member", "set", "--via", f"http://127.0.0.1:{ports['http']}")
+    own = subprocess.Popen([BUILD / "fedcatd", f"--dir={site.dir.parent}/ngo", "--listen=127.0.0.1:0",
+                            "--http=127.0.0.1:0", f"--peers={site.member}@127.0.0.1:{ports['gossip']}"],
+                           env=site.environment)
+    try:
+        wait_for(lambda: "moved" in site.fedcat("host").stdout, "the move")
+    finally:
+        site.stop(own, False)
+    assert "no harvests" in site.fedcat("harvest", "--once", *ALLOW, status=3).stderr
 
 
 def check_two_people(site: Site, portal: Portal) -> None:

@@ -47,6 +47,14 @@ run(Scene, "moving", async (scene) => {
 			await user.page.goto(editor);
 			await scene.see(user, "home", "#inbox .desk-list");
 		},
+		async "a member without an inbox announces it with one button"() {
+			await user.page.goto(`${editor}/member`);
+			await user.find("#inbox").fill("");
+			await user.press("form:has(#inbox) button");
+			await user.press("#inbox-warning button");
+			await user.find("#inbox[value^=http]").waitFor();
+			assert.equal((await alpha.member("ngo")).details.inbox, firstInbox);
+		},
 		async "after a move, an open tab signs nothing"() {
 			draft = await prepare(user, editor, table("pumps"));
 			await user.page.route("**/signing/state*", (route) => route.fulfill({ status: 409, json: { code: "behind" } }));
