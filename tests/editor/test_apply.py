@@ -146,7 +146,6 @@ def test_admission(link: str) -> None:
     assert "no longer be changed" in join("early", link, 1)
     shell("fedcat charter propose --admit-request moh/joining --output amendment --dir federation/nbs && "
           "fedcat charter sign amendment --dir federation/uni && "
-          "fedcat charter sign amendment --dir federation/nbs && "
           "fedcat charter submit amendment --dir federation/nbs")
     assert not expect(link, "admitted").all("#setup-command")
     site.fedcat("member", "set", "--applications", "yes")
