@@ -21,6 +21,7 @@
 #include "tools/editor/account/gate.h"
 #include "tools/editor/erasure/follower.h"
 #include "tools/editor/home/scan.h"
+#include "tools/editor/hosted/module.h"
 #include "tools/editor/http/server.h"
 #include "tools/editor/inbox/listener.h"
 #include "tools/editor/inbox/store.h"
@@ -126,8 +127,10 @@ static void announce(const struct tools_call *call, const struct editor *editor)
 static int serve(const struct tools_call *call, struct editor *editor, struct node_age *age,
 		 const sigset_t *stop, struct node_error *error)
 {
-	struct editor_site site = {
-		.editor = editor, .modules = editor_modules, .identify = editor_gate_identify};
+	struct editor_site site = {.editor = editor,
+				   .modules = editor_modules,
+				   .identify = editor_gate_identify,
+				   .permits_tenant = editor_hosted_permits};
 	struct editor_server *server = NULL;
 	struct editor_inbox_listener *inbox = NULL;
 	int fd = -1, r = listen_on(editor, &fd, error);

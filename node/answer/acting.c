@@ -5,10 +5,21 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/answer.h"
 #include "node/answer/hosting.h"
 #include "node/hosting/list.h"
+
+/* All applicants share one log index, so none of these requests may store anything. */
+static bool prepares_draft(const char *op, const struct catalog_value *request)
+{
+	static const char *const reads[] = {"compare",  "version",     "origin",
+					    "overview", "source-list", "source-rows"};
+
+	return catalog_one_of_texts(op, reads, sizeof reads / sizeof *reads) ||
+	       (strcmp(op, "source-set") == 0 && catalog_value_get_bool(request, "dry"));
+}
 
 int node_acting_begin(struct node_acting *acting, const struct node_control_options *options,
 		      const struct catalog_value *request, struct catalog_value **ret_answer,
@@ -33,13 +44,15 @@ int node_acting_begin(struct node_acting *acting, const struct node_control_opti
 				      "this node does not host \"%s\"; see 'fedcat host'", name);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "act-as");
+	acting->is_applicant = catalog_charter_member_named(options->charter, name) == NULL;
 	catalog_map_text(&fields, "member", name);
-	catalog_map_bool(&fields, "admitted",
-			 catalog_charter_member_named(options->charter, name) != NULL);
+	catalog_map_bool(&fields, "admitted", !acting->is_applicant);
 	r = catalog_map_close(&fields, ret_answer);
 	if (r != 0)
 		return node_answer_failed(ret_error, r, "act-as");
 	(void)snprintf(acting->member, sizeof acting->member, "%s", name); /* a listed name fits */
+	acting->applicant.index = NODE_ACTING_APPLICANT_LOG;
+	memcpy(acting->applicant.name, acting->member, sizeof acting->member);
 	return 0;
 }
 
@@ -61,7 +74,12 @@ int node_acting_apply(const struct node_acting *acting, const struct catalog_val
 				      "this request \"%s\" is not allowed on a connection that "
 				      "acts as the hosted member %s",
 				      op, acting->member);
-	options->member = catalog_charter_member_named(options->charter, acting->member);
+	if (acting->is_applicant && strcmp(op, "history") == 0)
+		return node_error_set(ret_error, -ENOENT, "%s has no listings yet", acting->member);
+	if (acting->is_applicant)
+		options->member = prepares_draft(op, request) ? &acting->applicant : NULL;
+	else
+		options->member = catalog_charter_member_named(options->charter, acting->member);
 	options->secret = NULL;
 	options->seen = NULL;
 	options->dir = NULL;

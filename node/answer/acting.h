@@ -3,9 +3,12 @@
  * act-as   {member} -> {member, admitted, [moved_to]}.  Refused unless it is on the host list.
  *
  * For the rest of the connection, read requests are answered as if the member were the node's own,
- * without the node's harvests and link checks; before its admission they fail with no-key.
+ * without the node's harvests and link checks.
  * hosted-state and hosted-submit are accepted for this member only.  All other writes, and a second
  * act-as, are refused.
+ *
+ * A connection that starts before the admission has an empty log and no sources for as long as it
+ * lasts.  It can make the requests that prepare a draft; the others fail with no-key.
  */
 #ifndef NODE_ANSWER_ACTING_H
 #define NODE_ANSWER_ACTING_H
@@ -13,8 +16,12 @@
 #include "catalog/model/listing.h"
 #include "node/answer/control.h"
 
+#define NODE_ACTING_APPLICANT_LOG UINT32_MAX /* no charter can assign this index */
+
 struct node_acting {
 	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1]; /* "": the node's own */
+	bool is_applicant;
+	struct catalog_member applicant; /* stands in for the member */
 };
 
 /* Answer act-as.  Returns 0, -EPERM, -EIO, -ENOMEM. */

@@ -439,7 +439,7 @@ static const struct op {
 	 NODE_CONTROL_READ,
 	 SESSION(handle_act_as),
 	 {{"member", CATALOG_VALUE_STRING, NEEDED, NAME_BYTES}}},
-	{"members", NODE_CONTROL_READ, NODE(node_status_members), {{0}}},
+	{"members", NODE_CONTROL_READ, NODE(node_status_members), {{"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"member",
 	 NODE_CONTROL_READ,
 	 NODE(node_details_answer),

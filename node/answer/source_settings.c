@@ -15,6 +15,7 @@
 #include "catalog/ledger/log/log.h"
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/listing.h"
+#include "node/answer/acting.h"
 #include "node/answer/answer.h"
 #include "node/answer/parameters.h"
 #include "node/answer/via.h"
@@ -377,6 +378,9 @@ static struct catalog_value *complete(const struct node_control_options *options
 		else
 			catalog_map_named(&settings, key, catalog_value_clone(value));
 	}
+	/* An applicant's drafts can be published in any order, so no source is the first. */
+	if (options->member->index == NODE_ACTING_APPLICANT_LOG)
+		is_bare = false;
 	(void)snprintf(prefix, sizeof prefix, "%.*s-", NODE_SOURCE_NAME_BYTES_MAX, name);
 	if (catalog_value_get(settings, "prefix") == NULL)
 		catalog_map_text(&settings, "prefix", is_config || is_bare ? "" : prefix);

@@ -8,6 +8,7 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/value_get.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/model/edition.h"
 #include "catalog/search/index/later.h"
@@ -19,6 +20,7 @@
 #include "node/answer/display.h"
 #include "node/answer/details.h"
 #include "node/build.h"
+#include "node/home/datadir.h"
 #include "node/motion/agenda.h"
 #include "node/peer/peers.h"
 #include "node/disk_health.h"
@@ -74,7 +76,16 @@ static void verifier_field(struct catalog_value **fields, const struct catalog_c
 	catalog_buffer_close(&text);
 }
 
-enum detail { WITHOUT_KEYS, WITH_KEYS };
+enum detail { WITHOUT_KEYS, BRIEF, WITH_KEYS };
+
+static void drop_description(struct catalog_value **fields)
+{
+	struct catalog_value *details = catalog_value_take(*fields, "details");
+
+	if (catalog_value_get(details, "description") != NULL)
+		catalog_value_free(catalog_value_take(details, "description"));
+	catalog_map_value(fields, "details", details);
+}
 
 /* Add what is hidden of a member, and add the number of its hidden listings to *sum. */
 static int hidden_fields(struct catalog_value **fields, struct catalog_txn *txn, uint32_t log,
@@ -127,14 +138,16 @@ static int list_members(const struct node_control_options *options, struct catal
 		r = node_trust_fields(&fields, options, txn, member, &status, now_s);
 		if (r == 0)
 			r = hidden_fields(&fields, txn, member->index, hidden);
-		if (r == 0 && detail == WITH_KEYS)
+		if (r == 0 && detail != WITHOUT_KEYS)
 			r = edition_fields(&fields, txn, member->index);
-		if (r == 0 && detail == WITH_KEYS)
+		if (r == 0 && detail != WITHOUT_KEYS)
 			r = node_details_field(&fields, txn, member->index);
 		if (r != 0) {
 			catalog_map_drop(&fields);
 			break;
 		}
+		if (detail == BRIEF && fields != NULL)
+			drop_description(&fields);
 		if (detail == WITH_KEYS) {
 			node_answer_key_fields(&fields, member);
 			verifier_field(&fields, options->charter, member);
@@ -397,6 +410,9 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_value(&fields, "federation", federation_of(options->charter));
 	catalog_map_text(&fields, "member", options->member != NULL ? options->member->name : NULL);
 	catalog_map_text(&fields, "standing", standing_of(options));
+	catalog_map_bool(&fields, "joining",
+			 options->member == NULL && options->dir != NULL &&
+				 node_datadir_is_joining(options->dir));
 	catalog_map_value(&fields, "motions",
 			  node_agenda_count(options->store, options->charter, options->member,
 					    (int64_t)time(NULL)));
@@ -438,11 +454,11 @@ int node_status_members(const struct node_control_options *options,
 	uint64_t hidden = 0;
 	int r;
 
-	(void)request; /* takes nothing */
 	r = node_answer_begin(options, &txn, "members", ret_error);
 	if (r != 0)
 		return r;
-	r = list_members(options, txn, WITH_KEYS, &sum, &hidden, &members);
+	r = list_members(options, txn, catalog_value_get_bool(request, "brief") ? BRIEF : WITH_KEYS,
+			 &sum, &hidden, &members);
 	catalog_store_end(txn);
 	if (r == 0) {
 		fields = catalog_map_new();

@@ -32,6 +32,7 @@ static const struct {
 	{"revoked", NODE_RESTRICTED_READ},
 	{"revoked-dismiss", NODE_RESTRICTED_PUBLISH},
 	{"member", NODE_RESTRICTED_READ},
+	{"members", NODE_RESTRICTED_READ},
 	{"hosted", NODE_RESTRICTED_READ},
 	{"hosted-state", NODE_RESTRICTED_READ},
 	{"hosted-submit", NODE_RESTRICTED_PUBLISH},

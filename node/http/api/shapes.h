@@ -32,6 +32,7 @@
 	"null,"                                                                                    \
 	"motions:{open:int,expires:text|null,waiting:int,waiting_expires:text|null}|null,"         \
 	"vector:text,listings:int,hiding:bool,hidden:int,withdrawn:int,"                           \
+	"joining:bool,"                                                                            \
 	"entries:int,disk_free_bytes:int,store_bytes:int,index_bytes:int,index_missing:int,"       \
 	"trouble:text|null,uptime_s:int|null,"                                                     \
 	"members:[{" MEMBER "}],peers:[{member:text|null,address:text|null,direction:text,"        \

@@ -10,6 +10,7 @@ const path = require("path");
 const { Inspector } = require("../editor/inspector");
 const { waitFor } = require("../editor/site");
 const { KeyboardUser, User, launch } = require("../editor/user");
+const { prepare, publish } = require("./drafts");
 const { Federation } = require("./federation");
 const steps = require("./steps");
 
@@ -167,6 +168,41 @@ async function unsuitableBrowsers({ federation, name, device, see }) {
 	}
 }
 
+/** Drafts from before the admission are published as they were reviewed. @param {Scene} scene */
+async function earlyDrafts({ federation, name, device, see }) {
+	const { alpha } = federation;
+	const user = await device();
+	const editor = await acceptInvitation(user, await invite(alpha, `${name}=Lakes,country=MW`));
+	const digest = () => user.find("#decision [name=digest]").first().inputValue();
+	await createKey(user, federation);
+	await user.follow("#prepare");
+	await see(user, "applicant-home", "#awaits-admission");
+	const table = federation.file("lakes.csv", "id,title,description\nchilwa,Lake Chilwa,Water levels\n");
+	const drafts = [[await prepare(user, editor, table), await digest()]];
+	await see(user, "applicant-review", "#awaits-admission");
+	const second = federation.file("rivers.csv", "id,title,description\nshire,Shire River,Flow\n");
+	drafts.push([await prepare(user, editor, second), await digest()]);
+	await user.page.goto(`${editor}/listing/new`);
+	await user.type("[name=id]", "malombe");
+	await user.page.getByRole("textbox", { name: /^Title/ }).first().fill("Lake Malombe");
+	await user.follow("button[value=review]");
+	drafts.push([user.page.url(), await digest()]);
+
+	await admit(alpha, name);
+	await user.page.goto(editor);
+	await user.press("#admitted button");
+	await user.find(HOME).waitFor();
+	for (const [url, reviewed] of drafts.reverse()) {
+		await user.page.goto(url);
+		assert.equal(await digest(), reviewed);
+		await publish(user);
+	}
+	for (const id of ["lakes-chilwa", "rivers-shire", "malombe"]) assert((await alpha.json("show", `${name}/${id}`)).verified);
+	await user.page.goto(`${editor}/sources`);
+	await user.find("a[href$='/sources/lakes']").first().waitFor();
+	assert.deepEqual((await alpha.json("source")).sources, []);
+}
+
 /** Two hosts invite the same name. @param {Scene} scene */
 async function takenName({ federation, name, device, see }) {
 	const { alpha, beta } = federation;
@@ -205,6 +241,7 @@ const PASSES = {
 	"desktop": { run: wholePath, kind: KeyboardUser, options: {}, audits: ["structure", "light", "dark"] },
 	"arabic-phone": { run: wholePath, kind: User, options: { locale: "ar", viewport: { width: 360, height: 700 } }, audits: [] },
 	"unsuitable": { run: unsuitableBrowsers, kind: User, options: { viewport: { width: 360, height: 700 } }, audits: [] },
+	"early": { run: earlyDrafts, kind: User, options: { viewport: { width: 360, height: 700 } }, audits: ["structure"] },
 	"taken": { run: takenName, kind: User, options: { viewport: { width: 360, height: 700 } }, audits: ["structure"] },
 };
 

@@ -17,14 +17,19 @@ struct editor_listings {
 	/* Not a node_client, which would start a signer with the key if fedcatd is not running. */
 	struct node_channel *channel;
 	struct catalog_value *greeting; /* the response to an empty compare */
+	bool is_applicant;
 };
 
 static int act_as(struct editor_listings *listings, const char *member, struct node_error *error)
 {
-	struct catalog_value *request = tools_call_request("act-as");
+	struct catalog_value *request = tools_call_request("act-as"), *answer = NULL;
+	int r;
 
 	catalog_map_text(&request, "member", member);
-	return editor_listings_call(listings, request, NULL, error);
+	r = editor_listings_call(listings, request, &answer, error);
+	listings->is_applicant = !catalog_value_get_bool(answer, "admitted");
+	catalog_value_free(answer);
+	return r;
 }
 
 int editor_listings_open(const struct editor_drafts *drafts, struct editor_listings **ret_listings,
@@ -115,6 +120,8 @@ int editor_listings_each(struct editor_listings *listings, editor_listings_visit
 	const char *after = NULL;
 	int r;
 
+	if (listings->is_applicant)
+		return 0;
 	do {
 		struct catalog_value *request = tools_call_request("export");
 		const struct catalog_value *items;

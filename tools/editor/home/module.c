@@ -99,6 +99,10 @@ static int show_home(struct editor_request *request)
 	r = editor_draft_lists_add(request, ITEMS_SHOWN);
 	if (r != 0)
 		return r;
+	if (editor_hosted_is_applicant(request)) {
+		node_view_flag(request->view, "empty", true);
+		return editor_response_page(request, "home", NODE_WORDS("Home"));
+	}
 	/* Drafts remain available while the node is down. */
 	if (add_hidden(request) != 0 || add_catalogue(request) != 0)
 		node_view_text(request->view, "node_problem", request->error.text);

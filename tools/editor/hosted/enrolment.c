@@ -121,6 +121,9 @@ static int read_next_key(const char *dir, const struct catalog_charter *charter,
 		memcpy(enrolment->next_key.bytes, bytes.bytes, bytes.len);
 		enrolment->has_next_key =
 			!editor_enrolment_had_key(charter, enrolment->member, &enrolment->next_key);
+		/* The council has handed the name to a key from this editor. */
+		if (!enrolment->has_next_key && enrolment->step == EDITOR_ENROLMENT_TAKEN)
+			enrolment->step = EDITOR_ENROLMENT_ADMITTED;
 	}
 	catalog_buffer_close(&bytes);
 	return r;
@@ -146,15 +149,17 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 		r = r == -ENOMEM ? r : 0;
 	}
 	catalog_buffer_close(&text);
+	ret_enrolment->has_request = has_request;
 	if (member == NULL)
 		ret_enrolment->step = has_request                  ? EDITOR_ENROLMENT_WAITING
 				      : applicant->name[0] != '\0' ? EDITOR_ENROLMENT_INVITED
 								   : EDITOR_ENROLMENT_UNINVITED;
 	else
-		ret_enrolment->step = !has_request ? EDITOR_ENROLMENT_MEMBER
-				      : editor_enrolment_had_key(charter, member, &applicant->key)
-					      ? EDITOR_ENROLMENT_ADMITTED
-					      : EDITOR_ENROLMENT_TAKEN;
+		ret_enrolment->step =
+			applicant->name[0] == '\0' ? EDITOR_ENROLMENT_MEMBER
+			: has_request && editor_enrolment_had_key(charter, member, &applicant->key)
+				? EDITOR_ENROLMENT_ADMITTED
+				: EDITOR_ENROLMENT_TAKEN;
 	return r == 0 && member != NULL ? read_next_key(dir, charter, ret_enrolment) : r;
 }
 

@@ -17,7 +17,7 @@ enum editor_enrolment_step {
 	EDITOR_ENROLMENT_UNINVITED, /* neither in the charter nor invited */
 	EDITOR_ENROLMENT_INVITED,
 	EDITOR_ENROLMENT_WAITING,  /* the council has not admitted the request yet */
-	EDITOR_ENROLMENT_TAKEN,    /* it admitted the name with another key */
+	EDITOR_ENROLMENT_TAKEN,    /* it admitted the name with a key not requested here */
 	EDITOR_ENROLMENT_ADMITTED, /* until editor_enrolment_finish() */
 	EDITOR_ENROLMENT_MEMBER,
 };
@@ -27,6 +27,7 @@ struct editor_enrolment {
 	const struct catalog_member *member; /* borrowed from the charter; NULL: not in it */
 	struct catalog_member
 		applicant; /* as invited, with the key of the request if there is one */
+	bool has_request;
 	bool has_next_key; /* the council has yet to adopt it */
 	struct catalog_key next_key;
 };

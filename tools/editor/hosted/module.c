@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <string.h>
 
+#include "catalog/base/one_of.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
@@ -34,13 +35,47 @@ static int load(struct editor_request *request, struct editor_enrolment *ret_enr
 	return r == 0 ? 0 : fail_file(request, r);
 }
 
+static bool prepares_drafts(const char *path)
+{
+	static const char *const pages[] = {"/",         "/listings", "/listing/new",
+					    "/upload",   "/workbook", "/workbook/template",
+					    "/world.svg"};
+	static const char *const publishing[] = {"/publish", "/sign", "/stop", "/receipt"};
+
+	if (strncmp(path, "/drafts", 7) == 0)
+		return !catalog_one_of_texts(strrchr(path, '/'), publishing,
+					     sizeof publishing / sizeof *publishing);
+	return catalog_one_of_texts(path, pages, sizeof pages / sizeof *pages);
+}
+
+bool editor_hosted_permits(struct editor_request *request)
+{
+	struct editor_enrolment enrolment;
+	bool is_waiting;
+
+	if (load(request, &enrolment) != 0)
+		return false; /* /key reports the error */
+	if (enrolment.step >= EDITOR_ENROLMENT_ADMITTED)
+		return true;
+	is_waiting = enrolment.step == EDITOR_ENROLMENT_WAITING;
+	node_view_text(request->view, "applicant", enrolment.applicant.title);
+	node_view_flag(request->view, "awaits_admission", is_waiting);
+	node_view_flag(request->view, "no_menu", !is_waiting);
+	return is_waiting && prepares_drafts(request->route->path);
+}
+
+bool editor_hosted_is_applicant(const struct editor_request *request)
+{
+	return request->editor->hosted[0] != '\0' &&
+	       catalog_charter_member_named(request->charter, request->editor->hosted) == NULL;
+}
+
 bool editor_hosted_has_decision(struct editor_request *request)
 {
 	struct editor_enrolment enrolment;
 
 	return request->user.role == EDITOR_ROLE_APPROVER && load(request, &enrolment) == 0 &&
-	       (enrolment.step == EDITOR_ENROLMENT_ADMITTED ||
-		enrolment.step == EDITOR_ENROLMENT_TAKEN);
+	       enrolment.step == EDITOR_ENROLMENT_ADMITTED;
 }
 
 static void add_key(struct node_view *parent, const char *name, const struct catalog_key *key)
@@ -65,12 +100,10 @@ static int render(struct editor_request *request, const struct editor_enrolment 
 	node_view_text(view, "federation", federation);
 	node_view_text(view, "name", request->editor->hosted);
 	node_view_text(view, "title", member->title);
-	node_view_text(view, "country", member->country);
-	node_view_text(view, "sector", member->sector);
-	node_view_text(view, "applicant", enrolment->applicant.title);
+	node_view_text(view, "country", enrolment->applicant.country);
+	node_view_text(view, "sector", enrolment->applicant.sector);
 	node_view_flag(view, "joining", enrolment->member == NULL);
-	node_view_flag(view, "no_menu",
-		       enrolment->member == NULL || enrolment->step == EDITOR_ENROLMENT_TAKEN);
+	node_view_flag(view, "taken", enrolment->step == EDITOR_ENROLMENT_TAKEN);
 	if (enrolment->step >= EDITOR_ENROLMENT_WAITING)
 		add_key(view, "key", &member->key);
 	if (enrolment->has_next_key)
@@ -98,7 +131,8 @@ static int show_key(struct editor_request *request)
 			      : render(request, &enrolment, "key-waiting",
 				       NODE_WORDS("Waiting for admission"));
 	case EDITOR_ENROLMENT_TAKEN:
-		add_key(request->view, "requested", &enrolment.applicant.key);
+		if (enrolment.has_request)
+			add_key(request->view, "requested", &enrolment.applicant.key);
 		return render(request, &enrolment, "key-taken",
 			      NODE_WORDS("The council admitted another key"));
 	case EDITOR_ENROLMENT_ADMITTED:
@@ -201,7 +235,8 @@ static int take_next_key(struct editor_request *request)
 			request, 409, NODE_WORDS("This key is not new"),
 			NODE_WORDS("Your institution has used it before. Go back and create a new "
 				   "key."));
-	r = editor_enrolment_finish(request->editor->dir);
+	if (enrolment.step != EDITOR_ENROLMENT_TAKEN)
+		r = editor_enrolment_finish(request->editor->dir);
 	if (r == 0)
 		r = editor_enrolment_set_next_key(request->editor->dir,
 						  hex[0] != '\0' ? &key : NULL);
@@ -214,6 +249,18 @@ static int take_next_key(struct editor_request *request)
 	return editor_response_redirect(request, NULL, "/key");
 }
 
+/* A join request that is signed with the admitted key shows that the member is this applicant. */
+static bool proves_key(struct editor_request *request, const struct catalog_member *member)
+{
+	const char *text = editor_request_field(request, "request");
+	struct catalog_key key;
+
+	return editor_enrolment_request(request->editor->dir, request->charter,
+					(struct catalog_span){(const uint8_t *)text, strlen(text)},
+					&key) == 0 &&
+	       editor_enrolment_had_key(request->charter, member, &key);
+}
+
 /* The user has seen the admission, or has opened the recovery file. */
 static int finish(struct editor_request *request)
 {
@@ -223,7 +270,8 @@ static int finish(struct editor_request *request)
 
 	if (r != 0)
 		return r;
-	if (enrolment.member == NULL)
+	if (enrolment.member == NULL ||
+	    (enrolment.step == EDITOR_ENROLMENT_TAKEN && !proves_key(request, enrolment.member)))
 		return editor_response_redirect(request, NULL, "/key");
 	r = editor_enrolment_finish(request->editor->dir);
 	if (r == 0 && !enrolment.has_next_key)

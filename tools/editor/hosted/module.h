@@ -10,6 +10,14 @@
 
 extern const struct editor_module editor_hosted_module;
 
+/* Whether a tenant may use the request's route.  An applicant that has signed its join request may
+ * prepare drafts; one whose name the council gave to another key may not.  Also adds the data of
+ * the page header: "applicant" (its title), "awaits_admission" and "no_menu". */
+bool editor_hosted_permits(struct editor_request *request);
+
+/* Whether the editor is that of a tenant whose name is not in the charter. */
+bool editor_hosted_is_applicant(const struct editor_request *request);
+
 /* Whether the user has yet to see the council's decision on the join request, which is at /key. */
 bool editor_hosted_has_decision(struct editor_request *request);
 

@@ -141,14 +141,16 @@ int editor_member(struct editor *editor, char ret_member[EDITOR_MEMBER_BYTES],
 		r = node_client_call(client, tools_call_request("status"), &status, ret_error);
 	(void)snprintf(ret_member, EDITOR_MEMBER_BYTES, "%s",
 		       catalog_value_get_text(status, "member")); /* a member's name fits */
+	if (r == 0 && ret_member[0] == '\0')
+		r = catalog_value_get_bool(status, "joining")
+			    ? node_error_set(ret_error, -ENOKEY,
+					     "this node's member is not admitted yet")
+			    : node_error_set(ret_error, -EREMOTE,
+					     "this node has no member key; see 'fedcat doctor'");
 	catalog_value_free(status);
 	node_client_close(client);
 	if (r != 0)
 		return r;
-	if (ret_member[0] == '\0')
-		return node_error_set(ret_error, -ENOKEY,
-				      "this node cannot publish: its member is not admitted yet, "
-				      "or it is a mirror; see 'fedcat doctor'");
 	pthread_mutex_lock(&editor->mutex);
 	memcpy(editor->member, ret_member, sizeof editor->member);
 	pthread_mutex_unlock(&editor->mutex);

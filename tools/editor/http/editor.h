@@ -83,7 +83,7 @@ int editor_connect(const struct editor *editor, struct node_client **ret_client,
 		   struct node_error *ret_error);
 
 /* The name of the editor's member.  Only the first successful call asks the node.  Returns 0,
- * -ENOKEY on a mirror, or as editor_connect() and node_client_call(). */
+ * -ENOKEY before admission, -EREMOTE on a mirror, or as editor_connect(). */
 int editor_member(struct editor *editor, char ret_member[EDITOR_MEMBER_BYTES],
 		  struct node_error *ret_error);
 

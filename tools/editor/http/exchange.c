@@ -131,15 +131,14 @@ static int refuse_method(struct editor_request *request, const struct editor_sit
 				NODE_WORDS("Go back, reload the page and try again."));
 }
 
-/* Until its admission, a hosted member has only the pages for its key and its accounts. */
-static bool needs_admission(const struct editor_request *request)
+/* A tenant always has the pages for its key and its accounts. */
+static bool needs_admission(const struct editor_site *site, struct editor_request *request)
 {
 	const char *member = request->editor->hosted, *path = request->route->path;
 
 	return member[0] != '\0' && request->route->role != EDITOR_ROLE_NONE &&
-	       catalog_charter_member_named(request->charter, member) == NULL &&
-	       strncmp(path, "/key", 4) != 0 && strcmp(path, "/account") != 0 &&
-	       strcmp(path, "/audit") != 0;
+	       !site->permits_tenant(request) && strncmp(path, "/key", 4) != 0 &&
+	       strcmp(path, "/account") != 0 && strcmp(path, "/audit") != 0;
 }
 
 static int refuse_removed_tenant(struct editor_request *request)
@@ -432,7 +431,7 @@ static int handle(struct editor_exchange *exchange)
 		return r == -E2BIG ? editor_response_too_large(request, 0) : r;
 	if (request->is_post && !request->editor->is_public && !has_token(request))
 		return editor_response_expired(request);
-	if (needs_admission(request))
+	if (needs_admission(exchange->site, request))
 		return editor_response_redirect(request, NULL, "/key");
 	if (request->route->role != EDITOR_ROLE_NONE && request->member[0] == '\0')
 		r = editor_member(request->editor, request->member, &request->error);

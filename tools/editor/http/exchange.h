@@ -22,6 +22,8 @@ struct editor_site {
 	const struct editor_module *const *modules; /* ends with NULL */
 	/* See tools/editor/account/gate.h.  It returns -EUSERS above a rate limit. */
 	int (*identify)(struct editor_request *request);
+	/* See tools/editor/hosted/module.h.  Called only for tenants. */
+	bool (*permits_tenant)(struct editor_request *request);
 };
 
 /* Starts as zero, with the target. */

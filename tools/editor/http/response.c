@@ -391,6 +391,11 @@ static const struct failure {
 	 NODE_WORDS("Waiting for admission"),
 	 NODE_WORDS("This page shows when you are admitted. You can bookmark it and come back "
 		    "later.")},
+	{{EREMOTE},
+	 503,
+	 NODE_WORDS("This node cannot publish"),
+	 NODE_WORDS("It only keeps a copy of the catalogue. Ask your administrator for the address "
+		    "of your institution's editor.")},
 	{{0},
 	 500,
 	 NODE_WORDS("Something went wrong"),

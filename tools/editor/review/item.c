@@ -8,6 +8,7 @@
 #include "node/answer/brief.h"
 #include "node/http/export/item.h"
 #include "node/http/page/dataset/listing.h"
+#include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
 
 /* Find the item, which must have a listing, and add "item". */
@@ -85,25 +86,31 @@ static int make_show(const struct catalog_member *member, const char *id, struct
 int editor_item_write_preview(struct editor_review *review)
 {
 	struct editor_request *request = review->request;
-	const struct catalog_member *member =
-		catalog_charter_member_named(request->charter, request->member);
+	const struct catalog_member *member;
+	struct editor_enrolment enrolment;
 	struct catalog_buffer citation = {0};
 	struct catalog_value *show = NULL;
 	struct catalog_span listing;
 	struct editor_item item;
-	int r = member != NULL ? find_item(review, &item) : -ENOKEY;
+	int r = find_item(review, &item);
 
+	if (r == 0)
+		r = editor_enrolment_read(request->editor->dir, request->member, request->charter,
+					  &enrolment, NULL);
 	if (r != 0)
 		return r;
+	member = enrolment.member != NULL ? enrolment.member : &enrolment.applicant;
 	listing = item.listing.len > 0 ? item.listing : item.old;
 	r = make_show(member, item.id, listing, &show);
-	if (r == 0)
+	if (r == 0 && enrolment.member != NULL)
 		r = write_citation(review, member, item.id, listing, &citation);
 	if (r == 0) {
 		node_view_flag(request->view, "preview", true);
-		node_listing_add(&request->page,
-				 &(struct node_listing_answers){
-					 .show = show, .cite = (const char *)citation.bytes});
+		node_listing_add(
+			&request->page,
+			&(struct node_listing_answers){
+				.show = show,
+				.cite = citation.len > 0 ? (const char *)citation.bytes : ""});
 		r = editor_response_page(request, "review-preview", NODE_WORDS("Preview"));
 	}
 	catalog_value_free(show);

@@ -7,6 +7,7 @@
 #include "node/http/page/assets/embedded.h"
 #include "tools/editor/draft/browser.h"
 #include "tools/editor/draft/source.h"
+#include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/mail/notify.h"
 #include "tools/editor/review/browser.h"
@@ -147,6 +148,8 @@ static int publish(struct editor_review *review)
 	bool needs_key = true;
 	int r;
 
+	if (editor_hosted_is_applicant(request))
+		return go_to_draft(review);
 	/* The form is also shown if only its checkboxes could change something. */
 	if (review->plan != NULL && strcmp(approval.digest, review->summary->digest) == 0 &&
 	    review->draft.state != EDITOR_DRAFT_PUBLISHED &&

@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "tools/editor/draft/source.h"
+#include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/limit.h"
 #include "tools/editor/review/settings.h"
@@ -43,6 +44,8 @@ static const char *find_obstacle(const struct editor_review *review)
 	if (editor_plan_signed(review->summary, may_withdraw_missing(review->summary), true) == 0 &&
 	    !editor_draft_source_saves(review->summary))
 		return "nothing";
+	if (editor_hosted_is_applicant(request))
+		return "admission";
 	if (request->user.role != EDITOR_ROLE_APPROVER)
 		return "role";
 	if (request->editor->settings.needs_two_people &&

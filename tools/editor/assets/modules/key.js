@@ -91,6 +91,9 @@ async function keep({ signer }, key) {
 	await Promise.race([navigator.storage?.persist?.().catch(() => {}), new Promise((resolve) => setTimeout(resolve, 10000))]);
 }
 
+/** @param {Page} page @param {Parameters<typeof joinRequest>[0]} key @returns {Promise<string>} the join request, as invited */
+const signRequest = ({ data }, key) => joinRequest(key, { title: data.title, country: data.country, sector: data.sector });
+
 /** Publish the member details that name the host, and go on.  After a failure, the user goes on. @param {Page} page */
 async function announceHost({ data, signer }) {
 	try {
@@ -193,7 +196,7 @@ function startNewKey(page) {
 		if (unchecked.text ? key.publicKey !== unchecked.publicKey : !data.joining && key.publicKey === data.key)
 			throw problem("other-key");
 		await keep(page, key);
-		if (data.joining) elements.request.value = await joinRequest(key, { title: data.title, country: data.country, sector: data.sector });
+		if (data.joining) elements.request.value = await signRequest(page, key);
 		else elements.key.value = key.publicKey;
 		byId("result").submit();
 	});
@@ -209,6 +212,7 @@ function startOpening(page) {
 		const key = await openSelectedFile(page);
 		if (key.publicKey !== page.data.key) throw problem(key.publicKey === page.data.nextKey ? "next-key" : "other-key");
 		await keep(page, key);
+		if (byId("proof")) byId("proof").value = await signRequest(page, key);
 		await announceHost(page);
 		byId("open").hidden = !byId("unannounced").hidden;
 	});

@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+"""A hosted applicant prepares drafts before its admission, and never gets another member's listings."""
+from __future__ import annotations
+
+from client import SECRET_HEADER, USER_HEADER, Browser, Page, Site
+from test_enrolment import Key
+from test_tenants import review, routes, upload
+
+TABLE = "id,title,description\nrice,Rice in {0},Yields\nwells,Wells in {0},Depths\n"
+
+
+class Applicant:
+    def __init__(self, site: Site, name: str) -> None:
+        self.site, self.name, self.base = site, name, f"/hosted/{name}"
+        self.browser = Browser(site, {USER_HEADER: "bo", SECRET_HEADER: site.secret})
+        self.key = Key(site, name)
+        site.fedcat("host", "invite", f"{name}=Water Network,country=MW")
+        site.fedcat("editor", "invite", "bo", "--role", "approver", "--proxy", "--member", name)
+        page = self.get("/")
+        self.federation = bytes.fromhex(page.all("div.key")[0].attrs["data-federation"])
+        self.token = page.form("/key/join").fields["_token"]
+
+    def get(self, path: str) -> Page:
+        return self.browser.get(self.base + path)
+
+    def post(self, path: str, **fields: str) -> Page:
+        return self.browser.post(self.base + path, {"_token": self.token, **fields})
+
+    def request(self, key: Key) -> str:
+        return key.request(self.federation, name=self.name)
+
+    def prepare(self) -> Page:
+        assert self.post("/key/join", request=self.request(self.key)).all("#prepare")
+        return review(upload(self.browser, self.name, TABLE.format(f"only-{self.name}")))
+
+    def admit(self, key: Key) -> None:
+        file = self.site.work / "request.txt"
+        file.write_text(self.request(key))
+        self.site.fedcat("charter", "propose", "--admit-request", file, "--yes")
+
+    def pages(self, draft: str, listing: str = "rice") -> dict[str, Page]:
+        return {path: self.get(f"{path}?id={listing}") for method, path, role in routes(draft)
+                if method == "GET" and role != "none"}
+
+
+def test_waiting(site: Site) -> None:
+    Applicant(site, "lab").prepare()
+    ngo = Applicant(site, "ngo")
+    page = ngo.prepare()
+    draft, digest = page.path.rpartition("/")[2], page.form("/submit").fields["digest"]
+    assert "2 new" in page.text and "after the council" in page.all("#decision")[0].text, page
+    assert not page.all("#publish-form")
+    pages = ngo.pages(draft, "only-ngo-rice")
+    for path, one in (*pages.items(), *ngo.pages(draft).items()):
+        assert one.status < 500 and b"only-nbs" not in one.body and b"only-lab" not in one.body, (path, one)
+    for path in ("/", "/listings", "/listing/new", "/upload", "/workbook", f"/drafts/{draft}/preview"):
+        assert pages[path].status == 200 and pages[path].all("#awaits-admission"), pages[path]
+        assert "Water Network" in pages[path].all("header")[0].text
+    assert pages["/workbook/template"].body.startswith(b"PK")
+    for action in ("publish", "rows"):
+        ngo.post(f"/drafts/{draft}/{action}", digest=digest, enter="yes", number="1")
+        assert ngo.get(f"/drafts/{draft}").all("#decision")
+    ngo.admit(ngo.key)
+    page = ngo.get(f"/drafts/{draft}")
+    assert page.form("/publish").fields["digest"] == digest and not page.all("#awaits-admission"), page
+
+
+def test_name_taken(site: Site) -> None:
+    late, idle = Applicant(site, "late"), Applicant(site, "idle")
+    draft = late.prepare().path.rpartition("/")[2]
+    admitted = {one: Key(site, f"other-{one.name}") for one in (late, idle)}
+    for one, key in admitted.items():
+        one.admit(key)
+        one.post("/key/ready", opened="yes")
+        one.post("/key/next", key="")
+        for path, page in one.pages(draft).items():
+            assert page.all("#taken") or path.startswith(("/key", "/account", "/audit", "/colleagues")), (path, page)
+        assert one.post("/key/ready", request=one.request(one.key)).all("#taken")
+
+    # The admitted key turns out to be a colleague's.
+    late.post("/key/ready", opened="yes", request=late.request(admitted[late]))
+    assert late.get(f"/drafts/{draft}").all("#publish-form")
+
+    # The admitted key was lost, and the council replaces it.
+    key = Key(site, "replacement").public.hex()
+    assert idle.post("/key/next", key=key).all("#taken")
+    site.fedcat("charter", "propose", "--rotate", f"idle={key}", "--yes")
+    assert idle.get("/").all("#admitted")
+
+
+def test_mirror(site: Site) -> None:
+    site.stop_editor()
+    site.stop_node()
+    (site.dir / "member.key").unlink()
+    site.start_node()
+    site.start_editor()
+    page = site.sign_in("amina").get("/")
+    assert page.status == 503 and page.all("h1")[0].text == "This node cannot publish", page
+
+
+def main() -> None:
+    with Site() as site:
+        site.publish([{"id": name, "listing": {"title": {"en": "Rice only-nbs"}}}
+                      for name in ("rice", "only-ngo-rice", "wells")])
+        site.fedcat("hide", "nbs/wells", "--reason", "legal")
+        test_waiting(site)
+        test_name_taken(site)
+        test_mirror(site)
+
+
+if __name__ == "__main__":
+    main()
