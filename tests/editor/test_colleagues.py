@@ -9,6 +9,7 @@ import subprocess
 import sys
 
 from client import BUILD, SECRET_HEADER, USER_HEADER, Browser, Page, Site, wait_for
+from officer import appoint
 from uploading import review, upload
 
 try:
@@ -99,9 +100,12 @@ def test_alone() -> None:
             session["created"] -= 3600
         file.write_text(json.dumps(record))
     refused(change(zoe, "remove", "ann"), "Sign in again")
+    appoint(site.dir, name, "http://localhost")
+    officers = site.json("charter", "officer", "list")
     link = manage.submit("Reset sign-in").all("#link")[0].text
     assert zoe.get("/").path == "/sign-in" and roles()[name] == "admin"
     zoe = accept(link)
+    assert site.json("charter", "officer", "list") == officers
     manage.submit("Remove")
     assert last_event()[1] == "remove-account" and zoe.get("/").path == "/sign-in"
     for bad in "", "ANN", "a\u202eb", "x" * 129:
