@@ -16,6 +16,7 @@ include $(srcdir)/tests/editor/browser.mk
 include $(srcdir)/tests/editor/signer.mk
 include $(srcdir)/tests/editor/inbox.mk
 include $(srcdir)/tests/editor/desk.mk
+include $(srcdir)/tests/editor/council.mk
 
 SANITIZE_TESTS += %D%/account/test_accounts.py
 SANITIZE_TESTS += %D%/test_enrolment.py
