@@ -138,7 +138,8 @@ def test_keys(site: Site, amina: Browser, passkey: Passkey) -> None:
     assert not start(amina, "Replace").all("#waiting-moh")
     tenant, password = Proxied(site, PREFIX + "/hosted/moh", False), "a password that is long enough"
     tenant.get(link).submit("Save the password", {"password": password, "repeat": password})
-    assert tenant.get(PREFIX + "/hosted/moh/council").status == 404
+    for path in ("", "/propose", "/register/token"):
+        assert tenant.get(f"{PREFIX}/hosted/moh/council{path}").status == 404
 
 
 def test_proposals() -> None:

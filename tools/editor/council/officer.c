@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/json.h"
 #include "catalog/base/map.h"
@@ -30,7 +31,7 @@ int editor_officer_identify(struct editor_request *request, const char *tab)
 	for (size_t i = 0; r == 0 && i < catalog_value_count(officers); i++) {
 		const struct catalog_value *officer = catalog_value_at(officers, i, NULL);
 
-		if (strcmp(catalog_value_get_text(officer, "name"), request->user.name) != 0)
+		if (strcasecmp(catalog_value_get_text(officer, "name"), request->user.name) != 0)
 			continue;
 		node_view_flag(request->view, "is_officer", true);
 		node_view_flag(request->view, "has_passkey",
@@ -202,12 +203,15 @@ int editor_officer_preview(struct editor_request *request, struct catalog_value 
 
 int editor_officer_register(struct editor_request *request)
 {
-	struct catalog_value *message = new_message("officer-invitation"), *answer = NULL;
+	struct catalog_value *message, *answer = NULL;
 	int r;
 
+	if (request->editor->hosted[0] != '\0')
+		return -ENOENT;
+	message = new_message("officer-invitation");
 	catalog_map_text(&message, "token", request->segment);
 	r = editor_officer_explain(request, editor_request_ask(request, message, &answer));
-	if (r == 0 && strcmp(catalog_value_get_text(answer, "name"), request->user.name) != 0)
+	if (r == 0 && strcasecmp(catalog_value_get_text(answer, "name"), request->user.name) != 0)
 		r = editor_officer_refuse(request, "other-account");
 	if (r == 0) {
 		node_view_copy(node_view_map(request->view, "registration"), answer,
