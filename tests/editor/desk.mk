@@ -1,6 +1,6 @@
 # Tests of the stewards' side of the inbox.
 EXTRA_DIST += tests/browser/requests.js
 BROWSER_TESTS += tests/browser/test_requests.sh
-DEFAULT_TESTS += %D%/test_desk.py
+DEFAULT_TESTS += %D%/test_desk.py %D%/test_secretariat.py
 EXTRA_DIST += %D%/smtp.py
 SERVICES_TESTS += %D%/test_mail.py %D%/test_colleagues.py %D%/test_motions.py

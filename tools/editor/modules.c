@@ -10,15 +10,19 @@
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/member/module.h"
 #include "tools/editor/review/module.h"
+#include "tools/editor/secretariat/module.h"
 #include "tools/editor/signing/module.h"
 #include "tools/editor/source/module.h"
 #include "tools/editor/upload/module.h"
 #include "tools/editor/workbook/module.h"
 
 const struct editor_module *const editor_modules[] = {
-	&editor_account_module,  &editor_colleague_module, &editor_draft_module,
-	&editor_review_module,   &editor_upload_module,    &editor_form_module,
-	&editor_workbook_module, &editor_desk_module,      &editor_council_module,
-	&editor_home_module,     &editor_member_module,    &editor_signing_module,
-	&editor_hosted_module,   &editor_source_module,    NULL,
+	&editor_account_module,     &editor_colleague_module,
+	&editor_draft_module,       &editor_review_module,
+	&editor_upload_module,      &editor_form_module,
+	&editor_workbook_module,    &editor_desk_module,
+	&editor_secretariat_module, &editor_council_module,
+	&editor_home_module,        &editor_member_module,
+	&editor_signing_module,     &editor_hosted_module,
+	&editor_source_module,      NULL,
 };

@@ -17,7 +17,6 @@
 #include "tools/editor/account/directory.h"
 #include "tools/editor/account/record.h"
 
-#define SUBDIRECTORY "accounts"
 #define KEY_BYTES    16
 #define SECRET_BYTES 32
 #define FILE_BYTES   (2 * KEY_BYTES + 1)
@@ -106,7 +105,7 @@ static int read_at(int dir_fd, const char *file, struct editor_account *ret_acco
 
 static int read_file(const char *dir, const char *file, struct editor_account *ret_account)
 {
-	int r, fd = editor_directory_open(dir, SUBDIRECTORY, false);
+	int r, fd = editor_directory_open(dir, EDITOR_STORE_DIR, false);
 
 	if (fd < 0)
 		return fd;
@@ -126,7 +125,7 @@ int editor_store_each(const char *dir, int (*visit)(const struct editor_account 
 		      void *context, size_t *ret_damaged)
 {
 	struct editor_account account;
-	int r = 0, fd = editor_directory_open(dir, SUBDIRECTORY, false);
+	int r = 0, fd = editor_directory_open(dir, EDITOR_STORE_DIR, false);
 	DIR *entries;
 
 	if (ret_damaged != NULL)
@@ -156,7 +155,7 @@ int editor_store_each(const char *dir, int (*visit)(const struct editor_account 
 /* Returns the locked directory; closing it releases the lock. */
 static int lock(const char *dir, bool may_create)
 {
-	int fd = editor_directory_open(dir, SUBDIRECTORY, may_create);
+	int fd = editor_directory_open(dir, EDITOR_STORE_DIR, may_create);
 
 	while (fd >= 0 && flock(fd, LOCK_EX) != 0)
 		if (errno != EINTR) {

@@ -16,6 +16,7 @@
 
 #include "catalog/base/hash.h"
 
+#define EDITOR_STORE_DIR            "accounts"
 #define EDITOR_STORE_ACCOUNTS_MAX   2000
 #define EDITOR_STORE_NAME_BYTES_MAX 128
 #define EDITOR_STORE_EMAIL_BYTES    255

@@ -8,8 +8,7 @@
 #include "tools/editor/http/response.h"
 
 #define ITEMS_PER_PAGE 25
-
-enum tab { TAB_OPEN, TAB_ASKED, TAB_DONE, TAB_COUNT };
+#define TAB_COUNT      EDITOR_DESK_NONE
 
 static const char *const tab_names[TAB_COUNT] = {"open", "asked", "done"};
 
@@ -20,7 +19,8 @@ struct row {
 
 /* The requests of one tab, and the sizes of all tabs. */
 struct selection {
-	enum tab tab;
+	const struct editor_desk_filter *filter;
+	enum editor_desk_tab tab;
 	struct catalog_buffer rows; /* of struct row */
 	size_t counts[TAB_COUNT];
 };
@@ -42,14 +42,10 @@ static int select_one(void *arg, const struct editor_inbox_request *item)
 {
 	struct selection *selection = arg;
 	struct row row = {.changed_s = item->changed_s};
-	enum tab tab = TAB_DONE;
+	enum editor_desk_tab tab = selection->filter->classify(selection->filter->arg, item);
 
-	if (item->kind == EDITOR_INBOX_APPLICATION)
+	if (tab == EDITOR_DESK_NONE)
 		return 0;
-	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
-		tab = TAB_OPEN;
-	else if (item->state == EDITOR_INBOX_ASKED)
-		tab = TAB_ASKED;
 	selection->counts[tab]++;
 	memcpy(row.id, item->id, sizeof row.id);
 	return tab == selection->tab ? catalog_buffer_append(&selection->rows, &row, sizeof row)
@@ -93,44 +89,66 @@ static void add_selection(const struct editor_request *request, struct node_view
 
 		if (editor_inbox_get(request->editor->dir, rows[i].id, &item) != 0)
 			continue; /* it has just been deleted */
-		editor_desk_list_describe(node_view_map(list, NULL), &item);
+		view = node_view_map(list, NULL);
+		if (selection->filter->describe != NULL)
+			selection->filter->describe(selection->filter->arg, view, &item);
+		editor_desk_list_describe(view, &item);
 		editor_inbox_close(&item);
 	}
 }
 
-int editor_desk_list_show(struct editor_request *request)
+int editor_desk_list_fill(struct editor_request *request, const struct editor_desk_filter *filter,
+			  struct node_view *view, size_t count_max)
 {
-	struct selection selection = {.tab = TAB_OPEN};
+	struct selection selection = {.filter = filter, .tab = EDITOR_DESK_OPEN};
+	const size_t *counts = selection.counts;
 	int r;
 
-	for (enum tab tab = TAB_OPEN; tab < TAB_COUNT; tab++)
+	for (enum editor_desk_tab tab = EDITOR_DESK_OPEN; count_max == 0 && tab < TAB_COUNT; tab++)
 		if (strcmp(editor_request_query(request, "show"), tab_names[tab]) == 0)
 			selection.tab = tab;
-	node_view_text(request->view, "show", tab_names[selection.tab]);
-	node_view_flag(request->view, "selectable", request->user.role == EDITOR_ROLE_APPROVER);
+	node_view_text(view, "show", tab_names[selection.tab]);
 	r = select_all(request, &selection);
 	if (r == 0)
-		add_selection(request, request->view, &selection,
-			      editor_paging_add(request, selection.counts[selection.tab],
-						ITEMS_PER_PAGE));
+		add_selection(request, view, &selection,
+			      count_max > 0 ? (struct editor_paging){0, count_max}
+					    : editor_paging_add(request, counts[selection.tab],
+								ITEMS_PER_PAGE));
+	node_view_flag(view, "in_use",
+		       r != 0 || request->editor->settings.inbox_listen.host[0] != '\0' ||
+			       counts[EDITOR_DESK_OPEN] + counts[EDITOR_DESK_ASKED] +
+					       counts[EDITOR_DESK_DONE] >
+				       0);
 	catalog_buffer_close(&selection.rows);
+	return r;
+}
+
+/* --- the stewards' lists ---------------------------------------------------------------------- */
+
+static enum editor_desk_tab classify(void *arg, const struct editor_inbox_request *item)
+{
+	(void)arg;
+	if (item->kind == EDITOR_INBOX_APPLICATION)
+		return EDITOR_DESK_NONE;
+	if (item->state == EDITOR_INBOX_NEW || item->state == EDITOR_INBOX_ANSWERED)
+		return EDITOR_DESK_OPEN;
+	return item->state == EDITOR_INBOX_ASKED ? EDITOR_DESK_ASKED : EDITOR_DESK_DONE;
+}
+
+static const struct editor_desk_filter for_stewards = {.classify = classify};
+
+int editor_desk_list_show(struct editor_request *request)
+{
+	int r = editor_desk_list_fill(request, &for_stewards, request->view, 0);
+
+	node_view_flag(request->view, "selectable", request->user.role == EDITOR_ROLE_APPROVER);
 	return r != 0 ? r : editor_response_page(request, "desk-list", NODE_WORDS("Inbox"));
 }
 
 void editor_desk_list_add(struct editor_request *request, size_t count_max)
 {
-	struct selection selection = {.tab = TAB_OPEN};
-	const size_t *counts = selection.counts;
-	int r;
+	struct node_view *view = node_view_map(request->view, "inbox");
+	int r = editor_desk_list_fill(request, &for_stewards, view, count_max);
 
-	r = select_all(request, &selection);
-	if (r != 0 || request->editor->settings.inbox_listen.host[0] != '\0' ||
-	    counts[TAB_OPEN] + counts[TAB_ASKED] + counts[TAB_DONE] > 0) {
-		struct node_view *view = node_view_map(request->view, "inbox");
-
-		node_view_text(view, "problem", r != 0 ? request->error.text : "");
-		add_selection(request, view, &selection,
-			      (struct editor_paging){0, r == 0 ? count_max : 0});
-	}
-	catalog_buffer_close(&selection.rows);
+	node_view_text(view, "problem", r != 0 ? request->error.text : "");
 }

@@ -5,6 +5,21 @@
 #include "tools/editor/http/request.h"
 #include "tools/editor/inbox/store.h"
 
+enum editor_desk_tab { EDITOR_DESK_OPEN, EDITOR_DESK_ASKED, EDITOR_DESK_DONE, EDITOR_DESK_NONE };
+
+/* Sorts requests into tabs, and optionally adds further values to those that are shown. */
+struct editor_desk_filter {
+	enum editor_desk_tab (*classify)(void *arg, const struct editor_inbox_request *item);
+	void (*describe)(void *arg, struct node_view *view,
+			 const struct editor_inbox_request *item);
+	void *arg;
+};
+
+/* Add "requests", "counts" and "in_use" to a view: the newest count_max open requests or, if that
+ * is 0, the tab and page of the query.  Returns 0, or -EIO with request->error. */
+int editor_desk_list_fill(struct editor_request *request, const struct editor_desk_filter *filter,
+			  struct node_view *view, size_t count_max);
+
 /* GET /inbox?show=open|asked|done&page=N */
 int editor_desk_list_show(struct editor_request *request);
 

@@ -15,6 +15,7 @@
 #include "tools/editor/desk/list.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/application.h"
+#include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/mail/notify.h"
@@ -41,12 +42,17 @@ static const struct reply {
 	 NODE_WORDS("The report is closed."), NULL},
 };
 
-static int read_item(struct editor_request *request, const char *id,
+static bool is_queue(const struct editor_request *request)
+{
+	return strstr(request->route->path, EDITOR_APPLICATION_PATH) != NULL;
+}
+
+int editor_desk_read(struct editor_request *request, const char *id,
 		     struct editor_inbox_request *ret_item)
 {
 	int r = editor_inbox_get(request->editor->dir, id, ret_item);
 
-	if (r == 0 && ret_item->kind == EDITOR_INBOX_APPLICATION) { /* only for officers */
+	if (r == 0 && (ret_item->kind == EDITOR_INBOX_APPLICATION) != is_queue(request)) {
 		editor_inbox_close(ret_item);
 		return -ENOENT;
 	}
@@ -73,7 +79,7 @@ static int audit(struct editor_request *request, const char *action,
 						 .client = request->peer,
 						 .detail = item->id,
 						 .ids = &item->listing,
-						 .id_count = 1};
+						 .id_count = is_queue(request) ? 0 : 1};
 	int r = editor_audit_write(request->editor->dir, &event);
 
 	return r == 0 ? 0
@@ -83,17 +89,16 @@ static int audit(struct editor_request *request, const char *action,
 
 /* --- one request ------------------------------------------------------------------------------ */
 
-/* Any reply replaces a decision, so only approvers may reply after one. */
+/* Any reply replaces a decision, so only approvers and officers may reply after one. */
 static bool may_reply(const struct editor_request *request, const struct editor_inbox_request *item)
 {
-	return request->user.role == EDITOR_ROLE_APPROVER ||
+	return request->user.role == EDITOR_ROLE_APPROVER || is_queue(request) ||
 	       (item->state != EDITOR_INBOX_GRANTED && item->state != EDITOR_INBOX_REFUSED);
 }
 
-static int render(struct editor_request *request, const struct editor_inbox_request *item)
+void editor_desk_describe(struct editor_request *request, const struct editor_inbox_request *item)
 {
 	struct node_view *view = request->view, *list = node_view_list(view, "messages");
-	bool is_access = item->kind == EDITOR_INBOX_ACCESS;
 
 	editor_desk_list_describe(view, item);
 	node_view_text(view, "email", item->email);
@@ -123,25 +128,26 @@ static int render(struct editor_request *request, const struct editor_inbox_requ
 		node_view_text(entry, "text", message->text);
 		editor_response_add_time(entry, "time", NODE_VIEW_MOMENT, message->time_s);
 	}
-	return editor_response_page(request, "desk-request",
-				    is_access ? NODE_WORDS("Access request")
-					      : NODE_WORDS("Problem report"));
 }
 
 static int show_request(struct editor_request *request)
 {
 	struct editor_inbox_request item = {0};
-	int r = read_item(request, request->segment, &item);
+	int r = editor_desk_read(request, request->segment, &item);
 
-	if (r == 0)
-		r = render(request, &item);
+	if (r == 0) {
+		editor_desk_describe(request, &item);
+		r = editor_response_page(request, "desk-request",
+					 item.kind == EDITOR_INBOX_ACCESS
+						 ? NODE_WORDS("Access request")
+						 : NODE_WORDS("Problem report"));
+	}
 	editor_inbox_close(&item);
 	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
 }
 
-/* Show the current request with the form as it was posted, and an error at one of its fields. */
-static int reject(struct editor_request *request, unsigned status, const char *field,
-		  const char *message)
+int editor_desk_reject(struct editor_request *request, unsigned status, const char *field,
+		       const char *message)
 {
 	struct node_view *error = node_view_map(request->view, "error");
 
@@ -152,21 +158,23 @@ static int reject(struct editor_request *request, unsigned status, const char *f
 	/* After a conflict, the steward has to choose again. */
 	node_view_text(request->view, "chosen",
 		       status == 409 ? "" : editor_request_field(request, "reply"));
-	return show_request(request);
+	return 1;
 }
 
 static int reject_stale(struct editor_request *request)
 {
-	return reject(request, 409, "history",
-		      NODE_WORDS("Your reply was not saved, because there is a newer message. Read "
-				 "it first. Your text is still in the form."));
+	return editor_desk_reject(
+		request, 409, "history",
+		NODE_WORDS("Your reply was not saved, because there is a newer message. Read "
+			   "it first. Your text is still in the form."));
 }
 
 static const struct reply *chosen_reply(const struct editor_request *request,
 					const struct editor_inbox_request *item)
 {
 	for (const struct reply *reply = replies; reply < replies + COUNT(replies); reply++)
-		if (strcmp(editor_inbox_state_name(reply->state),
+		if ((reply->state != EDITOR_INBOX_GRANTED || !is_queue(request)) &&
+		    strcmp(editor_inbox_state_name(reply->state),
 			   editor_request_field(request, "reply")) == 0 &&
 		    (reply->state == EDITOR_INBOX_ASKED ||
 		     (reply->state == EDITOR_INBOX_CLOSED) == (item->kind == EDITOR_INBOX_PROBLEM)))
@@ -181,8 +189,11 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 		.state = reply->state, .user = request->user.name, .text = text};
 	const struct desk *desk = request->editor->desk;
 	struct editor_inbox_request changed;
-	int r = audit(request, reply->action, item);
+	bool declines = is_queue(request) && reply->state == EDITOR_INBOX_REFUSED;
+	int r = audit(request, declines ? "application-decline" : reply->action, item);
 
+	if (r == 0 && declines)
+		r = editor_offer_revoke(request, item->id);
 	if (r != 0)
 		return r;
 	r = editor_inbox_append(request->editor->dir, item->id, item->message_count, &message,
@@ -192,15 +203,16 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 				   NULL);
 		editor_notify_request(request->editor, &changed, NULL);
 		editor_inbox_close(&changed);
-		return editor_response_redirect(request, reply->notice, "/inbox/%s", item->id);
+		return editor_response_return(request, reply->notice, request->target);
 	}
 	(void)audit(request, "inbox-failed", item); /* the user is told about the first failure */
 	if (r == -ESTALE)
 		return reject_stale(request);
 	if (r == -EMLINK)
-		return reject(request, 422, "reply",
-			      NODE_WORDS("This conversation has no room for this message. Make a "
-					 "decision, or continue by email."));
+		return editor_desk_reject(
+			request, 422, "reply",
+			NODE_WORDS("This conversation has no room for this message. Make a "
+				   "decision, or continue by email."));
 	return node_error_set(&request->error, r, "cannot save the reply: %s", node_error_words(r));
 }
 
@@ -209,22 +221,23 @@ static int check_reply(struct editor_request *request, const struct editor_inbox
 {
 	const struct reply *reply = chosen_reply(request, item);
 
-	if (reply != NULL && request->user.role < reply->role)
+	if (reply != NULL && request->user.role < reply->role && !is_queue(request))
 		return -EPERM;
 	if (!is_current(item, editor_request_field(request, "revision")))
 		return reject_stale(request);
 	if (!may_reply(request, item))
 		return -EPERM;
 	if (reply == NULL)
-		return reject(request, 422, "reply", NODE_WORDS("Choose a reply."));
+		return editor_desk_reject(request, 422, "reply", NODE_WORDS("Choose a reply."));
 	if (text[0] == '\0' && reply->if_empty != NULL)
-		return reject(request, 422, "message", reply->if_empty);
+		return editor_desk_reject(request, 422, "message", reply->if_empty);
 	if (strlen(text) > EDITOR_INBOX_MESSAGE_MAX)
-		return reject(request, 422, "message", NODE_WORDS("Shorten the message."));
+		return editor_desk_reject(request, 422, "message",
+					  NODE_WORDS("Shorten the message."));
 	return store_reply(request, reply, item, text);
 }
 
-static int take_reply(struct editor_request *request)
+int editor_desk_reply(struct editor_request *request)
 {
 	struct desk *desk = request->editor->desk;
 	struct editor_inbox_request item = {0};
@@ -235,13 +248,20 @@ static int take_reply(struct editor_request *request)
 	if (text == NULL)
 		return -ENOMEM;
 	pthread_mutex_lock(&desk->mutex);
-	r = read_item(request, request->segment, &item);
+	r = editor_desk_read(request, request->segment, &item);
 	if (r == 0)
 		r = check_reply(request, &item, text);
 	pthread_mutex_unlock(&desk->mutex);
 	editor_inbox_close(&item);
 	free(text);
 	return r == -ENOENT ? editor_inbox_status_missing(request) : r;
+}
+
+static int take_reply(struct editor_request *request)
+{
+	int r = editor_desk_reply(request);
+
+	return r == 1 ? show_request(request) : r;
 }
 
 /* --- deleting --------------------------------------------------------------------------------- */
@@ -257,10 +277,12 @@ static int delete_one(struct editor_request *request, const char *key)
 	if (dot != key + strnlen(key, sizeof id - 1))
 		return node_error_set(&request->error, -EINVAL, "invalid request id");
 	memcpy(id, key, (size_t)(dot - key));
-	r = read_item(request, id, &item);
+	r = editor_desk_read(request, id, &item);
 	if (r != 0)
 		return r == -ENOENT ? 0 : r;
 	r = is_current(&item, dot + 1) ? audit(request, "inbox-delete", &item) : -ESTALE;
+	if (r == 0)
+		r = editor_offer_revoke(request, id);
 	if (r == 0) {
 		r = editor_inbox_remove(request->editor->dir, id);
 		if (r != 0 && r != -ENOENT) {
@@ -273,7 +295,7 @@ static int delete_one(struct editor_request *request, const char *key)
 	return r == -ENOENT ? 0 : r;
 }
 
-static int delete_requests(struct editor_request *request)
+int editor_desk_delete(struct editor_request *request)
 {
 	bool is_whole_page = editor_request_field(request, "all")[0] != '\0';
 	const char *field = is_whole_page ? "shown" : "request", *key;
@@ -293,7 +315,9 @@ static int delete_requests(struct editor_request *request)
 		else if (r != 0)
 			return r;
 	}
-	return editor_response_redirect(request, notice, "/inbox?show=%s",
+	return editor_response_redirect(request, notice,
+					is_queue(request) ? "/" EDITOR_APPLICATION_PATH "?show=%s"
+							  : "/inbox?show=%s",
 					editor_request_field(request, "show"));
 }
 
@@ -308,7 +332,9 @@ static void notify(struct editor *editor, const char *event,
 	if (strcmp(event, "requested") == 0)
 		editor_notify_officers(editor, "application", EDITOR_APPLICATION_PATH, item->id,
 				       item->id);
-	else if (strcmp(event, "withdrawn") != 0 && strcmp(event, "offered") != 0)
+	else if (strcmp(event, "offered") == 0 || strcmp(event, "admitted") == 0)
+		editor_notify_applicant(editor, event, item);
+	else if (strcmp(event, "withdrawn") != 0)
 		editor_notify_request(editor, item, link);
 }
 
@@ -350,7 +376,7 @@ static void close_desk(struct editor *editor)
 
 static const struct editor_route routes[] = {
 	{"GET", "/inbox", EDITOR_ROLE_EDITOR, 0, editor_desk_list_show},
-	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, delete_requests},
+	{"POST", "/inbox", EDITOR_ROLE_APPROVER, EDITOR_BODY_FORM, editor_desk_delete},
 	{"GET", "/inbox/{name}", EDITOR_ROLE_EDITOR, 0, show_request},
 	{"POST", "/inbox/{name}", EDITOR_ROLE_EDITOR, EDITOR_BODY_FORM, take_reply},
 	{0},

@@ -2,8 +2,29 @@
 #ifndef TOOLS_EDITOR_DESK_MODULE_H
 #define TOOLS_EDITOR_DESK_MODULE_H
 
-#include "tools/editor/http/routes.h"
+#include "tools/editor/http/request.h"
+#include "tools/editor/inbox/store.h"
 
 extern const struct editor_module editor_desk_module;
+
+/* The officers' queue shares the following functions.  On its routes, they handle only
+ * applications, and the caller must have checked that the user is an officer. */
+
+/* As editor_inbox_get(), but returns 0, -ENOENT, or -EIO with request->error. */
+int editor_desk_read(struct editor_request *request, const char *id,
+		     struct editor_inbox_request *ret_item);
+
+/* Add a request's fields and conversation to the page.  Values that were added before take
+ * priority. */
+void editor_desk_describe(struct editor_request *request, const struct editor_inbox_request *item);
+
+/* Add an error at a field, and the reply as it was posted.  Returns 1: show the page again. */
+int editor_desk_reject(struct editor_request *request, unsigned status, const char *field,
+		       const char *message);
+
+/* Handle the form of the partial "desk-reply", which can also return 1, or one that deletes
+ * requests. */
+int editor_desk_reply(struct editor_request *request);
+int editor_desk_delete(struct editor_request *request);
 
 #endif

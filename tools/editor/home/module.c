@@ -15,6 +15,7 @@
 #include "tools/editor/hosted/module.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/hosted.h"
+#include "tools/editor/secretariat/module.h"
 
 #define ITEMS_SHOWN        5
 #define IMPROVEMENTS_SHOWN 3
@@ -111,6 +112,7 @@ static int show_home(struct editor_request *request)
 	editor_council_add_home(request);
 	(void)editor_pending_show(request); /* /colleagues reports a failure */
 	editor_scan_add(request);
+	editor_secretariat_add(request, ITEMS_SHOWN);
 	editor_revoked_add(request);
 	editor_response_warn_rotation(request);
 	return editor_response_page(request, "home", NODE_WORDS("Home"));

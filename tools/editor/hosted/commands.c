@@ -10,7 +10,6 @@
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/operate/host.h"
 #include "tools/editor/account/commands.h"
-#include "tools/editor/account/directory.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/settings.h"
@@ -105,15 +104,12 @@ static int read_name(const struct host *host, const char *name, struct catalog_m
 static int add_member(const struct host *host, const struct catalog_member *member, bool is_new)
 {
 	struct catalog_value *answer = NULL;
-	char dir[NODE_DATADIR_PATH_BYTES];
 	int r, status = tools_host_ask(host->call, "host-add", member->name, &answer);
 
 	catalog_value_free(answer);
 	if (status != 0 || !is_new)
 		return status;
-	r = editor_directory_make(host->dir, member->name, dir);
-	if (r == 0)
-		r = editor_enrolment_invite(dir, member);
+	r = editor_enrolment_invite(host->dir, member);
 	return r == 0 ? 0 : fail_files(host, member->name, r);
 }
 

@@ -165,9 +165,10 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 
 /* --- changing --------------------------------------------------------------------------------- */
 
-int editor_enrolment_invite(const char *dir, const struct catalog_member *applicant)
+int editor_enrolment_invite(const char *node_dir, const struct catalog_member *applicant)
 {
 	struct catalog_change *change = calloc(1, sizeof *change);
+	char dir[NODE_DATADIR_PATH_BYTES];
 	struct catalog_buffer bytes = {0};
 	int r;
 
@@ -176,6 +177,8 @@ int editor_enrolment_invite(const char *dir, const struct catalog_member *applic
 	change->verb = CATALOG_CHANGE_ADMIT;
 	change->as.admit = *applicant;
 	r = catalog_change_encode(change, &bytes);
+	if (r == 0)
+		r = editor_directory_make(node_dir, applicant->name, dir);
 	if (r == 0)
 		r = write_file(dir, INVITATION_FILE, catalog_buffer_span(&bytes));
 	catalog_buffer_close(&bytes);

@@ -39,8 +39,9 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 			  struct editor_enrolment *ret_enrolment,
 			  struct catalog_buffer *ret_request);
 
-/* Store the description of a new member.  An earlier request counts only if it still matches. */
-int editor_enrolment_invite(const char *dir, const struct catalog_member *applicant);
+/* Create the directory of a new member, and store its description.  An earlier request counts only
+ * if it still matches. */
+int editor_enrolment_invite(const char *node_dir, const struct catalog_member *applicant);
 
 /* Verify and store a join request in text form, which replaces an earlier one.  Returns -ESTALE if
  * there is no invitation or the request differs from it, or as catalog_join_read(). */

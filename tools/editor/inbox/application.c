@@ -83,13 +83,18 @@ static void find_stage(const struct catalog_charter *charter,
 	bool is_admitted = false;
 
 	if (application->stage == EDITOR_APPLICATION_REQUESTED) {
+		const struct catalog_member *owner = catalog_charter_member_with_key(charter, key);
+
 		application->key = editor_enrolment_key_text(key);
 		application->is_confirmed =
 			strcmp(application->key.hex, stored->application.confirmed_key) == 0;
 		application->motion =
 			find_motion(catalog_value_get(council, "motions"), application->key.hex);
-		is_admitted = catalog_charter_member_with_key(charter, key) != NULL ||
-			      (named != NULL && editor_enrolment_had_key(charter, named, key));
+		/* The council may have chosen another short name. */
+		is_admitted =
+			(owner != NULL && strcmp(owner->title, application->member.title) == 0) ||
+			(named != NULL && editor_enrolment_had_key(charter, named, key));
+		application->key_owner = is_admitted ? NULL : owner;
 	}
 	application->is_name_taken = named != NULL && !is_admitted;
 	if (is_admitted)
@@ -154,4 +159,42 @@ void editor_application_describe(struct editor_request *request, struct node_vie
 	node_view_copy(view, application->motion, "id signed needed");
 	node_view_time(view, "expires", NODE_VIEW_DATE,
 		       catalog_value_get_text(application->motion, "expires"));
+}
+
+static int set_notified(void *arg, struct editor_inbox_request *stored)
+{
+	(void)arg;
+	stored->application.is_notified = true;
+	return 0;
+}
+
+static int notify_if_admitted(void *arg, const struct editor_inbox_request *stored)
+{
+	const struct editor_request *context = arg;
+	struct editor_application application;
+	int r;
+
+	if (stored->kind != EDITOR_INBOX_APPLICATION || stored->application.is_notified ||
+	    editor_application_read(context, stored, NULL, &application, NULL) != 0 ||
+	    application.stage != EDITOR_APPLICATION_ADMITTED)
+		return 0;
+	r = editor_inbox_update(context->editor->dir, stored->id, set_notified, NULL, NULL);
+	if (r == 0)
+		context->editor->on_inbox(context->editor, "admitted", stored, NULL);
+	return r == -ENOENT ? 0 : r;
+}
+
+void editor_application_notify_admitted(struct editor *host, size_t *member_count)
+{
+	struct editor_charter *held = editor_take_charter(host);
+	struct editor_request context = {.editor = host, .charter = held->charter};
+	size_t count = catalog_charter_member_count(held->charter);
+	int r = count != *member_count ? editor_inbox_each(host->dir, notify_if_admitted, &context)
+				       : 0;
+
+	if (r != 0)
+		node_log_line(host->log, NODE_LOG_WARNING,
+			      "cannot notify the admitted applicants: %s", node_error_words(r));
+	*member_count = count;
+	editor_return_charter(host, held);
 }

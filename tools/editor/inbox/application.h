@@ -23,10 +23,11 @@ enum editor_application_stage {
 struct editor_application {
 	enum editor_application_stage stage;
 	struct catalog_member member; /* as in the join request, else as in the form or offer */
-	struct editor_enrolment_key_text key; /* empty texts without a join request */
-	bool is_confirmed;                    /* for that key */
-	bool is_name_taken;                   /* by another member */
-	const struct catalog_value *motion;   /* the open motion that admits it; NULL: none */
+	struct editor_enrolment_key_text key;   /* empty texts without a join request */
+	bool is_confirmed;                      /* for that key */
+	bool is_name_taken;                     /* by another member */
+	const struct catalog_member *key_owner; /* another member with that key; NULL: none */
+	const struct catalog_value *motion;     /* the open motion that admits it; NULL: none */
 };
 
 /* Verify a join request in text form, and append it without any surrounding text to ret_text, which
@@ -49,5 +50,9 @@ int editor_application_read(const struct editor_request *request,
 void editor_application_describe(struct editor_request *request, struct node_view *view,
 				 const struct editor_inbox_request *stored,
 				 const struct editor_application *application);
+
+/* If the number of members differs from *member_count, update that and report each newly admitted
+ * application to host->on_inbox, once.  Failures are logged. */
+void editor_application_notify_admitted(struct editor *host, size_t *member_count);
 
 #endif

@@ -12,7 +12,9 @@
 #include "tools/command/operate/tree.h"
 #include "tools/editor/account/throttle.h"
 #include "tools/editor/http/server.h"
+#include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/form.h"
+#include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/status.h"
 #include "tools/editor/inbox/visit.h"
 
@@ -26,6 +28,7 @@ struct editor_inbox_listener {
 	struct editor_site site;
 	struct editor_server *server; /* NULL: the inbox is off */
 	uint64_t expiry_ms;           /* of the next check */
+	size_t member_count;          /* at the last check for admissions */
 	struct editor_throttle throttle;
 };
 
@@ -42,6 +45,7 @@ static const struct editor_route routes[] = {
 	{"GET", "/status/{token}/withdraw", EDITOR_ROLE_NONE, 0, editor_inbox_status_confirm},
 	{"POST", "/status/{token}/withdraw", EDITOR_ROLE_NONE, BODY_MAX,
 	 editor_inbox_status_withdraw},
+	{"POST", "/status/{token}/editor", EDITOR_ROLE_NONE, BODY_MAX, editor_offer_accept},
 	{"GET", "/withdrawn", EDITOR_ROLE_NONE, 0, editor_inbox_status_withdrawn},
 	{0},
 };
@@ -144,6 +148,7 @@ void editor_inbox_listener_tick(struct editor_inbox_listener *listener, uint64_t
 
 	if (listener->server != NULL)
 		editor_server_tick(listener->server, now_ms);
+	editor_application_notify_admitted(listener->host, &listener->member_count);
 	if (now_ms < listener->expiry_ms)
 		return;
 	listener->expiry_ms = now_ms + EXPIRY_MS;

@@ -3,6 +3,7 @@ libeditor_a_SOURCES += \
 	%D%/application.c %D%/application.h \
 	%D%/form.c %D%/form.h \
 	%D%/listener.c %D%/listener.h \
+	%D%/offer.c %D%/offer.h \
 	%D%/record.c %D%/record.h \
 	%D%/status.c %D%/status.h \
 	%D%/store.c %D%/store.h \

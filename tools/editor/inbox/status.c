@@ -6,6 +6,7 @@
 
 #include "tools/editor/http/response.h"
 #include "tools/editor/inbox/applicant.h"
+#include "tools/editor/inbox/offer.h"
 #include "tools/editor/inbox/text.h"
 #include "tools/editor/inbox/visit.h"
 
@@ -167,7 +168,9 @@ int editor_inbox_status_withdraw(struct editor_request *request)
 	int r = editor_inbox_find(request->editor->dir, request->segment, &stored);
 
 	if (r == 0) {
-		r = editor_inbox_remove(request->editor->dir, stored.id);
+		r = editor_offer_revoke(request, stored.id);
+		if (r == 0)
+			r = editor_inbox_remove(request->editor->dir, stored.id);
 		if (r == 0)
 			editor_inbox_visit_notify(request, "withdrawn", &stored, request->segment);
 		editor_inbox_close(&stored);

@@ -53,6 +53,7 @@ struct editor_inbox_application {
 	const char *confirmed_key; /* in hexadecimal; "": no fingerprint was confirmed */
 	const char *confirmed_by;  /* the officer */
 	int64_t confirmed_s;
+	bool is_notified; /* of its admission */
 };
 
 /* All texts are UTF-8 and never NULL.  Only purpose, the messages and a join request can have line

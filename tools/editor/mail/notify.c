@@ -191,6 +191,15 @@ bool editor_notify_source(struct editor *editor, const char *kind, const char *n
 	return notify_approvers((struct notice){.editor = editor}, kind, "sources", name);
 }
 
+void editor_notify_applicant(struct editor *editor, const char *kind,
+			     const struct editor_inbox_request *request)
+{
+	struct notice notice = {.editor = editor,
+				.message = {.kind = kind, .request = request->id}};
+
+	queue(&notice, request->email, request->language);
+}
+
 void editor_notify_request(struct editor *editor, const struct editor_inbox_request *request,
 			   const char *link)
 {

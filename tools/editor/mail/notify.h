@@ -34,6 +34,10 @@ bool editor_notify_officers(struct editor *editor, const char *kind, const char 
 void editor_notify_request(struct editor *editor, const struct editor_inbox_request *request,
 			   const char *link);
 
+/* Notify an applicant; kind is "offered" or "admitted". */
+void editor_notify_applicant(struct editor *editor, const char *kind,
+			     const struct editor_inbox_request *request);
+
 /* Report the scheduled sources of all members that have started to fail.  One thread at a time. */
 void editor_notify_sources(struct editor *host, struct editor_tenants *tenants);
 

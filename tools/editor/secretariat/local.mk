@@ -1,0 +1,1 @@
+libeditor_a_SOURCES += %D%/module.c %D%/module.h

@@ -1,0 +1,12 @@
+/* tools/editor/secretariat/module.h - the officers' queue of applications for membership. */
+#ifndef TOOLS_EDITOR_SECRETARIAT_MODULE_H
+#define TOOLS_EDITOR_SECRETARIAT_MODULE_H
+
+#include "tools/editor/http/routes.h"
+
+extern const struct editor_module editor_secretariat_module;
+
+/* Add "applications" to an officer's home page, with at most count_max that wait for an officer. */
+void editor_secretariat_add(struct editor_request *request, size_t count_max);
+
+#endif
