@@ -200,8 +200,9 @@ void node_trail_officer(const struct node_trail *trail, const struct node_contro
 			const struct node_error *refusal)
 {
 	static const char *const keys[] = {"officer", "action", "subject", "account_client"};
+	static const char *const failures[] = {"not-officer", "link-invalid", "nonce-invalid",
+					       "assertion-invalid", "reserved"};
 	struct node_security_fields fields, event;
-	char code[32];
 
 	identify(&trail->origin, &fields);
 	node_security_text(&fields, "officer", catalog_value_get_text(answer, "name"));
@@ -211,8 +212,9 @@ void node_trail_officer(const struct node_trail *trail, const struct node_contro
 	node_security_init(&event, catalog_value_get_text(request, "op"), &fields);
 	if (answer != NULL)
 		record(options, &event);
-	else if (refusal != NULL && options->log != NULL &&
-		 sscanf(refusal->text, "%31[a-z-]", code) == 1 &&
-		 refusal->text[strlen(code)] == ':')
-		node_security_failure(options->log, "officer", "local", code, &fields);
+	for (size_t i = 0; i < sizeof failures / sizeof failures[0]; i++)
+		if (refusal != NULL && options->log != NULL &&
+		    strncmp(refusal->text, failures[i], strlen(failures[i])) == 0)
+			node_security_failure(options->log, "officer", "local", failures[i],
+					      &fields);
 }

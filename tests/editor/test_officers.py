@@ -11,7 +11,7 @@ import subprocess
 from typing import Any
 
 from client import BUILD, Site, wait_for
-from officer import EDDSA, RS256, Passkey, appoint, ask, encode, pack, register, unpack
+from officer import EDDSA, ES256, RS256, Passkey, appoint, ask, encode, pack, register, unpack
 
 URL = "https://edit.example.org"
 
@@ -101,7 +101,7 @@ def check_links() -> None:
                   passkey.create(challenge, URL + ":8443", True)):
         refused(register(one.dir, token, passkey, **wrong), "assertion-invalid")
     assert register(one.dir, token, passkey)["fingerprint"] in one.fedcat("charter", "officer", "list").stdout
-    refused(one.ask("register", token=token, algorithm=-7, **passkey.create(challenge, URL, True)), "link-invalid")
+    refused(one.ask("register", token=token, algorithm=ES256, **passkey.create(challenge, URL, True)), "link-invalid")
     refused(one.ask("add", name="eve", origin=URL, rp_id="edit.example.org"), "not allowed")
     refused(one.ask("remove", name="ben"), "not allowed")
     assert token not in (one.work / "fedcatd.log").read_text()
@@ -273,7 +273,7 @@ with contextlib.ExitStack() as stack:
     for node in nodes:
         node.start()
     amend("--checkpoint-seconds", "1", "--council", f"one,two,three,{SPARE}", "--threshold", "3")
-    for node, algorithm in zip(nodes, (-7, EDDSA, RS256)):
+    for node, algorithm in zip(nodes, (ES256, EDDSA, RS256)):
         node.passkey = appoint(node.dir, "amina", URL, algorithm)
         node.await_confirmation()
     for check in (check_links, check_assertions, check_concurrent, check_policy, check_renumbering, check_expiry):
