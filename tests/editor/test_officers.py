@@ -88,7 +88,7 @@ def altered(draft: Any, **fields: Any) -> Any:
     return {"id": hashlib.sha256(body).hexdigest(), "amendment": base64.b64encode(body).decode()}
 
 
-def check_links() -> None:
+def test_links() -> None:
     for url in ("http://edit.example.org", "https://192.0.2.1"):
         one.fedcat("charter", "officer", "add", "ben", "--url", url, status=2)
     first, second = (one.json("charter", "officer", "add", name, "--url", URL + "/edit") for name in ("ben", "Ben"))
@@ -107,7 +107,7 @@ def check_links() -> None:
     assert token not in (one.work / "fedcatd.log").read_text()
 
 
-def check_assertions() -> None:
+def test_assertions() -> None:
     draft, other = (one.draft("delist", member=name, reason="legal") for name in ("five", "six"))
     subject = draft["id"]
 
@@ -156,7 +156,7 @@ def check_assertions() -> None:
         wait_for(lambda: event in (one.work / "fedcatd.log").read_text(), event)
 
 
-def check_concurrent() -> None:
+def test_concurrent() -> None:
     request = subprocess.check_output([BUILD / "fedcat", "join", f"http://{one.listener('http')}", "--wait", "no",
                                        "--as", "new=New,country=UG", "--dir", one.work / "new"], text=True)
     stale = one.draft("suspend", member="six")
@@ -180,7 +180,7 @@ def check_concurrent() -> None:
     assert one.propose(one.draft("relist", member="five", id="a"))["signed"] == 1
 
 
-def check_policy() -> None:
+def test_policy() -> None:
     publish("old")
     restart(three, -1)  # a backdated motion claims that the listing is newer
     reserved = [(three.move("--suspend", "four", "--after", "0"), "cut-off")]
@@ -216,7 +216,7 @@ def check_policy() -> None:
     four.stop_node()
 
 
-def check_renumbering() -> None:
+def test_renumbering() -> None:
     one.fedcat("backup", one.work / "backup")
     suspension = two.move("--suspend", "six")
     assert one.vote(suspension)["signed"] == 2
@@ -251,7 +251,7 @@ def restart(node: Node, days: int) -> None:
     node.start()
 
 
-def check_expiry() -> None:
+def test_expiry() -> None:
     one.stop_node()
     token = one.json("charter", "officer", "add", "ben", "--url", URL)["link"][-64:]
     restart(one, 2)
@@ -276,6 +276,6 @@ with contextlib.ExitStack() as stack:
     for node, algorithm in zip(nodes, (ES256, EDDSA, RS256)):
         node.passkey = appoint(node.dir, "amina", URL, algorithm)
         node.await_confirmation()
-    for check in (check_links, check_assertions, check_concurrent, check_policy, check_renumbering, check_expiry):
-        print(check.__name__, flush=True)
-        check()
+    for test in (test_links, test_assertions, test_concurrent, test_policy, test_renumbering, test_expiry):
+        print(test.__name__, flush=True)
+        test()

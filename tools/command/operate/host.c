@@ -9,20 +9,27 @@
 #include "tools/command/output.h"
 #include "tools/command/table.h"
 
+int tools_host_send(const struct tools_call *call, struct catalog_value *request,
+		    struct catalog_value **ret_answer)
+{
+	struct node_client *client = NULL;
+	int status = tools_call_open(call, &client);
+
+	if (status == 0)
+		status = tools_call_ask(call, client, request, ret_answer);
+	else
+		catalog_value_free(request);
+	node_client_close(client);
+	return status;
+}
+
 int tools_host_ask(const struct tools_call *call, const char *op, const char *member,
 		   struct catalog_value **ret_answer)
 {
-	struct node_client *client = NULL;
-	struct catalog_value *request;
-	int status = tools_call_open(call, &client);
+	struct catalog_value *request = tools_call_request(op);
 
-	if (status != 0)
-		return status;
-	request = tools_call_request(op);
 	catalog_map_optional(&request, "member", member);
-	status = tools_call_ask(call, client, request, ret_answer);
-	node_client_close(client);
-	return status;
+	return tools_host_send(call, request, ret_answer);
 }
 
 /* print returns 0 or an exit status. */

@@ -9,6 +9,10 @@
 int tools_host_ask(const struct tools_call *call, const char *op, const char *member,
 		   struct catalog_value **ret_answer);
 
+/* The same for any request of an operator's command.  The request is taken. */
+int tools_host_send(const struct tools_call *call, struct catalog_value *request,
+		    struct catalog_value **ret_answer);
+
 /* Print the answer to the request `hosted` as a table.  Returns 0 or an exit status. */
 int tools_host_print_list(const struct tools_call *call, const struct catalog_value *answer);
 

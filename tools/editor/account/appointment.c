@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "tools/command/operate/host.h"
 #include "tools/command/output.h"
 #include "tools/editor/account/commands.h"
 #include "tools/editor/account/store.h"
@@ -38,8 +39,7 @@ static bool find_site(const char *url, struct site *ret_site)
 			 : strcmp(name, "localhost") == 0;
 }
 
-static int add(const struct tools_call *call, struct node_client *client, const char *name,
-	       struct catalog_value **answer)
+static int add(const struct tools_call *call, const char *name, struct catalog_value **answer)
 {
 	char url[NODE_CONFIG_URL_BYTES], link[3 * sizeof url];
 	struct editor_invitation invitation = {0};
@@ -47,7 +47,7 @@ static int add(const struct tools_call *call, struct node_client *client, const 
 	struct catalog_value *request;
 	struct node_error error;
 	struct site site;
-	int status = 0, r = editor_settings_load(call, &settings, &error);
+	int status, r = editor_settings_load(call, &settings, &error);
 
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
@@ -57,21 +57,18 @@ static int add(const struct tools_call *call, struct node_client *client, const 
 				       "passkeys do not work at %s; give the editor's https "
 				       "address, with a host name, in --url",
 				       url);
-	r = editor_store_is_name(name) ? editor_store_read(settings.dir, name, &invitation.result)
-				       : -ENOENT;
+	r = editor_store_read(settings.dir, name, &invitation.result);
 	/* An invitation that has not been accepted may have expired with the earlier link. */
 	if (r == 0 && invitation.result.invitation.hash[0] != '\0' &&
 	    invitation.result.invitation.expires_s <= time(NULL))
 		r = -ENOENT;
-	if (r != 0)
-		status = editor_commands_reset(call, NULL, name, &settings, &invitation);
-	if (status != 0)
-		return status;
 	request = tools_call_request("officer-add");
-	catalog_map_text(&request, "name", invitation.result.name);
+	catalog_map_text(&request, "name", r == 0 ? invitation.result.name : name);
 	catalog_map_text(&request, "origin", site.origin);
 	catalog_map_text(&request, "rp_id", site.host);
-	status = tools_call_ask(call, client, request, answer);
+	status = tools_host_send(call, request, answer);
+	if (status == 0 && r != 0)
+		status = editor_commands_reset(call, NULL, name, &settings, &invitation);
 	if (status != 0)
 		return status;
 	snprintf(link, sizeof link, "%s%s/council/register/%s", site.origin, site.path,
@@ -127,21 +124,21 @@ int tools_command_charter_officer(const struct tools_call *call)
 	const char *action = call->words[0], *name = call->word_count > 1 ? call->words[1] : NULL;
 	bool adds = strcmp(action, "add") == 0, removes = strcmp(action, "remove") == 0;
 	struct catalog_value *answer = NULL, *request;
-	struct node_client *client = NULL;
 	int status;
 
 	if (name != NULL ? !adds && !removes : strcmp(action, "list") != 0)
 		return tools_call_fail(call, TOOLS_EXIT_USAGE,
 				       "expected 'add NAME', 'remove NAME' or 'list'");
-	status = tools_call_open(call, &client);
-	if (status == 0 && adds) {
-		status = add(call, client, name, &answer);
-	} else if (status == 0) {
+	if (adds && !editor_store_is_name(name))
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "invalid user name; see 'fedcat editor users'");
+	if (adds) {
+		status = add(call, name, &answer);
+	} else {
 		request = tools_call_request(removes ? "officer-remove" : "officer-list");
 		catalog_map_optional(&request, "name", name);
-		status = tools_call_ask(call, client, request, &answer);
+		status = tools_host_send(call, request, &answer);
 	}
-	node_client_close(client);
 	if (status == 0 && call->json)
 		status = tools_call_print_json(call, answer);
 	else if (status == 0 && adds)
