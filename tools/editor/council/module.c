@@ -141,8 +141,7 @@ static int show_motion(struct editor_request *request)
 		catalog_value_free(council);
 		return editor_response_error(
 			request, 404, NODE_WORDS("Page not found"),
-			NODE_WORDS("This motion is closed, or has not arrived yet. The catalogue's "
-				   "Federation page lists all adopted changes."));
+			NODE_WORDS("This motion is closed, or has not arrived yet."));
 	}
 	add_motion(&request->page, view, motion,
 		   is_officer ? NODE_AMENDMENT_FULL : NODE_AMENDMENT_PUBLIC);
