@@ -11,7 +11,7 @@
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/council/motion.h"
 #include "tools/editor/council/officer.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
 

@@ -12,7 +12,7 @@
 #include "catalog/model/translations.h"
 #include "catalog/vocabulary/reader_language.h"
 #include "node/source/derived.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/history.h"
 #include "tools/editor/form/origin.h"
 #include "tools/editor/form/recover.h"

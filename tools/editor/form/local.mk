@@ -1,6 +1,5 @@
 libeditor_a_SOURCES += \
 	%D%/bulk.c %D%/bulk.h \
-	%D%/choices.c %D%/choices.h \
 	%D%/corrections.c %D%/corrections.h \
 	%D%/edit.c %D%/edit.h \
 	%D%/history.c %D%/history.h \

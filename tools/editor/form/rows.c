@@ -12,7 +12,7 @@
 #include "catalog/format/text/text.h"
 #include "catalog/model/scanned.h"
 #include "catalog/model/translations.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/corrections.h"
 #include "tools/editor/form/terms.h"
 #include "tools/editor/form/wording.h"

@@ -6,7 +6,7 @@
 #include "catalog/base/casefold.h"
 #include "node/answer/brief.h"
 #include "node/http/page/terms.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/policy.h"
 
 void editor_form_terms_add_choices(struct node_page *page, struct node_view *view,

@@ -3,6 +3,7 @@ libeditor_a_SOURCES += \
 	%D%/embedded.h \
 	%D%/exchange.c %D%/exchange.h \
 	%D%/fields.c %D%/fields.h \
+	%D%/form_choices.c %D%/form_choices.h \
 	%D%/multipart.c %D%/multipart.h \
 	%D%/paging.c %D%/paging.h \
 	%D%/request.c %D%/request.h \

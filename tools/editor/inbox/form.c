@@ -15,7 +15,7 @@
 #include "catalog/model/listing.h"
 #include "catalog/vocabulary/reader_country.h"
 #include "tools/command/call.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/inbox/applicant.h"
 #include "tools/editor/inbox/text.h"

@@ -16,7 +16,7 @@
 #include "catalog/ledger/log/details.h"
 #include "catalog/model/entry.h"
 #include "tools/editor/account/gate.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/member/hosted.h"
 #include "tools/editor/signing/page.h"

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "catalog/base/map.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 
 /* In a path, "0" is the first item of a list, and "*" the first language of a text. */
 static const struct field {

@@ -10,7 +10,7 @@
 #include "catalog/ledger/publish/prefix.h"
 #include "catalog/model/id.h"
 #include "catalog/vocabulary/reader_language.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/upload/description.h"
 #include "tools/editor/upload/menus.h"
 #include "tools/editor/upload/visibility.h"

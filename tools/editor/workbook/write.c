@@ -12,7 +12,7 @@
 
 #include "catalog/base/count.h"
 #include "catalog/base/map.h"
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/form/model.h"
 #include "tools/editor/workbook/cell.h"
 #include "tools/editor/workbook/marker.h"

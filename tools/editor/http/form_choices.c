@@ -1,4 +1,4 @@
-#include "tools/editor/form/choices.h"
+#include "tools/editor/http/form_choices.h"
 
 #include <ctype.h>
 #include <stdio.h>

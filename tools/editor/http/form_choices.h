@@ -1,6 +1,6 @@
-/* tools/editor/form/choices.h - the values that the pickers offer, with translated names. */
-#ifndef TOOLS_EDITOR_FORM_CHOICES_H
-#define TOOLS_EDITOR_FORM_CHOICES_H
+/* tools/editor/http/form_choices.h - the values that the pickers offer, with translated names. */
+#ifndef TOOLS_EDITOR_HTTP_FORM_CHOICES_H
+#define TOOLS_EDITOR_HTTP_FORM_CHOICES_H
 
 #include "catalog/model/property.h"
 #include "node/http/page/page.h"
