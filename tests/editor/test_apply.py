@@ -123,6 +123,12 @@ def test_without_form() -> None:
     assert not file_of(link).exists()
 
 
+def test_first_setup() -> None:
+    output = shell(f"fedcat setup --join {node} --as new=New,country=UG --apply a@example.org {SETUP} --dir new")
+    assert "trusted on first use" in output and "BEGIN FEDCAT" not in output, output
+    expect(re.findall(r"http\S+/status/\w+", output)[0], "requested")
+
+
 def test_pasting() -> None:
     shell("fedcat federation create Other --member a=A,country=KE --out other && "
           "fedcat join other/charter --as b=B,country=KE --dir foreign")
@@ -187,6 +193,7 @@ with CouncilSite(start=False) as site:
     status_link = test_form()
     test_commands(status_link)
     test_without_form()
+    test_first_setup()
     test_pasting()
     test_admission(status_link)
     test_erasure(status_link)

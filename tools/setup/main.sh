@@ -130,7 +130,8 @@ join_federation() {
 		is_unsent=yes
 		return
 	fi
-	request=${output:-$request}
+	# Only the first run warns, in its first paragraph, that the charter is trusted on first use.
+	[[ -z ${output-} ]] || request=${request%%$'\n\n'*}$'\n\n'${output#*$'\n\n'}
 	echo "Write $record"
 	write_file "$record" 644 <<<"${options[*]}"
 }
