@@ -53,7 +53,7 @@ def test_waiting(site: Site) -> None:
     pages = ngo.pages(draft, "only-ngo-rice")
     for path, one in (*pages.items(), *ngo.pages(draft).items()):
         assert one.status < 500 and b"only-nbs" not in one.body and b"only-lab" not in one.body, (path, one)
-    for path in ("/", "/listings", "/listing/new", "/upload", "/workbook", f"/drafts/{draft}/preview"):
+    for path in ("/", "/listings", "/listing/new", "/upload", "/workbook", "/colleagues", f"/drafts/{draft}/preview"):
         assert pages[path].status == 200 and pages[path].all("#awaits-admission"), pages[path]
         assert "Water Network" in pages[path].all("header")[0].text
     assert pages["/workbook/template"].body.startswith(b"PK")
@@ -74,7 +74,7 @@ def test_name_taken(site: Site) -> None:
         one.post("/key/ready", opened="yes")
         one.post("/key/next", key="")
         for path, page in one.pages(draft).items():
-            assert page.all("#taken") or path.startswith(("/key", "/account", "/audit", "/colleagues")), (path, page)
+            assert page.all("#taken") or path.startswith(("/key", "/account", "/audit")), (path, page)
         assert one.post("/key/ready", request=one.request(one.key)).all("#taken")
 
     # The admitted key turns out to be a colleague's.

@@ -35,13 +35,15 @@ static int load(struct editor_request *request, struct editor_enrolment *ret_enr
 	return r == 0 ? 0 : fail_file(request, r);
 }
 
-static bool prepares_drafts(const char *path)
+static bool is_for_applicants(const char *path)
 {
 	static const char *const pages[] = {"/",         "/listings", "/listing/new",
 					    "/upload",   "/workbook", "/workbook/template",
 					    "/world.svg"};
 	static const char *const publishing[] = {"/publish", "/sign", "/stop", "/receipt"};
 
+	if (strncmp(path, "/colleagues", 11) == 0)
+		return true;
 	if (strncmp(path, "/drafts", 7) == 0)
 		return !catalog_one_of_texts(strrchr(path, '/'), publishing,
 					     sizeof publishing / sizeof *publishing);
@@ -61,7 +63,7 @@ bool editor_hosted_permits(struct editor_request *request)
 	node_view_text(request->view, "applicant", enrolment.applicant.title);
 	node_view_flag(request->view, "awaits_admission", is_waiting);
 	node_view_flag(request->view, "no_menu", !is_waiting);
-	return is_waiting && prepares_drafts(request->route->path);
+	return is_waiting && is_for_applicants(request->route->path);
 }
 
 bool editor_hosted_is_applicant(const struct editor_request *request)
