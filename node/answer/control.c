@@ -23,6 +23,7 @@
 #include "node/answer/conflicts.h"
 #include "node/answer/governing.h"
 #include "node/answer/motions.h"
+#include "node/answer/council.h"
 #include "node/answer/coverage.h"
 #include "node/answer/dead_links.h"
 #include "node/answer/delegation.h"
@@ -501,10 +502,10 @@ static const struct op {
 	 NODE_CONTROL_READ,
 	 NODE(node_conflicts_answer),
 	 {{"number", CATALOG_VALUE_INT, NEEDED, 0}}},
-	{"charter-motions", NODE_CONTROL_READ, NODE(node_motions_list), {{0}}},
+	{"charter-motions", NODE_CONTROL_READ, NODE(node_council_list), {{0}}},
 	{"council",
 	 NODE_CONTROL_READ,
-	 NODE(node_motions_list),
+	 NODE(node_council_list),
 	 {{"id", CATALOG_VALUE_STRING, OPTIONAL, CATALOG_HASH_HEX_BYTES - 1},
 	  {"brief", CATALOG_VALUE_BOOL, OPTIONAL, 0}}},
 	{"charter-propose",

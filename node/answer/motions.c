@@ -7,214 +7,18 @@
 #include <time.h>
 
 #include "catalog/base/map.h"
-#include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
 #include "node/answer/answer.h"
+#include "node/answer/council.h"
 #include "node/answer/own_log.h"
 #include "node/base64.h"
-#include "node/home/keyfile.h"
-#include "node/motion/agenda.h"
-#include "node/motion/description.h"
 #include "node/officer/policy.h"
 
-#define BODIES_BYTES_MAX (2u * 1024 * 1024) /* of one list */
-#define DESCRIBED_MAX    4096               /* changes and old nodes in one list */
 #define DIGITS_MIN       8
 #define DAYS             14
 #define DAYS_MAX         365
 #define DAY_S            (24 * 60 * 60)
 #define PATIENT_S        60
-
-static struct catalog_value *voters_of(const struct catalog_charter *charter,
-				       const struct catalog_amendment *amendment)
-{
-	struct catalog_value *voters = catalog_value_new_list();
-	char print[NODE_KEYFILE_FINGERPRINT_BYTES];
-
-	for (size_t i = 0; i < amendment->signature_count && voters != NULL; i++) {
-		const struct catalog_key *key = &amendment->signatures[i].key;
-		const struct catalog_member *member = catalog_charter_member_with_key(charter, key);
-
-		node_keyfile_fingerprint(key, print);
-		if (catalog_value_append(
-			    voters,
-			    catalog_value_new_string(member != NULL ? member->name : print)) != 0) {
-			catalog_value_free(voters);
-			voters = NULL;
-		}
-	}
-	return voters;
-}
-
-static void tally_fields(struct catalog_value **fields, const struct catalog_charter *charter,
-			 const struct catalog_amendment *amendment,
-			 const struct catalog_charter_tally *tally)
-{
-	catalog_map_value(fields, "voters", voters_of(charter, amendment));
-	catalog_map_count(fields, "signed", tally->signed_count);
-	catalog_map_count(fields, "needed", tally->needed);
-	catalog_map_bool(fields, "council_changes", tally->is_council_changed);
-	catalog_map_count(fields, "new_signed",
-			  tally->is_council_changed ? tally->new_signed_count : 0);
-	catalog_map_count(fields, "new_needed", tally->is_council_changed ? tally->new_needed : 0);
-}
-
-/* --- listing --------------------------------------------------------------------------------- */
-
-struct listing {
-	const struct node_control_options *options;
-	struct catalog_txn *txn;
-	int64_t now_s;
-	struct catalog_value *motions;
-	struct catalog_amendment *amendment;
-	size_t bodies_len;
-	const struct catalog_value *council; /* that request; NULL for charter-motions */
-	size_t described_count;
-};
-
-static int open_fields(struct listing *listing, const struct catalog_motion *motion,
-		       struct catalog_value **fields)
-{
-	const struct catalog_charter *charter = listing->options->charter;
-	struct catalog_charter_tally tally = {0};
-	int r = catalog_motion_gather(listing->txn, charter, motion->body, listing->amendment);
-
-	if (r == 0)
-		r = catalog_charter_judge(charter, listing->amendment, &tally, NULL);
-	if (r == -ENOMEM || r == -EIO)
-		return r;
-	if (r == 0) /* else it is against a rule, and nobody can vote for it */
-		tally_fields(fields, charter, listing->amendment, &tally);
-	if (listing->council != NULL) {
-		catalog_map_bool(fields, "invalid", r != 0);
-		if (tally.ignored.cause != NULL)
-			catalog_map_count(fields, "ineffective", tally.ignored.position + 1);
-	} else if (listing->bodies_len + motion->body.len <= BODIES_BYTES_MAX) {
-		listing->bodies_len += motion->body.len;
-		catalog_map_value(fields, "amendment", node_base64_value(motion->body));
-	}
-	return 0;
-}
-
-static int council_fields(struct listing *listing, const struct catalog_motion *motion,
-			  bool is_open, struct catalog_value **fields)
-{
-	const struct node_control_options *options = listing->options;
-	const struct catalog_member *member =
-		catalog_charter_member(options->charter, motion->member);
-	size_t limit = CATALOG_AMENDMENT_CHANGES_MAX;
-	const char *reserved = NULL;
-	bool has_voted = false;
-	int r = catalog_amendment_decode_body(motion->body, listing->amendment);
-
-	if (catalog_value_get(listing->council, "id") == NULL &&
-	    (!is_open || catalog_value_get_bool(listing->council, "brief") ||
-	     listing->described_count + listing->amendment->change_count > DESCRIBED_MAX))
-		limit = listing->described_count < DESCRIBED_MAX ? NODE_DESCRIPTION_BRIEF : 0;
-	if (r == 0 && options->member != NULL)
-		r = node_agenda_has_voted(listing->txn, options->charter, motion,
-					  options->member->index, &has_voted);
-	if (r == 0 && is_open)
-		r = node_officer_policy_check(listing->txn, options->charter, motion->body, motion,
-					      &reserved);
-	if (r == 0)
-		r = node_description_add(fields, is_open ? listing->txn : NULL, options->charter,
-					 listing->amendment, limit);
-	listing->described_count += catalog_value_count(catalog_value_get(*fields, "changes")) +
-				    catalog_value_count(catalog_value_get(*fields, "old_nodes"));
-	catalog_map_text(fields, "title", member != NULL ? member->title : "");
-	catalog_map_bool(fields, "has_voted", has_voted);
-	catalog_map_optional(fields, "reserved", reserved);
-	return r;
-}
-
-static int list_one(void *arg, const struct catalog_motion *motion)
-{
-	struct listing *listing = arg;
-	const struct catalog_charter *charter = listing->options->charter;
-	const struct catalog_member *member = catalog_charter_member(charter, motion->member);
-	enum catalog_motion_state state = catalog_motion_state(charter, motion, listing->now_s);
-	const char *wanted = catalog_value_text(catalog_value_get(listing->council, "id"));
-	char id[CATALOG_MOTION_ID_BYTES];
-	struct catalog_value *fields;
-	int r = 0;
-
-	catalog_hash_to_hex(&motion->id, id);
-	if (wanted != NULL && strcmp(wanted, id) != 0)
-		return 0;
-	fields = catalog_map_new();
-	catalog_map_hash(&fields, "id", &motion->id);
-	catalog_map_count(&fields, "number", motion->number);
-	catalog_map_text(&fields, "state", catalog_motion_state_word(state));
-	catalog_map_text(&fields, "member", member != NULL ? member->name : "");
-	catalog_map_time(&fields, "time", motion->time_s);
-	catalog_map_time(&fields, "expires", motion->expires_s);
-	if (state == CATALOG_MOTION_OPEN)
-		r = open_fields(listing, motion, &fields);
-	if (r == 0 && listing->council != NULL)
-		r = council_fields(listing, motion, state == CATALOG_MOTION_OPEN, &fields);
-	if (r != 0) {
-		catalog_map_drop(&fields);
-		return r;
-	}
-	return catalog_map_append(&fields, listing->motions);
-}
-
-static void seat_fields(struct catalog_value **fields, const struct node_control_options *options)
-{
-	const struct catalog_council *council = catalog_charter_council(options->charter);
-	struct catalog_value *seats = catalog_value_new_list();
-	int r = 0;
-
-	for (size_t i = 0; i < council->count; i++) {
-		const struct catalog_member *member =
-			catalog_charter_member_with_key(options->charter, &council->keys[i]);
-		struct catalog_value *seat = catalog_map_new();
-
-		if (member != NULL)
-			node_answer_member_fields(&seat, member);
-		catalog_map_push(&r, seats, seat);
-	}
-	catalog_map_value(fields, "seats", seats);
-	catalog_map_bool(fields, "is_voter",
-			 node_agenda_is_voter(options->charter, options->member));
-	catalog_map_count(fields, "threshold", council->threshold);
-	catalog_map_count(fields, "edition", catalog_charter_edition(options->charter));
-	if (r != 0)
-		catalog_map_drop(fields);
-}
-
-int node_motions_list(const struct node_control_options *options,
-		      const struct catalog_value *request, struct catalog_value **ret_answer,
-		      struct node_error *ret_error)
-{
-	struct listing listing = {.options = options, .now_s = (int64_t)time(NULL)};
-	struct catalog_value *fields;
-	int r = node_answer_begin(options, &listing.txn, "charter-motions", ret_error);
-
-	if (strcmp(catalog_value_get_text(request, "op"), "council") == 0)
-		listing.council = request;
-	if (r != 0)
-		return r;
-	listing.motions = catalog_value_new_list();
-	listing.amendment = malloc(sizeof *listing.amendment);
-	r = listing.motions == NULL || listing.amendment == NULL ? -ENOMEM : 0;
-	if (r == 0)
-		r = catalog_motion_walk(listing.txn, options->charter, listing.now_s, list_one,
-					&listing);
-	catalog_store_end(listing.txn);
-	free(listing.amendment);
-	if (r != 0) {
-		catalog_value_free(listing.motions);
-		return node_answer_failed(ret_error, r, "charter-motions");
-	}
-	fields = catalog_map_new();
-	catalog_map_value(&fields, "motions", listing.motions);
-	if (listing.council != NULL)
-		seat_fields(&fields, options);
-	r = catalog_map_close(&fields, ret_answer);
-	return r == 0 ? 0 : node_answer_failed(ret_error, r, "charter-motions");
-}
 
 /* --- voting ---------------------------------------------------------------------------------- */
 
@@ -348,7 +152,7 @@ static int cast(struct ballot *ballot, const struct catalog_value *request,
 	catalog_map_hash(&fields, "id", &ballot->motion_id);
 	catalog_map_count(&fields, "number", ballot->amendment->number);
 	catalog_map_time(&fields, "expires", ballot->expires_s);
-	tally_fields(&fields, options->charter, ballot->amendment, &ballot->tally);
+	node_council_tally(&fields, options->charter, ballot->amendment, &ballot->tally);
 	catalog_map_value(&fields, "amendment",
 			  node_base64_value(catalog_buffer_span(&ballot->body)));
 	r = catalog_motion_assemble(options->store, options->charter, (int64_t)time(NULL), &taken);
