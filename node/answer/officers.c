@@ -25,8 +25,9 @@ int node_officers_roster(const struct node_control_options *options,
 			 struct node_error *ret_error)
 {
 	return node_officer_roster_answer(options->store,
-					  catalog_charter_federation(options->charter), request,
-					  ret_answer, ret_error);
+					  catalog_charter_federation(options->charter),
+					  options->member != NULL ? options->member->name : "",
+					  request, ret_answer, ret_error);
 }
 
 int node_officers_draft(const struct node_control_options *options,
@@ -155,7 +156,9 @@ int node_officers_act(const struct node_control_options *options,
 	catalog_value_free(officer);
 	if (r != 0 || (!is_host && (r = check_act(options, request, is_vote, ret_error)) != 0))
 		return r;
-	inner = catalog_value_clone(request);
+	inner = catalog_map_new();
+	catalog_map_text(&inner, "officer", catalog_value_get_text(request, "officer"));
+	catalog_map_text(&inner, "amendment", catalog_value_get_text(request, "amendment"));
 	catalog_map_text(&inner, is_host ? "member" : "id", subject);
 	if (inner == NULL)
 		r = node_error_set(ret_error, -ENOMEM, "out of memory");

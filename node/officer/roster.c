@@ -19,10 +19,6 @@
 #define NONCES_MAX   1024
 #define NONCE_MS     (10 * 60 * 1000)
 
-/* A map from names to {origin, rp_id} with either {link, expires} or {credential, algorithm, key,
- * counter}.  link is the hash of the token. */
-static const struct catalog_span row_key = {(const uint8_t *)"officers", 8};
-
 /* Nonces are only in memory, so that a restore cannot revive one.  A new one replaces the oldest.
  */
 static struct nonce {
@@ -31,6 +27,9 @@ static struct nonce {
 } nonces[NONCES_MAX];
 static size_t nonce_count;
 
+/* The row is a map from names to {origin, rp_id} with either {link, expires} or {credential,
+ * algorithm, key, counter}.  link is the hash of the token.  The row's key names the member, so
+ * that a copy of another member's store brings no officers. */
 struct roster {
 	const struct catalog_hash *federation;
 	const struct catalog_value *request;
@@ -38,6 +37,7 @@ struct roster {
 	struct catalog_value *officer; /* a copy of the one that the request is about */
 	const char *name;
 	struct node_error *error;
+	struct catalog_buffer row_key;
 };
 
 static const char *given(const struct roster *roster, const char *key)
@@ -294,7 +294,7 @@ static int authenticate(struct roster *roster)
 	return update(roster);
 }
 
-static int load(struct catalog_store *store, struct catalog_value **ret_all)
+static int load(struct catalog_store *store, struct roster *roster)
 {
 	struct catalog_span row;
 	struct catalog_txn *txn;
@@ -302,28 +302,31 @@ static int load(struct catalog_store *store, struct catalog_value **ret_all)
 
 	if (r != 0)
 		return r;
-	r = catalog_store_get(txn, CATALOG_TABLE_META, row_key, &row);
+	r = catalog_store_get(txn, CATALOG_TABLE_META, catalog_buffer_span(&roster->row_key), &row);
 	if (r == 0)
-		r = catalog_value_decode(row, ret_all);
+		r = catalog_value_decode(row, &roster->all);
 	else if (r == -ENOENT)
-		r = (*ret_all = catalog_value_new_map()) != NULL ? 0 : -ENOMEM;
+		r = (roster->all = catalog_value_new_map()) != NULL ? 0 : -ENOMEM;
 	catalog_store_end(txn);
 	return r;
 }
 
-static int save(struct catalog_txn *txn, void *all)
+static int save(struct catalog_txn *txn, void *arg)
 {
+	const struct roster *roster = arg;
 	struct catalog_buffer row = {0};
-	int r = catalog_value_encode(all, &row);
+	int r = catalog_value_encode(roster->all, &row);
 
 	if (r == 0)
-		r = catalog_store_put(txn, CATALOG_TABLE_META, row_key, catalog_buffer_span(&row));
+		r = catalog_store_put(txn, CATALOG_TABLE_META,
+				      catalog_buffer_span(&roster->row_key),
+				      catalog_buffer_span(&row));
 	catalog_buffer_close(&row);
 	return r;
 }
 
 int node_officer_roster_answer(struct catalog_store *store, const struct catalog_hash *federation,
-			       const struct catalog_value *request,
+			       const char *member, const struct catalog_value *request,
 			       struct catalog_value **ret_answer, struct node_error *ret_error)
 {
 	static const struct {
@@ -338,16 +341,19 @@ int node_officer_roster_answer(struct catalog_store *store, const struct catalog
 	struct roster roster = {federation, request, .answer = catalog_map_new(),
 				.error = ret_error};
 	size_t i = 0;
-	int r = load(store, &roster.all);
+	int r = catalog_buffer_print(&roster.row_key, "officers/%s", member);
 
+	if (r == 0)
+		r = load(store, &roster);
 	while (i < COUNT(ops) && strcmp(ops[i].op, given(&roster, "op")) != 0)
 		i++;
 	if (r == 0)
 		r = i < COUNT(ops) ? ops[i].handle(&roster) : -EINVAL;
 	if (r == 0 && ops[i].saves)
-		r = catalog_store_write(store, save, roster.all);
+		r = catalog_store_write(store, save, &roster);
 	if (r == 0)
 		r = catalog_map_close(&roster.answer, ret_answer);
+	catalog_buffer_close(&roster.row_key);
 	catalog_value_free(roster.answer);
 	catalog_value_free(roster.officer);
 	catalog_value_free(roster.all);

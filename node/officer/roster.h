@@ -12,9 +12,10 @@
 #include "node/error.h"
 
 /* Answer any officer request except "officer-draft".  For "officer-act", this only verifies the
- * assertion and uses up its nonce.  The caller owns *ret_answer.  Returns 0 or a negative errno. */
+ * assertion and uses up its nonce.  member is the node's own, or "".  The caller owns *ret_answer.
+ * Returns 0 or a negative errno. */
 int node_officer_roster_answer(struct catalog_store *store, const struct catalog_hash *federation,
-			       const struct catalog_value *request,
+			       const char *member, const struct catalog_value *request,
 			       struct catalog_value **ret_answer, struct node_error *ret_error);
 
 #endif

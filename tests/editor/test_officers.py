@@ -116,6 +116,7 @@ def test_assertions() -> None:
 
     refused(act({"officer": "amina", "action": "propose", "subject": subject}), "nonce")
     refused(act(one.signed("propose", subject), nonce=""), "nonce-invalid")
+    refused(one.ask("act", days=365, **one.signed("propose", subject)), "days")
     refused(act(two.signed("propose", subject, one.passkey)), "nonce-invalid")
     link = one.json("charter", "officer", "add", "ben", "--url", URL)["link"]
     assert register(one.dir, link, one.passkey)["registered"]  # the same key, so that only the name differs
@@ -260,6 +261,13 @@ def test_expiry() -> None:
     refused(one.ask("invitation", token=token), "link-invalid")
 
 
+def test_copied_store() -> None:
+    one.stop_node()
+    shutil.rmtree(four.dir / "store")
+    shutil.copytree(one.dir / "store", four.dir / "store")
+    assert [len(node.json("charter", "officer", "list")["officers"]) for node in (one, four)] == [2, 0]
+
+
 SPARE, FRESH = "11" * 32, "22" * 32
 with contextlib.ExitStack() as stack:
     one, two, three, four = nodes = [Node() for _ in range(4)]
@@ -276,6 +284,7 @@ with contextlib.ExitStack() as stack:
     for node, algorithm in zip(nodes, (ES256, EDDSA, RS256)):
         node.passkey = appoint(node.dir, "amina", URL, algorithm)
         node.await_confirmation()
-    for test in (test_links, test_assertions, test_concurrent, test_policy, test_renumbering, test_expiry):
+    for test in (test_links, test_assertions, test_concurrent, test_policy, test_renumbering, test_expiry,
+                 test_copied_store):
         print(test.__name__, flush=True)
         test()
