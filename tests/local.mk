@@ -45,6 +45,7 @@ AM_TESTS_ENVIRONMENT = \
 
 DEFAULT_TESTS += %D%/check_docs.py
 DEFAULT_TESTS += %D%/check_docs_tables.sh
+DEFAULT_TESTS += %D%/check_reference.sh
 DEFAULT_TESTS += %D%/check_explanations.py
 DEFAULT_TESTS += %D%/check_layers.sh
 DEFAULT_TESTS += %D%/check_lists.sh

@@ -201,6 +201,8 @@ include $(srcdir)/tools/reader/local.mk
 include $(srcdir)/tools/editor/local.mk
 include $(srcdir)/tools/setup/local.mk
 
+EXTRA_DIST += %D%/reference
+
 # The table of commands and the list of their handlers.  The headers are rewritten only if they change, so no
 # makefile names the commands.
 EXTRA_DIST += %D%/command/help %D%/generate/help.awk
