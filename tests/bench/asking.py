@@ -86,14 +86,17 @@ def requests(node: Node, number: int) -> dict[str, list[str]]:
 def measure(kind: str, nodes: list[Node], rounds: list[list[dict[str, list[str]]]]) -> None:
     """Send the requests of one kind, and print one line."""
     costs: list[list[float]] = [[] for _ in nodes]
+    waits: list[list[float]] = [[] for _ in nodes]
     matches = [""] * len(nodes)
     for of_nodes in rounds[: 1 if kind == "csv" else None]:
         for i, node in enumerate(nodes):
             targets = of_nodes[i][kind]
-            before = node.used_ms()
+            before, start = node.used_ms(), time.monotonic()
             bodies = node.fetch(targets)
+            waits[i].append((time.monotonic() - start) * 1000 / len(targets))
             costs[i].append((node.used_ms() - before) / len(targets))
             if targets[0].startswith(SEARCH):
                 matches[i] = f"{statistics.median(json.loads(body)['total'] for body in bodies):.0f} matches"
-    cells = [f"{statistics.median(ms[1:] or ms):9.3f} {ms[0]:9.3f} {text:>14}" for ms, text in zip(costs, matches)]
+    cells = [f"{statistics.median(ms[1:] or ms):9.3f} {ms[0]:9.3f} {statistics.median(wait[1:] or wait):9.3f} "
+             f"{text:>14}" for ms, wait, text in zip(costs, waits, matches)]
     print(f"{kind:22}", *cells, flush=True)
