@@ -153,8 +153,12 @@ def check_rate_limit() -> None:
 
 
 def check_slots() -> None:
-    held = [upgrade({"X-Forwarded-For": f"2001:db8:{i:x}::1"}) for i in range(HTTP_SLOTS + 64)]
-    assert all(" 101 " in head for head, _ in held), {head.split()[1] for head, _ in held}
+    held = []
+    for i in range(HTTP_SLOTS + 64):
+        head, connection = upgrade({"X-Forwarded-For": f"2001:db8:{i:x}::1"}, early=b"\x89\x80\0\0\0\0")
+        assert " 101 " in head, head
+        connection.recv(1)  # a pong shows that the connection has left the bounded queue of arrivals
+        held.append(connection)
     _, connection = upgrade({"Upgrade": "", "Connection": "close"}, "GET /api/v1/status HTTP/1.1")
     http = json.load(connection.makefile())["http"]
     assert http["connections"] < 4 and http["refused"] == http["slow"] == 0, http
