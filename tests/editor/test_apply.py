@@ -154,6 +154,7 @@ def test_admission(link: str) -> None:
           "fedcat charter sign amendment --dir federation/uni && "
           "fedcat charter submit amendment --dir federation/nbs")
     assert not expect(link, "admitted").all("#setup-command")
+    wait_for(lambda: '"admitted"' in events.read_text(), "the hook")
     site.fedcat("member", "set", "--applications", "yes")
 
 

@@ -173,6 +173,9 @@ def test_motion(hosted: Applicant, lab: Applicant) -> None:
     twin.key = hosted.key
     twin.join()
     queue, before = amina.get(QUEUE), hosted.page("confirmed")
+    assert hosted.id not in [value for _, value in queue.form("Propose").pairs]  # a question is open
+    hosted.status().submit("Send the answer", {"answer": "Water"})
+    queue = amina.get(QUEUE)
     assert queue.submit("Propose", {"application": []}).status == 422
     page = queue.submit("Propose")
     assert all(text in page.text for text in (hosted.title, lab.title, "Water Network")), page

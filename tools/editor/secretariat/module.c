@@ -72,6 +72,7 @@ static void add_progress(const struct queue *queue, struct node_view *view,
 
 	editor_application_describe(queue->request, view, stored, &queue->progress);
 	node_view_text(view, "id", stored->id);
+	node_view_text(view, "state", editor_inbox_state_name(stored->state));
 	node_view_flag(view, "taken", is_taken(&queue->progress));
 	node_view_text(view, "key_owner", owner != NULL ? owner->title : "");
 }
