@@ -87,7 +87,7 @@ async function wholePath(scene) {
 	assert.equal(path.basename(file), `${name}-recovery.json`);
 	assert.equal(await user.text(".fingerprint"), fingerprintOf(file));
 	assert((await alpha.fedcat("host")).includes(fingerprintOf(file)));
-	await user.page.goto(`${editor}/listings`);
+	await user.page.goto(`${editor}/sources`);
 	await user.find("#waiting").waitFor();
 
 	await admit(alpha, name);
