@@ -2,6 +2,7 @@
 """The editor below a path, behind a proxy that passes the path on and behind one that removes it."""
 from __future__ import annotations
 
+import collections
 import subprocess
 import urllib.parse
 from typing import Any
@@ -57,7 +58,7 @@ def check(site: Site, prefix: str, removes: bool, name: str) -> None:
     for line in subprocess.check_output([BUILD / "fedcat-editor", "--routes"], text=True).splitlines():
         method, template = line.split()[:2]
         if method == "GET":
-            path = template.format(draft=draft, token="x", name="signer", source="x")
+            path = template.format_map(collections.defaultdict(lambda: "x", draft=draft, name="signer"))
             assert browser.get(f"{prefix}{path}?id={name}").status < 500, path
     page = browser.get(page.url)
     assert f"{PORTAL}/" in page.click("Preview").text
