@@ -172,13 +172,14 @@ def test_bodies(site: Site, amina: Browser) -> None:
     for content_type, broken in ((kind, body[:-10]), ("text/plain", b"a"), (FORM, b"a=%c3"),
                                  ("multipart/form-data", body)):
         assert amina.request("POST", "/upload", broken, {"Content-Type": content_type}).status == 400, content_type
+    # libmicrohttpd 1.0 refuses an unknown coding itself, with "Unsupported".
     for framing, message in (("gzip", b"unsupported"), ("chunked\r\nContent-Length: 5", b"cannot be combined")):
         with connect(site) as connection:
             connection.sendall(f"POST /sign-in HTTP/1.1\r\nHost: {site.address}\r\nOrigin: http://{site.address}\r\n"
                                f"Content-Type: {FORM}\r\nTransfer-Encoding: {framing}\r\n\r\n".encode())
             response = http.client.HTTPResponse(connection)
             response.begin()
-            assert response.status == 400 and message in response.read(), framing
+            assert response.status == 400 and message in response.read().lower(), framing
     wait_for(lambda: not os.listdir(uploads), "the removal of refused uploads")
 
     with announce(amina, "/upload", kind, len(body)) as connection:
