@@ -60,7 +60,7 @@ export QEMU_LD_PREFIX=$root QEMU_CPU=neoverse-n1
 mkdir -p "$work/build"
 cd "$work/build"
 [ -e Makefile ] || "$srcdir/configure" -q --build=x86_64-linux-gnu --host=$target --enable-werror \
-	CC="$target-gcc --sysroot=$root" CFLAGS=-O0 CXX=false PKG_CONFIG=pkg-config EMULATOR=qemu-aarch64
+	CC="$target-gcc --sysroot=$root" CFLAGS=-O1 CXX=false PKG_CONFIG=pkg-config EMULATOR=qemu-aarch64
 make -sk -j"$jobs" fedcat fedcatd fedcat-editor fedcat-reader
 qemu-aarch64 ./fedcat --version
 qemu-aarch64 ./fedcatd --version
