@@ -295,7 +295,7 @@ cli/test_reload.sh systemctl reload fedcatd
 integration/test_service.sh systemctl start fedcatd
 integration/test_editor_unit.sh sudo systemctl enable --now fedcat-editor
 integration/test_scan_unit.sh systemctl enable --now fedcat-scan.timer
-integration/test_package.sh sudo apt install ./build-package/fedcat_0.3.0_amd64.deb
+integration/test_package.sh sudo apt install ./build-package/fedcat_*.deb
 integration/test_container.sh buildah bud --format docker -t fedcat -f tools/container/Containerfile .
 integration/test_container.sh docker compose exec -T bureau fedcat publish - <data.json
 system/test_compose.py docker compose up -d
