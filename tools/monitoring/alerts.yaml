@@ -1,6 +1,5 @@
 # Prometheus alerts for fedcat nodes.  Load this file with rule_files in prometheus.yml, and name the scrape job
 # "fedcat".  Severity "page" needs immediate action; "ticket" can wait for working hours.
-# docs/reference/monitoring.md describes each alert.
 groups:
   - name: fedcat
     rules:
