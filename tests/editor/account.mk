@@ -5,6 +5,7 @@ UNIT_TESTS += %D%/account/test_audit %D%/account/test_password %D%/account/test_
 %C%_account_test_webauthn_LDADD = $(EDITOR) $(CMOCKA_LIBS)
 DEFAULT_TESTS += %D%/account/test_accounts.py
 SLOW_TESTS += %D%/test_officers.py
+RELEASES_TESTS += %D%/test_officers_release.py
 
 FUZZ_TARGETS += tests/fuzz/fuzz_webauthn
 tests_fuzz_fuzz_webauthn_SOURCES = tests/fuzz/fuzz_webauthn.c $(FUZZ_MAIN)

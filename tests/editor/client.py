@@ -282,6 +282,7 @@ class Site:
     """A federation whose member "nbs" runs fedcatd and the editor. options go to `fedcat editor serve`."""
 
     member = "nbs"
+    build = BUILD  # the programs for fedcat() and start_node()
     others: Sequence[str] = ()  # further founding members, which run no node
 
     def __init__(self, *options: str, proxy: bool = True, start: bool = True) -> None:
@@ -332,7 +333,7 @@ class Site:
 
     def fedcat(self, *arguments: str | os.PathLike[str], status: int | None = 0) -> subprocess.CompletedProcess[str]:
         """Run a command on the node, and check its exit status unless that is None."""
-        result = subprocess.run([BUILD / "fedcat", *arguments, "--dir", self.dir], capture_output=True, text=True,
+        result = subprocess.run([self.build / "fedcat", *arguments, "--dir", self.dir], capture_output=True, text=True,
                                 env=self.environment, stdin=subprocess.DEVNULL, check=False)
         assert status in (None, result.returncode), result
         return result
@@ -350,7 +351,7 @@ class Site:
         addresses.unlink(missing_ok=True)
         with open(self.work / "fedcatd.log", "ab") as log:
             node = self.node = subprocess.Popen(
-                [BUILD / "fedcatd", "--dir", self.dir, "--listen=127.0.0.1:0", "--http=127.0.0.1:0", *options],
+                [self.build / "fedcatd", "--dir", self.dir, "--listen=127.0.0.1:0", "--http=127.0.0.1:0", *options],
                 stderr=log, env=self.environment)
         wait_for(lambda: addresses.exists() or node.poll() is not None, "fedcatd")
         assert node.poll() is None, "fedcatd did not start"

@@ -14,8 +14,9 @@ import tempfile
 import urllib.parse
 from typing import Any
 
-from client import BUILD
+from client import BUILD, Site, wait_for
 
+URL = "https://edit.example.org"
 ES256, EDDSA, RS256 = -7, -8, -257
 GENERATE = {ES256: "EC -pkeyopt ec_paramgen_curve:P-256", EDDSA: "ED25519", RS256: "RSA -pkeyopt rsa_keygen_bits:2048"}
 
@@ -111,3 +112,47 @@ def appoint(node: pathlib.Path, name: str, url: str, algorithm: int = ES256) -> 
     answer = register(node, json.loads(added)["link"], passkey)
     assert isinstance(answer, dict), answer
     return passkey
+
+
+class Node(Site):
+    """A council member whose officer is "amina"."""
+
+    passkey: Passkey
+
+    def ask(self, op: str, **fields: Any) -> Any:
+        return ask(self.dir, {"op": f"officer-{op}", **fields})
+
+    def start(self, nodes: list[Node]) -> None:
+        self.start_node("--peers=" + ",".join(f"{n.dir.name}@{n.listener('gossip')}" for n in nodes if n.node))
+
+    def listener(self, kind: str) -> str:
+        return dict(line.split()[:2] for line in (self.dir / "addresses").read_text().splitlines())[kind]
+
+    def await_confirmation(self) -> None:
+        wait_for(lambda: self.json("status")["signing"]["confirmed"], "confirmation of the log")
+
+    def signed(self, action: str, subject: str, passkey: Passkey | None = None, origin: str = URL) -> dict[str, str]:
+        fields = {"officer": "amina", "action": action, "subject": subject}
+        issued = self.ask("challenge", **fields)
+        return {**fields, "nonce": issued["nonce"], **(passkey or self.passkey).get(issued["challenge"], origin, True)}
+
+    def draft(self, verb: str, **fields: str) -> Any:
+        return self.ask("draft", changes=[{"verb": verb, **fields}])
+
+    def propose(self, draft: Any) -> Any:
+        assert isinstance(draft, dict), draft
+        return self.ask("act", amendment=draft["amendment"], **self.signed("propose", draft["id"]))
+
+    def motion(self, motion: Any) -> Any:
+        assert isinstance(motion, dict), motion
+        return wait_for(lambda: [m for m in self.json("charter", "list")["motions"] if m["id"] == motion["id"]],
+                        "the motion")[0]
+
+    def vote(self, motion: Any) -> Any:
+        return self.ask("act", **self.signed("vote", self.motion(motion)["id"]))
+
+    def move(self, *options: str) -> Any:
+        return self.json("charter", "propose", "--online", *options)
+
+    def await_voters(self, motion: Any, *voters: str) -> None:
+        wait_for(lambda: set(voters) <= set(self.motion(motion)["voters"]), f"the votes of {voters}")

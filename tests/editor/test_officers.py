@@ -10,52 +10,8 @@ import shutil
 import subprocess
 from typing import Any
 
-from client import BUILD, Site, wait_for
-from officer import EDDSA, ES256, RS256, Passkey, appoint, ask, encode, pack, register, unpack
-
-URL = "https://edit.example.org"
-
-
-class Node(Site):
-    passkey: Passkey
-
-    def ask(self, op: str, **fields: Any) -> Any:
-        return ask(self.dir, {"op": f"officer-{op}", **fields})
-
-    def start(self) -> None:
-        self.start_node("--peers=" + ",".join(f"{n.dir.name}@{n.listener('gossip')}" for n in nodes if n.node))
-
-    def listener(self, kind: str) -> str:
-        return dict(line.split()[:2] for line in (self.dir / "addresses").read_text().splitlines())[kind]
-
-    def await_confirmation(self) -> None:
-        wait_for(lambda: self.json("status")["signing"]["confirmed"], "confirmation of the log")
-
-    def signed(self, action: str, subject: str, passkey: Passkey | None = None, origin: str = URL) -> dict[str, str]:
-        fields = {"officer": "amina", "action": action, "subject": subject}
-        issued = self.ask("challenge", **fields)
-        return {**fields, "nonce": issued["nonce"], **(passkey or self.passkey).get(issued["challenge"], origin, True)}
-
-    def draft(self, verb: str, **fields: str) -> Any:
-        return self.ask("draft", changes=[{"verb": verb, **fields}])
-
-    def propose(self, draft: Any) -> Any:
-        assert isinstance(draft, dict), draft
-        return self.ask("act", amendment=draft["amendment"], **self.signed("propose", draft["id"]))
-
-    def motion(self, motion: Any) -> Any:
-        assert isinstance(motion, dict), motion
-        return wait_for(lambda: [m for m in self.json("charter", "list")["motions"] if m["id"] == motion["id"]],
-                        "the motion")[0]
-
-    def vote(self, motion: Any) -> Any:
-        return self.ask("act", **self.signed("vote", self.motion(motion)["id"]))
-
-    def move(self, *options: str) -> Any:
-        return self.json("charter", "propose", "--online", *options)
-
-    def await_voters(self, motion: Any, *voters: str) -> None:
-        wait_for(lambda: set(voters) <= set(self.motion(motion)["voters"]), f"the votes of {voters}")
+from client import BUILD, wait_for
+from officer import EDDSA, ES256, RS256, URL, Node, Passkey, appoint, ask, encode, pack, register, unpack
 
 
 def refused(answer: Any, code: str) -> None:
@@ -232,7 +188,7 @@ def test_renumbering() -> None:
     shutil.rmtree(one.dir)
     amend("--council", "one,two,three,six", "--threshold", "3")
     one.fedcat("restore", one.work / "backup")
-    one.start()
+    one.start(nodes)
     settle(later["number"])
     one.fedcat("confirm", "four=0", "five=0", "six=0", "new=0")
     one.await_voters(later, "one")
@@ -249,7 +205,7 @@ def restart(node: Node, days: int) -> None:
     node.stop_node()
     node.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS=str(days),
                             ASAN_OPTIONS="verify_asan_link_order=0:" + node.environment.get("ASAN_OPTIONS", ""))
-    node.start()
+    node.start(nodes)
 
 
 def test_expiry() -> None:
@@ -279,7 +235,7 @@ with contextlib.ExitStack() as stack:
                              "--council=one,two,three", *(f"--member={name}={name},country=KE" for name in names)])
     shutil.copy(one.dir / "member.key", one.work / "one.key")
     for node in nodes:
-        node.start()
+        node.start(nodes)
     amend("--checkpoint-seconds", "1", "--council", f"one,two,three,{SPARE}", "--threshold", "3")
     for node, algorithm in zip(nodes, (ES256, EDDSA, RS256)):
         node.passkey = appoint(node.dir, "amina", URL, algorithm)
