@@ -5,6 +5,7 @@ BROWSER_TESTS += tests/browser/test_editor.sh
 
 # Hosted members in Chromium, and their signer in Firefox.
 EXTRA_DIST += tests/browser/hosted
+BROWSER_TESTS += tests/browser/test_admission.sh
 BROWSER_TESTS += tests/browser/test_firefox.sh
 BROWSER_TESTS += tests/browser/test_journey.sh
 BROWSER_TESTS += tests/browser/test_moving.sh
