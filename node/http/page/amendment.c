@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/concept.h"
+#include "node/http/page/names.h"
 #include "node/motion/description.h"
 
 static void add_count(struct node_view *view, const struct catalog_value *map, const char *key)
@@ -46,7 +47,7 @@ void node_amendment_add_rules(struct node_view *view, const struct catalog_value
 	node_view_copy(view, profile, "checkpoint_s");
 }
 
-static void add_change(const struct node_page *page, struct node_view *view,
+static void add_change(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *change, enum node_amendment_detail detail)
 {
 	const char *code = catalog_value_get_text(change, "country");
@@ -54,7 +55,7 @@ static void add_change(const struct node_page *page, struct node_view *view,
 	char country[NODE_LOCALE_NAME_BYTES];
 
 	node_view_copy(view, change,
-		       "verb ignored title old_title sector fingerprint old_fingerprint nodes "
+		       "verb ignored title old_title fingerprint old_fingerprint "
 		       "cut_off listings revoked restores on_council needed number address word");
 	/* A public page must not advertise the listings that the council takes down. */
 	node_view_copy(view, detail == NODE_AMENDMENT_FULL ? change : NULL, "id reason");
@@ -66,6 +67,8 @@ static void add_change(const struct node_page *page, struct node_view *view,
 		       code[0] != '\0' && node_locale_country(&page->locale, code, country)
 			       ? country
 			       : code);
+	node_names_add(page, view, "sector", "sector", catalog_value_get_text(change, "sector"));
+	add_count(view, change, "nodes");
 	node_view_number(view, "count",
 			 (int64_t)catalog_value_count(catalog_value_get(change, "seats")));
 	add_list(view, change, "seats");
@@ -74,7 +77,7 @@ static void add_change(const struct node_page *page, struct node_view *view,
 	node_amendment_add_rules(view, change);
 }
 
-void node_amendment_add(const struct node_page *page, struct node_view *view,
+void node_amendment_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *description, enum node_amendment_detail detail)
 {
 	const struct catalog_value *changes = catalog_value_get(description, "changes");

@@ -11,7 +11,7 @@ enum node_amendment_detail {
 };
 
 /* Add "amendment" to view, from a map with the fields of node/motion/description.h. */
-void node_amendment_add(const struct node_page *page, struct node_view *view,
+void node_amendment_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *description, enum node_amendment_detail detail);
 
 /* Add the data of "rules", from the description of a profile. */

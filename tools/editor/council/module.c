@@ -29,7 +29,7 @@ static int read_council(struct editor_request *request, const char *id,
 	return r;
 }
 
-static void add_motion(const struct node_page *page, struct node_view *view,
+static void add_motion(struct node_page *page, struct node_view *view,
 		       const struct catalog_value *motion, enum node_amendment_detail detail)
 {
 	node_view_copy(view, motion, "id state title signed needed has_voted invalid");

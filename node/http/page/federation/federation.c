@@ -35,7 +35,7 @@ static void add_council(struct node_page *page)
 	node_order_by_name(page, seats, "member.title");
 }
 
-static void add_amendments(const struct node_page *page, struct catalog_amendment *amendment)
+static void add_amendments(struct node_page *page, struct catalog_amendment *amendment)
 {
 	uint64_t newest = catalog_charter_number(page->reader.charter);
 	struct node_view *list = node_view_list(page->view, "amendments");
