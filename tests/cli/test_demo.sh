@@ -62,8 +62,16 @@ done
 curl -fsS --max-time 30 -o "$work/page" "$(sed -n 's/^   a restricted dataset: //p' "$work/out")"
 [ "$(curl -fsS --max-time 30 "$(link /request)" | grep -c 'name="purpose"')" -eq 1 ] || fail "there is no request form"
 
+# An application waits with the printed fingerprint, and two members have an officer.
+curl -fsS --max-time 30 -o "$work/page" "$(sed -n "s/^.*the applicant's page: //p" "$work/out")"
+grep -q 'data-stage="requested"' "$work/page" || fail "no application is waiting"
+says "the fingerprint $(sed -n 's/^.*id="fingerprint"[^>]*>\([^<]*\).*$/\1/p' "$work/page") and"
+[ "$(grep -c 'http://localhost:[0-9]*/council/register/' "$work/out")" -eq 2 ] || fail "not two links for officers"
+node=$(sed -n 's/^Publish your own file: .* --dir //p' "$work/out")
+"$top_builddir/fedcat" editor users --dir "$node" | grep 'steward.*admin' || fail "the steward is not an admin"
+
 started=$(pids)
-[ "$(wc -w <<<"$started")" -eq 5 ] || fail "not three nodes, an editor and a website: $started"
+[ "$(wc -w <<<"$started")" -eq 6 ] || fail "not three nodes, two editors and a website: $started"
 kill -0 $started || fail "not all nodes run on"
 
 code=0
