@@ -155,6 +155,11 @@ def test_admission(link: str) -> None:
           "fedcat charter submit amendment --dir federation/nbs")
     assert not expect(link, "admitted").all("#setup-command")
     wait_for(lambda: '"admitted"' in events.read_text(), "the hook")
+    shell("fedcat charter propose --rotate moh=$(fedcat key make new.key --member | tail -n 1) "
+          "--output rotation --dir federation/nbs && "
+          "fedcat charter sign rotation --key federation/uni/member.key --dir federation/nbs && "
+          "fedcat charter submit rotation --dir federation/nbs")
+    expect(link, "admitted")
     site.fedcat("member", "set", "--applications", "yes")
 
 

@@ -94,6 +94,8 @@ static void find_stage(const struct catalog_charter *charter,
 		is_admitted =
 			(owner != NULL && strcmp(owner->title, application->member.title) == 0) ||
 			(named != NULL && editor_enrolment_had_key(charter, named, key));
+		/* The charter may have forgotten a key that was replaced after the admission. */
+		is_admitted = is_admitted || (named != NULL && stored->application.is_notified);
 		application->key_owner = is_admitted ? NULL : owner;
 	}
 	application->is_name_taken = named != NULL && !is_admitted;
