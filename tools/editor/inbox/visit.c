@@ -105,12 +105,12 @@ const char *editor_inbox_visit_fail(struct editor_request *request, int code)
 		request->status = 404;
 		text = NODE_WORDS("This member does not accept applications.");
 	} else if (code == -EMLINK) {
-		text = NODE_WORDS("The publisher's inbox is full. Try again later, or contact the "
-				  "publisher.");
+		text = NODE_WORDS("The recipient's inbox is full. Try again later, or contact the "
+				  "recipient.");
 	} else if (code == -ENOSPC || code == -EDQUOT || code == -EFBIG) {
 		request->status = 507;
 		text = NODE_WORDS(
-			"The server's disk is full. Try again later, or contact the publisher.");
+			"The server's disk is full. Try again later, or contact the recipient.");
 	}
 	node_page_label(&request->page, request->view, "failure", text);
 	/* The line has no path and no detail from the node, which could name the listing. */
