@@ -18,6 +18,7 @@ path=$PATH
 . "$srcdir/tests/cli/lib.sh"
 
 stop_nodes() {
+	"$work/clone/tools/demo" --stop >/dev/null 2>&1 || : # also stops its editors after a failure
 	find "$work" -name control.sock -printf '%h\n' | while read -r dir; do
 		fedcat stop --dir "$dir" >/dev/null 2>&1 || :
 	done
@@ -34,8 +35,6 @@ done >not-run <<'STEPS'
 integration/test_package.sh   sudo apt install ./fedcat_*.deb
 integration/test_setup_proxy.sh sudo fedcat setup
 integration/test_setup_proxy.sh sudo fedcat setup --join https://data.example.org --as "moh=Ministry of Health,country=UG" --url https://data.moh.example --editor-url https://edit.moh.example --admin amina@moh.example
-browser/test_onboarding.sh    fedcat host request met --dir hd/nbs >met.txt
-browser/test_onboarding.sh    fedcat charter propose --admit-request met.txt --online --dir hd/nbs
 -                             sudo apt install curl
 STEPS
 
@@ -45,12 +44,12 @@ translated | 1100,828 | http://127.0.0.1:38461/?q=naissances&lang=fr | Prénoms 
 search     | 1200,758 | http://127.0.0.1:38461/?q=water | Also searched for | Country or area | Kenya | français | Filter by location, time period or intended use | Export results CSV BibTeX | Subscribe Atom
 dataset    | 1100,1150 | http://127.0.0.1:38461/listing/health/cholera-water-points | 48 rows | 6 columns | Use this dataset | Terms of use | Share derived works | Licence | Contact | BibTeX RIS CSL-JSON | Verification | The signature is valid
 operator   | 1100,660 | http://127.0.0.1:7480/operator | No problems detected | In sync
-federation | 1100,790 | http://127.0.0.1:7481/federation | Open motions | CC BY 4.0 | Admission of Ministry of Health
 IMAGES
 
-# The publisher's guide has the editor's labels in bold, and any translation lists them all.  Bold warnings end in a
+# Two guides have the editor's labels in bold, and any translation lists them all.  Bold warnings end in a
 # full stop.
-tr '\n' ' ' <"$srcdir/docs/guides/publisher.md" | grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
+cat "$srcdir"/docs/guides/{publisher,secretariat}.md | tr '\n' ' ' |
+	grep -oE '\*\*[^*]+\*\*' | tr -d '*' | grep -v '\.$' >labels
 while read -r label; do
 	grep -qE "^msgid \"$label(\"| \(|( of)? \{count)" "$srcdir"/{node/http/page,tools/editor}/words/fr.po ||
 		fail "the editor has no label '$label'"
@@ -67,6 +66,7 @@ for guide in publisher researcher operator secretariat; do
 	(cd clone && PATH=$path TMPDIR=$work python3 "$srcdir/tests/cli/guide.py" "$srcdir/docs/guides/$guide.md" \
 		"$work/not-run" "$work/images" "$@") | tee -a followed || fail "docs/guides/$guide.md"
 	[ -z "$(find "$work" -name control.sock)" ] || fail "docs/guides/$guide.md leaves a node running"
+	[ ! -L clone/build-demo/demo-node ] || fail "docs/guides/$guide.md leaves the link to the demo"
 done
 
 sed -n 's/^skipped: //p' followed | sort -u | diff - <(sort not-run) || fail "a listed step is in no guide"

@@ -1,13 +1,18 @@
 /*
- * Follow the publisher's guide in the demo's editor, by the labels that it names, and take its images.
+ * Follow the publisher's and secretariat's guides in the demo, by the labels that they name, and take their images.
  * tools/screenshots runs this script.
- * Usage: screens.js INVITATION-URL FILE OUTPUT-DIR
+ * Usage: screens.js DEMO-OUTPUT FILE OUTPUT-DIR
  */
 "use strict";
+const fs = require("fs");
+const { waitFor } = require("./site");
 const { User, launch } = require("./user");
 
 const WIDTH = 1100;
-const [, , invitation, file, output] = process.argv;
+const PASSWORD = "maize lantern river 42";
+const [, , demo, file, output] = process.argv;
+const printed = fs.readFileSync(demo, "utf8");
+const [invitation, passkey, secondInvitation, secondPasskey] = printed.match(/http:\/\/localhost\S+/g);
 
 /**
  * Save the top of the page.
@@ -34,11 +39,31 @@ async function publish(user) {
 	await user.find("a[href*='/receipt?']").waitFor();
 }
 
+/** Admit the demo's applicant, as both officers. @param {User} user */
+async function admit(user) {
+	await user.addAuthenticator();
+	await user.page.goto(passkey);
+	await select(user, "Create a passkey", "Applications", "Coral Strait Marine Institute");
+	await user.type("#fingerprint", printed.match(/the fingerprint (.{19})/)[1]);
+	await take(user, "application", 920);
+	await select(user, "Confirm the fingerprint", "Propose admission", "Propose and vote");
+
+	await user.page.goto(secondInvitation);
+	await user.setPassword(PASSWORD);
+	await user.page.goto(secondPasskey);
+	await select(user, "Create a passkey");
+	await waitFor(async () => await user.page.reload() && await user.count("#open-motions") > 0, "the motion");
+	await user.follow("#open-motions a");
+	await take(user, "motion", 1050);
+	await select(user, "Vote for this motion");
+	await user.find("#motion[data-state=adopted]").waitFor();
+}
+
 (async () => {
 	const browser = await launch();
 	const user = await User.open(browser, { viewport: { width: WIDTH, height: 500 } });
 	await user.page.goto(invitation);
-	await user.setPassword("maize lantern river 42");
+	await user.setPassword(PASSWORD);
 	await select(user, "Upload");
 	await user.upload(file);
 	await user.select("tr:has(label:has-text('Terms')) select", "Licence");
@@ -55,5 +80,6 @@ async function publish(user) {
 
 	await select(user, "Datasets", "Blood bank stocks");
 	await take(user, "form", 885);
+	await admit(user);
 	await browser.close();
 })();
