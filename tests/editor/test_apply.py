@@ -167,9 +167,10 @@ def test_limits(link: str) -> None:
     browser = site.requester()
     assert [send_application(browser, short_name="x").status for _ in range(11)] == [200] * 10 + [429]
     record = {**json.loads(file_of(link).read_text()), "messages": []}
-    for number in range(1000):
-        file_of(link).with_stem(f"{number:016x}").write_text(json.dumps({**record, "hash": f"{number:016x}" * 4}))
-    assert "is full" in send_application(site.requester(), short_name="x").text
+    for record["notified"] in True, False:  # admitted applicants are not waiting
+        for number in range(1000):
+            file_of(link).with_stem(f"{number:016x}").write_text(json.dumps({**record, "hash": f"{number:016x}" * 4}))
+        assert ("is full" in send_application(site.requester(), short_name="x").text) != record["notified"]
     assert send_request(browser, "rice").status == 200
 
 

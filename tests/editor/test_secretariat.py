@@ -113,6 +113,7 @@ def test_offer() -> Applicant:
     one.reply("requested", "refused")
     assert browser.get("/hosted/wn/key").path.endswith("/sign-in") and site.json("host")["requests"] == []
     assert not rival.page("received", name="wn").all("#host-form")
+    assert "earlier applicant" in site.fedcat("host", "invite", "wn=Other,country=UG", status=None).stderr
     one.reply("declined", "asked")
     press(one.page("received", name="wn"))
     accept(browser, one.editor_link())
@@ -130,6 +131,76 @@ def test_revocation() -> None:
         assert site.visitor().get(link).status == 200 and end().status == 200
         assert site.visitor().get(link).status == 404
         assert not site.requester().post(one.link + "/editor", {}).all("#editor-link")
+
+
+def test_stale_spam() -> None:
+    one = Applicant("late")
+    queue = amina.get(QUEUE)
+    press(one.page("received"))
+    assert queue.submit("Delete all on this page").status == 409
+    assert queue.submit("Delete the selected", {"request": f"{one.id}.0"}).status == 409
+    one.page("offered").submit("Delete")
+
+
+def check_lost_offer(one: Applicant, invitation: str) -> None:
+    """The status link has no power over the institution that now has the name."""
+    assert not site.requester().post(one.link + "/editor", {}).all("#editor-link")
+    assert not one.status().all("#open-editor") and one.page("received")
+    one.status().click("Withdraw").forms[0].submit()
+    assert site.visitor().get(invitation).status == 200
+
+
+def test_reassigned() -> None:
+    one = Applicant("moh")
+    press(one.page("received"))
+    check_lost_offer(one, site.fedcat("host", "invite", "moh=Other,country=UG", "--user", one.email).stdout.strip())
+
+
+def test_restore() -> None:
+    """Restoring keeps the applications, but not the editors that were offered after the backup."""
+    kept, again, lost, rival = (Applicant(name) for name in ("kept", "again", "lost", "next"))
+    press(kept.page("received"))
+    site.fedcat("backup", site.work / "backup")
+    press(again.page("received"))
+    press(lost.page("received"))
+    site.stop_editor()
+    site.stop_node()
+    site.fedcat("restore", site.work / "backup", "--yes")
+    site.start_node()
+    site.start_editor()
+    for one in kept, again, lost, rival:
+        one.link = site.ready["inbox"].rstrip("/") + one.link[one.link.index("/status/"):]
+    press(rival.page("received", name="lost"))
+    check_lost_offer(lost, rival.editor_link())
+    press(again.page("received"))
+    assert "/invitation/" in kept.editor_link() and "/invitation/" in again.editor_link()
+
+
+def test_changed_request() -> None:
+    """The institution changes during the telephone call, but the key does not."""
+    one = Applicant("club", "no")
+    one.join()
+    page, one.title = one.page("requested"), "Ministry of Health"
+    one.join()
+    assert page.submit("Confirm", {"fingerprint": one.key.fingerprint}).status == 409
+    one.page("requested").submit("Delete")
+
+
+def test_two_requests() -> None:
+    """Confirming a pasted request does not confirm one from the hosted editor."""
+    one = Applicant("both")
+    press(one.page("received"))
+    one.status().submit("Send the request", {"request": one.key.request(federation(), name="club", title="Club")})
+    one.confirm()
+    one.join(accept(site.visitor(), one.editor_link()).browser)
+    one.confirm()
+
+
+def test_chosen_link() -> None:
+    """The sender chooses the link, which is then mailed to an unverified address."""
+    fields = {"format": "text", "email": "other@example.org", "request": Key(site, "x").request(federation(), name="x")}
+    link = site.ready["inbox"].rstrip("/") + "/status/" + "a" * 40
+    assert site.requester().post(link + "-call-this-number/join", fields).status == 404
 
 
 def test_fingerprint() -> Applicant:
@@ -238,3 +309,9 @@ with InboxSite(start=False) as site, socket.socket() as closed:
 with InboxSite(start=False) as site:
     amina, passkey = start("--council=uni")
     test_download()
+    test_stale_spam()
+    test_changed_request()
+    test_two_requests()
+    test_chosen_link()
+    test_reassigned()
+    test_restore()

@@ -9,6 +9,7 @@
 #include "catalog/base/value_get.h"
 #include "tools/command/charter/charter_change.h"
 #include "tools/command/operate/host.h"
+#include "tools/editor/account/audit.h"
 #include "tools/editor/account/commands.h"
 #include "tools/editor/account/store.h"
 #include "tools/editor/hosted/enrolment.h"
@@ -64,6 +65,13 @@ static int read_enrolment(const struct host *host, const char *member,
 
 /* --- invite ----------------------------------------------------------------------------------- */
 
+static bool has_file(const struct host *host, const char *member, const char *suffix)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+
+	return path_of(host, member, suffix, path) == 0 && access(path, F_OK) == 0;
+}
+
 static int read_new_member(const struct host *host, const char *spec,
 			   struct catalog_member *ret_member)
 {
@@ -81,6 +89,14 @@ static int read_new_member(const struct host *host, const char *spec,
 				       "%s is already a member; invite it with 'fedcat host invite "
 				       "%s', or choose another name for a new member",
 				       name, name);
+	if (has_file(host, name, "/" EDITOR_ENROLMENT_OWNER_FILE) &&
+	    has_file(host, name, "/" EDITOR_AUDIT_FILE) &&
+	    !has_file(host, name, "/" EDITOR_STORE_DIR))
+		return tools_call_fail(host->call, TOOLS_EXIT_REFUSED,
+				       "%s/" EDITOR_DIR "/" EDITOR_HOSTED_DIR
+				       "/%s has the files of an earlier applicant; choose another "
+				       "name, or delete it while the editor is stopped",
+				       host->dir, name);
 	return 0;
 }
 

@@ -12,6 +12,7 @@
 #include "catalog/ledger/charter/armour.h"
 #include "catalog/ledger/charter/join.h"
 #include "tools/editor/account/directory.h"
+#include "tools/editor/account/store.h"
 
 #define INVITATION_FILE "invitation" /* an `admit` change without a key */
 #define NEXT_KEY_FILE   "next-key"   /* 32 bytes */
@@ -163,7 +164,26 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 	return r == 0 && member != NULL ? read_next_key(dir, charter, ret_enrolment) : r;
 }
 
+bool editor_enrolment_is_owner(const char *dir, const char *id)
+{
+	struct catalog_buffer owner = {0};
+	bool is_owner = read_file(dir, EDITOR_ENROLMENT_OWNER_FILE, &owner) == 0 && owner.len > 0 &&
+			owner.len == strlen(id) && memcmp(owner.bytes, id, owner.len) == 0;
+
+	catalog_buffer_close(&owner);
+	return is_owner;
+}
+
 /* --- changing --------------------------------------------------------------------------------- */
+
+static int end_unused_offer(const char *dir)
+{
+	int fd = editor_directory_open(dir, EDITOR_STORE_DIR, false);
+
+	if (fd == -ENOENT)
+		return write_file(dir, EDITOR_ENROLMENT_OWNER_FILE, (struct catalog_span){0});
+	return fd < 0 ? fd : close(fd);
+}
 
 int editor_enrolment_invite(const char *node_dir, const struct catalog_member *applicant)
 {
@@ -179,6 +199,8 @@ int editor_enrolment_invite(const char *node_dir, const struct catalog_member *a
 	r = catalog_change_encode(change, &bytes);
 	if (r == 0)
 		r = editor_directory_make(node_dir, applicant->name, dir);
+	if (r == 0)
+		r = end_unused_offer(dir);
 	if (r == 0)
 		r = write_file(dir, INVITATION_FILE, catalog_buffer_span(&bytes));
 	catalog_buffer_close(&bytes);

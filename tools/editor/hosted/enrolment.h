@@ -12,6 +12,7 @@
 #include "catalog/ledger/charter/charter.h"
 
 #define EDITOR_ENROLMENT_REQUEST_FILE "join-request.txt"
+#define EDITOR_ENROLMENT_OWNER_FILE   "application" /* the id of its last application */
 
 enum editor_enrolment_step {
 	EDITOR_ENROLMENT_UNINVITED, /* neither in the charter nor invited */
@@ -40,8 +41,11 @@ int editor_enrolment_read(const char *dir, const char *name, const struct catalo
 			  struct catalog_buffer *ret_request);
 
 /* Create the directory of a new member, and store its description.  An earlier request counts only
- * if it still matches. */
+ * if it still matches, and an earlier offer only if it has led to an account. */
 int editor_enrolment_invite(const char *node_dir, const struct catalog_member *applicant);
+
+/* Whether the directory belongs to the application with this id. */
+bool editor_enrolment_is_owner(const char *dir, const char *id);
 
 /* Verify and store a join request in text form, which replaces an earlier one.  Returns -ESTALE if
  * there is no invitation or the request differs from it, or as catalog_join_read(). */

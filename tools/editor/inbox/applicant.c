@@ -1,9 +1,11 @@
 #include "tools/editor/inbox/applicant.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/value_get.h"
+#include "node/quote.h"
 #include "tools/command/call.h"
 #include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/text.h"
@@ -22,40 +24,33 @@ int editor_applicant_check_accepted(struct editor_request *request)
 }
 
 /* A hosted applicant replaces its request in its own editor. */
-static bool takes_request(const struct editor_inbox_request *stored,
-			  const struct editor_application *application)
+static bool takes_request(const struct editor_application *application)
 {
-	return application->stage < (stored->application.hosted[0] != '\0'
-					     ? EDITOR_APPLICATION_REQUESTED
-					     : EDITOR_APPLICATION_DECLINED);
+	return application->stage < (application->is_offered ? EDITOR_APPLICATION_REQUESTED
+							     : EDITOR_APPLICATION_DECLINED);
 }
 
 /* --- the status page -------------------------------------------------------------------------- */
 
-/* Add a text for use between single quotes in a shell. */
 static void add_quoted(struct node_view *view, const char *key, const char *text)
 {
 	struct catalog_buffer quoted = {0};
-	int r = 0;
 
-	for (; r == 0 && *text != '\0'; text++)
-		r = *text == '\'' ? catalog_buffer_print(&quoted, "'\\''")
-				  : catalog_buffer_append(&quoted, text, 1);
-	node_page_take(view, key, &quoted, r);
+	node_page_take(view, key, &quoted, text[0] != '\0' ? node_quote_shell(text, &quoted) : 0);
 }
 
 static void add_command(struct editor_request *request, struct node_view *view,
 			const struct catalog_member *member)
 {
-	char federation[CATALOG_HASH_HEX_BYTES];
+	char federation[CATALOG_HASH_HEX_BYTES], spec[sizeof *member];
 	struct catalog_value *own = NULL;
 
 	(void)editor_request_ask(request, tools_call_request("member"), &own); /* or no URL */
 	catalog_hash_to_hex(catalog_charter_federation(request->charter), federation);
 	node_view_text(view, "federation", federation);
-	node_view_text(view, "country", member->country);
-	add_quoted(view, "title", member->title);
-	add_quoted(view, "sector", member->sector);
+	snprintf(spec, sizeof spec, "%s=%s,country=%s,sector=%s", member->name, member->title,
+		 member->country, member->sector);
+	add_quoted(view, "spec", spec);
 	add_quoted(view, "url", catalog_value_get_text(catalog_value_get(own, "details"), "url"));
 	catalog_value_free(own);
 }
@@ -71,7 +66,7 @@ int editor_applicant_add(struct editor_request *request, const struct editor_inb
 				 &council); /* or no votes */
 	r = editor_application_read(request, stored, council, &application, NULL);
 	editor_application_describe(request, view, stored, &application);
-	if (takes_request(stored, &application))
+	if (takes_request(&application))
 		add_command(request, node_view_map(view, "command"), &application.member);
 	node_view_flag(view, "open",
 		       editor_request_field(request, "request")[0] != '\0' ||
@@ -108,7 +103,7 @@ static int attach(void *arg, struct editor_inbox_request *stored)
 	if (is_same && strcmp(email, stored->email) == 0 &&
 	    application.stage != EDITOR_APPLICATION_DECLINED)
 		return -EEXIST;
-	if (!takes_request(stored, &application))
+	if (!takes_request(&application))
 		return -ESTALE;
 	if (catalog_charter_member_named(request->charter, attachment->member.name) != NULL)
 		return -ENOTUNIQ;
@@ -135,7 +130,9 @@ static int create(struct attachment *attachment, struct editor_inbox_request *re
 				.join = "",
 				.hosted = ""},
 	};
-	int r = strspn(request->segment, "0123456789abcdef") == EDITOR_INBOX_TOKEN_LEN
+	/* The token is mailed, so it must not carry any text. */
+	int r = strspn(request->segment, "0123456789abcdef") == EDITOR_INBOX_TOKEN_LEN &&
+				request->segment[EDITOR_INBOX_TOKEN_LEN] == '\0'
 			? editor_applicant_check_accepted(request)
 			: -ENOENT;
 

@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <sodium.h>
 
@@ -12,7 +11,8 @@
 #include "catalog/ledger/charter/join.h"
 #include "node/http/page/names.h"
 
-#define ARMOUR "JOIN REQUEST"
+#define ARMOUR    "JOIN REQUEST"
+#define DIR_BYTES (NODE_DATADIR_PATH_BYTES + sizeof "//" EDITOR_HOSTED_DIR + EDITOR_MEMBER_BYTES)
 
 int editor_application_verify(const struct catalog_charter *charter, const char *text,
 			      struct catalog_member *ret_member, struct catalog_buffer *ret_text)
@@ -30,26 +30,41 @@ int editor_application_verify(const struct catalog_charter *charter, const char 
 	return r;
 }
 
+static const char *tenant_dir(const struct editor *editor, const char *name, char room[DIR_BYTES])
+{
+	(void)snprintf(room, DIR_BYTES, "%s/" EDITOR_HOSTED_DIR "/%s", editor->host->dir,
+		       name); /* a member's name fits */
+	return room;
+}
+
+bool editor_application_is_offered(const struct editor *editor,
+				   const struct editor_inbox_request *stored)
+{
+	const char *name = stored->application.hosted;
+	char dir[DIR_BYTES];
+
+	return editor_settings_is_member(name) &&
+	       editor_enrolment_is_owner(tenant_dir(editor, name, dir), stored->id);
+}
+
 /* Take the join request that a hosted applicant has signed in the browser. */
 static int read_tenant(const struct editor_request *request, const char *name,
 		       struct editor_application *application, struct catalog_buffer *join)
 {
-	char dir[NODE_DATADIR_PATH_BYTES + sizeof "//" EDITOR_HOSTED_DIR + EDITOR_MEMBER_BYTES];
+	char dir[DIR_BYTES];
 	struct editor_enrolment enrolment;
 	bool is_finished;
 	int r;
 
-	(void)snprintf(dir, sizeof dir, "%s/" EDITOR_HOSTED_DIR "/%s", request->editor->host->dir,
-		       name); /* a member's name fits */
-	if (!editor_settings_is_member(name) || access(dir, F_OK) != 0)
-		return 0;
-	r = editor_enrolment_read(dir, name, request->charter, &enrolment, join);
+	r = editor_enrolment_read(tenant_dir(request->editor, name, dir), name, request->charter,
+				  &enrolment, join);
 	if (r != 0 || enrolment.step < EDITOR_ENROLMENT_WAITING)
 		return r;
 	is_finished = enrolment.applicant.name[0] == '\0'; /* which deletes the request */
 	if (is_finished ||
 	    !sodium_is_zero(enrolment.applicant.key.bytes, sizeof enrolment.applicant.key.bytes)) {
 		application->member = is_finished ? *enrolment.member : enrolment.applicant;
+		application->is_from_tenant = true;
 		application->stage = EDITOR_APPLICATION_REQUESTED;
 	}
 	return 0;
@@ -86,7 +101,9 @@ static void find_stage(const struct catalog_charter *charter,
 		const struct catalog_member *owner = catalog_charter_member_with_key(charter, key);
 
 		application->key = editor_enrolment_key_text(key);
+		/* Confirming the tenant's request deletes any pasted one. */
 		application->is_confirmed =
+			(!application->is_from_tenant || stored->application.join[0] == '\0') &&
 			strcmp(application->key.hex, stored->application.confirmed_key) == 0;
 		application->motion =
 			find_motion(catalog_value_get(council, "motions"), application->key.hex);
@@ -117,10 +134,11 @@ int editor_application_read(const struct editor_request *request,
 {
 	const struct editor_inbox_application *fields = &stored->application;
 	struct catalog_member *member = &ret_application->member;
-	bool is_offered = fields->hosted[0] != '\0';
+	bool is_offered = editor_application_is_offered(request->editor, stored);
 	int r;
 
 	*ret_application = (struct editor_application){
+		.is_offered = is_offered,
 		.stage = is_offered ? EDITOR_APPLICATION_OFFERED : EDITOR_APPLICATION_RECEIVED};
 	/* The form has checked that these fit. */
 	(void)snprintf(member->name, sizeof member->name, "%s",
@@ -128,7 +146,7 @@ int editor_application_read(const struct editor_request *request,
 	(void)snprintf(member->title, sizeof member->title, "%s", stored->institution);
 	(void)snprintf(member->country, sizeof member->country, "%s", stored->country);
 	(void)snprintf(member->sector, sizeof member->sector, "%s", fields->sector);
-	r = read_tenant(request, fields->hosted, ret_application, ret_join);
+	r = is_offered ? read_tenant(request, fields->hosted, ret_application, ret_join) : 0;
 	if (r == 0 && ret_application->stage != EDITOR_APPLICATION_REQUESTED) {
 		r = editor_application_verify(request->charter, fields->join, member, ret_join);
 		if (r == 0)
@@ -154,7 +172,8 @@ void editor_application_describe(struct editor_request *request, struct node_vie
 	node_names_add(&request->page, view, "sector", "sector", member->sector);
 	node_view_text(view, "fingerprint", application->key.fingerprint);
 	node_view_flag(view, "name_taken", application->is_name_taken);
-	node_view_copy(view, stored->record, "needs_host hosted");
+	node_view_flag(view, "needs_host", stored->application.needs_host);
+	node_view_text(view, "hosted", application->is_offered ? stored->application.hosted : "");
 	if (application->motion == NULL)
 		return;
 	view = node_view_map(view, "motion");

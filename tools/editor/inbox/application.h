@@ -24,6 +24,8 @@ struct editor_application {
 	enum editor_application_stage stage;
 	struct catalog_member member; /* as in the join request, else as in the form or offer */
 	struct editor_enrolment_key_text key;   /* empty texts without a join request */
+	bool is_offered;                        /* as editor_application_is_offered() */
+	bool is_from_tenant;                    /* the request was signed in the hosted editor */
 	bool is_confirmed;                      /* for that key */
 	bool is_name_taken;                     /* by another member */
 	const struct catalog_member *key_owner; /* another member with that key; NULL: none */
@@ -34,6 +36,11 @@ struct editor_application {
  * may be NULL.  Returns as catalog_join_read(). */
 int editor_application_verify(const struct catalog_charter *charter, const char *text,
 			      struct catalog_member *ret_member, struct catalog_buffer *ret_text);
+
+/* Whether an offer of hosting still holds.  After a restore or `fedcat host invite`, the editor
+ * with that name can be missing or belong to another institution. */
+bool editor_application_is_offered(const struct editor *editor,
+				   const struct editor_inbox_request *stored);
 
 /* Find the progress.  council is the node's answer to that request, which the result borrows, or
  * NULL.  The join request is appended to ret_join, which may be NULL.  Returns 0, -ENOMEM, or an

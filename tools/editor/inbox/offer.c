@@ -8,7 +8,7 @@
 
 #include <sodium.h>
 
-#include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/file.h"
 #include "tools/command/call.h"
 #include "tools/command/operate/tree.h"
@@ -18,9 +18,8 @@
 #include "tools/editor/account/store.h"
 #include "tools/editor/hosted/enrolment.h"
 #include "tools/editor/http/response.h"
+#include "tools/editor/inbox/application.h"
 #include "tools/editor/inbox/visit.h"
-
-#define OWNER_FILE "application" /* in a tenant's directory: the id of its last application */
 
 /* Keeps invitations and imports apart from each other and from revocations. */
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
@@ -46,7 +45,9 @@ static int read_tenant(const struct editor_request *request, const char *name,
 		return -EINVAL;
 	snprintf(tenant->dir, sizeof tenant->dir, "%s/" EDITOR_HOSTED_DIR "/%s", dir, name);
 	fd = editor_directory_open(tenant->dir, NULL, false);
-	r = fd < 0 ? fd : editor_directory_read(fd, OWNER_FILE, sizeof tenant->owner - 1, &id);
+	r = fd < 0 ? fd
+		   : editor_directory_read(fd, EDITOR_ENROLMENT_OWNER_FILE,
+					   sizeof tenant->owner - 1, &id);
 	if (r == 0 && id.len > 0)
 		memcpy(tenant->owner, id.bytes, id.len);
 	catalog_buffer_close(&id);
@@ -67,9 +68,9 @@ static int read_tenant(const struct editor_request *request, const char *name,
 
 static int write_owner(const struct tenant *tenant, const char *id)
 {
-	char path[sizeof tenant->dir + sizeof "/" OWNER_FILE];
+	char path[sizeof tenant->dir + sizeof "/" EDITOR_ENROLMENT_OWNER_FILE];
 
-	snprintf(path, sizeof path, "%s/" OWNER_FILE, tenant->dir);
+	snprintf(path, sizeof path, "%s/" EDITOR_ENROLMENT_OWNER_FILE, tenant->dir);
 	return node_file_write(AT_FDCWD, path, 0600, NODE_FILE_REPLACE,
 			       (struct catalog_span){(const uint8_t *)id, strlen(id)}, NULL);
 }
@@ -83,7 +84,6 @@ static bool is_free(const struct tenant *tenant, const char *id)
 
 int editor_offer_check(struct editor_request *request, const char *id, const char *name)
 {
-	const struct catalog_value *rows;
 	struct catalog_value *answer = NULL;
 	struct tenant tenant;
 	int r = read_tenant(request, name, &tenant);
@@ -92,11 +92,8 @@ int editor_offer_check(struct editor_request *request, const char *id, const cha
 		return -EEXIST;
 	if (r == 0 && !tenant.exists) /* `fedcat host add` creates no tenant */
 		r = editor_request_ask(request, tools_call_request("hosted"), &answer);
-	rows = catalog_value_get(answer, "members");
-	for (size_t i = 0; i < catalog_value_count(rows); i++)
-		if (strcmp(catalog_value_get_text(catalog_value_at(rows, i, NULL), "name"), name) ==
-		    0)
-			r = -EEXIST;
+	if (catalog_values_find(catalog_value_get(answer, "members"), "name", name) != NULL)
+		r = -EEXIST;
 	catalog_value_free(answer);
 	return r;
 }
@@ -116,7 +113,8 @@ static int make_offer(void *arg, struct editor_inbox_request *stored)
 
 	if (r != 0)
 		return r;
-	if (!is_free(&tenant, stored->id) || stored->application.hosted[0] != '\0' ||
+	if (!is_free(&tenant, stored->id) ||
+	    editor_application_is_offered(offer->request->editor, stored) ||
 	    stored->state == EDITOR_INBOX_REFUSED)
 		return -ESTALE;
 	stored->application.hosted = offer->member->name;
@@ -145,7 +143,9 @@ static int revoke_offer(void *arg, struct editor_inbox_request *stored)
 	const char *name = stored->application.hosted;
 	struct editor_request *request = arg;
 	struct tenant tenant;
-	int r = name[0] != '\0' ? read_tenant(request, name, &tenant) : 1;
+	int r = editor_application_is_offered(request->editor, stored)
+			? read_tenant(request, name, &tenant)
+			: 1;
 
 	if (r != 0 || tenant.enrolment.step >= EDITOR_ENROLMENT_ADMITTED)
 		return r != 0 ? r : 1;
@@ -237,7 +237,8 @@ static int invite_contact(struct editor_request *request, const struct editor_in
 	struct tenant tenant;
 	int r;
 
-	if (stored->application.hosted[0] == '\0' || stored->state == EDITOR_INBOX_REFUSED)
+	if (!editor_application_is_offered(request->editor, stored) ||
+	    stored->state == EDITOR_INBOX_REFUSED)
 		return -ESTALE;
 	snprintf(name, sizeof name, "%s",
 		 editor_store_is_name(stored->email) ? stored->email : "admin");

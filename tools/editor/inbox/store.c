@@ -239,7 +239,7 @@ static int count_request(void *arg, const struct editor_inbox_request *request)
 
 	if ((request->kind == EDITOR_INBOX_APPLICATION) != usage->is_application)
 		usage->file_count--;
-	else
+	else if (!request->application.is_notified) /* an admission needs no reply */
 		usage->waiting_count += request->state == EDITOR_INBOX_NEW;
 	return usage->waiting_count < EDITOR_INBOX_WAITING_MAX ? 0 : -EMLINK;
 }

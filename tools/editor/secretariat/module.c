@@ -23,9 +23,11 @@
 struct queue {
 	struct editor_request *request;
 	struct catalog_value *council;
-	struct node_view *ready;            /* the list of those that can be proposed */
-	struct editor_inbox_request stored; /* the application in the path or the form */
-	struct editor_application progress; /* of the application that was read last */
+	struct node_view *ready;             /* the list of those that can be proposed */
+	struct editor_inbox_request stored;  /* the application in the path or the form */
+	struct editor_application progress;  /* of the application that was read last */
+	char digest[CATALOG_HASH_HEX_BYTES]; /* of the join request of the application in the path
+					      */
 };
 
 static int read_progress(struct queue *queue, const struct editor_inbox_request *stored,
@@ -42,6 +44,18 @@ static int load(struct queue *queue, const char *id, struct catalog_buffer *ret_
 	editor_inbox_close(&queue->stored);
 	r = editor_desk_read(queue->request, id, &queue->stored);
 	return r != 0 ? r : read_progress(queue, &queue->stored, ret_join);
+}
+
+static int load_path(struct queue *queue)
+{
+	struct catalog_buffer join = {0};
+	struct catalog_hash hash;
+	int r = load(queue, queue->request->segment, &join);
+
+	catalog_hash_of(join.bytes, join.len, &hash);
+	catalog_hash_to_hex(&hash, queue->digest);
+	catalog_buffer_close(&join);
+	return r;
 }
 
 static int open_queue(struct editor_request *request, struct queue *ret_queue)
@@ -75,6 +89,12 @@ static void add_progress(const struct queue *queue, struct node_view *view,
 	node_view_text(view, "state", editor_inbox_state_name(stored->state));
 	node_view_flag(view, "taken", is_taken(&queue->progress));
 	node_view_text(view, "key_owner", owner != NULL ? owner->title : "");
+}
+
+static int reject_stale(struct editor_request *request)
+{
+	return editor_desk_reject(request, 409, request->segment[0] != '\0' ? "step" : "ready",
+				  NODE_WORDS("The status has changed since you opened this page."));
 }
 
 /* --- the list --------------------------------------------------------------------------------- */
@@ -153,9 +173,7 @@ static int propose(struct queue *queue, bool is_download)
 
 		r = load(queue, id, &joins);
 		if (r == -ENOENT || (r == 0 && !is_ready(&queue->progress)))
-			r = editor_desk_reject(
-				request, 409, "ready",
-				NODE_WORDS("The status has changed since you opened this page."));
+			r = reject_stale(request);
 		if (r == 0)
 			catalog_map_text_n(&change, "request", (char *)joins.bytes + start,
 					   joins.len - start);
@@ -174,6 +192,25 @@ static int propose(struct queue *queue, bool is_download)
 	catalog_value_free(changes);
 	catalog_buffer_close(&joins);
 	return r;
+}
+
+/* The list may be older than an offer or a motion, which do not change the revision. */
+static int delete_spam(struct queue *queue)
+{
+	struct editor_request *request = queue->request;
+	const char *field = editor_request_field(request, "all")[0] != '\0' ? "shown" : "request",
+		   *key;
+
+	for (size_t i = 0; (key = editor_fields_at(&request->form, field, i)) != NULL; i++) {
+		char id[EDITOR_INBOX_ID_BYTES];
+
+		snprintf(id, sizeof id, "%s", key); /* without the revision */
+		if (load(queue, id, NULL) == 0 &&
+		    (queue->progress.is_offered ||
+		     queue->progress.stage == EDITOR_APPLICATION_PROPOSED))
+			return reject_stale(request);
+	}
+	return editor_desk_delete(request);
 }
 
 /* --- one application -------------------------------------------------------------------------- */
@@ -200,7 +237,7 @@ static int show_application(struct queue *queue)
 	const struct editor_inbox_application *fields = &queue->stored.application;
 	struct editor_request *request = queue->request;
 	struct node_view *view = request->view;
-	int r = load(queue, request->segment, NULL);
+	int r = load_path(queue);
 
 	if (r != 0)
 		return r;
@@ -211,21 +248,16 @@ static int show_application(struct queue *queue)
 			       ? queue->stored.institution
 			       : "");
 	node_view_text(view, "key", queue->progress.key.hex);
+	node_view_text(view, "digest", queue->digest);
 	node_view_text(view, "told", editor_request_field(request, "fingerprint"));
 	node_view_flag(view, "is_confirmed", queue->progress.is_confirmed);
 	node_view_text(view, "officer", fields->confirmed_by);
 	editor_response_add_time(view, "date", NODE_VIEW_DATE, fields->confirmed_s);
-	if (fields->hosted[0] == '\0' && queue->progress.stage < EDITOR_APPLICATION_DECLINED)
+	if (!queue->progress.is_offered && queue->progress.stage < EDITOR_APPLICATION_DECLINED)
 		r = add_offer(queue);
 	return r != 0 ? r
 		      : editor_response_page(request, "secretariat-application",
 					     NODE_WORDS("Application for membership"));
-}
-
-static int reject_stale(struct editor_request *request)
-{
-	return editor_desk_reject(request, 409, "step",
-				  NODE_WORDS("The status has changed since you opened this page."));
 }
 
 static int offer_hosting(struct queue *queue)
@@ -253,6 +285,10 @@ static int set_confirmed(void *arg, struct editor_inbox_request *stored)
 	const struct queue *queue = arg;
 	char detail[EDITOR_INBOX_ID_BYTES + CATALOG_HASH_HEX_BYTES];
 
+	if (strcmp(stored->application.join, queue->stored.application.join) != 0)
+		return -ESTALE;
+	if (queue->progress.is_from_tenant)
+		stored->application.join = "";
 	stored->application.confirmed_key = queue->progress.key.hex;
 	stored->application.confirmed_by = queue->request->user.name;
 	stored->application.confirmed_s = (int64_t)time(NULL);
@@ -269,7 +305,7 @@ static int confirm(struct queue *queue)
 	int r;
 
 	if (queue->progress.stage != EDITOR_APPLICATION_REQUESTED ||
-	    strcmp(editor_request_field(request, "key"), key) != 0)
+	    strcmp(editor_request_field(request, "digest"), queue->digest) != 0)
 		return reject_stale(request);
 	if (!catalog_fold_compact(told, strlen(told), digits, sizeof digits) ||
 	    strlen(digits) < FINGERPRINT_DIGITS || strncmp(digits, key, strlen(digits)) != 0)
@@ -290,9 +326,9 @@ static int take_form(struct queue *queue)
 	int r;
 
 	if (request->segment[0] == '\0')
-		return is_deletion ? editor_desk_delete(request)
+		return is_deletion ? delete_spam(queue)
 				   : propose(queue, strcmp(action, "download") == 0);
-	r = load(queue, request->segment, NULL);
+	r = load_path(queue);
 	if (r != 0)
 		return r;
 	if (strcmp(action, "host") == 0)
