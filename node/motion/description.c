@@ -199,6 +199,12 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 	return catalog_change_word(change->verb);
 }
 
+/* The nodes of an expelled member receive no more amendments. */
+bool node_description_may_ignore(bool is_expelled, uint64_t edition, unsigned needed)
+{
+	return is_expelled || edition < needed;
+}
+
 static struct catalog_value *list_old_nodes(struct description *d)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -209,9 +215,8 @@ static struct catalog_value *list_old_nodes(struct description *d)
 		struct catalog_value *fields;
 
 		d->error = catalog_log_edition(d->txn, member->index, &edition);
-		/* The nodes of an expelled member receive no more amendments. */
-		if (member->standing != CATALOG_STANDING_EXPELLED && edition.is_known &&
-		    edition.number >= d->edition)
+		if (!node_description_may_ignore(member->standing == CATALOG_STANDING_EXPELLED,
+						 edition.is_known ? edition.number : 0, d->edition))
 			continue;
 		fields = catalog_map_new();
 		add_names(&fields, member->name, member->title);

@@ -32,6 +32,9 @@ int node_description_add(struct catalog_value **fields, struct catalog_txn *txn,
 			 const struct catalog_charter *charter,
 			 const struct catalog_amendment *amendment, size_t limit);
 
+/* Whether a member's nodes may ignore a change that needs an edition.  edition is 0 if unknown. */
+bool node_description_may_ignore(bool is_expelled, uint64_t edition, unsigned needed);
+
 /* Add the fields of the verb "profile". */
 void node_description_add_profile(struct catalog_value **fields,
 				  const struct catalog_profile *profile);

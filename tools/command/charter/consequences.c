@@ -7,6 +7,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/model/edition.h"
+#include "node/motion/description.h"
 #include "tools/command/output.h"
 
 /* What an amendment does. */
@@ -77,14 +78,14 @@ static struct catalog_value *list_shown_by(const struct catalog_value *members)
 
 	for (size_t i = 0; r == 0 && i < catalog_value_count(members); i++) {
 		const struct catalog_value *member = catalog_value_at(members, i, NULL);
-		/* The nodes of an expelled member receive no more amendments. */
 		bool is_expelled =
 			strcmp(catalog_value_get_text(member, "standing"), "expelled") == 0;
 		char version[TOOLS_OUTPUT_TEXT_BYTES];
 		struct catalog_value *one;
 
-		if (!is_expelled &&
-		    catalog_value_get_count(member, "edition") >= CATALOG_EDITION_DISPLAY)
+		if (!node_description_may_ignore(is_expelled,
+						 catalog_value_get_count(member, "edition"),
+						 CATALOG_EDITION_DISPLAY))
 			continue;
 		tools_output_edition(member, version);
 		one = catalog_map_new();

@@ -9,22 +9,18 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/amendment.h"
+#include "tools/command/call.h"
 #include "tools/editor/account/gate.h"
 #include "tools/editor/account/passkey.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/signing/json.h"
-
-static struct catalog_value *new_message(const char *op)
-{
-	return catalog_map_of("op", catalog_value_new_string(op));
-}
 
 int editor_officer_identify(struct editor_request *request, const char *tab)
 {
 	struct catalog_value *answer = NULL;
 	int r = request->editor->hosted[0] != '\0'
 			? -ENOENT
-			: editor_request_ask(request, new_message("officer-list"), &answer);
+			: editor_request_ask(request, tools_call_request("officer-list"), &answer);
 	const struct catalog_value *officers = catalog_value_get(answer, "officers");
 
 	node_view_text(request->view, "council_tab", tab);
@@ -86,7 +82,7 @@ void editor_officer_add_passkey(struct editor_request *request, const char *acti
 static struct catalog_value *new_action(const struct editor_request *request, const char *op,
 					const char *action, const char *subject)
 {
-	struct catalog_value *message = new_message(op);
+	struct catalog_value *message = tools_call_request(op);
 
 	catalog_map_text(&message, "officer", request->user.name);
 	catalog_map_text(&message, "action", action);
@@ -157,7 +153,7 @@ int editor_officer_act(struct editor_request *request, const char *action, const
 static int add_duplicate(struct editor_request *request, const struct catalog_value *draft)
 {
 	struct catalog_value *council = NULL;
-	int r = editor_request_ask(request, new_message("council"), &council);
+	int r = editor_request_ask(request, tools_call_request("council"), &council);
 	const struct catalog_value *motions = catalog_value_get(council, "motions");
 
 	for (size_t i = 0; i < catalog_value_count(motions); i++) {
@@ -176,7 +172,7 @@ static int add_duplicate(struct editor_request *request, const struct catalog_va
 int editor_officer_preview(struct editor_request *request, struct catalog_value *changes,
 			   const char *back)
 {
-	struct catalog_value *message = new_message("officer-draft"), *draft = NULL;
+	struct catalog_value *message = tools_call_request("officer-draft"), *draft = NULL;
 	struct node_view *view = node_view_map(request->view, "proposal");
 	struct catalog_buffer json = {0};
 	int r;
@@ -208,7 +204,7 @@ int editor_officer_register(struct editor_request *request)
 
 	if (request->editor->hosted[0] != '\0')
 		return -ENOENT;
-	message = new_message("officer-invitation");
+	message = tools_call_request("officer-invitation");
 	catalog_map_text(&message, "token", request->segment);
 	r = editor_officer_explain(request, editor_request_ask(request, message, &answer));
 	if (r == 0 && strcasecmp(catalog_value_get_text(answer, "name"), request->user.name) != 0)
@@ -221,7 +217,7 @@ int editor_officer_register(struct editor_request *request)
 	}
 	catalog_value_free(answer);
 	if (r == 0 && request->is_post) {
-		message = new_message("officer-register");
+		message = tools_call_request("officer-register");
 		catalog_map_text(&message, "token", request->segment);
 		r = relay(request, message, "register", NULL, NULL);
 		if (r == 0)
