@@ -115,6 +115,16 @@ def test_alone() -> None:
     assert roles() == {"ann": "admin"}
 
 
+def test_role_command() -> None:
+    old = accept(site.json("editor", "invite", "old")["link"])
+    site.fedcat("editor", "role", "old", "root", status=2)
+    assert "no account" in site.fedcat("editor", "role", "nobody", "admin", status=None).stderr
+    assert old.get("/colleagues").status == 403
+    assert site.json("editor", "role", "OLD", "admin")["password"] and old.get("/colleagues").all("#invite")
+    assert "Changed a role old (admin)" in old.get("/audit").text
+    site.fedcat("editor", "remove", "old")
+
+
 def test_last_admin() -> None:
     for verb in "remove", "role", "reset":
         refused(change(ann, verb, "ANN"), "another admin")
@@ -136,6 +146,7 @@ def test_operator() -> None:
         words = shlex.split(page.all("#command")[0].all("code")[0].text)
         subprocess.run([BUILD / words[0], *words[1:3], "--dir", site.dir, *words[3:]], check=True, env=site.environment)
         assert name in roles()
+    assert "fedcat editor role -- bob admin" in change(ann, "role", "bob", role="admin").text
     decide(bob, propose(ann, "invite", "cai", proxy="yes"))
     assert cai.get("/colleagues").status == 200
 
@@ -257,6 +268,7 @@ with Host() as site:
     server, pending = MailServer(site.work, "plain"), site.dir / "editor/account-changes.json"
     ann, bob, cai = site.sign_in("ann", "admin"), by_proxy("bob"), by_proxy("cai")
     test_alone()
+    test_role_command()
     test_last_admin()
     test_operator()
     test_approval()

@@ -193,8 +193,8 @@ invite_admin() {
 		link=$(must "${command[@]}" --json | sed -E 's/.*"link":"([^"]+)".*/\1/')
 		add_step "Sign in as $admin. This link works once, for three days:" "${link:-${value[editor-url]}/invitation/...}"
 	elif [[ $account == *'"role":"editor"'* ]]; then
-		add_step "$admin is an editor. To make the account an admin, which resets its password and passkeys:" \
-			"$(quote "${command[@]}")"
+		add_step "$admin is an editor. To make the account an admin:" \
+			"$(quote fedcat editor role "$admin" admin "${dir_option[@]}")"
 	elif [[ $account == *'"state":"invited"'* ]]; then
 		add_step "The earlier sign-in link for $admin is still valid. To replace it:" "$(quote "${command[@]}")"
 	fi

@@ -223,11 +223,9 @@ int editor_commands_reset(const struct tools_call *call, const char *member, con
 int editor_commands_invite(const struct tools_call *call, const char *member, const char *name,
 			   const char *role)
 {
-	struct editor_invitation invitation = {.role = role,
-
-					       .is_proxy =
-						       tools_call_option(call, "proxy") != NULL};
-	struct editor_settings settings;
+	struct editor_invitation invitation = {
+		.role = role, .is_proxy = tools_call_option(call, "proxy") != NULL};
+	struct editor_settings settings = {0};
 	int status = editor_commands_reset(call, member, name, &settings, &invitation);
 
 	return status != 0 ? status : show_invitation(call, &settings, member, &invitation);
@@ -322,7 +320,49 @@ int tools_command_editor_users(const struct tools_call *call)
 	return r == 0 ? status : fail(call, dir, r);
 }
 
-/* --- remove --------------------------------------------------------------------------------- */
+/* --- role and remove ------------------------------------------------------------------------ */
+
+static int fail_account(const struct tools_call *call, const char *dir, int r)
+{
+	bool is_name = editor_store_is_name(call->words[0]);
+
+	if (r != -ENOENT && is_name)
+		return fail(call, dir, r);
+	return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
+			       "no account or invitation is named '%s'; see 'fedcat editor users'",
+			       is_name ? call->words[0] : "?");
+}
+
+static int set_role(struct editor_account *account, void *context)
+{
+	struct editor_invitation *change = context;
+
+	editor_store_set_role(account, change->role);
+	change->result = *account;
+	return strcmp(editor_store_role(account), change->role) == 0 ? 0 : -EDOM;
+}
+
+int tools_command_editor_role(const struct tools_call *call)
+{
+	struct editor_invitation change = {.role = call->words[1]};
+	char dir[NODE_DATADIR_PATH_BYTES], detail[EDITOR_AUDIT_TEXT_BYTES_MAX];
+	int r, status = find_editor(call, tools_call_option(call, "member"), false, dir);
+
+	if (status != 0)
+		return status;
+	r = editor_store_change(dir, call->words[0], false, set_role, &change);
+	if (r == -EDOM)
+		return tools_call_fail(call, TOOLS_EXIT_USAGE,
+				       "invalid role: use editor, approver or admin");
+	if (r != 0)
+		return fail_account(call, dir, r);
+	snprintf(detail, sizeof detail, "%s (%s)", change.result.name, change.role);
+	audit(call, dir, "change-role", detail);
+	if (call->json)
+		return print_json(call, editor_record_describe(&change.result));
+	tools_terminal_print(&call->out, "%s is now an %s.\n", change.result.name, change.role);
+	return 0;
+}
 
 int tools_command_editor_remove(const struct tools_call *call)
 {
@@ -333,13 +373,8 @@ int tools_command_editor_remove(const struct tools_call *call)
 	if (status != 0)
 		return status;
 	r = editor_store_remove(dir, name);
-	if (r == -ENOENT)
-		return tools_call_fail(
-			call, TOOLS_EXIT_NOT_FOUND,
-			"no account or invitation is named '%s'; see 'fedcat editor users'",
-			editor_store_is_name(name) ? name : "?");
 	if (r != 0)
-		return fail(call, dir, r);
+		return fail_account(call, dir, r);
 	audit(call, dir, "remove-account", name);
 	if (call->json)
 		return print_json(call, catalog_map_of("removed", catalog_value_new_string(name)));

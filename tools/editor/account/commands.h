@@ -7,6 +7,7 @@
 
 int tools_command_editor_invite(const struct tools_call *call);
 int tools_command_editor_users(const struct tools_call *call);
+int tools_command_editor_role(const struct tools_call *call);
 int tools_command_editor_remove(const struct tools_call *call);
 
 /* Invite a user and print the link.  member is on the host list, or NULL for the node's own; role
