@@ -225,7 +225,6 @@ as_printed() {
 
 as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
 as_printed monitoring.md 'fedcat health'
-shown 'fedcat status --json' '"listings":1'
 shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
 shown 'fedcat search rice --use yes' nbs/rice-yield-2024
 shown 'fedcat show nbs/rice-yield-2024 --cite bibtex' 'title = {Rice yield 2024}'

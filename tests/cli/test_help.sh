@@ -44,7 +44,7 @@ while read -r command; do
 	page=$top_builddir/tools/man/fedcat-$(echo "$command" | tr ' ' '-').1
 	[ -s "$page" ] || fail "$page is missing"
 	says "$page" ".SH EXIT STATUS"
-	says "$srcdir/docs/reference/commands.md" "\`fedcat $command"
+	says "$srcdir/docs/commands/README.md" "\`fedcat $command"
 	says "$top_builddir/tools/man/fedcat.1" "fedcat\\-$(echo "$command" | sed 's/ /\\-/g')"
 done <commands
 
@@ -62,7 +62,7 @@ awk 'length($0) > 80 {exit 1}' out || fail "the help of fedcatd is wider than 80
 sed -n 's/^\.TP$//; s/^\\fB\([0-9][0-9]*\)\\fR$/\1/p' "$top_builddir/tools/man/fedcat.1" | grep . >codes
 [ "$(wc -l <codes)" -ge 9 ] || fail "exit codes are missing in fedcat.1"
 while read -r code; do
-	says "$srcdir/docs/reference/commands.md" "| $code |"
+	says "$srcdir/docs/commands/README.md" "\`$code\`:"
 done <codes
 says "$top_builddir/tools/man/fedcatd.8" "\\fB\\-\\-listen\\fR"
 expect 2 fedcat --man nonsense
