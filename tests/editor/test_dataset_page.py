@@ -163,6 +163,18 @@ def check_scan(site: Site, base: str) -> None:
         assert "fedcat:scan" not in page.text and "Other metadata" not in page.text, page
 
 
+def check_names(site: Site, base: str) -> None:
+    names = {"/a/cases.csv?v=1.x#y": "cases.csv", "/donn%C3%A9es%202020.xlsx": "données 2020.xlsx",
+             "/%3Cb%3E.csv": "<b>.csv"}
+    names.update(dict.fromkeys(["", "/a/", "/files/12", "/export.php?id=1", "/index.html", "/%FF.csv", "/a%00.csv",
+                                "/a%E2%80%AEvsc.exe"], "Cases"))
+    files = [{"downloadURL": base + path} for path in names] + [{"accessURL": f"{base}/b.zip"}]
+    site.publish([record("names", distribution=[*files, {"downloadURL": f"{base}/c.csv", "title": {"en": "Own"}}],
+                         service=[{"endpointURL": [f"{base}/wms"]}])])
+    found = [heading.text for heading in listing_page(site, "names").all("section.data")[0].all("h3")]
+    assert found == [*names.values(), "b.zip", "Own", "Cases"], found
+
+
 def main(with_r: bool = False) -> None:
     seed = int(os.environ.get("SEED", "1"))
     print("seed", seed)
@@ -174,7 +186,7 @@ def main(with_r: bool = False) -> None:
             (site.work / "reader" / f"{module}.py").write_text(STAND_IN)
         site.start_node()
         check_quoting(site, base, seed, with_r)
-        for check in (check_formats, check_request, check_scan):
+        for check in (check_formats, check_request, check_scan, check_names):
             check(site, base)
         server.shutdown()
 

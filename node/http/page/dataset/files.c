@@ -4,6 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "catalog/base/utf8.h"
+#include "catalog/model/file.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/property.h"
 #include "catalog/model/scanned.h"
@@ -17,6 +19,7 @@
 #define MORE       1000 /* and behind a click; the API has all */
 #define FORMAT_MAX 24   /* bytes of what fits on a button */
 #define LONG_TITLE 120  /* bytes: a longer one is a sentence, and stands as text */
+#define NAME_BYTES 512  /* limit for the name of an untitled file */
 
 #define COLUMNS_SHOWN 20 /* a longer list of bare names is folded */
 
@@ -140,15 +143,52 @@ static void add_scan(struct node_view *view, const struct catalog_value *one)
 	node_view_text(view, "sha256", strcasecmp(shown, scan.sha256) != 0 ? scan.sha256 : "");
 }
 
+/* Whether the last segment of a URL names a file, rather than a page, a script or an identifier. */
+static bool is_file_name(const char *name, size_t len)
+{
+	size_t size = catalog_file_extension_len(name, len);
+	const char *extension = name + len - size;
+
+	/* U+202E, RIGHT-TO-LEFT OVERRIDE, would disguise the extension. */
+	return size > 0 && len <= NAME_BYTES && catalog_utf8_is_text(name, len, false) &&
+	       strstr(name, (const char[]){'\xe2', '\x80', '\xae', '\0'}) == NULL &&
+	       !catalog_file_is_script(extension, size) &&
+	       (catalog_file_format_classes(extension) & CATALOG_FILE_PAGE) == 0;
+}
+
+/* Name an untitled file or service after the file in its URL, or else after the dataset. */
+static void add_default_title(const struct node_page *page, struct node_view *view,
+			      const struct catalog_value *listing, const char *url)
+{
+	const struct catalog_value *title = catalog_value_get(listing, "title");
+	const char *text = catalog_listing_text(title, page->texts, NULL);
+	char name[CATALOG_URL_BYTES_MAX + 1];
+	size_t len = url != NULL ? catalog_file_segment(url, name) : 0;
+
+	name[len] = '\0';
+	if (len > 0 && is_file_name(name, len) && strcasestr(url, "doi.org/") == NULL) {
+		view = node_view_map(view, "title");
+		node_view_text(view, "text", name);
+		node_page_lang(view, NULL);
+		node_view_flag(view, "long", false);
+	} else {
+		node_page_text(page, view, "title",
+			       text != NULL && strlen(text) <= NAME_BYTES ? title : NULL, SIZE_MAX);
+	}
+}
+
 /* A title that is a sentence or has a link is shown as a paragraph. */
 static void add_title(const struct node_page *page, struct node_view *view,
-		      const struct catalog_value *one)
+		      const struct catalog_value *listing, const struct catalog_value *one)
 {
 	const struct catalog_value *title = catalog_value_get(one, "title");
 	const char *text = catalog_listing_text(title, page->texts, NULL);
 
-	node_page_text(page, view, "title", title,
-		       text != NULL && strstr(text, "](http") != NULL ? 0 : LONG_TITLE);
+	if (text == NULL)
+		add_default_title(page, view, listing, catalog_scanned_url(one));
+	else
+		node_page_text(page, view, "title", title,
+			       strstr(text, "](http") != NULL ? 0 : LONG_TITLE);
 }
 
 /* The link to the data, in the form that its address allows.  A bucket that refuses anonymous
@@ -213,7 +253,7 @@ static void add_files(struct node_page *page, struct node_view *parent,
 		const char *licence = catalog_value_get_text(one, "license");
 		struct node_view *view = node_view_map(list, NULL);
 
-		add_title(page, view, one);
+		add_title(page, view, listing, one);
 		node_page_text(page, view, "description", catalog_value_get(one, "description"),
 			       SIZE_MAX);
 		add_access(page, view, one, all_need_sign_in);
@@ -226,8 +266,9 @@ static void add_files(struct node_page *page, struct node_view *parent,
 	}
 }
 
-static void add_services(struct node_page *page, const struct catalog_value *services)
+static void add_services(struct node_page *page, const struct catalog_value *listing)
 {
+	const struct catalog_value *services = catalog_value_get(listing, "service");
 	struct node_view *list = node_view_list(page->view, "services");
 
 	node_view_flag(page->view, "has_services", catalog_value_count(services) > 0);
@@ -240,7 +281,11 @@ static void add_services(struct node_page *page, const struct catalog_value *ser
 		if (url == NULL || !is_web(url))
 			continue;
 		view = node_view_map(list, NULL);
-		node_page_text(page, view, "title", catalog_value_get(one, "title"), SIZE_MAX);
+		if (catalog_value_get(one, "title") == NULL)
+			add_default_title(page, view, listing, NULL);
+		else
+			node_page_text(page, view, "title", catalog_value_get(one, "title"),
+				       SIZE_MAX);
 		add_host(add_button(page, view, one, url), url);
 	}
 }
@@ -261,7 +306,7 @@ void node_files_add(struct node_page *page, const struct catalog_value *listing)
 		node_view_flag(view, "truncated", count > MORE);
 		add_files(page, view, listing, SHOWN, MORE, all_need_sign_in);
 	}
-	add_services(page, services);
+	add_services(page, listing);
 	if (count > 0 || catalog_value_count(services) > 0)
 		return;
 	view = node_view_map(page->view, "no_files");
