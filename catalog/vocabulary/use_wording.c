@@ -64,17 +64,20 @@ static void put(char *to, size_t room, const char *text)
 }
 
 /* Append words that are of a term, after a comma, "and" or whatever stands before the first. */
-static void say_terms(char *to, size_t room, unsigned terms, const char *first, const char *next,
+static void say_terms(char *to, size_t room, unsigned terms, const char *first,
 		      const struct wording *words, size_t count)
 {
 	const char *before = first;
+	size_t left = 0;
 
+	for (size_t i = 0; i < count; i++)
+		left += (terms & words[i].term) != 0;
 	for (size_t i = 0; i < count; i++) {
 		if ((terms & words[i].term) == 0)
 			continue;
 		add(to, room, before);
 		add(to, room, words[i].text);
-		before = next;
+		before = --left > 1 ? ", " : " and ";
 	}
 }
 
@@ -99,10 +102,10 @@ static void say_answer(const struct catalog_use *use,
 		return;
 	}
 	put(ret_answer, CATALOG_USE_WORDING_ANSWER_BYTES, "Yes");
-	say_terms(ret_answer, CATALOG_USE_WORDING_ANSWER_BYTES, use->terms, ", with ", " and ",
-		  asks, COUNT(asks));
-	say_terms(ret_answer, CATALOG_USE_WORDING_ANSWER_BYTES, use->terms, ", but ", " and ",
-		  limits, COUNT(limits));
+	say_terms(ret_answer, CATALOG_USE_WORDING_ANSWER_BYTES, use->terms, ", with ", asks,
+		  COUNT(asks));
+	say_terms(ret_answer, CATALOG_USE_WORDING_ANSWER_BYTES, use->terms, ", but ", limits,
+		  COUNT(limits));
 }
 
 /* Copy a text in one line, cut between two characters. */
@@ -162,19 +165,19 @@ static void say_named(const struct catalog_licence *licence, const struct catalo
 		{CATALOG_LICENCES_ALIKE, "share derived works under the same licence"},
 	};
 	static const struct wording limits[] = {
-		{CATALOG_LICENCES_NO_COMMERCE, "commercial use"},
-		{CATALOG_LICENCES_NO_CHANGES, "derivatives"},
-		{CATALOG_LICENCES_NO_SHARING, "redistribution"},
+		{CATALOG_LICENCES_NO_COMMERCE, "no commercial use"},
+		{CATALOG_LICENCES_NO_CHANGES, "no derivatives"},
+		{CATALOG_LICENCES_NO_SHARING, "no redistribution"},
 	};
 
 	if (use->answer == CATALOG_USE_YES) {
 		say_why(wording, "licence-permits", licence->name);
 		put(wording->reason, sizeof wording->reason, licence->name);
 		add(wording->reason, sizeof wording->reason, " permits reuse");
-		say_terms(wording->reason, sizeof wording->reason, use->terms, " if you ", " and ",
-			  asks, COUNT(asks));
-		say_terms(wording->reason, sizeof wording->reason, use->terms, ", but no ",
-			  " and no ", limits, COUNT(limits));
+		say_terms(wording->reason, sizeof wording->reason, use->terms, " if you ", asks,
+			  COUNT(asks));
+		say_terms(wording->reason, sizeof wording->reason, use->terms, ", but ", limits,
+			  COUNT(limits));
 		add(wording->reason, sizeof wording->reason, ".");
 		return;
 	}

@@ -203,6 +203,10 @@ static void test_a_listing_says_whether_it_may_be_used(void **state)
 		 NULL},
 		{"{'license':'CC BY 4.0, uso comercial'}", NULL, "ask", NULL, NULL, NULL},
 		{"{'license':'cc-nc'}", NULL, "noncommercial", NULL, NULL, NULL},
+		{"{'license':'CC BY-SA 4.0'}", NULL, "alike", NULL,
+		 "CC BY-SA 4.0 permits reuse if you credit the source, indicate changes and share "
+		 "derived works under the same licence.",
+		 NULL},
 		/* Rights limit a licence, and do not lift it. */
 		{"{'license':" CC_BY ",'rights':{'en':'Non-commercial use only'}}", NULL,
 		 "noncommercial", NULL, "Custom terms apply: Non-commercial use only", NULL},
