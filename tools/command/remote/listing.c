@@ -427,6 +427,10 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 		status = tools_call_open_restricted(call, &source.client);
 		if (status == 0)
 			status = tools_call_charter(call, &ret_listing->charter);
+		if (status != 0 && !call->json)
+			tools_remote_node_notice(
+				call, "To use a catalogue's website instead of a local node, "
+				      "run: fedcat get MEMBER/ID --url URL");
 	}
 	source.charter = ret_listing->charter;
 	if (status == 0)
