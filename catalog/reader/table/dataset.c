@@ -222,8 +222,9 @@ static void put_cell(struct catalog_reader_dataset *dataset, const struct catalo
 	catalog_reader_put_text(dataset, column, text);
 }
 
+/* file_link is the result of find_file_link(). */
 static void put_row(struct catalog_reader_dataset *dataset, const struct catalog_value *cells,
-		    bool is_first)
+		    bool is_first, size_t file_link)
 {
 	const struct catalog_reader_columns *columns = dataset->columns;
 
@@ -235,6 +236,14 @@ static void put_row(struct catalog_reader_dataset *dataset, const struct catalog
 		const char *text = catalog_reader_columns_value(columns, cells, i, room);
 		bool is_answer = is_first && take_answer(dataset, column, text);
 
+		if (text != NULL && i == file_link) {
+			struct catalog_reader_column file = *column;
+
+			file.header.property =
+				catalog_reader_property_named("distribution.downloadURL");
+			catalog_reader_put_text(dataset, &file, text);
+			continue;
+		}
 		if (text == NULL || column->is_left_out || column->is_unit ||
 		    (!is_first && !catalog_reader_put_is_of_file(column) &&
 		     is_said_first(dataset, i, text)))
@@ -281,7 +290,7 @@ int catalog_reader_dataset_new(const struct catalog_reader_columns *columns,
 	dataset->record = catalog_value_new_map();
 	if (dataset->first == NULL || dataset->record == NULL)
 		dataset->error = -ENOMEM;
-	put_row(dataset, cells, true);
+	put_row(dataset, cells, true, CATALOG_READER_COLUMNS_NONE);
 	if (dataset->error != 0) {
 		int r = dataset->error;
 
@@ -345,6 +354,39 @@ static bool is_titled_again(const struct catalog_reader_dataset *dataset,
 	return has_title && has_file;
 }
 
+/* Find the column, such as "Link", in which a row with the dataset's identifier has another data
+ * file instead of a landing page.  Returns CATALOG_READER_COLUMNS_NONE if there is none. */
+static size_t find_file_link(const struct catalog_reader_dataset *dataset,
+			     const struct catalog_value *cells)
+{
+	const struct catalog_reader_columns *columns = dataset->columns;
+	size_t found = CATALOG_READER_COLUMNS_NONE;
+
+	if (!is_repeated(dataset, cells, "identifier"))
+		return found;
+	for (size_t i = 0; i < columns->count; i++) {
+		const struct catalog_reader_column *column = &columns->columns[i];
+		const struct catalog_reader_property *property = column->header.property;
+		char room[32], first_room[32];
+		const char *text = catalog_reader_columns_value(columns, cells, i, room);
+		const char *first =
+			catalog_reader_columns_value(columns, dataset->first, i, first_room);
+
+		if (text == NULL || column->is_left_out || property == NULL ||
+		    property->kind != CATALOG_READER_PROPERTY_LINK)
+			continue;
+		if (catalog_reader_put_is_of_file(column))
+			return CATALOG_READER_COLUMNS_NONE;
+		if (strcmp(property->name, "landingPage") == 0 && first != NULL &&
+		    catalog_reader_columns_counts(columns, cells, i) &&
+		    catalog_reader_links_is_file(first) && catalog_reader_links_is_file(text) &&
+		    (!is_said_first(dataset, i, text) ||
+		     catalog_value_get(dataset->record, "landingPage") == NULL))
+			found = i;
+	}
+	return found;
+}
+
 bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset,
 				    const struct catalog_value *cells, bool has_own_page)
 {
@@ -352,6 +394,7 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 	bool has_file = false, is_named = is_repeated(dataset, cells, "identifier");
 	bool is_titled = !is_named && is_titled_again(dataset, cells);
 	bool is_same_page = is_titled && has_own_page && is_repeated(dataset, cells, "landingPage");
+	size_t file_link = find_file_link(dataset, cells);
 
 	/* Otherwise a source's datasets would depend on the order of its rows. */
 	if (columns->options->is_source && !columns->options->is_grouped && !is_named &&
@@ -365,7 +408,7 @@ bool catalog_reader_dataset_goes_on(const struct catalog_reader_dataset *dataset
 		if (text == NULL || column->is_unit || column->is_unlisted ||
 		    (is_same_page && is_description(column)))
 			continue;
-		if (catalog_reader_put_is_of_file(column))
+		if (catalog_reader_put_is_of_file(column) || i == file_link)
 			has_file = true;
 		else if (!is_said_first(dataset, i, text) &&
 			 !((is_named || is_titled) && may_differ(column, is_named)))
@@ -422,10 +465,15 @@ int catalog_reader_dataset_add(struct catalog_reader_dataset *dataset,
 {
 	bool is_titled =
 		!is_repeated(dataset, cells, "identifier") && is_titled_again(dataset, cells);
+	size_t file_link = find_file_link(dataset, cells);
 
+	if (file_link != CATALOG_READER_COLUMNS_NONE)
+		catalog_reader_put_check(
+			dataset, catalog_reader_links_find_file(dataset->record, dataset->files,
+								&dataset->file_count));
 	if (dataset->first_files == 0)
 		dataset->first_files = dataset->file_count;
-	put_row(dataset, cells, false);
+	put_row(dataset, cells, false, file_link);
 	/* The same file once more is no other one. */
 	for (size_t i = dataset->row_files; i < dataset->file_count; i++)
 		for (size_t k = 0; k < dataset->row_files; k++)

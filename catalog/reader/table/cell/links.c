@@ -152,6 +152,11 @@ static struct catalog_span format_of(const char *url)
 	return is_file(format) ? format : (struct catalog_span){NULL, 0};
 }
 
+bool catalog_reader_links_is_file(const char *text)
+{
+	return format_of(text).len > 0;
+}
+
 int catalog_reader_links_find_file(struct catalog_value *record, struct catalog_value **files,
 				   size_t *count)
 {

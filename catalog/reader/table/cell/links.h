@@ -20,6 +20,9 @@ bool catalog_reader_links_next(const char **text, struct catalog_reader_link *re
 /* Test whether text has annotated links, as opposed to bare URLs. */
 bool catalog_reader_links_are_told(const char *text);
 
+/* Test whether text is a link with the extension of a data file. */
+bool catalog_reader_links_is_file(const char *text);
+
 /* Treat a record's only link as a file URL instead of a page if it points to a file and no file has
  * another link ("Link" next to "Format").  Returns 0, -ENOMEM. */
 int catalog_reader_links_find_file(struct catalog_value *record, struct catalog_value **files,
