@@ -226,6 +226,10 @@ as_printed() {
 as_printed api.md "curl -s 'localhost:7480/api/v1/search?q=rice&limit=1'"
 as_printed monitoring.md 'fedcat health'
 shown 'fedcat search "rice yield" --country KE' nbs/rice-yield-2024
+shown 'fedcat search --country KE --country TZ --facets year' nbs/rice-yield-2024
+shown 'fedcat search rice --explain' nbs/rice-yield-2024
+shown "curl -s 'localhost:7480/api/v1/search?q=rice&country=KE&country=TZ&facets=year'" 'Rice yield 2024'
+shown "curl -s 'localhost:7480/search.csv?q=rice&bom=true'" 'Rice yield 2024'
 shown 'fedcat search rice --use yes' nbs/rice-yield-2024
 shown 'fedcat show nbs/rice-yield-2024 --cite bibtex' 'title = {Rice yield 2024}'
 shown 'curl -s localhost:7480/listing/nbs/rice-yield-2024.bib' 'title = {Rice yield 2024}'
