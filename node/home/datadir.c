@@ -289,7 +289,7 @@ int node_datadir_charter(const char *dir, struct catalog_charter **ret_charter,
 		return node_error_set(
 			ret_error, r,
 			"%s: charter not found; use --dir if the node is in another directory, "
-			"join a federation with 'fedcat init' and its charter file, or create a "
+			"join a federation with 'fedcat join' or 'fedcat init', or create a "
 			"federation with 'fedcat federation create'",
 			path);
 	if (r == 0)

@@ -143,6 +143,16 @@ static void check_age(int64_t declared_s, unsigned days, struct node_service_sta
 
 	/* A time in the future would hide failures until then. */
 	state->is_failing = days > 0 && (hours / 24 >= days || hours < 0);
+	if (state->success_s == 0 && !state->is_failing) {
+		(void)snprintf(state->text, sizeof state->text,
+			       "waiting for the first successful run");
+		return;
+	}
+	if (hours == 0) {
+		(void)snprintf(state->text, sizeof state->text,
+			       "the %s last succeeded less than an hour ago", state->name);
+		return;
+	}
 	(void)snprintf(state->text, sizeof state->text, "the %s %s %jd %s %s", state->name,
 		       state->success_s != 0 ? "last succeeded"
 					     : "has not succeeded since it was set up",

@@ -53,7 +53,7 @@ def watch(*choices: str, status: int = 0) -> None:
 
 def check_backup() -> None:
     watch("backup")
-    expect("backup", 0, "has not succeeded")
+    expect("backup", 0, "waiting for the first successful run")
     age("watch/backup", 72)
     watch("backup")
     site.fedcat("backup", site.dir.parent, status=4)
@@ -61,7 +61,7 @@ def check_backup() -> None:
     assert metric("last_success_timestamp_seconds") == {"backup": 0}
     site.fedcat("health", "--strict", status=1)
     site.fedcat("backup", backup)
-    expect("backup", 0, "last succeeded 0 h ago")
+    expect("backup", 0, "last succeeded less than an hour ago")
     for hours, failing in (47, 0), (-5, 1), (48, 1):
         age("last-backup", hours)
         expect("backup", failing)
@@ -82,7 +82,7 @@ def check_scanner() -> None:
     age("scan/request", 2)
     expect("scanner", 1, "requested scan")
     site.fedcat("scan")
-    expect("scanner", 0, "0 h ago")
+    expect("scanner", 0, "less than an hour ago")
 
 
 def check_editor() -> None:
