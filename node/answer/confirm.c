@@ -98,9 +98,11 @@ static int refuse_unanswered(const struct node_control_options *options,
 	catalog_value_free(map);
 	return node_error_set(
 		error, -EINPROGRESS,
-		"cannot %s yet: %zu of %zu members have confirmed the state of the log of %s%s; "
+		"cannot %s yet: %zu of %zu %s confirmed the state of the log of %s%s; "
 		"%s; check the network with 'fedcat doctor'; " NODE_CONFIRM_ADVICE,
-		verb, confirm->answered, confirm->needed, options->member->name, awaited,
+		verb, confirm->answered, confirm->needed,
+		confirm->needed == 1 ? "member has" : "members have", options->member->name,
+		awaited,
 		confirm->is_recovering ? "the store was restored, empty or incomplete"
 				       : "this check runs after each start to prevent a fork");
 }

@@ -117,9 +117,9 @@ static int say_why_entry(struct catalog_txn *txn, const struct question *questio
 
 	if (question->entry >= status->size) {
 		node_verify_number(status->size, size);
-		return node_error_set(error, -ENOENT,
-				      "entry not found: the log of %s (%s) has only %s entries",
-				      member->title, member->name, size);
+		return node_error_set(
+			error, -ENOENT, "entry not found: the log of %s (%s) has only %s %s",
+			member->title, member->name, size, status->size == 1 ? "entry" : "entries");
 	}
 	r = catalog_log_read(txn, member->index, question->entry, &bytes);
 	catalog_buffer_close(&bytes);

@@ -265,11 +265,12 @@ static int check_file(const struct catalog_value *file, const char *dir,
 	if (status.size <= published)
 		return 0;
 	return node_error_set(error, -EPERM,
-			      "no host has acknowledged the last %" PRIu64 " entries of %s, which "
+			      "no host has acknowledged the last %" PRIu64 " %s of %s, which "
 			      "could fork the log; first send or discard them with 'fedcat member "
 			      "set --via %s', or, if no host is left, start in a new directory "
 			      "with 'fedcat init --key'",
-			      status.size - published, member->name,
+			      status.size - published,
+			      status.size - published == 1 ? "entry" : "entries", member->name,
 			      catalog_value_get_text(file, "url"));
 }
 

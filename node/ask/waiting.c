@@ -156,6 +156,7 @@ void node_waiting_timeout(const struct node_waiting *waiting, const struct catal
 	else
 		(void)node_error_set(ret_error, -ETIMEDOUT,
 				     "timed out after %" PRIu64
-				     " ms: %zu of %zu required peers are in sync",
-				     waiting->timeout_ms, equal, waiting->equal);
+				     " ms: %zu of %zu required %s in sync",
+				     waiting->timeout_ms, equal, waiting->equal,
+				     waiting->equal == 1 ? "peer is" : "peers are");
 }

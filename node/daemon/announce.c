@@ -357,9 +357,10 @@ static void tell_end(struct node_announce *announce)
 		node_nodekey_hex(&announce->key, hex);
 		node_log_line(
 			announce->options.log, NODE_LOG_WARNING,
-			"this node's authorisation expires in %lld days; to renew it for a year, "
+			"this node's authorisation expires in %lld day%s; to renew it for a year, "
 			"run 'fedcat key delegate %s' on the node that has the member key",
-			(long long)(left_s / (24 * 60 * 60)), hex);
+			(long long)(left_s / (24 * 60 * 60)),
+			(long long)(left_s / (24 * 60 * 60)) == 1 ? "" : "s", hex);
 	}
 	announce->is_end_told = is_near;
 }

@@ -243,7 +243,8 @@ static void tell(struct node_catchup *catchup)
 		return;
 	catchup->told = catchup->done;
 	node_log_line(catchup->options.log, NODE_LOG_INFO,
-		      "added %" PRIu64 " entries to the search index%s", catchup->done,
+		      "added %" PRIu64 " %s to the search index%s", catchup->done,
+		      catchup->done == 1 ? "entry" : "entries",
 		      is_finished(catchup) ? "; the index is up to date" : " so far");
 	if (is_finished(catchup))
 		catchup->done = catchup->told = 0;

@@ -183,7 +183,8 @@ static void tell(struct node_indexer *indexer)
 		return;
 	if (indexer->rebuilding && !indexer->more)
 		node_log_line(indexer->options.log, NODE_LOG_INFO,
-			      "rebuilt the search index: %" PRIu64 " listings", indexer->done);
+			      "rebuilt the search index: %" PRIu64 " listing%s", indexer->done,
+			      indexer->done == 1 ? "" : "s");
 	else if (indexer->rebuilding && indexer->done >= indexer->told + LISTINGS_A_LINE)
 		node_log_line(indexer->options.log, NODE_LOG_INFO,
 			      "rebuilding the search index: %" PRIu64 " listings so far",

@@ -573,9 +573,11 @@ int node_daemon_parts_open(struct node_daemon *daemon, struct node_error *ret_er
 		r = node_seen_open(daemon->config->dir, (int64_t)time(NULL), &daemon->seen,
 				   ret_error);
 	if (r == 0 && node_seen_expired(daemon->seen) > 0)
-		node_log_line(daemon->log, NODE_LOG_INFO,
-			      "removed %zu peer addresses that were unused for %d days",
-			      node_seen_expired(daemon->seen), NODE_SEEN_DAYS);
+		node_log_line(daemon->log, NODE_LOG_INFO, "removed %zu peer %s unused for %d days",
+			      node_seen_expired(daemon->seen),
+			      node_seen_expired(daemon->seen) == 1 ? "address that was"
+								   : "addresses that were",
+			      NODE_SEEN_DAYS);
 	if (r == 0)
 		r = open_control(daemon, ret_error);
 	if (r == 0)

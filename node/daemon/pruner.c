@@ -60,9 +60,10 @@ static void done(void *arg)
 	}
 	if (pruner->count > 0)
 		node_log_line(pruner->log, NODE_LOG_INFO,
-			      "pruned %zu entries that were superseded or revoked at least %" PRId64
-			      " days ago",
-			      pruner->count, retention_of(pruner) / DAY_S);
+			      "pruned %zu %s superseded or revoked at least %" PRId64 " days ago",
+			      pruner->count,
+			      pruner->count == 1 ? "entry that was" : "entries that were",
+			      retention_of(pruner) / DAY_S);
 	pruner->count = 0;
 }
 

@@ -87,8 +87,9 @@ static int refuse_behind(struct review *review)
 {
 	return refuse(review, BEHIND,
 		      "this node has not received the whole log of %s (it has %" PRIu64
-		      " entries); send the batch again later",
-		      review->member->name, review->before.size);
+		      " %s); send the batch again later",
+		      review->member->name, review->before.size,
+		      review->before.size == 1 ? "entry" : "entries");
 }
 
 /* --- the checkpoint --------------------------------------------------------------------------- */

@@ -61,6 +61,7 @@ row() { sql "select version, withdrawn, title, length(words) > 0 from fedcat.lis
 shown=$(row)
 fedcat hide nbs/rice-9 --reason legal --dir "$dir" >out || fail "not hidden"
 fedcat feed "$url" --once --dir "$dir" >out || fail "not fed"
+grep -q "^1 change written" out || fail "wrong summary: $(cat out)"
 [ "$(row)" = "${shown%%|*}|t||f" ] || fail "still shown: $(row)"
 fedcat unhide nbs/rice-9 --dir "$dir" >out || fail "not unhidden"
 fedcat feed "$url" --once --dir "$dir" >out || fail "not fed"

@@ -297,8 +297,8 @@ static void judge(struct tools_pager *pager, const struct walk *walk)
 		why = "the URL does not start at the first page";
 	if (why != NULL)
 		(void)node_error_set(&pager->doubt, -EBADMSG,
-				     "read %s records, but the source may have more: %s", read,
-				     why);
+				     "read %s record%s, but the source may have more: %s", read,
+				     pager->read == 1 ? "" : "s", why);
 }
 
 /* When guessing has come to an end, move walk->url to an alternative that is still untried. Returns

@@ -326,8 +326,8 @@ int node_http_push_lines(struct node_http_context *context, struct node_http_rep
 	good = catalog_value_get_count(done, "new") + catalog_value_get_count(done, "changed") +
 	       catalog_value_get_count(done, "unchanged");
 	node_log_line(context->log, NODE_LOG_INFO,
-		      "http: token %s: %" PRIu64 " listings accepted, %" PRIu64 " rejected",
-		      context->writer->token.name, good, rejected);
+		      "http: token %s: %" PRIu64 " listing%s accepted, %" PRIu64 " rejected",
+		      context->writer->token.name, good, good == 1 ? "" : "s", rejected);
 	r = good == 0 ? node_http_reply_problem(
 				reply, 422,
 				"all records were rejected; see \"rejections\" for details", done)

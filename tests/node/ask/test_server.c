@@ -454,7 +454,7 @@ static void test_who_waits_is_answered_when_it_comes_true_or_too_late(void **sta
 	say(fd, "{'op':'wait','timeout_ms':0}");
 	expect_ok(fd, "ok/waited_ms");
 	say(fd, "{'op':'wait','equal':1,'timeout_ms':10}");
-	expect_error(fd, "timeout", "0 of 1 required peers");
+	expect_error(fd, "timeout", "0 of 1 required peer is");
 	say(fd, "{'op':'wait','vector':'0000000000000000000000000000000000000000000000000000000000"
 		"000000','timeout_ms':10}");
 	expect_error(fd, "timeout", "abababababababab");

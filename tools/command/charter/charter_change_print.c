@@ -28,9 +28,10 @@ void tools_charter_change_print(const struct tools_terminal *terminal,
 		tools_charter_profile_print(terminal, &change->as.profile);
 		break;
 	case CATALOG_CHANGE_COUNCIL:
-		tools_terminal_print(terminal,
-				     "  set the council to %zu keys, of which %u must sign",
-				     change->as.council.count, change->as.council.threshold);
+		tools_terminal_print(
+			terminal, "  set the council to %zu key%s, of which %u must sign",
+			change->as.council.count, change->as.council.count == 1 ? "" : "s",
+			change->as.council.threshold);
 		for (size_t i = 0; i < change->as.council.count; i++)
 			tools_terminal_print(terminal, "%s%s", i == 0 ? ": " : ", ",
 					     tools_charter_change_who(

@@ -160,6 +160,6 @@ void tools_charter_profile_print(const struct tools_terminal *terminal,
 			profile->checkpoint_seconds);
 	if (profile->retention_days > 0)
 		tools_terminal_print(
-			terminal, "  superseded entries are kept for at least %" PRIu32 " days\n",
-			profile->retention_days);
+			terminal, "  superseded entries are kept for at least %" PRIu32 " day%s\n",
+			profile->retention_days, profile->retention_days == 1 ? "" : "s");
 }

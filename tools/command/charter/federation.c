@@ -347,9 +347,9 @@ static void show_council(const struct tools_terminal *t, const struct founding *
 
 	if (!founding->has_spare) {
 		tools_terminal_print(
-			t, "%zu member%s; an amendment must be signed with %lu of %zu keys\n",
+			t, "%zu member%s; an amendment must be signed with %lu of %zu key%s\n",
 			founding->count, founding->count == 1 ? "" : "s", founding->threshold,
-			founding->council_count);
+			founding->council_count, founding->council_count == 1 ? "" : "s");
 		if (founding->threshold == founding->council_count)
 			tools_terminal_wrap(
 				t, TOOLS_TERMINAL_WORSE,
@@ -359,9 +359,9 @@ static void show_council(const struct tools_terminal *t, const struct founding *
 				0);
 		return;
 	}
-	tools_terminal_print(t, "%zu member%s; an amendment must be signed with %lu of %zu keys: ",
+	tools_terminal_print(t, "%zu member%s; an amendment must be signed with %lu of %zu key%s: ",
 			     founding->count, founding->count == 1 ? "" : "s", founding->threshold,
-			     founding->council_count);
+			     founding->council_count, founding->council_count == 1 ? "" : "s");
 	if (founding->count == 1)
 		tools_terminal_print(t, "%s or the spare key.\n", first);
 	else

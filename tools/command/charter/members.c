@@ -203,8 +203,8 @@ static int show(const struct tools_call *call, const struct catalog_value *membe
 	if (r != 0)
 		return tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 	if (count < all)
-		tools_terminal_print(&call->out, "%s%zu of %zu members\n", count > 0 ? "\n" : "",
-				     count, all);
+		tools_terminal_print(&call->out, "%s%zu of %zu member%s\n", count > 0 ? "\n" : "",
+				     count, all, all == 1 ? "" : "s");
 	return 0;
 }
 

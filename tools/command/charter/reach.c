@@ -45,5 +45,6 @@ void tools_charter_reach_warn(const struct tools_call *call, struct catalog_span
 	}
 	free(change);
 	if (left > 0)
-		tools_terminal_print(&call->out, "%zu more addresses were not tried.\n", left);
+		tools_terminal_print(&call->out, "%zu more %s not tried.\n", left,
+				     left == 1 ? "address was" : "addresses were");
 }

@@ -159,9 +159,9 @@ static int report(struct audit *audit)
 		tools_output_count(report->log_count, logs);
 		tools_output_count(report->entry_count, entries);
 		tools_terminal_text(t, TOOLS_TERMINAL_GOOD, "No errors:");
-		tools_terminal_print(t,
-				     " verified %s log%s with %s entries, and the search index.\n",
-				     logs, report->log_count == 1 ? "" : "s", entries);
+		tools_terminal_print(t, " verified %s log%s with %s %s, and the search index.\n",
+				     logs, report->log_count == 1 ? "" : "s", entries,
+				     report->entry_count == 1 ? "entry" : "entries");
 		tools_output_count(report->other_count, entries);
 		if (report->other_count > 0)
 			tools_terminal_say(t,
@@ -229,10 +229,11 @@ static int mend(struct audit *audit)
 		return tools_call_fail(
 			audit->call, TOOLS_EXIT_REFUSED,
 			"%s; the repair would remove the last %" PRIu64
-			" entries of this member's log and fetch them again, so entries that no "
+			" %s of this member's log and fetch them again, so entries that no "
 			"other node has would be lost; add --yes if other nodes have them or there "
 			"is no better copy of the store",
-			report->finding.text, repair.entries_before - repair.entries_after);
+			report->finding.text, repair.entries_before - repair.entries_after,
+			repair.entries_before - repair.entries_after == 1 ? "entry" : "entries");
 	if (r == -EIO) {
 		audit->report.has_bad_pages = true;
 		return 0;

@@ -206,10 +206,10 @@ static int report(const struct tools_call *call, const struct backup *backup)
 	tools_output_bytes(store_bytes(backup->set.newest), bytes);
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, call->words[0]);
 	tools_terminal_print(t,
-			     " contains a backup of this node as of %s: %s entries (%s), the "
+			     " contains a backup of this node as of %s: %s %s (%s), the "
 			     "charter, %s member key and %s node key.\n",
-			     when, count, bytes, keys->has_member ? "the" : "no",
-			     keys->has_node ? "the" : "no");
+			     when, count, backup->entries == 1 ? "entry" : "entries", bytes,
+			     keys->has_member ? "the" : "no", keys->has_node ? "the" : "no");
 	if (keys->has_member && !keys->is_encrypted)
 		tools_terminal_print(
 			t, "The member key is not encrypted. Store this backup securely.\n");

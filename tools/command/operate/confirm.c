@@ -73,10 +73,11 @@ static int show_result(const struct tools_call *call, const struct catalog_value
 	if (largest->size > held)
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"%s has %" PRIu64 " entries of your log, but this node has %" PRIu64
+			"%s has %" PRIu64 " %s of your log, but this node has %" PRIu64
 			" and will not sign without the rest; ask its operator to run 'fedcat "
 			"bundle export FILE', then run 'fedcat bundle import FILE' here",
-			largest->member, largest->size, held);
+			largest->member, largest->size, largest->size == 1 ? "entry" : "entries",
+			held);
 	if (call->json)
 		return tools_call_print_json(call, signing);
 	node_confirm_awaited(signing, awaited);

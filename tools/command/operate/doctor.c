@@ -243,10 +243,11 @@ static void report_unconfirmed(struct doctor *doctor, const char *member,
 		     : "One confirmation is sufficient once fedcatd has run for ten seconds. Check "
 		       "that the other members' nodes are running and that this machine may "
 		       "connect to their addresses.",
-	     "%s cannot sign yet: %" PRIu64 " of %" PRIu64
-	     " members have confirmed the state of its log%s",
+	     "%s cannot sign yet: %" PRIu64 " of %" PRIu64 " %s confirmed the state of its log%s",
 	     member, catalog_value_get_count(signing, "answered"),
-	     catalog_value_get_count(signing, "needed"), awaited);
+	     catalog_value_get_count(signing, "needed"),
+	     catalog_value_get_count(signing, "needed") == 1 ? "member has" : "members have",
+	     awaited);
 }
 
 static void check_keys(struct doctor *doctor)

@@ -208,9 +208,9 @@ static void check_lost(const struct catalog_value *answer, struct finding *findi
 	     catalog_value_get_count(answer, "uptime_s") >= TOOLS_COMMAND_HEALTH_START_S))
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
 		      "%" PRIu64
-		      " entries of this member's log are missing from the store, so signing is "
+		      " %s of this member's log %s missing from the store, so signing is "
 		      "blocked; run 'fedcat publish' for recovery instructions",
-		      lost);
+		      lost, lost == 1 ? "entry" : "entries", lost == 1 ? "is" : "are");
 }
 
 /* Something is known of that is not here, and nothing of it comes. */
@@ -223,10 +223,13 @@ static void check_fetching(const struct catalog_value *answer, struct finding *f
 
 	if (still_s >= TOOLS_COMMAND_HEALTH_STILL_S)
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
-		      "%" PRIu64 " entries are pending, and none has arrived for %" PRIu64
+		      "%" PRIu64 " %s pending, and none has arrived for %" PRIu64
 		      " minutes; the connected peers do not have them or are not sending them; see "
 		      "'fedcat status'",
-		      catalog_value_get_count(fetching, "entries"), still_s / 60);
+		      catalog_value_get_count(fetching, "entries"),
+		      catalog_value_get_count(fetching, "entries") == 1 ? "entry is"
+									: "entries are",
+		      still_s / 60);
 }
 
 static void check_peers(const struct catalog_value *answer, struct finding *findings)
@@ -248,9 +251,11 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 		 !catalog_value_get_bool(signing, "confirmed"))
 		found(findings, CHECK_PEERS, STATE_DEGRADED,
 		      "this member cannot publish yet: %" PRIu64 " of %" PRIu64
-		      " members have confirmed the state of its log",
+		      " %s confirmed the state of its log",
 		      catalog_value_get_count(signing, "answered"),
-		      catalog_value_get_count(signing, "needed"));
+		      catalog_value_get_count(signing, "needed"),
+		      catalog_value_get_count(signing, "needed") == 1 ? "member has"
+								      : "members have");
 	if (tools_rotation_is_full(answer, full))
 		found(findings, CHECK_PEERS, STATE_DEGRADED, "%s", full);
 	found(findings, CHECK_PEERS, STATE_OK, "%zu %s connected", linked,

@@ -238,7 +238,7 @@ static void show_progress(void *arg, size_t done)
 	if (!showing->is_shown)
 		return;
 	tools_output_count(done, count);
-	(void)snprintf(words, sizeof words, "%s URLs", count);
+	(void)snprintf(words, sizeof words, "%s URL%s", count, done == 1 ? "" : "s");
 	tools_progress_update(&showing->progress, done, showing->total, words,
 			      tools_progress_now_ms());
 }

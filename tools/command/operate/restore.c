@@ -72,7 +72,8 @@ static void tell(const struct restore *restore)
 	tools_terminal_print(t, "%s in ", keys->has_member ? "'s node" : "");
 	tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(keys->charter));
 	tools_terminal_print(t, "%s%s, with ", when[0] != '\0' ? " as of " : "", when);
-	tools_terminal_print(t, restore->has_store ? "%s entries.\n" : "no entries.\n", count);
+	tools_terminal_print(t, "%s %s.\n", restore->has_store ? count : "no",
+			     restore->entries == 1 ? "entry" : "entries");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, restore->dir);
 	if (restore->aside[0] == '\0') {
 		tools_terminal_print(t, " contains no node yet; restoring the backup into it.\n");
@@ -228,10 +229,10 @@ static void tell_what_is_missing(const struct restore *restore)
 		tools_output_count(restore->known, count);
 		tools_terminal_say(
 			t,
-			"This member's log had %s entries on this node, and there is no other "
+			"This member's log had %s %s on this node, and there is no other "
 			"member to fetch missing entries from. Signing is blocked until they are "
 			"recovered. Run 'fedcat publish' for recovery instructions.",
-			count);
+			count, restore->known == 1 ? "entry" : "entries");
 	} else {
 		tools_terminal_say(t, "There is no other member to fetch newer entries from. If "
 				      "anything was published after the backup, first import it "

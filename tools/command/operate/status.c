@@ -81,17 +81,23 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 	if (catalog_value_get_count(signing, "lost") > 0 &&
 	    catalog_value_get_count(signing, "answered") >=
 		    catalog_value_get_count(signing, "needed"))
-		tools_terminal_print(t,
-				     "; %" PRIu64
-				     " entries of this member's log are missing from the store; "
-				     "run 'fedcat publish' for recovery instructions\n",
-				     catalog_value_get_count(signing, "lost"));
+		tools_terminal_print(
+			t,
+			"; %" PRIu64 " %s of this member's log %s missing from the store; "
+			"run 'fedcat publish' for recovery instructions\n",
+			catalog_value_get_count(signing, "lost"),
+			catalog_value_get_count(signing, "lost") == 1 ? "entry" : "entries",
+			catalog_value_get_count(signing, "lost") == 1 ? "is" : "are");
 	else if (is_running)
 		tools_terminal_print(t,
 				     "; %" PRIu64 " of %" PRIu64
-				     " members have confirmed the state of this member's log%s\n",
+				     " %s confirmed the state of this member's log%s\n",
 				     catalog_value_get_count(signing, "answered"),
-				     catalog_value_get_count(signing, "needed"), awaited);
+				     catalog_value_get_count(signing, "needed"),
+				     catalog_value_get_count(signing, "needed") == 1
+					     ? "member has"
+					     : "members have",
+				     awaited);
 	else
 		tools_terminal_print(
 			t, "; fedcatd must first confirm the log state with other members\n");
@@ -185,7 +191,8 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 	tools_output_count(catalog_value_get_count(answer, "withdrawn"), text);
 	tools_terminal_print(t, ", %s withdrawn", text);
 	tools_output_count(catalog_value_get_count(answer, "entries"), text);
-	tools_terminal_print(t, ", %s log entries\n", text);
+	tools_terminal_print(t, ", %s log %s\n", text,
+			     catalog_value_get_count(answer, "entries") == 1 ? "entry" : "entries");
 	label(t, "Disk usage");
 	tools_output_bytes(catalog_value_get_count(answer, "store_bytes"), text);
 	tools_terminal_print(t, "%s", text);
@@ -193,7 +200,10 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 	tools_terminal_print(t, ", including %s for the search index", text);
 	tools_output_count(catalog_value_get_count(answer, "index_missing"), text);
 	if (catalog_value_get_count(answer, "index_missing") > 0)
-		tools_terminal_print(t, " (%s entries not indexed yet)", text);
+		tools_terminal_print(t, " (%s %s not indexed yet)", text,
+				     catalog_value_get_count(answer, "index_missing") == 1
+					     ? "entry"
+					     : "entries");
 	tools_terminal_print(t, "\n");
 	label(t, "Vector");
 	tools_terminal_text(t, TOOLS_TERMINAL_PLAIN, catalog_value_get_text(answer, "vector"));
@@ -273,8 +283,10 @@ static void show_fork(const struct tools_terminal *t, const char *name,
 		const struct catalog_value *checkpoint = catalog_value_at(checkpoints, i, NULL);
 
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), text);
-		tools_terminal_print(t, "%s %s entries with root %.16s",
+		tools_terminal_print(t, "%s %s %s with root %.16s",
 				     i == 0 ? ": one checkpoint has" : ", the other has", text,
+				     catalog_value_get_count(checkpoint, "size") == 1 ? "entry"
+										      : "entries",
 				     catalog_value_get_text(checkpoint, "root"));
 	}
 	tools_terminal_print(
@@ -481,7 +493,9 @@ static int show_status(const struct tools_call *call, struct catalog_value *answ
 				     TOOLS_ROTATION_WAITING);
 	} else if (r == 0 && is_running) {
 		tools_terminal_print(&call->out, "\nNo peers connected.\n");
-		if (node_trust_count_with_node(answer) > 1)
+		if (node_trust_count_with_node(answer) > 1 &&
+		    (catalog_value_get_text(answer, "member")[0] != '\0' ||
+		     !node_datadir_is_joining(dir)))
 			tools_terminal_print(&call->out, "To give the address of another node: "
 							 "fedcatd --peers MEMBER@HOST:PORT\n");
 	}

@@ -88,8 +88,11 @@ static void show_totals(const struct tools_terminal *t, const struct sample *now
 	tools_output_bytes(catalog_value_get_count(status, "store_bytes"), store);
 	tools_output_bytes(rate_of(work, was, "bytes_in", ms), in);
 	tools_output_bytes(rate_of(work, was, "bytes_out", ms), out);
-	tools_terminal_print(t, "%s listings from %zu members, %s on disk\n", listings,
-			     catalog_value_count(catalog_value_get(status, "members")), store);
+	tools_terminal_print(
+		t, "%s listing%s from %zu member%s, %s on disk\n", listings,
+		catalog_value_get_count(status, "listings") == 1 ? "" : "s",
+		catalog_value_count(catalog_value_get(status, "members")),
+		catalog_value_count(catalog_value_get(status, "members")) == 1 ? "" : "s", store);
 	tools_terminal_print(t,
 			     "received %s/s (%" PRIu64
 			     " entries/s), sent %s/s\nqueued jobs: %" PRIu64 " read, %" PRIu64

@@ -308,8 +308,9 @@ static int report(struct export *export)
 		tools_output_count(export->log_count, logs);
 		tools_output_count(export->entries, entries);
 		tools_output_bytes(export->written, bytes);
-		tools_terminal_print(&export->call->out, "Wrote %s entries from %s log%s to ",
-				     entries, logs, export->log_count == 1 ? "" : "s");
+		tools_terminal_print(&export->call->out, "Wrote %s %s from %s log%s to ", entries,
+				     export->entries == 1 ? "entry" : "entries", logs,
+				     export->log_count == 1 ? "" : "s");
 		tools_terminal_text(&export->call->out, TOOLS_TERMINAL_PLAIN, export->path);
 		tools_terminal_print(&export->call->out, " (%s).\n", bytes);
 		return 0;

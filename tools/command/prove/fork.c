@@ -27,7 +27,8 @@ static void show_checkpoint(const struct tools_terminal *t, const char *label,
 
 	tools_output_count(checkpoint->size, size);
 	catalog_hash_to_hex(&checkpoint->root, hex);
-	tools_terminal_print(t, "  %s  %s entries, root %s\n", label, size, hex);
+	tools_terminal_print(t, "  %s  %s %s, root %s\n", label, size,
+			     checkpoint->size == 1 ? "entry" : "entries", hex);
 }
 
 static void show(const struct tools_call *call, const struct catalog_member *member,

@@ -368,8 +368,9 @@ static enum tools_exit report_member(const struct import *import, const struct f
 	if (brought->lacks) {
 		warn(import, file, problems,
 		     "the log of %s starts at entry %" PRIu64 ", but this node has only %" PRIu64
-		     " entries; import the bundle with entries %" PRIu64 " to %" PRIu64 " first",
-		     name, brought->from, brought->held, brought->held, brought->from - 1);
+		     " %s; import the bundle with entries %" PRIu64 " to %" PRIu64 " first",
+		     name, brought->from, brought->held, brought->held == 1 ? "entry" : "entries",
+		     brought->held, brought->from - 1);
 		status = TOOLS_EXIT_NOT_FOUND;
 	}
 	if (brought->is_spanned) {
@@ -416,8 +417,9 @@ static void show_member(const struct import *import, const struct catalog_value 
 	tools_output_count(now - before, more);
 	tools_output_count(now, all);
 	tools_output_time(current, time);
-	tools_terminal_print(t, "%s: %s new entries, %s in total",
-			     catalog_value_get_text(member, "name"), more, all);
+	tools_terminal_print(t, "%s: %s new %s, %s in total",
+			     catalog_value_get_text(member, "name"), more,
+			     now - before == 1 ? "entry" : "entries", all);
 	if (current[0] != '\0')
 		tools_terminal_print(t, ", current as of %s", time);
 	else if (strcmp(catalog_value_get_text(member, "state"), "complete") != 0)

@@ -243,8 +243,9 @@ static int say(struct catalog_buffer *words, const struct proven *proven)
 	if (r == 0)
 		r = say_claim(words, &proven->outcome);
 	if (r == 0)
-		r = catalog_buffer_print(words, " the checkpoint of %s entries signed with key %s.",
-					 size, print);
+		r = catalog_buffer_print(
+			words, " the checkpoint of %s %s signed with key %s.", size,
+			proven->outcome.checkpoint.size == 1 ? "entry" : "entries", print);
 	return r == 0 ? catalog_buffer_append(words, "", 1) : r;
 }
 

@@ -345,6 +345,6 @@ void tools_publish_findings_show(const struct tools_terminal *t, const struct ca
 	}
 	if (rest > 0)
 		tools_terminal_print(
-			t, "  ... and %zu more kinds; use --report FILE.csv for the full list\n",
-			rest);
+			t, "  ... and %zu more kind%s; use --report FILE.csv for the full list\n",
+			rest, rest == 1 ? "" : "s");
 }

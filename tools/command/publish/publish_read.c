@@ -181,8 +181,8 @@ static void on_progress(void *arg, uint64_t done_bytes, uint64_t total_bytes)
 
 	(void)total_bytes; /* of this file: known already */
 	tools_output_count(run->tally.read, count);
-	(void)snprintf(words, sizeof words, "%s listings %s", count,
-		       run->is_dry ? "checked" : "published");
+	(void)snprintf(words, sizeof words, "%s listing%s %s", count,
+		       run->tally.read == 1 ? "" : "s", run->is_dry ? "checked" : "published");
 	tools_progress_update(&run->progress, run->bytes_before + done_bytes, run->bytes_total,
 			      words, tools_progress_now_ms());
 }

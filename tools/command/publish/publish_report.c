@@ -239,7 +239,9 @@ static void show_log(const struct tools_terminal *t, const struct catalog_value 
 	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP &&
 	    !catalog_value_get_bool(report, "dry_run")) {
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), count);
-		tools_terminal_print(t, " Signed checkpoint: %s entries, root %.16s", count,
+		tools_terminal_print(t, " Signed checkpoint: %s %s, root %.16s", count,
+				     catalog_value_get_count(checkpoint, "size") == 1 ? "entry"
+										      : "entries",
 				     catalog_value_get_text(checkpoint, "root"));
 	}
 	tools_terminal_print(t, "\n");
@@ -276,6 +278,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 				     catalog_value_get_count(report, "wait_s"));
 	if (witnesses != NULL) {
 		tools_output_count(catalog_value_get_count(witnesses, "found"), count);
-		tools_terminal_print(t, "Cosigned by %s other members.\n", count);
+		tools_terminal_print(t, "Cosigned by %s other member%s.\n", count,
+				     catalog_value_get_count(witnesses, "found") == 1 ? "" : "s");
 	}
 }

@@ -23,8 +23,9 @@ int tools_publish_witness_find(const struct tools_call *call, struct node_client
 	if (found >= wanted)
 		return 0;
 	return tools_call_fail(call, TOOLS_EXIT_REFUSED,
-			       "published, but only %llu of the %lu required witnesses cosigned "
+			       "published, but only %llu of the %lu required %s cosigned "
 			       "within %d s; check the peers with 'fedcat status' and repeat the "
 			       "command (this creates no duplicates)",
-			       (unsigned long long)found, wanted, WITNESS_TIMEOUT_S);
+			       (unsigned long long)found, wanted,
+			       wanted == 1 ? "witness" : "witnesses", WITNESS_TIMEOUT_S);
 }

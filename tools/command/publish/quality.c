@@ -114,7 +114,8 @@ static void print_one(const struct tools_call *call, const struct tools_quality_
 
 		tools_terminal_text(out, TOOLS_TERMINAL_BOLD, rule->problem);
 		if (k == TOOLS_QUALITY_OVERDUE)
-			tools_terminal_print(out, " by %s days", days);
+			tools_terminal_print(out, " by %s day%s", days,
+					     assessment->overdue_days == 1 ? "" : "s");
 		tools_terminal_print(out, " (%s)\n", rule->property);
 		if (k == TOOLS_QUALITY_DEAD_LINK)
 			print_advice(out, assessment->dead_url, 2);

@@ -190,9 +190,9 @@ static int sign(const struct tools_call *call, struct node_client *client, struc
 	if (status == 0 && count < total)
 		return tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"signed %zu of %zu changes; the others are uncertain or violate the "
+			"signed %zu of %zu change%s; the others are uncertain or violate the "
 			"federation's profile; publish them from their source",
-			count, total);
+			count, total, total == 1 ? "" : "s");
 	return status;
 }
 

@@ -326,21 +326,20 @@ void tools_via_show(const struct tools_terminal *terminal, const struct catalog_
 	if (via == NULL)
 		return;
 	if (recovered > 0)
-		tools_terminal_say(terminal, "Downloaded %" PRIu64 " log entries from the host.",
-				   recovered);
+		tools_terminal_say(terminal, "Downloaded %" PRIu64 " log %s from the host.",
+				   recovered, recovered == 1 ? "entry" : "entries");
 	if (discarded > 0)
 		tools_terminal_say(terminal,
-				   "Discarded %" PRIu64 " signed entries that the host never "
-				   "accepted. Repeat the commands that made them if you still "
+				   "Discarded %" PRIu64 " signed %s that the host never "
+				   "accepted. Repeat your commands if you still "
 				   "need those changes.",
-				   discarded);
+				   discarded, discarded == 1 ? "entry" : "entries");
 	if (sent > 0)
 		tools_terminal_say(terminal, "Sent %" PRIu64 " batch%s to %s.", sent,
 				   sent == 1 ? "" : "es", catalog_value_get_text(via, "url"));
 	if (unsent > 0)
-		tools_terminal_say(terminal,
-				   "%" PRIu64 " signed entries have not reached the host yet.",
-				   unsent);
+		tools_terminal_say(terminal, "%" PRIu64 " signed %s not reached the host yet.",
+				   unsent, unsent == 1 ? "entry has" : "entries have");
 	if (catalog_value_get_count(via, "nodes_asked") == 0)
 		tools_terminal_say(terminal, "Only the host could be asked for the state of the "
 					     "log; no other member's node answered.");

@@ -126,10 +126,12 @@ static int compare(struct tools_remote_consistency *check,
 	if (checkpoint->size < base.size)
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,
 				       "%s has an older checkpoint of %s (%" PRIu64
-				       " entries) than the one in %s (%" PRIu64
+				       " %s) than the one in %s (%" PRIu64
 				       " entries); the node may simply be behind, or it replays "
 				       "old responses; try again later, or use another node",
-				       url, member, checkpoint->size, source, base.size);
+				       url, member, checkpoint->size,
+				       checkpoint->size == 1 ? "entry" : "entries", source,
+				       base.size);
 	r = prove(&tiles, &base, checkpoint);
 	if (r == -EKEYREJECTED)
 		return tools_call_fail(call, TOOLS_EXIT_UNVERIFIED,

@@ -90,7 +90,7 @@ static void show_progress(struct export *export)
 	if (isatty(STDOUT_FILENO) == 1 && export->file == stdout)
 		return; /* the listings themselves are to be seen */
 	tools_output_count(export->written, count);
-	(void)snprintf(words, sizeof words, "%s datasets", count);
+	(void)snprintf(words, sizeof words, "%s dataset%s", count, export->written == 1 ? "" : "s");
 	tools_progress_update(&export->progress, export->written, export->total, words,
 			      uv_hrtime() / 1000000);
 }

@@ -169,8 +169,8 @@ static int report(const struct feed *feed)
 
 	if (!feed->call->json) {
 		tools_output_count(feed->changes, count);
-		tools_terminal_print(&feed->call->out, "%s changes written to %s%s.\n", count,
-				     feed->engine.name,
+		tools_terminal_print(&feed->call->out, "%s change%s written to %s%s.\n", count,
+				     feed->changes == 1 ? "" : "s", feed->engine.name,
 				     feed->is_level ? ", which is now up to date" : "");
 		return 0;
 	}

@@ -466,8 +466,8 @@ static int send_batch(struct engine *engine, struct batch *batch, const char *af
 	if (batch->left == 0)
 		return write_place(engine, after, error);
 	engine->is_lost = true;
-	return node_error_set(error, -EBUSY, "%s: %zu documents were not indexed: %s", engine->url,
-			      batch->left, batch->reason);
+	return node_error_set(error, -EBUSY, "%s: %zu %s not indexed: %s", engine->url, batch->left,
+			      batch->left == 1 ? "document was" : "documents were", batch->reason);
 }
 
 static int take(void *arg, const struct catalog_value *items, const char *after,
@@ -508,9 +508,9 @@ static void close_engine(void *arg)
 	struct engine *engine = arg;
 
 	if (engine->refused > REFUSALS_SHOWN)
-		tools_terminal_print(&engine->call->err,
-				     "fedcat: %" PRIu64 " listings were rejected\n",
-				     engine->refused);
+		tools_terminal_print(&engine->call->err, "fedcat: %" PRIu64 " %s rejected\n",
+				     engine->refused,
+				     engine->refused == 1 ? "listing was" : "listings were");
 	tools_feed_http_free(engine->http);
 	free(engine);
 }

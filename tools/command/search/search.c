@@ -229,8 +229,8 @@ static void show_help(const struct tools_terminal *t, const struct catalog_value
 	}
 	tools_output_count(missing, count);
 	if (missing > 0)
-		tools_terminal_print(
-			t, "Results may be incomplete: %s entries are not indexed yet.\n", count);
+		tools_terminal_print(t, "Results may be incomplete: %s %s not indexed yet.\n",
+				     count, missing == 1 ? "entry is" : "entries are");
 	else if (catalog_value_get(answer, "partial") != NULL)
 		tools_terminal_print(
 			t, "Results may be incomplete: only part of the catalogue was searched.\n");
@@ -563,7 +563,9 @@ int tools_command_search_reindex(const struct tools_call *call)
 		if (!more && call->json)
 			status = tools_call_print_json(call, answer);
 		else if (!more && catalog_value_get_count(answer, "done") > 0)
-			tools_terminal_print(t, "%s listings reindexed.\n", count);
+			tools_terminal_print(t, "%s listing%s reindexed.\n", count,
+					     catalog_value_get_count(answer, "done") == 1 ? ""
+											  : "s");
 		else if (!more) /* fedcatd took the last step itself */
 			tools_terminal_print(t, "All listings reindexed.\n");
 		else if (!call->json &&

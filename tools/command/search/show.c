@@ -379,7 +379,9 @@ static void show_proof(const struct page *page, const struct catalog_value *answ
 	}
 	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP) {
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), count);
-		(void)snprintf(words, sizeof words, "%s entries, root %s", count,
+		(void)snprintf(words, sizeof words, "%s %s, root %s", count,
+			       catalog_value_get_count(checkpoint, "size") == 1 ? "entry"
+										: "entries",
 			       catalog_value_get_text(checkpoint, "root"));
 		show_words(page, "Checkpoint", words);
 	}
