@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <time.h>
 
 #include <unicode/ucal.h>
 #include <unicode/ucol.h>
@@ -251,6 +252,15 @@ int node_locale_date(struct node_locale *locale, const char *date, bool with_tim
 				 : append(written, len, text);
 }
 
+/* The number of calendar years or months since 1900. */
+static int calendar_position(time_t time_s, URelativeDateTimeUnit unit)
+{
+	struct tm parts = {0};
+
+	(void)gmtime_r(&time_s, &parts); /* the year fits */
+	return unit == UDAT_REL_UNIT_YEAR ? parts.tm_year : 12 * parts.tm_year + parts.tm_mon;
+}
+
 int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		    struct catalog_buffer *text)
 {
@@ -263,15 +273,17 @@ int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		     {1e9, 365.25, UDAT_REL_UNIT_YEAR}};
 	UErrorCode status = U_ZERO_ERROR;
 	UChar written[TEXT_MAX];
-	int64_t time_s;
+	int64_t time_s, whole_days;
 	double days;
 	size_t i = 0;
 	int32_t len;
+	int kind = read_date(date, &time_s);
+	URelativeDateTimeUnit unit;
 
-	if (read_date(date, &time_s) < 0)
+	if (kind < 0)
 		return catalog_buffer_append(text, date, strlen(date));
-	time_s = time_s / DAY_S - now_s / DAY_S; /* whole days */
-	days = (double)time_s;
+	whole_days = time_s / DAY_S - now_s / DAY_S;
+	days = (double)whole_days;
 	if (locale->ago == NULL)
 		locale->ago = ureldatefmt_open(locale->id, NULL, UDAT_STYLE_LONG,
 					       UDISPCTX_CAPITALIZATION_NONE, &status);
@@ -279,7 +291,13 @@ int node_locale_ago(struct node_locale *locale, const char *date, int64_t now_s,
 		i++;
 	days /= units[i].days;
 	days = (double)(int64_t)days; /* whole ones that are over */
-	len = ureldatefmt_format(locale->ago, days, units[i].unit, written, TEXT_MAX, &status);
+	unit = units[i].unit;
+	if (kind == YEAR || kind == MONTH) { /* be no more precise than the date */
+		unit = kind == YEAR || unit == UDAT_REL_UNIT_YEAR ? UDAT_REL_UNIT_YEAR
+								  : UDAT_REL_UNIT_MONTH;
+		days = calendar_position(time_s, unit) - calendar_position(now_s, unit);
+	}
+	len = ureldatefmt_format(locale->ago, days, unit, written, TEXT_MAX, &status);
 	return U_FAILURE(status) ? catalog_buffer_append(text, date, strlen(date))
 				 : append(written, len, text);
 }

@@ -53,7 +53,9 @@ static void test_how_long_ago(void **state)
 	static const char *const cases[][2] = {
 		{"2026-12-22", "yesterday"},     {"2026-12-13", "10 days ago"},
 		{"2025-10-20", "14 months ago"}, {"1999", "27 years ago"},
-		{"2026-12-30", "in 7 days"},
+		{"2026-12-30", "in 7 days"},     {"2026", "this year"},
+		{"2025", "last year"},           {"2026-12", "this month"},
+		{"2026-11", "last month"},       {"2020-03", "6 years ago"},
 	};
 	struct node_locale locale;
 
