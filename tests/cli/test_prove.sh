@@ -104,6 +104,7 @@ expect 6 fedcat verify rice.tlog-proof --key "$key" --federation "$other"
 expect 6 fedcat verify rice.tlog-proof --key "$other"
 expect 6 fedcat verify rice.tlog-proof --charter rice.tlog-proof
 expect 3 fedcat verify nothing --charter charter
+expect 3 fedcat verify nothing
 expect 3 fedcat verify rice.tlog-proof --charter nothing
 expect 2 fedcat verify rice.tlog-proof
 says "$work/err" "--charter FILE"

@@ -496,44 +496,36 @@ int tools_command_prove_check(const struct tools_call *call, const char *name,
 	return status;
 }
 
-static int verify_file(const struct tools_call *call, const char *path,
+static int verify_file(const struct tools_call *call, const char *path, struct catalog_span bytes,
 		       const struct catalog_receipt_trust *trust)
 {
-	struct catalog_buffer bytes = {0};
 	struct catalog_value *value = NULL;
-	struct node_error error;
-	int status, r = node_datadir_read(strcmp(path, "-") == 0 ? "/dev/stdin" : path,
-					  CATALOG_RECEIPT_BYTES_MAX, &bytes, &error);
+	int status;
 
-	if (r != 0)
-		return tools_call_fail_code(call, r, &error);
-	if (tools_command_conflict_is(catalog_buffer_span(&bytes))) {
-		status = tools_command_conflict_verify(call, path, trust->charter,
-						       catalog_buffer_span(&bytes));
-		catalog_buffer_close(&bytes);
-		return status;
-	}
-	if (tools_command_fork_is(catalog_buffer_span(&bytes))) {
-		status = tools_command_fork_verify(call, path, trust->charter,
-						   catalog_buffer_span(&bytes));
-		catalog_buffer_close(&bytes);
-		return status;
-	}
-	status = tools_command_prove_check(call, path, catalog_buffer_span(&bytes), trust, &value);
+	if (tools_command_conflict_is(bytes))
+		return tools_command_conflict_verify(call, path, trust->charter, bytes);
+	if (tools_command_fork_is(bytes))
+		return tools_command_fork_verify(call, path, trust->charter, bytes);
+	status = tools_command_prove_check(call, path, bytes, trust, &value);
 	if (status == 0 && call->json)
 		status = tools_call_print_json(call, value);
 	catalog_value_free(value);
-	catalog_buffer_close(&bytes);
 	return status;
 }
 
 int tools_command_prove_verify(const struct tools_call *call)
 {
 	struct tools_belief belief = {0};
-	int status = tools_belief_read(call, &belief);
+	const char *path = call->words[0];
+	struct catalog_buffer bytes = {0};
+	struct node_error error;
+	int status, r = node_datadir_read(strcmp(path, "-") == 0 ? "/dev/stdin" : path,
+					  CATALOG_RECEIPT_BYTES_MAX, &bytes, &error);
 
+	status = r == 0 ? tools_belief_read(call, &belief) : tools_call_fail_code(call, r, &error);
 	if (status == 0)
-		status = verify_file(call, call->words[0], &belief.trust);
+		status = verify_file(call, path, catalog_buffer_span(&bytes), &belief.trust);
+	catalog_buffer_close(&bytes);
 	tools_belief_close(&belief);
 	return status;
 }
