@@ -10,6 +10,7 @@
 #include "catalog/ledger/log/attest.h"
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/proof/note.h"
+#include "catalog/model/address.h"
 #include "catalog/model/listing.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
@@ -17,9 +18,11 @@
 #include "node/answer/verify.h"
 #include "node/evidence.h"
 #include "node/home/keyfile.h"
+#include "node/http/percent.h"
 #include "tools/command/output.h"
 #include "tools/command/remote/consistency.h"
 
+#define PAGE_URL_BYTES    2048
 #define ASKED_MEMBERS_MAX 50 /* for an id without a member, a remote node is asked about each */
 
 /* The local node, or else the remote one. */
@@ -411,6 +414,34 @@ static void warn(const struct source *source, const struct tools_remote_listing 
 			listing->member->name, age, source->name);
 }
 
+/* If name is the URL of a dataset's page, print the arguments that select that dataset.  An id can
+ * also be such a URL, so call this only after a failure.  Returns whether it printed them. */
+static bool suggest_arguments(const struct tools_call *call, const char *name)
+{
+	char site[PAGE_URL_BYTES], target[PAGE_URL_BYTES], *path, *id;
+
+	if (call->json || strlen(name) >= sizeof site ||
+	    (strncmp(name, "https://", 8) != 0 && strncmp(name, "http://", 7) != 0))
+		return false;
+	(void)snprintf(site, sizeof site, "%.*s", (int)strcspn(name, "?#"), name);
+	path = strstr(site, "/listing/");
+	if (path == NULL)
+		return false;
+	*path = '\0';
+	path += strlen("/listing/");
+	id = node_http_percent_decode(path, strlen(path), 0, target) >= 0 ? strchr(target, '/')
+									  : NULL;
+	if (id == NULL)
+		return false;
+	catalog_address_trim(id + 1);
+	tools_terminal_print(&call->err, "Replace the page's URL with: ");
+	tools_terminal_argument(&call->err, target);
+	tools_terminal_print(&call->err, " --url ");
+	tools_terminal_argument(&call->err, site);
+	tools_terminal_print(&call->err, "\n");
+	return true;
+}
+
 int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 			       struct tools_remote_listing *ret_listing)
 {
@@ -427,14 +458,17 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 		status = tools_call_open_restricted(call, &source.client);
 		if (status == 0)
 			status = tools_call_charter(call, &ret_listing->charter);
-		if (status != 0 && !call->json)
+		if (status != 0 && !call->json && !suggest_arguments(call, name))
 			tools_remote_node_notice(
 				call, "To use a catalogue's website instead of a local node, "
 				      "run: fedcat get MEMBER/ID --url URL");
 	}
 	source.charter = ret_listing->charter;
-	if (status == 0)
+	if (status == 0) {
 		status = find(&source, name, ret_listing);
+		if (status != 0)
+			(void)suggest_arguments(call, name);
+	}
 	if (status == 0)
 		status = check_delisting(&source, ret_listing);
 	if (status == 0)
