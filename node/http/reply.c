@@ -176,6 +176,13 @@ static size_t put_encoded(char *to, size_t room, size_t at, const char *text)
 	return at;
 }
 
+void node_http_reply_file_id(char *id)
+{
+	for (; *id != '\0'; id++)
+		if ((unsigned char)*id < 0x80 && !is_plain((unsigned char)*id))
+			*id = '-';
+}
+
 void node_http_reply_name(struct node_http_reply *reply, const char *member, const char *id,
 			  const char *suffix)
 {

@@ -78,6 +78,9 @@ int node_http_reply_redirect(struct node_http_reply *reply, const char *location
 void node_http_reply_name(struct node_http_reply *reply, const char *member, const char *id,
 			  const char *suffix);
 
+/* Convert an id, in place, to its form in that file name.  A shell needs no quotes around it. */
+void node_http_reply_file_id(char *id);
+
 /* Read the beginning of a reply's stream.  If that is all, it becomes the body, so that the client
  * is told its length, and gets a tag; else the stream goes on after it.  Returns 0, -ENOMEM, or what
  * the stream says: then nothing was sent, and an error can be. */

@@ -29,6 +29,7 @@ bucket() {
 		jq '.distribution += [{accessURL: "s3://ice-controlled/x"}]'
 	jq -n '{identifier: "snow", title: "Snow", description: "A table.", publisher: {name: "Finnish R&D Institute"},
 		creator: [{name: "Aino \"Ai\" Virtanen"}]}'
+	jq -n '{identifier: "ice:é/$1", title: "Ice", spatial: "Kenya", theme: ["envi", "البيئة"]}'
 } | jq -s '{dataset: .}' >data.json
 for file in wells.json data.json; do
 	fedcat publish "$file" --dir "$(dir a)" --force-new-log >/dev/null 2>&1 || fail "cannot publish $file"
@@ -57,3 +58,15 @@ done
 
 [[ $(page "/?q=snow") != *'class="place"'* ]] || fail "the member's country stands beside another publisher"
 [[ $(page "/?q=wells") == *'class="place"><bdi>Kenya'* ]] || fail "the member's own dataset has no country"
+
+path=/listing/a/ice%3A%C3%A9%2F%241
+html=$(page "$path")
+[[ $html == *"fedcat verify a-ice-é--1.tlog-proof "* ]] || fail "the command does not name the receipt"
+[[ $html == *'country=KE"><bdi>Kenya'* && $html != *">Kenya<"*">Kenya<"* ]] || fail "the country is not shown once"
+[ "$(page "$path?lang=ar" | grep -o '?theme=' | wc -l)" -eq 1 ] || fail "the theme is not shown once"
+
+site=http://$(address http a)
+for node in "$(dir a)" missing; do
+	fedcat get "$site$path?lang=fr#use" --dir "$node" 2>err && fail "a URL was taken for an id"
+	grep -qF "with: 'a/ice:é/\$1' --url $site" err || fail "no arguments are suggested: $(cat err)"
+done

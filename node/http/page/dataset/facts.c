@@ -253,16 +253,20 @@ static void add_places(const struct facts *facts)
 		const struct catalog_value *names = catalog_value_get(place, "name");
 		const char *country = catalog_value_get_text(place, "country");
 		const char *name = catalog_listing_text(names, facts->page->texts, NULL);
+		char room[NODE_LOCALE_NAME_BYTES];
+		const char *label = country[0] != '\0'
+					    ? node_names_of(facts->page, "country", country, room)
+					    : "";
 		struct node_view *view;
 
 		if (country[0] == '\0' && name == NULL)
 			continue;
 		added++;
 		view = node_view_map(list, NULL);
-		if (name != NULL && strcasecmp(name, country) != 0) /* "KE" of Kenya */
+		if (name != NULL && strcasecmp(name, country) != 0 && strcasecmp(name, label) != 0)
 			node_page_text(facts->page, view, "name", names, SIZE_MAX);
 		node_view_text(view, "code", country);
-		node_names_add(facts->page, view, "country", "country", country);
+		node_view_text(view, "country", label);
 	}
 	node_order_by_name(facts->page, list, "name.text");
 	node_order_by_name(facts->page, list, "country");
@@ -315,7 +319,9 @@ static void add_themes(const struct facts *facts)
 	for (size_t i = 0; seen != NULL && i < catalog_value_count(themes) && i < TERMS_MAX; i++) {
 		const char *text = catalog_value_text(catalog_value_at(themes, i, NULL));
 		char room[CATALOG_CONCEPT_NAME_BYTES];
-		const char *name = text != NULL ? name_theme(text, room) : NULL;
+		const char *name =
+			text != NULL ? node_words_text(facts->page->words, name_theme(text, room))
+				     : NULL;
 		struct node_view *view;
 
 		if (name == NULL || catalog_value_get(seen, name) != NULL ||
@@ -323,7 +329,7 @@ static void add_themes(const struct facts *facts)
 			continue;
 		view = node_view_map(list, NULL);
 		node_view_text(view, "value", text);
-		node_page_label(facts->page, view, "name", name);
+		node_view_text(view, "name", name);
 	}
 	node_order_by_name(facts->page, list, "name");
 	catalog_value_free(seen);

@@ -16,6 +16,7 @@
 #include "node/http/page/dataset/snippet.h"
 #include "node/http/page/dataset/versions.h"
 #include "node/http/page/terms.h"
+#include "node/http/reply.h"
 
 #define LIKE       5    /* other datasets like it */
 #define LONG_TITLE 140  /* bytes: longer ones stand in smaller letters */
@@ -120,9 +121,13 @@ static void add_common(struct node_page *page, const struct node_listing_answers
 	const struct catalog_value *show = answers->show;
 	const struct catalog_value *member = catalog_value_get(show, "member");
 	struct node_view *view = page->view;
+	char file_id[CATALOG_ID_BYTES_MAX + 1];
 
 	node_page_member(page, view, "owner", catalog_value_get_text(member, "name"));
 	node_view_copy(view, show, "id verified");
+	(void)snprintf(file_id, sizeof file_id, "%s", catalog_value_get_text(show, "id"));
+	node_http_reply_file_id(file_id);
+	node_view_text(view, "file_id", file_id);
 	node_page_terminator(view, CATALOG_ADDRESS_API, catalog_value_get_text(show, "id"));
 	node_view_text(view, "member", catalog_value_get_text(member, "title"));
 	node_view_time(view, "date", NODE_VIEW_DATE,
