@@ -81,11 +81,25 @@ def test_name_taken(site: Site) -> None:
     late.post("/key/ready", opened="yes", request=late.request(admitted[late]))
     assert late.get(f"/drafts/{draft}").all("#publish-form")
 
-    # The admitted key was lost, and the council replaces it.
-    key = Key(site, "replacement").public.hex()
-    assert idle.post("/key/next", key=key).all("#taken")
-    site.fedcat("charter", "propose", "--rotate", f"idle={key}", "--yes")
-    assert idle.get("/").all("#admitted")
+    # The council replaces the key. Naming the new key in advance is no proof of holding it.
+    key = Key(site, "replacement")
+    assert idle.post("/key/next", key=key.public.hex()).all("#taken")
+    site.fedcat("charter", "propose", "--rotate", f"idle={key.public.hex()}", "--yes")
+    for page in (idle.get("/"), idle.get("/inbox"), idle.post("/key/next", key=""), idle.post("/key/ready")):
+        assert page.all("#taken"), page
+    assert "first dataset" in idle.post("/key/ready", opened="yes", request=idle.request(key)).text
+
+
+def test_suspended(site: Site) -> None:
+    one = Applicant(site, "paused")
+    one.post("/key/join", request=one.request(one.key))
+    one.admit(one.key)
+    site.fedcat("charter", "propose", "--suspend", "paused", "--yes")
+    for page in (one.get("/"), one.get("/key")):
+        assert page.all("#barred") and "You can now publish" not in page.text, page
+    site.fedcat("charter", "propose", "--readmit", "paused", "--yes")
+    page = one.get("/")
+    assert "You can now publish" in page.text and not page.all("#barred"), page
 
 
 def test_mirror(site: Site) -> None:
@@ -105,6 +119,7 @@ def main() -> None:
         site.fedcat("hide", "nbs/wells", "--reason", "legal")
         test_waiting(site)
         test_name_taken(site)
+        test_suspended(site)
         test_mirror(site)
 
 

@@ -112,6 +112,7 @@ bool editor_enrolment_had_key(const struct catalog_charter *charter,
 	return memcmp(&member->key, key, sizeof *key) == 0;
 }
 
+/* Anyone can copy a public key, so its adoption does not show that the tenant is the member. */
 static int read_next_key(const char *dir, const struct catalog_charter *charter,
 			 struct editor_enrolment *enrolment)
 {
@@ -122,9 +123,6 @@ static int read_next_key(const char *dir, const struct catalog_charter *charter,
 		memcpy(enrolment->next_key.bytes, bytes.bytes, bytes.len);
 		enrolment->has_next_key =
 			!editor_enrolment_had_key(charter, enrolment->member, &enrolment->next_key);
-		/* The council has handed the name to a key from this editor. */
-		if (!enrolment->has_next_key && enrolment->step == EDITOR_ENROLMENT_TAKEN)
-			enrolment->step = EDITOR_ENROLMENT_ADMITTED;
 	}
 	catalog_buffer_close(&bytes);
 	return r;

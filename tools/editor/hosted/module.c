@@ -50,6 +50,12 @@ static bool is_for_applicants(const char *path)
 	return catalog_one_of_texts(path, pages, sizeof pages / sizeof *pages);
 }
 
+static bool is_barred(const struct editor_enrolment *enrolment)
+{
+	return enrolment->step >= EDITOR_ENROLMENT_ADMITTED &&
+	       enrolment->member->standing != CATALOG_STANDING_MEMBER;
+}
+
 bool editor_hosted_permits(struct editor_request *request)
 {
 	struct editor_enrolment enrolment;
@@ -57,6 +63,7 @@ bool editor_hosted_permits(struct editor_request *request)
 
 	if (load(request, &enrolment) != 0)
 		return false; /* /key reports the error */
+	node_view_flag(request->view, "barred", is_barred(&enrolment));
 	if (enrolment.step >= EDITOR_ENROLMENT_ADMITTED)
 		return true;
 	is_waiting = enrolment.step == EDITOR_ENROLMENT_WAITING;
@@ -77,7 +84,7 @@ bool editor_hosted_has_decision(struct editor_request *request)
 	struct editor_enrolment enrolment;
 
 	return request->user.role == EDITOR_ROLE_APPROVER && load(request, &enrolment) == 0 &&
-	       enrolment.step == EDITOR_ENROLMENT_ADMITTED;
+	       enrolment.step == EDITOR_ENROLMENT_ADMITTED && !is_barred(&enrolment);
 }
 
 static void add_key(struct node_view *parent, const char *name, const struct catalog_key *key)
@@ -138,7 +145,7 @@ static int show_key(struct editor_request *request)
 		return render(request, &enrolment, "key-taken",
 			      NODE_WORDS("The council admitted another key"));
 	case EDITOR_ENROLMENT_ADMITTED:
-		if (request->user.role == EDITOR_ROLE_APPROVER)
+		if (request->user.role == EDITOR_ROLE_APPROVER && !is_barred(&enrolment))
 			return render(request, &enrolment, "key-admitted",
 				      NODE_WORDS("You are now a member"));
 		break;
