@@ -11,6 +11,7 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
 #include "node/home/keyfile.h"
 
@@ -205,6 +206,17 @@ bool node_description_may_ignore(bool is_expelled, uint64_t edition, unsigned ne
 	return is_expelled || edition < needed;
 }
 
+/* A hosted member is admitted without a node, and names its host when it first publishes. */
+static bool has_node(struct description *d, const struct catalog_member *member, bool has_published)
+{
+	struct catalog_details_hosting hosting = {0};
+
+	if (!has_published)
+		return member->node_count + member->address_count > 0;
+	d->error = catalog_details_hosting(d->txn, member->index, &hosting);
+	return hosting.host[0] == '\0';
+}
+
 static struct catalog_value *list_old_nodes(struct description *d)
 {
 	struct catalog_value *list = catalog_value_new_list();
@@ -216,7 +228,9 @@ static struct catalog_value *list_old_nodes(struct description *d)
 
 		d->error = catalog_log_edition(d->txn, member->index, &edition);
 		if (!node_description_may_ignore(member->standing == CATALOG_STANDING_EXPELLED,
-						 edition.is_known ? edition.number : 0, d->edition))
+						 edition.is_known ? edition.number : 0,
+						 d->edition) ||
+		    !has_node(d, member, edition.is_known))
 			continue;
 		fields = catalog_map_new();
 		add_names(&fields, member->name, member->title);

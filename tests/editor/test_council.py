@@ -113,6 +113,10 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
     adopt(page, passkey, "Suspension of Health")
     assert not press(stale, passkey).forms
     adopt(start(amina, "Readmit").click("Health"), passkey, "Readmission of Health")
+    page = amina.get(COUNCIL)
+    assert not page.all("#other-motions") and not page.all("#injected"), page
+    for text in ("Renaming of the member met", "Suspension of Health", "Readmission of Health"):
+        assert text in page.all("#decisions")[0].text, page
 
 
 def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
@@ -160,11 +164,11 @@ def test_proposals() -> None:
 def test_votes(site: Site, ordinary: str, reserved: str) -> None:
     amina, ben = sign_in(site, "amina"), sign_in(site, "ben")
     passkey = appoint(site.dir, "amina", URL)
-    page = ben.get(PREFIX + "/").click("Open motions").click(ordinary[:8])
+    page = ben.get(PREFIX + "/").click("Open motions").click(ordinary[:16])
     assert "Only an officer" in page.text and not page.forms, page
-    page = amina.get(COUNCIL).click(reserved[:8])
+    page = amina.get(COUNCIL).click(reserved[:16])
     assert f"fedcat charter vote {reserved}" in page.text and "expulsions" in page.text and not page.forms, page
-    ballot = amina.get(PREFIX + "/").click(ordinary[:8])
+    ballot = amina.get(PREFIX + "/").click(ordinary[:16])
     for text in ("Suspension of Health", "1 of 3", "University Voted in favour", "Statistics Not voted", "Open until",
                  "cannot be withdrawn", "To oppose", "JavaScript"):
         assert text in ballot.text and "immediately" not in ballot.text, (text, ballot)

@@ -9,6 +9,7 @@ import urllib.request
 from typing import Any
 
 from client import BUILD, Browser, Site
+from test_enrolment import Key
 
 sys.path.append(str(pathlib.Path(__file__).parents[1] / "cli"))
 from signing import MEMBER, STATE, Log  # noqa: E402
@@ -82,6 +83,16 @@ def test_logs(site: Federation, officer: Browser) -> None:
     page = officer.get("/council/members")
     assert b'href="mailto:late@example.org"' in page.body and "<b>late</b> Institute" in page.text, page
     assert "Silent (3)" in page.all("#filters")[0].text
+    assert page.all("#member-absent")[0].all("a")[0].attrs["href"] == "/council/applications?show=done"
+
+
+def test_old_nodes(site: Federation, officer: Browser) -> None:
+    """A delisting warns about old nodes, but not about members that have no node."""
+    site.amend("--admit", f"new=Newcomer,country=MW,key={Key(site, 'new').public.hex()}")
+    page = officer.get("/council/propose?verb=delist&member=well")
+    page = page.submit("Check the motion", {"scope": "all", "reason": "legal"})
+    [warning] = [one.text for one in page.all("details") if "may not apply" in one.text]
+    assert "quiet" in warning and "late" not in warning and "Newcomer" not in warning, warning
 
 
 def test_host_limits(site: Federation, officer: Browser) -> None:
@@ -102,7 +113,7 @@ def test_host_limits(site: Federation, officer: Browser) -> None:
 def test_attestation(site: Site, officer: Browser) -> None:
     """Three days after its last attestation, a node of this version is silent."""
     site.publish([{"id": "rice", "listing": {"title": {"en": "Rice"}}}], "--force-new-log")
-    assert "nbs" not in needs(officer)
+    assert "nbs" not in needs(officer), needs(officer)["nbs"]
     site.stop_node()
     (site.dir / "member.key").unlink()
     site.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS="3",
@@ -118,6 +129,7 @@ def main() -> None:
         assert officer.get("/council/members").status == 403
         site.fedcat("charter", "officer", "add", "amina", "--url", "https://editor.example")
         test_logs(site, officer)
+        test_old_nodes(site, officer)
         test_host_limits(site, officer)
         test_attestation(site, officer)
 

@@ -217,7 +217,7 @@ def test_hook(site: Desk, amina: Browser) -> list[dict[str, Any]]:
         _, path = site.send()
         wait_for(lambda: f"{path[7:]}: it exceeded inbox-hook-timeout" in site.log(), "the time limit")
     wait_for(lambda: not is_running(child.read_text().strip()), "the end of the hook's child")
-    assert "is refused" in reply(amina.get(path), "refused").text
+    assert "refusal is saved" in reply(amina.get(path), "refused").text
     for text in (site.log(), (site.dir / "editor/audit.jsonl").read_text()):
         assert not [word for word in ("anjiru", "Egerton", "Zanzibar", "Poverty", "hyrax", status.path) if word in text]
     return events

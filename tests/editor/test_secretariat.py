@@ -279,7 +279,7 @@ def test_download() -> None:
         one.confirm()
     page = amina.get(QUEUE)
     assert not page.all("#propose"), page
-    (site.work / "requests").write_bytes(page.submit("Download the requests").body)
+    (site.work / "requests").write_bytes(page.submit("Download the join requests").body)
     run("charter", "propose", "--admit-request", site.work / "requests", "--dir", site.dir.parent / "uni")
     members = json.loads(run("members", "--json", "--dir", site.dir.parent / "uni"))["members"]
     assert {member["name"] for member in members} == {"nbs", "uni", "one", "two"}

@@ -1,11 +1,16 @@
 #include "node/http/page/amendment.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/date.h"
+#include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/vocabulary/concept.h"
 #include "node/http/page/names.h"
 #include "node/motion/description.h"
+
+#define AMENDMENTS_MAX 20 /* the newest; all are in the charter's file */
 
 static void add_count(struct node_view *view, const struct catalog_value *map, const char *key)
 {
@@ -95,4 +100,38 @@ void node_amendment_add(struct node_page *page, struct node_view *view,
 	node_view_flag(map, "detailed", detail != NODE_AMENDMENT_BRIEF);
 	node_view_copy(map, description, "pending invalid ineffective");
 	add_list(map, description, "old_nodes");
+}
+
+void node_amendment_add_history(struct node_page *page)
+{
+	struct catalog_amendment *amendment = malloc(sizeof *amendment);
+	uint64_t newest = catalog_charter_number(page->reader.charter);
+	struct node_view *list = node_view_list(page->view, "amendments");
+
+	if (amendment == NULL) {
+		node_view_fail(list);
+		return;
+	}
+	for (uint64_t i = 0; i <= newest && i < AMENDMENTS_MAX; i++) {
+		char date[CATALOG_DATE_BYTES_MAX + 1];
+		struct catalog_value *description;
+		struct node_view *view;
+
+		if (catalog_amendment_decode(
+			    catalog_charter_amendment(page->reader.charter, newest - i),
+			    amendment) != 0)
+			continue;
+		catalog_date_from_seconds(amendment->time_s, date);
+		view = node_view_map(list, NULL);
+		node_view_time(view, "date", NODE_VIEW_DATE, date);
+		node_view_number(view, "number", (int64_t)(newest - i));
+		node_view_number(view, "count", (int64_t)amendment->signature_count);
+		description = catalog_map_new();
+		if (node_description_add(&description, NULL, page->reader.charter, amendment,
+					 NODE_DESCRIPTION_BRIEF) != 0)
+			node_view_fail(view);
+		node_amendment_add(page, view, description, NODE_AMENDMENT_BRIEF);
+		catalog_value_free(description);
+	}
+	free(amendment);
 }

@@ -14,6 +14,9 @@ enum node_amendment_detail {
 void node_amendment_add(struct node_page *page, struct node_view *view,
 			const struct catalog_value *description, enum node_amendment_detail detail);
 
+/* Add "amendments" to the page: the most recent ones, newest first. */
+void node_amendment_add_history(struct node_page *page);
+
 /* Add the data of "rules", from the description of a profile. */
 void node_amendment_add_rules(struct node_view *view, const struct catalog_value *profile);
 

@@ -34,7 +34,7 @@ static void add_motion(struct node_page *page, struct node_view *view,
 {
 	node_view_copy(view, motion, "id state title signed needed has_voted invalid");
 	node_view_text(view, "code", catalog_value_get_text(motion, "reserved"));
-	node_view_print(view, "short_id", "%.8s", catalog_value_get_text(motion, "id"));
+	node_view_print(view, "short_id", "%.16s", catalog_value_get_text(motion, "id"));
 	node_view_time(view, "time", NODE_VIEW_DATE, catalog_value_get_text(motion, "time"));
 	node_view_time(view, "expires", NODE_VIEW_MOMENT,
 		       catalog_value_get_text(motion, "expires"));
@@ -79,9 +79,14 @@ static int add_lists(struct editor_request *request, size_t closed_max)
 			strcmp(catalog_value_get_text(rows[i].motion, "state"), "open") == 0;
 	}
 	qsort(rows, count, sizeof *rows, compare_rows);
-	for (size_t i = 0; i < count && (rows[i].is_open || closed_count++ < closed_max); i++)
+	for (size_t i = 0; i < count && (rows[i].is_open || closed_count < closed_max); i++) {
+		if (strcmp(catalog_value_get_text(rows[i].motion, "state"), "adopted") == 0)
+			continue; /* listed from the charter, since new motions overwrite old ones
+				   */
+		closed_count += !rows[i].is_open;
 		add_motion(&request->page, node_view_map(rows[i].is_open ? open : closed, NULL),
 			   rows[i].motion, NODE_AMENDMENT_BRIEF);
+	}
 	free(rows);
 	catalog_value_free(council);
 	return r;
@@ -99,6 +104,8 @@ static int show_motions(struct editor_request *request)
 
 	if (r >= 0)
 		r = add_lists(request, CLOSED_SHOWN);
+	if (r == 0)
+		node_amendment_add_history(&request->page);
 	return r != 0 ? r : editor_response_page(request, "council", NODE_WORDS("Motions"));
 }
 

@@ -35,7 +35,7 @@ static const struct reply {
 	{EDITOR_INBOX_GRANTED, EDITOR_ROLE_APPROVER, "inbox-grant",
 	 NODE_WORDS("Access is granted."), NODE_WORDS("Explain how to get the data.")},
 	{EDITOR_INBOX_REFUSED, EDITOR_ROLE_APPROVER, "inbox-refuse",
-	 NODE_WORDS("The request is refused."), NULL},
+	 NODE_WORDS("Your refusal is saved."), NULL},
 	{EDITOR_INBOX_ASKED, EDITOR_ROLE_EDITOR, "inbox-ask", NODE_WORDS("Your question is saved."),
 	 NODE_WORDS("Enter your question.")},
 	{EDITOR_INBOX_CLOSED, EDITOR_ROLE_EDITOR, "inbox-close",
@@ -300,7 +300,7 @@ int editor_desk_delete(struct editor_request *request)
 	bool is_whole_page = editor_request_field(request, "all")[0] != '\0';
 	const char *field = is_whole_page ? "shown" : "request", *key;
 	const char *notice = editor_fields_at(&request->form, field, 0) != NULL
-				     ? NODE_WORDS("The requests are deleted.")
+				     ? NODE_WORDS("The selected items are deleted.")
 				     : NODE_WORDS("Nothing was selected.");
 	struct desk *desk = request->editor->desk;
 
@@ -311,7 +311,7 @@ int editor_desk_delete(struct editor_request *request)
 		r = delete_one(request, key);
 		pthread_mutex_unlock(&desk->mutex);
 		if (r == -ESTALE)
-			notice = NODE_WORDS("Requests with a newer message were not deleted.");
+			notice = NODE_WORDS("Items with a newer message were not deleted.");
 		else if (r != 0)
 			return r;
 	}

@@ -1,19 +1,14 @@
 #include "node/http/page/federation/federation.h"
 
-#include <stdlib.h>
 #include <string.h>
 
-#include "catalog/ledger/charter/amendment.h"
 #include "catalog/base/map.h"
-#include "catalog/base/date.h"
 #include "catalog/base/value_get.h"
 #include "node/http/page/amendment.h"
 #include "node/http/page/search/front.h"
 #include "node/http/page/federation/growth.h"
 #include "node/http/page/order.h"
 #include "node/motion/description.h"
-
-#define AMENDMENTS_MAX 20 /* the newest; all are in the charter's file */
 
 /* --- the charter -------------------------------------------------------------------------- */
 
@@ -33,34 +28,6 @@ static void add_council(struct node_page *page)
 				 member != NULL ? member->name : "");
 	}
 	node_order_by_name(page, seats, "member.title");
-}
-
-static void add_amendments(struct node_page *page, struct catalog_amendment *amendment)
-{
-	uint64_t newest = catalog_charter_number(page->reader.charter);
-	struct node_view *list = node_view_list(page->view, "amendments");
-
-	for (uint64_t i = 0; i <= newest && i < AMENDMENTS_MAX; i++) {
-		char date[CATALOG_DATE_BYTES_MAX + 1];
-		struct catalog_value *description;
-		struct node_view *view;
-
-		if (catalog_amendment_decode(
-			    catalog_charter_amendment(page->reader.charter, newest - i),
-			    amendment) != 0)
-			continue;
-		catalog_date_from_seconds(amendment->time_s, date);
-		view = node_view_map(list, NULL);
-		node_view_time(view, "date", NODE_VIEW_DATE, date);
-		node_view_number(view, "number", (int64_t)(newest - i));
-		node_view_number(view, "count", (int64_t)amendment->signature_count);
-		description = catalog_map_new();
-		if (node_description_add(&description, NULL, page->reader.charter, amendment,
-					 NODE_DESCRIPTION_BRIEF) != 0)
-			node_view_fail(view);
-		node_amendment_add(page, view, description, NODE_AMENDMENT_BRIEF);
-		catalog_value_free(description);
-	}
 }
 
 /* --- motions ------------------------------------------------------------------------------ */
@@ -103,7 +70,6 @@ static void add_motions(struct node_page *page, const struct catalog_value *moti
 void node_federation_write(struct node_page *page, const struct catalog_value *status,
 			   const struct catalog_value *motions, const struct catalog_value *growth)
 {
-	struct catalog_amendment *amendment = malloc(sizeof *amendment);
 	struct catalog_value *profile = catalog_map_new();
 
 	node_front_add_figures(page, status);
@@ -112,12 +78,10 @@ void node_federation_write(struct node_page *page, const struct catalog_value *s
 	node_amendment_add_rules(node_view_map(page->view, "rules"), profile);
 	node_growth_add(page, growth);
 	add_motions(page, catalog_value_get(motions, "motions"));
-	if (amendment != NULL && profile != NULL)
-		add_amendments(page, amendment);
-	else
+	node_amendment_add_history(page);
+	if (profile == NULL)
 		node_view_fail(page->view);
 	catalog_value_free(profile);
-	free(amendment);
 	node_page_render(page, "federation",
 			 node_words_text(page->words, NODE_WORDS("About the federation")));
 }
