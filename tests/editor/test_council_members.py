@@ -119,6 +119,8 @@ def test_attestation(site: Site, officer: Browser) -> None:
     site.environment.update(LD_PRELOAD=str(BUILD / "tests/cli/clock_ahead.so"), CLOCK_AHEAD_DAYS="3",
                             ASAN_OPTIONS="verify_asan_link_order=0:" + site.environment.get("ASAN_OPTIONS", ""))
     site.start_node()
+    # Officers belong to the member, so the node has lost them with its key.
+    site.fedcat("charter", "officer", "add", "amina", "--url", "https://editor.example")
     found = needs(officer)["nbs"]
     assert list(found) == ["silent"] and "is dated" in found["silent"], found
 
