@@ -13,5 +13,5 @@ BROWSER_TESTS += tests/browser/test_onboarding.sh
 BROWSER_TESTS += tests/browser/test_signing.sh
 DEFAULT_TESTS += %D%/test_tenant_inbox.py
 DEFAULT_TESTS += %D%/test_enrolment.py
-DEFAULT_TESTS += %D%/test_applicant_drafts.py
+SLOW_TESTS += %D%/test_applicant_drafts.py
 SLOW_TESTS += %D%/test_council_members.py
