@@ -71,7 +71,7 @@ node=$(sed -n 's/^Publish your own file: .* --dir //p' "$work/out")
 "$top_builddir/fedcat" editor users --dir "$node" | grep 'steward.*admin' || fail "the steward is not an admin"
 
 started=$(pids)
-[ "$(wc -w <<<"$started")" -eq 6 ] || fail "not three nodes, two editors and a website: $started"
+[ "$(wc -w <<<"$started")" -eq 7 ] || fail "not three nodes, two editors, a harvester and a website: $started"
 kill -0 $started || fail "not all nodes run on"
 
 code=0

@@ -29,7 +29,7 @@ def health(site: InboxSite) -> str:
 
 def deletions(site: InboxSite) -> list[bool]:
     logs = (site.work / "editor.log").read_text() + (site.work / "fedcatd.log").read_text()
-    return [text in logs for text in ("expired request", "expired files", "has expired", "1 peer addresses")]
+    return [text in logs for text in ("expired request", "expired files", "has expired", "1 peer address ")]
 
 
 with InboxSite() as site:
