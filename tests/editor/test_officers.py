@@ -140,7 +140,7 @@ def test_concurrent() -> None:
 def test_policy() -> None:
     publish("old")
     restart(three, -1)  # a backdated motion claims that the listing is newer
-    reserved = [(three.move("--suspend", "four", "--after", "0"), "cut-off")]
+    reserved = [(three.move("--suspend", "four", "--after", "0", "--rename", "four=Fourth"), "cut-off")]
     restart(three, 0)
     for code, options in (
             ("change", "--expel six"), ("change", "--retention 9"), ("change", "--threshold 2"),
