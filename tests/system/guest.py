@@ -100,7 +100,7 @@ class Guest:
 
     def __exit__(self, *_: object) -> None:
         self.cut_power()
-        shutil.rmtree(self.directory)
+        shutil.rmtree(self.directory, ignore_errors=True)  # ssh removes its socket at the same time
 
     def boot(self) -> None:
         """Start the guest, with new ports on the host, and wait until systemd has started its units."""
