@@ -11,3 +11,4 @@ git -C "$srcdir" -c core.quotePath=false ls-files | grep -vE '^\.ci/|(^|/)\.git[
 MAKEFLAGS='' make -s -C "${top_builddir:?}" distdir distdir="$PWD/dist"
 find dist ! -type d -printf '%P\n' | sort >distributed
 ! comm -23 tracked distributed | grep . || fail "these files are not distributed; add them to the nearest local.mk"
+! grep -E '\.(o|Po|trs|dirstamp)$' distributed || fail "these build products are distributed"

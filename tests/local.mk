@@ -85,9 +85,11 @@ DEFAULT_TESTS += $(UNIT_TESTS)
 SANITIZE_TESTS += $(UNIT_TESTS)
 endif
 
+# Automake also copies tests/cases from the build directory, so its build products must be removed.
 dist-hook:
 	@to=`cd $(distdir) && pwd` && cd $(srcdir) && \
 	  printf '%s\n' $(TESTS) | grep -E '\.(sh|py)$$' | xargs cp -p --parents -t "$$to"
+	@cd $(distdir)/tests/cases && rm -rf .deps .dirstamp && find test_cases* ! -name test_cases.c -delete
 
 # Automake's `check` builds everything before it runs any test.  These arguments to its inner make replace that with
 # what $(TESTS) need.  The target is a variable so that Automake does not take the line for a rule of our own.
