@@ -87,6 +87,10 @@ def test_name_taken(site: Site) -> None:
     site.fedcat("charter", "propose", "--rotate", f"idle={key.public.hex()}", "--yes")
     for page in (idle.get("/"), idle.get("/inbox"), idle.post("/key/next", key=""), idle.post("/key/ready")):
         assert page.all("#taken"), page
+    # The replaced key may have been stolen.
+    assert idle.post("/key/ready", opened="yes", request=idle.request(admitted[idle])).all("#taken")
+    idle.post("/key/join", request=idle.request(admitted[idle]))
+    assert idle.get("/").all("#taken")
     assert "first dataset" in idle.post("/key/ready", opened="yes", request=idle.request(key)).text
 
 

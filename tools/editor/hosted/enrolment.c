@@ -206,6 +206,17 @@ int editor_enrolment_invite(const char *node_dir, const struct catalog_member *a
 	return r;
 }
 
+/* A key that the council has replaced may be stolen. */
+static bool has_replaced_key(const struct catalog_charter *charter,
+			     const struct catalog_member *applicant)
+{
+	const struct catalog_member *member =
+		catalog_charter_member_named(charter, applicant->name);
+
+	return member != NULL && memcmp(&member->key, &applicant->key, sizeof member->key) != 0 &&
+	       editor_enrolment_had_key(charter, member, &applicant->key);
+}
+
 int editor_enrolment_request(const char *dir, const struct catalog_charter *charter,
 			     struct catalog_span text, struct catalog_key *ret_key)
 {
@@ -215,6 +226,8 @@ int editor_enrolment_request(const char *dir, const struct catalog_charter *char
 
 	if (r == 0)
 		r = verify(charter, text, &applicant, &verified);
+	if (r == 0 && has_replaced_key(charter, &applicant))
+		r = -ESTALE;
 	if (r == 0)
 		r = write_file(dir, EDITOR_ENROLMENT_REQUEST_FILE, catalog_buffer_span(&verified));
 	*ret_key = applicant.key;

@@ -48,7 +48,8 @@ int editor_enrolment_invite(const char *node_dir, const struct catalog_member *a
 bool editor_enrolment_is_owner(const char *dir, const char *id);
 
 /* Verify and store a join request in text form, which replaces an earlier one.  Returns -ESTALE if
- * there is no invitation or the request differs from it, or as catalog_join_read(). */
+ * there is no invitation, the request differs from it or its key has been replaced; otherwise as
+ * catalog_join_read(). */
 int editor_enrolment_request(const char *dir, const struct catalog_charter *charter,
 			     struct catalog_span text, struct catalog_key *ret_key);
 
