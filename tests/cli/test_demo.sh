@@ -38,6 +38,8 @@ says '^Signed by +Universidad de los Tres Vientos'
 says '^Verified +yes'
 says '^Location +Peru$'
 ! grep -q $'\e' "$work/out" || fail "escape codes although this is no terminal"
+says "Also searched for: .*irrigation"
+! grep "irrigation, irrigation" "$work/out" || fail "a translation is listed twice"
 url=$(sed -n 's/^   a search: //p' "$work/out")
 [ "$(curl -sS --max-time 30 -o /dev/null -w '%{http_code}' "$url")" = 200 ] || fail "$url does not open"
 curl -fsS --max-time 30 -o "$work/page" "${url%%/\?*}/?q=water&lang=en"

@@ -425,6 +425,7 @@ static void show_searched(const struct tools_terminal *t, const struct catalog_v
 {
 	const struct catalog_value *searched = catalog_value_get(from, "searched");
 	const char *left_out = catalog_value_get_text(from, "left_out"); /* a text in "others" */
+	struct catalog_value *shown = catalog_map_new();
 	struct catalog_buffer text = {0};
 	int r = 0;
 
@@ -432,15 +433,21 @@ static void show_searched(const struct tools_terminal *t, const struct catalog_v
 		const struct catalog_value *words = catalog_value_get(
 			catalog_value_at(searched, i, NULL), "translations");
 
-		for (size_t k = 0; r == 0 && k < catalog_value_count(words); k++)
-			r = catalog_buffer_print(
-				&text, "%s%s", text.len > 0 ? ", " : "Also searched for: ",
-				catalog_value_text(catalog_value_at(words, k, NULL)));
+		for (size_t k = 0; r == 0 && k < catalog_value_count(words); k++) {
+			const char *word = catalog_value_text(catalog_value_at(words, k, NULL));
+
+			if (catalog_value_get(shown, word) != NULL) /* the same in two languages */
+				continue;
+			catalog_map_bool(&shown, word, true);
+			r = catalog_buffer_print(&text, "%s%s",
+						 text.len > 0 ? ", " : "Also searched for: ", word);
+		}
 	}
 	if (r == 0 && text.len > 0 && catalog_buffer_append(&text, "", 1) == 0)
 		tools_terminal_wrap(t, TOOLS_TERMINAL_DIM, (const char *)text.bytes, 0);
 	if (left_out[0] != '\0')
 		tools_terminal_say(t, "Not searched in other languages: %s.", left_out);
+	catalog_value_free(shown);
 	catalog_buffer_close(&text);
 }
 
