@@ -49,6 +49,12 @@ class Results(list[Hit]):
                       for i, hit in enumerate(self)))
 
 
+def _parameter(name: str, value: Any) -> Any:
+    if isinstance(value, bool):
+        return "yes" if value else "no"
+    return ",".join(map(str, value)) if name == "bbox" and not isinstance(value, str) else value
+
+
 class Catalogue:
     """A federation's catalogue, as served by one node. Use connect() to create it."""
 
@@ -61,9 +67,10 @@ class Catalogue:
             print(f"First use of {self.url}. Compare its federation id with the published one: {self.federation}",
                   file=sys.stderr)
 
-    def search(self, query: str = "", *, limit: int = 20, **filters: str | int | list[str]) -> Results:
+    def search(self, query: str = "", *, limit: int = 20, **filters: Any) -> Results:
         """Return up to `limit` hits. Filters are those of the HTTP API: country="KE", format=["csv", "xlsx"]."""
-        parameters = {"q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "", **filters}
+        parameters = {"q": query, "limit": min(limit, PAGE_HITS_MAX), "lang": self._lang or "",
+                      **{name: _parameter(name, value) for name, value in filters.items()}}
         results = Results()
         while len(results) < limit:
             page = self._node.json("/api/v1/search?" + urlencode(parameters, doseq=True))
@@ -92,8 +99,8 @@ class Catalogue:
         """Fetch and verify the current listing of "MEMBER/ID" or of a search result."""
         name = f"{name.member}/{name.id}" if isinstance(name, Hit) else name
         owner, _, local = name.partition("/")
-        if not local:
-            raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID")
+        if not local or ":" in owner:
+            raise ValueError(f"invalid dataset name {name!r}: expected MEMBER/ID, as after /listing/ in its page's URL")
         charter = self._refresh()
         if owner not in charter.members:
             raise NotFoundError(f"the federation has no member {owner!r}")

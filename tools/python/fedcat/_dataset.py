@@ -7,10 +7,11 @@ import time
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 from ._charter import Charter
 from ._checkpoint import DAY_S
+from ._citation import cite
 from ._display import plain, table
 from ._encoding import lookup, sha256
 from ._errors import AccessError, Error, NotFoundError, VerificationError, warn
@@ -65,12 +66,7 @@ class Dataset:
 
     @property
     def citation(self) -> str:
-        creators = [best_text(each.get("name")) or lookup(each, "", "name")
-                    for each in lookup(self.listing, list[Any](), "creator") or [self.listing.get("publisher")]
-                    if isinstance(each, dict)]
-        year = (lookup(self.listing, "", "issued") or lookup(self.listing, "n.d.", "modified"))[:4]
-        authors = ", ".join(filter(None, creators)) or self._signer
-        return plain(f"{authors} ({year}). {self.title} [Data set]. {self.url}")
+        return cite(self.listing, self.id, self._signer, self.url)
 
     def _terms(self) -> list[str]:
         lines = []
@@ -91,13 +87,14 @@ class Dataset:
         if not self.files:
             raise NotFoundError(f"the dataset has no files to download; see its links at {self.url}")
         files = [file for file in self.files if pattern is None or fnmatch.fnmatchcase(file.name, pattern)]
+        files = files or [file for file in self.files if unquote(file.url) == unquote(pattern or "")][:1]
         if not files:
             raise NotFoundError(f"no file matches {pattern!r}; choose from {[file.name for file in self.files]}")
         return files
 
     def _one(self, files: list[File]) -> File:
         if len(files) != 1:
-            raise ValueError(f"name one of the dataset's files: {[file.name for file in files or self.files]}")
+            raise ValueError(f"name one of the dataset's files: {[file.name for file in files]}")
         return files[0]
 
     def fetch(self, file: str | None = None, *, accept_changed: bool = False, refresh: bool = False,
@@ -119,13 +116,16 @@ class Dataset:
                   max_bytes: int | None = DEFAULT_BYTES_MAX, **options: Any) -> Any:
         """Download, verify and cache a table, and return it as a DataFrame.
 
-        `file` is a name or pattern, needed if there are several tables. `options` go to read_csv(), read_excel() or
-        a similar function, and override the recorded delimiter, encoding, decimal mark and header row.
+        `file` is a name, pattern or URL, needed if there are several tables. `options` go to read_csv(), read_excel()
+        or a similar function, and override the recorded delimiter, encoding, decimal mark and header row.
         """
         import_pandas()
         files = self._select(file)
         tables = [each for each in files if reader_of(each)]
-        chosen = self._one([each for each in tables if reader_of(each) != "json"] or tables or (files if file else []))
+        if not tables and not file:
+            raise ValueError(f"none of {[each.name for each in files]} is known to be a table; "
+                             "use fetch() or download(), or name a file to read it as CSV")
+        chosen = self._one([each for each in tables if reader_of(each) != "json"] or tables or files)
         path = self.fetch(chosen.name, accept_changed=accept_changed, refresh=refresh, max_bytes=max_bytes)
         return read_frame(chosen, path, options)
 
@@ -165,7 +165,7 @@ class Dataset:
                  max_bytes: int | None = DEFAULT_BYTES_MAX) -> Folder:
         """Save the files, receipt, charter, licence and citation, as `fedcat get` does. Repeat the call to resume.
 
-        `file` is a name or pattern. If a file fails, the others are downloaded before the exception is raised.
+        `file` is a name, pattern or URL. If a file fails, the others are downloaded before raising the exception.
         """
         selected = self._select(file)
         path = Path(safe_stem(f"{self.member}-{self.id}") if folder is None else folder).expanduser()

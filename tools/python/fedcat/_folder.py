@@ -98,6 +98,8 @@ def verify(folder: PathLike, *, federation: str | None = None, charter: PathLike
         files = {name: "skipped" if result == "missing" else result for name, result in files.items()}
     problems = [f"{name} is {result}" for name, result in files.items()
                 if result not in ("verified", "no-digest", "skipped")]
+    if "missing" in files.values():
+        problems.append("if you downloaded only some files, pass ignore_missing=True")
     require(not problems, f"{path} does not match the signed listing: {'; '.join(problems)}")
     require(set(files.values()) - {"skipped"}, f"{path} has none of the listing's files")
     if receipt.claim == "superseded":

@@ -55,11 +55,21 @@ def _csv_options(path: Path, dialect: dict[str, Any]) -> dict[str, Any]:
             "index_col": False}
 
 
+def _scanned_sheet(file: File, path: Path, skip: int, engine: str | None) -> Any:
+    """The scan records no sheet name, so find the first sheet whose header row best matches its columns."""
+    heads = import_pandas().read_excel(path, sheet_name=None, header=None, nrows=skip + 1, dtype=str, engine=engine)
+    names = {sheet: {cell.strip() for cell in head.iloc[skip].dropna()} if len(head) > skip else set()
+             for sheet, head in heads.items()}
+    return max(names, key=lambda sheet: (len(names[sheet] & file.columns.keys()), min(len(names[sheet]), 2)), default=0)
+
+
 def read_frame(file: File, path: Path, options: dict[str, Any]) -> Any:
     reader, dialect = reader_of(file) or "csv", dialect_of(file)
     defaults = _csv_options(path, dialect) if reader == "csv" else {}
     if reader in ("csv", "excel"):
         defaults["skiprows"] = dialect.get("header_row", 1) - 1
+    if reader == "excel" and "header_row" in dialect and "sheet_name" not in options:
+        defaults["sheet_name"] = _scanned_sheet(file, path, defaults["skiprows"], options.get("engine"))
     if "delimiter" in options:
         defaults.pop("sep", None)
     try:

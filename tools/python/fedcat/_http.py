@@ -161,7 +161,7 @@ class Node:
     """The catalogue's own HTTP API."""
 
     def __init__(self, url: str, private: bool) -> None:
-        self.url, self.private = url.rstrip("/"), private
+        self.url, self.private = re.split("[?#]", url)[0].rstrip("/"), private
 
     def read(self, path: str, limit: int = 16 << 20) -> bytes:
         data, deadline = bytearray(), time.monotonic() + NODE_RESPONSE_S_MAX
