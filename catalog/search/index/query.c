@@ -134,13 +134,36 @@ static bool read_range(const char *text, size_t len, int32_t *ret_from, int32_t 
 
 /* --- one ---------------------------------------------------------------------------------- */
 
+/* Read a phrase in typographic quotation marks.  Within a word, they are only punctuation. */
+static bool read_typographic(struct parser *parser, const char **ret_text, size_t *ret_len)
+{
+	static const char *const marks[][2] = {{"“", "”"}, {"«", "»"}, {"„", "“"},
+					       {"„", "”"}, {"”", "”"}, {"「", "」"}};
+	size_t left = (size_t)(parser->end - parser->at);
+
+	for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+		size_t len = strlen(marks[i][0]); /* of either mark */
+		const char *close = left > len && memcmp(parser->at, marks[i][0], len) == 0
+					    ? memmem(parser->at + len, left - len, marks[i][1], len)
+					    : NULL;
+
+		if (close == NULL || close == parser->at + len || !is_end_of_word(parser, close + len))
+			continue;
+		*ret_text = parser->at + len;
+		*ret_len = (size_t)(close - *ret_text);
+		parser->at = close + len;
+		return true;
+	}
+	return false;
+}
+
 /* The quoted text that begins here; false if nothing closes it, or nothing is in it. */
 static bool read_quoted(struct parser *parser, const char **ret_text, size_t *ret_len)
 {
 	const char *start = parser->at + 1, *close;
 
 	if (parser->at == parser->end || *parser->at != '"')
-		return false;
+		return read_typographic(parser, ret_text, ret_len);
 	close = memchr(start, '"', (size_t)(parser->end - start));
 	if (close == NULL || close == start)
 		return false;
@@ -200,7 +223,7 @@ static int leaf(struct parser *parser, const char *name, size_t name_len, const 
 		else /* no name of ours */
 			kind = CATALOG_QUERY_TEXT;
 		if (kind != CATALOG_QUERY_VALUE) {
-			len = (size_t)(text + len - name) + (quoted ? 1 : 0);
+			len = (size_t)((quoted ? parser->at : end) - name);
 			text = name;
 		}
 	}

@@ -140,6 +140,10 @@ static void test_not_and_and_are_operators(void **state)
 	expect(*state, "maize NOT (india OR arsenic)", "f");
 	expect(*state, "maize NOT(india NOT irrigated)", "bcf");
 	expect(*state, "maize NOT \"maize of india\"", "bf");
+	expect(*state, "maize NOT “maize of india”", "bf");
+	expect(*state, "maize -title:« maize of india »", "bf");
+	expect(*state, "「india maize」", "");
+	expect(*state, "“india maize", "cd");
 	expect(*state, "maize NOT country:KE", "cdf");
 	expect(*state, "irrigated OR NOT maize", "aceg");
 	expect(*state, "maize NOT NOT india", "cd");
