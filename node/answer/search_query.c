@@ -58,7 +58,7 @@ static int check_use(const char *given, struct node_error *error)
 
 /* Check one value of a facet: members, countries, regions, frequencies and answers that there are
  * not are slips.  Any value of doi is taken, for clients of 0.1.0. */
-static int check_value(const struct node_control_options *options, enum catalog_index_facet facet,
+static int check_known(const struct node_control_options *options, enum catalog_index_facet facet,
 		       const char *value, struct node_error *error)
 {
 	const struct catalog_member *member;
@@ -80,6 +80,21 @@ static int check_value(const struct node_control_options *options, enum catalog_
 				      "word such as daily, monthly, yearly or irregular",
 				      value);
 	return facet == CATALOG_INDEX_FACET_COUNTRY ? check_country(value, error) : 0;
+}
+
+/* Names can contain commas, so a comma does not separate values. */
+static int check_value(const struct node_control_options *options, enum catalog_index_facet facet,
+		       const char *value, struct node_error *error)
+{
+	const char *name = catalog_index_facet_name(facet), *comma = strchr(value, ',');
+	int r = check_known(options, facet, value, error);
+
+	if (r == 0 || comma == NULL)
+		return r;
+	return node_error_set(error, r,
+			      "%s: \"%.40s\" is not a known %s; for several values, repeat the "
+			      "filter: --%s A --%s B, or %s=A&%s=B in a URL",
+			      name, value, name, name, name, name, name);
 }
 
 /* Read what a facet is filtered by: a text, or a list of them, which become lines of one. */

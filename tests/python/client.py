@@ -161,6 +161,24 @@ class RealNode(Case):
             exec(re.sub(r'dataset\(".*?"', 'dataset("nbs/rice"', code), names)
             self.assertEqual(list(names["frame"]["yield"]), [4.5, 3.25])
 
+    def test_citation_equals_the_commands(self) -> None:
+        person = {"name": {"und": "A B"}, "extra": {"givenName": "A", "familyName": "B", "suffix": "Jr."}}
+        for fields in ({}, {"landingPage": "https://example.org/a", "version": "2", "issued": "2020-01-02"},
+                       {"identifier": ["x", "doi:10.5072/a#b"], "creator": [person, {"name": {"en": "C"}}]},
+                       {"page": ["https://example.org/b"], "creator": [person], "publisher": person}):
+            citation = self.publish(self.file("a.csv"), **fields).citation
+            self.assertIn(citation, self.command("show", "nbs/rice", "--url", NODE, "--cite", "text").splitlines())
+
+    def test_pasted_names_and_natural_values(self) -> None:
+        dataset = self.publish(self.file("a.csv"), self.file("b.csv", b"b,c\n1,2\n"), spatial=[{"bbox": [1, 1, 2, 2]}])
+        self.assertEqual(list(dataset.to_pandas(f"{self.web.url}/b.csv")), ["b", "c"])
+        catalogue, local = self.connect(f"{NODE}/?lang=fr#main"), ("--dir", os.environ["NODE_DIR"])
+        self.assertEqual([hit.id for hit in catalogue.search("rice", translate=False, bbox=(0, 0, 3, 3))], ["rice"])
+        self.assertRaisesRegex(ValueError, "MEMBER/ID", catalogue.dataset, dataset.url)
+        for name in (dataset.url, f"urn:fedcat:{catalogue.federation}:nbs:rice"):
+            self.assertIn("with: nbs/rice", self.command("show", name, *local, status=3))
+        self.assertIn("repeat", self.command("search", "--country", "KE,TZ", *local, status=2))
+
     def test_restricted(self) -> None:
         self.assertRaises(fedcat.AccessError, self.publish(self.file("a.csv"), accessRights="restricted").download)
         self.assertEqual(self.web.requests, [])
@@ -281,6 +299,17 @@ class SimulatedNode(Case):
             with self.assertRaisesRegex(fedcat.Error, text):
                 dataset.fetch(f"{name}*", max_bytes=10 if text == "max_bytes" else None)
         self.assertEqual(list(Path("cache").glob("*/~*")), [])
+
+    def test_scanned_sheet(self) -> None:
+        expected, workbook = {"county": ["Busia"], "yield": [1.5]}, io.BytesIO()
+        with pandas.ExcelWriter(workbook) as writer:
+            pandas.DataFrame({"Notes": []}).to_excel(writer, sheet_name="Notes", index=False)
+            pandas.DataFrame({"a": [1, 2], "b": [3, 4]}).to_excel(writer, sheet_name="Codes", index=False)
+            pandas.DataFrame(expected).to_excel(writer, sheet_name="Data", startrow=2, index=False)
+        dataset = self.dataset(self.file("a.xlsx", workbook.getvalue(), extra={
+            "fedcat:scan": {"date": "2024-01-01", "dialect": {"header_row": 3}},
+            "schema": {"fields": [{"name": name} for name in expected]}}))
+        self.assertEqual(dataset.to_pandas().to_dict("list"), expected)
 
     def test_dialects_and_cache(self) -> None:
         def scanned(name: str, content: bytes, **dialect: Any) -> dict[str, Any]:

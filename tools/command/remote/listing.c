@@ -11,6 +11,7 @@
 #include "catalog/ledger/log/hidden.h"
 #include "catalog/ledger/proof/note.h"
 #include "catalog/model/address.h"
+#include "catalog/model/name.h"
 #include "catalog/model/listing.h"
 #include "node/answer/answer.h"
 #include "node/answer/brief.h"
@@ -414,12 +415,28 @@ static void warn(const struct source *source, const struct tools_remote_listing 
 			listing->member->name, age, source->name);
 }
 
-/* If name is the URL of a dataset's page, print the arguments that select that dataset.  An id can
- * also be such a URL, so call this only after a failure.  Returns whether it printed them. */
-static bool suggest_arguments(const struct tools_call *call, const char *name)
+static bool suggest_for_urn(const struct tools_call *call, const struct catalog_charter *charter,
+			    const char *urn)
+{
+	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
+	char target[sizeof member + sizeof id];
+
+	if (catalog_name_read_urn(catalog_charter_federation(charter), urn, member, id) != 0)
+		return false;
+	(void)snprintf(target, sizeof target, "%s/%s", member, id); /* it fits */
+	tools_terminal_print(&call->err, "Replace the URN with: ");
+	tools_terminal_argument(&call->err, target);
+	tools_terminal_print(&call->err, "\n");
+	return true;
+}
+
+bool tools_remote_listing_suggest(const struct tools_call *call,
+				  const struct catalog_charter *charter, const char *name)
 {
 	char site[PAGE_URL_BYTES], target[PAGE_URL_BYTES], *path, *id;
 
+	if (!call->json && charter != NULL && suggest_for_urn(call, charter, name))
+		return true;
 	if (call->json || strlen(name) >= sizeof site ||
 	    (strncmp(name, "https://", 8) != 0 && strncmp(name, "http://", 7) != 0))
 		return false;
@@ -458,7 +475,8 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 		status = tools_call_open_restricted(call, &source.client);
 		if (status == 0)
 			status = tools_call_charter(call, &ret_listing->charter);
-		if (status != 0 && !call->json && !suggest_arguments(call, name))
+		if (status != 0 && !call->json &&
+		    !tools_remote_listing_suggest(call, ret_listing->charter, name))
 			tools_remote_node_notice(
 				call, "To use a catalogue's website instead of a local node, "
 				      "run: fedcat get MEMBER/ID --url URL");
@@ -467,7 +485,7 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 	if (status == 0) {
 		status = find(&source, name, ret_listing);
 		if (status != 0)
-			(void)suggest_arguments(call, name);
+			(void)tools_remote_listing_suggest(call, ret_listing->charter, name);
 	}
 	if (status == 0)
 		status = check_delisting(&source, ret_listing);

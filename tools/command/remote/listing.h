@@ -31,6 +31,12 @@ int tools_remote_listing_fetch(const struct tools_call *call, const char *name,
 			       struct tools_remote_listing *ret_listing);
 void tools_remote_listing_close(struct tools_remote_listing *listing);
 
+/* If name is a dataset's URN or the URL of its page, print the arguments that select that dataset.
+ * An id can also have these forms, so call this only after a failure.  charter may be NULL.
+ * Returns whether it printed them. */
+bool tools_remote_listing_suggest(const struct tools_call *call,
+				  const struct catalog_charter *charter, const char *name);
+
 /* Describe the attestation, such as "2026-12-26 21:40 UTC, 2 hours ago". */
 #define TOOLS_REMOTE_LISTING_AGE_BYTES 128
 void tools_remote_listing_age(int64_t attested_s, char ret_text[TOOLS_REMOTE_LISTING_AGE_BYTES]);

@@ -530,6 +530,8 @@ static int find(const struct tools_call *call, struct node_client *client, const
 	else if (r != 0)
 		status = tools_call_fail_code(call, r, &error);
 out:
+	if (status != 0)
+		(void)tools_remote_listing_suggest(call, charter, text); /* only a hint */
 	catalog_value_free(status_answer);
 	catalog_charter_free(charter);
 	return status;
@@ -592,8 +594,10 @@ int tools_command_show_run(const struct tools_call *call)
 	if (tools_remote_node_is_wanted(call))
 		return show_remote(call);
 	status = tools_call_open(call, &client);
-	if (status != 0)
+	if (status != 0) {
+		(void)tools_remote_listing_suggest(call, NULL, call->words[0]); /* only a hint */
 		return status;
+	}
 	status = find(call, client, call->words[0], &answer);
 	if (status == 0 && (!call->json || tools_call_option(call, "cite") != NULL))
 		status = tools_call_ask(call, client, tools_call_request("status"), &about);
