@@ -57,21 +57,26 @@ struct catalog_span catalog_contact_for_applications(const struct catalog_value 
 				     accepts ? catalog_trim_end(inbox, strlen(inbox), "/") : 0};
 }
 
+static bool read_email(const struct catalog_value *agent, char room[CATALOG_READER_EMAIL_BYTES])
+{
+	const char *text = catalog_value_get_text(agent, "email");
+
+	return (catalog_reader_email_find(text, room) == 0 ||
+		catalog_reader_email_first(text, room) == 0) &&
+	       strpbrk(strchr(room, '@'), "?&%#/\\:") == NULL;
+}
+
 const char *catalog_contact_email(const struct catalog_value *listing,
 				  const struct catalog_value *details,
 				  char room[CATALOG_READER_EMAIL_BYTES])
 {
 	const struct catalog_value *contacts = catalog_value_get(listing, "contact");
 
-	for (size_t i = 0; i < catalog_value_count(contacts); i++) {
-		const char *text =
-			catalog_value_get_text(catalog_value_at(contacts, i, NULL), "email");
-
-		if ((catalog_reader_email_find(text, room) == 0 ||
-		     catalog_reader_email_first(text, room) == 0) &&
-		    strpbrk(strchr(room, '@'), "?&%#/\\:") == NULL)
+	for (size_t i = 0; i < catalog_value_count(contacts); i++)
+		if (read_email(catalog_value_at(contacts, i, NULL), room))
 			return room;
-	}
+	if (read_email(catalog_value_get(listing, "publisher"), room))
+		return room;
 	return catalog_value_get_text(details, "contact");
 }
 

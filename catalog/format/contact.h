@@ -29,8 +29,8 @@ int catalog_contact_form_url(const struct catalog_value *details, enum catalog_c
  * otherwise an empty span.  It borrows from member, an item of /api/v1/members. */
 struct catalog_span catalog_contact_for_applications(const struct catalog_value *member);
 
-/* The first usable address among the listing's contacts, in room, or else the member's, which is
- * borrowed; "" if there is none. */
+/* The first usable address among the listing's contacts and publisher, in room, or else the
+ * member's, which is borrowed; "" if there is none. */
 const char *catalog_contact_email(const struct catalog_value *listing,
 				  const struct catalog_value *details,
 				  char room[CATALOG_READER_EMAIL_BYTES]);

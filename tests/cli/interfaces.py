@@ -18,6 +18,7 @@ from xml.etree import ElementTree
 Json = dict[str, Any]
 Query = dict[str, str]
 ATOM = "{http://www.w3.org/2005/Atom}"
+TERMS = "These terms are long. " * 8 + "Ask before sharing."
 GAUGES = 1100  # Their export exceeds what the server buffers before it streams.
 
 
@@ -44,7 +45,7 @@ def listings() -> Iterator[Json]:
         yield one(f"panel{i}", f"Household panels p{i}")
     yield one("wages", "Minimum wage by country", description={"en": "The statutory minimum wage."})
     yield one("weather", "Weather in Taiwan, 1987", description={"en": "Minimum temperature."}, theme=["Transport"])
-    yield one("zh", "年降水量", "zh")
+    yield one("zh", "年降水量", "zh", license=TERMS, modified="2024-01-01")
     for i in range(GAUGES):
         yield one(f"g{i}", f"River gauge s{i}", distribution=[{"downloadURL": f"https://example.org/{i:0990}"}])
 
@@ -264,6 +265,19 @@ def test_exports() -> None:
     assert len(files) < 32767 and len(files.split()) + int(rows["'=1+1"]["files_omitted"]) == 100
 
 
+def test_pasted_and_local_input() -> None:
+    assert [row["licence"] for row in csv.DictReader(io.StringIO(get("/search.csv?language=zh")))] == [TERMS]
+    urn = re.findall(r"urn:fedcat:\w+:nbs:rice", get("/feed.atom?q=rice"))[0]
+    for _ in range(2):
+        assert "/listing/nbs/rice.bib" in get(url("/", {"q": f" {urn} ", "lang": "fr"}))
+    assert sorted(ids_of(search(q="accidents", **{"from": "٢٠١٥", "to": "२०१६"}))) == ["tw5", "tw6"]
+    assert ids_of(search(since="٢٠٢٣")) == ["zh"]
+    assert "bbox=-5.1,41.3,9,51" in get(url("/", {"west": "-5,1", "south": "٤١٫٣", "east": "9", "north": "51"}))
+    feed = get(link(get(url("/", {"q": "rice OR 年降水量", "since": "2023"})), "/feed.atom"))
+    assert feed.count("<entry") == 1 and "nbs:zh" in feed, feed
+    assert by_csv(link(get("/?q=rice+yield&sort=modified"), "/search.csv")) == ["rice"]
+
+
 def test_coverage() -> None:
     rows = {row["country"]: row for row in json.loads(get("/api/v1/coverage"))["countries"]}
     table = {row["country"]: row for row in csv.DictReader(io.StringIO(get("/coverage.csv")))}
@@ -280,6 +294,7 @@ if len(sys.argv) == 1:
 else:
     NODE, DIR = sys.argv[1:]
     test_exports()
+    test_pasted_and_local_input()
     test_coverage()
     test_ckan_is_literal()
     test_questions()

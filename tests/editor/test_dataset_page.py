@@ -175,6 +175,18 @@ def check_names(site: Site, base: str) -> None:
     assert found == [*names.values(), "b.zip", "Own", "Cases"], found
 
 
+def check_sparse_records(site: Site, base: str) -> None:
+    site.publish([record("paper", distribution=[{"format": "PDF"}],
+                         publisher={"name": {"en": "Archive"}, "email": "archive@example.org"}),
+                  record("two", distribution=[{"downloadURL": f"{base}/part_{i}", "format": "CSV"} for i in (1, 2)])])
+    page = listing_page(site, "paper")
+    text = page.all("section.data")[0].text
+    assert "PDF" in text and "use the contact details" in text, text
+    assert mails(page)[0][0] == "archive@example.org" and "archive@example.org" in page.all("dl.facts")[0].text, page
+    page = listing_page(site, "two")
+    assert snippets(page)[-1].endswith(f'to_pandas("{base}/part_1")') and "part_2" in page.text, page
+
+
 def main(with_r: bool = False) -> None:
     seed = int(os.environ.get("SEED", "1"))
     print("seed", seed)
@@ -186,7 +198,7 @@ def main(with_r: bool = False) -> None:
             (site.work / "reader" / f"{module}.py").write_text(STAND_IN)
         site.start_node()
         check_quoting(site, base, seed, with_r)
-        for check in (check_formats, check_request, check_scan, check_names):
+        for check in (check_formats, check_sparse_records, check_request, check_scan, check_names):
             check(site, base)
         server.shutdown()
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "catalog/base/casefold.h"
 #include "catalog/base/one_of.h"
 #include "catalog/base/value_get.h"
 
@@ -80,11 +81,30 @@ static int read_usage(const struct node_http_request *request, struct node_http_
 	return put_whole(search, "usage", search->usage, len, error);
 }
 
+/* Convert the digits of other scripts, and a decimal comma, to the form that filters expect.
+ * Returns text, which may be NULL, or room. */
+static const char *plain_number(const char *text, char room[NODE_HTTP_SEARCH_PART_BYTES])
+{
+	const char *at = text != NULL ? text : "";
+	char *comma;
+
+	while (*at != '\0' && *at != ',' && (unsigned char)*at < 0x80)
+		at++;
+	if (*at == '\0' || catalog_casefold_write(text, room, NODE_HTTP_SEARCH_PART_BYTES) == 0 ||
+	    room[strspn(room, "0123456789+-.,")] != '\0')
+		return text;
+	comma = strchr(room, ',');
+	if (comma != NULL)
+		*comma = '.';
+	return room;
+}
+
 static int read_time(const struct node_http_request *request, struct node_http_search *search,
 		     struct node_error *error)
 {
-	const char *from = node_http_request_parameter(request, "from");
-	const char *to = node_http_request_parameter(request, "to");
+	char room[2][NODE_HTTP_SEARCH_PART_BYTES];
+	const char *from = plain_number(node_http_request_parameter(request, "from"), room[0]);
+	const char *to = plain_number(node_http_request_parameter(request, "to"), room[1]);
 	int len;
 
 	if (from == NULL && to == NULL)
@@ -98,12 +118,13 @@ static int read_box(const struct node_http_request *request, struct node_http_se
 		    struct node_error *error)
 {
 	static const char *const sides[] = {"west", "south", "east", "north"};
+	char room[4][NODE_HTTP_SEARCH_PART_BYTES];
 	const char *values[4];
 	size_t given = 0;
 	int len;
 
 	for (size_t i = 0; i < 4; i++) {
-		values[i] = node_http_request_parameter(request, sides[i]);
+		values[i] = plain_number(node_http_request_parameter(request, sides[i]), room[i]);
 		given += values[i] != NULL;
 	}
 	if (given == 0)
@@ -161,6 +182,8 @@ int node_http_search_read(const struct node_http_request *request,
 		ret_search->values[i] = is_facet(i)
 						? read_facet(request, names[i], ret_search, &len)
 						: node_http_request_parameter(request, names[i]);
+	ret_search->values[field_of("since")] =
+		plain_number(node_http_search_get(ret_search, "since"), ret_search->since);
 	r = read_usage(request, ret_search, ret_error);
 	if (r == 0)
 		r = read_time(request, ret_search, ret_error);
@@ -355,6 +378,17 @@ bool node_http_search_is_translated(const struct node_http_search *search)
 	       node_http_search_get(search, "language") != NULL;
 }
 
+static bool has_alternatives(const char *text)
+{
+	static const char separators[] = " \t\r\n()\"";
+
+	for (const char *at = text; (at = strstr(at, "OR")) != NULL; at++)
+		if (at > text && strchr(separators, at[-1]) != NULL &&
+		    strchr(separators, at[2]) != NULL)
+			return true;
+	return false;
+}
+
 int node_http_search_feed(const struct node_http_search *search, const char *path, const char *lang,
 			  struct catalog_buffer *target)
 {
@@ -379,8 +413,10 @@ int node_http_search_feed(const struct node_http_search *search, const char *pat
 	int r = 0;
 
 	if (since != NULL) {
-		r = catalog_buffer_print(&words, "%s%smodified:%s..", text != NULL ? text : "",
-					 text != NULL ? " " : "", since);
+		if (text != NULL) /* the date applies to every alternative */
+			r = catalog_buffer_print(&words, has_alternatives(text) ? "(%s) " : "%s ", text);
+		if (r == 0)
+			r = catalog_buffer_print(&words, "modified:%s..", since);
 		if (r == 0)
 			r = catalog_buffer_append(&words, "", 1);
 		if (r == 0)

@@ -33,7 +33,7 @@ struct node_http_search {
 	const char *values[NODE_HTTP_SEARCH_FIELDS]; /* NULL: not given; of the request, or below */
 	char lists[NODE_HTTP_REQUEST_TARGET_MAX];    /* several values of facets, one a line */
 	char usage[NODE_HTTP_SEARCH_PART_BYTES], time[NODE_HTTP_SEARCH_PART_BYTES],
-		bbox[NODE_HTTP_SEARCH_PART_BYTES];
+		bbox[NODE_HTTP_SEARCH_PART_BYTES], since[NODE_HTTP_SEARCH_PART_BYTES];
 	bool has_partial; /* the page lists partial matches, so its feeds must too */
 };
 

@@ -10,6 +10,7 @@
 #include "catalog/export/cite.h"
 #include "catalog/export/facts.h"
 #include "catalog/ledger/hiding/display.h"
+#include "catalog/vocabulary/use.h"
 #include "node/answer/search.h"
 #include "node/http/api/search.h"
 #include "node/http/export/item.h"
@@ -73,6 +74,32 @@ static int join_files(const struct catalog_value *listing, struct catalog_buffer
 	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
 }
 
+/* The licences of a hit, in which custom terms are shortened, with those terms in full. */
+static int join_licences(const char *brief, const struct catalog_value *listing,
+			 struct catalog_buffer *text)
+{
+	struct catalog_use_licences all;
+	struct catalog_use use;
+	int r = 0;
+
+	if (strstr(brief, "...") == NULL)
+		return catalog_buffer_append(text, brief, strlen(brief) + 1);
+	catalog_use_judge(listing, NULL, &(struct catalog_odrl_question){NULL, NULL}, &use, &all);
+	for (size_t i = 0; i < all.count && i < CATALOG_USE_NAMES_MAX && r == 0; i++) {
+		const char *name = all.each[i].licence.name;
+
+		r = catalog_buffer_print(text, "%s%s", i > 0 ? ", " : "",
+					 name[0] != '\0' ? name : all.each[i].text);
+	}
+	if (r == 0 && all.count > CATALOG_USE_NAMES_MAX)
+		r = catalog_buffer_print(text, ", ...");
+	if (r == 0 && text->len > NODE_LISTS_FILES_BYTES_MAX) { /* too long for a cell */
+		text->len = 0;
+		r = catalog_buffer_print(text, "%s", brief);
+	}
+	return r == 0 ? catalog_buffer_append(text, "", 1) : r;
+}
+
 /* New columns go at the end, because programs read the released ones by position. */
 static int put_header(const struct node_http_request *request, struct catalog_buffer *csv)
 {
@@ -91,7 +118,8 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 		   const struct node_http_item *item)
 {
 	const char *publisher = catalog_value_get_text(hit, "publisher");
-	struct catalog_buffer url = {0}, countries = {0}, formats = {0}, files = {0};
+	struct catalog_buffer url = {0}, countries = {0}, formats = {0}, files = {0},
+			      licences = {0};
 	char day[sizeof "2024-05-01"]; /* one form in the column: spreadsheets and pandas know it */
 	char doi[CATALOG_EXPORT_FACTS_DOI_BYTES], number[24];
 	size_t omitted = 0;
@@ -104,6 +132,9 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 		r = join(catalog_value_get(hit, "formats"), &formats);
 	if (r == 0)
 		r = join_files(item->item.listing, &files, &omitted);
+	if (r == 0)
+		r = join_licences(catalog_value_get_text(hit, "licence"), item->item.listing,
+				  &licences);
 	(void)snprintf(day, sizeof day, "%s", catalog_value_get_text(hit, "modified"));
 	(void)snprintf(number, sizeof number, "%zu", omitted); /* it fits */
 	if (r == 0) {
@@ -111,7 +142,7 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 			catalog_value_get_text(hit, "title"),
 			publisher[0] != '\0' ? publisher : item->item.member_title,
 			(const char *)countries.bytes,
-			catalog_value_get_text(hit, "licence"),
+			(const char *)licences.bytes,
 			(const char *)formats.bytes,
 			day,
 			(const char *)url.bytes,
@@ -127,6 +158,7 @@ static int put_row(struct saving *saving, const struct catalog_value *hit,
 	catalog_buffer_close(&countries);
 	catalog_buffer_close(&formats);
 	catalog_buffer_close(&files);
+	catalog_buffer_close(&licences);
 	catalog_buffer_close(&url);
 	return r;
 }

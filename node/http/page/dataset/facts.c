@@ -10,6 +10,7 @@
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/vocabulary/licence_text.h"
 #include "catalog/vocabulary/theme.h"
+#include "catalog/format/contact.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/property.h"
 #include "catalog/base/url.h"
@@ -150,6 +151,23 @@ void node_facts_add_contacts(struct node_view *view, const struct catalog_value 
 		if (url[0] != '\0')
 			node_page_link(view, "site", url, url);
 	}
+}
+
+/* The listing's contacts, or else its publisher's address. */
+static void add_contact(const struct facts *facts)
+{
+	const struct catalog_value *contacts;
+	struct node_view *view = add_fact(facts, "contact", &contacts);
+	char room[CATALOG_READER_EMAIL_BYTES];
+
+	node_facts_add_contacts(view, contacts);
+	if (view != NULL || catalog_contact_email(facts->listing, NULL, room)[0] == '\0')
+		return;
+	view = node_view_map(node_view_list(add_labelled(facts, NODE_WORDS("Contact")), "contacts"),
+			     NULL);
+	node_view_copy(view, NULL, "name phone site");
+	node_view_text(view, "email", room);
+	node_report_add_mailto(view, room);
 }
 
 /* --- when --------------------------------------------------------------------------------- */
@@ -434,16 +452,13 @@ void node_facts_add(struct node_page *page, const struct catalog_value *show)
 {
 	const struct facts facts = {page, node_view_list(page->view, "facts"),
 				    catalog_value_get(show, "listing")};
-	const struct catalog_value *contacts;
-	struct node_view *fact;
 
 	add_updates(page, facts.listing);
 	add_terms(&facts, catalog_value_get(catalog_value_get(show, "use"), "because"));
 	add_names(&facts, "accessRights", "access");
 	add_agents(&facts, "publisher");
 	add_agents(&facts, "creator");
-	fact = add_fact(&facts, "contact", &contacts);
-	node_facts_add_contacts(fact, contacts);
+	add_contact(&facts);
 	add_long_frequency(&facts);
 	add_periods(&facts);
 	add_places(&facts);

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "catalog/base/utf8.h"
+#include "catalog/format/contact.h"
 #include "catalog/model/file.h"
 #include "catalog/model/listing.h"
 #include "catalog/model/property.h"
@@ -22,6 +23,9 @@
 #define NAME_BYTES 512  /* limit for the name of an untitled file */
 
 #define COLUMNS_SHOWN 20 /* a longer list of bare names is folded */
+
+#define PLAIN "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-"
+#define SPDX  "checksumAlgorithm_" /* precedes the name in an algorithm's IRI */
 
 static bool is_web(const char *url)
 {
@@ -116,6 +120,8 @@ static void add_checksum(struct node_view *view, const struct catalog_value *one
 		return;
 	view = node_view_map(view, "checksum");
 	node_view_copy(view, checksum, "value");
+	if (strstr(algorithm, SPDX) != NULL)
+		algorithm = strstr(algorithm, SPDX) + strlen(SPDX);
 	for (size_t i = 0; strlen(algorithm) <= FORMAT_MAX && algorithm[i] != '\0'; i++)
 		name[i] = (char)toupper((unsigned char)algorithm[i]);
 	if (strncmp(name, "SHA", 3) == 0 && isdigit((unsigned char)name[3]) &&
@@ -174,6 +180,10 @@ static void add_default_title(const struct node_page *page, struct node_view *vi
 	} else {
 		node_page_text(page, view, "title",
 			       text != NULL && strlen(text) <= NAME_BYTES ? title : NULL, SIZE_MAX);
+		/* The end of the URL tells such files apart. */
+		if (len > 0 && len <= LONG_TITLE && strspn(name, PLAIN) == len && is_web(url) &&
+		    catalog_value_count(catalog_value_get(listing, "distribution")) > 1)
+			node_view_text(view, "address", name);
 	}
 }
 
@@ -204,6 +214,8 @@ static void add_access(struct node_page *page, struct node_view *view,
 		view = add_button(page, view, one, url);
 		node_view_flag(view, "download", download[0] != '\0');
 		add_host(view, url);
+	} else if (url[0] == '\0') {
+		add_format(page, node_view_map(view, "unlinked"), one);
 	} else if (catalog_storage_read(url, &storage) != 0) {
 		node_view_text(view, "address", url);
 	} else if (all_need_sign_in || catalog_sign_in_is_for_file(one)) {
@@ -290,12 +302,21 @@ static void add_services(struct node_page *page, const struct catalog_value *lis
 	}
 }
 
+static bool has_address(const struct catalog_value *files)
+{
+	for (size_t i = 0; i < catalog_value_count(files); i++)
+		if (catalog_scanned_url(catalog_value_at(files, i, NULL)) != NULL)
+			return true;
+	return false;
+}
+
 void node_files_add(struct node_page *page, const struct catalog_value *listing)
 {
 	const struct catalog_value *services = catalog_value_get(listing, "service");
 	const char *landing = catalog_value_get_text(listing, "landingPage");
 	size_t count = catalog_value_count(catalog_value_get(listing, "distribution"));
 	bool all_need_sign_in = count > 0 && catalog_sign_in_is_for_all(listing);
+	char email[CATALOG_READER_EMAIL_BYTES];
 	struct node_view *view;
 
 	add_files(page, page->view, listing, 0, SHOWN, all_need_sign_in);
@@ -307,11 +328,13 @@ void node_files_add(struct node_page *page, const struct catalog_value *listing)
 		add_files(page, view, listing, SHOWN, MORE, all_need_sign_in);
 	}
 	add_services(page, listing);
-	if (count > 0 || catalog_value_count(services) > 0)
+	if (has_address(catalog_value_get(listing, "distribution")) ||
+	    catalog_value_count(services) > 0)
 		return;
 	view = node_view_map(page->view, "no_files");
 	node_view_flag(view, "has_contact",
-		       catalog_value_count(catalog_value_get(listing, "contact")) > 0);
+		       catalog_value_count(catalog_value_get(listing, "contact")) > 0 ||
+			       catalog_contact_email(listing, NULL, email)[0] != '\0');
 	if (is_web(landing)) {
 		node_view_text(view, "url", landing);
 		add_host(view, landing);

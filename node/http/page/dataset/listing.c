@@ -186,6 +186,7 @@ void node_listing_write_gone(struct node_page *page, const struct node_listing_a
 	for (size_t i = 0; i < catalog_value_count(versions) && title[0] == '\0'; i++)
 		title = catalog_value_get_text(catalog_value_at(versions, i, NULL), "title");
 	add_common(page, answers);
+	node_view_flag(page->view, "gone", true);
 	node_view_text(page->view, "last_title", title);
 	node_report_add(page, answers, title);
 	node_versions_add_reason(page, page->view, catalog_value_get_text(answers->show, "reason"));

@@ -186,5 +186,7 @@ void node_snippet_add(struct node_page *page, const struct node_listing_answers 
 	node_view_text(view, "member_string", catalog_value_get_text(member, "name"));
 	node_page_take(view, "id_string", &id,
 		       node_quote_python(catalog_value_get_text(answers->show, "id"), &id));
+	node_view_flag(view, "several",
+		       catalog_value_count(catalog_value_get(listing, "distribution")) > 1);
 	add_file(view, &file);
 }

@@ -145,6 +145,8 @@ bool node_translated_add(struct node_page *page, const struct catalog_value *fou
 	add_translations(page, found, has_hits || has_translated(shown) ? others : NULL);
 	if (strcmp(node_page_parameter(page, "translate"), "no") == 0)
 		add_url(page, page->view, "translate_url", NULL, NULL);
+	if (strcmp(node_page_parameter(page, "translate"), "only") == 0)
+		add_url(page, page->view, "main_url", NULL, NULL);
 	if (catalog_value_get_bool(found, "others_skipped"))
 		add_url(page, page->view, "others_url", "only", NULL);
 	if (has_hits || catalog_value_get(others, "left_out") != NULL) {

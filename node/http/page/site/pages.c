@@ -1,11 +1,16 @@
 #include "node/http/page/site/pages.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "catalog/base/map.h"
+#include "catalog/base/trim.h"
+#include "catalog/base/url.h"
 #include "catalog/export/cite.h"
+#include "catalog/model/address.h"
 #include "catalog/model/listing.h"
+#include "catalog/model/name.h"
 #include "catalog/base/value_get.h"
 #include "node/answer/copies.h"
 #include "node/http/api/api.h"
@@ -26,6 +31,8 @@
 #include "node/http/state.h"
 
 #define NEWEST 10 /* datasets on a member's page */
+
+#define LANG_BYTES_MAX 35
 
 void node_pages_open(const struct node_http_context *context, struct node_http_reply *reply,
 		     struct node_page *ret_page)
@@ -109,6 +116,31 @@ static int add_summary(struct node_page *page, struct node_session *session,
 	return r;
 }
 
+/* Redirect a query that is a dataset's URN, as in a citation.  Returns whether it was. */
+static bool redirect_urn(const struct node_http_context *context, struct node_http_reply *reply)
+{
+	const char *text = node_http_request_parameter(context->request, "q");
+	const char *lang = node_http_request_parameter(context->request, "lang");
+	char member[CATALOG_MEMBER_NAME_BYTES_MAX + 1], id[CATALOG_ID_BYTES_MAX + 1];
+	char segment[CATALOG_ADDRESS_SEGMENT_BYTES], path[NODE_HTTP_REPLY_LOCATION_BYTES];
+	char urn[CATALOG_NAME_URN_BYTES], tag[3 * LANG_BYTES_MAX + 1] = "";
+
+	if (text == NULL || strlen(text) >= sizeof urn)
+		return false;
+	text += strspn(text, " ");
+	(void)snprintf(urn, sizeof urn, "%.*s", (int)catalog_trim_end(text, strlen(text), " "),
+		       text); /* it fits */
+	if (catalog_name_read_urn(catalog_charter_federation(context->charter), urn, member, id) !=
+	    0)
+		return false;
+	if (lang != NULL && strlen(lang) <= LANG_BYTES_MAX)
+		tag[catalog_url_segment(lang, tag)] = '\0';
+	(void)snprintf(path, sizeof path, "/listing/%s/%s%s%s", member,
+		       catalog_address_segment(CATALOG_ADDRESS_PAGE, id, segment),
+		       tag[0] != '\0' ? "?lang=" : "", tag); /* it fits */
+	return node_http_reply_redirect(reply, path) == 0;
+}
+
 int node_pages_search(struct node_http_context *context, struct node_http_reply *reply,
 		      struct node_error *ret_error)
 {
@@ -118,6 +150,8 @@ int node_pages_search(struct node_http_context *context, struct node_http_reply 
 	struct node_page page;
 	int r;
 
+	if (redirect_urn(context, reply))
+		return 0;
 	node_pages_open(context, reply, &page);
 	node_front_request(&page, &request);
 	r = node_http_search_read(&request, &search, ret_error);
