@@ -50,6 +50,19 @@ holds 1
 run fedcat restore "$newest" --dir waiting
 cmp node/clock waiting/clock
 
+# Revoked tokens stay revoked, even if the name was reused.
+reset
+for name in kept revoked reused; do run fedcat token make $name --dir node; done
+back_up
+for name in revoked reused; do run fedcat token revoke $name --dir node; done
+run fedcat token make reused --dir node
+run fedcat restore "$newest" --dir node --yes
+grep -q '"reused" stays revoked' out.log || fail "the revocation is not reported"
+[ "$(jq -r '.[].name' node/tokens)" = kept ] || fail "tokens: $(cat node/tokens)"
+use good
+run fedcat restore "$newest" --dir node --yes
+cmp "$newest/tokens" node/tokens
+
 # Damage in the node fails the backup; damage in the backup does not.
 reset
 echo damaged >node/member.key
@@ -99,6 +112,7 @@ keeps "signed entries"
 for _ in 1 2 3 4; do back_up --keep 3; done
 holds 4
 back_up
+grep -q "3 earlier backups were deleted" err.log || fail "the deletion is not reported"
 keeps "signed entries"
 run fedcat show rice-2 --dir "$(jq -r '.kept[0].dir' out.log)"
 

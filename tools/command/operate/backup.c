@@ -74,7 +74,8 @@ int tools_command_backup_keys(const struct tools_call *call)
 		keys.has_member ? ", the member key" : "",
 		keys.has_node ? " and the node key" : " and no node key",
 		keys.has_member && !keys.is_encrypted
-			? "\nThe member key is not encrypted. Store this backup securely."
+			? "\nThe member key is not encrypted (see 'fedcat key encrypt').\n"
+			  "Store this backup securely."
 			: "");
 out:
 	catalog_charter_free(keys.charter);
@@ -211,8 +212,9 @@ static int report(const struct tools_call *call, const struct backup *backup)
 			     when, count, backup->entries == 1 ? "entry" : "entries", bytes,
 			     keys->has_member ? "the" : "no", keys->has_node ? "the" : "no");
 	if (keys->has_member && !keys->is_encrypted)
-		tools_terminal_print(
-			t, "The member key is not encrypted. Store this backup securely.\n");
+		tools_terminal_print(t,
+				     "The member key is not encrypted (see 'fedcat key encrypt').\n"
+				     "Store this backup securely.\n");
 	if (keys->has_member && keys->member == NULL)
 		tools_terminal_print(t, "No member in the charter has this member key.\n");
 	print_paths(t, backup->files, "is included.");
@@ -265,6 +267,9 @@ static int back_up(const struct tools_call *call, struct backup *backup, size_t 
 		r = tools_generations_prune(set, keep, backup->kept, &error);
 	if (r != 0)
 		return tools_call_fail_code(call, r, &error);
+	if (set->removed > 1)
+		tools_terminal_say(&call->err, "Warning: %zu earlier backups were deleted.",
+				   set->removed);
 	if (node_services_succeed(backup->dir, NODE_SERVICE_BACKUP, &error) != 0)
 		tools_terminal_say(&call->err, "Warning: monitoring will not see this backup: %s",
 				   error.text);

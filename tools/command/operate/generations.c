@@ -24,7 +24,7 @@ int tools_generations_init(struct tools_generations *set, const char *to,
 	const char *path = realpath(to, real) != NULL ? real : to;
 	size_t len = strlen(path);
 
-	set->lock = -1;
+	*set = (struct tools_generations){.lock = -1};
 	while (len > 1 && path[len - 1] == '/')
 		len--;
 	if (len == 0 || len + SUFFIX_BYTES_MAX > PATH_MAX)
@@ -166,8 +166,8 @@ static const char *reason_to_keep(const struct tools_generations *set, const glo
 	return reason;
 }
 
-int tools_generations_prune(const struct tools_generations *set, size_t keep,
-			    struct catalog_value *kept, struct node_error *ret_error)
+int tools_generations_prune(struct tools_generations *set, size_t keep, struct catalog_value *kept,
+			    struct node_error *ret_error)
 {
 	glob_t old = {0};
 	size_t count = 1;
@@ -183,6 +183,7 @@ int tools_generations_prune(const struct tools_generations *set, size_t keep,
 			r = move(path, set->part, ret_error);
 			if (r == 0)
 				r = tools_copy_remove(set->part, ret_error);
+			set->removed += r == 0;
 			if (r != -ENOTEMPTY)
 				continue;
 			reason = "it contains files that are not part of a backup";

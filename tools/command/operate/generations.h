@@ -20,6 +20,7 @@
 struct tools_generations {
 	char newest[PATH_MAX], part[PATH_MAX], lock_path[PATH_MAX];
 	int lock;
+	size_t removed; /* by tools_generations_prune() */
 };
 
 /* Set the paths for the backup `to`, without changing any file. */
@@ -37,7 +38,7 @@ int tools_generations_commit(const struct tools_generations *set, struct node_er
 
 /* Remove the generations after the newest `keep`, if a remaining one can replace them.  Append
  * {dir, reason} to the list `kept` for the other earlier ones; reason is absent if one can. */
-int tools_generations_prune(const struct tools_generations *set, size_t keep,
-			    struct catalog_value *kept, struct node_error *ret_error);
+int tools_generations_prune(struct tools_generations *set, size_t keep, struct catalog_value *kept,
+			    struct node_error *ret_error);
 
 #endif

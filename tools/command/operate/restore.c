@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -14,6 +15,7 @@
 #include "catalog/base/map.h"
 #include "node/home/owner.h"
 #include "node/home/services.h"
+#include "node/home/tokens.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 #include "tools/command/operate/backup.h"
@@ -156,6 +158,35 @@ static int keep_newer(struct restore *restore, struct node_error *error)
 	return r;
 }
 
+/* Revoke the backup's tokens that the replaced node no longer had.  A missing or damaged file shows
+ * no revocations. */
+static int keep_revocations(const struct restore *restore, struct node_error *error)
+{
+	struct node_token *old = NULL, *saved = NULL;
+	size_t old_count = 0, count = 0;
+	int r = 0;
+
+	if (restore->aside[0] != '\0' &&
+	    tools_tree_check_absent(restore->aside, NULL, NODE_DATADIR_TOKENS, NULL) == -EEXIST &&
+	    node_tokens_read(restore->aside, &old, &old_count, NULL) == 0)
+		(void)node_tokens_read(restore->dir, &saved, &count, NULL); /* else none is valid */
+	for (size_t i = 0; r == 0 && i < count; i++) {
+		size_t k = 0;
+
+		while (k < old_count && memcmp(&old[k].hash, &saved[i].hash, sizeof old->hash) != 0)
+			k++;
+		if (k < old_count)
+			continue;
+		r = node_tokens_remove(restore->dir, saved[i].name, error);
+		if (r == 0 && !restore->call->json)
+			tools_terminal_say(&restore->call->out, "Token \"%s\" stays revoked.",
+					   saved[i].name);
+	}
+	free(old);
+	free(saved);
+	return r;
+}
+
 /* The mark was written before the charter, when nothing showed whose directory it is. */
 static void give_mark_to_owner(const char *dir)
 {
@@ -198,6 +229,8 @@ static int carry_out(struct restore *restore)
 		r = tools_copy_make(restore->from, restore->dir, &restore->keys, &has_store,
 				    &error);
 	give_mark_to_owner(restore->dir);
+	if (r == 0)
+		r = keep_revocations(restore, &error);
 	if (r == 0 && has_store)
 		r = renew_store(restore->dir, &error);
 	if (r == 0)
@@ -238,6 +271,9 @@ static void tell_what_is_missing(const struct restore *restore)
 				      "anything was published after the backup, first import it "
 				      "from a mirror: fedcat bundle import FILE");
 	}
+	if (restore->known > 0)
+		tools_terminal_say(t, "Keep %s/store: it may have the only copy of some entries.",
+				   restore->aside);
 	tools_terminal_say(t, "Do not start the original node again: two nodes that sign with the "
 			      "same key fork the member's log.");
 }
@@ -284,6 +320,8 @@ static int report_restored(const struct restore *restore)
 	tools_terminal_print(t, "Backup restored. Start the node with: ");
 	tools_running_print_start(t, restore->dir);
 	print_services(t, restore->dir);
+	tools_terminal_say(t, "Keys, accounts, tokens and hiding rules are those of the backup. "
+			      "If they changed later, first see 'man fedcat-restore'.");
 	if (restore->keys.has_member)
 		tell_what_is_missing(restore);
 	return 0;
