@@ -5,13 +5,16 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <sodium.h>
 
+#include "catalog/base/map.h"
 #include "node/build.h"
 #include "node/daemon/check.h"
 #include "node/daemon/daemon.h"
 #include "node/daemon/join.h"
+#include "node/home/config_file.h"
 #include "node/home/sigbus.h"
 #include "tools/command/manual.h"
 #include "tools/command/publish/harvest_check.h"
@@ -51,12 +54,33 @@ static bool take_check(int *argc, char **argv)
 	return true;
 }
 
+/* Report probable mistakes that do not prevent a start. */
+static void warn_of_settings(const struct node_config *config)
+{
+	struct catalog_value *seen = catalog_map_new();
+	struct node_config_file file;
+
+	if (config->ca_file[0] != '\0' && access(config->ca_file, R_OK) != 0)
+		fprintf(stderr, "fedcatd: warning: ca-file: cannot read %s: %s\n", config->ca_file,
+			strerror(errno));
+	(void)node_config_file_open(config->dir, &file, NULL); /* it has just been loaded */
+	while (node_config_file_next(&file, NULL) > 0 && file.section == NULL)
+		if (catalog_value_get(seen, file.key) == NULL)
+			catalog_map_bool(&seen, file.key, true);
+		else
+			fprintf(stderr, "fedcatd: warning: %s: %s is repeated; the last value is used\n",
+				file.where, file.key);
+	catalog_buffer_close(&file.text);
+	catalog_value_free(seen);
+}
+
 /* Whether it would start.  Returns an exit status. */
 static int check(const struct node_config *config)
 {
 	char words[NODE_DAEMON_CHECK_BYTES];
 	struct node_error error;
 
+	warn_of_settings(config);
 	if (node_daemon_check_run(config, words, &error) != 0) {
 		fprintf(stderr, "fedcatd: %s\n", error.text);
 		return EXIT_FAILURE;

@@ -8,6 +8,7 @@
 #include "catalog/ledger/log/log.h"
 #include "node/branding/branding.h"
 #include "node/home/datadir.h"
+#include "node/home/keyfile.h"
 #include "node/home/mounted.h"
 #include "node/home/nodekey.h"
 #include "node/socket.h"
@@ -35,24 +36,40 @@ static int open_charter(const struct node_config *config, struct catalog_charter
 	return r;
 }
 
+static int try_passphrase(const char *path, struct node_error *error)
+{
+	struct catalog_secret *secret = NULL;
+	int r = node_keyfile_new(&secret) == 0 ? node_keyfile_read(path, secret, error)
+					       : node_error_set(error, -ENOMEM, "out of memory");
+
+	node_keyfile_free(secret);
+	return r;
+}
+
 /* The member whose key is there; NULL: a mirror, or one that waits to be admitted. */
 static int find_member(const struct node_config *config, const struct catalog_charter *charter,
 		       const struct catalog_member **ret_member, bool *ret_waits,
 		       struct node_error *error)
 {
-	char next[NODE_DATADIR_PATH_BYTES];
+	char path[NODE_DATADIR_PATH_BYTES];
 	bool is_elsewhere = config->member_key_file[0] != '\0';
-	int r = is_elsewhere
-			? node_datadir_whose_at(config->member_key_file, charter, ret_member, error)
-			: node_datadir_whose(config->dir, charter, ret_member, error);
+	const char *file = is_elsewhere ? config->member_key_file : path;
+	int r = node_datadir_path(config->dir, NODE_DATADIR_KEY, path, error);
 
-	if (r == -EKEYREJECTED && is_elsewhere && node_mounted_use_next(config->dir, charter, next))
-		r = node_datadir_whose_at(next, charter, ret_member, error);
-	*ret_waits = r == -EKEYREJECTED && node_datadir_is_joining(config->dir);
 	if (r == 0)
-		return 0;
-	*ret_member = NULL;
-	return *ret_waits || (r == -ENOENT && !is_elsewhere) ? 0 : r;
+		r = is_elsewhere ? node_datadir_whose_at(file, charter, ret_member, error)
+				 : node_datadir_whose(config->dir, charter, ret_member, error);
+	if (r == -EKEYREJECTED && is_elsewhere &&
+	    node_mounted_use_next(config->dir, charter, path)) {
+		file = path;
+		r = node_datadir_whose_at(file, charter, ret_member, error);
+	}
+	*ret_waits = r == -EKEYREJECTED && node_datadir_is_joining(config->dir);
+	if (r != 0)
+		*ret_member = NULL;
+	if (r == 0 || *ret_waits)
+		return node_passphrase_is_in_file() ? try_passphrase(file, error) : 0;
+	return r == -ENOENT && !is_elsewhere ? 0 : r;
 }
 
 static int look_at_node_key(const struct node_config *config, const struct catalog_charter *charter,
@@ -61,6 +78,7 @@ static int look_at_node_key(const struct node_config *config, const struct catal
 	const struct catalog_member *named;
 	char path[NODE_DATADIR_PATH_BYTES];
 	const char *file = config->node_key_file;
+	struct gossip_noise_secret *secret = NULL;
 	struct catalog_node_key key;
 	bool is_encrypted;
 	int r = 0;
@@ -71,6 +89,9 @@ static int look_at_node_key(const struct node_config *config, const struct catal
 	}
 	if (r == 0)
 		r = node_nodekey_look(file, &is_encrypted, &key, error);
+	if (r == 0 && is_encrypted && node_passphrase_is_in_file())
+		r = node_nodekey_read(file, &secret, error);
+	node_nodekey_free(secret);
 	if (r != 0)
 		return r == -ENOENT && file == path ? 0 : r; /* fedcatd makes one */
 	named = catalog_charter_member_with_node(charter, &key);
@@ -142,6 +163,11 @@ int node_daemon_check_run(const struct node_config *config, char ret_words[NODE_
 		r = look_at_store(config, charter, ret_error);
 	if (r == 0)
 		r = node_branding_check(config, charter, ret_error);
+	for (size_t i = 0; r == 0 && i < config->peer_count; i++)
+		if (catalog_charter_member_named(charter, config->peers[i].member) == NULL)
+			r = node_error_set(ret_error, -ENOENT,
+					   "peers: the charter of %s has no member \"%s\"",
+					   catalog_charter_name(charter), config->peers[i].member);
 	if (r == 0)
 		r = look_at_address(&config->listen, "peers", "listen", ret_error);
 	if (r == 0 && !config->http_off)

@@ -51,6 +51,17 @@ within 60 has retention-days 60
 [ "$(value http)" = 0.0.0.0:0 ] || fail "http changed while it ran"
 stop nbs
 fedcatd --dir="$dir" --listen=127.0.0.1:0 --check >out || fail "cannot start again: $(cat out)"
+check() { fedcatd --dir="$dir" --listen=127.0.0.1:0 --check "$@" >out 2>err; }
+printf 'retention-days = 70\nca-file = absent.pem\n' >>"$dir/config"
+check && grep -q "line 3: retention-days is repeated" err && grep -q absent.pem err || fail "no warnings: $(cat err)"
+! check --peers=nobody@127.0.0.1:1 && grep -q 'no member "nobody"' err || fail "an unknown peer: $(cat err)"
+(umask 077 && echo "the right passphrase" >right && echo "a wrong passphrase" >wrong)
+for key in "" --node; do
+	export FEDCAT_PASSPHRASE_FILE="$PWD/right"
+	fedcat key encrypt $key --dir "$dir" >out && check || fail "the right passphrase: $(cat err)"
+	! (FEDCAT_PASSPHRASE_FILE="$PWD/wrong" && check) || fail "a wrong passphrase is accepted"
+	fedcat key decrypt $key --dir "$dir" >out
+done
 truncate -s 9000 "$dir/store/data.mdb" # its first two pages, and a bit
 code=0
 fedcatd --dir="$dir" --listen=127.0.0.1:0 --check 2>err || code=$?

@@ -194,6 +194,8 @@ static int tell(const struct tools_call *call, const char *path, bool is_encrypt
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_PLAIN, path);
 		tools_terminal_print(&call->out,
 				     is_encrypted ? " is now encrypted with the passphrase.\n"
+						    "As a service, fedcatd needs FEDCAT_PASSPHRASE_FILE.\n"
+						    "Copies in backups and in replaced-*/ are unchanged.\n"
 						  : " is now unencrypted.\n");
 		return 0;
 	}
