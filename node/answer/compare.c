@@ -12,6 +12,7 @@
 #include "node/answer/publishing/prefix_check.h"
 #include "node/answer/scan_results.h"
 #include "node/answer/source_settings.h"
+#include "node/answer/own_log.h"
 
 struct comparison {
 	const struct node_control_options *options;
@@ -58,9 +59,8 @@ static int check_member(const struct node_control_options *options, struct node_
 {
 	if (options->member != NULL)
 		return 0;
-	return node_error_set(error, -ENOKEY,
-			      "this node has no member key, so it has no listings of its own; use "
-			      "the member's publishing node");
+	return node_error_set(error, -ENOKEY, "cannot read your listings: %s",
+			      node_own_log_no_key(options));
 }
 
 static int read_newest(struct comparison *comparison, struct catalog_txn *txn, const char *id,

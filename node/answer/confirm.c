@@ -125,9 +125,9 @@ static int check_lost(const struct node_control_options *options, const char *ve
 		error, r,
 		"cannot %s: the log of %s had %s entries, but the store has only %s: the store was "
 		"lost or restored from an older backup; stop fedcatd and restore the newest copy "
-		"of store/, or run 'fedcat bundle export FILE' on another node and 'fedcat bundle "
-		"import FILE' on this node; if no copy exists, --force-new-log signs anyway, but "
-		"anyone with the old entries or a receipt will see a fork",
+		"of store/ (see replaced-*/), or run 'fedcat bundle export FILE' on another node "
+		"and 'fedcat bundle import FILE' on this node; if no copy exists, --force-new-log "
+		"signs anyway, but anyone with the old entries or a receipt will see a fork",
 		verb, options->member->name, had, held);
 }
 

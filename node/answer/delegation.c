@@ -165,10 +165,8 @@ static int open_page(const struct node_control_options *options, const char *ver
 	int r;
 
 	if (options->member == NULL || options->secret == NULL)
-		return node_error_set(error, -ENOKEY,
-				      "cannot %s: this node has no member key; run the command on "
-				      "the node that has the key",
-				      verb);
+		return node_error_set(error, -ENOKEY, "cannot %s: %s", verb,
+				      node_own_log_no_key(options));
 	r = node_answer_begin(options, &txn, verb, error);
 	if (r != 0)
 		return r;

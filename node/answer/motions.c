@@ -51,7 +51,8 @@ static int check_voter(const struct node_control_options *options, struct node_e
 	const struct catalog_member *member;
 
 	if (options->member == NULL || options->secret == NULL)
-		return node_error_set(error, -ENOKEY, "cannot vote: this node has no member key");
+		return node_error_set(error, -ENOKEY, "cannot vote: %s",
+				      node_own_log_no_key(options));
 	member = catalog_charter_member(options->charter, options->member->index);
 	if (member == NULL || member->standing != CATALOG_STANDING_MEMBER)
 		return node_error_set(error, -EPERM, "cannot vote: %s is suspended or expelled",

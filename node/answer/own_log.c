@@ -11,6 +11,7 @@
 #include "catalog/ledger/publish/publisher.h"
 #include "node/answer/confirm.h"
 #include "node/answer/via.h"
+#include "node/home/datadir.h"
 #include "node/peer/recovery.h"
 #include "node/peer/seen.h"
 
@@ -71,14 +72,25 @@ int node_own_log_failed(const struct node_control_options *options, struct node_
 	}
 }
 
+bool node_own_log_is_joining(const struct node_control_options *options)
+{
+	return options->member == NULL && options->dir != NULL &&
+	       node_datadir_is_joining(options->dir) &&
+	       (options->seen == NULL || !node_seen_has_own(options->seen));
+}
+
+const char *node_own_log_no_key(const struct node_control_options *options)
+{
+	return node_own_log_is_joining(options)
+		       ? "the council has not admitted this member yet; see 'fedcat doctor'"
+		       : "this node has no member key; use the member's publishing node";
+}
+
 int node_own_log_check_key(const struct node_control_options *options, struct node_error *error)
 {
 	if (options->member != NULL && options->secret != NULL)
 		return 0;
-	return node_error_set(error, -ENOKEY,
-			      "cannot publish: this node has no member key (member.key in the node "
-			      "directory), or the council has not admitted the member yet; run "
-			      "'fedcat doctor', or publish on a node that has the member key");
+	return node_error_set(error, -ENOKEY, "cannot publish: %s", node_own_log_no_key(options));
 }
 
 int node_own_log_status(const struct node_control_options *options,

@@ -55,4 +55,10 @@ int node_own_log_append(const struct node_control_options *options,
 			const struct node_own_log_entry *entries, size_t count,
 			struct node_error *ret_error);
 
+/* Whether this node awaits admission.  One that has published before has lost its key instead. */
+bool node_own_log_is_joining(const struct node_control_options *options);
+
+/* The reason why this node cannot act for a member, with the next step. */
+const char *node_own_log_no_key(const struct node_control_options *options);
+
 #endif

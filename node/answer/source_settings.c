@@ -19,6 +19,7 @@
 #include "node/answer/answer.h"
 #include "node/answer/parameters.h"
 #include "node/answer/via.h"
+#include "node/answer/own_log.h"
 #include "node/home/config_file.h"
 #include "node/hosting/list.h"
 
@@ -418,9 +419,8 @@ int node_source_settings_open(const struct node_control_options *options,
 
 	*ret_source = (struct node_source){0};
 	if (options->member == NULL)
-		return node_error_set(ret_error, -ENOKEY,
-				      "this node has no member key, so it has no sources; use the "
-				      "member's publishing node");
+		return node_error_set(ret_error, -ENOKEY, "cannot read the sources: %s",
+				      node_own_log_no_key(options));
 	r = node_answer_begin(options, &txn, "sources", ret_error);
 	if (r != 0)
 		return r;

@@ -19,8 +19,8 @@
 #include "node/answer/conflicts.h"
 #include "node/answer/display.h"
 #include "node/answer/details.h"
+#include "node/answer/own_log.h"
 #include "node/build.h"
-#include "node/home/datadir.h"
 #include "node/motion/agenda.h"
 #include "node/peer/peers.h"
 #include "node/disk_health.h"
@@ -410,9 +410,7 @@ int node_status_answer(const struct node_control_options *options, uint64_t upti
 	catalog_map_value(&fields, "federation", federation_of(options->charter));
 	catalog_map_text(&fields, "member", options->member != NULL ? options->member->name : NULL);
 	catalog_map_text(&fields, "standing", standing_of(options));
-	catalog_map_bool(&fields, "joining",
-			 options->member == NULL && options->dir != NULL &&
-				 node_datadir_is_joining(options->dir));
+	catalog_map_bool(&fields, "joining", node_own_log_is_joining(options));
 	catalog_map_value(&fields, "motions",
 			  node_agenda_count(options->store, options->charter, options->member,
 					    (int64_t)time(NULL)));

@@ -178,6 +178,7 @@ static void check_mail(const char *dir, struct node_service_state *state)
 	if (r == 0)
 		r = node_mail_state(path, &mail);
 	state->queued = (int64_t)mail.count;
+	state->is_retrying = mail.count > 0 && mail.error[0] != '\0';
 	state->is_failing = r != 0 || (mail.count > 0 && mail.oldest_s < time(NULL) - HOUR_S / 4);
 	(void)snprintf(state->text, sizeof state->text, "%s%zu in the queue%s%.300s",
 		       state->is_failing ? "mail is delayed: " : "", mail.count,

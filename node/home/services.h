@@ -33,6 +33,7 @@ enum node_service {
 struct node_service_state {
 	const char *name, *advice;
 	bool is_watched, is_failing, is_periodic;
+	bool is_retrying;  /* mail is queued after an error */
 	int64_t success_s; /* of a periodic service; 0: never */
 	int64_t queued;    /* mail messages */
 	char text[NODE_ERROR_BYTES];

@@ -34,6 +34,9 @@ fedcat publish --dir "$a" second.jsonl --json 2>err || :
 [ "$(jq -r .error.code err)" = lost ] || fail "the code: $(cat err)"
 fedcat status --dir "$a" | grep -q "^Signing *not ready; 25 entries" || fail "status says $(fedcat status --dir "$a")"
 fedcat health --dir "$a" | grep -q "^degraded: 25 entries" || fail "health says $(fedcat health --dir "$a")"
+fedcat doctor --dir "$a" | grep -q "missing from the store (25)" || fail "doctor omits the loss"
+get a /operator >page
+grep -q "25 entries" page && ! grep -q "confirmations:" page || fail "wrong alerts: $(cat page)"
 [ "$(ask a .entries)" = 0 ] || fail "something was signed"
 fedcat bundle import all --dir "$a" >/dev/null || fail "bundle import"
 publish second.jsonl

@@ -108,6 +108,10 @@ within 60 grep -q "is not authorised by any member" three.log
 # The charter's addresses are old, and yet it knows where others are.
 fedcat doctor --dir "$(dir three)" --json >out || fail "doctor: $(cat out)"
 jq -e '.checks[] | select(.check == "peers").state == "good"' out >/dev/null || fail "doctor finds nobody: $(cat out)"
+fedcat health --dir "$(dir three)" --json >out && grep -q "waiting for the council" out || fail "health: $(cat out)"
+get three /operator | grep -q "waiting for the council" || fail "the page omits the wait"
+fedcat log --dir "$(dir three)" 2>&1 | grep -q "has not admitted" || fail "log omits the wait"
+fedcat publish data.jsonl --dir "$(dir three)" 2>&1 | grep -q "publish: the council" || fail "publish omits the wait"
 mv words kept
 fedcat charter propose --admit-request request.txt --dir "$(dir one)" >/dev/null || fail "admit"
 within 60 grep -q "admitted as three" three.log
@@ -126,4 +130,12 @@ rm -f "$(dir three)/seen"
 start three
 fedcat publish data.jsonl --dir "$(dir two)" >/dev/null || fail "two publishes"
 within 60 are_equal 15 one two three
+
+# A member that has lost its key is not waiting for admission.
+lines 5 5 | fedcat publish - --dir "$(dir three)" >/dev/null || fail "three publishes again"
+stop three
+rm "$(dir three)/member.key"
+start three
+fedcat doctor --dir "$(dir three)" | grep -q "^bad *keys .*key is missing" || fail "doctor omits the lost key"
+[ "$(ask three .joining)" = false ] || fail "still joining"
 for name in one two three; do stop $name; done

@@ -92,5 +92,7 @@ says err "not proven"
 expect 0 fedcat status --dir "$(dir b)"
 says out "Forked: a has signed two conflicting histories"
 says out "fedcat fork show a"
+fedcat doctor --dir "$(dir b)" >out || :
+says out "marked as forked or broken: a"
 # What was agreed on stays readable.
 expect 0 fedcat show --dir "$(dir c)" a/rice-7

@@ -15,6 +15,15 @@ fedcat doctor --dir "$dir" --json >out || fail "something is bad: $(cat out)"
 jq -e '[.checks[] | .check] | contains(["fedcatd", "disk", "limits", "keys", "peers", "address"])' out >/dev/null || fail "$(cat out)"
 jq -e '.checks[] | select(.check == "peers") | .state == "good"' out >/dev/null || fail "peers: $(cat out)"
 jq -e '.checks[] | select(.check == "address") | .state == "warning" and (.advice | test("listen ="))' out >/dev/null || fail "address: $(cat out)"
+cp "$dir/config" valid
+# diagnoses LINES PATTERN
+diagnoses() {
+	printf '%b\n' "$1" >"$dir/config"
+	fedcat doctor --dir "$dir" | grep -q "$2" || fail "doctor accepts $1"
+}
+diagnoses 'site-titel = A' '^bad *config .*site-titel'
+diagnoses '[harvest a]\nurl = a.json\nsite-title = A' '^warning *config'
+cp valid "$dir/config"
 fedcat top --dir "$dir" >out || fail "top: $(cat out)"
 grep -q "uni .*equal" out || fail "top shows no link: $(cat out)"
 

@@ -96,6 +96,7 @@ def check_editor() -> None:
     assert "not reachable" in checks("doctor")["inbox"]["text"]
     site.stop_editor(kill=True)
     expect("editor", 1, "not running")
+    assert "the editor is not running" in get("/operator")
     site.start_editor()
     expect("editor", 0)
     expect("inbox", 1)
@@ -110,6 +111,8 @@ def check_mail() -> None:
     (site.dir / "editor/mail/error").write_text("Login denied")
     expect("mail", 1, "Login denied")
     assert metric("queued_messages") == {"mail": 1}
+    age("editor/mail/one.json", 0)
+    assert [checks(command)["mail"]["state"] for command in ("health", "doctor")] == ["ok", "warning"]
 
 
 def check_exclusion() -> None:

@@ -159,8 +159,9 @@ int tools_scan_files_gather(struct tools_scan_files *files, const struct tools_c
 	const char *member = catalog_value_text(catalog_value_get(node, "member"));
 
 	if (status == 0 && member == NULL)
-		status = tools_call_fail(call, TOOLS_EXIT_REFUSED,
-					 "this node has no member key, so it has no files to scan");
+		status = tools_call_fail(
+			call, TOOLS_EXIT_REFUSED,
+			"nothing to scan: this node awaits admission or has no member key");
 	else if (status == 0)
 		status = read_listings(files, call, client, member);
 	catalog_value_free(node);

@@ -107,7 +107,7 @@ static int read_node(struct tools_translate *shared, struct catalog_value **ret_
 	else if (status == 0 && catalog_value_get_text(*ret_node, "member")[0] == '\0')
 		status = tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"this node has no member key, so it has no listings to translate");
+			"nothing to translate: this node awaits admission or has no member key");
 	node_client_close(client);
 	limit = catalog_value_get_count(
 		catalog_value_get(catalog_value_get(*ret_node, "federation"), "profile"),

@@ -50,6 +50,20 @@ int node_http_node_ready(struct node_http_context *context, struct node_http_rep
 	return r == 0 ? catalog_buffer_print(&reply->body, "ok\n") : r;
 }
 
+void node_http_node_services(struct node_session *session,
+			     struct node_service_state states[NODE_SERVICES])
+{
+	const char *dir = node_control_session_dir(session), *inbox;
+	struct catalog_value *own = NULL;
+	struct node_error ignored;
+
+	(void)node_http_api_ask_op(session, "member", &own, &ignored); /* a mirror has none */
+	inbox = catalog_value_get_text(catalog_value_get(own, "details"), "inbox");
+	if (dir != NULL)
+		node_services_check(dir, inbox, states);
+	catalog_value_free(own);
+}
+
 static int print_services(struct node_session *session, struct catalog_buffer *buffer)
 {
 	static const char *const families[][2] = {
@@ -58,16 +72,9 @@ static int print_services(struct node_session *session, struct catalog_buffer *b
 		{"queued_messages", "Number of messages in the mail queue."},
 	};
 	struct node_service_state states[NODE_SERVICES] = {0};
-	const char *dir = node_control_session_dir(session), *inbox;
-	struct catalog_value *own = NULL;
-	struct node_error ignored;
 	int r = 0;
 
-	(void)node_http_api_ask_op(session, "member", &own, &ignored); /* a mirror has none */
-	inbox = catalog_value_get_text(catalog_value_get(own, "details"), "inbox");
-	if (dir != NULL)
-		node_services_check(dir, inbox, states);
-	catalog_value_free(own);
+	node_http_node_services(session, states);
 	for (size_t f = 0; r == 0 && f < sizeof families / sizeof *families; f++) {
 		const char *name = families[f][0];
 

@@ -30,6 +30,7 @@
 #include "tools/command/operate/health.h"
 #include "tools/command/operate/route_check.h"
 #include "tools/command/output.h"
+#include "tools/command/publish/harvest_check.h"
 #include "tools/command/operate/rotation.h"
 #include "tools/command/operate/running.h"
 #include "tools/command/operate/site.h"
@@ -187,6 +188,25 @@ static void check_fedcatd(struct doctor *doctor, enum tools_running running, con
 	tools_output_duration(catalog_value_get_count(doctor->status, "uptime_s"), time);
 	tools_output_version(doctor->status, version);
 	find(doctor, STATE_GOOD, "fedcatd", "", "version %s, running for %s", version, time);
+	if (strcmp(catalog_value_get_text(doctor->status, "version"), PACKAGE_VERSION) != 0)
+		find(doctor, STATE_WORSE, "version", "Restart fedcatd after an upgrade.",
+		     "fedcat is version " PACKAGE_VERSION ", but fedcatd is %s", version);
+}
+
+/* Only the file is checked: the options and environment of fedcatd may set http-open. */
+static void check_config(struct doctor *doctor)
+{
+	const char *const flags[] = {"--dir", doctor->dir, "--http-open=yes"};
+	struct node_config config;
+	struct node_error error;
+
+	if (node_config_load(3, flags, (const char *const[]){NULL}, &config, &error) == -EINVAL)
+		find(doctor, STATE_BAD, "config",
+		     "Correct the file. Until then, fedcatd cannot start or reload its settings.",
+		     "%s", error.text);
+	else if (tools_harvest_check_file(doctor->dir, NULL) > 0)
+		find(doctor, STATE_WORSE, "config", "Run 'fedcatd --check'.",
+		     "invalid harvest section");
 }
 
 /* fedcatd starts the reader for this, because its unit or container may forbid what works here. */
@@ -255,7 +275,7 @@ static void check_keys(struct doctor *doctor)
 	const struct catalog_value *signing = catalog_value_get(doctor->status, "signing");
 	const char *member = catalog_value_get_text(doctor->status, "member");
 
-	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir)) {
+	if (member[0] == '\0' && node_datadir_is_joining(doctor->dir) && !has_published(doctor)) {
 		find(doctor, STATE_WORSE, "keys",
 		     "Contact the council member who received your join request. A copy of the "
 		     "request is in the file \"joining\" in the node directory.",
@@ -268,18 +288,30 @@ static void check_keys(struct doctor *doctor)
 		     "Restore member.key from a backup and restart fedcatd. If there is no backup, "
 		     "the council must approve a new key. To run this node as a mirror instead, "
 		     "stop fedcatd and remove the file \"seen\".",
-		     "the member key is missing, but this node has published before");
+		     "the member key is missing or retired, but this node has published before");
 		return;
 	}
 	if (member[0] == '\0') {
 		find(doctor, STATE_GOOD, "keys", "", "no member key; this node is a mirror");
 		return;
 	}
-	if (catalog_value_type(signing) == CATALOG_VALUE_MAP &&
-	    !catalog_value_get_bool(signing, "confirmed"))
-		report_unconfirmed(doctor, member, signing);
-	else
+	if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
+	    catalog_value_get_bool(signing, "confirmed"))
 		find(doctor, STATE_GOOD, "keys", "", "%s can publish", member);
+	else if (catalog_value_get_count(signing, "answered") <
+		 catalog_value_get_count(signing, "needed"))
+		report_unconfirmed(doctor, member, signing);
+	else if (catalog_value_get_count(signing, "lost") > 0)
+		find(doctor, STATE_WORSE, "keys",
+		     "If no peer supplies them, stop fedcatd and put back the newest store/ (after "
+		     "a "
+		     "restore: replaced-TIME/store), or use 'fedcat bundle import'.",
+		     "%s cannot sign: entries of its log are missing from the store (%" PRIu64 ")",
+		     member, catalog_value_get_count(signing, "lost"));
+	else
+		find(doctor, STATE_WORSE, "keys", "'fedcat status' shows the state of the log.",
+		     "%s cannot sign: its log is incomplete, forked or still being checked",
+		     member);
 }
 
 /* --- the network ---------------------------------------------------------------------------- */
@@ -606,7 +638,7 @@ static void check_services(struct doctor *doctor)
 		(void)snprintf(advice, sizeof advice,
 			       "%s To stop this check, run 'fedcat doctor --watch %s=off'.",
 			       one->advice, one->name); /* it fits */
-		if (one->is_failing) {
+		if (one->is_failing || one->is_retrying) {
 			find(doctor, STATE_WORSE, one->name, advice, "%s", one->text);
 		} else if (one->is_watched && doctor->network != NULL &&
 			   is_unreachable(urls[i], &error)) {
@@ -619,6 +651,26 @@ static void check_services(struct doctor *doctor)
 			find(doctor, STATE_GOOD, one->name, "", "%s", one->text);
 		}
 	}
+}
+
+static void check_harvests(struct doctor *doctor)
+{
+	struct catalog_value *answer = NULL;
+	struct node_error ignored;
+	const struct catalog_value *list;
+
+	(void)tools_running_ask(doctor->dir, "harvests", &answer,
+				&ignored); /* else none is known */
+	list = catalog_value_get(answer, "harvests");
+	for (size_t i = 0; i < catalog_value_count(list); i++) {
+		const struct catalog_value *one = catalog_value_at(list, i, NULL);
+		bool failed = catalog_value_get_bool(one, "failed");
+
+		if (failed || catalog_value_get_bool(one, "late"))
+			find(doctor, STATE_WORSE, "harvest", "See 'fedcat harvests'.", "%s %s",
+			     catalog_value_get_text(one, "name"), failed ? "failed" : "is overdue");
+	}
+	catalog_value_free(answer);
 }
 
 static int set_watches(const struct tools_call *call, const char *dir)
@@ -721,6 +773,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 	doctor.status = status_answer;
 	doctor.settings = catalog_value_get(settings, "settings");
 	check_fedcatd(&doctor, running, why.text);
+	check_config(&doctor);
 	check_clock(&doctor);
 	check_disk(&doctor);
 	check_limits(&doctor);
@@ -733,9 +786,14 @@ int tools_command_doctor_run(const struct tools_call *call)
 		check_address(&doctor);
 		check_proxy(&doctor);
 		check_dictionaries(&doctor);
+		if (tools_command_health_problem(doctor.dir, doctor.status, &why) != 0)
+			find(&doctor, STATE_WORSE, "health", "See 'fedcat health'.", "%s",
+			     why.text);
 	}
 	check_site(&doctor);
 	check_services(&doctor);
+	if (doctor.status != NULL)
+		check_harvests(&doctor);
 	worst = worst_of(&doctor);
 	if (call->json)
 		status = print_json(&doctor, worst);

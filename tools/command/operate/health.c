@@ -239,6 +239,9 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 	size_t members = node_trust_count_with_node(answer), linked = 0;
 	bool starting = catalog_value_get_count(answer, "uptime_s") < TOOLS_COMMAND_HEALTH_START_S;
 	char full[TOOLS_ROTATION_TEXT_BYTES];
+	const char *waiting = catalog_value_get_bool(answer, "joining")
+				      ? "waiting for the council to admit this member; "
+				      : "";
 
 	for (size_t i = 0; i < catalog_value_count(peers); i++)
 		linked += catalog_value_get_bool(catalog_value_at(peers, i, NULL), "greeted");
@@ -246,9 +249,10 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 		found(findings, CHECK_PEERS, STATE_DEGRADED, TOOLS_ROTATION_WAITING);
 	else if (linked == 0 && members > 1 && !starting)
 		found(findings, CHECK_PEERS, STATE_DEGRADED,
-		      "no peers connected; the catalogue is served but not updated");
+		      "%sno peers connected; the catalogue is served but not updated", waiting);
 	else if (!starting && catalog_value_type(signing) == CATALOG_VALUE_MAP &&
-		 !catalog_value_get_bool(signing, "confirmed"))
+		 !catalog_value_get_bool(signing, "confirmed") &&
+		 catalog_value_get_count(signing, "lost") == 0)
 		found(findings, CHECK_PEERS, STATE_DEGRADED,
 		      "this member cannot publish yet: %" PRIu64 " of %" PRIu64
 		      " %s confirmed the state of its log",
@@ -258,7 +262,7 @@ static void check_peers(const struct catalog_value *answer, struct finding *find
 								      : "members have");
 	if (tools_rotation_is_full(answer, full))
 		found(findings, CHECK_PEERS, STATE_DEGRADED, "%s", full);
-	found(findings, CHECK_PEERS, STATE_OK, "%zu %s connected", linked,
+	found(findings, CHECK_PEERS, STATE_OK, "%s%zu %s connected", waiting, linked,
 	      linked == 1 ? "node" : "nodes");
 }
 
@@ -318,6 +322,32 @@ static void check_jump(const char *dir, const char *service, struct finding *fin
 		      "clock jump or downtime of more than seven days: %s has suspended deletion "
 		      "by age for %" PRId64 " h of running time; check the clock",
 		      service, (record.wait_s + 3599) / 3600);
+}
+
+static void check_logs_and_clock(const char *dir, const struct catalog_value *answer,
+				 struct finding *findings)
+{
+	char editor[NODE_DATADIR_PATH_BYTES];
+
+	check_standing(answer, findings);
+	check_lost(answer, findings);
+	check_logs(answer, findings);
+	check_fetching(answer, findings);
+	check_clock(answer, findings);
+	check_jump(dir, "fedcatd", findings);
+	if (node_datadir_path(dir, "editor", editor, NULL) == 0)
+		check_jump(editor, "the editor", findings);
+}
+
+int tools_command_health_problem(const char *dir, const struct catalog_value *status,
+				 struct node_error *ret_error)
+{
+	struct finding findings[CHECKS] = {0};
+	const struct finding *one;
+
+	check_logs_and_clock(dir, status, findings);
+	one = &findings[findings[CHECK_LOGS].state != STATE_OK ? CHECK_LOGS : CHECK_CLOCK];
+	return one->state == STATE_OK ? 0 : node_error_set(ret_error, -EIO, "%s", one->text);
 }
 
 /* Never unhealthy: restarting fedcatd does not repair another service. */
@@ -456,7 +486,7 @@ int tools_command_health_run(const struct tools_call *call)
 {
 	struct finding findings[CHECKS] = {0};
 	struct catalog_value *answer;
-	char dir[NODE_DATADIR_PATH_BYTES], editor[NODE_DATADIR_PATH_BYTES];
+	char dir[NODE_DATADIR_PATH_BYTES];
 	unsigned long timeout_s;
 	enum state worst;
 	int status;
@@ -471,15 +501,8 @@ int tools_command_health_run(const struct tools_call *call)
 	answer = ask(dir, findings);
 	if (answer != NULL) {
 		check_storing(answer, findings);
-		check_standing(answer, findings);
-		check_lost(answer, findings);
-		check_logs(answer, findings);
-		check_fetching(answer, findings);
+		check_logs_and_clock(dir, answer, findings);
 		check_peers(answer, findings);
-		check_clock(answer, findings);
-		check_jump(dir, "fedcatd", findings);
-		if (node_datadir_path(dir, "editor", editor, NULL) == 0)
-			check_jump(editor, "the editor", findings);
 		check_http(answer, findings);
 		check_services(dir, findings);
 	}

@@ -128,7 +128,7 @@ static int gather(struct links *links, struct node_client *client)
 	if (member == NULL)
 		status = tools_call_fail(
 			links->call, TOOLS_EXIT_REFUSED,
-			"this node has no member key, so it has no listings to check");
+			"nothing to check: this node awaits admission or has no member key");
 	while (status == 0) {
 		struct catalog_value *request = tools_call_request("export");
 		const struct catalog_value *items;

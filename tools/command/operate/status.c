@@ -163,7 +163,7 @@ static void show_node(const struct tools_call *call, const struct catalog_value 
 		tools_terminal_print(t, "\n");
 	} else {
 		tools_terminal_print(
-			t, node_datadir_is_joining(dir)
+			t, catalog_value_get_bool(answer, "joining")
 				   ? "not admitted by the council yet; see 'fedcat doctor'\n"
 				   : "none (mirror)\n");
 	}
@@ -234,8 +234,8 @@ static int show_members(const struct tools_call *call, const struct catalog_valu
 	static const struct tools_table_column columns[] = {
 		{"Member", TOOLS_TABLE_LEFT, 0},     {"Title", TOOLS_TABLE_LEFT, 8},
 		{"Datasets", TOOLS_TABLE_RIGHT, 0},  {"State", TOOLS_TABLE_LEFT, 0},
-		{"Last entry", TOOLS_TABLE_LEFT, 0}, {"Current as of", TOOLS_TABLE_LEFT, 0},
-		{"Log size", TOOLS_TABLE_RIGHT, 0},
+		{"Last entry", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
+		{"Current as of", TOOLS_TABLE_LEFT, 0}, {"Log size", TOOLS_TABLE_RIGHT, 0},
 	};
 	const struct catalog_value *members = catalog_value_get(answer, "members");
 	char text[2 * TOOLS_OUTPUT_TEXT_BYTES];

@@ -224,7 +224,7 @@ static int assess(const struct tools_call *call, struct node_client *client,
 	if (status == 0 && len == 0)
 		status = tools_call_fail(
 			call, TOOLS_EXIT_REFUSED,
-			"this node has no member key, so it has no listings to assess");
+			"no listings to assess: this node awaits admission or has no member key");
 	if (status == 0)
 		r = tools_quality_report_new(client, member, id, time(NULL), ret_report, &error);
 	catalog_value_free(about);

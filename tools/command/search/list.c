@@ -33,8 +33,10 @@ int tools_command_list_member(const struct tools_call *call, struct node_client 
 		named = catalog_value_get_text(about, "member");
 	if (named[0] == '\0')
 		status = tools_call_fail(call, TOOLS_EXIT_USAGE,
-					 "this node has no member key; choose a member with "
-					 "--member (see 'fedcat members')");
+					 "%s; choose a member with --member (see 'fedcat members')",
+					 catalog_value_get_bool(about, "joining")
+						 ? "the council has not admitted this member yet"
+						 : "this node has no member key");
 	else
 		(void)snprintf(ret_member, CATALOG_MEMBER_NAME_BYTES_MAX + 1, "%s", named);
 	catalog_value_free(about);

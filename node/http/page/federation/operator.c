@@ -5,6 +5,7 @@
 
 #include "catalog/base/value_get.h"
 #include "node/answer/trust.h"
+#include "node/http/api/node.h"
 #include "node/http/page/order.h"
 
 #define LINES          20                            /* of the log */
@@ -45,10 +46,13 @@ static void add_own_needs(struct node_view *needs, const struct catalog_value *s
 		 catalog_value_get_bool(catalog_value_get(status, "http"), "full"));
 	if (catalog_value_type(signing) == CATALOG_VALUE_MAP &&
 	    !catalog_value_get_bool(signing, "confirmed")) {
-		struct node_view *view = add_need(needs, "confirmation", 1);
+		int64_t answered = catalog_value_get_int(signing, "answered", 0);
+		int64_t needed = catalog_value_get_int(signing, "needed", 0);
+		struct node_view *view =
+			add_need(needs, answered < needed ? "confirmation" : "blocked", 1);
 
-		node_view_number(view, "answered", catalog_value_get_int(signing, "answered", 0));
-		node_view_number(view, "needed", catalog_value_get_int(signing, "needed", 0));
+		node_view_number(view, "answered", answered);
+		node_view_number(view, "needed", needed);
 	}
 	add_need(needs, "lost", catalog_value_get_int(signing, "lost", 0));
 	add_need(needs, "standing",
@@ -76,14 +80,26 @@ static void add_needs(struct node_view *needs, const struct catalog_value *statu
 			  catalog_value_get_bool(one, "late");
 	}
 	add_own_needs(needs, status);
+	add_need(needs, "admission", catalog_value_get_bool(status, "joining"));
 	add_need(needs, "peers",
-		 catalog_value_count(catalog_value_get(status, "peers")) == 0 &&
+		 !catalog_value_get_bool(status, "joining") &&
+			 catalog_value_count(catalog_value_get(status, "peers")) == 0 &&
 			 node_trust_count_with_node(status) > 1);
 	add_need(needs, "fetching",
 		 catalog_value_get_int(catalog_value_get(status, "fetching"), "entries", 0));
 	add_need(needs, "silent", silent);
 	add_need(needs, "overdue", overdue);
 	add_need(needs, "harvests", failed);
+}
+
+static void add_services(struct node_view *needs, struct node_session *session)
+{
+	struct node_service_state states[NODE_SERVICES] = {0};
+
+	node_http_node_services(session, states);
+	for (size_t i = 0; i < NODE_SERVICES; i++)
+		node_view_text(add_need(needs, "service", states[i].is_failing), "why",
+			       states[i].text);
 }
 
 /* --- status ------------------------------------------------------------------------------- */
@@ -158,13 +174,15 @@ static void add_log(struct node_view *list, struct node_log *log)
 	free(lines);
 }
 
-void node_operator_write(struct node_page *page, const struct catalog_value *status,
-			 const struct catalog_value *harvests, struct node_log *log)
+void node_operator_write(struct node_page *page, struct node_session *session,
+			 const struct catalog_value *status, const struct catalog_value *harvests,
+			 struct node_log *log)
 {
-	struct node_view *view = page->view;
+	struct node_view *view = page->view, *needs = node_view_list(view, "needs");
 
 	node_page_member(page, view, "owner", catalog_value_get_text(status, "member"));
-	add_needs(node_view_list(view, "needs"), status, harvests);
+	add_needs(needs, status, harvests);
+	add_services(needs, session);
 	add_links(page, catalog_value_get(status, "peers"));
 	add_harvests(page, harvests);
 	add_refused(page, status);

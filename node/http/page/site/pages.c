@@ -380,8 +380,8 @@ int node_pages_operator(struct node_http_context *context, struct node_http_repl
 	if (r == 0)
 		r = add_summary(&page, context->session, NULL, ret_error);
 	if (r == 0)
-		node_operator_write(&page, status, catalog_value_get(harvests, "harvests"),
-				    context->log);
+		node_operator_write(&page, context->session, status,
+				    catalog_value_get(harvests, "harvests"), context->log);
 	r = close_page(&page, r, ret_error, reply);
 	catalog_value_free(status);
 	catalog_value_free(harvests);
