@@ -150,13 +150,11 @@ void node_waiting_timeout(const struct node_waiting *waiting, const struct catal
 	catalog_hash_to_hex(&waiting->vector, wanted);
 	if (!waiting->any_vector && !catalog_hash_equal(&waiting->vector, vector))
 		(void)node_error_set(ret_error, -ETIMEDOUT,
-				     "timed out after %" PRIu64
-				     " ms: the version vector is %.16s..., expected %.16s...",
-				     waiting->timeout_ms, hex, wanted);
+				     "timed out after %g s: the version vector is %.16s..., expected %.16s...",
+				     (double)waiting->timeout_ms / 1000, hex, wanted);
 	else
 		(void)node_error_set(ret_error, -ETIMEDOUT,
-				     "timed out after %" PRIu64
-				     " ms: %zu of %zu required %s in sync",
-				     waiting->timeout_ms, equal, waiting->equal,
+				     "timed out after %g s: %zu of %zu required %s in sync",
+				     (double)waiting->timeout_ms / 1000, equal, waiting->equal,
 				     waiting->equal == 1 ? "peer is" : "peers are");
 }

@@ -256,7 +256,7 @@ static int show(const struct tools_call *call, const struct tools_charter_source
 		tools_terminal_print(t, "Send this join request to a council member of ");
 		tools_terminal_text(t, TOOLS_TERMINAL_BOLD, catalog_charter_name(source->charter));
 		tools_terminal_print(t,
-				     ". The council member runs:\n  fedcat charter propose "
+				     ".\nThe council member runs:\n  fedcat charter propose "
 				     "--admit-request FILE\n\n%.*s\n",
 				     (int)text->len, (const char *)text->bytes);
 	}

@@ -120,7 +120,8 @@ static void print_advice(const struct audit *audit)
 		t,
 		"The store file was corrupted by the disk or file system. Fix that problem first. "
 		"Then stop fedcatd, move %s/" NODE_DATADIR_STORE
-		" to another location, and start fedcatd to fetch all data from other nodes.%s",
+		" to another location, and start fedcatd to fetch all data from other nodes. "
+		"Only a backup restores hiding rules, named sources and the host list.%s",
 		audit->dir,
 		audit->own != NULL
 			? " This member's log is recovered only as far as other nodes have it. "

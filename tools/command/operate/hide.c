@@ -262,9 +262,9 @@ static int add_row(struct tools_table *table, const struct catalog_value *rule)
 static int print_table(const struct tools_call *call, const struct catalog_value *answer)
 {
 	static const struct tools_table_column columns[] = {
-		{"MEMBER[/ID]", TOOLS_TABLE_LEFT, 0}, {"BY", TOOLS_TABLE_LEFT, 0},
-		{"REASON", TOOLS_TABLE_LEFT, 0},      {"LISTINGS", TOOLS_TABLE_RIGHT, 0},
-		{"UNTIL", TOOLS_TABLE_LEFT, 0},       {"NOTE", TOOLS_TABLE_LEFT, 12}};
+		{"Member[/id]", TOOLS_TABLE_LEFT, 0}, {"By", TOOLS_TABLE_LEFT, 0},
+		{"Reason", TOOLS_TABLE_LEFT, 0},      {"Listings", TOOLS_TABLE_RIGHT, 0},
+		{"Until", TOOLS_TABLE_LEFT, 0},       {"Note", TOOLS_TABLE_LEFT, 12}};
 	const struct catalog_value *rules = catalog_value_get(answer, "rules");
 	struct tools_table *table = NULL;
 	int r;

@@ -72,9 +72,9 @@ static int add_row(struct tools_table *table, const struct catalog_value *member
 int tools_host_print_list(const struct tools_call *call, const struct catalog_value *answer)
 {
 	static const struct tools_table_column columns[] = {
-		{"MEMBER", TOOLS_TABLE_LEFT, 0},         {"STATE", TOOLS_TABLE_LEFT, 0},
-		{"LISTINGS", TOOLS_TABLE_RIGHT, 0},      {"LAST BATCH", TOOLS_TABLE_LEFT, 0},
-		{"BATCHES TODAY", TOOLS_TABLE_RIGHT, 0}, {"TITLE", TOOLS_TABLE_LEFT, 12}};
+		{"Member", TOOLS_TABLE_LEFT, 0},         {"State", TOOLS_TABLE_LEFT, 0},
+		{"Listings", TOOLS_TABLE_RIGHT, 0},      {"Last batch", TOOLS_TABLE_LEFT, 0},
+		{"Batches today", TOOLS_TABLE_RIGHT, 0}, {"Title", TOOLS_TABLE_LEFT, 12}};
 	const struct catalog_value *members = catalog_value_get(answer, "members");
 	struct tools_table *table = NULL;
 	int r;

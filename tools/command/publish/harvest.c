@@ -318,6 +318,18 @@ static int list_table(const struct tools_call *call, const char *dir, const stru
 	}
 	if (r == 0)
 		tools_table_print(table, &call->out);
+	/* A terminal truncates the last column. */
+	for (size_t i = 0; r == 0 && call->out.columns > 0 && i < plan->count; i++) {
+		struct catalog_value *kept = node_harvests_report(dir, plan->sources[i].name);
+		char text[NODE_ERROR_BYTES];
+
+		if (catalog_value_get_int(kept, "status", 0) != 0) {
+			tools_harvest_run_summary(kept, text);
+			tools_terminal_say(&call->out, "\n%s failed: %s", plan->sources[i].name,
+					   text);
+		}
+		catalog_value_free(kept);
+	}
 	tools_table_free(table);
 	return r == 0 ? 0 : tools_call_fail(call, TOOLS_EXIT_FAILED, "out of memory");
 }

@@ -239,7 +239,8 @@ static void show_log(const struct tools_terminal *t, const struct catalog_value 
 	if (catalog_value_type(checkpoint) == CATALOG_VALUE_MAP &&
 	    !catalog_value_get_bool(report, "dry_run")) {
 		tools_output_count(catalog_value_get_count(checkpoint, "size"), count);
-		tools_terminal_print(t, " Signed checkpoint: %s %s, root %.16s", count,
+		tools_terminal_print(t, "%sSigned checkpoint: %s %s, root %.16s",
+				     t->columns > 0 ? "\n" : " ", count,
 				     catalog_value_get_count(checkpoint, "size") == 1 ? "entry"
 										      : "entries",
 				     catalog_value_get_text(checkpoint, "root"));
@@ -274,7 +275,7 @@ void tools_publish_report_show(const struct tools_terminal *t, const struct cata
 	if (catalog_value_get_count(report, "wait_s") > 0)
 		tools_terminal_print(t,
 				     "Other nodes will be notified in %" PRIu64
-				     " s, because checkpoint announcements are rate-limited.\n",
+				     " s, because announcements are rate-limited.\n",
 				     catalog_value_get_count(report, "wait_s"));
 	if (witnesses != NULL) {
 		tools_output_count(catalog_value_get_count(witnesses, "found"), count);

@@ -106,10 +106,10 @@ static const char *summarise(const struct catalog_value *result)
 static int print_list(const struct tools_terminal *t, const struct catalog_value *sources)
 {
 	static const struct tools_table_column titles[] = {
-		{"NAME", TOOLS_TABLE_LEFT, 0},   {"KIND", TOOLS_TABLE_LEFT, 0},
-		{"PREFIX", TOOLS_TABLE_LEFT, 8}, {"LISTINGS", TOOLS_TABLE_RIGHT, 0},
-		{"HELD", TOOLS_TABLE_RIGHT, 0},  {"LAST RUN", TOOLS_TABLE_LEFT, 11},
-		{"RESULT", TOOLS_TABLE_LEFT, 0}};
+		{"Name", TOOLS_TABLE_LEFT, 0},   {"Kind", TOOLS_TABLE_LEFT, 0},
+		{"Prefix", TOOLS_TABLE_LEFT, 8}, {"Listings", TOOLS_TABLE_RIGHT, 0},
+		{"Held", TOOLS_TABLE_RIGHT, 0},  {"Last run", TOOLS_TABLE_LEFT, 11},
+		{"Result", TOOLS_TABLE_LEFT, 0}};
 	struct tools_table *table = NULL;
 	int r = tools_table_new(titles, sizeof titles / sizeof *titles, &table);
 

@@ -44,9 +44,9 @@ static const char *name_target(const struct catalog_value *layout, const char *k
 static int print_columns(const struct tools_terminal *t, const struct catalog_value *layout,
 			 const struct catalog_value *description)
 {
-	static const struct tools_table_column titles[] = {{"COLUMN", TOOLS_TABLE_LEFT, 28},
-							   {"READ AS", TOOLS_TABLE_LEFT, 0},
-							   {"EXAMPLE", TOOLS_TABLE_LEFT, 12}};
+	static const struct tools_table_column titles[] = {{"Column", TOOLS_TABLE_LEFT, 28},
+							   {"Read as", TOOLS_TABLE_LEFT, 0},
+							   {"Example", TOOLS_TABLE_LEFT, 12}};
 	const struct catalog_value *columns =
 		catalog_value_get(description != NULL ? description : layout, "columns");
 	struct tools_table *table = NULL;

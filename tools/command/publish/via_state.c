@@ -317,8 +317,8 @@ static int explain(struct tools_via *via, int r, const char *code)
 		const char *advice;
 	} rows[] = {
 		{"not-hosted", -EPERM,
-		 "the signed batches are stored; ask the host's operator to run 'fedcat host add', "
-		 "or use another host, and repeat the command"},
+		 "the signed batches are stored; repeat the command once the host has added your "
+		 "member, or use another host"},
 		{"too-many-batches", -EBUSY,
 		 "the remaining batches are stored; repeat the command tomorrow to send them"},
 		{"behind", -EBUSY,

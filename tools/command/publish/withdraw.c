@@ -107,10 +107,14 @@ int tools_command_withdraw_run(const struct tools_call *call)
 		tools_terminal_text(&call->out, TOOLS_TERMINAL_BOLD, id);
 		tools_output_count(size_of(checkpoint), count);
 		tools_terminal_print(&call->out,
-				     " was %s. Signed checkpoint: %s entries, root %.16s\n",
-				     erases ? "withdrawn and erased" : "withdrawn", count,
+				     " was %s.%sSigned checkpoint: %s entries, root %.16s\n",
+				     erases ? "withdrawn and erased" : "withdrawn",
+				     call->out.columns > 0 ? "\n" : " ", count,
 				     catalog_value_text(catalog_value_get(checkpoint, "root")));
 		tools_via_show(&call->out, answer);
+		if (erases)
+			tools_terminal_say(&call->out, "Also remove it from your input files, or it "
+						       "may be published again.");
 	}
 out:
 	tools_via_free(via);
