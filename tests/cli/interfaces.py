@@ -45,7 +45,7 @@ def listings() -> Iterator[Json]:
         yield one(f"panel{i}", f"Household panels p{i}")
     yield one("wages", "Minimum wage by country", description={"en": "The statutory minimum wage."})
     yield one("weather", "Weather in Taiwan, 1987", description={"en": "Minimum temperature."}, theme=["Transport"])
-    yield one("zh", "年降水量", "zh", license=TERMS, modified="2024-01-01")
+    yield one("zh", "年降水量", "zh", license=TERMS, modified="2024-01-01", theme=["其他紀錄 (146)"], identifier=["AB - 1393"])
     for i in range(GAUGES):
         yield one(f"g{i}", f"River gauge s{i}", distribution=[{"downloadURL": f"https://example.org/{i:0990}"}])
 
@@ -271,6 +271,7 @@ def test_pasted_and_local_input() -> None:
     for _ in range(2):
         assert "/listing/nbs/rice.bib" in get(url("/", {"q": f" {urn} ", "lang": "fr"}))
     assert sorted(ids_of(search(q="accidents", **{"from": "٢٠١٥", "to": "२०१६"}))) == ["tw5", "tw6"]
+    assert ids_of(search(theme="其他紀錄 (146)")) == ids_of(search(q="AB-1393")) == ["zh"]
     assert ids_of(search(since="٢٠٢٣")) == ["zh"]
     assert "bbox=-5.1,41.3,9,51" in get(url("/", {"west": "-5,1", "south": "٤١٫٣", "east": "9", "north": "51"}))
     feed = get(link(get(url("/", {"q": "rice OR 年降水量", "since": "2023"})), "/feed.atom"))

@@ -300,6 +300,11 @@ class SimulatedNode(Case):
                 dataset.fetch(f"{name}*", max_bytes=10 if text == "max_bytes" else None)
         self.assertEqual(list(Path("cache").glob("*/~*")), [])
 
+    def test_licences_of_files(self) -> None:
+        files = [self.file("a.csv", license=name) for name in ("CC0-1.0", "MIT", "MIT")]
+        self.serve(make.Log((1, "rice", {"title": {"en": "Rice"}, "distribution": files})))
+        self.assertEqual(self.rice().licence, "CC0-1.0, MIT")
+
     def test_scanned_sheet(self) -> None:
         expected, workbook = {"county": ["Busia"], "yield": [1.5]}, io.BytesIO()
         with pandas.ExcelWriter(workbook) as writer:

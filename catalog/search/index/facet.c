@@ -348,9 +348,7 @@ static int give_keywords(const struct values *values, const struct catalog_value
 	return r;
 }
 
-/* Without a number in parentheses at the end, which says how many a portal has of a theme; of length
- * 0 if it is nothing but a number, or says nothing. */
-static struct catalog_span without_count(struct catalog_span theme)
+struct catalog_span catalog_index_facet_bare_theme(struct catalog_span theme)
 {
 	const char *text = (const char *)theme.bytes;
 	size_t at = theme.len;
@@ -394,7 +392,7 @@ static int give_theme(const struct values *values, const char *text)
 	if (r == 0 && count > 0)
 		r = values->each(values->arg, CATALOG_INDEX_FACET_THEME_URL,
 				 (const char *)tail.bytes, tail.len);
-	tail = without_count(tail);
+	tail = catalog_index_facet_bare_theme(tail);
 	if (r == 0 && !counted && tail.len > 0)
 		r = values->each(values->arg, CATALOG_INDEX_FACET_THEME, (const char *)tail.bytes,
 				 tail.len);

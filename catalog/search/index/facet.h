@@ -112,4 +112,8 @@ const char *catalog_index_facet_doi(const char *text, size_t len);
 int catalog_index_facet_dois(const struct catalog_value *listing, catalog_index_facet_each each,
 			     void *arg);
 
+/* A theme without the final count that some portals add, as in "Safety (12)".  The result is empty
+ * for a number or a placeholder. */
+struct catalog_span catalog_index_facet_bare_theme(struct catalog_span theme);
+
 #endif

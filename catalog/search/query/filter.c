@@ -364,6 +364,11 @@ static size_t find_parts(enum catalog_index_facet facet, const char *text, size_
 		return catalog_format_find_all(text, len, ret_parts);
 	if (facet == CATALOG_INDEX_FACET_REGION)
 		return find_regions(text, len, ret_parts);
+	if (facet == CATALOG_INDEX_FACET_THEME && len > 0 && text[len - 1] == ')') {
+		ret_parts[0] = catalog_index_facet_bare_theme(
+			(struct catalog_span){(const uint8_t *)text, len});
+		return ret_parts[0].len > 0 && ret_parts[0].len < len;
+	}
 	return facet == CATALOG_INDEX_FACET_THEME && memchr(text, ',', len) != NULL &&
 			       catalog_theme_ask(text, len, &name) != CATALOG_THEME_CODE
 		       ? find_themes(text, len, ret_parts)

@@ -57,7 +57,8 @@ class Dataset:
         self.consistency = "checked" if is_checked else "unchecked"
         self.title = plain(best_text(self.listing.get("title"), lang))
         self.description = best_text(self.listing.get("description"), lang)
-        self.licence = plain(lookup(self.listing, "", "license"))
+        parts = [self.listing, *lookup(self.listing, list[Any](), "distribution")]
+        self.licence = plain(", ".join(filter(None, dict.fromkeys(lookup(part, "", "license") for part in parts))))
         self.url = f"{node.url}/listing/{path}"
         self.files = [file for file in read_files(self.listing) if file.is_file]
         urls = [*map(url_of, lookup(self.listing, list[Any](), "distribution")),
