@@ -217,6 +217,50 @@ int node_fields_align(struct node_fields *fields, const struct catalog_value *re
 	return 0;
 }
 
+/* Whether a text that is new in the record is the one that it had in another language. Unless the
+ * match must be exact, a text without a language may also have changed. */
+static bool is_relabelled(const struct node_field *old, const struct node_field *added,
+			  bool is_exact)
+{
+	if (added->subkey == NULL || added->hash[NODE_FIELDS_BASE] != 0 ||
+	    added->hash[NODE_FIELDS_LISTING] != 0 || added->hash[NODE_FIELDS_RECORD] == 0 ||
+	    strcmp(added->key, "extra") == 0 ||
+	    (old->key != NULL && (old->subkey == NULL || strcmp(old->key, added->key) != 0)))
+		return false;
+	if (is_exact)
+		return added->hash[NODE_FIELDS_RECORD] == old->hash[NODE_FIELDS_BASE];
+	if (old->key == NULL) /* the edit removed it; in a file, its property is unknown */
+		return (old->path & NODE_FIELDS_IN_FILE) == 0;
+	return strcmp(old->subkey, "und") == 0 || strcmp(added->subkey, "und") == 0;
+}
+
+static void move_edits(struct node_field *fields, size_t count, bool is_exact)
+{
+	for (struct node_field *old = fields; old < fields + count; old++) {
+		if (old->hash[NODE_FIELDS_RECORD] != 0 || old->hash[NODE_FIELDS_BASE] == 0 ||
+		    old->hash[NODE_FIELDS_LISTING] == old->hash[NODE_FIELDS_BASE])
+			continue;
+		for (struct node_field *added = fields; added < fields + count; added++) {
+			if (!is_relabelled(old, added, is_exact))
+				continue;
+			added->hash[NODE_FIELDS_BASE] = old->hash[NODE_FIELDS_BASE];
+			added->hash[NODE_FIELDS_LISTING] = old->hash[NODE_FIELDS_LISTING];
+			added->value[NODE_FIELDS_LISTING] = old->value[NODE_FIELDS_LISTING];
+			old->hash[NODE_FIELDS_BASE] = old->hash[NODE_FIELDS_LISTING];
+			break;
+		}
+	}
+}
+
+void node_fields_follow_languages(struct node_fields *fields)
+{
+	for (size_t i = 0, end; i < fields->count; i = end) {
+		end = node_fields_end(fields, i);
+		move_edits(fields->items + i, end - i, true);
+		move_edits(fields->items + i, end - i, false);
+	}
+}
+
 void node_fields_close(struct node_fields *fields)
 {
 	free(fields->items);

@@ -36,6 +36,10 @@ int node_fields_align(struct node_fields *fields, const struct catalog_value *re
 		      const struct catalog_value *listing, const struct node_base *base);
 void node_fields_close(struct node_fields *fields);
 
+/* Where the record gives an edited text another language, move the edit and its base there.
+ * Otherwise the replaced text would be published again as a translation. */
+void node_fields_follow_languages(struct node_fields *fields);
+
 /* The position after the last field of the property or file that begins at first. */
 size_t node_fields_end(const struct node_fields *fields, size_t first);
 

@@ -419,6 +419,7 @@ static int run(struct merge *merge, size_t bytes_max)
 		return r;
 	for (size_t i = 0; base.count == 0 && i < merge->fields.count; i++)
 		merge->fields.items[i].hash[BASE] = merge->fields.items[i].hash[LISTING];
+	node_fields_follow_languages(&merge->fields);
 	r = build(merge, bytes_max);
 	for (size_t i = 0; r == -EBADMSG && i < merge->fields.count; i++) {
 		const struct node_field *field = &merge->fields.items[i];

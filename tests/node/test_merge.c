@@ -19,6 +19,7 @@
 #define ACCESS(x)                                                                                  \
 	",'accessRights':'http://publications.europa.eu/resource/authority/access-right/" x "'"
 #define V(x) ",'version':'" x "'"
+#define D(x) ",'description':{" x "}"
 #define HEX  "0123456789abcdef0123456789abcdef"
 #define SCAN                                                                                       \
 	",'extra':{'fedcat:scan':{'date':'2026-01-02','size':5,'sha256':'" HEX HEX "','added':[]}" \
@@ -139,6 +140,15 @@ static void examples(void **state)
 		{FILES(A("")), FILES(A(SCAN)), FILES(A("")) ",'modified':'2026'",
 		 FILES(A("")) ",'modified':'2026'", 0, 0},
 		{FILES(A("")), FILES(A(SCAN)), FILES(A("")), FILES(A(SCAN)), 0, 0},
+		{D("'und':'a'"), D("'und':'b'"), D("'es':'a'"), D("'es':'b'"), 0, 0},
+		{D("'und':'a'"), D("'und':'b'"), D("'es':'c'"), D("'es':'b'"), 1, 1},
+		{D("'und':'a'"), "", D("'es':'a'"), "", 0, 0},
+		{D("'und':'a'"), "", D("'es':'c'"), "", 1, 1},
+		{D("'en':'a'"), D("'en':'b'"), D("'es':'a','fr':'c'"), D("'es':'b','fr':'c'"), 0,
+		 0},
+		{D("'en':'a'"), D("'en':'b'"), D("'es':'c'"), D("'en':'b','es':'c'"), 1, 1},
+		{FILES(A(D("'und':'a'"))), FILES(A(D("'und':'b'"))), FILES(A(D("'es':'a'"))),
+		 FILES(A(D("'es':'b'"))), 0, 0},
 		{",'keyword':{'en':['a','b']}", "", ",'keyword':{'en':['b','a']}", "", 0, 0},
 		{V("1") ",'original':{'/version':'x'}", V("2"),
 		 V("1") CC("by") ",'original':{'/version':'x','/license':'y'}",
