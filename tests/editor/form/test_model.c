@@ -74,6 +74,8 @@ static void test_edits(void **state)
 	} cases[] = {
 		{"'issued':'2020','original':{'/issued':'x','/issuedX':1}",
 		 "'/issued':' 9 March 2021'", "'issued':'2021-03-09','original':{'/issuedX':1}"},
+		{"'contact':[{'name':'A'}],'original':{'/contact/0/email':'A (a)'}",
+		 "'/contact/0/name':'B'", "'contact':[{'name':'B'}]"},
 		{"'issued':'2020','original':{'/issued':'x'}", "'/issued':'2020 '",
 		 "'issued':'2020','original':{'/issued':'x'}"},
 		{"'keyword':{'en':['a, b']}", "'/keyword/en':'a, b\\r\\nc; d\\r\\nc'",

@@ -53,6 +53,20 @@ bool editor_form_model_is_within(const char *path, const char *outer)
 /* The original of an enclosing part goes as well, because it contains the old value. */
 void editor_form_model_drop_original(struct catalog_value *work, const char *path)
 {
+	static const char *const people[] = {"/contact/", "/creator/", "/publisher"};
+	char person[EDITOR_FORM_PATH_BYTES];
+
+	/* One cell, such as "Name (address)", may have given several fields of a person. */
+	for (size_t i = 0; i < sizeof people / sizeof *people; i++) {
+		size_t len = strlen(people[i]);
+
+		if (strncmp(path, people[i], len) != 0)
+			continue;
+		snprintf(person, sizeof person, "%.*s", (int)(len + strcspn(path + len, "/")),
+			 path);
+		path = person;
+		break;
+	}
 	for (size_t i = catalog_value_count(catalog_value_get(work, "original")); i-- > 0;) {
 		const char *key;
 
