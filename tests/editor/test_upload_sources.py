@@ -31,15 +31,16 @@ def test_same_template(site: Site, amina: Browser) -> None:
     publish(review(upload(amina, "list.csv", HEALTH), {"use-3": "omit", "language": "fr"}))
     page = upload(amina, "list.csv", ROADS)
     assert [value(page, name) for name in ("source", "language", "use-3")] == ["+", "", "omit"], page
+    assert value(page, "prefix") == "list-2-", page
     publish(review(page, {"use-3": "keyword", "title": "Roads"}))
-    assert titles(site) == {"1": "Clinics", "2": "Budget", "roads-1": "Bridges", "roads-2": "Budget"}
+    assert titles(site) == {"1": "Clinics", "2": "Budget", "list-2-1": "Bridges", "list-2-2": "Budget"}
     assert value(upload(amina, "list.csv", ROADS), "source") == "roads"
 
     site.fedcat("withdraw", "2", "--erase", "--reason", "Personal data")
     page = upload(amina, "May.csv", HEALTH + b"3,Beds,All beds,gossip\n")
     assert [value(page, name) for name in ("source", "language")] == ["list", "fr"], page
     publish(review(page))
-    assert sorted(found := listings(site)) == ["1", "3", "roads-1", "roads-2"] and "gossip" not in str(found), found
+    assert sorted(found := listings(site)) == ["1", "3", "list-2-1", "list-2-2"] and "gossip" not in str(found), found
 
     other = b"ID,Title\n1,Tunnels\n"
     page = settle(amina.get("/upload?source=roads").submit("Upload", files={"file": ("x.csv", other)}))
@@ -49,7 +50,7 @@ def test_same_template(site: Site, amina: Browser) -> None:
 
     site.fedcat("source", "remove", "roads")
     publish(review(upload(amina, "again.csv", ROADS)))
-    assert sorted(listings(site)) == ["1", "3", "roads-1", "roads-2", "x-1"]
+    assert sorted(listings(site)) == ["1", "3", "list-2-1", "list-2-2", "x-1"]
 
 
 def test_few_known_rows(site: Site, amina: Browser) -> None:
@@ -69,7 +70,10 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     table = b"ID,Title,Ampel,Description\n1,Wells,green,gossip\n2,Lakes,amber,x\n3,Staff,red,y\n4,Dams,amber,z\n"
     page = upload(amina, "b.csv", table)
     assert doubtful(page) == ["Description"] and "New column" in page.text and "New value" in page.text, page
-    publish(review(page))
+    assert page.text.count("New value") == 1, page
+    page = review(page)
+    assert "public: 1 Lakes" in page.all("#staying")[0].text and "Rows left out: 3" in page.text, page
+    publish(page)
     assert sorted(found := listings(site)) == ["1", "2"] and "gossip" not in str(found), found
     page = upload(amina, "c.csv", table)
     assert doubtful(page) == [], page
@@ -85,6 +89,24 @@ def test_changing_file(site: Site, amina: Browser) -> None:
     page = settle(upload(amina, "e.csv", table).submit("review", {"use-0": "omit", "use-3": "identifier"}))
     publish(page)
     assert titles(site) == {"1": "Wells"}
+
+
+def test_first_choices(site: Site, amina: Browser) -> None:
+    table = b"ID,Title,Ampel\n1,Wells,green\n2,Lakes,green\n3,Staff,red\n"
+    page = settle(upload(amina, "a.csv", table).submit("review", {"visibility": "ampel"}))
+    publish(review(page, {box(page, "green"): "yes"}))
+    publish(review(upload(amina, "a.csv", table.replace(b"Lakes,green", b"Lakes,red"))), {"number": "1"})
+    assert titles(site) == {"1": "Wells"}
+    assert review(upload(amina, "a.csv", b"ID,Title,Ampel\n8,Roads,green\n")).all("#unrelated")
+
+    page = upload(amina, "b.csv", b"ID,Zzz,Yyy\n1,Mines,x\n")
+    assert "Select the title column" in page.text and value(page, "prefix") == "b-", page
+    publish(review(page, {"use-1": "title", "title": "Mining"}))
+    assert titles(site) == {"1": "Wells", "b-1": "Mines"}
+
+    north, south = ("ID,Title\n" + "".join(f"{name}{i},{name} {i}\n" for i in range(50)) for name in ("north", "south"))
+    publish(review(upload(amina, "data.csv", north.encode())))
+    assert value(upload(amina, "data.csv", south.encode()), "source") == "+"
 
 
 def test_adoption(site: Site, amina: Browser) -> None:
@@ -141,7 +163,7 @@ def test_sheets_and_open_drafts(site: Site, amina: Browser) -> None:
 
 if __name__ == "__main__":
     for test in (test_same_template, test_few_known_rows, test_changing_file, test_adoption, test_known_headings,
-                 test_sheets_and_open_drafts):
+                 test_first_choices, test_sheets_and_open_drafts):
         print(test.__name__, flush=True)
         with Site() as running:
             test(running, running.sign_in("amina"))

@@ -27,7 +27,7 @@ def check_scan(site: Site, server: Server) -> None:
     publish(site, [server.dataset("a.csv", File(gate=gate)), {**server.dataset("gone"), "identifier": "<b>"}])
     amina, editor = site.sign_in("amina"), site.sign_in("baraka", "editor")
     page = editor.get("/scan")
-    assert "not been scanned" in page.text and START not in page.text, page
+    assert "No scan has been started" in page.text and START not in page.text, page
     assert editor.post("/scan", {"_token": editor.get("/upload").form("/upload").fields["_token"]}).status == 403
 
     page = amina.wait("/", lambda page: page.all("#scan")).submit(START)

@@ -379,15 +379,18 @@ int editor_builder_keep(struct editor_builder *builder, const char *id, const ch
 						       .place = place});
 }
 
-int editor_builder_reject(struct editor_builder *builder, const char *id, const char *place,
-			  const struct catalog_problem *problem)
+int editor_builder_reject(struct editor_builder *builder, const char *id, const char *title,
+			  const char *place, const struct catalog_problem *problem)
 {
 	const struct catalog_reader_record record = {.place = place != NULL ? place : "",
 						     .id = id != NULL && id[0] != '\0' ? id : NULL,
 						     .problem = problem,
 						     .has_identifier = id != NULL && id[0] != '\0'};
-	struct editor_item item = {.id = id, .place = place, .seen = EDITOR_ENTRY_ANY};
+	char shortened[EDITOR_CLASSIFY_TITLE_BYTES];
+	struct editor_item item = {
+		.id = id, .title = shortened, .place = place, .seen = EDITOR_ENTRY_ANY};
 
+	editor_storage_shorten(title, shortened, sizeof shortened);
 	tools_publish_tally_add(&builder->tally, &record, NULL);
 	set_rejected(&item, "record", problem);
 	return add(builder, item);

@@ -68,8 +68,8 @@ int editor_builder_put_scanned(struct editor_builder *builder, const char *id,
 int editor_builder_keep(struct editor_builder *builder, const char *id, const char *place);
 
 /* Add a record that the producer rejects; id may be NULL.  Its listing is not missing. */
-int editor_builder_reject(struct editor_builder *builder, const char *id, const char *place,
-			  const struct catalog_problem *problem);
+int editor_builder_reject(struct editor_builder *builder, const char *id, const char *title,
+			  const char *place, const struct catalog_problem *problem);
 
 /* Withdraw a listing, or erase all its versions, also if it is withdrawn.  seen is as above.
  * reason (at most 1000 bytes, else -E2BIG) and place may be NULL. */

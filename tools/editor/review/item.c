@@ -54,7 +54,8 @@ static int write_citation(struct editor_review *review, const struct catalog_mem
 	struct node_http_item item;
 	int r;
 
-	editor_review_site(review, site);
+	if (!editor_review_site(review, site))
+		site[0] = '\0';
 	(void)snprintf(arrival.entry.id, sizeof arrival.entry.id, "%s", id); /* it fits */
 	r = node_http_item_read(&place, &arrival, &item);
 	if (r == 0) {

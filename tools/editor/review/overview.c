@@ -10,6 +10,8 @@
 #include "tools/editor/review/settings.h"
 #include "tools/editor/review/tabs.h"
 
+#define STAYING_MAX 5 /* named in the warning */
+
 bool editor_overview_may_discard(const struct editor_review *review)
 {
 	const struct editor_user *user = &review->request->user;
@@ -124,6 +126,21 @@ static bool releases_erased(const struct editor_plan *plan)
 	return false;
 }
 
+/* Rows that the input does not mark as public, but whose listings are not withdrawn. */
+static void add_staying(struct editor_review *review, struct node_view *view)
+{
+	struct node_view *list = node_view_list(view, "staying");
+	struct editor_item item;
+	int64_t count = 0;
+
+	for (uint64_t i = 0; editor_plan_at(review->plan, EDITOR_OUTCOME_LEFT_OUT, i, &item) == 0;
+	     i++)
+		if (item.hidden != 0 && item.old.len > 0 && count++ < STAYING_MAX)
+			editor_review_add_item(review, node_view_map(list, NULL), &item);
+	node_view_count(view, "staying_count", count);
+	node_view_flag(view, "staying_more", count > STAYING_MAX);
+}
+
 static void add_decision(struct editor_review *review, struct node_view *view)
 {
 	const struct editor_request *request = review->request;
@@ -135,6 +152,7 @@ static void add_decision(struct editor_review *review, struct node_view *view)
 		       review->draft.state == EDITOR_DRAFT_SUBMITTED &&
 			       request->user.role == EDITOR_ROLE_APPROVER);
 	node_view_flag(view, "may_discard", editor_overview_may_discard(review));
+	add_staying(review, view);
 	add_choices(review, view, obstacle);
 	node_view_text(view, "typed_number", editor_request_field(request, "number"));
 	node_view_text(view, "typed_comment", editor_request_field(request, "comment"));

@@ -81,7 +81,9 @@ int editor_review_add_row(struct editor_review *review, struct node_view *view,
 
 	node_view_text(view, "hold",
 		       (item->flags & EDITOR_ITEM_UNTICKED) != 0 ? "unticked" : item->hold);
-	node_view_flag(view, "undecided", (item->flags & EDITOR_ITEM_UNDECIDED) != 0);
+	node_view_flag(view, "undecided",
+		       (item->flags & EDITOR_ITEM_UNDECIDED) != 0 ||
+			       review->summary->old_source == NULL);
 	editor_review_add_excerpt(view, "column", item->hidden != 0 ? item->path : "");
 	if (review->draft.is_partial || (!is_optional && !has_question))
 		return 0;

@@ -10,6 +10,7 @@
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
 #include "node/home/datadir.h"
+#include "node/http/page/dataset/versions.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/explanation.h"
@@ -115,7 +116,10 @@ void editor_review_add_place(struct node_view *view, const char *place)
 	/* Of "record 3 (line 4)", the line is the one that an editor or spreadsheet shows. */
 	const char *inner =
 		strncmp(place, "record ", strlen("record ")) == 0 ? strchr(place, '(') : NULL;
-	const char *unit = inner != NULL ? inner + 1 : place;
+	const char *comma = inner != NULL ? strrchr(inner, ',') : NULL; /* after a sheet's name */
+	const char *unit = comma != NULL   ? comma + strspn(comma, ", ")
+			   : inner != NULL ? inner + 1
+					   : place;
 	size_t len = strcspn(unit, " ");
 	const char *number = unit + len + (unit[len] == ' ');
 	size_t digits = strspn(number, "0123456789");
@@ -126,6 +130,9 @@ void editor_review_add_place(struct node_view *view, const char *place)
 		    strcmp(number + digits, inner != NULL ? ")" : "") == 0) {
 			node_view_text(view, "unit", units[i]);
 			node_view_text_n(view, "number", number, digits);
+			if (comma != NULL)
+				node_view_text_n(view, "sheet", inner + 1,
+						 (size_t)(comma - inner - 1));
 			return;
 		}
 	editor_review_add_excerpt(view, "other", place);
@@ -139,7 +146,12 @@ void editor_review_add_item(struct editor_review *review, struct node_view *view
 	node_view_text(view, "outcome", editor_outcome_name(item->outcome));
 	node_view_text(view, "kind", item->kind);
 	editor_review_add_place(view, item->place);
-	editor_review_add_field(review, view, item->path);
+	/* Of a location, a workbook has only the countries. */
+	editor_review_add_field(review, view,
+				review->draft.kind == EDITOR_DRAFT_WORKBOOK &&
+						strcmp(item->path, "/spatial") == 0
+					? "/spatial/country"
+					: item->path);
 	editor_review_add_excerpt(view, "found", item->found);
 	/* A workbook gives a translatable sentence in place of the expected value. */
 	if (review->draft.kind == EDITOR_DRAFT_WORKBOOK &&
@@ -149,7 +161,7 @@ void editor_review_add_item(struct editor_review *review, struct node_view *view
 	else if (item->outcome == EDITOR_OUTCOME_REJECTED)
 		editor_explanation_add_rejection(review->request, view, item->found,
 						 item->expected);
-	node_view_text(view, "reason", item->reason);
+	node_versions_add_reason(&review->request->page, view, item->reason);
 	node_view_flag(view, "listed",
 		       item->entry >= 0 && (item->flags & EDITOR_ITEM_UNLISTED) == 0);
 	node_view_flag(view, "has_listing", item->listing.len > 0);
@@ -197,27 +209,29 @@ static unsigned long assigned_port(const char *node_dir)
 	return number;
 }
 
-void editor_review_site(struct editor_review *review, char ret_url[NODE_CONFIG_URL_BYTES])
+bool editor_review_site(struct editor_review *review, char ret_url[NODE_CONFIG_URL_BYTES])
 {
 	static const char loopback[] = "http://127.0.0.1:";
 	struct catalog_value *config = NULL;
 	const char *url, *port;
 	unsigned long number;
+	bool is_public;
 
 	/* Without an answer, the pages have no public links. */
 	(void)editor_request_ask(review->request,
 				 catalog_map_of("op", catalog_value_new_string("config")), &config);
 	url = setting_of(config, "public-url");
+	is_public = node_html_is_safe(url);
 	port = strrchr(setting_of(config, "http"), ':');
 	number = port != NULL ? strtoul(port + 1, NULL, 10) : 0;
 	if (port != NULL && number == 0)
 		number = assigned_port(review->request->editor->node_dir);
 	/* A browser that reaches the editor on this computer also reaches the node there. */
-	if (!node_html_is_safe(url) && number != 0 &&
+	if (!is_public && number != 0 &&
 	    strncmp(review->request->editor->url, loopback, strlen(loopback)) == 0)
 		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s%lu", loopback, number);
 	else
-		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s",
-			       node_html_is_safe(url) ? url : "");
+		(void)snprintf(ret_url, NODE_CONFIG_URL_BYTES, "%s", is_public ? url : "");
 	catalog_value_free(config);
+	return is_public;
 }

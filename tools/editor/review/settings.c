@@ -4,6 +4,7 @@
 
 #include "catalog/base/value_get.h"
 #include "catalog/base/values.h"
+#include "node/http/page/names.h"
 #include "tools/editor/draft/source.h"
 #include "tools/editor/review/changes.h"
 #include "tools/source/layout.h"
@@ -12,7 +13,7 @@ static const struct {
 	const char *label, *path[3];
 	bool has_keys; /* of columns */
 } settings[] = {
-	{NODE_WORDS("Title"), {"title"}, false},
+	{NODE_WORDS("Name"), {"title"}, false},
 	{NODE_WORDS("ID prefix"), {"prefix"}, false},
 	{NODE_WORDS("Portal address"), {"portal", "url"}, false},
 	{NODE_WORDS("Time between runs"), {"portal", "every_s"}, false},
@@ -23,7 +24,7 @@ static const struct {
 	{NODE_WORDS("Visibility column"), {"layout", "visibility", "column"}, true},
 	{NODE_WORDS("Public values"), {"layout", "visibility", "public"}, false},
 	{NODE_WORDS("Values that are not public"), {"layout", "visibility", "private"}, false},
-	{NODE_WORDS("Other columns that hold rows"), {"layout", "holds"}, true},
+	{NODE_WORDS("Other columns that leave out rows"), {"layout", "holds"}, true},
 	{NODE_WORDS("Publish new columns automatically"), {"layout", "open"}, false},
 };
 
@@ -64,6 +65,15 @@ static void add_value(struct node_view *list, const struct catalog_value *value,
 	else
 		node_view_count(view, seconds % 3600 == 0 ? "hours" : "minutes",
 				seconds / (seconds % 3600 == 0 ? 3600 : 60));
+}
+
+static void add_language(struct node_page *page, struct node_view *list, const char *tag)
+{
+	char room[NODE_LOCALE_NAME_BYTES];
+
+	if (tag != NULL)
+		node_view_text(node_view_map(list, NULL), "text",
+			       node_names_of(page, "language", tag, room));
 }
 
 /* A target such as "title@fr"; none if it is NULL. */
@@ -157,6 +167,11 @@ void editor_review_add_settings(struct editor_review *review)
 			continue;
 		row = node_view_map(list, NULL);
 		node_page_label(page, row, "label", settings[i].label);
+		if (settings[i].path[1] != NULL && strcmp(settings[i].path[1], "language") == 0) {
+			add_language(page, node_view_list(row, "before"), catalog_value_text(old));
+			add_language(page, node_view_list(row, "after"), catalog_value_text(new));
+			continue;
+		}
 		add_value(node_view_list(row, "before"), old, layout);
 		add_value(node_view_list(row, "after"), new, layout);
 	}

@@ -7,6 +7,7 @@
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "tools/command/call.h"
 #include "tools/editor/draft/drafts.h"
 #include "tools/editor/http/paging.h"
@@ -127,6 +128,9 @@ int editor_source_view_list(struct editor_request *request, const struct catalog
 
 		node_view_copy(view, source, "name kind prefix");
 		node_view_text(view, "title", title[0] != '\0' ? title : name + (name[0] == ':'));
+		node_view_flag(view, "is_namesake",
+			       title[0] != '\0' &&
+				       catalog_values_find(sources, "title", title) != source);
 		node_view_flag(view, "is_section", is_section);
 		node_view_print(view, "revision", "%" PRIu64,
 				catalog_value_get_count(source, "revision"));
@@ -213,7 +217,7 @@ static int add_held(struct editor_request *request, const struct catalog_value *
 			if (position < paging.first || position >= paging.end)
 				continue;
 			view = node_view_map(list, NULL);
-			node_view_text(view, "id", catalog_value_get_text(row, "id"));
+			node_view_copy(view, row, "id state");
 			node_view_copy(view, catalog_value_get(row, "hold"), "reason column value");
 		}
 		cursor = r == 0 ? catalog_value_take(page, "cursor") : NULL;

@@ -4,6 +4,7 @@
  *
  *   source          a source's name; ":" and a prefix to adopt listings; or EDITOR_CHOICES_NEW
  *   title, prefix   of a new source
+ *   shown_prefix    the suggested prefix that the user accepted; it does not select a source
  *   sheet, encoding, date_order, language   as in a layout; "" is automatic
  *   columns         {KEY: target}; "" is no choice
  *   visibility      KEY; "" is no column

@@ -12,6 +12,9 @@
 #define KEYS              NODE_BASE_IDENTIFIER /* those before it are compared */
 #define GLOBAL_ID_LEN_MIN 20                   /* a UUID, DOI or URL rather than a serial number */
 
+/* Two lists of this length without a common row are different, even if they have the same name. */
+#define LONG_LIST_ROWS 50
+
 /* The points of a record.  A file needs more than WEAK on average. */
 enum { CLASH = -1, WEAK = 1, LIKELY = 2, STRONG = 3 };
 
@@ -218,5 +221,6 @@ int editor_evidence_score(struct editor_evidence *evidence, struct editor_listin
 	 * rows twice, and publish erased ones again. */
 	return doubts == 0 &&
 	       (comparison.erased > 0 || ((comparison.adopts || is_namesake) && points > 0) ||
-		(is_namesake && evidence->samples[0].keys.exact[ID] != 0));
+		(is_namesake && (comparison.adopts || comparison.rows < LONG_LIST_ROWS) &&
+		 evidence->samples[0].keys.exact[ID] != 0));
 }

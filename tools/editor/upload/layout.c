@@ -146,6 +146,23 @@ static int mark_columns(const struct editor_pass *pass, const struct catalog_val
 	return r;
 }
 
+/* A new source has nothing to withdraw, so a value that is left unticked counts as not public. */
+static int decide_values(const struct editor_pass *pass, struct catalog_value *layout)
+{
+	const struct catalog_value *values;
+	struct catalog_value *changes;
+	int r = 0;
+
+	changes = catalog_map_check(&r, tools_layout_changes(layout, pass->description));
+	values = catalog_value_get(changes, "new_values");
+	for (size_t i = 0; r == 0 && i < catalog_value_count(values); i++)
+		r = tools_layout_set_value(
+			layout, catalog_value_get_text(catalog_value_at(values, i, NULL), "value"),
+			false);
+	catalog_value_free(changes);
+	return r;
+}
+
 int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *listings,
 			      const struct editor_upload_layout *origin,
 			      struct catalog_value **findings)
@@ -175,6 +192,8 @@ int editor_upload_layout_make(struct editor_pass *pass, struct editor_listings *
 		r = editor_choices_apply_visibility(choices_of(pass), layout);
 	if (r == 0)
 		r = prune(pass, origin->stored, layout);
+	if (r == 0 && origin->stored == NULL && !migrates)
+		r = decide_values(pass, layout);
 	if (r == 0)
 		r = tools_layout_add_headings(layout, pass->description);
 	catalog_map_value(findings, "layout", layout);

@@ -239,6 +239,12 @@ static int apply(struct editor_request *request, const struct upload *upload,
 	    catalog_value_get(changes, "sheet") == NULL &&
 	    catalog_value_get(changes, "prefix") == NULL)
 		catalog_map_text(&choices, "source", catalog_value_get_text(source, "choice"));
+	/* The suggested prefix is permanent, so it must not follow a change of the name unseen. */
+	if (strcmp(catalog_value_get_text(source, "state"), "new") == 0)
+		catalog_map_text(&choices, "shown_prefix",
+				 catalog_value_get(changes, "prefix") == NULL
+					 ? catalog_value_get_text(source, "prefix")
+					 : "");
 	options = catalog_map_of("choices", choices);
 	r = options == NULL
 		    ? -ENOMEM
@@ -274,6 +280,8 @@ static int take_columns(struct editor_request *request)
 	stays = stays || catalog_value_get(changes, "sheet") != NULL ||
 		catalog_value_get(changes, "encoding") != NULL ||
 		catalog_value_get(changes, "source") != NULL ||
+		(catalog_value_get(changes, "prefix") != NULL &&
+		 catalog_value_get_text(changes, "prefix")[0] == '\0') ||
 		catalog_value_get_text(changes, "visibility")[0] != '\0';
 	if (r == 0)
 		r = editor_response_redirect(request, NULL, "/drafts/%s/reading?next=%s",

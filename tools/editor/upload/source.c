@@ -68,8 +68,8 @@ static int load_sources(struct search *search)
 
 /* --- a new source ---------------------------------------------------------------------------- */
 
-/* Reserve the names in other people's drafts and in submitted ones.  Any other draft with this name
- * is probably an earlier attempt at the same upload. */
+/* Reserve the names and prefixes in other people's drafts and in submitted ones.  Any other draft
+ * with this name is probably an earlier attempt at the same upload. */
 static int reserve_names(struct search *search)
 {
 	struct editor_pass *pass = search->pass;
@@ -89,7 +89,11 @@ static int reserve_names(struct search *search)
 		name = catalog_value_get_text(catalog_value_get(description, "source"), "name");
 		if (name[0] != '\0' && catalog_value_get(search->all, name) == NULL &&
 		    strcmp(list[i].id, pass->draft->id) != 0) {
-			r = catalog_value_set(search->all, name, catalog_value_new_null());
+			const char *prefix = catalog_value_get_text(
+				catalog_value_get(description, "source"), "prefix");
+
+			catalog_map_put(&r, search->all, name,
+					catalog_map_of("prefix", catalog_value_new_string(prefix)));
 			search->has_rival = true;
 		}
 		catalog_value_free(description);
@@ -150,12 +154,16 @@ static struct catalog_value *settings_of(const struct search *search,
 {
 	const char *prefix =
 		catalog_value_get_text(source != NULL ? source : search->choices, "prefix");
+	const char *shown = catalog_value_get_text(search->choices, "shown_prefix");
 	struct catalog_value *settings;
 	char room[NAME_BYTES + 1];
 
 	if (source != NULL && !is_adoption(source))
 		return catalog_value_clone(source);
 	(void)snprintf(room, sizeof room, "%s-", search->name); /* it fits */
+	if (source == NULL && prefix[0] == '\0' &&
+	    catalog_values_find(search->all, "prefix", shown) == NULL)
+		prefix = shown;
 	if (source == NULL && prefix[0] == '\0' && search->has_rival)
 		prefix = room;
 	settings = catalog_map_new();
@@ -396,6 +404,11 @@ static int conclude(struct search *search, struct catalog_value **findings,
 		catalog_map_value(&settings, "layout",
 				  catalog_value_clone(catalog_value_get(*findings, "layout")));
 		r = complete(search, &settings);
+	} else if (r == search->pass->failure) {
+		struct node_error first = search->pass->error;
+
+		(void)complete(search, &settings); /* only to show the prefix */
+		search->pass->error = first;
 	}
 	report(search, settings, findings);
 	if (r != 0)

@@ -47,7 +47,14 @@ static const char *id_or_null(const struct item *item)
 
 static int reject(struct import *import, struct item *item)
 {
-	return editor_builder_reject(import->builder, id_or_null(item), item->place,
+	const struct editor_workbook_columns *columns = &import->table.columns;
+	const char *title = "";
+
+	for (size_t i = 0; title[0] == '\0' && i < columns->count; i++)
+		if (columns->list[i].field != NULL &&
+		    strcmp(columns->list[i].field->key, "title") == 0)
+			title = editor_workbook_row_cell(&item->row, i);
+	return editor_builder_reject(import->builder, id_or_null(item), title, item->place,
 				     &item->problem);
 }
 
@@ -119,9 +126,11 @@ static int add_new(struct import *import, struct item *item)
 	if (r == EDITOR_WORKBOOK_UNCHANGED)
 		return editor_builder_keep(import->builder, id, item->place);
 	return r < 0 ? r
-		     : reject_for(import, item, id,
-				  NODE_WORDS("This ID is already in use. Enter another ID, or "
-					     "download the workbook to edit that dataset."));
+		     : reject_for(
+			       import, item, id,
+			       NODE_WORDS(
+				       "This ID is already in use. To edit that dataset, download "
+				       "the workbook. For a different dataset, enter another ID."));
 }
 
 /* If the row's version has been erased or pruned, the user's changes cannot be told from those of
