@@ -83,7 +83,7 @@ const char *node_own_log_no_key(const struct node_control_options *options)
 {
 	return node_own_log_is_joining(options)
 		       ? "the council has not admitted this member yet; see 'fedcat doctor'"
-		       : "this node has no member key; use the member's publishing node";
+		       : "this node has no member key (member.key); use the publishing node";
 }
 
 int node_own_log_check_key(const struct node_control_options *options, struct node_error *error)
