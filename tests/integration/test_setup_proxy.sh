@@ -20,6 +20,7 @@ echo "root:x:0:0::/:/bin/sh" >etc/passwd
 echo "root:x:0:" >etc/group
 echo "127.0.0.1 localhost data.localhost edit.localhost" >etc/hosts
 echo "user root; master_process off; daemon off; events {} http { include conf.d/*.conf; }" >etc/nginx/nginx.conf
+cp "$top_builddir"/fedcat{,d,-editor,-reader,-setup} bin # the build directory may be below /var
 for dir in etc var run; do mount -n --bind $dir /$dir; done
 printf '#!/bin/sh\necho "$*" >>"%s/calls"\n' "$work" >bin/systemctl
 chmod +x bin/systemctl
