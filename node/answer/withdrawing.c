@@ -289,6 +289,67 @@ static int refuse(const struct node_withdrawing *withdrawing, uint64_t count, ui
 		way_on);
 }
 
+/* The total against which a source's withdrawals were refused. */
+struct total {
+	uint32_t log;
+	enum node_source_part part;
+	char name[CATALOG_ID_BYTES_MAX + 1];
+	struct catalog_value *value; /* NULL: there is no open refusal */
+};
+
+static int read_total(struct catalog_store *store, struct total *total)
+{
+	struct catalog_txn *txn;
+	int r = catalog_store_begin(store, &txn);
+
+	if (r != 0)
+		return r;
+	r = node_source_store_get(txn, total->log, total->part, total->name, &total->value);
+	catalog_store_end(txn);
+	return r;
+}
+
+static int write_total(struct catalog_txn *txn, void *arg)
+{
+	const struct total *total = arg;
+
+	return node_source_store_put(txn, total->log, total->part, total->name, total->value);
+}
+
+/* Refuse to withdraw too many of the listings.  A refused run still publishes its new listings, so
+ * the total is stored; otherwise they would bring the share below the limit in the next run. */
+static int guard(const struct node_withdrawing *withdrawing, enum node_source_part part,
+		 uint64_t count, uint64_t of, const char *what, const char *way_on,
+		 struct node_error *error)
+{
+	const struct node_withdrawing_options *options = &withdrawing->options;
+	const struct node_source *source = options->source;
+	struct total total = {.log = source->log, .part = part};
+	bool was_refused, is_refused;
+	int r;
+
+	(void)snprintf(total.name, sizeof total.name, "%s%s", source->settings != NULL ? "" : ":",
+		       source->settings != NULL ? source->name : source->prefix); /* it fits */
+	r = read_total(options->control->store, &total);
+	was_refused = total.value != NULL;
+	if (was_refused && (uint64_t)catalog_value_int(total.value) < of)
+		of = (uint64_t)catalog_value_int(total.value);
+	catalog_value_free(total.value);
+	if (was_refused && of < count)
+		of = count;
+	is_refused = !options->yes && is_too_much(withdrawing, count, of);
+	if (r == 0 && !options->dry && is_refused != was_refused) {
+		total.value = is_refused ? catalog_value_new_int((int64_t)of) : NULL;
+		r = is_refused && total.value == NULL
+			    ? -ENOMEM
+			    : catalog_store_write(options->control->store, write_total, &total);
+		catalog_value_free(total.value);
+	}
+	if (r != 0)
+		return node_own_log_failed(options->control, error, r);
+	return is_refused ? refuse(withdrawing, count, of, what, way_on, error) : 0;
+}
+
 /* A source that has become empty gives its prefix back. */
 static int forget(struct catalog_txn *txn, void *arg)
 {
@@ -337,16 +398,20 @@ int node_withdrawing_settle(struct node_withdrawing *withdrawing,
 		counts.kept = missing;
 	else
 		counts.missing = missing;
-	if (!options->yes && is_too_much(withdrawing, counts.missing, options->live - others))
-		return refuse(withdrawing, counts.missing, options->live - others,
-			      "are missing from the input, which may be incomplete",
-			      "add --yes to withdraw them", ret_error);
-	if (!options->yes && withdrawing->hidden_count > NODE_CONTROL_HIDDEN_FEW &&
-	    is_too_much(withdrawing, withdrawing->hidden_count, options->live))
-		return refuse(withdrawing, withdrawing->hidden_count, options->live,
-			      "are now private, drafts or deleted at their source",
-			      "add --yes to withdraw them, or --include REASON to publish them",
-			      ret_error);
+	if (withdrawing->missing != NULL && !keep_missing)
+		r = guard(withdrawing, NODE_SOURCE_MISSING_TOTAL, missing, options->live - others,
+			  "are missing from the input, which may be incomplete",
+			  "add --yes to withdraw them", ret_error);
+	if (r == 0)
+		r = guard(withdrawing, NODE_SOURCE_HIDDEN_TOTAL,
+			  withdrawing->hidden_count > NODE_CONTROL_HIDDEN_FEW
+				  ? withdrawing->hidden_count
+				  : 0,
+			  options->live, "are now private, drafts or deleted at their source",
+			  "add --yes to withdraw them, or --include REASON to publish them",
+			  ret_error);
+	if (r != 0)
+		return r;
 	r = carry_out(withdrawing, publisher, &counts);
 	if (r != 0)
 		return node_own_log_failed(options->control, ret_error, r);

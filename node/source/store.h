@@ -17,7 +17,9 @@
 enum node_source_part {
 	NODE_SOURCE_SETTINGS = 's',
 	NODE_SOURCE_RESULT = 'o',
-	NODE_SOURCE_ROW = 'r', /* node/source/row.h */
+	NODE_SOURCE_ROW = 'r',           /* node/source/row.h */
+	NODE_SOURCE_MISSING_TOTAL = 'm', /* the number of listings when withdrawals were refused */
+	NODE_SOURCE_HIDDEN_TOTAL = 'h',
 };
 
 struct node_source_key {
@@ -33,7 +35,7 @@ typedef int node_source_store_visit(void *arg, const char *name, struct catalog_
 int node_source_store_each(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
 			   const char *after, node_source_store_visit *visit, void *arg);
 
-/* Read or write settings or a result.  NULL stands for none. */
+/* Read or write settings, a result or a total.  NULL stands for none. */
 int node_source_store_get(struct catalog_txn *txn, uint32_t log, enum node_source_part part,
 			  const char *name, struct catalog_value **ret_value);
 int node_source_store_put(struct catalog_txn *txn, uint32_t log, enum node_source_part part,

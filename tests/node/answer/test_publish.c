@@ -296,6 +296,30 @@ static void test_more_than_a_fifth_missing_is_refused_unless_yes(void **state)
 	catalog_value_free(answer);
 }
 
+static void test_new_listings_do_not_lift_a_refusal(void **state)
+{
+	static const char *const more[] = {"rice|Rice yield", "a|Apples", "b|Beans", "c|Cassava"};
+	static const char *const options = ",'withdraw_missing':true,'withdraw_percent':60";
+	struct catalog_value *answer;
+
+	(void)state;
+	publish_crops();
+	for (int run = 0; run < 2; run++) { /* in the second run, 4 of 8 are missing */
+		publish(options, more, 4);
+		refuse("{'op':'publish-end'}", -EPERM, "4 of the 5 listings of nbs");
+	}
+	publish(",'withdraw_missing':true,'yes':true", crops, 5);
+	answer = ask("{'op':'publish-end'}");
+	assert_int_equal(scratch_int(answer, "withdrawn"), 3);
+	catalog_value_free(answer);
+	publish("", more, 4);
+	catalog_value_free(ask("{'op':'publish-end'}"));
+	publish(options, more, 4); /* the confirmation ended the refusal */
+	answer = ask("{'op':'publish-end'}");
+	assert_int_equal(scratch_int(answer, "withdrawn"), 4);
+	catalog_value_free(answer);
+}
+
 static void test_what_could_not_be_shown_is_not_missing(void **state)
 {
 	struct catalog_value *answer;
@@ -457,6 +481,7 @@ TEST_MAIN("node/publish", TEST(test_nothing_is_signed_before_others_were_asked),
 	  TEST(test_a_listing_that_is_not_valid_is_told_and_the_run_goes_on),
 	  TEST(test_what_the_source_no_longer_lists_is_withdrawn),
 	  TEST(test_more_than_a_fifth_missing_is_refused_unless_yes),
+	  TEST(test_new_listings_do_not_lift_a_refusal),
 	  TEST(test_what_could_not_be_shown_is_not_missing),
 	  TEST(test_many_missing_listings_are_all_withdrawn),
 	  TEST(test_a_dry_run_counts_and_changes_nothing), TEST(test_one_run_at_a_time),
