@@ -68,6 +68,12 @@ says out 'translate=only">Results in other languages'
 expect 0 fedcat search water --copies --json
 jq -e '.others.hits | length == 5' out >/dev/null || fail "no second list: $(cat out)"
 
+# The link below a short second list keeps the query.
+{ echo id,title,language; seq 30 | sed 's/.*/e&,Earthquake &,en\nd&,Erdbeben &,de/'; } >earthquakes.csv
+expect 0 fedcat publish earthquakes.csv --rejects 0
+page earthquake
+says out 'href="/?q=earthquake&amp;translate=only">Show all 30 datasets'
+
 for line in 'a' 'a|b|c' 'a;;b|c' 'a b c d e f g h i|j' "$(printf 'a|b\377')" "a|$(printf '%0100d' 0)" '@languages en|fr'; do
 	printf '@languages en|de\nwater|Wasser\n%s\n' "$line" >terms.txt
 	expect 1 "${top_builddir:?}/tools/mkterms" terms.txt

@@ -156,7 +156,7 @@ bool node_translated_add(struct node_page *page, const struct catalog_value *fou
 		node_view_number(view, "count", total);
 		if ((int64_t)catalog_value_count(all) < total)
 			add_url(page, view, "all_url", "only",
-				catalog_value_get_text(others, "did_you_mean"));
+				catalog_value_text(catalog_value_get(others, "did_you_mean")));
 	}
 	catalog_value_free(hits);
 	return has_hits;
