@@ -7,6 +7,7 @@
 
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
+#include "node/home/keyfile.h"
 #include "node/peer/peers.h"
 #include "node/peer/recovery.h"
 #include "node/answer/verify.h"
@@ -166,6 +167,16 @@ int node_confirm_check(const struct node_control_options *options, const char *v
 			      verb, name);
 }
 
+static bool is_key_replaced(const struct node_control_options *options)
+{
+	const struct catalog_member *member =
+		catalog_charter_member(options->charter, options->member->index);
+	struct catalog_key key;
+
+	node_keyfile_public(options->secret, &key);
+	return member != NULL && memcmp(&member->key, &key, sizeof key) != 0;
+}
+
 void node_confirm_field(struct catalog_value **fields, const struct node_control_options *options)
 {
 	struct gossip_confirm confirm;
@@ -186,6 +197,7 @@ void node_confirm_field(struct catalog_value **fields, const struct node_control
 	catalog_map_count(&inner, "needed", confirm.needed);
 	catalog_map_count(&inner, "lost", had - held);
 	catalog_map_bool(&inner, "recovering", confirm.is_recovering);
+	catalog_map_bool(&inner, "key_replaced", is_key_replaced(options));
 	add_awaited(&inner, options->charter, &confirm);
 	(void)catalog_map_close(&inner, &map); /* NULL says it */
 	catalog_map_value(fields, "signing", map);

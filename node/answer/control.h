@@ -42,9 +42,9 @@
  *          are known of and lacking, what they will take on their way and how long, about, and
  *          whether they wait for pull,
  *          signing: {confirmed, answered, needed, lost (entries that our log has had, and are not
- *          here), recovering, unanswered (how many members could still answer while answers are
- *          missing), waiting_for: [{member, address|null}] (the first 8 of them)}|null (null: no
- *          key)}.
+ *          here), recovering, key_replaced (the charter names another key), unanswered (how many
+ *          members could still answer while answers are missing), waiting_for: [{member,
+ *          address|null}] (the first 8 of them)}|null (null: no key)}.
  *          state is "empty", "complete", "partial", "broken" or "forked".  current is when the
  *          member last said that the newest checkpoint known here is its newest, and old that this
  *          is more than two days ago, or ahead of this node's clock.  fork: the checkpoints that no

@@ -57,7 +57,7 @@ int node_own_log_failed(const struct node_control_options *options, struct node_
 	case -EKEYREJECTED:
 		return node_error_set(error, r,
 				      "cannot publish: the member key on this node does not match "
-				      "the key of %s in the charter",
+				      "the key of %s in the charter; see 'fedcat doctor'",
 				      name);
 	case -ENOSPC:
 		return node_error_set(error, r,

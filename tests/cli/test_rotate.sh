@@ -25,6 +25,7 @@ fedcat prove rice-1 --dir "$(dir one)" --output before.proof >/dev/null || fail 
 
 # By votes.  The new key sits on the council from then on, and signs there, too: two of three are enough.
 old=$(key one member)
+fedcat backup old-backup --dir "$(dir one)" >/dev/null || fail "backup"
 fedcat key rotate --online --dir "$(dir one)" >out || fail "rotate"
 grep -q "rotate the key of one to .* after entry" out || fail "what it changes is not said: $(cat out)"
 new=$(fedcat charter list --dir "$(dir one)" --json | jq -r '.motions[0].id')
@@ -87,6 +88,17 @@ within 60 test -s "$(dir one)/addresses"
 lines 1 10 >data.jsonl
 publish one
 within 60 are_equal 13 one two three
+stop one
+
+# A backup from before the rotation has a key that cannot sign.
+fedcat restore old-backup --yes --dir "$(dir one)" >out 2>err || fail "restore: $(cat err)"
+grep -q "copy .*/replaced-.*/member.key back" err || fail "the current key is not mentioned: $(cat err)"
+cp "$(dir one)"/replaced-*/node.key "$(dir one)"
+start one --peers="two@$(address gossip two)"
+is_replaced() { [ "$(ask one .signing.key_replaced)" = true ]; }
+within 60 is_replaced
+fedcat doctor --dir "$(dir one)" | grep -q "^bad  *keys  *one cannot sign: the charter names another" || fail "doctor"
+! fedcat health --strict --dir "$(dir one)" >out && grep -q "another member key" out || fail "health: $(cat out)"
 for name in one two three; do stop "$name"; done
 
 # Stolen: a thief with the key and a copy of the log publishes, and is believed, until the line is drawn before it.

@@ -55,6 +55,7 @@ def check_command(site: Site) -> None:
     assert actions(site) == {"a": "publish", "b": "withdraw", "c": "erase", "d": "publish", "f": "publish"}
     text = site.fedcat("status").stdout
     assert "Avocados" in text and "Marrows" not in text, text
+    assert "revoked 5 changes" in site.fedcat("doctor", status=None).stdout
     assert "does not match" in site.fedcat("revoked", "--sign", "0123", status=None).stderr
     site.fedcat("revoked", "--sign", site.json("status")["revoked"]["digest"])
     assert titles(site) == wanted and not actions(site)

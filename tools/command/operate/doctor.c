@@ -19,6 +19,7 @@
 #include "catalog/base/values.h"
 #include "node/answer/confirm.h"
 #include "node/answer/trust.h"
+#include "node/answer/via.h"
 #include "node/home/config.h"
 #include "node/home/datadir.h"
 #include "node/home/services.h"
@@ -174,6 +175,11 @@ static void check_fedcatd(struct doctor *doctor, enum tools_running running, con
 {
 	char time[TOOLS_OUTPUT_TEXT_BYTES], version[TOOLS_OUTPUT_TEXT_BYTES];
 
+	if (running == TOOLS_RUNNING_NOT && node_via_is_hosted(doctor->dir)) {
+		find(doctor, STATE_GOOD, "fedcatd", "",
+		     "not needed; this member publishes through a host");
+		return;
+	}
 	if (running != TOOLS_RUNNING_ANSWERS || doctor->status == NULL) {
 		find(doctor, STATE_BAD, "fedcatd",
 		     running == TOOLS_RUNNING_NOT
@@ -295,23 +301,44 @@ static void check_keys(struct doctor *doctor)
 		find(doctor, STATE_GOOD, "keys", "", "no member key; this node is a mirror");
 		return;
 	}
-	if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
-	    catalog_value_get_bool(signing, "confirmed"))
+	if (catalog_value_get_bool(signing, "key_replaced"))
+		find(doctor, STATE_BAD, "keys",
+		     "Install the current member.key, and restart fedcatd. After a restore, it may "
+		     "be in replaced-TIME. If it is lost, the council must approve a new key.",
+		     "%s cannot sign: the charter names another member key", member);
+	else if (catalog_value_type(signing) != CATALOG_VALUE_MAP ||
+		 catalog_value_get_bool(signing, "confirmed"))
 		find(doctor, STATE_GOOD, "keys", "", "%s can publish", member);
 	else if (catalog_value_get_count(signing, "answered") <
 		 catalog_value_get_count(signing, "needed"))
 		report_unconfirmed(doctor, member, signing);
 	else if (catalog_value_get_count(signing, "lost") > 0)
 		find(doctor, STATE_WORSE, "keys",
-		     "If no peer supplies them, stop fedcatd and put back the newest store/ (after "
-		     "a "
-		     "restore: replaced-TIME/store), or use 'fedcat bundle import'.",
+		     "If no peer supplies them, stop fedcatd and put back the newest store/ "
+		     "(after a restore: replaced-TIME/store), or use 'fedcat bundle import'.",
 		     "%s cannot sign: entries of its log are missing from the store (%" PRIu64 ")",
 		     member, catalog_value_get_count(signing, "lost"));
 	else
 		find(doctor, STATE_WORSE, "keys", "'fedcat status' shows the state of the log.",
 		     "%s cannot sign: its log is incomplete, forked or still being checked",
 		     member);
+}
+
+static void check_revoked(struct doctor *doctor)
+{
+	struct catalog_value *request = tools_call_request("revoked"), *answer = NULL;
+	struct node_error ignored;
+	uint64_t count;
+
+	catalog_map_count(&request, "limit", 1);
+	(void)tools_running_send(doctor->dir, request, &answer, &ignored); /* a mirror refuses */
+	count = catalog_value_get_count(answer, "count");
+	if (count > 0)
+		find(doctor, STATE_WORSE, "revoked",
+		     "Withdrawn listings may be public again. Run 'fedcat revoked'.",
+		     "a key rotation revoked %" PRIu64 " %s", count,
+		     count == 1 ? "change" : "changes");
+	catalog_value_free(answer);
 }
 
 /* --- the network ---------------------------------------------------------------------------- */
@@ -780,6 +807,7 @@ int tools_command_doctor_run(const struct tools_call *call)
 	if (doctor.status != NULL) {
 		check_reader(&doctor);
 		check_keys(&doctor);
+		check_revoked(&doctor);
 		if (doctor.network != NULL)
 			check_outgoing(&doctor);
 		check_peers(&doctor);

@@ -193,6 +193,9 @@ static void check_standing(const struct catalog_value *answer, struct finding *f
 	else if (strcmp(standing, "suspended") == 0)
 		found(findings, CHECK_LOGS, STATE_DEGRADED,
 		      "%s is suspended and cannot publish until the council readmits it", own);
+	else if (catalog_value_get_bool(catalog_value_get(answer, "signing"), "key_replaced"))
+		found(findings, CHECK_LOGS, STATE_DEGRADED,
+		      "%s cannot publish: the charter names another member key", own);
 }
 
 /* Other members' nodes may yet give back what a store has lost. */

@@ -13,6 +13,8 @@
 
 #include "catalog/base/date.h"
 #include "catalog/base/map.h"
+#include "node/answer/via.h"
+#include "node/home/keyfile.h"
 #include "node/home/owner.h"
 #include "node/home/services.h"
 #include "node/home/tokens.h"
@@ -42,9 +44,19 @@ struct restore {
 /* What the backup holds.  Returns 0 or an exit status. */
 static int look_at_backup(struct restore *restore)
 {
+	char path[NODE_DATADIR_PATH_BYTES];
 	struct node_error error;
-	int r, status = tools_keys_look(restore->call, restore->from, true, &restore->keys);
+	int r, status;
 
+	if (node_datadir_path(restore->from, NODE_DATADIR_CHARTER, path, &error) == 0 &&
+	    access(path, F_OK) != 0 && errno == ENOENT) {
+		r = node_error_set(&error, -ENOENT,
+				   "%s is not a backup: charter not found; give the directory that "
+				   "'fedcat backup' wrote",
+				   restore->from);
+		return tools_call_fail_code(restore->call, r, &error);
+	}
+	status = tools_keys_look(restore->call, restore->from, true, &restore->keys);
 	if (status != 0)
 		return status;
 	tools_copy_time(restore->from, restore->time);
@@ -282,7 +294,7 @@ static void tell_what_is_missing(const struct restore *restore)
 static void print_services(const struct tools_terminal *t, const char *dir)
 {
 	struct node_service_state states[NODE_SERVICES];
-	const char *before = "\nThese services must also be running or scheduled: ";
+	const char *before = "\nAlso start or schedule: ";
 	glob_t units = {0};
 
 	if (tools_running_has_systemd(dir) &&
@@ -299,12 +311,31 @@ static void print_services(const struct tools_terminal *t, const char *dir)
 	tools_terminal_print(t, "\nThen run 'fedcat doctor'.\n");
 }
 
+static void warn_of_other_key(const struct restore *restore)
+{
+	char path[NODE_DATADIR_PATH_BYTES];
+	struct node_error ignored;
+	struct catalog_key key;
+	bool is_encrypted;
+
+	if (restore->aside[0] != '\0' &&
+	    node_datadir_path(restore->aside, NODE_DATADIR_KEY, path, &ignored) == 0 &&
+	    node_keyfile_look(path, &is_encrypted, &key, &ignored) == 0 &&
+	    memcmp(&key, &restore->keys.member_key, sizeof key) != 0)
+		tools_terminal_say(
+			&restore->call->err,
+			"Warning: the backup does not have the replaced node's member key. If "
+			"that key is current, copy %s back before you start the node.",
+			path);
+}
+
 static int report_restored(const struct restore *restore)
 {
 	const struct tools_terminal *t = &restore->call->out;
 	struct catalog_value *answer;
 	int status;
 
+	warn_of_other_key(restore);
 	if (restore->call->json) {
 		answer = catalog_value_new_map();
 		catalog_map_optional(&answer, "dir", restore->dir);
@@ -317,11 +348,17 @@ static int report_restored(const struct restore *restore)
 		catalog_value_free(answer);
 		return status;
 	}
+	if (node_via_is_hosted(restore->dir)) {
+		tools_terminal_say(t, "Backup restored. This member publishes through a host, and "
+				      "needs no fedcatd.");
+		return 0;
+	}
 	tools_terminal_print(t, "Backup restored. Start the node with: ");
 	tools_running_print_start(t, restore->dir);
 	print_services(t, restore->dir);
-	tools_terminal_say(t, "Keys, accounts, tokens and hiding rules are those of the backup. "
-			      "If they changed later, first see 'man fedcat-restore'.");
+	tools_terminal_say(
+		t, "Keys, settings, accounts, tokens, sources, hiding rules and the host list are "
+		   "those of the backup. If they changed later, first see 'man fedcat-restore'.");
 	if (restore->keys.has_member)
 		tell_what_is_missing(restore);
 	return 0;

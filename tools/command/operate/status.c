@@ -72,6 +72,12 @@ static void show_signing(const struct tools_call *call, const struct catalog_val
 	const struct tools_terminal *t = &call->out;
 	char awaited[NODE_CONFIRM_AWAITED_BYTES];
 
+	if (catalog_value_get_bool(signing, "key_replaced")) {
+		label(t, "Signing");
+		tools_terminal_text(t, TOOLS_TERMINAL_BAD, "member key replaced");
+		tools_terminal_print(t, "; see 'fedcat doctor'\n");
+		return;
+	}
 	if (signing == NULL || catalog_value_type(signing) != CATALOG_VALUE_MAP ||
 	    catalog_value_get_bool(signing, "confirmed"))
 		return;
