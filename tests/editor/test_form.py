@@ -176,7 +176,9 @@ def test_withdraw_restore_erase(site: Site, user: Browser) -> None:
     page = edit(user, "a/b?c").click("Version history").click("Erase all").submit(REVIEW)
     assert page.status == 422, page
     publish(page.submit(REVIEW, {"confirm": "on"}))
-    assert "Restore this version" not in edit(user, "a/b?c").text
+    page = edit(user, "a/b?c")
+    assert "Restore this version" not in page.text
+    assert "was erased, with all its versions" in page.text and "Erase all" not in page.text, page
     assert user.get("/listing?id=unknown").status == 404
     events = [json.loads(line) for line in (site.dir / "editor/audit.jsonl").read_text().splitlines()]
     assert [event["action"] for event in events if "a/b?c" in event.get("ids", [])] == [

@@ -208,7 +208,8 @@ def test_fingerprint() -> Applicant:
     one.join()
     page, old = one.page("requested"), one.key
     for told in ("", old.fingerprint[:-1], "0" * 16, old.public.hex() + "0"):
-        assert page.submit("Confirm", {"fingerprint": told}).status == 422
+        refusal = page.submit("Confirm", {"fingerprint": told})
+        assert refusal.status == 422 and ("does not match" in refusal.text) == (told not in ("", old.fingerprint[:-1]))
     one.confirm()
     ready, one.key = amina.get(QUEUE), Key(site, "new")
     one.join()

@@ -82,7 +82,7 @@ static size_t spend(struct writer *writer, size_t len)
 
 /* --- labels ------------------------------------------------------------------------------- */
 
-static bool is_in_languages(const struct catalog_property *property)
+bool editor_changes_is_in_languages(const struct catalog_property *property)
 {
 	return property != NULL && property->type >= CATALOG_PROPERTY_TITLE &&
 	       property->type <= CATALOG_PROPERTY_KEYWORDS;
@@ -116,15 +116,15 @@ static void add_step(struct writer *writer, struct node_view *path,
 		node_view_text(path, NULL, editor_changes_label(writer->page, step->property));
 		return;
 	}
-	if (name != NULL && name[0] == MACHINE && is_in_languages(parent)) {
+	if (name != NULL && name[0] == MACHINE && editor_changes_is_in_languages(parent)) {
 		node_page_label(writer->page, path, NULL, NODE_WORDS("Machine translation"));
 		name++;
 	}
 	if (name == NULL)
 		name = name_of_part(writer->page, step->element);
-	else if (is_in_languages(parent) && strcmp(name, "und") == 0)
+	else if (editor_changes_is_in_languages(parent) && strcmp(name, "und") == 0)
 		return;
-	else if (is_in_languages(parent))
+	else if (editor_changes_is_in_languages(parent))
 		name = node_names_of(writer->page, "language", name, room);
 	if (name == NULL) {
 		node_view_number(path, NULL, (int64_t)step->index + 1);

@@ -30,4 +30,7 @@ void editor_changes_add_value(struct node_page *page, struct node_view *view,
 const char *editor_changes_label(const struct node_page *page,
 				 const struct catalog_property *property);
 
+/* Whether the property's value has a text for each language.  property may be NULL. */
+bool editor_changes_is_in_languages(const struct catalog_property *property);
+
 #endif

@@ -11,6 +11,7 @@
 #include "catalog/base/values.h"
 #include "node/home/datadir.h"
 #include "node/http/page/dataset/versions.h"
+#include "node/http/page/names.h"
 #include "tools/editor/http/response.h"
 #include "tools/editor/review/changes.h"
 #include "tools/editor/review/explanation.h"
@@ -89,7 +90,8 @@ const struct catalog_property *editor_review_add_field(struct editor_review *rev
 	const struct catalog_property *property = NULL;
 
 	for (size_t len; *(path += strspn(path, "/.@")) != '\0'; path += len) {
-		char name[64];
+		const struct catalog_property *parent = property;
+		char name[64], room[NODE_LOCALE_NAME_BYTES];
 
 		len = strcspn(path, "/.@");
 		(void)snprintf(name, sizeof name, "%.*s", (int)len, path); /* cut: not a property */
@@ -100,8 +102,12 @@ const struct catalog_property *editor_review_add_field(struct editor_review *rev
 		property = class < CATALOG_PROPERTY_CLASSES ? catalog_property_find(class, name)
 							    : NULL;
 		if (property == NULL) {
-			if (strcmp(path, "und") != 0) /* a text in no particular language */
-				editor_review_add_excerpt(list, NULL, path);
+			if (strcmp(path, "und") == 0) /* a text in no particular language */
+				break;
+			if (editor_changes_is_in_languages(parent))
+				path = node_names_of(&review->request->page, "language", path,
+						     room);
+			editor_review_add_excerpt(list, NULL, path);
 			break;
 		}
 		node_view_text(list, NULL, editor_changes_label(&review->request->page, property));

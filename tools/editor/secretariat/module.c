@@ -302,13 +302,17 @@ static int confirm(struct queue *queue)
 	const char *told = editor_request_field(request, "fingerprint"),
 		   *key = queue->progress.key.hex;
 	char digits[CATALOG_HASH_HEX_BYTES];
+	bool fits;
 	int r;
 
 	if (queue->progress.stage != EDITOR_APPLICATION_REQUESTED ||
 	    strcmp(editor_request_field(request, "digest"), queue->digest) != 0)
 		return reject_stale(request);
-	if (!catalog_fold_compact(told, strlen(told), digits, sizeof digits) ||
-	    strlen(digits) < FINGERPRINT_DIGITS || strncmp(digits, key, strlen(digits)) != 0)
+	fits = catalog_fold_compact(told, strlen(told), digits, sizeof digits);
+	if (fits && strlen(digits) < FINGERPRINT_DIGITS)
+		return editor_desk_reject(request, 422, "fingerprint",
+					  NODE_WORDS("Type all 16 characters of the fingerprint."));
+	if (!fits || strncmp(digits, key, strlen(digits)) != 0)
 		return editor_desk_reject(
 			request, 422, "fingerprint",
 			NODE_WORDS("This fingerprint does not match the request. Ask for it again. "
