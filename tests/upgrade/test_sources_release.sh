@@ -28,10 +28,12 @@ printf 'Title,Description,Shelf\nRoads,Paved roads,s4\nBridges,Spans,s4\nDrivers
 "$old/fedcat" publish roads.csv --prefix r-
 "$old/fedcat" withdraw r-Drivers --erase
 "$old/fedcat" harvest --once
-checkpoint=$("$old/fedcat" publish health.csv --json | jq -c .checkpoint)
-same=".checkpoint == $checkpoint and .unchanged == 2 and .live == 6"
+size=$("$old/fedcat" publish health.csv --json | jq .checkpoint.size)
+same=".checkpoint.size == $size + 2 and .unchanged == 2 and .live == 6"
 
+# The node's announcement and its state entry are the only new entries.
 start nbs
+within 60 grep -q "appended a node announcement" nbs.log
 gives 'any(.sources[]; .prefix == "r-") and any(.sources[]; .name == "weather" and .kind == "config")' source
 gives "$same" publish health.csv --withdraw-missing --yes
 for _ in first second; do
