@@ -9,7 +9,8 @@ static const struct family {
 	bool is_time;
 } families[] = {
 	{"fedcat_harvest_failing", "Whether the harvest's last run failed.", "failed", false},
-	{"fedcat_harvest_late", "Whether the harvest has not run for two of its intervals.", "late",
+	{"fedcat_harvest_late",
+	 "Whether the last run is over two intervals, and at least ten minutes, old.", "late",
 	 false},
 	{"fedcat_harvest_last_run_timestamp_seconds",
 	 "Start of the harvest's last finished run, or 0 if there is none.", "began_s", true},

@@ -189,7 +189,7 @@ static void print_hidden(const struct tools_terminal *out, const struct catalog_
 					"on this node, as any new version will be.");
 	else
 		print_count(out, catalog_value_get_count(answer, "listings"),
-			    has_id(answer) ? "hidden on this node."
+			    has_id(answer) ? "hidden on this node by this rule."
 					   : "hidden on this node, as any new ones will be.");
 }
 
