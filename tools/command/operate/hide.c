@@ -262,9 +262,12 @@ static int add_row(struct tools_table *table, const struct catalog_value *rule)
 static int print_table(const struct tools_call *call, const struct catalog_value *answer)
 {
 	static const struct tools_table_column columns[] = {
-		{"Member[/id]", TOOLS_TABLE_LEFT, 0}, {"By", TOOLS_TABLE_LEFT, 0},
-		{"Reason", TOOLS_TABLE_LEFT, 0},      {"Listings", TOOLS_TABLE_RIGHT, 0},
-		{"Until", TOOLS_TABLE_LEFT, 0},       {"Note", TOOLS_TABLE_LEFT, 12}};
+		{"Member[/id]", TOOLS_TABLE_LEFT, 0},
+		{"By", TOOLS_TABLE_LEFT, TOOLS_TABLE_SPARE},
+		{"Reason", TOOLS_TABLE_LEFT, 0},
+		{"Listings", TOOLS_TABLE_RIGHT, TOOLS_TABLE_SPARE},
+		{"Until", TOOLS_TABLE_LEFT, 0},
+		{"Note", TOOLS_TABLE_LEFT, 12}};
 	const struct catalog_value *rules = catalog_value_get(answer, "rules");
 	struct tools_table *table = NULL;
 	int r;
