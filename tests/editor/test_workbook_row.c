@@ -123,6 +123,13 @@ static void test_lists(void **state)
 	      "{" TITLE ",'keyword':{'en':['a; b','d']}}");
 	check("{" TITLE "}", "[theme]", "farms, forests; Rice",
 	      "{" TITLE ",'theme':['eu:AGRI','Rice']}");
+	/* A code and its label share one item of the cell.  Older workbooks show both. */
+	base = "{" TITLE ",'theme':['eu:AGRI','Farms, forests']}";
+	check(base, "[theme]", "Farms, forests", NULL);
+	check(base, "[theme]", "Farms, forests; Farms, forests", NULL);
+	check(base, "[theme]", "Farms, forests; Rice",
+	      "{" TITLE ",'theme':['eu:AGRI','Farms, forests','Rice']}");
+	check(base, "[theme]", "Rice", "{" TITLE ",'theme':['Rice']}");
 }
 
 static void test_parts(void **state)

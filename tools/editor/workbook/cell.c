@@ -172,6 +172,21 @@ static const char *item_text(const struct editor_workbook_column *column,
 	return country;
 }
 
+/* Whether item i is the label of a choice whose code is also an item.  Sources often give both, and
+ * a cell shows them as one. */
+static bool is_twin(const struct editor_workbook_column *column,
+		    const struct catalog_value *choices, const struct catalog_value *items,
+		    size_t i)
+{
+	const char *text = item_text(column, items, i);
+	const char *code = translate(column, choices, text, LABEL);
+
+	for (size_t k = 0; strcmp(code, text) != 0 && k < catalog_reader_build_count(items); k++)
+		if (strcmp(item_text(column, items, k), code) == 0)
+			return true;
+	return false;
+}
+
 int editor_workbook_cell_show(const struct editor_workbook_column *column,
 			      const struct catalog_value *choices,
 			      const struct catalog_value *listing, struct catalog_buffer *ret_text)
@@ -191,7 +206,7 @@ int editor_workbook_cell_show(const struct editor_workbook_column *column,
 	for (size_t i = 0; r == 0 && i < count; i++) {
 		const char *text = item_text(column, items, i);
 
-		if (text[0] != '\0')
+		if (text[0] != '\0' && !is_twin(column, choices, items, i))
 			r = catalog_buffer_print(ret_text, "%s%s",
 						 ret_text->len > 0 ? separator : "",
 						 translate(column, choices, text, VALUE));
@@ -215,6 +230,30 @@ static const char *find_shown(const struct editor_workbook_column *column,
 			return stored;
 	}
 	return NULL;
+}
+
+/* Append the value that is typed as text.  A label keeps both its code and its twin. */
+static int add_typed(const struct editor_workbook_column *column,
+		     const struct catalog_value *choices, const struct catalog_value *items,
+		     const char *text, struct catalog_value *ret_values)
+{
+	const char *stored = find_shown(column, choices, items, text);
+	const char *code = translate(column, choices, text, LABEL);
+	int r = 0;
+
+	/* Older workbooks show the label once for each of them. */
+	for (size_t i = 0; strcmp(code, text) != 0 && i < catalog_value_count(ret_values); i++)
+		if (strcmp(catalog_value_text(catalog_value_at(ret_values, i, NULL)), code) == 0)
+			return 0;
+	for (size_t i = 0; strcmp(code, text) != 0 && i < catalog_reader_build_count(items); i++)
+		if (strcasecmp(item_text(column, items, i), text) == 0 &&
+		    is_twin(column, choices, items, i)) {
+			catalog_map_push(&r, ret_values, catalog_value_new_string(code));
+			stored = item_text(column, items, i);
+			break;
+		}
+	catalog_map_push(&r, ret_values, catalog_value_new_string(stored != NULL ? stored : code));
+	return r;
 }
 
 /* The length of the first link in a line such as "https://a.example; https://b.example". */
@@ -252,25 +291,19 @@ static int split(const struct editor_workbook_column *column, const struct catal
 	while (r == 0 && *(text += strspn(text, BLANK)) != '\0') {
 		size_t len = catalog_reader_separator_find(text, signs);
 		size_t gap = catalog_reader_separator_at(text + len, signs);
-		const char *stored;
 		char *item;
 
 		if (column->field->shape == EDITOR_WORKBOOK_FILES)
 			len = link_len(text, &gap);
 		for (; len > 0 && strchr(BLANK, text[len - 1]) != NULL; len--)
 			gap++;
-		if (catalog_value_count(ret_values) == ITEMS_MAX)
+		if (catalog_value_count(ret_values) >= ITEMS_MAX)
 			return EDITOR_FORM_TOO_LONG;
 		item = strndup(text, len);
 		if (item == NULL)
 			return -ENOMEM;
-		stored = find_shown(column, choices, items, item);
 		if (len > 0)
-			r = catalog_value_append(
-				ret_values,
-				catalog_value_new_string(
-					stored != NULL ? stored
-						       : translate(column, choices, item, LABEL)));
+			r = add_typed(column, choices, items, item, ret_values);
 		free(item);
 		text += len + gap;
 	}
