@@ -76,6 +76,8 @@ def test_first_upload(site: Site, eve: Browser, ann: Browser) -> Page:
 
 
 def test_changes(site: Site, eve: Browser, ann: Browser) -> None:
+    page = upload(eve, [f'rain,Rain < 5,"{LONG}in 2020. Revised.",a;b,desk@example.org'])
+    assert "Removed … " in page.text and "in 2020. Added … " in page.text, page
     draft = upload(eve, [f'rain,Rain < 5,"{LONG}in 2021.",c;b,desk@example.org', "soil,Soil,,,"]).path
     page = ann.get(draft)
     assert counts(page).items() >= {"changed": 1, "unchanged": 1, "missing": 2}.items(), page

@@ -3,6 +3,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "catalog/base/count.h"
 #include "catalog/base/json.h"
@@ -13,6 +14,7 @@
 #include "catalog/vocabulary/frequency.h"
 #include "catalog/model/scanned.h"
 #include "node/http/page/names.h"
+#include "tools/editor/http/form_choices.h"
 #include "tools/editor/review/marks.h"
 
 #define BRIEF_BYTES   3000 /* of text, for one listing */
@@ -221,7 +223,6 @@ static const char *name_of_code(struct node_page *page, const struct catalog_pro
 				const char *text, char room[NODE_LOCALE_NAME_BYTES])
 {
 	static const char *const facets[CATALOG_PROPERTY_TYPES] = {
-		[CATALOG_PROPERTY_LICENCE] = "licence",
 		[CATALOG_PROPERTY_ACCESS] = "access",
 		[CATALOG_PROPERTY_LANGUAGE] = "language",
 		[CATALOG_PROPERTY_COUNTRY] = "country",
@@ -234,11 +235,13 @@ static const char *name_of_code(struct node_page *page, const struct catalog_pro
 	if (property->type == CATALOG_PROPERTY_FREQUENCY &&
 	    (term = catalog_frequency_find(text, strlen(text))) != NULL)
 		name = node_names_update_phrase(page, term);
+	else if (property->type == CATALOG_PROPERTY_LICENCE)
+		name = editor_form_choices_name(page, property->type, text, room);
 	else if (facets[property->type] != NULL)
 		name = node_names_of(page, facets[property->type], text, room);
 	else if (property->type == CATALOG_PROPERTY_THEME && catalog_concept_name(text, room) == 0)
 		name = node_words_text(page->words, room);
-	return name == NULL || strcmp(name, text) == 0 ? "" : name;
+	return name == NULL || strcasecmp(name, text) == 0 ? "" : name;
 }
 
 /* Add a line for a value.  Anything but text is written as JSON. */
@@ -310,10 +313,27 @@ static void add_lines(struct writer *writer, struct node_view *lines,
 	}
 }
 
+/* If words were only added or only removed, give the other text empty marks at the same places, so
+ * that a brief view shows the same passages of both. */
+static void mirror_marks(const struct editor_marks *marks, struct editor_marks *other)
+{
+	size_t skipped = 0;
+
+	if (other->count > 0)
+		return;
+	for (; other->count < marks->count; other->count++) {
+		size_t i = other->count;
+
+		other->ranges[i].begin = other->ranges[i].end = marks->ranges[i].begin - skipped;
+		skipped += marks->ranges[i].end - marks->ranges[i].begin;
+	}
+}
+
 /* Find the changed words if one long text replaces another.  Returns 0, -ENOENT, -ENOMEM. */
 static int find_marks(const struct editor_diff_change *change, struct editor_marks ret_marks[2])
 {
 	const char *old, *new;
+	int r;
 
 	if (change->removed.count != 1 || change->added.count != 1)
 		return -ENOENT;
@@ -322,9 +342,12 @@ static int find_marks(const struct editor_diff_change *change, struct editor_mar
 	if (old == NULL || new == NULL || *old == '\0' || *new == '\0' ||
 	    (strlen(old) < MARKED_BYTES && strlen(new) < MARKED_BYTES))
 		return -ENOENT;
-	return editor_marks_find((struct catalog_span[]){{(const uint8_t *)old, strlen(old)},
-							 {(const uint8_t *)new, strlen(new)}},
-				 ret_marks);
+	r = editor_marks_find((struct catalog_span[]){{(const uint8_t *)old, strlen(old)},
+						      {(const uint8_t *)new, strlen(new)}},
+			      ret_marks);
+	for (size_t side = 0; r == 0 && side < 2; side++)
+		mirror_marks(&ret_marks[side], &ret_marks[1 - side]);
+	return r;
 }
 
 static int add_change(void *context, const struct editor_diff_change *change)
