@@ -121,10 +121,10 @@ static int check_names(const struct tools_call *call, const struct tools_plan *p
 		for (size_t k = 0; k < plan->count; k++)
 			is = is || strcmp(call->words[i], plan->sources[k].name) == 0;
 		if (!is)
-			return tools_call_fail(call, TOOLS_EXIT_NOT_FOUND,
-					       "the configuration file has no section [harvest "
-					       "%.40s]; see 'fedcat harvests'",
-					       call->words[i]);
+			return tools_call_fail(
+				call, TOOLS_EXIT_NOT_FOUND,
+				"no harvest is named \"%.40s\"; see 'fedcat harvests'",
+				call->words[i]);
 	}
 	return 0;
 }
