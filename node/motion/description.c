@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/param.h>
 
 #include <sodium.h>
@@ -11,8 +12,10 @@
 #include "catalog/base/map.h"
 #include "catalog/base/value_get.h"
 #include "catalog/ledger/council/motion.h"
+#include "catalog/ledger/hiding/display.h"
 #include "catalog/ledger/log/details.h"
 #include "catalog/ledger/log/log.h"
+#include "catalog/model/entry.h"
 #include "node/home/keyfile.h"
 
 struct description {
@@ -125,6 +128,39 @@ static void add_admission(struct catalog_value **fields, const struct catalog_me
 	catalog_map_count(fields, "nodes", member->node_count);
 }
 
+/* Add the short name of another member that has this title. */
+static void add_namesake(const struct description *d, struct catalog_value **fields,
+			 const struct catalog_member *except, const char *title)
+{
+	for (size_t i = 0; d->txn != NULL && i < catalog_charter_member_count(d->charter); i++) {
+		const struct catalog_member *member = catalog_charter_member_at(d->charter, i);
+
+		if (member != except && strcasecmp(member->title, title) == 0) {
+			catalog_map_text(fields, "namesake", member->name);
+			return;
+		}
+	}
+}
+
+/* Add the title of the listing in an entry, unless it is hidden or has not arrived. */
+static int add_listing_title(struct catalog_txn *txn, struct catalog_value **fields, uint32_t log,
+			     uint64_t index)
+{
+	struct catalog_value *listing = NULL;
+	struct catalog_buffer bytes = {0};
+	struct catalog_entry entry;
+	int r = catalog_display_read(txn, log, index, &bytes, NULL);
+
+	if (r == 0 && catalog_entry_decode(catalog_buffer_span(&bytes), &entry) == 0 &&
+	    catalog_value_decode(entry.body, &listing) == 0 &&
+	    catalog_value_get(listing, "title") != NULL)
+		catalog_map_value(fields, "listing_title",
+				  catalog_value_clone(catalog_value_get(listing, "title")));
+	catalog_value_free(listing);
+	catalog_buffer_close(&bytes);
+	return r == CATALOG_HIDDEN_ERROR ? 0 : r;
+}
+
 static void add_delisting(struct description *d, struct catalog_value **fields,
 			  const struct catalog_change *change)
 {
@@ -145,6 +181,8 @@ static void add_delisting(struct description *d, struct catalog_value **fields,
 	r = catalog_log_find(d->txn, change->as.delist.member, CATALOG_ENTRY_PUT, id, &index,
 			     &kind);
 	catalog_map_count(fields, "listings", r == 0 && kind == CATALOG_ENTRY_PUT);
+	if (r == 0 && kind == CATALOG_ENTRY_PUT)
+		r = add_listing_title(d->txn, fields, change->as.delist.member, index);
 	if (r != 0 && r != -ENOENT)
 		d->error = r;
 }
@@ -167,7 +205,10 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 			fields, "leaving",
 			list_seats(d, catalog_charter_council(d->charter), &change->as.council));
 		break;
-	case CATALOG_CHANGE_ADMIT: add_admission(fields, &change->as.admit); break;
+	case CATALOG_CHANGE_ADMIT:
+		add_admission(fields, &change->as.admit);
+		add_namesake(d, fields, NULL, change->as.admit.title);
+		break;
 	case CATALOG_CHANGE_ROTATE:
 		member = add_member(d, fields, change->as.move.member, &change->as.move.line);
 		if (member != NULL)
@@ -192,6 +233,7 @@ static const char *add_change(struct description *d, struct catalog_value **fiel
 		catalog_map_text(fields, "old_title", member != NULL ? member->title : "");
 		catalog_map_text(fields, "title", change->as.rename.title);
 		catalog_map_text(fields, "country", change->as.rename.country);
+		add_namesake(d, fields, member, change->as.rename.title);
 		break;
 	case CATALOG_CHANGE_OTHER:
 		catalog_map_text(fields, "word", change->as.other.word);

@@ -1,7 +1,7 @@
 """Start a node and its web editor, and use the editor as a browser without scripts does.
 
     with Site() as site:
-        site.publish([{"id": "rice", "title": {"en": "Rice"}}])
+        site.publish([{"id": "rice", "listing": {"title": {"en": "Rice"}}}])
         amina = site.sign_in("amina", "approver")
         page = amina.get("/upload").submit("Upload", files={"file": ("list.csv", b"...")})
         assert "2 new" in page.text, page

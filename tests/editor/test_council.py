@@ -107,6 +107,8 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
     assert problem(stale.forms[0].submit()) == problem(press(stale, Passkey())) == "assertion-invalid"
     form = start(amina, "Rename").click("Weather")
     assert problem(form.submit(CHECK)) == "no-effect"
+    assert "The member moh already has this name" in form.submit(CHECK, {"title": "health"}).text
+    assert "already has" not in form.submit(CHECK, {"country": "BI"}).text
     adopt(form.submit(CHECK, {"title": f" {MARKUP} ", "country": "BI"}), passkey, f"{MARKUP} (country: Burundi)")
     page = press(stale, passkey)
     assert problem(page) == "stale-draft"
@@ -120,10 +122,13 @@ def test_standing(amina: Browser, passkey: Passkey) -> None:
 
 
 def test_delisting(site: Site, amina: Browser, passkey: Passkey) -> None:
-    site.publish([{"id": "a/b&c", "title": {"en": "Patients"}}])
+    site.publish([{"id": "a/b&c", "listing": {"title": {"en": "Patients"}}}])
     page = start(amina, "Delist").click("Statistics").submit(CHECK, {"reason": "legal", "id": " "})
     assert problem(page) == "no-id"
-    adopt(page.submit(CHECK, {"id": "a/b&c"}), passkey, "a/b&c Reason Legal requirement")
+    pasted = page.submit(CHECK, {"id": " https://data.example.org/listing/nbs/a%2Fb%26c?lang=fr#files "})
+    assert "Patients a/b&c Reason" in pasted.text and "no published dataset" not in pasted.text, pasted
+    adopt(page.submit(CHECK, {"id": "a/b&c"}), passkey, "Patients a/b&c Reason Legal requirement")
+    assert "Patients" not in start(amina, "Relist").click("Statistics: a/b&c").text
     adopt(page.submit(CHECK, {"scope": "all"}), passkey, "Delisting of all datasets of Statistics")
     adopt(start(amina, "Relist").click("Statistics: a/b&c"), passkey, "Relisting of a dataset")
     adopt(start(amina, "Relist").click("Statistics"), passkey, "Relisting of the datasets")

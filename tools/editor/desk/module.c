@@ -203,7 +203,9 @@ static int store_reply(struct editor_request *request, const struct reply *reply
 				   NULL);
 		editor_notify_request(request->editor, &changed, NULL);
 		editor_inbox_close(&changed);
-		return editor_response_return(request, reply->notice, request->target);
+		return editor_response_return(
+			request, declines ? NODE_WORDS("Application declined") : reply->notice,
+			request->target);
 	}
 	(void)audit(request, "inbox-failed", item); /* the user is told about the first failure */
 	if (r == -ESTALE)
