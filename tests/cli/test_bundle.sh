@@ -55,6 +55,15 @@ jq -e '.members == [.members[0]] and .members[0].new == 72 and .members[0].entri
 	.members[0].state == "complete" and .problems == []' out >/dev/null || fail "says: $(cat out)"
 listings mirror | cmp - whole.jsonl || fail "the mirror lists other things"
 
+# A bundle without new entries still shows that earlier ones are missing.
+bundle 0 export thursday --dir "$(dir nbs)" --since wednesday
+bundle 0 import thursday --dir mirror
+mirror
+bundle 0 import monday --dir mirror
+bundle 3 import thursday --dir mirror
+says out "the log of nbs has 373 entries, but this node has only 301"
+bundle 2 import . --dir mirror
+
 # In any order: one at a time it says what is missing; together it finds the order.
 mirror
 bundle 3 import wednesday --dir mirror

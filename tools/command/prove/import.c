@@ -15,6 +15,7 @@
 #include "catalog/base/map.h"
 #include "catalog/ledger/chunk/bundle.h"
 #include "catalog/base/value_get.h"
+#include "catalog/base/values.h"
 #include "node/base64.h"
 #include "node/answer/bundle.h"
 #include "node/answer/control.h"
@@ -38,6 +39,7 @@ struct brought {
 	uint64_t first; /* where its entries begin */
 	bool lacks;     /* what is before them is missing: */
 	uint64_t held, from;
+	uint64_t size;    /* of the largest checkpoint or run of entries that was accepted */
 	bool is_spanned;  /* what is held ends inside of what was pruned */
 	const char *word; /* the worst that was said else: NULL, or a result */
 };
@@ -128,6 +130,8 @@ static void note_result(struct import *import, const struct catalog_value *one)
 		brought->is_seen = true;
 		brought->first = from;
 	}
+	if (to > brought->size && (strcmp(result, "taken") == 0 || strcmp(result, "held") == 0))
+		brought->size = to;
 	import->has_moved = import->has_moved || strcmp(result, "taken") == 0;
 	if (strcmp(result, "gap") == 0 && !brought->lacks) {
 		brought->lacks = true;
@@ -242,10 +246,15 @@ static int read_records(struct import *import, struct tools_bundle_file *bundle)
 
 static int take_file(struct import *import, struct file *file)
 {
-	FILE *stream = fopen(file->path, "rb");
 	struct tools_bundle_file bundle;
+	struct stat info;
+	FILE *stream;
 	int status;
 
+	if (stat(file->path, &info) == 0 && S_ISDIR(info.st_mode))
+		return tools_call_fail(import->call, TOOLS_EXIT_USAGE,
+				       "%s is a directory; give the bundle files in it", file->path);
+	stream = fopen(file->path, "rb");
 	if (stream == NULL)
 		return tools_call_fail(import->call, TOOLS_EXIT_NOT_FOUND, "%s: %s", file->path,
 				       strerror(errno));
@@ -357,14 +366,25 @@ static enum tools_exit worse(enum tools_exit a, enum tools_exit b)
 
 /* What is wrong with one member's entries in one file. */
 static enum tools_exit report_member(const struct import *import, const struct file *file,
-				     size_t member, struct catalog_value *problems)
+				     size_t member, const struct catalog_value *logs, struct catalog_value *problems)
 {
 	const struct brought *brought = &file->brought[member];
 	const char *name = member < catalog_charter_member_count(import->charter)
 				   ? catalog_charter_member_at(import->charter, member)->name
 				   : "an unknown member";
+	const struct catalog_value *log = catalog_values_find(logs, "name", name);
+	uint64_t held = catalog_value_get_count(log, "entries");
 	enum tools_exit status = TOOLS_EXIT_OK;
 
+	/* A bundle has the checkpoint of a log even if it has none of its entries. */
+	if (!brought->lacks && !brought->is_spanned && brought->word == NULL && !file->is_damaged &&
+	    brought->size > held && strcmp(catalog_value_get_text(log, "state"), "partial") == 0) {
+		warn(import, file, problems,
+		     "the log of %s has %" PRIu64 " entries, but this node has only %" PRIu64
+		     "; import the earlier bundles",
+		     name, brought->size, held);
+		status = TOOLS_EXIT_NOT_FOUND;
+	}
 	if (brought->lacks) {
 		warn(import, file, problems,
 		     "the log of %s starts at entry %" PRIu64 ", but this node has only %" PRIu64
@@ -389,7 +409,7 @@ static enum tools_exit report_member(const struct import *import, const struct f
 	return status;
 }
 
-static enum tools_exit report_files(const struct import *import, struct catalog_value *problems)
+static enum tools_exit report_files(const struct import *import, const struct catalog_value *logs, struct catalog_value *problems)
 {
 	enum tools_exit status = TOOLS_EXIT_OK;
 
@@ -397,7 +417,7 @@ static enum tools_exit report_files(const struct import *import, struct catalog_
 		const struct file *file = &import->files[i];
 
 		for (size_t k = 0; k <= catalog_charter_member_count(import->charter); k++)
-			status = worse(status, report_member(import, file, k, problems));
+			status = worse(status, report_member(import, file, k, logs, problems));
 		if (!file->is_damaged)
 			continue;
 		warn(import, file, problems, "%s", file->damage);
@@ -481,7 +501,7 @@ static int report(const struct import *import)
 		status = report_members(import, answer, list);
 	if (status != 0)
 		goto out;
-	wrong = report_files(import, problems);
+	wrong = report_files(import, catalog_value_get(answer, "members"), problems);
 	if (import->call->json) {
 		value = catalog_value_new_map();
 		catalog_map_value(&value, "members", list);
